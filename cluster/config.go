@@ -232,6 +232,9 @@ func (l layout) provisional() string { return filepath.Join(string(l), "provisio
 // auditBefore holds the audit log of the node whose backup was restored here.
 func (l layout) auditBefore() string { return filepath.Join(string(l), "audit-before") }
 
+// damaged holds a raft log or a registry while it is made anew.
+func (l layout) damaged() string { return filepath.Join(string(l), "damaged") }
+
 // transfer holds what has come of a whole state that is being fetched.
 func (l layout) transfer() string   { return filepath.Join(string(l), "transfer") }
 func (l layout) lock() string       { return filepath.Join(string(l), "lock") }

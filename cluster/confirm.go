@@ -23,6 +23,10 @@ type termReply struct {
 }
 
 func (n *Node) serveTerm(w http.ResponseWriter, _ *http.Request) {
+	if n.repairing.Load() { // it has forgotten its term, and would confirm any leader
+		reply(w, nil, fmt.Errorf("%w: %w", errRefused, ErrRepairing))
+		return
+	}
 	reply(w, termReply{Term: n.rep.raft.CurrentTerm()}, nil)
 }
 

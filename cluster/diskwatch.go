@@ -35,11 +35,13 @@ func (p progressReply) healthy() bool {
 }
 
 // diskLoop gives leadership to a voter with a healthy disk while this node's is
-// not. A leader whose disk hangs has lost it by then, see veto.
+// not. A leader whose disk hangs has lost it by then, see veto. Damage that anybody comes
+// across has everything read back, and mended.
 func (n *Node) diskLoop(ctx context.Context) {
 	tick := time.NewTicker(diskEvery)
 	defer tick.Stop()
 	var tried time.Time
+	was := n.disk.State()
 	for {
 		select {
 		case <-tick.C:
@@ -47,6 +49,13 @@ func (n *Node) diskLoop(ctx context.Context) {
 			return
 		}
 		state := n.disk.State()
+		if state == disk.Corrupt && was != state {
+			select {
+			case n.scrubNow <- struct{}{}:
+			default: // it is asked for already
+			}
+		}
+		was = state
 		if state == disk.Healthy || !n.leads() || !n.hasOtherVoter() || time.Since(tried) < handEvery {
 			continue
 		}

@@ -167,7 +167,7 @@ func (v verdict) text() string {
 	others := strings.Join(list, ", ")
 	switch {
 	case v.self && v.index == 0:
-		return "this node's registry does not add up to its state hash: it takes no writes and gives leadership away, and its answers may be wrong. Stop it, " + anew
+		return "this node's registry does not add up to its state hash: it takes no writes and gives leadership away, and its answers may be wrong. Stop it, move registry.db out of the data folder and start it: it makes it anew from its snapshot and log"
 	case v.self:
 		return fmt.Sprintf("at raft index %d this node's state is not the majority's: it takes no writes and gives leadership away, and its answers may be wrong. Stop it, run 'vigie fsck', keep a copy, remove it from the cluster and join it again", v.index)
 	case v.open:

@@ -315,7 +315,7 @@ type horizon struct {
 
 func (n *Node) horizonNow() uint64 {
 	first, err := n.rep.log.Oldest()
-	if err != nil {
+	if err != nil || n.dir.isAside(n.dir.raft()) || n.dir.isAside(n.dir.registry()) {
 		return 0
 	}
 	at := n.rep.fsm.Applied()

@@ -199,7 +199,9 @@ func (n *testNode) start() {
 	}
 }
 
-func (n *testNode) tryStart() error {
+func (n *testNode) tryStart() error { return n.startWithin(context.Background()) }
+
+func (n *testNode) startWithin(ctx context.Context) error {
 	if n.addr == "" {
 		// Nobody else gets it while the node is stopped.
 		addrs, release, err := clustertest.Reserve(1)
@@ -224,7 +226,7 @@ func (n *testNode) tryStart() error {
 	if n.c.indexes != nil {
 		indexes = n.c.indexes(n)
 	}
-	node, err := Open(context.Background(), cfg, indexes)
+	node, err := Open(ctx, cfg, indexes)
 	if err != nil {
 		return errors.Join(err, ln.Close())
 	}

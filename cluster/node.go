@@ -57,6 +57,8 @@ type Node struct {
 	moved     moved
 	clockBad  atomic.Bool   // told to the operator
 	shutOut   atomic.Bool   // so is this: the others do not count this node among them
+	repairing atomic.Bool   // the raft log is set aside: the node takes no part in raft
+	scrubNow  chan struct{} // asks for everything to be read back now
 	pollNow   chan struct{} // asks for the others' progress now
 	barrier   atomic.Uint64 // the last term in which a Barrier succeeded
 
@@ -75,6 +77,8 @@ type Node struct {
 	emptied     atomic.Uint64         // see emptiedBy
 	horizon     atomic.Pointer[horizon]
 	stopOnce    sync.Once
+	remake      chan struct{} // see Remake
+	remakeOnce  sync.Once
 	rotation    rotation
 	// oldKey: log or snapshots hold something under an earlier cluster key.
 	oldKey atomic.Bool
@@ -92,7 +96,8 @@ type Node struct {
 // Open starts the node in cfg.DataDir with the given derived indexes, which are
 // rebuilt before it returns. The node answers at once from what it has; it is
 // current when Stamp says so. The error wraps ErrNoIdentity when the folder
-// holds no node, and ErrInUse when another process runs on it.
+// holds no node, ErrInUse when another process runs on it, and ErrSetAside when it is
+// to be called again. While a registry is made anew it waits for a leader, or the end of ctx.
 func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err error) {
 	if err := cfg.setDefaults(); err != nil {
 		return nil, err
@@ -105,6 +110,7 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	n := &Node{
 		cfg: cfg, dir: layout(cfg.DataDir), log: cfg.Logger, timing: timing,
 		announce: make(chan struct{}, 1), pollNow: make(chan struct{}, 1), progress: newProgressTable(),
+		scrubNow: make(chan struct{}, 1), remake: make(chan struct{}),
 		confirms: newConfirmer(), states: newDivergence(), tel: newTelemetry(),
 	}
 	n.own = &homeClock{wall: cfg.Now, uptime: cfg.uptime, log: cfg.Logger}
@@ -130,13 +136,14 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	if err := n.openBlobs(); err != nil {
 		return nil, err
 	}
-	rc := replicaConfig{dir: n.dir, id: n.id, timing: timing, cfg: &n.cfg, logger: n.log, indexes: indexes, disk: n.disk, tel: n.tel}
+	n.beginRepair()
+	rc := replicaConfig{dir: n.dir, id: n.id, timing: timing, cfg: &n.cfg, logger: n.log, indexes: indexes, disk: n.disk, tel: n.tel, repairing: n.repairing.Load()}
 	n.puller = feedpull.New(feeds{n}, feedpull.Options{Logger: n.log, Actor: actorNode, Photo: n.HeldPhoto, HomeTime: n.hearHome})
 	watch := &blobWatch{}
 	rc.indexes = append(append([]fsm.Index(nil), indexes...), watch)
 	rc.log = beginLog(rc)
 	if n.rep, err = openState(rc); err != nil {
-		return nil, err
+		return nil, n.registryFailed(err)
 	}
 	n.steady = &steadyClock{wall: n.cfg.Now, uptime: n.cfg.uptime, stamp: n.lastStamp}
 	if err := n.openNetwork(ctx); err != nil {
@@ -146,7 +153,7 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 		return nil, err
 	}
 	if err := n.startRaft(rc); err != nil {
-		return nil, err
+		return nil, n.raftFailed(ctx, err)
 	}
 	if err := n.openTransfers(); err != nil {
 		return nil, err
@@ -155,6 +162,12 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	if err := n.register(); err != nil {
 		return nil, err
 	}
+	n.startLoops(life)
+	return n, n.awaitRegistry(ctx)
+}
+
+// startLoops begins the background work, which ends with life.
+func (n *Node) startLoops(life context.Context) {
 	n.background(life, "observing", n.observeLoop)
 	n.background(life, "disk", n.diskLoop)
 	n.background(life, "scrub", n.scrubLoop)
@@ -170,7 +183,6 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	n.background(life, "node key", n.nodeKeyLoop)
 	n.background(life, "cluster key", n.clusterKeyLoop)
 	n.background(life, "certificate", n.certificateLoop)
-	return n, nil
 }
 
 // openDir takes the lock and reads the identity.
@@ -275,7 +287,7 @@ func (n *Node) startRaft(rc replicaConfig) error {
 	}
 	n.fresh = newFreshness(n.dir, n.cfg.Now, last, n.cfg.uptime, n.rep.fsm.Applied)
 	trans := newRaftTransport(raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: n.net.Raft(), MaxPool: 3, Timeout: n.timing.rpc, Logger: newRaftLogger(n.log),
+		Stream: gate{n.net.Raft(), &n.repairing}, MaxPool: 3, Timeout: n.timing.rpc, Logger: newRaftLogger(n.log),
 	}), &n.rep.failures)
 	if !n.cfg.noTransfer {
 		trans.offer = n.offerState

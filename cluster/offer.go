@@ -32,6 +32,10 @@ func (n *Node) serveOffer(w http.ResponseWriter, r *http.Request) {
 		reply(w, nil, err)
 		return
 	}
+	if n.repairing.Load() { // what its registry has, raft does not
+		reply(w, nil, fmt.Errorf("%w: %w", errRefused, ErrRepairing))
+		return
+	}
 	if have := n.rep.fsm.Applied(); have >= o.Index {
 		reply(w, offerReply{have}, nil)
 		return

@@ -109,6 +109,11 @@ func (n *Node) proposeOnce(ctx context.Context, env command.Envelope, encoded []
 	if leader == "" || leader == n.id.Node {
 		return command.Result{}, watchlist.ErrNoLeader
 	}
+	return n.forward(ctx, leader, encoded)
+}
+
+// forward sends a command to the node that is taken for the leader.
+func (n *Node) forward(ctx context.Context, leader watchlist.NodeID, encoded []byte) (command.Result, error) {
 	body, err := roundTrip(ctx, n.net.Client(), http.MethodPost, leader, pathPropose, encoded, maxReply)
 	if err != nil {
 		return command.Result{}, leaderless(err)

@@ -49,6 +49,9 @@ func quorumOf(members []MemberStatus, up time.Duration) Quorum {
 		if m.SeenMillis >= 0 {
 			quiet = time.Duration(m.SeenMillis) * time.Millisecond
 		}
+		if m.Repairing {
+			m.Name += " (" + ErrRepairing.Error() + ")"
+		}
 		q.Silent = append(q.Silent, m.ID)
 		silent = append(silent, m.Name)
 		if quiet >= deadAfter {

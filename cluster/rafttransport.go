@@ -96,6 +96,10 @@ func (t *raftTransport) one(rpc raft.RPC) {
 // the same entries again.
 func (t *raftTransport) append(rpc raft.RPC, req *raft.AppendEntriesRequest) {
 	t.forget(req)
+	if rep := t.rep.Load(); rep != nil {
+		req = rep.logs.behindBase(req)
+		rpc.Command = req
+	}
 	if len(req.Entries) == 0 {
 		t.send(rpc)
 		return

@@ -109,9 +109,13 @@ func (n *Node) configured(from, to uint64) (conf []byte, found bool) {
 
 // receiveLoop fetches the whole state when this node has none yet, before it is
 // announced, and later whenever a leader has no log any more that reaches back to where
-// this node stands.
+// this node stands. A node without its log is announced at once: it must learn who the members
+// are, and no leader reaches it.
 func (n *Node) receiveLoop(ctx context.Context) {
-	if n.rep.raft.LastIndex() == 0 && n.rep.fsm.Applied() == 0 && !n.cfg.noTransfer {
+	if n.repairing.Load() {
+		n.once.Do(func() { close(n.hasState) })
+		n.repair(ctx)
+	} else if n.rep.raft.LastIndex() == 0 && n.rep.fsm.Applied() == 0 && !n.cfg.noTransfer {
 		n.least.CompareAndSwap(0, 1)
 		n.receive(ctx)
 	}
@@ -256,6 +260,10 @@ func (p statePeers) ask(ctx context.Context, limit time.Duration, peer watchlist
 func (n *Node) serveState(w http.ResponseWriter, r *http.Request) {
 	if n.diverged() {
 		reply(w, nil, goneError(fmt.Errorf("%w: %w", transfer.ErrGone, errDiverged)))
+		return
+	}
+	if n.repairing.Load() { // it knows no configuration to give with it
+		reply(w, nil, goneError(fmt.Errorf("%w: %w", transfer.ErrGone, ErrRepairing)))
 		return
 	}
 	manifest := n.source.Manifest

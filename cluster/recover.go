@@ -83,6 +83,9 @@ func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done boo
 	if err != nil {
 		return nil, false, err
 	}
+	if dir.isAside(dir.raft()) {
+		return nil, false, fmt.Errorf("this node can't carry the cluster on, %w: recover another one, or take a 'vigie backup' here and restore that", ErrRepairing)
+	}
 	r, err := begunRecovery(dir)
 	if err != nil {
 		return nil, false, err
@@ -177,7 +180,7 @@ func (r *recovery) begun(ctx context.Context, dir layout, cfg *Config, id *ident
 		if errors.Is(a.err, errDistrusted) {
 			return true, fmt.Errorf("%w: %s (%s) answers, but %w. If that is right, %s", ErrQuorumLives, a.member.Name, a.member.ID, a.err, rejoin)
 		}
-		if a.err == nil && a.member.Role == watchlist.NodeVoter {
+		if a.err == nil && !a.end.Repairing && a.member.Role == watchlist.NodeVoter {
 			there++
 		}
 		if a.refusedUs() || a.err == nil && a.end.Leader != "" && a.end.Leader != id.Node || there > voters/2 {

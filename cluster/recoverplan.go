@@ -207,14 +207,18 @@ func (p *planner) judge(out *RecoverPlan, answers []surveyed) error {
 		case a.end.Leader != "" && a.end.Leader != p.id.Node:
 			return fmt.Errorf("%w: %s hears a leader, node %s; if that was stopped a moment ago, try again", ErrQuorumLives, name, a.end.Leader)
 		case a.end.Term > out.LogTerm || a.end.Term == out.LogTerm && a.end.Index > out.LogIndex:
-			ahead = fmt.Errorf("the log of %s is ahead of this node's (term %d, index %d; here %d, %d): recover there, or what only it holds is lost", name, a.end.Term, a.end.Index, out.LogTerm, out.LogIndex)
+			there := "recover there"
+			if a.end.Repairing {
+				there = "since it is damaged, take a 'vigie backup' there and restore that"
+			}
+			ahead = fmt.Errorf("the log of %s is ahead of this node's (term %d, index %d; here %d, %d): %s, or what only it holds is lost", name, a.end.Term, a.end.Index, out.LogTerm, out.LogIndex, there)
 		default:
 			m.Stays, m.Why = true, "answers, and holds nothing else than this node"
 			if !p.agrees(out, a.end) {
 				m.Stays, m.Why = false, "answers, but its log ends otherwise: it must join again"
 			}
 		}
-		if a.err == nil && p.voters[raft.ServerID(m.ID)] {
+		if a.err == nil && !a.end.Repairing && p.voters[raft.ServerID(m.ID)] {
 			alive++
 		}
 		out.Members = append(out.Members, m)

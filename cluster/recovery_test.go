@@ -2,10 +2,8 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"iter"
 	"net"
-	"os"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -16,30 +14,6 @@ import (
 	"vigie/cluster/fsm"
 	"vigie/watchlist"
 )
-
-// TestLostLogIsRefused: a node whose log was lost but not its registry has
-// acknowledged entries that it could no longer defend with its vote.
-func TestLostLogIsRefused(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, 3, nil)
-	leader, f := c.split()
-	lags, loses := f[0], f[1]
-	lags.stop()
-	leader.mustPut(50) // on leader and loses only
-	loses.waitEntry(50)
-	leader.stop()
-	loses.stop()
-	if err := os.RemoveAll(layout(loses.dir).raft()); err != nil {
-		t.Fatal(err)
-	}
-	if err := loses.tryStart(); !errors.Is(err, fsm.ErrDiverged) {
-		t.Fatalf("a node without its log started: %v, want ErrDiverged", err)
-	}
-	// With the log there is nothing to refuse, and nothing is lost.
-	lags.start()
-	leader.start()
-	lags.waitEntry(50)
-}
 
 // holdingIndex keeps the state machine from applying entries once it is shut.
 type holdingIndex struct {

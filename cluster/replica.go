@@ -63,6 +63,8 @@ type replicaConfig struct {
 	tel     *telemetry    // nil: nobody counts
 	// log is being opened already; nil: start opens it.
 	log *openingLog
+	// repairing: the log was set aside, so it need not reach as far as the registry.
+	repairing bool
 }
 
 // openingLog is a raft log that is opened while something else goes on.
@@ -169,7 +171,7 @@ func (r *replica) start(rc replicaConfig, trans raft.Transport, bootstrap *raft.
 	if err != nil {
 		return fmt.Errorf("listing snapshots: %w", err)
 	}
-	if err := r.logCovers(list); err != nil {
+	if err := r.logCovers(list); err != nil && !rc.repairing {
 		return err
 	}
 	if err := r.startBase(snaps, store); err != nil {

@@ -12,30 +12,26 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/disk"
-	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
 	"vigie/cluster/snapshot"
 	"vigie/watchlist/command"
 )
 
-// The parts of the data that damage is told of; disk.Log adds "log".
+// The parts of the data that damage is told of, beside disk.PartLog.
 const (
 	partRegistry = "registry"
 	partSnapshot = "snapshot"
 )
 
-// rejoin is the way back for a node whose log can't be trusted, or contradicts the registry.
+// rejoin is the way back for a node that can't repair itself.
 const rejoin = "take this node out ('vigie cluster remove' on another one), move what its data folder holds elsewhere, since its audit log is there alone, and join it again; 'vigie fsck' tells more"
 
-// anew is the way back for one whose registry alone is damaged: what it votes by is elsewhere.
-const anew = "move registry.db out of the data folder and start the node, which makes it anew from its snapshot and log; 'vigie fsck' tells more"
-
 // firstScrub is how long after the start the first scrub begins, so that it does not
-// hold up what the start still has to do.
+// hold up what the start still has to do, and how long after one that could not mend.
 const firstScrub = 5 * time.Minute
 
-// scrubLoop reads everything that the node keeps back now and then, at most once per
-// Config.ScrubEvery: a flipped bit must be found while the others still hold what
+// scrubLoop reads everything that the node keeps back once per Config.ScrubEvery, and when
+// damage has shown: a flipped bit must be found while the others still hold what
 // it spoilt.
 func (n *Node) scrubLoop(ctx context.Context) {
 	// A damaged page of the registry's file can send bbolt anywhere.
@@ -45,6 +41,7 @@ func (n *Node) scrubLoop(ctx context.Context) {
 	for {
 		select {
 		case <-wait.C:
+		case <-n.scrubNow:
 		case <-ctx.Done():
 			return
 		}
@@ -54,17 +51,24 @@ func (n *Node) scrubLoop(ctx context.Context) {
 		} else if ctx.Err() == nil {
 			n.log.Error("not everything on the disk could be read back", "event", "disk_scrub_failed", "error", err)
 		}
-		wait.Reset(n.cfg.ScrubEvery)
+		next := n.cfg.ScrubEvery
+		if n.disk.State() == disk.Corrupt {
+			next = min(firstScrub, next)
+		}
+		wait.Reset(next)
+		select {
+		case <-n.scrubNow: // for what this scrub has found itself
+		default:
+		}
 	}
 }
 
 // scrub reads log, registry, newest snapshot and blobs. What is wrong is told to
 // the disk's monitor: the node leaves leadership to others. Blobs are fetched
-// again from another node, a snapshot is made anew; a log or registry needs the
-// operator.
+// again from another node, a snapshot is made anew, also in place of the log; for
+// a registry see Remake.
 func (n *Node) scrub(ctx context.Context) error {
-	errs := []error{n.rep.log.Verify(ctx)} // it tells the monitor itself
-	errs = append(errs, n.scrubRegistry(ctx), n.scrubSnapshot(ctx))
+	errs := []error{n.scrubLog(ctx), n.scrubRegistry(ctx), n.scrubSnapshot(ctx)}
 	mended, err := n.blobs.Scrub(ctx)
 	if mended > 0 {
 		n.log.Warn("damaged photos were fetched again from another node", "event", "disk_mended", "part", "blobs", "count", mended)
@@ -80,7 +84,8 @@ func (n *Node) scrubRegistry(ctx context.Context) error {
 		err = n.verifyRegistry(ctx)
 	}
 	if errors.Is(err, registry.ErrCorrupt) {
-		n.disk.Damage(partRegistry, "the registry is damaged: stop the node, "+anew)
+		n.disk.Damage(partRegistry, "the registry is damaged. The node makes it anew as soon as it hears a leader and has room for a second one; it starts again for that")
+		err = errors.Join(err, n.askRemake(ctx))
 	}
 	return err
 }
@@ -159,15 +164,10 @@ func (n *Node) readSnapshot(ctx context.Context) (err error) {
 }
 
 // RejoinAdvice says what to do about an error of Open that means that the node's
-// data can't be trusted any more, "" for others.
+// data can't be trusted any more and that it can't repair them, "" for others.
 func RejoinAdvice(err error) string {
-	for _, e := range []error{disk.ErrCorrupt, disk.ErrLost, fsm.ErrDiverged} {
-		if errors.Is(err, e) {
-			return "The other nodes hold the whole list: " + rejoin + ". If no other node is left, keep the folder: 'vigie backup' still saves what its registry holds, for 'vigie restore'."
-		}
+	if !logDamaged(err) && !errors.Is(err, registry.ErrCorrupt) {
+		return ""
 	}
-	if errors.Is(err, registry.ErrCorrupt) {
-		return "Is node.node_key_file the key that this node was made with? If it is: " + anew + "."
-	}
-	return ""
+	return "Check the disk. If other nodes hold the list: " + rejoin + ". If no other node is left, keep the folder: 'vigie backup' still saves what a sound registry holds, for 'vigie restore'."
 }

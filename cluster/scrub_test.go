@@ -4,9 +4,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
-	"time"
 
 	"vigie/cluster/disk"
 	"vigie/watchlist"
@@ -67,30 +65,6 @@ func TestScrubMendsPhotos(t *testing.T) {
 	}
 }
 
-// TestDamagedLeaderGivesWay: a leader that finds its log damaged hands over, and
-// never asks for votes again.
-func TestDamagedLeaderGivesWay(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, 3, func(cfg *Config) { cfg.ScrubEvery = 100 * time.Millisecond })
-	bad := c.leader()
-	for i := range 20 {
-		bad.mustPut(i)
-	}
-	damage(t, one(t, bad, "raft/*.wal"))
-	c.eventually("the damage is not found", func() bool { return bad.node.Disk().State == disk.Corrupt })
-	c.eventually("the damaged node still leads", func() bool { return !bad.node.leads() })
-	if err := bad.node.veto.vote(); err == nil {
-		t.Error("the damaged node would ask for votes")
-	}
-	c.leader().mustPut(100)
-	bad.waitEntry(100)
-	bad.stop()
-	err := bad.tryStart()
-	if err == nil || RejoinAdvice(err) == "" {
-		t.Fatalf("a node with a damaged log started, or says nothing: %v", err)
-	}
-}
-
 // TestScrubReplacesASnapshot: a follower that lags must not get a damaged one.
 func TestScrubReplacesASnapshot(t *testing.T) {
 	t.Parallel()
@@ -121,41 +95,9 @@ func TestScrubReplacesASnapshot(t *testing.T) {
 	}
 }
 
-// TestRegistryIsMadeAnew: a node whose registry is damaged has all of it in its snapshot and log,
-// and says so.
-func TestRegistryIsMadeAnew(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, 1, func(cfg *Config) { cfg.TrailingLogs = 5 })
-	n := c.nodes[0]
-	n.putAll(0, 20)
-	if err := n.node.rep.raft.Snapshot().Error(); err != nil {
-		t.Fatal(err)
-	}
-	n.putAll(20, 30)
-	n.stop()
-	path := layout(n.dir).registry()
-	if err := os.Truncate(path, 64<<10); err != nil {
-		t.Fatal(err)
-	}
-	if err := n.tryStart(); !strings.Contains(RejoinAdvice(err), "registry.db") {
-		t.Fatalf("a node with half a registry: %v, %q", err, RejoinAdvice(err))
-	}
-	if err := os.Rename(path, path+".damaged"); err != nil {
-		t.Fatal(err)
-	}
-	n.start()
-	for i := range 30 {
-		n.waitEntry(i)
-	}
-	n.mustPut(30)
-	if err := n.node.Registry().Verify(ctxFor(t)); err != nil {
-		t.Error(err)
-	}
-}
-
 // TestSnapshotNotes: raft goes by a snapshot's index and term, which have no checksum. With a
 // wrong one a node would claim entries that it lacks, and win an election with them. So it goes
-// without that snapshot, and says what to do when its log does not reach back without it.
+// without that snapshot, and gets the others' state when its log does not reach back without it.
 func TestSnapshotNotes(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
@@ -163,33 +105,28 @@ func TestSnapshotNotes(t *testing.T) {
 	n := c.join(watchlist.NodeNonvoter) // its log begins behind the state that it was given
 	c.nodes[0].putAll(20, 30)
 	n.waitEntry(29)
-	n.stop()
-	path := one(t, n, "raft/snapshots/*/meta.json")
-	whole, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	at := bytes.Index(whole, []byte(`"Index":`)) + len(`"Index":`)
-	spoilt := bytes.Clone(whole)
-	spoilt[at] = '9'
-	for name, b := range map[string][]byte{"another index": spoilt, "no notes": whole[:at]} {
-		if err := os.WriteFile(path, b, 0o600); err != nil {
+	spoil := func(how func(whole []byte, at int) []byte) string {
+		path := one(t, n, "raft/snapshots/*/meta.json")
+		whole, err := os.ReadFile(path)
+		if err == nil {
+			err = os.WriteFile(path, how(whole, bytes.Index(whole, []byte(`"Index":`))+len(`"Index":`)), 0o600)
+		}
+		if err != nil {
 			t.Fatal(err)
 		}
-		if err := n.tryStart(); err == nil || RejoinAdvice(err) == "" {
-			t.Errorf("%s: a node without the beginning of its log started, or says nothing: %v", name, err)
-		}
+		return path
 	}
-	if err := os.WriteFile(path, whole, 0o600); err != nil {
-		t.Fatal(err)
+	anotherIndex := func(b []byte, at int) []byte { b[at] = '9'; return b }
+	for i, how := range []func([]byte, int) []byte{anotherIndex, func(b []byte, at int) []byte { return b[:at] }} {
+		n.stop()
+		spoil(how)
+		n.startDamaged()
+		n.waitRepaired()
+		c.nodes[0].mustPut(30 + i)
+		n.waitEntry(30 + i)
 	}
-	n.start()
-	c.nodes[0].mustPut(30)
-	n.waitEntry(30)
+	path := spoil(anotherIndex)
 	if err := n.node.rep.raft.Snapshot().Error(); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(path, spoilt, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if err := n.node.scrub(ctxFor(t)); err != nil {

@@ -53,6 +53,8 @@ type progressReply struct {
 	// hold something under an earlier one.
 	ClusterKey string `cbor:"18,keyasint,omitempty"`
 	OldKey     bool   `cbor:"19,keyasint,omitempty"`
+	// Repairing: the node's raft log is set aside.
+	Repairing bool `cbor:"20,keyasint,omitempty"`
 }
 
 func (n *Node) ownProgress() progressReply {
@@ -64,7 +66,7 @@ func (n *Node) ownProgress() progressReply {
 		Clock: n.cfg.Now().UnixMilli(), Disk: n.disk.State().String(),
 		Reader: command.Reader, Version: n.cfg.Version, Provisional: len(n.provisional.All()), Horizon: n.Horizon(), Fetched: n.fetcher.Progress().Percent(),
 	}
-	p.ClusterKey, p.OldKey = n.id.cluster.Name(), n.oldKey.Load()
+	p.ClusterKey, p.OldKey, p.Repairing = n.id.cluster.Name(), n.oldKey.Load(), n.repairing.Load()
 	p.CheckIndex, p.CheckHash = n.rep.fsm.LastCheck()
 	if n.cfg.Calibration != nil {
 		p.Calibration = n.cfg.Calibration()
@@ -74,12 +76,16 @@ func (n *Node) ownProgress() progressReply {
 
 func (n *Node) serveProgress(w http.ResponseWriter, _ *http.Request) { reply(w, n.ownProgress(), nil) }
 
-// askProgress asks one member, briefly.
+// askProgress asks one member, briefly. One without its log counts for nothing, like one that
+// does not answer: ErrRepairing comes with what it said.
 func (n *Node) askProgress(ctx context.Context, id watchlist.NodeID) (progressReply, error) {
 	ctx, cancel := context.WithTimeout(ctx, n.askTimeout())
 	defer cancel()
 	var p progressReply
 	err := n.post(ctx, id, pathProgress, struct{}{}, &p)
+	if err == nil && p.Repairing {
+		err = ErrRepairing
+	}
 	return p, err
 }
 
@@ -106,13 +112,13 @@ func newProgressTable() *progressTable {
 func (t *progressTable) put(id watchlist.NodeID, p progressReply, up time.Duration, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if err != nil {
+	if err != nil && !errors.Is(err, ErrRepairing) {
 		old := t.seen[id]
 		old.ok = false
 		t.seen[id] = old
 		return
 	}
-	t.seen[id] = progressSeen{progressReply: p, at: time.Now(), up: up, ok: true}
+	t.seen[id] = progressSeen{progressReply: p, at: time.Now(), up: up, ok: err == nil}
 }
 
 func (t *progressTable) get(id watchlist.NodeID) progressSeen {
@@ -228,6 +234,8 @@ type MemberStatus struct {
 	// Fetched is how much of the whole state it had fetched by then, in percent, 0 when
 	// it fetched none.
 	Fetched int `json:"fetched_percent,omitempty"`
+	// Repairing: another member said that its raft log is set aside. It is not Reachable then.
+	Repairing bool `json:"repairing,omitempty"`
 }
 
 // Status reports from memory; it asks no other node. What it says of others is
@@ -305,7 +313,7 @@ func (n *Node) memberStatus(m watchlist.Member, voting bool, commit uint64) Memb
 		return out
 	}
 	p := n.progress.get(m.ID)
-	out := MemberStatus{Member: m, Voting: voting, Reachable: p.ok, SeenMillis: -1, ListAge: -1, AppliedIndex: p.Applied, StateHash: p.StateHash, Calibration: p.Calibration, Disk: p.Disk, Version: p.Version, Reader: p.Reader, Provisional: p.Provisional, Horizon: p.Horizon, Fetched: p.Fetched}
+	out := MemberStatus{Member: m, Voting: voting, Reachable: p.ok, SeenMillis: -1, ListAge: -1, AppliedIndex: p.Applied, StateHash: p.StateHash, Calibration: p.Calibration, Disk: p.Disk, Version: p.Version, Reader: p.Reader, Provisional: p.Provisional, Horizon: p.Horizon, Fetched: p.Fetched, Repairing: p.Repairing}
 	if !p.at.IsZero() {
 		out.SeenMillis = time.Since(p.at).Milliseconds()
 		out.Lag = n.lag(p.Applied, commit)

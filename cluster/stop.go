@@ -74,7 +74,7 @@ func (n *Node) close() error {
 		errs = append(errs, n.audit.Close())
 	}
 	if n.rep != nil {
-		errs = append(errs, n.rep.stop())
+		errs = append(errs, n.rep.stop(), n.leaveRegistry())
 	}
 	if n.disk != nil {
 		n.disk.Close()

@@ -18,13 +18,13 @@ import (
 
 // Paths names the parts of a data folder.
 type Paths struct {
-	Root, Identity, Keys, Raft, Registry, Blobs, Audit, AuditBefore, Provisional, Transfer, Lock string
+	Root, Identity, Keys, Raft, Registry, Blobs, Audit, AuditBefore, Provisional, Transfer, Damaged, Lock string
 }
 
 // PathsOf names the parts of the data folder dir.
 func PathsOf(dir string) Paths {
 	l := layout(dir)
-	return Paths{Root: dir, Identity: l.identity(), Keys: l.keys(), Raft: l.raft(), Registry: l.registry(), Blobs: l.blobs(), Audit: l.audit(), AuditBefore: l.auditBefore(), Provisional: l.provisional(), Transfer: l.transfer(), Lock: l.lock()}
+	return Paths{Root: dir, Identity: l.identity(), Keys: l.keys(), Raft: l.raft(), Registry: l.registry(), Blobs: l.blobs(), Audit: l.audit(), AuditBefore: l.auditBefore(), Provisional: l.provisional(), Transfer: l.transfer(), Damaged: l.damaged(), Lock: l.lock()}
 }
 
 // KeyFiles gives the two key files of a data folder: the ones given, or where they

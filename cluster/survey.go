@@ -22,10 +22,17 @@ type logEnd struct {
 	Index  uint64           `cbor:"1,keyasint"`
 	Term   uint64           `cbor:"2,keyasint"`
 	Leader watchlist.NodeID `cbor:"3,keyasint,omitempty"`
+	// Repairing: the node has no log and no vote; Index and Term are those of its registry.
+	Repairing bool `cbor:"4,keyasint,omitempty"`
 }
 
 // serveLogEnd answers a member that is being recovered.
 func (n *Node) serveLogEnd(w http.ResponseWriter, _ *http.Request) {
+	if n.repairing.Load() {
+		index, term, _ := n.rep.reg.Position()
+		reply(w, logEnd{Index: index, Term: term, Repairing: true}, nil)
+		return
+	}
 	var last raft.Log
 	index := n.rep.raft.LastIndex()
 	if index > 0 {

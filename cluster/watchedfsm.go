@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"errors"
 	"io"
 	"log/slog"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/fsm"
+	"vigie/cluster/registry"
 )
 
 // watchedFSM times what raft asks of the state machine.
@@ -15,6 +17,7 @@ type watchedFSM struct {
 	*fsm.FSM
 	tel *telemetry
 	log *slog.Logger
+	dir layout
 }
 
 var _ raft.BatchingFSM = watchedFSM{}
@@ -24,7 +27,7 @@ func (rc replicaConfig) watched(f *fsm.FSM) raft.BatchingFSM {
 	if rc.tel == nil {
 		return f
 	}
-	return watchedFSM{f, rc.tel, rc.logger}
+	return watchedFSM{f, rc.tel, rc.logger, rc.dir}
 }
 
 // Apply implements raft.FSM.
@@ -32,11 +35,27 @@ func (w watchedFSM) Apply(l *raft.Log) any { return w.ApplyBatch([]*raft.Log{l})
 
 // ApplyBatch implements raft.BatchingFSM.
 func (w watchedFSM) ApplyBatch(logs []*raft.Log) []any {
+	defer w.lastWords()
 	begin := time.Now()
 	answers := w.FSM.ApplyBatch(logs)
 	w.tel.apply.took(time.Since(begin))
 	w.tel.entries.Add(uint64(len(logs)))
 	return answers
+}
+
+// lastWords sets the registry aside when the state machine ends the process over a damaged
+// record: every later start would come to the same command, and end there too.
+func (w watchedFSM) lastWords() {
+	v := recover()
+	if v == nil {
+		return
+	}
+	if err, _ := v.(error); errors.Is(err, registry.ErrCorrupt) {
+		if err := w.dir.setAside(w.dir.registry()); err != nil {
+			w.log.Error("the damaged registry could not be set aside", "error", err)
+		}
+	}
+	panic(v)
 }
 
 // Snapshot implements raft.FSM.

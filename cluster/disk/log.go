@@ -293,13 +293,13 @@ func (l *Log) GetLog(index uint64, out *raft.Log) error {
 		err = fmt.Errorf("entry %d: %w: %w", index, ErrCorrupt, err)
 	}
 	if errors.Is(err, ErrCorrupt) {
-		l.m.Damage("log", "the raft log is damaged: "+wayBack)
+		l.m.Damage(PartLog, "the raft log is damaged; a snapshot takes its place, or the other nodes' state at the next start. Check the disk")
 	}
 	return err //nolint:wrapcheck // raft compares with ErrLogNotFound
 }
 
-// wayBack is for a node whose log can't be trusted any more.
-const wayBack = "take this node out ('vigie cluster remove' on another one), move what its data folder holds elsewhere, since its audit log is there alone, and join it again"
+// PartLog is the part that a Log tells its Monitor of when an entry is damaged.
+const PartLog = "log"
 
 // IsMonotonic implements raft.MonotonicLogStore.
 func (l *Log) IsMonotonic() bool { return true }

@@ -104,6 +104,9 @@ func Run(ctx context.Context, opt Options) (rep *Report, err error) {
 
 // log checks the raft log and what depends on it.
 func (c *checker) log(ctx context.Context) error {
+	if cluster.LogSetAside(c.opt.Dir) {
+		return nil // the repair puts a snapshot in place of whatever is there
+	}
 	if !exists(c.paths.Raft) {
 		if c.reg != nil && c.reg.State.Index > 0 {
 			c.rep.Add(LogShort, "raft", 0, "the folder is missing")

@@ -18,6 +18,7 @@ const (
 	IdentityForeign Code = "identity-foreign"
 	Leftover        Code = "leftover"
 	StrangeFile     Code = "strange-file"
+	SetAside        Code = "set-aside"
 
 	LogMeta     Code = "log-meta"
 	LogSegment  Code = "log-segment"
@@ -74,7 +75,8 @@ type kind struct {
 
 const (
 	doReplace  = "Keep a copy of the folder: its audit log is nowhere else. If other voters are healthy: remove this node ('vigie cluster remove'), empty the folder and join again. Else save what a sound registry holds ('vigie backup') and restore that, or an earlier backup. Check the disk (smartctl, kernel log)."
-	doAnew     = "If nothing is found in the raft log and the snapshots, move registry.db away and start the node: it makes it anew from them. Else: " + doReplace
+	doAnew     = "Start the node: it makes the registry anew from snapshot and log when it comes across the damage, five minutes later at most. If it refuses to start: " + doReplace
+	doRepair   = "Start the node: where there are other voters it sets a log aside that it can't trust, and gets their state. If it refuses to start, or this finding stays: " + doReplace
 	doNothing  = ""
 	doSnapshot = "Leave it where it is and start the node: some minutes later it has made a new snapshot and removed this one. A node that lacks the log before it can't catch up from here until then. If this one can't do without it, it refuses to start and says what to do. Check the disk."
 )
@@ -88,14 +90,15 @@ var catalogue = map[Code]kind{
 	IdentityForeign: {Damage, "The identity is not of the cluster or member that the registry knows: parts of two folders were mixed.", doReplace},
 	Leftover:        {Note, "What a crash or an interrupted step left; the node removes it or takes it up at its next start.", doNothing},
 	StrangeFile:     {Note, "A file that vigie does not make.", "Look at what it is; nothing reads it."},
+	SetAside:        {Damage, "The node has found this damaged, and has not finished making it anew.", "Start the node, and have the other voters run: it goes on by itself, and deletes this in the end. Check the disk."},
 
-	LogMeta:      {Damage, "The list of log files (wal-meta.db) is damaged.", doReplace},
-	LogSegment:   {Damage, "A file of the raft log is missing or damaged. The node may start all the same, without the entries behind the damage, and it may have acknowledged those.", doReplace},
-	LogGap:       {Damage, "Raft indexes are missing between two log files, or between snapshot and log.", doReplace},
-	LogEntry:     {Damage, "A log entry has a sound checksum and a content that can't be: wrong index, falling term, or no raft entry.", doReplace},
+	LogMeta:      {Damage, "The list of log files (wal-meta.db) is damaged.", doRepair},
+	LogSegment:   {Damage, "A file of the raft log is missing or damaged. The node may start all the same, without the entries behind the damage, and it may have acknowledged those.", doRepair},
+	LogGap:       {Damage, "Raft indexes are missing between two log files, or between snapshot and log.", doRepair},
+	LogEntry:     {Damage, "A log entry has a sound checksum and a content that can't be: wrong index, falling term, or no raft entry.", doRepair},
 	LogCommand:   {Damage, "A command in the log does not open or decode: the node would stop at it.", doReplace},
 	LogNewer:     {Damage, "The log holds a command of a newer release: this one would stop at it.", "Run the release that wrote it; check the folder with that release."},
-	LogShort:     {Damage, "The log and the snapshots end before what the node has acknowledged or the registry has applied: entries are gone from the log. The node refuses to start, since it would vote without them.", doReplace},
+	LogShort:     {Damage, "The log and the snapshots end before what the node has acknowledged or the registry has applied: entries are gone from the log. The node must not vote without them.", doRepair},
 	LogBit:       {Note, "A bit of the raft log has changed where no entry lies: all entries are as they were stored, and the node reads them.", "Check the disk (smartctl, kernel log)."},
 	LogTorn:      {Note, "Bytes behind the last whole batch of the log: a write that was cut by a crash before it was acknowledged.", doNothing},
 	VoteDamaged:  {Damage, "The node's term or vote is damaged or lies behind its log: it could vote twice in one term.", doReplace},

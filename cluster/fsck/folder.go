@@ -60,9 +60,13 @@ func (c *checker) folder(context.Context) error {
 		return err
 	}
 	p := c.paths
-	known := append([]string{p.Identity, p.Keys, p.Raft, p.Registry, p.Blobs, p.Audit, p.AuditBefore, p.Provisional, p.Transfer, p.Lock}, filepath.Join(p.Root, "lost+found"))
+	known := append([]string{p.Identity, p.Keys, p.Raft, p.Registry, p.Blobs, p.Audit, p.AuditBefore, p.Provisional, p.Transfer, p.Damaged, p.Lock}, filepath.Join(p.Root, "lost+found"))
 	for _, name := range disk.Files() {
 		known = append(known, filepath.Join(p.Root, name))
+	}
+	aside, _ := os.ReadDir(p.Damaged) // as a rule there is none
+	for _, e := range aside {
+		c.rep.Add(SetAside, c.rel(filepath.Join(p.Damaged, e.Name())), 0, "")
 	}
 	for _, e := range list {
 		path := filepath.Join(c.opt.Dir, e.Name())

@@ -92,7 +92,24 @@ type server struct {
 	listener  net.Listener
 }
 
-// serve runs a node until ctx ends.
+// errRemake ends a run of a node that makes its registry anew in the next one.
+var errRemake = errors.New("the registry is made anew")
+
+// serve runs a node until ctx ends, and from the beginning again when it repairs itself: the
+// indexes must not keep anything of what was damaged.
+func (p *program) serve(ctx context.Context, c *config.Config) error {
+	for {
+		err := p.serveOnce(ctx, c)
+		if !errors.Is(err, cluster.ErrSetAside) && err != errRemake { //nolint:errorlint // not if the stop failed too
+			return err
+		}
+		if ctx.Err() != nil {
+			return nil
+		}
+	}
+}
+
+// serveOnce is one run of a node.
 //
 // Start order: face engine (a missing model stops us before anything is
 // touched), derived indexes, cluster node (it fills the indexes from the
@@ -100,7 +117,9 @@ type server struct {
 // arrives before it can be answered. Stop order is the reverse: the REST server
 // finishes what is in flight while all that it needs still runs, then the node
 // hands over leadership and closes, then indexes and engine.
-func (p *program) serve(ctx context.Context, c *config.Config) (err error) {
+func (p *program) serveOnce(life context.Context, c *config.Config) (err error) {
+	ctx, end := context.WithCancelCause(life)
+	defer end(nil)
 	s := &server{conf: c, log: p.logger(c.Log), metrics: prometheus.NewRegistry()}
 	s.metrics.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	calmCollector(ctx)
@@ -112,6 +131,9 @@ func (p *program) serve(ctx context.Context, c *config.Config) (err error) {
 		}
 		if err == nil {
 			s.log.Info("stopped")
+			if errors.Is(context.Cause(ctx), errRemake) {
+				err = errRemake
+			}
 		}
 	}()
 	for _, step := range []func(context.Context) (func() error, error){s.openEngine, s.openIndexes, s.openNode, s.openMatcher, s.openErrands, s.openAPI, s.openMetrics, s.openPartners} {
@@ -127,7 +149,14 @@ func (p *program) serve(ctx context.Context, c *config.Config) (err error) {
 	s.log.Info("ready", "api", s.listener.Addr().String(), "cluster", s.node.Addr(), "node", string(s.node.ID()), "version", readBuild().Version, "console", "https://"+s.conf.Advertise.API+"/")
 	// Status takes every lock that a node's loops hold: a node that is stuck is silent.
 	stopping := notifyReady(ctx, func() bool { return s.node.Status().State != "" }, s.log)
-	context.AfterFunc(ctx, stopping)
+	go func() {
+		select {
+		case <-s.node.Remake():
+			end(errRemake)
+		case <-ctx.Done():
+			stopping()
+		}
+	}()
 	return s.api.Serve(ctx, feedserve.Cap(s.listener, maxClients, maxClientsPerHost))
 }
 
@@ -205,7 +234,9 @@ func (s *server) openNode(ctx context.Context) (func() error, error) {
 		Version: readBuild().Version, OnBlobs: s.setFiles, Calibration: s.spaces.Used,
 		Retention: c.Retention.Ended.Std(), Traces: c.Retention.Traces.Std(), Forget: s.forget, AuditKept: c.Retention.Audit.Std(),
 	}, indexes)
-	if errors.Is(err, cluster.ErrNoIdentity) {
+	if errors.Is(err, cluster.ErrSetAside) {
+		return nil, err
+	} else if errors.Is(err, cluster.ErrNoIdentity) {
 		return nil, withHint(err, "Begin with 'vigie init' (new cluster) or 'vigie join' (one more node).")
 	} else if errors.Is(err, cluster.ErrOlderRelease) {
 		return nil, withHint(err, "'vigie cluster members' on another node shows the releases. There is no way back to an older one but a backup from before the upgrade.")

@@ -1,0 +1,25 @@
+package clustertest
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+)
+
+// Repaired waits until nothing that a node has found damaged lies aside in its folder any more.
+func (c *Cluster) Repaired(ctx context.Context, i int) error {
+	tick := time.NewTicker(20 * time.Millisecond)
+	defer tick.Stop()
+	for {
+		if _, err := os.Lstat(filepath.Join(c.Dir(i), "data", "damaged")); os.IsNotExist(err) {
+			return nil
+		}
+		select {
+		case <-ctx.Done():
+			return fmt.Errorf("%s does not repair itself: %w", c.Name(i), ctx.Err())
+		case <-tick.C:
+		}
+	}
+}

@@ -1,0 +1,174 @@
+package cluster
+
+import (
+	"errors"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"vigie/cluster/disk"
+	"vigie/watchlist"
+)
+
+// startDamaged starts a node that must find damage first.
+func (n *testNode) startDamaged() {
+	n.c.t.Helper()
+	if err := n.tryStart(); !errors.Is(err, ErrSetAside) {
+		n.c.t.Fatalf("a start with damage: %v, want ErrSetAside", err)
+	}
+	n.start()
+}
+
+// waitRepaired waits until nothing lies aside any more, and the node may stand for election.
+func (n *testNode) waitRepaired() {
+	n.c.t.Helper()
+	n.c.eventually("the node does not repair itself", func() bool {
+		_, err := os.Stat(layout(n.dir).damaged())
+		return os.IsNotExist(err) && n.node.veto.vote() == nil
+	})
+}
+
+// TestLogIsRepaired: a node with a flipped bit in its log gets the state of the others, and is a
+// voter like before.
+func TestLogIsRepaired(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, 3, nil)
+	bad := c.leader()
+	bad.putAll(0, 20)
+	bad.stop()
+	damage(t, one(t, bad, "raft/*.wal"))
+	c.leader().putAll(20, 150) // more than a leader sends at once
+	bad.startDamaged()
+	bad.waitRepaired()
+	c.leader().mustPut(150)
+	c.sameState()
+	c.transferTo(bad).mustPut(151)
+	c.followers()[0].stop()
+	bad.mustPut(152)
+	bad.stop()
+	bad.start()
+	c.sameState()
+}
+
+// TestLostLogHasNoVote: a write is on the leader and on a node that then loses its log. With that
+// node's vote the third would lead, and the write be gone.
+func TestLostLogHasNoVote(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, 3, nil)
+	leader, f := c.split()
+	lags, loses := f[0], f[1]
+	lags.stop()
+	leader.mustPut(50)
+	loses.waitEntry(50)
+	leader.stop()
+	loses.stop()
+	if err := os.RemoveAll(layout(loses.dir).raft()); err != nil {
+		t.Fatal(err)
+	}
+	loses.startDamaged()
+	lags.start()
+	for end := time.Now().Add(8 * lags.node.timing.election); time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
+		if lags.node.leads() {
+			t.Fatal("a node that lacks an acknowledged write was elected")
+		}
+	}
+	if _, err := loses.node.Registry().Entry(testEntry(50).ID); err != nil {
+		t.Errorf("the node does not answer from the list that it has: %v", err)
+	}
+	if d := loses.node.Disk(); d.State != disk.Corrupt || !strings.Contains(d.Problem, "set aside") {
+		t.Errorf("it says of its disk: %+v", d)
+	}
+	if err := lags.node.post(ctxFor(t), loses.node.ID(), pathTerm, struct{}{}, &termReply{}); !errors.Is(err, errRefused) {
+		t.Errorf("asked for the term that it has forgotten: %v", err)
+	}
+	c.eventually("it counts for the quorum", func() bool {
+		q := lags.node.Status().Quorum
+		return q.Answering == 1 && strings.Contains(q.Advice, ErrRepairing.Error())
+	})
+	// No recovery may pass over what only its registry holds.
+	lags.stop()
+	if _, _, err := lags.recover("test", ""); err == nil || !strings.Contains(err.Error(), "vigie backup") {
+		t.Errorf("recovering the node that lags: %v", err)
+	}
+	loses.stop()
+	loses.refuses("without its log", ErrRepairing)
+
+	loses.start()
+	lags.start()
+	leader.start()
+	loses.waitRepaired()
+	lags.waitEntry(50)
+	c.sameState()
+}
+
+// TestRepairAfterRecovery: of two voters none is a majority. The sound one carries on alone, and
+// the other finds its way back.
+func TestRepairAfterRecovery(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, 2, nil)
+	c.leader().putAll(0, 20)
+	c.sameState()
+	sound, bad := c.nodes[0], c.nodes[1]
+	c.stopAll()
+	damage(t, one(t, bad, "raft/*.wal"))
+	bad.startDamaged()
+	plan, _, err := sound.recover("test", "")
+	if err != nil || len(plan.Members) != 1 || !plan.Members[0].Stays {
+		t.Fatalf("%+v, %v", plan, err)
+	}
+	if _, done, err := sound.recover("test", plan.Words()); !done {
+		t.Fatal(err)
+	}
+	sound.start()
+	bad.waitRepaired()
+	c.waitVoters(2)
+	bad.mustPut(20)
+	c.sameState()
+}
+
+// TestLoneNodeKeepsItsLog: with nobody to ask, a damaged log stays where it is.
+func TestLoneNodeKeepsItsLog(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, 1, nil)
+	n := c.nodes[0]
+	n.putAll(0, 20)
+	c.join(watchlist.NodeNonvoter)
+	n.stop()
+	damage(t, one(t, n, "raft/*.wal"))
+	if err := n.tryStart(); errors.Is(err, ErrSetAside) || RejoinAdvice(err) == "" || LogSetAside(n.dir) {
+		t.Fatalf("the only voter, with a damaged log: %v", err)
+	}
+}
+
+func TestBehindBase(t *testing.T) {
+	t.Parallel()
+	l, err := newRaftLog(raft.NewInmemStore())
+	if err != nil {
+		t.Fatal(err)
+	}
+	l.setBase(100, 5)
+	type sent struct{ prev, prevTerm, entries, commit uint64 }
+	for name, x := range map[string]struct {
+		prev, entries, term uint64
+		want                sent
+	}{
+		"all held":               {50, 10, 5, sent{100, 5, 0, 0}},
+		"up to the snapshot":     {90, 10, 5, sent{100, 5, 0, 0}},
+		"across it":              {90, 14, 5, sent{100, 5, 4, 200}},
+		"across it, other terms": {90, 14, 6, sent{100, 6, 4, 200}}, // which raft refuses
+		"before it, later terms": {50, 10, 6, sent{50, 6, 10, 200}},
+		"behind it":              {100, 3, 5, sent{100, 5, 3, 200}},
+	} {
+		req := &raft.AppendEntriesRequest{Term: 6, PrevLogEntry: x.prev, PrevLogTerm: x.term, LeaderCommitIndex: 200}
+		for i := range x.entries {
+			req.Entries = append(req.Entries, &raft.Log{Index: x.prev + 1 + i, Term: x.term})
+		}
+		r := l.behindBase(req)
+		if got := (sent{r.PrevLogEntry, r.PrevLogTerm, uint64(len(r.Entries)), r.LeaderCommitIndex}); got != x.want {
+			t.Errorf("%s: %+v, want %+v", name, got, x.want)
+		}
+	}
+}
