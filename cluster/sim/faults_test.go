@@ -48,6 +48,8 @@ func (c *simulation) strike(e event) {
 		m.start()
 	case tornWrite:
 		c.tornWrite(e, m)
+	case rot:
+		c.rot(e, m)
 	case restart:
 		m.stop()
 		time.Sleep(e.For)

@@ -34,6 +34,8 @@ type member struct {
 	skew atomic.Int64
 	// back is how far the wall clock was ever set back.
 	back atomic.Int64
+	// rotten tells that the next start finds no files of the log.
+	rotten atomic.Bool
 	// wanted tells that the node is to run; removed that it has left for good.
 	wanted, removed bool
 
@@ -81,6 +83,10 @@ func (m *member) open() {
 		m.c.history.violated("node %d: its files can't be written: %v", m.i, err)
 		return
 	}
+	rotten := m.rotten.Load()
+	if rotten {
+		m.disk.loseFiles()
+	}
 	r := &run{disk: m.disk, over: make(chan struct{}), gone: make(chan struct{})}
 	r.shadow = newShadow(rand.New(rand.NewPCG(m.rng.Uint64(), 1)), m.c.plan.SlowIndex, func(index uint64, hash string) {
 		m.c.history.moved(m.i, index, hash)
@@ -106,6 +112,9 @@ func (m *member) open() {
 	if err != nil {
 		m.startFailed(r, err)
 		return
+	}
+	if rotten {
+		m.rotten.Store(false) // the log was empty
 	}
 	r.node = node
 	r.shadow.reg.Store(node.Registry())
@@ -133,6 +142,10 @@ func calm(p cluster.Profile) disks.Limits {
 func (m *member) startFailed(r *run, err error) {
 	if r.port != nil {
 		r.port.cutOff(errReset)
+	}
+	if errors.Is(err, cluster.ErrSetAside) {
+		m.setAside(err)
+		return
 	}
 	image := r.disk.left()
 	if image == nil && (errors.Is(err, errIO) || errors.Is(err, errFull)) {

@@ -16,6 +16,7 @@ type total struct {
 	CPUSeconds   float64 `json:"wall_seconds_of_seeds"`
 	Faults       int     `json:"faults"`
 	Crashes      int     `json:"crashes"`
+	Repairs      int     `json:"repairs"`
 	Starts       int     `json:"starts"`
 	Acked        int     `json:"acked"`
 	AckedLost    int     `json:"acked_lost"`
@@ -41,6 +42,7 @@ func (s *total) add(r *result) {
 	s.CPUSeconds += float64(r.WallMs) / 1000
 	s.Faults += r.Faults
 	s.Crashes += r.Crashes
+	s.Repairs += r.Repairs
 	s.Starts += r.Starts
 	s.Acked += r.Acked
 	s.AckedLost += r.AckedLost
@@ -63,8 +65,8 @@ func (s *total) add(r *result) {
 
 // String sums up for people.
 func (s *total) String() string {
-	return fmt.Sprintf("%d seeds, %.1f cluster-hours, %d faults, %d crashes: %d writes acknowledged, %d lost; %d linearizable reads; %d of %d matches unavailable; %d hashes compared, %d differ; %d violations",
-		s.Runs, s.ClusterHours, s.Faults, s.Crashes, s.Acked, s.AckedLost, s.Reads, s.Unavailable, s.Matches, s.Hashes, s.Mismatches, s.Violations)
+	return fmt.Sprintf("%d seeds, %.1f cluster-hours, %d faults, %d crashes, %d logs lost: %d writes acknowledged, %d lost; %d linearizable reads; %d of %d matches unavailable; %d hashes compared, %d differ; %d violations",
+		s.Runs, s.ClusterHours, s.Faults, s.Crashes, s.Repairs, s.Acked, s.AckedLost, s.Reads, s.Unavailable, s.Matches, s.Hashes, s.Mismatches, s.Violations)
 }
 
 // bugsFile is where the mutation gate leaves its table, below the repository.
@@ -122,8 +124,8 @@ func report(m benchmarks.Machine, s *total) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "## The cluster in simulation\n\n`make sim`, commit %s, %s, %d cores (shared, load %s before), %s.\n\n", m.Commit, m.CPU, m.Cores, m.LoadAvg, m.Date)
 	fmt.Fprintf(&b, "Whole nodes (state machine, raft, raft's log format, snapshots, forwarding, reads) in virtual time, over a network and a disk in memory that fail by the seed's schedule (`cluster/sim/DESIGN.md`). No processes, sockets, TLS or real disks: `make chaos` has those.\n\n")
-	fmt.Fprintf(&b, "| | |\n|---|---:|\n| seeds | %d |\n| virtual cluster-hours | %.1f |\n| faults, of them crashes | %d, %d |\n| writes acknowledged | %d |\n| **acknowledged writes lost** | **%d** |\n| writes of unknown outcome, refused for certain | %d, %d |\n| linearizable reads | %d |\n| histories of one entry found linearizable, undecided | %d, %d |\n| **violations** | **%d** |\n| state hashes compared | %d |\n| **hash mismatches** | **%d** |\n| matches on living nodes | %d |\n| **matches unavailable, unstamped** | **%d, %d** |\n",
-		s.Runs, s.ClusterHours, s.Faults, s.Crashes, s.Acked, s.AckedLost, s.Unknown, s.Refused, s.Reads, s.Histories, s.Undecided,
+	fmt.Fprintf(&b, "| | |\n|---|---:|\n| seeds | %d |\n| virtual cluster-hours | %.1f |\n| faults, of them crashes, and raft logs lost and repaired | %d, %d, %d |\n| writes acknowledged | %d |\n| **acknowledged writes lost** | **%d** |\n| writes of unknown outcome, refused for certain | %d, %d |\n| linearizable reads | %d |\n| histories of one entry found linearizable, undecided | %d, %d |\n| **violations** | **%d** |\n| state hashes compared | %d |\n| **hash mismatches** | **%d** |\n| matches on living nodes | %d |\n| **matches unavailable, unstamped** | **%d, %d** |\n",
+		s.Runs, s.ClusterHours, s.Faults, s.Crashes, s.Repairs, s.Acked, s.AckedLost, s.Unknown, s.Refused, s.Reads, s.Histories, s.Undecided,
 		s.Violations, s.Hashes, s.Mismatches, s.Matches, s.Unavailable, s.Unstamped)
 	if len(g.Bugs) > 0 {
 		fmt.Fprintf(&b, "\nMutation gate (`make sim-bugs`, commit %s, %s): %d of %d planted bugs caught, each within 2 minutes.\n\n%s", g.Commit, g.Date, g.Caught, len(g.Bugs), g.table())

@@ -99,7 +99,7 @@ func TestSameSeedSameSchedule(t *testing.T) {
 	}
 	for _, k := range []kind{
 		isolate, split, oneWay, deaf, mute, slowLinks, lossy, crash, tornWrite, powerCut, restart, clockJump,
-		diskError, diskFull, slowDisk, transfer, join, remove,
+		diskError, diskFull, slowDisk, transfer, join, remove, rot,
 	} {
 		if kinds[k] == 0 {
 			t.Errorf("no schedule has %s", k)

@@ -37,6 +37,8 @@ type result struct {
 	Faults  int `json:"faults"`
 	Starts  int `json:"starts"`
 	Crashes int `json:"crashes"`
+	// Repairs counts the logs that were lost and set aside.
+	Repairs int `json:"repairs"`
 	// Hashes counts state hashes that were compared, Histories those of entries
 	// that porcupine found right, Undecided those that it gave up on.
 	Hashes    int `json:"hashes"`

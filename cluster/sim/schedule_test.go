@@ -66,6 +66,7 @@ const (
 	transfer  kind = "transfer"   // leadership is given away
 	join      kind = "join"       // the A-th spare starts
 	remove    kind = "remove"     // A leaves the cluster for good
+	rot       kind = "rot"        // A is killed and loses its raft log
 )
 
 // unit is the time that an election takes under a profile.
@@ -164,6 +165,7 @@ func (s *schedule) plan(r *rand.Rand, u time.Duration, between func(lo, hi time.
 		}
 		s.Events = append(s.Events, e)
 	}
+	s.planRot(u)
 	slices.SortStableFunc(s.Events, func(a, b event) int { return int(a.At - b.At) })
 }
 
