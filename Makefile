@@ -202,8 +202,9 @@ bench-security: build models demo-faces ## stolen disks, falsified audit logs, r
 	var/bench/bench-security -area security-requests -binary bin/vigie -within 10m $(BENCH)
 	var/bench/bench-security -area security-images -binary bin/vigie -within 20m $(BENCH)
 
-chaos: build ## break three real nodes 120 times under load; benchmarks/out/chaos.json (root; CHAOS="-rounds 1700 -nodes 5")
-	$(GO) run ./benchmarks/cmd/chaos -binary bin/vigie -results benchmarks/RESULTS.md $(CHAOS)
+chaos: build ## break clusters of three and five real nodes 1,788 times under load; benchmarks/out/chaos.json (root; CHAOS="-clusters 1" is shorter)
+	CGO_ENABLED=0 $(GO) build -trimpath -tags 'nodlib plantedbugs' -o var/bench/vigie-planted ./cmd/vigie
+	$(GO) run ./benchmarks/cmd/chaos -binary bin/vigie -planted var/bench/vigie-planted -results benchmarks/RESULTS.md $(CHAOS)
 
 SEEDS ?= 10000
 SIM := CGO_ENABLED=0 VIGIE_SIM_LOG=var/sim/seeds.jsonl VIGIE_SIM_SEED=$(SEED) VIGIE_SIM_TIMES=$(TIMES) $(GO) test -tags nodlib -count=1 -timeout 0 -v

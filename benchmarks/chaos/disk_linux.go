@@ -12,9 +12,6 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// diskSize is what each node has.
-const diskSize = 192 << 20
-
 // smallDisk is a file system of its own for a node.
 type smallDisk struct {
 	path string

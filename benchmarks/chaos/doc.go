@@ -19,8 +19,7 @@
 // syncs are made to fail: it can't record them then, and refuses.
 //
 // What it does not do: the registry's file is not damaged.
-// No bug is planted, so PlantedBugsCaught is 0 of 0; that the check finds a loss is
-// shown by TestCheckFindsWhatIsMissing alone.
+// Hunt shows that the checks can fail.
 //
 // It needs the right to mount (root), mkfs.ext4 and loop devices for power cuts,
 // strace for failing syncs, ip, tc and nsenter for broken links, and says what it leaves

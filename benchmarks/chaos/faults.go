@@ -5,15 +5,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"syscall"
 	"time"
+
+	"vigie/cluster/disk"
 )
 
 // kind is one kind of fault; do makes it, ends it, and has all nodes run again. share is
-// how many of 17 rounds it has, after each kind had one: 1700 rounds make the 500 kills,
+// how many of 17 rounds it has, after each kind had one: twelve times 149 rounds make the 500 kills,
 // 300 power cuts, 100 full disks and 100 flipped bits that the cluster is to survive.
 type kind struct {
 	name  string
@@ -112,10 +115,22 @@ func fill(ctx context.Context, r *run, list ...int) error {
 	return errors.Join(errs...)
 }
 
+// diskSize is what each node has.
+const diskSize = 192 << 20
+
 func ballast(path string) error {
 	f, err := os.Create(path)
 	if err != nil {
 		return fmt.Errorf("filling a disk: %w", err)
+	}
+	// Most of it is only set aside: to write it would take seconds.
+	const step = 4 << 20
+	held := int64(0)
+	for held < diskSize && disk.Preallocate(f, held+step) == nil {
+		held += step
+	}
+	if _, err := f.Seek(held, io.SeekStart); err != nil {
+		return errors.Join(fmt.Errorf("filling a disk: %w", err), f.Close())
 	}
 	for _, size := range []int{1 << 20, 4 << 10} {
 		for err == nil {
@@ -129,9 +144,8 @@ func ballast(path string) error {
 	return f.Close() //nolint:wrapcheck // nothing to add
 }
 
-// bitFlip kills a node, flips a bit of its raft log and starts it. It must refuse,
-// or agree with the others. The bit is turned back when it refused: it has done
-// nothing since.
+// bitFlip kills a node, flips a bit of its raft log and starts it. It must come to agree
+// with the others by itself.
 func bitFlip(ctx context.Context, r *run, node int) error {
 	r.traffic.down(node)
 	r.c.Kill9(node)
@@ -152,22 +166,24 @@ func bitFlip(ctx context.Context, r *run, node int) error {
 	if err := flip(path, at, good[at]^1<<r.rnd.IntN(8)); err != nil {
 		return err
 	}
-	short, cancel := context.WithTimeout(ctx, settleTime)
-	err = r.c.Restart(short, node)
-	cancel()
-	if err == nil {
-		r.res.FlipsHarmless++
-		r.traffic.up(node)
-		return nil
-	}
-	if r.c.Running(node) {
-		return fmt.Errorf("a node with a flipped bit neither refused nor became ready: %w", err)
-	}
-	r.res.FlipsRefused++
-	if err := flip(path, at, good[at]); err != nil {
+	before := r.setAside(node)
+	if err := r.restart(ctx, node); err != nil {
 		return err
 	}
-	return r.restart(ctx, node)
+	if r.setAside(node) == before {
+		r.res.FlipsHarmless++
+		return nil
+	}
+	r.res.FlipsRepaired++
+	ctx, cancel := context.WithTimeout(ctx, settleTime)
+	defer cancel()
+	return r.c.Repaired(ctx, node) //nolint:wrapcheck // it says which
+}
+
+// setAside counts how often a node has told its log of damage that it sets aside.
+func (r *run) setAside(node int) int {
+	log, _ := os.ReadFile(r.c.LogFile(node)) // it has run
+	return bytes.Count(log, []byte("disk_set_aside"))
 }
 
 func flip(path string, at int64, b byte) error {

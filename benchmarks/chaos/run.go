@@ -24,12 +24,17 @@ type Options struct {
 	Seed   uint64
 	// Say, when not nil, is told each round in one line.
 	Say func(string)
+	// only names the one kind of fault that is made, "" for all.
+	only string
 }
 
 // Result is what a Run found. Counts are of the whole run.
 type Result struct {
-	Seed  uint64 `json:"seed"`
-	Nodes int    `json:"nodes"`
+	Seed uint64 `json:"seed"`
+	// Clusters counts them by their number of nodes; Unfinished those that did not come to their
+	// last check, which whoever adds Results up counts.
+	Clusters   map[int]int `json:"clusters_by_nodes"`
+	Unfinished int         `json:"clusters_unfinished"`
 	// Runs counts the rounds, Kinds them by fault.
 	Runs  int            `json:"runs"`
 	Kinds map[string]int `json:"kinds"`
@@ -48,17 +53,17 @@ type Result struct {
 	// Unstamped counts the answers that did not say which list they saw and how old
 	// it was.
 	Unstamped int `json:"unstamped"`
-	// FlipsRefused counts flipped bits that kept a node from starting, FlipsHarmless
-	// those with which it started and agreed; Died the nodes that ended by
+	// FlipsRepaired counts flipped bits for which a node set its log aside and got the others'
+	// state, FlipsHarmless those with which it went on and agreed; Died the nodes that ended by
 	// themselves under failing syncs and were started again.
-	FlipsRefused  int `json:"flips_refused"`
+	FlipsRepaired int `json:"flips_repaired"`
 	FlipsHarmless int `json:"flips_harmless"`
 	Died          int `json:"died"`
 	// Checked counts the folders that fsck read after a power cut, Damaged those that it
 	// found damage in.
 	Checked int `json:"fsck_checked"`
 	Damaged int `json:"fsck_damaged"`
-	// PlantedBugs and PlantedBugsCaught are 0: none is planted yet.
+	// PlantedBugs and PlantedBugsCaught are those of Hunt.
 	PlantedBugs       int `json:"planted_bugs"`
 	PlantedBugsCaught int `json:"planted_bugs_caught"`
 	// RecoveryMillis is the longest time from the end of a fault to one index and
@@ -68,12 +73,22 @@ type Result struct {
 	Skipped []string `json:"skipped,omitempty"`
 }
 
-// Add counts an earlier run with this one. The seed stays this run's.
+// NewResult is one of nothing yet.
+func NewResult(seed uint64) *Result {
+	return &Result{Seed: seed, Clusters: map[int]int{}, Kinds: map[string]int{}, Unavailable: map[string]int{}}
+}
+
+// Add counts another run with this one. The seed stays this run's.
 func (r *Result) Add(o *Result) {
 	r.Runs, r.Acked, r.AckedLost, r.Violations = r.Runs+o.Runs, r.Acked+o.Acked, r.AckedLost+o.AckedLost, r.Violations+o.Violations
 	r.HashMismatches, r.Searches, r.MatchUnavailable, r.Unstamped = r.HashMismatches+o.HashMismatches, r.Searches+o.Searches, r.MatchUnavailable+o.MatchUnavailable, r.Unstamped+o.Unstamped
-	r.FlipsRefused, r.FlipsHarmless, r.Died, r.Checked, r.Damaged = r.FlipsRefused+o.FlipsRefused, r.FlipsHarmless+o.FlipsHarmless, r.Died+o.Died, r.Checked+o.Checked, r.Damaged+o.Damaged
+	r.FlipsRepaired, r.FlipsHarmless, r.Died, r.Checked, r.Damaged = r.FlipsRepaired+o.FlipsRepaired, r.FlipsHarmless+o.FlipsHarmless, r.Died+o.Died, r.Checked+o.Checked, r.Damaged+o.Damaged
 	r.RecoveryMillis = max(r.RecoveryMillis, o.RecoveryMillis)
+	r.PlantedBugs, r.PlantedBugsCaught = r.PlantedBugs+o.PlantedBugs, r.PlantedBugsCaught+o.PlantedBugsCaught
+	r.Skipped = slices.Compact(slices.Sorted(slices.Values(append(r.Skipped, o.Skipped...))))
+	for k, n := range o.Clusters {
+		r.Clusters[k] += n
+	}
 	for k, n := range o.Kinds {
 		r.Kinds[k] += n
 	}
@@ -111,8 +126,9 @@ func Run(ctx context.Context, opt Options) (_ *Result, err error) {
 	if opt.Nodes == 0 {
 		opt.Nodes = 3
 	}
-	r := &run{opt: opt, rnd: rand.New(rand.NewPCG(opt.Seed, 1)), res: Result{Seed: opt.Seed, Nodes: opt.Nodes, Kinds: map[string]int{}}}
-	kinds := faults()
+	r := &run{opt: opt, rnd: rand.New(rand.NewPCG(opt.Seed, 1)), res: *NewResult(opt.Seed)}
+	r.res.Clusters[opt.Nodes]++
+	kinds := slices.DeleteFunc(faults(), func(k kind) bool { return opt.only != "" && k.name != opt.only })
 	r.disks = make([]*smallDisk, opt.Nodes)
 	for i := range opt.Nodes {
 		d, why, derr := newDisk(filepath.Join(opt.Dir, fmt.Sprintf("node%d", i+1), "data"))
@@ -135,6 +151,9 @@ func Run(ctx context.Context, opt Options) (_ *Result, err error) {
 	defer func() { err = errors.Join(err, r.c.Close()) }()
 	if reason := noStrace(); reason != "" {
 		r.skip(&kinds, strace, "failing syncs: "+reason)
+	}
+	if len(kinds) == 0 {
+		return nil, fmt.Errorf("%w: %v", ErrRights, r.res.Skipped)
 	}
 	r.traffic = startTraffic(ctx, r.c)
 	err = r.rounds(ctx, kinds)

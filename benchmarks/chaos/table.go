@@ -18,7 +18,12 @@ func (r *Result) Table() string {
 		fmt.Fprintf(&b, "| %-34s | %s |\n", name, fmt.Sprintf(format, args...))
 	}
 	line("seed", "%d", r.Seed)
-	line("nodes", "%d", r.Nodes)
+	for _, n := range slices.Sorted(maps.Keys(r.Clusters)) {
+		line(fmt.Sprintf("clusters of %d nodes", n), "%d", r.Clusters[n])
+	}
+	if r.Unfinished > 0 {
+		line("NOT FINISHED", "%d", r.Unfinished)
+	}
 	line("rounds", "%d", r.Runs)
 	for _, k := range slices.Sorted(maps.Keys(r.Kinds)) {
 		line("  "+k, "%d", r.Kinds[k])
@@ -30,7 +35,7 @@ func (r *Result) Table() string {
 	line("searches answered", "%d", r.Searches)
 	line("not answered by a living node", "%d %v", r.MatchUnavailable, r.Unavailable)
 	line("answers without a stamp", "%d", r.Unstamped)
-	line("flipped bits refused at the start", "%d", r.FlipsRefused)
+	line("flipped bits repaired from peers", "%d", r.FlipsRepaired)
 	line("flipped bits without effect", "%d", r.FlipsHarmless)
 	line("nodes that ended under sync errors", "%d", r.Died)
 	line("folders that fsck found damaged", "%d of %d after a power cut", r.Damaged, r.Checked)

@@ -1,3 +1,3 @@
-// Command chaos breaks three real nodes while clients write and search, prints one
+// Command chaos breaks clusters of real nodes while clients write and search, prints one
 // table, and writes chaos.json. See package vigie/benchmarks/chaos.
 package main

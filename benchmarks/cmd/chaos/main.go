@@ -2,17 +2,16 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
-	"io/fs"
 	"os"
 	"os/signal"
 	"path/filepath"
-	"slices"
-	"strings"
+	"sync"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/chaos"
@@ -27,80 +26,86 @@ func main() {
 
 func run() error {
 	binary := flag.String("binary", "bin/vigie", "the vigie executable")
-	rounds := flag.Int("rounds", 120, "how many faults")
-	nodes := flag.Int("nodes", 3, "how many nodes, 3 to 9")
-	seed := flag.Uint64("seed", 1, "draws the faults")
+	planted := flag.String("planted", "", "one that was built with the tag plantedbugs, to see the checks fail; \"\" for none")
+	clusters := flag.Int("clusters", 12, "how many clusters are broken, each a new one")
+	rounds := flag.Int("rounds", 149, "how many faults each gets")
+	nodes := flag.Int("nodes", 0, "how many nodes each has, 3 to 9; 0: every fourth has five, the others three")
+	atOnce := flag.Int("at-once", 2, "how many clusters run side by side")
+	seed := flag.Uint64("seed", 1, "draws the faults of the first cluster; the next ones count on")
 	out := flag.String("out", "benchmarks/out", "folder of chaos.json")
-	more := flag.Bool("more", false, "count the earlier runs of chaos.json too")
 	results := flag.String("results", "", "Markdown file that takes the table, \"\" for none")
 	flag.Parse()
-	path, err := filepath.Abs(*binary)
-	if err != nil {
-		return err
-	}
-	dir, err := os.MkdirTemp("", "vigie-chaos-")
-	if err != nil {
-		return err
-	}
 	ctx, cancel := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer cancel()
-	machine := benchmarks.ThisMachine(time.Now())
-	res, err := chaos.Run(ctx, chaos.Options{Binary: path, Dir: dir, Nodes: *nodes, Rounds: *rounds, Seed: *seed, Say: func(s string) { fmt.Println(s) }})
-	if res != nil {
-		fmt.Print(res.Table())
+	all := &record{Machine: benchmarks.ThisMachine(time.Now()), Result: chaos.NewResult(*seed)}
+	var err error
+	if *planted != "" {
+		err = all.add(ctx, chaos.Hunt, chaos.Options{Binary: *planted, Seed: *seed})
 	}
-	if err != nil {
-		return fmt.Errorf("%w; the nodes' logs are in %s", err, dir)
-	}
-	failed := res.Failed()
-	all := record{Machine: machine, Commits: []string{machine.Commit}, Result: res}
-	if *more {
-		if err := all.addEarlier(filepath.Join(*out, "chaos.json")); err != nil {
-			return err
+	// One that fails ends no other: what those find counts too.
+	var running errgroup.Group
+	running.SetLimit(max(1, *atOnce))
+	for i := range *clusters {
+		opt := chaos.Options{Binary: *binary, Nodes: *nodes, Rounds: *rounds, Seed: *seed + uint64(i)}
+		if opt.Nodes == 0 && i%4 == 1 {
+			opt.Nodes = 5
 		}
+		running.Go(func() error { return all.add(ctx, chaos.Run, opt) })
 	}
-	err = benchmarks.WriteJSON(*out, "chaos", all)
+	err = errors.Join(err, running.Wait())
+	fmt.Print(all.Table())
+	if all.PlantedBugsCaught < all.PlantedBugs {
+		err = errors.Join(err, errors.New("a planted bug was not found"))
+	}
+	err = errors.Join(err, benchmarks.WriteJSON(*out, "chaos", all))
 	if *results != "" {
-		err = errors.Join(err, benchmarks.WriteSection(*results, "chaos", section(&all)))
+		err = errors.Join(err, benchmarks.WriteSection(*results, "chaos", all.section()))
 	}
-	if failed {
-		return errors.Join(err, fmt.Errorf("something was found that must never be; the nodes' logs are in %s", dir))
-	}
-	return errors.Join(err, os.RemoveAll(dir))
+	return err
 }
 
 // record is chaos.json.
 type record struct {
+	mu      sync.Mutex
 	Machine benchmarks.Machine `json:"machine"`
-	// Commits are those that the runs were made of, the last one first.
-	Commits []string `json:"commits"`
 	*chaos.Result
 }
 
-// addEarlier counts what the file holds; there may be none yet.
-func (r *record) addEarlier(path string) error {
-	b, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
+// add runs one cluster and counts what it found. The folder of one that failed is kept.
+func (r *record) add(ctx context.Context, do func(context.Context, chaos.Options) (*chaos.Result, error), opt chaos.Options) (err error) {
+	if err := ctx.Err(); err != nil {
+		return err
 	}
-	var old record
-	if err == nil {
-		err = json.Unmarshal(b, &old)
+	if opt.Binary, err = filepath.Abs(opt.Binary); err != nil {
+		return err
 	}
-	if err != nil || old.Result == nil {
-		return fmt.Errorf("reading the earlier runs: %w", err)
+	if opt.Dir, err = os.MkdirTemp("", "vigie-chaos-"); err != nil {
+		return err
 	}
-	r.Add(old.Result)
-	for _, c := range old.Commits {
-		if !slices.Contains(r.Commits, c) {
-			r.Commits = append(r.Commits, c)
+	opt.Say = func(s string) { fmt.Printf("seed %d: %s\n", opt.Seed, s) }
+	res, err := do(ctx, opt)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if err != nil {
+		r.Unfinished++
+	}
+	if res != nil {
+		r.Add(res)
+		if res.Failed() {
+			err = errors.Join(err, errors.New("something was found that must never be"))
+			fmt.Print(res.Table())
 		}
 	}
-	return nil
+	if err != nil {
+		err = fmt.Errorf("seed %d: %w; the nodes' logs are in %s", opt.Seed, err, opt.Dir)
+		fmt.Println(err)
+		return err
+	}
+	return os.RemoveAll(opt.Dir)
 }
 
 // section is the table with where it was measured.
-func section(all *record) string {
-	m, res := all.Machine, all.Result
-	return fmt.Sprintf("## Faults on real nodes (`make chaos`)\n\n%s, %d cores, %s, %s, commits %s, last %s, load average before %s. %d `vigie serve`, each with an ext4 of 192 MiB and a network namespace of its own, 2 writers, a searcher per node; made-up entries, no photos. Searches of a node are not counted while its process is down, nor while its syncs are made to fail, since it can't record them and refuses.\n\n| what | count |\n|---|---|\n%s", m.CPU, m.Cores, m.OS, m.Go, strings.Join(all.Commits, ", "), m.Date, m.LoadAvg, res.Nodes, res.Table())
+func (r *record) section() string {
+	m := r.Machine
+	return fmt.Sprintf("## Faults on real nodes (`make chaos`)\n\n%s, %d cores, %s, %s, commit %s, %s, load average before %s. Clusters of `vigie serve`, each node with an ext4 of 192 MiB and a network namespace of its own, 2 writers, a searcher per node; made-up entries, no photos. Searches of a node are not counted while its process is down or starts, nor while its syncs are made to fail, since it can't record them and refuses.\n\n| what | count |\n|---|---|\n%s", m.CPU, m.Cores, m.OS, m.Go, m.Commit, m.Date, m.LoadAvg, r.Table())
 }
