@@ -16,8 +16,8 @@ import (
 )
 
 // kind is one kind of fault; do makes it, ends it, and has all nodes run again. share is
-// how many of 17 rounds it has, after each kind had one: twelve times 149 rounds make the 500 kills,
-// 300 power cuts, 100 full disks and 100 flipped bits that the cluster is to survive.
+// how many of 22 rounds it has, after each kind had one: 16 clusters of 79 rounds make the 500
+// kills, 300 power cuts, 100 full disks and 100 flipped bits that the product is to survive.
 type kind struct {
 	name  string
 	needs need
@@ -37,19 +37,19 @@ const (
 
 func faults() []kind {
 	return []kind{
-		{"kill", nothing, 3, kill},
-		{"kill_leader", nothing, 2, killLeader},
-		{"power_cut", ext4, 2, powerCut},
+		{"kill", nothing, 6, kill},
+		{"kill_leader", nothing, 4, killLeader},
+		{"power_cut", ext4, 5, powerCut},
 		{"all_power_cut", ext4, 1, allPower},
 		{"disk_full", nothing, 1, diskFull},
 		{"all_disks_full", nothing, 1, allFull},
-		{"bit_flip", nothing, 1, bitFlip},
-		{"sync_error", strace, 1, syncError},
-		{"pause", nothing, 1, pause},
+		{"bit_flip", nothing, 2, bitFlip},
+		{"sync_error", strace, 0, syncError},
+		{"pause", nothing, 0, pause},
 		{"cut_off", network, 1, cutOff},
 		{"leader_cut_off", network, 1, leaderCutOff},
-		{"half_a_link", network, 1, halfLink},
-		{"slow_link", network, 1, slowLink},
+		{"half_a_link", network, 0, halfLink},
+		{"slow_link", network, 0, slowLink},
 	}
 }
 

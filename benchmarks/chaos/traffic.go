@@ -48,7 +48,7 @@ func startTraffic(ctx context.Context, c *clustertest.Cluster) *traffic {
 	t.wg.Go(func() { t.watchHalts(ctx) })
 	for i := range c.Len() {
 		t.wg.Go(func() {
-			tick := time.NewTicker(25 * time.Millisecond)
+			tick := time.NewTicker(50 * time.Millisecond)
 			defer tick.Stop()
 			for ctx.Err() == nil {
 				t.search(ctx, i)

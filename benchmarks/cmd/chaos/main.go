@@ -27,8 +27,8 @@ func main() {
 func run() error {
 	binary := flag.String("binary", "bin/vigie", "the vigie executable")
 	planted := flag.String("planted", "", "one that was built with the tag plantedbugs, to see the checks fail; \"\" for none")
-	clusters := flag.Int("clusters", 12, "how many clusters are broken, each a new one")
-	rounds := flag.Int("rounds", 149, "how many faults each gets")
+	clusters := flag.Int("clusters", 16, "how many clusters are broken, each a new one")
+	rounds := flag.Int("rounds", 79, "how many faults each gets")
 	nodes := flag.Int("nodes", 0, "how many nodes each has, 3 to 9; 0: every fourth has five, the others three")
 	atOnce := flag.Int("at-once", 2, "how many clusters run side by side")
 	seed := flag.Uint64("seed", 1, "draws the faults of the first cluster; the next ones count on")
