@@ -72,12 +72,14 @@ type taker struct {
 }
 
 const (
-	// shallow is how many rows of a chunk may pass the first plane for them to be
-	// tested with the second one by one: more of them cost more time than reading all
-	// of the second plane, which is then done at once for some chunks.
-	shallow = chunkRows / 64
-	// fewDeep is how many chunks these are at first, mostDeep in the end.
-	fewDeep, mostDeep = 4, 64
+	// shallow: one row in so many may pass the first plane for them to be tested with the
+	// second one by one. More of them cost more time than reading all of the second plane,
+	// which is then done at once for some rows.
+	shallow = 64
+	// fewDeep is how many rows these are at first, mostDeep in the end.
+	fewDeep, mostDeep = 8 * chunkRows, 64 * chunkRows
+	// chance is how many more may pass of a short run, which tells little.
+	chance = 8
 )
 
 // levels runs both levels over the rows. Level 2 of a chunk waits for level 1 of
@@ -131,7 +133,7 @@ func (t *taker) sift(w *kernel.Wanted, from, n, turn int) found {
 		c.k.PrefetchFirst(c.rows, 1, ids)
 		return found{ids: ids, sums: w.Sums}
 	}
-	if w.N <= shallow {
+	if w.N <= n/shallow+chance {
 		s.stats.Rows += uint64(n)
 		c.k.PrefetchLanes(c.second, ids)
 		s.patient = 0
@@ -145,7 +147,7 @@ func (t *taker) sift(w *kernel.Wanted, from, n, turn int) found {
 // deep scans a chunk in both planes.
 func (t *taker) deep(from, n, turn int) found {
 	c, s := t.c, t.s
-	s.left--
+	s.left -= n
 	ids, sums := s.ids[turn][:], s.sums[turn][:]
 	first, second := c.first[from/Lanes*kernel.FirstBlock:], c.second[from/Lanes*kernel.SecondBlock:]
 	passed := c.k.ScanBoth(first, second, n, &s.p.weights, s.thr1[1], s.many, uint32(from), ids, sums)

@@ -26,7 +26,7 @@ type Scratch struct {
 	thr2    int32
 	every   bool // nothing can be pruned
 	many    bool // so many rows passed level 1 that kernels should expect it
-	left    int  // of that many chunks both planes are read at once
+	left    int  // of that many rows both planes are read at once
 	patient int  // how many the next time
 	stats   Stats
 	rooms   *kernel.Rooms // made for the first ScanAll
