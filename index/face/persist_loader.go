@@ -94,7 +94,7 @@ func (l *loader) finish(m *file.Manifest) error {
 			largest, w.basis = s.n, s.basis
 		}
 	}
-	if w.basis != nil && w.basis.ID() != codes.DefaultBasis(stride(w.dim), defaultSpread).ID() {
+	if w.basis != nil && w.basis.ID() != w.unfitted().ID() {
 		w.fitted = largest
 	}
 	w.changed = true

@@ -14,6 +14,9 @@ type sizes struct {
 	fanIn int
 	// fit is how many rows the first fitted basis needs.
 	fit int
+	// atOnce is from how many rows on Rebuild fits one itself, 0 for never: it is little beside
+	// the rest then, and the background would have to copy them all.
+	atOnce int
 	// history is how many dead rows are kept in any case, for queries as of an
 	// earlier index; beyond that as many as there are living ones.
 	history int
@@ -23,7 +26,7 @@ type sizes struct {
 }
 
 func defaultSizes() sizes {
-	return sizes{least: 256, tail: 4096, fanIn: 8, fit: 1024, history: 1 << 16, rest: 3 * time.Second}
+	return sizes{least: 256, tail: 4096, fanIn: 8, fit: 1024, atOnce: 1 << 18, history: 1 << 16, rest: 3 * time.Second}
 }
 
 const (
@@ -65,6 +68,12 @@ func (w *store) plan() *task {
 	if w.fitted == 0 && w.tried < w.rows/2 {
 		if from := segmentsOf(w.sealed); rowsOf(from) >= w.sizes.fit {
 			return w.merge(from, true)
+		}
+	}
+	// That merge takes one segment's worth at most.
+	for _, p := range w.sealed {
+		if w.fitted > 0 && p.n >= w.sizes.fit && p.seg.basis.ID() == w.unfitted().ID() {
+			return w.merge([]*segment{p.seg}, false)
 		}
 	}
 	var tiers [mergeTiers][]*segment

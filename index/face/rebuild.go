@@ -89,12 +89,17 @@ func (w *store) referAll(entries []*watchlist.Entry) []*references {
 	return all
 }
 
-// finish encodes the gathered segments on a basis for any vectors, and ends gathering. The
-// background fits a better one: whoever waits for the gallery has no use for it yet.
+// finish encodes the gathered segments and ends gathering. A small gallery gets a basis for any
+// vectors, and the background fits a better one: whoever waits has no use for it yet.
 func (w *store) finish() {
 	w.seal()
 	w.gathering = false
 	segs := segmentsOf(w.sealed)
+	if w.sizes.atOnce > 0 && w.rows >= w.sizes.atOnce {
+		if b, err := fit(segs); err == nil { // or the background tries, and tells of it
+			w.basis, w.fitted = b, w.rows
+		}
+	}
 	if len(segs) > 0 {
 		b := w.newest()
 		each(len(segs), func(i int) { segs[len(segs)-1-i].encode(b, w.kernel) })

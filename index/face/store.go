@@ -39,8 +39,9 @@ type store struct {
 
 	dim     int // of the space, 0 until the first projection
 	basis   *codes.Basis
-	fitted  int // rows that basis was fitted for, 0 for a default one
-	tried   int // rows when a fit failed last
+	plain   *codes.Basis // see unfitted
+	fitted  int          // rows that basis was fitted for, 0 for a default one
+	tried   int          // rows when a fit failed last
 	stamp   uint64
 	base    uint64 // oldest index that can be answered, whatever the history
 	applied uint64

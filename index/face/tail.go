@@ -66,9 +66,17 @@ func (w *store) seal() {
 // newest is the basis for new codes.
 func (w *store) newest() *codes.Basis {
 	if w.basis == nil {
-		w.basis = codes.DefaultBasis(stride(w.dim), defaultSpread)
+		w.basis = w.unfitted()
 	}
 	return w.basis
+}
+
+// unfitted is the basis for any vectors.
+func (w *store) unfitted() *codes.Basis {
+	if w.plain == nil {
+		w.plain = codes.DefaultBasis(stride(w.dim), defaultSpread)
+	}
+	return w.plain
 }
 
 // defaultSpread is the root mean square distance from the origin that the basis

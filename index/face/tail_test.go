@@ -71,3 +71,41 @@ func findsItself(g *Gallery, e *watchlist.Entry) error {
 	}
 	return err
 }
+
+// TestNoSegmentStaysUnfitted: a large gallery is built with a basis that fits, and segments that
+// have none, as in the files of an earlier release, get it in the background.
+func TestNoSegmentStaysUnfitted(t *testing.T) {
+	rng := rand.New(rand.NewPCG(2, 128))
+	g := New(rawSpace{model: indextest.Model, dim: 128, agree: math.Inf(1)}, Options{})
+	defer g.Close()
+	g.w.sizes = sizes{least: 128, tail: 128, fanIn: 1 << 20, fit: 100, atOnce: 500, history: 1}
+	entries := make([]*watchlist.Entry, 512)
+	for i := range entries {
+		entries[i] = numberedEntry(i, indextest.Template(rng, 128))
+	}
+	if err := g.Rebuild(listed(entries), 1); err != nil {
+		t.Fatal(err)
+	}
+	fitted := func(merges uint64) {
+		t.Helper()
+		g.work.Wait()
+		s := g.Stats()
+		if s.Segments != 3 || s.Bases != 1 || s.Merges != merges || g.w.sealed[0].seg.basis.ID() == g.w.unfitted().ID() {
+			t.Fatalf("%d segments on %d bases after %d merges, want 3 on a fitted one after %d", s.Segments, s.Bases, s.Merges, merges)
+		}
+		if err := findsItself(g, entries[511]); err != nil {
+			t.Fatal(err)
+		}
+	}
+	fitted(0)
+	g.mu.Lock()
+	for i, p := range g.w.sealed[1:] {
+		p.seg.encode(g.w.unfitted(), g.w.kernel)
+		g.w.sealed[1+i] = cover(p.seg)
+	}
+	g.w.changed = true
+	g.publish()
+	g.kick()
+	g.mu.Unlock()
+	fitted(2)
+}

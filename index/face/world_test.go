@@ -34,7 +34,7 @@ type world struct {
 func tiny(rng *rand.Rand) sizes {
 	return sizes{
 		least: 32, tail: []int{32, 64, 256}[rng.IntN(3)], fanIn: 2 + rng.IntN(3), fit: []int{70, 200, 1024}[rng.IntN(3)],
-		history: []int{40, 1 << 16}[rng.IntN(2)],
+		history: []int{40, 1 << 16}[rng.IntN(2)], atOnce: 2000,
 	}
 }
 
