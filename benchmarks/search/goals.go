@@ -22,7 +22,7 @@ func goals(r *Report) []benchmarks.Goal {
 		g.flat("raw 10M tau 0.45", 1, 12),
 		g.flat("calibrated 1M at FPIR 1 %", 1, 14),
 		g.flat("calibrated 1M top 10", 1, 8),
-		g.against("raw 1M tau 0.6, many at once", 1, 5, gemmName, togetherName),
+		g.against("raw 1M tau 0.6, many at once", 1, 5, gemmName, togetherName(goalClients)),
 		g.kernel("raw 1M tau 0.45"),
 		g.kernel("raw 1M tau 0.6"),
 		g.against("raw 1M tau 0.6", 1, 2, faissName, oursName+" portable"),

@@ -11,17 +11,19 @@ import (
 	"vigie/watchlist"
 )
 
-// clients is how many callers wait for an answer at any time: as many as one pass of
-// the gallery takes.
-const clients = 16
+// How many callers wait for an answer at any time: the batch that the goal speaks of, and as many
+// as one pass of the gallery takes.
+const goalClients, mostClients = 8, 16
+
+// togetherName is the gallery with so many.
+func togetherName(clients int) string { return fmt.Sprintf("gallery, %d clients", clients) }
 
 // The contenders that answer many queries at once.
 const (
-	togetherName = "gallery, 16 clients"
-	gemmName     = "blocked GEMM"
-	eightName    = "flat, 8 queries a pass"
-	sgemmName    = "OpenBLAS sgemm"
-	faissMany    = "FAISS flat, 256 at once (Debian, GEMM)"
+	gemmName  = "blocked GEMM"
+	eightName = "flat, 8 queries a pass"
+	sgemmName = "OpenBLAS sgemm"
+	faissMany = "FAISS flat, 256 at once (Debian, GEMM)"
 )
 
 // together measures the time per query when many are waiting, against scans that
@@ -32,7 +34,7 @@ func (b *bench) together(ctx context.Context, d *data, t *truth, all *galleries)
 	for _, c.threads = range []int{1, 2} {
 		for _, c.kind = range kinds {
 			one := c
-			sides := []side{one.manySide(all.on(c.threads)), one.gemmSide(), one.eightSide()}
+			sides := []side{one.manySide(all.on(c.threads), goalClients), one.manySide(all.on(c.threads), mostClients), one.gemmSide(), one.eightSide()}
 			if b.peers != nil {
 				sides = append(sides, one.peerSide(b.peers, "sgemm", sgemmName, 0, b.Batch), one.peerSide(b.peers, "faiss", faissMany, 0, b.Batch))
 			}
@@ -46,8 +48,8 @@ func (b *bench) together(ctx context.Context, d *data, t *truth, all *galleries)
 
 // manySide is the gallery asked by several clients, each with one query at a
 // time.
-func (c *comparison) manySide(g *face.Gallery) side {
-	s := side{row: c.row(togetherName)}
+func (c *comparison) manySide(g *face.Gallery, clients int) side {
+	s := side{row: c.row(togetherName(clients))}
 	s.row.Kernel = bestKernel()
 	bad := 0
 	s.pass = func(ctx context.Context, from, to int) (time.Duration, error) {
