@@ -75,7 +75,7 @@ func (n *Node) awaitRegistry(ctx context.Context) error {
 	if err := n.dir.dropAside(n.dir.registry()); err != nil {
 		n.log.Warn("the damaged registry could not be deleted", "error", err)
 	}
-	n.log.Warn("the registry was made anew", "event", "repaired", "part", partRegistry, "index", n.rep.fsm.Applied(), "took_ms", time.Since(begin).Milliseconds())
+	n.repaired("the registry was made anew", partRegistry, begin)
 	return nil
 }
 
@@ -84,11 +84,15 @@ func (n *Node) awaitRegistry(ctx context.Context) error {
 func (n *Node) scrubLog(ctx context.Context) error {
 	err := n.rep.log.Verify(ctx) // it tells the monitor itself
 	if errors.Is(err, disk.ErrCorrupt) {
+		begin := time.Now()
 		if err = n.snapshotAnew(ctx); err == nil {
 			err = n.shortenLog(ctx, math.MaxUint64)
 		}
 		if err == nil {
 			err = n.rep.log.Verify(ctx)
+		}
+		if err == nil {
+			n.repaired("a snapshot has taken the place of the damaged raft log", disk.PartLog, begin)
 		}
 	}
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/disk"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -78,7 +79,13 @@ func (n *Node) repair(ctx context.Context) {
 	}
 	n.repairing.Store(false)
 	n.disk.Mended(partRepair)
-	n.log.Warn("the raft log was repaired from the other nodes", "event", "repaired", "part", "log", "index", n.rep.fsm.Applied(), "took_ms", time.Since(begin).Milliseconds())
+	n.repaired("the raft log was repaired from the other nodes", disk.PartLog, begin)
+}
+
+// repaired tells the operator, who is to look at the disk.
+func (n *Node) repaired(text, part string, begin time.Time) {
+	n.tel.repairs.Add(1)
+	n.log.Warn(text, "event", "repaired", "part", part, "index", n.rep.fsm.Applied(), "took_ms", time.Since(begin).Milliseconds())
 }
 
 // takeState has the others commit a command and makes their state as of that, or a later one,

@@ -43,6 +43,7 @@ func TestLogIsRepaired(t *testing.T) {
 	c.leader().putAll(20, 150) // more than a leader sends at once
 	bad.startDamaged()
 	bad.waitRepaired()
+	c.eventually("the repair is not counted", func() bool { return bad.node.tel.repairs.Load() == 1 })
 	c.leader().mustPut(150)
 	c.sameState()
 	c.transferTo(bad).mustPut(151)

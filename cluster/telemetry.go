@@ -24,6 +24,7 @@ type telemetry struct {
 
 	candidacies, wins, changes, heartbeats atomic.Uint64
 	snapshots, snapshotFailures, restores  atomic.Uint64
+	repairs                                atomic.Uint64
 
 	mu     sync.Mutex
 	leader watchlist.NodeID

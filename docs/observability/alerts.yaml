@@ -179,6 +179,12 @@ groups:
         annotations:
           summary: The disk of {{ $labels.instance }} is full (2), failing (3), hung (4) or corrupt (5), here {{ $value }}.
           resume: Le disque de {{ $labels.instance }} est plein (2), défaillant (3), bloqué (4) ou corrompu (5), ici {{ $value }}.
+      - alert: VigieRepaired
+        expr: vigie_cluster_repairs_total > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has found damaged data on its disk and has repaired itself."
+          resume: "{{ $labels.instance }} a trouvé des données abîmées sur son disque et s'est réparé."
       - alert: VigieDiskSlow
         expr: vigie_cluster_disk_state == 1
         for: 5m
