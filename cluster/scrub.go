@@ -38,10 +38,11 @@ func (n *Node) scrubLoop(ctx context.Context) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	wait := time.NewTimer(min(firstScrub, n.cfg.ScrubEvery))
 	defer wait.Stop()
-	for {
+	for doubts := n.rep.reg.Doubts(); ; {
 		select {
 		case <-wait.C:
 		case <-n.scrubNow:
+		case <-doubts:
 		case <-ctx.Done():
 			return
 		}
@@ -52,8 +53,8 @@ func (n *Node) scrubLoop(ctx context.Context) {
 			n.log.Error("not everything on the disk could be read back", "event", "disk_scrub_failed", "error", err)
 		}
 		next := n.cfg.ScrubEvery
-		if n.disk.State() == disk.Corrupt {
-			next = min(firstScrub, next)
+		if doubts = n.rep.reg.Doubts(); n.disk.State() == disk.Corrupt {
+			next, doubts = min(firstScrub, next), nil // readers meet what is known
 		}
 		wait.Reset(next)
 		select {

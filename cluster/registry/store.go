@@ -77,7 +77,8 @@ type Store struct {
 	// writer is held by Update, Replace and Close.
 	writer sync.Mutex
 	// watch is told of each commit; set once, before the store is used.
-	watch func(sync bool) (end func(error))
+	watch  func(sync bool) (end func(error))
+	doubts chan struct{}
 }
 
 // Open opens the registry at path, or makes an empty one. It removes what an
@@ -97,7 +98,7 @@ func Open(path string, sealer Sealer) (*Store, error) {
 	if err := syncDir(path); err != nil {
 		return nil, errors.Join(err, g.db.Close())
 	}
-	s := &Store{path: path, sealer: sealer, watch: func(bool) func(error) { return func(error) {} }}
+	s := &Store{path: path, sealer: sealer, doubts: make(chan struct{}, 1), watch: func(bool) func(error) { return func(error) {} }}
 	s.current.Store(g)
 	return s, nil
 }
@@ -106,6 +107,10 @@ func Open(path string, sealer Sealer) (*Store, error) {
 // for a write that is synced, and what it returns after. Call it before the first
 // Update.
 func (s *Store) Watch(begin func(sync bool) (end func(error))) { s.watch = begin }
+
+// Doubts gets a value when a reader has met a record that does not open. That also happens
+// while the key is replaced: Verify tells whether the file is damaged.
+func (s *Store) Doubts() <-chan struct{} { return s.doubts }
 
 // Close waits for an Update or Replace under way and closes the file once the
 // last reader is done. Later calls give ErrClosed.

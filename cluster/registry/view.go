@@ -21,6 +21,7 @@ type View struct {
 	// absent holds the file key of the last record that was looked for and not found,
 	// by bucket, where a transaction writes it next; nil in a view that only reads.
 	absent map[string][]byte
+	doubts chan<- struct{} // see Store.Doubts; may be nil
 }
 
 // View takes a view of the present state. The caller must close it.
@@ -45,7 +46,7 @@ func (s *Store) begin() (*View, error) {
 	if err != nil {
 		return nil, errors.Join(err, g.release())
 	}
-	return &View{tx: tx, g: g, path: s.path}, nil
+	return &View{tx: tx, g: g, path: s.path, doubts: s.doubts}, nil
 }
 
 // Close ends the view. It may be called once.
@@ -112,6 +113,10 @@ func (v *View) scanPrefix(b bucket, prefix []byte) iter.Seq2[Record, error] {
 func (v *View) open(b bucket, fileKey, sealed []byte) (Record, error) {
 	plain, err := v.g.sealer.Open(sealed, associated(b.name, fileKey))
 	if err != nil {
+		select {
+		case v.doubts <- struct{}{}:
+		default: // one is enough
+		}
 		return Record{}, corrupt(b, err)
 	}
 	if !b.hidden {

@@ -4,13 +4,16 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"regexp"
 	"testing"
+	"time"
 
 	"vigie/cluster/clustertest"
 )
 
 // TestE2ERepair: a node is killed in the midst of writes and started with a damaged log, then with
-// a damaged registry. Nobody does anything about it, and it ends with all that the others have.
+// a damaged registry; then a record goes bad while it runs. Nobody does anything about it, and it
+// ends with all that the others have.
 func TestE2ERepair(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 3})
@@ -41,10 +44,42 @@ func TestE2ERepair(t *testing.T) {
 	if _, err := c.Converge(t.Context(), uint64(got.last)); err != nil {
 		t.Fatal(err)
 	}
+	id := got.entries["FSCK-0-0"]
+	spoilRecord(t, filepath.Join(data, "registry.db"), id)
+	for late := time.Now().Add(patience); ; time.Sleep(50 * time.Millisecond) {
+		code, _, errs := v.run(t.Context(), "", "entry", "get", id, "--local", "--server", c.URL(node))
+		if code == exitOK {
+			break
+		}
+		if !c.Running(node) || time.Now().After(late) {
+			t.Fatalf("the record stays damaged: %s", errs)
+		}
+	}
+	if n := bytes.Count(readFile(t, c.LogFile(node)), []byte("event=repaired")); n != 3 {
+		t.Errorf("the log tells of %d repairs", n)
+	}
 	if err := c.Stop(node); err != nil {
 		t.Fatal(err)
 	}
 	if rep := v.fsck(exitOK, data); int(rep.Entries) < len(got.entries) {
 		t.Errorf("%d entries of %d acknowledged ones", rep.Entries, len(got.entries))
+	}
+}
+
+// spoilRecord flips a bit in what follows a key in a registry, wherever the file has it.
+func spoilRecord(t *testing.T, path, key string) {
+	t.Helper()
+	f, err := os.OpenFile(path, os.O_WRONLY, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Close()
+	b := readFile(t, path)
+	// Behind the key of an entry stands its sealed value, which begins with this byte; in a page
+	// that only leads there, the next key.
+	for _, at := range regexp.MustCompile(regexp.QuoteMeta(key)+`\x01`).FindAllIndex(b, -1) {
+		if _, err := f.WriteAt([]byte{b[at[1]+40] ^ 1}, int64(at[1]+40)); err != nil {
+			t.Fatal(err)
+		}
 	}
 }
