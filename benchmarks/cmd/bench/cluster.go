@@ -27,7 +27,7 @@ func measureCluster(ctx context.Context, binary, only string, clients int, quick
 	}
 	opt := clusterbench.Options{
 		Binary: path, Bare: func(dir, id string) []string { return []string{self, "-area", bareNode, dir, id} },
-		Passes: 3, WriteTime: 4 * time.Second, Warm: time.Second, Entries: 100_000, Restarts: 3, Joins: 3,
+		Passes: 3, WriteTime: 4 * time.Second, Warm: time.Second, Entries: 100_000, Restarts: 3, Joins: 9,
 		Kills: 100, Transfers: 30, Rolls: 3, Idle: 2 * time.Minute, Only: only, Clients: clients,
 		Progress: func(s string) { fmt.Fprintln(os.Stderr, time.Now().Format(time.TimeOnly), s) },
 	}
