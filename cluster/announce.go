@@ -149,9 +149,9 @@ func (n *Node) announceOnce(ctx context.Context) error {
 	errs := []error{watchlist.ErrNoLeader}
 	refused, heard := 0, 0
 	for _, id := range targets {
-		ctx, cancel := context.WithTimeout(ctx, n.electionWait())
+		short, cancel := context.WithTimeout(ctx, n.electionWait())
 		var got roster
-		err := n.post(ctx, id, pathAnnounce, a, &got)
+		err := n.post(short, id, pathAnnounce, a, &got)
 		cancel()
 		if err == nil {
 			n.book.adopt(got)
@@ -163,6 +163,7 @@ func (n *Node) announceOnce(ctx context.Context) error {
 			refused++
 		} else if !errors.As(err, &unheard) {
 			heard++
+			n.learnMembers(ctx, id)
 		}
 	}
 	if refused > 0 && heard == 0 {

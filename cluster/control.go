@@ -24,6 +24,7 @@ func (n *Node) controlPlane() http.Handler {
 	mux.HandleFunc("POST "+pathTerm, n.serveTerm)
 	mux.HandleFunc("POST "+pathProgress, n.serveProgress)
 	mux.HandleFunc("POST "+pathAnnounce, n.serveAnnounce)
+	mux.HandleFunc("POST "+pathMembers, n.serveMembers)
 	mux.HandleFunc("POST "+pathTransfer, n.serveTransfer)
 	mux.HandleFunc("POST "+pathAdmit, n.serveAdmit)
 	mux.HandleFunc("POST "+pathLogEnd, n.serveLogEnd)

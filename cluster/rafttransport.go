@@ -84,6 +84,12 @@ func (t *raftTransport) one(rpc raft.RPC) {
 		t.append(rpc, req)
 	case *raft.InstallSnapshotRequest:
 		t.install(rpc, req)
+	case *raft.RequestPreVoteRequest:
+		req.RPCHeader = t.anyCandidate(req.RPCHeader)
+		t.send(rpc)
+	case *raft.RequestVoteRequest:
+		req.RPCHeader = t.anyCandidate(req.RPCHeader)
+		t.send(rpc)
 	default:
 		t.send(rpc)
 	}

@@ -25,6 +25,7 @@ const (
 	pathTerm     = "/v1/term"
 	pathProgress = "/v1/progress"
 	pathAnnounce = "/v1/announce"
+	pathMembers  = "/v1/members"
 	pathTransfer = "/v1/transfer"
 	pathAdmit    = "/v1/admit"
 	pathLogEnd   = "/v1/log-end"
