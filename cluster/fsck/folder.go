@@ -64,7 +64,10 @@ func (c *checker) folder(context.Context) error {
 	for _, name := range disk.Files() {
 		known = append(known, filepath.Join(p.Root, name))
 	}
-	aside, _ := os.ReadDir(p.Damaged) // as a rule there is none
+	aside, err := os.ReadDir(p.Damaged)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) { // the log's check would be left out unsaid
+		return fmt.Errorf("list what was set aside: %w", err)
+	}
 	for _, e := range aside {
 		c.rep.Add(SetAside, c.rel(filepath.Join(p.Damaged, e.Name())), 0, "")
 	}

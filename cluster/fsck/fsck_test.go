@@ -339,3 +339,20 @@ func firstCommit(t *testing.T, dir string) int {
 	}
 	return off
 }
+
+// TestSetAside: the log of a node under repair is not checked, so such a folder is never clean, nor
+// is one of which that can't be told.
+func TestSetAside(t *testing.T) {
+	dir := copyOf(t, makeNode(t))
+	damaged := filepath.Join(dir, "damaged")
+	write(t, damaged, nil)
+	if rep, err := fsck.Run(t.Context(), fsck.Options{Dir: dir}); !errors.Is(err, fsck.ErrCannot) {
+		t.Errorf("with a file in the folder's place: %+v, %v", rep, err)
+	}
+	must(t, os.Remove(damaged))
+	must(t, os.Mkdir(damaged, 0o700))
+	must(t, os.Rename(filepath.Join(dir, "raft"), filepath.Join(damaged, "raft")))
+	if rep := check(t, dir); rep.Clean || !rep.Has(fsck.SetAside) || rep.Has(fsck.LogShort) {
+		t.Errorf("with the log set aside: %+v", rep.Findings)
+	}
+}
