@@ -31,8 +31,8 @@ survivor:
 	MOVL         (DI)(R13*4), R13
 	IMULQ        DX, R13
 	ADDQ         AX, R13
-	PREFETCHT0   (R13)
-	PREFETCHT0   -1(R13)(DX*1)
+	PREFETCHT1   (R13)
+	PREFETCHT1   -1(R13)(DX*1)
 	MOVL         (DI)(R10*4), R13
 	MOVL         R13, R14
 	IMULQ        DX, R14
@@ -123,7 +123,7 @@ four:
 	VMOVDQU       (DX)(DI*4), X10
 	MOVL          (DX)(R9*4), R10
 	SHLQ          $0x06, R10
-	PREFETCHT0    (AX)(R10*1)
+	PREFETCHT1    (AX)(R10*1)
 	MOVL          (DX)(DI*4), R10
 	SHLQ          $0x06, R10
 	VMOVDQU32     (AX)(R10*1), Z4
@@ -142,7 +142,7 @@ four:
 	VMOVD         60(AX)(R10*1), X7
 	MOVL          4(DX)(R9*4), R10
 	SHLQ          $0x06, R10
-	PREFETCHT0    (AX)(R10*1)
+	PREFETCHT1    (AX)(R10*1)
 	MOVL          4(DX)(DI*4), R10
 	SHLQ          $0x06, R10
 	VMOVDQU32     (AX)(R10*1), Z4
@@ -161,7 +161,7 @@ four:
 	VPINSRD       $0x01, 60(AX)(R10*1), X7, X7
 	MOVL          8(DX)(R9*4), R10
 	SHLQ          $0x06, R10
-	PREFETCHT0    (AX)(R10*1)
+	PREFETCHT1    (AX)(R10*1)
 	MOVL          8(DX)(DI*4), R10
 	SHLQ          $0x06, R10
 	VMOVDQU32     (AX)(R10*1), Z4
@@ -180,7 +180,7 @@ four:
 	VPINSRD       $0x02, 60(AX)(R10*1), X7, X7
 	MOVL          12(DX)(R9*4), R9
 	SHLQ          $0x06, R9
-	PREFETCHT0    (AX)(R9*1)
+	PREFETCHT1    (AX)(R9*1)
 	MOVL          12(DX)(DI*4), R9
 	SHLQ          $0x06, R9
 	VMOVDQU32     (AX)(R9*1), Z4
@@ -296,8 +296,8 @@ four:
 	CMOVQGT      R10, R13
 	MOVL         (SI)(R13*4), R14
 	IMULQ        BX, R14
-	PREFETCHT0   (CX)(R14*1)
-	PREFETCHT0   31(DX)(R14*1)
+	PREFETCHT1   (CX)(R14*1)
+	PREFETCHT1   31(DX)(R14*1)
 	MOVL         (SI)(R11*4), R14
 	IMULQ        BX, R14
 	VMOVDQU      (CX)(R14*1), Y0
@@ -316,8 +316,8 @@ four:
 	VPADDD       Y6, Y0, Y0
 	MOVL         4(SI)(R13*4), R14
 	IMULQ        BX, R14
-	PREFETCHT0   (CX)(R14*1)
-	PREFETCHT0   31(DX)(R14*1)
+	PREFETCHT1   (CX)(R14*1)
+	PREFETCHT1   31(DX)(R14*1)
 	MOVL         4(SI)(R11*4), R14
 	IMULQ        BX, R14
 	VMOVDQU      (CX)(R14*1), Y1
@@ -336,8 +336,8 @@ four:
 	VPADDD       Y6, Y1, Y1
 	MOVL         8(SI)(R13*4), R14
 	IMULQ        BX, R14
-	PREFETCHT0   (CX)(R14*1)
-	PREFETCHT0   31(DX)(R14*1)
+	PREFETCHT1   (CX)(R14*1)
+	PREFETCHT1   31(DX)(R14*1)
 	MOVL         8(SI)(R11*4), R14
 	IMULQ        BX, R14
 	VMOVDQU      (CX)(R14*1), Y2
@@ -356,8 +356,8 @@ four:
 	VPADDD       Y6, Y2, Y2
 	MOVL         12(SI)(R13*4), R13
 	IMULQ        BX, R13
-	PREFETCHT0   (CX)(R13*1)
-	PREFETCHT0   31(DX)(R13*1)
+	PREFETCHT1   (CX)(R13*1)
+	PREFETCHT1   31(DX)(R13*1)
 	MOVL         12(SI)(R11*4), R13
 	IMULQ        BX, R13
 	VMOVDQU      (CX)(R13*1), Y3
@@ -498,8 +498,8 @@ row:
 	MOVL       (DX), SI
 	IMULQ      CX, SI
 	ADDQ       AX, SI
-	PREFETCHT0 (SI)
-	PREFETCHT0 -1(SI)(CX*1)
+	PREFETCHT1 (SI)
+	PREFETCHT1 -1(SI)(CX*1)
 	ADDQ       $0x04, DX
 	DECQ       BX
 	JNZ        row
@@ -519,10 +519,10 @@ row:
 	SHRL       $0x05, BX
 	IMUL3Q     $0x000001c0, BX, BX
 	ADDQ       AX, BX
-	PREFETCHT0 (BX)(SI*4)
-	PREFETCHT0 128(BX)(SI*4)
-	PREFETCHT0 256(BX)(SI*4)
-	PREFETCHT0 384(BX)
+	PREFETCHT1 (BX)(SI*4)
+	PREFETCHT1 128(BX)(SI*4)
+	PREFETCHT1 256(BX)(SI*4)
+	PREFETCHT1 384(BX)
 	ADDQ       $0x04, CX
 	DECQ       DX
 	JNZ        row

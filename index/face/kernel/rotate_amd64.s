@@ -295,7 +295,7 @@ vector:
 	LEAQ  (SI)(CX*1), DI
 
 line:
-	PREFETCHT0 (SI)
+	PREFETCHT1 (SI)
 	ADDQ       $0x40, SI
 	CMPQ       SI, DI
 	JCS        line

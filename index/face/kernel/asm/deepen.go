@@ -115,9 +115,9 @@ func (a *asm) prefetchLanes() {
 	a.MOVL(mem(ids, 0), id.As32())
 	a.laneOf(second, id, lane, at)
 	for g := range planeGroups[deep.plane] {
-		a.PREFETCHT0(operand.Mem{Base: at, Index: lane, Scale: 4, Disp: g * groupSize})
+		a.ask(operand.Mem{Base: at, Index: lane, Scale: 4, Disp: g * groupSize})
 	}
-	a.PREFETCHT0(mem(at, planeGroups[deep.plane]*groupSize))
+	a.ask(mem(at, planeGroups[deep.plane]*groupSize))
 	a.ADDQ(imm(4), ids)
 	a.DECQ(n)
 	a.JNZ(label("row"))

@@ -80,7 +80,7 @@ func (m measurer) write(name string) {
 func (m measurer) lines(n int) {
 	for at := 0; at < n*line; at += m.width {
 		if at%line == 0 {
-			m.PREFETCHT0(mem(m.later, at))
+			m.ask(mem(m.later, at))
 		}
 		sum, t := m.v(at/m.width%sums), m.v(4+at/m.width%8)
 		m.VMOVUPS(mem(m.row, at), t)

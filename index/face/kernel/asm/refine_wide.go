@@ -61,7 +61,7 @@ func (a *asm) refineWide() {
 		at := a.GP64()
 		a.MOVL(operand.Mem{Base: ids, Index: ahead, Scale: 4, Disp: 4 * k}, at.As32())
 		a.SHLQ(imm(6), at)
-		a.PREFETCHT0(operand.Mem{Base: rows, Index: at, Scale: 1})
+		a.ask(operand.Mem{Base: rows, Index: at, Scale: 1})
 		a.MOVL(operand.Mem{Base: ids, Index: from, Scale: 4, Disp: 4 * k}, at.As32())
 		a.SHLQ(imm(6), at)
 		row, sum, high := z(4), z(k), z(5)

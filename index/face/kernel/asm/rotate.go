@@ -221,7 +221,7 @@ func (a *asm) prefetchVectors() {
 	a.ADDQ(vectors, at)
 	a.LEAQ(operand.Mem{Base: at, Index: stride, Scale: 1}, end)
 	a.Label("line")
-	a.PREFETCHT0(mem(at, 0))
+	a.ask(mem(at, 0))
 	a.ADDQ(imm(64), at)
 	a.CMPQ(at, end)
 	a.JCS(label("line"))

@@ -19,7 +19,6 @@ const (
 	yNibbles  = 15
 	vectors   = 4
 	atOnce    = 2
-	aheadAVX2 = 8 // blocks that are asked for ahead
 )
 
 // The layout of kernel.spread: a query's weights, what sums of the parts are multiplied
@@ -117,18 +116,6 @@ func (a *asm) stripAVX2(plane reg.Register, s strip, q reg.Register) {
 		}
 		a.shiftAVX2(yLow, yTotal+from, mem(q, spreadTimes+avx2Width*s.low))
 		a.shiftAVX2(yHigh, yTotal+from, mem(q, spreadTimes+avx2Width*s.high))
-	}
-}
-
-// askAhead asks for a line of a block that comes later, and with the last line for those
-// that are left: many at once hold the others up.
-func (a *asm) askAhead(plane reg.Register, p, line int) {
-	to := line + 1
-	if to == 2*planeGroups[p] {
-		to = blockSize(p) / 64
-	}
-	for ; line < to; line++ {
-		a.PREFETCHT0(mem(plane, aheadAVX2*blockSize(p)+64*line))
 	}
 }
 

@@ -86,6 +86,7 @@ func (a *asm) blockAVX512(plane []reg.GPVirtual, w reg.Register, weights map[int
 			lowAt, highAt := weightsAt(s.plane, g)
 			for h := range 2 {
 				codes, masked := z(zCodes+2*h), z(zCodes+2*h+1)
+				a.askAhead(plane[s.plane], s.plane, 2*g+h)
 				a.VMOVDQU32(mem(plane[s.plane], g*groupSize+64*h), codes)
 				a.VPANDD(z(zMask), codes, masked)
 				a.VPANDND(codes, z(zMask), codes)

@@ -14,9 +14,6 @@ const (
 	wantedN    = 112
 	wantedSize = 120
 
-	// blocksAhead is how many blocks ahead codes are asked for.
-	blocksAhead = 12
-
 	runRows = 512
 	countAt = 4 * runRows
 	lanesAt = countAt + 64
@@ -57,7 +54,7 @@ func (a *asm) sumAll(numbers, next operand.Mem) {
 
 	a.Label("block")
 	for line := 0; line < blockSize(0); line += 64 {
-		a.PREFETCHT0(mem(first, blocksAhead*blockSize(0)+line))
+		a.ask(mem(first, blocksAhead*blockSize(0)+line))
 	}
 	for v := range 2 * planeGroups[0] {
 		low, high := z(mLow+v), z(mHigh+v)
@@ -76,9 +73,9 @@ func (a *asm) sumAll(numbers, next operand.Mem) {
 	a.MOVQ(rooms, room)
 
 	a.Label("query")
-	ask := a.GP64()
-	a.MOVL(mem(wish, 0), ask.As32())
-	a.PREFETCHT0(operand.Mem{Base: near, Index: ask, Scale: 1})
+	asked := a.GP64()
+	a.MOVL(mem(wish, 0), asked.As32())
+	a.ask(operand.Mem{Base: near, Index: asked, Scale: 1})
 	a.ADDQ(imm(4), wish)
 	a.sumOne(query)
 	for h := range 2 {

@@ -65,7 +65,7 @@ func (a *asm) sumAllAVX2(t tables) {
 
 	a.Label("block")
 	for line := 0; line < blockSize(0); line += 64 {
-		a.PREFETCHT0(mem(first, blocksAhead*blockSize(0)+line))
+		a.ask(mem(first, blocksAhead*blockSize(0)+line))
 	}
 	s.takeApart(first)
 	for turn := range 2 * pairs / atATime {
@@ -74,9 +74,9 @@ func (a *asm) sumAllAVX2(t tables) {
 		again := label("query%d", turn)
 		a.Label(string(again))
 		if turn == 0 {
-			ask := a.GP64()
-			a.MOVL(mem(wish, 0), ask.As32())
-			a.PREFETCHT0(operand.Mem{Base: near, Index: ask, Scale: 1})
+			asked := a.GP64()
+			a.MOVL(mem(wish, 0), asked.As32())
+			a.ask(operand.Mem{Base: near, Index: asked, Scale: 1})
 			a.ADDQ(imm(4), wish)
 		}
 		s.sum(turn)
