@@ -1,6 +1,9 @@
 package face
 
-import "slices"
+import (
+	"math/bits"
+	"slices"
+)
 
 const (
 	// chunkRows is how many rows a query looks at before it looks at its bound, and
@@ -26,7 +29,11 @@ func split(parts []chunk, backward bool, most int) []chunk {
 	if backward {
 		slices.Reverse(parts)
 	}
-	var out []chunk
+	rows := 0
+	for _, c := range parts {
+		rows += c.to - c.from
+	}
+	out := make([]chunk, 0, rows/most+len(parts)+bits.Len(uint(most/firstRows)))
 	size := firstRows
 	for _, c := range parts {
 		whole := c

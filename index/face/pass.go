@@ -92,6 +92,7 @@ func (p *pass) prepare(backward bool) bool {
 		return false
 	}
 	parts := p.view.parts()
+	p.chunks = make([]chunk, 0, len(parts))
 	var bases []*codes.Basis
 	for i := range parts {
 		b := parts[i].seg.basis
@@ -184,6 +185,7 @@ func (p *pass) together(workers []*worker, c *chunk) {
 			ids[i] = w.out[i].Row
 		}
 		w.kernel.Prefetch(c.part.seg.vectors, c.part.seg.stride, ids)
+		c.part.seg.askInfo(w.kernel, ids)
 	}
 }
 

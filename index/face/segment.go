@@ -94,6 +94,11 @@ func (s *segment) live() int { return s.n - s.dead }
 // vector is row i, padded. The caller keeps the segment reachable.
 func (s *segment) vector(i int) []float32 { return s.vectors[i*s.stride:][:s.stride:s.stride] }
 
+// askInfo has the rowInfo of some rows brought into the cache.
+func (s *segment) askInfo(k *kernel.Set, ids []uint32) {
+	k.PrefetchRecords(s.infoMem.Bytes(), int(unsafe.Sizeof(rowInfo{})), ids)
+}
+
 // add writes the next row: a reference, padded to the stride.
 func (s *segment) add(x []float32, born uint64, who uint32, id watchlist.EntryID, label string) int {
 	pos := s.n

@@ -23,6 +23,8 @@ const (
 	scatterCost = 2
 	// sample is how many rows of a chunk are tried with codes after such a share.
 	sample = 8 * codes.Lanes
+	// idBytes is how far behind an entry id, a UUID with its length, the label begins.
+	idBytes = 37
 )
 
 // worker is one goroutine's work on one job.
@@ -177,6 +179,9 @@ func (w *worker) measure(p *part, ids []uint32) {
 	}
 	seg, d2 := p.seg, w.d2[:len(ids)]
 	w.met += uint64(len(ids))
+	if len(ids) <= bunch { // of so few, many are offered: two waits for the memory become one
+		seg.askInfo(w.kernel, ids)
+	}
 	w.kernel.Distances(w.job.probe, seg.vectors, seg.stride, ids, d2)
 	most := ceiling(reach(bound), seg.stride)
 	s := w.near[:0]
@@ -194,9 +199,20 @@ func (w *worker) measure(p *part, ids []uint32) {
 			n++
 			s = pop(s)
 		}
+		w.askNames(p, few[:n])
 		w.rows(p, few[:n])
 		most = ceiling(reach(w.bound()), seg.stride)
 	}
+}
+
+// askNames has the ids of up to four rows come into the cache while they are scored.
+func (w *worker) askNames(p *part, ids []uint32) {
+	var at [8]uint32
+	for i, id := range ids {
+		name := p.seg.info[id].name
+		at[2*i], at[2*i+1] = name, name+idBytes
+	}
+	w.kernel.PrefetchRecords(p.names, 1, at[:2*len(ids)])
 }
 
 // rows scores rows of a part and offers those that count.

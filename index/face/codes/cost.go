@@ -3,15 +3,16 @@ package codes
 import "math"
 
 // Costs in nanoseconds, rounded from measurements on one core of a shared AMD EPYC:
-// reading a byte of the planes from the cache, and from memory; and level 2 of a row
-// from memory, 4 … 5 in the cache and 8 … 30 as busy as the memory was. Planes of up to
-// fitsCache bytes are taken to stay in the last-level cache between searches, one
+// reading a byte of the planes from the cache, and from memory; and level 2 of a row,
+// which is one cache line beside one plane, and mostly lies on two beside two. Planes of
+// up to fitsCache bytes are taken to stay in the last-level cache between searches, one
 // of twice that size not at all.
 const (
 	costCached = 0.0125
 	costMemory = 0.0275
 	fitsCache  = 8 << 20
-	costLevel2 = 12
+	costLine   = 5
+	costLines  = 12
 	// costDeepen is what a row costs that is tested with the second plane alone: four
 	// lines from memory, about 60 on a busy machine.
 	costDeepen = 45
@@ -43,10 +44,10 @@ func (t *trial) planes(of []int, n int) int {
 func (t *trial) cost(planes, n int, within float64) float64 {
 	one := reading(n, firstBytes)
 	if planes == 1 {
-		return one + costLevel2*share(t.lead[0], within)
+		return one + costLine*share(t.lead[0], within)
 	}
 	both := reading(n, firstBytes+secondBytes)
-	return min(one+costDeepen*share(t.lead[0], within), both) + costLevel2*share(t.lead[1], within)
+	return min(one+costDeepen*share(t.lead[0], within), both) + costLines*share(t.lead[1], within)
 }
 
 // reading is what it takes to read that many bytes of each of n rows, for one row.
