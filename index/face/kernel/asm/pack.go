@@ -111,7 +111,8 @@ func (a *asm) takeOut(room, lanes reg.GPVirtual, base operand.Mem, out, sums, n 
 	a.MOVQ(to, n)
 }
 
-// broadcastWeights gives the registers of the weights by where they lie.
+// broadcastWeights gives the registers of the weights by where they lie, and of the
+// shifts where a second plane leaves room for them.
 func (a *asm) broadcastWeights(w reg.Register, planes int) map[int]reg.Register {
 	weights := map[int]reg.Register{}
 	for p := range planes {
@@ -120,6 +121,11 @@ func (a *asm) broadcastWeights(w reg.Register, planes int) map[int]reg.Register 
 			weights[at] = z(zWeights + at/4)
 			a.VPBROADCASTD(mem(w, at), weights[at])
 		}
+	}
+	for part := 0; planes == 1 && part < 4; part++ {
+		at := shiftsOf + 4*part
+		weights[at] = z(zWeights + len(weights))
+		a.VPBROADCASTD(mem(w, at), weights[at])
 	}
 	return weights
 }

@@ -97,8 +97,8 @@ func (a *asm) blockAVX512(plane []reg.GPVirtual, w reg.Register, weights map[int
 			}
 		}
 		for h := range 2 {
-			a.VPSLLVD_BCST(mem(w, shiftsOf+4*s.low), low(h), low(h))
-			a.VPSLLVD_BCST(mem(w, shiftsOf+4*s.high), high(h), high(h))
+			a.shiftAVX512(w, weights, s.low, low(h))
+			a.shiftAVX512(w, weights, s.high, high(h))
 		}
 		if chained = s.chained; chained {
 			continue
@@ -113,6 +113,16 @@ func (a *asm) blockAVX512(plane []reg.GPVirtual, w reg.Register, weights map[int
 			}
 		}
 	}
+}
+
+// shiftAVX512 shifts the sums of a part up.
+func (a *asm) shiftAVX512(w reg.Register, weights map[int]reg.Register, part int, sums reg.Register) {
+	at := shiftsOf + 4*part
+	if by, held := weights[at]; held {
+		a.VPSLLVD(by, sums, sums)
+		return
+	}
+	a.VPSLLVD_BCST(mem(w, at), sums, sums)
 }
 
 // emitAVX512 writes the ids and sums of the lanes that reach the threshold, and goes
