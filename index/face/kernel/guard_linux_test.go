@@ -80,6 +80,7 @@ func TestRotateStaysInBounds(t *testing.T) {
 				s.Rotate(x, guarded[float32](t, n*dim), out)
 			}
 			s.Prefetch(x, 16, []uint32{0, 1, 1 << 31})
+			s.PrefetchRecords(make([]byte, 24), 24, []uint32{0, 1, 1<<32 - 1})
 		}
 	})
 }

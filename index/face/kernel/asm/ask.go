@@ -5,13 +5,12 @@ import (
 	"github.com/mmcloughlin/avo/reg"
 )
 
-// blocksAhead is how many blocks ahead the codes of a plane are asked for: 17 kB of the
-// first, which take as long to scan as a line takes to come when its page must be looked up.
+// blocksAhead is how many blocks ahead the codes of a plane are asked for, 17 kB of the
+// first. From 16 to 40 made little difference; 8 were too few.
 const blocksAhead = 24
 
-// ask has a line brought into the second-level cache. The first level can wait for a few
-// lines only, and each that it waits for holds up the loads of the loop that asked
-// (codes/DESIGN.md §8).
+// ask has a line brought into the second-level cache: searches took up to a half longer
+// when it was the first (codes/DESIGN.md §8).
 func (a *asm) ask(line operand.Mem) { a.PREFETCHT1(line) }
 
 // askAhead asks for a line of a block that comes later, and with the last line for those
