@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log/slog"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -227,14 +226,6 @@ func (m *member) stop() {
 	if err != nil && !errors.Is(err, errIO) && !errors.Is(err, errFull) {
 		m.c.history.violated("node %d does not stop in good order: %v", m.i, err)
 	}
-}
-
-// logger is silent unless VIGIE_TEST_LOG is set.
-func (c *simulation) logger(i int) *slog.Logger {
-	if os.Getenv("VIGIE_TEST_LOG") == "" {
-		return slog.New(slog.DiscardHandler)
-	}
-	return slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelDebug})).With("sim", i)
 }
 
 // copyTree copies a node's folder. Blocks of zeros stay holes: a registry file is

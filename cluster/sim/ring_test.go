@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -30,8 +31,8 @@ func newTemplate(t *testing.T) string {
 // complain prints a seed that failed, with what brings it back.
 func complain(t *testing.T, r *result) {
 	t.Helper()
-	t.Errorf("seed %d: %d violations, %d acknowledged writes lost, %d hash mismatches, %d matches unavailable\n  again: make sim SEED=%d\n%s  %v",
-		r.Seed, r.Violations, r.AckedLost, r.HashMismatches, r.MatchUnavailable, r.Seed, plan(r.Seed), r.Details)
+	t.Errorf("seed %d: %d violations, %d acknowledged writes lost, %d hash mismatches, %d matches unavailable\n  again: make sim SEED=%d\n%s  %v\n%s",
+		r.Seed, r.Violations, r.AckedLost, r.HashMismatches, r.MatchUnavailable, r.Seed, plan(r.Seed), r.Details, strings.Join(r.Log, "\n"))
 }
 
 // TestSimulation is the short ring: whole nodes in virtual time, under faults.

@@ -51,6 +51,8 @@ type result struct {
 	MatchUnavailable int      `json:"match_unavailable"`
 	Unstamped        int      `json:"unstamped"`
 	Details          []string `json:"details,omitempty"`
+	// Log is the end of what the nodes logged, when something was violated.
+	Log []string `json:"log,omitempty"`
 }
 
 // unknownAge is what a node says that never had a list, milliseconds.
@@ -63,6 +65,7 @@ type simulation struct {
 	net     *network
 	members []*member
 	history *history
+	diary   diary
 	rng     *rand.Rand
 	wg      sync.WaitGroup // what must end before the bubble does
 
@@ -115,10 +118,9 @@ func simulate(t *testing.T, from *template, p schedule) *result {
 		t.Fatal(err)
 	}
 	defer os.RemoveAll(dir)
-	var h *history
+	var c *simulation
 	inBubble(t, func(t *testing.T) {
-		c := &simulation{plan: p, rng: rand.New(rand.NewPCG(p.Seed, 2)), index: make(map[int]uint64), history: newHistory(res)}
-		h = c.history
+		c = &simulation{plan: p, rng: rand.New(rand.NewPCG(p.Seed, 2)), index: make(map[int]uint64), history: newHistory(res)}
 		c.base = time.Until(from.Made.Add(time.Minute))
 		c.net = newNetwork(rand.New(rand.NewPCG(p.Seed, 3)), link{
 			latency: p.Latency, jitter: p.Jitter, loss: p.Loss, rto: max(200*time.Millisecond, 4*p.Latency),
@@ -133,9 +135,11 @@ func simulate(t *testing.T, from *template, p schedule) *result {
 			c.members = append(c.members, m)
 		}
 		c.run()
-		res.VirtualMs = time.Since(h.start).Milliseconds()
+		res.VirtualMs = time.Since(c.history.start).Milliseconds()
 	})
-	h.check()
+	if c.history.check(); res.Violations > 0 {
+		res.Log = c.diary.lines
+	}
 	res.WallMs = time.Since(began).Milliseconds()
 	return res
 }
