@@ -35,7 +35,10 @@ func (l *Log) StoreLogs(logs []*raft.Log) error {
 		return ErrHung
 	}
 	cut := l.cut
-	l.cut = 0
+	if cut == 0 && l.emptied == entries[0].Index { // all of the log was a conflicting end
+		cut = l.emptied
+	}
+	l.cut, l.emptied = 0, 0
 	l.mu.Unlock()
 	if cut != 0 {
 		return l.replace(cut, entries)
@@ -193,6 +196,11 @@ func (l *Log) DeleteRange(from, to uint64) error {
 	end := l.m.Begin(true)
 	err = l.with(func(w *wal.WAL) error { return w.DeleteRange(from, to) })
 	end(err)
+	if err == nil && from == first && to >= last {
+		l.mu.Lock()
+		l.emptied = from
+		l.mu.Unlock()
+	}
 	return err
 }
 

@@ -57,6 +57,8 @@ type Log struct {
 	mu  sync.Mutex
 	out bool   // an append that raft no longer waits for is still under way, or being taken back
 	cut uint64 // entries from here on are to be dropped with the next append; 0: none
+	// emptied is where the log began when all of it was dropped, until the next append; 0: it wasn't.
+	emptied uint64
 }
 
 // Oldest is the lowest index of which a file of the log may still hold the entry: raft-wal

@@ -345,6 +345,26 @@ func TestConflictIsReplacedOrKept(t *testing.T) {
 	holds(t, openTest(t, dir, v, 1<<20), want)
 }
 
+// TestWholeLogConflicts: behind a snapshot all of a log may conflict. It is gone at once, so raft
+// must not hear that storing what replaces it has failed. Of what follows a snapshot it hears.
+func TestWholeLogConflicts(t *testing.T) {
+	v := newFaults()
+	l := openTest(t, t.TempDir(), v, 1<<20)
+	must(t, l.StoreLogs(entries(4, 6, 1, 100)))
+	must(t, l.DeleteRange(4, 6))
+	v.write.Store(failing(syscall.ENOSPC))
+	room := time.AfterFunc(200*time.Millisecond, func() { v.write.Store(nil) })
+	defer room.Stop()
+	must(t, l.StoreLogs(entries(4, 5, 2, 100)))
+	holds(t, l, entries(4, 5, 2, 100))
+
+	must(t, l.DeleteRange(4, 5))
+	v.write.Store(failing(syscall.ENOSPC))
+	if err := l.StoreLogs(entries(6, 6, 2, 100)); !errors.Is(err, syscall.ENOSPC) {
+		t.Fatalf("appending behind a snapshot on a full disk: %v, want ENOSPC", err)
+	}
+}
+
 // TestTermWaitsForTheDisk: raft panics when its term can't be written, so it must
 // not hear of that.
 func TestTermWaitsForTheDisk(t *testing.T) {
