@@ -103,7 +103,7 @@ func (t *raftTransport) one(rpc raft.RPC) {
 func (t *raftTransport) append(rpc raft.RPC, req *raft.AppendEntriesRequest) {
 	t.forget(req)
 	if rep := t.rep.Load(); rep != nil {
-		req = rep.logs.behindBase(req)
+		req = rep.afterSnapshot(rep.logs.behindBase(req))
 		rpc.Command = req
 	}
 	if len(req.Entries) == 0 {

@@ -130,13 +130,21 @@ func (n *Node) fence(ctx context.Context) (uint64, error) {
 // behindBase cuts off what a leader sends of entries that the snapshot holds. A leader that has
 // not noticed a repair goes on where the node was before; refused, it would go back through its
 // whole log, one entry a round trip.
+func (l *raftLog) behindBase(req *raft.AppendEntriesRequest) *raft.AppendEntriesRequest {
+	b := l.base.Load()
+	if b == nil || req.PrevLogEntry >= b.Index || len(req.Entries) == 0 || l.holds(req.PrevLogEntry, req.PrevLogTerm) {
+		return req
+	}
+	return behind(req, b)
+}
+
+// behind cuts off the entries up to b, the last one of a snapshot.
 //
 // Entries before the snapshot's last one are taken for held only if they are of no later term. Then
 // they are those of the leader that made it, or of an earlier term than the sender's, and by such
 // entries no leader commits anything (Raft §5.4.2).
-func (l *raftLog) behindBase(req *raft.AppendEntriesRequest) *raft.AppendEntriesRequest {
-	b := l.base.Load()
-	if b == nil || len(req.Entries) == 0 || req.PrevLogEntry >= b.Index || l.holds(req.PrevLogEntry, req.PrevLogTerm) {
+func behind(req *raft.AppendEntriesRequest, b *raft.Log) *raft.AppendEntriesRequest {
+	if len(req.Entries) == 0 || req.PrevLogEntry >= b.Index {
 		return req
 	}
 	rest := *req
