@@ -59,6 +59,7 @@ func TestLogIsRepaired(t *testing.T) {
 func TestLostLogHasNoVote(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 3, nil)
+	c.sameState() // the one that lags knows both others for voters
 	leader, f := c.split()
 	lags, loses := f[0], f[1]
 	lags.stop()

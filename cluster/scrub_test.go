@@ -90,9 +90,11 @@ func TestScrubReplacesASnapshot(t *testing.T) {
 	if err := n.node.readSnapshot(ctxFor(t)); err != nil || n.node.Disk().State != disk.Healthy {
 		t.Errorf("after the scrub: %v, %+v", err, n.node.Disk())
 	}
-	if now := one(t, n, "raft/snapshots/*/state.bin"); now == path {
-		t.Error("the damaged snapshot is kept")
-	}
+	// The node may be writing yet another one by itself.
+	c.eventually("the damaged snapshot is kept", func() bool {
+		_, err := os.Stat(path)
+		return os.IsNotExist(err)
+	})
 }
 
 // TestSnapshotNotes: raft goes by a snapshot's index and term, which have no checksum. With a
