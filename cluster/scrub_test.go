@@ -84,17 +84,21 @@ func TestScrubReplacesASnapshot(t *testing.T) {
 	if err := n.node.readSnapshot(ctxFor(t)); err == nil {
 		t.Fatal("the damage is not seen")
 	}
-	if err := n.node.scrub(ctxFor(t)); err != nil { // though nothing was written since
+	// By the node's own scrub: one of the test's would wake it, and both would write a snapshot.
+	n.node.scrubNow <- struct{}{}
+	c.eventually("the damaged snapshot is not replaced", func() bool { // though nothing was written since
+		_, err := os.Stat(filepath.Dir(path))
+		return os.IsNotExist(err)
+	})
+	if err := n.node.scrub(ctxFor(t)); err != nil {
 		t.Fatal(err)
 	}
 	if err := n.node.readSnapshot(ctxFor(t)); err != nil || n.node.Disk().State != disk.Healthy {
 		t.Errorf("after the scrub: %v, %+v", err, n.node.Disk())
 	}
-	// The node may be writing yet another one by itself.
-	c.eventually("the damaged snapshot is kept", func() bool {
-		_, err := os.Stat(path)
-		return os.IsNotExist(err)
-	})
+	if now := one(t, n, "raft/snapshots/*/state.bin"); now == path {
+		t.Error("the damaged snapshot is kept")
+	}
 }
 
 // TestSnapshotNotes: raft goes by a snapshot's index and term, which have no checksum. With a
