@@ -143,9 +143,7 @@ func (s *Set) Refine(rows []byte, t *Targets, thr int32, ids []uint32, sums []in
 // be brought into the cache; Refine asks for the others itself. It is a hint: ids
 // out of range do no harm, and the portable Set does nothing.
 func (s *Set) PrefetchFirst(rows []byte, planes int, ids []uint32) {
-	if len(rows) > 0 && len(ids) > 0 {
-		s.prefetchRows(rows, RowSize(planes), ids[:min(len(ids), refineAhead)])
-	}
+	s.PrefetchRecords(rows, RowSize(planes), ids[:min(len(ids), refineAhead)])
 }
 
 // refineAhead is how many ids ahead the assembly of Refine asks for rows.
