@@ -102,6 +102,9 @@ func (t *raftTransport) InstallSnapshot(id raft.ServerID, target raft.ServerAddr
 // AppendEntries implements raft.Transport. A follower that fetched its state by itself
 // is ahead of the snapshot that raft believes it got: it is sent nothing that it has.
 func (t *raftTransport) AppendEntries(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
+	if err := sendable(args); err != nil {
+		return err
+	}
 	v, ok := t.ahead.Load(id)
 	if !ok || len(args.Entries) == 0 {
 		return t.NetworkTransport.AppendEntries(id, target, args, resp)

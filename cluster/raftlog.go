@@ -35,19 +35,41 @@ func newRaftLog(store raft.LogStore) (*raftLog, error) {
 
 // setBase notes a snapshot whose content this node has made its own.
 func (l *raftLog) setBase(index, term uint64) {
-	l.base.Store(&raft.Log{Index: index, Term: term, Type: raft.LogNoop})
+	l.base.Store(standIn(index, term))
 }
 
-// GetLog implements raft.LogStore. At the base it gives the index and the term
-// that raft compares with a leader's, and no content; nobody asks for that, since
-// it is applied and a leader offers the snapshot instead.
+// standInMark tells a stand-in from an entry, whose extension is a checksum or nothing.
+const standInMark = "stand-in"
+
+// standIn has the index and the term of an entry, and not its content.
+func standIn(index, term uint64) *raft.Log {
+	return &raft.Log{Index: index, Term: term, Type: raft.LogNoop, Extensions: []byte(standInMark)}
+}
+
+// errStandIn is why a batch of entries is not sent.
+var errStandIn = errors.New("an entry left the raft log while it was read for a follower")
+
+// sendable refuses a batch with a stand-in, which a follower would keep in place of a write.
+// Raft reads a batch entry by entry, and the log may be compacted meanwhile. At its next try it
+// misses the entry before and offers the snapshot.
+func sendable(req *raft.AppendEntriesRequest) error {
+	for _, e := range req.Entries {
+		if string(e.Extensions) == standInMark {
+			return fmt.Errorf("%w: index %d", errStandIn, e.Index)
+		}
+	}
+	return nil
+}
+
+// GetLog implements raft.LogStore. Where the log does not give the base, a stand-in
+// has the index and the term that raft compares with a leader's; see sendable.
 func (l *raftLog) GetLog(index uint64, out *raft.Log) error {
 	b := l.base.Load()
 	if b == nil || b.Index != index || index < 2 {
 		return l.LogCache.GetLog(index, out) //nolint:wrapcheck // raft compares it
 	}
 	if l.forgetting.Load() {
-		*out = raft.Log{Index: index, Type: raft.LogNoop} // of no term: it conflicts with any
+		*out = *standIn(index, 0) // of no term: it conflicts with any
 		return nil
 	}
 	if err := l.LogCache.GetLog(index, out); err == nil && out.Term == b.Term {

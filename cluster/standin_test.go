@@ -1,0 +1,85 @@
+package cluster
+
+import (
+	"errors"
+	"sync"
+	"sync/atomic"
+	"testing"
+
+	"github.com/hashicorp/raft"
+
+	"vigie/cluster/internal/seam"
+)
+
+// overtakenLog is compacted up to an entry as soon as the one before it was read.
+type overtakenLog struct {
+	seam.Log
+	at, gone atomic.Uint64
+}
+
+func (l *overtakenLog) GetLog(index uint64, out *raft.Log) error {
+	if index <= l.gone.Load() {
+		return raft.ErrLogNotFound
+	}
+	if index+1 == l.at.Load() {
+		defer l.gone.Store(index + 1)
+	}
+	return l.Log.GetLog(index, out)
+}
+
+// TestStandInIsNotSent: a leader reads the entry before its snapshot's last one, and then misses
+// that. The follower must get the write that it held, not an empty entry of its index and term.
+func TestStandInIsNotSent(t *testing.T) {
+	t.Parallel()
+	var logs sync.Map // of *overtakenLog, by data directory
+	c := newCluster(t, 3, func(cfg *Config) {
+		cfg.SnapshotThreshold = 1 << 20
+		cfg.Seams.Log = func(l seam.Log) seam.Log {
+			out := &overtakenLog{Log: l}
+			logs.Store(cfg.DataDir, out)
+			return out
+		}
+	})
+	leader, rest := c.split()
+	behind, other := rest[0], rest[1]
+	leader.mustPut(1)
+	c.sameState()
+	behind.stop()
+	leader.mustPut(2)
+	other.waitEntry(2)
+	for _, n := range []*testNode{leader, other} {
+		if err := n.node.rep.raft.Snapshot().Error(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	c.stopAll()
+	leader.start()
+	other.start()
+	now := c.leader()
+	now.mustPut(3)
+	stored, _ := logs.Load(now.dir)
+	log := stored.(*overtakenLog)
+	log.at.Store(now.node.rep.logs.base.Load().Index)
+	behind.start()
+	behind.waitEntry(3)
+	behind.waitEntry(2)
+	if log.gone.Load() == 0 {
+		t.Error("the leader never read the entry before its snapshot's last: nothing is tested")
+	}
+	c.sameState()
+}
+
+// TestStandInIsNotPipelined: the same for a follower that is sent entries without waiting.
+func TestStandInIsNotPipelined(t *testing.T) {
+	follower, leader := tcpTransport(t), tcpTransport(t)
+	inner, err := leader.AppendEntriesPipeline("f", follower.LocalAddr())
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := newPipeline(inner)
+	defer p.Close()
+	args := raft.AppendEntriesRequest{Term: 1, Entries: []*raft.Log{{Index: 4, Term: 1}, standIn(5, 1)}}
+	if _, err := p.AppendEntries(&args, new(raft.AppendEntriesResponse)); !errors.Is(err, errStandIn) {
+		t.Errorf("a batch with a stand-in gives %v", err)
+	}
+}
