@@ -104,10 +104,11 @@ func (b *Basis) finish() error {
 		b.weigh[p] = 16 * b.step[p] / b.unit
 	}
 	b.coder.Scale, b.coder.Offset = b.scale, b.offset
+	b.coder.SetPlanes(b.planes)
 	if err := b.measure(); err != nil {
 		return err
 	}
-	b.perRow = 264*unitRoundoff*math.Sqrt(squares) + tiny
+	b.perRow = 272*unitRoundoff*math.Sqrt(squares) + tiny
 	sum := sha256.Sum256(b.encode())
 	copy(b.id[:], sum[:])
 	return nil

@@ -14,6 +14,18 @@ func (b *Basis) rotated(x []float32, p int) float64 {
 	return dot64(x, b.rows[p*b.dim:][:b.dim])*float64(b.scale[p]) + float64(b.offset[p])
 }
 
+// points are what the leading bits of a position's code stand for, and what all of it does.
+func (b *Basis) points(code *[Dims]byte, p int) (four, eight float64) {
+	c := code[p]
+	for part := range kernel.Parts {
+		if from, to := kernel.Part(part); p >= from && p < to && kernel.InBytes(part, b.planes) {
+			inPlane := float64(c&0xf0 | code[p-(to-from)]>>4)
+			return inPlane + 0.5, inPlane + float64(c&15) - 7
+		}
+	}
+	return float64(c&0xf0) + 8, float64(c) + 0.5
+}
+
 // TestErrorsAreUpperBounds holds the bounds that Append works out against
 // float64.
 func TestErrorsAreUpperBounds(t *testing.T) {
@@ -29,10 +41,10 @@ func TestErrorsAreUpperBounds(t *testing.T) {
 			var e4, sq4 [kernel.MaxPlanes]float64
 			var e8, sq8 float64
 			for p := range Dims {
-				v, c := s.b.rotated(x, p), float64(w.code[p])
-				four := c - math.Mod(c, 16) + 8
-				d4, d8 := (v-four)*s.b.step[p], (v-c-0.5)*s.b.step[p]
-				m4, m8 := (four-128)*s.b.step[p], (c-127.5)*s.b.step[p]
+				v := s.b.rotated(x, p)
+				four, eight := s.b.points(&w.code, p)
+				d4, d8 := (v-four)*s.b.step[p], (v-eight)*s.b.step[p]
+				m4, m8 := (four-128)*s.b.step[p], (eight-128)*s.b.step[p]
 				for n := range e4 {
 					if p < kernel.PlaneDims(n+1) {
 						e4[n] += d4 * d4

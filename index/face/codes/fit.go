@@ -6,6 +6,8 @@ import (
 	"math"
 
 	"gonum.org/v1/gonum/mat"
+
+	"vigie/index/face/kernel"
 )
 
 // Sample sizes of Fit.
@@ -137,6 +139,9 @@ func (s *sample) plan() (*plan, error) {
 			axis[i] = float32(math.Copysign(1, top) * vectors.At(i, col))
 			p.mean[d] += float64(axis[i]) * s.mean[i]
 		}
+	}
+	for from := 0; from+mixed <= min(n, kernel.FirstDims); from += mixed {
+		p.mix(from)
 	}
 	return p, nil
 }

@@ -15,8 +15,9 @@ import (
 const stepPerSigma = 0.40
 
 // weightSigmas is the reach of int8 weights without a shift in standard deviations
-// of the leading dimension.
-const weightSigmas = 4
+// of the widest dimension. Most queries get a shift of two or more; the room is for the
+// weights of bytes, which some kernels want small.
+const weightSigmas = 16
 
 // plan is what a basis is made from: up to Dims directions in falling order of
 // spread, and how to code along each.
@@ -60,8 +61,8 @@ func (p *plan) basis(planes int) *Basis {
 }
 
 // bound sets the error limits and the reference distances and finishes b. Biases
-// get as fine a unit as they have room for; the unit of the basis is widened if
-// they would not fit otherwise.
+// get as fine a unit as they have room for; the unit of the basis is widened to a
+// power of two of them.
 func (b *Basis) bound(limitE [kernel.MaxPlanes]float64, limitE8 float64, bref [kernel.MaxPlanes]float64) (*Basis, error) {
 	corner := 0.0 // the squared norm of the outermost code point
 	for _, s := range b.scale {
@@ -73,10 +74,11 @@ func (b *Basis) bound(limitE [kernel.MaxPlanes]float64, limitE8 float64, bref [k
 		b.limitE[n], b.bref[n] = clamp(limitE[n], 0, 1e12), clamp(bref[n], 0, 1e11)
 		least = max(least, b.limitE[n]*(b.limitE[n]/2+b.bref[n])/32000)
 	}
-	b.unit = max(b.unit, least)
-	for b.biasShift < maxShift && b.unit >= 2*least*float64(uint32(1)<<b.biasShift) {
+	for b.biasShift < maxShift && least < b.unit {
 		b.biasShift++
+		least *= 2
 	}
+	b.unit = max(b.unit, least)
 	if err := b.finish(); err != nil {
 		return nil, err
 	}

@@ -16,6 +16,7 @@ type Probe struct {
 	sides   [kernel.MaxPlanes]side // in the dimensions of one plane, and of two
 	whole   side                   // in all
 	z       [Dims]float32
+	at      [Dims]float64 // z as lengths from the centre of the codes
 	norm    [1]float32
 	w       [Dims]int8
 }
@@ -45,41 +46,33 @@ func (p *Probe) Reset(b *Basis, q []float32, k *kernel.Set) {
 	k.Rotate(q, b.rows, p.z[:])
 	k.Rotate(q, q, p.norm[:])
 	slack := b.perX*(math.Sqrt(float64(p.norm[0]))*b.norms+tiny) + tiny
-	var fits [kernel.Parts]uint32
-	for part := range fits {
-		fits[part] = p.finer(part)
+	for i, z := range p.z {
+		p.at[i] = (float64(z)*float64(b.scale[i]) + float64(b.offset[i]) - 128) * b.step[i]
 	}
-	if k.Narrow() {
-		// At most one power of two finer than the biases, so that 16 bits hold the sums.
-		fits[2] = min(fits[2], fits[3], b.biasShift+1)
-		fits[1], fits[3] = min(fits[1], fits[2]), fits[2]
-	}
-	// Within a plane's nibbles the kernel takes no part more finely than the next.
-	fits[0], fits[2] = min(fits[0], fits[1]), min(fits[2], fits[3])
 	var shifts [kernel.Parts]uint32
 	var t portion
-	for part, finer := range fits {
-		p.weigh(part, finer, &t)
+	for part := range shifts {
+		finer, bytes := p.finer(part), kernel.InBytes(part, b.planes)
+		if k.Narrow() && part == 0 {
+			finer = min(finer, b.biasShift) // so that 16 bits hold the sums of several queries
+		}
+		p.round(part, finer, math.MaxInt8)
+		if k.Narrow() && bytes {
+			finer = p.lighten(part, finer)
+		}
 		shifts[part] = maxShift - finer
-		// The centre lies at 7.5 of the leading codes 0 … 15, and at 127.5 of 0 … 255.
+		t.add(p, part, finer, bytes)
 		switch _, to := kernel.Part(part); to {
 		case kernel.FirstDims:
-			p.sides[0] = t.side(slack, 7.5*16)
+			p.sides[0] = t.side(slack, t.coarse)
 		case kernel.BothDims:
-			p.sides[1] = t.side(slack, 7.5*16)
+			p.sides[1] = t.side(slack, t.coarse)
 		case Dims:
-			p.whole = t.side(slack, 127.5)
+			p.whole = t.side(slack, t.fine)
 		}
 	}
-	copy(p.weights.W[:], p.w[:])
-	p.weights.SetShifts((*[kernel.PlaneParts]uint32)(shifts[:]), fineShift-b.biasShift)
+	p.weights.Set(&p.w, &shifts, fineShift-b.biasShift)
 	p.targets.Set(b.planes, &p.w, &shifts, rowBiasShift)
-}
-
-// coordinate is that of the rotated query, as a length from the centre of the codes.
-func (p *Probe) coordinate(i int) float64 {
-	b := p.b
-	return (float64(p.z[i])*float64(b.scale[i]) + float64(b.offset[i]) - 128) * b.step[i]
 }
 
 // finer is by how many powers of two the weights of a part can be refined without
@@ -87,43 +80,71 @@ func (p *Probe) coordinate(i int) float64 {
 func (p *Probe) finer(part int) (n uint32) {
 	largest := 0.0
 	for i, to := kernel.Part(part); i < to; i++ {
-		largest = max(largest, math.Abs(p.coordinate(i))*p.b.weigh[i]) // keeps a NaN
+		if size := math.Abs(p.at[i]) * p.b.weigh[i]; size > largest {
+			largest = size
+		}
 	}
-	for n < maxShift && 2*largest <= 127 {
+	for n < maxShift && 2*largest <= math.MaxInt8 {
 		largest *= 2
 		n++
 	}
 	return n
 }
 
+// round works out the weights of a part, so many powers of two finer than those of the
+// basis, and cut to ±most. Any weights will do: their error is taken afterwards.
+func (p *Probe) round(part int, finer uint32, most float64) {
+	scale := float64(uint32(1) << finer)
+	for i, to := kernel.Part(part); i < to; i++ {
+		p.w[i] = int8(math.RoundToEven(clamp(p.at[i]*p.b.weigh[i]*scale, -most, most)))
+	}
+}
+
+// lighten makes the weights of a part coarser until their load is one that all kernels
+// take, and returns how much finer than those of the basis they are then.
+func (p *Probe) lighten(part int, finer uint32) uint32 {
+	from, to := kernel.Part(part)
+	for w := p.w[from:to]; kernel.Load(w) > kernel.MaxLoad; {
+		if finer == 0 { // a query far from all rows; half of the weights make a load at most
+			p.round(part, 0, float64(kernel.MaxLoad/(len(w)/2)))
+			break
+		}
+		finer--
+		p.round(part, finer, math.MaxInt8)
+	}
+	return finer
+}
+
 // portion gathers sums over some dimensions.
 type portion struct {
 	err, square, z float64
-	weights        float64 // in units of whole codes
+	coarse, fine   float64 // what the centre of the codes adds to the sums of level 1 and 2
 }
 
 // side rounds up: the sums have a relative error far below 1e-9.
-func (t *portion) side(slack, center float64) side {
+func (t *portion) side(slack, middle float64) side {
 	return side{
 		err:    math.Sqrt(t.err)*(1+1e-9) + 1e-12*(math.Sqrt(t.z)+math.Sqrt(t.square)) + slack,
 		square: t.square,
-		middle: t.weights * center,
+		middle: middle,
 	}
 }
 
-// weigh works out the weights of a part, so many powers of two finer than those of
-// the basis.
-func (p *Probe) weigh(part int, finer uint32, t *portion) {
-	scale, unit := float64(uint32(1)<<finer), float64(uint32(1)<<(maxShift-finer))
+// add adds a part whose weights are so many powers of two finer than those of the basis.
+func (t *portion) add(p *Probe, part int, finer uint32, bytes bool) {
+	scale, weights := float64(uint32(1)<<finer), 0
 	for i, to := kernel.Part(part); i < to; i++ {
-		z, by := p.coordinate(i), p.b.weigh[i]*scale
-		n := math.RoundToEven(max(-127, min(127, float64(z*by))))
-		p.w[i] = int8(n)
-		v := n / by
-		d := z - v
-		t.err += float64(d * d)
+		z, v := p.at[i], float64(p.w[i])/(p.b.weigh[i]*scale)
+		t.err += float64((z - v) * (z - v))
 		t.square += float64(v * v)
 		t.z += float64(z * z)
-		t.weights += float64(n * unit)
+		weights += int(p.w[i])
 	}
+	// Leading and trailing bits are 7½ at the centre. A byte has a low nibble besides.
+	centre, sum := 7.5*16, float64(weights<<(maxShift-finer))
+	if bytes {
+		centre += 7.5
+	}
+	t.coarse += centre * sum
+	t.fine += (centre + 7.5) * sum
 }

@@ -84,7 +84,7 @@ func (s *scene) ideal(q []float32, bound float64) (level1, whole int) {
 		b.errorsOf(&w, k)
 		var d4, e4, d float64
 		for p := range Dims {
-			c := float64(w.code[p]&0xf0) + 8
+			c, _ := b.points(&w.code, p)
 			v, e, whole := (zq[p]-c)*b.step[p], (z[p]-c)*b.step[p], (zq[p]-z[p])*b.step[p]
 			d += whole * whole
 			if p < kernel.PlaneDims(b.planes) {

@@ -19,7 +19,7 @@ func benchGallery(b *testing.B, rows, planes int, share float64) *gallery {
 	r := rand.New(rand.NewPCG(7, 8))
 	const sample = 128
 	small := newGallery(r, planes, sample, extremes{code: -1})
-	small.weights.SetShifts(&[PlaneParts]uint32{8, 8, 8, 8, 8, 8}, MaxShiftLow) // as coarse as can be
+	small.weights.Set(&small.all, &[Parts]uint32{8, 4, 8, 4}, MaxShiftLow) // as AVX2 wants it for several
 	g := &gallery{planes: planes, weights: small.weights, targets: small.targets, many: share > 1./128}
 	repeat := func(p []byte, times int) []byte {
 		out := hugeBytes(len(p) * times)[:0]

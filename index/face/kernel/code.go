@@ -5,6 +5,26 @@ package kernel
 // step's width. Assembly relies on the layout.
 type Coder struct {
 	Scale, Offset, Square [Dims]float32
+	shared                [Dims]float32 // 1 where the code is a byte of a plane, else 0
+}
+
+// SetPlanes says for how many planes the codes are, 1 or 2.
+func (c *Coder) SetPlanes(planes int) {
+	checkPlanes(planes)
+	c.shared = [Dims]float32{}
+	for p := range PlaneParts {
+		for d, to := Part(p); d < to && InBytes(p, planes); d++ {
+			c.shared[d] = 1
+		}
+	}
+}
+
+// partner is the dimension in the low nibble of the byte of dimension d.
+func partner(d int) int {
+	if d < FirstDims {
+		return d - FirstDims/2
+	}
+	return d - (BothDims-FirstDims)/2
 }
 
 // Runs are the dimensions of the first plane, those of the second, and the rest.
@@ -22,9 +42,11 @@ const codeLanes = 8
 
 // Code writes the codes of a rotated vector and sums their errors.
 //
-// With t = z·Scale + Offset, a code c is t cut to a whole number in 0 … 255; a t
-// that is no number, or beyond int32, may give any c. The 8-bit point is c + ½, the
-// 4-bit point is 8 more than c without its trailing bits, and the centre is 128. The
+// With t = z·Scale + Offset, a code c is t - s cut to a whole number in 0 … 255; a t
+// that is no number, or beyond int32, may give any c. s is 0, but in parts that are InBytes
+// 7½ less than the leading four bits of the code that shares the byte. The 8-bit point is
+// c + s + ½, the 4-bit point s + 8 more than c without its trailing bits: ½ more than
+// that byte. The centre is 128. The
 // terms are the squares of the differences times Square. All arithmetic is float32
 // and each operation is rounded: lane l of 8 starts at 0 and adds the terms of
 // dimensions l, l+8, … of the run; the sum of the lanes is
@@ -40,9 +62,13 @@ func codePortable(c *Coder, z *[Dims]float32, codes *[Dims]byte, sums *[Runs]Cod
 		for ; d < to; d++ {
 			l, square := &lanes[d%codeLanes], c.Square[d] // runs begin at multiples of 8
 			t := float32(z[d]*c.Scale[d]) + c.Offset[d]
-			n := max(0, min(255, int32(t)))
+			shift := float32(0)
+			if c.shared[d] != 0 {
+				shift = float32(codes[partner(d)]>>4) - 7.5
+			}
+			n := max(0, min(255, int32(t-shift)))
 			codes[d] = byte(n)
-			four, eight := float32(n&^15)+8, float32(n)+0.5
+			four, eight := float32(n&^15)+8+shift, float32(n)+0.5+shift
 			l.Four += weighted(t-four, square)
 			l.Eight += weighted(t-eight, square)
 			l.Norm4 += weighted(four-128, square)

@@ -4,7 +4,7 @@
 
 // func codeAVX2(c *byte, z *float32, codes *byte, sums *float32)
 // Requires: AVX, AVX2
-TEXT ·codeAVX2(SB), NOSPLIT, $0-32
+TEXT ·codeAVX2(SB), NOSPLIT, $256-32
 	MOVQ         c+0(FP), AX
 	MOVQ         z+8(FP), CX
 	MOVQ         codes+16(FP), DX
@@ -42,6 +42,9 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VADDPS       Y10, Y6, Y6
 	VCVTDQ2PS    Y5, Y9
 	VADDPS       Y11, Y9, Y9
+	VSUBPS       Y12, Y6, Y8
+	VMULPS       sixteenth<>+0(SB), Y8, Y8
+	VMOVUPS      Y8, (SP)
 	VMOVUPS      640(AX), Y8
 	VSUBPS       Y6, Y4, Y7
 	VMULPS       Y7, Y7, Y7
@@ -75,6 +78,9 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VADDPS       Y10, Y6, Y6
 	VCVTDQ2PS    Y5, Y9
 	VADDPS       Y11, Y9, Y9
+	VSUBPS       Y12, Y6, Y8
+	VMULPS       sixteenth<>+0(SB), Y8, Y8
+	VMOVUPS      Y8, 32(SP)
 	VMOVUPS      672(AX), Y8
 	VSUBPS       Y6, Y4, Y7
 	VMULPS       Y7, Y7, Y7
@@ -100,7 +106,11 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VMOVUPS      64(CX), Y4
 	VMULPS       64(AX), Y4, Y4
 	VADDPS       384(AX), Y4, Y4
-	VCVTTPS2DQ   Y4, Y5
+	VMOVUPS      (SP), X7
+	VINSERTF128  $0x01, (SP), Y7, Y7
+	VMULPS       1024(AX), Y7, Y7
+	VSUBPS       Y7, Y4, Y5
+	VCVTTPS2DQ   Y5, Y5
 	VPMAXSD      Y15, Y5, Y5
 	VPMINSD      Y14, Y5, Y5
 	VPAND        Y13, Y5, Y6
@@ -108,6 +118,11 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VADDPS       Y10, Y6, Y6
 	VCVTDQ2PS    Y5, Y9
 	VADDPS       Y11, Y9, Y9
+	VSUBPS       Y12, Y6, Y8
+	VMULPS       sixteenth<>+0(SB), Y8, Y8
+	VMOVUPS      Y8, 64(SP)
+	VADDPS       Y7, Y6, Y6
+	VADDPS       Y7, Y9, Y9
 	VMOVUPS      704(AX), Y8
 	VSUBPS       Y6, Y4, Y7
 	VMULPS       Y7, Y7, Y7
@@ -133,7 +148,11 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VMOVUPS      96(CX), Y4
 	VMULPS       96(AX), Y4, Y4
 	VADDPS       416(AX), Y4, Y4
-	VCVTTPS2DQ   Y4, Y5
+	VMOVUPS      16(SP), X7
+	VINSERTF128  $0x01, 32(SP), Y7, Y7
+	VMULPS       1056(AX), Y7, Y7
+	VSUBPS       Y7, Y4, Y5
+	VCVTTPS2DQ   Y5, Y5
 	VPMAXSD      Y15, Y5, Y5
 	VPMINSD      Y14, Y5, Y5
 	VPAND        Y13, Y5, Y6
@@ -141,6 +160,11 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VADDPS       Y10, Y6, Y6
 	VCVTDQ2PS    Y5, Y9
 	VADDPS       Y11, Y9, Y9
+	VSUBPS       Y12, Y6, Y8
+	VMULPS       sixteenth<>+0(SB), Y8, Y8
+	VMOVUPS      Y8, 96(SP)
+	VADDPS       Y7, Y6, Y6
+	VADDPS       Y7, Y9, Y9
 	VMOVUPS      736(AX), Y8
 	VSUBPS       Y6, Y4, Y7
 	VMULPS       Y7, Y7, Y7
@@ -166,7 +190,11 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VMOVUPS      128(CX), Y4
 	VMULPS       128(AX), Y4, Y4
 	VADDPS       448(AX), Y4, Y4
-	VCVTTPS2DQ   Y4, Y5
+	VMOVUPS      48(SP), X7
+	VINSERTF128  $0x01, 64(SP), Y7, Y7
+	VMULPS       1088(AX), Y7, Y7
+	VSUBPS       Y7, Y4, Y5
+	VCVTTPS2DQ   Y5, Y5
 	VPMAXSD      Y15, Y5, Y5
 	VPMINSD      Y14, Y5, Y5
 	VPAND        Y13, Y5, Y6
@@ -174,6 +202,11 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VADDPS       Y10, Y6, Y6
 	VCVTDQ2PS    Y5, Y9
 	VADDPS       Y11, Y9, Y9
+	VSUBPS       Y12, Y6, Y8
+	VMULPS       sixteenth<>+0(SB), Y8, Y8
+	VMOVUPS      Y8, 128(SP)
+	VADDPS       Y7, Y6, Y6
+	VADDPS       Y7, Y9, Y9
 	VMOVUPS      768(AX), Y8
 	VSUBPS       Y6, Y4, Y7
 	VMULPS       Y7, Y7, Y7
@@ -217,6 +250,9 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VADDPS       Y10, Y6, Y6
 	VCVTDQ2PS    Y5, Y9
 	VADDPS       Y11, Y9, Y9
+	VSUBPS       Y12, Y6, Y8
+	VMULPS       sixteenth<>+0(SB), Y8, Y8
+	VMOVUPS      Y8, 160(SP)
 	VMOVUPS      800(AX), Y8
 	VSUBPS       Y6, Y4, Y7
 	VMULPS       Y7, Y7, Y7
@@ -242,7 +278,11 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VMOVUPS      192(CX), Y4
 	VMULPS       192(AX), Y4, Y4
 	VADDPS       512(AX), Y4, Y4
-	VCVTTPS2DQ   Y4, Y5
+	VMOVUPS      144(SP), X7
+	VINSERTF128  $0x01, 160(SP), Y7, Y7
+	VMULPS       1152(AX), Y7, Y7
+	VSUBPS       Y7, Y4, Y5
+	VCVTTPS2DQ   Y5, Y5
 	VPMAXSD      Y15, Y5, Y5
 	VPMINSD      Y14, Y5, Y5
 	VPAND        Y13, Y5, Y6
@@ -250,6 +290,11 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VADDPS       Y10, Y6, Y6
 	VCVTDQ2PS    Y5, Y9
 	VADDPS       Y11, Y9, Y9
+	VSUBPS       Y12, Y6, Y8
+	VMULPS       sixteenth<>+0(SB), Y8, Y8
+	VMOVUPS      Y8, 192(SP)
+	VADDPS       Y7, Y6, Y6
+	VADDPS       Y7, Y9, Y9
 	VMOVUPS      832(AX), Y8
 	VSUBPS       Y6, Y4, Y7
 	VMULPS       Y7, Y7, Y7
@@ -275,7 +320,11 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VMOVUPS      224(CX), Y4
 	VMULPS       224(AX), Y4, Y4
 	VADDPS       544(AX), Y4, Y4
-	VCVTTPS2DQ   Y4, Y5
+	VMOVUPS      176(SP), X7
+	VINSERTF128  $0x01, 192(SP), Y7, Y7
+	VMULPS       1184(AX), Y7, Y7
+	VSUBPS       Y7, Y4, Y5
+	VCVTTPS2DQ   Y5, Y5
 	VPMAXSD      Y15, Y5, Y5
 	VPMINSD      Y14, Y5, Y5
 	VPAND        Y13, Y5, Y6
@@ -283,6 +332,8 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VADDPS       Y10, Y6, Y6
 	VCVTDQ2PS    Y5, Y9
 	VADDPS       Y11, Y9, Y9
+	VADDPS       Y7, Y6, Y6
+	VADDPS       Y7, Y9, Y9
 	VMOVUPS      864(AX), Y8
 	VSUBPS       Y6, Y4, Y7
 	VMULPS       Y7, Y7, Y7
@@ -389,3 +440,13 @@ TEXT ·codeAVX2(SB), NOSPLIT, $0-32
 	VMOVUPS      X0, 32(BX)
 	VZEROUPPER
 	RET
+
+DATA sixteenth<>+0(SB)/4, $0x3d800000
+DATA sixteenth<>+4(SB)/4, $0x3d800000
+DATA sixteenth<>+8(SB)/4, $0x3d800000
+DATA sixteenth<>+12(SB)/4, $0x3d800000
+DATA sixteenth<>+16(SB)/4, $0x3d800000
+DATA sixteenth<>+20(SB)/4, $0x3d800000
+DATA sixteenth<>+24(SB)/4, $0x3d800000
+DATA sixteenth<>+28(SB)/4, $0x3d800000
+GLOBL sixteenth<>(SB), RODATA|NOPTR, $32

@@ -7,29 +7,35 @@ import (
 )
 
 // modelTerms is what Code says of one dimension: its code and the four terms.
-func modelTerms(c *Coder, z float32, d int) (code byte, terms [4]float32) {
+func modelTerms(c *Coder, z float32, d int, shift float32) (code byte, terms [4]float32) {
 	t := float32(z*c.Scale[d]) + c.Offset[d]
 	n := 0
 	switch {
-	case t >= 255:
+	case t-shift >= 255:
 		n = 255
-	case t > 0:
-		n = int(math.Floor(float64(t)))
+	case t-shift > 0:
+		n = int(math.Floor(float64(t - shift)))
 	}
-	four, eight := float32(n/16*16+8), float32(n)+0.5
+	four, eight := float32(n/16*16+8)+shift, float32(n)+0.5+shift
 	for i, f := range []float32{t - four, t - eight, four - 128, eight - 128} {
 		terms[i] = float32(float32(f*f) * c.Square[d])
 	}
 	return byte(n), terms
 }
 
-func modelCodes(c *Coder, z *[Dims]float32) (codes [Dims]byte, sums [Runs][4]float32) {
+func modelCodes(c *Coder, z *[Dims]float32, planes int) (codes [Dims]byte, sums [Runs][4]float32) {
 	from := 0
 	for run, to := range []int{FirstDims, BothDims, Dims} {
 		var lane [4][8]float32
 		for d := from; d < to; d++ {
 			var terms [4]float32
-			codes[d], terms = modelTerms(c, z[d], d)
+			shift := float32(0)
+			if d >= 20 && d < 40 {
+				shift = float32(codes[d-20]/16) - 7.5
+			} else if d >= 52 && d < 64 && planes == 2 {
+				shift = float32(codes[d-12]/16) - 7.5
+			}
+			codes[d], terms = modelTerms(c, z[d], d, shift)
 			for i, v := range terms {
 				lane[i][(d-from)%8] += v
 			}
@@ -48,6 +54,8 @@ func TestCodeMatchesModel(t *testing.T) {
 		r := rand.New(rand.NewPCG(7, 8))
 		for round := range 500 {
 			var c Coder
+			planes := 1 + r.IntN(2)
+			c.SetPlanes(planes)
 			var z [Dims]float32
 			for d := range z {
 				z[d] = float32(r.NormFloat64())
@@ -61,7 +69,7 @@ func TestCodeMatchesModel(t *testing.T) {
 			var codes [Dims]byte
 			var sums [Runs]CodeSums
 			s.Code(&c, &z, &codes, &sums)
-			want, wanted := modelCodes(&c, &z)
+			want, wanted := modelCodes(&c, &z, planes)
 			if codes != want {
 				t.Fatalf("round %d: codes %v, want %v", round, codes, want)
 			}
@@ -81,6 +89,7 @@ func TestCodeOfExtremes(t *testing.T) {
 		for _, v := range []float32{float32(math.NaN()), float32(math.Inf(1)), float32(math.Inf(-1)), math.MaxFloat32, -math.MaxFloat32, 3e9, -3e9} {
 			for d := range Dims {
 				var c Coder
+				c.SetPlanes(MaxPlanes)
 				for i := range c.Scale {
 					c.Scale[i], c.Square[i] = 1, 1
 				}
@@ -95,7 +104,7 @@ func TestCodeOfExtremes(t *testing.T) {
 						run++
 					}
 				}
-				if e := sums[run]; e.Four < 8e18 || e.Eight < 8e18 || !(e.Norm4 <= 40*128*128) || !(e.Norm8 <= 40*128*128) {
+				if e := sums[run]; e.Four < 8e18 || e.Eight < 8e18 || !(e.Norm4 <= 40*135*135) || !(e.Norm8 <= 40*135*135) {
 					t.Errorf("%g in dimension %d: sums %+v", v, d, e)
 				}
 			}

@@ -28,7 +28,7 @@ func corners() []extremes {
 	for _, code := range []int{-1, 0, 0xff, 0xf0, 0x0f} {
 		for _, bias := range []int{0, -1, 1, 2} {
 			for _, w := range []int8{0, 127, -127, -128, 1} {
-				all = append(all, extremes{code, bias, w})
+				all = append(all, extremes{code: code, bias: bias, weight: w})
 			}
 		}
 	}
@@ -41,6 +41,7 @@ func TestScanMatchesModel(t *testing.T) {
 		for planes := 1; planes <= MaxPlanes; planes++ {
 			for _, x := range corners() {
 				blocks := 1 + r.IntN(9)
+				x.heavy = !s.Narrow()
 				g := newGallery(r, planes, blocks, x)
 				lanes := []int{blocks * Lanes, r.IntN(blocks*Lanes + 1), r.IntN(blocks*Lanes + 1), blocks*Lanes - 31}[r.IntN(4)]
 				for _, d := range []int64{0, 1, -1, 500, -500, math.MaxInt32, math.MinInt32} {
@@ -100,7 +101,7 @@ func TestRefineMatchesModel(t *testing.T) {
 	eachSet(t, func(t *testing.T, s *Set) {
 		r := rand.New(rand.NewPCG(3, 4))
 		for round := range 400 {
-			x := extremes{code: -1}
+			x := extremes{code: -1, heavy: !s.Narrow()}
 			if round%4 == 0 {
 				x.code = []int{0, 0xff, 0x0f, 0xf0}[round/4%4]
 				x.weight = []int8{127, -128, 0, -127, 1}[round/16%5]
@@ -188,9 +189,9 @@ func TestMisusePanics(t *testing.T) {
 	cases := map[string]func(s *Set){
 		"no planes":    func(*Set) { PlaneDims(0) },
 		"many planes":  func(*Set) { RowSize(3) },
-		"bias shift":   func(s *Set) { s.Scan(first, 64, &Weights{bias: 13}, 0, false, 0, out, sums) },
-		"low shift":    func(s *Set) { s.Scan(first, 64, &Weights{shifts: [6]uint32{9, 4}}, 0, false, 0, out, sums) },
-		"high shift":   func(s *Set) { s.ScanBoth(first, second, 64, &Weights{shifts: [6]uint32{5: 9}}, 0, true, 0, out, sums) },
+		"bias shift":   func(*Set) { (&Weights{}).Set(none, flat, 13) },
+		"low shift":    func(*Set) { (&Weights{}).Set(none, &[Parts]uint32{9}, 0) },
+		"high shift":   func(*Set) { (&Weights{}).Set(none, &[Parts]uint32{3: 9}, 0) },
 		"never set":    func(s *Set) { s.Refine(rows, &Targets{}, 0, ids, sums) },
 		"short plane":  func(s *Set) { s.Scan(first[1:], 33, w, 0, false, 0, out, sums) },
 		"short planes": func(s *Set) { s.ScanBoth(first, second[1:], 33, w, 0, true, 0, out, sums) },
@@ -203,25 +204,55 @@ func TestMisusePanics(t *testing.T) {
 		"rows":         func(s *Set) { s.Refine(rows[1:], one, 0, ids, sums) },
 		"deep id":      func(s *Set) { s.Deepen(second[1:], w, 0, ids, sums) },
 		"deep sums":    func(s *Set) { s.Deepen(second, w, 0, ids, sums[:1]) },
-		"deep shift":   func(s *Set) { s.Deepen(second, &Weights{bias: 13}, 0, ids, sums) },
-		"rising":       func(*Set) { (&Weights{}).SetShifts(&[6]uint32{3, 4}, 0) },
 		"far shift":    func(*Set) { one.Set(1, none, flat, 32) },
-		"part shift":   func(*Set) { one.Set(1, none, &[Parts]uint32{6: maxShift + 1}, 0) },
+		"part shift":   func(*Set) { one.Set(1, none, &[Parts]uint32{4: maxShift + 1}, 0) },
 		"dimension":    func(s *Set) { s.Rotate(make([]float32, 8), make([]float32, 8), d2) },
 		"vectors":      func(s *Set) { s.Rotate(make([]float32, 16), make([]float32, 31), d2) },
 	}
 	eachSet(t, func(t *testing.T, s *Set) {
 		for name, f := range cases {
-			func() {
-				defer func() {
-					if recover() == nil {
-						t.Errorf("%s: no panic", name)
-					}
-				}()
-				f(s)
-			}()
+			if !panics(func() { f(s) }) {
+				t.Errorf("%s: no panic", name)
+			}
 		}
 	})
+}
+
+// TestHeavyWeights has every Set refuse weights whose sums it would get wrong.
+func TestHeavyWeights(t *testing.T) {
+	first, second := make([]byte, FirstBlock), make([]byte, SecondBlock)
+	out, sums := make([]uint32, 3*Lanes), make([]int32, 3*Lanes)
+	for _, c := range []struct {
+		all    [Dims]int8
+		planes int // from so many on they are too heavy
+	}{
+		{[Dims]int8{20: 127, 37: 2}, 1},
+		{[Dims]int8{20: 127, 22: 2}, 1},
+		{[Dims]int8{21: -128, 39: -1}, 1},
+		{[Dims]int8{54: 100, 63: 29}, 2},
+		{[Dims]int8{0: 127, 1: 127, 20: 127, 21: -128, 23: 127, 24: 1}, 3},
+	} {
+		w := &Weights{}
+		w.Set(&c.all, &[Parts]uint32{}, 0)
+		for _, s := range Available() {
+			for i, f := range []func(){
+				func() { s.Scan(first, Lanes, w, 0, false, 0, out, sums) },
+				func() { s.ScanAll(first, Lanes, 0, []Wanted{{Weights: w, IDs: out, Sums: sums}}, nil, &Rooms{}) },
+				func() { s.ScanBoth(first, second, Lanes, w, 0, false, 0, out, sums) },
+				func() { s.Deepen(second, w, 0, []uint32{0}, sums) },
+			} {
+				if got, want := panics(f), s.Narrow() && 1+i/2 >= c.planes; got != want {
+					t.Errorf("%s, call %d, weights %v: refused %t", s.Name(), i, c.all, got)
+				}
+			}
+		}
+	}
+}
+
+func panics(f func()) (did bool) {
+	defer func() { did = recover() != nil }()
+	f()
+	return false
 }
 
 func TestByName(t *testing.T) {

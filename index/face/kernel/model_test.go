@@ -6,7 +6,7 @@ import (
 
 // The model: what the kernels must compute, written down as plainly as can be.
 
-// modelCode is what the planes hold of lane v's dimension d, 0 … 15.
+// modelCode is what the planes hold of lane v's dimension d: a low nibble or a byte.
 func modelCode(g *gallery, v, d int) int64 {
 	at, high := nibble(d)
 	plane, size := g.first, FirstBlock
@@ -15,7 +15,7 @@ func modelCode(g *gallery, v, d int) int64 {
 	}
 	c := int64(plane[v/Lanes*size+at/4*groupSize+v%Lanes*4+at%4])
 	if high {
-		return c / 16
+		return c
 	}
 	return c % 16
 }
@@ -36,13 +36,9 @@ func modelLane(g *gallery, v, planes int) int64 {
 		from, to := Part(p)
 		part := int64(0)
 		for d := from; d < to && d < PlaneDims(planes); d++ {
-			c := modelCode(g, v, d)
-			if partHigh(p) {
-				c *= 16
-			}
-			part += int64(w.W[d]) * c
+			part += int64(w.w[d]) * modelCode(g, v, d)
 		}
-		sum += part << w.shift(p)
+		sum += part << w.shifts[p]
 	}
 	return sum
 }
@@ -145,6 +141,7 @@ type extremes struct {
 	code   int  // -1: random, else this byte everywhere
 	bias   int  // 0: moderate, ±1: the ends of int16, 2: the whole range
 	weight int8 // 0: random, else this everywhere
+	heavy  bool // weights of bytes are not held to MaxLoad
 }
 
 func newGallery(r *rand.Rand, planes, blocks int, x extremes) *gallery {
@@ -156,13 +153,14 @@ func newGallery(r *rand.Rand, planes, blocks int, x extremes) *gallery {
 	fillPlane(r, g.second, SecondBlock, x)
 	fillBytes(r, g.rows, x.code)
 	fillWeights(r, g.all[:], x.weight)
-	copy(g.weights.W[:], g.all[:])
-	var whole [PlaneParts]uint32
+	if !x.heavy {
+		lighten(r, &g.all)
+	}
+	var whole [Parts]uint32
 	for p := range whole {
 		whole[p] = r.Uint32N(9)
 	}
-	whole[1], whole[3] = min(whole[0], whole[1]), min(whole[2], whole[3])
-	g.weights.SetShifts(&whole, 5+r.Uint32N(8))
+	g.weights.Set(&g.all, &whole, 5+r.Uint32N(8))
 	for p := range g.shifts {
 		g.shifts[p] = r.Uint32N(9)
 	}
@@ -196,6 +194,21 @@ func fillWeights(r *rand.Rand, w []int8, fixed int8) {
 		w[i] = fixed
 		if fixed == 0 {
 			w[i] = int8(r.IntN(256) - 128)
+		}
+	}
+}
+
+// lighten takes weights of bytes nearer to 0 until their load is MaxLoad or less: by ones,
+// which mostly ends right at it, or whole, which leaves a few large ones.
+func lighten(r *rand.Rand, all *[Dims]int8) {
+	whole := r.IntN(4) == 0
+	for part := 1; part < PlaneParts; part += 2 {
+		from, to := Part(part)
+		for w := all[from:to]; Load(w) > MaxLoad; {
+			at := &w[r.IntN(len(w))]
+			if *at -= max(-1, min(1, *at)); whole {
+				*at = 0
+			}
 		}
 	}
 }

@@ -11,15 +11,12 @@ type spread struct {
 
 func (s *spread) set(w *Weights, thr int32) {
 	for i := range s.weights {
-		four := w.W[4*i : 4*i+4]
+		four := w.w[4*i : 4*i+4]
 		v := uint32(uint8(four[0])) | uint32(uint8(four[1]))<<8 | uint32(uint8(four[2]))<<16 | uint32(uint8(four[3]))<<24
 		s.weights[i] = [8]uint32{v, v, v, v, v, v, v, v}
 	}
 	for p := range s.times {
-		v := uint32(1) << w.shift(p)
-		if partHigh(p) {
-			v *= 16 // AVX2 shifts these codes down first
-		}
+		v := uint32(1) << w.shifts[p]
 		v |= v << 16
 		s.times[p] = [8]uint32{v, v, v, v, v, v, v, v}
 	}

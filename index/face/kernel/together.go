@@ -10,7 +10,8 @@ type Wanted struct {
 	Thr     int32
 	Many    bool
 	// Over, unless it is 0, promises that no lane that matters has a sum above Thr+Over.
-	// Then lanes far below Thr may be given too, with sums that are too high.
+	// Then sums may be too high, by up to twice the unit of the biases, and lanes that
+	// reach Thr with them be given too; and lanes far below Thr, with sums far too high.
 	Over uint32
 	IDs  []uint32
 	Sums []int32
@@ -57,7 +58,8 @@ func (s *Set) ScanAll(first []byte, lanes int, base uint32, all []Wanted, rows [
 	for i := range all {
 		q := &all[i]
 		q.N = 0
-		blocks = blocksOf(lanes, q.Weights, base, q.IDs, q.Sums)
+		s.check(q.Weights, 1)
+		blocks = blocksOf(lanes, base, q.IDs, q.Sums)
 		if min(len(q.IDs), len(q.Sums)) < lanes+2*Lanes {
 			panic("kernel: no room for the survivors")
 		}

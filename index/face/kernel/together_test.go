@@ -14,17 +14,20 @@ import (
 func several(r *rand.Rand, g *gallery, n, lanes int) (all []Wanted) {
 	for range n {
 		q := &Weights{}
-		var whole [PlaneParts]uint32
+		var whole [Parts]uint32
 		for p := range whole {
 			whole[p] = r.Uint32N(9)
 		}
-		whole[1], whole[3] = min(whole[0], whole[1]), min(whole[2], whole[3])
 		if r.IntN(4) > 0 { // as AVX2 wants it
-			least := max(g.weights.bias, 5) - 4 - r.Uint32N(2)
-			whole = [PlaneParts]uint32{8, least + r.Uint32N(9-least), least, least, whole[4], whole[5]}
+			whole[0] = min(8, max(g.weights.bias, 4)-4+r.Uint32N(2))
+			whole[1] = r.Uint32N(min(8, g.weights.bias) + 1)
 		}
-		fillWeights(r, q.W[:], 0)
-		q.SetShifts(&whole, g.weights.bias)
+		weights := g.all
+		if r.IntN(4) > 0 {
+			fillWeights(r, weights[:], 0)
+			lighten(r, &weights)
+		}
+		q.Set(&weights, &whole, g.weights.bias)
 		one := *g
 		one.weights = *q
 		thr := int32(modelLane(&one, r.IntN(len(g.first)/FirstBlock*Lanes), 1))
@@ -52,6 +55,7 @@ func TestScanAllMatchesModel(t *testing.T) {
 	eachSet(t, func(t *testing.T, s *Set) {
 		r := rand.New(rand.NewPCG(21, 22))
 		var rooms Rooms
+		narrow := 0
 		for _, x := range append(corners()[:25], make([]extremes, 60)...) {
 			if x == (extremes{}) {
 				x.code = -1
@@ -66,31 +70,37 @@ func TestScanAllMatchesModel(t *testing.T) {
 				one := *g
 				one.weights = *q.Weights
 				ids, sums := modelScan(&one, 1, lanes, q.Thr, base)
-				q.N = nearOnly(t, &one, &q, base)
+				if s.kind == avx2 && len(all) > 1 && q.narrow() {
+					q.N = nearOnly(t, &one, &q, base)
+					narrow++
+				}
 				if !slices.Equal(ids, q.IDs[:q.N]) || !slices.Equal(sums, q.Sums[:q.N]) {
 					t.Fatalf("query %d of %d, %d lanes, threshold %d (-model +kernel):\n%s%s",
 						i, len(all), lanes, q.Thr, cmp.Diff(ids, q.IDs[:q.N:q.N]), cmp.Diff(sums, q.Sums[:q.N:q.N]))
 				}
 			}
 		}
+		if s.kind == avx2 && narrow < 100 {
+			t.Errorf("only %d queries were summed up in 16 bits", narrow)
+		}
 	})
 }
 
 // nearOnly drops the lanes that a query may be given beside those that reach its
-// threshold, and returns how many are left.
+// threshold, takes from the sums what they may be too high by, and returns how many are left.
 func nearOnly(t *testing.T, g *gallery, q *Wanted, base uint32) (n int) {
 	t.Helper()
-	unit := q.Weights.up(2)
+	unit := q.Weights.bias
 	for i, id := range q.IDs[:q.N] {
 		sum := modelLane(g, int(id-base), 1)
-		if far := int64(q.Thr) - sum; q.Over > 0 && far > 0 {
-			if over := int64(q.Sums[i]) - sum; far <= 3*window<<unit || over <= 0 || over%(1<<(16+unit)) != 0 {
-				t.Fatalf("lane %d passes with %d: it has %d, the threshold is %d", id-base, q.Sums[i], sum, q.Thr)
-			}
-			continue
+		over := int64(q.Sums[i]) - sum
+		if q.Sums[i] < q.Thr || over <= 0 || over%(1<<(16+unit)) > roundedOff<<unit {
+			t.Fatalf("lane %d passes with %d: it has %d, the threshold is %d", id-base, q.Sums[i], sum, q.Thr)
 		}
-		q.IDs[n], q.Sums[n] = id, q.Sums[i]
-		n++
+		if sum >= int64(q.Thr) && over <= roundedOff<<unit {
+			q.IDs[n], q.Sums[n] = id, int32(sum)
+			n++
+		}
 	}
 	return n
 }
@@ -105,7 +115,7 @@ func BenchmarkScanAll(b *testing.B) {
 				var rooms Rooms
 				all := make([]Wanted, n)
 				for i := range all {
-					all[i] = Wanted{Weights: &g.weights, Thr: g.thr[1], Over: 1 << 26, Many: true, IDs: make([]uint32, rows+2*Lanes), Sums: make([]int32, rows+2*Lanes)}
+					all[i] = Wanted{Weights: &g.weights, Thr: g.thr[1], Over: 1 << 25, Many: true, IDs: make([]uint32, rows+2*Lanes), Sums: make([]int32, rows+2*Lanes)}
 				}
 				for b.Loop() {
 					Best().ScanAll(g.first, rows, 0, all, g.rows, &rooms)

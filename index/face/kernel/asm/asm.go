@@ -103,6 +103,9 @@ func (a *asm) data64(name string, v []uint64) operand.Mem {
 	return m
 }
 
+// same fills a vector of AVX2.
+func same(v uint32) []uint32 { return []uint32{v, v, v, v, v, v, v, v} }
+
 func ascending(n int) []uint32 {
 	v := make([]uint32, n)
 	for i := range v {
@@ -114,24 +117,11 @@ func ascending(n int) []uint32 {
 // The layout of kernel.Weights.
 const (
 	shiftsOf  = 64 // of the parts
-	shiftBias = 88
+	shiftBias = 80
 )
 
-// The parts of the dimensions, as package kernel has them: a strip is a run of
-// groups of a plane, whose low nibbles make one part and whose high ones another.
-// The shifts of the first strip come on top of those of the second.
-type strip struct {
-	plane     int // 0 or 1
-	groups    []int
-	low, high int  // parts
-	chained   bool // the next strip goes on with its sums
-}
-
-var strips = []strip{
-	{0, []int{0, 1}, 0, 2, true},
-	{0, []int{2, 3, 4}, 1, 3, false},
-	{1, []int{0, 1, 2}, 4, 5, false},
-}
+// shiftAt is where the shifts of a plane's sums lie: that of its low nibbles, and of its bytes.
+func shiftAt(plane int) (low, high int) { return shiftsOf + 8*plane, shiftsOf + 8*plane + 4 }
 
 // planeGroups are the groups of the planes; the weights of a plane begin at
 // planeWeights, those of low nibbles first.
@@ -142,7 +132,7 @@ var (
 
 func blockSize(plane int) int { return groupSize*planeGroups[plane] + 2*laneCount }
 
-// weightsAt are where the weights of a group's low and of its high nibbles lie.
+// weightsAt are where the weights of a group's low nibbles and of its bytes lie.
 func weightsAt(plane, group int) (low, high int) {
 	low = planeWeights[plane] + 4*group
 	return low, low + 4*planeGroups[plane]

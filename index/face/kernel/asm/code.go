@@ -10,6 +10,7 @@ const (
 	coderScale  = 0
 	coderOffset = 320
 	coderSquare = 640
+	coderShared = 960
 )
 
 var runEnds = []int{40, 64, 80}
@@ -22,7 +23,7 @@ const (
 	cTerm   = 7
 	cSquare = 8
 	cEight  = 9
-	cFirst  = 10 // constants, in the order of codeConstants
+	cFirst  = 10 // constants
 )
 
 // codes writes the coding, which needs no more than AVX2: eight dimensions a turn,
@@ -36,13 +37,13 @@ func codes(a *asm) {
 		a.VMOVD(a.int32Const(v), x(cFirst+i))
 		a.VPBROADCASTD(x(cFirst+i), constants[i])
 	}
-	from := 0
+	from, leading := 0, leadingBits{a.AllocLocal(4 * 64), a.data32("sixteenth", same(0x3d800000))}
 	for run, to := range runEnds {
 		for k := range 4 {
 			a.VXORPS(y(k), y(k), y(k))
 		}
 		for ; from < to; from += 8 {
-			a.codeEight(c, zs, out, from, constants)
+			a.codeEight(c, zs, out, from, constants, leading)
 		}
 		a.VHADDPS(y(1), y(0), y(0))
 		a.VHADDPS(y(3), y(2), y(2))
@@ -55,14 +56,35 @@ func codes(a *asm) {
 	a.RET()
 }
 
+// leadingBits keeps, as float32, the leading four bits of the codes so far, less 7½.
+type leadingBits struct{ of, sixteenth operand.Mem }
+
+// partner is the dimension in the low nibble of the byte of dimension d, or any that is
+// coded already when there is none.
+func partner(d int) int {
+	if d < runEnds[0] {
+		return max(0, d-runEnds[0]/2)
+	}
+	return d - (runEnds[1]-runEnds[0])/2
+}
+
 // codeEight codes eight dimensions and adds the terms.
-func (a *asm) codeEight(c, zs, out reg.Register, at int, k [6]reg.Register) {
+func (a *asm) codeEight(c, zs, out reg.Register, at int, k [6]reg.Register, l leadingBits) {
 	eight, half, centre, leading, most, zero := k[0], k[1], k[2], k[3], k[4], k[5]
 	t, code, four, eighth := y(cT), y(cCode), y(cFour), y(cEight)
 	a.VMOVUPS(mem(zs, 4*at), t)
 	a.VMULPS(mem(c, coderScale+4*at), t, t)
 	a.VADDPS(mem(c, coderOffset+4*at), t, t)
-	a.VCVTTPS2DQ(t, code)
+	shift, shared := y(cTerm), at >= 16 && at < 40 || at >= 48 && at < 64
+	if shared {
+		a.VMOVUPS(l.of.Offset(4*partner(at)), x(cTerm))
+		a.VINSERTF128(imm(1), l.of.Offset(4*partner(at+4)), shift, shift)
+		a.VMULPS(mem(c, coderShared+4*at), shift, shift)
+		a.VSUBPS(shift, t, code)
+		a.VCVTTPS2DQ(code, code)
+	} else {
+		a.VCVTTPS2DQ(t, code)
+	}
 	a.VPMAXSD(zero, code, code)
 	a.VPMINSD(most, code, code)
 	a.VPAND(leading, code, four)
@@ -70,6 +92,15 @@ func (a *asm) codeEight(c, zs, out reg.Register, at int, k [6]reg.Register) {
 	a.VADDPS(eight, four, four)
 	a.VCVTDQ2PS(code, eighth)
 	a.VADDPS(half, eighth, eighth)
+	if at < 56 {
+		a.VSUBPS(centre, four, y(cSquare))
+		a.VMULPS(l.sixteenth, y(cSquare), y(cSquare))
+		a.VMOVUPS(y(cSquare), l.of.Offset(4*at))
+	}
+	if shared {
+		a.VADDPS(shift, four, four)
+		a.VADDPS(shift, eighth, eighth)
+	}
 	a.VMOVUPS(mem(c, coderSquare+4*at), y(cSquare))
 	for i, of := range [][2]reg.Register{{t, four}, {t, eighth}, {four, centre}, {eighth, centre}} {
 		a.VSUBPS(of[1], of[0], y(cTerm))

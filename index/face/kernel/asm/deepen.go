@@ -5,8 +5,8 @@ import (
 	"github.com/mmcloughlin/avo/reg"
 )
 
-// The strip of the second plane.
-var deep = strips[2]
+// deep is the number of the second plane.
+const deep = 1
 
 // A deepener writes one function that adds the second plane to the sums of single
 // rows. Like the refiner it writes each row out and only counts on the result.
@@ -45,15 +45,13 @@ func (d deepener) write(name string) {
 	d.XORQ(kept, kept)
 	d.VMOVD(d.int32Const(0x0f0f0f0f), x(4))
 	d.VPBROADCASTD(x(4), x(4))
-	low, high := weightsAt(deep.plane, 0)
+	low, high := weightsAt(deep, 0)
 	// The fourth word of the weights meets codes of 0.
 	d.VMOVDQU(mem(w, low), x(5))
 	d.VMOVDQU(mem(w, high), x(6))
-	d.VMOVD(mem(w, shiftsOf+4*deep.low), x(7))
-	four := d.GP32()
-	d.MOVL(mem(w, shiftsOf+4*deep.high), four)
-	d.ADDL(imm(4), four) // the codes come shifted down
-	d.VMOVD(four, x(8))
+	low, high = shiftAt(deep)
+	d.VMOVD(mem(w, low), x(7))
+	d.VMOVD(mem(w, high), x(8))
 	d.MOVL(mem(w, shiftBias), reg.ECX)
 
 	d.Label("row")
@@ -61,12 +59,10 @@ func (d deepener) write(name string) {
 	d.MOVL(operand.Mem{Base: ids, Index: from, Scale: 4}, id)
 	d.laneOf(second, id, lane, at)
 	d.VMOVD(operand.Mem{Base: at, Index: lane, Scale: 4}, x(2))
-	for g := 1; g < planeGroups[deep.plane]; g++ {
+	for g := 1; g < planeGroups[deep]; g++ {
 		d.VPINSRD(imm(uint8(g)), operand.Mem{Base: at, Index: lane, Scale: 4, Disp: g * groupSize}, x(2), x(2))
 	}
 	d.VPAND(x(4), x(2), x(3))
-	d.VPSRLW(imm(4), x(2), x(2))
-	d.VPAND(x(4), x(2), x(2))
 	d.products(d)
 	d.VPSLLD(x(7), x(0), x(0))
 	d.VPSLLD(x(8), x(1), x(1))
@@ -76,7 +72,7 @@ func (d deepener) write(name string) {
 		d.VPADDD(x(1), x(0), x(0))
 	}
 	bias, sum, pass := d.GP32(), d.GP32(), d.GP64()
-	d.MOVWLSX(operand.Mem{Base: at, Index: lane, Scale: 2, Disp: planeGroups[deep.plane] * groupSize}, bias)
+	d.MOVWLSX(operand.Mem{Base: at, Index: lane, Scale: 2, Disp: planeGroups[deep] * groupSize}, bias)
 	d.SHLL(reg.CL, bias)
 	d.VMOVD(x(0), sum)
 	d.ADDL(bias, sum)
@@ -101,7 +97,7 @@ func (a *asm) laneOf(second, id, lane, at reg.GPVirtual) {
 	a.MOVL(id.As32(), at.As32())
 	a.ANDL(imm(laneCount-1), lane.As32())
 	a.SHRL(imm(5), at.As32())
-	a.IMUL3Q(operand.U32(uint32(blockSize(deep.plane))), at, at)
+	a.IMUL3Q(operand.U32(uint32(blockSize(deep))), at, at)
 	a.ADDQ(second, at)
 }
 
@@ -114,10 +110,10 @@ func (a *asm) prefetchLanes() {
 	a.Label("row")
 	a.MOVL(mem(ids, 0), id.As32())
 	a.laneOf(second, id, lane, at)
-	for g := range planeGroups[deep.plane] {
+	for g := range planeGroups[deep] {
 		a.ask(operand.Mem{Base: at, Index: lane, Scale: 4, Disp: g * groupSize})
 	}
-	a.ask(mem(at, planeGroups[deep.plane]*groupSize))
+	a.ask(mem(at, planeGroups[deep]*groupSize))
 	a.ADDQ(imm(4), ids)
 	a.DECQ(n)
 	a.JNZ(label("row"))

@@ -122,7 +122,7 @@ func (a *asm) broadcastWeights(w reg.Register, planes int) map[int]reg.Register 
 			a.VPBROADCASTD(mem(w, at), weights[at])
 		}
 	}
-	for part := 0; planes == 1 && part < 4; part++ {
+	for part := 0; planes == 1 && part < 2; part++ {
 		at := shiftsOf + 4*part
 		weights[at] = z(zWeights + len(weights))
 		a.VPBROADCASTD(mem(w, at), weights[at])

@@ -5,13 +5,13 @@ import (
 	"github.com/mmcloughlin/avo/reg"
 )
 
-// Registers of the AVX2 scan. A block is four vectors of eight lanes, and a strip sums up
-// two of them at a time. The weights come from memory with each multiplication: what
+// Registers of the AVX2 scan. A block is four vectors of eight lanes, two of which
+// are summed up at a time. The weights come from memory with each multiplication: what
 // bounds these loops is how many operations a cycle takes in, and so the load is free.
 const (
 	yTotal    = 0  // to 3: sums
-	yLow      = 4  // and 5: sums of low codes; to 7: then which lanes are too low
-	yHigh     = 6  // and 7: sums of high codes
+	yLow      = 4  // and 5: sums of low nibbles; to 7: then which lanes are too low
+	yHigh     = 6  // and 7: sums of bytes
 	yCodes    = 8  // and 9
 	yLowCodes = 10 // and 11
 	yUp       = 13
@@ -25,7 +25,7 @@ const (
 // by, its threshold and the shift of biases, each of which fills a vector but the last.
 const (
 	spreadTimes = 16 * avx2Width
-	spreadThr   = spreadTimes + 6*avx2Width
+	spreadThr   = spreadTimes + 4*avx2Width
 	spreadUp    = spreadThr + avx2Width
 )
 
@@ -33,7 +33,6 @@ const (
 type tables struct{ ones, nibbles operand.Mem }
 
 func scansAVX2(a *asm) {
-	same := func(v uint32) []uint32 { return []uint32{v, v, v, v, v, v, v, v} }
 	t := tables{ones: a.data32("ones", same(0x0001_0001)), nibbles: a.data32("nibbles", same(0x0f0f_0f0f))}
 	a.scanAVX2("scanAVX2", 1, t)
 	a.scanAVX2("scanBothAVX2", 2, t)
@@ -64,10 +63,12 @@ func (a *asm) scanAVX2(name string, planes int, t tables) {
 
 	a.Label("block")
 	a.biasAVX2(plane)
-	for i, s := range strips[:planes+1] {
-		a.stripAVX2(plane[s.plane], s, q)
-		if i == 0 {
-			a.take(f, "before") // so that nothing waits for the sums of a block
+	for p, at := range plane {
+		for from := 0; from < vectors; from += atOnce {
+			a.halfAVX2(at, p, from, q)
+			if p == 0 && from == 0 {
+				a.take(f, "before") // so that nothing waits for the sums of a block
+			}
 		}
 	}
 	for p, at := range plane {
@@ -103,24 +104,21 @@ func (a *asm) biasAVX2(plane []reg.GPVirtual) {
 	}
 }
 
-// stripAVX2 adds what a strip adds. A product of two codes and two weights is at
-// most 2·15·128, so three groups fit int16 and nothing saturates: that is why the
-// high codes are shifted down before, not after. The shifts of the parts are
-// multipliers of up to 2^12.
-func (a *asm) stripAVX2(plane reg.Register, s strip, q reg.Register) {
-	for from := 0; from < vectors; from += atOnce {
-		for i, g := range s.groups {
-			a.askAhead(plane, s.plane, 2*g+from/atOnce)
-			low, high := weightsAt(s.plane, g)
-			a.groupAVX2(mem(plane, g*groupSize+from*avx2Width), mem(q, low/4*avx2Width), mem(q, high/4*avx2Width), i == 0)
-		}
-		a.shiftAVX2(yLow, yTotal+from, mem(q, spreadTimes+avx2Width*s.low))
-		a.shiftAVX2(yHigh, yTotal+from, mem(q, spreadTimes+avx2Width*s.high))
+// halfAVX2 adds what a plane adds to two vectors. Their words neither saturate nor wrap
+// around: ten nibbles make 19,200 at most, and the weights of bytes are held to
+// kernel.MaxLoad. The shifts of the parts are multipliers of up to 2^12.
+func (a *asm) halfAVX2(plane reg.Register, p, from int, q reg.Register) {
+	for g := range planeGroups[p] {
+		a.askAhead(plane, p, from/atOnce*planeGroups[p]+g)
+		low, high := weightsAt(p, g)
+		a.groupAVX2(mem(plane, g*groupSize+from*avx2Width), mem(q, low/4*avx2Width), mem(q, high/4*avx2Width), g == 0)
 	}
+	a.shiftAVX2(yLow, yTotal+from, mem(q, spreadTimes+avx2Width*2*p))
+	a.shiftAVX2(yHigh, yTotal+from, mem(q, spreadTimes+avx2Width*(2*p+1)))
 }
 
-// both writes something for the two vectors of a strip, one after the other: their
-// instructions don't wait for each other.
+// both writes something for two vectors, one after the other: their instructions don't wait
+// for each other.
 func both(do func(v int)) {
 	for v := range atOnce {
 		do(v)
@@ -137,8 +135,6 @@ func (a *asm) shiftAVX2(sums, total int, times operand.Mem) {
 func (a *asm) groupAVX2(at, lowWeights, highWeights operand.Mem, first bool) {
 	both(func(v int) { a.VMOVDQU(at.Offset(v*avx2Width), y(yCodes+v)) })
 	both(func(v int) { a.VPAND(y(yNibbles), y(yCodes+v), y(yLowCodes+v)) })
-	both(func(v int) { a.VPSRLW(imm(4), y(yCodes+v), y(yCodes+v)) })
-	both(func(v int) { a.VPAND(y(yNibbles), y(yCodes+v), y(yCodes+v)) })
 	low, high := yLowCodes, yCodes
 	if first {
 		low, high = yLow, yHigh

@@ -8,11 +8,11 @@ import (
 // Registers of the AVX-512 scan.
 const (
 	zTotal   = 0 // and 1: the sums of the two halves of a block
-	zLow     = 0 // to 3: sums of low codes, for each plane of both halves
-	zHigh    = 4 // to 7: of high codes
+	zLow     = 0 // to 3: sums of low nibbles, for each plane of both halves
+	zHigh    = 4 // to 7: of bytes
 	zMask    = 8
 	zIds     = 9
-	zCodes   = 10 // to 13: masked codes
+	zCodes   = 10 // to 13: bytes, and their low nibbles
 	zBias    = 14
 	zUp      = 15 // what biases are multiplied by
 	zWeights = 16 // to 31: up to 64 weights
@@ -69,55 +69,42 @@ func (a *asm) scanAVX512(name string, planes int, t tables512) {
 // blockAVX512 sums up both halves of a block, by turns: neither waits for its own
 // last addition.
 func (a *asm) blockAVX512(plane []reg.GPVirtual, w reg.Register, weights map[int]reg.Register) {
-	chained := false
-	for _, s := range strips {
-		if s.plane >= len(plane) {
-			continue
-		}
-		low := func(h int) reg.Register { return z(zLow + 2*s.plane + h) }
-		high := func(h int) reg.Register { return z(zHigh + 2*s.plane + h) }
+	for p, at := range plane {
+		low := func(h int) reg.Register { return z(zLow + 2*p + h) }
+		high := func(h int) reg.Register { return z(zHigh + 2*p + h) }
 		for h := range 2 {
-			if !chained {
-				a.VPXORD(low(h), low(h), low(h))
-				a.VPXORD(high(h), high(h), high(h))
-			}
+			a.VPXORD(low(h), low(h), low(h))
+			a.VPXORD(high(h), high(h), high(h))
 		}
-		for _, g := range s.groups {
-			lowAt, highAt := weightsAt(s.plane, g)
+		for g := range planeGroups[p] {
+			lowAt, highAt := weightsAt(p, g)
 			for h := range 2 {
-				codes, masked := z(zCodes+2*h), z(zCodes+2*h+1)
-				a.askAhead(plane[s.plane], s.plane, 2*g+h)
-				a.VMOVDQU32(mem(plane[s.plane], g*groupSize+64*h), codes)
-				a.VPANDD(z(zMask), codes, masked)
-				a.VPANDND(codes, z(zMask), codes)
+				a.askAhead(at, p, 2*g+h)
+				a.VMOVDQU32(mem(at, g*groupSize+64*h), z(zCodes+2*h))
+				a.VPANDD(z(zMask), z(zCodes+2*h), z(zCodes+2*h+1))
 			}
 			for h := range 2 {
-				a.dpbusd(weights[lowAt], z(zCodes+2*h+1), low(h))
 				a.dpbusd(weights[highAt], z(zCodes+2*h), high(h))
+				a.dpbusd(weights[lowAt], z(zCodes+2*h+1), low(h))
 			}
 		}
+		lowAt, highAt := shiftAt(p)
 		for h := range 2 {
-			a.shiftAVX512(w, weights, s.low, low(h))
-			a.shiftAVX512(w, weights, s.high, high(h))
-		}
-		if chained = s.chained; chained {
-			continue
-		}
-		for h := range 2 {
+			a.shiftAVX512(w, weights, lowAt, low(h))
+			a.shiftAVX512(w, weights, highAt, high(h))
 			// Biases fill the lower halves of words whose upper ones are 0.
-			a.VPMOVZXWD(mem(plane[s.plane], groupSize*planeGroups[s.plane]+laneCount*h), z(zBias))
-			a.dpwssd(z(zUp), z(zBias), low(h))
+			a.VPMOVZXWD(mem(at, groupSize*planeGroups[p]+laneCount*h), z(zBias))
+			a.dpwssd(z(zUp), z(zBias), high(h))
 			a.VPADDD(high(h), low(h), low(h))
-			if s.plane > 0 {
+			if p > 0 {
 				a.VPADDD(low(h), z(zTotal+h), z(zTotal+h))
 			}
 		}
 	}
 }
 
-// shiftAVX512 shifts the sums of a part up.
-func (a *asm) shiftAVX512(w reg.Register, weights map[int]reg.Register, part int, sums reg.Register) {
-	at := shiftsOf + 4*part
+// shiftAVX512 shifts sums up by what lies at a place of the weights.
+func (a *asm) shiftAVX512(w reg.Register, weights map[int]reg.Register, at int, sums reg.Register) {
 	if by, held := weights[at]; held {
 		a.VPSLLVD(by, sums, sums)
 		return

@@ -8,7 +8,7 @@ import (
 // The layout of kernel.wanted, a query of a scan for several, and of kernel.room, what
 // the scan keeps of a run for one of them.
 const (
-	wantedThr  = 92
+	wantedThr  = 88
 	wantedIDs  = 96
 	wantedSums = 104
 	wantedN    = 112
@@ -60,7 +60,6 @@ func (a *asm) sumAll(numbers, next operand.Mem) {
 		low, high := z(mLow+v), z(mHigh+v)
 		a.VMOVDQU32(mem(first, 64*v), high)
 		a.VPANDD(z(mMask), high, low)
-		a.VPANDND(high, z(mMask), high)
 	}
 	for h := range 2 {
 		a.VPMOVSXWD(mem(first, groupSize*planeGroups[0]+laneCount*h), z(mBias+h))
@@ -110,21 +109,19 @@ func (a *asm) sumOne(query reg.Register) {
 	for v := range 4 {
 		a.VPXORD(z(mSums+v), z(mSums+v), z(mSums+v))
 	}
-	for _, s := range strips[:2] {
-		for _, g := range s.groups {
-			lowAt, highAt := weightsAt(s.plane, g)
-			a.VPBROADCASTD(mem(query, lowAt), z(mWeight))
-			a.VPBROADCASTD(mem(query, highAt), z(mWeight+1))
-			for h := range 2 {
-				a.dpbusd(z(mWeight), z(mLow+2*g+h), z(mSums+h))
-				a.dpbusd(z(mWeight+1), z(mHigh+2*g+h), z(mSums+2+h))
-			}
+	for g := range planeGroups[0] {
+		lowAt, highAt := weightsAt(0, g)
+		a.VPBROADCASTD(mem(query, lowAt), z(mWeight))
+		a.VPBROADCASTD(mem(query, highAt), z(mWeight+1))
+		for h := range 2 {
+			a.dpbusd(z(mWeight), z(mLow+2*g+h), z(mSums+h))
+			a.dpbusd(z(mWeight+1), z(mHigh+2*g+h), z(mSums+2+h))
 		}
-		for i, part := range []int{s.low, s.high} {
-			a.VPBROADCASTD(mem(query, shiftsOf+4*part), z(mShift))
-			for h := range 2 {
-				a.VPSLLVD(z(mShift), z(mSums+2*i+h), z(mSums+2*i+h))
-			}
+	}
+	for part := range 2 {
+		a.VPBROADCASTD(mem(query, shiftsOf+4*part), z(mShift))
+		for h := range 2 {
+			a.VPSLLVD(z(mShift), z(mSums+2*part+h), z(mSums+2*part+h))
 		}
 	}
 	for h := range 2 {

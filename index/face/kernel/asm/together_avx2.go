@@ -10,9 +10,8 @@ import (
 const (
 	narrowUnder  = 20 * avx2Width // what sums begin with
 	narrowShifts = narrowUnder + avx2Width
-	narrowBiases = narrowShifts + 2*16
-	narrowThr    = narrowBiases + 32
-	narrowSums   = narrowThr + avx2Width
+	narrowThr    = narrowShifts + 2*16
+	narrowSums   = narrowThr + 2*avx2Width
 	narrowSets   = narrowSums + 2*runRows
 	narrowUp     = narrowSets + runRows/8
 	narrowOrder  = narrowUp + 16
@@ -21,8 +20,8 @@ const (
 	window = 1 << 14
 )
 
-// pairs are the words of two dimensions that the low nibbles of a lane make, and the high
-// ones; sumAllAVX2 takes atATime of them.
+// pairs are the words of two dimensions that the low nibbles of a lane make, and its
+// bytes; sumAllAVX2 takes atATime of them, one of each group.
 const (
 	pairs   = 2 * 5
 	atATime = 5
@@ -41,8 +40,8 @@ type summer struct {
 	a      *asm
 	query  reg.GPVirtual
 	words  reg.GPVirtual // where the sums of the block lie
-	raw    operand.Mem   // the words of the block, with both nibbles
-	biases operand.Mem   // its biases, as they are and times 2
+	raw    operand.Mem   // the words of the block
+	biases operand.Mem   // its biases
 	least  operand.Mem   // sums above it reach the threshold
 	t      tables
 }
@@ -57,9 +56,8 @@ func (a *asm) sumAllAVX2(t tables) {
 	a.MOVQ(a.arg64("blocks"), blocks)
 	a.IMUL3Q(operand.U32(narrowSize), a.arg64("n"), end)
 	a.ADDQ(narrows, end)
-	s := &summer{a, a.GP64(), a.GP64(), a.AllocLocal(2 * pairs * avx2Width), a.AllocLocal(4 * avx2Width), a.belowWindow(), t}
-	set, biases := a.GP64(), a.GP64()
-	a.LEAQ(s.biases, biases)
+	s := &summer{a, a.GP64(), a.GP64(), a.AllocLocal(2 * pairs * avx2Width), a.AllocLocal(2 * avx2Width), a.belowWindow(), t}
+	set := a.GP64()
 	a.XORQ(s.words, s.words)
 	a.XORQ(set, set)
 
@@ -81,9 +79,8 @@ func (a *asm) sumAllAVX2(t tables) {
 		}
 		s.sum(turn)
 		if turn == 3 {
-			of, reached := a.GP64(), a.GP32()
-			a.MOVQ(mem(s.query, narrowBiases), of)
-			s.add(operand.Mem{Base: biases, Index: of, Scale: 1})
+			reached := a.GP32()
+			s.add(s.biases)
 			s.store()
 			for h := range 2 {
 				a.VPCMPGTW(s.least, y(nSums+h), y(nSums+h))
@@ -144,28 +141,24 @@ func (s *summer) takeApart(first reg.Register) {
 		a.VMOVDQU(at, x(1))
 		a.VINSERTI128(imm(1), at.Offset(32), y(1), y(1))
 		a.VMOVDQU(y(1), s.biases.Offset(avx2Width*half))
-		a.VPADDW(y(1), y(1), y(1))
-		a.VMOVDQU(y(1), s.biases.Offset(avx2Width*(2+half)))
 	}
 }
 
 // codes loads those of a turn: of low nibbles first.
 func (s *summer) codes(turn int) {
-	from := turn * atATime % pairs * 2
 	s.a.VMOVDQU(s.t.nibbles, y(nTerms))
 	for r := range 2 * atATime {
-		if turn*atATime < pairs {
-			s.a.VPAND(s.raw.Offset(avx2Width*(from+r)), y(nTerms), y(r))
-			continue
+		words := s.raw.Offset(avx2Width * (r/2*4 + turn%2*2 + r%2))
+		if turn < 2 {
+			s.a.VPAND(words, y(nTerms), y(r))
+		} else {
+			s.a.VMOVDQU(words, y(r))
 		}
-		s.a.VMOVDQU(s.raw.Offset(avx2Width*(from+r)), y(r))
-		s.a.VPSRLW(imm(4), y(r), y(r))
-		s.a.VPAND(y(nTerms), y(r), y(r))
 	}
 }
 
-// sum adds what the codes of a turn give to the sums of a query. The first four words make
-// part 0, the next six part 1; no two products exceed int16.
+// sum adds what the codes of a turn give to the sums of a query. What bytes give fits int16,
+// by kernel.MaxLoad, so that it can be shifted down.
 func (s *summer) sum(turn int) {
 	a := s.a
 	for p := range atATime {
@@ -182,26 +175,26 @@ func (s *summer) sum(turn int) {
 		a.VPMADDUBSW(y(w), y(2*p+1), y(w))
 		a.VPADDW(y(to), y(nSums), y(nSums))
 		a.VPADDW(y(w), y(nSums+1), y(nSums+1))
-		if turn == 0 && p == 3 {
-			s.shift(0)
-		}
+	}
+	if turn > 1 {
+		s.shift(1, a.VPSRAW)
 	}
 	if turn > 0 {
 		s.add(s.at())
 	}
 	if turn == 1 {
-		s.shift(1)
+		s.shift(0, a.VPSLLW)
 		a.VMOVDQU(mem(s.query, narrowUnder), y(nTerms))
 		a.VPADDW(y(nTerms), y(nSums), y(nSums))
 		a.VPADDW(y(nTerms), y(nSums+1), y(nSums+1))
 	}
 }
 
-// shift shifts the sums up as the query has it for a part.
-func (s *summer) shift(part int) {
+// shift shifts the sums as the query has it for a part.
+func (s *summer) shift(part int, by func(...operand.Op)) {
 	s.a.VMOVDQU(mem(s.query, narrowShifts+16*part), x(nTerms))
 	for h := range 2 {
-		s.a.VPSLLW(x(nTerms), y(nSums+h), y(nSums+h))
+		by(x(nTerms), y(nSums+h), y(nSums+h))
 	}
 }
 
