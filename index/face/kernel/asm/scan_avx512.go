@@ -80,8 +80,11 @@ func (a *asm) blockAVX512(plane []reg.GPVirtual, w reg.Register, weights map[int
 			lowAt, highAt := weightsAt(p, g)
 			for h := range 2 {
 				a.askAhead(at, p, 2*g+h)
-				a.VMOVDQU32(mem(at, g*groupSize+64*h), z(zCodes+2*h))
-				a.VPANDD(z(zMask), z(zCodes+2*h), z(zCodes+2*h+1))
+				// With one load in place of two, a scan from memory took a third longer
+				// (codes/DESIGN.md §8).
+				line := mem(at, g*groupSize+64*h)
+				a.VMOVDQU32(line, z(zCodes+2*h))
+				a.VPANDD(line, z(zMask), z(zCodes+2*h+1))
 			}
 			for h := range 2 {
 				a.dpbusd(weights[highAt], z(zCodes+2*h), high(h))
