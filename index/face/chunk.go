@@ -9,11 +9,11 @@ const (
 	// chunkRows is how many rows a query looks at before it looks at its bound, and
 	// whether somebody still waits for it; sharedRows is that of queries that share a
 	// pass: each chunk costs something for each of them.
-	chunkRows  = 16384
-	sharedRows = 4 * chunkRows
-	// firstRows is the first chunk; chunks double from there, so that a query
-	// without a threshold finds a bound at little cost.
-	firstRows = 512
+	chunkRows  = 32768
+	sharedRows = 2 * chunkRows
+	// firstRows is the first chunk; each of the next is growth times as large, so that a
+	// query without a threshold finds a bound at little cost.
+	firstRows, growth = 512, 4
 )
 
 // chunk is a run of rows of one part; from is a multiple of codes.Lanes.
@@ -48,7 +48,7 @@ func split(parts []chunk, backward bool, most int) []chunk {
 			}
 			c.outliers = c.from == 0
 			out = append(out, c)
-			size = min(2*size, most)
+			size = min(growth*size, most)
 		}
 	}
 	return out

@@ -200,10 +200,10 @@ const (
 const (
 	// alongside is how many chunks the first goroutine of two takes before it sees to
 	// what it started: the other has begun by then, if it can.
-	alongside = 16
+	alongside = 8
 	// looks is how many times it looks whether the other has ended before it sleeps:
 	// about as long as a chunk takes.
-	looks = 1 << 14
+	looks = 1 << 15
 )
 
 // runTwo scans with a second goroutine, unless it comes too late to be of use.

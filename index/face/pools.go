@@ -49,7 +49,7 @@ func (g *Gallery) release(w *worker) {
 	g.counts.exact.Add(w.exact)
 	w.top.reset(0)
 	w.job = nil
-	if cap(w.out) > 4*chunkRows {
+	if cap(w.out) > sharedRows {
 		w.out = nil
 	}
 	g.pools.workers.Put(w)

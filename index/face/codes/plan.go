@@ -9,10 +9,10 @@ import (
 )
 
 // stepPerSigma is the width of the 16 steps in standard deviations. For a normal
-// distribution 0.335 makes the mean squared coding error least; rows that fall
-// beyond the last step are few, but it is their large errors that let rows pass.
-// In the calibrated space 0.40 passes 2.5 times fewer at a tight bound.
-const stepPerSigma = 0.40
+// distribution 0.335 makes the mean squared coding error least (Max 1960); rows that fall
+// beyond the last step are few, but it is their large errors that let rows pass at a
+// tight bound (DESIGN.md §8).
+const stepPerSigma = 0.35
 
 // weightSigmas is the reach of int8 weights without a shift in standard deviations
 // of the widest dimension. Most queries get a shift of two or more; the room is for the

@@ -120,24 +120,22 @@ four:
 	LEAQ          64(DI), R9
 	CMPQ          R9, CX
 	CMOVQGT       CX, R9
-	VMOVDQU       (DX)(DI*4), X10
 	MOVL          (DX)(R9*4), R10
 	SHLQ          $0x06, R10
 	PREFETCHT1    (AX)(R10*1)
 	MOVL          (DX)(DI*4), R10
 	SHLQ          $0x06, R10
-	VMOVDQU32     (AX)(R10*1), Z4
-	VPSRLW        $0x04, Z4, Z5
-	VPANDD        Z19, Z5, Z5
-	VPANDD        Z18, Z4, Z4
-	VPXORD        Z0, Z0, Z0
-	VPXORD        Z6, Z6, Z6
+	VPANDD        (AX)(R10*1), Z18, Z4
+	VPXOR         Y0, Y0, Y0
 	VPDPBUSD      Z16, Z4, Z0
-	VPDPBUSD      Z17, Z5, Z6
 	VPSLLVD       Z20, Z0, Z0
-	VPSLLVD       Z21, Z6, Z6
-	VPADDD        Z6, Z0, Z0
-	VEXTRACTI64X4 $0x01, Z0, Y6
+	VEXTRACTI64X4 $0x01, Z0, Y4
+	VPADDD        Y4, Y0, Y0
+	VPSRLW        $0x04, (AX)(R10*1), Y5
+	VPANDD        Y19, Y5, Y5
+	VPXOR         Y6, Y6, Y6
+	VPDPBUSD      Y17, Y5, Y6
+	VPSLLVD       Y21, Y6, Y6
 	VPADDD        Y6, Y0, Y0
 	VMOVD         60(AX)(R10*1), X7
 	MOVL          4(DX)(R9*4), R10
@@ -145,18 +143,17 @@ four:
 	PREFETCHT1    (AX)(R10*1)
 	MOVL          4(DX)(DI*4), R10
 	SHLQ          $0x06, R10
-	VMOVDQU32     (AX)(R10*1), Z4
-	VPSRLW        $0x04, Z4, Z5
-	VPANDD        Z19, Z5, Z5
-	VPANDD        Z18, Z4, Z4
-	VPXORD        Z1, Z1, Z1
-	VPXORD        Z6, Z6, Z6
+	VPANDD        (AX)(R10*1), Z18, Z4
+	VPXOR         Y1, Y1, Y1
 	VPDPBUSD      Z16, Z4, Z1
-	VPDPBUSD      Z17, Z5, Z6
 	VPSLLVD       Z20, Z1, Z1
-	VPSLLVD       Z21, Z6, Z6
-	VPADDD        Z6, Z1, Z1
-	VEXTRACTI64X4 $0x01, Z1, Y6
+	VEXTRACTI64X4 $0x01, Z1, Y4
+	VPADDD        Y4, Y1, Y1
+	VPSRLW        $0x04, (AX)(R10*1), Y5
+	VPANDD        Y19, Y5, Y5
+	VPXOR         Y6, Y6, Y6
+	VPDPBUSD      Y17, Y5, Y6
+	VPSLLVD       Y21, Y6, Y6
 	VPADDD        Y6, Y1, Y1
 	VPINSRD       $0x01, 60(AX)(R10*1), X7, X7
 	MOVL          8(DX)(R9*4), R10
@@ -164,18 +161,17 @@ four:
 	PREFETCHT1    (AX)(R10*1)
 	MOVL          8(DX)(DI*4), R10
 	SHLQ          $0x06, R10
-	VMOVDQU32     (AX)(R10*1), Z4
-	VPSRLW        $0x04, Z4, Z5
-	VPANDD        Z19, Z5, Z5
-	VPANDD        Z18, Z4, Z4
-	VPXORD        Z2, Z2, Z2
-	VPXORD        Z6, Z6, Z6
+	VPANDD        (AX)(R10*1), Z18, Z4
+	VPXOR         Y2, Y2, Y2
 	VPDPBUSD      Z16, Z4, Z2
-	VPDPBUSD      Z17, Z5, Z6
 	VPSLLVD       Z20, Z2, Z2
-	VPSLLVD       Z21, Z6, Z6
-	VPADDD        Z6, Z2, Z2
-	VEXTRACTI64X4 $0x01, Z2, Y6
+	VEXTRACTI64X4 $0x01, Z2, Y4
+	VPADDD        Y4, Y2, Y2
+	VPSRLW        $0x04, (AX)(R10*1), Y5
+	VPANDD        Y19, Y5, Y5
+	VPXOR         Y6, Y6, Y6
+	VPDPBUSD      Y17, Y5, Y6
+	VPSLLVD       Y21, Y6, Y6
 	VPADDD        Y6, Y2, Y2
 	VPINSRD       $0x02, 60(AX)(R10*1), X7, X7
 	MOVL          12(DX)(R9*4), R9
@@ -183,23 +179,28 @@ four:
 	PREFETCHT1    (AX)(R9*1)
 	MOVL          12(DX)(DI*4), R9
 	SHLQ          $0x06, R9
-	VMOVDQU32     (AX)(R9*1), Z4
-	VPSRLW        $0x04, Z4, Z5
-	VPANDD        Z19, Z5, Z5
-	VPANDD        Z18, Z4, Z4
-	VPXORD        Z3, Z3, Z3
-	VPXORD        Z6, Z6, Z6
+	VPANDD        (AX)(R9*1), Z18, Z4
+	VPXOR         Y3, Y3, Y3
 	VPDPBUSD      Z16, Z4, Z3
-	VPDPBUSD      Z17, Z5, Z6
 	VPSLLVD       Z20, Z3, Z3
-	VPSLLVD       Z21, Z6, Z6
-	VPADDD        Z6, Z3, Z3
-	VEXTRACTI64X4 $0x01, Z3, Y6
+	VEXTRACTI64X4 $0x01, Z3, Y4
+	VPADDD        Y4, Y3, Y3
+	VPSRLW        $0x04, (AX)(R9*1), Y5
+	VPANDD        Y19, Y5, Y5
+	VPXOR         Y6, Y6, Y6
+	VPDPBUSD      Y17, Y5, Y6
+	VPSLLVD       Y21, Y6, Y6
 	VPADDD        Y6, Y3, Y3
 	VPINSRD       $0x03, 60(AX)(R9*1), X7, X7
-	VPHADDD       Y1, Y0, Y0
-	VPHADDD       Y3, Y2, Y2
-	VPHADDD       Y2, Y0, Y0
+	VPUNPCKHDQ    Y1, Y0, Y4
+	VPUNPCKLDQ    Y1, Y0, Y0
+	VPADDD        Y4, Y0, Y0
+	VPUNPCKHDQ    Y3, Y2, Y4
+	VPUNPCKLDQ    Y3, Y2, Y2
+	VPADDD        Y4, Y2, Y2
+	VPUNPCKHQDQ   Y2, Y0, Y4
+	VPUNPCKLQDQ   Y2, Y0, Y0
+	VPADDD        Y4, Y0, Y0
 	VEXTRACTI128  $0x01, Y0, X1
 	VPADDD        X1, X0, X0
 	VPSRAD        $0x08, X7, X8
@@ -211,6 +212,9 @@ four:
 	VPADDD        X7, X0, X0
 	VPADDD        (BX)(DI*4), X0, X0
 	VPCMPD        $0x05, X24, X0, K1
+	KORTESTW      K1, K1
+	JZ            none
+	VMOVDQU       (DX)(DI*4), X10
 	VPCOMPRESSD.Z X0, K1, X0
 	VPCOMPRESSD.Z X10, K1, X10
 	VMOVDQU       X0, (BX)(R8*4)
@@ -218,10 +222,12 @@ four:
 	KMOVW         K1, R9
 	POPCNTL       R9, R9
 	ADDQ          R9, R8
-	ADDQ          $0x04, DI
-	DECQ          SI
-	JNZ           four
-	MOVQ          R8, ret+48(FP)
+
+none:
+	ADDQ $0x04, DI
+	DECQ SI
+	JNZ  four
+	MOVQ R8, ret+48(FP)
 	VZEROUPPER
 	RET
 

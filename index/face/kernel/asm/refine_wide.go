@@ -56,7 +56,6 @@ func (a *asm) refineWide() {
 	a.LEAQ(mem(from, refineAhead), ahead)
 	a.CMPQ(ahead, last)
 	a.CMOVQGT(last, ahead)
-	a.VMOVDQU(operand.Mem{Base: ids, Index: from, Scale: 4}, x(wAt))
 	for k := range 4 {
 		at := a.GP64()
 		a.MOVL(operand.Mem{Base: ids, Index: ahead, Scale: 4, Disp: 4 * k}, at.As32())
@@ -64,19 +63,19 @@ func (a *asm) refineWide() {
 		a.ask(operand.Mem{Base: rows, Index: at, Scale: 1})
 		a.MOVL(operand.Mem{Base: ids, Index: from, Scale: 4, Disp: 4 * k}, at.As32())
 		a.SHLQ(imm(6), at)
-		row, sum, high := z(4), z(k), z(5)
-		a.VMOVDQU32(operand.Mem{Base: rows, Index: at, Scale: 1}, row)
-		a.VPSRLW(imm(4), row, high)
-		a.VPANDD(z(wMask+1), high, high)
-		a.VPANDD(z(wMask), row, row)
-		a.VPXORD(sum, sum, sum)
-		a.VPXORD(z(6), z(6), z(6))
-		a.dpbusd(z(wWeights), row, sum)
-		a.dpbusd(z(wWeights+1), high, z(6))
-		a.VPSLLVD(z(wShift), sum, sum)
-		a.VPSLLVD(z(wShift+1), z(6), z(6))
-		a.VPADDD(z(6), sum, sum)
-		a.VEXTRACTI64X4(imm(1), sum, y(6))
+		row, line := z(4), operand.Mem{Base: rows, Index: at, Scale: 1}
+		a.VPANDD(line, z(wMask), row)
+		a.VPXOR(y(k), y(k), y(k))
+		a.dpbusd(z(wWeights), row, z(k))
+		a.VPSLLVD(z(wShift), z(k), z(k))
+		a.VEXTRACTI64X4(imm(1), z(k), y(4))
+		a.VPADDD(y(4), y(k), y(k))
+		// High nibbles are in the first half only.
+		a.VPSRLW(imm(4), line, y(5))
+		a.VPANDD(y(wMask+1), y(5), y(5))
+		a.VPXOR(y(6), y(6), y(6))
+		a.dpbusd(y(wWeights+1), y(5), y(6))
+		a.VPSLLVD(y(wShift+1), y(6), y(6))
 		a.VPADDD(y(6), y(k), y(k))
 		end := operand.Mem{Base: rows, Index: at, Scale: 1, Disp: 64 - trailer}
 		if k == 0 {
@@ -97,9 +96,14 @@ func (a *asm) refineWide() {
 // keepOfFour finishes the totals of four rows, whose codes make the sums in registers 0
 // to 3 and whose last words are in 7, and keeps those that reach the threshold.
 func (a *asm) keepOfFour(ids, sums, from, kept reg.GPVirtual) {
-	a.VPHADDD(y(1), y(0), y(0))
-	a.VPHADDD(y(3), y(2), y(2))
-	a.VPHADDD(y(2), y(0), y(0))
+	for _, k := range []int{0, 2} {
+		a.VPUNPCKHDQ(y(k+1), y(k), y(4))
+		a.VPUNPCKLDQ(y(k+1), y(k), y(k))
+		a.VPADDD(y(4), y(k), y(k))
+	}
+	a.VPUNPCKHQDQ(y(2), y(0), y(4))
+	a.VPUNPCKLQDQ(y(2), y(0), y(0))
+	a.VPADDD(y(4), y(0), y(0))
 	a.VEXTRACTI128(imm(1), y(0), x(1))
 	a.VPADDD(x(1), x(0), x(0))
 	// The rows' biases and error bytes.
@@ -113,6 +117,9 @@ func (a *asm) keepOfFour(ids, sums, from, kept reg.GPVirtual) {
 	a.VPADDD(operand.Mem{Base: sums, Index: from, Scale: 4}, x(0), x(0))
 	notLess, count := imm(5), a.GP32()
 	a.VPCMPD(notLess, x(wThr), x(0), reg.K1)
+	a.KORTESTW(reg.K1, reg.K1) // one row in hundreds passes
+	a.JZ(label("none"))
+	a.VMOVDQU(operand.Mem{Base: ids, Index: from, Scale: 4}, x(wAt))
 	a.VPCOMPRESSD_Z(x(0), reg.K1, x(0))
 	a.VPCOMPRESSD_Z(x(wAt), reg.K1, x(wAt))
 	a.VMOVDQU(x(0), operand.Mem{Base: sums, Index: kept, Scale: 4})
@@ -120,4 +127,5 @@ func (a *asm) keepOfFour(ids, sums, from, kept reg.GPVirtual) {
 	a.KMOVW(reg.K1, count)
 	a.POPCNTL(count, count)
 	a.ADDQ(count.As64(), kept)
+	a.Label("none")
 }
