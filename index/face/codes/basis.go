@@ -23,8 +23,6 @@ const (
 const (
 	minStep = 1e-9
 	maxStep = 1e6
-	// maxStretch is how far the square of the norm of the rotation may exceed 1.
-	maxStretch = 1e-3
 )
 
 // The sums of both levels are in units of which fine make one of the basis.
@@ -60,9 +58,9 @@ type Basis struct {
 	step      [Dims]float64             // 1/scale: the width of an 8-bit code
 	weigh     [Dims]float64             // weight per unit of distance, without a shift
 	widen     float64                   // upper bound of the rotation's norm
-	perX      float64                   // error of a rotated vector per unit of the vector's norm
+	rotation  *kernel.Rotation          // the rows, rounded: what vectors are multiplied with
+	perGrain  float64                   // error of a rotated vector per unit of the grain that it was rounded to
 	perRow    float64                   // error of the codes' arithmetic
-	norms     float64                   // factor from a float32 squared norm's root to an upper bound
 	coder     kernel.Coder              // what Append needs
 }
 
@@ -146,29 +144,21 @@ func (b *Basis) check() error {
 	return nil
 }
 
-// measure bounds the norm of the rotation and the errors of computing with it.
-// The largest eigenvalue of the Gram matrix is at most its largest absolute row
-// sum (Gershgorin), so no use is made of how the rotation was found.
+// measure rounds the rotation, and bounds its norm and the errors of computing with it.
+// No use is made of how it was found.
 func (b *Basis) measure() error {
-	worst, trace := 0.0, 0.0
-	for i := range Dims {
-		sum := 0.0
-		for j := range Dims {
-			g := dot64(b.rows[i*b.dim:][:b.dim], b.rows[j*b.dim:][:b.dim])
-			sum += math.Abs(g)
-			if i == j {
-				trace += g
-			}
+	for _, v := range b.rows {
+		if !within(float64(v), -kernel.MaxStretch, kernel.MaxStretch) {
+			return errors.New("a value of the rotation is out of range")
 		}
-		if !(sum <= 1+maxStretch) {
-			return errors.New("the rotation is not orthonormal")
-		}
-		worst = max(worst, sum)
 	}
-	roundings := float64(b.dim/16 + 8)
-	b.widen = math.Sqrt(worst)*(1+1e-9) + 1e-12
-	b.perX = roundings * unitRoundoff * 1.001 * math.Sqrt(trace) * (1 + 1e-9)
-	b.norms = 1 + roundings*unitRoundoff
+	b.rotation = kernel.NewRotation(b.rows, b.dim)
+	stretch := b.rotation.Stretch()
+	if stretch > kernel.MaxStretch {
+		return errors.New("the rotation is not orthonormal")
+	}
+	b.widen = math.Sqrt(stretch)*(1+1e-9) + 1e-12
+	b.perGrain = 0.51 * math.Sqrt(float64(b.dim)) * b.widen
 	return nil
 }
 

@@ -40,7 +40,7 @@ func TestBasisSurvivesEncoding(t *testing.T) {
 		if err != nil || !bytes.Equal(data, again) || b.ID() != c.ID() || c.Dim() != 48 {
 			t.Errorf("%s: the basis changed", shapes[shape].name)
 		}
-		if b.widen != c.widen || b.perX != c.perX || b.perRow != c.perRow || b.coder != c.coder {
+		if b.widen != c.widen || b.perGrain != c.perGrain || b.perRow != c.perRow || b.coder != c.coder {
 			t.Errorf("%s: the bounds changed", shapes[shape].name)
 		}
 	}
@@ -128,14 +128,14 @@ func TestRotationIsMeasured(t *testing.T) {
 	b, _ := fitted(t, 64, 500, 0, 5)
 	before := b.widen
 	for i := range b.rows {
-		b.rows[i] *= 1.0004
+		b.rows[i] *= 1.003
 	}
 	data := b.encode()
 	c, err := ParseBasis(data)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if c.widen < 1.0003 || before > 1.0001 {
+	if c.widen < 1.003 || before > 1.0005 {
 		t.Errorf("widened by %v, before by %v", c.widen, before)
 	}
 }

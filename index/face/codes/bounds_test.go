@@ -11,7 +11,14 @@ import (
 // rotated is the rotated vector at a position, in units of 8-bit steps, in
 // float64: its error is far below what float32 leaves room for.
 func (b *Basis) rotated(x []float32, p int) float64 {
-	return dot64(x, b.rows[p*b.dim:][:b.dim])*float64(b.scale[p]) + float64(b.offset[p])
+	return b.product(x, p)*float64(b.scale[p]) + float64(b.offset[p])
+}
+
+func (b *Basis) product(x []float32, p int) (sum float64) {
+	for i, v := range x {
+		sum += float64(v) * b.rotation.At(p, i)
+	}
+	return sum
 }
 
 // points are what the leading bits of a position's code stand for, and what all of it does.
@@ -35,9 +42,7 @@ func TestErrorsAreUpperBounds(t *testing.T) {
 		var w writer
 		k := &kernel.Set{}
 		for _, x := range s.rows[:min(5, len(s.rows))] {
-			k.Rotate(x, s.b.rows, w.z[:])
-			k.Rotate(x, x, w.norm[:])
-			e := s.b.errorsOf(&w, k)
+			e := s.b.errorsOf(x, &w, k)
 			var e4, sq4 [kernel.MaxPlanes]float64
 			var e8, sq8 float64
 			for p := range Dims {
@@ -73,48 +78,33 @@ func TestErrorsAreUpperBounds(t *testing.T) {
 	}
 }
 
-// TestRotationBoundHolds tries vectors whose products all round the same way.
+// TestRotationBoundHolds tries vectors whose values all lie halfway between two multiples of
+// the grain, but for the largest.
 func TestRotationBoundHolds(t *testing.T) {
 	r := rand.New(rand.NewPCG(13, 14))
 	worst := 0.0
-	for _, dim := range []int{16, 128, 512} {
-		b := DefaultBasis(dim, 1)
-		for range 300 {
-			for i := range b.rows {
-				// Values just above or below what float32 can hold of a product.
-				b.rows[i] = float32(1/math.Sqrt(float64(dim))) * (1 + float32(r.IntN(8))/(1<<22))
-			}
-			if err := b.measureLoosely(); err != nil {
-				t.Fatal(err)
-			}
+	for _, dim := range []int{16, 80, 128, 512} {
+		b, _ := fitted(t, dim, 200, 0, 7)
+		for range 100 {
+			var z [Dims]float32
 			x := make([]float32, dim)
-			for i := range x {
-				x[i] = 1 + float32(r.IntN(1<<12))/(1<<23)
+			x[0] = 1
+			grain := kernel.Best().Rotate(x, b.rotation, &z)
+			for i := range x[1:] {
+				x[1+i] = float32((math.Trunc((1.9*r.Float64()-0.95)/grain) + 0.5) * grain)
 			}
-			var out [Dims]float32
-			(&kernel.Set{}).Rotate(x, b.rows, out[:])
-			err2, norm2 := 0.0, dot64(x, x)
-			for p := range Dims {
-				d := float64(out[p]) - dot64(x, b.rows[p*dim:][:dim])
+			kernel.Best().Rotate(x, b.rotation, &z)
+			err2 := 0.0
+			for p, v := range z {
+				d := float64(v) - b.product(x, p)
 				err2 += d * d
 			}
-			worst = max(worst, math.Sqrt(err2)/(b.perX*math.Sqrt(norm2)))
+			worst = max(worst, math.Sqrt(err2)/(b.perGrain*grain))
 		}
 	}
-	if worst > 1 || worst < 0.02 {
+	if worst > 1 || worst < 0.9 {
 		t.Errorf("the largest error is %v of its bound", worst)
 	}
-}
-
-// measureLoosely is measure for rows that need not be orthonormal.
-func (b *Basis) measureLoosely() error {
-	trace := 0.0
-	for p := range Dims {
-		row := b.rows[p*b.dim:][:b.dim]
-		trace += dot64(row, row)
-	}
-	b.perX = float64(b.dim/16+8) * unitRoundoff * 1.001 * math.Sqrt(trace) * (1 + 1e-9)
-	return nil
 }
 
 // TestThresholdsAreTheLeastValues holds the integer tests against their meaning

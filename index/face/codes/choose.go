@@ -72,12 +72,9 @@ func (p *plan) choose(planes []int, n, m int, row func(i int) []float32) (*Basis
 // code codes the rows and keeps their errors.
 func (t *trial) code(b *Basis, row func(i int) []float32) {
 	var w writer
-	k := &kernel.Set{} // all give the same bits
+	k := kernel.Best() // all give the same bits
 	for i := range t.rows {
-		x := row(i)
-		k.Rotate(x, b.rows, w.z[:])
-		k.Rotate(x, x, w.norm[:])
-		e := b.errorsOf(&w, k)
+		e := b.errorsOf(row(i), &w, k)
 		for n, v := range e.e4 {
 			t.err4[n] = append(t.err4[n], v)
 		}

@@ -28,7 +28,6 @@ type Codes struct {
 type writer struct {
 	mark Mark
 	z    [Dims]float32
-	norm [1]float32
 	code [Dims]byte
 	sums [kernel.Runs]kernel.CodeSums
 }
@@ -100,9 +99,7 @@ func (c *Codes) Append(x []float32) {
 	if row >= c.capacity {
 		panic("codes: full")
 	}
-	c.rotate(x, row)
-	c.k.Rotate(x, x, w.norm[:])
-	e := b.errorsOf(w, c.k)
+	e := b.errorsOf(x, w, c.k)
 	bias, ok1 := b.biases(&e)
 	e8, ok2 := b.errorByte(&e)
 	last, ok3 := b.rowBias(&e, int(bias[0])+int(bias[1]), e8)
@@ -118,20 +115,6 @@ func (c *Codes) Append(x []float32) {
 	c.put(row, bias, uint32(last)<<8|uint32(e8))
 	w.mark.rows++
 	runtime.KeepAlive(c.region)
-}
-
-// rotate rotates x. The rotation is about as large as a first-level cache: row
-// about, one half of it is still there from the row before.
-func (c *Codes) rotate(x []float32, row int) {
-	const half = Dims / 2
-	v, z := c.b.rows, &c.w.z
-	if row&1 == 0 {
-		c.k.Rotate(x, v, z[:half])
-		c.k.Rotate(x, v[half*c.b.dim:], z[half:])
-	} else {
-		c.k.Rotate(x, v[half*c.b.dim:], z[half:])
-		c.k.Rotate(x, v, z[:half])
-	}
 }
 
 // The biases of outliers, which no one counts on.

@@ -14,12 +14,11 @@ type rowErrors struct {
 	e8, square8 float64                   // of the 8-bit point, in all dimensions
 }
 
-// errorsOf codes the rotated vector in w (DESIGN.md §3). All kernels give the same
-// result.
-func (b *Basis) errorsOf(w *writer, k *kernel.Set) rowErrors {
+// errorsOf codes x into w (DESIGN.md §3). All kernels give the same result.
+func (b *Basis) errorsOf(x []float32, w *writer, k *kernel.Set) rowErrors {
+	slack := b.perRow + b.perGrain*k.Rotate(x, b.rotation, &w.z)
 	k.Code(&b.coder, &w.z, &w.code, &w.sums)
 	one, two, rest := &w.sums[0], &w.sums[1], &w.sums[2]
-	slack := b.perRow + b.perX*(math.Sqrt(float64(w.norm[0]))*b.norms+tiny)
 	const grow, shrink = 1 + 32*unitRoundoff, 1 - 48*unitRoundoff
 	add := func(x, y, z float32) float64 { return float64(x) + float64(y) + float64(z) }
 	return rowErrors{

@@ -17,7 +17,6 @@ type Probe struct {
 	whole   side                   // in all
 	z       [Dims]float32
 	at      [Dims]float64 // z as lengths from the centre of the codes
-	norm    [1]float32
 	w       [Dims]int8
 }
 
@@ -43,9 +42,7 @@ func (p *Probe) Reset(b *Basis, q []float32, k *kernel.Set) {
 	}
 	p.b = b
 	p.turn++
-	k.Rotate(q, b.rows, p.z[:])
-	k.Rotate(q, q, p.norm[:])
-	slack := b.perX*(math.Sqrt(float64(p.norm[0]))*b.norms+tiny) + tiny
+	slack := b.perGrain*k.Rotate(q, b.rotation, &p.z) + tiny
 	for i, z := range p.z {
 		p.at[i] = (float64(z)*float64(b.scale[i]) + float64(b.offset[i]) - 128) * b.step[i]
 	}

@@ -72,7 +72,7 @@ func (s *scene) ideal(q []float32, bound float64) (level1, whole int) {
 	var w writer
 	k := kernel.Best()
 	rotate := func(x []float32, z *[Dims]float64) {
-		k.Rotate(x, b.rows, f[:])
+		k.Rotate(x, b.rotation, &f)
 		for p := range z {
 			z[p] = float64(f[p])*float64(b.scale[p]) + float64(b.offset[p])
 		}
@@ -80,8 +80,7 @@ func (s *scene) ideal(q []float32, bound float64) (level1, whole int) {
 	rotate(q, &zq)
 	for _, x := range s.rows {
 		rotate(x, &z)
-		w.z = f
-		b.errorsOf(&w, k)
+		b.errorsOf(x, &w, k)
 		var d4, e4, d float64
 		for p := range Dims {
 			c, _ := b.points(&w.code, p)

@@ -151,7 +151,7 @@ func BenchmarkLevels(b *testing.B) {
 
 func BenchmarkRotate(b *testing.B) {
 	for _, dim := range []int{128, 512} {
-		x, rows, out := make([]float32, dim), make([]float32, Dims*dim), make([]float32, Dims)
+		x, rows, out := make([]float32, dim), NewRotation(make([]float32, Dims*dim), dim), &[Dims]float32{}
 		for _, s := range Available() {
 			b.Run(fmt.Sprintf("%d/%s", dim, s.Name()), func(b *testing.B) {
 				for b.Loop() {

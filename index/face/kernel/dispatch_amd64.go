@@ -128,15 +128,19 @@ func refineFours(rows []byte, t *Targets, thr int32, ids []uint32, sums []int32)
 	return n
 }
 
-func (s *Set) rotate(x, rows, out []float32) {
-	switch s.kind {
-	case avx512vnni:
-		rotateVNNI(&x[0], &rows[0], &out[0], len(x), len(out))
-	case avx2:
-		rotateAVX2(&x[0], &rows[0], &out[0], len(x), len(out))
-	default:
-		rotatePortable(x, rows, out)
+func (s *Set) largest(x []float32) uint32 {
+	if s.kind == portable {
+		return largestPortable(x)
 	}
+	return largestAVX2(&x[0], len(x))
+}
+
+func (s *Set) rotate(x []float32, pairs []int16, by, back float32, z *[Dims]float32) {
+	if s.kind == portable {
+		rotatePortable(x, pairs, by, back, z)
+		return
+	}
+	rotateAVX2(&x[0], len(x), &pairs[0], by, back, &z[0])
 }
 
 func (s *Set) code(c *Coder, z *[Dims]float32, codes *[Dims]byte, sums *[Runs]CodeSums) {

@@ -27,7 +27,11 @@ func (s *Set) refine(rows []byte, t *Targets, thr int32, ids []uint32, sums []in
 	return refinePortable(rows, t, thr, ids, sums)
 }
 
-func (s *Set) rotate(x, rows, out []float32) { rotatePortable(x, rows, out) }
+func (s *Set) largest(x []float32) uint32 { return largestPortable(x) }
+
+func (s *Set) rotate(x []float32, pairs []int16, by, back float32, z *[Dims]float32) {
+	rotatePortable(x, pairs, by, back, z)
+}
 
 func (s *Set) code(c *Coder, z *[Dims]float32, codes *[Dims]byte, sums *[Runs]CodeSums) {
 	codePortable(c, z, codes, sums)

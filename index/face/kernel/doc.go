@@ -4,9 +4,10 @@
 //
 // Every loop exists as portable Go and as assembly for the vector units of
 // amd64; a Set names one implementation. All Sets give the same results bit for
-// bit, on every machine: both levels are integer arithmetic, and the order of
-// every float32 operation of rotation and coding is part of its contract. Only Distances
-// may differ, and ScanAll in lanes that don't matter (Wanted.Over).
+// bit, on every machine: the rotation and both levels are integer arithmetic, and the
+// order of every float32 operation of coding is part of its contract. Only Distances
+// may differ, and ScanAll by rounding up (Wanted.Over). Some Sets want small weights
+// (Set.Narrow).
 //
 // Functions read and write only the slices they are given, and panic if those
 // are too short for what is asked. A Set has no state: its methods may run

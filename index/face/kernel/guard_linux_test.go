@@ -75,10 +75,8 @@ func TestRotateStaysInBounds(t *testing.T) {
 	eachSet(t, func(t *testing.T, s *Set) {
 		for _, dim := range []int{16, 48, 128} {
 			x := guarded[float32](t, dim)
-			for n := range 18 {
-				out := guarded[float32](t, n)
-				s.Rotate(x, guarded[float32](t, n*dim), out)
-			}
+			r := &Rotation{dim, guarded[int16](t, Dims*dim)}
+			s.Rotate(x, r, (*[Dims]float32)(guarded[float32](t, Dims)))
 			s.Prefetch(x, 16, []uint32{0, 1, 1 << 31})
 			s.PrefetchRecords(make([]byte, 24), 24, []uint32{0, 1, 1<<32 - 1})
 		}

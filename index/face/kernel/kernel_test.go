@@ -157,35 +157,12 @@ func checkRefine(t *testing.T, s *Set, g *gallery, r *rand.Rand, n int) {
 	}
 }
 
-func TestRotateMatchesModel(t *testing.T) {
-	eachSet(t, func(t *testing.T, s *Set) {
-		r := rand.New(rand.NewPCG(5, 6))
-		for _, dim := range []int{16, 32, 48, 112, 128, 144, 512} {
-			for n := range 20 {
-				x, rows := make([]float32, dim), make([]float32, n*dim)
-				for _, v := range [][]float32{x, rows} {
-					for i := range v {
-						v[i] = float32(r.NormFloat64()) * float32(math.Exp2(float64(r.IntN(40)-20)))
-					}
-				}
-				out := make([]float32, n)
-				s.Rotate(x, rows, out)
-				for j, want := range modelRotate(x, rows, n) {
-					if math.Float32bits(out[j]) != math.Float32bits(want) {
-						t.Fatalf("dimension %d, row %d of %d: %v, want %v", dim, j, n, out[j], want)
-					}
-				}
-			}
-		}
-	})
-}
-
 func TestMisusePanics(t *testing.T) {
 	first, second, w, one := make([]byte, 2*FirstBlock), make([]byte, 2*SecondBlock), &Weights{}, &Targets{}
 	none, flat := &[Dims]int8{}, &[Parts]uint32{}
 	one.Set(1, none, flat, 0)
 	rows, out, sums := make([]byte, 64*RowSize(1)), make([]uint32, 96), make([]int32, 96)
-	ids, d2 := []uint32{0, 63}, make([]float32, 2)
+	ids := []uint32{0, 63}
 	cases := map[string]func(s *Set){
 		"no planes":    func(*Set) { PlaneDims(0) },
 		"many planes":  func(*Set) { RowSize(3) },
@@ -206,8 +183,11 @@ func TestMisusePanics(t *testing.T) {
 		"deep sums":    func(s *Set) { s.Deepen(second, w, 0, ids, sums[:1]) },
 		"far shift":    func(*Set) { one.Set(1, none, flat, 32) },
 		"part shift":   func(*Set) { one.Set(1, none, &[Parts]uint32{4: maxShift + 1}, 0) },
-		"dimension":    func(s *Set) { s.Rotate(make([]float32, 8), make([]float32, 8), d2) },
-		"vectors":      func(s *Set) { s.Rotate(make([]float32, 16), make([]float32, 31), d2) },
+		"dimension":    func(*Set) { NewRotation(make([]float32, 8*Dims), 8) },
+		"few rows":     func(*Set) { NewRotation(make([]float32, 16), 16) },
+		"vector": func(s *Set) {
+			s.Rotate(make([]float32, 32), NewRotation(make([]float32, 16*Dims), 16), &[Dims]float32{})
+		},
 	}
 	eachSet(t, func(t *testing.T, s *Set) {
 		for name, f := range cases {

@@ -95,33 +95,6 @@ func modelDeepen(g *gallery, thr int32, ids []uint32, sums []int32) (keep []uint
 	return keep, deeper
 }
 
-// modelSum adds terms in the order of the contract.
-func modelSum(terms []float32) float32 {
-	lane := make([]float32, 16)
-	copy(lane, terms)
-	for i := 16; i < len(terms); i++ {
-		lane[i%16] = float32(lane[i%16] + terms[i])
-	}
-	for n := 8; n > 0; n /= 2 {
-		for l := range n {
-			lane[l] = float32(lane[l] + lane[l+n])
-		}
-	}
-	return lane[0]
-}
-
-func modelRotate(x, rows []float32, n int) []float32 {
-	out := make([]float32, n)
-	for j := range out {
-		terms := make([]float32, len(x))
-		for i := range x {
-			terms[i] = float32(x[i] * rows[j*len(x)+i])
-		}
-		out[j] = modelSum(terms)
-	}
-	return out
-}
-
 // A gallery is random input: planes and rows of whole blocks, and queries.
 type gallery struct {
 	planes        int

@@ -2,281 +2,185 @@
 
 #include "textflag.h"
 
-DATA order<>+0(SB)/4, $0x00000000
-DATA order<>+4(SB)/4, $0x00000004
-DATA order<>+8(SB)/4, $0x00000001
-DATA order<>+12(SB)/4, $0x00000005
-DATA order<>+16(SB)/4, $0x00000002
-DATA order<>+20(SB)/4, $0x00000006
-DATA order<>+24(SB)/4, $0x00000003
-DATA order<>+28(SB)/4, $0x00000007
-GLOBL order<>(SB), RODATA|NOPTR, $32
+// func largestAVX2(x *float32, dim int) uint32
+// Requires: AVX, AVX2
+TEXT ·largestAVX2(SB), NOSPLIT, $0-20
+	MOVQ    x+0(FP), AX
+	MOVQ    dim+8(FP), CX
+	VMOVDQU sizes<>+0(SB), Y2
+	VPXOR   Y0, Y0, Y0
 
-// func rotateVNNI(x *float32, rows *float32, out *float32, dim int, n int)
-// Requires: AVX, AVX2, AVX512F
-TEXT ·rotateVNNI(SB), NOSPLIT, $0-40
-	MOVQ x+0(FP), AX
-	MOVQ rows+8(FP), CX
-	MOVQ out+16(FP), DX
-	MOVQ dim+24(FP), BX
-	MOVQ n+32(FP), SI
-	MOVQ BX, DI
-	SHLQ $0x02, DI
-	LEAQ (DI)(DI*2), R8
-	SHRQ $0x04, BX
-
-many:
-	CMPQ    SI, $0x08
-	JLT     single
-	LEAQ    (CX)(DI*4), R9
-	MOVQ    BX, R10
-	MOVQ    AX, R11
-	VMOVUPS (R11), Z14
-	VMULPS  (CX), Z14, Z0
-	VMULPS  (CX)(DI*1), Z14, Z1
-	VMULPS  (CX)(DI*2), Z14, Z2
-	VMULPS  (CX)(R8*1), Z14, Z3
-	VMULPS  (R9), Z14, Z4
-	VMULPS  (R9)(DI*1), Z14, Z5
-	VMULPS  (R9)(DI*2), Z14, Z6
-	VMULPS  (R9)(R8*1), Z14, Z7
-	ADDQ    $0x40, R11
-	ADDQ    $0x40, CX
-	ADDQ    $0x40, R9
-	DECQ    R10
-	JZ      manydone
-
-manychunk:
-	VMOVUPS (R11), Z14
-	VMULPS  (CX), Z14, Z16
-	VADDPS  Z16, Z0, Z0
-	VMULPS  (CX)(DI*1), Z14, Z17
-	VADDPS  Z17, Z1, Z1
-	VMULPS  (CX)(DI*2), Z14, Z18
-	VADDPS  Z18, Z2, Z2
-	VMULPS  (CX)(R8*1), Z14, Z19
-	VADDPS  Z19, Z3, Z3
-	VMULPS  (R9), Z14, Z20
-	VADDPS  Z20, Z4, Z4
-	VMULPS  (R9)(DI*1), Z14, Z21
-	VADDPS  Z21, Z5, Z5
-	VMULPS  (R9)(DI*2), Z14, Z22
-	VADDPS  Z22, Z6, Z6
-	VMULPS  (R9)(R8*1), Z14, Z23
-	VADDPS  Z23, Z7, Z7
-	ADDQ    $0x40, R11
-	ADDQ    $0x40, CX
-	ADDQ    $0x40, R9
-	DECQ    R10
-	JNZ     manychunk
-
-manydone:
-	LEAQ          (R9)(R8*1), CX
-	VEXTRACTF64X4 $0x01, Z0, Y8
-	VADDPS        Y8, Y0, Y0
-	VEXTRACTF64X4 $0x01, Z1, Y8
-	VADDPS        Y8, Y1, Y1
-	VEXTRACTF64X4 $0x01, Z2, Y8
-	VADDPS        Y8, Y2, Y2
-	VEXTRACTF64X4 $0x01, Z3, Y8
-	VADDPS        Y8, Y3, Y3
-	VEXTRACTF64X4 $0x01, Z4, Y8
-	VADDPS        Y8, Y4, Y4
-	VEXTRACTF64X4 $0x01, Z5, Y8
-	VADDPS        Y8, Y5, Y5
-	VEXTRACTF64X4 $0x01, Z6, Y8
-	VADDPS        Y8, Y6, Y6
-	VEXTRACTF64X4 $0x01, Z7, Y8
-	VADDPS        Y8, Y7, Y7
-	VPERM2F128    $0x20, Y1, Y0, Y12
-	VPERM2F128    $0x31, Y1, Y0, Y13
-	VADDPS        Y13, Y12, Y0
-	VPERM2F128    $0x20, Y3, Y2, Y12
-	VPERM2F128    $0x31, Y3, Y2, Y13
-	VADDPS        Y13, Y12, Y2
-	VPERM2F128    $0x20, Y5, Y4, Y12
-	VPERM2F128    $0x31, Y5, Y4, Y13
-	VADDPS        Y13, Y12, Y4
-	VPERM2F128    $0x20, Y7, Y6, Y12
-	VPERM2F128    $0x31, Y7, Y6, Y13
-	VADDPS        Y13, Y12, Y6
-	VUNPCKLPD     Y2, Y0, Y12
-	VUNPCKHPD     Y2, Y0, Y13
-	VADDPS        Y13, Y12, Y0
-	VUNPCKLPD     Y6, Y4, Y12
-	VUNPCKHPD     Y6, Y4, Y13
-	VADDPS        Y13, Y12, Y4
-	VSHUFPS       $0x88, Y4, Y0, Y8
-	VSHUFPS       $0xdd, Y4, Y0, Y9
-	VADDPS        Y9, Y8, Y8
-	VMOVUPS       order<>+0(SB), Y9
-	VPERMPS       Y8, Y9, Y8
-	VMOVUPS       Y8, (DX)
-	ADDQ          $0x20, DX
-	SUBQ          $0x08, SI
-	JMP           many
-
-single:
-	TESTQ   SI, SI
-	JZ      done
-	MOVQ    BX, DI
-	MOVQ    AX, R8
-	VMOVUPS (R8), Z14
-	VMULPS  (CX), Z14, Z0
-	ADDQ    $0x40, R8
-	ADDQ    $0x40, CX
-	DECQ    DI
-	JZ      singledone
-
-singlechunk:
-	VMOVUPS (R8), Z14
-	VMULPS  (CX), Z14, Z1
-	VADDPS  Z1, Z0, Z0
-	ADDQ    $0x40, R8
-	ADDQ    $0x40, CX
-	DECQ    DI
-	JNZ     singlechunk
-
-singledone:
-	VEXTRACTF64X4 $0x01, Z0, Y1
-	VADDPS        Y1, Y0, Y0
-	VEXTRACTF128  $0x01, Y0, X1
-	VADDPS        X1, X0, X0
-	VPERMILPS     $0x0e, X0, X1
-	VADDPS        X1, X0, X0
-	VMOVSHDUP     X0, X1
-	VADDSS        X1, X0, X0
-	VMOVSS        X0, (DX)
-	ADDQ          $0x04, DX
-	DECQ          SI
-	JMP           single
-
-done:
+eight:
+	VPAND        (AX), Y2, Y1
+	VPMAXSD      Y1, Y0, Y0
+	ADDQ         $0x20, AX
+	SUBQ         $0x08, CX
+	JNZ          eight
+	VEXTRACTI128 $0x01, Y0, X1
+	VPMAXSD      X1, X0, X0
+	VPSHUFD      $0x0e, X0, X1
+	VPMAXSD      X1, X0, X0
+	VPSHUFD      $0x01, X0, X1
+	VPMAXSD      X1, X0, X0
+	VMOVD        X0, AX
+	MOVL         AX, ret+16(FP)
 	VZEROUPPER
 	RET
 
-// func rotateAVX2(x *float32, rows *float32, out *float32, dim int, n int)
-// Requires: AVX
+DATA sizes<>+0(SB)/4, $0x7fffffff
+DATA sizes<>+4(SB)/4, $0x7fffffff
+DATA sizes<>+8(SB)/4, $0x7fffffff
+DATA sizes<>+12(SB)/4, $0x7fffffff
+DATA sizes<>+16(SB)/4, $0x7fffffff
+DATA sizes<>+20(SB)/4, $0x7fffffff
+DATA sizes<>+24(SB)/4, $0x7fffffff
+DATA sizes<>+28(SB)/4, $0x7fffffff
+GLOBL sizes<>(SB), RODATA|NOPTR, $32
+
+// func rotateAVX2(x *float32, dim int, pairs *int16, by float32, back float32, z *float32)
+// Requires: AVX, AVX2
 TEXT ·rotateAVX2(SB), NOSPLIT, $0-40
-	MOVQ x+0(FP), AX
-	MOVQ rows+8(FP), CX
-	MOVQ out+16(FP), DX
-	MOVQ dim+24(FP), BX
-	MOVQ n+32(FP), SI
-	MOVQ BX, DI
-	SHLQ $0x02, DI
-	LEAQ (DI)(DI*2), R8
-	SHRQ $0x04, BX
+	MOVQ         x+0(FP), AX
+	MOVQ         dim+8(FP), CX
+	MOVQ         pairs+16(FP), DX
+	VBROADCASTSS by+24(FP), Y13
+	VPXOR        Y0, Y0, Y0
+	VPXOR        Y1, Y1, Y1
+	VPXOR        Y2, Y2, Y2
+	VPXOR        Y3, Y3, Y3
+	VPXOR        Y4, Y4, Y4
+	VPXOR        Y5, Y5, Y5
+	VPXOR        Y6, Y6, Y6
+	VPXOR        Y7, Y7, Y7
+	VPXOR        Y8, Y8, Y8
+	VPXOR        Y9, Y9, Y9
 
-many:
-	CMPQ    SI, $0x04
-	JLT     single
-	MOVQ    BX, R9
-	MOVQ    AX, R10
-	VMOVUPS (R10), Y14
-	VMOVUPS 32(R10), Y15
-	VMULPS  (CX), Y14, Y0
-	VMULPS  32(CX), Y15, Y4
-	VMULPS  (CX)(DI*1), Y14, Y1
-	VMULPS  32(CX)(DI*1), Y15, Y5
-	VMULPS  (CX)(DI*2), Y14, Y2
-	VMULPS  32(CX)(DI*2), Y15, Y6
-	VMULPS  (CX)(R8*1), Y14, Y3
-	VMULPS  32(CX)(R8*1), Y15, Y7
-	ADDQ    $0x40, R10
-	ADDQ    $0x40, CX
-	DECQ    R9
-	JZ      manydone
-
-manychunk:
-	VMOVUPS (R10), Y14
-	VMOVUPS 32(R10), Y15
-	VMULPS  (CX), Y14, Y12
-	VADDPS  Y12, Y0, Y0
-	VMULPS  32(CX), Y15, Y13
-	VADDPS  Y13, Y4, Y4
-	VMULPS  (CX)(DI*1), Y14, Y12
-	VADDPS  Y12, Y1, Y1
-	VMULPS  32(CX)(DI*1), Y15, Y13
-	VADDPS  Y13, Y5, Y5
-	VMULPS  (CX)(DI*2), Y14, Y12
-	VADDPS  Y12, Y2, Y2
-	VMULPS  32(CX)(DI*2), Y15, Y13
-	VADDPS  Y13, Y6, Y6
-	VMULPS  (CX)(R8*1), Y14, Y12
-	VADDPS  Y12, Y3, Y3
-	VMULPS  32(CX)(R8*1), Y15, Y13
-	VADDPS  Y13, Y7, Y7
-	ADDQ    $0x40, R10
-	ADDQ    $0x40, CX
-	DECQ    R9
-	JNZ     manychunk
-
-manydone:
-	ADDQ         R8, CX
-	VADDPS       Y4, Y0, Y0
-	VADDPS       Y5, Y1, Y1
-	VADDPS       Y6, Y2, Y2
-	VADDPS       Y7, Y3, Y3
-	VPERM2F128   $0x20, Y1, Y0, Y12
-	VPERM2F128   $0x31, Y1, Y0, Y13
-	VADDPS       Y13, Y12, Y0
-	VPERM2F128   $0x20, Y3, Y2, Y12
-	VPERM2F128   $0x31, Y3, Y2, Y13
-	VADDPS       Y13, Y12, Y2
-	VUNPCKLPD    Y2, Y0, Y12
-	VUNPCKHPD    Y2, Y0, Y13
-	VADDPS       Y13, Y12, Y0
-	VSHUFPS      $0x88, Y0, Y0, Y8
-	VSHUFPS      $0xdd, Y0, Y0, Y9
-	VADDPS       Y9, Y8, Y8
-	VEXTRACTF128 $0x01, Y8, X9
-	VUNPCKLPS    X9, X8, X8
-	VMOVUPS      X8, (DX)
-	ADDQ         $0x10, DX
-	SUBQ         $0x04, SI
-	JMP          many
-
-single:
-	TESTQ   SI, SI
-	JZ      done
-	MOVQ    BX, DI
-	MOVQ    AX, R8
-	VMOVUPS (R8), Y14
-	VMOVUPS 32(R8), Y15
-	VMULPS  (CX), Y14, Y0
-	VMULPS  32(CX), Y15, Y4
-	ADDQ    $0x40, R8
-	ADDQ    $0x40, CX
-	DECQ    DI
-	JZ      singledone
-
-singlechunk:
-	VMOVUPS (R8), Y14
-	VMOVUPS 32(R8), Y15
-	VMULPS  (CX), Y14, Y12
-	VADDPS  Y12, Y0, Y0
-	VMULPS  32(CX), Y15, Y13
-	VADDPS  Y13, Y4, Y4
-	ADDQ    $0x40, R8
-	ADDQ    $0x40, CX
-	DECQ    DI
-	JNZ     singlechunk
-
-singledone:
-	VADDPS       Y4, Y0, Y0
-	VEXTRACTF128 $0x01, Y0, X1
-	VADDPS       X1, X0, X0
-	VPERMILPS    $0x0e, X0, X1
-	VADDPS       X1, X0, X0
-	VMOVSHDUP    X0, X1
-	VADDSS       X1, X0, X0
-	VMOVSS       X0, (DX)
-	ADDQ         $0x04, DX
-	DECQ         SI
-	JMP          single
-
-done:
+eight:
+	VMULPS       (AX), Y13, Y14
+	VCVTPS2DQ    Y14, Y14
+	VEXTRACTI128 $0x01, Y14, X15
+	VPACKSSDW    X15, X14, X14
+	VINSERTI128  $0x01, X14, Y14, Y14
+	VPSHUFD      $0x00, Y14, Y12
+	VPMADDWD     (DX), Y12, Y10
+	VPADDD       Y10, Y0, Y0
+	VPMADDWD     32(DX), Y12, Y11
+	VPADDD       Y11, Y1, Y1
+	VPMADDWD     64(DX), Y12, Y10
+	VPADDD       Y10, Y2, Y2
+	VPMADDWD     96(DX), Y12, Y11
+	VPADDD       Y11, Y3, Y3
+	VPMADDWD     128(DX), Y12, Y10
+	VPADDD       Y10, Y4, Y4
+	VPMADDWD     160(DX), Y12, Y11
+	VPADDD       Y11, Y5, Y5
+	VPMADDWD     192(DX), Y12, Y10
+	VPADDD       Y10, Y6, Y6
+	VPMADDWD     224(DX), Y12, Y11
+	VPADDD       Y11, Y7, Y7
+	VPMADDWD     256(DX), Y12, Y10
+	VPADDD       Y10, Y8, Y8
+	VPMADDWD     288(DX), Y12, Y11
+	VPADDD       Y11, Y9, Y9
+	VPSHUFD      $0x55, Y14, Y12
+	VPMADDWD     320(DX), Y12, Y10
+	VPADDD       Y10, Y0, Y0
+	VPMADDWD     352(DX), Y12, Y11
+	VPADDD       Y11, Y1, Y1
+	VPMADDWD     384(DX), Y12, Y10
+	VPADDD       Y10, Y2, Y2
+	VPMADDWD     416(DX), Y12, Y11
+	VPADDD       Y11, Y3, Y3
+	VPMADDWD     448(DX), Y12, Y10
+	VPADDD       Y10, Y4, Y4
+	VPMADDWD     480(DX), Y12, Y11
+	VPADDD       Y11, Y5, Y5
+	VPMADDWD     512(DX), Y12, Y10
+	VPADDD       Y10, Y6, Y6
+	VPMADDWD     544(DX), Y12, Y11
+	VPADDD       Y11, Y7, Y7
+	VPMADDWD     576(DX), Y12, Y10
+	VPADDD       Y10, Y8, Y8
+	VPMADDWD     608(DX), Y12, Y11
+	VPADDD       Y11, Y9, Y9
+	VPSHUFD      $0xaa, Y14, Y12
+	VPMADDWD     640(DX), Y12, Y10
+	VPADDD       Y10, Y0, Y0
+	VPMADDWD     672(DX), Y12, Y11
+	VPADDD       Y11, Y1, Y1
+	VPMADDWD     704(DX), Y12, Y10
+	VPADDD       Y10, Y2, Y2
+	VPMADDWD     736(DX), Y12, Y11
+	VPADDD       Y11, Y3, Y3
+	VPMADDWD     768(DX), Y12, Y10
+	VPADDD       Y10, Y4, Y4
+	VPMADDWD     800(DX), Y12, Y11
+	VPADDD       Y11, Y5, Y5
+	VPMADDWD     832(DX), Y12, Y10
+	VPADDD       Y10, Y6, Y6
+	VPMADDWD     864(DX), Y12, Y11
+	VPADDD       Y11, Y7, Y7
+	VPMADDWD     896(DX), Y12, Y10
+	VPADDD       Y10, Y8, Y8
+	VPMADDWD     928(DX), Y12, Y11
+	VPADDD       Y11, Y9, Y9
+	VPSHUFD      $0xff, Y14, Y12
+	VPMADDWD     960(DX), Y12, Y10
+	VPADDD       Y10, Y0, Y0
+	VPMADDWD     992(DX), Y12, Y11
+	VPADDD       Y11, Y1, Y1
+	VPMADDWD     1024(DX), Y12, Y10
+	VPADDD       Y10, Y2, Y2
+	VPMADDWD     1056(DX), Y12, Y11
+	VPADDD       Y11, Y3, Y3
+	VPMADDWD     1088(DX), Y12, Y10
+	VPADDD       Y10, Y4, Y4
+	VPMADDWD     1120(DX), Y12, Y11
+	VPADDD       Y11, Y5, Y5
+	VPMADDWD     1152(DX), Y12, Y10
+	VPADDD       Y10, Y6, Y6
+	VPMADDWD     1184(DX), Y12, Y11
+	VPADDD       Y11, Y7, Y7
+	VPMADDWD     1216(DX), Y12, Y10
+	VPADDD       Y10, Y8, Y8
+	VPMADDWD     1248(DX), Y12, Y11
+	VPADDD       Y11, Y9, Y9
+	ADDQ         $0x20, AX
+	ADDQ         $0x00000500, DX
+	SUBQ         $0x08, CX
+	JNZ          eight
+	MOVQ         z+32(FP), AX
+	VBROADCASTSS back+28(FP), Y13
+	VCVTDQ2PS    Y0, Y0
+	VMULPS       Y13, Y0, Y0
+	VMOVUPS      Y0, (AX)
+	VCVTDQ2PS    Y1, Y1
+	VMULPS       Y13, Y1, Y1
+	VMOVUPS      Y1, 32(AX)
+	VCVTDQ2PS    Y2, Y2
+	VMULPS       Y13, Y2, Y2
+	VMOVUPS      Y2, 64(AX)
+	VCVTDQ2PS    Y3, Y3
+	VMULPS       Y13, Y3, Y3
+	VMOVUPS      Y3, 96(AX)
+	VCVTDQ2PS    Y4, Y4
+	VMULPS       Y13, Y4, Y4
+	VMOVUPS      Y4, 128(AX)
+	VCVTDQ2PS    Y5, Y5
+	VMULPS       Y13, Y5, Y5
+	VMOVUPS      Y5, 160(AX)
+	VCVTDQ2PS    Y6, Y6
+	VMULPS       Y13, Y6, Y6
+	VMOVUPS      Y6, 192(AX)
+	VCVTDQ2PS    Y7, Y7
+	VMULPS       Y13, Y7, Y7
+	VMOVUPS      Y7, 224(AX)
+	VCVTDQ2PS    Y8, Y8
+	VMULPS       Y13, Y8, Y8
+	VMOVUPS      Y8, 256(AX)
+	VCVTDQ2PS    Y9, Y9
+	VMULPS       Y13, Y9, Y9
+	VMOVUPS      Y9, 288(AX)
 	VZEROUPPER
 	RET
 

@@ -56,13 +56,13 @@ func prefetchRowsOf(rows *byte, size int, ids *uint32, n int)
 //go:noescape
 func prefetchLanesOf(second *byte, ids *uint32, n int)
 
-// The rotations: n rows of dim values, a positive multiple of 16.
+// Rotation and coding: dim is a positive multiple of 16.
 
 //go:noescape
-func rotateVNNI(x, rows, out *float32, dim, n int)
+func largestAVX2(x *float32, dim int) uint32
 
 //go:noescape
-func rotateAVX2(x, rows, out *float32, dim, n int)
+func rotateAVX2(x *float32, dim int, pairs *int16, by, back float32, z *float32)
 
 //go:noescape
 func codeAVX2(c *Coder, z *float32, codes *byte, sums *CodeSums)

@@ -7,26 +7,26 @@ import (
 
 func flats(a *asm) {
 	order := a.data32("order", []uint32{0, 4, 1, 5, 2, 6, 3, 7})
-	r := rotator{asm: a}
-	r.write("distancesAVX512", 8, func(r rotator) {
+	r := rower{asm: a}
+	r.write("distancesAVX512", 8, func(r rower) {
 		for k := range 8 {
 			r.squares(label("row%d", k), z, k, k)
 		}
 		r.foldRows(order, mem(r.out, 0))
-	}, func(r rotator) {
+	}, func(r rower) {
 		r.squares("row", z, 0, 0)
 		r.VEXTRACTF64X4(imm(1), z(0), y(1))
 		r.VADDPS(y(1), y(0), y(0))
 		r.foldEight(0, 1)
 		r.VMOVSS(x(0), mem(r.out, 0))
 	})
-	r.write("distancesAVX2", 4, func(r rotator) {
+	r.write("distancesAVX2", 4, func(r rower) {
 		for k := range 4 {
 			r.squares(label("row%d", k), y, k, 4+k)
 			r.VADDPS(y(4+k), y(k), y(k))
 		}
 		r.foldFour(mem(r.out, 0))
-	}, func(r rotator) {
+	}, func(r rower) {
 		r.squares("row", y, 0, 4)
 		r.VADDPS(y(4), y(0), y(0))
 		r.foldEight(0, 1)
@@ -40,7 +40,7 @@ func flats(a *asm) {
 // squares sums the squared differences of x and one row and moves on to the
 // next. Rows are read one after the other, as memory likes it: eight side by side
 // took twice the time. sum and sum2 take turns; they may be the same register.
-func (r rotator) squares(name operand.LabelRef, v func(int) reg.Register, sum, sum2 int) {
+func (r rower) squares(name operand.LabelRef, v func(int) reg.Register, sum, sum2 int) {
 	left, xs := r.GP64(), r.GP64()
 	r.MOVQ(r.chunks, left)
 	r.MOVQ(r.x, xs)
@@ -115,7 +115,7 @@ func (a *asm) multi8(order operand.Mem) {
 	a.SHLQ(imm(2), stride)
 	a.LEAQ(operand.Mem{Base: stride, Index: stride, Scale: 2}, stride3)
 	a.SHRQ(imm(4), chunks)
-	r := rotator{asm: a, stride: stride, stride3: stride3}
+	r := rower{asm: a, stride: stride, stride3: stride3}
 	a.Label("pair")
 	left, q, q4 := a.GP64(), a.GP64(), a.GP64()
 	a.MOVQ(chunks, left)
