@@ -96,7 +96,7 @@ func TestParseBasisTrustsNothing(t *testing.T) {
 		"short":         good[:len(good)-1],
 		"long":          append(bytes.Clone(good), 0),
 		"magic":         change(0, 'x'),
-		"version":       change(4, 3),
+		"version":       change(4, version-1),
 		"dimension":     change(8, 48),
 		"no multiple":   change(8, 33),
 		"planes":        change(12, 3),

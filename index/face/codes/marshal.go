@@ -9,7 +9,7 @@ import (
 
 const (
 	magic   = "VGFB" // Vigie face basis
-	version = 4      // 1 had 64 dimensions, 2 two planes for other ends, 3 one of 40 to 64
+	version = 5      // 1 had 64 dimensions, 2 two planes for other ends, 3 one of 40 to 64, 4 unmixed ones
 	// maxShift is how far the scale of a part's weights can be refined: sums of
 	// whole codes are shifted up by maxShift less that.
 	maxShift = fineShift - 4

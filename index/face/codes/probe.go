@@ -27,7 +27,8 @@ type side struct {
 	middle float64 // what the centre of the codes contributes to the sum, in units of sums
 }
 
-// NewProbe prepares a query of the basis's dimension, padded like the rows.
+// NewProbe prepares a query of the basis's dimension, padded like the rows, for codes
+// that use the kernels of k.
 func NewProbe(b *Basis, q []float32, k *kernel.Set) *Probe {
 	p := &Probe{}
 	p.Reset(b, q, k)

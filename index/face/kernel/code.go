@@ -43,11 +43,12 @@ const codeLanes = 8
 // Code writes the codes of a rotated vector and sums their errors.
 //
 // With t = z·Scale + Offset, a code c is t - s cut to a whole number in 0 … 255; a t
-// that is no number, or beyond int32, may give any c. s is 0, but in parts that are InBytes
-// 7½ less than the leading four bits of the code that shares the byte. The 8-bit point is
-// c + s + ½, the 4-bit point s + 8 more than c without its trailing bits: ½ more than
-// that byte. The centre is 128. The
-// terms are the squares of the differences times Square. All arithmetic is float32
+// that is no number, or beyond int32, may give any c. s is 0, except in parts that are
+// InBytes: there it is 7½ less than the leading four bits of the code that shares the byte.
+// The 8-bit point is c + s + ½. The 4-bit point is s + 8 more than c without its trailing
+// bits, which makes ½ more than such a byte. The centre is 128.
+//
+// The terms are the squares of the differences times Square. All arithmetic is float32
 // and each operation is rounded: lane l of 8 starts at 0 and adds the terms of
 // dimensions l, l+8, … of the run; the sum of the lanes is
 // ((0+1) + (2+3)) + ((4+5) + (6+7)).

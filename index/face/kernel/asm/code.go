@@ -75,6 +75,7 @@ func (a *asm) codeEight(c, zs, out reg.Register, at int, k [6]reg.Register, l le
 	a.VMOVUPS(mem(zs, 4*at), t)
 	a.VMULPS(mem(c, coderScale+4*at), t, t)
 	a.VADDPS(mem(c, coderOffset+4*at), t, t)
+	// Bytes are the codes of dimensions 20 to 39, and with two planes of 52 to 63.
 	shift, shared := y(cTerm), at >= 16 && at < 40 || at >= 48 && at < 64
 	if shared {
 		a.VMOVUPS(l.of.Offset(4*partner(at)), x(cTerm))
@@ -92,7 +93,7 @@ func (a *asm) codeEight(c, zs, out reg.Register, at int, k [6]reg.Register, l le
 	a.VADDPS(eight, four, four)
 	a.VCVTDQ2PS(code, eighth)
 	a.VADDPS(half, eighth, eighth)
-	if at < 56 {
+	if at < 56 { // the last partner is 51
 		a.VSUBPS(centre, four, y(cSquare))
 		a.VMULPS(l.sixteenth, y(cSquare), y(cSquare))
 		a.VMOVUPS(y(cSquare), l.of.Offset(4*at))

@@ -80,7 +80,7 @@ func (a *asm) blockAVX512(plane []reg.GPVirtual, w reg.Register, weights map[int
 			lowAt, highAt := weightsAt(p, g)
 			for h := range 2 {
 				a.askAhead(at, p, 2*g+h)
-				// With one load in place of two, a scan from memory took a third longer
+				// With one load in place of two, a scan from memory took a quarter longer or more
 				// (codes/DESIGN.md §8).
 				line := mem(at, g*groupSize+64*h)
 				a.VMOVDQU32(line, z(zCodes+2*h))

@@ -28,7 +28,7 @@ const (
 	mLow    = 0
 	mHigh   = 10
 	mBias   = 20 // and 21
-	mSums   = 22 // to 25: low codes of both halves, high ones
+	mSums   = 22 // to 25: low nibbles of both halves, bytes
 	mWeight = 26 // and 27
 	mShift  = 28
 	mMask   = 29
