@@ -13,7 +13,7 @@ FUZZTIME ?= 30s
 FUZZ ?= .
 export OPENBLAS_NUM_THREADS := 1
 
-.PHONY: build console release sbom deb test-deb deps models models-eval mrz-oracle demo-faces demo test lint test-nodlib test-once test-fuzz test-cgo test-race test-race-cluster test-race-search test-asm test-console bench bench-core bench-faces bench-search bench-morphs bench-recaptures bench-names bench-fusion bench-cluster bench-regional bench-security chaos sim sim-short sim-bugs fuzz fuzz-search soak e2e e2e-calibrate calibrate-names generate fmt clean help
+.PHONY: build console release sbom deb test-deb deps models models-eval mrz-oracle demo-faces demo test lint test-nodlib test-once test-fuzz test-cgo test-race test-race-cluster test-race-search test-asm test-arm64 test-console bench bench-core bench-faces bench-search bench-morphs bench-recaptures bench-names bench-fusion bench-cluster bench-regional bench-security chaos sim sim-short sim-bugs fuzz fuzz-search soak e2e e2e-calibrate calibrate-names generate fmt clean help
 
 help: ## list the targets
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -224,6 +224,11 @@ fuzz: ## every fuzz target for FUZZTIME each, FUZZ=./FOLDER for some
 	@set -e; grep -rlE '^func Fuzz' --include='*_test.go' $(FUZZ) | while read -r f; do \
 	  d=$$(dirname $$f); for t in $$(grep -oE '^func Fuzz[A-Za-z0-9_]+' $$f | awk '{print $$2}'); do \
 	    echo "== $$d $$t"; $(GO) test -run '^$$' -fuzz "^$$t$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 1x $$d; done; done
+
+# The emulator ignores advice about pages, which one test looks for.
+test-arm64: APT += qemu-user
+test-arm64: deps ## the face index built for arm64, under an emulator: the portable kernels
+	CGO_ENABLED=0 GOARCH=arm64 $(GO) test -tags nodlib -exec qemu-aarch64 -timeout 45m -skip PopulateBringsInThePages ./index/face/...
 
 fuzz-search: ## a million face searches against a float64 scan of every template
 	VIGIE_FUZZ_SEARCHES=1000000 $(GO) test -count=1 -timeout 60m -v -run '^TestExactMillion$$' ./index/face
