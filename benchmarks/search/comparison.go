@@ -21,6 +21,7 @@ type comparison struct {
 	k       int
 	tau     *float64 // nil for none
 	threads int
+	queries int // of a pass; 0 for Options.Queries
 }
 
 func (c *comparison) row(contender string) Row {

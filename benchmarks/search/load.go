@@ -13,11 +13,12 @@ import (
 	"vigie/watchlist"
 )
 
-// The rates of the run with inserts, and how many slices of each kind it has.
+// The rates of the run with inserts, and how many slices of each kind it has: on a shared
+// machine the p99 of two slices in turn differ by a factor of two without any inserts.
 const (
 	queryRate  = 200
 	insertRate = 5000
-	loadSlices = 8
+	loadSlices = 16
 )
 
 // underLoad measures queries at the product's threshold alone and while entries

@@ -43,6 +43,9 @@ func (b *bench) rawAt(ctx context.Context, n int, taus []float64, more func(cont
 	}
 	for _, tau := range taus {
 		c := comparison{name: fmt.Sprintf("raw %s tau %g", count(n), tau), data: d, truth: t, k: 10, tau: &tau}
+		// 50 queries take the gallery 3 ms here; as the contender that follows the peers'
+		// process it took up to 2 ms more.
+		c.queries = b.Batch
 		err := b.each(ctx, c, []int{1, 2}, func(c *comparison) []side {
 			sides := all.sides(c)
 			if c.threads == 1 {

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,7 +25,7 @@ type Options struct {
 	// OpenBLAS out. Cache is where hnswlib's graphs are kept between runs.
 	Peers, Cache string
 	// Passes and Queries are of each row; Batch is the number of queries where
-	// several are answered together.
+	// several are answered together, and of small and medium raw galleries.
 	Passes, Queries, Batch int
 	// Small, Medium and Large are the sizes of the drawn galleries; 10,000,
 	// 100,000 and 1,000,000 make the rows that the goals speak of.
@@ -35,7 +36,7 @@ type Options struct {
 	// Only runs just the steps whose name contains it; "" runs all.
 	Only string
 	// LoadSeconds is how long each slice of the run with inserts takes; there
-	// are eight of them.
+	// are 16 with and 16 without.
 	LoadSeconds float64
 	// Progress is told each step in one line.
 	Progress func(string)
@@ -165,7 +166,7 @@ func (b *bench) each(ctx context.Context, c comparison, threads []int, sides fun
 		}
 		for _, c.kind = range kinds {
 			one := c
-			if err := b.compare(ctx, &one, b.Queries, sides(&one)...); err != nil {
+			if err := b.compare(ctx, &one, cmp.Or(c.queries, b.Queries), sides(&one)...); err != nil {
 				return err
 			}
 		}

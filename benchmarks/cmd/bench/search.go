@@ -26,7 +26,7 @@ type searchFlags struct {
 // measureSearch measures the exact face search.
 func measureSearch(ctx context.Context, f searchFlags, out, results string) error {
 	opt := search.Options{
-		Peers: f.peers, Cache: f.cache, Passes: 5, Queries: 50, Batch: 256,
+		Peers: f.peers, Cache: f.cache, Passes: 9, Queries: 50, Batch: 256,
 		Small: 10_000, Medium: 100_000, Large: 1_000_000, LoadSeconds: 3, Only: f.only,
 		Progress: func(s string) { fmt.Fprintln(os.Stderr, s) },
 	}
