@@ -5,20 +5,19 @@ import (
 	"github.com/mmcloughlin/avo/reg"
 )
 
-// Registers of the AVX2 scan. A block is four vectors of eight lanes, two of which
-// are summed up at a time. The weights come from memory with each multiplication: what
-// bounds these loops is how many operations a cycle takes in, and so the load is free.
+// Registers of the AVX2 scan. A block is four vectors of eight lanes. They are summed up
+// side by side, so that its lines are read in their order and each weight is loaded once.
 const (
-	yTotal    = 0  // to 3: sums
-	yLow      = 4  // and 5: sums of low nibbles; to 7: then which lanes are too low
-	yHigh     = 6  // and 7: sums of bytes
-	yCodes    = 8  // and 9
-	yLowCodes = 10 // and 11
-	yUp       = 13
-	yThr      = 14
-	yNibbles  = 15
-	vectors   = 4
-	atOnce    = 2
+	yLow     = 0  // to 3: sums of low nibbles
+	yTotal   = 0  // to 3: then all sums
+	yHigh    = 4  // to 7: sums of bytes; then which lanes are too low
+	yCodes   = 8  // and 9
+	yFactors = 10 // and 11: of low nibbles and of bytes
+	yBias    = 12
+	yUp      = 13
+	yThr     = 14
+	yNibbles = 15
+	vectors  = 4
 )
 
 // The layout of kernel.spread: a query's weights, what sums of the parts are multiplied
@@ -62,13 +61,20 @@ func (a *asm) scanAVX2(name string, planes int, t tables) {
 	a.VMOVQ(mem(q, spreadUp), x(yUp))
 
 	a.Label("block")
-	a.biasAVX2(plane)
 	for p, at := range plane {
-		for from := 0; from < vectors; from += atOnce {
-			a.halfAVX2(at, p, from, q)
-			if p == 0 && from == 0 {
+		for g := range planeGroups[p] {
+			a.groupAVX2(at, p, g, q)
+			if p == 0 && g == 2 {
 				a.take(f, "before") // so that nothing waits for the sums of a block
 			}
+		}
+		a.widenAVX2(at, p, q)
+		for v := range vectors {
+			kept := f.block.Offset(v * avx2Width)
+			if p > 0 {
+				a.VPADDD(kept, y(yTotal+v), y(yTotal+v))
+			}
+			a.VMOVDQU(y(yTotal+v), kept)
 		}
 	}
 	for p, at := range plane {
@@ -86,64 +92,45 @@ func (a *asm) scanAVX2(name string, planes int, t tables) {
 	a.RET()
 }
 
-// biasAVX2 begins the sums with the biases.
-func (a *asm) biasAVX2(plane []reg.GPVirtual) {
-	for v := range vectors {
-		total := y(yTotal + v)
-		for p, at := range plane {
-			to := total
-			if p > 0 {
-				to = y(yCodes)
-			}
-			a.VPMOVSXWD(mem(at, planeGroups[p]*groupSize+v*16), to)
-			if p > 0 {
-				a.VPADDD(to, total, total)
-			}
-		}
-		a.VPSLLD(x(yUp), total, total)
-	}
-}
-
-// halfAVX2 adds what a plane adds to two vectors. Their words neither saturate nor wrap
+// groupAVX2 adds the products of one group of a plane. The words neither saturate nor wrap
 // around: ten nibbles make 19,200 at most, and the weights of bytes are held to
-// kernel.MaxLoad. The shifts of the parts are multipliers of up to 2^12.
-func (a *asm) halfAVX2(plane reg.Register, p, from int, q reg.Register) {
-	for g := range planeGroups[p] {
-		a.askAhead(plane, p, from/atOnce*planeGroups[p]+g)
-		low, high := weightsAt(p, g)
-		a.groupAVX2(mem(plane, g*groupSize+from*avx2Width), mem(q, low/4*avx2Width), mem(q, high/4*avx2Width), g == 0)
+// kernel.MaxLoad.
+func (a *asm) groupAVX2(plane reg.Register, p, g int, q reg.Register) {
+	lowAt, highAt := weightsAt(p, g)
+	a.VMOVDQU(mem(q, lowAt/4*avx2Width), y(yFactors))
+	a.VMOVDQU(mem(q, highAt/4*avx2Width), y(yFactors+1))
+	for v := range vectors {
+		if v%2 == 0 {
+			a.askAhead(plane, p, 2*g+v/2)
+		}
+		codes, low, high := y(yCodes), y(yCodes), y(yCodes+1)
+		if g == 0 {
+			low, high = y(yLow+v), y(yHigh+v)
+		}
+		a.VMOVDQU(mem(plane, g*groupSize+v*avx2Width), codes)
+		a.VPMADDUBSW(y(yFactors+1), codes, high)
+		a.VPAND(y(yNibbles), codes, codes)
+		a.VPMADDUBSW(y(yFactors), codes, low)
+		if g > 0 {
+			a.VPADDW(high, y(yHigh+v), y(yHigh+v))
+			a.VPADDW(low, y(yLow+v), y(yLow+v))
+		}
 	}
-	a.shiftAVX2(yLow, yTotal+from, mem(q, spreadTimes+avx2Width*2*p))
-	a.shiftAVX2(yHigh, yTotal+from, mem(q, spreadTimes+avx2Width*(2*p+1)))
 }
 
-// both writes something for two vectors, one after the other: their instructions don't wait
-// for each other.
-func both(do func(v int)) {
-	for v := range atOnce {
-		do(v)
+// widenAVX2 makes a plane's sums of its words and its biases. The shifts of the parts are
+// multipliers of up to 2^12.
+func (a *asm) widenAVX2(plane reg.Register, p int, q reg.Register) {
+	for k := range 2 {
+		a.VMOVDQU(mem(q, spreadTimes+avx2Width*(2*p+k)), y(yFactors+k))
 	}
-}
-
-// shiftAVX2 adds the sums of a part to the total, shifted up.
-func (a *asm) shiftAVX2(sums, total int, times operand.Mem) {
-	both(func(v int) { a.VPMADDWD(times, y(sums+v), y(sums+v)) })
-	both(func(v int) { a.VPADDD(y(sums+v), y(total+v), y(total+v)) })
-}
-
-// groupAVX2 adds one group's products of 16 lanes.
-func (a *asm) groupAVX2(at, lowWeights, highWeights operand.Mem, first bool) {
-	both(func(v int) { a.VMOVDQU(at.Offset(v*avx2Width), y(yCodes+v)) })
-	both(func(v int) { a.VPAND(y(yNibbles), y(yCodes+v), y(yLowCodes+v)) })
-	low, high := yLowCodes, yCodes
-	if first {
-		low, high = yLow, yHigh
-	}
-	both(func(v int) { a.VPMADDUBSW(lowWeights, y(yLowCodes+v), y(low+v)) })
-	both(func(v int) { a.VPMADDUBSW(highWeights, y(yCodes+v), y(high+v)) })
-	if !first {
-		both(func(v int) { a.VPADDW(y(low+v), y(yLow+v), y(yLow+v)) })
-		both(func(v int) { a.VPADDW(y(high+v), y(yHigh+v), y(yHigh+v)) })
+	for v := range vectors {
+		a.VPMOVSXWD(mem(plane, planeGroups[p]*groupSize+v*16), y(yBias))
+		a.VPSLLD(x(yUp), y(yBias), y(yBias))
+		a.VPMADDWD(y(yFactors), y(yLow+v), y(yLow+v))
+		a.VPMADDWD(y(yFactors+1), y(yHigh+v), y(yHigh+v))
+		a.VPADDD(y(yBias), y(yLow+v), y(yLow+v))
+		a.VPADDD(y(yHigh+v), y(yLow+v), y(yTotal+v))
 	}
 }
 
@@ -155,16 +142,15 @@ type found struct {
 	block           operand.Mem
 }
 
-// compare keeps the sums of a block and finds who reaches the threshold.
+// compare finds which lanes of a block reach the threshold.
 func (a *asm) compare(f found) {
 	for v := range vectors {
-		a.VPCMPGTD(y(yTotal+v), y(yThr), y(yLow+v))
-		a.VMOVDQU(y(yTotal+v), f.block.Offset(v*avx2Width))
+		a.VPCMPGTD(y(yTotal+v), y(yThr), y(yHigh+v))
 	}
-	a.VMOVMSKPS(y(yLow+vectors-1), f.set)
+	a.VMOVMSKPS(y(yHigh+vectors-1), f.set)
 	for v := vectors - 2; v >= 0; v-- {
 		one := a.GP32()
-		a.VMOVMSKPS(y(yLow+v), one)
+		a.VMOVMSKPS(y(yHigh+v), one)
 		a.SHLL(imm(8), f.set)
 		a.ORL(one, f.set)
 	}
