@@ -106,9 +106,9 @@ func newSample(dim, n int, row func(i int) []float32) (*sample, error) {
 	return s, nil
 }
 
-// plan takes the principal directions, those of the first plane mixed. Spreads are pulled a little towards their
-// average, the more the smaller the sample: a few vectors say nothing about
-// directions that none of them takes.
+// plan takes the principal directions, those of the first plane mixed. Spreads are
+// pulled a little towards their average, the more the smaller the sample: a few
+// vectors say nothing about directions that none of them takes.
 func (s *sample) plan() (*plan, error) {
 	var eig mat.EigenSym
 	if !eig.Factorize(s.cov, true) {

@@ -19,8 +19,8 @@ const stepPerSigma = 0.35
 // weights of bytes, which some kernels want small.
 const weightSigmas = 16
 
-// plan is what a basis is made from: up to Dims directions in falling order of
-// spread, and how to code along each.
+// plan is what a basis is made from: up to Dims directions, the leading ones
+// first, and how to code along each.
 type plan struct {
 	dim   int
 	axes  []float32     // directions, dim values each; missing ones are zero
