@@ -31,6 +31,14 @@ const (
 	fine      = 1 << fineShift
 )
 
+// A row lies within a distance d of a query only if its anchor, which is e from it, has a
+// squared distance of ofLimit·d² + ofError·e² at most: 1/ofLimit + 1/ofError = 1. Nothing is
+// given away where d is 7e (DESIGN.md §4).
+const (
+	ofError = 8.0
+	ofLimit = ofError / (ofError - 1)
+)
+
 // unitRoundoff is u, half the distance from 1 to the next float32.
 const unitRoundoff = 1.0 / (1 << 24)
 
@@ -46,22 +54,20 @@ const tiny = 1e-20
 type Basis struct {
 	dim       int
 	planes    int
-	unit      float64                   // a squared distance: that of int8 weights without a shift
-	biasShift uint32                    // log2 of how much finer the biases of the planes are than unit
-	bref      [kernel.MaxPlanes]float64 // distances for which the biases are worked out
-	limitE    [kernel.MaxPlanes]float64 // rows with a larger coding error are outliers
-	unitE8    float32                   // unit of the error bytes, a distance
-	scale     [Dims]float32             // 8-bit code steps per unit of a rotated coordinate
-	offset    [Dims]float32             // code of the rotated coordinate 0
-	rows      []float32                 // Dims rows of dim values, orthonormal or zero
-	id        [16]byte                  // of the above
-	step      [Dims]float64             // 1/scale: the width of an 8-bit code
-	weigh     [Dims]float64             // weight per unit of distance, without a shift
-	widen     float64                   // upper bound of the rotation's norm
-	rotation  *kernel.Rotation          // the rows, rounded: what vectors are multiplied with
-	perGrain  float64                   // error of a rotated vector per unit of the grain that it was rounded to
-	perRow    float64                   // error of the codes' arithmetic
-	coder     kernel.Coder              // what Append needs
+	unit      float64          // a squared distance: that of int8 weights without a shift
+	biasShift uint32           // log2 of how much finer the biases of the planes are than unit
+	unitE8    float32          // unit of the error bytes, a distance
+	scale     [Dims]float32    // 8-bit code steps per unit of a rotated coordinate
+	offset    [Dims]float32    // code of the rotated coordinate 0
+	rows      []float32        // Dims rows of dim values, orthonormal or zero
+	id        [16]byte         // of the above
+	step      [Dims]float64    // 1/scale: the width of an 8-bit code
+	weigh     [Dims]float64    // weight per unit of distance, without a shift
+	widen     float64          // upper bound of the rotation's norm
+	rotation  *kernel.Rotation // the rows, rounded: what vectors are multiplied with
+	perGrain  float64          // error of a rotated vector per unit of the grain that it was rounded to
+	perRow    float64          // error of the codes' arithmetic
+	coder     kernel.Coder     // what Append needs
 }
 
 // Dim returns the dimension of the vectors, a multiple of 16.
@@ -106,7 +112,7 @@ func (b *Basis) finish() error {
 	if err := b.measure(); err != nil {
 		return err
 	}
-	b.perRow = 272*unitRoundoff*math.Sqrt(squares) + tiny
+	b.perRow = 288*unitRoundoff*math.Sqrt(squares) + tiny
 	sum := sha256.Sum256(b.encode())
 	copy(b.id[:], sum[:])
 	return nil
@@ -126,10 +132,6 @@ func (b *Basis) check() error {
 		return fmt.Errorf("%d values in the rotation, want %d", len(b.rows), Dims*b.dim)
 	case !within(b.unit, 1e-40, 1e20):
 		return errors.New("the unit of level 1 is out of range")
-	case !within(b.bref[0], 0, 1e12) || !within(b.bref[1], 0, 1e12):
-		return errors.New("a reference distance is out of range")
-	case !within(b.limitE[0], 0, 1e12) || !within(b.limitE[1], 0, 1e12):
-		return errors.New("a limit of coding errors is out of range")
 	case !within(float64(b.unitE8), 1e-15, 1e10):
 		return errors.New("the unit of the error bytes is out of range")
 	}
@@ -162,12 +164,7 @@ func (b *Basis) measure() error {
 	return nil
 }
 
-// dot64 is the inner product in float64. Products of float32 values are exact.
-func dot64(x, y []float32) float64 {
-	s := 0.0
-	y = y[:len(x)]
-	for i, v := range x {
-		s += float64(float64(v) * float64(y[i]))
-	}
-	return s
+// length is a rotated coordinate of dimension d as a length from the centre of the codes.
+func (b *Basis) length(d int, z float32) float64 {
+	return (float64(z)*float64(b.scale[d]) + float64(b.offset[d]) - 128) * b.step[d]
 }

@@ -48,7 +48,7 @@ func TestErrorsAreUpperBounds(t *testing.T) {
 			for p := range Dims {
 				v := s.b.rotated(x, p)
 				four, eight := s.b.points(&w.code, p)
-				d4, d8 := (v-four)*s.b.step[p], (v-eight)*s.b.step[p]
+				d4, d8 := (v-128-(four-128)*kernel.Outward)*s.b.step[p], (v-eight)*s.b.step[p]
 				m4, m8 := (four-128)*s.b.step[p], (eight-128)*s.b.step[p]
 				for n := range e4 {
 					if p < kernel.PlaneDims(n+1) {
@@ -63,8 +63,8 @@ func TestErrorsAreUpperBounds(t *testing.T) {
 				name      string
 				high, low float64
 			}{
-				{"4 bits, one plane", e.e4[0], math.Sqrt(e4[0])},
-				{"4 bits, two planes", e.e4[1], math.Sqrt(e4[1])},
+				{"anchor, one plane", e.e4[0], math.Sqrt(e4[0])},
+				{"anchor, two planes", e.e4[1], math.Sqrt(e4[1])},
 				{"8 bits", e.e8, math.Sqrt(e8)},
 				{"4-bit norm, one plane", sq4[0], e.square4[0]},
 				{"4-bit norm, two planes", sq4[1], e.square4[1]},

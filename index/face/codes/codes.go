@@ -2,7 +2,6 @@ package codes
 
 import (
 	"encoding/binary"
-	"math"
 	"runtime"
 
 	"vigie/index/face/kernel"
@@ -35,9 +34,9 @@ type writer struct {
 // Mark is a state of Codes: how many rows it has, and bounds over them. It is a
 // value; a copy stays valid while the writer goes on.
 type Mark struct {
-	rows       int
-	outliers   []uint32
-	minE, maxE [kernel.MaxPlanes]float64 // coding errors in one plane, and in two, of rows that are no outliers
+	rows     int
+	outliers []uint32
+	maxE     float64 // the farthest that a row lies from its anchor in the first plane, outliers apart
 }
 
 // Rows returns how many rows the Mark covers: 0 … Rows()-1.
@@ -54,15 +53,11 @@ func New(b *Basis, capacity int, k *kernel.Set) *Codes {
 	rowSize := kernel.RowSize(b.planes)
 	r := mem.New(first + second + capacity*rowSize) // blocks are whole cache lines
 	all := r.Bytes()
-	c := &Codes{
+	return &Codes{
 		b: b, k: k, capacity: capacity, region: r, rowSize: rowSize,
 		first: all[:first:first], second: all[first : first+second : first+second], rows: all[first+second:],
 		w: &writer{},
 	}
-	for n := range c.w.mark.minE {
-		c.w.mark.minE[n] = math.Inf(1)
-	}
-	return c
 }
 
 // Populate asks for the memory of all rows ahead of their Append, in pieces, each
@@ -103,11 +98,8 @@ func (c *Codes) Append(x []float32) {
 	bias, ok1 := b.biases(&e)
 	e8, ok2 := b.errorByte(&e)
 	last, ok3 := b.rowBias(&e, int(bias[0])+int(bias[1]), e8)
-	// A comparison with NaN is false: a row whose values overflow is an outlier.
-	if ok1 && ok2 && ok3 && e.e4[0] <= b.limitE[0] && (b.planes == 1 || e.e4[1] <= b.limitE[1]) {
-		for n, v := range e.e4 {
-			w.mark.minE[n], w.mark.maxE[n] = min(w.mark.minE[n], v), max(w.mark.maxE[n], v)
-		}
+	if ok1 && ok2 && ok3 {
+		w.mark.maxE = max(w.mark.maxE, e.e4[0])
 	} else {
 		bias, e8, last = outlierBias, 0, outlierLast
 		w.mark.outliers = append(w.mark.outliers, uint32(row))

@@ -6,11 +6,11 @@ import (
 	"vigie/index/face/kernel"
 )
 
-// rowErrors are upper bounds of the distances from a rotated vector to its code
-// points, and lower bounds of the points' squared norms, seen from the centre of
+// rowErrors are upper bounds of the distances from a rotated vector to its anchor and its
+// 8-bit point, and lower bounds of the code points' squared norms, seen from the centre of
 // the codes.
 type rowErrors struct {
-	e4, square4 [kernel.MaxPlanes]float64 // of the 4-bit point, in the dimensions of one plane and of two
+	e4, square4 [kernel.MaxPlanes]float64 // of the anchor and the 4-bit point, in the dimensions of one plane and of two
 	e8, square8 float64                   // of the 8-bit point, in all dimensions
 }
 
@@ -23,8 +23,8 @@ func (b *Basis) errorsOf(x []float32, w *writer, k *kernel.Set) rowErrors {
 	add := func(x, y, z float32) float64 { return float64(x) + float64(y) + float64(z) }
 	return rowErrors{
 		e4: [...]float64{
-			math.Sqrt(add(one.Four, 0, 0))*grow + slack,
-			math.Sqrt(add(one.Four, two.Four, 0))*grow + slack,
+			math.Sqrt(add(one.Anchor, 0, 0))*grow + slack,
+			math.Sqrt(add(one.Anchor, two.Anchor, 0))*grow + slack,
 		},
 		e8:      math.Sqrt(add(one.Eight, two.Eight, rest.Eight))*grow + slack,
 		square4: [...]float64{add(one.Norm4, 0, 0) * shrink, add(one.Norm4, two.Norm4, 0) * shrink},
@@ -37,10 +37,11 @@ func (b *Basis) errorsOf(x []float32, w *writer, k *kernel.Set) rowErrors {
 func (b *Basis) biases(e *rowErrors) (bias [kernel.MaxPlanes]int16, ok bool) {
 	total := 0.0
 	for n := range b.planes {
-		x := ((e.square4[n]-float64(e.e4[n]*e.e4[n]))/2 - float64(e.e4[n]*b.bref[n])) / b.unit
-		x *= float64(uint32(1) << b.biasShift)
-		x = math.Floor(x-1e-6-1e-12*math.Abs(x)) + total
-		if !(x >= -32767 && x <= 32767) {
+		const out = kernel.Outward
+		norm, err := float64(out*out*e.square4[n]), float64(ofError*e.e4[n]*e.e4[n])
+		x := (norm - err - 1e-12*(norm+err)) * float64(uint32(1)<<b.biasShift) / (2 * out * b.unit)
+		x = math.Floor(x-1e-6) + total
+		if !(x >= -32767 && x <= 32767) { // NaN too: a row whose values overflow is an outlier
 			return bias, false
 		}
 		bias[n] = int16(-x)

@@ -19,8 +19,8 @@ const (
 
 // Fit makes a basis for n vectors of dimension dim, a multiple of 16 in
 // 16 … MaxDim: principal directions in float64 from a sample of at most 16,384
-// evenly spaced rows, steps from the spread along them, and error limits,
-// the reference distances and the number of planes from what a sample of pairs would
+// evenly spaced rows, steps from the spread along them, the limit of errors from
+// coding a sample, and the number of planes from what pairs of it would
 // cost. row(i) returns vector i of 0 … n-1; it is not kept. The same vectors give
 // the same basis on the same kind of machine.
 //

@@ -9,7 +9,7 @@ import (
 
 const (
 	magic   = "VGFB" // Vigie face basis
-	version = 5      // 1 had 64 dimensions, 2 two planes for other ends, 3 one of 40 to 64, 4 unmixed ones
+	version = 6      // earlier ones were for other planes, or had reference distances
 	// maxShift is how far the scale of a part's weights can be refined: sums of
 	// whole codes are shifted up by maxShift less that.
 	maxShift = fineShift - 4
@@ -26,9 +26,7 @@ func (b *Basis) encode() []byte {
 	for _, v := range []uint32{version, uint32(b.dim), uint32(b.planes), b.biasShift} {
 		out = le.AppendUint32(out, v)
 	}
-	for _, v := range []float64{b.unit, b.bref[0], b.bref[1], b.limitE[0], b.limitE[1]} {
-		out = le.AppendUint64(out, math.Float64bits(v))
-	}
+	out = le.AppendUint64(out, math.Float64bits(b.unit))
 	out = le.AppendUint32(out, math.Float32bits(b.unitE8))
 	for _, s := range [][]float32{b.scale[:], b.offset[:], b.rows} {
 		for _, v := range s {
@@ -46,7 +44,7 @@ var errShort = errors.New("codes: basis: wrong length")
 func ParseBasis(data []byte) (*Basis, error) {
 	le := binary.LittleEndian
 	const head = len(magic) + 4*4
-	const fixed = head + 5*8 + 4 + 2*4*Dims
+	const fixed = head + 8 + 4 + 2*4*Dims
 	if len(data) < fixed {
 		return nil, errShort
 	}
@@ -67,13 +65,9 @@ func ParseBasis(data []byte) (*Basis, error) {
 	if ints[2] > 0xff {
 		return nil, errors.New("codes: basis: too many planes")
 	}
-	at := head
-	for _, f := range []*float64{&b.unit, &b.bref[0], &b.bref[1], &b.limitE[0], &b.limitE[1]} {
-		*f = math.Float64frombits(le.Uint64(data[at:]))
-		at += 8
-	}
-	b.unitE8 = math.Float32frombits(le.Uint32(data[at:]))
-	at += 4
+	b.unit = math.Float64frombits(le.Uint64(data[head:]))
+	b.unitE8 = math.Float32frombits(le.Uint32(data[head+8:]))
+	at := head + 8 + 4
 	b.rows = make([]float32, Dims*b.dim)
 	for _, s := range [][]float32{b.scale[:], b.offset[:], b.rows} {
 		for i := range s {

@@ -8,11 +8,11 @@ import (
 	"vigie/index/face/kernel"
 )
 
-// stepPerSigma is the width of the 16 steps in standard deviations. For a normal
-// distribution 0.335 makes the mean squared coding error least (Max 1960); rows that fall
-// beyond the last step are few, but it is their large errors that let rows pass at a
-// tight bound (DESIGN.md §8).
-const stepPerSigma = 0.35
+// stepPerSigma is the width of the 16 steps of a plane in standard deviations. For a normal
+// distribution 0.335 makes the mean squared coding error least (Max 1960), and about the
+// fewest rows pass level 1; but what falls beyond the last step makes the error of level 2
+// (DESIGN.md §8). wideStep is that of the other dimensions, which level 2 alone looks at.
+const stepPerSigma, wideStep = 0.37, 0.5
 
 // weightSigmas is the reach of int8 weights without a shift in standard deviations
 // of the widest dimension. Most queries get a shift of two or more; the room is for the
@@ -32,48 +32,49 @@ type plan struct {
 // steps are the widths of the 16 steps. None is much narrower than the widest, so
 // that a direction without spread in the sample costs little if it has some
 // later.
-func (p *plan) steps() (steps [Dims]float64) {
+func (p *plan) steps(planes int) (steps [Dims]float64) {
 	widest := 0.0
 	for _, s := range p.sigma {
 		widest = max(widest, s)
 	}
 	for d, s := range p.sigma {
 		s = max(s, p.least, widest/1024)
-		steps[d] = clamp(stepPerSigma*s, minStep, maxStep)
+		width := stepPerSigma
+		if d >= kernel.PlaneDims(planes) {
+			width = wideStep
+		}
+		steps[d] = clamp(width*s, minStep, maxStep)
 	}
 	return steps
 }
 
-// basis makes a basis of the plan with so many planes. The error limits and the
-// reference distances are the caller's to set by bound.
+// basis makes a basis of the plan with so many planes. The limit of errors is the
+// caller's to set by bound.
 func (p *plan) basis(planes int) *Basis {
 	b := &Basis{dim: p.dim, planes: planes, rows: make([]float32, Dims*p.dim)}
 	copy(b.rows, p.axes)
-	steps := p.steps()
+	steps := p.steps(planes)
 	for d := range Dims {
 		step := 16 / steps[d]
 		b.scale[d] = float32(step)
 		b.offset[d] = float32(clamp(128-p.mean[d]*float64(b.scale[d]), -1e30, 1e30))
 	}
-	widest := slices.Max(steps[:])
+	widest := slices.Max(steps[:kernel.PlaneDims(planes)])
 	b.unit = weightSigmas / stepPerSigma / 127 * widest * widest
 	return b
 }
 
-// bound sets the error limits and the reference distances and finishes b. Biases
-// get as fine a unit as they have room for; the unit of the basis is widened to a
+// bound sets the limit of coding errors, beyond which rows are outliers, and finishes b.
+// Biases get as fine a unit as they have room for; the unit of the basis is widened to a
 // power of two of them.
-func (b *Basis) bound(limitE [kernel.MaxPlanes]float64, limitE8 float64, bref [kernel.MaxPlanes]float64) (*Basis, error) {
+func (b *Basis) bound(limit float64) (*Basis, error) {
 	corner := 0.0 // the squared norm of the outermost code point
 	for _, s := range b.scale {
 		corner += float64(128 / float64(s) * 128 / float64(s))
 	}
-	b.unitE8 = float32(clamp(limitE8/254, 1e-14, 1e9))
-	least := corner / 2 / 32000
-	for n := range b.limitE {
-		b.limitE[n], b.bref[n] = clamp(limitE[n], 0, 1e12), clamp(bref[n], 0, 1e11)
-		least = max(least, b.limitE[n]*(b.limitE[n]/2+b.bref[n])/32000)
-	}
+	b.unitE8 = float32(clamp(limit/254, 1e-14, 1e9))
+	limit = 254 * float64(b.unitE8)
+	least := max(corner*kernel.Outward, ofError*limit*limit) / 2 / 32000
 	for b.biasShift < maxShift && least < b.unit {
 		b.biasShift++
 		least *= 2
@@ -97,7 +98,7 @@ func clamp(x, lo, hi float64) float64 {
 // dimensions: step/√12 in each.
 func (p *plan) idealError() float64 {
 	sum := 0.0
-	for _, s := range p.steps() {
+	for _, s := range p.steps(1) {
 		sum += s * s / 12
 	}
 	return math.Sqrt(sum)
@@ -123,9 +124,7 @@ func DefaultBasis(dim int, spread float64) *Basis {
 		}
 		p.sigma[d] = spread / math.Sqrt(float64(n))
 	}
-	e := p.idealError()
-	// Distances of unrelated vectors are about spread·√2.
-	b, err := p.basis(1).bound([...]float64{4 * e, 4 * e}, 4*e, [...]float64{spread, spread})
+	b, err := p.basis(1).bound(4 * p.idealError())
 	if err != nil {
 		panic(errors.Join(errors.New("codes: no default basis"), err))
 	}

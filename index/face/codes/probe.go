@@ -45,7 +45,7 @@ func (p *Probe) Reset(b *Basis, q []float32, k *kernel.Set) {
 	p.turn++
 	slack := b.perGrain*k.Rotate(q, b.rotation, &p.z) + tiny
 	for i, z := range p.z {
-		p.at[i] = (float64(z)*float64(b.scale[i]) + float64(b.offset[i]) - 128) * b.step[i]
+		p.at[i] = b.length(i, z)
 	}
 	var shifts [kernel.Parts]uint32
 	var t portion

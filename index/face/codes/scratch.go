@@ -35,10 +35,10 @@ type Scratch struct {
 // scratchKey is what the thresholds depend on. It holds the Probe itself, so
 // that its address cannot be taken by another one.
 type scratchKey struct {
-	p          *Probe
-	turn       uint64
-	limit      float64
-	minE, maxE [kernel.MaxPlanes]float64
+	p     *Probe
+	turn  uint64
+	limit float64
+	maxE  float64
 }
 
 // Stats counts rows: those that level 1 read, those of them that it read both planes
@@ -65,7 +65,7 @@ func (t Stats) Bytes(planes int) (scanned, fetched uint64) {
 
 // set works out the thresholds unless they are those of the last call.
 func (s *Scratch) set(p *Probe, m *Mark, limit float64) {
-	key := scratchKey{p, p.turn, limit, m.minE, m.maxE}
+	key := scratchKey{p, p.turn, limit, m.maxE}
 	if key == s.key {
 		return
 	}
@@ -84,11 +84,7 @@ func (s *Scratch) set(p *Probe, m *Mark, limit float64) {
 	unit := b.unit / fine
 	for n := range b.planes {
 		within := d + p.sides[n].err
-		e := m.minE[n]
-		if within > b.bref[n] {
-			e = m.maxE[n]
-		}
-		s.thr1[n] = threshold(&p.sides[n], within, float64((within-b.bref[n])*e), unit)
+		s.thr1[n] = threshold(&p.sides[n], ofLimit*within*within, kernel.Outward*unit)
 	}
 	s.over = above(p, m, d+p.sides[0].err)
 	within := d + p.whole.err
@@ -98,15 +94,15 @@ func (s *Scratch) set(p *Probe, m *Mark, limit float64) {
 		return
 	}
 	s.targets.Factor = uint32(factor)
-	s.thr2 = threshold(&p.whole, within, 0, unit)
+	s.thr2 = threshold(&p.whole, within*within, unit)
 }
 
-// threshold is the least value of the sum of a row within that distance of what
-// the weights stand for (DESIGN.md §4 and §5). Every sum reaches the least int32,
-// and none the largest.
-func threshold(q *side, within, apart, unit float64) int32 {
-	x := ((q.square-float64(within*within))/2 - apart) / unit
-	size := (q.square+float64(within*within)+math.Abs(apart))/unit + math.Abs(q.middle)
+// threshold is the least value of the sum of a row whose point has that squared distance
+// from what the weights stand for, the row's error apart (DESIGN.md §4 and §5). Every sum
+// reaches the least int32, and none the largest.
+func threshold(q *side, square, unit float64) int32 {
+	x := (q.square - square) / 2 / unit
+	size := (q.square+square)/unit + math.Abs(q.middle)
 	x = math.Ceil(x + q.middle - 1e-6 - 1e-12*size)
 	if !(x > math.MinInt32) { // NaN too
 		return math.MinInt32
@@ -117,12 +113,8 @@ func threshold(q *side, within, apart, unit float64) int32 {
 // above is by how much the sums of rows that are no outliers can exceed the threshold of
 // the first plane, 0 if that is 2²⁷ or more (DESIGN.md §4).
 func above(p *Probe, m *Mark, within float64) uint32 {
-	b, most := p.b, m.maxE[0]
-	x := float64(within*within)/2 + float64((within-b.bref[0])*most)
-	if within < b.bref[0] {
-		x = float64(within*within)/2 + float64((within-b.bref[0])*m.minE[0])
-	}
-	x += float64(most*most)/2 + float64(most*b.bref[0]) + 1e-5*p.sides[0].square
+	b := p.b
+	x := (ofLimit*within*within+ofError*m.maxE*m.maxE)/(2*kernel.Outward) + 1e-5*p.sides[0].square
 	x = x/(b.unit/fine)*(1+1e-9) + 2*float64(uint32(1)<<(fineShift-b.biasShift)) + 4
 	if !(x >= 0 && x < 1<<27) { // NaN too
 		return 0

@@ -30,11 +30,15 @@ func partner(d int) int {
 // Runs are the dimensions of the first plane, those of the second, and the rest.
 const Runs = 3
 
-// CodeSums are sums over a run: the squared distances from a vector to its 4-bit and
-// to its 8-bit point, and those of the two points from the centre of the codes.
+// Outward is by what factor the anchor of a vector lies farther from the centre of the
+// codes than its 4-bit point (codes/DESIGN.md §4). Anchors are exact in float32.
+const Outward = 69.0 / 64
+
+// CodeSums are sums over a run: the squared distances from a vector to its anchor and
+// to its 8-bit point, and those of the 4-bit and the 8-bit point from the centre of the codes.
 // Assembly relies on the layout.
 type CodeSums struct {
-	Four, Eight, Norm4, Norm8 float32
+	Anchor, Eight, Norm4, Norm8 float32
 }
 
 // codeLanes is how many sums of a run are kept apart.
@@ -70,7 +74,7 @@ func codePortable(c *Coder, z *[Dims]float32, codes *[Dims]byte, sums *[Runs]Cod
 			n := max(0, min(255, int32(t-shift)))
 			codes[d] = byte(n)
 			four, eight := float32(n&^15)+8+shift, float32(n)+0.5+shift
-			l.Four += weighted(t-four, square)
+			l.Anchor += weighted(t-(128+Outward*(four-128)), square)
 			l.Eight += weighted(t-eight, square)
 			l.Norm4 += weighted(four-128, square)
 			l.Norm8 += weighted(eight-128, square)
@@ -78,7 +82,7 @@ func codePortable(c *Coder, z *[Dims]float32, codes *[Dims]byte, sums *[Runs]Cod
 		for n := codeLanes; n > 1; n /= 2 {
 			for l := range n / 2 {
 				a, b := lanes[2*l], lanes[2*l+1]
-				lanes[l] = CodeSums{a.Four + b.Four, a.Eight + b.Eight, a.Norm4 + b.Norm4, a.Norm8 + b.Norm8}
+				lanes[l] = CodeSums{a.Anchor + b.Anchor, a.Eight + b.Eight, a.Norm4 + b.Norm4, a.Norm8 + b.Norm8}
 			}
 		}
 		sums[run] = lanes[0]

@@ -46,7 +46,9 @@ TEXT ·codeAVX2(SB), NOSPLIT, $256-32
 	VMULPS       sixteenth<>+0(SB), Y8, Y8
 	VMOVUPS      Y8, (SP)
 	VMOVUPS      640(AX), Y8
-	VSUBPS       Y6, Y4, Y7
+	VMULPS       outward<>+0(SB), Y6, Y7
+	VSUBPS       ten<>+0(SB), Y7, Y7
+	VSUBPS       Y7, Y4, Y7
 	VMULPS       Y7, Y7, Y7
 	VMULPS       Y8, Y7, Y7
 	VADDPS       Y7, Y0, Y0
@@ -82,7 +84,9 @@ TEXT ·codeAVX2(SB), NOSPLIT, $256-32
 	VMULPS       sixteenth<>+0(SB), Y8, Y8
 	VMOVUPS      Y8, 32(SP)
 	VMOVUPS      672(AX), Y8
-	VSUBPS       Y6, Y4, Y7
+	VMULPS       outward<>+0(SB), Y6, Y7
+	VSUBPS       ten<>+0(SB), Y7, Y7
+	VSUBPS       Y7, Y4, Y7
 	VMULPS       Y7, Y7, Y7
 	VMULPS       Y8, Y7, Y7
 	VADDPS       Y7, Y0, Y0
@@ -124,7 +128,9 @@ TEXT ·codeAVX2(SB), NOSPLIT, $256-32
 	VADDPS       Y7, Y6, Y6
 	VADDPS       Y7, Y9, Y9
 	VMOVUPS      704(AX), Y8
-	VSUBPS       Y6, Y4, Y7
+	VMULPS       outward<>+0(SB), Y6, Y7
+	VSUBPS       ten<>+0(SB), Y7, Y7
+	VSUBPS       Y7, Y4, Y7
 	VMULPS       Y7, Y7, Y7
 	VMULPS       Y8, Y7, Y7
 	VADDPS       Y7, Y0, Y0
@@ -166,7 +172,9 @@ TEXT ·codeAVX2(SB), NOSPLIT, $256-32
 	VADDPS       Y7, Y6, Y6
 	VADDPS       Y7, Y9, Y9
 	VMOVUPS      736(AX), Y8
-	VSUBPS       Y6, Y4, Y7
+	VMULPS       outward<>+0(SB), Y6, Y7
+	VSUBPS       ten<>+0(SB), Y7, Y7
+	VSUBPS       Y7, Y4, Y7
 	VMULPS       Y7, Y7, Y7
 	VMULPS       Y8, Y7, Y7
 	VADDPS       Y7, Y0, Y0
@@ -208,7 +216,9 @@ TEXT ·codeAVX2(SB), NOSPLIT, $256-32
 	VADDPS       Y7, Y6, Y6
 	VADDPS       Y7, Y9, Y9
 	VMOVUPS      768(AX), Y8
-	VSUBPS       Y6, Y4, Y7
+	VMULPS       outward<>+0(SB), Y6, Y7
+	VSUBPS       ten<>+0(SB), Y7, Y7
+	VSUBPS       Y7, Y4, Y7
 	VMULPS       Y7, Y7, Y7
 	VMULPS       Y8, Y7, Y7
 	VADDPS       Y7, Y0, Y0
@@ -254,7 +264,9 @@ TEXT ·codeAVX2(SB), NOSPLIT, $256-32
 	VMULPS       sixteenth<>+0(SB), Y8, Y8
 	VMOVUPS      Y8, 160(SP)
 	VMOVUPS      800(AX), Y8
-	VSUBPS       Y6, Y4, Y7
+	VMULPS       outward<>+0(SB), Y6, Y7
+	VSUBPS       ten<>+0(SB), Y7, Y7
+	VSUBPS       Y7, Y4, Y7
 	VMULPS       Y7, Y7, Y7
 	VMULPS       Y8, Y7, Y7
 	VADDPS       Y7, Y0, Y0
@@ -296,7 +308,9 @@ TEXT ·codeAVX2(SB), NOSPLIT, $256-32
 	VADDPS       Y7, Y6, Y6
 	VADDPS       Y7, Y9, Y9
 	VMOVUPS      832(AX), Y8
-	VSUBPS       Y6, Y4, Y7
+	VMULPS       outward<>+0(SB), Y6, Y7
+	VSUBPS       ten<>+0(SB), Y7, Y7
+	VSUBPS       Y7, Y4, Y7
 	VMULPS       Y7, Y7, Y7
 	VMULPS       Y8, Y7, Y7
 	VADDPS       Y7, Y0, Y0
@@ -335,7 +349,9 @@ TEXT ·codeAVX2(SB), NOSPLIT, $256-32
 	VADDPS       Y7, Y6, Y6
 	VADDPS       Y7, Y9, Y9
 	VMOVUPS      864(AX), Y8
-	VSUBPS       Y6, Y4, Y7
+	VMULPS       outward<>+0(SB), Y6, Y7
+	VSUBPS       ten<>+0(SB), Y7, Y7
+	VSUBPS       Y7, Y4, Y7
 	VMULPS       Y7, Y7, Y7
 	VMULPS       Y8, Y7, Y7
 	VADDPS       Y7, Y0, Y0
@@ -378,7 +394,9 @@ TEXT ·codeAVX2(SB), NOSPLIT, $256-32
 	VCVTDQ2PS    Y5, Y9
 	VADDPS       Y11, Y9, Y9
 	VMOVUPS      896(AX), Y8
-	VSUBPS       Y6, Y4, Y7
+	VMULPS       outward<>+0(SB), Y6, Y7
+	VSUBPS       ten<>+0(SB), Y7, Y7
+	VSUBPS       Y7, Y4, Y7
 	VMULPS       Y7, Y7, Y7
 	VMULPS       Y8, Y7, Y7
 	VADDPS       Y7, Y0, Y0
@@ -411,7 +429,9 @@ TEXT ·codeAVX2(SB), NOSPLIT, $256-32
 	VCVTDQ2PS    Y5, Y9
 	VADDPS       Y11, Y9, Y9
 	VMOVUPS      928(AX), Y8
-	VSUBPS       Y6, Y4, Y7
+	VMULPS       outward<>+0(SB), Y6, Y7
+	VSUBPS       ten<>+0(SB), Y7, Y7
+	VSUBPS       Y7, Y4, Y7
 	VMULPS       Y7, Y7, Y7
 	VMULPS       Y8, Y7, Y7
 	VADDPS       Y7, Y0, Y0
@@ -450,3 +470,23 @@ DATA sixteenth<>+20(SB)/4, $0x3d800000
 DATA sixteenth<>+24(SB)/4, $0x3d800000
 DATA sixteenth<>+28(SB)/4, $0x3d800000
 GLOBL sixteenth<>(SB), RODATA|NOPTR, $32
+
+DATA outward<>+0(SB)/4, $0x3f8a0000
+DATA outward<>+4(SB)/4, $0x3f8a0000
+DATA outward<>+8(SB)/4, $0x3f8a0000
+DATA outward<>+12(SB)/4, $0x3f8a0000
+DATA outward<>+16(SB)/4, $0x3f8a0000
+DATA outward<>+20(SB)/4, $0x3f8a0000
+DATA outward<>+24(SB)/4, $0x3f8a0000
+DATA outward<>+28(SB)/4, $0x3f8a0000
+GLOBL outward<>(SB), RODATA|NOPTR, $32
+
+DATA ten<>+0(SB)/4, $0x41200000
+DATA ten<>+4(SB)/4, $0x41200000
+DATA ten<>+8(SB)/4, $0x41200000
+DATA ten<>+12(SB)/4, $0x41200000
+DATA ten<>+16(SB)/4, $0x41200000
+DATA ten<>+20(SB)/4, $0x41200000
+DATA ten<>+24(SB)/4, $0x41200000
+DATA ten<>+28(SB)/4, $0x41200000
+GLOBL ten<>(SB), RODATA|NOPTR, $32

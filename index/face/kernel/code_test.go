@@ -17,7 +17,7 @@ func modelTerms(c *Coder, z float32, d int, shift float32) (code byte, terms [4]
 		n = int(math.Floor(float64(t - shift)))
 	}
 	four, eight := float32(n/16*16+8)+shift, float32(n)+0.5+shift
-	for i, f := range []float32{t - four, t - eight, four - 128, eight - 128} {
+	for i, f := range []float32{t - float32(128+(float64(four)-128)*69/64), t - eight, four - 128, eight - 128} {
 		terms[i] = float32(float32(f*f) * c.Square[d])
 	}
 	return byte(n), terms
@@ -74,7 +74,7 @@ func TestCodeMatchesModel(t *testing.T) {
 				t.Fatalf("round %d: codes %v, want %v", round, codes, want)
 			}
 			for run, v := range sums {
-				if got := [4]float32{v.Four, v.Eight, v.Norm4, v.Norm8}; got != wanted[run] {
+				if got := [4]float32{v.Anchor, v.Eight, v.Norm4, v.Norm8}; got != wanted[run] {
 					t.Fatalf("round %d, run %d: %v, want %v", round, run, got, wanted[run])
 				}
 			}
@@ -104,7 +104,7 @@ func TestCodeOfExtremes(t *testing.T) {
 						run++
 					}
 				}
-				if e := sums[run]; e.Four < 8e18 || e.Eight < 8e18 || !(e.Norm4 <= 40*135*135) || !(e.Norm8 <= 40*135*135) {
+				if e := sums[run]; e.Anchor < 8e18 || e.Eight < 8e18 || !(e.Norm4 <= 40*135*135) || !(e.Norm8 <= 40*135*135) {
 					t.Errorf("%g in dimension %d: sums %+v", v, d, e)
 				}
 			}

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"math"
+
 	"github.com/mmcloughlin/avo/operand"
 	"github.com/mmcloughlin/avo/reg"
 )
@@ -38,12 +40,14 @@ func codes(a *asm) {
 		a.VPBROADCASTD(x(cFirst+i), constants[i])
 	}
 	from, leading := 0, leadingBits{a.AllocLocal(4 * 64), a.data32("sixteenth", same(0x3d800000))}
+	// Anchors are 69/64 of 4-bit points, less 10.
+	anchor := [2]operand.Mem{a.data32("outward", same(math.Float32bits(69.0/64))), a.data32("ten", same(math.Float32bits(10)))}
 	for run, to := range runEnds {
 		for k := range 4 {
 			a.VXORPS(y(k), y(k), y(k))
 		}
 		for ; from < to; from += 8 {
-			a.codeEight(c, zs, out, from, constants, leading)
+			a.codeEight(c, zs, out, from, constants, leading, anchor)
 		}
 		a.VHADDPS(y(1), y(0), y(0))
 		a.VHADDPS(y(3), y(2), y(2))
@@ -69,7 +73,7 @@ func partner(d int) int {
 }
 
 // codeEight codes eight dimensions and adds the terms.
-func (a *asm) codeEight(c, zs, out reg.Register, at int, k [6]reg.Register, l leadingBits) {
+func (a *asm) codeEight(c, zs, out reg.Register, at int, k [6]reg.Register, l leadingBits, anchor [2]operand.Mem) {
 	eight, half, centre, leading, most, zero := k[0], k[1], k[2], k[3], k[4], k[5]
 	t, code, four, eighth := y(cT), y(cCode), y(cFour), y(cEight)
 	a.VMOVUPS(mem(zs, 4*at), t)
@@ -103,7 +107,9 @@ func (a *asm) codeEight(c, zs, out reg.Register, at int, k [6]reg.Register, l le
 		a.VADDPS(shift, eighth, eighth)
 	}
 	a.VMOVUPS(mem(c, coderSquare+4*at), y(cSquare))
-	for i, of := range [][2]reg.Register{{t, four}, {t, eighth}, {four, centre}, {eighth, centre}} {
+	a.VMULPS(anchor[0], four, y(cTerm))
+	a.VSUBPS(anchor[1], y(cTerm), y(cTerm))
+	for i, of := range [][2]reg.Register{{t, y(cTerm)}, {t, eighth}, {four, centre}, {eighth, centre}} {
 		a.VSUBPS(of[1], of[0], y(cTerm))
 		a.VMULPS(y(cTerm), y(cTerm), y(cTerm))
 		a.VMULPS(y(cSquare), y(cTerm), y(cTerm))
