@@ -36,6 +36,7 @@ func (p *pass) worker(j *job) *worker {
 		w.within[i] = math.Inf(1)
 	}
 	w.scratch.ResetStats()
+	w.scratch.Cached = codes.Fits(p.view.rows)
 	w.top.reset(j.room)
 	return w
 }

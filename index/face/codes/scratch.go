@@ -16,6 +16,10 @@ const chunkRows = 16384
 // shared; a goroutine that scans for several probes in turn does best with a
 // Scratch for each.
 type Scratch struct {
+	// Cached says that all codes which are scanned, of other segments too, are few enough
+	// to stay in a cache (see Fits). It makes a difference in time only.
+	Cached bool
+
 	ids     [2][chunkRows + 2*Lanes]uint32 // of two chunks by turns
 	sums    [2][chunkRows + 2*Lanes]int32
 	key     scratchKey
@@ -24,10 +28,10 @@ type Scratch struct {
 	thr1    [kernel.MaxPlanes]int32 // for one plane, and for two
 	over    uint32                  // how far above the first any sum of a row is, at most; 0 if that is much
 	thr2    int32
-	every   bool // nothing can be pruned
-	many    bool // so many rows passed level 1 that kernels should expect it
-	left    int  // of that many rows both planes are read at once
-	patient int  // how many the next time
+	every   bool         // nothing can be pruned
+	many    kernel.Hints // from how many rows passed level 1 last
+	left    int          // of that many rows both planes are read at once
+	patient int          // how many the next time
 	stats   Stats
 	rooms   *kernel.Rooms // made for the first ScanAll
 }
@@ -61,6 +65,14 @@ func (s *Scratch) ResetStats() { s.stats = Stats{} }
 // sequential ones of level 1, and those of single rows.
 func (t Stats) Bytes(planes int) (scanned, fetched uint64) {
 	return t.Rows*firstBytes + t.Both*secondBytes, t.Deepened*secondBytes + t.Level1*uint64(kernel.RowSize(planes))
+}
+
+// hints are those for the next scan of level 1.
+func (s *Scratch) hints() kernel.Hints {
+	if s.Cached {
+		return s.many | kernel.Cached
+	}
+	return s.many
 }
 
 // set works out the thresholds unless they are those of the last call.

@@ -18,29 +18,14 @@ func supported() []kind {
 // VNNI don't.
 func hasPack() bool { return cpu.X86.HasAVX512VBMI2 }
 
-// packRows is how many rows a packing scan takes at a time, as the assembly knows it.
-const packRows = 1024
-
-// packRoom is room for the sums of these rows, 4 bytes each, and behind them for the
-// numbers of those that pass and of a block more, 2 bytes each.
-type packRoom [4*packRows + 2*(packRows+Lanes)]byte
-
-func flag(v bool) uint32 {
-	if v {
-		return 1
-	}
-	return 0
-}
-
-func (s *Set) scan(first []byte, lanes int, w *Weights, thr int32, many bool, base uint32, out []uint32, sums []int32) int {
+func (s *Set) scan(first []byte, lanes int, w *Weights, thr int32, hints Hints, base uint32, out []uint32, sums []int32) int {
 	blocks := (lanes + Lanes - 1) / Lanes
 	switch s.kind {
 	case avx512vnni:
-		if many && s.packs {
-			var room packRoom
-			return packVNNI(&first[0], blocks, w, thr, base, &room, &out[0], &sums[0])
+		if hints&Many != 0 && s.packs {
+			return packVNNI(&first[0], blocks, w, thr, base, hints, &out[0], &sums[0])
 		}
-		return scanVNNI(&first[0], blocks, w, thr, base, flag(many), &out[0], &sums[0])
+		return scanVNNI(&first[0], blocks, w, thr, base, hints, &out[0], &sums[0])
 	case avx2:
 		var q spread
 		q.set(w, thr)
@@ -50,15 +35,14 @@ func (s *Set) scan(first []byte, lanes int, w *Weights, thr int32, many bool, ba
 	}
 }
 
-func (s *Set) scanBoth(first, second []byte, lanes int, w *Weights, thr int32, many bool, base uint32, out []uint32, sums []int32) int {
+func (s *Set) scanBoth(first, second []byte, lanes int, w *Weights, thr int32, hints Hints, base uint32, out []uint32, sums []int32) int {
 	blocks := (lanes + Lanes - 1) / Lanes
 	switch s.kind {
 	case avx512vnni:
-		if many && s.packs {
-			var room packRoom
-			return packBothVNNI(&first[0], &second[0], blocks, w, thr, base, &room, &out[0], &sums[0])
+		if hints&Many != 0 && s.packs {
+			return packBothVNNI(&first[0], &second[0], blocks, w, thr, base, hints, &out[0], &sums[0])
 		}
-		return scanBothVNNI(&first[0], &second[0], blocks, w, thr, base, flag(many), &out[0], &sums[0])
+		return scanBothVNNI(&first[0], &second[0], blocks, w, thr, base, hints, &out[0], &sums[0])
 	case avx2:
 		var q spread
 		q.set(w, thr)

@@ -6,11 +6,11 @@ func supported() []kind { return nil }
 
 func hasPack() bool { return false }
 
-func (s *Set) scan(first []byte, lanes int, w *Weights, thr int32, _ bool, base uint32, out []uint32, sums []int32) int {
+func (s *Set) scan(first []byte, lanes int, w *Weights, thr int32, _ Hints, base uint32, out []uint32, sums []int32) int {
 	return scanPortable(first, nil, lanes, w, thr, base, out, sums)
 }
 
-func (s *Set) scanBoth(first, second []byte, lanes int, w *Weights, thr int32, _ bool, base uint32, out []uint32, sums []int32) int {
+func (s *Set) scanBoth(first, second []byte, lanes int, w *Weights, thr int32, _ Hints, base uint32, out []uint32, sums []int32) int {
 	return scanPortable(first, second, lanes, w, thr, base, out, sums)
 }
 

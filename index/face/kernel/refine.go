@@ -54,19 +54,18 @@ func (t *Targets) Set(planes int, w *[Dims]int8, shifts *[Parts]uint32, bias uin
 	for p, shift := range shifts {
 		checkShift(shift, maxShift)
 		d, to := Part(p)
-		for ; d < to; d++ {
-			switch b, high := nibble(d); {
+		for ; d < to; d += 4 { // parts, nibbles and halves begin at multiples of 4
+			weights, shifts := &t.low, &t.shiftLow
+			b, high := nibble(d)
+			switch {
+			case d >= dims && d-dims/2 < halfRow:
+				weights, shifts, b = &t.first, &t.shiftFirst, d-dims/2
 			case d >= dims:
-				if b = d - dims/2; b < halfRow {
-					t.first[b], t.shiftFirst[b/4] = w[d], shift
-				} else {
-					t.last[b-from], t.shiftLast[(b-from)/4] = w[d], shift
-				}
+				weights, shifts, b = &t.last, &t.shiftLast, d-dims/2-from
 			case high:
-				t.high[b], t.shiftHigh[b/4] = w[d], shift
-			default:
-				t.low[b], t.shiftLow[b/4] = w[d], shift
+				weights, shifts = &t.high, &t.shiftHigh
 			}
+			*(*[4]int8)(weights[b:]), shifts[b/4] = [4]int8(w[d:]), shift
 		}
 	}
 	for i := range words {
@@ -80,13 +79,9 @@ func (t *Targets) Set(planes int, w *[Dims]int8, shifts *[Parts]uint32, bias uin
 	}
 	missing := int32(0)
 	for i, w := range t.last {
-		t.sizes[i], t.flip[i] = uint8(w), 0x80
-		part := 128 * int32(w)
-		if w < 0 {
-			t.sizes[i], t.flip[i] = uint8(-w), 0x7f
-			part = 127 * int32(w)
-		}
-		missing += part << t.shiftLast[i/4]
+		minus := w >> 7 // -1 or 0: a branch on the sign would be wrong every other time
+		t.sizes[i], t.flip[i] = uint8(w^minus-minus), uint8(minus)^0x80
+		missing += (128 + int32(minus)) * int32(w) << t.shiftLast[i/4]
 	}
 	t.middle = [4]int32{missing, missing, missing, missing}
 }

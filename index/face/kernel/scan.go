@@ -1,5 +1,25 @@
 package kernel
 
+// Hints tell a scan what to expect. They make a difference in time only.
+type Hints uint32
+
+const (
+	// Many lanes will pass: a scan with AVX-512 writes what it finds without a look whether
+	// there is something.
+	Many Hints = 1 << iota
+	// Cached says that the planes are likely to lie in a cache: AVX-512 doesn't ask for
+	// them ahead.
+	Cached
+)
+
+// After gives the Hints for a scan that follows one in which so many of some lanes passed.
+func After(passed, lanes int) Hints {
+	if passed > lanes/400 {
+		return Many
+	}
+	return 0
+}
+
 // Scan writes to out the ids base+v of the lanes v < lanes of the first plane, in
 // ascending order, for which
 //
@@ -7,13 +27,12 @@ package kernel
 //
 // and the sums to the same places of sums, and returns how many there are; c are
 // the lane's codes, 0 … 15 in low nibbles and 0 … 255 in bytes, and sums
-// wrap around in int32. No bias is special. many is what Many makes of the lanes that
-// are expected to pass; it makes a difference in time only.
+// wrap around in int32. No bias is special.
 //
 // The plane starts at a block and holds whole blocks. The bytes of lanes from lanes
 // on may be anything, and may be written meanwhile. out and sums need room for
 // lanes+32 values; what they hold after the result is undefined.
-func (s *Set) Scan(first []byte, lanes int, w *Weights, thr int32, many bool, base uint32, out []uint32, sums []int32) int {
+func (s *Set) Scan(first []byte, lanes int, w *Weights, thr int32, hints Hints, base uint32, out []uint32, sums []int32) int {
 	s.check(w, 1)
 	blocks := blocksOf(lanes, base, out, sums)
 	if len(first) < blocks*FirstBlock {
@@ -22,12 +41,12 @@ func (s *Set) Scan(first []byte, lanes int, w *Weights, thr int32, many bool, ba
 	if blocks == 0 {
 		return 0
 	}
-	return published(s.scan(first, lanes, w, thr, many, base, out, sums), lanes, base, out)
+	return published(s.scan(first, lanes, w, thr, hints, base, out, sums), lanes, base, out)
 }
 
 // ScanBoth is Scan for two planes: the second plane's bias and the sums of parts 2
 // and 3 are added.
-func (s *Set) ScanBoth(first, second []byte, lanes int, w *Weights, thr int32, many bool, base uint32, out []uint32, sums []int32) int {
+func (s *Set) ScanBoth(first, second []byte, lanes int, w *Weights, thr int32, hints Hints, base uint32, out []uint32, sums []int32) int {
 	s.check(w, 2)
 	blocks := blocksOf(lanes, base, out, sums)
 	if len(first) < blocks*FirstBlock || len(second) < blocks*SecondBlock {
@@ -36,12 +55,8 @@ func (s *Set) ScanBoth(first, second []byte, lanes int, w *Weights, thr int32, m
 	if blocks == 0 {
 		return 0
 	}
-	return published(s.scanBoth(first, second, lanes, w, thr, many, base, out, sums), lanes, base, out)
+	return published(s.scanBoth(first, second, lanes, w, thr, hints, base, out, sums), lanes, base, out)
 }
-
-// Many says whether so many of some lanes are many for a scan: then one with AVX-512
-// writes what it finds without a look whether there is something.
-func (s *Set) Many(passed, lanes int) bool { return passed > lanes/400 }
 
 func blocksOf(lanes int, base uint32, out []uint32, sums []int32) (blocks int) {
 	if lanes < 0 || uint64(base)+uint64(lanes) > 1<<32 {

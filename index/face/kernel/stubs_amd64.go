@@ -2,21 +2,21 @@ package kernel
 
 // The scans: they write the ids and the sums of the lanes of whole blocks, at
 // least one, that reach the threshold. AVX-512 writes 16 of each for every half of a
-// block, unless many is set only of blocks with a survivor; AVX2 two for every block.
+// block, unless Many is hinted only of blocks with a survivor; AVX2 two for every block.
 
 //go:noescape
-func scanVNNI(first *byte, blocks int, w *Weights, thr int32, base, many uint32, out *uint32, sums *int32) int
+func scanVNNI(first *byte, blocks int, w *Weights, thr int32, base uint32, hints Hints, out *uint32, sums *int32) int
 
 //go:noescape
-func scanBothVNNI(first, second *byte, blocks int, w *Weights, thr int32, base, many uint32, out *uint32, sums *int32) int
+func scanBothVNNI(first, second *byte, blocks int, w *Weights, thr int32, base uint32, hints Hints, out *uint32, sums *int32) int
 
-// The same for many survivors, which they first gather in room. They need VBMI2.
-
-//go:noescape
-func packVNNI(first *byte, blocks int, w *Weights, thr int32, base uint32, room *packRoom, out *uint32, sums *int32) int
+// The same for many survivors, which they first gather on the stack. They need VBMI2.
 
 //go:noescape
-func packBothVNNI(first, second *byte, blocks int, w *Weights, thr int32, base uint32, room *packRoom, out *uint32, sums *int32) int
+func packVNNI(first *byte, blocks int, w *Weights, thr int32, base uint32, hints Hints, out *uint32, sums *int32) int
+
+//go:noescape
+func packBothVNNI(first, second *byte, blocks int, w *Weights, thr int32, base uint32, hints Hints, out *uint32, sums *int32) int
 
 //go:noescape
 func scanAVX2(first *byte, blocks int, q *spread, base uint32, out *uint32, sums *int32) int

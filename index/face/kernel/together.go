@@ -8,7 +8,7 @@ const Together = 16
 type Wanted struct {
 	Weights *Weights
 	Thr     int32
-	Many    bool
+	Hints   Hints
 	// Over, unless it is 0, promises that no lane that matters has a sum above Thr+Over.
 	// Then sums may be too high, by up to twice the unit of the biases, and lanes that
 	// reach Thr with them be given too; and lanes far below Thr, with sums far too high.
@@ -84,7 +84,7 @@ func (s *Set) ScanAll(first []byte, lanes int, base uint32, all []Wanted, rows [
 			some[n], whose[n] = *q, q
 			n++
 		} else {
-			q.N = s.scan(first, lanes, q.Weights, q.Thr, q.Many, base, q.IDs, q.Sums)
+			q.N = s.scan(first, lanes, q.Weights, q.Thr, q.Hints, base, q.IDs, q.Sums)
 		}
 	}
 	if n > 0 {
