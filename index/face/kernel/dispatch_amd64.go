@@ -5,7 +5,7 @@ import "golang.org/x/sys/cpu"
 func supported() []kind {
 	var kinds []kind
 	x := &cpu.X86
-	if x.HasAVX512F && x.HasAVX512BW && x.HasAVX512VL && x.HasAVX512DQ && x.HasAVX512VNNI && x.HasPOPCNT {
+	if x.HasAVX512F && x.HasAVX512BW && x.HasAVX512VL && x.HasAVX512DQ && x.HasAVX512VNNI && x.HasBMI2 && x.HasPOPCNT {
 		kinds = append(kinds, avx512vnni)
 	}
 	if x.HasAVX2 && x.HasBMI1 && x.HasBMI2 && x.HasPOPCNT {
@@ -67,30 +67,12 @@ func (s *Set) refine(rows []byte, t *Targets, thr int32, ids []uint32, sums []in
 	size := RowSize(t.planes)
 	switch s.kind {
 	case avx512vnni:
-		if t.planes == 1 {
-			return refineWide(rows, t, thr, ids, sums)
-		}
 		return refineVNNI(&rows[0], size, t, thr, &ids[0], &sums[0], len(ids))
 	case avx2:
 		return refineFours(rows, t, thr, ids, sums)
 	default:
 		return refinePortable(rows, t, thr, ids, sums)
 	}
-}
-
-// refineWide takes rows of a cache line by fours, and what is left one by one.
-func refineWide(rows []byte, t *Targets, thr int32, ids []uint32, sums []int32) (n int) {
-	left := len(ids) / 4 * 4
-	if left > 0 {
-		n = refineWideVNNI(&rows[0], t, thr, &ids[0], &sums[0], left/4)
-	}
-	if left < len(ids) {
-		more := refineVNNI(&rows[0], RowSize(1), t, thr, &ids[left], &sums[left], len(ids)-left)
-		copy(ids[n:], ids[left:left+more])
-		copy(sums[n:], sums[left:left+more])
-		n += more
-	}
-	return n
 }
 
 // refineFours has refineAVX2 read whole fours.

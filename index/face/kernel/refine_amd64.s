@@ -3,269 +3,253 @@
 #include "textflag.h"
 
 // func refineVNNI(rows *byte, size int, t *byte, thr int32, ids *uint32, sums *int32, n int) int
-// Requires: AVX, AVX2, AVX512F, AVX512_VNNI, CMOV, MMX+
-TEXT ·refineVNNI(SB), NOSPLIT, $0-64
-	MOVQ         rows+0(FP), AX
-	MOVQ         size+8(FP), DX
-	MOVQ         t+16(FP), BX
-	MOVL         thr+24(FP), SI
-	MOVQ         ids+32(FP), DI
-	MOVQ         sums+40(FP), R8
-	MOVQ         n+48(FP), R9
-	XORQ         R10, R10
-	XORQ         R11, R11
-	MOVL         $0x0f0f0f0f, CX
-	VMOVD        CX, X6
-	VPBROADCASTD X6, Y6
-	VMOVDQU      (BX), Y9
-	VMOVDQU      32(BX), Y10
-	VMOVDQU      64(BX), Y11
-	VMOVDQU      96(BX), Y12
-	MOVL         256(BX), CX
-	LEAQ         -1(R9), R12
+// Requires: AVX, AVX2, AVX512BW, AVX512F, AVX512VL, AVX512_VNNI, BMI2, CMOV, MMX+, POPCNT
+TEXT ·refineVNNI(SB), NOSPLIT, $32-64
+	MOVQ            rows+0(FP), AX
+	MOVQ            size+8(FP), CX
+	MOVQ            ids+32(FP), DX
+	MOVQ            sums+40(FP), BX
+	MOVQ            n+48(FP), DI
+	MOVQ            t+16(FP), SI
+	VBROADCASTI64X4 (SI), Z16
+	VBROADCASTI64X4 64(SI), Z0
+	VPORD           Z0, Z16, Z16
+	VBROADCASTI64X4 32(SI), Z17
+	VBROADCASTI64X4 96(SI), Z18
+	VBROADCASTI64X4 128(SI), Z19
+	VBROADCASTI64X4 192(SI), Z0
+	VPORD           Z0, Z19, Z19
+	VBROADCASTI64X4 160(SI), Z20
+	VBROADCASTI64X4 224(SI), Z21
+	VBROADCASTI64X4 448(SI), Z22
+	MOVL            $0x0f0f0f0f, R8
+	VPBROADCASTD    R8, Z23
+	VPBROADCASTD    260(SI), Y24
+	VPBROADCASTD    256(SI), Y25
+	MOVL            thr+24(FP), SI
+	VPBROADCASTD    SI, Y26
+	LEAQ            -32(AX)(CX*1), R9
+	XORQ            SI, SI
+	XORQ            R8, R8
+	KXNORW          K2, K2, K2
 
-survivor:
-	LEAQ         64(R10), R13
-	CMPQ         R13, R12
-	CMOVQGT      R12, R13
-	MOVL         (DI)(R13*4), R13
-	IMULQ        DX, R13
-	ADDQ         AX, R13
-	PREFETCHT1   (R13)
-	PREFETCHT1   -1(R13)(DX*1)
-	MOVL         (DI)(R10*4), R13
-	MOVL         R13, R14
-	IMULQ        DX, R14
-	ADDQ         AX, R14
-	VMOVDQU      (R14), Y4
-	VPXOR        Y0, Y0, Y0
-	VPXOR        Y1, Y1, Y1
-	VPXOR        Y2, Y2, Y2
-	VPXOR        Y3, Y3, Y3
-	VPDPBUSD     Y11, Y4, Y2
-	VPAND        Y6, Y4, Y5
-	VPDPBUSD     Y9, Y5, Y0
-	VPSRLW       $0x04, Y4, Y5
-	VPAND        Y6, Y5, Y5
-	VPDPBUSD     Y10, Y5, Y1
-	VMOVDQU      -32(R14)(DX*1), Y4
-	VPDPBUSD     Y12, Y4, Y3
-	VPSLLVD      128(BX), Y0, Y0
-	VPSLLVD      160(BX), Y1, Y1
-	VPSLLVD      192(BX), Y2, Y2
-	VPSLLVD      224(BX), Y3, Y3
+eight:
+	LEAQ       64(SI), R10
+	CMPQ       R10, DI
+	JGE        asked
+	LEAQ       -8(DI), R11
+	CMPQ       R10, R11
+	CMOVQGT    R11, R10
+	CMPQ       CX, $0x40
+	JEQ        lines
+	MOVL       (DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	PREFETCHT1 31(R9)(R11*1)
+	MOVL       4(DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	PREFETCHT1 31(R9)(R11*1)
+	MOVL       8(DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	PREFETCHT1 31(R9)(R11*1)
+	MOVL       12(DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	PREFETCHT1 31(R9)(R11*1)
+	MOVL       16(DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	PREFETCHT1 31(R9)(R11*1)
+	MOVL       20(DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	PREFETCHT1 31(R9)(R11*1)
+	MOVL       24(DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	PREFETCHT1 31(R9)(R11*1)
+	MOVL       28(DX)(R10*4), R10
+	IMULQ      CX, R10
+	PREFETCHT1 (AX)(R10*1)
+	PREFETCHT1 31(R9)(R10*1)
+	JMP        asked
+
+lines:
+	MOVL       (DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	MOVL       4(DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	MOVL       8(DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	MOVL       12(DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	MOVL       16(DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	MOVL       20(DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	MOVL       24(DX)(R10*4), R11
+	IMULQ      CX, R11
+	PREFETCHT1 (AX)(R11*1)
+	MOVL       28(DX)(R10*4), R10
+	IMULQ      CX, R10
+	PREFETCHT1 (AX)(R10*1)
+
+asked:
+	LEAQ        (DX)(SI*4), R10
+	MOVQ        DI, R11
+	SUBQ        SI, R11
+	CMPQ        R11, $0x08
+	JGE         whole
+	MOVL        $0x000000ff, R12
+	BZHIL       R11, R12, R12
+	KMOVW       R12, K2
+	VMOVDQU32.Z (R10), K2, Y8
+	VMOVDQU     Y8, (SP)
+	LEAQ        (SP), R10
+
+whole:
+	MOVL         (R10), R11
+	IMULQ        CX, R11
+	MOVL         16(R10), R12
+	IMULQ        CX, R12
+	VMOVDQU      (AX)(R11*1), Y8
+	VINSERTI64X4 $0x01, (AX)(R12*1), Z8, Z8
+	VMOVDQU      (R9)(R11*1), Y4
+	VINSERTI64X4 $0x01, (R9)(R12*1), Z4, Z4
+	VPSRLW       $0x04, Z8, Z9
+	VPANDD       Z22, Z8, Z8
+	VPANDD       Z23, Z9, Z9
+	VPXOR        X0, X0, X0
+	VPDPBUSD     Z16, Z8, Z0
+	VPSLLVD      Z19, Z0, Z0
+	VPXOR        X10, X10, X10
+	VPDPBUSD     Z17, Z9, Z10
+	VPSLLVD      Z20, Z10, Z10
+	VPXOR        X11, X11, X11
+	VPDPBUSD     Z18, Z4, Z11
+	VPSLLVD      Z21, Z11, Z11
+	VPADDD       Z10, Z11, Z10
+	VPADDD       Z10, Z0, Z0
+	MOVL         4(R10), R11
+	IMULQ        CX, R11
+	MOVL         20(R10), R12
+	IMULQ        CX, R12
+	VMOVDQU      (AX)(R11*1), Y8
+	VINSERTI64X4 $0x01, (AX)(R12*1), Z8, Z8
+	VMOVDQU      (R9)(R11*1), Y5
+	VINSERTI64X4 $0x01, (R9)(R12*1), Z5, Z5
+	VPSRLW       $0x04, Z8, Z9
+	VPANDD       Z22, Z8, Z8
+	VPANDD       Z23, Z9, Z9
+	VPXOR        X1, X1, X1
+	VPDPBUSD     Z16, Z8, Z1
+	VPSLLVD      Z19, Z1, Z1
+	VPXOR        X10, X10, X10
+	VPDPBUSD     Z17, Z9, Z10
+	VPSLLVD      Z20, Z10, Z10
+	VPXOR        X11, X11, X11
+	VPDPBUSD     Z18, Z5, Z11
+	VPSLLVD      Z21, Z11, Z11
+	VPADDD       Z10, Z11, Z10
+	VPADDD       Z10, Z1, Z1
+	MOVL         8(R10), R11
+	IMULQ        CX, R11
+	MOVL         24(R10), R12
+	IMULQ        CX, R12
+	VMOVDQU      (AX)(R11*1), Y8
+	VINSERTI64X4 $0x01, (AX)(R12*1), Z8, Z8
+	VMOVDQU      (R9)(R11*1), Y6
+	VINSERTI64X4 $0x01, (R9)(R12*1), Z6, Z6
+	VPSRLW       $0x04, Z8, Z9
+	VPANDD       Z22, Z8, Z8
+	VPANDD       Z23, Z9, Z9
+	VPXOR        X2, X2, X2
+	VPDPBUSD     Z16, Z8, Z2
+	VPSLLVD      Z19, Z2, Z2
+	VPXOR        X10, X10, X10
+	VPDPBUSD     Z17, Z9, Z10
+	VPSLLVD      Z20, Z10, Z10
+	VPXOR        X11, X11, X11
+	VPDPBUSD     Z18, Z6, Z11
+	VPSLLVD      Z21, Z11, Z11
+	VPADDD       Z10, Z11, Z10
+	VPADDD       Z10, Z2, Z2
+	MOVL         12(R10), R11
+	IMULQ        CX, R11
+	MOVL         28(R10), R12
+	IMULQ        CX, R12
+	VMOVDQU      (AX)(R11*1), Y8
+	VINSERTI64X4 $0x01, (AX)(R12*1), Z8, Z8
+	VMOVDQU      (R9)(R11*1), Y7
+	VINSERTI64X4 $0x01, (R9)(R12*1), Z7, Z7
+	VPSRLW       $0x04, Z8, Z9
+	VPANDD       Z22, Z8, Z8
+	VPANDD       Z23, Z9, Z9
+	VPXOR        X3, X3, X3
+	VPDPBUSD     Z16, Z8, Z3
+	VPSLLVD      Z19, Z3, Z3
+	VPXOR        X10, X10, X10
+	VPDPBUSD     Z17, Z9, Z10
+	VPSLLVD      Z20, Z10, Z10
+	VPXOR        X11, X11, X11
+	VPDPBUSD     Z18, Z7, Z11
+	VPSLLVD      Z21, Z11, Z11
+	VPADDD       Z10, Z11, Z10
+	VPADDD       Z10, Z3, Z3
+	VPUNPCKHDQ   Z5, Z4, Z4
+	VPUNPCKHDQ   Z7, Z6, Z6
+	VPUNPCKHQDQ  Z6, Z4, Z4
+	VSHUFI32X4   $0x0d, Z4, Z4, Z4
+	VPSRAD       $0x08, Y4, Y5
+	VPSLLVD      Y25, Y5, Y5
+	VPSLLD       $0x18, Y4, Y4
+	VPSRLD       $0x18, Y4, Y4
+	VPMULLD      Y24, Y4, Y4
+	VPADDD.Z     (BX)(SI*4), Y5, K2, Y5
+	VPUNPCKHDQ   Z1, Z0, Z10
+	VPUNPCKLDQ   Z1, Z0, Z0
+	VPADDD       Z10, Z0, Z0
+	VPUNPCKHDQ   Z3, Z2, Z10
+	VPUNPCKLDQ   Z3, Z2, Z2
+	VPADDD       Z10, Z2, Z2
+	VPADDD       Y5, Y4, Y4
+	VPUNPCKHQDQ  Z2, Z0, Z10
+	VPUNPCKLQDQ  Z2, Z0, Z0
+	VPADDD       Z10, Z0, Z0
+	VSHUFI32X4   $0x0d, Z0, Z0, Z1
+	VSHUFI32X4   $0x08, Z0, Z0, Z0
+	VPADDD       Y4, Y1, Y1
 	VPADDD       Y1, Y0, Y0
-	VPADDD       Y3, Y2, Y2
-	VPADDD       Y2, Y0, Y0
-	VEXTRACTI128 $0x01, Y0, X1
-	VPADDD       X1, X0, X0
-	VPSHUFD      $0x0e, X0, X1
-	VPADDD       X1, X0, X0
-	VPSHUFD      $0x01, X0, X1
-	VPADDD       X1, X0, X0
-	ADDQ         DX, R14
-	MOVBLZX      -4(R14), R15
-	IMULL        260(BX), R15
-	MOVL         -4(R14), R14
-	SARL         $0x08, R14
-	SHLL         CL, R14
-	ADDL         R14, R15
-	MOVL         (R8)(R10*4), R14
-	ADDL         R14, R15
-	VMOVD        X0, R14
-	ADDL         R15, R14
-	MOVL         R13, (DI)(R11*4)
-	MOVL         R14, (R8)(R11*4)
-	XORL         R13, R13
-	CMPL         R14, SI
-	SETGE        R13
-	ADDQ         R13, R11
-	INCQ         R10
-	CMPQ         R10, R9
-	JLT          survivor
-	MOVQ         R11, ret+56(FP)
-	VZEROUPPER
-	RET
-
-// func refineWideVNNI(rows *byte, t *byte, thr int32, ids *uint32, sums *int32, fours int) int
-// Requires: AVX, AVX2, AVX512BW, AVX512F, AVX512VL, AVX512_VNNI, CMOV, MMX+, POPCNT
-TEXT ·refineWideVNNI(SB), NOSPLIT, $0-56
-	MOVQ         rows+0(FP), AX
-	MOVQ         t+8(FP), CX
-	MOVQ         ids+24(FP), DX
-	MOVQ         sums+32(FP), BX
-	MOVQ         fours+40(FP), SI
-	MOVL         thr+16(FP), DI
-	VPBROADCASTD DI, X24
-	VMOVDQU32    trailingAndWhole<>+0(SB), Z18
-	VMOVDQU32    trailingHigh<>+0(SB), Z19
-	VMOVDQU      (CX), Y0
-	VPOR         64(CX), Y0, Y0
-	VINSERTI64X4 $0x01, 96(CX), Z0, Z16
-	VMOVDQU      128(CX), Y0
-	VPOR         192(CX), Y0, Y0
-	VINSERTI64X4 $0x01, 224(CX), Z0, Z20
-	VMOVDQU      32(CX), Y0
-	VMOVDQA64    Z0, Z17
-	VMOVDQU      160(CX), Y0
-	VMOVDQA64    Z0, Z21
-	VPBROADCASTD 260(CX), X22
-	VPBROADCASTD 256(CX), X23
-	LEAQ         (SI)(SI*1), CX
-	LEAQ         -4(CX)(CX*1), CX
-	XORQ         DI, DI
-	XORQ         R8, R8
-
-four:
-	LEAQ          64(DI), R9
-	CMPQ          R9, CX
-	CMOVQGT       CX, R9
-	MOVL          (DX)(R9*4), R10
-	SHLQ          $0x06, R10
-	PREFETCHT1    (AX)(R10*1)
-	MOVL          (DX)(DI*4), R10
-	SHLQ          $0x06, R10
-	VPANDD        (AX)(R10*1), Z18, Z4
-	VPXOR         Y0, Y0, Y0
-	VPDPBUSD      Z16, Z4, Z0
-	VPSLLVD       Z20, Z0, Z0
-	VEXTRACTI64X4 $0x01, Z0, Y4
-	VPADDD        Y4, Y0, Y0
-	VPSRLW        $0x04, (AX)(R10*1), Y5
-	VPANDD        Y19, Y5, Y5
-	VPXOR         Y6, Y6, Y6
-	VPDPBUSD      Y17, Y5, Y6
-	VPSLLVD       Y21, Y6, Y6
-	VPADDD        Y6, Y0, Y0
-	VMOVD         60(AX)(R10*1), X7
-	MOVL          4(DX)(R9*4), R10
-	SHLQ          $0x06, R10
-	PREFETCHT1    (AX)(R10*1)
-	MOVL          4(DX)(DI*4), R10
-	SHLQ          $0x06, R10
-	VPANDD        (AX)(R10*1), Z18, Z4
-	VPXOR         Y1, Y1, Y1
-	VPDPBUSD      Z16, Z4, Z1
-	VPSLLVD       Z20, Z1, Z1
-	VEXTRACTI64X4 $0x01, Z1, Y4
-	VPADDD        Y4, Y1, Y1
-	VPSRLW        $0x04, (AX)(R10*1), Y5
-	VPANDD        Y19, Y5, Y5
-	VPXOR         Y6, Y6, Y6
-	VPDPBUSD      Y17, Y5, Y6
-	VPSLLVD       Y21, Y6, Y6
-	VPADDD        Y6, Y1, Y1
-	VPINSRD       $0x01, 60(AX)(R10*1), X7, X7
-	MOVL          8(DX)(R9*4), R10
-	SHLQ          $0x06, R10
-	PREFETCHT1    (AX)(R10*1)
-	MOVL          8(DX)(DI*4), R10
-	SHLQ          $0x06, R10
-	VPANDD        (AX)(R10*1), Z18, Z4
-	VPXOR         Y2, Y2, Y2
-	VPDPBUSD      Z16, Z4, Z2
-	VPSLLVD       Z20, Z2, Z2
-	VEXTRACTI64X4 $0x01, Z2, Y4
-	VPADDD        Y4, Y2, Y2
-	VPSRLW        $0x04, (AX)(R10*1), Y5
-	VPANDD        Y19, Y5, Y5
-	VPXOR         Y6, Y6, Y6
-	VPDPBUSD      Y17, Y5, Y6
-	VPSLLVD       Y21, Y6, Y6
-	VPADDD        Y6, Y2, Y2
-	VPINSRD       $0x02, 60(AX)(R10*1), X7, X7
-	MOVL          12(DX)(R9*4), R9
-	SHLQ          $0x06, R9
-	PREFETCHT1    (AX)(R9*1)
-	MOVL          12(DX)(DI*4), R9
-	SHLQ          $0x06, R9
-	VPANDD        (AX)(R9*1), Z18, Z4
-	VPXOR         Y3, Y3, Y3
-	VPDPBUSD      Z16, Z4, Z3
-	VPSLLVD       Z20, Z3, Z3
-	VEXTRACTI64X4 $0x01, Z3, Y4
-	VPADDD        Y4, Y3, Y3
-	VPSRLW        $0x04, (AX)(R9*1), Y5
-	VPANDD        Y19, Y5, Y5
-	VPXOR         Y6, Y6, Y6
-	VPDPBUSD      Y17, Y5, Y6
-	VPSLLVD       Y21, Y6, Y6
-	VPADDD        Y6, Y3, Y3
-	VPINSRD       $0x03, 60(AX)(R9*1), X7, X7
-	VPUNPCKHDQ    Y1, Y0, Y4
-	VPUNPCKLDQ    Y1, Y0, Y0
-	VPADDD        Y4, Y0, Y0
-	VPUNPCKHDQ    Y3, Y2, Y4
-	VPUNPCKLDQ    Y3, Y2, Y2
-	VPADDD        Y4, Y2, Y2
-	VPUNPCKHQDQ   Y2, Y0, Y4
-	VPUNPCKLQDQ   Y2, Y0, Y0
-	VPADDD        Y4, Y0, Y0
-	VEXTRACTI128  $0x01, Y0, X1
-	VPADDD        X1, X0, X0
-	VPSRAD        $0x08, X7, X8
-	VPSLLVD       X23, X8, X8
-	VPSLLD        $0x18, X7, X7
-	VPSRLD        $0x18, X7, X7
-	VPMULLD       X22, X7, X7
-	VPADDD        X8, X0, X0
-	VPADDD        X7, X0, X0
-	VPADDD        (BX)(DI*4), X0, X0
-	VPCMPD        $0x05, X24, X0, K1
-	KORTESTW      K1, K1
-	JZ            none
-	VMOVDQU       (DX)(DI*4), X10
-	VPCOMPRESSD.Z X0, K1, X0
-	VPCOMPRESSD.Z X10, K1, X10
-	VMOVDQU       X0, (BX)(R8*4)
-	VMOVDQU       X10, (DX)(R8*4)
-	KMOVW         K1, R9
-	POPCNTL       R9, R9
-	ADDQ          R9, R8
+	VPCMPD       $0x05, Y26, Y0, K2, K1
+	KORTESTW     K1, K1
+	JZ           none
+	VMOVDQU      (R10), Y1
+	KMOVW        K1, R10
+	POPCNTL      R10, R10
+	MOVL         $0x000000ff, R11
+	BZHIL        R10, R11, R11
+	KMOVW        R11, K3
+	VPCOMPRESSD  Y0, K1, Y0
+	VMOVDQU32    Y0, K3, (BX)(R8*4)
+	VPCOMPRESSD  Y1, K1, Y1
+	VMOVDQU32    Y1, K3, (DX)(R8*4)
+	ADDQ         R10, R8
 
 none:
-	ADDQ $0x04, DI
-	DECQ SI
-	JNZ  four
-	MOVQ R8, ret+48(FP)
+	ADDQ $0x08, SI
+	CMPQ SI, DI
+	JLT  eight
+	MOVQ R8, ret+56(FP)
 	VZEROUPPER
 	RET
-
-DATA trailingAndWhole<>+0(SB)/4, $0x0f0f0f0f
-DATA trailingAndWhole<>+4(SB)/4, $0x0f0f0f0f
-DATA trailingAndWhole<>+8(SB)/4, $0x0f0f0f0f
-DATA trailingAndWhole<>+12(SB)/4, $0x0f0f0f0f
-DATA trailingAndWhole<>+16(SB)/4, $0x0f0f0f0f
-DATA trailingAndWhole<>+20(SB)/4, $0xffffffff
-DATA trailingAndWhole<>+24(SB)/4, $0xffffffff
-DATA trailingAndWhole<>+28(SB)/4, $0xffffffff
-DATA trailingAndWhole<>+32(SB)/4, $0xffffffff
-DATA trailingAndWhole<>+36(SB)/4, $0xffffffff
-DATA trailingAndWhole<>+40(SB)/4, $0xffffffff
-DATA trailingAndWhole<>+44(SB)/4, $0xffffffff
-DATA trailingAndWhole<>+48(SB)/4, $0xffffffff
-DATA trailingAndWhole<>+52(SB)/4, $0xffffffff
-DATA trailingAndWhole<>+56(SB)/4, $0xffffffff
-DATA trailingAndWhole<>+60(SB)/4, $0xffffffff
-GLOBL trailingAndWhole<>(SB), RODATA|NOPTR, $64
-
-DATA trailingHigh<>+0(SB)/4, $0x0f0f0f0f
-DATA trailingHigh<>+4(SB)/4, $0x0f0f0f0f
-DATA trailingHigh<>+8(SB)/4, $0x0f0f0f0f
-DATA trailingHigh<>+12(SB)/4, $0x0f0f0f0f
-DATA trailingHigh<>+16(SB)/4, $0x0f0f0f0f
-DATA trailingHigh<>+20(SB)/4, $0x00000000
-DATA trailingHigh<>+24(SB)/4, $0x00000000
-DATA trailingHigh<>+28(SB)/4, $0x00000000
-DATA trailingHigh<>+32(SB)/4, $0x00000000
-DATA trailingHigh<>+36(SB)/4, $0x00000000
-DATA trailingHigh<>+40(SB)/4, $0x00000000
-DATA trailingHigh<>+44(SB)/4, $0x00000000
-DATA trailingHigh<>+48(SB)/4, $0x00000000
-DATA trailingHigh<>+52(SB)/4, $0x00000000
-DATA trailingHigh<>+56(SB)/4, $0x00000000
-DATA trailingHigh<>+60(SB)/4, $0x00000000
-GLOBL trailingHigh<>(SB), RODATA|NOPTR, $64
 
 // func refineAVX2(rows *byte, size int, t *byte, thr int32, ids *uint32, sums *int32, n int) int
 // Requires: AVX, AVX2, BMI2, CMOV, MMX+, POPCNT

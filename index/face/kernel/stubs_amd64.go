@@ -35,11 +35,6 @@ func deepenAVX2(second *byte, w *Weights, thr int32, ids *uint32, sums *int32, n
 //go:noescape
 func refineVNNI(rows *byte, size int, t *Targets, thr int32, ids *uint32, sums *int32, n int) int
 
-// refineWideVNNI is refineVNNI for rows of 64 bytes and four times so many ids.
-//
-//go:noescape
-func refineWideVNNI(rows *byte, t *Targets, thr int32, ids *uint32, sums *int32, fours int) int
-
 // refineAVX2 reads four ids and sums for every four of n or fewer.
 //
 //go:noescape

@@ -9,7 +9,7 @@ import (
 const deep = 1
 
 // A deepener writes one function that adds the second plane to the sums of single
-// rows. Like the refiner it writes each row out and only counts on the result.
+// rows. It writes each row out and only counts on the result: no branch can be mispredicted.
 //
 // Vector registers: 0 and 1 are sums, 2 and 3 codes, 4 the mask, 5 and 6 weights, 7
 // and 8 shifts.
