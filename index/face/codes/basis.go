@@ -112,7 +112,7 @@ func (b *Basis) finish() error {
 	if err := b.measure(); err != nil {
 		return err
 	}
-	b.perRow = 288*unitRoundoff*math.Sqrt(squares) + tiny
+	b.perRow = 272*unitRoundoff*math.Sqrt(squares) + tiny
 	sum := sha256.Sum256(b.encode())
 	copy(b.id[:], sum[:])
 	return nil

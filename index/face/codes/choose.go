@@ -61,8 +61,8 @@ func (p *plan) choose(planes []int, n, m int, row func(i int) []float32) (*Basis
 	return p.basis(chosen).bound(min(spare*quantile(err8, 0.9995), 5*quantile(err4, 0.5)))
 }
 
-// code codes a row. The anchor leaves out the shift of codes that share a byte: it is as
-// good as the true one for counting.
+// code codes a row. Its anchor is worked out as if no codes shared a byte, which is good
+// enough for counting.
 func (r *tried) code(b *Basis, x []float32) {
 	var w writer
 	r.x, r.rowErrors = slices.Clone(x), b.errorsOf(x, &w, kernel.Best()) // all give the same bits

@@ -109,9 +109,9 @@ func (s *Scratch) set(p *Probe, m *Mark, limit float64) {
 	s.thr2 = threshold(&p.whole, within*within, unit)
 }
 
-// threshold is the least value of the sum of a row whose point has that squared distance
-// from what the weights stand for, the row's error apart (DESIGN.md §4 and §5). Every sum
-// reaches the least int32, and none the largest.
+// threshold is the least sum of a row that matters (DESIGN.md §4 and §5). square is how far
+// its point may lie from what the weights stand for, squared, less what its error adds.
+// Every sum reaches the least int32, and none the largest.
 func threshold(q *side, square, unit float64) int32 {
 	x := (q.square - square) / 2 / unit
 	size := (q.square+square)/unit + math.Abs(q.middle)

@@ -10,8 +10,8 @@ import (
 
 // TestCodesAreTight holds the share of rows that pass level 1, in a space like
 // the calibrated one (unit norm, 80 of 128 dimensions carry everything), against
-// what ideal codes would let pass: the same 4-bit steps without any rounding,
-// without int8 weights and with each row's error known exactly.
+// what the triangle inequality about the same 4-bit points would let pass without any
+// rounding and without int8 weights: anchors must do better.
 func TestCodesAreTight(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds")
@@ -51,7 +51,7 @@ func TestCodesAreTight(t *testing.T) {
 		}
 		t.Logf("bound %v: level 1 %.4f %% (ideal %.4f), level 2 %.5f %% (%.5f)", bound,
 			pct(level1, queries*n), pct(ideal1, queries*n), pct(level2, queries*n), pct(ideal2, queries*n))
-		if float64(level1) > 1.6*float64(ideal1)+40 {
+		if float64(level1) > 0.9*float64(ideal1)+5 {
 			t.Errorf("bound %v: %d rows pass level 1, %d ideally", bound, level1, ideal1)
 		}
 		if float64(level2) > 2*float64(ideal2)+15 {
