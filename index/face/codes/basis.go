@@ -31,9 +31,9 @@ const (
 	fine      = 1 << fineShift
 )
 
-// A row lies within a distance d of a query only if its anchor, which is e from it, has a
-// squared distance of ofLimit·d² + ofError·e² at most: 1/ofLimit + 1/ofError = 1. Nothing is
-// given away where d is 7e (DESIGN.md §4).
+// If a row lies within d of a query and within e of its anchor, the squared distance from the
+// query to the anchor is ofLimit·d² + ofError·e² at most, since 1/ofLimit + 1/ofError = 1.
+// That is (d + e)² where d is 7e, and more elsewhere (DESIGN.md §4).
 const (
 	ofError = 8.0
 	ofLimit = ofError / (ofError - 1)

@@ -15,7 +15,7 @@ import (
 const stepPerSigma, wideStep = 0.37, 0.5
 
 // weightSigmas is the reach of int8 weights without a shift in standard deviations
-// of the widest dimension. Most queries get a shift of two or more; the room is for the
+// of the planes' widest dimension. Most queries get a shift of two or more; the room is for the
 // weights of bytes, which some kernels want small.
 const weightSigmas = 16
 

@@ -57,17 +57,17 @@ func (t *Targets) Set(planes int, w *[Dims]int8, shifts *[Parts]uint32, bias uin
 		checkShift(shift, maxShift)
 		d, to := Part(p)
 		for ; d < to; d += 4 { // parts, nibbles and halves begin at multiples of 4
-			weights, shifts := &t.low, &t.shiftLow
+			weights, ups := &t.low, &t.shiftLow
 			b, high := nibble(d)
 			switch {
 			case d >= dims && d-dims/2 < halfRow:
-				weights, shifts, b = &t.first, &t.shiftFirst, d-dims/2
+				weights, ups, b = &t.first, &t.shiftFirst, d-dims/2
 			case d >= dims:
-				weights, shifts, b = &t.last, &t.shiftLast, d-dims/2-from
+				weights, ups, b = &t.last, &t.shiftLast, d-dims/2-from
 			case high:
-				weights, shifts = &t.high, &t.shiftHigh
+				weights, ups = &t.high, &t.shiftHigh
 			}
-			*(*[4]int8)(weights[b:]), shifts[b/4] = [4]int8(w[d:]), shift
+			*(*[4]int8)(weights[b:]), ups[b/4] = [4]int8(w[d:]), shift
 		}
 	}
 	for i := range words {
@@ -82,7 +82,7 @@ func (t *Targets) Set(planes int, w *[Dims]int8, shifts *[Parts]uint32, bias uin
 	missing := int32(0)
 	for i, w := range t.last {
 		minus := w >> 7 // -1 or 0: a branch on the sign would be wrong every other time
-		t.sizes[i], t.flip[i] = uint8(w^minus-minus), uint8(minus)^0x80
+		t.sizes[i], t.flip[i] = uint8((w^minus)-minus), uint8(minus)^0x80
 		missing += (128 + int32(minus)) * int32(w) << t.shiftLast[i/4]
 	}
 	t.middle = [4]int32{missing, missing, missing, missing}
