@@ -129,6 +129,7 @@ func entryOut(e *watchlist.Entry, now time.Time) gen.Entry {
 		ReleasableTo: castAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
 		CreatedAt: millis(e.CreatedAt), UpdatedAt: millis(e.UpdatedAt), WithdrawnReason: e.WithdrawnReason,
 		DistinctFrom: optional(e.Distinct, distinctionOut), Extensions: optional(e.Extensions, extensionOut),
+		Parents: parentsOut(e.Parents), Warnings: castAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
 	}
 }
 
@@ -165,6 +166,7 @@ func inputOf(e *watchlist.Entry) gen.EntryInput {
 		Issued: millis(e.Issued), ReviewBy: millis(e.ReviewBy), ExpiresAt: millis(e.ExpiresAt),
 		ReleasableTo: castAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
 		DistinctFrom: optional(e.Distinct, distinctionOut),
+		Parents:      parentsOut(e.Parents), Warnings: castAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
 	}
 }
 
@@ -199,11 +201,21 @@ func applyInput(e *watchlist.Entry, in *gen.EntryInput) error {
 	e.ReleasableTo = countriesIn(in.ReleasableTo, "/releasable_to", &errs)
 	e.Caveats = append([]string(nil), in.Caveats...)
 	e.Specimen = in.Specimen
+	e.Parents = parentsIn(in.Parents)
+	e.Warnings, e.Contact = castAll[watchlist.SafetyWarning](in.Warnings), strings.TrimSpace(in.Contact)
 	e.Distinct = optional(in.DistinctFrom, distinctionIn)
 	if len(errs) > 0 {
 		return errs
 	}
 	return nil
+}
+
+func parentsOut(p watchlist.Parents) gen.Parents {
+	return gen.Parents{Father: p.Father, Mother: p.Mother}
+}
+
+func parentsIn(p gen.Parents) watchlist.Parents {
+	return watchlist.Parents{Father: strings.TrimSpace(p.Father), Mother: strings.TrimSpace(p.Mother)}
 }
 
 func birthIn(date, to, place, pointer string, errs *watchlist.ValidationError) watchlist.Birth {

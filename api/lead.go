@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"maps"
 	"math"
 	"time"
@@ -26,6 +27,8 @@ func finite(x float64) float64 {
 func leadOut(l *watchlist.Lead, explain bool, now time.Time) gen.Lead {
 	return gen.Lead{
 		QueryId: string(l.Query), Notice: notice,
+		Outcome: gen.LeadOutcome(cmp.Or(l.Outcome, watchlist.OutcomeNone)), Decision: leadDecisionOut(l.Decision),
+		AskFor:         optional(l.AskFor, settleOut),
 		Candidates:     list(l.Candidates, func(c watchlist.Candidate) gen.Candidate { return candidateOut(c, explain, now) }),
 		Cues:           list(l.Cues, cueOut),
 		Documents:      optional(l.Documents, findingOut),
@@ -33,6 +36,12 @@ func leadOut(l *watchlist.Lead, explain bool, now time.Time) gen.Lead {
 		Stamp: stampOut(l.Stamp), Models: modelsOut(l.Models),
 		Stages: list(l.Stages, stageOut), Faces: list(l.Faces, probeFaceOut),
 		Truncated: l.Truncated,
+	}
+}
+
+func leadDecisionOut(d watchlist.LeadDecision) gen.LeadDecision {
+	return gen.LeadDecision{
+		TargetFpir: finite(d.TargetFPIR), Threshold: finite(d.Threshold), FaceThreshold: finite(d.FaceThreshold), RuledOut: d.RuledOut,
 	}
 }
 
@@ -74,10 +83,11 @@ func candidateOut(c watchlist.Candidate, explain bool, now time.Time) gen.Candid
 		Rank: c.Rank, EntryId: string(e.ID), Provisional: c.Provisional, Origin: originOut(e.Origin), Revision: int64(e.Revision),
 		Status: gen.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Category: gen.Category(e.Category),
 		Action: gen.Action(e.Action), Caveats: e.Caveats, Specimen: e.Specimen,
+		Parents: parentsOut(e.Parents), Warnings: castAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
 		Names: list(e.Names, nameOut), Births: list(e.Births, birthOut),
 		Faces:    list(e.Faces, func(f watchlist.Face) string { return f.ID }),
 		Evidence: list(c.Evidence, func(v watchlist.Evidence) gen.Evidence { return evidenceOut(v, explain) }),
-		Prior:    finite(c.Prior), LogOdds: finite(c.LogOdds), Band: gen.CandidateBand(c.Band),
+		Prior:    finite(c.Prior), LogOdds: finite(c.LogOdds), Band: gen.CandidateBand(c.Band), AboveThreshold: c.AboveThreshold,
 		Adjustments: list(c.Adjustments, adjustmentOut),
 		CarriedBy:   list(c.CarriedBy, kindOut), ContradictedBy: list(c.ContradictedBy, kindOut),
 		WouldSettle: list(c.Settles, settleOut), Cleared: clearedOut(c.Cleared), Links: linksOut(c.Links),

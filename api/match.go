@@ -137,11 +137,14 @@ func (s *service) probe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzResult,
 		p.Limit = defaultLimit
 	}
 	var errs watchlist.ValidationError
-	p.Birth = birthIn(in.Birth.Date, in.Birth.To, "", "/birth", &errs)
+	p.Birth = birthIn(in.Birth.Date, in.Birth.To, strings.TrimSpace(in.Birth.Place), "/birth", &errs)
+	p.Parents = parentsIn(in.Parents)
 	countryIn(in.Nationality, "/nationality", &errs)
 	for i, d := range in.Documents {
 		countryIn(d.Issuer, "/documents/"+itoa(i)+"/issuer", &errs)
-		p.Documents = append(p.Documents, probeDocument(d))
+		document := probeDocument(d)
+		document.Expiry = dateIn(d.Expiry, "/documents/"+itoa(i)+"/expiry", &errs)
+		p.Documents = append(p.Documents, document)
 	}
 	if len(errs) > 0 {
 		return nil, nil, errs

@@ -809,8 +809,14 @@ paths:
 
         The answer is a lead: ranked candidates with the evidence for and
         against each. It says neither "yes" nor how sure to be; a person
-        decides. An empty list means that nothing met the operating point, not
+        decides. An empty list means that nothing met the threshold, not
         that the person is not wanted.
+
+        `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
+        the entries whose evidence, taken together, passes one threshold (`decision`); with
+        `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
+        holds every entry that a name, a face or a document brought up, each marked by
+        `above_threshold`.
 
         MRZ lines whose check digits are wrong give 422 `mrz_check_digit` with
         the fields concerned, unless `accept_errors` is set; `/v1/mrz` proposes
@@ -861,8 +867,11 @@ paths:
               example: &leadExample
                 query_id: 0192f0c1-2222-7abc-8def-0123456789ab
                 notice: A lead is not an identification. A person decides.
+                outcome: refer
+                decision: {target_fpir: 0.01, threshold: -1.0, ruled_out: 2}
                 candidates:
                   - rank: 1
+                    above_threshold: true
                     entry_id: SEN-0192f0c1-3333-7abc-8def-0123456789ab
                     revision: 1
                     status: active
@@ -879,7 +888,7 @@ paths:
                     adjustments:
                       - {code: papers_may_be_borrowed, llr: -0.04, reason: "Nom, naissance et numéro viennent d'un même document, qu'une autre personne peut porter : ensemble, ils comptent moins."}
                     log_odds: 0.26
-                    band: strong
+                    band: possible
                     carried_by: [name, birth]
                     contradicted_by: []
                     would_settle:
@@ -978,6 +987,10 @@ paths:
           in: query
           description: Only entries of this category.
           schema: {$ref: '#/components/schemas/Category'}
+        - name: indistinct
+          in: query
+          description: 'Only entries that single nobody out: a common name without a full date of birth, a photo or a document.'
+          schema: {type: boolean}
         - name: ending_within
           in: query
           description: |
@@ -5293,6 +5306,7 @@ components:
         limit: {type: integer, minimum: 1, maximum: 50, default: 10}
         explain: {type: boolean, default: false, description: 'Ask for the token pairings of name comparisons.'}
         min_index: {type: integer, format: int64, minimum: 0, description: 'Wait until the node has applied this index.'}
+        parents: {$ref: '#/components/schemas/Parents'}
     PhotoInput:
       type: object
       additionalProperties: false
@@ -5339,6 +5353,7 @@ components:
       properties:
         date: {$ref: '#/components/schemas/PartialDate'}
         to: {$ref: '#/components/schemas/PartialDate'}
+        place: {type: string, maxLength: 200, description: 'The place of birth, as the papers have it.'}
     ProbeDocument:
       type: object
       additionalProperties: false
@@ -5347,6 +5362,7 @@ components:
         type: {$ref: '#/components/schemas/DocumentType'}
         number: {type: string, minLength: 1, maxLength: 40}
         issuer: {$ref: '#/components/schemas/Country'}
+        expiry: {$ref: '#/components/schemas/PartialDate'}
     DocumentType: {type: string, enum: [passport, identity_card, residence_permit, visa, driving_licence, other]}
     DocumentStatus: {type: string, enum: [valid, lost, stolen, cancelled, forged, unknown]}
     MrzInput:
@@ -5387,6 +5403,7 @@ components:
         repairs: {type: array, items: {$ref: '#/components/schemas/MrzRepair'}}
         warnings: {type: array, description: 'Codes of other oddities.', items: {type: string}}
         advice: {type: array, description: 'What to do about warnings and wrong check digits.', items: {$ref: '#/components/schemas/MrzAdvice'}}
+        expired: {type: boolean, description: 'The date of expiry has passed.'}
     MrzAdvice:
       description: What to do about a warning (`code`) or about the wrong check digit of a field (`code` is the field).
       type: object
@@ -5446,7 +5463,7 @@ components:
     Lead:
       type: object
       additionalProperties: false
-      required: [query_id, notice, candidates, cues, operating_point, stamp, models, stages, faces, truncated]
+      required: [query_id, notice, candidates, cues, operating_point, stamp, models, stages, faces, truncated, outcome]
       properties:
         query_id: {type: string, description: 'Ties the lead to its audit event.'}
         notice: {type: string}
@@ -5462,6 +5479,28 @@ components:
         truncated: {type: boolean, description: 'More candidates met the operating point than `limit`.'}
         mrz: {$ref: '#/components/schemas/MrzResult'}
         receipt: {type: string, description: 'To say what became of a candidate (`POST /v1/adjudications`), at any node. Absent without candidates.'}
+        outcome: {$ref: '#/components/schemas/LeadOutcome'}
+        decision: {$ref: '#/components/schemas/LeadDecision'}
+        ask_for: {type: array, description: 'With `need_more`: what to ask the traveller for, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
+
+    LeadOutcome:
+      type: string
+      description: |
+        What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
+        is reported; send the traveller to the second line. `need_more`: the probe says too little to
+        tell namesakes apart; ask for what `ask_for` names and search again.
+      enum: [none, refer, need_more]
+
+    LeadDecision:
+      description: The threshold that the candidates were held to. It follows the list's size and make-up, and what the probe holds.
+      type: object
+      additionalProperties: false
+      required: [target_fpir, threshold, ruled_out]
+      properties:
+        target_fpir: {type: number, format: double, description: 'The share of unlisted travellers who may be shown anybody, by all evidence together.'}
+        threshold: {type: number, format: double, description: 'The lowest `log_odds` that passes. An identical document number passes regardless.'}
+        face_threshold: {type: number, format: double, description: 'The face score that passes whatever the papers say; absent without a face search.'}
+        ruled_out: {type: integer, description: 'How many entries were retrieved and did not pass. Withheld entries are not counted.'}
     CandidateBand: {type: string, enum: [weak, possible, strong]}
     Verdict: {type: string, description: 'What became of a candidate; a confirmed one is a hit.', enum: [possible, confirmed, not_same_person, inconclusive]}
     Ground: {type: string, description: 'What a verdict rests on. The face is compared by a person.', enum: [face_compared, document_examined, interview, fingerprints, owner_consulted]}
@@ -5931,6 +5970,7 @@ components:
             else borrowed, or made of two faces. `photos_identical`: two photos are one picture.
             `face_search_off`: no face was compared. `minor_cut_off`: a candidate is a
             minor, whom only the second line is shown while there is a link.
+            `document_expired`: a document of the probe is past its date of expiry.
         reason: {type: string, description: 'The same in French, for the officer.'}
         score: {type: number, format: double, description: 'The comparison score that it rests on. Not for the first line.'}
         entry_id: {$ref: '#/components/schemas/EntryId'}
@@ -6006,7 +6046,7 @@ components:
     Candidate:
       type: object
       additionalProperties: false
-      required: [rank, entry_id, revision, status, category, action, specimen, names, births, faces, evidence, adjustments, band, carried_by, contradicted_by, would_settle]
+      required: [rank, entry_id, revision, status, category, action, specimen, names, births, faces, evidence, adjustments, band, carried_by, contradicted_by, would_settle, above_threshold]
       properties:
         rank: {type: integer}
         entry_id: {$ref: '#/components/schemas/EntryId'}
@@ -6036,6 +6076,10 @@ components:
         cleared: {$ref: '#/components/schemas/Cleared'}
         links: {$ref: '#/components/schemas/Links'}
         limited: {$ref: '#/components/schemas/Limited'}
+        parents: {$ref: '#/components/schemas/Parents'}
+        warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
+        contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
+        above_threshold: {type: boolean, description: 'Whether the candidate passes the lead''s `decision`. False only for `need_more` and in the wide list of `second_line_check` and `investigation`.'}
     Limited:
       description: |
         There when the entry belongs to another service of the country, and the sharing policy
@@ -6047,7 +6091,7 @@ components:
       properties:
         groups: {type: array, description: 'What is shown.', items: {$ref: '#/components/schemas/FieldGroup'}}
         notice: {$ref: '#/components/schemas/Advice'}
-    EvidenceKind: {type: string, enum: [face, name, birth, sex, nationality, document]}
+    EvidenceKind: {type: string, enum: [face, name, birth, sex, nationality, document, parents, birth_place]}
     Adjustment:
       type: object
       additionalProperties: false
@@ -6072,7 +6116,7 @@ components:
         advice: {$ref: '#/components/schemas/Advice'}
     SettleCode:
       type: string
-      enum: [photo_of_traveller, better_photo, holder_of_document, document_of_traveller, birth_of_traveller, name_of_traveller, photo_of_listed, birth_of_listed]
+      enum: [photo_of_traveller, better_photo, holder_of_document, document_of_traveller, birth_of_traveller, name_of_traveller, photo_of_listed, birth_of_listed, parents_of_traveller, document_of_listed]
     Evidence:
       type: object
       additionalProperties: false
@@ -6301,6 +6345,16 @@ components:
         date: {$ref: '#/components/schemas/PartialDate'}
         to: {$ref: '#/components/schemas/PartialDate'}
         place: {type: string, maxLength: 200}
+
+    Parents:
+      description: The parents' names as identity papers of the region carry them; a given name alone will do.
+      type: object
+      additionalProperties: false
+      properties:
+        father: {type: string, maxLength: 200}
+        mother: {type: string, maxLength: 200}
+
+    SafetyWarning: {type: string, enum: [armed, violent, escape_risk]}
     Document:
       type: object
       additionalProperties: false
@@ -6349,6 +6403,9 @@ components:
           type: string
           maxLength: 500
           description: 'The individual assessment on which a later `review_by` or `expires_at` rests, 20 characters at least; a change that moves one back is refused without. It is kept in `extensions`, and not used otherwise.'
+        parents: {$ref: '#/components/schemas/Parents'}
+        warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
+        contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
     EntryPatch:
       description: Any of the fields of `EntryInput` but `faces`; null clears an optional one. The result must be a whole valid `EntryInput`.
       type: object
@@ -6377,6 +6434,15 @@ components:
         distinct_from: {type: array, nullable: true, maxItems: 20, items: {$ref: '#/components/schemas/Distinction'}}
         reason: {type: string, maxLength: 500}
         extension_assessment: {type: string, maxLength: 500}
+        parents:
+          type: object
+          nullable: true
+          additionalProperties: false
+          properties:
+            father: {type: string, nullable: true, maxLength: 200}
+            mother: {type: string, nullable: true, maxLength: 200}
+        warnings: {type: array, nullable: true, maxItems: 3, items: {$ref: '#/components/schemas/SafetyWarning'}}
+        contact: {type: string, nullable: true, maxLength: 200}
     FaceInput:
       description: Exactly one of `photo` and `template`.
       type: object
@@ -6714,6 +6780,9 @@ components:
         extensions: {type: array, description: 'When the entry was kept longer than decided before, oldest first.', items: {$ref: '#/components/schemas/Extension'}}
         limited: {$ref: '#/components/schemas/Limited'}
         disclosed: {type: array, description: 'Of a partner country''s entry: what it has disclosed beyond what it shares.', items: {$ref: '#/components/schemas/DisclosedPart'}}
+        parents: {$ref: '#/components/schemas/Parents'}
+        warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
+        contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
     Distinction:
       description: Why the person of another entry is somebody else.
       type: object
@@ -6818,6 +6887,7 @@ components:
         updated_at: {type: string, format: date-time}
         matched: {type: array, description: 'The fields in which the words of a search by text were found, the most telling first.', items: {type: string}}
         limited: {$ref: '#/components/schemas/Limited'}
+        indistinct: {type: boolean, description: 'The entry singles nobody out: a common name without a full date of birth, a photo or a document. It raises no lead at a border check.'}
     EntryList:
       type: object
       additionalProperties: false
@@ -6975,6 +7045,9 @@ components:
         stamp: {$ref: '#/components/schemas/Stamp'}
         models: {$ref: '#/components/schemas/StringMap'}
         truncated: {type: boolean, description: 'There are more entries like it.'}
+        indistinct: {type: boolean, description: 'The entry singles nobody out, and so raises no lead at a border check unless two administrators decide otherwise.'}
+        to_add: {type: array, description: 'With `indistinct`: what would single the person out, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
+        name_alerts_per_day: {type: number, format: double, description: 'Strangers a day who are expected to bear the entry''s name, with no date of birth that contradicts it: its false alerts if it is made to alert anyway.'}
     PopulationImpact:
       description: The entry, shown to people who are held for that.
       type: object
@@ -7039,7 +7112,7 @@ components:
       required: [pointer, code, detail]
       properties:
         pointer: {type: string, description: 'The part of the request that it is about.'}
-        code: {type: string, description: '`face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name''s letters.'}
+        code: {type: string, description: '`face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the entry singles nobody out; the detail says what to add.'}
         detail: {type: string}
     FaceWritten:
       type: object
@@ -7695,6 +7768,8 @@ components:
         limited: {type: array, description: 'The entries of other services of which the sharing policy showed a part, and which.', items: {$ref: '#/components/schemas/LimitedView'}}
         subject: {type: string, description: 'The account, key, node or import batch that the operation was about; `index:N` for a replay as of index N.'}
         changes: {type: array, description: 'What was changed of it, such as `role=officer`; never a secret or a personal detail.', items: {type: string}}
+        lead_outcome: {$ref: '#/components/schemas/LeadOutcome'}
+        decision: {$ref: '#/components/schemas/LeadDecision'}
     LimitedView:
       type: object
       additionalProperties: false

@@ -103,7 +103,34 @@ type Entry struct {
 	Distinct []Distinction `json:"distinct_from,omitempty" cbor:"28,keyasint,omitempty"`
 	// Creation stays with the owner and is set as revisions are, nil for a partner's entry.
 	Creation *Creation `json:"-" cbor:"29,keyasint,omitempty"`
+
+	// Parents tell namesakes apart.
+	Parents Parents `json:"parents,omitzero" cbor:"30,keyasint,omitzero"`
+	// Warnings and Contact are shown with a lead: what the officer must know before
+	// approaching the person, and whom to call.
+	Warnings []SafetyWarning `json:"warnings,omitempty" cbor:"31,keyasint,omitempty"`
+	Contact  string          `json:"contact,omitempty" cbor:"32,keyasint,omitempty"`
+	// AlertOverride is the administrators' decision that the entry alerts although it singles
+	// nobody out; nil for none.
+	AlertOverride *AlertOverride `json:"-" cbor:"33,keyasint,omitempty"`
 }
+
+// Parents are the names of a person's father and mother, "" where unknown. The region's
+// identity papers often give the father's given name alone.
+type Parents struct {
+	Father string `json:"father,omitempty" cbor:"1,keyasint,omitempty"`
+	Mother string `json:"mother,omitempty" cbor:"2,keyasint,omitempty"`
+}
+
+// SafetyWarning is a danger that an officer must know of before approaching a person.
+type SafetyWarning string
+
+// The safety warnings.
+const (
+	WarningArmed      SafetyWarning = "armed"
+	WarningViolent    SafetyWarning = "violent"
+	WarningEscapeRisk SafetyWarning = "escape_risk"
+)
 
 // NameKind says how much a name counts.
 type NameKind string

@@ -46,6 +46,11 @@ type Impact struct {
 	// day to whom the entry's faces alone are shown; TypicalAlerts the same for as
 	// many typical faces.
 	Travellers, Alerts, TypicalAlerts float64
+	// ToAdd is empty unless the entry singles nobody out. Then it names what would.
+	ToAdd []Settle
+	// NameAlerts is the expected number of strangers a day who bear the entry's name and whose
+	// date of birth does not contradict it: the false alerts of an AlertOverride.
+	NameAlerts float64
 	// Population is the measured side: the entry against people who are held for
 	// that.
 	Population PopulationImpact

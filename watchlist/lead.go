@@ -11,6 +11,8 @@ const (
 	EvidenceSex         EvidenceKind = "sex"
 	EvidenceNationality EvidenceKind = "nationality"
 	EvidenceDocument    EvidenceKind = "document"
+	EvidenceParents     EvidenceKind = "parents"
+	EvidenceBirthPlace  EvidenceKind = "birth_place"
 )
 
 // Evidence is one line of a candidate's explanation.
@@ -74,6 +76,8 @@ type Candidate struct {
 	// Adjustments, added up.
 	LogOdds float64
 	Band    Band
+	// AboveThreshold tells that the candidate passes Lead.Decision.
+	AboveThreshold bool
 	// CarriedBy are the kinds of evidence that support the candidate, the strongest
 	// first; ContradictedBy those that speak against.
 	CarriedBy, ContradictedBy []EvidenceKind
@@ -145,7 +149,14 @@ type StageTime struct {
 
 // Lead is the machine's answer: ranked candidates, never a decision.
 type Lead struct {
-	Query          QueryID
+	Query QueryID
+	// Outcome says what to do, and Decision by which threshold. With OutcomeNeedMore, AskFor
+	// names what the officer should ask the traveller for.
+	Outcome  LeadOutcome
+	Decision LeadDecision
+	AskFor   []Settle
+	// Candidates are those that pass the threshold; with OutcomeNeedMore the namesakes; and
+	// for a purpose with a wide list every retrieved entry.
 	Candidates     []Candidate
 	OperatingPoint OperatingPoint
 	// SecondPoint is that of the second encoder's scores, nil without one: same target

@@ -39,6 +39,10 @@ func (e *Entry) Clone() *Entry {
 	c.Documents = append([]Document(nil), e.Documents...)
 	c.ReleasableTo = append([]Country(nil), e.ReleasableTo...)
 	c.Caveats = append([]string(nil), e.Caveats...)
+	c.Warnings = append([]SafetyWarning(nil), e.Warnings...)
+	if e.AlertOverride != nil {
+		c.AlertOverride = new(*e.AlertOverride)
+	}
 	c.Extensions = append([]Extension(nil), e.Extensions...)
 	c.Distinct = append([]Distinction(nil), e.Distinct...)
 	c.Faces = append([]Face(nil), e.Faces...)

@@ -54,6 +54,7 @@ type Probe struct {
 	Birth       Birth
 	Sex         Sex
 	Nationality Country
+	Parents     Parents
 	Documents   []Document
 	// Checked are the places in Documents of those whose number has a check digit that
 	// holds: a single character that is misread would show.

@@ -109,7 +109,36 @@ func (e *Entry) Validate() error {
 	e.checkIdentity(c)
 	e.checkLegal(c)
 	e.checkDistinct(c)
+	c.parents(e.Parents)
+	e.checkWarnings(c)
 	return c.err()
+}
+
+func (c *checker) parents(p Parents) {
+	c.text("/parents/father", p.Father, MaxName, false)
+	c.visible("/parents/father", p.Father)
+	c.text("/parents/mother", p.Mother, MaxName, false)
+	c.visible("/parents/mother", p.Mother)
+}
+
+// Validate checks the parents' names of an entry or a probe. It returns a ValidationError or nil.
+func (p Parents) Validate() error {
+	c := &checker{}
+	c.parents(p)
+	return c.err()
+}
+
+func (e *Entry) checkWarnings(c *checker) {
+	for i, w := range e.Warnings {
+		c.in("/warnings", i)
+		oneOf(c, "", w, WarningArmed, WarningViolent, WarningEscapeRisk)
+		if slices.Contains(e.Warnings[:i], w) {
+			c.add("", "duplicate", "give each warning once")
+		}
+	}
+	c.out()
+	c.text("/contact", e.Contact, MaxShort, false)
+	c.visible("/contact", e.Contact)
 }
 
 func (e *Entry) checkIdentity(c *checker) {

@@ -550,10 +550,12 @@ func (e EvidenceSide) Valid() bool {
 // Defines values for EvidenceKind.
 const (
 	EvidenceKindBirth       EvidenceKind = "birth"
+	EvidenceKindBirthPlace  EvidenceKind = "birth_place"
 	EvidenceKindDocument    EvidenceKind = "document"
 	EvidenceKindFace        EvidenceKind = "face"
 	EvidenceKindName        EvidenceKind = "name"
 	EvidenceKindNationality EvidenceKind = "nationality"
+	EvidenceKindParents     EvidenceKind = "parents"
 	EvidenceKindSex         EvidenceKind = "sex"
 )
 
@@ -562,6 +564,8 @@ func (e EvidenceKind) Valid() bool {
 	switch e {
 	case EvidenceKindBirth:
 		return true
+	case EvidenceKindBirthPlace:
+		return true
 	case EvidenceKindDocument:
 		return true
 	case EvidenceKindFace:
@@ -569,6 +573,8 @@ func (e EvidenceKind) Valid() bool {
 	case EvidenceKindName:
 		return true
 	case EvidenceKindNationality:
+		return true
+	case EvidenceKindParents:
 		return true
 	case EvidenceKindSex:
 		return true
@@ -772,6 +778,27 @@ func (e KeyRotationKey) Valid() bool {
 	case KeyRotationKeyNode:
 		return true
 	case KeyRotationKeyTls:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for LeadOutcome.
+const (
+	LeadOutcomeNeedMore LeadOutcome = "need_more"
+	LeadOutcomeNone     LeadOutcome = "none"
+	LeadOutcomeRefer    LeadOutcome = "refer"
+)
+
+// Valid indicates whether the value is a known member of the LeadOutcome enum.
+func (e LeadOutcome) Valid() bool {
+	switch e {
+	case LeadOutcomeNeedMore:
+		return true
+	case LeadOutcomeNone:
+		return true
+	case LeadOutcomeRefer:
 		return true
 	default:
 		return false
@@ -1069,6 +1096,27 @@ func (e Role) Valid() bool {
 	}
 }
 
+// Defines values for SafetyWarning.
+const (
+	SafetyWarningArmed      SafetyWarning = "armed"
+	SafetyWarningEscapeRisk SafetyWarning = "escape_risk"
+	SafetyWarningViolent    SafetyWarning = "violent"
+)
+
+// Valid indicates whether the value is a known member of the SafetyWarning enum.
+func (e SafetyWarning) Valid() bool {
+	switch e {
+	case SafetyWarningArmed:
+		return true
+	case SafetyWarningEscapeRisk:
+		return true
+	case SafetyWarningViolent:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for Script.
 const (
 	ScriptArab Script = "Arab"
@@ -1143,9 +1191,11 @@ const (
 	SettleCodeBetterPhoto         SettleCode = "better_photo"
 	SettleCodeBirthOfListed       SettleCode = "birth_of_listed"
 	SettleCodeBirthOfTraveller    SettleCode = "birth_of_traveller"
+	SettleCodeDocumentOfListed    SettleCode = "document_of_listed"
 	SettleCodeDocumentOfTraveller SettleCode = "document_of_traveller"
 	SettleCodeHolderOfDocument    SettleCode = "holder_of_document"
 	SettleCodeNameOfTraveller     SettleCode = "name_of_traveller"
+	SettleCodeParentsOfTraveller  SettleCode = "parents_of_traveller"
 	SettleCodePhotoOfListed       SettleCode = "photo_of_listed"
 	SettleCodePhotoOfTraveller    SettleCode = "photo_of_traveller"
 )
@@ -1159,11 +1209,15 @@ func (e SettleCode) Valid() bool {
 		return true
 	case SettleCodeBirthOfTraveller:
 		return true
+	case SettleCodeDocumentOfListed:
+		return true
 	case SettleCodeDocumentOfTraveller:
 		return true
 	case SettleCodeHolderOfDocument:
 		return true
 	case SettleCodeNameOfTraveller:
+		return true
+	case SettleCodeParentsOfTraveller:
 		return true
 	case SettleCodePhotoOfListed:
 		return true
@@ -1772,9 +1826,12 @@ type AuditEvent struct {
 	Authority string `json:"authority,omitempty,omitzero"`
 
 	// Changes What was changed of it, such as `role=officer`; never a secret or a personal detail.
-	Changes  []string `json:"changes,omitempty,omitzero"`
-	Entries  []string `json:"entries,omitempty,omitzero"`
-	Evidence []string `json:"evidence,omitempty,omitzero"`
+	Changes []string `json:"changes,omitempty,omitzero"`
+
+	// Decision The threshold that the candidates were held to. It follows the list's size and make-up, and what the probe holds.
+	Decision LeadDecision `json:"decision,omitempty,omitzero"`
+	Entries  []string     `json:"entries,omitempty,omitzero"`
+	Evidence []string     `json:"evidence,omitempty,omitzero"`
 
 	// Index The index of the list that a search or read saw, or that a write got. A replay takes it as `as_of_index`.
 	Index int64 `json:"index,omitempty,omitzero"`
@@ -1782,6 +1839,11 @@ type AuditEvent struct {
 	// Kept The verdict was given while the node was cut off, and is sent on from this event.
 	Kept bool           `json:"kept,omitempty,omitzero"`
 	Kind AuditEventKind `json:"kind"`
+
+	// LeadOutcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
+	// is reported; send the traveller to the second line. `need_more`: the probe says too little to
+	// tell namesakes apart; ask for what `ask_for` names and search again.
+	LeadOutcome LeadOutcome `json:"lead_outcome,omitempty,omitzero"`
 
 	// Limited The entries of other services of which the sharing policy showed a part, and which.
 	Limited   []LimitedView `json:"limited,omitempty,omitzero"`
@@ -2063,7 +2125,9 @@ type CanaryList struct {
 
 // Candidate defines model for Candidate.
 type Candidate struct {
-	Action Action `json:"action"`
+	// AboveThreshold Whether the candidate passes the lead's `decision`. False only for `need_more` and in the wide list of `second_line_check` and `investigation`.
+	AboveThreshold bool   `json:"above_threshold"`
+	Action         Action `json:"action"`
 
 	// Adjustments What corrects the sum because lines depend on one another.
 	Adjustments []Adjustment  `json:"adjustments"`
@@ -2077,6 +2141,9 @@ type Candidate struct {
 
 	// Cleared The traveller, by a document that was shown, was found to be another person before.
 	Cleared Cleared `json:"cleared,omitempty,omitzero"`
+
+	// Contact Whom to call about a lead: a service and its number.
+	Contact string `json:"contact,omitempty,omitzero"`
 
 	// ContradictedBy The kinds of evidence that speak against the candidate, the strongest first.
 	ContradictedBy []EvidenceKind `json:"contradicted_by"`
@@ -2102,6 +2169,9 @@ type Candidate struct {
 	// owner keeps to itself, as old as `partners` of the stamp says.
 	Origin Origin `json:"origin,omitempty,omitzero"`
 
+	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
+	Parents Parents `json:"parents,omitempty,omitzero"`
+
 	// Prior The log10 odds before any evidence: the configured base rate, spread over the list. Not for the first line.
 	Prior float64 `json:"prior,omitempty,omitzero"`
 
@@ -2113,6 +2183,9 @@ type Candidate struct {
 	// Specimen Demonstration data.
 	Specimen bool        `json:"specimen"`
 	Status   EntryStatus `json:"status"`
+
+	// Warnings What the officer must know before approaching the person.
+	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
 
 	// WouldSettle What is not known and would tell whether the candidate is the traveller, the most telling first.
 	WouldSettle []Settle `json:"would_settle"`
@@ -2397,6 +2470,7 @@ type Cue struct {
 	// else borrowed, or made of two faces. `photos_identical`: two photos are one picture.
 	// `face_search_off`: no face was compared. `minor_cut_off`: a candidate is a
 	// minor, whom only the second line is shown while there is a link.
+	// `document_expired`: a document of the probe is past its date of expiry.
 	Code    string  `json:"code"`
 	EntryId EntryId `json:"entry_id,omitempty,omitzero"`
 
@@ -2683,13 +2757,16 @@ type EdgePostName = string
 
 // Entry defines model for Entry.
 type Entry struct {
-	Action        Action    `json:"action"`
-	Assessments   string    `json:"assessments,omitempty,omitzero"`
-	Births        []Birth   `json:"births,omitempty,omitzero"`
-	CaseReference string    `json:"case_reference"`
-	Category      Category  `json:"category"`
-	Caveats       []string  `json:"caveats,omitempty,omitzero"`
-	CreatedAt     time.Time `json:"created_at"`
+	Action        Action   `json:"action"`
+	Assessments   string   `json:"assessments,omitempty,omitzero"`
+	Births        []Birth  `json:"births,omitempty,omitzero"`
+	CaseReference string   `json:"case_reference"`
+	Category      Category `json:"category"`
+	Caveats       []string `json:"caveats,omitempty,omitzero"`
+
+	// Contact Whom to call about a lead: a service and its number.
+	Contact   string    `json:"contact,omitempty,omitzero"`
+	CreatedAt time.Time `json:"created_at"`
 
 	// Disclosed Of a partner country's entry: what it has disclosed beyond what it shares.
 	Disclosed    []DisclosedPart `json:"disclosed,omitempty,omitzero"`
@@ -2714,17 +2791,23 @@ type Entry struct {
 	Offence       string    `json:"offence"`
 	Origin        Origin    `json:"origin"`
 
+	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
+	Parents Parents `json:"parents,omitempty,omitzero"`
+
 	// ReleasableTo The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster's own users.
 	ReleasableTo []Country `json:"releasable_to,omitempty,omitzero"`
 	ReviewBy     time.Time `json:"review_by"`
 	Revision     int64     `json:"revision"`
 
 	// Sex As in ICAO Doc 9303. Absent means unknown.
-	Sex             Sex         `json:"sex,omitempty,omitzero"`
-	Specimen        bool        `json:"specimen"`
-	Status          EntryStatus `json:"status"`
-	UpdatedAt       time.Time   `json:"updated_at"`
-	WithdrawnReason string      `json:"withdrawn_reason,omitempty,omitzero"`
+	Sex       Sex         `json:"sex,omitempty,omitzero"`
+	Specimen  bool        `json:"specimen"`
+	Status    EntryStatus `json:"status"`
+	UpdatedAt time.Time   `json:"updated_at"`
+
+	// Warnings What the officer must know before approaching the person.
+	Warnings        []SafetyWarning `json:"warnings,omitempty,omitzero"`
+	WithdrawnReason string          `json:"withdrawn_reason,omitempty,omitzero"`
 }
 
 // EntryChange defines model for EntryChange.
@@ -2799,6 +2882,9 @@ type EntryInput struct {
 	Category      Category `json:"category"`
 	Caveats       []string `json:"caveats,omitempty,omitzero"`
 
+	// Contact Whom to call about a lead: a service and its number.
+	Contact string `json:"contact,omitempty,omitzero"`
+
 	// DistinctFrom Entries with a document of this one whose persons are others. Two entries of one owner with one document are refused without (409 `duplicate_person`).
 	DistinctFrom []Distinction `json:"distinct_from,omitempty,omitzero"`
 	Documents    []Document    `json:"documents,omitempty,omitzero"`
@@ -2818,6 +2904,9 @@ type EntryInput struct {
 	Nationalities []Country `json:"nationalities,omitempty,omitzero"`
 	Offence       string    `json:"offence"`
 
+	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
+	Parents Parents `json:"parents,omitempty,omitzero"`
+
 	// Reason Why it is written, changed, suspended or activated. It is kept in the audit log, not in the entry.
 	Reason string `json:"reason,omitempty,omitzero"`
 
@@ -2831,6 +2920,9 @@ type EntryInput struct {
 
 	// Status Default `active` on creation, unchanged on replacement.
 	Status EntryInputStatus `json:"status,omitempty,omitzero"`
+
+	// Warnings What the officer must know before approaching the person.
+	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
 }
 
 // EntryInputStatus Default `active` on creation, unchanged on replacement.
@@ -2889,6 +2981,9 @@ type EntrySummary struct {
 	// Faces How many.
 	Faces int     `json:"faces"`
 	Id    EntryId `json:"id"`
+
+	// Indistinct The entry singles nobody out: a common name without a full date of birth, a photo or a document. It raises no lead at a border check.
+	Indistinct bool `json:"indistinct,omitempty,omitzero"`
 
 	// Limited There when the entry belongs to another service of the country, and the sharing policy
 	// shows the reader's service a part of it. `notice` says whom to call. A search compares
@@ -3519,12 +3614,18 @@ type Impact struct {
 	Alike []Candidate `json:"alike"`
 
 	// Duplicates Those of `alike` that are likely to be the same person.
-	Duplicates     []EntryId      `json:"duplicates"`
-	EntryId        EntryId        `json:"entry_id"`
-	Faces          []FaceImpact   `json:"faces"`
-	Models         StringMap      `json:"models"`
-	Notice         string         `json:"notice"`
-	OperatingPoint OperatingPoint `json:"operating_point"`
+	Duplicates []EntryId    `json:"duplicates"`
+	EntryId    EntryId      `json:"entry_id"`
+	Faces      []FaceImpact `json:"faces"`
+
+	// Indistinct The entry singles nobody out, and so raises no lead at a border check unless two administrators decide otherwise.
+	Indistinct bool      `json:"indistinct,omitempty,omitzero"`
+	Models     StringMap `json:"models"`
+
+	// NameAlertsPerDay Strangers a day who are expected to bear the entry's name, with no date of birth that contradicts it: its false alerts if it is made to alert anyway.
+	NameAlertsPerDay float64        `json:"name_alerts_per_day,omitempty,omitzero"`
+	Notice           string         `json:"notice"`
+	OperatingPoint   OperatingPoint `json:"operating_point"`
 
 	// Population The entry, shown to people who are held for that.
 	Population PopulationImpact `json:"population"`
@@ -3540,7 +3641,10 @@ type Impact struct {
 	SecondOperatingPoint SecondPoint `json:"second_operating_point,omitempty,omitzero"`
 	Stamp                Stamp       `json:"stamp"`
 	Status               EntryStatus `json:"status"`
-	TravellersPerDay     float64     `json:"travellers_per_day"`
+
+	// ToAdd With `indistinct`: what would single the person out, the most telling first.
+	ToAdd            []Settle `json:"to_add,omitempty,omitzero"`
+	TravellersPerDay float64  `json:"travellers_per_day"`
 
 	// Truncated There are more entries like it.
 	Truncated bool `json:"truncated"`
@@ -3664,10 +3768,15 @@ type KeyRotationKey string
 
 // Lead defines model for Lead.
 type Lead struct {
+	// AskFor With `need_more`: what to ask the traveller for, the most telling first.
+	AskFor     []Settle    `json:"ask_for,omitempty,omitzero"`
 	Candidates []Candidate `json:"candidates"`
 
 	// Cues Signs that a photo or the document may not be what it seems. Advice: they change no candidate.
 	Cues []Cue `json:"cues"`
+
+	// Decision The threshold that the candidates were held to. It follows the list's size and make-up, and what the probe holds.
+	Decision LeadDecision `json:"decision,omitempty,omitzero"`
 
 	// Documents What is reported of the documents, not of the person.
 	Documents []DocumentFinding `json:"documents,omitempty,omitzero"`
@@ -3678,6 +3787,11 @@ type Lead struct {
 	Mrz            MrzResult      `json:"mrz,omitempty,omitzero"`
 	Notice         string         `json:"notice"`
 	OperatingPoint OperatingPoint `json:"operating_point"`
+
+	// Outcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
+	// is reported; send the traveller to the second line. `need_more`: the probe says too little to
+	// tell namesakes apart; ask for what `ask_for` names and search again.
+	Outcome LeadOutcome `json:"outcome"`
 
 	// QueryId Ties the lead to its audit event.
 	QueryId string `json:"query_id"`
@@ -3696,6 +3810,26 @@ type Lead struct {
 	// Truncated More candidates met the operating point than `limit`.
 	Truncated bool `json:"truncated"`
 }
+
+// LeadDecision The threshold that the candidates were held to. It follows the list's size and make-up, and what the probe holds.
+type LeadDecision struct {
+	// FaceThreshold The face score that passes whatever the papers say; absent without a face search.
+	FaceThreshold float64 `json:"face_threshold,omitempty,omitzero"`
+
+	// RuledOut How many entries were retrieved and did not pass. Withheld entries are not counted.
+	RuledOut int `json:"ruled_out"`
+
+	// TargetFpir The share of unlisted travellers who may be shown anybody, by all evidence together.
+	TargetFpir float64 `json:"target_fpir"`
+
+	// Threshold The lowest `log_odds` that passes. An identical document number passes regardless.
+	Threshold float64 `json:"threshold"`
+}
+
+// LeadOutcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
+// is reported; send the traveller to the second line. `need_more`: the probe says too little to
+// tell namesakes apart; ask for what `ask_for` names and search again.
+type LeadOutcome string
 
 // Limited There when the entry belongs to another service of the country, and the sharing policy
 // shows the reader's service a part of it. `notice` says whom to call. A search compares
@@ -3744,9 +3878,12 @@ type MatchRequest struct {
 	Names    []ProbeName `json:"names,omitempty,omitzero"`
 
 	// Nationality ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
-	Nationality Country      `json:"nationality,omitempty,omitzero"`
-	Photos      []PhotoInput `json:"photos,omitempty,omitzero"`
-	Purpose     Purpose      `json:"purpose"`
+	Nationality Country `json:"nationality,omitempty,omitzero"`
+
+	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
+	Parents Parents      `json:"parents,omitempty,omitzero"`
+	Photos  []PhotoInput `json:"photos,omitempty,omitzero"`
+	Purpose Purpose      `json:"purpose"`
 
 	// Reason Why this person is searched now; kept in the audit log.
 	Reason string `json:"reason"`
@@ -3913,6 +4050,9 @@ type MrzResult struct {
 	Checks       []MrzCheck  `json:"checks"`
 	DocumentCode string      `json:"document_code,omitempty,omitzero"`
 
+	// Expired The date of expiry has passed.
+	Expired bool `json:"expired,omitempty,omitzero"`
+
 	// Expiry YYYY, YYYY-MM or YYYY-MM-DD.
 	Expiry PartialDate `json:"expiry,omitempty,omitzero"`
 
@@ -4030,6 +4170,12 @@ type Origin struct {
 
 	// Country ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Country Country `json:"country"`
+}
+
+// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
+type Parents struct {
+	Father string `json:"father,omitempty,omitzero"`
+	Mother string `json:"mother,omitempty,omitzero"`
 }
 
 // PartialDate YYYY, YYYY-MM or YYYY-MM-DD.
@@ -4494,12 +4640,18 @@ type ProbeBirth struct {
 	// Date YYYY, YYYY-MM or YYYY-MM-DD.
 	Date PartialDate `json:"date"`
 
+	// Place The place of birth, as the papers have it.
+	Place string `json:"place,omitempty,omitzero"`
+
 	// To YYYY, YYYY-MM or YYYY-MM-DD.
 	To PartialDate `json:"to,omitempty,omitzero"`
 }
 
 // ProbeDocument defines model for ProbeDocument.
 type ProbeDocument struct {
+	// Expiry YYYY, YYYY-MM or YYYY-MM-DD.
+	Expiry PartialDate `json:"expiry,omitempty,omitzero"`
+
 	// Issuer ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Issuer Country      `json:"issuer,omitempty,omitzero"`
 	Number string       `json:"number"`
@@ -4960,6 +5112,9 @@ type RunningCase struct {
 	Late  bool      `json:"late"`
 	Title string    `json:"title"`
 }
+
+// SafetyWarning defines model for SafetyWarning.
+type SafetyWarning string
 
 // Script ISO 15924; detected when absent.
 type Script string
@@ -5489,7 +5644,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters.
+	// Code `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the entry singles nobody out; the detail says what to add.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -5897,6 +6052,9 @@ type ListEntriesParams struct {
 
 	// Category Only entries of this category.
 	Category Category `form:"category,omitempty" json:"category,omitempty,omitzero"`
+
+	// Indistinct Only entries that single nobody out: a common name without a full date of birth, a photo or a document.
+	Indistinct bool `form:"indistinct,omitempty" json:"indistinct,omitempty,omitzero"`
 
 	// EndingWithin Only active and suspended entries of this cluster's own that end within so many days. Owners look at theirs
 	// 122 days (four months) and 15 days ahead; `deadlines` in `GET /v1/cluster` counts them. 0 stands for no bound.
@@ -8041,6 +8199,13 @@ func (w *ServerInterfaceWrapper) ListEntries(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "category", ctx.QueryParams(), &params.Category, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter category: %s", err))
+	}
+
+	// ------------- Optional query parameter "indistinct" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "indistinct", ctx.QueryParams(), &params.Indistinct, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter indistinct: %s", err))
 	}
 
 	// ------------- Optional query parameter "ending_within" -------------

@@ -1,0 +1,33 @@
+package watchlist
+
+// LeadOutcome tells the officer what to do with a traveller.
+type LeadOutcome string
+
+// The outcomes of a search.
+const (
+	// OutcomeNone: no candidate passes the threshold and no document is reported.
+	OutcomeNone LeadOutcome = "none"
+	// OutcomeRefer: a candidate passes the threshold, or a document is reported.
+	OutcomeRefer LeadOutcome = "refer"
+	// OutcomeNeedMore: namesakes are listed, and the probe lacks what would tell them apart.
+	OutcomeNeedMore LeadOutcome = "need_more"
+)
+
+// LeadDecision is the threshold that a search held its candidates to.
+type LeadDecision struct {
+	// TargetFPIR is the share of unlisted travellers who may be shown anybody, by all
+	// evidence together.
+	TargetFPIR float64 `json:"target_fpir" cbor:"1,keyasint"`
+	// Threshold is the lowest Candidate.LogOdds that passes.
+	Threshold float64 `json:"threshold" cbor:"2,keyasint"`
+	// FaceThreshold is the face score that passes whatever the papers say, 0 without a face
+	// search. With a second encoder it is on the scale of Lead.OperatingPoint.
+	FaceThreshold float64 `json:"face_threshold,omitempty" cbor:"3,keyasint,omitempty"`
+	// RuledOut counts the entries that were retrieved and did not pass, without those that are
+	// withheld from whoever asks.
+	RuledOut int `json:"ruled_out" cbor:"4,keyasint"`
+}
+
+// WideList reports whether a search for this purpose lists every retrieved entry, and not
+// only those that pass the threshold.
+func (p Purpose) WideList() bool { return p == PurposeSecondLine || p == PurposeInvestigation }
