@@ -107,7 +107,7 @@ type bearer struct {
 
 // answer gives the k entries of the highest scores, of equals those of the lowest ids,
 // in the order of inOrder. Of an entry's names the one of the highest score is told, of
-// equals that of the query's first name, then the entry's first.
+// equals that of the query's first name, then the entry's first, then the reading of most support.
 func (b *best) answer() []watchlist.NameMatch {
 	floor := b.floor()
 	b.hits = slices.DeleteFunc(b.hits, func(h hit) bool { return h.score < floor })
@@ -125,7 +125,8 @@ func (b *best) answer() []watchlist.NameMatch {
 			same = b.bearers(same, h, b.k-len(out), taken)
 		}
 		slices.SortFunc(same, func(x, y bearer) int {
-			return cmp.Or(b.st.compareIDs(x.seq, y.seq), cmp.Compare(x.query, y.query), cmp.Compare(x.name, y.name))
+			return cmp.Or(b.st.compareIDs(x.seq, y.seq), cmp.Compare(x.query, y.query), cmp.Compare(x.name, y.name),
+				cmp.Compare(y.support, x.support))
 		})
 		for _, m := range same {
 			if len(out) < b.k && !taken[m.seq] {

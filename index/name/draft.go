@@ -1,6 +1,7 @@
 package name
 
 import (
+	"bytes"
 	"slices"
 	"sync"
 
@@ -100,10 +101,27 @@ func (s *state) living() (seqs []uint32, list [][]borneName) {
 	slices.SortFunc(seqs, s.compareIDs)
 	for _, seq := range seqs {
 		names := all[from[seq]:from[seq+1]]
-		slices.SortFunc(names, func(a, b borneName) int { return int(a.name) - int(b.name) })
+		slices.SortFunc(names, s.compareBorne)
 		list = append(list, names)
 	}
 	return seqs, list
+}
+
+// compareBorne orders the names of an entry by their places, and the readings of one name by their
+// words, so that the order does not depend on how the index came about.
+func (s *state) compareBorne(a, b borneName) int {
+	if a.name != b.name {
+		return int(a.name) - int(b.name)
+	}
+	key := func(n borneName) []byte {
+		sh := s.shape(int(n.part), n.form)
+		out := []byte{byte(bit(sh.weak))}
+		for _, w := range s.words(int(n.part), n.form)[:sh.tokens] {
+			out = appendRaw(out, s.lexicon[w].Raw)
+		}
+		return out
+	}
+	return bytes.Compare(key(a), key(b))
 }
 
 // build makes an index of the draft, on all cores.

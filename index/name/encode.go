@@ -11,7 +11,7 @@ import (
 )
 
 // fileFormat is part of every file's tag: with another one, files are not read.
-const fileFormat = "vigie name index/1"
+const fileFormat = "vigie name index/2"
 
 // errDraft: the bytes are no draft. They were sealed by this node, so a fault of the
 // program made them.
@@ -77,8 +77,8 @@ func appendString(b []byte, s string) []byte {
 // encode writes the draft of raft index applied. Equal drafts give equal bytes.
 // Numbers are unsigned varints: applied, then words, forms and entries, each behind
 // their count. A form is twice its number of words, and one more for a weak alias,
-// then the words. An entry is its id, its number of names, and for each of them its
-// place and form.
+// then the words. An entry is its id, its number of readings, and for each of them the
+// place of its name and its form.
 func (d *draft) encode(applied uint64) []byte {
 	b := make([]byte, 0, 64+24*len(d.words)+4*len(d.text)+48*len(d.ids)+6*len(d.form))
 	b = binary.AppendUvarint(b, applied)
@@ -175,7 +175,7 @@ func decodeDraft(b []byte) (d *draft, applied uint64, err error) {
 		r.bad = r.bad || i > 0 && d.ids[i] <= d.ids[i-1]
 		for k := range r.count() {
 			d.name, d.form = append(d.name, uint16(r.number(1<<16))), append(d.form, uint32(r.number(uint64(len(d.weak)))))
-			r.bad = r.bad || k > 0 && d.name[len(d.name)-1] <= d.name[len(d.name)-2]
+			r.bad = r.bad || k > 0 && d.name[len(d.name)-1] < d.name[len(d.name)-2]
 		}
 		d.from = append(d.from, uint32(len(d.form)))
 	}

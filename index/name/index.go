@@ -51,7 +51,7 @@ func NewWith(token func(names.Raw) *names.Token) (*Index, error) {
 // Applied is the raft index that searches include.
 func (x *Index) Applied() uint64 { return x.applied.Load() }
 
-// Size is the number of names that can be found.
+// Size is the number of names that can be found, each reading of a name counted.
 func (x *Index) Size() int { return x.state.Load().size }
 
 // Apply takes over changes in their order and makes them visible together before

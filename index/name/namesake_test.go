@@ -70,7 +70,7 @@ func TestEveryLeadIsFound(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		tokens := plainParse(names.Shipped(), e.Names[0])
+		tokens := plainParse(names.Shipped(), names.Split(e.Names[0]))
 		for id, n := range l {
 			if s, _ := n[0].score(tokens); s < leadScore {
 				continue

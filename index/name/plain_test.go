@@ -46,8 +46,8 @@ func plainToken(table *names.Table, r names.Raw) *names.Token {
 	return t.(*names.Token)
 }
 
-func plainParse(table *names.Table, n watchlist.Name) (out []*names.Token) {
-	for _, r := range names.Split(n) {
+func plainParse(table *names.Table, words []names.Raw) (out []*names.Token) {
+	for _, r := range words {
 		out = append(out, plainToken(table, r))
 	}
 	return out
@@ -59,8 +59,8 @@ func (l plainList) put(e *watchlist.Entry) {
 	if e.Status != watchlist.StatusActive {
 		return
 	}
-	for i, n := range e.Names {
-		p := plainName{index: i, weak: n.Kind == watchlist.NameWeak, tokens: plainParse(names.Shipped(), n)}
+	for _, n := range split(e) {
+		p := plainName{index: int(n.name), weak: n.weak, tokens: plainParse(names.Shipped(), n.words)}
 		for _, t := range p.tokens {
 			if t.Class == names.Core {
 				p.core++
@@ -161,13 +161,14 @@ func (l plainList) answer(table *names.Table, q watchlist.NameQuery, everybody b
 	l = l.under(table)
 	found := map[watchlist.EntryID]ranked{}
 	for qi, n := range q.Names {
-		tokens := plainParse(table, n)
-		if len(tokens) == 0 {
-			continue
+		var all []ranked
+		for _, words := range queryReadings(n) {
+			all = append(all, l.one(plainParse(table, words), everybody)...)
 		}
-		for _, m := range l.one(tokens, everybody) {
+		for _, m := range all {
 			m.Query = qi
-			if b, ok := found[m.Entry]; !ok || cmp.Or(cmp.Compare(b.Score, m.Score), cmp.Compare(m.Query, b.Query), cmp.Compare(m.Name, b.Name)) < 0 {
+			if b, ok := found[m.Entry]; !ok || cmp.Or(cmp.Compare(b.Score, m.Score), cmp.Compare(m.Query, b.Query), cmp.Compare(m.Name, b.Name),
+				cmp.Compare(b.support, m.support)) < 0 {
 				found[m.Entry] = m
 			}
 		}

@@ -53,6 +53,9 @@ func plainEntries(r *rand.Rand, from, n int) []*watchlist.Entry {
 		if r.IntN(15) == 0 { // known by one rare word alone
 			e.Names[0].Full = []string{"Tchuto", "Ould Tchuto", "Tchuta"}[r.IntN(3)]
 		}
+		if r.IntN(15) == 0 { // a name of several readings
+			e.Names[0].Full += []string{" épouse Diallo", " dit Petit Lion", " (Ba)", " alias Fatou Ndiaye"}[r.IntN(4)]
+		}
 		if r.IntN(20) == 0 {
 			e.Status = watchlist.StatusWithdrawn
 		}

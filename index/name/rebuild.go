@@ -7,14 +7,13 @@ import (
 	"sync"
 
 	"vigie/watchlist"
-	"vigie/watchlist/names"
 )
 
 // batch is a run of entries whose names are being folded.
 type batch struct {
-	entries []*watchlist.Entry
-	raws    [][][]names.Raw
-	done    chan struct{}
+	entries  []*watchlist.Entry
+	readings [][]reading
+	done     chan struct{}
 }
 
 // batchSize is how many entries are folded together.
@@ -35,7 +34,7 @@ func (x *Index) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint64
 		for b := range queue {
 			<-b.done
 			for i, e := range b.entries {
-				docs = w.add(st, e, b.raws[i], docs)
+				docs = w.add(st, e, b.readings[i], docs)
 				on = append(on, w.current[e.ID].seq)
 			}
 		}
@@ -68,11 +67,11 @@ func (x *Index) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint64
 func inBatches(entries iter.Seq2[*watchlist.Entry, error], queue chan<- *batch) error {
 	var list []*watchlist.Entry
 	send := func() {
-		b := &batch{entries: list, raws: make([][][]names.Raw, len(list)), done: make(chan struct{})}
+		b := &batch{entries: list, readings: make([][]reading, len(list)), done: make(chan struct{})}
 		go func() {
 			defer close(b.done)
 			for i, e := range b.entries {
-				b.raws[i] = split(e)
+				b.readings[i] = split(e)
 			}
 		}()
 		queue <- b

@@ -79,17 +79,15 @@ func (x *Index) find(ctx context.Context, list []watchlist.Name, k int, least fl
 	s.best.reset(st, k, least)
 	s.everybody = least > 0
 	for i, n := range list {
-		raws := names.Split(n)
-		if len(raws) == 0 {
-			continue
-		}
-		tokens := make([]*names.Token, len(raws))
-		for k, r := range raws {
-			tokens[k] = st.token(r)
-		}
-		s.begin(i, tokens)
-		if err := s.run(ctx); err != nil {
-			return nil, err
+		for _, raws := range queryReadings(n) {
+			tokens := make([]*names.Token, len(raws))
+			for k, r := range raws {
+				tokens[k] = st.token(r)
+			}
+			s.begin(i, tokens)
+			if err := s.run(ctx); err != nil {
+				return nil, err
+			}
 		}
 	}
 	return s.best.answer(), nil

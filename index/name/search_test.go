@@ -104,7 +104,7 @@ func TestPlacementDoesNotMatter(t *testing.T) {
 		}
 	}
 	settle(grown)
-	if s := grown.state.Load(); len(s.segments) < 1 || s.size != len(names) {
+	if s := grown.state.Load(); len(s.segments) < 1 || s.size != readingsOf(names) {
 		t.Fatalf("%d segments, %d names; the test wants folds", len(s.segments), s.size)
 	}
 	if err := built.Rebuild(entriesOf(names), 1); err != nil {
@@ -138,7 +138,7 @@ func TestFoldsKeepLevels(t *testing.T) {
 	}
 	settle(x)
 	st := x.state.Load()
-	if len(st.segments) > 6 || len(st.delta) >= foldAt || st.size != len(names) {
+	if len(st.segments) > 6 || len(st.delta) >= foldAt || st.size != readingsOf(names) {
 		t.Errorf("%d segments, %d in the delta, %d names", len(st.segments), len(st.delta), st.size)
 	}
 	for i := range names {
@@ -307,4 +307,12 @@ func FuzzSearch(f *testing.F) {
 			t.Fatalf("asked again, %v:\n%s", err, diff)
 		}
 	})
+}
+
+// readingsOf counts the readings of names: what an index of them holds.
+func readingsOf(list []string) (n int) {
+	for _, full := range list {
+		n += len(split(entryOf(0, full)))
+	}
+	return n
 }

@@ -32,11 +32,22 @@ func newWriter(token func(names.Raw) *names.Token) writer {
 	return writer{current: map[watchlist.EntryID]version{}, plain: map[string]uint32{}, words: map[names.Raw]uint32{}, joined: map[string]uint32{}, token: token}
 }
 
-// split folds the names of an entry into words.
-func split(e *watchlist.Entry) [][]names.Raw {
-	out := make([][]names.Raw, len(e.Names))
+// reading is one reading of an entry's name, folded into words; name is the place of the name.
+type reading struct {
+	words []names.Raw
+	name  uint16
+	weak  bool
+}
+
+// split folds every reading of the entry's names into words. Readings without a word are left out.
+func split(e *watchlist.Entry) []reading {
+	out := make([]reading, 0, len(e.Names))
 	for i, n := range e.Names {
-		out[i] = names.Split(n)
+		for _, r := range names.Readings(n) {
+			if words := names.Split(r); len(words) > 0 {
+				out = append(out, reading{words: words, name: uint16(i), weak: r.Kind == watchlist.NameWeak})
+			}
+		}
 	}
 	return out
 }
@@ -62,20 +73,17 @@ func (w *writer) take(st *state, changes []watchlist.Change) {
 	st.live = st.live.with(on, off)
 }
 
-// add gives the entry a new version and appends its names, split into raws, to
+// add gives the entry a new version and appends the readings of its names to
 // docs. The keys of new words are missing until complete.
-func (w *writer) add(st *state, e *watchlist.Entry, raws [][]names.Raw, docs []doc) []doc {
+func (w *writer) add(st *state, e *watchlist.Entry, readings []reading, docs []doc) []doc {
 	seq := st.addID(e.ID)
 	before := len(docs)
-	for i, n := range e.Names {
-		if len(raws[i]) == 0 {
-			continue
-		}
+	for _, n := range readings {
 		d := doc{
-			seq: [1]uint32{seq}, name: [1]uint16{uint16(i)}, words: w.piece(2*len(raws[i]) - 1),
-			shape: shape{weak: n.Kind == watchlist.NameWeak, tokens: uint8(len(raws[i]))},
+			seq: [1]uint32{seq}, name: [1]uint16{n.name}, words: w.piece(2*len(n.words) - 1),
+			shape: shape{weak: n.weak, tokens: uint8(len(n.words))},
 		}
-		for _, r := range raws[i] {
+		for _, r := range n.words {
 			d.words = append(d.words, w.number(st, r))
 		}
 		docs = append(docs, d)

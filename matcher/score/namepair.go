@@ -1,13 +1,11 @@
 package score
 
 import (
-	"slices"
-
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
 
-// CompareNames holds each name of the probe against each of the entry and
+// CompareNames holds each name of the probe against each of the entry, in all their readings (names.Readings), and
 // reports the pair that is most alike; of equals the one that speaks most for the
 // person, then the earlier. Weak aliases are lowered, see names.WeakScore. Params are
 // "kind" (of the entry's name), "name" (its index), "common" when the name is borne by
@@ -20,8 +18,9 @@ func CompareNames(probe, entry []watchlist.Name, explain bool) (watchlist.Eviden
 // Names is a probe's names, parsed once to be held against many entries. It is
 // immutable and safe for concurrent use.
 type Names struct {
-	cal    *Calibration
-	table  *names.Table
+	cal   *Calibration
+	table *names.Table
+	// names are the readings of the probe's names, parsed their words at the same places.
 	names  []watchlist.Name
 	parsed []names.Parsed
 }
@@ -40,9 +39,11 @@ func (c *Calibration) NewNames(probe []watchlist.Name) Names {
 }
 
 func (c *Calibration) newNames(table *names.Table, probe []watchlist.Name) Names {
-	n := Names{cal: c, table: table, names: slices.Clone(probe)}
+	n := Names{cal: c, table: table}
 	for _, p := range probe {
-		n.parsed = append(n.parsed, table.Parse(p))
+		for _, r := range names.ProbeReadings(p) {
+			n.names, n.parsed = append(n.names, r), append(n.parsed, table.Parse(r))
+		}
 	}
 	return n
 }
@@ -60,23 +61,28 @@ func (n Names) Compare(entry []watchlist.Name, explain bool) (watchlist.Evidence
 // the person, so that the order of the names does not matter.
 func (n Names) best(entry []watchlist.Name) (nameMatch, bool) {
 	best := nameMatch{score: -1, cal: n.cal}
-	for i, e := range entry {
-		pe := n.table.Parse(e)
-		if len(pe.Tokens) == 0 {
-			continue
-		}
-		for k, pp := range n.parsed {
-			if len(pp.Tokens) == 0 {
-				continue
-			}
-			m := compareTokens(pp.Tokens, pe.Tokens, e.Kind)
-			m.cal, m.name, m.probeSurname, m.entrySurname = n.cal, i, n.names[k].Surname, e.Surname
-			if m.score > best.score || m.score == best.score && m.evidence(false).LLR > best.evidence(false).LLR {
-				best = m
-			}
+	for i, name := range entry {
+		for _, reading := range names.Readings(name) {
+			n.improve(&best, reading, i)
 		}
 	}
 	return best, best.score >= 0
+}
+
+// improve holds one reading of the entry's name at a place against every reading of the probe, and
+// replaces best by a better pair.
+func (n Names) improve(best *nameMatch, e watchlist.Name, place int) {
+	pe := n.table.Parse(e)
+	for k, pp := range n.parsed {
+		if len(pp.Tokens) == 0 || len(pe.Tokens) == 0 {
+			continue
+		}
+		m := compareTokens(pp.Tokens, pe.Tokens, e.Kind)
+		m.cal, m.name, m.probeSurname, m.entrySurname = n.cal, place, n.names[k].Surname, e.Surname
+		if m.score > best.score || m.score == best.score && m.evidence(false).LLR > best.evidence(false).LLR {
+			*best = m
+		}
+	}
 }
 
 // compareTokens compares two names; a weak alias is lowered.
