@@ -130,7 +130,8 @@ func (s *service) OpenSubjectRequest(ctx context.Context, req gen.OpenSubjectReq
 	var errs watchlist.ValidationError
 	p := in.Claimant
 	who := &watchlist.Claimant{
-		Names: list(p.Names, probeName), Birth: birthIn(p.Birth.Date, p.Birth.To, "", "/claimant/birth", &errs), Contact: p.Contact, Proof: p.Proof,
+		Names: list(p.Names, probeName), Contact: p.Contact, Proof: p.Proof,
+		Birth: birthIn(p.Birth.Date, p.Birth.To, strings.TrimSpace(p.Birth.Place), "/claimant/birth", &errs),
 	}
 	for i, d := range p.Documents {
 		countryIn(d.Issuer, "/claimant/documents/"+itoa(i)+"/issuer", &errs)
@@ -253,6 +254,7 @@ func caseOut(c *watchlist.Case, now int64) gen.Case {
 				out.Claimant.Birth.To = p.Birth.To.String()
 			}
 		}
+		out.Claimant.Birth.Place = p.Birth.Place
 	}
 	return out
 }

@@ -71,7 +71,7 @@ func (s *service) fill(ctx context.Context, e *watchlist.Entry, in *gen.EntryInp
 func (s *service) put(ctx context.Context, idem idempotent, p command.EntryPut) (gen.EntryWritten, error) {
 	c := callOf(ctx)
 	c.event.Entries = []watchlist.EntryID{p.Entry.ID}
-	p.Entry.Extensions, p.Entry.Creation = nil, nil // the state machine keeps them
+	p.Entry.Extensions, p.Entry.Creation, p.Entry.AlertOverride = nil, nil, nil // the state machine keeps them
 	r, err := s.propose(ctx, idem, p)
 	c.names(r.Twin)
 	if err != nil {

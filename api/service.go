@@ -112,6 +112,9 @@ func (s *service) proposeWithin(ctx context.Context, patience time.Duration, i i
 	switch {
 	case errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, watchlist.ErrNoLeader):
 		return r, &apiError{code: "outcome_unknown", cause: err}
+	case errors.Is(err, watchlist.ErrUpgrading) && e.MinReader == command.DetailsReader &&
+		(body.Kind() == command.KindEntryPut || body.Kind() == command.KindEntryBatch):
+		return r, &apiError{code: "upgrade_unfinished", detail: detailsWait, cause: err}
 	case err != nil:
 		return r, err
 	case r.Code != command.OK:
@@ -125,6 +128,10 @@ func (s *service) proposeWithin(ctx context.Context, patience time.Duration, i i
 	}
 	return r, nil
 }
+
+// detailsWait is the answer to an entry that some member could not read yet.
+const detailsWait = "An entry can have parents, warnings and contact once every node runs the new release. " +
+	"Leave them out for now, or ask the operator to update the nodes that 'vigie cluster members' names."
 
 // ownWrites bounds the wait for a write to come back from the leader.
 const ownWrites = time.Second

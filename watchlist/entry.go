@@ -115,6 +115,12 @@ type Entry struct {
 	AlertOverride *AlertOverride `json:"-" cbor:"33,keyasint,omitempty"`
 }
 
+// HasDetails reports whether the entry has parents, warnings or a contact. Older releases
+// can't read these fields, neither in a command nor in a feed.
+func (e *Entry) HasDetails() bool {
+	return e.Parents != Parents{} || len(e.Warnings) > 0 || e.Contact != ""
+}
+
 // Parents are the names of a person's father and mother, "" where unknown. The region's
 // identity papers often give the father's given name alone.
 type Parents struct {

@@ -26,12 +26,20 @@ type (
 		ReviewBy  int64              `cbor:"5,keyasint,omitempty"`
 		Caveats   []string           `cbor:"6,keyasint,omitempty"`
 		Specimen  bool               `cbor:"7,keyasint,omitempty"`
+
+		// From version 2 on. AlertsSince is when the alert override was approved.
+		Warnings    []watchlist.SafetyWarning `cbor:"8,keyasint,omitempty"`
+		Contact     string                    `cbor:"9,keyasint,omitempty"`
+		AlertsSince int64                     `cbor:"10,keyasint,omitempty"`
 	}
 	identityBody struct {
 		Names         []watchlist.Name    `cbor:"1,keyasint,omitempty"`
 		Births        []watchlist.Birth   `cbor:"2,keyasint,omitempty"`
 		Sex           watchlist.Sex       `cbor:"3,keyasint,omitempty"`
 		Nationalities []watchlist.Country `cbor:"4,keyasint,omitempty"`
+
+		// From version 2 on.
+		Parents watchlist.Parents `cbor:"5,keyasint,omitzero"`
 	}
 	faceBody struct {
 		Model string `cbor:"1,keyasint"`
@@ -62,7 +70,7 @@ type (
 	}
 )
 
-// EntryBodies gives the bodies of all groups of an entry.
+// EntryBodies gives the bodies of all groups of an entry, with all of its Extras.
 func EntryBodies(e *watchlist.Entry) (Bodies, error) {
 	faces, photos := make([]faceBody, len(e.Faces)), make([]string, len(e.Faces))
 	var values []byte
@@ -74,9 +82,13 @@ func EntryBodies(e *watchlist.Entry) (Bodies, error) {
 		values = append(values, f.Template...)
 		photos[i] = string(f.Photo)
 	}
+	var alertsSince int64
+	if e.AlertsAnyway() {
+		alertsSince = e.AlertOverride.ApprovedAt
+	}
 	b, err := encodeBodies([6]any{
-		coreBody{e.Origin.Authority, e.Category, e.Action, e.Issued, e.ReviewBy, e.Caveats, e.Specimen},
-		identityBody{e.Names, e.Births, e.Sex, e.Nationalities},
+		coreBody{e.Origin.Authority, e.Category, e.Action, e.Issued, e.ReviewBy, e.Caveats, e.Specimen, e.Warnings, e.Contact, alertsSince},
+		identityBody{e.Names, e.Births, e.Sex, e.Nationalities, e.Parents},
 		faces,
 		documentsBody{Documents: e.Documents},
 		photos,
@@ -159,7 +171,10 @@ func Entry(l Leaf, b Bodies) (*watchlist.Entry, error) {
 	e := &watchlist.Entry{
 		ID: id, Origin: watchlist.Origin{Country: id.Origin(), Authority: c.Authority}, Category: c.Category, Action: c.Action,
 		Status: watchlist.StatusActive, Revision: l.Revision, Issued: c.Issued, ReviewBy: c.ReviewBy, ExpiresAt: l.Expires,
-		Caveats: c.Caveats, Specimen: c.Specimen, CreatedAt: l.Time, UpdatedAt: l.Time,
+		Caveats: c.Caveats, Specimen: c.Specimen, CreatedAt: l.Time, UpdatedAt: l.Time, Warnings: c.Warnings, Contact: c.Contact,
+	}
+	if c.AlertsSince != 0 {
+		e.AlertOverride = &watchlist.AlertOverride{ApprovedAt: c.AlertsSince}
 	}
 	if err := fill(e, b); err != nil {
 		return nil, err
@@ -167,9 +182,10 @@ func Entry(l Leaf, b Bodies) (*watchlist.Entry, error) {
 	return e, checkCopy(e)
 }
 
-// CopyOf is the copy that a recipient makes of an entry of which it may see g.
+// CopyOf is the copy that a partner that reads the newest bodies makes of an entry of which it
+// may see g.
 func CopyOf(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error) {
-	b, err := EntryBodies(e)
+	b, err := EntryBodies(ExtraDetails.limit(e))
 	if err != nil {
 		return nil, err
 	}
@@ -210,7 +226,7 @@ func fill(e *watchlist.Entry, b Bodies) error {
 		return errMalformed
 	}
 	e.Names, e.Births, e.Sex, e.Nationalities = identity.Names, identity.Births, identity.Sex, identity.Nationalities
-	e.Documents = documents.Documents
+	e.Parents, e.Documents = identity.Parents, documents.Documents
 	e.Facts, e.Assessments, e.LegalBasis, e.Offence, e.CaseReference = file.Facts, file.Assessments, file.LegalBasis, file.Offence, file.CaseReference
 	for i, f := range faces {
 		face := watchlist.Face{ID: strconv.Itoa(i + 1), Model: f.Model, Template: values[: 4*f.Values : 4*f.Values], AddedAt: e.UpdatedAt}
@@ -252,7 +268,7 @@ func Report(l Leaf, b Bodies) (*watchlist.ReportedDocument, error) {
 	if err := errors.Join(exact(b[0], &c), exact(b[3], &d)); err != nil {
 		return nil, errMalformed
 	}
-	if d.Report == nil || len(d.Documents) > 0 {
+	if d.Report == nil || len(d.Documents) > 0 || len(c.Warnings) > 0 || c.Contact != "" || c.AlertsSince != 0 {
 		return nil, errMalformed
 	}
 	id, p := watchlist.ReportID(l.Record), d.Report

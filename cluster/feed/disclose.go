@@ -23,14 +23,14 @@ type Disclosure struct {
 	Others [][]byte
 }
 
-// Disclose opens one withheld group of the entry that a leaf was published of. s are
+// Disclose opens one withheld group of the entry that PublishEntry made a leaf of. s are
 // the salts of the leaf's epoch.
 func Disclose(s *Salts, l Leaf, e *watchlist.Entry, g sharing.Groups) (Disclosure, error) {
 	n := groupNumber(g)
 	if n < 0 || l.Type != Put || l.Groups.Has(g) || string(e.ID) != l.Record || e.Revision != l.Revision {
 		return Disclosure{}, errors.New("disclose: not a withheld group of this leaf")
 	}
-	b, err := EntryBodies(e)
+	b, err := EntryBodies(ExtrasFor(s.feed, BodiesV2).limit(e))
 	if err != nil {
 		return Disclosure{}, err
 	}
@@ -131,7 +131,7 @@ func (k Kept) Disclose(e *watchlist.Entry, g sharing.Groups) (Disclosure, error)
 	if n < 0 || !k.Live() || k.Leaf.Kind != KindEntry || k.Leaf.Groups.Has(g) || string(e.ID) != k.Leaf.Record || e.Revision != k.Leaf.Revision {
 		return Disclosure{}, errors.New("disclose: not a withheld group of this leaf")
 	}
-	b, err := EntryBodies(e)
+	b, err := EntryBodies(k.Extras.limit(e))
 	if err != nil {
 		return Disclosure{}, err
 	}

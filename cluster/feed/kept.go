@@ -23,11 +23,13 @@ type Kept struct {
 	Salts []byte `cbor:"5,keyasint,omitempty"`
 	// Wrapped is the wrapped content key, of a Key.
 	Wrapped []byte `cbor:"6,keyasint,omitempty"`
+	// Extras are those of the entry that the leaf commits to; the entry may have more.
+	Extras Extras `cbor:"7,keyasint,omitempty"`
 }
 
 // Keep gives what is to be stored of a leaf that was just published.
 func (p Published) Keep() Kept {
-	k := Kept{Hash: p.Hash, Leaf: p.Item.Leaf, Seed: p.Item.Seed, Withheld: p.Item.Withheld, Salts: p.salts}
+	k := Kept{Hash: p.Hash, Leaf: p.Item.Leaf, Seed: p.Item.Seed, Withheld: p.Item.Withheld, Salts: p.salts, Extras: p.extras}
 	if p.Leaf.Type == Key {
 		k.Wrapped = p.Item.Bodies[0]
 	}
@@ -51,7 +53,7 @@ func (k Kept) Item(e *watchlist.Entry, r *watchlist.ReportedDocument) (Item, err
 		var err error
 		switch {
 		case k.Leaf.Kind == KindEntry && e != nil && string(e.ID) == k.Leaf.Record && e.Revision == k.Leaf.Revision:
-			b, err = EntryBodies(e)
+			b, err = EntryBodies(k.Extras.limit(e))
 		case k.Leaf.Kind == KindReport && r != nil && string(r.ID) == k.Leaf.Record && r.Revision == k.Leaf.Revision:
 			b, err = ReportBodies(r)
 		default:

@@ -120,16 +120,23 @@ type Published struct {
 	Item Item
 	// salts are those of the withheld groups, see Kept.
 	salts []byte
+	// extras are those of the entry that the leaf commits to.
+	extras Extras
 }
 
-// PublishEntry makes the Put of an entry as a recipient may see it. index and time
-// are those of the command that the leaf comes from.
+// PublishEntry makes the Put of an entry as a recipient of the newest bodies may see it. index and
+// time are those of the command that the leaf comes from.
 func PublishEntry(s *Salts, e *watchlist.Entry, v sharing.View, index uint64, time int64) (Published, error) {
+	e = ExtrasFor(s.feed, BodiesV2).limit(e)
 	b, err := EntryBodies(e)
 	if err != nil {
 		return Published{}, err
 	}
-	return publish(s, Leaf{Type: Put, Kind: KindEntry, Record: string(e.ID), Revision: e.Revision, Index: index, Time: time, Expires: e.ExpiresAt, Groups: v.Groups}, b)
+	p, err := publish(s, Leaf{
+		Type: Put, Kind: KindEntry, Record: string(e.ID), Revision: e.Revision, Index: index, Time: time, Expires: e.ExpiresAt, Groups: v.Groups,
+	}, b)
+	p.extras = ExtrasOf(e)
+	return p, err
 }
 
 // PublishReport makes the Put of a reported document.

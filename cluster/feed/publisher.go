@@ -9,6 +9,7 @@ import (
 type Last struct {
 	Revision uint64
 	Groups   sharing.Groups
+	Extras   Extras
 }
 
 // Publisher decides what a feed says next of a record. It is a function of replicated
@@ -16,12 +17,19 @@ type Last struct {
 type Publisher struct {
 	to    sharing.Recipient
 	salts *Salts
+	// extras are what the recipient reads beyond version 1 of the bodies.
+	extras Extras
 }
 
 // NewPublisher makes the Publisher of one feed. salts are those of the epoch that
-// leaves are appended in.
+// leaves are appended in. It publishes version 1 of the bodies.
 func NewPublisher(to sharing.Recipient, salts *Salts) *Publisher {
 	return &Publisher{to: to, salts: salts}
+}
+
+// WithBodies gives the Publisher of the same feed for another version of the bodies.
+func (p *Publisher) WithBodies(version uint8) *Publisher {
+	return &Publisher{to: p.to, salts: p.salts, extras: ExtrasFor(p.salts.feed, version)}
 }
 
 // Entry gives the leaf that an entry needs after it changed, or after the policy did:
@@ -38,7 +46,8 @@ func (p *Publisher) Entry(pol *sharing.Policy, e *watchlist.Entry, last *Last, e
 	if !v.Shared() || ended {
 		return p.tombstone(KindEntry, string(e.ID), e.Revision, last, index, time)
 	}
-	if last != nil && *last == (Last{e.Revision, v.Groups}) {
+	e = p.extras.limit(e)
+	if last != nil && *last == (Last{e.Revision, v.Groups, ExtrasOf(e)}) {
 		return Published{}, false, nil
 	}
 	pub, err = PublishEntry(p.salts, e, v, index, time)
@@ -54,7 +63,7 @@ func (p *Publisher) Report(pol *sharing.Policy, r *watchlist.ReportedDocument, l
 	if !v.Shared() || ended {
 		return p.tombstone(KindReport, string(r.ID), r.Revision, last, index, time)
 	}
-	if last != nil && *last == (Last{r.Revision, v.Groups}) {
+	if last != nil && *last == (Last{Revision: r.Revision, Groups: v.Groups}) {
 		return Published{}, false, nil
 	}
 	pub, err = PublishReport(p.salts, r, v, index, time)

@@ -193,7 +193,12 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 	if len(parts) > 0 {
 		seconds = 0
 	}
-	a, err := f.c.get(ctx, fmt.Sprintf("checkpoint?epoch=%d&from=%d&wait=%d%s%s%s", epoch, from, seconds, verified, f.offers(&k), f.orders()), time.Duration(seconds)*time.Second, maxSmall)
+	reader, err := f.in.c.Registry().Reader()
+	if err != nil {
+		return nil, "", err
+	}
+	path := fmt.Sprintf("checkpoint?epoch=%d&from=%d&wait=%d&bodies=%d", epoch, from, seconds, received.BodyVersion(reader))
+	a, err := f.c.get(ctx, path+verified+f.offers(&k)+f.orders(), time.Duration(seconds)*time.Second, maxSmall)
 	f.lost = err == nil && a.lost
 	if err == nil && f.home {
 		f.linked.Store(true) // what is missing may take hours

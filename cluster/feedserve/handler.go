@@ -245,7 +245,9 @@ func (s *Server) serveCheckpoint(w http.ResponseWriter, req *http.Request) {
 		if !enter(w, waits) {
 			return
 		}
-		err := s.wait(req.Context(), &request{guest: g, q: req.URL.Query()})
+		r := &request{guest: g, q: req.URL.Query()}
+		s.recordBodyVersion(req.Context(), r)
+		err := s.wait(req.Context(), r)
 		if <-waits; req.Context().Err() != nil {
 			return // the recipient has gone
 		}

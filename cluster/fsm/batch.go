@@ -264,6 +264,8 @@ func (s *step) dispatchEdge() (command.Result, error) {
 		return s.photosBack(&body)
 	case command.FeedTrim:
 		return s.feedTrim(&body)
+	case command.FeedBodies:
+		return s.feedBodies(body)
 	case command.HeadsSeen:
 		return s.headsSeen(&body)
 	case command.FeedCosigned:

@@ -90,7 +90,8 @@ func (s *step) receivedDisclosures(c *command.ReceivedDisclosures) (command.Resu
 		return command.Result{Code: command.FeedRefused, Reason: string(feed.ReasonOf(err))}, nil
 	}
 	for _, d := range in.List {
-		if _, err := d.Entry(); err != nil {
+		// A member of an older release refuses parents, so all do until every member knows them.
+		if part, err := d.Entry(); err != nil || part.HasDetails() && s.reader < command.DetailsReader {
 			return command.Result{Code: command.FeedRefused, Reason: string(feed.BadRecord)}, nil
 		}
 		list, err := s.tx.ReceivedBucket(c.Origin, feed.Bucket(d.Leaf.Record))

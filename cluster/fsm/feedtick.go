@@ -95,7 +95,9 @@ func (s *step) walk(f *outFeed, looked, leaves *int) error {
 			return nil
 		}
 		*looked--
-		told, err := s.publishTo(f, record{entry: r.Entry, report: r.Report, hit: r.Hit})
+		// Another version of the bodies must not send an edge post all partners' records again.
+		unchanged := f.BodiesAt != 0 && !f.Opening
+		told, err := s.publishTo(f, record{entry: r.Entry, report: r.Report, hit: r.Hit, unchanged: unchanged})
 		if err != nil {
 			return err
 		}

@@ -41,7 +41,7 @@ func newOutFeed(f registry.Feed) (*outFeed, error) {
 	if p := f.ID.Post(); p != "" {
 		to = sharing.Recipient{Kind: sharing.Post, Country: f.ID.Origin(), Post: p}
 	}
-	o.publisher = feed.NewPublisher(to, salts)
+	o.publisher = feed.NewPublisher(to, salts).WithBodies(f.BodyVersion())
 	return o, nil
 }
 
@@ -109,6 +109,8 @@ type record struct {
 	hit    *watchlist.HitReport
 	// anew: what it says has changed, though its revision has not.
 	anew bool
+	// unchanged: it is only looked at again, and says what it said at its last leaf.
+	unchanged bool
 }
 
 func (r record) id() string {
@@ -165,8 +167,8 @@ func (s *step) publishTo(f *outFeed, r record) (bool, error) {
 	}
 	var last *feed.Last
 	if old.Live() {
-		last = &feed.Last{Revision: old.Leaf.Revision, Groups: old.Leaf.Groups}
-		if r.anew || watchlist.EntryID(r.id()).Origin() != s.setup.origin.Country {
+		last = &feed.Last{Revision: old.Leaf.Revision, Groups: old.Leaf.Groups, Extras: old.Extras}
+		if r.anew || !r.unchanged && watchlist.EntryID(r.id()).Origin() != s.setup.origin.Country {
 			last.Groups = 0 // a partner may show more or less of the same revision
 		}
 	}

@@ -92,6 +92,7 @@ func (s *step) entryBack(f *outFeed, b *command.ReturnedEntry, photos bool) (com
 		return r, err
 	}
 	marked = marked && found && mark.Revision == old.Revision
+	carried := feed.ExtrasFor(f.ID, f.BodyVersion())
 	switch {
 	case id.Origin() != s.setup.origin.Country:
 		r.Code = command.ForeignOrigin
@@ -101,7 +102,7 @@ func (s *step) entryBack(f *outFeed, b *command.ReturnedEntry, photos bool) (com
 	case !marked && old.UpdatedAt > b.Entry.UpdatedAt:
 		r.Code = command.Conflict // somebody has decided since, and revisions count on from the backup's
 	case b.Entry.Revision > old.Revision:
-	case marked && (b.Entry.Revision < old.Revision || mark.Groups.Has(b.Groups)):
+	case marked && (b.Entry.Revision < old.Revision || mark.Groups.Has(b.Groups) && !extrasBack(old.Clone(), b, carried)):
 		r.Code = command.Exists
 	case !marked:
 		r.Code = command.Conflict
@@ -113,6 +114,8 @@ func (s *step) entryBack(f *outFeed, b *command.ReturnedEntry, photos bool) (com
 		mark = registry.Returned{Entry: id, Revision: b.Entry.Revision}
 	}
 	e := merged(old, b, mark.Groups)
+	carryOverride(e, old)
+	extrasBack(e, b, carried)
 	if c := f.Country; c != "" && !slices.Contains(e.ReleasableTo, c) {
 		e.ReleasableTo = append(e.ReleasableTo, c)
 	}
@@ -167,6 +170,25 @@ func merged(old *watchlist.Entry, b *command.ReturnedEntry, have sharing.Groups)
 		e.Faces = facesBack(e, got.Faces)
 	}
 	return e
+}
+
+// extrasBack puts the feed.Extras of a returned entry into e, and reports whether that changed e.
+// carried are the extras that the recipient's feed had. Where it lacked one, an empty field
+// does not say that the entry had none, and e keeps what it has.
+func extrasBack(e *watchlist.Entry, b *command.ReturnedEntry, carried feed.Extras) (changed bool) {
+	got, was := b.Entry.Clone(), *e
+	carried |= feed.ExtrasOf(got)
+	if carried.Has(feed.ExtraDetails) {
+		e.Warnings, e.Contact = got.Warnings, got.Contact
+		if b.Groups.Has(sharing.Identity) {
+			e.Parents = got.Parents
+		}
+	}
+	if carried.Has(feed.ExtraOverride) && e.AlertsAnyway() != got.AlertsAnyway() {
+		e.AlertOverride = got.AlertOverride
+	}
+	return e.Parents != was.Parents || !slices.Equal(e.Warnings, was.Warnings) || e.Contact != was.Contact ||
+		e.AlertOverride != was.AlertOverride
 }
 
 // facesBack gives the faces of a returned entry. One that is here already keeps its id and

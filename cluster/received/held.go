@@ -24,7 +24,10 @@ func PinsOf(v *registry.View, origin watchlist.Country) (Pins, error) {
 	proofs := reader >= command.FeedsReader
 	h, err := v.Home()
 	if err == nil && !h.Removed && feed.ID(h.Feed).Origin() == origin {
-		return Pins{Proofs: proofs, Origin: origin, Own: origin, Feed: h.Feed, Recipient: h.Recipient, Quota: homeQuota, Country: feed.Country{Threshold: 1, Keys: []string{h.Key}}}, nil
+		return Pins{
+			Proofs: proofs, Bodies: BodyVersion(reader), Origin: origin, Own: origin, Feed: h.Feed, Recipient: h.Recipient, Quota: homeQuota,
+			Country: feed.Country{Threshold: 1, Keys: []string{h.Key}},
+		}, nil
 	} else if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return Pins{}, err
 	}
@@ -42,9 +45,17 @@ func PinsOf(v *registry.View, origin watchlist.Country) (Pins, error) {
 	}
 	return Pins{
 		Photos: reader >= command.ServicesReader, // every member makes the same copies
-		Proofs: proofs, Origin: origin, Own: own.Origin.Country, Recipient: border.Recipient, Quota: p.Quota(),
+		Proofs: proofs, Bodies: BodyVersion(reader), Origin: origin, Own: own.Origin.Country, Recipient: border.Recipient, Quota: p.Quota(),
 		Country: feed.Country{Threshold: p.Card.Threshold, Keys: p.Card.CountryKeys},
 	}, nil
+}
+
+// BodyVersion is the newest version of the bodies that a cluster reads at a reader version.
+func BodyVersion(reader uint16) uint8 {
+	if reader >= command.DetailsReader {
+		return feed.BodiesV2
+	}
+	return feed.BodiesV1
 }
 
 // Held says what is held of a partner, for the record of its removal. The state root

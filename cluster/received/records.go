@@ -90,6 +90,9 @@ func (t *Taking) take(id string, r *registry.ReceivedRecord, c *feed.Change) err
 		r.Bytes = 0
 	case c.Unfit != "":
 		t.setAside(r, c.Unfit)
+	case c.Entry != nil && !feed.ExtrasFor(t.r.Feed, t.pins.Bodies).Has(feed.ExtrasOf(c.Entry)):
+		// A member of an older release finds an unknown field, and all members must agree.
+		t.setAside(r, feed.UnfitRecord)
 	case t.State.Bytes+uint64(r.Bytes) > t.pins.Quota:
 		t.setAside(r, NoRoom)
 	default:

@@ -52,6 +52,8 @@ type Pins struct {
 	// Photos: copies name the photos that the partner shows, to be fetched when somebody
 	// wants to see one.
 	Photos bool
+	// Bodies is the newest version of the bodies that every member reads, 0 for the first.
+	Bodies uint8
 }
 
 // NoRoom says of a record that it is set aside since the partner's quota is full.

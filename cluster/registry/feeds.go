@@ -51,7 +51,14 @@ type Feed struct {
 	Cosigned *Cosigned `cbor:"20,keyasint,omitempty"`
 	// Disclosed is the newest Disclosure.Index of the partner's, 0 for none.
 	Disclosed uint64 `cbor:"30,keyasint,omitempty"`
+	// Bodies is the version of the bodies that the recipient reads, and BodiesAt when that last
+	// changed, in stamped time. Both are 0 until the first change; see BodyVersion.
+	Bodies   uint8 `cbor:"31,keyasint,omitempty"`
+	BodiesAt int64 `cbor:"32,keyasint,omitempty"`
 }
+
+// BodyVersion is the version of the bodies that the feed is published in.
+func (f *Feed) BodyVersion() uint8 { return max(f.Bodies, feed.BodiesV1) }
 
 // Cosigned is a checkpoint that both sides have signed, and when it arrived.
 type Cosigned struct {

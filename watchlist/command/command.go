@@ -66,6 +66,7 @@ const (
 
 	KindDisclose            Kind = 60
 	KindReceivedDisclosures Kind = 61
+	KindFeedBodies          Kind = 62
 
 	KindPasskeyPut  Kind = 70
 	KindPasskeyDrop Kind = 71

@@ -234,6 +234,8 @@ func decodeEdge(k Kind, raw []byte) (Body, error) {
 		return decodeAs[PhotosBack](raw)
 	case KindFeedTrim:
 		return decodeAs[FeedTrim](raw)
+	case KindFeedBodies:
+		return decodeAs[FeedBodies](raw)
 	case KindDisclose:
 		return decodeAs[Disclose](raw)
 	case KindReceivedDisclosures:

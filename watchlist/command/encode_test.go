@@ -81,6 +81,8 @@ func samples() map[string]command.Envelope {
 	bodies["heads_seen"] = command.HeadsSeen{Origin: "MLI", Note: []byte("n"), Proof: []byte("p"), With: []watchlist.Country{"GMB"}, Reason: "split_view", Detail: "d", By: "GIN", Other: []byte("o")}
 	bodies["feed_cosigned"] = command.FeedCosigned{Feed: "SEN/partner/MLI/0123456789abcdef", Size: 5, Note: []byte("n")}
 	bodies["feed_trim"] = command.FeedTrim{Feed: "SEN/partner/MLI/0123456789abcdef", Size: 5}
+	bodies["feed_bodies"] = command.FeedBodies{Feed: "SEN/partner/MLI/0123456789abcdef", Version: 2}
+	bodies["entry_put_details"] = command.EntryPut{Op: command.OpCreate, Entry: detailedEntry()}
 	bodies["photos_back"] = command.PhotosBack{Feed: "SEN/partner/MLI/0123456789abcdef", Photos: []command.PhotoBack{{Entry: e.ID, Photo: e.Faces[0].Photo}}}
 	bodies["take_back_photos"] = command.TakeBack{Feed: "SEN/partner/MLI/0123456789abcdef", Size: 5, Photos: true}
 	bodies["feeds_lost"] = command.FeedsLost{}

@@ -53,7 +53,13 @@ func minReader(b Body) uint16 {
 	case FeedsLost, HeadsSeen, FeedCosigned:
 		return FeedsReader
 	case TakeBack:
-		return max(FeedsReader, since(v.Photos, PhotosReader))
+		least := max(FeedsReader, since(v.Photos, PhotosReader))
+		for i := range v.Entries {
+			least = max(least, entryReader(&v.Entries[i].Entry))
+		}
+		return least
+	case FeedBodies:
+		return DetailsReader
 	case PhotosBack, FeedTrim:
 		return PhotosReader
 	case EntryPut:
@@ -125,7 +131,19 @@ const RoundsReader uint16 = 5
 // an import remembers what it created in one record for each of its commands.
 const CreationsReader uint16 = 6
 
+// DetailsReader is the reader version from which on entries have parents, warnings, a contact
+// and an alert override, and feeds carry them.
+const DetailsReader uint16 = 8
+
+// entryReader is the oldest reader version that knows the newest fields that an entry uses.
+func entryReader(e *watchlist.Entry) uint16 {
+	return since(e.HasDetails() || e.AlertOverride != nil, DetailsReader)
+}
+
 func (p *EntryPut) reader() uint16 {
+	if least := entryReader(&p.Entry); least > 1 {
+		return least
+	}
 	if p.Reason != "" {
 		return ChangesReader
 	}

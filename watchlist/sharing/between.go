@@ -100,10 +100,11 @@ func Part(e *watchlist.Entry, g Groups) *watchlist.Entry {
 	out := &watchlist.Entry{
 		ID: e.ID, Origin: e.Origin, Category: e.Category, Action: e.Action, Status: e.Status, Revision: e.Revision,
 		Issued: e.Issued, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, Caveats: e.Caveats, Specimen: e.Specimen,
-		CreatedAt: e.CreatedAt, UpdatedAt: e.UpdatedAt,
+		CreatedAt: e.CreatedAt, UpdatedAt: e.UpdatedAt, Warnings: e.Warnings, Contact: e.Contact,
 	}
 	if g.Has(Identity) {
 		out.Names, out.Births, out.Sex, out.Nationalities = e.Names, e.Births, e.Sex, e.Nationalities
+		out.Parents = e.Parents
 	}
 	if g.Has(Documents) {
 		out.Documents = e.Documents
@@ -123,6 +124,7 @@ func Part(e *watchlist.Entry, g Groups) *watchlist.Entry {
 	if g.Has(Case) {
 		out.Facts, out.Assessments, out.LegalBasis, out.Offence, out.CaseReference = e.Facts, e.Assessments, e.LegalBasis, e.Offence, e.CaseReference
 		out.ReleasableTo, out.WithdrawnReason, out.Extensions, out.Distinct = e.ReleasableTo, e.WithdrawnReason, e.Extensions, e.Distinct
+		out.AlertOverride = e.AlertOverride // its reason may speak of the case
 	}
 	return out
 }

@@ -82,12 +82,12 @@ func TestBetweenServices(t *testing.T) {
 func TestPartHasNothingElse(t *testing.T) {
 	groups := map[string]sharing.Groups{
 		"Names": sharing.Identity, "Births": sharing.Identity, "Sex": sharing.Identity, "Nationalities": sharing.Identity,
-		"Documents": sharing.Documents, "Faces": sharing.Templates | sharing.Photo,
+		"Parents": sharing.Identity, "Documents": sharing.Documents, "Faces": sharing.Templates | sharing.Photo,
 	}
-	for _, f := range strings.Fields("ID Origin Category Action Status Revision Issued ReviewBy ExpiresAt Caveats Specimen CreatedAt UpdatedAt") {
+	for _, f := range strings.Fields("ID Origin Category Action Status Revision Issued ReviewBy ExpiresAt Caveats Specimen CreatedAt UpdatedAt Warnings Contact") {
 		groups[f] = sharing.All
 	}
-	for _, f := range strings.Fields("Facts Assessments LegalBasis Offence CaseReference ReleasableTo WithdrawnReason Extensions Distinct") {
+	for _, f := range strings.Fields("Facts Assessments LegalBasis Offence CaseReference ReleasableTo WithdrawnReason Extensions Distinct AlertOverride") {
 		groups[f] = sharing.Case
 	}
 	e := &watchlist.Entry{}

@@ -8,10 +8,10 @@ type Groups uint8
 // The groups. Every field of an entry is in one of them, but those that every
 // recipient needs to keep a copy at all: id, origin's country, revision, end date.
 const (
-	// Core: authority, category, action, date of issue, review date, caveats,
-	// whether it is a specimen. It goes with any other group.
+	// Core: authority, category, action, date of issue, review date, caveats, warnings,
+	// contact, whether it is a specimen. It goes with any other group.
 	Core Groups = 1 << iota
-	// Identity: names, births, sex, nationalities.
+	// Identity: names, births, sex, nationalities, parents.
 	Identity
 	// Templates: the templates of the faces, their models and quality.
 	Templates

@@ -145,6 +145,8 @@ var words = map[string]string{
 	"possible": "possible", "confirmed": "confirmé", "not_same_person": "pas la même personne", "inconclusive": "sans conclusion",
 	"face_compared": "visages comparés par une personne", "document_examined": "document examiné", "interview": "entretien", "fingerprints": "empreintes", "owner_consulted": "propriétaire de la fiche consulté",
 	"weak": "faible", "strong": "forte", "face": "visage", "name": "nom", "birth": "naissance", "sex": "sexe", "nationality": "nationalité", "document": "document",
+	"parents": "parents", "birth_place": "lieu de naissance", "warnings": "mises en garde", "contact": "qui appeler",
+	"armed": "armé", "violent": "violent", "escape_risk": "risque de fuite",
 	"officer": "agent", "supervisor": "deuxième ligne", "administrator": "administrateur", "auditor": "auditeur", "partner": "partenaire", "node": "machine",
 	"smuggler": "passeur", "trafficker": "trafiquant", "document_fraud": "fraude documentaire", "facilitator": "complice",
 	"arrest": "arrêter", "refuse": "refuser l'entrée", "locate": "localiser", "discreet_check": "contrôle discret", "inquiry_check": "contrôle d'investigation", "specific_check": "contrôle spécifique", "seize_document": "saisir le document",

@@ -1,0 +1,64 @@
+package feed
+
+import "vigie/watchlist"
+
+// The versions of the bodies. A receiver sets aside a record with a field that it does not
+// know, so an origin publishes version 2 only to a recipient that has said that it reads it.
+const (
+	BodiesV1 uint8 = 1
+	// BodiesV2 adds the fields of Extras.
+	BodiesV2 uint8 = 2
+)
+
+// Extras is a set of the fields that version 2 of the bodies adds. An entry without any has
+// the same bytes in both versions.
+type Extras uint8
+
+const (
+	// ExtraDetails: parents, warnings and contact.
+	ExtraDetails Extras = 1 << iota
+	// ExtraOverride: that the entry alerts although it singles nobody out. The decision spends
+	// a country's own false alerts, so it goes to its edge posts and to no partner.
+	ExtraOverride
+)
+
+// ExtrasFor gives the extras that a feed may carry in a version of the bodies.
+func ExtrasFor(id ID, version uint8) Extras {
+	switch {
+	case version < BodiesV2:
+		return 0
+	case id.Post() == "":
+		return ExtraDetails
+	}
+	return ExtraDetails | ExtraOverride
+}
+
+// ExtrasOf gives the extras that an entry has. An override that is only proposed is none.
+func ExtrasOf(e *watchlist.Entry) (x Extras) {
+	if e.HasDetails() {
+		x |= ExtraDetails
+	}
+	if e.AlertsAnyway() {
+		x |= ExtraOverride
+	}
+	return x
+}
+
+// Has reports whether x holds all of y.
+func (x Extras) Has(y Extras) bool { return x&y == y }
+
+// limit gives the entry without the extras that are not in x. It does not change e, and the
+// result shares memory with it.
+func (x Extras) limit(e *watchlist.Entry) *watchlist.Entry {
+	if x.Has(ExtrasOf(e)) {
+		return e
+	}
+	out := *e
+	if !x.Has(ExtraDetails) {
+		out.Parents, out.Warnings, out.Contact = watchlist.Parents{}, nil, ""
+	}
+	if !x.Has(ExtraOverride) {
+		out.AlertOverride = nil
+	}
+	return &out
+}

@@ -1,0 +1,79 @@
+package feed_test
+
+import (
+	"reflect"
+	"testing"
+
+	"vigie/cluster/feed"
+	"vigie/watchlist"
+	"vigie/watchlist/sharing"
+)
+
+// fullEntry is an entry without an empty field.
+func fullEntry() *watchlist.Entry {
+	e := person(1)
+	e.Sex, e.Nationalities = watchlist.SexMale, []watchlist.Country{"SEN"}
+	e.Parents, e.Contact = watchlist.Parents{Father: "Specimen Père", Mother: "Specimen Mère"}, "DPAF, 800 00 00"
+	e.Warnings = []watchlist.SafetyWarning{watchlist.WarningArmed}
+	e.AlertOverride = &watchlist.AlertOverride{Reason: "warrant", ProposedBy: "u1", ProposedAt: 1, ApprovedBy: "u2", ApprovedAt: 2}
+	e.Assessments, e.Caveats, e.Specimen, e.WithdrawnReason = "an opinion", []string{"police use"}, true, "found"
+	e.CreatedAt, e.UpdatedAt, e.Creation = testTime, testTime, &watchlist.Creation{}
+	e.Extensions, e.Distinct = []watchlist.Extension{{}}, []watchlist.Distinction{{}}
+	return e
+}
+
+// TestEveryEntryFieldHasItsPlace: a field of an entry goes to partners and to other services with
+// one group, or is named here as staying home. A new field fails this test until it is placed.
+func TestEveryEntryFieldHasItsPlace(t *testing.T) {
+	const home = sharing.Groups(0)
+	type place struct{ abroad, services sharing.Groups }
+	places := map[string]place{
+		"ReleasableTo": {home, sharing.Case}, "WithdrawnReason": {home, sharing.Case}, "Extensions": {home, sharing.Case},
+		"Distinct": {home, sharing.Case}, "AlertOverride": {home, sharing.Case}, "Creation": {home, home},
+	}
+	for group, fields := range map[sharing.Groups][]string{
+		sharing.Core: {
+			"ID", "Origin", "Category", "Action", "Status", "Revision", "Issued", "ReviewBy", "ExpiresAt", "Caveats", "Specimen",
+			"CreatedAt", "UpdatedAt", "Warnings", "Contact",
+		},
+		sharing.Identity:  {"Names", "Births", "Sex", "Nationalities", "Parents"},
+		sharing.Templates: {"Faces"},
+		sharing.Documents: {"Documents"},
+		sharing.Case:      {"Facts", "Assessments", "LegalBasis", "Offence", "CaseReference"},
+	} {
+		for _, name := range fields {
+			places[name] = place{group, group}
+		}
+	}
+	e := fullEntry()
+	field := func(e *watchlist.Entry, name string) reflect.Value {
+		return reflect.ValueOf(e).Elem().FieldByName(name)
+	}
+	for _, group := range []sharing.Groups{sharing.Core, sharing.Identity, sharing.Templates, sharing.Documents, sharing.Case} {
+		shown := sharing.Core | group
+		abroad, err := feed.CopyOf(e, shown)
+		if err != nil {
+			t.Fatal(err)
+		}
+		part := sharing.Part(e, shown)
+		for f := range reflect.TypeFor[watchlist.Entry]().Fields() {
+			p, placed := places[f.Name]
+			whole := field(e, f.Name)
+			if !placed || whole.IsZero() {
+				t.Fatalf("Entry.%s: give it a place in this test, and a value in fullEntry", f.Name)
+			}
+			check := func(who string, got reflect.Value, in sharing.Groups) {
+				switch {
+				case in&shown == 0 && !got.IsZero():
+					t.Errorf("%s sees %s in %s", who, f.Name, shown)
+				case in&shown != 0 && got.IsZero():
+					t.Errorf("%s lacks %s in %s", who, f.Name, shown)
+				case in&shown != 0 && f.Name != "Faces" && !reflect.DeepEqual(got.Interface(), whole.Interface()): // faces are renamed
+					t.Errorf("%s sees another %s in %s", who, f.Name, shown)
+				}
+			}
+			check("a partner", field(abroad, f.Name), p.abroad)
+			check("a service", field(part, f.Name), p.services)
+		}
+	}
+}
