@@ -8,6 +8,9 @@ import (
 // MaxRange is the most numbers of a Range.
 const MaxRange = 1_000_000
 
+// MaxRangeDigits is the most digits that count in a Range; more belong to its Prefix.
+const MaxRangeDigits = 18
+
 // Range is a run of document numbers of one length, such as those of a box of
 // blank documents: a fixed beginning, then digits that count from From to To.
 type Range struct {
@@ -27,7 +30,7 @@ func NewRange(from, to string) (Range, error) {
 	// The digits that count are all those at the end, so that the run does not
 	// depend on where the two numbers begin to differ.
 	start := len(a)
-	for start > 0 && isDigit(a[start-1]) && isDigit(b[start-1]) && len(a)-start < 18 {
+	for start > 0 && isDigit(a[start-1]) && isDigit(b[start-1]) && len(a)-start < MaxRangeDigits {
 		start--
 	}
 	if a[:start] != b[:start] {

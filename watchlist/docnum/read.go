@@ -1,0 +1,149 @@
+package docnum
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+)
+
+// Number is a document number as somebody wrote it, in the three normalised forms that
+// are compared. For a number with nothing around it, all three are equal.
+type Number struct {
+	// Written is the whole text.
+	Written string
+	// Bare is the text without its labels ("CNI n°") and remarks ("du 12/03/2020").
+	Bare string
+	// Serial is Bare without first letters that may be a label or the number's series:
+	// "PP 4471902" is either passport 4471902 or document PP4471902.
+	Serial string
+}
+
+// Read finds the document number in a text with French, English or Portuguese labels and
+// remarks. Where it finds none, the whole text counts as the number.
+func Read(text string) Number {
+	n, _ := Cut(text)
+	return n
+}
+
+// Cut is Read, and also returns the remarks that follow the number, without their dates.
+func Cut(text string) (n Number, remarks string) {
+	written := Normalise(text)
+	n = Number{Written: written, Bare: written, Serial: written}
+	if written == text {
+		n.Bare = trimJoinedLabel(written)
+		n.Serial = n.Bare
+		return n, ""
+	}
+	words := splitWords(text)
+	first := slices.IndexFunc(words, word.hasDigit)
+	if first < 0 || words[first].beginsDate() && first > 0 {
+		return n, ""
+	}
+	start := countLabels(words[:first], true)
+	end := first + 1
+	for end < len(words) && !beginsRemark(words[end:], joinWords(words[start:end])) {
+		end++
+	}
+	if len(joinWords(words[start:end])) < minBesideUnknown {
+		start = countLabels(words[:first], false)
+	}
+	if end < len(words) {
+		remarks = date.ReplaceAllString(words[end].rest, " ")
+	}
+	n.Bare = trimJoinedLabel(joinWords(words[start:end]))
+	n.Serial = n.Bare
+	if label := countShortLabel(words[start : first+1]); label > 0 {
+		number := words[start+label : end]
+		n.Serial = joinWords(number)
+		if !number[0].mayFollowSeries() || len(n.Serial) > maxZoneNumber {
+			n.Bare = n.Serial
+		}
+	}
+	return n, remarks
+}
+
+// Shorten returns a text of at most limit characters as it is, and the bare number of a
+// longer one.
+func Shorten(text string, limit int) string {
+	if bare := Read(text).Bare; utf8.RuneCountInString(text) > limit && bare != "" {
+		return bare
+	}
+	return text
+}
+
+const (
+	// maxZoneNumber is the length of the number field of a machine-readable zone. A series
+	// and its digits fit into that field, so letters before a longer number are a label.
+	maxZoneNumber = 9
+	// minBesideUnknown is the shortest number beside which a word that is in no table counts as
+	// a label or remark. Shorter numbers are those of registers, where such a word names the
+	// office and tells two documents apart.
+	minBesideUnknown = 7
+)
+
+// countLabels says how many of the words before a number's first digit are surely no part
+// of the number. With unknown, ordinary words count too.
+func countLabels(words []word, unknown bool) int {
+	for i := len(words) - 1; i >= 0; i-- {
+		w := words[i]
+		if labels[w.key] || w.text == "No" || shortLabels[w.key] && w.isMarked() || unknown && w.isOrdinary() {
+			return i + 1
+		}
+		for from := range i {
+			if labels[joinWords(words[from:i+1])] { // initials, as in C.N.I.
+				return i + 1
+			}
+		}
+	}
+	return 0
+}
+
+// countShortLabel says how many words at the beginning are labels that could also be the
+// letters of a series. The last word holds the number's first digit.
+func countShortLabel(words []word) int {
+	letters := words[:len(words)-1]
+	if len(letters) > 1 && shortLabels[joinWords(letters)] { // initials, as in B.I.
+		return len(letters)
+	}
+	n := 0
+	for n < len(letters) && shortLabels[letters[n].key] {
+		n++
+	}
+	return n
+}
+
+// trimJoinedLabel removes a label that no space parts from the digits, as in GHA7182049536.
+// Numbers that fit a zone's field stay whole: some states' series have three letters.
+func trimJoinedLabel(normal string) string {
+	if at := strings.IndexAny(normal, "0123456789"); at > 0 && len(normal) > maxZoneNumber && labels[normal[:at]] {
+		return normal[at:]
+	}
+	return normal
+}
+
+// beginsRemark reports whether the words after a number begin with a remark.
+func beginsRemark(words []word, number string) bool {
+	w := words[0]
+	spaced := strings.ContainsAny(w.before, " \u00a0\u202f\t\n,;([")
+	switch {
+	case !Identifies(number):
+		return false
+	case w.beginsDate():
+		return spaced
+	case w.hasDigit():
+		return strings.ContainsAny(w.before, "([") && year.MatchString(w.text)
+	case labels[w.key] || remarkWords[w.key]:
+		return spaced || len(w.key) > 4
+	case spaced && (countries[w.key] || strings.ContainsAny(w.before, "([") && len(w.key) > 1 && w.key != "BIS"):
+		return true
+	case spaced && (connectives[w.key] || shortLabels[w.key]) && len(words) > 1:
+		next := words[1]
+		if next.beginsDate() || !next.hasDigit() && len(next.key) > 1 || len(w.key) > 1 && year.MatchString(next.text) {
+			return true
+		}
+		if shortLabels[w.key] && (w.isMarked() || !next.mayFollowSeries()) {
+			return true // the label of a second number
+		}
+	}
+	return w.isOrdinary() && len(number) >= minBesideUnknown && (spaced || w.text != strings.ToUpper(w.text))
+}
