@@ -14,9 +14,9 @@ import (
 // holds reports whether the number of a document of the probe was read right: its check
 // digit says so, or that of another document with this number.
 func (q *query) holds(document int) bool {
-	number := docnum.Normalise(q.probe.Documents[document].Number)
+	number := docnum.Read(q.probe.Documents[document].Number)
 	return slices.ContainsFunc(q.probe.Checked, func(i int) bool {
-		return i < len(q.probe.Documents) && docnum.Normalise(q.probe.Documents[i].Number) == number
+		return i < len(q.probe.Documents) && docnum.Compare(docnum.Read(q.probe.Documents[i].Number), number) >= docnum.Padded
 	})
 }
 
@@ -26,8 +26,8 @@ func (q *query) neighbour(d watchlist.DocumentMatch, e *watchlist.Entry) bool {
 	if d.Exact || d.Document >= len(e.Documents) || !q.holds(d.Query) {
 		return false
 	}
-	listed, shown := docnum.Normalise(e.Documents[d.Document].Number), docnum.Normalise(q.probe.Documents[d.Query].Number)
-	return docnum.Fold(listed) != docnum.Fold(shown)
+	listed, shown := docnum.Read(e.Documents[d.Document].Number), docnum.Read(q.probe.Documents[d.Query].Number)
+	return docnum.Compare(listed, shown) < docnum.Confusable
 }
 
 // otherwise is what the lines of evidence on anything but documents come to, log10.

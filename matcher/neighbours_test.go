@@ -50,6 +50,8 @@ func TestNeighboursInTheSeries(t *testing.T) {
 		"the list has the error":                  {zoneOf(t, "Diallo", "Mamadou", "840503", "A01234568"), false, "A01234567", true, false},
 		"so has another name by which they go":    {zoneOf(t, "Diallo", "Ibrahima", "840503", "A01234568"), false, "A01234567", true, false},
 		"a letter taken for a digit, on the list": {stranger, false, "AO1234568", true, false},
+		"the next number, with a label":           {stranger, false, "N° A01234567", false, false},
+		"a zero lost on the list":                 {stranger, false, "A1234568", true, false},
 		"another with the very passport":          {stranger, true, "A01234568", true, false},
 	} {
 		w := newWorld()

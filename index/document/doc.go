@@ -2,7 +2,8 @@
 // entries that hold a document with the probe's number, or with one so near
 // that a reading or typing error explains the difference.
 //
-// Numbers are compared in the form that Normalise gives. Two are near when they
+// Numbers are compared by docnum.Compare, without their labels, remarks and leading
+// zeros; what is stored stays as it was written. Two numbers are near when they
 // are equal, or one edit apart, after characters that optical reading confuses
 // have been put together (0 with O, Q and D; 1 with I and L; 2 with Z, 5 with S,
 // 6 with G, 8 with B). Near numbers are looked up by their deletion

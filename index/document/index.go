@@ -57,6 +57,7 @@ func (x *Index) Size() int { return x.view.Load().live }
 
 // Search returns every indexed document whose number equals that of one of docs
 // (Exact, whatever its issuer), or is near it and has the same issuer or none.
+// With the same issuer or none, a number that lacks only its leading zeros is Exact too.
 // A document that several of docs find is listed for the first with the best
 // result. Exact matches come first; within them the order is by entry id and
 // position. Numbers without letters and digits find nothing. It fails only when
@@ -68,24 +69,13 @@ func (x *Index) Search(ctx context.Context, docs []watchlist.Document) ([]watchl
 		if err := ctx.Err(); err != nil {
 			return nil, fmt.Errorf("document search: %w", err)
 		}
-		number := docnum.Normalise(d.Number)
-		if number == "" {
-			continue
-		}
-		folded := docnum.Fold(number)
-		neighbourhood(folded, func(s []byte) {
-			h := hashOf(x.seed, s)
-			for _, r := range v.runs {
-				for i := range r.with(h) {
-					rec := v.table.at(i)
-					exact := rec.number == number
-					if !exact && !near(rec, folded, d.Issuer) || !rec.visible(v.seq) {
-						continue
-					}
-					if old, ok := best[rec]; !ok || exact && !old.Exact {
-						best[rec] = watchlist.DocumentMatch{Entry: rec.entry, Document: rec.pos, Query: q, Exact: exact}
-					}
-				}
+		v.scan(x.seed, docnum.Read(d.Number), func(rec *record, likeness docnum.Likeness) {
+			if likeness != docnum.Same && otherIssuer(rec.issuer, d.Issuer) {
+				return
+			}
+			exact := likeness >= docnum.Padded
+			if old, ok := best[rec]; !ok || exact && !old.Exact {
+				best[rec] = watchlist.DocumentMatch{Entry: rec.entry, Document: rec.pos, Query: q, Exact: exact}
 			}
 		})
 	}
@@ -97,17 +87,24 @@ func (x *Index) Search(ctx context.Context, docs []watchlist.Document) ([]watchl
 	return out, nil
 }
 
-// near reports whether a record's number is the probe's but for a reading or
-// typing error.
-func near(rec *record, folded string, issuer watchlist.Country) bool {
-	if issuer != "" && rec.issuer != "" && !country.Same(issuer, rec.issuer) {
-		return false
-	}
-	if rec.folded == folded {
-		return true
-	}
-	return len(folded) >= minEdit && len(rec.folded) >= minEdit && docnum.OneEdit(rec.folded, folded)
+// scan calls found with every visible record whose number is like the given one, with some
+// of them more than once.
+func (v *view) scan(seed maphash.Seed, number docnum.Number, found func(*record, docnum.Likeness)) {
+	lookupStrings(number, func(s []byte) {
+		h := hashOf(seed, s)
+		for _, r := range v.runs {
+			for i := range r.with(h) {
+				rec := v.table.at(i)
+				if likeness := docnum.Compare(rec.number, number); likeness != docnum.Different && rec.visible(v.seq) {
+					found(rec, likeness)
+				}
+			}
+		}
+	})
 }
+
+// otherIssuer reports whether two issuers are both known and differ.
+func otherIssuer(a, b watchlist.Country) bool { return a != "" && b != "" && !country.Same(a, b) }
 
 func compare(a, b watchlist.DocumentMatch) int {
 	if a.Exact != b.Exact {

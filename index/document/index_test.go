@@ -64,6 +64,9 @@ func TestNear(t *testing.T) {
 	put(3, watchlist.Document{Number: "K7654321"})
 	put(4, sen("1234"))
 	put(5, sen("--"))
+	put(6, sen("Passeport n° C55820317 du 12/03/2020"))
+	put(7, sen("0084471"))
+	put(8, sen("ID 6620193875"))
 	for _, c := range []struct {
 		name  string
 		probe watchlist.Document
@@ -87,6 +90,12 @@ func TestNear(t *testing.T) {
 		{"short, confused", sen("I2E4"), ""},
 		{"short, read I for 1", sen("I234"), "4/0/false"},
 		{"short, one edit", sen("1235"), ""},
+		{"label and remark on the list", sen("C55820317"), "6/0/true"},
+		{"label and remark in the probe", sen("PP A01234567 délivré à Dakar"), "1/1/true"},
+		{"a label on the list and one changed", sen("C55820318"), "6/0/false"},
+		{"lost zeros", sen("84471"), "7/0/true"},
+		{"lost zeros, other issuer", watchlist.Document{Number: "84471", Issuer: "GMB"}, ""},
+		{"a label that is a series", sen("ID6620193875"), "8/0/true"},
 		{"nothing left", sen("-"), ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -162,7 +171,7 @@ func distance(a, b string) int {
 
 // TestNothingIsMissed compares random histories with a scan of all documents.
 func TestNothingIsMissed(t *testing.T) {
-	number := rapid.StringMatching(`[01OIA]{4,8}`)
+	number := rapid.StringMatching(`[01OIA]{4,8}|(N° |PP |PP)?0{0,2}[17]{5}( du 12/03/2020)?`)
 	issuer := rapid.SampledFrom([]watchlist.Country{"", "SEN", "GMB"})
 	rapid.Check(t, func(t *rapid.T) {
 		x := New()
@@ -184,13 +193,16 @@ func TestNothingIsMissed(t *testing.T) {
 		}
 		probe := watchlist.Document{Number: number.Draw(t, "probe"), Issuer: issuer.Draw(t, "probe issuer")}
 		var want []watchlist.DocumentMatch
-		a := docnum.Fold(probe.Number)
+		a := docnum.Fold(docnum.Read(probe.Number).Bare)
 		for _, e := range truth {
 			for pos, d := range e.Documents {
-				b := docnum.Fold(d.Number)
-				m := watchlist.DocumentMatch{Entry: e.ID, Document: pos, Exact: d.Number == probe.Number}
+				b := docnum.Fold(docnum.Read(d.Number).Bare)
+				likeness := docnum.Compare(docnum.Read(d.Number), docnum.Read(probe.Number))
 				sameIssuer := d.Issuer == "" || probe.Issuer == "" || d.Issuer == probe.Issuer
-				if m.Exact || sameIssuer && (a == b || len(a) >= minEdit && len(b) >= minEdit && distance(a, b) <= 1) {
+				exact := d.Number == probe.Number || likeness == docnum.Same || sameIssuer && likeness == docnum.Padded
+				m := watchlist.DocumentMatch{Entry: e.ID, Document: pos, Exact: exact}
+				near := a == b || len(a) >= minEdit && len(b) >= minEdit && distance(a, b) <= 1
+				if exact || sameIssuer && (near || likeness == docnum.Confusable) {
 					want = append(want, m)
 				}
 			}

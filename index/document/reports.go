@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"vigie/watchlist"
-	"vigie/watchlist/country"
 	"vigie/watchlist/docnum"
 )
 
@@ -26,7 +25,7 @@ type reported struct {
 type runTable struct {
 	byStart map[runKey][]reportedRun
 	// kept finds what a report had, to take it out again.
-	kept map[watchlist.ReportID]runKey
+	kept map[watchlist.ReportID][]runKey
 	// own names the lists that no earlier table shares: they are written in place while
 	// the table is made.
 	own map[runKey]bool
@@ -41,11 +40,14 @@ type runKey struct {
 type reportedRun struct {
 	id     watchlist.ReportID
 	issuer watchlist.Country
+	// doubtful tells that letters were left out of the range that may be its series.
+	doubtful bool
 	docnum.Range
 }
 
 func newReported() *reported {
-	return &reported{single: newIndex(), runs: &runTable{byStart: map[runKey][]reportedRun{}, kept: map[watchlist.ReportID]runKey{}, own: map[runKey]bool{}}}
+	runs := &runTable{byStart: map[runKey][]reportedRun{}, kept: map[watchlist.ReportID][]runKey{}, own: map[runKey]bool{}}
+	return &reported{single: newIndex(), runs: runs}
 }
 
 // ApplyReports takes over changed reports, in order. It belongs to the goroutine
@@ -114,23 +116,29 @@ func (t *runTable) concerns(r *watchlist.ReportedDocument) bool {
 
 // put makes the table hold exactly the report's run, or none.
 func (t *runTable) put(r *watchlist.ReportedDocument) {
-	if key, ok := t.kept[r.ID]; ok {
+	for _, key := range t.kept[r.ID] {
 		rest := slices.DeleteFunc(t.list(key), func(x reportedRun) bool { return x.id == r.ID })
 		if t.byStart[key] = rest; len(rest) == 0 {
 			delete(t.byStart, key)
 		}
-		delete(t.kept, r.ID)
 	}
+	delete(t.kept, r.ID)
 	if r.Withdrawn || r.NumberTo == "" {
 		return
 	}
-	run, err := docnum.NewRange(r.Number, r.NumberTo)
-	if err != nil {
-		return // the registry holds no such report: Validate refuses it
+	from, to := docnum.Read(r.Number), docnum.Read(r.NumberTo)
+	for _, form := range []struct {
+		from, to string
+		doubtful bool
+	}{{from.Bare, to.Bare, false}, {from.Written, to.Written, false}, {from.Serial, to.Serial, true}} {
+		run, err := docnum.NewRange(form.from, form.to)
+		key := runKey{docnum.Fold(run.Prefix), len(run.Prefix) + run.Digits}
+		if err != nil || slices.Contains(t.kept[r.ID], key) {
+			continue // Validate has made sure that the written form is a run.
+		}
+		t.byStart[key] = append(t.list(key), reportedRun{r.ID, r.Issuer, form.doubtful, run})
+		t.kept[r.ID] = append(t.kept[r.ID], key)
 	}
-	key := runKey{docnum.Fold(run.Prefix), len(run.Prefix) + run.Digits}
-	t.byStart[key] = append(t.list(key), reportedRun{r.ID, r.Issuer, run})
-	t.kept[r.ID] = key
 }
 
 // list gives the runs of a beginning, to be changed.
@@ -150,8 +158,8 @@ func (x *Index) Reports(ctx context.Context, docs []watchlist.Document) ([]watch
 	reports := x.reports.Load()
 	var out []watchlist.ReportMatch
 	for q, d := range docs {
-		number := docnum.Normalise(d.Number)
-		if number == "" {
+		number := docnum.Read(d.Number)
+		if number.Bare == "" {
 			continue
 		}
 		found, err := reports.single.searchOne(ctx, number, d.Issuer)
@@ -180,53 +188,58 @@ func strength(k watchlist.ReportMatchKind) int {
 
 // searchOne finds single numbers. Unlike an entry's document, the same number of
 // another issuer is another document.
-func (x *Index) searchOne(ctx context.Context, number string, issuer watchlist.Country) ([]watchlist.ReportMatch, error) {
-	v := x.view.Load()
-	kinds := map[*record]watchlist.ReportMatchKind{}
-	folded := docnum.Fold(number)
-	neighbourhood(folded, func(s []byte) {
-		h := hashOf(x.seed, s)
-		for _, r := range v.runs {
-			for i := range r.with(h) {
-				rec := v.table.at(i)
-				if !near(rec, folded, issuer) || !rec.visible(v.seq) {
-					continue
-				}
-				switch {
-				case rec.number == number:
-					kinds[rec] = watchlist.ReportSame
-				case rec.folded == folded:
-					kinds[rec] = watchlist.ReportConfusable
-				default:
-					kinds[rec] = watchlist.ReportNear
-				}
-			}
+func (x *Index) searchOne(ctx context.Context, number docnum.Number, issuer watchlist.Country) ([]watchlist.ReportMatch, error) {
+	kinds := map[watchlist.ReportID]watchlist.ReportMatchKind{}
+	x.view.Load().scan(x.seed, number, func(rec *record, likeness docnum.Likeness) {
+		switch id := watchlist.ReportID(rec.entry); {
+		case otherIssuer(rec.issuer, issuer):
+		case likeness >= docnum.Padded:
+			kinds[id] = watchlist.ReportSame
+		case likeness == docnum.Confusable:
+			kinds[id] = watchlist.ReportConfusable
+		default:
+			kinds[id] = watchlist.ReportNear
 		}
 	})
-	var out []watchlist.ReportMatch
-	for rec, kind := range kinds {
-		out = append(out, watchlist.ReportMatch{Report: watchlist.ReportID(rec.entry), Kind: kind})
-	}
-	return out, ctx.Err()
+	return listMatches(kinds), ctx.Err()
 }
 
-// find looks a number up among the runs, by each beginning that it may have.
-func (t *runTable) find(number string, issuer watchlist.Country) []watchlist.ReportMatch {
+func listMatches(kinds map[watchlist.ReportID]watchlist.ReportMatchKind) []watchlist.ReportMatch {
+	var out []watchlist.ReportMatch
+	for id, kind := range kinds {
+		out = append(out, watchlist.ReportMatch{Report: id, Kind: kind})
+	}
+	return out
+}
+
+// find looks a number up among the runs: in each of its forms by each beginning that it may
+// have, and among the runs of digits alone with any count of leading zeros.
+func (t *runTable) find(number docnum.Number, issuer watchlist.Country) []watchlist.ReportMatch {
 	if len(t.byStart) == 0 {
 		return nil
 	}
-	var out []watchlist.ReportMatch
-	folded := docnum.Fold(number)
-	for n := range len(folded) {
-		for _, r := range t.byStart[runKey{folded[:n], len(folded)}] {
+	kinds := map[watchlist.ReportID]watchlist.ReportMatchKind{}
+	try := func(form string, key runKey, doubtful bool) {
+		for _, r := range t.byStart[key] {
 			switch {
-			case issuer != "" && !country.Same(r.issuer, issuer):
-			case r.Contains(number, false):
-				out = append(out, watchlist.ReportMatch{Report: r.id, Kind: watchlist.ReportInRange})
-			case r.Contains(number, true):
-				out = append(out, watchlist.ReportMatch{Report: r.id, Kind: watchlist.ReportConfusable})
+			case otherIssuer(r.issuer, issuer) || kinds[r.id] == watchlist.ReportInRange:
+			case !doubtful && !r.doubtful && r.Contains(form, false):
+				kinds[r.id] = watchlist.ReportInRange
+			case r.Contains(form, true):
+				kinds[r.id] = watchlist.ReportConfusable
 			}
 		}
 	}
-	return out
+	for _, form := range slices.Compact([]string{number.Written, number.Bare, number.Serial}) {
+		folded := docnum.Fold(form)
+		for n := range len(folded) {
+			try(form, runKey{folded[:n], len(folded)}, len(form) < len(number.Bare))
+		}
+	}
+	for length := range docnum.MaxRangeDigits + 1 {
+		if padded, ok := number.Pad(length); ok {
+			try(padded, runKey{"", length}, false)
+		}
+	}
+	return listMatches(kinds)
 }

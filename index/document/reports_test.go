@@ -144,3 +144,35 @@ func TestReports(t *testing.T) {
 		t.Errorf("no error after the end: %v", err)
 	}
 }
+
+func TestReportsWithLabelsAndLostZeros(t *testing.T) {
+	x := New()
+	labelled := report(2, "PP A0050000", "PP A0050999", "SEN")
+	list := all(report(1, "CNI 1751199105529 du 12/03/2020", "", "SEN"), labelled, report(3, "0072000", "0072999", "SEN"),
+		report(4, "918274", "", "SEN"), report(5, "PP 6610000", "PP 6610999", "SEN"))
+	if err := x.RebuildReports(list, 5); err != nil {
+		t.Fatal(err)
+	}
+	for number, want := range map[string][]string{
+		"1751199105529": {"1:same"}, "NIN 1 751 1991 05529": {"1:same"},
+		"A0050417": {"2:in_range"}, "N° A0050417 (volé)": {"2:in_range"}, "PPA0050417": {"2:in_range"}, "A0051417": nil,
+		"72417": {"3:in_range"}, "000072417": {"3:in_range"}, "PP 0072417": {"3:confusable"}, "73417": nil,
+		"00918274":  {"4:same"},
+		"PP6610417": {"5:in_range"}, "6610417": {"5:confusable"},
+	} {
+		if d := cmp.Diff(want, find(t, x, number, "SEN")); d != "" {
+			t.Errorf("%q (-want +got):\n%s", number, d)
+		}
+		if got := find(t, x, number, "GMB"); got != nil {
+			t.Errorf("%q of another issuer: %v", number, got)
+		}
+	}
+	withdrawn := labelled.Clone()
+	withdrawn.Withdrawn = true
+	if err := x.ApplyReports(change(withdrawn, 6), 6); err != nil {
+		t.Fatal(err)
+	}
+	if got := append(find(t, x, "A0050417", "SEN"), find(t, x, "PPA0050417", "SEN")...); got != nil {
+		t.Errorf("a withdrawn run is found: %v", got)
+	}
+}

@@ -7,14 +7,14 @@ import (
 	"sync/atomic"
 
 	"vigie/watchlist"
+	"vigie/watchlist/docnum"
 )
 
 // record is one indexed document. A record is written once; only died changes.
 type record struct {
 	entry  watchlist.EntryID
 	pos    int // in Entry.Documents
-	number string
-	folded string
+	number docnum.Number
 	issuer watchlist.Country
 	// died is the first view sequence that no longer shows the record, or 0.
 	died atomic.Uint64
@@ -81,8 +81,8 @@ func merge(a, b run, keep func(uint32) bool) run {
 }
 
 // keys lists the keys of a record, unsorted.
-func keys(seed maphash.Seed, folded string, rec uint32, out run) run {
-	neighbourhood(folded, func(s []byte) {
+func keys(seed maphash.Seed, number docnum.Number, rec uint32, out run) run {
+	lookupStrings(number, func(s []byte) {
 		out = append(out, uint64(hashOf(seed, s))<<32|uint64(rec))
 	})
 	return out

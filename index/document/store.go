@@ -30,8 +30,8 @@ func (w *store) put(id watchlist.EntryID, e *watchlist.Entry, fresh run) run {
 	var now []uint32
 	if e != nil && e.Status == watchlist.StatusActive {
 		for pos, d := range e.Documents {
-			number := docnum.Normalise(d.Number)
-			if number == "" {
+			number := docnum.Read(d.Number)
+			if number.Bare == "" {
 				continue
 			}
 			if k := slices.IndexFunc(gone, func(i uint32) bool {
@@ -43,10 +43,10 @@ func (w *store) put(id watchlist.EntryID, e *watchlist.Entry, fresh run) run {
 				continue
 			}
 			r, i := w.table.next()
-			r.entry, r.pos, r.number, r.folded, r.issuer = id, pos, number, docnum.Fold(number), d.Issuer
+			r.entry, r.pos, r.number, r.issuer = id, pos, number, d.Issuer
 			w.live++
 			now = append(now, i)
-			fresh = keys(w.seed, r.folded, i, fresh)
+			fresh = keys(w.seed, number, i, fresh)
 		}
 	}
 	for _, i := range gone {
@@ -88,7 +88,7 @@ func (w *store) compact() {
 		for k, i := range list {
 			old := w.table.at(i)
 			r, j := table.next()
-			r.entry, r.pos, r.number, r.folded, r.issuer = old.entry, old.pos, old.number, old.folded, old.issuer
+			r.entry, r.pos, r.number, r.issuer = old.entry, old.pos, old.number, old.issuer
 			fresh[k], moved[i] = j, j+1
 		}
 		w.held[id] = fresh

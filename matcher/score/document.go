@@ -18,10 +18,6 @@ const (
 	CodeDocumentCommon = "document_number_common"
 )
 
-// minNear is the shortest number for which one differing character means
-// anything.
-const minNear = 6
-
 // CompareDocument holds each document of the probe against each of the entry and
 // reports the most telling pair. Params are "type" and "status" of the entry's
 // document, so that a lost or stolen one shows. It returns false when no two are
@@ -49,27 +45,28 @@ func compareDocument(p, e watchlist.Document) (watchlist.Evidence, bool) {
 		ev.Score, ev.LLR, ev.Code, ev.Reason = score, llr, code, reason
 		return ev, true
 	}
-	a, b := docnum.Normalise(p.Number), docnum.Normalise(e.Number)
+	a, b := docnum.Read(p.Number), docnum.Read(e.Number)
 	otherIssuer := p.Issuer != "" && e.Issuer != "" && !country.Same(p.Issuer, e.Issuer)
-	fa, fb := docnum.Fold(a), docnum.Fold(b)
-	near := fa != fb && min(len(a), len(b)) >= minNear && docnum.OneEdit(fa, fb)
+	likeness := docnum.Compare(a, b)
+	same := likeness >= docnum.Padded
 	switch {
-	case a == "" || b == "" || a != b && otherIssuer:
+	case a.Bare == "" || b.Bare == "" || likeness != docnum.Same && otherIssuer:
 		return watchlist.Evidence{}, false
-	case !docnum.Identifies(a) || !docnum.Identifies(b):
-		if fa != fb && !near {
+	case !docnum.Identifies(a.Bare) || !docnum.Identifies(b.Bare):
+		if likeness == docnum.Different {
 			return watchlist.Evidence{}, false
 		}
 		return set(1, 0, CodeDocumentCommon, "Même numéro, mais trop court ou trop courant pour désigner un seul document.")
-	case a == b && otherIssuer:
+	case same && otherIssuer:
 		return set(0.8, documentOtherIssuer, CodeDocumentOtherIssuer, "Même numéro de document, mais un autre pays de délivrance.")
-	case a == b && (p.Issuer == "" || e.Issuer == ""):
+	case same && (p.Issuer == "" || e.Issuer == ""):
 		return set(1, documentNoIssuer, CodeDocumentExact, "Même numéro de document ; le pays de délivrance n'est pas connu des deux côtés.")
-	case a == b:
+	case same:
 		return set(1, documentExact, CodeDocumentExact, "Même numéro de document et même pays de délivrance.")
-	case fa == fb:
-		return set(0.95, documentConfusable, CodeDocumentConfusable, "Même numéro de document, à des caractères près que la lecture optique confond.")
-	case near:
+	case likeness == docnum.Confusable:
+		return set(0.95, documentConfusable, CodeDocumentConfusable,
+			"Même numéro de document, à des zéros, un préfixe ou des caractères près que la lecture optique confond.")
+	case likeness == docnum.Near:
 		return set(0.85, documentNear, CodeDocumentNear, "Numéro de document voisin : un caractère diffère.")
 	case p.Type == e.Type && p.Type != "other" && p.Issuer != "" && country.Same(p.Issuer, e.Issuer):
 		return set(0, documentDiffers, CodeDocumentDiffers, "Autre numéro pour un document du même type et du même pays.")
