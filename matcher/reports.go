@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"vigie/watchlist"
@@ -13,10 +14,21 @@ import (
 // come first, and a number has few likes.
 const maxFindings = 20
 
-// findReports looks the probe's documents up among the reported ones. What it finds
-// concerns documents alone: candidates, order and bands do not depend on it.
+// CueDocumentExpired is the code of the cue that a document of the probe is past its date of
+// expiry. The cue is no reason to refer the traveller.
+const CueDocumentExpired = "document_expired"
+
+// findReports says whether a document of the probe has expired, and looks the documents up
+// among the reported ones. What it finds concerns documents alone: candidates, order and bands
+// do not depend on it.
 func (q *query) findReports(ctx context.Context) error {
 	docs := q.probe.Documents
+	if slices.ContainsFunc(docs, func(d watchlist.Document) bool { return d.Expiry.Passed(time.UnixMilli(q.load.now)) }) {
+		q.cue(watchlist.Cue{
+			Code:   CueDocumentExpired,
+			Reason: "Le document présenté est expiré. Cela seul ne justifie pas un renvoi en seconde ligne.",
+		})
+	}
 	if len(docs) == 0 || q.m.c.ReportIndex == nil {
 		return nil
 	}

@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/watchlist"
+	"vigie/watchlist/mrz"
 )
 
 // fakeReports is an index and a registry of reported documents.
@@ -88,5 +90,46 @@ func TestReportedDocuments(t *testing.T) {
 	c.Reports = nil
 	if _, err := New(c); err == nil {
 		t.Error("an index without its registry")
+	}
+}
+
+// TestExpiredDocument checks that the cue appears the day after the date of expiry, for a typed
+// document and a zone's alike, also on a node without reported documents.
+func TestExpiredDocument(t *testing.T) {
+	m, err := New(newWorld().config())
+	if err != nil {
+		t.Fatal(err)
+	}
+	typed := func(daysAgo int) watchlist.Probe {
+		y, month, d := time.UnixMilli(testNow).UTC().AddDate(0, 0, -daysAgo).Date()
+		p := probe()
+		p.Documents = []watchlist.Document{{Number: "B7710482"}, {Number: "A0471902", Expiry: date(y, int(month), d)}}
+		return p
+	}
+	zone, err := mrz.ParseAt([]string{"P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<", "L898902C36UTO7408122F1204159ZE184226B<<<<<10"}, 2026)
+	if err != nil {
+		t.Fatal(err)
+	}
+	read := probe()
+	zone.Probe(&read)
+	for name, c := range map[string]struct {
+		probe watchlist.Probe
+		want  []string
+	}{
+		"on its last day": {typed(0), nil},
+		"a day later":     {typed(1), []string{CueDocumentExpired}},
+		"a zone of 2012":  {read, []string{CueDocumentExpired}},
+	} {
+		lead, err := m.Match(t.Context(), c.probe)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		for _, cue := range lead.Cues {
+			got = append(got, cue.Code)
+		}
+		if d := cmp.Diff(c.want, got); d != "" || len(lead.Documents) > 0 {
+			t.Errorf("%s: findings %v, cues (-want +got):\n%s", name, lead.Documents, d)
+		}
 	}
 }

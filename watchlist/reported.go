@@ -163,7 +163,8 @@ var reportWords = map[ReportStatus]Advice{
 	ReportForged:      {"comme faisant partie d'une série de faux", "as part of a forged series", "como parte de uma série de falsificações"},
 }
 
-// Notice says in plain words what was found and what it does not say.
+// Notice says in plain words what was found, who issued the reported document, and what the
+// finding does not say.
 func (f *DocumentFinding) Notice() Advice {
 	w := reportWords[f.Report.Status]
 	var a Advice
@@ -190,6 +191,9 @@ func (f *DocumentFinding) Notice() Advice {
 	join := func(fr, en, pt string) {
 		a.French, a.English, a.Portuguese = a.French+" "+fr, a.English+" "+en, a.Portuguese+" "+pt
 	}
+	issuer := string(f.Report.Issuer)
+	join("Émetteur du document signalé : "+issuer+".", "Issuer of the reported document: "+issuer+".",
+		"Emissor do documento assinalado: "+issuer+".")
 	if f.OtherType {
 		join("Le signalement vise un autre type de document.", "The report is about another type of document.", "O assinalamento refere-se a outro tipo de documento.")
 	}

@@ -23,7 +23,7 @@ func TestNoticeIsAboutTheDocument(t *testing.T) {
 		for _, kind := range []watchlist.ReportMatchKind{watchlist.ReportSame, watchlist.ReportInRange, watchlist.ReportConfusable, watchlist.ReportNear} {
 			for flags := range 4 {
 				f := watchlist.DocumentFinding{
-					Report: &watchlist.ReportedDocument{Status: status}, Kind: kind, OtherType: flags&1 > 0, IssuerUnknown: flags&2 > 0,
+					Report: &watchlist.ReportedDocument{Status: status, Issuer: "GMB"}, Kind: kind, OtherType: flags&1 > 0, IssuerUnknown: flags&2 > 0,
 				}
 				n := f.Notice()
 				certain := (kind == watchlist.ReportSame || kind == watchlist.ReportInRange) && flags == 0
@@ -34,6 +34,9 @@ func TestNoticeIsAboutTheDocument(t *testing.T) {
 					}
 					if strings.HasPrefix(text, this[lang]) != certain {
 						t.Errorf("%s %s, other type %v, issuer unknown %v: %s", status, kind, f.OtherType, f.IssuerUnknown, text)
+					}
+					if !strings.Contains(text, ": GMB.") {
+						t.Errorf("the issuer is not named: %s", text)
 					}
 					if strings.Contains(text, "  ") || strings.Contains(text, " .") {
 						t.Errorf("a word is missing: %s", text)
