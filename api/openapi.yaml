@@ -1095,7 +1095,8 @@ paths:
         two; words with digits as they are. `"some words"` stand so, `word*` begins
         so, `field:word` is in one field, `-word` is not there. The fields are
         `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
-        `nationality`, `birth`, `category`, `authority`, `caveat`, `withdrawn`, `id`,
+        `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
+        `contact`, `withdrawn`, `id`,
         `action` and `status`; the last two are searched only when they are named.
         Case, accents and punctuation don't matter. At most 16 words or phrases; no
         asterisk but at the end of at least three letters, and of a beginning that at
@@ -5360,7 +5361,7 @@ components:
       required: [number]
       properties:
         type: {$ref: '#/components/schemas/DocumentType'}
-        number: {type: string, minLength: 1, maxLength: 40}
+        number: {type: string, minLength: 1, maxLength: 120, description: 'Labels and remarks around the number, such as "N°" or "du 12/03/2020", are set aside.'}
         issuer: {$ref: '#/components/schemas/Country'}
         expiry: {$ref: '#/components/schemas/PartialDate'}
     DocumentType: {type: string, enum: [passport, identity_card, residence_permit, visa, driving_licence, other]}
@@ -5371,11 +5372,14 @@ components:
       required: [lines]
       properties:
         lines:
-          description: 'The two or three lines of a TD1, TD2, TD3, MRV-A or MRV-B document.'
+          description: |
+            The two or three lines of a TD1, TD2, TD3, MRV-A or MRV-B document or of a French identity card of
+            before 2021, or all of them in one string. Spaces, lower case, « for < and missing fillers at the
+            end of a line are accepted.
           type: array
           minItems: 1
           maxItems: 3
-          items: {type: string, minLength: 1, maxLength: 100}
+          items: {type: string, minLength: 1, maxLength: 200}
         accept_errors: {type: boolean, default: false, description: 'Search even though check digits are wrong.'}
     MrzResult:
       description: What the machine-readable zone says, and which check digits hold. In a problem only `format` and `checks`.
@@ -5383,7 +5387,7 @@ components:
       additionalProperties: false
       required: [format, checks]
       properties:
-        format: {type: string, description: 'TD1, TD2, TD3, MRV-A or MRV-B.'}
+        format: {type: string, description: 'TD1, TD2, TD3, MRV-A, MRV-B, or FRA-ID for the French identity card of before 2021.'}
         document_code: {type: string}
         issuer: {type: string}
         number: {type: string}
@@ -5397,13 +5401,14 @@ components:
         checks: {type: array, items: {$ref: '#/components/schemas/MrzCheck'}}
         issuer_printed: {type: string, description: 'The code as printed, also when nobody has it; `issuer` is then empty.'}
         nationality_printed: {type: string, description: 'The same for the nationality.'}
-        likely_surname: {type: string, description: 'The surname with digits read as letters, when that differs. Both are searched.'}
+        likely_surname: {type: string, description: 'The surname with digits read as letters and without misread fillers, when that differs. Both are searched.'}
         likely_given: {type: string, description: 'The same for the given names.'}
         no_secondary: {type: boolean, description: 'The zone has one identifier alone.'}
         repairs: {type: array, items: {$ref: '#/components/schemas/MrzRepair'}}
         warnings: {type: array, description: 'Codes of other oddities.', items: {type: string}}
-        advice: {type: array, description: 'What to do about warnings and wrong check digits.', items: {$ref: '#/components/schemas/MrzAdvice'}}
+        advice: {type: array, description: 'What to do about warnings, wrong check digits and an expired document (`document_expired`).', items: {$ref: '#/components/schemas/MrzAdvice'}}
         expired: {type: boolean, description: 'The date of expiry has passed.'}
+        other_numbers: {type: array, description: 'What is searched besides `number`: a national number in the optional data, and other readings of both.', items: {type: string}}
     MrzAdvice:
       description: What to do about a warning (`code`) or about the wrong check digit of a field (`code` is the field).
       type: object
@@ -5418,18 +5423,21 @@ components:
       required: [lines]
       properties:
         lines:
-          description: 'The two or three lines of a TD1, TD2, TD3, MRV-A or MRV-B document.'
+          description: |
+            The two or three lines of a TD1, TD2, TD3, MRV-A or MRV-B document or of a French identity card of
+            before 2021, or all of them in one string. Spaces, lower case, « for < and missing fillers at the
+            end of a line are accepted.
           type: array
           minItems: 1
           maxItems: 3
-          items: {type: string, minLength: 1, maxLength: 150}
+          items: {type: string, minLength: 1, maxLength: 200}
     MrzReading:
       type: object
       additionalProperties: false
       required: [result, consistent, proposals]
       properties:
         result: {$ref: '#/components/schemas/MrzResult'}
-        consistent: {type: boolean, description: 'No check digit is wrong and there is no warning.'}
+        consistent: {type: boolean, description: 'No check digit is wrong and there is no warning. It says that the zone was read right, not that the document is valid: see `result.expired`.'}
         proposals: {type: array, description: 'Other readings of the whole zone; at most eight.', items: {$ref: '#/components/schemas/MrzProposal'}}
     MrzProposal:
       description: One other reading in which all check digits hold. Take it only if the document shows it.

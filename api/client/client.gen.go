@@ -3999,7 +3999,9 @@ type MrzInput struct {
 	// AcceptErrors Search even though check digits are wrong.
 	AcceptErrors bool `json:"accept_errors,omitempty,omitzero"`
 
-	// Lines The two or three lines of a TD1, TD2, TD3, MRV-A or MRV-B document.
+	// Lines The two or three lines of a TD1, TD2, TD3, MRV-A or MRV-B document or of a French identity card of
+	// before 2021, or all of them in one string. Spaces, lower case, « for < and missing fillers at the
+	// end of a line are accepted.
 	Lines []string `json:"lines"`
 }
 
@@ -4013,13 +4015,15 @@ type MrzProposal struct {
 
 // MrzReadRequest defines model for MrzReadRequest.
 type MrzReadRequest struct {
-	// Lines The two or three lines of a TD1, TD2, TD3, MRV-A or MRV-B document.
+	// Lines The two or three lines of a TD1, TD2, TD3, MRV-A or MRV-B document or of a French identity card of
+	// before 2021, or all of them in one string. Spaces, lower case, « for < and missing fillers at the
+	// end of a line are accepted.
 	Lines []string `json:"lines"`
 }
 
 // MrzReading defines model for MrzReading.
 type MrzReading struct {
-	// Consistent No check digit is wrong and there is no warning.
+	// Consistent No check digit is wrong and there is no warning. It says that the zone was read right, not that the document is valid: see `result.expired`.
 	Consistent bool `json:"consistent"`
 
 	// Proposals Other readings of the whole zone; at most eight.
@@ -4043,7 +4047,7 @@ type MrzRepair struct {
 
 // MrzResult What the machine-readable zone says, and which check digits hold. In a problem only `format` and `checks`.
 type MrzResult struct {
-	// Advice What to do about warnings and wrong check digits.
+	// Advice What to do about warnings, wrong check digits and an expired document (`document_expired`).
 	Advice       []MrzAdvice `json:"advice,omitempty,omitzero"`
 	Birth        ProbeBirth  `json:"birth,omitempty,omitzero"`
 	Checks       []MrzCheck  `json:"checks"`
@@ -4055,7 +4059,7 @@ type MrzResult struct {
 	// Expiry YYYY, YYYY-MM or YYYY-MM-DD.
 	Expiry PartialDate `json:"expiry,omitempty,omitzero"`
 
-	// Format TD1, TD2, TD3, MRV-A or MRV-B.
+	// Format TD1, TD2, TD3, MRV-A, MRV-B, or FRA-ID for the French identity card of before 2021.
 	Format string `json:"format"`
 	Given  string `json:"given,omitempty,omitzero"`
 	Issuer string `json:"issuer,omitempty,omitzero"`
@@ -4066,7 +4070,7 @@ type MrzResult struct {
 	// LikelyGiven The same for the given names.
 	LikelyGiven string `json:"likely_given,omitempty,omitzero"`
 
-	// LikelySurname The surname with digits read as letters, when that differs. Both are searched.
+	// LikelySurname The surname with digits read as letters and without misread fillers, when that differs. Both are searched.
 	LikelySurname string `json:"likely_surname,omitempty,omitzero"`
 	Nationality   string `json:"nationality,omitempty,omitzero"`
 
@@ -4074,9 +4078,12 @@ type MrzResult struct {
 	NationalityPrinted string `json:"nationality_printed,omitempty,omitzero"`
 
 	// NoSecondary The zone has one identifier alone.
-	NoSecondary bool        `json:"no_secondary,omitempty,omitzero"`
-	Number      string      `json:"number,omitempty,omitzero"`
-	Repairs     []MrzRepair `json:"repairs,omitempty,omitzero"`
+	NoSecondary bool   `json:"no_secondary,omitempty,omitzero"`
+	Number      string `json:"number,omitempty,omitzero"`
+
+	// OtherNumbers What is searched besides `number`: a national number in the optional data, and other readings of both.
+	OtherNumbers []string    `json:"other_numbers,omitempty,omitzero"`
+	Repairs      []MrzRepair `json:"repairs,omitempty,omitzero"`
 
 	// Sex As in ICAO Doc 9303. Absent means unknown.
 	Sex     Sex    `json:"sex,omitempty,omitzero"`
@@ -4652,7 +4659,9 @@ type ProbeDocument struct {
 	Expiry PartialDate `json:"expiry,omitempty,omitzero"`
 
 	// Issuer ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
-	Issuer Country      `json:"issuer,omitempty,omitzero"`
+	Issuer Country `json:"issuer,omitempty,omitzero"`
+
+	// Number Labels and remarks around the number, such as "N°" or "du 12/03/2020", are set aside.
 	Number string       `json:"number"`
 	Type   DocumentType `json:"type,omitempty,omitzero"`
 }
@@ -7622,7 +7631,8 @@ type ClientInterface interface {
 	// two; words with digits as they are. `"some words"` stand so, `word*` begins
 	// so, `field:word` is in one field, `-word` is not there. The fields are
 	// `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
-	// `nationality`, `birth`, `category`, `authority`, `caveat`, `withdrawn`, `id`,
+	// `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
+	// `contact`, `withdrawn`, `id`,
 	// `action` and `status`; the last two are searched only when they are named.
 	// Case, accents and punctuation don't matter. At most 16 words or phrases; no
 	// asterisk but at the end of at least three letters, and of a beginning that at
@@ -7652,7 +7662,8 @@ type ClientInterface interface {
 	// two; words with digits as they are. `"some words"` stand so, `word*` begins
 	// so, `field:word` is in one field, `-word` is not there. The fields are
 	// `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
-	// `nationality`, `birth`, `category`, `authority`, `caveat`, `withdrawn`, `id`,
+	// `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
+	// `contact`, `withdrawn`, `id`,
 	// `action` and `status`; the last two are searched only when they are named.
 	// Case, accents and punctuation don't matter. At most 16 words or phrases; no
 	// asterisk but at the end of at least three letters, and of a beginning that at
@@ -10440,7 +10451,8 @@ func (c *Raw) CreateEntry(ctx context.Context, params *CreateEntryParams, body C
 // two; words with digits as they are. `"some words"` stand so, `word*` begins
 // so, `field:word` is in one field, `-word` is not there. The fields are
 // `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
-// `nationality`, `birth`, `category`, `authority`, `caveat`, `withdrawn`, `id`,
+// `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
+// `contact`, `withdrawn`, `id`,
 // `action` and `status`; the last two are searched only when they are named.
 // Case, accents and punctuation don't matter. At most 16 words or phrases; no
 // asterisk but at the end of at least three letters, and of a beginning that at
@@ -10480,7 +10492,8 @@ func (c *Raw) SearchEntriesWithBody(ctx context.Context, params *SearchEntriesPa
 // two; words with digits as they are. `"some words"` stand so, `word*` begins
 // so, `field:word` is in one field, `-word` is not there. The fields are
 // `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
-// `nationality`, `birth`, `category`, `authority`, `caveat`, `withdrawn`, `id`,
+// `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
+// `contact`, `withdrawn`, `id`,
 // `action` and `status`; the last two are searched only when they are named.
 // Case, accents and punctuation don't matter. At most 16 words or phrases; no
 // asterisk but at the end of at least three letters, and of a beginning that at
@@ -20442,7 +20455,8 @@ type ClientWithResponsesInterface interface {
 	// two; words with digits as they are. `"some words"` stand so, `word*` begins
 	// so, `field:word` is in one field, `-word` is not there. The fields are
 	// `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
-	// `nationality`, `birth`, `category`, `authority`, `caveat`, `withdrawn`, `id`,
+	// `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
+	// `contact`, `withdrawn`, `id`,
 	// `action` and `status`; the last two are searched only when they are named.
 	// Case, accents and punctuation don't matter. At most 16 words or phrases; no
 	// asterisk but at the end of at least three letters, and of a beginning that at
@@ -20472,7 +20486,8 @@ type ClientWithResponsesInterface interface {
 	// two; words with digits as they are. `"some words"` stand so, `word*` begins
 	// so, `field:word` is in one field, `-word` is not there. The fields are
 	// `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
-	// `nationality`, `birth`, `category`, `authority`, `caveat`, `withdrawn`, `id`,
+	// `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
+	// `contact`, `withdrawn`, `id`,
 	// `action` and `status`; the last two are searched only when they are named.
 	// Case, accents and punctuation don't matter. At most 16 words or phrases; no
 	// asterisk but at the end of at least three letters, and of a beginning that at
@@ -28127,7 +28142,8 @@ func (c *ClientWithResponses) CreateEntryWithResponse(ctx context.Context, param
 // two; words with digits as they are. `"some words"` stand so, `word*` begins
 // so, `field:word` is in one field, `-word` is not there. The fields are
 // `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
-// `nationality`, `birth`, `category`, `authority`, `caveat`, `withdrawn`, `id`,
+// `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
+// `contact`, `withdrawn`, `id`,
 // `action` and `status`; the last two are searched only when they are named.
 // Case, accents and punctuation don't matter. At most 16 words or phrases; no
 // asterisk but at the end of at least three letters, and of a beginning that at
@@ -28163,7 +28179,8 @@ func (c *ClientWithResponses) SearchEntriesWithBodyWithResponse(ctx context.Cont
 // two; words with digits as they are. `"some words"` stand so, `word*` begins
 // so, `field:word` is in one field, `-word` is not there. The fields are
 // `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
-// `nationality`, `birth`, `category`, `authority`, `caveat`, `withdrawn`, `id`,
+// `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
+// `contact`, `withdrawn`, `id`,
 // `action` and `status`; the last two are searched only when they are named.
 // Case, accents and punctuation don't matter. At most 16 words or phrases; no
 // asterisk but at the end of at least three letters, and of a beginning that at

@@ -4000,7 +4000,9 @@ type MrzInput struct {
 	// AcceptErrors Search even though check digits are wrong.
 	AcceptErrors bool `json:"accept_errors,omitempty,omitzero"`
 
-	// Lines The two or three lines of a TD1, TD2, TD3, MRV-A or MRV-B document.
+	// Lines The two or three lines of a TD1, TD2, TD3, MRV-A or MRV-B document or of a French identity card of
+	// before 2021, or all of them in one string. Spaces, lower case, « for < and missing fillers at the
+	// end of a line are accepted.
 	Lines []string `json:"lines"`
 }
 
@@ -4014,13 +4016,15 @@ type MrzProposal struct {
 
 // MrzReadRequest defines model for MrzReadRequest.
 type MrzReadRequest struct {
-	// Lines The two or three lines of a TD1, TD2, TD3, MRV-A or MRV-B document.
+	// Lines The two or three lines of a TD1, TD2, TD3, MRV-A or MRV-B document or of a French identity card of
+	// before 2021, or all of them in one string. Spaces, lower case, « for < and missing fillers at the
+	// end of a line are accepted.
 	Lines []string `json:"lines"`
 }
 
 // MrzReading defines model for MrzReading.
 type MrzReading struct {
-	// Consistent No check digit is wrong and there is no warning.
+	// Consistent No check digit is wrong and there is no warning. It says that the zone was read right, not that the document is valid: see `result.expired`.
 	Consistent bool `json:"consistent"`
 
 	// Proposals Other readings of the whole zone; at most eight.
@@ -4044,7 +4048,7 @@ type MrzRepair struct {
 
 // MrzResult What the machine-readable zone says, and which check digits hold. In a problem only `format` and `checks`.
 type MrzResult struct {
-	// Advice What to do about warnings and wrong check digits.
+	// Advice What to do about warnings, wrong check digits and an expired document (`document_expired`).
 	Advice       []MrzAdvice `json:"advice,omitempty,omitzero"`
 	Birth        ProbeBirth  `json:"birth,omitempty,omitzero"`
 	Checks       []MrzCheck  `json:"checks"`
@@ -4056,7 +4060,7 @@ type MrzResult struct {
 	// Expiry YYYY, YYYY-MM or YYYY-MM-DD.
 	Expiry PartialDate `json:"expiry,omitempty,omitzero"`
 
-	// Format TD1, TD2, TD3, MRV-A or MRV-B.
+	// Format TD1, TD2, TD3, MRV-A, MRV-B, or FRA-ID for the French identity card of before 2021.
 	Format string `json:"format"`
 	Given  string `json:"given,omitempty,omitzero"`
 	Issuer string `json:"issuer,omitempty,omitzero"`
@@ -4067,7 +4071,7 @@ type MrzResult struct {
 	// LikelyGiven The same for the given names.
 	LikelyGiven string `json:"likely_given,omitempty,omitzero"`
 
-	// LikelySurname The surname with digits read as letters, when that differs. Both are searched.
+	// LikelySurname The surname with digits read as letters and without misread fillers, when that differs. Both are searched.
 	LikelySurname string `json:"likely_surname,omitempty,omitzero"`
 	Nationality   string `json:"nationality,omitempty,omitzero"`
 
@@ -4075,9 +4079,12 @@ type MrzResult struct {
 	NationalityPrinted string `json:"nationality_printed,omitempty,omitzero"`
 
 	// NoSecondary The zone has one identifier alone.
-	NoSecondary bool        `json:"no_secondary,omitempty,omitzero"`
-	Number      string      `json:"number,omitempty,omitzero"`
-	Repairs     []MrzRepair `json:"repairs,omitempty,omitzero"`
+	NoSecondary bool   `json:"no_secondary,omitempty,omitzero"`
+	Number      string `json:"number,omitempty,omitzero"`
+
+	// OtherNumbers What is searched besides `number`: a national number in the optional data, and other readings of both.
+	OtherNumbers []string    `json:"other_numbers,omitempty,omitzero"`
+	Repairs      []MrzRepair `json:"repairs,omitempty,omitzero"`
 
 	// Sex As in ICAO Doc 9303. Absent means unknown.
 	Sex     Sex    `json:"sex,omitempty,omitzero"`
@@ -4653,7 +4660,9 @@ type ProbeDocument struct {
 	Expiry PartialDate `json:"expiry,omitempty,omitzero"`
 
 	// Issuer ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
-	Issuer Country      `json:"issuer,omitempty,omitzero"`
+	Issuer Country `json:"issuer,omitempty,omitzero"`
+
+	// Number Labels and remarks around the number, such as "N°" or "du 12/03/2020", are set aside.
 	Number string       `json:"number"`
 	Type   DocumentType `json:"type,omitempty,omitzero"`
 }
