@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -14,7 +15,8 @@ import (
 // ReadMrz reads a zone and proposes other readings. Nothing of it is logged or
 // audited but that it was asked for.
 func (s *service) ReadMrz(_ context.Context, req gen.ReadMrzRequestObject) (gen.ReadMrzResponseObject, error) {
-	year := s.opt.Now().Year()
+	now := s.opt.Now()
+	year := now.Year()
 	d, err := mrz.ParseAt(req.Body.Lines, year)
 	if err != nil {
 		return nil, zoneError(err, "")
@@ -24,7 +26,7 @@ func (s *service) ReadMrz(_ context.Context, req gen.ReadMrzRequestObject) (gen.
 		return nil, zoneError(err, "")
 	}
 	return gen.ReadMrz200JSONResponse{
-		Result: *zoneOut(&d, ""), Consistent: len(d.Wrong())+len(d.Warnings) == 0,
+		Result: *zoneOut(&d, "", now), Consistent: len(d.Wrong())+len(d.Warnings) == 0,
 		Proposals: list(proposals, func(p mrz.Proposal) gen.MrzProposal {
 			return gen.MrzProposal{Lines: p.Lines, Repairs: repairsOut(p.Repairs, "")}
 		}),
@@ -49,7 +51,7 @@ func (s *service) readZone(in *gen.MrzInput, p *watchlist.Probe) (*gen.MrzResult
 		return nil, e
 	}
 	d.Probe(p)
-	return zoneOut(&d, "/mrz"), nil
+	return zoneOut(&d, "/mrz", s.opt.Now()), nil
 }
 
 // zoneError words the refusal of lines that are no zone. under is the pointer of
@@ -98,18 +100,21 @@ func repairsOut(in []mrz.Repair, under string) []gen.MrzRepair {
 	})
 }
 
-func zoneOut(d *mrz.Document, under string) *gen.MrzResult {
+func zoneOut(d *mrz.Document, under string, now time.Time) *gen.MrzResult {
 	out := &gen.MrzResult{
 		Format: string(d.Format), DocumentCode: d.Code, Issuer: string(d.Issuer), IssuerPrinted: d.IssuerPrinted, Number: d.Number,
 		Surname: d.Surname, Given: d.Given, LikelySurname: d.LikelySurname, LikelyGiven: d.LikelyGiven,
 		Truncated: d.Truncated, NoSecondary: d.NoSecondary, Nationality: string(d.Nationality), NationalityPrinted: d.NationalityPrinted,
 		Birth: gen.ProbeBirth{Date: d.Birth.From.String(), To: d.Birth.To.String()},
 		Sex:   gen.Sex(d.Sex), Expiry: d.Expiry.String(), Checks: checksOut(d.Checks, under),
-		Repairs: repairsOut(d.Repairs, under), Warnings: d.Warnings,
+		Repairs: repairsOut(d.Repairs, under), Warnings: d.Warnings, Expired: d.Expiry.Passed(now),
 	}
 	codes := slices.Clone(d.Warnings)
 	for _, w := range d.Wrong() {
 		codes = append(codes, w.Field)
+	}
+	if out.Expired {
+		codes = append(codes, mrz.AdviceExpired)
 	}
 	for _, code := range codes {
 		if a, ok := mrz.Advice(code); ok {

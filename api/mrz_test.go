@@ -7,6 +7,7 @@ import (
 
 	"vigie/api/gen"
 	"vigie/watchlist"
+	"vigie/watchlist/mrz"
 )
 
 // TestReadMrz: the officer's flow: lines with misread characters are read and
@@ -94,5 +95,30 @@ func TestUnknownCountries(t *testing.T) {
 	}
 	if !slices.Equal(at, []string{"/nationalities/1 unknown_country", "/documents/0/issuer unknown_country", "/releasable_to/0 unknown_country"}) {
 		t.Errorf("errors %v", at)
+	}
+}
+
+// TestExpiredZone checks that a reading and a lead both say that a document has expired, and
+// that a zone in one string is read like its lines.
+func TestExpiredZone(t *testing.T) {
+	r := newRig(t)
+	for expiry, want := range map[string]bool{"120415": true, "600415": false, "<<<<<<": false} {
+		lines, err := mrz.Compose(mrz.TD3, mrz.Fields{
+			Code: "P", Issuer: "SEN", Nationality: "SEN", Surname: "SAGNA", Given: "AWA", Number: "A04719025",
+			Birth: "840517", Expiry: expiry, Sex: "F",
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		zone := map[string]any{"lines": []string{strings.Join(lines, "")}}
+		reading := decode[gen.MrzReading](t, r.want(200, ask{method: "POST", path: "/v1/mrz", role: officer, body: zone}))
+		search := map[string]any{"purpose": "test", "reason": "mrz", "mrz": zone}
+		lead := decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: search}))
+		for _, z := range []gen.MrzResult{reading.Result, lead.Mrz} {
+			advised := slices.ContainsFunc(z.Advice, func(a gen.MrzAdvice) bool { return a.Code == "document_expired" && a.Advice.Pt != "" })
+			if z.Expired != want || advised != want || z.Number != "A04719025" || !reading.Consistent {
+				t.Errorf("expiry %s: consistent %v, %+v", expiry, reading.Consistent, z)
+			}
+		}
 	}
 }

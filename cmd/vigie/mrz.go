@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"unicode"
 
 	"github.com/spf13/cobra"
 
@@ -16,7 +17,8 @@ func (p *program) matchMRZCmd(f *probeFlags) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "mrz LINE LINE [LINE]", Short: "Match the machine readable zone of a document",
 		Long: `Give each line of the zone as one argument, in quotes: '<' means something to a
-shell. With '-' the lines are read from standard input.
+shell. With '-' the lines are read from standard input. They may also come in one
+string, as readers deliver them. A national number in the zone is searched too.
 
 When check digits are wrong, 'vigie mrz read' shows other readings of the zone. Hold
 them against the document; --proposal N searches with the one that it shows.`,
@@ -73,19 +75,29 @@ func (p *program) matchDocumentCmd(f *probeFlags) *cobra.Command {
 	return cmd
 }
 
-// zoneLines gives the lines of the arguments, or of standard input for "-".
+// longestZoneLine is the width of a passport's lines. Anything longer may be a whole zone.
+const longestZoneLine = 44
+
+// zoneLines gives the lines of the arguments, or of standard input for "-". The node reads
+// them, with their spaces, and parts a zone that comes in one string.
 func (p *program) zoneLines(args []string) ([]string, error) {
 	if len(args) == 1 && args[0] == "-" {
-		b, err := io.ReadAll(io.LimitReader(p.in, 4096))
+		b, err := p.readText("-")
 		if err != nil {
 			return nil, err
 		}
-		args = strings.Fields(string(b))
+		args = []string{string(b)}
 	}
-	if len(args) < 2 || len(args) > 3 {
-		return nil, usagef("a machine readable zone has two or three lines")
+	var lines []string
+	for line := range strings.FieldsFuncSeq(strings.Join(args, "\n"), func(r rune) bool { return r == '\n' || r == '\r' }) {
+		if line = strings.TrimFunc(line, func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsGraphic(r) }); line != "" {
+			lines = append(lines, line)
+		}
 	}
-	return args, nil
+	if len(lines) == 0 || len(lines) > 3 || len(lines) == 1 && len(lines[0]) <= longestZoneLine {
+		return nil, usagef("a machine readable zone has two or three lines, not %d: give all of them, and nothing else", len(lines))
+	}
+	return lines, nil
 }
 
 // takeProposal gives the lines of a proposal that the user chose by its number, and
@@ -121,7 +133,8 @@ func (p *program) mrzReadCmd() *cobra.Command {
 or '-' to read them from standard input. Other readings are proposed when check
 digits are wrong or characters can't stand where they are; none is taken unless you
 give its number to 'vigie match mrz --proposal'. The exit code is 1 when something
-is wrong with the zone.`,
+is wrong with the zone. An expired document is marked EXPIRED; since its zone was
+read right, that does not change the exit code.`,
 		Example: "  vigie mrz read 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<' 'L898902C36UTO7408122F1204159ZE184226B<<<<<10'",
 		Args:    usage(cobra.RangeArgs(1, 3), "two or three lines, or -"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -167,7 +180,11 @@ func writeReading(w io.Writer, r *client.MrzReading, lang string) {
 		row(w, "likely name", z.LikelySurname+", "+z.LikelyGiven)
 	}
 	row(w, "born", dash(z.Birth.Date), "sex "+dash(string(z.Sex)), "nationality "+dash(z.NationalityPrinted))
-	row(w, "expires", dash(z.Expiry))
+	if z.Expired {
+		row(w, "EXPIRED", z.Expiry)
+	} else {
+		row(w, "expires", dash(z.Expiry))
+	}
 	for _, c := range z.Checks {
 		row(w, "check", c.Field, c.Status)
 	}

@@ -26,6 +26,12 @@ var advice = map[string]watchlist.Advice{
 	CodeLength:    {French: "La ligne n'a pas la bonne longueur : relisez-la en entier, chevrons compris.", English: "The line has the wrong length: read all of it, fillers included.", Portuguese: "A linha não tem o comprimento certo: leia-a toda, incluindo os <."},
 	CodeCharacter: {French: "Seuls A à Z, 0 à 9 et < figurent dans une telle ligne.", English: "Only A to Z, 0 to 9 and < occur in such a line.", Portuguese: "Só A a Z, 0 a 9 e < aparecem nessa linha."},
 
+	AdviceExpired: {
+		French:     "Document expiré : sa date d'expiration est passée.",
+		English:    "Expired document: its date of expiry has passed.",
+		Portuguese: "Documento caducado: a data de validade já passou.",
+	},
+
 	AdviceCheck: {French: "Relisez la zone sur le document, ou comparez les lectures proposées par la commande de lecture avec le document ; n'acceptez une proposition que si le document la montre.", English: "Read the zone on the document again, or hold the readings that the read operation proposes against the document; take one only if the document shows it.", Portuguese: "Leia a zona no documento de novo, ou compare com o documento as leituras propostas pela operação de leitura; só aceite uma que o documento mostre."},
 }
 
@@ -37,6 +43,10 @@ const (
 	CodeCharacter = "bad_character"
 	AdviceCheck   = "mrz_check_digit"
 )
+
+// AdviceExpired is the code of the advice on a document whose date of expiry has passed. It is
+// no warning, since the zone was read right.
+const AdviceExpired = "document_expired"
 
 // Advice says in three languages what to do about a warning, about the wrong
 // check digit of a field, or about an error's code; ok tells whether there is

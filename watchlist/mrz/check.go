@@ -23,7 +23,11 @@ func (d *Document) check(l *layout, lines []string) {
 		d.one(FieldNumber, []span{l.number}, l.number.digit(), lines, false)
 	}
 	d.one(FieldBirth, []span{l.birth}, l.birth.digit(), lines, false)
-	d.one(FieldExpiry, []span{l.expiry}, l.expiry.digit(), lines, false)
+	if l.expiry.to > 0 {
+		d.one(FieldExpiry, []span{l.expiry}, l.expiry.digit(), lines, false)
+	} else {
+		d.Checks = append(d.Checks, Check{Field: FieldExpiry, Status: StatusAbsent})
+	}
 	if l.personal.to > 0 {
 		d.one(FieldPersonal, []span{l.personal}, l.personal.digit(), lines, true)
 	} else {
@@ -78,7 +82,7 @@ var confusions = map[byte]string{
 func (d *Document) propose(field string, spans []span, digit span, lines []string) {
 	digitsOnly := field == FieldBirth || field == FieldExpiry
 	var found, agreed []Repair
-	l := layouts[d.Format]
+	l := layoutOf(d.Format)
 	try := func(line, pos int, digits bool) {
 		from := lines[line][pos]
 		if from == '<' && (pos+1 == len(lines[line]) || lines[line][pos+1] == '<') {

@@ -14,11 +14,13 @@ func (d *Document) readDates(l *layout, lines []string, year int) {
 	if !ok {
 		d.warn(WarningBirth)
 	}
-	e, ok := expiry(d.ExpiryDigits, year)
-	if !ok {
+	d.Birth = b
+	if d.ExpiryDigits == "" {
+		return // The format has no date of expiry.
+	}
+	if d.Expiry, ok = expiry(d.ExpiryDigits, year); !ok {
 		d.warn(WarningExpiry)
 	}
-	d.Birth, d.Expiry = b, e
 }
 
 // parts splits YYMMDD; unknown parts (fillers) are -1. ok is false for

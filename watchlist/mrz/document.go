@@ -91,10 +91,13 @@ type Document struct {
 	// by spaces. A zone with one identifier alone has Given == "".
 	Surname, Given string
 	// LikelySurname and LikelyGiven are the same with digits turned into the letters
-	// that they are taken for, and single letters between fillers dropped that
-	// readers take fillers for. Both are "" when that changes nothing.
+	// that they are taken for, and without the fillers after the name that were read
+	// as letters. Both are "" when that changes nothing.
 	LikelySurname, LikelyGiven string
-	// Truncated tells that the name field is full to its last character, so the
+	// OtherNames are less likely readings, as surname and given names: with a filler
+	// between two words where a letter was read.
+	OtherNames [][2]string
+	// Truncated tells that the name fills its field to the last character, so the
 	// last word may be cut off.
 	Truncated bool
 	// NoSecondary tells that there is no secondary identifier at all.
@@ -128,6 +131,10 @@ func (d Document) Wrong() []Check {
 	return out
 }
 
+// MaxNames is the most names that Document.Names gives: a probe takes ten, five of
+// them from its request.
+const MaxNames = 5
+
 // Names gives the name for a probe, surname first as printed, so that a cut-off
 // word comes last, and its likely reading beside it where the field has signs of
 // misreading; and in Arabic letters, when it was printed from them by Doc 9303's
@@ -144,9 +151,10 @@ func (d Document) Names() []watchlist.Name {
 	}
 	add(d.Surname, d.Given)
 	add(d.LikelySurname, d.LikelyGiven)
-	for _, s := range parted(d.Surname, d.Given) {
+	for _, s := range d.OtherNames {
 		add(s[0], s[1])
 	}
+	out = out[:min(len(out), MaxNames)]
 	surname, given := d.Surname, d.Given
 	if d.LikelySurname != "" {
 		surname, given = d.LikelySurname, d.LikelyGiven
@@ -156,7 +164,8 @@ func (d Document) Names() []watchlist.Name {
 		printed = wholeLetters(printed)
 	}
 	if ar := fromArabic(printed); ar != "" {
-		out = append(out, watchlist.Name{Kind: watchlist.NamePrimary, Script: watchlist.ScriptArabic, Full: ar, Truncated: d.Truncated})
+		arabic := watchlist.Name{Kind: watchlist.NamePrimary, Script: watchlist.ScriptArabic, Full: ar, Truncated: d.Truncated}
+		out = append(out[:min(len(out), MaxNames-1)], arabic)
 	}
 	return out
 }
@@ -184,7 +193,8 @@ func (d Document) TravelDocument() (doc watchlist.Document, ok bool) {
 // Probe adds what the zone says to a probe. What the probe already has stays; a
 // name or document is added to those there. The code of an organisation or of a
 // stateless person in place of a nationality is left out: it speaks neither for
-// nor against a state.
+// nor against a state. OtherNumbers follow the document as documents of its type
+// and issuer, so that they never speak against a listed document of another type.
 func (d Document) Probe(p *watchlist.Probe) {
 	p.Names = append(p.Names, d.Names()...)
 	if p.Birth.From.IsZero() {
@@ -196,10 +206,18 @@ func (d Document) Probe(p *watchlist.Probe) {
 	if p.Nationality == "" && !country.Organisation(d.Nationality) {
 		p.Nationality = d.Nationality
 	}
-	if doc, ok := d.TravelDocument(); ok {
-		if slices.ContainsFunc(d.Checks, func(c Check) bool { return c.Field == FieldNumber && c.Status == StatusOK }) {
+	doc, ok := d.TravelDocument()
+	if !ok {
+		return
+	}
+	add := func(doc watchlist.Document, checked bool) {
+		if checked {
 			p.Checked = append(p.Checked, len(p.Documents))
 		}
 		p.Documents = append(p.Documents, doc)
+	}
+	add(doc, slices.ContainsFunc(d.Checks, func(c Check) bool { return c.Field == FieldNumber && c.Status == StatusOK }))
+	for _, number := range d.OtherNumbers() {
+		add(watchlist.Document{Type: doc.Type, Number: number, Issuer: doc.Issuer, Status: doc.Status}, len(d.Wrong()) == 0)
 	}
 }

@@ -28,6 +28,8 @@ type layout struct {
 	sex          span
 	expiry       span
 	optional     []span
+	// given holds the given names where name holds the surname alone.
+	given span
 	// composite lists what the composite check digit covers, in order; its
 	// digit is at compositeDigit.
 	composite      []span
@@ -38,6 +40,7 @@ type layout struct {
 	longNumber bool
 }
 
+// layouts are the formats of Doc 9303.
 var layouts = map[Format]*layout{
 	TD3: {
 		lines: 2, width: 44, code: span{0, 0, 2}, issuer: span{0, 2, 5}, name: span{0, 5, 44},
@@ -70,6 +73,14 @@ var layouts = map[Format]*layout{
 		number: span{1, 0, 9}, nationality: span{1, 10, 13}, birth: span{1, 13, 19}, sex: span{1, 20, 21},
 		expiry: span{1, 21, 27}, optional: []span{{1, 28, 36}},
 	},
+}
+
+// layoutOf gives the layout of any format that is read.
+func layoutOf(f Format) *layout {
+	if f == FrenchID {
+		return frenchLayout
+	}
+	return layouts[f]
 }
 
 func (s span) of(lines []string) string { return lines[s.line][s.from:s.to] }

@@ -324,8 +324,10 @@ func TestProbe(t *testing.T) {
 		Documents: []watchlist.Document{{
 			Type: "passport", Number: "L898902C3", Issuer: "UTO", Status: watchlist.DocumentUnknown,
 			Expiry: watchlist.PartialDate{Year: 2012, Month: 4, Day: 15},
+		}, {
+			Type: "passport", Number: "ZE184226B", Issuer: "UTO", Status: watchlist.DocumentUnknown,
 		}},
-		Checked: []int{0},
+		Checked: []int{0, 1},
 	}
 	if diff := cmp.Diff(want, p); diff != "" {
 		t.Errorf("probe (-want +got):\n%s", diff)
@@ -333,7 +335,7 @@ func TestProbe(t *testing.T) {
 	if d, err = ParseAt(with(td3, 1, 0, "K"), 2026); err != nil {
 		t.Fatal(err)
 	}
-	if d.Probe(&p); len(p.Documents) != 2 || len(p.Checked) != 1 {
+	if d.Probe(&p); len(p.Documents) != 4 || len(p.Checked) != 2 {
 		t.Errorf("a number whose check digit is wrong: %+v", p)
 	}
 	for line0, kind := range map[string]string{"I": "identity_card", "IR": "residence_permit", "A": "other", "C": "other", "V": "visa"} {
@@ -345,8 +347,9 @@ func TestProbe(t *testing.T) {
 }
 
 func FuzzParse(f *testing.F) {
-	for _, l := range [][]string{td3, td2, td1, mrva, mrvb, long1, long2} {
+	for _, l := range [][]string{td3, td2, td1, mrva, mrvb, long1, long2, frenchID} {
 		f.Add(strings.Join(l, "\n"), 2026)
+		f.Add(strings.Join(l, ""), 2026)
 	}
 	f.Fuzz(func(t *testing.T, s string, year int) {
 		if year < 0 || year > 9999 {

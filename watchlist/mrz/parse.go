@@ -12,8 +12,9 @@ import (
 // zero, and their digits are in BirthDigits and ExpiryDigits.
 func Parse(lines []string) (Document, error) { return ParseAt(lines, 0) }
 
-// ParseAt reads a zone. Lines may be in lower case and have spaces around or
-// between characters; a single line that holds line breaks is split.
+// ParseAt reads a zone as readers deliver it: line by line or as one string, with or
+// without line breaks, in lower case, with spaces, with « for the filler, and without
+// the fillers at the end of a line.
 //
 // year is the current year, which decides the century: the date of birth is the
 // latest one that is not after year, the date of expiry the one from 50 years
@@ -23,75 +24,41 @@ func Parse(lines []string) (Document, error) { return ParseAt(lines, 0) }
 // and the codes unknown_format, wrong_length and bad_character; it never holds
 // what was read. A wrong check digit is no error: see Document.Checks.
 func ParseAt(lines []string, year int) (Document, error) {
-	clean, err := normalise(lines)
+	clean, format, err := restore(lines)
 	if err != nil {
 		return Document{}, err
 	}
-	format, err := detect(clean)
-	if err != nil {
-		return Document{}, err
-	}
-	l := layouts[format]
+	l := layoutOf(format)
 	d := Document{Format: format, Code: strings.ReplaceAll(l.code.of(clean), "<", "")}
 	d.IssuerPrinted, d.Issuer = d.readCountry(l.issuer.of(clean), WarningIssuer, WarningIssuerUnassigned)
 	d.NationalityPrinted, d.Nationality = d.readCountry(l.nationality.of(clean), WarningNationality, WarningNationalityUnassigned)
-	d.readName(l.name.of(clean))
+	if format == FrenchID {
+		d.readName(frenchNameField(clean))
+	} else {
+		d.readName(l.name.of(clean))
+	}
 	d.readSex(l.sex.of(clean))
 	d.readNumber(l, clean)
 	d.readDates(l, clean, year)
 	d.check(l, clean)
 	d.proposeNames(l.name, clean)
+	d.proposeNames(l.given, clean)
 	d.proposeCountry(FieldIssuer, l.issuer, d.IssuerPrinted, d.Issuer, clean)
 	d.proposeCountry(FieldNationality, l.nationality, d.NationalityPrinted, d.Nationality, clean)
 	return d, nil
 }
 
-// maxInput bounds a line before it is cleaned.
-const maxInput = 200
-
-// normalise splits, trims and capitalises the lines and checks their characters.
-func normalise(lines []string) ([]string, error) {
-	if len(lines) == 1 {
-		lines = strings.FieldsFunc(lines[0], func(r rune) bool { return r == '\n' || r == '\r' })
-	}
-	var clean []string
-	var errs watchlist.ValidationError
-	for i, line := range lines {
-		ptr := fmt.Sprintf("/mrz/%d", i)
-		if i >= 4 {
-			break
-		}
-		if len(line) > maxInput {
-			errs = append(errs, watchlist.FieldError{Pointer: ptr, Code: CodeLength, Detail: "a line has 30, 36 or 44 characters"})
-			continue
-		}
-		s := strings.ToUpper(strings.Join(strings.Fields(line), ""))
-		if s == "" {
-			continue
-		}
-		for _, r := range s {
-			if !(r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || r == '<') {
-				errs = append(errs, watchlist.FieldError{Pointer: ptr, Code: CodeCharacter, Detail: "only A to Z, 0 to 9 and < occur in a machine-readable zone"})
-				break
-			}
-		}
-		clean = append(clean, s)
-	}
-	if len(errs) > 0 {
-		return nil, errs
-	}
-	return clean, nil
-}
+const linesExpected = "a machine-readable zone has two or three lines, or 72, 88 or 90 characters in one"
 
 // detect finds the format from the number and length of lines and the first
 // letter.
 func detect(lines []string) (Format, error) {
 	width := map[int][]int{2: {36, 44}, 3: {30}}[len(lines)]
 	if width == nil {
-		return "", watchlist.ValidationError{{Pointer: "/mrz", Code: CodeFormat, Detail: "a machine-readable zone has two or three lines"}}
+		return "", watchlist.ValidationError{{Pointer: "/mrz", Code: CodeFormat, Detail: linesExpected}}
 	}
 	want := width[0]
-	if len(width) == 2 && near(len(lines[0]), 44) > near(len(lines[0]), 36) {
+	if longest := max(len(lines[0]), len(lines[1])); len(width) == 2 && near(longest, 44) > near(longest, 36) {
 		want = 44
 	}
 	var errs watchlist.ValidationError
@@ -114,6 +81,8 @@ func detect(lines []string) (Format, error) {
 		return MRVA, nil
 	case want == 36 && first == 'V':
 		return MRVB, nil
+	case want == 36 && isFrenchID(lines):
+		return FrenchID, nil
 	case want == 36 && strings.IndexByte("ACIP", first) >= 0:
 		return TD2, nil
 	case want == 30 && strings.IndexByte("ACI", first) >= 0:
@@ -164,28 +133,38 @@ func (d *Document) readSex(s string) {
 
 // readName splits the name field: "<<" parts primary and secondary identifier, a
 // single filler stands for a space or hyphen.
-func (d *Document) readName(s string) {
-	d.Truncated = s[len(s)-1] != '<'
-	s = strings.Trim(s, "<")
+func (d *Document) readName(field string) {
+	likely := likelyName(field)
+	d.Truncated = !strings.HasSuffix(likely, "<")
+	s := strings.Trim(field, "<")
 	if s == "" {
-		d.Truncated, d.NoSecondary = false, true
+		d.NoSecondary = true
 		d.warn(WarningNameEmpty)
 		return
 	}
 	if strings.ContainsAny(s, "0123456789") {
 		d.warn(WarningNameDigit)
 	}
-	blocks := nameBlocks(s)
-	d.Surname, d.Given = words(blocks[0]), words(strings.Join(blocks[1:], "<"))
-	d.NoSecondary = len(blocks) == 1
-	if len(blocks) > 2 {
+	d.Surname, d.Given = splitName(s)
+	blocks := len(nameBlocks(s))
+	d.NoSecondary = blocks == 1
+	if blocks > 2 {
 		// Doc 9303 knows two identifiers; more come from a misread filler.
 		d.warn(WarningNameBlocks)
 	}
-	if likely := strings.Trim(likelyName(s), "<"); likely != s && likely != "" {
-		b := nameBlocks(likely)
-		d.LikelySurname, d.LikelyGiven = words(b[0]), words(strings.Join(b[1:], "<"))
+	if likely != field {
+		d.LikelySurname, d.LikelyGiven = splitName(likely)
 	}
+	for _, reading := range otherReadings(field) {
+		surname, given := splitName(reading)
+		d.OtherNames = append(d.OtherNames, [2]string{surname, given})
+	}
+}
+
+// splitName gives the two identifiers of a name field that is not all fillers.
+func splitName(field string) (surname, given string) {
+	blocks := nameBlocks(strings.Trim(field, "<"))
+	return words(blocks[0]), words(strings.Join(blocks[1:], "<"))
 }
 
 // nameBlocks parts the identifiers of a name field that is not all fillers.

@@ -36,15 +36,11 @@ const (
 //
 // year and error are as in ParseAt.
 func Propose(lines []string, year int) ([]Proposal, error) {
-	clean, err := normalise(lines)
+	clean, format, err := restore(lines)
 	if err != nil {
 		return nil, err
 	}
-	format, err := detect(clean)
-	if err != nil {
-		return nil, err
-	}
-	s := &search{year: year, original: clean, layout: layouts[format], seen: map[string]bool{}}
+	s := &search{year: year, original: clean, layout: layoutOf(format), seen: map[string]bool{}}
 	s.from(s.byKind(), 0)
 	slices.SortStableFunc(s.found, func(a, b Proposal) int { return cmp.Compare(len(a.Repairs), len(b.Repairs)) })
 	s.found = s.found[:min(len(s.found), MaxProposals)]
@@ -139,7 +135,10 @@ var (
 // digits into letters where only letters and fillers can.
 func (s *search) byKind() []string {
 	l := s.layout
-	digits := []span{l.birth, l.birth.digit(), l.expiry, l.expiry.digit(), l.number.digit()}
+	digits := []span{l.birth, l.birth.digit(), l.number.digit()}
+	if l.expiry.to > 0 {
+		digits = append(digits, l.expiry, l.expiry.digit())
+	}
 	if l.personal.to > 0 {
 		digits = append(digits, l.personal.digit())
 	}
@@ -160,70 +159,8 @@ func (s *search) byKind() []string {
 	}
 	turn(digits, digitFor)
 	turn([]span{l.issuer, l.nationality}, letterFor)
-	out[l.name.line] = out[l.name.line][:l.name.from] + likelyName(l.name.of(out)) + out[l.name.line][l.name.to:]
-	return out
-}
-
-// likelyName turns the digits of a name field into letters and drops misread
-// fillers.
-func likelyName(field string) string {
-	return blank(strings.Map(func(r rune) rune {
-		if to, ok := letterFor[byte(r)]; ok {
-			return rune(to)
-		}
-		return r
-	}, field))
-}
-
-// blank turns letters that stand for misread fillers back: single ones that
-// readers take a filler for, after the name proper, with a filler on both sides.
-func blank(field string) string {
-	b := []byte(field)
-	end := strings.Index(field, "<<")
-	if end < 0 {
-		return field
-	}
-	second := strings.Index(field[end+2:], "<<")
-	if second < 0 {
-		return field
-	}
-	for pos := end + 2 + second; pos < len(b); pos++ {
-		if strings.IndexByte(confusions['<'], b[pos]) >= 0 && b[pos-1] == '<' && (pos+1 == len(b) || b[pos+1] == '<') {
-			b[pos] = '<'
-		}
-	}
-	return string(b)
-}
-
-const (
-	// MaxNames is the most names that Document.Names gives: a probe takes ten, five of
-	// them from its request.
-	MaxNames = 5
-	// longWord is the length from which a word may be two with a filler between them
-	// that was read as a letter; longer words are rare in the region's names.
-	longWord = 11
-	// maxParted bounds the readings that parted gives.
-	maxParted = MaxNames - 3
-)
-
-// parted gives readings of a name in which the longest word, if it is a very long
-// one, is two words and a misread filler between them.
-func parted(surname, given string) (out [][2]string) {
-	both := [2]string{surname, given}
-	longest, in := "", 0
-	for i, part := range both {
-		for _, w := range strings.Fields(part) {
-			if len(w) >= longWord && len(w) > len(longest) {
-				longest, in = w, i
-			}
-		}
-	}
-	for i := 2; i+2 < len(longest) && len(out) < maxParted; i++ {
-		if strings.IndexByte(confusions['<'], longest[i]) >= 0 {
-			reading := both
-			reading[in] = strings.Replace(both[in], longest, longest[:i]+" "+longest[i+1:], 1)
-			out = append(out, reading)
-		}
+	for _, name := range []span{l.name, l.given} {
+		out[name.line] = out[name.line][:name.from] + likelyName(name.of(out)) + out[name.line][name.to:]
 	}
 	return out
 }
@@ -253,7 +190,7 @@ func (l *layout) field(line, pos int) string {
 		{FieldNumber, []span{l.number, l.number.digit()}},
 		{FieldBirth, []span{l.birth, l.birth.digit()}},
 		{FieldExpiry, []span{l.expiry, l.expiry.digit()}},
-		{FieldName, []span{l.name}},
+		{FieldName, []span{l.name, l.given}},
 		{FieldSex, []span{l.sex}},
 		{FieldIssuer, []span{l.issuer}},
 		{FieldNationality, []span{l.nationality}},

@@ -259,7 +259,7 @@ func FuzzPropose(f *testing.F) {
 		if err != nil {
 			return
 		}
-		clean, err := normalise(lines)
+		clean, _, err := restore(lines)
 		if err != nil || len(list) > MaxProposals {
 			t.Fatalf("%d proposals, %v", len(list), err)
 		}

@@ -14,6 +14,7 @@ if (missing.length) {
   const all = new Promise((ok) => (known = ok))
   before(() => all)
   await import('./officer.js')
+  await import('./zone.js')
   await import('./tablet.js')
   await import('./second.js')
   await import('./office.js')

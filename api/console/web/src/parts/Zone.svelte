@@ -13,6 +13,9 @@
   const whole = (n: number) => [72, 88, 90].includes(n)
   const lines = $derived(zoneLines(traveller.zone))
   const length = $derived(lines.join('').length)
+  /** Readers also drop the fillers at the end of a line, so the data line alone may tell that a zone is complete. */
+  const complete = $derived(whole(length) || (lines.length === 2 && lines[1]!.length === 44))
+  const expired = $derived(reading?.result.advice?.find((a) => a.code === 'document_expired'))
   const wrong = $derived(reading?.result.checks.some((c) => c.status === 'wrong') ?? false)
 
   // It is read as soon as it is whole.
@@ -23,7 +26,7 @@
     reading = refused = null
     read = '' // an answer that still comes is to other lines
     traveller.anyway = false
-    if (whole(length)) soon = setTimeout(() => look(text), 150)
+    if (complete) soon = setTimeout(() => look(text), 150)
   })
 
   async function look(text: string) {
@@ -40,7 +43,7 @@
   }
   // A reader ends with Enter, at once; a person who presses it at a whole zone searches.
   function enter(e: KeyboardEvent & { currentTarget: HTMLTextAreaElement }) {
-    if (e.key !== 'Enter' || !whole(length)) return
+    if (e.key !== 'Enter' || !complete) return
     e.preventDefault()
     if (e.timeStamp - typed > 500) e.currentTarget.form?.requestSubmit()
   }
@@ -53,7 +56,7 @@
 
 <div class="field">
   <label for="zone">{t('zone.title')}</label>
-  <textarea id="zone" class="zone" rows="2" bind:value={traveller.zone} onkeydown={enter} oninput={(e) => (typed = e.timeStamp)} onblur={() => look(lines.join('\n'))} maxlength="150" wrap="off"
+  <textarea id="zone" class="zone" rows="2" bind:value={traveller.zone} onkeydown={enter} oninput={(e) => (typed = e.timeStamp)} onblur={() => look(lines.join('\n'))} maxlength="200" wrap="off"
     autocapitalize="characters" autocomplete="off" spellcheck="false" aria-describedby="zone-more"></textarea>
   <p class="hint" id="zone-more">{lines.length ? t('zone.count', { counts: lines.map((l) => l.length).join(' + ') }) : t('zone.hint')}</p>
 </div>
@@ -69,12 +72,13 @@
       {#if r.nationality}<div><dt>{t('zone.nationality')}</dt><dd>{country(r.nationality)}</dd></div>{/if}
       {#if r.expiry}<div><dt>{t('zone.expiry')}</dt><dd>{date(r.expiry)}</dd></div>{/if}
     </dl>
+    {#if expired}<p class="problem"><strong><span aria-hidden="true">▲</span> {advice(expired.advice)}</strong></p>{/if}
     {#if reading.consistent}
-      <p class="fine"><span aria-hidden="true">✓</span> {t('zone.good')}</p>
+      {#if !expired}<p class="fine"><span aria-hidden="true">✓</span> {t('zone.good')}</p>{/if}
     {:else}
       <div class="problem">
         <strong><span aria-hidden="true">▲</span> {t('zone.bad')}</strong>
-        <ul>{#each r.advice ?? [] as a (a.code)}<li>{advice(a.advice)}</li>{/each}</ul>
+        <ul>{#each r.advice?.filter((a) => a !== expired) ?? [] as a (a.code)}<li>{advice(a.advice)}</li>{/each}</ul>
       </div>
     {/if}
     {#if reading.proposals.length}
