@@ -21,54 +21,67 @@ type Number struct {
 // Read finds the document number in a text with French, English or Portuguese labels and
 // remarks. Where it finds none, the whole text counts as the number.
 func Read(text string) Number {
-	n, _ := Cut(text)
-	return n
-}
-
-// Cut is Read, and also returns the remarks that follow the number, without their dates.
-func Cut(text string) (n Number, remarks string) {
 	written := Normalise(text)
-	n = Number{Written: written, Bare: written, Serial: written}
 	if written == text {
-		n.Bare = trimJoinedLabel(written)
-		n.Serial = n.Bare
-		return n, ""
+		bare := trimJoinedLabel(written)
+		return Number{Written: written, Bare: bare, Serial: bare}
 	}
 	words := splitWords(text)
-	first := slices.IndexFunc(words, word.hasDigit)
-	if first < 0 || words[first].beginsDate() && first > 0 {
-		return n, ""
+	start, end, ok := findNumber(words)
+	if !ok {
+		return Number{Written: written, Bare: written, Serial: written}
 	}
-	start := countLabels(words[:first], true)
-	end := first + 1
+	words = words[start:end]
+	bare := trimJoinedLabel(joinWords(words))
+	label := countShortLabel(words[:slices.IndexFunc(words, word.hasDigit)])
+	if label == 0 {
+		return Number{Written: written, Bare: bare, Serial: bare}
+	}
+	serial := joinWords(words[label:])
+	if !words[label].mayFollowSeries() || len(serial) > maxZoneNumber {
+		bare = serial
+	}
+	return Number{Written: written, Bare: bare, Serial: serial}
+}
+
+// Cut returns the part of a text that Read takes the number from, and the remarks after it
+// without their dates.
+func Cut(text string) (number, remarks string) {
+	words := splitWords(text)
+	start, end, ok := findNumber(words)
+	switch {
+	case !ok:
+		return text, ""
+	case end == len(words):
+		return words[start].rest, ""
+	}
+	return strings.TrimSuffix(words[start].rest, words[end].before+words[end].rest), date.ReplaceAllString(words[end].rest, " ")
+}
+
+// Shorten returns a text of at most limit characters as it is, and of a longer one the part
+// that holds the number.
+func Shorten(text string, limit int) string {
+	if utf8.RuneCountInString(text) > limit {
+		text, _ = Cut(text)
+	}
+	return text
+}
+
+// findNumber says which words lie between the labels and the remarks. It returns false when no
+// word has a digit, or when the first digits after a label are a date's.
+func findNumber(words []word) (start, end int, ok bool) {
+	first := slices.IndexFunc(words, word.hasDigit)
+	if first < 0 || first > 0 && words[first].beginsDate() {
+		return 0, 0, false
+	}
+	start, end = countLabels(words[:first], true), first+1
 	for end < len(words) && !beginsRemark(words[end:], joinWords(words[start:end])) {
 		end++
 	}
 	if len(joinWords(words[start:end])) < minBesideUnknown {
 		start = countLabels(words[:first], false)
 	}
-	if end < len(words) {
-		remarks = date.ReplaceAllString(words[end].rest, " ")
-	}
-	n.Bare = trimJoinedLabel(joinWords(words[start:end]))
-	n.Serial = n.Bare
-	if label := countShortLabel(words[start : first+1]); label > 0 {
-		number := words[start+label : end]
-		n.Serial = joinWords(number)
-		if !number[0].mayFollowSeries() || len(n.Serial) > maxZoneNumber {
-			n.Bare = n.Serial
-		}
-	}
-	return n, remarks
-}
-
-// Shorten returns a text of at most limit characters as it is, and the bare number of a
-// longer one.
-func Shorten(text string, limit int) string {
-	if bare := Read(text).Bare; utf8.RuneCountInString(text) > limit && bare != "" {
-		return bare
-	}
-	return text
+	return start, end, true
 }
 
 const (
@@ -98,10 +111,9 @@ func countLabels(words []word, unknown bool) int {
 	return 0
 }
 
-// countShortLabel says how many words at the beginning are labels that could also be the
-// letters of a series. The last word holds the number's first digit.
-func countShortLabel(words []word) int {
-	letters := words[:len(words)-1]
+// countShortLabel says how many of the words before a number's first digit are labels that
+// could also be the letters of a series.
+func countShortLabel(letters []word) int {
 	if len(letters) > 1 && shortLabels[joinWords(letters)] { // initials, as in B.I.
 		return len(letters)
 	}

@@ -15,21 +15,25 @@ var (
 	exponent = regexp.MustCompile(`^[0-9]([.,][0-9]+[eE][+]?|[eE][+])[0-9]+$`)
 	decimals = regexp.MustCompile(`^[0-9]+[.,]0+$`)
 	digits   = regexp.MustCompile(`^[0-9]+$`)
-	// between is what people write between two document numbers, beside is what they write
-	// beside one: words, such as "passeport n° … (périmé)".
+	// between is what people write between two document numbers.
 	between = regexp.MustCompile(`(?i)[/;,|&+\n]|\s([-–]|et|ou|à|au|and|or|to|e|até)\s`)
-	beside  = regexp.MustCompile(`[:°º№]|\(\pL{2}|(^|[^\pL\pN])(\p{Ll}{3,}|\pL{5,})([^\pL\pN]|$)`)
+	// digitGroups finds a number among remarks.
+	digitGroups = regexp.MustCompile(`\pL?[0-9][0-9 .-]*`)
+	// beside finds words in a number.
+	beside = regexp.MustCompile(`[:°º№]|\(\pL{2}|(^|[^\pL\pN])(\p{Ll}{3,}|\pL{5,})([^\pL\pN]|$)`)
 )
 
 // spoilt says why a cell is not the document number that was meant, "" for nothing: the
-// number that it would make is on no document, and nobody would be found by it.
-func spoilt(number string) string {
+// number that it would make is on no document, and nobody would be found by it. Labels and
+// remarks that a search sets aside spoil nothing.
+func spoilt(cell string) string {
+	number, remarks := docnum.Cut(cell)
 	switch {
 	case exponent.MatchString(number):
 		return "a spreadsheet has rounded this number: format the column as text"
 	case decimals.MatchString(number):
 		return "a spreadsheet has given this number decimals, and taken away any 0 at its beginning: format the column as text"
-	case numbersIn(between.Split(number, -1)) > 1:
+	case numbersIn(between.Split(number, -1))+numbersIn(digitGroups.FindAllString(remarks, -1)) > 1:
 		return "two document numbers stand in one cell: put them apart, in a mapping by split; a single number is written without / or ,"
 	case beside.MatchString(number) && numbersIn([]string{number}) > 0:
 		return "there are words beside the document number: leave the number alone"
