@@ -12,7 +12,7 @@ async function load(file) {
   return import(`data:text/javascript;base64,${Buffer.from(js).toString('base64')}`)
 }
 const { alike, read } = await load('sheet.ts')
-const { guessed, misread, names, passports } = await load('columns.ts')
+const { combinations, guessed, misread, names, passports } = await load('columns.ts')
 
 const targets = [{ key: 'surname', heads: ['nom'] }, { key: 'birth', heads: ['naissance'], holds: 'date' }, { key: 'passport', heads: ['passeport'], holds: 'number' }]
 const list = 'Nom;Naissance;Passeport;Motif\nKANTÉ;17/05/1984;01234567;x\nSOW;03/04/1990;00987654;"à Labé\nde nuit"\nBA;1990;A12;x\n'
@@ -72,4 +72,8 @@ test('two passports in a cell don’t become one', () => {
   for (const [cell, want] of [
     ['A0123456 / A0234567', ['A0123456', 'A0234567']], ['A0123456\nA0234567', ['A0123456', 'A0234567']], ['004512/2019/DPAF', ['004512/2019/DPAF']], ['A0123456', ['A0123456']], ['', []],
   ]) assert.deepEqual(passports(cell), want)
+})
+
+test('a cell can mean any choice of warnings', () => {
+  assert.deepEqual(combinations(['a', 'v', 'e']).map((some) => some.join('')).sort(), ['a', 'ae', 'av', 'ave', 'e', 'v', 've'])
 })

@@ -2,7 +2,7 @@
   import { country } from '../../words.svelte'
   import Input from '../parts/Input.svelte'
   import { t } from '../words'
-  import type { Draft } from './draft.svelte'
+  import { type Draft, safetyWarnings } from './draft.svelte'
 
   let { draft }: { draft: Draft } = $props()
   const categories = (['smuggler', 'trafficker', 'document_fraud', 'facilitator'] as const).map((c) => [c, t(`category.${c}`)] as const)
@@ -12,6 +12,15 @@
 
 <Input label={t('entry.category')} at="/category" bind:value={draft.category} options={categories} />
 <Input label={t('entry.action')} at="/action" bind:value={draft.action} options={[['', t('choose')], ...actions]} />
+<fieldset>
+  <legend>{t('entry.warnings')}</legend>
+  <div class="grid">
+    {#each safetyWarnings as warning (warning)}
+      <label class="check"><input type="checkbox" value={warning} bind:group={draft.warnings} /> {t(`entry.warning.${warning}`)}</label>
+    {/each}
+  </div>
+</fieldset>
+<Input label={t('entry.contact')} at="/contact" bind:value={draft.contact} maxlength={200} hint={t('edit.contact.hint')} />
 <Input label={t('entry.offence')} at="/offence" bind:value={draft.offence} maxlength={4000} />
 <Input label={t('entry.basis')} at="/legal_basis" bind:value={draft.basis} maxlength={4000} hint={t('edit.basis.hint')} />
 <Input label={t('entry.reference')} at="/case_reference" bind:value={draft.reference} maxlength={200} />

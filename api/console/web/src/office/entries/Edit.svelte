@@ -76,7 +76,8 @@
         ? (await answer(api.POST('/v1/provisional', { params: { header: { 'Idempotency-Key': key } }, body: { ...input, faces: await enrolled(draft.portraits) }, signal }))).entry
         : answer(api.POST('/v1/entries', { params: { header: { 'Idempotency-Key': key } }, body: { ...input, status: 'draft', faces: await enrolled(draft.portraits) }, signal })))
     if (got) {
-      if ('warnings' in got && got.warnings?.length) warned = { [got.id]: got.warnings }
+      // A provisional entry comes back whole, and its warnings are those for the officer.
+      if (!('origin' in got) && got.warnings?.length) warned = { [got.id]: got.warnings }
       const shown = kept?.draft === draft
       drop(draft)
       if (!shown) return // another one is typed by now

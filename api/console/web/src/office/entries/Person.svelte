@@ -37,6 +37,12 @@
 <button type="button" class="quiet" onclick={draft.addBirth}>+ {t('edit.birth.add')}</button>
 
 <div class="grid">
+  <Input label={t('entry.father')} at="/parents/father" bind:value={draft.father} maxlength={200} spellcheck="false"
+    hint={t('edit.parents.hint')} />
+  <Input label={t('entry.mother')} at="/parents/mother" bind:value={draft.mother} maxlength={200} spellcheck="false" />
+</div>
+
+<div class="grid">
   <Input label={t('entry.sex')} at="/sex" bind:value={draft.sex} options={[['', t('unknown')], ...(['M', 'F', 'X'] as const).map((s) => [s, t(`sex.${s}`)] as const)]} />
   <Input label={t('entry.nationalities')} at="/nationalities" bind:value={draft.nationalities} hint={read || t('countries.hint')} maxlength={200} />
 </div>

@@ -29,6 +29,8 @@ export const ahead = (years: number) => {
   return day.toISOString().slice(0, 10)
 }
 
+export const safetyWarnings = ['armed', 'violent', 'escape_risk'] as const
+
 /** A reference photo that was chosen, and what the node says of it. */
 export type Portrait = { photo: Photo; face: Schemas['Box'] | null; verdict: Schemas['PhotoVerdict'] | null; problem: unknown }
 
@@ -43,12 +45,16 @@ export class Draft {
   revision = $state(0)
   names = $state([name()])
   births = $state([birth()])
+  father = $state('')
+  mother = $state('')
   sex = $state('')
   nationalities = $state('')
   documents = $state([paper()])
   portraits = $state.raw<Portrait[]>([])
   category = $state('smuggler')
   action = $state('')
+  warnings = $state<Schemas['SafetyWarning'][]>([])
+  contact = $state('')
   offence = $state('')
   basis = $state('')
   reference = $state('')
@@ -77,11 +83,15 @@ export class Draft {
     this.revision = e.revision
     this.names = e.names?.length ? e.names.map(name) : [name()]
     this.births = e.births?.length ? e.births.map(birth) : [birth()]
+    this.father = e.parents?.father ?? ''
+    this.mother = e.parents?.mother ?? ''
     this.sex = e.sex ?? ''
     this.nationalities = (e.nationalities ?? []).join(', ')
     this.documents = e.documents?.length ? e.documents.map(paper) : [paper()]
     this.category = e.category
     this.action = e.action
+    this.warnings = [...(e.warnings ?? [])]
+    this.contact = e.contact ?? ''
     this.offence = e.offence
     this.basis = e.legal_basis
     this.reference = e.case_reference
@@ -119,6 +129,9 @@ export class Draft {
       facts: this.facts, assessments: this.assessments, legal_basis: this.basis, offence: this.offence, case_reference: this.reference,
       issued: instant(this.issued, this.from?.issued), review_by: instant(this.review, this.from?.review_by), expires_at: through(this.expires, this.from?.expires_at),
       releasable_to: codes(this.releasable), caveats: lines(this.caveats), specimen: this.specimen,
+      ...(has(this, 'father', 'mother') && { parents: set({ father: this.father.trim(), mother: this.mother.trim() }) }),
+      ...(this.warnings.length && { warnings: [...this.warnings] }),
+      ...(this.contact.trim() && { contact: this.contact.trim() }),
       ...(this.sex && { sex: this.sex as Schemas['Sex'] }),
       ...(this.distinct.length && { distinct_from: $state.snapshot(this.distinct) }),
       ...(this.reason.trim() && { reason: this.reason.trim() }), ...(this.assessment.trim() && { extension_assessment: this.assessment.trim() }),

@@ -59,6 +59,10 @@ export function said(targets: Target[], mapping: Mapping, row: string[]): Record
 /** What a cell lists. */
 export const several = (cell: string) => cell.split(/[;,/|\n]/).map((s) => s.trim()).filter(Boolean)
 
+/** Every choice of one or more of some values, in their order. */
+export const combinations = <T>(values: readonly T[]): T[][] =>
+  values.reduce<T[][]>((found, value) => [...found, [value], ...found.map((some) => [...some, value])], [])
+
 /** The passports of a cell: two numbers made into one would be on no passport. A / may also stand within a number. */
 export function passports(cell: string): string[] {
   const parts = several(cell)

@@ -1,14 +1,21 @@
 import { answer, api, type Schemas } from '../../api'
 import { base64, shrink } from '../../photo'
 import { t as common } from '../../words.svelte'
-import { ahead, instant, partial, through } from '../entries/draft.svelte'
-import { passports, several, type Target } from './columns'
+import { ahead, instant, partial, safetyWarnings, through } from '../entries/draft.svelte'
+import { t } from '../words'
+import { combinations, passports, several, type Target } from './columns'
 import type { Kind } from './kinds'
 import type { Line, Post } from './run.svelte'
 import { fileOf } from './sheet'
 
 type Input = Schemas['EntryInput']
 const choices = <K extends string>(codes: readonly K[], words: (code: K) => string) => codes.map((code) => [code, words(code)] as const)
+
+/** What a cell of safety warnings can mean: none, one or several of them. */
+const warningChoices = () => [
+  ['none', t('entry.warning.none')] as const,
+  ...combinations(safetyWarnings).map((some) => [some.join(', '), some.map((w) => t(`entry.warning.${w}`)).join(', ')] as const),
+]
 
 /** What a line of a list of persons can say. */
 const targets = (): Target[] => [
@@ -18,6 +25,8 @@ const targets = (): Target[] => [
   { key: 'alias', heads: ['alias', 'surnom', 'dit'] },
   { key: 'birth', heads: ['naissance', 'date de naissance', 'date of birth', 'nascimento'], holds: 'date' },
   { key: 'place', heads: ['lieu', 'lieu de naissance', 'place of birth', 'local'] },
+  { key: 'father', heads: ['pere', 'nom du pere', 'prenom du pere', 'fils de', "father's name", 'pai', 'nome do pai'] },
+  { key: 'mother', heads: ['mere', 'nom de la mere', "mother's name", 'mae', 'nome da mae'] },
   { key: 'sex', heads: ['sexe', 'sexo'], options: [['M', 'H'], ['F', 'F'], ['X', 'X']] },
   { key: 'nationalities', heads: ['nationalite', 'nationality', 'nacionalidade'] },
   { key: 'passport', heads: ['passeport', 'numero', 'passaporte', 'document'], holds: 'number' },
@@ -25,6 +34,9 @@ const targets = (): Target[] => [
   { key: 'photo', heads: ['photos', 'fichier', 'foto'] },
   { key: 'category', heads: ['categorie', 'categoria'], needed: true, usual: 'smuggler', options: choices(['smuggler', 'trafficker', 'document_fraud', 'facilitator'] as const, (c) => common(`category.${c}`)) },
   { key: 'action', heads: ['mesure', 'consigne', 'medida'], needed: true, options: choices(['locate', 'discreet_check', 'inquiry_check', 'specific_check', 'refuse', 'seize_document', 'arrest'] as const, (a) => common(`action.${a}`)) },
+  { key: 'warnings', heads: ['danger', 'dangers', 'safety warnings', 'perigo', 'perigos'], options: warningChoices() },
+  // A column headed "contact" is not taken unasked: it often holds the wanted person's own number.
+  { key: 'whom_to_call', heads: ['qui appeler', 'service a appeler', 'a quem ligar'] },
   { key: 'offence', heads: ['motif', 'infraction', 'infracao'], needed: true },
   { key: 'legal_basis', heads: ['base legale', 'mandat', 'base legal'], needed: true },
   { key: 'case_reference', heads: ['dossier', 'reference', 'processo'], needed: true },
@@ -45,6 +57,9 @@ function entryOf(s: Record<string, string>): { body: Input; photos: string[] } {
     issued: at(s.issued!), review_by: at(s.review_by!), expires_at: at(s.expires_at!, through),
     names: [...(full ? [{ kind: 'primary', full, ...(has.surname && { surname: has.surname }), ...(has.given && { given: has.given }) }] : []), ...several(has.alias).map((full) => ({ kind: 'alias', full }))],
     ...(has.birth && { births: [{ date: partial(has.birth), ...(has.place && { place: has.place }) }] }),
+    ...((s.father || s.mother) && { parents: { ...(s.father && { father: s.father }), ...(s.mother && { mother: s.mother }) } }),
+    ...(s.warnings && s.warnings !== 'none' && { warnings: several(s.warnings) }),
+    ...(s.whom_to_call && { contact: s.whom_to_call }),
     ...(has.sex && { sex: has.sex }),
     nationalities: several(has.nationalities).map((c) => c.toUpperCase()),
     documents: passports(has.passport).map((number) => ({ type: 'passport', number, ...(has.issuer && { issuer: has.issuer.toUpperCase() }) })),
