@@ -38,10 +38,13 @@ const entryExample = `{
   "action": "locate",
   "names": [{"kind": "primary", "full": "Mamadou DIALLO", "surname": "DIALLO", "given": "Mamadou"}],
   "births": [{"date": "1984-05-17", "place": "Labé"}],
+  "parents": {"father": "Alpha DIALLO", "mother": "Kadiatou BARRY"},
   "sex": "M",
   "nationalities": ["GIN"],
   "documents": [{"type": "passport", "number": "O00012345", "issuer": "GIN", "status": "valid"}],
   "facts": "Convicted in 2024.",
+  "warnings": ["escape_risk"],
+  "contact": "Duty officer, +221 33 000 00 00",
   "legal_basis": "arrest warrant 12/2026",
   "offence": "smuggling of migrants",
   "case_reference": "DKR-2026-0012",
@@ -105,7 +108,10 @@ func (p *program) entryAddCmd() *cobra.Command {
 		Use: "add FILE", Short: "Create an entry from JSON, with photos if there are any",
 		Long: `Creates an entry. With "status": "draft" in the file it does not match yet, and what it
 would do to the list is shown as by 'vigie entry impact' (not with --json), which is
-audited like a search; activate it with 'vigie entry edit'.`,
+audited like a search; activate it with 'vigie entry edit'.
+
+"parents" tell namesakes apart. "warnings" (armed, violent, escape_risk) and "contact",
+whom to call, are shown to the officer with a lead.`,
 		Example: "  vigie entry example > e.json   # then edit it\n  vigie entry add e.json --photo front.jpg\n  vigie entry add - < e.json",
 		Args:    usage(cobra.ExactArgs(1), "a JSON file, or -"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -199,11 +205,23 @@ func writeEntry(w io.Writer, e *client.Entry) {
 		row(w, "shown here", joined(e.Limited.Groups)+". "+e.Limited.Notice.En)
 	}
 	row(w, "wanted as", fmt.Sprintf("%s; on sight: %s", e.Category, e.Action))
+	if len(e.Warnings) > 0 {
+		row(w, "WARNING", joined(e.Warnings))
+	}
+	if e.Contact != "" {
+		row(w, "whom to call", e.Contact)
+	}
 	for _, n := range e.Names {
 		row(w, string(n.Kind)+" name", n.Full)
 	}
 	for _, b := range e.Births {
 		row(w, "born", strings.TrimSpace(b.Date+" "+b.To+" "+b.Place))
+	}
+	if e.Parents.Father != "" {
+		row(w, "father", e.Parents.Father)
+	}
+	if e.Parents.Mother != "" {
+		row(w, "mother", e.Parents.Mother)
 	}
 	row(w, "sex, nationality", dash(string(e.Sex))+" "+strings.Join(e.Nationalities, " "))
 	for _, d := range e.Documents {

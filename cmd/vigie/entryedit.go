@@ -23,7 +23,10 @@ func (p *program) entryEditCmd() *cobra.Command {
 		Use: "edit ID", Short: "Change an entry: --set, --file, or in your editor",
 		Long: `Sends a JSON merge patch (RFC 7396): null clears a field, a list is replaced as a
 whole. Without --set and --file the entry opens in $VISUAL or $EDITOR. The change is
-refused when somebody else changed the entry meanwhile.`,
+refused when somebody else changed the entry meanwhile.
+
+One parent is changed by --set 'parents={"mother":"Awa SY"}', which keeps the other;
+the warnings by --set 'warnings=["armed","escape_risk"]'.`,
 		Example: "  vigie entry edit SEN-0192… --set status=suspended\n  vigie entry edit SEN-0192… --set 'births=[{\"date\":\"1984-05\"}]'\n  vigie entry edit SEN-0192… --file patch.json",
 		Args:    usage(cobra.ExactArgs(1), "the id of an entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -152,11 +155,12 @@ func editable(e *client.Entry) ([]byte, error) {
 		Nationalities: e.Nationalities, Documents: e.Documents, Facts: e.Facts, Assessments: e.Assessments, LegalBasis: e.LegalBasis,
 		Offence: e.Offence, CaseReference: e.CaseReference, Issued: e.Issued, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt,
 		ReleasableTo: e.ReleasableTo, Caveats: e.Caveats, Specimen: e.Specimen, DistinctFrom: e.DistinctFrom,
+		Parents: e.Parents, Warnings: e.Warnings, Contact: e.Contact,
 	}, "", "  ")
 }
 
 // mergePatch gives the RFC 7396 patch that turns one object into another,
-// comparing top-level fields.
+// comparing top-level fields and those of an object within.
 func mergePatch(before, after []byte) ([]byte, error) {
 	var a, b map[string]json.RawMessage
 	if err := json.Unmarshal(before, &a); err != nil {
@@ -167,8 +171,16 @@ func mergePatch(before, after []byte) ([]byte, error) {
 	}
 	patch := map[string]json.RawMessage{}
 	for k, v := range b {
-		if !sameJSON(a[k], v) {
-			patch[k] = v
+		if sameJSON(a[k], v) {
+			continue
+		}
+		patch[k] = v
+		if bytes.HasPrefix(a[k], []byte("{")) && bytes.HasPrefix(v, []byte("{")) {
+			// The node merges objects, so a field that was deleted from one must be named.
+			inner, err := mergePatch(a[k], v)
+			if patch[k] = inner; err != nil {
+				delete(patch, k) // Only the order of its fields has changed.
+			}
 		}
 	}
 	for k := range a {

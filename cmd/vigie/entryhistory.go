@@ -93,6 +93,9 @@ func cell(v any) string {
 		}
 		var out []string
 		for _, k := range slices.Sorted(maps.Keys(v)) {
+			if k == "father" || k == "mother" {
+				out = append(out, k+":")
+			}
 			out = append(out, cell(v[k]))
 		}
 		return strings.Join(out, " ")

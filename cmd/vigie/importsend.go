@@ -298,6 +298,10 @@ func entryInput(e *watchlist.Entry) client.EntryInput {
 		Facts: e.Facts, Assessments: e.Assessments, LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
 		Issued: time.UnixMilli(e.Issued).UTC(), ReviewBy: time.UnixMilli(e.ReviewBy).UTC(), ExpiresAt: time.UnixMilli(e.ExpiresAt).UTC(),
 		Caveats: e.Caveats, Specimen: e.Specimen,
+		Parents: client.Parents{Father: e.Parents.Father, Mother: e.Parents.Mother}, Contact: e.Contact,
+	}
+	for _, w := range e.Warnings {
+		in.Warnings = append(in.Warnings, client.SafetyWarning(w))
 	}
 	for _, d := range e.Distinct {
 		in.DistinctFrom = append(in.DistinctFrom, client.Distinction{Entry: string(d.Entry), Reason: d.Reason})

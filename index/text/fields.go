@@ -6,6 +6,7 @@ import (
 	"unicode"
 
 	"vigie/watchlist"
+	"vigie/watchlist/docnum"
 	"vigie/watchlist/names"
 )
 
@@ -23,6 +24,9 @@ const (
 	fieldCategory    = "category"
 	fieldAuthority   = "authority"
 	fieldCaveat      = "caveat"
+	fieldParent      = "parent"
+	fieldWarning     = "warning"
+	fieldContact     = "contact"
 	fieldWithdrawn   = "withdrawn"
 	fieldID          = "id"
 	// Found only when the query names them: nearly every entry has their words.
@@ -42,6 +46,7 @@ var weights = map[string]int{
 	fieldName: 4, fieldCase: 4, fieldDocument: 4, fieldID: 4,
 	fieldOffence: 2, fieldBasis: 2, fieldNationality: 2, fieldBirth: 2, fieldCategory: 2, fieldAuthority: 2,
 	fieldFacts: 1, fieldAssessment: 1, fieldCaveat: 1, fieldWithdrawn: 1, fieldAction: 1, fieldStatus: 1,
+	fieldParent: 1, fieldWarning: 1, fieldContact: 1,
 }
 
 // Fields lists the fields that a query may name, sorted.
@@ -83,6 +88,9 @@ func contentsOf(e *watchlist.Entry) contents {
 	number(fieldCase, e.CaseReference)
 	for _, d := range e.Documents {
 		number(fieldDocument, d.Number)
+		if n := docnum.Read(d.Number); n.Bare != n.Written {
+			add(fieldDocument, n.Bare)
+		}
 		add(fieldDocument, string(d.Issuer))
 	}
 	for _, c := range e.Nationalities {
@@ -98,6 +106,11 @@ func contentsOf(e *watchlist.Entry) contents {
 	add(fieldCategory, string(e.Category))
 	add(fieldAuthority, e.Origin.Authority, string(e.Origin.Country))
 	add(fieldCaveat, e.Caveats...)
+	add(fieldParent, e.Parents.Father, e.Parents.Mother)
+	for _, w := range e.Warnings {
+		add(fieldWarning, string(w))
+	}
+	add(fieldContact, e.Contact)
 	add(fieldWithdrawn, e.WithdrawnReason)
 	add(fieldID, string(e.ID))
 	add(fieldAction, string(e.Action))

@@ -193,6 +193,7 @@ func (m *Mapping) sources() []*Source {
 	all := []*Source{
 		&m.Category, &m.Action, &m.Status, &m.Sex, &m.Nationalities, &m.Facts, &m.Assessments, &m.LegalBasis, &m.Offence,
 		&m.CaseReference, &m.Issued, &m.ReviewBy, &m.ExpiresAt, &m.ReleasableTo, &m.Caveats, &m.Specimen, &m.Assessment, &m.Photos,
+		&m.Parents.Father, &m.Parents.Mother, &m.Warnings, &m.Contact,
 	}
 	for i := range m.Names {
 		n := &m.Names[i]

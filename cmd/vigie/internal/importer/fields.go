@@ -3,6 +3,7 @@ package importer
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -136,6 +137,22 @@ func (r *reader) countries(s *Source) []watchlist.Country {
 	return out
 }
 
+// warnings gives each safety warning of a source once. A mapping's values may translate a cell
+// such as "néant" into "", which is none.
+func (r *reader) warnings(s *Source) []watchlist.SafetyWarning {
+	var out []watchlist.SafetyWarning
+	for _, v := range r.list(s) {
+		switch w := watchlist.SafetyWarning(strings.ToLower(v)); {
+		case w == "" || slices.Contains(out, w):
+		case w == watchlist.WarningArmed || w == watchlist.WarningViolent || w == watchlist.WarningEscapeRisk:
+			out = append(out, w)
+		default:
+			r.add(s.Column, "a warning is armed, violent or escape_risk: translate other words by the mapping's values, and part several by split")
+		}
+	}
+	return out
+}
+
 // record makes a record from one line of cells.
 func (m *Mapping) record(line int, columns map[string]int, cells []string) (*Record, error) {
 	r := &reader{line: line, columns: columns, cells: cells}
@@ -153,6 +170,8 @@ func (m *Mapping) record(line int, columns map[string]int, cells []string) (*Rec
 	e.ReviewBy = r.instant(&m.ReviewBy, e.Issued)
 	e.ReleasableTo = r.countries(&m.ReleasableTo)
 	e.Caveats = r.list(&m.Caveats)
+	e.Parents = watchlist.Parents{Father: r.one(&m.Parents.Father), Mother: r.one(&m.Parents.Mother)}
+	e.Warnings, e.Contact = r.warnings(&m.Warnings), r.one(&m.Contact)
 	e.Specimen = r.yes(&m.Specimen)
 	rec.Assessment = r.one(&m.Assessment)
 	m.identity(r, e)

@@ -40,6 +40,10 @@ type jsonEntry struct {
 	Specimen      bool                 `json:"specimen"`
 	Photos        []string             `json:"photos"`
 
+	Parents  watchlist.Parents         `json:"parents"`
+	Warnings []watchlist.SafetyWarning `json:"warnings"`
+	Contact  string                    `json:"contact"`
+
 	Distinct   []watchlist.Distinction `json:"distinct_from"`
 	Assessment string                  `json:"extension_assessment"`
 }
@@ -124,7 +128,7 @@ func jsonRecord(line int, b []byte) (*Record, error) {
 		Nationalities: in.Nationalities, Documents: in.Documents, Facts: in.Facts, Assessments: in.Assessments,
 		LegalBasis: in.LegalBasis, Offence: in.Offence, CaseReference: in.CaseReference, Issued: int64(in.Issued),
 		ReviewBy: int64(in.ReviewBy), ExpiresAt: int64(in.ExpiresAt), ReleasableTo: in.ReleasableTo, Caveats: in.Caveats,
-		Specimen: in.Specimen, Distinct: in.Distinct,
+		Specimen: in.Specimen, Distinct: in.Distinct, Parents: in.Parents, Warnings: in.Warnings, Contact: in.Contact,
 	}}
 	var found Problems
 	for i, name := range in.Photos {

@@ -29,6 +29,7 @@ type Mapping struct {
 	Status        Source        `yaml:"status"`
 	Names         []NameMap     `yaml:"names"`
 	Births        []BirthMap    `yaml:"births"`
+	Parents       ParentsMap    `yaml:"parents"`
 	Sex           Source        `yaml:"sex"`
 	Nationalities Source        `yaml:"nationalities"`
 	Documents     []DocumentMap `yaml:"documents"`
@@ -42,6 +43,8 @@ type Mapping struct {
 	ExpiresAt     Source        `yaml:"expires_at"`
 	ReleasableTo  Source        `yaml:"releasable_to"`
 	Caveats       Source        `yaml:"caveats"`
+	Warnings      Source        `yaml:"warnings"`
+	Contact       Source        `yaml:"contact"`
 	Specimen      Source        `yaml:"specimen"`
 	// Assessment is what a later end of an entry that is there already rests on.
 	Assessment Source `yaml:"extension_assessment"`
@@ -64,6 +67,12 @@ type BirthMap struct {
 	Date  Source `yaml:"date"`
 	To    Source `yaml:"to"`
 	Place Source `yaml:"place"`
+}
+
+// ParentsMap makes the names of the father and the mother.
+type ParentsMap struct {
+	Father Source `yaml:"father"`
+	Mother Source `yaml:"mother"`
 }
 
 // DocumentMap makes one document, or several alike when the number's column is split; left
@@ -243,5 +252,8 @@ nationalities: {column: NATIONALITE, split: ","}
 documents:
   - {type: {value: passport}, number: PASSEPORT, issuer: EMETTEUR}   # several in a cell: number: {column: PASSEPORT, split: "/"}
 photos: {column: PHOTO, split: ";"}
+# parents: {father: PERE, mother: MERE}   # they tell namesakes apart
+# warnings: {column: DANGER, split: ",", values: {armé: armed, violent: violent, évasion: escape_risk}}
+# contact: SERVICE_A_APPELER              # whom the officer calls about a lead
 # extension_assessment: MOTIF_PROLONGATION   # for entries that are to last longer than before
 `

@@ -107,10 +107,16 @@ func (r *Record) implausible() (out []Problem) {
 	for i, n := range e.Names {
 		switch at := fmt.Sprintf("/names/%d/full", i); {
 		case sheet.Misread(n.Full):
-			add(at, "its letters were changed by a wrong encoding, the mapping's or that of a program before: save the list as UTF-8 from its source")
+			add(at, wrongEncoding)
 		case strings.Contains(n.Full, "\n"):
 			add(at, "a name is one line: put others into names of their own, in a mapping by split")
 		}
+	}
+	if sheet.Misread(e.Parents.Father) {
+		add("/parents/father", wrongEncoding)
+	}
+	if sheet.Misread(e.Parents.Mother) {
+		add("/parents/mother", wrongEncoding)
 	}
 	for i, b := range e.Births {
 		switch {
@@ -142,6 +148,8 @@ func (r *Record) implausible() (out []Problem) {
 }
 
 const (
+	wrongEncoding = "its letters were changed by a wrong encoding, the mapping's or that of a program before: " +
+		"save the list as UTF-8 from its source"
 	noCountry = "neither ISO 3166-1 alpha-3 nor ICAO Doc 9303 has this code"
 	// spreadsheetZero is the last year in which spreadsheets have their day 0: 1899, 1900 or 1904.
 	spreadsheetZero = 1904
