@@ -108,6 +108,7 @@ func zoneOut(d *mrz.Document, under string, now time.Time) *gen.MrzResult {
 		Birth: gen.ProbeBirth{Date: d.Birth.From.String(), To: d.Birth.To.String()},
 		Sex:   gen.Sex(d.Sex), Expiry: d.Expiry.String(), Checks: checksOut(d.Checks, under),
 		Repairs: repairsOut(d.Repairs, under), Warnings: d.Warnings, Expired: d.Expiry.Passed(now),
+		OtherNumbers: d.OtherNumbers(),
 	}
 	codes := slices.Clone(d.Warnings)
 	for _, w := range d.Wrong() {

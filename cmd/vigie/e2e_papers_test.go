@@ -85,7 +85,7 @@ func testZonesAndNumbers(t *testing.T, v *cli, id string) {
 	v.has(match("", "document", "NIN 1 751 1979 04418", "--issuer", "SEN"), id, "document_same")
 
 	expired := strings.Join(passport("Wxyzt", "Qqqvj", "200101", "1751197904418"), "")
-	v.has(v.ok("mrz", "read", "--lang", "en", expired), "EXPIRED", "2020-01-01", "Expired document")
+	v.has(v.ok("mrz", "read", "--lang", "en", expired), "EXPIRED", "2020-01-01", "Expired document", "1751197904418")
 	v.has(match(strings.ToLower(strings.ReplaceAll(expired, "<", "«")), "mrz", "-"), id, "document_same", "document_expired")
 
 	valid := passport("Marena", "Ansou", "600101", "")

@@ -175,6 +175,9 @@ func writeReading(w io.Writer, r *client.MrzReading, lang string) {
 	}
 	row(w, "format", z.Format)
 	row(w, "document", dash(z.DocumentCode), z.Number, "issued by "+dash(z.IssuerPrinted))
+	if len(z.OtherNumbers) > 0 {
+		row(w, "other numbers", strings.Join(z.OtherNumbers, ", "))
+	}
 	row(w, "name", strings.TrimSpace(z.Surname+", "+z.Given)+cut)
 	if z.LikelySurname != "" || z.LikelyGiven != "" {
 		row(w, "likely name", z.LikelySurname+", "+z.LikelyGiven)
