@@ -58,7 +58,9 @@ type word struct {
 
 // splitWords cuts a text into words. The º of "nº" is a letter to Unicode, and a mark here.
 func splitWords(text string) []word {
-	inWord := func(r rune) bool { return r != 'º' && (unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.IsMark(r)) }
+	inWord := func(r rune) bool {
+		return r != 'º' && (unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.IsMark(r))
+	}
 	var words []word
 	for {
 		from := strings.IndexFunc(text, inWord)

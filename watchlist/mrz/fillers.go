@@ -26,6 +26,8 @@ const (
 var (
 	// joinedTail matches fillers that were read as letters at the end of a word.
 	joinedTail = regexp.MustCompile(`(?:[KLC]*KK|(?:[KLC]{3}|EEE|SSS|XXX|RRR)[` + fillerLetters + `]*)$`)
+	// shortTail matches fewer of them, which could as well end a name.
+	shortTail = regexp.MustCompile(`K[KLC]?$`)
 	// fillerRun matches more fillers, read right or as K, than lie between any two names.
 	fillerRun = regexp.MustCompile(`[<K]{6}`)
 	// oddK matches a K that the region's names do not have inside a word.
@@ -61,7 +63,7 @@ func blankTail(field string) string {
 			filler = false // A letter or two at the very end begin a name that was cut off.
 		}
 		if before == "" || !filler {
-			name = name[:at] + trimJoinedTail(word)
+			name = name[:at] + trimJoinedTail(word, strings.Trim(field[len(name):], "<") != "")
 			return name + strings.Repeat("<", len(field)-len(name))
 		}
 		name = before
@@ -101,21 +103,23 @@ func isFillerWord(word string, apart bool) bool {
 	return onlyFillerLetters && (!strings.Contains(word, "E") || strings.Contains(word, "EEE")) || strings.Trim(word, word[:1]) == ""
 }
 
-// trimJoinedTail cuts misread fillers off a word. Where a run of K follows one or two other
-// letters, these end the name, as in FALLKKKK; so does the first K after a C, as in MALICKKKK.
-func trimJoinedTail(word string) string {
+// trimJoinedTail cuts misread fillers off a word; where more of them follow the word, a single K
+// is taken for one too. One or two other letters before a run of K end the name, as in FALLKKKK,
+// and so does the first K after a C, as in MALICKKKK.
+func trimJoinedTail(word string, moreFollow bool) string {
 	tail := joinedTail.FindString(word)
+	if tail == "" && moreFollow {
+		tail = shortTail.FindString(word)
+	}
 	end := len(word) - len(tail)
 	if last := strings.TrimRight(tail, "K"); len(last) <= 2 && !strings.Contains(last, "K") {
 		end += len(last)
 	}
-	if strings.HasPrefix(word[max(0, end-1):], "CK") {
-		end++
-	} else if strings.HasPrefix(word[end:], "CK") {
-		end += 2
-	}
 	if end < 2 {
 		return word
+	}
+	if strings.HasPrefix(word[end-1:], "CK") {
+		end++
 	}
 	return word[:end]
 }
@@ -132,12 +136,12 @@ func otherReadings(field string) []string {
 	if len(readings) == 0 || !strings.Contains(name, "KK") {
 		readings = append(partedReadings(name, tailMisread), readings...)
 	}
-	// The name may end one letter later or earlier than it seems to.
-	switch {
-	case tailMisread && field[len(name)] != '<':
-		readings = append(readings, name+field[len(name):len(name)+1])
-	case tailMisread && strings.HasSuffix(name, "K") && !strings.HasSuffix(name, "CK"):
-		readings = append(readings, name[:len(name)-1])
+	// The first of the letters that were cut off may be the end of the name, as in MALIK or SECK.
+	switch cut := field[len(name):]; {
+	case strings.HasPrefix(cut, "CK"):
+		readings = append(readings, name+"CK")
+	case tailMisread && cut[0] != '<':
+		readings = append(readings, name+cut[:1])
 	}
 	return readings
 }
@@ -178,6 +182,9 @@ func partedReadings(name string, misread bool) []string {
 	everyK, from := []byte(name), 0
 	for word := range strings.SplitSeq(name, "<") {
 		for i := 2; i+2 < len(word); i++ {
+			if word[i:i+2] == "KH" && i < minPart+2 || word[i-1:i+1] == "CK" {
+				continue // The K of DIAKHATE or SECK belongs to the name.
+			}
 			reading := name[:from+i] + "<" + name[from+i+1:]
 			long, roomy := len(word) >= longWord, i >= minPart && len(word)-i > minPart
 			switch {

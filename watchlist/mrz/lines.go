@@ -186,7 +186,13 @@ func splitJoined(joined string, lines, width int) []string {
 	}
 	fillers := strings.Repeat("<", lost)
 	if lines == 2 {
-		return []string{joined[:width-lost] + fillers, joined[width-lost:]}
+		name, data := joined[:width-lost], joined[width-lost:]
+		// If the second line is the short one, it takes the first line's last character, and one
+		// time in ten its check digits hold all the same.
+		if lost > 0 && (data[0] == '<' || lost <= maxLostInside && !strings.HasSuffix(name, "<")) {
+			return nil
+		}
+		return []string{name + fillers, data}
 	}
 	return []string{joined[:width], joined[width : 2*width], joined[2*width:] + fillers}
 }

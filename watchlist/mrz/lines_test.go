@@ -64,7 +64,12 @@ func TestShortLinesAreNotMisread(t *testing.T) {
 		}
 	}
 	lostDigit := td3[1][:3] + td3[1][4:]
-	for _, lines := range [][]string{{td3[0], lostDigit}, {td3[0] + lostDigit}, {mrva[0], mrva[1][1:]}, {td3[1] + td3[0]}} {
+	// This number has lost a character, and its check digits hold with a filler or a K before it.
+	lostLetter := "P<SENSAGNA<<AWA<<<<<<<<<<<<<<<<<<<<<<<<<<<<<" + "A11957146SEN8205177F3108088<<<<<<<<<<<<<<00"
+	fullName := "P<SENCOULIBALY<OUEDRAOGO<<ABDOULAYE<MAMA<MAK" + lostLetter[44:]
+	for _, lines := range [][]string{
+		{td3[0], lostDigit}, {td3[0] + lostDigit}, {mrva[0], mrva[1][1:]}, {td3[1] + td3[0]}, {lostLetter}, {fullName},
+	} {
 		if d, err := ParseAt(lines, 2026); err == nil {
 			t.Errorf("%q reads as %+v", lines, d)
 		}
