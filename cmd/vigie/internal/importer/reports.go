@@ -71,6 +71,10 @@ func (r *Report) Check(now, keepUntil time.Time) []Problem {
 			out = append(out, Problem{Line: r.Line, Field: f.Pointer, Detail: f.Detail})
 		}
 	}
+	if d.Number != "" && !strings.ContainsAny(d.Number, "0123456789") {
+		const detail = "a word stands in place of the number: give the number, or leave the line out"
+		out = append(out, Problem{Line: r.Line, Field: "/number", Detail: detail})
+	}
 	if d.Issuer.Valid() && !country.Assigned(d.Issuer) {
 		out = append(out, Problem{Line: r.Line, Field: "/issuer", Detail: "neither ISO 3166-1 nor ICAO Doc 9303 has this code"})
 	}

@@ -139,3 +139,21 @@ func FuzzReports(f *testing.F) {
 		}
 	})
 }
+
+// TestReportNeedsANumber checks that "inconnu" is refused: whoever typed it as a traveller's
+// number would be told that the document is stolen.
+func TestReportNeedsANumber(t *testing.T) {
+	csv := "type;number;issuer;status;reported;reference\npassport;inconnu;SEN;stolen;2026;PV 1\npassport;PP A0471902;SEN;stolen;2026;PV 2\n"
+	var got []string
+	for r, err := range ReportsCSV([]byte(csv), "") {
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, p := range r.Check(now, now.AddDate(1, 0, 0)) {
+			got = append(got, p.Error())
+		}
+	}
+	if len(got) != 1 || !strings.HasPrefix(got[0], "line 2: /number: a word stands in place of the number") {
+		t.Errorf("problems %q", got)
+	}
+}
