@@ -5,8 +5,6 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
-
-	"golang.org/x/text/unicode/norm"
 )
 
 // The tables hold words in capitals without accents. They are only read.
@@ -20,14 +18,20 @@ var (
 	// shortLabels are labels that could also be the letters of a number's series.
 	shortLabels = setOf("N NO NR PP ID CI BI CC " + countryWords)
 	// remarkWords begin a remark after a number.
-	remarkWords = setOf(`DELIVRE DELIVREE DELIV EMIS EMISE ETABLI ETABLIE FAIT DATE EXP EXPIRE EXPIREE EXPIRATION VALABLE VALIDE PERIME PERIMEE
-		PERDU PERDUE VOLE VOLEE FAUX ANCIEN ISSUED ISS DATED EXPIRES EXPIRED EXPIRY VALID UNTIL LOST STOLEN FAKE OLD NEW
-		EMITIDO EMITIDA VALIDO VALIDA VALIDADE CADUCADO PERDIDO ROUBADO`)
+	remarkWords = setOf(`DELIVRE DELIVREE DELIV EMIS EMISE ETABLI ETABLIE FAIT DATE EXP EXPIRE EXPIREE EXPIRATION VALABLE VALIDE
+		PERIME PERIMEE PERDU PERDUE VOLE VOLEE FAUX ANCIEN ISSUED ISS DATED EXPIRES EXPIRED EXPIRY VALID UNTIL LOST STOLEN
+		FAKE OLD NEW EMITIDO EMITIDA VALIDO VALIDA VALIDADE CADUCADO PERDIDO ROUBADO`)
 	// connectives begin a remark when a date or another word follows them.
 	connectives = setOf("A AU D DE DU EN LE PAR AT BY FROM IN OF ON ATE DA DO EM POR")
 )
 
 const countryWords = "BEN BFA CIV CPV GIN GMB GNB LBR MLI MRT NER NGA SEN SLE TGO MALI TOGO"
+
+// unaccent takes the accents off the capitals of French and Portuguese.
+var unaccent = strings.NewReplacer(
+	"À", "A", "Á", "A", "Â", "A", "Ã", "A", "Ç", "C", "É", "E", "È", "E", "Ê", "E",
+	"Í", "I", "Î", "I", "Ï", "I", "Ó", "O", "Ô", "O", "Õ", "O", "Ú", "U", "Û", "U",
+)
 
 func setOf(words string) map[string]bool {
 	set := map[string]bool{}
@@ -71,7 +75,7 @@ func splitWords(text string) []word {
 		if to := strings.IndexFunc(w.rest, func(r rune) bool { return !inWord(r) }); to >= 0 {
 			w.text = w.rest[:to]
 		}
-		w.key = Normalise(norm.NFD.String(w.text))
+		w.key = Normalise(unaccent.Replace(strings.ToUpper(w.text)))
 		words, text = append(words, w), w.rest[len(w.text):]
 	}
 }

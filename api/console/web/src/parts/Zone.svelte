@@ -56,7 +56,8 @@
 
 <div class="field">
   <label for="zone">{t('zone.title')}</label>
-  <textarea id="zone" class="zone" rows="2" bind:value={traveller.zone} onkeydown={enter} oninput={(e) => (typed = e.timeStamp)} onblur={() => look(lines.join('\n'))} maxlength="200" wrap="off"
+  <textarea id="zone" class="zone" rows="2" bind:value={traveller.zone} onkeydown={enter} oninput={(e) => (typed = e.timeStamp)}
+    onblur={() => look(lines.join('\n'))} maxlength="200" wrap="off"
     autocapitalize="characters" autocomplete="off" spellcheck="false" aria-describedby="zone-more"></textarea>
   <p class="hint" id="zone-more">{lines.length ? t('zone.count', { counts: lines.map((l) => l.length).join(' + ') }) : t('zone.hint')}</p>
 </div>
