@@ -8,8 +8,8 @@ import (
 )
 
 // EachOutline is EachAhead for those who read nothing of an entry but its outline: id,
-// status, documents, the dates of review and end, extensions, and of its faces the photos'
-// hashes. All other fields are left empty.
+// status, names, births, nationalities, documents, the dates of review and end, extensions,
+// and of its faces the photos' hashes. All other fields are left empty.
 func (s *Store) EachOutline() iter.Seq2[*watchlist.Entry, error] { return s.ahead((*View).outlineOf) }
 
 func (v *View) outlineOf(key, sealed []byte) (*watchlist.Entry, error) {
@@ -18,12 +18,15 @@ func (v *View) outlineOf(key, sealed []byte) (*watchlist.Entry, error) {
 		return nil, err
 	}
 	var part struct { // the keys are those of watchlist.Entry
-		Status     watchlist.Status      `cbor:"5,keyasint"`
-		Documents  []watchlist.Document  `cbor:"11,keyasint,omitempty"`
-		ReviewBy   int64                 `cbor:"19,keyasint"`
-		ExpiresAt  int64                 `cbor:"20,keyasint"`
-		Extensions []watchlist.Extension `cbor:"27,keyasint,omitempty"`
-		Faces      []struct {
+		Status        watchlist.Status      `cbor:"5,keyasint"`
+		Names         []watchlist.Name      `cbor:"7,keyasint"`
+		Births        []watchlist.Birth     `cbor:"8,keyasint,omitempty"`
+		Nationalities []watchlist.Country   `cbor:"10,keyasint,omitempty"`
+		Documents     []watchlist.Document  `cbor:"11,keyasint,omitempty"`
+		ReviewBy      int64                 `cbor:"19,keyasint"`
+		ExpiresAt     int64                 `cbor:"20,keyasint"`
+		Extensions    []watchlist.Extension `cbor:"27,keyasint,omitempty"`
+		Faces         []struct {
 			Photo watchlist.BlobID `cbor:"5,keyasint,omitempty"`
 		} `cbor:"12,keyasint,omitempty"`
 	}
@@ -31,6 +34,7 @@ func (v *View) outlineOf(key, sealed []byte) (*watchlist.Entry, error) {
 		return nil, corrupt(bucketEntries, err)
 	}
 	e := &watchlist.Entry{ID: watchlist.EntryID(r.Key), Status: part.Status, Documents: part.Documents, ReviewBy: part.ReviewBy, ExpiresAt: part.ExpiresAt, Extensions: part.Extensions}
+	e.Names, e.Births, e.Nationalities = part.Names, part.Births, part.Nationalities
 	for _, f := range part.Faces {
 		e.Faces = append(e.Faces, watchlist.Face{Photo: f.Photo})
 	}

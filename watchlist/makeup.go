@@ -1,0 +1,64 @@
+package watchlist
+
+// ListMakeup describes the active entries as far as their false alerts depend on it. Equal
+// lists give equal make-ups, but for the order of Sample. It must not be modified.
+type ListMakeup struct {
+	// Entries is the number of active entries.
+	Entries int
+	// Sample holds all of them, or some thousands of a long list, chosen by their ids.
+	Sample []EntryProfile
+	// ShortNames counts the names of at most two words among those of Sample.
+	ShortNames Proportion
+	// SameNationality counts the pairs of entries that have one nationality among the pairs that
+	// share a word of their names. It says how much a nationality adds to a name.
+	SameNationality Proportion
+}
+
+// EntryProfile says how common an entry's biographic data are on the list.
+type EntryProfile struct {
+	// Names has the words of each distinct name that is no weak alias, the surname last.
+	Names [][]WordCount
+	// Birth is the precision of the entry's most precise date of birth, and SameYear the share of
+	// the dated entries that were born in that year.
+	Birth                   BirthPrecision
+	SameYear                Proportion
+	HasNationality, HasFace bool
+}
+
+// Proportion is a count among a total.
+type Proportion struct{ Count, Total int }
+
+// WordCount says how common a word of a name is.
+type WordCount struct {
+	// Regional is the share of the region's names that hold the word, by the table of spelling families.
+	Regional float64
+	// Listed is the share of the active entries that hold it in some spelling.
+	Listed Proportion
+}
+
+// BirthPrecision says how much a date of birth can tell people apart.
+type BirthPrecision uint8
+
+// The precisions, in rising order.
+const (
+	BirthUnknown BirthPrecision = iota
+	// BirthByYear is a year, a month, a range, or a day that registers write by default.
+	BirthByYear
+	BirthByDay
+)
+
+// Precision classifies a date of birth.
+func (b Birth) Precision() BirthPrecision {
+	switch {
+	case b.From.IsZero():
+		return BirthUnknown
+	case b.From.Day == 0 || !b.To.IsZero() || b.From.IsRegisterDefault():
+		return BirthByYear
+	}
+	return BirthByDay
+}
+
+// IsRegisterDefault reports whether d is a day that registers write when only the year is known.
+func (d PartialDate) IsRegisterDefault() bool {
+	return d.Month == 1 && d.Day == 1 || d.Month == 12 && d.Day == 31
+}
