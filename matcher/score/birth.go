@@ -70,7 +70,7 @@ var birthWords = map[string]struct {
 // their year: one of the lines of the calibration file. It is symmetric.
 func BirthOutcome(a, b watchlist.PartialDate) string {
 	precise := full(a) && full(b)
-	defaults := isDefault(a) || isDefault(b)
+	defaults := a.IsRegisterDefault() || b.IsRegisterDefault()
 	if a.Year == b.Year {
 		switch {
 		case precise && a == b && defaults:
@@ -208,8 +208,3 @@ func day(d watchlist.PartialDate, unknown int) int {
 }
 
 func full(d watchlist.PartialDate) bool { return d.Month != 0 && d.Day != 0 }
-
-// isDefault reports the days that registers write when only the year is known.
-func isDefault(d watchlist.PartialDate) bool {
-	return d.Month == 1 && d.Day == 1 || d.Month == 12 && d.Day == 31
-}

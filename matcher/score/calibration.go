@@ -92,7 +92,7 @@ func (c *Calibration) equal(f float64) float64 {
 // pair is what one pair of words of that likeness is worth. Words of differing
 // letters are weighed by their likeness, and where that supports, by their
 // frequency too, but never for more than equal words.
-func (c *Calibration) pair(a, b *names.Token, rule names.Rule, likeness float64) float64 {
+func (c *Calibration) pair(a, b *names.Token, rule names.Rule, likeness, frequency float64) float64 {
 	if rule != names.RuleTwoNames && rule != names.RuleInitial && a.Class != names.Core && b.Class != names.Core {
 		return 0
 	}
@@ -102,7 +102,7 @@ func (c *Calibration) pair(a, b *names.Token, rule names.Rule, likeness float64)
 	if rule == names.RuleTwoNames {
 		return c.rules[rule]
 	}
-	equal := c.equal(max(a.Frequency, b.Frequency))
+	equal := c.equal(frequency)
 	var worth float64
 	switch rule {
 	case names.RuleExact, names.RuleICAO, names.RuleFamily, names.RuleJoined:

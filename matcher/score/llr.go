@@ -30,8 +30,9 @@ const (
 	// (estimates, clerks' errors, invented dates); no LLR. How they differ is counted
 	// on the alternative dates of lists.
 	BirthDiffer = 0.2
-	// MaxBirthLLR caps dates: whole villages share a date of registration.
-	MaxBirthLLR = 3.0
+	// MaxBirthLLR caps dates below the 4.1 that the counts give: whole villages share a date
+	// of registration.
+	MaxBirthLLR = 3.7
 	// MinBirthLLR: a date may be invented, so it never rules a person out.
 	MinBirthLLR = -2.0
 	// birthRangeMax caps a date inside a recorded range.

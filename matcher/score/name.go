@@ -36,6 +36,8 @@ type nameMatch struct {
 	kind         watchlist.NameKind
 	// The surnames as recorded, or "".
 	probeSurname, entrySurname string
+	// listed counts the words on the list that is searched; nil without a list.
+	listed WordCounter
 }
 
 func (m nameMatch) evidence(explain bool) watchlist.Evidence {
@@ -46,9 +48,9 @@ func (m nameMatch) evidence(explain bool) watchlist.Evidence {
 	llrs, total := m.weigh()
 	differs := m.surnamesDiffer(llrs)
 	ev.Code, ev.Reason = m.word(differs)
-	total = m.cal.data.Names.At(total)
-	ev.LLR = max(MinNameLLR, min(m.highest(ev.Code, differs), total))
-	if m.score >= nearFrom && total < commonBelow {
+	highest := m.highest(ev.Code, differs)
+	ev.LLR = m.cal.nameLLR(total, highest, m.listed != nil)
+	if m.score >= nearFrom && m.cal.data.Names.At(total) < commonBelow {
 		ev.Params["common"] = "true"
 		ev.Reason += " Ce nom est répandu dans la région."
 	}
@@ -88,7 +90,7 @@ func (m nameMatch) weigh() (each []float64, total float64) {
 		case p.Probe < 0 && m.entry[p.Entry].Class == names.Core:
 			leftEntry++
 		case p.Probe >= 0 && p.Entry >= 0:
-			each[i] = m.cal.pair(m.probe[p.Probe], m.entry[p.Entry], p.Rule, p.Score)
+			each[i] = m.weighPair(p)
 			agree += each[i]
 		}
 	}
@@ -171,6 +173,9 @@ func (m nameMatch) pairs(llrs []float64) []watchlist.TokenPair {
 		}
 		if p.Entry >= 0 {
 			t.Entry, t.Frequency = written(m.entry, p.Entry, p.Joined > 0), max(t.Frequency, m.entry[p.Entry].Frequency)
+		}
+		if p.Probe >= 0 && p.Entry >= 0 {
+			t.Frequency = m.frequencyOf(p)
 		}
 		out[i] = t
 	}

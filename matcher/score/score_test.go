@@ -279,10 +279,10 @@ func TestLikenessScalesSupport(t *testing.T) {
 	c := Shipped()
 	word := func(f float64) *names.Token { return &names.Token{Frequency: f} }
 	for _, f := range []float64{0.0005, 0.005, 0.04} {
-		equal := c.pair(word(f), word(f), names.RuleExact, 1)
+		equal := c.pair(word(f), word(f), names.RuleExact, 1, f)
 		last := math.Inf(-1)
 		for l := names.MinTokenScore; l <= 1; l += 0.005 {
-			v := c.pair(word(f), word(f), names.RuleTypo, l)
+			v := c.pair(word(f), word(f), names.RuleTypo, l, f)
 			if v < last || v > equal {
 				t.Errorf("frequency %g, likeness %.3f: %+.2f after %+.2f, equal words %+.2f", f, l, v, last, equal)
 			}

@@ -1,0 +1,106 @@
+package score
+
+import (
+	"math"
+
+	"vigie/watchlist"
+)
+
+// Chance is one way in which a stranger agrees or disagrees with an entry: the share of
+// strangers who do so, and the LLR that the comparator gives for it.
+type Chance struct{ Share, LLR float64 }
+
+// How strangers' names are made up. These are assumptions about the region.
+const (
+	// oneGivenName is the share of names with one given name, before the list says more.
+	oneGivenName = 0.65
+	// soleWord is the share of those who hold the only word of a name that are retrieved for it.
+	soleWord = 0.01
+	// defaultDates is the share of travellers whose papers give a register's default day.
+	defaultDates = 0.06
+	// ownNationality is the share of listed persons who travel under a nationality that their entry has.
+	ownNationality = 0.75
+	// priorPairs is the number of pairs of entries that the calibration's estimate counts for.
+	priorPairs = 1000
+)
+
+// NameChances lists the ways in which a stranger's name can speak for a listed name, whose
+// surname comes last. The stranger bears the whole name, the name and another given name, or the
+// surname and one of several given names. The first item is for the whole name. short is
+// ListMakeup.ShortNames.
+func (c *Calibration) NameChances(name []watchlist.WordCount, short watchlist.Proportion) []Chance {
+	// A name with two given names holds a certain one twice as often. So of the names that hold a
+	// given name and a surname, the share twoWords has no third word, and two given names come
+	// together at furtherGiven times the product of their shares.
+	one := Smooth(short, oneGivenName)
+	twoWords, furtherGiven := one/(2-one), 2*(1-one)/((2-one)*(2-one))
+	omitted, conflict := c.data.Words.Omitted.LLR, c.data.Words.Conflict.LLR
+	partial := func(share, sum float64) Chance { return Chance{share, c.nameLLR(sum, MaxPartialNameLLR, true)} }
+	share, sum := 1.0, 0.0
+	for _, w := range name {
+		f := wordFrequency(w)
+		share, sum = share*f, sum+c.equal(f)
+	}
+	whole := c.nameLLR(sum, MaxNameLLR, true)
+	switch len(name) {
+	case 1:
+		return []Chance{{share * soleWord, whole}}
+	case 2:
+		return []Chance{{share * twoWords, whole}, partial(share*(1-twoWords), sum+omitted)}
+	}
+	out := []Chance{{share * furtherGiven, whole}}
+	surname := wordFrequency(name[len(name)-1])
+	for _, w := range name[:len(name)-1] {
+		given := wordFrequency(w)
+		pair := c.equal(given) + c.equal(surname) + float64(float64(len(name)-3)*omitted)
+		out = append(out, partial(given*surname*twoWords, pair+omitted), partial(given*surname*(1-twoWords), pair+conflict))
+	}
+	return out
+}
+
+// BirthChances lists how a stranger's date of birth compares with a listed one, when the less
+// precise of the two has the given precision. sameYear is the share of strangers born in the listed year.
+func (c *Calibration) BirthChances(precision watchlist.BirthPrecision, sameYear float64) []Chance {
+	near, far := []string{birthYear, birthNear}, []string{birthFar, birthVeryFar}
+	var out []Chance
+	switch precision {
+	case watchlist.BirthUnknown:
+		return []Chance{{1, 0}}
+	case watchlist.BirthByDay:
+		near, far = []string{birthExact, birthSwapped, birthYearOnly, birthDayMonth, birthNearFull}, []string{birthFarFull, birthVeryFar}
+		out = append(out, Chance{sameYear * defaultDates, c.birth[birthYearDefault]})
+	}
+	for _, line := range near {
+		out = append(out, Chance{c.birthShare(line) * sameYear / c.birthShare(birthYear), c.birth[line]})
+	}
+	for _, line := range far {
+		out = append(out, Chance{c.birthShare(line), c.birth[line]})
+	}
+	return out
+}
+
+// SameYear is the share of pairs of strangers who were born in one year, as calibrated.
+func (c *Calibration) SameYear() float64 { return c.data.Births.YearShare }
+
+// birthShare is the share of pairs of strangers whose dates compare with that outcome.
+func (c *Calibration) birthShare(outcome string) float64 {
+	for _, l := range c.data.Births.Lines {
+		if l.Name == outcome {
+			return l.Others
+		}
+	}
+	return 0
+}
+
+// NationalityChances lists how the nationality of a stranger of like name compares with a listed
+// one: it is the same, or it differs. namesakes is ListMakeup.SameNationality.
+func (c *Calibration) NationalityChances(namesakes watchlist.Proportion) (same, differs Chance) {
+	// Without a list, the share at which a fitting nationality keeps what the calibration leaves it.
+	expected := ownNationality / math.Pow(10, c.NationalityKept()*nationalitySame)
+	share := (float64(namesakes.Count) + float64(priorPairs*expected)) / float64(namesakes.Total+priorPairs)
+	same = Chance{share, max(0, math.Log10(ownNationality/share))}
+	return same, Chance{1 - share, min(nationalityDiffers, math.Log10((1-ownNationality)/(1-share)))}
+}
+
+// SexChance is how the sex of a stranger of like name compares with a listed one: given names tell the sex.
+func SexChance() Chance { return Chance{1, sexSame} }

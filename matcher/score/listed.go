@@ -1,0 +1,99 @@
+package score
+
+import (
+	"vigie/watchlist"
+	"vigie/watchlist/names"
+)
+
+// The table of spelling families knows how common the region's usual names are, and takes every
+// other word for rare. That is too uncertain for a name to be worth more than MaxNameLLR. The
+// list that is searched shows which words are common among the people it is about, so a name
+// that is weighed with the list's counts may be worth more.
+const (
+	// MaxListedNameLLR caps a name that is weighed with the list's counts: one stranger in a million.
+	MaxListedNameLLR = 6.0
+	// partialCost is what such a name loses beyond the cost of its missing words when it agrees in
+	// part only. About one record in seven leaves a given name out.
+	partialCost = 0.5
+	// priorEntries is the number of entries that the table's estimate of a share counts for. A
+	// shorter list changes the estimate little.
+	priorEntries = 300
+	// leastOfRegional keeps a word from becoming rare on a list of mostly foreign names: the
+	// travellers are still the region's.
+	leastOfRegional = 0.5
+	// mostFrequent caps a word's share, since a list may be about one family.
+	mostFrequent = 0.25
+)
+
+// WordCounter gives the share of a list's entries that hold a word in some spelling.
+type WordCounter func(word names.Raw) watchlist.Proportion
+
+// CompareListed is Compare, with pairs, for an entry of the list that count describes.
+func (n Names) CompareListed(entry []watchlist.Name, count WordCounter) (watchlist.Evidence, bool) {
+	best, ok := n.best(entry)
+	if !ok {
+		return watchlist.Evidence{}, false
+	}
+	best.listed = count
+	return best.evidence(true), true
+}
+
+// Smooth estimates a share from a count on the list and from what is expected without a list.
+func Smooth(listed watchlist.Proportion, expected float64) float64 {
+	return (float64(listed.Count) + float64(priorEntries*expected)) / float64(listed.Total+priorEntries)
+}
+
+// wordFrequency estimates the share of travellers whose name holds a word.
+func wordFrequency(w watchlist.WordCount) float64 {
+	return min(mostFrequent, max(Smooth(w.Listed, w.Regional), leastOfRegional*w.Regional))
+}
+
+// frequencyOf is the share of names that hold the commoner word of a pair.
+func (m nameMatch) frequencyOf(p names.Pair) (frequency float64) {
+	for _, t := range [2]*names.Token{m.probe[p.Probe], m.entry[p.Entry]} {
+		f := t.Frequency
+		if m.listed != nil {
+			f = wordFrequency(watchlist.WordCount{Regional: f, Listed: m.listed(t.Raw)})
+		}
+		frequency = max(frequency, f)
+	}
+	return frequency
+}
+
+// weighPair gives the LLR of two words that were paired. A title that is also a given name
+// (Cheikh, Serigne) counts like any word once the list says how many bear it.
+func (m nameMatch) weighPair(p names.Pair) float64 {
+	a, b := m.probe[p.Probe], m.entry[p.Entry]
+	if m.listed != nil && a.Class == names.Honorific && b.Class == names.Honorific && strength[p.Rule] <= strength[names.RuleSound] {
+		return m.cal.equal(m.frequencyOf(p))
+	}
+	return m.cal.pair(a, b, p.Rule, p.Score, m.frequencyOf(p))
+}
+
+// nameLLR turns the sum over a name's words into the LLR of the name; highest is the cap that
+// the kind of agreement sets. The fitted curve flattens for large sums because it was fitted
+// without a list's counts. With them the sum itself is the better estimate there.
+func (c *Calibration) nameLLR(sum, highest float64, listed bool) float64 {
+	llr := max(MinNameLLR, min(highest, c.data.Names.At(sum)))
+	switch {
+	case !listed || highest < MaxPartialNameLLR || sum <= MaxPartialNameLLR:
+		return llr
+	case highest == MaxPartialNameLLR:
+		sum -= partialCost
+	}
+	return max(llr, min(MaxListedNameLLR, sum))
+}
+
+// ParamAmongNamesakes is set in a line on nationality whose LLR already allows for the name.
+const ParamAmongNamesakes = "among_namesakes"
+
+// WeighAmongNamesakes weighs a line of CompareNationality by how often the list's entries of like
+// name share a nationality; namesakes is ListMakeup.SameNationality.
+func (c *Calibration) WeighAmongNamesakes(ev watchlist.Evidence, namesakes watchlist.Proportion) watchlist.Evidence {
+	same, differs := c.NationalityChances(namesakes)
+	ev.LLR, ev.Params = same.LLR, map[string]string{ParamAmongNamesakes: "true"}
+	if ev.Code == CodeNationalityDiffers {
+		ev.LLR = differs.LLR
+	}
+	return ev
+}
