@@ -30,7 +30,7 @@ func clearlyAnother(c Calibration, score float64) bool {
 // be another person, and leaves those out that misuse the traveller's identity. It leaves
 // those out, too, of whom whoever asks must not learn: nobody reads the mark there, and the
 // second line would be sent after the same traveller at each post.
-func (q *query) clear(ctx context.Context, list []watchlist.Candidate) ([]watchlist.Candidate, error) {
+func (q *query) clear(ctx context.Context, list []scored) ([]scored, error) {
 	documents := slices.DeleteFunc(slices.Clone(q.probe.Documents), func(d watchlist.Document) bool { return !identifies(d) })
 	if q.m.c.Clearances == nil || len(documents) == 0 {
 		return list, nil

@@ -9,8 +9,8 @@ import (
 // comparators are the pure functions that compare a probe with an entry in one
 // respect. Their second result is false when there was nothing to compare.
 type comparators struct {
-	// names prepares the probe's names for comparison with many entries.
-	names       func(table *names.Table, probe []watchlist.Name) func(entry []watchlist.Name) (watchlist.Evidence, bool)
+	// names prepares the probe's names for comparison with many entries; count may be nil.
+	names       func(table *names.Table, probe []watchlist.Name, count score.WordCounter) func(entry []watchlist.Name) (watchlist.Evidence, bool)
 	birth       func(probe watchlist.Birth, entry []watchlist.Birth) (watchlist.Evidence, bool)
 	sex         func(probe, entry watchlist.Sex) (watchlist.Evidence, bool)
 	nationality func(probe watchlist.Country, entry []watchlist.Country) (watchlist.Evidence, bool)
@@ -20,9 +20,9 @@ type comparators struct {
 // standard are the comparators of matcher/score.
 func standard() comparators {
 	return comparators{
-		names: func(table *names.Table, probe []watchlist.Name) func([]watchlist.Name) (watchlist.Evidence, bool) {
+		names: func(table *names.Table, probe []watchlist.Name, count score.WordCounter) func([]watchlist.Name) (watchlist.Evidence, bool) {
 			parsed := score.NewNamesBy(table, probe)
-			return func(entry []watchlist.Name) (watchlist.Evidence, bool) { return parsed.Compare(entry, true) }
+			return func(entry []watchlist.Name) (watchlist.Evidence, bool) { return parsed.CompareListed(entry, count) }
 		},
 		birth:       score.CompareBirth,
 		sex:         score.CompareSex,

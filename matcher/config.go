@@ -35,6 +35,18 @@ type NameIndex interface {
 	Alike(ctx context.Context, list []watchlist.Name, least float64) (found []watchlist.NameMatch, cut bool, err error)
 }
 
+// BiographicIndex finds entries by date of birth, and says how common names are on the list.
+type BiographicIndex interface {
+	// BornAlike lists the entries that share the date of birth and part of a name with a probe.
+	BornAlike(list []watchlist.Name, birth watchlist.Birth) []watchlist.EntryID
+	// Count gives the share of the active entries that hold a word in some spelling.
+	Count(word names.Raw) watchlist.Proportion
+	// Profile says how common the data of an entry are on the list.
+	Profile(e *watchlist.Entry) watchlist.EntryProfile
+	// Makeup describes the list. It returns the same pointer until an entry changes.
+	Makeup() *watchlist.ListMakeup
+}
+
 // DocumentIndex finds entries by document number, exact ones first.
 type DocumentIndex interface {
 	Search(ctx context.Context, docs []watchlist.Document) ([]watchlist.DocumentMatch, error)
@@ -115,6 +127,9 @@ type Config struct {
 	Names     NameIndex
 	Documents DocumentIndex
 	Entries   Entries
+	// Biographics may be nil. Then names are weighed without the list's counts, nobody is
+	// retrieved by date of birth, and the threshold is that of a short list.
+	Biographics BiographicIndex
 	// ReportIndex and Reports go together; without them no document is looked up
 	// among the reported ones.
 	ReportIndex ReportIndex
@@ -152,7 +167,7 @@ type Config struct {
 	// and below 1; see SumFuser for its use.
 	BaseRate float64
 	// TargetFPIR is the share of searches for people who are not on the list
-	// that may return a face candidate all the same, above 0 and below 1.
+	// who may be shown anybody, by all evidence together, above 0 and below 1.
 	TargetFPIR float64
 	// Rules are what the cluster has decided on face searches; TargetFPIR counts up to
 	// theirs. nil: it counts as it is, and minors are not found by their faces.
@@ -171,9 +186,10 @@ type Config struct {
 
 // Matcher answers probes. It is safe for concurrent use.
 type Matcher struct {
-	c       Config
-	spaces  []space
-	compare comparators
+	c          Config
+	spaces     []space
+	compare    comparators
+	thresholds *thresholdCache
 }
 
 // New checks the configuration. It fails when a part is missing, a rate is out
@@ -216,5 +232,5 @@ func New(c Config) (*Matcher, error) {
 	if c.Fuser == nil {
 		c.Fuser = SumFuser{}
 	}
-	return &Matcher{c: c, spaces: spaces, compare: standard()}, nil
+	return &Matcher{c: c, spaces: spaces, compare: standard(), thresholds: &thresholdCache{}}, nil
 }

@@ -58,7 +58,9 @@ func adjust(evidence []watchlist.Evidence, prior float64) []watchlist.Adjustment
 		case watchlist.EvidenceName:
 			name = ev.LLR
 		case watchlist.EvidenceNationality:
-			nationality = ev.LLR
+			if ev.Params[score.ParamAmongNamesakes] == "" {
+				nationality = ev.LLR
+			}
 		case watchlist.EvidenceDocument:
 			s := watchlist.DocumentStatus(ev.Params["status"])
 			if ev.LLR >= corroborates && (s == watchlist.DocumentLost || s == watchlist.DocumentStolen) {
@@ -87,7 +89,7 @@ func adjust(evidence []watchlist.Evidence, prior float64) []watchlist.Adjustment
 		})
 	}
 	papers += prior
-	if less := math.Log10(1+math.Pow(10, papers-bound)) - unsaid; any && less > 0 {
+	if less := papers - boundedByBorrowing(papers, bound); any && less > 0 {
 		reason := "Nom, naissance et numéro viennent d'un même document, qu'une autre personne peut porter : ensemble, ils comptent moins."
 		if bound == lostOdds {
 			reason = "Le document est signalé perdu ou volé : une autre personne peut le porter."
@@ -95,4 +97,10 @@ func adjust(evidence []watchlist.Evidence, prior float64) []watchlist.Adjustment
 		out = append(out, watchlist.Adjustment{Code: CodePapersMayBeBorrowed, LLR: -less, Reason: reason})
 	}
 	return out
+}
+
+// boundedByBorrowing gives the log odds that papers come to once it is allowed for that another
+// person may carry them; see adjust.
+func boundedByBorrowing(logOdds, bound float64) float64 {
+	return logOdds - max(0, math.Log10(1+math.Pow(10, logOdds-bound))-unsaid)
 }

@@ -54,8 +54,12 @@ type Admission struct {
 	// Document: the number is the same, or near (of one whose check digit holds only where
 	// the rest speaks for the entry); Exact tells the same, if it can be one document's alone.
 	Document, Exact bool
+	// Birth: the date of birth and part of a name agree. Such an entry is listed only when its
+	// fused evidence passes the threshold.
+	Birth bool
 }
 
+// any reports whether an entry belongs in the wide list.
 func (a Admission) any() bool { return a.Face || a.Name || a.Document }
 
 // compare draws up the evidence between the probe and an entry: one line for
@@ -76,16 +80,27 @@ func (q *query) compare(s *suspect) ([]watchlist.Evidence, Admission) {
 	p, e, compare := q.probe, s.entry, q.m.compare
 	if ev, weak, ok := q.compareNames(e); ok {
 		by.Name = !weak && ev.Score >= NameThreshold
+		by.Birth = (s.byBirth || s.unindexed) && !weak && ev.LLR >= 0 && ev.Code != score.CodeNameDifferent
 		add(ev, true)
 	}
 	if p.Birth != (watchlist.Birth{}) && len(e.Births) > 0 {
 		add(compare.birth(p.Birth, e.Births))
 	}
+	if p.Birth.Place != "" {
+		add(score.CompareBirthPlace(q.table, p.Birth.Place, e.Births))
+	}
+	if p.Parents != (watchlist.Parents{}) && e.Parents != (watchlist.Parents{}) {
+		add(score.CompareParents(q.table, p.Parents, e.Parents, e.Names))
+	}
 	if p.Sex != "" && e.Sex != "" {
 		add(compare.sex(p.Sex, e.Sex))
 	}
 	if p.Nationality != "" && len(e.Nationalities) > 0 {
-		add(compare.nationality(p.Nationality, e.Nationalities))
+		ev, ok := compare.nationality(p.Nationality, e.Nationalities)
+		if q.makeup != nil && (by.Name || by.Birth) {
+			ev = score.Shipped().WeighAmongNamesakes(ev, q.makeup.SameNationality)
+		}
+		add(ev, ok)
 	}
 	if len(p.Documents) > 0 && len(e.Documents) > 0 {
 		ev, ok := compare.document(p.Documents, e.Documents)

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"vigie/matcher/score"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -101,7 +102,7 @@ func (w *world) config() Config {
 
 func (w *world) comparators() comparators {
 	return comparators{
-		names: func(*names.Table, []watchlist.Name) func([]watchlist.Name) (watchlist.Evidence, bool) {
+		names: func(*names.Table, []watchlist.Name, score.WordCounter) func([]watchlist.Name) (watchlist.Evidence, bool) {
 			return w.compareNames
 		},
 		birth: func(_ watchlist.Birth, entry []watchlist.Birth) (watchlist.Evidence, bool) {
@@ -282,9 +283,10 @@ func sample(shift float64) watchlist.FaceSample {
 	return watchlist.FaceSample{Template: t, Model: testModel}
 }
 
-// probe is a valid probe with nothing to search for.
+// probe is a valid probe with nothing to search for. Its purpose lists every retrieved entry;
+// decide_test.go has the tests of the threshold.
 func probe() watchlist.Probe {
-	return watchlist.Probe{Purpose: watchlist.PurposeTest, Reason: "test"}
+	return watchlist.Probe{Purpose: watchlist.PurposeInvestigation, Reason: "test"}
 }
 
 func withFace(p watchlist.Probe) watchlist.Probe {

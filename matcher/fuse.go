@@ -2,6 +2,7 @@ package matcher
 
 import (
 	"math"
+	"slices"
 
 	"vigie/watchlist"
 )
@@ -27,12 +28,11 @@ const (
 	corroborates = 1.0
 	// contradicts is the LLR from which a line rules the strong band out.
 	contradicts = -1.0
-	// distinctive is the LLR from which a name is not borne by too many.
-	distinctive = 2.0
-	// strongOdds and possibleOdds are the posterior log10 odds of the bands: more
-	// likely than not, and one in ten thousand.
-	strongOdds   = 0.0
-	possibleOdds = -4.0
+	// tellingBirth is the least LLR with which a date of birth counts as support: that of a month
+	// or a day. One stranger in forty shares a year.
+	tellingBirth = 2.0
+	// strongOdds is the posterior log10 odds of the strong band: more likely than not.
+	strongOdds = 0.0
 )
 
 // SumFuser adds up the lines of evidence and corrects for what they say twice (see
@@ -40,28 +40,22 @@ const (
 // those of the adjustments.
 //
 // The bands are:
-//   - strong: more likely than not under the base rate, at least two of face,
-//     name, birth and document support it, and nothing contradicts it. So a face
-//     alone, or a name alone, is never strong, however good;
-//   - possible: one in ten thousand or better; or the evidence as a whole speaks
-//     for the entry, and the face reaches the operating point, the document
-//     number is the same, or a name that few bear is alike;
+//   - strong: more likely than not under the base rate, at least two of face, name,
+//     date of birth (more than its year), parents and document support it, and nothing
+//     contradicts it. So a face alone, a name alone, or a name and a year is never strong;
+//   - possible: the evidence as a whole, or the face by itself, is a thousand times
+//     likelier for the listed person than for a stranger; or the document number is the same
+//     and the evidence as a whole speaks for the entry;
 //   - weak: all else.
 type SumFuser struct{}
 
 // Fuse implements Fuser.
 func (SumFuser) Fuse(evidence []watchlist.Evidence, by Admission, prior float64) Fusion {
-	sum, support, contradicted := 0.0, 0, false
-	telling := by.Face || by.Exact
+	sum, face := 0.0, 0.0
 	for _, ev := range evidence {
 		sum += ev.LLR
-		contradicted = contradicted || ev.LLR <= contradicts
-		telling = telling || by.Name && ev.Kind == watchlist.EvidenceName && ev.LLR >= distinctive
-		switch ev.Kind {
-		case watchlist.EvidenceFace, watchlist.EvidenceName, watchlist.EvidenceBirth, watchlist.EvidenceDocument:
-			if ev.LLR >= corroborates {
-				support++
-			}
+		if ev.Kind == watchlist.EvidenceFace {
+			face = ev.LLR
 		}
 	}
 	f := Fusion{Band: watchlist.BandWeak, Adjustments: adjust(evidence, prior)}
@@ -70,12 +64,34 @@ func (SumFuser) Fuse(evidence []watchlist.Evidence, by Admission, prior float64)
 	}
 	f.LogOdds = prior + sum
 	switch {
-	case f.LogOdds >= strongOdds && support >= 2 && !contradicted:
+	case f.LogOdds >= strongOdds && supportOf(evidence) >= 2 && !isContradicted(evidence):
 		f.Band = watchlist.BandStrong
-	case f.LogOdds >= possibleOdds, telling && sum > 0:
+	case f.LogOdds >= leastLogOdds(prior, leastThreshold), face >= leastThreshold, by.Exact && sum > 0:
 		f.Band = watchlist.BandPossible
 	}
 	return f
+}
+
+// supportOf counts the lines that support an entry by themselves.
+func supportOf(evidence []watchlist.Evidence) (lines int) {
+	for _, ev := range evidence {
+		switch ev.Kind {
+		case watchlist.EvidenceFace, watchlist.EvidenceName, watchlist.EvidenceParents, watchlist.EvidenceDocument:
+			if ev.LLR >= corroborates {
+				lines++
+			}
+		case watchlist.EvidenceBirth:
+			if ev.LLR >= tellingBirth {
+				lines++
+			}
+		}
+	}
+	return lines
+}
+
+// isContradicted reports whether a line speaks clearly against an entry.
+func isContradicted(evidence []watchlist.Evidence) bool {
+	return slices.ContainsFunc(evidence, func(ev watchlist.Evidence) bool { return ev.LLR <= contradicts })
 }
 
 // sides tells which kinds of evidence carry a candidate and which speak against

@@ -53,6 +53,7 @@ func (m *Matcher) Impact(ctx context.Context, q watchlist.ImpactQuery) (*watchli
 	if out.Travellers == 0 {
 		out.Travellers = m.c.Travellers
 	}
+	out.ToAdd, out.NameAlerts = m.ToAdd(e), m.namesakeShare(e)*out.Travellers
 	if err := m.guard("impact", func() error { return m.expect(e, out) }); err != nil {
 		return nil, err
 	}
@@ -126,7 +127,7 @@ func (m *Matcher) part(f watchlist.Face) (t []float32, at int, err error) {
 // photos, those that both encoders have seen by the first one's part.
 func (m *Matcher) alike(ctx context.Context, e *watchlist.Entry, q *watchlist.ImpactQuery, out *watchlist.Impact) error {
 	p := watchlist.Probe{
-		Names: firstOf(e.Names, MaxNames), Documents: firstOf(e.Documents, MaxDocuments), Sex: e.Sex,
+		Names: firstOf(e.Names, MaxNames), Documents: firstOf(e.Documents, MaxDocuments), Sex: e.Sex, Parents: e.Parents,
 		Purpose: q.Purpose, Reason: q.Reason, Limit: alikeLimit + 1, Hidden: q.Hidden,
 	}
 	if len(e.Births) > 0 {
@@ -155,7 +156,7 @@ func (m *Matcher) alike(ctx context.Context, e *watchlist.Entry, q *watchlist.Im
 		out.Query, out.Stamp = m.c.NewQueryID(), m.c.Stamper.Stamp()
 		return nil
 	}
-	lead, err := m.match(ctx, p, m.spaces[from:])
+	lead, err := m.match(ctx, p, m.spaces[from:], true)
 	if err != nil {
 		return fmt.Errorf("impact: %w", err)
 	}

@@ -31,13 +31,13 @@ func (m *Matcher) Match(ctx context.Context, probe watchlist.Probe) (*watchlist.
 		return nil, fmt.Errorf("match: %w", err)
 	}
 	defer release()
-	return m.match(ctx, probe, m.spaces)
+	return m.match(ctx, probe, m.spaces, probe.Purpose.WideList() || probe.Besides != nil)
 }
 
 // match is Match in some of the spaces: the probe's templates are of the first
 // one's model. Without the second encoder's space, the photos in it are compared by
-// the first encoder's part of them.
-func (m *Matcher) match(ctx context.Context, probe watchlist.Probe, spaces []space) (*watchlist.Lead, error) {
+// the first encoder's part of them. wide lists the entries below the threshold too.
+func (m *Matcher) match(ctx context.Context, probe watchlist.Probe, spaces []space, wide bool) (*watchlist.Lead, error) {
 	if err := check(&probe); err != nil {
 		return nil, err
 	}
@@ -51,7 +51,7 @@ func (m *Matcher) match(ctx context.Context, probe watchlist.Probe, spaces []spa
 		}
 	}
 	q := &query{
-		m: m, probe: &probe, spaces: spaces, parts: len(spaces) < len(m.spaces),
+		m: m, probe: &probe, spaces: spaces, parts: len(spaces) < len(m.spaces), wide: wide,
 		lead: &watchlist.Lead{Query: m.c.NewQueryID(), Models: m.leadModels()},
 	}
 	for _, step := range []struct {
@@ -118,6 +118,11 @@ type query struct {
 	// each.
 	spaces []space
 	points []watchlist.OperatingPoint
+	// makeup describes the list; it is nil without Config.Biographics, and for a probe without a name.
+	makeup *watchlist.ListMakeup
+	// thresholds decide who reaches the first line; wide lists the others too.
+	thresholds thresholds
+	wide       bool
 	// minors are those for entries about minors, nil until there is one.
 	minors []watchlist.OperatingPoint
 	// parts tells that the first encoder alone compares, photos that both have seen by

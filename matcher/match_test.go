@@ -40,7 +40,7 @@ func TestAdmissionAndRank(t *testing.T) {
 	w.nameLLR["Name 1"] = -1
 	lead := mustMatch(t, w, withName(withFace(probe())))
 	// 1: 6-1, 4: 3+3.6, 3: 3.8, 6: -2+3.8; the prior is log10(0.001/6) = -3.8.
-	if got, want := summary(lead), "4:strong 1:possible 3:possible 6:possible"; got != want {
+	if got, want := summary(lead), "4:strong 1:possible 3:possible 6:weak"; got != want {
 		t.Errorf("candidates %q, want %q", got, want)
 	}
 	if got, want := codes(lead.Candidates[3]), "name face_unlike"; got != want {

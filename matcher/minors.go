@@ -10,8 +10,8 @@ func (m *Matcher) rules() watchlist.SearchRules {
 	return m.c.Rules()
 }
 
-// target is the share of searches for people who are not on the list that may return a face
-// candidate: the node's own setting, up to what the cluster has decided.
+// target is the share of searches for people who are not on the list that may show
+// anybody: the node's own setting, up to what the cluster has decided.
 func (m *Matcher) target() float64 { return m.rules().Target(m.c.TargetFPIR) }
 
 // targetFor is target for the faces of an entry: 0 for a minor who is never shown by face.

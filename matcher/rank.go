@@ -7,7 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"vigie/matcher/score"
 	"vigie/watchlist"
+	"vigie/watchlist/names"
 )
 
 // suspect is an entry on its way to the candidate list.
@@ -18,18 +20,21 @@ type suspect struct {
 	// number was the same, and can be one document's alone; byNeighbour that a number in
 	// the series of the traveller's did.
 	byDocument, exact, byNeighbour bool
+	// byBirth tells that the date of birth and part of a name brought it up.
+	byBirth bool
 	// provisional tells that this node alone has the entry, unindexed that no index knows it.
 	provisional, unindexed bool
 }
 
-// rank compares the probe with every entry that a search brought up, admits
-// those that reach a threshold, fuses their evidence, and fills the lead.
+// rank compares the probe with every entry that a search brought up, fuses the
+// evidence, holds it to the thresholds, and fills the lead.
 func (q *query) rank(ctx context.Context) error {
 	start := time.Now()
 	if q.table == nil { // no name was searched
 		q.table = q.m.c.NameTable()
 	}
-	q.names = q.m.compare.names(q.table, q.probe.Names)
+	q.names = q.m.compare.names(q.table, q.probe.Names, q.wordCounter())
+	q.setThresholds()
 	suspects, err := q.gather(ctx)
 	if err != nil {
 		return err
@@ -44,7 +49,7 @@ func (q *query) rank(ctx context.Context) error {
 		return err
 	}
 	out = append(out, more...)
-	slices.SortFunc(out, func(a, b watchlist.Candidate) int {
+	slices.SortFunc(out, func(a, b scored) int {
 		if a.LogOdds != b.LogOdds {
 			if a.LogOdds > b.LogOdds {
 				return -1
@@ -56,11 +61,14 @@ func (q *query) rank(ctx context.Context) error {
 	if out, err = q.clear(ctx, out); err != nil {
 		return err
 	}
-	if q.probe.FirstLine || q.probe.Hidden != nil {
-		out, q.lead.Withheld = q.withhold(out)
+	q.decide(out)
+	for _, list := range [][]watchlist.Candidate{q.lead.Candidates, q.lead.Withheld} {
+		for i := range list {
+			c := &list[i]
+			c.CarriedBy, c.ContradictedBy = sides(c.Evidence)
+			c.Settles = q.settles(c.Entry, c.Evidence)
+		}
 	}
-	q.lead.Truncated = q.found.more || len(out) > q.probe.Limit
-	q.lead.Candidates = ranked(out, q.probe.Limit)
 	link(q.lead.Candidates)
 	link(q.lead.Withheld)
 	q.accompany()
@@ -71,22 +79,40 @@ func (q *query) rank(ctx context.Context) error {
 	return nil
 }
 
-// admit makes candidates of the suspects that reach a threshold, and notes their faces.
-func (q *query) admit(ctx context.Context, suspects []*suspect, hits map[watchlist.EntryID]*faceHit) (out []watchlist.Candidate, err error) {
+// wordCounter counts the words of names on the list, each once in a query; it is nil without
+// Config.Biographics.
+func (q *query) wordCounter() score.WordCounter {
+	if q.m.c.Biographics == nil {
+		return nil
+	}
+	counts := map[names.Raw]watchlist.Proportion{}
+	return func(word names.Raw) watchlist.Proportion {
+		count, ok := counts[word]
+		if !ok {
+			count = q.m.c.Biographics.Count(word)
+			counts[word] = count
+		}
+		return count
+	}
+}
+
+// admit scores the suspects for which some comparison speaks, and notes their faces.
+func (q *query) admit(ctx context.Context, suspects []*suspect, hits map[watchlist.EntryID]*faceHit) (out []scored, err error) {
 	for _, s := range suspects {
 		if err := ctx.Err(); err != nil {
 			return nil, fmt.Errorf("match: %w", err)
 		}
 		q.heedAge(s)
 		evidence, by := q.compare(s)
-		if !by.any() {
+		if !by.any() && !by.Birth {
 			continue
 		}
-		c := watchlist.Candidate{Entry: s.entry, Provisional: s.provisional, Evidence: evidence, Prior: q.prior()}
+		c := scored{watchlist.Candidate{Entry: s.entry, Provisional: s.provisional, Evidence: evidence, Prior: q.prior()}, by}
 		fused := q.m.c.Fuser.Fuse(evidence, by, c.Prior)
 		c.LogOdds, c.Adjustments, c.Band = fused.LogOdds, fused.Adjustments, fused.Band
-		c.CarriedBy, c.ContradictedBy = sides(evidence)
-		c.Settles = q.settles(s.entry, evidence)
+		if c.AboveThreshold = q.passes(&c, s.face); !c.AboveThreshold {
+			c.Band = watchlist.BandWeak
+		}
 		out, hits[s.entry.ID] = append(out, c), s.face
 	}
 	return out, nil
@@ -99,18 +125,6 @@ func ranked(list []watchlist.Candidate, limit int) []watchlist.Candidate {
 		list[i].Rank = i + 1
 	}
 	return list
-}
-
-// withhold takes the candidates out that whoever asks must not learn of.
-func (q *query) withhold(list []watchlist.Candidate) (shown, withheld []watchlist.Candidate) {
-	for _, c := range list {
-		if q.hidden(c.Entry) {
-			withheld = append(withheld, c)
-		} else {
-			shown = append(shown, c)
-		}
-	}
-	return shown, ranked(withheld, q.probe.Limit)
 }
 
 // nameNearest names, in the face line of each candidate of the lead that was
@@ -164,6 +178,13 @@ func (q *query) gather(ctx context.Context) ([]*suspect, error) {
 	}
 	for _, n := range q.found.names {
 		add(n.Entry)
+	}
+	if index := q.m.c.Biographics; index != nil {
+		for _, id := range index.BornAlike(q.probe.Names, q.probe.Birth) {
+			if s := add(id); s != nil {
+				s.byBirth = true
+			}
+		}
 	}
 	for _, d := range q.found.documents {
 		if s := add(d.Entry); s != nil {

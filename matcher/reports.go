@@ -26,7 +26,7 @@ func (q *query) findReports(ctx context.Context) error {
 	if slices.ContainsFunc(docs, func(d watchlist.Document) bool { return d.Expiry.Passed(time.UnixMilli(q.load.now)) }) {
 		q.cue(watchlist.Cue{
 			Code:   CueDocumentExpired,
-			Reason: "Le document présenté est expiré. Cela seul ne justifie pas un renvoi en seconde ligne.",
+			Reason: "Le document présenté est expiré. Cela seul ne justifie pas un renvoi en deuxième ligne.",
 		})
 	}
 	if len(docs) == 0 || q.m.c.ReportIndex == nil {
@@ -55,9 +55,12 @@ func (q *query) findReports(ctx context.Context) error {
 			continue
 		}
 		d := docs[f.Query]
+		otherType := d.Type != r.Type && known(d.Type) && known(r.Type)
+		if otherType && slices.Contains(q.probe.Secondary, f.Query) {
+			continue // a passport carries the number of its holder's stolen card, and is not reported for that
+		}
 		q.lead.Documents = append(q.lead.Documents, watchlist.DocumentFinding{
-			Document: f.Query, Report: r, Kind: f.Kind, IssuerUnknown: d.Issuer == "",
-			OtherType: d.Type != r.Type && known(d.Type) && known(r.Type),
+			Document: f.Query, Report: r, Kind: f.Kind, IssuerUnknown: d.Issuer == "", OtherType: otherType,
 		})
 	}
 	q.stage("reported_documents", time.Since(start))

@@ -1,6 +1,10 @@
 package matcher
 
-import "vigie/watchlist"
+import (
+	"slices"
+
+	"vigie/watchlist"
+)
 
 // unsettled is the |LLR| of a face up to which another photo may change the
 // picture.
@@ -27,8 +31,8 @@ func (q *query) settles(e *watchlist.Entry, evidence []watchlist.Evidence) []wat
 	}
 	var out []watchlist.Settle
 	add := func(code string, when bool) {
-		if a, ok := watchlist.SettleAdvice(code); when && ok {
-			out = append(out, watchlist.Settle{Code: code, Advice: a})
+		if when {
+			out = appendSettle(out, code)
 		}
 	}
 	add(watchlist.SettlePhotoOfTraveller, samples == 0 && comparable && (q.m.c.FacesOff == nil || !q.m.c.FacesOff()))
@@ -37,9 +41,45 @@ func (q *query) settles(e *watchlist.Entry, evidence []watchlist.Evidence) []wat
 	add(watchlist.SettleDocumentOfTraveller, len(q.probe.Documents) == 0 && len(e.Documents) > 0)
 	add(watchlist.SettleBirthOfTraveller, mine < theirs)
 	add(watchlist.SettleNameOfTraveller, len(q.probe.Names) == 0 && len(e.Names) > 0)
+	add(watchlist.SettleParentsOfTraveller, q.lacksParents(e))
 	add(watchlist.SettlePhotoOfListed, !comparable)
 	add(watchlist.SettleBirthOfListed, theirs < fullDate && mine >= theirs)
 	return out
+}
+
+// lacksParents reports whether the entry names parents and the probe does not.
+func (q *query) lacksParents(e *watchlist.Entry) bool {
+	return q.probe.Parents == (watchlist.Parents{}) && e.Parents != (watchlist.Parents{})
+}
+
+// askFor names what the officer should add to a probe that leaves namesakes unresolved, or whose
+// document number is close to a reported one.
+func (q *query) askFor(namesakes []watchlist.Candidate) (out []watchlist.Settle) {
+	p := q.probe
+	some := func(has func(*watchlist.Entry) bool) bool {
+		return slices.ContainsFunc(namesakes, func(c watchlist.Candidate) bool { return has(c.Entry) })
+	}
+	hasFace := func(e *watchlist.Entry) bool { return slices.ContainsFunc(e.Faces, q.m.comparable) }
+	for _, ask := range []struct {
+		code string
+		when bool
+	}{
+		{watchlist.SettleNameOfTraveller, len(namesakes) > 0 && len(p.Names) == 0},
+		{watchlist.SettleBirthOfTraveller, len(namesakes) > 0 && precision(p.Birth) < fullDate},
+		{watchlist.SettleDocumentOfTraveller, len(p.Checked) == 0},
+		{watchlist.SettlePhotoOfTraveller, len(q.samples) == 0 && some(hasFace) && (q.m.c.FacesOff == nil || !q.m.c.FacesOff())},
+		{watchlist.SettleParentsOfTraveller, some(q.lacksParents)},
+	} {
+		if ask.when {
+			out = appendSettle(out, ask.code)
+		}
+	}
+	return out
+}
+
+func appendSettle(list []watchlist.Settle, code string) []watchlist.Settle {
+	advice, _ := watchlist.SettleAdvice(code)
+	return append(list, watchlist.Settle{Code: code, Advice: advice})
 }
 
 // fullDate is the precision of a full date of birth.

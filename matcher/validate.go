@@ -1,6 +1,7 @@
 package matcher
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"unicode"
@@ -61,6 +62,9 @@ func check(p *watchlist.Probe) error {
 	}
 	if p.Birth != (watchlist.Birth{}) {
 		watchlist.CheckBirth(p.Birth, "/birth", &errs)
+	}
+	if parents := (watchlist.ValidationError{}); errors.As(p.Parents.Validate(), &parents) {
+		errs = append(errs, parents...)
 	}
 	switch p.Sex {
 	case watchlist.SexMale, watchlist.SexFemale, watchlist.SexUnspecified, watchlist.SexUnknown:

@@ -73,4 +73,7 @@ type AuditEvent struct {
 	// Named are those of Entries that a warning or a refusal told of, to somebody who wrote
 	// an entry like them, or tried to.
 	Named []EntryID `json:"named,omitempty" cbor:"28,keyasint,omitempty"`
+	// LeadOutcome and Decision are those of a search's lead.
+	LeadOutcome LeadOutcome  `json:"lead_outcome,omitempty" cbor:"29,keyasint,omitempty"`
+	Decision    LeadDecision `json:"decision,omitzero" cbor:"30,keyasint,omitzero"`
 }

@@ -59,6 +59,9 @@ type Probe struct {
 	// Checked are the places in Documents of those whose number has a check digit that
 	// holds: a single character that is misread would show.
 	Checked []int
+	// Secondary are the places in Documents of further numbers that a document carries, such as
+	// the holder's national number.
+	Secondary []int
 
 	Purpose Purpose
 	Reason  string

@@ -29,8 +29,10 @@ const (
 	SettleDocumentOfTraveller = "document_of_traveller"
 	SettleBirthOfTraveller    = "birth_of_traveller"
 	SettleNameOfTraveller     = "name_of_traveller"
+	SettleParentsOfTraveller  = "parents_of_traveller"
 	SettlePhotoOfListed       = "photo_of_listed"
 	SettleBirthOfListed       = "birth_of_listed"
+	SettleDocumentOfListed    = "document_of_listed"
 )
 
 // settleAdvice words the codes. It is only read.
@@ -43,6 +45,16 @@ var settleAdvice = map[string]Advice{
 	SettleNameOfTraveller:     {"Nom complet du voyageur.", "The traveller's full name.", "Nome completo do viajante."},
 	SettlePhotoOfListed:       {"Photo de la personne recherchée, à demander au service auteur de la fiche.", "A photo of the listed person, to be asked of the authority that owns the entry.", "Foto da pessoa procurada, a pedir ao serviço autor da ficha."},
 	SettleBirthOfListed:       {"Date de naissance complète de la personne recherchée, à demander au service auteur de la fiche.", "The listed person's full date of birth, to be asked of the authority that owns the entry.", "Data de nascimento completa da pessoa procurada, a pedir ao serviço autor da ficha."},
+	SettleParentsOfTraveller: {
+		"Noms des parents et lieu de naissance du voyageur.",
+		"The traveller's parents' names and place of birth.",
+		"Nomes dos pais e local de nascimento do viajante.",
+	},
+	SettleDocumentOfListed: {
+		"Numéro d'un document d'identité de la personne recherchée.",
+		"The number of an identity document of the listed person.",
+		"Número de um documento de identidade da pessoa procurada.",
+	},
 }
 
 // SettleAdvice words a Settle* code in three languages; ok is false for another

@@ -140,7 +140,7 @@ func (s *stream) papers(p self) watchlist.Probe {
 	}
 	return watchlist.Probe{
 		Names: []watchlist.Name{{Full: name}}, Birth: watchlist.Birth{From: p.birth}, Sex: p.sex, Nationality: p.nationality,
-		Documents: []watchlist.Document{p.document}, Purpose: watchlist.PurposeTest, Reason: "benchmark", Limit: 50,
+		Documents: []watchlist.Document{p.document}, Purpose: watchlist.PurposeInvestigation, Reason: "benchmark", Limit: 50,
 	}
 }
 

@@ -218,6 +218,7 @@ func (d Document) Probe(p *watchlist.Probe) {
 	}
 	add(doc, slices.ContainsFunc(d.Checks, func(c Check) bool { return c.Field == FieldNumber && c.Status == StatusOK }))
 	for _, number := range d.OtherNumbers() {
+		p.Secondary = append(p.Secondary, len(p.Documents))
 		add(watchlist.Document{Type: doc.Type, Number: number, Issuer: doc.Issuer, Status: doc.Status}, len(d.Wrong()) == 0)
 	}
 }

@@ -327,7 +327,7 @@ func TestProbe(t *testing.T) {
 		}, {
 			Type: "passport", Number: "ZE184226B", Issuer: "UTO", Status: watchlist.DocumentUnknown,
 		}},
-		Checked: []int{0, 1},
+		Checked: []int{0, 1}, Secondary: []int{1},
 	}
 	if diff := cmp.Diff(want, p); diff != "" {
 		t.Errorf("probe (-want +got):\n%s", diff)

@@ -31,6 +31,7 @@ type Matcher interface {
 	Match(ctx context.Context, p watchlist.Probe) (*watchlist.Lead, error)
 	Replay(ctx context.Context, q watchlist.ReplayQuery) (*watchlist.Replay, error)
 	Impact(ctx context.Context, q watchlist.ImpactQuery) (*watchlist.Impact, error)
+	ToAdd(e *watchlist.Entry) []watchlist.Settle
 }
 
 // Registry is the list that a new space is built from.
@@ -178,6 +179,16 @@ func (s *Spaces) Impact(ctx context.Context, q watchlist.ImpactQuery) (*watchlis
 	}
 	defer sp.uses.leave()
 	return m.Impact(ctx, q)
+}
+
+// ToAdd names what an entry lacks when it singles nobody out. It returns nil before the start.
+func (s *Spaces) ToAdd(e *watchlist.Entry) []watchlist.Settle {
+	sp, m, err := s.enter()
+	if err != nil {
+		return nil
+	}
+	defer sp.uses.leave()
+	return m.ToAdd(e)
 }
 
 // Held is a calibration with its gallery, taken for a search.
