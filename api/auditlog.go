@@ -121,6 +121,7 @@ func auditOut(e watchlist.AuditEvent) gen.AuditEvent {
 		Purpose: string(e.Purpose), Reason: e.Reason, Outcome: e.Outcome, Query: string(e.Query),
 		Entries: castAll[string](e.Entries), Evidence: castAll[string](e.Evidence),
 		Index: int64(e.Index), StateHash: e.StateHash, Threshold: e.Threshold, SecondThreshold: e.SecondThreshold,
+		LeadOutcome: gen.LeadOutcome(e.LeadOutcome), Decision: leadDecisionOut(e.Decision),
 		Recipient: e.Recipient, Subject: e.Subject, Changes: e.Changes, Reports: castAll[string](e.Reports), Suppressed: castAll[string](e.Suppressed),
 		Authority: e.Authority, Limited: optional(e.Limited, func(l watchlist.Limited) gen.LimitedView {
 			return gen.LimitedView{EntryId: string(l.Entry), Groups: l.Groups}

@@ -594,6 +594,9 @@ type Deps struct {
 	Webhooks      Webhooks
 	Services      Services
 	Disclosures   Disclosures
+
+	// Distinctness may be nil; then no entry is flagged as singling nobody out.
+	Distinctness Distinctness
 }
 
 func (d *Deps) check() error {

@@ -55,7 +55,11 @@ func filterHash(filters []string) string {
 // ListEntries lists entries page by page.
 func (s *service) ListEntries(ctx context.Context, req gen.ListEntriesRequestObject) (gen.ListEntriesResponseObject, error) {
 	p := req.Params
-	cur, err := parseCursor(p.Cursor, "entries", string(p.Status), string(p.Category), itoa(p.EndingWithin), itoa(p.ReviewWithin))
+	filters := []string{"entries", string(p.Status), string(p.Category), itoa(p.EndingWithin), itoa(p.ReviewWithin)}
+	if p.Indistinct {
+		filters = append(filters, codeIndistinct)
+	}
+	cur, err := parseCursor(p.Cursor, filters...)
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +76,9 @@ func (s *service) ListEntries(ctx context.Context, req gen.ListEntriesRequestObj
 	if err != nil {
 		return nil, err
 	}
-	found, next, err := s.deps.Entries.Entries(watchlist.EntryID(cur.After), limit, keep)
+	found, next, err := s.deps.Entries.Entries(watchlist.EntryID(cur.After), limit, func(e *watchlist.Entry) bool {
+		return keep(e) && (!p.Indistinct || s.isIndistinct(v, e))
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -116,7 +122,7 @@ func (s *service) listed(ctx context.Context, v sight, found []*watchlist.Entry)
 	for i, e := range found {
 		part, limited := v.part(c, e)
 		out[i] = summaryOut(part, now)
-		out[i].Limited = limited
+		out[i].Limited, out[i].Indistinct = limited, s.isIndistinct(v, e)
 		c.event.Entries = append(c.event.Entries, e.ID)
 	}
 	return out

@@ -39,7 +39,7 @@ func (s *service) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObj
 	if w.Replayed {
 		likely = nil // the entry itself is among them
 	}
-	w.Warnings = slices.Concat(s.warnOfFaces(e), warnOfWords(e, nil), likely)
+	w.Warnings = slices.Concat(s.warnOfFaces(e), warnOfWords(e, nil), likely, s.warnOfIndistinct(e))
 	return gen.CreateEntry201JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, nil
 }
 
@@ -158,7 +158,7 @@ func (s *service) change(ctx context.Context, idem idempotent, op command.Op, e 
 		return gen.EntryWritten{}, err
 	}
 	w, err := s.put(ctx, idem, command.EntryPut{Op: op, Entry: *e, IfRevision: revision, Assessment: assessed(e, &before, in), Reason: in.Reason})
-	w.Warnings = warnOfWords(e, &before)
+	w.Warnings = append(warnOfWords(e, &before), s.warnOfIndistinct(e)...)
 	return w, err
 }
 

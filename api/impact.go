@@ -56,6 +56,7 @@ func (s *service) impactOut(i *watchlist.Impact) gen.Impact {
 		}),
 		OperatingPoint: pointOut(i.Point), SecondOperatingPoint: secondPointOut(i.SecondPoint),
 		TravellersPerDay: finite(i.Travellers), AlertsPerDay: finite(i.Alerts), TypicalAlertsPerDay: finite(i.TypicalAlerts),
+		Indistinct: len(i.ToAdd) > 0, ToAdd: optional(i.ToAdd, settleOut), NameAlertsPerDay: finite(i.NameAlerts),
 		Population: populationOut(&i.Population, i.Travellers),
 		Alike:      list(i.Alike, func(c watchlist.Candidate) gen.Candidate { return candidateOut(c, false, now) }),
 		Duplicates: list(i.Duplicates(), func(id watchlist.EntryID) gen.EntryId { return gen.EntryId(id) }),

@@ -173,6 +173,7 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 		it.warnings = s.warnOfFaces(e)
 	}
 	it.warnings = append(it.warnings, warnOfWords(e, old)...)
+	it.warnings = append(it.warnings, s.warnOfIndistinct(e)...)
 	if dry && old == nil { // a search for each line would hold up the import itself
 		it.warnings = append(it.warnings, s.warnOfPerson(ctx, e)...)
 	}

@@ -87,11 +87,18 @@ func candidateOut(c watchlist.Candidate, explain bool, now time.Time) gen.Candid
 		Names: list(e.Names, nameOut), Births: list(e.Births, birthOut),
 		Faces:    list(e.Faces, func(f watchlist.Face) string { return f.ID }),
 		Evidence: list(c.Evidence, func(v watchlist.Evidence) gen.Evidence { return evidenceOut(v, explain) }),
-		Prior:    finite(c.Prior), LogOdds: finite(c.LogOdds), Band: gen.CandidateBand(c.Band), AboveThreshold: c.AboveThreshold,
+		Prior:    finite(c.Prior), LogOdds: finite(c.LogOdds), Band: gen.CandidateBand(c.Band), Threshold: thresholdOut(c),
 		Adjustments: list(c.Adjustments, adjustmentOut),
 		CarriedBy:   list(c.CarriedBy, kindOut), ContradictedBy: list(c.ContradictedBy, kindOut),
 		WouldSettle: list(c.Settles, settleOut), Cleared: clearedOut(c.Cleared), Links: linksOut(c.Links),
 	}
+}
+
+func thresholdOut(c watchlist.Candidate) gen.CandidateThreshold {
+	if c.AboveThreshold {
+		return gen.CandidateThresholdAbove
+	}
+	return gen.CandidateThresholdBelow
 }
 
 // linksOut is the zero value without links: the answer leaves it out.

@@ -9,9 +9,15 @@ import (
 
 	"vigie/api/gen"
 	"vigie/watchlist"
+	"vigie/watchlist/docnum"
 )
 
-const defaultLimit = 10
+const (
+	defaultLimit = 10
+	// maxNumber is the longest document number that is searched. A probe may send more, for the
+	// labels and remarks around it.
+	maxNumber = 40
+)
 
 // Match answers a probe with a lead. The probe lives in this call alone: nothing
 // of it is logged, counted or audited but which kinds of evidence it held.
@@ -113,7 +119,7 @@ func (s *service) audited(c *call, l *watchlist.Lead) {
 	c.stamp(l.Stamp)
 	c.event.Query, c.event.Models, c.event.Threshold = l.Query, l.Models, finite(l.OperatingPoint.Threshold)
 	c.secondThreshold(l.SecondPoint)
-	c.event.Suppressed = l.Suppressed
+	c.event.Suppressed, c.event.LeadOutcome, c.event.Decision = l.Suppressed, l.Outcome, l.Decision
 	for _, x := range l.Candidates {
 		c.event.Entries = append(c.event.Entries, x.Entry.ID)
 	}
@@ -187,7 +193,7 @@ func probeName(n gen.ProbeName) watchlist.Name {
 }
 
 func probeDocument(d gen.ProbeDocument) watchlist.Document {
-	out := watchlist.Document{Type: string(d.Type), Number: numberIn(d.Number), Issuer: watchlist.Country(d.Issuer)}
+	out := watchlist.Document{Type: string(d.Type), Number: docnum.Shorten(numberIn(d.Number), maxNumber), Issuer: watchlist.Country(d.Issuer)}
 	def(&out.Type, "other")
 	return out
 }
@@ -204,6 +210,8 @@ func evidenceKinds(p *watchlist.Probe) []watchlist.EvidenceKind {
 		{watchlist.EvidenceSex, p.Sex != watchlist.SexUnknown},
 		{watchlist.EvidenceNationality, p.Nationality != ""},
 		{watchlist.EvidenceDocument, len(p.Documents) > 0},
+		{watchlist.EvidenceParents, p.Parents != watchlist.Parents{}},
+		{watchlist.EvidenceBirthPlace, p.Birth.Place != ""},
 	} {
 		if k.has {
 			out = append(out, k.kind)

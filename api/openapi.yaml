@@ -815,8 +815,8 @@ paths:
         `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
         the entries whose evidence, taken together, passes one threshold (`decision`); with
         `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
-        holds every entry that a name, a face or a document brought up, each marked by
-        `above_threshold`.
+        holds every entry that a name, a face or a document brought up, each marked as
+        above or below the `threshold`.
 
         MRZ lines whose check digits are wrong give 422 `mrz_check_digit` with
         the fields concerned, unless `accept_errors` is set; `/v1/mrz` proposes
@@ -871,7 +871,7 @@ paths:
                 decision: {target_fpir: 0.01, threshold: -1.0, ruled_out: 2}
                 candidates:
                   - rank: 1
-                    above_threshold: true
+                    threshold: above
                     entry_id: SEN-0192f0c1-3333-7abc-8def-0123456789ab
                     revision: 1
                     status: active
@@ -6054,7 +6054,7 @@ components:
     Candidate:
       type: object
       additionalProperties: false
-      required: [rank, entry_id, revision, status, category, action, specimen, names, births, faces, evidence, adjustments, band, carried_by, contradicted_by, would_settle, above_threshold]
+      required: [rank, entry_id, revision, status, category, action, specimen, names, births, faces, evidence, adjustments, band, carried_by, contradicted_by, would_settle, threshold]
       properties:
         rank: {type: integer}
         entry_id: {$ref: '#/components/schemas/EntryId'}
@@ -6087,7 +6087,7 @@ components:
         parents: {$ref: '#/components/schemas/Parents'}
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
         contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
-        above_threshold: {type: boolean, description: 'Whether the candidate passes the lead''s `decision`. False only for `need_more` and in the wide list of `second_line_check` and `investigation`.'}
+        threshold: {type: string, enum: [above, below], description: 'Where the candidate stands to the lead''s `decision`. `below` occurs only with `need_more` and in the wide list of `second_line_check` and `investigation`.'}
     Limited:
       description: |
         There when the entry belongs to another service of the country, and the sharing policy

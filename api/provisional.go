@@ -114,7 +114,7 @@ func (s *service) AcceptProvisional(ctx context.Context, req gen.AcceptProvision
 	if err != nil {
 		return nil, err
 	}
-	w.Warnings = append(s.warnOfFaces(e), warnOfWords(e, nil)...)
+	w.Warnings = slices.Concat(s.warnOfFaces(e), warnOfWords(e, nil), s.warnOfIndistinct(e))
 	c.headers["Location"] = "/v1/entries/" + w.Id
 	return gen.AcceptProvisional201JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, s.deps.Provisional.Remove(held.ID)
 }

@@ -123,6 +123,24 @@ func (e CalibrationState) Valid() bool {
 	}
 }
 
+// Defines values for CandidateThreshold.
+const (
+	CandidateThresholdAbove CandidateThreshold = "above"
+	CandidateThresholdBelow CandidateThreshold = "below"
+)
+
+// Valid indicates whether the value is a known member of the CandidateThreshold enum.
+func (e CandidateThreshold) Valid() bool {
+	switch e {
+	case CandidateThresholdAbove:
+		return true
+	case CandidateThresholdBelow:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for CandidateBand.
 const (
 	CandidateBandPossible CandidateBand = "possible"
@@ -2124,9 +2142,7 @@ type CanaryList struct {
 
 // Candidate defines model for Candidate.
 type Candidate struct {
-	// AboveThreshold Whether the candidate passes the lead's `decision`. False only for `need_more` and in the wide list of `second_line_check` and `investigation`.
-	AboveThreshold bool   `json:"above_threshold"`
-	Action         Action `json:"action"`
+	Action Action `json:"action"`
 
 	// Adjustments What corrects the sum because lines depend on one another.
 	Adjustments []Adjustment  `json:"adjustments"`
@@ -2183,12 +2199,18 @@ type Candidate struct {
 	Specimen bool        `json:"specimen"`
 	Status   EntryStatus `json:"status"`
 
+	// Threshold Where the candidate stands to the lead's `decision`. `below` occurs only with `need_more` and in the wide list of `second_line_check` and `investigation`.
+	Threshold CandidateThreshold `json:"threshold"`
+
 	// Warnings What the officer must know before approaching the person.
 	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
 
 	// WouldSettle What is not known and would tell whether the candidate is the traveller, the most telling first.
 	WouldSettle []Settle `json:"would_settle"`
 }
+
+// CandidateThreshold Where the candidate stands to the lead's `decision`. `below` occurs only with `need_more` and in the wide list of `second_line_check` and `investigation`.
+type CandidateThreshold string
 
 // CandidateBand defines model for CandidateBand.
 type CandidateBand string
@@ -8138,8 +8160,8 @@ type ClientInterface interface {
 	// `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 	// the entries whose evidence, taken together, passes one threshold (`decision`); with
 	// `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
-	// holds every entry that a name, a face or a document brought up, each marked by
-	// `above_threshold`.
+	// holds every entry that a name, a face or a document brought up, each marked as
+	// above or below the `threshold`.
 	//
 	// MRZ lines whose check digits are wrong give 422 `mrz_check_digit` with
 	// the fields concerned, unless `accept_errors` is set; `/v1/mrz` proposes
@@ -8176,8 +8198,8 @@ type ClientInterface interface {
 	// `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 	// the entries whose evidence, taken together, passes one threshold (`decision`); with
 	// `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
-	// holds every entry that a name, a face or a document brought up, each marked by
-	// `above_threshold`.
+	// holds every entry that a name, a face or a document brought up, each marked as
+	// above or below the `threshold`.
 	//
 	// MRZ lines whose check digits are wrong give 422 `mrz_check_digit` with
 	// the fields concerned, unless `accept_errors` is set; `/v1/mrz` proposes
@@ -11348,8 +11370,8 @@ func (c *Raw) RevokeKey(ctx context.Context, key KeyId, reqEditors ...RequestEdi
 // `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 // the entries whose evidence, taken together, passes one threshold (`decision`); with
 // `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
-// holds every entry that a name, a face or a document brought up, each marked by
-// `above_threshold`.
+// holds every entry that a name, a face or a document brought up, each marked as
+// above or below the `threshold`.
 //
 // MRZ lines whose check digits are wrong give 422 `mrz_check_digit` with
 // the fields concerned, unless `accept_errors` is set; `/v1/mrz` proposes
@@ -11396,8 +11418,8 @@ func (c *Raw) MatchWithBody(ctx context.Context, contentType string, body io.Rea
 // `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 // the entries whose evidence, taken together, passes one threshold (`decision`); with
 // `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
-// holds every entry that a name, a face or a document brought up, each marked by
-// `above_threshold`.
+// holds every entry that a name, a face or a document brought up, each marked as
+// above or below the `threshold`.
 //
 // MRZ lines whose check digits are wrong give 422 `mrz_check_digit` with
 // the fields concerned, unless `accept_errors` is set; `/v1/mrz` proposes
@@ -20984,8 +21006,8 @@ type ClientWithResponsesInterface interface {
 	// `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 	// the entries whose evidence, taken together, passes one threshold (`decision`); with
 	// `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
-	// holds every entry that a name, a face or a document brought up, each marked by
-	// `above_threshold`.
+	// holds every entry that a name, a face or a document brought up, each marked as
+	// above or below the `threshold`.
 	//
 	// MRZ lines whose check digits are wrong give 422 `mrz_check_digit` with
 	// the fields concerned, unless `accept_errors` is set; `/v1/mrz` proposes
@@ -21022,8 +21044,8 @@ type ClientWithResponsesInterface interface {
 	// `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 	// the entries whose evidence, taken together, passes one threshold (`decision`); with
 	// `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
-	// holds every entry that a name, a face or a document brought up, each marked by
-	// `above_threshold`.
+	// holds every entry that a name, a face or a document brought up, each marked as
+	// above or below the `threshold`.
 	//
 	// MRZ lines whose check digits are wrong give 422 `mrz_check_digit` with
 	// the fields concerned, unless `accept_errors` is set; `/v1/mrz` proposes
@@ -28905,8 +28927,8 @@ func (c *ClientWithResponses) RevokeKeyWithResponse(ctx context.Context, key Key
 // `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 // the entries whose evidence, taken together, passes one threshold (`decision`); with
 // `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
-// holds every entry that a name, a face or a document brought up, each marked by
-// `above_threshold`.
+// holds every entry that a name, a face or a document brought up, each marked as
+// above or below the `threshold`.
 //
 // MRZ lines whose check digits are wrong give 422 `mrz_check_digit` with
 // the fields concerned, unless `accept_errors` is set; `/v1/mrz` proposes
@@ -28949,8 +28971,8 @@ func (c *ClientWithResponses) MatchWithBodyWithResponse(ctx context.Context, con
 // `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 // the entries whose evidence, taken together, passes one threshold (`decision`); with
 // `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
-// holds every entry that a name, a face or a document brought up, each marked by
-// `above_threshold`.
+// holds every entry that a name, a face or a document brought up, each marked as
+// above or below the `threshold`.
 //
 // MRZ lines whose check digits are wrong give 422 `mrz_check_digit` with
 // the fields concerned, unless `accept_errors` is set; `/v1/mrz` proposes

@@ -124,6 +124,24 @@ func (e CalibrationState) Valid() bool {
 	}
 }
 
+// Defines values for CandidateThreshold.
+const (
+	CandidateThresholdAbove CandidateThreshold = "above"
+	CandidateThresholdBelow CandidateThreshold = "below"
+)
+
+// Valid indicates whether the value is a known member of the CandidateThreshold enum.
+func (e CandidateThreshold) Valid() bool {
+	switch e {
+	case CandidateThresholdAbove:
+		return true
+	case CandidateThresholdBelow:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for CandidateBand.
 const (
 	CandidateBandPossible CandidateBand = "possible"
@@ -2125,9 +2143,7 @@ type CanaryList struct {
 
 // Candidate defines model for Candidate.
 type Candidate struct {
-	// AboveThreshold Whether the candidate passes the lead's `decision`. False only for `need_more` and in the wide list of `second_line_check` and `investigation`.
-	AboveThreshold bool   `json:"above_threshold"`
-	Action         Action `json:"action"`
+	Action Action `json:"action"`
 
 	// Adjustments What corrects the sum because lines depend on one another.
 	Adjustments []Adjustment  `json:"adjustments"`
@@ -2184,12 +2200,18 @@ type Candidate struct {
 	Specimen bool        `json:"specimen"`
 	Status   EntryStatus `json:"status"`
 
+	// Threshold Where the candidate stands to the lead's `decision`. `below` occurs only with `need_more` and in the wide list of `second_line_check` and `investigation`.
+	Threshold CandidateThreshold `json:"threshold"`
+
 	// Warnings What the officer must know before approaching the person.
 	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
 
 	// WouldSettle What is not known and would tell whether the candidate is the traveller, the most telling first.
 	WouldSettle []Settle `json:"would_settle"`
 }
+
+// CandidateThreshold Where the candidate stands to the lead's `decision`. `below` occurs only with `need_more` and in the wide list of `second_line_check` and `investigation`.
+type CandidateThreshold string
 
 // CandidateBand defines model for CandidateBand.
 type CandidateBand string

@@ -18,7 +18,8 @@ func (p *program) entryImpactCmd() *cobra.Command {
 		Use: "impact ID", Short: "Say what an entry does to the list", Args: usage(cobra.ExactArgs(1), "the id of an entry"),
 		Long: `Says, without changing anything, how many strangers a day the faces of an entry are
 expected to be shown for, and which active entries are like it: look-alikes, and the
-same person listed twice. Look before you activate a draft ("status": "draft" in the
+same person listed twice. It also tells when the entry singles nobody out, and what to
+add. Look before you activate a draft ("status": "draft" in the
 file of 'vigie entry add').
 
 Where the node that is asked holds a population (see 'vigie population'), the entry is
@@ -72,6 +73,13 @@ func writeImpact(w io.Writer, i *client.Impact) {
 	row(w, "entry", i.EntryId)
 	row(w, "status", fmt.Sprintf("%s, revision %d", i.Status, i.Revision))
 	row(w, "expected false alerts", fmt.Sprintf("%.3g a day at %g travellers a day (as many typical faces: %.3g)", i.AlertsPerDay, i.TravellersPerDay, i.TypicalAlertsPerDay))
+	if i.Indistinct {
+		row(w, "SINGLES NOBODY OUT", "too many travellers fit it to raise a lead at a border check")
+		for _, s := range i.ToAdd {
+			row(w, "add", s.Advice.En)
+		}
+		row(w, "if made to alert anyway", fmt.Sprintf("%.3g false alerts a day ('vigie entry alert-anyway')", i.NameAlertsPerDay))
+	}
 	writeReplayed(w, i)
 	for _, f := range i.Faces {
 		if f.Comparable {

@@ -15,6 +15,7 @@ import (
 type listFlags struct {
 	name, text, purpose, reason, status, category, cursor string
 	limit, ending, review                                 int
+	indistinct                                            bool
 }
 
 func (p *program) entryListCmd() *cobra.Command {
@@ -32,7 +33,7 @@ and punctuation, and with a wrong letter or two unless they have digits:
   pass*                  words that begin so, three letters at least
   case:DKR-2026-0012     in one field: name, case, offence, basis, facts, assessment,
                          document, nationality, birth, category, authority, caveat,
-                         withdrawn, id, action, status
+                         parent, warning, contact, withdrawn, id, action, status
   faux -status:withdrawn entries without it`,
 		Example: `  vigie entry list --status active --limit 500
   vigie entry list --ending-within 122
@@ -63,6 +64,7 @@ and punctuation, and with a wrong letter or two unless they have digits:
 	fl.IntVar(&f.limit, "limit", 100, "most entries to show, 1 to 500")
 	fl.IntVar(&f.ending, "ending-within", 0, "only your own that end within so many days: look at them 122 and 15 days ahead")
 	fl.IntVar(&f.review, "review-within", 0, "only your own that must be reviewed within so many days, or should have been")
+	fl.BoolVar(&f.indistinct, "indistinct", false, "only those that single nobody out: they need a date of birth, a photo or a document")
 	fl.StringVar(&f.cursor, "cursor", "", "go on where the last page ended")
 	_ = cmd.RegisterFlagCompletionFunc("purpose", cobra.FixedCompletions(purposes, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
@@ -76,6 +78,8 @@ func (f *listFlags) check() error {
 		return usagef("--ending-within and --review-within: use 1 to %d days", farthest)
 	case f.searches() && f.ending+f.review > 0:
 		return usagef("--ending-within and --review-within don't go with --name or --text")
+	case f.searches() && f.indistinct:
+		return usagef("--indistinct doesn't go with --name or --text")
 	case f.name != "" && f.text != "":
 		return usagef("--name and --text don't go together")
 	case !f.searches() && (f.purpose != "" || f.reason != ""):
@@ -97,7 +101,10 @@ func (f *listFlags) searches() bool { return f.name != "" || f.text != "" }
 func (f *listFlags) ask(ctx context.Context, c *client.Client) (*client.EntryList, error) {
 	status, category := client.EntryStatus(f.status), client.Category(f.category)
 	if !f.searches() {
-		return answer[client.EntryList](c.ListEntries(ctx, &client.ListEntriesParams{Status: status, Category: category, Limit: f.limit, Cursor: f.cursor, EndingWithin: f.ending, ReviewWithin: f.review}))
+		return answer[client.EntryList](c.ListEntries(ctx, &client.ListEntriesParams{
+			Status: status, Category: category, Limit: f.limit, Cursor: f.cursor,
+			EndingWithin: f.ending, ReviewWithin: f.review, Indistinct: f.indistinct,
+		}))
 	}
 	return answer[client.EntryList](c.SearchEntries(ctx, &client.SearchEntriesParams{}, client.EntrySearch{
 		Q: f.name, Text: f.text, Purpose: client.Purpose(f.purpose), Reason: f.reason, Status: status, Category: category, Limit: f.limit,
@@ -123,6 +130,9 @@ func writeEntries(w io.Writer, list *client.EntryList, more string) {
 		name, born := "-", "-"
 		if len(e.Names) > 0 {
 			name = e.Names[0].Full
+		}
+		if e.Indistinct {
+			name += " (singles nobody out)"
 		}
 		if len(e.Births) > 0 {
 			born = e.Births[0].Date

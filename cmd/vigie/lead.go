@@ -22,9 +22,7 @@ func (p *program) printLead(lead *client.Lead) error {
 }
 
 func writeLead(out io.Writer, lead *client.Lead) error {
-	if len(lead.Candidates) == 0 {
-		fmt.Fprintln(out, "No candidate at this operating point. That does not mean that the person is not wanted.")
-	}
+	writeOutcome(out, lead)
 	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
 	for _, c := range lead.Candidates {
 		writeCandidate(w, c, lead.Stamp.Partners)
@@ -49,6 +47,9 @@ func writeLead(out io.Writer, lead *client.Lead) error {
 	for _, line := range partnerAgeLines(lead.Stamp.Partners) {
 		fmt.Fprintln(out, line)
 	}
+	if lead.Outcome != "" {
+		fmt.Fprintln(out, decisionLine(lead.Decision))
+	}
 	if lead.OperatingPoint.GallerySize > 0 {
 		for _, line := range pointLines(lead.OperatingPoint, lead.SecondOperatingPoint, lead.Models["encoder_second"]) {
 			fmt.Fprintln(out, line)
@@ -59,6 +60,27 @@ func writeLead(out io.Writer, lead *client.Lead) error {
 	}
 	fmt.Fprintf(out, "Query %s\n", printable(lead.QueryId))
 	return nil
+}
+
+// writeOutcome says what to do with the traveller. A node of an earlier release gives no outcome.
+func writeOutcome(out io.Writer, lead *client.Lead) {
+	switch {
+	case lead.Outcome == client.LeadOutcomeRefer:
+		fmt.Fprintln(out, "REFER to the second line.")
+	case lead.Outcome == client.LeadOutcomeNeedMore:
+		fmt.Fprintln(out, "NEED MORE: what was given does not tell. Search again with:")
+		for _, s := range lead.AskFor {
+			fmt.Fprintln(out, "  "+printable(s.Advice.En))
+		}
+	case lead.Outcome == client.LeadOutcomeNone || len(lead.Candidates) == 0:
+		fmt.Fprintln(out, "No candidate at this operating point. That does not mean that the person is not wanted.")
+	}
+}
+
+// decisionLine states the threshold that the candidates were held to.
+func decisionLine(d client.LeadDecision) string {
+	face := figure(d.FaceThreshold != 0, ", or a face from %.3f", d.FaceThreshold)
+	return fmt.Sprintf("Threshold: log odds %+.2f%s, for FPIR %g; %d ruled out", d.Threshold, face, d.TargetFpir, d.RuledOut)
 }
 
 // pointLines state what a face score must reach: dlib's, and that of a second encoder
@@ -97,8 +119,12 @@ func writeCandidate(w io.Writer, c client.Candidate, partners []client.PartnerAg
 	birth := ""
 	if len(c.Births) > 0 {
 		birth = ", born " + c.Births[0].Date
+		if place := c.Births[0].Place; place != "" {
+			birth += " in " + place
+		}
 	}
 	row(w, fmt.Sprintf("%d.", c.Rank), fmt.Sprintf("%s%s%s", mark, name, birth), strings.ToUpper(string(c.Band)), figure(figures, "log odds %+.1f", c.LogOdds), fmt.Sprintf("%s, %s", c.Category, c.Action))
+	writeCandidateNotes(w, c)
 	if c.Limited.Notice.Fr != "" {
 		row(w, "", "  "+c.Limited.Notice.Fr, "", "", "")
 	}
@@ -134,6 +160,23 @@ func writeCandidate(w io.Writer, c client.Candidate, partners []client.PartnerAg
 		row(w, "", "  would settle it: "+s.Advice.En, "", "", string(s.Code))
 	}
 	row(w, "", entry, "", "", "")
+}
+
+// writeCandidateNotes shows what the officer must know besides the evidence.
+func writeCandidateNotes(w io.Writer, c client.Candidate) {
+	for _, note := range [][2]string{
+		{"WARNING", strings.ToUpper(strings.ReplaceAll(joined(c.Warnings), "_", " "))},
+		{"call", c.Contact},
+		{"father", c.Parents.Father},
+		{"mother", c.Parents.Mother},
+	} {
+		if note[1] != "" {
+			row(w, "", "  "+note[0]+": "+note[1], "", "", "")
+		}
+	}
+	if c.Threshold == client.CandidateThresholdBelow {
+		row(w, "", "  below the threshold", "", "", "")
+	}
 }
 
 // figure words a number of a candidate; the first line is told none.

@@ -17,6 +17,7 @@ type probeFlags struct {
 	birth, birthTo, sex, nationality, purpose, reason string
 	face                                              string
 	document                                          string
+	birthPlace, father, mother                        string
 	names                                             []string
 	limit                                             int
 	explain, acceptErrors                             bool
@@ -26,13 +27,18 @@ type probeFlags struct {
 func (p *program) matchCmd() *cobra.Command {
 	f := &probeFlags{}
 	cmd := group("match", "Ask who a traveller may be",
-		`Sends a probe to a node and prints the lead: ranked candidates with the evidence
-for and against each. An empty list is not a clearance, and a first rank is not an
-identification; a person decides. Every search is audited with purpose and reason.`,
+		`Sends a probe to a node and prints the lead: its outcome (none, refer, or need more) and
+the candidates with the evidence for and against each. A border check lists those whose
+evidence passes the threshold; second_line_check and investigation list the others too.
+An empty list is not a clearance, and a first rank is not an identification; a person
+decides. Every search is audited with purpose and reason.`,
 		p.matchPhotoCmd(f), p.matchNameCmd(f), p.matchMRZCmd(f), p.matchDocumentCmd(f))
 	pf := cmd.PersistentFlags()
 	pf.StringVar(&f.birth, "birth", "", "date of birth: YYYY, YYYY-MM or YYYY-MM-DD")
 	pf.StringVar(&f.birthTo, "birth-to", "", "end of a range of dates of birth")
+	pf.StringVar(&f.birthPlace, "birth-place", "", "place of birth; goes with --birth")
+	pf.StringVar(&f.father, "father", "", "the father's name; the given name will do")
+	pf.StringVar(&f.mother, "mother", "", "the mother's name")
 	pf.StringVar(&f.sex, "sex", "", "M, F or X")
 	pf.StringVar(&f.nationality, "nationality", "", "ISO 3166-1 alpha-3 code")
 	pf.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required)")
@@ -141,12 +147,16 @@ func (f *probeFlags) request() (client.MatchRequest, error) {
 	if f.birthTo != "" && f.birth == "" {
 		return client.MatchRequest{}, usagef("--birth-to ends the range that --birth begins: give both")
 	}
+	if f.birthPlace != "" && f.birth == "" {
+		return client.MatchRequest{}, usagef("--birth-place goes with --birth: give the year at least")
+	}
 	req := client.MatchRequest{
+		Parents: client.Parents{Father: f.father, Mother: f.mother},
 		Purpose: client.Purpose(f.purpose), Reason: f.reason, Limit: f.limit, Explain: f.explain, MinIndex: f.minIndex,
 		Sex: client.Sex(strings.ToUpper(f.sex)), Nationality: strings.ToUpper(f.nationality),
 	}
 	if f.birth != "" {
-		req.Birth = client.ProbeBirth{Date: f.birth, To: f.birthTo}
+		req.Birth = client.ProbeBirth{Date: f.birth, To: f.birthTo, Place: f.birthPlace}
 	}
 	for _, n := range f.names {
 		req.Names = append(req.Names, client.ProbeName{Full: n})

@@ -27,6 +27,7 @@ import (
 	"vigie/cmd/vigie/internal/config"
 	"vigie/cmd/vigie/internal/spaces"
 	"vigie/cmd/vigie/internal/webhook"
+	"vigie/index/biographic"
 	"vigie/index/document"
 	"vigie/index/face"
 	"vigie/index/name"
@@ -71,25 +72,26 @@ type server struct {
 	log     *slog.Logger
 	metrics *prometheus.Registry
 
-	key       *seal.Key // the node's, which seals the indexes' files too
-	faces     faceEngine
-	second    *secondNode        // nil without a second encoder
-	spaces    *spaces.Spaces     // the face index, over the calibration in force
-	kernel    string             // that scans it
-	people    matcher.Population // that entries are replayed against, nil for none
-	names     *name.Index
-	nameFile  keptNames
-	documents *document.Index
-	texts     *text.Index
-	node      *cluster.Node
-	partners  *feedserve.Server
-	keeper    *feedserve.Keeper
-	contract  *api.Contract
-	errands   *errands
-	sweeps    *sweeps
-	auditor   api.Auditor // that the API answers to
-	api       *api.Server
-	listener  net.Listener
+	key         *seal.Key // the node's, which seals the indexes' files too
+	faces       faceEngine
+	second      *secondNode        // nil without a second encoder
+	spaces      *spaces.Spaces     // the face index, over the calibration in force
+	kernel      string             // that scans it
+	people      matcher.Population // that entries are replayed against, nil for none
+	names       *name.Index
+	nameFile    keptNames
+	documents   *document.Index
+	biographics *biographic.Index
+	texts       *text.Index
+	node        *cluster.Node
+	partners    *feedserve.Server
+	keeper      *feedserve.Keeper
+	contract    *api.Contract
+	errands     *errands
+	sweeps      *sweeps
+	auditor     api.Auditor // that the API answers to
+	api         *api.Server
+	listener    net.Listener
 }
 
 // errRemake ends a run of a node that makes its registry anew in the next one.
@@ -196,7 +198,7 @@ func (s *server) openIndexes(context.Context) (func() error, error) {
 	if s.texts, err = text.New(s.log); err != nil {
 		return nil, fmt.Errorf("make the text index: %w", err)
 	}
-	s.documents, s.kernel = document.New(), opt.Kernel.Name()
+	s.documents, s.biographics, s.kernel = document.New(), biographic.New(), opt.Kernel.Name()
 	if err := s.openSecondGallery(opt); err != nil {
 		return nil, err
 	}
@@ -222,7 +224,7 @@ func (s *server) openNode(ctx context.Context) (func() error, error) {
 	c := s.conf
 	begin := time.Now()
 	var err error
-	indexes := []fsm.Index{s.spaces, s.nameFile.fed(), s.documents, s.texts}
+	indexes := []fsm.Index{s.spaces, s.nameFile.fed(), s.documents, s.biographics, s.texts}
 	if s.second != nil {
 		indexes = append(indexes, s.second.spaces)
 	}
@@ -319,6 +321,7 @@ func (s *server) newMatcher(c *models.Calibration, g *face.Gallery) (*matcher.Ma
 		Gallery: g, Names: s.names, Documents: s.documents, Entries: s.node.Registry(), ReportIndex: s.documents, Reports: s.node.Registry(), Clearances: s.node.Registry(), Encoder: s.faces, Calibration: c, Strangers: c,
 		List: s.node.Registry().Each, Stamper: s.node, Oldest: g.Oldest, Clock: s.clock, NewQueryID: newQueryID, BaseRate: s.conf.Match.BaseRate, TargetFPIR: s.conf.Match.TargetFPIR, Rules: func() watchlist.SearchRules { return searchRules(s.node) },
 		Travellers: s.conf.Match.Travellers, Population: s.people, Replayer: g, NameTable: s.names.Table, Logger: s.log, Provisional: s.node.Provisional().Matchable, FacesOff: s.facesOff,
+		Biographics: s.biographics,
 	}
 	if err := s.second.configure(&conf); err != nil {
 		return nil, err
@@ -400,7 +403,7 @@ func (s *server) openAPI(ctx context.Context) (func() error, error) {
 	s.metrics.MustRegister(due.metrics()...)
 	s.api, err = api.New(api.Deps{
 		Writer: s.node, Entries: reg, Reports: reg, Accounts: reg, AccountList: reg, Passkeys: reg, Matcher: s.spaces, Calibrations: calibrations, Families: nameFamilies{reg, s.names}, Feeds: courierDesk{s.node, s.partners}, Enroller: s.faces, Faces: apartFaces{s.spaces, s.second}, Blobs: photoDesk{s.node.Blobs(), s.node}, Provisional: provisionalDesk{s.node.Provisional(), s.node.Blobs()},
-		Auditor: s.auditor, AuditReader: newAuditDesk(s.node), Consistency: s.node, Names: s.names, Texts: s.texts,
+		Auditor: s.auditor, AuditReader: newAuditDesk(s.node), Consistency: s.node, Names: s.names, Texts: s.texts, Distinctness: s.spaces,
 		Eraser: eraser{s.node}, Cluster: clusterInfo{s.node, func() (api.GalleryStatus, *api.SecondEncoder) {
 			return galleryStatus(s.spaces, s.kernel), s.second.status(s.kernel)
 		}, s.texts.Status, new(atomic.Pointer[watchlist.Origin]), s.conf, due}, ClusterAdmin: s.node, Rotation: rotationDesk{s.node}, Partners: desk, PartnerKeys: desk, Losses: desk, EdgePosts: edgeDesk{reg, s.partners, s.node}, Adjudications: reg, Statistics: countingDesk{s.node}, Evidence: evidenceDesk{s.node, calibrations}, Cases: reg, SearchRules: reg, Webhooks: webhookDesk{reg}, Services: s.node, Disclosures: desk,
