@@ -29,6 +29,10 @@ class Traveller {
   month = $state('')
   year = $state('')
   number = $state('')
+  father = $state('')
+  mother = $state('')
+  /** The place of birth. */
+  place = $state('')
   /** Empty stands for the post's usual one. */
   purpose = $state<Schemas['Purpose'] | ''>('')
   /** Empty stands for the usual reason. */
@@ -104,6 +108,7 @@ class Traveller {
     this.coming = null
     this.show(null)
     this.zone = this.name = this.day = this.month = this.year = this.number = ''
+    this.father = this.mother = this.place = ''
     this.anyway = false
     this.lead = null
     this.asked = []
@@ -119,11 +124,13 @@ class Traveller {
 
   private request(usual: string): Schemas['MatchRequest'] {
     const lines = zoneLines(this.zone)
+    const [father, mother, place] = [this.father.trim(), this.mother.trim(), this.place.trim()]
     return {
       purpose: this.purpose || usualPurpose(), reason: this.reason.trim() || usual, limit: 10, explain: false,
       ...(lines.length && { mrz: { lines, accept_errors: this.anyway } }),
       ...(this.name.trim() && { names: [{ full: this.name.trim() }] }),
-      ...(this.birth && { birth: { date: this.birth } }),
+      ...(this.birth && { birth: { date: this.birth, ...(place && { place }) } }),
+      ...((father || mother) && { parents: { father, mother } }),
       ...(this.number.trim() && { documents: [{ number: this.number.trim() }] }),
     }
   }
@@ -187,6 +194,7 @@ class Traveller {
     const has: [Schemas['EvidenceKind'], unknown][] = [
       ['face', this.photo && !lead.cues.some((c) => c.code === 'face_search_off')], ['name', this.name.trim() || zone?.surname || zone?.given],
       ['birth', this.birth || zone?.birth?.date], ['document', this.number.trim() || zone?.number],
+      ['parents', this.father.trim() || this.mother.trim()], ['birth_place', this.birth && this.place.trim()],
     ]
     return has.filter(([, is]) => is).map(([kind]) => kind)
   }

@@ -21,8 +21,10 @@
   </dl>
   <details>
     <summary>{t('lead.versions')}</summary>
+    {#if lead.decision}
+      <p>{t('lead.point', { n: Math.round(1 / lead.decision.target_fpir) })} {t('lead.out', { n: lead.decision.ruled_out })}</p>
+    {/if}
     {#if point.gallery_size}
-      <p>{t('lead.point', { n: Math.round(1 / point.target_fpir) })}</p>
       <p lang="en">{t('lead.cohort', { cohort: point.cohort.replace(/^measured on /, '') })}</p>
     {/if}
     <dl class="read small">

@@ -34,11 +34,17 @@
 
 <article class="card" aria-labelledby="c{c.rank}">
   <header>
-    <p class="rank">{t('card.rank', { n: c.rank })} <span class="band {c.band}"><span aria-hidden="true">{dots[c.band]}</span> {t(`card.band.${c.band}`)}</span></p>
+    <p class="rank">{t('card.rank', { n: c.rank })} <span class="band {c.band}"><span aria-hidden="true">{dots[c.band]}</span> {t(`card.band.${c.band}`)}{c.threshold === 'below' ? `, ${t('card.below')}` : ''}</span></p>
     {#if c.specimen || c.provisional}<p>{#if c.specimen}<span class="mark">{t('card.specimen')}</span>{/if} {#if c.provisional}<span class="mark">{t('card.provisional')}</span>{/if}</p>{/if}
     <h2 id="c{c.rank}"><bdi lang={rtl[first?.script ?? 'Latn']}>{first?.full ?? t(`category.${c.category}`)}</bdi></h2>
     {#if others.length}<p>{t('card.alias', { names: '' })}{#each others as n, i (i)}{i ? ' · ' : ''}<bdi lang={rtl[n.script ?? 'Latn']}>{n.full}</bdi>{/each}</p>{/if}
     {#if births.length}<p>{t('card.born', { dates: births.join(' ; ') })}</p>{/if}
+    {#if c.parents?.father}<p>{t('card.father', { name: '' })}<bdi>{c.parents.father}</bdi></p>{/if}
+    {#if c.parents?.mother}<p>{t('card.mother', { name: '' })}<bdi>{c.parents.mother}</bdi></p>{/if}
+    {#if c.warnings?.length}
+      <p class="caveats"><strong><span aria-hidden="true">▲</span> {c.warnings.map((w) => t(`card.warning.${w}`)).join(' · ')}</strong></p>
+    {/if}
+    {#if c.contact}<p><strong>{t('card.contact', { contact: '' })}<bdi>{c.contact}</bdi></strong></p>{/if}
     {#if c.caveats?.length}<p class="caveats"><strong><span aria-hidden="true">▲</span> {t('card.caveats')}</strong> {c.caveats.join(' · ')}</p>{/if}
   </header>
   {#if (verdict || session.may('photos.read')) && c.faces.length}<Photos entry={c.entry_id} {faces} {probe} receipt={session.may('photos.read') ? undefined : traveller.lead?.receipt} />{/if}

@@ -12,6 +12,11 @@
   const missing = $derived(kinds.filter((k) => !traveller.asked.includes(k)))
   const names = (of: readonly Schemas['EvidenceKind'][]) => listed(of.map((k) => t(`kind.${k}`)))
   const faulty = $derived(lead.faces.find((f) => f.quality.advice?.fr)?.quality.advice)
+  const passing = $derived(lead.candidates.filter((c) => c.threshold !== 'below').length)
+  const heading = $derived.by(() => {
+    if (lead.outcome === 'need_more') return t('lead.title.more')
+    return lead.outcome === 'refer' && !passing ? t('lead.title.document') : t('lead.title', { n: passing })
+  })
   let title: HTMLElement
 
   onMount(() => {
@@ -21,9 +26,15 @@
 </script>
 
 <section class="lead" aria-labelledby="lead-title">
-  <h1 id="lead-title" tabindex="-1" bind:this={title}>{t('lead.title', { n: lead.candidates.length })}</h1>
-  {#if lead.candidates.length}
-    <p class="notice">{t('lead.notice')}</p>
+  <h1 id="lead-title" tabindex="-1" bind:this={title}>{heading}</h1>
+  {#if lead.outcome === 'need_more'}
+    <div class="problem ask">
+      <strong>{t('lead.ask')}</strong>
+      <ul>{#each lead.ask_for ?? [] as s (s.code)}<li>{advice(s.advice)}</li>{/each}</ul>
+    </div>
+  {:else if lead.outcome === 'refer'}
+    <p class="notice refer">{t('lead.refer')}</p>
+    {#if lead.candidates.length}<p class="notice">{t('lead.notice')}</p>{/if}
   {:else}
     <div class="problem nothing">
       <p>{t('lead.none')}</p>
@@ -46,7 +57,7 @@
   </ol>
   {#if lead.truncated}<p>{t('lead.more')}</p>{/if}
 
-  {#if lead.candidates.length}
+  {#if passing}
     <section class="now">
       <h2>{t('lead.now')}</h2>
       <p>{t('lead.now.compare')} {t('lead.now.second')}</p>
@@ -56,7 +67,7 @@
   {#if faulty}<p class="problem">{t('lead.better', { advice: advice(faulty) })}</p>{/if}
   <Basis {lead} />
   <div class="go row">
-    <button type="button" onclick={() => traveller.edit()}>{t('lead.edit')}</button>
-    <button type="button" class="main" onclick={next}>{t('lead.next')}</button>
+    <button type="button" class:main={lead.outcome === 'need_more'} onclick={() => traveller.edit()}>{t('lead.edit')}</button>
+    <button type="button" class:main={lead.outcome !== 'need_more'} onclick={next}>{t('lead.next')}</button>
   </div>
 </section>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import { traveller } from '../traveller.svelte'
   import { t } from '../words.svelte'
 </script>
@@ -16,5 +17,15 @@
 </fieldset>
 <div class="field">
   <label for="number">{t('person.number')}</label>
-  <input id="number" bind:value={traveller.number} maxlength="40" autocomplete="off" autocapitalize="characters" spellcheck="false" />
+  <input id="number" bind:value={traveller.number} maxlength="120" autocomplete="off" autocapitalize="characters" spellcheck="false" />
 </div>
+<details open={untrack(() => Boolean(traveller.father || traveller.mother || traveller.place))}>
+  <summary>{t('person.more')}</summary>
+  {#each ['father', 'mother', 'place'] as const as field (field)}
+    <div class="field">
+      <label for={field}>{t(`person.${field}`)}</label>
+      <input id={field} bind:value={traveller[field]} maxlength="200" autocomplete="off" autocapitalize="words" spellcheck="false" dir="auto" />
+    </div>
+  {/each}
+  <p class="hint">{t('person.place.hint')}</p>
+</details>

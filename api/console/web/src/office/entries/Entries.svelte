@@ -33,7 +33,10 @@
     ...(sought.category && { category: sought.category as Schemas['Category'] }),
   })
   /** Those that their owner has to look at. */
-  const due = () => (sought.due === 'review' ? { review_within: 1 } : sought.due ? { ending_within: Number(sought.due) } : {})
+  function due() {
+    if (sought.due === 'indistinct') return { indistinct: true }
+    return sought.due === 'review' ? { review_within: 1 } : sought.due ? { ending_within: Number(sought.due) } : {}
+  }
   const list = new Reading<List>((consistency) => answer(api.GET('/v1/entries', { params: { query: { ...filters(), ...due(), consistency, limit: page } } })))
 
   /** The words as the node's search by text takes them: in one field, as they stand. */
@@ -72,6 +75,7 @@
       <th scope="row">
         <a href={to('entries', e.id)}><bdi>{e.names[0]?.full ?? t('entries.unnamed')}</bdi></a>
         {#if e.names[1]}<span class="note"><bdi>{e.names[1].full}</bdi>{e.names.length > 2 ? ` +${e.names.length - 2}` : ''}</span>{/if}
+        {#if e.indistinct}<span class="note warn">▲ {t('card.indistinct')}</span>{/if}
       </th>
       <td>{e.births?.[0] ? date(e.births[0].date) : '–'}</td>
       <td>{t(`category.${e.category}`)}<span class="note">{e.origin ? `${country(e.origin.country)}, ${e.origin.authority}` : ''}</span></td>
@@ -96,7 +100,7 @@
       <Input label={t('entries.words')} at={sought.where === 'name' ? '/q' : '/text'} bind:value={sought.words} maxlength={200} type="search" />
       <Input label={t('entry.status')} at="/status" bind:value={sought.status} options={[['', t('all')], ...statuses.map((s) => [s, t(`status.${s}`)] as const)]} />
       <Input label={t('entry.category')} at="/category" bind:value={sought.category} options={[['', t('all')], ...categories.map((c) => [c, t(`category.${c}`)] as const)]} />
-      {#if !sought.words.trim()}<Input label={t('entries.due')} at="/due" bind:value={sought.due} options={[['', t('all')], ['review', t('entries.due.review')], ['15', t('entries.due.soon')], ['122', t('entries.due.later')]]} />{/if}
+      {#if !sought.words.trim()}<Input label={t('entries.due')} at="/due" bind:value={sought.due} options={[['', t('all')], ['review', t('entries.due.review')], ['15', t('entries.due.soon')], ['122', t('entries.due.later')], ['indistinct', t('card.indistinct.filter')]]} />{/if}
     </div>
     {#if sought.words.trim()}<Input label={t('reason')} at="/reason" bind:value={sought.reason} maxlength={500} hint={t('reason.hint')} />{/if}
   </Form>
