@@ -13,7 +13,7 @@ FUZZTIME ?= 30s
 FUZZ ?= .
 export OPENBLAS_NUM_THREADS := 1
 
-.PHONY: build console release sbom deb test-deb deps models models-eval mrz-oracle demo-faces demo test lint test-nodlib test-once test-fuzz test-cgo test-race test-race-cluster test-race-search test-asm test-arm64 test-console bench bench-core bench-faces bench-search bench-morphs bench-recaptures bench-names bench-fusion bench-cluster bench-regional bench-security chaos sim sim-short sim-bugs fuzz fuzz-search soak e2e e2e-calibrate calibrate-names generate fmt clean help
+.PHONY: build console release sbom deb test-deb deps models models-eval mrz-oracle demo-faces demo test lint test-nodlib test-once test-fuzz test-cgo test-race test-race-cluster test-race-search test-asm test-arm64 test-console bench bench-core bench-faces bench-search bench-morphs bench-recaptures bench-names bench-desk bench-fusion bench-cluster bench-regional bench-security chaos sim sim-short sim-bugs fuzz fuzz-search soak e2e e2e-calibrate calibrate-names generate fmt clean help
 
 help: ## list the targets
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -143,7 +143,7 @@ e2e: build models demo-faces ## only the tests that drive the running binary
 e2e-calibrate: build models demo-faces ## a calibration fitted from VIGIE_TESTDATA's photos and adopted: minutes
 	VIGIE_CALIBRATE=1 $(GO) test -count=1 -v -timeout 30m -run '^TestCalibrateFromPhotos$$' ./cmd/vigie
 
-bench: bench-core bench-faces bench-search bench-morphs bench-recaptures bench-names bench-fusion bench-cluster bench-regional bench-security ## all benchmarks
+bench: bench-core bench-faces bench-search bench-morphs bench-recaptures bench-names bench-desk bench-cluster bench-regional bench-security ## all benchmarks
 
 bench-core: build models demo-faces ## benchmarks/out/core.json and benchmarks/RESULTS.md
 	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core
@@ -173,10 +173,21 @@ bench-recaptures: models ## simulated photos of prints and screens: what cues fi
 	rm -rf var/faces && python3 "$(VIGIE_TESTDATA)/face_layout.py" "$(VIGIE_TESTDATA)/faces" var/faces && \
 	$(GO) run ./benchmarks/cmd/bench -area recaptures -portraits "$(VIGIE_TESTDATA)/faces/london_frll" -faces var/faces
 
-bench-fusion: models ## a generated stream of travellers: fused leads against each single evidence
-	@if [ ! -d "$(VIGIE_TESTDATA)/faces" ] || [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-fusion: no photos or names in $(VIGIE_TESTDATA); set VIGIE_TESTDATA" >&2; exit 0; fi; \
+# The release that users have; bench-desk holds this tree against it.
+RELEASE := 0060e6d0
+var/bench/vigie-$(RELEASE):
+	@rm -rf var/bench/release && mkdir -p var/bench/release
+	git archive $(RELEASE) | tar -x -C var/bench/release
+	cd var/bench/release && CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '-X main.version=$(RELEASE)' -o $(CURDIR)/$@ ./cmd/vigie
+	@rm -rf var/bench/release
+
+bench-fusion: bench-desk
+bench-desk: deps models var/bench/vigie-$(RELEASE) ## travellers at a real node: innocents alerted on, listed persons found, time of a search
+	@if [ ! -d "$(VIGIE_TESTDATA)/faces" ] || [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-desk: no photos or names in $(VIGIE_TESTDATA); set VIGIE_TESTDATA" >&2; exit 0; fi; \
 	rm -rf var/faces && python3 "$(VIGIE_TESTDATA)/face_layout.py" "$(VIGIE_TESTDATA)/faces" var/faces && \
-	$(GO) run ./benchmarks/cmd/bench -area fusion -faces var/faces -names "$(VIGIE_TESTDATA)/names" $(BENCH)
+	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '$(LDFLAGS)' -o var/bench/vigie-nodlib ./cmd/vigie && \
+	$(GO) run ./benchmarks/cmd/bench -area desk -binary var/bench/vigie-nodlib -release var/bench/vigie-$(RELEASE) \
+	  -faces var/faces -names "$(VIGIE_TESTDATA)/names" $(BENCH)
 
 bench-names: ## name search: recall, false alerts, speed at a million names
 	@if [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-names: no labelled names in $(VIGIE_TESTDATA)/names; set VIGIE_TESTDATA" >&2; exit 0; fi; \

@@ -1,6 +1,7 @@
 package benchmarks
 
 import (
+	"math"
 	"slices"
 	"time"
 )
@@ -32,3 +33,15 @@ func quantile(sorted []time.Duration, q float64) time.Duration {
 }
 
 func ms(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }
+
+// WilsonInterval gives the 95 % score interval of a rate that was measured in so many independent trials.
+func WilsonInterval(rate float64, trials int) (low, high float64) {
+	if trials == 0 {
+		return 0, 0
+	}
+	const z = 1.96
+	size := float64(trials)
+	middle := (rate + z*z/(2*size)) / (1 + z*z/size)
+	half := z / (1 + z*z/size) * math.Sqrt(rate*(1-rate)/size+z*z/(4*size*size))
+	return max(middle-half, 0), min(middle+half, 1)
+}

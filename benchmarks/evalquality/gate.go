@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"vigie/benchmarks"
 	"vigie/benchmarks/evalfaces"
 	"vigie/matcher/face"
 	"vigie/watchlist"
@@ -24,12 +25,8 @@ func share(n, of int) Share {
 	if of == 0 {
 		return s
 	}
-	const z = 1.96
-	size := float64(of)
-	s.Rate = float64(n) / size
-	middle := (s.Rate + z*z/(2*size)) / (1 + z*z/size)
-	half := z / (1 + z*z/size) * math.Sqrt(s.Rate*(1-s.Rate)/size+z*z/(4*size*size))
-	s.Low, s.High = max(middle-half, 0), min(middle+half, 1)
+	s.Rate = float64(n) / float64(of)
+	s.Low, s.High = benchmarks.WilsonInterval(s.Rate, of)
 	return s
 }
 

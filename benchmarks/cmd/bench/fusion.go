@@ -4,14 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"os"
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/evalfaces"
 	"vigie/benchmarks/fusion"
-	"vigie/matcher/face"
 	"vigie/models"
 )
 
@@ -21,31 +18,16 @@ const fusionSeed = 2026
 // measureFusion holds the fused evidence against each single one on a generated
 // stream. With a cache of templates (vigie evaluate faces --keep-cache) it needs no
 // face engine.
-func measureFusion(ctx context.Context, f faceFlags, labelled, cache string, quick bool) error {
+func measureFusion(ctx context.Context, f faceFlags, labelled string, quick bool) error {
 	if f.photos == "" || labelled == "" {
-		return errors.New("give the photos with -faces DIR and the labelled names with -names DIR (make bench-fusion does)")
+		return errors.New("give the photos with -faces DIR and the labelled names with -names DIR")
 	}
 	cal, err := models.DefaultCalibration()
 	if err != nil {
 		return fmt.Errorf("read the calibration: %w", err)
 	}
 	machine := benchmarks.ThisMachine(time.Now())
-	var engine evalfaces.Engine = fusion.CachedEngine(cal.Model())
-	var o evalfaces.Options
-	if cache != "" {
-		if o.Cache, err = evalfaces.OpenCache(cache, cal.Model()); err != nil {
-			return err
-		}
-		defer func() { _ = o.Cache.Close(true) }()
-	} else {
-		e, err := face.NewEngine(face.Options{ModelDir: f.models, Queue: 1000, Logger: slog.New(slog.DiscardHandler)})
-		if err != nil {
-			return fmt.Errorf("start the face engine: %w", err)
-		}
-		defer func() { _ = e.Close() }()
-		engine = e
-	}
-	set, err := evalfaces.Load(ctx, f.photos, engine, o)
+	set, err := loadTemplates(ctx, f)
 	if err != nil {
 		return err
 	}
@@ -57,7 +39,7 @@ func measureFusion(ctx context.Context, f faceFlags, labelled, cache string, qui
 	if err != nil {
 		return err
 	}
-	text := fmt.Sprintf("## Fused leads against single evidence\n\n`make bench-fusion`, %s, commit %s, %s, %d cores.\n\n%s\n%s",
+	text := fmt.Sprintf("## Fused leads against single evidence\n\n`bench -area fusion`, %s, commit %s, %s, %d cores.\n\n%s\n%s",
 		machine.Date, machine.Commit, machine.CPU, machine.Cores, benchmarks.GoalTable(report.Goals()), report.Markdown())
 	fmt.Println(text)
 	if quick {

@@ -27,11 +27,11 @@ func main() {
 
 func run(ctx context.Context) error {
 	binary := flag.String("binary", "bin/vigie", "the program to measure")
-	area := flag.String("area", "core", "what to measure: core, faces, search, morphs, recaptures, names, fusion, cluster, regional, security, security-requests, security-images")
-	dir := flag.String("faces", "", "for -area faces, search, morphs, recaptures and fusion: DIR/<group>/<person>/<photo>.jpg")
+	area := flag.String("area", "core", "what to measure: core, faces, search, morphs, recaptures, names, desk, fusion, cluster, regional, security, security-requests, security-images")
+	dir := flag.String("faces", "", "for -area faces, search, morphs, recaptures, desk and fusion: DIR/<group>/<person>/<photo>.jpg")
 	portraits := flag.String("portraits", "", "for -area morphs and recaptures: the folder of consented portraits")
-	labelled := flag.String("names", "", "for -area names and fusion: the folder of labelled names")
-	templates := flag.String("templates", "", "for -area fusion: the folder that vigie evaluate faces --keep-cache left; \"\": the face engine makes them; for -area faces: a private folder that keeps them between runs")
+	labelled := flag.String("names", "", "for -area names, desk and fusion: the folder of labelled names")
+	templates := flag.String("templates", "", "for -area desk and fusion: the folder that vigie evaluate faces --keep-cache left; \"\": the face engine makes them; for -area faces: a private folder that keeps them between runs")
 	list := flag.String("list", "", "for -area names-large and names-start: the list, a name a line")
 	peers := flag.String("peers", "", "for -area search: the program of benchmarks/peers; \"\" leaves FAISS and hnswlib out")
 	cache := flag.String("cache", "var/bench", "for -area search: where hnswlib's graphs are kept")
@@ -45,12 +45,15 @@ func run(ctx context.Context) error {
 	loopback := flag.Bool("loopback", false, "for -area regional: relays on the loopback in place of network namespaces")
 	clients := flag.Int("clients", 0, "for -area cluster: one pass of the writes by so many clients, nothing is written; 0 for all")
 	within := flag.Duration("within", 2*time.Minute, "for -area security and its parts: how long events may be written, and requests or photos sent; they are judged as far as they came")
+	release := flag.String("release", "", "for -area desk: the earlier program that -binary is held against")
+	seed := flag.Uint64("seed", 2026, "for -area desk: the seed of lists and travellers")
 	quick := flag.Bool("quick", false, "a short run that only shows that everything works")
 	flag.Parse()
+	photos := faceFlags{photos: *dir, models: *models, evalModels: *evalModels, templates: *templates, only: *only, out: *out, results: *results}
 	switch *area {
 	case "core":
 	case "faces":
-		return measureFaces(ctx, faceFlags{photos: *dir, models: *models, evalModels: *evalModels, templates: *templates, only: *only, out: *out, results: *results})
+		return measureFaces(ctx, photos)
 	case "morphs":
 		return measureMorphs(ctx, *portraits, *dir, *models, *out, *results)
 	case "recaptures":
@@ -58,7 +61,9 @@ func run(ctx context.Context) error {
 	case "names":
 		return measureNames(ctx, nameFlags{data: *labelled, only: *only, out: *out, results: *results, quick: *quick})
 	case "fusion":
-		return measureFusion(ctx, faceFlags{photos: *dir, models: *models, out: *out, results: *results}, *labelled, *templates, *quick)
+		return measureFusion(ctx, photos, *labelled, *quick)
+	case "desk":
+		return measureDesk(ctx, deskFlags{photos, *binary, *release, *labelled, *seed, *quick})
 	case "cluster":
 		return measureCluster(ctx, *binary, *only, *clients, *quick, *out, *results)
 	case "regional":
@@ -84,17 +89,22 @@ func run(ctx context.Context) error {
 		ListSizes: []int{10_000, 100_000}, GallerySizes: []int{10_000, 100_000, 1_000_000},
 		Progress: func(s string) { fmt.Fprintln(os.Stderr, s) },
 	}
-	if *quick {
+	return measureCore(ctx, opt, *models, *portrait, *quick, *out, *results)
+}
+
+// measureCore measures writes and queries through running nodes.
+func measureCore(ctx context.Context, opt core.Options, models, portrait string, quick bool, out, results string) error {
+	if quick {
 		opt.WriteSeconds, opt.Queries, opt.Photos, opt.Passes, opt.RateSeconds = 1, 20, 3, 1, 0.5
 		opt.ListSizes, opt.GallerySizes = []int{2000}, []int{2000}
 	}
-	if *models != "" {
-		dir, err := filepath.Abs(*models) // the nodes have another working directory
+	if models != "" {
+		dir, err := filepath.Abs(models) // the nodes have another working directory
 		if err != nil {
 			return fmt.Errorf("find the models: %w", err)
 		}
 		opt.ModelsDir = dir
-		b, err := os.ReadFile(*portrait)
+		b, err := os.ReadFile(portrait)
 		if errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("no portrait: run make demo-faces, or give -portrait: %w", err)
 		} else if err != nil {
@@ -106,9 +116,9 @@ func run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := benchmarks.WriteJSON(*out, "core", report); err != nil {
+	if err := benchmarks.WriteJSON(out, "core", report); err != nil {
 		return err
 	}
 	fmt.Println(report.Markdown())
-	return benchmarks.WriteSection(*results, "core", report.Markdown())
+	return benchmarks.WriteSection(results, "core", report.Markdown())
 }

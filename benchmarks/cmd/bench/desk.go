@@ -1,0 +1,54 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"vigie/benchmarks"
+	"vigie/benchmarks/desk"
+)
+
+// deskFlags are the flags of -area desk.
+type deskFlags struct {
+	faceFlags
+	binary, release, names string
+	seed                   uint64
+	quick                  bool
+}
+
+// measureDesk measures false alerts and misses through running nodes.
+func measureDesk(ctx context.Context, f deskFlags) error {
+	if f.photos == "" || f.names == "" || f.release == "" {
+		return errors.New("give -faces DIR, -names DIR and the earlier program with -release FILE (make bench-desk does)")
+	}
+	machine := benchmarks.ThisMachine(time.Now())
+	set, err := loadTemplates(ctx, f.faceFlags)
+	if err != nil {
+		return err
+	}
+	o := desk.Options{
+		Binary: f.binary, Release: f.release, Names: f.names, Faces: set, Seed: f.seed,
+		Sizes: []int{200, 2000, 20_000}, Strangers: 2500, Listed: 1000, SpeedEntries: 100_000, SpeedSearches: 2000,
+		Progress: func(s string) { fmt.Fprintln(os.Stderr, s) },
+	}
+	if f.quick {
+		o.Sizes, o.Strangers, o.Listed, o.SpeedEntries, o.SpeedSearches = []int{200, 2000}, 250, 100, 2000, 100
+	}
+	report, err := desk.Run(ctx, o)
+	if err != nil {
+		return err
+	}
+	text := fmt.Sprintf("## The answer at the desk\n\n`make bench-desk`, %s, commit %s, %s, %d cores.\n\n%s\n%s",
+		machine.Date, machine.Commit, machine.CPU, machine.Cores, benchmarks.GoalTable(report.Goals()), report.Markdown())
+	fmt.Println(text)
+	if f.quick {
+		return nil
+	}
+	if err := benchmarks.WriteJSON(f.out, "desk", report); err != nil {
+		return err
+	}
+	return benchmarks.WriteSection(f.results, "desk", text)
+}

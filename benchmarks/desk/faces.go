@@ -1,0 +1,95 @@
+package desk
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+
+	"vigie/benchmarks/evalfaces"
+	"vigie/models/calibrate"
+)
+
+// group is the folder of the photos that travellers and listed persons take their faces from.
+const group = "west_african"
+
+// subject is a person of the photos. probe is of another photo than reference if mated is set.
+type subject struct {
+	name             string
+	reference, probe []float32
+	mated            bool
+}
+
+// fold is a half of the persons, with a calibration that was fitted without them.
+type fold struct {
+	// halves divide the persons again: one half is listed while the other travels.
+	halves      [2][]subject
+	calibration []byte
+}
+
+// makeFolds divides the group's persons in two at random, evenly by who has two photos.
+func makeFolds(set *evalfaces.Set, r *rand.Rand) ([2]fold, error) {
+	var folds [2]fold
+	people := subjectsOf(set)
+	if len(people) < 8 {
+		return folds, errors.New("desk: fewer than 8 usable persons in the group " + group)
+	}
+	r.Shuffle(len(people), func(i, j int) { people[i], people[j] = people[j], people[i] })
+	mated := slices.DeleteFunc(slices.Clone(people), func(s subject) bool { return !s.mated })
+	for i, s := range append(mated, slices.DeleteFunc(people, func(s subject) bool { return s.mated })...) {
+		half := &folds[i%2].halves[i/2%2]
+		*half = append(*half, s)
+	}
+	for i := range folds {
+		var err error
+		if folds[i].calibration, err = calibrateWithout(set, slices.Concat(folds[i].halves[:]...)); err != nil {
+			return folds, err
+		}
+	}
+	return folds, nil
+}
+
+// subjectsOf gathers the group's persons, without those who may be the same as another.
+func subjectsOf(set *evalfaces.Set) (out []subject) {
+	doubtful := map[string]bool{}
+	for pair := range set.Corrected() {
+		doubtful[pair[0]] = true
+	}
+	for _, g := range set.Groups {
+		for _, p := range g.Photos {
+			if g.Name != group || p.Refused != "" || doubtful[p.Person] {
+				continue
+			}
+			probe := p.Probe
+			if probe == nil {
+				probe = p.Template
+			}
+			if last := len(out) - 1; last >= 0 && out[last].name == p.Person {
+				out[last].probe, out[last].mated = probe, true
+			} else {
+				out = append(out, subject{name: p.Person, reference: p.Template, probe: probe})
+			}
+		}
+	}
+	return out
+}
+
+// calibrateWithout fits a face calibration on all photos but those of some persons, and gives its file.
+func calibrateWithout(set *evalfaces.Set, unseen []subject) ([]byte, error) {
+	rest := evalfaces.Set{Model: set.Model}
+	for _, g := range set.Groups {
+		g.Photos = slices.DeleteFunc(slices.Clone(g.Photos), func(p evalfaces.PhotoResult) bool {
+			return slices.ContainsFunc(unseen, func(s subject) bool { return s.name == p.Person })
+		})
+		rest.Groups = append(rest.Groups, g)
+	}
+	in := calibrate.Input{Model: set.Model, Groups: rest.Templates(), Excluded: set.Corrected(), InputSHA256: set.InputSHA256}
+	c, err := calibrate.Fit(in, calibrate.Options{})
+	if err != nil {
+		return nil, fmt.Errorf("desk: calibrate without the travellers: %w", err)
+	}
+	var file bytes.Buffer
+	err = c.Data().Write(&file)
+	return file.Bytes(), err
+}
