@@ -40,6 +40,9 @@ type User struct {
 	// DisabledAt is when the account was disabled, stamped Unix milliseconds, 0 while it is
 	// not; Apply sets it.
 	DisabledAt int64 `json:"disabled_at,omitempty" cbor:"13,keyasint,omitempty"`
+	// StopLiftedAt is when an administrator last lifted a stop, stamped Unix milliseconds: what
+	// the account did until then counts towards no limit. Apply sets it.
+	StopLiftedAt int64 `json:"stop_lifted_at,omitempty" cbor:"14,keyasint,omitempty"`
 }
 
 // KeepAccount is how long a disabled account, or a key that no longer works, is kept, in

@@ -6,7 +6,7 @@ type EntryChange struct {
 	Entry EntryID `cbor:"1,keyasint"`
 	// Revision is the one that the change made.
 	Revision uint64 `cbor:"2,keyasint"`
-	// Op is a command.Op, or ChangeUndo.
+	// Op is a command.Op, an OverrideStep, or ChangeUndo.
 	Op string `cbor:"3,keyasint"`
 	// At is stamped time, Unix milliseconds; By is the principal's id.
 	At int64  `cbor:"4,keyasint"`

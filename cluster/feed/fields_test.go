@@ -2,6 +2,7 @@ package feed_test
 
 import (
 	"reflect"
+	"slices"
 	"testing"
 
 	"vigie/cluster/feed"
@@ -74,6 +75,48 @@ func TestEveryEntryFieldHasItsPlace(t *testing.T) {
 			}
 			check("a partner", field(abroad, f.Name), p.abroad)
 			check("a service", field(part, f.Name), p.services)
+		}
+	}
+}
+
+// TestOverrideStaysInTheCountry: an approved override reaches an own post that reads it, without
+// reason or accounts. It reaches no partner, and a proposal reaches nobody.
+func TestOverrideStaysInTheCountry(t *testing.T) {
+	const toPost = feed.ID("SEN/post/kidira/0123456789abcdef")
+	post, partner := sharing.Recipient{Kind: sharing.Post, Country: "SEN"}, sharing.Recipient{Kind: sharing.Partner, Country: "MLI"}
+	policy := &sharing.Policy{Owner: "SEN", Grants: []sharing.Grant{{To: partner, Groups: sharing.All}}}
+	for name, c := range map[string]struct {
+		id         feed.ID
+		to         sharing.Recipient
+		version    uint8
+		approvedAt int64
+		want       *watchlist.AlertOverride
+	}{
+		"a post":        {toPost, post, feed.BodiesV2, 2, &watchlist.AlertOverride{ApprovedAt: 2}},
+		"a proposal":    {toPost, post, feed.BodiesV2, 0, nil},
+		"an older post": {toPost, post, feed.BodiesV1, 2, nil},
+		"a partner":     {testFeed, partner, feed.BodiesV2, 2, nil},
+	} {
+		e := person(1)
+		e.AlertOverride = &watchlist.AlertOverride{Reason: "warrant", ProposedBy: "u1", ApprovedAt: c.approvedAt}
+		salts, err := feed.NewSalts(c.id, 1, make([]byte, feed.SecretSize))
+		if err != nil {
+			t.Fatal(err)
+		}
+		published, ok, err := feed.NewPublisher(c.to, salts).WithBodies(c.version).Entry(policy, e, nil, false, 1, testTime)
+		if err != nil || !ok {
+			t.Fatalf("%s: published %v, %v", name, ok, err)
+		}
+		served, err := published.Keep().Item(e, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, err := feed.Ratchet{Feed: c.id}.OpenItem(served)
+		if err != nil || !slices.Equal(got.Hash, published.Hash) {
+			t.Fatalf("%s: what is served is not what was published: %v", name, err)
+		}
+		if !reflect.DeepEqual(got.Entry.AlertOverride, c.want) {
+			t.Errorf("%s has the override %+v", name, got.Entry.AlertOverride)
 		}
 	}
 }

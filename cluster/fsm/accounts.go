@@ -70,7 +70,7 @@ func (s *step) userPut(u watchlist.User, create bool) (command.Result, error) {
 	case !create && !found:
 		return refused(command.NotFound)
 	}
-	u.CreatedAt = s.now
+	u.CreatedAt, u.StopLiftedAt = s.now, old.StopLiftedAt
 	if found {
 		u.CreatedAt = old.CreatedAt
 	}

@@ -236,6 +236,8 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.canaryPut(&body)
 	case command.RulesPropose:
 		return s.rulesPropose(&body)
+	case command.AlertOverridePut:
+		return s.alertOverridePut(&body)
 	case command.RulesReview:
 		return s.rulesReview(&body)
 	case command.ReaderPut:
@@ -282,6 +284,8 @@ func (s *step) dispatchEdge() (command.Result, error) {
 		return s.passkeyDrop(&body)
 	case command.PasskeyUse:
 		return s.passkeyUse(&body)
+	case command.StopLift:
+		return s.stopLift(body.User)
 	case command.KeySwitch:
 		return s.keySwitch(&body)
 	case command.MemberKeys:

@@ -55,7 +55,7 @@ func (s *step) entryPut(p *command.EntryPut, batch *watchlist.Batch) (command.Re
 		return command.Result{Code: command.Duplicate, Entry: e.ID, Twin: twin, Fields: v}, err
 	}
 	s.stamp(e, old)
-	carryOverride(e, old)
+	e.InheritOverride(old)
 	var id watchlist.BatchID
 	if batch != nil {
 		id = batch.ID

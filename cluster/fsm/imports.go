@@ -163,7 +163,7 @@ func (s *step) undoOne(u registry.Undo, c *command.BatchUndo) (command.Result, e
 		e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, c.Reason
 	}
 	e.Revision, e.CreatedAt, e.UpdatedAt, e.Extensions, e.Creation = now.Revision+1, now.CreatedAt, s.now, now.Extensions, now.Creation
-	carryOverride(e, now)
+	e.InheritOverride(now)
 	if s.reader >= command.UndoReader {
 		if _, v, err := s.twice(e, now); len(v) > 0 || err != nil {
 			return command.Result{Code: command.Duplicate, Entry: e.ID, Revision: now.Revision}, err

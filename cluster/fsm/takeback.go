@@ -114,7 +114,7 @@ func (s *step) entryBack(f *outFeed, b *command.ReturnedEntry, photos bool) (com
 		mark = registry.Returned{Entry: id, Revision: b.Entry.Revision}
 	}
 	e := merged(old, b, mark.Groups)
-	carryOverride(e, old)
+	e.InheritOverride(old)
 	extrasBack(e, b, carried)
 	if c := f.Country; c != "" && !slices.Contains(e.ReleasableTo, c) {
 		e.ReleasableTo = append(e.ReleasableTo, c)

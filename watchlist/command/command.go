@@ -49,6 +49,9 @@ const (
 	KindRulesPropose Kind = 42
 	KindRulesReview  Kind = 43
 
+	KindAlertOverridePut Kind = 44
+	KindStopLift         Kind = 45
+
 	KindCheckpoint   Kind = 46
 	KindCaseOpen     Kind = 47
 	KindCaseAdd      Kind = 48

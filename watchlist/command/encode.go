@@ -200,6 +200,8 @@ func decodeBody(k Kind, raw []byte) (Body, error) {
 		return decodeAs[CanaryPut](raw)
 	case KindRulesPropose:
 		return decodeAs[RulesPropose](raw)
+	case KindAlertOverridePut:
+		return decodeAs[AlertOverridePut](raw)
 	case KindRulesReview:
 		return decodeAs[RulesReview](raw)
 	case KindReaderPut:
@@ -259,6 +261,8 @@ func decodeAccess(k Kind, raw []byte) (Body, error) {
 		return decodeAs[PasskeyDrop](raw)
 	case KindPasskeyUse:
 		return decodeAs[PasskeyUse](raw)
+	case KindStopLift:
+		return decodeAs[StopLift](raw)
 	case KindKeySwitch:
 		return decodeAs[KeySwitch](raw)
 	case KindMemberKeys:

@@ -83,6 +83,10 @@ func samples() map[string]command.Envelope {
 	bodies["feed_trim"] = command.FeedTrim{Feed: "SEN/partner/MLI/0123456789abcdef", Size: 5}
 	bodies["feed_bodies"] = command.FeedBodies{Feed: "SEN/partner/MLI/0123456789abcdef", Version: 2}
 	bodies["entry_put_details"] = command.EntryPut{Op: command.OpCreate, Entry: detailedEntry()}
+	bodies["stop_lift"] = command.StopLift{User: "u2"}
+	bodies["alert_override_put"] = command.AlertOverridePut{
+		Entry: e.ID, IfRevision: 4, Step: watchlist.OverridePropose, Reason: "expected this week", NameAlerts: 2.5,
+	}
 	bodies["photos_back"] = command.PhotosBack{Feed: "SEN/partner/MLI/0123456789abcdef", Photos: []command.PhotoBack{{Entry: e.ID, Photo: e.Faces[0].Photo}}}
 	bodies["take_back_photos"] = command.TakeBack{Feed: "SEN/partner/MLI/0123456789abcdef", Size: 5, Photos: true}
 	bodies["feeds_lost"] = command.FeedsLost{}

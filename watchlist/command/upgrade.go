@@ -41,7 +41,10 @@ func minReader(b Body) uint16 {
 	case Disclose, ReceivedDisclosures:
 		return ServicesReader
 	case UserPut:
-		return max(since(v.User.Authority != "", ServicesReader), since(v.User.Provider != "", AccessReader), since(v.User.Revision != 0 || v.User.DisabledAt != 0, GuardsReader))
+		return max(
+			since(v.User.Authority != "", ServicesReader), since(v.User.Provider != "", AccessReader),
+			since(v.User.Revision != 0 || v.User.DisabledAt != 0, GuardsReader), since(v.User.StopLiftedAt != 0, LiftReader),
+		)
 	case SessionPut:
 		return since(v.Account != 0, GuardsReader)
 	case APIKeyPut:
@@ -58,8 +61,10 @@ func minReader(b Body) uint16 {
 			least = max(least, entryReader(&v.Entries[i].Entry))
 		}
 		return least
-	case FeedBodies:
+	case FeedBodies, AlertOverridePut:
 		return DetailsReader
+	case StopLift:
+		return LiftReader
 	case PhotosBack, FeedTrim:
 		return PhotosReader
 	case EntryPut:
@@ -134,6 +139,9 @@ const CreationsReader uint16 = 6
 // DetailsReader is the reader version from which on entries have parents, warnings, a contact
 // and an alert override, and feeds carry them.
 const DetailsReader uint16 = 8
+
+// LiftReader is the reader version from which on an administrator can lift the stop of an account.
+const LiftReader uint16 = 8
 
 // entryReader is the oldest reader version that knows the newest fields that an entry uses.
 func entryReader(e *watchlist.Entry) uint16 {

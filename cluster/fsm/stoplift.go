@@ -1,0 +1,28 @@
+package fsm
+
+import (
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// stopLift records that what an account did until now counts towards no limit. The account's
+// revision stays, so that neither a sign-in nor a change that is under way fails for it.
+func (s *step) stopLift(id watchlist.UserID) (command.Result, error) {
+	u, err := s.tx.User(id)
+	found, err := exists(err)
+	if err != nil {
+		return command.Result{}, err
+	}
+	if !found {
+		return refused(command.NotFound)
+	}
+	key, err := s.tx.APIKey(watchlist.KeyID(s.env.Actor))
+	if _, err := exists(err); err != nil {
+		return command.Result{}, err
+	}
+	if s.env.Actor == string(id) || key.By == string(id) {
+		return refused(command.SamePerson)
+	}
+	u.StopLiftedAt = s.now
+	return command.Result{Code: command.OK}, s.tx.PutUser(u)
+}

@@ -1,0 +1,11 @@
+package watchlist
+
+// ReadsQueue reports whether an operation of the API, as AuditEvent.Operation names it, reads the
+// second line's queue: the records of candidates, or partners' reports on them.
+func ReadsQueue(operation string) bool {
+	switch operation {
+	case "listAdjudications", "followAdjudications", "getAdjudication", "listHitReports":
+		return true
+	}
+	return false
+}
