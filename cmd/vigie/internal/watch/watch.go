@@ -18,7 +18,8 @@ type Limits struct {
 	// may search, Again how many of its searches may show it one and the same entry, Guesses
 	// how often somebody may give a wrong password for it.
 	Entries, Searches, Again, Guesses int
-	// Stop is how many times beyond one of them, but for Guesses, an account is stopped; 0: never.
+	// Stop is how many times beyond one of them, but for Guesses, an account's browsing is
+	// stopped; 0: never.
 	Stop int
 }
 
@@ -39,6 +40,8 @@ type Alert struct {
 	Count         int
 	Entry         watchlist.EntryID
 	At            int64
+	// Desk tells that Count is of border checks and the second line's queue, not of browsing.
+	Desk bool
 }
 
 // Matter is the same for all alerts that are one matter: what was noticed, of whom.
@@ -46,11 +49,15 @@ func Matter(kind, account string) string { return kind + ":" + account }
 
 // String says in words what was noticed.
 func (a *Alert) String() string {
+	where := ""
+	if a.Desk {
+		where = ", in its work on travellers"
+	}
 	switch a.Kind {
 	case Entries:
-		return fmt.Sprintf("account %s was shown %d different entries within a day", a.Account, a.Count)
+		return fmt.Sprintf("account %s was shown %d different entries within a day%s", a.Account, a.Count, where)
 	case Searches:
-		return fmt.Sprintf("account %s searched %d times within a day", a.Account, a.Count)
+		return fmt.Sprintf("account %s searched %d times within a day%s", a.Account, a.Count, where)
 	case Guesses:
 		return fmt.Sprintf("%d wrong passwords were given for account %s within a day", a.Count, a.Account)
 	case Again:
@@ -72,16 +79,17 @@ func Advice(kind string) string {
 	if kind == Guesses {
 		return "Ask whose account it is. If it was not them, find out who: the network knows which machine reached this node. A passkey can't be guessed."
 	}
-	return "Ask them why, and end their sessions if there is no good reason: 'vigie audit list' on this node shows each search."
+	return "Ask them why, and end their sessions if there is no good reason: 'vigie audit list' on this node shows each search. " +
+		"If the account was stopped and there is a good reason: 'vigie user lift-stop'."
 }
 
 // account is what one has done lately.
 type account struct {
-	shown    map[watchlist.EntryID]int64 // when last, Unix milliseconds
-	searches []int64
-	guesses  []int64
-	again    map[watchlist.EntryID][]int64 // the searches that showed it
-	told     map[string]int64
+	// desk counts work on travellers, browsing everything else. Both are noticed at the same
+	// limits, but the number of travellers stops nobody.
+	desk, browsing tally
+	guesses        []int64
+	told           map[string]int64
 }
 
 // Watch counts. It is safe for concurrent use.
@@ -151,68 +159,49 @@ func (w *Watch) Note(e *watchlist.AuditEvent) []Alert {
 			return nil
 		}
 	}
-	var out []Alert
 	a := w.of(e.Principal)
+	desk, counts := isDeskWork(e), &a.browsing
+	if desk {
+		counts = &a.desk
+	}
+	// Namesakes come up again and again at a desk; only a face can be worked out that way.
+	repeats := e.Kind == watchlist.AuditSearch && (!desk || slices.Contains(e.Evidence, watchlist.EvidenceFace))
+	counts.add(e, shown, w.limits, repeats)
+
+	var out []Alert
+	untold := func(kind string) bool {
+		at, told := a.told[kind]
+		return !told || apart(at, e.Time) >= Window
+	}
 	tell := func(x Alert) {
-		x.Account, x.At = e.Principal, e.Time
-		if at, told := a.told[x.Kind]; !told || apart(at, e.Time) >= Window {
-			a.told[x.Kind] = e.Time
+		if untold(x.Kind) {
+			x.Account, x.At, x.Desk, a.told[x.Kind] = e.Principal, e.Time, desk, e.Time
 			out = append(out, x)
 		}
 	}
+	// exceeds drops old counts only when an alert hangs on it: a gate's key has tens of thousands.
+	exceeds := func(kind string, limit int, count func() int) bool {
+		if limit == 0 || count() <= limit || !untold(kind) {
+			return false
+		}
+		forget(a, e.Time)
+		return count() > limit
+	}
 	for _, id := range shown {
-		a.shown[id] = max(a.shown[id], e.Time) // those before a start come after newer ones
-		if e.Kind == watchlist.AuditSearch && w.limits.Again > 0 {
-			if a.again[id] = append(a.again[id], e.Time); len(a.again[id]) > w.limits.Again {
-				if forget(a, e.Time); len(a.again[id]) > w.limits.Again {
-					tell(Alert{Kind: Again, Entry: id, Count: len(a.again[id])})
-				}
-			}
+		if repeats && exceeds(Again, w.limits.Again, func() int { return len(counts.again[id]) }) {
+			tell(Alert{Kind: Again, Entry: id, Count: len(counts.again[id])})
 		}
 	}
 	if id, ok := w.baited(e); ok {
 		tell(Alert{Kind: Canary, Entry: id})
 	}
-	if w.limits.Entries > 0 && len(a.shown) > w.limits.Entries {
-		if forget(a, e.Time); len(a.shown) > w.limits.Entries {
-			tell(Alert{Kind: Entries, Count: len(a.shown)})
-		}
+	if exceeds(Entries, w.limits.Entries, func() int { return len(counts.shown) }) {
+		tell(Alert{Kind: Entries, Count: len(counts.shown)})
 	}
-	if e.Kind == watchlist.AuditSearch && w.limits.Searches > 0 {
-		if a.searches = append(a.searches, e.Time); len(a.searches) > w.limits.Searches {
-			if forget(a, e.Time); len(a.searches) > w.limits.Searches {
-				tell(Alert{Kind: Searches, Count: len(a.searches)})
-			}
-		}
+	if e.Kind == watchlist.AuditSearch && exceeds(Searches, w.limits.Searches, func() int { return len(counts.searches) }) {
+		tell(Alert{Kind: Searches, Count: len(counts.searches)})
 	}
 	return out
-}
-
-// Spent tells whether an account has gone so far beyond a limit that it is to be stopped. It
-// may go on once the last Window holds less.
-func (w *Watch) Spent(name string, now int64) bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	a := w.seen[name]
-	if a == nil || !w.beyond(a) {
-		return false
-	}
-	forget(a, now)
-	return w.beyond(a)
-}
-
-// beyond counts what was not forgotten yet.
-func (w *Watch) beyond(a *account) bool {
-	far := func(n, limit int) bool { return w.limits.Stop > 0 && limit > 0 && n > limit*w.limits.Stop }
-	if far(len(a.shown), w.limits.Entries) || far(len(a.searches), w.limits.Searches) {
-		return true
-	}
-	for _, times := range a.again {
-		if far(len(times), w.limits.Again) {
-			return true
-		}
-	}
-	return false
 }
 
 // guessed counts a wrong password.
@@ -243,7 +232,7 @@ func Untold(noticed []Alert, told []watchlist.AuditEvent) []Alert {
 func (w *Watch) of(name string) *account {
 	a := w.seen[name]
 	if a == nil {
-		a = &account{shown: map[watchlist.EntryID]int64{}, again: map[watchlist.EntryID][]int64{}, told: map[string]int64{}}
+		a = &account{desk: newTally(), browsing: newTally(), told: map[string]int64{}}
 		w.seen[name] = a
 	}
 	return a
@@ -256,17 +245,9 @@ func apart(a, b int64) time.Duration { return (time.Duration(a-b) * time.Millise
 // forget drops what lies outside of Window.
 func forget(a *account, now int64) {
 	old := func(at int64) bool { return apart(at, now) >= Window }
-	for id, at := range a.shown {
-		if old(at) {
-			delete(a.shown, id)
-		}
-	}
-	a.searches, a.guesses = slices.DeleteFunc(a.searches, old), slices.DeleteFunc(a.guesses, old)
-	for id, times := range a.again {
-		if a.again[id] = slices.DeleteFunc(times, old); len(a.again[id]) == 0 {
-			delete(a.again, id)
-		}
-	}
+	a.desk.drop(old)
+	a.browsing.drop(old)
+	a.guesses = slices.DeleteFunc(a.guesses, old)
 	for what, at := range a.told {
 		if old(at) {
 			delete(a.told, what)
@@ -281,7 +262,7 @@ func (w *Watch) tidy(now int64) {
 	}
 	w.last = now
 	for name, a := range w.seen {
-		if forget(a, now); len(a.shown)+len(a.searches)+len(a.guesses)+len(a.told) == 0 {
+		if forget(a, now); a.desk.isEmpty() && a.browsing.isEmpty() && len(a.guesses)+len(a.told) == 0 {
 			delete(w.seen, name)
 		}
 	}

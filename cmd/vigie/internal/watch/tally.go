@@ -1,0 +1,65 @@
+package watch
+
+import (
+	"maps"
+	"slices"
+
+	"vigie/watchlist"
+)
+
+// tally counts one kind of an account's work. Times are Unix milliseconds.
+type tally struct {
+	shown    map[watchlist.EntryID]int64 // when last
+	searches []int64
+	again    map[watchlist.EntryID][]int64 // the searches that showed it
+}
+
+func newTally() tally {
+	return tally{shown: map[watchlist.EntryID]int64{}, again: map[watchlist.EntryID][]int64{}}
+}
+
+// isDeskWork reports whether an event is work on a traveller: a border check, the photo of one
+// of its candidates (an officer is given no other), or a supervisor's queue.
+func isDeskWork(e *watchlist.AuditEvent) bool {
+	switch e.Operation {
+	case "match":
+		return e.Purpose == watchlist.PurposeBorderCheck
+	case "getFacePhoto":
+		return e.Role == watchlist.RoleOfficer
+	}
+	return e.Role == watchlist.RoleSupervisor && watchlist.ReadsQueue(e.Operation)
+}
+
+// add counts an event that showed some entries; with repeats, also towards Limits.Again.
+func (t *tally) add(e *watchlist.AuditEvent, shown []watchlist.EntryID, l Limits, repeats bool) {
+	for _, id := range shown {
+		t.shown[id] = max(t.shown[id], e.Time) // those before a start come after newer ones
+		if repeats && l.Again > 0 {
+			t.again[id] = append(t.again[id], e.Time)
+		}
+	}
+	if e.Kind == watchlist.AuditSearch && l.Searches > 0 {
+		t.searches = append(t.searches, e.Time)
+	}
+}
+
+// drop forgets what happened at the times that old accepts.
+func (t *tally) drop(old func(at int64) bool) {
+	maps.DeleteFunc(t.shown, func(_ watchlist.EntryID, at int64) bool { return old(at) })
+	t.searches = slices.DeleteFunc(t.searches, old)
+	for id, times := range t.again {
+		if t.again[id] = slices.DeleteFunc(times, old); len(t.again[id]) == 0 {
+			delete(t.again, id)
+		}
+	}
+}
+
+func (t *tally) isEmpty() bool { return len(t.shown)+len(t.searches) == 0 }
+
+// mostRepeats is how many searches showed the entry that came up most often.
+func (t *tally) mostRepeats() (n int) {
+	for _, times := range t.again {
+		n = max(n, len(times))
+	}
+	return n
+}
