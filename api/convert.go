@@ -128,7 +128,7 @@ func entryOut(e *watchlist.Entry, now time.Time) gen.Entry {
 		Issued: millis(e.Issued), ReviewBy: millis(e.ReviewBy), ExpiresAt: millis(e.ExpiresAt),
 		ReleasableTo: castAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
 		CreatedAt: millis(e.CreatedAt), UpdatedAt: millis(e.UpdatedAt), WithdrawnReason: e.WithdrawnReason,
-		DistinctFrom: optional(e.Distinct, distinctionOut), Extensions: optional(e.Extensions, extensionOut),
+		DistinctFrom: optional(e.Distinct, distinctionOut), Extensions: optional(e.Extensions, extensionOut), AlertOverride: overrideOut(e),
 		Parents: parentsOut(e.Parents), Warnings: castAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
 	}
 }

@@ -15,8 +15,8 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// difference is a field of gen.EntryInput, or "faces", in which two versions of an entry
-// differ; a value is nil where there is none.
+// difference is a field of gen.EntryInput, "faces" or "alert_override", in which two versions of
+// an entry differ; a value is nil where there is none.
 type difference struct {
 	field         string
 	before, after json.RawMessage
@@ -53,8 +53,9 @@ func fieldsOf(e *watchlist.Entry) (map[string]json.RawMessage, error) {
 	}
 	b, err := json.Marshal(struct {
 		gen.EntryInput
-		Faces []string `json:"faces,omitempty"`
-	}{inputOf(e), faces})
+		Faces    []string               `json:"faces,omitempty"`
+		Override gen.AlertOverrideState `json:"alert_override,omitempty"`
+	}{inputOf(e), faces, overrideOut(e).State})
 	out := map[string]json.RawMessage{}
 	if err == nil {
 		err = json.Unmarshal(b, &out)

@@ -152,13 +152,14 @@ func (s *service) change(ctx context.Context, idem idempotent, op command.Op, e 
 	if err := e.Validate(); err != nil {
 		return gen.EntryWritten{}, err
 	}
+	e.InheritOverride(&before) // as the state machine will, for the audit event and the warning
 	event := &callOf(ctx).event
 	event.Reason = in.Reason
 	if event.Changes, err = changed(&before, e); err != nil {
 		return gen.EntryWritten{}, err
 	}
 	w, err := s.put(ctx, idem, command.EntryPut{Op: op, Entry: *e, IfRevision: revision, Assessment: assessed(e, &before, in), Reason: in.Reason})
-	w.Warnings = append(warnOfWords(e, &before), s.warnOfIndistinct(e)...)
+	w.Warnings = slices.Concat(warnOfWords(e, &before), s.warnOfIndistinct(e), warnOfEndedOverride(e, &before))
 	return w, err
 }
 

@@ -213,9 +213,11 @@ const comparing = 15 * time.Minute
 // officer who has the entry on the receipt of their own lead, so that a person compares the
 // faces. A discreet alert is on no receipt, and is refused as any other entry.
 func (s *service) mayCompare(c *call, receipt string, entry watchlist.EntryID) bool {
-	if auth.Allowed(c.who.Principal, auth.PhotosRead) {
-		return true
-	}
+	return auth.Allowed(c.who.Principal, auth.PhotosRead) || s.holdsReceipt(c, receipt, entry)
+}
+
+// holdsReceipt reports whether the caller is a person whom a lead showed the entry a short while ago.
+func (s *Server) holdsReceipt(c *call, receipt string, entry watchlist.EntryID) bool {
 	e, err := s.openReceipt(receipt, entry)
 	return err == nil && !c.who.Machine && e.By == c.who.ID && s.opt.Now().UnixMilli()-e.At <= comparing.Milliseconds()
 }

@@ -10,8 +10,6 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
-	"vigie/watchlist"
 )
 
 const sessionCookie = "vigie_session"
@@ -110,13 +108,8 @@ func (s *Server) admitted(ec echo.Context, c *call) error {
 	if c.op.permission == auth.Own {
 		return nil
 	}
-	if s.stopped(c) {
-		c.denied()
-		return &apiError{code: "budget_spent", advice: gen.Advice{
-			Fr: "Ce compte a consulté bien plus que le travail d’une journée : il est arrêté. Voyez l’administrateur.",
-			En: "This account has looked up far more than a day’s work: it is stopped. See the administrator.",
-			Pt: "Esta conta consultou muito mais do que o trabalho de um dia: está parada. Fale com o administrador.",
-		}}
+	if err := s.checkBudget(ec, c); err != nil {
+		return err
 	}
 	owes, err := s.owesPasskey(&who)
 	if err == nil && owes {
@@ -124,16 +117,6 @@ func (s *Server) admitted(ec echo.Context, c *call) error {
 		err = fail("passkey_due")
 	}
 	return err
-}
-
-// stopped tells whether the call would disclose something to a person who has looked up so
-// much that this is not their work any more.
-func (s *Server) stopped(c *call) bool {
-	switch c.op.audit {
-	case watchlist.AuditSearch, watchlist.AuditRead, watchlist.AuditExport:
-		return !c.who.Machine && c.who.Role != watchlist.RoleAdministrator && s.opt.Spent(c.who.ID)
-	}
-	return false
 }
 
 // hasList reports whether the node has a state to answer from. Once it has, it keeps one.

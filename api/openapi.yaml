@@ -642,6 +642,50 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/users/{user}/lift-stop:
+    post:
+      operationId: liftStop
+      tags: [accounts]
+      summary: Let a stopped account go on
+      description: |
+        An account that has browsed far more than a day's work is stopped (429 `budget_spent`).
+        From now on no node counts what it did before, also after a restart; its limits stay as
+        they are. Nobody lifts their own stop, nor does an API key that they made (409
+        `self_change`). The incident stays open.
+      x-permission: accounts.manage
+      x-audit: policy
+      x-max-body: 8192
+      parameters:
+        - {$ref: '#/components/parameters/UserId'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReasonInput'}
+            example: {reason: she reviewed the list at my request}
+      responses:
+        '200':
+          description: Written on a quorum.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+            Idempotency-Replayed: {$ref: '#/components/headers/Replayed'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Written'}
+              example: {index: 43, replayed: false}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/users/{user}/passkeys:
     get:
       operationId: listUserPasskeys
@@ -1418,6 +1462,53 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/entries/{entry}/alert-override:
+    post:
+      operationId: decideAlertOverride
+      tags: [entries]
+      summary: Make an entry that singles nobody out alert anyway
+      description: |
+        A common name without a full date of birth, a photo or a document raises no lead at a border
+        check. One administrator may `propose` that it does all the same, and another one `approve`
+        that (403 `same_person`); any administrator of the owner may `withdraw` a proposal or an
+        override. Each step takes an account, not an API key (403 `people_only`), and is a change in
+        the entry's history.
+
+        Look at `name_alerts_per_day` of `POST /v1/entries/{entry}/impact` first, and send the
+        revision that it was about as `If-Match`; only `withdraw` goes without. The node computes the
+        figure again, and keeps it with the override and in the audit event.
+
+        The override outlasts other changes of the entry and ends when its names change. It holds at
+        edge posts too, and not in partner countries.
+      x-permission: entries.write
+      x-audit: write
+      x-max-body: 8192
+      parameters:
+        - {$ref: '#/components/parameters/EntryId'}
+        - {$ref: '#/components/parameters/IfMatch'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/AlertOverrideInput'}
+            example: {step: propose, reason: expected at Rosso this week; nothing more is known of him}
+      responses:
+        '200': {$ref: '#/components/responses/EntryWritten'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '428': {$ref: '#/components/responses/PreconditionRequired'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
@@ -3141,6 +3232,50 @@ paths:
         '408': {$ref: '#/components/responses/Timeout'}
         '409': {$ref: '#/components/responses/Conflict'}
         '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/partners/{country}/body-version:
+    put:
+      operationId: setPartnerBodyVersion
+      tags: [partners]
+      summary: Say which fields a partner without a link can read
+      description: |
+        Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
+        bodies. A partner with a link says so by itself, and what it says holds. For one that is
+        served by courier, ask its operator: an older release sets aside every entry that has one
+        of these fields.
+      x-permission: cluster.manage
+      x-audit: policy
+      x-max-body: 1024
+      parameters:
+        - {$ref: '#/components/parameters/PartnerCountry'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BodyVersionInput'}
+            example: {version: 2}
+      responses:
+        '200':
+          description: Written on a quorum.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+            Idempotency-Replayed: {$ref: '#/components/headers/Replayed'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Written'}
+              example: {index: 43, replayed: false}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMedia'}
         '422': {$ref: '#/components/responses/Unprocessable'}
@@ -5207,6 +5342,8 @@ components:
         must_change: {type: boolean}
         provider: {type: string, description: 'The identity provider that the account comes from and that says what it is; absent for one that was made here.'}
         created_at: {type: string, format: date-time}
+        stopped: {type: boolean, description: 'In the list of accounts: the node that answers has stopped its browsing. Each node counts by itself.'}
+        stop_lifted_at: {type: string, format: date-time, description: 'When an administrator last lifted a stop.'}
     UserList:
       type: object
       additionalProperties: false
@@ -6647,6 +6784,13 @@ components:
         cosigned_size: {type: integer, format: int64, description: 'Up to which step the partner has signed beside this country that it has verified the feed; absent before it did.'}
         cosigned_at: {type: string, format: date-time, description: 'When that signature arrived.'}
         loss: {$ref: '#/components/schemas/FeedLoss'}
+        body_version: {type: integer, description: '2 when the partner gets parents, warnings and contact; 1 when it gets entries without them.'}
+    BodyVersionInput:
+      type: object
+      additionalProperties: false
+      required: [version]
+      properties:
+        version: {type: integer, minimum: 1, maximum: 2}
     FeedLoss:
       description: 'Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The recipient of a feed is then asked for what it holds beyond what is left, as soon as it comes. Each record that came back is in the audit log (`takeBack`), with the groups that did not.'
       type: object
@@ -6788,9 +6932,30 @@ components:
         extensions: {type: array, description: 'When the entry was kept longer than decided before, oldest first.', items: {$ref: '#/components/schemas/Extension'}}
         limited: {$ref: '#/components/schemas/Limited'}
         disclosed: {type: array, description: 'Of a partner country''s entry: what it has disclosed beyond what it shares.', items: {$ref: '#/components/schemas/DisclosedPart'}}
+        alert_override: {$ref: '#/components/schemas/AlertOverride'}
         parents: {$ref: '#/components/schemas/Parents'}
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
         contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
+    AlertOverride:
+      description: The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
+      type: object
+      additionalProperties: false
+      required: [state]
+      properties:
+        state: {type: string, enum: [proposed, approved]}
+        reason: {type: string, description: 'That of the proposal.'}
+        proposed_by: {type: string, description: 'The id of an account.'}
+        proposed_at: {type: string, format: date-time}
+        approved_by: {type: string}
+        approved_at: {type: string, format: date-time}
+        name_alerts_per_day: {type: number, format: double, description: 'The false alerts a day that were expected at the last step.'}
+    AlertOverrideInput:
+      type: object
+      additionalProperties: false
+      required: [step, reason]
+      properties:
+        step: {type: string, enum: [propose, approve, withdraw]}
+        reason: {type: string, minLength: 10, maxLength: 500, pattern: '\S'}
     Distinction:
       description: Why the person of another entry is somebody else.
       type: object
@@ -6959,14 +7124,14 @@ components:
       required: [revision, operation, at, by, fields]
       properties:
         revision: {type: integer, format: int64, description: 'The one that the change made.'}
-        operation: {type: string, enum: [create, replace, patch, withdraw, face_add, face_remove, undo], description: '`undo` took an import back.'}
+        operation: {type: string, enum: [create, replace, patch, withdraw, face_add, face_remove, undo, alert_propose, alert_approve, alert_withdraw], description: '`undo` took an import back; `alert_…` are the steps of an alert override.'}
         at: {type: string, format: date-time}
         by: {type: string, description: 'The id of the account or API key.'}
         reason: {type: string}
         batch: {type: string, description: 'The import that the change belongs to.'}
         fields: {type: array, description: 'Empty for a new entry.', items: {$ref: '#/components/schemas/FieldChange'}}
     FieldChange:
-      description: A field of `EntryInput` with both values; without one where there was none. `faces` holds the ids of the photos.
+      description: A field of `EntryInput` with both values; without one where there was none. `faces` holds the ids of the photos, `alert_override` its state.
       type: object
       additionalProperties: false
       required: [field]
@@ -7120,7 +7285,7 @@ components:
       required: [pointer, code, detail]
       properties:
         pointer: {type: string, description: 'The part of the request that it is about.'}
-        code: {type: string, description: '`face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the entry singles nobody out; the detail says what to add.'}
+        code: {type: string, description: '`face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the entry singles nobody out; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.'}
         detail: {type: string}
     FaceWritten:
       type: object

@@ -44,9 +44,13 @@ type Options struct {
 	// SignIn says how people sign in.
 	SignIn SignIn
 
-	// Spent tells whether a person's account has searched and read all that it may in a day;
-	// default never. Administrators and API keys are not asked about.
+	// Spent tells whether a person's account has browsed all that it may in a day; default
+	// never. Border checks and a supervisor's queue go on. Administrators and API keys are not
+	// asked about.
 	Spent func(account string) bool
+	// FacesSpent tells whether an account that is spent may not send faces with a border check
+	// either; default never.
+	FacesSpent func(account string) bool
 
 	// TargetFPIR is the node's own setting for face searches, to be shown.
 	TargetFPIR float64
@@ -128,6 +132,9 @@ func (o Options) withDefaults() Options {
 	def(&o.Logger, slog.New(slog.DiscardHandler))
 	if o.Registry == nil {
 		o.Registry = prometheus.NewRegistry()
+	}
+	if o.FacesSpent == nil {
+		o.FacesSpent = func(string) bool { return false }
 	}
 	if o.Spent == nil {
 		o.Spent = func(string) bool { return false }

@@ -76,6 +76,8 @@ type PartnerSending struct {
 	Epoch, Size, Records, Policy, KeyNo uint64
 	Issued, Keyed                       int64
 	Unfinished, Certified               bool
+	// BodyVersion is the version of the bodies that the feed is published in.
+	BodyVersion uint8
 	// History stands for all steps, to be compared with the partner's by voice.
 	History string
 	// Asked is when the partner last asked this node, zero for never; it had then
@@ -208,6 +210,7 @@ func (s *service) partnerOut(p PartnerStatus) gen.Partner {
 		out.Sending = gen.PartnerSending{
 			Feed: f.Feed, Epoch: int64(f.Epoch), Size: int64(f.Size), Records: int64(f.Records), Policy: int64(f.Policy), KeyGeneration: int64(f.KeyNo),
 			IssuedAt: millis(f.Issued), KeyedAt: millis(f.Keyed), Unfinished: f.Unfinished, Certified: f.Certified, VerifiedSize: int64(f.Verified), AskedAt: f.Asked, Ahead: f.Ahead, AnotherHistory: f.Another, History: f.History,
+			BodyVersion: int(f.BodyVersion),
 		}
 	}
 	if f := p.Sending; f != nil && f.CosignedAt > 0 {
@@ -265,6 +268,30 @@ func (s *service) RotatePartner(ctx context.Context, req gen.RotatePartnerReques
 	}
 	r, err := s.propose(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Country}}, body)
 	return gen.RotatePartner200JSONResponse(writtenOut(r)), err
+}
+
+// SetPartnerBodyVersion records which version of the bodies a partner reads, for a partner that
+// has no link to say so itself.
+func (s *service) SetPartnerBodyVersion(
+	ctx context.Context, req gen.SetPartnerBodyVersionRequestObject,
+) (gen.SetPartnerBodyVersionResponseObject, error) {
+	c := callOf(ctx)
+	c.event.Subject, c.event.Changes = "partner:"+req.Country, []string{"body_version=" + itoa(req.Body.Version)}
+	if err := s.catchUp(ctx); err != nil {
+		return nil, err
+	}
+	all, err := s.deps.Partners.Partners()
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range all {
+		if string(p.Card.Country) == req.Country && p.Sending != nil {
+			idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Country, Body: req.Body}}
+			r, err := s.propose(ctx, idem, command.FeedBodies{Feed: p.Sending.Feed, Version: uint8(req.Body.Version)})
+			return gen.SetPartnerBodyVersion200JSONResponse(writtenOut(r)), err
+		}
+	}
+	return nil, watchlist.ErrNotFound
 }
 
 // ExportPartnerFeed gives a partner's feed as a file, while it is written.

@@ -124,7 +124,7 @@ var problemKinds = map[string]kind{
 	"feed_refused": {422, "The partner's feed is refused", "It does not hold; nothing of it was taken over.", 0},
 
 	"precondition_required": {428, "If-Match is required", "Send the revision that the change starts from.", 0},
-	"budget_spent":          {429, "Too much for one day", "This account has searched or been shown far more than a day's work; an incident is open. Ask an administrator.", time.Hour},
+	"budget_spent":          {429, "Too much for one day", "This account has searched or been shown far more than a day's work; an incident is open. An administrator can lift the stop.", time.Hour},
 	"too_many_attempts":     {429, "Too many attempts", "Wait before the next one.", 5 * time.Second},
 
 	"client_gone": {499, "The client went away", "", 0},

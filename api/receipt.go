@@ -69,7 +69,7 @@ func (s *service) sealReceipt(r *receipt) (string, error) {
 }
 
 // openReceipt gives what a receipt says of one entry; the error has a pointer.
-func (s *service) openReceipt(text string, entry watchlist.EntryID) (watchlist.Encounter, error) {
+func (s *Server) openReceipt(text string, entry watchlist.EntryID) (watchlist.Encounter, error) {
 	var r receipt
 	var marks [][]byte
 	b, err := base64.RawURLEncoding.DecodeString(text)
@@ -90,7 +90,7 @@ func (s *service) openReceipt(text string, entry watchlist.EntryID) (watchlist.E
 }
 
 // receiptMarks gives the marks that a receipt may have, that of a new one first.
-func (s *service) receiptMarks(b []byte) (out [][]byte, err error) {
+func (s *Server) receiptMarks(b []byte) (out [][]byte, err error) {
 	keys, err := s.opt.ReceiptKeys()
 	for _, key := range keys {
 		m := hmac.New(sha256.New, key)

@@ -129,6 +129,7 @@ func New(deps Deps, options Options) (*Server, error) {
 		matches:     semaphore.NewWeighted(int64(opt.MaxMatches)),
 		uploads:     semaphore.NewWeighted(opt.MaxUploadBytes),
 	}
+	s.deps.Matcher = budgetedMatcher{deps.Matcher, s}
 	if err := s.openSignIn(); err != nil {
 		return nil, err
 	}

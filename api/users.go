@@ -27,6 +27,7 @@ func (s *service) ListUsers(ctx context.Context, req gen.ListUsersRequestObject)
 	out := gen.ListUsers200JSONResponse{Items: make([]gen.User, len(users))}
 	for i := range users {
 		out.Items[i] = userOut(&users[i])
+		out.Items[i].Stopped = s.isStopped(string(users[i].ID), users[i].Role)
 	}
 	return out, nil
 }
@@ -277,5 +278,6 @@ func userOut(u *watchlist.User) gen.User {
 	return gen.User{
 		Id: string(u.ID), Login: u.Login, Role: gen.Role(u.Role), Post: u.Post, Authority: u.Authority,
 		Disabled: u.Disabled, MustChange: u.MustChange, Provider: u.Provider, CreatedAt: millis(u.CreatedAt),
+		StopLiftedAt: timeOut(u.StopLiftedAt),
 	}
 }

@@ -51,6 +51,45 @@ func (e Action) Valid() bool {
 	}
 }
 
+// Defines values for AlertOverrideState.
+const (
+	AlertOverrideStateApproved AlertOverrideState = "approved"
+	AlertOverrideStateProposed AlertOverrideState = "proposed"
+)
+
+// Valid indicates whether the value is a known member of the AlertOverrideState enum.
+func (e AlertOverrideState) Valid() bool {
+	switch e {
+	case AlertOverrideStateApproved:
+		return true
+	case AlertOverrideStateProposed:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for AlertOverrideInputStep.
+const (
+	AlertOverrideInputStepApprove  AlertOverrideInputStep = "approve"
+	AlertOverrideInputStepPropose  AlertOverrideInputStep = "propose"
+	AlertOverrideInputStepWithdraw AlertOverrideInputStep = "withdraw"
+)
+
+// Valid indicates whether the value is a known member of the AlertOverrideInputStep enum.
+func (e AlertOverrideInputStep) Valid() bool {
+	switch e {
+	case AlertOverrideInputStepApprove:
+		return true
+	case AlertOverrideInputStepPropose:
+		return true
+	case AlertOverrideInputStepWithdraw:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for AuditEventKind.
 const (
 	AuditEventKindAlert   AuditEventKind = "alert"
@@ -425,18 +464,27 @@ func (e EdgePostState) Valid() bool {
 
 // Defines values for EntryChangeOperation.
 const (
-	EntryChangeOperationCreate     EntryChangeOperation = "create"
-	EntryChangeOperationFaceAdd    EntryChangeOperation = "face_add"
-	EntryChangeOperationFaceRemove EntryChangeOperation = "face_remove"
-	EntryChangeOperationPatch      EntryChangeOperation = "patch"
-	EntryChangeOperationReplace    EntryChangeOperation = "replace"
-	EntryChangeOperationUndo       EntryChangeOperation = "undo"
-	EntryChangeOperationWithdraw   EntryChangeOperation = "withdraw"
+	EntryChangeOperationAlertApprove  EntryChangeOperation = "alert_approve"
+	EntryChangeOperationAlertPropose  EntryChangeOperation = "alert_propose"
+	EntryChangeOperationAlertWithdraw EntryChangeOperation = "alert_withdraw"
+	EntryChangeOperationCreate        EntryChangeOperation = "create"
+	EntryChangeOperationFaceAdd       EntryChangeOperation = "face_add"
+	EntryChangeOperationFaceRemove    EntryChangeOperation = "face_remove"
+	EntryChangeOperationPatch         EntryChangeOperation = "patch"
+	EntryChangeOperationReplace       EntryChangeOperation = "replace"
+	EntryChangeOperationUndo          EntryChangeOperation = "undo"
+	EntryChangeOperationWithdraw      EntryChangeOperation = "withdraw"
 )
 
 // Valid indicates whether the value is a known member of the EntryChangeOperation enum.
 func (e EntryChangeOperation) Valid() bool {
 	switch e {
+	case EntryChangeOperationAlertApprove:
+		return true
+	case EntryChangeOperationAlertPropose:
+		return true
+	case EntryChangeOperationAlertWithdraw:
+		return true
 	case EntryChangeOperationCreate:
 		return true
 	case EntryChangeOperationFaceAdd:
@@ -1837,6 +1885,35 @@ type Advice struct {
 	Pt string `json:"pt"`
 }
 
+// AlertOverride The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
+type AlertOverride struct {
+	ApprovedAt time.Time `json:"approved_at,omitempty,omitzero"`
+	ApprovedBy string    `json:"approved_by,omitempty,omitzero"`
+
+	// NameAlertsPerDay The false alerts a day that were expected at the last step.
+	NameAlertsPerDay float64   `json:"name_alerts_per_day,omitempty,omitzero"`
+	ProposedAt       time.Time `json:"proposed_at,omitempty,omitzero"`
+
+	// ProposedBy The id of an account.
+	ProposedBy string `json:"proposed_by,omitempty,omitzero"`
+
+	// Reason That of the proposal.
+	Reason string             `json:"reason,omitempty,omitzero"`
+	State  AlertOverrideState `json:"state"`
+}
+
+// AlertOverrideState defines model for AlertOverride.State.
+type AlertOverrideState string
+
+// AlertOverrideInput defines model for AlertOverrideInput.
+type AlertOverrideInput struct {
+	Reason string                 `json:"reason"`
+	Step   AlertOverrideInputStep `json:"step"`
+}
+
+// AlertOverrideInputStep defines model for AlertOverrideInput.Step.
+type AlertOverrideInputStep string
+
 // AuditEvent defines model for AuditEvent.
 type AuditEvent struct {
 	// Authority The service that the principal works for; absent for the one that runs the cluster.
@@ -1962,6 +2039,11 @@ type Birth struct {
 
 	// To YYYY, YYYY-MM or YYYY-MM-DD.
 	To PartialDate `json:"to,omitempty,omitzero"`
+}
+
+// BodyVersionInput defines model for BodyVersionInput.
+type BodyVersionInput struct {
+	Version int `json:"version"`
 }
 
 // Box A face in pixels of the upright photo; right and bottom are exclusive.
@@ -2778,12 +2860,15 @@ type EdgePostName = string
 
 // Entry defines model for Entry.
 type Entry struct {
-	Action        Action   `json:"action"`
-	Assessments   string   `json:"assessments,omitempty,omitzero"`
-	Births        []Birth  `json:"births,omitempty,omitzero"`
-	CaseReference string   `json:"case_reference"`
-	Category      Category `json:"category"`
-	Caveats       []string `json:"caveats,omitempty,omitzero"`
+	Action Action `json:"action"`
+
+	// AlertOverride The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
+	AlertOverride AlertOverride `json:"alert_override,omitempty,omitzero"`
+	Assessments   string        `json:"assessments,omitempty,omitzero"`
+	Births        []Birth       `json:"births,omitempty,omitzero"`
+	CaseReference string        `json:"case_reference"`
+	Category      Category      `json:"category"`
+	Caveats       []string      `json:"caveats,omitempty,omitzero"`
 
 	// Contact Whom to call about a lead: a service and its number.
 	Contact   string    `json:"contact,omitempty,omitzero"`
@@ -2844,7 +2929,7 @@ type EntryChange struct {
 	// Fields Empty for a new entry.
 	Fields []FieldChange `json:"fields"`
 
-	// Operation `undo` took an import back.
+	// Operation `undo` took an import back; `alert_…` are the steps of an alert override.
 	Operation EntryChangeOperation `json:"operation"`
 	Reason    string               `json:"reason,omitempty,omitzero"`
 
@@ -2852,7 +2937,7 @@ type EntryChange struct {
 	Revision int64 `json:"revision"`
 }
 
-// EntryChangeOperation `undo` took an import back.
+// EntryChangeOperation `undo` took an import back; `alert_…` are the steps of an alert override.
 type EntryChangeOperation string
 
 // EntryChangeList defines model for EntryChangeList.
@@ -3455,7 +3540,7 @@ type FeedLoss struct {
 	Unclear int64 `json:"unclear"`
 }
 
-// FieldChange A field of `EntryInput` with both values; without one where there was none. `faces` holds the ids of the photos.
+// FieldChange A field of `EntryInput` with both values; without one where there was none. `faces` holds the ids of the photos, `alert_override` its state.
 type FieldChange struct {
 	After  interface{} `json:"after,omitempty,omitzero"`
 	Before interface{} `json:"before,omitempty,omitzero"`
@@ -4420,8 +4505,11 @@ type PartnerSending struct {
 	AnotherHistory bool `json:"another_history,omitempty,omitzero"`
 
 	// AskedAt When the partner last asked this node; absent if it did not since the node started.
-	AskedAt   time.Time `json:"asked_at,omitempty,omitzero"`
-	Certified bool      `json:"certified"`
+	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
+
+	// BodyVersion 2 when the partner gets parents, warnings and contact; 1 when it gets entries without them.
+	BodyVersion int  `json:"body_version,omitempty,omitzero"`
+	Certified   bool `json:"certified"`
 
 	// CosignedAt When that signature arrived.
 	CosignedAt time.Time `json:"cosigned_at,omitempty,omitzero"`
@@ -5572,6 +5660,12 @@ type User struct {
 	// Provider The identity provider that the account comes from and that says what it is; absent for one that was made here.
 	Provider string `json:"provider,omitempty,omitzero"`
 	Role     Role   `json:"role"`
+
+	// StopLiftedAt When an administrator last lifted a stop.
+	StopLiftedAt time.Time `json:"stop_lifted_at,omitempty,omitzero"`
+
+	// Stopped In the list of accounts: the node that answers has stopped its browsing. Each node counts by itself.
+	Stopped bool `json:"stopped,omitempty,omitzero"`
 }
 
 // UserCreate defines model for UserCreate.
@@ -5674,7 +5768,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the entry singles nobody out; the detail says what to add.
+	// Code `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the entry singles nobody out; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -6145,6 +6239,15 @@ type ReplaceEntryParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// DecideAlertOverrideParams defines parameters for DecideAlertOverride.
+type DecideAlertOverrideParams struct {
+	// IfMatch The revision that the change starts from, as the `ETag` gave it, such as `"3"`.
+	IfMatch IfMatch `json:"If-Match,omitempty,omitzero"`
+
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
 // ListEntryChangesParams defines parameters for ListEntryChanges.
 type ListEntryChangesParams struct {
 	// Limit The most items to return.
@@ -6419,6 +6522,12 @@ type GetPartnerParams struct {
 // GetPartnerParamsConsistency defines parameters for GetPartner.
 type GetPartnerParamsConsistency string
 
+// SetPartnerBodyVersionParams defines parameters for SetPartnerBodyVersion.
+type SetPartnerBodyVersionParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
 // ListDisclosuresParams defines parameters for ListDisclosures.
 type ListDisclosuresParams struct {
 	// Consistency `leader` (default) for a linearizable answer, `local` for this node's own copy.
@@ -6590,6 +6699,12 @@ type UpdateUserParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// LiftStopParams defines parameters for LiftStop.
+type LiftStopParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
 // ListWebhooksParams defines parameters for ListWebhooks.
 type ListWebhooksParams struct {
 	// MinIndex Wait until the node has applied this index.
@@ -6674,6 +6789,9 @@ type UpdateEntryApplicationMergePatchPlusJSONRequestBody = EntryPatch
 // ReplaceEntryJSONRequestBody defines body for ReplaceEntry for application/json ContentType.
 type ReplaceEntryJSONRequestBody = EntryInput
 
+// DecideAlertOverrideJSONRequestBody defines body for DecideAlertOverride for application/json ContentType.
+type DecideAlertOverrideJSONRequestBody = AlertOverrideInput
+
 // AddFaceJSONRequestBody defines body for AddFace for application/json ContentType.
 type AddFaceJSONRequestBody = FaceInput
 
@@ -6743,6 +6861,9 @@ type ReviewFamilyChangeJSONRequestBody = FamilyReviewInput
 // AddPartnerJSONRequestBody defines body for AddPartner for application/json ContentType.
 type AddPartnerJSONRequestBody = PartnerInput
 
+// SetPartnerBodyVersionJSONRequestBody defines body for SetPartnerBodyVersion for application/json ContentType.
+type SetPartnerBodyVersionJSONRequestBody = BodyVersionInput
+
 // DisclosePartnerEntryJSONRequestBody defines body for DisclosePartnerEntry for application/json ContentType.
 type DisclosePartnerEntryJSONRequestBody = PartnerDisclosureInput
 
@@ -6787,6 +6908,9 @@ type CreateUserJSONRequestBody = UserCreate
 
 // UpdateUserApplicationMergePatchPlusJSONRequestBody defines body for UpdateUser for application/merge-patch+json ContentType.
 type UpdateUserApplicationMergePatchPlusJSONRequestBody = UserPatch
+
+// LiftStopJSONRequestBody defines body for LiftStop for application/json ContentType.
+type LiftStopJSONRequestBody = ReasonInput
 
 // SetWebhookJSONRequestBody defines body for SetWebhook for application/json ContentType.
 type SetWebhookJSONRequestBody = WebhookInput
@@ -7745,6 +7869,46 @@ type ClientInterface interface {
 	// Corresponds with PUT /v1/entries/{entry} (the `ReplaceEntry` operationId).
 	ReplaceEntry(ctx context.Context, entry EntryId, params *ReplaceEntryParams, body ReplaceEntryJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// DecideAlertOverrideWithBody Make an entry that singles nobody out alert anyway
+	//
+	// A common name without a full date of birth, a photo or a document raises no lead at a border
+	// check. One administrator may `propose` that it does all the same, and another one `approve`
+	// that (403 `same_person`); any administrator of the owner may `withdraw` a proposal or an
+	// override. Each step takes an account, not an API key (403 `people_only`), and is a change in
+	// the entry's history.
+	//
+	// Look at `name_alerts_per_day` of `POST /v1/entries/{entry}/impact` first, and send the
+	// revision that it was about as `If-Match`; only `withdraw` goes without. The node computes the
+	// figure again, and keeps it with the override and in the audit event.
+	//
+	// The override outlasts other changes of the entry and ends when its names change. It holds at
+	// edge posts too, and not in partner countries.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/entries/{entry}/alert-override (the `DecideAlertOverride` operationId).
+	DecideAlertOverrideWithBody(ctx context.Context, entry EntryId, params *DecideAlertOverrideParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// DecideAlertOverride Make an entry that singles nobody out alert anyway
+	//
+	// A common name without a full date of birth, a photo or a document raises no lead at a border
+	// check. One administrator may `propose` that it does all the same, and another one `approve`
+	// that (403 `same_person`); any administrator of the owner may `withdraw` a proposal or an
+	// override. Each step takes an account, not an API key (403 `people_only`), and is a change in
+	// the entry's history.
+	//
+	// Look at `name_alerts_per_day` of `POST /v1/entries/{entry}/impact` first, and send the
+	// revision that it was about as `If-Match`; only `withdraw` goes without. The node computes the
+	// figure again, and keeps it with the override and in the audit event.
+	//
+	// The override outlasts other changes of the entry and ends when its names change. It holds at
+	// edge posts too, and not in partner countries.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/entries/{entry}/alert-override (the `DecideAlertOverride` operationId).
+	DecideAlertOverride(ctx context.Context, entry EntryId, params *DecideAlertOverrideParams, body DecideAlertOverrideJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// ListEntryChanges List the changes of an entry
 	//
 	// Who changed what, when and why, with the values before and after, the newest
@@ -8473,6 +8637,30 @@ type ClientInterface interface {
 	// Corresponds with GET /v1/partners/{country} (the `GetPartner` operationId).
 	GetPartner(ctx context.Context, country PartnerCountry, params *GetPartnerParams, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// SetPartnerBodyVersionWithBody Say which fields a partner without a link can read
+	//
+	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
+	// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+	// served by courier, ask its operator: an older release sets aside every entry that has one
+	// of these fields.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with PUT /v1/partners/{country}/body-version (the `SetPartnerBodyVersion` operationId).
+	SetPartnerBodyVersionWithBody(ctx context.Context, country PartnerCountry, params *SetPartnerBodyVersionParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// SetPartnerBodyVersion Say which fields a partner without a link can read
+	//
+	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
+	// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+	// served by courier, ask its operator: an older release sets aside every entry that has one
+	// of these fields.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with PUT /v1/partners/{country}/body-version (the `SetPartnerBodyVersion` operationId).
+	SetPartnerBodyVersion(ctx context.Context, country PartnerCountry, params *SetPartnerBodyVersionParams, body SetPartnerBodyVersionJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// ListDisclosures What a partner is shown of single entries beyond the sharing policy
 	//
 	// Oldest decision first.
@@ -8938,6 +9126,30 @@ type ClientInterface interface {
 	//
 	// Corresponds with PATCH /v1/users/{user} (the `UpdateUser` operationId).
 	UpdateUserWithApplicationMergePatchPlusJSONBody(ctx context.Context, user UserId, params *UpdateUserParams, body UpdateUserApplicationMergePatchPlusJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// LiftStopWithBody Let a stopped account go on
+	//
+	// An account that has browsed far more than a day's work is stopped (429 `budget_spent`).
+	// From now on no node counts what it did before, also after a restart; its limits stay as
+	// they are. Nobody lifts their own stop, nor does an API key that they made (409
+	// `self_change`). The incident stays open.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/users/{user}/lift-stop (the `LiftStop` operationId).
+	LiftStopWithBody(ctx context.Context, user UserId, params *LiftStopParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// LiftStop Let a stopped account go on
+	//
+	// An account that has browsed far more than a day's work is stopped (429 `budget_spent`).
+	// From now on no node counts what it did before, also after a restart; its limits stay as
+	// they are. Nobody lifts their own stop, nor does an API key that they made (409
+	// `self_change`). The incident stays open.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/users/{user}/lift-stop (the `LiftStop` operationId).
+	LiftStop(ctx context.Context, user UserId, params *LiftStopParams, body LiftStopJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListUserPasskeys The passkeys of an account
 	//
@@ -10635,6 +10847,66 @@ func (c *Raw) ReplaceEntry(ctx context.Context, entry EntryId, params *ReplaceEn
 	return c.Client.Do(req)
 }
 
+// DecideAlertOverrideWithBody Make an entry that singles nobody out alert anyway
+//
+// A common name without a full date of birth, a photo or a document raises no lead at a border
+// check. One administrator may `propose` that it does all the same, and another one `approve`
+// that (403 `same_person`); any administrator of the owner may `withdraw` a proposal or an
+// override. Each step takes an account, not an API key (403 `people_only`), and is a change in
+// the entry's history.
+//
+// Look at `name_alerts_per_day` of `POST /v1/entries/{entry}/impact` first, and send the
+// revision that it was about as `If-Match`; only `withdraw` goes without. The node computes the
+// figure again, and keeps it with the override and in the audit event.
+//
+// The override outlasts other changes of the entry and ends when its names change. It holds at
+// edge posts too, and not in partner countries.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/entries/{entry}/alert-override (the `DecideAlertOverride` operationId).
+func (c *Raw) DecideAlertOverrideWithBody(ctx context.Context, entry EntryId, params *DecideAlertOverrideParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewDecideAlertOverrideRequestWithBody(c.Server, entry, params, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// DecideAlertOverride Make an entry that singles nobody out alert anyway
+//
+// A common name without a full date of birth, a photo or a document raises no lead at a border
+// check. One administrator may `propose` that it does all the same, and another one `approve`
+// that (403 `same_person`); any administrator of the owner may `withdraw` a proposal or an
+// override. Each step takes an account, not an API key (403 `people_only`), and is a change in
+// the entry's history.
+//
+// Look at `name_alerts_per_day` of `POST /v1/entries/{entry}/impact` first, and send the
+// revision that it was about as `If-Match`; only `withdraw` goes without. The node computes the
+// figure again, and keeps it with the override and in the audit event.
+//
+// The override outlasts other changes of the entry and ends when its names change. It holds at
+// edge posts too, and not in partner countries.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/entries/{entry}/alert-override (the `DecideAlertOverride` operationId).
+func (c *Raw) DecideAlertOverride(ctx context.Context, entry EntryId, params *DecideAlertOverrideParams, body DecideAlertOverrideJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewDecideAlertOverrideRequest(c.Server, entry, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // ListEntryChanges List the changes of an entry
 //
 // Who changed what, when and why, with the values before and after, the newest
@@ -11953,6 +12225,50 @@ func (c *Raw) GetPartner(ctx context.Context, country PartnerCountry, params *Ge
 	return c.Client.Do(req)
 }
 
+// SetPartnerBodyVersionWithBody Say which fields a partner without a link can read
+//
+// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
+// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+// served by courier, ask its operator: an older release sets aside every entry that has one
+// of these fields.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with PUT /v1/partners/{country}/body-version (the `SetPartnerBodyVersion` operationId).
+func (c *Raw) SetPartnerBodyVersionWithBody(ctx context.Context, country PartnerCountry, params *SetPartnerBodyVersionParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewSetPartnerBodyVersionRequestWithBody(c.Server, country, params, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// SetPartnerBodyVersion Say which fields a partner without a link can read
+//
+// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
+// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+// served by courier, ask its operator: an older release sets aside every entry that has one
+// of these fields.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with PUT /v1/partners/{country}/body-version (the `SetPartnerBodyVersion` operationId).
+func (c *Raw) SetPartnerBodyVersion(ctx context.Context, country PartnerCountry, params *SetPartnerBodyVersionParams, body SetPartnerBodyVersionJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewSetPartnerBodyVersionRequest(c.Server, country, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // ListDisclosures What a partner is shown of single entries beyond the sharing policy
 //
 // Oldest decision first.
@@ -12879,6 +13195,50 @@ func (c *Raw) UpdateUserWithBody(ctx context.Context, user UserId, params *Updat
 // Corresponds with PATCH /v1/users/{user} (the `UpdateUser` operationId).
 func (c *Raw) UpdateUserWithApplicationMergePatchPlusJSONBody(ctx context.Context, user UserId, params *UpdateUserParams, body UpdateUserApplicationMergePatchPlusJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewUpdateUserRequestWithApplicationMergePatchPlusJSONBody(c.Server, user, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// LiftStopWithBody Let a stopped account go on
+//
+// An account that has browsed far more than a day's work is stopped (429 `budget_spent`).
+// From now on no node counts what it did before, also after a restart; its limits stay as
+// they are. Nobody lifts their own stop, nor does an API key that they made (409
+// `self_change`). The incident stays open.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/users/{user}/lift-stop (the `LiftStop` operationId).
+func (c *Raw) LiftStopWithBody(ctx context.Context, user UserId, params *LiftStopParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewLiftStopRequestWithBody(c.Server, user, params, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// LiftStop Let a stopped account go on
+//
+// An account that has browsed far more than a day's work is stopped (429 `budget_spent`).
+// From now on no node counts what it did before, also after a restart; its limits stay as
+// they are. Nobody lifts their own stop, nor does an API key that they made (409
+// `self_change`). The incident stays open.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/users/{user}/lift-stop (the `LiftStop` operationId).
+func (c *Raw) LiftStop(ctx context.Context, user UserId, params *LiftStopParams, body LiftStopJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewLiftStopRequest(c.Server, user, params, body)
 	if err != nil {
 		return nil, err
 	}
@@ -15625,6 +15985,75 @@ func NewReplaceEntryRequestWithBody(server string, entry EntryId, params *Replac
 	return req, nil
 }
 
+// NewDecideAlertOverrideRequest calls the generic DecideAlertOverride builder with application/json body
+func NewDecideAlertOverrideRequest(server string, entry EntryId, params *DecideAlertOverrideParams, body DecideAlertOverrideJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewDecideAlertOverrideRequestWithBody(server, entry, params, "application/json", bodyReader)
+}
+
+// NewDecideAlertOverrideRequestWithBody constructs an http.Request for the DecideAlertOverride method, with any body, and a specified content type
+func NewDecideAlertOverrideRequestWithBody(server string, entry EntryId, params *DecideAlertOverrideParams, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "entry", entry, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/entries/%s/alert-override", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	if params != nil {
+
+		var headerParam0 string
+
+		headerParam0, err = runtime.StyleParamWithOptions("simple", false, "If-Match", params.IfMatch, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "string", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("If-Match", headerParam0)
+
+		var headerParam1 string
+
+		headerParam1, err = runtime.StyleParamWithOptions("simple", false, "Idempotency-Key", params.IdempotencyKey, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "string", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("Idempotency-Key", headerParam1)
+
+	}
+
+	return req, nil
+}
+
 // NewListEntryChangesRequest constructs an http.Request for the ListEntryChanges method
 func NewListEntryChangesRequest(server string, entry EntryId, params *ListEntryChangesParams) (*http.Request, error) {
 	var err error
@@ -17741,6 +18170,66 @@ func NewGetPartnerRequest(server string, country PartnerCountry, params *GetPart
 	return req, nil
 }
 
+// NewSetPartnerBodyVersionRequest calls the generic SetPartnerBodyVersion builder with application/json body
+func NewSetPartnerBodyVersionRequest(server string, country PartnerCountry, params *SetPartnerBodyVersionParams, body SetPartnerBodyVersionJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewSetPartnerBodyVersionRequestWithBody(server, country, params, "application/json", bodyReader)
+}
+
+// NewSetPartnerBodyVersionRequestWithBody constructs an http.Request for the SetPartnerBodyVersion method, with any body, and a specified content type
+func NewSetPartnerBodyVersionRequestWithBody(server string, country PartnerCountry, params *SetPartnerBodyVersionParams, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "country", country, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/partners/%s/body-version", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPut, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	if params != nil {
+
+		var headerParam0 string
+
+		headerParam0, err = runtime.StyleParamWithOptions("simple", false, "Idempotency-Key", params.IdempotencyKey, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "string", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("Idempotency-Key", headerParam0)
+
+	}
+
+	return req, nil
+}
+
 // NewListDisclosuresRequest constructs an http.Request for the ListDisclosures method
 func NewListDisclosuresRequest(server string, country PartnerCountry, params *ListDisclosuresParams) (*http.Request, error) {
 	var err error
@@ -19359,6 +19848,66 @@ func NewUpdateUserRequestWithBody(server string, user UserId, params *UpdateUser
 	return req, nil
 }
 
+// NewLiftStopRequest calls the generic LiftStop builder with application/json body
+func NewLiftStopRequest(server string, user UserId, params *LiftStopParams, body LiftStopJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewLiftStopRequestWithBody(server, user, params, "application/json", bodyReader)
+}
+
+// NewLiftStopRequestWithBody constructs an http.Request for the LiftStop method, with any body, and a specified content type
+func NewLiftStopRequestWithBody(server string, user UserId, params *LiftStopParams, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "user", user, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/users/%s/lift-stop", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	if params != nil {
+
+		var headerParam0 string
+
+		headerParam0, err = runtime.StyleParamWithOptions("simple", false, "Idempotency-Key", params.IdempotencyKey, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "string", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("Idempotency-Key", headerParam0)
+
+	}
+
+	return req, nil
+}
+
 // NewListUserPasskeysRequest constructs an http.Request for the ListUserPasskeys method
 func NewListUserPasskeysRequest(server string, user UserId) (*http.Request, error) {
 	var err error
@@ -20571,6 +21120,46 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with PUT /v1/entries/{entry} (the `ReplaceEntry` operationId).
 	ReplaceEntryWithResponse(ctx context.Context, entry EntryId, params *ReplaceEntryParams, body ReplaceEntryJSONRequestBody, reqEditors ...RequestEditorFn) (*ReplaceEntryResponse, error)
 
+	// DecideAlertOverrideWithBodyWithResponse Make an entry that singles nobody out alert anyway
+	//
+	// A common name without a full date of birth, a photo or a document raises no lead at a border
+	// check. One administrator may `propose` that it does all the same, and another one `approve`
+	// that (403 `same_person`); any administrator of the owner may `withdraw` a proposal or an
+	// override. Each step takes an account, not an API key (403 `people_only`), and is a change in
+	// the entry's history.
+	//
+	// Look at `name_alerts_per_day` of `POST /v1/entries/{entry}/impact` first, and send the
+	// revision that it was about as `If-Match`; only `withdraw` goes without. The node computes the
+	// figure again, and keeps it with the override and in the audit event.
+	//
+	// The override outlasts other changes of the entry and ends when its names change. It holds at
+	// edge posts too, and not in partner countries.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/entries/{entry}/alert-override (the `DecideAlertOverride` operationId).
+	DecideAlertOverrideWithBodyWithResponse(ctx context.Context, entry EntryId, params *DecideAlertOverrideParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*DecideAlertOverrideResponse, error)
+
+	// DecideAlertOverrideWithResponse Make an entry that singles nobody out alert anyway
+	//
+	// A common name without a full date of birth, a photo or a document raises no lead at a border
+	// check. One administrator may `propose` that it does all the same, and another one `approve`
+	// that (403 `same_person`); any administrator of the owner may `withdraw` a proposal or an
+	// override. Each step takes an account, not an API key (403 `people_only`), and is a change in
+	// the entry's history.
+	//
+	// Look at `name_alerts_per_day` of `POST /v1/entries/{entry}/impact` first, and send the
+	// revision that it was about as `If-Match`; only `withdraw` goes without. The node computes the
+	// figure again, and keeps it with the override and in the audit event.
+	//
+	// The override outlasts other changes of the entry and ends when its names change. It holds at
+	// edge posts too, and not in partner countries.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/entries/{entry}/alert-override (the `DecideAlertOverride` operationId).
+	DecideAlertOverrideWithResponse(ctx context.Context, entry EntryId, params *DecideAlertOverrideParams, body DecideAlertOverrideJSONRequestBody, reqEditors ...RequestEditorFn) (*DecideAlertOverrideResponse, error)
+
 	// ListEntryChangesWithResponse List the changes of an entry
 	//
 	// Who changed what, when and why, with the values before and after, the newest
@@ -21337,6 +21926,30 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with GET /v1/partners/{country} (the `GetPartner` operationId).
 	GetPartnerWithResponse(ctx context.Context, country PartnerCountry, params *GetPartnerParams, reqEditors ...RequestEditorFn) (*GetPartnerResponse, error)
 
+	// SetPartnerBodyVersionWithBodyWithResponse Say which fields a partner without a link can read
+	//
+	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
+	// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+	// served by courier, ask its operator: an older release sets aside every entry that has one
+	// of these fields.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with PUT /v1/partners/{country}/body-version (the `SetPartnerBodyVersion` operationId).
+	SetPartnerBodyVersionWithBodyWithResponse(ctx context.Context, country PartnerCountry, params *SetPartnerBodyVersionParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*SetPartnerBodyVersionResponse, error)
+
+	// SetPartnerBodyVersionWithResponse Say which fields a partner without a link can read
+	//
+	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
+	// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+	// served by courier, ask its operator: an older release sets aside every entry that has one
+	// of these fields.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with PUT /v1/partners/{country}/body-version (the `SetPartnerBodyVersion` operationId).
+	SetPartnerBodyVersionWithResponse(ctx context.Context, country PartnerCountry, params *SetPartnerBodyVersionParams, body SetPartnerBodyVersionJSONRequestBody, reqEditors ...RequestEditorFn) (*SetPartnerBodyVersionResponse, error)
+
 	// ListDisclosuresWithResponse What a partner is shown of single entries beyond the sharing policy
 	//
 	// Oldest decision first.
@@ -21836,6 +22449,30 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with PATCH /v1/users/{user} (the `UpdateUser` operationId).
 	UpdateUserWithApplicationMergePatchPlusJSONBodyWithResponse(ctx context.Context, user UserId, params *UpdateUserParams, body UpdateUserApplicationMergePatchPlusJSONRequestBody, reqEditors ...RequestEditorFn) (*UpdateUserResponse, error)
+
+	// LiftStopWithBodyWithResponse Let a stopped account go on
+	//
+	// An account that has browsed far more than a day's work is stopped (429 `budget_spent`).
+	// From now on no node counts what it did before, also after a restart; its limits stay as
+	// they are. Nobody lifts their own stop, nor does an API key that they made (409
+	// `self_change`). The incident stays open.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/users/{user}/lift-stop (the `LiftStop` operationId).
+	LiftStopWithBodyWithResponse(ctx context.Context, user UserId, params *LiftStopParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*LiftStopResponse, error)
+
+	// LiftStopWithResponse Let a stopped account go on
+	//
+	// An account that has browsed far more than a day's work is stopped (429 `budget_spent`).
+	// From now on no node counts what it did before, also after a restart; its limits stay as
+	// they are. Nobody lifts their own stop, nor does an API key that they made (409
+	// `self_change`). The incident stays open.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/users/{user}/lift-stop (the `LiftStop` operationId).
+	LiftStopWithResponse(ctx context.Context, user UserId, params *LiftStopParams, body LiftStopJSONRequestBody, reqEditors ...RequestEditorFn) (*LiftStopResponse, error)
 
 	// ListUserPasskeysWithResponse The passkeys of an account
 	//
@@ -23869,6 +24506,47 @@ func (r ReplaceEntryResponse) ContentType() string {
 	return ""
 }
 
+type DecideAlertOverrideResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *EntryWritten
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r DecideAlertOverrideResponse) GetJSON200() *EntryWritten {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r DecideAlertOverrideResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r DecideAlertOverrideResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r DecideAlertOverrideResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r DecideAlertOverrideResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ListEntryChangesResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -25426,6 +26104,47 @@ func (r GetPartnerResponse) ContentType() string {
 	return ""
 }
 
+type SetPartnerBodyVersionResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Written
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r SetPartnerBodyVersionResponse) GetJSON200() *Written {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r SetPartnerBodyVersionResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r SetPartnerBodyVersionResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r SetPartnerBodyVersionResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r SetPartnerBodyVersionResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ListDisclosuresResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -26690,6 +27409,47 @@ func (r UpdateUserResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r UpdateUserResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type LiftStopResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Written
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r LiftStopResponse) GetJSON200() *Written {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r LiftStopResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r LiftStopResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r LiftStopResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r LiftStopResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -28300,6 +29060,58 @@ func (c *ClientWithResponses) ReplaceEntryWithResponse(ctx context.Context, entr
 	return ParseReplaceEntryResponse(rsp)
 }
 
+// DecideAlertOverrideWithBodyWithResponse Make an entry that singles nobody out alert anyway
+//
+// A common name without a full date of birth, a photo or a document raises no lead at a border
+// check. One administrator may `propose` that it does all the same, and another one `approve`
+// that (403 `same_person`); any administrator of the owner may `withdraw` a proposal or an
+// override. Each step takes an account, not an API key (403 `people_only`), and is a change in
+// the entry's history.
+//
+// Look at `name_alerts_per_day` of `POST /v1/entries/{entry}/impact` first, and send the
+// revision that it was about as `If-Match`; only `withdraw` goes without. The node computes the
+// figure again, and keeps it with the override and in the audit event.
+//
+// The override outlasts other changes of the entry and ends when its names change. It holds at
+// edge posts too, and not in partner countries.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/entries/{entry}/alert-override (the `DecideAlertOverride` operationId).
+func (c *ClientWithResponses) DecideAlertOverrideWithBodyWithResponse(ctx context.Context, entry EntryId, params *DecideAlertOverrideParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*DecideAlertOverrideResponse, error) {
+	rsp, err := c.DecideAlertOverrideWithBody(ctx, entry, params, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseDecideAlertOverrideResponse(rsp)
+}
+
+// DecideAlertOverrideWithResponse Make an entry that singles nobody out alert anyway
+//
+// A common name without a full date of birth, a photo or a document raises no lead at a border
+// check. One administrator may `propose` that it does all the same, and another one `approve`
+// that (403 `same_person`); any administrator of the owner may `withdraw` a proposal or an
+// override. Each step takes an account, not an API key (403 `people_only`), and is a change in
+// the entry's history.
+//
+// Look at `name_alerts_per_day` of `POST /v1/entries/{entry}/impact` first, and send the
+// revision that it was about as `If-Match`; only `withdraw` goes without. The node computes the
+// figure again, and keeps it with the override and in the audit event.
+//
+// The override outlasts other changes of the entry and ends when its names change. It holds at
+// edge posts too, and not in partner countries.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/entries/{entry}/alert-override (the `DecideAlertOverride` operationId).
+func (c *ClientWithResponses) DecideAlertOverrideWithResponse(ctx context.Context, entry EntryId, params *DecideAlertOverrideParams, body DecideAlertOverrideJSONRequestBody, reqEditors ...RequestEditorFn) (*DecideAlertOverrideResponse, error) {
+	rsp, err := c.DecideAlertOverride(ctx, entry, params, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseDecideAlertOverrideResponse(rsp)
+}
+
 // ListEntryChangesWithResponse List the changes of an entry
 //
 // Who changed what, when and why, with the values before and after, the newest
@@ -29420,6 +30232,42 @@ func (c *ClientWithResponses) GetPartnerWithResponse(ctx context.Context, countr
 	return ParseGetPartnerResponse(rsp)
 }
 
+// SetPartnerBodyVersionWithBodyWithResponse Say which fields a partner without a link can read
+//
+// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
+// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+// served by courier, ask its operator: an older release sets aside every entry that has one
+// of these fields.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with PUT /v1/partners/{country}/body-version (the `SetPartnerBodyVersion` operationId).
+func (c *ClientWithResponses) SetPartnerBodyVersionWithBodyWithResponse(ctx context.Context, country PartnerCountry, params *SetPartnerBodyVersionParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*SetPartnerBodyVersionResponse, error) {
+	rsp, err := c.SetPartnerBodyVersionWithBody(ctx, country, params, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseSetPartnerBodyVersionResponse(rsp)
+}
+
+// SetPartnerBodyVersionWithResponse Say which fields a partner without a link can read
+//
+// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
+// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+// served by courier, ask its operator: an older release sets aside every entry that has one
+// of these fields.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with PUT /v1/partners/{country}/body-version (the `SetPartnerBodyVersion` operationId).
+func (c *ClientWithResponses) SetPartnerBodyVersionWithResponse(ctx context.Context, country PartnerCountry, params *SetPartnerBodyVersionParams, body SetPartnerBodyVersionJSONRequestBody, reqEditors ...RequestEditorFn) (*SetPartnerBodyVersionResponse, error) {
+	rsp, err := c.SetPartnerBodyVersion(ctx, country, params, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseSetPartnerBodyVersionResponse(rsp)
+}
+
 // ListDisclosuresWithResponse What a partner is shown of single entries beyond the sharing policy
 //
 // Oldest decision first.
@@ -30200,6 +31048,42 @@ func (c *ClientWithResponses) UpdateUserWithApplicationMergePatchPlusJSONBodyWit
 		return nil, err
 	}
 	return ParseUpdateUserResponse(rsp)
+}
+
+// LiftStopWithBodyWithResponse Let a stopped account go on
+//
+// An account that has browsed far more than a day's work is stopped (429 `budget_spent`).
+// From now on no node counts what it did before, also after a restart; its limits stay as
+// they are. Nobody lifts their own stop, nor does an API key that they made (409
+// `self_change`). The incident stays open.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/users/{user}/lift-stop (the `LiftStop` operationId).
+func (c *ClientWithResponses) LiftStopWithBodyWithResponse(ctx context.Context, user UserId, params *LiftStopParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*LiftStopResponse, error) {
+	rsp, err := c.LiftStopWithBody(ctx, user, params, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseLiftStopResponse(rsp)
+}
+
+// LiftStopWithResponse Let a stopped account go on
+//
+// An account that has browsed far more than a day's work is stopped (429 `budget_spent`).
+// From now on no node counts what it did before, also after a restart; its limits stay as
+// they are. Nobody lifts their own stop, nor does an API key that they made (409
+// `self_change`). The incident stays open.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/users/{user}/lift-stop (the `LiftStop` operationId).
+func (c *ClientWithResponses) LiftStopWithResponse(ctx context.Context, user UserId, params *LiftStopParams, body LiftStopJSONRequestBody, reqEditors ...RequestEditorFn) (*LiftStopResponse, error) {
+	rsp, err := c.LiftStop(ctx, user, params, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseLiftStopResponse(rsp)
 }
 
 // ListUserPasskeysWithResponse The passkeys of an account
@@ -31513,6 +32397,32 @@ func ParseReplaceEntryResponse(rsp *http.Response) (*ReplaceEntryResponse, error
 	return response, nil
 }
 
+// ParseDecideAlertOverrideResponse parses an HTTP response from a DecideAlertOverrideWithResponse call
+func ParseDecideAlertOverrideResponse(rsp *http.Response) (*DecideAlertOverrideResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &DecideAlertOverrideResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest EntryWritten
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
 // ParseListEntryChangesResponse parses an HTTP response from a ListEntryChangesWithResponse call
 func ParseListEntryChangesResponse(rsp *http.Response) (*ListEntryChangesResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -32467,6 +33377,32 @@ func ParseGetPartnerResponse(rsp *http.Response) (*GetPartnerResponse, error) {
 	return response, nil
 }
 
+// ParseSetPartnerBodyVersionResponse parses an HTTP response from a SetPartnerBodyVersionWithResponse call
+func ParseSetPartnerBodyVersionResponse(rsp *http.Response) (*SetPartnerBodyVersionResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &SetPartnerBodyVersionResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Written
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
 // ParseListDisclosuresResponse parses an HTTP response from a ListDisclosuresWithResponse call
 func ParseListDisclosuresResponse(rsp *http.Response) (*ListDisclosuresResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -33229,6 +34165,32 @@ func ParseUpdateUserResponse(rsp *http.Response) (*UpdateUserResponse, error) {
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest UserWritten
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseLiftStopResponse parses an HTTP response from a LiftStopWithResponse call
+func ParseLiftStopResponse(rsp *http.Response) (*LiftStopResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &LiftStopResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Written
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

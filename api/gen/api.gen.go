@@ -52,6 +52,45 @@ func (e Action) Valid() bool {
 	}
 }
 
+// Defines values for AlertOverrideState.
+const (
+	AlertOverrideStateApproved AlertOverrideState = "approved"
+	AlertOverrideStateProposed AlertOverrideState = "proposed"
+)
+
+// Valid indicates whether the value is a known member of the AlertOverrideState enum.
+func (e AlertOverrideState) Valid() bool {
+	switch e {
+	case AlertOverrideStateApproved:
+		return true
+	case AlertOverrideStateProposed:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for AlertOverrideInputStep.
+const (
+	AlertOverrideInputStepApprove  AlertOverrideInputStep = "approve"
+	AlertOverrideInputStepPropose  AlertOverrideInputStep = "propose"
+	AlertOverrideInputStepWithdraw AlertOverrideInputStep = "withdraw"
+)
+
+// Valid indicates whether the value is a known member of the AlertOverrideInputStep enum.
+func (e AlertOverrideInputStep) Valid() bool {
+	switch e {
+	case AlertOverrideInputStepApprove:
+		return true
+	case AlertOverrideInputStepPropose:
+		return true
+	case AlertOverrideInputStepWithdraw:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for AuditEventKind.
 const (
 	AuditEventKindAlert   AuditEventKind = "alert"
@@ -426,18 +465,27 @@ func (e EdgePostState) Valid() bool {
 
 // Defines values for EntryChangeOperation.
 const (
-	EntryChangeOperationCreate     EntryChangeOperation = "create"
-	EntryChangeOperationFaceAdd    EntryChangeOperation = "face_add"
-	EntryChangeOperationFaceRemove EntryChangeOperation = "face_remove"
-	EntryChangeOperationPatch      EntryChangeOperation = "patch"
-	EntryChangeOperationReplace    EntryChangeOperation = "replace"
-	EntryChangeOperationUndo       EntryChangeOperation = "undo"
-	EntryChangeOperationWithdraw   EntryChangeOperation = "withdraw"
+	EntryChangeOperationAlertApprove  EntryChangeOperation = "alert_approve"
+	EntryChangeOperationAlertPropose  EntryChangeOperation = "alert_propose"
+	EntryChangeOperationAlertWithdraw EntryChangeOperation = "alert_withdraw"
+	EntryChangeOperationCreate        EntryChangeOperation = "create"
+	EntryChangeOperationFaceAdd       EntryChangeOperation = "face_add"
+	EntryChangeOperationFaceRemove    EntryChangeOperation = "face_remove"
+	EntryChangeOperationPatch         EntryChangeOperation = "patch"
+	EntryChangeOperationReplace       EntryChangeOperation = "replace"
+	EntryChangeOperationUndo          EntryChangeOperation = "undo"
+	EntryChangeOperationWithdraw      EntryChangeOperation = "withdraw"
 )
 
 // Valid indicates whether the value is a known member of the EntryChangeOperation enum.
 func (e EntryChangeOperation) Valid() bool {
 	switch e {
+	case EntryChangeOperationAlertApprove:
+		return true
+	case EntryChangeOperationAlertPropose:
+		return true
+	case EntryChangeOperationAlertWithdraw:
+		return true
 	case EntryChangeOperationCreate:
 		return true
 	case EntryChangeOperationFaceAdd:
@@ -1838,6 +1886,35 @@ type Advice struct {
 	Pt string `json:"pt"`
 }
 
+// AlertOverride The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
+type AlertOverride struct {
+	ApprovedAt time.Time `json:"approved_at,omitempty,omitzero"`
+	ApprovedBy string    `json:"approved_by,omitempty,omitzero"`
+
+	// NameAlertsPerDay The false alerts a day that were expected at the last step.
+	NameAlertsPerDay float64   `json:"name_alerts_per_day,omitempty,omitzero"`
+	ProposedAt       time.Time `json:"proposed_at,omitempty,omitzero"`
+
+	// ProposedBy The id of an account.
+	ProposedBy string `json:"proposed_by,omitempty,omitzero"`
+
+	// Reason That of the proposal.
+	Reason string             `json:"reason,omitempty,omitzero"`
+	State  AlertOverrideState `json:"state"`
+}
+
+// AlertOverrideState defines model for AlertOverride.State.
+type AlertOverrideState string
+
+// AlertOverrideInput defines model for AlertOverrideInput.
+type AlertOverrideInput struct {
+	Reason string                 `json:"reason"`
+	Step   AlertOverrideInputStep `json:"step"`
+}
+
+// AlertOverrideInputStep defines model for AlertOverrideInput.Step.
+type AlertOverrideInputStep string
+
 // AuditEvent defines model for AuditEvent.
 type AuditEvent struct {
 	// Authority The service that the principal works for; absent for the one that runs the cluster.
@@ -1963,6 +2040,11 @@ type Birth struct {
 
 	// To YYYY, YYYY-MM or YYYY-MM-DD.
 	To PartialDate `json:"to,omitempty,omitzero"`
+}
+
+// BodyVersionInput defines model for BodyVersionInput.
+type BodyVersionInput struct {
+	Version int `json:"version"`
 }
 
 // Box A face in pixels of the upright photo; right and bottom are exclusive.
@@ -2779,12 +2861,15 @@ type EdgePostName = string
 
 // Entry defines model for Entry.
 type Entry struct {
-	Action        Action   `json:"action"`
-	Assessments   string   `json:"assessments,omitempty,omitzero"`
-	Births        []Birth  `json:"births,omitempty,omitzero"`
-	CaseReference string   `json:"case_reference"`
-	Category      Category `json:"category"`
-	Caveats       []string `json:"caveats,omitempty,omitzero"`
+	Action Action `json:"action"`
+
+	// AlertOverride The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
+	AlertOverride AlertOverride `json:"alert_override,omitempty,omitzero"`
+	Assessments   string        `json:"assessments,omitempty,omitzero"`
+	Births        []Birth       `json:"births,omitempty,omitzero"`
+	CaseReference string        `json:"case_reference"`
+	Category      Category      `json:"category"`
+	Caveats       []string      `json:"caveats,omitempty,omitzero"`
 
 	// Contact Whom to call about a lead: a service and its number.
 	Contact   string    `json:"contact,omitempty,omitzero"`
@@ -2845,7 +2930,7 @@ type EntryChange struct {
 	// Fields Empty for a new entry.
 	Fields []FieldChange `json:"fields"`
 
-	// Operation `undo` took an import back.
+	// Operation `undo` took an import back; `alert_…` are the steps of an alert override.
 	Operation EntryChangeOperation `json:"operation"`
 	Reason    string               `json:"reason,omitempty,omitzero"`
 
@@ -2853,7 +2938,7 @@ type EntryChange struct {
 	Revision int64 `json:"revision"`
 }
 
-// EntryChangeOperation `undo` took an import back.
+// EntryChangeOperation `undo` took an import back; `alert_…` are the steps of an alert override.
 type EntryChangeOperation string
 
 // EntryChangeList defines model for EntryChangeList.
@@ -3456,7 +3541,7 @@ type FeedLoss struct {
 	Unclear int64 `json:"unclear"`
 }
 
-// FieldChange A field of `EntryInput` with both values; without one where there was none. `faces` holds the ids of the photos.
+// FieldChange A field of `EntryInput` with both values; without one where there was none. `faces` holds the ids of the photos, `alert_override` its state.
 type FieldChange struct {
 	After  interface{} `json:"after,omitempty,omitzero"`
 	Before interface{} `json:"before,omitempty,omitzero"`
@@ -4421,8 +4506,11 @@ type PartnerSending struct {
 	AnotherHistory bool `json:"another_history,omitempty,omitzero"`
 
 	// AskedAt When the partner last asked this node; absent if it did not since the node started.
-	AskedAt   time.Time `json:"asked_at,omitempty,omitzero"`
-	Certified bool      `json:"certified"`
+	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
+
+	// BodyVersion 2 when the partner gets parents, warnings and contact; 1 when it gets entries without them.
+	BodyVersion int  `json:"body_version,omitempty,omitzero"`
+	Certified   bool `json:"certified"`
 
 	// CosignedAt When that signature arrived.
 	CosignedAt time.Time `json:"cosigned_at,omitempty,omitzero"`
@@ -5573,6 +5661,12 @@ type User struct {
 	// Provider The identity provider that the account comes from and that says what it is; absent for one that was made here.
 	Provider string `json:"provider,omitempty,omitzero"`
 	Role     Role   `json:"role"`
+
+	// StopLiftedAt When an administrator last lifted a stop.
+	StopLiftedAt time.Time `json:"stop_lifted_at,omitempty,omitzero"`
+
+	// Stopped In the list of accounts: the node that answers has stopped its browsing. Each node counts by itself.
+	Stopped bool `json:"stopped,omitempty,omitzero"`
 }
 
 // UserCreate defines model for UserCreate.
@@ -5675,7 +5769,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the entry singles nobody out; the detail says what to add.
+	// Code `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the entry singles nobody out; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -6146,6 +6240,15 @@ type ReplaceEntryParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// DecideAlertOverrideParams defines parameters for DecideAlertOverride.
+type DecideAlertOverrideParams struct {
+	// IfMatch The revision that the change starts from, as the `ETag` gave it, such as `"3"`.
+	IfMatch IfMatch `json:"If-Match,omitempty,omitzero"`
+
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
 // ListEntryChangesParams defines parameters for ListEntryChanges.
 type ListEntryChangesParams struct {
 	// Limit The most items to return.
@@ -6420,6 +6523,12 @@ type GetPartnerParams struct {
 // GetPartnerParamsConsistency defines parameters for GetPartner.
 type GetPartnerParamsConsistency string
 
+// SetPartnerBodyVersionParams defines parameters for SetPartnerBodyVersion.
+type SetPartnerBodyVersionParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
 // ListDisclosuresParams defines parameters for ListDisclosures.
 type ListDisclosuresParams struct {
 	// Consistency `leader` (default) for a linearizable answer, `local` for this node's own copy.
@@ -6591,6 +6700,12 @@ type UpdateUserParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// LiftStopParams defines parameters for LiftStop.
+type LiftStopParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
 // ListWebhooksParams defines parameters for ListWebhooks.
 type ListWebhooksParams struct {
 	// MinIndex Wait until the node has applied this index.
@@ -6675,6 +6790,9 @@ type UpdateEntryApplicationMergePatchPlusJSONRequestBody = EntryPatch
 // ReplaceEntryJSONRequestBody defines body for ReplaceEntry for application/json ContentType.
 type ReplaceEntryJSONRequestBody = EntryInput
 
+// DecideAlertOverrideJSONRequestBody defines body for DecideAlertOverride for application/json ContentType.
+type DecideAlertOverrideJSONRequestBody = AlertOverrideInput
+
 // AddFaceJSONRequestBody defines body for AddFace for application/json ContentType.
 type AddFaceJSONRequestBody = FaceInput
 
@@ -6744,6 +6862,9 @@ type ReviewFamilyChangeJSONRequestBody = FamilyReviewInput
 // AddPartnerJSONRequestBody defines body for AddPartner for application/json ContentType.
 type AddPartnerJSONRequestBody = PartnerInput
 
+// SetPartnerBodyVersionJSONRequestBody defines body for SetPartnerBodyVersion for application/json ContentType.
+type SetPartnerBodyVersionJSONRequestBody = BodyVersionInput
+
 // DisclosePartnerEntryJSONRequestBody defines body for DisclosePartnerEntry for application/json ContentType.
 type DisclosePartnerEntryJSONRequestBody = PartnerDisclosureInput
 
@@ -6788,6 +6909,9 @@ type CreateUserJSONRequestBody = UserCreate
 
 // UpdateUserApplicationMergePatchPlusJSONRequestBody defines body for UpdateUser for application/merge-patch+json ContentType.
 type UpdateUserApplicationMergePatchPlusJSONRequestBody = UserPatch
+
+// LiftStopJSONRequestBody defines body for LiftStop for application/json ContentType.
+type LiftStopJSONRequestBody = ReasonInput
 
 // SetWebhookJSONRequestBody defines body for SetWebhook for application/json ContentType.
 type SetWebhookJSONRequestBody = WebhookInput
@@ -6935,6 +7059,9 @@ type ServerInterface interface {
 	// ReplaceEntry Replace an entry
 	// (PUT /v1/entries/{entry})
 	ReplaceEntry(ctx echo.Context, entry EntryId, params ReplaceEntryParams) error
+	// DecideAlertOverride Make an entry that singles nobody out alert anyway
+	// (POST /v1/entries/{entry}/alert-override)
+	DecideAlertOverride(ctx echo.Context, entry EntryId, params DecideAlertOverrideParams) error
 	// ListEntryChanges List the changes of an entry
 	// (GET /v1/entries/{entry}/changes)
 	ListEntryChanges(ctx echo.Context, entry EntryId, params ListEntryChangesParams) error
@@ -7052,6 +7179,9 @@ type ServerInterface interface {
 	// GetPartner One partner country
 	// (GET /v1/partners/{country})
 	GetPartner(ctx echo.Context, country PartnerCountry, params GetPartnerParams) error
+	// SetPartnerBodyVersion Say which fields a partner without a link can read
+	// (PUT /v1/partners/{country}/body-version)
+	SetPartnerBodyVersion(ctx echo.Context, country PartnerCountry, params SetPartnerBodyVersionParams) error
 	// ListDisclosures What a partner is shown of single entries beyond the sharing policy
 	// (GET /v1/partners/{country}/disclosures)
 	ListDisclosures(ctx echo.Context, country PartnerCountry, params ListDisclosuresParams) error
@@ -7148,6 +7278,9 @@ type ServerInterface interface {
 	// UpdateUser Change an account
 	// (PATCH /v1/users/{user})
 	UpdateUser(ctx echo.Context, user UserId, params UpdateUserParams) error
+	// LiftStop Let a stopped account go on
+	// (POST /v1/users/{user}/lift-stop)
+	LiftStop(ctx echo.Context, user UserId, params LiftStopParams) error
 	// ListUserPasskeys The passkeys of an account
 	// (GET /v1/users/{user}/passkeys)
 	ListUserPasskeys(ctx echo.Context, user UserId) error
@@ -8446,6 +8579,57 @@ func (w *ServerInterfaceWrapper) ReplaceEntry(ctx echo.Context) error {
 	return err
 }
 
+// DecideAlertOverride converts echo context to params.
+func (w *ServerInterfaceWrapper) DecideAlertOverride(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "entry" -------------
+	var entry EntryId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "entry", ctx.Param("entry"), &entry, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter entry: %s", err))
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params DecideAlertOverrideParams
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "If-Match" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("If-Match")]; found {
+		var IfMatch IfMatch
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for If-Match, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "If-Match", valueList[0], &IfMatch, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter If-Match: %s", err))
+		}
+
+		params.IfMatch = IfMatch
+	}
+	// ------------- Optional header parameter "Idempotency-Key" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Idempotency-Key")]; found {
+		var IdempotencyKey IdempotencyKey
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for Idempotency-Key, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Idempotency-Key", valueList[0], &IdempotencyKey, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter Idempotency-Key: %s", err))
+		}
+
+		params.IdempotencyKey = IdempotencyKey
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.DecideAlertOverride(ctx, entry, params)
+	return err
+}
+
 // ListEntryChanges converts echo context to params.
 func (w *ServerInterfaceWrapper) ListEntryChanges(ctx echo.Context) error {
 	var err error
@@ -9493,6 +9677,42 @@ func (w *ServerInterfaceWrapper) GetPartner(ctx echo.Context) error {
 	return err
 }
 
+// SetPartnerBodyVersion converts echo context to params.
+func (w *ServerInterfaceWrapper) SetPartnerBodyVersion(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "country" -------------
+	var country PartnerCountry
+
+	err = runtime.BindStyledParameterWithOptions("simple", "country", ctx.Param("country"), &country, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter country: %s", err))
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params SetPartnerBodyVersionParams
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "Idempotency-Key" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Idempotency-Key")]; found {
+		var IdempotencyKey IdempotencyKey
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for Idempotency-Key, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Idempotency-Key", valueList[0], &IdempotencyKey, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter Idempotency-Key: %s", err))
+		}
+
+		params.IdempotencyKey = IdempotencyKey
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.SetPartnerBodyVersion(ctx, country, params)
+	return err
+}
+
 // ListDisclosures converts echo context to params.
 func (w *ServerInterfaceWrapper) ListDisclosures(ctx echo.Context) error {
 	var err error
@@ -10253,6 +10473,42 @@ func (w *ServerInterfaceWrapper) UpdateUser(ctx echo.Context) error {
 	return err
 }
 
+// LiftStop converts echo context to params.
+func (w *ServerInterfaceWrapper) LiftStop(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "user" -------------
+	var user UserId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "user", ctx.Param("user"), &user, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter user: %s", err))
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params LiftStopParams
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "Idempotency-Key" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Idempotency-Key")]; found {
+		var IdempotencyKey IdempotencyKey
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for Idempotency-Key, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Idempotency-Key", valueList[0], &IdempotencyKey, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter Idempotency-Key: %s", err))
+		}
+
+		params.IdempotencyKey = IdempotencyKey
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.LiftStop(ctx, user, params)
+	return err
+}
+
 // ListUserPasskeys converts echo context to params.
 func (w *ServerInterfaceWrapper) ListUserPasskeys(ctx echo.Context) error {
 	var err error
@@ -10452,6 +10708,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/entries/:entry", wrapper.GetEntry, options.OperationMiddlewares["getEntry"]...)
 	router.PATCH(options.BaseURL+"/v1/entries/:entry", wrapper.UpdateEntry, options.OperationMiddlewares["updateEntry"]...)
 	router.PUT(options.BaseURL+"/v1/entries/:entry", wrapper.ReplaceEntry, options.OperationMiddlewares["replaceEntry"]...)
+	router.POST(options.BaseURL+"/v1/entries/:entry/alert-override", wrapper.DecideAlertOverride, options.OperationMiddlewares["decideAlertOverride"]...)
 	router.GET(options.BaseURL+"/v1/entries/:entry/changes", wrapper.ListEntryChanges, options.OperationMiddlewares["listEntryChanges"]...)
 	router.POST(options.BaseURL+"/v1/entries/:entry/faces", wrapper.AddFace, options.OperationMiddlewares["addFace"]...)
 	router.DELETE(options.BaseURL+"/v1/entries/:entry/faces/:face", wrapper.RemoveFace, options.OperationMiddlewares["removeFace"]...)
@@ -10492,6 +10749,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/partners", wrapper.AddPartner, options.OperationMiddlewares["addPartner"]...)
 	router.DELETE(options.BaseURL+"/v1/partners/:country", wrapper.RemovePartner, options.OperationMiddlewares["removePartner"]...)
 	router.GET(options.BaseURL+"/v1/partners/:country", wrapper.GetPartner, options.OperationMiddlewares["getPartner"]...)
+	router.PUT(options.BaseURL+"/v1/partners/:country/body-version", wrapper.SetPartnerBodyVersion, options.OperationMiddlewares["setPartnerBodyVersion"]...)
 	router.GET(options.BaseURL+"/v1/partners/:country/disclosures", wrapper.ListDisclosures, options.OperationMiddlewares["listDisclosures"]...)
 	router.GET(options.BaseURL+"/v1/partners/:country/entries/:entry", wrapper.PreviewPartnerEntry, options.OperationMiddlewares["previewPartnerEntry"]...)
 	router.POST(options.BaseURL+"/v1/partners/:country/entries/:entry/disclosure", wrapper.DisclosePartnerEntry, options.OperationMiddlewares["disclosePartnerEntry"]...)
@@ -10524,6 +10782,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/users", wrapper.ListUsers, options.OperationMiddlewares["listUsers"]...)
 	router.POST(options.BaseURL+"/v1/users", wrapper.CreateUser, options.OperationMiddlewares["createUser"]...)
 	router.PATCH(options.BaseURL+"/v1/users/:user", wrapper.UpdateUser, options.OperationMiddlewares["updateUser"]...)
+	router.POST(options.BaseURL+"/v1/users/:user/lift-stop", wrapper.LiftStop, options.OperationMiddlewares["liftStop"]...)
 	router.GET(options.BaseURL+"/v1/users/:user/passkeys", wrapper.ListUserPasskeys, options.OperationMiddlewares["listUserPasskeys"]...)
 	router.DELETE(options.BaseURL+"/v1/users/:user/passkeys/:passkey", wrapper.RemoveUserPasskey, options.OperationMiddlewares["removeUserPasskey"]...)
 	router.GET(options.BaseURL+"/v1/webhooks", wrapper.ListWebhooks, options.OperationMiddlewares["listWebhooks"]...)
@@ -11640,6 +11899,30 @@ func (response ReplaceEntry200JSONResponse) VisitReplaceEntryResponse(w http.Res
 	return err
 }
 
+type DecideAlertOverrideRequestObject struct {
+	Entry  EntryId `json:"entry"`
+	Params DecideAlertOverrideParams
+	Body   *DecideAlertOverrideJSONRequestBody
+}
+
+type DecideAlertOverrideResponseObject interface {
+	VisitDecideAlertOverrideResponse(w http.ResponseWriter) error
+}
+
+type DecideAlertOverride200JSONResponse struct{ EntryWrittenJSONResponse }
+
+func (response DecideAlertOverride200JSONResponse) VisitDecideAlertOverrideResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListEntryChangesRequestObject struct {
 	Entry  EntryId `json:"entry"`
 	Params ListEntryChangesParams
@@ -12503,6 +12786,30 @@ func (response GetPartner200JSONResponse) VisitGetPartnerResponse(w http.Respons
 	return err
 }
 
+type SetPartnerBodyVersionRequestObject struct {
+	Country PartnerCountry `json:"country"`
+	Params  SetPartnerBodyVersionParams
+	Body    *SetPartnerBodyVersionJSONRequestBody
+}
+
+type SetPartnerBodyVersionResponseObject interface {
+	VisitSetPartnerBodyVersionResponse(w http.ResponseWriter) error
+}
+
+type SetPartnerBodyVersion200JSONResponse Written
+
+func (response SetPartnerBodyVersion200JSONResponse) VisitSetPartnerBodyVersionResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListDisclosuresRequestObject struct {
 	Country PartnerCountry `json:"country"`
 	Params  ListDisclosuresParams
@@ -13199,6 +13506,30 @@ func (response UpdateUser200JSONResponse) VisitUpdateUserResponse(w http.Respons
 	return err
 }
 
+type LiftStopRequestObject struct {
+	User   UserId `json:"user"`
+	Params LiftStopParams
+	Body   *LiftStopJSONRequestBody
+}
+
+type LiftStopResponseObject interface {
+	VisitLiftStopResponse(w http.ResponseWriter) error
+}
+
+type LiftStop200JSONResponse Written
+
+func (response LiftStop200JSONResponse) VisitLiftStopResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListUserPasskeysRequestObject struct {
 	User UserId `json:"user"`
 }
@@ -13464,6 +13795,9 @@ type StrictServerInterface interface {
 	// ReplaceEntry Replace an entry
 	// (PUT /v1/entries/{entry})
 	ReplaceEntry(ctx context.Context, request ReplaceEntryRequestObject) (ReplaceEntryResponseObject, error)
+	// DecideAlertOverride Make an entry that singles nobody out alert anyway
+	// (POST /v1/entries/{entry}/alert-override)
+	DecideAlertOverride(ctx context.Context, request DecideAlertOverrideRequestObject) (DecideAlertOverrideResponseObject, error)
 	// ListEntryChanges List the changes of an entry
 	// (GET /v1/entries/{entry}/changes)
 	ListEntryChanges(ctx context.Context, request ListEntryChangesRequestObject) (ListEntryChangesResponseObject, error)
@@ -13581,6 +13915,9 @@ type StrictServerInterface interface {
 	// GetPartner One partner country
 	// (GET /v1/partners/{country})
 	GetPartner(ctx context.Context, request GetPartnerRequestObject) (GetPartnerResponseObject, error)
+	// SetPartnerBodyVersion Say which fields a partner without a link can read
+	// (PUT /v1/partners/{country}/body-version)
+	SetPartnerBodyVersion(ctx context.Context, request SetPartnerBodyVersionRequestObject) (SetPartnerBodyVersionResponseObject, error)
 	// ListDisclosures What a partner is shown of single entries beyond the sharing policy
 	// (GET /v1/partners/{country}/disclosures)
 	ListDisclosures(ctx context.Context, request ListDisclosuresRequestObject) (ListDisclosuresResponseObject, error)
@@ -13677,6 +14014,9 @@ type StrictServerInterface interface {
 	// UpdateUser Change an account
 	// (PATCH /v1/users/{user})
 	UpdateUser(ctx context.Context, request UpdateUserRequestObject) (UpdateUserResponseObject, error)
+	// LiftStop Let a stopped account go on
+	// (POST /v1/users/{user}/lift-stop)
+	LiftStop(ctx context.Context, request LiftStopRequestObject) (LiftStopResponseObject, error)
 	// ListUserPasskeys The passkeys of an account
 	// (GET /v1/users/{user}/passkeys)
 	ListUserPasskeys(ctx context.Context, request ListUserPasskeysRequestObject) (ListUserPasskeysResponseObject, error)
@@ -15457,6 +15797,55 @@ func (sh *strictHandler) ReplaceEntry(ctx echo.Context, entry EntryId, params Re
 	return nil
 }
 
+// DecideAlertOverride operation middleware
+func (sh *strictHandler) DecideAlertOverride(ctx echo.Context, entry EntryId, params DecideAlertOverrideParams) error {
+	var request DecideAlertOverrideRequestObject
+
+	request.Entry = entry
+	request.Params = params
+
+	var body DecideAlertOverrideJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.DecideAlertOverride(ctx.Request().Context(), request.(DecideAlertOverrideRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "DecideAlertOverride")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(DecideAlertOverrideResponseObject); ok {
+		return validResponse.VisitDecideAlertOverrideResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
 // ListEntryChanges operation middleware
 func (sh *strictHandler) ListEntryChanges(ctx echo.Context, entry EntryId, params ListEntryChangesParams) error {
 	var request ListEntryChangesRequestObject
@@ -16916,6 +17305,55 @@ func (sh *strictHandler) GetPartner(ctx echo.Context, country PartnerCountry, pa
 	return nil
 }
 
+// SetPartnerBodyVersion operation middleware
+func (sh *strictHandler) SetPartnerBodyVersion(ctx echo.Context, country PartnerCountry, params SetPartnerBodyVersionParams) error {
+	var request SetPartnerBodyVersionRequestObject
+
+	request.Country = country
+	request.Params = params
+
+	var body SetPartnerBodyVersionJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.SetPartnerBodyVersion(ctx.Request().Context(), request.(SetPartnerBodyVersionRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "SetPartnerBodyVersion")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(SetPartnerBodyVersionResponseObject); ok {
+		return validResponse.VisitSetPartnerBodyVersionResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
 // ListDisclosures operation middleware
 func (sh *strictHandler) ListDisclosures(ctx echo.Context, country PartnerCountry, params ListDisclosuresParams) error {
 	var request ListDisclosuresRequestObject
@@ -18033,6 +18471,55 @@ func (sh *strictHandler) UpdateUser(ctx echo.Context, user UserId, params Update
 		return err
 	} else if validResponse, ok := response.(UpdateUserResponseObject); ok {
 		return validResponse.VisitUpdateUserResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// LiftStop operation middleware
+func (sh *strictHandler) LiftStop(ctx echo.Context, user UserId, params LiftStopParams) error {
+	var request LiftStopRequestObject
+
+	request.User = user
+	request.Params = params
+
+	var body LiftStopJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.LiftStop(ctx.Request().Context(), request.(LiftStopRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "LiftStop")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(LiftStopResponseObject); ok {
+		return validResponse.VisitLiftStopResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

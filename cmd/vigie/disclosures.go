@@ -135,8 +135,13 @@ func writeDisclosed(w io.Writer, list []client.DisclosedPart) {
 			row(w, "  photo", f.Id)
 		}
 		for _, l := range [][2]string{
-			{"father", e.Parents.Father}, {"mother", e.Parents.Mother}, {"offence", e.Offence}, {"case", e.CaseReference},
-			{"legal basis", e.LegalBasis}, {"facts", e.Facts}, {"assessments", e.Assessments},
+			{"father", e.Parents.Father},
+			{"mother", e.Parents.Mother},
+			{"offence", e.Offence},
+			{"case", e.CaseReference},
+			{"legal basis", e.LegalBasis},
+			{"facts", e.Facts},
+			{"assessments", e.Assessments},
 		} {
 			if l[1] != "" {
 				row(w, "  "+l[0], l[1])

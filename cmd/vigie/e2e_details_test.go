@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"net/http"
 	"os"
+	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -13,15 +15,26 @@ import (
 	"vigie/watchlist/command"
 )
 
-// detailedEntry is the example entry with parents, a warning and a contact, releasable to Mali.
-func detailedEntry() []byte {
-	return []byte(strings.Replace(exampleEntry(time.Now()), `"specimen": true`, `"specimen": true, "releasable_to": ["MLI"],
-		"parents": {"father": "Specimen Père"}, "warnings": ["armed"], "contact": "DPAF 800 00 00"`, 1))
+// plainEntry is an entry that every release reads, releasable to Mali.
+func plainEntry() client.EntryInput {
+	now := time.Now()
+	return client.EntryInput{
+		Category: "smuggler", Action: "locate", Names: []client.Name{{Kind: "primary", Full: "Mamadou DIALLO"}},
+		LegalBasis: "specimen", Offence: "specimen", CaseReference: "SPECIMEN", Specimen: true, ReleasableTo: []string{"MLI"},
+		Issued: now, ReviewBy: now.AddDate(0, 6, 0), ExpiresAt: now.AddDate(1, 0, 0),
+	}
+}
+
+// detailedEntry is plainEntry with parents, a warning and a contact.
+func detailedEntry() client.EntryInput {
+	e := plainEntry()
+	e.Parents.Father, e.Warnings, e.Contact = "Specimen Père", []client.SafetyWarning{"armed"}, "DPAF 800 00 00"
+	return e
 }
 
 func enrolDetailed(t *testing.T, c *clustertest.Cluster) (w client.EntryWritten) {
 	t.Helper()
-	r := call(t, c, 0, "POST", "/v1/entries", detailedEntry(), "Idempotency-Key", "detailed-entry")
+	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, detailedEntry()), "Idempotency-Key", "detailed-entry")
 	if r.status != http.StatusCreated {
 		t.Fatalf("create: %d %s", r.status, r.body)
 	}
@@ -61,6 +74,17 @@ func TestE2EDetails(t *testing.T) {
 	o.homeV.has(string(call(t, o.home, 0, "GET", "/v1/entries/"+id+"/changes", nil).body), `"field":"warnings"`, `"before":["armed"]`)
 }
 
+// pairCountries pairs Senegal with Mali, which may see identities. flags are those of Mali's
+// 'vigie partner add'.
+func pairCountries(t *testing.T, sen, mali *clustertest.Cluster, flags ...string) {
+	t.Helper()
+	senCard, senPrint := countrySetup(t, sen)
+	maliCard, maliPrint := countrySetup(t, mali)
+	newCLI(t, sen).ok("partner", "add", maliCard, "--fingerprint", maliPrint)
+	newCLI(t, mali).ok(append([]string{"partner", "add", senCard, "--fingerprint", senPrint}, flags...)...)
+	setPolicy(t, sen, "grants:\n  - partner: MLI\n    groups: [identity]\ncaveats: []\n")
+}
+
 // startReleased starts nodes of the last release before reader version 8, whose binary
 // VIGIE_RELEASED names.
 func startReleased(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
@@ -87,11 +111,7 @@ func TestE2EReleasedRecipients(t *testing.T) {
 	t.Parallel()
 	mali := startReleased(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: map[string]string{"listen.partners": "127.0.0.1:0"}})
 	o := newOutpost(t)
-	senCard, senPrint := countrySetup(t, o.home)
-	maliCard, maliPrint := countrySetup(t, mali)
-	o.homeV.ok("partner", "add", maliCard, "--fingerprint", maliPrint)
-	newCLI(t, mali).ok("partner", "add", senCard, "--fingerprint", senPrint)
-	setPolicy(t, o.home, "grants:\n  - partner: MLI\n    groups: [identity]\ncaveats: []\n")
+	pairCountries(t, o.home, mali)
 	var in client.EdgePostInvitation
 	must(t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.served, "--json")), &in))
 	post := startReleased(t, clustertest.Options{Nodes: 1, Feed: in.Invitation})
@@ -110,15 +130,16 @@ func TestE2EReleasedMembers(t *testing.T) {
 	t.Parallel()
 	c := startReleased(t, clustertest.Options{Nodes: 2})
 	upgradeNode(t, c, 0)
-	plain := strings.ReplaceAll(exampleEntry(time.Now()), "O00012345", "O00054321")
-	r, err := patiently(t, c, 0, "POST", "/v1/entries", []byte(plain), "Idempotency-Key", "plain-entry")
+	r, err := patiently(t, c, 0, "POST", "/v1/entries", mustJSON(t, plainEntry()), "Idempotency-Key", "plain-entry")
 	must(t, err)
+	if r.status != http.StatusCreated {
+		t.Fatalf("an entry without details during the upgrade: %d %s", r.status, r.body)
+	}
 	var w client.EntryWritten
 	r.decode(t, &w)
 	_, err = c.Converge(t.Context(), uint64(w.Index))
 	must(t, err)
-	awaitEntry(t, c, "the plain entry", w.Id, func(*client.Entry) bool { return true })
-	r = call(t, c, 0, "POST", "/v1/entries", detailedEntry(), "Idempotency-Key", "too-early")
+	r = call(t, c, 0, "POST", "/v1/entries", mustJSON(t, detailedEntry()), "Idempotency-Key", "too-early")
 	if r.code() != "upgrade_unfinished" || !strings.Contains(string(r.body), "parents, warnings and contact") {
 		t.Errorf("details during the upgrade: %d %s", r.status, r.body)
 	}
@@ -126,4 +147,32 @@ func TestE2EReleasedMembers(t *testing.T) {
 	until(t, patience, "the end of the upgrade", func() bool { return clusterStatus(t, c, 0).Reader >= int(command.DetailsReader) })
 	_, err = c.Converge(t.Context(), uint64(enrolDetailed(t, c).Index))
 	must(t, err)
+}
+
+// TestE2EDetailsByCourier: a partner without a link gets entries without details until an
+// administrator says that it reads them.
+func TestE2EDetailsByCourier(t *testing.T) {
+	t.Parallel()
+	set := map[string]string{"listen.partners": "127.0.0.1:0"}
+	sen := startNodes(t, clustertest.Options{Nodes: 1, Country: "SEN", Set: set})
+	mali := startNodes(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: set})
+	senV, maliV := newCLI(t, sen), newCLI(t, mali)
+	pairCountries(t, sen, mali, "--courier")
+	id := enrolDetailed(t, sen).Id
+	var carried client.Partner
+	carry := func() {
+		file := filepath.Join(t.TempDir(), "to-mali.feed")
+		senV.until([]string{"as of"}, "partner", "show", "MLI")
+		senV.ok("partner", "export", "MLI", file, "--from", strconv.FormatInt(carried.Sending.Size, 10))
+		call(t, sen, 0, "GET", "/v1/partners/MLI", nil).decode(t, &carried)
+		maliV.ok("partner", "import", file)
+	}
+	carry()
+	awaitEntry(t, mali, "the entry without details", id, func(e *client.Entry) bool { return e.Contact == "" })
+	senV.has(senV.ok("partner", "show", "MLI"), "without parents, warnings and contact")
+	senV.fails(exitUsage, "the version is 1", "partner", "body-version", "MLI", "3")
+	senV.fails(exitFailure, "404", "partner", "body-version", "GMB", "2")
+	senV.ok("partner", "body-version", "MLI", "2")
+	carry()
+	awaitEntry(t, mali, "the details", id, hasDetails)
 }

@@ -19,7 +19,7 @@ import (
 
 func (p *program) entryCmd() *cobra.Command {
 	cmd := group("entry", "Add, read, change and withdraw entries", "",
-		p.entryAddCmd(), p.entryGetCmd(), p.entryImpactCmd(), p.entryListCmd(), p.entryEditCmd(), p.entryExtendCmd(), p.entryWithdrawCmd(), p.entryHistoryCmd(), p.entryHoldersCmd(), p.entryEraseCmd(), p.faceAddCmd(), p.faceRemoveCmd(), p.entryExampleCmd())
+		p.entryAddCmd(), p.entryGetCmd(), p.entryImpactCmd(), p.alertAnywayCmd(), p.entryListCmd(), p.entryEditCmd(), p.entryExtendCmd(), p.entryWithdrawCmd(), p.entryHistoryCmd(), p.entryHoldersCmd(), p.entryEraseCmd(), p.faceAddCmd(), p.faceRemoveCmd(), p.entryExampleCmd())
 	p.linkTo(cmd)
 	return cmd
 }

@@ -26,7 +26,8 @@ fingerprint is read out over a telephone, so that nobody can put another in its 
 What a partner sees is the sharing policy ('vigie partner policy'), and never more than
 an entry's releasable_to allows. This country must be set up first: 'vigie country'.`,
 		p.partnerCardCmd(), p.partnerAddCmd(), p.partnerListCmd("list", "List the partners"), p.partnerListCmd("status", "What each partner is told, and how far it has got"), p.partnerShowCmd(),
-		p.partnerRotateCmd(), p.partnerRemoveCmd(), p.partnerPolicyCmd(), p.partnerPreviewCmd(), p.partnerDiscloseCmd(), p.partnerDisclosuresCmd(), p.partnerExportCmd(), p.partnerImportCmd())
+		p.partnerRotateCmd(), p.partnerRemoveCmd(), p.partnerPolicyCmd(), p.partnerPreviewCmd(), p.partnerDiscloseCmd(),
+		p.partnerDisclosuresCmd(), p.partnerExportCmd(), p.partnerImportCmd(), p.partnerBodyVersionCmd())
 	p.linkTo(cmd)
 	return cmd
 }
@@ -161,7 +162,11 @@ func sendingWords(f client.PartnerSending) string {
 	case f.Unfinished:
 		return "still looking at entries after a change of policy"
 	}
-	return "as of " + f.IssuedAt.UTC().Format(time.RFC3339)
+	text := "as of " + f.IssuedAt.UTC().Format(time.RFC3339)
+	if f.BodyVersion == 1 {
+		text += ", without parents, warnings and contact: 'vigie partner body-version --help'"
+	}
+	return text
 }
 
 func (p *program) partnerShowCmd() *cobra.Command {

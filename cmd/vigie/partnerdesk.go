@@ -122,6 +122,7 @@ func (d partnerDesk) Partners() ([]api.PartnerStatus, error) {
 			st.Sending = &api.PartnerSending{
 				Feed: string(f.ID), Epoch: f.Epoch, Size: f.Size, Records: f.Live, Policy: f.Policy, KeyNo: uint64(f.Keys.Generation),
 				Issued: f.Issued, Keyed: f.KeyedAt, Unfinished: f.Walk != "", Certified: f.Keys.Epoch == f.Epoch && certified(b, f.Epoch, f.Size, f.Issued),
+				BodyVersion: f.BodyVersion(),
 			}
 			if x := f.Cosigned; x != nil {
 				st.Sending.Cosigned, st.Sending.CosignedAt = x.Size, x.At

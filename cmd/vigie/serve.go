@@ -409,7 +409,7 @@ func (s *server) openAPI(ctx context.Context) (func() error, error) {
 		}, s.texts.Status, new(atomic.Pointer[watchlist.Origin]), s.conf, due}, ClusterAdmin: s.node, Rotation: rotationDesk{s.node}, Partners: desk, PartnerKeys: desk, Losses: desk, EdgePosts: edgeDesk{reg, s.partners, s.node}, Adjudications: reg, Statistics: countingDesk{s.node}, Evidence: evidenceDesk{s.node, calibrations}, Cases: reg, SearchRules: reg, Webhooks: webhookDesk{reg}, Services: s.node, Disclosures: desk,
 	}, api.Options{
 		TLS: &tls.Config{MinVersion: tls.VersionTLS13, GetCertificate: certs.get}, Logger: s.log, Registry: s.metrics, Contract: s.contract, Now: s.node.Now,
-		Post: postOf(s.conf.Node.Post, s.node.Home()), Purpose: watchlist.Purpose(s.conf.Node.Purpose), Reason: s.conf.Node.Reason, TargetFPIR: s.conf.Match.TargetFPIR, ReceiptKeys: func() ([][]byte, error) { return s.node.DeriveKeys("vigie/receipt/1") }, SignIn: in, Spent: s.sweeps.spent, MaxPhotoBytes: s.conf.Faces.MaxBytes, StopGrace: s.conf.Node.StopGrace.Std(),
+		Post: postOf(s.conf.Node.Post, s.node.Home()), Purpose: watchlist.Purpose(s.conf.Node.Purpose), Reason: s.conf.Node.Reason, TargetFPIR: s.conf.Match.TargetFPIR, ReceiptKeys: func() ([][]byte, error) { return s.node.DeriveKeys("vigie/receipt/1") }, SignIn: in, Spent: s.sweeps.spent, FacesSpent: s.sweeps.facesSpent, MaxPhotoBytes: s.conf.Faces.MaxBytes, StopGrace: s.conf.Node.StopGrace.Std(),
 	})
 	if err != nil {
 		return nil, err

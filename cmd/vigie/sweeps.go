@@ -77,9 +77,25 @@ func (s *sweeps) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, e
 	return seq, nil
 }
 
-// spent is api.Options.Spent.
+// spent is api.Options.Spent. A lift is in the replicated account, and is looked for whenever
+// the counts say stop: so it holds at every node, and for counts that a restart has brought back.
 func (s *sweeps) spent(account string) bool {
-	return s.watch.Spent(account, s.node.Now().UnixMilli())
+	now := s.node.Now().UnixMilli()
+	if !s.watch.Spent(account, now) {
+		return false
+	}
+	u, err := s.node.Registry().User(watchlist.UserID(account))
+	if err != nil {
+		s.log.Warn("whether the stop of an account was lifted could not be read", "account", account, "error", err)
+		return true
+	}
+	s.watch.Lift(account, u.StopLiftedAt)
+	return s.watch.Spent(account, now)
+}
+
+// facesSpent is api.Options.FacesSpent.
+func (s *sweeps) facesSpent(account string) bool {
+	return s.spent(account) && s.watch.FacesSpent(account, s.node.Now().UnixMilli())
 }
 
 // canary tells whether nobody has business with an entry.

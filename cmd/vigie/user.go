@@ -13,7 +13,8 @@ import (
 )
 
 func (p *program) userCmd() *cobra.Command {
-	cmd := group("user", "Add, list, renew and disable the accounts of people", "", p.userAddCmd(), p.userListCmd(), p.userDisableCmd(), p.userRenewCmd(), p.passkeyCmd())
+	cmd := group("user", "Add, list, renew and disable the accounts of people", "",
+		p.userAddCmd(), p.userListCmd(), p.userDisableCmd(), p.userRenewCmd(), p.userLiftStopCmd(), p.passkeyCmd())
 	p.linkTo(cmd)
 	return cmd
 }
@@ -84,6 +85,11 @@ func (p *program) userListCmd() *cobra.Command {
 				for _, u := range list.Items {
 					row(w, u.Login, u.Role, dash(u.Authority), dash(u.Post), u.Disabled, showDate(u.CreatedAt), u.Id)
 				}
+				for _, u := range list.Items {
+					if u.Stopped {
+						row(w, fmt.Sprintf("STOPPED at this node: %s has browsed too much. See 'vigie user lift-stop --help'.", u.Login))
+					}
+				}
 			})
 		},
 	}
@@ -104,6 +110,36 @@ func (p *program) userDisableCmd() *cobra.Command {
 			return p.say("%s can't sign in any more.", args[0])
 		},
 	}
+}
+
+func (p *program) userLiftStopCmd() *cobra.Command {
+	var in client.ReasonInput
+	cmd := &cobra.Command{
+		Use: "lift-stop LOGIN --reason TEXT", Short: "Let an account go on that was stopped for browsing too much",
+		Args: usage(cobra.ExactArgs(1), "a login"),
+		Long: `A node stops the browsing of a person who has gone far beyond a limit of 'watch' within a day
+(429 budget_spent). Ask them why first: 'vigie audit list' on that node shows what they did.
+
+After this no node counts what the account did until now; its limits stay as they are. Nobody
+lifts their own stop. The incident stays open: see 'vigie incident list'.`,
+		Example: "  vigie user lift-stop a.diop --reason 'reviewed the list at my request'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if in.Reason == "" {
+				return usagef("give --reason: it is kept in the audit log")
+			}
+			c, u, err := p.userOf(cmd.Context(), args[0])
+			if err != nil {
+				return err
+			}
+			params := &client.LiftStopParams{IdempotencyKey: freshKey()}
+			if _, err := answer[client.Written](c.LiftStop(cmd.Context(), u.Id, params, in)); err != nil {
+				return err
+			}
+			return p.say("%s can go on: what the account did until now counts towards no limit.", args[0])
+		},
+	}
+	cmd.Flags().StringVar(&in.Reason, "reason", "", "why the account may go on (required)")
+	return cmd
 }
 
 // renewal is the change of an account that was in other hands: client.UserPatch can't say

@@ -161,6 +161,9 @@ var words = map[string]string{
 	"giveVerdict": "verdict sur une piste", "decideAdjudication": "verdict sur le dossier", "getAdjudication": "dossier ouvert", "listAdjudications": "dossiers parcourus",
 	"clearTraveller": "voyageur écarté pour l'avenir", "withdrawClearance": "mise à l'écart retirée", "exportDossier": "dossier communiqué", "exportAudit": "journal communiqué", "replaySearch": "recherche refaite", "searchForSubject": "recherche pour une demande d'accès",
 	"listHitReports": "rapports parcourus", "acknowledgeHitReport": "rapport accusé", "eraseRecords": "effacement", "markCanary": "fiche-témoin", "watch": "surveillance des accès",
+	"decideAlertOverride": "décision sur l'alerte au nom seul", "alert_override": "alerte au nom seul",
+	"propose": "proposée", "approve": "approuvée", "withdraw": "retirée", "name_alerts_per_day": "fausses alertes attendues par jour",
+	"liftStop": "arrêt d'un compte levé", "stop_lifted": "arrêt levé",
 	"verdict": "verdict", "until": "jusqu'au", "misused_identity": "identité usurpée", "withdrawn": "retrait", "dry_run": "essai à blanc",
 }
 
