@@ -252,6 +252,11 @@ test('accounts: a new officer gets a password that works once; a disabled one is
     }
   }, password)
   assert.equal(await enters(), 201)
+  await press(page, 'Lever l’arrêt de sira.ba')
+  await page.getByRole('dialog').getByLabel('Motif').fill('Revue de la liste à ma demande')
+  await accessible(page, 'lifting a stop')
+  await press(page, 'Lever l’arrêt')
+  await page.getByRole('row', { name: /sira.ba/ }).getByText('Arrêt levé le').waitFor()
   await press(page, 'Modifier le compte sira.ba')
   await page.getByLabel('Bloquer ce compte').check()
   await press(page, 'Enregistrer')
@@ -431,6 +436,36 @@ test('a search is looked at again among the faces of its time, and names nobody'
   await page.getByRole('heading', { name: 'Mamadou DIALLO' }).waitFor()
   assert.deepEqual(wrong, [])
   await context.close()
+})
+
+test('two administrators make an entry alert on its name, each after seeing the false alerts', async () => {
+  const { id } = await world.cluster.entry({ status: 'suspended', names: [{ kind: 'primary', full: 'Moussa NDIAYE' }] })
+  const first = await admin()
+  const second = await seated('second.admin', { role: 'administrator', viewport: sizes.desktop, hasTouch: false })
+  const visit = (page) => page.evaluate((id) => (location.hash = `#/entries/${id}`), id)
+  async function decide(page, step) {
+    await page.getByLabel('Pourquoi, en une phrase').fill('Attendu à Rosso cette semaine')
+    assert.equal(await page.getByRole('button', { name: step }).count(), 0, 'nothing is decided unseen')
+    await press(page, 'Voir les fausses alertes attendues')
+    await page.getByText('Fausses alertes attendues si elle alerte sur le nom seul').waitFor()
+    await accessible(page, 'an alert on the name alone')
+    await press(page, step)
+  }
+  await visit(first.page)
+  await first.page.getByText('Alerter sur le nom seul').click()
+  await decide(first.page, 'Proposer l’alerte')
+  await first.page.getByText('Un autre administrateur doit l’approuver.').waitFor()
+  assert.equal(await first.page.getByLabel('Pourquoi, en une phrase').count(), 0, 'nobody approves their own proposal')
+  await visit(second.page)
+  await decide(second.page, 'Approuver l’alerte')
+  await second.page.getByText('Approuvé par second.admin.').waitFor()
+  await press(second.page, 'Renoncer à l’alerte')
+  await second.page.getByLabel('Pourquoi, en une phrase').fill('Il a été trouvé ailleurs')
+  await second.page.getByRole('dialog').getByRole('button', { name: 'Renoncer à l’alerte' }).click()
+  await second.page.getByText('Approuvé par second.admin.').waitFor({ state: 'detached' })
+  assert.deepEqual([...first.wrong, ...second.wrong], [])
+  await second.context.close()
+  await first.context.close()
 })
 
 test('one administrator makes face search stricter, two make it freer', async () => {

@@ -4,10 +4,12 @@
   import { session } from '../../session.svelte'
   import '../office.css'
   import { once } from '../once.svelte'
+  import Ask from '../parts/Ask.svelte'
   import Secret from '../parts/Secret.svelte'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'
   import { Reading } from '../read.svelte'
+  import { Sending } from '../send.svelte'
   import { day, t } from '../words'
   import Keys from './Keys.svelte'
   import Webhooks from './Webhooks.svelte'
@@ -15,12 +17,24 @@
 
   const users = new Reading<Schemas['UserList']>((consistency) => answer(api.GET('/v1/users', { params: { query: { consistency } } })))
   let editing = $state.raw<Schemas['User'] | 'new' | null>(null)
+  let lifting = $state.raw<Schemas['User'] | null>(null)
+  const sending = new Sending()
   onMount(() => users.look())
 
   function done(login: string, password?: string) {
     if (password) once.password = { login, password }
     void users.look()
   }
+  async function lift(reason: string) {
+    const user = lifting!.id
+    const got = await sending.run([user, reason], (key, signal) => answer(api.POST('/v1/users/{user}/lift-stop', {
+      params: { path: { user }, header: { 'Idempotency-Key': key } }, body: { reason }, signal,
+    })))
+    if (got) void users.look()
+    return !!got
+  }
+  /** Another node may have stopped an account that this one has not. Administrators are never stopped. */
+  const mayBeStopped = (u: Schemas['User']) => !u.disabled && u.role !== 'administrator'
   const standing = (u: Schemas['User']) => t(u.disabled ? 'account.disabled' : u.must_change ? 'account.new' : 'account.active')
 </script>
 
@@ -36,9 +50,20 @@
           <th scope="row">{u.login}{#if u.id === session.me?.id}<span class="note">{t('account.you')}</span>{/if}</th>
           <td>{t(`role.${u.role}`)}</td>
           <td>{u.post || '–'}{#if u.authority}<span class="note"><bdi>{u.authority}</bdi></span>{/if}</td>
-          <td><span class="tag" class:active={!u.disabled} class:withdrawn={u.disabled}>{standing(u)}</span></td>
+          <td>
+            <span class="tag" class:active={!u.disabled} class:withdrawn={u.disabled}>{standing(u)}</span>
+            {#if u.stopped}<span class="tag suspended">{t('account.stopped')}</span>
+            {:else if u.stop_lifted_at}<span class="note">{t('account.lifted', { day: day(u.stop_lifted_at) })}</span>{/if}
+          </td>
           <td>{day(u.created_at)}</td>
-          <td class="act"><button type="button" class="quiet" aria-label={t('account.change.of', { login: u.login })} onclick={() => (editing = u)}>{t('entry.edit')}</button></td>
+          <td class="act">
+            {#if mayBeStopped(u)}
+              <button type="button" class:quiet={!u.stopped} aria-label={t('account.lift.of', { login: u.login })}
+                onclick={() => (lifting = u)}>{t('account.lift')}</button>
+            {/if}
+            <button type="button" class="quiet" aria-label={t('account.change.of', { login: u.login })}
+              onclick={() => (editing = u)}>{t('entry.edit')}</button>
+          </td>
         {/snippet}
       </Table>
     {/snippet}
@@ -47,6 +72,9 @@
   <Webhooks />
 </main>
 {#if editing}<User user={editing === 'new' ? null : editing} {done} close={() => (editing = null)} />
+{:else if lifting}
+  <Ask title={t('account.lift.of', { login: lifting.login })} go={t('account.lift')} {sending} submit={lift} close={() => (lifting = null)}
+    reason={t('reason')} hint={t('reason.hint')}><p>{t('account.lift.help')}</p></Ask>
 {:else if once.password}
   <Secret title={t('account.once', { login: once.password.login })} help={t('account.once.help')} secret={once.password.password} close={() => (once.password = null)} />
 {/if}

@@ -1,28 +1,27 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../../api'
   import Candidate from '../../parts/Candidate.svelte'
-  import { age, word } from '../../words.svelte'
+  import { word } from '../../words.svelte'
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import { to } from '../../route.svelte'
   import { Sending } from '../send.svelte'
   import { number, t } from '../words'
+  import NameAlerts from './NameAlerts.svelte'
+  import { often } from './often'
 
   type Props = { entry: Schemas['Entry']; activate: (reason: string) => Promise<boolean>; sending: Sending }
   let { entry, activate, sending }: Props = $props()
   const looking = new Sending()
   let reason = $state('')
   let impact = $state.raw<Schemas['Impact'] | null>(null)
-  const day = 86_400_000
 
   async function look() {
     const body = { purpose: 'investigation' as const, reason: reason.trim() }
     const got = await looking.run([body, entry.revision], (_, signal) => answer(api.POST('/v1/entries/{entry}/impact', { params: { path: { entry: entry.id } }, body, signal })))
     if (got) impact = got
   }
-  /** How often, in words that need no arithmetic. */
-  const often = (perDay: number) => (perDay >= 1 ? t('impact.daily', { n: number(Math.round(perDay)) }) : perDay * 3650 < 1 ? t('impact.never') : t('impact.every', { age: age(day / perDay) }))
   /** A face that many strangers resemble. */
   const common = (i: Schemas['Impact']) => i.alerts_per_day > 3 * i.typical_alerts_per_day
   // What was looked at is the revision of that time.
@@ -38,6 +37,7 @@
       <Input label={t('reason')} at="/reason" bind:value={reason} maxlength={500} hint={t('reason.hint')} />
     </Form>
   {:else}
+    {#if current.indistinct}<NameAlerts impact={current} />{/if}
     {#if current.faces.length}
       <p class:problem={common(current)}>{t('impact.alerts', { often: often(current.alerts_per_day), n: number(current.travellers_per_day) })}{#if common(current)}{' '}{t('impact.common')}{/if}</p>
     {:else}<p>{t('impact.noface')}</p>{/if}

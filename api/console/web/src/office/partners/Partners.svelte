@@ -40,7 +40,10 @@
       <Table label={t('partners.title')} heads={[t('partner.country'), t('partner.sees'), t('partner.asked'), t('partner.gives'), t('node.age'), t('actions')]} rows={l.items} key={(p) => p.country} none={t('partners.none')}>
         {#snippet row(p)}
           <th scope="row">{country(p.country)}<span class="note"><bdi>{p.name}</bdi></span>{#if trouble(p)}<span class="warn">▲ {trouble(p)}</span>{/if}</th>
-          <td>{p.sending ? t('partner.records', { n: p.sending.records }) : '–'}</td>
+          <td>
+            {p.sending ? t('partner.records', { n: p.sending.records }) : '–'}
+            {#if p.sending?.body_version === 1}<span class="note">{t('partner.bodies')}</span>{/if}
+          </td>
           <td>{p.sending?.asked_at ? moment(p.sending.asked_at) : '–'}</td>
           <td>{p.receiving ? number(p.receiving.entries) : t('partner.nothing')}</td>
           <td>{p.receiving ? age(p.receiving.age_ms) : '–'}</td>
