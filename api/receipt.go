@@ -39,8 +39,23 @@ func (r *receipt) encounter(c shown) watchlist.Encounter {
 	}
 }
 
+// shownOf gives what a record keeps of a candidate. It names the place of birth as the birth and
+// the parents as the name: members and homes of an older release refuse a record with other kinds
+// of evidence, and the verdict or discreet alert would be lost.
 func shownOf(c watchlist.Candidate) shown {
-	return shown{Entry: c.Entry.ID, Revision: c.Entry.Revision, Band: c.Band, CarriedBy: c.CarriedBy}
+	var kinds []watchlist.EvidenceKind
+	for _, kind := range c.CarriedBy {
+		switch kind {
+		case watchlist.EvidenceBirthPlace:
+			kind = watchlist.EvidenceBirth
+		case watchlist.EvidenceParents:
+			kind = watchlist.EvidenceName
+		}
+		if !slices.Contains(kinds, kind) {
+			kinds = append(kinds, kind)
+		}
+	}
+	return shown{Entry: c.Entry.ID, Revision: c.Entry.Revision, Band: c.Band, CarriedBy: kinds}
 }
 
 // receiptOf begins the receipt of a lead that a request is answered with.
