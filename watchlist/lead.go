@@ -91,7 +91,7 @@ type Candidate struct {
 	Settles []Settle
 }
 
-// OperatingPoint is the setting under which face candidates were cut.
+// OperatingPoint is the setting under which faces were retrieved. LeadDecision says which of them pass.
 type OperatingPoint struct {
 	// TargetFPIR is the share of non-mated searches allowed to return at least
 	// one face candidate.

@@ -19,7 +19,7 @@ const (
 	MaxRuleChanges = 1000
 )
 
-// SearchRules bound how every node of the cluster searches by face.
+// SearchRules bound the false-alert budget of every node of the cluster.
 type SearchRules struct {
 	// TargetFPIR is the highest that counts of a node's own setting.
 	TargetFPIR float64 `json:"target_fpir" cbor:"1,keyasint"`

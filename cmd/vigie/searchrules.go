@@ -13,7 +13,7 @@ import (
 func (p *program) searchRulesCmd() *cobra.Command {
 	cmd := group("search-rules", "Show or change how freely faces may be searched, for the whole cluster",
 		`match.target_fpir is each node's own setting: the share of travellers who are on no
-list and may be shown a face candidate all the same. The search rules bound it. A higher
+list and may be shown a candidate all the same. The search rules bound it. A higher
 share is a lower threshold, with more innocent people stopped: beyond 0.01 that takes two
 administrators and a reason. So does finding minors by their faces, which is off at first;
 names and documents find them, for the second line alone.`,

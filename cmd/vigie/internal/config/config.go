@@ -144,7 +144,7 @@ type Faces struct {
 // Match sets the operating point, and how faces are searched.
 type Match struct {
 	// TargetFPIR is the share of searches for people who are not listed that
-	// may still return a face candidate; default 0.01, 0.000001 to 0.5. Lower
+	// may still show anybody, by all evidence together; default 0.01, 0.000001 to 0.5. Lower
 	// means fewer false leads and more missed persons. Above 0.01 it counts only as far
 	// as two administrators have decided: 'vigie search-rules'.
 	TargetFPIR float64 `yaml:"target_fpir"`
