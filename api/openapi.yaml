@@ -912,7 +912,7 @@ paths:
                 query_id: 0192f0c1-2222-7abc-8def-0123456789ab
                 notice: A lead is not an identification. A person decides.
                 outcome: refer
-                decision: {target_fpir: 0.01, threshold: -1.0, ruled_out: 2}
+                decision: {target_fpir: 0.01, threshold: 3.0, ruled_out: 2}
                 candidates:
                   - rank: 1
                     threshold: above
@@ -5643,7 +5643,7 @@ components:
       required: [target_fpir, threshold, ruled_out]
       properties:
         target_fpir: {type: number, format: double, description: 'The share of unlisted travellers who may be shown anybody, by all evidence together.'}
-        threshold: {type: number, format: double, description: 'The lowest `log_odds` that passes. An identical document number passes regardless.'}
+        threshold: {type: number, format: double, description: 'The least fused evidence that passes, as a log10 likelihood ratio: `log_odds` less `prior`, before the adjustment for borrowed papers. An identical document number passes regardless.'}
         face_threshold: {type: number, format: double, description: 'The face score that passes whatever the papers say; absent without a face search.'}
         ruled_out: {type: integer, description: 'How many entries were retrieved and did not pass. Withheld entries are not counted.'}
     CandidateBand: {type: string, enum: [weak, possible, strong]}

@@ -144,7 +144,7 @@ func TestFusedEvidenceDecides(t *testing.T) {
 		t.Errorf("decision %+v, want one entry ruled out", lead.Decision)
 	}
 	lead = d.check("Tandian Papa Alioune Ibrahima Khalil", "1982-06-17")
-	if len(lead.Candidates) != 1 || lead.Candidates[0].Entry.ID != id(2) || lead.Candidates[0].LogOdds < lead.Decision.Threshold {
+	if len(lead.Candidates) != 1 || lead.Candidates[0].Entry.ID != id(2) || lead.Outcome != watchlist.OutcomeRefer {
 		t.Errorf("three more given names and the same date: %q, threshold %v", summary(lead), lead.Decision.Threshold)
 	}
 	d.want("two more given names and the year", d.check("Sékou Lansana Fodé Kourouma", "1975-02-03"), "refer 4:possible")
@@ -291,7 +291,7 @@ func TestFalseAlertBudget(t *testing.T) {
 		alerts, threshold := 0, 0.0
 		for range strangers {
 			lead := d.check(drawPerson(r))
-			if threshold = lead.Decision.Threshold - logOdds(1e-4/float64(len(d.entries))); lead.Outcome != watchlist.OutcomeNone {
+			if threshold = lead.Decision.Threshold; lead.Outcome != watchlist.OutcomeNone {
 				alerts++
 			}
 		}

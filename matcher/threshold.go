@@ -74,7 +74,7 @@ func (q *query) setThresholds() {
 		t.llr, spent = q.m.papersThreshold(q.makeup, shape, budget)
 	}
 	t.logOdds = leastLogOdds(q.prior(), t.llr)
-	q.lead.Decision = watchlist.LeadDecision{TargetFPIR: target, Threshold: t.logOdds}
+	q.lead.Decision = watchlist.LeadDecision{TargetFPIR: target, Threshold: t.llr}
 	if faces {
 		t.faces = q.points
 		if spent > 0 && size(q.m.spaces) > 0 {

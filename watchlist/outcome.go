@@ -18,7 +18,8 @@ type LeadDecision struct {
 	// TargetFPIR is the share of unlisted travellers who may be shown anybody, by all
 	// evidence together.
 	TargetFPIR float64 `json:"target_fpir" cbor:"1,keyasint"`
-	// Threshold is the lowest Candidate.LogOdds that passes.
+	// Threshold is the least fused evidence that passes, as a log10 likelihood ratio: a candidate's
+	// LogOdds less its Prior, before the adjustment for borrowed papers.
 	Threshold float64 `json:"threshold" cbor:"2,keyasint"`
 	// FaceThreshold is the face score that passes whatever the papers say, 0 without a face
 	// search. With a second encoder it is on the scale of Lead.OperatingPoint.

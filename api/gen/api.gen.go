@@ -3929,7 +3929,7 @@ type LeadDecision struct {
 	// TargetFpir The share of unlisted travellers who may be shown anybody, by all evidence together.
 	TargetFpir float64 `json:"target_fpir"`
 
-	// Threshold The lowest `log_odds` that passes. An identical document number passes regardless.
+	// Threshold The least fused evidence that passes, as a log10 likelihood ratio: `log_odds` less `prior`, before the adjustment for borrowed papers. An identical document number passes regardless.
 	Threshold float64 `json:"threshold"`
 }
 

@@ -47,7 +47,7 @@ func testE2EDocuments(t *testing.T, c *clustertest.Cluster) {
 		t.Errorf("event %+v", e)
 	}
 	match := []string{"--purpose", "test", "--reason", "end-to-end"}
-	v.has(v.ok(append([]string{"match", "document", "QXO158826", "--issuer", "uto"}, match...)...), "DOCUMENT (confusable)", "numéro voisin", "pas sur la personne", "No candidate")
+	v.has(v.ok(append([]string{"match", "document", "QXO158826", "--issuer", "uto"}, match...)...), "DOCUMENT (confusable)", "numéro voisin", "pas sur la personne", "REFER")
 	if out := v.ok(append([]string{"match", "document", "QX0158826", "--issuer", "SEN"}, match...)...); strings.Contains(out, "DOCUMENT") {
 		t.Errorf("another issuer's document:\n%s", out)
 	}

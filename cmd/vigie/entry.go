@@ -211,6 +211,9 @@ func writeEntry(w io.Writer, e *client.Entry) {
 	if e.Contact != "" {
 		row(w, "whom to call", e.Contact)
 	}
+	if o := e.AlertOverride; o.State != "" {
+		row(w, "alerts anyway", string(o.State)+": "+o.Reason)
+	}
 	for _, n := range e.Names {
 		row(w, string(n.Kind)+" name", n.Full)
 	}

@@ -80,7 +80,7 @@ func writeOutcome(out io.Writer, lead *client.Lead) {
 // decisionLine states the threshold that the candidates were held to.
 func decisionLine(d client.LeadDecision) string {
 	face := figure(d.FaceThreshold != 0, ", or a face from %.3f", d.FaceThreshold)
-	return fmt.Sprintf("Threshold: log odds %+.2f%s, for FPIR %g; %d ruled out", d.Threshold, face, d.TargetFpir, d.RuledOut)
+	return fmt.Sprintf("Threshold: LLR %+.2f%s, for FPIR %g; %d ruled out", d.Threshold, face, d.TargetFpir, d.RuledOut)
 }
 
 // pointLines state what a face score must reach: dlib's, and that of a second encoder

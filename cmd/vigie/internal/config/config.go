@@ -144,8 +144,8 @@ type Faces struct {
 // Match sets the operating point, and how faces are searched.
 type Match struct {
 	// TargetFPIR is the share of searches for people who are not listed that
-	// may still show anybody, by all evidence together; default 0.01, 0.000001 to 0.5. Lower
-	// means fewer false leads and more missed persons. Above 0.01 it counts only as far
+	// may still show anybody, by all evidence together; default 0.01, 0.000001 to 0.5.
+	// Lower means fewer false leads and more missed persons. Above 0.01 it counts only as far
 	// as two administrators have decided: 'vigie search-rules'.
 	TargetFPIR float64 `yaml:"target_fpir"`
 	// BaseRate is the assumed share of travellers who are listed, default
@@ -208,8 +208,9 @@ type Watch struct {
 	// Guesses is how many wrong passwords may be given for one account at this node, default
 	// 30; 0 is no limit.
 	Guesses int `yaml:"wrong_passwords_per_day"`
-	// StopAt is how many times beyond one of these limits a person's account is stopped,
-	// default 3; 0 is never. Administrators and API keys are not: they are noticed only.
+	// StopAt is how many times beyond one of these limits a person's browsing is stopped,
+	// default 3; 0 is never. Border checks and a supervisor's queue are counted apart and go on.
+	// Administrators and API keys are noticed only.
 	StopAt int `yaml:"stop_at"`
 }
 

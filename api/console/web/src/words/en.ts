@@ -159,6 +159,7 @@ const en: Words = {
   'lead.title.document': 'Reported document',
   'lead.ask': 'What was given does not tell. Add:',
   'lead.refer': 'Refer the traveller to the second line.',
+  'lead.decision': 'Answer and threshold',
   'lead.out': '{n, plural, =0 {No entry ruled out.} one {# entry compared and ruled out.} other {# entries compared and ruled out.}}',
   'lead.notice': 'A lead is not an identification: compare for yourself. A person decides.',
   'lead.none': 'With what was given, nothing on the list reaches the threshold.',

@@ -159,6 +159,7 @@ const fr = {
   'lead.title.document': 'Document signalé',
   'lead.ask': 'Ce qui a été donné ne permet pas de trancher. Ajoutez :',
   'lead.refer': 'Orientez le voyageur vers la deuxième ligne.',
+  'lead.decision': 'Réponse et seuil',
   'lead.out': '{n, plural, =0 {Aucune fiche écartée.} one {# fiche comparée et écartée.} other {# fiches comparées et écartées.}}',
   'lead.notice': 'Une piste n’est pas une identification : comparez vous-même. C’est une personne qui décide.',
   'lead.none': 'Rien dans la liste n’atteint le seuil avec ce qui a été donné.',

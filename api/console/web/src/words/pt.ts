@@ -159,6 +159,7 @@ const pt: Words = {
   'lead.title.document': 'Documento assinalado',
   'lead.ask': 'O que foi dado não permite decidir. Acrescente:',
   'lead.refer': 'Encaminhe o viajante para a segunda linha.',
+  'lead.decision': 'Resposta e limiar',
   'lead.out': '{n, plural, =0 {Nenhuma ficha excluída.} one {# ficha comparada e excluída.} other {# fichas comparadas e excluídas.}}',
   'lead.notice': 'Uma pista não é uma identificação: compare você mesmo. É uma pessoa que decide.',
   'lead.none': 'Com o que foi dado, nada na lista atinge o limiar.',

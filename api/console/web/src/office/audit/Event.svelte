@@ -18,6 +18,7 @@
     [t('audit.what'), `${t(`audit.kind.${e.kind}`)} · ${word('operation', e.operation)} (${e.operation})`], [t('audit.purpose'), e.purpose && word('why.purpose', e.purpose)], [t('reason'), e.reason], [t('audit.outcome'), e.outcome === 'ok' ? t('audit.ok') : e.outcome],
     [t('audit.about'), e.subject && who(e.subject)], [t('audit.changes'), e.changes?.join(', ')], [t('audit.query'), e.query], [t('audit.index'), e.index === undefined ? undefined : number(e.index)],
     [t('audit.threshold'), e.threshold === undefined ? undefined : String(e.threshold)], [t('audit.models'), e.models && Object.entries(e.models).map(([k, v]) => `${k} ${v}`).join(', ')],
+    [t('lead.decision'), e.decision && `${e.lead_outcome} · LLR ≥ ${e.decision.threshold} · ${t('lead.out', { n: e.decision.ruled_out })}`],
     [t('audit.reports'), e.reports?.join(', ')], [t('audit.withheld'), e.withheld?.join(', ')], [t('audit.suppressed'), e.suppressed?.join(', ')], [t('audit.prev'), e.prev],
   ])
 </script>

@@ -11,6 +11,7 @@
   import { Sending } from '../send.svelte'
   import { t } from '../words'
   import { warnings } from './Edit.svelte'
+  import AlertOverride from './AlertOverride.svelte'
   import Faces from './Faces.svelte'
   import History from './History.svelte'
   import Holders from './Holders.svelte'
@@ -91,6 +92,7 @@
     </div>
 
     {#if mine(e)}
+      {#if !over(e)}<AlertOverride entry={e} changed={() => entry.look()} />{/if}
       <History {id} revision={e.revision} />
       <Holders {id} revision={e.revision} />
     {/if}
