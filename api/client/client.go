@@ -88,15 +88,15 @@ func New(cfg Config) (*Client, error) {
 	return &Client{Raw: raw, http: d.http}, nil
 }
 
-// unset are the parameters of which 0 says that they were not given.
-var unset = []string{"limit", "min_index", "ending_within", "review_within"}
+// unset are the parameters of which 0 or false says that they were not given.
+var unset = []string{"limit", "min_index", "ending_within", "review_within", "indistinct"}
 
 // dropEmpty removes the parameters that were not given: the generated calls send
 // them empty, which the contract refuses.
 func dropEmpty(r *http.Request) {
 	q := r.URL.Query()
 	for k, v := range q {
-		if v[0] == "" || slices.Contains(unset, k) && v[0] == "0" {
+		if v[0] == "" || slices.Contains(unset, k) && (v[0] == "0" || v[0] == "false") {
 			q.Del(k)
 		}
 	}
