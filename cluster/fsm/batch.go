@@ -236,8 +236,6 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.canaryPut(&body)
 	case command.RulesPropose:
 		return s.rulesPropose(&body)
-	case command.AlertOverridePut:
-		return s.alertOverridePut(&body)
 	case command.RulesReview:
 		return s.rulesReview(&body)
 	case command.ReaderPut:
@@ -247,7 +245,7 @@ func (s *step) dispatch() (command.Result, error) {
 }
 
 // dispatchEdge is dispatch for edge posts and their homes, what feeds bring back,
-// disclosures, webhooks, and passkeys.
+// alert overrides, disclosures, webhooks, passkeys, and stops of accounts.
 func (s *step) dispatchEdge() (command.Result, error) {
 	switch body := s.env.Body.(type) {
 	case command.EdgePostPut:
@@ -294,6 +292,8 @@ func (s *step) dispatchEdge() (command.Result, error) {
 		return s.authorityPut(&body)
 	case command.AuthorityDrop:
 		return s.authorityDrop(&body)
+	case command.AlertOverridePut:
+		return s.alertOverridePut(&body)
 	case command.Disclose:
 		return s.disclose(&body)
 	case command.ReceivedDisclosures:
