@@ -22,5 +22,6 @@ if (missing.length) {
   await import('./choices.js')
   await import('./languages.js')
   await import('./passkeys.js')
+  await import('./outcome.js')
   known()
 }

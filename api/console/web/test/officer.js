@@ -254,7 +254,7 @@ test('a node that is lost in mid-form costs nothing that was typed, and gets the
   await accessible(page, 'node lost')
   await shot(page, 'lost-tablet')
   await world.cluster.run(0)
-  await page.getByRole('heading', { name: fr.lead }).waitFor()
+  await page.getByRole('heading', { name: fr.more }).waitFor()
   assert.equal(await page.locator('#name').inputValue(), 'Mamadou Diallo')
   assert.equal(matches(), 1)
   await context.close()
@@ -375,7 +375,7 @@ test('a locked screen opens by its own password alone, also at a post that is cu
   await page.getByText('mot de passe faux').waitFor()
   await unlock(password)
   await searching(page)
-  await page.getByRole('heading', { name: fr.lead }).waitFor()
+  await page.getByRole('heading', { name: fr.more }).waitFor()
 
   // A browser that gives back a tab which it had closed or dropped gives back its marks too.
   await page.evaluate(() => sessionStorage.setItem('touched', String(Date.now() - 6 * 60_000)))
@@ -390,7 +390,7 @@ test('a locked screen opens by its own password alone, also at a post that is cu
   await enter(page, 'moussa')
   await page.getByLabel('Nom et prénoms').fill('Mamadou Diallo')
   await searching(page)
-  await page.getByRole('heading', { name: fr.lead }).waitFor()
+  await page.getByRole('heading', { name: fr.more }).waitFor()
   await world.cluster.run(1)
   await context.close()
 })

@@ -104,7 +104,7 @@ test('the console opens while its node is away, and keeps nothing about anybody'
   await until(async () => (await kept()).includes('/'), 'the page is not kept')
   await page.getByLabel('Nom et prénoms').fill('Mamadou Diallo')
   await page.getByLabel('Nom et prénoms').press('Enter')
-  await page.getByRole('heading', { name: fr.lead }).waitFor()
+  await page.getByRole('heading', { name: fr.more }).waitFor()
   await world.cluster.stop(0)
   await page.reload()
   await page.getByText('Poste injoignable depuis').waitFor()
@@ -148,7 +148,7 @@ test('an answer that is late does not sign out whoever has just signed in', asyn
   await (await late).finished()
   await page.getByLabel('Nom et prénoms').fill('Mamadou Diallo')
   await page.getByLabel('Nom et prénoms').press('Enter')
-  await page.getByRole('heading', { name: fr.lead }).waitFor()
+  await page.getByRole('heading', { name: fr.more }).waitFor()
   await context.close()
 })
 

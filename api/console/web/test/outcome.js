@@ -1,0 +1,49 @@
+// The outcomes of a border check, and the flag on entries that single nobody out.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { accessible, shot } from './browser.js'
+import { admin } from './office.js'
+import { fr, seated, wanted, world } from './world.js'
+
+test('a common name asks for more, and parents then tell the namesakes apart', async () => {
+  const namesake = (father, more) => world.cluster.entry({
+    names: [{ kind: 'primary', full: 'Ibrahima NDIAYE' }], births: [{ date: '1979', place: 'Kaolack' }], parents: { father }, ...more,
+  })
+  const entries = [await namesake('Gorgui', { warnings: ['armed'], contact: 'Brigade de Rosso, 800 00 17' }), await namesake('Birame')]
+  const { page, context, wrong } = await seated('awa.diop')
+  await page.getByLabel('Nom et prénoms').fill('Ebrima Njie')
+  await page.keyboard.press('Enter')
+  await page.getByRole('heading', { name: fr.more }).waitFor()
+  assert.match(await page.locator('.ask').innerText(), /Date de naissance complète[^]*Noms des parents/)
+  assert.equal(await page.locator('.card', { hasText: 'sous le seuil' }).count(), 2)
+  await accessible(page, 'need more')
+  await shot(page, 'need-more')
+
+  await page.getByRole('button', { name: 'Corriger' }).click()
+  await page.getByLabel('Année').fill('1979')
+  await page.getByText('Parents et lieu de naissance').click()
+  await page.getByLabel('Nom du père').fill('Gorgui Ndiaye')
+  await page.getByLabel('Lieu de naissance', { exact: true }).fill('Kaolack')
+  await accessible(page, 'parents')
+  await page.keyboard.press('Enter')
+  await page.getByRole('heading', { name: fr.lead }).waitFor()
+  assert.match(await page.locator('.card').first().innerText(), /Peut être armé[^]*Brigade de Rosso[^]*Même nom du père[^]*Même lieu de naissance/)
+  await page.getByText('Orientez le voyageur vers la deuxième ligne.').waitFor()
+  await shot(page, 'refer')
+  assert.deepEqual(wrong, [])
+  await context.close()
+  for (const { id } of entries) await world.cluster.vigie('entry', 'withdraw', id, '--reason', 'end of the test')
+})
+
+test('the list of entries filters those that single nobody out, and says what to add', async () => {
+  await world.cluster.entry({ names: [{ kind: 'primary', full: 'Amadou DIOP' }] })
+  const { page, context, wrong } = await admin('Fiches')
+  await page.getByRole('link', { name: wanted }).waitFor()
+  await page.getByLabel('Échéance').selectOption('indistinct')
+  await page.getByRole('form').getByRole('button').click()
+  await page.getByRole('link', { name: wanted }).waitFor({ state: 'detached' })
+  assert.match(await page.getByRole('row', { name: /Amadou DIOP/ }).innerText(), /ajoutez la date de naissance, une photo ou un document/)
+  await shot(page, 'indistinct')
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
