@@ -6,7 +6,7 @@
 // names that hold it:
 //
 //	token     the folded word, its ICAO spelling, and short neighbours joined
-//	family    the numbers of its spelling families
+//	family    the numbers of its spelling families and of its relatives
 //	skeleton  its consonants; with one consonant also the vowel class
 //	initial   its first letter, for initials
 //	prefix    its first four letters, for words cut off and for short forms

@@ -2,6 +2,7 @@ package name
 
 import (
 	"math/bits"
+	"slices"
 
 	"vigie/watchlist/names"
 )
@@ -25,6 +26,9 @@ func (w word) keys(f func(t term)) {
 		f(term{fieldToken, w.Alt})
 	}
 	for _, n := range w.Families {
+		f(familyTerm(n))
+	}
+	for _, n := range w.Related {
 		f(familyTerm(n))
 	}
 	for _, s := range w.Skeletons {
@@ -114,7 +118,7 @@ func familiesOf(lexicon []word, from, to uint32) map[string][]uint32 {
 		if lexicon[i].joined {
 			continue
 		}
-		for _, n := range lexicon[i].Families {
+		for _, n := range slices.Concat(lexicon[i].Families, lexicon[i].Related) {
 			v := familyTerm(n).value
 			out[v] = append(out[v], i)
 		}

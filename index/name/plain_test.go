@@ -159,10 +159,18 @@ func (l plainList) searchBy(table *names.Table, q watchlist.NameQuery) []watchli
 // answer is searchBy, or what Alike chooses from: everybody whom any stage admits.
 func (l plainList) answer(table *names.Table, q watchlist.NameQuery, everybody bool) []watchlist.NameMatch {
 	l = l.under(table)
+	listed := map[string]bool{}
+	for _, list := range l {
+		for _, p := range list {
+			for _, t := range p.tokens {
+				listed[t.Text] = true
+			}
+		}
+	}
 	found := map[watchlist.EntryID]ranked{}
 	for qi, n := range q.Names {
 		var all []ranked
-		for _, words := range queryReadings(n) {
+		for _, words := range queryReadings(n, func(w string) bool { return listed[w] }) {
 			all = append(all, l.one(plainParse(table, words), everybody)...)
 		}
 		for _, m := range all {

@@ -77,7 +77,7 @@ func plainQuery(r *rand.Rand, entries []*watchlist.Entry) watchlist.NameQuery {
 			full = gen.Misspell(r.Uint64(), full)
 		}
 		w := strings.Fields(full)
-		switch r.IntN(8) {
+		switch r.IntN(9) {
 		case 0:
 			slices.Reverse(w)
 		case 1:
@@ -90,6 +90,9 @@ func plainQuery(r *rand.Rand, entries []*watchlist.Entry) watchlist.NameQuery {
 			w[0] = w[0][:1]
 		case 5:
 			w = []string{w[0], "Tchuto"}
+		case 6: // spaces lost
+			slices.Reverse(w)
+			w = []string{strings.Join(w, "")}
 		}
 		n := watchlist.Name{Full: strings.Join(w, " ")}
 		if r.IntN(8) == 0 && len(n.Full) > 6 {

@@ -14,7 +14,7 @@ import (
 // A word has an exact row, from names.Similarity, and a rough one, from its sketch
 // alone, that is nowhere lower. Rough rows are few, since their values are few:
 // words that are about as like the query stand for one another there. So do, in
-// exact rows, words like none of the query, which only count by class and weight.
+// exact rows, words like none of the query, which only count by their kind.
 // A tuple is a sequence of rows; it is bounded once and scored once, for all names
 // that have it. Only names whose rough tuple may be among the best get exact rows.
 type scorer struct {
@@ -46,7 +46,13 @@ type row struct {
 type kind struct {
 	class  names.Class
 	weight float64
+	given  bool
 	levels uint64
+}
+
+// kindOf gives the kind of a word that is like no word of the query.
+func kindOf(sk *names.Sketch) kind {
+	return kind{class: sk.Class, weight: sk.Weight, given: sk.IsGiven()}
 }
 
 // levels are the values of rough rows: steps where the scores of rules lie.
@@ -213,7 +219,7 @@ func (s *scorer) row(w uint32, exact bool) uint16 {
 	}
 	sk := &s.st.sketches[w]
 	if r, ok := s.compareRoughly(sk); ok {
-		k := kind{sk.Class, sk.Weight, 0}
+		k := kindOf(sk)
 		for i := range s.sketches {
 			l := levelOf(float64(r.sims[i]))
 			r.sims[i] = float32(levels[l])
@@ -234,7 +240,7 @@ func (s *scorer) row(w uint32, exact bool) uint16 {
 func (s *scorer) makeExact(w uint32) uint16 {
 	r := s.compare(w)
 	if sk := &s.st.sketches[w]; r.sims == [names.MaxTokens]float32{} && !s.joins(r.token) {
-		return s.share(kind{sk.Class, sk.Weight, 0}, r, w)
+		return s.share(kindOf(sk), r, w)
 	}
 	s.rows = append(s.rows, r)
 	return uint16(len(s.rows))

@@ -79,7 +79,7 @@ func (x *Index) find(ctx context.Context, list []watchlist.Name, k int, least fl
 	s.best.reset(st, k, least)
 	s.everybody = least > 0
 	for i, n := range list {
-		for _, raws := range queryReadings(n) {
+		for _, raws := range queryReadings(n, st.holds) {
 			tokens := make([]*names.Token, len(raws))
 			for k, r := range raws {
 				tokens[k] = st.token(r)

@@ -1,6 +1,7 @@
 package name
 
 import (
+	"slices"
 	"strconv"
 
 	"vigie/watchlist/names"
@@ -62,7 +63,7 @@ func newQueryTerms(tokens []*names.Token, i int) queryTerms {
 	if i+1 < len(tokens) {
 		q.keys = append(q.keys, term{fieldToken, t.Text + tokens[i+1].Text})
 	}
-	for _, f := range t.Families {
+	for _, f := range slices.Concat(t.Families, t.Related) {
 		q.keys = append(q.keys, familyTerm(f))
 	}
 	for _, s := range t.Skeletons {

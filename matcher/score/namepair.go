@@ -1,6 +1,8 @@
 package score
 
 import (
+	"slices"
+
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -18,11 +20,17 @@ func CompareNames(probe, entry []watchlist.Name, explain bool) (watchlist.Eviden
 // Names is a probe's names, parsed once to be held against many entries. It is
 // immutable and safe for concurrent use.
 type Names struct {
-	cal   *Calibration
-	table *names.Table
-	// names are the readings of the probe's names, parsed their words at the same places.
-	names  []watchlist.Name
-	parsed []names.Parsed
+	cal      *Calibration
+	table    *names.Table
+	readings []nameReading
+}
+
+// nameReading is one reading of a name with its words.
+type nameReading struct {
+	watchlist.Name
+	tokens []*names.Token
+	// derived is true of every reading but the person's own name.
+	derived bool
 }
 
 // NewNames parses the probe's names, to be weighed by the shipped calibration.
@@ -41,8 +49,8 @@ func (c *Calibration) NewNames(probe []watchlist.Name) Names {
 func (c *Calibration) newNames(table *names.Table, probe []watchlist.Name) Names {
 	n := Names{cal: c, table: table}
 	for _, p := range probe {
-		for _, r := range names.ProbeReadings(p) {
-			n.names, n.parsed = append(n.names, r), append(n.parsed, table.Parse(r))
+		for i, r := range names.ProbeReadings(p) {
+			n.readings = append(n.readings, nameReading{Name: r, tokens: n.tokensOf(names.Split(r)), derived: i > 0})
 		}
 	}
 	return n
@@ -61,28 +69,85 @@ func (n Names) Compare(entry []watchlist.Name, explain bool) (watchlist.Evidence
 // the person, so that the order of the names does not matter.
 func (n Names) best(entry []watchlist.Name) (nameMatch, bool) {
 	best := nameMatch{score: -1, cal: n.cal}
-	for i, name := range entry {
-		for _, reading := range names.Readings(name) {
-			n.improve(&best, reading, i)
+	for place, name := range entry {
+		for i, r := range names.Readings(name) {
+			e := nameReading{Name: r, tokens: n.tokensOf(names.Split(r)), derived: i > 0}
+			for _, p := range n.readings {
+				n.improve(&best, p, e, place)
+				for _, words := range separations(p.tokens, e.tokens) {
+					n.improve(&best, nameReading{Name: p.Name, tokens: n.tokensOf(words)}, e, place)
+				}
+				for _, words := range separations(e.tokens, p.tokens) {
+					n.improve(&best, p, nameReading{Name: e.Name, tokens: n.tokensOf(words)}, place)
+				}
+			}
 		}
 	}
 	return best, best.score >= 0
 }
 
-// improve holds one reading of the entry's name at a place against every reading of the probe, and
-// replaces best by a better pair.
-func (n Names) improve(best *nameMatch, e watchlist.Name, place int) {
-	pe := n.table.Parse(e)
-	for k, pp := range n.parsed {
-		if len(pp.Tokens) == 0 || len(pe.Tokens) == 0 {
-			continue
+// improve compares a reading of the probe with one of the entry's name at a place, and replaces best by a
+// better pair. A derived reading counts only by its surname: a nickname without the surname is a weak name.
+func (n Names) improve(best *nameMatch, probe, entry nameReading, place int) {
+	if len(probe.tokens) == 0 || len(entry.tokens) == 0 {
+		return
+	}
+	m := compareTokens(probe.tokens, entry.tokens, entry.Kind)
+	m.cal, m.name, m.probeSurname, m.entrySurname = n.cal, place, probe.Surname, entry.Surname
+	if m.score < best.score || probe.lacksSurname(m.c, true) || entry.lacksSurname(m.c, false) {
+		return
+	}
+	if m.score > best.score || m.evidence(false).LLR > best.evidence(false).LLR {
+		*best = m
+	}
+}
+
+// lacksSurname reports whether a comparison leaves the whole surname of a derived reading without a pair.
+func (r nameReading) lacksSurname(c names.Comparison, isProbe bool) bool {
+	if !r.derived || r.Surname == "" {
+		return false
+	}
+	surname, alone := names.Split(watchlist.Name{Full: r.Surname}), 0
+	for _, p := range c.Pairs {
+		at := p.Entry
+		if isProbe {
+			at = p.Probe
 		}
-		m := compareTokens(pp.Tokens, pe.Tokens, e.Kind)
-		m.cal, m.name, m.probeSurname, m.entrySurname = n.cal, place, n.names[k].Surname, e.Surname
-		if m.score > best.score || m.score == best.score && m.evidence(false).LLR > best.evidence(false).LLR {
-			*best = m
+		if p.Rule == names.RuleMissing && at >= 0 && slices.ContainsFunc(surname, func(w names.Raw) bool { return w.Text == r.tokens[at].Text }) {
+			alone++
 		}
 	}
+	return alone >= len(surname)
+}
+
+// tokensOf computes the keys of words. A candidate mostly shares words with the probe, whose keys are there already.
+func (n Names) tokensOf(words []names.Raw) []*names.Token {
+	tokens := make([]*names.Token, len(words))
+	for i, w := range words {
+		for _, p := range n.readings {
+			if at := slices.IndexFunc(p.tokens, func(t *names.Token) bool { return t.Raw == w }); at >= 0 {
+				tokens[i] = p.tokens[at]
+			}
+		}
+		if tokens[i] == nil {
+			tokens[i] = n.table.NewToken(w)
+		}
+	}
+	return tokens
+}
+
+// separations gives the ways to read a name as one that has lost spaces, beside another name of more words.
+func separations(name, other []*names.Token) [][]names.Raw {
+	if len(name) >= len(other) {
+		return nil
+	}
+	words := make([]names.Raw, len(name))
+	for i, t := range name {
+		words[i] = t.Raw
+	}
+	return names.Separations(words, func(word string) bool {
+		return slices.ContainsFunc(other, func(t *names.Token) bool { return t.Text == word })
+	})
 }
 
 // compareTokens compares two names; a weak alias is lowered.

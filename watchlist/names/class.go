@@ -107,7 +107,7 @@ var articled = words("abdoul abdul abdel abdal abdol abdour abdur abder")
 // meet.
 var (
 	divine = respelt(`rahmane rahman ramane rahmani raman rahmana rehman rehmane rahim rahime karim karime kerim aziz azize
-		salam salame salaam kader kadir kadre khadre khadir khadr qadir qader cadre cadir ghader wahab wahabe wahhab
+		salam salame salaam kader kadir kadre khadre khadir khadr qadir qader kadri kadiri qadri kadry cadre cadir ghader wahab wahabe wahhab
 		malik malick latif latife letif nasser nasir nasr nassir razak razzak razzaq razaq majid madjid medjid
 		jalil djalil jelil hamid hamide samad ghani gani ghafour gafour ghafur hakim jabbar djabbar jabar wahid
 		wadoud wadud raouf rauf tawab fattah fatah khaliq khalek khalikh hadi hay baki baqi allah allahi ilah
@@ -297,11 +297,14 @@ func beginsServant(cut, whole string) bool {
 }
 
 // calledBy gives the skeletons, in all readings, of the name of God in a word that
-// begins with Abd, or nil.
+// begins with Abd, or of the rest of a Yoruba or Igbo compound name, or nil.
 func calledBy(r Raw) (out []string) {
 	name := servantOf(r.Text)
 	if strings.HasPrefix(r.Source, "عبد") {
 		name = strings.TrimPrefix(strings.TrimPrefix(r.Text, "abd"), "al")
+	}
+	if name == "" && r.Source == "" {
+		_, name = cutCompound(r.Text)
 	}
 	if name == "" {
 		return nil
@@ -314,5 +317,6 @@ func calledBy(r Raw) (out []string) {
 
 // otherServant reports whether two words are servants of God by two of his names.
 func otherServant(a, b *Token) bool {
-	return a.Called != nil && b.Called != nil && !slices.ContainsFunc(a.Called, func(s string) bool { return contains(b.Called, s) })
+	return a.Called != nil && b.Called != nil && strings.HasPrefix(a.Text, "abd") && strings.HasPrefix(b.Text, "abd") &&
+		!slices.ContainsFunc(a.Called, func(s string) bool { return contains(b.Called, s) })
 }

@@ -94,7 +94,9 @@ func Weigh(probe, entry []*Token, sims *[MaxTokens][MaxTokens]float32) (score, s
 // least the lesser of two things to D: what its best pair lacks, or what a word left
 // over costs on a side that has more of them. Words without any pair are left over
 // for sure, and those of both sides conflict. So A is at most the sum of the best,
-// D at least that of the least, and A/(A+D) grows with A and falls with D.
+// D at least that of the least, and A/(A+D) grows with A and falls with D. Where a
+// side may omit given names, its words cost furtherExtra, and the first that are surely
+// left over cost the rest.
 func Bound(probe, entry []*Token, sims *[MaxTokens][MaxTokens]float32) float64 {
 	probe, entry = limit(probe), limit(entry)
 	if len(probe) == 0 || len(entry) == 0 {
@@ -118,13 +120,18 @@ func Bound(probe, entry []*Token, sims *[MaxTokens][MaxTokens]float32) float64 {
 	}
 	a, d := 0.0, 0.0
 	side := func(w, best []float64, extra float64) (alone float64) {
+		least := extra
+		if mayOmitGivenNames(best) {
+			least = furtherExtra
+		}
 		for i, b := range best {
 			a += w[i] * b / 2
-			d += w[i] * min((1-b)/2, extra)
+			d += w[i] * min((1-b)/2, least)
 			if b == 0 {
 				alone += w[i]
 			}
 		}
+		d += (extra - least) * min(alone, firstOmitted)
 		return alone
 	}
 	ofEntry := extraCost(probe)
@@ -144,7 +151,8 @@ func Bound(probe, entry []*Token, sims *[MaxTokens][MaxTokens]float32) float64 {
 // A/(A + probeExtra*R) is the most it can be, if a word weighs the same on both sides.
 // Only core words count, or when there are none the honorifics, particles or initials.
 // Beside two core words an honorific may make up for one that is missing, since Cheikh is
-// a given name too. Words that don't count have share 0.
+// a given name too. Words that don't count have share 0. A name that only omits given names
+// of a probe of four words or more may reach score with any two words, see omitsGivenNames.
 func Shares(probe []*Token, score float64) (share [MaxTokens]float64) {
 	probe = limit(probe)
 	w := weights(probe)
@@ -188,7 +196,8 @@ type alignment struct {
 // The shape of the score. Words left over on both sides contradict each other
 // and cost conflictCost times their weight; words left over on one side only are
 // omissions and cost little: a traveller's second given name is often missing; but
-// two common words of four are not yet a name, and stay under 0.8. An omission costs
+// two common words of four are not yet a name, and stay under 0.8 unless the other two are
+// given names (omission.go). An omission costs
 // so much that a name with a word that is something like the probe's (0.74) comes
 // before one that has none in its place.
 // Another order costs orderCost a swap, three at most, so that it only decides
@@ -248,7 +257,7 @@ func align(probe, entry []*Token, sims *[MaxTokens][MaxTokens]float32) alignment
 		w := (wp[i] + we[j]) / 2
 		s := float64(sims[i][j])
 		matched += w * s * shade(s)
-		total += w
+		total += w * (1 + substitutionCost(probe[i], entry[j], s))
 		a.support += w * (1 - doubtCost*(1-s))
 	}
 	for j := range entry {
@@ -263,6 +272,16 @@ func align(probe, entry []*Token, sims *[MaxTokens][MaxTokens]float32) alignment
 		conflict *= cutConflict
 	}
 	total += 2*conflictCost*conflict + probeExtra*(restP-conflict) + extraCost(probe)*(restE-conflict)
+	if rest := max(restP, restE); rest > firstOmitted && conflict <= honorificWeight && a.omitsGivenNames(probe, entry, sims, restP > restE) {
+		extra := extraCost(probe)
+		if restP > restE {
+			extra = probeExtra
+		}
+		total -= (extra - furtherExtra) * (rest - firstOmitted)
+	}
+	if a.swapsGenerations(probe, entry) {
+		total += conflictCost
+	}
 	if total > 0 {
 		a.score = max(0, matched/total-orderCost*float64(min(3, inversions(&a.match, len(probe)))))
 	}

@@ -4,22 +4,28 @@
 //
 // A name passes through these steps:
 //
-//  1. Folding (fold.go): invalid UTF-8, control and format characters go, case
+//  1. Readings (readings.go): a name with épouse, née, dit, alias, brackets, titles or
+//     placeholders stands for several names, and each takes the following steps. Words
+//     that have lost their spaces are parted by the words of the other side (spaces.go).
+//  2. Folding (fold.go): invalid UTF-8, control and format characters go, case
 //     and accents go, ICAO Doc 9303 expansions are kept as a second spelling
 //     (Ä is A and AE), Arabic, Ajami, N'Ko and Adlam are written in Latin letters
 //     (arabic.go, nko.go, adlam.go), other scripts through a general table. At
 //     most MaxRunes characters and MaxTokens words are read.
-//  2. Classes (class.go): honorifics and particles (El Hadji, Cheikh, Ould,
+//  3. Classes (class.go): honorifics and particles (El Hadji, Cheikh, Ould,
 //     Mint, Ben, Al) are optional, never deleted; one letter is an initial. Words
 //     that are one name together are joined: Abdou Rahmane, Nour al-Din.
-//  3. Keys (phonetic.go): a consonant skeleton and a sound, by rules that cover
+//  4. Keys (phonetic.go): a consonant skeleton and a sound, by rules that cover
 //     the French, English, Portuguese, Wolof, Fula and Manding orthographies, so
 //     that spellings in no table meet; and the numbers of the spelling families
 //     that the word belongs to (families.go, families.tsv; inforce.go with what
-//     administrators have added, ADR 0015).
-//  4. Comparison (similarity.go, compare.go): each word of one name is paired
+//     administrators have added, ADR 0015). A word is also related, at a cost, to the
+//     families that it sounds like and to its abbreviations, familiar forms and
+//     cognates (relatives.go, relatives.tsv).
+//  5. Comparison (similarity.go, compare.go): each word of one name is paired
 //     with at most one of the other so that the total is greatest, whatever the
-//     order.
+//     order. Further given names cost little (omission.go), a word that is only
+//     somewhat like its partner costs much (substitution.go).
 //
 // Everything is pure: no clock, no randomness, no global state but tables that
 // are built once and never change. All functions are safe for concurrent use.
@@ -29,7 +35,7 @@ package names
 // Version names the rules and the table of the release; Table.Version says what
 // administrators have added to it. Keys and scores of two versions are not
 // comparable: an index is rebuilt when it changes.
-const Version = "wa-6"
+const Version = "wa-7"
 
 // MaxRunes is how many characters of a name are read, MaxTokens how many words.
 const (

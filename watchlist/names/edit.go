@@ -203,6 +203,8 @@ func soundSwap(x, y byte) float64 {
 // soundGap is the cost of a sound that only one side has.
 func soundGap(s string, i int) float64 {
 	switch {
+	case isFaint(s, i):
+		return leastPerSound
 	case s[i] < 'a':
 		return 1
 	case i == len(s)-1 && s[i] == 'e':
@@ -211,4 +213,11 @@ func soundGap(s string, i int) float64 {
 		return 0.3
 	}
 	return 0.4
+}
+
+// isFaint reports whether letter i of a sound is a consonant that one orthography writes and another
+// doesn't: after a vowel and before a consonant, the r that English puts for a long vowel (Darboe, Dabo)
+// and the n of a nasal vowel (Lansana, Lassana).
+func isFaint(s string, i int) bool {
+	return (s[i] == 'R' || s[i] == 'N') && i > 0 && s[i-1] >= 'a' && i+1 < len(s) && s[i+1] < 'a'
 }

@@ -53,6 +53,7 @@ type Table struct {
 	byNumber map[uint16]*Family
 	byText   map[string][]uint16
 	bySource map[string][]uint16
+	bySound  map[string][]uint16
 }
 
 // shipped builds the embedded table once.
@@ -91,7 +92,9 @@ func VersionOf(accepted uint64) string {
 }
 
 func newTable() *Table {
-	return &Table{byNumber: map[uint16]*Family{}, byText: map[string][]uint16{}, bySource: map[string][]uint16{}}
+	return &Table{
+		byNumber: map[uint16]*Family{}, byText: map[string][]uint16{}, bySource: map[string][]uint16{}, bySound: map[string][]uint16{},
+	}
 }
 
 func parseFamilies(tsv string) (*Table, error) {
@@ -149,6 +152,9 @@ func (t *Table) register(form string, number uint16) {
 	default:
 		add(t.byText, tableKey(r.Text))
 		add(t.byText, tableKey(r.Alt))
+		for _, s := range familySounds(r) {
+			add(t.bySound, s)
+		}
 	}
 }
 
@@ -205,12 +211,14 @@ func (t *Table) lookup(r Raw) []uint16 {
 	return t.byText[tableKey(r.Text)]
 }
 
-// Knows reports whether a word is in any family.
-func (t *Table) Knows(r Raw) bool { return len(t.lookup(r)) > 0 }
+// Knows reports whether a word is in any family, or sounds like a spelling of one.
+func (t *Table) Knows(r Raw) bool { return len(t.lookup(r)) > 0 || len(t.lookupBySound(r)) > 0 }
 
 // Same reports whether a word has the same families in both tables, and so the
 // same keys and scores.
-func (t *Table) Same(o *Table, r Raw) bool { return slices.Equal(t.lookup(r), o.lookup(r)) }
+func (t *Table) Same(o *Table, r Raw) bool {
+	return slices.Equal(t.lookup(r), o.lookup(r)) && slices.Equal(t.lookupBySound(r), o.lookupBySound(r))
+}
 
 // FamiliesOf lists the families that a spelling belongs to.
 func (t *Table) FamiliesOf(form string) []*Family {

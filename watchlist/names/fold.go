@@ -182,7 +182,11 @@ func (f *folder) letter(r rune) {
 		f.add(x, x, x)
 		return
 	}
-	for _, d := range norm.NFKD.String(string(r)) {
+	form := norm.NFKD
+	if unicode.In(r, unicode.Hiragana, unicode.Katakana) {
+		form = norm.NFKC // the marks of kana are no accents: they turn ha into ba
+	}
+	for _, d := range form.String(string(r)) {
 		d = unicode.ToLower(d)
 		if unicode.Is(unicode.Mn, d) {
 			f.mark(d)

@@ -20,6 +20,7 @@ func InForce(changes []watchlist.FamilyChange) *Table {
 	t := &Table{
 		version: watchlist.FamilyVersion(changes), families: slices.Clone(base.families),
 		byNumber: maps.Clone(base.byNumber), byText: maps.Clone(base.byText), bySource: maps.Clone(base.bySource),
+		bySound: maps.Clone(base.bySound),
 	}
 	for i := range changes {
 		if c := &changes[i]; c.InForce() {

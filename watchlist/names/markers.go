@@ -47,20 +47,22 @@ var titles = words(`mr mrs ms miss mister madam monsieur madame mademoiselle mme
 	engr engineer ingenieur engenheiro engenheira barrister esq phd maitre
 	honorable honourable excellence excellency excelencia hrh senator senateur senador depute deputado
 	ambassador ambassadeur embaixador minister ministre ministro president presidente governor gouverneur comrade camarade
-	rev revd reverend reverendo pasteur evangelist evang apostle apotre prophet prophete prophetess deacon deaconess
+	rev revd reverend reverendo evangelist evang prophetess deaconess
 	archbishop monseigneur mgr father soeur sister brother
-	maulavi mawlawi maulvi moulvi mawlavi maulawi mufti ustaz ustaze ustadh oustaz oustaze oustadh
-	general brigadier brig colonel coronel lieutenant lieut lt tenente captain capt capitaine capitao cne commandant commander
-	comandante cdt cmdr maj sergeant sergent sargento sgt corporal caporal cpl adjudant adjt admiral amiral almirante
-	marechal commissaire commissioner comissario inspecteur inspector inspetor insp superintendent supt constable rtd retd
-	chief chef chefe otunba ogbuefi regulo`)
+	maulavi mawlawi maulvi moulvi mawlavi maulawi ustaz ustaze ustadh oustaz oustaze oustadh
+	brigadier brig colonel lieutenant lieut lt tenente capt capitao cne commandant
+	comandante cdt cmdr maj sargento sgt corporal caporal cpl adjudant adjt admiral amiral almirante
+	commissaire commissioner comissario inspecteur inspector inspetor insp superintendent supt rtd retd
+	chief chefe otunba ogbuefi regulo`)
 
 // leadingTitles are titles where they stand before a whole name, and names elsewhere: Nana is a
 // chief in Ghana and a family in Burkina Faso.
 var leadingTitles = words(`nana nii naa togbe togbui torgbui osagyefo oba obong olori igwe eze ozo lolo emir sarki sultan lamido
 	alkalo seyfo naba naaba prince princess princesse king sir lady lord dame dom dona late high paramount
 	mallam malam mal alhaja hajia hajiya hadjia goni marabout pastor bishop elder abbe pere frere padre frei irma irmao
-	major col gen hon eng barr amb sous sub`)
+	major col gen hon eng barr amb sous sub
+	pasteur apostle apotre prophet prophete deacon mufti
+	general coronel captain capitaine commander sergeant sergent marechal constable chef`)
 
 // notable holds every word that may give a name another reading than the written one; a marker is
 // there by its longest word.

@@ -28,7 +28,7 @@ type layout struct {
 func newLayout(n watchlist.Name) *layout {
 	l := &layout{written: scanWritten(n.Full), name: n}
 	all := wordSet(1)<<len(l.written) - 1
-	dropped := l.where(all, func(x writtenWord) bool { return x.isIn(titles) || x.isIn(placeholders) })
+	dropped := l.where(all, func(x writtenWord) bool { return x.isIn(titles, placeholders) })
 	if l.nameWords(all&^dropped) == 0 {
 		dropped = 0
 	}

@@ -6,6 +6,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"golang.org/x/text/unicode/norm"
+
 	"vigie/watchlist"
 )
 
@@ -56,15 +58,23 @@ func isPlain(full string) bool {
 	}
 	previous := ""
 	for w := range strings.FieldsFuncSeq(full, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) && r != '\'' }) {
-		if strings.IndexFunc(w, func(r rune) bool { return r >= utf8.RuneSelf || r == '\'' }) >= 0 {
-			w = Fold(w)
-		}
-		if w = strings.ToLower(w); notable[w] || w == previous {
+		if w = strings.Map(foldRoughly, w); notable[w] || w == previous {
 			return false
 		}
 		previous = w
 	}
 	return true
+}
+
+// foldRoughly folds a character as Split does, as far as the notable words need it, in a fraction of the time.
+func foldRoughly(r rune) rune {
+	if r >= utf8.RuneSelf {
+		r, _ = utf8.DecodeRuneInString(norm.NFD.String(string(r)))
+	}
+	if r == '\'' || isApostrophe(r) || r >= utf8.RuneSelf && unicode.Is(unicode.Mn, r) {
+		return -1
+	}
+	return unicode.ToLower(r)
 }
 
 // reader collects the readings of a name. Each is some of its words in the written order.
@@ -96,12 +106,13 @@ func (r *reader) add(words, surname wordSet, kind watchlist.NameKind) {
 // document repeats a person's only name to fill both of its fields.
 func (r *reader) addOwn() {
 	named := r.nameWords(r.own)
-	if named.count() == 1 && len(r.parts) > 0 && r.parts[0].kind == partSurname {
+	if named.count() == 1 && len(r.parts) > 0 && (r.parts[0].kind == partSurname || r.parts[0].kind == partAside) &&
+		r.nameWords(r.parts[0].words) != 0 {
 		return // Fatou épouse Ndiaye is not just any Fatou.
 	}
 	r.add(r.own, 0, r.name.Kind)
 	bare := r.own
-	for r.nameWords(bare).count() > 2 && r.written[bare.first()].isIn(leadingTitles) {
+	for r.nameWords(bare).count() > 2 && r.written[bare.first()].isIn(leadingTitles, titles) {
 		bare &= bare - 1
 	}
 	r.add(bare, 0, r.name.Kind)

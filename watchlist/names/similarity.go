@@ -32,6 +32,8 @@ const (
 	scoreArabic    = 0.93
 	scoreShort     = 0.74
 	scoreInitial   = 0.70
+	// scoreRegularShort is that of a short form made in a regular way, see shortScore.
+	scoreRegularShort = 0.84
 	// otherArticleCost is the share that is left where one side alone joins the
 	// Arabic article to the word.
 	otherArticleCost = 0.96
@@ -64,12 +66,21 @@ func Similarity(a, b *Token) (float64, Rule) {
 	if s, r := shortForms(a, b); s > 0 {
 		return s, r
 	}
+	score, rule := ruleSimilarity(a, b)
+	if r := bestRelation(a, b); r.score > score {
+		return r.score, r.rule
+	}
+	return score, rule
+}
+
+// ruleSimilarity compares two words that share no family by their sounds and letters.
+func ruleSimilarity(a, b *Token) (float64, Rule) {
 	score, rule := soundSimilarity(a, b)
 	if s := typoSimilarity(a, b); s > score {
 		score, rule = s, RuleTypo
 	}
-	if score < scoreShort && (shortForm(a, b) || shortForm(b, a) || shortEnd(a, b) || shortEnd(b, a)) {
-		score, rule = scoreShort, RuleShort
+	if score < scoreRegularShort && isShortened(a, b) && shortScore(a, b) > score {
+		score, rule = shortScore(a, b), RuleShort
 	}
 	if score >= distinctFamilies && (rule == RuleTypo || rule == RuleSkeleton) && otherServant(a, b) {
 		return distinctFamilies, RuleTwoNames
@@ -143,8 +154,8 @@ func shortEnd(short, long *Token) bool {
 		short.Class == Core && long.Class == Core && strings.HasSuffix(long.Text, short.Text)
 }
 
-// godAlone reports whether short is the name of God that long says after Abd: Abdoul
-// Karim is called Karim.
+// godAlone reports whether short is the part of a compound name that its bearer is called by: Abdoul
+// Karim is called Karim, Oluwaseun Seun.
 func godAlone(short, long *Token) bool { return long.Called != nil && shortEnd(short, long) }
 
 // soundSimilarity compares the sounds of two words.
@@ -251,6 +262,12 @@ const (
 	chanceTwo      = 0.95
 )
 
+// inEnglish respells what French and Portuguese write with several letters as English does, so that
+// Diaw and Jaw count as spelt alike.
+var inEnglish = strings.NewReplacer(
+	"dia", "ja", "die", "je", "dio", "jo", "diu", "ju", "dj", "j", "thi", "ch", "tch", "ch", "gn", "ny", "nh", "ny", "ou", "u", "gue", "ge",
+)
+
 // chance lowers the score of two sounds that are short enough to agree by
 // chance: where one side writes no short vowels, those of one or two consonants
 // and other vowels; otherwise those of up to three sounds that are spelt quite
@@ -272,8 +289,8 @@ func chance(a, b *Token, x, y string) float64 {
 	if a.Consonantal || max(len(x), len(y)) > shortSound {
 		return 1
 	}
-	mean := float64(len(a.Text)+len(b.Text)) / 2
-	if 1-letterDistance(a.Text, b.Text)/mean < unlikeLetters {
+	x, y = inEnglish.Replace(a.Text), inEnglish.Replace(b.Text)
+	if 1-letterDistance(x, y)/(float64(len(x)+len(y))/2) < unlikeLetters {
 		return chanceLetters
 	}
 	return 1

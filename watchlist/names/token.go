@@ -1,6 +1,7 @@
 package names
 
 import (
+	"slices"
 	"strings"
 
 	"vigie/watchlist"
@@ -15,19 +16,25 @@ type Token struct {
 	// retrieval keys at the same places.
 	Sounds    []string
 	Skeletons []string
-	// Called are the skeletons of Karim in Abdoul Karim, who is called by it as well, nil
-	// for a word that doesn't begin with Abd and a name of God.
+	// Called are the skeletons of the part of a compound name that its bearer is called by as
+	// well: Karim in Abdoul Karim, Seun in Oluwaseun. It is nil for other words.
 	Called []string
 	// Families are the numbers of the spelling families that the word belongs
 	// to, from 1, in rising order. Numbers are only valid while the program runs, in
 	// all its tables.
 	Families []uint16
+	// Related are the numbers of the families that a word in none sounds like, and of the
+	// rows of relatives.tsv that hold the word, in rising order.
+	Related []uint16
 	// Frequency is the estimated share of names of the region that hold the word
 	// or one of its family, 0 < Frequency < 1.
 	Frequency float64
 	// article tells that the last of Sounds is the word with its Arabic article, or
 	// without, see otherArticle.
 	article bool
+	// contracted tells that the word may be a contraction, see mayBeContraction; givenOnly that
+	// the table knows it as a given name and not as a surname.
+	contracted, givenOnly bool
 	// sum and sums hold the letters and the consonants of each sound, see letterSum.
 	sum  letterSum
 	sums []letterSum
@@ -74,9 +81,19 @@ func NewToken(r Raw) *Token { return Shipped().NewToken(r) }
 func (t *Table) NewToken(r Raw) *Token {
 	k := NewTokenByRules(r)
 	k.Families = t.lookup(r)
-	for _, f := range k.Families {
-		k.Frequency = max(k.Frequency, t.byNumber[f].Frequency)
+	families := k.Families
+	if len(families) == 0 {
+		families = t.lookupBySound(r)
+		k.Related = families
 	}
+	k.givenOnly = len(families) > 0
+	for _, f := range families {
+		k.Frequency = max(k.Frequency, t.byNumber[f].Frequency)
+		k.givenOnly = k.givenOnly && t.byNumber[f].Kind == watchlist.FamilyGiven
+	}
+	k.Related = append(k.Related, shippedRelatives().rowsOf(r, families)...)
+	slices.Sort(k.Related)
+	k.Related = slices.Compact(k.Related)
 	k.Weight = CoreWeight(k.Frequency)
 	return k
 }
@@ -104,7 +121,7 @@ func NewTokenByRules(r Raw) *Token {
 		t.Skeletons = append(t.Skeletons, skeletonOf(s))
 		t.sums = append(t.sums, sumOf(s, 'A'))
 	}
-	t.Called = calledBy(r)
+	t.Called, t.contracted = calledBy(r), mayBeContraction(t)
 	t.sum = sumOf(r.Text, 'a')
 	t.Weight = CoreWeight(t.Frequency)
 	return t

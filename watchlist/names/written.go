@@ -156,10 +156,10 @@ func (x writtenWord) isUpper() bool {
 	return strings.IndexFunc(x.text, unicode.IsLower) < 0 && strings.IndexFunc(x.text, unicode.IsUpper) >= 0
 }
 
-// isIn reports whether the set holds every piece of the word: both of Sergent-chef.
-func (x writtenWord) isIn(set map[string]bool) bool {
+// isIn reports whether each piece of the word is in one of the sets: both of Sergent-chef.
+func (x writtenWord) isIn(sets ...map[string]bool) bool {
 	for piece := range strings.FieldsSeq(x.folded) {
-		if !set[piece] {
+		if !slices.ContainsFunc(sets, func(set map[string]bool) bool { return set[piece] }) {
 			return false
 		}
 	}
