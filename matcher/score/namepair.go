@@ -113,7 +113,8 @@ func (r nameReading) lacksSurname(c names.Comparison, isProbe bool) bool {
 		if isProbe {
 			at = p.Probe
 		}
-		if p.Rule == names.RuleMissing && at >= 0 && slices.ContainsFunc(surname, func(w names.Raw) bool { return w.Text == r.tokens[at].Text }) {
+		isWord := func(w names.Raw) bool { return w.Text == r.tokens[at].Text }
+		if p.Rule == names.RuleMissing && at >= 0 && slices.ContainsFunc(surname, isWord) {
 			alone++
 		}
 	}

@@ -272,7 +272,8 @@ func align(probe, entry []*Token, sims *[MaxTokens][MaxTokens]float32) alignment
 		conflict *= cutConflict
 	}
 	total += 2*conflictCost*conflict + probeExtra*(restP-conflict) + extraCost(probe)*(restE-conflict)
-	if rest := max(restP, restE); rest > firstOmitted && conflict <= honorificWeight && a.omitsGivenNames(probe, entry, sims, restP > restE) {
+	if rest := max(restP, restE); rest > firstOmitted && conflict <= honorificWeight &&
+		a.omitsGivenNames(probe, entry, sims, restP > restE) {
 		extra := extraCost(probe)
 		if restP > restE {
 			extra = probeExtra

@@ -29,7 +29,8 @@ func Separations(name []Raw, known func(word string) bool) (out [][]Raw) {
 	}
 	isWord := func(w string) bool { return len(w) >= shortestPiece && (known(w) || isListed(w)) }
 	for i, r := range name {
-		if len(r.Text) < shortestWord || len(r.Text) > 2*maxWord || r.Source != "" || r.Syllabic || isListed(r.Text) || servantOf(r.Text) != "" {
+		if len(r.Text) < shortestWord || len(r.Text) > 2*maxWord || r.Source != "" || r.Syllabic ||
+			isListed(r.Text) || servantOf(r.Text) != "" {
 			continue
 		}
 		var ways [][]string
