@@ -204,16 +204,34 @@ func TableRoot(table []byte) ([]byte, error) {
 	return levels[bucketLevels], nil
 }
 
-// TableProof is Live.Proof, from a table of bucket hashes.
+// TableProof is Live.Proof, from a table of bucket hashes. It hashes the whole table; use a
+// TableProver for more than one bucket.
 func TableProof(table []byte, bucket int) ([][]byte, error) {
+	return NewTableProver(table).Proof(bucket)
+}
+
+// TableProver proves buckets of a table of bucket hashes, which it hashes once. The table must not
+// change meanwhile.
+type TableProver struct {
+	levels [bucketLevels + 1][]byte
+	err    error
+}
+
+// NewTableProver hashes a table. If the table is malformed, every proof fails.
+func NewTableProver(table []byte) *TableProver {
 	levels, err := tableLevels(table)
-	if err != nil || bucket < 0 || bucket >= Buckets {
+	return &TableProver{levels, err}
+}
+
+// Proof proves that a bucket's hash is in the table's root.
+func (p *TableProver) Proof(bucket int) ([][]byte, error) {
+	if p.err != nil || bucket < 0 || bucket >= Buckets {
 		return nil, reject(Malformed, "table of buckets")
 	}
 	out := make([][]byte, bucketLevels)
 	for level := range out {
 		at := (bucket >> level) ^ 1
-		out[level] = levels[level][at*sha256.Size : (at+1)*sha256.Size]
+		out[level] = p.levels[level][at*sha256.Size : (at+1)*sha256.Size]
 	}
 	return out, nil
 }

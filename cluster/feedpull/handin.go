@@ -75,14 +75,14 @@ func (f *follower) handOver(ctx context.Context, k *kept, size uint64, theirs []
 		return 0, err
 	}
 	h := feed.HandIn{Checkpoint: k.Note, Buckets: []feed.HeldBucket{}}
-	room := handInBytes
+	room, prover := handInBytes, feed.NewTableProver(ours)
 	for n := range feed.Buckets {
 		if bytes.Equal(ours[n*sha256.Size:(n+1)*sha256.Size], theirs[n*sha256.Size:(n+1)*sha256.Size]) {
 			continue
 		}
 		var b feed.HeldBucket
 		err := f.in.view(func(v *registry.View) (err error) {
-			b, err = received.HandIn(v, f.in.origin, ours, n, size)
+			b, err = received.HeldBucket(v, f.in.origin, prover, n, size)
 			return err
 		})
 		if err != nil {

@@ -161,7 +161,7 @@ func (im *importing) table(ctx context.Context, b []byte) error {
 	for _, n := range want {
 		im.want[n] = true
 	}
-	im.buckets = &buckets{table: b, take: func(p []command.ReceivedPart) error { return im.take(ctx, p) }}
+	im.buckets = &buckets{table: feed.NewTableProver(b), take: func(p []command.ReceivedPart) error { return im.take(ctx, p) }}
 	if !gone {
 		return nil
 	}

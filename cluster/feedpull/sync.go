@@ -235,7 +235,7 @@ func (s *sync) buckets(ctx context.Context, table []byte, list []int) (rest []in
 	if err != nil {
 		return nil, err
 	}
-	last, out := -1, &buckets{table: table, take: func(p []command.ReceivedPart) error { return s.take(ctx, s.id, p) }}
+	last, out := -1, &buckets{table: feed.NewTableProver(table), take: func(p []command.ReceivedPart) error { return s.take(ctx, s.id, p) }}
 	for b := a.body; len(b) > 0; {
 		if len(b) < 4 || uint64(len(b)-4) < uint64(binary.BigEndian.Uint32(b)) {
 			return nil, &feed.Rejection{Reason: feed.Malformed, Detail: "buckets"}
@@ -267,7 +267,7 @@ func (s *sync) buckets(ctx context.Context, table []byte, list []int) (rest []in
 // buckets gathers buckets for commands of a bounded size and cost.
 type buckets struct {
 	// table is the partner's table of bucket hashes, to prove them with.
-	table []byte
+	table *feed.TableProver
 	take  func([]command.ReceivedPart) error
 
 	parts       []command.ReceivedPart
@@ -280,7 +280,7 @@ func (s *buckets) add(box []byte) (int, error) {
 	if !ok || h.First >= feed.Buckets {
 		return 0, &feed.Rejection{Reason: feed.Malformed, Detail: "bucket"}
 	}
-	proof, err := feed.TableProof(s.table, int(h.First))
+	proof, err := s.table.Proof(int(h.First))
 	if err != nil {
 		return 0, err
 	}

@@ -76,9 +76,10 @@ func (n *moment) exportHeld(out *feed.ContainerWriter, k *registry.Received, los
 		h.Buckets, size = []feed.HeldBucket{}, 0
 		return out.Add(feed.PartHeld, b)
 	}
+	prover := feed.NewTableProver(table)
 	for i := range feed.Buckets {
 		// Empty ones too: what was taken away from here must not come back.
-		b, err := received.HandIn(n.v, k.Origin, table, i, lost)
+		b, err := received.HeldBucket(n.v, k.Origin, prover, i, lost)
 		if err != nil {
 			return err
 		}

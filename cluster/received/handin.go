@@ -13,8 +13,13 @@ import (
 // Table's; size is how many leaves the origin has left: what it has itself is elided, and so
 // is a record without a copy here.
 func HandIn(v *registry.View, origin watchlist.Country, table []byte, bucket int, size uint64) (b feed.HeldBucket, err error) {
+	return HeldBucket(v, origin, feed.NewTableProver(table), bucket, size)
+}
+
+// HeldBucket is HandIn for callers that go through many buckets and hash the table once.
+func HeldBucket(v *registry.View, origin watchlist.Country, table *feed.TableProver, bucket int, size uint64) (b feed.HeldBucket, err error) {
 	b.Number = bucket
-	if b.Proof, err = feed.TableProof(table, bucket); err != nil {
+	if b.Proof, err = table.Proof(bucket); err != nil {
 		return b, err
 	}
 	list, err := v.ReceivedBucket(origin, bucket)
