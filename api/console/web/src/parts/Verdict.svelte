@@ -50,7 +50,7 @@
 
 <svelte:window onkeydown={keys} />
 
-<section class="verdict" aria-labelledby="{id}-title" bind:this={section}>
+<div class="verdict" role="group" aria-labelledby="{id}-title" bind:this={section}>
   <h3 id="{id}-title">{t('verdict.title')}</h3>
   {#if form.taken}
     <div class="taken" tabindex="-1" bind:this={result}>
@@ -92,4 +92,4 @@
     {#if form.sending && !session.reachable}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('verdict.waiting')}</p>{/if}
     <Problem of={form.problem} />
   {/if}
-</section>
+</div>

@@ -13,6 +13,20 @@
   let file = $state.raw<File | null>(null)
   let taken = $state('')
 
+  /** The partner whose files are to gain, or to lose, parents, warnings and contact. */
+  let switched = $state.raw<Schemas['Partner'] | null>(null)
+  const step = (p: Schemas['Partner']) => (p.sending?.body_version === 2 ? 'courier.fields.drop' : 'courier.fields.add')
+
+  async function switchVersion(p: Schemas['Partner']) {
+    const body = { version: step(p) === 'courier.fields.add' ? 2 : 1 }
+    const got = await sending.run([p.country, body], (key, signal) => {
+      const params = { path: { country: p.country }, header: { 'Idempotency-Key': key } }
+      return answer(api.PUT('/v1/partners/{country}/body-version', { params, body, signal }))
+    })
+    if (got) void done()
+    return !!got
+  }
+
   async function take() {
     if (!file) return false
     const got = await sending.run([from, file.name, file.size, file.lastModified], async (_, signal) => answer(api.POST('/v1/partners/{country}/files', { params: { path: { country: from } }, body: { file: await encoded(file!) }, signal })))
@@ -33,6 +47,7 @@
           <strong>{country(p.country)}</strong>
           <a class="button" href="/v1/partners/{p.country}/feed" download="{p.country}.feed">{t('courier.write')}</a>
           <button type="button" onclick={() => (from = p.country)}>{t('courier.read')}</button>
+          <button type="button" class="quiet" onclick={() => (switched = p)}>{t(step(p))}</button>
         </li>
       {/each}
     </ul>
@@ -42,5 +57,11 @@
 {#if from}
   <Ask title={t('courier.from', { name: country(from) })} go={t('courier.read')} {sending} submit={take} close={() => (from = '')}>
     <label class="button"><input type="file" class="unseen" onchange={(e) => (file = e.currentTarget.files?.[0] ?? null)} />{file?.name ?? t('import.choose')}</label>
+  </Ask>
+{/if}
+{#if switched}
+  {@const p = switched}
+  <Ask title={country(p.country)} go={t(step(p))} {sending} submit={() => switchVersion(p)} close={() => (switched = null)}>
+    <p>{t('courier.fields.help')}</p>
   </Ask>
 {/if}

@@ -456,6 +456,9 @@ const en: Words = {
   'courier.help': 'The file is encrypted to the partner: it can travel on a USB stick or by courier.',
   'courier.write': 'File for it',
   'courier.read': 'Read its file',
+  'courier.fields.add': 'Also send parents, warnings and contact',
+  'courier.fields.drop': 'Stop sending parents, warnings and contact',
+  'courier.fields.help': 'First ask the partner whether all its nodes are upgraded. An older release sets aside every entry that has these fields.',
   'courier.from': 'File received from: {name}',
   'courier.taken': '{name}: {n} entries held here.',
 

@@ -455,6 +455,9 @@ const fr = {
   'courier.help': 'Le fichier est chiffré pour le partenaire : il peut voyager par clé USB ou par courrier.',
   'courier.write': 'Fichier pour lui',
   'courier.read': 'Lire son fichier',
+  'courier.fields.add': 'Envoyer aussi parents, avertissements et contact',
+  'courier.fields.drop': 'Ne plus envoyer parents, avertissements et contact',
+  'courier.fields.help': 'Demandez d’abord au partenaire si tous ses nœuds sont à jour. Une version plus ancienne écarte toute fiche qui porte ces champs.',
   'courier.from': 'Fichier reçu de : {name}',
   'courier.taken': '{name} : {n} fiches tenues ici.',
 

@@ -456,6 +456,9 @@ const pt: Words = {
   'courier.help': 'O ficheiro está cifrado para o parceiro: pode viajar numa pen USB ou por correio.',
   'courier.write': 'Ficheiro para ele',
   'courier.read': 'Ler o seu ficheiro',
+  'courier.fields.add': 'Enviar também pais, avisos e contacto',
+  'courier.fields.drop': 'Deixar de enviar pais, avisos e contacto',
+  'courier.fields.help': 'Pergunte primeiro ao parceiro se todos os seus nós estão atualizados. Uma versão mais antiga põe de lado todas as fichas com estes campos.',
   'courier.from': 'Ficheiro recebido de: {name}',
   'courier.taken': '{name}: {n} fichas mantidas aqui.',
 
