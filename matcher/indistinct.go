@@ -14,7 +14,8 @@ func (m *Matcher) ToAdd(e *watchlist.Entry) []watchlist.Settle {
 	if m.c.Biographics == nil || len(e.Faces) > 0 || slices.ContainsFunc(e.Documents, identifies) {
 		return nil
 	}
-	list, profile := m.c.Biographics.Makeup(), m.c.Biographics.Profile(e)
+	profile := m.c.Biographics.Profile(e)
+	list := m.recentMakeup(profile.Entries)
 	cal := score.Shipped()
 	best := 0.0
 	for _, words := range profile.Names {
@@ -46,7 +47,8 @@ func (m *Matcher) namesakeShare(e *watchlist.Entry) float64 {
 	if m.c.Biographics == nil {
 		return 0
 	}
-	list, profile := m.c.Biographics.Makeup(), m.c.Biographics.Profile(e)
+	profile := m.c.Biographics.Profile(e)
+	list := m.recentMakeup(profile.Entries)
 	cal := score.Shipped()
 	names, births := 0.0, 0.0
 	for _, words := range profile.Names {
@@ -60,4 +62,14 @@ func (m *Matcher) namesakeShare(e *watchlist.Entry) float64 {
 		}
 	}
 	return min(1, names*births)
+}
+
+// recentMakeup gives the make-up that the last threshold was derived from, unless the list's length
+// has changed by more than a hundredth since. A flag is advice, and deriving a threshold anew for
+// each entry that is written would slow the writes down.
+func (m *Matcher) recentMakeup(entries int) *watchlist.ListMakeup {
+	if last := m.thresholds.lastMakeup(); last != nil && 100*max(entries-last.Entries, last.Entries-entries) < entries {
+		return last
+	}
+	return m.c.Biographics.Makeup()
 }

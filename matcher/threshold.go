@@ -51,6 +51,12 @@ func (c *thresholdCache) predict(list *watchlist.ListMakeup, shape probeShape, f
 	return c.predictions[shape]
 }
 
+func (c *thresholdCache) lastMakeup() *watchlist.ListMakeup {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.list
+}
+
 // papersThreshold gives the least fused evidence, as an LLR, at which probes of a shape keep to a
 // share of the budget, and the share of strangers who are expected to reach it.
 func (m *Matcher) papersThreshold(list *watchlist.ListMakeup, shape probeShape, budget float64) (llr, spent float64) {

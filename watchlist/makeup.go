@@ -16,6 +16,8 @@ type ListMakeup struct {
 
 // EntryProfile says how common an entry's biographic data are on the list.
 type EntryProfile struct {
+	// Entries is the number of active entries on the list.
+	Entries int
 	// Names has the words of each distinct name that is no weak alias, the surname last.
 	Names [][]WordCount
 	// Birth is the precision of the entry's most precise date of birth, and SameYear the share of

@@ -17,6 +17,8 @@ type Index struct {
 	applied atomic.Uint64
 	// makeup caches the result of Makeup until an entry changes.
 	makeup atomic.Pointer[watchlist.ListMakeup]
+	// describing lets one of many searches compute the make-up.
+	describing sync.Mutex
 }
 
 // New makes an empty index.

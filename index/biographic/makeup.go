@@ -7,8 +7,8 @@ import (
 	"vigie/watchlist/names"
 )
 
-// sampleSize is the number of entries from which a sample stands for the list. It keeps the
-// time of Makeup to about a millisecond on a list of any length.
+// sampleSize is the number of entries from which a sample stands for the list. It bounds the
+// time of Makeup on a list of any length.
 const sampleSize = 4000
 
 // Count gives the share of the active entries that hold a word in some spelling.
@@ -31,6 +31,8 @@ func (x *Index) Profile(e *watchlist.Entry) watchlist.EntryProfile {
 
 // Makeup describes the list. It returns the same pointer until an entry changes.
 func (x *Index) Makeup() *watchlist.ListMakeup {
+	x.describing.Lock()
+	defer x.describing.Unlock()
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	if m := x.makeup.Load(); m != nil {
@@ -52,13 +54,14 @@ func (x *Index) Makeup() *watchlist.ListMakeup {
 			}
 		}
 	}
-	x.makeup.CompareAndSwap(nil, m)
-	return x.makeup.Load()
+	x.makeup.Store(m)
+	return m
 }
 
 func (l *list) profile(r *record) watchlist.EntryProfile {
 	birth := r.bestBirth()
 	p := watchlist.EntryProfile{
+		Entries:        l.entries,
 		Birth:          birth.Precision(),
 		SameYear:       watchlist.Proportion{Count: l.years[birth.From.Year], Total: l.dated},
 		HasFace:        r.hasFace,
