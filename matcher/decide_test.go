@@ -231,7 +231,10 @@ func TestWithheldChangeNeitherOutcomeNorCounts(t *testing.T) {
 
 func TestParentsAndPlaceTellNamesakesApart(t *testing.T) {
 	d := newDesk(t)
-	for _, x := range []struct{ father, mother, place string }{{"Alpha DIALLO", "Kadiatou BARRY", "Labé"}, {"Boubacar", "Mariama SOW", "Kolda"}} {
+	for _, x := range []struct{ father, mother, place string }{
+		{"Alpha DIALLO", "Kadiatou BARRY", "Labé"},
+		{"Boubacar", "Mariama SOW", "Kolda"},
+	} {
 		d.list("Mamadou DIALLO", "1984", func(e *watchlist.Entry) {
 			e.Parents, e.Births[0].Place = watchlist.Parents{Father: x.father, Mother: x.mother}, x.place
 		})

@@ -36,7 +36,7 @@ func TestBands(t *testing.T) {
 		{"face and name, contradicted", []watchlist.Evidence{line(face, 8), line(name, 4), line(birth, -2)}, Admission{Face: true}, -6, watchlist.BandPossible},
 		{"face at the threshold, long list", []watchlist.Evidence{line(face, 4)}, Admission{Face: true}, -10, watchlist.BandPossible},
 		{"a stranger's face on a short list", []watchlist.Evidence{line(face, 1.3)}, Admission{Face: true}, -4, watchlist.BandWeak},
-		{"name and year on a list of one", []watchlist.Evidence{line(name, 3), line(birth, 1.6)}, Admission{Name: true}, -4, watchlist.BandPossible},
+		{"name and year, list of one", []watchlist.Evidence{line(name, 3), line(birth, 1.6)}, Admission{Name: true}, -4, watchlist.BandPossible},
 		{"face refuted", []watchlist.Evidence{line(face, 0.9), line(birth, -3)}, Admission{Face: true}, -10, watchlist.BandWeak},
 		{"face, and another's papers", []watchlist.Evidence{line(face, 4), line(birth, -3), line(name, -2)}, Admission{Face: true}, -10, watchlist.BandPossible},
 		{"common name, long list", []watchlist.Evidence{line(name, 1.9)}, Admission{Name: true}, -8, watchlist.BandWeak},

@@ -9,9 +9,11 @@ import (
 
 // Report is what Run measured.
 type Report struct {
-	Seed  uint64 `json:"seed"`
-	Rows  []Row  `json:"rows"`
-	Speed Speed  `json:"speed"`
+	Seed uint64 `json:"seed"`
+	// Splits is as in Options. Each face, and each person with two photos, takes part once in each.
+	Splits int   `json:"splits"`
+	Rows   []Row `json:"rows"`
+	Speed  Speed `json:"speed"`
 }
 
 // series names the program and the set of names of some rows.
@@ -69,6 +71,9 @@ func (c Count) cell(trials int) string {
 	return fmt.Sprintf("%.1f (%.1f–%.1f) %d/%d", 100*c.rate(), 100*within[0], 100*within[1], c.N, c.Of)
 }
 
+// persons gives the number of different persons behind a count over all splits.
+func (r *Report) persons(count int) int { return count / max(1, r.Splits) }
+
 // Goals judges each bound by the worst row that it holds for.
 func (r *Report) Goals() []benchmarks.Goal {
 	usual := func(row Row) bool { return row.Names != namesConcentrated }
@@ -76,10 +81,10 @@ func (r *Report) Goals() []benchmarks.Goal {
 	short := func(row Row) bool { return usual(row) && row.Entries <= 2000 }
 	long := func(row Row) bool { return usual(row) && row.Entries > 2000 }
 	innocent := func(row Row) (Count, int) { return row.Innocent, row.Innocent.Of }
-	withPhoto := func(row Row) (Count, int) { return row.InnocentWithPhoto, row.StrangerFaces }
+	withPhoto := func(row Row) (Count, int) { return row.InnocentWithPhoto, r.persons(row.StrangerFaces) }
 	fullDate := func(row Row) (Count, int) { return row.FullDate, row.FullDate.Of }
 	year := func(row Row) (Count, int) { return row.Year, row.Year.Of }
-	photo := func(row Row) (Count, int) { return row.Photo, row.Photo.Of }
+	photo := func(row Row) (Count, int) { return row.Photo, r.persons(row.Photo.Of) }
 	atMost := func(what string, want float64) benchmarks.Goal {
 		return benchmarks.Goal{What: what, Want: want, AtMost: true, Unit: benchmarks.Share}
 	}
@@ -142,21 +147,22 @@ func (r *Report) Markdown() string {
 	b.WriteString("| names | entries | innocents alerted on, by papers | with a photo too |\n|---|---|---|---|\n")
 	for _, row := range r.Rows {
 		fmt.Fprintf(&b, "| %s | %d | %s | %s |\n", row.series, row.Entries,
-			row.Innocent.cell(row.Innocent.Of), row.InnocentWithPhoto.cell(row.StrangerFaces))
+			row.Innocent.cell(row.Innocent.Of), row.InnocentWithPhoto.cell(r.persons(row.StrangerFaces)))
 	}
 	b.WriteString("\n| names | entries | found: entry has a full date | a year | no date | photo on both sides | under false papers |\n")
 	b.WriteString("|---|---|---|---|---|---|---|\n")
 	for _, row := range r.Rows {
 		fmt.Fprintf(&b, "| %s | %d |", row.series, row.Entries)
-		for _, c := range []Count{row.FullDate, row.Year, row.NoBirth, row.Photo, row.FalsePapers} {
+		for _, c := range []Count{row.FullDate, row.Year, row.NoBirth} {
 			fmt.Fprintf(&b, " %s |", c.cell(c.Of))
 		}
-		b.WriteString("\n")
+		mated := r.persons(row.Photo.Of)
+		fmt.Fprintf(&b, " %s | %s |\n", row.Photo.cell(mated), row.FalsePapers.cell(mated))
 	}
 	s := r.Speed
-	fmt.Fprintf(&b, "\nA search by papers among %d entries takes %.1f ms (p50) and %.1f ms (p99); the earlier release takes %.1f and %.1f ms. ",
-		s.Entries, s.Now.P50, s.Now.P99, s.Release.P50, s.Release.P99)
-	fmt.Fprintf(&b, "Each got the same %d searches, by turns, with a supervisor's key. Seed %d.\n", s.Now.Count, r.Seed)
+	fmt.Fprintf(&b, "\nA search by papers among %d entries takes %.1f ms (p50) and %.1f ms (p99); ", s.Entries, s.Now.P50, s.Now.P99)
+	fmt.Fprintf(&b, "the earlier release takes %.1f and %.1f ms. ", s.Release.P50, s.Release.P99)
+	fmt.Fprintf(&b, "Each got the same %d searches, by turns, with a supervisor's key. Seed %d, %d rounds.\n", s.Now.Count, r.Seed, 4*r.Splits)
 	return b.String()
 }
 
@@ -169,7 +175,7 @@ All persons are made up, and their names, dates and nationalities are drawn inde
 - **unfitted**: the same counts dealt out anew, and every second name invented, so that no table or calibration knows the frequencies.
 - **concentrated**: the officials' names, with counts so uneven that a given name and a surname are each shared twice as often.
 
-Faces are templates of portraits of Nigerian officials. In each of four rounds a quarter of these persons is listed, another quarter
+Faces are templates of portraits of Nigerian officials. In each round a quarter of these persons is listed, another quarter
 travels, and the node has a face calibration that was fitted without either. So a list has 100 photos at 200 entries and about 250
-beyond; a longer gallery misses more. Innocents with a photo share the travelling faces, and their interval counts each face once.
+beyond; a longer gallery misses more. The persons are divided anew after every four rounds; intervals count each person once.
 `

@@ -20,7 +20,10 @@ type Options struct {
 	Faces *evalfaces.Set
 	// Sizes are the lengths of the list, in rising order.
 	Sizes []int
-	// Strangers and Listed are the travellers of each kind in each of the four rounds.
+	// Splits is how often the persons of the photos are divided anew; each division gives four rounds.
+	// One division alone decides by chance whether a few look-alikes meet.
+	Splits int
+	// Strangers and Listed are the travellers of each kind in each round.
 	Strangers, Listed int
 	// SpeedEntries and SpeedSearches are the list's length and the searches for the time of a search.
 	SpeedEntries, SpeedSearches int
@@ -43,11 +46,15 @@ func Run(ctx context.Context, o Options) (*Report, error) {
 		return nil, err
 	}
 	r := rand.New(rand.NewPCG(o.Seed, 0))
-	folds, err := makeFolds(o.Faces, r)
-	if err != nil {
-		return nil, err
+	var folds []fold
+	for range o.Splits {
+		pair, err := makeFolds(o.Faces, r)
+		if err != nil {
+			return nil, err
+		}
+		folds = append(folds, pair[:]...)
 	}
-	report := &Report{Seed: o.Seed}
+	report := &Report{Seed: o.Seed, Splits: o.Splits}
 	for _, run := range []struct {
 		series series
 		names  *fitnames.Region
@@ -61,8 +68,8 @@ func Run(ctx context.Context, o Options) (*Report, error) {
 		for i, size := range o.Sizes {
 			rows[i] = Row{series: run.series, Entries: size}
 		}
-		for number := range 4 {
-			o.Progress(fmt.Sprintf("%s, round %d of 4", run.series, number+1))
+		for number := range 2 * len(folds) {
+			o.Progress(fmt.Sprintf("%s, round %d of %d", run.series, number+1, 2*len(folds)))
 			fold := folds[number/2]
 			// Both releases meet the same list and travellers, since the seed is the round's.
 			round := round{

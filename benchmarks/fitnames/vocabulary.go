@@ -85,8 +85,21 @@ func (g *Region) Unfitted(r *rand.Rand) *Region {
 // inventFamily makes up a name of three syllables in its French and English spellings.
 func inventFamily(r *rand.Rand) family {
 	onsets := [][2]string{
-		{"b", "b"}, {"d", "d"}, {"f", "f"}, {"k", "k"}, {"l", "l"}, {"m", "m"}, {"n", "n"}, {"r", "r"}, {"p", "p"}, {"t", "t"},
-		{"dj", "j"}, {"gn", "ny"}, {"mb", "mb"}, {"nd", "nd"}, {"ch", "sh"},
+		{"b", "b"},
+		{"d", "d"},
+		{"f", "f"},
+		{"k", "k"},
+		{"l", "l"},
+		{"m", "m"},
+		{"n", "n"},
+		{"r", "r"},
+		{"p", "p"},
+		{"t", "t"},
+		{"dj", "j"},
+		{"gn", "ny"},
+		{"mb", "mb"},
+		{"nd", "nd"},
+		{"ch", "sh"},
 	}
 	vowels := [][2]string{{"a", "a"}, {"é", "e"}, {"i", "i"}, {"o", "o"}, {"ou", "u"}}
 	for {

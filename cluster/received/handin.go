@@ -17,7 +17,9 @@ func HandIn(v *registry.View, origin watchlist.Country, table []byte, bucket int
 }
 
 // HeldBucket is HandIn for callers that go through many buckets and hash the table once.
-func HeldBucket(v *registry.View, origin watchlist.Country, table *feed.TableProver, bucket int, size uint64) (b feed.HeldBucket, err error) {
+func HeldBucket(
+	v *registry.View, origin watchlist.Country, table *feed.TableProver, bucket int, size uint64,
+) (b feed.HeldBucket, err error) {
 	b.Number = bucket
 	if b.Proof, err = table.Proof(bucket); err != nil {
 		return b, err

@@ -66,7 +66,8 @@ func TestE2EDetails(t *testing.T) {
 	id := enrolDetailed(t, o.home).Id
 	o.join()
 	awaitEntry(t, o.post, "the details at the post", id, hasDetails)
-	r := call(t, o.home, 0, "PATCH", "/v1/entries/"+id, []byte(`{"warnings":null}`), "If-Match", `"1"`, "Content-Type", "application/merge-patch+json")
+	r := call(t, o.home, 0, "PATCH", "/v1/entries/"+id, []byte(`{"warnings":null}`),
+		"If-Match", `"1"`, "Content-Type", "application/merge-patch+json")
 	if r.status != http.StatusOK {
 		t.Fatalf("change: %d %s", r.status, r.body)
 	}

@@ -84,10 +84,12 @@ func TestPartHasNothingElse(t *testing.T) {
 		"Names": sharing.Identity, "Births": sharing.Identity, "Sex": sharing.Identity, "Nationalities": sharing.Identity,
 		"Parents": sharing.Identity, "Documents": sharing.Documents, "Faces": sharing.Templates | sharing.Photo,
 	}
-	for _, f := range strings.Fields("ID Origin Category Action Status Revision Issued ReviewBy ExpiresAt Caveats Specimen CreatedAt UpdatedAt Warnings Contact") {
+	for _, f := range strings.Fields(`ID Origin Category Action Status Revision Issued ReviewBy ExpiresAt Caveats Specimen
+		CreatedAt UpdatedAt Warnings Contact`) {
 		groups[f] = sharing.All
 	}
-	for _, f := range strings.Fields("Facts Assessments LegalBasis Offence CaseReference ReleasableTo WithdrawnReason Extensions Distinct AlertOverride") {
+	for _, f := range strings.Fields(`Facts Assessments LegalBasis Offence CaseReference ReleasableTo WithdrawnReason
+		Extensions Distinct AlertOverride`) {
 		groups[f] = sharing.Case
 	}
 	e := &watchlist.Entry{}

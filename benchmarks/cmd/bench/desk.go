@@ -31,11 +31,11 @@ func measureDesk(ctx context.Context, f deskFlags) error {
 	}
 	o := desk.Options{
 		Binary: f.binary, Release: f.release, Names: f.names, Faces: set, Seed: f.seed,
-		Sizes: []int{200, 2000, 20_000}, Strangers: 2500, Listed: 1000, SpeedEntries: 100_000, SpeedSearches: 2000,
+		Sizes: []int{200, 2000, 20_000}, Splits: 3, Strangers: 840, Listed: 340, SpeedEntries: 100_000, SpeedSearches: 2000,
 		Progress: func(s string) { fmt.Fprintln(os.Stderr, s) },
 	}
 	if f.quick {
-		o.Sizes, o.Strangers, o.Listed, o.SpeedEntries, o.SpeedSearches = []int{200, 2000}, 250, 100, 2000, 100
+		o.Sizes, o.Splits, o.Strangers, o.Listed, o.SpeedEntries, o.SpeedSearches = []int{200, 2000}, 1, 250, 100, 2000, 100
 	}
 	report, err := desk.Run(ctx, o)
 	if err != nil {
