@@ -1,7 +1,8 @@
 <script lang="ts">
-  import { untrack } from 'svelte'
   import { traveller } from '../traveller.svelte'
   import { t } from '../words.svelte'
+
+  let open = $state(Boolean(traveller.father || traveller.mother || traveller.place))
 </script>
 
 <div class="field">
@@ -19,7 +20,7 @@
   <label for="number">{t('person.number')}</label>
   <input id="number" bind:value={traveller.number} maxlength="120" autocomplete="off" autocapitalize="characters" spellcheck="false" />
 </div>
-<details open={untrack(() => Boolean(traveller.father || traveller.mother || traveller.place))}>
+<details bind:open>
   <summary>{t('person.more')}</summary>
   {#each ['father', 'mother', 'place'] as const as field (field)}
     <div class="field">
