@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"vigie/internal/durable"
 	"vigie/watchlist"
 )
 
@@ -71,16 +72,10 @@ func (l *Log) writeStart(s start) error {
 		return fmt.Errorf("writing where the audit log begins: %w", diskError(err))
 	}
 	_, err = f.Write(frame(nil, sealed))
-	if err == nil {
-		err = f.Sync()
-	}
-	if err = errors.Join(err, f.Close()); err == nil {
-		err = os.Rename(path+".new", path)
-	}
-	if err != nil {
+	if err := durable.Commit(f, path, err); err != nil {
 		return fmt.Errorf("writing where the audit log begins: %w", diskError(err))
 	}
-	return syncDir(l.dir)
+	return durable.SyncDir(l.dir)
 }
 
 // Drop deletes the whole segments all of whose events are older than a time, in Unix
@@ -169,7 +164,7 @@ func dropBefore(dir string, first uint64) error {
 			return fmt.Errorf("deleting an old audit segment: %w", err)
 		}
 	}
-	return syncDir(dir)
+	return durable.SyncDir(dir)
 }
 
 // kept leaves out the segments that were dropped, should some still be there.

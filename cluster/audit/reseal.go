@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"vigie/internal/durable"
 	"vigie/watchlist"
 )
 
@@ -99,7 +100,7 @@ func (l *Log) resealSegment(first uint64, current func([]byte) bool) (err error)
 	if err = os.Rename(out.Name(), path); err != nil {
 		return err
 	}
-	return errors.Join(out.Close(), syncDir(l.dir))
+	return errors.Join(out.Close(), durable.SyncDir(l.dir))
 }
 
 func (l *Log) resealStart(current func([]byte) bool) error {

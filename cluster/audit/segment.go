@@ -5,7 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
+
+	"vigie/internal/durable"
 )
 
 // recover brings a freshly made Log to the end of what is on disk, and returns
@@ -55,7 +56,7 @@ func (l *Log) firstHead(hf *headFile) error {
 			return err
 		}
 	}
-	return syncDir(l.dir)
+	return durable.SyncDir(l.dir)
 }
 
 // openTail verifies the last segment, cuts off a torn end, and opens it for
@@ -163,7 +164,7 @@ func (l *Log) begin(first uint64) error {
 		err = f.Sync()
 	}
 	if err == nil {
-		err = syncDir(l.dir)
+		err = durable.SyncDir(l.dir)
 	}
 	if err != nil {
 		return errors.Join(fmt.Errorf("writing an audit segment: %w", diskError(err)), f.Close(), os.Remove(path))
@@ -186,16 +187,5 @@ func (l *Log) rotate() error {
 		l.opt.Logger.Warn("audit log: closing a segment failed", "error", err)
 	}
 	l.bare.Store(true)
-	return nil
-}
-
-func syncDir(dir string) error {
-	d, err := os.Open(filepath.Clean(dir))
-	if err != nil {
-		return fmt.Errorf("opening the audit folder: %w", err)
-	}
-	if err := errors.Join(d.Sync(), d.Close()); err != nil {
-		return fmt.Errorf("syncing the audit folder: %w", err)
-	}
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"time"
 
+	"vigie/internal/durable"
 	"vigie/watchlist"
 )
 
@@ -25,15 +26,8 @@ func (s *Store) writeDurable(id watchlist.BlobID, sealed []byte) error {
 		return fmt.Errorf("making a temporary blob: %w", err)
 	}
 	_, err = f.Write(sealed)
-	if err == nil {
-		err = f.Sync()
-	}
-	err = errors.Join(err, f.Close())
-	if err == nil {
-		err = os.Rename(f.Name(), s.path(id))
-	}
-	if err != nil {
-		return errors.Join(fmt.Errorf("writing a blob: %w", err), os.Remove(f.Name()))
+	if err := durable.Commit(f, s.path(id), err); err != nil {
+		return fmt.Errorf("writing a blob: %w", err)
 	}
 	return s.syncFolders(id)
 }
@@ -42,17 +36,6 @@ func (s *Store) writeDurable(id watchlist.BlobID, sealed []byte) error {
 // whoever made the inner one may not have come that far.
 func (s *Store) syncFolders(id watchlist.BlobID) error {
 	return errors.Join(s.syncDir(filepath.Dir(s.path(id))), s.syncDir(s.dir))
-}
-
-func syncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return fmt.Errorf("opening a blob folder: %w", err)
-	}
-	if err := errors.Join(d.Sync(), d.Close()); err != nil {
-		return fmt.Errorf("syncing a blob folder: %w", err)
-	}
-	return nil
 }
 
 // diskError adds watchlist.ErrDiskFull to errors that mean it.

@@ -15,6 +15,7 @@ import (
 
 	"golang.org/x/sync/singleflight"
 
+	"vigie/internal/durable"
 	"vigie/watchlist"
 )
 
@@ -131,7 +132,7 @@ func Open(dir string, opt Options) (*Store, error) {
 	if opt.Disk == nil {
 		opt.Disk = anyDisk{}
 	}
-	s := &Store{dir: dir, opt: opt, wanted: make(map[watchlist.BlobID]bool), wake: make(chan struct{}, 1), slots: make(map[watchlist.NodeID]chan struct{}), syncDir: syncDir}
+	s := &Store{dir: dir, opt: opt, wanted: make(map[watchlist.BlobID]bool), wake: make(chan struct{}, 1), slots: make(map[watchlist.NodeID]chan struct{}), syncDir: durable.SyncDir}
 	if err := os.RemoveAll(s.tmpDir()); err != nil {
 		return nil, fmt.Errorf("clearing temporary blobs: %w", err)
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"vigie/internal/durable"
 	"vigie/watchlist"
 )
 
@@ -179,7 +180,7 @@ func (j *Journal) Remove(id watchlist.EntryID) error {
 	if errors.Is(err, fs.ErrNotExist) { // by a try before, whose end did not reach the disk
 		err = nil
 	}
-	if err := errors.Join(err, syncDir(j.dir)); err != nil {
+	if err := errors.Join(err, durable.SyncDir(j.dir)); err != nil {
 		return fmt.Errorf("removing a provisional entry: %w", err)
 	}
 	j.publish(rest)
@@ -208,23 +209,8 @@ func (j *Journal) write(id watchlist.EntryID, sealed []byte) error {
 		return err
 	}
 	_, err = f.Write(sealed)
-	if err == nil {
-		err = f.Sync()
-	}
-	err = errors.Join(err, f.Close())
-	if err == nil {
-		err = os.Rename(f.Name(), j.path(id))
-	}
-	if err != nil {
-		return errors.Join(err, os.Remove(f.Name()))
-	}
-	return errors.Join(syncDir(j.dir), syncDir(filepath.Dir(j.dir)))
-}
-
-func syncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
+	if err := durable.Commit(f, j.path(id), err); err != nil {
 		return err
 	}
-	return errors.Join(d.Sync(), d.Close())
+	return errors.Join(durable.SyncDir(j.dir), durable.SyncDir(filepath.Dir(j.dir)))
 }

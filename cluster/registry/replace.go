@@ -6,6 +6,9 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path/filepath"
+
+	"vigie/internal/durable"
 )
 
 // Replace puts a whole new state in place of the present one. fill hands over
@@ -161,7 +164,7 @@ func (s *Store) adopt(n *Successor) error {
 	}
 	// From here the new file is the registry: go on with it whatever follows.
 	s.current.Store(n.g)
-	return errors.Join(syncDir(s.path), old.release())
+	return errors.Join(durable.SyncDir(filepath.Dir(s.path)), old.release())
 }
 
 // syncFile brings a file to the disk, with its length.

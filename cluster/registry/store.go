@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/internal/durable"
 	"vigie/watchlist/command"
 
 	bolt "go.etcd.io/bbolt"
@@ -95,7 +96,7 @@ func Open(path string, sealer Sealer) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := syncDir(path); err != nil {
+	if err := durable.SyncDir(filepath.Dir(path)); err != nil {
 		return nil, errors.Join(err, g.db.Close())
 	}
 	s := &Store{path: path, sealer: sealer, doubts: make(chan struct{}, 1), watch: func(bool) func(error) { return func(error) {} }}
@@ -342,16 +343,4 @@ func associated(bucket string, fileKey []byte) []byte {
 	b = append(b, bucket...)
 	b = append(b, 0)
 	return append(b, fileKey...)
-}
-
-// syncDir makes the name of the file at path durable.
-func syncDir(path string) error {
-	d, err := os.Open(filepath.Dir(path))
-	if err != nil {
-		return fmt.Errorf("registry: sync folder: %w", err)
-	}
-	if err := errors.Join(d.Sync(), d.Close()); err != nil {
-		return fmt.Errorf("registry: sync folder: %w", err)
-	}
-	return nil
 }

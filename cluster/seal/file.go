@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+
+	"vigie/internal/durable"
 )
 
 // maxKeyFile is far more than a keyset of many rotations needs.
@@ -57,35 +59,15 @@ func (k *Key) Save(path string) error {
 	return k.save(path, source)
 }
 
-func (k *Key) save(path, source string) (err error) {
+func (k *Key) save(path, source string) error {
 	b, err := k.file(source)
 	if err != nil {
 		return err
 	}
-	dir := filepath.Dir(path)
-	// CreateTemp makes the file with mode 0600.
-	f, err := os.CreateTemp(dir, "."+filepath.Base(path)+".*")
-	if err != nil {
+	if err := durable.WriteFile(path, b, 0o600); err != nil {
 		return fmt.Errorf("save key: %w", err)
 	}
-	defer func() {
-		if err != nil {
-			err = fmt.Errorf("save key: %w", errors.Join(err, removeIfThere(f.Name())))
-		}
-	}()
-	if _, err := f.Write(b); err != nil {
-		return errors.Join(err, f.Close())
-	}
-	if err := f.Sync(); err != nil {
-		return errors.Join(err, f.Close())
-	}
-	if err := f.Close(); err != nil {
-		return err
-	}
-	if err := os.Rename(f.Name(), path); err != nil {
-		return err
-	}
-	return syncDir(dir)
+	return nil
 }
 
 // Tidy removes what a Save to path left beside it that was cut short: a key in clear that
@@ -101,7 +83,7 @@ func Tidy(path string) error {
 	}
 	for _, e := range list {
 		drawn, ours := strings.CutPrefix(e.Name(), prefix)
-		if _, err := strconv.ParseUint(drawn, 10, 64); !ours || err != nil { // as CreateTemp names it
+		if _, err := strconv.ParseUint(drawn, 10, 64); !ours || err != nil { // as durable.Write names it
 			continue
 		}
 		if err := removeIfThere(filepath.Join(dir, e.Name())); err != nil {
@@ -116,12 +98,4 @@ func removeIfThere(path string) error {
 		return err
 	}
 	return nil
-}
-
-func syncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
 }

@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"vigie/internal/durable"
 )
 
 // output is a file being written.
@@ -71,12 +73,5 @@ func (realDisk) remove(path string) error {
 }
 
 func (realDisk) syncDir(path string) error {
-	d, err := os.Open(path)
-	if err != nil {
-		return fmt.Errorf("gallery file: sync folder: %w", err)
-	}
-	if err := errors.Join(d.Sync(), d.Close()); err != nil {
-		return fmt.Errorf("gallery file: sync folder: %w", err)
-	}
-	return nil
+	return durable.SyncDir(path)
 }
