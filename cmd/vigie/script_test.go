@@ -12,20 +12,8 @@ import (
 // VIGIE_UPDATE_SCRIPTS=1 go test -run TestScripts ./cmd/vigie
 var update = os.Getenv("VIGIE_UPDATE_SCRIPTS") != ""
 
-// cleaner removes the built binary after the tests.
-type cleaner struct{ m *testing.M }
-
-func (c cleaner) Run() int {
-	defer func() {
-		if builtIn != "" {
-			os.RemoveAll(builtIn)
-		}
-	}()
-	return c.m.Run()
-}
-
 func TestMain(m *testing.M) {
-	testscript.Main(cleaner{m}, map[string]func(){
+	testscript.Main(m, map[string]func(){
 		"vigie": func() {
 			os.Exit(Run(context.Background(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr, os.Getenv))
 		},

@@ -1,0 +1,121 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"vigie/api/client"
+	"vigie/cluster"
+	"vigie/cluster/clustertest"
+	"vigie/cmd/vigie/internal/specimen"
+)
+
+// TestE2ERecover kills two of four voters and never starts them again: one of the
+// others carries the cluster on, with all that was acknowledged, and the last one
+// with it.
+func TestE2ERecover(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 4})
+	v := newCLI(t, c)
+	list := specimen.Entries(20, time.Now())
+	got := &acked{entries: map[string]string{}}
+	for i := range list {
+		in := entryInput(&list[i])
+		in.CaseReference = fmt.Sprintf("RECOVER-%d", i)
+		r, err := writeOne(t.Context(), c, i, mustJSON(t, in), in.CaseReference)
+		if err != nil || r.status != http.StatusCreated {
+			t.Fatalf("%d %s %v", r.status, r.body, err)
+		}
+		var w client.EntryWritten
+		r.decode(t, &w)
+		got.add(in.CaseReference, w)
+	}
+	if _, err := c.Converge(t.Context(), uint64(got.last)); err != nil {
+		t.Fatal(err)
+	}
+	self, other := 0, 1
+	command := func(more ...string) []string {
+		return append([]string{"recover", "--config", filepath.Join(c.Dir(self), "vigie.yaml")}, more...)
+	}
+	args := command()
+	v.fails(exitFailure, "Stop this node first", args...)
+	if err := c.Stop(0); err != nil {
+		t.Fatal(err)
+	}
+	v.fails(exitFailure, "the cluster is not lost", args...)
+	c.Kill9(2)
+	c.Kill9(3)
+	var rep recoverReport
+	for deadline := time.Now().Add(patience); ; { // the last node forgets its leader
+		code, out, errs := v.run(t.Context(), "", command("--json")...)
+		if strings.Contains(errs, "recover there") { // the other one has led since, and written something
+			soon, cancel := context.WithTimeout(t.Context(), time.Second)
+			_ = c.Restart(soon, self) // it runs, and is not ready without a leader
+			cancel()
+			if err := c.Stop(other); err != nil {
+				t.Fatal(err)
+			}
+			self, other, deadline = other, self, time.Now().Add(patience)
+			continue
+		}
+		if code == exitOK {
+			rep = recoverReport{}
+			if err := json.Unmarshal([]byte(out), &rep); err != nil {
+				t.Fatal(err)
+			}
+			if slices.ContainsFunc(rep.Members, func(m cluster.RecoverMember) bool { return m.Name == c.Name(other) && m.Stays }) {
+				break
+			}
+		}
+		if time.Now().After(deadline) {
+			t.Fatal(errs)
+		}
+	}
+	args = command()
+	stays := map[string]bool{}
+	for _, m := range rep.Members {
+		stays[m.Name] = m.Stays
+	}
+	if rep.Done || len(stays) != 3 || !stays[c.Name(other)] || stays["node3"] || stays["node4"] {
+		t.Errorf("%+v", rep)
+	}
+	v.has(v.ok(args...), "Nothing was changed", "--confirm '"+rep.Confirm+"'", "node3", "does not answer")
+	v.fails(exitUsage, "--reason is required", append(args, "--confirm", rep.Confirm)...)
+	v.fails(exitFailure, rep.Confirm, append(args, "--reason", "x", "--confirm", "yes")...)
+	v.has(v.ok(append(args, "--reason", "the hall burnt down", "--confirm", rep.Confirm)...), "Recovered", "vigie serve")
+	if f := v.fsck(exitOK, filepath.Join(c.Dir(self), "data")); !f.Replayed || f.Entries != uint64(len(list)) {
+		t.Errorf("fsck after the recovery: %+v", f)
+	}
+	if err := c.Restart(t.Context(), self); err != nil {
+		t.Fatal(err)
+	}
+	in := entryInput(&list[0])
+	in.CaseReference = "RECOVER-AFTER"
+	r, err := writeOne(t.Context(), c, self, mustJSON(t, in), "recover-after")
+	if err != nil || r.status != http.StatusCreated {
+		t.Fatalf("%d %s %v", r.status, r.body, err)
+	}
+	var w client.EntryWritten
+	r.decode(t, &w)
+	got.add(in.CaseReference, w)
+	if _, err := c.Converge(t.Context(), uint64(w.Index)); err != nil {
+		t.Fatal(err)
+	}
+	for i := range 2 {
+		checkAcked(t, c, i, got)
+	}
+	st, err := c.Status(t.Context(), self)
+	if err != nil || len(st.Members) != 2 {
+		t.Errorf("%+v %v", st, err)
+	}
+	v.has(v.ok("audit", "list", "--newest", "--json", "--server", c.URL(self)), "recoverCluster", "the hall burnt down")
+}
