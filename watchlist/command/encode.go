@@ -14,14 +14,14 @@ const Format uint16 = 1
 // The limits of one command.
 const (
 	// MaxEncoded is the most bytes of an encoded Envelope: larger ones stall the
-	// replication to slow followers (D4).
+	// replication to slow followers.
 	MaxEncoded = 64 << 10
 	// MaxItems is the most items of an EntryBatch.
 	MaxItems = 1024
 )
 
 // ErrUnknown: the command is of a kind or a version that this binary does not
-// know. The node must stop, not skip it (D20).
+// know. The node must stop, not skip it.
 var ErrUnknown = errors.New("unknown command, this binary is too old")
 
 // New wraps a body for the log. The caller may set IdemKey and IdemHash; the
@@ -109,178 +109,22 @@ func decodeEnvelope(b []byte) (Envelope, error) {
 
 // decodeBody reads the body from Raw.
 func (e *Envelope) decodeBody() error {
-	body, err := decodeBody(e.Kind, e.Raw)
+	info := kinds[e.Kind]
+	if info.decode == nil {
+		return fmt.Errorf("decode command: kind %d: %w", e.Kind, ErrUnknown)
+	}
+	body, err := info.decode(e.Raw)
 	if err != nil {
 		return err
 	}
 	if err := checkBody(body); err != nil {
 		return fmt.Errorf("decode command: %w", err)
 	}
+	if g, ok := body.(Group); ok {
+		body, err = g.decodeCommands()
+	}
 	e.Body = body
-	return nil
-}
-
-func decodeBody(k Kind, raw []byte) (Body, error) {
-	switch k {
-	case KindEntryPut:
-		return decodeAs[EntryPut](raw)
-	case KindEntryBatch:
-		return decodeAs[EntryBatch](raw)
-	case KindBatchUndo:
-		return decodeAs[BatchUndo](raw)
-	case KindUserPut:
-		return decodeAs[UserPut](raw)
-	case KindSessionPut:
-		return decodeAs[SessionPut](raw)
-	case KindSessionDrop:
-		return decodeAs[SessionDrop](raw)
-	case KindAPIKeyPut:
-		return decodeAs[APIKeyPut](raw)
-	case KindMemberPut:
-		return decodeAs[MemberPut](raw)
-	case KindMemberDrop:
-		return decodeAs[MemberDrop](raw)
-	case KindTokenPut:
-		return decodeAs[TokenPut](raw)
-	case KindTokenBurn:
-		return decodeAs[TokenBurn](raw)
-	case KindClusterSetup:
-		return decodeAs[ClusterSetup](raw)
-	case KindCalibration:
-		return decodeAs[CalibrationPut](raw)
-	case KindReportPut:
-		return decodeAs[ReportPut](raw)
-	case KindReportUndo:
-		return decodeAs[ReportUndo](raw)
-	case KindFamilyPropose:
-		return decodeAs[FamilyPropose](raw)
-	case KindFamilyReview:
-		return decodeAs[FamilyReview](raw)
-	case KindBorderPut:
-		return decodeAs[BorderPut](raw)
-	case KindSharingPut:
-		return decodeAs[SharingPut](raw)
-	case KindPartnerPut:
-		return decodeAs[PartnerPut](raw)
-	case KindPartnerDrop:
-		return decodeAs[PartnerDrop](raw)
-	case KindFeedRekey:
-		return decodeAs[FeedRekey](raw)
-	case KindFeedTick:
-		return decodeAs[FeedTick](raw)
-	case KindBorderCertify:
-		return decodeAs[BorderCertify](raw)
-	case KindBorderEpoch:
-		return decodeAs[BorderEpoch](raw)
-	case KindReceivedParts:
-		return decodeAs[ReceivedParts](raw)
-	case KindReceivedPiece:
-		return decodeAs[ReceivedPiece](raw)
-	case KindReceivedMark:
-		return decodeAs[ReceivedMark](raw)
-	case KindReceivedPurge:
-		return decodeAs[ReceivedPurge](raw)
-	case KindErase:
-		return decodeAs[Erase](raw)
-	case KindFaceSearch:
-		return decodeAs[FaceSearchPut](raw)
-	case KindAdjudicate:
-		return decodeAs[Adjudicate](raw)
-	case KindClear:
-		return decodeAs[Clear](raw)
-	case KindAcknowledge:
-		return decodeAs[Acknowledge](raw)
-	case KindCheckpoint:
-		return decodeAs[Checkpoint](raw)
-	case KindCaseOpen:
-		return decodeAs[CaseOpen](raw)
-	case KindCaseAdd:
-		return decodeAs[CaseAdd](raw)
-	case KindCanaryPut:
-		return decodeAs[CanaryPut](raw)
-	case KindRulesPropose:
-		return decodeAs[RulesPropose](raw)
-	case KindAlertOverridePut:
-		return decodeAs[AlertOverridePut](raw)
-	case KindRulesReview:
-		return decodeAs[RulesReview](raw)
-	case KindReaderPut:
-		return decodeAs[ReaderPut](raw)
-	case KindGroup:
-		return decodeGroup(raw)
-	}
-	return decodeEdge(k, raw)
-}
-
-// decodeEdge is decodeBody for edge posts and their homes, what feeds bring back,
-// disclosures and webhooks.
-func decodeEdge(k Kind, raw []byte) (Body, error) {
-	switch k {
-	case KindEdgePostPut:
-		return decodeAs[EdgePostPut](raw)
-	case KindEdgePostJoin:
-		return decodeAs[EdgePostJoin](raw)
-	case KindEdgePostDrop:
-		return decodeAs[EdgePostDrop](raw)
-	case KindHomePut:
-		return decodeAs[HomePut](raw)
-	case KindFeedsLost:
-		return decodeAs[FeedsLost](raw)
-	case KindTakeBack:
-		return decodeAs[TakeBack](raw)
-	case KindHeadsSeen:
-		return decodeAs[HeadsSeen](raw)
-	case KindFeedCosigned:
-		return decodeAs[FeedCosigned](raw)
-	case KindPhotosBack:
-		return decodeAs[PhotosBack](raw)
-	case KindFeedTrim:
-		return decodeAs[FeedTrim](raw)
-	case KindFeedBodies:
-		return decodeAs[FeedBodies](raw)
-	case KindDisclose:
-		return decodeAs[Disclose](raw)
-	case KindReceivedDisclosures:
-		return decodeAs[ReceivedDisclosures](raw)
-	case KindWebhookPut:
-		return decodeAs[WebhookPut](raw)
-	case KindWebhookDrop:
-		return decodeAs[WebhookDrop](raw)
-	case KindWebhooksTaken:
-		return decodeAs[WebhooksTaken](raw)
-	}
-	return decodeAccess(k, raw)
-}
-
-// decodeAccess is decodeBody for how people sign in, and for keys.
-func decodeAccess(k Kind, raw []byte) (Body, error) {
-	switch k {
-	case KindPasskeyPut:
-		return decodeAs[PasskeyPut](raw)
-	case KindPasskeyDrop:
-		return decodeAs[PasskeyDrop](raw)
-	case KindPasskeyUse:
-		return decodeAs[PasskeyUse](raw)
-	case KindStopLift:
-		return decodeAs[StopLift](raw)
-	case KindKeySwitch:
-		return decodeAs[KeySwitch](raw)
-	case KindMemberKeys:
-		return decodeAs[MemberKeys](raw)
-	case KindAuthorityPut:
-		return decodeAs[AuthorityPut](raw)
-	case KindAuthorityDrop:
-		return decodeAs[AuthorityDrop](raw)
-	}
-	return nil, fmt.Errorf("decode command: kind %d: %w", k, ErrUnknown)
-}
-
-func decodeAs[T Body](raw []byte) (Body, error) {
-	var v T
-	if err := strict.Unmarshal(raw, &v); err != nil {
-		return nil, fmt.Errorf("decode command body of kind %d: %w", v.Kind(), scrub(err))
-	}
-	return v, nil
+	return err
 }
 
 // checkBody refuses what would be applied differently by another version.

@@ -182,8 +182,9 @@ func TestGoldenBytes(t *testing.T) {
 			t.Errorf("%s changed on the way (-want +got):\n%s", name, d)
 		}
 	}
-	for k := command.KindEntryPut; k <= command.KindHomePut; k++ {
-		if !kinds[k] && (k <= command.KindBorderEpoch || k >= command.KindReceivedParts && k <= command.KindAcknowledge || k >= command.KindCheckpoint) {
+	for k := range command.Kind(255) {
+		_, err := command.Decode(envelope(t, map[int]any{1: 1, 2: 1, 3: int(k), 4: 0, 5: "a", 8: []byte{0xff}}))
+		if known := !errors.Is(err, command.ErrUnknown); known && !kinds[k] && k != command.KindGroup {
 			t.Errorf("kind %d has no golden bytes", k)
 		}
 	}

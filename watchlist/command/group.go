@@ -67,11 +67,8 @@ func (e Envelope) Each() []Envelope {
 	return out
 }
 
-func decodeGroup(raw []byte) (Body, error) {
-	var g Group
-	if err := strict.Unmarshal(raw, &g); err != nil {
-		return nil, fmt.Errorf("decode a group of commands: %w", scrub(err))
-	}
+// decodeCommands returns the group with Decoded filled in.
+func (g Group) decodeCommands() (Body, error) {
 	if len(g.Commands) == 0 {
 		return nil, errors.New("decode a group of commands: it is empty")
 	}

@@ -15,31 +15,20 @@ func (ReaderPut) Kind() Kind { return KindReaderPut }
 
 // minReader is the oldest reader version that can apply a body.
 func minReader(b Body) uint16 {
+	return max(kinds[b.Kind()].reader, fieldsReader(b))
+}
+
+// fieldsReader is the oldest reader version that knows every field that a body uses. It has a case
+// for each kind that gained fields after it was introduced.
+func fieldsReader(b Body) uint16 {
+	least := uint16(1)
 	switch v := b.(type) {
 	case ReaderPut:
-		return max(1, v.Version)
-	case Group:
-		return GroupReader
-	case Adjudicate, Clear, Acknowledge:
-		return 2
-	case EdgePostPut, EdgePostJoin, EdgePostDrop:
-		return 3
-	case WebhookPut, WebhookDrop, WebhooksTaken:
-		return 4
+		return v.Version
 	case HomePut:
-		return max(3, since(len(v.Home.Between) > 0, ServicesReader), since(v.Home.FaceSearch != (watchlist.FaceSearch{}), OrdersReader))
-	case RulesPropose, RulesReview:
-		return RulesReader
-	case Checkpoint, CaseOpen, CaseAdd, CanaryPut:
-		return RecordsReader
-	case PasskeyPut, PasskeyDrop, PasskeyUse:
-		return AccessReader
+		return max(since(len(v.Home.Between) > 0, ServicesReader), since(v.Home.FaceSearch != (watchlist.FaceSearch{}), OrdersReader))
 	case KeySwitch:
-		return max(AccessReader, since(len(v.Replaces) > 0, AuthorityReader))
-	case MemberKeys, AuthorityPut, AuthorityDrop:
-		return AuthorityReader
-	case Disclose, ReceivedDisclosures:
-		return ServicesReader
+		return since(len(v.Replaces) > 0, AuthorityReader)
 	case UserPut:
 		return max(
 			since(v.User.Authority != "", ServicesReader), since(v.User.Provider != "", AccessReader),
@@ -53,30 +42,19 @@ func minReader(b Body) uint16 {
 		return since(v.limits(), ServicesReader)
 	case BorderEpoch:
 		return since(v.To > 0, EpochsReader)
-	case FeedsLost, HeadsSeen, FeedCosigned:
-		return FeedsReader
 	case TakeBack:
-		least := max(FeedsReader, since(v.Photos, PhotosReader))
+		least = since(v.Photos, PhotosReader)
 		for i := range v.Entries {
 			least = max(least, entryReader(&v.Entries[i].Entry))
 		}
-		return least
-	case FeedBodies, AlertOverridePut:
-		return DetailsReader
-	case StopLift:
-		return LiftReader
-	case PhotosBack, FeedTrim:
-		return PhotosReader
 	case EntryPut:
 		return v.reader()
 	case EntryBatch:
-		least := uint16(1)
 		for i := range v.Items {
 			least = max(least, v.Items[i].reader())
 		}
-		return least
 	}
-	return 1 // all kinds of the first builds
+	return least
 }
 
 // since is the version that a body needs when it has something new in it.

@@ -1,0 +1,149 @@
+package fsm
+
+import (
+	"fmt"
+
+	"vigie/watchlist/command"
+)
+
+// dispatch calls the handler of the command's kind. A group never gets here: apply takes it apart.
+func (s *step) dispatch() (command.Result, error) {
+	if s.setup.home && atHome(s.env.Body) {
+		return refused(command.AtHome)
+	}
+	switch body := s.env.Body.(type) {
+	case command.EntryPut:
+		return s.entryPut(&body, nil)
+	case command.EntryBatch:
+		return s.entryBatch(&body)
+	case command.BatchUndo:
+		return s.batchUndo(&body)
+	case command.UserPut:
+		return s.userPut(body.User, body.Create)
+	case command.SessionPut:
+		return s.signIn(&body)
+	case command.SessionDrop:
+		return s.sessionDrop(body)
+	case command.APIKeyPut:
+		return s.apiKeyPut(body.Key)
+	case command.MemberPut:
+		return s.memberPut(body.Member)
+	case command.MemberDrop:
+		return s.memberDrop(body.ID)
+	case command.TokenPut:
+		return s.tokenPut(body)
+	case command.TokenBurn:
+		return s.tokenBurn(body)
+	case command.ClusterSetup:
+		return s.clusterSetup(body)
+	case command.CalibrationPut:
+		return s.calibrationPut(body)
+	case command.ReportPut:
+		return s.reportPut(&body)
+	case command.ReportUndo:
+		return s.reportUndo(&body)
+	case command.FamilyPropose:
+		return s.familyPropose(&body)
+	case command.FamilyReview:
+		return s.familyReview(&body)
+	case command.BorderPut:
+		return s.borderPut(&body)
+	case command.BorderCertify:
+		return s.borderCertify(&body)
+	case command.BorderEpoch:
+		return s.borderEpoch(body)
+	case command.SharingPut:
+		return s.sharingPut(&body)
+	case command.PartnerPut:
+		return s.partnerPut(&body)
+	case command.PartnerDrop:
+		return s.partnerDrop(body.Country)
+	case command.FeedRekey:
+		return s.feedRekey(&body.Keys)
+	case command.FeedTick:
+		return s.feedTick()
+	case command.ReceivedParts:
+		return s.receivedParts(&body)
+	case command.ReceivedPiece:
+		return s.receivedPiece(&body)
+	case command.ReceivedMark:
+		return s.receivedMark(&body)
+	case command.ReceivedPurge:
+		return s.receivedPurge(&body)
+	case command.Erase:
+		return s.erase(&body)
+	case command.FaceSearchPut:
+		return s.faceSearchPut(&body)
+	case command.Adjudicate:
+		return s.adjudicate(&body)
+	case command.Clear:
+		return s.clear(body.Clearance)
+	case command.Acknowledge:
+		return s.acknowledge(body.Report)
+	case command.Checkpoint:
+		return s.checkpoint(&body)
+	case command.CaseOpen:
+		return s.caseOpen(&body.Case)
+	case command.CaseAdd:
+		return s.caseAdd(&body)
+	case command.CanaryPut:
+		return s.canaryPut(&body)
+	case command.RulesPropose:
+		return s.rulesPropose(&body)
+	case command.RulesReview:
+		return s.rulesReview(&body)
+	case command.ReaderPut:
+		return s.readerPut(body.Version)
+	case command.EdgePostPut:
+		return s.edgePostPut(&body)
+	case command.EdgePostJoin:
+		return s.edgePostJoin(&body)
+	case command.EdgePostDrop:
+		return s.edgePostDrop(body.Name)
+	case command.HomePut:
+		return s.homePut(&body)
+	case command.FeedsLost:
+		return s.feedsLost()
+	case command.TakeBack:
+		return s.takeBack(&body)
+	case command.PhotosBack:
+		return s.photosBack(&body)
+	case command.FeedTrim:
+		return s.feedTrim(&body)
+	case command.FeedBodies:
+		return s.feedBodies(body)
+	case command.HeadsSeen:
+		return s.headsSeen(&body)
+	case command.FeedCosigned:
+		return s.feedCosigned(&body)
+	case command.WebhookPut:
+		return s.webhookPut(body.Webhook)
+	case command.WebhookDrop:
+		return s.webhookDrop(body.Name)
+	case command.WebhooksTaken:
+		return s.webhooksTaken(body.Webhooks)
+	case command.PasskeyPut:
+		return s.passkeyPut(&body)
+	case command.PasskeyDrop:
+		return s.passkeyDrop(&body)
+	case command.PasskeyUse:
+		return s.passkeyUse(&body)
+	case command.StopLift:
+		return s.stopLift(body.User)
+	case command.KeySwitch:
+		return s.keySwitch(&body)
+	case command.MemberKeys:
+		return s.memberKeys(&body)
+	case command.AuthorityPut:
+		return s.authorityPut(&body)
+	case command.AuthorityDrop:
+		return s.authorityDrop(&body)
+	case command.AlertOverridePut:
+		return s.alertOverridePut(&body)
+	case command.Disclose:
+		return s.disclose(&body)
+	case command.ReceivedDisclosures:
+		return s.receivedDisclosures(&body)
+	}
+	return command.Result{}, fmt.Errorf("kind %d: %w", s.env.Kind, command.ErrUnknown)
+}
