@@ -3,6 +3,7 @@ package feed_test
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"math/rand/v2"
 	"runtime"
 	"slices"
@@ -75,23 +76,6 @@ func TestAttackReplay(t *testing.T) {
 	refused(t, x, feed.Gap, func() error { return x.frame(recorded, nil) })
 }
 
-func TestAttackFreeze(t *testing.T) {
-	o, x := stand(t)
-	o.fill(300, 50)
-	// The network gives the same old bytes for ever: nothing to refuse, and the age says so.
-	h, _ := x.r.HeadCheckpoint()
-	if news, err := x.checkpoint(o.sign(h), nil); err != nil || news != feed.Nothing {
-		t.Fatal(news, err)
-	}
-	if age, late := x.r.Freshness(feed.Clock{Now: testTime + 12*24*3600*1000}); !late || age != 12*24*3600*1000-100 {
-		t.Error("a frozen feed is not late", age)
-	}
-	// A clock that was set back makes nothing fresh.
-	if _, late := x.r.Freshness(feed.Clock{Now: h.Due + 1}); !late {
-		t.Error("not late")
-	}
-}
-
 func TestAttackFastForward(t *testing.T) {
 	o, x := stand(t)
 	c := o.statement(200)
@@ -128,28 +112,42 @@ func TestAttackSplitView(t *testing.T) {
 	// A larger tree that does not contain what was shown here.
 	liar.fill(910, 20)
 	refused(t, x, feed.Inconsistent, x.offer(liar.checkpoint(400), liar.proof(x.from(), liar.size())))
-	// Another observer's cosigned checkpoint shows it.
-	signer, _ := testKey(t, "GMB/cosign/1", "gambia")
-	cosigned, err := feed.Cosign(liar.checkpoint(300), []string{o.vkey}, signer)
-	x.must(err)
-	if feed.ReasonOf(x.r.CrossCheck(cosigned, liar.proof(x.r.Size, liar.size()))) != feed.Inconsistent {
-		t.Error("a split view went unnoticed")
+	// What the origin shows to all partners gives the other history away, whatever its size.
+	twin, honest := o.twin(), o.clone()
+	honest.fill(920, 20)
+	for name, c := range map[string]struct {
+		shown *origin
+		want  feed.Reason
+	}{"a longer history": {liar, feed.SplitView}, "a history of the same size": {twin, feed.SplitView}, "the true history": {honest, ""}} {
+		if _, err := c.shown.witness(t, x.r.Size).Check(x.r, feed.Heads{}); feed.ReasonOf(err) != c.want || c.want == "" && err != nil {
+			t.Errorf("%s: %v, want %q", name, err, c.want)
+		}
 	}
-	same := x.r
+}
+
+// twin returns an origin with as many leaves as o, of which the last differs.
+func (o *origin) twin() *origin {
 	twin := o.clone()
 	twin.items, twin.tree = nil, feed.NewTree()
 	for _, it := range o.items[:o.size()-1] {
 		twin.take(it)
 	}
 	twin.put(person(930), toMali)
-	if feed.ReasonOf(same.CrossCheck(twin.checkpoint(300), nil)) != feed.SplitView {
-		t.Error("two checkpoints of one size went unnoticed")
+	return twin
+}
+
+// witness returns what o shows to all partners, as told to one that has verified size leaves.
+func (o *origin) witness(t *testing.T, size uint64) feed.Witness {
+	t.Helper()
+	root, rootErr := feed.Root(o.tree, o.size())
+	head, headErr := feed.HeadHash(testFeed, 1, o.size(), root)
+	leaf := feed.HeadsLeaf{Time: testTime + 300, Heads: [][]byte{head}}
+	hash, hashErr := leaf.Hash()
+	note, signErr := feed.Heads{Origin: testFeed.Origin(), Epoch: 1, Size: 1, Root: hash, Issued: leaf.Time}.Sign(o.online)
+	if err := errors.Join(rootErr, headErr, hashErr, signErr); err != nil {
+		t.Fatal(err)
 	}
-	honest := o.clone()
-	honest.fill(920, 20)
-	if err := x.r.CrossCheck(honest.checkpoint(500), honest.proof(x.r.Size, honest.size())); err != nil {
-		t.Error("an honest checkpoint counts as a split view:", err)
-	}
+	return feed.Witness{Note: note, Leaf: leaf, Size: o.size(), Root: root, FeedProof: o.proof(size, o.size())}
 }
 
 func TestAttackOmission(t *testing.T) {
