@@ -3,8 +3,11 @@ package api
 import (
 	"errors"
 	"io"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -16,8 +19,10 @@ import (
 type partnersFake struct {
 	policy sharing.Policy
 	export error
-	told   []PartnerDisclosure
-	heard  []DisclosedPart
+	// write replaces the export's content, if set.
+	write func(io.Writer) error
+	told  []PartnerDisclosure
+	heard []DisclosedPart
 	// holders are by entry.
 	holders map[watchlist.EntryID][]EntryHolder
 }
@@ -45,6 +50,9 @@ func (f *partnersFake) Sharing(version uint64) (SharingDecision, error) {
 func (f *partnersFake) Export(_ watchlist.Country, _, _ uint64, w io.Writer) error {
 	if f.export != nil {
 		return f.export
+	}
+	if f.write != nil {
+		return f.write(w)
 	}
 	_, err := io.WriteString(w, "VIGIEFC")
 	return err
@@ -123,6 +131,36 @@ func TestPartnerOperations(t *testing.T) {
 	r.w.partners.export = errors.New("disk")
 	r.want(500, ask{path: "/v1/partners/MLI/feed", role: admin})
 	r.want(200, ask{method: "DELETE", path: "/v1/partners/MLI", role: admin})
+}
+
+// TestExportStopsWithItsClient: an export that would never end fails at a write once the client has hung up.
+func TestExportStopsWithItsClient(t *testing.T) {
+	r := newRig(t)
+	stopped := make(chan struct{})
+	r.w.partners.write = func(w io.Writer) (err error) {
+		defer close(stopped)
+		for err == nil {
+			_, err = w.Write(make([]byte, 4096))
+		}
+		return err
+	}
+	server := httptest.NewServer(r.s.Handler())
+	defer server.Close()
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, server.URL+"/v1/partners/MLI/feed", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	req.Header.Set("Authorization", "Bearer "+r.tokens[admin])
+	res, err := server.Client().Do(req)
+	if err != nil || res.StatusCode != http.StatusOK {
+		t.Fatal(res, err)
+	}
+	res.Body.Close()
+	select {
+	case <-stopped:
+	case <-time.After(2 * time.Minute):
+		t.Error("the export goes on without a client")
+	}
 }
 
 // TestSharingPolicyOperations: what is set is what is shown, and the preview says why.

@@ -2,6 +2,8 @@ package feedpull_test
 
 import (
 	"bytes"
+	"errors"
+	"io"
 	"testing"
 	"time"
 
@@ -73,6 +75,10 @@ func TestCourierBack(t *testing.T) {
 		t.Fatal(err)
 	}
 	back = file(sen, "MLI", feeds[0].Fork.Size)
+	gone := &hungUpWriter{room: len(back) / 4}
+	if _, err := feedserve.Export(sen.reg, "MLI", 0, feeds[0].Fork.Size, gone); !errors.Is(err, io.ErrClosedPipe) || gone.refused != 1 {
+		t.Errorf("an export whose reader has gone: %v after %d failed writes", err, gone.refused)
+	}
 	if bytes.Contains(back, []byte(feedtest.Person("MLI", 2).Names[0].Full)) {
 		t.Error("what is given back travels in clear")
 	}
@@ -96,4 +102,15 @@ func TestCourierBack(t *testing.T) {
 		t.Errorf("came back: %+v %v", feeds[0].Lost, err)
 	}
 	must(t, mali.reg.Verify(t.Context()))
+}
+
+// hungUpWriter takes room bytes and then fails like a pipe whose reader has gone.
+type hungUpWriter struct{ room, refused int }
+
+func (w *hungUpWriter) Write(p []byte) (int, error) {
+	if w.room -= len(p); w.room < 0 {
+		w.refused++
+		return 0, io.ErrClosedPipe
+	}
+	return len(p), nil
 }
