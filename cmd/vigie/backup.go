@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"strings"
 	"syscall"
 	"time"
 
@@ -17,6 +16,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/backup"
 	"vigie/cluster/blob"
+	"vigie/internal/durable"
 	"vigie/watchlist"
 )
 
@@ -88,18 +88,6 @@ type backupTarget struct {
 	incomplete bool
 }
 
-// parseRecipients reads the public keys that a flag was given.
-func parseRecipients(flag string, texts []string) (out []agefile.Recipient, err error) {
-	for _, text := range texts {
-		r, err := agefile.ParseX25519Recipient(strings.TrimSpace(text))
-		if err != nil {
-			return nil, withHint(usagef("--%s: %v", flag, err), "A public key begins with age1; 'vigie backup key' makes one.")
-		}
-		out = append(out, r)
-	}
-	return out, nil
-}
-
 // backup writes FILE.partial, verifies it, and renames it.
 func (p *program) backup(ctx context.Context, t backupTarget) (err error) {
 	c, err := p.loadConfig()
@@ -126,7 +114,7 @@ func (p *program) backup(ctx context.Context, t backupTarget) (err error) {
 	}()
 	opt := backup.Options{
 		Dir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile,
-		Version: readBuild().Version, Now: time.Now(),
+		Version: p.readBuild().Version, Now: time.Now(),
 	}
 	var lackedBy []string
 	if t.incomplete {
@@ -156,22 +144,11 @@ func (p *program) backup(ctx context.Context, t backupTarget) (err error) {
 		return fmt.Errorf("name the backup: %w", err)
 	}
 	partial = ""
-	if err := syncFolder(filepath.Dir(t.path)); err != nil {
+	if err := durable.SyncDir(filepath.Dir(t.path)); err != nil {
 		return err
 	}
 	rep.File, rep.LackedBy = t.path, lackedBy
 	return p.emitBackup(rep)
-}
-
-func syncFolder(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return fmt.Errorf("sync the folder: %w", err)
-	}
-	if err := errors.Join(d.Sync(), d.Close()); err != nil {
-		return fmt.Errorf("sync the folder: %w", err)
-	}
-	return nil
 }
 
 // verifyBackup reads a backup to its end and restores it beside.
@@ -295,21 +272,4 @@ func (p *program) backupVerifyCmd() *cobra.Command {
 	}
 	cmd.Flags().StringVar(&identity, "identity", "", "file of the private key, as 'vigie backup key' writes it (required)")
 	return cmd
-}
-
-// readIdentities reads a file of private age keys.
-func readIdentities(path string) (keys []agefile.Identity, err error) {
-	if path == "" {
-		return nil, usagef("--identity is required: the file of the private key")
-	}
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, fmt.Errorf("open the private key: %w", err)
-	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	if keys, err = agefile.ParseIdentities(f); err != nil {
-		// The cause may quote the line, which is a secret.
-		return nil, fmt.Errorf("%s holds no private age key", path)
-	}
-	return keys, nil
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -14,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/benchmarks/evalfaces"
+	"vigie/internal/durable"
 	"vigie/matcher/face"
 	"vigie/models"
 )
@@ -84,7 +86,7 @@ func (p *program) calibrateFaces(ctx context.Context, dir string, f faceCalibrat
 	if err != nil {
 		return err
 	}
-	if err := writeWhole(f.out, 0o644, c.Data().Write); err != nil {
+	if err := durable.Write(f.out, 0o644, c.Data().Write); err != nil {
 		return err
 	}
 	return p.emit(struct {
@@ -111,7 +113,7 @@ func (p *program) offlineEngine(modelsDir string, second secondFlags) (*face.Eng
 	if err != nil {
 		return nil, err
 	}
-	e, err := face.NewEngine(face.Options{ModelDir: dir, Workers: runtime.NumCPU(), Queue: 1000, Second: o, Logger: discardLog()})
+	e, err := face.NewEngine(face.Options{ModelDir: dir, Workers: runtime.NumCPU(), Queue: 1000, Second: o, Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		return nil, err
 	}
@@ -148,7 +150,7 @@ func (p *program) evalOptions() evalfaces.Options {
 	}}
 }
 
-// writable tells before a long run whether writeWhole will be able to write its result.
+// writable tells before a long run whether durable.Write will be able to write its result.
 func writable(path string) error {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		return fmt.Errorf("can't write %s: it is a folder; name a file", path)
@@ -162,29 +164,4 @@ func writable(path string) error {
 		return fmt.Errorf("can't write in the folder %s: %w", filepath.Dir(path), err)
 	}
 	return errors.Join(f.Close(), os.Remove(f.Name()))
-}
-
-// writeWhole writes a file by way of a temporary one beside it, which nobody else
-// can read meanwhile.
-func writeWhole(path string, mode os.FileMode, write func(io.Writer) error) (err error) {
-	tmp, err := os.CreateTemp(filepath.Dir(path), ".vigie-*")
-	if err != nil {
-		return err
-	}
-	defer func() {
-		if err != nil {
-			os.Remove(tmp.Name())
-		}
-	}()
-	if err = write(tmp); err != nil {
-		tmp.Close()
-		return fmt.Errorf("write %s: %w", path, err)
-	}
-	if err = tmp.Chmod(mode); err != nil {
-		return err
-	}
-	if err = tmp.Close(); err != nil {
-		return err
-	}
-	return os.Rename(tmp.Name(), path)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/benchmarks/fitnames"
+	"vigie/internal/durable"
 	"vigie/matcher/score"
 )
 
@@ -31,7 +32,7 @@ posterior, and the expected calibration error.`,
 			if err != nil {
 				return err
 			}
-			if err := writeWhole(out, 0o644, c.Data().Write); err != nil {
+			if err := durable.Write(out, 0o644, c.Data().Write); err != nil {
 				return err
 			}
 			return p.emit(struct {

@@ -178,16 +178,6 @@ func writeDecided(w io.Writer, head string, history []client.CalibrationDecision
 	}
 }
 
-// decidedAt says since when a version is in force; history is the newest first.
-func decidedAt(history []client.CalibrationDecision, version string) string {
-	for _, d := range history {
-		if d.Version == version {
-			return d.At.UTC().Format(dateFormat)
-		}
-	}
-	return ""
-}
-
 // calibrationState says how a node stands to the calibration in force.
 func calibrationState(state string, projected, toProject int64) string {
 	switch state {

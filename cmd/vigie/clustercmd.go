@@ -4,8 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -104,24 +102,6 @@ func (p *program) member(ctx context.Context, name string) (*client.Client, stri
 		return nil, "", withHint(fmt.Errorf("%d nodes are called %q", len(ids), name), "'vigie cluster members' shows the names and ids.")
 	}
 	return c, ids[0], nil
-}
-
-// upgradeLine says that nodes run releases whose commands differ, "" when none do.
-func upgradeLine(st *client.ClusterStatus) string {
-	newest, behind := st.Reader, []string{}
-	for _, m := range st.Members {
-		newest = max(newest, m.Reader)
-	}
-	for _, m := range st.Members {
-		if m.Reader < newest {
-			behind = append(behind, m.Name)
-		}
-	}
-	if newest == st.Reader || len(behind) == 0 {
-		return ""
-	}
-	slices.Sort(behind)
-	return printable(fmt.Sprintf("UPGRADE UNDER WAY: what the new release brings waits for %s.", strings.Join(behind, ", ")))
 }
 
 func writeMembers(w io.Writer, st *client.ClusterStatus) {

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"iter"
 	"log/slog"
 	"sync"
@@ -11,7 +10,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"vigie/api"
-	"vigie/api/client"
 	"vigie/cluster/snapshot"
 	"vigie/watchlist"
 )
@@ -134,13 +132,4 @@ func (d *deadlines) metrics() []prometheus.Collector {
 		gauge("review_overdue", "Own entries that should have been reviewed.", func(x api.Deadlines) int { return x.Overdue }),
 		gauge("extensions", "How often own entries were extended.", func(x api.Deadlines) int { return x.Extensions }),
 	}
-}
-
-// deadlinesLine says which entries their owner has to look at, "" for none.
-func deadlinesLine(d *client.Deadlines) string {
-	if d.Ending+d.ReviewDue+d.ReviewOverdue+d.Extensions == 0 {
-		return ""
-	}
-	return fmt.Sprintf("Your entries: %d end within four months, %d OF THEM WITHIN 15 DAYS ('vigie entry list --ending-within 122'). To be reviewed: %d within four months, %d within 15 days, %d OVERDUE (--review-within 122). %d were extended, %d times in all.",
-		d.Ending, d.EndingSoon, d.ReviewDue, d.ReviewDueSoon, d.ReviewOverdue, d.Extended, d.Extensions)
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -12,32 +11,8 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/vigie/internal/importer"
 	"vigie/cmd/vigie/internal/specimen"
-	"vigie/matcher/face/dlib"
-	"vigie/models"
 	"vigie/watchlist"
 )
-
-// errNoEngine: the face engine is not compiled in.
-var errNoEngine = errors.New("this vigie was built without the face engine")
-
-// engineModels gives the folder of the models, checked, when there is an engine
-// to use them.
-func engineModels(configured string) (string, error) {
-	if !dlib.Available() {
-		return "", errNoEngine
-	}
-	dir, err := models.FindDir(configured)
-	if err != nil {
-		return "", err
-	}
-	for _, problem := range models.Verify(dir) {
-		err = errors.Join(err, problem)
-	}
-	if dir, aerr := filepath.Abs(dir); err == nil {
-		return dir, aerr
-	}
-	return "", err
-}
 
 // portrait is one person whose face is enrolled.
 type portrait struct {

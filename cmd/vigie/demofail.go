@@ -203,13 +203,3 @@ func (d *demo) curlLine(node int) (string, error) {
 	return fmt.Sprintf("curl --silent --show-error --cacert %s -H %s -H 'Content-Type: application/json' --data %s %s/v1/match",
 		shellQuote(d.cluster.Admin.CAFile), shellQuote("Authorization: Bearer "+d.officer), shellQuote(string(body)), d.cluster.URL(node)), nil
 }
-
-// shellQuote quotes a word for a POSIX shell when that is needed.
-func shellQuote(s string) string {
-	if s != "" && strings.IndexFunc(s, func(r rune) bool {
-		return !(r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune("/._-:=@%+,", r))
-	}) < 0 {
-		return s
-	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
-}

@@ -1,55 +1,12 @@
 package main
 
 import (
-	"errors"
-	"fmt"
 	"io"
 
 	"github.com/spf13/cobra"
 
-	"vigie/api"
 	"vigie/api/client"
-	"vigie/cluster/feed"
-	"vigie/cluster/received"
-	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
-
-// Disclosures implements api.Disclosures.
-func (d partnerDesk) Disclosures() ([]api.PartnerDisclosure, error) {
-	all, err := d.reg.Disclosures()
-	out := make([]api.PartnerDisclosure, len(all))
-	for i, x := range all {
-		out[i] = api.PartnerDisclosure{To: x.To, Entry: x.Entry, Groups: x.Groups, By: x.By, Reason: x.Reason, At: x.At}
-	}
-	return out, err
-}
-
-// Disclosed implements api.Disclosures.
-func (d partnerDesk) Disclosed(id watchlist.EntryID) ([]api.DisclosedPart, error) {
-	all, err := d.reg.Disclosed(id)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return nil, nil
-	} else if err != nil {
-		return nil, err
-	}
-	out := make([]api.DisclosedPart, len(all.Parts))
-	for i, p := range all.Parts {
-		var x feed.Disclosure
-		if err := command.Unmarshal(p.Disclosure, &x); err != nil {
-			return nil, fmt.Errorf("a disclosure that is kept: %w", err)
-		}
-		out[i] = api.DisclosedPart{Group: p.Group, At: p.At}
-		if out[i].Entry, err = x.Entry(); err != nil {
-			return nil, fmt.Errorf("a disclosure that is kept: %w", err)
-		}
-		for j := range out[i].Entry.Faces {
-			f := &out[i].Entry.Faces[j]
-			f.ID = received.FaceID(id, f.ID)
-		}
-	}
-	return out, nil
-}
 
 func (p *program) partnerDiscloseCmd() *cobra.Command {
 	var partner, reason string
@@ -114,38 +71,5 @@ func (p *program) partnerDisclosuresCmd() *cobra.Command {
 				}
 			})
 		},
-	}
-}
-
-// writeDisclosed shows what a partner has disclosed of its entry.
-func writeDisclosed(w io.Writer, list []client.DisclosedPart) {
-	for _, d := range list {
-		row(w, "disclosed", fmt.Sprintf("%s, of revision %d, on %s:", d.Group, d.Revision, showDate(d.ReceivedAt)))
-		e := d.Entry
-		for _, n := range e.Names {
-			row(w, "  "+string(n.Kind)+" name", n.Full)
-		}
-		for _, b := range e.Births {
-			row(w, "  born", b.Date+" "+b.Place)
-		}
-		for _, x := range e.Documents {
-			row(w, "  "+string(x.Type), x.Issuer+" "+x.Number)
-		}
-		for _, f := range e.Faces {
-			row(w, "  photo", f.Id)
-		}
-		for _, l := range [][2]string{
-			{"father", e.Parents.Father},
-			{"mother", e.Parents.Mother},
-			{"offence", e.Offence},
-			{"case", e.CaseReference},
-			{"legal basis", e.LegalBasis},
-			{"facts", e.Facts},
-			{"assessments", e.Assessments},
-		} {
-			if l[1] != "" {
-				row(w, "  "+l[0], l[1])
-			}
-		}
 	}
 }

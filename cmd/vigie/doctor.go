@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"log/slog"
 	"net"
 	"os"
 	"path/filepath"
@@ -17,9 +18,11 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/seal"
 	"vigie/cmd/vigie/internal/config"
+	"vigie/index/face/kernel"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
 	"vigie/models"
+	"vigie/watchlist"
 )
 
 // finding is the outcome of one check.
@@ -226,7 +229,7 @@ func (d *doctor) checkModels(c *config.Config) {
 		return
 	}
 	d.ok("models", "%d files in %s", len(models.Manifest()), dir)
-	e, err := face.NewEngine(face.Options{ModelDir: dir, Workers: 1, Logger: discardLog()})
+	e, err := face.NewEngine(face.Options{ModelDir: dir, Workers: 1, Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		d.fail("faces", "see the text; `make models` and `make deps` install what is needed", "%v", err)
 		return
@@ -347,4 +350,62 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 			}
 		}
 	}
+}
+
+// decidedAt says since when a version is in force; history is the newest first.
+func decidedAt(history []client.CalibrationDecision, version string) string {
+	for _, d := range history {
+		if d.Version == version {
+			return d.At.UTC().Format(dateFormat)
+		}
+	}
+	return ""
+}
+
+// checkKernel tells which code scans the faces here.
+func (d *doctor) checkKernel(name string) {
+	k, err := searchKernel(name)
+	switch best := kernel.Best().Name(); {
+	case err != nil:
+		d.fail("kernel", "set match.kernel to \"auto\"", "%v", err)
+	case k.Name() != best:
+		d.warn("kernel", "set match.kernel to \"auto\", unless the slower one is wanted", "faces are searched with %s, this CPU can run %s", k.Name(), best)
+	case best == "portable":
+		d.warn("kernel", "a machine with AVX2 or AVX-512 VNNI searches several times faster", "faces are searched with portable, the only one that this CPU can run")
+	default:
+		d.ok("kernel", "faces are searched with %s; this CPU can run %s", best, kernelNames())
+	}
+}
+
+// checkPopulation opens the population that the node is to hold.
+func (d *doctor) checkPopulation(c *config.Config) {
+	if c.Match.Population == "" {
+		return
+	}
+	key, err := loadClusterKey(c)
+	if err != nil {
+		return // checkKeys says it
+	}
+	held, err := openPopulation(c.Match.Population, key)
+	if err != nil {
+		d.fail("population", "build it again with 'vigie population build', or empty match.population", "%v", err)
+		return
+	}
+	about := held.About()
+	if want := templateModel(c.Faces.Second); about.Model != want && !watchlist.ModelHasPart(about.Model, want) {
+		d.warn("population", "build it again from the photos, with --recipe where faces.second is on", "no entry is replayed against it: its templates are of %s, the node compares %s", about.Model, want)
+		return
+	}
+	d.ok("population", "%d persons in %d groups, made %s, for %s", held.Persons(), len(about.Groups), showTime(about.CreatedAt), about.Model)
+}
+
+// templateModel is the model of the templates that a node makes; dlib's where the
+// second encoder's recipe can't be read, which checkSecond says.
+func templateModel(second config.Second) string {
+	if second.On() {
+		if r, err := models.OpenRecipe(second.Recipe); err == nil {
+			return r.CompositeModel()
+		}
+	}
+	return models.DlibModel
 }

@@ -7,6 +7,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster"
+	"vigie/cmd/vigie/internal/config"
 )
 
 // checkLinks measures the round trip to the other voters, as the time that a TCP
@@ -50,4 +51,26 @@ func roundTrip(ctx context.Context, addr string) (least time.Duration, ok bool) 
 		}
 	}
 	return least, ok
+}
+
+// checkRetention holds the time after which this node erases what has ended against another
+// one's.
+func (d *doctor) checkRetention(ctx context.Context, conf *config.Config, m *client.Member) {
+	link, err := d.p.resolveLink()
+	if err != nil || conf.Path() == "" {
+		return // told elsewhere
+	}
+	link.Server = "https://" + m.ApiAddr
+	c, err := newRemote(link, 5*time.Second, 0)
+	if err != nil {
+		return
+	}
+	st, err := answer[client.ClusterStatus](c.GetCluster(ctx))
+	if err != nil || st.Settings.AuditS == 0 {
+		return // it is starting, or of a release that does not tell
+	}
+	if own, its := conf.Retention.Ended.Std(), time.Duration(st.Settings.EndedS)*time.Second; own != its {
+		d.fail("retention", "write the same retention into all nodes' configurations, and restart them: the one that leads erases on all, for good",
+			"retention.ended is %s here and %s on %s (0s: for ever)", own, its, m.Name)
+	}
 }

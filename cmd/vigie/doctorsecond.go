@@ -1,7 +1,8 @@
 package main
 
 import (
-	"errors"
+	"cmp"
+	"log/slog"
 	"os"
 	"path/filepath"
 
@@ -25,12 +26,8 @@ func (d *doctor) checkSecond(c *config.Config) {
 		return
 	}
 	s, err := loadSecond(c.Faces.Second)
-	var hint *hintError
-	if errors.As(err, &hint) {
-		d.fail(check, hint.hint, "%v", err)
-		return
-	} else if err != nil {
-		d.fail(check, mend, "%v", err)
+	if err != nil {
+		d.fail(check, cmp.Or(hintOf(err), mend), "%v", err)
 		return
 	}
 	dir, err := models.FindDir(c.Faces.ModelsDir)
@@ -38,7 +35,7 @@ func (d *doctor) checkSecond(c *config.Config) {
 		d.warn(check, "run `make models`", "not tested without the first encoder's models")
 		return
 	}
-	e, err := face.NewEngine(face.Options{ModelDir: dir, Workers: 1, Second: &s.options, Logger: discardLog()})
+	e, err := face.NewEngine(face.Options{ModelDir: dir, Workers: 1, Second: &s.options, Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		d.fail(check, mend, "%v", err)
 		return

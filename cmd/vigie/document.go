@@ -12,12 +12,6 @@ import (
 	"vigie/cmd/vigie/internal/importer"
 )
 
-// The words that the flags of documents take, as the API's contract lists them.
-var (
-	documentTypes    = []string{"passport", "identity_card", "residence_permit", "visa", "driving_licence", "other"}
-	documentStatuses = []string{"lost", "stolen", "stolen_blank", "revoked", "forged_series"}
-)
-
 // keepYears is how long a report counts when nobody says otherwise: as long as the
 // longest validity of a passport.
 const keepYears = 10
@@ -134,14 +128,6 @@ func (p *program) documentListCmd() *cobra.Command {
 	f.IntVar(&limit, "limit", limit, "most reports to show, 1 to 500")
 	f.StringVar(&cursor, "cursor", "", "go on where the last page ended")
 	return cmd
-}
-
-// numbers shows a number, or a run of them.
-func numbers(from, to string) string {
-	if to == "" {
-		return from
-	}
-	return from + " to " + to
 }
 
 func yesNo(b bool) string {

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/watchlist"
 )
 
 const edgePostLong = `A node takes part in raft, which costs its link some gigabytes a month without any change.
@@ -121,27 +120,4 @@ func (p *program) edgePostHomeCmd() *cobra.Command {
 			return p.say("This post asks its home at %s now; 'vigie status' shows whether it answers.", strings.Join(args, ", "))
 		},
 	}
-}
-
-// postOf is where searches on a node are made whose officers have no post of their own: as its
-// configuration says, else what its home calls an edge post. Whoever gets an alert from there must
-// know where to go.
-func postOf(configured string, home *watchlist.Home) string {
-	if configured != "" || home == nil {
-		return configured
-	}
-	return home.Post
-}
-
-// homeLine says whose list an edge post has, "" for any other node.
-func homeLine(h client.Home) string {
-	switch {
-	case h.Post == "":
-		return ""
-	case h.Removed:
-		return fmt.Sprintf("THE HOME CLUSTER HAS REMOVED THIS POST (%s): its list is deleted, nobody is found here.", h.Post)
-	case !h.Linked:
-		return fmt.Sprintf("Edge post %s: NO LINK to the home cluster (%s). Matching goes on with the list as it is.", h.Post, strings.Join(h.Addresses, ", "))
-	}
-	return fmt.Sprintf("Edge post %s: linked to the home cluster (%s).", h.Post, strings.Join(h.Addresses, ", "))
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"path/filepath"
 	"runtime"
 
 	"vigie/cmd/vigie/internal/config"
@@ -113,3 +114,25 @@ func (n noEngine) Judge(context.Context, watchlist.Photo, bool) (watchlist.FaceS
 func (n noEngine) Model() string { return n.model }
 
 func (noEngine) Close() error { return nil }
+
+// errNoEngine: the face engine is not compiled in.
+var errNoEngine = errors.New("this vigie was built without the face engine")
+
+// engineModels gives the folder of the models, checked, when there is an engine
+// to use them.
+func engineModels(configured string) (string, error) {
+	if !dlib.Available() {
+		return "", errNoEngine
+	}
+	dir, err := models.FindDir(configured)
+	if err != nil {
+		return "", err
+	}
+	for _, problem := range models.Verify(dir) {
+		err = errors.Join(err, problem)
+	}
+	if dir, aerr := filepath.Abs(dir); err == nil {
+		return dir, aerr
+	}
+	return "", err
+}

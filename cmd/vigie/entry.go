@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
+	"net/http"
 	"strconv"
 	"strings"
 	"time"
@@ -14,7 +14,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/watchlist/sheet"
 )
 
 func (p *program) entryCmd() *cobra.Command {
@@ -63,23 +62,6 @@ func (p *program) entryExampleCmd() *cobra.Command {
 			return err
 		},
 	}
-}
-
-// readText reads a text file or, for "-", standard input up to 8 MiB. Text in another
-// encoding is refused: JSON would lose its letters without a word.
-func (p *program) readText(path string) (b []byte, err error) {
-	if path == "-" {
-		b, err = io.ReadAll(io.LimitReader(p.in, 8<<20))
-	} else {
-		b, err = os.ReadFile(path)
-	}
-	if err != nil {
-		return nil, err
-	}
-	if b, err = sheet.Text(b); err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
-	}
-	return b, nil
 }
 
 func (p *program) readJSON(path string, into any) error {
@@ -280,4 +262,48 @@ func (p *program) entryWithdrawCmd() *cobra.Command {
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
 	return cmd
+}
+
+// writeDisclosed shows what a partner has disclosed of its entry.
+func writeDisclosed(w io.Writer, list []client.DisclosedPart) {
+	for _, d := range list {
+		row(w, "disclosed", fmt.Sprintf("%s, of revision %d, on %s:", d.Group, d.Revision, showDate(d.ReceivedAt)))
+		e := d.Entry
+		for _, n := range e.Names {
+			row(w, "  "+string(n.Kind)+" name", n.Full)
+		}
+		for _, b := range e.Births {
+			row(w, "  born", b.Date+" "+b.Place)
+		}
+		for _, x := range e.Documents {
+			row(w, "  "+string(x.Type), x.Issuer+" "+x.Number)
+		}
+		for _, f := range e.Faces {
+			row(w, "  photo", f.Id)
+		}
+		for _, l := range [][2]string{
+			{"father", e.Parents.Father},
+			{"mother", e.Parents.Mother},
+			{"offence", e.Offence},
+			{"case", e.CaseReference},
+			{"legal basis", e.LegalBasis},
+			{"facts", e.Facts},
+			{"assessments", e.Assessments},
+		} {
+			if l[1] != "" {
+				row(w, "  "+l[0], l[1])
+			}
+		}
+	}
+}
+
+// partnerAge finds in an answer how old a partner country's list is.
+func partnerAge(h http.Header, country string) (time.Duration, bool) {
+	for _, x := range strings.Split(h.Get("X-Vigie-Partner-Ages"), ", ") {
+		if c, ms, _ := strings.Cut(x, "="); c == country {
+			n, err := strconv.ParseInt(ms, 10, 64)
+			return time.Duration(n) * time.Millisecond, err == nil
+		}
+	}
+	return 0, false
 }

@@ -1,31 +1,13 @@
 package main
 
 import (
-	"context"
 	"errors"
-	"fmt"
 	"io"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cluster"
-	"vigie/watchlist"
 )
-
-// eraser hands the erasing of records to the API.
-type eraser struct{ node *cluster.Node }
-
-// EraseEnded implements api.Eraser.
-func (e eraser) EraseEnded(ctx context.Context, actor, reason string) (int, error) {
-	return e.node.EraseEnded(ctx, actor, reason, true)
-}
-
-// Erasures implements api.Eraser.
-func (e eraser) Erasures(after string, limit int) ([]watchlist.Erasure, string, error) {
-	return e.node.Registry().Erasures(after, limit)
-}
 
 func (p *program) entryEraseCmd() *cobra.Command {
 	reason, ended := "", false
@@ -60,42 +42,12 @@ why. 'vigie audit erasures' shows which nodes still hold traces in log and histo
 				}
 			})
 			if err == nil && len(out.Refused) > 0 {
-				err = &exitError{errors.New("some records were not erased"), exitFailure}
+				err = errors.New("some records were not erased")
 			}
 			return err
 		},
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
 	cmd.Flags().BoolVar(&ended, "ended", false, "all records whose end lies retention.ended back; none where that is 0s")
-	return cmd
-}
-
-func (p *program) erasuresCmd() *cobra.Command {
-	params := &client.ListErasuresParams{}
-	cmd := &cobra.Command{
-		Use: "erasures", Short: "List what was erased, and where traces may be left", Args: usage(cobra.NoArgs, "no arguments"),
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			page, err := answer[client.ErasureList](c.ListErasures(cmd.Context(), params))
-			if err != nil {
-				return err
-			}
-			return p.emit(page, func(w io.Writer) {
-				row(w, "RECORD", "KIND", "ERASED", "BY", "REASON", "TRACES MAY BE LEFT ON")
-				for _, e := range page.Items {
-					row(w, e.Record, e.Kind, e.ErasedAt.UTC().Format(dateFormat), fmt.Sprintf("%.13s", e.ErasedBy), e.Reason, dash(strings.Join(e.TracesOn, " ")))
-				}
-				if page.Next != "" {
-					row(w, "more:", nextPage(cmd, "cursor", page.Next))
-				}
-			})
-		},
-	}
-	cmd.Flags().IntVar(&params.Limit, "limit", 100, "most to show, 1 to 500")
-	cmd.Flags().StringVar(&params.Cursor, "cursor", "", "go on where the last page ended")
-	p.linkTo(cmd)
 	return cmd
 }

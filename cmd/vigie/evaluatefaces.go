@@ -15,7 +15,6 @@ import (
 	"vigie/benchmarks"
 	"vigie/benchmarks/evalfaces"
 	"vigie/benchmarks/evalfaces/card"
-	"vigie/models"
 )
 
 // faceEvaluation holds the flags of evaluate faces.
@@ -92,7 +91,7 @@ func (p *program) evaluateFaces(ctx context.Context, dir string, f faceEvaluatio
 		}
 	}
 	on := benchmarks.ThisMachine(time.Now())
-	build := readBuild()
+	build := p.readBuild()
 	on.Commit = strings.TrimSpace(build.Version + " " + build.Revision)
 	engine, err := p.offlineEngine(f.models, f.second)
 	if err != nil {
@@ -125,20 +124,4 @@ func (p *program) evaluateFaces(ctx context.Context, dir string, f faceEvaluatio
 		_, err = io.WriteString(p.out, r.Markdown())
 	}
 	return errors.Join(unwritten, err)
-}
-
-func loadCalibration(path string) (*models.Calibration, error) {
-	if path == "" {
-		return models.DefaultCalibration()
-	}
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	c, err := models.LoadCalibration(f)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
-	}
-	return c, nil
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"os"
 	"os/exec"
@@ -11,7 +12,6 @@ import (
 	"strings"
 
 	"github.com/prometheus/client_golang/prometheus"
-	"github.com/spf13/cobra"
 
 	"vigie/cmd/vigie/internal/config"
 	"vigie/matcher/face/apart"
@@ -25,45 +25,6 @@ type workerSetup struct {
 }
 
 const faceWorkerName = "face-worker"
-
-// faceWorkerCmd reads photos for a node, in a process without rights.
-func (p *program) faceWorkerCmd() *cobra.Command {
-	var workers int
-	var maxBytes int64
-	cmd := &cobra.Command{
-		Use: faceWorkerName, Short: "Read photos for a node (started by 'vigie serve')", Hidden: true, Args: usage(cobra.NoArgs, "no arguments"),
-		RunE: func(*cobra.Command, []string) error {
-			parent, b, err := apart.Greet(workers, maxBytes)
-			if err != nil {
-				return err
-			}
-			var setup workerSetup
-			if err := json.Unmarshal(b, &setup); err != nil {
-				return fmt.Errorf("read what the node says: %w", err)
-			}
-			log := p.logger(setup.Log).With("part", faceWorkerName)
-			engine, err := workerEngine(&setup, log)
-			if err != nil {
-				ready := apart.Ready{Failed: err.Error()}
-				var hint *hintError
-				if errors.As(err, &hint) {
-					ready.Hint = hint.hint
-				}
-				return parent.Answer(ready)
-			}
-			if err := apart.Confine(workers); err != nil {
-				log.Warn("photos are read with the node's rights: a photo made to take the decoder over could reach the list", "event", "face_worker_unconfined", "error", err)
-			}
-			if err := parent.Answer(apart.Ready{Model: engine.Model()}); err != nil {
-				return err
-			}
-			return errors.Join(parent.Serve(engine), engine.Close())
-		},
-	}
-	cmd.Flags().IntVar(&workers, "workers", 0, "photos at once")
-	cmd.Flags().Int64Var(&maxBytes, "max-bytes", 0, "the largest photo")
-	return cmd
-}
 
 func workerEngine(s *workerSetup, log *slog.Logger) (faceEngine, error) {
 	second, err := loadSecond(s.Faces.Second)
@@ -135,4 +96,29 @@ func workerCollector(e faceEngine) prometheus.Collector {
 		}
 		return 0
 	})
+}
+
+// runWorker is the body of the worker process: it takes its settings from the node, gives up its rights, and encodes
+// photos until the node hangs up. It logs to stderr.
+func runWorker(workers int, maxBytes int64, stderr io.Writer) error {
+	parent, b, err := apart.Greet(workers, maxBytes)
+	if err != nil {
+		return err
+	}
+	var setup workerSetup
+	if err := json.Unmarshal(b, &setup); err != nil {
+		return fmt.Errorf("read what the node says: %w", err)
+	}
+	log := setup.Log.Logger(stderr).With("part", faceWorkerName)
+	engine, err := workerEngine(&setup, log)
+	if err != nil {
+		return parent.Answer(apart.Ready{Failed: err.Error(), Hint: hintOf(err)})
+	}
+	if err := apart.Confine(workers); err != nil {
+		log.Warn("photos are read with the node's rights: a photo made to take the decoder over could reach the list", "event", "face_worker_unconfined", "error", err)
+	}
+	if err := parent.Answer(apart.Ready{Model: engine.Model()}); err != nil {
+		return err
+	}
+	return errors.Join(parent.Serve(engine), engine.Close())
 }

@@ -49,7 +49,7 @@ func (p *program) fsckCmd() *cobra.Command {
 			if len(args) == 1 {
 				opt.Dir = args[0]
 			} else if err := p.fsckConfig(&opt); err != nil {
-				return &exitError{err, exitCannot}
+				return withExitCode(err, exitCannot)
 			}
 			return p.fsck(cmd.Context(), opt)
 		},
@@ -89,9 +89,9 @@ func (p *program) fsck(ctx context.Context, opt fsck.Options) error {
 	rep, err := fsck.Run(ctx, opt)
 	switch {
 	case errors.Is(err, cluster.ErrInUse):
-		return &exitError{withHint(err, "Stop the node first: systemctl stop vigie. 'vigie doctor' checks a running one."), exitCannot}
+		return withExitCode(withHint(err, "Stop the node first: systemctl stop vigie. 'vigie doctor' checks a running one."), exitCannot)
 	case err != nil:
-		return &exitError{err, exitCannot}
+		return withExitCode(err, exitCannot)
 	}
 	if err := p.emit(rep, func(w io.Writer) { fsckTable(w, rep) }); err != nil {
 		return err

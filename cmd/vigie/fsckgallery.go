@@ -16,9 +16,6 @@ import (
 	"vigie/watchlist"
 )
 
-// galleryFolders are where a node keeps the files of its face galleries.
-func galleryFolders() []string { return []string{"gallery", "gallery-second"} }
-
 // checkGalleries checks the files of the face galleries against the registry. They
 // are a cache: what does not fit is rebuilt, and is damage only when bytes changed or
 // the content is wrong.

@@ -2,50 +2,11 @@ package main
 
 import (
 	"io"
-	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
 )
-
-// unanswered counts the reports on encounters that their owner should have acknowledged:
-// those of partners on entries here, and those from here on partners' entries.
-func (d partnerDesk) unanswered() (received, sent float64) {
-	list, err := d.reg.HitReports()
-	if err != nil || len(list) == 0 {
-		return 0, 0
-	}
-	own, err := d.own()
-	if err != nil {
-		return 0, 0
-	}
-	now := time.Now().UnixMilli()
-	for _, h := range list {
-		switch {
-		case h.Acknowledges != "" || h.AnsweredAt > 0 || now <= h.Due():
-		case h.ID.Origin() == own.Country:
-			sent++
-		default:
-			received++
-		}
-	}
-	return received, sent
-}
-
-// late shows them to Prometheus.
-func (d partnerDesk) late() []prometheus.Collector {
-	gauge := func(direction string, count func() float64) prometheus.Collector {
-		return prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-			Name: "vigie_hit_reports_late", Help: "Reports on encounters that the entry's owner has not acknowledged within 12 hours.", ConstLabels: prometheus.Labels{"direction": direction},
-		}, count)
-	}
-	return []prometheus.Collector{
-		gauge("received", func() float64 { n, _ := d.unanswered(); return n }),
-		gauge("sent", func() float64 { _, n := d.unanswered(); return n }),
-	}
-}
 
 func (p *program) hitReportsCmd() *cobra.Command {
 	waiting := false

@@ -1,57 +1,12 @@
 package main
 
 import (
-	"errors"
 	"io"
 
 	"github.com/spf13/cobra"
 
-	"vigie/api"
 	"vigie/api/client"
-	"vigie/cluster/feed"
-	"vigie/watchlist"
 )
-
-// Holders implements api.Disclosures.
-func (d partnerDesk) Holders(id watchlist.EntryID) (out []api.EntryHolder, err error) {
-	v, err := d.reg.View()
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, v.Close()) }()
-	feeds, err := v.Feeds()
-	if err != nil {
-		return nil, err
-	}
-	for i := range feeds {
-		f := &feeds[i]
-		if f.Ended || f.ID.Post() != "" {
-			continue
-		}
-		at, known, err := v.FeedRecord(f, string(id))
-		if err != nil {
-			return nil, err
-		} else if !known {
-			continue
-		}
-		k, err := v.FeedLeaf(f, at)
-		if err != nil {
-			return nil, err
-		}
-		if k.Leaf == nil {
-			continue // never of the last leaf of a record
-		}
-		h := api.EntryHolder{Partner: f.Country, Revision: k.Leaf.Revision, Gone: k.Leaf.Type == feed.Tombstone, ToldAt: k.Leaf.Time}
-		if x := f.Cosigned; x != nil && x.Size > at {
-			h.Confirmed, h.SignedAt = true, x.At
-		}
-		if c, ok := d.server.Seen(f.ID.To()); ok && c.Epoch == f.Epoch && c.Held > at {
-			h.Confirmed = true
-		}
-		out = append(out, h)
-	}
-	return out, nil
-}
 
 func (p *program) entryHoldersCmd() *cobra.Command {
 	return &cobra.Command{

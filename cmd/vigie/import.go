@@ -156,7 +156,7 @@ func (p *program) newImport(path, kind string, f importFlags) (*importRun, error
 		}
 		m, err := importer.ParseMapping(f.mapping, text)
 		if err != nil {
-			return nil, &usageError{err}
+			return nil, asUsage(err)
 		}
 		im.mapSum = importer.Digest(text)
 		im.records = func() iter.Seq2[*importer.Record, error] { return importer.CSV(im.input, m) }
@@ -189,8 +189,7 @@ func (im *importRun) run(ctx context.Context) error {
 	if perr := im.print(err); perr != nil {
 		return perr
 	}
-	var hint *hintError
-	if err != nil && (im.report.Batch == "" || errors.As(err, &hint)) {
+	if err != nil && (im.report.Batch == "" || hintOf(err) != "") {
 		return err // nothing is begun, or the error says what to do
 	}
 	if err != nil {

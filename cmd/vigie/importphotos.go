@@ -18,10 +18,6 @@ import (
 	"vigie/watchlist"
 )
 
-// shrinkTo are the long sides, in pixels, that photos are brought to when a line
-// does not fit a request. A node keeps 1280 pixels of a photo anyway.
-var shrinkTo = []int{2400, 1280}
-
 // photo is the n-th photo of a line, from 1.
 type photo struct {
 	n     int

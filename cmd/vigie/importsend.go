@@ -19,17 +19,6 @@ import (
 	"vigie/watchlist"
 )
 
-const (
-	// chunkLines is how many lines go into one request.
-	chunkLines = 50
-	// chunkPhotos is how many bytes of photos go into one request. A node takes
-	// 8 MiB, and base64 makes four bytes of three; the rest is for the lines.
-	chunkPhotos = 4 << 20
-	// inFlight is how many requests are on their way at once: a node computes faces
-	// on all cores, and waits for the others' disks meanwhile.
-	inFlight = 4
-)
-
 // sender writes records to a node and notes what is done in the journal.
 type sender struct {
 	im      *importRun
@@ -289,68 +278,4 @@ func (im *importRun) label() string {
 		return im.flags.label
 	}
 	return filepath.Base(im.path)
-}
-
-// entryInput turns an entry of the domain into the API's form.
-func entryInput(e *watchlist.Entry) client.EntryInput {
-	in := client.EntryInput{
-		Category: client.Category(e.Category), Action: client.Action(e.Action), Status: client.EntryInputStatus(e.Status), Sex: client.Sex(e.Sex),
-		Facts: e.Facts, Assessments: e.Assessments, LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
-		Issued: time.UnixMilli(e.Issued).UTC(), ReviewBy: time.UnixMilli(e.ReviewBy).UTC(), ExpiresAt: time.UnixMilli(e.ExpiresAt).UTC(),
-		Caveats: e.Caveats, Specimen: e.Specimen,
-		Parents: client.Parents{Father: e.Parents.Father, Mother: e.Parents.Mother}, Contact: e.Contact,
-	}
-	for _, w := range e.Warnings {
-		in.Warnings = append(in.Warnings, client.SafetyWarning(w))
-	}
-	for _, d := range e.Distinct {
-		in.DistinctFrom = append(in.DistinctFrom, client.Distinction{Entry: string(d.Entry), Reason: d.Reason})
-	}
-	for _, n := range e.Names {
-		in.Names = append(in.Names, client.Name{Kind: client.NameKind(n.Kind), Script: client.Script(n.Script), Full: n.Full, Surname: n.Surname, Given: n.Given})
-	}
-	for _, b := range e.Births {
-		in.Births = append(in.Births, client.Birth{Date: b.From.String(), To: b.To.String(), Place: b.Place})
-	}
-	for _, d := range e.Documents {
-		in.Documents = append(in.Documents, client.Document{
-			Type: client.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer), Expiry: d.Expiry.String(), Status: client.DocumentStatus(d.Status),
-		})
-	}
-	for _, c := range e.Nationalities {
-		in.Nationalities = append(in.Nationalities, string(c))
-	}
-	for _, c := range e.ReleasableTo {
-		in.ReleasableTo = append(in.ReleasableTo, string(c))
-	}
-	return in
-}
-
-// retry calls f again while the node asks to come back later, for up to 30 s:
-// no leader, overload, or an outcome that isn't known (the request carries a key
-// or ids, so that it can't take effect twice).
-func retry(ctx context.Context, f func() error) error {
-	wait := 100 * time.Millisecond
-	for deadline := time.Now().Add(30 * time.Second); ; {
-		err := f()
-		var pe *problemError
-		if err == nil || !errors.As(err, &pe) || pe.Status != 503 && pe.Status != 429 || pe.Code == "face_engine_absent" || time.Now().After(deadline) {
-			return err
-		}
-		select {
-		case <-ctx.Done():
-			return errors.New("interrupted")
-		case <-time.After(wait):
-			wait = min(2*wait, 2*time.Second)
-		}
-	}
-}
-
-// progress shows a bar on standard error when that is a terminal, else nothing.
-func (p *program) progress(n int, what string) *progressbar.ProgressBar {
-	if p.json || !terminal(p.err) {
-		return progressbar.DefaultSilent(int64(n), what)
-	}
-	return progressbar.NewOptions(n, progressbar.OptionSetWriter(p.err), progressbar.OptionSetDescription(what),
-		progressbar.OptionShowCount(), progressbar.OptionShowIts(), progressbar.OptionClearOnFinish(), progressbar.OptionThrottle(100*time.Millisecond))
 }

@@ -188,17 +188,3 @@ that it can be closed.`,
 		},
 	}
 }
-
-// incidentLines say by when the data protection authority must be told of what.
-func incidentLines(running []client.RunningCase, now time.Time) []string {
-	out := make([]string, len(running))
-	for i, c := range running {
-		left := c.Due.Sub(now)
-		todo := fmt.Sprintf("tell the data protection authority within %d h %d min", int(left.Hours()), int(left.Minutes())%60)
-		if c.Late {
-			todo = "THE DATA PROTECTION AUTHORITY SHOULD HAVE BEEN TOLD BY " + c.Due.UTC().Format(dateFormat)
-		}
-		out[i] = fmt.Sprintf("INCIDENT %s: %s; %s. 'vigie incident show %s'.", c.Id, c.Title, todo, c.Id)
-	}
-	return out
-}

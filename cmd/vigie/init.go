@@ -59,7 +59,7 @@ that the other commands find the cluster. Refuses a data folder that isn't empty
 	}
 	flags := p.addNewNodeFlags(cmd)
 	cmd.Flags().StringVar(&login, "admin", login, "login of the first administrator")
-	cmd.Flags().StringVar(&p.link.context, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
+	cmd.Flags().StringVar(&p.contextFile, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		c, created, err := p.newNodeConfig(flags)
 		if err != nil {

@@ -33,7 +33,7 @@ and has accounts and an audit log of its own ('vigie cluster post --help').`,
 	cmd.Flags().StringVar(&token, "token", "", "join token, or - to read it from standard input (required)")
 	cmd.Flags().StringVar(&invitation, "feed", "", "invitation of an edge post, or - to read it from standard input")
 	cmd.Flags().StringVar(&login, "admin", login, "with --feed: login of the post's first administrator")
-	cmd.Flags().StringVar(&p.link.context, "context", "", "with --feed: context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
+	cmd.Flags().StringVar(&p.contextFile, "context", "", "with --feed: context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 	cmd.MarkFlagsMutuallyExclusive("token", "feed")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if invitation != "" {

@@ -18,7 +18,7 @@ import (
 func (p *program) joinFeed(ctx context.Context, flags *newNode, text, login string) error {
 	inv, err := feed.ParseInvitation(text)
 	if err != nil {
-		return withHint(&usageError{err}, "Copy the whole word that 'vigie cluster post add' printed.")
+		return withHint(asUsage(err), "Copy the whole word that 'vigie cluster post add' printed.")
 	}
 	flags.known = map[string]string{"origin.country": string(inv.Feed.Origin()), "origin.authority": inv.Authority, "node.name": inv.Feed.Post()}
 	c, created, err := p.newNodeConfig(flags)

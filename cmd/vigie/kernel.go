@@ -27,18 +27,3 @@ func kernelNames() string {
 	}
 	return strings.Join(names, ", ")
 }
-
-// checkKernel tells which code scans the faces here.
-func (d *doctor) checkKernel(name string) {
-	k, err := searchKernel(name)
-	switch best := kernel.Best().Name(); {
-	case err != nil:
-		d.fail("kernel", "set match.kernel to \"auto\"", "%v", err)
-	case k.Name() != best:
-		d.warn("kernel", "set match.kernel to \"auto\", unless the slower one is wanted", "faces are searched with %s, this CPU can run %s", k.Name(), best)
-	case best == "portable":
-		d.warn("kernel", "a machine with AVX2 or AVX-512 VNNI searches several times faster", "faces are searched with portable, the only one that this CPU can run")
-	default:
-		d.ok("kernel", "faces are searched with %s; this CPU can run %s", best, kernelNames())
-	}
-}

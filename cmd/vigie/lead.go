@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
-	"time"
 
 	"vigie/api/client"
 )
@@ -187,14 +186,6 @@ func figure(told bool, format string, x float64) string {
 	return fmt.Sprintf(format, x)
 }
 
-func joined[T ~string](kinds []T) string {
-	words := make([]string, len(kinds))
-	for i, k := range kinds {
-		words[i] = string(k)
-	}
-	return strings.Join(words, ", ")
-}
-
 // writeFinding says what is reported of a document, in French as the evidence is.
 func writeFinding(out io.Writer, d client.DocumentFinding) {
 	mark := ""
@@ -219,16 +210,6 @@ func stampLine(s client.Stamp) string {
 	}
 	return printable(fmt.Sprintf("List: %d entries, index %d, state %.12s, %s old, %s, node %.8s",
 		s.Entries, s.AppliedIndex, s.StateHash, age(s.AgeMs), state, s.Node))
-}
-
-func age(ms int64) string {
-	switch {
-	case ms < 1000:
-		return fmt.Sprintf("%d ms", ms)
-	case ms < 120_000:
-		return fmt.Sprintf("%.1f s", float64(ms)/1000)
-	}
-	return since(time.Duration(ms) * time.Millisecond)
 }
 
 // stageLine lists the time of each stage.

@@ -22,8 +22,8 @@ import (
 
 // linkFlags say how to reach a node.
 type linkFlags struct {
-	server, ca, key, token, context string
-	timeout                         time.Duration
+	server, ca, key, token string
+	timeout                time.Duration
 }
 
 // linkFile is the context file: where the cluster is and who we are. It is a
@@ -46,7 +46,7 @@ func (p *program) linkTo(cmds ...*cobra.Command) {
 		f.StringVar(&p.link.ca, "ca", "", "file with the cluster's CA certificate ($VIGIE_CA)")
 		f.StringVar(&p.link.key, "key", "", "API key; better given as $VIGIE_KEY, which other users can't see")
 		f.StringVar(&p.link.token, "token", "", "session token ($VIGIE_TOKEN)")
-		f.StringVar(&p.link.context, "context", "", "file written by init, demo or login ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
+		f.StringVar(&p.contextFile, "context", "", "file written by init, demo or login ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 		f.DurationVar(&p.link.timeout, "timeout", 60*time.Second, "how long to wait for an answer")
 		_ = c.MarkPersistentFlagFilename("ca")
 		_ = c.MarkPersistentFlagFilename("context", "json")
@@ -55,8 +55,8 @@ func (p *program) linkTo(cmds ...*cobra.Command) {
 
 // contextPath is where the context file is or will be.
 func (p *program) contextPath() string {
-	if p.link.context != "" {
-		return p.link.context
+	if p.contextFile != "" {
+		return p.contextFile
 	}
 	if f := p.getenv("VIGIE_CONTEXT"); f != "" {
 		return f
@@ -120,27 +120,6 @@ func (p *program) learnCA(certificates string) error {
 	return nil
 }
 
-// writeSecret writes a file of mode 0600, whole or not at all.
-func writeSecret(path string, b []byte) (err error) {
-	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
-		return err
-	}
-	tmp, err := os.CreateTemp(filepath.Dir(path), ".vigie-*")
-	if err != nil {
-		return err
-	}
-	defer func() {
-		if err != nil {
-			os.Remove(tmp.Name())
-		}
-	}()
-	_, err = tmp.Write(b)
-	if err = errors.Join(err, tmp.Chmod(0o600), tmp.Sync(), tmp.Close()); err != nil {
-		return err
-	}
-	return os.Rename(tmp.Name(), path)
-}
-
 // resolveLink merges flags, environment and context file, in this order.
 func (p *program) resolveLink() (linkFile, error) {
 	f, err := readContext(p.contextPath())
@@ -188,7 +167,7 @@ func (p *program) dial() (*client.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	return newRemote(f, p.link.timeout, 0)
+	return p.dialWith(f)
 }
 
 // newRemote makes an API client from a context. retries is as in client.Config.
@@ -303,4 +282,29 @@ func code(err error) string {
 		return pe.Code
 	}
 	return ""
+}
+
+// retry calls f again while the node asks to come back later, for up to 30 s:
+// no leader, overload, or an outcome that isn't known (the request carries a key
+// or ids, so that it can't take effect twice).
+func retry(ctx context.Context, f func() error) error {
+	wait := 100 * time.Millisecond
+	for deadline := time.Now().Add(30 * time.Second); ; {
+		err := f()
+		var pe *problemError
+		if err == nil || !errors.As(err, &pe) || pe.Status != 503 && pe.Status != 429 || pe.Code == "face_engine_absent" || time.Now().After(deadline) {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return errors.New("interrupted")
+		case <-time.After(wait):
+			wait = min(2*wait, 2*time.Second)
+		}
+	}
+}
+
+// dialWith returns a client for the node and credential in f, with the timeout of --timeout.
+func (p *program) dialWith(f linkFile) (*client.Client, error) {
+	return newRemote(f, p.link.timeout, 0)
 }

@@ -10,16 +10,12 @@ import (
 	"vigie/cluster/seal"
 )
 
-// masterHint says how a command comes by the master key of the key files.
-const masterHint = "systemd gives it to the service, by LoadCredentialEncrypted= in its unit. For a command:\nsystemd-run --pty -p User=vigie -p LoadCredentialEncrypted=vigie-master vigie …"
-
 // protectKeys seals the key files as the configuration says.
 func (s *server) protectKeys() error {
 	source, files := s.conf.Node.MasterKey, []string{s.conf.Node.NodeKeyFile, s.conf.Node.ClusterKeyFile}
 	for _, dir := range slices.Compact([]string{filepath.Dir(files[0]), filepath.Dir(files[1])}) {
-		var why *hintError
-		if errors.As(checkWritable(dir), &why) {
-			s.log.Warn("a key can't be replaced or sealed while the node may not write where its file is", "error", why, "do", why.hint)
+		if err := checkWritable(dir); err != nil {
+			s.log.Warn("a key can't be replaced or sealed while the node may not write where its file is", "error", err, "do", hintOf(err))
 		}
 	}
 	if source == "" {

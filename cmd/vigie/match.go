@@ -2,9 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -174,46 +171,4 @@ func (p *program) match(ctx context.Context, req client.MatchRequest, photos []c
 		return err
 	}
 	return p.printLead(lead)
-}
-
-// sendMatch sends a probe, as a form when it has photos.
-func sendMatch(ctx context.Context, c *client.Client, req client.MatchRequest, photos []client.Picture) (*client.Lead, error) {
-	if len(photos) == 0 {
-		return answer[client.Lead](c.Match(ctx, req))
-	}
-	return answer[client.Lead](c.MatchPhotos(ctx, req, photos...))
-}
-
-// parseBox reads LEFT,TOP,RIGHT,BOTTOM in pixels.
-func parseBox(text string) (client.Box, error) {
-	var b client.Box
-	var rest string
-	n, _ := fmt.Sscanf(text+" ;", "%d,%d,%d,%d %s", &b.Left, &b.Top, &b.Right, &b.Bottom, &rest)
-	if n != 5 || rest != ";" {
-		return b, usagef("--face: use LEFT,TOP,RIGHT,BOTTOM in pixels, such as 120,80,310,270")
-	}
-	return b, nil
-}
-
-// maxPhoto is the largest photo that a node takes, in bytes.
-const maxPhoto = 10 << 20
-
-// readPhoto reads a photo file and refuses what a node would refuse for its
-// size.
-func readPhoto(path string) ([]byte, error) {
-	st, err := os.Stat(path)
-	if err != nil {
-		return nil, err
-	}
-	if st.IsDir() {
-		return nil, fmt.Errorf("%s is a folder; name one photo", path)
-	}
-	if st.Size() > maxPhoto {
-		return nil, withHint(fmt.Errorf("%s has %d bytes; at most %d are accepted", path, st.Size(), maxPhoto), "Make it smaller: 1280 pixels on the long side is plenty.")
-	}
-	b, err := os.ReadFile(path)
-	if err == nil && len(b) == 0 {
-		err = errors.New(path + " is empty")
-	}
-	return b, err
 }

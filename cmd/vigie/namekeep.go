@@ -64,3 +64,6 @@ func (k keptNames) collectors() []prometheus.Collector {
 		prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "vigie_names_saved_index", Help: "The raft index that the name index's file is as of, 0 without a file."}, func() float64 { return float64(stats().Applied) }),
 	}
 }
+
+// galleryFolders are where a node keeps the files of its face galleries.
+func galleryFolders() []string { return []string{"gallery", "gallery-second"} }

@@ -10,28 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cluster/registry"
-	"vigie/index/name"
-	"vigie/watchlist"
-	"vigie/watchlist/names"
 )
-
-// nameFamilies joins what the registry and the name index know of spelling families.
-type nameFamilies struct {
-	reg   *registry.Store
-	index *name.Index
-}
-
-// FamilyChanges lists the changes that were proposed.
-func (n nameFamilies) FamilyChanges() ([]watchlist.FamilyChange, error) { return n.reg.FamilyChanges() }
-
-// Table is the table that searches go by.
-func (n nameFamilies) Table() *names.Table { return n.index.Table() }
-
-// Preview says what another table would do.
-func (n nameFamilies) Preview(ctx context.Context, now, then *names.Table, spellings []string) (watchlist.FamilyImpact, error) {
-	return n.index.Preview(ctx, now, then, spellings)
-}
 
 func (p *program) namesCmd() *cobra.Command {
 	cmd := group("names", "Show or change how names are compared, for the whole cluster", `What the cluster knows of the region's names beside the rules of the program.`, p.namesFamilyCmd())

@@ -80,10 +80,10 @@ func (p *program) newNodeConfig(n *newNode) (c *config.Config, created bool, err
 	}
 	b, err := config.Example(given)
 	if err != nil {
-		return nil, false, &usageError{err}
+		return nil, false, asUsage(err)
 	}
 	if c, err = config.Parse(path, b); err != nil {
-		return nil, false, withHint(&usageError{err}, "%s was not written; the lines are those that it would have.", path)
+		return nil, false, withHint(asUsage(err), "%s was not written; the lines are those that it would have.", path)
 	}
 	if err := checkOwner(c.Node.DataDir); err != nil {
 		return nil, false, err
@@ -96,3 +96,10 @@ func (p *program) newNodeConfig(n *newNode) (c *config.Config, created bool, err
 	}
 	return c, true, nil
 }
+
+// What to do about a configuration that was written with the defaults. The leader erases ended
+// records on all nodes, for good, by its own retention.ended.
+const (
+	sameEverywhere = "compare sign_in, retention, match and watch with another node's configuration: they must be the same on all nodes"
+	sameAsBefore   = "the configuration is new: set sign_in, retention, match and watch as they were, before records are erased by the defaults"
+)

@@ -25,9 +25,10 @@ type clusterInfo struct {
 	faces func() (api.GalleryStatus, *api.SecondEncoder)
 	text  func() text.Status
 	// owner is the cluster's, which never changes, once it was read.
-	owner *atomic.Pointer[watchlist.Origin]
-	conf  *config.Config
-	due   *deadlines
+	owner   *atomic.Pointer[watchlist.Origin]
+	conf    *config.Config
+	due     *deadlines
+	version string
 }
 
 // Status implements api.ClusterInfo.
@@ -37,7 +38,7 @@ func (c clusterInfo) Status() api.ClusterStatus {
 	out := api.ClusterStatus{
 		State: st.State, Divergence: st.Divergence, Clock: st.ClockProblem, Leader: st.Leader, Term: st.Term, Committed: st.CommitIndex, Applied: st.Stamp.AppliedIndex,
 		Settings: api.Settings{TargetFPIR: searchRules(c.node).Target(c.conf.Match.TargetFPIR), Audit: c.conf.Retention.Audit.Std(), Unrecorded: c.conf.Match.Unrecorded, Ended: c.conf.Retention.Ended.Std(), Traces: c.conf.Retention.Traces.Std()},
-		Version:  readBuild().Version, Gallery: gallery, Second: second, Text: textStatus(c.text()), Node: watchlist.Member{ID: st.ID, Name: st.Name, Role: st.Role},
+		Version:  c.version, Gallery: gallery, Second: second, Text: textStatus(c.text()), Node: watchlist.Member{ID: st.ID, Name: st.Name, Role: st.Role},
 	}
 	out.Disk = api.DiskStatus{
 		State: st.Disk.State.String(), Problem: st.Disk.Problem, Since: st.Disk.Since,

@@ -7,8 +7,10 @@ import (
 	"os"
 	"strings"
 	"text/tabwriter"
+	"time"
 	"unicode"
 
+	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"golang.org/x/term"
@@ -102,4 +104,88 @@ func dash(s string) string {
 		return "-"
 	}
 	return s
+}
+
+// dateFormat is how times are shown in tables: UTC, to the second.
+const dateFormat = "2006-01-02 15:04:05Z"
+
+// showTime gives Unix milliseconds as a UTC date, "-" for 0.
+func showTime(ms int64) string {
+	if ms == 0 {
+		return "-"
+	}
+	return time.UnixMilli(ms).UTC().Format(dateFormat)
+}
+
+// showDate gives a date for a table, "-" for the zero time.
+func showDate(t time.Time) string {
+	if t.IsZero() {
+		return "-"
+	}
+	return t.UTC().Format(time.DateOnly)
+}
+
+// shellQuote quotes a word for a POSIX shell when that is needed.
+func shellQuote(s string) string {
+	if s != "" && strings.IndexFunc(s, func(r rune) bool {
+		return !(r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune("/._-:=@%+,", r))
+	}) < 0 {
+		return s
+	}
+	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
+}
+
+// since says a duration for people.
+func since(d time.Duration) string {
+	switch {
+	case d < 10*time.Second:
+		return fmt.Sprintf("%.1f s", d.Seconds())
+	case d < 2*time.Minute:
+		return fmt.Sprintf("%.0f s", d.Seconds())
+	case d < 2*time.Hour:
+		return fmt.Sprintf("%.0f min", d.Minutes())
+	case d < 48*time.Hour:
+		return fmt.Sprintf("%.0f h", d.Hours())
+	case d >= unknownAge:
+		return "unknown"
+	}
+	return fmt.Sprintf("%.0f days", d.Hours()/24)
+}
+
+// unknownAge is the age of a list that never was current, and more than any other.
+const unknownAge = 50 * 365 * 24 * time.Hour
+
+func age(ms int64) string {
+	switch {
+	case ms < 1000:
+		return fmt.Sprintf("%d ms", ms)
+	case ms < 120_000:
+		return fmt.Sprintf("%.1f s", float64(ms)/1000)
+	}
+	return since(time.Duration(ms) * time.Millisecond)
+}
+
+func joined[T ~string](kinds []T) string {
+	words := make([]string, len(kinds))
+	for i, k := range kinds {
+		words[i] = string(k)
+	}
+	return strings.Join(words, ", ")
+}
+
+// numbers shows a number, or a run of them.
+func numbers(from, to string) string {
+	if to == "" {
+		return from
+	}
+	return from + " to " + to
+}
+
+// progress shows a bar on standard error when that is a terminal, else nothing.
+func (p *program) progress(n int, what string) *progressbar.ProgressBar {
+	if p.json || !terminal(p.err) {
+		return progressbar.DefaultSilent(int64(n), what)
+	}
+	return progressbar.NewOptions(n, progressbar.OptionSetWriter(p.err), progressbar.OptionSetDescription(what),
+		progressbar.OptionShowCount(), progressbar.OptionShowIts(), progressbar.OptionClearOnFinish(), progressbar.OptionThrottle(100*time.Millisecond))
 }

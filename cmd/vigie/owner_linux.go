@@ -1,16 +1,12 @@
 package main
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"os/user"
 	"path/filepath"
 	"strconv"
 	"syscall"
-
-	"golang.org/x/sys/unix"
 )
 
 // checkOwner keeps root from writing files into a data folder that the node, which runs
@@ -40,18 +36,4 @@ func checkOwner(dir string) error {
 		}
 		dir = up
 	}
-}
-
-// checkWritable says why this process can't write into a folder, and what to do. One that is not
-// there is told elsewhere.
-func checkWritable(dir string) error {
-	err := unix.Access(dir, unix.W_OK)
-	switch {
-	case err == nil, errors.Is(err, fs.ErrNotExist):
-		return nil
-	case errors.Is(err, unix.EROFS):
-		return withHint(fmt.Errorf("%s can't be written to: %w", dir, err),
-			"As a service the node may write into /var/lib/vigie alone. For another folder: systemctl edit vigie, below [Service] the line ReadWritePaths=%s, then systemctl restart vigie. Otherwise the disk is mounted read-only: dmesg says why.", dir)
-	}
-	return withHint(fmt.Errorf("%s can't be written to: %w", dir, err), "It has to belong to the user that runs the node: chown -R vigie: %s", dir)
 }

@@ -1,14 +1,11 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"os"
-	"path/filepath"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -120,53 +117,6 @@ func (p *program) partnerListCmd(name, short string) *cobra.Command {
 			})
 		},
 	}
-}
-
-func verifiedWords(f client.PartnerSending) string {
-	if f.AskedAt.IsZero() {
-		return "-"
-	}
-	return fmt.Sprintf("%d (%d behind)", f.VerifiedSize, max(f.Size-f.VerifiedSize, 0))
-}
-
-func ago(t time.Time) string {
-	if t.IsZero() {
-		return "-"
-	}
-	return time.Since(t).Round(time.Second).String() + " ago"
-}
-
-// lossWords say what became of the end of a feed that this cluster lost, "" without a loss.
-func lossWords(l client.FeedLoss, lost bool) string {
-	switch {
-	case !lost:
-		return ""
-	case !l.Asked:
-		return fmt.Sprintf("the end of its feed was lost here: when it comes next, it hands in what it holds. One without a link writes that into its file: 'vigie partner export … --lost-after %d'", l.Left)
-	}
-	text := fmt.Sprintf("the end of its feed was lost here, and came back on %s: %d records as signed, %d photos, %d taken off the list", l.At.UTC().Format(dateFormat), l.Returned, l.Photos, l.Ended)
-	if l.Unclear+l.Newer > 0 {
-		text += fmt.Sprintf("; %d to be looked at ('vigie country returned')", l.Unclear+l.Newer)
-	}
-	return text
-}
-
-func sendingWords(f client.PartnerSending) string {
-	switch {
-	case f.AnotherHistory:
-		return "HOLDS A HISTORY THAT THIS COUNTRY NEVER SIGNED: somebody else has an online key. 'vigie country --help' says how to revoke it"
-	case f.Ahead:
-		return "holds steps that this cluster has lost, and refuses what it says: 'vigie country new-epoch'"
-	case !f.Certified:
-		return "no certificate is good for it: 'vigie country show'"
-	case f.Unfinished:
-		return "still looking at entries after a change of policy"
-	}
-	text := "as of " + f.IssuedAt.UTC().Format(time.RFC3339)
-	if f.BodyVersion == 1 {
-		text += ", without parents, warnings and contact: 'vigie partner body-version --help'"
-	}
-	return text
 }
 
 func (p *program) partnerShowCmd() *cobra.Command {
@@ -300,21 +250,4 @@ that list beyond the steps that are left there.`,
 	cmd.Flags().Int64Var(&from, "from", 0, "how many steps the partner has verified")
 	cmd.Flags().Int64Var(&lost, "lost-after", 0, "how many steps of its own list the partner has left, as its 'vigie partner show' says")
 	return cmd
-}
-
-// saveBody writes an answer to a file, whole or not at all.
-func saveBody(path string, body io.ReadCloser) (n int64, err error) {
-	defer func() { err = errors.Join(err, body.Close()) }()
-	f, err := os.CreateTemp(filepath.Dir(path), ".vigie-*")
-	if err != nil {
-		return 0, err
-	}
-	n, err = io.Copy(f, body)
-	if err = errors.Join(err, f.Sync(), f.Close()); err == nil {
-		err = os.Rename(f.Name(), path)
-	}
-	if err != nil {
-		return n, errors.Join(fmt.Errorf("write %s: %w", path, err), os.Remove(f.Name()))
-	}
-	return n, nil
 }

@@ -3,16 +3,16 @@ package main
 import (
 	"bufio"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
-
 	"vigie/api"
 	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
+	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -277,47 +277,79 @@ func (d partnerDesk) Copy(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entr
 	return feed.CopyOf(e, g)
 }
 
-// dueBefore is how long before its end the next certificate is asked for.
-const dueBefore = 30 * 24 * time.Hour
-
-// signatureDue is 1 while partners get nothing new, or soon won't, for want of a signature
-// of the offline keys; 0 without partners.
-func (d partnerDesk) signatureDue() float64 {
-	list, err := d.reg.Partners()
-	if err != nil || len(list) == 0 {
-		return 0
+// Disclosures implements api.Disclosures.
+func (d partnerDesk) Disclosures() ([]api.PartnerDisclosure, error) {
+	all, err := d.reg.Disclosures()
+	out := make([]api.PartnerDisclosure, len(all))
+	for i, x := range all {
+		out[i] = api.PartnerDisclosure{To: x.To, Entry: x.Entry, Groups: x.Groups, By: x.By, Reason: x.Reason, At: x.At}
 	}
-	b, err := d.reg.Border()
-	if err != nil || b.Serial == 0 || certifiedUntil(b) < time.Now().Add(dueBefore).UnixMilli() {
-		return 1
-	}
-	return 0
+	return out, err
 }
 
-// anotherHistory counts the partners that have verified what this cluster never signed.
-func (d partnerDesk) anotherHistory() (n float64) {
-	list, err := d.reg.Partners()
-	if err != nil {
-		return 0
+// Disclosed implements api.Disclosures.
+func (d partnerDesk) Disclosed(id watchlist.EntryID) ([]api.DisclosedPart, error) {
+	all, err := d.reg.Disclosed(id)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
 	}
-	for _, p := range list {
-		if c, ok := d.server.Seen(string(p.Card.Country)); ok && c.Another {
-			n++
+	out := make([]api.DisclosedPart, len(all.Parts))
+	for i, p := range all.Parts {
+		var x feed.Disclosure
+		if err := command.Unmarshal(p.Disclosure, &x); err != nil {
+			return nil, fmt.Errorf("a disclosure that is kept: %w", err)
+		}
+		out[i] = api.DisclosedPart{Group: p.Group, At: p.At}
+		if out[i].Entry, err = x.Entry(); err != nil {
+			return nil, fmt.Errorf("a disclosure that is kept: %w", err)
+		}
+		for j := range out[i].Entry.Faces {
+			f := &out[i].Entry.Faces[j]
+			f.ID = received.FaceID(id, f.ID)
 		}
 	}
-	return n
+	return out, nil
 }
 
-// forged shows to Prometheus that somebody else speaks for this country.
-func (d partnerDesk) forged() prometheus.Collector {
-	return prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "vigie_partner_another_history", Help: "Partner countries that asked this node and hold a history that this cluster never signed.",
-	}, d.anotherHistory)
-}
-
-// metrics shows to Prometheus what an operator must act on.
-func (d partnerDesk) metrics() prometheus.Collector {
-	return prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "vigie_partner_signature_due", Help: "1 while partner countries get nothing new, or won't within 30 days, until the country's offline keys sign.",
-	}, d.signatureDue)
+// Holders implements api.Disclosures.
+func (d partnerDesk) Holders(id watchlist.EntryID) (out []api.EntryHolder, err error) {
+	v, err := d.reg.View()
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+	feeds, err := v.Feeds()
+	if err != nil {
+		return nil, err
+	}
+	for i := range feeds {
+		f := &feeds[i]
+		if f.Ended || f.ID.Post() != "" {
+			continue
+		}
+		at, known, err := v.FeedRecord(f, string(id))
+		if err != nil {
+			return nil, err
+		} else if !known {
+			continue
+		}
+		k, err := v.FeedLeaf(f, at)
+		if err != nil {
+			return nil, err
+		}
+		if k.Leaf == nil {
+			continue // never of the last leaf of a record
+		}
+		h := api.EntryHolder{Partner: f.Country, Revision: k.Leaf.Revision, Gone: k.Leaf.Type == feed.Tombstone, ToldAt: k.Leaf.Time}
+		if x := f.Cosigned; x != nil && x.Size > at {
+			h.Confirmed, h.SignedAt = true, x.At
+		}
+		if c, ok := d.server.Seen(f.ID.To()); ok && c.Epoch == f.Epoch && c.Held > at {
+			h.Confirmed = true
+		}
+		out = append(out, h)
+	}
+	return out, nil
 }

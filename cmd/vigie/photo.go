@@ -13,9 +13,6 @@ import (
 	"vigie/watchlist"
 )
 
-// languages are those that advice is written in, the first by default.
-var languages = []string{"fr", "en", "pt"}
-
 // photoChecked is one file's line under --json.
 type photoChecked struct {
 	File    string              `json:"file"`

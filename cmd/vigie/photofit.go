@@ -3,8 +3,10 @@ package main
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"image"
+	"os"
 
 	"vigie/api/client"
 	"vigie/matcher/face"
@@ -79,3 +81,41 @@ func longSide(photo []byte) int {
 	}
 	return max(c.Width, c.Height)
 }
+
+// maxPhoto is the largest photo that a node takes, in bytes.
+const maxPhoto = 10 << 20
+
+// readPhoto reads a photo file and refuses what a node would refuse for its
+// size.
+func readPhoto(path string) ([]byte, error) {
+	st, err := os.Stat(path)
+	if err != nil {
+		return nil, err
+	}
+	if st.IsDir() {
+		return nil, fmt.Errorf("%s is a folder; name one photo", path)
+	}
+	if st.Size() > maxPhoto {
+		return nil, withHint(fmt.Errorf("%s has %d bytes; at most %d are accepted", path, st.Size(), maxPhoto), "Make it smaller: 1280 pixels on the long side is plenty.")
+	}
+	b, err := os.ReadFile(path)
+	if err == nil && len(b) == 0 {
+		err = errors.New(path + " is empty")
+	}
+	return b, err
+}
+
+// parseBox reads LEFT,TOP,RIGHT,BOTTOM in pixels.
+func parseBox(text string) (client.Box, error) {
+	var b client.Box
+	var rest string
+	n, _ := fmt.Sscanf(text+" ;", "%d,%d,%d,%d %s", &b.Left, &b.Top, &b.Right, &b.Bottom, &rest)
+	if n != 5 || rest != ";" {
+		return b, usagef("--face: use LEFT,TOP,RIGHT,BOTTOM in pixels, such as 120,80,310,270")
+	}
+	return b, nil
+}
+
+// shrinkTo are the long sides, in pixels, that photos are brought to when a line
+// does not fit a request. A node keeps 1280 pixels of a photo anyway.
+var shrinkTo = []int{2400, 1280}

@@ -12,6 +12,7 @@ import (
 
 	"vigie/benchmarks/evalfaces"
 	"vigie/cluster/seal"
+	"vigie/internal/durable"
 	"vigie/matcher/population"
 	"vigie/watchlist"
 )
@@ -145,7 +146,7 @@ func (p *program) buildPopulation(out, basis string, set *evalfaces.Set, key *se
 		}
 		return err
 	}
-	if err := writeWhole(out, 0o600, func(w io.Writer) error { return held.Write(w, key) }); err != nil {
+	if err := durable.Write(out, 0o600, func(w io.Writer) error { return held.Write(w, key) }); err != nil {
 		return err
 	}
 	return p.emitPopulation(out, held.About(), groups)
@@ -207,4 +208,13 @@ func refusals(by map[string]int) string {
 		fmt.Fprintf(&b, "%d %s", by[code], code)
 	}
 	return dash(b.String())
+}
+
+// clusterKey loads the key that seals what all nodes share.
+func (p *program) clusterKey() (*seal.Key, error) {
+	c, err := p.loadConfig()
+	if err != nil {
+		return nil, err
+	}
+	return loadClusterKey(c)
 }

@@ -2,28 +2,12 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"io"
 
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cluster/blob"
-	"vigie/cluster/provisional"
-	"vigie/watchlist"
 )
-
-// provisionalDesk hands the entries that a node took without a quorum to the API.
-type provisionalDesk struct {
-	*provisional.Journal
-	blobs *blob.Store
-}
-
-// KeepPhoto implements api.Provisional.
-func (d provisionalDesk) KeepPhoto(_ context.Context, photo []byte) (watchlist.BlobID, error) {
-	id := blob.Name(photo)
-	return id, d.blobs.Accept(id, photo)
-}
 
 const provisionalLong = `For a post that is cut off from the cluster and must look out for somebody now. What is
 added here matches on the node that is asked and on no other, for 72 hours at most. Once
@@ -162,15 +146,4 @@ func (p *program) provisionalDiscardCmd() *cobra.Command {
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
 	return cmd
-}
-
-// waitingLines say which nodes hold provisional entries.
-func waitingLines(members []client.Member) []string {
-	var out []string
-	for _, m := range members {
-		if m.Provisional > 0 {
-			out = append(out, fmt.Sprintf("%d PROVISIONAL ENTRIES of %s wait for a decision: vigie provisional list --server https://%s", m.Provisional, m.Name, m.ApiAddr))
-		}
-	}
-	return out
 }

@@ -5,13 +5,7 @@ import (
 	"fmt"
 	"math/big"
 	"strings"
-	"time"
-
-	"github.com/google/uuid"
 )
-
-// freshKey gives an idempotency key for one request that is sent once.
-func freshKey() string { return "cli-" + uuid.NewString() }
 
 // passwordAlphabet leaves out letters and digits that are read for one another.
 const passwordAlphabet = "abcdefghjkmnpqrstuvwxyz23456789"
@@ -32,12 +26,4 @@ func oneTimePassword() (string, error) {
 		groups[i] = b.String()
 	}
 	return strings.Join(groups, "-"), nil
-}
-
-// showDate gives a date for a table, "-" for the zero time.
-func showDate(t time.Time) string {
-	if t.IsZero() {
-		return "-"
-	}
-	return t.UTC().Format(time.DateOnly)
 }

@@ -57,7 +57,7 @@ func (p *program) restoreCmd() *cobra.Command {
 	flags := p.addNewNodeFlags(cmd)
 	cmd.Flags().StringVar(&identity, "identity", "", "file of the private key (required)")
 	cmd.Flags().StringVar(&reason, "reason", "", "why, for the audit log (required)")
-	cmd.Flags().StringVar(&p.link.context, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
+	cmd.Flags().StringVar(&p.contextFile, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if reason == "" {
 			return usagef("--reason is required: it goes into the audit log")

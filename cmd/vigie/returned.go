@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"strings"
@@ -9,9 +8,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/watchlist"
-	"vigie/watchlist/command"
-	"vigie/watchlist/sharing"
 )
 
 func (p *program) countryReturnedCmd() *cobra.Command {
@@ -70,74 +66,4 @@ func returnedWords(r *client.ReturnedRecord) string {
 		words = append(words, fmt.Sprintf("enrol anew: %d photos that nobody has who came", r.LostPhotos))
 	}
 	return dash(strings.Join(words, "; "))
-}
-
-// takenBack records the records that a partner or a post gave back after a loss, by what
-// became of them and by what is missing.
-func (s *server) takenBack(ctx context.Context, to string, body command.Body, r command.Result) error {
-	if p, ok := body.(command.PhotosBack); ok {
-		return s.photosBack(ctx, to, &p, r)
-	}
-	c, ok := body.(command.TakeBack)
-	if !ok {
-		return nil
-	}
-	type fate struct {
-		outcome string
-		groups  sharing.Groups
-	}
-	events, order := map[fate]*watchlist.AuditEvent{}, []fate{}
-	for i, it := range r.Items {
-		f := fate{outcome: string(it.Code)}
-		switch n := len(c.Entries); {
-		case it.Code == command.Exists:
-			continue
-		case i < n:
-			f.groups = c.Entries[i].Groups
-		case i < n+len(c.Reports):
-			f.groups = sharing.All
-		}
-		e := events[f]
-		if e == nil {
-			e = &watchlist.AuditEvent{
-				Kind: watchlist.AuditWrite, Operation: "takeBack", Principal: "partner:" + to, Role: watchlist.RolePartner, Outcome: f.outcome, Index: r.Index, Subject: c.Feed,
-				Reason: "as signed before the end of the log was lost", Changes: []string{"missing=" + (sharing.All &^ f.groups).String()},
-			}
-			if f.groups == 0 {
-				e.Reason, e.Changes = "no longer shown to the recipient when the end of the log was lost", []string{"off_list"}
-			}
-			events[f], order = e, append(order, f)
-		}
-		if it.Entry != "" {
-			e.Entries = append(e.Entries, it.Entry)
-		} else {
-			e.Reports = append(e.Reports, it.Report)
-		}
-	}
-	for _, f := range order {
-		if _, err := s.node.Audit().Append(ctx, *events[f]); err != nil {
-			return fmt.Errorf("recording what came back: %w", err)
-		}
-	}
-	return nil
-}
-
-// photosBack records the photos that entries have again.
-func (s *server) photosBack(ctx context.Context, to string, c *command.PhotosBack, r command.Result) error {
-	e := watchlist.AuditEvent{
-		Kind: watchlist.AuditWrite, Operation: "takeBack", Principal: "partner:" + to, Role: watchlist.RolePartner, Outcome: string(command.OK), Index: r.Index, Subject: c.Feed,
-		Reason: "as signed before the end of the log was lost", Changes: []string{"photo"},
-	}
-	for _, it := range r.Items {
-		if it.Code == command.OK {
-			e.Entries = append(e.Entries, it.Entry)
-		}
-	}
-	if len(e.Entries) == 0 {
-		return nil
-	}
-	if _, err := s.node.Audit().Append(ctx, e); err != nil {
-		return fmt.Errorf("recording photos that came back: %w", err)
-	}
-	return nil
 }

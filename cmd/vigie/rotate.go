@@ -1,63 +1,17 @@
 package main
 
 import (
-	"context"
 	"crypto/x509"
 	"encoding/pem"
-	"errors"
 	"io"
 	"os"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"vigie/api"
 	"vigie/api/client"
-	"vigie/cluster"
 	"vigie/watchlist/command"
 )
-
-// renewFiles has the indexes write their files under the present node key.
-func (s *server) renewFiles(ctx context.Context) error {
-	err := s.spaces.Renew(ctx)
-	if s.second != nil {
-		err = errors.Join(err, s.second.spaces.Renew(ctx))
-	}
-	if s.nameFile.keeper != nil {
-		err = errors.Join(err, s.nameFile.keeper.Renew(ctx))
-	}
-	return err
-}
-
-// rotationDesk tells the API of the keys, and replaces them.
-type rotationDesk struct{ node *cluster.Node }
-
-// Keys implements api.Rotation.
-func (d rotationDesk) Keys() (api.KeyStatus, error) {
-	st := d.node.Keys()
-	a, err := d.node.Authority()
-	return api.KeyStatus{
-		Resealing: st.Resealing, Done: st.Done, Problem: st.Problem, Retiring: st.Retiring, WaitsFor: st.WaitsFor,
-		Renaming: st.Renaming, Unaware: st.Unaware,
-		Authorities: a.Certificates, Issued: a.Issued, Behind: a.WaitsFor, Absent: a.Absent,
-	}, err
-}
-
-// Rotate implements api.Rotation.
-func (d rotationDesk) Rotate(ctx context.Context, what api.KeyChange) error {
-	switch {
-	case what.Key == "node":
-		return d.node.RotateNodeKey()
-	case what.Key == "tls":
-		return d.node.RotateTLSKey()
-	case what.Key == "cluster":
-		return d.node.RotateClusterKey(ctx)
-	case what.Finish:
-		return d.node.DropAuthority(ctx)
-	}
-	return d.node.RotateAuthority(ctx, what.Absent)
-}
 
 func (p *program) keysCmd() *cobra.Command {
 	var out string
@@ -127,30 +81,6 @@ func writeKeys(w io.Writer, st *client.DataKeys) {
 	for _, name := range st.Authority.Absent {
 		row(w, "  goes on without", name)
 	}
-}
-
-// authorityLine says that the authority is being replaced, or has to be within a year, "" when
-// neither is so, or when that is not for whoever asks.
-func authorityLine(st *client.DataKeys, now time.Time) string {
-	if st == nil || st.Authority.Step == "" {
-		return ""
-	}
-	if st.Authority.Step == client.DataKeysAuthorityStepSettled {
-		block, _ := pem.Decode([]byte(st.Authority.Certificates))
-		if block == nil {
-			return ""
-		}
-		cert, err := x509.ParseCertificate(block.Bytes)
-		if err != nil || cert.NotAfter.After(now.AddDate(1, 0, 0)) {
-			return ""
-		}
-		return "THE CERTIFICATE AUTHORITY ENDS on " + cert.NotAfter.UTC().Format(time.DateOnly) + ", and from then on the nodes refuse each other. Before that: 'vigie cluster rotate authority'."
-	}
-	text := "THE CERTIFICATE AUTHORITY IS BEING REPLACED"
-	if len(st.Authority.WaitsFor) > 0 {
-		text += ", and waits for " + strings.Join(st.Authority.WaitsFor, ", ")
-	}
-	return printable(text + ": 'vigie cluster keys' says what to do.")
 }
 
 func waitsFor(w io.Writer, names []string) {

@@ -23,7 +23,7 @@ import (
 // writeBill writes the software bill of materials of the running program (CycloneDX, JSON):
 // the Go modules and npm packages that are compiled in, the face models that it accepts, and
 // the shared libraries that it has loaded.
-func writeBill(w io.Writer) error {
+func writeBill(w io.Writer, version string) error {
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return fmt.Errorf("this program was built without its list of modules")
@@ -44,7 +44,7 @@ func writeBill(w io.Writer) error {
 		return err
 	}
 	bom := cyclonedx.NewBOM()
-	program := part(cyclonedx.ComponentTypeApplication, "vigie", readBuild().Version, "", "", "")
+	program := part(cyclonedx.ComponentTypeApplication, "vigie", version, "", "", "")
 	bom.Metadata = &cyclonedx.Metadata{Component: &program}
 	parts = append(parts, libraries...)
 	bom.Components = &parts

@@ -60,15 +60,3 @@ func (f secondFlags) parts() ([]calibrate.Part, error) {
 	}
 	return calibrate.PartsFor(r), nil
 }
-
-// calibrationFor reads a calibration file, or gives the built-in one for a model.
-func calibrationFor(path, model string) (*models.Calibration, error) {
-	if path != "" {
-		return loadCalibration(path)
-	}
-	c, err := models.BuiltinCalibration(model)
-	if err != nil {
-		return nil, withHint(err, "Fit one on photos of the people who will stand before the camera: 'vigie calibrate DIR --recipe RECIPE --out FILE'.")
-	}
-	return c, nil
-}

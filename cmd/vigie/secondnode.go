@@ -13,48 +13,9 @@ import (
 	"vigie/cmd/vigie/internal/spaces"
 	"vigie/index/face"
 	"vigie/matcher"
-	"vigie/matcher/face/onnx"
 	"vigie/models"
 	"vigie/watchlist"
 )
-
-// mendSecond is what an operator can do about a second encoder that can't run.
-const mendSecond = "Mend it ('vigie doctor' tells more), or set faces.second.recipe to \"\" to run with dlib alone: the node then compares by dlib's half of every template."
-
-// secondSetup is what the configuration says of the second encoder.
-type secondSetup struct {
-	recipe  models.Recipe
-	options onnx.Options
-	calib   *models.Calibration
-}
-
-// loadSecond reads recipe and calibration of the second encoder; it gives nil when
-// none is asked for. Every error names the key or the file, and what to do.
-func loadSecond(c config.Second) (*secondSetup, error) {
-	if !c.On() {
-		return nil, nil
-	}
-	r, err := models.OpenRecipe(c.Recipe)
-	if err != nil {
-		return nil, withHint(fmt.Errorf("faces.second.recipe: %w", err), mendSecond)
-	}
-	s := &secondSetup{recipe: r, options: onnx.Options{
-		Library: c.Library, LibrarySHA256: c.LibrarySHA256, Model: filepath.Join(c.Dir, r.File.Name), Recipe: r,
-	}}
-	if s.calib, err = calibrationFor(c.Calibration, r.CompositeModel()); err != nil {
-		return nil, fmt.Errorf("faces.second.calibration: %w", err)
-	}
-	switch {
-	case s.calib.Model() != r.CompositeModel():
-		err = fmt.Errorf("it is for %s, and the node makes %s", s.calib.Model(), r.CompositeModel())
-	default:
-		err = s.calib.CheckCohort()
-	}
-	if err != nil {
-		return nil, withHint(fmt.Errorf("faces.second.calibration: %w", err), mendSecond)
-	}
-	return s, nil
-}
 
 // secondNode is the second encoder of a running node: the gallery of the photos
 // that both encoders have seen, by the calibration of their scores that is in force

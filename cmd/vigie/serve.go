@@ -16,7 +16,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
-	"github.com/spf13/cobra"
 
 	"vigie/api"
 	"vigie/cluster"
@@ -33,32 +32,10 @@ import (
 	"vigie/index/name"
 	"vigie/index/text"
 	"vigie/matcher"
+	"vigie/matcher/population"
 	"vigie/models"
 	"vigie/watchlist"
 )
-
-func (p *program) serveCmd() *cobra.Command {
-	cmd := &cobra.Command{
-		Use: "serve", Short: "Run a node", Args: usage(cobra.NoArgs, "no arguments"),
-		Long: `Runs the node of the configuration in the foreground; 'vigie init' or 'vigie join'
-has made it before. It logs to standard error. On SIGTERM or Ctrl-C it accepts no new
-requests, finishes those in flight (node.stop_grace), hands over leadership and ends
-with exit code 0. A second signal ends it at once; nothing acknowledged is lost.`,
-		Example: "  vigie serve --config /etc/vigie/vigie.yaml",
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.ownConfig()
-			if err != nil {
-				return err
-			}
-			if err := checkWritable(c.Node.DataDir); err != nil {
-				return err
-			}
-			return p.serve(cmd.Context(), c)
-		},
-	}
-	p.configFlag(cmd)
-	return cmd
-}
 
 // The connections of clients, in all and of each address: many screens may be behind one.
 const (
@@ -69,6 +46,7 @@ const (
 // server is a running node with everything that it is made of.
 type server struct {
 	conf    *config.Config
+	version string
 	log     *slog.Logger
 	metrics *prometheus.Registry
 
@@ -99,9 +77,9 @@ var errRemake = errors.New("the registry is made anew")
 
 // serve runs a node until ctx ends, and from the beginning again when it repairs itself: the
 // indexes must not keep anything of what was damaged.
-func (p *program) serve(ctx context.Context, c *config.Config) error {
+func serve(ctx context.Context, c *config.Config, version string, log *slog.Logger) error {
 	for {
-		err := p.serveOnce(ctx, c)
+		err := serveOnce(ctx, c, version, log)
 		if !errors.Is(err, cluster.ErrSetAside) && err != errRemake { //nolint:errorlint // not if the stop failed too
 			return err
 		}
@@ -119,10 +97,10 @@ func (p *program) serve(ctx context.Context, c *config.Config) error {
 // arrives before it can be answered. Stop order is the reverse: the REST server
 // finishes what is in flight while all that it needs still runs, then the node
 // hands over leadership and closes, then indexes and engine.
-func (p *program) serveOnce(life context.Context, c *config.Config) (err error) {
+func serveOnce(life context.Context, c *config.Config, version string, log *slog.Logger) (err error) {
 	ctx, end := context.WithCancelCause(life)
 	defer end(nil)
-	s := &server{conf: c, log: p.logger(c.Log), metrics: prometheus.NewRegistry()}
+	s := &server{conf: c, version: version, log: log, metrics: prometheus.NewRegistry()}
 	s.metrics.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	calmCollector(ctx)
 	s.contract = api.ReadContract()
@@ -148,7 +126,7 @@ func (p *program) serveOnce(life context.Context, c *config.Config) (err error) 
 		}
 	}
 	s.texts.Start(s.node.Registry()) // last: it reads the whole list
-	s.log.Info("ready", "api", s.listener.Addr().String(), "cluster", s.node.Addr(), "node", string(s.node.ID()), "version", readBuild().Version, "console", "https://"+s.conf.Advertise.API+"/")
+	s.log.Info("ready", "api", s.listener.Addr().String(), "cluster", s.node.Addr(), "node", string(s.node.ID()), "version", s.version, "console", "https://"+s.conf.Advertise.API+"/")
 	// Status takes every lock that a node's loops hold: a node that is stuck is silent.
 	stopping := notifyReady(ctx, func() bool { return s.node.Status().State != "" }, s.log)
 	go func() {
@@ -233,7 +211,7 @@ func (s *server) openNode(ctx context.Context) (func() error, error) {
 		DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile,
 		ClusterListen: c.Listen.Cluster, ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API,
 		Name: c.Node.Name, MaxClockJump: c.Node.MaxClockJump.Std(), Profile: cluster.Profile(c.Link.Profile), Moved: c.Link.Moved, Logger: s.log, Registerer: s.metrics,
-		Version: readBuild().Version, OnBlobs: s.setFiles, Calibration: s.spaces.Used,
+		Version: s.version, OnBlobs: s.setFiles, Calibration: s.spaces.Used,
 		Retention: c.Retention.Ended.Std(), Traces: c.Retention.Traces.Std(), Forget: s.forget, AuditKept: c.Retention.Audit.Std(),
 	}, indexes)
 	if errors.Is(err, cluster.ErrSetAside) {
@@ -363,7 +341,7 @@ func newQueryID() watchlist.QueryID {
 // looks through the list, until the API has stopped.
 func (s *server) openErrands(ctx context.Context) (func() error, error) {
 	s.errands = newErrands(s.node, s.log)
-	s.sweeps = newSweeps(s.errands, s.conf.Watch, s.metrics)
+	s.sweeps = newSweeps(s.node, s.errands, s.conf.Watch, s.log, s.metrics)
 	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	var done sync.WaitGroup
 	done.Go(func() { s.errands.run(life) })
@@ -406,7 +384,7 @@ func (s *server) openAPI(ctx context.Context) (func() error, error) {
 		Auditor: s.auditor, AuditReader: newAuditDesk(s.node), Consistency: s.node, Names: s.names, Texts: s.texts, Distinctness: s.spaces,
 		Eraser: eraser{s.node}, Cluster: clusterInfo{s.node, func() (api.GalleryStatus, *api.SecondEncoder) {
 			return galleryStatus(s.spaces, s.kernel), s.second.status(s.kernel)
-		}, s.texts.Status, new(atomic.Pointer[watchlist.Origin]), s.conf, due}, ClusterAdmin: s.node, Rotation: rotationDesk{s.node}, Partners: desk, PartnerKeys: desk, Losses: desk, EdgePosts: edgeDesk{reg, s.partners, s.node}, Adjudications: reg, Statistics: countingDesk{s.node}, Evidence: evidenceDesk{s.node, calibrations}, Cases: reg, SearchRules: reg, Webhooks: webhookDesk{reg}, Services: s.node, Disclosures: desk,
+		}, s.texts.Status, new(atomic.Pointer[watchlist.Origin]), s.conf, due, s.version}, ClusterAdmin: s.node, Rotation: rotationDesk{s.node}, Partners: desk, PartnerKeys: desk, Losses: desk, EdgePosts: edgeDesk{reg, s.partners, s.node}, Adjudications: reg, Statistics: countingDesk{s.node}, Evidence: evidenceDesk{s.node, calibrations}, Cases: reg, SearchRules: reg, Webhooks: webhookDesk{reg}, Services: s.node, Disclosures: desk,
 	}, api.Options{
 		TLS: &tls.Config{MinVersion: tls.VersionTLS13, GetCertificate: certs.get}, Logger: s.log, Registry: s.metrics, Contract: s.contract, Now: s.node.Now,
 		Post: postOf(s.conf.Node.Post, s.node.Home()), Purpose: watchlist.Purpose(s.conf.Node.Purpose), Reason: s.conf.Node.Reason, TargetFPIR: s.conf.Match.TargetFPIR, ReceiptKeys: func() ([][]byte, error) { return s.node.DeriveKeys("vigie/receipt/1") }, SignIn: in, Spent: s.sweeps.spent, FacesSpent: s.sweeps.facesSpent, MaxPhotoBytes: s.conf.Faces.MaxBytes, StopGrace: s.conf.Node.StopGrace.Std(),
@@ -439,4 +417,47 @@ func (s *server) openMetrics(ctx context.Context) (func() error, error) {
 		}
 	}()
 	return web.Close, nil
+}
+
+// postOf is where searches on a node are made whose officers have no post of their own: as its
+// configuration says, else what its home calls an edge post. Whoever gets an alert from there must
+// know where to go.
+func postOf(configured string, home *watchlist.Home) string {
+	if configured != "" || home == nil {
+		return configured
+	}
+	return home.Post
+}
+
+// renewFiles has the indexes write their files under the present node key.
+func (s *server) renewFiles(ctx context.Context) error {
+	err := s.spaces.Renew(ctx)
+	if s.second != nil {
+		err = errors.Join(err, s.second.spaces.Renew(ctx))
+	}
+	if s.nameFile.keeper != nil {
+		err = errors.Join(err, s.nameFile.keeper.Renew(ctx))
+	}
+	return err
+}
+
+// heldPopulation reads the population that a node is configured to hold, nil for
+// none. One that can't be used is no reason to stop: officers need the node, and the
+// entry-impact test says that nothing was replayed.
+func heldPopulation(c *config.Config, log *slog.Logger) matcher.Population {
+	if c.Match.Population == "" {
+		return nil
+	}
+	key, err := loadClusterKey(c)
+	var held *population.Population
+	if err == nil {
+		held, err = openPopulation(c.Match.Population, key)
+	}
+	if err != nil {
+		log.Error("the population can't be used: entries are not replayed against it", "key", "match.population", "error", err)
+		return population.Unusable()
+	}
+	about := held.About()
+	log.Info("a population is held to replay entries against", "digest", about.Digest, "persons", held.Persons(), "model", about.Model)
+	return held
 }

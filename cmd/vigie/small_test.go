@@ -3,7 +3,6 @@ package main
 import (
 	"crypto/tls"
 	"crypto/x509"
-	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -79,8 +78,7 @@ func TestNextPage(t *testing.T) {
 }
 
 func TestBackupThatWasNotTried(t *testing.T) {
-	var hint *hintError
-	if err := untried(fmt.Errorf("restoring: %w", syscall.ENOSPC)); !errors.As(err, &hint) || !strings.Contains(hint.hint, "TMPDIR") {
+	if err := untried(fmt.Errorf("restoring: %w", syscall.ENOSPC)); !strings.Contains(hintOf(err), "TMPDIR") {
 		t.Errorf("without room: %v", err)
 	}
 	if err := untried(backup.ErrDamaged); err != nil {

@@ -1,31 +1,14 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"vigie/api"
 	"vigie/api/client"
-	"vigie/cluster"
-	"vigie/watchlist"
 )
-
-// countingDesk tells the API what the nodes have counted.
-type countingDesk struct{ node *cluster.Node }
-
-// Searches implements api.Statistician.
-func (d countingDesk) Searches(ctx context.Context) ([]watchlist.Tally, []api.CountedNode, error) {
-	sums, list, err := d.node.Searches(ctx)
-	out := make([]api.CountedNode, len(list))
-	for i, c := range list {
-		out[i] = api.CountedNode{ID: c.Node, Complete: c.Now, Until: c.Until, Post: c.Post}
-	}
-	return sums, out, err
-}
 
 func (p *program) statisticsCmd() *cobra.Command {
 	params, year := &client.GetStatisticsParams{}, false

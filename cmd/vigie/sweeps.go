@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 	"github.com/prometheus/client_golang/prometheus"
 
+	"vigie/api"
 	"vigie/cluster"
 	"vigie/cluster/audit"
 	"vigie/cmd/vigie/internal/config"
@@ -25,7 +26,11 @@ const canariesFor = 5 * time.Second
 // records: it writes an audit event of its own, counts, logs, and has the cluster open an
 // incident, however long that takes.
 type sweeps struct {
-	*errands
+	// auditor takes the events, audit reads them back; before is the last event of earlier runs.
+	auditor api.Auditor
+	audit   *audit.Log
+	before  uint64
+
 	node    *cluster.Node
 	cluster incidentTaker
 	log     *slog.Logger
@@ -47,9 +52,9 @@ type incidentTaker interface {
 	Propose(ctx context.Context, e command.Envelope) (command.Result, error)
 }
 
-func newSweeps(e *errands, c config.Watch, reg prometheus.Registerer) *sweeps {
+func newSweeps(n *cluster.Node, next api.Auditor, c config.Watch, log *slog.Logger, reg prometheus.Registerer) *sweeps {
 	s := &sweeps{
-		errands: e, node: e.node, cluster: e.node, log: e.log, alerts: make(chan watch.Alert, 100), due: make(chan struct{}, 1),
+		auditor: next, audit: n.Audit(), before: n.Audit().Count(), node: n, cluster: n, log: log, alerts: make(chan watch.Alert, 100), due: make(chan struct{}, 1),
 		count: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "vigie_watch_alerts_total", Help: "Accounts noticed looking through the list, or whose password somebody guesses at, by what was noticed."}, []string{"code"}),
 	}
 	for _, kind := range []string{watch.Entries, watch.Searches, watch.Again, watch.Canary, watch.Guesses} {
@@ -62,7 +67,7 @@ func newSweeps(e *errands, c config.Watch, reg prometheus.Registerer) *sweeps {
 
 // Append implements api.Auditor.
 func (s *sweeps) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, error) {
-	seq, err := s.errands.Append(ctx, ev)
+	seq, err := s.auditor.Append(ctx, ev)
 	if err != nil {
 		return seq, err
 	}
@@ -163,7 +168,7 @@ func (s *sweeps) recall(ctx context.Context) error {
 	var noticed []watch.Alert
 	var told []watchlist.AuditEvent
 	for from <= s.before && ctx.Err() == nil {
-		events, err := s.Read(from, min(audit.MaxRead, int(s.before-from)+1))
+		events, err := s.audit.Read(from, min(audit.MaxRead, int(s.before-from)+1))
 		if err != nil || len(events) == 0 {
 			return err
 		}
@@ -196,7 +201,7 @@ func (s *sweeps) tell(ctx context.Context, a *watch.Alert) {
 	if a.Entry != "" {
 		ev.Entries = []watchlist.EntryID{a.Entry}
 	}
-	if _, err := s.errands.Append(ctx, ev); err != nil {
+	if _, err := s.auditor.Append(ctx, ev); err != nil {
 		s.log.Warn("an alert could not be written to the audit log", "error", err)
 	}
 	ev.Time = a.At
@@ -255,8 +260,9 @@ func (s *sweeps) open(ctx context.Context, ev *watchlist.AuditEvent) {
 		if err == nil {
 			return
 		}
-		if !pause(ctx, errandEvery) {
-			return
+		select {
+		case <-time.After(time.Second):
+		case <-ctx.Done():
 		}
 	}
 }

@@ -43,7 +43,7 @@ func emptyAudit(t *testing.T) *audit.Log {
 func TestAlertsWithoutACluster(t *testing.T) {
 	l := emptyAudit(t)
 	s := &sweeps{
-		errands: &errands{Log: l, writing: map[uint64]int{}}, cluster: away{}, log: slog.New(slog.DiscardHandler), due: make(chan struct{}, 1),
+		auditor: l, cluster: away{}, log: slog.New(slog.DiscardHandler), due: make(chan struct{}, 1),
 		count: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "alerts"}, []string{"code"}),
 	}
 	life, stop := context.WithCancel(t.Context())

@@ -1,12 +1,9 @@
 package main
 
 import (
-	"fmt"
-
 	"github.com/prometheus/client_golang/prometheus"
 
 	"vigie/api"
-	"vigie/api/client"
 	"vigie/index/text"
 )
 
@@ -16,18 +13,6 @@ func textStatus(s text.Status) api.TextStatus {
 		Ready: s.Ready, Building: s.Building, Done: s.Done, Total: s.Total,
 		Entries: s.Entries, Applied: s.Applied, Lag: s.Lag, Failures: s.Failures,
 	}
-}
-
-// textLine says in status how the text index of the node stands.
-func textLine(t client.TextIndex) string {
-	line := fmt.Sprintf("Text index: %s, %d entries as of index %d, %d behind", t.State, t.Entries, t.AppliedIndex, t.Lag)
-	if t.State != "ready" {
-		line = fmt.Sprintf("Text index: %s, %d of %d entries read", t.State, t.Done, t.Total)
-	}
-	if t.Failures > 0 {
-		line += fmt.Sprintf(", %d FAILURES; see the node's log", t.Failures)
-	}
-	return line
 }
 
 // textCollector shows a text index to Prometheus: numbers of entries, nothing of a

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
+	"vigie/cmd/vigie/internal/config"
 )
 
 func (p *program) tokenCmd() *cobra.Command {
@@ -48,4 +49,23 @@ func (p *program) tokenCmd() *cobra.Command {
 	_ = create.RegisterFlagCompletionFunc("role", cobra.FixedCompletions([]string{"voter", "nonvoter"}, cobra.ShellCompDirectiveNoFileComp))
 	p.linkTo(create)
 	return group("token", "Admit new nodes", "", create)
+}
+
+// retentionFlags are the flags of 'vigie join' by which a new node keeps everything for as long
+// as the one that was asked, "" where that has the defaults.
+func retentionFlags(s *client.Settings) string {
+	if s.AuditS == 0 {
+		return "" // of a release that does not tell
+	}
+	def, text := config.Default().Retention, ""
+	for _, k := range []struct {
+		key     string
+		seconds int64
+		unless  config.Duration
+	}{{"ended", s.EndedS, def.Ended}, {"traces", s.TracesS, def.Traces}, {"audit", s.AuditS, def.Audit}} {
+		if d := time.Duration(k.seconds) * time.Second; d != k.unless.Std() {
+			text += fmt.Sprintf(" --set retention.%s=%s", k.key, d)
+		}
+	}
+	return text
 }

@@ -10,10 +10,6 @@ import (
 	"vigie/matcher/face/dlib"
 )
 
-// version is set by the linker (make build); else the build's own information
-// is shown.
-var version string
-
 // buildInfo is what `vigie version --json` prints.
 type buildInfo struct {
 	Version  string `json:"version"`
@@ -24,8 +20,8 @@ type buildInfo struct {
 	FaceEngine bool `json:"face_engine"`
 }
 
-func readBuild() buildInfo {
-	b := buildInfo{Version: version, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH, FaceEngine: dlib.Available()}
+func (p *program) readBuild() buildInfo {
+	b := buildInfo{Version: p.version, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH, FaceEngine: dlib.Available()}
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return b
@@ -49,9 +45,9 @@ func (p *program) versionCmd() *cobra.Command {
 		Example: "  vigie version\n  vigie version --sbom >vigie.cdx.json",
 		RunE: func(*cobra.Command, []string) error {
 			if bill {
-				return writeBill(p.out)
+				return writeBill(p.out, p.readBuild().Version)
 			}
-			b := readBuild()
+			b := p.readBuild()
 			return p.emit(b, func(w io.Writer) {
 				row(w, "vigie", b.Version)
 				row(w, "revision", dash(b.Revision))

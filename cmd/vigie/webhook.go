@@ -1,36 +1,14 @@
 package main
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
-	"time"
 
-	"github.com/google/uuid"
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cluster/registry"
-	"vigie/cmd/vigie/internal/webhook"
-	"vigie/watchlist"
 )
-
-// webhookDesk is api.Webhooks.
-type webhookDesk struct{ *registry.Store }
-
-// TestWebhook implements api.Webhooks.
-func (webhookDesk) TestWebhook(ctx context.Context, w *watchlist.Webhook) (string, error) {
-	r := webhook.NewReceiver(w)
-	defer r.Close()
-	err := r.Post(ctx, uuid.NewString(), webhook.Message{Type: "test", Timestamp: time.Now().UTC().Truncate(time.Millisecond)})
-	var fault *webhook.Fault
-	if errors.As(err, &fault) {
-		return fault.Code, nil
-	}
-	return "", err
-}
 
 func (p *program) hitWebhookCmd() *cobra.Command {
 	return group("webhook", "Have a system outside told of what waits for the second line",

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 
@@ -138,15 +137,6 @@ func term(cell string) string {
 
 // set tells that the field is mapped at all.
 func (s *Source) set() bool { return s.Column != "" || s.Value != "" || s.PlusDays != 0 }
-
-// LoadMapping reads a mapping file: strict YAML, errors as FILE:LINE.
-func LoadMapping(path string) (*Mapping, error) {
-	b, err := os.ReadFile(path)
-	if err != nil {
-		return nil, err
-	}
-	return ParseMapping(path, b)
-}
 
 // ParseMapping reads a mapping from bytes; path names it in errors.
 func ParseMapping(path string, b []byte) (*Mapping, error) {

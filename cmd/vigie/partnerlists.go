@@ -1,40 +1,11 @@
 package main
 
 import (
-	"context"
-	"errors"
 	"fmt"
-	"io"
-	"net/http"
-	"strconv"
-	"strings"
 	"time"
 
 	"vigie/api/client"
-	"vigie/cluster"
-	"vigie/cluster/feed"
-	"vigie/cluster/feedserve"
-	"vigie/watchlist"
 )
-
-// courierDesk takes files of partners over: their lists, and what they say of ours.
-type courierDesk struct {
-	*cluster.Node
-	server *feedserve.Server
-}
-
-// ImportFeed implements api.PartnerFeeds.
-func (d courierDesk) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
-	if err := d.Node.ImportFeed(ctx, origin, actor, file); err != nil {
-		return err
-	}
-	err := d.server.Courier(ctx, origin, file)
-	var r *feed.Rejection
-	if errors.As(err, &r) {
-		return &watchlist.FeedError{Reason: string(r.Reason), Detail: r.Detail}
-	}
-	return feedserve.Explain(err)
-}
 
 // listOf names the list of a country in French, as the officer reads it.
 func listOf(country string) string {
@@ -64,17 +35,6 @@ func ageFr(ms int64) string {
 	default:
 		return fmt.Sprintf("%.0f jours", d.Hours()/24)
 	}
-}
-
-// partnerAge finds in an answer how old a partner country's list is.
-func partnerAge(h http.Header, country string) (time.Duration, bool) {
-	for _, x := range strings.Split(h.Get("X-Vigie-Partner-Ages"), ", ") {
-		if c, ms, _ := strings.Cut(x, "="); c == country {
-			n, err := strconv.ParseInt(ms, 10, 64)
-			return time.Duration(n) * time.Millisecond, err == nil
-		}
-	}
-	return 0, false
 }
 
 // partnerAgeLines say how old the lists of partner countries are.
@@ -145,48 +105,4 @@ func unusableWords(reason string) string {
 		return "the partner's quota is full; 'vigie partner add CARD --replace --quota-mb' gives more"
 	}
 	return reason
-}
-
-// witnessWords say whether a partner shows here what it shows to all of its partners.
-func witnessWords(p *client.PartnerList) string {
-	switch {
-	case p.SplitView != "" && p.SplitWith != "":
-		return "NO: " + p.SplitWith + " was shown another history (" + p.SplitView + "); compare the history by voice"
-	case p.SplitView != "":
-		return "NO: it shows others another history than here (" + p.SplitView + "); compare the history by voice"
-	case p.WitnessedAt.IsZero():
-		return "not asked yet"
-	case len(p.SameAs) == 0:
-		return "the same, by its own word of " + p.WitnessedAt.UTC().Format(dateFormat)
-	}
-	return "the same, also to " + strings.Join(p.SameAs, ", ") + "; asked on " + p.WitnessedAt.UTC().Format(dateFormat)
-}
-
-// receivingWords say how the list of a partner does here, in a few words.
-func receivingWords(p *client.PartnerList) string {
-	if p.Origin == "" {
-		return "nothing yet"
-	}
-	text := fmt.Sprintf("%d entries, %s old", p.Entries, since(time.Duration(p.AgeMs)*time.Millisecond))
-	if p.Quarantine != "" {
-		text += ", IN QUARANTINE: " + p.Quarantine
-	}
-	if p.SplitView != "" {
-		text += ", SHOWS DIFFERENT HISTORIES: 'vigie partner show " + p.Origin + "'"
-	}
-	return text
-}
-
-// writeHeld says what was held of a partner that was removed.
-func writeHeld(w io.Writer, h *client.PartnerHeld) {
-	if h.Feed == "" {
-		return
-	}
-	row(w, "deleted here", fmt.Sprintf("%d entries and %d reported documents", h.Entries, h.Reports))
-	if h.Left > 0 {
-		row(w, "", fmt.Sprintf("%d records go within the next seconds", h.Left))
-	}
-	row(w, "as signed", fmt.Sprintf("%s, step %d of epoch %d", h.VerifiedAt.UTC().Format(dateFormat), h.Size, h.Epoch))
-	row(w, "feed", h.Feed)
-	row(w, "state root", h.State)
 }

@@ -3,15 +3,11 @@ package main
 import (
 	"crypto/x509"
 	"fmt"
-	"io"
 	"os"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"vigie/api"
 	"vigie/api/auth"
-	"vigie/api/client"
 	"vigie/cmd/vigie/internal/config"
 	"vigie/watchlist"
 )
@@ -57,49 +53,4 @@ func provider(p *config.Provider) (*auth.ProviderConfig, error) {
 		}
 	}
 	return out, nil
-}
-
-func (p *program) passkeyCmd() *cobra.Command {
-	return group("passkey", "Show and remove the passkeys of an account",
-		"People add passkeys to their own account, in the console's menu.", p.passkeyListCmd(), p.passkeyRemoveCmd())
-}
-
-func (p *program) passkeyListCmd() *cobra.Command {
-	return &cobra.Command{
-		Use: "list LOGIN", Short: "List the passkeys of an account", Args: usage(cobra.ExactArgs(1), "a login"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, u, err := p.userOf(cmd.Context(), args[0])
-			if err != nil {
-				return err
-			}
-			list, err := answer[client.PasskeyList](c.ListUserPasskeys(cmd.Context(), u.Id))
-			if err != nil {
-				return err
-			}
-			return p.emit(list, func(w io.Writer) {
-				row(w, "ID", "NAME", "SYNCED", "CREATED", "LAST USED")
-				for _, k := range list.Items {
-					row(w, k.Id, k.Name, k.Synced, showDate(k.CreatedAt), showDate(k.UsedAt))
-				}
-			})
-		},
-	}
-}
-
-func (p *program) passkeyRemoveCmd() *cobra.Command {
-	return &cobra.Command{
-		Use: "remove LOGIN ID", Short: "Remove a lost passkey, and end all sessions of its account",
-		Example: "  vigie user passkey remove a.diop 3f2a9c0011223344",
-		Args:    usage(cobra.ExactArgs(2), "a login and the id of a passkey"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, u, err := p.userOf(cmd.Context(), args[0])
-			if err != nil {
-				return err
-			}
-			if _, err := answer[struct{}](c.RemoveUserPasskey(cmd.Context(), u.Id, args[1])); err != nil {
-				return err
-			}
-			return p.say("The passkey opens nothing any more, and %s has to sign in again.", args[0])
-		},
-	}
 }
