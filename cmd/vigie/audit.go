@@ -26,7 +26,7 @@ func (p *program) auditCmd() *cobra.Command {
 func (p *program) auditListCmd() *cobra.Command {
 	params, lines := &client.ListAuditParams{}, false
 	cmd := &cobra.Command{
-		Use: "list", Short: "List the events of the node that is asked", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "list", Short: "List the events of the node that is asked", Args: noArgs,
 		Long: `INDEX is the list that a search or a read saw, or what a write got; THRESHOLD is the
 lowest face score that a search admitted. 'vigie audit replay' takes both, as --as-of
 and --min-score; a second encoder's threshold follows a slash (--second-min-score).
@@ -35,10 +35,7 @@ search. --json shows every field; --lines prints all events to the end, one JSON
 line, for another system. 'vigie audit export' asks all nodes.`,
 		Example: "  vigie audit list --newest\n  vigie audit list --entry SEN-0192… --json\n  vigie audit list --lines >events.jsonl",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			if lines {
 				return p.auditLines(cmd.Context(), c, params)
 			}
@@ -49,12 +46,10 @@ line, for another system. 'vigie audit export' asks all nodes.`,
 			return p.emit(page, func(w io.Writer) {
 				row(w, "SEQ", "TIME", "KIND", "OPERATION", "WHO", "ROLE", "PURPOSE", "OUTCOME", "INDEX", "THRESHOLD", "VERSIONS", "ENTRIES")
 				for _, e := range page.Items {
-					row(w, e.Seq, e.Time.UTC().Format(dateFormat), e.Kind, e.Operation, fmt.Sprintf("%.13s", e.Principal), dash(e.Role), dash(e.Purpose), e.Outcome,
+					row(w, e.Seq, formatTime(e.Time), e.Kind, e.Operation, fmt.Sprintf("%.13s", e.Principal), dash(e.Role), dash(e.Purpose), e.Outcome,
 						numberCell(e.Index), thresholds(e), dash(versions(e.Models)), dash(strings.Join(e.Entries, " ")))
 				}
-				if page.Next != "" {
-					row(w, "more:", nextPage(cmd, "cursor", page.Next))
-				}
+				moreRow(w, cmd, "cursor", page.Next)
 			})
 		},
 	}
@@ -165,16 +160,16 @@ encrypted takes --identity, the private key; --open writes what was in it.`,
 				return withHint(err, "Keep the folder as it is: it is evidence. Compare with a backup to see what was changed.")
 			}
 			return p.emit(auditReport{r.Segments, r.Events, r.First, r.Before, time.UnixMilli(r.LastTime).UTC(), r.Head, r.HeadCount, r.TornBytes}, func(w io.Writer) {
-				row(w, "ok", fmt.Sprintf("%d events in %d segments, none changed, dropped, repeated or moved", r.Events-r.First+1, r.Segments))
+				fieldf(w, "ok", "%d events in %d segments, none changed, dropped, repeated or moved", r.Events-r.First+1, r.Segments)
 				if r.First > 1 {
-					row(w, "begins at", fmt.Sprintf("event %d: older ones were dropped for their age (retention.audit)", r.First))
+					fieldf(w, "begins at", "event %d: older ones were dropped for their age (retention.audit)", r.First)
 					row(w, "hash before", r.Before)
 				}
 				row(w, "last event", showTime(r.LastTime))
 				row(w, "head", r.Head)
-				row(w, "vouched for", fmt.Sprintf("%d events; fewer than all while the node runs or after a power cut", r.HeadCount))
+				fieldf(w, "vouched for", "%d events; fewer than all while the node runs or after a power cut", r.HeadCount)
 				if r.TornBytes > 0 {
-					row(w, "unfinished", fmt.Sprintf("%d bytes at the end, never acknowledged", r.TornBytes))
+					fieldf(w, "unfinished", "%d bytes at the end, never acknowledged", r.TornBytes)
 				}
 			})
 		},

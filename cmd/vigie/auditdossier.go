@@ -72,14 +72,14 @@ func (p *program) verifyDossier(file, ca, identity, open string) error {
 	}
 	return p.emit(v, func(w io.Writer) {
 		h := v.Disclosed()
-		row(w, "ok", "whole and unchanged since "+h.MadeAt.Format(dateFormat))
+		row(w, "ok", "whole and unchanged since "+formatTime(h.MadeAt))
 		if v.Hit != nil {
-			row(w, "record", fmt.Sprintf("%s, %s", v.Hit.Record.ID, v.Hit.Record.Status))
+			fieldf(w, "record", "%s, %s", v.Hit.Record.ID, v.Hit.Record.Status)
 		} else {
 			writeAsked(w, v.Journal)
 		}
-		row(w, "made by", fmt.Sprintf("%s of %s, %s, for %s: %s", dash(h.Accounts[h.MadeBy]), h.Origin.Authority, h.Origin.Country, h.Recipient, h.Reason))
-		row(w, "audit events", fmt.Sprintf("%d, each proved to have been in its node's log, %d of them shown in part; %d other nodes remember the same", v.Events, v.Excerpts, v.Witnesses))
+		fieldf(w, "made by", "%s of %s, %s, for %s: %s", dash(h.Accounts[h.MadeBy]), h.Origin.Authority, h.Origin.Country, h.Recipient, h.Reason)
+		fieldf(w, "audit events", "%d, each proved to have been in its node's log, %d of them shown in part; %d other nodes remember the same", v.Events, v.Excerpts, v.Witnesses)
 		for i := range h.Logs {
 			for _, gap := range gapsOf(&h.Logs[i]) {
 				row(w, "MISSING", "of the log of "+dash(h.Nodes[h.Logs[i].Node])+": "+gap)
@@ -96,7 +96,7 @@ func (p *program) verifyDossier(file, ca, identity, open string) error {
 // writeAsked says what a journal is about, and which parts of the logs were read for it.
 func writeAsked(w io.Writer, j *dossier.Journal) {
 	q := &j.Asked
-	row(w, "journal", fmt.Sprintf("%s to %s", time.UnixMilli(q.From).UTC().Format(dateFormat), time.UnixMilli(q.Until).UTC().Format(dateFormat)))
+	fieldf(w, "journal", "%s to %s", formatTime(time.UnixMilli(q.From)), formatTime(time.UnixMilli(q.Until)))
 	for _, x := range [][2]string{{"entry", string(q.Entry)}, {"account", j.Accounts[q.Account]}, {"post", q.Post}} {
 		if x[1] != "" {
 			row(w, x[0], x[1])
@@ -124,7 +124,7 @@ func gapsOf(l *cluster.NodeEvidence) (out []string) {
 		{l.Anew, "what was before it was begun anew, after the search: ask why"},
 		{l.Dropped, "what was deleted for its age"},
 		{l.Cut, "the oldest events, which were too many"},
-		{l.Until > 0, "what came after " + time.UnixMilli(l.Until).UTC().Format(dateFormat)},
+		{l.Until > 0, "what came after " + formatTime(time.UnixMilli(l.Until))},
 	} {
 		if g.is {
 			out = append(out, g.text)

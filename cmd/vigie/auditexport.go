@@ -1,7 +1,6 @@
 package main
 
 import (
-	"net/http"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -12,7 +11,7 @@ import (
 func (p *program) auditExportCmd() *cobra.Command {
 	in, file, since, until := client.AuditExport{}, "", "", ""
 	cmd := &cobra.Command{
-		Use: "export", Short: "Write who saw and did what, on all nodes, as a signed file for a court", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "export", Short: "Write who saw and did what, on all nodes, as a signed file for a court", Args: noArgs,
 		Long: `One ZIP archive of what the audit logs of all nodes say of a time: who searched, read or
 changed an entry (--entry), what somebody did (--account), or what was done at a post
 (--post), such as for a traveller who was stopped there. journal.html is to be read,
@@ -41,19 +40,11 @@ Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
 			if len(until) == len(time.DateOnly) {
 				in.Until = in.Until.AddDate(0, 0, 1)
 			}
-			c, err := p.dial()
+			body, err := download(p.client().ExportAudit(cmd.Context(), in))
 			if err != nil {
 				return err
 			}
-			res, err := c.ExportAudit(cmd.Context(), in)
-			if err != nil {
-				return connectError(err)
-			}
-			if res.StatusCode != http.StatusOK {
-				_, err := answer[struct{}](res, nil)
-				return err
-			}
-			n, err := saveBody(file, res.Body)
+			n, err := saveBody(file, body)
 			if err != nil {
 				return err
 			}

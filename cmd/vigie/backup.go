@@ -201,12 +201,12 @@ const oldList = time.Hour
 
 func (p *program) emitBackup(rep backupReport) error {
 	return p.emit(rep, func(w io.Writer) {
-		row(w, "good", fmt.Sprintf("%s, %.1f MB, restored beside and compared", rep.File, float64(rep.Bytes)/1e6))
-		row(w, "taken", rep.Taken.UTC().Format(dateFormat), fmt.Sprintf("of node %s, cluster %s", rep.Node, rep.Cluster))
+		fieldf(w, "good", "%s, %.1f MB, restored beside and compared", rep.File, float64(rep.Bytes)/1e6)
+		row(w, "taken", formatTime(rep.Taken), fmt.Sprintf("of node %s, cluster %s", rep.Node, rep.Cluster))
 		if !rep.Current.IsZero() && rep.Taken.Sub(rep.Current) > oldList {
-			row(w, "OLD LIST", "the node last knew on "+rep.Current.UTC().Format(dateFormat)+" that it was current", "if other nodes have run since: back up one of them, or let this one catch up first")
+			row(w, "OLD LIST", "the node last knew on "+formatTime(rep.Current)+" that it was current", "if other nodes have run since: back up one of them, or let this one catch up first")
 		}
-		row(w, "holds", fmt.Sprintf("%d entries at index %d, %d photos and files, %d audit events", rep.Entries, rep.Index, rep.Blobs, rep.AuditEvents))
+		fieldf(w, "holds", "%d entries at index %d, %d photos and files, %d audit events", rep.Entries, rep.Index, rep.Blobs, rep.AuditEvents)
 		row(w, "state", rep.StateHash)
 		if rep.Lacks > 0 {
 			row(w, "INCOMPLETE", fmt.Sprintf("%d photos or files that the list refers to are not in it", rep.Lacks), "enrol the photos again")
@@ -220,7 +220,7 @@ func (p *program) emitBackup(rep backupReport) error {
 func (p *program) backupKeyCmd() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
-		Use: "key --out FILE", Short: "Make a key pair for backups", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "key --out FILE", Short: "Make a key pair for backups", Args: noArgs,
 		Long: "Writes a private key (age, X25519), mode 0600, and prints the recipient to back up for.\nMake it on a machine that is not a node, and keep two copies of the file in safes: without\nit no backup can be read, and with it every one can.",
 		RunE: func(*cobra.Command, []string) error {
 			if out == "" {
@@ -234,7 +234,7 @@ func (p *program) backupKeyCmd() *cobra.Command {
 			if err != nil {
 				return fmt.Errorf("write the key: %w", err)
 			}
-			_, err = fmt.Fprintf(f, "# vigie backup key, made %s\n# public key: %s\n%s\n", time.Now().UTC().Format(dateFormat), k.Recipient(), k)
+			_, err = fmt.Fprintf(f, "# vigie backup key, made %s\n# public key: %s\n%s\n", formatTime(time.Now()), k.Recipient(), k)
 			if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
 				return fmt.Errorf("write the key: %w", err)
 			}
@@ -254,7 +254,7 @@ func (p *program) backupKeyCmd() *cobra.Command {
 func (p *program) backupVerifyCmd() *cobra.Command {
 	var identity string
 	cmd := &cobra.Command{
-		Use: "verify FILE --identity KEY-FILE", Short: "Prove that a backup can still be restored", Args: usage(cobra.ExactArgs(1), "one backup"),
+		Use: "verify FILE --identity KEY-FILE", Short: "Prove that a backup can still be restored", Args: exactArgs(1, "one backup"),
 		Long: "Reads the whole file, restores it into a temporary folder, and compares the state hash,\nthe photos and the audit chain. Works anywhere; no node is touched.",
 		RunE: func(_ *cobra.Command, args []string) error {
 			keys, err := readIdentities(identity)

@@ -30,7 +30,7 @@ type faceCalibration struct {
 func (p *program) calibrateCmd() *cobra.Command {
 	var f faceCalibration
 	cmd := &cobra.Command{
-		Use: "calibrate DIR --out FILE", Short: "Fit a face calibration from labelled photos", Args: usage(cobra.ExactArgs(1), "a folder of photos"),
+		Use: "calibrate DIR --out FILE", Short: "Fit a face calibration from labelled photos", Args: exactArgs(1, "a folder of photos"),
 		Long: `Reads DIR/<group>/<person>/<photo>, with pairs to leave out in DIR/exclude.csv, and
 writes a calibration: means, covariance, score tables and each group's error rates as a
 curve (DET), no photo and no template.

@@ -14,7 +14,7 @@ import (
 func (p *program) calibrateNamesCmd() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
-		Use: "names DIR --out FILE", Short: "Fit the calibration of names and dates of birth", Args: usage(cobra.ExactArgs(1), "a folder of labelled names"),
+		Use: "names DIR --out FILE", Short: "Fit the calibration of names and dates of birth", Args: exactArgs(1, "a folder of labelled names"),
 		Long: `Reads the labelled names of a folder (the test data's names/: OFAC, UN, name_bench,
 West African spellings, counts of Senegalese officials' names, synthetic strangers) and
 writes what a likeness, a frequent word, a conflict and a date of birth are worth: counts
@@ -42,7 +42,7 @@ posterior, and the expected calibration error.`,
 				Check   score.Check `json:"check"`
 			}{out, c.Version(), c.Data().NamesVersion, c.Data().Check}, func(w io.Writer) {
 				row(w, "written", out)
-				row(w, "version", fmt.Sprintf("%s, for the name rules %s", c.Version(), c.Data().NamesVersion))
+				fieldf(w, "version", "%s, for the name rules %s", c.Version(), c.Data().NamesVersion)
 				writeCheck(w, c.Data().Check)
 			})
 		},
@@ -53,11 +53,11 @@ posterior, and the expected calibration error.`,
 
 // writeCheck shows the test on people that the fit did not see.
 func writeCheck(w io.Writer, c score.Check) {
-	row(w, "tested on", fmt.Sprintf("%d mated pairs, %d of strangers, %d folds that share no person", c.Mated, c.Others, c.Folds))
+	fieldf(w, "tested on", "%d mated pairs, %d of strangers, %d folds that share no person", c.Mated, c.Others, c.Folds)
 	for _, p := range c.Priors {
 		row(w, fmt.Sprintf("prior %g", p.Prior), fmt.Sprintf("expected calibration error %.4f", p.ECE))
 		for _, b := range p.Bins {
-			row(w, "", fmt.Sprintf("posterior %.4f, mated %.4f, share %.4g (%d mated, %d others)", b.Predicted, b.Observed, b.Share, b.Mated, b.Others))
+			fieldf(w, "", "posterior %.4f, mated %.4f, share %.4g (%d mated, %d others)", b.Predicted, b.Observed, b.Share, b.Mated, b.Others)
 		}
 	}
 }

@@ -24,17 +24,14 @@ recorded for good. 'vigie calibrate' makes a file.`,
 }
 
 func (p *program) calibration(cmd *cobra.Command) (*client.Calibration, *client.Client, error) {
-	c, err := p.dial()
-	if err != nil {
-		return nil, nil, err
-	}
+	c := p.client()
 	cal, err := answer[client.Calibration](c.GetCalibration(cmd.Context()))
 	return cal, c, err
 }
 
 func (p *program) calibrationShowCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "show", Short: "Show the calibration in force and which node uses it", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "show", Short: "Show the calibration in force and which node uses it", Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			cal, _, err := p.calibration(cmd)
 			if err != nil {
@@ -47,7 +44,7 @@ func (p *program) calibrationShowCmd() *cobra.Command {
 
 func (p *program) calibrationHistoryCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "history", Short: "List all decisions, the newest first", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "history", Short: "List all decisions, the newest first", Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			cal, _, err := p.calibration(cmd)
 			if err != nil {
@@ -56,7 +53,7 @@ func (p *program) calibrationHistoryCmd() *cobra.Command {
 			return p.emit(cal.History, func(w io.Writer) {
 				row(w, "NUMBER", "TIME", "INDEX", "VERSION", "BEFORE", "OF", "BY", "REASON")
 				for _, d := range cal.History {
-					row(w, d.Number, d.At.UTC().Format(dateFormat), d.Index, d.Version, dash(d.Previous), d.Model, fmt.Sprintf("%.13s", d.By), d.Reason)
+					row(w, d.Number, formatTime(d.At), d.Index, d.Version, dash(d.Previous), d.Model, fmt.Sprintf("%.13s", d.By), d.Reason)
 				}
 				if !cal.Recorded {
 					row(w, "no decision yet: each node takes what its release ships")
@@ -107,10 +104,7 @@ go on with dlib's.`,
 }
 
 func (p *program) adoptCalibration(cmd *cobra.Command, in client.CalibrationAdopt) error {
-	c, err := p.dial()
-	if err != nil {
-		return err
-	}
+	c := p.client()
 	if in.Previous == "" {
 		cal, err := answer[client.Calibration](c.GetCalibration(cmd.Context()))
 		if err != nil {
@@ -172,7 +166,7 @@ func writeCalibration(w io.Writer, cal *client.Calibration) {
 func writeDecided(w io.Writer, head string, history []client.CalibrationDecision, version string) {
 	for _, d := range history {
 		if d.Version == version {
-			row(w, head, d.At.UTC().Format(dateFormat), "by "+d.By, d.Reason)
+			row(w, head, formatTime(d.At), "by "+d.By, d.Reason)
 			return
 		}
 	}
@@ -198,11 +192,11 @@ func calibrationState(state string, projected, toProject int64) string {
 // writeChange shows two calibrations side by side.
 func writeChange(w io.Writer, c *client.CalibrationChange) {
 	if c.DryRun {
-		row(w, fmt.Sprintf("Nothing was decided. %s in place of %s would change:", c.Then.Version, c.Now.Version))
+		rowf(w, "Nothing was decided. %s in place of %s would change:", c.Then.Version, c.Now.Version)
 	} else {
-		row(w, fmt.Sprintf("Decided at index %d: %s in place of %s. 'vigie calibration show' tells which nodes use it.", c.Index, c.Then.Version, c.Now.Version))
+		rowf(w, "Decided at index %d: %s in place of %s. 'vigie calibration show' tells which nodes use it.", c.Index, c.Then.Version, c.Now.Version)
 	}
-	row(w, fmt.Sprintf("Templates to project anew on this node: %d", c.Templates))
+	rowf(w, "Templates to project anew on this node: %d", c.Templates)
 	row(w, "")
 	writeReports(w, c.Now, c.Then)
 }

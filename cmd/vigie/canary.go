@@ -17,10 +17,7 @@ is shown it by a search, or opens it, was looking through the list, and an incid
 opened ('vigie incident list'). Without ENTRY the marked ones are listed.`,
 		Example: "  vigie audit canary SEN-0192f0c1-… --reason 'made up for this'\n  vigie audit canary SEN-0192f0c1-… --drop --reason 'known by now'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			if len(args) == 0 {
 				list, err := answer[client.CanaryList](c.ListCanaries(cmd.Context(), &client.ListCanariesParams{}))
 				if err != nil {
@@ -29,7 +26,7 @@ opened ('vigie incident list'). Without ENTRY the marked ones are listed.`,
 				return p.emit(list, func(w io.Writer) {
 					row(w, "ENTRY", "SINCE", "BY", "REASON")
 					for _, x := range list.Items {
-						row(w, x.EntryId, x.At.UTC().Format(dateFormat), x.By, x.Reason)
+						row(w, x.EntryId, formatTime(x.At), x.By, x.Reason)
 					}
 				})
 			}

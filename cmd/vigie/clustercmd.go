@@ -12,14 +12,10 @@ import (
 
 func (p *program) clusterCmd() *cobra.Command {
 	members := &cobra.Command{
-		Use: "members", Short: "List the nodes, and say how many voters may still fail", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "members", Short: "List the nodes, and say how many voters may still fail", Args: noArgs,
 		Long: "A voter counts for every write and every election; a nonvoter only receives. Vigie never\nremoves a node by itself: one behind a cut link looks like a dead one, and goes on\nmatching. This says which silent voters endanger the quorum, and what to do if they are\ngone for good.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			st, err := answer[client.ClusterStatus](c.GetCluster(cmd.Context()))
+			st, err := answer[client.ClusterStatus](p.client().GetCluster(cmd.Context()))
 			if err != nil {
 				return err
 			}
@@ -42,35 +38,35 @@ func (p *program) clusterCmd() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if _, err := answer[struct{}](c.TransferLeadership(cmd.Context(), params)); err != nil {
+			if err := check(c.TransferLeadership(cmd.Context(), params)); err != nil {
 				return err
 			}
 			return p.say("%s", text)
 		},
 	}
 	remove := &cobra.Command{
-		Use: "remove NODE", Short: "Take a node out of the cluster for good", Args: usage(cobra.ExactArgs(1), "the name or id of a node"),
+		Use: "remove NODE", Short: "Take a node out of the cluster for good", Args: exactArgs(1, "the name or id of a node"),
 		Long: "The node loses its vote and its certificate is refused from then on. What was searched and\ndecided there stands in its own audit log, on its disk alone: keep that, with the node's\nkey, for as long as the log is to be kept. To come back it joins anew, in an empty data\nfolder, as another node.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, id, err := p.member(cmd.Context(), args[0])
 			if err != nil {
 				return err
 			}
-			if _, err := answer[struct{}](c.RemoveMember(cmd.Context(), id)); err != nil {
+			if err := check(c.RemoveMember(cmd.Context(), id)); err != nil {
 				return err
 			}
 			return p.say("%s is out of the cluster. Stop it, and keep its disk: its audit log is nowhere else.", args[0])
 		},
 	}
 	promote := &cobra.Command{
-		Use: "promote NODE", Short: "Make a nonvoter a voter", Args: usage(cobra.ExactArgs(1), "the name or id of a node"),
+		Use: "promote NODE", Short: "Make a nonvoter a voter", Args: exactArgs(1, "the name or id of a node"),
 		Long: "From then on writes and elections count on the node, so it needs a good link. An odd\nnumber of voters is best: a fourth one lets no more of them fail than three do. There is\nno way back but 'remove'.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, id, err := p.member(cmd.Context(), args[0])
 			if err != nil {
 				return err
 			}
-			if _, err := answer[struct{}](c.PromoteMember(cmd.Context(), id)); err != nil {
+			if err := check(c.PromoteMember(cmd.Context(), id)); err != nil {
 				return err
 			}
 			return p.say("%s votes as soon as it holds the list; 'vigie cluster members' shows it.", args[0])
@@ -84,10 +80,7 @@ func (p *program) clusterCmd() *cobra.Command {
 
 // member finds the one node that is called so.
 func (p *program) member(ctx context.Context, name string) (*client.Client, string, error) {
-	c, err := p.dial()
-	if err != nil {
-		return nil, "", err
-	}
+	c := p.client()
 	st, err := answer[client.ClusterStatus](c.GetCluster(ctx))
 	if err != nil {
 		return nil, "", err
@@ -130,7 +123,7 @@ func writeMembers(w io.Writer, st *client.ClusterStatus) {
 func (p *program) faceSearchCmd() *cobra.Command {
 	reason := ""
 	cmd := &cobra.Command{
-		Use: "face-search on|off", Short: "Stop face search on all nodes at once, or allow it again", Args: usage(cobra.ExactArgs(1), "on or off"),
+		Use: "face-search on|off", Short: "Stop face search on all nodes at once, or allow it again", Args: exactArgs(1, "on or off"),
 		Long:    "For when face search does harm. Searches by name and document go on, and every lead\nthat left photos out says so. A node that is cut off hears of it when it is back.",
 		Example: "  vigie cluster face-search off --reason 'false alerts since the new cameras'",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -140,11 +133,8 @@ func (p *program) faceSearchCmd() *cobra.Command {
 			if reason == "" {
 				return usagef("--reason is required")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			if _, err := answer[struct{}](c.SwitchFaceSearch(cmd.Context(), client.FaceSearchInput{On: args[0] == "on", Reason: reason})); err != nil {
+			c := p.client()
+			if err := check(c.SwitchFaceSearch(cmd.Context(), client.FaceSearchInput{On: args[0] == "on", Reason: reason})); err != nil {
 				return err
 			}
 			return p.say("Face search is %s on every node that is connected.", args[0])

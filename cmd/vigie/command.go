@@ -68,3 +68,14 @@ var languages = []string{"fr", "en", "pt"}
 
 // freshKey gives an idempotency key for one request that is sent once.
 func freshKey() string { return "cli-" + uuid.NewString() }
+
+// noArgs is the rule of a command that takes no arguments.
+var noArgs = usage(cobra.NoArgs, "no arguments")
+
+// exactArgs is the rule of a command that takes n arguments, which need describes.
+func exactArgs(n int, need string) cobra.PositionalArgs { return usage(cobra.ExactArgs(n), need) }
+
+// complete offers words as the shell's completions for a flag of cmd.
+func complete(cmd *cobra.Command, flag string, words []string) {
+	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
+}

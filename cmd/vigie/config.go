@@ -11,7 +11,7 @@ import (
 
 func (p *program) configCmd() *cobra.Command {
 	example := &cobra.Command{
-		Use: "example", Short: "Print a commented configuration with all defaults", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "example", Short: "Print a commented configuration with all defaults", Args: noArgs,
 		Example: "  vigie config example > vigie.yaml",
 		RunE: func(*cobra.Command, []string) error {
 			b, err := config.Example(nil)
@@ -23,7 +23,7 @@ func (p *program) configCmd() *cobra.Command {
 		},
 	}
 	check := &cobra.Command{
-		Use: "check", Short: "Check a configuration file and show what is in force", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "check", Short: "Check a configuration file and show what is in force", Args: noArgs,
 		Example: "  vigie config check --config /etc/vigie/vigie.yaml",
 		RunE: func(*cobra.Command, []string) error {
 			c, err := p.loadConfig()

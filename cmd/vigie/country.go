@@ -47,7 +47,7 @@ forget what it has signed ahead as soon as they see the new certificate.
 func (p *program) countryKeyCmd() *cobra.Command {
 	name := ""
 	cmd := &cobra.Command{
-		Use: "key FILE", Short: "Make an offline key of the country", Args: usage(cobra.ExactArgs(1), "the file to write"),
+		Use: "key FILE", Short: "Make an offline key of the country", Args: exactArgs(1, "the file to write"),
 		Long: `Writes the secret key to FILE and its public part to FILE.pub. Keep FILE on a medium
 that lies in a safe, and a copy in another. With several keys, of which two must sign
 (--threshold at 'vigie country setup'), no one person can speak for the country, and one
@@ -76,7 +76,7 @@ lost key is no harm.`,
 func (p *program) countrySetupCmd() *cobra.Command {
 	in, keys := client.CountryInput{}, []string{}
 	cmd := &cobra.Command{
-		Use: "setup", Short: "Draw this cluster's keys for partners, or change its card", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "setup", Short: "Draw this cluster's keys for partners, or change its card", Args: noArgs,
 		Long: `The first time, --country-key names the public parts of the offline keys. Later it
 changes name and addresses, and --new-key draws another online key: have it certified
 next. Changed addresses reach partners with a new card.`,
@@ -92,10 +92,7 @@ next. Changed addresses reach partners with a new card.`,
 				}
 				in.CountryKeys = append(in.CountryKeys, strings.TrimSpace(string(b)))
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			if _, err := answer[client.Written](c.SetUpCountry(cmd.Context(), &client.SetUpCountryParams{IdempotencyKey: freshKey()}, in)); err != nil {
 				return err
 			}
@@ -112,11 +109,7 @@ next. Changed addresses reach partners with a new card.`,
 }
 
 func (p *program) countryStatus(cmd *cobra.Command) (*client.CountryStatus, error) {
-	c, err := p.dial()
-	if err != nil {
-		return nil, err
-	}
-	st, err := answer[client.CountryStatus](c.GetCountry(cmd.Context(), &client.GetCountryParams{}))
+	st, err := answer[client.CountryStatus](p.client().GetCountry(cmd.Context(), &client.GetCountryParams{}))
 	if err == nil && !st.SetUp && cmd.Name() != "show" {
 		err = withHint(errors.New("this country is not set up for partners"), "Begin with 'vigie country setup'.")
 	}
@@ -125,7 +118,7 @@ func (p *program) countryStatus(cmd *cobra.Command) (*client.CountryStatus, erro
 
 func (p *program) countryShowCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "show", Short: "Show keys, certificate and fingerprint", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "show", Short: "Show keys, certificate and fingerprint", Args: noArgs,
 		Example: "  vigie country show",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			st, err := p.countryStatus(cmd)
@@ -141,7 +134,7 @@ func (p *program) countryShowCmd() *cobra.Command {
 				row(w, "name", st.Name)
 				row(w, "addresses", dash(strings.Join(st.Addresses, ", ")))
 				row(w, "fingerprint", st.Fingerprint)
-				row(w, "offline keys", fmt.Sprintf("%d, of which %d sign", len(st.CountryKeys), st.Threshold))
+				fieldf(w, "offline keys", "%d, of which %d sign", len(st.CountryKeys), st.Threshold)
 				row(w, "epoch", st.Epoch)
 				row(w, "certificate", certificateWords(st))
 			})
@@ -166,7 +159,7 @@ func certificateWords(st *client.CountryStatus) string {
 func (p *program) countryRequestCmd() *cobra.Command {
 	var without []string
 	cmd := &cobra.Command{
-		Use: "request FILE", Short: "Write the certificate that the offline keys are to sign", Args: usage(cobra.ExactArgs(1), "the file to write"),
+		Use: "request FILE", Short: "Write the certificate that the offline keys are to sign", Args: exactArgs(1, "the file to write"),
 		Long:    "It certifies this cluster's online keys for two years and for the present epoch: after a restored backup the offline keys are asked again. --without leaves a key out, which revokes it.",
 		Example: "  vigie country request request.txt",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -216,7 +209,7 @@ func leaveOut(request string, keys []string) (string, error) {
 func (p *program) countrySignCmd() *cobra.Command {
 	with := ""
 	cmd := &cobra.Command{
-		Use: "sign FILE --with KEYFILE", Short: "Sign a certificate with an offline key; needs no node", Args: usage(cobra.ExactArgs(1), "the file of 'vigie country request'"),
+		Use: "sign FILE --with KEYFILE", Short: "Sign a certificate with an offline key; needs no node", Args: exactArgs(1, "the file of 'vigie country request'"),
 		Long:    "Shows what is signed and adds the signature to the file. Where several keys must sign, carry the file from one to the next.",
 		Example: "  vigie country sign request.txt --with /media/usb/senegal-1.key",
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -239,10 +232,10 @@ func (p *program) countrySignCmd() *cobra.Command {
 				return fmt.Errorf("write the certificate: %w", err)
 			}
 			return p.emit(certificateOut(c), func(w io.Writer) {
-				row(w, "signed: certificate", fmt.Sprintf("%d of %s", c.Serial, c.Origin))
+				fieldf(w, "signed: certificate", "%d of %s", c.Serial, c.Origin)
 				for _, k := range c.Keys {
 					row(w, "online key", k.Key)
-					row(w, "  for epochs", fmt.Sprintf("%d to %d, until %s", k.From, k.To, time.UnixMilli(k.Until).UTC().Format(time.DateOnly)))
+					fieldf(w, "  for epochs", "%d to %d, until %s", k.From, k.To, time.UnixMilli(k.Until).UTC().Format(time.DateOnly))
 				}
 				row(w, "next", "vigie country install "+args[0])
 			})
@@ -296,7 +289,7 @@ func signCertificate(b []byte, secret string) ([]byte, feed.Certificate, error) 
 
 func (p *program) countryInstallCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "install FILE", Short: "Put a signed certificate in force", Args: usage(cobra.ExactArgs(1), "the signed file"),
+		Use: "install FILE", Short: "Put a signed certificate in force", Args: exactArgs(1, "the signed file"),
 		Long:    "From then on partners believe the online keys that it lists, and no others.",
 		Example: "  vigie country install request.txt",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -304,10 +297,7 @@ func (p *program) countryInstallCmd() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			if _, err := answer[client.Written](c.CertifyCountry(cmd.Context(), &client.CertifyCountryParams{IdempotencyKey: freshKey()}, client.CountryCertificate{Certificate: string(b)})); err != nil {
 				return err
 			}
@@ -319,7 +309,7 @@ func (p *program) countryInstallCmd() *cobra.Command {
 func (p *program) countryEpochCmd() *cobra.Command {
 	in := client.EpochInput{}
 	cmd := &cobra.Command{
-		Use: "new-epoch --reason TEXT", Short: "After a loss: open the next epoch of what partners are told", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "new-epoch --reason TEXT", Short: "After a loss: open the next epoch of what partners are told", Args: noArgs,
 		Long: `Partners refuse a list that says less than it did: that is how they find a forger, and
 also how a cluster looks that lost the end of its history. 'vigie
 partner status' shows it. In a new epoch they take this cluster's word again, once the
@@ -335,10 +325,7 @@ and 'vigie recover' open a new epoch by themselves.`,
 				return err
 			}
 			in.Epoch = st.Epoch
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			if _, err := answer[client.Written](c.OpenEpoch(cmd.Context(), &client.OpenEpochParams{IdempotencyKey: freshKey()}, in)); err != nil {
 				return err
 			}

@@ -30,7 +30,7 @@ type demoFlags struct {
 func (p *program) demoCmd() *cobra.Command {
 	f := demoFlags{}
 	cmd := &cobra.Command{
-		Use: "demo", Short: "Three nodes on this machine, with a list, and the main job run on them", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "demo", Short: "Three nodes on this machine, with a list, and the main job run on them", Args: noArgs,
 		Long: `Starts three real nodes on 127.0.0.1, loads a made-up list, matches one photo, one
 misspelt name and one passport, kills the leader with kill -9, shows that the other
 two answer and accept writes, prints addresses and credentials, and waits for Ctrl-C.

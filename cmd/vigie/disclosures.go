@@ -13,7 +13,7 @@ func (p *program) partnerDiscloseCmd() *cobra.Command {
 	var groups []string
 	end := false
 	cmd := &cobra.Command{
-		Use: "disclose ENTRY --partner COUNTRY --group GROUP --reason TEXT", Short: "Show a partner more of one entry than the policy does", Args: usage(cobra.ExactArgs(1), "the id of an entry"),
+		Use: "disclose ENTRY --partner COUNTRY --group GROUP --reason TEXT", Short: "Show a partner more of one entry than the policy does", Args: exactArgs(1, "the id of an entry"),
 		Long: `For instance after a confirmed hit. The partner must be shown the entry already. Its nodes
 check what comes against the signed feed: it is what it was when the entry was written, and
 not what somebody made of it since.
@@ -54,12 +54,9 @@ Later versions of the entry are disclosed likewise, until --end. What was told s
 
 func (p *program) partnerDisclosuresCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "disclosures COUNTRY", Short: "List what a partner is shown of single entries", Args: usage(cobra.ExactArgs(1), "a country code"),
+		Use: "disclosures COUNTRY", Short: "List what a partner is shown of single entries", Args: exactArgs(1, "a country code"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			l, err := answer[client.PartnerDisclosureList](c.ListDisclosures(cmd.Context(), args[0], &client.ListDisclosuresParams{}))
 			if err != nil {
 				return err

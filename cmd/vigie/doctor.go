@@ -55,7 +55,7 @@ func (d *doctor) fail(check, do, format string, args ...any) {
 
 func (p *program) doctorCmd() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "doctor", Short: "Check this machine: configuration, models, CPU, disk, clock, ports, keys, cluster", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "doctor", Short: "Check this machine: configuration, models, CPU, disk, clock, ports, keys, cluster", Args: noArgs,
 		Long:    "Each check says ok, warn or fail, and what to do. It changes nothing, and may run\nbeside a running node. Exit code 1 when a check failed.",
 		Example: "  vigie doctor --config /etc/vigie/vigie.yaml\n  vigie doctor --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -263,13 +263,13 @@ func (d *doctor) checkClock() {
 	synced, err := clockSynced()
 	switch {
 	case now.Year() < 2026:
-		d.fail("clock", "set the clock: end dates of entries are compared with it", "the clock says %s", now.UTC().Format(dateFormat))
+		d.fail("clock", "set the clock: end dates of entries are compared with it", "the clock says %s", formatTime(now))
 	case err != nil:
 		d.warn("clock", "", "can't tell whether it is synchronised: %v", err)
 	case !synced:
-		d.warn("clock", "run an NTP client (systemd-timesyncd, chrony)", "%s, not synchronised", now.UTC().Format(dateFormat))
+		d.warn("clock", "run an NTP client (systemd-timesyncd, chrony)", "%s, not synchronised", formatTime(now))
 	default:
-		d.ok("clock", "%s, synchronised", now.UTC().Format(dateFormat))
+		d.ok("clock", "%s, synchronised", formatTime(now))
 	}
 }
 
@@ -356,7 +356,7 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 func decidedAt(history []client.CalibrationDecision, version string) string {
 	for _, d := range history {
 		if d.Version == version {
-			return d.At.UTC().Format(dateFormat)
+			return formatTime(d.At)
 		}
 	}
 	return ""

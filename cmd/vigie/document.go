@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"io"
 	"strings"
 	"time"
@@ -31,7 +30,7 @@ func (p *program) documentAddCmd() *cobra.Command {
 	in := client.ReportInput{}
 	kind, status, keep, releasable := "passport", "", "", []string(nil)
 	cmd := &cobra.Command{
-		Use: "add NUMBER", Short: "Report a document, or with --to a run of documents", Args: usage(cobra.ExactArgs(1), "a document number"),
+		Use: "add NUMBER", Short: "Report a document, or with --to a run of documents", Args: exactArgs(1, "a document number"),
 		Example: "  vigie document add A00123456 --issuer SEN --status stolen --reported 2026-03-01 --reference 'PV 12/2026'\n  vigie document add A0050000 --to A0050999 --issuer SEN --status stolen_blank --reported 2026-03 --reference 'PV 13/2026'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if in.Issuer == "" || status == "" || in.Reported == "" || in.Reference == "" {
@@ -49,10 +48,7 @@ func (p *program) documentAddCmd() *cobra.Command {
 			}
 			in.Number, in.Type, in.Status, in.KeepUntil = args[0], client.DocumentType(kind), client.ReportStatus(status), until
 			in.Issuer, in.ReleasableTo = strings.ToUpper(in.Issuer), releasable
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			w, err := answer[client.ReportWritten](c.CreateReport(cmd.Context(), &client.CreateReportParams{IdempotencyKey: freshKey()}, in))
 			if err != nil {
 				return err
@@ -71,8 +67,8 @@ func (p *program) documentAddCmd() *cobra.Command {
 	f.StringVar(&keep, "keep-until", "", "YYYY-MM-DD: the report counts no more from then on (default: ten years from now)")
 	f.StringSliceVar(&releasable, "releasable-to", nil, "countries that it may be passed on to; kept on record, this release passes nothing on")
 	f.BoolVar(&in.Specimen, "specimen", false, "mark demonstration data")
-	_ = cmd.RegisterFlagCompletionFunc("status", cobra.FixedCompletions(documentStatuses, cobra.ShellCompDirectiveNoFileComp))
-	_ = cmd.RegisterFlagCompletionFunc("type", cobra.FixedCompletions(documentTypes, cobra.ShellCompDirectiveNoFileComp))
+	complete(cmd, "status", documentStatuses)
+	complete(cmd, "type", documentTypes)
 	return cmd
 }
 
@@ -99,14 +95,11 @@ func (p *program) printReportWritten(r *client.ReportWritten) error {
 func (p *program) documentListCmd() *cobra.Command {
 	status, issuer, cursor, limit := "", "", "", 100
 	cmd := &cobra.Command{
-		Use: "list", Short: "List reported documents", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "list", Short: "List reported documents", Args: noArgs,
 		Long:    "In the order of their ids. To look a number up, use 'vigie match document'.",
 		Example: "  vigie document list --status stolen_blank --issuer SEN",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			list, err := answer[client.ReportList](c.ListReports(cmd.Context(), &client.ListReportsParams{Status: client.ReportStatus(status), Issuer: strings.ToUpper(issuer), Limit: limit, Cursor: cursor}))
 			if err != nil {
 				return err
@@ -116,9 +109,7 @@ func (p *program) documentListCmd() *cobra.Command {
 				for _, r := range list.Items {
 					row(w, r.Id, r.Type, numbers(r.Number, r.NumberTo), r.Issuer, r.Status, r.Reported, yesNo(r.Counts), showDate(r.KeepUntil))
 				}
-				if list.Next != "" {
-					row(w, "more:", nextPage(cmd, "cursor", list.Next))
-				}
+				moreRow(w, cmd, "cursor", list.Next)
 			})
 		},
 	}
@@ -139,21 +130,17 @@ func yesNo(b bool) string {
 
 func (p *program) documentShowCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "show ID", Short: "Show a reported document", Args: usage(cobra.ExactArgs(1), "the id of a report"),
+		Use: "show ID", Short: "Show a reported document", Args: exactArgs(1, "the id of a report"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			r, err := answer[client.Report](c.GetReport(cmd.Context(), args[0], &client.GetReportParams{}))
+			r, err := answer[client.Report](p.client().GetReport(cmd.Context(), args[0], &client.GetReportParams{}))
 			if err != nil {
 				return err
 			}
 			return p.emit(r, func(w io.Writer) {
 				row(w, "report", r.Id)
 				row(w, "owner", r.Origin.Country+", "+r.Origin.Authority)
-				row(w, "document", fmt.Sprintf("%s %s %s", r.Issuer, r.Type, numbers(r.Number, r.NumberTo)))
-				row(w, "status", fmt.Sprintf("%s, reported %s", r.Status, r.Reported))
+				fieldf(w, "document", "%s %s %s", r.Issuer, r.Type, numbers(r.Number, r.NumberTo))
+				fieldf(w, "status", "%s, reported %s", r.Status, r.Reported)
 				row(w, "reference", r.Reference)
 				row(w, "expiry of the document", dash(r.Expiry))
 				row(w, "counts", yesNo(r.Counts)+", until "+showDate(r.KeepUntil))
@@ -172,17 +159,14 @@ func (p *program) documentShowCmd() *cobra.Command {
 func (p *program) documentRemoveCmd() *cobra.Command {
 	reason := ""
 	cmd := &cobra.Command{
-		Use: "remove ID", Short: "Withdraw a report: it stops counting at once, for good", Args: usage(cobra.ExactArgs(1), "the id of a report"),
+		Use: "remove ID", Short: "Withdraw a report: it stops counting at once, for good", Args: exactArgs(1, "the id of a report"),
 		Long:    "The report stays on record with the reason and who gave it, and no search finds it any more.",
 		Example: "  vigie document remove SEN-0192… --reason 'found again by its holder'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if reason == "" {
 				return usagef("withdrawing a report needs --reason; it is kept with the report")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			w, err := answer[client.ReportWritten](c.WithdrawReport(cmd.Context(), args[0], &client.WithdrawReportParams{IdempotencyKey: freshKey()}, client.ReasonInput{Reason: reason}))
 			if err != nil {
 				return err

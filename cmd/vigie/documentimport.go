@@ -52,7 +52,7 @@ func (p *program) documentImportCmd() *cobra.Command {
 	d := &documentImport{p: p}
 	keep := ""
 	cmd := &cobra.Command{
-		Use: "import FILE", Short: "Import reported documents from a CSV or JSON lines file", Args: usage(cobra.ExactArgs(1), "a file"),
+		Use: "import FILE", Short: "Import reported documents from a CSV or JSON lines file", Args: exactArgs(1, "a file"),
 		Long: `A CSV file has headers in its first line: type, number, issuer, status, reported and
 reference; and where needed number_to, expiry, keep_until, releasable_to, specimen.
 Where a spreadsheet has changed the dates, --dates says how it writes them.
@@ -156,10 +156,7 @@ func (d *documentImport) check(now time.Time) ([]*importer.Report, error) {
 // write sends the lines. Each report has an id that follows from batch and line, so
 // that a line that was written although its answer got lost is found "unchanged".
 func (d *documentImport) write(ctx context.Context, good []*importer.Report) error {
-	c, err := d.p.dial()
-	if err != nil {
-		return err
-	}
+	c := d.p.client()
 	st, err := answer[client.ClusterStatus](c.GetCluster(ctx))
 	if err != nil {
 		return err
@@ -239,12 +236,12 @@ func (d *documentImport) print(stopped error) error {
 		for _, x := range r.Warnings {
 			row(w, "WARNING: "+x.Error())
 		}
-		row(w, fmt.Sprintf("%d lines, %d good, %d problems.", r.Lines, r.Good, len(r.Problems)))
+		rowf(w, "%d lines, %d good, %d problems.", r.Lines, r.Good, len(r.Problems))
 		switch {
 		case r.DryRun:
 			row(w, "Dry run: nothing was sent.")
 		case r.Batch != "":
-			row(w, fmt.Sprintf("Batch %s: %d reports created, %d replaced, %d unchanged.", r.Batch, r.Created, r.Replaced, r.Unchanged))
+			rowf(w, "Batch %s: %d reports created, %d replaced, %d unchanged.", r.Batch, r.Created, r.Replaced, r.Unchanged)
 			row(w, "Undo it: vigie document undo "+r.Batch+" --reason …")
 		}
 		if stopped != nil {
@@ -256,16 +253,13 @@ func (d *documentImport) print(stopped error) error {
 func (p *program) documentUndoCmd() *cobra.Command {
 	reason := ""
 	cmd := &cobra.Command{
-		Use: "undo BATCH", Short: "Withdraw the reports that a batch created and put back those it changed", Args: usage(cobra.ExactArgs(1), "the id of a batch"),
+		Use: "undo BATCH", Short: "Withdraw the reports that a batch created and put back those it changed", Args: exactArgs(1, "the id of a batch"),
 		Example: "  vigie document undo documents-1a2b3c4d5e6f --reason 'wrong file'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if reason == "" {
 				return usagef("undoing a batch needs --reason; it is kept with the reports")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			r, err := answer[client.UndoReport](c.UndoReports(cmd.Context(), args[0], &client.UndoReportsParams{IdempotencyKey: freshKey()}, client.ReasonInput{Reason: reason}))
 			if err != nil {
 				return err

@@ -26,7 +26,7 @@ func (p *program) dossierCmd() *cobra.Command {
 func (p *program) dossierPrivacyCmd() *cobra.Command {
 	in, file := dossier.Privacy{}, ""
 	cmd := &cobra.Command{
-		Use: "privacy", Short: "Write the file for the data protection authority, from what is in force now", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "privacy", Short: "Write the file for the data protection authority, from what is in force now", Args: noArgs,
 		Long: `One page of HTML in French, to be read and printed: purposes, people and data, recipients and
 the sharing policy, how long what is kept, accuracy with the people whom it was measured
 on, security, rights and risks. It asks a node and fills in what is in force there; what no
@@ -69,10 +69,7 @@ travellers or of wanted people. --json prints the facts instead.`,
 
 // privacyFacts asks a node for all that the file says.
 func (p *program) privacyFacts(ctx context.Context, out *dossier.Privacy) error {
-	c, err := p.dial()
-	if err != nil {
-		return err
-	}
+	c := p.client()
 	me, err := answer[client.Me](c.GetMe(ctx))
 	if err != nil {
 		return err

@@ -16,7 +16,7 @@ import (
 func (p *program) dossierPublicCmd() *cobra.Command {
 	params, contact, file, year := &client.GetStatisticsParams{}, "", "", false
 	cmd := &cobra.Command{
-		Use: "public", Short: "Write the page for the public: what the system does, and how often it errs", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "public", Short: "Write the page for the public: what the system does, and how often it errs", Args: noArgs,
 		Long: `One page of HTML in French, to be published: what is done and what is not, searches, leads
 and verdicts of the periods that are over, and how accurate face comparison was measured to
 be, per group of people. It names no account, post, machine, partner or person, and numbers
@@ -68,10 +68,7 @@ are rounded as in 'vigie statistics'. --json prints the facts instead.`,
 
 // publicFacts asks a node for all that the page says.
 func (p *program) publicFacts(ctx context.Context, params *client.GetStatisticsParams) (*dossier.Public, error) {
-	c, err := p.dial()
-	if err != nil {
-		return nil, err
-	}
+	c := p.client()
 	st, err := answer[client.ClusterStatus](c.GetCluster(ctx))
 	if err != nil {
 		return nil, err

@@ -31,7 +31,7 @@ func (p *program) edgePostCmd() *cobra.Command {
 func (p *program) edgePostAddCmd() *cobra.Command {
 	in := client.EdgePostInput{}
 	cmd := &cobra.Command{
-		Use: "add NAME --address HOST:PORT", Short: "Invite a post", Args: usage(cobra.ExactArgs(1), "a name for the post, such as kidira"),
+		Use: "add NAME --address HOST:PORT", Short: "Invite a post", Args: exactArgs(1, "a name for the post, such as kidira"),
 		Long:    "Prints the word that the post's machine joins with, once and within a week. Whoever has it\nfirst becomes the post: hand it over as you would a key. Add a post again that has not\njoined, and the earlier word is worth nothing.",
 		Example: "  vigie cluster post add kidira --address sn1.example:8445 --address sn2.example:8445",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -39,11 +39,7 @@ func (p *program) edgePostAddCmd() *cobra.Command {
 				return usagef("give --address, HOST:PORT of listen.partners on a node that the post can reach")
 			}
 			in.Name = args[0]
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			out, err := answer[client.EdgePostInvitation](c.InviteEdgePost(cmd.Context(), in))
+			out, err := answer[client.EdgePostInvitation](p.client().InviteEdgePost(cmd.Context(), in))
 			if code(err) == "exists" {
 				err = withHint(err, "%s has joined already. To set it up anew: 'vigie cluster post remove %s' first.", in.Name, in.Name)
 			}
@@ -51,7 +47,7 @@ func (p *program) edgePostAddCmd() *cobra.Command {
 				return err
 			}
 			return p.emit(out, func(w io.Writer) {
-				row(w, "invited", out.Name, "until "+out.EndsAt.UTC().Format(dateFormat))
+				row(w, "invited", out.Name, "until "+formatTime(out.EndsAt))
 				row(w, "on its machine", "vigie join --feed "+out.Invitation)
 			})
 		},
@@ -62,14 +58,10 @@ func (p *program) edgePostAddCmd() *cobra.Command {
 
 func (p *program) edgePostListCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "Show how far each post has got", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "list", Short: "Show how far each post has got", Args: noArgs,
 		Long: "A post that has the whole list asks every minute. ASKED is what the node that\nanswers here knows: a post asks one node.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			list, err := answer[client.EdgePostList](c.ListEdgePosts(cmd.Context(), &client.ListEdgePostsParams{}))
+			list, err := answer[client.EdgePostList](p.client().ListEdgePosts(cmd.Context(), &client.ListEdgePostsParams{}))
 			if err != nil {
 				return err
 			}
@@ -89,14 +81,10 @@ func (p *program) edgePostListCmd() *cobra.Command {
 
 func (p *program) edgePostRemoveCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "remove NAME", Short: "Remove a post: it gets nothing more, and deletes its list", Args: usage(cobra.ExactArgs(1), "the name of a post"),
+		Use: "remove NAME", Short: "Remove a post: it gets nothing more, and deletes its list", Args: exactArgs(1, "the name of a post"),
 		Long: "The post is told when it asks next, and hands in what its officers had decided until 30\ndays later: wait for a post that is cut off before its machine is set up anew. Of one that was stolen and never asks again, only the\nseal of its disk protects the list.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			if _, err := answer[struct{}](c.RemoveEdgePost(cmd.Context(), args[0])); err != nil {
+			if err := check(p.client().RemoveEdgePost(cmd.Context(), args[0])); err != nil {
 				return err
 			}
 			return p.say("%s gets nothing more. It deletes its list when it asks next.", args[0])
@@ -110,11 +98,7 @@ func (p *program) edgePostHomeCmd() *cobra.Command {
 		Long:    "For a home whose nodes have other addresses now. It is still known by its key: no other\ncluster can take its place. Run it at the post; 'vigie status' then shows whether the home\nanswers.",
 		Example: "  vigie cluster post home sn1.example:8445 sn2.example:8445",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			if _, err := answer[struct{}](c.MoveHome(cmd.Context(), client.HomeInput{Addresses: args})); err != nil {
+			if err := check(p.client().MoveHome(cmd.Context(), client.HomeInput{Addresses: args})); err != nil {
 				return err
 			}
 			return p.say("This post asks its home at %s now; 'vigie status' shows whether it answers.", strings.Join(args, ", "))

@@ -56,7 +56,7 @@ const entryExample = `{
 
 func (p *program) entryExampleCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "example", Short: "Print an entry as JSON, to be filled in", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "example", Short: "Print an entry as JSON, to be filled in", Args: noArgs,
 		RunE: func(*cobra.Command, []string) error {
 			_, err := io.WriteString(p.out, exampleEntry(time.Now()))
 			return err
@@ -95,23 +95,17 @@ audited like a search; activate it with 'vigie entry edit'.
 "parents" tell namesakes apart. "warnings" (armed, violent, escape_risk) and "contact",
 whom to call, are shown to the officer with a lead.`,
 		Example: "  vigie entry example > e.json   # then edit it\n  vigie entry add e.json --photo front.jpg\n  vigie entry add - < e.json",
-		Args:    usage(cobra.ExactArgs(1), "a JSON file, or -"),
+		Args:    exactArgs(1, "a JSON file, or -"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var in client.EntryInput
 			if err := p.readJSON(args[0], &in); err != nil {
 				return err
 			}
-			files := make([][]byte, len(photos))
-			for i, path := range photos {
-				var err error
-				if files[i], err = readPhoto(path); err != nil {
-					return err
-				}
-			}
-			c, err := p.dial()
+			files, err := readPhotos(photos)
 			if err != nil {
 				return err
 			}
+			c := p.client()
 			w, err := answer[client.EntryWritten](c.CreateEntry(cmd.Context(), &client.CreateEntryParams{IdempotencyKey: freshKey()}, in))
 			if err != nil {
 				return err
@@ -152,12 +146,9 @@ func (p *program) printWritten(e *client.EntryWritten) error {
 func (p *program) entryGetCmd() *cobra.Command {
 	local := false
 	cmd := &cobra.Command{
-		Use: "get ID", Short: "Show an entry", Args: usage(cobra.ExactArgs(1), "the id of an entry"),
+		Use: "get ID", Short: "Show an entry", Args: exactArgs(1, "the id of an entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			params := &client.GetEntryParams{}
 			if local {
 				params.Consistency = "local"
@@ -181,12 +172,12 @@ func (p *program) entryGetCmd() *cobra.Command {
 
 func writeEntry(w io.Writer, e *client.Entry) {
 	row(w, "entry", e.Id)
-	row(w, "status", fmt.Sprintf("%s, revision %d", e.Status, e.Revision))
+	fieldf(w, "status", "%s, revision %d", e.Status, e.Revision)
 	row(w, "owner", e.Origin.Country+", "+e.Origin.Authority)
 	if len(e.Limited.Groups) > 0 {
 		row(w, "shown here", joined(e.Limited.Groups)+". "+e.Limited.Notice.En)
 	}
-	row(w, "wanted as", fmt.Sprintf("%s; on sight: %s", e.Category, e.Action))
+	fieldf(w, "wanted as", "%s; on sight: %s", e.Category, e.Action)
 	if len(e.Warnings) > 0 {
 		row(w, "WARNING", joined(e.Warnings))
 	}
@@ -213,7 +204,7 @@ func writeEntry(w io.Writer, e *client.Entry) {
 		row(w, string(d.Type), strings.TrimSpace(fmt.Sprintf("%s %s %s %s", d.Issuer, d.Number, d.Status, d.Expiry)))
 	}
 	for _, f := range e.Faces {
-		row(w, "face", fmt.Sprintf("%s, eyes %.0f px apart %s", f.Id, f.Quality.InterEyePx, strings.Join(f.Quality.Flags, " ")))
+		fieldf(w, "face", "%s, eyes %.0f px apart %s", f.Id, f.Quality.InterEyePx, strings.Join(f.Quality.Flags, " "))
 		if !f.ReplaceBy.IsZero() {
 			row(w, "", "weak reference: find a better photo by "+showDate(f.ReplaceBy))
 		}
@@ -221,9 +212,9 @@ func writeEntry(w io.Writer, e *client.Entry) {
 	row(w, "legal basis", e.LegalBasis)
 	row(w, "offence", e.Offence)
 	row(w, "case", e.CaseReference)
-	row(w, "valid", fmt.Sprintf("%s to %s, review by %s", showDate(e.Issued), showDate(e.ExpiresAt), showDate(e.ReviewBy)))
+	fieldf(w, "valid", "%s to %s, review by %s", showDate(e.Issued), showDate(e.ExpiresAt), showDate(e.ReviewBy))
 	for _, x := range e.Extensions {
-		row(w, "extended", fmt.Sprintf("%s by %s, until then review by %s, end %s: %s", showDate(x.At), x.By, showDate(x.ReviewBy), showDate(x.ExpiresAt), x.Assessment))
+		fieldf(w, "extended", "%s by %s, until then review by %s, end %s: %s", showDate(x.At), x.By, showDate(x.ReviewBy), showDate(x.ExpiresAt), x.Assessment)
 	}
 	for _, d := range e.DistinctFrom {
 		row(w, "not the person of", d.Entry+": "+d.Reason)
@@ -243,16 +234,13 @@ func writeEntry(w io.Writer, e *client.Entry) {
 func (p *program) entryWithdrawCmd() *cobra.Command {
 	reason := ""
 	cmd := &cobra.Command{
-		Use: "withdraw ID", Short: "Withdraw an entry: it stops matching at once, for good", Args: usage(cobra.ExactArgs(1), "the id of an entry"),
+		Use: "withdraw ID", Short: "Withdraw an entry: it stops matching at once, for good", Args: exactArgs(1, "the id of an entry"),
 		Example: "  vigie entry withdraw SEN-0192… --reason 'warrant lifted by the court'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if reason == "" {
 				return usagef("a withdrawal needs --reason; it is kept with the entry")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			w, err := answer[client.EntryWritten](c.WithdrawEntry(cmd.Context(), args[0], &client.WithdrawEntryParams{IdempotencyKey: freshKey()}, client.ReasonInput{Reason: reason}))
 			if err != nil {
 				return err
@@ -267,7 +255,7 @@ func (p *program) entryWithdrawCmd() *cobra.Command {
 // writeDisclosed shows what a partner has disclosed of its entry.
 func writeDisclosed(w io.Writer, list []client.DisclosedPart) {
 	for _, d := range list {
-		row(w, "disclosed", fmt.Sprintf("%s, of revision %d, on %s:", d.Group, d.Revision, showDate(d.ReceivedAt)))
+		fieldf(w, "disclosed", "%s, of revision %d, on %s:", d.Group, d.Revision, showDate(d.ReceivedAt))
 		e := d.Entry
 		for _, n := range e.Names {
 			row(w, "  "+string(n.Kind)+" name", n.Full)

@@ -37,15 +37,12 @@ func (p *program) overrideStepCmd(step client.AlertOverrideInputStep, short, don
 	in, sure := client.AlertOverrideInput{Step: step}, false
 	withdraws := step == client.AlertOverrideInputStepWithdraw
 	cmd := &cobra.Command{
-		Use: string(step) + " ID --reason TEXT", Short: short, Args: usage(cobra.ExactArgs(1), "the id of an entry"),
+		Use: string(step) + " ID --reason TEXT", Short: short, Args: exactArgs(1, "the id of an entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if utf8.RuneCountInString(strings.TrimSpace(in.Reason)) < watchlist.MinFamilyReason {
 				return usagef("give --reason, of at least %d characters: it is kept in the entry's history", watchlist.MinFamilyReason)
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			params := &client.DecideAlertOverrideParams{IdempotencyKey: freshKey()}
 			if !withdraws {
 				revision, err := p.showOverrideCost(cmd.Context(), c, args[0], in.Reason)
@@ -61,7 +58,7 @@ func (p *program) overrideStepCmd(step client.AlertOverrideInputStep, short, don
 			if err != nil {
 				return err
 			}
-			return p.emit(written, func(w io.Writer) { row(w, fmt.Sprintf(done, written.Id)) })
+			return p.emit(written, func(w io.Writer) { rowf(w, done, written.Id) })
 		},
 	}
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why (required)")

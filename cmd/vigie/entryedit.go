@@ -28,12 +28,9 @@ refused when somebody else changed the entry meanwhile.
 One parent is changed by --set 'parents={"mother":"Awa SY"}', which keeps the other;
 the warnings by --set 'warnings=["armed","escape_risk"]'.`,
 		Example: "  vigie entry edit SEN-0192… --set status=suspended\n  vigie entry edit SEN-0192… --set 'births=[{\"date\":\"1984-05\"}]'\n  vigie entry edit SEN-0192… --file patch.json",
-		Args:    usage(cobra.ExactArgs(1), "the id of an entry"),
+		Args:    exactArgs(1, "the id of an entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			e, err := answer[client.Entry](c.GetEntry(cmd.Context(), args[0], &client.GetEntryParams{}))
 			if err != nil {
 				return err

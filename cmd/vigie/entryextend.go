@@ -18,7 +18,7 @@ one case, which is kept with the entry, with who decided it and when; a person w
 no longer wanted is withdrawn instead. 'vigie entry list --ending-within 122' lists what
 ends within four months.`,
 		Example: "  vigie entry extend SEN-0192… --until 2029-06-30 --review 2028-06-30 \\\n    --assessment 'warrant renewed by the court in May; seen in Rosso in April'",
-		Args:    usage(cobra.ExactArgs(1), "the id of an entry"),
+		Args:    exactArgs(1, "the id of an entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if until == "" && review == "" || assessment == "" {
 				return usagef("give --until, --review or both, and --assessment")
@@ -37,10 +37,7 @@ ends within four months.`,
 				}
 				patch[field] = t
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			e, err := answer[client.Entry](c.GetEntry(cmd.Context(), args[0], &client.GetEntryParams{}))
 			if err != nil {
 				return err

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"strings"
 
@@ -14,7 +13,7 @@ import (
 func (p *program) faceAddCmd() *cobra.Command {
 	face := ""
 	cmd := &cobra.Command{
-		Use: "face-add ID PHOTO", Short: "Add a photo to an entry", Args: usage(cobra.ExactArgs(2), "the id of an entry and a photo"),
+		Use: "face-add ID PHOTO", Short: "Add a photo to an entry", Args: exactArgs(2, "the id of an entry and a photo"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			b, err := readPhoto(args[1])
 			if err != nil {
@@ -26,17 +25,14 @@ func (p *program) faceAddCmd() *cobra.Command {
 					return err
 				}
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			f, err := answer[client.FaceWritten](c.AddFace(cmd.Context(), args[0], &client.AddFaceParams{IdempotencyKey: freshKey()}, client.FaceInput{Photo: photo}))
 			if err != nil {
 				return err
 			}
 			return p.emit(f, func(w io.Writer) {
 				row(w, "face", f.Face.Id)
-				row(w, "quality", fmt.Sprintf("eyes %.0f px apart %s", f.Face.Quality.InterEyePx, strings.Join(f.Face.Quality.Flags, " ")))
+				fieldf(w, "quality", "eyes %.0f px apart %s", f.Face.Quality.InterEyePx, strings.Join(f.Face.Quality.Flags, " "))
 				if a := f.Face.Quality.Advice; a.Fr != "" {
 					row(w, "conseil", a.Fr)
 				}
@@ -51,12 +47,9 @@ func (p *program) faceAddCmd() *cobra.Command {
 
 func (p *program) faceRemoveCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "face-rm ID FACE", Short: "Remove a photo and its template from an entry", Args: usage(cobra.ExactArgs(2), "the ids of an entry and of a face"),
+		Use: "face-rm ID FACE", Short: "Remove a photo and its template from an entry", Args: exactArgs(2, "the ids of an entry and of a face"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			e, err := answer[client.Entry](c.GetEntry(cmd.Context(), args[0], &client.GetEntryParams{}))
 			if err != nil {
 				return err
@@ -78,6 +71,6 @@ func sendFace(ctx context.Context, c *client.Client, entry string, photo []byte,
 // writeWarnings says what to look at in something that was written all the same.
 func writeWarnings(w io.Writer, warnings []client.Warning) {
 	for _, x := range warnings {
-		row(w, "WARNING", fmt.Sprintf("%s: %s", x.Pointer, x.Detail))
+		fieldf(w, "WARNING", "%s: %s", x.Pointer, x.Detail)
 	}
 }

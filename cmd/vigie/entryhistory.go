@@ -20,12 +20,9 @@ func (p *program) entryHistoryCmd() *cobra.Command {
 		Long: `The newest change first. Values are kept as long as the entry is, and erased with it;
 the audit log has who looked ('vigie audit list').`,
 		Example: "  vigie entry history SEN-0192…",
-		Args:    usage(cobra.ExactArgs(1), "the id of an entry"),
+		Args:    exactArgs(1, "the id of an entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			list, err := answer[client.EntryChangeList](c.ListEntryChanges(cmd.Context(), args[0], &params))
 			if err != nil {
 				return err
@@ -41,7 +38,7 @@ the audit log has who looked ('vigie audit list').`,
 					if !ok {
 						by = fmt.Sprintf("%.13s", x.By)
 					}
-					head := []any{x.Revision, x.At.UTC().Format(dateFormat), by}
+					head := []any{x.Revision, formatTime(x.At), by}
 					if len(x.Fields) == 0 {
 						row(w, append(head, x.Operation, "-", "-", dash(x.Reason))...)
 					}
@@ -53,9 +50,7 @@ the audit log has who looked ('vigie audit list').`,
 						row(w, append(head, f.Field, dash(cell(f.Before)), dash(cell(f.After)), x.Reason)...)
 					}
 				}
-				if list.Next != "" {
-					row(w, "more:", nextPage(cmd, "cursor", list.Next))
-				}
+				moreRow(w, cmd, "cursor", list.Next)
 			})
 		},
 	}

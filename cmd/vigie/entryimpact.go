@@ -15,7 +15,7 @@ func (p *program) entryImpactCmd() *cobra.Command {
 	var req client.ImpactRequest
 	var purpose string
 	cmd := &cobra.Command{
-		Use: "impact ID", Short: "Say what an entry does to the list", Args: usage(cobra.ExactArgs(1), "the id of an entry"),
+		Use: "impact ID", Short: "Say what an entry does to the list", Args: exactArgs(1, "the id of an entry"),
 		Long: `Says, without changing anything, how many strangers a day the faces of an entry are
 expected to be shown for, and which active entries are like it: look-alikes, and the
 same person listed twice. It also tells when the entry singles nobody out, and what to
@@ -45,18 +45,14 @@ a search.`,
 				return usagef("--travellers: use 1 to 1000000000")
 			}
 			req.Purpose = client.Purpose(purpose)
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			return p.impact(cmd.Context(), c, args[0], req)
+			return p.impact(cmd.Context(), p.client(), args[0], req)
 		},
 	}
 	fl := cmd.Flags()
 	fl.StringVar(&req.Reason, "reason", "", "why the entry is looked at (required)")
 	fl.StringVar(&purpose, "purpose", "investigation", "border_check, second_line_check, investigation or test")
 	fl.Float64Var(&req.TravellersPerDay, "travellers", 0, "searches a day at all posts together; default: as the node is configured")
-	_ = cmd.RegisterFlagCompletionFunc("purpose", cobra.FixedCompletions(purposes, cobra.ShellCompDirectiveNoFileComp))
+	complete(cmd, "purpose", purposes)
 	return cmd
 }
 
@@ -71,14 +67,14 @@ func (p *program) impact(ctx context.Context, c *client.Client, id string, req c
 // writeImpact shows the expected alerts, then the entries that are alike.
 func writeImpact(w io.Writer, i *client.Impact) {
 	row(w, "entry", i.EntryId)
-	row(w, "status", fmt.Sprintf("%s, revision %d", i.Status, i.Revision))
-	row(w, "expected false alerts", fmt.Sprintf("%.3g a day at %g travellers a day (as many typical faces: %.3g)", i.AlertsPerDay, i.TravellersPerDay, i.TypicalAlertsPerDay))
+	fieldf(w, "status", "%s, revision %d", i.Status, i.Revision)
+	fieldf(w, "expected false alerts", "%.3g a day at %g travellers a day (as many typical faces: %.3g)", i.AlertsPerDay, i.TravellersPerDay, i.TypicalAlertsPerDay)
 	if i.Indistinct {
 		row(w, "SINGLES NOBODY OUT", "too many travellers fit it to raise a lead at a border check")
 		for _, s := range i.ToAdd {
 			row(w, "add", s.Advice.En)
 		}
-		row(w, "if made to alert anyway", fmt.Sprintf("%.3g false alerts a day ('vigie entry alert-anyway')", i.NameAlertsPerDay))
+		fieldf(w, "if made to alert anyway", "%.3g false alerts a day ('vigie entry alert-anyway')", i.NameAlertsPerDay)
 	}
 	writeReplayed(w, i)
 	for _, f := range i.Faces {
@@ -131,6 +127,6 @@ func writeReplayed(w io.Writer, i *client.Impact) {
 		}
 		row(w, "measured", g.Name, fmt.Sprintf("%d of %d persons shown%s: %.3g a day (95 %%: %.3g to %.3g)", g.Shown, g.Persons, doubt, g.AlertsPerDay, g.AlertsPerDayLow, g.AlertsPerDayHigh))
 	}
-	row(w, "population", p.Digest, fmt.Sprintf("made %s; %s", p.CreatedAt.UTC().Format(dateFormat), p.Basis))
+	row(w, "population", p.Digest, fmt.Sprintf("made %s; %s", formatTime(p.CreatedAt), p.Basis))
 	row(w, "", p.Detail)
 }

@@ -21,7 +21,7 @@ type listFlags struct {
 func (p *program) entryListCmd() *cobra.Command {
 	f := &listFlags{}
 	cmd := &cobra.Command{
-		Use: "list", Short: "List entries, or those with a name like --name or with the words of --text", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "list", Short: "List entries, or those with a name like --name or with the words of --text", Args: noArgs,
 		Long: `With --name the most alike come first, in one page; with --text those where its
 words are written, of any status. That is a search of a person: it needs --purpose
 and --reason, which are audited.
@@ -43,15 +43,12 @@ and punctuation, and with a wrong letter or two unless they have digits:
 			if err := f.check(); err != nil {
 				return err
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			list, err := f.ask(cmd.Context(), c)
 			if err != nil {
 				return err
 			}
-			return p.emit(list, func(w io.Writer) { writeEntries(w, list, nextPage(cmd, "cursor", list.Next)) })
+			return p.emit(list, func(w io.Writer) { writeEntries(w, list, cmd) })
 		},
 	}
 	fl := cmd.Flags()
@@ -66,7 +63,7 @@ and punctuation, and with a wrong letter or two unless they have digits:
 	fl.IntVar(&f.review, "review-within", 0, "only your own that must be reviewed within so many days, or should have been")
 	fl.BoolVar(&f.indistinct, "indistinct", false, "only those that single nobody out: they need a date of birth, a photo or a document")
 	fl.StringVar(&f.cursor, "cursor", "", "go on where the last page ended")
-	_ = cmd.RegisterFlagCompletionFunc("purpose", cobra.FixedCompletions(purposes, cobra.ShellCompDirectiveNoFileComp))
+	complete(cmd, "purpose", purposes)
 	return cmd
 }
 
@@ -119,7 +116,7 @@ func ends(e *client.EntrySummary) string {
 	return fmt.Sprintf("%s (extended %d×)", showDate(e.ExpiresAt), e.Extensions)
 }
 
-func writeEntries(w io.Writer, list *client.EntryList, more string) {
+func writeEntries(w io.Writer, list *client.EntryList, cmd *cobra.Command) {
 	head := []any{"ENTRY", "NAME", "BORN", "CATEGORY", "ACTION", "STATUS", "FACES", "REVIEW", "ENDS"}
 	byText := list.TextIndex > 0
 	if byText {
@@ -146,7 +143,5 @@ func writeEntries(w io.Writer, list *client.EntryList, more string) {
 	if list.Truncated {
 		fmt.Fprintln(w, "More entries were found: add a word, or raise --limit.")
 	}
-	if list.Next != "" {
-		row(w, "more:", more)
-	}
+	moreRow(w, cmd, "cursor", list.Next)
 }

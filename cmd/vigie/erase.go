@@ -27,10 +27,7 @@ why. 'vigie audit erasures' shows which nodes still hold traces in log and histo
 			case ended == (len(args) > 0):
 				return usagef("give ids, or --ended for all that ended long ago")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			out, err := answer[client.ErasureReport](c.EraseRecords(cmd.Context(), client.ErasureInput{Records: args, Ended: ended, Reason: reason}))
 			if err != nil {
 				return err

@@ -13,24 +13,18 @@ import (
 func (p *program) erasuresCmd() *cobra.Command {
 	params := &client.ListErasuresParams{}
 	cmd := &cobra.Command{
-		Use: "erasures", Short: "List what was erased, and where traces may be left", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "erasures", Short: "List what was erased, and where traces may be left", Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			page, err := answer[client.ErasureList](c.ListErasures(cmd.Context(), params))
+			page, err := answer[client.ErasureList](p.client().ListErasures(cmd.Context(), params))
 			if err != nil {
 				return err
 			}
 			return p.emit(page, func(w io.Writer) {
 				row(w, "RECORD", "KIND", "ERASED", "BY", "REASON", "TRACES MAY BE LEFT ON")
 				for _, e := range page.Items {
-					row(w, e.Record, e.Kind, e.ErasedAt.UTC().Format(dateFormat), fmt.Sprintf("%.13s", e.ErasedBy), e.Reason, dash(strings.Join(e.TracesOn, " ")))
+					row(w, e.Record, e.Kind, formatTime(e.ErasedAt), fmt.Sprintf("%.13s", e.ErasedBy), e.Reason, dash(strings.Join(e.TracesOn, " ")))
 				}
-				if page.Next != "" {
-					row(w, "more:", nextPage(cmd, "cursor", page.Next))
-				}
+				moreRow(w, cmd, "cursor", page.Next)
 			})
 		},
 	}

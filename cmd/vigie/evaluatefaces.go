@@ -29,7 +29,7 @@ type faceEvaluation struct {
 func (p *program) evaluateFacesCmd() *cobra.Command {
 	var f faceEvaluation
 	cmd := &cobra.Command{
-		Use: "faces DIR", Short: "Error rates of the face pipeline on labelled photos", Args: usage(cobra.ExactArgs(1), "a folder of photos"),
+		Use: "faces DIR", Short: "Error rates of the face pipeline on labelled photos", Args: exactArgs(1, "a folder of photos"),
 		Long: `Measures the face pipeline on your own photos and machine:
 
   DIR/<group>/<person>/<photo>.jpg   also .jpeg, .png, .webp; links are followed

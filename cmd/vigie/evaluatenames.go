@@ -16,7 +16,7 @@ func (p *program) evaluateNamesCmd() *cobra.Command {
 	var rulesOnly bool
 	engine := evalnames.Engine{}
 	cmd := &cobra.Command{
-		Use: "names", Short: "Recall, false alerts and speed of name search on labelled lists", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "names", Short: "Recall, false alerts and speed of name search on labelled lists", Args: noArgs,
 		Long: `Give --targets and --queries, or --pairs, or all three:
   targets  id<TAB>name<TAB>birth, one name a line; lines of one id are one entry
   queries  name<TAB>id, or an empty id for a person who is on no list
@@ -85,13 +85,13 @@ sourceID, yente's id. Names leave this machine for that address.`,
 
 func writeNameReport(w io.Writer, r *evalnames.Report) {
 	if r.Targets > 0 {
-		row(w, "list", fmt.Sprintf("%d entries, %d names", r.Targets, r.Names))
-		row(w, "searches", fmt.Sprintf("%d mated, %d non-mated", r.Mated, r.NonMated))
+		fieldf(w, "list", "%d entries, %d names", r.Targets, r.Names)
+		fieldf(w, "searches", "%d mated, %d non-mated", r.Mated, r.NonMated)
 		if r.UnknownIDs > 0 {
-			row(w, "left out", fmt.Sprintf("%d searches whose id is no target's", r.UnknownIDs))
+			fieldf(w, "left out", "%d searches whose id is no target's", r.UnknownIDs)
 		}
 		writeNameSearches(w, r)
-		row(w, "throughput", fmt.Sprintf("%.0f searches a second; built in %.0f ms", r.QPS, r.BuildMillis))
+		fieldf(w, "throughput", "%.0f searches a second; built in %.0f ms", r.QPS, r.BuildMillis)
 		if a := r.Against; a != nil {
 			row(w, "beside it", a.Version)
 			writeNameSearches(w, a)
@@ -104,14 +104,14 @@ func writeNameReport(w io.Writer, r *evalnames.Report) {
 		row(w, "nothing to measure", "the files hold no searches and no pairs")
 		return
 	}
-	row(w, "best F1", fmt.Sprintf("%.4f at score %.3f: precision %.4f, recall %.4f", r.BestF1, r.BestF1Threshold, r.Precision, r.Recall))
+	fieldf(w, "best F1", "%.4f at score %.3f: precision %.4f, recall %.4f", r.BestF1, r.BestF1Threshold, r.Precision, r.Recall)
 	row(w, "name rules", r.Version)
 }
 
 // writeNameSearches prints what an engine found, and how fast.
 func writeNameSearches(w io.Writer, r *evalnames.Report) {
-	row(w, "recall at rank 1, 10, 200", fmt.Sprintf("%.4f  %.4f  %.4f", r.RecallAt1, r.RecallAt10, r.CandidateRecallAt200))
+	fieldf(w, "recall at rank 1, 10, 200", "%.4f  %.4f  %.4f", r.RecallAt1, r.RecallAt10, r.CandidateRecallAt200)
 	row(w, fmt.Sprintf("recall at score %.2f", r.Threshold), fmt.Sprintf("%.4f", r.RecallAtThreshold))
-	row(w, "false alerts there", fmt.Sprintf("%.4f of the non-mated", r.FalseAlertRate))
-	row(w, "time", fmt.Sprintf("p50 %.2f ms, p99 %.2f ms, max %.2f ms", r.P50Millis, r.P99Millis, r.MaxMillis))
+	fieldf(w, "false alerts there", "%.4f of the non-mated", r.FalseAlertRate)
+	fieldf(w, "time", "p50 %.2f ms, p99 %.2f ms, max %.2f ms", r.P50Millis, r.P99Millis, r.MaxMillis)
 }

@@ -11,7 +11,7 @@ import (
 func (p *program) evaluateQualityCmd() *cobra.Command {
 	var calibration, modelsDir string
 	cmd := &cobra.Command{
-		Use: "quality DIR", Short: "The photo gate and the quality scores on labelled photos", Args: usage(cobra.ExactArgs(1), "a folder of photos"),
+		Use: "quality DIR", Short: "The photo gate and the quality scores on labelled photos", Args: exactArgs(1, "a folder of photos"),
 		Long: `Reads DIR/<group>/<person>/<photo>, with pairs to leave out in DIR/exclude.csv, and
 prints per group what share of the photos is refused or flagged, as probes and as
 references, and what leaving out the worst tenth of the probes does to the false

@@ -38,8 +38,8 @@ func (f *verdictFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.verdict, "verdict", "", strings.Join(verdicts, ", ")+" (required)")
 	cmd.Flags().StringSliceVar(&f.grounds, "ground", nil, "what it rests on: "+strings.Join(grounds, ", ")+"; may be repeated")
 	cmd.Flags().StringVar(&f.note, "note", "", "more, if need be; never who the traveller is")
-	_ = cmd.RegisterFlagCompletionFunc("verdict", cobra.FixedCompletions(verdicts, cobra.ShellCompDirectiveNoFileComp))
-	_ = cmd.RegisterFlagCompletionFunc("ground", cobra.FixedCompletions(grounds, cobra.ShellCompDirectiveNoFileComp))
+	complete(cmd, "verdict", verdicts)
+	complete(cmd, "ground", grounds)
 }
 
 func (f *verdictFlags) input() (in client.DecisionInput, err error) {
@@ -65,7 +65,7 @@ func (f *verdictFlags) input() (in client.DecisionInput, err error) {
 func (p *program) hitReportCmd() *cobra.Command {
 	f, file, entry, rank := &verdictFlags{}, "", "", 1
 	cmd := &cobra.Command{
-		Use: "report --lead FILE", Short: "Say what became of a candidate of a lead", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "report --lead FILE", Short: "Say what became of a candidate of a lead", Args: noArgs,
 		Long: `Reads a lead as 'vigie match … --json' printed it; any node takes it. The verdict
 possible passes the candidate on to the second line. A node that is cut off keeps the
 verdict and sends it on when the link is back.`,
@@ -85,10 +85,7 @@ verdict and sends it on when the link is back.`,
 				}
 				entry = lead.Candidates[rank-1].EntryId
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			out, err := answer[client.VerdictTaken](c.GiveVerdict(cmd.Context(), &client.GiveVerdictParams{IdempotencyKey: freshKey()},
 				client.VerdictInput{Receipt: lead.Receipt, EntryId: entry, Verdict: in.Verdict, Grounds: in.Grounds, Note: in.Note}))
 			if err != nil {
@@ -142,7 +139,7 @@ func (p *program) printVerdict(v *client.VerdictTaken) error {
 func (p *program) hitDecideCmd() *cobra.Command {
 	f := &verdictFlags{}
 	cmd := &cobra.Command{
-		Use: "decide RECORD", Short: "Decide as the second line", Args: usage(cobra.ExactArgs(1), "the id of a record; 'vigie hit list' shows them"),
+		Use: "decide RECORD", Short: "Decide as the second line", Args: exactArgs(1, "the id of a record; 'vigie hit list' shows them"),
 		Long:    "The account that has confirmed already does not count twice. The verdict possible opens a\ndecided record again; what was said before stays in it.",
 		Example: "  vigie hit decide SEN-0192f0c1-… --verdict confirmed --ground fingerprints",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -150,10 +147,7 @@ func (p *program) hitDecideCmd() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			out, err := answer[client.VerdictTaken](c.DecideAdjudication(cmd.Context(), args[0], &client.DecideAdjudicationParams{IdempotencyKey: freshKey()}, in))
 			if err != nil {
 				return err

@@ -13,7 +13,7 @@ import (
 func (p *program) hitClearCmd() *cobra.Command {
 	in, until, withdraw := client.ClearanceInput{}, "", false
 	cmd := &cobra.Command{
-		Use: "clear RECORD", Short: "Remember that a traveller is another person, so that no post holds them up again", Args: usage(cobra.ExactArgs(1), "the id of a record that says not_same_person"),
+		Use: "clear RECORD", Short: "Remember that a traveller is another person, so that no post holds them up again", Args: exactArgs(1, "the id of a record that says not_same_person"),
 		Long: `After the verdict not_same_person, and with the traveller's agreement. Leads on somebody
 who shows one of the documents then say that they were ruled out before; the officer
 decides. Kept are hashes of the numbers, until the end date.

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 
 	agefile "filippo.io/age"
 	"github.com/spf13/cobra"
@@ -21,7 +20,7 @@ type encrypted struct {
 func (p *program) hitExportCmd() *cobra.Command {
 	in, file, encrypt := client.Disclosure{}, "", []string(nil)
 	cmd := &cobra.Command{
-		Use: "export RECORD", Short: "Write the signed file on a hit for a court", Args: usage(cobra.ExactArgs(1), "the id of a record; 'vigie hit list --status confirmed' shows hits"),
+		Use: "export RECORD", Short: "Write the signed file on a hit for a court", Args: exactArgs(1, "the id of a record; 'vigie hit list --status confirmed' shows hits"),
 		Long: `One ZIP archive: the entry as it stood when it came up, the verdicts, who saw and did what,
 and what the score of a face was worth; dossier.html is to be read. All nodes are asked for
 their audit logs; the file names those that are cut off. Whoever gets it checks it with
@@ -40,25 +39,16 @@ with 'vigie audit verify FILE --identity KEY-FILE --open dossier.zip'.`,
 			if err != nil {
 				return err
 			}
-			c, err := p.dial()
+			body, err := download(p.client().ExportDossier(cmd.Context(), args[0], in))
 			if err != nil {
 				return err
 			}
-			res, err := c.ExportDossier(cmd.Context(), args[0], in)
-			if err != nil {
-				return connectError(err)
-			}
-			if res.StatusCode != http.StatusOK {
-				_, err := answer[struct{}](res, nil)
-				return err
-			}
-			body := res.Body
 			if len(keys) > 0 {
-				sealed, err := agefile.EncryptReader(res.Body, keys...)
+				sealed, err := agefile.EncryptReader(body, keys...)
 				if err != nil {
-					return errors.Join(fmt.Errorf("encrypt the file: %w", err), res.Body.Close())
+					return errors.Join(fmt.Errorf("encrypt the file: %w", err), body.Close())
 				}
-				body = encrypted{sealed, res.Body}
+				body = encrypted{sealed, body}
 			}
 			n, err := saveBody(file, body)
 			if err != nil {

@@ -16,7 +16,7 @@ const watchSeconds = 25
 func (p *program) hitListCmd() *cobra.Command {
 	status, before, all, limit := "possible", "", false, 100
 	cmd := &cobra.Command{
-		Use: "list", Short: "List what waits for the second line, or the hits", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "list", Short: "List what waits for the second line, or the hits", Args: noArgs,
 		Example: "  vigie hit list\n  vigie hit list --status confirmed",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if all {
@@ -24,10 +24,7 @@ func (p *program) hitListCmd() *cobra.Command {
 			} else if err := oneOf("--status", status, verdicts); err != nil {
 				return err
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			list, err := answer[client.AdjudicationList](c.ListAdjudications(cmd.Context(), &client.ListAdjudicationsParams{Status: client.Verdict(status), Before: before, Limit: limit}))
 			if err != nil {
 				return err
@@ -37,9 +34,7 @@ func (p *program) hitListCmd() *cobra.Command {
 				for _, a := range list.Items {
 					hitRow(w, &a)
 				}
-				if list.Next != "" {
-					row(w, "more:", nextPage(cmd, "before", list.Next))
-				}
+				moreRow(w, cmd, "before", list.Next)
 			})
 		},
 	}
@@ -52,7 +47,7 @@ func (p *program) hitListCmd() *cobra.Command {
 }
 
 func hitRow(w io.Writer, a *client.Adjudication) {
-	row(w, a.ChangedAt.UTC().Format(dateFormat), hitStatus(a), dash(string(a.Action)), dash(a.Post), a.SearchedAt.UTC().Format(dateFormat), a.Band, a.EntryId, a.Id)
+	row(w, formatTime(a.ChangedAt), hitStatus(a), dash(string(a.Action)), dash(a.Post), formatTime(a.SearchedAt), a.Band, a.EntryId, a.Id)
 }
 
 // hitStatus says in a cell how a record stands.
@@ -70,14 +65,11 @@ func hitStatus(a *client.Adjudication) string {
 func (p *program) hitWatchCmd() *cobra.Command {
 	since := ""
 	return watchFlags(&cobra.Command{
-		Use: "watch", Short: "Print what changes, as it changes, until interrupted", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "watch", Short: "Print what changes, as it changes, until interrupted", Args: noArgs,
 		Long:    "Waits at the node and prints a line for each record that is new or has changed. The place\nat the end of a line is where --since goes on after an interruption, so that nothing is\nmissed.",
 		Example: "  vigie hit watch\n  vigie hit watch --since 4711.1",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			ctx := cmd.Context()
 			if since == "" {
 				newest, err := answer[client.AdjudicationList](c.ListAdjudications(ctx, &client.ListAdjudicationsParams{Limit: 1}))
@@ -116,19 +108,15 @@ func (p *program) printNews(a *client.Adjudication) error {
 		return p.emitJSON(a)
 	}
 	_, err := fmt.Fprintln(p.out, printable(fmt.Sprintf("%s  %s  %s  %s  entry %s  record %s  %s",
-		a.ChangedAt.UTC().Format(dateFormat), hitStatus(a), dash(string(a.Action)), dash(a.Post), a.EntryId, a.Id, a.Place)))
+		formatTime(a.ChangedAt), hitStatus(a), dash(string(a.Action)), dash(a.Post), a.EntryId, a.Id, a.Place)))
 	return err
 }
 
 func (p *program) hitShowCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "show RECORD", Short: "Show what people made of a candidate", Args: usage(cobra.ExactArgs(1), "the id of a record; 'vigie hit list' shows them"),
+		Use: "show RECORD", Short: "Show what people made of a candidate", Args: exactArgs(1, "the id of a record; 'vigie hit list' shows them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			a, err := answer[client.Adjudication](c.GetAdjudication(cmd.Context(), args[0], &client.GetAdjudicationParams{}))
+			a, err := answer[client.Adjudication](p.client().GetAdjudication(cmd.Context(), args[0], &client.GetAdjudicationParams{}))
 			if err != nil {
 				return err
 			}
@@ -140,9 +128,9 @@ func (p *program) hitShowCmd() *cobra.Command {
 func writeHit(w io.Writer, a *client.Adjudication) {
 	row(w, "record", a.Id)
 	row(w, "status", hitStatus(a))
-	row(w, "entry", fmt.Sprintf("%s, revision %d, action %s", a.EntryId, a.Revision, dash(string(a.Action))))
-	row(w, "came up", fmt.Sprintf("%s at %s, searched by %s", a.SearchedAt.UTC().Format(dateFormat), dash(a.Post), a.SearchedBy))
-	row(w, "lead", fmt.Sprintf("%s, carried by %s, query %s on node %.8s", a.Band, dash(joined(a.CarriedBy)), a.QueryId, a.Node))
+	fieldf(w, "entry", "%s, revision %d, action %s", a.EntryId, a.Revision, dash(string(a.Action)))
+	fieldf(w, "came up", "%s at %s, searched by %s", formatTime(a.SearchedAt), dash(a.Post), a.SearchedBy)
+	fieldf(w, "lead", "%s, carried by %s, query %s on node %.8s", a.Band, dash(joined(a.CarriedBy)), a.QueryId, a.Node)
 	for _, s := range a.Steps {
 		how := ""
 		if s.Kept {
@@ -155,7 +143,7 @@ func writeHit(w io.Writer, a *client.Adjudication) {
 		for i, g := range s.Grounds {
 			words[i] = string(g)
 		}
-		row(w, "verdict", fmt.Sprintf("%s on %s, %s by %s (%s) at %s%s", s.Verdict, dash(strings.Join(words, ", ")), s.At.UTC().Format(dateFormat), s.By, s.Role, dash(s.Post), how))
+		fieldf(w, "verdict", "%s on %s, %s by %s (%s) at %s%s", s.Verdict, dash(strings.Join(words, ", ")), formatTime(s.At), s.By, s.Role, dash(s.Post), how)
 		if s.Note != "" {
 			row(w, "", s.Note)
 		}
@@ -165,7 +153,7 @@ func writeHit(w io.Writer, a *client.Adjudication) {
 		if c.MisusedIdentity {
 			what = "victim of a misused identity"
 		}
-		row(w, "traveller", fmt.Sprintf("%s, known by %d documents until %s, by %s: %s", what, c.Documents, c.Until.UTC().Format(dateFormat), c.By, c.Reason))
+		fieldf(w, "traveller", "%s, known by %d documents until %s, by %s: %s", what, c.Documents, formatTime(c.Until), c.By, c.Reason)
 	}
-	row(w, "kept until", a.KeepUntil.UTC().Format(dateFormat))
+	row(w, "kept until", formatTime(a.KeepUntil))
 }

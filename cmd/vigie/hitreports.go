@@ -11,16 +11,13 @@ import (
 func (p *program) hitReportsCmd() *cobra.Command {
 	waiting := false
 	cmd := &cobra.Command{
-		Use: "reports", Short: "List what partner countries report on our entries, and we on theirs", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "reports", Short: "List what partner countries report on our entries, and we on theirs", Args: noArgs,
 		Long: `When a lead on a partner's entry is decided here, its owner is told: entry, verdict, post,
 time, and a pseudonym of the officer, nothing of the traveller. It goes with the feed to
 that partner, also by courier, however long the link is down. The owner acknowledges it
 within 12 hours; after that it is LATE.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			list, err := answer[client.HitReportList](c.ListHitReports(cmd.Context(), &client.ListHitReportsParams{Waiting: waiting, Limit: 500}))
 			if err != nil {
 				return err
@@ -28,14 +25,14 @@ within 12 hours; after that it is LATE.`,
 			return p.emit(list, func(w io.Writer) {
 				row(w, "", "PARTNER", "VERDICT", "ENTRY", "POST", "GIVEN", "OFFICER", "ACKNOWLEDGED", "REPORT")
 				for _, h := range list.Items {
-					answered := "waits until " + h.Due.UTC().Format(dateFormat)
+					answered := "waits until " + formatTime(h.Due)
 					switch {
 					case !h.AnsweredAt.IsZero():
-						answered = h.AnsweredAt.UTC().Format(dateFormat)
+						answered = formatTime(h.AnsweredAt)
 					case h.Late:
-						answered = "LATE since " + h.Due.UTC().Format(dateFormat)
+						answered = "LATE since " + formatTime(h.Due)
 					}
-					row(w, h.Direction, h.Partner, h.Verdict, h.EntryId, dash(h.Post), h.At.UTC().Format(dateFormat), h.Officer, answered, h.Id)
+					row(w, h.Direction, h.Partner, h.Verdict, h.EntryId, dash(h.Post), formatTime(h.At), h.Officer, answered, h.Id)
 				}
 				if list.Truncated {
 					row(w, "There are more: --waiting shows only those without an answer.")
@@ -49,12 +46,9 @@ within 12 hours; after that it is LATE.`,
 
 func (p *program) hitAcknowledgeCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "acknowledge REPORT", Short: "Tell a partner that its report on our entry was read", Args: usage(cobra.ExactArgs(1), "the id of a report; 'vigie hit reports' shows them"),
+		Use: "acknowledge REPORT", Short: "Tell a partner that its report on our entry was read", Args: exactArgs(1, "the id of a report; 'vigie hit reports' shows them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			out, err := answer[client.ClearanceWritten](c.AcknowledgeHitReport(cmd.Context(), args[0], &client.AcknowledgeHitReportParams{IdempotencyKey: freshKey()}))
 			if err != nil {
 				return err

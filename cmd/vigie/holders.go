@@ -10,7 +10,7 @@ import (
 
 func (p *program) entryHoldersCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "holders ID", Short: "Show which partner countries still hold an entry", Args: usage(cobra.ExactArgs(1), "the id of an entry"),
+		Use: "holders ID", Short: "Show which partner countries still hold an entry", Args: exactArgs(1, "the id of an entry"),
 		Long: `Each present partner that was shown the entry, with what it has confirmed. After a
 withdrawal it tells who has deleted the copy, and who may not have heard of it yet. That an
 entry was erased here changes nothing about it.
@@ -19,10 +19,7 @@ Who has confirmed the deletion is left out some months later. A country whose pa
 ended is not listed either, and may keep what it had.`,
 		Example: "  vigie entry holders SEN-0192f0c1-3333-7abc-8def-0123456789ab",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			list, err := answer[client.EntryHolderList](c.ListEntryHolders(cmd.Context(), args[0], &client.ListEntryHoldersParams{}))
 			if err != nil {
 				return err
@@ -36,9 +33,9 @@ ended is not listed either, and may keep what it had.`,
 				for _, h := range list.Items {
 					signed := "-"
 					if !h.SignedAt.IsZero() {
-						signed = h.SignedAt.UTC().Format(dateFormat)
+						signed = formatTime(h.SignedAt)
 					}
-					row(w, h.Partner, map[client.EntryHolderState]string{"holds": "holds it", "may_hold": "MAY HOLD IT", "deleted": "has deleted it"}[h.State], h.Revision, h.ToldAt.UTC().Format(dateFormat), signed)
+					row(w, h.Partner, map[client.EntryHolderState]string{"holds": "holds it", "may_hold": "MAY HOLD IT", "deleted": "has deleted it"}[h.State], h.Revision, formatTime(h.ToldAt), signed)
 				}
 			})
 		},

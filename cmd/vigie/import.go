@@ -46,7 +46,7 @@ func (p *program) importFileCmd(kind, short string) *cobra.Command {
 		example = "  vigie import csv list.csv --mapping mapping.yaml --photos photos/"
 	}
 	cmd := &cobra.Command{
-		Use: kind + " FILE", Short: short, Args: usage(cobra.ExactArgs(1), "a file"),
+		Use: kind + " FILE", Short: short, Args: exactArgs(1, "a file"),
 		Example: example + " --dry-run\n" + example + " --label 'transfer of 23 November'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			im, err := p.newImport(args[0], kind, f)
@@ -73,7 +73,7 @@ func (p *program) importFileCmd(kind, short string) *cobra.Command {
 
 func (p *program) importMappingCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "mapping", Short: "Print a commented mapping file for CSV", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "mapping", Short: "Print a commented mapping file for CSV", Args: noArgs,
 		RunE: func(*cobra.Command, []string) error {
 			_, err := io.WriteString(p.out, importer.ExampleMapping)
 			return err
@@ -84,16 +84,13 @@ func (p *program) importMappingCmd() *cobra.Command {
 func (p *program) importUndoCmd() *cobra.Command {
 	reason := ""
 	cmd := &cobra.Command{
-		Use: "undo BATCH", Short: "Withdraw what a batch created and put back what it changed", Args: usage(cobra.ExactArgs(1), "the id of a batch"),
+		Use: "undo BATCH", Short: "Withdraw what a batch created and put back what it changed", Args: exactArgs(1, "the id of a batch"),
 		Example: "  vigie import undo import-20261123-1a2b3c4d --reason 'wrong file'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if reason == "" {
 				return usagef("undoing a batch needs --reason; it is kept with the entries")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			// A key of its own for each run: a batch may grow after an undo.
 			r, err := answer[client.UndoReport](c.UndoImport(cmd.Context(), args[0], &client.UndoImportParams{IdempotencyKey: freshKey()}, client.ReasonInput{Reason: reason}))
 			if err != nil {
@@ -288,12 +285,12 @@ func (im *importRun) print(stopped error) error {
 		for _, x := range r.Warnings {
 			row(w, "WARNING: "+x.Error())
 		}
-		row(w, fmt.Sprintf("%d lines, %d good, %d problems.", r.Lines, r.Good, len(r.Problems)))
+		rowf(w, "%d lines, %d good, %d problems.", r.Lines, r.Good, len(r.Problems))
 		switch {
 		case r.DryRun:
 			row(w, "Dry run: nothing was sent.")
 		case r.Batch != "":
-			row(w, fmt.Sprintf("Batch %s: %d entries and %d photos written, %d written by an earlier run.", r.Batch, r.Written, r.Photos, r.Skipped))
+			rowf(w, "Batch %s: %d entries and %d photos written, %d written by an earlier run.", r.Batch, r.Written, r.Photos, r.Skipped)
 			row(w, "Undo it: vigie import undo "+string(r.Batch)+" --reason …")
 			if len(r.Problems) > 0 {
 				row(w, "Correct the lines with problems in a file of their own, and import that.")

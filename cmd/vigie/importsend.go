@@ -39,10 +39,7 @@ func (s *sender) tell(change func(*importReport)) {
 
 // write sends the records with their photos, in requests that fit a node's limits.
 func (im *importRun) write(ctx context.Context, good []*importer.Record) (err error) {
-	c, err := im.p.dial()
-	if err != nil {
-		return err
-	}
+	c := im.p.client()
 	// The cluster's origin is part of the entries' ids; asking for it also finds
 	// out whether the node can be reached before anything is begun.
 	st, err := answer[client.ClusterStatus](c.GetCluster(ctx))

@@ -28,7 +28,7 @@ incident by themselves for an account that looks through the list.`,
 func (p *program) incidentOpenCmd() *cobra.Command {
 	in, known := client.IncidentInput{}, ""
 	cmd := &cobra.Command{
-		Use: "open TITLE", Short: "Record an incident and start its clock", Args: usage(cobra.ExactArgs(1), "what happened, in a line"),
+		Use: "open TITLE", Short: "Record an incident and start its clock", Args: exactArgs(1, "what happened, in a line"),
 		Long:    "The clock begins when somebody noticed (--known), not when it is recorded. The title is\nshown to all who see the cluster's status: name nobody in it.",
 		Example: "  vigie incident open 'a tablet was stolen at Rosso' --known 2026-11-24T08:00 --text 'signed in as an officer; no photos on it'",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -40,16 +40,13 @@ func (p *program) incidentOpenCmd() *cobra.Command {
 			if in.KnownAt, err = moment("--known", known, time.Now()); err != nil {
 				return err
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			out, err := answer[client.CaseWritten](c.OpenIncident(cmd.Context(), &client.OpenIncidentParams{IdempotencyKey: freshKey()}, in))
 			if err != nil {
 				return err
 			}
 			return p.emit(out, func(w io.Writer) {
-				row(w, fmt.Sprintf("%s: tell the data protection authority by %s, then 'vigie incident add %s notified TEXT'.", out.Id, in.KnownAt.Add(72*time.Hour).UTC().Format(dateFormat), out.Id))
+				rowf(w, "%s: tell the data protection authority by %s, then 'vigie incident add %s notified TEXT'.", out.Id, formatTime(in.KnownAt.Add(72*time.Hour)), out.Id)
 			})
 		},
 	}
@@ -73,13 +70,9 @@ func moment(flag, text string, otherwise time.Time) (time.Time, error) {
 
 func (p *program) incidentListCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "List incidents, those whose clock runs first", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "list", Short: "List incidents, those whose clock runs first", Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			list, err := answer[client.CaseList](c.ListIncidents(cmd.Context(), &client.ListIncidentsParams{}))
+			list, err := answer[client.CaseList](p.client().ListIncidents(cmd.Context(), &client.ListIncidentsParams{}))
 			if err != nil {
 				return err
 			}
@@ -96,7 +89,7 @@ func (p *program) printCases(list *client.CaseList) error {
 			if n := len(c.Steps); n > 0 {
 				last = string(c.Steps[n-1].Act)
 			}
-			row(w, c.Id, c.KnownAt.UTC().Format(dateFormat), clock(&c), c.Title, dash(last))
+			row(w, c.Id, formatTime(c.KnownAt), clock(&c), c.Title, dash(last))
 		}
 	})
 }
@@ -105,24 +98,20 @@ func (p *program) printCases(list *client.CaseList) error {
 func clock(c *client.Case) string {
 	switch {
 	case !c.MetAt.IsZero() && c.Late:
-		return "met late, " + c.MetAt.UTC().Format(dateFormat)
+		return "met late, " + formatTime(c.MetAt)
 	case !c.MetAt.IsZero():
-		return "met " + c.MetAt.UTC().Format(dateFormat)
+		return "met " + formatTime(c.MetAt)
 	case c.Late:
-		return "LATE since " + c.Due.UTC().Format(dateFormat)
+		return "LATE since " + formatTime(c.Due)
 	}
-	return "until " + c.Due.UTC().Format(dateFormat)
+	return "until " + formatTime(c.Due)
 }
 
 func (p *program) incidentShowCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "show ID", Short: "Show an incident with all that was done about it", Args: usage(cobra.ExactArgs(1), "the id of an incident; 'vigie incident list' shows them"),
+		Use: "show ID", Short: "Show an incident with all that was done about it", Args: exactArgs(1, "the id of an incident; 'vigie incident list' shows them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			return p.showCase(args[0])(answer[client.CaseList](c.ListIncidents(cmd.Context(), &client.ListIncidentsParams{})))
+			return p.showCase(args[0])(answer[client.CaseList](p.client().ListIncidents(cmd.Context(), &client.ListIncidentsParams{})))
 		},
 	}
 }
@@ -140,10 +129,10 @@ func (p *program) showCase(id string) func(*client.CaseList, error) error {
 		c := &list.Items[i]
 		return p.emit(c, func(w io.Writer) {
 			row(w, "what", c.Title)
-			row(w, "began", c.KnownAt.UTC().Format(dateFormat))
+			row(w, "began", formatTime(c.KnownAt))
 			row(w, "clock", clock(c))
 			if q := &c.Claimant; len(q.Names) > 0 {
-				row(w, "who asks", fmt.Sprintf("%s, %s; %s", q.Names[0].Full, dash(q.Birth.Date), q.Proof))
+				fieldf(w, "who asks", "%s, %s; %s", q.Names[0].Full, dash(q.Birth.Date), q.Proof)
 				row(w, "answer to", q.Contact)
 			}
 			for _, s := range c.Steps {
@@ -151,7 +140,7 @@ func (p *program) showCase(id string) func(*client.CaseList, error) error {
 				if s.Reply != "" {
 					act += ", " + string(s.Reply)
 				}
-				row(w, s.At.UTC().Format(dateFormat), fmt.Sprintf("%s: %s (%s)", act, s.Text, s.By))
+				row(w, formatTime(s.At), fmt.Sprintf("%s: %s (%s)", act, s.Text, s.By))
 				if len(s.Entries) > 0 {
 					row(w, "", "came up: "+strings.Join(s.Entries, " "))
 				}
@@ -162,7 +151,7 @@ func (p *program) showCase(id string) func(*client.CaseList, error) error {
 
 func (p *program) incidentAddCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "add ID ACT TEXT", Short: "Record what was done about an incident", Args: usage(cobra.ExactArgs(3), "the id, what was done ("+strings.Join(incidentActs, ", ")+"), and more about it"),
+		Use: "add ID ACT TEXT", Short: "Record what was done about an incident", Args: exactArgs(3, "the id, what was done ("+strings.Join(incidentActs, ", ")+"), and more about it"),
 		Long: `notified (the authority was told) and harmless (why nobody is at risk) stop the clock; after
 that it can be closed.`,
 		Example: "  vigie incident add I-2026-0001 measure 'session ended, password changed'\n  vigie incident add I-2026-0001 notified 'letter 12 to the CDP'",
@@ -176,10 +165,7 @@ that it can be closed.`,
 			if err := oneOf("ACT", args[1], incidentActs); err != nil {
 				return err
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			out, err := answer[client.CaseWritten](c.AddIncidentStep(cmd.Context(), args[0], &client.AddIncidentStepParams{IdempotencyKey: freshKey()}, client.CaseStepInput{Act: client.CaseAct(args[1]), Text: args[2]}))
 			if err != nil {
 				return err

@@ -50,7 +50,7 @@ type initOutput struct {
 func (p *program) initCmd() *cobra.Command {
 	login := "admin"
 	cmd := &cobra.Command{
-		Use: "init", Short: "Make a new cluster with this machine as its first node", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "init", Short: "Make a new cluster with this machine as its first node", Args: noArgs,
 		Long: `Makes the cluster's certificate authority and keys, the first node's data folder, and
 an administrator with a one-time password. Writes the configuration when there is none
 yet, the CA certificate beside it, and a context file (mode 0600) with an API key, so

@@ -17,7 +17,7 @@ import (
 func (p *program) joinCmd() *cobra.Command {
 	token, invitation, login := "", "", "admin"
 	cmd := &cobra.Command{
-		Use: "join --token TOKEN | --feed INVITATION", Short: "Make this machine one more node of a cluster, or an edge post", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "join --token TOKEN | --feed INVITATION", Short: "Make this machine one more node of a cluster, or an edge post", Args: noArgs,
 		Long: `Fetches the node's identity from the cluster with a token of 'vigie token create'. The
 token pins the cluster's certificate authority and works once. Writes the configuration
 when there is none yet. When the node serves for the first time it fetches the list, in

@@ -22,7 +22,7 @@ func (p *program) keyCreateCmd() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "create LABEL", Short: "Create a key; its secret is shown once",
 		Example: "  vigie key create 'kiosk rosso' --role officer --post rosso --days 365",
-		Args:    usage(cobra.ExactArgs(1), "a label"),
+		Args:    exactArgs(1, "a label"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := oneOf("--role", role, roles); err != nil {
 				return err
@@ -30,10 +30,7 @@ func (p *program) keyCreateCmd() *cobra.Command {
 			if days < 0 {
 				return usagef("--days: use 0 for a key without an end, or more")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			req := client.KeyCreate{Label: args[0], Role: client.Role(role), Post: post, Authority: service, Templates: templates}
 			if days > 0 {
 				req.ExpiresAt = time.Now().AddDate(0, 0, days).UTC().Truncate(time.Second)
@@ -56,7 +53,7 @@ func (p *program) keyCreateCmd() *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&role, "role", "officer", "officer, supervisor, administrator, partner or auditor")
-	_ = cmd.RegisterFlagCompletionFunc("role", cobra.FixedCompletions(roles, cobra.ShellCompDirectiveNoFileComp))
+	complete(cmd, "role", roles)
 	cmd.Flags().StringVar(&post, "post", "", "border post of the machine")
 	cmd.Flags().BoolVar(&templates, "templates", false, "let an officer's machine search by face templates that it computes itself: a gate with an encoder of its own")
 	cmd.Flags().StringVar(&service, "service", "", "another service of the country that the machine works for")
@@ -66,13 +63,9 @@ func (p *program) keyCreateCmd() *cobra.Command {
 
 func (p *program) keyListCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "List the keys, without their secrets", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "list", Short: "List the keys, without their secrets", Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			list, err := answer[client.KeyList](c.ListKeys(cmd.Context(), &client.ListKeysParams{}))
+			list, err := answer[client.KeyList](p.client().ListKeys(cmd.Context(), &client.ListKeysParams{}))
 			if err != nil {
 				return err
 			}
@@ -88,13 +81,9 @@ func (p *program) keyListCmd() *cobra.Command {
 
 func (p *program) keyRevokeCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "revoke ID", Short: "Revoke a key", Args: usage(cobra.ExactArgs(1), "the id of a key"),
+		Use: "revoke ID", Short: "Revoke a key", Args: exactArgs(1, "the id of a key"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			if _, err := answer[struct{}](c.RevokeKey(cmd.Context(), args[0])); err != nil {
+			if err := check(p.client().RevokeKey(cmd.Context(), args[0])); err != nil {
 				return err
 			}
 			return p.say("Key %s is revoked.", args[0])

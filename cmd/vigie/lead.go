@@ -41,7 +41,7 @@ func writeLead(out io.Writer, lead *client.Lead) error {
 			fmt.Fprintf(out, "  listed person: entry %s%s\n", printable(string(c.EntryId)), figure(c.Score != 0, ", score %.3f", c.Score))
 		}
 	}
-	fmt.Fprintln(out, printable(lead.Notice))
+	row(out, lead.Notice)
 	fmt.Fprintln(out, stampLine(lead.Stamp))
 	for _, line := range partnerAgeLines(lead.Stamp.Partners) {
 		fmt.Fprintln(out, line)

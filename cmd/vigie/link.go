@@ -1,11 +1,13 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"net"
 	"net/http"
@@ -307,4 +309,29 @@ func retry(ctx context.Context, f func() error) error {
 // dialWith returns a client for the node and credential in f, with the timeout of --timeout.
 func (p *program) dialWith(f linkFile) (*client.Client, error) {
 	return newRemote(f, p.link.timeout, 0)
+}
+
+// client is dial for a command whose next step is a request. If the flags, the environment and the context file
+// name no usable node, every request of the returned client fails with that error and sends nothing.
+func (p *program) client() *client.Client {
+	c, err := p.dial()
+	if err == nil {
+		return c
+	}
+	fail := func(context.Context, *http.Request) error { return err }
+	return &client.Client{Raw: &client.Raw{RequestEditors: []client.RequestEditorFn{fail}}}
+}
+
+// check is answer for a request whose response has no body.
+func check(res *http.Response, err error) error {
+	_, err = answer[struct{}](res, err)
+	return err
+}
+
+// download is answer for a request whose response is a file. The caller closes the returned body.
+func download(res *http.Response, err error) (io.ReadCloser, error) {
+	if err != nil || res.StatusCode != http.StatusOK {
+		return nil, cmp.Or(check(res, err), errors.New("the node sent no file"))
+	}
+	return res.Body, nil
 }

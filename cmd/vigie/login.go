@@ -61,7 +61,7 @@ func (p *program) login(ctx context.Context, f linkFile, login string) error {
 		if err != nil {
 			return err
 		}
-		if _, err := answer[struct{}](c.ChangeMyPassword(ctx, client.PasswordChange{Old: password, New: fresh})); err != nil {
+		if err := check(c.ChangeMyPassword(ctx, client.PasswordChange{Old: password, New: fresh})); err != nil {
 			return err
 		}
 		f.Token = ""
@@ -78,7 +78,7 @@ func (p *program) login(ctx context.Context, f linkFile, login string) error {
 	if err := writeContext(p.contextPath(), f); err != nil {
 		return err
 	}
-	return p.say("Signed in as %s (%s) until %s.", s.User.Login, s.User.Role, s.ExpiresAt.UTC().Format(dateFormat))
+	return p.say("Signed in as %s (%s) until %s.", s.User.Login, s.User.Role, formatTime(s.ExpiresAt))
 }
 
 func (p *program) signIn(ctx context.Context, f linkFile, login, password string) (*client.Session, error) {
@@ -97,7 +97,7 @@ func (p *program) logout(ctx context.Context, f linkFile) error {
 	if err != nil {
 		return err
 	}
-	if _, err := answer[struct{}](c.EndSession(ctx)); err != nil && code(err) != "unauthenticated" {
+	if err := check(c.EndSession(ctx)); err != nil && code(err) != "unauthenticated" {
 		return err
 	}
 	f.Token = ""

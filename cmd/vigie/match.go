@@ -43,7 +43,7 @@ decides. Every search is audited with purpose and reason.`,
 	pf.IntVar(&f.limit, "limit", 10, "most candidates to show, 1 to 50")
 	pf.BoolVar(&f.explain, "explain", false, "show how names were compared, word by word")
 	pf.Int64Var(&f.minIndex, "min-index", 0, "wait until the node has applied this index")
-	_ = cmd.RegisterFlagCompletionFunc("purpose", cobra.FixedCompletions(purposes, cobra.ShellCompDirectiveNoFileComp))
+	complete(cmd, "purpose", purposes)
 	p.linkTo(cmd)
 	return cmd
 }
@@ -162,11 +162,7 @@ func (f *probeFlags) request() (client.MatchRequest, error) {
 }
 
 func (p *program) match(ctx context.Context, req client.MatchRequest, photos []client.Picture) error {
-	c, err := p.dial()
-	if err != nil {
-		return err
-	}
-	lead, err := sendMatch(ctx, c, req, photos)
+	lead, err := sendMatch(ctx, p.client(), req, photos)
 	if err != nil {
 		return err
 	}

@@ -45,7 +45,7 @@ the recipe is checked and printed: a beginning for a recipe of your own.`,
 func (p *program) modelsAddCmd() *cobra.Command {
 	recipe, file, to := "", "", secondDir
 	cmd := &cobra.Command{
-		Use: "add --recipe RECIPE --file FILE", Short: "Add the model file of a second encoder, checked", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "add --recipe RECIPE --file FILE", Short: "Add the model file of a second encoder, checked", Args: noArgs,
 		Long: `Copies FILE under the recipe's name to the folder of --to, if it is the file that the
 recipe names: size and SHA-256. RECIPE is a built-in name or a file NAME.json. Then
 'vigie calibrate --recipe' fits a calibration for dlib and that encoder together, and
@@ -79,7 +79,7 @@ configuration says so: faces.second.`,
 func (p *program) modelsAddRuntimeCmd() *cobra.Command {
 	from, to := "", secondDir
 	cmd := &cobra.Command{
-		Use: "add-runtime --from DIR", Short: "Add the ONNX Runtime that second encoders need, checked", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "add-runtime --from DIR", Short: "Add the ONNX Runtime that second encoders need, checked", Args: noArgs,
 		Long: `Copies the runtime's library for this machine out of an unpacked onnxruntime-node
 1.24.3, if it has the SHA-256 that is compiled in.`,
 		Example: "  vigie models add-runtime --from node_modules/onnxruntime-node --to /usr/share/vigie/models",

@@ -54,7 +54,7 @@ func (p *program) matchDocumentCmd(f *probeFlags) *cobra.Command {
 		Use: "document NUMBER", Short: "Match a document number typed by hand",
 		Long:    "Looks the number up among the documents of wanted persons and among those that are\nreported lost, stolen, revoked or forged. Give the issuer: a number alone names no\ndocument.",
 		Example: "  vigie match document A00123456 --issuer SEN --type passport --purpose border_check --reason 'primary inspection'",
-		Args:    usage(cobra.ExactArgs(1), "a document number"),
+		Args:    exactArgs(1, "a document number"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if kind != "" {
 				if err := oneOf("--type", kind, documentTypes); err != nil {
@@ -103,11 +103,7 @@ func (p *program) zoneLines(args []string) ([]string, error) {
 // takeProposal gives the lines of a proposal that the user chose by its number, and
 // says on standard error what it changes.
 func (p *program) takeProposal(ctx context.Context, lines []string, n int) ([]string, error) {
-	c, err := p.dial()
-	if err != nil {
-		return nil, err
-	}
-	r, err := answer[client.MrzReading](c.ReadMrz(ctx, client.MrzReadRequest{Lines: lines}))
+	r, err := answer[client.MrzReading](p.client().ReadMrz(ctx, client.MrzReadRequest{Lines: lines}))
 	if err != nil {
 		return nil, err
 	}
@@ -145,11 +141,7 @@ read right, that does not change the exit code.`,
 			if err != nil {
 				return err
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			r, err := answer[client.MrzReading](c.ReadMrz(cmd.Context(), client.MrzReadRequest{Lines: lines}))
+			r, err := answer[client.MrzReading](p.client().ReadMrz(cmd.Context(), client.MrzReadRequest{Lines: lines}))
 			if err != nil {
 				return err
 			}
@@ -163,7 +155,7 @@ read right, that does not change the exit code.`,
 		},
 	}
 	cmd.Flags().StringVar(&lang, "lang", lang, "language of the advice: fr, en or pt")
-	_ = cmd.RegisterFlagCompletionFunc("lang", cobra.FixedCompletions(languages, cobra.ShellCompDirectiveNoFileComp))
+	complete(cmd, "lang", languages)
 	return cmd
 }
 

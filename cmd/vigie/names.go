@@ -33,7 +33,7 @@ Both steps need an account ('vigie login'): behind an API key there may be anybo
 func (p *program) familyListCmd() *cobra.Command {
 	spelling, added := "", false
 	cmd := &cobra.Command{
-		Use: "list", Short: "List the families in force", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "list", Short: "List the families in force", Args: noArgs,
 		Long:    "Spellings that a change added are followed by its number in brackets.",
 		Example: "  vigie names family list --added\n  vigie names family list --spelling Jallow",
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -55,7 +55,7 @@ func (p *program) familyListCmd() *cobra.Command {
 				for _, f := range t.Items {
 					row(w, f.Id, f.Part, short(f.Provenance), spellingWords(f))
 				}
-				row(w, fmt.Sprintf("table %s, %d accepted changes", t.Version, t.Revision))
+				rowf(w, "table %s, %d accepted changes", t.Version, t.Revision)
 			})
 		},
 	}
@@ -65,11 +65,7 @@ func (p *program) familyListCmd() *cobra.Command {
 }
 
 func (p *program) families(ctx context.Context, spelling string) (*client.NameFamilies, error) {
-	c, err := p.dial()
-	if err != nil {
-		return nil, err
-	}
-	return answer[client.NameFamilies](c.ListNameFamilies(ctx, &client.ListNameFamiliesParams{Spelling: spelling}))
+	return answer[client.NameFamilies](p.client().ListNameFamilies(ctx, &client.ListNameFamiliesParams{Spelling: spelling}))
 }
 
 // changedBy reports whether a change added anything to a family.
@@ -103,7 +99,7 @@ func short(s string) string {
 
 func (p *program) familyShowCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "show FAMILY|SPELLING|NUMBER", Short: "Show a family, or a change and what it would do", Args: usage(cobra.ExactArgs(1), "a family, a spelling or the number of a change"),
+		Use: "show FAMILY|SPELLING|NUMBER", Short: "Show a family, or a change and what it would do", Args: exactArgs(1, "a family, a spelling or the number of a change"),
 		Long: `With a number: the change, and while it waits for a review, what it would do to the
 entries of the node that is asked. Look at that before you accept it:
 
@@ -139,7 +135,7 @@ entries of the node that is asked. Look at that before you accept it:
 					row(w, "part", f.Part)
 					row(w, "source", f.Provenance)
 					if f.Frequency > 0 {
-						row(w, "names with it", fmt.Sprintf("about %.0f of a million", f.Frequency*1e6))
+						fieldf(w, "names with it", "about %.0f of a million", f.Frequency*1e6)
 					}
 					row(w, "spellings", spellingWords(f))
 				}
@@ -149,11 +145,7 @@ entries of the node that is asked. Look at that before you accept it:
 }
 
 func (p *program) showFamilyChange(ctx context.Context, number int64) error {
-	c, err := p.dial()
-	if err != nil {
-		return err
-	}
-	d, err := answer[client.FamilyChangeDetail](c.GetFamilyChange(ctx, number, &client.GetFamilyChangeParams{}))
+	d, err := answer[client.FamilyChangeDetail](p.client().GetFamilyChange(ctx, number, &client.GetFamilyChangeParams{}))
 	if err != nil {
 		return err
 	}

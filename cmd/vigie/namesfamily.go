@@ -64,7 +64,7 @@ Nothing changes before another administrator has accepted the proposal.`,
 	f.IntVar(&in.PerMillion, "per-million", 0, "how many of a million names hold one of a new family's spellings; without it the name counts as rare, and weighs more than a common one")
 	f.BoolVar(&in.AllowShared, "allow-shared", false, "spellings may belong to another family too")
 	familyGrounds(cmd, &in)
-	_ = cmd.RegisterFlagCompletionFunc("part", cobra.FixedCompletions(familyParts, cobra.ShellCompDirectiveNoFileComp))
+	complete(cmd, "part", familyParts)
 	return cmd
 }
 
@@ -78,7 +78,7 @@ func familyGrounds(cmd *cobra.Command, in *client.FamilyChangeInput) {
 func (p *program) familyWithdrawCmd() *cobra.Command {
 	in := client.FamilyChangeInput{Kind: "withdraw"}
 	cmd := &cobra.Command{
-		Use: "withdraw NUMBER", Short: "Propose to take an accepted change back", Args: usage(cobra.ExactArgs(1), "the number of an accepted change"),
+		Use: "withdraw NUMBER", Short: "Propose to take an accepted change back", Args: exactArgs(1, "the number of an accepted change"),
 		Long: `Only what administrators have added can be withdrawn, not what the release brings. It
 is a proposal like any other: another administrator decides. To take back a proposal of
 your own that waits, refuse it: 'vigie names family review NUMBER --refuse'.`,
@@ -100,10 +100,7 @@ your own that waits, refuse it: 'vigie names family review NUMBER --refuse'.`,
 }
 
 func (p *program) proposeFamily(ctx context.Context, in client.FamilyChangeInput) error {
-	c, err := p.dial()
-	if err != nil {
-		return err
-	}
+	c := p.client()
 	out, err := answer[client.FamilyProposal](c.ProposeFamilyChange(ctx, &client.ProposeFamilyChangeParams{IdempotencyKey: freshKey()}, in))
 	if err != nil {
 		return err
@@ -114,7 +111,7 @@ func (p *program) proposeFamily(ctx context.Context, in client.FamilyChangeInput
 		} else {
 			row(w, "change", out.Number)
 			row(w, "index", out.Index)
-			row(w, "next", fmt.Sprintf("another administrator: vigie names family review %d --accept --revision %d --reason …", out.Number, out.Preview.Revision))
+			fieldf(w, "next", "another administrator: vigie names family review %d --accept --revision %d --reason …", out.Number, out.Preview.Revision)
 		}
 		writeFamilyPreview(w, &out.Preview)
 	})
@@ -124,7 +121,7 @@ func (p *program) familyReviewCmd() *cobra.Command {
 	in := client.FamilyReviewInput{}
 	accept, refuse, revision := false, false, int64(-1)
 	cmd := &cobra.Command{
-		Use: "review NUMBER --accept|--refuse", Short: "Accept or refuse a proposed change", Args: usage(cobra.ExactArgs(1), "the number of a change"),
+		Use: "review NUMBER --accept|--refuse", Short: "Accept or refuse a proposed change", Args: exactArgs(1, "the number of a change"),
 		Long: `Look first at what it would do: 'vigie names family show NUMBER'. Who proposed a change
 can't accept it, but may refuse it, which takes it back. --revision is that of the table
 that you saw the effect on; a change accepted meanwhile makes the review fail (412).`,
@@ -155,10 +152,7 @@ that you saw the effect on; a change accepted meanwhile makes the review fail (4
 
 // reviewFamily sends a decision; a refusal without a revision goes by the present one.
 func (p *program) reviewFamily(ctx context.Context, n int64, in client.FamilyReviewInput, known bool) error {
-	c, err := p.dial()
-	if err != nil {
-		return err
-	}
+	c := p.client()
 	if !known {
 		d, err := answer[client.FamilyChangeDetail](c.GetFamilyChange(ctx, n, &client.GetFamilyChangeParams{}))
 		if err != nil {
@@ -181,7 +175,7 @@ func (p *program) reviewFamily(ctx context.Context, n int64, in client.FamilyRev
 func (p *program) familyHistoryCmd() *cobra.Command {
 	status, cursor, limit := "", "", 100
 	cmd := &cobra.Command{
-		Use: "history", Short: "List every change that was proposed, the newest first", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "history", Short: "List every change that was proposed, the newest first", Args: noArgs,
 		Long:    "Who proposed it, who decided, and the table's revision from then on. Nothing is ever removed.",
 		Example: "  vigie names family history --status proposed",
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -190,10 +184,7 @@ func (p *program) familyHistoryCmd() *cobra.Command {
 					return err
 				}
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			list, err := answer[client.FamilyChangeList](c.ListFamilyChanges(cmd.Context(), &client.ListFamilyChangesParams{Status: client.FamilyChangeStatus(status), Limit: limit, Cursor: cursor}))
 			if err != nil {
 				return err
@@ -201,12 +192,10 @@ func (p *program) familyHistoryCmd() *cobra.Command {
 			return p.emit(list, func(w io.Writer) {
 				row(w, "NUMBER", "KIND", "WHAT", "STATUS", "REVISION", "PROPOSED", "BY", "REVIEWED BY", "REASON")
 				for _, x := range list.Items {
-					row(w, x.Number, x.Kind, changeWords(&x), changeStatus(&x), x.Revision, x.ProposedAt.UTC().Format(dateFormat),
+					row(w, x.Number, x.Kind, changeWords(&x), changeStatus(&x), x.Revision, formatTime(x.ProposedAt),
 						fmt.Sprintf("%.13s", x.ProposedBy), dash(fmt.Sprintf("%.13s", x.ReviewedBy)), dash(short(x.Reason)))
 				}
-				if list.Next != "" {
-					row(w, "more:", nextPage(cmd, "cursor", list.Next))
-				}
+				moreRow(w, cmd, "cursor", list.Next)
 			})
 		},
 	}
@@ -241,13 +230,13 @@ func writeFamilyChange(w io.Writer, c *client.FamilyChange) {
 	row(w, "what", changeWords(c))
 	row(w, "status", changeStatus(c))
 	if c.PerMillion > 0 {
-		row(w, "names with it", fmt.Sprintf("about %d of a million", c.PerMillion))
+		fieldf(w, "names with it", "about %d of a million", c.PerMillion)
 	}
 	row(w, "source", c.Source)
 	row(w, "justification", c.Justification)
-	row(w, "proposed", fmt.Sprintf("%s by %s, index %d", c.ProposedAt.UTC().Format(dateFormat), c.ProposedBy, c.ProposedIndex))
+	fieldf(w, "proposed", "%s by %s, index %d", formatTime(c.ProposedAt), c.ProposedBy, c.ProposedIndex)
 	if c.ReviewedBy != "" {
-		row(w, "reviewed", fmt.Sprintf("%s by %s, index %d", c.ReviewedAt.UTC().Format(dateFormat), c.ReviewedBy, c.ReviewedIndex))
+		fieldf(w, "reviewed", "%s by %s, index %d", formatTime(c.ReviewedAt), c.ReviewedBy, c.ReviewedIndex)
 		row(w, "reason", c.Reason)
 	}
 	if c.Revision > 0 {
@@ -257,9 +246,9 @@ func writeFamilyChange(w io.Writer, c *client.FamilyChange) {
 
 // writeFamilyPreview shows what a change would do to the list.
 func writeFamilyPreview(w io.Writer, v *client.FamilyPreview) {
-	row(w, "table", fmt.Sprintf("%s, revision %d; then %s", v.Version, v.Revision, v.Then))
+	fieldf(w, "table", "%s, revision %d; then %s", v.Version, v.Revision, v.Then)
 	row(w, "family", dash(v.Family))
-	row(w, "entries", fmt.Sprintf("%d can be found by name, %d have one of the spellings", v.Entries, v.Bearers))
+	fieldf(w, "entries", "%d can be found by name, %d have one of the spellings", v.Entries, v.Bearers)
 	row(w, "linked", v.Linked)
 	row(w, "nearer", v.Nearer)
 	row(w, "parted", v.Parted)
@@ -268,9 +257,9 @@ func writeFamilyPreview(w io.Writer, v *client.FamilyPreview) {
 		if s.New {
 			mark = " (this change)"
 		}
-		row(w, "", fmt.Sprintf("%s: %d entries%s", s.Spelling, s.Entries, mark))
+		fieldf(w, "", "%s: %d entries%s", s.Spelling, s.Entries, mark)
 	}
 	for _, s := range v.Shared {
-		row(w, "SHARED", fmt.Sprintf("%s belongs already to %s", s.Spelling, strings.Join(s.Families, ", ")))
+		fieldf(w, "SHARED", "%s belongs already to %s", s.Spelling, strings.Join(s.Families, ", "))
 	}
 }

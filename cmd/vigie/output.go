@@ -106,15 +106,12 @@ func dash(s string) string {
 	return s
 }
 
-// dateFormat is how times are shown in tables: UTC, to the second.
-const dateFormat = "2006-01-02 15:04:05Z"
-
 // showTime gives Unix milliseconds as a UTC date, "-" for 0.
 func showTime(ms int64) string {
 	if ms == 0 {
 		return "-"
 	}
-	return time.UnixMilli(ms).UTC().Format(dateFormat)
+	return formatTime(time.UnixMilli(ms))
 }
 
 // showDate gives a date for a table, "-" for the zero time.
@@ -189,3 +186,21 @@ func (p *program) progress(n int, what string) *progressbar.ProgressBar {
 	return progressbar.NewOptions(n, progressbar.OptionSetWriter(p.err), progressbar.OptionSetDescription(what),
 		progressbar.OptionShowCount(), progressbar.OptionShowIts(), progressbar.OptionClearOnFinish(), progressbar.OptionThrottle(100*time.Millisecond))
 }
+
+// rowf writes a row of one formatted cell.
+func rowf(w io.Writer, format string, args ...any) { row(w, fmt.Sprintf(format, args...)) }
+
+// fieldf writes a row of a label and a formatted value.
+func fieldf(w io.Writer, label, format string, args ...any) {
+	row(w, label, fmt.Sprintf(format, args...))
+}
+
+// moreRow ends a page of a list with the command that prints the next page. It writes nothing if next is empty.
+func moreRow(w io.Writer, cmd *cobra.Command, flag, next string) {
+	if next != "" {
+		row(w, "more:", nextPage(cmd, flag, next))
+	}
+}
+
+// formatTime formats t as tables show times: in UTC, to the second.
+func formatTime(t time.Time) string { return t.UTC().Format("2006-01-02 15:04:05Z") }

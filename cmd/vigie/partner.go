@@ -1,9 +1,7 @@
 package main
 
 import (
-	"fmt"
 	"io"
-	"net/http"
 	"os"
 	"strings"
 
@@ -31,7 +29,7 @@ an entry's releasable_to allows. This country must be set up first: 'vigie count
 
 func (p *program) partnerCardCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "card FILE", Short: "Write this country's card", Args: usage(cobra.ExactArgs(1), "the file to write"),
+		Use: "card FILE", Short: "Write this country's card", Args: exactArgs(1, "the file to write"),
 		Long:    "Send the file by any way, then read the fingerprint to the partner over another.",
 		Example: "  vigie partner card senegal.card",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -56,7 +54,7 @@ func (p *program) partnerCardCmd() *cobra.Command {
 func (p *program) partnerAddCmd() *cobra.Command {
 	in, courier := client.PartnerInput{}, false
 	cmd := &cobra.Command{
-		Use: "add CARD --fingerprint F", Short: "Pair with the country whose card this is", Args: usage(cobra.ExactArgs(1), "the file with the partner's card"),
+		Use: "add CARD --fingerprint F", Short: "Pair with the country whose card this is", Args: exactArgs(1, "the file with the partner's card"),
 		Long: `--fingerprint is what the partner's people read out, not what came with the file. From
 then on the partner gets what the sharing policy grants it. Its own list is fetched from
 the addresses on its card, unless --courier says that it comes by file.`,
@@ -70,10 +68,7 @@ the addresses on its card, unless --courier says that it comes by file.`,
 				return err
 			}
 			in.Card, in.Follow = string(b), !courier
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			if _, err := answer[client.Written](c.AddPartner(cmd.Context(), &client.AddPartnerParams{IdempotencyKey: freshKey()}, in)); err != nil {
 				return err
 			}
@@ -90,14 +85,10 @@ the addresses on its card, unless --courier says that it comes by file.`,
 
 func (p *program) partnerListCmd(name, short string) *cobra.Command {
 	return &cobra.Command{
-		Use: name, Short: short, Args: usage(cobra.NoArgs, "no arguments"),
+		Use: name, Short: short, Args: noArgs,
 		Example: "  vigie partner " + name,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			list, err := answer[client.PartnerPage](c.ListPartners(cmd.Context(), &client.ListPartnersParams{}))
+			list, err := answer[client.PartnerPage](p.client().ListPartners(cmd.Context(), &client.ListPartnersParams{}))
 			if err != nil {
 				return err
 			}
@@ -105,7 +96,7 @@ func (p *program) partnerListCmd(name, short string) *cobra.Command {
 				if name == "list" {
 					row(w, "COUNTRY", "NAME", "FINGERPRINT", "PAIRED")
 					for _, x := range list.Items {
-						row(w, x.Country, x.Name, x.Fingerprint, x.AddedAt.UTC().Format(dateFormat))
+						row(w, x.Country, x.Name, x.Fingerprint, formatTime(x.AddedAt))
 					}
 					return
 				}
@@ -121,16 +112,12 @@ func (p *program) partnerListCmd(name, short string) *cobra.Command {
 
 func (p *program) partnerShowCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "show COUNTRY", Short: "Show a partner", Args: usage(cobra.ExactArgs(1), "a country code, such as MLI"),
+		Use: "show COUNTRY", Short: "Show a partner", Args: exactArgs(1, "a country code, such as MLI"),
 		Long: `'history' stands for all that one country has told the other. Read it to the partner over
 a telephone: at the same step both see the same, or somebody else speaks for one of them.`,
 		Example: "  vigie partner show MLI",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			x, err := answer[client.Partner](c.GetPartner(cmd.Context(), args[0], &client.GetPartnerParams{}))
+			x, err := answer[client.Partner](p.client().GetPartner(cmd.Context(), args[0], &client.GetPartnerParams{}))
 			if err != nil {
 				return err
 			}
@@ -140,18 +127,18 @@ a telephone: at the same step both see the same, or somebody else speaks for one
 				row(w, "name", x.Name)
 				row(w, "addresses", dash(strings.Join(x.Addresses, ", ")))
 				row(w, "fingerprint", x.Fingerprint)
-				row(w, "paired", fmt.Sprintf("%s by %s", x.AddedAt.UTC().Format(dateFormat), x.AddedBy))
-				row(w, "room for its list", fmt.Sprintf("%d MiB", x.QuotaMb))
+				fieldf(w, "paired", "%s by %s", formatTime(x.AddedAt), x.AddedBy)
+				fieldf(w, "room for its list", "%d MiB", x.QuotaMb)
 				row(w, "feed to it", f.Feed)
-				row(w, "  sees", fmt.Sprintf("%d entries and reported documents, under policy %d", f.Records, f.Policy))
-				row(w, "  steps", fmt.Sprintf("%d, epoch %d", f.Size, f.Epoch))
+				fieldf(w, "  sees", "%d entries and reported documents, under policy %d", f.Records, f.Policy)
+				fieldf(w, "  steps", "%d, epoch %d", f.Size, f.Epoch)
 				row(w, "  history", f.History)
 				row(w, "  verified", verifiedWords(f))
 				row(w, "  asked this node", ago(f.AskedAt))
-				row(w, "  secrets", fmt.Sprintf("number %d, drawn %s", f.KeyGeneration, f.KeyedAt.UTC().Format(dateFormat)))
+				fieldf(w, "  secrets", "number %d, drawn %s", f.KeyGeneration, formatTime(f.KeyedAt))
 				row(w, "  state", sendingWords(f))
 				if !f.CosignedAt.IsZero() {
-					row(w, "  signed by both", fmt.Sprintf("up to step %d, on %s", f.CosignedSize, f.CosignedAt.UTC().Format(dateFormat)))
+					fieldf(w, "  signed by both", "up to step %d, on %s", f.CosignedSize, formatTime(f.CosignedAt))
 				}
 				if text := lossWords(f.Loss, f.Loss != client.FeedLoss{}); text != "" {
 					row(w, "  loss", text)
@@ -168,14 +155,11 @@ a telephone: at the same step both see the same, or somebody else speaks for one
 
 func (p *program) partnerRotateCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "rotate COUNTRY", Short: "Draw new secrets for the feed to a partner", Args: usage(cobra.ExactArgs(1), "a country code, such as MLI"),
+		Use: "rotate COUNTRY", Short: "Draw new secrets for the feed to a partner", Args: exactArgs(1, "a country code, such as MLI"),
 		Long:    "The key that its content is encrypted with, and what hides withheld parts. It happens by itself every 30 days; do it when a medium with a file for the partner was lost.",
 		Example: "  vigie partner rotate MLI",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			if _, err := answer[client.Written](c.RotatePartner(cmd.Context(), args[0], &client.RotatePartnerParams{IdempotencyKey: freshKey()})); err != nil {
 				return err
 			}
@@ -187,7 +171,7 @@ func (p *program) partnerRotateCmd() *cobra.Command {
 func (p *program) partnerRemoveCmd() *cobra.Command {
 	sure := false
 	cmd := &cobra.Command{
-		Use: "remove COUNTRY --yes", Short: "End the pairing with a country", Args: usage(cobra.ExactArgs(1), "a country code, such as MLI"),
+		Use: "remove COUNTRY --yes", Short: "End the pairing with a country", Args: exactArgs(1, "a country code, such as MLI"),
 		Long: `It gets nothing more from here on. What it holds already stays there until it deletes
 it. Its own list is deleted here; the answer says what it was. To withdraw everything
 first, take its grants out of the sharing policy and wait until 'vigie partner status'
@@ -197,16 +181,13 @@ shows that it has verified all steps.`,
 			if !sure {
 				return usagef("add --yes: pairing again needs both countries")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			out, err := answer[client.PartnerRemoved](c.RemovePartner(cmd.Context(), args[0], &client.RemovePartnerParams{IdempotencyKey: freshKey()}))
 			if err != nil {
 				return err
 			}
 			return p.emit(out, func(w io.Writer) {
-				fmt.Fprintln(w, printable(args[0]+" is no partner any more"))
+				row(w, args[0]+" is no partner any more")
 				writeHeld(w, &out.Held)
 			})
 		},
@@ -218,7 +199,7 @@ shows that it has verified all steps.`,
 func (p *program) partnerExportCmd() *cobra.Command {
 	from, lost := int64(0), int64(0)
 	cmd := &cobra.Command{
-		Use: "export COUNTRY FILE", Short: "Write what a partner may see to a file for a courier", Args: usage(cobra.ExactArgs(2), "a country code and the file to write"),
+		Use: "export COUNTRY FILE", Short: "Write what a partner may see to a file for a courier", Args: exactArgs(2, "a country code and the file to write"),
 		Long: `The file is encrypted to the partner and signed: it may travel on any medium. Without
 --from it holds the whole state; with it only what came after that many steps, which is
 smaller: the partner's status says how many it has. There: 'vigie partner import FILE'.
@@ -228,19 +209,12 @@ restored from a backup and has no link, --lost-after gives back what this countr
 that list beyond the steps that are left there.`,
 		Example: "  vigie partner export MLI /media/usb/mali.vigie\n  vigie partner export MLI /media/usb/mali.vigie --from 1200",
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			c, err := p.dial()
+			c := p.client()
+			body, err := download(c.ExportPartnerFeed(cmd.Context(), args[0], &client.ExportPartnerFeedParams{From: from, LostAfter: lost}))
 			if err != nil {
 				return err
 			}
-			res, err := c.ExportPartnerFeed(cmd.Context(), args[0], &client.ExportPartnerFeedParams{From: from, LostAfter: lost})
-			if err != nil {
-				return connectError(err)
-			}
-			if res.StatusCode != http.StatusOK {
-				_, err := answer[struct{}](res, nil)
-				return err
-			}
-			n, err := saveBody(args[1], res.Body)
+			n, err := saveBody(args[1], body)
 			if err != nil {
 				return err
 			}

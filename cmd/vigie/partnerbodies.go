@@ -11,7 +11,7 @@ import (
 func (p *program) partnerBodyVersionCmd() *cobra.Command {
 	return &cobra.Command{
 		Use: "body-version COUNTRY 1|2", Short: "Say whether a partner without a link can read parents, warnings and contact",
-		Args: usage(cobra.ExactArgs(2), "a country code, such as MLI, and 1 or 2"),
+		Args: exactArgs(2, "a country code, such as MLI, and 1 or 2"),
 		Long: `A partner gets entries without parents, warnings and contact (version 1) until it is known to
 read them (version 2). One with a link says so by itself once all of its nodes are upgraded, and
 what it says holds.
@@ -25,10 +25,7 @@ these fields, and does not find that person. The next file brings those entries 
 			if err != nil || version < 1 || version > 2 {
 				return usagef("the version is 1 (without parents, warnings and contact) or 2 (with them)")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			params, in := &client.SetPartnerBodyVersionParams{IdempotencyKey: freshKey()}, client.BodyVersionInput{Version: version}
 			if _, err := answer[client.Written](c.SetPartnerBodyVersion(cmd.Context(), args[0], params, in)); err != nil {
 				return err

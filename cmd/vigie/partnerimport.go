@@ -33,7 +33,7 @@ export --lost-after').
 When the file does not begin where the list here ends, the refusal says which one to ask
 the partner for. To send the same file again does no harm.`,
 		Example: "  vigie partner import /media/usb/MLI-2026-12-18.feed",
-		Args:    usage(cobra.ExactArgs(1), "one file"),
+		Args:    exactArgs(1, "one file"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			f, err := os.Open(args[0])
 			if err != nil {

@@ -52,13 +52,10 @@ are kept from services that may see nothing of them; their owner is told.
 func (p *program) policyShowCmd() *cobra.Command {
 	revision := int64(0)
 	cmd := &cobra.Command{
-		Use: "show", Short: "Print the policy in force, as 'set' reads it, or an earlier one", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "show", Short: "Print the policy in force, as 'set' reads it, or an earlier one", Args: noArgs,
 		Example: "  vigie partner policy show > policy.yaml\n  vigie partner policy show --revision 3",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			pol, err := answer[client.SharingPolicy](c.GetSharingPolicy(cmd.Context(), &client.GetSharingPolicyParams{Revision: revision}))
 			if err != nil {
 				return err
@@ -143,7 +140,7 @@ func readPolicy(b []byte) (client.SharingPolicy, error) {
 
 func (p *program) policySetCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "set FILE", Short: "Put a policy in force", Args: usage(cobra.ExactArgs(1), "a file with the policy, - for standard input"),
+		Use: "set FILE", Short: "Put a policy in force", Args: exactArgs(1, "a file with the policy, - for standard input"),
 		Long:    "The file's revision must be that of the policy in force, as 'show' printed it: what somebody else changed meanwhile is not overwritten. Partners are told within seconds.",
 		Example: "  vigie partner policy set policy.yaml",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -155,10 +152,7 @@ func (p *program) policySetCmd() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			if _, err := answer[client.Written](c.SetSharingPolicy(cmd.Context(), &client.SetSharingPolicyParams{IdempotencyKey: freshKey()}, pol)); err != nil {
 				return err
 			}
@@ -205,7 +199,7 @@ func (p *program) unknownServices(ctx context.Context, c *client.Client, rules [
 func (p *program) partnerPreviewCmd() *cobra.Command {
 	partner, service := "", ""
 	cmd := &cobra.Command{
-		Use: "preview ENTRY --partner COUNTRY | --service NAME", Short: "What a partner, or another service, sees of an entry, and why not more", Args: usage(cobra.ExactArgs(1), "the id of an entry"),
+		Use: "preview ENTRY --partner COUNTRY | --service NAME", Short: "What a partner, or another service, sees of an entry, and why not more", Args: exactArgs(1, "the id of an entry"),
 		Long:    "By the policy in force and the entry as it is now. --json has what the partner or service gets.",
 		Example: "  vigie partner preview SEN-0192f0c1-3333-7abc-8def-0123456789ab --partner MLI\n  vigie partner preview SEN-0192f0c1-3333-7abc-8def-0123456789ab --service Douanes",
 		RunE: func(cmd *cobra.Command, args []string) error {

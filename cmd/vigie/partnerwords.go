@@ -19,9 +19,9 @@ func witnessWords(p *client.PartnerList) string {
 	case p.WitnessedAt.IsZero():
 		return "not asked yet"
 	case len(p.SameAs) == 0:
-		return "the same, by its own word of " + p.WitnessedAt.UTC().Format(dateFormat)
+		return "the same, by its own word of " + formatTime(p.WitnessedAt)
 	}
-	return "the same, also to " + strings.Join(p.SameAs, ", ") + "; asked on " + p.WitnessedAt.UTC().Format(dateFormat)
+	return "the same, also to " + strings.Join(p.SameAs, ", ") + "; asked on " + formatTime(p.WitnessedAt)
 }
 
 // receivingWords say how the list of a partner does here, in a few words.
@@ -44,11 +44,11 @@ func writeHeld(w io.Writer, h *client.PartnerHeld) {
 	if h.Feed == "" {
 		return
 	}
-	row(w, "deleted here", fmt.Sprintf("%d entries and %d reported documents", h.Entries, h.Reports))
+	fieldf(w, "deleted here", "%d entries and %d reported documents", h.Entries, h.Reports)
 	if h.Left > 0 {
-		row(w, "", fmt.Sprintf("%d records go within the next seconds", h.Left))
+		fieldf(w, "", "%d records go within the next seconds", h.Left)
 	}
-	row(w, "as signed", fmt.Sprintf("%s, step %d of epoch %d", h.VerifiedAt.UTC().Format(dateFormat), h.Size, h.Epoch))
+	fieldf(w, "as signed", "%s, step %d of epoch %d", formatTime(h.VerifiedAt), h.Size, h.Epoch)
 	row(w, "feed", h.Feed)
 	row(w, "state root", h.State)
 }
@@ -75,7 +75,7 @@ func lossWords(l client.FeedLoss, lost bool) string {
 	case !l.Asked:
 		return fmt.Sprintf("the end of its feed was lost here: when it comes next, it hands in what it holds. One without a link writes that into its file: 'vigie partner export … --lost-after %d'", l.Left)
 	}
-	text := fmt.Sprintf("the end of its feed was lost here, and came back on %s: %d records as signed, %d photos, %d taken off the list", l.At.UTC().Format(dateFormat), l.Returned, l.Photos, l.Ended)
+	text := fmt.Sprintf("the end of its feed was lost here, and came back on %s: %d records as signed, %d photos, %d taken off the list", formatTime(l.At), l.Returned, l.Photos, l.Ended)
 	if l.Unclear+l.Newer > 0 {
 		text += fmt.Sprintf("; %d to be looked at ('vigie country returned')", l.Unclear+l.Newer)
 	}

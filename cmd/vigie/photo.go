@@ -89,7 +89,7 @@ code is 1 when a photo would be refused.`,
 	f.BoolVar(&enrol, "enrol", false, "judge as a photo that an entry keeps")
 	f.StringVar(&lang, "lang", lang, "language of the advice: fr, en or pt")
 	f.StringVar(&face, "face", "", "LEFT,TOP,RIGHT,BOTTOM: which of several faces, as the verdict listed them")
-	_ = cmd.RegisterFlagCompletionFunc("lang", cobra.FixedCompletions(languages, cobra.ShellCompDirectiveNoFileComp))
+	complete(cmd, "lang", languages)
 	return cmd
 }
 

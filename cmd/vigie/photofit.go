@@ -119,3 +119,15 @@ func parseBox(text string) (client.Box, error) {
 // shrinkTo are the long sides, in pixels, that photos are brought to when a line
 // does not fit a request. A node keeps 1280 pixels of a photo anyway.
 var shrinkTo = []int{2400, 1280}
+
+// readPhotos reads each of the files with readPhoto.
+func readPhotos(paths []string) (photos [][]byte, err error) {
+	for _, path := range paths {
+		b, err := readPhoto(path)
+		if err != nil {
+			return nil, err
+		}
+		photos = append(photos, b)
+	}
+	return photos, nil
+}

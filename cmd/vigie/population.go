@@ -49,7 +49,7 @@ func (p *program) populationBuildCmd() *cobra.Command {
 	var out, basis, modelsDir string
 	var second secondFlags
 	cmd := &cobra.Command{
-		Use: "build DIR --out FILE --basis TEXT", Short: "Encode photos of consenting people into a sealed population", Args: usage(cobra.ExactArgs(1), "a folder of photos"),
+		Use: "build DIR --out FILE --basis TEXT", Short: "Encode photos of consenting people into a sealed population", Args: exactArgs(1, "a folder of photos"),
 		Long: `Reads DIR/<group>/<person>/<photo>.jpg (as 'vigie evaluate faces') and writes a file
 that a node holds with match.population: the templates, made and judged as those of
 travellers, and the name of the group. No photo, name or path is kept.
@@ -154,7 +154,7 @@ func (p *program) buildPopulation(out, basis string, set *evalfaces.Set, key *se
 
 func (p *program) populationShowCmd() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "show FILE", Short: "Say whom a population file holds, by group", Args: usage(cobra.ExactArgs(1), "a population file"),
+		Use: "show FILE", Short: "Say whom a population file holds, by group", Args: exactArgs(1, "a population file"),
 		Long:    "Opens the file with the cluster's key and prints digest, date, model, basis and the\ncounts of its groups: what an answer that rests on it names.",
 		Example: "  vigie population show /var/lib/vigie/population",
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -183,7 +183,7 @@ func (p *program) emitPopulation(file string, about watchlist.Population, groups
 	return p.emit(report, func(w io.Writer) {
 		row(w, "file", report.File, "BIOMETRIC DATA, sealed")
 		row(w, "digest", report.Digest)
-		row(w, "made", report.CreatedAt.Format(dateFormat))
+		row(w, "made", formatTime(report.CreatedAt))
 		row(w, "model", report.Model)
 		row(w, "basis", report.Basis)
 		row(w, "")

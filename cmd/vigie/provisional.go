@@ -29,18 +29,15 @@ func (p *program) provisionalAddCmd() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "add FILE", Short: "Take an entry on this node alone", Long: provisionalLong,
 		Example: "  vigie entry example > e.json   # then edit it\n  vigie provisional add e.json --photo front.jpg",
-		Args:    usage(cobra.ExactArgs(1), "a JSON file, or -"),
+		Args:    exactArgs(1, "a JSON file, or -"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var in client.EntryInput
 			if err := p.readJSON(args[0], &in); err != nil {
 				return err
 			}
-			files := make([][]byte, len(photos))
-			for i, path := range photos {
-				var err error
-				if files[i], err = readPhoto(path); err != nil {
-					return err
-				}
+			files, err := readPhotos(photos)
+			if err != nil {
+				return err
 			}
 			if err := fitRequest(cmd.Context(), files, jsonPhotos); err != nil {
 				return err
@@ -48,17 +45,14 @@ func (p *program) provisionalAddCmd() *cobra.Command {
 			for _, b := range files {
 				in.Faces = append(in.Faces, client.FaceInput{Photo: client.PhotoInput{Image: b}})
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			e, err := answer[client.ProvisionalEntry](c.CreateProvisional(cmd.Context(), &client.CreateProvisionalParams{IdempotencyKey: freshKey()}, in))
 			if err != nil {
 				return err
 			}
 			return p.emit(e, func(w io.Writer) {
 				row(w, "entry", e.Entry.Id)
-				row(w, "matches", "on this node alone, until "+e.EndsAt.UTC().Format(dateFormat))
+				row(w, "matches", "on this node alone, until "+formatTime(e.EndsAt))
 				row(w, "next", provisionalNext(cmd.Context(), c, e.Entry.Id))
 			})
 		},
@@ -79,13 +73,9 @@ func provisionalNext(ctx context.Context, c *client.Client, id string) string {
 
 func (p *program) provisionalListCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "Show what waits on this node for a decision", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "list", Short: "Show what waits on this node for a decision", Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			list, err := answer[client.ProvisionalList](c.ListProvisional(cmd.Context()))
+			list, err := answer[client.ProvisionalList](p.client().ListProvisional(cmd.Context()))
 			if err != nil {
 				return err
 			}
@@ -97,9 +87,9 @@ func (p *program) provisionalListCmd() *cobra.Command {
 						name = e.Entry.Names[0].Full
 					}
 					if e.Matches {
-						state = "until " + e.EndsAt.UTC().Format(dateFormat)
+						state = "until " + formatTime(e.EndsAt)
 					}
-					row(w, e.Entry.Id, name, e.WrittenAt.UTC().Format(dateFormat), state)
+					row(w, e.Entry.Id, name, formatTime(e.WrittenAt), state)
 				}
 			})
 		},
@@ -108,13 +98,9 @@ func (p *program) provisionalListCmd() *cobra.Command {
 
 func (p *program) provisionalAcceptCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "accept ID", Short: "Write a provisional entry into the list of all nodes", Args: usage(cobra.ExactArgs(1), "the id of a provisional entry"),
+		Use: "accept ID", Short: "Write a provisional entry into the list of all nodes", Args: exactArgs(1, "the id of a provisional entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			w, err := answer[client.EntryWritten](c.AcceptProvisional(cmd.Context(), args[0]))
+			w, err := answer[client.EntryWritten](p.client().AcceptProvisional(cmd.Context(), args[0]))
 			if code(err) == "at_home" {
 				return withHint(err, "Add it there: 'vigie entry add'. Then drop it here: 'vigie provisional discard %s --reason TEXT'.", args[0])
 			}
@@ -129,16 +115,12 @@ func (p *program) provisionalAcceptCmd() *cobra.Command {
 func (p *program) provisionalDiscardCmd() *cobra.Command {
 	reason := ""
 	cmd := &cobra.Command{
-		Use: "discard ID", Short: "Drop a provisional entry: it stops matching at once", Args: usage(cobra.ExactArgs(1), "the id of a provisional entry"),
+		Use: "discard ID", Short: "Drop a provisional entry: it stops matching at once", Args: exactArgs(1, "the id of a provisional entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if reason == "" {
 				return usagef("--reason is required; it is kept in the audit log")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			if _, err := answer[struct{}](c.DiscardProvisional(cmd.Context(), args[0], client.ReasonInput{Reason: reason})); err != nil {
+			if err := check(p.client().DiscardProvisional(cmd.Context(), args[0], client.ReasonInput{Reason: reason})); err != nil {
 				return err
 			}
 			return p.emit(map[string]string{"discarded": args[0]}, func(w io.Writer) { row(w, "discarded", args[0]) })

@@ -34,7 +34,7 @@ if the nodes that it calls lost run on somewhere, there will be two lists.`
 func (p *program) recoverCmd() *cobra.Command {
 	var reason, confirm string
 	cmd := &cobra.Command{
-		Use: "recover", Short: "Carry on with what is left of a cluster that lost its majority for good", Long: recoverLong, Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "recover", Short: "Carry on with what is left of a cluster that lost its majority for good", Long: recoverLong, Args: noArgs,
 		Example: "  systemctl stop vigie\n  vigie recover --config /etc/vigie/vigie.yaml\n" +
 			"  vigie recover --config /etc/vigie/vigie.yaml --reason 'fire in Dakar, ticket 71' --confirm 'commit 2 changes and forget dakar-2 dakar-3'\n  systemctl start vigie",
 		RunE: func(cmd *cobra.Command, _ []string) error {

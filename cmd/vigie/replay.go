@@ -25,7 +25,7 @@ type replayFlags struct {
 func (p *program) auditReplayCmd() *cobra.Command {
 	f := &replayFlags{}
 	cmd := &cobra.Command{
-		Use: "replay --photo FILE --as-of N", Short: "Search the faces of an earlier list again", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "replay --photo FILE --as-of N", Short: "Search the faces of an earlier list again", Args: noArgs,
 		Long: `Searches the faces that the list held at an earlier index, with the search and the
 scores of a match: what an officer could be shown then, and what was withdrawn since.
 'vigie audit list' shows the index and the threshold of every search; a node can answer
@@ -55,7 +55,7 @@ replay, and each replay is audited with purpose and reason.`,
 	fl.IntVar(&f.limit, "limit", 20, "most entries to list, 1 to 200")
 	fl.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required)")
 	fl.StringVar(&f.reason, "reason", "", "why the search is looked at again (required)")
-	_ = cmd.RegisterFlagCompletionFunc("purpose", cobra.FixedCompletions(purposes, cobra.ShellCompDirectiveNoFileComp))
+	complete(cmd, "purpose", purposes)
 	p.linkTo(cmd)
 	return cmd
 }
@@ -90,12 +90,8 @@ func (f *replayFlags) request(cmd *cobra.Command) (req client.ReplayRequest, pho
 	case rate:
 		req.Fmr = &f.fmr
 	}
-	for _, path := range f.photos {
-		b, err := readPhoto(path)
-		if err != nil {
-			return req, nil, err
-		}
-		photos = append(photos, b)
+	if photos, err = readPhotos(f.photos); err != nil {
+		return req, nil, err
 	}
 	if err := fitRequest(cmd.Context(), photos, formPhotos); err != nil { // as the search did
 		return req, nil, err
@@ -141,7 +137,7 @@ func (p *program) replay(ctx context.Context, req client.ReplayRequest, photos [
 // writeReplay shows the ranked entries, then what the answer rests on.
 func writeReplay(w io.Writer, r *client.Replay) {
 	if len(r.Candidates) == 0 {
-		row(w, fmt.Sprintf("No face of the list as of index %d reaches the threshold.", r.AsOfIndex))
+		rowf(w, "No face of the list as of index %d reaches the threshold.", r.AsOfIndex)
 	} else {
 		row(w, "RANK", "ENTRY", "FACE", "SCORE", "LLR", "STATUS NOW", encoderHead(r))
 	}
@@ -155,10 +151,10 @@ func writeReplay(w io.Writer, r *client.Replay) {
 	if r.Truncated {
 		row(w, "More entries reach the threshold: raise --limit to see them.")
 	}
-	row(w, fmt.Sprintf("As of index %d; this node can answer from index %d on.", r.AsOfIndex, r.OldestIndex))
-	row(w, fmt.Sprintf("Threshold %v (%s), calibration %s; %d templates can be found now.", r.Threshold, thresholdWords(r), r.Calibration, r.GallerySize))
+	rowf(w, "As of index %d; this node can answer from index %d on.", r.AsOfIndex, r.OldestIndex)
+	rowf(w, "Threshold %v (%s), calibration %s; %d templates can be found now.", r.Threshold, thresholdWords(r), r.Calibration, r.GallerySize)
 	if o := r.SecondOperatingPoint; o.Calibration != "" {
-		row(w, fmt.Sprintf("Second encoder: threshold %v, calibration %s.", o.Threshold, o.Calibration))
+		rowf(w, "Second encoder: threshold %v, calibration %s.", o.Threshold, o.Calibration)
 	}
 	row(w, r.Notice)
 	if r.NameFamilies.Differs {

@@ -28,7 +28,7 @@ func (p *program) requestOpenCmd() *cobra.Command {
 	var names, documents []string
 	received, due, birth := "", "", ""
 	cmd := &cobra.Command{
-		Use: "open", Short: "Record a request and its deadline", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "open", Short: "Record a request and its deadline", Args: noArgs,
 		Example: "  vigie request open --name 'Mamadou Diallo' --birth 1984-05-17 --document O00012345 --contact 'BP 12, Dakar' --proof 'passport shown at the counter' --title 'by letter'",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if len(names) == 0 || in.Claimant.Contact == "" || in.Claimant.Proof == "" {
@@ -50,10 +50,7 @@ func (p *program) requestOpenCmd() *cobra.Command {
 				in.Claimant.Documents = append(in.Claimant.Documents, client.ProbeDocument{Number: d})
 			}
 			in.Claimant.Birth.Date = birth
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			out, err := answer[client.CaseWritten](c.OpenSubjectRequest(cmd.Context(), &client.OpenSubjectRequestParams{IdempotencyKey: freshKey()}, in))
 			if err != nil {
 				return err
@@ -76,13 +73,9 @@ func (p *program) requestOpenCmd() *cobra.Command {
 
 func (p *program) requestListCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "List requests, those whose clock runs first", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "list", Short: "List requests, those whose clock runs first", Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			list, err := answer[client.CaseList](c.ListSubjectRequests(cmd.Context(), &client.ListSubjectRequestsParams{}))
+			list, err := answer[client.CaseList](p.client().ListSubjectRequests(cmd.Context(), &client.ListSubjectRequestsParams{}))
 			if err != nil {
 				return err
 			}
@@ -93,12 +86,9 @@ func (p *program) requestListCmd() *cobra.Command {
 
 func (p *program) requestShowCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "show ID", Short: "Show a request with all that was done about it", Args: usage(cobra.ExactArgs(1), "the id of a request; 'vigie request list' shows them"),
+		Use: "show ID", Short: "Show a request with all that was done about it", Args: exactArgs(1, "the id of a request; 'vigie request list' shows them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			return p.showCase(args[0])(answer[client.CaseList](c.ListSubjectRequests(cmd.Context(), &client.ListSubjectRequestsParams{})))
 		},
 	}
@@ -107,7 +97,7 @@ func (p *program) requestShowCmd() *cobra.Command {
 func (p *program) requestSearchCmd() *cobra.Command {
 	var photos []string
 	cmd := &cobra.Command{
-		Use: "search ID", Short: "Search for what is held of whoever asks, by their own data", Args: usage(cobra.ExactArgs(1), "the id of a request"),
+		Use: "search ID", Short: "Search for what is held of whoever asks, by their own data", Args: exactArgs(1, "the id of a request"),
 		Long: `Searches by the names, birth and documents of the request, and by a photo of them if they
 brought one, which is not kept: also drafts, suspended entries and ended ones that are not
 erased yet, which match no traveller. What comes up may be about somebody else: a person
@@ -122,11 +112,7 @@ decides. Look at an entry with 'vigie entry get', put it right with 'vigie entry
 				}
 				in.Photos = append(in.Photos, client.PhotoInput{Image: b})
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			lead, err := answer[client.Lead](c.SearchForSubject(cmd.Context(), args[0], in))
+			lead, err := answer[client.Lead](p.client().SearchForSubject(cmd.Context(), args[0], in))
 			if err != nil {
 				return err
 			}
@@ -140,10 +126,7 @@ decides. Look at an entry with 'vigie entry get', put it right with 'vigie entry
 
 // addToRequest records a step and says so.
 func (p *program) addToRequest(cmd *cobra.Command, id string, in client.CaseStepInput, done string) error {
-	c, err := p.dial()
-	if err != nil {
-		return err
-	}
+	c := p.client()
 	out, err := answer[client.CaseWritten](c.AddSubjectRequestStep(cmd.Context(), id, &client.AddSubjectRequestStepParams{IdempotencyKey: freshKey()}, in))
 	if err != nil {
 		return err
@@ -154,7 +137,7 @@ func (p *program) addToRequest(cmd *cobra.Command, id string, in client.CaseStep
 func (p *program) requestExtendCmd() *cobra.Command {
 	until, reason := "", ""
 	cmd := &cobra.Command{
-		Use: "extend ID", Short: "Put the deadline off, with the reason", Args: usage(cobra.ExactArgs(1), "the id of a request"),
+		Use: "extend ID", Short: "Put the deadline off, with the reason", Args: exactArgs(1, "the id of a request"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if until == "" || reason == "" {
 				return usagef("say until when and why: --until YYYY-MM-DD --reason TEXT; tell the person too")
@@ -163,7 +146,7 @@ func (p *program) requestExtendCmd() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return p.addToRequest(cmd, args[0], client.CaseStepInput{Act: "extended", Text: reason, Due: due}, "put off until "+due.UTC().Format(dateFormat))
+			return p.addToRequest(cmd, args[0], client.CaseStepInput{Act: "extended", Text: reason, Due: due}, "put off until "+formatTime(due))
 		},
 	}
 	cmd.Flags().StringVar(&until, "until", "", "new deadline, 92 days after the request at most (required)")
@@ -174,7 +157,7 @@ func (p *program) requestExtendCmd() *cobra.Command {
 func (p *program) requestAnswerCmd() *cobra.Command {
 	reply, text, file, office := "restricted", "", "", ""
 	cmd := &cobra.Command{
-		Use: "answer ID", Short: "Write the letter, and record the answer", Args: usage(cobra.ExactArgs(1), "the id of a request"),
+		Use: "answer ID", Short: "Write the letter, and record the answer", Args: exactArgs(1, "the id of a request"),
 		Long: `restricted: the letter says that the checks were made and what was wrong was put right, and
 nothing of whether anything is held; it is the same for everybody. disclosed: it also says
 what --text says; use it when telling harms no investigation, and the owner agrees.`,
@@ -186,11 +169,7 @@ what --text says; use it when telling harms no investigation, and the owner agre
 			if file == "" || office == "" || (reply == "disclosed") != (text != "") {
 				return usagef("give --to FILE and --office NAME, and --text with --reply disclosed only")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			list, err := answer[client.CaseList](c.ListSubjectRequests(cmd.Context(), &client.ListSubjectRequestsParams{}))
+			list, err := answer[client.CaseList](p.client().ListSubjectRequests(cmd.Context(), &client.ListSubjectRequestsParams{}))
 			if err != nil {
 				return err
 			}
@@ -225,7 +204,7 @@ what --text says; use it when telling harms no investigation, and the owner agre
 func (p *program) requestCloseCmd() *cobra.Command {
 	text := ""
 	cmd := &cobra.Command{
-		Use: "close ID", Short: "Close an answered request; it is deleted a year later", Args: usage(cobra.ExactArgs(1), "the id of a request"),
+		Use: "close ID", Short: "Close an answered request; it is deleted a year later", Args: exactArgs(1, "the id of a request"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return p.addToRequest(cmd, args[0], client.CaseStepInput{Act: "closed", Text: text}, "closed")
 		},

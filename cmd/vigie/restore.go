@@ -51,7 +51,7 @@ func (p *program) restoreCmd() *cobra.Command {
 	var identity, reason string
 	cmd := &cobra.Command{
 		Use: "restore FILE --identity KEY-FILE --reason TEXT", Short: "Make a new cluster of one node from a backup", Long: restoreLong,
-		Args:    usage(cobra.ExactArgs(1), "one backup"),
+		Args:    exactArgs(1, "one backup"),
 		Example: "  vigie restore 2026-11-24.vigie --identity backup-key.txt --reason 'fire in Dakar, ticket 71' --name dakar-1 --config /etc/vigie/vigie.yaml\n  vigie serve --config /etc/vigie/vigie.yaml",
 	}
 	flags := p.addNewNodeFlags(cmd)
@@ -123,7 +123,7 @@ func (p *program) restoreInto(ctx context.Context, c *config.Config, a *backup.A
 	if errors.Is(err, cluster.ErrNotEmpty) {
 		return nil, withHint(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away.")
 	} else if errors.Is(err, cluster.ErrClock) {
-		return nil, withHint(err, "This machine says that it is %s, the backup is of %s. Is that right? Then restore it with a longer node.max_clock_jump.", time.Now().UTC().Format(dateFormat), m.Taken.UTC().Format(dateFormat))
+		return nil, withHint(err, "This machine says that it is %s, the backup is of %s. Is that right? Then restore it with a longer node.max_clock_jump.", formatTime(time.Now()), formatTime(m.Taken))
 	} else if err != nil {
 		return nil, err
 	}
@@ -141,7 +141,7 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 	if !out.Current.IsZero() {
 		asOf = out.Current // the node may have been cut off when it was backed up
 	}
-	row(w, "restored", fmt.Sprintf("%d entries, as of index %d of cluster %s, %s", out.Entries, out.Index, out.FromCluster, asOf.UTC().Format(dateFormat)))
+	fieldf(w, "restored", "%d entries, as of index %d of cluster %s, %s", out.Entries, out.Index, out.FromCluster, formatTime(asOf))
 	row(w, "new cluster", out.ClusterID, "keep the nodes of the old one switched off")
 	row(w, "data", out.DataDir)
 	writeLinks(w, out.CAFile, "give it to clients: the old one is not trusted any more", out.CAFingerprint, out.ContextFile)

@@ -13,7 +13,7 @@ import (
 func (p *program) countryReturnedCmd() *cobra.Command {
 	params := &client.ListReturnedParams{}
 	cmd := &cobra.Command{
-		Use: "returned", Short: "After a loss: the records that partners and posts gave back", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "returned", Short: "After a loss: the records that partners and posts gave back", Args: noArgs,
 		Long: `After 'vigie restore' and 'vigie recover', partner countries and edge posts hand in what
 this country had signed for them since, as soon as they come. Entries are on the list
 again as they were signed; what was withheld from all who held them is as in the backup,
@@ -23,22 +23,16 @@ partner are suspended: withdraw them, or put them in force again. The list has w
 nobody has changed since.`,
 		Example: "  vigie country returned",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			page, err := answer[client.ReturnedList](c.ListReturned(cmd.Context(), params))
+			page, err := answer[client.ReturnedList](p.client().ListReturned(cmd.Context(), params))
 			if err != nil {
 				return err
 			}
 			return p.emit(page, func(w io.Writer) {
 				row(w, "RECORD", "REVISION", "FROM", "CAME BACK", "TO DO")
 				for _, r := range page.Items {
-					row(w, r.Record, r.Revision, strings.Join(r.From, " "), r.At.UTC().Format(dateFormat), returnedWords(&r))
+					row(w, r.Record, r.Revision, strings.Join(r.From, " "), formatTime(r.At), returnedWords(&r))
 				}
-				if page.Next != "" {
-					row(w, "more:", nextPage(cmd, "cursor", page.Next))
-				}
+				moreRow(w, cmd, "cursor", page.Next)
 			})
 		},
 	}

@@ -16,14 +16,10 @@ import (
 func (p *program) keysCmd() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
-		Use: "keys", Short: "Show how the keys of the asked node and the cluster's authority stand", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "keys", Short: "Show how the keys of the asked node and the cluster's authority stand", Args: noArgs,
 		Long: "Says which keys are being replaced, how far that is and who holds it up. --out writes the\ncertificates that clients need to know the nodes by: two while the authority is replaced.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			st, err := answer[client.DataKeys](c.GetDataKeys(cmd.Context()))
+			st, err := answer[client.DataKeys](p.client().GetDataKeys(cmd.Context()))
 			if err != nil {
 				return err
 			}
@@ -112,7 +108,7 @@ func (p *program) rotateCmd() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "rotate node|cluster|tls|authority", Short: "Replace a key or the certificate authority, while everything works",
 		Long: rotateHelp, Example: "  vigie cluster rotate node --reason 'yearly'\n  vigie cluster rotate authority --reason 'a node was stolen'\n  vigie cluster rotate authority --without kidira-2 --reason 'its link is cut until May'\n  vigie cluster rotate authority --finish --reason 'all clients have the new certificate'",
-		Args: usage(cobra.ExactArgs(1), "node, cluster, tls or authority"),
+		Args: exactArgs(1, "node, cluster, tls or authority"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := oneOf("the key", args[0], []string{"node", "cluster", "tls", "authority"}); err != nil {
 				return err
@@ -125,10 +121,7 @@ func (p *program) rotateCmd() *cobra.Command {
 			case finish && len(without) > 0:
 				return usagef("give --without first, then --finish")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			in := client.KeyRotation{Key: client.KeyRotationKey(args[0]), Reason: reason, Finish: finish}
 			for _, name := range without {
 				_, id, err := p.member(cmd.Context(), name)

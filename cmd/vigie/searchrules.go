@@ -24,18 +24,15 @@ names and documents find them, for the second line alone.`,
 
 func (p *program) searchRulesShowCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "show", Short: "Show the rules in force and every decision", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "show", Short: "Show the rules in force and every decision", Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			r, err := answer[client.SearchRules](c.GetSearchRules(cmd.Context()))
 			if err != nil {
 				return err
 			}
 			return p.emit(r, func(w io.Writer) {
-				row(w, "target FPIR", fmt.Sprintf("%g at most; this node searches at %g (match.target_fpir %g)", r.TargetFpir, r.NodeFpir, r.NodeSetting))
+				fieldf(w, "target FPIR", "%g at most; this node searches at %g (match.target_fpir %g)", r.TargetFpir, r.NodeFpir, r.NodeSetting)
 				row(w, "minors", minorsRule(r.MinorsFpir))
 				for _, c := range r.History {
 					writeRuleChange(w, &c)
@@ -53,28 +50,25 @@ func minorsRule(fpir float64) string {
 }
 
 func writeRuleChange(w io.Writer, c *client.RuleChange) {
-	row(w, fmt.Sprintf("change %d", c.Number), fmt.Sprintf("%s: target FPIR %g, minors %g; by %.13s on %s: %s", c.Status, c.TargetFpir, c.MinorsFpir, c.ProposedBy, c.ProposedAt.UTC().Format(dateFormat), c.Reason))
+	row(w, fmt.Sprintf("change %d", c.Number), fmt.Sprintf("%s: target FPIR %g, minors %g; by %.13s on %s: %s", c.Status, c.TargetFpir, c.MinorsFpir, c.ProposedBy, formatTime(c.ProposedAt), c.Reason))
 	switch {
 	case c.Status == "proposed":
-		row(w, "next", fmt.Sprintf("another administrator: vigie search-rules review %d --accept --reason …", c.Number))
+		fieldf(w, "next", "another administrator: vigie search-rules review %d --accept --reason …", c.Number)
 	case c.ReviewedBy != "":
-		row(w, "", fmt.Sprintf("decided by %.13s on %s: %s", c.ReviewedBy, c.ReviewedAt.UTC().Format(dateFormat), c.Review))
+		fieldf(w, "", "decided by %.13s on %s: %s", c.ReviewedBy, formatTime(c.ReviewedAt), c.Review)
 	}
 }
 
 func (p *program) searchRulesProposeCmd() *cobra.Command {
 	in := client.SearchRulesInput{}
 	cmd := &cobra.Command{
-		Use: "propose", Short: "Propose other rules; stricter ones hold at once", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "propose", Short: "Propose other rules; stricter ones hold at once", Args: noArgs,
 		Example: "  vigie search-rules propose --target-fpir 0.02 --reason 'second look at each traveller during the trial in Rosso'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if in.Reason == "" {
 				return usagef("give --reason: it is kept for good")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			now, err := answer[client.SearchRules](c.GetSearchRules(cmd.Context()))
 			if err != nil {
 				return err
@@ -101,7 +95,7 @@ func (p *program) searchRulesProposeCmd() *cobra.Command {
 func (p *program) searchRulesReviewCmd() *cobra.Command {
 	in, refuse := client.RuleReviewInput{}, false
 	cmd := &cobra.Command{
-		Use: "review NUMBER --accept|--refuse", Short: "Accept or refuse proposed rules", Args: usage(cobra.ExactArgs(1), "the number of a change"),
+		Use: "review NUMBER --accept|--refuse", Short: "Accept or refuse proposed rules", Args: exactArgs(1, "the number of a change"),
 		Long: "Who proposed rules can't accept them, but may refuse them, which takes them back.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			n, err := strconv.ParseInt(args[0], 10, 64)
@@ -111,11 +105,7 @@ func (p *program) searchRulesReviewCmd() *cobra.Command {
 			if in.Accept == refuse || in.Reason == "" {
 				return usagef("give --accept or --refuse, and --reason")
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			out, err := answer[client.RuleChange](c.ReviewSearchRules(cmd.Context(), n, in))
+			out, err := answer[client.RuleChange](p.client().ReviewSearchRules(cmd.Context(), n, in))
 			if err != nil {
 				return err
 			}

@@ -8,7 +8,7 @@ import (
 
 func (p *program) serveCmd() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "serve", Short: "Run a node", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "serve", Short: "Run a node", Args: noArgs,
 		Long: `Runs the node of the configuration in the foreground; 'vigie init' or 'vigie join'
 has made it before. It logs to standard error. On SIGTERM or Ctrl-C it accepts no new
 requests, finishes those in flight (node.stop_grace), hands over leadership and ends
@@ -34,7 +34,7 @@ func (p *program) faceWorkerCmd() *cobra.Command {
 	var workers int
 	var maxBytes int64
 	cmd := &cobra.Command{
-		Use: faceWorkerName, Short: "Read photos for a node (started by 'vigie serve')", Hidden: true, Args: usage(cobra.NoArgs, "no arguments"),
+		Use: faceWorkerName, Short: "Read photos for a node (started by 'vigie serve')", Hidden: true, Args: noArgs,
 		RunE: func(*cobra.Command, []string) error {
 			return runWorker(workers, maxBytes, p.err)
 		},

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"io"
 	"time"
 
@@ -13,7 +12,7 @@ import (
 func (p *program) statisticsCmd() *cobra.Command {
 	params, year := &client.GetStatisticsParams{}, false
 	cmd := &cobra.Command{
-		Use: "statistics", Short: "Count searches, leads and verdicts per post and month", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "statistics", Short: "Count searches, leads and verdicts per post and month", Args: noArgs,
 		Long: `Sums over all nodes, without personal data. Numbers are rounded to multiples of five, so
 that 0, 1 and 2 are 0; sums are rounded by themselves. Publish a period once it is over.
 What a node that is cut off has answered is added when it is back; the last lines name it.`,
@@ -25,11 +24,7 @@ What a node that is cut off has answered is added when it is back; the last line
 			if year {
 				params.Period = client.GetStatisticsParamsPeriodYear
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			st, err := answer[client.Statistics](c.GetStatistics(cmd.Context(), params))
+			st, err := answer[client.Statistics](p.client().GetStatistics(cmd.Context(), params))
 			if err != nil {
 				return err
 			}
@@ -58,11 +53,11 @@ func writeStatistics(w io.Writer, st *client.Statistics) {
 		switch {
 		case n.Complete:
 		case n.EdgePost:
-			fmt.Fprintln(w, printable(fmt.Sprintf("MISSING: the searches at edge post %s, which 'vigie statistics' there counts; its verdicts are in.", n.Name)))
+			rowf(w, "MISSING: the searches at edge post %s, which 'vigie statistics' there counts; its verdicts are in.", n.Name)
 		case n.CountedUntil.IsZero():
-			fmt.Fprintln(w, printable(fmt.Sprintf("MISSING: %s could not be asked, and nothing of it is counted.", n.Name)))
+			rowf(w, "MISSING: %s could not be asked, and nothing of it is counted.", n.Name)
 		default:
-			fmt.Fprintln(w, printable(fmt.Sprintf("MISSING: %s could not be asked; its searches are counted until %s.", n.Name, n.CountedUntil.UTC().Format(dateFormat))))
+			rowf(w, "MISSING: %s could not be asked; its searches are counted until %s.", n.Name, formatTime(n.CountedUntil))
 		}
 	}
 }

@@ -13,13 +13,10 @@ import (
 
 func (p *program) statusCmd() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "status", Short: "Show the cluster as a node sees it, and who you are", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "status", Short: "Show the cluster as a node sees it, and who you are", Args: noArgs,
 		Example: "  vigie status\n  vigie status --server https://10.0.0.2:8443 --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			me, err := answer[client.Me](c.GetMe(cmd.Context()))
 			if err != nil {
 				return err
@@ -50,7 +47,7 @@ func (p *program) statusCmd() *cobra.Command {
 						fmt.Fprintln(w, line)
 					}
 				}
-				fmt.Fprintln(w, printable(fmt.Sprintf("You: %s (%s, %s)", me.Name, me.Kind, me.Role)))
+				rowf(w, "You: %s (%s, %s)", me.Name, me.Kind, me.Role)
 			})
 		},
 	}
@@ -86,21 +83,21 @@ func writeStatus(w io.Writer, st *client.ClusterStatus) {
 	}
 	fmt.Fprintln(w, stampLine(st.Stamp))
 	if line := homeLine(st.Home); line != "" {
-		fmt.Fprintln(w, printable(line))
+		row(w, line)
 	}
-	fmt.Fprintln(w, printable(galleryLine(st.Gallery)))
-	fmt.Fprintln(w, printable(diskLine(st.Disk)))
+	row(w, galleryLine(st.Gallery))
+	row(w, diskLine(st.Disk))
 	for _, line := range replicationLines(&st.Replication, time.Now()) {
-		fmt.Fprintln(w, printable(line))
+		row(w, line)
 	}
 	for _, line := range partnerListLines(st.Partners, st.Origin.Country) {
 		fmt.Fprintln(w, line)
 	}
 	for _, line := range secondLines(st.SecondEncoder) {
-		fmt.Fprintln(w, printable(line))
+		row(w, line)
 	}
-	fmt.Fprintln(w, printable(textLine(st.Text)))
-	fmt.Fprintln(w, printable(fmt.Sprintf("Origin: %s, %s. Term %d, committed index %d, version %s.", st.Origin.Country, st.Origin.Authority, st.Term, st.CommitIndex, st.Version)))
+	row(w, textLine(st.Text))
+	rowf(w, "Origin: %s, %s. Term %d, committed index %d, version %s.", st.Origin.Country, st.Origin.Authority, st.Term, st.CommitIndex, st.Version)
 	if line := mixedLine(st.Members); line != "" {
 		fmt.Fprintln(w, line)
 	}
@@ -111,16 +108,16 @@ func writeStatus(w io.Writer, st *client.ClusterStatus) {
 		fmt.Fprintln(w, "THIS NODE'S CLOCK: "+printable(st.Clock)+".")
 	}
 	if f := st.FaceSearch; f.Reason != "" && !f.On {
-		fmt.Fprintln(w, printable(fmt.Sprintf("FACE SEARCH IS OFF since %s: %s. 'vigie cluster face-search on' ends that.", f.Since.UTC().Format(dateFormat), f.Reason)))
+		rowf(w, "FACE SEARCH IS OFF since %s: %s. 'vigie cluster face-search on' ends that.", formatTime(f.Since), f.Reason)
 	}
 	for _, line := range incidentLines(st.Incidents, time.Now()) {
-		fmt.Fprintln(w, printable(line))
+		row(w, line)
 	}
 	if line := deadlinesLine(&st.Deadlines); line != "" {
 		fmt.Fprintln(w, line)
 	}
 	for _, line := range waitingLines(st.Members) {
-		fmt.Fprintln(w, printable(line))
+		row(w, line)
 	}
 	if line := upgradeLine(st); line != "" {
 		fmt.Fprintln(w, line)

@@ -97,7 +97,7 @@ func incidentLines(running []client.RunningCase, now time.Time) []string {
 		left := c.Due.Sub(now)
 		todo := fmt.Sprintf("tell the data protection authority within %d h %d min", int(left.Hours()), int(left.Minutes())%60)
 		if c.Late {
-			todo = "THE DATA PROTECTION AUTHORITY SHOULD HAVE BEEN TOLD BY " + c.Due.UTC().Format(dateFormat)
+			todo = "THE DATA PROTECTION AUTHORITY SHOULD HAVE BEEN TOLD BY " + formatTime(c.Due)
 		}
 		out[i] = fmt.Sprintf("INCIDENT %s: %s; %s. 'vigie incident show %s'.", c.Id, c.Title, todo, c.Id)
 	}

@@ -29,15 +29,12 @@ With --service the person works for another service of the country than the one 
 the cluster: what an administrator of it writes belongs to that service, and
 'vigie partner policy' says what it sees of the others' entries.`,
 		Example: "  vigie user add a.diop --role officer --post rosso\n  vigie user add d.fall --role supervisor --service Douanes",
-		Args:    usage(cobra.ExactArgs(1), "a login"),
+		Args:    exactArgs(1, "a login"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := oneOf("--role", role, roles); err != nil {
 				return err
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
+			c := p.client()
 			password, err := oneTimePassword()
 			if err != nil {
 				return err
@@ -62,7 +59,7 @@ the cluster: what an administrator of it writes belongs to that service, and
 		},
 	}
 	cmd.Flags().StringVar(&role, "role", "officer", "officer, supervisor, administrator, partner or auditor")
-	_ = cmd.RegisterFlagCompletionFunc("role", cobra.FixedCompletions(roles, cobra.ShellCompDirectiveNoFileComp))
+	complete(cmd, "role", roles)
 	cmd.Flags().StringVar(&post, "post", "", "border post of the officer")
 	cmd.Flags().StringVar(&service, "service", "", "another service of the country that the person works for")
 	return cmd
@@ -70,13 +67,9 @@ the cluster: what an administrator of it writes belongs to that service, and
 
 func (p *program) userListCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "List the accounts", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "list", Short: "List the accounts", Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			list, err := answer[client.UserList](c.ListUsers(cmd.Context(), &client.ListUsersParams{}))
+			list, err := answer[client.UserList](p.client().ListUsers(cmd.Context(), &client.ListUsersParams{}))
 			if err != nil {
 				return err
 			}
@@ -87,7 +80,7 @@ func (p *program) userListCmd() *cobra.Command {
 				}
 				for _, u := range list.Items {
 					if u.Stopped {
-						row(w, fmt.Sprintf("STOPPED at this node: %s has browsed too much. See 'vigie user lift-stop --help'.", u.Login))
+						rowf(w, "STOPPED at this node: %s has browsed too much. See 'vigie user lift-stop --help'.", u.Login)
 					}
 				}
 			})
@@ -97,7 +90,7 @@ func (p *program) userListCmd() *cobra.Command {
 
 func (p *program) userDisableCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "disable LOGIN", Short: "Disable an account and end its sessions", Args: usage(cobra.ExactArgs(1), "a login"),
+		Use: "disable LOGIN", Short: "Disable an account and end its sessions", Args: exactArgs(1, "a login"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, u, err := p.userOf(cmd.Context(), args[0])
 			if err != nil {
@@ -116,7 +109,7 @@ func (p *program) userLiftStopCmd() *cobra.Command {
 	var in client.ReasonInput
 	cmd := &cobra.Command{
 		Use: "lift-stop LOGIN --reason TEXT", Short: "Let an account go on that was stopped for browsing too much",
-		Args: usage(cobra.ExactArgs(1), "a login"),
+		Args: exactArgs(1, "a login"),
 		Long: `A node stops the browsing of a person who has gone far beyond a limit of 'watch' within a day
 (429 budget_spent). Ask them why first: 'vigie audit list' on that node shows what they did.
 
@@ -152,7 +145,7 @@ type renewal struct {
 
 func (p *program) userRenewCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "renew LOGIN", Short: "Give an account a new one-time password, and end its sessions", Args: usage(cobra.ExactArgs(1), "a login"),
+		Use: "renew LOGIN", Short: "Give an account a new one-time password, and end its sessions", Args: exactArgs(1, "a login"),
 		Long: `For a password that was forgotten, and for a tablet or computer that was lost while somebody
 was signed in there: on every node that the change reaches, that session is over and the old
 password opens nothing. A passkey of the device is removed with 'vigie user passkey remove'.
@@ -187,10 +180,7 @@ A disabled account is opened again.`,
 
 // userOf finds an account by its login.
 func (p *program) userOf(ctx context.Context, login string) (*client.Client, *client.User, error) {
-	c, err := p.dial()
-	if err != nil {
-		return nil, nil, err
-	}
+	c := p.client()
 	list, err := answer[client.UserList](c.ListUsers(ctx, &client.ListUsersParams{}))
 	if err != nil {
 		return nil, nil, err
@@ -210,7 +200,7 @@ func (p *program) passkeyCmd() *cobra.Command {
 
 func (p *program) passkeyListCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "list LOGIN", Short: "List the passkeys of an account", Args: usage(cobra.ExactArgs(1), "a login"),
+		Use: "list LOGIN", Short: "List the passkeys of an account", Args: exactArgs(1, "a login"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, u, err := p.userOf(cmd.Context(), args[0])
 			if err != nil {
@@ -234,13 +224,13 @@ func (p *program) passkeyRemoveCmd() *cobra.Command {
 	return &cobra.Command{
 		Use: "remove LOGIN ID", Short: "Remove a lost passkey, and end all sessions of its account",
 		Example: "  vigie user passkey remove a.diop 3f2a9c0011223344",
-		Args:    usage(cobra.ExactArgs(2), "a login and the id of a passkey"),
+		Args:    exactArgs(2, "a login and the id of a passkey"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, u, err := p.userOf(cmd.Context(), args[0])
 			if err != nil {
 				return err
 			}
-			if _, err := answer[struct{}](c.RemoveUserPasskey(cmd.Context(), u.Id, args[1])); err != nil {
+			if err := check(c.RemoveUserPasskey(cmd.Context(), u.Id, args[1])); err != nil {
 				return err
 			}
 			return p.say("The passkey opens nothing any more, and %s has to sign in again.", args[0])

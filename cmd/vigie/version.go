@@ -40,7 +40,7 @@ func (p *program) readBuild() buildInfo {
 func (p *program) versionCmd() *cobra.Command {
 	bill := false
 	cmd := &cobra.Command{
-		Use: "version", Short: "Print the version and what is compiled in", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "version", Short: "Print the version and what is compiled in", Args: noArgs,
 		Long:    "With --sbom it prints the software bill of materials of this very program (CycloneDX, JSON):\nGo modules, packages of the console, face models and loaded libraries. Hold it against a\nlist of known vulnerabilities after each release, and whenever one is in the news.",
 		Example: "  vigie version\n  vigie version --sbom >vigie.cdx.json",
 		RunE: func(*cobra.Command, []string) error {

@@ -22,7 +22,7 @@ or entry: whoever may read the record opens it here.`,
 func (p *program) webhookSetCmd() *cobra.Command {
 	file := ""
 	cmd := &cobra.Command{
-		Use: "set NAME URL", Short: "Tell a system, or change where and by what secret", Args: usage(cobra.ExactArgs(2), "a name of small letters, and an https address"),
+		Use: "set NAME URL", Short: "Tell a system, or change where and by what secret", Args: exactArgs(2, "a name of small letters, and an https address"),
 		Long:    "Prints the secret that the receiver verifies messages with, once. Setting a webhook again\ndraws another one.",
 		Example: "  vigie hit webhook set command-room https://alerts.example/vigie",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -34,11 +34,7 @@ func (p *program) webhookSetCmd() *cobra.Command {
 				}
 				in.Certificates = string(b)
 			}
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			out, err := answer[client.WebhookWritten](c.SetWebhook(cmd.Context(), args[0], in))
+			out, err := answer[client.WebhookWritten](p.client().SetWebhook(cmd.Context(), args[0], in))
 			if err != nil {
 				return err
 			}
@@ -54,20 +50,16 @@ func (p *program) webhookSetCmd() *cobra.Command {
 
 func (p *program) webhookListCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "Show who is told, and who does not take it", Args: usage(cobra.NoArgs, "no arguments"),
+		Use: "list", Short: "Show who is told, and who does not take it", Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			list, err := answer[client.WebhookList](c.ListWebhooks(cmd.Context(), &client.ListWebhooksParams{}))
+			list, err := answer[client.WebhookList](p.client().ListWebhooks(cmd.Context(), &client.ListWebhooksParams{}))
 			if err != nil {
 				return err
 			}
 			return p.emit(list, func(w io.Writer) {
 				row(w, "WEBHOOK", "SINCE", "FAULT", "ADDRESS")
 				for _, x := range list.Items {
-					row(w, x.Name, x.At.UTC().Format(dateFormat), dash(x.Fault), x.Url)
+					row(w, x.Name, formatTime(x.At), dash(x.Fault), x.Url)
 				}
 			})
 		},
@@ -76,14 +68,10 @@ func (p *program) webhookListCmd() *cobra.Command {
 
 func (p *program) webhookTestCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "test NAME", Short: "Send a message of type test", Args: usage(cobra.ExactArgs(1), "the name of a webhook"),
+		Use: "test NAME", Short: "Send a message of type test", Args: exactArgs(1, "the name of a webhook"),
 		Long: "From the node that answers this command. Try each node that may lead: it is the leader\nthat sends.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			out, err := answer[client.WebhookTested](c.TestWebhook(cmd.Context(), args[0]))
+			out, err := answer[client.WebhookTested](p.client().TestWebhook(cmd.Context(), args[0]))
 			if err == nil && !out.Taken {
 				err = withHint(fmt.Errorf("the receiver did not take it: %s", out.Fault), "%s", faultHint(out.Fault))
 			}
@@ -108,13 +96,9 @@ func faultHint(fault string) string {
 
 func (p *program) webhookRemoveCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: "remove NAME", Short: "Tell a system no more", Args: usage(cobra.ExactArgs(1), "the name of a webhook"),
+		Use: "remove NAME", Short: "Tell a system no more", Args: exactArgs(1, "the name of a webhook"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := p.dial()
-			if err != nil {
-				return err
-			}
-			if _, err := answer[struct{}](c.RemoveWebhook(cmd.Context(), args[0])); err != nil {
+			if err := check(p.client().RemoveWebhook(cmd.Context(), args[0])); err != nil {
 				return err
 			}
 			return p.say("%s is told nothing more.", args[0])
