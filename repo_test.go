@@ -48,7 +48,7 @@ var soleImporters = []struct {
 	{"github.com/hashicorp/raft", []string{"cluster", "benchmarks/bareraft"}, "consensus stays in the cluster; a benchmark holds it against raft alone"},
 	{"log", []string{"cluster"}, "logs go through an injected slog.Logger; raft's own logger wants one"},
 	{"math/rand", nil, "math/rand/v2 draws better"},
-	{"math/rand/v2", []string{"benchmarks", "index/indextest", "cmd/vigie/internal/specimen", "internal/specimen"}, "secrets need crypto/rand, and Apply must be deterministic"},
+	{"math/rand/v2", []string{"benchmarks", "index/indextest", "internal/specimen"}, "secrets need crypto/rand, and Apply must be deterministic"},
 }
 
 // pureImports lists what the pure packages may import besides the standard

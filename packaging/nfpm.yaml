@@ -17,7 +17,7 @@ contents:
   - {src: bin/vigie, dst: /usr/bin/vigie, file_info: {mode: 0755}}
   - {src: var/models/*.dat, dst: /usr/share/vigie/models/, file_info: {mode: 0644}}
   - {src: packaging/vigie.service, dst: /lib/systemd/system/vigie.service, file_info: {mode: 0644}}
-  - {src: cmd/vigie/internal/config/example.yaml, dst: /usr/share/doc/vigie/vigie.yaml, file_info: {mode: 0644}}
+  - {src: internal/config/example.yaml, dst: /usr/share/doc/vigie/vigie.yaml, file_info: {mode: 0644}}
   - {src: README.md, dst: /usr/share/doc/vigie/README.md, file_info: {mode: 0644}}
   - {src: docs/manual.md, dst: /usr/share/doc/vigie/docs/manual.md, file_info: {mode: 0644}}
   - {src: PRIVACY.md, dst: /usr/share/doc/vigie/PRIVACY.md, file_info: {mode: 0644}}

@@ -14,8 +14,8 @@ import (
 	"vigie/cluster/feedserve"
 	"vigie/cluster/provisional"
 	"vigie/cluster/registry"
-	"vigie/cmd/vigie/internal/webhook"
 	"vigie/index/name"
+	"vigie/internal/webhook"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )

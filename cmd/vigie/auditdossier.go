@@ -12,7 +12,7 @@ import (
 	agefile "filippo.io/age"
 
 	"vigie/cluster"
-	"vigie/cmd/vigie/internal/dossier"
+	"vigie/internal/dossier"
 )
 
 // readDossier reads a file for a court; identity names the private key of an encrypted one.

@@ -3,12 +3,12 @@ package main
 import (
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/cmd/vigie/internal/spaces"
+	"vigie/internal/galleries"
 )
 
 // calibrationCollector shows to Prometheus how a node stands to the calibration
 // in force. It is safe for concurrent use.
-type calibrationCollector struct{ spaces *spaces.Spaces }
+type calibrationCollector struct{ spaces *galleries.Spaces }
 
 // Describe implements prometheus.Collector: none is described beforehand, since
 // the labels name versions.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"vigie/cluster/seal"
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 )
 
 func loadClusterKey(c *config.Config) (*seal.Key, error) {

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 	"go.yaml.in/yaml/v3"
 
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 )
 
 func (p *program) configCmd() *cobra.Command {

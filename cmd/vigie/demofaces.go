@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/cmd/vigie/internal/importer"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/importer"
+	"vigie/internal/specimen"
 	"vigie/watchlist"
 )
 

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 )
 
 // failover kills the leader, asks the survivors the same question, and writes as

@@ -17,8 +17,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/seal"
-	"vigie/cmd/vigie/internal/config"
 	"vigie/index/face/kernel"
+	"vigie/internal/config"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
 	"vigie/models"

@@ -7,7 +7,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster"
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 )
 
 // checkLinks measures the round trip to the other voters, as the time that a TCP

@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 	"vigie/matcher/face"
 	"vigie/matcher/face/onnx"
 	"vigie/models"

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cmd/vigie/internal/importer"
+	"vigie/internal/importer"
 )
 
 // keepYears is how long a report counts when nobody says otherwise: as long as the

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cmd/vigie/internal/dossier"
+	"vigie/internal/dossier"
 	"vigie/watchlist"
 )
 

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"runtime"
 
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
 	"vigie/models"

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cluster/seal"
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 )
 
 // The exit codes of every subcommand.

@@ -9,8 +9,8 @@ import (
 
 	"vigie/api"
 	"vigie/cluster"
-	"vigie/cmd/vigie/internal/dossier"
-	"vigie/cmd/vigie/internal/spaces"
+	"vigie/internal/dossier"
+	"vigie/internal/galleries"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -18,7 +18,7 @@ import (
 // evidenceDesk makes the file on a hit for the API.
 type evidenceDesk struct {
 	node         *cluster.Node
-	calibrations spaces.Reports
+	calibrations galleries.Reports
 }
 
 // Dossier implements api.Evidence.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"vigie/cmd/vigie/internal/dossier"
+	"vigie/internal/dossier"
 	"vigie/watchlist"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 	"vigie/matcher/face/apart"
 )
 

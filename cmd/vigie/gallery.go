@@ -4,9 +4,9 @@ import (
 	"log/slog"
 
 	"vigie/api"
-	"vigie/cmd/vigie/internal/config"
-	"vigie/cmd/vigie/internal/spaces"
 	"vigie/index/face"
+	"vigie/internal/config"
+	"vigie/internal/galleries"
 )
 
 // galleryOptions takes the face index's options from the configuration.
@@ -20,7 +20,7 @@ func galleryOptions(c config.Match, log *slog.Logger) (face.Options, error) {
 }
 
 // galleryStatus shows a face index to the API, which knows no index package.
-func galleryStatus(g *spaces.Spaces, kernelName string) api.GalleryStatus {
+func galleryStatus(g *galleries.Spaces, kernelName string) api.GalleryStatus {
 	out := shownGallery(g.Stats(), g.Model(), kernelName)
 	if st, ok := g.KeptStats(); ok {
 		out.Files = shownFiles(st)

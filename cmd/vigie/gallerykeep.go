@@ -7,9 +7,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"vigie/cluster/seal"
-	"vigie/cmd/vigie/internal/config"
-	"vigie/cmd/vigie/internal/spaces"
 	"vigie/index/face"
+	"vigie/internal/config"
+	"vigie/internal/galleries"
 	"vigie/models"
 )
 
@@ -17,8 +17,8 @@ import (
 // also beside a second encoder. The gallery's files go to
 // DATA_DIR/gallery, sealed with the node's key; without a key there is no node
 // either, which opening it will say.
-func spaceOptions(c *config.Config, key *seal.Key, gallery face.Options, second *secondNode, target func() float64, log *slog.Logger) spaces.Options {
-	o := spaces.Options{
+func spaceOptions(c *config.Config, key *seal.Key, gallery face.Options, second *secondNode, target func() float64, log *slog.Logger) galleries.Options {
+	o := galleries.Options{
 		Shipped: models.ShippedCalibration(), Model: models.DlibModel, Gallery: gallery, Beside: second.size, Dir: filepath.Join(c.Node.DataDir, "gallery"),
 		Target: target, Logger: log,
 	}

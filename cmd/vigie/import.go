@@ -15,7 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cmd/vigie/internal/importer"
+	"vigie/internal/importer"
 	"vigie/watchlist"
 )
 

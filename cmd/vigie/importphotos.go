@@ -13,7 +13,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"vigie/api/client"
-	"vigie/cmd/vigie/internal/importer"
+	"vigie/internal/importer"
 	"vigie/matcher/face"
 	"vigie/watchlist"
 )

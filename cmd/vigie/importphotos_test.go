@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/cmd/vigie/internal/importer"
+	"vigie/internal/importer"
 	"vigie/watchlist"
 )
 

@@ -15,7 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"vigie/api/client"
-	"vigie/cmd/vigie/internal/importer"
+	"vigie/internal/importer"
 	"vigie/watchlist"
 )
 

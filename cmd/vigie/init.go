@@ -21,7 +21,7 @@ import (
 	"vigie/cluster/blob"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 	"vigie/models"
 	"vigie/watchlist"
 	"vigie/watchlist/command"

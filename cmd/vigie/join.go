@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cluster"
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 )
 
 func (p *program) joinCmd() *cobra.Command {

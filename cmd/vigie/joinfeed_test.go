@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"vigie/cluster/feedserve"
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 	"vigie/watchlist"
 )
 

@@ -8,9 +8,9 @@ import (
 
 	"vigie/cluster/fsm"
 	"vigie/cluster/seal"
-	"vigie/cmd/vigie/internal/config"
 	"vigie/index/face/file"
 	"vigie/index/name"
+	"vigie/internal/config"
 )
 
 // namesFolder is where a node keeps the file of its name index, in its data folder.

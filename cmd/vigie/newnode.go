@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 )
 
 // newNode holds the flags of init and join that write a configuration.

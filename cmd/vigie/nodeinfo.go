@@ -13,8 +13,8 @@ import (
 
 	"vigie/api"
 	"vigie/cluster"
-	"vigie/cmd/vigie/internal/config"
 	"vigie/index/text"
+	"vigie/internal/config"
 	"vigie/watchlist"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 )
 
 // program is one run of vigie: its streams, its environment and the flags that

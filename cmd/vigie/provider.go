@@ -8,7 +8,7 @@ import (
 
 	"vigie/api"
 	"vigie/api/auth"
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 	"vigie/watchlist"
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cmd/vigie/internal/dossier"
+	"vigie/internal/dossier"
 )
 
 func (p *program) requestCmd() *cobra.Command {

@@ -12,7 +12,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/backup"
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -9,9 +9,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"vigie/api"
-	"vigie/cmd/vigie/internal/config"
-	"vigie/cmd/vigie/internal/spaces"
 	"vigie/index/face"
+	"vigie/internal/config"
+	"vigie/internal/galleries"
 	"vigie/matcher"
 	"vigie/models"
 	"vigie/watchlist"
@@ -22,7 +22,7 @@ import (
 // (ADR 0010); without a decision it is the one that the configuration names.
 type secondNode struct {
 	*secondSetup
-	spaces *spaces.Spaces
+	spaces *galleries.Spaces
 }
 
 // secondGalleryDir is the folder of the second gallery's files.
@@ -51,7 +51,7 @@ func (s *server) openSecondGallery(opt face.Options) error {
 	}
 	o.Shipped = file.Bytes()
 	var err error
-	if n.spaces, err = spaces.New(o); err != nil {
+	if n.spaces, err = galleries.New(o); err != nil {
 		return fmt.Errorf("the second encoder's gallery: %w", err)
 	}
 	s.metrics.MustRegister(newGalleryCollector("vigie_second_gallery_", n.spaces.Stats, s.kernel), secondCollector{n})
@@ -98,11 +98,11 @@ func (n *secondNode) size() int {
 }
 
 // start lets the gallery follow the decisions on its calibration.
-func (n *secondNode) start(reg spaces.Registry, stamped func() uint64) error {
+func (n *secondNode) start(reg galleries.Registry, stamped func() uint64) error {
 	if n == nil {
 		return nil
 	}
-	return n.spaces.Start(reg, stamped, func(*models.Calibration, *face.Gallery) (spaces.Matcher, error) { return nil, nil })
+	return n.spaces.Start(reg, stamped, func(*models.Calibration, *face.Gallery) (galleries.Matcher, error) { return nil, nil })
 }
 
 // hold gives what a matcher compares by for one search.
@@ -114,7 +114,7 @@ func (n *secondNode) hold() (*matcher.Second, func(), error) {
 	return secondOf(h), h.Release, nil
 }
 
-func secondOf(h spaces.Held) *matcher.Second {
+func secondOf(h galleries.Held) *matcher.Second {
 	return &matcher.Second{
 		Gallery: h.Gallery, Calibration: h.Calibration, Strangers: h.Calibration, Replayer: h.Gallery,
 		Oldest: func() uint64 { return max(h.Gallery.Oldest(), h.Since) },
@@ -136,7 +136,7 @@ func (n *secondNode) configure(c *matcher.Config) error {
 }
 
 // following is what follows the decisions on its calibration, nil without one.
-func (n *secondNode) following() *spaces.Spaces {
+func (n *secondNode) following() *galleries.Spaces {
 	if n == nil {
 		return nil
 	}

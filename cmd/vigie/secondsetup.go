@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
 )

@@ -23,14 +23,14 @@ import (
 	"vigie/cluster/feedserve"
 	"vigie/cluster/fsm"
 	"vigie/cluster/seal"
-	"vigie/cmd/vigie/internal/config"
-	"vigie/cmd/vigie/internal/spaces"
-	"vigie/cmd/vigie/internal/webhook"
 	"vigie/index/biographic"
 	"vigie/index/document"
 	"vigie/index/face"
 	"vigie/index/name"
 	"vigie/index/text"
+	"vigie/internal/config"
+	"vigie/internal/galleries"
+	"vigie/internal/webhook"
 	"vigie/matcher"
 	"vigie/matcher/population"
 	"vigie/models"
@@ -53,7 +53,7 @@ type server struct {
 	key         *seal.Key // the node's, which seals the indexes' files too
 	faces       faceEngine
 	second      *secondNode        // nil without a second encoder
-	spaces      *spaces.Spaces     // the face index, over the calibration in force
+	spaces      *galleries.Spaces  // the face index, over the calibration in force
 	kernel      string             // that scans it
 	people      matcher.Population // that entries are replayed against, nil for none
 	names       *name.Index
@@ -183,7 +183,7 @@ func (s *server) openIndexes(context.Context) (func() error, error) {
 	if s.second != nil {
 		opt.Elsewhere = s.second.calib.Model()
 	}
-	if s.spaces, err = spaces.New(spaceOptions(s.conf, s.key, opt, s.second, s.target, s.log)); err != nil {
+	if s.spaces, err = galleries.New(spaceOptions(s.conf, s.key, opt, s.second, s.target, s.log)); err != nil {
 		return s.second.close, err
 	}
 	s.metrics.MustRegister(newGalleryCollector("vigie_gallery_", s.spaces.Stats, s.kernel))
@@ -288,7 +288,7 @@ func (s *server) openMatcher(context.Context) (func() error, error) {
 	if err := s.second.start(s.node.Registry(), stamped); err != nil {
 		return nil, err
 	}
-	return nil, s.spaces.Start(s.node.Registry(), stamped, func(c *models.Calibration, g *face.Gallery) (spaces.Matcher, error) {
+	return nil, s.spaces.Start(s.node.Registry(), stamped, func(c *models.Calibration, g *face.Gallery) (galleries.Matcher, error) {
 		return s.newMatcher(c, g)
 	})
 }
@@ -375,7 +375,7 @@ func (s *server) openAPI(ctx context.Context) (func() error, error) {
 	if _, err := certs.get(nil); err != nil {
 		return nil, fmt.Errorf("issue the API certificate: %w", err)
 	}
-	desk, calibrations := partnerDesk{reg, s.partners}, spaces.Reports{Spaces: s.spaces, Second: s.second.following()}
+	desk, calibrations := partnerDesk{reg, s.partners}, galleries.Reports{Spaces: s.spaces, Second: s.second.following()}
 	s.metrics.MustRegister(append(desk.late(), desk.metrics(), desk.forged())...)
 	due := s.newDeadlines()
 	s.metrics.MustRegister(due.metrics()...)

@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 )
 
 func (p *program) serveCmd() *cobra.Command {

@@ -16,8 +16,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/backup"
-	"vigie/cmd/vigie/internal/importer"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/importer"
+	"vigie/internal/specimen"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 )

@@ -13,8 +13,8 @@ import (
 	"vigie/api"
 	"vigie/cluster"
 	"vigie/cluster/audit"
-	"vigie/cmd/vigie/internal/config"
-	"vigie/cmd/vigie/internal/watch"
+	"vigie/internal/abuse"
+	"vigie/internal/config"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -34,8 +34,8 @@ type sweeps struct {
 	node    *cluster.Node
 	cluster incidentTaker
 	log     *slog.Logger
-	watch   *watch.Watch
-	alerts  chan watch.Alert
+	watch   *abuse.Watch
+	alerts  chan abuse.Alert
 	count   *prometheus.CounterVec
 	due     chan struct{} // something was put into unopened
 
@@ -54,14 +54,14 @@ type incidentTaker interface {
 
 func newSweeps(n *cluster.Node, next api.Auditor, c config.Watch, log *slog.Logger, reg prometheus.Registerer) *sweeps {
 	s := &sweeps{
-		auditor: next, audit: n.Audit(), before: n.Audit().Count(), node: n, cluster: n, log: log, alerts: make(chan watch.Alert, 100), due: make(chan struct{}, 1),
+		auditor: next, audit: n.Audit(), before: n.Audit().Count(), node: n, cluster: n, log: log, alerts: make(chan abuse.Alert, 100), due: make(chan struct{}, 1),
 		count: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "vigie_watch_alerts_total", Help: "Accounts noticed looking through the list, or whose password somebody guesses at, by what was noticed."}, []string{"code"}),
 	}
-	for _, kind := range []string{watch.Entries, watch.Searches, watch.Again, watch.Canary, watch.Guesses} {
+	for _, kind := range []string{abuse.Entries, abuse.Searches, abuse.Again, abuse.Canary, abuse.Guesses} {
 		s.count.WithLabelValues(kind)
 	}
 	reg.MustRegister(s.count)
-	s.watch = watch.New(watch.Limits{Entries: c.Entries, Searches: c.Searches, Again: c.Again, Guesses: c.Guesses, Stop: c.StopAt}, s.canary, s.undecided)
+	s.watch = abuse.New(abuse.Limits{Entries: c.Entries, Searches: c.Searches, Again: c.Again, Guesses: c.Guesses, Stop: c.StopAt}, s.canary, s.undecided)
 	return s
 }
 
@@ -154,18 +154,18 @@ func (s *sweeps) run(ctx context.Context) {
 // arrived, and counts once.
 func (s *sweeps) recall(ctx context.Context) error {
 	now, from := s.node.Now(), uint64(1)
-	within := func(e *watchlist.AuditEvent) bool { return now.Sub(time.UnixMilli(e.Time)).Abs() <= watch.Window }
+	within := func(e *watchlist.AuditEvent) bool { return now.Sub(time.UnixMilli(e.Time)).Abs() <= abuse.Window }
 	known, err := s.node.Registry().Checkpoints(s.node.ID())
 	if err != nil {
 		return err
 	}
 	for _, c := range known {
 		// An alert of the day before may be what keeps one of the last day from being told.
-		if c.Until < now.Add(-2*watch.Window).UnixMilli() && c.Last < s.before {
+		if c.Until < now.Add(-2*abuse.Window).UnixMilli() && c.Last < s.before {
 			from = c.Last + 1
 		}
 	}
-	var noticed []watch.Alert
+	var noticed []abuse.Alert
 	var told []watchlist.AuditEvent
 	for from <= s.before && ctx.Err() == nil {
 		events, err := s.audit.Read(from, min(audit.MaxRead, int(s.before-from)+1))
@@ -184,16 +184,16 @@ func (s *sweeps) recall(ctx context.Context) error {
 		from = events[len(events)-1].Seq + 1
 	}
 	s.later(told...)
-	for _, a := range watch.Untold(noticed, told) {
+	for _, a := range abuse.Untold(noticed, told) {
 		s.tell(ctx, &a)
 	}
 	return nil
 }
 
 // tell makes an alert known: here at once, to the cluster as soon as that takes it.
-func (s *sweeps) tell(ctx context.Context, a *watch.Alert) {
+func (s *sweeps) tell(ctx context.Context, a *abuse.Alert) {
 	s.count.WithLabelValues(a.Kind).Inc()
-	s.log.Error(strings.ToUpper(watch.Title(a.Kind)), "event", "sweep", "kind", a.Kind, "account", a.Account, "count", a.Count)
+	s.log.Error(strings.ToUpper(abuse.Title(a.Kind)), "event", "sweep", "kind", a.Kind, "account", a.Account, "count", a.Count)
 	ev := watchlist.AuditEvent{
 		Kind: watchlist.AuditAlert, Operation: "watch", Principal: string(s.cluster.ID()), Role: watchlist.RoleNode, Outcome: "ok",
 		Subject: a.Account, Changes: []string{a.Kind, uuid.NewString()}, Reason: a.String(),
@@ -246,12 +246,12 @@ func (s *sweeps) openAll(ctx context.Context) {
 // matter. What it has already counts once, also after that incident was closed.
 func (s *sweeps) open(ctx context.Context, ev *watchlist.AuditEvent) {
 	step := watchlist.CaseStep{
-		ID: uuid.NewString(), Act: watchlist.CaseNote, Text: ev.Reason + ". " + watch.Advice(ev.Changes[0]),
+		ID: uuid.NewString(), Act: watchlist.CaseNote, Text: ev.Reason + ". " + abuse.Advice(ev.Changes[0]),
 	}
 	if len(ev.Changes) > 1 { // earlier releases did not note it
 		step.ID = ev.Changes[1]
 	}
-	c := watchlist.Case{Kind: watchlist.CaseIncident, Title: watch.Title(ev.Changes[0]), Watch: watch.Matter(ev.Changes[0], ev.Subject), KnownAt: ev.Time, Steps: []watchlist.CaseStep{step}}
+	c := watchlist.Case{Kind: watchlist.CaseIncident, Title: abuse.Title(ev.Changes[0]), Watch: abuse.Matter(ev.Changes[0], ev.Subject), KnownAt: ev.Time, Steps: []watchlist.CaseStep{step}}
 	for ctx.Err() == nil {
 		r, err := s.cluster.Propose(ctx, command.New(string(s.cluster.ID()), command.CaseOpen{Case: c}))
 		if err == nil && r.Code != command.OK {

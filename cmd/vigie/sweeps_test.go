@@ -10,7 +10,7 @@ import (
 
 	"vigie/cluster/audit"
 	"vigie/cluster/seal"
-	"vigie/cmd/vigie/internal/watch"
+	"vigie/internal/abuse"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -50,7 +50,7 @@ func TestAlertsWithoutACluster(t *testing.T) {
 	var opening sync.WaitGroup
 	opening.Go(func() { s.openAll(life) })
 	for _, account := range []string{"awa", "binta", "codou"} {
-		s.tell(life, &watch.Alert{Kind: watch.Entries, Account: account, Count: 200})
+		s.tell(life, &abuse.Alert{Kind: abuse.Entries, Account: account, Count: 200})
 	}
 	events, err := l.Read(0, 10)
 	if err != nil || len(events) != 3 || events[2].Subject != "codou" {

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cmd/vigie/internal/config"
+	"vigie/internal/config"
 )
 
 func (p *program) tokenCmd() *cobra.Command {

@@ -14,7 +14,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 )
 
 // busy searches at some nodes and writes entries, until the function that it gives is called:

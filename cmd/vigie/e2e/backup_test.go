@@ -15,7 +15,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 )
 
 // TestE2EBackup backs a follower up while the others take writes, destroys the

@@ -18,7 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 	"vigie/models"
 	"vigie/watchlist"
 )

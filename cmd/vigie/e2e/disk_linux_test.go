@@ -18,7 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 )
 
 // smallDisk is what each node of the disk tests has.

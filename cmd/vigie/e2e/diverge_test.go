@@ -16,7 +16,7 @@ import (
 	"vigie/cluster/fsck"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

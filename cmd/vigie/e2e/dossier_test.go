@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"vigie/cluster/clustertest"
-	"vigie/cmd/vigie/internal/dossier"
+	"vigie/internal/dossier"
 )
 
 // testE2EL28PrivacyDossier: the file for the data protection authority says what is in

@@ -13,7 +13,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 )
 
 // TestE2EEdgePostPhoto: a post finds a traveller by their face, fetches the photo to compare

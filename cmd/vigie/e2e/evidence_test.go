@@ -16,7 +16,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/vigie/internal/dossier"
+	"vigie/internal/dossier"
 	"vigie/watchlist"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"vigie/cluster/clustertest"
 	"vigie/cluster/fsck"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 )
 
 // TestE2EFsck kills the leader and then a follower in the midst of writes; their

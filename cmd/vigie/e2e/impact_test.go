@@ -10,7 +10,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 )
 
 // testE2EImpact: a draft with the face of an active entry is looked at before it

@@ -11,7 +11,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 )

@@ -7,7 +7,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster"
-	"vigie/cmd/vigie/internal/importer"
+	"vigie/internal/importer"
 	"vigie/watchlist"
 )
 

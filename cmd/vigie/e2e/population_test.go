@@ -17,9 +17,9 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/seal"
-	"vigie/cmd/vigie/internal/specimen"
 	"vigie/index/face"
 	"vigie/internal/durable"
+	"vigie/internal/specimen"
 	"vigie/matcher/population"
 	"vigie/models"
 )

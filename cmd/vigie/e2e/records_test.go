@@ -13,7 +13,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 	"vigie/watchlist"
 )
 

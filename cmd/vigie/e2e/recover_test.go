@@ -16,7 +16,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 )
 
 // TestE2ERecover kills two of four voters and never starts them again: one of the

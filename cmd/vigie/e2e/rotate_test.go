@@ -16,7 +16,7 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 )
 
 // TestE2ERotateKeys replaces all keys that data is sealed with while officers search and an

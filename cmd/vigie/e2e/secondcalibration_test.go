@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/cmd/vigie/internal/specimen"
 	"vigie/internal/durable"
+	"vigie/internal/specimen"
 	"vigie/models"
 )
 

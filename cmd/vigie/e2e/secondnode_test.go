@@ -17,7 +17,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
 )

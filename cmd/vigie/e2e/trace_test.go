@@ -12,7 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/vigie/internal/specimen"
+	"vigie/internal/specimen"
 )
 
 // testE2ENoTrace plants values in an entry, in probes and in refused requests,

@@ -1,4 +1,4 @@
-package watch
+package abuse
 
 // Spent tells whether an account has gone so far beyond a limit that its browsing is to be
 // stopped. It may go on once the last Window holds less, or after Lift.

@@ -1,4 +1,4 @@
-// Package spaces keeps the calibrated space that a node compares faces in, and
+// Package galleries keeps the calibrated space that a node compares faces in, and
 // changes it when the cluster decides on another calibration.
 //
 // A space is one calibration with the gallery that it projected and the matcher
@@ -17,4 +17,4 @@
 // The gallery of a second encoder has Spaces of its own, which follow the decisions on
 // the calibration of both encoders (watchlist.DecisionsFor). The matcher of the first
 // ones takes them for each search as well (Hold). What they replaced is not kept.
-package spaces
+package galleries
