@@ -45,8 +45,8 @@ func usage(rule cobra.PositionalArgs, need string) cobra.PositionalArgs {
 
 // The words that flags take, as the API's contract lists them.
 var (
-	purposes = []string{"border_check", "second_line_check", "investigation", "test"}
-	roles    = []string{"officer", "supervisor", "administrator", "partner", "auditor"}
+	purposes      = []string{"border_check", "second_line_check", "investigation", "test"}
+	documentTypes = []string{"passport", "identity_card", "residence_permit", "visa", "driving_licence", "other"}
 )
 
 // oneOf refuses a flag's value that is not among the known ones.
@@ -56,15 +56,6 @@ func oneOf(flag, value string, known []string) error {
 	}
 	return usagef("%s: use %s or %s", flag, strings.Join(known[:len(known)-1], ", "), known[len(known)-1])
 }
-
-// The words that the flags of documents take, as the API's contract lists them.
-var (
-	documentTypes    = []string{"passport", "identity_card", "residence_permit", "visa", "driving_licence", "other"}
-	documentStatuses = []string{"lost", "stolen", "stolen_blank", "revoked", "forged_series"}
-)
-
-// languages are those that advice is written in, the first by default.
-var languages = []string{"fr", "en", "pt"}
 
 // freshKey gives an idempotency key for one request that is sent once.
 func freshKey() string { return "cli-" + uuid.NewString() }

@@ -11,6 +11,9 @@ import (
 	"vigie/internal/importer"
 )
 
+// documentStatuses are the values of --status, as the API contract lists them.
+var documentStatuses = []string{"lost", "stolen", "stolen_blank", "revoked", "forged_series"}
+
 // keepYears is how long a report counts when nobody says otherwise: as long as the
 // longest validity of a passport.
 const keepYears = 10

@@ -27,3 +27,14 @@ func TestHomePatience(t *testing.T) {
 		t.Errorf("a removed post waits %s", wait)
 	}
 }
+
+// TestLogTellsOfVerdictsAlone: a discreet alert that waits at a post leaves no line there.
+func TestLogTellsOfVerdictsAlone(t *testing.T) {
+	alert := watchlist.Finding{Encounter: watchlist.Encounter{Discreet: true}}
+	if n := given([]watchlist.Finding{alert, alert}); n != 0 {
+		t.Errorf("%d lines for discreet alerts", n)
+	}
+	if n := given([]watchlist.Finding{alert, {Step: &watchlist.VerdictStep{}}}); n != 1 {
+		t.Errorf("%d verdicts of 1", n)
+	}
+}

@@ -3,27 +3,25 @@ package main
 import (
 	"bytes"
 	"context"
-	"image"
-	"image/jpeg"
 	"os"
 	"strings"
 	"testing"
 )
 
-// cli runs vigie in-process.
-type cli struct {
+// runner runs vigie in-process.
+type runner struct {
 	t   *testing.T
 	env map[string]string
 }
 
-func (c *cli) run(ctx context.Context, stdin string, args ...string) (code int, stdout, stderr string) {
+func (c *runner) run(ctx context.Context, stdin string, args ...string) (code int, stdout, stderr string) {
 	var out, errs bytes.Buffer
 	code = Run(ctx, args, strings.NewReader(stdin), &out, &errs, func(k string) string { return c.env[k] })
 	return code, out.String(), errs.String()
 }
 
 // ok runs a command that must succeed.
-func (c *cli) ok(args ...string) string {
+func (c *runner) ok(args ...string) string {
 	c.t.Helper()
 	code, out, errs := c.run(c.t.Context(), "", args...)
 	if code != exitOK {
@@ -33,7 +31,7 @@ func (c *cli) ok(args ...string) string {
 }
 
 // fails runs a command that must fail with a code and say something.
-func (c *cli) fails(code int, want string, args ...string) {
+func (c *runner) fails(code int, want string, args ...string) {
 	c.t.Helper()
 	got, out, errs := c.run(c.t.Context(), "", args...)
 	if got != code || !strings.Contains(out+errs, want) {
@@ -42,29 +40,13 @@ func (c *cli) fails(code int, want string, args ...string) {
 }
 
 // has fails the test when text lacks one of the words.
-func (c *cli) has(text string, words ...string) {
+func (c *runner) has(text string, words ...string) {
 	c.t.Helper()
 	for _, w := range words {
 		if !strings.Contains(text, w) {
 			c.t.Errorf("no %q in:\n%s", w, text)
 		}
 	}
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
-func jpegBytes(t *testing.T, m image.Image) []byte {
-	t.Helper()
-	var b bytes.Buffer
-	if err := jpeg.Encode(&b, m, nil); err != nil {
-		t.Fatal(err)
-	}
-	return b.Bytes()
 }
 
 // readFile reads a file that must be there.
@@ -75,13 +57,4 @@ func readFile(t *testing.T, path string) []byte {
 		t.Fatal(err)
 	}
 	return b
-}
-
-// writeFile writes a private file and gives its path.
-func writeFile(t *testing.T, path string, b []byte) string {
-	t.Helper()
-	if err := os.WriteFile(path, b, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	return path
 }

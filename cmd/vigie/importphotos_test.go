@@ -109,3 +109,20 @@ func TestARefusedPhotoIsDroppedAlone(t *testing.T) {
 		t.Errorf("%v %+v", err, again)
 	}
 }
+
+func TestImportEntryIDs(t *testing.T) {
+	j, err := importer.OpenJournal(filepath.Join(t.TempDir(), "j"), importer.Header{Batch: "import-20261123-0a1b2c3d"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer j.Close()
+	s := &sender{journal: j, origin: "SEN"}
+	seen := map[string]bool{}
+	for line := range 1000 {
+		id := s.entryID(line)
+		if !watchlist.EntryID(id).Valid() || seen[id] || id != s.entryID(line) {
+			t.Fatalf("line %d: %s", line, id)
+		}
+		seen[id] = true
+	}
+}

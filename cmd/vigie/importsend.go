@@ -19,6 +19,15 @@ import (
 	"vigie/watchlist"
 )
 
+const (
+	// chunkPhotos is how many bytes of photos go into one request. A node takes
+	// 8 MiB, and base64 makes four bytes of three; the rest is for the lines.
+	chunkPhotos = 4 << 20
+	// inFlight is how many requests are on their way at once: a node computes faces
+	// on all cores, and waits for the others' disks meanwhile.
+	inFlight = 4
+)
+
 // sender writes records to a node and notes what is done in the journal.
 type sender struct {
 	im      *importRun

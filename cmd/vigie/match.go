@@ -168,3 +168,6 @@ func (p *program) match(ctx context.Context, req client.MatchRequest, photos []c
 	}
 	return p.printLead(lead)
 }
+
+// languages are those that advice is written in, the first by default.
+var languages = []string{"fr", "en", "pt"}

@@ -15,11 +15,11 @@ import (
 // a folder is judged; any other refusal ends the command.
 func TestUnreadablePhoto(t *testing.T) {
 	advice := client.Advice{Fr: "Envoyez une photo JPEG."}
-	v, err := unreadable(nil, refusal(&problemError{client.Problem{Code: watchlist.FaceUnsupported, Advice: advice}}))
+	v, err := unreadable(nil, withHint(&problemError{Problem: client.Problem{Code: watchlist.FaceUnsupported, Advice: advice}}, "a hint"))
 	if err != nil || v.Accepted || v.Code != watchlist.FaceUnsupported || v.Advice != advice {
 		t.Errorf("%+v, %v", v, err)
 	}
-	for _, fault := range []error{errors.New("no connection"), refusal(&problemError{client.Problem{Code: "forbidden"}})} {
+	for _, fault := range []error{errors.New("no connection"), withHint(&problemError{Problem: client.Problem{Code: "forbidden"}}, "a hint")} {
 		if _, err := unreadable(nil, fault); !errors.Is(err, fault) {
 			t.Errorf("%v became %v", fault, err)
 		}
@@ -42,4 +42,13 @@ func TestRefusedHere(t *testing.T) {
 			t.Errorf("%d bytes: %+v, %v", size, v, err)
 		}
 	}
+}
+
+// writeFile writes a private file and gives its path.
+func writeFile(t *testing.T, path string, b []byte) string {
+	t.Helper()
+	if err := os.WriteFile(path, b, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
 }

@@ -8,16 +8,8 @@ import (
 	"vigie/watchlist"
 )
 
-const (
-	// chunkLines is how many lines go into one request.
-	chunkLines = 50
-	// chunkPhotos is how many bytes of photos go into one request. A node takes
-	// 8 MiB, and base64 makes four bytes of three; the rest is for the lines.
-	chunkPhotos = 4 << 20
-	// inFlight is how many requests are on their way at once: a node computes faces
-	// on all cores, and waits for the others' disks meanwhile.
-	inFlight = 4
-)
+// chunkLines is how many lines of an import go into one request.
+const chunkLines = 50
 
 // entryInput turns an entry of the domain into the API's form.
 func entryInput(e *watchlist.Entry) client.EntryInput {

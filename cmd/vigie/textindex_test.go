@@ -7,21 +7,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/api/client"
 	"vigie/index/text"
 )
-
-func TestTextLine(t *testing.T) {
-	for want, in := range map[string]client.TextIndex{
-		"Text index: ready, 5 entries as of index 7, 2 behind":                        {State: "ready", Entries: 5, AppliedIndex: 7, Lag: 2},
-		"Text index: building, 256 of 1000 entries read":                              {State: "building", Done: 256, Total: 1000},
-		"Text index: refreshing, 3 of 9 entries read, 1 FAILURES; see the node's log": {State: "refreshing", Done: 3, Total: 9, Failures: 1},
-	} {
-		if got := textLine(in); got != want {
-			t.Errorf("%q, want %q", got, want)
-		}
-	}
-}
 
 // TestTextMetrics gives every field another number and looks for each.
 func TestTextMetrics(t *testing.T) {

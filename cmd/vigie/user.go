@@ -12,6 +12,9 @@ import (
 	"vigie/api/client"
 )
 
+// roles are the values of --role, as the API contract lists them.
+var roles = []string{"officer", "supervisor", "administrator", "partner", "auditor"}
+
 func (p *program) userCmd() *cobra.Command {
 	cmd := group("user", "Add, list, renew and disable the accounts of people", "",
 		p.userAddCmd(), p.userListCmd(), p.userDisableCmd(), p.userRenewCmd(), p.userLiftStopCmd(), p.passkeyCmd())

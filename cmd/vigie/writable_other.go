@@ -3,4 +3,4 @@
 package main
 
 // CheckWritable checks nothing outside Linux.
-func checkWritable(string) error { return nil }
+func CheckWritable(string) error { return nil }

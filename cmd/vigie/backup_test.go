@@ -1,0 +1,19 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+	"syscall"
+	"testing"
+
+	"vigie/cluster/backup"
+)
+
+func TestBackupThatWasNotTried(t *testing.T) {
+	if err := untried(fmt.Errorf("restoring: %w", syscall.ENOSPC)); !strings.Contains(hintOf(err), "TMPDIR") {
+		t.Errorf("without room: %v", err)
+	}
+	if err := untried(backup.ErrDamaged); err != nil {
+		t.Errorf("damaged: %v", err)
+	}
+}
