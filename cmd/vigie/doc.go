@@ -1,17 +1,13 @@
-// Command vigie is a node of a replicated watchlist, and the tool to run and ask
-// it. `vigie demo` shows everything on one machine; `vigie help` lists the rest.
+// Command vigie is a node of a replicated watchlist, and the tool that runs and queries such nodes. Start with `vigie
+// demo`, which shows everything on one machine; `vigie help` lists the other commands.
 //
 // # Structure
 //
-// main only turns signals into a context and the exit code of Run into the
-// process's own. Run is the whole program as a function: it reads the given
-// streams and environment only, so tests drive it in-process. Each subcommand
-// has a file named after it; serve.go alone wires the packages of the node
-// (cluster, index, matcher, api), everything else talks to a node over HTTPS by
-// api/client.
+// main turns signals into a context and exits with the result of Run. Run builds the root command from the command
+// groups under internal/cli. The node itself is wired in internal/server.
 //
 // # Exit codes
 //
-// 0: done. 1: it failed, and standard error says why and what to do next. 2: the
-// command line or the configuration file is wrong, and nothing was done.
+// The exit code is 0 on success. It is 1 on failure, and standard error then says why and what to do next. It is 2 if
+// the command line or the configuration file is wrong, and nothing was done.
 package main

@@ -6,6 +6,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"vigie/internal/cli"
 )
 
 // runner runs vigie in-process.
@@ -24,7 +26,7 @@ func (c *runner) run(ctx context.Context, stdin string, args ...string) (code in
 func (c *runner) ok(args ...string) string {
 	c.t.Helper()
 	code, out, errs := c.run(c.t.Context(), "", args...)
-	if code != exitOK {
+	if code != cli.ExitOK {
 		c.t.Fatalf("vigie %s: exit %d\n%s%s", strings.Join(args, " "), code, out, errs)
 	}
 	return out

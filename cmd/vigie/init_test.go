@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"vigie/cluster/feedserve"
+	"vigie/internal/cli"
+	"vigie/internal/cli/node"
 	"vigie/internal/config"
 	"vigie/watchlist"
 )
@@ -62,13 +64,13 @@ func TestJoinFeedKeepsTheConfiguration(t *testing.T) {
 		if err := os.WriteFile(file, b, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		v.fails(exitFailure, want, "join", "--feed", word, "--config", file)
+		v.fails(cli.ExitFailure, want, "join", "--feed", word, "--config", file)
 		if now, err := os.ReadFile(file); err != nil || string(now) != string(b) {
 			t.Errorf("%s: the configuration was changed: %v", country, err)
 		}
 	}
 	// One that is written now belongs to the home's country, without a flag.
-	v.fails(exitFailure, "join the home cluster", "join", "--feed", word, "--config", filepath.Join(t.TempDir(), "vigie.yaml"), "--data-dir", t.TempDir())
+	v.fails(cli.ExitFailure, "join the home cluster", "join", "--feed", word, "--config", filepath.Join(t.TempDir(), "vigie.yaml"), "--data-dir", t.TempDir())
 }
 
 // TestRootWritesNothingForOthers: files of root's in the folder of the service's user
@@ -78,12 +80,12 @@ func TestRootWritesNothingForOthers(t *testing.T) {
 		t.Skip("only root can give a folder away")
 	}
 	dir := t.TempDir()
-	if err := checkOwner(filepath.Join(dir, "new")); err != nil {
+	if err := node.CheckOwner(filepath.Join(dir, "new")); err != nil {
 		t.Errorf("root's own folder: %v", err)
 	}
 	if err := os.Chown(dir, 65534, 65534); err != nil {
 		t.Fatal(err)
 	}
 	v := &runner{t: t, env: map[string]string{}}
-	v.fails(exitFailure, "runuser -u nobody", "init", "--config", filepath.Join(t.TempDir(), "vigie.yaml"), "--name", "n", "--country", "SEN", "--authority", "A", "--set", "node.data_dir="+filepath.Join(dir, "new"))
+	v.fails(cli.ExitFailure, "runuser -u nobody", "init", "--config", filepath.Join(t.TempDir(), "vigie.yaml"), "--name", "n", "--country", "SEN", "--authority", "A", "--set", "node.data_dir="+filepath.Join(dir, "new"))
 }

@@ -5,20 +5,30 @@ import (
 	"io"
 
 	"github.com/spf13/cobra"
+
+	"vigie/internal/cli"
+	"vigie/internal/cli/admin"
+	"vigie/internal/cli/demo"
+	"vigie/internal/cli/eval"
+	"vigie/internal/cli/list"
+	"vigie/internal/cli/node"
+	"vigie/internal/cli/oversight"
+	"vigie/internal/cli/partner"
+	"vigie/internal/cli/search"
 )
 
 // Run runs vigie with args (without the program's name) and returns the exit
 // code. It reads and writes the given streams only, asks getenv for the
 // environment, and returns soon after ctx ends.
 func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer, getenv func(string) string) int {
-	p := &program{in: stdin, out: stdout, err: stderr, getenv: getenv, version: version}
-	root := p.root()
+	env := &cli.Env{In: stdin, Out: stdout, Err: stderr, Getenv: getenv, Version: version}
+	root := rootCommand(env)
 	root.SetArgs(args)
 	root.SetIn(stdin)
 	root.SetOut(stdout)
 	root.SetErr(stderr)
 	cmd, err := root.ExecuteContextC(ctx)
-	return p.report(cmd, err)
+	return env.Exit(cmd, err)
 }
 
 const rootLong = `Vigie keeps a list of wanted persons on several nodes and compares travellers
@@ -31,16 +41,16 @@ a person decides.
 
 Exit codes: 0 done, 1 failed, 2 wrong command line or configuration.`
 
-// root builds the command tree.
-func (p *program) root() *cobra.Command {
+// rootCommand builds the command tree.
+func rootCommand(env *cli.Env) *cobra.Command {
 	root := &cobra.Command{
 		Use: "vigie", Short: "A replicated watchlist that matches faces, names and documents", Long: rootLong,
 		SilenceErrors: true, SilenceUsage: true,
-		Args: unknownCommand,
+		Args: cli.NoSubcommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return asUsage(err) })
-	root.PersistentFlags().BoolVar(&p.json, "json", false, "print JSON instead of tables")
+	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return cli.AsUsage(err) })
+	root.PersistentFlags().BoolVar(&env.JSON, "json", false, "print JSON instead of tables")
 	root.AddGroup(
 		&cobra.Group{ID: "start", Title: "Start:"},
 		&cobra.Group{ID: "ask", Title: "Ask and keep the list (needs a node, see --server):"},
@@ -53,11 +63,11 @@ func (p *program) root() *cobra.Command {
 			root.AddCommand(c)
 		}
 	}
-	add("start", p.demoCmd(), p.initCmd(), p.joinCmd(), p.serveCmd())
-	add("ask", p.matchCmd(), p.hitCmd(), p.mrzCmd(), p.photoCmd(), p.entryCmd(), p.provisionalCmd(), p.documentCmd(), p.importCmd(), p.namesCmd(), p.statusCmd(), p.statisticsCmd(), p.incidentCmd(), p.requestCmd(), p.userCmd(), p.keyCmd(), p.loginCmd(), p.countryCmd(), p.partnerCmd())
-	add("run", p.tokenCmd(), p.clusterCmd(), p.configCmd(), p.doctorCmd(), p.fsckCmd(), p.backupCmd(), p.restoreCmd(), p.recoverCmd(), p.auditCmd(), p.dossierCmd(), p.versionCmd(), p.calibrationCmd(), p.searchRulesCmd())
-	root.AddCommand(p.faceWorkerCmd())
-	add("models", p.modelsCmd(), p.evaluateCmd(), p.calibrateCmd(), p.populationCmd())
+	add("start", demo.DemoCmd(env), node.InitCmd(env), node.JoinCmd(env), node.ServeCmd(env))
+	add("ask", search.MatchCmd(env), search.HitCmd(env), search.MrzCmd(env), search.PhotoCmd(env), list.EntryCmd(env), list.ProvisionalCmd(env), list.DocumentCmd(env), list.ImportCmd(env), list.NamesCmd(env), admin.StatusCmd(env), oversight.StatisticsCmd(env), oversight.IncidentCmd(env), oversight.RequestCmd(env), admin.UserCmd(env), admin.KeyCmd(env), admin.LoginCmd(env), partner.CountryCmd(env), partner.PartnerCmd(env))
+	add("run", admin.TokenCmd(env), admin.ClusterCmd(env), node.ConfigCmd(env), node.DoctorCmd(env), node.FsckCmd(env), node.BackupCmd(env), node.RestoreCmd(env), node.RecoverCmd(env), oversight.AuditCmd(env), oversight.DossierCmd(env), node.VersionCmd(env), search.CalibrationCmd(env), search.SearchRulesCmd(env))
+	root.AddCommand(node.FaceWorkerCmd(env))
+	add("models", eval.ModelsCmd(env), eval.EvaluateCmd(env), eval.CalibrateCmd(env), eval.PopulationCmd(env))
 	return root
 }
 

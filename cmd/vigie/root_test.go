@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"vigie/internal/cli"
 )
 
 func TestNextPage(t *testing.T) {
@@ -16,7 +18,7 @@ func TestNextPage(t *testing.T) {
 		{"audit list --newest --entry SEN-1", "cursor", "vigie audit list --entry SEN-1 --newest --cursor c2"},
 		{"entry history SEN-1 --context a;b", "cursor", "vigie entry history SEN-1 --context 'a;b' --cursor c2"},
 	} {
-		cmd, rest, err := (&program{}).root().Find(strings.Fields(tc.typed))
+		cmd, rest, err := rootCommand(&cli.Env{}).Find(strings.Fields(tc.typed))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -24,7 +26,7 @@ func TestNextPage(t *testing.T) {
 			t.Fatal(err)
 		}
 		var b strings.Builder
-		moreRow(&b, cmd, tc.flag, "c2")
+		cli.MoreRow(&b, cmd, tc.flag, "c2")
 		if got := b.String(); got != "more:\t"+tc.want+"\n" {
 			t.Errorf("after %q: got %q, want %q", tc.typed, got, tc.want)
 		}
@@ -49,8 +51,8 @@ func TestReplayNeedsItsFlags(t *testing.T) {
 		"at most four photos":            append(whole, "--photo", "a", "--photo", "b", "--photo", "c", "--photo", "d", "--photo", "e"),
 		"invalid argument \"x\" for \"-": append(whole, "--min-score", "x"),
 	} {
-		v.fails(exitUsage, want, args...)
+		v.fails(cli.ExitUsage, want, args...)
 	}
-	v.fails(exitFailure, "holds no template", whole...)
+	v.fails(cli.ExitFailure, "holds no template", whole...)
 	v.has(v.ok("audit", "replay", "--help"), "--as-of", "--min-score", "vigie audit list", "Only auditors and administrators")
 }

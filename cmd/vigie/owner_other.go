@@ -1,6 +1,0 @@
-//go:build !linux
-
-package main
-
-// checkOwner knows Linux alone.
-func checkOwner(string) error { return nil }

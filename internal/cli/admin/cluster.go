@@ -1,0 +1,148 @@
+package admin
+
+import (
+	"context"
+	"fmt"
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+	"vigie/internal/hint"
+)
+
+// ClusterCmd returns the command 'vigie cluster'.
+func ClusterCmd(env *cli.Env) *cobra.Command {
+	members := &cobra.Command{
+		Use: "members", Short: "List the nodes, and say how many voters may still fail", Args: cli.NoArgs,
+		Long: "A voter counts for every write and every election; a nonvoter only receives. Vigie never\nremoves a node by itself: one behind a cut link looks like a dead one, and goes on\nmatching. This says which silent voters endanger the quorum, and what to do if they are\ngone for good.",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			st, err := cli.Answer[client.ClusterStatus](env.Client().GetCluster(cmd.Context()))
+			if err != nil {
+				return err
+			}
+			return env.Emit(struct {
+				Leader  string          `json:"leader"`
+				Members []client.Member `json:"members"`
+				Quorum  client.Quorum   `json:"quorum"`
+			}{st.Leader, st.Members, st.Quorum}, func(w io.Writer) { writeMembers(w, st) })
+		},
+	}
+	transfer := &cobra.Command{
+		Use: "transfer [NODE]", Short: "Hand leadership to another node, before maintenance", Args: cli.Args(cobra.MaximumNArgs(1), "the name or id of a voter, or nothing for the one that is furthest"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, err := env.Dial()
+			params, text := &client.TransferLeadershipParams{}, "Another node leads now; 'vigie status' shows which."
+			if err == nil && len(args) > 0 {
+				c, params.To, err = findMember(cmd.Context(), env, args[0])
+				text = args[0] + " leads now."
+			}
+			if err != nil {
+				return err
+			}
+			if err := cli.Check(c.TransferLeadership(cmd.Context(), params)); err != nil {
+				return err
+			}
+			return env.Say("%s", text)
+		},
+	}
+	remove := &cobra.Command{
+		Use: "remove NODE", Short: "Take a node out of the cluster for good", Args: cli.ExactArgs(1, "the name or id of a node"),
+		Long: "The node loses its vote and its certificate is refused from then on. What was searched and\ndecided there stands in its own audit log, on its disk alone: keep that, with the node's\nkey, for as long as the log is to be kept. To come back it joins anew, in an empty data\nfolder, as another node.",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, id, err := findMember(cmd.Context(), env, args[0])
+			if err != nil {
+				return err
+			}
+			if err := cli.Check(c.RemoveMember(cmd.Context(), id)); err != nil {
+				return err
+			}
+			return env.Say("%s is out of the cluster. Stop it, and keep its disk: its audit log is nowhere else.", args[0])
+		},
+	}
+	promote := &cobra.Command{
+		Use: "promote NODE", Short: "Make a nonvoter a voter", Args: cli.ExactArgs(1, "the name or id of a node"),
+		Long: "From then on writes and elections count on the node, so it needs a good link. An odd\nnumber of voters is best: a fourth one lets no more of them fail than three do. There is\nno way back but 'remove'.",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, id, err := findMember(cmd.Context(), env, args[0])
+			if err != nil {
+				return err
+			}
+			if err := cli.Check(c.PromoteMember(cmd.Context(), id)); err != nil {
+				return err
+			}
+			return env.Say("%s votes as soon as it holds the list; 'vigie cluster members' shows it.", args[0])
+		},
+	}
+	cmd := cli.Group("cluster", "List the nodes, remove or promote one, hand leadership over", "", members, transfer, remove, promote, faceSearchCmd(env), edgePostCmd(env), keysCmd(env), rotateCmd(env))
+	cmd.Aliases = []string{"node"}
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+// findMember finds the one node that is called so.
+func findMember(ctx context.Context, env *cli.Env, name string) (*client.Client, string, error) {
+	c := env.Client()
+	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
+	if err != nil {
+		return nil, "", err
+	}
+	var ids []string
+	for _, m := range st.Members {
+		if m.Name == name || m.Id == name {
+			ids = append(ids, m.Id)
+		}
+	}
+	if len(ids) != 1 {
+		return nil, "", hint.Wrap(fmt.Errorf("%d nodes are called %q", len(ids), name), "'vigie cluster members' shows the names and ids.")
+	}
+	return c, ids[0], nil
+}
+
+func writeMembers(w io.Writer, st *client.ClusterStatus) {
+	cli.Row(w, "NODE", "ID", "ROLE", "VOTES", "ANSWERS", "LIST AGE", "RELEASE", "API")
+	for _, m := range st.Members {
+		answers := "unknown"
+		if m.Reachable || m.LastContactMs > 0 || m.Id == st.Node.Id {
+			answers = fmt.Sprint(m.Reachable || m.Id == st.Node.Id)
+		}
+		role := string(m.Role)
+		if m.Id == st.Leader {
+			role += ", leader"
+		}
+		cli.Row(w, m.Name, m.Id, role, m.Voting, answers, listAge(&m), cli.Dash(m.Version), m.ApiAddr)
+	}
+	if line := upgradeLine(st); line != "" {
+		fmt.Fprintln(w, line)
+	}
+	q := st.Quorum
+	fmt.Fprintf(w, "%d voters, %d answer, writes need %d.\n", q.Voters, q.Answering, q.Needed)
+	if q.Advice != "" {
+		fmt.Fprintln(w, cli.Printable(q.Advice)+".")
+	}
+}
+
+func faceSearchCmd(env *cli.Env) *cobra.Command {
+	reason := ""
+	cmd := &cobra.Command{
+		Use: "face-search on|off", Short: "Stop face search on all nodes at once, or allow it again", Args: cli.ExactArgs(1, "on or off"),
+		Long:    "For when face search does harm. Searches by name and document go on, and every lead\nthat left photos out says so. A node that is cut off hears of it when it is back.",
+		Example: "  vigie cluster face-search off --reason 'false alerts since the new cameras'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if args[0] != "on" && args[0] != "off" {
+				return cli.Usagef("use on or off")
+			}
+			if reason == "" {
+				return cli.Usagef("--reason is required")
+			}
+			c := env.Client()
+			if err := cli.Check(c.SwitchFaceSearch(cmd.Context(), client.FaceSearchInput{On: args[0] == "on", Reason: reason})); err != nil {
+				return err
+			}
+			return env.Say("Face search is %s on every node that is connected.", args[0])
+		},
+	}
+	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
+	return cmd
+}

@@ -1,0 +1,109 @@
+package admin
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+	"vigie/internal/hint"
+)
+
+const edgePostLong = `A node takes part in raft, which costs its link some gigabytes a month without any change.
+A post on a satellite or 2G link follows the cluster's signed feed in its place: it
+matches on all that this country's nodes hold, gets withdrawals first, goes on for weeks when
+it is cut off, and says in every answer how old its list is. Verdicts and discreet alerts
+travel back. It has officers' accounts and an audit log of its own.
+
+  here, once for each post:   vigie cluster post add kidira --address sn1.example:8445
+  on the post's machine:      vigie join --feed vigie-post1.… --api 10.0.0.2:8443
+                              vigie serve
+
+The address is that of 'listen.partners' on nodes of this cluster.`
+
+func edgePostCmd(env *cli.Env) *cobra.Command {
+	return cli.Group("post", "Posts on poor links, which follow the list at a tenth of the traffic", edgePostLong,
+		edgePostAddCmd(env), edgePostListCmd(env), edgePostRemoveCmd(env), edgePostHomeCmd(env))
+}
+
+func edgePostAddCmd(env *cli.Env) *cobra.Command {
+	in := client.EdgePostInput{}
+	cmd := &cobra.Command{
+		Use: "add NAME --address HOST:PORT", Short: "Invite a post", Args: cli.ExactArgs(1, "a name for the post, such as kidira"),
+		Long:    "Prints the word that the post's machine joins with, once and within a week. Whoever has it\nfirst becomes the post: hand it over as you would a key. Add a post again that has not\njoined, and the earlier word is worth nothing.",
+		Example: "  vigie cluster post add kidira --address sn1.example:8445 --address sn2.example:8445",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(in.Addresses) == 0 {
+				return cli.Usagef("give --address, HOST:PORT of listen.partners on a node that the post can reach")
+			}
+			in.Name = args[0]
+			out, err := cli.Answer[client.EdgePostInvitation](env.Client().InviteEdgePost(cmd.Context(), in))
+			if cli.ProblemCode(err) == "exists" {
+				err = hint.Wrap(err, "%s has joined already. To set it up anew: 'vigie cluster post remove %s' first.", in.Name, in.Name)
+			}
+			if err != nil {
+				return err
+			}
+			return env.Emit(out, func(w io.Writer) {
+				cli.Row(w, "invited", out.Name, "until "+cli.FormatTime(out.EndsAt))
+				cli.Row(w, "on its machine", "vigie join --feed "+out.Invitation)
+			})
+		},
+	}
+	cmd.Flags().StringArrayVar(&in.Addresses, "address", nil, "HOST:PORT of a node that the post can reach (listen.partners there); several times for several")
+	return cmd
+}
+
+func edgePostListCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "list", Short: "Show how far each post has got", Args: cli.NoArgs,
+		Long: "A post that has the whole list asks every minute. ASKED is what the node that\nanswers here knows: a post asks one node.",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			list, err := cli.Answer[client.EdgePostList](env.Client().ListEdgePosts(cmd.Context(), &client.ListEdgePostsParams{}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(list, func(w io.Writer) {
+				cli.Row(w, "POST", "STATE", "RECORDS", "STEPS BEHIND", "ASKED")
+				for _, x := range list.Items {
+					behind, asked := "-", "-"
+					if !x.AskedAt.IsZero() {
+						behind, asked = fmt.Sprint(max(0, x.Size-x.VerifiedSize)), cli.FormatDuration(time.Since(x.AskedAt))+" ago"
+					}
+					cli.Row(w, x.Name, string(x.State), fmt.Sprint(x.Records), behind, asked)
+				}
+			})
+		},
+	}
+}
+
+func edgePostRemoveCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "remove NAME", Short: "Remove a post: it gets nothing more, and deletes its list", Args: cli.ExactArgs(1, "the name of a post"),
+		Long: "The post is told when it asks next, and hands in what its officers had decided until 30\ndays later: wait for a post that is cut off before its machine is set up anew. Of one that was stolen and never asks again, only the\nseal of its disk protects the list.",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := cli.Check(env.Client().RemoveEdgePost(cmd.Context(), args[0])); err != nil {
+				return err
+			}
+			return env.Say("%s gets nothing more. It deletes its list when it asks next.", args[0])
+		},
+	}
+}
+
+func edgePostHomeCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "home HOST:PORT...", Short: "At a post: tell it where its home cluster is reached from now on", Args: cli.Args(cobra.RangeArgs(1, 8), "1 to 8 addresses, HOST:PORT of listen.partners on nodes of the home cluster"),
+		Long:    "For a home whose nodes have other addresses now. It is still known by its key: no other\ncluster can take its place. Run it at the post; 'vigie status' then shows whether the home\nanswers.",
+		Example: "  vigie cluster post home sn1.example:8445 sn2.example:8445",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := cli.Check(env.Client().MoveHome(cmd.Context(), client.HomeInput{Addresses: args})); err != nil {
+				return err
+			}
+			return env.Say("This post asks its home at %s now; 'vigie status' shows whether it answers.", strings.Join(args, ", "))
+		},
+	}
+}

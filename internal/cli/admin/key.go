@@ -1,0 +1,94 @@
+package admin
+
+import (
+	"io"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+// KeyCmd returns the command 'vigie key'.
+func KeyCmd(env *cli.Env) *cobra.Command {
+	cmd := cli.Group("key", "Create, list and revoke the API keys of machines", "", keyCreateCmd(env), keyListCmd(env), keyRevokeCmd(env))
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+func keyCreateCmd(env *cli.Env) *cobra.Command {
+	var role, post, service string
+	var days int
+	var templates bool
+	cmd := &cobra.Command{
+		Use: "create LABEL", Short: "Create a key; its secret is shown once",
+		Example: "  vigie key create 'kiosk rosso' --role officer --post rosso --days 365",
+		Args:    cli.ExactArgs(1, "a label"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := cli.OneOf("--role", role, roles); err != nil {
+				return err
+			}
+			if days < 0 {
+				return cli.Usagef("--days: use 0 for a key without an end, or more")
+			}
+			c := env.Client()
+			req := client.KeyCreate{Label: args[0], Role: client.Role(role), Post: post, Authority: service, Templates: templates}
+			if days > 0 {
+				req.ExpiresAt = time.Now().AddDate(0, 0, days).UTC().Truncate(time.Second)
+			}
+			k, err := cli.Answer[client.KeyCreated](c.CreateKey(cmd.Context(), &client.CreateKeyParams{IdempotencyKey: cli.IdempotencyKey()}, req))
+			if err != nil {
+				return err
+			}
+			// The write may have gone through another node: wait until the one that was
+			// asked knows the key, so that it works there when it is printed.
+			if _, err := cli.Answer[client.KeyList](c.ListKeys(cmd.Context(), &client.ListKeysParams{Consistency: "local", MinIndex: k.Index})); err != nil {
+				env.Note("the key is created, but this node may not know it yet: %v", err)
+			}
+			return env.Emit(k, func(w io.Writer) {
+				cli.Row(w, "id", k.Key.Id)
+				cli.Row(w, "secret", k.Secret)
+				cli.Row(w, "role", k.Key.Role)
+				cli.Row(w, "use", "VIGIE_KEY=… vigie status, or the header Authorization: Bearer …")
+			})
+		},
+	}
+	cmd.Flags().StringVar(&role, "role", "officer", "officer, supervisor, administrator, partner or auditor")
+	cli.CompleteFlag(cmd, "role", roles)
+	cmd.Flags().StringVar(&post, "post", "", "border post of the machine")
+	cmd.Flags().BoolVar(&templates, "templates", false, "let an officer's machine search by face templates that it computes itself: a gate with an encoder of its own")
+	cmd.Flags().StringVar(&service, "service", "", "another service of the country that the machine works for")
+	cmd.Flags().IntVar(&days, "days", 365, "days until the key ends, 0 for never")
+	return cmd
+}
+
+func keyListCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "list", Short: "List the keys, without their secrets", Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			list, err := cli.Answer[client.KeyList](env.Client().ListKeys(cmd.Context(), &client.ListKeysParams{}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(list, func(w io.Writer) {
+				cli.Row(w, "ID", "LABEL", "ROLE", "POST", "CREATED", "ENDS", "REVOKED", "MADE BY")
+				for _, k := range list.Items {
+					cli.Row(w, k.Id, k.Label, k.Role, cli.Dash(k.Post), cli.FormatDate(k.CreatedAt), cli.FormatDate(k.ExpiresAt), k.Revoked, cli.Dash(k.MadeBy))
+				}
+			})
+		},
+	}
+}
+
+func keyRevokeCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "revoke ID", Short: "Revoke a key", Args: cli.ExactArgs(1, "the id of a key"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := cli.Check(env.Client().RevokeKey(cmd.Context(), args[0])); err != nil {
+				return err
+			}
+			return env.Say("Key %s is revoked.", args[0])
+		},
+	}
+}

@@ -1,0 +1,128 @@
+package admin
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"golang.org/x/term"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+// LoginCmd returns the command 'vigie login'.
+func LoginCmd(env *cli.Env) *cobra.Command {
+	logout := false
+	cmd := &cobra.Command{
+		Use: "login [LOGIN]", Short: "Sign in and remember the session in the context file",
+		Long:    "Asks for the password (or reads it as one line from standard input) and keeps the\nsession's token in the context file, mode 0600. A one-time password is changed on the\nway. 'vigie login --out' ends the session; an API key in that file counts again then.",
+		Example: "  vigie login a.diop --server https://10.0.0.1:8443 --ca ca.pem",
+		Args:    cli.Args(cobra.MaximumNArgs(1), "at most one login"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			f, err := env.ResolveLink()
+			if err != nil {
+				return err
+			}
+			if logout {
+				return runLogout(cmd.Context(), env, f)
+			}
+			if len(args) == 0 {
+				return cli.Usagef("vigie login needs a login")
+			}
+			return runLogin(cmd.Context(), env, f, args[0])
+		},
+	}
+	cmd.Flags().BoolVar(&logout, "out", false, "end the session")
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+func runLogin(ctx context.Context, env *cli.Env, f cli.Link, login string) error {
+	lines := bufio.NewReader(env.In)
+	password, err := readSecret(env, lines, "Password: ")
+	if err != nil {
+		return err
+	}
+	f.Token, f.Key = "", ""
+	s, err := createSession(ctx, env, f, login, password)
+	if err != nil {
+		return err
+	}
+	f.Token = s.Token
+	if s.User.MustChange {
+		fresh, err := readSecret(env, lines, "This password works once. New password, 12 characters or more: ")
+		if err != nil {
+			return err
+		}
+		c, err := env.DialWith(f)
+		if err != nil {
+			return err
+		}
+		if err := cli.Check(c.ChangeMyPassword(ctx, client.PasswordChange{Old: password, New: fresh})); err != nil {
+			return err
+		}
+		f.Token = ""
+		if s, err = createSession(ctx, env, f, login, fresh); err != nil {
+			return err
+		}
+		f.Token = s.Token
+	}
+	kept, err := cli.ReadContext(env.ContextPath())
+	if err != nil {
+		return err
+	}
+	f.Key = kept.Key // it was shown once, and nobody can get it back
+	if err := cli.WriteContext(env.ContextPath(), f); err != nil {
+		return err
+	}
+	return env.Say("Signed in as %s (%s) until %s.", s.User.Login, s.User.Role, cli.FormatTime(s.ExpiresAt))
+}
+
+func createSession(ctx context.Context, env *cli.Env, f cli.Link, login, password string) (*client.Session, error) {
+	c, err := env.DialWith(f)
+	if err != nil {
+		return nil, err
+	}
+	return cli.Answer[client.Session](c.CreateSession(ctx, client.SessionCreate{Login: login, Password: password}))
+}
+
+func runLogout(ctx context.Context, env *cli.Env, f cli.Link) error {
+	if f.Token == "" {
+		return errors.New("there is no session in the context file")
+	}
+	c, err := env.DialWith(f)
+	if err != nil {
+		return err
+	}
+	if err := cli.Check(c.EndSession(ctx)); err != nil && cli.ProblemCode(err) != "unauthenticated" {
+		return err
+	}
+	f.Token = ""
+	if err := cli.WriteContext(env.ContextPath(), f); err != nil {
+		return err
+	}
+	return env.Say("Signed out.")
+}
+
+// readSecret asks for a secret: without echo on a terminal, else one line of the
+// input.
+func readSecret(env *cli.Env, lines *bufio.Reader, prompt string) (string, error) {
+	if f, ok := env.In.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
+		fmt.Fprint(env.Err, prompt)
+		b, err := term.ReadPassword(int(f.Fd()))
+		fmt.Fprintln(env.Err)
+		return string(b), err
+	}
+	s, err := lines.ReadString('\n')
+	if s = strings.TrimRight(s, "\r\n"); s == "" {
+		return "", fmt.Errorf("no password on standard input: %w", errors.Join(err, errQuietInput))
+	}
+	return s, nil
+}
+
+var errQuietInput = errors.New("give it as one line")

@@ -1,0 +1,245 @@
+package admin
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+	"vigie/internal/hint"
+)
+
+// roles are the values of --role, as the API contract lists them.
+var roles = []string{"officer", "supervisor", "administrator", "partner", "auditor"}
+
+// UserCmd returns the command 'vigie user'.
+func UserCmd(env *cli.Env) *cobra.Command {
+	cmd := cli.Group("user", "Add, list, renew and disable the accounts of people", "",
+		userAddCmd(env), userListCmd(env), userDisableCmd(env), userRenewCmd(env), userLiftStopCmd(env), passkeyCmd(env))
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+func userAddCmd(env *cli.Env) *cobra.Command {
+	var role, post, service string
+	cmd := &cobra.Command{
+		Use: "add LOGIN", Short: "Create an account with a one-time password",
+		Long: `The password is drawn here and shown once. It must be changed at the first sign-in.
+
+With --service the person works for another service of the country than the one that runs
+the cluster: what an administrator of it writes belongs to that service, and
+'vigie partner policy' says what it sees of the others' entries.`,
+		Example: "  vigie user add a.diop --role officer --post rosso\n  vigie user add d.fall --role supervisor --service Douanes",
+		Args:    cli.ExactArgs(1, "a login"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := cli.OneOf("--role", role, roles); err != nil {
+				return err
+			}
+			c := env.Client()
+			password, err := cli.OneTimePassword()
+			if err != nil {
+				return err
+			}
+			u, err := cli.Answer[client.UserWritten](c.CreateUser(cmd.Context(), &client.CreateUserParams{IdempotencyKey: cli.IdempotencyKey()}, client.UserCreate{
+				Login: args[0], Password: password, Role: client.Role(role), Post: post, Authority: service, MustChange: true,
+			}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(struct {
+				*client.UserWritten
+				Password string `json:"one_time_password"`
+			}{u, password}, func(w io.Writer) {
+				cli.Row(w, "login", u.User.Login)
+				cli.Row(w, "role", u.User.Role)
+				if u.User.Authority != "" {
+					cli.Row(w, "service", u.User.Authority)
+				}
+				cli.Row(w, "one-time password", password)
+			})
+		},
+	}
+	cmd.Flags().StringVar(&role, "role", "officer", "officer, supervisor, administrator, partner or auditor")
+	cli.CompleteFlag(cmd, "role", roles)
+	cmd.Flags().StringVar(&post, "post", "", "border post of the officer")
+	cmd.Flags().StringVar(&service, "service", "", "another service of the country that the person works for")
+	return cmd
+}
+
+func userListCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "list", Short: "List the accounts", Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			list, err := cli.Answer[client.UserList](env.Client().ListUsers(cmd.Context(), &client.ListUsersParams{}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(list, func(w io.Writer) {
+				cli.Row(w, "LOGIN", "ROLE", "SERVICE", "POST", "DISABLED", "CREATED", "ID")
+				for _, u := range list.Items {
+					cli.Row(w, u.Login, u.Role, cli.Dash(u.Authority), cli.Dash(u.Post), u.Disabled, cli.FormatDate(u.CreatedAt), u.Id)
+				}
+				for _, u := range list.Items {
+					if u.Stopped {
+						cli.Rowf(w, "STOPPED at this node: %s has browsed too much. See 'vigie user lift-stop --help'.", u.Login)
+					}
+				}
+			})
+		},
+	}
+}
+
+func userDisableCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "disable LOGIN", Short: "Disable an account and end its sessions", Args: cli.ExactArgs(1, "a login"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, u, err := findUser(cmd.Context(), env, args[0])
+			if err != nil {
+				return err
+			}
+			if _, err := cli.Answer[client.UserWritten](c.UpdateUserWithApplicationMergePatchPlusJSONBody(cmd.Context(), u.Id,
+				&client.UpdateUserParams{IdempotencyKey: cli.IdempotencyKey()}, client.UserPatch{Disabled: true})); err != nil {
+				return err
+			}
+			return env.Say("%s can't sign in any more.", args[0])
+		},
+	}
+}
+
+func userLiftStopCmd(env *cli.Env) *cobra.Command {
+	var in client.ReasonInput
+	cmd := &cobra.Command{
+		Use: "lift-stop LOGIN --reason TEXT", Short: "Let an account go on that was stopped for browsing too much",
+		Args: cli.ExactArgs(1, "a login"),
+		Long: `A node stops the browsing of a person who has gone far beyond a limit of 'watch' within a day
+(429 budget_spent). Ask them why first: 'vigie audit list' on that node shows what they did.
+
+After this no node counts what the account did until now; its limits stay as they are. Nobody
+lifts their own stop. The incident stays open: see 'vigie incident list'.`,
+		Example: "  vigie user lift-stop a.diop --reason 'reviewed the list at my request'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if in.Reason == "" {
+				return cli.Usagef("give --reason: it is kept in the audit log")
+			}
+			c, u, err := findUser(cmd.Context(), env, args[0])
+			if err != nil {
+				return err
+			}
+			params := &client.LiftStopParams{IdempotencyKey: cli.IdempotencyKey()}
+			if _, err := cli.Answer[client.Written](c.LiftStop(cmd.Context(), u.Id, params, in)); err != nil {
+				return err
+			}
+			return env.Say("%s can go on: what the account did until now counts towards no limit.", args[0])
+		},
+	}
+	cmd.Flags().StringVar(&in.Reason, "reason", "", "why the account may go on (required)")
+	return cmd
+}
+
+// renewal is the change of an account that was in other hands: client.UserPatch can't say
+// that somebody is not disabled.
+type renewal struct {
+	Password   string `json:"password"`
+	MustChange bool   `json:"must_change"`
+	Disabled   bool   `json:"disabled"`
+}
+
+func userRenewCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "renew LOGIN", Short: "Give an account a new one-time password, and end its sessions", Args: cli.ExactArgs(1, "a login"),
+		Long: `For a password that was forgotten, and for a tablet or computer that was lost while somebody
+was signed in there: on every node that the change reaches, that session is over and the old
+password opens nothing. A passkey of the device is removed with 'vigie user passkey remove'.
+A disabled account is opened again.`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, u, err := findUser(cmd.Context(), env, args[0])
+			if err != nil {
+				return err
+			}
+			password, err := cli.OneTimePassword()
+			if err != nil {
+				return err
+			}
+			body, err := json.Marshal(renewal{Password: password, MustChange: true})
+			if err != nil {
+				return fmt.Errorf("encode the change: %w", err)
+			}
+			done, err := cli.Answer[client.UserWritten](c.UpdateUserWithBody(cmd.Context(), u.Id, &client.UpdateUserParams{IdempotencyKey: cli.IdempotencyKey()}, "application/merge-patch+json", bytes.NewReader(body)))
+			if err != nil {
+				return err
+			}
+			return env.Emit(struct {
+				*client.UserWritten
+				Password string `json:"one_time_password"`
+			}{done, password}, func(w io.Writer) {
+				cli.Row(w, "login", done.User.Login)
+				cli.Row(w, "one-time password", password)
+			})
+		},
+	}
+}
+
+// findUser finds an account by its login.
+func findUser(ctx context.Context, env *cli.Env, login string) (*client.Client, *client.User, error) {
+	c := env.Client()
+	list, err := cli.Answer[client.UserList](c.ListUsers(ctx, &client.ListUsersParams{}))
+	if err != nil {
+		return nil, nil, err
+	}
+	for i := range list.Items {
+		if list.Items[i].Login == login {
+			return c, &list.Items[i], nil
+		}
+	}
+	return nil, nil, hint.Wrap(fmt.Errorf("there is no account %q", login), "'vigie user list' shows them.")
+}
+
+func passkeyCmd(env *cli.Env) *cobra.Command {
+	return cli.Group("passkey", "Show and remove the passkeys of an account",
+		"People add passkeys to their own account, in the console's menu.", passkeyListCmd(env), passkeyRemoveCmd(env))
+}
+
+func passkeyListCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "list LOGIN", Short: "List the passkeys of an account", Args: cli.ExactArgs(1, "a login"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, u, err := findUser(cmd.Context(), env, args[0])
+			if err != nil {
+				return err
+			}
+			list, err := cli.Answer[client.PasskeyList](c.ListUserPasskeys(cmd.Context(), u.Id))
+			if err != nil {
+				return err
+			}
+			return env.Emit(list, func(w io.Writer) {
+				cli.Row(w, "ID", "NAME", "SYNCED", "CREATED", "LAST USED")
+				for _, k := range list.Items {
+					cli.Row(w, k.Id, k.Name, k.Synced, cli.FormatDate(k.CreatedAt), cli.FormatDate(k.UsedAt))
+				}
+			})
+		},
+	}
+}
+
+func passkeyRemoveCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "remove LOGIN ID", Short: "Remove a lost passkey, and end all sessions of its account",
+		Example: "  vigie user passkey remove a.diop 3f2a9c0011223344",
+		Args:    cli.ExactArgs(2, "a login and the id of a passkey"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, u, err := findUser(cmd.Context(), env, args[0])
+			if err != nil {
+				return err
+			}
+			if err := cli.Check(c.RemoveUserPasskey(cmd.Context(), u.Id, args[1])); err != nil {
+				return err
+			}
+			return env.Say("The passkey opens nothing any more, and %s has to sign in again.", args[0])
+		},
+	}
+}

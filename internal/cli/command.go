@@ -1,0 +1,72 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/google/uuid"
+	"github.com/spf13/cobra"
+)
+
+// Group makes a command that only holds subcommands.
+func Group(use, short, long string, subs ...*cobra.Command) *cobra.Command {
+	c := &cobra.Command{
+		Use: use, Short: short, Long: long, Args: NoSubcommand,
+		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+	}
+	c.AddCommand(subs...)
+	return c
+}
+
+// NoSubcommand refuses any argument of a command that only holds others.
+func NoSubcommand(cmd *cobra.Command, args []string) error {
+	if len(args) == 0 {
+		return nil
+	}
+	text := fmt.Sprintf("there is no command %q in %q", args[0], cmd.CommandPath())
+	cmd.SuggestionsMinimumDistance = 2
+	if near := cmd.SuggestionsFor(args[0]); len(near) > 0 {
+		text += fmt.Sprintf("; did you mean %q?", near[0])
+	}
+	return AsUsage(errors.New(text))
+}
+
+// Args wraps a positional-argument rule so that breaking it is a usage error.
+func Args(rule cobra.PositionalArgs, need string) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		if err := rule(cmd, args); err != nil {
+			return Usagef("%s needs %s", cmd.CommandPath(), need)
+		}
+		return nil
+	}
+}
+
+// The words that flags take, as the API's contract lists them.
+var (
+	Purposes      = []string{"border_check", "second_line_check", "investigation", "test"}
+	DocumentTypes = []string{"passport", "identity_card", "residence_permit", "visa", "driving_licence", "other"}
+)
+
+// OneOf refuses a flag's value that is not among the known ones.
+func OneOf(flag, value string, known []string) error {
+	if slices.Contains(known, value) {
+		return nil
+	}
+	return Usagef("%s: use %s or %s", flag, strings.Join(known[:len(known)-1], ", "), known[len(known)-1])
+}
+
+// IdempotencyKey gives an idempotency key for one request that is sent once.
+func IdempotencyKey() string { return "cli-" + uuid.NewString() }
+
+// NoArgs is the rule of a command that takes no arguments.
+var NoArgs = Args(cobra.NoArgs, "no arguments")
+
+// ExactArgs is the rule of a command that takes n arguments, which need describes.
+func ExactArgs(n int, need string) cobra.PositionalArgs { return Args(cobra.ExactArgs(n), need) }
+
+// CompleteFlag offers words as the shell's completions for a flag of cmd.
+func CompleteFlag(cmd *cobra.Command, flag string, words []string) {
+	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
+}

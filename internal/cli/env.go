@@ -1,0 +1,47 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"vigie/internal/config"
+	"vigie/internal/hint"
+)
+
+// Env is one run of vigie: its streams, its environment and the flags that
+// all subcommands share.
+type Env struct {
+	In       io.Reader
+	Out, Err io.Writer
+	Getenv   func(string) string
+	// Version is the version that the linker set, or "".
+	Version string
+
+	JSON        bool
+	ConfigFile  string
+	ContextFile string
+	link        linkFlags
+}
+
+// AddConfigFlag adds --config to a command that reads the configuration file.
+func (env *Env) AddConfigFlag(cmd *cobra.Command) {
+	cmd.Flags().StringVarP(&env.ConfigFile, "config", "c", "", "configuration file (default $VIGIE_CONFIG, ./vigie.yaml or /etc/vigie/vigie.yaml)")
+	_ = cmd.MarkFlagFilename("config", "yaml", "yml")
+}
+
+// LoadConfig reads the configuration file that the flags name.
+func (env *Env) LoadConfig() (*config.Config, error) {
+	path := config.Find(env.ConfigFile, env.Getenv)
+	c, err := config.Load(path)
+	var problems config.Problems
+	switch {
+	case err == nil:
+		return c, nil
+	case errors.As(err, &problems):
+		return nil, hint.Wrap(problems, "Every key is explained by 'vigie config example'.")
+	}
+	return nil, hint.Wrap(fmt.Errorf("read the configuration: %w", err), "Begin with 'vigie init' (new cluster) or 'vigie join' (one more node); both write it.")
+}

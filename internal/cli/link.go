@@ -1,0 +1,338 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"crypto/x509"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/hint"
+)
+
+// linkFlags say how to reach a node.
+type linkFlags struct {
+	server, ca, key, token string
+	timeout                time.Duration
+}
+
+// Link is the context file: where the cluster is and who we are. It is a
+// secret, mode 0600.
+type Link struct {
+	Server string `json:"server"`
+	// CA is the cluster's certificate authority in PEM form.
+	CA string `json:"ca"`
+	// Key is an API key, Token a session's token; the session wins.
+	Key       string `json:"key,omitempty"`
+	Token     string `json:"token,omitempty"`
+	ClusterID string `json:"cluster_id,omitempty"`
+}
+
+// AddLinkFlags adds the flags of a command that asks a node.
+func (env *Env) AddLinkFlags(cmds ...*cobra.Command) {
+	for _, c := range cmds {
+		f := c.PersistentFlags()
+		f.StringVar(&env.link.server, "server", "", "a node's address, https://HOST:PORT ($VIGIE_SERVER)")
+		f.StringVar(&env.link.ca, "ca", "", "file with the cluster's CA certificate ($VIGIE_CA)")
+		f.StringVar(&env.link.key, "key", "", "API key; better given as $VIGIE_KEY, which other users can't see")
+		f.StringVar(&env.link.token, "token", "", "session token ($VIGIE_TOKEN)")
+		f.StringVar(&env.ContextFile, "context", "", "file written by init, demo or login ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
+		f.DurationVar(&env.link.timeout, "timeout", 60*time.Second, "how long to wait for an answer")
+		_ = c.MarkPersistentFlagFilename("ca")
+		_ = c.MarkPersistentFlagFilename("context", "json")
+	}
+}
+
+// ContextPath is where the context file is or will be.
+func (env *Env) ContextPath() string {
+	if env.ContextFile != "" {
+		return env.ContextFile
+	}
+	if f := env.Getenv("VIGIE_CONTEXT"); f != "" {
+		return f
+	}
+	return env.DefaultContextPath()
+}
+
+// DefaultContextPath is the context file that commands take when none is named.
+func (env *Env) DefaultContextPath() string {
+	dir := env.Getenv("XDG_CONFIG_HOME")
+	if dir == "" {
+		dir = filepath.Join(env.Getenv("HOME"), ".config")
+	}
+	return filepath.Join(dir, "vigie", "context.json")
+}
+
+// ReadContext reads the context file; a missing one gives the zero value.
+func ReadContext(path string) (Link, error) {
+	var f Link
+	st, err := os.Stat(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return f, nil
+	} else if err != nil {
+		return f, err
+	}
+	if st.Mode().Perm()&0o077 != 0 {
+		return f, hint.Wrap(fmt.Errorf("%s can be read by other users", path), "It holds a credential. Close it: chmod 600 %s", path)
+	}
+	b, err := os.ReadFile(path)
+	if err != nil {
+		return f, err
+	}
+	if err := json.Unmarshal(b, &f); err != nil {
+		return f, fmt.Errorf("%s is damaged: %w", path, err)
+	}
+	return f, nil
+}
+
+// WriteContext writes the context file with mode 0600, whole or not at all.
+func WriteContext(path string, f Link) error {
+	b, err := json.MarshalIndent(f, "", "  ")
+	if err != nil {
+		return err
+	}
+	return WriteSecret(path, append(b, '\n'))
+}
+
+// UpdateCA has the context file know the certificates of all the cluster's authorities, as a
+// node has told them, so that its commands go on working when one takes another's place.
+func (env *Env) UpdateCA(certificates string) error {
+	path := env.ContextPath()
+	f, err := ReadContext(path)
+	if err != nil || f.CA == "" || env.link.ca != "" || env.Getenv("VIGIE_CA") != "" || strings.TrimSpace(f.CA) == certificates {
+		return err
+	}
+	f.CA = certificates + "\n"
+	if err := WriteContext(path, f); err != nil {
+		return fmt.Errorf("write the CA certificates into %s: %w", path, err)
+	}
+	env.Note("%s has the certificates of the cluster's authority as they are now", path)
+	return nil
+}
+
+// ResolveLink merges flags, environment and context file, in this order.
+func (env *Env) ResolveLink() (Link, error) {
+	f, err := ReadContext(env.ContextPath())
+	if err != nil {
+		return f, err
+	}
+	pick := func(dst *string, flag, variable string) {
+		if flag != "" {
+			*dst = flag
+		} else if v := env.Getenv(variable); v != "" {
+			*dst = v
+		}
+	}
+	file := ""
+	pick(&f.Server, env.link.server, "VIGIE_SERVER")
+	pick(&file, env.link.ca, "VIGIE_CA")
+	hadKey := f.Key
+	pick(&f.Key, env.link.key, "VIGIE_KEY")
+	if f.Key != hadKey {
+		f.Token = "" // a key given now means: not the stored session
+	}
+	pick(&f.Token, env.link.token, "VIGIE_TOKEN")
+	if file != "" {
+		pem, err := os.ReadFile(file)
+		if err != nil {
+			return f, fmt.Errorf("read the CA certificate: %w", err)
+		}
+		f.CA = string(pem)
+	}
+	if f.Server == "" {
+		return f, hint.Wrap(errors.New("no node to ask"), "Give --server https://HOST:PORT and --ca FILE, or run 'vigie demo' or 'vigie init' first.")
+	}
+	if !strings.Contains(f.Server, "://") {
+		f.Server = "https://" + f.Server
+	}
+	if u, err := url.Parse(f.Server); err != nil || u.Scheme != "https" || u.Host == "" {
+		return f, Usagef("--server: use https://HOST:PORT; Vigie does not speak plain HTTP")
+	}
+	return f, nil
+}
+
+// Dial prepares the client of the API. It connects with the first call.
+func (env *Env) Dial() (*client.Client, error) {
+	f, err := env.ResolveLink()
+	if err != nil {
+		return nil, err
+	}
+	return env.DialWith(f)
+}
+
+// NewClient makes an API client from a context. retries is as in client.Config.
+func NewClient(f Link, timeout time.Duration, retries int) (*client.Client, error) {
+	secret := f.Key
+	if f.Token != "" {
+		secret = f.Token
+	}
+	return client.New(client.Config{Server: f.Server, CA: []byte(f.CA), Credential: secret, Timeout: timeout, Retries: retries})
+}
+
+// ProblemError is a node's refusal (RFC 9457).
+type ProblemError struct{ client.Problem }
+
+// Error gives title and detail, and each wrong field on a line of its own.
+func (e *ProblemError) Error() string {
+	text := fmt.Sprintf("the node says %d %s", e.Status, e.Title)
+	if e.Detail != "" {
+		text += ": " + e.Detail
+	}
+	if e.TraceId != "" {
+		text += fmt.Sprintf(" (%s, trace %s)", e.Code, e.TraceId)
+	}
+	lines := []string{text}
+	for _, f := range e.Errors {
+		where, what := f.Pointer, f.Detail
+		if where == "" {
+			where = f.Parameter
+		}
+		if what == "" {
+			what = f.Code
+		}
+		lines = append(lines, fmt.Sprintf("  %s: %s", where, what))
+		if f.Advice.Fr != "" {
+			lines = append(lines, "    "+f.Advice.Fr)
+		}
+	}
+	if e.Advice.Fr != "" {
+		lines = append(lines, "  "+e.Advice.Fr)
+	}
+	for _, x := range e.Boxes {
+		lines = append(lines, fmt.Sprintf("  a face at left %d, top %d, right %d, bottom %d", x.Left, x.Top, x.Right, x.Bottom))
+	}
+	for i := range lines {
+		lines[i] = Printable(lines[i])
+	}
+	return strings.Join(lines, "\n")
+}
+
+// Answer reads the answer of a call into a new T. A refusal becomes a
+// problemError, a failure to connect an error with a hint. T may be struct{} for
+// answers without a body.
+func Answer[T any](res *http.Response, err error) (*T, error) {
+	out, err := client.Answer[T](res, err)
+	var refused *client.Error
+	switch {
+	case err == nil:
+		return out, nil
+	case errors.As(err, &refused):
+		return nil, refusal(&ProblemError{refused.Problem})
+	case res != nil:
+		return nil, err
+	}
+	return nil, connectError(err)
+}
+
+// refusal adds what to do about a problem.
+func refusal(pe *ProblemError) error {
+	switch pe.Code {
+	case "unauthenticated":
+		return hint.Wrap(pe, "Sign in with 'vigie login', or give an API key as $VIGIE_KEY.")
+	case "forbidden":
+		return hint.Wrap(pe, "This account's role may not do that; 'vigie status' shows who you are.")
+	case "no_leader":
+		return hint.Wrap(pe, "Matching goes on. Writes wait for a majority of nodes: 'vigie status' shows who is missing. To look out for somebody here until then: 'vigie provisional --help'.")
+	case "member_away", "leader_stays":
+		return hint.Wrap(pe, "'vigie cluster members' shows which nodes do not answer: start them or mend their links first. If one is gone for good, take that one out first.")
+	case "revision_conflict":
+		return hint.Wrap(pe, "Somebody changed the entry meanwhile: read it again, then repeat your change.")
+	case "mrz_check_digit":
+		return hint.Wrap(pe, "'vigie mrz read' with the same lines shows other readings; --accept-errors searches with the lines as they are.")
+	case "history_gone":
+		return hint.Wrap(pe, "A node remembers match.history indexes back. Another node may have kept more: 'vigie status --server …' shows from which index on.")
+	case "overloaded":
+		return hint.Wrap(pe, "Nothing is lost and nothing was found: ask again.")
+	case "face_engine_absent":
+		return hint.Wrap(pe, "This node runs without the face engine: ask another node, or see 'vigie doctor' on that machine.")
+	}
+	return pe
+}
+
+func connectError(err error) error {
+	var unknown x509.UnknownAuthorityError
+	var op *net.OpError
+	switch {
+	case errors.Is(err, context.Canceled):
+		return errors.New("interrupted")
+	case errors.As(err, &unknown):
+		return hint.Wrap(err, "The node's certificate is not signed by the CA that was given: check --ca, or that this is the right node. If the cluster's authority was replaced, an administrator has its certificate: vigie cluster keys --out ca.pem")
+	case errors.Is(err, context.DeadlineExceeded) || os.IsTimeout(err):
+		return hint.Wrap(err, "No answer in time. Is the address right? 'vigie doctor' on that machine says what is wrong.")
+	case errors.As(err, &op):
+		return hint.Wrap(err, "Is the node running? On its machine: systemctl status vigie, or 'vigie doctor'.")
+	}
+	return err
+}
+
+// ProblemCode gives the problem code of an error, "" for anything else.
+func ProblemCode(err error) string {
+	var pe *ProblemError
+	if errors.As(err, &pe) {
+		return pe.Code
+	}
+	return ""
+}
+
+// Retry calls f again while the node asks to come back later, for up to 30 s:
+// no leader, overload, or an outcome that isn't known (the request carries a key
+// or ids, so that it can't take effect twice).
+func Retry(ctx context.Context, f func() error) error {
+	wait := 100 * time.Millisecond
+	for deadline := time.Now().Add(30 * time.Second); ; {
+		err := f()
+		var pe *ProblemError
+		if err == nil || !errors.As(err, &pe) || pe.Status != 503 && pe.Status != 429 || pe.Code == "face_engine_absent" || time.Now().After(deadline) {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return errors.New("interrupted")
+		case <-time.After(wait):
+			wait = min(2*wait, 2*time.Second)
+		}
+	}
+}
+
+// DialWith returns a client for the node and credential in f, with the timeout of --timeout.
+func (env *Env) DialWith(f Link) (*client.Client, error) {
+	return NewClient(f, env.link.timeout, 0)
+}
+
+// Client is dial for a command whose next step is a request. If the flags, the environment and the context file
+// name no usable node, every request of the returned client fails with that error and sends nothing.
+func (env *Env) Client() *client.Client {
+	c, err := env.Dial()
+	if err == nil {
+		return c
+	}
+	fail := func(context.Context, *http.Request) error { return err }
+	return &client.Client{Raw: &client.Raw{RequestEditors: []client.RequestEditorFn{fail}}}
+}
+
+// Check is answer for a request whose response has no body.
+func Check(res *http.Response, err error) error {
+	_, err = Answer[struct{}](res, err)
+	return err
+}
+
+// Download is answer for a request whose response is a file. The caller closes the returned body.
+func Download(res *http.Response, err error) (io.ReadCloser, error) {
+	if err != nil || res.StatusCode != http.StatusOK {
+		return nil, cmp.Or(Check(res, err), errors.New("the node sent no file"))
+	}
+	return res.Body, nil
+}

@@ -1,0 +1,184 @@
+package list
+
+import (
+	"io"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+	"vigie/internal/importer"
+)
+
+// documentStatuses are the values of --status, as the API contract lists them.
+var documentStatuses = []string{"lost", "stolen", "stolen_blank", "revoked", "forged_series"}
+
+// keepYears is how long a report counts when nobody says otherwise: as long as the
+// longest validity of a passport.
+const keepYears = 10
+
+// DocumentCmd returns the command 'vigie document'.
+func DocumentCmd(env *cli.Env) *cobra.Command {
+	cmd := cli.Group("document", "Report lost, stolen, revoked and forged documents",
+		`Keeps the list of documents that are not to be accepted as they stand, apart from
+the list of wanted persons: a report has no field for a person. A match says of each
+document of a traveller whether it is reported. That is a finding about the document
+and not about the person, who may be the one from whom it was stolen.`,
+		documentAddCmd(env), documentListCmd(env), documentShowCmd(env), documentRemoveCmd(env), documentImportCmd(env), documentUndoCmd(env))
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+func documentAddCmd(env *cli.Env) *cobra.Command {
+	in := client.ReportInput{}
+	kind, status, keep, releasable := "passport", "", "", []string(nil)
+	cmd := &cobra.Command{
+		Use: "add NUMBER", Short: "Report a document, or with --to a run of documents", Args: cli.ExactArgs(1, "a document number"),
+		Example: "  vigie document add A00123456 --issuer SEN --status stolen --reported 2026-03-01 --reference 'PV 12/2026'\n  vigie document add A0050000 --to A0050999 --issuer SEN --status stolen_blank --reported 2026-03 --reference 'PV 13/2026'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if in.Issuer == "" || status == "" || in.Reported == "" || in.Reference == "" {
+				return cli.Usagef("a report needs --issuer, --status, --reported and --reference")
+			}
+			if err := cli.OneOf("--status", status, documentStatuses); err != nil {
+				return err
+			}
+			if err := cli.OneOf("--type", kind, cli.DocumentTypes); err != nil {
+				return err
+			}
+			until, err := keepUntil(keep, time.Now())
+			if err != nil {
+				return err
+			}
+			in.Number, in.Type, in.Status, in.KeepUntil = args[0], client.DocumentType(kind), client.ReportStatus(status), until
+			in.Issuer, in.ReleasableTo = strings.ToUpper(in.Issuer), releasable
+			c := env.Client()
+			w, err := cli.Answer[client.ReportWritten](c.CreateReport(cmd.Context(), &client.CreateReportParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			if err != nil {
+				return err
+			}
+			return printReportWritten(env, w)
+		},
+	}
+	f := cmd.Flags()
+	f.StringVar(&in.NumberTo, "to", "", "last number of a run: as long as the first, and different only in the digits at its end")
+	f.StringVar(&kind, "type", kind, strings.Join(cli.DocumentTypes, ", "))
+	f.StringVar(&in.Issuer, "issuer", "", "ISO 3166-1 alpha-3 or ICAO code of who issued it (required)")
+	f.StringVar(&status, "status", "", strings.Join(documentStatuses, ", ")+" (required)")
+	f.StringVar(&in.Reported, "reported", "", "when it was reported: YYYY, YYYY-MM or YYYY-MM-DD (required)")
+	f.StringVar(&in.Reference, "reference", "", "of the report, such as a police file; not a name (required)")
+	f.StringVar(&in.Expiry, "expiry", "", "the document's own date of expiry")
+	f.StringVar(&keep, "keep-until", "", "YYYY-MM-DD: the report counts no more from then on (default: ten years from now)")
+	f.StringSliceVar(&releasable, "releasable-to", nil, "countries that it may be passed on to; kept on record, this release passes nothing on")
+	f.BoolVar(&in.Specimen, "specimen", false, "mark demonstration data")
+	cli.CompleteFlag(cmd, "status", documentStatuses)
+	cli.CompleteFlag(cmd, "type", cli.DocumentTypes)
+	return cmd
+}
+
+// keepUntil reads the end of a report, by default keepYears from now.
+func keepUntil(text string, now time.Time) (time.Time, error) {
+	if text == "" {
+		return now.UTC().AddDate(keepYears, 0, 0).Truncate(24 * time.Hour), nil
+	}
+	t, err := time.Parse(time.DateOnly, text)
+	if err != nil || !t.After(now) {
+		return t, cli.Usagef("--keep-until: use YYYY-MM-DD, a day to come")
+	}
+	return importer.EndOf(t), nil
+}
+
+func printReportWritten(env *cli.Env, r *client.ReportWritten) error {
+	return env.Emit(r, func(w io.Writer) {
+		cli.Row(w, "report", r.Id)
+		cli.Row(w, "revision", r.Revision)
+		cli.Row(w, "index", r.Index)
+	})
+}
+
+func documentListCmd(env *cli.Env) *cobra.Command {
+	status, issuer, cursor, limit := "", "", "", 100
+	cmd := &cobra.Command{
+		Use: "list", Short: "List reported documents", Args: cli.NoArgs,
+		Long:    "In the order of their ids. To look a number up, use 'vigie match document'.",
+		Example: "  vigie document list --status stolen_blank --issuer SEN",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			c := env.Client()
+			list, err := cli.Answer[client.ReportList](c.ListReports(cmd.Context(), &client.ListReportsParams{Status: client.ReportStatus(status), Issuer: strings.ToUpper(issuer), Limit: limit, Cursor: cursor}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(list, func(w io.Writer) {
+				cli.Row(w, "REPORT", "TYPE", "NUMBER", "ISSUER", "STATUS", "REPORTED", "COUNTS", "ENDS")
+				for _, r := range list.Items {
+					cli.Row(w, r.Id, r.Type, cli.NumberRange(r.Number, r.NumberTo), r.Issuer, r.Status, r.Reported, yesNo(r.Counts), cli.FormatDate(r.KeepUntil))
+				}
+				cli.MoreRow(w, cmd, "cursor", list.Next)
+			})
+		},
+	}
+	f := cmd.Flags()
+	f.StringVar(&status, "status", "", strings.Join(documentStatuses, ", "))
+	f.StringVar(&issuer, "issuer", "", "only documents of this issuer")
+	f.IntVar(&limit, "limit", limit, "most reports to show, 1 to 500")
+	f.StringVar(&cursor, "cursor", "", "go on where the last page ended")
+	return cmd
+}
+
+func yesNo(b bool) string {
+	if b {
+		return "yes"
+	}
+	return "no"
+}
+
+func documentShowCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "show ID", Short: "Show a reported document", Args: cli.ExactArgs(1, "the id of a report"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			r, err := cli.Answer[client.Report](env.Client().GetReport(cmd.Context(), args[0], &client.GetReportParams{}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(r, func(w io.Writer) {
+				cli.Row(w, "report", r.Id)
+				cli.Row(w, "owner", r.Origin.Country+", "+r.Origin.Authority)
+				cli.Fieldf(w, "document", "%s %s %s", r.Issuer, r.Type, cli.NumberRange(r.Number, r.NumberTo))
+				cli.Fieldf(w, "status", "%s, reported %s", r.Status, r.Reported)
+				cli.Row(w, "reference", r.Reference)
+				cli.Row(w, "expiry of the document", cli.Dash(r.Expiry))
+				cli.Row(w, "counts", yesNo(r.Counts)+", until "+cli.FormatDate(r.KeepUntil))
+				if r.Withdrawn {
+					cli.Row(w, "WITHDRAWN", r.WithdrawnReason)
+				}
+				if r.Specimen {
+					cli.Row(w, "SPECIMEN", "demonstration data")
+				}
+				cli.Row(w, "revision", r.Revision)
+			})
+		},
+	}
+}
+
+func documentRemoveCmd(env *cli.Env) *cobra.Command {
+	reason := ""
+	cmd := &cobra.Command{
+		Use: "remove ID", Short: "Withdraw a report: it stops counting at once, for good", Args: cli.ExactArgs(1, "the id of a report"),
+		Long:    "The report stays on record with the reason and who gave it, and no search finds it any more.",
+		Example: "  vigie document remove SEN-0192… --reason 'found again by its holder'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if reason == "" {
+				return cli.Usagef("withdrawing a report needs --reason; it is kept with the report")
+			}
+			c := env.Client()
+			w, err := cli.Answer[client.ReportWritten](c.WithdrawReport(cmd.Context(), args[0], &client.WithdrawReportParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
+			if err != nil {
+				return err
+			}
+			return printReportWritten(env, w)
+		},
+	}
+	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
+	return cmd
+}

@@ -1,0 +1,300 @@
+package list
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+	"vigie/internal/hint"
+)
+
+// EntryCmd returns the command 'vigie entry'.
+func EntryCmd(env *cli.Env) *cobra.Command {
+	cmd := cli.Group("entry", "Add, read, change and withdraw entries", "",
+		entryAddCmd(env), entryGetCmd(env), entryImpactCmd(env), alertAnywayCmd(env), entryListCmd(env), entryEditCmd(env), entryExtendCmd(env), entryWithdrawCmd(env), entryHistoryCmd(env), entryHoldersCmd(env), entryEraseCmd(env), faceAddCmd(env), faceRemoveCmd(env), entryExampleCmd(env))
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+// etag is a revision as If-Match wants it.
+func etag(revision int64) string { return strconv.Quote(strconv.FormatInt(revision, 10)) }
+
+// exampleEntry gives the example with dates that fit now.
+func exampleEntry(now time.Time) string {
+	day := func(years int) string { return now.UTC().AddDate(years, 0, 0).Format(time.DateOnly) }
+	return strings.NewReplacer("2026-11-23", day(0), "2027-11-23", day(1), "2028-11-23", day(2)).Replace(entryExample)
+}
+
+const entryExample = `{
+  "category": "smuggler",
+  "action": "locate",
+  "names": [{"kind": "primary", "full": "Mamadou DIALLO", "surname": "DIALLO", "given": "Mamadou"}],
+  "births": [{"date": "1984-05-17", "place": "Labé"}],
+  "parents": {"father": "Alpha DIALLO", "mother": "Kadiatou BARRY"},
+  "sex": "M",
+  "nationalities": ["GIN"],
+  "documents": [{"type": "passport", "number": "O00012345", "issuer": "GIN", "status": "valid"}],
+  "facts": "Convicted in 2024.",
+  "warnings": ["escape_risk"],
+  "contact": "Duty officer, +221 33 000 00 00",
+  "legal_basis": "arrest warrant 12/2026",
+  "offence": "smuggling of migrants",
+  "case_reference": "DKR-2026-0012",
+  "issued": "2026-11-23T00:00:00Z",
+  "review_by": "2027-11-23T00:00:00Z",
+  "expires_at": "2028-11-23T00:00:00Z",
+  "specimen": true
+}
+`
+
+func entryExampleCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "example", Short: "Print an entry as JSON, to be filled in", Args: cli.NoArgs,
+		RunE: func(*cobra.Command, []string) error {
+			_, err := io.WriteString(env.Out, exampleEntry(time.Now()))
+			return err
+		},
+	}
+}
+
+func readJSON(env *cli.Env, path string, into any) error {
+	b, err := env.ReadText(path)
+	if err != nil {
+		return err
+	}
+	return strictJSON(b, into)
+}
+
+func strictJSON(b []byte, into any) error {
+	dec := json.NewDecoder(bytes.NewReader(b))
+	dec.DisallowUnknownFields()
+	if err := dec.Decode(into); err != nil {
+		return hint.Wrap(fmt.Errorf("the JSON does not fit: %w", err), "'vigie entry example' prints one that does.")
+	}
+	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
+		return errors.New("the JSON does not fit: more text follows the object; give one object")
+	}
+	return nil
+}
+
+func entryAddCmd(env *cli.Env) *cobra.Command {
+	var photos []string
+	cmd := &cobra.Command{
+		Use: "add FILE", Short: "Create an entry from JSON, with photos if there are any",
+		Long: `Creates an entry. With "status": "draft" in the file it does not match yet, and what it
+would do to the list is shown as by 'vigie entry impact' (not with --json), which is
+audited like a search; activate it with 'vigie entry edit'.
+
+"parents" tell namesakes apart. "warnings" (armed, violent, escape_risk) and "contact",
+whom to call, are shown to the officer with a lead.`,
+		Example: "  vigie entry example > e.json   # then edit it\n  vigie entry add e.json --photo front.jpg\n  vigie entry add - < e.json",
+		Args:    cli.ExactArgs(1, "a JSON file, or -"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			var in client.EntryInput
+			if err := readJSON(env, args[0], &in); err != nil {
+				return err
+			}
+			files, err := cli.ReadPhotos(photos)
+			if err != nil {
+				return err
+			}
+			c := env.Client()
+			w, err := cli.Answer[client.EntryWritten](c.CreateEntry(cmd.Context(), &client.CreateEntryParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			if err != nil {
+				return err
+			}
+			for i, b := range files {
+				f, err := sendFace(cmd.Context(), c, w.Id, b, cli.IdempotencyKey())
+				if err != nil {
+					return hint.Wrap(fmt.Errorf("entry %s is written, but %s was refused: %w", w.Id, photos[i], err), "Add another photo: vigie entry face-add %s FILE", w.Id)
+				}
+				w.Revision, w.Index = f.Revision, f.Index
+				for _, x := range f.Warnings {
+					w.Warnings = append(w.Warnings, client.Warning{Pointer: photos[i], Code: x.Code, Detail: x.Detail})
+				}
+			}
+			if err := printWritten(env, w); err != nil || env.JSON || in.Status != "draft" {
+				return err
+			}
+			if err := printImpact(cmd.Context(), env, c, w.Id, client.ImpactRequest{Purpose: "investigation", Reason: "draft of case " + in.CaseReference}); err != nil {
+				return hint.Wrap(fmt.Errorf("the draft %s is written, but not what it does to the list: %w", w.Id, err), "Ask again: vigie entry impact %s --reason TEXT", w.Id)
+			}
+			return nil
+		},
+	}
+	cmd.Flags().StringArrayVar(&photos, "photo", nil, "a photo of the person; may be repeated")
+	_ = cmd.MarkFlagFilename("photo", "jpg", "jpeg", "png", "webp")
+	return cmd
+}
+
+func printWritten(env *cli.Env, e *client.EntryWritten) error {
+	return env.Emit(e, func(w io.Writer) {
+		cli.Row(w, "entry", e.Id)
+		cli.Row(w, "revision", e.Revision)
+		cli.Row(w, "index", e.Index)
+		writeWarnings(w, e.Warnings)
+	})
+}
+
+func entryGetCmd(env *cli.Env) *cobra.Command {
+	local := false
+	cmd := &cobra.Command{
+		Use: "get ID", Short: "Show an entry", Args: cli.ExactArgs(1, "the id of an entry"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c := env.Client()
+			params := &client.GetEntryParams{}
+			if local {
+				params.Consistency = "local"
+			}
+			res, err := c.GetEntry(cmd.Context(), args[0], params)
+			e, err := cli.Answer[client.Entry](res, err)
+			if err != nil {
+				return err
+			}
+			return env.Emit(e, func(w io.Writer) {
+				writeEntry(w, e)
+				if age, ok := partnerAge(res.Header, e.Origin.Country); ok {
+					cli.Row(w, "copy", "of "+e.Origin.Country+"'s list, "+cli.FormatDuration(age)+" old")
+				}
+			})
+		},
+	}
+	cmd.Flags().BoolVar(&local, "local", false, "this node's own copy, also when it is cut off")
+	return cmd
+}
+
+func writeEntry(w io.Writer, e *client.Entry) {
+	cli.Row(w, "entry", e.Id)
+	cli.Fieldf(w, "status", "%s, revision %d", e.Status, e.Revision)
+	cli.Row(w, "owner", e.Origin.Country+", "+e.Origin.Authority)
+	if len(e.Limited.Groups) > 0 {
+		cli.Row(w, "shown here", cli.Join(e.Limited.Groups)+". "+e.Limited.Notice.En)
+	}
+	cli.Fieldf(w, "wanted as", "%s; on sight: %s", e.Category, e.Action)
+	if len(e.Warnings) > 0 {
+		cli.Row(w, "WARNING", cli.Join(e.Warnings))
+	}
+	if e.Contact != "" {
+		cli.Row(w, "whom to call", e.Contact)
+	}
+	if o := e.AlertOverride; o.State != "" {
+		cli.Row(w, "alerts anyway", string(o.State)+": "+o.Reason)
+	}
+	for _, n := range e.Names {
+		cli.Row(w, string(n.Kind)+" name", n.Full)
+	}
+	for _, b := range e.Births {
+		cli.Row(w, "born", strings.TrimSpace(b.Date+" "+b.To+" "+b.Place))
+	}
+	if e.Parents.Father != "" {
+		cli.Row(w, "father", e.Parents.Father)
+	}
+	if e.Parents.Mother != "" {
+		cli.Row(w, "mother", e.Parents.Mother)
+	}
+	cli.Row(w, "sex, nationality", cli.Dash(string(e.Sex))+" "+strings.Join(e.Nationalities, " "))
+	for _, d := range e.Documents {
+		cli.Row(w, string(d.Type), strings.TrimSpace(fmt.Sprintf("%s %s %s %s", d.Issuer, d.Number, d.Status, d.Expiry)))
+	}
+	for _, f := range e.Faces {
+		cli.Fieldf(w, "face", "%s, eyes %.0f px apart %s", f.Id, f.Quality.InterEyePx, strings.Join(f.Quality.Flags, " "))
+		if !f.ReplaceBy.IsZero() {
+			cli.Row(w, "", "weak reference: find a better photo by "+cli.FormatDate(f.ReplaceBy))
+		}
+	}
+	cli.Row(w, "legal basis", e.LegalBasis)
+	cli.Row(w, "offence", e.Offence)
+	cli.Row(w, "case", e.CaseReference)
+	cli.Fieldf(w, "valid", "%s to %s, review by %s", cli.FormatDate(e.Issued), cli.FormatDate(e.ExpiresAt), cli.FormatDate(e.ReviewBy))
+	for _, x := range e.Extensions {
+		cli.Fieldf(w, "extended", "%s by %s, until then review by %s, end %s: %s", cli.FormatDate(x.At), x.By, cli.FormatDate(x.ReviewBy), cli.FormatDate(x.ExpiresAt), x.Assessment)
+	}
+	for _, d := range e.DistinctFrom {
+		cli.Row(w, "not the person of", d.Entry+": "+d.Reason)
+	}
+	if e.Facts != "" {
+		cli.Row(w, "facts", e.Facts)
+	}
+	if e.Assessments != "" {
+		cli.Row(w, "assessments", e.Assessments)
+	}
+	writeDisclosed(w, e.Disclosed)
+	if e.Specimen {
+		cli.Row(w, "SPECIMEN", "demonstration data")
+	}
+}
+
+func entryWithdrawCmd(env *cli.Env) *cobra.Command {
+	reason := ""
+	cmd := &cobra.Command{
+		Use: "withdraw ID", Short: "Withdraw an entry: it stops matching at once, for good", Args: cli.ExactArgs(1, "the id of an entry"),
+		Example: "  vigie entry withdraw SEN-0192… --reason 'warrant lifted by the court'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if reason == "" {
+				return cli.Usagef("a withdrawal needs --reason; it is kept with the entry")
+			}
+			c := env.Client()
+			w, err := cli.Answer[client.EntryWritten](c.WithdrawEntry(cmd.Context(), args[0], &client.WithdrawEntryParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
+			if err != nil {
+				return err
+			}
+			return printWritten(env, w)
+		},
+	}
+	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
+	return cmd
+}
+
+// writeDisclosed shows what a partner has disclosed of its entry.
+func writeDisclosed(w io.Writer, list []client.DisclosedPart) {
+	for _, d := range list {
+		cli.Fieldf(w, "disclosed", "%s, of revision %d, on %s:", d.Group, d.Revision, cli.FormatDate(d.ReceivedAt))
+		e := d.Entry
+		for _, n := range e.Names {
+			cli.Row(w, "  "+string(n.Kind)+" name", n.Full)
+		}
+		for _, b := range e.Births {
+			cli.Row(w, "  born", b.Date+" "+b.Place)
+		}
+		for _, x := range e.Documents {
+			cli.Row(w, "  "+string(x.Type), x.Issuer+" "+x.Number)
+		}
+		for _, f := range e.Faces {
+			cli.Row(w, "  photo", f.Id)
+		}
+		for _, l := range [][2]string{
+			{"father", e.Parents.Father},
+			{"mother", e.Parents.Mother},
+			{"offence", e.Offence},
+			{"case", e.CaseReference},
+			{"legal basis", e.LegalBasis},
+			{"facts", e.Facts},
+			{"assessments", e.Assessments},
+		} {
+			if l[1] != "" {
+				cli.Row(w, "  "+l[0], l[1])
+			}
+		}
+	}
+}
+
+// partnerAge finds in an answer how old a partner country's list is.
+func partnerAge(h http.Header, country string) (time.Duration, bool) {
+	for _, x := range strings.Split(h.Get("X-Vigie-Partner-Ages"), ", ") {
+		if c, ms, _ := strings.Cut(x, "="); c == country {
+			n, err := strconv.ParseInt(ms, 10, 64)
+			return time.Duration(n) * time.Millisecond, err == nil
+		}
+	}
+	return 0, false
+}

@@ -1,0 +1,106 @@
+package list
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+	"vigie/internal/hint"
+	"vigie/watchlist"
+)
+
+func alertAnywayCmd(env *cli.Env) *cobra.Command {
+	return cli.Group("alert-anyway", "Make an entry that singles nobody out alert on its name, by two administrators",
+		`A common name without a full date of birth, a photo or a document raises no lead at a border
+check: it would stop every namesake. Add what 'vigie entry impact' names if you can. If the person
+must be looked for all the same, one administrator proposes that and another approves it, both
+signed in with their accounts, and both after seeing the expected false alerts a day.
+
+The decision outlasts other changes of the entry and ends when its names change. It holds at edge
+posts too, and not in partner countries.`,
+		overrideStepCmd(env, client.AlertOverrideInputStepPropose, "Propose that an entry alerts anyway",
+			"Proposed for %s. Another administrator must agree: 'vigie entry alert-anyway approve'."),
+		overrideStepCmd(env, client.AlertOverrideInputStepApprove, "Approve another administrator's proposal",
+			"%s alerts on its name from now on, while it is active."),
+		overrideStepCmd(env, client.AlertOverrideInputStepWithdraw, "Withdraw a proposal, or a decision in force",
+			"Withdrawn: %s is held to the same threshold as other entries."))
+}
+
+// overrideStepCmd makes the command of one step; done says what has become of the entry %s.
+func overrideStepCmd(env *cli.Env, step client.AlertOverrideInputStep, short, done string) *cobra.Command {
+	in, sure := client.AlertOverrideInput{Step: step}, false
+	withdraws := step == client.AlertOverrideInputStepWithdraw
+	cmd := &cobra.Command{
+		Use: string(step) + " ID --reason TEXT", Short: short, Args: cli.ExactArgs(1, "the id of an entry"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if utf8.RuneCountInString(strings.TrimSpace(in.Reason)) < watchlist.MinFamilyReason {
+				return cli.Usagef("give --reason, of at least %d characters: it is kept in the entry's history", watchlist.MinFamilyReason)
+			}
+			c := env.Client()
+			params := &client.DecideAlertOverrideParams{IdempotencyKey: cli.IdempotencyKey()}
+			if !withdraws {
+				revision, err := showOverrideCost(cmd.Context(), env, c, args[0], in.Reason)
+				if err != nil {
+					return err
+				}
+				if !sure && !confirmStep(env, step) {
+					return hint.Wrap(errors.New("nothing was changed"), "Answer yes, or give --yes, once you have seen the false alerts.")
+				}
+				params.IfMatch = fmt.Sprintf(`"%d"`, revision)
+			}
+			written, err := cli.Answer[client.EntryWritten](c.DecideAlertOverride(cmd.Context(), args[0], params, in))
+			if err != nil {
+				return err
+			}
+			return env.Emit(written, func(w io.Writer) { cli.Rowf(w, done, written.Id) })
+		},
+	}
+	cmd.Flags().StringVar(&in.Reason, "reason", "", "why (required)")
+	if !withdraws {
+		cmd.Flags().BoolVar(&sure, "yes", false, "do not ask after showing the expected false alerts")
+	}
+	return cmd
+}
+
+// showOverrideCost prints on standard error what an override of the entry is expected to cost,
+// and gives the revision that this is about.
+func showOverrideCost(ctx context.Context, env *cli.Env, c *client.Client, id, reason string) (revision int64, err error) {
+	e, err := cli.Answer[client.Entry](c.GetEntry(ctx, id, &client.GetEntryParams{}))
+	if err != nil {
+		return 0, err
+	}
+	impact, err := cli.Answer[client.Impact](c.EntryImpact(ctx, id, client.ImpactRequest{Purpose: "investigation", Reason: reason}))
+	if err != nil {
+		return 0, err
+	}
+	for _, n := range e.Names {
+		env.Note("Name: %s", cli.Printable(n.Full))
+	}
+	if o := e.AlertOverride; o.State != "" {
+		env.Note("Proposed on %s: %s", cli.FormatDate(o.ProposedAt), cli.Printable(o.Reason))
+	}
+	env.Note("Expected false alerts by name: %.3g a day at %g travellers a day.", impact.NameAlertsPerDay, impact.TravellersPerDay)
+	for _, s := range impact.ToAdd {
+		env.Note("Would single the person out instead: %s", cli.Printable(s.Advice.En))
+	}
+	if !impact.Indistinct {
+		env.Note("The entry singles its person out as it is: it needs no such decision today.")
+	}
+	// The entry was read first: if it changed before the estimate, the node refuses this revision.
+	return e.Revision, nil
+}
+
+// confirmStep asks on standard error, and reports whether the answer on standard input is yes.
+func confirmStep(env *cli.Env, step client.AlertOverrideInputStep) bool {
+	env.Note("Do you %s that the entry alerts anyway? (yes/no)", step)
+	line, _ := bufio.NewReader(env.In).ReadString('\n') // without an answer it is no
+	return strings.EqualFold(strings.TrimSpace(line), "yes")
+}

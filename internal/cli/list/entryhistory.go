@@ -1,0 +1,100 @@
+package list
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+func entryHistoryCmd(env *cli.Env) *cobra.Command {
+	params := client.ListEntryChangesParams{Limit: 100}
+	cmd := &cobra.Command{
+		Use: "history ID", Short: "Show who changed an entry, when, why, and from what to what",
+		Long: `The newest change first. Values are kept as long as the entry is, and erased with it;
+the audit log has who looked ('vigie audit list').`,
+		Example: "  vigie entry history SEN-0192…",
+		Args:    cli.ExactArgs(1, "the id of an entry"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c := env.Client()
+			list, err := cli.Answer[client.EntryChangeList](c.ListEntryChanges(cmd.Context(), args[0], &params))
+			if err != nil {
+				return err
+			}
+			if env.JSON {
+				return env.EmitJSON(list)
+			}
+			who := logins(cmd.Context(), c)
+			return env.Emit(list, func(w io.Writer) {
+				cli.Row(w, "REVISION", "TIME", "BY", "WHAT", "BEFORE", "AFTER", "REASON")
+				for _, x := range list.Items {
+					by, ok := who[x.By]
+					if !ok {
+						by = fmt.Sprintf("%.13s", x.By)
+					}
+					head := []any{x.Revision, cli.FormatTime(x.At), by}
+					if len(x.Fields) == 0 {
+						cli.Row(w, append(head, x.Operation, "-", "-", cli.Dash(x.Reason))...)
+					}
+					for i, f := range x.Fields {
+						if i > 0 {
+							head = []any{"", "", ""}
+							x.Reason = ""
+						}
+						cli.Row(w, append(head, f.Field, cli.Dash(cell(f.Before)), cli.Dash(cell(f.After)), x.Reason)...)
+					}
+				}
+				cli.MoreRow(w, cmd, "cursor", list.Next)
+			})
+		},
+	}
+	cmd.Flags().IntVar(&params.Limit, "limit", params.Limit, "most changes to show, 1 to 500")
+	cmd.Flags().StringVar(&params.Cursor, "cursor", "", "go on where the last page ended")
+	return cmd
+}
+
+// logins names the accounts by id, as far as the caller may know them.
+func logins(ctx context.Context, c *client.Client) map[string]string {
+	out := map[string]string{}
+	if users, err := cli.Answer[client.UserList](c.ListUsers(ctx, &client.ListUsersParams{})); err == nil {
+		for _, u := range users.Items {
+			out[u.Id] = u.Login
+		}
+	}
+	return out
+}
+
+// cell puts a value of JSON into a cell: of a name the whole one, of other things all
+// that they say.
+func cell(v any) string {
+	switch v := v.(type) {
+	case nil:
+		return ""
+	case []any:
+		out := make([]string, len(v))
+		for i, x := range v {
+			out[i] = cell(x)
+		}
+		return strings.Join(out, "; ")
+	case map[string]any:
+		if full, ok := v["full"]; ok {
+			return fmt.Sprint(full)
+		}
+		var out []string
+		for _, k := range slices.Sorted(maps.Keys(v)) {
+			if k == "father" || k == "mother" {
+				out = append(out, k+":")
+			}
+			out = append(out, cell(v[k]))
+		}
+		return strings.Join(out, " ")
+	}
+	return fmt.Sprint(v)
+}

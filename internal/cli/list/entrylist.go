@@ -1,0 +1,148 @@
+package list
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+// listFlags are those of "entry list".
+type listFlags struct {
+	name, text, purpose, reason, status, category, cursor string
+	limit, ending, review                                 int
+	indistinct                                            bool
+}
+
+func entryListCmd(env *cli.Env) *cobra.Command {
+	f := &listFlags{}
+	cmd := &cobra.Command{
+		Use: "list", Short: "List entries, or those with a name like --name or with the words of --text", Args: cli.NoArgs,
+		Long: `With --name the most alike come first, in one page; with --text those where its
+words are written, of any status. That is a search of a person: it needs --purpose
+and --reason, which are audited.
+
+In --text, all words must be found, in any field, without regard to case, accents
+and punctuation, and with a wrong letter or two unless they have digits:
+  faux passeport gao     all three words
+  "faux passeport"       these words in this order
+  pass*                  words that begin so, three letters at least
+  case:DKR-2026-0012     in one field: name, case, offence, basis, facts, assessment,
+                         document, nationality, birth, category, authority, caveat,
+                         parent, warning, contact, withdrawn, id, action, status
+  faux -status:withdrawn entries without it`,
+		Example: `  vigie entry list --status active --limit 500
+  vigie entry list --ending-within 122
+  vigie entry list --name 'djallo' --purpose investigation --reason 'review of case 12'
+  vigie entry list --text 'faux passeport gao' --purpose investigation --reason 'review of case 12'`,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := f.check(); err != nil {
+				return err
+			}
+			c := env.Client()
+			list, err := f.ask(cmd.Context(), c)
+			if err != nil {
+				return err
+			}
+			return env.Emit(list, func(w io.Writer) { writeEntries(w, list, cmd) })
+		},
+	}
+	fl := cmd.Flags()
+	fl.StringVar(&f.name, "name", "", "names like this one, in any spelling")
+	fl.StringVar(&f.text, "text", "", "words that are written in the entry")
+	fl.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required with --name and --text)")
+	fl.StringVar(&f.reason, "reason", "", "why this person is searched now (required with --name and --text)")
+	fl.StringVar(&f.status, "status", "", "draft, active, suspended, withdrawn or expired")
+	fl.StringVar(&f.category, "category", "", "smuggler, trafficker, document_fraud or facilitator")
+	fl.IntVar(&f.limit, "limit", 100, "most entries to show, 1 to 500")
+	fl.IntVar(&f.ending, "ending-within", 0, "only your own that end within so many days: look at them 122 and 15 days ahead")
+	fl.IntVar(&f.review, "review-within", 0, "only your own that must be reviewed within so many days, or should have been")
+	fl.BoolVar(&f.indistinct, "indistinct", false, "only those that single nobody out: they need a date of birth, a photo or a document")
+	fl.StringVar(&f.cursor, "cursor", "", "go on where the last page ended")
+	cli.CompleteFlag(cmd, "purpose", cli.Purposes)
+	return cmd
+}
+
+// check refuses flags that don't go together.
+func (f *listFlags) check() error {
+	const farthest = 3660 // as the contract
+	switch {
+	case f.ending < 0 || f.ending > farthest || f.review < 0 || f.review > farthest:
+		return cli.Usagef("--ending-within and --review-within: use 1 to %d days", farthest)
+	case f.searches() && f.ending+f.review > 0:
+		return cli.Usagef("--ending-within and --review-within don't go with --name or --text")
+	case f.searches() && f.indistinct:
+		return cli.Usagef("--indistinct doesn't go with --name or --text")
+	case f.name != "" && f.text != "":
+		return cli.Usagef("--name and --text don't go together")
+	case !f.searches() && (f.purpose != "" || f.reason != ""):
+		return cli.Usagef("--purpose and --reason go with --name or --text")
+	case !f.searches():
+		return nil
+	case f.purpose == "" || f.reason == "":
+		return cli.Usagef("every search needs --purpose and --reason; both are audited")
+	case f.cursor != "":
+		return cli.Usagef("--cursor doesn't go with --name or --text: a search has one page")
+	}
+	return cli.OneOf("--purpose", f.purpose, cli.Purposes)
+}
+
+// searches reports whether a person is searched for.
+func (f *listFlags) searches() bool { return f.name != "" || f.text != "" }
+
+// ask sends the search or the listing.
+func (f *listFlags) ask(ctx context.Context, c *client.Client) (*client.EntryList, error) {
+	status, category := client.EntryStatus(f.status), client.Category(f.category)
+	if !f.searches() {
+		return cli.Answer[client.EntryList](c.ListEntries(ctx, &client.ListEntriesParams{
+			Status: status, Category: category, Limit: f.limit, Cursor: f.cursor,
+			EndingWithin: f.ending, ReviewWithin: f.review, Indistinct: f.indistinct,
+		}))
+	}
+	return cli.Answer[client.EntryList](c.SearchEntries(ctx, &client.SearchEntriesParams{}, client.EntrySearch{
+		Q: f.name, Text: f.text, Purpose: client.Purpose(f.purpose), Reason: f.reason, Status: status, Category: category, Limit: f.limit,
+	}))
+}
+
+// ends says when an entry ends, and how often that was moved back.
+func ends(e *client.EntrySummary) string {
+	if e.Extensions == 0 {
+		return cli.FormatDate(e.ExpiresAt)
+	}
+	return fmt.Sprintf("%s (extended %d×)", cli.FormatDate(e.ExpiresAt), e.Extensions)
+}
+
+func writeEntries(w io.Writer, list *client.EntryList, cmd *cobra.Command) {
+	head := []any{"ENTRY", "NAME", "BORN", "CATEGORY", "ACTION", "STATUS", "FACES", "REVIEW", "ENDS"}
+	byText := list.TextIndex > 0
+	if byText {
+		head = append(head, "FOUND IN")
+	}
+	cli.Row(w, head...)
+	for _, e := range list.Items {
+		name, born := "-", "-"
+		if len(e.Names) > 0 {
+			name = e.Names[0].Full
+		}
+		if e.Indistinct {
+			name += " (singles nobody out)"
+		}
+		if len(e.Births) > 0 {
+			born = e.Births[0].Date
+		}
+		cells := []any{e.Id, name, born, e.Category, e.Action, e.Status, e.Faces, cli.FormatDate(e.ReviewBy), ends(&e)}
+		if byText {
+			cells = append(cells, strings.Join(e.Matched, ", "))
+		}
+		cli.Row(w, cells...)
+	}
+	if list.Truncated {
+		fmt.Fprintln(w, "More entries were found: add a word, or raise --limit.")
+	}
+	cli.MoreRow(w, cmd, "cursor", list.Next)
+}

@@ -1,0 +1,134 @@
+package list
+
+import (
+	"context"
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+	"vigie/internal/hint"
+)
+
+const provisionalLong = `For a post that is cut off from the cluster and must look out for somebody now. What is
+added here matches on the node that is asked and on no other, for 72 hours at most. Once
+the node has a quorum again, an administrator accepts each entry, and all nodes get it,
+or discards it. 'vigie status' on any node shows where some wait.
+
+An edge post writes none into a list: that is its home's. Have the entry added there
+('vigie entry add'), and discard it at the post.`
+
+// ProvisionalCmd returns the command 'vigie provisional'.
+func ProvisionalCmd(env *cli.Env) *cobra.Command {
+	cmd := cli.Group("provisional", "Look out for somebody on a node that is cut off", provisionalLong,
+		provisionalAddCmd(env), provisionalListCmd(env), provisionalAcceptCmd(env), provisionalDiscardCmd(env))
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+func provisionalAddCmd(env *cli.Env) *cobra.Command {
+	var photos []string
+	cmd := &cobra.Command{
+		Use: "add FILE", Short: "Take an entry on this node alone", Long: provisionalLong,
+		Example: "  vigie entry example > e.json   # then edit it\n  vigie provisional add e.json --photo front.jpg",
+		Args:    cli.ExactArgs(1, "a JSON file, or -"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			var in client.EntryInput
+			if err := readJSON(env, args[0], &in); err != nil {
+				return err
+			}
+			files, err := cli.ReadPhotos(photos)
+			if err != nil {
+				return err
+			}
+			if err := cli.FitPhotos(cmd.Context(), files, cli.MaxJSONPhotoBytes); err != nil {
+				return err
+			}
+			for _, b := range files {
+				in.Faces = append(in.Faces, client.FaceInput{Photo: client.PhotoInput{Image: b}})
+			}
+			c := env.Client()
+			e, err := cli.Answer[client.ProvisionalEntry](c.CreateProvisional(cmd.Context(), &client.CreateProvisionalParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			if err != nil {
+				return err
+			}
+			return env.Emit(e, func(w io.Writer) {
+				cli.Row(w, "entry", e.Entry.Id)
+				cli.Row(w, "matches", "on this node alone, until "+cli.FormatTime(e.EndsAt))
+				cli.Row(w, "next", provisionalNext(cmd.Context(), c, e.Entry.Id))
+			})
+		},
+	}
+	cmd.Flags().StringArrayVar(&photos, "photo", nil, "a photo of the person; may be repeated")
+	_ = cmd.MarkFlagFilename("photo", "jpg", "jpeg", "png", "webp")
+	return cmd
+}
+
+// provisionalNext says how a provisional entry gets into the list of all.
+func provisionalNext(ctx context.Context, c *client.Client, id string) string {
+	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
+	if err == nil && st.Home.Post != "" {
+		return "have it added at the home cluster (vigie entry add). When it is on the list here: vigie provisional discard " + id + " --reason TEXT"
+	}
+	return "once the node is connected: vigie provisional accept " + id
+}
+
+func provisionalListCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "list", Short: "Show what waits on this node for a decision", Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			list, err := cli.Answer[client.ProvisionalList](env.Client().ListProvisional(cmd.Context()))
+			if err != nil {
+				return err
+			}
+			return env.Emit(list, func(w io.Writer) {
+				cli.Row(w, "ENTRY", "NAME", "WRITTEN", "MATCHES")
+				for _, e := range list.Items {
+					name, state := "-", "no longer"
+					if len(e.Entry.Names) > 0 {
+						name = e.Entry.Names[0].Full
+					}
+					if e.Matches {
+						state = "until " + cli.FormatTime(e.EndsAt)
+					}
+					cli.Row(w, e.Entry.Id, name, cli.FormatTime(e.WrittenAt), state)
+				}
+			})
+		},
+	}
+}
+
+func provisionalAcceptCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "accept ID", Short: "Write a provisional entry into the list of all nodes", Args: cli.ExactArgs(1, "the id of a provisional entry"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			w, err := cli.Answer[client.EntryWritten](env.Client().AcceptProvisional(cmd.Context(), args[0]))
+			if cli.ProblemCode(err) == "at_home" {
+				return hint.Wrap(err, "Add it there: 'vigie entry add'. Then drop it here: 'vigie provisional discard %s --reason TEXT'.", args[0])
+			}
+			if err != nil {
+				return err
+			}
+			return printWritten(env, w)
+		},
+	}
+}
+
+func provisionalDiscardCmd(env *cli.Env) *cobra.Command {
+	reason := ""
+	cmd := &cobra.Command{
+		Use: "discard ID", Short: "Drop a provisional entry: it stops matching at once", Args: cli.ExactArgs(1, "the id of a provisional entry"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if reason == "" {
+				return cli.Usagef("--reason is required; it is kept in the audit log")
+			}
+			if err := cli.Check(env.Client().DiscardProvisional(cmd.Context(), args[0], client.ReasonInput{Reason: reason})); err != nil {
+				return err
+			}
+			return env.Emit(map[string]string{"discarded": args[0]}, func(w io.Writer) { cli.Row(w, "discarded", args[0]) })
+		},
+	}
+	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
+	return cmd
+}

@@ -1,0 +1,20 @@
+package node
+
+import (
+	"fmt"
+	"strings"
+	"syscall"
+	"testing"
+
+	"vigie/cluster/backup"
+	"vigie/internal/hint"
+)
+
+func TestBackupThatWasNotTried(t *testing.T) {
+	if err := untried(fmt.Errorf("restoring: %w", syscall.ENOSPC)); !strings.Contains(hint.Of(err), "TMPDIR") {
+		t.Errorf("without room: %v", err)
+	}
+	if err := untried(backup.ErrDamaged); err != nil {
+		t.Errorf("damaged: %v", err)
+	}
+}

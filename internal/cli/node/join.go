@@ -1,0 +1,102 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/cluster"
+	"vigie/internal/cli"
+	"vigie/internal/config"
+	"vigie/internal/hint"
+)
+
+// JoinCmd returns the command 'vigie join'.
+func JoinCmd(env *cli.Env) *cobra.Command {
+	token, invitation, login := "", "", "admin"
+	cmd := &cobra.Command{
+		Use: "join --token TOKEN | --feed INVITATION", Short: "Make this machine one more node of a cluster, or an edge post", Args: cli.NoArgs,
+		Long: `Fetches the node's identity from the cluster with a token of 'vigie token create'. The
+token pins the cluster's certificate authority and works once. Writes the configuration
+when there is none yet. When the node serves for the first time it fetches the list, in
+pieces, over bad links too, and then becomes a member; 'vigie status' on another node
+shows how far it is.
+
+On a satellite or 2G link, --feed takes an invitation of 'vigie cluster post add' instead.
+The machine becomes an edge post: it follows the cluster's list at a tenth of the traffic,
+and has accounts and an audit log of its own ('vigie cluster post --help').`,
+		Example: "  vigie join --token vigie1.… --name dakar-2 --country SEN --authority 'Direction nationale' --api 10.0.0.2:8443 --cluster 10.0.0.2:8444\n  vigie join --token - < token.txt\n  vigie join --feed vigie-post1.… --api 10.0.0.2:8443",
+	}
+	flags := addNewNodeFlags(env, cmd)
+	cmd.Flags().StringVar(&token, "token", "", "join token, or - to read it from standard input (required)")
+	cmd.Flags().StringVar(&invitation, "feed", "", "invitation of an edge post, or - to read it from standard input")
+	cmd.Flags().StringVar(&login, "admin", login, "with --feed: login of the post's first administrator")
+	cmd.Flags().StringVar(&env.ContextFile, "context", "", "with --feed: context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
+	cmd.MarkFlagsMutuallyExclusive("token", "feed")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		if invitation != "" {
+			text, err := wordOrInput(env, invitation)
+			if err != nil {
+				return err
+			}
+			return joinFeed(cmd.Context(), env, flags, text, login)
+		}
+		if token == "" {
+			return hint.Wrap(cli.Usagef("--token is missing"), "Get one on a node of the cluster: vigie token create")
+		}
+		token, err := wordOrInput(env, token)
+		if err != nil {
+			return err
+		}
+		c, created, err := newNodeConfig(env, flags)
+		if err != nil {
+			return err
+		}
+		if err := joinCluster(cmd.Context(), c, token); err != nil {
+			if created {
+				os.Remove(c.Path()) // it was ours, and describes nothing
+			}
+			return err
+		}
+		return env.Emit(struct {
+			ConfigFile string `json:"config_file"`
+			DataDir    string `json:"data_dir"`
+		}{c.Path(), c.Node.DataDir}, func(w io.Writer) {
+			cli.Row(w, "This machine holds a node's identity now. Next:")
+			if created {
+				cli.Row(w, "  "+sameEverywhere)
+			}
+			cli.Row(w, "  vigie serve --config "+cli.ShellQuote(c.Path()))
+		})
+	}
+	return cmd
+}
+
+// wordOrInput gives a word, or for - that on standard input.
+func wordOrInput(env *cli.Env, word string) (string, error) {
+	if word != "-" {
+		return word, nil
+	}
+	b, err := io.ReadAll(io.LimitReader(env.In, 8192))
+	return strings.TrimSpace(string(b)), err
+}
+
+func joinCluster(ctx context.Context, c *config.Config, token string) error {
+	err := cluster.Join(ctx, cluster.JoinConfig{
+		Token: token, DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile, Name: c.Node.Name,
+		ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API,
+	})
+	if errors.Is(err, cluster.ErrNotEmpty) {
+		return hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away.")
+	} else if errors.Is(err, os.ErrExist) {
+		return hint.Wrap(fmt.Errorf("join the cluster: %w", err), "Without it, data that it belongs to can't be read, such as an audit log: move it to where that is. The token still works.")
+	} else if err != nil {
+		return hint.Wrap(fmt.Errorf("join the cluster: %w", err), "A token works once and for a limited time; its addresses must be reachable from here. A new one: vigie token create")
+	}
+	return nil
+}

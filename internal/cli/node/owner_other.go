@@ -1,0 +1,6 @@
+//go:build !linux
+
+package node
+
+// checkOwner knows Linux alone.
+func checkOwner(string) error { return nil }

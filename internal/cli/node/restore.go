@@ -1,0 +1,159 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/cluster"
+	"vigie/cluster/backup"
+	"vigie/internal/cli"
+	"vigie/internal/config"
+	"vigie/internal/hint"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+const restoreLong = `Makes a new cluster of one node, in an empty data folder, with the state of a backup:
+entries, photos, accounts, API keys, imports, reported documents, calibration decisions.
+It is a new cluster, with new id, authority and keys: nodes of the old one can't join or
+talk to it, and must never run beside it as if they were the same list. Join new nodes
+with 'vigie token create'. Members, join tokens and sessions are not taken over.
+
+What was written after the backup is lost. The new audit log begins with the restore;
+the old one lies in DATA_DIR/audit-before, its key beside the node's ('vigie audit verify
+--dir'). Passwords and API keys of the old cluster work; an API key for you is written
+into the context file, as 'vigie init' does.`
+
+// restoreOutput is what restore prints.
+type restoreOutput struct {
+	ClusterID     string    `json:"cluster_id"`
+	NodeID        string    `json:"node_id"`
+	FromCluster   string    `json:"from_cluster"`
+	Taken         time.Time `json:"taken"`
+	Current       time.Time `json:"current,omitzero"` // as of backup
+	Index         uint64    `json:"index"`
+	Entries       uint64    `json:"entries"`
+	ConfigFile    string    `json:"config_file"`
+	DataDir       string    `json:"data_dir"`
+	CAFile        string    `json:"ca_file"`
+	CAFingerprint string    `json:"ca_fingerprint"`
+	ContextFile   string    `json:"context_file"`
+
+	created bool   // the configuration, with defaults
+	use     string // as of initOutput
+}
+
+// RestoreCmd returns the command 'vigie restore'.
+func RestoreCmd(env *cli.Env) *cobra.Command {
+	var identity, reason string
+	cmd := &cobra.Command{
+		Use: "restore FILE --identity KEY-FILE --reason TEXT", Short: "Make a new cluster of one node from a backup", Long: restoreLong,
+		Args:    cli.ExactArgs(1, "one backup"),
+		Example: "  vigie restore 2026-11-24.vigie --identity backup-key.txt --reason 'fire in Dakar, ticket 71' --name dakar-1 --config /etc/vigie/vigie.yaml\n  vigie serve --config /etc/vigie/vigie.yaml",
+	}
+	flags := addNewNodeFlags(env, cmd)
+	cmd.Flags().StringVar(&identity, "identity", "", "file of the private key (required)")
+	cmd.Flags().StringVar(&reason, "reason", "", "why, for the audit log (required)")
+	cmd.Flags().StringVar(&env.ContextFile, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if reason == "" {
+			return cli.Usagef("--reason is required: it goes into the audit log")
+		}
+		out, err := runRestore(cmd.Context(), env, args[0], identity, reason, flags)
+		if out == nil {
+			return err
+		}
+		return errors.Join(env.Emit(out, func(w io.Writer) { writeRestore(w, out) }), err)
+	}
+	return cmd
+}
+
+// runRestore opens the backup, makes the configuration if there is none, and restores.
+func runRestore(ctx context.Context, env *cli.Env, file, identity, reason string, flags *newNode) (out *restoreOutput, err error) {
+	keys, err := cli.ReadIdentities(identity)
+	if err != nil {
+		return nil, err
+	}
+	f, err := os.Open(file)
+	if err != nil {
+		return nil, fmt.Errorf("open the backup: %w", err)
+	}
+	defer func() { err = errors.Join(err, f.Close()) }()
+	a, err := openBackup(f, keys)
+	if err != nil {
+		return nil, err
+	}
+	m := a.Manifest()
+	if _, err := os.Stat(config.Find(env.ConfigFile, env.Getenv)); err != nil {
+		*flags.values["country"], *flags.values["authority"] = string(m.Origin.Country), m.Origin.Authority
+	}
+	c, created, err := newNodeConfig(env, flags)
+	if err != nil {
+		return nil, err
+	}
+	if out, err = restoreInto(ctx, env, c, a, reason); out != nil {
+		out.created = created
+	} else if created {
+		os.Remove(c.Path()) // it was ours, and describes nothing
+	}
+	return out, err
+}
+
+func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.Archive, reason string) (*restoreOutput, error) {
+	m := a.Manifest()
+	if own := (watchlist.Origin{Country: watchlist.Country(c.Origin.Country), Authority: c.Origin.Authority}); own != m.Origin {
+		return nil, hint.Wrap(cli.Usagef("%s: origin says %s, %s, the backup belongs to %s, %s", c.Path(), own.Country, own.Authority, m.Origin.Country, m.Origin.Authority),
+			"The owner of a list never changes: correct the configuration.")
+	}
+	key, token, err := operatorKey(c.Node.Name, time.Now())
+	if err != nil {
+		return nil, err
+	}
+	key.Label = "operator of " + c.Node.Name + " (vigie restore)"
+	res, err := cluster.Restore(ctx, cluster.RestoreConfig{
+		Init: cluster.InitConfig{
+			DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile, Name: c.Node.Name, Origin: m.Origin,
+			ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API, Commands: []command.Envelope{command.New("local", command.APIKeyPut{Key: key})},
+		},
+		From: m.Cluster, FromNode: m.Node, Reason: reason, Taken: m.Taken, MaxClockJump: c.Node.MaxClockJump.Std(),
+	}, a)
+	if errors.Is(err, cluster.ErrNotEmpty) {
+		return nil, hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away.")
+	} else if errors.Is(err, cluster.ErrClock) {
+		return nil, hint.Wrap(err, "This machine says that it is %s, the backup is of %s. Is that right? Then restore it with a longer node.max_clock_jump.", cli.FormatTime(time.Now()), cli.FormatTime(m.Taken))
+	} else if err != nil {
+		return nil, err
+	}
+	out := &restoreOutput{
+		ClusterID: res.Cluster, NodeID: string(res.Node), FromCluster: m.Cluster, Taken: m.Taken, Current: m.Current, Index: res.Index, Entries: res.Entries,
+		ConfigFile: c.Path(), DataDir: c.Node.DataDir,
+	}
+	out.CAFile, out.CAFingerprint, out.ContextFile, err = leadTo(env, c, res.Cluster, token)
+	out.use = contextFlag(env, out.ContextFile)
+	return out, err
+}
+
+func writeRestore(w io.Writer, out *restoreOutput) {
+	asOf := out.Taken
+	if !out.Current.IsZero() {
+		asOf = out.Current // the node may have been cut off when it was backed up
+	}
+	cli.Fieldf(w, "restored", "%d entries, as of index %d of cluster %s, %s", out.Entries, out.Index, out.FromCluster, cli.FormatTime(asOf))
+	cli.Row(w, "new cluster", out.ClusterID, "keep the nodes of the old one switched off")
+	cli.Row(w, "data", out.DataDir)
+	writeLinks(w, out.CAFile, "give it to clients: the old one is not trusted any more", out.CAFingerprint, out.ContextFile)
+	cli.Row(w, "")
+	cli.Row(w, "Next:")
+	if out.created {
+		cli.Row(w, "  "+sameAsBefore)
+	}
+	cli.Row(w, "  vigie serve --config "+cli.ShellQuote(out.ConfigFile))
+	cli.Row(w, "  vigie token create"+out.use, "to add further nodes: vigie join --token …")
+	cli.Row(w, "  vigie country returned"+out.use, "what partner countries and edge posts give back, once they come: entries and photos written after the backup")
+}

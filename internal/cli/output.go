@@ -1,0 +1,206 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"text/tabwriter"
+	"time"
+	"unicode"
+
+	"github.com/schollz/progressbar/v3"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"golang.org/x/term"
+)
+
+// Emit prints v as JSON under --json, else what table writes.
+func (env *Env) Emit(v any, table func(w io.Writer)) error {
+	if env.JSON {
+		return env.EmitJSON(v)
+	}
+	w := tabwriter.NewWriter(env.Out, 0, 4, 2, ' ', 0)
+	table(w)
+	return w.Flush()
+}
+
+func (env *Env) EmitJSON(v any) error {
+	enc := json.NewEncoder(env.Out)
+	enc.SetIndent("", "  ")
+	enc.SetEscapeHTML(false)
+	return enc.Encode(v)
+}
+
+// Row writes one line of a table. Cells lose control characters, so that
+// nothing stored in an entry can drive the terminal.
+func Row(w io.Writer, cells ...any) {
+	text := make([]string, len(cells))
+	for i, c := range cells {
+		text[i] = Printable(fmt.Sprint(c))
+	}
+	fmt.Fprintln(w, strings.Join(text, "\t"))
+}
+
+// Printable drops control characters and bidirectional overrides.
+func Printable(s string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) {
+			return -1
+		}
+		return r
+	}, s)
+}
+
+// nextPage is the command that goes on where cmd's page ended: at place, with
+// the arguments and flags that cmd was given. Credentials are left out: what is printed
+// is copied on.
+func nextPage(cmd *cobra.Command, flag, place string) string {
+	words := []string{cmd.CommandPath()}
+	for _, arg := range cmd.Flags().Args() {
+		words = append(words, ShellQuote(arg))
+	}
+	cmd.Flags().Visit(func(f *pflag.Flag) {
+		switch value := f.Value.String(); {
+		case f.Name == flag || f.Name == "key" || f.Name == "token": // of linkTo
+		case f.NoOptDefVal == value:
+			words = append(words, "--"+f.Name)
+		case f.NoOptDefVal != "":
+			words = append(words, "--"+f.Name+"="+value)
+		default:
+			words = append(words, "--"+f.Name, ShellQuote(value))
+		}
+	})
+	return strings.Join(append(words, "--"+flag, ShellQuote(place)), " ")
+}
+
+// Say prints the one line that a command has to say; under --json as an object.
+func (env *Env) Say(format string, args ...any) error {
+	text := fmt.Sprintf(format, args...)
+	if env.JSON {
+		return env.EmitJSON(struct {
+			Done string `json:"done"`
+		}{text})
+	}
+	_, err := fmt.Fprintln(env.Out, Printable(text))
+	return err
+}
+
+// Note prints one line on standard error.
+func (env *Env) Note(format string, args ...any) {
+	fmt.Fprintf(env.Err, format+"\n", args...)
+}
+
+// IsTerminal reports whether w is a terminal.
+func IsTerminal(w io.Writer) bool {
+	f, ok := w.(*os.File)
+	return ok && term.IsTerminal(int(f.Fd()))
+}
+
+// Dash shows an empty cell.
+func Dash(s string) string {
+	if s == "" {
+		return "-"
+	}
+	return s
+}
+
+// FormatMillis gives Unix milliseconds as a UTC date, "-" for 0.
+func FormatMillis(ms int64) string {
+	if ms == 0 {
+		return "-"
+	}
+	return FormatTime(time.UnixMilli(ms))
+}
+
+// FormatDate gives a date for a table, "-" for the zero time.
+func FormatDate(t time.Time) string {
+	if t.IsZero() {
+		return "-"
+	}
+	return t.UTC().Format(time.DateOnly)
+}
+
+// ShellQuote quotes a word for a POSIX shell when that is needed.
+func ShellQuote(s string) string {
+	if s != "" && strings.IndexFunc(s, func(r rune) bool {
+		return !(r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune("/._-:=@%+,", r))
+	}) < 0 {
+		return s
+	}
+	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
+}
+
+// FormatDuration says a duration for people.
+func FormatDuration(d time.Duration) string {
+	switch {
+	case d < 10*time.Second:
+		return fmt.Sprintf("%.1f s", d.Seconds())
+	case d < 2*time.Minute:
+		return fmt.Sprintf("%.0f s", d.Seconds())
+	case d < 2*time.Hour:
+		return fmt.Sprintf("%.0f min", d.Minutes())
+	case d < 48*time.Hour:
+		return fmt.Sprintf("%.0f h", d.Hours())
+	case d >= unknownAge:
+		return "unknown"
+	}
+	return fmt.Sprintf("%.0f days", d.Hours()/24)
+}
+
+// unknownAge is the age of a list that never was current, and more than any other.
+const unknownAge = 50 * 365 * 24 * time.Hour
+
+func age(ms int64) string {
+	switch {
+	case ms < 1000:
+		return fmt.Sprintf("%d ms", ms)
+	case ms < 120_000:
+		return fmt.Sprintf("%.1f s", float64(ms)/1000)
+	}
+	return FormatDuration(time.Duration(ms) * time.Millisecond)
+}
+
+func Join[T ~string](kinds []T) string {
+	words := make([]string, len(kinds))
+	for i, k := range kinds {
+		words[i] = string(k)
+	}
+	return strings.Join(words, ", ")
+}
+
+// NumberRange shows a number, or a run of them.
+func NumberRange(from, to string) string {
+	if to == "" {
+		return from
+	}
+	return from + " to " + to
+}
+
+// Progress shows a bar on standard error when that is a terminal, else nothing.
+func (env *Env) Progress(n int, what string) *progressbar.ProgressBar {
+	if env.JSON || !IsTerminal(env.Err) {
+		return progressbar.DefaultSilent(int64(n), what)
+	}
+	return progressbar.NewOptions(n, progressbar.OptionSetWriter(env.Err), progressbar.OptionSetDescription(what),
+		progressbar.OptionShowCount(), progressbar.OptionShowIts(), progressbar.OptionClearOnFinish(), progressbar.OptionThrottle(100*time.Millisecond))
+}
+
+// Rowf writes a row of one formatted cell.
+func Rowf(w io.Writer, format string, args ...any) { Row(w, fmt.Sprintf(format, args...)) }
+
+// Fieldf writes a row of a label and a formatted value.
+func Fieldf(w io.Writer, label, format string, args ...any) {
+	Row(w, label, fmt.Sprintf(format, args...))
+}
+
+// MoreRow ends a page of a list with the command that prints the next page. It writes nothing if next is empty.
+func MoreRow(w io.Writer, cmd *cobra.Command, flag, next string) {
+	if next != "" {
+		Row(w, "more:", nextPage(cmd, flag, next))
+	}
+}
+
+// FormatTime formats t as tables show times: in UTC, to the second.
+func FormatTime(t time.Time) string { return t.UTC().Format("2006-01-02 15:04:05Z") }

@@ -1,0 +1,67 @@
+package oversight
+
+import (
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+func auditExportCmd(env *cli.Env) *cobra.Command {
+	in, file, since, until := client.AuditExport{}, "", "", ""
+	cmd := &cobra.Command{
+		Use: "export", Short: "Write who saw and did what, on all nodes, as a signed file for a court", Args: cli.NoArgs,
+		Long: `One ZIP archive of what the audit logs of all nodes say of a time: who searched, read or
+changed an entry (--entry), what somebody did (--account), or what was done at a post
+(--post), such as for a traveller who was stopped there. journal.html is to be read,
+events.jsonl has one event a line. Whoever gets it checks with 'vigie audit verify FILE',
+without a network, that nothing was changed or taken out; it names the logs that are missing.
+The disclosure is recorded with its recipient.
+
+Without --entry it is silent on entries that ask for a discreet check, since a traveller's
+lawyer will read it. With --entry it is not: whoever asks for one must be allowed to know.
+
+Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
+		Example: `  vigie audit export --entry SEN-0192… --since 2026-03-03 --until 2026-03-03 \
+    --to journal.zip --recipient 'Tribunal de Dakar, 3e cabinet' --reason 'requisition 112/2026'
+  vigie audit export --post rosso --since 2026-03-03T14:00 --until 2026-03-03T16:00 …`,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if file == "" || since == "" || in.Recipient == "" || in.Reason == "" {
+				return cli.Usagef("say since when, where to write it, who gets it and why: --since DAY --to FILE --recipient OFFICE --reason TEXT")
+			}
+			var err error
+			if in.Since, err = moment("--since", since, in.Since); err != nil {
+				return err
+			}
+			if in.Until, err = moment("--until", until, in.Until); err != nil {
+				return err
+			}
+			if len(until) == len(time.DateOnly) {
+				in.Until = in.Until.AddDate(0, 0, 1)
+			}
+			body, err := cli.Download(env.Client().ExportAudit(cmd.Context(), in))
+			if err != nil {
+				return err
+			}
+			n, err := cli.SaveBody(file, body)
+			if err != nil {
+				return err
+			}
+			return env.Say("%s: %d bytes for %s. Hand it over whole; 'vigie audit verify %s' checks it and says what is missing.", file, n, in.Recipient, file)
+		},
+	}
+	f := cmd.Flags()
+	f.StringVar(&since, "since", "", "from when on: a day, or a time such as 2026-03-03T14:00, UTC (required)")
+	f.StringVar(&until, "until", "", "until when, at most 92 days later (default: now)")
+	f.StringVar(&in.EntryId, "entry", "", "only what concerns this entry")
+	f.StringVar(&in.Account, "account", "", "only what this login, or the API key of this id, did")
+	f.StringVar(&in.Post, "post", "", "only what was done at this post")
+	f.StringVar(&file, "to", "", "file to write (required)")
+	f.StringVar(&in.Recipient, "recipient", "", "who gets it: the office, not a person (required)")
+	f.StringVar(&in.Reason, "reason", "", "why, such as the number of the requisition (required)")
+	_ = cmd.MarkFlagFilename("to", "zip")
+	env.AddLinkFlags(cmd)
+	return cmd
+}

@@ -1,0 +1,178 @@
+package oversight
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+// incidentActs are what can be done about an incident, as the API's contract lists them.
+var incidentActs = []string{"note", "measure", "notified", "harmless", "subjects_told", "closed"}
+
+// IncidentCmd returns the command 'vigie incident'.
+func IncidentCmd(env *cli.Env) *cobra.Command {
+	cmd := cli.Group("incident", "Record that data was seen, changed or lost by whom it must not, with its 72-hour clock",
+		`From when somebody noticed there are 72 hours to tell the data protection authority, or to
+record why nobody is at risk. 'vigie status' shows the clock until then. Nodes open an
+incident by themselves for an account that looks through the list.`,
+		incidentOpenCmd(env), incidentListCmd(env), incidentShowCmd(env), incidentAddCmd(env))
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+func incidentOpenCmd(env *cli.Env) *cobra.Command {
+	in, known := client.IncidentInput{}, ""
+	cmd := &cobra.Command{
+		Use: "open TITLE", Short: "Record an incident and start its clock", Args: cli.ExactArgs(1, "what happened, in a line"),
+		Long:    "The clock begins when somebody noticed (--known), not when it is recorded. The title is\nshown to all who see the cluster's status: name nobody in it.",
+		Example: "  vigie incident open 'a tablet was stolen at Rosso' --known 2026-11-24T08:00 --text 'signed in as an officer; no photos on it'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			in.Title = args[0]
+			if in.Text == "" {
+				return cli.Usagef("say what is known: --text TEXT (which data, about how many people, what may follow)")
+			}
+			var err error
+			if in.KnownAt, err = moment("--known", known, time.Now()); err != nil {
+				return err
+			}
+			c := env.Client()
+			out, err := cli.Answer[client.CaseWritten](c.OpenIncident(cmd.Context(), &client.OpenIncidentParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			if err != nil {
+				return err
+			}
+			return env.Emit(out, func(w io.Writer) {
+				cli.Rowf(w, "%s: tell the data protection authority by %s, then 'vigie incident add %s notified TEXT'.", out.Id, cli.FormatTime(in.KnownAt.Add(72*time.Hour)), out.Id)
+			})
+		},
+	}
+	cmd.Flags().StringVar(&known, "known", "", "when somebody noticed, UTC, such as 2026-11-24T08:00 (default: now)")
+	cmd.Flags().StringVar(&in.Text, "text", "", "what is known (required)")
+	return cmd
+}
+
+// moment reads a time in UTC from a flag.
+func moment(flag, text string, otherwise time.Time) (time.Time, error) {
+	if text == "" {
+		return otherwise, nil
+	}
+	for _, layout := range []string{time.RFC3339, "2006-01-02T15:04", time.DateOnly} {
+		if t, err := time.Parse(layout, text); err == nil {
+			return t, nil
+		}
+	}
+	return time.Time{}, cli.Usagef("%s: use a date or a time in UTC, such as 2026-11-24T08:00", flag)
+}
+
+func incidentListCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "list", Short: "List incidents, those whose clock runs first", Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			list, err := cli.Answer[client.CaseList](env.Client().ListIncidents(cmd.Context(), &client.ListIncidentsParams{}))
+			if err != nil {
+				return err
+			}
+			return printCases(env, list)
+		},
+	}
+}
+
+func printCases(env *cli.Env, list *client.CaseList) error {
+	return env.Emit(list, func(w io.Writer) {
+		cli.Row(w, "ID", "BEGAN", "CLOCK", "WHAT", "LAST")
+		for _, c := range list.Items {
+			last := ""
+			if n := len(c.Steps); n > 0 {
+				last = string(c.Steps[n-1].Act)
+			}
+			cli.Row(w, c.Id, cli.FormatTime(c.KnownAt), clock(&c), c.Title, cli.Dash(last))
+		}
+	})
+}
+
+// clock says in a cell how a case stands to its deadline.
+func clock(c *client.Case) string {
+	switch {
+	case !c.MetAt.IsZero() && c.Late:
+		return "met late, " + cli.FormatTime(c.MetAt)
+	case !c.MetAt.IsZero():
+		return "met " + cli.FormatTime(c.MetAt)
+	case c.Late:
+		return "LATE since " + cli.FormatTime(c.Due)
+	}
+	return "until " + cli.FormatTime(c.Due)
+}
+
+func incidentShowCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "show ID", Short: "Show an incident with all that was done about it", Args: cli.ExactArgs(1, "the id of an incident; 'vigie incident list' shows them"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return showCase(env, args[0])(cli.Answer[client.CaseList](env.Client().ListIncidents(cmd.Context(), &client.ListIncidentsParams{})))
+		},
+	}
+}
+
+// showCase shows one case of a list.
+func showCase(env *cli.Env, id string) func(*client.CaseList, error) error {
+	return func(list *client.CaseList, err error) error {
+		if err != nil {
+			return err
+		}
+		i := slices.IndexFunc(list.Items, func(c client.Case) bool { return c.Id == id })
+		if i < 0 {
+			return fmt.Errorf("there is no %s", cli.Printable(id))
+		}
+		c := &list.Items[i]
+		return env.Emit(c, func(w io.Writer) {
+			cli.Row(w, "what", c.Title)
+			cli.Row(w, "began", cli.FormatTime(c.KnownAt))
+			cli.Row(w, "clock", clock(c))
+			if q := &c.Claimant; len(q.Names) > 0 {
+				cli.Fieldf(w, "who asks", "%s, %s; %s", q.Names[0].Full, cli.Dash(q.Birth.Date), q.Proof)
+				cli.Row(w, "answer to", q.Contact)
+			}
+			for _, s := range c.Steps {
+				act := string(s.Act)
+				if s.Reply != "" {
+					act += ", " + string(s.Reply)
+				}
+				cli.Row(w, cli.FormatTime(s.At), fmt.Sprintf("%s: %s (%s)", act, s.Text, s.By))
+				if len(s.Entries) > 0 {
+					cli.Row(w, "", "came up: "+strings.Join(s.Entries, " "))
+				}
+			}
+		})
+	}
+}
+
+func incidentAddCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "add ID ACT TEXT", Short: "Record what was done about an incident", Args: cli.ExactArgs(3, "the id, what was done ("+strings.Join(incidentActs, ", ")+"), and more about it"),
+		Long: `notified (the authority was told) and harmless (why nobody is at risk) stop the clock; after
+that it can be closed.`,
+		Example: "  vigie incident add I-2026-0001 measure 'session ended, password changed'\n  vigie incident add I-2026-0001 notified 'letter 12 to the CDP'",
+		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+			if len(args) == 1 {
+				return incidentActs, cobra.ShellCompDirectiveNoFileComp
+			}
+			return nil, cobra.ShellCompDirectiveNoFileComp
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := cli.OneOf("ACT", args[1], incidentActs); err != nil {
+				return err
+			}
+			c := env.Client()
+			out, err := cli.Answer[client.CaseWritten](c.AddIncidentStep(cmd.Context(), args[0], &client.AddIncidentStepParams{IdempotencyKey: cli.IdempotencyKey()}, client.CaseStepInput{Act: client.CaseAct(args[1]), Text: args[2]}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(out, func(w io.Writer) { cli.Row(w, out.Id, "recorded") })
+		},
+	}
+}

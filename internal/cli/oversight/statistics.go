@@ -1,0 +1,73 @@
+package oversight
+
+import (
+	"io"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+// StatisticsCmd returns the command 'vigie statistics'.
+func StatisticsCmd(env *cli.Env) *cobra.Command {
+	params, year := &client.GetStatisticsParams{}, false
+	cmd := &cobra.Command{
+		Use: "statistics", Short: "Count searches, leads and verdicts per post and month", Args: cli.NoArgs,
+		Long: `Sums over all nodes, without personal data. Numbers are rounded to multiples of five, so
+that 0, 1 and 2 are 0; sums are rounded by themselves. Publish a period once it is over.
+What a node that is cut off has answered is added when it is back; the last lines name it.`,
+		Example: "  vigie statistics --since 2026-01\n  vigie statistics --since 2025-01 --by-year --json",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if _, err := time.Parse("2006-01", params.Since); params.Since != "" && err != nil {
+				return cli.Usagef("--since is a month, such as 2026-01")
+			}
+			if year {
+				params.Period = client.GetStatisticsParamsPeriodYear
+			}
+			st, err := cli.Answer[client.Statistics](env.Client().GetStatistics(cmd.Context(), params))
+			if err != nil {
+				return err
+			}
+			return env.Emit(st, func(w io.Writer) { writeStatistics(w, st) })
+		},
+	}
+	cmd.Flags().StringVar(&params.Since, "since", "", "first month, such as 2026-01 (default: eleven months ago)")
+	cmd.Flags().BoolVar(&year, "by-year", false, "whole years")
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+func writeStatistics(w io.Writer, st *client.Statistics) {
+	cli.Row(w, "PERIOD", "POST", "SEARCHES", "LEADS", "POSSIBLE", "CONFIRMED", "NOT THE SAME", "INCONCLUSIVE", "HALF DECIDED WITHIN", "90 % WITHIN")
+	for _, r := range st.Rows {
+		post, period := cli.Dash(r.Post), r.Period
+		if r.AllPosts {
+			post = "all posts"
+		}
+		if r.Running {
+			period += " (running)"
+		}
+		cli.Row(w, period, post, r.Searches, r.Leads, r.Possible, r.Confirmed, r.NotSamePerson, r.Inconclusive, seconds(r.HalfWithinS), seconds(r.NineTenthsWithinS))
+	}
+	for _, n := range st.Nodes {
+		switch {
+		case n.Complete:
+		case n.EdgePost:
+			cli.Rowf(w, "MISSING: the searches at edge post %s, which 'vigie statistics' there counts; its verdicts are in.", n.Name)
+		case n.CountedUntil.IsZero():
+			cli.Rowf(w, "MISSING: %s could not be asked, and nothing of it is counted.", n.Name)
+		default:
+			cli.Rowf(w, "MISSING: %s could not be asked; its searches are counted until %s.", n.Name, cli.FormatTime(n.CountedUntil))
+		}
+	}
+}
+
+// seconds shows a time that may be missing.
+func seconds(n int) string {
+	if n == 0 {
+		return "-"
+	}
+	return (time.Duration(n) * time.Second).String()
+}

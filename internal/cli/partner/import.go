@@ -1,0 +1,182 @@
+package partner
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cluster/feed"
+	"vigie/internal/cli"
+	"vigie/internal/hint"
+)
+
+// sendAtOnce is how many bytes of a courier's file go to a node in one request, unless
+// one part alone is longer.
+const sendAtOnce = 4 << 20
+
+func partnerImportCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "import FILE", Short: "Take over the list that a partner sent as a file",
+		Long: `Takes over what 'vigie partner export' wrote at the partner: its list, or the changes
+since an earlier file. The file is encrypted to this country and signed by the partner;
+every node checks it as it checks what comes over the network, and what does not hold
+changes nothing. The partner must have been added here before ('vigie partner add').
+
+The file also says how far the partner has verified what this country told it and, if the
+end of that was lost here, gives back what the partner was asked for ('vigie partner
+export --lost-after').
+
+When the file does not begin where the list here ends, the refusal says which one to ask
+the partner for. To send the same file again does no harm.`,
+		Example: "  vigie partner import /media/usb/MLI-2026-12-18.feed",
+		Args:    cli.ExactArgs(1, "one file"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			f, err := os.Open(args[0])
+			if err != nil {
+				return err
+			}
+			defer f.Close()
+			held, err := sendFeed(cmd.Context(), env, f)
+			if err != nil {
+				return fmt.Errorf("%s: %w", args[0], err)
+			}
+			return env.Emit(held, func(w io.Writer) {
+				for _, line := range cli.PartnerListLines([]client.PartnerList{*held}, "") {
+					fmt.Fprintln(w, line)
+				}
+			})
+		},
+	}
+}
+
+// sendFeed sends a courier's file to a node, some parts at a time, and gives what is
+// held after the last.
+func sendFeed(ctx context.Context, env *cli.Env, file io.ReadSeeker) (*client.PartnerList, error) {
+	country, total, err := feedOrigin(file)
+	if err != nil {
+		return nil, err
+	}
+	c, err := env.Dial()
+	if err != nil {
+		return nil, err
+	}
+	var held *client.PartnerList
+	sent := 0
+	err = splitFeed(file, func(piece []byte) error {
+		held, err = cli.Answer[client.PartnerList](c.ImportPartnerFile(ctx, country, client.PartnerFile{File: piece}))
+		if sent++; err == nil && cli.IsTerminal(env.Err) && !env.JSON && total > 1 {
+			env.Note("part %d of %d taken over", sent, total)
+		}
+		return err
+	})
+	return held, err
+}
+
+// feedOrigin reads a file to its end, so that a damaged one is found before anything is
+// sent, and gives the country whose feed it holds and how many pieces it makes.
+func feedOrigin(file io.ReadSeeker) (country string, pieces int, err error) {
+	r, err := feed.NewContainerReader(file)
+	if err != nil {
+		return "", 0, hint.Wrap(errors.New("this is no file of 'vigie partner export'"), "Ask the partner for another copy.")
+	}
+	for {
+		t, b, err := r.Next()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
+			return "", 0, hint.Wrap(errors.New("the file is damaged or not whole"), "Copy it again, or ask the partner for another one.")
+		}
+		if t == feed.PartCheckpoint {
+			id, _ := feed.CheckpointHead(b)
+			country = string(id.Origin())
+		}
+	}
+	if country == "" {
+		return "", 0, errors.New("the file does not say whose list it holds")
+	}
+	if _, err := file.Seek(0, io.SeekStart); err != nil {
+		return "", 0, err
+	}
+	err = splitFeed(file, func([]byte) error { pieces++; return nil })
+	if err == nil {
+		_, err = file.Seek(0, io.SeekStart)
+	}
+	return country, pieces, err
+}
+
+// aboutReader reports whether a part is about the reader's own feed.
+func aboutReader(t feed.PartType) bool { return t == feed.PartVerified || t == feed.PartHeld }
+
+// splitFeed cuts a courier's file into containers of about sendAtOnce bytes. Buckets
+// come with their table each time, what the partner gives back with the key, and a frame
+// stays with its proof.
+func splitFeed(file io.Reader, send func(piece []byte) error) error {
+	r, err := feed.NewContainerReader(file)
+	if err != nil {
+		return err
+	}
+	var (
+		buf        bytes.Buffer
+		w          *feed.ContainerWriter
+		table, key []byte
+		keyed      bool // the open piece has the key
+	)
+	begin := func(t feed.PartType) (err error) {
+		buf.Reset()
+		keyed = aboutReader(t)
+		if w, err = feed.NewContainerWriter(&buf); err == nil && t == feed.PartBucket {
+			err = w.Add(feed.PartTable, table)
+		} else if err == nil && keyed {
+			err = w.Add(feed.PartKey, key)
+		}
+		return err
+	}
+	end := func() error {
+		if err := w.Close(); err != nil {
+			return err
+		}
+		w = nil
+		return send(bytes.Clone(buf.Bytes()))
+	}
+	for {
+		t, b, err := r.Next()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
+			return err
+		}
+		switch t {
+		case feed.PartTable:
+			table = b
+		case feed.PartKey:
+			key = b
+		}
+		full := t != feed.PartFrameProof && t >= feed.PartFrame && buf.Len()+len(b) > sendAtOnce
+		if w != nil && (full || aboutReader(t) && !keyed) {
+			if err := end(); err != nil {
+				return err
+			}
+		}
+		if w == nil {
+			if err := begin(t); err != nil {
+				return err
+			}
+		}
+		if err := w.Add(t, b); err != nil {
+			return err
+		}
+		keyed = keyed || t == feed.PartKey
+	}
+	if w == nil {
+		return nil
+	}
+	return end()
+}

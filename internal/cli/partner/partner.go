@@ -1,0 +1,229 @@
+package partner
+
+import (
+	"io"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+// PartnerCmd returns the command 'vigie partner'.
+func PartnerCmd(env *cli.Env) *cobra.Command {
+	cmd := cli.Group("partner", "Partner countries: pairing, what they are told, files for a courier",
+		`Two countries pair by exchanging cards. A card is a file without secrets; its
+fingerprint is read out over a telephone, so that nobody can put another in its place:
+
+  vigie partner card senegal.card              here; send it to the partner
+  vigie partner add mali.card --fingerprint …  the partner's card, and what its people read out
+
+What a partner sees is the sharing policy ('vigie partner policy'), and never more than
+an entry's releasable_to allows. This country must be set up first: 'vigie country'.`,
+		partnerCardCmd(env), partnerAddCmd(env), partnerListCmd(env, "list", "List the partners"), partnerListCmd(env, "status", "What each partner is told, and how far it has got"), partnerShowCmd(env),
+		partnerRotateCmd(env), partnerRemoveCmd(env), partnerPolicyCmd(env), partnerPreviewCmd(env), partnerDiscloseCmd(env),
+		partnerDisclosuresCmd(env), partnerExportCmd(env), partnerImportCmd(env), partnerBodyVersionCmd(env))
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+func partnerCardCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "card FILE", Short: "Write this country's card", Args: cli.ExactArgs(1, "the file to write"),
+		Long:    "Send the file by any way, then read the fingerprint to the partner over another.",
+		Example: "  vigie partner card senegal.card",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			st, err := countryStatus(env, cmd)
+			if err != nil {
+				return err
+			}
+			if err := os.WriteFile(args[0], []byte(st.Card), 0o644); err != nil {
+				return err
+			}
+			return env.Emit(struct {
+				File        string `json:"file"`
+				Fingerprint string `json:"fingerprint"`
+			}{args[0], st.Fingerprint}, func(w io.Writer) {
+				cli.Row(w, "card", args[0])
+				cli.Row(w, "fingerprint", st.Fingerprint)
+			})
+		},
+	}
+}
+
+func partnerAddCmd(env *cli.Env) *cobra.Command {
+	in, courier := client.PartnerInput{}, false
+	cmd := &cobra.Command{
+		Use: "add CARD --fingerprint F", Short: "Pair with the country whose card this is", Args: cli.ExactArgs(1, "the file with the partner's card"),
+		Long: `--fingerprint is what the partner's people read out, not what came with the file. From
+then on the partner gets what the sharing policy grants it. Its own list is fetched from
+the addresses on its card, unless --courier says that it comes by file.`,
+		Example: "  vigie partner add mali.card --fingerprint ABCD-EFGH-IJKL-MNOP-QRST",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if in.Fingerprint == "" {
+				return cli.Usagef("give --fingerprint, as the partner's people read it out")
+			}
+			b, err := os.ReadFile(args[0])
+			if err != nil {
+				return err
+			}
+			in.Card, in.Follow = string(b), !courier
+			c := env.Client()
+			if _, err := cli.Answer[client.Written](c.AddPartner(cmd.Context(), &client.AddPartnerParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
+				return err
+			}
+			return env.Say("paired; next: vigie partner policy show")
+		},
+	}
+	f := cmd.Flags()
+	f.StringVar(&in.Fingerprint, "fingerprint", "", "as the partner's people read it out (required)")
+	f.BoolVar(&in.Replace, "replace", false, "the card of a partner that is there already has changed")
+	f.BoolVar(&courier, "courier", false, "don't fetch the partner's list: it comes by file")
+	f.IntVar(&in.QuotaMb, "quota-mb", 0, "the most that the partner's records take here, in MiB (256 unless said otherwise)")
+	return cmd
+}
+
+func partnerListCmd(env *cli.Env, name, short string) *cobra.Command {
+	return &cobra.Command{
+		Use: name, Short: short, Args: cli.NoArgs,
+		Example: "  vigie partner " + name,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			list, err := cli.Answer[client.PartnerPage](env.Client().ListPartners(cmd.Context(), &client.ListPartnersParams{}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(list, func(w io.Writer) {
+				if name == "list" {
+					cli.Row(w, "COUNTRY", "NAME", "FINGERPRINT", "PAIRED")
+					for _, x := range list.Items {
+						cli.Row(w, x.Country, x.Name, x.Fingerprint, cli.FormatTime(x.AddedAt))
+					}
+					return
+				}
+				cli.Row(w, "COUNTRY", "SEES", "STEPS", "VERIFIED", "ASKED HERE", "STATE", "ITS LIST HERE")
+				for _, x := range list.Items {
+					f := x.Sending
+					cli.Row(w, x.Country, f.Records, f.Size, verifiedWords(f), ago(f.AskedAt), sendingWords(f), receivingWords(&x.Receiving))
+				}
+			})
+		},
+	}
+}
+
+func partnerShowCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "show COUNTRY", Short: "Show a partner", Args: cli.ExactArgs(1, "a country code, such as MLI"),
+		Long: `'history' stands for all that one country has told the other. Read it to the partner over
+a telephone: at the same step both see the same, or somebody else speaks for one of them.`,
+		Example: "  vigie partner show MLI",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			x, err := cli.Answer[client.Partner](env.Client().GetPartner(cmd.Context(), args[0], &client.GetPartnerParams{}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(x, func(w io.Writer) {
+				f := x.Sending
+				cli.Row(w, "country", x.Country)
+				cli.Row(w, "name", x.Name)
+				cli.Row(w, "addresses", cli.Dash(strings.Join(x.Addresses, ", ")))
+				cli.Row(w, "fingerprint", x.Fingerprint)
+				cli.Fieldf(w, "paired", "%s by %s", cli.FormatTime(x.AddedAt), x.AddedBy)
+				cli.Fieldf(w, "room for its list", "%d MiB", x.QuotaMb)
+				cli.Row(w, "feed to it", f.Feed)
+				cli.Fieldf(w, "  sees", "%d entries and reported documents, under policy %d", f.Records, f.Policy)
+				cli.Fieldf(w, "  steps", "%d, epoch %d", f.Size, f.Epoch)
+				cli.Row(w, "  history", f.History)
+				cli.Row(w, "  verified", verifiedWords(f))
+				cli.Row(w, "  asked this node", ago(f.AskedAt))
+				cli.Fieldf(w, "  secrets", "number %d, drawn %s", f.KeyGeneration, cli.FormatTime(f.KeyedAt))
+				cli.Row(w, "  state", sendingWords(f))
+				if !f.CosignedAt.IsZero() {
+					cli.Fieldf(w, "  signed by both", "up to step %d, on %s", f.CosignedSize, cli.FormatTime(f.CosignedAt))
+				}
+				if text := lossWords(f.Loss, f.Loss != client.FeedLoss{}); text != "" {
+					cli.Row(w, "  loss", text)
+				}
+				if l := x.Receiving; l.Origin != "" {
+					cli.Row(w, "its list here", cli.PartnerListLines([]client.PartnerList{l}, "")[0])
+					cli.Row(w, "  history", cli.Dash(l.History))
+					cli.Row(w, "  shown to all", witnessWords(&l))
+				}
+			})
+		},
+	}
+}
+
+func partnerRotateCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "rotate COUNTRY", Short: "Draw new secrets for the feed to a partner", Args: cli.ExactArgs(1, "a country code, such as MLI"),
+		Long:    "The key that its content is encrypted with, and what hides withheld parts. It happens by itself every 30 days; do it when a medium with a file for the partner was lost.",
+		Example: "  vigie partner rotate MLI",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c := env.Client()
+			if _, err := cli.Answer[client.Written](c.RotatePartner(cmd.Context(), args[0], &client.RotatePartnerParams{IdempotencyKey: cli.IdempotencyKey()})); err != nil {
+				return err
+			}
+			return env.Say("the feed to %s has new secrets", args[0])
+		},
+	}
+}
+
+func partnerRemoveCmd(env *cli.Env) *cobra.Command {
+	sure := false
+	cmd := &cobra.Command{
+		Use: "remove COUNTRY --yes", Short: "End the pairing with a country", Args: cli.ExactArgs(1, "a country code, such as MLI"),
+		Long: `It gets nothing more from here on. What it holds already stays there until it deletes
+it. Its own list is deleted here; the answer says what it was. To withdraw everything
+first, take its grants out of the sharing policy and wait until 'vigie partner status'
+shows that it has verified all steps.`,
+		Example: "  vigie partner remove MLI --yes",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if !sure {
+				return cli.Usagef("add --yes: pairing again needs both countries")
+			}
+			c := env.Client()
+			out, err := cli.Answer[client.PartnerRemoved](c.RemovePartner(cmd.Context(), args[0], &client.RemovePartnerParams{IdempotencyKey: cli.IdempotencyKey()}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(out, func(w io.Writer) {
+				cli.Row(w, args[0]+" is no partner any more")
+				writeHeld(w, &out.Held)
+			})
+		},
+	}
+	cmd.Flags().BoolVar(&sure, "yes", false, "I mean it")
+	return cmd
+}
+
+func partnerExportCmd(env *cli.Env) *cobra.Command {
+	from, lost := int64(0), int64(0)
+	cmd := &cobra.Command{
+		Use: "export COUNTRY FILE", Short: "Write what a partner may see to a file for a courier", Args: cli.ExactArgs(2, "a country code and the file to write"),
+		Long: `The file is encrypted to the partner and signed: it may travel on any medium. Without
+--from it holds the whole state; with it only what came after that many steps, which is
+smaller: the partner's status says how many it has. There: 'vigie partner import FILE'.
+
+The file also tells the partner how far its own list was verified here. If the partner was
+restored from a backup and has no link, --lost-after gives back what this country holds of
+that list beyond the steps that are left there.`,
+		Example: "  vigie partner export MLI /media/usb/mali.vigie\n  vigie partner export MLI /media/usb/mali.vigie --from 1200",
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			c := env.Client()
+			body, err := cli.Download(c.ExportPartnerFeed(cmd.Context(), args[0], &client.ExportPartnerFeedParams{From: from, LostAfter: lost}))
+			if err != nil {
+				return err
+			}
+			n, err := cli.SaveBody(args[1], body)
+			if err != nil {
+				return err
+			}
+			return env.Say("%s: %d bytes for %s", args[1], n, args[0])
+		},
+	}
+	cmd.Flags().Int64Var(&from, "from", 0, "how many steps the partner has verified")
+	cmd.Flags().Int64Var(&lost, "lost-after", 0, "how many steps of its own list the partner has left, as its 'vigie partner show' says")
+	return cmd
+}

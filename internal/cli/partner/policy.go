@@ -1,0 +1,239 @@
+package partner
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"go.yaml.in/yaml/v3"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+	"vigie/watchlist/sharing"
+)
+
+func partnerPolicyCmd(env *cli.Env) *cobra.Command {
+	return cli.Group("policy", "What is shared with whom",
+		`The policy is one file. Change it so:
+
+  vigie partner policy show > policy.yaml
+  vigie partner policy set policy.yaml
+
+  grants:
+    - partner: MLI
+      categories: [smuggler, trafficker]   # left out: all
+      groups: [identity, templates]        # also documents, photo, case
+      reports: true                        # reported documents too
+  caveats:
+    - caveat: informant
+      withhold: [case]
+      services: true                       # from the country's other services too
+  services:
+    - service: Douanes                     # left out: every other service
+      of: CENTIF                           # whose entries; left out: all others'
+      groups: [core, documents]            # left out: nothing
+
+An entry goes only to countries that its releasable_to names, and to none if it has a
+caveat that the policy does not list.
+
+The services of this country see each other's entries whole, until a rule names two. A
+search finds every entry all the same: an officer who may see nothing of it is told that the
+traveller may be wanted, what to do, and whom to call. Only alerts that are to stay discreet
+are kept from services that may see nothing of them; their owner is told.
+
+'vigie partner preview' shows what comes of it.`, policyShowCmd(env), policySetCmd(env))
+}
+
+func policyShowCmd(env *cli.Env) *cobra.Command {
+	revision := int64(0)
+	cmd := &cobra.Command{
+		Use: "show", Short: "Print the policy in force, as 'set' reads it, or an earlier one", Args: cli.NoArgs,
+		Example: "  vigie partner policy show > policy.yaml\n  vigie partner policy show --revision 3",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			c := env.Client()
+			pol, err := cli.Answer[client.SharingPolicy](c.GetSharingPolicy(cmd.Context(), &client.GetSharingPolicyParams{Revision: revision}))
+			if err != nil {
+				return err
+			}
+			if env.JSON {
+				return env.EmitJSON(pol)
+			}
+			text, err := policyText(pol)
+			if err != nil {
+				return err
+			}
+			_, err = env.Out.Write(text)
+			return err
+		},
+	}
+	cmd.Flags().Int64Var(&revision, "revision", 0, "an earlier policy, who put it in force and when")
+	return cmd
+}
+
+// policyText gives a policy as YAML with the API's names.
+func policyText(pol *client.SharingPolicy) ([]byte, error) {
+	b, err := json.Marshal(pol)
+	if err != nil {
+		return nil, err
+	}
+	// JSON is YAML: the order of its keys stays.
+	var doc yaml.Node
+	if err := yaml.Unmarshal(b, &doc); err != nil {
+		return nil, err
+	}
+	plain(&doc)
+	var out bytes.Buffer
+	enc := yaml.NewEncoder(&out)
+	enc.SetIndent(2)
+	if err := enc.Encode(&doc); err != nil {
+		return nil, err
+	}
+	return out.Bytes(), enc.Close()
+}
+
+// plain takes the style of JSON away, but for short lists.
+func plain(n *yaml.Node) {
+	n.Style = 0
+	if n.Kind == yaml.SequenceNode && len(n.Content) > 0 && n.Content[0].Kind == yaml.ScalarNode {
+		n.Style = yaml.FlowStyle
+	}
+	for _, c := range n.Content {
+		plain(c)
+	}
+}
+
+// readPolicy reads YAML or JSON and refuses fields that there are not.
+func readPolicy(b []byte) (client.SharingPolicy, error) {
+	var pol client.SharingPolicy
+	var v any
+	if err := yaml.Unmarshal(b, &v); err != nil {
+		return pol, fmt.Errorf("the policy is not YAML: %w", err)
+	}
+	again, err := json.Marshal(v)
+	if err != nil {
+		return pol, fmt.Errorf("the policy can't be read: %w", err)
+	}
+	dec := json.NewDecoder(bytes.NewReader(again))
+	dec.DisallowUnknownFields()
+	if err := dec.Decode(&pol); err != nil {
+		return pol, fmt.Errorf("the policy can't be read: %w", err)
+	}
+	// An empty list would get lost on the way, and then mean all.
+	none := func(c []client.Category) bool { return c != nil && len(c) == 0 }
+	if slices.ContainsFunc(pol.Grants, func(g client.SharingGrant) bool { return none(g.Categories) }) ||
+		slices.ContainsFunc(pol.Services, func(r client.ServiceRule) bool { return none(r.Categories) }) {
+		return pol, errors.New("an empty list of categories: leave \"categories\" out for all of them, and empty \"groups\" for none")
+	}
+	if pol.Grants == nil {
+		pol.Grants = []client.SharingGrant{}
+	}
+	if pol.Caveats == nil {
+		pol.Caveats = []client.SharingCaveat{}
+	}
+	return pol, nil
+}
+
+func policySetCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "set FILE", Short: "Put a policy in force", Args: cli.ExactArgs(1, "a file with the policy, - for standard input"),
+		Long:    "The file's revision must be that of the policy in force, as 'show' printed it: what somebody else changed meanwhile is not overwritten. Partners are told within seconds.",
+		Example: "  vigie partner policy set policy.yaml",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			b, err := env.ReadText(args[0])
+			if err != nil {
+				return err
+			}
+			pol, err := readPolicy(b)
+			if err != nil {
+				return err
+			}
+			c := env.Client()
+			if _, err := cli.Answer[client.Written](c.SetSharingPolicy(cmd.Context(), &client.SetSharingPolicyParams{IdempotencyKey: cli.IdempotencyKey()}, pol)); err != nil {
+				return err
+			}
+			if err := env.Say("policy %d is in force", pol.Revision+1); err != nil {
+				return err
+			}
+			return unknownServices(cmd.Context(), env, c, pol.Services)
+		},
+	}
+}
+
+// unknownServices warns of rules for services that nobody works for: a name that is
+// mistyped restricts nobody.
+func unknownServices(ctx context.Context, env *cli.Env, c *client.Client, rules []client.ServiceRule) error {
+	if len(rules) == 0 {
+		return nil
+	}
+	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
+	if err != nil {
+		return err
+	}
+	users, err := cli.Answer[client.UserList](c.ListUsers(ctx, &client.ListUsersParams{}))
+	if err != nil {
+		return err
+	}
+	known := []string{st.Origin.Authority}
+	for _, u := range users.Items {
+		if u.Authority != "" && !slices.Contains(known, u.Authority) {
+			known = append(known, u.Authority)
+		}
+	}
+	for _, r := range rules {
+		for _, name := range []string{r.Service, r.Of} {
+			if name != "" && !slices.ContainsFunc(known, func(k string) bool { return sharing.SameService(k, name) }) {
+				if err := env.Say("Nobody works for %q yet: is it spelled as in the accounts? They know %s.", name, strings.Join(known, ", ")); err != nil {
+					return err
+				}
+			}
+		}
+	}
+	return nil
+}
+
+func partnerPreviewCmd(env *cli.Env) *cobra.Command {
+	partner, service := "", ""
+	cmd := &cobra.Command{
+		Use: "preview ENTRY --partner COUNTRY | --service NAME", Short: "What a partner, or another service, sees of an entry, and why not more", Args: cli.ExactArgs(1, "the id of an entry"),
+		Long:    "By the policy in force and the entry as it is now. --json has what the partner or service gets.",
+		Example: "  vigie partner preview SEN-0192f0c1-3333-7abc-8def-0123456789ab --partner MLI\n  vigie partner preview SEN-0192f0c1-3333-7abc-8def-0123456789ab --service Douanes",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if (partner == "") == (service == "") {
+				return cli.Usagef("give --partner, a country code such as MLI, or --service, a service of this country")
+			}
+			c, err := env.Dial()
+			if err != nil {
+				return err
+			}
+			who := partner + service
+			var v *client.PartnerPreview
+			if partner != "" {
+				v, err = cli.Answer[client.PartnerPreview](c.PreviewPartnerEntry(cmd.Context(), partner, args[0], &client.PreviewPartnerEntryParams{}))
+			} else {
+				v, err = cli.Answer[client.PartnerPreview](c.PreviewServiceEntry(cmd.Context(), service, args[0], &client.PreviewServiceEntryParams{}))
+			}
+			if err != nil {
+				return err
+			}
+			return env.Emit(v, func(w io.Writer) {
+				if !v.Shown {
+					cli.Row(w, who+" sees nothing of it", v.Detail)
+					return
+				}
+				cli.Row(w, "GROUP", who+" SEES IT", "WHY")
+				for _, g := range v.Groups {
+					cli.Row(w, g.Group, map[bool]string{true: "yes", false: "no"}[g.Shown], g.Detail)
+				}
+			})
+		},
+	}
+	cmd.Flags().StringVar(&partner, "partner", "", "the partner's country code")
+	cmd.Flags().StringVar(&service, "service", "", "a service of this country, as its entries name it")
+	return cmd
+}

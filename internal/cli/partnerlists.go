@@ -1,0 +1,108 @@
+package cli
+
+import (
+	"fmt"
+	"time"
+
+	"vigie/api/client"
+)
+
+// listOf names the list of a country in French, as the officer reads it.
+func listOf(country string) string {
+	names := map[string]string{
+		"SEN": "du Sénégal", "GMB": "de la Gambie", "MLI": "du Mali", "MRT": "de la Mauritanie", "GIN": "de la Guinée",
+		"GNB": "de la Guinée-Bissau", "CPV": "du Cap-Vert", "CIV": "de la Côte d'Ivoire", "BFA": "du Burkina Faso", "NER": "du Niger",
+		"SLE": "de la Sierra Leone", "LBR": "du Liberia", "GHA": "du Ghana", "TGO": "du Togo", "BEN": "du Bénin", "NGA": "du Nigeria",
+		"MAR": "du Maroc", "DZA": "de l'Algérie", "TUN": "de la Tunisie", "ESP": "de l'Espagne", "FRA": "de la France",
+	}
+	if n := names[country]; n != "" {
+		return "Liste " + n
+	}
+	return "Liste de " + country
+}
+
+// ageFr says in French how old a list is.
+func ageFr(ms int64) string {
+	switch d := time.Duration(ms) * time.Millisecond; {
+	case d >= unknownAge:
+		return "pas encore reçue en entier"
+	case d < 2*time.Minute:
+		return "à jour"
+	case d < 2*time.Hour:
+		return fmt.Sprintf("%.0f minutes", d.Minutes())
+	case d < 48*time.Hour:
+		return fmt.Sprintf("%.0f heures", d.Hours())
+	default:
+		return fmt.Sprintf("%.0f jours", d.Hours()/24)
+	}
+}
+
+// PartnerAgeLines say how old the lists of partner countries are.
+func PartnerAgeLines(partners []client.PartnerAge) []string {
+	out := make([]string, len(partners))
+	for i, p := range partners {
+		text := listOf(p.Origin) + " : " + ageFr(p.AgeMs)
+		if p.Late && time.Duration(p.AgeMs)*time.Millisecond >= unknownAge {
+			text = listOf(p.Origin) + " : âge inconnu, l'horloge de ce nœud est fausse"
+		}
+		if p.Quarantine != "" {
+			text += " ; RIEN DE NOUVEAU N'EST ACCEPTÉ (" + p.Quarantine + ")"
+		} else if p.Late {
+			text += " ; en retard"
+		}
+		if p.Unusable > 0 {
+			text += fmt.Sprintf(" ; %d fiche(s) inutilisable(s) ici", p.Unusable)
+		}
+		out[i] = Printable(text)
+	}
+	return out
+}
+
+// PartnerListLines say what is held of partner countries, for an administrator; the list of
+// the own country is that of an edge post's home.
+func PartnerListLines(partners []client.PartnerList, own string) []string {
+	out := make([]string, len(partners))
+	for i, p := range partners {
+		who := "Partner " + p.Origin
+		if p.Origin == own {
+			who = "Home's list"
+		}
+		text := fmt.Sprintf("%s: %d entries, %d reported documents, %s old, step %d of epoch %d", who, p.Entries, p.Reports, FormatDuration(time.Duration(p.AgeMs)*time.Millisecond), p.Size, p.Epoch)
+		if p.Behind > 0 {
+			text += fmt.Sprintf(", %d steps behind", p.Behind)
+		}
+		if p.Late {
+			text += ", LATE: the partner promised a newer list"
+		}
+		if p.Quarantine != "" {
+			text += fmt.Sprintf(", IN QUARANTINE since %s: %s", p.QuarantinedAt.UTC().Format("2006-01-02 15:04 MST"), p.Quarantine)
+			if p.QuarantineDetail != "" {
+				text += " (" + p.QuarantineDetail + ")"
+			}
+			text += "; the list stays as it was verified last"
+		}
+		if p.Unusable > 0 {
+			text += fmt.Sprintf("; %d records can't be found here, the last one %s: %s", p.Unusable, p.UnusableRecord, unusableWords(p.UnusableReason))
+		}
+		if p.Deleting > 0 {
+			text = fmt.Sprintf("%s was removed: %d records are still to be deleted", who, p.Deleting)
+		}
+		out[i] = Printable(text)
+	}
+	return out
+}
+
+// unusableWords say why a partner's record can't be found here, and what to do.
+func unusableWords(reason string) string {
+	switch reason {
+	case "invalid_record":
+		return "it breaks the rules for records; tell the partner, and compare releases"
+	case "foreign_document":
+		return "it reports a document that another country has issued; only the issuer can"
+	case "long_run":
+		return "it reports more than 10,000 documents at once"
+	case "no_room":
+		return "the partner's quota is full; 'vigie partner add CARD --replace --quota-mb' gives more"
+	}
+	return reason
+}

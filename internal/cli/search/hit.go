@@ -1,0 +1,162 @@
+package search
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+// The words that the flags of hits take, as the API's contract lists them.
+var (
+	verdicts = []string{"possible", "confirmed", "not_same_person", "inconclusive"}
+	grounds  = []string{"face_compared", "document_examined", "interview", "fingerprints", "owner_consulted"}
+)
+
+// HitCmd returns the command 'vigie hit'.
+func HitCmd(env *cli.Env) *cobra.Command {
+	cmd := cli.Group("hit", "Say what became of a lead, and follow the second line's queue",
+		`A lead becomes a hit when a person confirms it: two, where the entry asks to hold,
+refuse or search somebody. Every verdict is kept with who, when, where and on what
+ground, and with nothing of the traveller. Entries that ask for a discreet check are not
+shown to officers; what was found on them waits here for the second line.`,
+		hitReportCmd(env), hitListCmd(env), hitWatchCmd(env), hitShowCmd(env), hitDecideCmd(env), hitClearCmd(env), hitExportCmd(env), hitReportsCmd(env), hitAcknowledgeCmd(env), hitWebhookCmd(env))
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+// verdictFlags are what every verdict is made of.
+type verdictFlags struct {
+	verdict, note string
+	grounds       []string
+}
+
+func (f *verdictFlags) add(cmd *cobra.Command) {
+	cmd.Flags().StringVar(&f.verdict, "verdict", "", strings.Join(verdicts, ", ")+" (required)")
+	cmd.Flags().StringSliceVar(&f.grounds, "ground", nil, "what it rests on: "+strings.Join(grounds, ", ")+"; may be repeated")
+	cmd.Flags().StringVar(&f.note, "note", "", "more, if need be; never who the traveller is")
+	cli.CompleteFlag(cmd, "verdict", verdicts)
+	cli.CompleteFlag(cmd, "ground", grounds)
+}
+
+func (f *verdictFlags) input() (in client.DecisionInput, err error) {
+	if f.verdict == "" {
+		return in, cli.Usagef("say what became of the candidate: --verdict %s", strings.Join(verdicts, "|"))
+	}
+	if err := cli.OneOf("--verdict", f.verdict, verdicts); err != nil {
+		return in, err
+	}
+	if len(f.grounds) == 0 && f.verdict != "possible" {
+		return in, cli.Usagef("say what the verdict rests on: --ground %s", strings.Join(grounds, "|"))
+	}
+	in.Verdict, in.Note = client.Verdict(f.verdict), f.note
+	for _, g := range f.grounds {
+		if err := cli.OneOf("--ground", g, grounds); err != nil {
+			return in, err
+		}
+		in.Grounds = append(in.Grounds, client.Ground(g))
+	}
+	return in, nil
+}
+
+func hitReportCmd(env *cli.Env) *cobra.Command {
+	f, file, entry, rank := &verdictFlags{}, "", "", 1
+	cmd := &cobra.Command{
+		Use: "report --lead FILE", Short: "Say what became of a candidate of a lead", Args: cli.NoArgs,
+		Long: `Reads a lead as 'vigie match … --json' printed it; any node takes it. The verdict
+possible passes the candidate on to the second line. A node that is cut off keeps the
+verdict and sends it on when the link is back.`,
+		Example: "  vigie match photo probe.jpg --purpose border_check --reason 'lane 3' --json >lead.json\n  vigie hit report --lead lead.json --rank 1 --verdict not_same_person --ground face_compared,document_examined",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			in, err := f.input()
+			if err != nil {
+				return err
+			}
+			lead, err := readLead(env, file)
+			if err != nil {
+				return err
+			}
+			if entry == "" {
+				if rank < 1 || rank > len(lead.Candidates) {
+					return cli.Usagef("--rank: the lead has %d candidates", len(lead.Candidates))
+				}
+				entry = lead.Candidates[rank-1].EntryId
+			}
+			c := env.Client()
+			out, err := cli.Answer[client.VerdictTaken](c.GiveVerdict(cmd.Context(), &client.GiveVerdictParams{IdempotencyKey: cli.IdempotencyKey()},
+				client.VerdictInput{Receipt: lead.Receipt, EntryId: entry, Verdict: in.Verdict, Grounds: in.Grounds, Note: in.Note}))
+			if err != nil {
+				return err
+			}
+			return printVerdict(env, out)
+		},
+	}
+	f.add(cmd)
+	cmd.Flags().StringVar(&file, "lead", "", "file with the lead, - for standard input (required)")
+	cmd.Flags().IntVar(&rank, "rank", rank, "which candidate")
+	cmd.Flags().StringVar(&entry, "entry", "", "which candidate, by the id of its entry")
+	_ = cmd.MarkFlagFilename("lead", "json")
+	return cmd
+}
+
+// readLead reads a lead that was printed as JSON.
+func readLead(env *cli.Env, file string) (*client.Lead, error) {
+	if file == "" {
+		return nil, cli.Usagef("give the lead: --lead FILE, printed by 'vigie match … --json'")
+	}
+	b, err := env.ReadText(file)
+	if err != nil {
+		return nil, err
+	}
+	var lead client.Lead
+	if json.Unmarshal(b, &lead) != nil || lead.QueryId == "" {
+		return nil, fmt.Errorf("%s is not a lead as 'vigie match … --json' prints it", file)
+	}
+	if lead.Receipt == "" {
+		return nil, fmt.Errorf("the lead in %s has no candidate to report on", file)
+	}
+	return &lead, nil
+}
+
+func printVerdict(env *cli.Env, v *client.VerdictTaken) error {
+	return env.Emit(v, func(w io.Writer) {
+		cli.Row(w, "record", v.Id)
+		switch {
+		case v.Kept:
+			cli.Row(w, "status", "KEPT AT THIS NODE, which is cut off")
+		case v.Awaits:
+			cli.Row(w, "status", "possible, another person must confirm")
+		default:
+			cli.Row(w, "status", v.Status)
+		}
+		cli.Row(w, "next", v.Advice.Fr)
+	})
+}
+
+func hitDecideCmd(env *cli.Env) *cobra.Command {
+	f := &verdictFlags{}
+	cmd := &cobra.Command{
+		Use: "decide RECORD", Short: "Decide as the second line", Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
+		Long:    "The account that has confirmed already does not count twice. The verdict possible opens a\ndecided record again; what was said before stays in it.",
+		Example: "  vigie hit decide SEN-0192f0c1-… --verdict confirmed --ground fingerprints",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			in, err := f.input()
+			if err != nil {
+				return err
+			}
+			c := env.Client()
+			out, err := cli.Answer[client.VerdictTaken](c.DecideAdjudication(cmd.Context(), args[0], &client.DecideAdjudicationParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			if err != nil {
+				return err
+			}
+			return printVerdict(env, out)
+		},
+	}
+	f.add(cmd)
+	return cmd
+}

@@ -1,0 +1,161 @@
+package search
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+	"vigie/internal/hint"
+)
+
+// watchSeconds is how long one request waits for news.
+const watchSeconds = 25
+
+func hitListCmd(env *cli.Env) *cobra.Command {
+	status, before, all, limit := "possible", "", false, 100
+	cmd := &cobra.Command{
+		Use: "list", Short: "List what waits for the second line, or the hits", Args: cli.NoArgs,
+		Example: "  vigie hit list\n  vigie hit list --status confirmed",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if all {
+				status = ""
+			} else if err := cli.OneOf("--status", status, verdicts); err != nil {
+				return err
+			}
+			c := env.Client()
+			list, err := cli.Answer[client.AdjudicationList](c.ListAdjudications(cmd.Context(), &client.ListAdjudicationsParams{Status: client.Verdict(status), Before: before, Limit: limit}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(list, func(w io.Writer) {
+				cli.Row(w, "CHANGED", "STATUS", "ACTION", "POST", "SEARCHED", "BAND", "ENTRY", "RECORD")
+				for _, a := range list.Items {
+					hitRow(w, &a)
+				}
+				cli.MoreRow(w, cmd, "before", list.Next)
+			})
+		},
+	}
+	f := cmd.Flags()
+	f.StringVar(&status, "status", status, strings.Join(verdicts, ", "))
+	f.BoolVar(&all, "all", false, "records of every status")
+	f.IntVar(&limit, "limit", limit, "most records to show, 1 to 500")
+	f.StringVar(&before, "before", "", "go on where the last page ended")
+	return cmd
+}
+
+func hitRow(w io.Writer, a *client.Adjudication) {
+	cli.Row(w, cli.FormatTime(a.ChangedAt), hitStatus(a), cli.Dash(string(a.Action)), cli.Dash(a.Post), cli.FormatTime(a.SearchedAt), a.Band, a.EntryId, a.Id)
+}
+
+// hitStatus says in a cell how a record stands.
+func hitStatus(a *client.Adjudication) string {
+	out := string(a.Status)
+	if a.Awaits {
+		out += ", one more must confirm"
+	}
+	if a.Discreet {
+		out += ", DISCREET"
+	}
+	return out
+}
+
+func hitWatchCmd(env *cli.Env) *cobra.Command {
+	since := ""
+	return watchFlags(&cobra.Command{
+		Use: "watch", Short: "Print what changes, as it changes, until interrupted", Args: cli.NoArgs,
+		Long:    "Waits at the node and prints a line for each record that is new or has changed. The place\nat the end of a line is where --since goes on after an interruption, so that nothing is\nmissed.",
+		Example: "  vigie hit watch\n  vigie hit watch --since 4711.1",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			c := env.Client()
+			ctx := cmd.Context()
+			if since == "" {
+				newest, err := cli.Answer[client.AdjudicationList](c.ListAdjudications(ctx, &client.ListAdjudicationsParams{Limit: 1}))
+				if err != nil {
+					return err
+				}
+				if since = "0.0"; len(newest.Items) > 0 {
+					since = newest.Items[0].Place
+				}
+			}
+			for {
+				list, err := cli.Answer[client.AdjudicationList](c.ListAdjudications(ctx, &client.ListAdjudicationsParams{Since: since, Wait: watchSeconds}))
+				if ctx.Err() != nil {
+					return nil
+				} else if err != nil {
+					return hint.Wrap(err, "Go on where this ended: vigie hit watch --since %s", since)
+				}
+				for _, a := range list.Items {
+					if err := printNews(env, &a); err != nil {
+						return err
+					}
+				}
+				since = list.Next
+			}
+		},
+	}, &since)
+}
+
+func watchFlags(cmd *cobra.Command, since *string) *cobra.Command {
+	cmd.Flags().StringVar(since, "since", "", "the place to go on from (default: what is new from now on)")
+	return cmd
+}
+
+func printNews(env *cli.Env, a *client.Adjudication) error {
+	if env.JSON {
+		return env.EmitJSON(a)
+	}
+	_, err := fmt.Fprintln(env.Out, cli.Printable(fmt.Sprintf("%s  %s  %s  %s  entry %s  record %s  %s",
+		cli.FormatTime(a.ChangedAt), hitStatus(a), cli.Dash(string(a.Action)), cli.Dash(a.Post), a.EntryId, a.Id, a.Place)))
+	return err
+}
+
+func hitShowCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "show RECORD", Short: "Show what people made of a candidate", Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			a, err := cli.Answer[client.Adjudication](env.Client().GetAdjudication(cmd.Context(), args[0], &client.GetAdjudicationParams{}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(a, func(w io.Writer) { writeHit(w, a) })
+		},
+	}
+}
+
+func writeHit(w io.Writer, a *client.Adjudication) {
+	cli.Row(w, "record", a.Id)
+	cli.Row(w, "status", hitStatus(a))
+	cli.Fieldf(w, "entry", "%s, revision %d, action %s", a.EntryId, a.Revision, cli.Dash(string(a.Action)))
+	cli.Fieldf(w, "came up", "%s at %s, searched by %s", cli.FormatTime(a.SearchedAt), cli.Dash(a.Post), a.SearchedBy)
+	cli.Fieldf(w, "lead", "%s, carried by %s, query %s on node %.8s", a.Band, cli.Dash(cli.Join(a.CarriedBy)), a.QueryId, a.Node)
+	for _, s := range a.Steps {
+		how := ""
+		if s.Kept {
+			how += ", kept at a post that was cut off"
+		}
+		if s.Late {
+			how += ", too late to count"
+		}
+		words := make([]string, len(s.Grounds))
+		for i, g := range s.Grounds {
+			words[i] = string(g)
+		}
+		cli.Fieldf(w, "verdict", "%s on %s, %s by %s (%s) at %s%s", s.Verdict, cli.Dash(strings.Join(words, ", ")), cli.FormatTime(s.At), s.By, s.Role, cli.Dash(s.Post), how)
+		if s.Note != "" {
+			cli.Row(w, "", s.Note)
+		}
+	}
+	if c := a.Clearance; !c.Until.IsZero() {
+		what := "ruled out"
+		if c.MisusedIdentity {
+			what = "victim of a misused identity"
+		}
+		cli.Fieldf(w, "traveller", "%s, known by %d documents until %s, by %s: %s", what, c.Documents, cli.FormatTime(c.Until), c.By, c.Reason)
+	}
+	cli.Row(w, "kept until", cli.FormatTime(a.KeepUntil))
+}

@@ -1,0 +1,175 @@
+package search
+
+import (
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+// probeFlags are what every kind of match shares.
+type probeFlags struct {
+	birth, birthTo, sex, nationality, purpose, reason string
+	face                                              string
+	document                                          string
+	birthPlace, father, mother                        string
+	names                                             []string
+	limit                                             int
+	explain, acceptErrors                             bool
+	minIndex                                          int64
+}
+
+// MatchCmd returns the command 'vigie match'.
+func MatchCmd(env *cli.Env) *cobra.Command {
+	f := &probeFlags{}
+	cmd := cli.Group("match", "Ask who a traveller may be",
+		`Sends a probe to a node and prints the lead: its outcome (none, refer, or need more) and
+the candidates with the evidence for and against each. A border check lists those whose
+evidence passes the threshold; second_line_check and investigation list the others too.
+An empty list is not a clearance, and a first rank is not an identification; a person
+decides. Every search is audited with purpose and reason.`,
+		matchPhotoCmd(env, f), matchNameCmd(env, f), matchMRZCmd(env, f), matchDocumentCmd(env, f))
+	pf := cmd.PersistentFlags()
+	pf.StringVar(&f.birth, "birth", "", "date of birth: YYYY, YYYY-MM or YYYY-MM-DD")
+	pf.StringVar(&f.birthTo, "birth-to", "", "end of a range of dates of birth")
+	pf.StringVar(&f.birthPlace, "birth-place", "", "place of birth; goes with --birth")
+	pf.StringVar(&f.father, "father", "", "the father's name; the given name will do")
+	pf.StringVar(&f.mother, "mother", "", "the mother's name")
+	pf.StringVar(&f.sex, "sex", "", "M, F or X")
+	pf.StringVar(&f.nationality, "nationality", "", "ISO 3166-1 alpha-3 code")
+	pf.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required)")
+	pf.StringVar(&f.reason, "reason", "", "why this person is searched now (required)")
+	pf.IntVar(&f.limit, "limit", 10, "most candidates to show, 1 to 50")
+	pf.BoolVar(&f.explain, "explain", false, "show how names were compared, word by word")
+	pf.Int64Var(&f.minIndex, "min-index", 0, "wait until the node has applied this index")
+	cli.CompleteFlag(cmd, "purpose", cli.Purposes)
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+func matchPhotoCmd(env *cli.Env, f *probeFlags) *cobra.Command {
+	cmd := &cobra.Command{
+		Use: "photo FILE…", Short: "Match one to four photos of the same person",
+		Example: "  vigie match photo probe.jpg --purpose border_check --reason 'primary inspection, lane 3'\n  vigie match photo a.jpg b.jpg --name 'Mamadu Djallo' --birth 1984 --purpose second_line_check --reason 'forged visa'",
+		Args:    cli.Args(cobra.RangeArgs(1, 4), "one to four photos"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			req, err := f.request()
+			if err != nil {
+				return err
+			}
+			photos, err := readPictures(args, f.document)
+			if err != nil {
+				return err
+			}
+			if f.face == "" {
+				if err := cli.FitPictures(cmd.Context(), photos); err != nil {
+					return err
+				}
+				return runMatch(cmd.Context(), env, req, photos)
+			}
+			if len(photos) != 1 {
+				return cli.Usagef("--face goes with one photo")
+			}
+			box, err := cli.ParseBox(f.face)
+			if err != nil {
+				return err
+			}
+			one, err := cli.PhotoWithFace(cmd.Context(), photos[0].Bytes, box)
+			if err != nil {
+				return err
+			}
+			req.Photos = []client.PhotoInput{one}
+			return runMatch(cmd.Context(), env, req, nil)
+		},
+	}
+	cmd.Flags().StringVar(&f.face, "face", "", "LEFT,TOP,RIGHT,BOTTOM: which of several faces, as the refusal listed them")
+	cmd.Flags().StringVar(&f.document, "document", "", "a photo of the portrait in the document; the others then show the person present, and both are compared")
+	cmd.Flags().StringArrayVar(&f.names, "name", nil, "a name to compare as well; may be repeated")
+	return cmd
+}
+
+// readPictures reads the photos of a probe, and the document's if there is one.
+func readPictures(files []string, document string) ([]client.Picture, error) {
+	var out []client.Picture
+	for _, f := range files {
+		b, err := cli.ReadPhoto(f)
+		if err != nil {
+			return nil, err
+		}
+		p := client.Picture{Bytes: b}
+		if document != "" {
+			p.Source = client.PhotoInputSourceLive
+		}
+		out = append(out, p)
+	}
+	if document == "" {
+		return out, nil
+	}
+	if len(files) > 3 {
+		return nil, cli.Usagef("four photos at most, that of the document among them")
+	}
+	b, err := cli.ReadPhoto(document)
+	if err != nil {
+		return nil, err
+	}
+	return append(out, client.Picture{Source: client.PhotoInputSourceDocument, Bytes: b}), nil
+}
+
+func matchNameCmd(env *cli.Env, f *probeFlags) *cobra.Command {
+	return &cobra.Command{
+		Use: "name NAME…", Short: "Match a name, in any spelling",
+		Long:    "All arguments together are one name: quotes are not needed.",
+		Example: "  vigie match name Mamadu Djallo --birth 1984-05 --purpose border_check --reason 'primary inspection'",
+		Args:    cli.Args(cobra.MinimumNArgs(1), "a name"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			f.names = []string{strings.Join(args, " ")}
+			req, err := f.request()
+			if err != nil {
+				return err
+			}
+			return runMatch(cmd.Context(), env, req, nil)
+		},
+	}
+}
+
+// request makes the part of the probe that all kinds share.
+func (f *probeFlags) request() (client.MatchRequest, error) {
+	if f.purpose == "" || f.reason == "" {
+		return client.MatchRequest{}, cli.Usagef("every search needs --purpose and --reason; both are audited")
+	}
+	if err := cli.OneOf("--purpose", f.purpose, cli.Purposes); err != nil {
+		return client.MatchRequest{}, err
+	}
+	if f.birthTo != "" && f.birth == "" {
+		return client.MatchRequest{}, cli.Usagef("--birth-to ends the range that --birth begins: give both")
+	}
+	if f.birthPlace != "" && f.birth == "" {
+		return client.MatchRequest{}, cli.Usagef("--birth-place goes with --birth: give the year at least")
+	}
+	req := client.MatchRequest{
+		Parents: client.Parents{Father: f.father, Mother: f.mother},
+		Purpose: client.Purpose(f.purpose), Reason: f.reason, Limit: f.limit, Explain: f.explain, MinIndex: f.minIndex,
+		Sex: client.Sex(strings.ToUpper(f.sex)), Nationality: strings.ToUpper(f.nationality),
+	}
+	if f.birth != "" {
+		req.Birth = client.ProbeBirth{Date: f.birth, To: f.birthTo, Place: f.birthPlace}
+	}
+	for _, n := range f.names {
+		req.Names = append(req.Names, client.ProbeName{Full: n})
+	}
+	return req, nil
+}
+
+func runMatch(ctx context.Context, env *cli.Env, req client.MatchRequest, photos []client.Picture) error {
+	lead, err := cli.SendMatch(ctx, env.Client(), req, photos)
+	if err != nil {
+		return err
+	}
+	return env.PrintLead(lead)
+}
+
+// languages are those that advice is written in, the first by default.
+var languages = []string{"fr", "en", "pt"}

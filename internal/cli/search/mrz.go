@@ -1,0 +1,210 @@
+package search
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strings"
+	"unicode"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+func matchMRZCmd(env *cli.Env, f *probeFlags) *cobra.Command {
+	proposal := 0
+	cmd := &cobra.Command{
+		Use: "mrz LINE LINE [LINE]", Short: "Match the machine readable zone of a document",
+		Long: `Give each line of the zone as one argument, in quotes: '<' means something to a
+shell. With '-' the lines are read from standard input. They may also come in one
+string, as readers deliver them. A national number in the zone is searched too.
+
+When check digits are wrong, 'vigie mrz read' shows other readings of the zone. Hold
+them against the document; --proposal N searches with the one that it shows.`,
+		Example: "  vigie match mrz 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<' 'L898902C36UTO7408122F1204159ZE184226B<<<<<10' --purpose border_check --reason 'primary inspection'",
+		Args:    cli.Args(cobra.RangeArgs(1, 3), "two or three lines, or -"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			lines, err := zoneLines(env, args)
+			if err != nil {
+				return err
+			}
+			req, err := f.request()
+			if err != nil {
+				return err
+			}
+			if cmd.Flags().Changed("proposal") {
+				if lines, err = takeProposal(cmd.Context(), env, lines, proposal); err != nil {
+					return err
+				}
+			}
+			req.Mrz = client.MrzInput{Lines: lines, AcceptErrors: f.acceptErrors}
+			return runMatch(cmd.Context(), env, req, nil)
+		},
+	}
+	cmd.Flags().BoolVar(&f.acceptErrors, "accept-errors", false, "search although check digits are wrong")
+	cmd.Flags().IntVar(&proposal, "proposal", 0, "search with this reading, as 'vigie mrz read' numbers them for the same lines")
+	cmd.MarkFlagsMutuallyExclusive("proposal", "accept-errors")
+	return cmd
+}
+
+func matchDocumentCmd(env *cli.Env, f *probeFlags) *cobra.Command {
+	kind, issuer := "", ""
+	cmd := &cobra.Command{
+		Use: "document NUMBER", Short: "Match a document number typed by hand",
+		Long:    "Looks the number up among the documents of wanted persons and among those that are\nreported lost, stolen, revoked or forged. Give the issuer: a number alone names no\ndocument.",
+		Example: "  vigie match document A00123456 --issuer SEN --type passport --purpose border_check --reason 'primary inspection'",
+		Args:    cli.ExactArgs(1, "a document number"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if kind != "" {
+				if err := cli.OneOf("--type", kind, cli.DocumentTypes); err != nil {
+					return err
+				}
+			}
+			req, err := f.request()
+			if err != nil {
+				return err
+			}
+			req.Documents = []client.ProbeDocument{{Number: args[0], Type: client.DocumentType(kind), Issuer: strings.ToUpper(issuer)}}
+			return runMatch(cmd.Context(), env, req, nil)
+		},
+	}
+	cmd.Flags().StringVar(&kind, "type", "", strings.Join(cli.DocumentTypes, ", "))
+	cmd.Flags().StringVar(&issuer, "issuer", "", "ISO 3166-1 alpha-3 or ICAO code of who issued it")
+	cmd.Flags().StringArrayVar(&f.names, "name", nil, "a name to compare as well; may be repeated")
+	return cmd
+}
+
+// longestZoneLine is the width of a passport's lines. Anything longer may be a whole zone.
+const longestZoneLine = 44
+
+// zoneLines gives the lines of the arguments, or of standard input for "-". The node reads
+// them, with their spaces, and parts a zone that comes in one string.
+func zoneLines(env *cli.Env, args []string) ([]string, error) {
+	if len(args) == 1 && args[0] == "-" {
+		b, err := env.ReadText("-")
+		if err != nil {
+			return nil, err
+		}
+		args = []string{string(b)}
+	}
+	var lines []string
+	for line := range strings.FieldsFuncSeq(strings.Join(args, "\n"), func(r rune) bool { return r == '\n' || r == '\r' }) {
+		if line = strings.TrimFunc(line, func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsGraphic(r) }); line != "" {
+			lines = append(lines, line)
+		}
+	}
+	if len(lines) == 0 || len(lines) > 3 || len(lines) == 1 && len(lines[0]) <= longestZoneLine {
+		return nil, cli.Usagef("a machine readable zone has two or three lines, not %d: give all of them, and nothing else", len(lines))
+	}
+	return lines, nil
+}
+
+// takeProposal gives the lines of a proposal that the user chose by its number, and
+// says on standard error what it changes.
+func takeProposal(ctx context.Context, env *cli.Env, lines []string, n int) ([]string, error) {
+	r, err := cli.Answer[client.MrzReading](env.Client().ReadMrz(ctx, client.MrzReadRequest{Lines: lines}))
+	if err != nil {
+		return nil, err
+	}
+	if n < 1 || n > len(r.Proposals) {
+		return nil, cli.Usagef("--proposal: there are %d proposals for these lines; 'vigie mrz read' shows them", len(r.Proposals))
+	}
+	chosen := r.Proposals[n-1]
+	env.Note("Searching with another reading than the lines given: %s.", repairText(chosen.Repairs))
+	return chosen.Lines, nil
+}
+
+// MrzCmd returns the command 'vigie mrz'.
+func MrzCmd(env *cli.Env) *cobra.Command {
+	cmd := cli.Group("mrz", "Read the machine readable zone of a document", "", mrzReadCmd(env))
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+func mrzReadCmd(env *cli.Env) *cobra.Command {
+	lang := languages[0]
+	cmd := &cobra.Command{
+		Use: "read LINE LINE [LINE]", Short: "Say what a zone says, which check digits hold, and how else it may read",
+		Long: `Nothing is searched and nothing is kept. Give each line as one argument, in quotes,
+or '-' to read them from standard input. Other readings are proposed when check
+digits are wrong or characters can't stand where they are; none is taken unless you
+give its number to 'vigie match mrz --proposal'. The exit code is 1 when something
+is wrong with the zone. An expired document is marked EXPIRED; since its zone was
+read right, that does not change the exit code.`,
+		Example: "  vigie mrz read 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<' 'L898902C36UTO7408122F1204159ZE184226B<<<<<10'",
+		Args:    cli.Args(cobra.RangeArgs(1, 3), "two or three lines, or -"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := cli.OneOf("--lang", lang, languages); err != nil {
+				return err
+			}
+			lines, err := zoneLines(env, args)
+			if err != nil {
+				return err
+			}
+			r, err := cli.Answer[client.MrzReading](env.Client().ReadMrz(cmd.Context(), client.MrzReadRequest{Lines: lines}))
+			if err != nil {
+				return err
+			}
+			if err := env.Emit(r, func(w io.Writer) { writeReading(w, r, lang) }); err != nil {
+				return err
+			}
+			if !r.Consistent {
+				return cli.ErrSilent
+			}
+			return nil
+		},
+	}
+	cmd.Flags().StringVar(&lang, "lang", lang, "language of the advice: fr, en or pt")
+	cli.CompleteFlag(cmd, "lang", languages)
+	return cmd
+}
+
+func writeReading(w io.Writer, r *client.MrzReading, lang string) {
+	z := r.Result
+	cut := ""
+	if z.Truncated {
+		cut = " (may be cut off)"
+	}
+	cli.Row(w, "format", z.Format)
+	cli.Row(w, "document", cli.Dash(z.DocumentCode), z.Number, "issued by "+cli.Dash(z.IssuerPrinted))
+	if len(z.OtherNumbers) > 0 {
+		cli.Row(w, "other numbers", strings.Join(z.OtherNumbers, ", "))
+	}
+	cli.Row(w, "name", strings.TrimSpace(z.Surname+", "+z.Given)+cut)
+	if z.LikelySurname != "" || z.LikelyGiven != "" {
+		cli.Row(w, "likely name", z.LikelySurname+", "+z.LikelyGiven)
+	}
+	cli.Row(w, "born", cli.Dash(z.Birth.Date), "sex "+cli.Dash(string(z.Sex)), "nationality "+cli.Dash(z.NationalityPrinted))
+	if z.Expired {
+		cli.Row(w, "EXPIRED", z.Expiry)
+	} else {
+		cli.Row(w, "expires", cli.Dash(z.Expiry))
+	}
+	for _, c := range z.Checks {
+		cli.Row(w, "check", c.Field, c.Status)
+	}
+	for _, a := range z.Advice {
+		cli.Row(w, "advice", adviceIn(a.Advice, lang))
+	}
+	for i, p := range r.Proposals {
+		cli.Row(w, fmt.Sprintf("proposal %d", i+1), repairText(p.Repairs))
+		for _, l := range p.Lines {
+			cli.Row(w, "", l)
+		}
+	}
+}
+
+// repairText lists what a reading changes, lines and places counted from 1.
+func repairText(repairs []client.MrzRepair) string {
+	var parts []string
+	for _, r := range repairs {
+		line := 1
+		if n := len(r.Pointer); n > 0 {
+			line += int(r.Pointer[n-1] - '0')
+		}
+		parts = append(parts, fmt.Sprintf("%s: line %d, place %d: %s for %s", r.Field, line, r.Position+1, r.To, r.From))
+	}
+	return strings.Join(parts, "; ")
+}

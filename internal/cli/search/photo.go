@@ -1,0 +1,160 @@
+package search
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+	"vigie/watchlist"
+)
+
+// photoChecked is one file's line under --json.
+type photoChecked struct {
+	File    string              `json:"file"`
+	Verdict client.PhotoVerdict `json:"verdict"`
+}
+
+// PhotoCmd returns the command 'vigie photo'.
+func PhotoCmd(env *cli.Env) *cobra.Command {
+	cmd := cli.Group("photo", "Judge photos before they are used", "", photoCheckCmd(env))
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+func photoCheckCmd(env *cli.Env) *cobra.Command {
+	var enrol bool
+	lang, face := languages[0], ""
+	cmd := &cobra.Command{
+		Use: "check FILE…", Short: "Say whether photos are good enough, and what to mend",
+		Long: `Asks a node to judge each photo as a search would (or, with --enrol, as an
+enrolment would, which asks more). Nothing is searched and nothing is kept. The exit
+code is 1 when a photo would be refused.`,
+		Example: "  vigie photo check probe.jpg\n  vigie photo check portraits/*.jpg --enrol --json",
+		Args:    cli.Args(cobra.MinimumNArgs(1), "at least one photo"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := cli.OneOf("--lang", lang, languages); err != nil {
+				return err
+			}
+			photo := client.PhotoInput{}
+			if face != "" {
+				if len(args) != 1 {
+					return cli.Usagef("--face goes with one photo")
+				}
+				var err error
+				if photo.Face, err = cli.ParseBox(face); err != nil {
+					return err
+				}
+			}
+			params := &client.JudgePhotoParams{Use: "probe"}
+			if enrol {
+				params.Use = "reference"
+			}
+			c, err := env.Dial()
+			if err != nil {
+				return err
+			}
+			all := make([]photoChecked, len(args))
+			refused := false
+			for i, path := range args {
+				v, err := refusedHere(path)
+				if err != nil {
+					return err
+				}
+				if v == nil {
+					if photo.Image, err = cli.ReadPhoto(path); err != nil {
+						return err
+					}
+					v, err = cli.Answer[client.PhotoVerdict](c.JudgePhoto(cmd.Context(), params, client.QualityRequest{Photo: photo}))
+					if v, err = unreadable(v, err); err != nil {
+						return fmt.Errorf("%s: %w", path, err)
+					}
+				}
+				all[i] = photoChecked{path, *v}
+				refused = refused || !v.Accepted
+			}
+			if err := env.Emit(all, func(w io.Writer) { writeVerdicts(w, all, lang) }); err != nil {
+				return err
+			}
+			if refused {
+				return cli.ErrSilent
+			}
+			return nil
+		},
+	}
+	f := cmd.Flags()
+	f.BoolVar(&enrol, "enrol", false, "judge as a photo that an entry keeps")
+	f.StringVar(&lang, "lang", lang, "language of the advice: fr, en or pt")
+	f.StringVar(&face, "face", "", "LEFT,TOP,RIGHT,BOTTOM: which of several faces, as the verdict listed them")
+	cli.CompleteFlag(cmd, "lang", languages)
+	return cmd
+}
+
+// refusedHere is the verdict on a file that is empty or larger than a node takes, nil for
+// any other. The rest of a folder is judged all the same.
+func refusedHere(path string) (*client.PhotoVerdict, error) {
+	st, err := os.Stat(path)
+	if err != nil || st.IsDir() || st.Size() > 0 && st.Size() <= cli.MaxPhotoBytes {
+		return nil, err
+	}
+	v := &client.PhotoVerdict{Code: watchlist.FaceCorrupt, Detail: "The file is empty."}
+	if st.Size() > 0 {
+		v.Code, v.Detail = watchlist.FaceImageTooLarge, fmt.Sprintf("The file has %d bytes; at most %d are accepted.", st.Size(), cli.MaxPhotoBytes)
+	}
+	a, _ := watchlist.PhotoAdvice(v.Code)
+	v.Advice = client.Advice{Fr: a.French, En: a.English, Pt: a.Portuguese}
+	return v, nil
+}
+
+// unreadable makes a verdict of the refusal of a file that is no photo to judge, so that
+// the others of a folder are judged all the same.
+func unreadable(v *client.PhotoVerdict, err error) (*client.PhotoVerdict, error) {
+	var refused *cli.ProblemError
+	if !errors.As(err, &refused) {
+		return v, err
+	}
+	switch refused.Code {
+	case watchlist.FaceUnsupported, watchlist.FaceCorrupt, watchlist.FaceImageTooLarge:
+		return &client.PhotoVerdict{Code: refused.Code, Detail: refused.Detail, Advice: refused.Advice}, nil
+	}
+	return nil, err
+}
+
+// writeVerdicts writes a line for each photo and, for a single one, its
+// components too.
+func writeVerdicts(w io.Writer, all []photoChecked, lang string) {
+	cli.Row(w, "PHOTO", "VERDICT", "EYES PX", "FLAGS", "ADVICE")
+	for _, x := range all {
+		v := x.Verdict
+		eyes := "-"
+		if v.Quality.Measures != "" {
+			eyes = fmt.Sprintf("%.0f", v.Quality.InterEyePx)
+		}
+		verdict := "accepted"
+		if !v.Accepted {
+			verdict = "REFUSED " + v.Code
+			if m := v.Measured; m.Component != "" {
+				verdict += fmt.Sprintf(" (%s %.3g, limit %.3g)", m.Component, m.Value, m.Limit)
+			}
+		}
+		cli.Row(w, x.File, verdict, eyes, cli.Dash(strings.Join(v.Quality.Flags, " ")), cli.Dash(adviceIn(v.Advice, lang)))
+		for _, b := range v.Boxes {
+			cli.Row(w, "", fmt.Sprintf("a face at %d,%d,%d,%d", b.Left, b.Top, b.Right, b.Bottom), "", "", "")
+		}
+	}
+	if len(all) != 1 {
+		return
+	}
+	for _, c := range all[0].Verdict.Quality.Components {
+		cli.Row(w, "  "+c.Name, fmt.Sprintf("%.4g, score %d", c.Value, c.Score), "", "", "")
+	}
+}
+
+func adviceIn(a client.Advice, lang string) string {
+	return map[string]string{"fr": a.Fr, "en": a.En, "pt": a.Pt}[lang]
+}

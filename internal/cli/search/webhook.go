@@ -1,0 +1,109 @@
+package search
+
+import (
+	"fmt"
+	"io"
+	"os"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+	"vigie/internal/hint"
+)
+
+func hitWebhookCmd(env *cli.Env) *cobra.Command {
+	return cli.Group("webhook", "Have a system outside told of what waits for the second line",
+		`A command room's own system, a messenger's gateway or whatever takes Standard Webhooks is
+told within seconds when a record of the second line opens or changes, a discreet alert
+among them. A message holds the record's id, how it stands and the post, and no name, face
+or entry: whoever may read the record opens it here.`,
+		webhookSetCmd(env), webhookListCmd(env), webhookTestCmd(env), webhookRemoveCmd(env))
+}
+
+func webhookSetCmd(env *cli.Env) *cobra.Command {
+	file := ""
+	cmd := &cobra.Command{
+		Use: "set NAME URL", Short: "Tell a system, or change where and by what secret", Args: cli.ExactArgs(2, "a name of small letters, and an https address"),
+		Long:    "Prints the secret that the receiver verifies messages with, once. Setting a webhook again\ndraws another one.",
+		Example: "  vigie hit webhook set command-room https://alerts.example/vigie",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			in := client.WebhookInput{Url: args[1]}
+			if file != "" {
+				b, err := os.ReadFile(file)
+				if err != nil {
+					return err
+				}
+				in.Certificates = string(b)
+			}
+			out, err := cli.Answer[client.WebhookWritten](env.Client().SetWebhook(cmd.Context(), args[0], in))
+			if err != nil {
+				return err
+			}
+			return env.Emit(out, func(w io.Writer) {
+				cli.Row(w, out.Name, "is told from now on; try it: 'vigie hit webhook test "+out.Name+"'")
+				cli.Row(w, "secret", out.Secret)
+			})
+		},
+	}
+	cmd.Flags().StringVar(&file, "certificates", "", "PEM `FILE` that the receiver's certificate must rest on; without it those that the nodes' machines trust")
+	return cmd
+}
+
+func webhookListCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "list", Short: "Show who is told, and who does not take it", Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			list, err := cli.Answer[client.WebhookList](env.Client().ListWebhooks(cmd.Context(), &client.ListWebhooksParams{}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(list, func(w io.Writer) {
+				cli.Row(w, "WEBHOOK", "SINCE", "FAULT", "ADDRESS")
+				for _, x := range list.Items {
+					cli.Row(w, x.Name, cli.FormatTime(x.At), cli.Dash(x.Fault), x.Url)
+				}
+			})
+		},
+	}
+}
+
+func webhookTestCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "test NAME", Short: "Send a message of type test", Args: cli.ExactArgs(1, "the name of a webhook"),
+		Long: "From the node that answers this command. Try each node that may lead: it is the leader\nthat sends.",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			out, err := cli.Answer[client.WebhookTested](env.Client().TestWebhook(cmd.Context(), args[0]))
+			if err == nil && !out.Taken {
+				err = hint.Wrap(fmt.Errorf("the receiver did not take it: %s", out.Fault), "%s", faultHint(out.Fault))
+			}
+			if err != nil {
+				return err
+			}
+			return env.Emit(out, func(w io.Writer) { cli.Row(w, args[0], "has taken it") })
+		},
+	}
+}
+
+// faultHint says what to do about a fault.
+func faultHint(fault string) string {
+	switch fault {
+	case "unreachable":
+		return "Can the node's machine reach the address? A proxy is taken from HTTPS_PROXY."
+	case "untrusted":
+		return "Give the authority's certificate with 'vigie hit webhook set … --certificates FILE'."
+	}
+	return "The receiver answers so itself: look into its log. Does it have the secret of the last 'set'?"
+}
+
+func webhookRemoveCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "remove NAME", Short: "Tell a system no more", Args: cli.ExactArgs(1, "the name of a webhook"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := cli.Check(env.Client().RemoveWebhook(cmd.Context(), args[0])); err != nil {
+				return err
+			}
+			return env.Say("%s is told nothing more.", args[0])
+		},
+	}
+}

@@ -1,0 +1,50 @@
+package server
+
+import (
+	"context"
+	"runtime"
+	"runtime/debug"
+	"testing"
+	"time"
+)
+
+func TestCollectorPercent(t *testing.T) {
+	for live, want := range map[uint64]int{0: 800, 16 << 20: 800, 32 << 20: 400, 64 << 20: 200, 120 << 20: 100, 4 << 30: 100} {
+		if got := collectorPercent(live); got != want {
+			t.Errorf("%d live bytes: %d%%, want %d%%", live, got, want)
+		}
+	}
+}
+
+// TestCollectorFollowsTheHeap: a heap that grows is collected as Go does by itself from
+// the next collection on, and one that is small again is not.
+func TestCollectorFollowsTheHeap(t *testing.T) {
+	t.Setenv("GOGC", "")
+	before := debug.SetGCPercent(usualPercent)
+	defer debug.SetGCPercent(before)
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	calmCollector(ctx)
+	now := func() int {
+		p := debug.SetGCPercent(usualPercent)
+		debug.SetGCPercent(p)
+		return p
+	}
+	until := func(what string, ok func(int) bool) {
+		t.Helper()
+		for range 500 {
+			runtime.GC()
+			if ok(now()) {
+				return
+			}
+			time.Sleep(10 * time.Millisecond)
+		}
+		t.Fatalf("%s: still %d%%", what, now())
+	}
+	until("small heap", func(p int) bool { return p > usualPercent })
+	held := make([]byte, 2*calmHeap)
+	until("large heap", func(p int) bool { return p == usualPercent })
+	runtime.KeepAlive(held)
+	held = nil
+	until("small again", func(p int) bool { return p > usualPercent })
+}

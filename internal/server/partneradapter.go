@@ -1,0 +1,355 @@
+package server
+
+import (
+	"bufio"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"vigie/api"
+	"vigie/cluster/feed"
+	"vigie/cluster/feedserve"
+	"vigie/cluster/received"
+	"vigie/cluster/registry"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+	"vigie/watchlist/sharing"
+)
+
+// certifyFor is how long the certificate that a cluster asks for lets a key sign.
+const certifyFor = 2 * 365 * 24 * time.Hour
+
+// partnerDesk tells the API what partners are told, and draws what its commands need.
+type partnerDesk struct {
+	reg    *registry.Store
+	server *feedserve.Server
+}
+
+func (d partnerDesk) own() (watchlist.Origin, error) {
+	setup, err := d.reg.Cluster()
+	return setup.Origin, err
+}
+
+// Country implements api.Partners.
+func (d partnerDesk) Country() (api.CountryStatus, error) {
+	own, err := d.own()
+	if err != nil {
+		return api.CountryStatus{}, err
+	}
+	out := api.CountryStatus{Country: own.Country}
+	b, err := d.reg.Border()
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return out, nil
+	} else if err != nil {
+		return out, err
+	}
+	out.SetUp, out.Certified = true, certified(b, b.Epoch, 0, time.Now().UnixMilli())
+	if out.Certified {
+		out.Until = certifiedUntil(b)
+	}
+	card, err := feedserve.Card(own.Country, b)
+	if err != nil {
+		return out, err
+	}
+	if out.Card, err = feed.FormatCard(card); err != nil {
+		return out, err
+	}
+	out.Fingerprint = feed.Fingerprint(card)
+	// Not below the epoch: an earlier restore of the same backup may have had the next serials.
+	next := feed.Certificate{Origin: own.Country, Serial: max(b.Serial+1, b.Epoch), Country: feed.Country{Threshold: b.Threshold, Keys: b.CountryKeys}}
+	for _, s := range b.Signers {
+		next.Keys = append(next.Keys, feed.FeedKey{Key: s.Verifier, From: b.Epoch, To: b.Epoch, Until: time.Now().Add(certifyFor).UnixMilli()})
+	}
+	out.Request = next.Text()
+	b.TLSKey, b.Recipient, b.Signers = nil, nil, slices.Clone(b.Signers)
+	for i := range b.Signers {
+		b.Signers[i].Secret = ""
+	}
+	out.Border = b
+	return out, nil
+}
+
+// certified reports whether an online key of this cluster may sign for partners.
+func certified(b watchlist.Border, epoch, size uint64, at int64) bool {
+	if b.Serial == 0 {
+		return false
+	}
+	c, err := feed.ParseRequest(b.Certificate)
+	if err != nil {
+		return false
+	}
+	good := c.Covering(epoch, size, at)
+	return slices.ContainsFunc(b.Signers, func(s watchlist.FeedSigner) bool { return slices.Contains(good, s.Verifier) })
+}
+
+// certifiedUntil is when the certificate in force ends to be good for our keys.
+func certifiedUntil(b watchlist.Border) int64 {
+	c, err := feed.ParseRequest(b.Certificate)
+	if err != nil {
+		return 0
+	}
+	var own []string
+	for _, s := range b.Signers {
+		own = append(own, s.Verifier)
+	}
+	return c.Until(b.Epoch, own)
+}
+
+// Partners implements api.Partners.
+func (d partnerDesk) Partners() ([]api.PartnerStatus, error) {
+	all, err := d.reg.Partners()
+	if err != nil || len(all) == 0 {
+		return nil, err
+	}
+	feeds, err := d.reg.Feeds()
+	if err != nil {
+		return nil, err
+	}
+	b, err := d.reg.Border()
+	if err != nil {
+		return nil, err
+	}
+	var out []api.PartnerStatus
+	for _, p := range all {
+		st := api.PartnerStatus{Partner: p, Fingerprint: feed.Fingerprint(p.Card)}
+		for _, f := range feeds {
+			if f.Country != p.Card.Country || f.Ended {
+				continue
+			}
+			st.Sending = &api.PartnerSending{
+				Feed: string(f.ID), Epoch: f.Epoch, Size: f.Size, Records: f.Live, Policy: f.Policy, KeyNo: uint64(f.Keys.Generation),
+				Issued: f.Issued, Keyed: f.KeyedAt, Unfinished: f.Walk != "", Certified: f.Keys.Epoch == f.Epoch && certified(b, f.Epoch, f.Size, f.Issued),
+				BodyVersion: f.BodyVersion(),
+			}
+			if x := f.Cosigned; x != nil {
+				st.Sending.Cosigned, st.Sending.CosignedAt = x.Size, x.At
+			}
+			if l := f.Lost; l != nil {
+				st.Sending.Loss = &api.FeedLoss{Epoch: f.Epoch, At: l.At, Returned: l.Back, Ended: l.Ended, Unclear: l.Unclear, Newer: l.Newer, Photos: l.Photos}
+				if f.Fork != nil {
+					st.Sending.Loss.Left = f.Fork.Size
+				}
+			}
+			root, err := feed.FrontierRoot(f.Size, f.Frontier)
+			if err != nil {
+				return nil, err
+			}
+			st.Sending.History = feed.History(f.ID, f.Epoch, f.Size, root)
+			if c, ok := d.server.Seen(f.ID.To()); ok {
+				st.Sending.Asked, st.Sending.Verified, st.Sending.Ahead = c.At, c.Size, c.Epoch == f.Epoch && c.Size > f.Size
+				st.Sending.Another = c.Another
+			}
+		}
+		out = append(out, st)
+	}
+	return out, nil
+}
+
+// Returned implements api.Losses.
+func (d partnerDesk) Returned(after string, limit int) ([]api.ReturnedRecord, string, error) {
+	all, next, err := d.reg.ReturnedAfter(after, limit)
+	out := make([]api.ReturnedRecord, len(all))
+	for i, r := range all {
+		out[i] = api.ReturnedRecord{ID: string(r.Entry), Report: r.Report, Revision: r.Revision, Groups: r.Groups, LostPhotos: len(r.Lacks), From: r.From, At: r.At}
+	}
+	return out, next, err
+}
+
+// Sharing implements api.Partners.
+func (d partnerDesk) Sharing(version uint64) (api.SharingDecision, error) {
+	own, err := d.own()
+	if err != nil {
+		return api.SharingDecision{}, err
+	}
+	list, err := d.reg.SharingDecisions()
+	switch {
+	case err != nil:
+		return api.SharingDecision{}, err
+	case version > uint64(len(list)):
+		return api.SharingDecision{}, watchlist.ErrNotFound
+	case len(list) == 0:
+		return api.SharingDecision{Policy: sharing.Policy{Format: sharing.Format, Owner: own.Country}}, nil
+	case version == 0:
+		version = uint64(len(list))
+	}
+	x := list[version-1]
+	return api.SharingDecision{Policy: x.Policy, By: x.By, At: x.At}, nil
+}
+
+// Export implements api.Partners.
+func (d partnerDesk) Export(c watchlist.Country, from, lost uint64, w io.Writer) error {
+	b := bufio.NewWriterSize(w, 64<<10)
+	if _, err := feedserve.Export(d.reg, string(c), from, lost, b); err != nil {
+		return feedserve.Explain(err)
+	}
+	return b.Flush()
+}
+
+// SetUp implements api.PartnerKeys.
+func (d partnerDesk) SetUp(said watchlist.Border, newKey bool) (command.BorderPut, error) {
+	own, err := d.own()
+	if err != nil {
+		return command.BorderPut{}, err
+	}
+	_, err = d.reg.Border()
+	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+		return command.BorderPut{}, err
+	}
+	b := watchlist.Border{}
+	if first := err != nil; first {
+		b, err = feedserve.NewBorder(own.Country, time.Now())
+	} else if err = nil; newKey {
+		var s watchlist.FeedSigner
+		s, err = feedserve.NewSigner(own.Country)
+		b.Signers = []watchlist.FeedSigner{s}
+	}
+	b.Name, b.Addresses, b.CountryKeys, b.Threshold = said.Name, said.Addresses, said.CountryKeys, said.Threshold
+	return command.BorderPut{Border: b}, err
+}
+
+// Pair implements api.PartnerKeys.
+func (d partnerDesk) Pair(text, fingerprint string, follow, replace bool) (command.PartnerPut, error) {
+	card, err := feed.ParseCard(text)
+	if err != nil {
+		return command.PartnerPut{}, fieldError("/card", "malformed", "not a whole card as 'vigie partner card' writes it")
+	}
+	if !strings.EqualFold(strings.ReplaceAll(fingerprint, "-", ""), strings.ReplaceAll(feed.Fingerprint(card), "-", "")) {
+		return command.PartnerPut{}, fieldError("/fingerprint", "not_allowed", "the card has another fingerprint: it was changed on the way, or is another country's")
+	}
+	put := command.PartnerPut{Card: card, Follow: follow && len(card.Addresses) > 0, Create: !replace}
+	if replace {
+		keys, err := d.nextKeys(card.Country, card.Recipient)
+		put.Keys = &keys
+		return put, err
+	}
+	own, err := d.own()
+	if err != nil {
+		return put, err
+	}
+	b, err := d.reg.Border()
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return put, fieldError("", "required", "set up this country first: 'vigie country setup'")
+	} else if err != nil {
+		return put, err
+	}
+	id, err := feedserve.NewFeedID(own.Country, card.Country)
+	if err != nil {
+		return put, err
+	}
+	keys, err := feedserve.NewKeys(id, b.Epoch, 1, card.Recipient)
+	put.Keys = &keys
+	return put, err
+}
+
+func fieldError(pointer, code, detail string) error {
+	return watchlist.ValidationError{{Pointer: pointer, Code: code, Detail: detail}}
+}
+
+// nextKeys draws the next secrets of the feed to a country.
+func (d partnerDesk) nextKeys(c watchlist.Country, recipient []byte) (command.FeedKeys, error) {
+	feeds, err := d.reg.Feeds()
+	if err != nil {
+		return command.FeedKeys{}, err
+	}
+	for _, f := range feeds {
+		if f.Country == c && !f.Ended {
+			return feedserve.NewKeys(f.ID, f.Epoch, f.Keys.Generation+1, recipient)
+		}
+	}
+	return command.FeedKeys{}, watchlist.ErrNotFound
+}
+
+// Rekey implements api.PartnerKeys.
+func (d partnerDesk) Rekey(c watchlist.Country) (command.FeedRekey, error) {
+	p, err := d.reg.Partner(c)
+	if err != nil {
+		return command.FeedRekey{}, err
+	}
+	keys, err := d.nextKeys(c, p.Card.Recipient)
+	return command.FeedRekey{Keys: keys}, err
+}
+
+// Copy implements api.PartnerKeys.
+func (d partnerDesk) Copy(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error) {
+	return feed.CopyOf(e, g)
+}
+
+// Disclosures implements api.Disclosures.
+func (d partnerDesk) Disclosures() ([]api.PartnerDisclosure, error) {
+	all, err := d.reg.Disclosures()
+	out := make([]api.PartnerDisclosure, len(all))
+	for i, x := range all {
+		out[i] = api.PartnerDisclosure{To: x.To, Entry: x.Entry, Groups: x.Groups, By: x.By, Reason: x.Reason, At: x.At}
+	}
+	return out, err
+}
+
+// Disclosed implements api.Disclosures.
+func (d partnerDesk) Disclosed(id watchlist.EntryID) ([]api.DisclosedPart, error) {
+	all, err := d.reg.Disclosed(id)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	out := make([]api.DisclosedPart, len(all.Parts))
+	for i, p := range all.Parts {
+		var x feed.Disclosure
+		if err := command.Unmarshal(p.Disclosure, &x); err != nil {
+			return nil, fmt.Errorf("a disclosure that is kept: %w", err)
+		}
+		out[i] = api.DisclosedPart{Group: p.Group, At: p.At}
+		if out[i].Entry, err = x.Entry(); err != nil {
+			return nil, fmt.Errorf("a disclosure that is kept: %w", err)
+		}
+		for j := range out[i].Entry.Faces {
+			f := &out[i].Entry.Faces[j]
+			f.ID = received.FaceID(id, f.ID)
+		}
+	}
+	return out, nil
+}
+
+// Holders implements api.Disclosures.
+func (d partnerDesk) Holders(id watchlist.EntryID) (out []api.EntryHolder, err error) {
+	v, err := d.reg.View()
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+	feeds, err := v.Feeds()
+	if err != nil {
+		return nil, err
+	}
+	for i := range feeds {
+		f := &feeds[i]
+		if f.Ended || f.ID.Post() != "" {
+			continue
+		}
+		at, known, err := v.FeedRecord(f, string(id))
+		if err != nil {
+			return nil, err
+		} else if !known {
+			continue
+		}
+		k, err := v.FeedLeaf(f, at)
+		if err != nil {
+			return nil, err
+		}
+		if k.Leaf == nil {
+			continue // never of the last leaf of a record
+		}
+		h := api.EntryHolder{Partner: f.Country, Revision: k.Leaf.Revision, Gone: k.Leaf.Type == feed.Tombstone, ToldAt: k.Leaf.Time}
+		if x := f.Cosigned; x != nil && x.Size > at {
+			h.Confirmed, h.SignedAt = true, x.At
+		}
+		if c, ok := d.server.Seen(f.ID.To()); ok && c.Epoch == f.Epoch && c.Held > at {
+			h.Confirmed = true
+		}
+		out = append(out, h)
+	}
+	return out, nil
+}
