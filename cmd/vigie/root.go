@@ -64,13 +64,24 @@ func rootCommand(env *cli.Env) *cobra.Command {
 		}
 	}
 	add("start", demo.DemoCmd(env), node.InitCmd(env), node.JoinCmd(env), node.ServeCmd(env))
-	add("ask", search.MatchCmd(env), search.HitCmd(env), search.MrzCmd(env), search.PhotoCmd(env), list.EntryCmd(env), list.ProvisionalCmd(env), list.DocumentCmd(env), list.ImportCmd(env), list.NamesCmd(env), admin.StatusCmd(env), oversight.StatisticsCmd(env), oversight.IncidentCmd(env), oversight.RequestCmd(env), admin.UserCmd(env), admin.KeyCmd(env), admin.LoginCmd(env), partner.CountryCmd(env), partner.PartnerCmd(env))
-	add("run", admin.TokenCmd(env), admin.ClusterCmd(env), node.ConfigCmd(env), node.DoctorCmd(env), node.FsckCmd(env), node.BackupCmd(env), node.RestoreCmd(env), node.RecoverCmd(env), oversight.AuditCmd(env), oversight.DossierCmd(env), node.VersionCmd(env), search.CalibrationCmd(env), search.SearchRulesCmd(env))
-	root.AddCommand(node.FaceWorkerCmd(env))
+	add("ask",
+		search.MatchCmd(env), search.HitCmd(env), search.MrzCmd(env), search.PhotoCmd(env),
+		list.EntryCmd(env), list.ProvisionalCmd(env), list.DocumentCmd(env), list.ImportCmd(env), list.NamesCmd(env),
+		oversight.StatisticsCmd(env), oversight.IncidentCmd(env), oversight.RequestCmd(env),
+		admin.StatusCmd(env), admin.UserCmd(env), admin.KeyCmd(env), admin.LoginCmd(env),
+		partner.CountryCmd(env), partner.PartnerCmd(env),
+	)
+	add("run",
+		admin.TokenCmd(env), admin.ClusterCmd(env),
+		node.ConfigCmd(env), node.DoctorCmd(env), node.FsckCmd(env), node.VersionCmd(env),
+		node.BackupCmd(env), node.RestoreCmd(env), node.RecoverCmd(env),
+		oversight.AuditCmd(env), oversight.DossierCmd(env),
+		search.CalibrationCmd(env), search.SearchRulesCmd(env),
+	)
 	add("models", eval.ModelsCmd(env), eval.EvaluateCmd(env), eval.CalibrateCmd(env), eval.PopulationCmd(env))
+	root.AddCommand(node.FaceWorkerCmd(env))
 	return root
 }
 
-// version is set by the linker (make build); else the build's own information
-// is shown.
+// version is set by the linker: -ldflags '-X main.version=…'. If it is empty, the module's version is shown.
 var version string

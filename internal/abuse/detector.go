@@ -51,6 +51,7 @@ type incidentTaker interface {
 	Propose(ctx context.Context, e command.Envelope) (command.Result, error)
 }
 
+// NewDetector returns a detector that passes events on to next, and registers its metric with reg.
 func NewDetector(n *cluster.Node, next api.Auditor, c config.Watch, log *slog.Logger, reg prometheus.Registerer) *Detector {
 	s := &Detector{
 		auditor: next, audit: n.Audit(), before: n.Audit().Count(), node: n, cluster: n, log: log, alerts: make(chan Alert, 100), due: make(chan struct{}, 1),

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// Group makes a command that only holds subcommands.
+// Group returns a command that only holds subcommands.
 func Group(use, short, long string, subs ...*cobra.Command) *cobra.Command {
 	c := &cobra.Command{
 		Use: use, Short: short, Long: long, Args: NoSubcommand,
@@ -20,7 +20,7 @@ func Group(use, short, long string, subs ...*cobra.Command) *cobra.Command {
 	return c
 }
 
-// NoSubcommand refuses any argument of a command that only holds others.
+// NoSubcommand is the argument rule of a command that only holds subcommands. It suggests the nearest name.
 func NoSubcommand(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
@@ -33,7 +33,7 @@ func NoSubcommand(cmd *cobra.Command, args []string) error {
 	return AsUsage(errors.New(text))
 }
 
-// Args wraps a positional-argument rule so that breaking it is a usage error.
+// Args makes a breach of rule a usage error that says what the command needs.
 func Args(rule cobra.PositionalArgs, need string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if err := rule(cmd, args); err != nil {
@@ -43,13 +43,13 @@ func Args(rule cobra.PositionalArgs, need string) cobra.PositionalArgs {
 	}
 }
 
-// The words that flags take, as the API's contract lists them.
+// The values that flags accept, as the API contract lists them.
 var (
 	Purposes      = []string{"border_check", "second_line_check", "investigation", "test"}
 	DocumentTypes = []string{"passport", "identity_card", "residence_permit", "visa", "driving_licence", "other"}
 )
 
-// OneOf refuses a flag's value that is not among the known ones.
+// OneOf returns a usage error unless value is among the known values of a flag.
 func OneOf(flag, value string, known []string) error {
 	if slices.Contains(known, value) {
 		return nil
@@ -57,7 +57,7 @@ func OneOf(flag, value string, known []string) error {
 	return Usagef("%s: use %s or %s", flag, strings.Join(known[:len(known)-1], ", "), known[len(known)-1])
 }
 
-// IdempotencyKey gives an idempotency key for one request that is sent once.
+// IdempotencyKey returns a new idempotency key.
 func IdempotencyKey() string { return "cli-" + uuid.NewString() }
 
 // NoArgs is the rule of a command that takes no arguments.

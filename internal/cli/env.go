@@ -11,8 +11,7 @@ import (
 	"vigie/internal/hint"
 )
 
-// Env is one run of vigie: its streams, its environment and the flags that
-// all subcommands share.
+// Env is one run of vigie: its streams, its environment and the flags that subcommands share.
 type Env struct {
 	In       io.Reader
 	Out, Err io.Writer
@@ -20,7 +19,8 @@ type Env struct {
 	// Version is the version that the linker set, or "".
 	Version string
 
-	JSON        bool
+	JSON bool
+	// ConfigFile and ContextFile are the values of --config and --context, or "".
 	ConfigFile  string
 	ContextFile string
 	link        linkFlags
@@ -32,7 +32,7 @@ func (env *Env) AddConfigFlag(cmd *cobra.Command) {
 	_ = cmd.MarkFlagFilename("config", "yaml", "yml")
 }
 
-// LoadConfig reads the configuration file that the flags name.
+// LoadConfig reads the configuration file that --config or the environment names.
 func (env *Env) LoadConfig() (*config.Config, error) {
 	path := config.Find(env.ConfigFile, env.Getenv)
 	c, err := config.Load(path)

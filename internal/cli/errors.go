@@ -18,18 +18,19 @@ const (
 	ExitUsage   = 2
 )
 
-// usageError is a wrong command line: exit code 2.
+// usageError is a mistake on the command line. The program exits with ExitUsage.
 type usageError struct{ err error }
 
 func (e *usageError) Error() string { return e.err.Error() }
 
 func (e *usageError) Unwrap() error { return e.err }
 
+// Usagef returns a formatted error that ends the program with ExitUsage and a pointer to --help.
 func Usagef(format string, args ...any) error {
 	return &usageError{fmt.Errorf(format, args...)}
 }
 
-// exitError is an error with an exit code of its own.
+// exitError is an error with its own exit code.
 type exitError struct {
 	err  error
 	code int
@@ -39,10 +40,10 @@ func (e *exitError) Error() string { return e.err.Error() }
 
 func (e *exitError) Unwrap() error { return e.err }
 
-// ErrSilent ends with exit code 1 when everything has been said already.
+// ErrSilent ends the program with ExitFailure and no message. Return it when the output already shows the failure.
 var ErrSilent = errors.New("failed")
 
-// masterHint says how a command comes by the master key of the key files.
+// masterHint says how a command gets the master key that seals the key files.
 const masterHint = "systemd gives it to the service, by LoadCredentialEncrypted= in its unit. For a command:\nsystemd-run --pty -p User=vigie -p LoadCredentialEncrypted=vigie-master vigie …"
 
 // Exit prints the error with which cmd ended, if any, and returns the exit code.

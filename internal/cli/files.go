@@ -32,7 +32,7 @@ func SaveBody(path string, body io.ReadCloser) (n int64, err error) {
 	return n, errors.Join(err, body.Close())
 }
 
-// ParseRecipients reads the public keys that a flag was given.
+// ParseRecipients parses the public age keys that were given to a flag.
 func ParseRecipients(flag string, texts []string) (out []agefile.Recipient, err error) {
 	for _, text := range texts {
 		r, err := agefile.ParseX25519Recipient(strings.TrimSpace(text))
@@ -61,8 +61,8 @@ func ReadIdentities(path string) (keys []agefile.Identity, err error) {
 	return keys, nil
 }
 
-// ReadText reads a text file or, for "-", standard input up to 8 MiB. Text in another
-// encoding is refused: JSON would lose its letters without a word.
+// ReadText reads a text file, or up to 8 MiB of standard input for "-". ReadText refuses text in an unknown encoding,
+// because decoding it as JSON would silently lose letters.
 func (env *Env) ReadText(path string) (b []byte, err error) {
 	if path == "-" {
 		b, err = io.ReadAll(io.LimitReader(env.In, 8<<20))

@@ -11,8 +11,7 @@ import (
 	"vigie/api/client"
 )
 
-// PrintLead shows a lead: the candidates with their evidence, then what the
-// answer rests on.
+// PrintLead prints a lead as JSON under --json, and otherwise with WriteLead.
 func (env *Env) PrintLead(lead *client.Lead) error {
 	if env.JSON {
 		return env.EmitJSON(lead)
@@ -20,6 +19,8 @@ func (env *Env) PrintLead(lead *client.Lead) error {
 	return WriteLead(env.Out, lead)
 }
 
+// WriteLead writes the outcome of a search, the candidates with their evidence, and the list and thresholds that were
+// used.
 func WriteLead(out io.Writer, lead *client.Lead) error {
 	writeOutcome(out, lead)
 	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
@@ -33,12 +34,12 @@ func WriteLead(out io.Writer, lead *client.Lead) error {
 		fmt.Fprintln(out, "More candidates met the operating point: raise --limit to see them.")
 	}
 	for _, d := range lead.Documents {
-		writeFinding(out, d)
+		writeDocumentFinding(out, d)
 	}
 	for _, c := range lead.Cues {
 		fmt.Fprintf(out, "Note (%s): %s\n", Printable(c.Code), Printable(c.Reason))
 		if c.EntryId != "" {
-			fmt.Fprintf(out, "  listed person: entry %s%s\n", Printable(string(c.EntryId)), figure(c.Score != 0, ", score %.3f", c.Score))
+			fmt.Fprintf(out, "  listed person: entry %s%s\n", Printable(string(c.EntryId)), formatIf(c.Score != 0, ", score %.3f", c.Score))
 		}
 	}
 	Row(out, lead.Notice)
@@ -54,14 +55,14 @@ func WriteLead(out io.Writer, lead *client.Lead) error {
 			fmt.Fprintln(out, line)
 		}
 	}
-	if len(lead.Stages) > 0 { // an officer is not told
+	if len(lead.Stages) > 0 { // Officers get no timings.
 		fmt.Fprintln(out, StageLine(lead.Stages))
 	}
 	fmt.Fprintf(out, "Query %s\n", Printable(lead.QueryId))
 	return nil
 }
 
-// writeOutcome says what to do with the traveller. A node of an earlier release gives no outcome.
+// writeOutcome says what to do with the traveller. A node of an earlier release sends no outcome.
 func writeOutcome(out io.Writer, lead *client.Lead) {
 	switch {
 	case lead.Outcome == client.LeadOutcomeRefer:
@@ -76,14 +77,13 @@ func writeOutcome(out io.Writer, lead *client.Lead) {
 	}
 }
 
-// decisionLine states the threshold that the candidates were held to.
+// decisionLine states the threshold that the candidates had to pass.
 func decisionLine(d client.LeadDecision) string {
-	face := figure(d.FaceThreshold != 0, ", or a face from %.3f", d.FaceThreshold)
+	face := formatIf(d.FaceThreshold != 0, ", or a face from %.3f", d.FaceThreshold)
 	return fmt.Sprintf("Threshold: LLR %+.2f%s, for FPIR %g; %d ruled out", d.Threshold, face, d.TargetFpir, d.RuledOut)
 }
 
-// OperatingPointLines state what a face score must reach: dlib's, and that of a second encoder
-// where there is one.
+// OperatingPointLines states the face score thresholds of dlib and, if there is one, of the second encoder.
 func OperatingPointLines(first, second client.OperatingPoint, encoder string) []string {
 	out := []string{Printable(fmt.Sprintf("Faces: threshold %.3f for FPIR %g over %d templates, %.3f for references of low quality (calibration %s)",
 		first.Threshold, first.TargetFpir, first.GallerySize, first.LowQualityThreshold, first.Calibration))}
@@ -94,8 +94,8 @@ func OperatingPointLines(first, second client.OperatingPoint, encoder string) []
 	return out
 }
 
-// WriteCandidate shows a candidate. partners are the countries whose lists are held as
-// copies.
+// WriteCandidate writes a candidate with its evidence. partners lists the countries whose lists the node has copies
+// of.
 func WriteCandidate(w io.Writer, c client.Candidate, partners []client.PartnerAge) {
 	figures, name := c.Prior != 0 || c.LogOdds != 0, "(no name)"
 	if len(c.Names) > 0 {
@@ -122,7 +122,7 @@ func WriteCandidate(w io.Writer, c client.Candidate, partners []client.PartnerAg
 			birth += " in " + place
 		}
 	}
-	Row(w, fmt.Sprintf("%d.", c.Rank), fmt.Sprintf("%s%s%s", mark, name, birth), strings.ToUpper(string(c.Band)), figure(figures, "log odds %+.1f", c.LogOdds), fmt.Sprintf("%s, %s", c.Category, c.Action))
+	Row(w, fmt.Sprintf("%d.", c.Rank), fmt.Sprintf("%s%s%s", mark, name, birth), strings.ToUpper(string(c.Band)), formatIf(figures, "log odds %+.1f", c.LogOdds), fmt.Sprintf("%s, %s", c.Category, c.Action))
 	writeCandidateNotes(w, c)
 	if c.Limited.Notice.Fr != "" {
 		Row(w, "", "  "+c.Limited.Notice.Fr, "", "", "")
@@ -134,7 +134,7 @@ func WriteCandidate(w io.Writer, c client.Candidate, partners []client.PartnerAg
 		Row(w, "", fmt.Sprintf("  %s (%s: %s)", l.Notice.Fr, l.Action, strings.Join(l.Entries, " ")), "", "", "")
 	}
 	for _, e := range c.Evidence {
-		Row(w, "", fmt.Sprintf("  %s: %s", e.Kind, e.Reason), figure(figures, "similarity %.3f", e.Score), cmp.Or(figure(figures, "LLR %+.1f", e.Llr), string(e.Side)), e.Code)
+		Row(w, "", fmt.Sprintf("  %s: %s", e.Kind, e.Reason), formatIf(figures, "similarity %.3f", e.Score), cmp.Or(formatIf(figures, "LLR %+.1f", e.Llr), string(e.Side)), e.Code)
 		if by := e.Params["encoder"]; by != "" {
 			Row(w, "", "    compared by "+by+", calibration "+e.Params["calibration"], "", "", "")
 		}
@@ -143,10 +143,10 @@ func WriteCandidate(w io.Writer, c client.Candidate, partners []client.PartnerAg
 		}
 	}
 	for _, a := range c.Adjustments {
-		Row(w, "", "  dependence: "+a.Reason, "", figure(figures, "LLR %+.1f", a.Llr), string(a.Code))
+		Row(w, "", "  dependence: "+a.Reason, "", formatIf(figures, "LLR %+.1f", a.Llr), string(a.Code))
 	}
 	if figures {
-		Row(w, "", "  before any evidence", "", figure(figures, "log odds %+.1f", c.Prior), "")
+		Row(w, "", "  before any evidence", "", formatIf(figures, "log odds %+.1f", c.Prior), "")
 	}
 	told := func(what string, kinds []client.EvidenceKind) {
 		if len(kinds) > 0 {
@@ -161,7 +161,7 @@ func WriteCandidate(w io.Writer, c client.Candidate, partners []client.PartnerAg
 	Row(w, "", entry, "", "", "")
 }
 
-// writeCandidateNotes shows what the officer must know besides the evidence.
+// writeCandidateNotes writes what the officer must know besides the evidence.
 func writeCandidateNotes(w io.Writer, c client.Candidate) {
 	for _, note := range [][2]string{
 		{"WARNING", strings.ToUpper(strings.ReplaceAll(Join(c.Warnings), "_", " "))},
@@ -178,16 +178,16 @@ func writeCandidateNotes(w io.Writer, c client.Candidate) {
 	}
 }
 
-// figure words a number of a candidate; the first line is told none.
-func figure(told bool, format string, x float64) string {
-	if !told {
+// formatIf formats x, or returns "" if the number was withheld, as it is from first-line officers.
+func formatIf(shown bool, format string, x float64) string {
+	if !shown {
 		return ""
 	}
 	return fmt.Sprintf(format, x)
 }
 
-// writeFinding says what is reported of a document, in French as the evidence is.
-func writeFinding(out io.Writer, d client.DocumentFinding) {
+// writeDocumentFinding writes what is reported about a document. The notice is in French, like the evidence.
+func writeDocumentFinding(out io.Writer, d client.DocumentFinding) {
 	mark := ""
 	if d.Specimen {
 		mark = "SPECIMEN "
@@ -196,7 +196,7 @@ func writeFinding(out io.Writer, d client.DocumentFinding) {
 	fmt.Fprintf(out, "  %sreported: %s\n", mark, Printable(fmt.Sprintf("%s %s %s, %s, %s, reference %s, report %s", d.Issuer, d.Type, NumberRange(d.Number, d.NumberTo), d.Status, d.Reported, d.Reference, d.ReportId)))
 }
 
-// StampLine says which list was seen.
+// StampLine says which state of the list the node answered from.
 func StampLine(s client.Stamp) string {
 	state := "connected"
 	if !s.Connected {
@@ -209,10 +209,10 @@ func StampLine(s client.Stamp) string {
 		state += fmt.Sprintf(", with %d provisional entries of this node", s.Provisional)
 	}
 	return Printable(fmt.Sprintf("List: %d entries, index %d, state %.12s, %s old, %s, node %.8s",
-		s.Entries, s.AppliedIndex, s.StateHash, age(s.AgeMs), state, s.Node))
+		s.Entries, s.AppliedIndex, s.StateHash, formatAge(s.AgeMs), state, s.Node))
 }
 
-// StageLine lists the time of each stage.
+// StageLine lists how long each stage of a search took.
 func StageLine(stages []client.Stage) string {
 	parts := make([]string, len(stages))
 	for i, s := range stages {

@@ -23,25 +23,24 @@ import (
 	"vigie/internal/hint"
 )
 
-// linkFlags say how to reach a node.
+// linkFlags holds the flags that say how to reach a node.
 type linkFlags struct {
 	server, ca, key, token string
 	timeout                time.Duration
 }
 
-// Link is the context file: where the cluster is and who we are. It is a
-// secret, mode 0600.
+// Link is the content of a context file: a node's address and the caller's credential. The file is secret.
 type Link struct {
 	Server string `json:"server"`
 	// CA is the cluster's certificate authority in PEM form.
 	CA string `json:"ca"`
-	// Key is an API key, Token a session's token; the session wins.
+	// Key is an API key and Token a session token. Token takes precedence.
 	Key       string `json:"key,omitempty"`
 	Token     string `json:"token,omitempty"`
 	ClusterID string `json:"cluster_id,omitempty"`
 }
 
-// AddLinkFlags adds the flags of a command that asks a node.
+// AddLinkFlags adds the flags that say how to reach a node to each command and its subcommands.
 func (env *Env) AddLinkFlags(cmds ...*cobra.Command) {
 	for _, c := range cmds {
 		f := c.PersistentFlags()
@@ -56,7 +55,7 @@ func (env *Env) AddLinkFlags(cmds ...*cobra.Command) {
 	}
 }
 
-// ContextPath is where the context file is or will be.
+// ContextPath returns the path of the context file, which need not exist yet.
 func (env *Env) ContextPath() string {
 	if env.ContextFile != "" {
 		return env.ContextFile
@@ -67,7 +66,7 @@ func (env *Env) ContextPath() string {
 	return env.DefaultContextPath()
 }
 
-// DefaultContextPath is the context file that commands take when none is named.
+// DefaultContextPath returns the context file that commands use if neither a flag nor the environment names one.
 func (env *Env) DefaultContextPath() string {
 	dir := env.Getenv("XDG_CONFIG_HOME")
 	if dir == "" {
@@ -76,7 +75,7 @@ func (env *Env) DefaultContextPath() string {
 	return filepath.Join(dir, "vigie", "context.json")
 }
 
-// ReadContext reads the context file; a missing one gives the zero value.
+// ReadContext reads a context file. It returns the zero Link if the file does not exist.
 func ReadContext(path string) (Link, error) {
 	var f Link
 	st, err := os.Stat(path)
@@ -98,7 +97,7 @@ func ReadContext(path string) (Link, error) {
 	return f, nil
 }
 
-// WriteContext writes the context file with mode 0600, whole or not at all.
+// WriteContext atomically writes a context file with mode 0600.
 func WriteContext(path string, f Link) error {
 	b, err := json.MarshalIndent(f, "", "  ")
 	if err != nil {
@@ -107,8 +106,8 @@ func WriteContext(path string, f Link) error {
 	return WriteSecret(path, append(b, '\n'))
 }
 
-// UpdateCA has the context file know the certificates of all the cluster's authorities, as a
-// node has told them, so that its commands go on working when one takes another's place.
+// UpdateCA stores the cluster's current CA certificates in the context file, so that commands keep working when the
+// certificate authority is rotated. UpdateCA does nothing if the CA comes from a flag or the environment.
 func (env *Env) UpdateCA(certificates string) error {
 	path := env.ContextPath()
 	f, err := ReadContext(path)
@@ -123,7 +122,7 @@ func (env *Env) UpdateCA(certificates string) error {
 	return nil
 }
 
-// ResolveLink merges flags, environment and context file, in this order.
+// ResolveLink merges the flags, the environment and the context file, in that order of precedence.
 func (env *Env) ResolveLink() (Link, error) {
 	f, err := ReadContext(env.ContextPath())
 	if err != nil {
@@ -142,7 +141,7 @@ func (env *Env) ResolveLink() (Link, error) {
 	hadKey := f.Key
 	pick(&f.Key, env.link.key, "VIGIE_KEY")
 	if f.Key != hadKey {
-		f.Token = "" // a key given now means: not the stored session
+		f.Token = "" // A key given now replaces the stored session.
 	}
 	pick(&f.Token, env.link.token, "VIGIE_TOKEN")
 	if file != "" {
@@ -164,7 +163,7 @@ func (env *Env) ResolveLink() (Link, error) {
 	return f, nil
 }
 
-// Dial prepares the client of the API. It connects with the first call.
+// Dial returns an API client for the resolved link. The client connects with its first request.
 func (env *Env) Dial() (*client.Client, error) {
 	f, err := env.ResolveLink()
 	if err != nil {
@@ -173,7 +172,7 @@ func (env *Env) Dial() (*client.Client, error) {
 	return env.DialWith(f)
 }
 
-// NewClient makes an API client from a context. retries is as in client.Config.
+// NewClient returns an API client for a link. retries has the meaning that it has in client.Config.
 func NewClient(f Link, timeout time.Duration, retries int) (*client.Client, error) {
 	secret := f.Key
 	if f.Token != "" {
@@ -185,7 +184,7 @@ func NewClient(f Link, timeout time.Duration, retries int) (*client.Client, erro
 // ProblemError is a node's refusal (RFC 9457).
 type ProblemError struct{ client.Problem }
 
-// Error gives title and detail, and each wrong field on a line of its own.
+// Error returns the title and the detail, followed by one line for each invalid field.
 func (e *ProblemError) Error() string {
 	text := fmt.Sprintf("the node says %d %s", e.Status, e.Title)
 	if e.Detail != "" {
@@ -220,9 +219,8 @@ func (e *ProblemError) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// Answer reads the answer of a call into a new T. A refusal becomes a
-// problemError, a failure to connect an error with a hint. T may be struct{} for
-// answers without a body.
+// Answer decodes the response to a request into a new T. A refusal becomes a ProblemError, and both refusals and
+// connection failures get a hint where one is known.
 func Answer[T any](res *http.Response, err error) (*T, error) {
 	out, err := client.Answer[T](res, err)
 	var refused *client.Error
@@ -230,15 +228,15 @@ func Answer[T any](res *http.Response, err error) (*T, error) {
 	case err == nil:
 		return out, nil
 	case errors.As(err, &refused):
-		return nil, refusal(&ProblemError{refused.Problem})
+		return nil, withProblemHint(&ProblemError{refused.Problem})
 	case res != nil:
 		return nil, err
 	}
 	return nil, connectError(err)
 }
 
-// refusal adds what to do about a problem.
-func refusal(pe *ProblemError) error {
+// withProblemHint adds the hint that fits the problem's code, if there is one.
+func withProblemHint(pe *ProblemError) error {
 	switch pe.Code {
 	case "unauthenticated":
 		return hint.Wrap(pe, "Sign in with 'vigie login', or give an API key as $VIGIE_KEY.")
@@ -278,7 +276,7 @@ func connectError(err error) error {
 	return err
 }
 
-// ProblemCode gives the problem code of an error, "" for anything else.
+// ProblemCode returns the code of the ProblemError in err's chain, or "" if there is none.
 func ProblemCode(err error) string {
 	var pe *ProblemError
 	if errors.As(err, &pe) {
@@ -287,9 +285,8 @@ func ProblemCode(err error) string {
 	return ""
 }
 
-// Retry calls f again while the node asks to come back later, for up to 30 s:
-// no leader, overload, or an outcome that isn't known (the request carries a key
-// or ids, so that it can't take effect twice).
+// Retry calls f again, for up to 30 s, while the node has no leader, is overloaded or does not know the outcome. The
+// request must carry an idempotency key or fixed ids, so that it can't take effect twice.
 func Retry(ctx context.Context, f func() error) error {
 	wait := 100 * time.Millisecond
 	for deadline := time.Now().Add(30 * time.Second); ; {
@@ -312,8 +309,8 @@ func (env *Env) DialWith(f Link) (*client.Client, error) {
 	return NewClient(f, env.link.timeout, 0)
 }
 
-// Client is dial for a command whose next step is a request. If the flags, the environment and the context file
-// name no usable node, every request of the returned client fails with that error and sends nothing.
+// Client is Dial for a command whose next step is a request. If the link can't be resolved, every request of the
+// returned client fails with that error and sends nothing.
 func (env *Env) Client() *client.Client {
 	c, err := env.Dial()
 	if err == nil {
@@ -323,13 +320,13 @@ func (env *Env) Client() *client.Client {
 	return &client.Client{Raw: &client.Raw{RequestEditors: []client.RequestEditorFn{fail}}}
 }
 
-// Check is answer for a request whose response has no body.
+// Check is Answer for a request whose response has no body.
 func Check(res *http.Response, err error) error {
 	_, err = Answer[struct{}](res, err)
 	return err
 }
 
-// Download is answer for a request whose response is a file. The caller closes the returned body.
+// Download is Answer for a request whose response is a file. The caller closes the returned body.
 func Download(res *http.Response, err error) (io.ReadCloser, error) {
 	if err != nil || res.StatusCode != http.StatusOK {
 		return nil, cmp.Or(Check(res, err), errors.New("the node sent no file"))

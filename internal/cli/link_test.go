@@ -8,7 +8,7 @@ import (
 )
 
 func TestProblemsAreToldWithFieldsAndHints(t *testing.T) {
-	err := refusal(&ProblemError{client.Problem{Status: 422, Title: "A rule is broken", Code: "invalid", Errors: []client.FieldProblem{
+	err := withProblemHint(&ProblemError{client.Problem{Status: 422, Title: "A rule is broken", Code: "invalid", Errors: []client.FieldProblem{
 		{Pointer: "/names/0/full", Code: "no_letters", Detail: "a name has at least one letter"}, {Parameter: "limit", Code: "out_of_range"},
 	}}})
 	want := "the node says 422 A rule is broken\n  /names/0/full: a name has at least one letter\n  limit: out_of_range"

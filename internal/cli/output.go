@@ -16,7 +16,7 @@ import (
 	"golang.org/x/term"
 )
 
-// Emit prints v as JSON under --json, else what table writes.
+// Emit prints v as JSON under --json. Otherwise it prints what table writes, with aligned columns.
 func (env *Env) Emit(v any, table func(w io.Writer)) error {
 	if env.JSON {
 		return env.EmitJSON(v)
@@ -26,6 +26,7 @@ func (env *Env) Emit(v any, table func(w io.Writer)) error {
 	return w.Flush()
 }
 
+// EmitJSON prints v as indented JSON.
 func (env *Env) EmitJSON(v any) error {
 	enc := json.NewEncoder(env.Out)
 	enc.SetIndent("", "  ")
@@ -33,8 +34,7 @@ func (env *Env) EmitJSON(v any) error {
 	return enc.Encode(v)
 }
 
-// Row writes one line of a table. Cells lose control characters, so that
-// nothing stored in an entry can drive the terminal.
+// Row writes one line of a table. Control characters are removed, so that no stored text can control the terminal.
 func Row(w io.Writer, cells ...any) {
 	text := make([]string, len(cells))
 	for i, c := range cells {
@@ -43,7 +43,7 @@ func Row(w io.Writer, cells ...any) {
 	fmt.Fprintln(w, strings.Join(text, "\t"))
 }
 
-// Printable drops control characters and bidirectional overrides.
+// Printable removes control characters and bidirectional overrides from s.
 func Printable(s string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) {
@@ -53,9 +53,8 @@ func Printable(s string) string {
 	}, s)
 }
 
-// nextPage is the command that goes on where cmd's page ended: at place, with
-// the arguments and flags that cmd was given. Credentials are left out: what is printed
-// is copied on.
+// nextPage returns the command line that continues cmd's listing at place. It leaves credentials out, because people
+// copy printed lines elsewhere.
 func nextPage(cmd *cobra.Command, flag, place string) string {
 	words := []string{cmd.CommandPath()}
 	for _, arg := range cmd.Flags().Args() {
@@ -63,7 +62,7 @@ func nextPage(cmd *cobra.Command, flag, place string) string {
 	}
 	cmd.Flags().Visit(func(f *pflag.Flag) {
 		switch value := f.Value.String(); {
-		case f.Name == flag || f.Name == "key" || f.Name == "token": // of linkTo
+		case f.Name == flag || f.Name == "key" || f.Name == "token": // Credentials, from AddLinkFlags.
 		case f.NoOptDefVal == value:
 			words = append(words, "--"+f.Name)
 		case f.NoOptDefVal != "":
@@ -75,7 +74,7 @@ func nextPage(cmd *cobra.Command, flag, place string) string {
 	return strings.Join(append(words, "--"+flag, ShellQuote(place)), " ")
 }
 
-// Say prints the one line that a command has to say; under --json as an object.
+// Say prints the one-line result of a command, as a JSON object under --json.
 func (env *Env) Say(format string, args ...any) error {
 	text := fmt.Sprintf(format, args...)
 	if env.JSON {
@@ -98,7 +97,7 @@ func IsTerminal(w io.Writer) bool {
 	return ok && term.IsTerminal(int(f.Fd()))
 }
 
-// Dash shows an empty cell.
+// Dash returns s, or "-" for an empty cell.
 func Dash(s string) string {
 	if s == "" {
 		return "-"
@@ -106,7 +105,7 @@ func Dash(s string) string {
 	return s
 }
 
-// FormatMillis gives Unix milliseconds as a UTC date, "-" for 0.
+// FormatMillis is FormatTime for Unix milliseconds. It returns "-" for 0.
 func FormatMillis(ms int64) string {
 	if ms == 0 {
 		return "-"
@@ -114,7 +113,7 @@ func FormatMillis(ms int64) string {
 	return FormatTime(time.UnixMilli(ms))
 }
 
-// FormatDate gives a date for a table, "-" for the zero time.
+// FormatDate formats the day of t in UTC. It returns "-" for the zero time.
 func FormatDate(t time.Time) string {
 	if t.IsZero() {
 		return "-"
@@ -122,7 +121,7 @@ func FormatDate(t time.Time) string {
 	return t.UTC().Format(time.DateOnly)
 }
 
-// ShellQuote quotes a word for a POSIX shell when that is needed.
+// ShellQuote quotes a word for a POSIX shell if the word needs quoting.
 func ShellQuote(s string) string {
 	if s != "" && strings.IndexFunc(s, func(r rune) bool {
 		return !(r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune("/._-:=@%+,", r))
@@ -132,7 +131,7 @@ func ShellQuote(s string) string {
 	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 }
 
-// FormatDuration says a duration for people.
+// FormatDuration formats a duration for people, in the largest unit that fits.
 func FormatDuration(d time.Duration) string {
 	switch {
 	case d < 10*time.Second:
@@ -149,10 +148,10 @@ func FormatDuration(d time.Duration) string {
 	return fmt.Sprintf("%.0f days", d.Hours()/24)
 }
 
-// unknownAge is the age of a list that never was current, and more than any other.
+// unknownAge is the lowest age that a node reports for a list that has never been current.
 const unknownAge = 50 * 365 * 24 * time.Hour
 
-func age(ms int64) string {
+func formatAge(ms int64) string {
 	switch {
 	case ms < 1000:
 		return fmt.Sprintf("%d ms", ms)
@@ -162,6 +161,7 @@ func age(ms int64) string {
 	return FormatDuration(time.Duration(ms) * time.Millisecond)
 }
 
+// Join joins words with commas.
 func Join[T ~string](kinds []T) string {
 	words := make([]string, len(kinds))
 	for i, k := range kinds {
@@ -170,7 +170,7 @@ func Join[T ~string](kinds []T) string {
 	return strings.Join(words, ", ")
 }
 
-// NumberRange shows a number, or a run of them.
+// NumberRange formats a document number, or a range of numbers if to is not empty.
 func NumberRange(from, to string) string {
 	if to == "" {
 		return from
@@ -178,7 +178,7 @@ func NumberRange(from, to string) string {
 	return from + " to " + to
 }
 
-// Progress shows a bar on standard error when that is a terminal, else nothing.
+// Progress returns a progress bar on standard error. The bar is silent under --json and if that is no terminal.
 func (env *Env) Progress(n int, what string) *progressbar.ProgressBar {
 	if env.JSON || !IsTerminal(env.Err) {
 		return progressbar.DefaultSilent(int64(n), what)

@@ -7,8 +7,8 @@ import (
 	"vigie/api/client"
 )
 
-// listOf names the list of a country in French, as the officer reads it.
-func listOf(country string) string {
+// listNameFrench names a country's list in French, for the officer.
+func listNameFrench(country string) string {
 	names := map[string]string{
 		"SEN": "du Sénégal", "GMB": "de la Gambie", "MLI": "du Mali", "MRT": "de la Mauritanie", "GIN": "de la Guinée",
 		"GNB": "de la Guinée-Bissau", "CPV": "du Cap-Vert", "CIV": "de la Côte d'Ivoire", "BFA": "du Burkina Faso", "NER": "du Niger",
@@ -21,8 +21,8 @@ func listOf(country string) string {
 	return "Liste de " + country
 }
 
-// ageFr says in French how old a list is.
-func ageFr(ms int64) string {
+// formatAgeFrench says in French how old a list is.
+func formatAgeFrench(ms int64) string {
 	switch d := time.Duration(ms) * time.Millisecond; {
 	case d >= unknownAge:
 		return "pas encore reçue en entier"
@@ -37,13 +37,13 @@ func ageFr(ms int64) string {
 	}
 }
 
-// PartnerAgeLines say how old the lists of partner countries are.
+// PartnerAgeLines says in French how old the list of each partner country is.
 func PartnerAgeLines(partners []client.PartnerAge) []string {
 	out := make([]string, len(partners))
 	for i, p := range partners {
-		text := listOf(p.Origin) + " : " + ageFr(p.AgeMs)
+		text := listNameFrench(p.Origin) + " : " + formatAgeFrench(p.AgeMs)
 		if p.Late && time.Duration(p.AgeMs)*time.Millisecond >= unknownAge {
-			text = listOf(p.Origin) + " : âge inconnu, l'horloge de ce nœud est fausse"
+			text = listNameFrench(p.Origin) + " : âge inconnu, l'horloge de ce nœud est fausse"
 		}
 		if p.Quarantine != "" {
 			text += " ; RIEN DE NOUVEAU N'EST ACCEPTÉ (" + p.Quarantine + ")"
@@ -58,8 +58,8 @@ func PartnerAgeLines(partners []client.PartnerAge) []string {
 	return out
 }
 
-// PartnerListLines say what is held of partner countries, for an administrator; the list of
-// the own country is that of an edge post's home.
+// PartnerListLines describes the copy of each partner's list for an administrator. On an edge post, the list of the
+// country own is the home cluster's list.
 func PartnerListLines(partners []client.PartnerList, own string) []string {
 	out := make([]string, len(partners))
 	for i, p := range partners {
@@ -82,7 +82,7 @@ func PartnerListLines(partners []client.PartnerList, own string) []string {
 			text += "; the list stays as it was verified last"
 		}
 		if p.Unusable > 0 {
-			text += fmt.Sprintf("; %d records can't be found here, the last one %s: %s", p.Unusable, p.UnusableRecord, unusableWords(p.UnusableReason))
+			text += fmt.Sprintf("; %d records can't be found here, the last one %s: %s", p.Unusable, p.UnusableRecord, explainUnusable(p.UnusableReason))
 		}
 		if p.Deleting > 0 {
 			text = fmt.Sprintf("%s was removed: %d records are still to be deleted", who, p.Deleting)
@@ -92,8 +92,8 @@ func PartnerListLines(partners []client.PartnerList, own string) []string {
 	return out
 }
 
-// unusableWords say why a partner's record can't be found here, and what to do.
-func unusableWords(reason string) string {
+// explainUnusable says why a partner's record can't be searched here, and what to do.
+func explainUnusable(reason string) string {
 	switch reason {
 	case "invalid_record":
 		return "it breaks the rules for records; tell the partner, and compare releases"

@@ -13,15 +13,15 @@ import (
 	"vigie/matcher/face"
 )
 
-// What the photos of one request may have together, in bytes, beside its text. A node takes
-// 8 MiB of JSON, in which base64 makes four bytes of three, and 24 MiB of a form.
+// The most bytes that the photos of one request may have together. A node accepts 24 MiB as a form and 8 MiB as JSON,
+// in which base64 turns three bytes into four.
 const (
 	MaxJSONPhotoBytes = 6_000_000
 	MaxFormPhotoBytes = 25_000_000
 )
 
-// FitPhotos makes photos smaller that together have more than room bytes: two of a telephone
-// may be too many for JSON. The small ones stay as they are.
+// FitPhotos shrinks photos in place until together they have at most room bytes. Two photos from a phone may exceed a
+// JSON request. Photos within their share of room stay as they are.
 func FitPhotos(ctx context.Context, photos [][]byte, room int) error {
 	for _, long := range ShrinkSizes {
 		total := 0
@@ -45,7 +45,7 @@ func FitPhotos(ctx context.Context, photos [][]byte, room int) error {
 	return nil
 }
 
-// FitPictures is fitRequest for the photos of a probe, which go as a form.
+// FitPictures is FitPhotos for the photos of a probe, which are sent as a form.
 func FitPictures(ctx context.Context, photos []client.Picture) error {
 	all := make([][]byte, len(photos))
 	for i := range photos {
@@ -60,7 +60,8 @@ func FitPictures(ctx context.Context, photos []client.Picture) error {
 	return nil
 }
 
-// PhotoWithFace is a photo of which one face is meant, as JSON takes it: forms name no face.
+// PhotoWithFace returns a photo with one face selected, shrunk to fit a JSON request; a form can't select a face. The
+// box is scaled with the photo.
 func PhotoWithFace(ctx context.Context, photo []byte, box client.Box) (client.PhotoInput, error) {
 	fit := [][]byte{photo}
 	if err := FitPhotos(ctx, fit, MaxJSONPhotoBytes); err != nil {
@@ -74,7 +75,7 @@ func PhotoWithFace(ctx context.Context, photo []byte, box client.Box) (client.Ph
 	return client.PhotoInput{Image: fit[0], Face: box}, nil
 }
 
-// longSide is that of a photo in pixels, 0 for what is none.
+// longSide returns the long side of a photo in pixels, or 0 if the bytes are no image.
 func longSide(photo []byte) int {
 	c, _, err := image.DecodeConfig(bytes.NewReader(photo))
 	if err != nil {
@@ -83,11 +84,10 @@ func longSide(photo []byte) int {
 	return max(c.Width, c.Height)
 }
 
-// MaxPhotoBytes is the largest photo that a node takes, in bytes.
+// MaxPhotoBytes is the size of the largest photo that a node accepts by default.
 const MaxPhotoBytes = 10 << 20
 
-// ReadPhoto reads a photo file and refuses what a node would refuse for its
-// size.
+// ReadPhoto reads a photo file, and refuses a file that is empty or larger than MaxPhotoBytes.
 func ReadPhoto(path string) ([]byte, error) {
 	st, err := os.Stat(path)
 	if err != nil {
@@ -106,7 +106,7 @@ func ReadPhoto(path string) ([]byte, error) {
 	return b, err
 }
 
-// ParseBox reads LEFT,TOP,RIGHT,BOTTOM in pixels.
+// ParseBox parses LEFT,TOP,RIGHT,BOTTOM in pixels.
 func ParseBox(text string) (client.Box, error) {
 	var b client.Box
 	var rest string
@@ -117,11 +117,11 @@ func ParseBox(text string) (client.Box, error) {
 	return b, nil
 }
 
-// ShrinkSizes are the long sides, in pixels, that photos are brought to when a line
-// does not fit a request. A node keeps 1280 pixels of a photo anyway.
+// ShrinkSizes lists the long sides, in pixels, that photos are shrunk to in turn until they fit a request. A node
+// keeps only 1280 pixels of a photo anyway.
 var ShrinkSizes = []int{2400, 1280}
 
-// ReadPhotos reads each of the files with readPhoto.
+// ReadPhotos reads each of the files with ReadPhoto.
 func ReadPhotos(paths []string) (photos [][]byte, err error) {
 	for _, path := range paths {
 		b, err := ReadPhoto(path)

@@ -11,7 +11,7 @@ import (
 // ImportChunkLines is how many lines of an import go into one request.
 const ImportChunkLines = 50
 
-// EntryInput turns an entry of the domain into the API's form.
+// EntryInput converts an entry into the form that the API accepts.
 func EntryInput(e *watchlist.Entry) client.EntryInput {
 	in := client.EntryInput{
 		Category: client.Category(e.Category), Action: client.Action(e.Action), Status: client.EntryInputStatus(e.Status), Sex: client.Sex(e.Sex),
@@ -46,7 +46,7 @@ func EntryInput(e *watchlist.Entry) client.EntryInput {
 	return in
 }
 
-// SendMatch sends a probe, as a form when it has photos.
+// SendMatch sends a probe, as a form if it has photos.
 func SendMatch(ctx context.Context, c *client.Client, req client.MatchRequest, photos []client.Picture) (*client.Lead, error) {
 	if len(photos) == 0 {
 		return Answer[client.Lead](c.Match(ctx, req))

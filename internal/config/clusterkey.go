@@ -7,6 +7,7 @@ import (
 	"vigie/internal/hint"
 )
 
+// LoadClusterKey loads the key that seals what all nodes share.
 func LoadClusterKey(c *Config) (*seal.Key, error) {
 	key, err := seal.Load(c.Node.ClusterKeyFile)
 	if err != nil {

@@ -61,6 +61,7 @@ func CalibrationFor(path, model string) (*models.Calibration, error) {
 	return c, nil
 }
 
+// LoadCalibration reads the calibration file at path, or returns the default calibration if path is empty.
 func LoadCalibration(path string) (*models.Calibration, error) {
 	if path == "" {
 		return models.DefaultCalibration()

@@ -25,6 +25,7 @@ type workerSetup struct {
 	Model string
 }
 
+// WorkerCommand is the name of the hidden subcommand that calls RunWorker.
 const WorkerCommand = "face-worker"
 
 func workerEngine(s *workerSetup, log *slog.Logger) (Engine, error) {

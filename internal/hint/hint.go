@@ -5,7 +5,7 @@ import (
 	"fmt"
 )
 
-// hintError carries what to do next, printed on a line of its own.
+// hintError is an error with advice on what to do next.
 type hintError struct {
 	err  error
 	hint string
@@ -15,6 +15,7 @@ func (e *hintError) Error() string { return e.err.Error() }
 
 func (e *hintError) Unwrap() error { return e.err }
 
+// Wrap returns err with a formatted hint. The error's text and chain stay as they are.
 func Wrap(err error, format string, args ...any) error {
 	return &hintError{err, fmt.Sprintf(format, args...)}
 }

@@ -64,6 +64,7 @@ type errand struct {
 	at int64
 }
 
+// New returns the outbox of a node. Call New before this run appends an event to the audit log.
 func New(n *cluster.Node, log *slog.Logger) *Outbox {
 	return &Outbox{Log: n.Audit(), node: n, log: log, wake: make(chan struct{}, 1), before: n.Audit().Count(), writing: map[uint64]int{}, post: n.Home() != nil}
 }

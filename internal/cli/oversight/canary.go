@@ -18,7 +18,10 @@ is shown it by a search, or opens it, was looking through the list, and an incid
 opened ('vigie incident list'). Without ENTRY the marked ones are listed.`,
 		Example: "  vigie audit canary SEN-0192f0c1-… --reason 'made up for this'\n  vigie audit canary SEN-0192f0c1-… --drop --reason 'known by now'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c := env.Client()
+			c, err := env.Dial()
+			if err != nil {
+				return err
+			}
 			if len(args) == 0 {
 				list, err := cli.Answer[client.CanaryList](c.ListCanaries(cmd.Context(), &client.ListCanariesParams{}))
 				if err != nil {

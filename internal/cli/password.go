@@ -7,11 +7,11 @@ import (
 	"strings"
 )
 
-// passwordAlphabet leaves out letters and digits that are read for one another.
+// passwordAlphabet leaves out letters and digits that are easily confused.
 const passwordAlphabet = "abcdefghjkmnpqrstuvwxyz23456789"
 
-// OneTimePassword draws a password of 20 letters and digits in four groups:
-// 98 bits, easy to read out.
+// OneTimePassword returns a random password of 20 letters and digits in four groups. It has 98 bits and is easy to
+// read aloud.
 func OneTimePassword() (string, error) {
 	groups := make([]string, 4)
 	for i := range groups {
