@@ -333,3 +333,6 @@ func Download(res *http.Response, err error) (io.ReadCloser, error) {
 	}
 	return res.Body, nil
 }
+
+// ImportChunkLines is how many lines of an import go into one request.
+const ImportChunkLines = 50

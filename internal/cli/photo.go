@@ -132,3 +132,11 @@ func ReadPhotos(paths []string) (photos [][]byte, err error) {
 	}
 	return photos, nil
 }
+
+// SendMatch sends a probe, as a form if it has photos.
+func SendMatch(ctx context.Context, c *client.Client, req client.MatchRequest, photos []client.Picture) (*client.Lead, error) {
+	if len(photos) == 0 {
+		return Answer[client.Lead](c.Match(ctx, req))
+	}
+	return Answer[client.Lead](c.MatchPhotos(ctx, req, photos...))
+}

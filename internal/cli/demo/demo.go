@@ -18,6 +18,7 @@ import (
 	"vigie/internal/cli"
 	"vigie/internal/engine"
 	"vigie/internal/hint"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 )
 
@@ -170,7 +171,7 @@ func (d *demo) load(ctx context.Context) error {
 		req := client.ImportRequest{Label: "demonstration"}
 		for i := range chunk {
 			line++
-			req.Lines = append(req.Lines, client.ImportLine{Line: line, Entry: cli.EntryInput(&chunk[i])})
+			req.Lines = append(req.Lines, client.ImportLine{Line: line, Entry: importer.EntryInput(&chunk[i])})
 		}
 		var r *client.ImportReport
 		err := cli.Retry(ctx, func() (err error) {

@@ -88,7 +88,7 @@ func (d *demo) enrol(ctx context.Context) error {
 	for i, pt := range d.portraits {
 		e := specimen.Person(demoEntries+i, pt.name, time.Now())
 		e.Action = watchlist.ActionInquiryCheck // the console's officer is shown no discreet ones
-		in := cli.EntryInput(&e)
+		in := importer.EntryInput(&e)
 		in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: pt.photo}}}
 		w, err := cli.Answer[client.EntryWritten](d.admin[0].CreateEntry(ctx, &client.CreateEntryParams{IdempotencyKey: fmt.Sprintf("demo-face-%d", i)}, in))
 		if c := cli.ProblemCode(err); strings.HasPrefix(c, "no_face") || strings.HasPrefix(c, "face_") || c == "multiple_faces" {

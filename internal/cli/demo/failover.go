@@ -13,6 +13,7 @@ import (
 	"vigie/api/client"
 	"vigie/internal/cli"
 	"vigie/internal/cli/admin"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 )
 
@@ -38,7 +39,7 @@ func (d *demo) failover(ctx context.Context) error {
 		}
 	}
 	entry := specimen.Person(9998, "Ousmane Camara-Démo", time.Now())
-	w, tries, err := d.writeUntilDone(ctx, survivors, cli.EntryInput(&entry), killed)
+	w, tries, err := d.writeUntilDone(ctx, survivors, importer.EntryInput(&entry), killed)
 	if err != nil {
 		return err
 	}

@@ -143,7 +143,7 @@ func (s *sender) send(ctx context.Context, open []parcel) error {
 	for len(open) > 0 {
 		req := client.ImportRequest{Label: s.im.label()}
 		for _, pc := range open {
-			line := client.ImportLine{Line: pc.rec.Line, Id: s.entryID(pc.rec.Line), Entry: cli.EntryInput(&pc.rec.Entry)}
+			line := client.ImportLine{Line: pc.rec.Line, Id: s.entryID(pc.rec.Line), Entry: importer.EntryInput(&pc.rec.Entry)}
 			line.Entry.ExtensionAssessment = pc.rec.Assessment
 			for _, ph := range pc.photos {
 				line.Entry.Faces = append(line.Entry.Faces, client.FaceInput{Photo: client.PhotoInput{Image: ph.bytes}})

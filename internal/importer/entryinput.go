@@ -1,15 +1,11 @@
-package cli
+package importer
 
 import (
-	"context"
 	"time"
 
 	"vigie/api/client"
 	"vigie/watchlist"
 )
-
-// ImportChunkLines is how many lines of an import go into one request.
-const ImportChunkLines = 50
 
 // EntryInput converts an entry into the form that the API accepts.
 func EntryInput(e *watchlist.Entry) client.EntryInput {
@@ -44,12 +40,4 @@ func EntryInput(e *watchlist.Entry) client.EntryInput {
 		in.ReleasableTo = append(in.ReleasableTo, string(c))
 	}
 	return in
-}
-
-// SendMatch sends a probe, as a form if it has photos.
-func SendMatch(ctx context.Context, c *client.Client, req client.MatchRequest, photos []client.Picture) (*client.Lead, error) {
-	if len(photos) == 0 {
-		return Answer[client.Lead](c.Match(ctx, req))
-	}
-	return Answer[client.Lead](c.MatchPhotos(ctx, req, photos...))
 }
