@@ -1,0 +1,37 @@
+package vigie_test
+
+import (
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// allowedChange matches what apidiff calls incompatible although no program loses a name by it: a new
+// operation in the interfaces generated from openapi.yaml, and constants that are meant to change.
+var allowedChange = regexp.MustCompile(`^- \./(` +
+	`api/(client|gen)\.\w*Interface\.\w+: added` +
+	`|(watchlist/command\.Reader|watchlist/names\.Version|matcher/score\.MaxBirthLLR): value changed .*)$`)
+
+// TestReleasedGoAPI: a Go program that compiled against a release still compiles.
+func TestReleasedGoAPI(t *testing.T) {
+	releases, err := filepath.Glob("testdata/releases/*/go-api.zip")
+	if err != nil || len(releases) == 0 {
+		t.Fatalf("no release in testdata/releases: %v", err)
+	}
+	for _, release := range releases {
+		var errs strings.Builder
+		cmd := exec.CommandContext(t.Context(), "go", "tool", "-modfile=tools/apidiff/go.mod", "apidiff", "-m", "-incompatible", release, module)
+		cmd.Stderr = &errs
+		out, err := cmd.Output()
+		if err != nil {
+			t.Fatalf("apidiff: %v\n%s", err, &errs)
+		}
+		for line := range strings.Lines(string(out)) {
+			if line = strings.TrimSpace(line); !allowedChange.MatchString(line) {
+				t.Errorf("since %s: %s", filepath.Base(filepath.Dir(release)), line)
+			}
+		}
+	}
+}
