@@ -23,6 +23,7 @@ func TestReleasedGoAPI(t *testing.T) {
 	for _, release := range releases {
 		var errs strings.Builder
 		cmd := exec.CommandContext(t.Context(), "go", "tool", "-modfile=tools/apidiff/go.mod", "apidiff", "-m", "-incompatible", release, module)
+		cmd.Env = append(cmd.Environ(), "GOFLAGS=-trimpath -tags=nodlib") // as the release's was recorded
 		cmd.Stderr = &errs
 		out, err := cmd.Output()
 		if err != nil {
