@@ -1,5 +1,5 @@
 // Package benchmarks measures speed and accuracy and writes down what it found:
-// JSON under benchmarks/out and a section per area in benchmarks/RESULTS.md, with
+// JSON under benchmarks/out and a page per area in docs/benchmarks, with
 // machine, commit and counts. Nothing in it is part of the product, and no test
 // depends on a time.
 //

@@ -3,6 +3,7 @@ package benchmarks
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -113,7 +114,8 @@ func (g Goal) number(v float64, format string) string {
 	if g.Unit == Share {
 		v *= 100
 	}
-	return strings.TrimSpace(fmt.Sprintf(format, v) + " " + g.Unit)
+	v, _ = strconv.ParseFloat(fmt.Sprintf(format, v), 64) // rounded, then written without an exponent
+	return strings.TrimSpace(strconv.FormatFloat(v, 'f', -1, 64) + " " + g.Unit)
 }
 
 func (g Goal) measured(v *float64) string {

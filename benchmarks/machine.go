@@ -2,6 +2,7 @@ package benchmarks
 
 import (
 	"bufio"
+	"fmt"
 	"os"
 	"os/exec"
 	"runtime"
@@ -40,6 +41,12 @@ func ThisMachine(now time.Time) Machine {
 		m.Commit = strings.TrimSpace(string(b))
 	}
 	return m
+}
+
+// Heading opens a section of results with its title, its command and the machine.
+func (m Machine) Heading(title, command string) string {
+	return fmt.Sprintf("## %s\n\n`%s`, %s, commit %s, %s, %d cores, load before %s.\n\n",
+		title, command, m.Date, m.Commit, m.CPU, m.Cores, m.LoadAvg)
 }
 
 func procField(file, key string) string {

@@ -10,7 +10,9 @@ import (
 	"strings"
 )
 
-const resultsHead = "# Measured results\n\nEach section is written by its `make bench-<area>` target and says on which machine and commit it was measured.\n"
+// Details separates the summary of a report from its details. A run prints both;
+// WriteSection keeps the summary only.
+const Details = "\n<!-- details -->\n"
 
 // WriteJSON writes v, indented, to dir/area.json.
 func WriteJSON(dir, area string, v any) error {
@@ -27,13 +29,19 @@ func WriteJSON(dir, area string, v any) error {
 	return nil
 }
 
-// WriteSection puts text in the place of the section of that area in the
-// Markdown file, or at its end; other sections stay as they are.
+// WriteSection replaces the section of an area in a Markdown file, or appends it, and
+// leaves the rest of the file alone. If file is a folder, the section goes to the area's
+// page in it: "faces" and "faces-second" both to faces.md.
 func WriteSection(file, area, text string) error {
+	if info, err := os.Stat(file); err == nil && info.IsDir() {
+		page, _, _ := strings.Cut(area, "-")
+		file = filepath.Join(file, page+".md")
+	}
+	text, _, _ = strings.Cut(text, Details)
 	begin, end := "<!-- begin "+area+" -->\n", "<!-- end "+area+" -->\n"
 	old, err := os.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
-		old, err = []byte(resultsHead), nil
+		old, err = []byte("# Measured results\n"), nil
 	}
 	if err != nil {
 		return fmt.Errorf("read the results: %w", err)

@@ -42,3 +42,18 @@ func TestSectionsAreReplacedOneByOne(t *testing.T) {
 		t.Errorf("a replaced section must keep its place:\n%s", got)
 	}
 }
+
+func TestSummaryGoesToTheAreasPage(t *testing.T) {
+	dir := t.TempDir()
+	page := filepath.Join(dir, "faces.md")
+	if err := os.WriteFile(page, []byte("# Method\n"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	if err := WriteSection(dir, "faces-second", "summary\n"+Details+"bulk\n"); err != nil {
+		t.Fatal(err)
+	}
+	got, err := os.ReadFile(page)
+	if want := "# Method\n\n<!-- begin faces-second -->\nsummary\n<!-- end faces-second -->\n"; err != nil || string(got) != want {
+		t.Errorf("page = %q, %v; want %q", got, err, want)
+	}
+}

@@ -8,12 +8,10 @@ import (
 	"vigie/benchmarks"
 )
 
-// Markdown gives the section of RESULTS.md.
+// Markdown gives the section of the area's page in docs/benchmarks.
 func (r *Report) Markdown() string {
 	var b strings.Builder
-	m := r.Machine
-	fmt.Fprintf(&b, "## The cluster: speed, fail-over, restarts, idle traffic\n\n`make bench-cluster`, %s, commit %s, %s, %d cores, %d MiB, %s, load before %s, after %s, %.0f s in all. All nodes, the clients and the disk share this one machine, made-up entries, no photos. Times in milliseconds unless said otherwise. CPU is processor time, user + system, of one node (the leader / the mean follower).\n\n",
-		m.Date, m.Commit, m.CPU, m.Cores, m.MemMiB, m.Go, m.LoadAvg, r.LoadAfter, r.Seconds)
+	b.WriteString(r.Machine.Heading("Results", "make bench-cluster"))
 	b.WriteString(benchmarks.GoalTable(r.Goals))
 	for _, s := range r.Skipped {
 		fmt.Fprintf(&b, "\n**SKIPPED** %s\n", s)
@@ -22,6 +20,7 @@ func (r *Report) Markdown() string {
 	r.faultTable(&b)
 	r.listTable(&b)
 	r.idleTable(&b)
+	b.WriteString(benchmarks.Details)
 	if len(r.Profile) > 0 {
 		b.WriteString("\nWhere the processor time of a node goes while 64 clients write to the leader (entries with templates), sampled by perf, kernel included. A stack counts where the first of the rules of `benchmarks/clusterbench/profile.go` finds a function of it, so that syncs and TLS count as such wherever they are called from. Left, allocation counts apart, as it does with garbage collection; right, with whoever allocates:\n")
 		profileTable(&b, r.Profile)
@@ -40,7 +39,7 @@ func (r *Report) writeTable(b *strings.Builder) {
 	if len(r.Writes) == 0 {
 		return
 	}
-	fmt.Fprintf(b, "\nDurable writes, one entry each (a name, a template of 128 values where said; %d bytes in the raft log), over HTTPS to the leader, acknowledged after a majority's sync, with registry, indexes and audit. Beside it hashicorp/raft with raft-wal alone, three processes, the same payload and syncs, no TLS, its clients inside the leader; in turns, pass by pass:\n\n", r.PayloadBytes)
+	fmt.Fprintf(b, "\n### Writes\n\nOne row per pass; a write takes %d bytes in the raft log.\n\n", r.PayloadBytes)
 	b.WriteString("| clients | template | writes/s | p50 | p99 | failed | CPU µs a write | bare raft writes/s | p50 | p99 | CPU µs a write | ratio |\n|---|---|---|---|---|---|---|---|---|---|---|---|\n")
 	passes := slices.Clone(r.Writes)
 	slices.SortStableFunc(passes, func(x, y WritePass) int {
@@ -89,24 +88,29 @@ func (r *Report) faultTable(b *strings.Builder) {
 		fmt.Fprintf(b, "| %s | %d | %.0f | %.0f | %.0f | %d | %d | %s |\n", what, g.Runs, g.Gap.P50, g.Gap.P99, g.Gap.Max, g.Acked, g.Lost+g.Wrong, extra)
 	}
 	if r.Kills != nil || r.Transfers != nil {
-		b.WriteString("\nWrite gap: the longest time without an acknowledgement of the worst of the clients, one per living node, each writing without a pause to its own node. Link profile lan.\n\n| fault | runs | p50 | p99 | max | acknowledged | lost or wrong | |\n|---|---|---|---|---|---|---|---|\n")
+		b.WriteString("\n### Failover\n\n| fault | runs | p50 | p99 | max | acknowledged | lost or wrong | |\n" +
+			"|---|---|---|---|---|---|---|---|\n")
 		row("kill -9 of the leader", r.Kills)
 		row("planned transfer", r.Transfers)
 	}
 	if o := r.Rolling; o != nil {
-		fmt.Fprintf(b, "\nRolling restarts: %d restarts with SIGTERM, the next when the last was ready, a writer per node without a pause and a searcher per node every 10 ms, each going to the next node when its own gives no answer. %d searches (p50 %.1f, p99 %.1f), %d of them answered by another node, **%d by none**. %d writes acknowledged, **%d lost or wrong**. Write gap p50 %.0f, max %.0f; a node was away for p50 %.0f, max %.0f.\n",
+		fmt.Fprintf(b, "\n%d rolling restarts: %d searches (p50 %.1f, p99 %.1f), %d of them answered by another node, **%d by none**. "+
+			"%d writes acknowledged, **%d lost or wrong**. Write gap p50 %.0f, max %.0f; a node was away for p50 %.0f, max %.0f.\n",
 			o.Restarts, o.Reads, o.ReadLatency.P50, o.ReadLatency.P99, o.ReadsMoved, o.ReadsFailed, o.Acked, o.Lost+o.Wrong, o.Gaps.P50, o.Gaps.Max, o.Down.P50, o.Down.Max)
 	}
 }
 
 func (r *Report) listTable(b *strings.Builder) {
 	if i := r.Import; i != nil {
-		fmt.Fprintf(b, "\nImport of %d entries with a name and a template each, %d requests of %d at once: %.0f entries/s, CPU µs an entry %s / %s, the clients %s.\n", i.Entries, importers, batchLines, i.PerSecond, i.Cost.Leader, i.Cost.Follower, i.Cost.Client)
+		fmt.Fprintf(b, "\n### Import and start\n\nImport of %d entries with a name and a template each, %d requests of %d at once: "+
+			"%.0f entries/s, CPU µs an entry %s / %s, the clients %s.\n",
+			i.Entries, importers, batchLines, i.PerSecond, i.Cost.Leader, i.Cost.Follower, i.Cost.Client)
 	}
 	if len(r.Restarts)+len(r.Joins) == 0 {
 		return
 	}
-	b.WriteString("\nWith that list, from the start of the process to the first search by name and template that finds its entry among all (in brackets: from the request for a join token):\n\n| start | ms | CPU s of it, user + system |\n|---|---|---|\n")
+	b.WriteString("\nTime to the first correct match (in brackets: from the request for a join token):\n\n" +
+		"| start | ms | CPU s of it, user + system |\n|---|---|---|\n")
 	for _, s := range slices.Concat(r.Restarts, r.Joins) {
 		total := ""
 		if s.TotalMillis > 0 {
@@ -120,7 +124,8 @@ func (r *Report) idleTable(b *strings.Builder) {
 	if len(r.Idle) == 0 {
 		return
 	}
-	fmt.Fprintf(b, "\nIdle nodes, three voters and a nonvoter per link profile, %.0f s (an edge post, profile feed, 300 s) on the loopback's wire: IP packets with all headers and TLS, both directions, traffic with all other nodes together. The month is extrapolated:\n\n| profile | node | packets | bytes/h | GB in 30 days | CPU s/h, user + system |\n|---|---|---|---|---|---|\n", r.Idle[0].Seconds)
+	fmt.Fprintf(b, "\n### Idle traffic\n\nMeasured over %.0f s (an edge post over 300 s) and extrapolated:\n\n"+
+		"| profile | node | packets | bytes/h | GB in 30 days | CPU s/h, user + system |\n|---|---|---|---|---|---|\n", r.Idle[0].Seconds)
 	for _, t := range r.Idle {
 		fmt.Fprintf(b, "| %s | %s | %d | %.0f | %.3f | %.0f + %.0f |\n", t.Profile, t.Node, t.Packets, t.PerHour, t.GBPerMonth, t.CPUPerHour.User, t.CPUPerHour.System)
 	}

@@ -142,8 +142,7 @@ func (r *Report) judgeFalsePapers(g benchmarks.Goal) benchmarks.Goal {
 // Markdown gives the tables with their method.
 func (r *Report) Markdown() string {
 	var b strings.Builder
-	b.WriteString(method)
-	b.WriteString("\nPer cent, the 95 % interval, and the counts.\n\n")
+	b.WriteString("Per cent, the 95 % interval, and the counts.\n\n")
 	b.WriteString("| names | entries | innocents alerted on, by papers | with a photo too |\n|---|---|---|---|\n")
 	for _, row := range r.Rows {
 		fmt.Fprintf(&b, "| %s | %d | %s | %s |\n", row.series, row.Entries,
@@ -165,17 +164,3 @@ func (r *Report) Markdown() string {
 	fmt.Fprintf(&b, "Each got the same %d searches, by turns, with a supervisor's key. Seed %d, %d rounds.\n", s.Now.Count, r.Seed, 4*r.Splits)
 	return b.String()
 }
-
-const method = `One node at the shipped settings answers border checks sent with an officer's key. Travellers give name, full date of
-birth, nationality and passport number. Half of the entries have a full date of birth, 35 % a year, 15 % none, and 40 % a passport.
-Listed persons come with their name respelt (at times without a given name, or mistyped), and half with a renewed passport.
-All persons are made up, and their names, dates and nationalities are drawn independently of one another.
-
-- **officials**: names drawn by their counts among 761 Senegalese officials. The calibration of names was fitted on these counts.
-- **unfitted**: the same counts dealt out anew, and every second name invented, so that no table or calibration knows the frequencies.
-- **concentrated**: the officials' names, with counts so uneven that a given name and a surname are each shared twice as often.
-
-Faces are templates of portraits of Nigerian officials. In each round a quarter of these persons is listed, another quarter
-travels, and the node has a face calibration that was fitted without either. So a list has 100 photos at 200 entries and about 250
-beyond; a longer gallery misses more. The persons are divided anew after every four rounds; intervals count each person once.
-`

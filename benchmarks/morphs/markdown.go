@@ -7,11 +7,12 @@ import (
 	"strings"
 )
 
-// Markdown gives the tables for RESULTS.md.
+// Markdown gives the tables for the area's page in docs/benchmarks.
 func (r *Report) Markdown() string {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
-	line("%d persons of the consented London set (studio, one sitting; %d refused by the face engine), %d morphs of look-alikes of one sex and group (%d refused), model `%s`, calibration `%s`. A morph is the mean of two neutral portraits warped onto each other by five landmarks, as a JPEG; the live photo is the smiling portrait of either contributor. BPCER and APCER as in ISO/IEC 30107-3.",
+	line("%d persons of the consented London set (studio, one sitting; %d refused by the face engine), %d morphs of look-alikes of "+
+		"one sex and group (%d refused), model `%s`, calibration `%s`.",
 		r.Persons, r.Refused, r.Morphs, r.Undetected, r.Model, r.Calibration)
 	line("\nShare of morphs that match the live photos of both contributors (MMPMR): %s at FMR 1e-3, %s at 1e-4. Comparing faces alone does not stop a morph.",
 		percent(r.Both["1e-3"]), percent(r.Both["1e-4"]))

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Markdown gives the tables for RESULTS.md.
+// Markdown gives the tables for the area's page in docs/benchmarks.
 func (r *Report) Markdown() string {
 	var b strings.Builder
 	var counts []string
@@ -18,7 +18,8 @@ func (r *Report) Markdown() string {
 	for _, n := range r.Attacks {
 		attacks += n
 	}
-	fmt.Fprintf(&b, "Simulated recaptures of the consented London set: halftone prints and screens, seen by a camera model (blur, noise, JPEG), good or soft (out of focus, smaller, packed harder). %d pictures of persons on whom nothing was fitted. Real photos, one a person: %s; studio are the set's own portraits through the same cameras. \"All\" is a linear discriminant of the four cues, fitted on the other half of the persons and the good camera, in two cases without one kind of attack.\n\n", attacks, strings.Join(counts, ", "))
+	fmt.Fprintf(&b, "%d pictures of persons on whom nothing was fitted. Real photos, one a person: %s.\n\n",
+		attacks, strings.Join(counts, ", "))
 	b.WriteString("Share of the attacks that go unnoticed (APCER) where no group's BPCER is above 1 % / 5 %:\n\n")
 	r.table(&b, "attack", r.Attacks, func(c Cue, key, name string) float64 { return c.At[key].APCER[name] })
 	b.WriteString("\nReal photos doubted (BPCER) where the limit for 1 % / 5 % is set in the studio, on the set's own portraits and the good camera alone:\n\n")

@@ -30,14 +30,13 @@ func goals(r *Report) []benchmarks.Goal {
 	return append(out, last)
 }
 
-// Markdown gives the section of RESULTS.md.
+// Markdown gives the section of the area's page in docs/benchmarks.
 func (r *Report) Markdown() string {
 	var b strings.Builder
-	m := r.Machine
-	fmt.Fprintf(&b, "## Partner countries: changes, silence, what crosses the border\n\n`make bench-regional`, %s, commit %s, %s, %d cores, %d MiB, %s, load before %s, after %s, %.0f s in all. Three countries of %d nodes each, real processes with authorities of their own, share this one machine with everything else; between them %s. Made-up entries, no photos.\n\n",
-		m.Date, m.Commit, m.CPU, m.Cores, m.MemMiB, m.Go, m.LoadAvg, r.LoadAfter, r.Seconds, r.Nodes, r.Ground)
+	b.WriteString(r.Machine.Heading("Results", "make bench-regional"))
 	b.WriteString(benchmarks.GoalTable(r.Goals))
-	fmt.Fprintf(&b, "\nConnected: from the request to the origin's API until the last node of both partners found the entry, or no longer did. Each node was asked every %v.\n\n| change | count | p50 ms | p95 | p99 | most |\n|---|---|---|---|---|---|\n", look)
+	fmt.Fprintf(&b, "\nLinks: %s. Propagation, polled every %v:\n\n| change | count | p50 ms | p95 | p99 | most |\n"+
+		"|---|---|---|---|---|---|\n", r.Ground, look)
 	for _, x := range []struct {
 		what string
 		l    benchmarks.Latency
@@ -47,7 +46,8 @@ func (r *Report) Markdown() string {
 	s := r.Silence
 	fmt.Fprintf(&b, "\nSilence: the link was gone while the origin made %d changes, %d of them withdrawals, to a list of %d; then it came back at %d kbit/s. The withdrawn entries were off every node after %.1f s, everything was there after %.0f s, %.1f MB had passed. The %d cuts took %v each.\n",
 		s.Changes, s.Withdrawn, s.Entries, s.Kbit, s.Revoked, s.Converged, float64(s.Bytes)/1e6, s.Cuts, outage)
-	b.WriteString("\nEverything that went to the partners was written down, as it lay on the link and inside TLS, the boxes opened with the partner's own key, and searched for values that were planted in the field groups that the policy withholds:\n\n| partner | bytes on the link | inside TLS | boxes opened | never whole | withheld values | found | a granted value found |\n|---|---|---|---|---|---|---|---|\n")
+	b.WriteString("\nSearch for withheld values:\n\n| partner | bytes on the link | inside TLS | boxes opened | never whole | " +
+		"withheld values | found | a granted value found |\n|---|---|---|---|---|---|---|---|\n")
 	for _, x := range r.Searches {
 		found := strings.Join(x.Found, ", ")
 		if found == "" {

@@ -23,15 +23,19 @@ func (r Row) line() string {
 	return s
 }
 
-// Markdown gives the section of RESULTS.md.
+// Markdown gives the section of the area's page in docs/benchmarks.
 func (r *Report) Markdown() string {
 	var b strings.Builder
-	m := r.Machine
-	fmt.Fprintf(&b, "## Search: the exact face search against scans and graphs\n\n`make bench-search`, %s, commit %s, %s, %d cores, %d MiB, %s, load before %s, %.0f s in all.\n\n",
-		m.Date, m.Commit, m.CPU, m.Cores, m.MemMiB, m.Go, m.LoadAvg, r.Seconds)
-	b.WriteString("Contenders of a comparison take turns, pass by pass: one core of this process, or two. Goals for two cores hold the gallery against the flat scan on one core; \"x flat\" in the tables is against the scan on as many cores as the gallery has. \"flat\" is our own float32 scan of every row, \"gallery\" the product's search through its public interface, every answer held against a float64 brute force. FAISS, hnswlib and OpenBLAS run in a separate process on the same vectors and time their own loops; Debian's FAISS is an SSE2 build. hnswlib and FAISS know no distance limit: they give the ten nearest rows, the gallery the ten nearest people within the limit.\n\n")
+	b.WriteString(r.Machine.Heading("Results", "make bench-search"))
 	b.WriteString(benchmarks.GoalTable(r.Goals))
-	b.WriteString("\nOf hit and miss queries the worse; \"best\" is by the least of the passes' times.\n\n")
+	b.WriteString("\nMedian microseconds per mated query on one core:\n\n| comparison | contender | median | recall at 10 / 1 |\n")
+	b.WriteString("|---|---|---|---|\n")
+	for _, row := range r.Rows {
+		if row.Kind == "hit" && row.Threads == 1 {
+			fmt.Fprintf(&b, "| %s | %s | %.1f | %s |\n", row.Name, row.Contender, row.MedianUS, found(row))
+		}
+	}
+	b.WriteString(benchmarks.Details)
 	r.populationTable(&b)
 	r.rowTables(&b)
 	r.writeTables(&b)

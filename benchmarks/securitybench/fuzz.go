@@ -284,14 +284,12 @@ func (f *FuzzReport) goals() []benchmarks.Goal {
 	}
 }
 
-// Markdown gives the section of RESULTS.md.
+// Markdown gives the section of the area's page in docs/benchmarks.
 func (f *FuzzReport) Markdown() string {
 	var b strings.Builder
-	m := f.Machine
-	fmt.Fprintf(&b, "## Security: requests at random\n\n`make bench-security`, %s, commit %s, %s, %d cores, %d MiB, %s, load before %s, after %s, %.0f s in all. One node and its clients share this machine with everything else.\n\n",
-		m.Date, m.Commit, m.CPU, m.Cores, m.MemMiB, m.Go, m.LoadAvg, f.LoadAfter, f.Seconds)
+	b.WriteString(f.Machine.Heading("Random requests", "make bench-security"))
 	b.WriteString(benchmarks.GoalTable(f.Goals))
-	fmt.Fprintf(&b, "\nRequests at random, made from the contract that the node serves, a third of their bodies spoilt, by strangers and with an administrator's key. Answers by status: %s.", counts(f.Status))
+	fmt.Fprintf(&b, "\nAnswers by status: %s.", counts(f.Status))
 	if len(f.Busy) > 0 {
 		fmt.Fprintf(&b, " Of those with 503: %s.", counts(f.Busy))
 	}

@@ -32,20 +32,21 @@ func goals(r *Report) []benchmarks.Goal {
 	}
 }
 
-// Markdown gives the section of RESULTS.md.
+// Markdown gives the section of the area's page in docs/benchmarks.
 func (r *Report) Markdown() string {
 	var b strings.Builder
-	m, d, a := r.Machine, r.Disk, r.Audit
-	fmt.Fprintf(&b, "## Security: stolen disks, falsified logs\n\n`make bench-security`, %s, commit %s, %s, %d cores, %d MiB, %s, load before %s, after %s, %.0f s in all. Everything shares this one machine. All persons are made up.\n\n",
-		m.Date, m.Commit, m.CPU, m.Cores, m.MemMiB, m.Go, m.LoadAvg, r.LoadAfter, r.Seconds)
+	d, a := r.Disk, r.Audit
+	b.WriteString(r.Machine.Heading("Stolen disks and falsified logs", "make bench-security"))
 	b.WriteString(benchmarks.GoalTable(r.Goals))
-	photos := "Photos were not among them: the program had no face engine."
+	photos := "Photos were not searched for: the program had no face engine."
 	if d.Photos {
-		photos = "Fragments of photos were among them, as sent and as kept."
+		photos = "Fragments of photos were searched for too."
 	}
-	fmt.Fprintf(&b, "\nStolen disks: all nodes (%d) were killed at once with `kill -9` while clients wrote entries and searched travellers. Then all their files, temporary ones, logs and configuration included, were searched for names, document numbers and templates. %s That the search works is shown on the records and photos of one of the nodes, opened with its keys: it found %d of %d stored values there, and %d of travellers.\n",
+	fmt.Fprintf(&b, "\n%d nodes were killed. %s With the keys of one node, the same search found %d of %d stored values, and %d of "+
+		"travellers.\n",
 		d.Nodes, photos, d.ClearFound, d.Stored, d.ClearProbes)
-	fmt.Fprintf(&b, "\nThe audit log alone, in a process without searches. Events that come during a sync share the next one: each waits for that, and before it for what is left of the one under way, never for more. What it costs beyond the sync is all the rest of its wait: encoding, sealing, hashing, queueing, waking up. %d syncs sufficed for all.\n\n| | at once | | p50 ms | p95 | p99 | most |\n|---|---|---|---|---|---|---|\n", a.Sync.Count)
+	fmt.Fprintf(&b, "\nAudit events shared %d syncs:\n\n| | at once | | p50 ms | p95 | p99 | most |\n|---|---|---|---|---|---|---|\n",
+		a.Sync.Count)
 	for _, x := range []struct {
 		writers int
 		what    string

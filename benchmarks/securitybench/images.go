@@ -183,14 +183,13 @@ func (r *ImageReport) goals() []benchmarks.Goal {
 	}
 }
 
-// Markdown gives the section of RESULTS.md.
+// Markdown gives the section of the area's page in docs/benchmarks.
 func (r *ImageReport) Markdown() string {
 	var b strings.Builder
-	m := r.Machine
-	fmt.Fprintf(&b, "## Security: photos made to break the decoder\n\n`make bench-security`, %s, commit %s, %s, %d cores, %d MiB, %s, load before %s, after %s, %.0f s in all. JPEG, PNG and WebP files of a face, changed at random, are searched on one node by %d clients at once; another user searches a portrait meanwhile. Everything shares this one machine.\n\n",
-		m.Date, m.Commit, m.CPU, m.Cores, m.MemMiB, m.Go, m.LoadAvg, r.LoadAfter, r.Seconds, attackers)
+	b.WriteString(r.Machine.Heading("Corrupted photos", "make bench-security"))
 	b.WriteString(benchmarks.GoalTable(r.Goals))
-	fmt.Fprintf(&b, "\nAnswers by status: %s. The process that reads photos ended %d times; it is started again when it does.\n\n| another user's searches | count | p50 ms | p95 | p99 | most |\n|---|---|---|---|---|---|\n", counts(r.Status), r.Workers)
+	fmt.Fprintf(&b, "\nAnswers by status: %s. The face worker ended %d times.\n\n| another user's searches | count | p50 ms | p95 "+
+		"| p99 | most |\n|---|---|---|---|---|---|\n", counts(r.Status), r.Workers)
 	for _, x := range []struct {
 		what string
 		l    benchmarks.Latency

@@ -104,7 +104,7 @@ func (g *gate) table() string {
 	return b.String()
 }
 
-// report writes benchmarks/out/sim.json and the section of RESULTS.md.
+// report writes benchmarks/out/sim.json and the results in docs/benchmarks/sim.md.
 func report(m benchmarks.Machine, s *total) error {
 	g := &gate{}
 	if b, err := os.ReadFile(bugsFile); err == nil {
@@ -122,13 +122,14 @@ func report(m benchmarks.Machine, s *total) error {
 		return err
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "## The cluster in simulation\n\n`make sim`, commit %s, %s, %d cores (shared, load %s before), %s.\n\n", m.Commit, m.CPU, m.Cores, m.LoadAvg, m.Date)
-	fmt.Fprintf(&b, "Whole nodes (state machine, raft, raft's log format, snapshots, forwarding, reads) in virtual time, over a network and a disk in memory that fail by the seed's schedule (`cluster/sim/DESIGN.md`). No processes, sockets, TLS or real disks: `make chaos` has those.\n\n")
+	b.WriteString(m.Heading("Results", "make sim"))
 	fmt.Fprintf(&b, "| | |\n|---|---:|\n| seeds | %d |\n| virtual cluster-hours | %.1f |\n| faults, of them crashes, and raft logs lost and repaired | %d, %d, %d |\n| writes acknowledged | %d |\n| **acknowledged writes lost** | **%d** |\n| writes of unknown outcome, refused for certain | %d, %d |\n| linearizable reads | %d |\n| histories of one entry found linearizable, undecided | %d, %d |\n| **violations** | **%d** |\n| state hashes compared | %d |\n| **hash mismatches** | **%d** |\n| matches on living nodes | %d |\n| **matches unavailable, unstamped** | **%d, %d** |\n",
 		s.Runs, s.ClusterHours, s.Faults, s.Crashes, s.Repairs, s.Acked, s.AckedLost, s.Unknown, s.Refused, s.Reads, s.Histories, s.Undecided,
 		s.Violations, s.Hashes, s.Mismatches, s.Matches, s.Unavailable, s.Unstamped)
 	if len(g.Bugs) > 0 {
-		fmt.Fprintf(&b, "\nMutation gate (`make sim-bugs`, commit %s, %s): %d of %d planted bugs caught, each within 2 minutes.\n\n%s", g.Commit, g.Date, g.Caught, len(g.Bugs), g.table())
+		fmt.Fprintf(&b, "\nMutation gate (`make sim-bugs`, commit %s, %s): %d of %d planted bugs caught, each within 2 minutes.\n",
+			g.Commit, g.Date, g.Caught, len(g.Bugs))
+		b.WriteString(benchmarks.Details + g.table())
 	}
-	return benchmarks.WriteSection("../../benchmarks/RESULTS.md", "sim", b.String())
+	return benchmarks.WriteSection("../../docs/benchmarks", "sim", b.String())
 }

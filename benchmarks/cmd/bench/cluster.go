@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"vigie/benchmarks"
 	"vigie/benchmarks/clusterbench"
 )
 
@@ -46,8 +45,5 @@ func measureCluster(ctx context.Context, binary, only string, clients int, quick
 	if quick || only != "" || clients != 0 {
 		return nil
 	}
-	if err := benchmarks.WriteJSON(out, "cluster", report); err != nil {
-		return err
-	}
-	return benchmarks.WriteSection(results, "cluster", report.Markdown())
+	return record(out, results, "cluster", report, report.Markdown())
 }

@@ -41,14 +41,10 @@ func measureDesk(ctx context.Context, f deskFlags) error {
 	if err != nil {
 		return err
 	}
-	text := fmt.Sprintf("## The answer at the desk\n\n`make bench-desk`, %s, commit %s, %s, %d cores.\n\n%s\n%s",
-		machine.Date, machine.Commit, machine.CPU, machine.Cores, benchmarks.GoalTable(report.Goals()), report.Markdown())
+	text := machine.Heading("Results", "make bench-desk") + benchmarks.GoalTable(report.Goals()) + "\n" + report.Markdown()
 	fmt.Println(text)
 	if f.quick {
 		return nil
 	}
-	if err := benchmarks.WriteJSON(f.out, "desk", report); err != nil {
-		return err
-	}
-	return benchmarks.WriteSection(f.results, "desk", text)
+	return record(f.out, f.results, "desk", report, text)
 }

@@ -1,3 +1,3 @@
 // Command bench measures one area and writes benchmarks/out/AREA.json and the
-// area's section of benchmarks/RESULTS.md.
+// area's page in docs/benchmarks.
 package main

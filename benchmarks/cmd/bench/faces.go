@@ -44,14 +44,14 @@ func measureFaces(ctx context.Context, f faceFlags) error {
 		dlib = dlibOf{once}
 	}
 	if f.only != "second" {
-		if err := f.measure(ctx, dlib, "faces", "Faces: error rates per group"); err != nil {
+		if err := f.measure(ctx, dlib, "faces", "dlib alone, as shipped"); err != nil {
 			return err
 		}
 	}
 	if second == nil {
 		return nil
 	}
-	return f.measure(ctx, once, "faces-second", "Faces: error rates with the evaluation encoder fused, and of each encoder alone")
+	return f.measure(ctx, once, "faces-second", "dlib fused with the evaluation encoder")
 }
 
 // second says how to run the evaluation encoder; nil without it.
@@ -109,18 +109,13 @@ func (f faceFlags) measure(ctx context.Context, engine evalfaces.Engine, name, t
 		Goals   []benchmarks.Goal  `json:"goals"`
 		Machine benchmarks.Machine `json:"machine"`
 	}{report, evalfaces.Goals(report), machine}
-	if err := benchmarks.WriteJSON(f.out, name, measured); err != nil {
-		return err
-	}
 	if err := card.Write(filepath.Join(f.out, name), report, machine); err != nil {
 		return fmt.Errorf("write the model card: %w", err)
 	}
-	text := fmt.Sprintf("## %s\n\n`make bench-faces`, %s, commit %s, %s, %d cores, load before %s. Plots: `benchmarks/out/%s/card.md`.\n\n"+
-		"Goals, judged by the figures of the first tables below (the value alone; the interval says how much that means):\n\n%s\n%s\n"+
-		"The person-disjoint test that the shipped calibration records: A and B, each half of the people in the space learned from the other; 2 of 10, as above but with ten folds, from which the thresholds come. \"This calibration\" above was fitted on these photos and looks better than it is on strangers.\n\n%s\n",
-		title, machine.Date, machine.Commit, machine.CPU, machine.Cores, machine.LoadAvg, name, benchmarks.GoalTable(measured.Goals), report.Markdown(), evalfaces.FoldsMarkdown(cal.Data()))
+	text := machine.Heading(title, "make bench-faces") + benchmarks.GoalTable(measured.Goals) + "\n" + report.Summary() +
+		benchmarks.Details + "The calibration's own person-disjoint test:\n\n" + evalfaces.FoldsMarkdown(cal.Data())
 	fmt.Println(text)
-	return benchmarks.WriteSection(f.results, name, text)
+	return record(f.out, f.results, name, measured, text)
 }
 
 // busy tells whether more ran on the machine than it has cores for.

@@ -39,14 +39,11 @@ func measureFusion(ctx context.Context, f faceFlags, labelled string, quick bool
 	if err != nil {
 		return err
 	}
-	text := fmt.Sprintf("## Fused leads against single evidence\n\n`bench -area fusion`, %s, commit %s, %s, %d cores.\n\n%s\n%s",
-		machine.Date, machine.Commit, machine.CPU, machine.Cores, benchmarks.GoalTable(report.Goals()), report.Markdown())
+	text := machine.Heading("Fused leads against single evidence", "bench -area fusion") +
+		benchmarks.GoalTable(report.Goals()) + "\n" + report.Markdown()
 	fmt.Println(text)
 	if quick {
 		return nil
 	}
-	if err := benchmarks.WriteJSON(f.out, "fusion", report); err != nil {
-		return err
-	}
-	return benchmarks.WriteSection(f.results, "fusion", text)
+	return record(f.out, f.results, "fusion", report, text)
 }

@@ -41,7 +41,7 @@ func run(ctx context.Context) error {
 	evalModels := flag.String("eval-models", "var/models-eval", "for -area faces: the folder of make models-eval")
 	portrait := flag.String("portrait", "var/demo-faces/profile-picture-1.jpg", "a JPEG of one face")
 	out := flag.String("out", "benchmarks/out", "folder of the JSON results")
-	results := flag.String("results", "benchmarks/RESULTS.md", "the Markdown file")
+	results := flag.String("results", "docs/benchmarks", "the folder of the areas' pages, or one Markdown file")
 	loopback := flag.Bool("loopback", false, "for -area regional: relays on the loopback in place of network namespaces")
 	clients := flag.Int("clients", 0, "for -area cluster: one pass of the writes by so many clients, nothing is written; 0 for all")
 	within := flag.Duration("within", 2*time.Minute, "for -area security and its parts: how long events may be written, and requests or photos sent; they are judged as far as they came")
@@ -116,9 +116,11 @@ func measureCore(ctx context.Context, opt core.Options, models, portrait string,
 	if err != nil {
 		return err
 	}
-	if err := benchmarks.WriteJSON(out, "core", report); err != nil {
-		return err
-	}
 	fmt.Println(report.Markdown())
-	return benchmarks.WriteSection(results, "core", report.Markdown())
+	return record(out, results, "core", report, report.Markdown())
+}
+
+// record writes an area's whole report as JSON and its summary as Markdown.
+func record(out, results, area string, report any, text string) error {
+	return errors.Join(benchmarks.WriteJSON(out, area, report), benchmarks.WriteSection(results, area, text))
 }

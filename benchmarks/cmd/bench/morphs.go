@@ -44,11 +44,7 @@ func measureMorphs(ctx context.Context, portraits, aged, modelDir, out, results 
 	if err != nil {
 		return err
 	}
-	if err := benchmarks.WriteJSON(out, "morphs", report); err != nil {
-		return err
-	}
-	text := fmt.Sprintf("## Morphs: documents that show two people\n\n`make bench-morphs`, %s, commit %s, %s, %d cores, load before %s.\n\n%s",
-		machine.Date, machine.Commit, machine.CPU, machine.Cores, machine.LoadAvg, report.Markdown())
+	text := machine.Heading("Results", "make bench-morphs") + report.Markdown()
 	fmt.Println(text)
-	return benchmarks.WriteSection(results, "morphs", text)
+	return record(out, results, "morphs", report, text)
 }

@@ -60,24 +60,21 @@ func measureNames(ctx context.Context, f nameFlags) error {
 		return err
 	}
 	goals := evalnames.BenchGoals(report, large)
-	text := fmt.Sprintf("## Names: finding a person whose name is written otherwise\n\n`make bench-names`, %s, commit %s, %s, %d cores, load before %s.\n\n%s\n%s",
-		machine.Date, machine.Commit, machine.CPU, machine.Cores, machine.LoadAvg, benchmarks.GoalTable(goals), report.Markdown())
+	text := machine.Heading("Results", "make bench-names") + benchmarks.GoalTable(goals)
 	if large != nil {
 		text += "\n" + large.Markdown()
 	}
+	text += "\n" + report.Markdown()
 	fmt.Println(text)
 	if f.only != "" {
 		return nil
 	}
-	if err := benchmarks.WriteJSON(f.out, "names", struct {
+	return record(f.out, f.results, "names", struct {
 		*evalnames.Bench
 		Large   *evalnames.Large   `json:"large"`
 		Goals   []benchmarks.Goal  `json:"goals"`
 		Machine benchmarks.Machine `json:"machine"`
-	}{report, large, goals, machine}); err != nil {
-		return err
-	}
-	return benchmarks.WriteSection(f.results, "names", text)
+	}{report, large, goals, machine}, text)
 }
 
 // measureLarge writes the list to a folder of its own and runs this program again

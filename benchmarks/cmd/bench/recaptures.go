@@ -34,11 +34,7 @@ func measureRecaptures(ctx context.Context, portraits, faces, modelDir, out, res
 	if err != nil {
 		return err
 	}
-	if err := benchmarks.WriteJSON(out, "recaptures", report); err != nil {
-		return err
-	}
-	text := fmt.Sprintf("## Recaptures: photos of prints and screens\n\n`make bench-recaptures`, %s, commit %s, %s, %d cores, load before %s.\n\n%s",
-		machine.Date, machine.Commit, machine.CPU, machine.Cores, machine.LoadAvg, report.Markdown())
+	text := machine.Heading("Results", "make bench-recaptures") + report.Markdown()
 	fmt.Println(text)
-	return benchmarks.WriteSection(results, "recaptures", text)
+	return record(out, results, "recaptures", report, text)
 }

@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"vigie/benchmarks"
 	"vigie/benchmarks/regionalbench"
 )
 
@@ -33,8 +32,5 @@ func measureRegional(ctx context.Context, binary string, loopback, quick bool, o
 	if quick {
 		return nil
 	}
-	if err := benchmarks.WriteJSON(out, "regional", report); err != nil {
-		return err
-	}
-	return benchmarks.WriteSection(results, "regional", report.Markdown())
+	return record(out, results, "regional", report, report.Markdown())
 }

@@ -9,7 +9,6 @@ import (
 	"os"
 	"runtime"
 
-	"vigie/benchmarks"
 	"vigie/benchmarks/evalfaces"
 	"vigie/benchmarks/search"
 	"vigie/matcher/face"
@@ -49,11 +48,8 @@ func measureSearch(ctx context.Context, f searchFlags, out, results string) erro
 		fmt.Println(report.Markdown())
 		return nil
 	}
-	if err := benchmarks.WriteJSON(out, "search", report); err != nil {
-		return err
-	}
 	fmt.Println(report.Markdown())
-	return benchmarks.WriteSection(results, "search", report.Markdown())
+	return record(out, results, "search", report, report.Markdown())
 }
 
 // realTemplates extracts the photos of VIGIE_TESTDATA with the product's engine;

@@ -14,7 +14,6 @@ import (
 
 	"golang.org/x/image/draw"
 
-	"vigie/benchmarks"
 	"vigie/benchmarks/securitybench"
 )
 
@@ -67,10 +66,7 @@ func (f securityFlags) write(area string, report any, text string) error {
 	if f.quick {
 		return nil
 	}
-	if err := benchmarks.WriteJSON(f.out, area, report); err != nil {
-		return err
-	}
-	return benchmarks.WriteSection(f.results, area, text)
+	return record(f.out, f.results, area, report, text)
 }
 
 // specimens are pictures of a drawn face, from the root of the repository.

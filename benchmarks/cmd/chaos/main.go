@@ -33,7 +33,7 @@ func run() error {
 	atOnce := flag.Int("at-once", 2, "how many clusters run side by side")
 	seed := flag.Uint64("seed", 1, "draws the faults of the first cluster; the next ones count on")
 	out := flag.String("out", "benchmarks/out", "folder of chaos.json")
-	results := flag.String("results", "", "Markdown file that takes the table, \"\" for none")
+	results := flag.String("results", "", "the folder of the areas' pages, or one Markdown file; \"\" for none")
 	flag.Parse()
 	ctx, cancel := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer cancel()
@@ -106,6 +106,5 @@ func (r *record) add(ctx context.Context, do func(context.Context, chaos.Options
 
 // section is the table with where it was measured.
 func (r *record) section() string {
-	m := r.Machine
-	return fmt.Sprintf("## Faults on real nodes (`make chaos`)\n\n%s, %d cores, %s, %s, commit %s, %s, load average before %s. Clusters of `vigie serve`, each node with an ext4 of 192 MiB and a network namespace of its own, 2 writers, a searcher per node; made-up entries, no photos. Searches of a node are not counted while its process is down or starts, nor while its syncs are made to fail, since it can't record them and refuses.\n\n| what | count |\n|---|---|\n%s", m.CPU, m.Cores, m.OS, m.Go, m.Commit, m.Date, m.LoadAvg, r.Table())
+	return r.Machine.Heading("Results", "make chaos") + "| what | count |\n|---|---|\n" + r.Table()
 }
