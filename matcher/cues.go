@@ -30,7 +30,7 @@ const (
 // DocumentUnlike is the log10 likelihood ratio below which a document's photo is
 // said not to look like its bearer. It finds other persons' documents; a higher
 // limit would find morphs, and doubt most honest bearers of an old photo
-// (benchmarks/RESULTS.md, section on morphs).
+// (docs/benchmarks/morphs.md).
 const DocumentUnlike = -undecided
 
 // listedDepth is how many listed persons that a document resembles are looked at.

@@ -15,7 +15,7 @@ import (
 // references of low quality are kept to. It is a precaution: the group with the
 // most (west_african, 139 photos) matches strangers with them no more often than
 // with others, and the one that does, four times as often, has three of them
-// (benchmarks/RESULTS.md, faces).
+// (docs/benchmarks/faces.md).
 const LowQualityFMR = 0.25
 
 // faceProbe is one face to search for: a sample, or the mean of several.
@@ -113,7 +113,7 @@ func (q *query) frames() int {
 // FramesFPIR is the share of the target FPIR at which the mean of n frames is
 // searched: one part in the root of n. A mean matches strangers more often than one
 // photo does: that of two 1.2 to 1.4 times at FMR 1e-3 and, on few pairs, 1.2 to 2.0
-// times at 1e-4 (benchmarks/RESULTS.md, faces, and what was tried).
+// times at 1e-4 (docs/benchmarks/faces.md).
 func FramesFPIR(n int) float64 { return 1 / math.Sqrt(float64(n)) }
 
 // operatingPoints sets the thresholds of each space for the size of all galleries. When

@@ -106,7 +106,7 @@ func (c *Calibration) LLR(score float64) float64 {
 
 const (
 	// lowestFMR is the false match rate down to which thresholds were held against a
-	// gallery: an FPIR of 1 % among 10,000 (benchmarks/RESULTS.md, faces, the threshold
+	// gallery: an FPIR of 1 % among 10,000 (docs/benchmarks/faces.md, the threshold
 	// as the gallery grows). Twins and wrong labels make less hard to believe of anything.
 	lowestFMR = 1e-6
 	// tailError is how far the logarithm of a rate may be off by the number of scores that
@@ -141,7 +141,7 @@ func (c *Calibration) ThresholdAtFMR(fmr float64) float64 { return c.data.FMR.th
 // agreementFMR is the false match rate of the score from which two photos of an
 // entry count as one person's (Agreement). On the test photos, with dlib alone, 1.0 %
 // of the pairs of West African strangers agree there and 1.2 % of 321 pairs of a
-// person's own do not (benchmarks/RESULTS.md, faces).
+// person's own do not (docs/benchmarks/faces.md).
 const agreementFMR = 0.01
 
 // Agreement is the score from which two photos of an entry are compared as one: the

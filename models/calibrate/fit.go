@@ -102,7 +102,7 @@ const (
 	// crossFolds is the number of folds of the cross-fit, two of which are left out at
 	// a time. The calibration itself learns from everybody, and tells strangers apart
 	// better than a space that learned from few: with five folds its thresholds let
-	// less than the target through (benchmarks/RESULTS.md, faces-tried).
+	// less than the target through (docs/benchmarks/faces.md).
 	crossFolds = 10
 )
 
