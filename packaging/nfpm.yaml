@@ -19,7 +19,9 @@ contents:
   - {src: packaging/vigie.service, dst: /lib/systemd/system/vigie.service, file_info: {mode: 0644}}
   - {src: internal/config/example.yaml, dst: /usr/share/doc/vigie/vigie.yaml, file_info: {mode: 0644}}
   - {src: README.md, dst: /usr/share/doc/vigie/README.md, file_info: {mode: 0644}}
-  - {src: docs/manual.md, dst: /usr/share/doc/vigie/docs/manual.md, file_info: {mode: 0644}}
+  - {src: docs/guide/*.md, dst: /usr/share/doc/vigie/docs/guide/, file_info: {mode: 0644}}
+  - {src: docs/guide/fr/*.md, dst: /usr/share/doc/vigie/docs/guide/fr/, file_info: {mode: 0644}}
+  - {src: docs/reference/*.md, dst: /usr/share/doc/vigie/docs/reference/, file_info: {mode: 0644}}
   - {src: PRIVACY.md, dst: /usr/share/doc/vigie/PRIVACY.md, file_info: {mode: 0644}}
   - {src: bin/vigie.cdx.json, dst: /usr/share/doc/vigie/vigie.cdx.json, file_info: {mode: 0644}}
   - {src: SECURITY.md, dst: /usr/share/doc/vigie/SECURITY.md, file_info: {mode: 0644}}
