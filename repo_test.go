@@ -231,7 +231,7 @@ func TestOnePackageDoc(t *testing.T) {
 	}
 }
 
-// TestInvariantsAreGuarded holds ARCHITECTURE's table against the tests.
+// TestInvariantsAreGuarded checks that the tests named in the docs exist.
 func TestInvariantsAreGuarded(t *testing.T) {
 	_, all := sources(t)
 	have := map[string]bool{}
@@ -242,7 +242,7 @@ func TestInvariantsAreGuarded(t *testing.T) {
 			}
 		}
 	}
-	for _, file := range []string{"ARCHITECTURE.md", "PRIVACY.md"} {
+	for _, file := range []string{"docs/reference/invariants.md", "PRIVACY.md"} {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
