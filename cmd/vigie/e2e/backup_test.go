@@ -15,6 +15,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 )
 
@@ -27,7 +28,7 @@ func TestE2EBackup(t *testing.T) {
 	list := specimen.Entries(30, time.Now())
 	var first, last client.EntryWritten
 	for i := range list {
-		in := entryInput(&list[i])
+		in := importer.EntryInput(&list[i])
 		in.CaseReference = fmt.Sprintf("BACKUP-%d", i)
 		r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", in.CaseReference)
 		if r.status != http.StatusCreated {
@@ -197,7 +198,7 @@ func testRestore(t *testing.T, v *cli, c *clustertest.Cluster, file, key string,
 	old := &cli{t: t, env: map[string]string{"VIGIE_SERVER": "https://" + api, "VIGIE_CA": out.CAFile, "VIGIE_KEY": c.Admin.Key, "HOME": t.TempDir()}}
 	old.has(old.ok("status"), "administrator")
 	n.has(n.ok("token", "create"), "vigie1.")
-	in := entryInput(&specimen.Entries(31, time.Now())[30])
+	in := importer.EntryInput(&specimen.Entries(31, time.Now())[30])
 	in.CaseReference = "AFTER-RESTORE"
 	n.ok("entry", "add", writeFile(t, filepath.Join(dir, "e.json"), mustJSON(t, in)))
 }

@@ -25,6 +25,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 	"vigie/models"
 )
@@ -45,7 +46,7 @@ type badCase struct {
 // 4xx, and the node goes on serving.
 func testE2EBadInput(t *testing.T, c *clustertest.Cluster, engine bool) {
 	list := specimen.Entries(3, time.Now())
-	good := entryInput(&list[2])
+	good := importer.EntryInput(&list[2])
 	good.Documents = []client.Document{{Type: "passport", Number: "BI7351094", Issuer: "UTO"}}
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, good), "Idempotency-Key", "e2e-bad-base")
 	if r.status != http.StatusCreated {

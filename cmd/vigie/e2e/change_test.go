@@ -18,6 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 	"vigie/models"
 	"vigie/watchlist"
@@ -55,7 +56,7 @@ func TestE2ERestartDuringChange(t *testing.T) {
 		var req client.ImportRequest
 		for i := range each {
 			n := b*each + i
-			in := entryInput(&entries[n])
+			in := importer.EntryInput(&entries[n])
 			in.Faces = []client.FaceInput{{Template: madeUpTemplate(t, uint64(n))}, {Template: madeUpTemplate(t, uint64(100_000+n))}}
 			req.Lines = append(req.Lines, client.ImportLine{Line: n + 1, Entry: in})
 		}

@@ -17,6 +17,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 )
 
@@ -141,7 +142,7 @@ func testE2EFaces(t *testing.T, c *clustertest.Cluster) {
 		if score[p.group] == nil {
 			score[p.group] = &hits{}
 		}
-		in := entryInput(&names[i])
+		in := importer.EntryInput(&names[i])
 		photo, err := os.ReadFile(p.enrol)
 		if err != nil {
 			t.Fatal(err)

@@ -18,6 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 )
 
@@ -90,7 +91,7 @@ type diskWriter struct {
 
 func newDiskWriter(c *clustertest.Cluster) *diskWriter {
 	template := specimen.Entries(1, time.Now())
-	return &diskWriter{c: c, in: entryInput(&template[0]), got: &acked{entries: map[string]string{}}}
+	return &diskWriter{c: c, in: importer.EntryInput(&template[0]), got: &acked{entries: map[string]string{}}}
 }
 
 // write sends one entry to a node.

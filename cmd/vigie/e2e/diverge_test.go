@@ -16,6 +16,7 @@ import (
 	"vigie/cluster/fsck"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -28,7 +29,7 @@ func TestE2EDivergedNode(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 3})
 	v := newCLI(t, c)
-	in := entryInput(&specimen.Entries(2, time.Now())[0])
+	in := importer.EntryInput(&specimen.Entries(2, time.Now())[0])
 	in.CaseReference = "DIVERGE-1"
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "diverge-1")
 	if r.status != http.StatusCreated {

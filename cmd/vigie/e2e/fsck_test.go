@@ -14,6 +14,7 @@ import (
 
 	"vigie/cluster/clustertest"
 	"vigie/cluster/fsck"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 )
 
@@ -76,7 +77,7 @@ func writeWhile(t *testing.T, c *clustertest.Cluster, during func(*acked)) *acke
 	var writers sync.WaitGroup
 	template := specimen.Entries(3, time.Now())
 	for w := range 3 {
-		in := entryInput(&template[w])
+		in := importer.EntryInput(&template[w])
 		in.Documents = nil // nobody is entered twice with one
 		writers.Go(func() {
 			for n := 0; ctx.Err() == nil; n++ {

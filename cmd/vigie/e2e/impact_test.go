@@ -10,6 +10,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 )
 
@@ -19,7 +20,7 @@ import (
 func testE2EImpact(t *testing.T, c *clustertest.Cluster) {
 	face := madeUpTemplate(t, 77)
 	active := enrolTemplate(t, c, 0, "e2e-impact-1", face)
-	in := entryInput(&specimen.Entries(3, time.Now())[2])
+	in := importer.EntryInput(&specimen.Entries(3, time.Now())[2])
 	in.Documents = nil // others enrol the same person
 	in.Faces, in.Status = []client.FaceInput{{Template: face}}, "draft"
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-impact-2")

@@ -13,6 +13,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 )
 
@@ -83,7 +84,7 @@ func testE2EKillLeader(t *testing.T, c *clustertest.Cluster) {
 	var writers sync.WaitGroup
 	template := specimen.Entries(8, time.Now())
 	for w := range 8 {
-		in := entryInput(&template[w])
+		in := importer.EntryInput(&template[w])
 		in.Documents = nil // nobody is entered twice with one
 		writers.Go(func() {
 			for n := 0; ctx.Err() == nil; n++ {

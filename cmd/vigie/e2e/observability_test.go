@@ -20,6 +20,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 )
 
@@ -202,7 +203,7 @@ func TestE2EObservability(t *testing.T) {
 	c := startNodes(t, clustertest.Options{Nodes: 3})
 	v := newCLI(t, c)
 	const planted = "PLANTEDNAME"
-	in := entryInput(&specimen.Entries(1, time.Now())[0])
+	in := importer.EntryInput(&specimen.Entries(1, time.Now())[0])
 	in.Names[0].Full = planted + " Quelquun"
 	r := call(t, c, 0, http.MethodPost, "/v1/entries", mustJSON(t, in))
 	if r.status != http.StatusCreated {

@@ -19,6 +19,7 @@ import (
 	"vigie/cluster/seal"
 	"vigie/index/face"
 	"vigie/internal/durable"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 	"vigie/matcher/population"
 	"vigie/models"
@@ -116,7 +117,7 @@ func TestE2EPopulation(t *testing.T) {
 	path, v := filepath.Join(c.Dir(0), "people"), newCLI(t, c)
 	conf := filepath.Join(c.Dir(0), "vigie.yaml")
 	photos := []client.TemplateInput{personTemplate(t, 4, 1), personTemplate(t, 4, 2)}
-	in := entryInput(&specimen.Entries(3, time.Now())[2])
+	in := importer.EntryInput(&specimen.Entries(3, time.Now())[2])
 	in.Faces, in.Status = []client.FaceInput{{Template: photos[0]}, {Template: photos[1]}}, "draft"
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-population-1")
 	if r.status != 201 {
@@ -236,7 +237,7 @@ func TestE2EPopulationPhotos(t *testing.T) {
 	v.fails(exitFailure, "a count would point at somebody", append(build, path+"2")...)
 	restarted(t, c)
 
-	in := entryInput(&specimen.Entries(3, time.Now())[1])
+	in := importer.EntryInput(&specimen.Entries(3, time.Now())[1])
 	in.Faces, in.Status = []client.FaceInput{{Photo: client.PhotoInput{Image: readFile(t, filepath.Join(portraits, "profile-picture-1.jpg"))}}}, "draft"
 	file := writeFile(t, filepath.Join(t.TempDir(), "draft.json"), mustJSON(t, in))
 	out := v.ok("entry", "add", file)

@@ -16,6 +16,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster"
 	"vigie/cluster/clustertest"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 )
 
@@ -29,7 +30,7 @@ func TestE2ERecover(t *testing.T) {
 	list := specimen.Entries(20, time.Now())
 	got := &acked{entries: map[string]string{}}
 	for i := range list {
-		in := entryInput(&list[i])
+		in := importer.EntryInput(&list[i])
 		in.CaseReference = fmt.Sprintf("RECOVER-%d", i)
 		r, err := writeOne(t.Context(), c, i, mustJSON(t, in), in.CaseReference)
 		if err != nil || r.status != http.StatusCreated {
@@ -98,7 +99,7 @@ func TestE2ERecover(t *testing.T) {
 	if err := c.Restart(t.Context(), self); err != nil {
 		t.Fatal(err)
 	}
-	in := entryInput(&list[0])
+	in := importer.EntryInput(&list[0])
 	in.CaseReference = "RECOVER-AFTER"
 	r, err := writeOne(t.Context(), c, self, mustJSON(t, in), "recover-after")
 	if err != nil || r.status != http.StatusCreated {

@@ -18,6 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 	"vigie/models"
 )
@@ -40,7 +41,7 @@ func madeUpTemplate(t *testing.T, seed uint64) client.TemplateInput {
 // enrolTemplate writes a specimen with one template and gives what was written.
 func enrolTemplate(t *testing.T, c *clustertest.Cluster, node int, key string, template client.TemplateInput) client.EntryWritten {
 	t.Helper()
-	in := entryInput(&specimen.Entries(3, time.Now())[2])
+	in := importer.EntryInput(&specimen.Entries(3, time.Now())[2])
 	in.Documents = nil // others enrol the same person
 	in.Faces = []client.FaceInput{{Template: template}}
 	r := call(t, c, node, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", key)

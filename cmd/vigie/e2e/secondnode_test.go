@@ -17,6 +17,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
@@ -88,7 +89,7 @@ func (s *secondCluster) restart(node int, change func()) string {
 // enrol writes a specimen with a portrait on a node and waits for all nodes.
 func (s *secondCluster) enrol(node int, key string, portrait int) client.EntryWritten {
 	s.t.Helper()
-	in := entryInput(&specimen.Entries(3, time.Now())[2])
+	in := importer.EntryInput(&specimen.Entries(3, time.Now())[2])
 	in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: s.portraits[portrait]}}}
 	r := call(s.t, s.Cluster, node, "POST", "/v1/entries", mustJSON(s.t, in), "Idempotency-Key", key)
 	if r.status != http.StatusCreated {

@@ -14,6 +14,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 )
 
@@ -22,7 +23,7 @@ import (
 // searched for is in no log.
 func testE2EText(t *testing.T, c *clustertest.Cluster) {
 	list := specimen.Entries(2, time.Now())
-	in := entryInput(&list[0])
+	in := importer.EntryInput(&list[0])
 	in.Status, in.CaseReference, in.Facts = "draft", "ZIG-2026-0012", "Vendait de faux passeports à Ziguinchor."
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-text")
 	if r.status != http.StatusCreated {

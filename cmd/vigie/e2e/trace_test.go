@@ -12,6 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/importer"
 	"vigie/internal/specimen"
 )
 
@@ -20,7 +21,7 @@ import (
 // nor, in clear, the entry may be found (invariants 7 and 10, D13, D14).
 func testE2ENoTrace(t *testing.T, c *clustertest.Cluster, engine bool) {
 	list := specimen.Entries(3, time.Now())
-	in := entryInput(&list[2])
+	in := importer.EntryInput(&list[2])
 	in.Names = []client.Name{{Kind: "primary", Full: "Xaarkanam Entrywitness"}}
 	in.Documents = []client.Document{{Type: "passport", Number: "EW7351094", Issuer: "UTO"}}
 	needles := map[string][]byte{
