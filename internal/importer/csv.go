@@ -16,7 +16,7 @@ import (
 	"vigie/watchlist/sheet"
 )
 
-// maxLine bounds one record of either format, in bytes.
+// maxLine is the most bytes of one record, in CSV or JSON lines.
 const maxLine = 1 << 20
 
 func (m *Mapping) delimiter() (rune, error) {
@@ -47,8 +47,8 @@ func (m *Mapping) decoder() (*encoding.Decoder, error) {
 	return nil, errors.New(" encoding: use utf-8, windows-1252, windows-1256 (Arabic) or iso-8859-15")
 }
 
-// text gives the text of a file in the mapping's encoding.
-func (m *Mapping) text(b []byte) ([]byte, error) {
+// decodeText converts a file from the mapping's encoding to UTF-8.
+func (m *Mapping) decodeText(b []byte) ([]byte, error) {
 	dec, err := m.decoder()
 	if err != nil {
 		return nil, err
@@ -73,19 +73,18 @@ func (m *Mapping) text(b []byte) ([]byte, error) {
 	return sheet.Lines(text), nil
 }
 
-// CSV reads a CSV file, whose headers are the first line that names the mapping's
-// columns. It yields a record, or the problems of a line, never both; an error that is no
-// Problems ends the sequence: the file as a whole can't be read with this mapping.
+// CSV reads a CSV file; the header is the first line that names the mapping's columns. For each line it yields a
+// record or Problems, never both. Any other error ends the sequence: the mapping does not fit the file.
 func CSV(b []byte, m *Mapping) iter.Seq2[*Record, error] {
 	return func(yield func(*Record, error) bool) {
-		t, columns, err := m.open(b)
+		t, columns, err := m.openTable(b)
 		if err != nil {
 			yield(nil, err)
 			return
 		}
 		rows := readRows(t)
 		for _, s := range m.sources() {
-			if err := exchanged(t, rows, s.Column, s.Format); err != nil {
+			if err := checkDayMonthOrder(t, rows, s.Column, s.Format); err != nil {
 				yield(nil, err)
 				return
 			}
@@ -93,7 +92,7 @@ func CSV(b []byte, m *Mapping) iter.Seq2[*Record, error] {
 		for _, r := range rows {
 			var rec *Record
 			if r.err == nil {
-				rec, r.err = m.record(r.line, columns, r.cells)
+				rec, r.err = m.readRecord(r.line, columns, r.cells)
 			}
 			if !yield(rec, r.err) {
 				return
@@ -124,13 +123,13 @@ func readRows(t *sheet.Table) []row {
 	}
 }
 
-// open finds the headers, and where each column of the mapping stands.
-func (m *Mapping) open(b []byte) (*sheet.Table, map[string]int, error) {
+// openTable finds the header and returns the position of each of the mapping's columns.
+func (m *Mapping) openTable(b []byte) (*sheet.Table, map[string]int, error) {
 	comma, err := m.delimiter()
 	if err != nil {
 		return nil, nil, err
 	}
-	text, err := m.text(b)
+	text, err := m.decodeText(b)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -145,9 +144,13 @@ func (m *Mapping) open(b []byte) (*sheet.Table, map[string]int, error) {
 	case t == nil:
 		return nil, nil, Problem{Line: 1, Detail: "the file is empty; its first line must hold the headers"}
 	case len(lacks) > 0 && len(lacks) == len(wanted):
-		return nil, nil, Problem{Line: 1, Detail: "no line has the headers that the mapping names: " + m.where(lacks)}
+		return nil, nil, Problem{Line: 1, Detail: "no line has the headers that the mapping names: " + m.locateColumns(lacks)}
 	case len(lacks) > 0:
-		return nil, nil, Problem{Line: t.Line, Detail: fmt.Sprintf("the mapping names columns that the file lacks: %s; the file has: %s", m.where(lacks), strings.Join(slices.Sorted(slices.Values(t.Heads)), ", "))}
+		return nil, nil, Problem{
+			Line: t.Line,
+			Detail: fmt.Sprintf("the mapping names columns that the file lacks: %s; the file has: %s",
+				m.locateColumns(lacks), strings.Join(slices.Sorted(slices.Values(t.Heads)), ", ")),
+		}
 	}
 	columns := map[string]int{}
 	for _, w := range wanted {
@@ -160,8 +163,8 @@ func (m *Mapping) open(b []byte) (*sheet.Table, map[string]int, error) {
 	return t, columns, nil
 }
 
-// where lists columns with the lines of the mapping that name them, in its order.
-func (m *Mapping) where(columns []string) string {
+// locateColumns lists columns with the lines of the mapping that name them, in the mapping's order.
+func (m *Mapping) locateColumns(columns []string) string {
 	var named []*Source
 	for _, s := range m.sources() {
 		if slices.Contains(columns, s.Column) {

@@ -9,40 +9,39 @@ import (
 	"vigie/watchlist/docnum"
 )
 
-// What programs do to letters and numbers on the way, and no rule on a single field finds.
+// This file finds damage that spreadsheets and editors do to names and numbers, which field validation misses.
 
 var (
 	exponent = regexp.MustCompile(`^[0-9]([.,][0-9]+[eE][+]?|[eE][+])[0-9]+$`)
 	decimals = regexp.MustCompile(`^[0-9]+[.,]0+$`)
 	digits   = regexp.MustCompile(`^[0-9]+$`)
-	// between is what people write between two document numbers.
-	between = regexp.MustCompile(`(?i)[/;,|&+\n]|\s([-–]|et|ou|à|au|and|or|to|e|até)\s`)
-	// digitGroups finds a number among remarks.
+	// numberSeparator matches what people write between two document numbers.
+	numberSeparator = regexp.MustCompile(`(?i)[/;,|&+\n]|\s([-–]|et|ou|à|au|and|or|to|e|até)\s`)
+	// digitGroups matches a number among remarks.
 	digitGroups = regexp.MustCompile(`\pL?[0-9][0-9 .-]*`)
-	// beside finds words in a number.
-	beside = regexp.MustCompile(`[:°º№]|\(\pL{2}|(^|[^\pL\pN])(\p{Ll}{3,}|\pL{5,})([^\pL\pN]|$)`)
+	// remarkWords matches words within a number.
+	remarkWords = regexp.MustCompile(`[:°º№]|\(\pL{2}|(^|[^\pL\pN])(\p{Ll}{3,}|\pL{5,})([^\pL\pN]|$)`)
 )
 
-// spoilt says why a cell is not the document number that was meant, "" for nothing: the
-// number that it would make is on no document, and nobody would be found by it. Labels and
-// remarks that a search sets aside spoil nothing.
-func spoilt(cell string) string {
+// checkNumberCell says why a cell is not a usable document number, or returns "". Such a cell would be stored as a
+// number that is on no document. Labels and remarks that searches ignore are accepted.
+func checkNumberCell(cell string) string {
 	number, remarks := docnum.Cut(cell)
 	switch {
 	case exponent.MatchString(number):
 		return "a spreadsheet has rounded this number: format the column as text"
 	case decimals.MatchString(number):
 		return "a spreadsheet has given this number decimals, and taken away any 0 at its beginning: format the column as text"
-	case numbersIn(between.Split(number, -1))+numbersIn(digitGroups.FindAllString(remarks, -1)) > 1:
+	case countNumbers(numberSeparator.Split(number, -1))+countNumbers(digitGroups.FindAllString(remarks, -1)) > 1:
 		return "two document numbers stand in one cell: put them apart, in a mapping by split; a single number is written without / or ,"
-	case beside.MatchString(number) && numbersIn([]string{number}) > 0:
+	case remarkWords.MatchString(number) && countNumbers([]string{number}) > 0:
 		return "there are words beside the document number: leave the number alone"
 	}
 	return ""
 }
 
-// numbersIn counts the texts that can be the number of one document alone.
-func numbersIn(texts []string) (n int) {
+// countNumbers counts the texts that could each be a whole document number.
+func countNumbers(texts []string) (n int) {
 	for _, s := range texts {
 		if docnum.Identifies(docnum.Normalise(s)) {
 			n++
@@ -51,59 +50,60 @@ func numbersIn(texts []string) (n int) {
 	return n
 }
 
-// series are the numbers of the documents of one kind and issuer.
+// series identifies the documents of one kind and issuer.
 type series struct {
 	kind   string
 	issuer watchlist.Country
 }
 
-// numbered is one document number and where it stands.
-type numbered struct {
+// locatedNumber is a document number with its place in the file.
+type locatedNumber struct {
 	line          int
 	field, number string
 	of            series
 }
 
-// joined finds several names in one text: SOW Aïssata / BA Aïcha, or alias, or ou. In some
-// countries "dit" is part of a name, and A/Rahman is one.
-var joined = regexp.MustCompile(`[;|]|\s/|/\s|\s(?i:alias)\s|\sou\s`)
+// nameSeparator matches what joins several names in one text: "SOW Aïssata / BA Aïcha", "alias", "ou". It does not
+// match "dit", which is part of a name in some countries, or the slash in "A/Rahman".
+var nameSeparator = regexp.MustCompile(`[;|]|\s/|/\s|\s(?i:alias)\s|\sou\s`)
 
-// Doubts lists what may be wrong with the names and document numbers of a file, and can be
-// right.
+// Doubts lists warnings about names and document numbers that look wrong but may be right.
 func Doubts(list []*Record) (out []Problem) {
-	var all []numbered
+	var all []locatedNumber
 	for _, r := range list {
 		for i, n := range r.Entry.Names {
-			if joined.MatchString(n.Full) {
-				out = append(out, Problem{r.Line, fmt.Sprintf("/names/%d/full", i), "several names seem to stand in one, by which neither is found: put each into a name of its own, in a mapping by split"})
+			if nameSeparator.MatchString(n.Full) {
+				out = append(out, Problem{
+					r.Line, fmt.Sprintf("/names/%d/full", i),
+					"several names seem to stand in one, by which neither is found: put each into a name of its own, in a mapping by split",
+				})
 			}
 		}
 		for i, d := range r.Entry.Documents {
-			all = append(all, numbered{r.Line, fmt.Sprintf("/documents/%d/number", i), d.Number, series{d.Type, d.Issuer}})
+			all = append(all, locatedNumber{r.Line, fmt.Sprintf("/documents/%d/number", i), d.Number, series{d.Type, d.Issuer}})
 		}
 	}
-	return append(out, doubts(all)...)
+	return append(out, findLostDigits(all)...)
 }
 
 // ReportDoubts is Doubts for reported documents.
 func ReportDoubts(list []*Report) []Problem {
-	var all []numbered
+	var all []locatedNumber
 	for _, r := range list {
-		all = append(all, numbered{r.Line, "/number", r.Document.Number, series{r.Document.Type, r.Document.Issuer}})
+		all = append(all, locatedNumber{r.Line, "/number", r.Document.Number, series{r.Document.Type, r.Document.Issuer}})
 	}
-	return doubts(all)
+	return findLostDigits(all)
 }
 
-// doubts finds what a spreadsheet takes from numbers without a trace: the zeros at their
-// beginning, and the digits after the fifteenth. In numbers of one kind and issuer the
-// first shows where some are shorter than most and none begins with a zero, the second
-// where all long ones end with zeros. It names the first line of each.
-func doubts(all []numbered) (out []Problem) {
-	of := map[series]*habits{}
+// findLostDigits looks for digits that a spreadsheet dropped, among numbers of one kind and issuer. Leading zeros were
+// lost if some numbers are shorter than most and none begins with a zero. Digits after the fifteenth were lost if all
+// long numbers end in zeros. Each problem names the first line that it affects.
+func findLostDigits(all []locatedNumber) (out []Problem) {
+	of := map[series]*seriesStats{}
 	for _, n := range all {
 		if digits.MatchString(n.number) {
 			if of[n.of] == nil {
-				of[n.of] = &habits{lengths: map[int]int{}}
+				of[n.of] = &seriesStats{lengths: map[int]int{}}
 			}
 			of[n.of].add(n.number)
 		}
@@ -113,12 +113,20 @@ func doubts(all []numbered) (out []Problem) {
 		if h == nil || !digits.MatchString(n.number) {
 			continue
 		}
-		if usual := h.usual(); !h.zero && len(n.number) < usual && len(n.number) >= usual-2 {
-			out = append(out, Problem{n.line, n.field, "shorter than most numbers of this issuer, of which none begins with 0: a spreadsheet takes such zeros away, unless the column is formatted as text"})
+		if usual := h.commonLength(); !h.zero && len(n.number) < usual && len(n.number) >= usual-2 {
+			out = append(out, Problem{
+				n.line, n.field,
+				"shorter than most numbers of this issuer, of which none begins with 0: " +
+					"a spreadsheet takes such zeros away, unless the column is formatted as text",
+			})
 			h.zero = true
 		}
 		if len(n.number) > exactDigits && !h.exact {
-			out = append(out, Problem{n.line, n.field, "all long numbers of this issuer end with 0: a spreadsheet makes zeros of the digits after the 15th, unless the column is formatted as text"})
+			out = append(out, Problem{
+				n.line, n.field,
+				"all long numbers of this issuer end with 0: " +
+					"a spreadsheet makes zeros of the digits after the 15th, unless the column is formatted as text",
+			})
 			h.exact = true
 		}
 	}
@@ -128,21 +136,21 @@ func doubts(all []numbered) (out []Problem) {
 // exactDigits is how many digits of a number a spreadsheet keeps.
 const exactDigits = 15
 
-// habits is what the numbers of a series have in common.
-type habits struct {
+// seriesStats is what the numbers of a series have in common.
+type seriesStats struct {
 	lengths map[int]int
 	zero    bool // some begin with 0
-	exact   bool // some have more than exactDigits digits and other ones than 0 behind them
+	exact   bool // exact some have a digit other than 0 after the first exactDigits
 }
 
-func (h *habits) add(number string) {
+func (h *seriesStats) add(number string) {
 	h.lengths[len(number)]++
 	h.zero = h.zero || number[0] == '0'
 	h.exact = h.exact || len(number) > exactDigits && strings.Trim(number[exactDigits:], "0") != ""
 }
 
-// usual is the commonest length, the longest of several.
-func (h *habits) usual() (length int) {
+// commonLength returns the most common length; of several, the longest.
+func (h *seriesStats) commonLength() (length int) {
 	for n, times := range h.lengths {
 		if t := h.lengths[length]; times > t || times == t && n > length {
 			length = n

@@ -17,25 +17,24 @@ const (
 )
 
 var (
-	// midnight is what databases and spreadsheets put behind a date.
+	// midnight matches the time that databases and spreadsheets append to a date.
 	midnight = regexp.MustCompile(`[T ]0?0:00(:00(\.0+)?)?Z?$`)
 	numeric  = regexp.MustCompile(`^[0-9]+([-/. ][0-9]+){0,2}$`)
 )
 
-// readDate reads a date as people and spreadsheets write it. Where the year does not come
-// first, layout says what is the day and what the month, in Go's form such as 02/01/2006;
-// without it such a date is refused: 03/04/1984 is another day in Dakar than in
-// Washington. A day or month 00 is unknown. detail says what is wrong, "" for nothing.
+// readDate reads a date as people and spreadsheets write it. Unless the year comes first, layout (in Go's form, such
+// as 02/01/2006) must tell day from month: 03/04/1984 is another day in Dakar than in Washington. A day or month 00 is
+// unknown. detail says what is wrong, or is "".
 func readDate(text, layout string) (d watchlist.PartialDate, detail string) {
 	if text = midnight.ReplaceAllString(docnum.Digits(text), ""); text == "" {
 		return d, ""
 	}
 	if t, err := time.Parse(layout, text); err == nil && layout != "" {
-		return exactly(t, layout), ""
+		return toPartialDate(t, layout), ""
 	}
-	part := numbers(text)
+	part := splitNumbers(text)
 	last := len(part) - 1
-	switch dayFirst, known := order(layout); {
+	switch dayFirst, known := isDayFirst(layout); {
 	case last == 0 && len(text) == 5:
 		return d, serial
 	case last >= 0 && text[:min(4, len(text))] == strconv.Itoa(part[0]):
@@ -54,8 +53,8 @@ func readDate(text, layout string) (d watchlist.PartialDate, detail string) {
 	return d, ""
 }
 
-// exactly gives as much of a date as its layout says: 01/2006 has no day.
-func exactly(t time.Time, layout string) watchlist.PartialDate {
+// toPartialDate keeps the parts of a date that its layout has: 01/2006 has no day.
+func toPartialDate(t time.Time, layout string) watchlist.PartialDate {
 	d := watchlist.PartialDate{Year: t.Year()}
 	if t.Format(layout) != t.AddDate(0, 1, 0).Format(layout) {
 		d.Month = int(t.Month())
@@ -66,8 +65,8 @@ func exactly(t time.Time, layout string) watchlist.PartialDate {
 	return d
 }
 
-// numbers gives the numbers of which a date consists, nil when it has anything else.
-func numbers(text string) []int {
+// splitNumbers returns the numbers that a date consists of, or nil if it contains anything else.
+func splitNumbers(text string) []int {
 	if !numeric.MatchString(text) {
 		return nil
 	}
@@ -82,20 +81,19 @@ func numbers(text string) []int {
 	return out
 }
 
-// order tells whether a layout has the day before the month; known is false when it does
-// not write both as numbers.
-func order(layout string) (dayFirst, known bool) {
+// isDayFirst reports whether a layout has the day before the month. known is false unless the layout writes both as
+// numbers.
+func isDayFirst(layout string) (dayFirst, known bool) {
 	example := time.Date(2033, 11, 22, 0, 0, 0, 0, time.UTC).Format(layout)
 	day, month := strings.Index(example, "22"), strings.Index(example, "11")
 	return day < month, day >= 0 && month >= 0
 }
 
-// exchanged looks for a column whose dates have day and month the other way round than
-// its layout says: more of them make sense only so than only as it says. All its dates
-// are wrong then, also 03/04/1984, which looks right.
-func exchanged(t *sheet.Table, rows []row, column, layout string) error {
+// checkDayMonthOrder refuses a column in which more dates are valid only with day and month swapped than only as the
+// layout says. All its dates are then wrong, including those like 03/04/1984 that look right.
+func checkDayMonthOrder(t *sheet.Table, rows []row, column, layout string) error {
 	at, _ := t.Column(column)
-	dayFirst, known := order(layout)
+	dayFirst, known := isDayFirst(layout)
 	if at < 0 || !known {
 		return nil
 	}
@@ -104,7 +102,7 @@ func exchanged(t *sheet.Table, rows []row, column, layout string) error {
 		if r.err != nil {
 			continue
 		}
-		part := numbers(midnight.ReplaceAllString(docnum.Digits(r.cells[at]), ""))
+		part := splitNumbers(midnight.ReplaceAllString(docnum.Digits(r.cells[at]), ""))
 		if len(part) != 3 || part[0] > 31 || (part[0] > 12) == (part[1] > 12) {
 			continue
 		}
@@ -117,5 +115,8 @@ func exchanged(t *sheet.Table, rows []row, column, layout string) error {
 	if against <= 0 {
 		return nil
 	}
-	return Problem{Line: line, Field: column, Detail: "day and month stand the other way round than the format " + layout + " says: other dates of this column would be read wrong"}
+	return Problem{
+		Line: line, Field: column,
+		Detail: "day and month stand the other way round than the format " + layout + " says: other dates of this column would be read wrong",
+	}
 }

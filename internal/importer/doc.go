@@ -1,5 +1,5 @@
-// Package importer reads lists of wanted persons from files: CSV with a mapping
-// (mapping.go, csv.go) and JSON lines (jsonl.go). It gives one Record a line, or
+// Package importer reads lists of wanted persons from files. Range over CSV (with a
+// Mapping from ParseMapping) or JSONLines. They yield one Record per line, or
 // line-numbered problems that name the field and the rule and never the value,
 // which is personal data.
 //

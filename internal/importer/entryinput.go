@@ -23,14 +23,16 @@ func EntryInput(e *watchlist.Entry) client.EntryInput {
 		in.DistinctFrom = append(in.DistinctFrom, client.Distinction{Entry: string(d.Entry), Reason: d.Reason})
 	}
 	for _, n := range e.Names {
-		in.Names = append(in.Names, client.Name{Kind: client.NameKind(n.Kind), Script: client.Script(n.Script), Full: n.Full, Surname: n.Surname, Given: n.Given})
+		in.Names = append(in.Names,
+			client.Name{Kind: client.NameKind(n.Kind), Script: client.Script(n.Script), Full: n.Full, Surname: n.Surname, Given: n.Given})
 	}
 	for _, b := range e.Births {
 		in.Births = append(in.Births, client.Birth{Date: b.From.String(), To: b.To.String(), Place: b.Place})
 	}
 	for _, d := range e.Documents {
 		in.Documents = append(in.Documents, client.Document{
-			Type: client.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer), Expiry: d.Expiry.String(), Status: client.DocumentStatus(d.Status),
+			Type: client.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer), Expiry: d.Expiry.String(),
+			Status: client.DocumentStatus(d.Status),
 		})
 	}
 	for _, c := range e.Nationalities {

@@ -45,7 +45,8 @@ func collect(t *testing.T, seq func(func(*Record, error) bool)) ([]*Record, stri
 }
 
 func TestCSVToEntry(t *testing.T) {
-	in := header + "A-1;Arrestation;Passage en bande;03/02/2026;KANTÉ;Fodé;Le Grand / Foday ;17/05/1984;Kayes;h;mli, gin;a 12-34;mli;a.jpg;b.png\n"
+	in := header +
+		"A-1;Arrestation;Passage en bande;03/02/2026;KANTÉ;Fodé;Le Grand / Foday ;17/05/1984;Kayes;h;mli, gin;a 12-34;mli;a.jpg;b.png\n"
 	in = strings.Replace(in, "a.jpg;b.png", `"a.jpg;b.png"`, 1)
 	recs, bad := collect(t, CSV([]byte(in), mapping(t, ExampleMapping)))
 	if bad != "" || len(recs) != 1 {
@@ -78,7 +79,11 @@ func TestCSVProblemsNameTheLine(t *testing.T) {
 	for _, tc := range []struct{ name, in, want string }{
 		{"empty file", "", "line 1: the file is empty"},
 		{"a workbook", "PK\x03\x04", "line 1: this is a workbook, not a text: save its sheet as CSV UTF-8"},
-		{"no headers", "KANTÉ;Fodé\n", `line 1: no line has the headers that the mapping names: "DOSSIER" (mapping line 9), "MESURE" (mapping line 11), "MOTIF" (mapping line 13)`},
+		{
+			"no headers", "KANTÉ;Fodé\n",
+			`line 1: no line has the headers that the mapping names: "DOSSIER" (mapping line 9), "MESURE" (mapping line 11), "MOTIF" (mapping ` +
+				`line 13)`,
+		},
 		{"missing column", "DOSSIER;NOM\n", `line 1: the mapping names columns that the file lacks: "MESURE" (mapping line`},
 		{"twice the header", strings.Replace(header, "LIEU", "NOM", 1) + good, "line 1: the mapping names columns that the file lacks: \"LIEU\""},
 		{"twice the header besides", strings.Replace(header, "\n", ";NOM\n", 1), "line 1: NOM: two columns have this header"},
@@ -91,12 +96,28 @@ func TestCSVProblemsNameTheLine(t *testing.T) {
 		{"photo kind", header + strings.Replace(good, "\n", "x.gif\n", 1), "line 2: PHOTO: a photo is a .jpg"},
 		{"over", header + strings.Replace(good, "03/02/2026", "03/02/2016", 1), "line 2: /expires_at: the end date has passed"},
 		{"multi-line cell", header + strings.Replace(good, ";x;", ";\"x\ny\";", 1) + strings.Replace(good, ";N;P;", ";;;", 1), "line 4: /names"},
-		{"a birth to come", header + strings.Replace(good, ";N;P;;;", ";N;P;;2058-05-17;", 1), "line 2: /births/0/date: the date of birth lies after"},
+		{
+			"a birth to come", header + strings.Replace(good, ";N;P;;;", ";N;P;;2058-05-17;", 1),
+			"line 2: /births/0/date: the date of birth lies after",
+		},
 		{"two letters of a country", header + strings.Replace(good, ";N;P;;;;;;", ";N;P;;;;;SN;", 1), "line 2: /nationalities/0: "},
-		{"a rounded number", header + strings.Replace(good, ";N;P;;;;;;;", ";N;P;;;;;;1,75112E+12;", 1), "line 2: /documents/0/number: a spreadsheet has rounded"},
-		{"a quotation mark that swallows lines", header + strings.Replace(good, ";x;", ";\"x;", 1) + good + strings.Replace(good, ";x;", ";y\";", 1), "line 2: a quotation mark seems not to be closed"},
-		{"a quotation mark that swallows the rest", header + good + strings.Replace(good, ";x;", ";\"x;", 1) + good + good, "line 3: a quotation mark is not closed"},
-		{"not UTF-8", header + strings.Replace(good, ";N;", ";\xe9;", 1), "line 2: the text is not UTF-8: save the file as CSV UTF-8, or as a text in UTF-8; or say in the mapping"},
+		{
+			"a rounded number", header + strings.Replace(good, ";N;P;;;;;;;", ";N;P;;;;;;1,75112E+12;", 1),
+			"line 2: /documents/0/number: a spreadsheet has rounded",
+		},
+		{
+			"a quotation mark that swallows lines",
+			header + strings.Replace(good, ";x;", ";\"x;", 1) + good + strings.Replace(good, ";x;", ";y\";", 1),
+			"line 2: a quotation mark seems not to be closed",
+		},
+		{
+			"a quotation mark that swallows the rest", header + good + strings.Replace(good, ";x;", ";\"x;", 1) + good + good,
+			"line 3: a quotation mark is not closed",
+		},
+		{
+			"not UTF-8", header + strings.Replace(good, ";N;", ";\xe9;", 1),
+			"line 2: the text is not UTF-8: save the file as CSV UTF-8, or as a text in UTF-8; or say in the mapping",
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			_, bad := collect(t, CSV([]byte(tc.in), mapping(t, ExampleMapping)))
@@ -130,11 +151,13 @@ func TestCSVEncoding(t *testing.T) {
 func TestCSVEncodingIsWrong(t *testing.T) {
 	m := mapping(t, strings.Replace(ExampleMapping, "encoding: utf-8 ", "encoding: windows-1252 ", 1))
 	for _, mark := range []string{"", "\ufeff"} {
-		if recs, bad := collect(t, CSV([]byte(mark+header+"A-1;arrestation;x;03/02/2026;Néné;P;;;;;;;;\n"), m)); len(recs) != 0 || !strings.Contains(bad, "line 1: the file is Unicode, not windows-1252") {
+		if recs, bad := collect(t, CSV([]byte(mark+header+"A-1;arrestation;x;03/02/2026;Néné;P;;;;;;;;\n"), m)); len(recs) != 0 ||
+			!strings.Contains(bad, "line 1: the file is Unicode, not windows-1252") {
 			t.Errorf("%d records, problems: %s", len(recs), bad)
 		}
 	}
-	if recs, bad := collect(t, JSONLines([]byte("{\"facts\":\"Fod\xe9\"}\n"))); len(recs) != 0 || !strings.Contains(bad, "line 1: the text is not UTF-8") {
+	if recs, bad := collect(t, JSONLines([]byte("{\"facts\":\"Fod\xe9\"}\n"))); len(recs) != 0 ||
+		!strings.Contains(bad, "line 1: the text is not UTF-8") {
 		t.Errorf("JSON: %d records, problems: %s", len(recs), bad)
 	}
 }
@@ -157,7 +180,8 @@ func TestSpreadsheetsLeftovers(t *testing.T) {
 	if len(recs) != 1 || recs[0].Line != 3 {
 		t.Errorf("%+v", recs)
 	}
-	text := "sep=;\ntype;number;issuer;status;reported;reference;\npassport;A1;SEN;lost;2026-01-02;PV 1;\n;;;;;;\npassport;1,7E+12;SEN;lost;2026-01-02;PV 1;\npassport;A3;SEN;lost;2026-01-02;PV 1;x\n"
+	text := "sep=;\ntype;number;issuer;status;reported;reference;\npassport;A1;SEN;lost;2026-01-02;PV 1;\n;;;;;;\n" +
+		"passport;1,7E+12;SEN;lost;2026-01-02;PV 1;\npassport;A3;SEN;lost;2026-01-02;PV 1;x\n"
 	numbers, problems, err := outcome(t, text)
 	if d := cmp.Diff([]string{"3 A1 2036"}, numbers); d != "" || err != nil {
 		t.Errorf("reported documents: %v\n%s", err, d)
@@ -307,8 +331,10 @@ func TestLastDayCounts(t *testing.T) {
 	if bad != "" || recs[0].Entry.ExpiresAt != want.UnixMilli() {
 		t.Errorf("JSON: %s %+v", bad, recs)
 	}
-	text := strings.NewReplacer("issued: {column: DATE, format: 02/01/2006}", "issued: {value: 2026-01-02}", "expires_at: {plus_days: 1095}", "expires_at: {column: DATE, format: 02/01/2006}").Replace(ExampleMapping)
-	recs, bad = collect(t, CSV([]byte(header+"A-1;Arrestation;Passage en bande;31/12/2027;KANTÉ;Fodé;;17/05/1984;Kayes;h;mli;a 12-34;mli;\n"), mapping(t, text)))
+	text := strings.NewReplacer("issued: {column: DATE, format: 02/01/2006}", "issued: {value: 2026-01-02}", "expires_at: {plus_days: 1095}",
+		"expires_at: {column: DATE, format: 02/01/2006}").Replace(ExampleMapping)
+	recs, bad = collect(t,
+		CSV([]byte(header+"A-1;Arrestation;Passage en bande;31/12/2027;KANTÉ;Fodé;;17/05/1984;Kayes;h;mli;a 12-34;mli;\n"), mapping(t, text)))
 	if bad != "" || recs[0].Entry.ExpiresAt != want.UnixMilli() {
 		t.Errorf("CSV: %s %+v", bad, recs)
 	}

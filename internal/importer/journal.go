@@ -30,8 +30,7 @@ type Step struct {
 	Photo    int               `json:"photo,omitempty"`
 	Entry    watchlist.EntryID `json:"entry,omitempty"`
 	Revision uint64            `json:"revision,omitempty"`
-	// Refused says why the node refused the step for good; it is tried again
-	// with the next run.
+	// Refused says why the node refused the step. The next run tries it again.
 	Refused string `json:"refused,omitempty"`
 }
 
@@ -48,7 +47,7 @@ type Journal struct {
 	done map[stepKey]Step
 }
 
-// Digest gives the SHA-256 of an input, hexadecimal.
+// Digest returns the SHA-256 of an input, hexadecimal.
 func Digest(b []byte) string {
 	s := sha256.Sum256(b)
 	return hex.EncodeToString(s[:])
@@ -96,7 +95,7 @@ func (j *Journal) create(path string) (err error) {
 	return j.append(j.header)
 }
 
-// read takes the journal's lines and returns how many bytes of it are whole.
+// read loads the journal's lines and returns the length of the complete ones.
 func (j *Journal) read(b []byte) (keep int64, err error) {
 	sc := bufio.NewScanner(bytes.NewReader(b))
 	for first := true; sc.Scan(); first = false {
@@ -137,8 +136,7 @@ func (j *Journal) append(v any) error {
 // Batch is the id of the import.
 func (j *Journal) Batch() watchlist.BatchID { return j.header.Batch }
 
-// Done reports whether a step was accepted by the node, and what it gave. A
-// refused step isn't done.
+// Done reports whether the node accepted a step, and returns the step. A refused step is not done.
 func (j *Journal) Done(line, photo int) (Step, bool) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -154,12 +152,12 @@ func (j *Journal) Record(s Step) error {
 	return j.append(s)
 }
 
-// Key gives the idempotency key of a step: the same for every run of the batch.
+// Key returns the idempotency key of a step: the same for every run of the batch.
 func (j *Journal) Key(line, photo int) string {
 	return Key(j.header.Batch, line, photo)
 }
 
-// Key gives the idempotency key of a step of a batch; photo is 0 for the entry.
+// Key returns the idempotency key of a step of a batch; photo is 0 for the entry.
 func Key(batch watchlist.BatchID, line, photo int) string {
 	s := sha256.Sum256(fmt.Appendf(nil, "vigie import/%s/%d/%d", batch, line, photo))
 	return "import-" + hex.EncodeToString(s[:16])

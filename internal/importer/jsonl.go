@@ -62,8 +62,8 @@ func (d *day) UnmarshalText(b []byte) error {
 	return errors.New("a date is YYYY-MM-DD or RFC 3339")
 }
 
-// lastDay is a day whose last second counts: whoever is wanted until 31 December is wanted on
-// that day too. An instant is what it says.
+// lastDay is an end date whose whole day counts: a person wanted until 31 December is still wanted on that day. An
+// instant is taken as it is.
 type lastDay int64
 
 // UnmarshalText implements encoding.TextUnmarshaler.
@@ -75,16 +75,15 @@ func (d *lastDay) UnmarshalText(b []byte) error {
 	return (*day)(d).UnmarshalText(b)
 }
 
-// EndOf gives the last second of a day that begins at t.
+// EndOf returns the last second of a day that begins at t.
 func EndOf(t time.Time) time.Time { return t.AddDate(0, 0, 1).Add(-time.Second) }
 
-// JSONLines reads one JSON object a line; empty lines are skipped. It yields a
-// record, or the problems of a line, never both; an error that is no Problems ends the
-// sequence.
-func JSONLines(b []byte) iter.Seq2[*Record, error] { return jsonLines(b, jsonRecord) }
+// JSONLines reads one JSON object per line and skips empty lines. For each line it yields a record or Problems, never
+// both. Any other error ends the sequence.
+func JSONLines(b []byte) iter.Seq2[*Record, error] { return readJSONLines(b, parseJSONRecord) }
 
-// jsonLines reads each line that is not empty.
-func jsonLines[R any](b []byte, read func(line int, b []byte) (*R, error)) iter.Seq2[*R, error] {
+// readJSONLines reads each line that is not empty.
+func readJSONLines[R any](b []byte, read func(line int, b []byte) (*R, error)) iter.Seq2[*R, error] {
 	return func(yield func(*R, error) bool) {
 		text, err := sheet.Text(b)
 		var bad sheet.Error
@@ -110,7 +109,7 @@ func jsonLines[R any](b []byte, read func(line int, b []byte) (*R, error)) iter.
 	}
 }
 
-func jsonRecord(line int, b []byte) (*Record, error) {
+func parseJSONRecord(line int, b []byte) (*Record, error) {
 	var in jsonEntry
 	dec := json.NewDecoder(bytes.NewReader(b))
 	dec.DisallowUnknownFields()
@@ -139,7 +138,7 @@ func jsonRecord(line int, b []byte) (*Record, error) {
 	if len(found) > 0 {
 		return nil, found
 	}
-	rec.finish()
+	rec.deriveFields()
 	return rec, nil
 }
 
@@ -158,7 +157,7 @@ func jsonKind(k reflect.Kind) string {
 	return "a number"
 }
 
-// jsonProblem keeps the rule and the place of a decoding error, not the value.
+// jsonProblem turns a decoding error into a Problem that names the rule and the place but not the value.
 func jsonProblem(line int, err error) Problem {
 	var te *json.UnmarshalTypeError
 	var se *json.SyntaxError

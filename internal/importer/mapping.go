@@ -16,8 +16,8 @@ import (
 
 // Mapping says how the columns of a CSV file become the fields of an entry.
 type Mapping struct {
-	// Delimiter is one character, default ",". "tab" means a tab. Where the headers are
-	// separated by another common one, that holds.
+	// Delimiter is one character, "," by default; "tab" means a tab. If the header uses another common delimiter, that one
+	// is taken.
 	Delimiter string `yaml:"delimiter"`
 	// Encoding is utf-8 (default, UTF-16 with its mark too), windows-1252, windows-1256
 	// or iso-8859-15.
@@ -45,9 +45,9 @@ type Mapping struct {
 	Warnings      Source        `yaml:"warnings"`
 	Contact       Source        `yaml:"contact"`
 	Specimen      Source        `yaml:"specimen"`
-	// Assessment is what a later end of an entry that is there already rests on.
+	// Assessment is the justification for extending an entry that already exists.
 	Assessment Source `yaml:"extension_assessment"`
-	// Photos gives file names in the photo folder.
+	// Photos returns file names in the photo folder.
 	Photos Source `yaml:"photos"`
 }
 
@@ -96,8 +96,8 @@ type Source struct {
 	Values map[string]string `yaml:"values"`
 	// Split cuts a cell into several values.
 	Split string `yaml:"split"`
-	// Format is a Go time layout such as 02/01/2006, for dates; readDate says what is
-	// read besides. Without it a date is YYYY, YYYY-MM or YYYY-MM-DD.
+	// Format is a Go time layout for dates, such as 02/01/2006; readDate lists the other forms that are read. Without it a
+	// date is YYYY, YYYY-MM or YYYY-MM-DD.
 	Format string `yaml:"format"`
 	// PlusDays makes a date that many days after the entry's date of issue.
 	PlusDays int `yaml:"plus_days"`
@@ -115,7 +115,9 @@ func (s *Source) UnmarshalYAML(n *yaml.Node) error {
 	known := []string{"column", "value", "values", "split", "format", "plus_days"}
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		if k := n.Content[i]; !slices.Contains(known, k.Value) {
-			return &yaml.TypeError{Errors: []string{fmt.Sprintf("line %d: unknown key %q; known here: %s", k.Line, k.Value, strings.Join(known, ", "))}}
+			return &yaml.TypeError{
+				Errors: []string{fmt.Sprintf("line %d: unknown key %q; known here: %s", k.Line, k.Value, strings.Join(known, ", "))},
+			}
 		}
 	}
 	type plain Source
@@ -124,19 +126,19 @@ func (s *Source) UnmarshalYAML(n *yaml.Node) error {
 	}
 	lower := make(map[string]string, len(s.Values))
 	for k, v := range s.Values {
-		lower[term(k)] = v
+		lower[normalizeTerm(k)] = v
 	}
 	s.Values = lower
 	return nil
 }
 
-// term gives the form in which cells are looked up in a source's values.
-func term(cell string) string {
+// normalizeTerm returns the form in which a cell is looked up in a source's values.
+func normalizeTerm(cell string) string {
 	return strings.ToLower(norm.NFC.String(strings.Join(strings.Fields(cell), " ")))
 }
 
-// set tells that the field is mapped at all.
-func (s *Source) set() bool { return s.Column != "" || s.Value != "" || s.PlusDays != 0 }
+// isSet reports whether the field is mapped at all.
+func (s *Source) isSet() bool { return s.Column != "" || s.Value != "" || s.PlusDays != 0 }
 
 // ParseMapping reads a mapping from bytes; path names it in errors.
 func ParseMapping(path string, b []byte) (*Mapping, error) {
@@ -172,7 +174,8 @@ func mappingError(path string, err error) error {
 		t = strings.TrimPrefix(t, "yaml: ")
 		t = strings.TrimPrefix(t, "line ")
 		t = strings.ReplaceAll(t, " in type importer.", " in ")
-		t = strings.ReplaceAll(t, "found character that cannot start any token", "a tab, or another character that YAML does not allow here: indent with spaces")
+		t = strings.ReplaceAll(t, "found character that cannot start any token",
+			"a tab, or another character that YAML does not allow here: indent with spaces")
 		texts[i] = path + ":" + t
 	}
 	return errors.New(strings.Join(texts, "\n"))
@@ -186,11 +189,11 @@ func (m *Mapping) check() error {
 	if _, err := m.decoder(); err != nil {
 		return err
 	}
-	if len(m.Names) == 0 && len(m.Documents) == 0 && !m.Photos.set() {
+	if len(m.Names) == 0 && len(m.Documents) == 0 && !m.Photos.isSet() {
 		return errors.New(" map names, documents or photos: an entry needs one of them")
 	}
 	for _, n := range m.Names {
-		if !n.Full.set() && !n.Surname.set() && !n.Given.set() {
+		if !n.Full.isSet() && !n.Surname.isSet() && !n.Given.isSet() {
 			return errors.New(" a name needs full, or surname and given")
 		}
 	}
@@ -206,7 +209,7 @@ func (m *Mapping) check() error {
 		{"issued", &m.Issued},
 		{"expires_at", &m.ExpiresAt},
 	} {
-		if !f.s.set() {
+		if !f.s.isSet() {
 			return fmt.Errorf(" %s: map a column or give {value: …}", f.key)
 		}
 	}

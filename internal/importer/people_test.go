@@ -18,7 +18,7 @@ const people = header +
 	"A-1;arrestation;x;03/02/2026;KANTÉ;Fodé;;17/05/1984;;;;01234567;MLI;\n" +
 	"A-2;refus;x;04/02/2026;SOW;Aïssata;;03/04/1990;;;;00987654;MLI;\n"
 
-// read gives name, birth and document of each record, and the problems.
+// read returns name, birth and document of each record, and the problems.
 func read(t *testing.T, list string, m *Mapping) (string, string) {
 	t.Helper()
 	recs, bad := collect(t, CSV([]byte(list), m))
@@ -42,10 +42,15 @@ func TestListsAsTheyAreSaved(t *testing.T) {
 		"Unicode text":           {wide, good},
 		"commas":                 {strings.ReplaceAll(people, ";", ","), good},
 		"a title, other headers": {"Personnes recherchées;;\n\n" + strings.Replace(people, "PRENOMS", "Prénoms", 1), good},
-		"Arabic digits":          {strings.NewReplacer("17/05/1984", "١٧/٠٥/١٩٨٤", "01234567", "٠١٢٣٤٥٦٧", "00987654", "۰۰۹۸۷۶۵۴").Replace(people), good},
-		"times":                  {strings.NewReplacer("17/05/1984", "17/05/1984 00:00", "03/04/1990", "1990-04-03 00:00:00").Replace(people), good},
-		"short dates":            {strings.Replace(people, "03/04/1990", "3.4.1990", 1), good},
-		"unknown days":           {strings.NewReplacer("17/05/1984", "00/00/1984", "03/04/1990", "04/1990").Replace(people), "Fodé KANTÉ 1984 01234567, Aïssata SOW 1990-04 00987654"},
+		"Arabic digits": {
+			strings.NewReplacer("17/05/1984", "١٧/٠٥/١٩٨٤", "01234567", "٠١٢٣٤٥٦٧", "00987654", "۰۰۹۸۷۶۵۴").Replace(people), good,
+		},
+		"times":       {strings.NewReplacer("17/05/1984", "17/05/1984 00:00", "03/04/1990", "1990-04-03 00:00:00").Replace(people), good},
+		"short dates": {strings.Replace(people, "03/04/1990", "3.4.1990", 1), good},
+		"unknown days": {
+			strings.NewReplacer("17/05/1984", "00/00/1984", "03/04/1990", "04/1990").Replace(people),
+			"Fodé KANTÉ 1984 01234567, Aïssata SOW 1990-04 00987654",
+		},
 	} {
 		if got, bad := read(t, c.list, m); got != c.want || bad != "" {
 			t.Errorf("%s: %s, problems: %s", name, got, bad)
@@ -61,12 +66,21 @@ func TestNothingIsMisread(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, c := range map[string]struct{ list, want string }{
-		"month first":           {strings.NewReplacer("17/05/1984", "05/17/1984", "03/04/1990", "04/03/1990").Replace(people), "line 2: NAISSANCE: day and month stand the other way round than the format 02/01/2006 says"},
-		"one month too many":    {strings.Replace(people, "03/04/1990", "04/13/1990", 1), "line 3: NAISSANCE: a date is"},
-		"a date as a number":    {strings.Replace(people, "17/05/1984", "30819", 1), "line 2: NAISSANCE: a spreadsheet has made a number of this date"},
-		"an empty cell as date": {strings.Replace(people, "17/05/1984", "00/01/1900", 1), "line 2: /births/0/date: nobody who was born then lives"},
-		"two digits of a year":  {strings.Replace(people, "17/05/1984", "17/05/84", 1), "line 2: NAISSANCE: a date is"},
-		"decimals":              {strings.Replace(people, "01234567", "1234567,00", 1), "line 2: /documents/0/number: a spreadsheet has given this number decimals"},
+		"month first": {
+			strings.NewReplacer("17/05/1984", "05/17/1984", "03/04/1990", "04/03/1990").Replace(people),
+			"line 2: NAISSANCE: day and month stand the other way round than the format 02/01/2006 says",
+		},
+		"one month too many": {strings.Replace(people, "03/04/1990", "04/13/1990", 1), "line 3: NAISSANCE: a date is"},
+		"a date as a number": {
+			strings.Replace(people, "17/05/1984", "30819", 1), "line 2: NAISSANCE: a spreadsheet has made a number of this date",
+		},
+		"an empty cell as date": {
+			strings.Replace(people, "17/05/1984", "00/01/1900", 1), "line 2: /births/0/date: nobody who was born then lives",
+		},
+		"two digits of a year": {strings.Replace(people, "17/05/1984", "17/05/84", 1), "line 2: NAISSANCE: a date is"},
+		"decimals": {
+			strings.Replace(people, "01234567", "1234567,00", 1), "line 2: /documents/0/number: a spreadsheet has given this number decimals",
+		},
 		"UTF-8 read as Windows": {twice, "line 2: /names/0/full: its letters were changed"},
 		"letters given up":      {strings.Replace(people, "É", "\ufffd", 1), "line 2: /names/0/full: its letters were changed"},
 		"a formula that failed": {strings.Replace(people, "KANTÉ", "#N/A", 1), "line 2: NOM: a spreadsheet has no value here"},
@@ -77,7 +91,8 @@ func TestNothingIsMisread(t *testing.T) {
 			t.Errorf("%s: %s, problems: %s", name, got, bad)
 		}
 	}
-	if _, bad := read(t, people, mapping(t, strings.ReplaceAll(ExampleMapping, ", format: 02/01/2006", ""))); !strings.Contains(bad, "line 3: NAISSANCE: a date is YYYY, YYYY-MM or YYYY-MM-DD; for another order") {
+	if _, bad := read(t, people, mapping(t, strings.ReplaceAll(ExampleMapping, ", format: 02/01/2006", ""))); !strings.Contains(bad,
+		"line 3: NAISSANCE: a date is YYYY, YYYY-MM or YYYY-MM-DD; for another order") {
 		t.Errorf("without a format: %s", bad)
 	}
 }
@@ -116,11 +131,14 @@ func TestOtherEncodings(t *testing.T) {
 		m    *Mapping
 		want string
 	}{
-		"Windows":           {charmap.Windows1252, people, windows, ""},
-		"MS-DOS":            {charmap.CodePage850, people, windows, "line 2: /names/0/full: its letters"},
-		"Macintosh":         {charmap.Macintosh, people, windows, "line 2: /names/0/full: its letters"},
-		"Arabic":            {charmap.Windows1256, strings.NewReplacer("KANTÉ", "محمد", "Aïssata", "فاطمة").Replace(people), arabic, ""},
-		"Arabic as Western": {charmap.Windows1256, strings.NewReplacer("KANTÉ", "محمد", "Aïssata", "فاطمة").Replace(people), windows, "line 2: /names/0/full: its letters"},
+		"Windows":   {charmap.Windows1252, people, windows, ""},
+		"MS-DOS":    {charmap.CodePage850, people, windows, "line 2: /names/0/full: its letters"},
+		"Macintosh": {charmap.Macintosh, people, windows, "line 2: /names/0/full: its letters"},
+		"Arabic":    {charmap.Windows1256, strings.NewReplacer("KANTÉ", "محمد", "Aïssata", "فاطمة").Replace(people), arabic, ""},
+		"Arabic as Western": {
+			charmap.Windows1256, strings.NewReplacer("KANTÉ", "محمد", "Aïssata", "فاطمة").Replace(people), windows,
+			"line 2: /names/0/full: its letters",
+		},
 	} {
 		list, err := c.in.NewEncoder().String(c.list)
 		if err != nil {
@@ -131,7 +149,9 @@ func TestOtherEncodings(t *testing.T) {
 			t.Errorf("%s: %s, problems: %s", name, got, bad)
 		}
 	}
-	for _, name := range []string{"João Évora", "Noël Créée", "Nguyễn Trường", "Škrijelj", "İnönü", "Þórður", "ÂNGELO", "Oumar BÂ", "N’Diaye", "محمد", "Kossi Aƒi"} {
+	for _, name := range []string{
+		"João Évora", "Noël Créée", "Nguyễn Trường", "Škrijelj", "İnönü", "Þórður", "ÂNGELO", "Oumar BÂ", "N’Diaye", "محمد", "Kossi Aƒi",
+	} {
 		if sheet.Misread(name) {
 			t.Errorf("%s is taken for misread", name)
 		}
@@ -153,7 +173,8 @@ func TestSpecimenIsNeverGuessed(t *testing.T) {
 }
 
 func TestAliasesOnLinesOfTheirOwn(t *testing.T) {
-	recs, bad := collect(t, CSV([]byte(header+"A-1;arrestation;x;03/02/2026;N;P;\"Foday\nLe Grand / Fo\";;;;;;;\n"), mapping(t, ExampleMapping)))
+	recs, bad := collect(t, CSV([]byte(header+"A-1;arrestation;x;03/02/2026;N;P;\"Foday\nLe Grand / Fo\";;;;;;;\n"),
+		mapping(t, ExampleMapping)))
 	if bad != "" || len(recs) != 1 || len(recs[0].Entry.Names) != 4 || recs[0].Entry.Names[2].Full != "Le Grand" {
 		t.Errorf("%+v, problems: %s", recs, bad)
 	}
@@ -162,7 +183,10 @@ func TestAliasesOnLinesOfTheirOwn(t *testing.T) {
 // TestDoubts: zeros and digits that a spreadsheet takes away leave no trace in one number.
 func TestDoubts(t *testing.T) {
 	file := "type;number;issuer;status;reported;reference\n"
-	for _, n := range []string{"12345678", "1234567", "87654321", "A23", "MLI 1234567", "MLI 7654321", "GIN 01234567", "GIN 123456", "GMB 1011988051200010", "GMB 1011988051200020", "GNB 1011988051200010", "GNB 1011988051200025"} {
+	for _, n := range []string{
+		"12345678", "1234567", "87654321", "A23", "MLI 1234567", "MLI 7654321", "GIN 01234567", "GIN 123456", "GMB 1011988051200010",
+		"GMB 1011988051200020", "GNB 1011988051200010", "GNB 1011988051200025",
+	} {
 		issuer, number, found := strings.Cut(n, " ")
 		if !found {
 			issuer, number = "SEN", issuer

@@ -17,7 +17,7 @@ type Record struct {
 	Line int
 	// Entry has everything but ID, Origin, Revision and Faces.
 	Entry watchlist.Entry
-	// Assessment is what a later review or end date of an entry rests on.
+	// Assessment is the justification for a later review or end date.
 	Assessment string
 	// Photos are file names relative to the photo folder, without "..".
 	Photos []string
@@ -51,7 +51,7 @@ func (r *Record) Check(now time.Time) []Problem {
 	e.Origin = watchlist.Origin{Country: "XXX", Authority: "import"}
 	e.ID = watchlist.NewEntryID(e.Origin.Country, placeholder)
 	if len(e.Names) == 0 && len(e.Documents) == 0 && len(r.Photos) > 0 {
-		// The photos will make it findable; the rule on identity is met.
+		// The photos will identify the person, so a placeholder satisfies the rule on identity.
 		e.Documents = []watchlist.Document{{Type: "other", Number: "0"}}
 	}
 	if err := e.Validate(); err != nil {
@@ -63,7 +63,7 @@ func (r *Record) Check(now time.Time) []Problem {
 			out = append(out, Problem{Line: r.Line, Field: f.Pointer, Detail: f.Detail})
 		}
 	}
-	out = append(out, r.implausible()...)
+	out = append(out, r.findImplausible()...)
 	if e.ExpiresAt > 0 && e.ExpiresAt <= now.UnixMilli() {
 		out = append(out, Problem{Line: r.Line, Field: "/expires_at", Detail: "the end date has passed: the entry could never match"})
 	}
@@ -73,8 +73,8 @@ func (r *Record) Check(now time.Time) []Problem {
 	return out
 }
 
-// finish sets what follows from other fields.
-func (r *Record) finish() {
+// deriveFields sets the fields that follow from others.
+func (r *Record) deriveFields() {
 	e := &r.Entry
 	if e.Status == "" {
 		e.Status = watchlist.StatusActive
@@ -99,8 +99,8 @@ func (r *Record) finish() {
 	}
 }
 
-// implausible lists what has the right form and can't be meant.
-func (r *Record) implausible() (out []Problem) {
+// findImplausible lists values that are well-formed but can't be meant.
+func (r *Record) findImplausible() (out []Problem) {
 	add := func(pointer, detail string) { out = append(out, Problem{Line: r.Line, Field: pointer, Detail: detail}) }
 	e := &r.Entry
 	issued := time.UnixMilli(e.Issued).UTC().Year()
@@ -127,7 +127,7 @@ func (r *Record) implausible() (out []Problem) {
 		}
 	}
 	for i, d := range e.Documents {
-		if detail := spoilt(d.Number); detail != "" {
+		if detail := checkNumberCell(d.Number); detail != "" {
 			add(fmt.Sprintf("/documents/%d/number", i), detail)
 		}
 		if d.Issuer.Valid() && d.Issuer != "" && !country.Assigned(d.Issuer) {

@@ -27,7 +27,9 @@ type Report struct {
 // ReportColumns are the headers of a CSV file of reported documents, in any order;
 // those from "number_to" on may be missing. releasable_to holds codes separated by
 // blanks, specimen is true or false.
-var ReportColumns = []string{"type", "number", "issuer", "status", "reported", "reference", "number_to", "expiry", "keep_until", "releasable_to", "specimen"}
+var ReportColumns = []string{
+	"type", "number", "issuer", "status", "reported", "reference", "number_to", "expiry", "keep_until", "releasable_to", "specimen",
+}
 
 // requiredColumns is how many of ReportColumns a file must have.
 const requiredColumns = 6
@@ -49,7 +51,8 @@ type jsonReport struct {
 
 func (j *jsonReport) report(line int) *Report {
 	return &Report{Line: line, Document: watchlist.ReportedDocument{
-		Type: j.Type, Number: docnum.Digits(j.Number), NumberTo: docnum.Digits(j.NumberTo), Issuer: j.Issuer, Status: j.Status, Reported: j.Reported,
+		Type: j.Type, Number: docnum.Digits(j.Number), NumberTo: docnum.Digits(j.NumberTo), Issuer: j.Issuer,
+		Status: j.Status, Reported: j.Reported,
 		Expiry: j.Expiry, Reference: j.Reference, KeepUntil: int64(j.KeepUntil), ReleasableTo: j.ReleasableTo, Specimen: j.Specimen,
 	}}
 }
@@ -87,10 +90,10 @@ func (r *Report) Check(now, keepUntil time.Time) []Problem {
 // ReportsJSONLines reads one JSON object a line; empty lines are skipped. It yields
 // a report, or the problems of a line, never both.
 func ReportsJSONLines(b []byte) iter.Seq2[*Report, error] {
-	return jsonLines(b, jsonReportLine)
+	return readJSONLines(b, parseJSONReport)
 }
 
-func jsonReportLine(line int, b []byte) (*Report, error) {
+func parseJSONReport(line int, b []byte) (*Report, error) {
 	var in jsonReport
 	dec := json.NewDecoder(bytes.NewReader(b))
 	dec.DisallowUnknownFields()
@@ -103,9 +106,9 @@ func jsonReportLine(line int, b []byte) (*Report, error) {
 	return in.report(line), nil
 }
 
-// ReportsCSV reads a CSV file whose headers are among ReportColumns. dates is how it
-// writes them, in Go's form such as 02/01/2006, "" for the year first. It yields a report,
-// or the problems of a line, never both; an error that is no Problems ends the sequence.
+// ReportsCSV reads a CSV file whose headers are among ReportColumns. dates is the layout of its dates, such as
+// 02/01/2006, or "" if the year comes first. For each line it yields a report or Problems, never both. Any other error
+// ends the sequence.
 func ReportsCSV(b []byte, dates string) iter.Seq2[*Report, error] {
 	return func(yield func(*Report, error) bool) {
 		t, header, err := openReports(b)
@@ -115,7 +118,7 @@ func ReportsCSV(b []byte, dates string) iter.Seq2[*Report, error] {
 		}
 		rows := readRows(t)
 		for _, column := range []string{"reported", "expiry", "keep_until"} {
-			if err := exchanged(t, rows, column, dates); err != nil {
+			if err := checkDayMonthOrder(t, rows, column, dates); err != nil {
 				yield(nil, err)
 				return
 			}
@@ -123,7 +126,7 @@ func ReportsCSV(b []byte, dates string) iter.Seq2[*Report, error] {
 		for _, in := range rows {
 			var r *Report
 			if in.err == nil {
-				r, in.err = csvReport(in.line, header, in.cells, dates)
+				r, in.err = parseCSVReport(in.line, header, in.cells, dates)
 			}
 			if !yield(r, in.err) {
 				return
@@ -132,7 +135,7 @@ func ReportsCSV(b []byte, dates string) iter.Seq2[*Report, error] {
 	}
 }
 
-// openReports finds the headers and gives them as ReportColumns has them.
+// openReports finds the header and returns its names as ReportColumns spells them.
 func openReports(b []byte) (*sheet.Table, []string, error) {
 	text, err := sheet.Text(b)
 	var bad sheet.Error
@@ -159,14 +162,14 @@ func openReports(b []byte) (*sheet.Table, []string, error) {
 		}
 	}
 	for i, h := range header {
-		if h == "" && t.Heads[i] != "" { // without a header: a separator at the end of each line; csvReport refuses what stands there
+		if h == "" && t.Heads[i] != "" { // a trailing separator makes an empty header; parseCSVReport refuses what stands there
 			return nil, nil, Problem{Line: t.Line, Detail: fmt.Sprintf("column %d is none of %s", i+1, strings.Join(ReportColumns, ", "))}
 		}
 	}
 	return t, header, nil
 }
 
-func csvReport(line int, header, cells []string, dates string) (*Report, error) {
+func parseCSVReport(line int, header, cells []string, dates string) (*Report, error) {
 	var in jsonReport
 	var bad Problems
 	date := func(field, s string) (d watchlist.PartialDate) {
@@ -193,7 +196,7 @@ func csvReport(line int, header, cells []string, dates string) (*Report, error) 
 		case "type":
 			in.Type = s
 		case "number", "number_to":
-			if detail := spoilt(s); detail != "" {
+			if detail := checkNumberCell(s); detail != "" {
 				bad = append(bad, Problem{Line: line, Field: field, Detail: detail})
 			}
 			if field == "number" {

@@ -16,7 +16,7 @@ import (
 
 var reportNow = time.Date(2026, 11, 23, 0, 0, 0, 0, time.UTC)
 
-// outcome gives the good numbers and the problems of a file.
+// outcome returns the good numbers and the problems of a file.
 func outcome(t *testing.T, file string) (good, bad []string, broken error) {
 	t.Helper()
 	records := ReportsCSV([]byte(file), "")
@@ -55,12 +55,16 @@ func TestReportsCSV(t *testing.T) {
 	if d := cmp.Diff([]string{"2 A1 2030", "3 A100 2036"}, good); d != "" {
 		t.Errorf("good (-want +got):\n%s", d)
 	}
-	if d := cmp.Diff([]string{"4 reported", "4 keep_until", "4 specimen", "5 /number", "5 /status", "5 /keep_until", "6 /reference", "6 /issuer", "7 "}, bad); d != "" {
+	if d := cmp.Diff([]string{
+		"4 reported", "4 keep_until", "4 specimen", "5 /number", "5 /status", "5 /keep_until", "6 /reference", "6 /issuer", "7 ",
+	}, bad); d != "" {
 		t.Errorf("problems (-want +got):\n%s", d)
 	}
 	for name, file := range map[string]string{
-		"empty": "", "unknown column": "type,number,issuer,status,reported,reference,holder\n", "missing column": "type;number;issuer;status;reported\n",
-		"twice": "type,number,number,issuer,status,reported,reference\n", "a workbook": "PK\x03\x04", "no headers": "passport,A1,SEN,lost,2026,PV 1\n",
+		"empty": "", "unknown column": "type,number,issuer,status,reported,reference,holder\n",
+		"missing column": "type;number;issuer;status;reported\n",
+		"twice":          "type,number,number,issuer,status,reported,reference\n", "a workbook": "PK\x03\x04",
+		"no headers": "passport,A1,SEN,lost,2026,PV 1\n",
 	} {
 		if _, _, err := outcome(t, file); err == nil {
 			t.Errorf("%s: no error", name)
@@ -69,7 +73,8 @@ func TestReportsCSV(t *testing.T) {
 }
 
 func TestReportsJSONLines(t *testing.T) {
-	good, bad, err := outcome(t, `{"type":"visa","number":"V1","issuer":"D","status":"revoked","reported":"2026-03","reference":"PV","keep_until":"2030-01-01"}
+	good, bad, err := outcome(t,
+		`{"type":"visa","number":"V1","issuer":"D","status":"revoked","reported":"2026-03","reference":"PV","keep_until":"2030-01-01"}
 
 {"type":"visa","number":"V2","issuer":"D","status":"revoked","reported":"2026","reference":"PV","holder":"x"}
 {"type":"visa","number":7}
@@ -116,7 +121,8 @@ func TestReportProblemsHideContents(t *testing.T) {
 
 func FuzzReports(f *testing.F) {
 	f.Add([]byte(strings.Join(ReportColumns, ";")+"\npassport;A1;SEN;lost;2026;PV 1;A2;2031;2031-01-01;MLI GMB;true\n"), false)
-	f.Add([]byte(`{"type":"visa","number":"V1","issuer":"D","status":"revoked","reported":"2026-03","reference":"PV","keep_until":"2030-01-01"}`), true)
+	f.Add([]byte(
+		`{"type":"visa","number":"V1","issuer":"D","status":"revoked","reported":"2026-03","reference":"PV","keep_until":"2030-01-01"}`), true)
 	f.Fuzz(func(t *testing.T, b []byte, lines bool) {
 		records := ReportsCSV(b, "02/01/2006")
 		if lines {

@@ -15,8 +15,7 @@ import (
 // documentStatuses are the values of --status, as the API contract lists them.
 var documentStatuses = []string{"lost", "stolen", "stolen_blank", "revoked", "forged_series"}
 
-// keepYears is how long a report counts when nobody says otherwise: as long as the
-// longest validity of a passport.
+// keepYears is how long a report counts by default: the longest validity of a passport.
 const keepYears = 10
 
 // DocumentCmd returns the command 'vigie document'.
@@ -36,7 +35,8 @@ func documentAddCmd(env *cli.Env) *cobra.Command {
 	kind, status, keep, releasable := "passport", "", "", []string(nil)
 	cmd := &cobra.Command{
 		Use: "add NUMBER", Short: "Report a document, or with --to a run of documents", Args: cli.ExactArgs(1, "a document number"),
-		Example: "  vigie document add A00123456 --issuer SEN --status stolen --reported 2026-03-01 --reference 'PV 12/2026'\n  vigie document add A0050000 --to A0050999 --issuer SEN --status stolen_blank --reported 2026-03 --reference 'PV 13/2026'",
+		Example: "  vigie document add A00123456 --issuer SEN --status stolen --reported 2026-03-01 --reference 'PV 12/2026'\n" +
+			"  vigie document add A0050000 --to A0050999 --issuer SEN --status stolen_blank --reported 2026-03 --reference 'PV 13/2026'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if in.Issuer == "" || status == "" || in.Reported == "" || in.Reference == "" {
 				return cli.Usagef("a report needs --issuer, --status, --reported and --reference")
@@ -47,14 +47,15 @@ func documentAddCmd(env *cli.Env) *cobra.Command {
 			if err := cli.OneOf("--type", kind, cli.DocumentTypes); err != nil {
 				return err
 			}
-			until, err := keepUntil(keep, time.Now())
+			until, err := parseKeepUntil(keep, time.Now())
 			if err != nil {
 				return err
 			}
 			in.Number, in.Type, in.Status, in.KeepUntil = args[0], client.DocumentType(kind), client.ReportStatus(status), until
 			in.Issuer, in.ReleasableTo = strings.ToUpper(in.Issuer), releasable
 			c := env.Client()
-			w, err := cli.Answer[client.ReportWritten](c.CreateReport(cmd.Context(), &client.CreateReportParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			w, err := cli.Answer[client.ReportWritten](c.CreateReport(cmd.Context(),
+				&client.CreateReportParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 			if err != nil {
 				return err
 			}
@@ -70,15 +71,16 @@ func documentAddCmd(env *cli.Env) *cobra.Command {
 	f.StringVar(&in.Reference, "reference", "", "of the report, such as a police file; not a name (required)")
 	f.StringVar(&in.Expiry, "expiry", "", "the document's own date of expiry")
 	f.StringVar(&keep, "keep-until", "", "YYYY-MM-DD: the report counts no more from then on (default: ten years from now)")
-	f.StringSliceVar(&releasable, "releasable-to", nil, "countries that it may be passed on to; kept on record, this release passes nothing on")
+	f.StringSliceVar(&releasable, "releasable-to", nil,
+		"countries that it may be passed on to; kept on record, this release passes nothing on")
 	f.BoolVar(&in.Specimen, "specimen", false, "mark demonstration data")
 	cli.CompleteFlag(cmd, "status", documentStatuses)
 	cli.CompleteFlag(cmd, "type", cli.DocumentTypes)
 	return cmd
 }
 
-// keepUntil reads the end of a report, by default keepYears from now.
-func keepUntil(text string, now time.Time) (time.Time, error) {
+// parseKeepUntil reads the end date of a report; the default is keepYears from now.
+func parseKeepUntil(text string, now time.Time) (time.Time, error) {
 	if text == "" {
 		return now.UTC().AddDate(keepYears, 0, 0).Truncate(24 * time.Hour), nil
 	}
@@ -105,14 +107,16 @@ func documentListCmd(env *cli.Env) *cobra.Command {
 		Example: "  vigie document list --status stolen_blank --issuer SEN",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c := env.Client()
-			list, err := cli.Answer[client.ReportList](c.ListReports(cmd.Context(), &client.ListReportsParams{Status: client.ReportStatus(status), Issuer: strings.ToUpper(issuer), Limit: limit, Cursor: cursor}))
+			list, err := cli.Answer[client.ReportList](c.ListReports(cmd.Context(),
+				&client.ListReportsParams{Status: client.ReportStatus(status), Issuer: strings.ToUpper(issuer), Limit: limit, Cursor: cursor}))
 			if err != nil {
 				return err
 			}
 			return env.Emit(list, func(w io.Writer) {
 				cli.Row(w, "REPORT", "TYPE", "NUMBER", "ISSUER", "STATUS", "REPORTED", "COUNTS", "ENDS")
 				for _, r := range list.Items {
-					cli.Row(w, r.Id, r.Type, cli.NumberRange(r.Number, r.NumberTo), r.Issuer, r.Status, r.Reported, yesNo(r.Counts), cli.FormatDate(r.KeepUntil))
+					cli.Row(w, r.Id, r.Type, cli.NumberRange(r.Number, r.NumberTo), r.Issuer, r.Status, r.Reported, formatYesNo(r.Counts),
+						cli.FormatDate(r.KeepUntil))
 				}
 				cli.MoreRow(w, cmd, "cursor", list.Next)
 			})
@@ -126,7 +130,7 @@ func documentListCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-func yesNo(b bool) string {
+func formatYesNo(b bool) string {
 	if b {
 		return "yes"
 	}
@@ -148,7 +152,7 @@ func documentShowCmd(env *cli.Env) *cobra.Command {
 				cli.Fieldf(w, "status", "%s, reported %s", r.Status, r.Reported)
 				cli.Row(w, "reference", r.Reference)
 				cli.Row(w, "expiry of the document", cli.Dash(r.Expiry))
-				cli.Row(w, "counts", yesNo(r.Counts)+", until "+cli.FormatDate(r.KeepUntil))
+				cli.Row(w, "counts", formatYesNo(r.Counts)+", until "+cli.FormatDate(r.KeepUntil))
 				if r.Withdrawn {
 					cli.Row(w, "WITHDRAWN", r.WithdrawnReason)
 				}
@@ -172,7 +176,8 @@ func documentRemoveCmd(env *cli.Env) *cobra.Command {
 				return cli.Usagef("withdrawing a report needs --reason; it is kept with the report")
 			}
 			c := env.Client()
-			w, err := cli.Answer[client.ReportWritten](c.WithdrawReport(cmd.Context(), args[0], &client.WithdrawReportParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
+			w, err := cli.Answer[client.ReportWritten](c.WithdrawReport(cmd.Context(), args[0],
+				&client.WithdrawReportParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
 			if err != nil {
 				return err
 			}

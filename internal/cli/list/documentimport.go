@@ -22,14 +22,14 @@ import (
 	"vigie/watchlist"
 )
 
-// reportLines is how many lines go in one request.
-const reportLines = 250
+// reportsPerRequest is how many lines an import of documents sends in one request.
+const reportsPerRequest = 250
 
 // documentImport is one import of reported documents.
 type documentImport struct {
 	env                *cli.Env
 	path, label, batch string
-	dates              string // how a CSV file writes them
+	dates              string // dates the date layout of a CSV file
 	dryRun             bool
 	keepUntil          time.Time
 	records            iter.Seq2[*importer.Report, error]
@@ -46,7 +46,7 @@ type documentReport struct {
 	Replaced  int                `json:"replaced"`
 	Unchanged int                `json:"unchanged"`
 	Problems  []importer.Problem `json:"problems"`
-	// Warnings are about what was written all the same.
+	// Warnings are about lines that were written despite them.
 	Warnings []importer.Problem `json:"warnings,omitempty"`
 }
 
@@ -66,7 +66,7 @@ batch back.`,
 		Example: "  vigie document import stolen.csv --dry-run\n  vigie document import stolen.csv --label 'list of March'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var err error
-			if d.keepUntil, err = keepUntil(keep, time.Now()); err != nil {
+			if d.keepUntil, err = parseKeepUntil(keep, time.Now()); err != nil {
 				return err
 			}
 			if err := d.open(args[0]); err != nil {
@@ -78,7 +78,8 @@ batch back.`,
 	f := cmd.Flags()
 	f.StringVar(&d.label, "label", "", "what to call the batch (default: the file's name)")
 	f.StringVar(&d.batch, "batch", "", "name the batch; needed to import a file again after its batch was undone")
-	f.StringVar(&d.dates, "dates", "", "how a CSV file writes dates if not with the year first: 02/01/2006 for 17/05/2026, 01/02/2006 for 05/17/2026")
+	f.StringVar(&d.dates, "dates", "",
+		"how a CSV file writes dates if not with the year first: 02/01/2006 for 17/05/2026, 01/02/2006 for 05/17/2026")
 	f.StringVar(&keep, "keep-until", "", "YYYY-MM-DD: end of reports that don't say theirs (default: ten years from now)")
 	f.BoolVar(&d.dryRun, "dry-run", false, "check everything here and send nothing")
 	return cmd
@@ -123,7 +124,7 @@ func (d *documentImport) run(ctx context.Context) error {
 	}
 	switch {
 	case err != nil && d.report.Batch == "":
-		return err // nothing is begun
+		return err // nothing was written
 	case err != nil:
 		return hint.Wrap(err, "What is written stays written. Run the same command again to go on.")
 	case len(d.report.Problems) > 0:
@@ -155,8 +156,8 @@ func (d *documentImport) check(now time.Time) ([]*importer.Report, error) {
 	return good, nil
 }
 
-// write sends the lines. Each report has an id that follows from batch and line, so
-// that a line that was written although its answer got lost is found "unchanged".
+// write sends the lines. A report's id is derived from batch and line, so a line whose answer was lost is found
+// "unchanged" on the next run.
 func (d *documentImport) write(ctx context.Context, good []*importer.Report) error {
 	c := d.env.Client()
 	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
@@ -167,10 +168,11 @@ func (d *documentImport) write(ctx context.Context, good []*importer.Report) err
 	bar := d.env.Progress(len(good), "import")
 	defer func() { _ = bar.Finish() }()
 	for len(good) > 0 {
-		n := min(len(good), reportLines)
+		n := min(len(good), reportsPerRequest)
 		req := client.ReportImportRequest{Label: d.label}
 		for _, rec := range good[:n] {
-			req.Lines = append(req.Lines, client.ReportImportLine{Line: rec.Line, Id: d.reportID(st.Origin.Country, rec.Line), Report: reportInput(&rec.Document)})
+			req.Lines = append(req.Lines,
+				client.ReportImportLine{Line: rec.Line, Id: d.deriveReportID(st.Origin.Country, rec.Line), Report: toReportInput(&rec.Document)})
 		}
 		var out *client.ImportReport
 		err := cli.Retry(ctx, func() (err error) {
@@ -180,14 +182,14 @@ func (d *documentImport) write(ctx context.Context, good []*importer.Report) err
 		if err != nil {
 			return err
 		}
-		d.count(out)
+		d.countResults(out)
 		_ = bar.Add(n)
 		good = good[n:]
 	}
 	return nil
 }
 
-func (d *documentImport) count(out *client.ImportReport) {
+func (d *documentImport) countResults(out *client.ImportReport) {
 	d.report.Created += out.Created
 	d.report.Replaced += out.Replaced
 	d.report.Unchanged += out.Unchanged
@@ -199,25 +201,27 @@ func (d *documentImport) count(out *client.ImportReport) {
 			d.report.Problems = append(d.report.Problems, importer.Problem{Line: r.Line, Detail: "refused by the node: " + r.Code})
 		}
 		for _, e := range r.Errors {
-			d.report.Problems = append(d.report.Problems, importer.Problem{Line: r.Line, Field: e.Pointer, Detail: fmt.Sprintf("refused by the node: %s %s", e.Code, e.Detail)})
+			d.report.Problems = append(d.report.Problems,
+				importer.Problem{Line: r.Line, Field: e.Pointer, Detail: fmt.Sprintf("refused by the node: %s %s", e.Code, e.Detail)})
 		}
 	}
 }
 
-// reportID gives the id of a line's report: a UUID of version 7 in form, all of
-// which follows from batch and line.
-func (d *documentImport) reportID(origin string, line int) string {
+// deriveReportID returns the id of a line's report: a UUID in the form of version 7, derived from batch and line.
+func (d *documentImport) deriveReportID(origin string, line int) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "vigie report/%s/%d", d.batch, line))
 	u := uuid.UUID(sum[:16])
 	u[6], u[8] = u[6]&0x0f|0x70, u[8]&0x3f|0x80
 	return string(watchlist.NewEntryID(watchlist.Country(origin), u.String()))
 }
 
-// reportInput turns a report of the domain into the API's form.
-func reportInput(r *watchlist.ReportedDocument) client.ReportInput {
+// toReportInput converts a report into the form that the API accepts.
+func toReportInput(r *watchlist.ReportedDocument) client.ReportInput {
 	in := client.ReportInput{
-		Type: client.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer), Status: client.ReportStatus(r.Status),
-		Reported: r.Reported.String(), Expiry: r.Expiry.String(), Reference: r.Reference, KeepUntil: time.UnixMilli(r.KeepUntil).UTC(), Specimen: r.Specimen,
+		Type: client.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer),
+		Status:   client.ReportStatus(r.Status),
+		Reported: r.Reported.String(), Expiry: r.Expiry.String(), Reference: r.Reference,
+		KeepUntil: time.UnixMilli(r.KeepUntil).UTC(), Specimen: r.Specimen,
 	}
 	for _, c := range r.ReleasableTo {
 		in.ReleasableTo = append(in.ReleasableTo, string(c))
@@ -255,14 +259,16 @@ func (d *documentImport) print(stopped error) error {
 func documentUndoCmd(env *cli.Env) *cobra.Command {
 	reason := ""
 	cmd := &cobra.Command{
-		Use: "undo BATCH", Short: "Withdraw the reports that a batch created and put back those it changed", Args: cli.ExactArgs(1, "the id of a batch"),
+		Use: "undo BATCH", Short: "Withdraw the reports that a batch created and put back those it changed",
+		Args:    cli.ExactArgs(1, "the id of a batch"),
 		Example: "  vigie document undo documents-1a2b3c4d5e6f --reason 'wrong file'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if reason == "" {
 				return cli.Usagef("undoing a batch needs --reason; it is kept with the reports")
 			}
 			c := env.Client()
-			r, err := cli.Answer[client.UndoReport](c.UndoReports(cmd.Context(), args[0], &client.UndoReportsParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
+			r, err := cli.Answer[client.UndoReport](c.UndoReports(cmd.Context(), args[0],
+				&client.UndoReportsParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
 			if err != nil {
 				return err
 			}

@@ -21,15 +21,17 @@ import (
 // EntryCmd returns the command 'vigie entry'.
 func EntryCmd(env *cli.Env) *cobra.Command {
 	cmd := cli.Group("entry", "Add, read, change and withdraw entries", "",
-		entryAddCmd(env), entryGetCmd(env), entryImpactCmd(env), alertAnywayCmd(env), entryListCmd(env), entryEditCmd(env), entryExtendCmd(env), entryWithdrawCmd(env), entryHistoryCmd(env), entryHoldersCmd(env), entryEraseCmd(env), faceAddCmd(env), faceRemoveCmd(env), entryExampleCmd(env))
+		entryAddCmd(env), entryGetCmd(env), entryImpactCmd(env), alertAnywayCmd(env), entryListCmd(env), entryEditCmd(env), entryExtendCmd(env),
+		entryWithdrawCmd(env), entryHistoryCmd(env), entryHoldersCmd(env), entryEraseCmd(env), faceAddCmd(env),
+		faceRemoveCmd(env), entryExampleCmd(env))
 	env.AddLinkFlags(cmd)
 	return cmd
 }
 
-// etag is a revision as If-Match wants it.
-func etag(revision int64) string { return strconv.Quote(strconv.FormatInt(revision, 10)) }
+// formatETag quotes a revision for the If-Match header.
+func formatETag(revision int64) string { return strconv.Quote(strconv.FormatInt(revision, 10)) }
 
-// exampleEntry gives the example with dates that fit now.
+// exampleEntry returns the example entry with dates counted from now.
 func exampleEntry(now time.Time) string {
 	day := func(years int) string { return now.UTC().AddDate(years, 0, 0).Format(time.DateOnly) }
 	return strings.NewReplacer("2026-11-23", day(0), "2027-11-23", day(1), "2028-11-23", day(2)).Replace(entryExample)
@@ -72,10 +74,10 @@ func readJSON(env *cli.Env, path string, into any) error {
 	if err != nil {
 		return err
 	}
-	return strictJSON(b, into)
+	return decodeStrictJSON(b, into)
 }
 
-func strictJSON(b []byte, into any) error {
+func decodeStrictJSON(b []byte, into any) error {
 	dec := json.NewDecoder(bytes.NewReader(b))
 	dec.DisallowUnknownFields()
 	if err := dec.Decode(into); err != nil {
@@ -109,14 +111,16 @@ whom to call, are shown to the officer with a lead.`,
 				return err
 			}
 			c := env.Client()
-			w, err := cli.Answer[client.EntryWritten](c.CreateEntry(cmd.Context(), &client.CreateEntryParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			w, err := cli.Answer[client.EntryWritten](c.CreateEntry(cmd.Context(),
+				&client.CreateEntryParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 			if err != nil {
 				return err
 			}
 			for i, b := range files {
 				f, err := sendFace(cmd.Context(), c, w.Id, b, cli.IdempotencyKey())
 				if err != nil {
-					return hint.Wrap(fmt.Errorf("entry %s is written, but %s was refused: %w", w.Id, photos[i], err), "Add another photo: vigie entry face-add %s FILE", w.Id)
+					return hint.Wrap(fmt.Errorf("entry %s is written, but %s was refused: %w",
+						w.Id, photos[i], err), "Add another photo: vigie entry face-add %s FILE", w.Id)
 				}
 				w.Revision, w.Index = f.Revision, f.Index
 				for _, x := range f.Warnings {
@@ -126,8 +130,10 @@ whom to call, are shown to the officer with a lead.`,
 			if err := printWritten(env, w); err != nil || env.JSON || in.Status != "draft" {
 				return err
 			}
-			if err := printImpact(cmd.Context(), env, c, w.Id, client.ImpactRequest{Purpose: "investigation", Reason: "draft of case " + in.CaseReference}); err != nil {
-				return hint.Wrap(fmt.Errorf("the draft %s is written, but not what it does to the list: %w", w.Id, err), "Ask again: vigie entry impact %s --reason TEXT", w.Id)
+			if err := printImpact(cmd.Context(), env, c, w.Id,
+				client.ImpactRequest{Purpose: "investigation", Reason: "draft of case " + in.CaseReference}); err != nil {
+				return hint.Wrap(fmt.Errorf("the draft %s is written, but not what it does to the list: %w",
+					w.Id, err), "Ask again: vigie entry impact %s --reason TEXT", w.Id)
 			}
 			return nil
 		},
@@ -163,7 +169,7 @@ func entryGetCmd(env *cli.Env) *cobra.Command {
 			}
 			return env.Emit(e, func(w io.Writer) {
 				writeEntry(w, e)
-				if age, ok := partnerAge(res.Header, e.Origin.Country); ok {
+				if age, ok := parsePartnerAge(res.Header, e.Origin.Country); ok {
 					cli.Row(w, "copy", "of "+e.Origin.Country+"'s list, "+cli.FormatDuration(age)+" old")
 				}
 			})
@@ -217,7 +223,8 @@ func writeEntry(w io.Writer, e *client.Entry) {
 	cli.Row(w, "case", e.CaseReference)
 	cli.Fieldf(w, "valid", "%s to %s, review by %s", cli.FormatDate(e.Issued), cli.FormatDate(e.ExpiresAt), cli.FormatDate(e.ReviewBy))
 	for _, x := range e.Extensions {
-		cli.Fieldf(w, "extended", "%s by %s, until then review by %s, end %s: %s", cli.FormatDate(x.At), x.By, cli.FormatDate(x.ReviewBy), cli.FormatDate(x.ExpiresAt), x.Assessment)
+		cli.Fieldf(w, "extended", "%s by %s, until then review by %s, end %s: %s",
+			cli.FormatDate(x.At), x.By, cli.FormatDate(x.ReviewBy), cli.FormatDate(x.ExpiresAt), x.Assessment)
 	}
 	for _, d := range e.DistinctFrom {
 		cli.Row(w, "not the person of", d.Entry+": "+d.Reason)
@@ -244,7 +251,8 @@ func entryWithdrawCmd(env *cli.Env) *cobra.Command {
 				return cli.Usagef("a withdrawal needs --reason; it is kept with the entry")
 			}
 			c := env.Client()
-			w, err := cli.Answer[client.EntryWritten](c.WithdrawEntry(cmd.Context(), args[0], &client.WithdrawEntryParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
+			w, err := cli.Answer[client.EntryWritten](c.WithdrawEntry(cmd.Context(), args[0],
+				&client.WithdrawEntryParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
 			if err != nil {
 				return err
 			}
@@ -288,8 +296,8 @@ func writeDisclosed(w io.Writer, list []client.DisclosedPart) {
 	}
 }
 
-// partnerAge finds in an answer how old a partner country's list is.
-func partnerAge(h http.Header, country string) (time.Duration, bool) {
+// parsePartnerAge reads from a response's headers how old a partner country's list is.
+func parsePartnerAge(h http.Header, country string) (time.Duration, bool) {
 	for _, x := range strings.Split(h.Get("X-Vigie-Partner-Ages"), ", ") {
 		if c, ms, _ := strings.Cut(x, "="); c == country {
 			n, err := strconv.ParseInt(ms, 10, 64)

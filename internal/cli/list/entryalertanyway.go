@@ -34,7 +34,8 @@ posts too, and not in partner countries.`,
 			"Withdrawn: %s is held to the same threshold as other entries."))
 }
 
-// overrideStepCmd makes the command of one step; done says what has become of the entry %s.
+// overrideStepCmd returns the command for one step of an override. done is the message on success, with %s for the
+// entry.
 func overrideStepCmd(env *cli.Env, step client.AlertOverrideInputStep, short, done string) *cobra.Command {
 	in, sure := client.AlertOverrideInput{Step: step}, false
 	withdraws := step == client.AlertOverrideInputStepWithdraw
@@ -70,8 +71,8 @@ func overrideStepCmd(env *cli.Env, step client.AlertOverrideInputStep, short, do
 	return cmd
 }
 
-// showOverrideCost prints on standard error what an override of the entry is expected to cost,
-// and gives the revision that this is about.
+// showOverrideCost prints the expected false alerts of an override on standard error, and returns the revision that
+// the estimate is for.
 func showOverrideCost(ctx context.Context, env *cli.Env, c *client.Client, id, reason string) (revision int64, err error) {
 	e, err := cli.Answer[client.Entry](c.GetEntry(ctx, id, &client.GetEntryParams{}))
 	if err != nil {

@@ -28,15 +28,16 @@ refused when somebody else changed the entry meanwhile.
 
 One parent is changed by --set 'parents={"mother":"Awa SY"}', which keeps the other;
 the warnings by --set 'warnings=["armed","escape_risk"]'.`,
-		Example: "  vigie entry edit SEN-0192… --set status=suspended\n  vigie entry edit SEN-0192… --set 'births=[{\"date\":\"1984-05\"}]'\n  vigie entry edit SEN-0192… --file patch.json",
-		Args:    cli.ExactArgs(1, "the id of an entry"),
+		Example: "  vigie entry edit SEN-0192… --set status=suspended\n  vigie entry edit SEN-0192… --set 'births=[{\"date\":\"1984-05\"}]'\n" +
+			"  vigie entry edit SEN-0192… --file patch.json",
+		Args: cli.ExactArgs(1, "the id of an entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c := env.Client()
 			e, err := cli.Answer[client.Entry](c.GetEntry(cmd.Context(), args[0], &client.GetEntryParams{}))
 			if err != nil {
 				return err
 			}
-			patch, err := patchFor(cmd.Context(), env, e, set, file)
+			patch, err := buildPatch(cmd.Context(), env, e, set, file)
 			if err != nil {
 				return err
 			}
@@ -54,7 +55,8 @@ func patchEntry(ctx context.Context, env *cli.Env, c *client.Client, e *client.E
 	if err != nil {
 		return err
 	}
-	w, err := cli.Answer[client.EntryWritten](c.UpdateEntryWithBody(ctx, e.Id, &client.UpdateEntryParams{IfMatch: etag(e.Revision), IdempotencyKey: cli.IdempotencyKey()},
+	w, err := cli.Answer[client.EntryWritten](c.UpdateEntryWithBody(ctx,
+		e.Id, &client.UpdateEntryParams{IfMatch: formatETag(e.Revision), IdempotencyKey: cli.IdempotencyKey()},
 		"application/merge-patch+json", bytes.NewReader(b)))
 	if err != nil {
 		return err
@@ -62,8 +64,8 @@ func patchEntry(ctx context.Context, env *cli.Env, c *client.Client, e *client.E
 	return printWritten(env, w)
 }
 
-// patchFor gives the merge patch that the flags, or the user's editor, ask for.
-func patchFor(ctx context.Context, env *cli.Env, e *client.Entry, set []string, file string) ([]byte, error) {
+// buildPatch returns the merge patch that the flags, or the user's editor, ask for.
+func buildPatch(ctx context.Context, env *cli.Env, e *client.Entry, set []string, file string) ([]byte, error) {
 	patch := map[string]json.RawMessage{}
 	switch {
 	case file != "" && len(set) > 0:
@@ -88,13 +90,13 @@ func patchFor(ctx context.Context, env *cli.Env, e *client.Entry, set []string, 
 			patch[k] = json.RawMessage(v)
 		}
 	default:
-		return patchByEditor(ctx, env, e)
+		return buildPatchInEditor(ctx, env, e)
 	}
 	return json.Marshal(patch)
 }
 
-// patchByEditor lets the user edit the entry and gives what changed.
-func patchByEditor(ctx context.Context, env *cli.Env, e *client.Entry) ([]byte, error) {
+// buildPatchInEditor lets the user edit the entry and returns the changes as a merge patch.
+func buildPatchInEditor(ctx context.Context, env *cli.Env, e *client.Entry) ([]byte, error) {
 	editor := env.Getenv("VISUAL")
 	if editor == "" {
 		editor = env.Getenv("EDITOR")
@@ -102,15 +104,15 @@ func patchByEditor(ctx context.Context, env *cli.Env, e *client.Entry) ([]byte, 
 	if editor == "" {
 		return nil, cli.Usagef("set $EDITOR, or say the change: --set FIELD=VALUE")
 	}
-	before, err := editable(e)
+	before, err := marshalEditable(e)
 	if err != nil {
 		return nil, err
 	}
-	dir, err := memoryDir(env)
+	dir, err := makeMemoryDir(env)
 	if err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(dir) // with what the editor keeps beside the file
+	defer os.RemoveAll(dir) // also removes the editor's swap and backup files
 	name := filepath.Join(dir, "entry.json")
 	if err := os.WriteFile(name, before, 0o600); err != nil {
 		return nil, err
@@ -125,12 +127,12 @@ func patchByEditor(ctx context.Context, env *cli.Env, e *client.Entry) ([]byte, 
 	if err != nil {
 		return nil, err
 	}
-	return mergePatch(before, after)
+	return diffMergePatch(before, after)
 }
 
-// memoryDir makes a folder of one's own that lies in memory, where there is one: what is in it
-// is a person's record, which a disk would keep.
-func memoryDir(env *cli.Env) (string, error) {
+// makeMemoryDir makes a private folder, in memory if the system offers that: a disk would keep traces of the person's
+// record.
+func makeMemoryDir(env *cli.Env) (string, error) {
 	for _, at := range []string{env.Getenv("XDG_RUNTIME_DIR"), "/dev/shm"} {
 		if at == "" {
 			continue
@@ -146,8 +148,8 @@ func memoryDir(env *cli.Env) (string, error) {
 	return dir, err
 }
 
-// editable gives the fields of an entry that its owner may change.
-func editable(e *client.Entry) ([]byte, error) {
+// marshalEditable returns as JSON the fields of an entry that its owner may change.
+func marshalEditable(e *client.Entry) ([]byte, error) {
 	return json.MarshalIndent(client.EntryInput{
 		Category: e.Category, Action: e.Action, Status: client.EntryInputStatus(e.Status), Names: e.Names, Births: e.Births, Sex: e.Sex,
 		Nationalities: e.Nationalities, Documents: e.Documents, Facts: e.Facts, Assessments: e.Assessments, LegalBasis: e.LegalBasis,
@@ -157,9 +159,9 @@ func editable(e *client.Entry) ([]byte, error) {
 	}, "", "  ")
 }
 
-// mergePatch gives the RFC 7396 patch that turns one object into another,
-// comparing top-level fields and those of an object within.
-func mergePatch(before, after []byte) ([]byte, error) {
+// diffMergePatch returns the RFC 7396 patch that turns before into after. It compares top-level fields and the fields
+// of nested objects.
+func diffMergePatch(before, after []byte) ([]byte, error) {
 	var a, b map[string]json.RawMessage
 	if err := json.Unmarshal(before, &a); err != nil {
 		return nil, err
@@ -175,7 +177,7 @@ func mergePatch(before, after []byte) ([]byte, error) {
 		patch[k] = v
 		if bytes.HasPrefix(a[k], []byte("{")) && bytes.HasPrefix(v, []byte("{")) {
 			// The node merges objects, so a field that was deleted from one must be named.
-			inner, err := mergePatch(a[k], v)
+			inner, err := diffMergePatch(a[k], v)
 			if patch[k] = inner; err != nil {
 				delete(patch, k) // Only the order of its fields has changed.
 			}

@@ -17,7 +17,7 @@ func TestEditorPatchNamesADeletedParent(t *testing.T) {
 		`{"contact": "b", "parents": {"mother": "Saran", "father": "Sékou"}}`: `{"contact":"b"}`,
 		`{"contact": "a"}`: `{"parents":null}`,
 	} {
-		if got, err := mergePatch(before, []byte(after)); err != nil || string(got) != want {
+		if got, err := diffMergePatch(before, []byte(after)); err != nil || string(got) != want {
 			t.Errorf("%s: patch %s, %v; want %s", after, got, err, want)
 		}
 	}
@@ -31,16 +31,16 @@ func TestMergePatch(t *testing.T) {
 		{"added", `{"a":1}`, `{"a":1,"b":"x"}`, `{"b":"x"}`},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			got, err := mergePatch([]byte(tc.before), []byte(tc.after))
+			got, err := diffMergePatch([]byte(tc.before), []byte(tc.after))
 			if err != nil || string(got) != tc.want {
 				t.Errorf("got %s %v, want %s", got, err, tc.want)
 			}
 		})
 	}
-	if _, err := mergePatch([]byte(`{"a":1}`), []byte(`{ "a": 1 }`)); err == nil {
+	if _, err := diffMergePatch([]byte(`{"a":1}`), []byte(`{ "a": 1 }`)); err == nil {
 		t.Error("no change made a patch")
 	}
-	if _, err := mergePatch([]byte(`{}`), []byte(`{`)); err == nil {
+	if _, err := diffMergePatch([]byte(`{}`), []byte(`{`)); err == nil {
 		t.Error("broken JSON made a patch")
 	}
 }
@@ -55,7 +55,7 @@ func TestEntryEditInTheEditor(t *testing.T) {
 	env := &cli.Env{In: strings.NewReader(""), Out: &strings.Builder{}, Err: &strings.Builder{}, Getenv: func(k string) string {
 		return map[string]string{"EDITOR": editor, "XDG_RUNTIME_DIR": memory}[k]
 	}}
-	got, err := patchByEditor(t.Context(), env, &client.Entry{Offence: "x", Category: "smuggler"})
+	got, err := buildPatchInEditor(t.Context(), env, &client.Entry{Offence: "x", Category: "smuggler"})
 	if err != nil || string(got) != `{"offence":"y"}` {
 		t.Errorf("%s %v", got, err)
 	}

@@ -19,8 +19,9 @@ photos and the versions that imports keep. There is no way back but a backup. A 
 stays: which id, when, by whom, why. Nodes do this by themselves retention.ended after
 the end, unless unusually many are due: then --ended erases them, once you have looked
 why. 'vigie audit erasures' shows which nodes still hold traces in log and history.`,
-		Example: "  vigie entry erase SEN-0192… --reason 'court order 12/2026'\n  vigie entry erase --ended --reason 'the import of 2023 ran out'",
-		Args:    cobra.ArbitraryArgs,
+		Example: "  vigie entry erase SEN-0192… --reason 'court order 12/2026'\n" +
+			"  vigie entry erase --ended --reason 'the import of 2023 ran out'",
+		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case reason == "":
@@ -29,7 +30,8 @@ why. 'vigie audit erasures' shows which nodes still hold traces in log and histo
 				return cli.Usagef("give ids, or --ended for all that ended long ago")
 			}
 			c := env.Client()
-			out, err := cli.Answer[client.ErasureReport](c.EraseRecords(cmd.Context(), client.ErasureInput{Records: args, Ended: ended, Reason: reason}))
+			out, err := cli.Answer[client.ErasureReport](c.EraseRecords(cmd.Context(),
+				client.ErasureInput{Records: args, Ended: ended, Reason: reason}))
 			if err != nil {
 				return err
 			}

@@ -18,8 +18,9 @@ func entryExtendCmd(env *cli.Env) *cobra.Command {
 one case, which is kept with the entry, with who decided it and when; a person who is
 no longer wanted is withdrawn instead. 'vigie entry list --ending-within 122' lists what
 ends within four months.`,
-		Example: "  vigie entry extend SEN-0192… --until 2029-06-30 --review 2028-06-30 \\\n    --assessment 'warrant renewed by the court in May; seen in Rosso in April'",
-		Args:    cli.ExactArgs(1, "the id of an entry"),
+		Example: "  vigie entry extend SEN-0192… --until 2029-06-30 --review 2028-06-30 \\\n    --assessment 'warrant renewed by the court in " +
+			"May; seen in Rosso in April'",
+		Args: cli.ExactArgs(1, "the id of an entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if until == "" && review == "" || assessment == "" {
 				return cli.Usagef("give --until, --review or both, and --assessment")

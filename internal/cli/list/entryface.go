@@ -27,7 +27,8 @@ func faceAddCmd(env *cli.Env) *cobra.Command {
 				}
 			}
 			c := env.Client()
-			f, err := cli.Answer[client.FaceWritten](c.AddFace(cmd.Context(), args[0], &client.AddFaceParams{IdempotencyKey: cli.IdempotencyKey()}, client.FaceInput{Photo: photo}))
+			f, err := cli.Answer[client.FaceWritten](c.AddFace(cmd.Context(), args[0], &client.AddFaceParams{IdempotencyKey: cli.IdempotencyKey()},
+				client.FaceInput{Photo: photo}))
 			if err != nil {
 				return err
 			}
@@ -48,14 +49,16 @@ func faceAddCmd(env *cli.Env) *cobra.Command {
 
 func faceRemoveCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "face-rm ID FACE", Short: "Remove a photo and its template from an entry", Args: cli.ExactArgs(2, "the ids of an entry and of a face"),
+		Use: "face-rm ID FACE", Short: "Remove a photo and its template from an entry",
+		Args: cli.ExactArgs(2, "the ids of an entry and of a face"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c := env.Client()
 			e, err := cli.Answer[client.Entry](c.GetEntry(cmd.Context(), args[0], &client.GetEntryParams{}))
 			if err != nil {
 				return err
 			}
-			w, err := cli.Answer[client.EntryWritten](c.RemoveFace(cmd.Context(), e.Id, args[1], &client.RemoveFaceParams{IfMatch: etag(e.Revision), IdempotencyKey: cli.IdempotencyKey()}))
+			w, err := cli.Answer[client.EntryWritten](c.RemoveFace(cmd.Context(), e.Id, args[1],
+				&client.RemoveFaceParams{IfMatch: formatETag(e.Revision), IdempotencyKey: cli.IdempotencyKey()}))
 			if err != nil {
 				return err
 			}
@@ -69,7 +72,7 @@ func sendFace(ctx context.Context, c *client.Client, entry string, photo []byte,
 	return cli.Answer[client.FaceWritten](c.AddPhoto(ctx, entry, &client.AddFaceParams{IdempotencyKey: key}, photo))
 }
 
-// writeWarnings says what to look at in something that was written all the same.
+// writeWarnings prints the warnings about a write that succeeded.
 func writeWarnings(w io.Writer, warnings []client.Warning) {
 	for _, x := range warnings {
 		cli.Fieldf(w, "WARNING", "%s: %s", x.Pointer, x.Detail)

@@ -31,7 +31,7 @@ the audit log has who looked ('vigie audit list').`,
 			if env.JSON {
 				return env.EmitJSON(list)
 			}
-			who := logins(cmd.Context(), c)
+			who := fetchLogins(cmd.Context(), c)
 			return env.Emit(list, func(w io.Writer) {
 				cli.Row(w, "REVISION", "TIME", "BY", "WHAT", "BEFORE", "AFTER", "REASON")
 				for _, x := range list.Items {
@@ -48,7 +48,7 @@ the audit log has who looked ('vigie audit list').`,
 							head = []any{"", "", ""}
 							x.Reason = ""
 						}
-						cli.Row(w, append(head, f.Field, cli.Dash(cell(f.Before)), cli.Dash(cell(f.After)), x.Reason)...)
+						cli.Row(w, append(head, f.Field, cli.Dash(formatCell(f.Before)), cli.Dash(formatCell(f.After)), x.Reason)...)
 					}
 				}
 				cli.MoreRow(w, cmd, "cursor", list.Next)
@@ -60,8 +60,8 @@ the audit log has who looked ('vigie audit list').`,
 	return cmd
 }
 
-// logins names the accounts by id, as far as the caller may know them.
-func logins(ctx context.Context, c *client.Client) map[string]string {
+// fetchLogins returns logins by account id, as far as the caller may read them.
+func fetchLogins(ctx context.Context, c *client.Client) map[string]string {
 	out := map[string]string{}
 	if users, err := cli.Answer[client.UserList](c.ListUsers(ctx, &client.ListUsersParams{})); err == nil {
 		for _, u := range users.Items {
@@ -71,16 +71,15 @@ func logins(ctx context.Context, c *client.Client) map[string]string {
 	return out
 }
 
-// cell puts a value of JSON into a cell: of a name the whole one, of other things all
-// that they say.
-func cell(v any) string {
+// formatCell formats a JSON value for a table: a name by its full form, any other value with all its parts.
+func formatCell(v any) string {
 	switch v := v.(type) {
 	case nil:
 		return ""
 	case []any:
 		out := make([]string, len(v))
 		for i, x := range v {
-			out[i] = cell(x)
+			out[i] = formatCell(x)
 		}
 		return strings.Join(out, "; ")
 	case map[string]any:
@@ -92,7 +91,7 @@ func cell(v any) string {
 			if k == "father" || k == "mother" {
 				out = append(out, k+":")
 			}
-			out = append(out, cell(v[k]))
+			out = append(out, formatCell(v[k]))
 		}
 		return strings.Join(out, " ")
 	}

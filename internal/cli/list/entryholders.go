@@ -36,7 +36,9 @@ ended is not listed either, and may keep what it had.`,
 					if !h.SignedAt.IsZero() {
 						signed = cli.FormatTime(h.SignedAt)
 					}
-					cli.Row(w, h.Partner, map[client.EntryHolderState]string{"holds": "holds it", "may_hold": "MAY HOLD IT", "deleted": "has deleted it"}[h.State], h.Revision, cli.FormatTime(h.ToldAt), signed)
+					cli.Row(w, h.Partner, map[client.EntryHolderState]string{
+						"holds": "holds it", "may_hold": "MAY HOLD IT", "deleted": "has deleted it",
+					}[h.State], h.Revision, cli.FormatTime(h.ToldAt), signed)
 				}
 			})
 		},

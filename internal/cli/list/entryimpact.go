@@ -34,7 +34,8 @@ The expected number is an estimate from the calibration for the traffic that is 
 scores spread with a face of this direction; it does not know who else resembles this
 person, and real tails are heavier. Only an administrator may ask; it is audited like
 a search.`,
-		Example: "  vigie entry impact SEN-0192f0c1-3333-7abc-8def-0123456789ab --reason 'before activating DKR-2026-0012'\n  vigie entry impact ID --reason 'list review' --travellers 8000 --json",
+		Example: "  vigie entry impact SEN-0192f0c1-3333-7abc-8def-0123456789ab --reason 'before activating DKR-2026-0012'\n" +
+			"  vigie entry impact ID --reason 'list review' --travellers 8000 --json",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if req.Reason == "" {
 				return cli.Usagef("give --reason: it is kept in the audit log")
@@ -65,11 +66,12 @@ func printImpact(ctx context.Context, env *cli.Env, c *client.Client, id string,
 	return env.Emit(out, func(w io.Writer) { writeImpact(w, out) })
 }
 
-// writeImpact shows the expected alerts, then the entries that are alike.
+// writeImpact prints the expected alerts, then the similar entries.
 func writeImpact(w io.Writer, i *client.Impact) {
 	cli.Row(w, "entry", i.EntryId)
 	cli.Fieldf(w, "status", "%s, revision %d", i.Status, i.Revision)
-	cli.Fieldf(w, "expected false alerts", "%.3g a day at %g travellers a day (as many typical faces: %.3g)", i.AlertsPerDay, i.TravellersPerDay, i.TypicalAlertsPerDay)
+	cli.Fieldf(w, "expected false alerts", "%.3g a day at %g travellers a day (as many typical faces: %.3g)",
+		i.AlertsPerDay, i.TravellersPerDay, i.TypicalAlertsPerDay)
 	if i.Indistinct {
 		cli.Row(w, "SINGLES NOBODY OUT", "too many travellers fit it to raise a lead at a border check")
 		for _, s := range i.ToAdd {
@@ -77,7 +79,7 @@ func writeImpact(w io.Writer, i *client.Impact) {
 		}
 		cli.Fieldf(w, "if made to alert anyway", "%.3g false alerts a day ('vigie entry alert-anyway')", i.NameAlertsPerDay)
 	}
-	writeReplayed(w, i)
+	writePopulationResult(w, i)
 	for _, f := range i.Faces {
 		if f.Comparable {
 			cli.Row(w, "face", f.FaceId, fmt.Sprintf("FMR %.2g at the threshold, %.2f x a typical face", f.Fmr, f.Fmr/max(f.TypicalFmr, 1e-300)))
@@ -114,8 +116,8 @@ func writeImpact(w io.Writer, i *client.Impact) {
 	cli.Row(w, "Query "+i.QueryId)
 }
 
-// writeReplayed shows what the held population says.
-func writeReplayed(w io.Writer, i *client.Impact) {
+// writePopulationResult prints how the entry scored against the reference population.
+func writePopulationResult(w io.Writer, i *client.Impact) {
 	p := i.Population
 	if p.State != "replayed" {
 		cli.Row(w, "measured", p.Detail)
@@ -126,7 +128,8 @@ func writeReplayed(w io.Writer, i *client.Impact) {
 		if g.MayBeThisPerson > 0 {
 			doubt = fmt.Sprintf("; %d OF THEM MAY BE THIS PERSON", g.MayBeThisPerson)
 		}
-		cli.Row(w, "measured", g.Name, fmt.Sprintf("%d of %d persons shown%s: %.3g a day (95 %%: %.3g to %.3g)", g.Shown, g.Persons, doubt, g.AlertsPerDay, g.AlertsPerDayLow, g.AlertsPerDayHigh))
+		cli.Row(w, "measured", g.Name, fmt.Sprintf("%d of %d persons shown%s: %.3g a day (95 %%: %.3g to %.3g)",
+			g.Shown, g.Persons, doubt, g.AlertsPerDay, g.AlertsPerDayLow, g.AlertsPerDayHigh))
 	}
 	cli.Row(w, "population", p.Digest, fmt.Sprintf("made %s; %s", cli.FormatTime(p.CreatedAt), p.Basis))
 	cli.Row(w, "", p.Detail)

@@ -12,7 +12,7 @@ import (
 	"vigie/internal/cli"
 )
 
-// listFlags are those of "entry list".
+// listFlags holds the flags of "entry list".
 type listFlags struct {
 	name, text, purpose, reason, status, category, cursor string
 	limit, ending, review                                 int
@@ -45,7 +45,7 @@ and punctuation, and with a wrong letter or two unless they have digits:
 				return err
 			}
 			c := env.Client()
-			list, err := f.ask(cmd.Context(), c)
+			list, err := f.fetch(cmd.Context(), c)
 			if err != nil {
 				return err
 			}
@@ -70,19 +70,19 @@ and punctuation, and with a wrong letter or two unless they have digits:
 
 // check refuses flags that don't go together.
 func (f *listFlags) check() error {
-	const farthest = 3660 // as the contract
+	const farthest = 3660 // the API contract's limit
 	switch {
 	case f.ending < 0 || f.ending > farthest || f.review < 0 || f.review > farthest:
 		return cli.Usagef("--ending-within and --review-within: use 1 to %d days", farthest)
-	case f.searches() && f.ending+f.review > 0:
+	case f.isSearch() && f.ending+f.review > 0:
 		return cli.Usagef("--ending-within and --review-within don't go with --name or --text")
-	case f.searches() && f.indistinct:
+	case f.isSearch() && f.indistinct:
 		return cli.Usagef("--indistinct doesn't go with --name or --text")
 	case f.name != "" && f.text != "":
 		return cli.Usagef("--name and --text don't go together")
-	case !f.searches() && (f.purpose != "" || f.reason != ""):
+	case !f.isSearch() && (f.purpose != "" || f.reason != ""):
 		return cli.Usagef("--purpose and --reason go with --name or --text")
-	case !f.searches():
+	case !f.isSearch():
 		return nil
 	case f.purpose == "" || f.reason == "":
 		return cli.Usagef("every search needs --purpose and --reason; both are audited")
@@ -92,13 +92,13 @@ func (f *listFlags) check() error {
 	return cli.OneOf("--purpose", f.purpose, cli.Purposes)
 }
 
-// searches reports whether a person is searched for.
-func (f *listFlags) searches() bool { return f.name != "" || f.text != "" }
+// isSearch reports whether the flags search for a person rather than list entries.
+func (f *listFlags) isSearch() bool { return f.name != "" || f.text != "" }
 
-// ask sends the search or the listing.
-func (f *listFlags) ask(ctx context.Context, c *client.Client) (*client.EntryList, error) {
+// fetch sends the search or the listing.
+func (f *listFlags) fetch(ctx context.Context, c *client.Client) (*client.EntryList, error) {
 	status, category := client.EntryStatus(f.status), client.Category(f.category)
-	if !f.searches() {
+	if !f.isSearch() {
 		return cli.Answer[client.EntryList](c.ListEntries(ctx, &client.ListEntriesParams{
 			Status: status, Category: category, Limit: f.limit, Cursor: f.cursor,
 			EndingWithin: f.ending, ReviewWithin: f.review, Indistinct: f.indistinct,
@@ -109,8 +109,8 @@ func (f *listFlags) ask(ctx context.Context, c *client.Client) (*client.EntryLis
 	}))
 }
 
-// ends says when an entry ends, and how often that was moved back.
-func ends(e *client.EntrySummary) string {
+// formatEnd says when an entry ends, and how often it was extended.
+func formatEnd(e *client.EntrySummary) string {
 	if e.Extensions == 0 {
 		return cli.FormatDate(e.ExpiresAt)
 	}
@@ -135,7 +135,7 @@ func writeEntries(w io.Writer, list *client.EntryList, cmd *cobra.Command) {
 		if len(e.Births) > 0 {
 			born = e.Births[0].Date
 		}
-		cells := []any{e.Id, name, born, e.Category, e.Action, e.Status, e.Faces, cli.FormatDate(e.ReviewBy), ends(&e)}
+		cells := []any{e.Id, name, born, e.Category, e.Action, e.Status, e.Faces, cli.FormatDate(e.ReviewBy), formatEnd(&e)}
 		if byText {
 			cells = append(cells, strings.Join(e.Matched, ", "))
 		}

@@ -68,7 +68,8 @@ func importFileCmd(env *cli.Env, kind, short string) *cobra.Command {
 	fl.StringVar(&f.photos, "photos", "", "folder that the photo names in the file are relative to")
 	fl.StringVar(&f.label, "label", "", "what to call the batch (default: the file's name)")
 	fl.BoolVar(&f.dryRun, "dry-run", false, "check everything here, photos' presence included, and send nothing")
-	fl.BoolVar(&f.restart, "restart", false, "begin a new batch although a journal of an earlier one exists; enters everybody again, so undo that one first")
+	fl.BoolVar(&f.restart, "restart", false,
+		"begin a new batch although a journal of an earlier one exists; enters everybody again, so undo that one first")
 	_ = cmd.MarkFlagDirname("photos")
 	env.AddLinkFlags(cmd)
 	return cmd
@@ -94,8 +95,9 @@ func importUndoCmd(env *cli.Env) *cobra.Command {
 				return cli.Usagef("undoing a batch needs --reason; it is kept with the entries")
 			}
 			c := env.Client()
-			// A key of its own for each run: a batch may grow after an undo.
-			r, err := cli.Answer[client.UndoReport](c.UndoImport(cmd.Context(), args[0], &client.UndoImportParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
+			// Each run has a new key, because a batch may grow after an undo.
+			r, err := cli.Answer[client.UndoReport](c.UndoImport(cmd.Context(), args[0],
+				&client.UndoImportParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
 			if err != nil {
 				return err
 			}
@@ -112,7 +114,7 @@ func importUndoCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-// importRun is one import: the input read into memory, and what happens to it.
+// importRun is one import: the input in memory, and the progress of writing it.
 type importRun struct {
 	env     *cli.Env
 	flags   importFlags
@@ -132,10 +134,10 @@ type importReport struct {
 	Good    int               `json:"good"`
 	Written int               `json:"written"`
 	Photos  int               `json:"photos"`
-	// Skipped were written by an earlier run.
+	// Skipped counts the lines that an earlier run wrote.
 	Skipped  int                `json:"skipped"`
 	Problems []importer.Problem `json:"problems"`
-	// Warnings are about what was written all the same.
+	// Warnings are about lines that were written despite them.
 	Warnings []importer.Problem `json:"warnings,omitempty"`
 }
 
@@ -148,7 +150,8 @@ func newImport(env *cli.Env, path, kind string, f importFlags) (*importRun, erro
 	}
 	if kind == "csv" {
 		if f.mapping == "" {
-			return nil, hint.Wrap(cli.Usagef("--mapping is missing: it says what the columns mean"), "Begin with: vigie import mapping > mapping.yaml")
+			return nil, hint.Wrap(cli.Usagef("--mapping is missing: it says what the columns mean"),
+				"Begin with: vigie import mapping > mapping.yaml")
 		}
 		text, err := os.ReadFile(f.mapping)
 		if err != nil {
@@ -190,7 +193,7 @@ func (im *importRun) run(ctx context.Context) error {
 		return perr
 	}
 	if err != nil && (im.report.Batch == "" || hint.Of(err) != "") {
-		return err // nothing is begun, or the error says what to do
+		return err // nothing was written, or the error says how to go on
 	}
 	if err != nil {
 		return hint.Wrap(err, "What is written stays written. Run the same command again to go on.")
@@ -252,10 +255,10 @@ func (im *importRun) checkPhoto(name string) string {
 	return ""
 }
 
-// journalPath is where the journal of an input is.
+// journalPath returns the path of an input file's journal.
 func journalPath(input string) string { return input + ".vigie-journal" }
 
-// openJournal opens or begins the journal.
+// openJournal opens the journal of an earlier run, or starts a new journal.
 func (im *importRun) openJournal() (*importer.Journal, error) {
 	path := journalPath(im.path)
 	if im.flags.restart {
@@ -264,9 +267,11 @@ func (im *importRun) openJournal() (*importer.Journal, error) {
 		}
 	}
 	batch := fmt.Sprintf("import-%s-%s", time.Now().UTC().Format("20060102"), uuid.NewString()[:8])
-	j, err := importer.OpenJournal(path, importer.Header{Batch: watchlist.BatchID(batch), Input: importer.Digest(im.input), Mapping: im.mapSum})
+	j, err := importer.OpenJournal(path,
+		importer.Header{Batch: watchlist.BatchID(batch), Input: importer.Digest(im.input), Mapping: im.mapSum})
 	if errors.Is(err, importer.ErrOtherInput) {
-		return nil, hint.Wrap(err, "Put corrected lines into a file of their own and import that. If the earlier batch was undone, give --restart to begin a new batch from %s; otherwise that enters everybody a second time.", filepath.Base(im.path))
+		return nil, hint.Wrap(err, "Put corrected lines into a file of their own and import that. If the earlier batch was undone, "+
+			"give --restart to begin a new batch from %s; otherwise that enters everybody a second time.", filepath.Base(im.path))
 	}
 	return j, err
 }
@@ -277,7 +282,7 @@ func (im *importRun) print(stopped error) error {
 	if r.Problems == nil {
 		r.Problems = []importer.Problem{}
 	}
-	// Requests end in any order; a reader goes through the input by line.
+	// Requests finish in any order, but people read the report by line.
 	byLine := func(a, b importer.Problem) int { return a.Line - b.Line }
 	slices.SortStableFunc(r.Problems, byLine)
 	slices.SortStableFunc(r.Warnings, byLine)

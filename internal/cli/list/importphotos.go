@@ -19,39 +19,39 @@ import (
 	"vigie/watchlist"
 )
 
-// photo is the n-th photo of a line, from 1.
-type photo struct {
+// linePhoto is the n-th photo of a line, counted from 1.
+type linePhoto struct {
 	n     int
 	bytes []byte
 }
 
-// pack reads a line's photos. Photos that together do not fit a request are
-// shrunk; one that can't be is refused here.
-func (s *sender) pack(ctx context.Context, rec *importer.Record) (parcel, error) {
-	pc := parcel{rec: rec}
+// loadLine reads a line's photos. Photos that together exceed a request are shrunk; a photo that can't be shrunk is
+// refused.
+func (s *sender) loadLine(ctx context.Context, rec *importer.Record) (pendingLine, error) {
+	pc := pendingLine{rec: rec}
 	for i, name := range rec.Photos {
 		b, err := s.im.readPhoto(name)
 		if err != nil {
 			return pc, err
 		}
-		pc.photos, pc.size = append(pc.photos, photo{i + 1, b}), pc.size+len(b)
+		pc.photos, pc.size = append(pc.photos, linePhoto{i + 1, b}), pc.size+len(b)
 	}
 	share := chunkPhotos / max(1, len(pc.photos))
 	for _, long := range cli.ShrinkSizes {
 		if pc.size <= chunkPhotos {
 			return pc, nil
 		}
-		if err := s.shrink(ctx, &pc, long, share); err != nil {
+		if err := s.shrinkPhotos(ctx, &pc, long, share); err != nil {
 			return pc, err
 		}
 	}
 	return pc, nil
 }
 
-// shrink brings the photos of a parcel that have more than share bytes to long
-// pixels, and drops those that are no photos.
-func (s *sender) shrink(ctx context.Context, pc *parcel, long, share int) error {
-	var kept []photo
+// shrinkPhotos scales each photo of more than share bytes to long pixels on its longer side, and drops files that are
+// no photos.
+func (s *sender) shrinkPhotos(ctx context.Context, pc *pendingLine, long, share int) error {
+	var kept []linePhoto
 	pc.size = 0
 	for _, ph := range pc.photos {
 		if len(ph.bytes) > share {
@@ -77,14 +77,13 @@ func (s *sender) shrink(ctx context.Context, pc *parcel, long, share int) error 
 	return nil
 }
 
-// dropPhotos takes the photos out of a parcel that a rejection is about, and
-// reports them.
-func (s *sender) dropPhotos(pc parcel, r client.ImportResult) (less parcel, dropped bool, err error) {
+// dropPhotos removes the photos that the node rejected from a line, and reports them.
+func (s *sender) dropPhotos(pc pendingLine, r client.ImportResult) (less pendingLine, dropped bool, err error) {
 	less = pc
 	less.photos = nil
 	for i, ph := range pc.photos {
 		about := slices.DeleteFunc(slices.Clone(r.Errors), func(e client.FieldProblem) bool {
-			at, isFace := facePointer(e.Pointer)
+			at, isFace := parseFacePointer(e.Pointer)
 			return !isFace || at != i
 		})
 		if len(about) == 0 {
@@ -100,8 +99,8 @@ func (s *sender) dropPhotos(pc parcel, r client.ImportResult) (less parcel, drop
 	return less, dropped, nil
 }
 
-// facePointer gives the i of a pointer /faces/i or below.
-func facePointer(ptr string) (i int, ok bool) {
+// parseFacePointer returns the index i of a JSON pointer /faces/i or /faces/i/….
+func parseFacePointer(ptr string) (i int, ok bool) {
 	rest, ok := strings.CutPrefix(ptr, "/faces/")
 	if !ok {
 		return 0, false
@@ -111,15 +110,14 @@ func facePointer(ptr string) (i int, ok bool) {
 	return i, err == nil
 }
 
-// refusePhoto reports and notes a photo that is left out; the entry stays.
+// refusePhoto records in report and journal that a photo is left out. The entry is still written.
 func (s *sender) refusePhoto(line, n int, code string, errs []client.FieldProblem) error {
-	s.refuse(line, fmt.Sprintf("photo %d", n), code, errs)
+	s.recordRefusal(line, fmt.Sprintf("photo %d", n), code, errs)
 	return s.journal.Record(importer.Step{Line: line, Photo: n, Refused: code})
 }
 
-// retryPhotos looks after the photos of a written line that an earlier run could
-// not place. An entry that nobody touched since is sent again as a whole; to any
-// other the photos are added, so that nobody's work is lost.
+// retryPhotos sends the photos that an earlier run could not add to a written entry. An entry that is unchanged since
+// is sent again whole. A changed entry only gets the photos added, so that nobody's edits are lost.
 func (s *sender) retryPhotos(ctx context.Context, rec *importer.Record, step importer.Step) (again bool, err error) {
 	var open []int
 	for i := range rec.Photos {
@@ -162,8 +160,8 @@ func (s *sender) addPhoto(ctx context.Context, rec *importer.Record, n int, entr
 	var pe *cli.ProblemError
 	switch {
 	case err == nil:
-		s.tell(func(r *importReport) { r.Photos++ })
-		s.warn(rec.Line, "photos", f.Warnings)
+		s.updateReport(func(r *importReport) { r.Photos++ })
+		s.recordWarnings(rec.Line, "photos", f.Warnings)
 		return s.journal.Record(importer.Step{Line: rec.Line, Photo: n, Entry: entry})
 	case errors.As(err, &pe) && pe.Status < 500 && pe.Status != 401 && pe.Status != 403 && pe.Status != 429:
 		return s.refusePhoto(rec.Line, n, pe.Code, pe.Errors)
@@ -171,8 +169,8 @@ func (s *sender) addPhoto(ctx context.Context, rec *importer.Record, n int, entr
 	return err
 }
 
-// openPhoto opens a photo of the folder by its name in the list, which Windows may have
-// written with \ for /, and macOS with accents apart from their letters.
+// openPhoto opens a photo by its name in the list. Windows may have written \ for /, and macOS may have decomposed the
+// accents.
 func (im *importRun) openPhoto(name string) (*os.File, error) {
 	f, err := im.photos.Open(name)
 	if err == nil {

@@ -14,7 +14,7 @@ import (
 	"vigie/watchlist"
 )
 
-// newSender gives a sender with a journal and a photo folder, but no node.
+// newSender returns a sender with a journal and a photo folder, but no node.
 func newSender(t *testing.T, files map[string][]byte) *sender {
 	t.Helper()
 	dir := t.TempDir()
@@ -38,7 +38,9 @@ func newSender(t *testing.T, files map[string][]byte) *sender {
 // TestPhotosAreFoundByTheNameInTheList: é is one letter on Windows, two signs on a Mac.
 func TestPhotosAreFoundByTheNameInTheList(t *testing.T) {
 	s := newSender(t, map[string][]byte{"Fode\u0301.jpg": []byte("x"), "Aïda.jpg": []byte("x")})
-	for name, found := range map[string]bool{"Fodé.jpg": true, "Ai\u0308da.jpg": true, `.\Aïda.jpg`: true, "Fode.jpg": false, `..\Aïda.jpg`: false} {
+	for name, found := range map[string]bool{
+		"Fodé.jpg": true, "Ai\u0308da.jpg": true, `.\Aïda.jpg`: true, "Fode.jpg": false, `..\Aïda.jpg`: false,
+	} {
 		if detail := s.im.checkPhoto(name); (detail == "") != found {
 			t.Errorf("%s: %s", name, detail)
 		}
@@ -61,7 +63,7 @@ func TestPackShrinksPhotosToFitARequest(t *testing.T) {
 	}
 	small := jpegBytes(t, image.NewGray(image.Rect(0, 0, 200, 200)))
 	s := newSender(t, map[string][]byte{"a.jpg": big, "b.jpg": big, "cut.jpg": big[:len(big)/2], "small.jpg": small})
-	pc, err := s.pack(t.Context(), &importer.Record{Line: 7, Photos: []string{"a.jpg", "cut.jpg", "small.jpg", "b.jpg"}})
+	pc, err := s.loadLine(t.Context(), &importer.Record{Line: 7, Photos: []string{"a.jpg", "cut.jpg", "small.jpg", "b.jpg"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -84,16 +86,19 @@ func TestPackShrinksPhotosToFitARequest(t *testing.T) {
 func TestARefusedPhotoIsDroppedAlone(t *testing.T) {
 	s := newSender(t, nil)
 	rec := &importer.Record{Line: 3, Entry: watchlist.Entry{Names: []watchlist.Name{{Full: "N"}}}}
-	sent := []parcel{{rec: rec, photos: []photo{{1, []byte("a")}, {2, []byte("bb")}, {3, []byte("c")}}, size: 4}}
-	rejected := client.ImportResult{Line: 3, Outcome: "rejected", Code: "no_face", Errors: []client.FieldProblem{{Pointer: "/faces/1/photo", Code: "no_face"}}}
-	again, err := s.record(sent, &client.ImportReport{Results: []client.ImportResult{rejected}})
+	sent := []pendingLine{{rec: rec, photos: []linePhoto{{1, []byte("a")}, {2, []byte("bb")}, {3, []byte("c")}}, size: 4}}
+	rejected := client.ImportResult{
+		Line: 3, Outcome: "rejected", Code: "no_face", Errors: []client.FieldProblem{{Pointer: "/faces/1/photo", Code: "no_face"}},
+	}
+	again, err := s.recordResults(sent, &client.ImportReport{Results: []client.ImportResult{rejected}})
 	if err != nil || len(again) != 1 || len(again[0].photos) != 2 || again[0].photos[1].n != 3 || again[0].size != 2 {
 		t.Fatalf("%v %+v", err, again)
 	}
 	if _, done := s.journal.Done(3, 0); done {
 		t.Error("the line counts as done")
 	}
-	again, err = s.record(again, &client.ImportReport{Results: []client.ImportResult{{Line: 3, Outcome: "created", Id: "SEN-x", Revision: 1}}})
+	again, err = s.recordResults(again,
+		&client.ImportReport{Results: []client.ImportResult{{Line: 3, Outcome: "created", Id: "SEN-x", Revision: 1}}})
 	if err != nil || len(again) != 0 || s.im.report.Written != 1 || s.im.report.Photos != 2 {
 		t.Fatalf("%v %+v %+v", err, again, s.im.report)
 	}
@@ -103,9 +108,9 @@ func TestARefusedPhotoIsDroppedAlone(t *testing.T) {
 		}
 	}
 	// Nobody is left to look for when the only photo of a nameless line goes.
-	alone := []parcel{{rec: &importer.Record{Line: 4}, photos: []photo{{1, []byte("a")}}}}
+	alone := []pendingLine{{rec: &importer.Record{Line: 4}, photos: []linePhoto{{1, []byte("a")}}}}
 	rejected.Line, rejected.Errors[0].Pointer = 4, "/faces/0/photo"
-	if again, err := s.record(alone, &client.ImportReport{Results: []client.ImportResult{rejected}}); err != nil || len(again) != 0 {
+	if again, err := s.recordResults(alone, &client.ImportReport{Results: []client.ImportResult{rejected}}); err != nil || len(again) != 0 {
 		t.Errorf("%v %+v", err, again)
 	}
 }
@@ -119,8 +124,8 @@ func TestImportEntryIDs(t *testing.T) {
 	s := &sender{journal: j, origin: "SEN"}
 	seen := map[string]bool{}
 	for line := range 1000 {
-		id := s.entryID(line)
-		if !watchlist.EntryID(id).Valid() || seen[id] || id != s.entryID(line) {
+		id := s.deriveEntryID(line)
+		if !watchlist.EntryID(id).Valid() || seen[id] || id != s.deriveEntryID(line) {
 			t.Fatalf("line %d: %s", line, id)
 		}
 		seen[id] = true

@@ -24,9 +24,9 @@ const (
 	// chunkPhotos is how many bytes of photos go into one request. A node takes
 	// 8 MiB, and base64 makes four bytes of three; the rest is for the lines.
 	chunkPhotos = 4 << 20
-	// inFlight is how many requests are on their way at once: a node computes faces
-	// on all cores, and waits for the others' disks meanwhile.
-	inFlight = 4
+	// parallelRequests is how many requests run at once: a node encodes faces on all cores while other writes wait for the
+	// disks.
+	parallelRequests = 4
 )
 
 // sender writes records to a node and notes what is done in the journal.
@@ -40,8 +40,8 @@ type sender struct {
 	mu sync.Mutex // guards im.report while requests are on their way
 }
 
-// tell changes the report.
-func (s *sender) tell(change func(*importReport)) {
+// updateReport changes the report under the lock.
+func (s *sender) updateReport(change func(*importReport)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	change(&s.im.report)
@@ -67,34 +67,34 @@ func (im *importRun) write(ctx context.Context, good []*importer.Record) (err er
 	return s.sendAll(ctx, good)
 }
 
-// parcel is one line on its way: the record and the photos that go along.
-type parcel struct {
+// pendingLine is a line to be sent: the record and its photos.
+type pendingLine struct {
 	rec    *importer.Record
-	photos []photo
+	photos []linePhoto
 	size   int // bytes of the photos
 }
 
 // sendAll sends the lines that are not done yet, a few requests at once.
 func (s *sender) sendAll(ctx context.Context, good []*importer.Record) error {
 	g, ctx := errgroup.WithContext(ctx)
-	g.SetLimit(inFlight)
-	err := s.fill(ctx, good, func(open []parcel) {
+	g.SetLimit(parallelRequests)
+	err := s.fillRequests(ctx, good, func(open []pendingLine) {
 		g.Go(func() error {
 			err := s.send(ctx, open)
 			_ = s.bar.Add(len(open))
 			return err
 		})
 	})
-	// What a request failed with comes first: it is why the rest was interrupted.
+	// A request's error comes first: it is why the other requests were interrupted.
 	if failed := g.Wait(); failed != nil {
 		return failed
 	}
 	return err
 }
 
-// fill fills requests and gives them to send. It ends when ctx does.
-func (s *sender) fill(ctx context.Context, good []*importer.Record, send func([]parcel)) error {
-	var open []parcel
+// fillRequests groups lines into requests and passes each to send, until ctx ends.
+func (s *sender) fillRequests(ctx context.Context, good []*importer.Record, send func([]pendingLine)) error {
+	var open []pendingLine
 	size := 0
 	flush := func() {
 		if len(open) > 0 {
@@ -108,7 +108,7 @@ func (s *sender) fill(ctx context.Context, good []*importer.Record, send func([]
 		}
 		step, done := s.journal.Done(rec.Line, 0)
 		if done {
-			s.tell(func(r *importReport) { r.Skipped++ })
+			s.updateReport(func(r *importReport) { r.Skipped++ })
 			again, err := s.retryPhotos(ctx, rec, step)
 			if err != nil {
 				return err
@@ -118,7 +118,7 @@ func (s *sender) fill(ctx context.Context, good []*importer.Record, send func([]
 				continue
 			}
 		}
-		pc, err := s.pack(ctx, rec)
+		pc, err := s.loadLine(ctx, rec)
 		if err != nil {
 			return err
 		}
@@ -139,11 +139,11 @@ func (s *sender) fill(ctx context.Context, good []*importer.Record, send func([]
 // entry. (An idempotency key for the request would be wrong here: what is left of
 // a chunk differs from run to run.) Photos go along with their line and not after
 // it, since an undo leaves entries alone that were changed after the batch.
-func (s *sender) send(ctx context.Context, open []parcel) error {
+func (s *sender) send(ctx context.Context, open []pendingLine) error {
 	for len(open) > 0 {
 		req := client.ImportRequest{Label: s.im.label()}
 		for _, pc := range open {
-			line := client.ImportLine{Line: pc.rec.Line, Id: s.entryID(pc.rec.Line), Entry: importer.EntryInput(&pc.rec.Entry)}
+			line := client.ImportLine{Line: pc.rec.Line, Id: s.deriveEntryID(pc.rec.Line), Entry: importer.EntryInput(&pc.rec.Entry)}
 			line.Entry.ExtensionAssessment = pc.rec.Assessment
 			for _, ph := range pc.photos {
 				line.Entry.Faces = append(line.Entry.Faces, client.FaceInput{Photo: client.PhotoInput{Image: ph.bytes}})
@@ -158,15 +158,15 @@ func (s *sender) send(ctx context.Context, open []parcel) error {
 		if err != nil {
 			return err
 		}
-		if open, err = s.record(open, report); err != nil {
+		if open, err = s.recordResults(open, report); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// record notes what became of each line and gives those to send again.
-func (s *sender) record(sent []parcel, report *client.ImportReport) (again []parcel, err error) {
+// recordResults records the result of each line and returns the lines to send again.
+func (s *sender) recordResults(sent []pendingLine, report *client.ImportReport) (again []pendingLine, err error) {
 	results := map[int]client.ImportResult{}
 	for _, r := range report.Results {
 		results[r.Line] = r
@@ -181,19 +181,19 @@ func (s *sender) record(sent []parcel, report *client.ImportReport) (again []par
 			if err != nil {
 				return nil, err
 			}
-			if dropped && !(photoOnly(pc.rec) && len(less.photos) == 0) {
+			if dropped && !(isPhotoOnly(pc.rec) && len(less.photos) == 0) {
 				again = append(again, less)
 				continue
 			}
 			if !dropped {
-				s.refuse(pc.rec.Line, "", r.Code, r.Errors)
+				s.recordRefusal(pc.rec.Line, "", r.Code, r.Errors)
 			}
 			err = s.journal.Record(importer.Step{Line: pc.rec.Line, Entry: watchlist.EntryID(r.Id), Refused: r.Code})
 			if err != nil {
 				return nil, err
 			}
 		default:
-			if err := s.written(pc, r); err != nil {
+			if err := s.recordWritten(pc, r); err != nil {
 				return nil, err
 			}
 		}
@@ -201,20 +201,20 @@ func (s *sender) record(sent []parcel, report *client.ImportReport) (again []par
 	return again, nil
 }
 
-// written notes a line that is on the list, and its photos.
-func (s *sender) written(pc parcel, r client.ImportResult) error {
+// recordWritten records that a line and its photos are on the list.
+func (s *sender) recordWritten(pc pendingLine, r client.ImportResult) error {
 	id := watchlist.EntryID(r.Id)
 	if id == "" {
-		id = watchlist.EntryID(s.entryID(pc.rec.Line))
+		id = watchlist.EntryID(s.deriveEntryID(pc.rec.Line))
 	}
 	if _, earlier := s.journal.Done(pc.rec.Line, 0); !earlier {
-		s.tell(func(r *importReport) { r.Written++ })
+		s.updateReport(func(r *importReport) { r.Written++ })
 	}
-	s.warn(pc.rec.Line, "", r.Warnings)
+	s.recordWarnings(pc.rec.Line, "", r.Warnings)
 	steps := []importer.Step{{Line: pc.rec.Line, Entry: id, Revision: uint64(r.Revision)}}
 	for _, ph := range pc.photos {
 		if _, earlier := s.journal.Done(pc.rec.Line, ph.n); !earlier {
-			s.tell(func(r *importReport) { r.Photos++ })
+			s.updateReport(func(r *importReport) { r.Photos++ })
 			steps = append(steps, importer.Step{Line: pc.rec.Line, Photo: ph.n, Entry: id})
 		}
 	}
@@ -226,25 +226,25 @@ func (s *sender) written(pc parcel, r client.ImportResult) error {
 	return nil
 }
 
-// photoOnly tells that nothing but photos identifies the person.
-func photoOnly(r *importer.Record) bool {
+// isPhotoOnly reports whether nothing but photos identifies the person.
+func isPhotoOnly(r *importer.Record) bool {
 	return len(r.Entry.Names) == 0 && len(r.Entry.Documents) == 0
 }
 
-// warn notes what a node said about a line or a photo that it has written.
-func (s *sender) warn(line int, field string, warnings []client.Warning) {
+// recordWarnings records the node's warnings about a line or photo that it wrote.
+func (s *sender) recordWarnings(line int, field string, warnings []client.Warning) {
 	for _, x := range warnings {
 		where := field
 		if where == "" {
 			where = x.Pointer
 		}
-		s.tell(func(r *importReport) {
+		s.updateReport(func(r *importReport) {
 			r.Warnings = append(r.Warnings, importer.Problem{Line: line, Field: where, Detail: x.Detail})
 		})
 	}
 }
 
-func (s *sender) refuse(line int, field, code string, errs []client.FieldProblem) {
+func (s *sender) recordRefusal(line int, field, code string, errs []client.FieldProblem) {
 	var problems []importer.Problem
 	if len(errs) == 0 {
 		problems = append(problems, importer.Problem{Line: line, Field: field, Detail: "refused by the node: " + code})
@@ -254,15 +254,15 @@ func (s *sender) refuse(line int, field, code string, errs []client.FieldProblem
 		if where == "" {
 			where = e.Pointer
 		}
-		problems = append(problems, importer.Problem{Line: line, Field: where, Detail: fmt.Sprintf("refused by the node: %s %s", e.Code, e.Detail)})
+		problems = append(problems,
+			importer.Problem{Line: line, Field: where, Detail: fmt.Sprintf("refused by the node: %s %s", e.Code, e.Detail)})
 	}
-	s.tell(func(r *importReport) { r.Problems = append(r.Problems, problems...) })
+	s.updateReport(func(r *importReport) { r.Problems = append(r.Problems, problems...) })
 }
 
-// entryID gives the id of a line's entry: a version 7 UUID of which the time is
-// the batch's day and the rest follows from batch and line, so that a line has
-// the same entry in every run.
-func (s *sender) entryID(line int) string {
+// deriveEntryID returns the id of a line's entry: a version 7 UUID whose time is the batch's day and whose other bits
+// are derived from batch and line. A line thus has the same id in every run.
+func (s *sender) deriveEntryID(line int) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "vigie entry/%s/%d", s.journal.Batch(), line))
 	var u uuid.UUID
 	copy(u[:], sum[:])

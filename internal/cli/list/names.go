@@ -16,7 +16,8 @@ import (
 
 // NamesCmd returns the command 'vigie names'.
 func NamesCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("names", "Show or change how names are compared, for the whole cluster", `What the cluster knows of the region's names beside the rules of the program.`, namesFamilyCmd(env))
+	cmd := cli.Group("names", "Show or change how names are compared, for the whole cluster",
+		`What the cluster knows of the region's names beside the rules of the program.`, namesFamilyCmd(env))
 	env.AddLinkFlags(cmd)
 	return cmd
 }
@@ -47,7 +48,7 @@ func familyListCmd(env *cli.Env) *cobra.Command {
 			if added {
 				kept := t.Items[:0]
 				for _, f := range t.Items {
-					if changedBy(f) {
+					if wasExtended(f) {
 						kept = append(kept, f)
 					}
 				}
@@ -56,7 +57,7 @@ func familyListCmd(env *cli.Env) *cobra.Command {
 			return env.Emit(t, func(w io.Writer) {
 				cli.Row(w, "FAMILY", "PART", "SOURCE", "SPELLINGS")
 				for _, f := range t.Items {
-					cli.Row(w, f.Id, f.Part, short(f.Provenance), spellingWords(f))
+					cli.Row(w, f.Id, f.Part, truncate(f.Provenance), formatSpellings(f))
 				}
 				cli.Rowf(w, "table %s, %d accepted changes", t.Version, t.Revision)
 			})
@@ -71,8 +72,8 @@ func fetchFamilies(ctx context.Context, env *cli.Env, spelling string) (*client.
 	return cli.Answer[client.NameFamilies](env.Client().ListNameFamilies(ctx, &client.ListNameFamiliesParams{Spelling: spelling}))
 }
 
-// changedBy reports whether a change added anything to a family.
-func changedBy(f client.NameFamily) bool {
+// wasExtended reports whether a change added anything to a family.
+func wasExtended(f client.NameFamily) bool {
 	for _, s := range f.Spellings {
 		if s.Change != 0 {
 			return true
@@ -81,7 +82,7 @@ func changedBy(f client.NameFamily) bool {
 	return false
 }
 
-func spellingWords(f client.NameFamily) string {
+func formatSpellings(f client.NameFamily) string {
 	words := make([]string, len(f.Spellings))
 	for i, s := range f.Spellings {
 		if words[i] = s.Spelling; s.Change != 0 {
@@ -91,8 +92,8 @@ func spellingWords(f client.NameFamily) string {
 	return strings.Join(words, ", ")
 }
 
-// short cuts a text for a table.
-func short(s string) string {
+// truncate shortens a text for a table.
+func truncate(s string) string {
 	const most = 40
 	if r := []rune(s); len(r) > most {
 		return string(r[:most-1]) + "…"
@@ -102,7 +103,8 @@ func short(s string) string {
 
 func familyShowCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "show FAMILY|SPELLING|NUMBER", Short: "Show a family, or a change and what it would do", Args: cli.ExactArgs(1, "a family, a spelling or the number of a change"),
+		Use: "show FAMILY|SPELLING|NUMBER", Short: "Show a family, or a change and what it would do",
+		Args: cli.ExactArgs(1, "a family, a spelling or the number of a change"),
 		Long: `With a number: the change, and while it waits for a review, what it would do to the
 entries of the node that is asked. Look at that before you accept it:
 
@@ -117,7 +119,7 @@ entries of the node that is asked. Look at that before you accept it:
 			}
 			spelling := args[0]
 			if strings.Contains(spelling, "/") {
-				spelling = "" // an id: the whole table is looked through
+				spelling = "" // the argument is an id, so search the whole table
 			}
 			t, err := fetchFamilies(cmd.Context(), env, spelling)
 			if err != nil {
@@ -140,7 +142,7 @@ entries of the node that is asked. Look at that before you accept it:
 					if f.Frequency > 0 {
 						cli.Fieldf(w, "names with it", "about %.0f of a million", f.Frequency*1e6)
 					}
-					cli.Row(w, "spellings", spellingWords(f))
+					cli.Row(w, "spellings", formatSpellings(f))
 				}
 			})
 		},

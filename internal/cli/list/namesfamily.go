@@ -32,13 +32,16 @@ func familyProposeCmd(env *cli.Env) *cobra.Command {
 	in := client.FamilyChangeInput{Kind: "add"}
 	part := ""
 	cmd := &cobra.Command{
-		Use: "propose SPELLING...", Short: "Propose a new family, or spellings for one that is there", Args: cli.Args(cobra.MinimumNArgs(1), "the spellings"),
+		Use: "propose SPELLING...", Short: "Propose a new family, or spellings for one that is there",
+		Args: cli.Args(cobra.MinimumNArgs(1), "the spellings"),
 		Long: `Without --family the spellings make a family of their own; with it they join that
 family, which an id or any of its spellings names. A spelling is one word in Latin,
 Arabic or N'Ko script; case and accents make no difference. One that belongs to another
 family already is refused with that family's name; --allow-shared says that it is meant.
 Nothing changes before another administrator has accepted the proposal.`,
-		Example: "  vigie names family propose Djaloo --family Diallo --source 'civil register of Ziguinchor, 2026' --justification 'written so on both sides of the border' --dry-run\n  vigie names family propose Tendeng Tendengue --part surname --per-million 300 --source 'partner service, letter 12/2026' --justification 'two spellings in the passports of one family'",
+		Example: "  vigie names family propose Djaloo --family Diallo --source 'civil register of Ziguinchor, 2026' --justification 'written " +
+			"so on both sides of the border' --dry-run\n  vigie names family propose Tendeng Tendengue --part surname --per-million 300 --source " +
+			"'partner service, letter 12/2026' --justification 'two spellings in the passports of one family'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if in.Source == "" || in.Justification == "" {
 				return cli.Usagef("a proposal needs --source and --justification, at least 10 characters each; both are kept for good")
@@ -62,15 +65,16 @@ Nothing changes before another administrator has accepted the proposal.`,
 	f := cmd.Flags()
 	f.StringVar(&in.Family, "family", "", "the family that the spellings join: its id, or a spelling of it alone")
 	f.StringVar(&part, "part", "", "surname or given, for a new family")
-	f.IntVar(&in.PerMillion, "per-million", 0, "how many of a million names hold one of a new family's spellings; without it the name counts as rare, and weighs more than a common one")
+	f.IntVar(&in.PerMillion, "per-million", 0,
+		"how many of a million names hold one of a new family's spellings; without it the name counts as rare, and weighs more than a common one")
 	f.BoolVar(&in.AllowShared, "allow-shared", false, "spellings may belong to another family too")
-	familyGrounds(cmd, &in)
+	addJustificationFlags(cmd, &in)
 	cli.CompleteFlag(cmd, "part", familyParts)
 	return cmd
 }
 
-// familyGrounds adds the flags that every proposal has.
-func familyGrounds(cmd *cobra.Command, in *client.FamilyChangeInput) {
+// addJustificationFlags adds the flags that every proposal has.
+func addJustificationFlags(cmd *cobra.Command, in *client.FamilyChangeInput) {
 	cmd.Flags().StringVar(&in.Source, "source", "", "where it is attested (required)")
 	cmd.Flags().StringVar(&in.Justification, "justification", "", "why (required)")
 	cmd.Flags().BoolVar(&in.DryRun, "dry-run", false, "only show what would change")
@@ -96,13 +100,14 @@ your own that waits, refuse it: 'vigie names family review NUMBER --refuse'.`,
 			return proposeFamily(cmd.Context(), env, in)
 		},
 	}
-	familyGrounds(cmd, &in)
+	addJustificationFlags(cmd, &in)
 	return cmd
 }
 
 func proposeFamily(ctx context.Context, env *cli.Env, in client.FamilyChangeInput) error {
 	c := env.Client()
-	out, err := cli.Answer[client.FamilyProposal](c.ProposeFamilyChange(ctx, &client.ProposeFamilyChangeParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+	out, err := cli.Answer[client.FamilyProposal](c.ProposeFamilyChange(ctx,
+		&client.ProposeFamilyChangeParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 	if err != nil {
 		return err
 	}
@@ -112,7 +117,8 @@ func proposeFamily(ctx context.Context, env *cli.Env, in client.FamilyChangeInpu
 		} else {
 			cli.Row(w, "change", out.Number)
 			cli.Row(w, "index", out.Index)
-			cli.Fieldf(w, "next", "another administrator: vigie names family review %d --accept --revision %d --reason …", out.Number, out.Preview.Revision)
+			cli.Fieldf(w, "next", "another administrator: vigie names family review %d --accept --revision %d --reason …",
+				out.Number, out.Preview.Revision)
 		}
 		writeFamilyPreview(w, &out.Preview)
 	})
@@ -151,7 +157,7 @@ that you saw the effect on; a change accepted meanwhile makes the review fail (4
 	return cmd
 }
 
-// reviewFamily sends a decision; a refusal without a revision goes by the present one.
+// reviewFamily sends a decision. A refusal that names no revision applies to the current revision.
 func reviewFamily(ctx context.Context, env *cli.Env, n int64, in client.FamilyReviewInput, known bool) error {
 	c := env.Client()
 	if !known {
@@ -161,7 +167,8 @@ func reviewFamily(ctx context.Context, env *cli.Env, n int64, in client.FamilyRe
 		}
 		in.Revision = d.Preview.Revision
 	}
-	out, err := cli.Answer[client.FamilyReviewed](c.ReviewFamilyChange(ctx, n, &client.ReviewFamilyChangeParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+	out, err := cli.Answer[client.FamilyReviewed](c.ReviewFamilyChange(ctx,
+		n, &client.ReviewFamilyChangeParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 	if err != nil {
 		return err
 	}
@@ -186,15 +193,16 @@ func familyHistoryCmd(env *cli.Env) *cobra.Command {
 				}
 			}
 			c := env.Client()
-			list, err := cli.Answer[client.FamilyChangeList](c.ListFamilyChanges(cmd.Context(), &client.ListFamilyChangesParams{Status: client.FamilyChangeStatus(status), Limit: limit, Cursor: cursor}))
+			list, err := cli.Answer[client.FamilyChangeList](c.ListFamilyChanges(cmd.Context(),
+				&client.ListFamilyChangesParams{Status: client.FamilyChangeStatus(status), Limit: limit, Cursor: cursor}))
 			if err != nil {
 				return err
 			}
 			return env.Emit(list, func(w io.Writer) {
 				cli.Row(w, "NUMBER", "KIND", "WHAT", "STATUS", "REVISION", "PROPOSED", "BY", "REVIEWED BY", "REASON")
 				for _, x := range list.Items {
-					cli.Row(w, x.Number, x.Kind, changeWords(&x), changeStatus(&x), x.Revision, cli.FormatTime(x.ProposedAt),
-						fmt.Sprintf("%.13s", x.ProposedBy), cli.Dash(fmt.Sprintf("%.13s", x.ReviewedBy)), cli.Dash(short(x.Reason)))
+					cli.Row(w, x.Number, x.Kind, describeChange(&x), formatChangeStatus(&x), x.Revision, cli.FormatTime(x.ProposedAt),
+						fmt.Sprintf("%.13s", x.ProposedBy), cli.Dash(fmt.Sprintf("%.13s", x.ReviewedBy)), cli.Dash(truncate(x.Reason)))
 				}
 				cli.MoreRow(w, cmd, "cursor", list.Next)
 			})
@@ -207,8 +215,8 @@ func familyHistoryCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-// changeWords says in a cell what a change does.
-func changeWords(c *client.FamilyChange) string {
+// describeChange says in a table cell what a change does.
+func describeChange(c *client.FamilyChange) string {
 	switch c.Kind {
 	case "withdraw":
 		return fmt.Sprintf("change %d", c.Change)
@@ -218,7 +226,7 @@ func changeWords(c *client.FamilyChange) string {
 	return strings.Join(c.Spellings, ", ")
 }
 
-func changeStatus(c *client.FamilyChange) string {
+func formatChangeStatus(c *client.FamilyChange) string {
 	if c.WithdrawnBy != 0 {
 		return fmt.Sprintf("%s, withdrawn by %d", c.Status, c.WithdrawnBy)
 	}
@@ -228,8 +236,8 @@ func changeStatus(c *client.FamilyChange) string {
 func writeFamilyChange(w io.Writer, c *client.FamilyChange) {
 	cli.Row(w, "change", c.Number)
 	cli.Row(w, "kind", c.Kind)
-	cli.Row(w, "what", changeWords(c))
-	cli.Row(w, "status", changeStatus(c))
+	cli.Row(w, "what", describeChange(c))
+	cli.Row(w, "status", formatChangeStatus(c))
 	if c.PerMillion > 0 {
 		cli.Fieldf(w, "names with it", "about %d of a million", c.PerMillion)
 	}

@@ -49,14 +49,15 @@ func provisionalAddCmd(env *cli.Env) *cobra.Command {
 				in.Faces = append(in.Faces, client.FaceInput{Photo: client.PhotoInput{Image: b}})
 			}
 			c := env.Client()
-			e, err := cli.Answer[client.ProvisionalEntry](c.CreateProvisional(cmd.Context(), &client.CreateProvisionalParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			e, err := cli.Answer[client.ProvisionalEntry](c.CreateProvisional(cmd.Context(),
+				&client.CreateProvisionalParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 			if err != nil {
 				return err
 			}
 			return env.Emit(e, func(w io.Writer) {
 				cli.Row(w, "entry", e.Entry.Id)
 				cli.Row(w, "matches", "on this node alone, until "+cli.FormatTime(e.EndsAt))
-				cli.Row(w, "next", provisionalNext(cmd.Context(), c, e.Entry.Id))
+				cli.Row(w, "next", describeNextStep(cmd.Context(), c, e.Entry.Id))
 			})
 		},
 	}
@@ -65,11 +66,12 @@ func provisionalAddCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-// provisionalNext says how a provisional entry gets into the list of all.
-func provisionalNext(ctx context.Context, c *client.Client, id string) string {
+// describeNextStep says how a provisional entry gets onto the cluster's list.
+func describeNextStep(ctx context.Context, c *client.Client, id string) string {
 	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
 	if err == nil && st.Home.Post != "" {
-		return "have it added at the home cluster (vigie entry add). When it is on the list here: vigie provisional discard " + id + " --reason TEXT"
+		return "have it added at the home cluster (vigie entry add). When it is on the list here: vigie provisional discard " +
+			id + " --reason TEXT"
 	}
 	return "once the node is connected: vigie provisional accept " + id
 }

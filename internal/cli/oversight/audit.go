@@ -23,7 +23,8 @@ import (
 
 // AuditCmd returns the command 'vigie audit'.
 func AuditCmd(env *cli.Env) *cobra.Command {
-	return cli.Group("audit", "List and verify the record of who did what, and replay a search", "", auditListCmd(env), auditExportCmd(env), auditVerifyCmd(env), auditReplayCmd(env), erasuresCmd(env), canaryCmd(env))
+	return cli.Group("audit", "List and verify the record of who did what, and replay a search", "", auditListCmd(env), auditExportCmd(env),
+		auditVerifyCmd(env), auditReplayCmd(env), erasuresCmd(env), canaryCmd(env))
 }
 
 func auditListCmd(env *cli.Env) *cobra.Command {
@@ -40,7 +41,7 @@ line, for another system. 'vigie audit export' asks all nodes.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c := env.Client()
 			if lines {
-				return auditLines(cmd.Context(), env, c, params)
+				return printAuditLines(cmd.Context(), env, c, params)
 			}
 			page, err := cli.Answer[client.AuditPage](c.ListAudit(cmd.Context(), params))
 			if err != nil {
@@ -49,8 +50,9 @@ line, for another system. 'vigie audit export' asks all nodes.`,
 			return env.Emit(page, func(w io.Writer) {
 				cli.Row(w, "SEQ", "TIME", "KIND", "OPERATION", "WHO", "ROLE", "PURPOSE", "OUTCOME", "INDEX", "THRESHOLD", "VERSIONS", "ENTRIES")
 				for _, e := range page.Items {
-					cli.Row(w, e.Seq, cli.FormatTime(e.Time), e.Kind, e.Operation, fmt.Sprintf("%.13s", e.Principal), cli.Dash(e.Role), cli.Dash(e.Purpose), e.Outcome,
-						numberCell(e.Index), thresholds(e), cli.Dash(versions(e.Models)), cli.Dash(strings.Join(e.Entries, " ")))
+					cli.Row(w, e.Seq, cli.FormatTime(e.Time), e.Kind, e.Operation, fmt.Sprintf("%.13s",
+						e.Principal), cli.Dash(e.Role), cli.Dash(e.Purpose), e.Outcome,
+						formatNumber(e.Index), formatThresholds(e), cli.Dash(formatVersions(e.Models)), cli.Dash(strings.Join(e.Entries, " ")))
 				}
 				cli.MoreRow(w, cmd, "cursor", page.Next)
 			})
@@ -65,8 +67,8 @@ line, for another system. 'vigie audit export' asks all nodes.`,
 	return cmd
 }
 
-// auditLines prints page after page, one event a line.
-func auditLines(ctx context.Context, env *cli.Env, c *client.Client, params *client.ListAuditParams) error {
+// printAuditLines prints all pages of the log, one event per line.
+func printAuditLines(ctx context.Context, env *cli.Env, c *client.Client, params *client.ListAuditParams) error {
 	enc := json.NewEncoder(env.Out)
 	enc.SetEscapeHTML(false)
 	for params.Limit = 500; ; {
@@ -85,26 +87,24 @@ func auditLines(ctx context.Context, env *cli.Env, c *client.Client, params *cli
 	}
 }
 
-// thresholds shows that of the first encoder, and that of a second one if there is
-// one.
-func thresholds(e client.AuditEvent) string {
+// formatThresholds shows the threshold of the first encoder, and of the second encoder if there is one.
+func formatThresholds(e client.AuditEvent) string {
 	if e.SecondThreshold == 0 {
-		return numberCell(e.Threshold)
+		return formatNumber(e.Threshold)
 	}
-	return numberCell(e.Threshold) + "/" + numberCell(e.SecondThreshold)
+	return formatNumber(e.Threshold) + "/" + formatNumber(e.SecondThreshold)
 }
 
-// numberCell shows a number with all its digits, so that it can be given back; a
-// missing one as "-".
-func numberCell[N int64 | float64](n N) string {
+// formatNumber shows a number with all its digits, so that it can be pasted into a flag, and zero as "-".
+func formatNumber[N int64 | float64](n N) string {
 	if n == 0 {
 		return "-"
 	}
 	return fmt.Sprint(n)
 }
 
-// versions lists what took part in a search, such as "calibration=c41e encoder=…".
-func versions(m map[string]string) string {
+// formatVersions lists the components that took part in a search, such as "calibration=c41e encoder=…".
+func formatVersions(m map[string]string) string {
 	var parts []string
 	for _, k := range slices.Sorted(maps.Keys(m)) {
 		parts = append(parts, k+"="+m[k])
@@ -127,7 +127,8 @@ type auditReport struct {
 func auditVerifyCmd(env *cli.Env) *cobra.Command {
 	var dir, key, ca, identity, open string
 	cmd := &cobra.Command{
-		Use: "verify [FILE]", Short: "Verify this machine's audit log, or a file for a court, offline", Args: cli.Args(cobra.MaximumNArgs(1), "at most one file of 'vigie hit export' or 'vigie audit export'"),
+		Use: "verify [FILE]", Short: "Verify this machine's audit log, or a file for a court, offline",
+		Args: cli.Args(cobra.MaximumNArgs(1), "at most one file of 'vigie hit export' or 'vigie audit export'"),
 		Long: `Without FILE it reads every event of this machine's log and checks that none was changed,
 dropped, repeated or moved; events that went for their age are no damage, since the log has
 the hash up to there. That needs the node key; it works on a copy of the folder, and beside
@@ -136,7 +137,8 @@ a running node.
 FILE is what 'vigie hit export' or 'vigie audit export' wrote: everything in it is checked,
 on any machine and without a key. --ca names the certificate of the cluster that it must be from. One that is
 encrypted takes --identity, the private key; --open writes what was in it.`,
-		Example: "  vigie audit verify --config /etc/vigie/vigie.yaml\n  vigie audit verify --dir backup/audit --key-file node.key\n  vigie audit verify dossier.zip --ca ca.pem\n  vigie audit verify dossier.zip.age --identity key.txt --open dossier.zip",
+		Example: "  vigie audit verify --config /etc/vigie/vigie.yaml\n  vigie audit verify --dir backup/audit --key-file node.key\n" +
+			"  vigie audit verify dossier.zip --ca ca.pem\n  vigie audit verify dossier.zip.age --identity key.txt --open dossier.zip",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 1 {
 				return verifyDossier(env, args[0], ca, identity, open)
@@ -162,7 +164,9 @@ encrypted takes --identity, the private key; --open writes what was in it.`,
 			if err != nil {
 				return hint.Wrap(err, "Keep the folder as it is: it is evidence. Compare with a backup to see what was changed.")
 			}
-			return env.Emit(auditReport{r.Segments, r.Events, r.First, r.Before, time.UnixMilli(r.LastTime).UTC(), r.Head, r.HeadCount, r.TornBytes}, func(w io.Writer) {
+			return env.Emit(auditReport{
+				r.Segments, r.Events, r.First, r.Before, time.UnixMilli(r.LastTime).UTC(), r.Head, r.HeadCount, r.TornBytes,
+			}, func(w io.Writer) {
 				cli.Fieldf(w, "ok", "%d events in %d segments, none changed, dropped, repeated or moved", r.Events-r.First+1, r.Segments)
 				if r.First > 1 {
 					cli.Fieldf(w, "begins at", "event %d: older ones were dropped for their age (retention.audit)", r.First)

@@ -17,7 +17,7 @@ import (
 	"vigie/internal/hint"
 )
 
-// readDossier reads a file for a court; identity names the private key of an encrypted one.
+// readDossier reads an evidence file. identity names the private key if the file is encrypted.
 func readDossier(file, identity string) ([]byte, error) {
 	b, err := os.ReadFile(file)
 	if err != nil || !bytes.HasPrefix(b, []byte("age-encryption.org/")) {
@@ -40,8 +40,8 @@ func readDossier(file, identity string) ([]byte, error) {
 	return b, nil
 }
 
-// verifyDossier checks a file for a court that a node has signed, and writes it to open, "" for
-// nowhere, if it holds.
+// verifyDossier checks a node's signature on an evidence file. If the signature holds and open is not "", it writes
+// the content to that path.
 func verifyDossier(env *cli.Env, file, ca, identity, open string) error {
 	b, err := readDossier(file, identity)
 	if err != nil {
@@ -62,10 +62,12 @@ func verifyDossier(env *cli.Env, file, ca, identity, open string) error {
 	}
 	v, err := dossier.Verify(b, trusted...)
 	if errors.Is(err, dossier.ErrAuthority) {
-		return hint.Wrap(fmt.Errorf("%s does not hold: %w", file, err), "It is of another cluster, or the authority was replaced between: give the ca.pem of the time when the file was made.")
+		return hint.Wrap(fmt.Errorf("%s does not hold: %w",
+			file, err), "It is of another cluster, or the authority was replaced between: give the ca.pem of the time when the file was made.")
 	}
 	if err != nil {
-		return hint.Wrap(fmt.Errorf("%s does not hold: %w", file, err), "It was changed after it was made, or is of somebody else. Ask whoever sent it for another copy.")
+		return hint.Wrap(fmt.Errorf("%s does not hold: %w",
+			file, err), "It was changed after it was made, or is of somebody else. Ask whoever sent it for another copy.")
 	}
 	if open != "" {
 		if _, err := cli.SaveBody(open, io.NopCloser(bytes.NewReader(b))); err != nil {
@@ -78,12 +80,14 @@ func verifyDossier(env *cli.Env, file, ca, identity, open string) error {
 		if v.Hit != nil {
 			cli.Fieldf(w, "record", "%s, %s", v.Hit.Record.ID, v.Hit.Record.Status)
 		} else {
-			writeAsked(w, v.Journal)
+			writeJournalScope(w, v.Journal)
 		}
-		cli.Fieldf(w, "made by", "%s of %s, %s, for %s: %s", cli.Dash(h.Accounts[h.MadeBy]), h.Origin.Authority, h.Origin.Country, h.Recipient, h.Reason)
-		cli.Fieldf(w, "audit events", "%d, each proved to have been in its node's log, %d of them shown in part; %d other nodes remember the same", v.Events, v.Excerpts, v.Witnesses)
+		cli.Fieldf(w, "made by", "%s of %s, %s, for %s: %s",
+			cli.Dash(h.Accounts[h.MadeBy]), h.Origin.Authority, h.Origin.Country, h.Recipient, h.Reason)
+		cli.Fieldf(w, "audit events", "%d, each proved to have been in its node's log, %d of them shown in part; "+
+			"%d other nodes remember the same", v.Events, v.Excerpts, v.Witnesses)
 		for i := range h.Logs {
-			for _, gap := range gapsOf(&h.Logs[i]) {
+			for _, gap := range listGaps(&h.Logs[i]) {
 				cli.Row(w, "MISSING", "of the log of "+cli.Dash(h.Nodes[h.Logs[i].Node])+": "+gap)
 			}
 		}
@@ -95,8 +99,8 @@ func verifyDossier(env *cli.Env, file, ca, identity, open string) error {
 	})
 }
 
-// writeAsked says what a journal is about, and which parts of the logs were read for it.
-func writeAsked(w io.Writer, j *dossier.Journal) {
+// writeJournalScope prints what a journal is about, and which parts of the audit logs were read for it.
+func writeJournalScope(w io.Writer, j *dossier.Journal) {
 	q := &j.Asked
 	cli.Fieldf(w, "journal", "%s to %s", cli.FormatTime(time.UnixMilli(q.From)), cli.FormatTime(time.UnixMilli(q.Until)))
 	for _, x := range [][2]string{{"entry", string(q.Entry)}, {"account", j.Accounts[q.Account]}, {"post", q.Post}} {
@@ -113,8 +117,8 @@ func writeAsked(w io.Writer, j *dossier.Journal) {
 	}
 }
 
-// gapsOf says what a file on a hit or a journal lacks of a node's log.
-func gapsOf(l *cluster.NodeEvidence) (out []string) {
+// listGaps lists the parts of a node's audit log that an evidence file lacks.
+func listGaps(l *cluster.NodeEvidence) (out []string) {
 	for _, g := range []struct {
 		is   bool
 		text string

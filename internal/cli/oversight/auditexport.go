@@ -32,10 +32,10 @@ Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
 				return cli.Usagef("say since when, where to write it, who gets it and why: --since DAY --to FILE --recipient OFFICE --reason TEXT")
 			}
 			var err error
-			if in.Since, err = moment("--since", since, in.Since); err != nil {
+			if in.Since, err = parseTimeFlag("--since", since, in.Since); err != nil {
 				return err
 			}
-			if in.Until, err = moment("--until", until, in.Until); err != nil {
+			if in.Until, err = parseTimeFlag("--until", until, in.Until); err != nil {
 				return err
 			}
 			if len(until) == len(time.DateOnly) {
@@ -49,7 +49,8 @@ Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
 			if err != nil {
 				return err
 			}
-			return env.Say("%s: %d bytes for %s. Hand it over whole; 'vigie audit verify %s' checks it and says what is missing.", file, n, in.Recipient, file)
+			return env.Say("%s: %d bytes for %s. Hand it over whole; 'vigie audit verify %s' checks it and says what is missing.",
+				file, n, in.Recipient, file)
 		},
 	}
 	f := cmd.Flags()

@@ -12,11 +12,13 @@ import (
 func canaryCmd(env *cli.Env) *cobra.Command {
 	in := client.CanaryInput{}
 	cmd := &cobra.Command{
-		Use: "canary [ENTRY]", Short: "Mark an entry that nobody has business with, or list them", Args: cli.Args(cobra.MaximumNArgs(1), "at most the id of an entry"),
+		Use: "canary [ENTRY]", Short: "Mark an entry that nobody has business with, or list them",
+		Args: cli.Args(cobra.MaximumNArgs(1), "at most the id of an entry"),
 		Long: `Enter a person who does not exist, with a name that nobody has, and mark the entry: whoever
 is shown it by a search, or opens it, was looking through the list, and an incident is
 opened ('vigie incident list'). Without ENTRY the marked ones are listed.`,
-		Example: "  vigie audit canary SEN-0192f0c1-… --reason 'made up for this'\n  vigie audit canary SEN-0192f0c1-… --drop --reason 'known by now'",
+		Example: "  vigie audit canary SEN-0192f0c1-… --reason 'made up for this'\n" +
+			"  vigie audit canary SEN-0192f0c1-… --drop --reason 'known by now'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := env.Dial()
 			if err != nil {
@@ -37,7 +39,8 @@ opened ('vigie incident list'). Without ENTRY the marked ones are listed.`,
 			if in.EntryId = args[0]; in.Reason == "" {
 				return cli.Usagef("say why: --reason TEXT")
 			}
-			out, err := cli.Answer[client.CaseWritten](c.MarkCanary(cmd.Context(), &client.MarkCanaryParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			out, err := cli.Answer[client.CaseWritten](c.MarkCanary(cmd.Context(),
+				&client.MarkCanaryParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 			if err != nil {
 				return err
 			}

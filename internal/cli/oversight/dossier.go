@@ -34,12 +34,13 @@ the sharing policy, how long what is kept, accuracy with the people whom it was 
 on, security, rights and risks. It asks a node and fills in what is in force there; what no
 machine knows you give, and the page says what is missing. It holds no personal data of
 travellers or of wanted people. --json prints the facts instead.`,
-		Example: "  vigie dossier privacy --to cdp.html --controller 'DPAF, Dakar' --contact 'donnees@dpaf.example' --authorisation 'en cours' --processors aucun",
+		Example: "  vigie dossier privacy --to cdp.html --controller 'DPAF, " +
+			"Dakar' --contact 'donnees@dpaf.example' --authorisation 'en cours' --processors aucun",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if file == "" && !env.JSON {
 				return cli.Usagef("say where to write it: --to FILE")
 			}
-			if err := privacyFacts(cmd.Context(), env, &in); err != nil {
+			if err := fetchPrivacyFacts(cmd.Context(), env, &in); err != nil {
 				return err
 			}
 			page, err := dossier.PrivacyPage(&in)
@@ -69,8 +70,8 @@ travellers or of wanted people. --json prints the facts instead.`,
 	return cmd
 }
 
-// privacyFacts asks a node for all that the file says.
-func privacyFacts(ctx context.Context, env *cli.Env, out *dossier.Privacy) error {
+// fetchPrivacyFacts asks a node for everything that the privacy dossier states.
+func fetchPrivacyFacts(ctx context.Context, env *cli.Env, out *dossier.Privacy) error {
 	c := env.Client()
 	me, err := cli.Answer[client.Me](c.GetMe(ctx))
 	if err != nil {
@@ -91,35 +92,41 @@ func privacyFacts(ctx context.Context, env *cli.Env, out *dossier.Privacy) error
 	set := st.Settings
 	out.Origin = watchlist.Origin{Country: watchlist.Country(st.Origin.Country), Authority: st.Origin.Authority}
 	out.MadeAt, out.MadeBy, out.Node, out.Version = time.Now().UTC(), me.Name, st.Node.Name, st.Version
-	out.Purposes = []watchlist.Purpose{watchlist.PurposeBorderCheck, watchlist.PurposeSecondLine, watchlist.PurposeInvestigation, watchlist.PurposeTest}
-	out.Categories = []watchlist.Category{watchlist.CategorySmuggler, watchlist.CategoryTrafficker, watchlist.CategoryDocumentFraud, watchlist.CategoryFacilitator}
+	out.Purposes = []watchlist.Purpose{
+		watchlist.PurposeBorderCheck, watchlist.PurposeSecondLine, watchlist.PurposeInvestigation, watchlist.PurposeTest,
+	}
+	out.Categories = []watchlist.Category{
+		watchlist.CategorySmuggler, watchlist.CategoryTrafficker, watchlist.CategoryDocumentFraud, watchlist.CategoryFacilitator,
+	}
 	out.Entries, out.TargetFPIR = st.Stamp.Entries, set.TargetFpir
-	out.Ended, out.Traces, out.Session = endedFr(set.EndedS), daysFr(set.TracesS), daysFr(set.SessionS)
-	out.AuditKept = "effacé au bout de " + daysFr(set.AuditS)
+	out.Ended, out.Traces, out.Session = describeRetentionFrench(set.EndedS), formatDaysFrench(set.TracesS), formatDaysFrench(set.SessionS)
+	out.AuditKept = "effacé au bout de " + formatDaysFrench(set.AuditS)
 	if set.Unrecorded {
 		out.AuditKept += " ; sur ce nœud, les recherches continuent quand il ne peut être écrit, et y sont inscrites ensuite"
 	}
 	for _, m := range st.Members {
 		out.Members = append(out.Members, m.Name)
 	}
-	out.Calibration = calibrationFacts(calib)
-	out.Rounded, out.Practice = numbers.RoundedTo, periodsOver(numbers)
+	out.Calibration = toCalibrationFacts(calib)
+	out.Rounded, out.Practice = numbers.RoundedTo, sumClosedPeriods(numbers)
 	if len(out.Practice) > 0 {
 		out.Since = out.Practice[0].Period
 	}
-	if err := roleFacts(ctx, c, out); err != nil {
+	if err := fetchRoleFacts(ctx, c, out); err != nil {
 		return err
 	}
-	if err := machineFacts(ctx, c, out); err != nil {
+	if err := fetchMachineFacts(ctx, c, out); err != nil {
 		return err
 	}
-	return partnerFacts(ctx, c, out)
+	return fetchPartnerFacts(ctx, c, out)
 }
 
-func calibrationFacts(c *client.Calibration) dossier.Calibration {
+func toCalibrationFacts(c *client.Calibration) dossier.Calibration {
 	out := dossier.Calibration{Version: c.Version, Model: c.Report.Model}
 	for _, f := range c.Report.Folds {
-		out.Groups = append(out.Groups, dossier.Measured{Group: f.Group, Persons: f.Persons, FMR: f.SharedFmr, Strangers: f.ImpostorPairs, FNMR: f.SharedFnmr, Mated: f.MatedPairs})
+		out.Groups = append(out.Groups, dossier.Measured{
+			Group: f.Group, Persons: f.Persons, FMR: f.SharedFmr, Strangers: f.ImpostorPairs, FNMR: f.SharedFnmr, Mated: f.MatedPairs,
+		})
 	}
 	out.Groups = dossier.Pool(out.Groups)
 	for _, d := range c.History {
@@ -131,8 +138,8 @@ func calibrationFacts(c *client.Calibration) dossier.Calibration {
 	return out
 }
 
-// roleFacts counts the accounts of each role.
-func roleFacts(ctx context.Context, c *client.Client, out *dossier.Privacy) error {
+// fetchRoleFacts counts the accounts of each role.
+func fetchRoleFacts(ctx context.Context, c *client.Client, out *dossier.Privacy) error {
 	users, err := cli.Answer[client.UserList](c.ListUsers(ctx, &client.ListUsersParams{}))
 	if err != nil {
 		return err
@@ -153,8 +160,8 @@ func roleFacts(ctx context.Context, c *client.Client, out *dossier.Privacy) erro
 	return nil
 }
 
-// machineFacts says which programs may ask, and which posts have a copy of the list.
-func machineFacts(ctx context.Context, c *client.Client, out *dossier.Privacy) error {
+// fetchMachineFacts lists the programs that may search, and the posts that hold a copy of the list.
+func fetchMachineFacts(ctx context.Context, c *client.Client, out *dossier.Privacy) error {
 	keys, err := cli.Answer[client.KeyList](c.ListKeys(ctx, &client.ListKeysParams{}))
 	if err != nil {
 		return err
@@ -176,8 +183,8 @@ func machineFacts(ctx context.Context, c *client.Client, out *dossier.Privacy) e
 	return nil
 }
 
-// partnerFacts says what is exchanged with other countries.
-func partnerFacts(ctx context.Context, c *client.Client, out *dossier.Privacy) error {
+// fetchPartnerFacts lists what is exchanged with other countries.
+func fetchPartnerFacts(ctx context.Context, c *client.Client, out *dossier.Privacy) error {
 	partners, err := cli.Answer[client.PartnerPage](c.ListPartners(ctx, &client.ListPartnersParams{}))
 	if err != nil || len(partners.Items) == 0 {
 		return err
@@ -202,10 +209,13 @@ func partnerFacts(ctx context.Context, c *client.Client, out *dossier.Privacy) e
 		for i, x := range g.Groups {
 			groups[i] = dossier.Word(x)
 		}
-		out.Policy.Grants = append(out.Policy.Grants, dossier.Grant{To: g.Partner, What: strings.Join(what, ", "), Groups: strings.Join(groups, ", ")})
+		out.Policy.Grants = append(out.Policy.Grants,
+			dossier.Grant{To: g.Partner, What: strings.Join(what, ", "), Groups: strings.Join(groups, ", ")})
 	}
 	for _, x := range partners.Items {
-		u := dossier.PartnerUse{Country: x.Country, Name: x.Name, Sent: fmt.Sprintf("%d fiches ou documents", x.Sending.Records), Received: "rien"}
+		u := dossier.PartnerUse{
+			Country: x.Country, Name: x.Name, Sent: fmt.Sprintf("%d fiches ou documents", x.Sending.Records), Received: "rien",
+		}
 		if x.Follow {
 			u.Received = fmt.Sprintf("%d fiches, %d documents signalés", x.Receiving.Entries, x.Receiving.Reports)
 		}
@@ -215,8 +225,8 @@ func partnerFacts(ctx context.Context, c *client.Client, out *dossier.Privacy) e
 	return nil
 }
 
-// daysFr says a number of seconds in French.
-func daysFr(s int64) string {
+// formatDaysFrench writes a number of seconds as a duration in French.
+func formatDaysFrench(s int64) string {
 	switch {
 	case s == 0:
 		return "aucun délai"

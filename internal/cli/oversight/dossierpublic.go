@@ -33,7 +33,7 @@ are rounded as in 'vigie statistics'. --json prints the facts instead.`,
 			if year {
 				params.Period = client.GetStatisticsParamsPeriodYear
 			}
-			out, err := publicFacts(cmd.Context(), env, params)
+			out, err := fetchPublicFacts(cmd.Context(), env, params)
 			if err != nil {
 				return err
 			}
@@ -67,8 +67,8 @@ are rounded as in 'vigie statistics'. --json prints the facts instead.`,
 	return cmd
 }
 
-// publicFacts asks a node for all that the page says.
-func publicFacts(ctx context.Context, env *cli.Env, params *client.GetStatisticsParams) (*dossier.Public, error) {
+// fetchPublicFacts asks a node for everything that the public page states.
+func fetchPublicFacts(ctx context.Context, env *cli.Env, params *client.GetStatisticsParams) (*dossier.Public, error) {
 	c := env.Client()
 	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
 	if err != nil {
@@ -84,8 +84,9 @@ func publicFacts(ctx context.Context, env *cli.Env, params *client.GetStatistics
 	}
 	out := &dossier.Public{
 		Origin: watchlist.Origin{Country: watchlist.Country(st.Origin.Country), Authority: st.Origin.Authority}, MadeAt: time.Now().UTC(),
-		Ended: endedFr(st.Settings.EndedS), AuditKept: "effacée au bout de " + daysFr(st.Settings.AuditS),
-		TargetFPIR: st.Settings.TargetFpir, Calibration: calibrationFacts(calib), Rounded: numbers.RoundedTo, Periods: periodsOver(numbers),
+		Ended: describeRetentionFrench(st.Settings.EndedS), AuditKept: "effacée au bout de " + formatDaysFrench(st.Settings.AuditS),
+		TargetFPIR: st.Settings.TargetFpir, Calibration: toCalibrationFacts(calib), Rounded: numbers.RoundedTo,
+		Periods: sumClosedPeriods(numbers),
 	}
 	out.Calibration.Decision = nil // names an account
 	for _, n := range numbers.Nodes {
@@ -98,19 +99,22 @@ func publicFacts(ctx context.Context, env *cli.Env, params *client.GetStatistics
 	return out, nil
 }
 
-// endedFr says what becomes of a record that has ended.
-func endedFr(s int64) string {
+// describeRetentionFrench says in French what becomes of a record that has ended.
+func describeRetentionFrench(s int64) string {
 	if s == 0 {
 		return "gardée sans limite"
 	}
-	return "effacée au bout de " + daysFr(s)
+	return "effacée au bout de " + formatDaysFrench(s)
 }
 
-// periodsOver gives the sums over all posts of the periods that are over.
-func periodsOver(st *client.Statistics) (out []dossier.Period) {
+// sumClosedPeriods sums the counts of all posts for each period that has ended.
+func sumClosedPeriods(st *client.Statistics) (out []dossier.Period) {
 	for _, r := range st.Rows {
 		if r.AllPosts && !r.Running {
-			out = append(out, dossier.Period{Period: r.Period, Searches: r.Searches, Leads: r.Leads, Confirmed: r.Confirmed, NotSamePerson: r.NotSamePerson, Inconclusive: r.Inconclusive})
+			out = append(out, dossier.Period{
+				Period: r.Period, Searches: r.Searches, Leads: r.Leads, Confirmed: r.Confirmed, NotSamePerson: r.NotSamePerson,
+				Inconclusive: r.Inconclusive,
+			})
 		}
 	}
 	return out

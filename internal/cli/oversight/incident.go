@@ -31,24 +31,28 @@ func incidentOpenCmd(env *cli.Env) *cobra.Command {
 	in, known := client.IncidentInput{}, ""
 	cmd := &cobra.Command{
 		Use: "open TITLE", Short: "Record an incident and start its clock", Args: cli.ExactArgs(1, "what happened, in a line"),
-		Long:    "The clock begins when somebody noticed (--known), not when it is recorded. The title is\nshown to all who see the cluster's status: name nobody in it.",
-		Example: "  vigie incident open 'a tablet was stolen at Rosso' --known 2026-11-24T08:00 --text 'signed in as an officer; no photos on it'",
+		Long: "The clock begins when somebody noticed (--known), not when it is recorded. The title is\n" +
+			"shown to all who see the cluster's status: name nobody in it.",
+		Example: "  vigie incident open 'a tablet was stolen at Rosso' --known 2026-11-24T08:00 --text 'signed " +
+			"in as an officer; no photos on it'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in.Title = args[0]
 			if in.Text == "" {
 				return cli.Usagef("say what is known: --text TEXT (which data, about how many people, what may follow)")
 			}
 			var err error
-			if in.KnownAt, err = moment("--known", known, time.Now()); err != nil {
+			if in.KnownAt, err = parseTimeFlag("--known", known, time.Now()); err != nil {
 				return err
 			}
 			c := env.Client()
-			out, err := cli.Answer[client.CaseWritten](c.OpenIncident(cmd.Context(), &client.OpenIncidentParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			out, err := cli.Answer[client.CaseWritten](c.OpenIncident(cmd.Context(),
+				&client.OpenIncidentParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 			if err != nil {
 				return err
 			}
 			return env.Emit(out, func(w io.Writer) {
-				cli.Rowf(w, "%s: tell the data protection authority by %s, then 'vigie incident add %s notified TEXT'.", out.Id, cli.FormatTime(in.KnownAt.Add(72*time.Hour)), out.Id)
+				cli.Rowf(w, "%s: tell the data protection authority by %s, then 'vigie incident add %s notified TEXT'.",
+					out.Id, cli.FormatTime(in.KnownAt.Add(72*time.Hour)), out.Id)
 			})
 		},
 	}
@@ -57,8 +61,8 @@ func incidentOpenCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-// moment reads a time in UTC from a flag.
-func moment(flag, text string, otherwise time.Time) (time.Time, error) {
+// parseTimeFlag reads a time in UTC from a flag.
+func parseTimeFlag(flag, text string, otherwise time.Time) (time.Time, error) {
 	if text == "" {
 		return otherwise, nil
 	}
@@ -91,13 +95,13 @@ func printCases(env *cli.Env, list *client.CaseList) error {
 			if n := len(c.Steps); n > 0 {
 				last = string(c.Steps[n-1].Act)
 			}
-			cli.Row(w, c.Id, cli.FormatTime(c.KnownAt), clock(&c), c.Title, cli.Dash(last))
+			cli.Row(w, c.Id, cli.FormatTime(c.KnownAt), describeDeadline(&c), c.Title, cli.Dash(last))
 		}
 	})
 }
 
-// clock says in a cell how a case stands to its deadline.
-func clock(c *client.Case) string {
+// describeDeadline says in a table cell whether a case has met its deadline.
+func describeDeadline(c *client.Case) string {
 	switch {
 	case !c.MetAt.IsZero() && c.Late:
 		return "met late, " + cli.FormatTime(c.MetAt)
@@ -111,7 +115,8 @@ func clock(c *client.Case) string {
 
 func incidentShowCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "show ID", Short: "Show an incident with all that was done about it", Args: cli.ExactArgs(1, "the id of an incident; 'vigie incident list' shows them"),
+		Use: "show ID", Short: "Show an incident with all that was done about it",
+		Args: cli.ExactArgs(1, "the id of an incident; 'vigie incident list' shows them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return showCase(env, args[0])(cli.Answer[client.CaseList](env.Client().ListIncidents(cmd.Context(), &client.ListIncidentsParams{})))
 		},
@@ -132,7 +137,7 @@ func showCase(env *cli.Env, id string) func(*client.CaseList, error) error {
 		return env.Emit(c, func(w io.Writer) {
 			cli.Row(w, "what", c.Title)
 			cli.Row(w, "began", cli.FormatTime(c.KnownAt))
-			cli.Row(w, "clock", clock(c))
+			cli.Row(w, "clock", describeDeadline(c))
 			if q := &c.Claimant; len(q.Names) > 0 {
 				cli.Fieldf(w, "who asks", "%s, %s; %s", q.Names[0].Full, cli.Dash(q.Birth.Date), q.Proof)
 				cli.Row(w, "answer to", q.Contact)
@@ -153,10 +158,12 @@ func showCase(env *cli.Env, id string) func(*client.CaseList, error) error {
 
 func incidentAddCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "add ID ACT TEXT", Short: "Record what was done about an incident", Args: cli.ExactArgs(3, "the id, what was done ("+strings.Join(incidentActs, ", ")+"), and more about it"),
+		Use: "add ID ACT TEXT", Short: "Record what was done about an incident",
+		Args: cli.ExactArgs(3, "the id, what was done ("+strings.Join(incidentActs, ", ")+"), and more about it"),
 		Long: `notified (the authority was told) and harmless (why nobody is at risk) stop the clock; after
 that it can be closed.`,
-		Example: "  vigie incident add I-2026-0001 measure 'session ended, password changed'\n  vigie incident add I-2026-0001 notified 'letter 12 to the CDP'",
+		Example: "  vigie incident add I-2026-0001 measure 'session ended, password changed'\n" +
+			"  vigie incident add I-2026-0001 notified 'letter 12 to the CDP'",
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			if len(args) == 1 {
 				return incidentActs, cobra.ShellCompDirectiveNoFileComp
@@ -168,7 +175,8 @@ that it can be closed.`,
 				return err
 			}
 			c := env.Client()
-			out, err := cli.Answer[client.CaseWritten](c.AddIncidentStep(cmd.Context(), args[0], &client.AddIncidentStepParams{IdempotencyKey: cli.IdempotencyKey()}, client.CaseStepInput{Act: client.CaseAct(args[1]), Text: args[2]}))
+			out, err := cli.Answer[client.CaseWritten](c.AddIncidentStep(cmd.Context(), args[0],
+				&client.AddIncidentStepParams{IdempotencyKey: cli.IdempotencyKey()}, client.CaseStepInput{Act: client.CaseAct(args[1]), Text: args[2]}))
 			if err != nil {
 				return err
 			}

@@ -13,7 +13,7 @@ import (
 	"vigie/internal/cli"
 )
 
-// replayFlags are what a replay asks for.
+// replayFlags holds the flags of "audit replay".
 type replayFlags struct {
 	photos, templates          []string
 	asOf                       int64
@@ -36,9 +36,11 @@ A search under an earlier calibration is replayed under that one.
 Entries are named by id, with their status now. One whose end date had passed at the
 time is listed too: end dates go by the clock. Only auditors and administrators may
 replay, and each replay is audited with purpose and reason.`,
-		Example: "  vigie audit list\n  vigie audit replay --photo probe.jpg --as-of 812 --min-score 0.6912 --purpose investigation --reason 'complaint 2026-17'\n  vigie audit replay --photo a.jpg --photo b.jpg --as-of 812 --fmr 1e-6 --purpose investigation --reason 'complaint 2026-17' --json",
+		Example: "  vigie audit list\n" +
+			"  vigie audit replay --photo probe.jpg --as-of 812 --min-score 0.6912 --purpose investigation --reason 'complaint 2026-17'\n" +
+			"  vigie audit replay --photo a.jpg --photo b.jpg --as-of 812 --fmr 1e-6 --purpose investigation --reason 'complaint 2026-17' --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			req, photos, err := f.request(cmd)
+			req, photos, err := f.buildRequest(cmd)
 			if err != nil {
 				return err
 			}
@@ -47,12 +49,15 @@ replay, and each replay is audited with purpose and reason.`,
 	}
 	fl := cmd.Flags()
 	fl.StringArrayVar(&f.photos, "photo", nil, "a photo of the person, JPEG, PNG or WebP; up to four times")
-	fl.StringArrayVar(&f.templates, "template", nil, "a file with a template in place of a photo, JSON: {\"model\": …, \"values\": […]}; up to four times")
+	fl.StringArrayVar(&f.templates, "template", nil,
+		"a file with a template in place of a photo, JSON: {\"model\": …, \"values\": […]}; up to four times")
 	fl.Int64Var(&f.asOf, "as-of", 0, "the index of the search's audit event (required)")
 	fl.Float64Var(&f.minScore, "min-score", 0, "lowest score to list: the threshold of the audit event")
 	fl.Float64Var(&f.secondScore, "second-min-score", 0, "the same for scores of a second encoder: the second_threshold of the audit event")
-	fl.Float64Var(&f.fmr, "fmr", 0, "take the threshold of this false match rate per comparison instead; without both: the node's present operating point")
-	fl.StringVar(&f.calibration, "calibration", "", "the calibration of the audit event (default: the one that the node searched with at that index)")
+	fl.Float64Var(&f.fmr, "fmr", 0,
+		"take the threshold of this false match rate per comparison instead; without both: the node's present operating point")
+	fl.StringVar(&f.calibration, "calibration", "",
+		"the calibration of the audit event (default: the one that the node searched with at that index)")
 	fl.IntVar(&f.limit, "limit", 20, "most entries to list, 1 to 200")
 	fl.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required)")
 	fl.StringVar(&f.reason, "reason", "", "why the search is looked at again (required)")
@@ -61,8 +66,8 @@ replay, and each replay is audited with purpose and reason.`,
 	return cmd
 }
 
-// request reads the flags and files of a replay.
-func (f *replayFlags) request(cmd *cobra.Command) (req client.ReplayRequest, photos [][]byte, err error) {
+// buildRequest reads the flags and files of a replay.
+func (f *replayFlags) buildRequest(cmd *cobra.Command) (req client.ReplayRequest, photos [][]byte, err error) {
 	switch {
 	case len(f.photos)+len(f.templates) == 0:
 		return req, nil, cli.Usagef("give the face: --photo FILE or --template FILE")
@@ -76,7 +81,10 @@ func (f *replayFlags) request(cmd *cobra.Command) (req client.ReplayRequest, pho
 	if err := cli.OneOf("--purpose", f.purpose, cli.Purposes); err != nil {
 		return req, nil, err
 	}
-	req = client.ReplayRequest{AsOfIndex: f.asOf, MaxCandidates: f.limit, Purpose: client.Purpose(f.purpose), Reason: f.reason, Calibration: client.CalibrationVersion(f.calibration)}
+	req = client.ReplayRequest{
+		AsOfIndex: f.asOf, MaxCandidates: f.limit, Purpose: client.Purpose(f.purpose),
+		Reason: f.reason, Calibration: client.CalibrationVersion(f.calibration),
+	}
 	score, second, rate := cmd.Flags().Changed("min-score"), cmd.Flags().Changed("second-min-score"), cmd.Flags().Changed("fmr")
 	if second {
 		req.SecondMinScore = &f.secondScore
@@ -135,12 +143,12 @@ func runReplay(ctx context.Context, env *cli.Env, req client.ReplayRequest, phot
 	return env.Emit(out, func(w io.Writer) { writeReplay(w, out) })
 }
 
-// writeReplay shows the ranked entries, then what the answer rests on.
+// writeReplay prints the ranked entries, then the threshold and versions that the answer rests on.
 func writeReplay(w io.Writer, r *client.Replay) {
 	if len(r.Candidates) == 0 {
 		cli.Rowf(w, "No face of the list as of index %d reaches the threshold.", r.AsOfIndex)
 	} else {
-		cli.Row(w, "RANK", "ENTRY", "FACE", "SCORE", "LLR", "STATUS NOW", encoderHead(r))
+		cli.Row(w, "RANK", "ENTRY", "FACE", "SCORE", "LLR", "STATUS NOW", encoderHeading(r))
 	}
 	for _, c := range r.Candidates {
 		face := c.FaceId
@@ -153,7 +161,8 @@ func writeReplay(w io.Writer, r *client.Replay) {
 		cli.Row(w, "More entries reach the threshold: raise --limit to see them.")
 	}
 	cli.Rowf(w, "As of index %d; this node can answer from index %d on.", r.AsOfIndex, r.OldestIndex)
-	cli.Rowf(w, "Threshold %v (%s), calibration %s; %d templates can be found now.", r.Threshold, thresholdWords(r), r.Calibration, r.GallerySize)
+	cli.Rowf(w, "Threshold %v (%s), calibration %s; %d templates can be found now.",
+		r.Threshold, describeThreshold(r), r.Calibration, r.GallerySize)
 	if o := r.SecondOperatingPoint; o.Calibration != "" {
 		cli.Rowf(w, "Second encoder: threshold %v, calibration %s.", o.Threshold, o.Calibration)
 	}
@@ -166,16 +175,16 @@ func writeReplay(w io.Writer, r *client.Replay) {
 	cli.Row(w, "Query "+r.QueryId)
 }
 
-// encoderHead is the head of the column that tells two encoders apart, "" with one.
-func encoderHead(r *client.Replay) string {
+// encoderHeading is the heading of the encoder column, or "" if there is only one encoder.
+func encoderHeading(r *client.Replay) string {
 	if r.SecondOperatingPoint.Calibration == "" {
 		return ""
 	}
 	return "ENCODER"
 }
 
-// thresholdWords says where the threshold of a replay came from.
-func thresholdWords(r *client.Replay) string {
+// describeThreshold says where the threshold of a replay came from.
+func describeThreshold(r *client.Replay) string {
 	switch r.ThresholdSource {
 	case "min_score":
 		return "as given"

@@ -21,7 +21,8 @@ a deadline. Record the request, search by their own data, put right what is wron
 
 The restricted answer says the same to everybody, whether they are listed or not: an
 answer that nothing is held would tell all others that they are wanted.`,
-		requestOpenCmd(env), requestListCmd(env), requestShowCmd(env), requestSearchCmd(env), requestExtendCmd(env), requestAnswerCmd(env), requestCloseCmd(env))
+		requestOpenCmd(env), requestListCmd(env), requestShowCmd(env), requestSearchCmd(env), requestExtendCmd(env),
+		requestAnswerCmd(env), requestCloseCmd(env))
 	env.AddLinkFlags(cmd)
 	return cmd
 }
@@ -32,7 +33,8 @@ func requestOpenCmd(env *cli.Env) *cobra.Command {
 	received, due, birth := "", "", ""
 	cmd := &cobra.Command{
 		Use: "open", Short: "Record a request and its deadline", Args: cli.NoArgs,
-		Example: "  vigie request open --name 'Mamadou Diallo' --birth 1984-05-17 --document O00012345 --contact 'BP 12, Dakar' --proof 'passport shown at the counter' --title 'by letter'",
+		Example: "  vigie request open --name 'Mamadou Diallo' --birth 1984-05-17 --document O00012345 --contact 'BP 12, " +
+			"Dakar' --proof 'passport shown at the counter' --title 'by letter'",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if len(names) == 0 || in.Claimant.Contact == "" || in.Claimant.Proof == "" {
 				return cli.Usagef("say who asks, where the answer goes, and how you know that it is them: --name, --contact, --proof")
@@ -40,10 +42,10 @@ func requestOpenCmd(env *cli.Env) *cobra.Command {
 			if err := cli.OneOf("--kind", string(in.Kind), []string{"access", "rectification"}); err != nil {
 				return err
 			}
-			if in.ReceivedAt, err = moment("--received", received, time.Now()); err != nil {
+			if in.ReceivedAt, err = parseTimeFlag("--received", received, time.Now()); err != nil {
 				return err
 			}
-			if in.Due, err = moment("--due", due, time.Time{}); err != nil {
+			if in.Due, err = parseTimeFlag("--due", due, time.Time{}); err != nil {
 				return err
 			}
 			for _, n := range names {
@@ -54,7 +56,8 @@ func requestOpenCmd(env *cli.Env) *cobra.Command {
 			}
 			in.Claimant.Birth.Date = birth
 			c := env.Client()
-			out, err := cli.Answer[client.CaseWritten](c.OpenSubjectRequest(cmd.Context(), &client.OpenSubjectRequestParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			out, err := cli.Answer[client.CaseWritten](c.OpenSubjectRequest(cmd.Context(),
+				&client.OpenSubjectRequestParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 			if err != nil {
 				return err
 			}
@@ -89,7 +92,8 @@ func requestListCmd(env *cli.Env) *cobra.Command {
 
 func requestShowCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "show ID", Short: "Show a request with all that was done about it", Args: cli.ExactArgs(1, "the id of a request; 'vigie request list' shows them"),
+		Use: "show ID", Short: "Show a request with all that was done about it",
+		Args: cli.ExactArgs(1, "the id of a request; 'vigie request list' shows them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c := env.Client()
 			return showCase(env, args[0])(cli.Answer[client.CaseList](c.ListSubjectRequests(cmd.Context(), &client.ListSubjectRequestsParams{})))
@@ -130,7 +134,8 @@ decides. Look at an entry with 'vigie entry get', put it right with 'vigie entry
 // addToRequest records a step and says so.
 func addToRequest(env *cli.Env, cmd *cobra.Command, id string, in client.CaseStepInput, done string) error {
 	c := env.Client()
-	out, err := cli.Answer[client.CaseWritten](c.AddSubjectRequestStep(cmd.Context(), id, &client.AddSubjectRequestStepParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+	out, err := cli.Answer[client.CaseWritten](c.AddSubjectRequestStep(cmd.Context(),
+		id, &client.AddSubjectRequestStepParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 	if err != nil {
 		return err
 	}
@@ -145,11 +150,12 @@ func requestExtendCmd(env *cli.Env) *cobra.Command {
 			if until == "" || reason == "" {
 				return cli.Usagef("say until when and why: --until YYYY-MM-DD --reason TEXT; tell the person too")
 			}
-			due, err := moment("--until", until, time.Time{})
+			due, err := parseTimeFlag("--until", until, time.Time{})
 			if err != nil {
 				return err
 			}
-			return addToRequest(env, cmd, args[0], client.CaseStepInput{Act: "extended", Text: reason, Due: due}, "put off until "+cli.FormatTime(due))
+			return addToRequest(env, cmd, args[0], client.CaseStepInput{Act: "extended", Text: reason, Due: due},
+				"put off until "+cli.FormatTime(due))
 		},
 	}
 	cmd.Flags().StringVar(&until, "until", "", "new deadline, 92 days after the request at most (required)")
@@ -164,7 +170,8 @@ func requestAnswerCmd(env *cli.Env) *cobra.Command {
 		Long: `restricted: the letter says that the checks were made and what was wrong was put right, and
 nothing of whether anything is held; it is the same for everybody. disclosed: it also says
 what --text says; use it when telling harms no investigation, and the owner agrees.`,
-		Example: "  vigie request answer D-2026-0001 --to letter.html --office 'DPAF, Dakar'\n  vigie request answer D-2026-0001 --reply disclosed --text 'Votre fiche a été effacée.' --to letter.html --office 'DPAF, Dakar'",
+		Example: "  vigie request answer D-2026-0001 --to letter.html --office 'DPAF, Dakar'\n" +
+			"  vigie request answer D-2026-0001 --reply disclosed --text 'Votre fiche a été effacée.' --to letter.html --office 'DPAF, Dakar'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := cli.OneOf("--reply", reply, []string{"restricted", "disclosed"}); err != nil {
 				return err
@@ -180,7 +187,10 @@ what --text says; use it when telling harms no investigation, and the owner agre
 				if k.Id != args[0] || len(k.Claimant.Names) == 0 {
 					continue
 				}
-				letter, err := dossier.LetterPage(&dossier.Letter{Office: office, Name: k.Claimant.Names[0].Full, Contact: k.Claimant.Contact, Request: k.Id, ReceivedAt: k.KnownAt, At: time.Now(), Disclosed: text})
+				letter, err := dossier.LetterPage(&dossier.Letter{
+					Office: office, Name: k.Claimant.Names[0].Full, Contact: k.Claimant.Contact, Request: k.Id, ReceivedAt: k.KnownAt,
+					At: time.Now(), Disclosed: text,
+				})
 				if err != nil {
 					return err
 				}
@@ -190,7 +200,8 @@ what --text says; use it when telling harms no investigation, and the owner agre
 				if text == "" {
 					text = "the letter that says the same to everybody"
 				}
-				return addToRequest(env, cmd, k.Id, client.CaseStepInput{Act: "answered", Text: text, Reply: client.CaseReply(reply)}, "answered; send "+file)
+				return addToRequest(env, cmd, k.Id, client.CaseStepInput{Act: "answered", Text: text, Reply: client.CaseReply(reply)},
+					"answered; send "+file)
 			}
 			return hint.Wrap(cli.Usagef("there is no request %s", cli.Printable(args[0])), "'vigie request list' shows them.")
 		},

@@ -40,7 +40,8 @@ What a node that is cut off has answered is added when it is back; the last line
 }
 
 func writeStatistics(w io.Writer, st *client.Statistics) {
-	cli.Row(w, "PERIOD", "POST", "SEARCHES", "LEADS", "POSSIBLE", "CONFIRMED", "NOT THE SAME", "INCONCLUSIVE", "HALF DECIDED WITHIN", "90 % WITHIN")
+	cli.Row(w, "PERIOD", "POST", "SEARCHES", "LEADS", "POSSIBLE", "CONFIRMED", "NOT THE SAME", "INCONCLUSIVE",
+		"HALF DECIDED WITHIN", "90 % WITHIN")
 	for _, r := range st.Rows {
 		post, period := cli.Dash(r.Post), r.Period
 		if r.AllPosts {
@@ -49,7 +50,8 @@ func writeStatistics(w io.Writer, st *client.Statistics) {
 		if r.Running {
 			period += " (running)"
 		}
-		cli.Row(w, period, post, r.Searches, r.Leads, r.Possible, r.Confirmed, r.NotSamePerson, r.Inconclusive, seconds(r.HalfWithinS), seconds(r.NineTenthsWithinS))
+		cli.Row(w, period, post, r.Searches, r.Leads, r.Possible, r.Confirmed, r.NotSamePerson, r.Inconclusive, formatSeconds(r.HalfWithinS),
+			formatSeconds(r.NineTenthsWithinS))
 	}
 	for _, n := range st.Nodes {
 		switch {
@@ -64,8 +66,8 @@ func writeStatistics(w io.Writer, st *client.Statistics) {
 	}
 }
 
-// seconds shows a time that may be missing.
-func seconds(n int) string {
+// formatSeconds shows a duration that may be missing.
+func formatSeconds(n int) string {
 	if n == 0 {
 		return "-"
 	}

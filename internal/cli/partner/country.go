@@ -22,7 +22,9 @@ import (
 
 // CountryCmd returns the command 'vigie country'.
 func CountryCmd(env *cli.Env) *cobra.Command {
-	online := []*cobra.Command{countrySetupCmd(env), countryShowCmd(env), countryRequestCmd(env), countryInstallCmd(env), countryEpochCmd(env), countryReturnedCmd(env)}
+	online := []*cobra.Command{
+		countrySetupCmd(env), countryShowCmd(env), countryRequestCmd(env), countryInstallCmd(env), countryEpochCmd(env), countryReturnedCmd(env),
+	}
 	env.AddLinkFlags(online...)
 	return cli.Group("country", "What this country is to its partners: its keys and its certificate",
 		`Partner countries believe this country's offline keys, which never touch a node. They
@@ -96,7 +98,8 @@ next. Changed addresses reach partners with a new card.`,
 				in.CountryKeys = append(in.CountryKeys, strings.TrimSpace(string(b)))
 			}
 			c := env.Client()
-			if _, err := cli.Answer[client.Written](c.SetUpCountry(cmd.Context(), &client.SetUpCountryParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
+			if _, err := cli.Answer[client.Written](c.SetUpCountry(cmd.Context(),
+				&client.SetUpCountryParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
 				return err
 			}
 			return env.Say("set up; next: vigie country request FILE")
@@ -104,14 +107,15 @@ next. Changed addresses reach partners with a new card.`,
 	}
 	f := cmd.Flags()
 	f.StringVar(&in.Name, "name", "", "the service as partners shall know it (required)")
-	f.StringArrayVar(&in.Addresses, "address", nil, "HOST:PORT of a node that partners may ask (listen.partners there); several times for several")
+	f.StringArrayVar(&in.Addresses, "address", nil,
+		"HOST:PORT of a node that partners may ask (listen.partners there); several times for several")
 	f.StringArrayVar(&keys, "country-key", nil, "file with the public part of an offline key; several times for several")
 	f.IntVar(&in.Threshold, "threshold", 1, "how many offline keys sign together")
 	f.BoolVar(&in.NewKey, "new-key", false, "draw another online key")
 	return cmd
 }
 
-func countryStatus(env *cli.Env, cmd *cobra.Command) (*client.CountryStatus, error) {
+func fetchCountryStatus(env *cli.Env, cmd *cobra.Command) (*client.CountryStatus, error) {
 	st, err := cli.Answer[client.CountryStatus](env.Client().GetCountry(cmd.Context(), &client.GetCountryParams{}))
 	if err == nil && !st.SetUp && cmd.Name() != "show" {
 		err = hint.Wrap(errors.New("this country is not set up for partners"), "Begin with 'vigie country setup'.")
@@ -124,7 +128,7 @@ func countryShowCmd(env *cli.Env) *cobra.Command {
 		Use: "show", Short: "Show keys, certificate and fingerprint", Args: cli.NoArgs,
 		Example: "  vigie country show",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			st, err := countryStatus(env, cmd)
+			st, err := fetchCountryStatus(env, cmd)
 			if err != nil {
 				return err
 			}
@@ -139,13 +143,13 @@ func countryShowCmd(env *cli.Env) *cobra.Command {
 				cli.Row(w, "fingerprint", st.Fingerprint)
 				cli.Fieldf(w, "offline keys", "%d, of which %d sign", len(st.CountryKeys), st.Threshold)
 				cli.Row(w, "epoch", st.Epoch)
-				cli.Row(w, "certificate", certificateWords(st))
+				cli.Row(w, "certificate", describeCertificate(st))
 			})
 		},
 	}
 }
 
-func certificateWords(st *client.CountryStatus) string {
+func describeCertificate(st *client.CountryStatus) string {
 	switch {
 	case st.Certified:
 		text := fmt.Sprintf("number %d, in force until %s", st.Serial, st.CertifiedUntil.UTC().Format(time.DateOnly))
@@ -156,21 +160,23 @@ func certificateWords(st *client.CountryStatus) string {
 	case st.Serial == 0:
 		return "none: partners get nothing yet; 'vigie country request', 'sign', 'install'"
 	}
-	return fmt.Sprintf("number %d is not good for epoch %d, or has ended: partners get nothing new; 'vigie country request', 'sign', 'install'", st.Serial, st.Epoch)
+	return fmt.Sprintf("number %d is not good for epoch %d, or has ended: partners get nothing new; "+
+		"'vigie country request', 'sign', 'install'", st.Serial, st.Epoch)
 }
 
 func countryRequestCmd(env *cli.Env) *cobra.Command {
 	var without []string
 	cmd := &cobra.Command{
 		Use: "request FILE", Short: "Write the certificate that the offline keys are to sign", Args: cli.ExactArgs(1, "the file to write"),
-		Long:    "It certifies this cluster's online keys for two years and for the present epoch: after a restored backup the offline keys are asked again. --without leaves a key out, which revokes it.",
+		Long: "It certifies this cluster's online keys for two years and for the present epoch: " +
+			"after a restored backup the offline keys are asked again. --without leaves a key out, which revokes it.",
 		Example: "  vigie country request request.txt",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			st, err := countryStatus(env, cmd)
+			st, err := fetchCountryStatus(env, cmd)
 			if err != nil {
 				return err
 			}
-			request, err := leaveOut(st.Request, without)
+			request, err := removeOnlineKeys(st.Request, without)
 			if err != nil {
 				return err
 			}
@@ -180,12 +186,13 @@ func countryRequestCmd(env *cli.Env) *cobra.Command {
 			return env.Say("written; next, where the offline key is: vigie country sign %s --with KEYFILE", args[0])
 		},
 	}
-	cmd.Flags().StringArrayVar(&without, "without", nil, "an online key to revoke, or its name up to the first plus sign; several times for several")
+	cmd.Flags().StringArrayVar(&without, "without",
+		nil, "an online key to revoke, or its name up to the first plus sign; several times for several")
 	return cmd
 }
 
-// leaveOut takes online keys out of the text of a certificate.
-func leaveOut(request string, keys []string) (string, error) {
+// removeOnlineKeys removes the named online keys from the text of a certificate request.
+func removeOnlineKeys(request string, keys []string) (string, error) {
 	if len(keys) == 0 {
 		return request, nil
 	}
@@ -212,7 +219,8 @@ func leaveOut(request string, keys []string) (string, error) {
 func countrySignCmd(env *cli.Env) *cobra.Command {
 	with := ""
 	cmd := &cobra.Command{
-		Use: "sign FILE --with KEYFILE", Short: "Sign a certificate with an offline key; needs no node", Args: cli.ExactArgs(1, "the file of 'vigie country request'"),
+		Use: "sign FILE --with KEYFILE", Short: "Sign a certificate with an offline key; needs no node",
+		Args:    cli.ExactArgs(1, "the file of 'vigie country request'"),
 		Long:    "Shows what is signed and adds the signature to the file. Where several keys must sign, carry the file from one to the next.",
 		Example: "  vigie country sign request.txt --with /media/usb/senegal-1.key",
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -234,7 +242,7 @@ func countrySignCmd(env *cli.Env) *cobra.Command {
 			if err := cli.WriteSecret(args[0], signed); err != nil {
 				return fmt.Errorf("write the certificate: %w", err)
 			}
-			return env.Emit(certificateOut(c), func(w io.Writer) {
+			return env.Emit(toSignedCertificate(c), func(w io.Writer) {
 				cli.Fieldf(w, "signed: certificate", "%d of %s", c.Serial, c.Origin)
 				for _, k := range c.Keys {
 					cli.Row(w, "online key", k.Key)
@@ -254,7 +262,7 @@ type signedCertificate struct {
 	Keys   []string          `json:"keys"`
 }
 
-func certificateOut(c feed.Certificate) signedCertificate {
+func toSignedCertificate(c feed.Certificate) signedCertificate {
 	out := signedCertificate{Origin: c.Origin, Serial: c.Serial}
 	for _, k := range c.Keys {
 		out.Keys = append(out.Keys, k.Key)
@@ -262,7 +270,7 @@ func certificateOut(c feed.Certificate) signedCertificate {
 	return out
 }
 
-// signCertificate adds a signature to the text of a certificate, which may have some.
+// signCertificate adds a signature to a certificate, which may already have others.
 func signCertificate(b []byte, secret string) ([]byte, feed.Certificate, error) {
 	c, err := feed.ParseRequest(b)
 	if err != nil {
@@ -301,7 +309,8 @@ func countryInstallCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			c := env.Client()
-			if _, err := cli.Answer[client.Written](c.CertifyCountry(cmd.Context(), &client.CertifyCountryParams{IdempotencyKey: cli.IdempotencyKey()}, client.CountryCertificate{Certificate: string(b)})); err != nil {
+			if _, err := cli.Answer[client.Written](c.CertifyCountry(cmd.Context(),
+				&client.CertifyCountryParams{IdempotencyKey: cli.IdempotencyKey()}, client.CountryCertificate{Certificate: string(b)})); err != nil {
 				return err
 			}
 			return env.Say("in force; next: vigie partner card FILE")
@@ -323,13 +332,14 @@ and 'vigie recover' open a new epoch by themselves.`,
 			if in.Reason == "" {
 				return cli.Usagef("say why: --reason TEXT, at least 10 characters")
 			}
-			st, err := countryStatus(env, cmd)
+			st, err := fetchCountryStatus(env, cmd)
 			if err != nil {
 				return err
 			}
 			in.Epoch = st.Epoch
 			c := env.Client()
-			if _, err := cli.Answer[client.Written](c.OpenEpoch(cmd.Context(), &client.OpenEpochParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
+			if _, err := cli.Answer[client.Written](c.OpenEpoch(cmd.Context(),
+				&client.OpenEpochParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
 				return err
 			}
 			return env.Say("epoch %d; next: vigie country request FILE", in.Epoch+1)

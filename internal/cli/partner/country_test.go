@@ -23,13 +23,13 @@ func TestLeaveOut(t *testing.T) {
 		Keys: []feed.FeedKey{{Key: old, From: 1, To: 1, Until: 1e12}, {Key: fresh, From: 1, To: 1, Until: 1e12}},
 	}.Text()
 	for _, name := range []string{old, "SEN/feed/old"} {
-		out, err := leaveOut(text, []string{name})
+		out, err := removeOnlineKeys(text, []string{name})
 		if err != nil || strings.Contains(out, old) || !strings.Contains(out, fresh) || !strings.Contains(out, "serial 2") {
 			t.Errorf("%v\n%s", err, out)
 		}
 	}
 	for _, names := range [][]string{{"SEN/feed/other"}, {old, fresh}} {
-		if _, err := leaveOut(text, names); err == nil {
+		if _, err := removeOnlineKeys(text, names); err == nil {
 			t.Errorf("%d keys were left out", len(names))
 		}
 	}

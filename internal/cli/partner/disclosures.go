@@ -14,13 +14,15 @@ func partnerDiscloseCmd(env *cli.Env) *cobra.Command {
 	var groups []string
 	end := false
 	cmd := &cobra.Command{
-		Use: "disclose ENTRY --partner COUNTRY --group GROUP --reason TEXT", Short: "Show a partner more of one entry than the policy does", Args: cli.ExactArgs(1, "the id of an entry"),
+		Use: "disclose ENTRY --partner COUNTRY --group GROUP --reason TEXT", Short: "Show a partner more of one entry than the policy does",
+		Args: cli.ExactArgs(1, "the id of an entry"),
 		Long: `For instance after a confirmed hit. The partner must be shown the entry already. Its nodes
 check what comes against the signed feed: it is what it was when the entry was written, and
 not what somebody made of it since.
 
 Later versions of the entry are disclosed likewise, until --end. What was told stays told.`,
-		Example: "  vigie partner disclose SEN-0192f0c1-3333-7abc-8def-0123456789ab --partner MLI --group case --reason 'hit confirmed at Kidira'",
+		Example: "  vigie partner disclose SEN-0192f0c1-3333-7abc-8def-0123456789ab --partner MLI --group case " +
+			"--reason 'hit confirmed at Kidira'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if partner == "" || len(groups) == 0 || reason == "" {
 				return cli.Usagef("give --partner, --group (identity, templates, documents, photo or case) and --reason")
@@ -36,7 +38,8 @@ Later versions of the entry are disclosed likewise, until --end. What was told s
 				}
 				in.Groups = append(in.Groups, client.FieldGroup(g))
 			}
-			if _, err := cli.Answer[client.Written](c.DisclosePartnerEntry(cmd.Context(), partner, args[0], &client.DisclosePartnerEntryParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
+			if _, err := cli.Answer[client.Written](c.DisclosePartnerEntry(cmd.Context(),
+				partner, args[0], &client.DisclosePartnerEntryParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
 				return err
 			}
 			if end {

@@ -10,8 +10,8 @@ import (
 	"vigie/internal/cli"
 )
 
-// witnessWords say whether a partner shows here what it shows to all of its partners.
-func witnessWords(p *client.PartnerList) string {
+// describeWitness says whether a partner shows this cluster the history that it shows to all its partners.
+func describeWitness(p *client.PartnerList) string {
 	switch {
 	case p.SplitView != "" && p.SplitWith != "":
 		return "NO: " + p.SplitWith + " was shown another history (" + p.SplitView + "); compare the history by voice"
@@ -25,8 +25,8 @@ func witnessWords(p *client.PartnerList) string {
 	return "the same, also to " + strings.Join(p.SameAs, ", ") + "; asked on " + cli.FormatTime(p.WitnessedAt)
 }
 
-// receivingWords say how the list of a partner does here, in a few words.
-func receivingWords(p *client.PartnerList) string {
+// describeReceiving summarises the state of the list received from a partner.
+func describeReceiving(p *client.PartnerList) string {
 	if p.Origin == "" {
 		return "nothing yet"
 	}
@@ -40,7 +40,7 @@ func receivingWords(p *client.PartnerList) string {
 	return text
 }
 
-// writeHeld says what was held of a partner that was removed.
+// writeHeld prints what this cluster held from a partner that was removed.
 func writeHeld(w io.Writer, h *client.PartnerHeld) {
 	if h.Feed == "" {
 		return
@@ -54,36 +54,38 @@ func writeHeld(w io.Writer, h *client.PartnerHeld) {
 	cli.Row(w, "state root", h.State)
 }
 
-func verifiedWords(f client.PartnerSending) string {
+func describeVerified(f client.PartnerSending) string {
 	if f.AskedAt.IsZero() {
 		return "-"
 	}
 	return fmt.Sprintf("%d (%d behind)", f.VerifiedSize, max(f.Size-f.VerifiedSize, 0))
 }
 
-func ago(t time.Time) string {
+func formatAgo(t time.Time) string {
 	if t.IsZero() {
 		return "-"
 	}
 	return time.Since(t).Round(time.Second).String() + " ago"
 }
 
-// lossWords say what became of the end of a feed that this cluster lost, "" without a loss.
-func lossWords(l client.FeedLoss, lost bool) string {
+// describeLoss says what became of the feed records that this cluster lost, or "" if it lost none.
+func describeLoss(l client.FeedLoss, lost bool) string {
 	switch {
 	case !lost:
 		return ""
 	case !l.Asked:
-		return fmt.Sprintf("the end of its feed was lost here: when it comes next, it hands in what it holds. One without a link writes that into its file: 'vigie partner export … --lost-after %d'", l.Left)
+		return fmt.Sprintf("the end of its feed was lost here: when it comes next, it hands in what it holds. "+
+			"One without a link writes that into its file: 'vigie partner export … --lost-after %d'", l.Left)
 	}
-	text := fmt.Sprintf("the end of its feed was lost here, and came back on %s: %d records as signed, %d photos, %d taken off the list", cli.FormatTime(l.At), l.Returned, l.Photos, l.Ended)
+	text := fmt.Sprintf("the end of its feed was lost here, and came back on %s: %d records as signed, %d photos, %d taken off the list",
+		cli.FormatTime(l.At), l.Returned, l.Photos, l.Ended)
 	if l.Unclear+l.Newer > 0 {
 		text += fmt.Sprintf("; %d to be looked at ('vigie country returned')", l.Unclear+l.Newer)
 	}
 	return text
 }
 
-func sendingWords(f client.PartnerSending) string {
+func describeSending(f client.PartnerSending) string {
 	switch {
 	case f.AnotherHistory:
 		return "HOLDS A HISTORY THAT THIS COUNTRY NEVER SIGNED: somebody else has an online key. 'vigie country --help' says how to revoke it"

@@ -16,9 +16,8 @@ import (
 	"vigie/internal/hint"
 )
 
-// sendAtOnce is how many bytes of a courier's file go to a node in one request, unless
-// one part alone is longer.
-const sendAtOnce = 4 << 20
+// maxRequestBytes is how much of a courier's file goes into one request, unless a single part is longer.
+const maxRequestBytes = 4 << 20
 
 func partnerImportCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
@@ -55,10 +54,10 @@ the partner for. To send the same file again does no harm.`,
 	}
 }
 
-// sendFeed sends a courier's file to a node, some parts at a time, and gives what is
-// held after the last.
+// sendFeed sends a courier's file to a node in pieces, and returns the state of the partner's list after the last
+// piece.
 func sendFeed(ctx context.Context, env *cli.Env, file io.ReadSeeker) (*client.PartnerList, error) {
-	country, total, err := feedOrigin(file)
+	country, total, err := scanFeed(file)
 	if err != nil {
 		return nil, err
 	}
@@ -78,9 +77,9 @@ func sendFeed(ctx context.Context, env *cli.Env, file io.ReadSeeker) (*client.Pa
 	return held, err
 }
 
-// feedOrigin reads a file to its end, so that a damaged one is found before anything is
-// sent, and gives the country whose feed it holds and how many pieces it makes.
-func feedOrigin(file io.ReadSeeker) (country string, pieces int, err error) {
+// scanFeed reads a whole file, so that damage is found before anything is sent. It returns the country whose feed the
+// file holds and the number of pieces to send.
+func scanFeed(file io.ReadSeeker) (country string, pieces int, err error) {
 	r, err := feed.NewContainerReader(file)
 	if err != nil {
 		return "", 0, hint.Wrap(errors.New("this is no file of 'vigie partner export'"), "Ask the partner for another copy.")
@@ -111,12 +110,11 @@ func feedOrigin(file io.ReadSeeker) (country string, pieces int, err error) {
 	return country, pieces, err
 }
 
-// aboutReader reports whether a part is about the reader's own feed.
-func aboutReader(t feed.PartType) bool { return t == feed.PartVerified || t == feed.PartHeld }
+// isAboutOwnFeed reports whether a part concerns the importing country's own feed.
+func isAboutOwnFeed(t feed.PartType) bool { return t == feed.PartVerified || t == feed.PartHeld }
 
-// splitFeed cuts a courier's file into containers of about sendAtOnce bytes. Buckets
-// come with their table each time, what the partner gives back with the key, and a frame
-// stays with its proof.
+// splitFeed cuts a courier's file into containers of about maxRequestBytes. Each container repeats the table for its
+// buckets and the key for its backfill parts, and a frame stays with its proof.
 func splitFeed(file io.Reader, send func(piece []byte) error) error {
 	r, err := feed.NewContainerReader(file)
 	if err != nil {
@@ -130,7 +128,7 @@ func splitFeed(file io.Reader, send func(piece []byte) error) error {
 	)
 	begin := func(t feed.PartType) (err error) {
 		buf.Reset()
-		keyed = aboutReader(t)
+		keyed = isAboutOwnFeed(t)
 		if w, err = feed.NewContainerWriter(&buf); err == nil && t == feed.PartBucket {
 			err = w.Add(feed.PartTable, table)
 		} else if err == nil && keyed {
@@ -159,8 +157,8 @@ func splitFeed(file io.Reader, send func(piece []byte) error) error {
 		case feed.PartKey:
 			key = b
 		}
-		full := t != feed.PartFrameProof && t >= feed.PartFrame && buf.Len()+len(b) > sendAtOnce
-		if w != nil && (full || aboutReader(t) && !keyed) {
+		full := t != feed.PartFrameProof && t >= feed.PartFrame && buf.Len()+len(b) > maxRequestBytes
+		if w != nil && (full || isAboutOwnFeed(t) && !keyed) {
 			if err := end(); err != nil {
 				return err
 			}

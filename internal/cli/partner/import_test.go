@@ -12,7 +12,7 @@ import (
 
 // TestSplitFeed: each piece of a long file can be read without the others.
 func TestSplitFeed(t *testing.T) {
-	long := make([]byte, sendAtOnce/4)
+	long := make([]byte, maxRequestBytes/4)
 	var file bytes.Buffer
 	w, err := feed.NewContainerWriter(&file)
 	must(t, err)

@@ -22,7 +22,8 @@ fingerprint is read out over a telephone, so that nobody can put another in its 
 
 What a partner sees is the sharing policy ('vigie partner policy'), and never more than
 an entry's releasable_to allows. This country must be set up first: 'vigie country'.`,
-		partnerCardCmd(env), partnerAddCmd(env), partnerListCmd(env, "list", "List the partners"), partnerListCmd(env, "status", "What each partner is told, and how far it has got"), partnerShowCmd(env),
+		partnerCardCmd(env), partnerAddCmd(env), partnerListCmd(env, "list", "List the partners"), partnerListCmd(env, "status",
+			"What each partner is told, and how far it has got"), partnerShowCmd(env),
 		partnerRotateCmd(env), partnerRemoveCmd(env), partnerPolicyCmd(env), partnerPreviewCmd(env), partnerDiscloseCmd(env),
 		partnerDisclosuresCmd(env), partnerExportCmd(env), partnerImportCmd(env), partnerBodyVersionCmd(env))
 	env.AddLinkFlags(cmd)
@@ -35,7 +36,7 @@ func partnerCardCmd(env *cli.Env) *cobra.Command {
 		Long:    "Send the file by any way, then read the fingerprint to the partner over another.",
 		Example: "  vigie partner card senegal.card",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			st, err := countryStatus(env, cmd)
+			st, err := fetchCountryStatus(env, cmd)
 			if err != nil {
 				return err
 			}
@@ -56,7 +57,8 @@ func partnerCardCmd(env *cli.Env) *cobra.Command {
 func partnerAddCmd(env *cli.Env) *cobra.Command {
 	in, courier := client.PartnerInput{}, false
 	cmd := &cobra.Command{
-		Use: "add CARD --fingerprint F", Short: "Pair with the country whose card this is", Args: cli.ExactArgs(1, "the file with the partner's card"),
+		Use: "add CARD --fingerprint F", Short: "Pair with the country whose card this is",
+		Args: cli.ExactArgs(1, "the file with the partner's card"),
 		Long: `--fingerprint is what the partner's people read out, not what came with the file. From
 then on the partner gets what the sharing policy grants it. Its own list is fetched from
 the addresses on its card, unless --courier says that it comes by file.`,
@@ -71,7 +73,8 @@ the addresses on its card, unless --courier says that it comes by file.`,
 			}
 			in.Card, in.Follow = string(b), !courier
 			c := env.Client()
-			if _, err := cli.Answer[client.Written](c.AddPartner(cmd.Context(), &client.AddPartnerParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
+			if _, err := cli.Answer[client.Written](c.AddPartner(cmd.Context(),
+				&client.AddPartnerParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
 				return err
 			}
 			return env.Say("paired; next: vigie partner policy show")
@@ -105,7 +108,8 @@ func partnerListCmd(env *cli.Env, name, short string) *cobra.Command {
 				cli.Row(w, "COUNTRY", "SEES", "STEPS", "VERIFIED", "ASKED HERE", "STATE", "ITS LIST HERE")
 				for _, x := range list.Items {
 					f := x.Sending
-					cli.Row(w, x.Country, f.Records, f.Size, verifiedWords(f), ago(f.AskedAt), sendingWords(f), receivingWords(&x.Receiving))
+					cli.Row(w, x.Country, f.Records, f.Size, describeVerified(f), formatAgo(f.AskedAt), describeSending(f),
+						describeReceiving(&x.Receiving))
 				}
 			})
 		},
@@ -135,20 +139,20 @@ a telephone: at the same step both see the same, or somebody else speaks for one
 				cli.Fieldf(w, "  sees", "%d entries and reported documents, under policy %d", f.Records, f.Policy)
 				cli.Fieldf(w, "  steps", "%d, epoch %d", f.Size, f.Epoch)
 				cli.Row(w, "  history", f.History)
-				cli.Row(w, "  verified", verifiedWords(f))
-				cli.Row(w, "  asked this node", ago(f.AskedAt))
+				cli.Row(w, "  verified", describeVerified(f))
+				cli.Row(w, "  asked this node", formatAgo(f.AskedAt))
 				cli.Fieldf(w, "  secrets", "number %d, drawn %s", f.KeyGeneration, cli.FormatTime(f.KeyedAt))
-				cli.Row(w, "  state", sendingWords(f))
+				cli.Row(w, "  state", describeSending(f))
 				if !f.CosignedAt.IsZero() {
 					cli.Fieldf(w, "  signed by both", "up to step %d, on %s", f.CosignedSize, cli.FormatTime(f.CosignedAt))
 				}
-				if text := lossWords(f.Loss, f.Loss != client.FeedLoss{}); text != "" {
+				if text := describeLoss(f.Loss, f.Loss != client.FeedLoss{}); text != "" {
 					cli.Row(w, "  loss", text)
 				}
 				if l := x.Receiving; l.Origin != "" {
 					cli.Row(w, "its list here", cli.PartnerListLines([]client.PartnerList{l}, "")[0])
 					cli.Row(w, "  history", cli.Dash(l.History))
-					cli.Row(w, "  shown to all", witnessWords(&l))
+					cli.Row(w, "  shown to all", describeWitness(&l))
 				}
 			})
 		},
@@ -158,11 +162,13 @@ a telephone: at the same step both see the same, or somebody else speaks for one
 func partnerRotateCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "rotate COUNTRY", Short: "Draw new secrets for the feed to a partner", Args: cli.ExactArgs(1, "a country code, such as MLI"),
-		Long:    "The key that its content is encrypted with, and what hides withheld parts. It happens by itself every 30 days; do it when a medium with a file for the partner was lost.",
+		Long: "The key that its content is encrypted with, and what hides withheld parts. It happens by itself every 30 days; " +
+			"do it when a medium with a file for the partner was lost.",
 		Example: "  vigie partner rotate MLI",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c := env.Client()
-			if _, err := cli.Answer[client.Written](c.RotatePartner(cmd.Context(), args[0], &client.RotatePartnerParams{IdempotencyKey: cli.IdempotencyKey()})); err != nil {
+			if _, err := cli.Answer[client.Written](c.RotatePartner(cmd.Context(), args[0],
+				&client.RotatePartnerParams{IdempotencyKey: cli.IdempotencyKey()})); err != nil {
 				return err
 			}
 			return env.Say("the feed to %s has new secrets", args[0])
@@ -184,7 +190,8 @@ shows that it has verified all steps.`,
 				return cli.Usagef("add --yes: pairing again needs both countries")
 			}
 			c := env.Client()
-			out, err := cli.Answer[client.PartnerRemoved](c.RemovePartner(cmd.Context(), args[0], &client.RemovePartnerParams{IdempotencyKey: cli.IdempotencyKey()}))
+			out, err := cli.Answer[client.PartnerRemoved](c.RemovePartner(cmd.Context(),
+				args[0], &client.RemovePartnerParams{IdempotencyKey: cli.IdempotencyKey()}))
 			if err != nil {
 				return err
 			}
@@ -201,7 +208,8 @@ shows that it has verified all steps.`,
 func partnerExportCmd(env *cli.Env) *cobra.Command {
 	from, lost := int64(0), int64(0)
 	cmd := &cobra.Command{
-		Use: "export COUNTRY FILE", Short: "Write what a partner may see to a file for a courier", Args: cli.ExactArgs(2, "a country code and the file to write"),
+		Use: "export COUNTRY FILE", Short: "Write what a partner may see to a file for a courier",
+		Args: cli.ExactArgs(2, "a country code and the file to write"),
 		Long: `The file is encrypted to the partner and signed: it may travel on any medium. Without
 --from it holds the whole state; with it only what came after that many steps, which is
 smaller: the partner's status says how many it has. There: 'vigie partner import FILE'.

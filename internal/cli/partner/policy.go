@@ -64,7 +64,7 @@ func policyShowCmd(env *cli.Env) *cobra.Command {
 			if env.JSON {
 				return env.EmitJSON(pol)
 			}
-			text, err := policyText(pol)
+			text, err := formatPolicy(pol)
 			if err != nil {
 				return err
 			}
@@ -76,8 +76,8 @@ func policyShowCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-// policyText gives a policy as YAML with the API's names.
-func policyText(pol *client.SharingPolicy) ([]byte, error) {
+// formatPolicy returns a policy as YAML with the API's field names.
+func formatPolicy(pol *client.SharingPolicy) ([]byte, error) {
 	b, err := json.Marshal(pol)
 	if err != nil {
 		return nil, err
@@ -87,7 +87,7 @@ func policyText(pol *client.SharingPolicy) ([]byte, error) {
 	if err := yaml.Unmarshal(b, &doc); err != nil {
 		return nil, err
 	}
-	plain(&doc)
+	useBlockStyle(&doc)
 	var out bytes.Buffer
 	enc := yaml.NewEncoder(&out)
 	enc.SetIndent(2)
@@ -97,18 +97,18 @@ func policyText(pol *client.SharingPolicy) ([]byte, error) {
 	return out.Bytes(), enc.Close()
 }
 
-// plain takes the style of JSON away, but for short lists.
-func plain(n *yaml.Node) {
+// useBlockStyle switches a YAML node from JSON's flow style to block style, except for short lists.
+func useBlockStyle(n *yaml.Node) {
 	n.Style = 0
 	if n.Kind == yaml.SequenceNode && len(n.Content) > 0 && n.Content[0].Kind == yaml.ScalarNode {
 		n.Style = yaml.FlowStyle
 	}
 	for _, c := range n.Content {
-		plain(c)
+		useBlockStyle(c)
 	}
 }
 
-// readPolicy reads YAML or JSON and refuses fields that there are not.
+// readPolicy reads YAML or JSON and refuses unknown fields.
 func readPolicy(b []byte) (client.SharingPolicy, error) {
 	var pol client.SharingPolicy
 	var v any
@@ -124,7 +124,7 @@ func readPolicy(b []byte) (client.SharingPolicy, error) {
 	if err := dec.Decode(&pol); err != nil {
 		return pol, fmt.Errorf("the policy can't be read: %w", err)
 	}
-	// An empty list would get lost on the way, and then mean all.
+	// An empty list would be left out of the request, and a missing list means all.
 	none := func(c []client.Category) bool { return c != nil && len(c) == 0 }
 	if slices.ContainsFunc(pol.Grants, func(g client.SharingGrant) bool { return none(g.Categories) }) ||
 		slices.ContainsFunc(pol.Services, func(r client.ServiceRule) bool { return none(r.Categories) }) {
@@ -142,7 +142,8 @@ func readPolicy(b []byte) (client.SharingPolicy, error) {
 func policySetCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "set FILE", Short: "Put a policy in force", Args: cli.ExactArgs(1, "a file with the policy, - for standard input"),
-		Long:    "The file's revision must be that of the policy in force, as 'show' printed it: what somebody else changed meanwhile is not overwritten. Partners are told within seconds.",
+		Long: "The file's revision must be that of the policy in force, as 'show' printed it: " +
+			"what somebody else changed meanwhile is not overwritten. Partners are told within seconds.",
 		Example: "  vigie partner policy set policy.yaml",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			b, err := env.ReadText(args[0])
@@ -154,20 +155,20 @@ func policySetCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			c := env.Client()
-			if _, err := cli.Answer[client.Written](c.SetSharingPolicy(cmd.Context(), &client.SetSharingPolicyParams{IdempotencyKey: cli.IdempotencyKey()}, pol)); err != nil {
+			if _, err := cli.Answer[client.Written](c.SetSharingPolicy(cmd.Context(),
+				&client.SetSharingPolicyParams{IdempotencyKey: cli.IdempotencyKey()}, pol)); err != nil {
 				return err
 			}
 			if err := env.Say("policy %d is in force", pol.Revision+1); err != nil {
 				return err
 			}
-			return unknownServices(cmd.Context(), env, c, pol.Services)
+			return warnOfUnknownServices(cmd.Context(), env, c, pol.Services)
 		},
 	}
 }
 
-// unknownServices warns of rules for services that nobody works for: a name that is
-// mistyped restricts nobody.
-func unknownServices(ctx context.Context, env *cli.Env, c *client.Client, rules []client.ServiceRule) error {
+// warnOfUnknownServices warns of rules for services that have no account: a mistyped name restricts nobody.
+func warnOfUnknownServices(ctx context.Context, env *cli.Env, c *client.Client, rules []client.ServiceRule) error {
 	if len(rules) == 0 {
 		return nil
 	}
@@ -188,7 +189,8 @@ func unknownServices(ctx context.Context, env *cli.Env, c *client.Client, rules 
 	for _, r := range rules {
 		for _, name := range []string{r.Service, r.Of} {
 			if name != "" && !slices.ContainsFunc(known, func(k string) bool { return sharing.SameService(k, name) }) {
-				if err := env.Say("Nobody works for %q yet: is it spelled as in the accounts? They know %s.", name, strings.Join(known, ", ")); err != nil {
+				if err := env.Say("Nobody works for %q yet: is it spelled as in the accounts? They know %s.",
+					name, strings.Join(known, ", ")); err != nil {
 					return err
 				}
 			}
@@ -200,9 +202,11 @@ func unknownServices(ctx context.Context, env *cli.Env, c *client.Client, rules 
 func partnerPreviewCmd(env *cli.Env) *cobra.Command {
 	partner, service := "", ""
 	cmd := &cobra.Command{
-		Use: "preview ENTRY --partner COUNTRY | --service NAME", Short: "What a partner, or another service, sees of an entry, and why not more", Args: cli.ExactArgs(1, "the id of an entry"),
-		Long:    "By the policy in force and the entry as it is now. --json has what the partner or service gets.",
-		Example: "  vigie partner preview SEN-0192f0c1-3333-7abc-8def-0123456789ab --partner MLI\n  vigie partner preview SEN-0192f0c1-3333-7abc-8def-0123456789ab --service Douanes",
+		Use: "preview ENTRY --partner COUNTRY | --service NAME", Short: "What a partner, or another service, sees of an entry, and why not more",
+		Args: cli.ExactArgs(1, "the id of an entry"),
+		Long: "By the policy in force and the entry as it is now. --json has what the partner or service gets.",
+		Example: "  vigie partner preview SEN-0192f0c1-3333-7abc-8def-0123456789ab --partner MLI\n" +
+			"  vigie partner preview SEN-0192f0c1-3333-7abc-8def-0123456789ab --service Douanes",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if (partner == "") == (service == "") {
 				return cli.Usagef("give --partner, a country code such as MLI, or --service, a service of this country")

@@ -31,7 +31,7 @@ nobody has changed since.`,
 			return env.Emit(page, func(w io.Writer) {
 				cli.Row(w, "RECORD", "REVISION", "FROM", "CAME BACK", "TO DO")
 				for _, r := range page.Items {
-					cli.Row(w, r.Record, r.Revision, strings.Join(r.From, " "), cli.FormatTime(r.At), returnedWords(&r))
+					cli.Row(w, r.Record, r.Revision, strings.Join(r.From, " "), cli.FormatTime(r.At), describeReturned(&r))
 				}
 				cli.MoreRow(w, cmd, "cursor", page.Next)
 			})
@@ -42,7 +42,7 @@ nobody has changed since.`,
 	return cmd
 }
 
-func returnedWords(r *client.ReturnedRecord) string {
+func describeReturned(r *client.ReturnedRecord) string {
 	switch {
 	case r.OffList && r.Kind == client.ReturnedRecordKindReport:
 		return "withdrawn: report it anew if it still holds"
