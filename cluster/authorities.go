@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"vigie/cluster/pki"
+	"vigie/internal/durable"
 	"vigie/watchlist/command"
 )
 
@@ -107,7 +108,7 @@ func (id *identity) certify(dir layout, key *ecdsa.PrivateKey, by *x509.Certific
 	if err != nil {
 		return err
 	}
-	if err := writeFile(dir.in(certFile), pki.EncodePEM(cert)); err != nil {
+	if err := durable.WriteFile(dir.in(certFile), pki.EncodePEM(cert), 0o600); err != nil {
 		return err
 	}
 	id.key, id.cert = key, cert
@@ -120,7 +121,7 @@ func (id *identity) saveKeys(dir layout) error {
 	if err != nil {
 		return err
 	}
-	if err := writeFile(dir.in(keyFile), sealed); err != nil {
+	if err := durable.WriteFile(dir.in(keyFile), sealed, 0o600); err != nil {
 		return err
 	}
 	if id.next == nil {
@@ -132,7 +133,7 @@ func (id *identity) saveKeys(dir layout) error {
 	if sealed, err = id.sealKey(id.next); err != nil {
 		return err
 	}
-	return writeFile(dir.in(nextKeyFile), sealed)
+	return durable.WriteFile(dir.in(nextKeyFile), sealed, 0o600)
 }
 
 // vouched is the node's key with a certificate of the authority in force. While another one
@@ -161,7 +162,7 @@ func (n *Node) keepSetup(setup command.ClusterSetup) error {
 	if err != nil {
 		return fmt.Errorf("encoding the cluster setup: %w", err)
 	}
-	if err := writeFile(n.dir.in(setupFile), b); err != nil {
+	if err := durable.WriteFile(n.dir.in(setupFile), b, 0o600); err != nil {
 		return err
 	}
 	return n.id.know(setup)

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"vigie/cluster/seal"
+	"vigie/internal/durable"
 )
 
 // ErrNotEmpty: Init and Join only write into a missing or empty data folder.
@@ -60,7 +61,7 @@ func build(dir layout, nodeKeyFile, clusterKeyFile string, id *identity, fill fu
 	if err != nil {
 		return fmt.Errorf("noting what is built: %w", err)
 	}
-	if err := writeFile(filepath.Join(tmpName, movingFile), note); err != nil {
+	if err := durable.WriteFile(filepath.Join(tmpName, movingFile), note, 0o600); err != nil {
 		return err
 	}
 	undo, err := saveKeys(keys)
@@ -222,5 +223,5 @@ func moveParts(from, to layout) (moved []string, err error) {
 		}
 		moved = append(moved, places[i])
 	}
-	return moved, syncDir(string(to))
+	return moved, durable.SyncDir(string(to))
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/internal/durable"
 	"vigie/watchlist"
 )
 
@@ -151,7 +152,7 @@ func (f *freshness) save(now time.Time) {
 	known := f.known
 	f.mu.Unlock()
 	if known {
-		_ = writeFile(f.path, strconv.AppendInt(nil, now.Add(-f.age()).UnixMilli(), 10))
+		_ = durable.WriteFile(f.path, strconv.AppendInt(nil, now.Add(-f.age()).UnixMilli(), 10), 0o600)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"vigie/cluster/feed"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/registry"
+	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -88,7 +89,7 @@ func (n *Node) ToldHome() uint64 {
 // NoteToldHome notes durably that the home has, in an epoch of its feed, all that was found here
 // before that.
 func (n *Node) NoteToldHome(epoch uint64) error {
-	return writeFile(n.dir.in(toldFile), strconv.AppendUint(nil, epoch, 10))
+	return durable.WriteFile(n.dir.in(toldFile), strconv.AppendUint(nil, epoch, 10), 0o600)
 }
 
 // listsAtHome says how old the partners' lists are that this post has from its home.

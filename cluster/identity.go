@@ -15,6 +15,7 @@ import (
 
 	"vigie/cluster/pki"
 	"vigie/cluster/seal"
+	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -121,7 +122,7 @@ func (id *identity) save(dir layout) error {
 		name string
 		data []byte
 	}{{keyFile, sealed}, {setupFile, setup}, {certFile, pki.EncodePEM(id.cert)}, {nodeFile, rec}} {
-		if err := writeFile(dir.in(f.name), f.data); err != nil {
+		if err := durable.WriteFile(dir.in(f.name), f.data, 0o600); err != nil {
 			return err
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"vigie/cluster/pki"
 	"vigie/cluster/seal"
 	"vigie/cluster/transport"
+	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -96,7 +97,7 @@ func Join(ctx context.Context, jc JoinConfig) error {
 		if err != nil {
 			return fmt.Errorf("encoding the member list: %w", err)
 		}
-		return writeFile(tmp.in(rosterFile), b)
+		return durable.WriteFile(tmp.in(rosterFile), b, 0o600)
 	})
 }
 

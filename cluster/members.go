@@ -11,6 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -232,7 +233,7 @@ func (n *Node) loadRoster() error {
 	n.book.onSave = func(r roster) {
 		b, err := r.encode()
 		if err == nil {
-			err = writeFile(path, b)
+			err = durable.WriteFile(path, b, 0o600)
 		}
 		if err != nil {
 			n.log.Warn("the member list could not be saved", "error", err)

@@ -17,6 +17,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/audit"
+	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -114,7 +115,7 @@ func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done boo
 		if err != nil {
 			return r.Plan, false, fmt.Errorf("noting the recovery: %w", err)
 		}
-		if err := writeFile(dir.in(recoverFile), b); err != nil {
+		if err := durable.WriteFile(dir.in(recoverFile), b, 0o600); err != nil {
 			return r.Plan, false, err
 		}
 	}
@@ -145,7 +146,7 @@ func forgetRecovery(dir layout) error {
 	if err := os.Remove(dir.in(recoverFile)); err != nil {
 		return fmt.Errorf("removing the note of the recovery: %w", err)
 	}
-	return syncDir(dir.identity())
+	return durable.SyncDir(dir.identity())
 }
 
 // begun reports whether a confirmed recovery has come as far as the log, from where there is no way

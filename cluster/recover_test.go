@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 	"golang.org/x/mod/sumdb/note"
 
+	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -248,7 +249,7 @@ func TestRecoverInterrupted(t *testing.T) {
 		t.Fatal(err)
 	}
 	note := func() {
-		if err := writeFile(dir.in(recoverFile), b); err != nil {
+		if err := durable.WriteFile(dir.in(recoverFile), b, 0o600); err != nil {
 			t.Fatal(err)
 		}
 		if err := n.tryStart(); !errors.Is(err, ErrRecovering) {

@@ -20,6 +20,7 @@ import (
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
 	"vigie/cluster/transport"
+	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -204,7 +205,7 @@ func restoreFiles(tmp layout, id *identity, src RestoreSource, log *slog.Logger)
 				key = b
 				return nil
 			}
-			return writeFile(filepath.Join(tmp.auditBefore(), filepath.Base(name)), b)
+			return durable.WriteFile(filepath.Join(tmp.auditBefore(), filepath.Base(name)), b, 0o600)
 		},
 	)
 	return key, err

@@ -12,6 +12,7 @@ import (
 	"vigie/cluster/disk"
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
+	"vigie/internal/durable"
 	"vigie/watchlist"
 )
 
@@ -50,7 +51,7 @@ func (l layout) setAside(part string) error {
 	if err := os.Rename(part, l.aside(part)); err != nil {
 		return fmt.Errorf("setting aside what is damaged: %w", err)
 	}
-	return errors.Join(syncDir(l.damaged()), syncDir(string(l)))
+	return errors.Join(durable.SyncDir(l.damaged()), durable.SyncDir(string(l)))
 }
 
 // dropAside deletes what was replaced: it holds records that may be erased since.
@@ -58,7 +59,7 @@ func (l layout) dropAside(part string) error {
 	if err := os.RemoveAll(l.aside(part)); err != nil {
 		return fmt.Errorf("deleting what was damaged: %w", err)
 	}
-	if err := syncDir(l.damaged()); err != nil {
+	if err := durable.SyncDir(l.damaged()); err != nil {
 		return err
 	}
 	_ = os.Remove(l.damaged()) // it stays while another part lies in it

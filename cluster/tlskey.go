@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/cluster/pki"
+	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -35,7 +36,7 @@ func (n *Node) RotateTLSKey() error {
 	if err != nil {
 		return err
 	}
-	if err := writeFile(n.dir.in(nextKeyFile), sealed); err != nil {
+	if err := durable.WriteFile(n.dir.in(nextKeyFile), sealed, 0o600); err != nil {
 		return err
 	}
 	n.id.next = key
