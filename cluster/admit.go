@@ -4,12 +4,12 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"net/http"
 
 	"github.com/google/uuid"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/cluster/pki"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -19,8 +19,8 @@ import (
 // on to the leader.
 func (n *Node) serveJoin(w http.ResponseWriter, r *http.Request) {
 	var req joinRequest
-	if err := readWire(r, &req); err != nil {
-		reply(w, nil, err)
+	if err := rpc.ReadRequest(r, &req); err != nil {
+		rpc.Reply(w, nil, err)
 		return
 	}
 	var out joinReply
@@ -35,35 +35,22 @@ func (n *Node) serveJoin(w http.ResponseWriter, r *http.Request) {
 	if err != nil {
 		n.log.Warn("a join request was refused", "remote", r.RemoteAddr, "error", err)
 	}
-	reply(w, out, outsideError(err))
-}
-
-// outsideError keeps details from a stranger.
-func outsideError(err error) error {
-	for _, known := range []error{ErrTokenRefused, ErrOlderRelease, watchlist.ErrNoLeader, watchlist.ErrOutcomeUnknown, watchlist.ErrOverloaded} {
-		if errors.Is(err, known) {
-			return known
-		}
-	}
-	if err != nil {
-		return errRefused
-	}
-	return nil
+	rpc.Reply(w, out, rpc.Redact(err))
 }
 
 // serveAdmit is the leader's half of a join that another member took.
 func (n *Node) serveAdmit(w http.ResponseWriter, r *http.Request) {
 	var req joinRequest
-	if err := readWire(r, &req); err != nil {
-		reply(w, nil, err)
+	if err := rpc.ReadRequest(r, &req); err != nil {
+		rpc.Reply(w, nil, err)
 		return
 	}
 	if !n.leads() {
-		reply(w, nil, errNotLeader)
+		rpc.Reply(w, nil, rpc.ErrNotLeader)
 		return
 	}
 	out, err := n.admit(r.Context(), req)
-	reply(w, out, err)
+	rpc.Reply(w, out, err)
 }
 
 // admit makes a member of the sender of a join request. Everything that can fail

@@ -12,6 +12,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/cluster/transport"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -106,7 +107,7 @@ func (n *Node) tellShutOut(is bool) {
 // shutsOut reports whether an error of a call is that the peer does not count this node among the
 // members.
 func shutsOut(err error) bool {
-	var unheard *callError
+	var unheard *rpc.CallError
 	if !errors.As(err, &unheard) {
 		return errors.Is(err, transport.ErrNotMember)
 	}
@@ -158,7 +159,7 @@ func (n *Node) announceOnce(ctx context.Context) error {
 			return nil
 		}
 		errs = append(errs, err)
-		var unheard *callError
+		var unheard *rpc.CallError
 		if shutsOut(err) || ended(err) {
 			refused++
 		} else if !errors.As(err, &unheard) {
@@ -190,24 +191,24 @@ func (n *Node) announceTargets() []watchlist.NodeID {
 // serveAnnounce takes an announcement as the leader, or passes it on.
 func (n *Node) serveAnnounce(w http.ResponseWriter, r *http.Request) {
 	var a announcement
-	if err := readWire(r, &a); err != nil {
-		reply(w, nil, err)
+	if err := rpc.ReadRequest(r, &a); err != nil {
+		rpc.Reply(w, nil, err)
 		return
 	}
 	if n.leads() {
 		got, err := n.admitAnnounced(r.Context(), a)
-		reply(w, got, err)
+		rpc.Reply(w, got, err)
 		return
 	}
 	leader := n.leader()
 	if a.Forwarded || leader == "" || leader == n.id.Node {
-		reply(w, nil, watchlist.ErrNoLeader)
+		rpc.Reply(w, nil, watchlist.ErrNoLeader)
 		return
 	}
 	a.Forwarded = true
 	var got roster
 	err := n.post(r.Context(), leader, pathAnnounce, a, &got)
-	reply(w, got, err)
+	rpc.Reply(w, got, err)
 }
 
 // admitAnnounced is the leader's part: it brings the member's record up to date,

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"slices"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/cluster/pki"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -212,12 +213,12 @@ type lostReply struct {
 
 func (n *Node) serveAuthority(w http.ResponseWriter, r *http.Request) {
 	var req lostRequest
-	err := readWire(r, &req)
+	err := rpc.ReadRequest(r, &req)
 	var out lostReply
 	if err == nil {
 		out, err = n.tellLost(req)
 	}
-	reply(w, out, outsideError(err))
+	rpc.Reply(w, out, rpc.Redact(err))
 }
 
 func (n *Node) tellLost(req lostRequest) (out lostReply, err error) {
@@ -230,7 +231,7 @@ func (n *Node) tellLost(req lostRequest) (out lostReply, err error) {
 	}
 	pin := pki.RequestSPKI(csr)
 	if !slices.ContainsFunc(out.Roster.Members, func(m watchlist.Member) bool { return m.Pinned(pin) }) {
-		return lostReply{}, errRefused
+		return lostReply{}, rpc.ErrRefused
 	}
 	if err := n.learnAuthorities(); err != nil { // certificateLoop does it now and then
 		return lostReply{}, err
@@ -258,9 +259,9 @@ func (n *Node) findAuthority(ctx context.Context) error {
 	var errs []error
 	for _, m := range n.book.others() {
 		var got lostReply
-		b, err := roundTrip(ctx, client, http.MethodPost, m.ID, pathAuthority, body, maxReply)
+		b, err := rpc.RoundTrip(ctx, client, http.MethodPost, m.ID, pathAuthority, body, rpc.MaxReply)
 		if err == nil {
-			err = decodeWire(b, &got)
+			err = rpc.Decode(b, &got)
 		}
 		if err == nil {
 			err = n.takeFound(got)

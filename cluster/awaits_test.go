@@ -6,6 +6,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"vigie/cluster/internal/rpc"
 )
 
 // slowFuture is a request that raft answers when it likes.
@@ -29,7 +31,7 @@ func TestAwaitEndsBeforeRaftDoes(t *testing.T) {
 		if n.awaits.drain(t.Context()); time.Since(begun) != time.Second {
 			t.Errorf("drained after %v, but raft answered after a second", time.Since(begun))
 		}
-		if err := n.await(t.Context(), asked); !errors.Is(err, errClosing) {
+		if err := n.await(t.Context(), asked); !errors.Is(err, rpc.ErrClosing) {
 			t.Errorf("await of a closing node: %v", err)
 		}
 	})

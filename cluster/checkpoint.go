@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -248,10 +249,10 @@ func (n *Node) CountSearches(ctx context.Context, all bool) ([]Counted, error) {
 
 func (n *Node) serveCheckpoint(w http.ResponseWriter, r *http.Request) {
 	var in checkpointRequest
-	if err := readWire(r, &in); err != nil {
-		reply(w, nil, err)
+	if err := rpc.ReadRequest(r, &in); err != nil {
+		rpc.Reply(w, nil, err)
 		return
 	}
 	out, err := n.checkpoint(r.Context(), in.All)
-	reply(w, out, err)
+	rpc.Reply(w, out, err)
 }

@@ -29,12 +29,6 @@ const (
 	maxIdleTime = 400 * 24 * time.Hour
 )
 
-// ErrClock: the leader does not stamp commands, because its clock is far from the
-// other voters' or has jumped. Nothing was committed. It wraps
-// watchlist.ErrNoLeader: leadership goes to a voter with a good clock if there
-// is one, so another try may succeed.
-var ErrClock = fmt.Errorf("the leader's clock is not trusted, set it right: %w", watchlist.ErrNoLeader)
-
 // clockFault is an ErrClock with what is wrong and what to do.
 type clockFault struct{ why string }
 

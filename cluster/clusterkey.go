@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/cluster/seal"
 	"vigie/cluster/snapshot"
 	"vigie/watchlist"
@@ -34,7 +35,7 @@ func (n *Node) RotateClusterKey(ctx context.Context) error {
 	if leader := n.leader(); leader == "" {
 		return watchlist.ErrNoLeader
 	} else if leader != n.id.Node {
-		return leaderless(n.post(ctx, leader, pathRotate, struct{}{}, nil))
+		return rpc.ClassifyLeaderError(n.post(ctx, leader, pathRotate, struct{}{}, nil))
 	}
 	n.rotation.busy.Lock()
 	defer n.rotation.busy.Unlock()
@@ -105,7 +106,7 @@ func (n *Node) shareKeys(ctx context.Context, next *seal.Key, present []byte) ([
 	for _, m := range members {
 		if m.ID != n.id.Node {
 			err := n.post(ctx, m.ID, pathKeys, keyOffer{raw}, nil)
-			if ce := (*callError)(nil); errors.As(err, &ce) {
+			if ce := (*rpc.CallError)(nil); errors.As(err, &ce) {
 				err = fmt.Errorf("%w: %w", watchlist.ErrMemberAway, err)
 			}
 			if err != nil {
@@ -128,20 +129,20 @@ func (n *Node) takeKeys(k *seal.Key) error {
 
 func (n *Node) serveRotate(w http.ResponseWriter, r *http.Request) {
 	if !n.leads() {
-		reply(w, nil, errNotLeader)
+		rpc.Reply(w, nil, rpc.ErrNotLeader)
 		return
 	}
-	reply(w, struct{}{}, n.RotateClusterKey(r.Context()))
+	rpc.Reply(w, struct{}{}, n.RotateClusterKey(r.Context()))
 }
 
 // serveKeys takes the keys that the leader gives out.
 func (n *Node) serveKeys(w http.ResponseWriter, r *http.Request) {
 	var offer keyOffer
-	err := readWire(r, &offer)
+	err := rpc.ReadRequest(r, &offer)
 	if err == nil {
 		err = n.mergeKeys(offer.Keys)
 	}
-	reply(w, struct{}{}, err)
+	rpc.Reply(w, struct{}{}, err)
 }
 
 func (n *Node) mergeKeys(raw []byte) error {
@@ -152,7 +153,7 @@ func (n *Node) mergeKeys(raw []byte) error {
 	n.rotation.busy.Lock()
 	defer n.rotation.busy.Unlock()
 	if !k.Covers(n.id.cluster) {
-		return fmt.Errorf("%w: the keys lack one that this node needs", errRefused)
+		return fmt.Errorf("%w: the keys lack one that this node needs", rpc.ErrRefused)
 	}
 	return n.takeKeys(k)
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/cluster/planted"
 	"vigie/watchlist"
 )
@@ -24,10 +25,10 @@ type termReply struct {
 
 func (n *Node) serveTerm(w http.ResponseWriter, _ *http.Request) {
 	if n.repairing.Load() { // it has forgotten its term, and would confirm any leader
-		reply(w, nil, fmt.Errorf("%w: %w", errRefused, ErrRepairing))
+		rpc.Reply(w, nil, fmt.Errorf("%w: %w", rpc.ErrRefused, ErrRepairing))
 		return
 	}
-	reply(w, termReply{Term: n.rep.raft.CurrentTerm()}, nil)
+	rpc.Reply(w, termReply{Term: n.rep.raft.CurrentTerm()}, nil)
 }
 
 // confirmer shares rounds between those who ask for one.
@@ -59,7 +60,7 @@ func (n *Node) confirmation(ctx context.Context) (confirmation, error) {
 	case <-ctx.Done():
 		return confirmation{}, fmt.Errorf("%w: %w", watchlist.ErrNoLeader, ctx.Err())
 	case <-n.stopping:
-		return confirmation{}, errClosing
+		return confirmation{}, rpc.ErrClosing
 	}
 	select {
 	case c := <-done:
@@ -67,7 +68,7 @@ func (n *Node) confirmation(ctx context.Context) (confirmation, error) {
 	case <-ctx.Done():
 		return confirmation{}, fmt.Errorf("%w: %w", watchlist.ErrNoLeader, ctx.Err())
 	case <-n.stopping:
-		return confirmation{}, errClosing
+		return confirmation{}, rpc.ErrClosing
 	}
 }
 
@@ -107,7 +108,7 @@ func (n *Node) confirmLoop(ctx context.Context) {
 // that no other node can have committed anything else by now.
 func (n *Node) confirmRound(ctx context.Context) (confirmation, error) {
 	if !n.leads() {
-		return confirmation{}, errNotLeader
+		return confirmation{}, rpc.ErrNotLeader
 	}
 	term := n.rep.raft.CurrentTerm()
 	sctx, cancel := context.WithTimeout(ctx, n.electionWait())

@@ -12,7 +12,45 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
+)
+
+// The control plane's paths. The version goes up when a message changes in a
+// way that an older node would misread; a new optional field is none.
+const (
+	pathPropose  = "/v1/propose"
+	pathIndex    = "/v1/read-index"
+	pathTerm     = "/v1/term"
+	pathProgress = "/v1/progress"
+	pathAnnounce = "/v1/announce"
+	pathMembers  = "/v1/members"
+	pathTransfer = "/v1/transfer"
+	pathAdmit    = "/v1/admit"
+	pathLogEnd   = "/v1/log-end"
+	// pathCheckpoint has the member's audit log counted.
+	pathCheckpoint = "/v1/checkpoint"
+	// pathEvidence searches its log for what concerns a hit, pathWitness has it sign
+	// checkpoints.
+	pathEvidence = "/v1/evidence"
+	pathWitness  = "/v1/witness"
+	// pathJournal searches its log for what was done in a time.
+	pathJournal = "/v1/journal"
+	// pathRotate has the leader replace the cluster key, pathKeys gives the next one out.
+	pathRotate = "/v1/rotate-key"
+	pathKeys   = "/v1/keys"
+	pathBlob   = "/v1/blobs/"
+	pathState  = "/v1/state" // the manifest; /IMAGE is more of it, /IMAGE/N a chunk
+	pathOffer  = "/v1/offer-state"
+	pathJoin   = "/v1/join" // on the join plane
+	// pathAuthority, there too, is for members that missed that the authority was replaced.
+	pathAuthority = "/v1/authority"
+)
+
+// Parameters of pathState: the manifest may be open; more of it, from this chunk on.
+const (
+	openParam = "open"
+	fromParam = "from"
 )
 
 // controlPlane is what members may ask of this node. The transport has checked
@@ -40,7 +78,7 @@ func (n *Node) controlPlane() http.Handler {
 		mux.HandleFunc("GET "+pathState+"/{image}/{n}", n.serveChunk)
 		mux.HandleFunc("DELETE "+pathState+"/{image}", func(w http.ResponseWriter, r *http.Request) {
 			n.source.Done(r.PathValue("image"))
-			writeBody(w, http.StatusOK, nil)
+			rpc.WriteBody(w, http.StatusOK, nil)
 		})
 		mux.HandleFunc("POST "+pathOffer, n.serveOffer)
 	}
@@ -104,7 +142,7 @@ const homeNode watchlist.NodeID = "home"
 
 // Push implements blob.Peers.
 func (p blobPeers) Push(ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, plain []byte) error {
-	_, err := roundTrip(ctx, p.n.net.BulkClient(), http.MethodPut, peer, pathBlob+string(id), plain, maxReply)
+	_, err := rpc.RoundTrip(ctx, p.n.net.BulkClient(), http.MethodPut, peer, pathBlob+string(id), plain, rpc.MaxReply)
 	return err
 }
 
@@ -132,26 +170,31 @@ func splitPiece(b []byte) ([]byte, int, error) {
 func (n *Node) serveBlobPiece(w http.ResponseWriter, r *http.Request) {
 	offset, err := strconv.Atoi(r.URL.Query().Get("offset"))
 	if err != nil {
-		reply(w, nil, fmt.Errorf("%w: no offset", errRefused))
+		rpc.Reply(w, nil, fmt.Errorf("%w: no offset", rpc.ErrRefused))
 		return
 	}
 	n.Fetch(r.Context(), watchlist.EntryID(r.URL.Query().Get("entry")), blobID(r))
 	piece, total, err := n.blobs.Piece(blobID(r), offset)
 	if err != nil {
-		reply(w, nil, err)
+		rpc.Reply(w, nil, err)
 		return
 	}
-	writeBody(w, http.StatusOK, append(binary.LittleEndian.AppendUint32(nil, uint32(total)), piece...))
+	rpc.WriteBody(w, http.StatusOK, append(binary.LittleEndian.AppendUint32(nil, uint32(total)), piece...))
 }
 
 func (n *Node) serveBlobPut(w http.ResponseWriter, r *http.Request) {
-	b, err := readAll(r)
+	b, err := rpc.ReadBody(r)
 	if err == nil {
 		err = n.blobs.Accept(blobID(r), b)
 	}
-	reply(w, struct{}{}, err)
+	rpc.Reply(w, struct{}{}, err)
 }
 
 func blobID(r *http.Request) watchlist.BlobID {
 	return watchlist.BlobID(strings.ToLower(r.PathValue("id")))
+}
+
+// post sends a request to a member and decodes the answer into out, which may be nil.
+func (n *Node) post(ctx context.Context, peer watchlist.NodeID, path string, in, out any) error {
+	return rpc.Post(ctx, n.net.Client(), peer, path, in, out)
 }

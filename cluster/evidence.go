@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
+	"vigie/cluster/internal/rpc"
 	"vigie/cluster/pki"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -167,12 +168,12 @@ func (n *Node) ownEvidence(q EvidenceQuery) (NodeEvidence, error) {
 
 func (n *Node) serveEvidence(w http.ResponseWriter, r *http.Request) {
 	var q EvidenceQuery
-	if err := readWire(r, &q); err != nil {
-		reply(w, nil, err)
+	if err := rpc.ReadRequest(r, &q); err != nil {
+		rpc.Reply(w, nil, err)
 		return
 	}
 	out, err := n.ownEvidence(q)
-	reply(w, out, err)
+	rpc.Reply(w, out, err)
 }
 
 // Sign signs bytes with this node's key. The authority in force vouches for it.
@@ -232,16 +233,16 @@ func (n *Node) Witnesses(ctx context.Context, list []watchlist.AuditCheckpoint) 
 
 func (n *Node) serveWitness(w http.ResponseWriter, r *http.Request) {
 	var list []watchlist.AuditCheckpoint
-	if err := readWire(r, &list); err != nil {
-		reply(w, nil, err)
+	if err := rpc.ReadRequest(r, &list); err != nil {
+		rpc.Reply(w, nil, err)
 		return
 	}
 	if err := n.Linearizable(r.Context()); err != nil { // it may be behind the one that asks
-		reply(w, nil, err)
+		rpc.Reply(w, nil, err)
 		return
 	}
 	s, err := n.witness(list)
-	reply(w, s, err)
+	rpc.Reply(w, s, err)
 }
 
 func (n *Node) witness(list []watchlist.AuditCheckpoint) (Signature, error) {

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist/command"
 )
 
@@ -101,7 +102,7 @@ func TestGathering(t *testing.T) {
 		t.Fatalf("a client that stayed away held up %v", got)
 	}
 	p.shut = true
-	if err := p.enter(); !errors.Is(err, errClosing) {
+	if err := p.enter(); !errors.Is(err, rpc.ErrClosing) {
 		t.Error(err)
 	}
 }

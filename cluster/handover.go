@@ -11,6 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 )
 
@@ -44,7 +45,7 @@ func (n *Node) handOver(ctx context.Context, to watchlist.NodeID, fit func(progr
 		if err = n.abdicate(ctx, h.server); err == nil {
 			return nil
 		}
-		if err = fmt.Errorf("%w: %w", errNotTaken, err); !n.leads() || ctx.Err() != nil {
+		if err = fmt.Errorf("%w: %w", rpc.ErrNotTaken, err); !n.leads() || ctx.Err() != nil {
 			return err
 		}
 	}
@@ -108,13 +109,13 @@ func (f answered) Error() error { return f() }
 
 func (n *Node) serveTransfer(w http.ResponseWriter, r *http.Request) {
 	if !n.leads() {
-		reply(w, nil, errNotLeader)
+		rpc.Reply(w, nil, rpc.ErrNotLeader)
 		return
 	}
 	var asked heirAsked
-	if err := readWire(r, &asked); err != nil {
-		reply(w, nil, err)
+	if err := rpc.ReadRequest(r, &asked); err != nil {
+		rpc.Reply(w, nil, err)
 		return
 	}
-	reply(w, struct{}{}, n.handOver(r.Context(), asked.To, nil))
+	rpc.Reply(w, struct{}{}, n.handOver(r.Context(), asked.To, nil))
 }

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/cluster/pki"
 	"vigie/cluster/seal"
 	"vigie/cluster/transport"
@@ -20,10 +21,6 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
-
-// ErrTokenRefused: the cluster does not know the token, or it was used, or it
-// has ended, or it is for another role.
-var ErrTokenRefused = errors.New("the join token was refused: unknown, used, ended, or for another role; ask for a new one")
 
 // joinTimeout bounds the whole of Join when its context has no deadline.
 const joinTimeout = 60 * time.Second
@@ -165,7 +162,7 @@ func askJoin(ctx context.Context, client *http.Client, addr string, body []byte)
 		return joinReply{}, fmt.Errorf("asking to join: %w", err)
 	}
 	defer resp.Body.Close()
-	b, err := io.ReadAll(io.LimitReader(resp.Body, maxReply))
+	b, err := io.ReadAll(io.LimitReader(resp.Body, rpc.MaxReply))
 	if err != nil {
 		return joinReply{}, fmt.Errorf("%w: reading the answer: %w", watchlist.ErrOutcomeUnknown, err)
 	}
@@ -173,10 +170,10 @@ func askJoin(ctx context.Context, client *http.Client, addr string, body []byte)
 		return joinReply{}, fmt.Errorf("too many join requests: %w", watchlist.ErrOverloaded)
 	}
 	if resp.StatusCode != http.StatusOK {
-		return joinReply{}, replyError(b)
+		return joinReply{}, rpc.ReplyError(b)
 	}
 	var out joinReply
-	return out, decodeWire(b, &out)
+	return out, rpc.Decode(b, &out)
 }
 
 // accept checks what the cluster sent and takes it over.

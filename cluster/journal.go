@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 )
 
@@ -100,10 +101,10 @@ func (n *Node) ownJournal(q JournalQuery) (NodeEvidence, error) {
 
 func (n *Node) serveJournal(w http.ResponseWriter, r *http.Request) {
 	var q JournalQuery
-	if err := readWire(r, &q); err != nil {
-		reply(w, nil, err)
+	if err := rpc.ReadRequest(r, &q); err != nil {
+		rpc.Reply(w, nil, err)
 		return
 	}
 	out, err := n.ownJournal(q)
-	reply(w, out, err)
+	rpc.Reply(w, out, err)
 }

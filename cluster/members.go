@@ -11,6 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -177,11 +178,11 @@ func (n *Node) TransferLeadership(ctx context.Context, to watchlist.NodeID) erro
 		if n.leads() {
 			err = n.handOver(ctx, to, nil)
 		} else {
-			err = leaderless(n.post(ctx, old, pathTransfer, heirAsked{to}, nil))
+			err = rpc.ClassifyLeaderError(n.post(ctx, old, pathTransfer, heirAsked{to}, nil))
 		}
-		again := errors.Is(err, errNotTaken) && pause(ctx, n.timing.election)
+		again := errors.Is(err, rpc.ErrNotTaken) && pause(ctx, n.timing.election)
 		// A node that does not lead any more has what was asked of it.
-		if err != nil && !again && !errors.Is(err, errNotLeader) {
+		if err != nil && !again && !errors.Is(err, rpc.ErrNotLeader) {
 			return fmt.Errorf("transferring leadership: %w", err)
 		}
 		var now watchlist.NodeID
@@ -208,7 +209,7 @@ func (n *Node) until(ctx context.Context, ok func() bool) error {
 		case <-ctx.Done():
 			return fmt.Errorf("waiting for the cluster: %w", ctx.Err())
 		case <-n.stopping:
-			return errClosing
+			return rpc.ErrClosing
 		}
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 )
 
@@ -36,7 +37,7 @@ func (t *raftTransport) anyCandidate(h raft.RPCHeader) raft.RPCHeader {
 // serveMembers gives this node's member list, with or without a leader.
 func (n *Node) serveMembers(w http.ResponseWriter, _ *http.Request) {
 	list, err := n.book.members()
-	reply(w, list, err)
+	rpc.Reply(w, list, err)
 }
 
 // learnMembers takes a member's list over if that is newer. One of a release that does not know

@@ -360,6 +360,3 @@ func (n *Node) servers() []raft.Server {
 	}
 	return f.Configuration().Servers
 }
-
-// errClosing is what calls get once the node is shutting down.
-var errClosing = fmt.Errorf("the node is shutting down: %w", watchlist.ErrNoLeader)

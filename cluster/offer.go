@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -28,16 +29,16 @@ type offerReply struct {
 // serveOffer has this node fetch a state by itself, and says when it has it.
 func (n *Node) serveOffer(w http.ResponseWriter, r *http.Request) {
 	var o stateOffer
-	if err := readWire(r, &o); err != nil {
-		reply(w, nil, err)
+	if err := rpc.ReadRequest(r, &o); err != nil {
+		rpc.Reply(w, nil, err)
 		return
 	}
 	if n.repairing.Load() { // what its registry has, raft does not
-		reply(w, nil, fmt.Errorf("%w: %w", errRefused, ErrRepairing))
+		rpc.Reply(w, nil, fmt.Errorf("%w: %w", rpc.ErrRefused, ErrRepairing))
 		return
 	}
 	if have := n.rep.fsm.Applied(); have >= o.Index {
-		reply(w, offerReply{have}, nil)
+		rpc.Reply(w, offerReply{have}, nil)
 		return
 	}
 	n.least.Store(o.Index)
@@ -45,7 +46,7 @@ func (n *Node) serveOffer(w http.ResponseWriter, r *http.Request) {
 	case n.offered <- struct{}{}:
 	default: // it is at it
 	}
-	reply(w, offerReply{}, nil)
+	rpc.Reply(w, offerReply{}, nil)
 }
 
 // offerState waits while a follower fetches the state, and gives the index that it
@@ -60,7 +61,7 @@ func (n *Node) offerState(id raft.ServerID, index uint64) (uint64, error) {
 		cancel()
 		if err != nil {
 			// Perhaps for want of this very follower: raft's snapshot needs no majority.
-			return 0, fmt.Errorf("%w: %w", errUnknownRequest, err)
+			return 0, fmt.Errorf("%w: %w", rpc.ErrUnknownRequest, err)
 		}
 	}
 	for n.leads() {
@@ -74,21 +75,21 @@ func (n *Node) offerState(id raft.ServerID, index uint64) (uint64, error) {
 		select {
 		case <-time.After(n.timing.heartbeat):
 		case <-n.stopping:
-			return 0, errClosing
+			return 0, rpc.ErrClosing
 		}
 	}
-	return 0, errNotLeader
+	return 0, rpc.ErrNotLeader
 }
 
 // InstallSnapshot implements raft.Transport. Raft would send the snapshot in one go,
 // and all of it again after a cut. So the follower fetches the state by itself; one of a
 // release that can't gets the snapshot.
 func (t *raftTransport) InstallSnapshot(id raft.ServerID, target raft.ServerAddress, args *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader) error {
-	have, err := uint64(0), error(errUnknownRequest)
+	have, err := uint64(0), error(rpc.ErrUnknownRequest)
 	if t.offer != nil {
 		have, err = t.offer(id, args.LastLogIndex)
 	}
-	if errors.Is(err, errUnknownRequest) {
+	if errors.Is(err, rpc.ErrUnknownRequest) {
 		return t.NetworkTransport.InstallSnapshot(id, target, args, resp, data)
 	}
 	if err != nil {

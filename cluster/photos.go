@@ -9,6 +9,7 @@ import (
 
 	"vigie/cluster/blob"
 	"vigie/cluster/feedpull"
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 )
 
@@ -93,7 +94,7 @@ func (n *Node) Fetch(ctx context.Context, e watchlist.EntryID, id watchlist.Blob
 
 // askPiece asks a member for a piece of a blob.
 func (n *Node) askPiece(ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, offset int, more string) ([]byte, int, error) {
-	b, err := roundTrip(ctx, n.net.BulkClient(), http.MethodGet, peer, pathBlob+string(id)+"?offset="+strconv.Itoa(offset)+more, nil, blob.PieceSize+pieceHeader)
+	b, err := rpc.RoundTrip(ctx, n.net.BulkClient(), http.MethodGet, peer, pathBlob+string(id)+"?offset="+strconv.Itoa(offset)+more, nil, blob.PieceSize+pieceHeader)
 	if err != nil {
 		return nil, 0, err
 	}

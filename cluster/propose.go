@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"time"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -79,7 +80,7 @@ func (n *Node) Propose(ctx context.Context, env command.Envelope) (command.Resul
 		case <-ctx.Done():
 			return command.Result{}, doubt(errors.Join(err, ctx.Err()), inDoubt)
 		case <-n.stopping:
-			return command.Result{}, doubt(errClosing, inDoubt)
+			return command.Result{}, doubt(rpc.ErrClosing, inDoubt)
 		case <-moved:
 			pause = 5 * time.Millisecond
 		case <-time.After(pause):
@@ -114,9 +115,9 @@ func (n *Node) proposeOnce(ctx context.Context, env command.Envelope, encoded []
 
 // forward sends a command to the node that is taken for the leader.
 func (n *Node) forward(ctx context.Context, leader watchlist.NodeID, encoded []byte) (command.Result, error) {
-	body, err := roundTrip(ctx, n.net.Client(), http.MethodPost, leader, pathPropose, encoded, maxReply)
+	body, err := rpc.RoundTrip(ctx, n.net.Client(), http.MethodPost, leader, pathPropose, encoded, rpc.MaxReply)
 	if err != nil {
-		return command.Result{}, leaderless(err)
+		return command.Result{}, rpc.ClassifyLeaderError(err)
 	}
 	res, err := command.DecodeResult(body)
 	if err != nil {
@@ -125,46 +126,33 @@ func (n *Node) forward(ctx context.Context, leader watchlist.NodeID, encoded []b
 	return res, nil
 }
 
-// leaderless says of a failed call to the leader whether that certainly did nothing, because it
-// leads no more or is gone.
-func leaderless(err error) error {
-	var ce *callError
-	switch {
-	case errors.As(err, &ce) && !ce.unsent:
-		return fmt.Errorf("%w: %w", watchlist.ErrOutcomeUnknown, err)
-	case errors.As(err, &ce), errors.Is(err, errNotLeader):
-		return fmt.Errorf("%w: %w", watchlist.ErrNoLeader, err)
-	}
-	return err
-}
-
 // servePropose is the leader's half of a forwarded proposal. It never forwards
 // again.
 func (n *Node) servePropose(w http.ResponseWriter, r *http.Request) {
 	res, err := n.forwarded(r)
 	if err != nil {
-		reply(w, nil, err)
+		rpc.Reply(w, nil, err)
 		return
 	}
 	b, err := res.Encode()
 	if err != nil {
-		reply(w, nil, fmt.Errorf("%w: encoding a result: %w", watchlist.ErrOutcomeUnknown, err))
+		rpc.Reply(w, nil, fmt.Errorf("%w: encoding a result: %w", watchlist.ErrOutcomeUnknown, err))
 		return
 	}
-	writeBody(w, http.StatusOK, b)
+	rpc.WriteBody(w, http.StatusOK, b)
 }
 
 func (n *Node) forwarded(r *http.Request) (command.Result, error) {
-	b, err := readAll(r)
+	b, err := rpc.ReadBody(r)
 	if err != nil {
 		return command.Result{}, err
 	}
 	env, err := command.Decode(b)
 	if err != nil {
-		return command.Result{}, fmt.Errorf("%w: %w", errRefused, err)
+		return command.Result{}, fmt.Errorf("%w: %w", rpc.ErrRefused, err)
 	}
 	if !n.leads() {
-		return command.Result{}, errNotLeader
+		return command.Result{}, rpc.ErrNotLeader
 	}
 	return n.lead(r.Context(), env, b)
 }

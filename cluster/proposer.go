@@ -13,6 +13,7 @@ import (
 
 	"vigie/cluster/disk"
 	"vigie/cluster/fsm"
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -56,7 +57,7 @@ func (p *proposer) enter() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.shut {
-		return errClosing
+		return rpc.ErrClosing
 	}
 	select {
 	case p.slots <- struct{}{}:
@@ -108,7 +109,7 @@ func (p *proposer) hold(ctx context.Context, most time.Duration) (resume func(),
 	select {
 	case <-p.gate:
 	case <-p.ended:
-		return nil, errClosing
+		return nil, rpc.ErrClosing
 	case <-ctx.Done():
 		return nil, fmt.Errorf("holding commands back: %w", ctx.Err())
 	}
@@ -217,7 +218,7 @@ func (p *proposer) enqueue(list []*proposal) []entry {
 	select {
 	case <-p.gate:
 	case <-p.ended:
-		return []entry{{list: list, err: errClosing}}
+		return []entry{{list: list, err: rpc.ErrClosing}}
 	case <-ctx.Done():
 		return []entry{{list: list, err: fmt.Errorf("%w: queueing a command: %w", watchlist.ErrOverloaded, ctx.Err())}}
 	}
@@ -225,7 +226,7 @@ func (p *proposer) enqueue(list []*proposal) []entry {
 	now, err := p.stamp(ctx)
 	select {
 	case <-p.ended: // it may have taken long, and raft may be gone
-		err = errClosing
+		err = rpc.ErrClosing
 	default:
 	}
 	if err != nil {

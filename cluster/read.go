@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"time"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 )
 
@@ -55,7 +56,7 @@ func (n *Node) Linearizable(ctx context.Context) error {
 		case <-ctx.Done():
 			return fmt.Errorf("linearizable read: %w", errors.Join(err, ctx.Err()))
 		case <-n.stopping:
-			return fmt.Errorf("linearizable read: %w", errClosing)
+			return fmt.Errorf("linearizable read: %w", rpc.ErrClosing)
 		case <-moved:
 			pause = 5 * time.Millisecond
 		case <-time.After(pause):
@@ -67,7 +68,7 @@ func (n *Node) Linearizable(ctx context.Context) error {
 func (n *Node) readIndex(ctx context.Context) (uint64, error) {
 	if n.leads() {
 		c, err := n.confirmation(ctx)
-		if errors.Is(err, errNotLeader) {
+		if errors.Is(err, rpc.ErrNotLeader) {
 			err = watchlist.ErrNoLeader
 		}
 		return c.index, err
@@ -88,7 +89,7 @@ func (n *Node) askIndex(ctx context.Context, leader watchlist.NodeID, in indexRe
 	begin, offset := n.cfg.uptime(), n.fresh.ahead()
 	var out indexReply
 	if err := n.post(ctx, leader, pathIndex, in, &out); err != nil {
-		if errors.Is(err, errRefused) {
+		if errors.Is(err, rpc.ErrRefused) {
 			return 0, err
 		}
 		return 0, fmt.Errorf("%w: %w", watchlist.ErrNoLeader, err)
@@ -116,20 +117,20 @@ func (n *Node) settleTerm(ctx context.Context, term uint64) error {
 // serveIndex is the leader's half of readIndex.
 func (n *Node) serveIndex(w http.ResponseWriter, r *http.Request) {
 	var in indexRequest
-	if err := readWire(r, &in); err != nil {
-		reply(w, nil, err)
+	if err := rpc.ReadRequest(r, &in); err != nil {
+		rpc.Reply(w, nil, err)
 		return
 	}
 	if !n.leads() {
-		reply(w, nil, errNotLeader)
+		rpc.Reply(w, nil, rpc.ErrNotLeader)
 		return
 	}
 	if !in.Recent {
 		c, err := n.confirmation(r.Context())
-		reply(w, indexReply{Index: c.index}, err)
+		rpc.Reply(w, indexReply{Index: c.index}, err)
 		return
 	}
 	c, err := n.recent(r.Context())
 	age := n.cfg.uptime() - c.at
-	reply(w, indexReply{Index: c.index, AgeMicros: age.Microseconds() + 1}, err)
+	rpc.Reply(w, indexReply{Index: c.index, AgeMicros: age.Microseconds() + 1}, err)
 }

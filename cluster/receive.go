@@ -13,6 +13,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/cluster/registry"
 	"vigie/cluster/transfer"
 	"vigie/watchlist"
@@ -218,7 +219,7 @@ func (p statePeers) Manifest(ctx context.Context, peer watchlist.NodeID, image s
 	if err != nil {
 		return m, err
 	}
-	if err := decodeWire(b, &m); err != nil || !soundConfiguration(m.Configuration) {
+	if err := rpc.Decode(b, &m); err != nil || !soundConfiguration(m.Configuration) {
 		return m, transfer.ErrWrong
 	}
 	return m, nil
@@ -232,14 +233,14 @@ func soundConfiguration(b []byte) (ok bool) {
 
 // Chunk implements transfer.Peers.
 func (p statePeers) Chunk(ctx context.Context, peer watchlist.NodeID, image string, i int) ([]byte, error) {
-	return p.ask(ctx, chunkTimeout, peer, pathState+"/"+image+"/"+strconv.Itoa(i), maxReply*5)
+	return p.ask(ctx, chunkTimeout, peer, pathState+"/"+image+"/"+strconv.Itoa(i), rpc.MaxReply*5)
 }
 
 // Done implements transfer.Peers. A member that does not hear it finds out by itself.
 func (p statePeers) Done(ctx context.Context, peer watchlist.NodeID, image string) {
 	ctx, cancel := context.WithTimeout(ctx, p.n.askTimeout())
 	defer cancel()
-	if _, err := roundTrip(ctx, p.n.net.BulkClient(), http.MethodDelete, peer, pathState+"/"+image, nil, maxReply); err != nil {
+	if _, err := rpc.RoundTrip(ctx, p.n.net.BulkClient(), http.MethodDelete, peer, pathState+"/"+image, nil, rpc.MaxReply); err != nil {
 		p.n.log.Debug("a member was not told that its state has arrived", "source", string(peer), "error", err)
 	}
 }
@@ -247,11 +248,11 @@ func (p statePeers) Done(ctx context.Context, peer watchlist.NodeID, image strin
 func (p statePeers) ask(ctx context.Context, limit time.Duration, peer watchlist.NodeID, path string, size int64) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	b, err := roundTrip(ctx, p.n.net.BulkClient(), http.MethodGet, peer, path, nil, size)
+	b, err := rpc.RoundTrip(ctx, p.n.net.BulkClient(), http.MethodGet, peer, path, nil, size)
 	switch {
 	case errors.Is(err, watchlist.ErrNotFound):
 		return nil, fmt.Errorf("%w: %w", transfer.ErrGone, err)
-	case errors.Is(err, errUnknownRequest):
+	case errors.Is(err, rpc.ErrUnknownRequest):
 		return nil, fmt.Errorf("%w: %w", transfer.ErrUnsupported, err)
 	}
 	return b, err
@@ -259,11 +260,11 @@ func (p statePeers) ask(ctx context.Context, limit time.Duration, peer watchlist
 
 func (n *Node) serveState(w http.ResponseWriter, r *http.Request) {
 	if n.diverged() {
-		reply(w, nil, goneError(fmt.Errorf("%w: %w", transfer.ErrGone, errDiverged)))
+		rpc.Reply(w, nil, goneError(fmt.Errorf("%w: %w", transfer.ErrGone, errDiverged)))
 		return
 	}
 	if n.repairing.Load() { // it knows no configuration to give with it
-		reply(w, nil, goneError(fmt.Errorf("%w: %w", transfer.ErrGone, ErrRepairing)))
+		rpc.Reply(w, nil, goneError(fmt.Errorf("%w: %w", transfer.ErrGone, ErrRepairing)))
 		return
 	}
 	manifest := n.source.Manifest
@@ -271,7 +272,7 @@ func (n *Node) serveState(w http.ResponseWriter, r *http.Request) {
 		manifest = n.source.Begin
 	}
 	m, err := manifest(r.Context())
-	reply(w, m, goneError(err))
+	rpc.Reply(w, m, goneError(err))
 }
 
 func (n *Node) serveNames(w http.ResponseWriter, r *http.Request) {
@@ -280,7 +281,7 @@ func (n *Node) serveNames(w http.ResponseWriter, r *http.Request) {
 	if err == nil {
 		m, err = n.source.More(r.Context(), r.PathValue("image"), from)
 	}
-	reply(w, m, goneError(err))
+	rpc.Reply(w, m, goneError(err))
 }
 
 func (n *Node) serveChunk(w http.ResponseWriter, r *http.Request) {
@@ -293,10 +294,10 @@ func (n *Node) serveChunk(w http.ResponseWriter, r *http.Request) {
 		b, err = n.source.Chunk(r.PathValue("image"), i)
 	}
 	if err != nil {
-		reply(w, nil, goneError(err))
+		rpc.Reply(w, nil, goneError(err))
 		return
 	}
-	writeBody(w, http.StatusOK, b)
+	rpc.WriteBody(w, http.StatusOK, b)
 }
 
 // goneError gives transfer.ErrGone a code on the control plane.

@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/disk"
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 )
 
@@ -83,7 +84,7 @@ func TestLostLogHasNoVote(t *testing.T) {
 	if d := loses.node.Disk(); d.State != disk.Corrupt || !strings.Contains(d.Problem, "set aside") {
 		t.Errorf("it says of its disk: %+v", d)
 	}
-	if err := lags.node.post(ctxFor(t), loses.node.ID(), pathTerm, struct{}{}, &termReply{}); !errors.Is(err, errRefused) {
+	if err := lags.node.post(ctxFor(t), loses.node.ID(), pathTerm, struct{}{}, &termReply{}); !errors.Is(err, rpc.ErrRefused) {
 		t.Errorf("asked for the term that it has forgotten: %v", err)
 	}
 	c.eventually("it counts for the quorum", func() bool {

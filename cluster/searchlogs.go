@@ -7,8 +7,12 @@ import (
 	"sync"
 
 	"vigie/cluster/audit"
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 )
+
+// maxLongReply limits an answer that holds audit events, in bytes.
+const maxLongReply = 16 << 20
 
 // gather asks every member to search its log, this node by own. Logs since a time that
 // nobody here can search are named.
@@ -26,7 +30,7 @@ func (n *Node) gather(ctx context.Context, path string, q any, since int64, own 
 	wg.Go(func() { out[0], failed = own() })
 	for i, m := range others {
 		wg.Go(func() {
-			if err := n.postFor(ctx, m.ID, path, q, &out[i+1], maxLongReply); err != nil || out[i+1].Node != m.ID || out[i+1].Signature == nil {
+			if err := rpc.PostLimit(ctx, n.net.Client(), m.ID, path, q, &out[i+1], maxLongReply); err != nil || out[i+1].Node != m.ID || out[i+1].Signature == nil {
 				n.log.Warn("a member's audit log could not be searched for evidence", "member", string(m.ID), "error", err)
 				out[i+1] = NodeEvidence{Node: m.ID, Missing: true}
 			}

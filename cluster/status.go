@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/disk"
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -74,7 +75,9 @@ func (n *Node) ownProgress() progressReply {
 	return p
 }
 
-func (n *Node) serveProgress(w http.ResponseWriter, _ *http.Request) { reply(w, n.ownProgress(), nil) }
+func (n *Node) serveProgress(w http.ResponseWriter, _ *http.Request) {
+	rpc.Reply(w, n.ownProgress(), nil)
+}
 
 // askProgress asks one member, briefly. One without its log counts for nothing, like one that
 // does not answer: ErrRepairing comes with what it said.

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"vigie/cluster/internal/rpc"
 )
 
 // Shutdown stops the node: leadership is handed over first, proposals under way
@@ -101,7 +103,7 @@ func (n *Node) settle() {
 // await waits for raft's answer to a request, which knows no context.
 func (n *Node) await(ctx context.Context, f raft.Future) error {
 	if !n.awaits.enter() {
-		return errClosing
+		return rpc.ErrClosing
 	}
 	done := make(chan error, 1)
 	go func() {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/rpc"
 	"vigie/cluster/transport"
 	"vigie/watchlist"
 )
@@ -30,18 +31,18 @@ type logEnd struct {
 func (n *Node) serveLogEnd(w http.ResponseWriter, _ *http.Request) {
 	if n.repairing.Load() {
 		index, term, _ := n.rep.reg.Position()
-		reply(w, logEnd{Index: index, Term: term, Repairing: true}, nil)
+		rpc.Reply(w, logEnd{Index: index, Term: term, Repairing: true}, nil)
 		return
 	}
 	var last raft.Log
 	index := n.rep.raft.LastIndex()
 	if index > 0 {
 		if err := n.rep.logs.GetLog(index, &last); err != nil {
-			reply(w, nil, fmt.Errorf("%w: reading the end of the log: %w", errRefused, err))
+			rpc.Reply(w, nil, fmt.Errorf("%w: reading the end of the log: %w", rpc.ErrRefused, err))
 			return
 		}
 	}
-	reply(w, logEnd{Index: index, Term: last.Term, Leader: n.leader()}, nil)
+	rpc.Reply(w, logEnd{Index: index, Term: last.Term, Leader: n.leader()}, nil)
 }
 
 // surveyPatience is what a member has to answer in, on top of ten heartbeats: one that is
@@ -58,7 +59,7 @@ type surveyed struct {
 // silent reports whether the member did not answer at all. One that answers and
 // refuses lives.
 func (s surveyed) silent() bool {
-	var ce *callError
+	var ce *rpc.CallError
 	return errors.As(s.err, &ce) && !s.refusedUs()
 }
 
@@ -104,9 +105,9 @@ func survey(ctx context.Context, dir layout, cfg *Config, id *identity, reg memb
 			ctx, cancel := context.WithTimeout(ctx, 10*timing.heartbeat+surveyPatience)
 			defer cancel()
 			out[i].member = m
-			body, err := roundTrip(ctx, t.Client(), http.MethodPost, m.ID, pathLogEnd, nil, maxReply)
+			body, err := rpc.RoundTrip(ctx, t.Client(), http.MethodPost, m.ID, pathLogEnd, nil, rpc.MaxReply)
 			if err == nil {
-				err = decodeWire(body, &out[i].end)
+				err = rpc.Decode(body, &out[i].end)
 			}
 			out[i].err = err
 			if out[i].silent() && proves(ctx, t, m.ID) {
@@ -124,7 +125,7 @@ func survey(ctx context.Context, dir layout, cfg *Config, id *identity, reg memb
 func proves(ctx context.Context, t *transport.Transport, id watchlist.NodeID) bool {
 	client, done := t.PinnedClient()
 	defer done()
-	_, err := roundTrip(ctx, client, http.MethodPost, id, pathAuthority, nil, maxReply)
-	var unheard *callError
+	_, err := rpc.RoundTrip(ctx, client, http.MethodPost, id, pathAuthority, nil, rpc.MaxReply)
+	var unheard *rpc.CallError
 	return !errors.As(err, &unheard)
 }

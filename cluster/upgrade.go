@@ -2,16 +2,12 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
-
-// ErrOlderRelease: the cluster writes commands that this binary can't read.
-var ErrOlderRelease = errors.New("this release is older than what the cluster writes: install the release of the other nodes")
 
 // knowsCommands refuses the data of a cluster whose commands this binary may not be
 // able to read. It would stop at the first one.

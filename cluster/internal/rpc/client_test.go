@@ -1,4 +1,4 @@
-package cluster
+package rpc
 
 import (
 	"bytes"
@@ -32,8 +32,8 @@ func TestRequestGivenUp(t *testing.T) {
 				b, _ := io.ReadAll(there)
 				got <- b
 			}()
-			_, err := roundTrip(ctx, client, http.MethodPost, "peer", "/", body, 10)
-			var ce *callError
+			_, err := RoundTrip(ctx, client, http.MethodPost, "peer", "/", body, 10)
+			var ce *CallError
 			if !errors.As(err, &ce) {
 				t.Errorf("error %v", err)
 			}
@@ -43,10 +43,10 @@ func TestRequestGivenUp(t *testing.T) {
 			if read {
 				full.Add(1)
 			}
-			if ce.unsent {
+			if ce.Unsent {
 				unsent.Add(1)
 			}
-			if read && ce.unsent {
+			if read && ce.Unsent {
 				both.Add(1)
 			}
 		})
@@ -70,9 +70,9 @@ func (l *lateWriter) RoundTrip(r *http.Request) (*http.Response, error) {
 // TestUnsentStaysUnsent: once a call has said "unsent", the request can't leave.
 func TestUnsentStaysUnsent(t *testing.T) {
 	late := &lateWriter{}
-	_, err := roundTrip(t.Context(), &http.Client{Transport: late}, http.MethodPost, "peer", "/", []byte("command"), 10)
-	var ce *callError
-	if !errors.As(err, &ce) || !ce.unsent {
+	_, err := RoundTrip(t.Context(), &http.Client{Transport: late}, http.MethodPost, "peer", "/", []byte("command"), 10)
+	var ce *CallError
+	if !errors.As(err, &ce) || !ce.Unsent {
 		t.Fatalf("error %v, want one that says unsent", err)
 	}
 	if b, err := io.ReadAll(late.body); err == nil || len(b) > 0 {
@@ -84,7 +84,7 @@ func TestUnsentStaysUnsent(t *testing.T) {
 func TestHeldBody(t *testing.T) {
 	for _, begun := range []bool{false, true} {
 		var state atomic.Int32
-		b := heldBody{bytes.NewReader([]byte("ab")), &state}
+		b := guardedBody{bytes.NewReader([]byte("ab")), &state}
 		if begun {
 			if n, err := b.Read(make([]byte, 1)); n != 1 || err != nil {
 				t.Fatal(n, err)
