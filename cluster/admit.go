@@ -67,7 +67,7 @@ func (n *Node) admit(ctx context.Context, req joinRequest) (joinReply, error) {
 	} else if inForce > max(1, req.Reader) {
 		return joinReply{}, ErrOlderRelease
 	}
-	authority, err := n.id.authority()
+	authority, err := n.id.Authority()
 	if err != nil {
 		return joinReply{}, err
 	}
@@ -104,7 +104,7 @@ func (n *Node) admit(ctx context.Context, req joinRequest) (joinReply, error) {
 	}
 	n.log.Info("a node was admitted", "admitted", string(node), "role", string(req.Role))
 	// The keys as they are now: whoever replaces them counts this member from here on.
-	key, err := n.id.cluster.Marshal()
+	key, err := n.id.ClusterKey.Marshal()
 	if err != nil {
 		return joinReply{}, err
 	}

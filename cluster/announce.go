@@ -62,7 +62,7 @@ func (n *Node) announceLoop(ctx context.Context) {
 		unknown := errors.As(err, &x509.UnknownAuthorityError{})
 		// A node that went away halfway through a replacement knows both authorities, and is
 		// refused for its certificate once the others have ended it.
-		halfway := err != nil && n.id.known.Load().next != nil
+		halfway := err != nil && n.id.Authorities().Next != nil
 		if n.tls != nil && (unknown || halfway) {
 			if err := n.findAuthority(ctx); err == nil {
 				pause = n.timing.heartbeat / 8

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"slices"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/pki"
 	"vigie/watchlist"
@@ -30,9 +31,9 @@ type AuthorityStatus struct {
 
 // Authority tells how the cluster's authority stands, as this node knows it.
 func (n *Node) Authority() (AuthorityStatus, error) {
-	known := n.id.known.Load()
-	out := AuthorityStatus{Certificates: known.all(), Absent: known.setup.Absent}
-	if known.next == nil {
+	known := n.id.Authorities()
+	out := AuthorityStatus{Certificates: known.Certificates(), Absent: known.Setup.Absent}
+	if known.Next == nil {
 		return out, nil
 	}
 	setup, err := n.rep.reg.Cluster()
@@ -50,7 +51,7 @@ func (n *Node) Authority() (AuthorityStatus, error) {
 
 // Vouches reports whether a certificate is of the authority in force.
 func (n *Node) Vouches(cert *x509.Certificate) bool {
-	return bytes.Equal(n.id.known.Load().present.SubjectKeyId, cert.AuthorityKeyId)
+	return bytes.Equal(n.id.Authorities().Current.SubjectKeyId, cert.AuthorityKeyId)
 }
 
 // RotateAuthority begins to replace the cluster's authority. Every member first says that it
@@ -71,7 +72,7 @@ func (n *Node) RotateAuthority(ctx context.Context, absent []watchlist.NodeID) e
 	}
 	put := command.AuthorityPut{Cert: setup.NextCert, Key: setup.NextKey, Beside: setup.CAKey, Absent: append(slices.Clone(setup.Absent), absent...)}
 	if len(setup.NextCert) == 0 {
-		if !n.id.cluster.Current(setup.CAKey) {
+		if !n.id.ClusterKey.Current(setup.CAKey) {
 			return watchlist.ErrRotating
 		}
 		next, err := pki.NewAuthority(n.id.Cluster, n.Now())
@@ -82,7 +83,7 @@ func (n *Node) RotateAuthority(ctx context.Context, absent []watchlist.NodeID) e
 		if err != nil {
 			return err
 		}
-		if put.Key, err = n.id.cluster.Seal(der, []byte(adCAKey)); err != nil {
+		if put.Key, err = n.id.ClusterKey.Seal(der, []byte(datadir.CAKeyContext)); err != nil {
 			return fmt.Errorf("sealing the authority key: %w", err)
 		}
 		put.Cert = next.Certificate().Raw
@@ -129,19 +130,19 @@ func (n *Node) decide(ctx context.Context, step command.Body) error {
 
 // learnAuthorities takes over what the cluster has decided on its authorities.
 func (n *Node) learnAuthorities() error {
-	n.idMu.Lock()
-	defer n.idMu.Unlock()
+	n.id.Mu.Lock()
+	defer n.id.Mu.Unlock()
 	setup, err := n.rep.reg.Cluster()
 	if errors.Is(err, watchlist.ErrNotFound) || n.book.behind() {
 		return nil // what this node was given by a member is newer
 	} else if err != nil {
 		return fmt.Errorf("reading the cluster setup: %w", err)
 	}
-	if n.id.known.Load().as(&setup) || !n.id.cluster.Current(setup.CAKey) { // of another cluster key: see followClusterKey
+	if n.id.Authorities().Matches(&setup) || !n.id.ClusterKey.Current(setup.CAKey) { // of another cluster key: see followClusterKey
 		return nil
 	}
 	n.log.Info("the cluster's authorities have changed", "event", "authority", "certificate", command.AuthorityName(setup.CACert), "next", len(setup.NextCert) > 0)
-	return n.keepSetup(setup)
+	return n.id.SaveSetup(n.dir, setup)
 }
 
 // followAuthority does this node's part when the authority is replaced.
@@ -149,15 +150,15 @@ func (n *Node) followAuthority(ctx context.Context) error {
 	if err := n.learnAuthorities(); err != nil {
 		return err
 	}
-	known := n.id.known.Load()
-	if known.next == nil || n.book.behind() {
+	known := n.id.Authorities()
+	if known.Next == nil || n.book.behind() {
 		return n.keepCertificate()
 	}
 	self, err := n.rep.reg.Member(n.id.Node)
 	if err != nil {
 		return fmt.Errorf("reading this node's record: %w", err)
 	}
-	name := command.AuthorityName(known.next.Raw)
+	name := command.AuthorityName(known.Next.Raw)
 	if self.Trusts != name {
 		return n.say(ctx, func(k *command.MemberKeys) { k.Trusts = name })
 	}
@@ -165,7 +166,7 @@ func (n *Node) followAuthority(ctx context.Context) error {
 	if err != nil || !st.Issued {
 		return err
 	}
-	if err := n.takeCertificate(known.next); err != nil || self.Issuer == name {
+	if err := n.takeCertificate(known.Next); err != nil || self.Issuer == name {
 		return err
 	}
 	return n.say(ctx, func(k *command.MemberKeys) { k.Issuer = name })
@@ -174,25 +175,25 @@ func (n *Node) followAuthority(ctx context.Context) error {
 // keepCertificate has this node use a certificate of the authority in force, unless its own is
 // of one that counts: the others may have ended the one in force already.
 func (n *Node) keepCertificate() error {
-	known := n.id.known.Load()
-	n.idMu.RLock()
-	counts := known.issued(n.id.cert)
-	n.idMu.RUnlock()
+	known := n.id.Authorities()
+	n.id.Mu.RLock()
+	counts := known.Issued(n.id.Cert)
+	n.id.Mu.RUnlock()
 	if counts {
 		return nil
 	}
-	return n.takeCertificate(known.present)
+	return n.takeCertificate(known.Current)
 }
 
 // takeCertificate has this node use a certificate of an authority.
 func (n *Node) takeCertificate(by *x509.Certificate) error {
-	n.idMu.Lock()
-	if bytes.Equal(by.SubjectKeyId, n.id.cert.AuthorityKeyId) {
-		n.idMu.Unlock()
+	n.id.Mu.Lock()
+	if bytes.Equal(by.SubjectKeyId, n.id.Cert.AuthorityKeyId) {
+		n.id.Mu.Unlock()
 		return nil
 	}
-	err := n.id.certify(n.dir, n.id.key, by, n.Now())
-	n.idMu.Unlock()
+	err := n.id.Certify(n.dir, n.id.Key, by, n.Now())
+	n.id.Mu.Unlock()
 	if err == nil {
 		n.tls.Renew()
 	}
@@ -236,16 +237,16 @@ func (n *Node) tellLost(req lostRequest) (out lostReply, err error) {
 	if err := n.learnAuthorities(); err != nil { // certificateLoop does it now and then
 		return lostReply{}, err
 	}
-	out.Setup = n.id.known.Load().setup
+	out.Setup = n.id.Authorities().Setup
 	return out, nil
 }
 
 // findAuthority asks the members, whom this node knows by their keys, which authority the
 // cluster has now.
 func (n *Node) findAuthority(ctx context.Context) error {
-	n.idMu.RLock()
-	key := n.id.key
-	n.idMu.RUnlock()
+	n.id.Mu.RLock()
+	key := n.id.Key
+	n.id.Mu.RUnlock()
 	csr, err := pki.NewRequest(key)
 	if err != nil {
 		return err
@@ -278,21 +279,21 @@ func (n *Node) findAuthority(ctx context.Context) error {
 // takeFound takes over what a member told, if its keys are of this cluster and it knows more
 // than this node: another one may have been away, and tell of an authority that has ended.
 func (n *Node) takeFound(got lostReply) error {
-	if applied, _, _ := n.rep.reg.Position(); got.Roster.Index <= applied || n.id.known.Load().as(&got.Setup) {
+	if applied, _, _ := n.rep.reg.Position(); got.Roster.Index <= applied || n.id.Authorities().Matches(&got.Setup) {
 		return errors.New("that member knows of no other authority than this node")
 	}
-	found := &identity{nodeRecord: n.id.nodeRecord, cluster: n.id.cluster}
-	if err := found.know(got.Setup); err != nil {
+	found := &datadir.Identity{NodeRecord: n.id.NodeRecord, ClusterKey: n.id.ClusterKey}
+	if err := found.SetAuthorities(got.Setup); err != nil {
 		return err
 	}
-	if _, err := found.authority(); err != nil || got.Setup.ClusterID != n.id.Cluster {
+	if _, err := found.Authority(); err != nil || got.Setup.ClusterID != n.id.Cluster {
 		return errors.Join(errors.New("the authority that a member told is not of this cluster"), err)
 	}
 	// The list first: while it is newer than this node's state, that does not count.
 	n.book.adopt(got.Roster)
-	n.idMu.Lock()
-	err := n.keepSetup(got.Setup)
-	n.idMu.Unlock()
+	n.id.Mu.Lock()
+	err := n.id.SaveSetup(n.dir, got.Setup)
+	n.id.Mu.Unlock()
 	if err != nil {
 		return err
 	}

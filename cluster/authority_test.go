@@ -16,7 +16,7 @@ func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
 	c := newCluster(t, 3, nil)
 	leader := c.leader()
 	leader.mustPut(1)
-	stolen := leader.node.certificate()
+	stolen := leader.node.id.Certificate()
 	if err := leader.node.RotateTLSKey(); err != nil {
 		t.Fatal(err)
 	}
@@ -29,7 +29,7 @@ func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
 		leader.mustPut(wrote)
 		return !leader.node.Keys().Renaming
 	})
-	if pki.SPKI(leader.node.certificate().Leaf) == pki.SPKI(stolen.Leaf) {
+	if pki.SPKI(leader.node.id.Certificate().Leaf) == pki.SPKI(stolen.Leaf) {
 		t.Error("the key is the same")
 	}
 	_, others := c.split()
@@ -67,7 +67,7 @@ func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
 	if err := n.DropAuthority(ctxFor(t)); !errors.Is(err, watchlist.ErrRotating) {
 		t.Errorf("dropped too early: %v", err)
 	}
-	stranger := n.certificate()
+	stranger := n.id.Certificate()
 	if err := n.RotateAuthority(ctxFor(t), absent); err != nil {
 		t.Fatal(err)
 	}
@@ -149,7 +149,7 @@ func TestAwayHalfway(t *testing.T) {
 func TestAuthorityThatHasEnded(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	n := c.leader().node
-	old := n.id.known.Load().setup
+	old := n.id.Authorities().Setup
 	if err := n.RotateAuthority(ctxFor(t), nil); err != nil {
 		t.Fatal(err)
 	}
@@ -158,7 +158,7 @@ func TestAuthorityThatHasEnded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := n.takeFound(lostReply{Setup: old, Roster: list}); err == nil || n.id.known.Load().as(&old) {
+	if err := n.takeFound(lostReply{Setup: old, Roster: list}); err == nil || n.id.Authorities().Matches(&old) {
 		t.Errorf("it counts again: %v", err)
 	}
 }
@@ -171,14 +171,14 @@ func TestCertificateOfANodeBehind(t *testing.T) {
 	if err := n.RotateAuthority(ctxFor(t), nil); err != nil {
 		t.Fatal(err)
 	}
-	c.eventually("it has a new certificate", func() bool { return !n.Vouches(n.certificate().Leaf) })
+	c.eventually("it has a new certificate", func() bool { return !n.Vouches(n.id.Certificate().Leaf) })
 	list, err := n.book.members()
 	if err != nil {
 		t.Fatal(err)
 	}
 	list.Index += 1000 // as the leader's answer to an announcement gives it
 	n.book.adopt(list)
-	if err := n.followAuthority(ctxFor(t)); err != nil || n.Vouches(n.certificate().Leaf) {
+	if err := n.followAuthority(ctxFor(t)); err != nil || n.Vouches(n.id.Certificate().Leaf) {
 		t.Errorf("it went back to the old one: %v", err)
 	}
 }

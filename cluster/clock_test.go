@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"crypto/x509"
 	"errors"
 	"sync/atomic"
 	"testing"
@@ -124,47 +123,6 @@ func TestLoneClockJump(t *testing.T) {
 	n.mustPut(3)
 }
 
-// TestCertificateOfAWrongClock: a clock that says a year past the authority's end issues no
-// certificate, and one that it has issued is replaced once it is right.
-func TestCertificateOfAWrongClock(t *testing.T) {
-	now := time.Now()
-	wrong := now.Add(pki.AuthorityLife + 365*day)
-	id, err := newIdentity(InitConfig{Origin: testOrigin}, now)
-	if err != nil {
-		t.Fatal(err)
-	}
-	dir := layout(t.TempDir())
-	if err := id.save(dir); err != nil {
-		t.Fatal(err)
-	}
-	ca, err := x509.ParseCertificate(id.setup.CACert)
-	if err != nil {
-		t.Fatal(err)
-	}
-	renewed := func(clock time.Time) error {
-		t.Helper()
-		if err := renewIfDue(dir, id, clock); err != nil {
-			t.Fatal(err)
-		}
-		_, err := pki.Verify(id.cert, ca, id.Cluster, x509.ExtKeyUsageServerAuth, now)
-		return err
-	}
-	if err := renewed(wrong); err != nil {
-		t.Errorf("after a look at a wrong clock: %v", err)
-	}
-	authority, err := id.authority()
-	if err != nil {
-		t.Fatal(err)
-	}
-	// As earlier releases did.
-	if id.cert, err = authority.SignNode(&id.key.PublicKey, id.Cluster, id.Node, wrong); err != nil {
-		t.Fatal(err)
-	}
-	if err := renewed(now); err != nil {
-		t.Errorf("once the clock is right: %v", err)
-	}
-}
-
 // TestTimeOfAnswers: whatever this node's clock says, its time is not before what the cluster
 // has stamped, and goes on.
 func TestTimeOfAnswers(t *testing.T) {
@@ -218,19 +176,19 @@ func TestCertificatesByADeadClock(t *testing.T) {
 	})
 	n := c.leader()
 	n.mustPut(1)
-	authority, err := n.node.id.authority()
+	authority, err := n.node.id.Authority()
 	if err != nil {
 		t.Fatal(err)
 	}
-	n.node.idMu.Lock()
-	n.node.id.cert, err = authority.SignNode(&n.node.id.key.PublicKey, n.node.id.Cluster, n.node.id.Node, time.Now().Add(day-pki.NodeLife))
-	n.node.idMu.Unlock()
+	n.node.id.Mu.Lock()
+	n.node.id.Cert, err = authority.SignNode(&n.node.id.Key.PublicKey, n.node.id.Cluster, n.node.id.Node, time.Now().Add(day-pki.NodeLife))
+	n.node.id.Mu.Unlock()
 	if err != nil {
 		t.Fatal(err)
 	}
 	skew.Store(int64(-56 * 365 * day))
 	n.node.renew()
-	if ends := n.node.certificate().Leaf.NotAfter; time.Until(ends) < pki.RenewBefore {
+	if ends := n.node.id.Certificate().Leaf.NotAfter; time.Until(ends) < pki.RenewBefore {
 		t.Errorf("the node's certificate ends on %s", ends)
 	}
 	c.slot().obtain(c.token(watchlist.NodeNonvoter))

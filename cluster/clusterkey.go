@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/seal"
 	"vigie/cluster/snapshot"
@@ -40,7 +41,7 @@ func (n *Node) RotateClusterKey(ctx context.Context) error {
 	n.rotation.busy.Lock()
 	defer n.rotation.busy.Unlock()
 	term := n.rep.raft.CurrentTerm()
-	if n.id.cluster.Len() > 1 && n.id.cluster.Newest() {
+	if n.id.ClusterKey.Len() > 1 && n.id.ClusterKey.Newest() {
 		return watchlist.ErrRotating
 	}
 	setup, err := n.rep.reg.Cluster()
@@ -50,11 +51,11 @@ func (n *Node) RotateClusterKey(ctx context.Context) error {
 	if len(setup.NextCert) > 0 {
 		return watchlist.ErrRotating // its key would stay under the present one
 	}
-	authority, err := n.id.cluster.Open(setup.CAKey, []byte(adCAKey))
+	authority, err := n.id.ClusterKey.Open(setup.CAKey, []byte(datadir.CAKeyContext))
 	if err != nil {
 		return fmt.Errorf("opening the authority key: %w", err)
 	}
-	next, err := n.id.cluster.Renewed()
+	next, err := n.id.ClusterKey.Renewed()
 	if err != nil {
 		return err
 	}
@@ -62,7 +63,7 @@ func (n *Node) RotateClusterKey(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	sealed, err := next.Seal(authority, []byte(adCAKey))
+	sealed, err := next.Seal(authority, []byte(datadir.CAKeyContext))
 	if err != nil {
 		return fmt.Errorf("sealing the authority key: %w", err)
 	}
@@ -123,7 +124,7 @@ func (n *Node) takeKeys(k *seal.Key) error {
 	if err := k.Save(n.cfg.ClusterKeyFile); err != nil {
 		return err
 	}
-	n.id.cluster.Become(k)
+	n.id.ClusterKey.Become(k)
 	return nil
 }
 
@@ -152,7 +153,7 @@ func (n *Node) mergeKeys(raw []byte) error {
 	}
 	n.rotation.busy.Lock()
 	defer n.rotation.busy.Unlock()
-	if !k.Covers(n.id.cluster) {
+	if !k.Covers(n.id.ClusterKey) {
 		return fmt.Errorf("%w: the keys lack one that this node needs", rpc.ErrRefused)
 	}
 	return n.takeKeys(k)
@@ -170,7 +171,7 @@ func (n *Node) clusterKeyLoop(ctx context.Context) {
 			return
 		}
 		err := n.followClusterKey()
-		if err == nil && n.id.cluster.Len() > 1 && n.id.cluster.Newest() {
+		if err == nil && n.id.ClusterKey.Len() > 1 && n.id.ClusterKey.Newest() {
 			err = n.retireClusterKey(ctx)
 		}
 		if err != nil && ctx.Err() == nil {
@@ -182,20 +183,20 @@ func (n *Node) clusterKeyLoop(ctx context.Context) {
 // followClusterKey: the key in force is the one that seals the authority's key.
 func (n *Node) followClusterKey() error {
 	setup, err := n.rep.reg.Cluster()
-	if errors.Is(err, watchlist.ErrNotFound) || n.book.behind() || err == nil && n.id.cluster.Current(setup.CAKey) {
+	if errors.Is(err, watchlist.ErrNotFound) || n.book.behind() || err == nil && n.id.ClusterKey.Current(setup.CAKey) {
 		return nil
 	} else if err != nil {
 		return fmt.Errorf("reading the cluster setup: %w", err)
 	}
 	n.rotation.busy.Lock()
 	defer n.rotation.busy.Unlock()
-	k, err := n.id.cluster.Preferring(setup.CAKey)
+	k, err := n.id.ClusterKey.Preferring(setup.CAKey)
 	if err != nil {
 		return fmt.Errorf("the cluster's present key is not here: %w", err)
 	}
 	// The setup first: by the key that seals it is judged whether this is done, and the keys
 	// that this node has open both.
-	if err := n.keepSetup(setup); err != nil {
+	if err := n.id.SaveSetup(n.dir, setup); err != nil {
 		return err
 	}
 	if err := n.takeKeys(k); err != nil {
@@ -219,7 +220,7 @@ func (n *Node) retireClusterKey(ctx context.Context) error {
 	quiet := last > 0
 	for _, m := range n.book.others() {
 		p := n.progress.get(m.ID)
-		if !p.ok || p.ClusterKey != n.id.cluster.Name() || p.OldKey {
+		if !p.ok || p.ClusterKey != n.id.ClusterKey.Name() || p.OldKey {
 			waits = append(waits, m.ID)
 		}
 		quiet = quiet || p.ok && p.OldKey
@@ -244,10 +245,10 @@ func (n *Node) retireClusterKey(ctx context.Context) error {
 	}
 	n.rotation.busy.Lock()
 	defer n.rotation.busy.Unlock()
-	if !n.id.cluster.Newest() {
+	if !n.id.ClusterKey.Newest() {
 		return nil // the next rotation has begun
 	}
-	alone, err := n.id.cluster.Alone()
+	alone, err := n.id.ClusterKey.Alone()
 	if err != nil {
 		return err
 	}
@@ -274,11 +275,11 @@ func (n *Node) lastUnderOldKey() (last uint64, err error) {
 		} else if err != nil {
 			return 0, fmt.Errorf("reading the raft log: %w", err)
 		}
-		if e.Type == raft.LogCommand && len(e.Data) > 0 && !n.id.cluster.Current(e.Data) {
+		if e.Type == raft.LogCommand && len(e.Data) > 0 && !n.id.ClusterKey.Current(e.Data) {
 			last = i
 		}
 	}
-	alone, err := n.id.cluster.Alone()
+	alone, err := n.id.ClusterKey.Alone()
 	if err != nil {
 		return 0, err
 	}

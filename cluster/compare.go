@@ -26,7 +26,7 @@ func (n *Node) stamp(last int64) (int64, error) {
 	}
 	wall, err := n.clock.stamp(last)
 	if err == nil && n.Home() != nil {
-		wall = stampAtPost(wall, n.rep.fsm.Received(), n.id.setup.Origin.Country, n.Now)
+		wall = stampAtPost(wall, n.rep.fsm.Received(), n.id.Setup.Origin.Country, n.Now)
 	}
 	return wall, err
 }

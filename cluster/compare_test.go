@@ -5,6 +5,7 @@ import (
 	"os"
 	"testing"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -14,15 +15,15 @@ import (
 // stored hash still fit: what a fault of the program would do.
 func (n *testNode) falsify() {
 	n.c.t.Helper()
-	l := layout(n.dir)
+	l := datadir.Layout(n.dir)
 	node, cl := PathsOf(n.dir).KeyFiles("", "")
-	id, err := loadIdentity(l, node, cl)
+	id, err := datadir.LoadIdentity(l, node, cl)
 	must(n.c.t, err)
-	old, err := registry.Open(l.registry(), id.nodeKey)
+	old, err := registry.Open(l.Registry(), id.NodeKey)
 	must(n.c.t, err)
 	v, err := old.View()
 	must(n.c.t, err)
-	fresh, err := registry.Open(l.registry()+".false", id.nodeKey)
+	fresh, err := registry.Open(l.Registry()+".false", id.NodeKey)
 	must(n.c.t, err)
 	must(n.c.t, fresh.Replace(func(add func(registry.Record) error) (registry.State, error) {
 		st := v.State()
@@ -46,7 +47,7 @@ func (n *testNode) falsify() {
 		}
 		return st, nil
 	}))
-	must(n.c.t, errors.Join(v.Close(), old.Close(), fresh.Close(), os.Rename(l.registry()+".false", l.registry())))
+	must(n.c.t, errors.Join(v.Close(), old.Close(), fresh.Close(), os.Rename(l.Registry()+".false", l.Registry())))
 }
 
 func must(t testing.TB, err error) {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
-	"path/filepath"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -174,12 +173,7 @@ func (c *Config) setDefaults() error {
 	if _, err := c.Profile.timing(); err != nil {
 		return err
 	}
-	if c.NodeKeyFile == "" {
-		c.NodeKeyFile = filepath.Join(c.DataDir, "keys", "node.key")
-	}
-	if c.ClusterKeyFile == "" {
-		c.ClusterKeyFile = filepath.Join(c.DataDir, "keys", "cluster.key")
-	}
+	c.NodeKeyFile, c.ClusterKeyFile = PathsOf(c.DataDir).KeyFiles(c.NodeKeyFile, c.ClusterKeyFile)
 	if c.Logger == nil {
 		c.Logger = slog.New(slog.DiscardHandler)
 	}
@@ -215,27 +209,3 @@ func (c *Config) setDefaults() error {
 	}
 	return nil
 }
-
-// layout names the parts of a data folder.
-type layout string
-
-func (l layout) identity() string { return filepath.Join(string(l), "identity") }
-func (l layout) keys() string     { return filepath.Join(string(l), "keys") }
-func (l layout) raft() string     { return filepath.Join(string(l), "raft") }
-func (l layout) registry() string { return filepath.Join(string(l), "registry.db") }
-func (l layout) blobs() string    { return filepath.Join(string(l), "blobs") }
-func (l layout) audit() string    { return filepath.Join(string(l), "audit") }
-
-// provisional holds entries taken without a quorum.
-func (l layout) provisional() string { return filepath.Join(string(l), "provisional") }
-
-// auditBefore holds the audit log of the node whose backup was restored here.
-func (l layout) auditBefore() string { return filepath.Join(string(l), "audit-before") }
-
-// damaged holds a raft log or a registry while it is made anew.
-func (l layout) damaged() string { return filepath.Join(string(l), "damaged") }
-
-// transfer holds what has come of a whole state that is being fetched.
-func (l layout) transfer() string   { return filepath.Join(string(l), "transfer") }
-func (l layout) lock() string       { return filepath.Join(string(l), "lock") }
-func (l layout) in(n string) string { return filepath.Join(l.identity(), n) }

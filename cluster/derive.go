@@ -15,7 +15,7 @@ const formerCounts = 24 * time.Hour
 // an authority that takes its place, or that it has replaced within the last day. They rest
 // on the keys of the cluster's authorities.
 func (n *Node) DeriveKeys(purpose string) ([][]byte, error) {
-	setup := n.id.known.Load().setup
+	setup := n.id.Authorities().Setup
 	sealed := [][]byte{setup.CAKey}
 	if len(setup.NextKey) > 0 {
 		sealed = append(sealed, setup.NextKey)
@@ -25,7 +25,7 @@ func (n *Node) DeriveKeys(purpose string) ([][]byte, error) {
 	}
 	var out [][]byte
 	for _, s := range sealed {
-		der, err := n.id.openAuthorityKey(s)
+		der, err := n.id.OpenAuthorityKey(s)
 		if err != nil {
 			return nil, err
 		}

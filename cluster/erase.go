@@ -174,7 +174,7 @@ func (n *Node) dropTraces(ctx context.Context) error {
 		if read++; read%restEvery == 0 {
 			time.Sleep(time.Millisecond)
 		}
-		ids, absent := registry.Blobs(r, n.id.setup.Origin.Country)
+		ids, absent := registry.Blobs(r, n.id.Setup.Origin.Country)
 		for _, id := range ids {
 			if !wanted[id] && !absent && h == nil && !n.blobs.Has(id) { // an edge post leaves them at home
 				missing = append(missing, id)
@@ -286,7 +286,7 @@ func (n *Node) shortenLog(ctx context.Context, erased uint64) error {
 		return err //nolint:wrapcheck // raft says what it was doing
 	}
 	for _, old := range list[1:] {
-		if err := os.RemoveAll(filepath.Join(n.dir.raft(), "snapshots", old.ID)); err != nil {
+		if err := os.RemoveAll(filepath.Join(n.dir.Raft(), "snapshots", old.ID)); err != nil {
 			return fmt.Errorf("dropping an old snapshot: %w", err)
 		}
 	}
@@ -315,7 +315,7 @@ type horizon struct {
 
 func (n *Node) horizonNow() uint64 {
 	first, err := n.rep.log.Oldest()
-	if err != nil || n.dir.isAside(n.dir.raft()) || n.dir.isAside(n.dir.registry()) {
+	if err != nil || n.dir.Quarantined(n.dir.Raft()) || n.dir.Quarantined(n.dir.Registry()) {
 		return 0
 	}
 	at := n.rep.fsm.Applied()

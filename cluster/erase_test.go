@@ -77,7 +77,7 @@ func TestErasedRecordsLeaveTheDisks(t *testing.T) {
 func TestRemovedPostForgets(t *testing.T) {
 	c := newCluster(t, 1, func(cfg *Config) { cfg.EraseEvery = 50 * time.Millisecond })
 	n := c.leader().node
-	origin := n.id.setup.Origin.Country
+	origin := n.id.Setup.Origin.Country
 	put := command.HomePut{Home: watchlist.Home{Feed: string(origin) + "/post/kidira/0123456789abcdef", Post: "kidira", Addresses: []string{"127.0.0.1:1"}}}
 	var removed uint64
 	for _, put.Home.Removed = range []bool{false, true} {

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/watchlist"
 )
 
@@ -70,7 +71,7 @@ func TestEvidenceTellsWhatItLacks(t *testing.T) {
 			}
 		}
 	}
-	dir := layout(n.dir).audit()
+	dir := datadir.Layout(n.dir).Audit()
 	n.stop()
 	if err := os.Rename(dir, filepath.Join(t.TempDir(), "aside")); err != nil {
 		t.Fatal(err)

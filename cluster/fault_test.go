@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"testing"
 	"time"
+
+	"vigie/cluster/internal/datadir"
 )
 
 // TestAgeBridgesRestart: a node that starts alone must not present an old list
@@ -16,7 +18,7 @@ func TestAgeBridgesRestart(t *testing.T) {
 	n := c.followers()[0]
 	c.eventually("current", func() bool { return n.node.Stamp().AgeMillis < 500 })
 	c.stopAll()
-	if _, err := os.ReadFile(layout(n.dir).in(currentFile)); err != nil {
+	if _, err := os.ReadFile(datadir.Layout(n.dir).IdentityFile(datadir.CurrentFile)); err != nil {
 		t.Fatal(err)
 	}
 	off := 3 * time.Hour
@@ -29,7 +31,7 @@ func TestAgeBridgesRestart(t *testing.T) {
 	n.stop()
 	// A clock that went backwards must not make the age negative.
 	ahead := strconv.FormatInt(time.Now().Add(24*365*time.Hour).UnixMilli(), 10)
-	if err := os.WriteFile(layout(n.dir).in(currentFile), []byte(ahead), 0o600); err != nil {
+	if err := os.WriteFile(datadir.Layout(n.dir).IdentityFile(datadir.CurrentFile), []byte(ahead), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	n.start()
@@ -38,7 +40,7 @@ func TestAgeBridgesRestart(t *testing.T) {
 	}
 	n.stop()
 	// Without a note the age is that of the last command at least.
-	if err := os.Remove(layout(n.dir).in(currentFile)); err != nil {
+	if err := os.Remove(datadir.Layout(n.dir).IdentityFile(datadir.CurrentFile)); err != nil {
 		t.Fatal(err)
 	}
 	n.start()

@@ -8,6 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 )
@@ -56,8 +57,8 @@ type confirmation struct {
 // command in the registry, Unix milliseconds. The age at start is never
 // flattering: without a note it is the time since that command, and unknownAge
 // while the clock contradicts what is on the disk.
-func newFreshness(dir layout, now func() time.Time, last int64, uptime func() time.Duration, applied func() uint64) *freshness {
-	f := &freshness{path: dir.in(currentFile), now: now, uptime: uptime, applied: applied, last: last, start: uptime(), before: unknownAge}
+func newFreshness(dir datadir.Layout, now func() time.Time, last int64, uptime func() time.Duration, applied func() uint64) *freshness {
+	f := &freshness{path: dir.IdentityFile(datadir.CurrentFile), now: now, uptime: uptime, applied: applied, last: last, start: uptime(), before: unknownAge}
 	f.bridge()
 	return f
 }

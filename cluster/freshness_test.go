@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/watchlist"
 )
 
@@ -29,12 +30,12 @@ func TestAgeAtStart(t *testing.T) {
 		"no list yet":              {0, "", unknownAge},
 		"note before any calendar": {ago(day), strconv.FormatInt(-1<<62, 10), unknownAge},
 	} {
-		dir := layout(t.TempDir())
-		if err := os.Mkdir(dir.identity(), 0o700); err != nil {
+		dir := datadir.Layout(t.TempDir())
+		if err := os.Mkdir(dir.Identity(), 0o700); err != nil {
 			t.Fatal(err)
 		}
 		if c.note != "" {
-			if err := os.WriteFile(dir.in(currentFile), []byte(c.note), 0o600); err != nil {
+			if err := os.WriteFile(dir.IdentityFile(datadir.CurrentFile), []byte(c.note), 0o600); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -46,7 +47,7 @@ func TestAgeAtStart(t *testing.T) {
 		}
 		// The next run must not take this one's start for a moment of currency.
 		f.save(now)
-		if b, _ := os.ReadFile(dir.in(currentFile)); string(b) != c.note {
+		if b, _ := os.ReadFile(dir.IdentityFile(datadir.CurrentFile)); string(b) != c.note {
 			t.Errorf("%s: the note became %q", name, b)
 		}
 	}
@@ -57,7 +58,7 @@ func TestAgeAtStart(t *testing.T) {
 func TestAgeOnceTheClockIsRight(t *testing.T) {
 	right := time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC)
 	wall, up := time.Unix(0, 0), time.Minute
-	f := newFreshness(layout(t.TempDir()), func() time.Time { return wall }, right.Add(-time.Hour).UnixMilli(), func() time.Duration { return up }, func() uint64 { return 0 })
+	f := newFreshness(datadir.Layout(t.TempDir()), func() time.Time { return wall }, right.Add(-time.Hour).UnixMilli(), func() time.Duration { return up }, func() uint64 { return 0 })
 	if got := f.age(); got < unknownAge {
 		t.Errorf("age %s by a clock that says 1970", got)
 	}
@@ -76,7 +77,7 @@ func TestAgeOnceTheClockIsRight(t *testing.T) {
 func TestAgeAfterAPause(t *testing.T) {
 	wall, up := time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC), time.Hour
 	last := wall.UnixMilli()
-	f := newFreshness(layout(t.TempDir()), func() time.Time { return wall }, last, func() time.Duration { return up }, func() uint64 { return 5 })
+	f := newFreshness(datadir.Layout(t.TempDir()), func() time.Time { return wall }, last, func() time.Duration { return up }, func() uint64 { return 5 })
 	want := func(step string, age time.Duration) {
 		t.Helper()
 		if got := f.age(); got != age {
@@ -103,8 +104,8 @@ func TestAgeAfterAPause(t *testing.T) {
 }
 
 func TestAgeFollowsConfirmations(t *testing.T) {
-	dir := layout(t.TempDir())
-	if err := os.Mkdir(dir.identity(), 0o700); err != nil {
+	dir := datadir.Layout(t.TempDir())
+	if err := os.Mkdir(dir.Identity(), 0o700); err != nil {
 		t.Fatal(err)
 	}
 	up, applied := time.Hour, uint64(5)

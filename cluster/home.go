@@ -9,6 +9,7 @@ import (
 
 	"vigie/cluster/feed"
 	"vigie/cluster/feedpull"
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/registry"
 	"vigie/internal/durable"
 	"vigie/watchlist"
@@ -62,7 +63,7 @@ func (n *Node) TellHome(ctx context.Context, a command.Adjudicate) (command.Resu
 // that it had taken.
 func (n *Node) HomeEpoch() uint64 {
 	for _, r := range n.rep.fsm.Received() {
-		if r.Origin != n.id.setup.Origin.Country {
+		if r.Origin != n.id.Setup.Origin.Country {
 			continue
 		}
 		if t, err := feed.DecodeRatchet(r.Ratchet); err == nil {
@@ -75,7 +76,7 @@ func (n *Node) HomeEpoch() uint64 {
 // ToldHome is the HomeEpoch that was last given to NoteToldHome. Without any it is the first one, in
 // which a home has lost nothing.
 func (n *Node) ToldHome() uint64 {
-	b, err := os.ReadFile(n.dir.in(toldFile))
+	b, err := os.ReadFile(n.dir.IdentityFile(datadir.ToldHomeFile))
 	if err != nil {
 		return 1
 	}
@@ -89,7 +90,7 @@ func (n *Node) ToldHome() uint64 {
 // NoteToldHome notes durably that the home has, in an epoch of its feed, all that was found here
 // before that.
 func (n *Node) NoteToldHome(epoch uint64) error {
-	return durable.WriteFile(n.dir.in(toldFile), strconv.AppendUint(nil, epoch, 10), 0o600)
+	return durable.WriteFile(n.dir.IdentityFile(datadir.ToldHomeFile), strconv.AppendUint(nil, epoch, 10), 0o600)
 }
 
 // listsAtHome says how old the partners' lists are that this post has from its home.
@@ -100,7 +101,7 @@ func (n *Node) listsAtHome() []watchlist.PartnerAge {
 	}
 	now, known := n.cfg.Now().UnixMilli(), true
 	for _, r := range n.rep.fsm.Received() {
-		if r.Origin == n.id.setup.Origin.Country {
+		if r.Origin == n.id.Setup.Origin.Country {
 			now, known = n.listNow(&r) // what the home says is as old as its own list, or older
 		}
 	}
@@ -132,7 +133,7 @@ func (n *Node) fromHome(s *watchlist.ListStamp) {
 	if n.Home() == nil {
 		return
 	}
-	own, age := n.id.setup.Origin.Country, unknownAge.Milliseconds()
+	own, age := n.id.Setup.Origin.Country, unknownAge.Milliseconds()
 	s.Partners = slices.DeleteFunc(s.Partners, func(p watchlist.PartnerAge) bool {
 		if p.Origin != own {
 			return false
@@ -149,7 +150,7 @@ func (n *Node) fromHome(s *watchlist.ListStamp) {
 func (n *Node) lastStamp() (int64, error) {
 	last, err := n.rep.reg.Clock()
 	if err == nil && n.Home() != nil {
-		last = stampOfHome(last, n.cfg.Now().UnixMilli(), n.rep.fsm.Received(), n.id.setup.Origin.Country)
+		last = stampOfHome(last, n.cfg.Now().UnixMilli(), n.rep.fsm.Received(), n.id.Setup.Origin.Country)
 	}
 	return last, err
 }

@@ -8,11 +8,10 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/google/uuid"
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/pki"
-	"vigie/cluster/seal"
 	"vigie/cluster/transport"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -59,62 +58,22 @@ func Init(ctx context.Context, ic InitConfig) (InitResult, error) {
 	if err := cfg.setDefaults(); err != nil {
 		return InitResult{}, err
 	}
-	id, err := newIdentity(ic, cfg.Now())
+	id, err := datadir.NewIdentity(ic.Name, ic.Origin, cfg.Now())
 	if err != nil {
 		return InitResult{}, err
 	}
-	err = build(layout(cfg.DataDir), cfg.NodeKeyFile, cfg.ClusterKeyFile, id, func(tmp layout) error {
+	err = datadir.Build(datadir.Layout(cfg.DataDir), cfg.NodeKeyFile, cfg.ClusterKeyFile, id, func(tmp datadir.Layout) error {
 		return firstCommands(ctx, tmp, &cfg, id, ic)
 	})
 	if err != nil {
 		return InitResult{}, fmt.Errorf("making a new cluster: %w", err)
 	}
-	return InitResult{Cluster: id.Cluster, Node: id.Node, AuthorityHash: pki.SPKI(id.known.Load().present)}, nil
-}
-
-// newIdentity draws ids, keys and authority of a new cluster.
-func newIdentity(ic InitConfig, now time.Time) (*identity, error) {
-	id := &identity{nodeRecord: nodeRecord{Format: identityFormat, Name: ic.Name, Role: watchlist.NodeVoter}}
-	clusterID, err := uuid.NewRandom()
-	if err != nil {
-		return nil, fmt.Errorf("drawing the cluster id: %w", err)
-	}
-	nodeID, err := uuid.NewRandom()
-	if err != nil {
-		return nil, fmt.Errorf("drawing the node id: %w", err)
-	}
-	id.Cluster, id.Node = clusterID.String(), watchlist.NodeID(nodeID.String())
-	if id.nodeKey, err = seal.NewKey(); err != nil {
-		return nil, err
-	}
-	if id.cluster, err = seal.NewKey(); err != nil {
-		return nil, err
-	}
-	if id.key, err = pki.NewKey(); err != nil {
-		return nil, err
-	}
-	authority, err := pki.NewAuthority(id.Cluster, now)
-	if err != nil {
-		return nil, err
-	}
-	if id.cert, err = authority.SignNode(&id.key.PublicKey, id.Cluster, id.Node, now); err != nil {
-		return nil, err
-	}
-	der, err := authority.MarshalKey()
-	if err != nil {
-		return nil, err
-	}
-	sealed, err := id.cluster.Seal(der, []byte(adCAKey))
-	if err != nil {
-		return nil, fmt.Errorf("sealing the authority key: %w", err)
-	}
-	id.setup = command.ClusterSetup{ClusterID: id.Cluster, Origin: ic.Origin, CACert: authority.Certificate().Raw, CAKey: sealed}
-	return id, id.know(id.setup)
+	return InitResult{Cluster: id.Cluster, Node: id.Node, AuthorityHash: pki.SPKI(id.Authorities().Current)}, nil
 }
 
 // firstCommands runs raft alone, without a network, for as long as it takes to
 // apply the first commands.
-func firstCommands(ctx context.Context, dir layout, cfg *Config, id *identity, ic InitConfig) (err error) {
+func firstCommands(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, ic InitConfig) (err error) {
 	boot := onlyVoter(id)
 	rep, p, err := aloneReplica(ctx, dir, cfg, id, &boot)
 	if err != nil {
@@ -122,9 +81,9 @@ func firstCommands(ctx context.Context, dir layout, cfg *Config, id *identity, i
 	}
 	defer func() { err = errors.Join(err, rep.stop()) }()
 	first := []command.Envelope{
-		command.New(actorNode, id.setup),
+		command.New(actorNode, id.Setup),
 		command.New(actorNode, command.MemberPut{Member: watchlist.Member{
-			ID: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.cert),
+			ID: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.Cert),
 			ClusterAddr: ic.ClusterAdvertise, APIAddr: ic.APIAdvertise,
 		}}),
 		// Nobody who runs an older release is there yet.
@@ -135,7 +94,7 @@ func firstCommands(ctx context.Context, dir layout, cfg *Config, id *identity, i
 
 // aloneReplica starts the replica of the only voter without a network and waits until
 // it leads. The caller stops it.
-func aloneReplica(ctx context.Context, dir layout, cfg *Config, id *identity, boot *raft.Configuration) (rep *replica, p *proposer, err error) {
+func aloneReplica(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, boot *raft.Configuration) (rep *replica, p *proposer, err error) {
 	timing, err := ProfileLAN.timing()
 	if err != nil {
 		return nil, nil, err
@@ -154,7 +113,7 @@ func aloneReplica(ctx context.Context, dir layout, cfg *Config, id *identity, bo
 		return nil, nil, errors.Join(err, rep.stop())
 	}
 	// Nobody else's clock is known: a wrong year must not get into a log that has a time.
-	return rep, newProposer(rep, id.cluster, newClockGuard(cfg, func() []int64 { return nil }).stamp), nil
+	return rep, newProposer(rep, id.ClusterKey, newClockGuard(cfg, func() []int64 { return nil }).stamp), nil
 }
 
 // applyAll proposes commands that must all be accepted.
@@ -176,7 +135,7 @@ func applyAll(ctx context.Context, p *proposer, envs []command.Envelope) error {
 // hosts are the DNS names and addresses that clients use. It lasts 180 days and
 // its key never touches the disk: ask again at each start.
 func (n *Node) APICertificate(hosts []string) (tls.Certificate, []byte, error) {
-	authority, err := n.id.authority()
+	authority, err := n.id.Authority()
 	if err != nil {
 		return tls.Certificate{}, nil, err
 	}
@@ -187,24 +146,18 @@ func (n *Node) APICertificate(hosts []string) (tls.Certificate, []byte, error) {
 	return cert, pki.EncodePEM(authority.Certificate()), nil
 }
 
-// renewIfDue replaces a node certificate that is due (pki.Due), or whose authority counts no
-// more, with the same key: the pinned SPKI stays right. Any node can, since it holds the
-// cluster key, also when it was off or cut off past the end.
-func renewIfDue(dir layout, id *identity, now time.Time) error {
-	known := id.known.Load()
-	by := known.issuer(id.cert)
-	if !pki.Due(id.cert, by, now) && (known.issued(id.cert) || now.After(by.NotAfter)) {
-		return nil
-	}
-	return id.certify(dir, id.key, by, now)
-}
-
-// renew is renewIfDue for a running node, which knows the time also with a dead clock battery.
+// renew is RenewIfDue for a running node, which knows the time also with a dead clock battery.
 func (n *Node) renew() {
-	now := n.Now()
-	n.idMu.Lock()
-	defer n.idMu.Unlock()
-	if err := renewIfDue(n.dir, n.id, now); err != nil {
+	if err := n.id.RenewIfDue(n.dir, n.Now()); err != nil {
 		n.log.Error("the node certificate could not be renewed", "error", err)
 	}
+}
+
+// vouched returns the node's key with a certificate of the authority in force, or with its usual one after a failure.
+func (n *Node) vouched() tls.Certificate {
+	cert, err := n.id.CertificateInForce(n.Now)
+	if err != nil {
+		n.log.Error("no certificate of the authority in force could be made", "error", err)
+	}
+	return cert
 }

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/pki"
 	"vigie/cluster/seal"
@@ -80,35 +81,35 @@ func Join(ctx context.Context, jc JoinConfig) error {
 	if err != nil {
 		return err
 	}
-	id := &identity{nodeRecord: nodeRecord{Format: identityFormat, Name: jc.Name, Role: token.Role}}
-	dir := layout(cfg.DataDir)
-	return build(dir, cfg.NodeKeyFile, cfg.ClusterKeyFile, id, func(tmp layout) error {
-		members, err := id.obtain(ctx, token, jc)
+	id := &datadir.Identity{NodeRecord: datadir.NodeRecord{Format: datadir.Format, Name: jc.Name, Role: token.Role}}
+	dir := datadir.Layout(cfg.DataDir)
+	return datadir.Build(dir, cfg.NodeKeyFile, cfg.ClusterKeyFile, id, func(tmp datadir.Layout) error {
+		members, err := obtain(ctx, id, token, jc)
 		if err != nil {
 			return err
 		}
-		if err := os.MkdirAll(tmp.identity(), 0o700); err != nil {
+		if err := os.MkdirAll(tmp.Identity(), 0o700); err != nil {
 			return fmt.Errorf("making the identity folder: %w", err)
 		}
 		b, err := members.encode()
 		if err != nil {
 			return fmt.Errorf("encoding the member list: %w", err)
 		}
-		return durable.WriteFile(tmp.in(rosterFile), b, 0o600)
+		return durable.WriteFile(tmp.IdentityFile(datadir.RosterFile), b, 0o600)
 	})
 }
 
 // obtain draws the node's keys and asks the token's addresses, one after the
 // other, to admit it.
-func (id *identity) obtain(ctx context.Context, token pki.Token, jc JoinConfig) (roster, error) {
+func obtain(ctx context.Context, id *datadir.Identity, token pki.Token, jc JoinConfig) (roster, error) {
 	var err error
-	if id.nodeKey, err = seal.NewKey(); err != nil {
+	if id.NodeKey, err = seal.NewKey(); err != nil {
 		return roster{}, err
 	}
-	if id.key, err = pki.NewKey(); err != nil {
+	if id.Key, err = pki.NewKey(); err != nil {
 		return roster{}, err
 	}
-	csr, err := pki.NewRequest(id.key)
+	csr, err := pki.NewRequest(id.Key)
 	if err != nil {
 		return roster{}, err
 	}
@@ -128,7 +129,7 @@ func (id *identity) obtain(ctx context.Context, token pki.Token, jc JoinConfig) 
 		for _, addr := range token.Addresses {
 			got, err := askJoin(ctx, client, addr, body)
 			if err == nil {
-				return got.Roster, id.accept(token, got)
+				return got.Roster, acceptJoin(id, token, got)
 			}
 			errs = append(errs, fmt.Errorf("%s: %w", addr, err))
 			if errors.Is(err, ErrTokenRefused) || ctx.Err() != nil {
@@ -176,32 +177,32 @@ func askJoin(ctx context.Context, client *http.Client, addr string, body []byte)
 	return out, rpc.Decode(b, &out)
 }
 
-// accept checks what the cluster sent and takes it over.
-func (id *identity) accept(token pki.Token, got joinReply) error {
+// acceptJoin checks what the cluster sent and takes it over.
+func acceptJoin(id *datadir.Identity, token pki.Token, got joinReply) error {
 	var err error
-	id.setup = got.Setup
+	id.Setup = got.Setup
 	id.Cluster, id.Node = got.Setup.ClusterID, got.Node
-	if err = id.know(got.Setup); err != nil {
+	if err = id.SetAuthorities(got.Setup); err != nil {
 		return fmt.Errorf("the cluster sent a damaged certificate: %w", err)
 	}
-	authority := id.known.Load().present
+	authority := id.Authorities().Current
 	if !token.Trusts(authority) {
 		return errors.New("the cluster sent another authority than the token names")
 	}
-	if id.cert, err = x509.ParseCertificate(got.Certificate); err != nil {
+	if id.Cert, err = x509.ParseCertificate(got.Certificate); err != nil {
 		return fmt.Errorf("the cluster sent a damaged node certificate: %w", err)
 	}
-	who, err := pki.Verify(id.cert, authority, id.Cluster, x509.ExtKeyUsageClientAuth, time.Now())
+	who, err := pki.Verify(id.Cert, authority, id.Cluster, x509.ExtKeyUsageClientAuth, time.Now())
 	if err != nil {
 		return err
 	}
-	if who.Node != id.Node || !id.key.PublicKey.Equal(id.cert.PublicKey) {
+	if who.Node != id.Node || !id.Key.PublicKey.Equal(id.Cert.PublicKey) {
 		return errors.New("the cluster sent a certificate for another node")
 	}
-	if id.cluster, err = seal.Parse(got.ClusterKey); err != nil {
+	if id.ClusterKey, err = seal.Parse(got.ClusterKey); err != nil {
 		return fmt.Errorf("the cluster sent a damaged key: %w", err)
 	}
-	if _, err := id.authority(); err != nil {
+	if _, err := id.Authority(); err != nil {
 		return fmt.Errorf("the cluster sent a key that does not fit: %w", err)
 	}
 	return nil

@@ -23,7 +23,6 @@ import (
 
 	"vigie/cluster/clustertest"
 	"vigie/cluster/pki"
-	"vigie/cluster/seal"
 	"vigie/cluster/transport"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -372,7 +371,7 @@ func TestForeignNodesAreRefused(t *testing.T) {
 	a, b := newCluster(t, 1, nil), newCluster(t, 1, nil)
 	target, stranger := a.nodes[0], b.nodes[0]
 	for _, proto := range []string{transport.ProtoNode, transport.ProtoRaft} {
-		cert := stranger.node.certificate()
+		cert := stranger.node.id.Certificate()
 		if err := connect(target.addr, proto, cert); err == nil {
 			t.Errorf("%s: a node of another cluster was let in", proto)
 		}
@@ -393,7 +392,7 @@ func TestForeignNodesAreRefused(t *testing.T) {
 			t.Errorf("%s: a certificate of a foreign authority was let in", proto)
 		}
 		// The right authority, a member's id, another key: pinning.
-		own, err := target.node.id.authority()
+		own, err := target.node.id.Authority()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -521,12 +520,12 @@ func TestCertificateIsRenewed(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	n := c.nodes[0]
 	n.mustPut(1)
-	before := n.node.certificate().Leaf
+	before := n.node.id.Certificate().Leaf
 	n.stop()
 	later := time.Now().Add(pki.NodeLife + time.Hour) // ended while the node was off
 	c.tune = func(cfg *Config) { cfg.Now = func() time.Time { return later } }
 	n.start()
-	after := n.node.certificate().Leaf
+	after := n.node.id.Certificate().Leaf
 	if !after.NotAfter.After(later) || pki.SPKI(after) != pki.SPKI(before) {
 		t.Errorf("certificate to %s with SPKI %s; want a later one with the same key", after.NotAfter, pki.SPKI(after))
 	}
@@ -540,7 +539,7 @@ func TestEndOfTheAuthorityIsTold(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.nodes[0]
-	ends := n.node.id.known.Load().present.NotAfter
+	ends := n.node.id.Authorities().Current.NotAfter
 	n.stop()
 	c.tune = func(cfg *Config) { cfg.Now = func() time.Time { return ends.Add(-20 * 24 * time.Hour) } }
 	n.start()
@@ -560,80 +559,6 @@ func TestAPICertificate(t *testing.T) {
 	}
 	if err := connect(c.nodes[0].addr, transport.ProtoNode, cert); err == nil {
 		t.Error("an API certificate was let in as a node")
-	}
-}
-
-// TestInterruptedBuild: what a power cut leaves of a node that was being moved into place is
-// no hindrance to making it again; a node that is whole is.
-func TestInterruptedBuild(t *testing.T) {
-	dir := layout(t.TempDir())
-	again := func() error {
-		_, err := Init(ctxFor(t), InitConfig{DataDir: string(dir), Origin: testOrigin})
-		return err
-	}
-	if err := again(); err != nil {
-		t.Fatal(err)
-	}
-	cfg := Config{DataDir: string(dir)}
-	if err := cfg.setDefaults(); err != nil {
-		t.Fatal(err)
-	}
-	id, err := loadIdentity(dir, cfg.NodeKeyFile, cfg.ClusterKeyFile)
-	if err != nil {
-		t.Fatal(err)
-	}
-	// As after a restore, which saves one more.
-	before := auditBeforeKey(cfg.NodeKeyFile)
-	if id.auditBefore, err = seal.NewKey(); err != nil {
-		t.Fatal(err)
-	}
-	if err := id.auditBefore.Save(before); err != nil {
-		t.Fatal(err)
-	}
-	note, err := movingNote(id.keyFiles(cfg.NodeKeyFile, cfg.ClusterKeyFile))
-	if err != nil {
-		t.Fatal(err)
-	}
-	cut := filepath.Join(string(dir), buildPrefix+"1")
-	if err := os.Mkdir(cut, 0o700); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(filepath.Join(cut, movingFile), note, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if err := again(); !errors.Is(err, ErrNotEmpty) {
-		t.Fatalf("cut short behind the last step: %v, want ErrNotEmpty", err)
-	}
-	if err := os.Mkdir(cut, 0o700); err != nil {
-		t.Fatal(err)
-	}
-	if err := errors.Join(os.WriteFile(filepath.Join(cut, movingFile), note, 0o600), os.Rename(dir.identity(), layout(cut).identity())); err != nil {
-		t.Fatal(err)
-	}
-	if err := again(); err != nil {
-		t.Errorf("cut short before it: %v", err)
-	}
-	if k, err := seal.Load(cfg.NodeKeyFile); err != nil || k.Name() == id.nodeKey.Name() {
-		t.Errorf("the node key is the old one, %v", err)
-	}
-	if _, err := os.Lstat(before); !errors.Is(err, os.ErrNotExist) {
-		t.Errorf("the key of the audit log before is still there: %v", err)
-	}
-}
-
-// TestVacant: a disk of its own, and what an attempt before has left, are as good as an empty folder.
-func TestVacant(t *testing.T) {
-	dir := filepath.Join(t.TempDir(), "data")
-	if err := Vacant(dir); err != nil {
-		t.Error(err)
-	}
-	for _, name := range []string{"lock", "lost+found", buildPrefix + "1", "raft"} {
-		if err := os.MkdirAll(filepath.Join(dir, name), 0o700); err != nil {
-			t.Fatal(err)
-		}
-		if err := Vacant(dir); errors.Is(err, ErrNotEmpty) != (name == "raft") || err != nil && name != "raft" {
-			t.Errorf("with %s: %v", name, err)
-		}
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/rpc"
 	"vigie/internal/durable"
 	"vigie/watchlist"
@@ -218,7 +219,7 @@ func (n *Node) until(ctx context.Context, ok func() bool) error {
 // loadRoster reads the member list that a peer sent in an earlier run, or at
 // Join, and keeps later ones in the same file.
 func (n *Node) loadRoster() error {
-	path := n.dir.in(rosterFile)
+	path := n.dir.IdentityFile(datadir.RosterFile)
 	b, err := os.ReadFile(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):

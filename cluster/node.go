@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"crypto/tls"
 	"crypto/x509"
 	"errors"
 	"fmt"
@@ -18,6 +17,7 @@ import (
 	"vigie/cluster/disk"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/fsm"
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/seam"
 	"vigie/cluster/provisional"
 	"vigie/cluster/registry"
@@ -29,12 +29,11 @@ import (
 // Node is one running member of the cluster.
 type Node struct {
 	cfg    Config
-	dir    layout
+	dir    datadir.Layout
 	log    *slog.Logger
 	timing timing
 
-	idMu sync.RWMutex // guards the certificate and the TLS keys in id, which are replaced
-	id   *identity
+	id *datadir.Identity
 
 	rep   *replica
 	net   seam.Network
@@ -108,7 +107,7 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	}
 	timing.election, timing.lease = timing.election*max(1, cfg.slack), timing.lease*max(1, cfg.slack)
 	n := &Node{
-		cfg: cfg, dir: layout(cfg.DataDir), log: cfg.Logger, timing: timing,
+		cfg: cfg, dir: datadir.Layout(cfg.DataDir), log: cfg.Logger, timing: timing,
 		announce: make(chan struct{}, 1), pollNow: make(chan struct{}, 1), progress: newProgressTable(),
 		scrubNow: make(chan struct{}, 1), remake: make(chan struct{}),
 		confirms: newConfirmer(), states: newDivergence(), tel: newTelemetry(),
@@ -186,11 +185,11 @@ func (n *Node) startLoops(life context.Context) {
 }
 
 // openDir takes the lock and reads the identity.
-func openDir(n *Node) (*identity, error) {
-	if _, err := loadNodeRecord(n.dir); err != nil {
+func openDir(n *Node) (*datadir.Identity, error) {
+	if _, err := datadir.LoadNodeRecord(n.dir); err != nil {
 		return nil, err
 	}
-	release, err := lockDir(n.dir)
+	release, err := datadir.Lock(n.dir)
 	if err != nil {
 		return nil, err
 	}
@@ -205,7 +204,7 @@ func openDir(n *Node) (*identity, error) {
 			n.log.Warn("a key that was not wanted any more may still lie beside the node's", "error", err)
 		}
 	}
-	id, err := loadIdentity(n.dir, n.cfg.NodeKeyFile, n.cfg.ClusterKeyFile)
+	id, err := datadir.LoadIdentity(n.dir, n.cfg.NodeKeyFile, n.cfg.ClusterKeyFile)
 	if err != nil {
 		return nil, err
 	}
@@ -213,16 +212,16 @@ func openDir(n *Node) (*identity, error) {
 		id.Name = n.cfg.Name
 	}
 	if n.cfg.NodeKey != nil {
-		n.cfg.NodeKey.Become(id.nodeKey)
-		id.nodeKey = n.cfg.NodeKey
+		n.cfg.NodeKey.Become(id.NodeKey)
+		id.NodeKey = n.cfg.NodeKey
 	}
-	if _, err := os.Lstat(n.dir.in(nextKeyFile)); err == nil && id.next == nil {
+	if _, err := os.Lstat(n.dir.IdentityFile(datadir.NextKeyFile)); err == nil && id.NextKey == nil {
 		// It took the other's place just before the stop.
-		if err := id.saveKeys(n.dir); err != nil {
+		if err := id.SaveTLSKeys(n.dir); err != nil {
 			return nil, err
 		}
 	}
-	if err := renewIfDue(n.dir, id, n.cfg.Now()); err != nil { // as on a full disk; renew tries again
+	if err := id.RenewIfDue(n.dir, n.cfg.Now()); err != nil { // as on a full disk; renew tries again
 		n.log.Error("the node certificate could not be renewed", "error", err)
 	}
 	return id, nil
@@ -243,8 +242,8 @@ func (n *Node) openNetwork(ctx context.Context) error {
 	}
 	net, err := transport.Listen(ctx, transport.Config{
 		Listen: n.cfg.ClusterListen, Listener: n.cfg.Listener, Dial: n.cfg.Dial,
-		Self: n.id.Node, Cluster: n.id.Cluster, Authorities: func() []*x509.Certificate { return n.id.known.Load().all() },
-		Certificate: n.certificate, JoinCertificate: n.vouched, Directory: n.book,
+		Self: n.id.Node, Cluster: n.id.Cluster, Authorities: func() []*x509.Certificate { return n.id.Authorities().Certificates() },
+		Certificate: n.id.Certificate, JoinCertificate: n.vouched, Directory: n.book,
 		Control: n.controlPlane(), Join: n.joinPlane(),
 		Logger: n.log, Now: n.cfg.Now,
 	})
@@ -263,7 +262,7 @@ func (n *Node) openNetwork(ctx context.Context) error {
 // there: nothing is asked for before.
 func (n *Node) openBlobs() error {
 	var err error
-	n.blobs, err = blob.Open(n.dir.blobs(), blob.Options{Sealer: n.id.nodeKey, Peers: blobPeers{n}, Logger: n.log, Disk: n.disk})
+	n.blobs, err = blob.Open(n.dir.Blobs(), blob.Options{Sealer: n.id.NodeKey, Peers: blobPeers{n}, Logger: n.log, Disk: n.disk})
 	if err == nil && n.cfg.OnBlobs != nil {
 		n.cfg.OnBlobs(n.blobs)
 	}
@@ -273,10 +272,10 @@ func (n *Node) openBlobs() error {
 func (n *Node) openStores(watch *blobWatch) error {
 	watch.attach(n.blobs)
 	var err error
-	if n.provisional, err = provisional.Open(n.dir.provisional(), n.id.nodeKey, n.log); err != nil {
+	if n.provisional, err = provisional.Open(n.dir.Provisional(), n.id.NodeKey, n.log); err != nil {
 		return err
 	}
-	n.audit, err = audit.Open(n.dir.audit(), audit.Options{Sealer: n.id.nodeKey, Node: n.id.Node, Logger: n.log, Now: n.Now, Behind: n.steady.behind, Watch: n.disk.Begin, Ready: n.disk.Answers})
+	n.audit, err = audit.Open(n.dir.Audit(), audit.Options{Sealer: n.id.NodeKey, Node: n.id.Node, Logger: n.log, Now: n.Now, Behind: n.steady.behind, Watch: n.disk.Begin, Ready: n.disk.Answers})
 	return err
 }
 
@@ -299,18 +298,11 @@ func (n *Node) startRaft(rc replicaConfig) error {
 	n.trans = trans
 	n.watchRaft()
 	n.clock = newClockGuard(&n.cfg, n.peerClocks)
-	n.proposals = newProposer(n.rep, n.id.cluster, n.stamp)
+	n.proposals = newProposer(n.rep, n.id.ClusterKey, n.stamp)
 	n.proposals.newTerm = n.learnClocks
 	n.proposals.writable = n.writable
 	n.proposals.watch = n.tel.proposed
 	return nil
-}
-
-// certificate is the node's present TLS certificate.
-func (n *Node) certificate() tls.Certificate {
-	n.idMu.RLock()
-	defer n.idMu.RUnlock()
-	return n.id.tlsCertificate()
 }
 
 // ID is the node's id.

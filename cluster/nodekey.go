@@ -57,11 +57,11 @@ func (n *Node) Keys() KeyStatus {
 	n.rotation.mu.Lock()
 	defer n.rotation.mu.Unlock()
 	st := n.rotation.now
-	n.idMu.RLock()
-	defer n.idMu.RUnlock()
-	st.Renaming = st.Renaming || n.id.next != nil
-	st.Resealing, st.Retiring = n.id.nodeKey.Len() > 1, n.id.cluster.Len() > 1
-	if setup, err := n.rep.reg.Cluster(); err == nil && !n.id.cluster.Newest() && n.id.cluster.Current(setup.CAKey) {
+	n.id.Mu.RLock()
+	defer n.id.Mu.RUnlock()
+	st.Renaming = st.Renaming || n.id.NextKey != nil
+	st.Resealing, st.Retiring = n.id.NodeKey.Len() > 1, n.id.ClusterKey.Len() > 1
+	if setup, err := n.rep.reg.Cluster(); err == nil && !n.id.ClusterKey.Newest() && n.id.ClusterKey.Current(setup.CAKey) {
 		st.Retiring = false // the next key was given out and never used, since a member did not take it
 	}
 	return st
@@ -73,10 +73,10 @@ func (n *Node) Keys() KeyStatus {
 func (n *Node) RotateNodeKey() error {
 	n.rotation.busy.Lock()
 	defer n.rotation.busy.Unlock()
-	if n.id.nodeKey.Len() > 1 {
+	if n.id.NodeKey.Len() > 1 {
 		return watchlist.ErrRotating
 	}
-	next, err := n.id.nodeKey.Renewed()
+	next, err := n.id.NodeKey.Renewed()
 	if err != nil {
 		return err
 	}
@@ -84,7 +84,7 @@ func (n *Node) RotateNodeKey() error {
 	if err := next.Save(n.cfg.NodeKeyFile); err != nil {
 		return err
 	}
-	n.id.nodeKey.Become(next)
+	n.id.NodeKey.Become(next)
 	n.rotation.change(func(st *KeyStatus) { st.Done, st.Problem = 0, "" })
 	n.log.Info("the node key was replaced; what it sealed is sealed anew", "event", "node_key")
 	return nil
@@ -100,7 +100,7 @@ func (n *Node) nodeKeyLoop(ctx context.Context) {
 			return
 		}
 		pause = keysEvery
-		if n.id.nodeKey.Len() < 2 {
+		if n.id.NodeKey.Len() < 2 {
 			continue
 		}
 		err := n.reseal(ctx)
@@ -118,7 +118,7 @@ func (n *Node) nodeKeyLoop(ctx context.Context) {
 
 // reseal seals all that an earlier node key sealed anew, and destroys that key.
 func (n *Node) reseal(ctx context.Context) error {
-	key := n.id.nodeKey
+	key := n.id.NodeKey
 	done := func(k int) { n.rotation.change(func(st *KeyStatus) { st.Done += k }) }
 	n.rotation.change(func(st *KeyStatus) { st.Done = 0 })
 	if err := n.resealIdentity(); err != nil {
@@ -158,7 +158,7 @@ func (n *Node) reseal(ctx context.Context) error {
 
 // resealIdentity seals the node's TLS keys anew.
 func (n *Node) resealIdentity() error {
-	n.idMu.Lock()
-	defer n.idMu.Unlock()
-	return n.id.saveKeys(n.dir)
+	n.id.Mu.Lock()
+	defer n.id.Mu.Unlock()
+	return n.id.SaveTLSKeys(n.dir)
 }

@@ -23,7 +23,7 @@ const partnerSource = "partner/"
 // nobody who answers has it, or shows it to this country.
 func (n *Node) Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error) {
 	n.lacks.look(id)
-	if e.Origin() == n.id.setup.Origin.Country {
+	if e.Origin() == n.id.Setup.Origin.Country {
 		photo, err := n.blobs.Get(ctx, id)
 		if errors.Is(err, watchlist.ErrNotFound) {
 			n.blobs.Want(id) // a partner or a post may have it
@@ -84,7 +84,7 @@ func (n *Node) ownerPiece(ctx context.Context, e watchlist.EntryID, id watchlist
 // Fetch brings a photo of a partner's entry here that another node or an edge post asks for,
 // if it can. It does nothing for other entries.
 func (n *Node) Fetch(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) {
-	if !e.Valid() || e.Origin() == n.id.setup.Origin.Country || n.blobs.Has(id) {
+	if !e.Valid() || e.Origin() == n.id.Setup.Origin.Country || n.blobs.Has(id) {
 		return
 	}
 	if _, err := n.Photo(ctx, e, id); err != nil {

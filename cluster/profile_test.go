@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"vigie/cluster/internal/datadir"
 )
 
 func TestProfileFor(t *testing.T) {
@@ -35,7 +37,7 @@ func TestProfilesFitTheirLinks(t *testing.T) {
 		if step > carries {
 			t.Errorf("%s: the link carries %d bytes of a snapshot in %s, less than %d", profile, carries, tm.rpc, step)
 		}
-		conf := replicaConfig{id: &identity{}, timing: tm, cfg: &Config{SnapshotThreshold: 1, TrailingLogs: 1, SnapshotInterval: tm.poll}, logger: testLogger()}.raftConfig()
+		conf := replicaConfig{id: &datadir.Identity{}, timing: tm, cfg: &Config{SnapshotThreshold: 1, TrailingLogs: 1, SnapshotInterval: tm.poll}, logger: testLogger()}.raftConfig()
 		conf.LocalID = "n"
 		if conf.MaxAppendEntries != tm.batch {
 			t.Errorf("%s: raft sends %d entries at once, want %d", profile, conf.MaxAppendEntries, tm.batch)

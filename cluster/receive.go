@@ -57,10 +57,10 @@ func (n *Node) openTransfers() error {
 		return err
 	}
 	n.fetcher, err = transfer.NewFetcher(transfer.Options{
-		Dir: n.dir.transfer(), Node: n.id.nodeKey, Cluster: n.id.cluster, Peers: statePeers{n}, Registry: n.rep.reg, Logger: n.log,
+		Dir: n.dir.Transfer(), Node: n.id.NodeKey, Cluster: n.id.ClusterKey, Peers: statePeers{n}, Registry: n.rep.reg, Logger: n.log,
 		Sink: n.beginSnapshot, Fast: fast,
 		Begun: func(next *registry.Successor, index uint64) {
-			n.rep.fsm.BuildAhead(next, index, n.id.setup.Origin.Country)
+			n.rep.fsm.BuildAhead(next, index, n.id.Setup.Origin.Country)
 		},
 	})
 	return err

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/seam"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -59,7 +60,7 @@ func TestJoinFetchesState(t *testing.T) {
 		t.Errorf("%d log entries, %d bytes fetched, %d snapshots, %d cuts", got, n.fetched(), n.node.tel.restores.Load(), cuts.Load())
 	}
 	c.eventually("the transfer is cleared away", func() bool {
-		_, err := os.Stat(layout(n.dir).transfer())
+		_, err := os.Stat(datadir.Layout(n.dir).Transfer())
 		return os.IsNotExist(err)
 	})
 	c.tune = nil

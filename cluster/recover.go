@@ -17,6 +17,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/audit"
+	"vigie/cluster/internal/datadir"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -71,20 +72,20 @@ func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done boo
 	if err := cfg.setDefaults(); err != nil {
 		return nil, false, err
 	}
-	dir := layout(cfg.DataDir)
-	if _, err := loadNodeRecord(dir); err != nil {
+	dir := datadir.Layout(cfg.DataDir)
+	if _, err := datadir.LoadNodeRecord(dir); err != nil {
 		return nil, false, err
 	}
-	release, err := lockDir(dir)
+	release, err := datadir.Lock(dir)
 	if err != nil {
 		return nil, false, err
 	}
 	defer func() { err = errors.Join(err, release()) }()
-	id, err := loadIdentity(dir, cfg.NodeKeyFile, cfg.ClusterKeyFile)
+	id, err := datadir.LoadIdentity(dir, cfg.NodeKeyFile, cfg.ClusterKeyFile)
 	if err != nil {
 		return nil, false, err
 	}
-	if dir.isAside(dir.raft()) {
+	if dir.Quarantined(dir.Raft()) {
 		return nil, false, fmt.Errorf("this node can't carry the cluster on, %w: recover another one, or take a 'vigie backup' here and restore that", ErrRepairing)
 	}
 	r, err := begunRecovery(dir)
@@ -115,7 +116,7 @@ func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done boo
 		if err != nil {
 			return r.Plan, false, fmt.Errorf("noting the recovery: %w", err)
 		}
-		if err := durable.WriteFile(dir.in(recoverFile), b, 0o600); err != nil {
+		if err := durable.WriteFile(dir.IdentityFile(datadir.RecoverFile), b, 0o600); err != nil {
 			return r.Plan, false, err
 		}
 	}
@@ -126,8 +127,8 @@ func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done boo
 }
 
 // begunRecovery reads the note of an interrupted recovery, nil for none.
-func begunRecovery(dir layout) (*recovery, error) {
-	b, err := os.ReadFile(dir.in(recoverFile))
+func begunRecovery(dir datadir.Layout) (*recovery, error) {
+	b, err := os.ReadFile(dir.IdentityFile(datadir.RecoverFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -142,17 +143,17 @@ func begunRecovery(dir layout) (*recovery, error) {
 }
 
 // forgetRecovery removes that note.
-func forgetRecovery(dir layout) error {
-	if err := os.Remove(dir.in(recoverFile)); err != nil {
+func forgetRecovery(dir datadir.Layout) error {
+	if err := os.Remove(dir.IdentityFile(datadir.RecoverFile)); err != nil {
 		return fmt.Errorf("removing the note of the recovery: %w", err)
 	}
-	return durable.SyncDir(dir.identity())
+	return durable.SyncDir(dir.Identity())
 }
 
 // begun reports whether a confirmed recovery has come as far as the log, from where there is no way
 // back. It refuses with ErrQuorumLives when the others have gone on as a cluster since, or are about
 // to: the recovery would make a second list.
-func (r *recovery) begun(ctx context.Context, dir layout, cfg *Config, id *identity) (yes bool, err error) {
+func (r *recovery) begun(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity) (yes bool, err error) {
 	p, err := offline(dir, cfg, id)
 	if err != nil {
 		return false, err
@@ -192,7 +193,7 @@ func (r *recovery) begun(ctx context.Context, dir layout, cfg *Config, id *ident
 }
 
 // offline opens the state and the log of a stopped node, without raft.
-func offline(dir layout, cfg *Config, id *identity) (p *planner, err error) {
+func offline(dir datadir.Layout, cfg *Config, id *datadir.Identity) (p *planner, err error) {
 	timing, err := cfg.Profile.timing()
 	if err != nil {
 		return nil, err
@@ -210,7 +211,7 @@ func offline(dir layout, cfg *Config, id *identity) (p *planner, err error) {
 	if rep.log, err = openLog(rc, newRaftLogger(noLog)); err != nil {
 		return nil, err
 	}
-	snaps, err := raft.NewFileSnapshotStoreWithLogger(dir.raft(), keptSnapshots, newRaftLogger(noLog))
+	snaps, err := raft.NewFileSnapshotStoreWithLogger(dir.Raft(), keptSnapshots, newRaftLogger(noLog))
 	if err != nil {
 		return nil, fmt.Errorf("opening the snapshots: %w", err)
 	}
@@ -232,7 +233,7 @@ func offline(dir layout, cfg *Config, id *identity) (p *planner, err error) {
 	return p, nil
 }
 
-func makePlan(ctx context.Context, dir layout, cfg *Config, id *identity) (plan *RecoverPlan, err error) {
+func makePlan(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity) (plan *RecoverPlan, err error) {
 	// What is done must be noted there at the end, when there is no way back.
 	log, err := openAudit(dir, cfg, id)
 	if err != nil {
@@ -250,12 +251,12 @@ func makePlan(ctx context.Context, dir layout, cfg *Config, id *identity) (plan 
 }
 
 // run does what was confirmed. Each step may be done twice.
-func (r *recovery) run(ctx context.Context, dir layout, cfg *Config, id *identity) error {
+func (r *recovery) run(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity) error {
 	if err := r.standAlone(dir, cfg, id); err != nil {
 		return err
 	}
 	// It is of the old cluster, and might be taken for newer than the registry.
-	if err := os.Remove(dir.in(rosterFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := os.Remove(dir.IdentityFile(datadir.RosterFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("removing the old member list: %w", err)
 	}
 	index, hash, err := r.forget(ctx, dir, cfg, id)
@@ -271,7 +272,7 @@ func (r *recovery) run(ctx context.Context, dir layout, cfg *Config, id *identit
 // standAlone appends a raft configuration with this node as the only one. Raft goes
 // by the newest in its log, committed or not: with this one entry the node is a
 // majority, and commits all that comes before.
-func (r *recovery) standAlone(dir layout, cfg *Config, id *identity) (err error) {
+func (r *recovery) standAlone(dir datadir.Layout, cfg *Config, id *datadir.Identity) (err error) {
 	p, err := offline(dir, cfg, id)
 	if err != nil {
 		return err
@@ -303,7 +304,7 @@ func (r *recovery) standAlone(dir layout, cfg *Config, id *identity) (err error)
 
 // forget runs raft alone, drops the records of members that go, and makes this node
 // a voter if it was none.
-func (r *recovery) forget(ctx context.Context, dir layout, cfg *Config, id *identity) (index uint64, hash string, err error) {
+func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity) (index uint64, hash string, err error) {
 	rep, p, err := aloneReplica(ctx, dir, cfg, id, nil)
 	if err != nil {
 		return 0, "", err
@@ -354,12 +355,12 @@ func (r *recovery) forget(ctx context.Context, dir layout, cfg *Config, id *iden
 	return index, hash, nil
 }
 
-func openAudit(dir layout, cfg *Config, id *identity) (*audit.Log, error) {
-	return audit.Open(dir.audit(), audit.Options{Sealer: id.nodeKey, Node: id.Node, Logger: cfg.Logger, Now: cfg.Now})
+func openAudit(dir datadir.Layout, cfg *Config, id *datadir.Identity) (*audit.Log, error) {
+	return audit.Open(dir.Audit(), audit.Options{Sealer: id.NodeKey, Node: id.Node, Logger: cfg.Logger, Now: cfg.Now})
 }
 
 // audit tells what was done.
-func (r *recovery) audit(ctx context.Context, dir layout, cfg *Config, id *identity, index uint64, hash string) (err error) {
+func (r *recovery) audit(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, index uint64, hash string) (err error) {
 	log, err := openAudit(dir, cfg, id)
 	if err != nil {
 		return err

@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 	"golang.org/x/mod/sumdb/note"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -167,7 +168,7 @@ func TestRecoverNeedsALoss(t *testing.T) {
 		{"a", "b+", lives},
 		{"edge", "a+", ahead},
 	} {
-		p := &planner{id: &identity{nodeRecord: nodeRecord{Node: watchlist.NodeID(tc.self)}}, voters: map[raft.ServerID]bool{"a": true, "b": true, "c": true}}
+		p := &planner{id: &datadir.Identity{NodeRecord: datadir.NodeRecord{Node: watchlist.NodeID(tc.self)}}, voters: map[raft.ServerID]bool{"a": true, "b": true, "c": true}}
 		var answers []surveyed
 		for _, id := range strings.Fields(tc.answer) {
 			end := logEnd{Index: 7, Term: 2}
@@ -206,7 +207,7 @@ func TestRecoverKnowsWhomToAsk(t *testing.T) {
 	first.mustPut(1)
 	c.sameState()
 	first.stop()
-	if err := os.Remove(layout(first.dir).registry()); err != nil {
+	if err := os.Remove(datadir.Layout(first.dir).Registry()); err != nil {
 		t.Fatal(err)
 	}
 	if plan, _, err := first.recover("", ""); err == nil {
@@ -235,11 +236,11 @@ func TestRecoverInterrupted(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	dir, cfg := layout(n.dir), Config{DataDir: n.dir}
+	dir, cfg := datadir.Layout(n.dir), Config{DataDir: n.dir}
 	if err := cfg.setDefaults(); err != nil {
 		t.Fatal(err)
 	}
-	id, err := loadIdentity(dir, cfg.NodeKeyFile, cfg.ClusterKeyFile)
+	id, err := datadir.LoadIdentity(dir, cfg.NodeKeyFile, cfg.ClusterKeyFile)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -249,7 +250,7 @@ func TestRecoverInterrupted(t *testing.T) {
 		t.Fatal(err)
 	}
 	note := func() {
-		if err := durable.WriteFile(dir.in(recoverFile), b, 0o600); err != nil {
+		if err := durable.WriteFile(dir.IdentityFile(datadir.RecoverFile), b, 0o600); err != nil {
 			t.Fatal(err)
 		}
 		if err := n.tryStart(); !errors.Is(err, ErrRecovering) {

@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/audit"
+	"vigie/cluster/internal/datadir"
 )
 
 // TestRecoverNeedsTheAuditLog: a recovery that could not be noted does not begin, and
@@ -23,7 +24,7 @@ func TestRecoverNeedsTheAuditLog(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	dir := layout(n.dir).audit()
+	dir := datadir.Layout(n.dir).Audit()
 	segments, err := filepath.Glob(filepath.Join(dir, "*"))
 	if err != nil || len(segments) == 0 {
 		t.Fatal(segments, err)
@@ -57,11 +58,11 @@ func TestRecoverDropsWhatASnapshotReplaced(t *testing.T) {
 	c.sameState()
 	n := c.followers()[0]
 	c.stopAll()
-	dir, cfg := layout(n.dir), Config{DataDir: n.dir}
+	dir, cfg := datadir.Layout(n.dir), Config{DataDir: n.dir}
 	if err := cfg.setDefaults(); err != nil {
 		t.Fatal(err)
 	}
-	id, err := loadIdentity(dir, cfg.NodeKeyFile, cfg.ClusterKeyFile)
+	id, err := datadir.LoadIdentity(dir, cfg.NodeKeyFile, cfg.ClusterKeyFile)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,7 +80,7 @@ func TestRecoverDropsWhatASnapshotReplaced(t *testing.T) {
 	if err := p.stop(); err != nil {
 		t.Fatal(err)
 	}
-	snaps, err := raft.NewFileSnapshotStoreWithLogger(dir.raft(), keptSnapshots, newRaftLogger(noLog))
+	snaps, err := raft.NewFileSnapshotStoreWithLogger(dir.Raft(), keptSnapshots, newRaftLogger(noLog))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,6 +13,7 @@ import (
 	"vigie/cluster/blob"
 	"vigie/cluster/feed"
 	"vigie/cluster/fsm"
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -80,14 +81,14 @@ func (p *RecoverPlan) Words() string {
 // planner computes a plan from what lies on the disk and what others answer.
 type planner struct {
 	*replica
-	id     *identity
+	id     *datadir.Identity
 	snap   *raft.SnapshotMeta // the newest, nil for none
 	first  uint64             // of the log
 	voters map[raft.ServerID]bool
 }
 
 // plan refuses, with an error that wraps ErrQuorumLives, what must not be recovered.
-func (p *planner) plan(ctx context.Context, dir layout, cfg *Config) (*RecoverPlan, error) {
+func (p *planner) plan(ctx context.Context, dir datadir.Layout, cfg *Config) (*RecoverPlan, error) {
 	out := &RecoverPlan{Cluster: p.id.Cluster, Node: p.id.Node, Name: p.id.Name}
 	if out.Applied, _, _ = p.reg.Position(); out.Applied == 0 {
 		return nil, errors.New("this node's registry is empty, so it knows no member to ask: start it once, which makes the registry anew from its snapshot, or recover another node")
@@ -173,7 +174,7 @@ func (p *planner) readLog(out *RecoverPlan) error {
 		case e.Type == raft.LogConfiguration && (p.snap == nil || e.Index > p.snap.ConfigurationIndex):
 			p.configure(raft.DecodeConfiguration(e.Data))
 		case e.Type == raft.LogCommand && e.Index > out.Applied:
-			env, err := fsm.OpenCommand(p.id.cluster, e.Data)
+			env, err := fsm.OpenCommand(p.id.ClusterKey, e.Data)
 			if err != nil {
 				return fmt.Errorf("raft index %d: %w", e.Index, err)
 			}
@@ -240,8 +241,8 @@ func (p *planner) agrees(out *RecoverPlan, end logEnd) bool {
 }
 
 // missingPhotos counts the photos of entries that are not on this disk.
-func missingPhotos(dir layout, p *planner) (n int, err error) {
-	blobs, err := blob.Open(dir.blobs(), blob.Options{Sealer: p.id.nodeKey, Logger: noLog})
+func missingPhotos(dir datadir.Layout, p *planner) (n int, err error) {
+	blobs, err := blob.Open(dir.Blobs(), blob.Options{Sealer: p.id.NodeKey, Logger: noLog})
 	if err != nil {
 		return 0, err
 	}
@@ -250,7 +251,7 @@ func missingPhotos(dir layout, p *planner) (n int, err error) {
 		if err != nil {
 			return 0, fmt.Errorf("reading the entries: %w", err)
 		}
-		for _, id := range appendPhotos(nil, e, p.id.setup.Origin.Country) {
+		for _, id := range appendPhotos(nil, e, p.id.Setup.Origin.Country) {
 			if !blobs.Has(id) {
 				n++
 			}

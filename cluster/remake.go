@@ -19,10 +19,10 @@ func (n *Node) Remake() <-chan struct{} { return n.remake }
 // askRemake closes Remake unless the node would not come back at once: it needs a leader, to
 // know how much of its log counts, and room for a second registry.
 func (n *Node) askRemake(ctx context.Context) error {
-	if n.dir.isAside(n.dir.registry()) {
+	if n.dir.Quarantined(n.dir.Registry()) {
 		return errors.New("an earlier damaged registry could not be deleted")
 	}
-	info, err := os.Stat(n.dir.registry())
+	info, err := os.Stat(n.dir.Registry())
 	if err != nil {
 		return fmt.Errorf("looking at the registry: %w", err)
 	}
@@ -45,7 +45,7 @@ func (n *Node) askRemake(ctx context.Context) error {
 func (n *Node) leaveRegistry() error {
 	select {
 	case <-n.remake:
-		return n.dir.setAside(n.dir.registry())
+		return n.dir.Quarantine(n.dir.Registry())
 	default:
 		return nil
 	}
@@ -55,7 +55,7 @@ func (n *Node) leaveRegistry() error {
 // where withdrawn entries are in force and closed accounts open: nobody is answered before it
 // holds all that is committed.
 func (n *Node) awaitRegistry(ctx context.Context) error {
-	if !n.dir.isAside(n.dir.registry()) {
+	if !n.dir.Quarantined(n.dir.Registry()) {
 		return nil
 	}
 	begin := time.Now()
@@ -72,7 +72,7 @@ func (n *Node) awaitRegistry(ctx context.Context) error {
 			return fmt.Errorf("making the registry anew: %w", errors.Join(ctx.Err(), err))
 		}
 	}
-	if err := n.dir.dropAside(n.dir.registry()); err != nil {
+	if err := n.dir.DropQuarantined(n.dir.Registry()); err != nil {
 		n.log.Warn("the damaged registry could not be deleted", "error", err)
 	}
 	n.repaired("the registry was made anew", partRegistry, begin)

@@ -9,13 +9,14 @@ import (
 	"time"
 
 	"vigie/cluster/disk"
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/registry"
 )
 
 // spoilRecords flips a bit in the sealed value of one entry, wherever the file has it.
 func spoilRecords(t *testing.T, n *testNode) {
 	t.Helper()
-	f, err := os.OpenFile(layout(n.dir).registry(), os.O_RDWR, 0)
+	f, err := os.OpenFile(datadir.Layout(n.dir).Registry(), os.O_RDWR, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +64,7 @@ func TestRegistryIsMadeAnew(t *testing.T) {
 		}
 	}
 	n.stop()
-	if err := os.Truncate(layout(n.dir).registry(), 64<<10); err != nil {
+	if err := os.Truncate(datadir.Layout(n.dir).Registry(), 64<<10); err != nil {
 		t.Fatal(err)
 	}
 	n.startDamaged()
@@ -93,7 +94,7 @@ func TestRemadeRegistryWaits(t *testing.T) {
 	c.sameState()
 	c.stopAll()
 	n := c.nodes[0]
-	if err := os.Truncate(layout(n.dir).registry(), 64<<10); err != nil {
+	if err := os.Truncate(datadir.Layout(n.dir).Registry(), 64<<10); err != nil {
 		t.Fatal(err)
 	}
 	if err := n.tryStart(); !errors.Is(err, ErrSetAside) {
@@ -121,7 +122,7 @@ func TestLogAndRegistryAreRepaired(t *testing.T) {
 	n := c.followers()[0]
 	n.stop()
 	damage(t, one(t, n, "raft/*.wal"))
-	if err := os.Truncate(layout(n.dir).registry(), 64<<10); err != nil {
+	if err := os.Truncate(datadir.Layout(n.dir).Registry(), 64<<10); err != nil {
 		t.Fatal(err)
 	}
 	if err := n.tryStart(); !errors.Is(err, ErrSetAside) {
@@ -161,8 +162,8 @@ func TestSnapshotReplacesTheLog(t *testing.T) {
 func TestApplyingLeavesADamagedRegistry(t *testing.T) {
 	t.Parallel()
 	for why, aside := range map[error]bool{registry.ErrCorrupt: true, errors.New("another fault"): false} {
-		w := watchedFSM{log: noLog, dir: layout(t.TempDir())}
-		if err := os.WriteFile(w.dir.registry(), nil, 0o600); err != nil {
+		w := watchedFSM{log: noLog, dir: datadir.Layout(t.TempDir())}
+		if err := os.WriteFile(w.dir.Registry(), nil, 0o600); err != nil {
 			t.Fatal(err)
 		}
 		func() {
@@ -174,7 +175,7 @@ func TestApplyingLeavesADamagedRegistry(t *testing.T) {
 			defer w.lastWords()
 			panic(why)
 		}()
-		if got := w.dir.isAside(w.dir.registry()); got != aside {
+		if got := w.dir.Quarantined(w.dir.Registry()); got != aside {
 			t.Errorf("%v: set aside %v", why, got)
 		}
 	}

@@ -49,7 +49,7 @@ func (g gate) Accept() (net.Conn, error) {
 // beginRepair shuts the gate if the log is set aside; a corrupt disk asks for no votes either.
 // It comes before raft starts.
 func (n *Node) beginRepair() {
-	if n.dir.isAside(n.dir.raft()) {
+	if n.dir.Quarantined(n.dir.Raft()) {
 		n.repairing.Store(true)
 		n.disk.Damage(partRepair, repairAdvice)
 	}
@@ -74,7 +74,7 @@ func (n *Node) repair(ctx context.Context) {
 		}
 	}
 	// If it stays, the next start repairs once more, which harms nobody.
-	if err := n.dir.dropAside(n.dir.raft()); err != nil {
+	if err := n.dir.DropQuarantined(n.dir.Raft()); err != nil {
 		n.log.Warn("the damaged raft log could not be deleted", "error", err)
 	}
 	n.repairing.Store(false)

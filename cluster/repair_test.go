@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/disk"
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 )
@@ -27,7 +28,7 @@ func (n *testNode) startDamaged() {
 func (n *testNode) waitRepaired() {
 	n.c.t.Helper()
 	n.c.eventually("the node does not repair itself", func() bool {
-		_, err := os.Stat(layout(n.dir).damaged())
+		_, err := os.Stat(datadir.Layout(n.dir).Damaged())
 		return os.IsNotExist(err) && n.node.veto.vote() == nil
 	})
 }
@@ -68,7 +69,7 @@ func TestLostLogHasNoVote(t *testing.T) {
 	loses.waitEntry(50)
 	leader.stop()
 	loses.stop()
-	if err := os.RemoveAll(layout(loses.dir).raft()); err != nil {
+	if err := os.RemoveAll(datadir.Layout(loses.dir).Raft()); err != nil {
 		t.Fatal(err)
 	}
 	loses.startDamaged()

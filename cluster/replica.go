@@ -16,6 +16,7 @@ import (
 
 	"vigie/cluster/disk"
 	"vigie/cluster/fsm"
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/seam"
 	"vigie/cluster/planted"
 	"vigie/cluster/registry"
@@ -53,8 +54,8 @@ type replica struct {
 
 // replicaConfig is what openReplica needs.
 type replicaConfig struct {
-	dir     layout
-	id      *identity
+	dir     datadir.Layout
+	id      *datadir.Identity
 	timing  timing
 	cfg     *Config
 	indexes []fsm.Index
@@ -79,7 +80,7 @@ func beginLog(rc replicaConfig) *openingLog {
 	o := &openingLog{done: make(chan struct{})}
 	go func() {
 		defer close(o.done)
-		if err := os.MkdirAll(rc.dir.raft(), 0o700); err != nil {
+		if err := os.MkdirAll(rc.dir.Raft(), 0o700); err != nil {
 			o.err = fmt.Errorf("making the raft folder: %w", err)
 			return
 		}
@@ -108,7 +109,7 @@ func openState(rc replicaConfig) (r *replica, err error) {
 			err = errors.Join(err, rc.log.drop())
 		}
 	}()
-	reg, err := registry.Open(rc.dir.registry(), rc.id.nodeKey)
+	reg, err := registry.Open(rc.dir.Registry(), rc.id.NodeKey)
 	if err != nil {
 		return nil, err
 	}
@@ -118,12 +119,12 @@ func openState(rc replicaConfig) (r *replica, err error) {
 	reg.Watch(rc.disk.Begin)
 	for _, ix := range rc.indexes {
 		if w, ok := ix.(*blobWatch); ok {
-			w.own = rc.id.setup.Origin.Country
+			w.own = rc.id.Setup.Origin.Country
 			w.remote = func() bool { _, err := reg.Home(); return err == nil }
-			w.exhibits = func() ([]watchlist.BlobID, error) { return reg.ExhibitPhotos(rc.id.setup.Origin.Country) }
+			w.exhibits = func() ([]watchlist.BlobID, error) { return reg.ExhibitPhotos(rc.id.Setup.Origin.Country) }
 		}
 	}
-	f, err := fsm.New(reg, rc.id.cluster, rc.indexes, rc.logger)
+	f, err := fsm.New(reg, rc.id.ClusterKey, rc.indexes, rc.logger)
 	if err != nil {
 		return nil, errors.Join(err, reg.Close())
 	}
@@ -190,7 +191,7 @@ func (r *replica) start(rc replicaConfig, trans raft.Transport, bootstrap *raft.
 
 // openLog opens the raft log.
 func openLog(rc replicaConfig, logger hclog.Logger) (*disk.Log, error) {
-	opt := disk.Options{Dir: rc.dir.raft(), Monitor: rc.disk, Segment: cmp.Or(rc.cfg.segment, walSegment), Logger: logger}
+	opt := disk.Options{Dir: rc.dir.Raft(), Monitor: rc.disk, Segment: cmp.Or(rc.cfg.segment, walSegment), Logger: logger}
 	if seams := rc.cfg.Seams; seams.Disk != nil {
 		opt.Files, opt.Meta = seams.Disk()
 		opt.Segment = cmp.Or(seams.SegmentSize, opt.Segment)
@@ -222,7 +223,7 @@ func (rc replicaConfig) raftConfig() *raft.Config {
 // node goes on from the list that it has, if its log does: it can answer, and a leader offers its
 // state again. After another failure raft is left to try older snapshots, and behind is true.
 func (r *replica) takeOver(rc replicaConfig, snaps *snapshotStore) (behind bool, err error) {
-	if behind, err = r.behindSnapshot(snaps, rc.id.cluster); err != nil || !behind {
+	if behind, err = r.behindSnapshot(snaps, rc.id.ClusterKey); err != nil || !behind {
 		return false, err
 	}
 	list, err := snaps.List()

@@ -16,6 +16,7 @@ import (
 	"vigie/cluster/audit"
 	"vigie/cluster/blob"
 	"vigie/cluster/fsm"
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/pki"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
@@ -81,14 +82,14 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 	if rc.Taken.After(now) { // a dead clock battery: the new authority would be over for everybody else
 		now = rc.Taken
 	}
-	id, err := newIdentity(rc.Init, now)
+	id, err := datadir.NewIdentity(rc.Init.Name, rc.Init.Origin, now)
 	if err != nil {
 		return RestoreResult{}, err
 	}
-	out := RestoreResult{InitResult: InitResult{Cluster: id.Cluster, Node: id.Node, AuthorityHash: pki.SPKI(id.known.Load().present)}}
-	oldKey := auditBeforeKey(cfg.NodeKeyFile)
-	err = build(layout(cfg.DataDir), cfg.NodeKeyFile, cfg.ClusterKeyFile, id, func(tmp layout) error {
-		if err := unused(oldKey); err != nil {
+	out := RestoreResult{InitResult: InitResult{Cluster: id.Cluster, Node: id.Node, AuthorityHash: pki.SPKI(id.Authorities().Current)}}
+	oldKey := datadir.AuditBeforeKeyFile(cfg.NodeKeyFile)
+	err = datadir.Build(datadir.Layout(cfg.DataDir), cfg.NodeKeyFile, cfg.ClusterKeyFile, id, func(tmp datadir.Layout) error {
+		if err := datadir.CheckUnused(oldKey); err != nil {
 			return err
 		}
 		st, err := restoreState(tmp, id, src, now)
@@ -104,7 +105,7 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 			return err
 		}
 		if key != nil {
-			if id.auditBefore, err = seal.Parse(key); err != nil {
+			if id.AuditBeforeKey, err = seal.Parse(key); err != nil {
 				return fmt.Errorf("the key of the audit log: %w", err)
 			}
 		}
@@ -118,8 +119,8 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 
 // restoreState makes the registry and, at the same index, the snapshot and the term
 // that raft starts from.
-func restoreState(tmp layout, id *identity, src RestoreSource, now time.Time) (st registry.State, err error) {
-	reg, err := registry.Open(tmp.registry(), id.nodeKey)
+func restoreState(tmp datadir.Layout, id *datadir.Identity, src RestoreSource, now time.Time) (st registry.State, err error) {
+	reg, err := registry.Open(tmp.Registry(), id.NodeKey)
 	if err != nil {
 		return st, err
 	}
@@ -128,7 +129,7 @@ func restoreState(tmp layout, id *identity, src RestoreSource, now time.Time) (s
 		var sum registry.Sum
 		var records uint64
 		st, err := src.Records(func(r registry.Record) error {
-			r, keep, err := registry.Rebase(r, id.setup, now.UnixMilli())
+			r, keep, err := registry.Rebase(r, id.Setup, now.UnixMilli())
 			if err != nil || !keep {
 				return err
 			}
@@ -150,16 +151,16 @@ func restoreState(tmp layout, id *identity, src RestoreSource, now time.Time) (s
 	return v.State(), restoreRaft(tmp, id, v)
 }
 
-func restoreRaft(tmp layout, id *identity, v *registry.View) (err error) {
+func restoreRaft(tmp datadir.Layout, id *datadir.Identity, v *registry.View) (err error) {
 	st := v.State()
 	if st.Index == 0 || st.Term == 0 {
 		return errors.New("the backup holds no state")
 	}
-	if err := os.MkdirAll(tmp.raft(), 0o700); err != nil {
+	if err := os.MkdirAll(tmp.Raft(), 0o700); err != nil {
 		return fmt.Errorf("making the raft folder: %w", err)
 	}
 	logger := newRaftLogger(slog.New(slog.DiscardHandler))
-	snaps, err := raft.NewFileSnapshotStoreWithLogger(tmp.raft(), keptSnapshots, logger)
+	snaps, err := raft.NewFileSnapshotStoreWithLogger(tmp.Raft(), keptSnapshots, logger)
 	if err != nil {
 		return fmt.Errorf("opening the snapshots: %w", err)
 	}
@@ -169,14 +170,14 @@ func restoreRaft(tmp layout, id *identity, v *registry.View) (err error) {
 	if err != nil {
 		return fmt.Errorf("making a snapshot: %w", err)
 	}
-	if err := fsm.WriteSnapshot(sink, id.cluster, v); err != nil {
+	if err := fsm.WriteSnapshot(sink, id.ClusterKey, v); err != nil {
 		return errors.Join(err, sink.Cancel())
 	}
 	if err := sink.Close(); err != nil {
 		return fmt.Errorf("making a snapshot: %w", err)
 	}
 	// New terms must follow those of the state.
-	w, err := wal.Open(tmp.raft(), wal.WithSegmentSize(walSegment), wal.WithLogger(logger))
+	w, err := wal.Open(tmp.Raft(), wal.WithSegmentSize(walSegment), wal.WithLogger(logger))
 	if err != nil {
 		return fmt.Errorf("opening the raft log: %w", err)
 	}
@@ -184,18 +185,18 @@ func restoreRaft(tmp layout, id *identity, v *registry.View) (err error) {
 }
 
 // onlyVoter is the raft configuration of a cluster of one.
-func onlyVoter(id *identity) raft.Configuration {
+func onlyVoter(id *datadir.Identity) raft.Configuration {
 	return raft.Configuration{Servers: []raft.Server{{ID: raft.ServerID(id.Node), Address: transport.RaftAddress(id.Node), Suffrage: raft.Voter}}}
 }
 
 // restoreFiles takes over the blobs and the old audit log, and gives that one's key.
-func restoreFiles(tmp layout, id *identity, src RestoreSource, log *slog.Logger) (key []byte, err error) {
-	blobs, err := blob.Open(tmp.blobs(), blob.Options{Sealer: id.nodeKey, Logger: log})
+func restoreFiles(tmp datadir.Layout, id *datadir.Identity, src RestoreSource, log *slog.Logger) (key []byte, err error) {
+	blobs, err := blob.Open(tmp.Blobs(), blob.Options{Sealer: id.NodeKey, Logger: log})
 	if err != nil {
 		return nil, err
 	}
 	defer blobs.Close()
-	if err := os.MkdirAll(tmp.auditBefore(), 0o700); err != nil {
+	if err := os.MkdirAll(tmp.AuditBefore(), 0o700); err != nil {
 		return nil, fmt.Errorf("making a folder: %w", err)
 	}
 	err = src.Rest(
@@ -205,29 +206,29 @@ func restoreFiles(tmp layout, id *identity, src RestoreSource, log *slog.Logger)
 				key = b
 				return nil
 			}
-			return durable.WriteFile(filepath.Join(tmp.auditBefore(), filepath.Base(name)), b, 0o600)
+			return durable.WriteFile(filepath.Join(tmp.AuditBefore(), filepath.Base(name)), b, 0o600)
 		},
 	)
 	return key, err
 }
 
 // restoreCommands runs raft alone and makes this node the first member.
-func restoreCommands(ctx context.Context, tmp layout, cfg *Config, id *identity, ic InitConfig) (err error) {
+func restoreCommands(ctx context.Context, tmp datadir.Layout, cfg *Config, id *datadir.Identity, ic InitConfig) (err error) {
 	rep, p, err := aloneReplica(ctx, tmp, cfg, id, nil)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, rep.stop()) }()
 	first := command.New(actorNode, command.MemberPut{Member: watchlist.Member{
-		ID: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.cert),
+		ID: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.Cert),
 		ClusterAddr: ic.ClusterAdvertise, APIAddr: ic.APIAdvertise,
 	}})
 	return applyAll(ctx, p, append([]command.Envelope{first}, ic.Commands...))
 }
 
 // auditRestore begins the new audit log.
-func auditRestore(ctx context.Context, tmp layout, cfg *Config, id *identity, rc RestoreConfig, st registry.State) (err error) {
-	log, err := audit.Open(tmp.audit(), audit.Options{Sealer: id.nodeKey, Node: id.Node, Logger: cfg.Logger, Now: cfg.Now})
+func auditRestore(ctx context.Context, tmp datadir.Layout, cfg *Config, id *datadir.Identity, rc RestoreConfig, st registry.State) (err error) {
+	log, err := audit.Open(tmp.Audit(), audit.Options{Sealer: id.NodeKey, Node: id.Node, Logger: cfg.Logger, Now: cfg.Now})
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"vigie/cluster/internal/datadir"
 )
 
 // TestStartWithoutRoomToRestore: a node that got a whole state, and had no room to make a
@@ -14,7 +16,7 @@ func TestStartWithoutRoomToRestore(t *testing.T) {
 	n := c.nodes[0]
 	n.putAll(0, 5)
 	n.stop()
-	path := layout(n.dir).registry()
+	path := datadir.Layout(n.dir).Registry()
 	former, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)

@@ -154,7 +154,7 @@ func (n *Node) readSnapshot(ctx context.Context) (err error) {
 		return fmt.Errorf("opening a snapshot: %w", err)
 	}
 	defer func() { err = errors.Join(err, rc.Close()) }()
-	r, err := snapshot.NewReader(rc, n.id.cluster)
+	r, err := snapshot.NewReader(rc, n.id.ClusterKey)
 	for err == nil && ctx.Err() == nil {
 		_, err = r.Next()
 	}

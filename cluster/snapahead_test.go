@@ -10,12 +10,14 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+
+	"vigie/cluster/internal/datadir"
 )
 
 // TestSnapshotAhead: raft takes a snapshot that was written before it asked, as it is, and
 // only for the state that it is of; one that it does not take leaves nothing.
 func TestSnapshotAhead(t *testing.T) {
-	rc := replicaConfig{dir: layout(t.TempDir())}
+	rc := replicaConfig{dir: datadir.Layout(t.TempDir())}
 	store, err := openSnapshots(rc, hclog.NewNullLogger())
 	if err != nil {
 		t.Fatal(err)
@@ -82,7 +84,7 @@ func TestSnapshotAhead(t *testing.T) {
 	if sink, n := create(10, nothing{}); n != 0 || sink.Cancel() != nil {
 		t.Errorf("a snapshot that was withdrawn gave %d bytes", n)
 	}
-	if left, err := os.ReadDir(filepath.Join(rc.dir.raft(), "snapshots")); err != nil || len(left) != 1 {
+	if left, err := os.ReadDir(filepath.Join(rc.dir.Raft(), "snapshots")); err != nil || len(left) != 1 {
 		t.Errorf("%d folders are left, want the one that raft took: %v", len(left), err)
 	}
 }
@@ -102,7 +104,7 @@ func TestConfigurationIsOfAnIndex(t *testing.T) {
 		if <-trans.rpcs; req.ConfigurationIndex != want {
 			t.Errorf("raft gets a configuration of index %d, want %d", req.ConfigurationIndex, want)
 		}
-		store, err := openSnapshots(replicaConfig{dir: layout(t.TempDir())}, hclog.NewNullLogger())
+		store, err := openSnapshots(replicaConfig{dir: datadir.Layout(t.TempDir())}, hclog.NewNullLogger())
 		if err != nil {
 			t.Fatal(err)
 		}

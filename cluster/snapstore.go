@@ -40,12 +40,12 @@ type snapshotStore struct {
 
 // openSnapshots removes what earlier runs did not finish.
 func openSnapshots(rc replicaConfig, logger hclog.Logger) (*snapshotStore, error) {
-	s := &snapshotStore{dir: filepath.Join(rc.dir.raft(), "snapshots"), disk: rc.disk}
+	s := &snapshotStore{dir: filepath.Join(rc.dir.Raft(), "snapshots"), disk: rc.disk}
 	if err := s.drop("*"); err != nil {
 		return nil, err
 	}
 	var err error
-	if s.FileSnapshotStore, err = raft.NewFileSnapshotStoreWithLogger(rc.dir.raft(), keptSnapshots, logger); err != nil {
+	if s.FileSnapshotStore, err = raft.NewFileSnapshotStoreWithLogger(rc.dir.Raft(), keptSnapshots, logger); err != nil {
 		return nil, fmt.Errorf("opening the snapshots: %w", err)
 	}
 	return s, nil

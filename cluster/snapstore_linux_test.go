@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"vigie/cluster/disk"
+	"vigie/cluster/internal/datadir"
 	"vigie/watchlist"
 )
 
@@ -36,8 +37,8 @@ func TestSnapshotGivesRoomBack(t *testing.T) {
 		}
 		return st.Bavail
 	}
-	rc := replicaConfig{dir: layout(mnt)}
-	crashed := filepath.Join(rc.dir.raft(), "snapshots", "1-2-3"+unfinished)
+	rc := replicaConfig{dir: datadir.Layout(mnt)}
+	crashed := filepath.Join(rc.dir.Raft(), "snapshots", "1-2-3"+unfinished)
 	if err := os.MkdirAll(crashed, 0o700); err != nil {
 		t.Fatal(err)
 	}

@@ -67,7 +67,7 @@ func (n *Node) ownProgress() progressReply {
 		Clock: n.cfg.Now().UnixMilli(), Disk: n.disk.State().String(),
 		Reader: command.Reader, Version: n.cfg.Version, Provisional: len(n.provisional.All()), Horizon: n.Horizon(), Fetched: n.fetcher.Progress().Percent(),
 	}
-	p.ClusterKey, p.OldKey, p.Repairing = n.id.cluster.Name(), n.oldKey.Load(), n.repairing.Load()
+	p.ClusterKey, p.OldKey, p.Repairing = n.id.ClusterKey.Name(), n.oldKey.Load(), n.repairing.Load()
 	p.CheckIndex, p.CheckHash = n.rep.fsm.LastCheck()
 	if n.cfg.Calibration != nil {
 		p.Calibration = n.cfg.Calibration()
@@ -244,9 +244,9 @@ type MemberStatus struct {
 // Status reports from memory; it asks no other node. What it says of others is
 // as old as SeenMillis.
 func (n *Node) Status() Status {
-	n.idMu.RLock()
-	ends := min(n.id.cert.NotAfter.UnixMilli(), n.id.known.Load().issuer(n.id.cert).NotAfter.UnixMilli())
-	n.idMu.RUnlock()
+	n.id.Mu.RLock()
+	ends := min(n.id.Cert.NotAfter.UnixMilli(), n.id.Authorities().Issuer(n.id.Cert).NotAfter.UnixMilli())
+	n.id.Mu.RUnlock()
 	s := Status{
 		ID: n.id.Node, Name: n.id.Name, Role: n.id.Role, Cluster: n.id.Cluster,
 		State: stateName(n.rep.raft.State()), Leader: n.leader(), Term: n.rep.raft.CurrentTerm(),

@@ -7,9 +7,9 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
-	"syscall"
 	"time"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/pki"
 	"vigie/cluster/seal"
 	"vigie/watchlist"
@@ -23,8 +23,8 @@ type Paths struct {
 
 // PathsOf names the parts of the data folder dir.
 func PathsOf(dir string) Paths {
-	l := layout(dir)
-	return Paths{Root: dir, Identity: l.identity(), Keys: l.keys(), Raft: l.raft(), Registry: l.registry(), Blobs: l.blobs(), Audit: l.audit(), AuditBefore: l.auditBefore(), Provisional: l.provisional(), Transfer: l.transfer(), Damaged: l.damaged(), Lock: l.lock()}
+	l := datadir.Layout(dir)
+	return Paths{Root: dir, Identity: l.Identity(), Keys: l.Keys(), Raft: l.Raft(), Registry: l.Registry(), Blobs: l.Blobs(), Audit: l.Audit(), AuditBefore: l.AuditBefore(), Provisional: l.Provisional(), Transfer: l.Transfer(), Damaged: l.Damaged(), Lock: l.LockFile()}
 }
 
 // KeyFiles gives the two key files of a data folder: the ones given, or where they
@@ -44,20 +44,7 @@ func (p Paths) KeyFiles(nodeKeyFile, clusterKeyFile string) (node, cluster strin
 // without a lock file is a copy, which nobody can run on without making one: it
 // can't be held, and release does nothing.
 func HoldStopped(dir string) (release func() error, err error) {
-	f, err := os.Open(layout(dir).lock())
-	if errors.Is(err, fs.ErrNotExist) {
-		return func() error { return nil }, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("opening the lock of the data folder: %w", err)
-	}
-	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
-		if errors.Is(err, syscall.EWOULDBLOCK) {
-			err = ErrInUse
-		}
-		return nil, errors.Join(fmt.Errorf("locking %s: %w", dir, err), f.Close())
-	}
-	return f.Close, nil
+	return datadir.Hold(datadir.Layout(dir))
 }
 
 // Identity is who a node is, as its identity folder tells.
@@ -78,7 +65,7 @@ type Identity struct {
 
 // HasNode reports whether dir holds a node's identity.
 func HasNode(dir string) bool {
-	_, err := os.Lstat(layout(dir).in(nodeFile))
+	_, err := os.Lstat(datadir.Layout(dir).IdentityFile(datadir.NodeFile))
 	return err == nil
 }
 
@@ -87,28 +74,25 @@ func HasNode(dir string) bool {
 // member list and the note of when the list was current. The error says which part
 // is wrong; it wraps ErrNoIdentity when dir holds no node.
 func ReadIdentity(dir string, node, cluster *seal.Key) (Identity, error) {
-	l := layout(dir)
-	rec, err := loadNodeRecord(l)
+	l := datadir.Layout(dir)
+	rec, err := datadir.LoadNodeRecord(l)
 	if err != nil {
 		return Identity{}, err
 	}
-	id := &identity{nodeRecord: rec, nodeKey: node, cluster: cluster}
-	if err := id.loadSetup(l); err != nil {
+	id := &datadir.Identity{NodeRecord: rec, NodeKey: node, ClusterKey: cluster}
+	if err := id.Load(l); err != nil {
 		return Identity{}, err
 	}
-	if err := id.loadTLS(l); err != nil {
+	if _, err := id.Authority(); err != nil {
 		return Identity{}, err
 	}
-	if _, err := id.authority(); err != nil {
-		return Identity{}, err
-	}
-	if err := id.cert.CheckSignatureFrom(id.known.Load().issuer(id.cert)); err != nil {
+	if err := id.Cert.CheckSignatureFrom(id.Authorities().Issuer(id.Cert)); err != nil {
 		return Identity{}, fmt.Errorf("the node certificate is not of the cluster's authority: %w", err)
 	}
-	if id.setup.ClusterID != id.Cluster {
+	if id.Setup.ClusterID != id.Cluster {
 		return Identity{}, errors.New("the node record and the cluster setup name different clusters")
 	}
-	b, err := os.ReadFile(l.in(rosterFile))
+	b, err := os.ReadFile(l.IdentityFile(datadir.RosterFile))
 	if err == nil {
 		var list roster
 		err = command.Unmarshal(b, &list)
@@ -117,10 +101,10 @@ func ReadIdentity(dir string, node, cluster *seal.Key) (Identity, error) {
 		return Identity{}, fmt.Errorf("the member list is damaged: %w", err)
 	}
 	out := Identity{
-		Cluster: id.Cluster, Node: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.cert),
-		Setup: id.setup, CertificateEnds: id.cert.NotAfter,
+		Cluster: id.Cluster, Node: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.Cert),
+		Setup: id.Setup, CertificateEnds: id.Cert.NotAfter,
 	}
-	if b, err := os.ReadFile(l.in(currentFile)); err == nil {
+	if b, err := os.ReadFile(l.IdentityFile(datadir.CurrentFile)); err == nil {
 		if ms, err := strconv.ParseInt(string(b), 10, 64); err == nil {
 			out.Current = time.UnixMilli(ms)
 		}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/transport"
 	"vigie/watchlist"
@@ -72,9 +73,9 @@ func (s surveyed) refusedUs() bool { return s.err != nil && shutsOut(s.err) }
 var errDistrusted = errors.New("this node does not take its certificate: look at this machine's clock")
 
 // survey asks all other members, at once, in the name of a node that does not run.
-func survey(ctx context.Context, dir layout, cfg *Config, id *identity, reg memberSource) (out []surveyed, err error) {
+func survey(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, reg memberSource) (out []surveyed, err error) {
 	b := &book{reg: reg, self: id.Node, unknown: func() {}, moved: cfg.Moved}
-	raw, err := os.ReadFile(dir.in(rosterFile))
+	raw, err := os.ReadFile(dir.IdentityFile(datadir.RosterFile))
 	if err == nil {
 		var r roster
 		if r, err = decodeRoster(raw); err == nil {
@@ -90,7 +91,7 @@ func survey(ctx context.Context, dir layout, cfg *Config, id *identity, reg memb
 	}
 	// It only dials; the port is never served.
 	t, err := transport.Listen(ctx, transport.Config{
-		Listen: "127.0.0.1:0", Dial: cfg.Dial, Self: id.Node, Cluster: id.Cluster, Authorities: func() []*x509.Certificate { return id.known.Load().all() }, Certificate: id.tlsCertificate,
+		Listen: "127.0.0.1:0", Dial: cfg.Dial, Self: id.Node, Cluster: id.Cluster, Authorities: func() []*x509.Certificate { return id.Authorities().Certificates() }, Certificate: id.Certificate,
 		Directory: b, Control: http.NotFoundHandler(), Join: http.NotFoundHandler(), Logger: cfg.Logger, Now: cfg.Now,
 	})
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/pki"
 	"vigie/internal/durable"
 	"vigie/watchlist"
@@ -25,21 +26,21 @@ func (n *Node) RotateTLSKey() error {
 	if err != nil {
 		return err
 	}
-	n.idMu.Lock()
-	defer n.idMu.Unlock()
+	n.id.Mu.Lock()
+	defer n.id.Mu.Unlock()
 	// The present key may lie in the next one's file alone: see useNextKey.
-	if err := n.id.saveKeys(n.dir); err != nil {
+	if err := n.id.SaveTLSKeys(n.dir); err != nil {
 		return err
 	}
 	// First the file: the members may know the key by the next start.
-	sealed, err := n.id.sealKey(key)
+	sealed, err := n.id.SealTLSKey(key)
 	if err != nil {
 		return err
 	}
-	if err := durable.WriteFile(n.dir.in(nextKeyFile), sealed, 0o600); err != nil {
+	if err := durable.WriteFile(n.dir.IdentityFile(datadir.NextKeyFile), sealed, 0o600); err != nil {
 		return err
 	}
-	n.id.next = key
+	n.id.NextKey = key
 	return nil
 }
 
@@ -117,13 +118,13 @@ func (n *Node) followOwnKey(ctx context.Context) error {
 // useNextKey has the next TLS key take the present one's place.
 func (n *Node) useNextKey() error {
 	err := func() error {
-		n.idMu.Lock()
-		defer n.idMu.Unlock()
-		if err := n.id.certify(n.dir, n.id.next, n.id.known.Load().issuer(n.id.cert), n.Now()); err != nil {
+		n.id.Mu.Lock()
+		defer n.id.Mu.Unlock()
+		if err := n.id.Certify(n.dir, n.id.NextKey, n.id.Authorities().Issuer(n.id.Cert), n.Now()); err != nil {
 			return err
 		}
-		n.id.next = nil
-		if err := n.id.saveKeys(n.dir); err != nil { // a start finds it in the next one's file
+		n.id.NextKey = nil
+		if err := n.id.SaveTLSKeys(n.dir); err != nil { // a start finds it in the next one's file
 			n.log.Warn("the node's TLS key could not be put in its place; it stays in the file of the next one", "error", err)
 		}
 		return nil
@@ -139,14 +140,14 @@ func (n *Node) useNextKey() error {
 
 // ownPins gives the hashes of this node's TLS keys, as in Member.SPKI.
 func (n *Node) ownPins() (present, next string, err error) {
-	n.idMu.RLock()
-	defer n.idMu.RUnlock()
-	if n.id.next != nil {
-		if next, err = pki.KeySPKI(&n.id.next.PublicKey); err != nil {
+	n.id.Mu.RLock()
+	defer n.id.Mu.RUnlock()
+	if n.id.NextKey != nil {
+		if next, err = pki.KeySPKI(&n.id.NextKey.PublicKey); err != nil {
 			return "", "", err
 		}
 	}
-	return pki.SPKI(n.id.cert), next, nil
+	return pki.SPKI(n.id.Cert), next, nil
 }
 
 // say changes what the members know of this node's keys.

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/pki"
 )
 
@@ -13,12 +14,12 @@ import (
 func TestTLSKeyOnAFullDisk(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	n := c.leader()
-	file := n.node.dir.in(keyFile)
+	file := n.node.dir.IdentityFile(datadir.KeyFile)
 	old, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	first := pki.SPKI(n.node.certificate().Leaf)
+	first := pki.SPKI(n.node.id.Certificate().Leaf)
 	if err := n.node.RotateTLSKey(); err != nil {
 		t.Fatal(err)
 	}
@@ -29,7 +30,7 @@ func TestTLSKeyOnAFullDisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.eventually("the key is in use", func() bool {
-		return !n.node.Keys().Renaming && pki.SPKI(n.node.certificate().Leaf) != first
+		return !n.node.Keys().Renaming && pki.SPKI(n.node.id.Certificate().Leaf) != first
 	})
 	if err := os.RemoveAll(file); err != nil {
 		t.Fatal(err)
@@ -40,9 +41,9 @@ func TestTLSKeyOnAFullDisk(t *testing.T) {
 	if err := n.node.RotateTLSKey(); err != nil {
 		t.Fatal(err)
 	}
-	n.node.idMu.Lock() // what is on the disk now is what a crash leaves
-	defer n.node.idMu.Unlock()
-	if _, err := loadIdentity(n.node.dir, n.node.cfg.NodeKeyFile, n.node.cfg.ClusterKeyFile); err != nil {
+	n.node.id.Mu.Lock() // what is on the disk now is what a crash leaves
+	defer n.node.id.Mu.Unlock()
+	if _, err := datadir.LoadIdentity(n.node.dir, n.node.cfg.NodeKeyFile, n.node.cfg.ClusterKeyFile); err != nil {
 		t.Errorf("the node does not start: %v", err)
 	}
 }

@@ -38,13 +38,13 @@ func (n *Node) NewToken(ctx context.Context, role watchlist.NodeRole, ttl time.D
 		return "", fmt.Errorf("reading the cluster's clock: %w", err)
 	}
 	ends := max(clock, n.cfg.Now().UnixMilli()) + ttl.Milliseconds()
-	addrs, pins := []string{n.cfg.ClusterAdvertise}, []string{pki.SPKI(n.certificate().Leaf)}
+	addrs, pins := []string{n.cfg.ClusterAdvertise}, []string{pki.SPKI(n.id.Certificate().Leaf)}
 	for _, m := range n.book.others() {
 		if m.ClusterAddr != "" && len(addrs) < maxTokenAddrs {
 			addrs, pins = append(addrs, m.ClusterAddr), append(pins, m.SPKI)
 		}
 	}
-	tok, err := pki.NewToken(n.id.known.Load().present, addrs, pins, role, ends)
+	tok, err := pki.NewToken(n.id.Authorities().Current, addrs, pins, role, ends)
 	if err != nil {
 		return "", err
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/fsm"
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/registry"
 )
 
@@ -17,7 +18,7 @@ type watchedFSM struct {
 	*fsm.FSM
 	tel *telemetry
 	log *slog.Logger
-	dir layout
+	dir datadir.Layout
 }
 
 var _ raft.BatchingFSM = watchedFSM{}
@@ -51,7 +52,7 @@ func (w watchedFSM) lastWords() {
 		return
 	}
 	if err, _ := v.(error); errors.Is(err, registry.ErrCorrupt) {
-		if err := w.dir.setAside(w.dir.registry()); err != nil {
+		if err := w.dir.Quarantine(w.dir.Registry()); err != nil {
 			w.log.Error("the damaged registry could not be set aside", "error", err)
 		}
 	}

@@ -1,4 +1,4 @@
-package cluster
+package datadir
 
 import (
 	"encoding/json"
@@ -13,24 +13,23 @@ import (
 	"vigie/internal/durable"
 )
 
-// ErrNotEmpty: Init and Join only write into a missing or empty data folder.
+// ErrNotEmpty means that a new node was to be built in a folder that holds other data.
 var ErrNotEmpty = errors.New("the data folder is not empty")
 
 const (
 	buildPrefix = ".building-"
-	// movingFile names, in the folder of a build, the keys that it is about to save: what it
-	// leaves elsewhere when it is cut short from then on is known by that.
+	// movingFile, in a build's folder, lists the key files that the build is about to write. If the build is interrupted,
+	// the next build finds and removes these keys.
 	movingFile = "moving.json"
 )
 
-// build lets make fill a temporary data folder and then moves its parts to dir,
-// the identity last. On an error nothing is left, the keys included. None of the key
-// files may exist yet.
-func build(dir layout, nodeKeyFile, clusterKeyFile string, id *identity, fill func(tmp layout) error) (err error) {
+// Build creates a node in dir. It lets fill write into a temporary folder, saves id and its keys, and then moves the
+// parts into place, the identity last. No key file may exist yet. After an error nothing is left, not even the keys.
+func Build(dir Layout, nodeKeyFile, clusterKeyFile string, id *Identity, fill func(tmp Layout) error) (err error) {
 	if err := os.MkdirAll(string(dir), 0o700); err != nil {
 		return fmt.Errorf("making the data folder: %w", err)
 	}
-	release, err := lockDir(dir)
+	release, err := Lock(dir)
 	if err != nil {
 		return err
 	}
@@ -38,10 +37,10 @@ func build(dir layout, nodeKeyFile, clusterKeyFile string, id *identity, fill fu
 	if err := undoBuilds(dir); err != nil {
 		return err
 	}
-	if err := checkEmpty(dir); err != nil {
+	if err := clearBuilds(dir); err != nil {
 		return err
 	}
-	if err := unused(nodeKeyFile, clusterKeyFile); err != nil { // now: a join token works once
+	if err := CheckUnused(nodeKeyFile, clusterKeyFile); err != nil { // before fill, which may use up a join token
 		return err
 	}
 	tmpName, err := os.MkdirTemp(string(dir), buildPrefix)
@@ -49,7 +48,7 @@ func build(dir layout, nodeKeyFile, clusterKeyFile string, id *identity, fill fu
 		return fmt.Errorf("making a temporary folder: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(tmpName)) }()
-	tmp := layout(tmpName)
+	tmp := Layout(tmpName)
 	if err := fill(tmp); err != nil {
 		return err
 	}
@@ -77,7 +76,7 @@ func build(dir layout, nodeKeyFile, clusterKeyFile string, id *identity, fill fu
 	return err
 }
 
-// movingNote is the content of movingFile.
+// movingNote returns the content of movingFile.
 func movingNote(keys map[string]*seal.Key) ([]byte, error) {
 	names := map[string]string{}
 	for path, key := range keys {
@@ -86,16 +85,16 @@ func movingNote(keys map[string]*seal.Key) ([]byte, error) {
 	return json.Marshal(names)
 }
 
-// undoBuilds removes the keys and parts of builds that were cut short while these were moved
-// into place: the identity, which goes last, is still where it was built.
-func undoBuilds(dir layout) error {
+// undoBuilds removes the keys and parts of builds that were interrupted while moving into place. Such a build still
+// has the identity in its temporary folder, because the identity moves last.
+func undoBuilds(dir Layout) error {
 	notes, err := filepath.Glob(filepath.Join(string(dir), buildPrefix+"*", movingFile))
 	if err != nil {
 		return fmt.Errorf("looking for interrupted builds: %w", err)
 	}
 	for _, path := range notes {
-		_, built := os.Lstat(layout(filepath.Dir(path)).identity())
-		if _, moved := os.Lstat(dir.identity()); built != nil || !errors.Is(moved, fs.ErrNotExist) {
+		_, built := os.Lstat(Layout(filepath.Dir(path)).Identity())
+		if _, moved := os.Lstat(dir.Identity()); built != nil || !errors.Is(moved, fs.ErrNotExist) {
 			continue
 		}
 		if err := undoBuild(dir, path); err != nil {
@@ -105,7 +104,7 @@ func undoBuilds(dir layout) error {
 	return nil
 }
 
-func undoBuild(dir layout, note string) error {
+func undoBuild(dir Layout, note string) error {
 	b, err := os.ReadFile(note)
 	if err != nil {
 		return err
@@ -130,24 +129,23 @@ func undoBuild(dir layout, note string) error {
 	return nil
 }
 
-// parts are what a build moves into place, the identity last, since it is what makes the
-// folder a node.
-func parts(dir layout) []string {
-	return []string{dir.raft(), dir.registry(), dir.blobs(), dir.audit(), dir.auditBefore(), dir.identity()}
+// parts lists what a build moves into place. The identity comes last, because it makes the folder a node.
+func parts(dir Layout) []string {
+	return []string{dir.Raft(), dir.Registry(), dir.Blobs(), dir.Audit(), dir.AuditBefore(), dir.Identity()}
 }
 
-// Vacant refuses what Init and Join would not take: with ErrNotEmpty, a data folder that holds
-// anything but the lock, other keys, and what an interrupted build left; with os.ErrExist, a key
-// file that is there. The folder need not exist.
+// Vacant checks that Build would accept the folder and the key files. The folder may be missing, or hold the lock,
+// other keys and the remains of an interrupted build; anything else gives ErrNotEmpty. An existing key file gives
+// os.ErrExist.
 func Vacant(dir string, keyFiles ...string) error {
-	if _, err := builds(layout(dir)); err != nil {
+	if _, err := listBuilds(Layout(dir)); err != nil {
 		return err
 	}
-	return unused(keyFiles...)
+	return CheckUnused(keyFiles...)
 }
 
-// unused refuses a key file that is there: it may be the only one for data that still exists.
-func unused(keyFiles ...string) error {
+// CheckUnused returns os.ErrExist if a key file exists. Such a key may be the only way to open data that still exists.
+func CheckUnused(keyFiles ...string) error {
 	for _, path := range keyFiles {
 		if _, err := os.Lstat(path); err == nil {
 			return fmt.Errorf("key file %s: %w", path, os.ErrExist)
@@ -156,9 +154,9 @@ func unused(keyFiles ...string) error {
 	return nil
 }
 
-// checkEmpty is Vacant, and removes what interrupted builds left.
-func checkEmpty(dir layout) error {
-	old, err := builds(dir)
+// clearBuilds removes the folders of interrupted builds. It returns ErrNotEmpty if dir holds other data.
+func clearBuilds(dir Layout) error {
+	old, err := listBuilds(dir)
 	for _, path := range old {
 		if err := os.RemoveAll(path); err != nil {
 			return fmt.Errorf("removing an interrupted build: %w", err)
@@ -167,8 +165,8 @@ func checkEmpty(dir layout) error {
 	return err
 }
 
-// builds lists what interrupted builds left in a folder, and refuses one that holds more.
-func builds(dir layout) (out []string, err error) {
+// listBuilds lists the folders of interrupted builds. It returns ErrNotEmpty if dir holds other data.
+func listBuilds(dir Layout) (out []string, err error) {
 	list, err := os.ReadDir(string(dir))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("reading the data folder: %w", err)
@@ -176,7 +174,7 @@ func builds(dir layout) (out []string, err error) {
 	for _, e := range list {
 		path := filepath.Join(string(dir), e.Name())
 		switch {
-		case path == dir.lock() || path == dir.keys() || e.Name() == "lost+found":
+		case path == dir.LockFile() || path == dir.Keys() || e.Name() == "lost+found":
 		case strings.HasPrefix(e.Name(), buildPrefix):
 			out = append(out, path)
 		default:
@@ -186,11 +184,10 @@ func builds(dir layout) (out []string, err error) {
 	return out, nil
 }
 
-// saveKeys writes the key files and returns them, for removal if a later step
-// fails. An existing key is never replaced.
+// saveKeys writes the key files and returns their paths, so that a later failure can remove them. It never replaces a key.
 func saveKeys(keys map[string]*seal.Key) (made []string, err error) {
 	for path, key := range keys {
-		if err = unused(path); err != nil {
+		if err = CheckUnused(path); err != nil {
 			break
 		}
 		if err = os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
@@ -212,7 +209,7 @@ func saveKeys(keys map[string]*seal.Key) (made []string, err error) {
 }
 
 // moveParts renames what was built into place.
-func moveParts(from, to layout) (moved []string, err error) {
+func moveParts(from, to Layout) (moved []string, err error) {
 	places := parts(to)
 	for i, part := range parts(from) {
 		if _, err := os.Lstat(part); errors.Is(err, os.ErrNotExist) {
