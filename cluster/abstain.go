@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/disk"
+	"vigie/cluster/internal/replica"
 	"vigie/watchlist"
 )
 
@@ -23,7 +24,7 @@ const softVeto = 10
 // such a node says nothing as a leader, and asks for no votes. Dropping messages
 // is always safe in raft.
 type vetoed struct {
-	*raftTransport
+	*replica.Transport
 	veto *veto
 }
 
@@ -86,7 +87,7 @@ func (t vetoed) RequestPreVote(id raft.ServerID, target raft.ServerAddress, args
 	if err := t.veto.stand(); err != nil {
 		return err
 	}
-	return t.raftTransport.RequestPreVote(id, target, args, resp)
+	return t.Transport.RequestPreVote(id, target, args, resp)
 }
 
 // RequestVote implements raft.Transport.
@@ -94,7 +95,7 @@ func (t vetoed) RequestVote(id raft.ServerID, target raft.ServerAddress, args *r
 	if err := t.veto.vote(); err != nil {
 		return err
 	}
-	return t.raftTransport.RequestVote(id, target, args, resp)
+	return t.Transport.RequestVote(id, target, args, resp)
 }
 
 // AppendEntries implements raft.Transport; heartbeats come this way.
@@ -102,7 +103,7 @@ func (t vetoed) AppendEntries(id raft.ServerID, target raft.ServerAddress, args 
 	if err := t.veto.lead(); err != nil {
 		return err
 	}
-	return t.raftTransport.AppendEntries(id, target, args, resp)
+	return t.Transport.AppendEntries(id, target, args, resp)
 }
 
 // AppendEntriesPipeline implements raft.Transport.
@@ -110,7 +111,7 @@ func (t vetoed) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAddres
 	if err := t.veto.lead(); err != nil {
 		return nil, err
 	}
-	p, err := t.raftTransport.AppendEntriesPipeline(id, target)
+	p, err := t.Transport.AppendEntriesPipeline(id, target)
 	if err != nil {
 		return nil, err //nolint:wrapcheck // raft compares it
 	}
@@ -122,7 +123,7 @@ func (t vetoed) InstallSnapshot(id raft.ServerID, target raft.ServerAddress, arg
 	if err := t.veto.lead(); err != nil {
 		return err
 	}
-	return t.raftTransport.InstallSnapshot(id, target, args, resp, data)
+	return t.Transport.InstallSnapshot(id, target, args, resp, data)
 }
 
 type vetoedPipeline struct {

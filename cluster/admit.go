@@ -62,7 +62,7 @@ func (n *Node) admit(ctx context.Context, req joinRequest) (joinReply, error) {
 	if _, err := n.admitAnnounced(ctx, n.ownAnnouncement()); err != nil {
 		return joinReply{}, err
 	}
-	if inForce, err := n.rep.reg.Reader(); err != nil {
+	if inForce, err := n.rep.Registry.Reader(); err != nil {
 		return joinReply{}, fmt.Errorf("reading the reader version in force: %w", err)
 	} else if inForce > max(1, req.Reader) {
 		return joinReply{}, ErrOlderRelease
@@ -87,7 +87,7 @@ func (n *Node) admit(ctx context.Context, req joinRequest) (joinReply, error) {
 	if env.IdemKey, err = req.name(); err != nil {
 		return joinReply{}, err
 	}
-	res, err := n.proposals.apply(ctx, env, nil)
+	res, err := n.proposals.Apply(ctx, env, nil)
 	if err != nil {
 		return joinReply{}, err
 	}
@@ -109,7 +109,7 @@ func (n *Node) admit(ctx context.Context, req joinRequest) (joinReply, error) {
 		return joinReply{}, err
 	}
 	// After the keys, which open it.
-	setup, err := n.rep.reg.Cluster()
+	setup, err := n.rep.Registry.Cluster()
 	if err != nil {
 		return joinReply{}, fmt.Errorf("reading the cluster setup: %w", err)
 	}
@@ -132,7 +132,7 @@ func (r joinRequest) name() (string, error) {
 
 // pinned finds a member by its key.
 func (n *Node) pinned(key string) (watchlist.NodeID, error) {
-	members, err := n.rep.reg.Members()
+	members, err := n.rep.Registry.Members()
 	if err != nil {
 		return "", fmt.Errorf("reading the member list: %w", err)
 	}

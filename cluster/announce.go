@@ -12,6 +12,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/transport"
 	"vigie/watchlist"
@@ -214,7 +215,7 @@ func (n *Node) serveAnnounce(w http.ResponseWriter, r *http.Request) {
 // admitAnnounced is the leader's part: it brings the member's record up to date,
 // lets raft replicate to it, and returns the member list. It is idempotent.
 func (n *Node) admitAnnounced(ctx context.Context, a announcement) (roster, error) {
-	m, err := n.rep.reg.Member(a.Node)
+	m, err := n.rep.Registry.Member(a.Node)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return roster{}, fmt.Errorf("node %s: %w", a.Node, transport.ErrNotMember)
 	}
@@ -224,7 +225,7 @@ func (n *Node) admitAnnounced(ctx context.Context, a announcement) (roster, erro
 	want := m
 	want.Name, want.ClusterAddr, want.APIAddr = a.Name, a.ClusterAddr, a.APIAddr
 	if want != m {
-		res, err := n.proposals.apply(ctx, command.New(actorNode, command.MemberPut{Member: want}), nil)
+		res, err := n.proposals.Apply(ctx, command.New(actorNode, command.MemberPut{Member: want}), nil)
 		if err != nil {
 			return roster{}, err
 		}
@@ -235,7 +236,7 @@ func (n *Node) admitAnnounced(ctx context.Context, a announcement) (roster, erro
 	servers := n.servers()
 	present := slices.ContainsFunc(servers, func(s raft.Server) bool { return s.ID == raft.ServerID(a.Node) })
 	if len(servers) > 0 && !present {
-		f := n.rep.raft.AddNonvoter(raft.ServerID(a.Node), transport.RaftAddress(a.Node), 0, enqueueTimeout)
+		f := n.rep.Raft.AddNonvoter(raft.ServerID(a.Node), transport.RaftAddress(a.Node), 0, replica.EnqueueTimeout)
 		if err := n.change(ctx, f); err != nil {
 			return roster{}, fmt.Errorf("adding node %s: %w", a.Node, err)
 		}

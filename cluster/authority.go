@@ -36,11 +36,11 @@ func (n *Node) Authority() (AuthorityStatus, error) {
 	if known.Next == nil {
 		return out, nil
 	}
-	setup, err := n.rep.reg.Cluster()
+	setup, err := n.rep.Registry.Cluster()
 	if err != nil {
 		return out, fmt.Errorf("reading the cluster setup: %w", err)
 	}
-	members, err := n.rep.reg.Members()
+	members, err := n.rep.Registry.Members()
 	if err != nil {
 		return out, fmt.Errorf("reading the member list: %w", err)
 	}
@@ -63,7 +63,7 @@ func (n *Node) RotateAuthority(ctx context.Context, absent []watchlist.NodeID) e
 	if err := n.Linearizable(ctx); err != nil {
 		return err
 	}
-	setup, err := n.rep.reg.Cluster()
+	setup, err := n.rep.Registry.Cluster()
 	if err != nil {
 		return fmt.Errorf("reading the cluster setup: %w", err)
 	}
@@ -101,7 +101,7 @@ func (n *Node) DropAuthority(ctx context.Context) error {
 	if err := n.Linearizable(ctx); err != nil {
 		return err
 	}
-	setup, err := n.rep.reg.Cluster()
+	setup, err := n.rep.Registry.Cluster()
 	if err != nil {
 		return fmt.Errorf("reading the cluster setup: %w", err)
 	}
@@ -132,7 +132,7 @@ func (n *Node) decide(ctx context.Context, step command.Body) error {
 func (n *Node) learnAuthorities() error {
 	n.id.Mu.Lock()
 	defer n.id.Mu.Unlock()
-	setup, err := n.rep.reg.Cluster()
+	setup, err := n.rep.Registry.Cluster()
 	if errors.Is(err, watchlist.ErrNotFound) || n.book.behind() {
 		return nil // what this node was given by a member is newer
 	} else if err != nil {
@@ -154,7 +154,7 @@ func (n *Node) followAuthority(ctx context.Context) error {
 	if known.Next == nil || n.book.behind() {
 		return n.keepCertificate()
 	}
-	self, err := n.rep.reg.Member(n.id.Node)
+	self, err := n.rep.Registry.Member(n.id.Node)
 	if err != nil {
 		return fmt.Errorf("reading this node's record: %w", err)
 	}
@@ -279,7 +279,7 @@ func (n *Node) findAuthority(ctx context.Context) error {
 // takeFound takes over what a member told, if its keys are of this cluster and it knows more
 // than this node: another one may have been away, and tell of an authority that has ended.
 func (n *Node) takeFound(got lostReply) error {
-	if applied, _, _ := n.rep.reg.Position(); got.Roster.Index <= applied || n.id.Authorities().Matches(&got.Setup) {
+	if applied, _, _ := n.rep.Registry.Position(); got.Roster.Index <= applied || n.id.Authorities().Matches(&got.Setup) {
 		return errors.New("that member knows of no other authority than this node")
 	}
 	found := &datadir.Identity{NodeRecord: n.id.NodeRecord, ClusterKey: n.id.ClusterKey}

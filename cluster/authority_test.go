@@ -131,7 +131,7 @@ func TestAwayHalfway(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.eventually("the node accepts the next authority", func() bool {
-		m, err := leader.node.rep.reg.Member(id)
+		m, err := leader.node.rep.Registry.Member(id)
 		return err == nil && m.Trusts != ""
 	})
 	away.stop()

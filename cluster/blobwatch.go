@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"vigie/cluster/blob"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -29,6 +30,13 @@ type blobWatch struct {
 	mu    sync.Mutex
 	store *blob.Store
 	early []watchlist.BlobID // wanted before the store was open
+}
+
+// follow gives the registry, before the state machine rebuilds its indexes.
+func (b *blobWatch) follow(reg *registry.Store, own watchlist.Country) {
+	b.own = own
+	b.remote = func() bool { _, err := reg.Home(); return err == nil }
+	b.exhibits = func() ([]watchlist.BlobID, error) { return reg.ExhibitPhotos(own) }
 }
 
 // Apply implements fsm.Index.

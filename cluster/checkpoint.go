@@ -87,7 +87,7 @@ func (n *Node) checkpoint(ctx context.Context, all bool) (out checkpointReply, e
 			if c != nil {
 				out.Since = c.Tallies
 			}
-			last, err := n.rep.reg.LastCheckpoint(n.id.Node)
+			last, err := n.rep.Registry.LastCheckpoint(n.id.Node)
 			if errors.Is(err, watchlist.ErrNotFound) {
 				err = nil
 			}
@@ -112,7 +112,7 @@ func (n *Node) checkpoint(ctx context.Context, all bool) (out checkpointReply, e
 
 // nextCheckpoint reads what no checkpoint is about yet, up to an event; nil for nothing.
 func (n *Node) nextCheckpoint(upTo uint64) (*command.Checkpoint, error) {
-	last, err := n.rep.reg.LastCheckpoint(n.id.Node)
+	last, err := n.rep.Registry.LastCheckpoint(n.id.Node)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return nil, err
 	}
@@ -179,7 +179,7 @@ func (n *Node) Searches(ctx context.Context) ([]watchlist.Tally, []Counted, erro
 		for i, c := range counted {
 			nodes[i] = c.Node
 		}
-		sums, numbers, err := n.rep.reg.CountedUpTo(nodes)
+		sums, numbers, err := n.rep.Registry.CountedUpTo(nodes)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -232,13 +232,13 @@ func (n *Node) CountSearches(ctx context.Context, all bool) ([]Counted, error) {
 	}
 	wg.Wait()
 	for i := range out {
-		p, err := n.rep.reg.LastCheckpoint(out[i].Node)
+		p, err := n.rep.Registry.LastCheckpoint(out[i].Node)
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 			return nil, err
 		}
 		out[i].Until = p.Until
 	}
-	posts, err := n.rep.reg.EdgePosts()
+	posts, err := n.rep.Registry.EdgePosts()
 	for _, p := range posts {
 		if p.JoinedAt > 0 && p.RemovedAt == 0 {
 			out = append(out, Counted{Node: watchlist.NodeID(p.Feed), Post: p.Name})

@@ -189,7 +189,7 @@ func (n *Node) learnClocks(ctx context.Context) {
 // watchClock tells the operator about a wrong clock, and as the leader gives way
 // to a voter whose clock is right.
 func (n *Node) watchClock(ctx context.Context) {
-	last, err := n.rep.reg.Clock()
+	last, err := n.rep.Registry.Clock()
 	if err != nil {
 		n.log.Warn("the cluster's clock could not be read", "error", err)
 		return

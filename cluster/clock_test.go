@@ -90,7 +90,7 @@ func TestLeaderWithWrongClockGivesWay(t *testing.T) {
 	}
 	env := command.New("t", command.EntryPut{Op: command.OpCreate, Entry: testEntry(2)})
 	// ErrNoLeader if it has given way already.
-	if _, err := old.node.proposals.apply(ctxFor(t), env, nil); !errors.Is(err, watchlist.ErrNoLeader) {
+	if _, err := old.node.proposals.Apply(ctxFor(t), env, nil); !errors.Is(err, watchlist.ErrNoLeader) {
 		t.Errorf("a write with a time 90 days ahead: %v, want ErrClock", err)
 	}
 	c.eventually("a node with a right clock leads", func() bool { return c.leader() != old })

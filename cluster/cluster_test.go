@@ -190,11 +190,11 @@ func TestRestartKeepsEverything(t *testing.T) {
 	for i := range 20 {
 		n.mustPut(i)
 	}
-	index, hash := n.node.rep.fsm.Stamp()
+	index, hash := n.node.rep.FSM.Stamp()
 	term := n.node.Status().Term
 	n.stop()
 	n.start()
-	if i, h := n.node.rep.fsm.Stamp(); i < index || (i == index && h != hash) {
+	if i, h := n.node.rep.FSM.Stamp(); i < index || (i == index && h != hash) {
 		t.Errorf("after the restart: index %d hash %s, before %d %s", i, h, index, hash)
 	}
 	c.leader()
@@ -246,7 +246,7 @@ func TestLateJoinerGetsSnapshot(t *testing.T) {
 		n.mustPut(i)
 	}
 	c.eventually("the log is compacted", func() bool {
-		first, err := n.node.rep.log.FirstIndex()
+		first, err := n.node.rep.Log.FirstIndex()
 		return err == nil && first > 50
 	})
 	late := c.join(watchlist.NodeVoter)

@@ -40,11 +40,11 @@ func (n *Node) RotateClusterKey(ctx context.Context) error {
 	}
 	n.rotation.busy.Lock()
 	defer n.rotation.busy.Unlock()
-	term := n.rep.raft.CurrentTerm()
+	term := n.rep.Raft.CurrentTerm()
 	if n.id.ClusterKey.Len() > 1 && n.id.ClusterKey.Newest() {
 		return watchlist.ErrRotating
 	}
-	setup, err := n.rep.reg.Cluster()
+	setup, err := n.rep.Registry.Cluster()
 	if err != nil {
 		return fmt.Errorf("reading the cluster setup: %w", err)
 	}
@@ -67,18 +67,18 @@ func (n *Node) RotateClusterKey(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("sealing the authority key: %w", err)
 	}
-	if n.rep.raft.CurrentTerm() != term {
+	if n.rep.Raft.CurrentTerm() != term {
 		return watchlist.ErrNoLeader // another leader may have given out other keys
 	}
 	change := command.KeySwitch{CAKey: sealed, Holders: holders}
-	inForce, err := n.rep.reg.Reader()
+	inForce, err := n.rep.Registry.Reader()
 	if err != nil {
 		return fmt.Errorf("reading the reader version in force: %w", err)
 	}
 	if inForce >= command.AuthorityReader { // before, no authority is replaced
 		change.Replaces = setup.CAKey
 	}
-	res, err := n.proposals.apply(ctx, command.New(actorNode, change), nil)
+	res, err := n.proposals.Apply(ctx, command.New(actorNode, change), nil)
 	if err == nil && res.Code != command.OK {
 		err = fmt.Errorf("a node joined or the authority was replaced meanwhile; begin again (%s)", res.Code)
 	}
@@ -99,7 +99,7 @@ func (n *Node) shareKeys(ctx context.Context, next *seal.Key, present []byte) ([
 	if err != nil {
 		return nil, err
 	}
-	members, err := n.rep.reg.Members()
+	members, err := n.rep.Registry.Members()
 	if err != nil {
 		return nil, fmt.Errorf("reading the member list: %w", err)
 	}
@@ -182,7 +182,7 @@ func (n *Node) clusterKeyLoop(ctx context.Context) {
 
 // followClusterKey: the key in force is the one that seals the authority's key.
 func (n *Node) followClusterKey() error {
-	setup, err := n.rep.reg.Cluster()
+	setup, err := n.rep.Registry.Cluster()
 	if errors.Is(err, watchlist.ErrNotFound) || n.book.behind() || err == nil && n.id.ClusterKey.Current(setup.CAKey) {
 		return nil
 	} else if err != nil {
@@ -228,7 +228,7 @@ func (n *Node) retireClusterKey(ctx context.Context) error {
 	n.rotation.change(func(st *KeyStatus) { st.WaitsFor = waits })
 	if quiet && n.leads() {
 		// A snapshot needs something new to be about, and this changes nothing.
-		if _, err := n.proposals.apply(ctx, command.New(actorNode, command.ReaderPut{Version: command.AccessReader}), nil); err != nil {
+		if _, err := n.proposals.Apply(ctx, command.New(actorNode, command.ReaderPut{Version: command.AccessReader}), nil); err != nil {
 			return err
 		}
 	}
@@ -260,17 +260,17 @@ func (n *Node) retireClusterKey(ctx context.Context) error {
 // lastUnderOldKey is the highest raft index of what this node's log and snapshots hold under
 // an earlier cluster key, 0 for nothing.
 func (n *Node) lastUnderOldKey() (last uint64, err error) {
-	from, err := n.rep.log.FirstIndex()
+	from, err := n.rep.Log.FirstIndex()
 	if err != nil {
 		return 0, fmt.Errorf("reading the raft log: %w", err)
 	}
-	to, err := n.rep.log.LastIndex()
+	to, err := n.rep.Log.LastIndex()
 	if err != nil {
 		return 0, fmt.Errorf("reading the raft log: %w", err)
 	}
 	for i := max(from, 1); i <= to; i++ {
 		var e raft.Log
-		if err := n.rep.log.GetLog(i, &e); errors.Is(err, raft.ErrLogNotFound) {
+		if err := n.rep.Log.GetLog(i, &e); errors.Is(err, raft.ErrLogNotFound) {
 			continue // shortened meanwhile
 		} else if err != nil {
 			return 0, fmt.Errorf("reading the raft log: %w", err)
@@ -283,12 +283,12 @@ func (n *Node) lastUnderOldKey() (last uint64, err error) {
 	if err != nil {
 		return 0, err
 	}
-	list, err := n.rep.snaps.List()
+	list, err := n.rep.Snapshots.List()
 	if err != nil {
 		return 0, fmt.Errorf("listing snapshots: %w", err)
 	}
 	for _, meta := range slices.Backward(list) {
-		_, rc, err := n.rep.snaps.Open(meta.ID)
+		_, rc, err := n.rep.Snapshots.Open(meta.ID)
 		if err != nil {
 			return 0, fmt.Errorf("opening a snapshot: %w", err)
 		}

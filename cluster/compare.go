@@ -26,7 +26,7 @@ func (n *Node) stamp(last int64) (int64, error) {
 	}
 	wall, err := n.clock.stamp(last)
 	if err == nil && n.Home() != nil {
-		wall = stampAtPost(wall, n.rep.fsm.Received(), n.id.Setup.Origin.Country, n.Now)
+		wall = stampAtPost(wall, n.rep.FSM.Received(), n.id.Setup.Origin.Country, n.Now)
 	}
 	return wall, err
 }
@@ -45,11 +45,11 @@ func (n *Node) compareStates(ctx context.Context) {
 		peers = append(peers, m.ID)
 	}
 	before := n.states.now()
-	v := n.states.judge(n.id.Node, voters, peers, n.rep.reg.ID(), func(c claim) (string, bool) {
+	v := n.states.judge(n.id.Node, voters, peers, n.rep.Registry.ID(), func(c claim) (string, bool) {
 		if c.check {
-			return n.rep.fsm.CheckAt(c.index)
+			return n.rep.FSM.CheckAt(c.index)
 		}
-		return n.rep.fsm.HashAt(c.index)
+		return n.rep.FSM.HashAt(c.index)
 	})
 	if text := v.text(); n.states.news(text) {
 		if text == "" {
@@ -66,7 +66,7 @@ func (n *Node) compareStates(ctx context.Context) {
 
 // verifyOwn adds this node's registry up.
 func (n *Node) verifyOwn(ctx context.Context) {
-	switch err := n.rep.reg.Verify(ctx); {
+	switch err := n.rep.Registry.Verify(ctx); {
 	case errors.Is(err, registry.ErrCorrupt):
 		n.states.prove()
 		n.log.Error("this node's registry is damaged", "error", err)
@@ -82,7 +82,7 @@ func (n *Node) giveWay(ctx context.Context) {
 		return
 	}
 	// At the same index, a voter with the same state is as wrong.
-	applied, mine := n.rep.fsm.Stamp()
+	applied, mine := n.rep.FSM.Stamp()
 	fit := func(p progressReply) bool { return p.Applied != applied || p.StateHash != mine }
 	ctx, cancel := context.WithTimeout(ctx, n.electionWait())
 	defer cancel()

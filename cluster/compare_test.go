@@ -95,7 +95,7 @@ func TestDivergedNodeStops(t *testing.T) {
 		id := l.node.servers()
 		for _, s := range id {
 			if string(s.ID) == string(bad.node.ID()) {
-				_ = l.node.rep.raft.LeadershipTransferToServer(s.ID, s.Address).Error()
+				_ = l.node.rep.Raft.LeadershipTransferToServer(s.ID, s.Address).Error()
 			}
 		}
 	}

@@ -8,10 +8,13 @@ import (
 	"net"
 	"time"
 
+	"github.com/hashicorp/raft"
 	"github.com/prometheus/client_golang/prometheus"
 
 	"vigie/cluster/blob"
 	"vigie/cluster/disk"
+	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/seam"
 	"vigie/cluster/seal"
 	"vigie/cluster/transport"
@@ -158,7 +161,7 @@ type Config struct {
 	// slack has raft wait so many times longer for a leader, 0 for once: tests run many nodes in
 	// one process, beside others.
 	slack time.Duration
-	// segment is the size of a file of the raft log, 0 for walSegment; for Init, which
+	// segment is the size of a file of the raft log, 0 for the usual; for Init, which
 	// writes a few entries, and tests.
 	segment int
 	// uptime never jumps; tests replace it.
@@ -208,4 +211,25 @@ func (c *Config) setDefaults() error {
 		c.TrailingLogs = 10240
 	}
 	return nil
+}
+
+// replicaConfig configures the replica of the node id in dir.
+func (c *Config) replicaConfig(dir datadir.Layout, id *datadir.Identity, t timing, log *slog.Logger) replica.Config {
+	r := raft.DefaultConfig()
+	r.LocalID = raft.ServerID(id.Node)
+	r.HeartbeatTimeout = max(t.heartbeat, t.lease)
+	r.ElectionTimeout = t.election
+	r.LeaderLeaseTimeout = t.lease
+	r.CommitTimeout = t.commit
+	r.MaxAppendEntries = t.batch
+	r.BatchApplyCh = true
+	r.SnapshotThreshold = c.SnapshotThreshold
+	r.SnapshotInterval = c.SnapshotInterval
+	r.TrailingLogs = c.TrailingLogs
+	r.Logger = replica.NewLogger(log)
+	r.NoLegacyTelemetry = true
+	// A leader that is removed goes on like every other removed node. Raft would end by
+	// itself, and leave its transport open.
+	r.ShutdownOnRemove = false
+	return replica.Config{Dir: dir, Identity: id, Raft: r, Logger: log, Seams: c.Seams, SegmentSize: c.segment}
 }

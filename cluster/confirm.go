@@ -28,7 +28,7 @@ func (n *Node) serveTerm(w http.ResponseWriter, _ *http.Request) {
 		rpc.Reply(w, nil, fmt.Errorf("%w: %w", rpc.ErrRefused, ErrRepairing))
 		return
 	}
-	rpc.Reply(w, termReply{Term: n.rep.raft.CurrentTerm()}, nil)
+	rpc.Reply(w, termReply{Term: n.rep.Raft.CurrentTerm()}, nil)
 }
 
 // confirmer shares rounds between those who ask for one.
@@ -110,22 +110,22 @@ func (n *Node) confirmRound(ctx context.Context) (confirmation, error) {
 	if !n.leads() {
 		return confirmation{}, rpc.ErrNotLeader
 	}
-	term := n.rep.raft.CurrentTerm()
+	term := n.rep.Raft.CurrentTerm()
 	sctx, cancel := context.WithTimeout(ctx, n.electionWait())
 	defer cancel()
 	if err := n.settleTerm(sctx, term); err != nil {
 		return confirmation{}, err
 	}
 	c := confirmation{term: term, at: n.cfg.uptime(), offset: n.fresh.ahead()}
-	commit := n.rep.raft.CommitIndex()
+	commit := n.rep.Raft.CommitIndex()
 	if err := n.proveTerm(ctx, term); err != nil {
 		return confirmation{}, err
 	}
-	if !n.leads() || n.rep.raft.CurrentTerm() != term {
+	if !n.leads() || n.rep.Raft.CurrentTerm() != term {
 		return confirmation{}, watchlist.ErrNoLeader
 	}
 	var err error
-	if c.index, err = n.rep.lastCommand(commit); err != nil {
+	if c.index, err = n.rep.LastCommand(commit); err != nil {
 		return confirmation{}, err
 	}
 	n.confirms.mu.Lock()
@@ -152,7 +152,7 @@ func (n *Node) proveTerm(ctx context.Context, term uint64) error {
 		voters++
 		if s.ID != raft.ServerID(n.id.Node) {
 			peers = append(peers, s.ID)
-		} else if n.rep.raft.CurrentTerm() <= term {
+		} else if n.rep.Raft.CurrentTerm() <= term {
 			votes++
 		}
 	}
@@ -228,7 +228,7 @@ func (n *Node) recent(ctx context.Context) (confirmation, error) {
 	c := n.confirms.last
 	n.confirms.mu.Unlock()
 	// It stays true whoever leads now.
-	if c.term != 0 && c.term == n.rep.raft.CurrentTerm() && n.cfg.uptime()-c.at < 2*n.timing.confirm {
+	if c.term != 0 && c.term == n.rep.Raft.CurrentTerm() && n.cfg.uptime()-c.at < 2*n.timing.confirm {
 		return c, nil
 	}
 	return n.confirmation(ctx)

@@ -125,7 +125,7 @@ func TestNothingInClearOnDisk(t *testing.T) {
 	}
 	c.sameState()
 	for _, m := range c.running() {
-		if err := m.node.rep.raft.Snapshot().Error(); err != nil {
+		if err := m.node.rep.Raft.Snapshot().Error(); err != nil {
 			t.Fatal(err)
 		}
 	}

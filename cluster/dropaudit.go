@@ -15,11 +15,11 @@ func (n *Node) dropAudit(ctx context.Context) error {
 	if n.cfg.AuditKept <= 0 {
 		return nil
 	}
-	sent, err := n.rep.reg.SentOn(n.id.Node)
+	sent, err := n.rep.Registry.SentOn(n.id.Node)
 	if err != nil {
 		return fmt.Errorf("reading how far the audit log was looked at: %w", err)
 	}
-	vouched, err := n.rep.reg.LastCheckpoint(n.id.Node)
+	vouched, err := n.rep.Registry.LastCheckpoint(n.id.Node)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return fmt.Errorf("reading the last checkpoint of the audit log: %w", err)
 	}
@@ -28,7 +28,7 @@ func (n *Node) dropAudit(ctx context.Context) error {
 		return err
 	}
 	// The cluster's clock, not this machine's: one that starts years ahead would lose all.
-	now, err := n.rep.reg.Clock()
+	now, err := n.rep.Registry.Clock()
 	if err != nil {
 		return fmt.Errorf("reading the cluster's clock: %w", err)
 	}

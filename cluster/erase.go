@@ -78,11 +78,11 @@ func (n *Node) eraseLoop(ctx context.Context) {
 // and says how many that were. Without all it refuses with ErrManyEnded when they are a
 // large part of the list.
 func (n *Node) EraseEnded(ctx context.Context, actor, reason string, all bool) (erased int, err error) {
-	now, err := n.rep.reg.Clock()
+	now, err := n.rep.Registry.Clock()
 	if err != nil {
 		return 0, fmt.Errorf("reading the cluster's clock: %w", err)
 	}
-	due, total, err := longEnded(n.rep.reg, now-n.cfg.Retention.Milliseconds())
+	due, total, err := longEnded(n.rep.Registry, now-n.cfg.Retention.Milliseconds())
 	if err != nil {
 		return 0, err
 	}
@@ -162,7 +162,7 @@ func (n *Node) dropTraces(ctx context.Context) error {
 	wanted := map[watchlist.BlobID]bool{}
 	var missing []watchlist.BlobID
 	asked := n.blobs.Missing() // before the list is read: what is asked for meanwhile may not be in it
-	v, err := n.rep.reg.View()
+	v, err := n.rep.Registry.View()
 	if err != nil {
 		return err
 	}
@@ -228,17 +228,17 @@ func (n *Node) mustEmpty() bool {
 // emptiedBy is a raft index by which an edge post that was removed had deleted its list, 0
 // while it still does.
 func (n *Node) emptiedBy() uint64 {
-	if len(n.rep.fsm.Received()) > 0 {
+	if len(n.rep.FSM.Received()) > 0 {
 		return 0
 	}
-	n.emptied.CompareAndSwap(0, n.rep.fsm.Applied())
+	n.emptied.CompareAndSwap(0, n.rep.FSM.Applied())
 	return n.emptied.Load()
 }
 
 // lastErasure is the raft index of the newest erasure by a time, 0 for none.
 func (n *Node) lastErasure(by int64) (last uint64, err error) {
 	for after := ""; ; {
-		list, next, err := n.rep.reg.Erasures(after, 1000)
+		list, next, err := n.rep.Registry.Erasures(after, 1000)
 		if err != nil {
 			return 0, err
 		}
@@ -258,30 +258,30 @@ func (n *Node) lastErasure(by int64) (last uint64, err error) {
 func (n *Node) shortenLog(ctx context.Context, erased uint64) error {
 	n.shortening.Lock()
 	defer n.shortening.Unlock()
-	usual := n.rep.raft.ReloadableConfig()
+	usual := n.rep.Raft.ReloadableConfig()
 	short := usual
 	// No more than was written since: on a quiet cluster the usual number takes months.
-	since := n.rep.raft.LastIndex() - min(erased, n.rep.raft.LastIndex())
+	since := n.rep.Raft.LastIndex() - min(erased, n.rep.Raft.LastIndex())
 	short.TrailingLogs = min(usual.TrailingLogs, keptBehind, since)
 	if n.Home() != nil {
 		// An edge post has no followers, and so few writes that the file which holds the
 		// entries would be kept for months: only an empty one is dropped at once.
 		short.TrailingLogs = 0
 	}
-	if err := n.rep.raft.ReloadConfig(short); err != nil {
+	if err := n.rep.Raft.ReloadConfig(short); err != nil {
 		return fmt.Errorf("shortening the log: %w", err)
 	}
-	err := n.await(ctx, n.rep.raft.Snapshot())
+	err := n.rep.Await(ctx, n.rep.Raft.Snapshot())
 	if errors.Is(err, raft.ErrNothingNewToSnapshot) {
 		err = nil
 	}
-	if err = errors.Join(err, n.rep.raft.ReloadConfig(usual)); err != nil {
+	if err = errors.Join(err, n.rep.Raft.ReloadConfig(usual)); err != nil {
 		return fmt.Errorf("shortening the log: %w", err)
 	}
-	if err := n.readSnapshot(ctx); err != nil {
+	if err := n.rep.VerifySnapshot(ctx); err != nil {
 		return err // the older ones are still needed
 	}
-	list, err := n.rep.snaps.List()
+	list, err := n.rep.Snapshots.List()
 	if err != nil || len(list) == 0 || list[0].Index < erased { // nothing newer was written
 		return err //nolint:wrapcheck // raft says what it was doing
 	}
@@ -314,15 +314,15 @@ type horizon struct {
 }
 
 func (n *Node) horizonNow() uint64 {
-	first, err := n.rep.log.Oldest()
+	first, err := n.rep.Log.Oldest()
 	if err != nil || n.dir.Quarantined(n.dir.Raft()) || n.dir.Quarantined(n.dir.Registry()) {
 		return 0
 	}
-	at := n.rep.fsm.Applied()
+	at := n.rep.FSM.Applied()
 	if first > 0 {
 		at = min(at, first-1)
 	}
-	if list, err := n.rep.snaps.List(); err == nil && len(list) > 0 {
+	if list, err := n.rep.Snapshots.List(); err == nil && len(list) > 0 {
 		at = min(at, list[len(list)-1].Index)
 	}
 	if n.cfg.Forget != nil {

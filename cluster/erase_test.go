@@ -172,19 +172,19 @@ func TestLogIsShortenedForAMoment(t *testing.T) {
 	for i := range 10 {
 		n.mustPut(i)
 	}
-	usual := n.node.rep.raft.ReloadableConfig()
+	usual := n.node.rep.Raft.ReloadableConfig()
 	var wg sync.WaitGroup
 	for range 4 {
 		wg.Go(func() {
 			for range 10 {
-				if err := n.node.shortenLog(ctxFor(t), n.node.rep.raft.LastIndex()); err != nil {
+				if err := n.node.shortenLog(ctxFor(t), n.node.rep.Raft.LastIndex()); err != nil {
 					t.Error(err)
 				}
 			}
 		})
 	}
 	wg.Wait()
-	if now := n.node.rep.raft.ReloadableConfig(); now != usual {
+	if now := n.node.rep.Raft.ReloadableConfig(); now != usual {
 		t.Errorf("%+v, before %+v", now, usual)
 	}
 }

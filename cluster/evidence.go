@@ -252,7 +252,7 @@ func (n *Node) witness(list []watchlist.AuditCheckpoint) (Signature, error) {
 	}
 	own := make([]watchlist.AuditCheckpoint, 0, len(list))
 	for _, c := range list {
-		x, err := n.rep.reg.Checkpoint(c.Node, c.Number)
+		x, err := n.rep.Registry.Checkpoint(c.Node, c.Number)
 		if err != nil {
 			return Signature{}, err
 		}

@@ -114,7 +114,7 @@ func TestStatisticsWriteNothing(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if all, err := n.rep.reg.Checkpoints(n.ID()); err != nil || (len(all) > 0) != (want >= 3) || len(all) > 1 {
+		if all, err := n.rep.Registry.Checkpoints(n.ID()); err != nil || (len(all) > 0) != (want >= 3) || len(all) > 1 {
 			t.Errorf("after %d: %d checkpoints, %v", want, len(all), err)
 		}
 		if _, err := n.Audit().Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditSearch, Operation: "match", Outcome: "ok"}); err != nil {

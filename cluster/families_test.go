@@ -66,7 +66,7 @@ func TestFamiliesBySnapshot(t *testing.T) {
 		n.mustPut(10 + i)
 	}
 	c.eventually("the log is compacted", func() bool {
-		first, err := n.node.rep.log.FirstIndex()
+		first, err := n.node.rep.Log.FirstIndex()
 		return err == nil && first > 50
 	})
 	late := c.join(watchlist.NodeVoter)

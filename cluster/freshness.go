@@ -159,11 +159,11 @@ func (f *freshness) save(now time.Time) {
 
 // connected reports whether this node hears a leader, or leads.
 func (n *Node) connected() bool {
-	switch n.rep.raft.State() {
+	switch n.rep.Raft.State() {
 	case raft.Leader:
 		return true // without a quorum it steps down after the lease
 	case raft.Follower:
-		return n.leader() != "" && time.Since(n.rep.raft.LastContact()) < 2*n.timing.heartbeat
+		return n.leader() != "" && time.Since(n.rep.Raft.LastContact()) < 2*n.timing.heartbeat
 	default:
 		return false
 	}
@@ -176,10 +176,10 @@ func (n *Node) connected() bool {
 func (n *Node) Stamp() watchlist.ListStamp {
 	// The age first: the list is at least as new as when its age was taken.
 	age, connected := n.listAge(), n.connected()
-	index, hash := n.rep.fsm.Stamp()
+	index, hash := n.rep.FSM.Stamp()
 	out := watchlist.ListStamp{
 		Node: n.id.Node, AppliedIndex: index, StateHash: hash,
-		AgeMillis: age.Milliseconds(), Connected: connected, Diverged: n.diverged(), Entries: n.rep.reg.Count(),
+		AgeMillis: age.Milliseconds(), Connected: connected, Diverged: n.diverged(), Entries: n.rep.Registry.Count(),
 		Partners: n.partnerAges(), Provisional: len(n.provisional.Matchable(n.Now().UnixMilli())),
 	}
 	n.fromHome(&out)
@@ -188,9 +188,9 @@ func (n *Node) Stamp() watchlist.ListStamp {
 
 // listAge is 0 for the only voter of a cluster: nobody else can commit anything.
 func (n *Node) listAge() time.Duration {
-	term := n.rep.raft.CurrentTerm()
+	term := n.rep.Raft.CurrentTerm()
 	if n.leads() && !n.hasOtherVoter() && n.barrier.Load() == term {
-		n.fresh.confirmed(confirmation{index: n.rep.fsm.Applied(), term: term, at: n.cfg.uptime(), offset: n.fresh.ahead()})
+		n.fresh.confirmed(confirmation{index: n.rep.FSM.Applied(), term: term, at: n.cfg.uptime(), offset: n.fresh.ahead()})
 	}
 	return n.fresh.age()
 }

@@ -206,7 +206,7 @@ func TestDeposedLeaderCannotProveItsTerm(t *testing.T) {
 	var term uint64
 	proves := func() bool { // a busy machine may elect another one meanwhile
 		now = c.leader()
-		term = now.node.rep.raft.CurrentTerm()
+		term = now.node.rep.Raft.CurrentTerm()
 		return now.node.proveTerm(ctxFor(t), term) == nil
 	}
 	c.eventually("the leader can't prove its term", proves)
@@ -219,7 +219,7 @@ func TestDeposedLeaderCannotProveItsTerm(t *testing.T) {
 		t.Error("the former leader proved its old term")
 	}
 	c.net.isolate(now.addr)
-	if err := now.node.proveTerm(ctxFor(t), now.node.rep.raft.CurrentTerm()); err == nil {
+	if err := now.node.proveTerm(ctxFor(t), now.node.rep.Raft.CurrentTerm()); err == nil {
 		t.Error("a leader that is cut off proved its term")
 	}
 	c.net.heal(now.addr)

@@ -1,13 +1,9 @@
 package cluster
 
 import (
-	"errors"
-	"slices"
 	"sync"
 	"testing"
-	"time"
 
-	"vigie/cluster/internal/rpc"
 	"vigie/watchlist/command"
 )
 
@@ -46,63 +42,4 @@ func TestWritesShareEntries(t *testing.T) {
 		t.Errorf("%d writes in %d entries of the log, %d refused", clients*each, len(indexes), refused)
 	}
 	c.sameState()
-}
-
-// TestGathering: when a group goes, and what happens to a command that is given up.
-func TestGathering(t *testing.T) {
-	p := &proposer{slots: make(chan struct{}, 8)}
-	add := func(size int) *proposal {
-		q := &proposal{encoded: make([]byte, size)}
-		if err := p.enter(); err != nil {
-			t.Fatal(err)
-		}
-		g := &p.gather
-		if len(g.waiting) == 0 {
-			g.since = time.Now().Add(time.Hour) // however slow the machine is
-		}
-		g.waiting, g.bytes = append(g.waiting, q), g.bytes+sizeOf(q)
-		return q
-	}
-	p.gather.back = time.Now() // no timer
-	first := add(100)
-	if got := p.due(); !slices.Equal(got, []*proposal{first}) {
-		t.Fatalf("the first command waits for others: %v", got)
-	}
-	second, third := add(100), add(200)
-	if got := p.due(); got != nil {
-		t.Fatalf("%d commands went beside others", len(got))
-	}
-	if !p.takeBack(second) || p.takeBack(second) || p.takeBack(first) {
-		t.Error("a command that waits can be taken back, once")
-	}
-	p.gather.since = time.Now().Add(-gatherFor)
-	if got := p.due(); !slices.Equal(got, []*proposal{third}) || p.gather.bytes != 0 {
-		t.Fatalf("after a while %v went, %d bytes stay", got, p.gather.bytes)
-	}
-	fourth, fifth := add(command.MaxGrouped-command.GroupOverhead), add(10)
-	if got := p.due(); !slices.Equal(got, []*proposal{fourth}) {
-		t.Fatalf("of more than a group holds %v went", got)
-	}
-	p.gather.flying = 0
-	if got := p.due(); !slices.Equal(got, []*proposal{fifth}) {
-		t.Fatalf("the rest: %v", got)
-	}
-	p.gather.landed(2, time.Hour)
-	sixth := add(10)
-	if got := p.due(); got != nil {
-		t.Fatalf("%v went before the clients of the last group were back", got)
-	}
-	seventh := add(10)
-	if got := p.due(); !slices.Equal(got, []*proposal{sixth, seventh}) {
-		t.Fatalf("with all clients back %v went", got)
-	}
-	p.gather.landed(2, 0)
-	eighth := add(10)
-	if got := p.due(); !slices.Equal(got, []*proposal{eighth}) {
-		t.Fatalf("a client that stayed away held up %v", got)
-	}
-	p.shut = true
-	if err := p.enter(); !errors.Is(err, rpc.ErrClosing) {
-		t.Error(err)
-	}
 }

@@ -68,7 +68,7 @@ func (n *Node) abdicate(ctx context.Context, heir raft.Server) error {
 		case <-ctx.Done():
 		}
 	}()
-	resume, err := n.proposals.hold(ctx, n.timing.election/2)
+	resume, err := n.proposals.Hold(ctx, n.timing.election/2)
 	if err != nil {
 		return err
 	}
@@ -78,23 +78,23 @@ func (n *Node) abdicate(ctx context.Context, heir raft.Server) error {
 		if err != nil {
 			return err
 		}
-		if p.Received >= n.rep.raft.LastIndex() {
+		if p.Received >= n.rep.Raft.LastIndex() {
 			break
 		}
-		if !pause(ctx, time.Millisecond) {
+		if !rpc.Pause(ctx, time.Millisecond) {
 			return fmt.Errorf("node %s lacks the end of the log: %w", heir.ID, ctx.Err())
 		}
 	}
-	addr, id := n.rep.raft.LeaderWithID()
+	addr, id := n.rep.Raft.LeaderWithID()
 	stand := raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(id), Addr: []byte(addr)}}
-	err = n.await(ctx, answered(func() error {
+	err = n.rep.Await(ctx, answered(func() error {
 		return n.trans.TimeoutNow(heir.ID, heir.Address, &stand, new(raft.TimeoutNowResponse))
 	}))
 	if err != nil {
 		return fmt.Errorf("asking node %s to stand for election: %w", heir.ID, err)
 	}
 	for n.leads() {
-		if !pause(ctx, time.Millisecond) {
+		if !rpc.Pause(ctx, time.Millisecond) {
 			return fmt.Errorf("node %s was not elected: %w", heir.ID, ctx.Err())
 		}
 	}

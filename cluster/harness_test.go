@@ -296,7 +296,7 @@ func (c *testCluster) leader() *testNode {
 			c.net.mu.Lock()
 			cut := c.net.cut[n.addr]
 			c.net.mu.Unlock()
-			if !cut && n.node.leads() && n.node.rep.raft.VerifyLeader().Error() == nil {
+			if !cut && n.node.leads() && n.node.rep.Raft.VerifyLeader().Error() == nil {
 				found = n
 				return true
 			}
@@ -392,14 +392,14 @@ func (c *testCluster) sameState() {
 	c.eventually("the leader can't prove itself", func() bool {
 		l := c.leader().node
 		err := l.Linearizable(ctxFor(c.t))
-		least = l.rep.fsm.Applied()
+		least = l.rep.FSM.Applied()
 		return err == nil
 	})
 	c.eventually("the nodes don't come to one index", func() bool {
 		all := c.running()
-		index, hash := all[0].node.rep.fsm.Stamp()
+		index, hash := all[0].node.rep.FSM.Stamp()
 		for _, n := range all[1:] {
-			i, h := n.node.rep.fsm.Stamp()
+			i, h := n.node.rep.FSM.Stamp()
 			if i == index && h != hash {
 				c.t.Fatalf("node %s: hash %s at index %d, node %s has %s", n.addr, h, i, all[0].addr, hash)
 			}

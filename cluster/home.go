@@ -19,16 +19,16 @@ import (
 
 // Home is the cluster that this one is an edge post of, nil for none. The caller changes
 // nothing in it.
-func (n *Node) Home() *watchlist.Home { return n.rep.fsm.Home() }
+func (n *Node) Home() *watchlist.Home { return n.rep.FSM.Home() }
 
 // Between gives the rules that stand between the services of this country, nil for none. It
 // reads memory; the caller changes nothing in it.
-func (n *Node) Between() *sharing.Policy { return n.rep.fsm.Between() }
+func (n *Node) Between() *sharing.Policy { return n.rep.FSM.Between() }
 
 // FaceSearch is the switch for face search that holds here: at an edge post it is off when
 // either its home or somebody at the post says so.
 func (n *Node) FaceSearch() (watchlist.FaceSearch, error) {
-	own, err := n.rep.reg.FaceSearch()
+	own, err := n.rep.Registry.FaceSearch()
 	if h := n.Home(); err == nil && !own.Off && h != nil && h.FaceSearch.Off {
 		return h.FaceSearch, nil
 	}
@@ -62,7 +62,7 @@ func (n *Node) TellHome(ctx context.Context, a command.Adjudicate) (command.Resu
 // when the home was restored from a backup or has lost the end of its log, and with that findings
 // that it had taken.
 func (n *Node) HomeEpoch() uint64 {
-	for _, r := range n.rep.fsm.Received() {
+	for _, r := range n.rep.FSM.Received() {
 		if r.Origin != n.id.Setup.Origin.Country {
 			continue
 		}
@@ -100,7 +100,7 @@ func (n *Node) listsAtHome() []watchlist.PartnerAge {
 		return nil
 	}
 	now, known := n.cfg.Now().UnixMilli(), true
-	for _, r := range n.rep.fsm.Received() {
+	for _, r := range n.rep.FSM.Received() {
 		if r.Origin == n.id.Setup.Origin.Country {
 			now, known = n.listNow(&r) // what the home says is as old as its own list, or older
 		}
@@ -142,15 +142,15 @@ func (n *Node) fromHome(s *watchlist.ListStamp) {
 		return p.Quarantine == "" && p.Unusable == 0 // else it needs a word of its own
 	})
 	s.Partners = append(s.Partners, n.listsAtHome()...)
-	s.AgeMillis, s.Connected = max(s.AgeMillis, age), s.Connected && n.puller.Linked() && heard(n.rep.fsm.Received(), own, n.Now())
+	s.AgeMillis, s.Connected = max(s.AgeMillis, age), s.Connected && n.puller.Linked() && heard(n.rep.FSM.Received(), own, n.Now())
 }
 
 // lastStamp is the time of the last command. At an edge post whose clock is behind it is that of
 // the newest list that its home has signed: no other clock is at hand.
 func (n *Node) lastStamp() (int64, error) {
-	last, err := n.rep.reg.Clock()
+	last, err := n.rep.Registry.Clock()
 	if err == nil && n.Home() != nil {
-		last = stampOfHome(last, n.cfg.Now().UnixMilli(), n.rep.fsm.Received(), n.id.Setup.Origin.Country)
+		last = stampOfHome(last, n.cfg.Now().UnixMilli(), n.rep.FSM.Received(), n.id.Setup.Origin.Country)
 	}
 	return last, err
 }

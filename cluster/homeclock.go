@@ -12,7 +12,7 @@ import (
 // its home for the time: it was switched off since, and its clock may have been set meanwhile.
 const maxUnasked = 24 * time.Hour
 
-// askFor is how long it waits for the answer, less than enqueueTimeout: other commands wait for the
+// askFor is how long it waits for the answer, less than replica.EnqueueTimeout: other commands wait for the
 // same stamp.
 const askFor = 4 * time.Second
 
@@ -92,7 +92,7 @@ func (c *homeClock) told() bool {
 
 // hearHome takes the time that this post's home tells.
 func (n *Node) hearHome(at time.Time) {
-	last, err := n.rep.reg.Clock()
+	last, err := n.rep.Registry.Clock()
 	if err != nil {
 		n.log.Warn("the last command's time could not be read", "error", err)
 		return
@@ -106,7 +106,7 @@ func (n *Node) askHome(ctx context.Context) {
 	if h := n.Home(); h == nil || h.Removed {
 		return
 	}
-	last, err := n.rep.reg.Clock()
+	last, err := n.rep.Registry.Clock()
 	if err != nil || last == 0 || millis(n.cfg.Now().UnixMilli()-last) < maxUnasked {
 		return
 	}
@@ -120,7 +120,7 @@ func (n *Node) askHome(ctx context.Context) {
 // contradicts it. Safe for concurrent use.
 func (n *Node) TrustedTime() (now int64, trusted bool) {
 	own := n.cfg.Now().UnixMilli()
-	last, err := n.rep.reg.Clock()
+	last, err := n.rep.Registry.Clock()
 	if err != nil {
 		return own, false
 	}

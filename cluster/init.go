@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/pki"
 	"vigie/cluster/transport"
 	"vigie/watchlist"
@@ -74,12 +75,12 @@ func Init(ctx context.Context, ic InitConfig) (InitResult, error) {
 // firstCommands runs raft alone, without a network, for as long as it takes to
 // apply the first commands.
 func firstCommands(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, ic InitConfig) (err error) {
-	boot := onlyVoter(id)
+	boot := replica.OnlyVoter(id)
 	rep, p, err := aloneReplica(ctx, dir, cfg, id, &boot)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, rep.stop()) }()
+	defer func() { err = errors.Join(err, rep.Stop()) }()
 	first := []command.Envelope{
 		command.New(actorNode, id.Setup),
 		command.New(actorNode, command.MemberPut{Member: watchlist.Member{
@@ -94,32 +95,31 @@ func firstCommands(ctx context.Context, dir datadir.Layout, cfg *Config, id *dat
 
 // aloneReplica starts the replica of the only voter without a network and waits until
 // it leads. The caller stops it.
-func aloneReplica(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, boot *raft.Configuration) (rep *replica, p *proposer, err error) {
+func aloneReplica(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, boot *raft.Configuration) (rep *replica.Replica, p *replica.Proposer, err error) {
 	timing, err := ProfileLAN.timing()
 	if err != nil {
 		return nil, nil, err
 	}
 	// Nobody else votes: the election need not wait.
 	timing.heartbeat, timing.election, timing.lease = 50*time.Millisecond, 50*time.Millisecond, 50*time.Millisecond
-	rc := replicaConfig{dir: dir, id: id, timing: timing, cfg: cfg, logger: cfg.Logger}
-	if rep, err = openState(rc); err != nil {
+	if rep, err = replica.Open(cfg.replicaConfig(dir, id, timing, cfg.Logger)); err != nil {
 		return nil, nil, err
 	}
 	_, trans := raft.NewInmemTransport(transport.RaftAddress(id.Node))
-	if err := rep.start(rc, trans, boot); err != nil {
-		return nil, nil, errors.Join(err, rep.stop())
+	if err := rep.Start(trans, boot); err != nil {
+		return nil, nil, errors.Join(err, rep.Stop())
 	}
-	if err := rep.awaitLeader(ctx); err != nil {
-		return nil, nil, errors.Join(err, rep.stop())
+	if err := rep.AwaitLeader(ctx); err != nil {
+		return nil, nil, errors.Join(err, rep.Stop())
 	}
 	// Nobody else's clock is known: a wrong year must not get into a log that has a time.
-	return rep, newProposer(rep, id.ClusterKey, newClockGuard(cfg, func() []int64 { return nil }).stamp), nil
+	return rep, replica.NewProposer(rep, id.ClusterKey, newClockGuard(cfg, func() []int64 { return nil }).stamp), nil
 }
 
 // applyAll proposes commands that must all be accepted.
-func applyAll(ctx context.Context, p *proposer, envs []command.Envelope) error {
+func applyAll(ctx context.Context, p *replica.Proposer, envs []command.Envelope) error {
 	for i, env := range envs {
-		res, err := p.apply(ctx, env, nil)
+		res, err := p.Apply(ctx, env, nil)
 		if err != nil {
 			return fmt.Errorf("first command %d: %w", i+1, err)
 		}

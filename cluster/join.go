@@ -140,7 +140,7 @@ func obtain(ctx context.Context, id *datadir.Identity, token pki.Token, jc JoinC
 			doubt = doubt || errors.Is(err, watchlist.ErrOutcomeUnknown)
 			elects = elects || errors.Is(err, watchlist.ErrNoLeader) || errors.Is(err, watchlist.ErrOutcomeUnknown)
 		}
-		if !elects || time.Now().After(until) || !pause(ctx, time.Second) {
+		if !elects || time.Now().After(until) || !rpc.Pause(ctx, time.Second) {
 			if doubt { // of a release that does not know it again
 				errs = append(errs, watchlist.ErrOutcomeUnknown)
 			}

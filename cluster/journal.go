@@ -68,7 +68,7 @@ func (q *JournalQuery) trim(e *watchlist.AuditEvent, discreet func(watchlist.Ent
 
 // discreet reports whether an entry asks for a discreet check.
 func (n *Node) discreet(id watchlist.EntryID) bool {
-	e, err := n.rep.reg.Entry(id)
+	e, err := n.rep.Registry.Entry(id)
 	return err == nil && e.Action == watchlist.ActionDiscreetCheck
 }
 

@@ -127,7 +127,7 @@ func TestLeaderLosesItsRecord(t *testing.T) {
 	c := newCluster(t, 3, nil)
 	old, others := c.split()
 	// As a leader of an earlier release does it: see unseat.
-	if res, err := old.node.proposals.apply(ctxFor(t), command.New(actorNode, command.MemberDrop{ID: old.node.ID()}), nil); err != nil || res.Code != command.OK {
+	if res, err := old.node.proposals.Apply(ctxFor(t), command.New(actorNode, command.MemberDrop{ID: old.node.ID()}), nil); err != nil || res.Code != command.OK {
 		t.Fatal(res.Code, err)
 	}
 	c.eventually("another node leads", func() bool { return others[0].node.Leads() || others[1].node.Leads() })
@@ -135,9 +135,7 @@ func TestLeaderLosesItsRecord(t *testing.T) {
 	c.eventually("the removed node says so", func() bool { return old.node.Status().Quorum.Advice == shutOutAdvice })
 	trans := old.node.trans
 	old.stop()
-	select {
-	case <-trans.done:
-	default:
+	if !trans.IsShutdown() {
 		t.Error("raft's transport was left open")
 	}
 }
@@ -504,13 +502,13 @@ func TestAllNodesMove(t *testing.T) {
 	for _, n := range c.nodes {
 		n.start()
 	}
-	b := &book{reg: c.nodes[0].node.rep.reg, self: c.nodes[0].node.ID(), moved: map[string]string{"n0": "a:1", "n1": "a:1", "n7": "a:1"}}
+	b := &book{reg: c.nodes[0].node.rep.Registry, self: c.nodes[0].node.ID(), moved: map[string]string{"n0": "a:1", "n1": "a:1", "n7": "a:1"}}
 	if got := b.misnamed(); !slices.Equal(got, []string{"n7"}) {
 		t.Errorf("nobody is called %q", got)
 	}
 	c.leader().mustPut(2)
 	c.eventually("the new addresses", func() bool {
-		list, err := c.leader().node.rep.reg.Members()
+		list, err := c.leader().node.rep.Registry.Members()
 		return err == nil && !slices.ContainsFunc(list, func(m watchlist.Member) bool { return moved[m.Name] != m.ClusterAddr })
 	})
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
 	"vigie/internal/durable"
 	"vigie/watchlist"
@@ -19,7 +20,7 @@ import (
 )
 
 // actorNode is the actor of commands that nodes propose by themselves.
-const actorNode = "node"
+const actorNode = replica.NodeActor
 
 // promoteLag is how many entries a new voter may still lack when it begins to
 // count for the quorum.
@@ -33,10 +34,10 @@ func (n *Node) reconcile(ctx context.Context) error {
 	// Raft uses a configuration as soon as it is in the log, the records that it
 	// rests on are there once they are applied: all that came before this term is
 	// after a barrier, and this leader adds only nodes whose record it has.
-	if err := n.settleTerm(ctx, n.rep.raft.CurrentTerm()); err != nil {
+	if err := n.settleTerm(ctx, n.rep.Raft.CurrentTerm()); err != nil {
 		return err
 	}
-	members, err := n.rep.reg.Members()
+	members, err := n.rep.Registry.Members()
 	if err != nil {
 		return fmt.Errorf("reading the member list: %w", err)
 	}
@@ -48,9 +49,9 @@ func (n *Node) reconcile(ctx context.Context) error {
 		want, member := role[s.ID]
 		switch {
 		case !member:
-			err = n.change(ctx, n.rep.raft.RemoveServer(s.ID, 0, enqueueTimeout))
+			err = n.change(ctx, n.rep.Raft.RemoveServer(s.ID, 0, replica.EnqueueTimeout))
 		case want == watchlist.NodeVoter && s.Suffrage != raft.Voter && n.nearlyCurrent(ctx, watchlist.NodeID(s.ID)):
-			err = n.change(ctx, n.rep.raft.AddVoter(s.ID, s.Address, 0, enqueueTimeout))
+			err = n.change(ctx, n.rep.Raft.AddVoter(s.ID, s.Address, 0, replica.EnqueueTimeout))
 		}
 		if err != nil {
 			return fmt.Errorf("changing the part of node %s in raft: %w", s.ID, err)
@@ -73,7 +74,7 @@ func (n *Node) unseat(ctx context.Context, id watchlist.NodeID) error {
 		}
 		return watchlist.ErrNoLeader // the next one does it
 	}
-	if err := n.change(ctx, n.rep.raft.RemoveServer(raft.ServerID(id), 0, enqueueTimeout)); err != nil {
+	if err := n.change(ctx, n.rep.Raft.RemoveServer(raft.ServerID(id), 0, replica.EnqueueTimeout)); err != nil {
 		return fmt.Errorf("taking node %s out of raft: %w", id, err)
 	}
 	return nil
@@ -81,8 +82,8 @@ func (n *Node) unseat(ctx context.Context, id watchlist.NodeID) error {
 
 // change waits for a configuration change.
 func (n *Node) change(ctx context.Context, f raft.IndexFuture) error {
-	if err := n.await(ctx, f); err != nil {
-		return classify(err)
+	if err := n.rep.Await(ctx, f); err != nil {
+		return replica.ClassifyError(err)
 	}
 	return nil
 }
@@ -90,7 +91,7 @@ func (n *Node) change(ctx context.Context, f raft.IndexFuture) error {
 // nearlyCurrent asks a member whether it holds nearly all of the log.
 func (n *Node) nearlyCurrent(ctx context.Context, id watchlist.NodeID) bool {
 	p, err := n.askProgress(ctx, id)
-	return err == nil && p.Received+promoteLag >= n.rep.raft.CommitIndex()
+	return err == nil && p.Received+promoteLag >= n.rep.Raft.CommitIndex()
 }
 
 // Remove takes a node out of the cluster: its record is dropped, so every member
@@ -104,7 +105,7 @@ func (n *Node) Remove(ctx context.Context, id watchlist.NodeID) error {
 	if err := n.Linearizable(ctx); err != nil {
 		return fmt.Errorf("removing a node: %w", err)
 	}
-	if _, err := n.rep.reg.Member(id); err != nil {
+	if _, err := n.rep.Registry.Member(id); err != nil {
 		return fmt.Errorf("removing a node: %w", err)
 	}
 	if err := n.quorumWithout(ctx, id); err != nil {
@@ -174,14 +175,14 @@ func (n *Node) TransferLeadership(ctx context.Context, to watchlist.NodeID) erro
 		return fmt.Errorf("transferring leadership: a voter of that id: %w", watchlist.ErrNotFound)
 	}
 	for old := first; ; {
-		before := n.rep.raft.CurrentTerm()
+		before := n.rep.Raft.CurrentTerm()
 		var err error
 		if n.leads() {
 			err = n.handOver(ctx, to, nil)
 		} else {
 			err = rpc.ClassifyLeaderError(n.post(ctx, old, pathTransfer, heirAsked{to}, nil))
 		}
-		again := errors.Is(err, rpc.ErrNotTaken) && pause(ctx, n.timing.election)
+		again := errors.Is(err, rpc.ErrNotTaken) && rpc.Pause(ctx, n.timing.election)
 		// A node that does not lead any more has what was asked of it.
 		if err != nil && !again && !errors.Is(err, rpc.ErrNotLeader) {
 			return fmt.Errorf("transferring leadership: %w", err)
@@ -189,7 +190,7 @@ func (n *Node) TransferLeadership(ctx context.Context, to watchlist.NodeID) erro
 		var now watchlist.NodeID
 		err = n.until(ctx, func() bool {
 			// The term first: raft forgets the leader before it raises the term.
-			later := n.rep.raft.CurrentTerm() > before
+			later := n.rep.Raft.CurrentTerm() > before
 			now = n.leader()
 			return now != "" && (now != old || later || again)
 		})
@@ -242,14 +243,4 @@ func (n *Node) loadRoster() error {
 		}
 	}
 	return nil
-}
-
-// pause waits before another try; false when ctx has ended.
-func pause(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return true
-	case <-ctx.Done():
-		return false
-	}
 }

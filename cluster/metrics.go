@@ -150,7 +150,7 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 	contact := -1.0
 	if s.State == "leader" {
 		contact = 0
-	} else if last := n.rep.raft.LastContact(); !last.IsZero() {
+	} else if last := n.rep.Raft.LastContact(); !last.IsZero() {
 		contact = time.Since(last).Seconds()
 	}
 	voters := 0

@@ -21,11 +21,11 @@ func TestNewVoterIsElected(t *testing.T) {
 	leader := c.transferTo(c.running()[0]) // not the new one
 	second := c.running()[1]
 	second.stop()
-	last := fourth.node.rep.raft.LastIndex()
+	last := fourth.node.rep.Raft.LastIndex()
 	// It reaches the fourth and no majority.
-	leader.node.rep.raft.Barrier(patience)
+	leader.node.rep.Raft.Barrier(patience)
 	c.eventually("the last entry does not arrive", func() bool {
-		return fourth.node.rep.raft.LastIndex() > last || !leader.node.leads()
+		return fourth.node.rep.Raft.LastIndex() > last || !leader.node.leads()
 	})
 	leader.stop()
 	second.start()

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -18,6 +19,7 @@ import (
 	"vigie/cluster/feedpull"
 	"vigie/cluster/fsm"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/seam"
 	"vigie/cluster/provisional"
 	"vigie/cluster/registry"
@@ -35,7 +37,7 @@ type Node struct {
 
 	id *datadir.Identity
 
-	rep   *replica
+	rep   *replica.Replica
 	net   seam.Network
 	tls   *transport.Transport // the same, nil in a simulation
 	book  *book
@@ -44,7 +46,7 @@ type Node struct {
 	disk  *disk.Monitor
 	veto  *veto
 
-	proposals *proposer
+	proposals *replica.Proposer
 	fresh     *freshness
 	own       *homeClock
 	steady    *steadyClock
@@ -86,9 +88,7 @@ type Node struct {
 	// shortening is held while the log is shortened: two loops do it.
 	shortening sync.Mutex
 	stopErr    error
-	// awaits are the requests to raft that await waits for.
-	awaits awaits
-	trans  *raftTransport
+	trans      *replica.Transport
 	transfers
 }
 
@@ -136,12 +136,13 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 		return nil, err
 	}
 	n.beginRepair()
-	rc := replicaConfig{dir: n.dir, id: n.id, timing: timing, cfg: &n.cfg, logger: n.log, indexes: indexes, disk: n.disk, tel: n.tel, repairing: n.repairing.Load()}
 	n.puller = feedpull.New(feeds{n}, feedpull.Options{Logger: n.log, Actor: actorNode, Photo: n.HeldPhoto, HomeTime: n.hearHome})
 	watch := &blobWatch{}
-	rc.indexes = append(append([]fsm.Index(nil), indexes...), watch)
-	rc.log = beginLog(rc)
-	if n.rep, err = openState(rc); err != nil {
+	rc := n.cfg.replicaConfig(n.dir, n.id, timing, n.log)
+	rc.Indexes = append(slices.Clone(indexes), watch)
+	rc.OnRegistry = func(reg *registry.Store) { watch.follow(reg, n.id.Setup.Origin.Country) }
+	rc.Disk, rc.Observer, rc.Repairing, rc.PreloadLog = n.disk, n.tel, n.repairing.Load(), true
+	if n.rep, err = replica.Open(rc); err != nil {
 		return nil, n.registryFailed(err)
 	}
 	n.steady = &steadyClock{wall: n.cfg.Now, uptime: n.cfg.uptime, stamp: n.lastStamp}
@@ -151,7 +152,7 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	if err := n.openStores(watch); err != nil {
 		return nil, err
 	}
-	if err := n.startRaft(rc); err != nil {
+	if err := n.startRaft(); err != nil {
 		return nil, n.raftFailed(ctx, err)
 	}
 	if err := n.openTransfers(); err != nil {
@@ -229,7 +230,7 @@ func openDir(n *Node) (*datadir.Identity, error) {
 
 // openNetwork makes the member book and binds the cluster port.
 func (n *Node) openNetwork(ctx context.Context) error {
-	n.book = &book{reg: n.rep.reg, self: n.id.Node, unknown: n.askAnnounce, moved: n.cfg.Moved}
+	n.book = &book{reg: n.rep.Registry, self: n.id.Node, unknown: n.askAnnounce, moved: n.cfg.Moved}
 	if err := n.loadRoster(); err != nil {
 		return err
 	}
@@ -279,29 +280,29 @@ func (n *Node) openStores(watch *blobWatch) error {
 	return err
 }
 
-func (n *Node) startRaft(rc replicaConfig) error {
-	last, err := n.rep.reg.Clock()
+func (n *Node) startRaft() error {
+	last, err := n.rep.Registry.Clock()
 	if err != nil {
 		return fmt.Errorf("reading the cluster's clock: %w", err)
 	}
-	n.fresh = newFreshness(n.dir, n.cfg.Now, last, n.cfg.uptime, n.rep.fsm.Applied)
-	trans := newRaftTransport(raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: gate{n.net.Raft(), &n.repairing}, MaxPool: 3, Timeout: n.timing.rpc, Logger: newRaftLogger(n.log),
-	}), &n.rep.failures)
+	n.fresh = newFreshness(n.dir, n.cfg.Now, last, n.cfg.uptime, n.rep.FSM.Applied)
+	trans := n.rep.NewTransport(raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
+		Stream: gate{n.net.Raft(), &n.repairing}, MaxPool: 3, Timeout: n.timing.rpc, Logger: replica.NewLogger(n.log),
+	}))
 	if !n.cfg.noTransfer {
-		trans.offer = n.offerState
+		trans.OfferState = n.offerState
 	}
-	if err := n.rep.start(rc, vetoed{trans, n.veto}, nil); err != nil {
+	if err := n.rep.Start(vetoed{trans, n.veto}, nil); err != nil {
 		return errors.Join(err, trans.Close())
 	}
-	trans.rep.Store(n.rep)
+	trans.Attach(n.rep)
 	n.trans = trans
 	n.watchRaft()
 	n.clock = newClockGuard(&n.cfg, n.peerClocks)
-	n.proposals = newProposer(n.rep, n.id.ClusterKey, n.stamp)
-	n.proposals.newTerm = n.learnClocks
-	n.proposals.writable = n.writable
-	n.proposals.watch = n.tel.proposed
+	n.proposals = replica.NewProposer(n.rep, n.id.ClusterKey, n.stamp)
+	n.proposals.OnNewTerm = n.learnClocks
+	n.proposals.Writable = n.writable
+	n.proposals.Observe = n.tel.proposed
 	return nil
 }
 
@@ -309,7 +310,7 @@ func (n *Node) startRaft(rc replicaConfig) error {
 func (n *Node) ID() watchlist.NodeID { return n.id.Node }
 
 // Registry is the node's replicated state, for reading.
-func (n *Node) Registry() *registry.Store { return n.rep.reg }
+func (n *Node) Registry() *registry.Store { return n.rep.Registry }
 
 // Blobs is the node's photo store.
 func (n *Node) Blobs() *blob.Store { return n.blobs }
@@ -325,12 +326,12 @@ func (n *Node) Addr() string { return n.net.Addr().String() }
 
 // leader is the leader that this node knows of, "" for none.
 func (n *Node) leader() watchlist.NodeID {
-	_, id := n.rep.raft.LeaderWithID()
+	_, id := n.rep.Raft.LeaderWithID()
 	return watchlist.NodeID(id)
 }
 
 // leads reports whether this node believes that it leads.
-func (n *Node) leads() bool { return n.rep.raft.State() == raft.Leader }
+func (n *Node) leads() bool { return n.rep.Raft.State() == raft.Leader }
 
 // Leads reports whether this node believes that it leads the cluster.
 func (n *Node) Leads() bool { return n.leads() }
@@ -346,7 +347,7 @@ func (n *Node) hasOtherVoter() bool {
 
 // servers is raft's latest configuration.
 func (n *Node) servers() []raft.Server {
-	f := n.rep.raft.GetConfiguration()
+	f := n.rep.Raft.GetConfiguration()
 	if err := f.Error(); err != nil {
 		return nil
 	}

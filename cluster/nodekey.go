@@ -61,7 +61,7 @@ func (n *Node) Keys() KeyStatus {
 	defer n.id.Mu.RUnlock()
 	st.Renaming = st.Renaming || n.id.NextKey != nil
 	st.Resealing, st.Retiring = n.id.NodeKey.Len() > 1, n.id.ClusterKey.Len() > 1
-	if setup, err := n.rep.reg.Cluster(); err == nil && !n.id.ClusterKey.Newest() && n.id.ClusterKey.Current(setup.CAKey) {
+	if setup, err := n.rep.Registry.Cluster(); err == nil && !n.id.ClusterKey.Newest() && n.id.ClusterKey.Current(setup.CAKey) {
 		st.Retiring = false // the next key was given out and never used, since a member did not take it
 	}
 	return st
@@ -124,7 +124,7 @@ func (n *Node) reseal(ctx context.Context) error {
 	if err := n.resealIdentity(); err != nil {
 		return err
 	}
-	if err := n.rep.reg.Reseal(ctx, key.Current, done); err != nil {
+	if err := n.rep.Registry.Reseal(ctx, key.Current, done); err != nil {
 		return err
 	}
 	if err := n.provisional.Reseal(); err != nil {

@@ -16,7 +16,7 @@ const observed = 256
 // anything else of this node.
 func (n *Node) watchRaft() {
 	n.seen = make(chan raft.Observation, observed)
-	n.rep.raft.RegisterObserver(raft.NewObserver(n.seen, false, func(o *raft.Observation) bool {
+	n.rep.Raft.RegisterObserver(raft.NewObserver(n.seen, false, func(o *raft.Observation) bool {
 		switch o.Data.(type) {
 		case raft.RaftState, raft.LeaderObservation, raft.FailedHeartbeatObservation, raft.ResumedHeartbeatObservation:
 			return true
@@ -50,10 +50,10 @@ func (n *Node) observe(data any, silent map[raft.ServerID]bool) {
 		switch d {
 		case raft.Candidate:
 			n.tel.candidacies.Add(1)
-			n.log.Info("this node stands for election", "event", "election", "term", n.rep.raft.CurrentTerm())
+			n.log.Info("this node stands for election", "event", "election", "term", n.rep.Raft.CurrentTerm())
 		case raft.Leader:
 			n.tel.wins.Add(1)
-			n.log.Info("this node leads", "event", "election_won", "term", n.rep.raft.CurrentTerm())
+			n.log.Info("this node leads", "event", "election_won", "term", n.rep.Raft.CurrentTerm())
 		case raft.Follower, raft.Shutdown:
 		}
 	case raft.FailedHeartbeatObservation:

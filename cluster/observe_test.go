@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"vigie/cluster/internal/replica"
 )
 
 // TestAwayMemberIsToldOnce: a member that is away for weeks fills no disk with what raft says
@@ -17,7 +19,7 @@ func TestAwayMemberIsToldOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var out bytes.Buffer
 		n := &Node{log: slog.New(slog.NewTextHandler(&out, nil)), tel: &telemetry{}}
-		l, silent := newRaftLogger(n.log).Named("replication"), map[raft.ServerID]bool{}
+		l, silent := replica.NewLogger(n.log).Named("replication"), map[raft.ServerID]bool{}
 		lines := func(what string) int {
 			defer out.Reset()
 			return strings.Count(out.String(), what)

@@ -2,9 +2,7 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"time"
 
@@ -37,7 +35,7 @@ func (n *Node) serveOffer(w http.ResponseWriter, r *http.Request) {
 		rpc.Reply(w, nil, fmt.Errorf("%w: %w", rpc.ErrRefused, ErrRepairing))
 		return
 	}
-	if have := n.rep.fsm.Applied(); have >= o.Index {
+	if have := n.rep.FSM.Applied(); have >= o.Index {
 		rpc.Reply(w, offerReply{have}, nil)
 		return
 	}
@@ -52,12 +50,12 @@ func (n *Node) serveOffer(w http.ResponseWriter, r *http.Request) {
 // offerState waits while a follower fetches the state, and gives the index that it
 // reached. The error wraps errUnknownRequest when its release knows no transfer.
 func (n *Node) offerState(id raft.ServerID, index uint64) (uint64, error) {
-	if n.rep.fsm.Applied() < index {
+	if n.rep.FSM.Applied() < index {
 		// What members hand over is the state as of a command, and raft's snapshot also
 		// covers entries behind the last one, such as a leader's first: the follower would
 		// wait for the next write. So there is one, which changes nothing.
 		ctx, cancel := context.WithTimeout(context.Background(), n.askTimeout())
-		_, err := n.proposals.apply(ctx, command.New(actorNode, command.ReaderPut{Version: 1}), nil)
+		_, err := n.proposals.Apply(ctx, command.New(actorNode, command.ReaderPut{Version: 1}), nil)
 		cancel()
 		if err != nil {
 			// Perhaps for want of this very follower: raft's snapshot needs no majority.
@@ -79,72 +77,4 @@ func (n *Node) offerState(id raft.ServerID, index uint64) (uint64, error) {
 		}
 	}
 	return 0, rpc.ErrNotLeader
-}
-
-// InstallSnapshot implements raft.Transport. Raft would send the snapshot in one go,
-// and all of it again after a cut. So the follower fetches the state by itself; one of a
-// release that can't gets the snapshot.
-func (t *raftTransport) InstallSnapshot(id raft.ServerID, target raft.ServerAddress, args *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader) error {
-	have, err := uint64(0), error(rpc.ErrUnknownRequest)
-	if t.offer != nil {
-		have, err = t.offer(id, args.LastLogIndex)
-	}
-	if errors.Is(err, rpc.ErrUnknownRequest) {
-		return t.NetworkTransport.InstallSnapshot(id, target, args, resp, data)
-	}
-	if err != nil {
-		return err
-	}
-	t.ahead.Store(id, have)
-	*resp = raft.InstallSnapshotResponse{Term: args.Term, Success: true}
-	return nil
-}
-
-// AppendEntries implements raft.Transport. A follower that fetched its state by itself
-// is ahead of the snapshot that raft believes it got: it is sent nothing that it has.
-func (t *raftTransport) AppendEntries(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
-	if err := sendable(args); err != nil {
-		return err
-	}
-	v, ok := t.ahead.Load(id)
-	if !ok || len(args.Entries) == 0 {
-		return t.NetworkTransport.AppendEntries(id, target, args, resp)
-	}
-	have, first := v.(uint64), args.Entries[0].Index
-	if last := first + uint64(len(args.Entries)) - 1; last <= have {
-		*resp = raft.AppendEntriesResponse{Term: args.Term, LastLog: have, Success: true}
-		return nil
-	}
-	if first <= have {
-		rest := *args
-		at := args.Entries[have-first]
-		rest.PrevLogEntry, rest.PrevLogTerm, rest.Entries = at.Index, at.Term, args.Entries[have-first+1:]
-		args = &rest
-	}
-	err := t.NetworkTransport.AppendEntries(id, target, args, resp)
-	if err == nil {
-		// Not after a cut: raft would offer the same entries again, which the follower can't
-		// place, and then go back one by one through all of its log.
-		t.ahead.Delete(id)
-	}
-	return err
-}
-
-// take hands raft a snapshot that this node has got by itself.
-func (t *raftTransport) take(ctx context.Context, req *raft.InstallSnapshotRequest, data io.Reader) error {
-	answer := make(chan raft.RPCResponse, 1)
-	select {
-	case t.own <- raft.RPC{Command: req, Reader: data, RespChan: answer}:
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-	select {
-	case a := <-answer:
-		if resp, ok := a.Response.(*raft.InstallSnapshotResponse); a.Error == nil && (!ok || !resp.Success) {
-			return errors.New("raft did not take the snapshot")
-		}
-		return a.Error
-	case <-ctx.Done():
-		return ctx.Err()
-	}
 }

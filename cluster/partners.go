@@ -18,7 +18,7 @@ func (f feeds) Clock() (now int64, trusted bool) { return f.TrustedTime() }
 
 // partnerLoop follows the feeds of partners while this node leads.
 func (n *Node) partnerLoop(ctx context.Context) {
-	n.puller.Run(ctx, func() bool { return n.leads() && n.barrier.Load() == n.rep.raft.CurrentTerm() })
+	n.puller.Run(ctx, func() bool { return n.leads() && n.barrier.Load() == n.rep.Raft.CurrentTerm() })
 }
 
 // ImportFeed takes over what a courier's file holds of a partner's feed, or a part of
@@ -34,7 +34,7 @@ func (n *Node) ImportFeed(ctx context.Context, origin watchlist.Country, actor s
 
 // partnerAges says how old the lists of partners are. It reads memory.
 func (n *Node) partnerAges() (out []watchlist.PartnerAge) {
-	for _, r := range n.rep.fsm.Received() {
+	for _, r := range n.rep.FSM.Received() {
 		if r.Removed == nil {
 			out = append(out, n.partnerAge(&r))
 		}
@@ -62,7 +62,7 @@ func ageAt(r *registry.Received, now int64, known bool) watchlist.PartnerAge {
 
 // PartnerLists is what is held of partners, by country. It reads memory.
 func (n *Node) PartnerLists() (out []watchlist.PartnerList) {
-	for _, r := range n.rep.fsm.Received() {
+	for _, r := range n.rep.FSM.Received() {
 		l := watchlist.PartnerList{
 			PartnerAge: n.partnerAge(&r), Feed: r.Feed, Entries: r.Entries, Reports: r.Reports, Bytes: r.Bytes,
 			VerifiedAt: r.VerifiedAt, HeardAt: r.HeardAt,

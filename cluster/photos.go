@@ -66,11 +66,11 @@ func (n *Node) ownerPiece(ctx context.Context, e watchlist.EntryID, id watchlist
 		}
 		failures = append(failures, err)
 	}
-	p, err := n.rep.reg.Partner(e.Origin())
+	p, err := n.rep.Registry.Partner(e.Origin())
 	if err != nil {
 		return nil, 0, errors.Join(append(failures, err)...)
 	}
-	b, err := n.rep.reg.Border()
+	b, err := n.rep.Registry.Border()
 	if err != nil {
 		return nil, 0, errors.Join(append(failures, err)...)
 	}

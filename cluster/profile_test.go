@@ -37,7 +37,8 @@ func TestProfilesFitTheirLinks(t *testing.T) {
 		if step > carries {
 			t.Errorf("%s: the link carries %d bytes of a snapshot in %s, less than %d", profile, carries, tm.rpc, step)
 		}
-		conf := replicaConfig{id: &datadir.Identity{}, timing: tm, cfg: &Config{SnapshotThreshold: 1, TrailingLogs: 1, SnapshotInterval: tm.poll}, logger: testLogger()}.raftConfig()
+		cfg := Config{SnapshotThreshold: 1, TrailingLogs: 1, SnapshotInterval: tm.poll}
+		conf := cfg.replicaConfig("", &datadir.Identity{}, tm, testLogger()).Raft
 		conf.LocalID = "n"
 		if conf.MaxAppendEntries != tm.batch {
 			t.Errorf("%s: raft sends %d entries at once, want %d", profile, conf.MaxAppendEntries, tm.batch)

@@ -17,7 +17,7 @@ func (n *Node) Promote(ctx context.Context, id watchlist.NodeID) error {
 		if err := n.Linearizable(ctx); err != nil {
 			return fmt.Errorf("promoting a node: %w", err)
 		}
-		m, err := n.rep.reg.Member(id)
+		m, err := n.rep.Registry.Member(id)
 		if err != nil {
 			return fmt.Errorf("promoting a node: %w", err)
 		}

@@ -12,14 +12,8 @@ import (
 	"vigie/watchlist/command"
 )
 
-const (
-	// maxInFlight proposals wait on one node at once; more are refused.
-	maxInFlight = 4096
-	// defaultPropose bounds a proposal whose context has no deadline.
-	defaultPropose = 15 * time.Second
-	// enqueueTimeout bounds the wait for raft to take a proposal.
-	enqueueTimeout = 5 * time.Second
-)
+// defaultPropose bounds a proposal whose context has no deadline.
+const defaultPropose = 15 * time.Second
 
 // Propose sends a command through the log and returns its result. It works on
 // any node. The result says whether the command was accepted (Result.Code); an
@@ -164,5 +158,5 @@ func (n *Node) lead(ctx context.Context, env command.Envelope, encoded []byte) (
 			return command.Result{}, err
 		}
 	}
-	return n.proposals.apply(ctx, env, encoded)
+	return n.proposals.Apply(ctx, env, encoded)
 }

@@ -2,13 +2,13 @@ package cluster
 
 import (
 	"cmp"
-	"errors"
 	"net"
 	"testing"
 	"time"
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/seam"
 )
 
@@ -36,7 +36,7 @@ func TestSnapshotOverALongerLog(t *testing.T) {
 	})
 	old := c.leader()
 	old.mustPut(1)
-	r := old.node.rep.raft
+	r := old.node.rep.Raft
 	c.eventually("the cut leader stores no entries", func() bool {
 		c.transferTo(old) // again, when a busy machine let it notice too soon
 		c.net.isolate(old.addr)
@@ -55,17 +55,17 @@ func TestSnapshotOverALongerLog(t *testing.T) {
 	for i := 10; i < 20; i++ {
 		now.mustPut(i)
 	}
-	if err := now.node.rep.raft.Snapshot().Error(); err != nil {
+	if err := now.node.rep.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
-	if at := now.node.rep.raft.LastIndex(); at >= end {
+	if at := now.node.rep.Raft.LastIndex(); at >= end {
 		t.Fatalf("the committed log ends at %d, the cut one at %d: nothing is tested", at, end)
 	}
 	c.net.heal(old.addr)
 	old.waitEntry(19)
 	now.mustPut(30)
 	old.waitEntry(30)
-	if at := old.node.rep.raft.LastIndex(); at >= end {
+	if at := old.node.rep.Raft.LastIndex(); at >= end {
 		t.Errorf("the log still ends at %d", at)
 	}
 	// It votes and leads with what it has now, also after a restart.
@@ -94,27 +94,27 @@ func TestNothingIsInstalledTwice(t *testing.T) {
 	leader, rest := c.split()
 	f := rest[0]
 	leader.mustPut(1)
-	if err := leader.node.rep.raft.Snapshot().Error(); err != nil {
+	if err := leader.node.rep.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
-	list, err := leader.node.rep.snaps.List()
+	list, err := leader.node.rep.Snapshots.List()
 	if err != nil || len(list) == 0 {
 		t.Fatalf("no snapshot: %v", err)
 	}
 	leader.mustPut(2)
 	f.waitEntry(2)
-	first, err := f.node.rep.log.FirstIndex()
+	first, err := f.node.rep.Log.FirstIndex()
 	if err != nil {
 		t.Fatal(err)
 	}
-	meta, content, err := leader.node.rep.snaps.Open(list[0].ID)
+	meta, content, err := leader.node.rep.Snapshots.Open(list[0].ID)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer content.Close()
 	args := raft.InstallSnapshotRequest{
 		RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(leader.node.ID()), Addr: []byte(leader.node.ID())}, SnapshotVersion: meta.Version,
-		Term: leader.node.rep.raft.CurrentTerm(), LastLogIndex: meta.Index, LastLogTerm: meta.Term,
+		Term: leader.node.rep.Raft.CurrentTerm(), LastLogIndex: meta.Index, LastLogTerm: meta.Term,
 		Configuration: raft.EncodeConfiguration(meta.Configuration), ConfigurationIndex: meta.ConfigurationIndex, Size: meta.Size,
 	}
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -122,51 +122,15 @@ func TestNothingIsInstalledTwice(t *testing.T) {
 		t.Fatal(err)
 	}
 	trans := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: dialOnly{ln, leader.node.net.Raft()}, Timeout: 5 * time.Second, Logger: newRaftLogger(testLogger()),
+		Stream: dialOnly{ln, leader.node.net.Raft()}, Timeout: 5 * time.Second, Logger: replica.NewLogger(testLogger()),
 	})
 	defer trans.Close()
 	var resp raft.InstallSnapshotResponse
 	if err := trans.InstallSnapshot("", raft.ServerAddress(f.node.ID()), &args, &resp, content); err != nil || !resp.Success {
 		t.Fatalf("the follower answers %+v, %v", resp, err)
 	}
-	if now, err := f.node.rep.log.FirstIndex(); err != nil || now != first {
+	if now, err := f.node.rep.Log.FirstIndex(); err != nil || now != first {
 		t.Errorf("the log began at %d, now at %d (%v)", first, now, err)
 	}
 	c.sameState()
-}
-
-// memoryLog is a log of entries from its first one on.
-type memoryLog struct{ *raft.InmemStore }
-
-func (memoryLog) IsMonotonic() bool { return true }
-func (memoryLog) Close() error      { return nil }
-
-// TestReplacedLogIsDropped: a node that stopped between receiving a snapshot and
-// emptying its log must not keep what the snapshot contradicts.
-func TestReplacedLogIsDropped(t *testing.T) {
-	t.Parallel()
-	for name, tc := range map[string]struct {
-		index, term uint64
-		kept        bool
-	}{
-		"fits":        {5, 1, true},
-		"contradicts": {5, 2, false},
-		"lies ahead":  {20, 2, true},
-		"lies behind": {2, 1, true},
-	} {
-		log := memoryLog{raft.NewInmemStore()}
-		for i := uint64(3); i <= 9; i++ {
-			if err := log.StoreLog(&raft.Log{Index: i, Term: 1}); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if err := dropReplaced(log, &raft.SnapshotMeta{Index: tc.index, Term: tc.term}); err != nil {
-			t.Fatal(err)
-		}
-		var e raft.Log
-		err := log.GetLog(4, &e)
-		if kept := err == nil; kept != tc.kept || err != nil && !errors.Is(err, raft.ErrLogNotFound) {
-			t.Errorf("%s: kept %v (%v), want %v", name, kept, err, tc.kept)
-		}
-	}
 }

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"time"
 
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 )
@@ -29,7 +30,7 @@ type indexReply struct {
 // command at a raft index, such as the one in a Result: reading your own writes
 // on any node. Otherwise it returns ctx's error.
 func (n *Node) WaitIndex(ctx context.Context, index uint64) error {
-	return n.rep.fsm.WaitApplied(ctx, index)
+	return n.rep.FSM.WaitApplied(ctx, index)
 }
 
 // Linearizable returns once this node holds everything that was committed
@@ -104,10 +105,10 @@ func (n *Node) settleTerm(ctx context.Context, term uint64) error {
 	if n.barrier.Load() == term {
 		return nil
 	}
-	if err := n.await(ctx, n.rep.raft.Barrier(enqueueTimeout)); err != nil {
+	if err := n.rep.Await(ctx, n.rep.Raft.Barrier(replica.EnqueueTimeout)); err != nil {
 		return fmt.Errorf("%w: %w", watchlist.ErrNoLeader, err)
 	}
-	if n.rep.raft.CurrentTerm() != term {
+	if n.rep.Raft.CurrentTerm() != term {
 		return watchlist.ErrNoLeader
 	}
 	n.barrier.Store(term)

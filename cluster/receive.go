@@ -13,6 +13,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/registry"
 	"vigie/cluster/transfer"
@@ -51,16 +52,16 @@ func (n *Node) openTransfers() error {
 	fast := n.cfg.Profile == ProfileLAN || n.cfg.Profile == ""
 	var err error
 	n.source, err = transfer.NewSource(transfer.SourceOptions{
-		Registry: n.rep.reg, Configuration: n.configuration, Tail: n.cfg.TrailingLogs * 3 / 4, Fast: fast,
+		Registry: n.rep.Registry, Configuration: n.configuration, Tail: n.cfg.TrailingLogs * 3 / 4, Fast: fast,
 	})
 	if err != nil {
 		return err
 	}
 	n.fetcher, err = transfer.NewFetcher(transfer.Options{
-		Dir: n.dir.Transfer(), Node: n.id.NodeKey, Cluster: n.id.ClusterKey, Peers: statePeers{n}, Registry: n.rep.reg, Logger: n.log,
+		Dir: n.dir.Transfer(), Node: n.id.NodeKey, Cluster: n.id.ClusterKey, Peers: statePeers{n}, Registry: n.rep.Registry, Logger: n.log,
 		Sink: n.beginSnapshot, Fast: fast,
 		Begun: func(next *registry.Successor, index uint64) {
-			n.rep.fsm.BuildAhead(next, index, n.id.Setup.Origin.Country)
+			n.rep.FSM.BuildAhead(next, index, n.id.Setup.Origin.Country)
 		},
 	})
 	return err
@@ -70,23 +71,23 @@ func (n *Node) openTransfers() error {
 // its index. To wait until that is committed could be for ever: a leader may need for it the very
 // nodes that wait for the state.
 func (n *Node) configuration() ([]byte, error) {
-	f := n.rep.raft.GetConfiguration()
+	f := n.rep.Raft.GetConfiguration()
 	if err := f.Error(); err != nil {
 		return nil, fmt.Errorf("reading the raft configuration: %w", err)
 	}
 	// After a start raft applies anew what the registry holds already.
-	last, applied := n.rep.raft.LastIndex(), max(n.rep.raft.AppliedIndex(), n.rep.fsm.Applied())
+	last, applied := n.rep.Raft.LastIndex(), max(n.rep.Raft.AppliedIndex(), n.rep.FSM.Applied())
 	if _, changing := n.configured(applied+1, last); !changing {
 		return raft.EncodeConfiguration(f.Configuration()), nil
 	}
-	first, err := n.rep.log.FirstIndex()
+	first, err := n.rep.Log.FirstIndex()
 	if err != nil {
 		return nil, fmt.Errorf("looking for the committed configuration: %w", err)
 	}
 	if conf, found := n.configured(first, applied); found {
 		return conf, nil
 	}
-	list, err := n.rep.snaps.List()
+	list, err := n.rep.Snapshots.List()
 	if err == nil && len(list) == 0 {
 		err = errors.New("neither log nor snapshot has one")
 	}
@@ -101,7 +102,7 @@ func (n *Node) configuration() ([]byte, error) {
 func (n *Node) configured(from, to uint64) (conf []byte, found bool) {
 	for i := to; i >= max(from, 1); i-- {
 		var l raft.Log
-		if n.rep.log.GetLog(i, &l) == nil && l.Type == raft.LogConfiguration {
+		if n.rep.Log.GetLog(i, &l) == nil && l.Type == raft.LogConfiguration {
 			return l.Data, true
 		}
 	}
@@ -116,7 +117,7 @@ func (n *Node) receiveLoop(ctx context.Context) {
 	if n.repairing.Load() {
 		n.once.Do(func() { close(n.hasState) })
 		n.repair(ctx)
-	} else if n.rep.raft.LastIndex() == 0 && n.rep.fsm.Applied() == 0 && !n.cfg.noTransfer {
+	} else if n.rep.Raft.LastIndex() == 0 && n.rep.FSM.Applied() == 0 && !n.cfg.noTransfer {
 		n.least.CompareAndSwap(0, 1)
 		n.receive(ctx)
 	}
@@ -139,8 +140,8 @@ func (n *Node) receiveLoop(ctx context.Context) {
 // tries until that is done, or no member can hand its state over: raft does it then.
 func (n *Node) receive(ctx context.Context) {
 	begin := time.Now()
-	for pause := n.timing.heartbeat; n.rep.fsm.Applied() < n.least.Load(); pause = min(2*pause, time.Minute) {
-		st, err := n.fetcher.Fetch(ctx, func() uint64 { return max(n.least.Load(), n.rep.fsm.Applied()+1) })
+	for pause := n.timing.heartbeat; n.rep.FSM.Applied() < n.least.Load(); pause = min(2*pause, time.Minute) {
+		st, err := n.fetcher.Fetch(ctx, func() uint64 { return max(n.least.Load(), n.rep.FSM.Applied()+1) })
 		if errors.Is(err, transfer.ErrUnsupported) {
 			n.log.Info("the members' releases can't hand over their state in pieces; the leader sends all of it", "event", "transfer_unsupported")
 			return
@@ -177,7 +178,7 @@ func (n *Node) clearTransfer() {
 
 // beginSnapshot begins the snapshot of a state that is being fetched.
 func (n *Node) beginSnapshot(m *transfer.Manifest) (transfer.Sink, error) {
-	a, err := n.rep.snaps.begin(m.State.Index, m.State.Term, raft.DecodeConfiguration(m.Configuration), m.ConfigurationIndex, n.trans)
+	a, err := n.rep.Snapshots.BeginIncoming(m.State.Index, m.State.Term, raft.DecodeConfiguration(m.Configuration), m.ConfigurationIndex, n.trans)
 	if err != nil {
 		return nil, err
 	}
@@ -187,17 +188,17 @@ func (n *Node) beginSnapshot(m *transfer.Manifest) (transfer.Sink, error) {
 // install hands a state to raft as if the leader had sent it as a snapshot, which is written
 // already.
 func (n *Node) install(ctx context.Context, st transfer.State) (err error) {
-	n.rep.fsm.Expect(st.Next)
-	defer n.rep.fsm.Expect(nil)
-	whole := st.Snapshot.(*snapshotAhead) // of beginSnapshot
-	n.rep.snaps.offer(whole)
-	defer func() { err = errors.Join(err, n.rep.snaps.withdraw()) }()
-	addr, id := n.rep.raft.LeaderWithID()
-	return n.trans.take(ctx, &raft.InstallSnapshotRequest{
+	n.rep.FSM.Expect(st.Next)
+	defer n.rep.FSM.Expect(nil)
+	whole := st.Snapshot.(*replica.IncomingSnapshot) // of beginSnapshot
+	n.rep.Snapshots.Offer(whole)
+	defer func() { err = errors.Join(err, n.rep.Snapshots.Withdraw()) }()
+	addr, id := n.rep.Raft.LeaderWithID()
+	return n.trans.InstallLocal(ctx, &raft.InstallSnapshotRequest{
 		RPCHeader:       raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(id), Addr: []byte(addr)},
-		SnapshotVersion: raft.SnapshotVersionMax, Term: max(n.rep.raft.CurrentTerm(), st.State.Term),
+		SnapshotVersion: raft.SnapshotVersionMax, Term: max(n.rep.Raft.CurrentTerm(), st.State.Term),
 		LastLogIndex: st.State.Index, LastLogTerm: st.State.Term,
-		Configuration: st.Configuration, ConfigurationIndex: st.ConfigurationIndex, Size: whole.size,
+		Configuration: st.Configuration, ConfigurationIndex: st.ConfigurationIndex, Size: whole.Size,
 	}, http.NoBody)
 }
 

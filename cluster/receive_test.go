@@ -183,12 +183,12 @@ func TestLaggingNodeCatchesUpWithIdleLeader(t *testing.T) {
 	c.leader().putAll(0, 300)
 	c.transferTo(next)
 	next.waitEntry(299)
-	if err := next.node.rep.raft.Barrier(0).Error(); err != nil {
+	if err := next.node.rep.Raft.Barrier(0).Error(); err != nil {
 		t.Skipf("SKIPPED: the machine is too busy to keep a leader: %v", err)
 	}
 	for _, m := range []*testNode{first, next} { // a former leader goes on sending for a while, and may lead again
 		m.waitEntry(299)
-		if err := m.node.rep.raft.Snapshot().Error(); err != nil {
+		if err := m.node.rep.Raft.Snapshot().Error(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -216,7 +216,7 @@ func TestNodesThatFetchedLead(t *testing.T) {
 		}
 		for _, m := range []*testNode{leader, others[1-i]} { // whoever sends to n has no log for it
 			m.waitEntry(100*i + 99)
-			if err := m.node.rep.raft.Snapshot().Error(); err != nil {
+			if err := m.node.rep.Raft.Snapshot().Error(); err != nil {
 				t.Fatal(err)
 			}
 		}

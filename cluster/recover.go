@@ -18,6 +18,7 @@ import (
 
 	"vigie/cluster/audit"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/replica"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -158,7 +159,7 @@ func (r *recovery) begun(ctx context.Context, dir datadir.Layout, cfg *Config, i
 	if err != nil {
 		return false, err
 	}
-	defer func() { err = errors.Join(err, p.stop()) }()
+	defer func() { err = errors.Join(err, p.Stop()) }()
 	if p.snap != nil {
 		p.configure(p.snap.Configuration)
 	}
@@ -168,7 +169,7 @@ func (r *recovery) begun(ctx context.Context, dir datadir.Layout, cfg *Config, i
 	if len(p.voters) != 1 || !p.voters[raft.ServerID(id.Node)] {
 		return false, nil
 	}
-	answers, err := survey(ctx, dir, cfg, id, p.reg)
+	answers, err := survey(ctx, dir, cfg, id, p.Registry)
 	if err != nil {
 		return true, err
 	}
@@ -198,39 +199,11 @@ func offline(dir datadir.Layout, cfg *Config, id *datadir.Identity) (p *planner,
 	if err != nil {
 		return nil, err
 	}
-	rc := replicaConfig{dir: dir, id: id, timing: timing, cfg: cfg, logger: noLog}
-	rep, err := openState(rc)
+	rep, snap, err := replica.OpenOffline(cfg.replicaConfig(dir, id, timing, noLog))
 	if err != nil {
 		return nil, err
 	}
-	defer func() {
-		if err != nil {
-			err = errors.Join(err, rep.stop())
-		}
-	}()
-	if rep.log, err = openLog(rc, newRaftLogger(noLog)); err != nil {
-		return nil, err
-	}
-	snaps, err := raft.NewFileSnapshotStoreWithLogger(dir.Raft(), keptSnapshots, newRaftLogger(noLog))
-	if err != nil {
-		return nil, fmt.Errorf("opening the snapshots: %w", err)
-	}
-	list, err := snaps.List()
-	if err != nil {
-		return nil, fmt.Errorf("listing snapshots: %w", err)
-	}
-	if err := rep.logCovers(list); err != nil {
-		return nil, err
-	}
-	p = &planner{replica: rep, id: id}
-	if len(list) > 0 {
-		p.snap = list[0]
-		// As a start would, or its entries would be committed and offered to others.
-		if err := dropReplaced(rep.log, p.snap); err != nil {
-			return nil, err
-		}
-	}
-	return p, nil
+	return &planner{Replica: rep, id: id, snap: snap}, nil
 }
 
 func makePlan(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity) (plan *RecoverPlan, err error) {
@@ -246,7 +219,7 @@ func makePlan(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, p.stop()) }()
+	defer func() { err = errors.Join(err, p.Stop()) }()
 	return p.plan(ctx, dir, cfg)
 }
 
@@ -277,7 +250,7 @@ func (r *recovery) standAlone(dir datadir.Layout, cfg *Config, id *datadir.Ident
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, p.stop()) }()
+	defer func() { err = errors.Join(err, p.Stop()) }()
 	end := &RecoverPlan{}
 	if p.snap != nil {
 		end.LogIndex, end.LogTerm = p.snap.Index, p.snap.Term
@@ -285,16 +258,16 @@ func (r *recovery) standAlone(dir datadir.Layout, cfg *Config, id *datadir.Ident
 	if err := p.readLog(end); err != nil {
 		return err
 	}
-	term, err := p.log.GetUint64([]byte("CurrentTerm"))
+	term, err := p.Log.GetUint64([]byte("CurrentTerm"))
 	if err != nil {
 		return fmt.Errorf("reading raft's term: %w", err)
 	}
 	term = max(term, end.LogTerm) + recoverTerms
-	if err := p.log.SetUint64([]byte("CurrentTerm"), term); err != nil {
+	if err := p.Log.SetUint64([]byte("CurrentTerm"), term); err != nil {
 		return fmt.Errorf("raising raft's term: %w", err)
 	}
-	err = p.log.StoreLogs([]*raft.Log{{
-		Index: end.LogIndex + 1, Term: term, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(onlyVoter(id)), AppendedAt: cfg.Now(),
+	err = p.Log.StoreLogs([]*raft.Log{{
+		Index: end.LogIndex + 1, Term: term, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(replica.OnlyVoter(id)), AppendedAt: cfg.Now(),
 	}})
 	if err != nil {
 		return fmt.Errorf("writing the new raft configuration: %w", err)
@@ -309,11 +282,11 @@ func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, 
 	if err != nil {
 		return 0, "", err
 	}
-	defer func() { err = errors.Join(err, rep.stop()) }()
-	if err := rep.raft.Barrier(0).Error(); err != nil {
+	defer func() { err = errors.Join(err, rep.Stop()) }()
+	if err := rep.Raft.Barrier(0).Error(); err != nil {
 		return 0, "", fmt.Errorf("committing what the log holds: %w", err)
 	}
-	self, err := rep.reg.Member(id.Node)
+	self, err := rep.Registry.Member(id.Node)
 	if err != nil {
 		return 0, "", fmt.Errorf("reading this node's record: %w", err)
 	}
@@ -325,7 +298,7 @@ func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, 
 		}
 	}
 	if r.Plan.Epoch > 0 {
-		last, err := lastEpoch(rep.reg)
+		last, err := lastEpoch(rep.Registry)
 		if err != nil {
 			return 0, "", fmt.Errorf("reading what partners are told: %w", err)
 		}
@@ -335,14 +308,14 @@ func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, 
 			}
 			envs = append(envs, command.New(actorNode, open))
 		}
-		if reader, err := rep.reg.Reader(); err != nil {
+		if reader, err := rep.Registry.Reader(); err != nil {
 			return 0, "", fmt.Errorf("reading what members understand: %w", err)
 		} else if reader >= command.FeedsReader {
 			envs = append(envs, command.New(actorNode, command.FeedsLost{}))
 		}
 	}
 	for _, env := range envs {
-		res, err := p.apply(ctx, env, nil)
+		res, err := p.Apply(ctx, env, nil)
 		if err != nil {
 			return 0, "", fmt.Errorf("rewriting the members: %w", err)
 		}
@@ -351,7 +324,7 @@ func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, 
 			return 0, "", fmt.Errorf("rewriting the members: %s: %w", res.Code, res.Fields)
 		}
 	}
-	index, _, hash = rep.reg.Position()
+	index, _, hash = rep.Registry.Position()
 	return index, hash, nil
 }
 

@@ -128,9 +128,9 @@ func TestRecover(t *testing.T) {
 	c.waitVoters(2)
 	c.leader().mustPut(200)
 	c.eventually("the nodes don't agree", func() bool {
-		index, hash := lead.node.rep.fsm.Stamp()
+		index, hash := lead.node.rep.FSM.Stamp()
 		for _, n := range kept {
-			if i, h := n.node.rep.fsm.Stamp(); i != index || h != hash {
+			if i, h := n.node.rep.FSM.Stamp(); i != index || h != hash {
 				return false
 			}
 		}
@@ -146,7 +146,7 @@ func TestRecover(t *testing.T) {
 	lost[0].refuses("a node that was given up", ErrQuorumLives)
 	if lost[0].tryStart() == nil {
 		time.Sleep(time.Second)
-		if _, err := lost[0].node.rep.reg.Entry(testEntry(200).ID); err == nil || lost[0].node.Stamp().Connected {
+		if _, err := lost[0].node.rep.Registry.Entry(testEntry(200).ID); err == nil || lost[0].node.Stamp().Connected {
 			t.Error("a node that was given up takes part")
 		}
 	}

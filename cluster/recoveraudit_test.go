@@ -10,6 +10,7 @@ import (
 
 	"vigie/cluster/audit"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/replica"
 )
 
 // TestRecoverNeedsTheAuditLog: a recovery that could not be noted does not begin, and
@@ -70,22 +71,22 @@ func TestRecoverDropsWhatASnapshotReplaced(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	last, err := p.log.LastIndex()
+	last, err := p.Log.LastIndex()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := p.log.StoreLogs([]*raft.Log{{Index: last + 1, Term: 1, Type: raft.LogNoop}}); err != nil {
+	if err := p.Log.StoreLogs([]*raft.Log{{Index: last + 1, Term: 1, Type: raft.LogNoop}}); err != nil {
 		t.Fatal(err)
 	}
-	if err := p.stop(); err != nil {
+	if err := p.Stop(); err != nil {
 		t.Fatal(err)
 	}
-	snaps, err := raft.NewFileSnapshotStoreWithLogger(dir.Raft(), keptSnapshots, newRaftLogger(noLog))
+	snaps, err := raft.NewFileSnapshotStoreWithLogger(dir.Raft(), 2, replica.NewLogger(noLog))
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, trans := raft.NewInmemTransport("")
-	voters := onlyVoter(id)
+	voters := replica.OnlyVoter(id)
 	voters.Servers = append(voters.Servers, raft.Server{ID: "b", Address: "b"}, raft.Server{ID: "c", Address: "c"})
 	sink, err := snaps.Create(1, last, 99, voters, 1, trans)
 	if err != nil {

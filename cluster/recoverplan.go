@@ -14,6 +14,7 @@ import (
 	"vigie/cluster/feed"
 	"vigie/cluster/fsm"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -80,7 +81,7 @@ func (p *RecoverPlan) Words() string {
 
 // planner computes a plan from what lies on the disk and what others answer.
 type planner struct {
-	*replica
+	*replica.Replica
 	id     *datadir.Identity
 	snap   *raft.SnapshotMeta // the newest, nil for none
 	first  uint64             // of the log
@@ -90,7 +91,7 @@ type planner struct {
 // plan refuses, with an error that wraps ErrQuorumLives, what must not be recovered.
 func (p *planner) plan(ctx context.Context, dir datadir.Layout, cfg *Config) (*RecoverPlan, error) {
 	out := &RecoverPlan{Cluster: p.id.Cluster, Node: p.id.Node, Name: p.id.Name}
-	if out.Applied, _, _ = p.reg.Position(); out.Applied == 0 {
+	if out.Applied, _, _ = p.Registry.Position(); out.Applied == 0 {
 		return nil, errors.New("this node's registry is empty, so it knows no member to ask: start it once, which makes the registry anew from its snapshot, or recover another node")
 	}
 	if p.snap != nil {
@@ -101,7 +102,7 @@ func (p *planner) plan(ctx context.Context, dir datadir.Layout, cfg *Config) (*R
 	if err := p.readLog(out); err != nil {
 		return nil, err
 	}
-	answers, err := survey(ctx, dir, cfg, p.id, p.reg)
+	answers, err := survey(ctx, dir, cfg, p.id, p.Registry)
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +112,7 @@ func (p *planner) plan(ctx context.Context, dir datadir.Layout, cfg *Config) (*R
 	if out.PhotosMissing, err = missingPhotos(dir, p); err != nil {
 		return nil, err
 	}
-	if out.Epoch, err = nextEpoch(p.reg, cfg.Now()); err != nil {
+	if out.Epoch, err = nextEpoch(p.Registry, cfg.Now()); err != nil {
 		return nil, fmt.Errorf("reading what partners are told: %w", err)
 	}
 	return out, nil
@@ -155,16 +156,16 @@ func (p *planner) configure(c raft.Configuration) {
 // readLog finds the end of the log, the newest configuration and the undecided
 // commands.
 func (p *planner) readLog(out *RecoverPlan) error {
-	last, err := p.log.LastIndex()
+	last, err := p.Log.LastIndex()
 	if err != nil {
 		return fmt.Errorf("reading the raft log: %w", err)
 	}
-	if p.first, err = p.log.FirstIndex(); err != nil {
+	if p.first, err = p.Log.FirstIndex(); err != nil {
 		return fmt.Errorf("reading the raft log: %w", err)
 	}
 	for i := p.first; i <= last && last > 0; i++ {
 		var e raft.Log
-		if err := p.log.GetLog(i, &e); err != nil {
+		if err := p.Log.GetLog(i, &e); err != nil {
 			return fmt.Errorf("reading the raft log: %w", err)
 		}
 		if e.Index > out.LogIndex {
@@ -237,7 +238,7 @@ func (p *planner) agrees(out *RecoverPlan, end logEnd) bool {
 		return true
 	}
 	var e raft.Log
-	return p.log.GetLog(end.Index, &e) == nil && e.Term == end.Term
+	return p.Log.GetLog(end.Index, &e) == nil && e.Term == end.Term
 }
 
 // missingPhotos counts the photos of entries that are not on this disk.
@@ -247,7 +248,7 @@ func missingPhotos(dir datadir.Layout, p *planner) (n int, err error) {
 		return 0, err
 	}
 	defer blobs.Close()
-	for e, err := range p.reg.Each() {
+	for e, err := range p.Registry.Each() {
 		if err != nil {
 			return 0, fmt.Errorf("reading the entries: %w", err)
 		}

@@ -68,7 +68,7 @@ func TestLaggingLeaderKeepsNewMembers(t *testing.T) {
 	id := raft.ServerID(lags.node.ID())
 	c.eventually("the lagging node does not lead", func() bool {
 		if now := c.leader(); now != lags { // a busy machine may elect another one
-			_ = now.node.rep.raft.LeadershipTransferToServer(id, raft.ServerAddress(id)).Error()
+			_ = now.node.rep.Raft.LeadershipTransferToServer(id, raft.ServerAddress(id)).Error()
 		}
 		return lags.node.leads()
 	})

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster/disk"
+	"vigie/cluster/internal/rpc"
 )
 
 // Remake is closed when the node has found its registry damaged and can make it anew. Call
@@ -30,7 +31,7 @@ func (n *Node) askRemake(ctx context.Context) error {
 		return errors.Join(errors.New("there is no room for a second registry"), err)
 	}
 	if !n.hasOtherVoter() {
-		if err := errors.Join(n.rep.log.Verify(ctx), n.readSnapshot(ctx)); err != nil {
+		if err := errors.Join(n.rep.Log.Verify(ctx), n.rep.VerifySnapshot(ctx)); err != nil {
 			return err
 		}
 	}
@@ -66,9 +67,9 @@ func (n *Node) awaitRegistry(ctx context.Context) error {
 		}
 		if time.Since(told) > 10*time.Second {
 			told = time.Now()
-			n.log.Error("the registry is being made anew; nobody is answered until a leader has confirmed it", "event", "repair_waits", "index", n.rep.fsm.Applied(), "error", err)
+			n.log.Error("the registry is being made anew; nobody is answered until a leader has confirmed it", "event", "repair_waits", "index", n.rep.FSM.Applied(), "error", err)
 		}
-		if !pause(ctx, n.timing.heartbeat/4) {
+		if !rpc.Pause(ctx, n.timing.heartbeat/4) {
 			return fmt.Errorf("making the registry anew: %w", errors.Join(ctx.Err(), err))
 		}
 	}
@@ -82,14 +83,14 @@ func (n *Node) awaitRegistry(ctx context.Context) error {
 // scrubLog reads the raft log back, and has a snapshot take the place of a damaged one. That is
 // made from the registry, which is checked while it is written.
 func (n *Node) scrubLog(ctx context.Context) error {
-	err := n.rep.log.Verify(ctx) // it tells the monitor itself
+	err := n.rep.Log.Verify(ctx) // it tells the monitor itself
 	if errors.Is(err, disk.ErrCorrupt) {
 		begin := time.Now()
 		if err = n.snapshotAnew(ctx); err == nil {
 			err = n.shortenLog(ctx, math.MaxUint64)
 		}
 		if err == nil {
-			err = n.rep.log.Verify(ctx)
+			err = n.rep.Log.Verify(ctx)
 		}
 		if err == nil {
 			n.repaired("a snapshot has taken the place of the damaged raft log", disk.PartLog, begin)

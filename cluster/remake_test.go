@@ -47,7 +47,7 @@ func TestRegistryIsMadeAnew(t *testing.T) {
 	c := newCluster(t, 1, func(cfg *Config) { cfg.TrailingLogs = 5 })
 	n := c.nodes[0]
 	n.putAll(0, 20)
-	if err := n.node.rep.raft.Snapshot().Error(); err != nil {
+	if err := n.node.rep.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
 	n.putAll(20, 30)
@@ -143,7 +143,7 @@ func TestSnapshotReplacesTheLog(t *testing.T) {
 	bad.putAll(0, 20)
 	damage(t, one(t, bad, "raft/*.wal"))
 	bad.node.shortening.Lock() // holds the mending up
-	if err := bad.node.rep.log.Verify(ctxFor(t)); !errors.Is(err, disk.ErrCorrupt) {
+	if err := bad.node.rep.Log.Verify(ctxFor(t)); !errors.Is(err, disk.ErrCorrupt) {
 		t.Errorf("reading the log: %v", err)
 	}
 	c.eventually("the damaged node still leads", func() bool { return !bad.node.leads() })
@@ -156,27 +156,4 @@ func TestSnapshotReplacesTheLog(t *testing.T) {
 	bad.waitRepaired()
 	c.transferTo(bad).mustPut(101)
 	c.sameState()
-}
-
-// TestApplyingLeavesADamagedRegistry: a node that ends over a damaged record does not meet it again.
-func TestApplyingLeavesADamagedRegistry(t *testing.T) {
-	t.Parallel()
-	for why, aside := range map[error]bool{registry.ErrCorrupt: true, errors.New("another fault"): false} {
-		w := watchedFSM{log: noLog, dir: datadir.Layout(t.TempDir())}
-		if err := os.WriteFile(w.dir.Registry(), nil, 0o600); err != nil {
-			t.Fatal(err)
-		}
-		func() {
-			defer func() {
-				if v := recover(); v != why {
-					t.Errorf("the panic became %v", v)
-				}
-			}()
-			defer w.lastWords()
-			panic(why)
-		}()
-		if got := w.dir.Quarantined(w.dir.Registry()); got != aside {
-			t.Errorf("%v: set aside %v", why, got)
-		}
-	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/disk"
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -69,7 +70,7 @@ func (n *Node) repair(ctx context.Context) {
 			return
 		}
 		n.log.Debug("the raft log is not repaired yet", "error", err)
-		if !pause(ctx, wait) {
+		if !rpc.Pause(ctx, wait) {
 			return
 		}
 	}
@@ -85,7 +86,7 @@ func (n *Node) repair(ctx context.Context) {
 // repaired tells the operator, who is to look at the disk.
 func (n *Node) repaired(text, part string, begin time.Time) {
 	n.tel.repairs.Add(1)
-	n.log.Warn(text, "event", "repaired", "part", part, "index", n.rep.fsm.Applied(), "took_ms", time.Since(begin).Milliseconds())
+	n.log.Warn(text, "event", "repaired", "part", part, "index", n.rep.FSM.Applied(), "took_ms", time.Since(begin).Milliseconds())
 }
 
 // takeState has the others commit a command and makes their state as of that, or a later one,
@@ -95,12 +96,12 @@ func (n *Node) takeState(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if at := n.rep.fsm.Applied(); at >= fence {
+	if at := n.rep.FSM.Applied(); at >= fence {
 		return fmt.Errorf("%w: it is at raft index %d, the others at %d", errAhead, at, fence)
 	}
 	n.least.Store(fence)
 	n.receive(ctx)
-	if n.rep.raft.LastIndex() < fence {
+	if n.rep.Raft.LastIndex() < fence {
 		return errors.New("no member has handed its state over")
 	}
 	return nil
@@ -125,39 +126,4 @@ func (n *Node) fence(ctx context.Context) (uint64, error) {
 		errs = append(errs, err)
 	}
 	return 0, errors.Join(errs...)
-}
-
-// behindBase cuts off what a leader sends of entries that the snapshot holds. A leader that has
-// not noticed a repair goes on where the node was before; refused, it would go back through its
-// whole log, one entry a round trip.
-func (l *raftLog) behindBase(req *raft.AppendEntriesRequest) *raft.AppendEntriesRequest {
-	b := l.base.Load()
-	if b == nil || req.PrevLogEntry >= b.Index || len(req.Entries) == 0 || l.holds(req.PrevLogEntry, req.PrevLogTerm) {
-		return req
-	}
-	return behind(req, b)
-}
-
-// behind cuts off the entries up to b, the last one of a snapshot.
-//
-// Entries before the snapshot's last one are taken for held only if they are of no later term. Then
-// they are those of the leader that made it, or of an earlier term than the sender's, and by such
-// entries no leader commits anything (Raft §5.4.2).
-func behind(req *raft.AppendEntriesRequest, b *raft.Log) *raft.AppendEntriesRequest {
-	if len(req.Entries) == 0 || req.PrevLogEntry >= b.Index {
-		return req
-	}
-	rest := *req
-	if covered := b.Index - req.PrevLogEntry; covered <= uint64(len(req.Entries)) {
-		rest.PrevLogEntry, rest.PrevLogTerm, rest.Entries = b.Index, req.Entries[covered-1].Term, req.Entries[covered:]
-		if len(rest.Entries) == 0 {
-			rest.LeaderCommitIndex = 0 // raft would take it for all that its log holds
-		}
-		return &rest
-	}
-	if req.Entries[len(req.Entries)-1].Term > b.Term {
-		return req
-	}
-	rest.PrevLogEntry, rest.PrevLogTerm, rest.Entries, rest.LeaderCommitIndex = b.Index, b.Term, nil, 0
-	return &rest
 }

@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/hashicorp/raft"
-
 	"vigie/cluster/disk"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/rpc"
@@ -144,35 +142,5 @@ func TestLoneNodeKeepsItsLog(t *testing.T) {
 	damage(t, one(t, n, "raft/*.wal"))
 	if err := n.tryStart(); errors.Is(err, ErrSetAside) || RejoinAdvice(err) == "" || LogSetAside(n.dir) {
 		t.Fatalf("the only voter, with a damaged log: %v", err)
-	}
-}
-
-func TestBehindBase(t *testing.T) {
-	t.Parallel()
-	l, err := newRaftLog(raft.NewInmemStore())
-	if err != nil {
-		t.Fatal(err)
-	}
-	l.setBase(100, 5)
-	type sent struct{ prev, prevTerm, entries, commit uint64 }
-	for name, x := range map[string]struct {
-		prev, entries, term uint64
-		want                sent
-	}{
-		"all held":               {50, 10, 5, sent{100, 5, 0, 0}},
-		"up to the snapshot":     {90, 10, 5, sent{100, 5, 0, 0}},
-		"across it":              {90, 14, 5, sent{100, 5, 4, 200}},
-		"across it, other terms": {90, 14, 6, sent{100, 6, 4, 200}}, // which raft refuses
-		"before it, later terms": {50, 10, 6, sent{50, 6, 10, 200}},
-		"behind it":              {100, 3, 5, sent{100, 5, 3, 200}},
-	} {
-		req := &raft.AppendEntriesRequest{Term: 6, PrevLogEntry: x.prev, PrevLogTerm: x.term, LeaderCommitIndex: 200}
-		for i := range x.entries {
-			req.Entries = append(req.Entries, &raft.Log{Index: x.prev + 1 + i, Term: x.term})
-		}
-		r := l.behindBase(req)
-		if got := (sent{r.PrevLogEntry, r.PrevLogTerm, uint64(len(r.Entries)), r.LeaderCommitIndex}); got != x.want {
-			t.Errorf("%s: %+v, want %+v", name, got, x.want)
-		}
 	}
 }

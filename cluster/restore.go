@@ -10,17 +10,13 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/hashicorp/raft"
-	wal "github.com/hashicorp/raft-wal"
-
 	"vigie/cluster/audit"
 	"vigie/cluster/blob"
-	"vigie/cluster/fsm"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/pki"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
-	"vigie/cluster/transport"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -148,45 +144,7 @@ func restoreState(tmp datadir.Layout, id *datadir.Identity, src RestoreSource, n
 		return st, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	return v.State(), restoreRaft(tmp, id, v)
-}
-
-func restoreRaft(tmp datadir.Layout, id *datadir.Identity, v *registry.View) (err error) {
-	st := v.State()
-	if st.Index == 0 || st.Term == 0 {
-		return errors.New("the backup holds no state")
-	}
-	if err := os.MkdirAll(tmp.Raft(), 0o700); err != nil {
-		return fmt.Errorf("making the raft folder: %w", err)
-	}
-	logger := newRaftLogger(slog.New(slog.DiscardHandler))
-	snaps, err := raft.NewFileSnapshotStoreWithLogger(tmp.Raft(), keptSnapshots, logger)
-	if err != nil {
-		return fmt.Errorf("opening the snapshots: %w", err)
-	}
-	addr := transport.RaftAddress(id.Node)
-	_, trans := raft.NewInmemTransport(addr)
-	sink, err := snaps.Create(1, st.Index, st.Term, onlyVoter(id), 1, trans)
-	if err != nil {
-		return fmt.Errorf("making a snapshot: %w", err)
-	}
-	if err := fsm.WriteSnapshot(sink, id.ClusterKey, v); err != nil {
-		return errors.Join(err, sink.Cancel())
-	}
-	if err := sink.Close(); err != nil {
-		return fmt.Errorf("making a snapshot: %w", err)
-	}
-	// New terms must follow those of the state.
-	w, err := wal.Open(tmp.Raft(), wal.WithSegmentSize(walSegment), wal.WithLogger(logger))
-	if err != nil {
-		return fmt.Errorf("opening the raft log: %w", err)
-	}
-	return errors.Join(w.SetUint64([]byte("CurrentTerm"), st.Term), w.Close())
-}
-
-// onlyVoter is the raft configuration of a cluster of one.
-func onlyVoter(id *datadir.Identity) raft.Configuration {
-	return raft.Configuration{Servers: []raft.Server{{ID: raft.ServerID(id.Node), Address: transport.RaftAddress(id.Node), Suffrage: raft.Voter}}}
+	return v.State(), replica.Seed(tmp, id, v)
 }
 
 // restoreFiles takes over the blobs and the old audit log, and gives that one's key.
@@ -218,7 +176,7 @@ func restoreCommands(ctx context.Context, tmp datadir.Layout, cfg *Config, id *d
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, rep.stop()) }()
+	defer func() { err = errors.Join(err, rep.Stop()) }()
 	first := command.New(actorNode, command.MemberPut{Member: watchlist.Member{
 		ID: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.Cert),
 		ClusterAddr: ic.ClusterAdvertise, APIAddr: ic.APIAdvertise,

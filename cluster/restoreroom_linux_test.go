@@ -24,7 +24,7 @@ func TestStartWithoutRoomToRestore(t *testing.T) {
 	n.start()
 	c.leader()
 	n.putAll(5, 10)
-	if err := n.node.rep.raft.Snapshot().Error(); err != nil {
+	if err := n.node.rep.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
 	n.stop()

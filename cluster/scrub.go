@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"runtime/debug"
 	"time"
@@ -13,7 +12,6 @@ import (
 
 	"vigie/cluster/disk"
 	"vigie/cluster/registry"
-	"vigie/cluster/snapshot"
 	"vigie/watchlist/command"
 )
 
@@ -38,7 +36,7 @@ func (n *Node) scrubLoop(ctx context.Context) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	wait := time.NewTimer(min(firstScrub, n.cfg.ScrubEvery))
 	defer wait.Stop()
-	for doubts := n.rep.reg.Doubts(); ; {
+	for doubts := n.rep.Registry.Doubts(); ; {
 		select {
 		case <-wait.C:
 		case <-n.scrubNow:
@@ -53,7 +51,7 @@ func (n *Node) scrubLoop(ctx context.Context) {
 			n.log.Error("not everything on the disk could be read back", "event", "disk_scrub_failed", "error", err)
 		}
 		next := n.cfg.ScrubEvery
-		if doubts = n.rep.reg.Doubts(); n.disk.State() == disk.Corrupt {
+		if doubts = n.rep.Registry.Doubts(); n.disk.State() == disk.Corrupt {
 			next, doubts = min(firstScrub, next), nil // readers meet what is known
 		}
 		wait.Reset(next)
@@ -97,18 +95,18 @@ func (n *Node) verifyRegistry(ctx context.Context) (err error) {
 			err = fmt.Errorf("reading the registry: %w", registry.ErrCorrupt)
 		}
 	}()
-	return n.rep.reg.Verify(ctx)
+	return n.rep.Registry.Verify(ctx)
 }
 
 // scrubSnapshot reads the newest snapshot, which the next lagging follower would
 // get, and has a damaged one followed by another. That one is made from the
 // registry, which is checked while it is written.
 func (n *Node) scrubSnapshot(ctx context.Context) error {
-	list, err := n.rep.snaps.List()
+	list, err := n.rep.Snapshots.List()
 	if err != nil {
 		return err
 	}
-	bad := n.readSnapshot(ctx)
+	bad := n.rep.VerifySnapshot(ctx)
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
@@ -119,18 +117,18 @@ func (n *Node) scrubSnapshot(ctx context.Context) error {
 		if err := n.snapshotAnew(ctx); err != nil {
 			return fmt.Errorf("replacing a damaged snapshot: %w", errors.Join(bad, err))
 		}
-		if err := n.readSnapshot(ctx); err != nil {
+		if err := n.rep.VerifySnapshot(ctx); err != nil {
 			return err
 		}
 	}
 	n.disk.Mended(partSnapshot)
-	return n.rep.snaps.dropDamaged(damaged)
+	return n.rep.Snapshots.DropDamaged(damaged)
 }
 
 // snapshotAnew has raft write a snapshot, also when nothing came since the last one: then a
 // command that changes nothing comes first.
 func (n *Node) snapshotAnew(ctx context.Context) error {
-	err := n.await(ctx, n.rep.raft.Snapshot())
+	err := n.rep.Await(ctx, n.rep.Raft.Snapshot())
 	if !errors.Is(err, raft.ErrNothingNewToSnapshot) {
 		return err
 	}
@@ -141,27 +139,7 @@ func (n *Node) snapshotAnew(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return n.await(ctx, n.rep.raft.Snapshot())
-}
-
-func (n *Node) readSnapshot(ctx context.Context) (err error) {
-	list, err := n.rep.snaps.List()
-	if err != nil || len(list) == 0 {
-		return err //nolint:wrapcheck // raft says what it was doing
-	}
-	_, rc, err := n.rep.snaps.Open(list[0].ID)
-	if err != nil {
-		return fmt.Errorf("opening a snapshot: %w", err)
-	}
-	defer func() { err = errors.Join(err, rc.Close()) }()
-	r, err := snapshot.NewReader(rc, n.id.ClusterKey)
-	for err == nil && ctx.Err() == nil {
-		_, err = r.Next()
-	}
-	if errors.Is(err, io.EOF) {
-		return nil
-	}
-	return err
+	return n.rep.Await(ctx, n.rep.Raft.Snapshot())
 }
 
 // RejoinAdvice says what to do about an error of Open that means that the node's

@@ -73,7 +73,7 @@ func TestScrubReplacesASnapshot(t *testing.T) {
 	for i := range 5 {
 		n.mustPut(i)
 	}
-	if err := n.node.rep.raft.Snapshot().Error(); err != nil {
+	if err := n.node.rep.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
 	if err := n.node.scrub(ctxFor(t)); err != nil {
@@ -81,7 +81,7 @@ func TestScrubReplacesASnapshot(t *testing.T) {
 	}
 	path := one(t, n, "raft/snapshots/*/state.bin")
 	damage(t, path)
-	if err := n.node.readSnapshot(ctxFor(t)); err == nil {
+	if err := n.node.rep.VerifySnapshot(ctxFor(t)); err == nil {
 		t.Fatal("the damage is not seen")
 	}
 	// By the node's own scrub: one of the test's would wake it, and both would write a snapshot.
@@ -93,7 +93,7 @@ func TestScrubReplacesASnapshot(t *testing.T) {
 	if err := n.node.scrub(ctxFor(t)); err != nil {
 		t.Fatal(err)
 	}
-	if err := n.node.readSnapshot(ctxFor(t)); err != nil || n.node.Disk().State != disk.Healthy {
+	if err := n.node.rep.VerifySnapshot(ctxFor(t)); err != nil || n.node.Disk().State != disk.Healthy {
 		t.Errorf("after the scrub: %v, %+v", err, n.node.Disk())
 	}
 	if now := one(t, n, "raft/snapshots/*/state.bin"); now == path {
@@ -132,7 +132,7 @@ func TestSnapshotNotes(t *testing.T) {
 		n.waitEntry(30 + i)
 	}
 	path := spoil(anotherIndex)
-	if err := n.node.rep.raft.Snapshot().Error(); err != nil {
+	if err := n.node.rep.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
 	if err := n.node.scrub(ctxFor(t)); err != nil {

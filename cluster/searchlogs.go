@@ -69,7 +69,7 @@ func (n *Node) checkpointsFor(ctx context.Context, e *NodeEvidence) ([]watchlist
 	for i := range e.Events {
 		need = max(need, e.Events[i].Checkpoint)
 	}
-	known, err := n.rep.reg.Checkpoints(e.Node)
+	known, err := n.rep.Registry.Checkpoints(e.Node)
 	here := func() bool { return need == 0 || len(known) > 0 && known[len(known)-1].Number >= need }
 	if err != nil || here() {
 		return known, err
@@ -77,7 +77,7 @@ func (n *Node) checkpointsFor(ctx context.Context, e *NodeEvidence) ([]watchlist
 	ctx, cancel := context.WithTimeout(ctx, checkpointPatience)
 	defer cancel()
 	if n.Linearizable(ctx) == nil {
-		known, err = n.rep.reg.Checkpoints(e.Node)
+		known, err = n.rep.Registry.Checkpoints(e.Node)
 	}
 	if !here() {
 		*e = NodeEvidence{Node: e.Node, Missing: true}
@@ -88,18 +88,18 @@ func (n *Node) checkpointsFor(ctx context.Context, e *NodeEvidence) ([]watchlist
 // absentLogs names the logs since a time that are not with a member: those of nodes that were
 // removed, which the cluster remembers, and those of edge posts.
 func (n *Node) absentLogs(since int64) (out []NodeEvidence, err error) {
-	nodes, err := n.rep.reg.CheckpointedNodes()
+	nodes, err := n.rep.Registry.CheckpointedNodes()
 	if err != nil {
 		return nil, err
 	}
 	for _, id := range nodes {
-		if _, err := n.rep.reg.Member(id); !errors.Is(err, watchlist.ErrNotFound) {
+		if _, err := n.rep.Registry.Member(id); !errors.Is(err, watchlist.ErrNotFound) {
 			if err != nil {
 				return nil, err
 			}
 			continue
 		}
-		last, err := n.rep.reg.LastCheckpoint(id)
+		last, err := n.rep.Registry.LastCheckpoint(id)
 		if err != nil {
 			return nil, err
 		}
@@ -107,7 +107,7 @@ func (n *Node) absentLogs(since int64) (out []NodeEvidence, err error) {
 			out = append(out, NodeEvidence{Node: id, Missing: true, Removed: true})
 		}
 	}
-	posts, err := n.rep.reg.EdgePosts()
+	posts, err := n.rep.Registry.EdgePosts()
 	for _, p := range posts {
 		if p.JoinedAt > 0 && (p.RemovedAt == 0 || p.RemovedAt >= since) {
 			out = append(out, NodeEvidence{Node: watchlist.NodeID(p.Feed), Missing: true, Post: p.Name})
@@ -120,7 +120,7 @@ func (n *Node) absentLogs(since int64) (out []NodeEvidence, err error) {
 // time on and, unless until is 0, before another. pick and trim are those of audit.Extract.
 func (n *Node) searchLog(from, until int64, pick, trim func(*watchlist.AuditEvent) bool) (NodeEvidence, error) {
 	out := NodeEvidence{Node: n.id.Node}
-	all, err := n.rep.reg.Checkpoints(n.id.Node)
+	all, err := n.rep.Registry.Checkpoints(n.id.Node)
 	if err != nil {
 		return out, err
 	}

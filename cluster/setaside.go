@@ -41,7 +41,7 @@ func (n *Node) raftFailed(ctx context.Context, err error) error {
 	if !slices.ContainsFunc(n.book.others(), voter) {
 		return err
 	}
-	if logDamaged(err) || n.rep.snaps != nil && n.readSnapshot(ctx) != nil && ctx.Err() == nil {
+	if logDamaged(err) || n.rep.Snapshots != nil && n.rep.VerifySnapshot(ctx) != nil && ctx.Err() == nil {
 		return n.giveUp(n.dir.Raft(), disk.PartLog, err)
 	}
 	return err

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"errors"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -48,7 +47,7 @@ func TestStandInIsNotSent(t *testing.T) {
 	leader.mustPut(2)
 	other.waitEntry(2)
 	for _, n := range []*testNode{leader, other} {
-		if err := n.node.rep.raft.Snapshot().Error(); err != nil {
+		if err := n.node.rep.Raft.Snapshot().Error(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -59,7 +58,9 @@ func TestStandInIsNotSent(t *testing.T) {
 	now.mustPut(3)
 	stored, _ := logs.Load(now.dir)
 	log := stored.(*overtakenLog)
-	log.at.Store(now.node.rep.logs.base.Load().Index)
+	snapshots, err := now.node.rep.Snapshots.List()
+	must(t, err)
+	log.at.Store(snapshots[0].Index)
 	behind.start()
 	behind.waitEntry(3)
 	behind.waitEntry(2)
@@ -67,19 +68,4 @@ func TestStandInIsNotSent(t *testing.T) {
 		t.Error("the leader never read the entry before its snapshot's last: nothing is tested")
 	}
 	c.sameState()
-}
-
-// TestStandInIsNotPipelined: the same for a follower that is sent entries without waiting.
-func TestStandInIsNotPipelined(t *testing.T) {
-	follower, leader := tcpTransport(t), tcpTransport(t)
-	inner, err := leader.AppendEntriesPipeline("f", follower.LocalAddr())
-	if err != nil {
-		t.Fatal(err)
-	}
-	p := newPipeline(inner)
-	defer p.Close()
-	args := raft.AppendEntriesRequest{Term: 1, Entries: []*raft.Log{{Index: 4, Term: 1}, standIn(5, 1)}}
-	if _, err := p.AppendEntries(&args, new(raft.AppendEntriesResponse)); !errors.Is(err, errStandIn) {
-		t.Errorf("a batch with a stand-in gives %v", err)
-	}
 }

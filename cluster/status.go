@@ -62,13 +62,13 @@ func (n *Node) ownProgress() progressReply {
 	st := n.Stamp()
 	count, head := n.audit.Head()
 	p := progressReply{
-		Applied: st.AppliedIndex, StateHash: st.StateHash, Received: n.rep.raft.LastIndex(),
+		Applied: st.AppliedIndex, StateHash: st.StateHash, Received: n.rep.Raft.LastIndex(),
 		AgeMs: st.AgeMillis, Connected: st.Connected, AuditCount: count, AuditHead: head,
 		Clock: n.cfg.Now().UnixMilli(), Disk: n.disk.State().String(),
 		Reader: command.Reader, Version: n.cfg.Version, Provisional: len(n.provisional.All()), Horizon: n.Horizon(), Fetched: n.fetcher.Progress().Percent(),
 	}
 	p.ClusterKey, p.OldKey, p.Repairing = n.id.ClusterKey.Name(), n.oldKey.Load(), n.repairing.Load()
-	p.CheckIndex, p.CheckHash = n.rep.fsm.LastCheck()
+	p.CheckIndex, p.CheckHash = n.rep.FSM.LastCheck()
 	if n.cfg.Calibration != nil {
 		p.Calibration = n.cfg.Calibration()
 	}
@@ -249,8 +249,8 @@ func (n *Node) Status() Status {
 	n.id.Mu.RUnlock()
 	s := Status{
 		ID: n.id.Node, Name: n.id.Name, Role: n.id.Role, Cluster: n.id.Cluster,
-		State: stateName(n.rep.raft.State()), Leader: n.leader(), Term: n.rep.raft.CurrentTerm(),
-		CommitIndex: n.rep.raft.CommitIndex(), LastIndex: n.rep.raft.LastIndex(),
+		State: stateName(n.rep.Raft.State()), Leader: n.leader(), Term: n.rep.Raft.CurrentTerm(),
+		CommitIndex: n.rep.Raft.CommitIndex(), LastIndex: n.rep.Raft.LastIndex(),
 		Stamp: n.Stamp(), AuditEvents: n.audit.Count(), BlobsWanted: n.blobs.Wanted(),
 		CertificateEnds: ends, Disk: n.disk.Status(), Partners: n.PartnerLists(),
 	}
@@ -274,7 +274,7 @@ func (n *Node) Status() Status {
 			s.Role = m.Role // it may have been promoted
 		}
 	}
-	if s.Reader, err = n.rep.reg.Reader(); err != nil {
+	if s.Reader, err = n.rep.Registry.Reader(); err != nil {
 		n.log.Warn("the reader version in force could not be read", "error", err)
 	}
 	s.Quorum = quorumOf(s.Members, time.Since(processStart))
@@ -286,7 +286,7 @@ func (n *Node) Status() Status {
 
 // clockStatus is what Status says of this node's clock.
 func (n *Node) clockStatus() (offset int64, problem string) {
-	last, err := n.rep.reg.Clock()
+	last, err := n.rep.Registry.Clock()
 	if err != nil {
 		return 0, "the cluster's clock could not be read"
 	}
@@ -338,8 +338,8 @@ func listAge(p progressSeen, since time.Duration) time.Duration {
 // lag counts the entries between two indexes, not counting those at the end
 // that reach no state machine.
 func (n *Node) lag(applied, commit uint64) uint64 {
-	if commit <= n.rep.raft.LastIndex() {
-		if last, err := n.rep.lastCommand(commit); err == nil {
+	if commit <= n.rep.Raft.LastIndex() {
+		if last, err := n.rep.LastCommand(commit); err == nil {
 			commit = last
 		}
 	}

@@ -4,12 +4,9 @@ import (
 	"context"
 	"errors"
 	"runtime/debug"
-	"sync"
 	"time"
 
 	"github.com/hashicorp/raft"
-
-	"vigie/cluster/internal/rpc"
 )
 
 // Shutdown stops the node: leadership is handed over first, proposals under way
@@ -17,7 +14,7 @@ import (
 // opposite order of Open. It may be called more than once.
 func (n *Node) Shutdown(ctx context.Context) error {
 	n.stopOnce.Do(func() {
-		if n.rep.raft.State() == raft.Leader && n.hasOtherVoter() {
+		if n.rep.Raft.State() == raft.Leader && n.hasOtherVoter() {
 			// One try: without a successor the others elect one anyway.
 			if err := n.handOver(ctx, "", nil); err != nil {
 				n.log.Warn("leadership could not be handed over", "error", err)
@@ -25,7 +22,7 @@ func (n *Node) Shutdown(ctx context.Context) error {
 				n.linger(ctx)
 			}
 		}
-		n.proposals.drain(ctx)
+		n.proposals.Drain(ctx)
 		n.fresh.save(n.cfg.Now())
 		n.stopErr = n.close()
 	})
@@ -54,17 +51,17 @@ func (n *Node) close() error {
 	if n.blobs != nil {
 		n.blobs.Close() // its transfers end; local reads go on
 	}
-	if n.rep != nil && n.rep.raft != nil {
+	if n.rep != nil && n.rep.Raft != nil {
 		if n.proposals != nil {
 			ctx, cancel := context.WithTimeout(context.Background(), 2*n.timing.election)
-			n.proposals.end(ctx, n.await)
+			n.proposals.Close(ctx)
 			cancel()
 		}
-		n.rep.fsm.Close()
+		n.rep.FSM.Close()
 		n.settle()
-		n.rep.log.Release()
+		n.rep.Log.Release()
 		n.settle()                                         // raft may have waited for the disk until now
-		errs = append(errs, n.rep.raft.Shutdown().Error()) // raft answers its callers
+		errs = append(errs, n.rep.Raft.Shutdown().Error()) // raft answers its callers
 	}
 	if n.net != nil {
 		errs = append(errs, n.net.Close()) // waits for handlers
@@ -76,7 +73,7 @@ func (n *Node) close() error {
 		errs = append(errs, n.audit.Close())
 	}
 	if n.rep != nil {
-		errs = append(errs, n.rep.stop(), n.leaveRegistry())
+		errs = append(errs, n.rep.Stop(), n.leaveRegistry())
 	}
 	if n.disk != nil {
 		n.disk.Close()
@@ -95,62 +92,9 @@ func (n *Node) settle() {
 	ctx, cancel := context.WithTimeout(context.Background(), n.timing.heartbeat)
 	defer cancel()
 	if n.proposals != nil {
-		n.proposals.answered(ctx)
+		n.proposals.AwaitAnswers(ctx)
 	}
-	n.awaits.drain(ctx)
-}
-
-// await waits for raft's answer to a request, which knows no context.
-func (n *Node) await(ctx context.Context, f raft.Future) error {
-	if !n.awaits.enter() {
-		return rpc.ErrClosing
-	}
-	done := make(chan error, 1)
-	go func() {
-		defer n.awaits.wg.Done()
-		done <- f.Error()
-	}()
-	select {
-	case err := <-done:
-		return err
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-}
-
-// awaits counts requests to raft that are not answered yet. Raft queues them and, once
-// it is told to shut down, never answers what is still in the queue: a goroutine that
-// waits for it would stay for ever.
-type awaits struct {
-	mu   sync.Mutex
-	shut bool
-	wg   sync.WaitGroup
-}
-
-// enter counts a request in, or refuses it since the node closes.
-func (a *awaits) enter() bool {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if !a.shut {
-		a.wg.Add(1)
-	}
-	return !a.shut
-}
-
-// drain refuses new requests and waits until those under way are answered, or ctx ends.
-func (a *awaits) drain(ctx context.Context) {
-	a.mu.Lock()
-	a.shut = true
-	a.mu.Unlock()
-	done := make(chan struct{})
-	go func() {
-		a.wg.Wait()
-		close(done)
-	}()
-	select {
-	case <-done:
-	case <-ctx.Done():
-	}
+	n.rep.DrainAwaits(ctx)
 }
 
 // background runs f until life ends, which Shutdown does. If it panics it is

@@ -31,14 +31,14 @@ type logEnd struct {
 // serveLogEnd answers a member that is being recovered.
 func (n *Node) serveLogEnd(w http.ResponseWriter, _ *http.Request) {
 	if n.repairing.Load() {
-		index, term, _ := n.rep.reg.Position()
+		index, term, _ := n.rep.Registry.Position()
 		rpc.Reply(w, logEnd{Index: index, Term: term, Repairing: true}, nil)
 		return
 	}
 	var last raft.Log
-	index := n.rep.raft.LastIndex()
+	index := n.rep.Raft.LastIndex()
 	if index > 0 {
-		if err := n.rep.logs.GetLog(index, &last); err != nil {
+		if err := n.rep.Store.GetLog(index, &last); err != nil {
 			rpc.Reply(w, nil, fmt.Errorf("%w: reading the end of the log: %w", rpc.ErrRefused, err))
 			return
 		}

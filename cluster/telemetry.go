@@ -140,8 +140,20 @@ func (t *telemetry) led(by watchlist.NodeID, now time.Time) (news bool, gap time
 	return true, gap
 }
 
-// snapshotted notes a snapshot that was written, or the try that failed.
-func (t *telemetry) snapshotted(s SnapshotStatus, err error) {
+// Applied implements replica.Observer.
+func (t *telemetry) Applied(entries int, took time.Duration) {
+	t.apply.took(took)
+	t.entries.Add(uint64(entries))
+}
+
+// Frozen implements replica.Observer.
+func (t *telemetry) Frozen(took time.Duration) { t.freeze.took(took) }
+
+// Restored implements replica.Observer.
+func (t *telemetry) Restored() { t.restores.Add(1) }
+
+// Persisted implements replica.Observer.
+func (t *telemetry) Persisted(index uint64, bytes int64, took time.Duration, err error) {
 	if err != nil {
 		t.snapshotFailures.Add(1)
 		return
@@ -149,7 +161,7 @@ func (t *telemetry) snapshotted(s SnapshotStatus, err error) {
 	t.snapshots.Add(1)
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.last = s
+	t.last = SnapshotStatus{Index: index, At: time.Now(), Took: took, Bytes: bytes}
 }
 
 // SnapshotStatus is a snapshot that this node wrote since it started.
@@ -223,9 +235,9 @@ func (n *Node) tellLeader(id watchlist.NodeID) {
 	switch {
 	case !news:
 	case id == "":
-		n.log.Warn("no leader is known", "event", "leader_lost", "term", n.rep.raft.CurrentTerm())
+		n.log.Warn("no leader is known", "event", "leader_lost", "term", n.rep.Raft.CurrentTerm())
 	default:
 		n.moved.tell()
-		n.log.Info("a leader is known", "event", "leader", "leader", string(id), "own", id == n.id.Node, "term", n.rep.raft.CurrentTerm(), "without_ms", gap.Milliseconds())
+		n.log.Info("a leader is known", "event", "leader", "leader", string(id), "own", id == n.id.Node, "term", n.rep.Raft.CurrentTerm(), "without_ms", gap.Milliseconds())
 	}
 }

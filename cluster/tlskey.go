@@ -71,7 +71,7 @@ func (n *Node) certificateLoop(ctx context.Context) {
 // followOwnKey takes the next step of a replacement that RotateTLSKey has begun: members are
 // told of the key, it is used, and the one before counts no more.
 func (n *Node) followOwnKey(ctx context.Context) error {
-	self, err := n.rep.reg.Member(n.id.Node)
+	self, err := n.rep.Registry.Member(n.id.Node)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return nil // not there yet, or removed
 	} else if err != nil {
@@ -100,7 +100,7 @@ func (n *Node) followOwnKey(ctx context.Context) error {
 		return n.say(ctx, func(k *command.MemberKeys) { k.NextSPKI = next })
 	}
 	if n.rotation.told == 0 {
-		n.rotation.told, _, _ = n.rep.reg.Position()
+		n.rotation.told, _, _ = n.rep.Registry.Position()
 	}
 	var waits []watchlist.NodeID
 	for _, m := range n.book.others() {
@@ -155,7 +155,7 @@ func (n *Node) say(ctx context.Context, change func(*command.MemberKeys)) error 
 	if err := n.Linearizable(ctx); err != nil {
 		return err
 	}
-	m, err := n.rep.reg.Member(n.id.Node)
+	m, err := n.rep.Registry.Member(n.id.Node)
 	if err != nil {
 		return fmt.Errorf("reading this node's record: %w", err)
 	}

@@ -33,7 +33,7 @@ func (n *Node) NewToken(ctx context.Context, role watchlist.NodeRole, ttl time.D
 	}
 	// The end is compared with the cluster's stamped time, which this node's
 	// clock may be behind.
-	clock, err := n.rep.reg.Clock()
+	clock, err := n.rep.Registry.Clock()
 	if err != nil {
 		return "", fmt.Errorf("reading the cluster's clock: %w", err)
 	}

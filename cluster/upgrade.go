@@ -4,23 +4,9 @@ import (
 	"context"
 	"fmt"
 
-	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
-
-// knowsCommands refuses the data of a cluster whose commands this binary may not be
-// able to read. It would stop at the first one.
-func knowsCommands(reg *registry.Store) error {
-	inForce, err := reg.Reader()
-	if err != nil {
-		return fmt.Errorf("reading the reader version in force: %w", err)
-	}
-	if inForce > command.Reader {
-		return fmt.Errorf("the cluster's commands need reader %d, this binary has %d: %w", inForce, command.Reader, ErrOlderRelease)
-	}
-	return nil
-}
 
 // readable refuses a command that some member may not be able to read yet: it would
 // stop that member.
@@ -28,7 +14,7 @@ func (n *Node) readable(env *command.Envelope) error {
 	if env.MinReader <= 1 {
 		return nil
 	}
-	inForce, err := n.rep.reg.Reader()
+	inForce, err := n.rep.Registry.Reader()
 	if err != nil {
 		return fmt.Errorf("reading the reader version in force: %w", err)
 	}
@@ -45,7 +31,7 @@ func (n *Node) withoutReason(env *command.Envelope) error {
 	if !ok || p.Reason == "" {
 		return nil
 	}
-	inForce, err := n.rep.reg.Reader()
+	inForce, err := n.rep.Registry.Reader()
 	if err != nil {
 		return fmt.Errorf("reading the reader version in force: %w", err)
 	}
@@ -62,7 +48,7 @@ func (n *Node) withoutReason(env *command.Envelope) error {
 // A member that is away holds it up until it answers or is removed. Only the leader
 // calls it.
 func (n *Node) raiseReader(ctx context.Context) error {
-	inForce, err := n.rep.reg.Reader()
+	inForce, err := n.rep.Registry.Reader()
 	if err != nil {
 		return fmt.Errorf("reading the reader version in force: %w", err)
 	}
@@ -84,7 +70,7 @@ func (n *Node) raiseReader(ctx context.Context) error {
 	if all <= inForce {
 		return nil
 	}
-	res, err := n.proposals.apply(ctx, command.New(actorNode, command.ReaderPut{Version: all}), nil)
+	res, err := n.proposals.Apply(ctx, command.New(actorNode, command.ReaderPut{Version: all}), nil)
 	if err != nil {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"sync/atomic"
+	"time"
 
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -129,4 +130,14 @@ func ClassifyLeaderError(err error) error {
 		return fmt.Errorf("%w: %w", watchlist.ErrNoLeader, err)
 	}
 	return err
+}
+
+// Pause waits for d, as between two tries. It returns false if ctx ends first.
+func Pause(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-time.After(d):
+		return true
+	case <-ctx.Done():
+		return false
+	}
 }

@@ -1,4 +1,4 @@
-package cluster
+package replica
 
 import (
 	"sync"
@@ -20,13 +20,13 @@ type pipeline struct {
 
 func newPipeline(p raft.AppendPipeline) *pipeline {
 	out := &pipeline{AppendPipeline: p, out: make(chan raft.AppendFuture), done: make(chan struct{})}
-	go out.take()
+	go out.drain()
 	return out
 }
 
 // take passes answers on in order. What waits is bounded by what raft sends
 // before it notices that nobody asks: the choice is even each time.
-func (p *pipeline) take() {
+func (p *pipeline) drain() {
 	var waiting []raft.AppendFuture
 	for {
 		var out chan raft.AppendFuture
@@ -47,7 +47,7 @@ func (p *pipeline) take() {
 
 // AppendEntries implements raft.AppendPipeline.
 func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
-	if err := sendable(args); err != nil {
+	if err := checkSendable(args); err != nil {
 		return nil, err
 	}
 	return p.AppendPipeline.AppendEntries(args, resp)

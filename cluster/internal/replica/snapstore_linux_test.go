@@ -1,4 +1,4 @@
-package cluster
+package replica
 
 import (
 	"errors"
@@ -37,8 +37,8 @@ func TestSnapshotGivesRoomBack(t *testing.T) {
 		}
 		return st.Bavail
 	}
-	rc := replicaConfig{dir: datadir.Layout(mnt)}
-	crashed := filepath.Join(rc.dir.Raft(), "snapshots", "1-2-3"+unfinished)
+	rc := Config{Dir: datadir.Layout(mnt)}
+	crashed := filepath.Join(rc.Dir.Raft(), "snapshots", "1-2-3"+unfinished)
 	if err := os.MkdirAll(crashed, 0o700); err != nil {
 		t.Fatal(err)
 	}
@@ -75,10 +75,10 @@ func TestSnapshotGivesRoomBack(t *testing.T) {
 		t.Errorf("an unfinished snapshot after a start: %v", err)
 	}
 	var err error
-	if rc.disk, err = disk.Watch(mnt, disk.Limits{Low: 2 << 20, Reserve: -1}, slog.New(slog.DiscardHandler)); err != nil {
+	if rc.Disk, err = disk.Watch(mnt, disk.Limits{Low: 2 << 20, Reserve: -1}, slog.New(slog.DiscardHandler)); err != nil {
 		t.Fatal(err)
 	}
-	defer rc.disk.Close()
+	defer rc.Disk.Close()
 	if err := try("watched"); !errors.Is(err, watchlist.ErrDiskFull) {
 		t.Errorf("a snapshot on a watched disk: %v, want ErrDiskFull", err)
 	}

@@ -1,4 +1,4 @@
-package cluster
+package replica
 
 import (
 	"context"
@@ -13,41 +13,41 @@ import (
 // raftLogger hands raft's messages to slog. Raft says a lot; what is below the
 // given level is dropped before it is formatted.
 type raftLogger struct {
-	to    *slog.Logger
-	name  string
-	args  []any
-	level hclog.Level
-	said  *repeats
+	to      *slog.Logger
+	name    string
+	args    []any
+	level   hclog.Level
+	repeats *repeatFilter
 }
 
 var _ hclog.Logger = (*raftLogger)(nil)
 
-func newRaftLogger(to *slog.Logger) hclog.Logger {
-	return &raftLogger{to: to, name: "raft", level: hclog.Warn, said: &repeats{said: map[string]said{}}}
+func NewLogger(to *slog.Logger) hclog.Logger {
+	return &raftLogger{to: to, name: "raft", level: hclog.Warn, repeats: &repeatFilter{seen: map[string]repeat{}}}
 }
 
 // usual is a warning that raft gives each time it lists its snapshots while one is being
 // written. Those that nobody writes any more are removed at the start.
-const usual = "found temporary snapshot"
+const ignoredWarning = "found temporary snapshot"
 
 // Log implements hclog.Logger.
 func (l *raftLogger) Log(level hclog.Level, msg string, args ...any) {
-	if level < l.level || level == hclog.Off || msg == usual {
+	if level < l.level || level == hclog.Off || msg == ignoredWarning {
 		return
 	}
-	left, write := l.said.next(msg, args)
+	dropped, write := l.repeats.allow(msg, args)
 	if !write {
 		return
 	}
 	attrs := append([]any{"part", l.name}, l.args...)
-	if left > 0 {
-		attrs = append(attrs, "repeated", left)
+	if dropped > 0 {
+		attrs = append(attrs, "repeated", dropped)
 	}
-	l.to.Log(context.Background(), slogLevel(level), msg, append(attrs, plain(args)...)...)
+	l.to.Log(context.Background(), slogLevel(level), msg, append(attrs, formatArgs(args)...)...)
 }
 
 // plain makes hclog's lazy formats and stringers readable for slog.
-func plain(args []any) []any {
+func formatArgs(args []any) []any {
 	out := make([]any, len(args))
 	for i, a := range args {
 		switch v := a.(type) {
@@ -115,7 +115,7 @@ func (l *raftLogger) ImpliedArgs() []any { return l.args }
 // With implements hclog.Logger.
 func (l *raftLogger) With(args ...any) hclog.Logger {
 	c := *l
-	c.args = append(append([]any(nil), l.args...), plain(args)...)
+	c.args = append(append([]any(nil), l.args...), formatArgs(args)...)
 	return &c
 }
 

@@ -1,4 +1,4 @@
-package cluster
+package replica
 
 import (
 	"errors"
@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+	"go.uber.org/goleak"
 
 	"vigie/cluster/internal/seam"
 )
@@ -42,7 +43,7 @@ func tcpTransport(t *testing.T) *raft.NetworkTransport {
 // log, one entry and one round trip at a time.
 func TestCutBehindAFetchedState(t *testing.T) {
 	follower, leader := tcpTransport(t), tcpTransport(t)
-	wrapped := newRaftTransport(leader, new(atomic.Uint64))
+	wrapped := newTransport(leader, new(atomic.Uint64))
 	defer func() {
 		if err := wrapped.Close(); err != nil {
 			t.Error(err)
@@ -87,7 +88,7 @@ func TestPipelineDoesNotLockUp(t *testing.T) {
 			}
 		}
 	}()
-	wrapped := newRaftTransport(leader, new(atomic.Uint64))
+	wrapped := newTransport(leader, new(atomic.Uint64))
 	defer func() {
 		if err := wrapped.Close(); err != nil {
 			t.Error(err)
@@ -112,7 +113,7 @@ func TestPipelineDoesNotLockUp(t *testing.T) {
 		if err != nil {
 			t.Error(err)
 		}
-	case <-time.After(patience):
+	case <-time.After(time.Minute):
 		t.Error("a send waits for an answer that nobody takes")
 	}
 	if f := <-p.Consumer(); f.Response().Term != 2 {
@@ -129,7 +130,7 @@ func TestPipelineDoesNotLockUp(t *testing.T) {
 func TestFollowerTellsOfItsDisk(t *testing.T) {
 	inner, leader := tcpTransport(t), tcpTransport(t)
 	var failures atomic.Uint64
-	follower := newRaftTransport(inner, &failures)
+	follower := newTransport(inner, &failures)
 	stop := make(chan struct{})
 	defer close(stop)
 	broken := errors.New("broken")
@@ -163,3 +164,20 @@ type brokenLog struct {
 }
 
 func (l brokenLog) StoreLogs([]*raft.Log) error { return l.err }
+
+// TestStandInIsNotPipelined: the same for a follower that is sent entries without waiting.
+func TestStandInIsNotPipelined(t *testing.T) {
+	follower, leader := tcpTransport(t), tcpTransport(t)
+	inner, err := leader.AppendEntriesPipeline("f", follower.LocalAddr())
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := newPipeline(inner)
+	defer p.Close()
+	args := raft.AppendEntriesRequest{Term: 1, Entries: []*raft.Log{{Index: 4, Term: 1}, placeholder(5, 1)}}
+	if _, err := p.AppendEntries(&args, new(raft.AppendEntriesResponse)); !errors.Is(err, errPlaceholder) {
+		t.Errorf("a batch with a stand-in gives %v", err)
+	}
+}
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -1,4 +1,4 @@
-package cluster
+package replica
 
 import (
 	"errors"
@@ -24,14 +24,14 @@ const (
 	// lookEvery is how many bytes of a snapshot are written between two looks at the free
 	// space, of which a part of disk.Limits.Low is left to others. It is small: on a disk
 	// that is nearly full, a snapshot is what lets the log be shortened.
-	spared    = 16
-	lookEvery = 64 << 10
+	reserveDivisor = 16
+	freeCheckEvery = 64 << 10
 )
 
 // snapshotStore is raft's folder of snapshots. Raft leaves a snapshot that found no room, or
 // was cut short by a crash, where it is, and its file open: what it took of the disk would
 // be gone for good, and what it holds be kept.
-type snapshotStore struct {
+type SnapshotStore struct {
 	*raft.FileSnapshotStore
 	dir    string
 	disk   *disk.Monitor // nil: nobody watches
@@ -39,13 +39,13 @@ type snapshotStore struct {
 }
 
 // openSnapshots removes what earlier runs did not finish.
-func openSnapshots(rc replicaConfig, logger hclog.Logger) (*snapshotStore, error) {
-	s := &snapshotStore{dir: filepath.Join(rc.dir.Raft(), "snapshots"), disk: rc.disk}
-	if err := s.drop("*"); err != nil {
+func openSnapshots(rc Config, logger hclog.Logger) (*SnapshotStore, error) {
+	s := &SnapshotStore{dir: filepath.Join(rc.Dir.Raft(), "snapshots"), disk: rc.Disk}
+	if err := s.dropUnfinished("*"); err != nil {
 		return nil, err
 	}
 	var err error
-	if s.FileSnapshotStore, err = raft.NewFileSnapshotStoreWithLogger(rc.dir.Raft(), keptSnapshots, logger); err != nil {
+	if s.FileSnapshotStore, err = raft.NewFileSnapshotStoreWithLogger(rc.Dir.Raft(), keptSnapshots, logger); err != nil {
 		return nil, fmt.Errorf("opening the snapshots: %w", err)
 	}
 	return s, nil
@@ -55,13 +55,13 @@ func openSnapshots(rc replicaConfig, logger hclog.Logger) (*snapshotStore, error
 // term than its folder does. They have no checksum, and raft goes by them: with a flipped bit a
 // node would claim entries that it lacks, win an election with them, and undo what the others
 // have acknowledged.
-func (s *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
+func (s *SnapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	list, err := s.FileSnapshotStore.List()
 	if err != nil {
 		return nil, err //nolint:wrapcheck // raft says what it was doing
 	}
 	for _, m := range list {
-		m.ConfigurationIndex = configuredAt(m.ConfigurationIndex, m.Index)
+		m.ConfigurationIndex = configurationIndex(m.ConfigurationIndex, m.Index)
 	}
 	return slices.DeleteFunc(list, func(m *raft.SnapshotMeta) bool {
 		_, err := os.Lstat(filepath.Join(s.dir, m.ID))
@@ -71,7 +71,7 @@ func (s *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
 
 // dropDamaged removes the snapshot of an id, "" for none, and those whose notes are damaged, once
 // there is another: raft passes over the latter for ever, and they hold what was erased since.
-func (s *snapshotStore) dropDamaged(id string) error {
+func (s *SnapshotStore) DropDamaged(id string) error {
 	folders, err := os.ReadDir(s.dir) // before the list, which has all newer ones
 	if err != nil {
 		return fmt.Errorf("looking for damaged snapshots: %w", err)
@@ -94,7 +94,7 @@ func (s *snapshotStore) dropDamaged(id string) error {
 
 // forgo removes a snapshot that came from another node and could not be restored. The next start
 // would go by it, and fail as well.
-func (s *snapshotStore) forgo(index, term uint64) error {
+func (s *SnapshotStore) discard(index, term uint64) error {
 	list, err := s.List()
 	if err != nil {
 		return err
@@ -113,7 +113,7 @@ func (s *snapshotStore) forgo(index, term uint64) error {
 }
 
 // drop removes unfinished snapshots by a pattern of their names.
-func (s *snapshotStore) drop(pattern string) error {
+func (s *SnapshotStore) dropUnfinished(pattern string) error {
 	list, err := filepath.Glob(filepath.Join(s.dir, pattern+unfinished))
 	for _, path := range list {
 		err = errors.Join(err, os.RemoveAll(path))
@@ -125,8 +125,10 @@ func (s *snapshotStore) drop(pattern string) error {
 }
 
 // Create implements raft.SnapshotStore.
-func (s *snapshotStore) Create(version raft.SnapshotVersion, index, term uint64, conf raft.Configuration, confIndex uint64, trans raft.Transport) (raft.SnapshotSink, error) {
-	if whole, ok := s.offered(index, term); ok {
+func (s *SnapshotStore) Create(
+	version raft.SnapshotVersion, index, term uint64, conf raft.Configuration, confIndex uint64, trans raft.Transport,
+) (raft.SnapshotSink, error) {
+	if whole, ok := s.takeOffered(index, term); ok {
 		return whole, nil
 	}
 	sink, err := s.create(version, index, term, conf, confIndex, trans)
@@ -136,13 +138,15 @@ func (s *snapshotStore) Create(version raft.SnapshotVersion, index, term uint64,
 	return sink, nil
 }
 
-func (s *snapshotStore) create(version raft.SnapshotVersion, index, term uint64, conf raft.Configuration, confIndex uint64, trans raft.Transport) (*snapshotSink, error) {
+func (s *SnapshotStore) create(
+	version raft.SnapshotVersion, index, term uint64, conf raft.Configuration, confIndex uint64, trans raft.Transport,
+) (*snapshotSink, error) {
 	sink, err := s.FileSnapshotStore.Create(version, index, term, conf, confIndex, trans)
 	if err != nil {
-		return nil, errors.Join(err, s.drop(fmt.Sprintf("%d-%d-*", term, index)))
+		return nil, errors.Join(err, s.dropUnfinished(fmt.Sprintf("%d-%d-*", term, index)))
 	}
-	out := &snapshotSink{SnapshotSink: sink, place: filepath.Join(s.dir, sink.ID()), disk: s.disk}
-	if out.state, err = os.OpenFile(filepath.Join(out.place+unfinished, stateBin), os.O_WRONLY, 0); err != nil {
+	out := &snapshotSink{SnapshotSink: sink, dir: filepath.Join(s.dir, sink.ID()), disk: s.disk}
+	if out.state, err = os.OpenFile(filepath.Join(out.dir+unfinished, stateBin), os.O_WRONLY, 0); err != nil {
 		return nil, errors.Join(fmt.Errorf("opening a snapshot's file: %w", err), sink.Cancel())
 	}
 	return out, nil
@@ -151,7 +155,7 @@ func (s *snapshotStore) create(version raft.SnapshotVersion, index, term uint64,
 // snapshotSink is a snapshot that is being written.
 type snapshotSink struct {
 	raft.SnapshotSink
-	place string   // the folder's name once it is whole
+	dir   string   // the folder's name once it is whole
 	state *os.File // the file that raft writes; nil once it has ended
 	disk  *disk.Monitor
 	since int // bytes written since the last look at the free space
@@ -159,9 +163,9 @@ type snapshotSink struct {
 
 // Write implements io.Writer. It gives up before the disk is full for everybody.
 func (s *snapshotSink) Write(b []byte) (int, error) {
-	if s.since += len(b); s.since >= lookEvery && s.disk != nil {
+	if s.since += len(b); s.since >= freeCheckEvery && s.disk != nil {
 		s.since = 0
-		if free, err := s.disk.Free(); err == nil && free < s.disk.Limits().Low/spared {
+		if free, err := s.disk.Free(); err == nil && free < s.disk.Limits().Low/reserveDivisor {
 			return 0, fmt.Errorf("%w: a snapshot needs more than is free", watchlist.ErrDiskFull)
 		}
 	}
@@ -169,26 +173,26 @@ func (s *snapshotSink) Write(b []byte) (int, error) {
 }
 
 // Close implements raft.SnapshotSink.
-func (s *snapshotSink) Close() error { return errors.Join(s.SnapshotSink.Close(), s.end()) }
+func (s *snapshotSink) Close() error { return errors.Join(s.SnapshotSink.Close(), s.release()) }
 
 // Cancel implements raft.SnapshotSink.
 func (s *snapshotSink) Cancel() error {
 	// Raft tries to write the rest first: an error is that of the disk, and known.
 	_ = s.SnapshotSink.Cancel()
-	return s.end()
+	return s.release()
 }
 
 // end gives back the room of a snapshot that has not come to its place. The file is emptied,
 // since raft may hold it open.
-func (s *snapshotSink) end() error {
+func (s *snapshotSink) release() error {
 	if s.state == nil {
 		return nil
 	}
 	f := s.state
 	s.state = nil
 	var err error
-	if _, gone := os.Lstat(s.place); errors.Is(gone, fs.ErrNotExist) {
-		err = errors.Join(f.Truncate(0), os.RemoveAll(s.place+unfinished))
+	if _, gone := os.Lstat(s.dir); errors.Is(gone, fs.ErrNotExist) {
+		err = errors.Join(f.Truncate(0), os.RemoveAll(s.dir+unfinished))
 	}
 	if err = errors.Join(err, f.Close()); err != nil {
 		return fmt.Errorf("ending a snapshot: %w", err)

@@ -1,4 +1,4 @@
-package cluster
+package replica
 
 import (
 	"bufio"
@@ -17,51 +17,53 @@ import (
 // what it is sent.
 
 // snapshotAhead is such a snapshot. It implements transfer.Sink, for one goroutine at a time.
-type snapshotAhead struct {
+type IncomingSnapshot struct {
 	*snapshotSink
 	index, term uint64
-	size        int64
+	Size        int64
 	// synced bytes are on the disk, or on the way there; unsynced is why they are not.
-	synced   int64
-	syncing  sync.WaitGroup
-	unsynced error
+	synced  int64
+	syncing sync.WaitGroup
+	syncErr error
 }
 
 // syncAhead is how much of such a snapshot is written before it is brought to the disk, while
 // more comes: at the end somebody waits.
-const syncAhead = 16 << 20
+const syncEvery = 16 << 20
 
 // begin makes the snapshot of a state that is still coming.
-func (s *snapshotStore) begin(index, term uint64, conf raft.Configuration, confIndex uint64, trans raft.Transport) (*snapshotAhead, error) {
+func (s *SnapshotStore) BeginIncoming(
+	index, term uint64, conf raft.Configuration, confIndex uint64, trans raft.Transport,
+) (*IncomingSnapshot, error) {
 	sink, err := s.create(raft.SnapshotVersionMax, index, term, conf, confIndex, trans)
 	if err != nil {
 		return nil, err
 	}
-	return &snapshotAhead{snapshotSink: sink, index: index, term: term}, nil
+	return &IncomingSnapshot{snapshotSink: sink, index: index, term: term}, nil
 }
 
 // Write implements transfer.Sink.
-func (a *snapshotAhead) Write(b []byte) (int, error) {
+func (a *IncomingSnapshot) Write(b []byte) (int, error) {
 	n, err := a.snapshotSink.Write(b)
-	if a.size += int64(n); a.size-a.synced >= syncAhead {
+	if a.Size += int64(n); a.Size-a.synced >= syncEvery {
 		a.syncing.Wait()
-		a.synced = a.size
-		a.syncing.Go(func() { a.unsynced = errors.Join(a.unsynced, a.state.Sync()) })
+		a.synced = a.Size
+		a.syncing.Go(func() { a.syncErr = errors.Join(a.syncErr, a.state.Sync()) })
 	}
 	return n, err
 }
 
 // Close implements transfer.Sink. The snapshot comes to its place when raft closes it.
-func (a *snapshotAhead) Close() error {
+func (a *IncomingSnapshot) Close() error {
 	a.syncing.Wait()
-	if err := errors.Join(a.unsynced, a.state.Sync()); err != nil { // the kernel tells once
+	if err := errors.Join(a.syncErr, a.state.Sync()); err != nil { // the kernel tells once
 		return fmt.Errorf("bringing a snapshot to the disk: %w", err)
 	}
 	return nil
 }
 
 // Cancel implements transfer.Sink.
-func (a *snapshotAhead) Cancel() error {
+func (a *IncomingSnapshot) Cancel() error {
 	a.syncing.Wait()
 	if a.state != nil {
 		_ = a.state.Truncate(0) // raft syncs what it removes
@@ -70,35 +72,35 @@ func (a *snapshotAhead) Cancel() error {
 }
 
 // wholeSnapshot is one as raft gets it: it copies what it is sent into it, and closes it.
-type wholeSnapshot struct {
+type writtenSnapshot struct {
 	*snapshotSink
 	size int64
 }
 
 // ReadFrom implements io.ReaderFrom: all is here already.
-func (w wholeSnapshot) ReadFrom(io.Reader) (int64, error) { return w.size, nil }
+func (w writtenSnapshot) ReadFrom(io.Reader) (int64, error) { return w.size, nil }
 
 // offers are what raft finds instead of making or checking it itself.
 type offers struct {
 	mu sync.Mutex
 	// ahead is for the next Create of its raft index and term.
-	ahead *snapshotAhead
+	incoming *IncomingSnapshot
 	// taken is the id of a snapshot that was handed over and not opened since.
 	taken string
 }
 
 // offer has raft find a whole snapshot when it is about to write it, until withdraw.
-func (s *snapshotStore) offer(a *snapshotAhead) {
+func (s *SnapshotStore) Offer(a *IncomingSnapshot) {
 	s.offers.mu.Lock()
 	defer s.offers.mu.Unlock()
-	s.offers.ahead = a
+	s.offers.incoming = a
 }
 
 // withdraw removes what was offered and not taken.
-func (s *snapshotStore) withdraw() error {
+func (s *SnapshotStore) Withdraw() error {
 	s.offers.mu.Lock()
-	a := s.offers.ahead
-	s.offers.ahead = nil
+	a := s.offers.incoming
+	s.offers.incoming = nil
 	s.offers.mu.Unlock()
 	if a == nil {
 		return nil
@@ -107,21 +109,21 @@ func (s *snapshotStore) withdraw() error {
 }
 
 // offered gives the snapshot of a state to raft, if it is there.
-func (s *snapshotStore) offered(index, term uint64) (w wholeSnapshot, ok bool) {
+func (s *SnapshotStore) takeOffered(index, term uint64) (w writtenSnapshot, ok bool) {
 	s.offers.mu.Lock()
 	defer s.offers.mu.Unlock()
-	a := s.offers.ahead
+	a := s.offers.incoming
 	if a == nil || a.index != index || a.term != term {
 		return w, false
 	}
-	s.offers.ahead, s.offers.taken = nil, a.ID()
-	return wholeSnapshot{a.snapshotSink, a.size}, true
+	s.offers.incoming, s.offers.taken = nil, a.ID()
+	return writtenSnapshot{a.snapshotSink, a.Size}, true
 }
 
 // Open implements raft.SnapshotStore. Raft reads all of a snapshot for a checksum before it
 // gives it out. That is left out once for one that was written a moment ago: its frames are
 // sealed, each to its place, and whoever reads them finds a change.
-func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
+func (s *SnapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	s.offers.mu.Lock()
 	taken := s.offers.taken == id
 	if taken {
@@ -131,7 +133,7 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 	if !taken {
 		meta, r, err := s.FileSnapshotStore.Open(id)
 		if err == nil {
-			meta.ConfigurationIndex = configuredAt(meta.ConfigurationIndex, meta.Index)
+			meta.ConfigurationIndex = configurationIndex(meta.ConfigurationIndex, meta.Index)
 		}
 		return meta, r, err //nolint:wrapcheck // raft says what it was doing
 	}
@@ -147,7 +149,7 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 		if err != nil {
 			return nil, nil, fmt.Errorf("opening a snapshot: %w", err)
 		}
-		return meta, buffered{bufio.NewReaderSize(f, lookEvery), f}, nil
+		return meta, buffered{bufio.NewReaderSize(f, freeCheckEvery), f}, nil
 	}
 	return nil, nil, errors.New("a snapshot is gone that was written just now")
 }

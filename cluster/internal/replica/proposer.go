@@ -1,4 +1,4 @@
-package cluster
+package replica
 
 import (
 	"context"
@@ -18,42 +18,54 @@ import (
 	"vigie/watchlist/command"
 )
 
+const (
+	// NodeActor is the actor of commands that nodes propose by themselves.
+	NodeActor = "node"
+	// EnqueueTimeout limits the wait for raft to accept a request.
+	EnqueueTimeout = 5 * time.Second
+	// maxInFlight is how many proposals may wait on one node. Further proposals are refused.
+	maxInFlight = 4096
+)
+
 // proposer is the leader's half of a proposal: it stamps, seals and hands
 // commands to raft.
-type proposer struct {
-	rep *replica
+type Proposer struct {
+	rep *Replica
 	key fsm.Sealer
 	// wall gives the time to stamp after a stamped one, or refuses.
 	wall func(last int64) (int64, error)
 	// newTerm, when not nil, runs before the first stamp of a term.
-	newTerm func(context.Context)
+	OnNewTerm func(context.Context)
 	// writable, when not nil, refuses what the disk can't take.
-	writable func() error
+	Writable func() error
 	// watch, when not nil, is told how long a proposal took and how it ended.
-	watch func(time.Duration, error)
-	gate  chan struct{} // holds one token: the right to stamp and enqueue
-	open  atomic.Int64  // entries that raft has and has not answered
-	ended chan struct{} // closed when nothing is handed to raft any more
-	last  int64         // last stamped time; with the token only
-	term  uint64        // the term that last belongs to
+	Observe func(time.Duration, error)
+	gate    chan struct{} // holds one token: the right to stamp and enqueue
+	open    atomic.Int64  // entries that raft has and has not answered
+	ended   chan struct{} // closed when nothing is handed to raft any more
+	last    int64         // last stamped time; with the token only
+	term    uint64        // the term that last belongs to
 	// grouping: every member reads groups of commands.
 	grouping atomic.Bool
 
-	slots  chan struct{} // one per proposal under way
-	mu     sync.Mutex
-	shut   bool
-	gather gathering // guarded by mu
-	wg     sync.WaitGroup
+	slots chan struct{} // one per proposal under way
+	mu    sync.Mutex
+	shut  bool
+	batch batcher // guarded by mu
+	wg    sync.WaitGroup
 }
 
-func newProposer(r *replica, key fsm.Sealer, wall func(int64) (int64, error)) *proposer {
-	p := &proposer{rep: r, key: key, wall: wall, gate: make(chan struct{}, 1), ended: make(chan struct{}), slots: make(chan struct{}, maxInFlight)}
+func NewProposer(r *Replica, key fsm.Sealer, wall func(int64) (int64, error)) *Proposer {
+	p := &Proposer{
+		rep: r, key: key, wall: wall,
+		gate: make(chan struct{}, 1), ended: make(chan struct{}), slots: make(chan struct{}, maxInFlight),
+	}
 	p.gate <- struct{}{}
 	return p
 }
 
 // enter counts a proposal in.
-func (p *proposer) enter() error {
+func (p *Proposer) enter() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.shut {
@@ -68,31 +80,23 @@ func (p *proposer) enter() error {
 	return nil
 }
 
-func (p *proposer) leave() {
+func (p *Proposer) leave() {
 	<-p.slots
 	p.wg.Done()
 }
 
 // drain refuses new proposals and waits for those under way.
-func (p *proposer) drain(ctx context.Context) {
+func (p *Proposer) Drain(ctx context.Context) {
 	p.mu.Lock()
 	p.shut = true
 	p.mu.Unlock()
-	done := make(chan struct{})
-	go func() {
-		p.wg.Wait()
-		close(done)
-	}()
-	select {
-	case <-done:
-	case <-ctx.Done():
-	}
+	waitFor(ctx, &p.wg)
 }
 
 // end has nothing handed to raft any more, and waits until raft has looked at what it was
 // handed: it never answers what is still in its queue when it is told to shut down. It is
 // called once.
-func (p *proposer) end(ctx context.Context, await func(context.Context, raft.Future) error) {
+func (p *Proposer) Close(ctx context.Context) {
 	close(p.ended)
 	select {
 	case <-p.gate: // for good
@@ -100,12 +104,12 @@ func (p *proposer) end(ctx context.Context, await func(context.Context, raft.Fut
 		return
 	}
 	// The queue is in order. Without a majority, raft answers when it steps down.
-	_ = await(ctx, p.rep.raft.Barrier(enqueueTimeout))
+	_ = p.rep.Await(ctx, p.rep.Raft.Barrier(EnqueueTimeout))
 }
 
 // hold keeps commands from raft until resume is called, and waits for those that it has, at most
 // as long as given: what is in its queue is in no log yet.
-func (p *proposer) hold(ctx context.Context, most time.Duration) (resume func(), err error) {
+func (p *Proposer) Hold(ctx context.Context, most time.Duration) (resume func(), err error) {
 	select {
 	case <-p.gate:
 	case <-p.ended:
@@ -115,13 +119,13 @@ func (p *proposer) hold(ctx context.Context, most time.Duration) (resume func(),
 	}
 	ctx, cancel := context.WithTimeout(ctx, most)
 	defer cancel()
-	p.answered(ctx)
+	p.AwaitAnswers(ctx)
 	return func() { p.gate <- struct{}{} }, nil
 }
 
 // answered waits until raft has answered all that it was handed, or ctx ends.
-func (p *proposer) answered(ctx context.Context) {
-	for p.open.Load() > 0 && pause(ctx, time.Millisecond) {
+func (p *Proposer) AwaitAnswers(ctx context.Context) {
+	for p.open.Load() > 0 && rpc.Pause(ctx, time.Millisecond) {
 	}
 }
 
@@ -142,13 +146,13 @@ type answer struct {
 // apply puts a command in this node's log as the leader and waits until it is applied
 // here. encoded are the bytes of env.Encode, nil when nobody has encoded it. See Propose
 // for the errors.
-func (p *proposer) apply(ctx context.Context, env command.Envelope, encoded []byte) (res command.Result, err error) {
-	if p.watch != nil {
+func (p *Proposer) Apply(ctx context.Context, env command.Envelope, encoded []byte) (res command.Result, err error) {
+	if p.Observe != nil {
 		begin := time.Now()
-		defer func() { p.watch(time.Since(begin), err) }()
+		defer func() { p.Observe(time.Since(begin), err) }()
 	}
-	if p.writable != nil {
-		if err := p.writable(); err != nil {
+	if p.Writable != nil {
+		if err := p.Writable(); err != nil {
 			return command.Result{}, err
 		}
 	}
@@ -167,7 +171,7 @@ func (p *proposer) apply(ctx context.Context, env command.Envelope, encoded []by
 		return a.res, a.err
 	case <-ctx.Done():
 	}
-	if p.takeBack(q) {
+	if p.cancel(q) {
 		return command.Result{}, fmt.Errorf("%w: queueing a command: %w", watchlist.ErrOverloaded, ctx.Err())
 	}
 	return command.Result{}, fmt.Errorf("%w: %w", watchlist.ErrOutcomeUnknown, ctx.Err())
@@ -175,12 +179,12 @@ func (p *proposer) apply(ctx context.Context, env command.Envelope, encoded []by
 
 // propose stamps commands and hands them to raft, as one entry of the log where that may
 // be, waits until they are applied, and tells each its outcome.
-func (p *proposer) propose(list []*proposal) {
+func (p *Proposer) propose(list []*proposal) {
 	for _, e := range p.enqueue(list) {
 		err := e.err
 		if e.future != nil {
 			if err = e.future.Error(); err != nil {
-				err = classify(err)
+				err = ClassifyError(err)
 			}
 			p.open.Add(-1)
 		}
@@ -212,8 +216,8 @@ type entry struct {
 
 // enqueue stamps commands and hands them to raft, one call at a time, so that stamped
 // times rise in the order of the log.
-func (p *proposer) enqueue(list []*proposal) []entry {
-	ctx, cancel := context.WithTimeout(context.Background(), enqueueTimeout)
+func (p *Proposer) enqueue(list []*proposal) []entry {
+	ctx, cancel := context.WithTimeout(context.Background(), EnqueueTimeout)
 	defer cancel()
 	select {
 	case <-p.gate:
@@ -238,33 +242,33 @@ func (p *proposer) enqueue(list []*proposal) []entry {
 			commands[i] = q.encoded
 		}
 		sealed, err := fsm.SealGroup(p.key, commands, now)
-		return []entry{p.hand(list, sealed, err)}
+		return []entry{p.applySealed(list, sealed, err)}
 	}
 	out := make([]entry, len(list))
 	for i, q := range list {
 		sealed, err := fsm.SealStamped(p.key, q.env, now)
-		out[i] = p.hand(list[i:i+1], sealed, err)
+		out[i] = p.applySealed(list[i:i+1], sealed, err)
 	}
 	return out
 }
 
-func (p *proposer) hand(list []*proposal, sealed []byte, err error) entry {
+func (p *Proposer) applySealed(list []*proposal, sealed []byte, err error) entry {
 	if err != nil {
 		return entry{list: list, err: err}
 	}
 	p.open.Add(1)
-	return entry{list: list, future: p.rep.raft.Apply(sealed, enqueueTimeout)}
+	return entry{list: list, future: p.rep.Raft.Apply(sealed, EnqueueTimeout)}
 }
 
 // stamp gives the time of the next command. It wants the token.
-func (p *proposer) stamp(ctx context.Context) (int64, error) {
-	if term := p.rep.raft.CurrentTerm(); term != p.term {
-		floor, err := p.rep.reg.Clock()
+func (p *Proposer) stamp(ctx context.Context) (int64, error) {
+	if term := p.rep.Raft.CurrentTerm(); term != p.term {
+		floor, err := p.rep.Registry.Clock()
 		if err != nil {
 			return 0, fmt.Errorf("reading the cluster's clock: %w", err)
 		}
-		if p.newTerm != nil {
-			p.newTerm(ctx)
+		if p.OnNewTerm != nil {
+			p.OnNewTerm(ctx)
 		}
 		p.term, p.last = term, max(p.last, floor)
 	}
@@ -278,11 +282,11 @@ func (p *proposer) stamp(ctx context.Context) (int64, error) {
 
 // mayGroup reports whether every member reads groups of commands. The reader version
 // never falls.
-func (p *proposer) mayGroup() bool {
+func (p *Proposer) mayGroup() bool {
 	if p.grouping.Load() {
 		return true
 	}
-	inForce, err := p.rep.reg.Reader()
+	inForce, err := p.rep.Registry.Reader()
 	ok := err == nil && inForce >= command.GroupReader
 	p.grouping.Store(ok)
 	return ok
@@ -290,7 +294,7 @@ func (p *proposer) mayGroup() bool {
 
 // classify turns raft's error of a proposal into one of Propose's. Raft refuses
 // the first group before it appends anything; the rest is in doubt.
-func classify(err error) error {
+func ClassifyError(err error) error {
 	var unsynced *disk.SyncError
 	switch {
 	case errors.As(err, &unsynced):

@@ -1,4 +1,4 @@
-package cluster
+package replica
 
 import (
 	"context"
@@ -17,10 +17,10 @@ func (f slowFuture) Error() error { return <-f }
 
 func TestAwaitEndsBeforeRaftDoes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		n, asked := &Node{}, make(slowFuture)
+		r, asked := &Replica{}, make(slowFuture)
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()
-		if err := n.await(ctx, asked); !errors.Is(err, context.Canceled) {
+		if err := r.Await(ctx, asked); !errors.Is(err, context.Canceled) {
 			t.Fatalf("await after its context ended: %v", err)
 		}
 		begun := time.Now()
@@ -28,10 +28,10 @@ func TestAwaitEndsBeforeRaftDoes(t *testing.T) {
 			time.Sleep(time.Second)
 			asked <- nil
 		}()
-		if n.awaits.drain(t.Context()); time.Since(begun) != time.Second {
+		if r.DrainAwaits(t.Context()); time.Since(begun) != time.Second {
 			t.Errorf("drained after %v, but raft answered after a second", time.Since(begun))
 		}
-		if err := n.await(t.Context(), asked); !errors.Is(err, rpc.ErrClosing) {
+		if err := r.Await(t.Context(), asked); !errors.Is(err, rpc.ErrClosing) {
 			t.Errorf("await of a closing node: %v", err)
 		}
 	})
@@ -39,14 +39,14 @@ func TestAwaitEndsBeforeRaftDoes(t *testing.T) {
 
 func TestAwaitNotAnsweredHoldsNothingUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		n, asked := &Node{}, make(slowFuture)
+		r, asked := &Replica{}, make(slowFuture)
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()
-		_ = n.await(ctx, asked)
+		_ = r.Await(ctx, asked)
 		begun := time.Now()
 		late, done := context.WithTimeout(t.Context(), time.Second)
 		defer done()
-		if n.awaits.drain(late); time.Since(begun) != time.Second {
+		if r.DrainAwaits(late); time.Since(begun) != time.Second {
 			t.Errorf("waited %v, not the second that was allowed", time.Since(begun))
 		}
 		asked <- nil

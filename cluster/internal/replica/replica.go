@@ -1,4 +1,4 @@
-package cluster
+package replica
 
 import (
 	"cmp"
@@ -17,11 +17,13 @@ import (
 	"vigie/cluster/disk"
 	"vigie/cluster/fsm"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/seam"
 	"vigie/cluster/planted"
 	"vigie/cluster/registry"
 	"vigie/cluster/snapshot"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 const (
@@ -35,37 +37,41 @@ const (
 	keptSnapshots = 2
 )
 
-// replica is the replicated state of a node without any network of its own:
-// registry, state machine, log and raft.
-type replica struct {
-	raft *raft.Raft
-	fsm  *fsm.FSM
-	reg  *registry.Store
-	log  *disk.Log
-	// logs is log as raft sees it.
-	logs *raftLog
-	// snaps are raft's snapshots.
-	snaps *snapshotStore
-	// opening is the log until start takes it.
-	opening *openingLog
-	// failures counts writes to the log that failed.
-	failures atomic.Uint64
+// Replica is a node's copy of the replicated state: registry, state machine, raft log and raft itself.
+// Open sets FSM and Registry, and Start sets the other fields.
+type Replica struct {
+	Raft     *raft.Raft
+	FSM      *fsm.FSM
+	Registry *registry.Store
+	// Log is the raft log on disk, and Store the same log as raft sees it.
+	Log       *disk.Log
+	Store     *LogStore
+	Snapshots *SnapshotStore
+
+	cfg      Config
+	opening  *openingLog   // the preloaded log, until Start takes it
+	failures atomic.Uint64 // failed writes to the log
+	pending  pendingFutures
 }
 
-// replicaConfig is what openReplica needs.
-type replicaConfig struct {
-	dir     datadir.Layout
-	id      *datadir.Identity
-	timing  timing
-	cfg     *Config
-	indexes []fsm.Index
-	logger  *slog.Logger
-	disk    *disk.Monitor // nil: nobody watches
-	tel     *telemetry    // nil: nobody counts
-	// log is being opened already; nil: start opens it.
-	log *openingLog
-	// repairing: the log was set aside, so it need not reach as far as the registry.
-	repairing bool
+// Config configures a Replica. Dir, Identity, Raft and Logger are required.
+type Config struct {
+	Dir      datadir.Layout
+	Identity *datadir.Identity
+	Raft     *raft.Config
+	Logger   *slog.Logger
+	Indexes  []fsm.Index
+	Disk     *disk.Monitor
+	Observer Observer
+	Seams    seam.Seams
+	// OnRegistry gets the registry before the indexes are rebuilt.
+	OnRegistry func(*registry.Store)
+	// SegmentSize is the size of a log file in bytes, or 0 for walSegment.
+	SegmentSize int
+	// PreloadLog makes Open read the raft log while it rebuilds the indexes.
+	PreloadLog bool
+	// Repairing means that the log was quarantined, so the log may end before the registry does.
+	Repairing bool
 }
 
 // openingLog is a raft log that is opened while something else goes on.
@@ -76,21 +82,21 @@ type openingLog struct {
 }
 
 // beginLog opens the raft log, which reads all of it, beside what the caller does.
-func beginLog(rc replicaConfig) *openingLog {
+func openLogAsync(rc Config) *openingLog {
 	o := &openingLog{done: make(chan struct{})}
 	go func() {
 		defer close(o.done)
-		if err := os.MkdirAll(rc.dir.Raft(), 0o700); err != nil {
+		if err := os.MkdirAll(rc.Dir.Raft(), 0o700); err != nil {
 			o.err = fmt.Errorf("making the raft folder: %w", err)
 			return
 		}
-		o.log, o.err = openLog(rc, newRaftLogger(rc.logger).Named("wal"))
+		o.log, o.err = openLog(rc, NewLogger(rc.Logger).Named("wal"))
 	}()
 	return o
 }
 
 // drop closes a log that nobody took.
-func (o *openingLog) drop() error {
+func (o *openingLog) discard() error {
 	if o == nil {
 		return nil
 	}
@@ -103,41 +109,41 @@ func (o *openingLog) drop() error {
 
 // openState opens the registry and the state machine, which rebuilds the
 // indexes. The node can answer from here on.
-func openState(rc replicaConfig) (r *replica, err error) {
+func Open(rc Config) (r *Replica, err error) {
+	var opening *openingLog
+	if rc.PreloadLog {
+		opening = openLogAsync(rc)
+	}
 	defer func() {
 		if err != nil {
-			err = errors.Join(err, rc.log.drop())
+			err = errors.Join(err, opening.discard())
 		}
 	}()
-	reg, err := registry.Open(rc.dir.Registry(), rc.id.NodeKey)
+	reg, err := registry.Open(rc.Dir.Registry(), rc.Identity.NodeKey)
 	if err != nil {
 		return nil, err
 	}
-	if err := knowsCommands(reg); err != nil {
+	if err := checkFeatureLevel(reg); err != nil {
 		return nil, errors.Join(err, reg.Close())
 	}
-	reg.Watch(rc.disk.Begin)
-	for _, ix := range rc.indexes {
-		if w, ok := ix.(*blobWatch); ok {
-			w.own = rc.id.Setup.Origin.Country
-			w.remote = func() bool { _, err := reg.Home(); return err == nil }
-			w.exhibits = func() ([]watchlist.BlobID, error) { return reg.ExhibitPhotos(rc.id.Setup.Origin.Country) }
-		}
+	reg.Watch(rc.Disk.Begin)
+	if rc.OnRegistry != nil {
+		rc.OnRegistry(reg)
 	}
-	f, err := fsm.New(reg, rc.id.ClusterKey, rc.indexes, rc.logger)
+	f, err := fsm.New(reg, rc.Identity.ClusterKey, rc.Indexes, rc.Logger)
 	if err != nil {
 		return nil, errors.Join(err, reg.Close())
 	}
-	return &replica{fsm: f, reg: reg, opening: rc.log}, nil
+	return &Replica{FSM: f, Registry: reg, cfg: rc, opening: opening}, nil
 }
 
 // start opens the log and runs raft over trans. A bootstrap configuration is
 // written first when given. On an error the caller closes the replica.
-func (r *replica) start(rc replicaConfig, trans raft.Transport, bootstrap *raft.Configuration) error {
-	logger := newRaftLogger(rc.logger)
+func (r *Replica) Start(trans raft.Transport, bootstrap *raft.Configuration) error {
+	rc := r.cfg
 	opening := r.opening
 	if opening == nil {
-		opening = beginLog(rc)
+		opening = openLogAsync(rc)
 	}
 	<-opening.done
 	w, err := opening.log, opening.err
@@ -145,25 +151,25 @@ func (r *replica) start(rc replicaConfig, trans raft.Transport, bootstrap *raft.
 	if err != nil {
 		return err
 	}
-	r.log = w
+	r.Log = w
 	var store seam.Log = countedLog{w, &r.failures}
-	if wrap := rc.cfg.Seams.Log; wrap != nil {
+	if wrap := rc.Seams.Log; wrap != nil {
 		store = wrap(store)
 	}
-	logs, err := newRaftLog(store)
+	logs, err := newLogStore(store)
 	if err != nil {
 		return err
 	}
-	r.logs = logs
-	snaps, err := openSnapshots(rc, logger.Named("snapshot"))
+	r.Store = logs
+	snaps, err := openSnapshots(rc, NewLogger(rc.Logger).Named("snapshot"))
 	if err != nil {
 		return err
 	}
-	r.snaps = snaps
-	conf := rc.raftConfig()
+	r.Snapshots = snaps
+	conf := rc.Raft
 	// The registry is durable, so a snapshot is restored at start only when the
 	// registry is older: a crash between receiving and restoring one.
-	behind, err := r.takeOver(rc, snaps)
+	behind, err := r.restoreNewest(rc, snaps)
 	if err != nil {
 		return err
 	}
@@ -172,10 +178,10 @@ func (r *replica) start(rc replicaConfig, trans raft.Transport, bootstrap *raft.
 	if err != nil {
 		return fmt.Errorf("listing snapshots: %w", err)
 	}
-	if err := r.logCovers(list); err != nil && !rc.repairing {
+	if err := r.checkLogCoverage(list); err != nil && !rc.Repairing {
 		return err
 	}
-	if err := r.startBase(snaps, store); err != nil {
+	if err := r.alignLog(snaps, store); err != nil {
 		return err
 	}
 	if bootstrap != nil {
@@ -183,47 +189,56 @@ func (r *replica) start(rc replicaConfig, trans raft.Transport, bootstrap *raft.
 			return fmt.Errorf("bootstrapping raft: %w", err)
 		}
 	}
-	if r.raft, err = raft.NewRaft(conf, rc.watched(r.fsm), logs, store, snaps, trans); err != nil {
+	if r.Raft, err = raft.NewRaft(conf, rc.observed(r.FSM), logs, store, snaps, trans); err != nil {
 		return fmt.Errorf("starting raft: %w", err)
 	}
 	return nil
 }
 
-// openLog opens the raft log.
-func openLog(rc replicaConfig, logger hclog.Logger) (*disk.Log, error) {
-	opt := disk.Options{Dir: rc.dir.Raft(), Monitor: rc.disk, Segment: cmp.Or(rc.cfg.segment, walSegment), Logger: logger}
-	if seams := rc.cfg.Seams; seams.Disk != nil {
+// OpenOffline opens the state and the log of a stopped node without running raft. It also returns the newest
+// snapshot, or nil if there is none.
+func OpenOffline(rc Config) (_ *Replica, newest *raft.SnapshotMeta, err error) {
+	r, err := Open(rc)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer func() {
+		if err != nil {
+			err = errors.Join(err, r.Stop())
+		}
+	}()
+	if r.Log, err = openLog(rc, NewLogger(rc.Logger)); err != nil {
+		return nil, nil, err
+	}
+	snaps, err := raft.NewFileSnapshotStoreWithLogger(rc.Dir.Raft(), keptSnapshots, NewLogger(rc.Logger))
+	if err != nil {
+		return nil, nil, fmt.Errorf("opening the snapshots: %w", err)
+	}
+	list, err := snaps.List()
+	if err != nil {
+		return nil, nil, fmt.Errorf("listing snapshots: %w", err)
+	}
+	if err := r.checkLogCoverage(list); err != nil || len(list) == 0 {
+		return r, nil, err
+	}
+	// As in Start: otherwise a recovery would commit the replaced entries and offer them to others.
+	return r, list[0], dropReplaced(r.Log, list[0])
+}
+
+func openLog(rc Config, logger hclog.Logger) (*disk.Log, error) {
+	opt := disk.Options{Dir: rc.Dir.Raft(), Monitor: rc.Disk, Segment: cmp.Or(rc.SegmentSize, walSegment), Logger: logger}
+	if seams := rc.Seams; seams.Disk != nil {
 		opt.Files, opt.Meta = seams.Disk()
 		opt.Segment = cmp.Or(seams.SegmentSize, opt.Segment)
 	}
 	return disk.OpenLog(opt)
 }
 
-func (rc replicaConfig) raftConfig() *raft.Config {
-	c := raft.DefaultConfig()
-	c.LocalID = raft.ServerID(rc.id.Node)
-	c.HeartbeatTimeout = max(rc.timing.heartbeat, rc.timing.lease)
-	c.ElectionTimeout = rc.timing.election
-	c.LeaderLeaseTimeout = rc.timing.lease
-	c.CommitTimeout = rc.timing.commit
-	c.MaxAppendEntries = rc.timing.batch
-	c.BatchApplyCh = true
-	c.SnapshotThreshold = rc.cfg.SnapshotThreshold
-	c.SnapshotInterval = rc.cfg.SnapshotInterval
-	c.TrailingLogs = rc.cfg.TrailingLogs
-	c.Logger = newRaftLogger(rc.logger)
-	c.NoLegacyTelemetry = true
-	// A leader that is removed goes on like every other removed node. Raft would end by
-	// itself, and leave its transport open.
-	c.ShutdownOnRemove = false
-	return c
-}
-
 // takeOver restores the newest snapshot if that is ahead of the registry. With no room for that the
 // node goes on from the list that it has, if its log does: it can answer, and a leader offers its
 // state again. After another failure raft is left to try older snapshots, and behind is true.
-func (r *replica) takeOver(rc replicaConfig, snaps *snapshotStore) (behind bool, err error) {
-	if behind, err = r.behindSnapshot(snaps, rc.id.ClusterKey); err != nil || !behind {
+func (r *Replica) restoreNewest(rc Config, snaps *SnapshotStore) (behind bool, err error) {
+	if behind, err = r.behindSnapshot(snaps, rc.Identity.ClusterKey); err != nil || !behind {
 		return false, err
 	}
 	list, err := snaps.List()
@@ -234,30 +249,31 @@ func (r *replica) takeOver(rc replicaConfig, snaps *snapshotStore) (behind bool,
 	if err != nil {
 		return false, fmt.Errorf("opening a snapshot: %w", err)
 	}
-	err = rc.watched(r.fsm).Restore(in)
+	err = rc.observed(r.FSM).Restore(in)
 	if !errors.Is(err, syscall.ENOSPC) && !errors.Is(err, syscall.EDQUOT) {
 		return err != nil, nil
 	}
-	applied, _, _ := r.reg.Position()
-	if applied == 0 || r.logCovers(list[1:]) != nil {
+	applied, _, _ := r.Registry.Position()
+	if applied == 0 || r.checkLogCoverage(list[1:]) != nil {
 		return false, fmt.Errorf("%w: the node can't start without room for a second registry: %w", watchlist.ErrDiskFull, err)
 	}
-	rc.logger.Error("there is no room to take over the state that another node has sent; the list stays as it was", "event", "restore_put_off", "index", applied, "error", err)
-	if err := snaps.forgo(list[0].Index, list[0].Term); err != nil {
+	rc.Logger.Error("there is no room to take over the state that another node has sent; the list stays as it was",
+		"event", "restore_put_off", "index", applied, "error", err)
+	if err := snaps.discard(list[0].Index, list[0].Term); err != nil {
 		return false, err
 	}
-	return r.takeOver(rc, snaps)
+	return r.restoreNewest(rc, snaps)
 }
 
 // behindSnapshot reports whether the newest snapshot on disk holds a later state
 // than the registry. The file is opened only if its raft index lies ahead, which
 // is also so when the last entries were no commands.
-func (r *replica) behindSnapshot(snaps raft.SnapshotStore, key snapshot.Sealer) (bool, error) {
+func (r *Replica) behindSnapshot(snaps raft.SnapshotStore, key snapshot.Sealer) (bool, error) {
 	list, err := snaps.List()
 	if err != nil {
 		return false, fmt.Errorf("listing snapshots: %w", err)
 	}
-	applied, _, _ := r.reg.Position()
+	applied, _, _ := r.Registry.Position()
 	if len(list) == 0 || list[0].Index <= applied {
 		return false, nil
 	}
@@ -278,12 +294,12 @@ func (r *replica) behindSnapshot(snaps raft.SnapshotStore, key snapshot.Sealer) 
 // logCovers refuses a log that ends before what the registry holds: this node
 // would vote for a leader without entries that it has acknowledged. It refuses one, too, that
 // begins behind what the snapshots hold: raft would end the process.
-func (r *replica) logCovers(list []*raft.SnapshotMeta) error {
-	first, err := r.log.FirstIndex()
+func (r *Replica) checkLogCoverage(list []*raft.SnapshotMeta) error {
+	first, err := r.Log.FirstIndex()
 	if err != nil {
 		return fmt.Errorf("reading the raft log: %w", err)
 	}
-	end, err := r.log.LastIndex()
+	end, err := r.Log.LastIndex()
 	if err != nil {
 		return fmt.Errorf("reading the raft log: %w", err)
 	}
@@ -295,14 +311,14 @@ func (r *replica) logCovers(list []*raft.SnapshotMeta) error {
 		return fmt.Errorf("the raft log begins at %d, the snapshots that can be read end at %d: %w", first, covered, disk.ErrCorrupt)
 	}
 	end = max(end, covered)
-	if applied, _, _ := r.reg.Position(); applied > end {
+	if applied, _, _ := r.Registry.Position(); applied > end {
 		return fmt.Errorf("the raft log ends at %d, the registry is at %d: %w", end, applied, fsm.ErrDiverged)
 	}
 	return nil
 }
 
 // startBase brings the log in line with the newest snapshot.
-func (r *replica) startBase(snaps raft.SnapshotStore, store seam.Log) error {
+func (r *Replica) alignLog(snaps raft.SnapshotStore, store seam.Log) error {
 	list, err := snaps.List()
 	if err != nil {
 		return fmt.Errorf("listing snapshots: %w", err)
@@ -310,40 +326,40 @@ func (r *replica) startBase(snaps raft.SnapshotStore, store seam.Log) error {
 	if len(list) == 0 {
 		return nil
 	}
-	r.logs.setBase(list[0].Index, list[0].Term)
+	r.Store.setBase(list[0].Index, list[0].Term)
 	return dropReplaced(store, list[0])
 }
 
 // stop ends raft, then what it stood on: the log, then the registry. raft closes
 // its transport.
-func (r *replica) stop() error {
+func (r *Replica) Stop() error {
 	var errs []error
 	// First, so that a state machine waiting for disk space lets raft end.
-	r.fsm.Close()
-	if r.log != nil {
-		r.log.Release()
+	r.FSM.Close()
+	if r.Log != nil {
+		r.Log.Release()
 	}
-	if r.raft != nil {
-		if err := r.raft.Shutdown().Error(); err != nil {
+	if r.Raft != nil {
+		if err := r.Raft.Shutdown().Error(); err != nil {
 			errs = append(errs, fmt.Errorf("stopping raft: %w", err))
 		}
 	}
-	if r.log != nil {
-		if err := r.log.Close(); err != nil {
+	if r.Log != nil {
+		if err := r.Log.Close(); err != nil {
 			errs = append(errs, fmt.Errorf("closing the raft log: %w", err))
 		}
 	}
-	return errors.Join(append(errs, r.opening.drop(), r.reg.Close())...)
+	return errors.Join(append(errs, r.opening.discard(), r.Registry.Close())...)
 }
 
 // lastCommand is the highest index up to index whose entry reaches the state
 // machine: a new leader's first entry and barriers do not reach it. index must
 // not lie past this node's log.
-func (r *replica) lastCommand(index uint64) (uint64, error) {
-	applied := r.fsm.Applied()
+func (r *Replica) LastCommand(index uint64) (uint64, error) {
+	applied := r.FSM.Applied()
 	for index > applied {
 		var l raft.Log
-		switch err := r.log.GetLog(index, &l); {
+		switch err := r.Log.GetLog(index, &l); {
 		case errors.Is(err, raft.ErrLogNotFound):
 			// Compacted: a snapshot covers it, so the state machine does too.
 			return applied, nil
@@ -358,15 +374,28 @@ func (r *replica) lastCommand(index uint64) (uint64, error) {
 }
 
 // awaitLeader waits until this node leads; for a cluster of one.
-func (r *replica) awaitLeader(ctx context.Context) error {
+func (r *Replica) AwaitLeader(ctx context.Context) error {
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
-	for r.raft.State() != raft.Leader {
+	for r.Raft.State() != raft.Leader {
 		select {
 		case <-ctx.Done():
 			return fmt.Errorf("waiting for the first election: %w", errors.Join(watchlist.ErrNoLeader, ctx.Err()))
 		case <-tick.C:
 		}
+	}
+	return nil
+}
+
+// knowsCommands refuses the data of a cluster whose commands this binary may not be
+// able to read. It would stop at the first one.
+func checkFeatureLevel(reg *registry.Store) error {
+	inForce, err := reg.Reader()
+	if err != nil {
+		return fmt.Errorf("reading the reader version in force: %w", err)
+	}
+	if inForce > command.Reader {
+		return fmt.Errorf("the cluster's commands need reader %d, this binary has %d: %w", inForce, command.Reader, rpc.ErrOlderRelease)
 	}
 	return nil
 }

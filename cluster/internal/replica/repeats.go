@@ -1,4 +1,4 @@
-package cluster
+package replica
 
 import (
 	"fmt"
@@ -12,20 +12,20 @@ import (
 const repeatAfter = time.Minute
 
 // repeats tells which of raft's messages say again what was written a moment ago.
-type repeats struct {
+type repeatFilter struct {
 	mu   sync.Mutex
-	said map[string]said
+	seen map[string]repeat
 }
 
 // said is when a message was written last, and how often it came since.
-type said struct {
-	at   time.Time
-	left int
+type repeat struct {
+	at      time.Time
+	dropped int
 }
 
 // next reports whether a message is to be written, and how many like it were left out since
 // the last one that was. Only messages about a member are ever left out.
-func (r *repeats) next(msg string, args []any) (left int, write bool) {
+func (r *repeatFilter) allow(msg string, args []any) (dropped int, write bool) {
 	member := ""
 	for i := 0; i+1 < len(args); i += 2 {
 		if args[i] == "peer" {
@@ -38,12 +38,12 @@ func (r *repeats) next(msg string, args []any) (left int, write bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	key := msg + " " + member
-	before, known := r.said[key]
+	before, known := r.seen[key]
 	if known && time.Since(before.at) < repeatAfter {
-		before.left++
-		r.said[key] = before
+		before.dropped++
+		r.seen[key] = before
 		return 0, false
 	}
-	r.said[key] = said{at: time.Now()}
-	return before.left, true
+	r.seen[key] = repeat{at: time.Now()}
+	return before.dropped, true
 }

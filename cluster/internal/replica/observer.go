@@ -1,4 +1,4 @@
-package cluster
+package replica
 
 import (
 	"errors"
@@ -13,40 +13,51 @@ import (
 	"vigie/cluster/registry"
 )
 
-// watchedFSM times what raft asks of the state machine.
-type watchedFSM struct {
-	*fsm.FSM
-	tel *telemetry
-	log *slog.Logger
-	dir datadir.Layout
+// Observer is told what raft asks of the state machine. Its methods must be safe for concurrent use.
+type Observer interface {
+	// Applied reports a batch of log entries.
+	Applied(entries int, took time.Duration)
+	// Frozen reports how long taking a snapshot's view held up log entries.
+	Frozen(took time.Duration)
+	// Persisted reports an attempt to write a snapshot.
+	Persisted(index uint64, bytes int64, took time.Duration, err error)
+	// Restored reports that a snapshot was restored.
+	Restored()
 }
 
-var _ raft.BatchingFSM = watchedFSM{}
+// watchedFSM times what raft asks of the state machine.
+type observedFSM struct {
+	*fsm.FSM
+	observer Observer
+	log      *slog.Logger
+	dir      datadir.Layout
+}
+
+var _ raft.BatchingFSM = observedFSM{}
 
 // watched is the state machine as raft gets it.
-func (rc replicaConfig) watched(f *fsm.FSM) raft.BatchingFSM {
-	if rc.tel == nil {
+func (rc Config) observed(f *fsm.FSM) raft.BatchingFSM {
+	if rc.Observer == nil {
 		return f
 	}
-	return watchedFSM{f, rc.tel, rc.logger, rc.dir}
+	return observedFSM{f, rc.Observer, rc.Logger, rc.Dir}
 }
 
 // Apply implements raft.FSM.
-func (w watchedFSM) Apply(l *raft.Log) any { return w.ApplyBatch([]*raft.Log{l})[0] }
+func (w observedFSM) Apply(l *raft.Log) any { return w.ApplyBatch([]*raft.Log{l})[0] }
 
 // ApplyBatch implements raft.BatchingFSM.
-func (w watchedFSM) ApplyBatch(logs []*raft.Log) []any {
-	defer w.lastWords()
+func (w observedFSM) ApplyBatch(logs []*raft.Log) []any {
+	defer w.quarantineOnPanic()
 	begin := time.Now()
 	answers := w.FSM.ApplyBatch(logs)
-	w.tel.apply.took(time.Since(begin))
-	w.tel.entries.Add(uint64(len(logs)))
+	w.observer.Applied(len(logs), time.Since(begin))
 	return answers
 }
 
 // lastWords sets the registry aside when the state machine ends the process over a damaged
 // record: every later start would come to the same command, and end there too.
-func (w watchedFSM) lastWords() {
+func (w observedFSM) quarantineOnPanic() {
 	v := recover()
 	if v == nil {
 		return
@@ -60,47 +71,49 @@ func (w watchedFSM) lastWords() {
 }
 
 // Snapshot implements raft.FSM.
-func (w watchedFSM) Snapshot() (raft.FSMSnapshot, error) {
+func (w observedFSM) Snapshot() (raft.FSMSnapshot, error) {
 	begin := time.Now()
 	s, err := w.FSM.Snapshot()
 	if err != nil {
 		return nil, err //nolint:wrapcheck // it says what
 	}
-	w.tel.freeze.took(time.Since(begin))
-	return watchedSnapshot{s, w, w.Applied()}, nil
+	w.observer.Frozen(time.Since(begin))
+	return observedSnapshot{s, w, w.Applied()}, nil
 }
 
 // Restore implements raft.FSM.
-func (w watchedFSM) Restore(rc io.ReadCloser) error {
+func (w observedFSM) Restore(rc io.ReadCloser) error {
 	begin := time.Now()
 	if err := w.FSM.Restore(rc); err != nil {
 		w.log.Error("a snapshot could not be restored", "event", "restore_failed", "error", err)
 		return err //nolint:wrapcheck // it says what
 	}
-	w.tel.restores.Add(1)
-	w.log.Info("a snapshot was restored", "event", "restore", "index", w.Applied(), "took", time.Since(begin).Round(time.Millisecond).String())
+	w.observer.Restored()
+	w.log.Info("a snapshot was restored", "event", "restore", "index", w.Applied(),
+		"took", time.Since(begin).Round(time.Millisecond).String())
 	return nil
 }
 
 // watchedSnapshot times how it is written.
-type watchedSnapshot struct {
+type observedSnapshot struct {
 	raft.FSMSnapshot
-	of    watchedFSM
+	of    observedFSM
 	index uint64
 }
 
 // Persist implements raft.FSMSnapshot.
-func (s watchedSnapshot) Persist(sink raft.SnapshotSink) error {
+func (s observedSnapshot) Persist(sink raft.SnapshotSink) error {
 	begin := time.Now()
 	counted := &countedSink{SnapshotSink: sink}
 	err := s.FSMSnapshot.Persist(counted)
-	st := SnapshotStatus{Index: s.index, At: time.Now(), Took: time.Since(begin), Bytes: counted.bytes}
-	s.of.tel.snapshotted(st, err)
+	took := time.Since(begin)
+	s.of.observer.Persisted(s.index, counted.bytes, took, err)
 	if err != nil {
 		s.of.log.Error("a snapshot could not be written", "event", "snapshot_failed", "index", s.index, "error", err)
 		return err //nolint:wrapcheck // it says what
 	}
-	s.of.log.Info("a snapshot was written", "event", "snapshot", "index", s.index, "bytes", st.Bytes, "took", st.Took.Round(time.Millisecond).String())
+	s.of.log.Info("a snapshot was written", "event", "snapshot", "index", s.index, "bytes", counted.bytes,
+		"took", took.Round(time.Millisecond).String())
 	return nil
 }
 

@@ -1,4 +1,4 @@
-package cluster
+package replica
 
 import (
 	"bytes"
@@ -17,7 +17,7 @@ import (
 // TestSnapshotAhead: raft takes a snapshot that was written before it asked, as it is, and
 // only for the state that it is of; one that it does not take leaves nothing.
 func TestSnapshotAhead(t *testing.T) {
-	rc := replicaConfig{dir: datadir.Layout(t.TempDir())}
+	rc := Config{Dir: datadir.Layout(t.TempDir())}
 	store, err := openSnapshots(rc, hclog.NewNullLogger())
 	if err != nil {
 		t.Fatal(err)
@@ -25,9 +25,9 @@ func TestSnapshotAhead(t *testing.T) {
 	_, trans := raft.NewInmemTransport("")
 	conf := raft.Configuration{Servers: []raft.Server{{ID: "a", Address: "a"}}}
 	content := bytes.Repeat([]byte("state"), 100_000)
-	write := func(index uint64) *snapshotAhead {
+	write := func(index uint64) *IncomingSnapshot {
 		t.Helper()
-		a, err := store.begin(index, 2, conf, 1, trans)
+		a, err := store.BeginIncoming(index, 2, conf, 1, trans)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -52,7 +52,7 @@ func TestSnapshotAhead(t *testing.T) {
 		return sink, n
 	}
 
-	store.offer(write(9))
+	store.Offer(write(9))
 	if list, err := store.List(); err != nil || len(list) != 0 {
 		t.Errorf("raft sees %d snapshots before it was handed one, %v", len(list), err)
 	}
@@ -63,7 +63,7 @@ func TestSnapshotAhead(t *testing.T) {
 	if err := sink.Close(); err != nil || n != int64(len(content)) {
 		t.Fatalf("%d bytes, %v", n, err)
 	}
-	if err := store.withdraw(); err != nil {
+	if err := store.Withdraw(); err != nil {
 		t.Fatal(err)
 	}
 	for _, how := range []string{"taken", "checked by raft"} {
@@ -77,14 +77,14 @@ func TestSnapshotAhead(t *testing.T) {
 		}
 	}
 
-	store.offer(write(10))
-	if err := store.withdraw(); err != nil {
+	store.Offer(write(10))
+	if err := store.Withdraw(); err != nil {
 		t.Fatal(err)
 	}
 	if sink, n := create(10, nothing{}); n != 0 || sink.Cancel() != nil {
 		t.Errorf("a snapshot that was withdrawn gave %d bytes", n)
 	}
-	if left, err := os.ReadDir(filepath.Join(rc.dir.Raft(), "snapshots")); err != nil || len(left) != 1 {
+	if left, err := os.ReadDir(filepath.Join(rc.Dir.Raft(), "snapshots")); err != nil || len(left) != 1 {
 		t.Errorf("%d folders are left, want the one that raft took: %v", len(left), err)
 	}
 }
@@ -98,13 +98,13 @@ func (nothing) Read([]byte) (int, error) { return 0, io.EOF }
 // never stand for election, and neither would the cluster once all had.
 func TestConfigurationIsOfAnIndex(t *testing.T) {
 	for from, want := range map[uint64]uint64{0: 40, 7: 7} {
-		trans := &raftTransport{rpcs: make(chan raft.RPC, 1)}
+		trans := &Transport{rpcs: make(chan raft.RPC, 1)}
 		req := &raft.InstallSnapshotRequest{SnapshotVersion: raft.SnapshotVersionMax, LastLogIndex: 40, ConfigurationIndex: from}
-		trans.install(raft.RPC{Command: req}, req)
+		trans.handleInstall(raft.RPC{Command: req}, req)
 		if <-trans.rpcs; req.ConfigurationIndex != want {
 			t.Errorf("raft gets a configuration of index %d, want %d", req.ConfigurationIndex, want)
 		}
-		store, err := openSnapshots(replicaConfig{dir: datadir.Layout(t.TempDir())}, hclog.NewNullLogger())
+		store, err := openSnapshots(Config{Dir: datadir.Layout(t.TempDir())}, hclog.NewNullLogger())
 		if err != nil {
 			t.Fatal(err)
 		}
