@@ -9,7 +9,7 @@ import (
 	"vigie/cluster/internal/rpc"
 )
 
-// await waits for raft's answer to a request, which knows no context.
+// Await waits for a raft future or the end of ctx. After DrainAwaits it returns rpc.ErrClosing.
 func (r *Replica) Await(ctx context.Context, f raft.Future) error {
 	if !r.pending.enter() {
 		return rpc.ErrClosing
@@ -27,16 +27,15 @@ func (r *Replica) Await(ctx context.Context, f raft.Future) error {
 	}
 }
 
-// awaits counts requests to raft that are not answered yet. Raft queues them and, once
-// it is told to shut down, never answers what is still in the queue: a goroutine that
-// waits for it would stay for ever.
+// pendingFutures counts the futures that Await waits for. Raft never answers what is still queued at its shutdown, so
+// the node drains them first; otherwise their goroutines would leak.
 type pendingFutures struct {
 	mu   sync.Mutex
 	shut bool
 	wg   sync.WaitGroup
 }
 
-// enter counts a request in, or refuses it since the node closes.
+// enter counts a future in. It returns false once the node is closing.
 func (a *pendingFutures) enter() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()

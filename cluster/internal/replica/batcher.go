@@ -6,36 +6,34 @@ import (
 	"vigie/watchlist/command"
 )
 
-// gatherFor is how long a command waits for others that are on their way, at most.
+// maxBatchWait is the longest that a command waits for its batch.
 const maxBatchWait = 20 * time.Millisecond
 
-// gathering holds the commands that come while others are on their way. They go together
-// as soon as those are applied and their clients, most of which write on, have come back;
-// when they fill an entry of the log; or after gatherFor. So one client waits for nobody,
-// and the more come at once the less each costs: one entry of the log, one sync, one
-// transaction for all.
+// batcher collects the commands that arrive while others are in flight. A batch goes out when the earlier batches are
+// applied and their clients have written again, when it fills a log entry, or after maxBatchWait. A lone client never
+// waits, and concurrent clients share one log entry, one sync and one transaction.
 type batcher struct {
 	waiting  []*proposal
-	since    time.Time // when the first of them came
+	since    time.Time // when the first waiting command arrived
 	bytes    int
-	inFlight int       // groups on their way
-	timerAt  time.Time // when a timer looks again, zero without one
-	// expected is how many will wait once the clients of the last group are back, who are
-	// waited for until then.
+	inFlight int       // batches not yet answered
+	timerAt  time.Time // when the flush timer fires; zero if none is set
+	// expected is how many commands will be waiting once the last batch's clients have written again. The next batch
+	// waits for that number, but not past until.
 	expected int
 	until    time.Time
 }
 
-// linger is which part of the time that a group took the next one waits for its clients.
+// A batch waits up to 1/lingerDivisor of the previous batch's latency for those clients to write again.
 const lingerDivisor = 4
 
-// landed notes that a group of n commands was answered, which took so long.
+// finish records that a batch of n commands was answered after took.
 func (g *batcher) finish(n int, took time.Duration) {
 	g.inFlight--
 	g.expected, g.until = n+len(g.waiting), time.Now().Add(took/lingerDivisor)
 }
 
-// left is how long what waits has to wait on, unless more comes.
+// remaining is how much longer the waiting commands must wait if no others arrive.
 func (g *batcher) remaining() time.Duration {
 	left := maxBatchWait - time.Since(g.since)
 	switch {
@@ -47,10 +45,10 @@ func (g *batcher) remaining() time.Duration {
 	return left
 }
 
-// sizeOf is what a command takes of a group.
+// sizeOf is the number of bytes that a command takes in a batch.
 func sizeOf(q *proposal) int { return len(q.encoded) + command.GroupOverhead }
 
-// submit sends a command, or lets it wait for a group.
+// submit proposes a command at once or adds it to the next batch.
 func (p *Proposer) submit(q *proposal) {
 	if !q.env.Groupable() || sizeOf(q) > command.MaxGrouped {
 		go p.propose([]*proposal{q})
@@ -68,7 +66,7 @@ func (p *Proposer) submit(q *proposal) {
 	}
 }
 
-// fly proposes a group, and the next one if that has to go.
+// flush proposes a batch, and then every further batch that has become due.
 func (p *Proposer) flush(list []*proposal) {
 	for list != nil {
 		begun := time.Now()
@@ -80,8 +78,7 @@ func (p *Proposer) flush(list []*proposal) {
 	}
 }
 
-// due takes the next group if it has to go now. Otherwise it sees to it that somebody
-// comes back in time. It wants p.mu.
+// nextBatch takes the next batch if it is due, and otherwise schedules a flush. The caller holds p.mu.
 func (p *Proposer) nextBatch() []*proposal {
 	g := &p.batch
 	if len(g.waiting) == 0 {
@@ -106,7 +103,7 @@ func (p *Proposer) nextBatch() []*proposal {
 	return list
 }
 
-// comeBack looks for a group that has to go after a while. It wants p.mu.
+// scheduleFlush sets the flush timer, unless it already fires earlier. The caller holds p.mu.
 func (p *Proposer) scheduleFlush(after time.Duration) {
 	if g, at := &p.batch, time.Now().Add(after); g.timerAt.IsZero() || at.Before(g.timerAt) {
 		g.timerAt = at
@@ -114,7 +111,7 @@ func (p *Proposer) scheduleFlush(after time.Duration) {
 	}
 }
 
-// late sends a group that has waited long enough.
+// flushOnTimer flushes a batch that has waited long enough.
 func (p *Proposer) flushOnTimer() {
 	p.mu.Lock()
 	p.batch.timerAt = time.Time{}
@@ -123,7 +120,7 @@ func (p *Proposer) flushOnTimer() {
 	p.flush(list)
 }
 
-// takeBack takes a command out that still waits; false when it is on its way.
+// cancel removes a waiting command. It returns false if the command is already in flight.
 func (p *Proposer) cancel(q *proposal) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()

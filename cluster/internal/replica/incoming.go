@@ -12,26 +12,23 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// A state that this node fetches by itself becomes a snapshot of raft's. It is written into
-// raft's folder while it comes, once, and raft then takes it as it is, in place of a copy of
-// what it is sent.
-
-// snapshotAhead is such a snapshot. It implements transfer.Sink, for one goroutine at a time.
+// IncomingSnapshot is a state that this node fetches and writes into raft's folder as it arrives. Raft later adopts
+// the file without copying it. IncomingSnapshot implements transfer.Sink and is not safe for concurrent use.
 type IncomingSnapshot struct {
 	*snapshotSink
 	index, term uint64
-	Size        int64
-	// synced bytes are on the disk, or on the way there; unsynced is why they are not.
+	// Size is the number of bytes written.
+	Size int64
+	// synced counts the bytes whose sync has begun, and syncErr collects the failures of those syncs.
 	synced  int64
 	syncing sync.WaitGroup
 	syncErr error
 }
 
-// syncAhead is how much of such a snapshot is written before it is brought to the disk, while
-// more comes: at the end somebody waits.
+// syncEvery is how many bytes are written between two background syncs, which keep the final sync short.
 const syncEvery = 16 << 20
 
-// begin makes the snapshot of a state that is still coming.
+// BeginIncoming creates the snapshot for a state that is about to arrive.
 func (s *SnapshotStore) BeginIncoming(
 	index, term uint64, conf raft.Configuration, confIndex uint64, trans raft.Transport,
 ) (*IncomingSnapshot, error) {
@@ -53,10 +50,10 @@ func (a *IncomingSnapshot) Write(b []byte) (int, error) {
 	return n, err
 }
 
-// Close implements transfer.Sink. The snapshot comes to its place when raft closes it.
+// Close implements transfer.Sink. It only syncs: the snapshot becomes visible when raft closes it.
 func (a *IncomingSnapshot) Close() error {
 	a.syncing.Wait()
-	if err := errors.Join(a.syncErr, a.state.Sync()); err != nil { // the kernel tells once
+	if err := errors.Join(a.syncErr, a.state.Sync()); err != nil { // the kernel reports a failure only once
 		return fmt.Errorf("bringing a snapshot to the disk: %w", err)
 	}
 	return nil
@@ -71,32 +68,32 @@ func (a *IncomingSnapshot) Cancel() error {
 	return a.snapshotSink.Cancel()
 }
 
-// wholeSnapshot is one as raft gets it: it copies what it is sent into it, and closes it.
+// writtenSnapshot is a complete IncomingSnapshot in the form of the sink that raft copies into and closes.
 type writtenSnapshot struct {
 	*snapshotSink
 	size int64
 }
 
-// ReadFrom implements io.ReaderFrom: all is here already.
+// ReadFrom implements io.ReaderFrom. It reads nothing, because the content is already there.
 func (w writtenSnapshot) ReadFrom(io.Reader) (int64, error) { return w.size, nil }
 
-// offers are what raft finds instead of making or checking it itself.
+// offers holds a snapshot already on disk, so raft need not write or verify it again.
 type offers struct {
 	mu sync.Mutex
-	// ahead is for the next Create of its raft index and term.
+	// incoming is returned by the next Create with its index and term.
 	incoming *IncomingSnapshot
-	// taken is the id of a snapshot that was handed over and not opened since.
+	// taken is the id of a snapshot that raft has adopted and not yet opened.
 	taken string
 }
 
-// offer has raft find a whole snapshot when it is about to write it, until withdraw.
+// Offer makes Create return a, already written, when raft asks for a snapshot of the same index and term.
 func (s *SnapshotStore) Offer(a *IncomingSnapshot) {
 	s.offers.mu.Lock()
 	defer s.offers.mu.Unlock()
 	s.offers.incoming = a
 }
 
-// withdraw removes what was offered and not taken.
+// Withdraw deletes an offered snapshot that raft has not taken.
 func (s *SnapshotStore) Withdraw() error {
 	s.offers.mu.Lock()
 	a := s.offers.incoming
@@ -108,7 +105,7 @@ func (s *SnapshotStore) Withdraw() error {
 	return a.Cancel()
 }
 
-// offered gives the snapshot of a state to raft, if it is there.
+// takeOffered returns the offered snapshot if it has this index and term.
 func (s *SnapshotStore) takeOffered(index, term uint64) (w writtenSnapshot, ok bool) {
 	s.offers.mu.Lock()
 	defer s.offers.mu.Unlock()
@@ -120,9 +117,9 @@ func (s *SnapshotStore) takeOffered(index, term uint64) (w writtenSnapshot, ok b
 	return writtenSnapshot{a.snapshotSink, a.Size}, true
 }
 
-// Open implements raft.SnapshotStore. Raft reads all of a snapshot for a checksum before it
-// gives it out. That is left out once for one that was written a moment ago: its frames are
-// sealed, each to its place, and whoever reads them finds a change.
+// Open implements raft.SnapshotStore. Raft reads a whole snapshot for its checksum before opening it. That pass is
+// skipped once for a snapshot that was just adopted: every frame is sealed to its position, so the reader detects any
+// change.
 func (s *SnapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	s.offers.mu.Lock()
 	taken := s.offers.taken == id
@@ -154,7 +151,7 @@ func (s *SnapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 	return nil, nil, errors.New("a snapshot is gone that was written just now")
 }
 
-// buffered is a file that is read in large pieces.
+// buffered is a file with a read buffer.
 type buffered struct {
 	io.Reader
 	io.Closer

@@ -10,8 +10,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 )
 
-// raftLogger hands raft's messages to slog. Raft says a lot; what is below the
-// given level is dropped before it is formatted.
+// raftLogger adapts slog to raft's logger. Messages below level are dropped before they are formatted.
 type raftLogger struct {
 	to      *slog.Logger
 	name    string
@@ -22,12 +21,13 @@ type raftLogger struct {
 
 var _ hclog.Logger = (*raftLogger)(nil)
 
+// NewLogger returns a logger for raft that passes on warnings and errors, and limits repeats about one peer.
 func NewLogger(to *slog.Logger) hclog.Logger {
 	return &raftLogger{to: to, name: "raft", level: hclog.Warn, repeats: &repeatFilter{seen: map[string]repeat{}}}
 }
 
-// usual is a warning that raft gives each time it lists its snapshots while one is being
-// written. Those that nobody writes any more are removed at the start.
+// ignoredWarning is logged whenever raft lists its snapshots while one is being written. Abandoned temporary snapshots
+// are removed at the start.
 const ignoredWarning = "found temporary snapshot"
 
 // Log implements hclog.Logger.
@@ -46,7 +46,7 @@ func (l *raftLogger) Log(level hclog.Level, msg string, args ...any) {
 	l.to.Log(context.Background(), slogLevel(level), msg, append(attrs, formatArgs(args)...)...)
 }
 
-// plain makes hclog's lazy formats and stringers readable for slog.
+// formatArgs expands hclog's lazy formats and stringers for slog.
 func formatArgs(args []any) []any {
 	out := make([]any, len(args))
 	for i, a := range args {

@@ -25,7 +25,7 @@ type Observer interface {
 	Restored()
 }
 
-// watchedFSM times what raft asks of the state machine.
+// observedFSM reports the state machine's work to an Observer and to the log.
 type observedFSM struct {
 	*fsm.FSM
 	observer Observer
@@ -35,7 +35,7 @@ type observedFSM struct {
 
 var _ raft.BatchingFSM = observedFSM{}
 
-// watched is the state machine as raft gets it.
+// observed wraps f for raft, if there is an Observer.
 func (rc Config) observed(f *fsm.FSM) raft.BatchingFSM {
 	if rc.Observer == nil {
 		return f
@@ -55,8 +55,8 @@ func (w observedFSM) ApplyBatch(logs []*raft.Log) []any {
 	return answers
 }
 
-// lastWords sets the registry aside when the state machine ends the process over a damaged
-// record: every later start would come to the same command, and end there too.
+// quarantineOnPanic quarantines the registry when the state machine panics on a damaged record. Otherwise every later
+// start would reach the same command and panic again.
 func (w observedFSM) quarantineOnPanic() {
 	v := recover()
 	if v == nil {
@@ -94,7 +94,7 @@ func (w observedFSM) Restore(rc io.ReadCloser) error {
 	return nil
 }
 
-// watchedSnapshot times how it is written.
+// observedSnapshot reports how a snapshot was written.
 type observedSnapshot struct {
 	raft.FSMSnapshot
 	of    observedFSM

@@ -6,11 +6,9 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// pipeline takes every answer off raft's pipeline, whether raft still asks for it
-// or not. Raft stops asking when a follower refuses entries, and may then send
-// once more: that call would wait for ever for an answer before it to be taken.
-// The leader would go on with its heartbeats, the follower would get no entry
-// again, and Shutdown would not end (hashicorp/raft issue 612).
+// pipeline drains every answer from raft's pipeline, even when raft no longer reads them. Raft stops reading when a
+// follower refuses entries but may send once more, and that call would block forever. The follower would get only
+// heartbeats from then on, and Shutdown would hang.
 type pipeline struct {
 	raft.AppendPipeline
 	out  chan raft.AppendFuture
@@ -24,8 +22,8 @@ func newPipeline(p raft.AppendPipeline) *pipeline {
 	return out
 }
 
-// take passes answers on in order. What waits is bounded by what raft sends
-// before it notices that nobody asks: the choice is even each time.
+// drain forwards answers in order. The queue stays short: once raft stops reading, it has an even chance of noticing
+// before each send.
 func (p *pipeline) drain() {
 	var waiting []raft.AppendFuture
 	for {

@@ -27,25 +27,25 @@ const (
 	maxInFlight = 4096
 )
 
-// proposer is the leader's half of a proposal: it stamps, seals and hands
-// commands to raft.
+// Proposer is the leader's half of a proposal: it stamps commands, seals them and hands them to raft. Set the exported
+// fields before the first Apply.
 type Proposer struct {
 	rep *Replica
 	key fsm.Sealer
-	// wall gives the time to stamp after a stamped one, or refuses.
+	// wall returns the time for the command after the one stamped last, or refuses to stamp.
 	wall func(last int64) (int64, error)
-	// newTerm, when not nil, runs before the first stamp of a term.
+	// OnNewTerm, if not nil, runs before the first stamp of a term.
 	OnNewTerm func(context.Context)
-	// writable, when not nil, refuses what the disk can't take.
+	// Writable, if not nil, refuses proposals that the disk cannot take.
 	Writable func() error
-	// watch, when not nil, is told how long a proposal took and how it ended.
+	// Observe, if not nil, gets the duration and the outcome of every proposal.
 	Observe func(time.Duration, error)
 	gate    chan struct{} // holds one token: the right to stamp and enqueue
 	open    atomic.Int64  // entries that raft has and has not answered
 	ended   chan struct{} // closed when nothing is handed to raft any more
-	last    int64         // last stamped time; with the token only
+	last    int64         // last stamped time; guarded by the token
 	term    uint64        // the term that last belongs to
-	// grouping: every member reads groups of commands.
+	// grouping is true once every member can read command groups.
 	grouping atomic.Bool
 
 	slots chan struct{} // one per proposal under way
@@ -55,6 +55,8 @@ type Proposer struct {
 	wg    sync.WaitGroup
 }
 
+// NewProposer returns a Proposer that seals with key. wall gets the last stamped time and returns the next, both in
+// Unix milliseconds.
 func NewProposer(r *Replica, key fsm.Sealer, wall func(int64) (int64, error)) *Proposer {
 	p := &Proposer{
 		rep: r, key: key, wall: wall,
@@ -64,7 +66,7 @@ func NewProposer(r *Replica, key fsm.Sealer, wall func(int64) (int64, error)) *P
 	return p
 }
 
-// enter counts a proposal in.
+// enter takes a slot for a proposal.
 func (p *Proposer) enter() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -85,7 +87,7 @@ func (p *Proposer) leave() {
 	p.wg.Done()
 }
 
-// drain refuses new proposals and waits for those under way.
+// Drain refuses new proposals and waits until those under way end, or ctx does.
 func (p *Proposer) Drain(ctx context.Context) {
 	p.mu.Lock()
 	p.shut = true
@@ -93,22 +95,21 @@ func (p *Proposer) Drain(ctx context.Context) {
 	waitFor(ctx, &p.wg)
 }
 
-// end has nothing handed to raft any more, and waits until raft has looked at what it was
-// handed: it never answers what is still in its queue when it is told to shut down. It is
-// called once.
+// Close stops handing commands to raft and waits until raft has emptied its queue, because raft never answers what is
+// still queued at its shutdown. Close must be called only once.
 func (p *Proposer) Close(ctx context.Context) {
 	close(p.ended)
 	select {
-	case <-p.gate: // for good
+	case <-p.gate: // never returned
 	case <-ctx.Done():
 		return
 	}
-	// The queue is in order. Without a majority, raft answers when it steps down.
+	// The barrier is answered after everything before it, at the latest when a leader without a majority steps down.
 	_ = p.rep.Await(ctx, p.rep.Raft.Barrier(EnqueueTimeout))
 }
 
-// hold keeps commands from raft until resume is called, and waits for those that it has, at most
-// as long as given: what is in its queue is in no log yet.
+// Hold keeps new commands from raft until resume is called. It first waits up to most for the commands that raft
+// already has, because a queued command is not in the log yet.
 func (p *Proposer) Hold(ctx context.Context, most time.Duration) (resume func(), err error) {
 	select {
 	case <-p.gate:
@@ -123,7 +124,7 @@ func (p *Proposer) Hold(ctx context.Context, most time.Duration) (resume func(),
 	return func() { p.gate <- struct{}{} }, nil
 }
 
-// answered waits until raft has answered all that it was handed, or ctx ends.
+// AwaitAnswers waits until raft has answered every command handed to it, or ctx ends.
 func (p *Proposer) AwaitAnswers(ctx context.Context) {
 	for p.open.Load() > 0 && rpc.Pause(ctx, time.Millisecond) {
 	}
@@ -132,9 +133,9 @@ func (p *Proposer) AwaitAnswers(ctx context.Context) {
 // proposal is one command on its way.
 type proposal struct {
 	env command.Envelope
-	// encoded are the bytes of env.Encode.
+	// encoded is the result of env.Encode.
 	encoded []byte
-	// done has room for the answer.
+	// done is buffered for the one answer.
 	done chan answer
 }
 
@@ -143,9 +144,8 @@ type answer struct {
 	err error
 }
 
-// apply puts a command in this node's log as the leader and waits until it is applied
-// here. encoded are the bytes of env.Encode, nil when nobody has encoded it. See Propose
-// for the errors.
+// Apply appends a command to the leader's log and waits until it is applied on this node. encoded is the result of
+// env.Encode, or nil. The errors are those of cluster.Node.Propose.
 func (p *Proposer) Apply(ctx context.Context, env command.Envelope, encoded []byte) (res command.Result, err error) {
 	if p.Observe != nil {
 		begin := time.Now()
@@ -177,8 +177,7 @@ func (p *Proposer) Apply(ctx context.Context, env command.Envelope, encoded []by
 	return command.Result{}, fmt.Errorf("%w: %w", watchlist.ErrOutcomeUnknown, ctx.Err())
 }
 
-// propose stamps commands and hands them to raft, as one entry of the log where that may
-// be, waits until they are applied, and tells each its outcome.
+// propose hands commands to raft, as one log entry if possible, and sends each command its outcome.
 func (p *Proposer) propose(list []*proposal) {
 	for _, e := range p.enqueue(list) {
 		err := e.err
@@ -207,15 +206,14 @@ func (p *Proposer) propose(list []*proposal) {
 	}
 }
 
-// entry is what raft was given, or why not: then nothing of it was proposed.
+// entry is a log entry that raft was given. If err is not nil, none of its commands was proposed.
 type entry struct {
 	list   []*proposal
 	future raft.ApplyFuture
 	err    error
 }
 
-// enqueue stamps commands and hands them to raft, one call at a time, so that stamped
-// times rise in the order of the log.
+// enqueue stamps commands and hands them to raft. Calls run one at a time, so stamped times rise in log order.
 func (p *Proposer) enqueue(list []*proposal) []entry {
 	ctx, cancel := context.WithTimeout(context.Background(), EnqueueTimeout)
 	defer cancel()
@@ -229,7 +227,7 @@ func (p *Proposer) enqueue(list []*proposal) []entry {
 	defer func() { p.gate <- struct{}{} }()
 	now, err := p.stamp(ctx)
 	select {
-	case <-p.ended: // it may have taken long, and raft may be gone
+	case <-p.ended: // raft may have stopped during a slow stamp
 		err = rpc.ErrClosing
 	default:
 	}
@@ -260,7 +258,7 @@ func (p *Proposer) applySealed(list []*proposal, sealed []byte, err error) entry
 	return entry{list: list, future: p.rep.Raft.Apply(sealed, EnqueueTimeout)}
 }
 
-// stamp gives the time of the next command. It wants the token.
+// stamp returns the time of the next command. The caller holds the token.
 func (p *Proposer) stamp(ctx context.Context) (int64, error) {
 	if term := p.rep.Raft.CurrentTerm(); term != p.term {
 		floor, err := p.rep.Registry.Clock()
@@ -280,8 +278,7 @@ func (p *Proposer) stamp(ctx context.Context) (int64, error) {
 	return p.last, nil
 }
 
-// mayGroup reports whether every member reads groups of commands. The reader version
-// never falls.
+// mayGroup reports whether every member can read command groups. The feature level never falls, so true is cached.
 func (p *Proposer) mayGroup() bool {
 	if p.grouping.Load() {
 		return true
@@ -292,8 +289,8 @@ func (p *Proposer) mayGroup() bool {
 	return ok
 }
 
-// classify turns raft's error of a proposal into one of Propose's. Raft refuses
-// the first group before it appends anything; the rest is in doubt.
+// ClassifyError maps the error of a raft future to an error of cluster.Node.Propose. Unless raft certainly appended
+// nothing, the result wraps watchlist.ErrOutcomeUnknown.
 func ClassifyError(err error) error {
 	var unsynced *disk.SyncError
 	switch {
@@ -306,7 +303,7 @@ func ClassifyError(err error) error {
 	case errors.Is(err, raft.ErrEnqueueTimeout):
 		return fmt.Errorf("%w: %w", watchlist.ErrOverloaded, err)
 	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
-		// The leader stores an entry before it sends it; the log took it back.
+		// The leader stores an entry before sending it, and the log has undone the failed write.
 		return fmt.Errorf("%w: %w", watchlist.ErrDiskFull, err)
 	default:
 		return fmt.Errorf("%w: %w", watchlist.ErrOutcomeUnknown, err)

@@ -6,25 +6,24 @@ import (
 	"time"
 )
 
-// repeatAfter is how long raft's messages of one kind about one member are left out after
-// one was written: raft gives some with every try, several a second for each member that is
-// away, and posts are away for weeks.
+// repeatAfter is how long repeats of a message about one peer are dropped. Raft logs several such messages a second
+// for an absent member, and posts are absent for weeks.
 const repeatAfter = time.Minute
 
-// repeats tells which of raft's messages say again what was written a moment ago.
+// repeatFilter limits how often the same message about the same peer is logged.
 type repeatFilter struct {
 	mu   sync.Mutex
 	seen map[string]repeat
 }
 
-// said is when a message was written last, and how often it came since.
+// repeat holds when a message was last logged and how often it was dropped since.
 type repeat struct {
 	at      time.Time
 	dropped int
 }
 
-// next reports whether a message is to be written, and how many like it were left out since
-// the last one that was. Only messages about a member are ever left out.
+// allow reports whether to log a message, and how many repeats were dropped before it. A message that names no peer is
+// always logged.
 func (r *repeatFilter) allow(msg string, args []any) (dropped int, write bool) {
 	member := ""
 	for i := 0; i+1 < len(args); i += 2 {

@@ -27,13 +27,11 @@ import (
 )
 
 const (
-	// walSegment is the size of one log file, preallocated. What was erased leaves the disk
-	// with the last entry of its file.
+	// walSegment is the size of a preallocated log file. An erased record leaves the disk only with its whole file.
 	walSegment = 4 << 20
-	// logCache is how many decoded log entries stay in memory, at most 64 KiB
-	// each.
+	// logCache is how many decoded log entries, of at most 64 KiB each, stay in memory.
 	logCache = 256
-	// keptSnapshots survive on disk.
+	// keptSnapshots is how many snapshots stay on disk.
 	keptSnapshots = 2
 )
 
@@ -74,14 +72,14 @@ type Config struct {
 	Repairing bool
 }
 
-// openingLog is a raft log that is opened while something else goes on.
+// openingLog is a raft log that is being opened in the background.
 type openingLog struct {
 	done chan struct{}
 	log  *disk.Log
 	err  error
 }
 
-// beginLog opens the raft log, which reads all of it, beside what the caller does.
+// openLogAsync opens the raft log in the background, because opening reads the whole log.
 func openLogAsync(rc Config) *openingLog {
 	o := &openingLog{done: make(chan struct{})}
 	go func() {
@@ -95,7 +93,7 @@ func openLogAsync(rc Config) *openingLog {
 	return o
 }
 
-// drop closes a log that nobody took.
+// discard closes a log that Start never took.
 func (o *openingLog) discard() error {
 	if o == nil {
 		return nil
@@ -107,8 +105,7 @@ func (o *openingLog) discard() error {
 	return o.log.Close()
 }
 
-// openState opens the registry and the state machine, which rebuilds the
-// indexes. The node can answer from here on.
+// Open opens the registry and the state machine, which rebuilds the indexes. The node can answer from then on.
 func Open(rc Config) (r *Replica, err error) {
 	var opening *openingLog
 	if rc.PreloadLog {
@@ -137,8 +134,8 @@ func Open(rc Config) (r *Replica, err error) {
 	return &Replica{FSM: f, Registry: reg, cfg: rc, opening: opening}, nil
 }
 
-// start opens the log and runs raft over trans. A bootstrap configuration is
-// written first when given. On an error the caller closes the replica.
+// Start opens the log and runs raft over trans. If bootstrap is not nil, it is written as the first configuration.
+// After an error the caller must call Stop.
 func (r *Replica) Start(trans raft.Transport, bootstrap *raft.Configuration) error {
 	rc := r.cfg
 	opening := r.opening
@@ -167,8 +164,7 @@ func (r *Replica) Start(trans raft.Transport, bootstrap *raft.Configuration) err
 	}
 	r.Snapshots = snaps
 	conf := rc.Raft
-	// The registry is durable, so a snapshot is restored at start only when the
-	// registry is older: a crash between receiving and restoring one.
+	// The registry is durable, so a start restores a snapshot only after a crash between receiving and restoring it.
 	behind, err := r.restoreNewest(rc, snaps)
 	if err != nil {
 		return err
@@ -234,9 +230,9 @@ func openLog(rc Config, logger hclog.Logger) (*disk.Log, error) {
 	return disk.OpenLog(opt)
 }
 
-// takeOver restores the newest snapshot if that is ahead of the registry. With no room for that the
-// node goes on from the list that it has, if its log does: it can answer, and a leader offers its
-// state again. After another failure raft is left to try older snapshots, and behind is true.
+// restoreNewest restores the newest snapshot if the snapshot is ahead of the registry. If there is no room and the log
+// continues from the registry, the snapshot is discarded: the node answers from its old list until a leader offers the
+// state again. After any other failure behind is true, and raft tries the older snapshots.
 func (r *Replica) restoreNewest(rc Config, snaps *SnapshotStore) (behind bool, err error) {
 	if behind, err = r.behindSnapshot(snaps, rc.Identity.ClusterKey); err != nil || !behind {
 		return false, err
@@ -265,9 +261,8 @@ func (r *Replica) restoreNewest(rc Config, snaps *SnapshotStore) (behind bool, e
 	return r.restoreNewest(rc, snaps)
 }
 
-// behindSnapshot reports whether the newest snapshot on disk holds a later state
-// than the registry. The file is opened only if its raft index lies ahead, which
-// is also so when the last entries were no commands.
+// behindSnapshot reports whether the newest snapshot holds a later state than the registry. A higher raft index alone
+// does not prove that, because the last entries may not be commands.
 func (r *Replica) behindSnapshot(snaps raft.SnapshotStore, key snapshot.Sealer) (bool, error) {
 	list, err := snaps.List()
 	if err != nil {
@@ -291,9 +286,8 @@ func (r *Replica) behindSnapshot(snaps raft.SnapshotStore, key snapshot.Sealer) 
 	return in.State().Index > applied, nil
 }
 
-// logCovers refuses a log that ends before what the registry holds: this node
-// would vote for a leader without entries that it has acknowledged. It refuses one, too, that
-// begins behind what the snapshots hold: raft would end the process.
+// checkLogCoverage refuses a log that ends before the registry: the node could vote for a leader that lacks entries
+// the node has acknowledged. It also refuses a gap between snapshot and log, on which raft would panic.
 func (r *Replica) checkLogCoverage(list []*raft.SnapshotMeta) error {
 	first, err := r.Log.FirstIndex()
 	if err != nil {
@@ -317,7 +311,7 @@ func (r *Replica) checkLogCoverage(list []*raft.SnapshotMeta) error {
 	return nil
 }
 
-// startBase brings the log in line with the newest snapshot.
+// alignLog makes the log agree with the newest snapshot.
 func (r *Replica) alignLog(snaps raft.SnapshotStore, store seam.Log) error {
 	list, err := snaps.List()
 	if err != nil {
@@ -330,11 +324,10 @@ func (r *Replica) alignLog(snaps raft.SnapshotStore, store seam.Log) error {
 	return dropReplaced(store, list[0])
 }
 
-// stop ends raft, then what it stood on: the log, then the registry. raft closes
-// its transport.
+// Stop shuts down raft, which closes its transport, and then closes the log and the registry.
 func (r *Replica) Stop() error {
 	var errs []error
-	// First, so that a state machine waiting for disk space lets raft end.
+	// The state machine closes first, because raft cannot stop while the state machine waits for disk space.
 	r.FSM.Close()
 	if r.Log != nil {
 		r.Log.Release()
@@ -352,16 +345,15 @@ func (r *Replica) Stop() error {
 	return errors.Join(append(errs, r.opening.discard(), r.Registry.Close())...)
 }
 
-// lastCommand is the highest index up to index whose entry reaches the state
-// machine: a new leader's first entry and barriers do not reach it. index must
-// not lie past this node's log.
+// LastCommand returns the highest index up to index whose entry reaches the state machine. Barriers and a new leader's
+// first entry do not. The index must not lie past the end of this node's log.
 func (r *Replica) LastCommand(index uint64) (uint64, error) {
 	applied := r.FSM.Applied()
 	for index > applied {
 		var l raft.Log
 		switch err := r.Log.GetLog(index, &l); {
 		case errors.Is(err, raft.ErrLogNotFound):
-			// Compacted: a snapshot covers it, so the state machine does too.
+			// The entry was compacted, so the state machine has applied it.
 			return applied, nil
 		case err != nil:
 			return 0, fmt.Errorf("reading the raft log: %w", err)
@@ -373,7 +365,7 @@ func (r *Replica) LastCommand(index uint64) (uint64, error) {
 	return index, nil
 }
 
-// awaitLeader waits until this node leads; for a cluster of one.
+// AwaitLeader waits until this node leads. It is meant for a cluster of one.
 func (r *Replica) AwaitLeader(ctx context.Context) error {
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
@@ -387,8 +379,7 @@ func (r *Replica) AwaitLeader(ctx context.Context) error {
 	return nil
 }
 
-// knowsCommands refuses the data of a cluster whose commands this binary may not be
-// able to read. It would stop at the first one.
+// checkFeatureLevel refuses a registry whose cluster may write commands that this binary cannot read.
 func checkFeatureLevel(reg *registry.Store) error {
 	inForce, err := reg.Reader()
 	if err != nil {

@@ -39,6 +39,7 @@ func (r *Replica) VerifySnapshot(ctx context.Context) (err error) {
 	return err
 }
 
+// Seed writes the snapshot and the term from which raft starts a cluster of one with the state v.
 func Seed(dir datadir.Layout, id *datadir.Identity, v *registry.View) (err error) {
 	st := v.State()
 	if st.Index == 0 || st.Term == 0 {
@@ -72,7 +73,7 @@ func Seed(dir datadir.Layout, id *datadir.Identity, v *registry.View) (err error
 	return errors.Join(w.SetUint64([]byte("CurrentTerm"), st.Term), w.Close())
 }
 
-// onlyVoter is the raft configuration of a cluster of one.
+// OnlyVoter returns the raft configuration of a cluster of one.
 func OnlyVoter(id *datadir.Identity) raft.Configuration {
 	self := raft.Server{ID: raft.ServerID(id.Node), Address: transport.RaftAddress(id.Node), Suffrage: raft.Voter}
 	return raft.Configuration{Servers: []raft.Server{self}}

@@ -19,26 +19,24 @@ import (
 const (
 	// unfinished ends the name of a snapshot's folder until it is whole.
 	unfinished = ".tmp"
-	// stateBin is the file in it that holds the state.
+	// stateBin is the file in a snapshot's folder that holds the state.
 	stateBin = "state.bin"
-	// lookEvery is how many bytes of a snapshot are written between two looks at the free
-	// space, of which a part of disk.Limits.Low is left to others. It is small: on a disk
-	// that is nearly full, a snapshot is what lets the log be shortened.
+	// A snapshot checks the free space every freeCheckEvery bytes and leaves 1/reserveDivisor of disk.Limits.Low to
+	// others. The reserve is small, because on a nearly full disk only a snapshot lets the log shrink.
 	reserveDivisor = 16
 	freeCheckEvery = 64 << 10
 )
 
-// snapshotStore is raft's folder of snapshots. Raft leaves a snapshot that found no room, or
-// was cut short by a crash, where it is, and its file open: what it took of the disk would
-// be gone for good, and what it holds be kept.
+// SnapshotStore is raft's snapshot folder with cleanup added. Raft leaves a snapshot that ran out of room, or was cut
+// short by a crash, on disk with its file open. The space would be lost and erased records would be kept.
 type SnapshotStore struct {
 	*raft.FileSnapshotStore
 	dir    string
-	disk   *disk.Monitor // nil: nobody watches
+	disk   *disk.Monitor // may be nil
 	offers offers
 }
 
-// openSnapshots removes what earlier runs did not finish.
+// openSnapshots opens the store and removes the snapshots that earlier runs did not finish.
 func openSnapshots(rc Config, logger hclog.Logger) (*SnapshotStore, error) {
 	s := &SnapshotStore{dir: filepath.Join(rc.Dir.Raft(), "snapshots"), disk: rc.Disk}
 	if err := s.dropUnfinished("*"); err != nil {
@@ -51,10 +49,9 @@ func openSnapshots(rc Config, logger hclog.Logger) (*SnapshotStore, error) {
 	return s, nil
 }
 
-// List implements raft.SnapshotStore. It leaves out a snapshot whose notes name another index or
-// term than its folder does. They have no checksum, and raft goes by them: with a flipped bit a
-// node would claim entries that it lacks, win an election with them, and undo what the others
-// have acknowledged.
+// List implements raft.SnapshotStore. It omits a snapshot whose metadata contradicts the name of its folder. The
+// metadata has no checksum: with a flipped bit a node could claim entries that it lacks, win an election, and undo
+// acknowledged writes.
 func (s *SnapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	list, err := s.FileSnapshotStore.List()
 	if err != nil {
@@ -69,10 +66,10 @@ func (s *SnapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	}), nil
 }
 
-// dropDamaged removes the snapshot of an id, "" for none, and those whose notes are damaged, once
-// there is another: raft passes over the latter for ever, and they hold what was erased since.
+// DropDamaged removes the snapshot id, which may be empty, and all snapshots with damaged metadata, provided that a
+// sound snapshot exists. Raft never removes the latter, and they may hold erased records.
 func (s *SnapshotStore) DropDamaged(id string) error {
-	folders, err := os.ReadDir(s.dir) // before the list, which has all newer ones
+	folders, err := os.ReadDir(s.dir) // read first, so that the list below has every newer snapshot
 	if err != nil {
 		return fmt.Errorf("looking for damaged snapshots: %w", err)
 	}
@@ -92,8 +89,7 @@ func (s *SnapshotStore) DropDamaged(id string) error {
 	return nil
 }
 
-// forgo removes a snapshot that came from another node and could not be restored. The next start
-// would go by it, and fail as well.
+// discard removes a received snapshot that could not be restored, so that the next start does not fail on it too.
 func (s *SnapshotStore) discard(index, term uint64) error {
 	list, err := s.List()
 	if err != nil {
@@ -104,7 +100,7 @@ func (s *SnapshotStore) discard(index, term uint64) error {
 			continue
 		}
 		place := filepath.Join(s.dir, m.ID)
-		// Renamed first: a crash must leave no half of it that counts.
+		// The rename comes first, so that a crash cannot leave half of a listed snapshot.
 		if err := errors.Join(os.Rename(place, place+unfinished), os.RemoveAll(place+unfinished)); err != nil {
 			return fmt.Errorf("removing a snapshot that could not be restored: %w", err)
 		}
@@ -112,7 +108,7 @@ func (s *SnapshotStore) discard(index, term uint64) error {
 	return nil
 }
 
-// drop removes unfinished snapshots by a pattern of their names.
+// dropUnfinished removes the unfinished snapshots whose names match pattern.
 func (s *SnapshotStore) dropUnfinished(pattern string) error {
 	list, err := filepath.Glob(filepath.Join(s.dir, pattern+unfinished))
 	for _, path := range list {
@@ -158,10 +154,10 @@ type snapshotSink struct {
 	dir   string   // the folder's name once it is whole
 	state *os.File // the file that raft writes; nil once it has ended
 	disk  *disk.Monitor
-	since int // bytes written since the last look at the free space
+	since int // bytes written since the last check of the free space
 }
 
-// Write implements io.Writer. It gives up before the disk is full for everybody.
+// Write implements io.Writer. It fails before the disk is completely full.
 func (s *snapshotSink) Write(b []byte) (int, error) {
 	if s.since += len(b); s.since >= freeCheckEvery && s.disk != nil {
 		s.since = 0
@@ -177,13 +173,12 @@ func (s *snapshotSink) Close() error { return errors.Join(s.SnapshotSink.Close()
 
 // Cancel implements raft.SnapshotSink.
 func (s *snapshotSink) Cancel() error {
-	// Raft tries to write the rest first: an error is that of the disk, and known.
+	// Raft flushes before it cancels, so an error here only repeats the disk's failure.
 	_ = s.SnapshotSink.Cancel()
 	return s.release()
 }
 
-// end gives back the room of a snapshot that has not come to its place. The file is emptied,
-// since raft may hold it open.
+// release frees the space of a snapshot that was not completed. The file is truncated, because raft may hold it open.
 func (s *snapshotSink) release() error {
 	if s.state == nil {
 		return nil

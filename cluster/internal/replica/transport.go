@@ -14,28 +14,27 @@ import (
 	"vigie/cluster/internal/seam"
 )
 
-// raftTransport is raft's network transport with three of raft's faults mended:
-// pipelines can't lock up, a follower whose disk fails says so, and one that got a
-// snapshot goes on behind it.
+// Transport is raft's network transport with three faults fixed: a pipeline cannot deadlock, a follower reports a
+// failing disk, and a follower accepts entries again after a snapshot. It also lets followers fetch the state
+// themselves.
 type Transport struct {
 	*raft.NetworkTransport
 	// failures counts the writes to this node's raft log that failed.
 	failures *atomic.Uint64
-	// rep is the node's replica once raft runs.
+	// rep is nil until Attach.
 	rep atomic.Pointer[Replica]
 
-	// stale tells that raft still counts entries behind an installed snapshot that
-	// the log does not hold any more; of the goroutine in pass.
+	// stale is true while raft remembers a last index past an installed snapshot. Only dispatchLoop uses it.
 	stale bool
 
-	// offer has a follower fetch a state by itself, nil when this node can't; ahead is how
-	// far that brought each one.
+	// OfferState asks a follower to fetch the state at index or later, and returns the index reached. If OfferState is
+	// nil or fails with rpc.ErrUnknownRequest, raft sends its snapshot. Set it before Start.
 	OfferState func(id raft.ServerID, index uint64) (uint64, error)
 	// ahead maps a raft.ServerID to the index, a uint64, that OfferState brought the follower to.
 	ahead sync.Map
 
 	rpcs  chan raft.RPC
-	local chan raft.RPC // see take
+	local chan raft.RPC // requests of InstallLocal
 	done  chan struct{}
 	once  sync.Once
 }
@@ -75,7 +74,7 @@ func (t *Transport) Close() error {
 	return t.NetworkTransport.Close()
 }
 
-// pass hands requests to raft, which takes them one at a time anyway.
+// dispatchLoop hands requests to raft one at a time, which is how raft handles them anyway.
 func (t *Transport) dispatchLoop() {
 	for {
 		select {
@@ -89,10 +88,9 @@ func (t *Transport) dispatchLoop() {
 	}
 }
 
-// errStore is what a leader hears from a follower that can't write its log.
+// errStore is what a leader hears from a follower that cannot write its log.
 var errStore = errors.New("the follower could not write to its raft log")
 
-// one passes a request on.
 func (t *Transport) dispatch(rpc raft.RPC) {
 	switch req := rpc.Command.(type) {
 	case *raft.AppendEntriesRequest:
@@ -110,11 +108,9 @@ func (t *Transport) dispatch(rpc raft.RPC) {
 	}
 }
 
-// append passes entries on. Raft answers those that it could not store as if they
-// did not fit its log. The leader then offers ever older ones, down to a snapshot
-// from before what the follower has acknowledged; the follower would take it, drop
-// the newer entries, and go on with an older list. As an error, the leader tries
-// the same entries again.
+// handleAppend passes entries to raft and turns a failed write into an error, so that the leader sends the same
+// entries again. Raft itself answers as if the entries did not match. The leader would then go back as far as an old
+// snapshot, and the follower would install it and drop entries that it has acknowledged.
 func (t *Transport) handleAppend(rpc raft.RPC, req *raft.AppendEntriesRequest) {
 	t.resetLogEnd(req)
 	if rep := t.rep.Load(); rep != nil {
@@ -133,11 +129,11 @@ func (t *Transport) handleAppend(rpc raft.RPC, req *raft.AppendEntriesRequest) {
 	if resp, ok := a.Response.(*raft.AppendEntriesResponse); ok && !resp.Success && a.Error == nil && t.failures.Load() != before {
 		a.Error = errStore
 	}
-	rpc.RespChan <- a // it has room for one
+	rpc.RespChan <- a // buffered
 }
 
-// install passes a snapshot on, unless this node has all that it holds already:
-// raft would empty the log, and with it drop entries that were acknowledged.
+// handleInstall passes a snapshot to raft, unless this node already has all of its content: raft would empty the log
+// and so drop acknowledged entries.
 func (t *Transport) handleInstall(rpc raft.RPC, req *raft.InstallSnapshotRequest) {
 	if req.SnapshotVersion > 0 {
 		req.ConfigurationIndex = configurationIndex(req.ConfigurationIndex, req.LastLogIndex)
@@ -149,7 +145,7 @@ func (t *Transport) handleInstall(rpc raft.RPC, req *raft.InstallSnapshotRequest
 	}
 	term := rep.Raft.CurrentTerm()
 	if req.Term >= term && rep.Store.holds(req.LastLogIndex, req.LastLogTerm) {
-		_, err := io.Copy(io.Discard, rpc.Reader) // the connection can't be used otherwise
+		_, err := io.Copy(io.Discard, rpc.Reader) // frees the connection for the next request
 		rpc.Respond(&raft.InstallSnapshotResponse{Term: term, Success: err == nil}, err)
 		return
 	}
@@ -161,7 +157,7 @@ func (t *Transport) handleInstall(rpc raft.RPC, req *raft.InstallSnapshotRequest
 		rep.Store.setBase(req.LastLogIndex, req.LastLogTerm)
 		t.stale = rep.Raft.LastIndex() > req.LastLogIndex
 	} else if a.Error != nil && !errors.Is(a.Error, raft.ErrRaftShutdown) && rep.Raft.AppliedIndex() < req.LastLogIndex {
-		// Not at the stop: the state machine may still be restoring it.
+		// During a shutdown the snapshot stays, because the state machine may still be restoring it.
 		if err := rep.Snapshots.discard(req.LastLogIndex, req.LastLogTerm); err != nil {
 			a.Error = errors.Join(a.Error, err)
 		}
@@ -169,10 +165,9 @@ func (t *Transport) handleInstall(rpc raft.RPC, req *raft.InstallSnapshotRequest
 	rpc.RespChan <- a
 }
 
-// configuredAt is the raft index of a snapshot's configuration, that of the snapshot itself when
-// it is not known: a node whose configuration is of index 0 takes itself for one without a cluster
-// and never stands for election. Releases until December 2026 handed their state over so, and
-// have written such snapshots.
+// configurationIndex returns the raft index of a snapshot's configuration, or the snapshot's own index if the former
+// is unknown. A node whose configuration has index 0 never stands for election, and earlier releases wrote such
+// snapshots.
 func configurationIndex(index, snapshot uint64) uint64 {
 	if index == 0 {
 		return snapshot
@@ -180,7 +175,7 @@ func configurationIndex(index, snapshot uint64) uint64 {
 	return index
 }
 
-// forget makes raft forget the old end of its log before it takes entries again.
+// resetLogEnd makes raft forget a stale last index before it takes entries again. Nothing is written.
 func (t *Transport) resetLogEnd(req *raft.AppendEntriesRequest) {
 	if !t.stale {
 		return
@@ -194,7 +189,7 @@ func (t *Transport) resetLogEnd(req *raft.AppendEntriesRequest) {
 	}
 }
 
-// ask passes a request on and waits for raft's answer.
+// call passes a request to raft and waits for the answer. It returns false if the transport closes first.
 func (t *Transport) call(rpc raft.RPC) (raft.RPCResponse, bool) {
 	answer := make(chan raft.RPCResponse, 1)
 	rpc.RespChan = answer
@@ -240,10 +235,10 @@ func (l countedLog) StoreLogs(e []*raft.Log) error { return l.count(l.Log.StoreL
 // DeleteRange implements raft.LogStore.
 func (l countedLog) DeleteRange(from, to uint64) error { return l.count(l.Log.DeleteRange(from, to)) }
 
-// anyCandidate gives the header under which raft is shown a request for a vote. Raft (v1.8.0)
-// refuses a candidate that is no voter by its own configuration, which may be the older one; by the
-// algorithm only the logs are compared (Ongaro 2014, §4.1). It reads the id for that check alone, and
-// votes for the address. Removed nodes don't get this far, nor do candidates while a leader is heard.
+// maskCandidate puts the id of a known voter into a vote request. Raft refuses a candidate that is not a voter in its
+// own, possibly outdated, configuration, although the algorithm only compares logs (Ongaro 2014, §4.1). Raft reads the
+// id for that check alone and votes for the address. A removed node cannot connect, and raft ignores candidates while
+// it hears a leader.
 func (t *Transport) maskCandidate(h raft.RPCHeader) raft.RPCHeader {
 	rep := t.rep.Load()
 	if rep == nil {
@@ -260,9 +255,8 @@ func (t *Transport) maskCandidate(h raft.RPCHeader) raft.RPCHeader {
 	return h
 }
 
-// InstallSnapshot implements raft.Transport. Raft would send the snapshot in one go,
-// and all of it again after a cut. So the follower fetches the state by itself; one of a
-// release that can't gets the snapshot.
+// InstallSnapshot implements raft.Transport. Raft would send the snapshot in one stream and start over after every
+// cut, so the follower is asked to fetch the state itself. A follower of an older release gets the stream.
 func (t *Transport) InstallSnapshot(
 	id raft.ServerID, target raft.ServerAddress, args *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader,
 ) error {
@@ -281,8 +275,8 @@ func (t *Transport) InstallSnapshot(
 	return nil
 }
 
-// AppendEntries implements raft.Transport. A follower that fetched its state by itself
-// is ahead of the snapshot that raft believes it got: it is sent nothing that it has.
+// AppendEntries implements raft.Transport. A follower that fetched the state is ahead of the snapshot that raft
+// believes it sent. Entries that the follower already has are acknowledged here and not sent.
 func (t *Transport) AppendEntries(
 	id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse,
 ) error {
@@ -306,14 +300,14 @@ func (t *Transport) AppendEntries(
 	}
 	err := t.NetworkTransport.AppendEntries(id, target, args, resp)
 	if err == nil {
-		// Not after a cut: raft would offer the same entries again, which the follower can't
-		// place, and then go back one by one through all of its log.
+		// After a cut the index must stay. Otherwise raft would resend entries that the follower cannot place, and then walk
+		// back through its whole log.
 		t.ahead.Delete(id)
 	}
 	return err
 }
 
-// take hands raft a snapshot that this node has got by itself.
+// InstallLocal hands raft a snapshot that this node fetched itself, as if the leader had sent it.
 func (t *Transport) InstallLocal(ctx context.Context, req *raft.InstallSnapshotRequest, data io.Reader) error {
 	answer := make(chan raft.RPCResponse, 1)
 	select {
