@@ -31,6 +31,7 @@ func tcpTransport(t *testing.T) *raft.NetworkTransport {
 		Stream: tcpLayer{ln}, MaxPool: 1, Timeout: 5 * time.Second, Logger: hclog.NewNullLogger(),
 	})
 	t.Cleanup(func() {
+		out.CloseStreams() // Close leaves pooled connections open
 		if err := out.Close(); err != nil {
 			t.Error(err)
 		}
