@@ -290,3 +290,14 @@ func stepOut(v watchlist.VerdictStep) gen.VerdictStep {
 		At: millis(v.At), Kept: v.Kept, Late: v.Late,
 	}
 }
+
+// AdjudicationReader reads this node's copy of what people made of candidates.
+type AdjudicationReader interface {
+	// Adjudication returns watchlist.ErrNotFound for an unknown id.
+	Adjudication(id watchlist.AdjudicationID) (watchlist.Adjudication, error)
+	Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudication, error)
+	// Clearances lists the travellers known to be others than the person of an entry.
+	Clearances(entry watchlist.EntryID) ([]watchlist.Clearance, error)
+	// HitReports lists those to partners and from them, with acknowledgments.
+	HitReports() ([]watchlist.HitReport, error)
+}

@@ -128,3 +128,8 @@ func (s *Server) settle(ctx context.Context, op *operation) error {
 func (c *call) denied() {
 	c.event = watchlist.AuditEvent{Kind: watchlist.AuditDenied, Operation: c.op.id}
 }
+
+// Auditor makes an event durable before it returns its number.
+type Auditor interface {
+	Append(ctx context.Context, e watchlist.AuditEvent) (uint64, error)
+}

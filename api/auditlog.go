@@ -139,3 +139,27 @@ func auditOut(e watchlist.AuditEvent) gen.AuditEvent {
 	}
 	return out
 }
+
+// AuditReader is the audit log of this node.
+type AuditReader interface {
+	// Read gives at most limit events from number from on (counted from 1).
+	Read(from uint64, limit int) ([]watchlist.AuditEvent, error)
+	// Count is the number of the last event, 0 for none.
+	Count() uint64
+	// Verify reads the whole log. Damage is no error.
+	Verify() (AuditProof, error)
+}
+
+// AuditProof is what a look at the whole audit log found.
+type AuditProof struct {
+	// Events is how many were sound, from the first on.
+	Events uint64
+	// LastTime is when the last one happened, Unix milliseconds; Head its chain hash,
+	// hexadecimal. Both are zero in a damaged log.
+	LastTime int64
+	Head     string
+	// Remembered is how many of them the other nodes remember as they are here.
+	Remembered uint64
+	// Damage says what is wrong after them, "" for nothing. It holds no event's content.
+	Damage string
+}

@@ -266,3 +266,12 @@ func timeOut(ms int64) time.Time {
 	}
 	return millis(ms)
 }
+
+// CaseReader reads this node's copy of what has a deadline by law.
+type CaseReader interface {
+	// Case returns watchlist.ErrNotFound for an unknown id.
+	Case(id watchlist.CaseID) (watchlist.Case, error)
+	Cases() ([]watchlist.Case, error)
+	// Canaries lists the entries that nobody has business with.
+	Canaries() ([]watchlist.Canary, error)
+}

@@ -233,3 +233,21 @@ func (s *service) SwitchFaceSearch(ctx context.Context, req gen.SwitchFaceSearch
 	}
 	return gen.SwitchFaceSearch204Response{}, nil
 }
+
+// ClusterInfo tells about the cluster from this node's own knowledge; it never
+// blocks on the network.
+type ClusterInfo interface {
+	Status() ClusterStatus
+	// Origin is the owner of the entries written here.
+	Origin() (watchlist.Origin, error)
+}
+
+// ClusterAdmin changes the membership.
+type ClusterAdmin interface {
+	NewToken(ctx context.Context, role watchlist.NodeRole, ttl time.Duration) (string, error)
+	Remove(ctx context.Context, id watchlist.NodeID) error
+	// Promote makes a nonvoter a voter.
+	Promote(ctx context.Context, id watchlist.NodeID) error
+	// TransferLeadership makes the voter to the leader, or any for "".
+	TransferLeadership(ctx context.Context, to watchlist.NodeID) error
+}

@@ -239,3 +239,24 @@ func parseIfMatch(s string) (uint64, error) {
 	}
 	return n, nil
 }
+
+// EntryReader reads this node's copy of the registry. Entries are shared: they
+// are not changed.
+type EntryReader interface {
+	// Entry returns watchlist.ErrNotFound for an unknown id.
+	Entry(id watchlist.EntryID) (*watchlist.Entry, error)
+	// Entries returns at most limit entries after the given id, in the order of
+	// ids, that keep accepts (nil: all), and the id to go on after, "" at the
+	// end.
+	Entries(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) ([]*watchlist.Entry, watchlist.EntryID, error)
+	// EntryChanges lists what its owner changed of an entry, the first change first.
+	EntryChanges(id watchlist.EntryID) ([]watchlist.EntryChange, error)
+}
+
+// NameSearcher finds entries by name.
+type NameSearcher interface {
+	Search(ctx context.Context, q watchlist.NameQuery) ([]watchlist.NameMatch, error)
+	// Alike lists the entries with a name that scores least or more beside one of the
+	// given ones; cut tells that there were too many to list all.
+	Alike(ctx context.Context, list []watchlist.Name, least float64) (found []watchlist.NameMatch, cut bool, err error)
+}

@@ -92,3 +92,11 @@ func (s *service) ListErasures(ctx context.Context, req gen.ListErasuresRequestO
 	}
 	return out, nil
 }
+
+// Eraser deletes records for good.
+type Eraser interface {
+	// EraseEnded erases all records whose end lies back as far as they are kept.
+	EraseEnded(ctx context.Context, actor, reason string) (int, error)
+	// Erasures gives the notes of what was erased, page by page.
+	Erasures(after string, limit int) (list []watchlist.Erasure, next string, err error)
+}

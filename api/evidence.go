@@ -139,3 +139,27 @@ func (s *service) checkPost(post string) error {
 	}
 	return nil
 }
+
+// Evidence makes signed archives for an authority. It asks the other nodes, and names those
+// that can't be asked.
+type Evidence interface {
+	// Dossier is the file on a hit.
+	Dossier(ctx context.Context, d Disclosure) ([]byte, error)
+	// Journal is what was done in a time, by the audit logs of all nodes.
+	Journal(ctx context.Context, d JournalDisclosure) ([]byte, error)
+}
+
+// JournalDisclosure says what is disclosed of the audit logs: From is included and Until is
+// not; Entry, Account (an id) and Post narrow it down, "" is any.
+type JournalDisclosure struct {
+	From, Until           time.Time
+	Entry                 watchlist.EntryID
+	Account, Post         string
+	By, Recipient, Reason string
+}
+
+// Disclosure says what is disclosed, by whom, to whom and why.
+type Disclosure struct {
+	Record                watchlist.Adjudication
+	By, Recipient, Reason string
+}

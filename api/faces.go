@@ -273,3 +273,29 @@ func (s *service) GetFacePhoto(ctx context.Context, req gen.GetFacePhotoRequestO
 	}
 	return gen.GetFacePhoto200ImagejpegResponse{Body: bytes.NewReader(b), ContentLength: int64(len(b))}, nil
 }
+
+// Enroller makes a face sample out of a photo for enrolment, and gives the
+// photo to keep (JPEG, upright, without metadata). It also judges photos without
+// making anything of them. Errors are *watchlist.FaceError.
+type Enroller interface {
+	Enrol(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []byte, error)
+	// Judge says whether Enrol, or Extract for a probe, would take the photo. The
+	// sample has no template; it holds what was measured also when the photo is
+	// refused.
+	Judge(ctx context.Context, p watchlist.Photo, reference bool) (watchlist.FaceSample, error)
+	// Model names the templates that this node makes, and takes in place of photos.
+	Model() string
+}
+
+// Blobs keeps photos by hash.
+type Blobs interface {
+	// Put returns once a majority has the photo, or the calibration file. It
+	// fails with watchlist.ErrNotReplicated when too few nodes can be reached.
+	Put(ctx context.Context, photo []byte) (watchlist.BlobID, error)
+	// Get reads it here or from a peer; watchlist.ErrNotFound when nobody has
+	// it.
+	Get(ctx context.Context, id watchlist.BlobID) ([]byte, error)
+	// Photo is Get for a photo of an entry, which may be a partner country's: then it is
+	// asked for there too.
+	Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error)
+}

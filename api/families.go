@@ -269,3 +269,15 @@ func (s *service) previewFamilies(ctx context.Context, changes []watchlist.Famil
 	}
 	return out, nil
 }
+
+// NameFamilies is this node's copy of the changes to the table of spelling families,
+// and what its name index makes of them.
+type NameFamilies interface {
+	// FamilyChanges lists them in the order of their numbers.
+	FamilyChanges() ([]watchlist.FamilyChange, error)
+	// Table is the table that searches go by now.
+	Table() *names.Table
+	// Preview says what the change of one table into another does to the entries that
+	// can be found, seen by the spellings concerned.
+	Preview(ctx context.Context, now, then *names.Table, spellings []string) (watchlist.FamilyImpact, error)
+}

@@ -267,3 +267,15 @@ func fromZone(pointer, prefix string, sent int) string {
 	}
 	return pointer
 }
+
+// Matcher turns a probe into a lead. Errors: watchlist.ValidationError with
+// pointers into the request, *watchlist.FaceError, watchlist.ErrOverloaded.
+type Matcher interface {
+	Match(ctx context.Context, p watchlist.Probe) (*watchlist.Lead, error)
+	// Replay searches an earlier list again. It also fails with a
+	// *watchlist.HistoryError.
+	Replay(ctx context.Context, q watchlist.ReplayQuery) (*watchlist.Replay, error)
+	// Impact says what an entry does to the list. It also fails with
+	// watchlist.ErrNotFound.
+	Impact(ctx context.Context, q watchlist.ImpactQuery) (*watchlist.Impact, error)
+}

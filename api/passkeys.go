@@ -276,3 +276,9 @@ func passkeyOut(k *watchlist.Passkey) gen.Passkey {
 	}
 	return out
 }
+
+// PasskeyReader reads this node's copy of the passkeys.
+type PasskeyReader interface {
+	// Passkeys lists those of an account, oldest first; there may be none.
+	Passkeys(user watchlist.UserID) ([]watchlist.Passkey, error)
+}

@@ -151,3 +151,15 @@ func (s *service) DiscardProvisional(ctx context.Context, req gen.DiscardProvisi
 	}
 	return gen.DiscardProvisional204Response{}, nil
 }
+
+// Provisional are the entries that this node took while it had no quorum.
+type Provisional interface {
+	// All lists them, those whose time is over among them; they are not modified.
+	All() []watchlist.ProvisionalEntry
+	// Add makes one durable on this node alone.
+	Add(p watchlist.ProvisionalEntry) error
+	// Remove drops one; watchlist.ErrNotFound when there is none.
+	Remove(id watchlist.EntryID) error
+	// KeepPhoto keeps a photo on this node alone.
+	KeepPhoto(ctx context.Context, photo []byte) (watchlist.BlobID, error)
+}

@@ -381,3 +381,14 @@ func (s *service) UndoReports(ctx context.Context, req gen.UndoReportsRequestObj
 		}
 	}
 }
+
+// ReportReader reads this node's copy of the reported documents. Reports are
+// shared: they are not changed.
+type ReportReader interface {
+	// Report returns watchlist.ErrNotFound for an unknown id.
+	Report(id watchlist.ReportID) (*watchlist.ReportedDocument, error)
+	// Reports lists as EntryReader.Entries does.
+	Reports(
+		after watchlist.ReportID, limit int, keep func(*watchlist.ReportedDocument) bool,
+	) ([]*watchlist.ReportedDocument, watchlist.ReportID, error)
+}

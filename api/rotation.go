@@ -130,3 +130,11 @@ func authorityStep(st *KeyStatus) gen.DataKeysAuthorityStep {
 	}
 	return gen.DataKeysAuthorityStepReady
 }
+
+// Rotation replaces keys and the certificate authority.
+type Rotation interface {
+	Keys() (KeyStatus, error)
+	// Rotate fails with watchlist.ErrRotating while an earlier step is not done, and with
+	// watchlist.ErrNotFound when there is nothing to finish.
+	Rotate(ctx context.Context, what KeyChange) error
+}

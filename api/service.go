@@ -190,3 +190,23 @@ func (s *service) reach(ctx context.Context, index uint64) error {
 }
 
 func millis(ms int64) time.Time { return time.UnixMilli(ms).UTC() }
+
+// Writer replicates commands.
+type Writer interface {
+	// Propose sends a command through the leader and returns what applying it
+	// gave, once it is on a quorum's disks. Errors: watchlist.ErrNoLeader,
+	// ErrTooLarge, ErrOutcomeUnknown, ErrOverloaded, ErrDiskFull. Safe for
+	// concurrent use.
+	Propose(ctx context.Context, e command.Envelope) (command.Result, error)
+}
+
+// Consistency tells how fresh this node is.
+type Consistency interface {
+	// WaitIndex returns once the node has applied the index.
+	WaitIndex(ctx context.Context, index uint64) error
+	// Linearizable returns once the node has applied all that was committed
+	// when it was called; watchlist.ErrNoLeader when it can't know.
+	Linearizable(ctx context.Context) error
+	// Stamp is cheap and never blocks.
+	Stamp() watchlist.ListStamp
+}

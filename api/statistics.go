@@ -121,3 +121,22 @@ func rowOut(t *watchlist.Tally, now time.Time) gen.StatisticsRow {
 	}
 	return out
 }
+
+// Statistician counts what the nodes' audit logs hold.
+type Statistician interface {
+	// Searches gives the counts per month and post up to now, of every node that can be
+	// reached, among them those of verdicts whose records are deleted. A month and post may
+	// come several times.
+	Searches(ctx context.Context) ([]watchlist.Tally, []CountedNode, error)
+}
+
+// CountedNode says how far a node's searches are counted.
+type CountedNode struct {
+	ID watchlist.NodeID
+	// Complete tells that they all are; Until, Unix milliseconds, is meant if not: 0 for
+	// none.
+	Complete bool
+	Until    int64
+	// Post names an edge post, "" for members: its searches are counted there alone.
+	Post string
+}

@@ -82,3 +82,12 @@ func (s *service) textHits(res watchlist.TextResult, limit int, keep func(*watch
 	}
 	return found, fields, more, nil
 }
+
+// TextSearcher finds entries of any status by what is written in them. Both methods
+// fail with watchlist.ErrTextBuilding while the index can't answer.
+type TextSearcher interface {
+	// Wait returns once searches include a raft index.
+	Wait(ctx context.Context, index uint64) error
+	// Search also fails with a watchlist.FieldError with the pointer /text.
+	Search(ctx context.Context, q watchlist.TextQuery) (watchlist.TextResult, error)
+}

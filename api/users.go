@@ -281,3 +281,9 @@ func userOut(u *watchlist.User) gen.User {
 		StopLiftedAt: timeOut(u.StopLiftedAt),
 	}
 }
+
+// AccountLister lists this node's copy of the accounts.
+type AccountLister interface {
+	Users() ([]watchlist.User, error)
+	APIKeys() ([]watchlist.APIKey, error)
+}

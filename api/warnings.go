@@ -132,3 +132,10 @@ func (s *service) warnOfPerson(ctx context.Context, e *watchlist.Entry) (out []g
 	}
 	return out
 }
+
+// FaceComparer holds an entry's faces against each other. It is safe for
+// concurrent use.
+type FaceComparer interface {
+	// Apart lists the places of faces that look like none of the others.
+	Apart(faces []watchlist.Face) []int
+}

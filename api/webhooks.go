@@ -68,3 +68,10 @@ func (s *service) TestWebhook(ctx context.Context, req gen.TestWebhookRequestObj
 	}
 	return nil, fail("not_found")
 }
+
+// Webhooks knows the systems outside that are told of the second line's records.
+type Webhooks interface {
+	Webhooks() ([]watchlist.Webhook, error)
+	// TestWebhook sends a message. fault is why it was not taken, "" when it was.
+	TestWebhook(ctx context.Context, w *watchlist.Webhook) (fault string, err error)
+}
