@@ -44,7 +44,7 @@ var soleImporters = []struct {
 	{"github.com/Kagami/go-face", []string{"matcher/face/dlib"}, "the only C++ on untrusted pixels"},
 	{"github.com/yalue/onnxruntime_go", []string{"matcher/face/onnx"}, "the runtime's library is loaded in one place"},
 	{"C", []string{"matcher/face/dlib"}, "everything else builds without cgo"},
-	{"github.com/labstack/echo", []string{"api"}, "the move to echo v5 stays a one-package change (D1)"},
+	{"github.com/labstack/echo", []string{"api"}, "the move to echo v5 stays a one-package change"},
 	{"github.com/hashicorp/raft", []string{"cluster", "benchmarks/bareraft"}, "consensus stays in the cluster; a benchmark holds it against raft alone"},
 	{"log", []string{"cluster"}, "logs go through an injected slog.Logger; raft's own logger wants one"},
 	{"math/rand", nil, "math/rand/v2 draws better"},

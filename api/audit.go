@@ -17,7 +17,7 @@ import (
 const auditPatience = 10 * time.Second
 
 // seal is the innermost middleware: it runs after the handler and before its
-// answer is written. The event goes first (invariant 3).
+// answer is written. The event goes first.
 func (s *Server) seal(next gen.StrictHandlerFunc, _ string) gen.StrictHandlerFunc {
 	return func(ctx echo.Context, request any) (any, error) {
 		c := callOf(ctx.Request().Context())

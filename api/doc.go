@@ -12,7 +12,7 @@
 // Handlers return errors; problem.go alone turns them into RFC 9457 answers. No
 // answer, log line or metric repeats a value that a client sent.
 //
-// This package and its generated child are the only importers of echo (D1). It
+// This package and its generated child are the only importers of echo. It
 // knows the cluster, the matcher and the registry through the interfaces in
 // deps.go; cmd wires them.
 package api

@@ -12,5 +12,5 @@
 // fusion and bands.
 //
 // The package holds no state of its own and touches no disk: a probe is gone
-// once its lead is returned (D13).
+// once its lead is returned.
 package matcher

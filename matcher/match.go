@@ -13,7 +13,7 @@ import (
 
 // Match answers one probe from what this node holds. The lead includes at least
 // the raft index in its stamp, its faces are searched as of that index, and no
-// entry is in it that is not active or has expired by the clock (invariant 4), but for those
+// entry is in it that is not active or has expired by the clock, but for those
 // of Probe.Besides.
 //
 // It fails with a watchlist.ValidationError whose pointers are those of the

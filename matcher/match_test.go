@@ -93,7 +93,7 @@ func TestLeadSaysUnderWhatItWasMade(t *testing.T) {
 	}
 }
 
-// TestL13OnlyMatchableEntriesAppear is invariant 4, for every way in.
+// TestL13OnlyMatchableEntriesAppear: only active, unexpired entries are candidates, by every kind of evidence.
 func TestL13OnlyMatchableEntriesAppear(t *testing.T) {
 	w := newWorld()
 	for n, change := range []func(*watchlist.Entry){

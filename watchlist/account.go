@@ -3,7 +3,7 @@ package watchlist
 // Role is what an account may do; permissions per role are in the API contract.
 type Role string
 
-// The roles (D16).
+// The roles.
 const (
 	RoleOfficer       Role = "officer"
 	RoleSupervisor    Role = "supervisor"

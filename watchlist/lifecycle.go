@@ -10,7 +10,7 @@ func (e *Entry) EffectiveStatus(now int64) Status {
 }
 
 // Matchable reports whether the entry may appear in a lead at now (Unix
-// milliseconds): active and not expired (invariant 4).
+// milliseconds): active and not expired.
 func (e *Entry) Matchable(now int64) bool {
 	return e.EffectiveStatus(now) == StatusActive
 }

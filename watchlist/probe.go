@@ -14,7 +14,7 @@ const (
 	PurposeTest          Purpose = "test"
 )
 
-// Photo is one probe photo as received; it lives in memory only (D13).
+// Photo is one probe photo as received; it lives in memory only.
 type Photo struct {
 	Bytes []byte
 	// Face picks one of several faces by its box from an earlier answer; nil

@@ -6,7 +6,7 @@ import (
 	"vigie/benchmarks"
 )
 
-// goals judges the report by what issue 6 wants.
+// goals judges the report against the goals.
 func goals(r *Report) []benchmarks.Goal {
 	var rate, ratio, p99, fresh, restart, edge []float64
 	for _, w := range r.Writes {

@@ -9,7 +9,7 @@ import (
 	"vigie/benchmarks"
 )
 
-// BenchGoals judges the result by the bounds of issue 5; large may be nil when it
+// BenchGoals judges the result against the goals; large may be nil when it
 // was not measured.
 func BenchGoals(b *Bench, large *Large) []benchmarks.Goal {
 	least := func(what string, want float64, rests string, v ...float64) benchmarks.Goal {

@@ -227,7 +227,7 @@ func (b *bench) keepZones(errors int, queries []zoneQuery, out []outcome) {
 	}
 }
 
-// zoneGoals judges the zones by the bounds of issue 5.
+// zoneGoals judges the zones against the goals.
 func zoneGoals(b *Bench) []benchmarks.Goal {
 	var out []benchmarks.Goal
 	for _, g := range []struct {

@@ -7,7 +7,7 @@ import (
 	"vigie/benchmarks"
 )
 
-// Goals judges the run by the bounds of issue 5.
+// Goals judges the run against the goals.
 func (rep *Report) Goals() []benchmarks.Goal {
 	rests := fmt.Sprintf("%d mated and %d non-mated searches", rep.Mated, rep.NonMated)
 	ratio := benchmarks.Goal{What: "FNIR of the fusion over that of the best single evidence", Want: 0.5, AtMost: true, Rests: rests}.Judge(rep.Ratio)

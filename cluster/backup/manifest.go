@@ -27,7 +27,7 @@ const (
 var (
 	// ErrDamaged: the file is no backup, was changed or cut, or lacks something.
 	ErrDamaged = errors.New("backup is damaged")
-	// ErrVersion: a newer release made the backup (D20).
+	// ErrVersion: a newer release made the backup.
 	ErrVersion = errors.New("backup has a newer format than this release reads")
 )
 

@@ -120,7 +120,7 @@ func BenchmarkState100k(b *testing.B) {
 	b.ReportMetric(100_000*float64(b.N)/b.Elapsed().Seconds(), "entries/s")
 }
 
-// BenchmarkThirtyDays is the silence of issue 7: 27,000 puts and 3,000 withdrawals,
+// BenchmarkThirtyDays is a month of changes that a partner missed: 27,000 puts and 3,000 withdrawals,
 // verified one frame after the other by a receiver that holds the state before.
 func BenchmarkThirtyDays(b *testing.B) {
 	o, list := newOrigin(b, testFeed), crowd(b, 27_000)

@@ -12,6 +12,5 @@
 // broken batch in its last file for a torn write and goes on before it; bbolt checks
 // no page; a wrong value in the registry decodes well.
 //
-// A Finding names files, raft indexes and counts, never a key, a name or a template
-// (invariant 7).
+// A Finding names files, raft indexes and counts, never a key, a name or a template.
 package fsck

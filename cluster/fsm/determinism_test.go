@@ -82,7 +82,7 @@ func (j *journal) write(n int, seed uint64) {
 
 // TestReplicasAgree: two nodes with keys of their own, given the same log cut
 // into different transactions, one of them restarted and restored on the way,
-// have the same results and the same state hash (invariant 2). The hash is pinned: when it
+// have the same results and the same state hash. The hash is pinned: when it
 // changes, nodes of two releases in one cluster drift apart.
 func TestReplicasAgree(t *testing.T) {
 	t.Run("first reader", func(t *testing.T) { pin(t, "state.golden", replicasAgree(t)) })

@@ -7,7 +7,7 @@
 // here; time comes stamped in the command. What cannot be applied for sure the
 // same everywhere (an unknown or undecodable command, a damaged registry, an
 // index that fails) stops the node with a panic, because skipping it would let
-// the replicas drift apart (D20).
+// the replicas drift apart.
 //
 // DESIGN.md has the rules of each command and what was rejected.
 package fsm

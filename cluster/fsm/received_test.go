@@ -406,7 +406,7 @@ func TestHostileParts(t *testing.T) {
 
 // TestReceivedReplicasAgree: two nodes with keys of their own that get the same parts
 // cut into different transactions, one of them restarted and restored on the way, hold
-// the same state, which testdata pins (invariant 2).
+// the same state, which testdata pins.
 func TestReceivedReplicasAgree(t *testing.T) {
 	p := newPartnered(t)
 	private, _ := feedtest.Recipient(t)

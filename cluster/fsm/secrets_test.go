@@ -51,7 +51,7 @@ func plant(n *node, j *journal) {
 	)
 }
 
-// TestL24NothingPlantedIsReadable is design D14's test: with keys the raw bytes of
+// TestL24NothingPlantedIsReadable: with keys the raw bytes of
 // the registry, the log and a snapshot hold nothing of a person; without keys
 // all of it is there, so the search can find it.
 func TestL24NothingPlantedIsReadable(t *testing.T) {

@@ -13,7 +13,7 @@ var (
 	// content.
 	ErrCorrupt = errors.New("registry is damaged or was written with another key")
 	// ErrFormat: the file was written by a newer release; this one must not touch
-	// it (D20).
+	// it.
 	ErrFormat = errors.New("registry has a newer format than this release reads")
 	// ErrApplied: Update was called with an index that is already applied.
 	ErrApplied = errors.New("raft index is already applied")

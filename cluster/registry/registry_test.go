@@ -170,7 +170,7 @@ func TestPages(t *testing.T) {
 	}
 }
 
-// TestNewerFormat: an older release refuses newer data and says so (D20).
+// TestNewerFormat: an older release refuses newer data and says so.
 func TestNewerFormat(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "r.db")
 	key := newKey(t)

@@ -1,5 +1,5 @@
 // Package seal encrypts what a node keeps or sends: registry values, photos,
-// snapshots and the commands in the raft log (D14).
+// snapshots and the commands in the raft log.
 //
 // A Key is a Tink keyset of AES-256-GCM keys: sealing uses the primary one,
 // opening tries the one that the bytes name, so keys can be rotated. Every

@@ -34,7 +34,7 @@ const (
 var (
 	// ErrCorrupt: the stream is not a whole, unchanged snapshot of this cluster.
 	ErrCorrupt = errors.New("snapshot is damaged, cut short, or of another cluster")
-	// ErrVersion: a newer release wrote the snapshot (D20).
+	// ErrVersion: a newer release wrote the snapshot.
 	ErrVersion = errors.New("snapshot has a newer format than this release reads")
 )
 

@@ -15,7 +15,7 @@ import (
 	"vigie/index/indextest"
 )
 
-// TestExact is invariant 8: exact search returns what a brute-force float64
+// TestExact: exact search returns what a brute-force float64
 // scan returns, bit for bit.
 func TestExact(t *testing.T) {
 	rounds := uint64(24)

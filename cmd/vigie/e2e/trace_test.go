@@ -18,7 +18,7 @@ import (
 
 // testE2ENoTrace plants values in an entry, in probes and in refused requests,
 // and searches everything that the nodes have written since: neither the probe
-// nor, in clear, the entry may be found (invariants 7 and 10, D13, D14).
+// nor, in clear, the entry may be found.
 func testE2ENoTrace(t *testing.T, c *clustertest.Cluster, engine bool) {
 	list := specimen.Entries(3, time.Now())
 	in := importer.EntryInput(&list[2])

@@ -72,7 +72,7 @@ func documentAddCmd(env *cli.Env) *cobra.Command {
 	f.StringVar(&in.Expiry, "expiry", "", "the document's own date of expiry")
 	f.StringVar(&keep, "keep-until", "", "YYYY-MM-DD: the report counts no more from then on (default: ten years from now)")
 	f.StringSliceVar(&releasable, "releasable-to", nil,
-		"countries that it may be passed on to; kept on record, this release passes nothing on")
+		"countries that may get it, if the sharing policy grants them reports")
 	f.BoolVar(&in.Specimen, "specimen", false, "mark demonstration data")
 	cli.CompleteFlag(cmd, "status", documentStatuses)
 	cli.CompleteFlag(cmd, "type", cli.DocumentTypes)
