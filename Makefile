@@ -12,11 +12,14 @@ FACES := $(foreach n,1 2 3 4 5 6,var/demo-faces/profile-picture-$(n).jpg)
 FUZZTIME ?= 30s
 FUZZ ?= .
 export OPENBLAS_NUM_THREADS := 1
+# With one set of flags for builds, checks and tests, the face engine's C++ is compiled once.
+export GOFLAGS += -trimpath
+E2E = VIGIE_BINARY=$(CURDIR)/bin/vigie $(GO) test ./cmd/vigie/e2e -tags e2e -count=1 -parallel 3
 
-.PHONY: build console release sbom deb test-deb deps models models-eval mrz-oracle demo-faces demo test lint test-nodlib test-once test-fuzz test-cgo test-race test-race-cluster test-race-search test-asm test-arm64 test-console bench bench-core bench-faces bench-search bench-morphs bench-recaptures bench-names bench-desk bench-fusion bench-cluster bench-regional bench-security chaos sim sim-short sim-bugs fuzz fuzz-search soak e2e e2e-calibrate calibrate-names generate fmt clean help
+.PHONY: var/faces build console release sbom deb test-deb deps models models-eval mrz-oracle demo-faces demo test test-unit test-e2e test-long record-release lint test-nodlib test-once test-fuzz test-cgo test-race test-race-cluster test-race-search test-asm test-arm64 test-console bench bench-core bench-faces bench-search bench-morphs bench-recaptures bench-names bench-desk bench-fusion bench-cluster bench-regional bench-security chaos sim sim-short sim-bugs fuzz fuzz-search soak e2e e2e-calibrate calibrate-names generate fmt clean help
 
 help: ## list the targets
-	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
+	@grep -hE '^[a-z0-9/-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
 
 build: deps console ## bin/vigie
 	@mkdir -p bin
@@ -36,7 +39,7 @@ deb: release models ## bin/vigie_VERSION_amd64.deb: program, models, systemd uni
 	VERSION='$(DEB_VERSION)' $(GO) tool -modfile=tools/deb/go.mod nfpm package -f packaging/nfpm.yaml -p deb -t bin/
 
 test-deb: deb ## install, run, upgrade and remove the package in a copy of this machine's files (root)
-	VIGIE_DEB="$$(ls $(CURDIR)/bin/*.deb)" $(GO) test -count=1 -v -run '^TestPackage$$' ./cmd/vigie
+	VIGIE_DEB="$$(ls $(CURDIR)/bin/*.deb)" $(E2E) -v -run '^TestPackage$$'
 
 WEB := api/console/web
 CONSOLE := api/console/pages/app/index.html
@@ -94,64 +97,75 @@ var/npm-oracle/mrz/package.json:
 demo: build models demo-faces ## three nodes on this machine, with a watchlist, until Ctrl-C
 	bin/vigie demo $(DEMO)
 
-test: deps lint models demo-faces mrz-oracle test-asm test-once test-fuzz ## everything that CI runs
-	@# The tests that drive processes wait for them, and leave the cores half idle.
-	@$(MAKE) --no-print-directory -j2 test-cgo test-race-cluster test-race-search
+# The stages run one after another, also under -j: the race detector beside real processes starves their timeouts.
+test: ## what CI runs: test-unit, test-race, test-e2e
+	@$(MAKE) --no-print-directory -j1 test-unit test-race test-e2e
+
+test-long: test-asm test-fuzz build models demo-faces mrz-oracle ## before a release: every test, also those that -short skips or shortens
+	$(GO) test -timeout 60m ./...
+	$(GO) test -race -timeout 90m ./cluster/...
+	$(E2E) -timeout 60m
+	@$(MAKE) --no-print-directory -j1 test-nodlib sim-short test-console
+
+lint: deps $(CONSOLE) ## gofumpt, vet and staticcheck; ESLint and the type checker for the console
+	@out="$$($(TOOL) gofumpt -l $$(git ls-files '*.go' | grep -v '\.gen\.go$$'))"; if [ -n "$$out" ]; then echo "not gofumpt-ed:" $$out; exit 1; fi
+	$(GO) vet -tags e2e ./...
+	$(GO) vet -tags nodlib ./matcher/face/... ./cmd/vigie
+	$(TOOL) staticcheck -tags e2e ./...
+	cd $(WEB) && npm run --silent lint && npm run --silent check
+
+# Many packages wait for nodes and leave the cores idle, so four run at a time even on two cores.
+test-unit: lint models demo-faces mrz-oracle test-asm ## lint, and each package's tests with -short
+	$(GO) test -short -p 4 -timeout 30m ./...
+
+test-race: test-race-cluster test-race-search ## cluster, index and api with -short, under the race detector
+
+test-race-cluster:
+	$(GO) test -short -race -p 3 -timeout 30m ./cluster/...
+
+test-race-search:
+	$(GO) test -short -race -p 3 -timeout 30m ./index/... ./api/...
+
+test-e2e: build models demo-faces ## the built program with -short: real nodes, then the console
+	$(E2E) -short -timeout 30m
 	@$(MAKE) --no-print-directory test-console
 
-lint: ## formatting, vet and staticcheck
-	@out="$$($(TOOL) gofumpt -l $$(git ls-files '*.go' | grep -v '\.gen\.go$$'))"; if [ -n "$$out" ]; then echo "not gofumpt-ed:" $$out; exit 1; fi
-	$(GO) vet ./...
-	$(TOOL) staticcheck ./...
+test-console: APT += chromium
+test-console: build models demo-faces ## the console in Debian's Chromium against real nodes; pictures in var/console
+	node --test $(WEB)/test/*.test.js
 
-test-nodlib: ## all packages without cgo; of the tests that drive processes only the demonstration, test-cgo has all
-	@# Many packages wait for nodes and leave the cores idle: so four at a time, also on two cores.
-	CGO_ENABLED=0 $(GO) test -p 4 -timeout 45m -tags nodlib -skip '^TestE2E' ./...
+test-nodlib: ## each package's tests without cgo and the face engine
+	CGO_ENABLED=0 $(GO) test -short -p 4 -timeout 45m -tags nodlib ./...
 
-test-once: ## test-nodlib without what test-race-cluster does again
-	CGO_ENABLED=0 $(GO) test -p 4 -timeout 45m -tags nodlib -skip '^TestE2E' $$($(GO) list -tags nodlib ./... | grep -v '^vigie/cluster') ./cluster/feed
-	CGO_ENABLED=0 $(GO) test -p 4 -timeout 45m -tags nodlib -run '$(ALONE)' $(CLUSTER)
-
-test-cgo: ## the packages that hold the face engine, and the end-to-end tests; the others are the same without cgo
-	$(GO) test -timeout 45m -parallel 3 ./matcher/... ./cmd/... ./benchmarks/cmd/... ./benchmarks/core ./benchmarks/evalfaces/... ./benchmarks/evalquality ./benchmarks/fusion ./benchmarks/morphs ./benchmarks/recaptures
+test-once: test-nodlib
+test-cgo: test-unit e2e
 
 test-asm: ## the assembly of the face search is what its generator makes
 	$(GO) test -C index/face/kernel/asm .
 
-# Too slow under the race detector: of one goroutine, or with a long list where others take a short one.
-ALONE := ^Test(Model|EmptiedListIsHandedIn|Checkpoints|ChangedSinceModel|EveryFlippedByte|BatchUndoIsBounded|CodesGiveWay|Exact|Ceiling|KeeperModel|KeeperConformance|CompactionKeepsTheLiving|AsOfEveryIndex|Foretold|FeedForgets|PullSameBucket|PullState)$$
-CLUSTER := $$($(GO) list -tags nodlib ./cluster/... | grep -v '/feed$$')
-SEARCH := $$($(GO) list ./index/... ./api/... | grep -vE '/(codes|kernel|api|quick)$$')
-test-race: test-race-cluster test-race-search ## the concurrent packages under the race detector
+e2e: build models demo-faces ## every test that drives the running binary; RUN=PATTERN for some
+	$(E2E) -v -timeout 60m -run '$(RUN)'
 
-test-race-cluster:
-	$(GO) test -p 3 -timeout 45m -race -skip '$(ALONE)' $(CLUSTER)
-
-test-race-search:
-	$(GO) test -p 3 -timeout 45m -race -skip '$(ALONE)' $(SEARCH)
-	$(GO) test -race -run 'ReadsPublishedLanesOnly|ReadersScanWhile' ./index/face/codes ./index/face/kernel
-	$(GO) test -race -run 'Busy|Uploads|Overload|Slow|Serve|Stop' ./api
-
-test test-console: APT += chromium
-test-console: build models demo-faces ## the console in Debian's Chromium against real nodes; pictures in var/console
-	cd $(WEB) && npm run --silent check
-	node --test $(WEB)/test/*.test.js
-
-e2e: build models demo-faces ## only the tests that drive the running binary
-	$(GO) test -count=1 -v -timeout 45m -run 'TestE2E|TestDemo' ./cmd/vigie
+record-release: build models demo-faces ## pin what this commit offers and stores, in testdata/releases; for the commit of a release
+	$(E2E) -run '^TestRecordRelease$$' -record $(VERSION)
+	GOFLAGS=-tags=nodlib $(GO) tool -modfile=tools/apidiff/go.mod apidiff -m -w testdata/releases/$(VERSION)/go-api.zip vigie
 
 e2e-calibrate: build models demo-faces ## a calibration fitted from VIGIE_TESTDATA's photos and adopted: minutes
-	VIGIE_CALIBRATE=1 $(GO) test -count=1 -v -timeout 30m -run '^TestCalibrateFromPhotos$$' ./cmd/vigie
+	VIGIE_CALIBRATE=1 $(E2E) -v -timeout 30m -run '^TestCalibrateFromPhotos$$'
 
 bench: bench-core bench-faces bench-search bench-morphs bench-recaptures bench-names bench-desk bench-cluster bench-regional bench-security ## all benchmarks
 
-bench-core: build models demo-faces ## benchmarks/out/core.json and benchmarks/RESULTS.md
+bench-core: build models demo-faces ## benchmarks/out/core.json and docs/benchmarks/core.md
 	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core
 
 VIGIE_TESTDATA ?= ../shared/data
+LAY_OUT_FACES = rm -rf var/faces && $(GO) run ./benchmarks/cmd/facelayout "$(VIGIE_TESTDATA)/faces" var/faces
+var/faces: ## VIGIE_TESTDATA's photos as var/faces/GROUP/PERSON/PHOTO, which `vigie evaluate faces` and `vigie calibrate` read
+	$(LAY_OUT_FACES)
+
 bench-faces: models ## error rates per group on VIGIE_TESTDATA's photos
 	@if [ ! -d "$(VIGIE_TESTDATA)/faces" ]; then echo "*** SKIPPED bench-faces: no photos in $(VIGIE_TESTDATA)/faces; set VIGIE_TESTDATA" >&2; exit 0; fi; \
-	rm -rf var/faces && python3 "$(VIGIE_TESTDATA)/face_layout.py" "$(VIGIE_TESTDATA)/faces" var/faces && \
+	$(LAY_OUT_FACES) && \
 	$(GO) run ./benchmarks/cmd/bench -area faces -faces var/faces
 
 var/bench/peers: benchmarks/peers/peers.cc | deps
@@ -160,17 +174,17 @@ var/bench/peers: benchmarks/peers/peers.cc | deps
 
 bench-search: APT += libfaiss-dev libhnswlib-dev
 bench-search: models var/bench/peers ## the exact face search against FAISS, hnswlib and flat scans
-	@rm -rf var/faces; if [ -d "$(VIGIE_TESTDATA)/faces" ]; then python3 "$(VIGIE_TESTDATA)/face_layout.py" "$(VIGIE_TESTDATA)/faces" var/faces; else echo "*** no photos in $(VIGIE_TESTDATA)/faces: no real templates; set VIGIE_TESTDATA" >&2; fi
+	@rm -rf var/faces; if [ -d "$(VIGIE_TESTDATA)/faces" ]; then $(LAY_OUT_FACES); else echo "*** no photos in $(VIGIE_TESTDATA)/faces: no real templates; set VIGIE_TESTDATA" >&2; fi
 	$(GO) run ./benchmarks/cmd/bench -area search -faces var/faces -peers var/bench/peers -cache var/bench $(BENCH)
 
 bench-morphs: models ## morphs of the consented portraits: what is noticed (APCER, BPCER)
 	@if [ ! -d "$(VIGIE_TESTDATA)/faces/london_frll" ]; then echo "*** SKIPPED bench-morphs: no portraits in $(VIGIE_TESTDATA)/faces/london_frll; set VIGIE_TESTDATA" >&2; exit 0; fi; \
-	rm -rf var/faces && python3 "$(VIGIE_TESTDATA)/face_layout.py" "$(VIGIE_TESTDATA)/faces" var/faces && \
+	$(LAY_OUT_FACES) && \
 	$(GO) run ./benchmarks/cmd/bench -area morphs -portraits "$(VIGIE_TESTDATA)/faces/london_frll" -faces var/faces
 
 bench-recaptures: models ## simulated photos of prints and screens: what cues find (APCER, BPCER)
 	@if [ ! -d "$(VIGIE_TESTDATA)/faces/london_frll" ]; then echo "*** SKIPPED bench-recaptures: no portraits in $(VIGIE_TESTDATA)/faces/london_frll; set VIGIE_TESTDATA" >&2; exit 0; fi; \
-	rm -rf var/faces && python3 "$(VIGIE_TESTDATA)/face_layout.py" "$(VIGIE_TESTDATA)/faces" var/faces && \
+	$(LAY_OUT_FACES) && \
 	$(GO) run ./benchmarks/cmd/bench -area recaptures -portraits "$(VIGIE_TESTDATA)/faces/london_frll" -faces var/faces
 
 # The release that users have; bench-desk holds this tree against it.
@@ -184,7 +198,7 @@ var/bench/vigie-$(RELEASE):
 bench-fusion: bench-desk
 bench-desk: deps models var/bench/vigie-$(RELEASE) ## travellers at a real node: innocents alerted on, listed persons found, time of a search
 	@if [ ! -d "$(VIGIE_TESTDATA)/faces" ] || [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-desk: no photos or names in $(VIGIE_TESTDATA); set VIGIE_TESTDATA" >&2; exit 0; fi; \
-	rm -rf var/faces && python3 "$(VIGIE_TESTDATA)/face_layout.py" "$(VIGIE_TESTDATA)/faces" var/faces && \
+	$(LAY_OUT_FACES) && \
 	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '$(LDFLAGS)' -o var/bench/vigie-nodlib ./cmd/vigie && \
 	$(GO) run ./benchmarks/cmd/bench -area desk -binary var/bench/vigie-nodlib -release var/bench/vigie-$(RELEASE) \
 	  -faces var/faces -names "$(VIGIE_TESTDATA)/names" $(BENCH)
@@ -215,14 +229,14 @@ bench-security: build models demo-faces ## stolen disks, falsified audit logs, r
 
 chaos: build ## break clusters of three and five real nodes 1,264 times under load; benchmarks/out/chaos.json (root; CHAOS="-clusters 1" is shorter)
 	CGO_ENABLED=0 $(GO) build -trimpath -tags 'nodlib plantedbugs' -o var/bench/vigie-planted ./cmd/vigie
-	$(GO) run ./benchmarks/cmd/chaos -binary bin/vigie -planted var/bench/vigie-planted -results benchmarks/RESULTS.md $(CHAOS)
+	$(GO) run ./benchmarks/cmd/chaos -binary bin/vigie -planted var/bench/vigie-planted -results docs/benchmarks $(CHAOS)
 
 SEEDS ?= 10000
 SIM := CGO_ENABLED=0 VIGIE_SIM_LOG=var/sim/seeds.jsonl VIGIE_SIM_SEED=$(SEED) VIGIE_SIM_TIMES=$(TIMES) $(GO) test -tags nodlib -count=1 -timeout 0 -v
 sim: ## SEEDS simulated clusters under faults (goes on where it was ended), or one SEED, TIMES times
 	@if [ -n "$(SEED)" ]; then $(SIM) -run '^TestSimulation$$' ./cluster/sim; else VIGIE_SIM_SEEDS=$(SEEDS) $(SIM) -run '^TestLongRing$$' ./cluster/sim; fi
 
-sim-short: ## the simulated clusters that `make test` runs: 24 cluster-hours
+sim-short: ## simulated clusters under faults: 24 cluster-hours
 	$(SIM) -run '^TestSimulation$$' ./cluster/sim
 
 sim-bugs: ## the simulation must find each of ten planted bugs within 2 minutes
