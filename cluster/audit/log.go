@@ -73,6 +73,8 @@ type Log struct {
 	// bare asks the goroutine that writes the head for a new spare.
 	bare     atomic.Bool
 	dropping sync.Mutex
+	// reading is held for reading while a segment is open, so that Reseal can wait for the readers of replaced files.
+	reading sync.RWMutex
 
 	mu      sync.RWMutex
 	durable position // what Append has promised

@@ -63,6 +63,8 @@ func (l *Log) Parts() []Part {
 // readPart reads n events from number from on out of one segment; size -1 means
 // all of the file.
 func (l *Log) readPart(first uint64, size int64, from, n uint64) ([]watchlist.AuditEvent, error) {
+	l.reading.RLock()
+	defer l.reading.RUnlock()
 	f, err := os.Open(segmentPath(l.dir, first))
 	if err != nil {
 		return nil, fmt.Errorf("opening an audit segment: %w", err)

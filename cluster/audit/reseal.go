@@ -40,7 +40,10 @@ func (l *Log) Reseal(ctx context.Context, why watchlist.AuditEvent, current func
 	if err := l.resealStart(current); err != nil {
 		return err
 	}
-	return l.resealHead(ctx, current)
+	err := l.resealHead(ctx, current)
+	l.reading.Lock() // the caller destroys the old key next, and a reader of a replaced file still needs it
+	defer l.reading.Unlock()
+	return err
 }
 
 // resealSegment rewrites a whole segment, unless its header, the oldest part, is current.

@@ -2,9 +2,11 @@ package audit_test
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"vigie/cluster/audit"
 	"vigie/cluster/seal"
@@ -82,5 +84,66 @@ func TestReseal(t *testing.T) {
 	list, err := again.Read(count+1, 1)
 	if err != nil || len(list) != 1 || string(list[0].Prev) != string(head) {
 		t.Errorf("the chain changed: %v", err)
+	}
+}
+
+// pausingSealer calls pause, if set, before it opens the next record.
+type pausingSealer struct {
+	*seal.Key
+	pause atomic.Pointer[func()]
+}
+
+func (s *pausingSealer) Open(sealed, ad []byte) ([]byte, error) {
+	if pause := s.pause.Load(); pause != nil && string(ad) == "vigie/audit/event/1" && s.pause.CompareAndSwap(pause, nil) {
+		(*pause)()
+	}
+	return s.Key.Open(sealed, ad)
+}
+
+// TestResealWaitsForReaders: a reader that opened a segment before it was replaced still needs the old key.
+// If that key is destroyed under it, an intact log is reported as damaged.
+func TestResealWaitsForReaders(t *testing.T) {
+	for name, read := range map[string]func(*audit.Log) error{
+		"Read":   func(l *audit.Log) error { _, err := l.Read(1, 1); return err },
+		"Verify": func(l *audit.Log) error { _, err := l.Verify(); return err },
+	} {
+		t.Run(name, func(t *testing.T) {
+			key, err := seal.NewKey()
+			if err != nil {
+				t.Fatal(err)
+			}
+			sealer := &pausingSealer{Key: key}
+			l, err := audit.Open(filepath.Join(t.TempDir(), "audit"), audit.Options{Sealer: sealer, Node: "n1"})
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer l.Close()
+			event := watchlist.AuditEvent{Kind: watchlist.AuditSearch, Operation: "match", Principal: "u1", Outcome: "ok"}
+			_, appendErr := l.Append(t.Context(), event)
+			next, renewErr := key.Renewed()
+			alone, aloneErr := next.Alone()
+			if err := errors.Join(appendErr, renewErr, aloneErr); err != nil {
+				t.Fatal(err)
+			}
+			key.Become(next)
+			rotated := make(chan struct{})
+			sealer.pause.Store(new(func() {
+				go func() {
+					defer close(rotated)
+					if err := l.Reseal(t.Context(), event, key.Current, func(int) {}); err != nil {
+						t.Error(err)
+					}
+					key.Become(alone)
+				}()
+				select {
+				case <-rotated:
+				case <-time.After(2 * time.Second): // Reseal waits, as it should
+				}
+			}))
+			if err := read(l); err != nil {
+				t.Error(err)
+			}
+			<-rotated
+		})
 	}
 }

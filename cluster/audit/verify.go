@@ -43,7 +43,11 @@ func Verify(dir string, o Opener) (Report, error) {
 
 // Verify is the function of that name for this log, which may go on meanwhile. It takes one
 // core and leaves the others to whoever is served.
-func (l *Log) Verify() (Report, error) { return Walk(l.dir, l.opt.Sealer, nil) }
+func (l *Log) Verify() (Report, error) {
+	l.reading.RLock()
+	defer l.reading.RUnlock()
+	return Walk(l.dir, l.opt.Sealer, nil)
+}
 
 // Walk is Verify, and calls visit with each event once it is checked. An error
 // of visit ends it.
