@@ -55,7 +55,12 @@ func busy(t *testing.T, c *clustertest.Cluster, nodes int, run string) (done fun
 			time.Sleep(100 * time.Millisecond)
 		}
 	})
-	return func() (int64, int64) { stop(); wg.Wait(); return searches.Load(), writes.Load() }
+	return func() (int64, int64) {
+		defer wg.Wait()
+		defer stop()
+		until(t, patience, "a search and a write", func() bool { return t.Failed() || searches.Load() > 0 && writes.Load() > 0 })
+		return searches.Load(), writes.Load()
+	}
 }
 
 // TestE2ERotateAuthority replaces the nodes' TLS keys and the cluster's certificate authority
@@ -147,7 +152,6 @@ func TestE2ERotateAuthority(t *testing.T) {
 	}
 	await("the node that was away has the old authority", 3, step(client.DataKeysAuthorityStepSettled))
 	done = busy(t, c, 3, "together")
-	time.Sleep(time.Second)
 	if searches, writes := done(); searches == 0 || writes == 0 {
 		t.Errorf("%d searches, %d writes", searches, writes)
 	}
