@@ -99,6 +99,7 @@ func TestDemoOnce(t *testing.T) {
 // TestDemoWaitsForCtrlC runs the curl line that the demonstration prints, while
 // it waits, and then ends it as Ctrl-C does.
 func TestDemoWaitsForCtrlC(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	if _, err := exec.LookPath("curl"); err != nil {
 		loudSkip(t, "curl is not installed")

@@ -221,6 +221,7 @@ func checkCard(t *testing.T, out, stdout string) {
 // TestE2EEvaluateOddFolders: what cannot be measured is said before the first
 // photo is, without the name of a person.
 func TestE2EEvaluateOddFolders(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	models, missing := testModels()
 	if missing != "" {

@@ -112,6 +112,14 @@ func demoFaces() (dir, missing string) {
 	return dir, ""
 }
 
+// skipIfShort leaves a test that takes about a minute to `make test-long`.
+func skipIfShort(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("slow: make test-long runs it")
+	}
+}
+
 // loudSkip skips in a way that is seen: the reason goes to standard error too.
 func loudSkip(t *testing.T, reason string) {
 	t.Helper()

@@ -20,6 +20,7 @@ import (
 // TestE2ETransfer: a new node behind 512 kbit/s gets the list although the link is cut
 // five times, and no cut costs more than 256 KiB.
 func TestE2ETransfer(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	const cuts, most = 5, 256 << 10
 	l := newLink(t)
