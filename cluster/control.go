@@ -28,14 +28,6 @@ const (
 	pathTransfer = "/v1/transfer"
 	pathAdmit    = "/v1/admit"
 	pathLogEnd   = "/v1/log-end"
-	// pathCheckpoint has the member's audit log counted.
-	pathCheckpoint = "/v1/checkpoint"
-	// pathEvidence searches its log for what concerns a hit, pathWitness has it sign
-	// checkpoints.
-	pathEvidence = "/v1/evidence"
-	pathWitness  = "/v1/witness"
-	// pathJournal searches its log for what was done in a time.
-	pathJournal = "/v1/journal"
 	// pathRotate has the leader replace the cluster key, pathKeys gives the next one out.
 	pathRotate = "/v1/rotate-key"
 	pathKeys   = "/v1/keys"
@@ -55,7 +47,7 @@ const (
 
 // controlPlane is what members may ask of this node. The transport has checked
 // who they are.
-func (n *Node) controlPlane() http.Handler {
+func (n *Node) controlPlane() *http.ServeMux {
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST "+pathPropose, n.servePropose)
 	mux.HandleFunc("POST "+pathIndex, n.serveIndex)
@@ -66,10 +58,6 @@ func (n *Node) controlPlane() http.Handler {
 	mux.HandleFunc("POST "+pathTransfer, n.serveTransfer)
 	mux.HandleFunc("POST "+pathAdmit, n.serveAdmit)
 	mux.HandleFunc("POST "+pathLogEnd, n.serveLogEnd)
-	mux.HandleFunc("POST "+pathCheckpoint, n.serveCheckpoint)
-	mux.HandleFunc("POST "+pathEvidence, n.serveEvidence)
-	mux.HandleFunc("POST "+pathWitness, n.serveWitness)
-	mux.HandleFunc("POST "+pathJournal, n.serveJournal)
 	mux.HandleFunc("POST "+pathRotate, n.serveRotate)
 	mux.HandleFunc("POST "+pathKeys, n.serveKeys)
 	if !n.cfg.noTransfer {
@@ -88,7 +76,7 @@ func (n *Node) controlPlane() http.Handler {
 }
 
 // joinPlane is what anybody may ask.
-func (n *Node) joinPlane() http.Handler {
+func (n *Node) joinPlane() *http.ServeMux {
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST "+pathJoin, n.serveJoin)
 	mux.HandleFunc("POST "+pathAuthority, n.serveAuthority)

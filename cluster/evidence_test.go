@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/evidence"
 	"vigie/watchlist"
 )
 
@@ -38,13 +39,13 @@ func TestEvidenceTellsWhatItLacks(t *testing.T) {
 		add(n, ev)
 	}
 	var wg sync.WaitGroup
-	for range maxEvidence + 5 {
+	for range evidence.MaxUses + 5 {
 		wg.Go(func() {
 			add(n, watchlist.AuditEvent{Kind: watchlist.AuditRead, Operation: "getEntry", Entries: []watchlist.EntryID{"SEN-1"}})
 		})
 	}
 	wg.Wait()
-	evidence := func() NodeEvidence {
+	ask := func() NodeEvidence {
 		t.Helper()
 		var out []NodeEvidence
 		c.eventually("the log is not counted up to now", func() (done bool) { // within its own patience
@@ -56,8 +57,8 @@ func TestEvidenceTellsWhatItLacks(t *testing.T) {
 		})
 		return out[0]
 	}
-	got := evidence()
-	if len(got.Events) != maxEvidence+2 || !got.Cut || got.Anew || got.Damaged || got.Until != 0 {
+	got := ask()
+	if len(got.Events) != evidence.MaxUses+2 || !got.Cut || got.Anew || got.Damaged || got.Until != 0 {
 		t.Fatalf("%d events, %+v", len(got.Events), got.Checkpoints)
 	}
 	first, err := got.Events[0].Open()
@@ -79,7 +80,7 @@ func TestEvidenceTellsWhatItLacks(t *testing.T) {
 	n.start()
 	c.leader()
 	add(n, verdict)
-	if got := evidence(); !got.Anew || len(got.Events) != 1 {
+	if got := ask(); !got.Anew || len(got.Events) != 1 {
 		t.Errorf("begun anew: %t, %d events", got.Anew, len(got.Events))
 	}
 }
@@ -110,7 +111,7 @@ func TestStatisticsWriteNothing(t *testing.T) {
 			t.Errorf("%d searches, want %d", got, want)
 		}
 		if want == 3 {
-			if _, err := n.checkpoint(ctxFor(t), true); err != nil {
+			if _, err := n.evidence.Checkpoint(ctxFor(t), true); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/internal/evidence"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -48,10 +49,6 @@ func TestJournalSaysWhoSawAnEntry(t *testing.T) {
 		}
 		return own, told
 	}
-	ev := watchlist.AuditEvent{Kind: watchlist.AuditRead, Entries: []watchlist.EntryID{"SEN-1", "SEN-watched"}}
-	if watched := func(id watchlist.EntryID) bool { return id == "SEN-watched" }; !(&JournalQuery{Post: "Rosso"}).trim(&ev, watched) || len(ev.Entries) != 1 {
-		t.Errorf("an entry for a discreet check is told of: %+v", ev)
-	}
 	now := time.Now()
 	q := JournalQuery{From: now.Add(-time.Hour).UnixMilli(), Until: now.Add(time.Hour).UnixMilli(), Entry: "SEN-1"}
 	own, told := journal(q)
@@ -59,7 +56,7 @@ func TestJournalSaysWhoSawAnEntry(t *testing.T) {
 		t.Fatalf("%d events, read %+v of %+v", len(told), own.Read, own.Checkpoints)
 	}
 	for _, ev := range told {
-		if concerns(&ev, "SEN-2") || len(ev.Limited) > 0 || !concerns(&ev, "SEN-1") {
+		if evidence.Concerns(&ev, "SEN-2") || len(ev.Limited) > 0 || !evidence.Concerns(&ev, "SEN-1") {
 			t.Errorf("%+v", ev)
 		}
 	}

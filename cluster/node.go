@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"net/http"
 	"os"
 	"slices"
 	"sync"
@@ -19,6 +20,7 @@ import (
 	"vigie/cluster/feedpull"
 	"vigie/cluster/fsm"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/seam"
 	"vigie/cluster/provisional"
@@ -45,6 +47,8 @@ type Node struct {
 	audit *audit.Log
 	disk  *disk.Monitor
 	veto  *veto
+
+	evidence *evidence.Service
 
 	proposals *replica.Proposer
 	fresh     *freshness
@@ -83,8 +87,6 @@ type Node struct {
 	rotation    rotation
 	// oldKey: log or snapshots hold something under an earlier cluster key.
 	oldKey atomic.Bool
-	// checkpointing is held by whoever makes checkpoints of the audit log.
-	checkpointing sync.Mutex
 	// shortening is held while the log is shortened: two loops do it.
 	shortening sync.Mutex
 	stopErr    error
@@ -146,7 +148,8 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 		return nil, n.registryFailed(err)
 	}
 	n.steady = &steadyClock{wall: n.cfg.Now, uptime: n.cfg.uptime, stamp: n.lastStamp}
-	if err := n.openNetwork(ctx); err != nil {
+	control := n.controlPlane()
+	if err := n.openNetwork(ctx, control); err != nil {
 		return nil, err
 	}
 	if err := n.openStores(watch); err != nil {
@@ -158,6 +161,7 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	if err := n.openTransfers(); err != nil {
 		return nil, err
 	}
+	n.wireEvidence(control)
 	n.net.Serve()
 	if err := n.register(); err != nil {
 		return nil, err
@@ -179,7 +183,7 @@ func (n *Node) startLoops(life context.Context) {
 	n.background(life, "following", n.followLoop)
 	n.background(life, "partners", n.partnerLoop)
 	n.background(life, "erasing", n.eraseLoop)
-	n.background(life, "checkpoints", n.checkpointLoop)
+	n.background(life, "checkpoints", n.evidence.Run)
 	n.background(life, "node key", n.nodeKeyLoop)
 	n.background(life, "cluster key", n.clusterKeyLoop)
 	n.background(life, "certificate", n.certificateLoop)
@@ -229,7 +233,7 @@ func openDir(n *Node) (*datadir.Identity, error) {
 }
 
 // openNetwork makes the member book and binds the cluster port.
-func (n *Node) openNetwork(ctx context.Context) error {
+func (n *Node) openNetwork(ctx context.Context, control http.Handler) error {
 	n.book = &book{reg: n.rep.Registry, self: n.id.Node, unknown: n.askAnnounce, moved: n.cfg.Moved}
 	if err := n.loadRoster(); err != nil {
 		return err
@@ -238,14 +242,14 @@ func (n *Node) openNetwork(ctx context.Context) error {
 		n.log.Warn("link.moved names nobody who is a member: use a name or id of 'vigie cluster members'", "name", name)
 	}
 	if make := n.cfg.Seams.Network; make != nil {
-		n.net = make(seam.Server{Self: n.id.Node, Control: n.controlPlane(), Authorise: n.book.known})
+		n.net = make(seam.Server{Self: n.id.Node, Control: control, Authorise: n.book.known})
 		return nil
 	}
 	net, err := transport.Listen(ctx, transport.Config{
 		Listen: n.cfg.ClusterListen, Listener: n.cfg.Listener, Dial: n.cfg.Dial,
 		Self: n.id.Node, Cluster: n.id.Cluster, Authorities: func() []*x509.Certificate { return n.id.Authorities().Certificates() },
 		Certificate: n.id.Certificate, JoinCertificate: n.vouched, Directory: n.book,
-		Control: n.controlPlane(), Join: n.joinPlane(),
+		Control: control, Join: n.joinPlane(),
 		Logger: n.log, Now: n.cfg.Now,
 	})
 	if err != nil {

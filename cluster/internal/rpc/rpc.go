@@ -1,6 +1,7 @@
 package rpc
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -87,6 +88,19 @@ func Decode(b []byte, v any) error {
 		return errors.New("malformed message")
 	}
 	return nil
+}
+
+// Handle serves POST requests for path by decoding the body, calling f and replying with its result.
+func Handle[In, Out any](mux *http.ServeMux, path string, f func(context.Context, In) (Out, error)) {
+	mux.HandleFunc("POST "+path, func(w http.ResponseWriter, r *http.Request) {
+		var in In
+		if err := ReadRequest(r, &in); err != nil {
+			Reply(w, nil, err)
+			return
+		}
+		out, err := f(r.Context(), in)
+		Reply(w, out, err)
+	})
 }
 
 // Reply answers with v as CBOR or, if err is not nil, with the status and wire code of err.

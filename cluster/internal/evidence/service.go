@@ -1,0 +1,52 @@
+package evidence
+
+import (
+	"context"
+	"crypto/tls"
+	"log/slog"
+	"net/http"
+	"sync"
+
+	"vigie/cluster/audit"
+	"vigie/cluster/internal/replica"
+	"vigie/cluster/internal/rpc"
+	"vigie/cluster/internal/seam"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// The routes of this package on the control plane.
+const (
+	pathCheckpoint = "/v1/checkpoint"
+	pathEvidence   = "/v1/evidence"
+	pathJournal    = "/v1/journal"
+	pathWitness    = "/v1/witness"
+)
+
+// Service checkpoints and searches the audit logs. Set every exported field first; it is then safe for concurrent use.
+type Service struct {
+	Self    watchlist.NodeID
+	Log     *slog.Logger
+	Replica *replica.Replica
+	Audit   *audit.Log
+	Net     seam.Callers
+	// Others lists the members except this node.
+	Others func() []watchlist.Member
+	// Certificate returns the node's key with a certificate of the authority in force.
+	Certificate func() tls.Certificate
+	// Propose and Linearizable are those of cluster.Node.
+	Propose      func(context.Context, command.Envelope) (command.Result, error)
+	Linearizable func(context.Context) error
+
+	checkpointing sync.Mutex // held by Checkpoint
+}
+
+// Register adds the routes on which other members ask about this node's log.
+func (s *Service) Register(control *http.ServeMux) {
+	rpc.Handle(control, pathCheckpoint, func(ctx context.Context, in checkpointRequest) (CheckpointReply, error) {
+		return s.Checkpoint(ctx, in.All)
+	})
+	rpc.Handle(control, pathEvidence, func(_ context.Context, q EvidenceQuery) (NodeEvidence, error) { return s.findEvidence(q) })
+	rpc.Handle(control, pathJournal, func(_ context.Context, q JournalQuery) (NodeEvidence, error) { return s.findJournal(q) })
+	rpc.Handle(control, pathWitness, s.witness)
+}
