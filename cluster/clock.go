@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/wallclock"
 	"vigie/watchlist"
 )
 
@@ -16,10 +17,6 @@ import (
 var processStart = time.Now()
 
 const (
-	// maxClockOffset is how far the leader's clock may lie off the median of the
-	// voters' clocks. Clocks without NTP drift by seconds a day; a wrong year,
-	// month or time zone is more than this.
-	maxClockOffset = 10 * time.Minute
 	// maxLoneJump is how far the wall clock may run ahead of the machine's uptime
 	// while no other voter's clock is known. A machine that was paused, not
 	// suspended, comes back with such a jump, a mistyped year with a longer one.
@@ -93,15 +90,15 @@ func (g *clockGuard) judge(last int64) (time.Duration, error) {
 func (g *clockGuard) check(own int64, up time.Duration, last int64) (time.Duration, error) {
 	middle, known := clockMedian(own, last, g.peers())
 	if known {
-		off := millis(own - middle)
-		if off.Abs() > maxClockOffset {
+		off := wallclock.Millis(own - middle)
+		if off.Abs() > wallclock.MaxOffset {
 			return off, faulty("it is %s off the voters' median: set it right", span(off))
 		}
 		return off, g.checkPause(own, last)
 	}
-	jump := millis(own-g.goodWall) - (up - g.goodUp)
+	jump := wallclock.Millis(own-g.goodWall) - (up - g.goodUp)
 	// A clock that said less than the last write was wrong, and may be set right.
-	if jump > maxLoneJump && !wrongClock(g.goodWall, last) {
+	if jump > maxLoneJump && !wallclock.Contradicts(g.goodWall, last) {
 		return 0, faulty("it jumped ahead by %s; if it is right now, start the node again", span(jump))
 	}
 	return 0, g.checkPause(own, last)
@@ -110,15 +107,11 @@ func (g *clockGuard) check(own int64, up time.Duration, last int64) (time.Durati
 // checkPause bounds the time between two commands, whatever other clocks say: all
 // may follow one wrong time server.
 func (g *clockGuard) checkPause(own, last int64) error {
-	if ahead := millis(own - last); last > 0 && ahead > g.jump {
+	if ahead := wallclock.Millis(own - last); last > 0 && ahead > g.jump {
 		return faulty("it is %s past the last write; if it is right, raise node.max_clock_jump", span(ahead))
 	}
 	return nil
 }
-
-// wrongClock reports whether a clock contradicts the time of a committed
-// command: a dead clock battery. It counts for nothing.
-func wrongClock(wall, last int64) bool { return wall < last-maxClockOffset.Milliseconds() }
 
 // clockMedian is the median of the voters' clocks, this node's included, and
 // whether another one than this node's is known. Of two in the middle it takes
@@ -126,23 +119,18 @@ func wrongClock(wall, last int64) bool { return wall < last-maxClockOffset.Milli
 func clockMedian(own, last int64, others []int64) (int64, bool) {
 	var all []int64
 	for _, c := range others {
-		if !wrongClock(c, last) {
+		if !wallclock.Contradicts(c, last) {
 			all = append(all, c)
 		}
 	}
 	if len(all) == 0 {
 		return 0, false
 	}
-	if !wrongClock(own, last) {
+	if !wallclock.Contradicts(own, last) {
 		all = append(all, own)
 	}
 	slices.Sort(all)
 	return all[(len(all)-1)/2], true
-}
-
-func millis(ms int64) time.Duration {
-	const most = int64(1<<63-1) / int64(time.Millisecond)
-	return time.Duration(max(-most, min(ms, most))) * time.Millisecond
 }
 
 // peerClocks gives what the other voters' clocks should say now, from their last
@@ -207,10 +195,16 @@ func (n *Node) watchClock(ctx context.Context) {
 		return
 	}
 	right := n.cfg.Now().Add(-off).UnixMilli()
-	fit := func(p progressReply) bool { return millis(p.Clock-right).Abs() <= maxClockOffset }
+	fit := func(p progressReply) bool { return wallclock.Millis(p.Clock-right).Abs() <= wallclock.MaxOffset }
 	ctx, cancel := context.WithTimeout(ctx, n.electionWait())
 	defer cancel()
 	if err := n.handOver(ctx, "", fit); err != nil {
 		n.log.Warn("leadership could not be given to a voter with a right clock", "error", err)
 	}
 }
+
+// Now is this machine's time. While that lies before what the cluster has stamped, it is the
+// time of the last stamp and what has passed since: a clock that was set back, or whose
+// battery is dead, brings no expired entry back, and ends nothing that has just begun.
+// Safe for concurrent use.
+func (n *Node) Now() time.Time { return n.steady.Now() }

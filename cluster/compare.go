@@ -25,8 +25,8 @@ func (n *Node) stamp(last int64) (int64, error) {
 		return 0, errDiverged
 	}
 	wall, err := n.clock.stamp(last)
-	if err == nil && n.Home() != nil {
-		wall = stampAtPost(wall, n.rep.FSM.Received(), n.id.Setup.Origin.Country, n.Now)
+	if err == nil {
+		wall = n.upstream.CommandTime(wall)
 	}
 	return wall, err
 }

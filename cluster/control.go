@@ -2,17 +2,12 @@ package cluster
 
 import (
 	"context"
-	"encoding/binary"
-	"errors"
-	"fmt"
 	"net/http"
-	"strconv"
-	"strings"
-	"time"
 
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/internal/rpc"
+	"vigie/cluster/internal/upstream"
 	"vigie/watchlist"
 )
 
@@ -31,7 +26,6 @@ const (
 	// pathRotate has the leader replace the cluster key, pathKeys gives the next one out.
 	pathRotate = "/v1/rotate-key"
 	pathKeys   = "/v1/keys"
-	pathBlob   = "/v1/blobs/"
 	pathState  = "/v1/state" // the manifest; /IMAGE is more of it, /IMAGE/N a chunk
 	pathOffer  = "/v1/offer-state"
 	pathJoin   = "/v1/join" // on the join plane
@@ -70,8 +64,6 @@ func (n *Node) controlPlane() *http.ServeMux {
 		})
 		mux.HandleFunc("POST "+pathOffer, n.serveOffer)
 	}
-	mux.HandleFunc("GET "+pathBlob+"{id}", n.serveBlobPiece)
-	mux.HandleFunc("PUT "+pathBlob+"{id}", n.serveBlobPut)
 	return mux
 }
 
@@ -120,69 +112,22 @@ func (p blobPeers) Sources() []watchlist.NodeID {
 		}
 	}
 	if p.n.Home() != nil {
-		down = append(down, homeNode)
+		down = append(down, upstream.HomeSource)
 	}
 	return append(append(up, last...), down...)
-}
-
-// homeNode stands for an edge post's home among the sources of photos.
-const homeNode watchlist.NodeID = "home"
-
-// Push implements blob.Peers.
-func (p blobPeers) Push(ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, plain []byte) error {
-	_, err := rpc.RoundTrip(ctx, p.n.net.BulkClient(), http.MethodPut, peer, pathBlob+string(id), plain, rpc.MaxReply)
-	return err
-}
-
-// pieceHeader is the blob's size before each piece, bytes.
-const pieceHeader = 4
-
-// Piece implements blob.Peers.
-func (p blobPeers) Piece(ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, offset int) ([]byte, int, error) {
-	if peer == homeNode {
-		return p.n.lacks.piece(id, time.Now(), func() ([]byte, int, error) { return p.n.homeFile(ctx, id, "", offset) })
-	}
-	if e, ok := ofPartner(peer); ok {
-		return p.n.ownerPiece(ctx, e, id, offset)
-	}
-	return p.n.askPiece(ctx, peer, id, offset, "")
-}
-
-func splitPiece(b []byte) ([]byte, int, error) {
-	if len(b) < pieceHeader {
-		return nil, 0, errors.New("short piece")
-	}
-	return b[pieceHeader:], int(binary.LittleEndian.Uint32(b)), nil
-}
-
-func (n *Node) serveBlobPiece(w http.ResponseWriter, r *http.Request) {
-	offset, err := strconv.Atoi(r.URL.Query().Get("offset"))
-	if err != nil {
-		rpc.Reply(w, nil, fmt.Errorf("%w: no offset", rpc.ErrRefused))
-		return
-	}
-	n.Fetch(r.Context(), watchlist.EntryID(r.URL.Query().Get("entry")), blobID(r))
-	piece, total, err := n.blobs.Piece(blobID(r), offset)
-	if err != nil {
-		rpc.Reply(w, nil, err)
-		return
-	}
-	rpc.WriteBody(w, http.StatusOK, append(binary.LittleEndian.AppendUint32(nil, uint32(total)), piece...))
-}
-
-func (n *Node) serveBlobPut(w http.ResponseWriter, r *http.Request) {
-	b, err := rpc.ReadBody(r)
-	if err == nil {
-		err = n.blobs.Accept(blobID(r), b)
-	}
-	rpc.Reply(w, struct{}{}, err)
-}
-
-func blobID(r *http.Request) watchlist.BlobID {
-	return watchlist.BlobID(strings.ToLower(r.PathValue("id")))
 }
 
 // post sends a request to a member and decodes the answer into out, which may be nil.
 func (n *Node) post(ctx context.Context, peer watchlist.NodeID, path string, in, out any) error {
 	return rpc.Post(ctx, n.net.Client(), peer, path, in, out)
+}
+
+// Push implements blob.Peers.
+func (p blobPeers) Push(ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, plain []byte) error {
+	return p.n.upstream.Push(ctx, peer, id, plain)
+}
+
+// Piece implements blob.Peers.
+func (p blobPeers) Piece(ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, offset int) ([]byte, int, error) {
+	return p.n.upstream.Piece(ctx, peer, id, offset)
 }

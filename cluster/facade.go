@@ -7,6 +7,8 @@ import (
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
+	"vigie/watchlist/sharing"
 )
 
 // This file keeps the names of this package whose code lives in an internal package.
@@ -75,4 +77,62 @@ func (n *Node) Witnesses(ctx context.Context, list []watchlist.AuditCheckpoint) 
 // WitnessedBytes returns the bytes that a witness of these checkpoints signs.
 func WitnessedBytes(list []watchlist.AuditCheckpoint) ([]byte, error) {
 	return evidence.WitnessedBytes(list)
+}
+
+// Home is the cluster that this one is an edge post of, nil for none. The caller changes
+// nothing in it.
+func (n *Node) Home() *watchlist.Home { return n.rep.FSM.Home() }
+
+// Between gives the rules that stand between the services of this country, nil for none. It
+// reads memory; the caller changes nothing in it.
+func (n *Node) Between() *sharing.Policy { return n.rep.FSM.Between() }
+
+// Linked reports whether this edge post's home answered the last time that it was asked.
+func (n *Node) Linked() bool { return n.upstream.Puller().Linked() }
+
+// MoveHome has this edge post ask its home at other addresses, HOST:PORT, from here on. The
+// result says what is wrong with them; the error wraps watchlist.ErrNotFound where this cluster is
+// no edge post any more.
+func (n *Node) MoveHome(ctx context.Context, actor string, addresses []string) (command.Result, error) {
+	return n.upstream.Puller().MoveHome(ctx, actor, addresses)
+}
+
+// FaceSearch returns the switch for face search that applies here; see [upstream.Service.FaceSearch].
+func (n *Node) FaceSearch() (watchlist.FaceSearch, error) { return n.upstream.FaceSearch() }
+
+// TellHome sends findings to this edge post's home; see [upstream.Service.TellHome].
+func (n *Node) TellHome(ctx context.Context, a command.Adjudicate) (command.Result, error) {
+	return n.upstream.TellHome(ctx, a)
+}
+
+// HomeEpoch returns the epoch of the feed from this edge post's home, or 0; see [upstream.Service.HomeEpoch].
+func (n *Node) HomeEpoch() uint64 { return n.upstream.HomeEpoch() }
+
+// ToldHome returns the epoch last given to NoteToldHome, or 1.
+func (n *Node) ToldHome() uint64 { return n.upstream.ToldHome() }
+
+// NoteToldHome durably records that the home, in this epoch of its feed, has all earlier findings of this post.
+func (n *Node) NoteToldHome(epoch uint64) error { return n.upstream.NoteToldHome(epoch) }
+
+// ImportFeed imports a courier's file of a partner's feed. A refusal is a *watchlist.FeedError.
+func (n *Node) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
+	return n.upstream.ImportFeed(ctx, origin, actor, file)
+}
+
+// PartnerLists describes the lists held of partners, by country. It reads only memory.
+func (n *Node) PartnerLists() []watchlist.PartnerList { return n.upstream.PartnerLists() }
+
+// Photo returns a photo of an entry from wherever it is kept; see [upstream.Service.Photo].
+func (n *Node) Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error) {
+	return n.upstream.Photo(ctx, e, id)
+}
+
+// HeldPhoto returns a photo that a member holds; see [upstream.Service.HeldPhoto].
+func (n *Node) HeldPhoto(ctx context.Context, id watchlist.BlobID) ([]byte, error) {
+	return n.upstream.HeldPhoto(ctx, id)
+}
+
+// Fetch tries to bring a photo of a partner's entry to this node. It does nothing for other entries.
+func (n *Node) Fetch(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) {
+	n.upstream.Fetch(ctx, e, id)
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/wallclock"
 )
 
 // TestAgeBridgesRestart: a node that starts alone must not present an old list
@@ -35,7 +36,7 @@ func TestAgeBridgesRestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	n.start()
-	if got := n.node.Stamp().AgeMillis; got < unknownAge.Milliseconds() {
+	if got := n.node.Stamp().AgeMillis; got < wallclock.UnknownAge.Milliseconds() {
 		t.Errorf("age %d ms with a note from the future; want unknown", got)
 	}
 	n.stop()

@@ -9,12 +9,10 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/wallclock"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 )
-
-// unknownAge stands for an age that nobody can tell: no list is older.
-const unknownAge = 100 * 365 * 24 * time.Hour
 
 // maxUnpaused is how much further than the uptime the wall clock may run before it tells of a
 // pause: a clock is put right by seconds now and then.
@@ -58,7 +56,7 @@ type confirmation struct {
 // flattering: without a note it is the time since that command, and unknownAge
 // while the clock contradicts what is on the disk.
 func newFreshness(dir datadir.Layout, now func() time.Time, last int64, uptime func() time.Duration, applied func() uint64) *freshness {
-	f := &freshness{path: dir.IdentityFile(datadir.CurrentFile), now: now, uptime: uptime, applied: applied, last: last, start: uptime(), before: unknownAge}
+	f := &freshness{path: dir.IdentityFile(datadir.CurrentFile), now: now, uptime: uptime, applied: applied, last: last, start: uptime(), before: wallclock.UnknownAge}
 	f.bridge()
 	return f
 }
@@ -76,7 +74,7 @@ func (f *freshness) bridge() {
 		}
 	}
 	if noted <= wall {
-		f.start, f.before, f.told = f.uptime(), min(unknownAge, millis(wall-noted)), true
+		f.start, f.before, f.told = f.uptime(), min(wallclock.UnknownAge, wallclock.Millis(wall-noted)), true
 	}
 }
 
@@ -115,7 +113,7 @@ func (f *freshness) ahead() time.Duration {
 	if wall < f.last {
 		return 0
 	}
-	return millis(wall) - f.uptime()
+	return wallclock.Millis(wall) - f.uptime()
 }
 
 // paused is for how long this machine stood still since the list was current, if its clock was
@@ -124,8 +122,8 @@ func (f *freshness) paused() time.Duration {
 	if f.offset == 0 {
 		return 0
 	}
-	if gap := millis(f.now().UnixMilli()) - f.uptime() - f.offset; gap > maxUnpaused {
-		return min(gap, unknownAge)
+	if gap := wallclock.Millis(f.now().UnixMilli()) - f.uptime() - f.offset; gap > maxUnpaused {
+		return min(gap, wallclock.UnknownAge)
 	}
 	return 0
 }
@@ -180,9 +178,9 @@ func (n *Node) Stamp() watchlist.ListStamp {
 	out := watchlist.ListStamp{
 		Node: n.id.Node, AppliedIndex: index, StateHash: hash,
 		AgeMillis: age.Milliseconds(), Connected: connected, Diverged: n.diverged(), Entries: n.rep.Registry.Count(),
-		Partners: n.partnerAges(), Provisional: len(n.provisional.Matchable(n.Now().UnixMilli())),
+		Partners: n.upstream.PartnerAges(), Provisional: len(n.provisional.Matchable(n.Now().UnixMilli())),
 	}
-	n.fromHome(&out)
+	n.upstream.AdjustStamp(&out)
 	return out
 }
 

@@ -6,6 +6,8 @@ import (
 	"log/slog"
 	"sync"
 	"time"
+
+	"vigie/cluster/internal/wallclock"
 )
 
 // maxUnasked is how long after its last command a post stamps the next one without having asked
@@ -18,7 +20,7 @@ const askFor = 4 * time.Second
 
 // homeClock is this machine's clock, and at an edge post that of its home while this one runs far
 // ahead of it. A stamp can't be taken back: a post whose clock is months ahead would end entries
-// that are sought, and nobody else's clock is at hand. One that is behind is steadyClock's business.
+// that are sought, and nobody else's clock is at hand. One that is behind is wallclock.Steady's business.
 type homeClock struct {
 	wall   func() time.Time
 	uptime func() time.Duration
@@ -38,7 +40,7 @@ func (c *homeClock) now() time.Time {
 	w := c.wall()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.ahead > 0 && w.Sub(c.at.Add(c.uptime()-c.since)) > maxClockOffset {
+	if c.ahead > 0 && w.Sub(c.at.Add(c.uptime()-c.since)) > wallclock.MaxOffset {
 		return w.Add(-c.ahead)
 	}
 	return w
@@ -51,12 +53,12 @@ func (c *homeClock) heard(at time.Time, last int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	ahead := c.wall().Sub(at)
-	if ahead <= maxClockOffset {
+	if ahead <= wallclock.MaxOffset {
 		ahead = 0
 	}
 	ran := time.Duration(0)
-	if wrongClock(at.UnixMilli(), last) {
-		ran, ahead = millis(last-at.UnixMilli()), 0
+	if wallclock.Contradicts(at.UnixMilli(), last) {
+		ran, ahead = wallclock.Millis(last-at.UnixMilli()), 0
 	}
 	switch was := c.ahead > 0; {
 	case ran > 0 && c.ran == 0:
@@ -76,7 +78,7 @@ func (c *homeClock) problem() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {
-	case ahead > maxClockOffset:
+	case ahead > wallclock.MaxOffset:
 		return fmt.Sprintf("it is %s ahead of the home's, which counts meanwhile: set it right", span(ahead))
 	case c.ran > 0:
 		return fmt.Sprintf("the last write here was stamped %s ahead of the home's clock: if that is right, what ended by then is missing here until this post is joined anew", span(c.ran))
@@ -107,7 +109,7 @@ func (n *Node) askHome(ctx context.Context) {
 		return
 	}
 	last, err := n.rep.Registry.Clock()
-	if err != nil || last == 0 || millis(n.cfg.Now().UnixMilli()-last) < maxUnasked {
+	if err != nil || last == 0 || wallclock.Millis(n.cfg.Now().UnixMilli()-last) < maxUnasked {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, askFor)
@@ -125,5 +127,5 @@ func (n *Node) TrustedTime() (now int64, trusted bool) {
 		return own, false
 	}
 	_, err = n.clock.judge(last)
-	return max(last, own), err == nil && !wrongClock(own, last)
+	return max(last, own), err == nil && !wallclock.Contradicts(own, last)
 }

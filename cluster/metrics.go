@@ -202,7 +202,7 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 // collectCounted sends the counters, the members and the histograms.
 func (c *collector) collectCounted(ch chan<- prometheus.Metric, s *Status) {
 	r := &s.Replication
-	refused, failed := c.n.puller.Counts()
+	refused, failed := c.n.upstream.Puller().Counts()
 	for name, v := range map[string]float64{
 		"elections_total":           float64(r.Elections),
 		"elections_won_total":       float64(r.Won),

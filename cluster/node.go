@@ -17,12 +17,13 @@ import (
 	"vigie/cluster/audit"
 	"vigie/cluster/blob"
 	"vigie/cluster/disk"
-	"vigie/cluster/feedpull"
 	"vigie/cluster/fsm"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/seam"
+	"vigie/cluster/internal/upstream"
+	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/provisional"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
@@ -49,12 +50,12 @@ type Node struct {
 	veto  *veto
 
 	evidence *evidence.Service
+	upstream *upstream.Service
 
 	proposals *replica.Proposer
 	fresh     *freshness
 	own       *homeClock
-	steady    *steadyClock
-	lists     listAges
+	steady    *wallclock.Steady
 	confirms  *confirmer
 	progress  *progressTable
 	clock     *clockGuard
@@ -74,8 +75,6 @@ type Node struct {
 	unlock      func() error
 	metrics     *collector
 	tel         *telemetry
-	puller      *feedpull.Puller // of partners' feeds
-	lacks       homeLacks
 	provisional *provisional.Journal
 	seen        chan raft.Observation // of raft, for observeLoop
 	forgotten   atomic.Uint64         // what Config.Forget was last called with
@@ -138,7 +137,6 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 		return nil, err
 	}
 	n.beginRepair()
-	n.puller = feedpull.New(feeds{n}, feedpull.Options{Logger: n.log, Actor: actorNode, Photo: n.HeldPhoto, HomeTime: n.hearHome})
 	watch := &blobWatch{}
 	rc := n.cfg.replicaConfig(n.dir, n.id, timing, n.log)
 	rc.Indexes = append(slices.Clone(indexes), watch)
@@ -147,11 +145,12 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	if n.rep, err = replica.Open(rc); err != nil {
 		return nil, n.registryFailed(err)
 	}
-	n.steady = &steadyClock{wall: n.cfg.Now, uptime: n.cfg.uptime, stamp: n.lastStamp}
 	control := n.controlPlane()
 	if err := n.openNetwork(ctx, control); err != nil {
 		return nil, err
 	}
+	n.wireUpstream(control)
+	n.steady = &wallclock.Steady{Wall: n.cfg.Now, Uptime: n.cfg.uptime, LastStamp: n.upstream.LastStamp}
 	if err := n.openStores(watch); err != nil {
 		return nil, err
 	}
@@ -181,7 +180,7 @@ func (n *Node) startLoops(life context.Context) {
 	n.background(life, "polling", n.pollLoop)
 	n.background(life, "confirming", n.confirmLoop)
 	n.background(life, "following", n.followLoop)
-	n.background(life, "partners", n.partnerLoop)
+	n.background(life, "partners", n.upstream.Run)
 	n.background(life, "erasing", n.eraseLoop)
 	n.background(life, "checkpoints", n.evidence.Run)
 	n.background(life, "node key", n.nodeKeyLoop)
@@ -280,7 +279,7 @@ func (n *Node) openStores(watch *blobWatch) error {
 	if n.provisional, err = provisional.Open(n.dir.Provisional(), n.id.NodeKey, n.log); err != nil {
 		return err
 	}
-	n.audit, err = audit.Open(n.dir.Audit(), audit.Options{Sealer: n.id.NodeKey, Node: n.id.Node, Logger: n.log, Now: n.Now, Behind: n.steady.behind, Watch: n.disk.Begin, Ready: n.disk.Answers})
+	n.audit, err = audit.Open(n.dir.Audit(), audit.Options{Sealer: n.id.NodeKey, Node: n.id.Node, Logger: n.log, Now: n.Now, Behind: n.steady.Behind, Watch: n.disk.Begin, Ready: n.disk.Answers})
 	return err
 }
 
@@ -329,13 +328,10 @@ func (n *Node) Provisional() *provisional.Journal { return n.provisional }
 func (n *Node) Addr() string { return n.net.Addr().String() }
 
 // leader is the leader that this node knows of, "" for none.
-func (n *Node) leader() watchlist.NodeID {
-	_, id := n.rep.Raft.LeaderWithID()
-	return watchlist.NodeID(id)
-}
+func (n *Node) leader() watchlist.NodeID { return n.rep.Leader() }
 
 // leads reports whether this node believes that it leads.
-func (n *Node) leads() bool { return n.rep.Raft.State() == raft.Leader }
+func (n *Node) leads() bool { return n.rep.Leads() }
 
 // Leads reports whether this node believes that it leads the cluster.
 func (n *Node) Leads() bool { return n.leads() }

@@ -4,6 +4,8 @@ import (
 	"net/http"
 
 	"vigie/cluster/internal/evidence"
+	"vigie/cluster/internal/upstream"
+	"vigie/watchlist"
 )
 
 // This file wires the node's services. Each service gets the parts that it uses, never the Node.
@@ -22,3 +24,31 @@ func (n *Node) wireEvidence(control *http.ServeMux) {
 	}
 	n.evidence.Register(control)
 }
+
+func (n *Node) wireUpstream(control *http.ServeMux) {
+	n.upstream = &upstream.Service{
+		Self:       n.id.Node,
+		Country:    n.id.Setup.Origin.Country,
+		Log:        n.log,
+		Dir:        n.dir,
+		Replica:    n.rep,
+		Blobs:      n.blobs,
+		Net:        n.net,
+		Cluster:    feeds{n},
+		Others:     n.book.others,
+		Reachable:  func(id watchlist.NodeID) bool { return n.progress.get(id).ok },
+		Leads:      func() bool { return n.leads() && n.barrier.Load() == n.rep.Raft.CurrentTerm() },
+		Wall:       n.cfg.Now,
+		Now:        n.Now,
+		Uptime:     n.cfg.uptime,
+		OnHomeTime: n.hearHome,
+	}
+	n.upstream.Init()
+	n.upstream.Register(control)
+}
+
+// feeds is the node as the puller of partners' feeds sees it.
+type feeds struct{ *Node }
+
+// Clock implements feedpull.Cluster.
+func (f feeds) Clock() (now int64, trusted bool) { return f.TrustedTime() }

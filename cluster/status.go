@@ -13,6 +13,7 @@ import (
 
 	"vigie/cluster/disk"
 	"vigie/cluster/internal/rpc"
+	"vigie/cluster/internal/wallclock"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -300,8 +301,8 @@ func (n *Node) clockStatus() (offset int64, problem string) {
 		problem = err.Error()
 	case atHome != "":
 		problem = atHome
-	case wrongClock(own, last):
-		problem = fmt.Sprintf("it is %s behind the last write, whose time counts meanwhile: set it right", span(millis(last-own)))
+	case wallclock.Contradicts(own, last):
+		problem = fmt.Sprintf("it is %s behind the last write, whose time counts meanwhile: set it right", span(wallclock.Millis(last-own)))
 	}
 	return off.Milliseconds(), problem
 }
@@ -391,7 +392,7 @@ func (n *Node) housekeeping(ctx context.Context) {
 			n.net.Sweep()
 			n.source.Sweep()
 			n.watchClock(ctx)
-			n.partnerAges() // listAges counts from the last look
+			n.upstream.PartnerAges() // under a wrong clock, ages count on from the last call
 			n.giveWay(ctx)
 			n.book.keep()
 			swept = now

@@ -365,11 +365,20 @@ func (r *Replica) LastCommand(index uint64) (uint64, error) {
 	return index, nil
 }
 
+// Leader returns the leader that this node knows of, or "".
+func (r *Replica) Leader() watchlist.NodeID {
+	_, id := r.Raft.LeaderWithID()
+	return watchlist.NodeID(id)
+}
+
+// Leads reports whether this node believes that it leads.
+func (r *Replica) Leads() bool { return r.Raft.State() == raft.Leader }
+
 // AwaitLeader waits until this node leads. It is meant for a cluster of one.
 func (r *Replica) AwaitLeader(ctx context.Context) error {
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
-	for r.Raft.State() != raft.Leader {
+	for !r.Leads() {
 		select {
 		case <-ctx.Done():
 			return fmt.Errorf("waiting for the first election: %w", errors.Join(watchlist.ErrNoLeader, ctx.Err()))

@@ -1,4 +1,4 @@
-package cluster
+package upstream
 
 import (
 	"errors"
@@ -11,11 +11,11 @@ import (
 // TestHomeLacksAPhoto: a photo that a post's home has lost too costs the link little, comes when the
 // home has it again, and is asked for at once when somebody looks at it. A cut link is no answer.
 func TestHomeLacksAPhoto(t *testing.T) {
-	var l homeLacks
+	var l missingFiles
 	asked, answer := 0, watchlist.ErrNotFound
 	now := time.Now()
 	try := func() error {
-		_, _, err := l.piece("photo", now, func() ([]byte, int, error) { asked++; return nil, 0, answer })
+		_, _, err := l.fetch("photo", now, func() ([]byte, int, error) { asked++; return nil, 0, answer })
 		return err
 	}
 	day := func() {
@@ -30,11 +30,11 @@ func TestHomeLacksAPhoto(t *testing.T) {
 		t.Errorf("asked for %d times in a day", asked)
 	}
 	asked = 0
-	l.look("photo")
+	l.retryNow("photo")
 	if _ = try(); asked != 1 {
 		t.Errorf("asked for %d times when somebody looks", asked)
 	}
-	now, answer = now.Add(lacksMost), watchlist.ErrNoLeader
+	now, answer = now.Add(maxBackoff), watchlist.ErrNoLeader
 	if day(); asked != 24*120 {
 		t.Errorf("without a link, tried %d times", asked)
 	}

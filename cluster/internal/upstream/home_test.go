@@ -1,9 +1,10 @@
-package cluster
+package upstream
 
 import (
 	"testing"
 	"time"
 
+	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
@@ -13,20 +14,23 @@ import (
 func TestPostGoesByItsHomesClock(t *testing.T) {
 	signed := time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC)
 	wall, up := signed.Add(-30*day), time.Hour
-	last, list := wall, []registry.Received{{Origin: "MLI", VerifiedAt: signed.Add(day).UnixMilli()}, {Origin: "SEN", VerifiedAt: signed.UnixMilli()}}
-	c := &steadyClock{wall: func() time.Time { return wall }, uptime: func() time.Duration { return up }, stamp: func() (int64, error) {
-		return stampOfHome(last.UnixMilli(), wall.UnixMilli(), list, "SEN"), nil
-	}}
+	last := wall
+	list := []registry.Received{{Origin: "MLI", VerifiedAt: signed.Add(day).UnixMilli()}, {Origin: "SEN", VerifiedAt: signed.UnixMilli()}}
+	c := &wallclock.Steady{
+		Wall:      func() time.Time { return wall },
+		Uptime:    func() time.Duration { return up },
+		LastStamp: func() (int64, error) { return stampOfHome(last.UnixMilli(), wall.UnixMilli(), list, "SEN"), nil },
+	}
 	for _, x := range []struct{ wall, up, want time.Duration }{
 		{-30 * day, 0, 0},
 		{-30*day + time.Hour, time.Hour, time.Hour},
 		{-5 * time.Minute, 2 * time.Hour, -5 * time.Minute}, // somebody has set it
 	} {
 		wall, up = signed.Add(x.wall), time.Hour+x.up
-		if got := c.now().Sub(signed); got != x.want {
+		if got := c.Now().Sub(signed); got != x.want {
 			t.Errorf("a clock at %s: %s, want %s", x.wall, got, x.want)
 		}
-		if got := time.UnixMilli(stampAtPost(wall.UnixMilli(), list, "SEN", c.now)).Sub(signed); got != x.want {
+		if got := time.UnixMilli(stampAtPost(wall.UnixMilli(), list, "SEN", c.Now)).Sub(signed); got != x.want {
 			t.Errorf("a clock at %s: commands are stamped %s, want %s", x.wall, got, x.want)
 		}
 	}
@@ -46,7 +50,7 @@ func TestSilentHome(t *testing.T) {
 		"a partner's record": {"MLI", time.Minute, false},
 	} {
 		list := []registry.Received{{Origin: "GMB"}, {Origin: c.origin, HeardAt: now.Add(-c.ago).UnixMilli()}}
-		if got := heard(list, "SEN", now); got != c.want {
+		if got := heardLately(list, "SEN", now); got != c.want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}

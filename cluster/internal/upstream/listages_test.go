@@ -1,9 +1,10 @@
-package cluster
+package upstream
 
 import (
 	"testing"
 	"time"
 
+	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/registry"
 )
 
@@ -13,10 +14,13 @@ import (
 func TestDeadClockMakesNoListFresh(t *testing.T) {
 	signed := time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC)
 	wall, up := signed.Add(time.Hour), time.Minute
-	start := func() *Node {
-		n := &Node{cfg: Config{Now: func() time.Time { return wall }, uptime: func() time.Duration { return up }}}
-		n.steady = &steadyClock{wall: n.cfg.Now, uptime: n.cfg.uptime, stamp: func() (int64, error) { return signed.UnixMilli(), nil }}
-		return n
+	start := func() *Service {
+		c := &wallclock.Steady{
+			Wall:      func() time.Time { return wall },
+			Uptime:    func() time.Duration { return up },
+			LastStamp: func() (int64, error) { return signed.UnixMilli(), nil },
+		}
+		return &Service{Wall: c.Wall, Uptime: c.Uptime, Now: c.Now}
 	}
 	n := start()
 	list := registry.Received{Origin: "SEN", HeardAt: signed.UnixMilli()}
@@ -24,7 +28,7 @@ func TestDeadClockMakesNoListFresh(t *testing.T) {
 	want := func(what string, age time.Duration, late bool) {
 		t.Helper()
 		if got := n.partnerAge(&list); got.AgeMillis != age.Milliseconds() || got.Late != late {
-			t.Errorf("%s: %s old, late %v; want %s, %v", what, millis(got.AgeMillis), got.Late, age, late)
+			t.Errorf("%s: %s old, late %v; want %s, %v", what, wallclock.Millis(got.AgeMillis), got.Late, age, late)
 		}
 	}
 	want("a right clock", time.Hour, true)
@@ -33,7 +37,7 @@ func TestDeadClockMakesNoListFresh(t *testing.T) {
 
 	up = time.Minute
 	n = start()
-	want("started by a dead clock", unknownAge, true)
+	want("started by a dead clock", wallclock.UnknownAge, true)
 	up += time.Second
 	list.VerifiedAt, list.Due = signed.Add(20*day).UnixMilli(), signed.Add(20*day+5*time.Minute).UnixMilli()
 	want("the home signed a new one", time.Second, false)
@@ -46,3 +50,5 @@ func TestDeadClockMakesNoListFresh(t *testing.T) {
 	wall = signed.Add(51 * day)
 	want("the clock is right again", 31*day-time.Minute, true)
 }
+
+const day = 24 * time.Hour

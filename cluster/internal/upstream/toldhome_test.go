@@ -1,4 +1,4 @@
-package cluster
+package upstream
 
 import (
 	"os"
@@ -10,8 +10,8 @@ import (
 // TestToldHome: a post remembers over a restart in which epoch its home had all findings; without a
 // note, or with a damaged one, it sends them again after any loss.
 func TestToldHome(t *testing.T) {
-	n := &Node{dir: datadir.Layout(t.TempDir())}
-	if err := os.Mkdir(n.dir.Identity(), 0o700); err != nil {
+	n := &Service{Dir: datadir.Layout(t.TempDir())}
+	if err := os.Mkdir(n.Dir.Identity(), 0o700); err != nil {
 		t.Fatal(err)
 	}
 	if got := n.ToldHome(); got != 1 {
@@ -20,7 +20,7 @@ func TestToldHome(t *testing.T) {
 	if err := n.NoteToldHome(3); err != nil || n.ToldHome() != 3 {
 		t.Errorf("noted: %d, %v", n.ToldHome(), err)
 	}
-	if err := os.WriteFile(n.dir.IdentityFile(datadir.ToldHomeFile), []byte("x"), 0o600); err != nil || n.ToldHome() != 1 {
+	if err := os.WriteFile(n.Dir.IdentityFile(datadir.ToldHomeFile), []byte("x"), 0o600); err != nil || n.ToldHome() != 1 {
 		t.Errorf("damaged: %d, %v", n.ToldHome(), err)
 	}
 }

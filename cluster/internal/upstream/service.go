@@ -1,0 +1,56 @@
+package upstream
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"vigie/cluster/blob"
+	"vigie/cluster/feedpull"
+	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/replica"
+	"vigie/cluster/internal/seam"
+	"vigie/watchlist"
+)
+
+// Service follows the lists that come from outside the cluster. Set every exported field and call Init; it is then
+// safe for concurrent use.
+type Service struct {
+	Self    watchlist.NodeID
+	Country watchlist.Country
+	Log     *slog.Logger
+	Dir     datadir.Layout
+	Replica *replica.Replica
+	Blobs   *blob.Store
+	Net     seam.Callers
+	// Cluster takes the commands that bring feeds into the log.
+	Cluster feedpull.Cluster
+	// Others lists the members except this node, and Reachable reports whether a member answered the last poll.
+	Others    func() []watchlist.Member
+	Reachable func(watchlist.NodeID) bool
+	// Leads reports whether this node leads and has committed an entry of its term.
+	Leads func() bool
+	// Wall is the machine's clock. Now is the same clock, but never behind LastStamp. Uptime never jumps.
+	Wall, Now func() time.Time
+	Uptime    func() time.Duration
+	// OnHomeTime gets the time that an edge post's home reports.
+	OnHomeTime func(time.Time)
+
+	puller  *feedpull.Puller
+	ages    listAges
+	missing missingFiles
+}
+
+// Init completes s. It must be called once, before any other method.
+func (s *Service) Init() {
+	s.puller = feedpull.New(s.Cluster, feedpull.Options{Logger: s.Log, Actor: replica.NodeActor, Photo: s.HeldPhoto, HomeTime: s.OnHomeTime})
+}
+
+// Run pulls the feeds whenever this node leads, until ctx ends.
+func (s *Service) Run(ctx context.Context) { s.puller.Run(ctx, s.Leads) }
+
+// Puller returns the puller of the feeds, for its counters and for moving the home.
+func (s *Service) Puller() *feedpull.Puller { return s.puller }
+
+// home is the cluster that this cluster is an edge post of, or nil.
+func (s *Service) home() *watchlist.Home { return s.Replica.FSM.Home() }
