@@ -234,7 +234,7 @@ func (n *Node) retireClusterKey(ctx context.Context) error {
 	}
 	if last > 0 {
 		n.rotation.clean = 0
-		return n.shortenLog(ctx, last)
+		return n.retention.CompactLog(ctx, last)
 	}
 	if len(waits) > 0 {
 		n.rotation.clean = 0

@@ -8,8 +8,7 @@ import (
 	"time"
 
 	"vigie/cluster/blob"
-	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/internal/retention"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -110,11 +109,11 @@ func TestManyEndedWaitForAPerson(t *testing.T) {
 	c := newCluster(t, 1, func(cfg *Config) { cfg.Retention = time.Nanosecond })
 	n := c.leader().node
 	batch := command.EntryBatch{Batch: "b"}
-	for i := range eraseFew + 1 {
+	for i := range retention.AlwaysErased + 1 {
 		e := testEntry(i)
 		e.ExpiresAt, e.Faces = 3, nil
 		batch.Items = append(batch.Items, command.EntryPut{Op: command.OpCreate, Entry: e})
-		if len(batch.Items) == 100 || i == eraseFew {
+		if len(batch.Items) == 100 || i == retention.AlwaysErased {
 			if res, err := n.Propose(ctxFor(t), command.New("tester", batch)); err != nil || res.Code != command.OK {
 				t.Fatal(res, err)
 			}
@@ -124,43 +123,8 @@ func TestManyEndedWaitForAPerson(t *testing.T) {
 	if count, err := n.EraseEnded(ctxFor(t), "tester", "retention", false); count != 0 || !errors.Is(err, ErrManyEnded) {
 		t.Errorf("%d erased, %v", count, err)
 	}
-	if count, err := n.EraseEnded(ctxFor(t), "tester", "looked at", true); count != eraseFew+1 || err != nil || n.Registry().Count() != 0 {
+	if count, err := n.EraseEnded(ctxFor(t), "tester", "looked at", true); count != retention.AlwaysErased+1 || err != nil || n.Registry().Count() != 0 {
 		t.Errorf("%d erased, %d left, %v", count, n.Registry().Count(), err)
-	}
-}
-
-// TestPartnersRaiseNoBound: what is unusually much is measured by this country's records, not
-// by the copies of partners' ones.
-func TestPartnersRaiseNoBound(t *testing.T) {
-	key, err := seal.NewKey()
-	if err != nil {
-		t.Fatal(err)
-	}
-	reg, err := registry.Open(filepath.Join(t.TempDir(), "registry.db"), key)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer reg.Close()
-	err = reg.Update(1, 1, func(tx *registry.Tx) error {
-		for i := range 60 {
-			e := testEntry(i)
-			if i >= 3 {
-				e.ID, e.Origin.Country = watchlist.NewEntryID("MLI", string(e.ID[4:])), "MLI"
-			}
-			if e.ExpiresAt = 3; i == 0 {
-				e.ExpiresAt = 9
-			}
-			if err := tx.PutEntry(&e); err != nil {
-				return err
-			}
-		}
-		return tx.PutCluster(command.ClusterSetup{ClusterID: "c", Origin: testOrigin})
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if due, own, err := longEnded(reg, 5); err != nil || len(due.Entries) != 2 || own != 3 {
-		t.Errorf("%d of %d are due, %v", len(due.Entries), own, err)
 	}
 }
 
@@ -177,7 +141,7 @@ func TestLogIsShortenedForAMoment(t *testing.T) {
 	for range 4 {
 		wg.Go(func() {
 			for range 10 {
-				if err := n.node.shortenLog(ctxFor(t), n.node.rep.Raft.LastIndex()); err != nil {
+				if err := n.node.retention.CompactLog(ctxFor(t), n.node.rep.Raft.LastIndex()); err != nil {
 					t.Error(err)
 				}
 			}

@@ -5,6 +5,7 @@ import (
 
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/evidence"
+	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -31,6 +32,8 @@ var (
 	ErrNotEmpty = datadir.ErrNotEmpty
 	// ErrInUse: another process runs on the data folder.
 	ErrInUse = datadir.ErrInUse
+	// ErrManyEnded: more records are due to be erased than goes by itself.
+	ErrManyEnded = retention.ErrManyEnded
 )
 
 // Types whose documentation is with the package that defines them.
@@ -136,3 +139,11 @@ func (n *Node) HeldPhoto(ctx context.Context, id watchlist.BlobID) ([]byte, erro
 func (n *Node) Fetch(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) {
 	n.upstream.Fetch(ctx, e, id)
 }
+
+// EraseEnded erases the records that ended Config.Retention ago or earlier; see [retention.Service.EraseEnded].
+func (n *Node) EraseEnded(ctx context.Context, actor, reason string, all bool) (erased int, err error) {
+	return n.retention.EraseEnded(ctx, actor, reason, all)
+}
+
+// Horizon returns the raft index up to which erased records have left this node; see [retention.Service.Watermark].
+func (n *Node) Horizon() uint64 { return n.retention.Watermark() }

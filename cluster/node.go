@@ -21,6 +21,7 @@ import (
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/replica"
+	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/seam"
 	"vigie/cluster/internal/upstream"
 	"vigie/cluster/internal/wallclock"
@@ -49,8 +50,9 @@ type Node struct {
 	disk  *disk.Monitor
 	veto  *veto
 
-	evidence *evidence.Service
-	upstream *upstream.Service
+	evidence  *evidence.Service
+	upstream  *upstream.Service
+	retention *retention.Service
 
 	proposals *replica.Proposer
 	fresh     *freshness
@@ -77,19 +79,14 @@ type Node struct {
 	tel         *telemetry
 	provisional *provisional.Journal
 	seen        chan raft.Observation // of raft, for observeLoop
-	forgotten   atomic.Uint64         // what Config.Forget was last called with
-	emptied     atomic.Uint64         // see emptiedBy
-	horizon     atomic.Pointer[horizon]
 	stopOnce    sync.Once
 	remake      chan struct{} // see Remake
 	remakeOnce  sync.Once
 	rotation    rotation
 	// oldKey: log or snapshots hold something under an earlier cluster key.
-	oldKey atomic.Bool
-	// shortening is held while the log is shortened: two loops do it.
-	shortening sync.Mutex
-	stopErr    error
-	trans      *replica.Transport
+	oldKey  atomic.Bool
+	stopErr error
+	trans   *replica.Transport
 	transfers
 }
 
@@ -161,6 +158,7 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 		return nil, err
 	}
 	n.wireEvidence(control)
+	n.wireRetention()
 	n.net.Serve()
 	if err := n.register(); err != nil {
 		return nil, err
@@ -181,7 +179,7 @@ func (n *Node) startLoops(life context.Context) {
 	n.background(life, "confirming", n.confirmLoop)
 	n.background(life, "following", n.followLoop)
 	n.background(life, "partners", n.upstream.Run)
-	n.background(life, "erasing", n.eraseLoop)
+	n.background(life, "erasing", n.retention.Run)
 	n.background(life, "checkpoints", n.evidence.Run)
 	n.background(life, "node key", n.nodeKeyLoop)
 	n.background(life, "cluster key", n.clusterKeyLoop)

@@ -87,7 +87,7 @@ func (n *Node) scrubLog(ctx context.Context) error {
 	if errors.Is(err, disk.ErrCorrupt) {
 		begin := time.Now()
 		if err = n.snapshotAnew(ctx); err == nil {
-			err = n.shortenLog(ctx, math.MaxUint64)
+			err = n.retention.CompactLog(ctx, math.MaxUint64)
 		}
 		if err == nil {
 			err = n.rep.Log.Verify(ctx)

@@ -142,7 +142,7 @@ func TestSnapshotReplacesTheLog(t *testing.T) {
 	bad := c.leader()
 	bad.putAll(0, 20)
 	damage(t, one(t, bad, "raft/*.wal"))
-	bad.node.shortening.Lock() // holds the mending up
+	bad.node.retention.Compacting.Lock() // holds the mending up
 	if err := bad.node.rep.Log.Verify(ctxFor(t)); !errors.Is(err, disk.ErrCorrupt) {
 		t.Errorf("reading the log: %v", err)
 	}
@@ -152,7 +152,7 @@ func TestSnapshotReplacesTheLog(t *testing.T) {
 	}
 	c.leader().mustPut(100)
 	bad.waitEntry(100)
-	bad.node.shortening.Unlock()
+	bad.node.retention.Compacting.Unlock()
 	bad.waitRepaired()
 	c.transferTo(bad).mustPut(101)
 	c.sameState()

@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"vigie/cluster/internal/evidence"
+	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/upstream"
 	"vigie/watchlist"
 )
@@ -45,6 +46,27 @@ func (n *Node) wireUpstream(control *http.ServeMux) {
 	}
 	n.upstream.Init()
 	n.upstream.Register(control)
+}
+
+func (n *Node) wireRetention() {
+	n.retention = &retention.Service{
+		Self:        n.id.Node,
+		Country:     n.id.Setup.Origin.Country,
+		Log:         n.log,
+		Dir:         n.dir,
+		Replica:     n.rep,
+		Blobs:       n.blobs,
+		Audit:       n.audit,
+		Provisional: n.provisional,
+		Propose:     n.Propose,
+		Stamp:       n.Stamp,
+		Now:         n.Now,
+		Retention:   n.cfg.Retention,
+		Traces:      n.cfg.Traces,
+		EraseEvery:  n.cfg.EraseEvery,
+		AuditKept:   n.cfg.AuditKept,
+		Forget:      n.cfg.Forget,
+	}
 }
 
 // feeds is the node as the puller of partners' feeds sees it.

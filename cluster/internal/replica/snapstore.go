@@ -66,6 +66,9 @@ func (s *SnapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	}), nil
 }
 
+// Remove deletes a snapshot.
+func (s *SnapshotStore) Remove(id string) error { return os.RemoveAll(filepath.Join(s.dir, id)) }
+
 // DropDamaged removes the snapshot id, which may be empty, and all snapshots with damaged metadata, provided that a
 // sound snapshot exists. Raft never removes the latter, and they may hold erased records.
 func (s *SnapshotStore) DropDamaged(id string) error {
@@ -82,7 +85,7 @@ func (s *SnapshotStore) DropDamaged(id string) error {
 		if strings.HasSuffix(f.Name(), unfinished) || listed && f.Name() != id {
 			continue
 		}
-		if err := os.RemoveAll(filepath.Join(s.dir, f.Name())); err != nil {
+		if err := s.Remove(f.Name()); err != nil {
 			return fmt.Errorf("removing a damaged snapshot: %w", err)
 		}
 	}
