@@ -128,7 +128,7 @@ func (n *Node) scrubSnapshot(ctx context.Context) error {
 // snapshotAnew has raft write a snapshot, also when nothing came since the last one: then a
 // command that changes nothing comes first.
 func (n *Node) snapshotAnew(ctx context.Context) error {
-	err := n.rep.Await(ctx, n.rep.Raft.Snapshot())
+	err := n.rep.TakeSnapshot(ctx)
 	if !errors.Is(err, raft.ErrNothingNewToSnapshot) {
 		return err
 	}
@@ -139,7 +139,7 @@ func (n *Node) snapshotAnew(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return n.rep.Await(ctx, n.rep.Raft.Snapshot())
+	return n.rep.TakeSnapshot(ctx)
 }
 
 // RejoinAdvice says what to do about an error of Open that means that the node's

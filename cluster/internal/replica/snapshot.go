@@ -18,6 +18,13 @@ import (
 	"vigie/cluster/transport"
 )
 
+// TakeSnapshot has raft write a snapshot and waits for it. While the caller waits, snapshots are written without the
+// rests that otherwise leave the processor to searches.
+func (r *Replica) TakeSnapshot(ctx context.Context) error {
+	defer r.FSM.Hurry()()
+	return r.Await(ctx, r.Raft.Snapshot())
+}
+
 // VerifySnapshot reads the newest snapshot to its end, if there is one. The check stops early when ctx ends.
 func (r *Replica) VerifySnapshot(ctx context.Context) (err error) {
 	list, err := r.Snapshots.List()

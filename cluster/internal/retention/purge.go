@@ -131,7 +131,7 @@ func (s *Service) CompactLog(ctx context.Context, erased uint64) error {
 	if err := s.Replica.Raft.ReloadConfig(short); err != nil {
 		return fmt.Errorf("shortening the log: %w", err)
 	}
-	err := s.Replica.Await(ctx, s.Replica.Raft.Snapshot())
+	err := s.Replica.TakeSnapshot(ctx)
 	if errors.Is(err, raft.ErrNothingNewToSnapshot) {
 		err = nil
 	}
