@@ -65,7 +65,7 @@ func (n *Node) announceLoop(ctx context.Context) {
 		// refused for its certificate once the others have ended it.
 		halfway := err != nil && n.id.Authorities().Next != nil
 		if n.tls != nil && (unknown || halfway) {
-			if err := n.findAuthority(ctx); err == nil {
+			if err := n.rotation.FindAuthority(ctx); err == nil {
 				pause = n.timing.heartbeat / 8
 			} else if unknown && ctx.Err() == nil {
 				pause = 10 * n.timing.heartbeat

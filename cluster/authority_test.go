@@ -4,6 +4,7 @@ import (
 	"errors"
 	"testing"
 
+	"vigie/cluster/internal/rotation"
 	"vigie/cluster/pki"
 	"vigie/cluster/transport"
 	"vigie/watchlist"
@@ -158,7 +159,7 @@ func TestAuthorityThatHasEnded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := n.takeFound(lostReply{Setup: old, Roster: list}); err == nil || n.id.Authorities().Matches(&old) {
+	if err := n.rotation.AdoptAuthority(rotation.AuthorityReply{Setup: old, Roster: list}); err == nil || n.id.Authorities().Matches(&old) {
 		t.Errorf("it counts again: %v", err)
 	}
 }
@@ -178,7 +179,7 @@ func TestCertificateOfANodeBehind(t *testing.T) {
 	}
 	list.Index += 1000 // as the leader's answer to an announcement gives it
 	n.book.adopt(list)
-	if err := n.followAuthority(ctxFor(t)); err != nil || n.Vouches(n.id.Certificate().Leaf) {
+	if err := n.rotation.FollowAuthority(ctxFor(t)); err != nil || n.Vouches(n.id.Certificate().Leaf) {
 		t.Errorf("it went back to the old one: %v", err)
 	}
 }

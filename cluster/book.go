@@ -9,6 +9,7 @@ import (
 	"slices"
 	"sync"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/pki"
 	"vigie/cluster/transport"
 	"vigie/watchlist"
@@ -16,10 +17,7 @@ import (
 )
 
 // roster is the list of members at one raft index, as one node tells another.
-type roster struct {
-	Index   uint64             `cbor:"1,keyasint"`
-	Members []watchlist.Member `cbor:"2,keyasint"`
-}
+type roster = datadir.Roster
 
 // memberSource is the replicated member list.
 type memberSource interface {
@@ -207,9 +205,7 @@ func (b *book) others() []watchlist.Member {
 	return out
 }
 
-// encode and decodeRoster are for the file that survives a restart.
-func (r roster) encode() ([]byte, error) { return command.Marshal(r) }
-
+// decodeRoster reads the file that survives a restart.
 func decodeRoster(b []byte) (roster, error) {
 	var r roster
 	if err := command.Unmarshal(b, &r); err != nil {

@@ -23,14 +23,9 @@ const (
 	pathTransfer = "/v1/transfer"
 	pathAdmit    = "/v1/admit"
 	pathLogEnd   = "/v1/log-end"
-	// pathRotate has the leader replace the cluster key, pathKeys gives the next one out.
-	pathRotate = "/v1/rotate-key"
-	pathKeys   = "/v1/keys"
-	pathState  = "/v1/state" // the manifest; /IMAGE is more of it, /IMAGE/N a chunk
-	pathOffer  = "/v1/offer-state"
-	pathJoin   = "/v1/join" // on the join plane
-	// pathAuthority, there too, is for members that missed that the authority was replaced.
-	pathAuthority = "/v1/authority"
+	pathState    = "/v1/state" // the manifest; /IMAGE is more of it, /IMAGE/N a chunk
+	pathOffer    = "/v1/offer-state"
+	pathJoin     = "/v1/join" // on the join plane
 )
 
 // Parameters of pathState: the manifest may be open; more of it, from this chunk on.
@@ -52,8 +47,6 @@ func (n *Node) controlPlane() *http.ServeMux {
 	mux.HandleFunc("POST "+pathTransfer, n.serveTransfer)
 	mux.HandleFunc("POST "+pathAdmit, n.serveAdmit)
 	mux.HandleFunc("POST "+pathLogEnd, n.serveLogEnd)
-	mux.HandleFunc("POST "+pathRotate, n.serveRotate)
-	mux.HandleFunc("POST "+pathKeys, n.serveKeys)
 	if !n.cfg.noTransfer {
 		mux.HandleFunc("GET "+pathState, n.serveState)
 		mux.HandleFunc("GET "+pathState+"/{image}", n.serveNames)
@@ -71,7 +64,6 @@ func (n *Node) controlPlane() *http.ServeMux {
 func (n *Node) joinPlane() *http.ServeMux {
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST "+pathJoin, n.serveJoin)
-	mux.HandleFunc("POST "+pathAuthority, n.serveAuthority)
 	return mux
 }
 

@@ -2,10 +2,12 @@ package cluster
 
 import (
 	"context"
+	"crypto/x509"
 
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/retention"
+	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -38,12 +40,14 @@ var (
 
 // Types whose documentation is with the package that defines them.
 type (
-	Counted        = evidence.Counted
-	EvidenceQuery  = evidence.EvidenceQuery
-	JournalQuery   = evidence.JournalQuery
-	NodeEvidence   = evidence.NodeEvidence
-	CheckpointSpan = evidence.CheckpointSpan
-	Signature      = evidence.Signature
+	Counted         = evidence.Counted
+	EvidenceQuery   = evidence.EvidenceQuery
+	JournalQuery    = evidence.JournalQuery
+	NodeEvidence    = evidence.NodeEvidence
+	CheckpointSpan  = evidence.CheckpointSpan
+	Signature       = evidence.Signature
+	KeyStatus       = rotation.KeyStatus
+	AuthorityStatus = rotation.AuthorityStatus
 )
 
 // Vacant refuses what Init and Join would not take: a data folder with ErrNotEmpty, a key file with os.ErrExist.
@@ -147,3 +151,32 @@ func (n *Node) EraseEnded(ctx context.Context, actor, reason string, all bool) (
 
 // Horizon returns the raft index up to which erased records have left this node; see [retention.Service.Watermark].
 func (n *Node) Horizon() uint64 { return n.retention.Watermark() }
+
+// Keys reports the progress of the key rotations that concern this node.
+func (n *Node) Keys() KeyStatus { return n.rotation.Keys() }
+
+// RotateNodeKey begins to replace the key for what this node stores; see [rotation.Service.RotateNodeKey].
+func (n *Node) RotateNodeKey() error { return n.rotation.RotateNodeKey() }
+
+// RotateClusterKey begins to replace the key that all members share; see [rotation.Service.RotateClusterKey].
+func (n *Node) RotateClusterKey(ctx context.Context) error { return n.rotation.RotateClusterKey(ctx) }
+
+// RotateTLSKey begins to replace the key by which members know this node; see [rotation.Service.RotateTLSKey].
+func (n *Node) RotateTLSKey() error { return n.rotation.RotateTLSKey() }
+
+// Authority reports the cluster's certificate authorities and the progress of their rotation.
+func (n *Node) Authority() (AuthorityStatus, error) { return n.rotation.Authority() }
+
+// Vouches reports whether the authority in force issued cert.
+func (n *Node) Vouches(cert *x509.Certificate) bool { return n.rotation.Vouches(cert) }
+
+// RotateAuthority begins to replace the cluster's authority; see [rotation.Service.RotateAuthority].
+func (n *Node) RotateAuthority(ctx context.Context, absent []watchlist.NodeID) error {
+	return n.rotation.RotateAuthority(ctx, absent)
+}
+
+// DropAuthority ends the rotation of the authority; see [rotation.Service.DropAuthority].
+func (n *Node) DropAuthority(ctx context.Context) error { return n.rotation.DropAuthority(ctx) }
+
+// DeriveKeys returns keys that only the cluster's members can compute; see [rotation.Service.DeriveKeys].
+func (n *Node) DeriveKeys(purpose string) ([][]byte, error) { return n.rotation.DeriveKeys(purpose) }

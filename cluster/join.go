@@ -91,7 +91,7 @@ func Join(ctx context.Context, jc JoinConfig) error {
 		if err := os.MkdirAll(tmp.Identity(), 0o700); err != nil {
 			return fmt.Errorf("making the identity folder: %w", err)
 		}
-		b, err := members.encode()
+		b, err := command.Marshal(members)
 		if err != nil {
 			return fmt.Errorf("encoding the member list: %w", err)
 		}

@@ -234,7 +234,7 @@ func (n *Node) loadRoster() error {
 		n.book.adopt(r)
 	}
 	n.book.onSave = func(r roster) {
-		b, err := r.encode()
+		b, err := command.Marshal(r)
 		if err == nil {
 			err = durable.WriteFile(path, b, 0o600)
 		}

@@ -22,6 +22,7 @@ import (
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/retention"
+	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/seam"
 	"vigie/cluster/internal/upstream"
 	"vigie/cluster/internal/wallclock"
@@ -53,6 +54,7 @@ type Node struct {
 	evidence  *evidence.Service
 	upstream  *upstream.Service
 	retention *retention.Service
+	rotation  *rotation.Service
 
 	proposals *replica.Proposer
 	fresh     *freshness
@@ -82,11 +84,8 @@ type Node struct {
 	stopOnce    sync.Once
 	remake      chan struct{} // see Remake
 	remakeOnce  sync.Once
-	rotation    rotation
-	// oldKey: log or snapshots hold something under an earlier cluster key.
-	oldKey  atomic.Bool
-	stopErr error
-	trans   *replica.Transport
+	stopErr     error
+	trans       *replica.Transport
 	transfers
 }
 
@@ -142,8 +141,8 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	if n.rep, err = replica.Open(rc); err != nil {
 		return nil, n.registryFailed(err)
 	}
-	control := n.controlPlane()
-	if err := n.openNetwork(ctx, control); err != nil {
+	control, join := n.controlPlane(), n.joinPlane()
+	if err := n.openNetwork(ctx, control, join); err != nil {
 		return nil, err
 	}
 	n.wireUpstream(control)
@@ -159,6 +158,7 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	}
 	n.wireEvidence(control)
 	n.wireRetention()
+	n.wireRotation(control, join)
 	n.net.Serve()
 	if err := n.register(); err != nil {
 		return nil, err
@@ -181,9 +181,9 @@ func (n *Node) startLoops(life context.Context) {
 	n.background(life, "partners", n.upstream.Run)
 	n.background(life, "erasing", n.retention.Run)
 	n.background(life, "checkpoints", n.evidence.Run)
-	n.background(life, "node key", n.nodeKeyLoop)
-	n.background(life, "cluster key", n.clusterKeyLoop)
-	n.background(life, "certificate", n.certificateLoop)
+	n.background(life, "node key", n.rotation.RunNodeKey)
+	n.background(life, "cluster key", n.rotation.RunClusterKey)
+	n.background(life, "certificate", n.rotation.RunCertificate)
 }
 
 // openDir takes the lock and reads the identity.
@@ -230,7 +230,7 @@ func openDir(n *Node) (*datadir.Identity, error) {
 }
 
 // openNetwork makes the member book and binds the cluster port.
-func (n *Node) openNetwork(ctx context.Context, control http.Handler) error {
+func (n *Node) openNetwork(ctx context.Context, control, join http.Handler) error {
 	n.book = &book{reg: n.rep.Registry, self: n.id.Node, unknown: n.askAnnounce, moved: n.cfg.Moved}
 	if err := n.loadRoster(); err != nil {
 		return err
@@ -246,7 +246,7 @@ func (n *Node) openNetwork(ctx context.Context, control http.Handler) error {
 		Listen: n.cfg.ClusterListen, Listener: n.cfg.Listener, Dial: n.cfg.Dial,
 		Self: n.id.Node, Cluster: n.id.Cluster, Authorities: func() []*x509.Certificate { return n.id.Authorities().Certificates() },
 		Certificate: n.id.Certificate, JoinCertificate: n.vouched, Directory: n.book,
-		Control: control, Join: n.joinPlane(),
+		Control: control, Join: join,
 		Logger: n.log, Now: n.cfg.Now,
 	})
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/retention"
+	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/upstream"
 	"vigie/watchlist"
 )
@@ -67,6 +68,38 @@ func (n *Node) wireRetention() {
 		AuditKept:   n.cfg.AuditKept,
 		Forget:      n.cfg.Forget,
 	}
+}
+
+func (n *Node) wireRotation(control, join *http.ServeMux) {
+	n.rotation = &rotation.Service{
+		Log:            n.log,
+		Dir:            n.dir,
+		ID:             n.id,
+		Replica:        n.rep,
+		Proposer:       n.proposals,
+		Blobs:          n.blobs,
+		Audit:          n.audit,
+		Provisional:    n.provisional,
+		Net:            n.net,
+		TLS:            n.tls,
+		NodeKeyFile:    n.cfg.NodeKeyFile,
+		ClusterKeyFile: n.cfg.ClusterKeyFile,
+		Resealed:       n.cfg.Resealed,
+		Propose:        n.Propose,
+		Linearizable:   n.Linearizable,
+		Now:            n.Now,
+		ClockBad:       n.clockBad.Load,
+		CompactLog:     n.retention.CompactLog,
+		Roster:         n.book.members,
+		Others:         n.book.others,
+		AdoptRoster:    n.book.adopt,
+		Behind:         n.book.behind,
+		Peer: func(id watchlist.NodeID) rotation.Peer {
+			p := n.progress.get(id)
+			return rotation.Peer{Reachable: p.ok, Applied: p.Applied, ClusterKey: p.ClusterKey, OldKey: p.OldKey}
+		},
+	}
+	n.rotation.Register(control, join)
 }
 
 // feeds is the node as the puller of partners' feeds sees it.

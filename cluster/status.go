@@ -68,7 +68,7 @@ func (n *Node) ownProgress() progressReply {
 		Clock: n.cfg.Now().UnixMilli(), Disk: n.disk.State().String(),
 		Reader: command.Reader, Version: n.cfg.Version, Provisional: len(n.provisional.All()), Horizon: n.Horizon(), Fetched: n.fetcher.Progress().Percent(),
 	}
-	p.ClusterKey, p.OldKey, p.Repairing = n.id.ClusterKey.Name(), n.oldKey.Load(), n.repairing.Load()
+	p.ClusterKey, p.OldKey, p.Repairing = n.id.ClusterKey.Name(), n.rotation.HoldsOldKey(), n.repairing.Load()
 	p.CheckIndex, p.CheckHash = n.rep.FSM.LastCheck()
 	if n.cfg.Calibration != nil {
 		p.Calibration = n.cfg.Calibration()

@@ -14,6 +14,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/transport"
 	"vigie/watchlist"
@@ -126,7 +127,7 @@ func survey(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Id
 func proves(ctx context.Context, t *transport.Transport, id watchlist.NodeID) bool {
 	client, done := t.PinnedClient()
 	defer done()
-	_, err := rpc.RoundTrip(ctx, client, http.MethodPost, id, pathAuthority, nil, rpc.MaxReply)
+	_, err := rpc.RoundTrip(ctx, client, http.MethodPost, id, rotation.PathAuthority, nil, rpc.MaxReply)
 	var unheard *rpc.CallError
 	return !errors.As(err, &unheard)
 }

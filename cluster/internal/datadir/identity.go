@@ -44,6 +44,12 @@ type NodeRecord struct {
 	Role    watchlist.NodeRole `json:"role"`
 }
 
+// Roster is the member list as of a raft index. It is the content of RosterFile, and members send it to each other.
+type Roster struct {
+	Index   uint64             `cbor:"1,keyasint"`
+	Members []watchlist.Member `cbor:"2,keyasint"`
+}
+
 // Identity is the content of the identity folder in memory, together with the two sealing keys.
 type Identity struct {
 	NodeRecord
