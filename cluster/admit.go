@@ -39,18 +39,11 @@ func (n *Node) serveJoin(w http.ResponseWriter, r *http.Request) {
 }
 
 // serveAdmit is the leader's half of a join that another member took.
-func (n *Node) serveAdmit(w http.ResponseWriter, r *http.Request) {
-	var req joinRequest
-	if err := rpc.ReadRequest(r, &req); err != nil {
-		rpc.Reply(w, nil, err)
-		return
-	}
+func (n *Node) serveAdmit(ctx context.Context, req joinRequest) (joinReply, error) {
 	if !n.leads() {
-		rpc.Reply(w, nil, rpc.ErrNotLeader)
-		return
+		return joinReply{}, rpc.ErrNotLeader
 	}
-	out, err := n.admit(r.Context(), req)
-	rpc.Reply(w, out, err)
+	return n.admit(ctx, req)
 }
 
 // admit makes a member of the sender of a join request. Everything that can fail

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"net/http"
 	"slices"
 	"time"
 
@@ -81,9 +80,7 @@ func (n *Node) announceLoop(ctx context.Context) {
 				return
 			}
 		}
-		select { // not faster than one per heartbeat
-		case <-time.After(pause):
-		case <-ctx.Done():
+		if !rpc.Pause(ctx, pause) { // not faster than one per heartbeat
 			return
 		}
 	}
@@ -190,26 +187,17 @@ func (n *Node) announceTargets() []watchlist.NodeID {
 }
 
 // serveAnnounce takes an announcement as the leader, or passes it on.
-func (n *Node) serveAnnounce(w http.ResponseWriter, r *http.Request) {
-	var a announcement
-	if err := rpc.ReadRequest(r, &a); err != nil {
-		rpc.Reply(w, nil, err)
-		return
-	}
+func (n *Node) serveAnnounce(ctx context.Context, a announcement) (got roster, err error) {
 	if n.leads() {
-		got, err := n.admitAnnounced(r.Context(), a)
-		rpc.Reply(w, got, err)
-		return
+		return n.admitAnnounced(ctx, a)
 	}
 	leader := n.leader()
 	if a.Forwarded || leader == "" || leader == n.id.Node {
-		rpc.Reply(w, nil, watchlist.ErrNoLeader)
-		return
+		return got, watchlist.ErrNoLeader
 	}
 	a.Forwarded = true
-	var got roster
-	err := n.post(r.Context(), leader, pathAnnounce, a, &got)
-	rpc.Reply(w, got, err)
+	err = n.post(ctx, leader, pathAnnounce, a, &got)
+	return got, err
 }
 
 // admitAnnounced is the leader's part: it brings the member's record up to date,

@@ -11,7 +11,7 @@ import (
 	"vigie/watchlist"
 )
 
-// The control plane's paths. The version goes up when a message changes in a
+// The node's own paths; each service defines its own. The version goes up when a message changes in a
 // way that an older node would misread; a new optional field is none.
 const (
 	pathPropose  = "/v1/propose"
@@ -39,13 +39,13 @@ const (
 func (n *Node) controlPlane() *http.ServeMux {
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST "+pathPropose, n.servePropose)
-	mux.HandleFunc("POST "+pathIndex, n.serveIndex)
+	rpc.Handle(mux, pathIndex, n.serveIndex)
 	mux.HandleFunc("POST "+pathTerm, n.serveTerm)
 	mux.HandleFunc("POST "+pathProgress, n.serveProgress)
-	mux.HandleFunc("POST "+pathAnnounce, n.serveAnnounce)
+	rpc.Handle(mux, pathAnnounce, n.serveAnnounce)
 	mux.HandleFunc("POST "+pathMembers, n.serveMembers)
 	mux.HandleFunc("POST "+pathTransfer, n.serveTransfer)
-	mux.HandleFunc("POST "+pathAdmit, n.serveAdmit)
+	rpc.Handle(mux, pathAdmit, n.serveAdmit)
 	mux.HandleFunc("POST "+pathLogEnd, n.serveLogEnd)
 	if !n.cfg.noTransfer {
 		mux.HandleFunc("GET "+pathState, n.serveState)
@@ -55,7 +55,7 @@ func (n *Node) controlPlane() *http.ServeMux {
 			n.source.Done(r.PathValue("image"))
 			rpc.WriteBody(w, http.StatusOK, nil)
 		})
-		mux.HandleFunc("POST "+pathOffer, n.serveOffer)
+		rpc.Handle(mux, pathOffer, n.serveOffer)
 	}
 	return mux
 }

@@ -53,7 +53,7 @@ type confirmation struct {
 
 // newFreshness reads when the last run was current. last is the time of the last
 // command in the registry, Unix milliseconds. The age at start is never
-// flattering: without a note it is the time since that command, and unknownAge
+// flattering: without a note it is the time since that command, and wallclock.UnknownAge
 // while the clock contradicts what is on the disk.
 func newFreshness(dir datadir.Layout, now func() time.Time, last int64, uptime func() time.Duration, applied func() uint64) *freshness {
 	f := &freshness{path: dir.IdentityFile(datadir.CurrentFile), now: now, uptime: uptime, applied: applied, last: last, start: uptime(), before: wallclock.UnknownAge}

@@ -39,8 +39,7 @@ type Node struct {
 	dir    datadir.Layout
 	log    *slog.Logger
 	timing timing
-
-	id *datadir.Identity
+	id     *datadir.Identity
 
 	rep   *replica.Replica
 	net   seam.Network

@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -25,30 +24,23 @@ type offerReply struct {
 }
 
 // serveOffer has this node fetch a state by itself, and says when it has it.
-func (n *Node) serveOffer(w http.ResponseWriter, r *http.Request) {
-	var o stateOffer
-	if err := rpc.ReadRequest(r, &o); err != nil {
-		rpc.Reply(w, nil, err)
-		return
-	}
+func (n *Node) serveOffer(_ context.Context, o stateOffer) (offerReply, error) {
 	if n.repairing.Load() { // what its registry has, raft does not
-		rpc.Reply(w, nil, fmt.Errorf("%w: %w", rpc.ErrRefused, ErrRepairing))
-		return
+		return offerReply{}, fmt.Errorf("%w: %w", rpc.ErrRefused, ErrRepairing)
 	}
 	if have := n.rep.FSM.Applied(); have >= o.Index {
-		rpc.Reply(w, offerReply{have}, nil)
-		return
+		return offerReply{have}, nil
 	}
 	n.least.Store(o.Index)
 	select {
 	case n.offered <- struct{}{}:
 	default: // it is at it
 	}
-	rpc.Reply(w, offerReply{}, nil)
+	return offerReply{}, nil
 }
 
 // offerState waits while a follower fetches the state, and gives the index that it
-// reached. The error wraps errUnknownRequest when its release knows no transfer.
+// reached. The error wraps rpc.ErrUnknownRequest when its release knows no transfer.
 func (n *Node) offerState(id raft.ServerID, index uint64) (uint64, error) {
 	if n.rep.FSM.Applied() < index {
 		// What members hand over is the state as of a command, and raft's snapshot also

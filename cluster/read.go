@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"time"
 
 	"vigie/cluster/internal/replica"
@@ -116,22 +115,15 @@ func (n *Node) settleTerm(ctx context.Context, term uint64) error {
 }
 
 // serveIndex is the leader's half of readIndex.
-func (n *Node) serveIndex(w http.ResponseWriter, r *http.Request) {
-	var in indexRequest
-	if err := rpc.ReadRequest(r, &in); err != nil {
-		rpc.Reply(w, nil, err)
-		return
-	}
+func (n *Node) serveIndex(ctx context.Context, in indexRequest) (indexReply, error) {
 	if !n.leads() {
-		rpc.Reply(w, nil, rpc.ErrNotLeader)
-		return
+		return indexReply{}, rpc.ErrNotLeader
 	}
 	if !in.Recent {
-		c, err := n.confirmation(r.Context())
-		rpc.Reply(w, indexReply{Index: c.index}, err)
-		return
+		c, err := n.confirmation(ctx)
+		return indexReply{Index: c.index}, err
 	}
-	c, err := n.recent(r.Context())
+	c, err := n.recent(ctx)
 	age := n.cfg.uptime() - c.at
-	rpc.Reply(w, indexReply{Index: c.index, AgeMicros: age.Microseconds() + 1}, err)
+	return indexReply{Index: c.index, AgeMicros: age.Microseconds() + 1}, err
 }

@@ -159,9 +159,7 @@ func (n *Node) receive(ctx context.Context) {
 			return
 		}
 		n.log.Error("the state could not be taken over, trying again", "event", "transfer_failed", "error", err)
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
+		if !rpc.Pause(ctx, pause) {
 			return
 		}
 	}

@@ -52,7 +52,7 @@ type RecoverConfig struct {
 	Confirm string
 }
 
-// recovery is the content of recoverFile: a plan that was confirmed.
+// recovery is the content of datadir.RecoverFile: a plan that was confirmed.
 type recovery struct {
 	Plan   *RecoverPlan `json:"plan"`
 	Reason string       `json:"reason"`

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"vigie/cluster/internal/rpc"
 )
 
 // Shutdown stops the node: leadership is handed over first, proposals under way
@@ -33,10 +35,7 @@ func (n *Node) Shutdown(ctx context.Context) error {
 // so that what they still forward is refused in words and not by a dead
 // connection, which would leave the outcome in doubt.
 func (n *Node) linger(ctx context.Context) {
-	select {
-	case <-time.After(n.timing.heartbeat / 2):
-	case <-ctx.Done():
-	}
+	rpc.Pause(ctx, n.timing.heartbeat/2)
 }
 
 // close stops what was started, in the opposite order. Fields that were not
@@ -106,10 +105,7 @@ func (n *Node) background(life context.Context, name string, f func(context.Cont
 			if n.survive(life, name, f) {
 				return
 			}
-			select {
-			case <-time.After(time.Second):
-			case <-life.Done():
-			}
+			rpc.Pause(life, time.Second)
 		}
 	})
 }
