@@ -14,6 +14,7 @@ import (
 // while entries are written; a node that was away comes back by itself, and neither the old
 // key nor a certificate of the old authority opens anything.
 func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
+	skipIfShort(t)
 	c := newCluster(t, 3, nil)
 	leader := c.leader()
 	leader.mustPut(1)

@@ -108,6 +108,7 @@ func TestLeaderWithWrongClockGivesWay(t *testing.T) {
 // TestLoneClockJump: a single node refuses a jump, and goes on once its clock is
 // right.
 func TestLoneClockJump(t *testing.T) {
+	skipIfShort(t)
 	var skew atomic.Int64
 	c := newCluster(t, 1, func(cfg *Config) {
 		cfg.Now = func() time.Time { return time.Now().Add(time.Duration(skew.Load())) }

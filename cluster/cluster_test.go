@@ -97,6 +97,7 @@ func TestLeaderStops(t *testing.T) {
 }
 
 func TestLeaderCutOff(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	old := c.leader()

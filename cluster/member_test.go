@@ -123,6 +123,7 @@ func TestRemoveLeader(t *testing.T) {
 // TestLeaderLosesItsRecord: a leader that must take itself out, since leadership came back to
 // it meanwhile, goes on like every removed node: it answers, says so, and ends in good order.
 func TestLeaderLosesItsRecord(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	old, others := c.split()

@@ -222,6 +222,7 @@ func TestRecoverKnowsWhomToAsk(t *testing.T) {
 // starting, and is finished by the next call: not while the others have a leader again, and not
 // if nothing of it was done.
 func TestRecoverInterrupted(t *testing.T) {
+	skipIfShort(t)
 	c := newCluster(t, 3, nil)
 	c.leader().mustPut(1)
 	if res, err := c.leader().do("tester", testBorder(t)); err != nil || res.Code != command.OK {

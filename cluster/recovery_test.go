@@ -45,6 +45,7 @@ func (h *holdingIndex) Applied() uint64 { return h.applied.Load() }
 // configuration in its log, but not yet applied the member's record, must not
 // take it for a stranger.
 func TestLaggingLeaderKeepsNewMembers(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	c := newCluster(t, 2, nil)
 	lags := c.slot()

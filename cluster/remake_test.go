@@ -88,6 +88,7 @@ func TestRegistryIsMadeAnew(t *testing.T) {
 // TestRemadeRegistryWaits: without a leader a node can't know how much of its log counts, and must
 // not answer from its snapshot.
 func TestRemadeRegistryWaits(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.leader().putAll(0, 20)

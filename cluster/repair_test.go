@@ -57,6 +57,7 @@ func TestLogIsRepaired(t *testing.T) {
 // TestLostLogHasNoVote: a write is on the leader and on a node that then loses its log. With that
 // node's vote the third would lead, and the write be gone.
 func TestLostLogHasNoVote(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.sameState() // the one that lags knows both others for voters
