@@ -14,6 +14,18 @@ var allowedChange = regexp.MustCompile(`^- \./(` +
 	`api/(client|gen)\.\w*Interface\.\w+: added` +
 	`|(watchlist/command\.Reader|watchlist/names\.Version|matcher/score\.MaxBirthLLR): value changed .*)$`)
 
+var (
+	changedType = regexp.MustCompile(`: changed from (.*) to (.*)$`)
+	movedPrefix = regexp.MustCompile(`vigie/cluster/internal/\w+\.`)
+)
+
+// onlyMoved reports whether apidiff's line is about a type that moved and left an alias of the same name, which apidiff
+// takes for another type. TestAliasedTypesKeepTheirMembers in cluster checks the members of those types.
+func onlyMoved(line string) bool {
+	m := changedType.FindStringSubmatch(movedPrefix.ReplaceAllString(line, ""))
+	return m != nil && m[1] == m[2]
+}
+
 // TestReleasedGoAPI: a Go program that compiled against a release still compiles.
 func TestReleasedGoAPI(t *testing.T) {
 	releases, err := filepath.Glob("testdata/releases/*/go-api.zip")
@@ -30,7 +42,7 @@ func TestReleasedGoAPI(t *testing.T) {
 			t.Fatalf("apidiff: %v\n%s", err, &errs)
 		}
 		for line := range strings.Lines(string(out)) {
-			if line = strings.TrimSpace(line); !allowedChange.MatchString(line) {
+			if line = strings.TrimSpace(line); !allowedChange.MatchString(line) && !onlyMoved(line) {
 				t.Errorf("since %s: %s", filepath.Base(filepath.Dir(release)), line)
 			}
 		}
