@@ -12,5 +12,8 @@
 // connect and with which key, and the leader makes the raft configuration agree
 // with them. DESIGN.md tells how, and what was rejected.
 //
+// The node's parts are the packages under internal. services.go wires them, and
+// facade.go forwards to them.
+//
 // A Node may be used from any goroutine.
 package cluster
