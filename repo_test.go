@@ -30,7 +30,7 @@ var arrows = map[string][]string{
 	"cluster":    {"watchlist"},
 	"api":        {"watchlist"},
 	"internal":   {"watchlist", "models", "index", "matcher", "cluster", "api", "benchmarks"},
-	"cmd":        {"watchlist", "models", "index", "matcher", "cluster", "api", "benchmarks", "internal"},
+	"cmd":        {"internal"},
 	"benchmarks": {"watchlist", "models", "index", "matcher", "cluster", "api"},
 }
 
@@ -46,6 +46,9 @@ var soleImporters = []struct {
 	{"C", []string{"matcher/face/dlib"}, "everything else builds without cgo"},
 	{"github.com/labstack/echo", []string{"api"}, "the move to echo v5 stays a one-package change"},
 	{"github.com/hashicorp/raft", []string{"cluster", "benchmarks/bareraft"}, "consensus stays in the cluster; a benchmark holds it against raft alone"},
+	{"github.com/spf13/cobra", []string{"internal/cli", "cmd/vigie"}, "server code has no command line"},
+	{"vigie/internal/cli", []string{"internal/cli", "cmd/vigie"}, "commands call the server, never the other way round"},
+	{"vigie/benchmarks", []string{"benchmarks", "internal/cli/eval"}, "a node runs no evaluation code"},
 	{"log", []string{"cluster"}, "logs go through an injected slog.Logger; raft's own logger wants one"},
 	{"math/rand", nil, "math/rand/v2 draws better"},
 	{"math/rand/v2", []string{"benchmarks", "index/indextest", "internal/specimen"}, "secrets need crypto/rand, and Apply must be deterministic"},
@@ -148,7 +151,12 @@ func TestImportArrows(t *testing.T) {
 				if s.test && s.dir == "index/name" && strings.HasPrefix(p, "github.com/blevesearch/") {
 					continue
 				}
-				if (p == r.imported || strings.Contains(r.imported, ".") && strings.HasPrefix(p, r.imported)) &&
+				// Tests may take fixtures and result pages from the benchmarks.
+				if s.test && r.imported == "vigie/benchmarks" {
+					continue
+				}
+				if (p == r.imported || strings.Contains(r.imported, ".") && strings.HasPrefix(p, r.imported) ||
+					under(r.imported, module) && under(p, r.imported)) &&
 					!slices.ContainsFunc(r.folders, func(f string) bool { return under(s.dir, f) }) {
 					t.Errorf("%s imports %s, which only %v may: %s", s.file, p, r.folders, r.why)
 				}
@@ -160,6 +168,9 @@ func TestImportArrows(t *testing.T) {
 func checkArrow(t *testing.T, s source, p string) {
 	t.Helper()
 	rest, ours := strings.CutPrefix(p, module+"/")
+	if ours && rest == "cluster" && under(s.dir, "cluster/internal") {
+		t.Errorf("%s imports %s: the parts of a node never see the Node", s.file, p)
+	}
 	if !ours || rest == "internal/durable" { // the one part of internal that the libraries may import
 		return
 	}
@@ -301,6 +312,27 @@ func TestSizes(t *testing.T) {
 				t.Errorf("%s: no init functions", fset.Position(f.Pos()))
 			}
 		}
+	}
+}
+
+// TestMainAndNodeStaySmall: new code belongs in a package of internal or of cluster/internal.
+func TestMainAndNodeStaySmall(t *testing.T) {
+	_, all := sources(t)
+	mainLines, clusterFiles := 0, 0
+	for _, s := range all {
+		switch {
+		case s.test:
+		case under(s.dir, "cmd/vigie"):
+			mainLines += s.lines
+		case s.dir == "cluster":
+			clusterFiles++
+		}
+	}
+	if mainLines > 200 {
+		t.Errorf("cmd/vigie has %d lines outside tests, 200 are allowed", mainLines)
+	}
+	if clusterFiles > 55 {
+		t.Errorf("the root of cluster has %d files outside tests, 55 are allowed", clusterFiles)
 	}
 }
 
