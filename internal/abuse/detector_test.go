@@ -42,14 +42,14 @@ func emptyAudit(t *testing.T) *audit.Log {
 func TestAlertsWithoutACluster(t *testing.T) {
 	l := emptyAudit(t)
 	s := &Detector{
-		auditor: l, cluster: away{}, log: slog.New(slog.DiscardHandler), due: make(chan struct{}, 1),
+		auditor: l, cluster: away{}, log: slog.New(slog.DiscardHandler), wake: make(chan struct{}, 1),
 		count: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "alerts"}, []string{"code"}),
 	}
 	life, stop := context.WithCancel(t.Context())
 	var opening sync.WaitGroup
-	opening.Go(func() { s.openAll(life) })
+	opening.Go(func() { s.deliverPending(life) })
 	for _, account := range []string{"awa", "binta", "codou"} {
-		s.tell(life, &Alert{Kind: Entries, Account: account, Count: 200})
+		s.raise(life, &alert{Kind: kindEntries, Account: account, Count: 200})
 	}
 	events, err := l.Read(0, 10)
 	if err != nil || len(events) != 3 || events[2].Subject != "codou" {

@@ -1,7 +1,11 @@
-// Package abuse notices accounts that look through the list: by how many entries they are
-// shown in a day, how often they search, and by entries that nobody has business with. It
-// counts what the audit log records, and so from the log again after a restart.
+// Package abuse detects accounts that browse the list or whose password is being guessed. Put a Detector in front of
+// the audit log with NewDetector, keep Detector.Run running, and let the API ask Detector.Spent before it serves an
+// account.
 //
-// Border checks and the second line's queue are counted apart from browsing. Both are noticed
-// beyond the same limits; far beyond them browsing is stopped, until an administrator lifts that.
+// The detector counts, per account and day, the entries shown, the searches and the wrong passwords, and it watches
+// for canaries, which are decoy entries. It counts audit events only, so it can restore its counts from the log after
+// a restart.
+//
+// Border checks and the second line's queue are counted apart from browsing. Both raise an alert at the same limits.
+// Far beyond a limit browsing is stopped, until an administrator lifts the stop.
 package abuse

@@ -9,7 +9,7 @@ import (
 )
 
 // shipped are the limits of a node that was not configured otherwise.
-var shipped = Limits{Entries: 1000, Searches: 5000, Again: 100, Stop: 3}
+var shipped = limits{Entries: 1000, Searches: 5000, Again: 100, Stop: 3}
 
 func borderCheck(at int64, evidence watchlist.EvidenceKind, entries ...watchlist.EntryID) *watchlist.AuditEvent {
 	e := search("officer", at, entries...)
@@ -28,25 +28,25 @@ func namesakes(n int64) (out []watchlist.EntryID) {
 // TestBorderChecksAreNoticedAndNeverStopped: a walk through the list by border checks is noticed
 // as soon as browsing would be. It stops nothing, and uses up nothing of the budget for browsing.
 func TestBorderChecksAreNoticedAndNeverStopped(t *testing.T) {
-	w := New(shipped, none, none)
-	var alerts []Alert
+	w := newTracker(shipped, none, none)
+	var alerts []alert
 	for i := range int64(20_000) {
 		// Every other traveller has the same common name.
-		alerts = append(alerts, w.Note(borderCheck(i, watchlist.EvidenceName, namesakes(i%2*i)...))...)
+		alerts = append(alerts, w.record(borderCheck(i, watchlist.EvidenceName, namesakes(i%2*i)...))...)
 	}
-	if len(alerts) != 2 || alerts[0].Kind != Entries || alerts[0].Count != 1010 || alerts[1].Kind != Searches {
+	if len(alerts) != 2 || alerts[0].Kind != kindEntries || alerts[0].Count != 1010 || alerts[1].Kind != kindSearches {
 		t.Fatalf("%v", alerts)
 	}
 	if text := alerts[0].String(); !strings.Contains(text, "work on travellers") {
 		t.Errorf("the alert does not say what was counted: %s", text)
 	}
 	for i := range int64(301) {
-		if w.Spent("officer", 20_000+i) {
+		if w.spent("officer", 20_000+i) {
 			t.Fatalf("stopped after %d searches for another purpose", i)
 		}
-		w.Note(search("officer", 20_000+i, namesakes(i)...))
+		w.record(search("officer", 20_000+i, namesakes(i)...))
 	}
-	if !w.Spent("officer", 21_000) || w.FacesSpent("officer", 21_000) {
+	if !w.spent("officer", 21_000) || w.facesSpent("officer", 21_000) {
 		t.Error("after 3,010 entries browsing alone is to be stopped")
 	}
 }
@@ -55,13 +55,13 @@ func TestBorderChecksAreNoticedAndNeverStopped(t *testing.T) {
 // auditor the same records are a way through the list.
 func TestQueueIsNotBrowsing(t *testing.T) {
 	for role, stopped := range map[watchlist.Role]bool{watchlist.RoleSupervisor: false, watchlist.RoleAuditor: true} {
-		w := New(shipped, none, none)
+		w := newTracker(shipped, none, none)
 		for i := range int64(400) {
 			e := search("reader", i, namesakes(i)...)
 			e.Kind, e.Operation, e.Role = watchlist.AuditRead, "listAdjudications", role
-			w.Note(e)
+			w.record(e)
 		}
-		if w.Spent("reader", 400) != stopped {
+		if w.spent("reader", 400) != stopped {
 			t.Errorf("%s is stopped: %v", role, !stopped)
 		}
 	}
@@ -70,42 +70,42 @@ func TestQueueIsNotBrowsing(t *testing.T) {
 // TestWorkingOutAFaceIsStopped: calling it a border check does not help who sends faces until one
 // entry has come up hundreds of times.
 func TestWorkingOutAFaceIsStopped(t *testing.T) {
-	w := New(shipped, none, none)
-	var alerts []Alert
+	w := newTracker(shipped, none, none)
+	var alerts []alert
 	for i := range int64(301) {
-		if w.FacesSpent("officer", i) {
+		if w.facesSpent("officer", i) {
 			t.Fatalf("stopped after %d faces", i)
 		}
-		alerts = append(alerts, w.Note(borderCheck(i, watchlist.EvidenceFace, "SEN-1"))...)
+		alerts = append(alerts, w.record(borderCheck(i, watchlist.EvidenceFace, "SEN-1"))...)
 	}
-	if !w.FacesSpent("officer", 301) || !w.Spent("officer", 301) || len(alerts) != 1 || alerts[0].Kind != Again {
+	if !w.facesSpent("officer", 301) || !w.spent("officer", 301) || len(alerts) != 1 || alerts[0].Kind != kindRepeats {
 		t.Errorf("not stopped, or not noticed once: %v", alerts)
 	}
-	if w.Lift("officer", 301); w.FacesSpent("officer", 302) {
+	if w.lift("officer", 301); w.facesSpent("officer", 302) {
 		t.Error("stopped after a lift")
 	}
 }
 
 // TestLift: a lift forgives what came before it and nothing after it, however often it is applied.
 func TestLift(t *testing.T) {
-	w := New(Limits{Entries: 20, Stop: 2}, none, none)
+	w := newTracker(limits{Entries: 20, Stop: 2}, none, none)
 	browse := func(from int64) (alerts int) {
 		for i := from; i < from+5; i++ {
-			alerts += len(w.Note(search("clerk", i, namesakes(i)...)))
+			alerts += len(w.record(search("clerk", i, namesakes(i)...)))
 		}
 		return alerts
 	}
-	if browse(1) != 1 || !w.Spent("clerk", 6) {
+	if browse(1) != 1 || !w.spent("clerk", 6) {
 		t.Fatal("not noticed, or not stopped")
 	}
-	if w.Lift("clerk", 0); !w.Spent("clerk", 6) {
+	if w.lift("clerk", 0); !w.spent("clerk", 6) {
 		t.Error("goes on without a lift")
 	}
-	if w.Lift("clerk", 6); w.Spent("clerk", 7) {
+	if w.lift("clerk", 6); w.spent("clerk", 7) {
 		t.Error("stopped after a lift")
 	}
 	alerts := browse(10)
-	if w.Lift("clerk", 6); alerts != 1 || !w.Spent("clerk", 15) {
-		t.Errorf("going on as before: %d alerts, stopped %v", alerts, w.Spent("clerk", 15))
+	if w.lift("clerk", 6); alerts != 1 || !w.spent("clerk", 15) {
+		t.Errorf("going on as before: %d alerts, stopped %v", alerts, w.spent("clerk", 15))
 	}
 }

@@ -9,17 +9,17 @@ import (
 
 // tally counts one kind of an account's work. Times are Unix milliseconds.
 type tally struct {
-	shown    map[watchlist.EntryID]int64 // when last
+	shown    map[watchlist.EntryID]int64 // shown holds when each entry was last shown.
 	searches []int64
-	again    map[watchlist.EntryID][]int64 // the searches that showed it
+	again    map[watchlist.EntryID][]int64 // again holds when a search showed each entry.
 }
 
 func newTally() tally {
 	return tally{shown: map[watchlist.EntryID]int64{}, again: map[watchlist.EntryID][]int64{}}
 }
 
-// isDeskWork reports whether an event is work on a traveller: a border check, the photo of one
-// of its candidates (an officer is given no other), or a supervisor's queue.
+// isDeskWork reports whether an event is work on a traveller: a border check, an officer's look at a photo (officers
+// can open only those of their candidates), or a supervisor's queue.
 func isDeskWork(e *watchlist.AuditEvent) bool {
 	switch e.Operation {
 	case "match":
@@ -30,10 +30,10 @@ func isDeskWork(e *watchlist.AuditEvent) bool {
 	return e.Role == watchlist.RoleSupervisor && watchlist.ReadsQueue(e.Operation)
 }
 
-// add counts an event that showed some entries; with repeats, also towards Limits.Again.
-func (t *tally) add(e *watchlist.AuditEvent, shown []watchlist.EntryID, l Limits, repeats bool) {
+// add counts an event that showed some entries. With repeats, the event also counts towards limits.Again.
+func (t *tally) add(e *watchlist.AuditEvent, shown []watchlist.EntryID, l limits, repeats bool) {
 	for _, id := range shown {
-		t.shown[id] = max(t.shown[id], e.Time) // those before a start come after newer ones
+		t.shown[id] = max(t.shown[id], e.Time) // After a start, old events arrive after new events.
 		if repeats && l.Again > 0 {
 			t.again[id] = append(t.again[id], e.Time)
 		}
@@ -56,7 +56,7 @@ func (t *tally) drop(old func(at int64) bool) {
 
 func (t *tally) isEmpty() bool { return len(t.shown)+len(t.searches) == 0 }
 
-// mostRepeats is how many searches showed the entry that came up most often.
+// mostRepeats returns how many searches showed the entry that came up most often.
 func (t *tally) mostRepeats() (n int) {
 	for _, times := range t.again {
 		n = max(n, len(times))

@@ -16,31 +16,31 @@ import (
 	"vigie/watchlist"
 )
 
-// Engine is what a node needs to read photos; *face.Engine is one.
+// Engine turns photos into templates. *face.Engine implements it.
 type Engine interface {
 	photoReader
 	Model() string
 	Close() error
 }
 
-// photoReader is what an engine makes of a photo.
+// photoReader is the part of an Engine that reads photos.
 type photoReader interface {
 	Extract(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []watchlist.StageTime, error)
 	Enrol(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []byte, error)
 	Judge(ctx context.Context, p watchlist.Photo, reference bool) (watchlist.FaceSample, error)
 }
 
-// openFaceEngine loads the engine that the configuration asks for, with the second
-// encoder unless it is nil. An engine or an encoder that is on but can't run is an
-// error, never a silent absence: the node would answer with other scores than its
-// configuration says.
-func openFaceEngine(c config.Faces, model string, second *Second, log *slog.Logger) (Engine, error) {
+// open loads the configured engine in this process, with the second encoder unless second is nil. An engine or encoder
+// that is configured but can't run is an error, because the node would otherwise answer with other scores than its
+// configuration promises.
+func open(c config.Faces, model string, second *Second, log *slog.Logger) (Engine, error) {
 	if c.Engine == "off" {
 		log.Warn("the face engine is off: photos are refused, templates and names match", "key", "faces.engine")
-		return noEngine{model}, nil
+		return disabled{model}, nil
 	}
 	if !dlib.Available() {
-		return nil, hint.Wrap(ErrNotBuilt, "Build it with cgo (`make build`), or set faces.engine to \"off\" to serve names, documents and templates only.")
+		return nil, hint.Wrap(ErrNotBuilt,
+			"Build it with cgo (`make build`), or set faces.engine to \"off\" to serve names, documents and templates only.")
 	}
 	dir, err := models.FindDir(c.ModelsDir)
 	if err != nil {
@@ -58,7 +58,7 @@ func openFaceEngine(c config.Faces, model string, second *Second, log *slog.Logg
 	}
 	e, err := face.NewEngine(opt)
 	if errors.Is(err, face.ErrSecond) {
-		return nil, hint.Wrap(fmt.Errorf("start the face engine: %w", err), mendSecond)
+		return nil, hint.Wrap(fmt.Errorf("start the face engine: %w", err), secondHint)
 	} else if err != nil {
 		return nil, fmt.Errorf("start the face engine: %w", err)
 	}
@@ -76,51 +76,54 @@ func openFaceEngine(c config.Faces, model string, second *Second, log *slog.Logg
 	return e, nil
 }
 
-// testSecond tries the second encoder before the first photo comes, and logs which
-// one runs.
+// testSecond runs the second encoder's self-test before the first photo arrives, and logs which encoder it is.
 func testSecond(e *face.Engine, s *Second, log *slog.Logger) error {
 	forward, err := e.SecondTest()
 	if err != nil {
-		return hint.Wrap(fmt.Errorf("start the face engine: %w", err), mendSecond)
+		return hint.Wrap(fmt.Errorf("start the face engine: %w", err), secondHint)
 	}
-	log.Info("a second face encoder is ready", "recipe", s.Recipe.ID, "licence", s.Recipe.File.Licence, "calibration", s.Calibration.Version(), "forward_pass", forward.String())
+	log.Info("a second face encoder is ready", "recipe", s.Recipe.ID, "licence", s.Recipe.File.Licence,
+		"calibration", s.Calibration.Version(), "forward_pass", forward.String())
 	if s.Recipe.Use == models.UseEvaluation {
 		log.Warn(EvaluationOnly, "recipe", s.Recipe.ID)
 	}
 	return nil
 }
 
-// EvaluationOnly says what a model of undocumented training is for.
-const EvaluationOnly = "the second encoder is for evaluation only: its training data is not documented; measure with it, but base no decision about a person on it"
+// EvaluationOnly is the warning about a second encoder whose training data is undocumented.
+const EvaluationOnly = "the second encoder is for evaluation only: its training data is not documented; " +
+	"measure with it, but base no decision about a person on it"
 
-// noEngine refuses every photo.
-type noEngine struct{ model string }
+// disabled is the Engine of a node with faces.engine off. It refuses every photo.
+type disabled struct{ model string }
 
-func (noEngine) refuse() error {
-	return &watchlist.FaceError{Code: watchlist.FaceEngineAbsent, Detail: "this node runs without the face engine; ask another node, or send a template"}
+func (disabled) refuse() error {
+	return &watchlist.FaceError{
+		Code: watchlist.FaceEngineAbsent, Detail: "this node runs without the face engine; ask another node, or send a template",
+	}
 }
 
-func (n noEngine) Extract(context.Context, watchlist.Photo) (watchlist.FaceSample, []watchlist.StageTime, error) {
+func (n disabled) Extract(context.Context, watchlist.Photo) (watchlist.FaceSample, []watchlist.StageTime, error) {
 	return watchlist.FaceSample{}, nil, n.refuse()
 }
 
-func (n noEngine) Enrol(context.Context, watchlist.Photo) (watchlist.FaceSample, []byte, error) {
+func (n disabled) Enrol(context.Context, watchlist.Photo) (watchlist.FaceSample, []byte, error) {
 	return watchlist.FaceSample{}, nil, n.refuse()
 }
 
-func (n noEngine) Judge(context.Context, watchlist.Photo, bool) (watchlist.FaceSample, error) {
+func (n disabled) Judge(context.Context, watchlist.Photo, bool) (watchlist.FaceSample, error) {
 	return watchlist.FaceSample{}, n.refuse()
 }
 
-func (n noEngine) Model() string { return n.model }
+func (n disabled) Model() string { return n.model }
 
-func (noEngine) Close() error { return nil }
+func (disabled) Close() error { return nil }
 
-// ErrNotBuilt: the face engine is not compiled in.
+// ErrNotBuilt means that the face engine is not compiled in.
 var ErrNotBuilt = errors.New("this vigie was built without the face engine")
 
-// ModelsDir gives the folder of the models, checked, when there is an engine
-// to use them.
+// ModelsDir finds and verifies the folder of the models, and returns its absolute path. It fails with ErrNotBuilt if
+// there is no engine to use the models.
 func ModelsDir(configured string) (string, error) {
 	if !dlib.Available() {
 		return "", ErrNotBuilt

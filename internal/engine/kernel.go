@@ -7,8 +7,7 @@ import (
 	"vigie/internal/hint"
 )
 
-// Kernel gives the kernel that match.kernel asks for; "auto" is the fastest
-// that this CPU can run.
+// Kernel returns the search kernel that match.kernel names. "auto" is the fastest kernel that this CPU can run.
 func Kernel(name string) (*kernel.Set, error) {
 	if name == "auto" {
 		return kernel.Best(), nil
@@ -20,7 +19,7 @@ func Kernel(name string) (*kernel.Set, error) {
 	return k, nil
 }
 
-// KernelNames lists what this CPU can run, the fastest first.
+// KernelNames lists the kernels that this CPU can run, the fastest first.
 func KernelNames() string {
 	var names []string
 	for _, k := range kernel.Available() {

@@ -8,7 +8,7 @@ import (
 	"vigie/matcher/population"
 )
 
-// OpenPopulation reads a population file.
+// OpenPopulation reads a population file that is sealed with the cluster key.
 func OpenPopulation(path string, key *seal.Key) (*population.Population, error) {
 	f, err := os.Open(path)
 	if err != nil {

@@ -11,25 +11,26 @@ import (
 	"vigie/models"
 )
 
-// mendSecond is what an operator can do about a second encoder that can't run.
-const mendSecond = "Mend it ('vigie doctor' tells more), or set faces.second.recipe to \"\" to run with dlib alone: the node then compares by dlib's half of every template."
+// secondHint says what an operator can do about a second encoder that can't run.
+const secondHint = "Mend it ('vigie doctor' tells more), or set faces.second.recipe to \"\" to run with dlib alone: " +
+	"the node then compares by dlib's half of every template."
 
-// Second is what the configuration says of the second encoder.
+// Second is the configured second encoder, with its recipe and calibration loaded.
 type Second struct {
 	Recipe      models.Recipe
 	Options     onnx.Options
 	Calibration *models.Calibration
 }
 
-// LoadSecond reads recipe and calibration of the second encoder; it gives nil when
-// none is asked for. Every error names the key or the file, and what to do.
+// LoadSecond loads the second encoder's recipe and calibration, or returns nil if none is configured. Every error
+// names the key or file at fault and has a hint.
 func LoadSecond(c config.Second) (*Second, error) {
 	if !c.On() {
 		return nil, nil
 	}
 	r, err := models.OpenRecipe(c.Recipe)
 	if err != nil {
-		return nil, hint.Wrap(fmt.Errorf("faces.second.recipe: %w", err), mendSecond)
+		return nil, hint.Wrap(fmt.Errorf("faces.second.recipe: %w", err), secondHint)
 	}
 	s := &Second{Recipe: r, Options: onnx.Options{
 		Library: c.Library, LibrarySHA256: c.LibrarySHA256, Model: filepath.Join(c.Dir, r.File.Name), Recipe: r,
@@ -44,19 +45,20 @@ func LoadSecond(c config.Second) (*Second, error) {
 		err = s.Calibration.CheckCohort()
 	}
 	if err != nil {
-		return nil, hint.Wrap(fmt.Errorf("faces.second.calibration: %w", err), mendSecond)
+		return nil, hint.Wrap(fmt.Errorf("faces.second.calibration: %w", err), secondHint)
 	}
 	return s, nil
 }
 
-// CalibrationFor reads a calibration file, or gives the built-in one for a model.
+// CalibrationFor reads the calibration file at path, or returns the model's built-in calibration if path is empty.
 func CalibrationFor(path, model string) (*models.Calibration, error) {
 	if path != "" {
 		return LoadCalibration(path)
 	}
 	c, err := models.BuiltinCalibration(model)
 	if err != nil {
-		return nil, hint.Wrap(err, "Fit one on photos of the people who will stand before the camera: 'vigie calibrate DIR --recipe RECIPE --out FILE'.")
+		return nil, hint.Wrap(err,
+			"Fit one on photos of the people who will stand before the camera: 'vigie calibrate DIR --recipe RECIPE --out FILE'.")
 	}
 	return c, nil
 }

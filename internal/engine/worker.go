@@ -18,7 +18,7 @@ import (
 	"vigie/matcher/face/apart"
 )
 
-// workerSetup is what a node tells its face worker.
+// workerSetup holds the settings that a node sends to its worker process.
 type workerSetup struct {
 	Faces config.Faces
 	Log   config.Log
@@ -28,19 +28,19 @@ type workerSetup struct {
 // WorkerCommand is the name of the hidden subcommand that calls RunWorker.
 const WorkerCommand = "face-worker"
 
-func workerEngine(s *workerSetup, log *slog.Logger) (Engine, error) {
+func openInWorker(s *workerSetup, log *slog.Logger) (Engine, error) {
 	second, err := LoadSecond(s.Faces.Second)
 	if err != nil {
 		return nil, err
 	}
-	return openFaceEngine(s.Faces, s.Model, second, log)
+	return open(s.Faces, s.Model, second, log)
 }
 
-// StartWorker starts the engine that the configuration asks for, in a process of its
-// own. The error is as that of openFaceEngine.
+// StartWorker starts the configured engine in a sandboxed process. It fails if an engine or encoder that is configured
+// can't run.
 func StartWorker(c config.Faces, logs config.Log, model string, log *slog.Logger) (Engine, error) {
 	if c.Engine == "off" {
-		return openFaceEngine(c, model, nil, log)
+		return open(c, model, nil, log)
 	}
 	if c.Workers == 0 {
 		c.Workers = runtime.NumCPU()
@@ -49,7 +49,7 @@ func StartWorker(c config.Faces, logs config.Log, model string, log *slog.Logger
 	if err != nil {
 		return nil, fmt.Errorf("tell the face worker its settings: %w", err)
 	}
-	program, err := ownProgram()
+	program, err := executablePath()
 	if err != nil {
 		return nil, err
 	}
@@ -68,16 +68,15 @@ func StartWorker(c config.Faces, logs config.Log, model string, log *slog.Logger
 	return e, err
 }
 
-// ownProgram is the file that this process runs, also when another release has taken
-// its place since.
-func ownProgram() (string, error) {
+// executablePath returns a path to the file that this process runs, even if an upgrade has replaced the file since.
+func executablePath() (string, error) {
 	if runtime.GOOS == "linux" {
 		return "/proc/self/exe", nil
 	}
 	return os.Executable()
 }
 
-// workerEnv leaves out what is not the worker's business: credentials may be there.
+// workerEnv removes Vigie's variables, which may hold credentials, from the worker's environment. VIGIE_MODELS stays.
 func workerEnv(env []string) []string {
 	var out []string
 	for _, kv := range env {
@@ -88,7 +87,7 @@ func workerEnv(env []string) []string {
 	return out
 }
 
-// WorkerCollector tells Prometheus how often the worker ended.
+// WorkerCollector returns the metric that counts how often the worker process had to be restarted.
 func WorkerCollector(e Engine) prometheus.Collector {
 	return prometheus.NewCounterFunc(prometheus.CounterOpts{
 		Name: "vigie_face_worker_ended_total", Help: "Face workers that ended by themselves or hung, and were started again.",
@@ -112,12 +111,13 @@ func RunWorker(workers int, maxBytes int64, stderr io.Writer) error {
 		return fmt.Errorf("read what the node says: %w", err)
 	}
 	log := setup.Log.Logger(stderr).With("part", WorkerCommand)
-	engine, err := workerEngine(&setup, log)
+	engine, err := openInWorker(&setup, log)
 	if err != nil {
 		return parent.Answer(apart.Ready{Failed: err.Error(), Hint: hint.Of(err)})
 	}
 	if err := apart.Confine(workers); err != nil {
-		log.Warn("photos are read with the node's rights: a photo made to take the decoder over could reach the list", "event", "face_worker_unconfined", "error", err)
+		log.Warn("photos are read with the node's rights: a photo made to take the decoder over could reach the list",
+			"event", "face_worker_unconfined", "error", err)
 	}
 	if err := parent.Answer(apart.Ready{Model: engine.Model()}); err != nil {
 		return err

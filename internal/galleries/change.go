@@ -13,44 +13,40 @@ import (
 )
 
 var (
-	// errUnusable: the file is no calibration, or another than was decided.
+	// errUnusable means that the file is no calibration, or not the version that was decided.
 	errUnusable = errors.New("the file is not usable")
-	// errOtherModel: the engine makes templates of another model.
+	// errOtherModel means that the engine makes templates of another model.
 	errOtherModel = errors.New("another model")
-	// errOvertaken: the list was replaced, or changed too much, while a space was
-	// built.
+	// errOvertaken means that the list was replaced, or changed too much, while a space was being built.
 	errOvertaken = errors.New("overtaken by changes of the list")
 )
 
 const (
-	// minRetry and maxRetry bound the pause before another try.
+	// minRetry and maxRetry bound the pause before a failed change is tried again.
 	minRetry = time.Second
 	maxRetry = 30 * time.Second
-	// maxQueued is how many changed entries may wait for a space that is being
-	// built; with more it begins anew.
+	// maxQueued is how many changed entries may wait for a space that is being built. With more, the build restarts.
 	maxQueued = 100_000
-	// saveTime bounds the last write of a space's files.
-	saveTime = 2 * time.Minute
+	// saveTimeout bounds the last write of a space's files.
+	saveTimeout = 2 * time.Minute
 )
 
 // target is the calibration that this node should compare with.
 type target struct {
 	version string
-	file    watchlist.BlobID // "" for the shipped one
+	file    watchlist.BlobID // file is "" for the shipped calibration.
 }
 
-// target is what the last decision says; without one it is the shipped
-// calibration.
-func (s *Spaces) target(history []watchlist.CalibrationDecision) target {
-	if n := len(history); n > 0 && history[n-1].Version != s.shipped.Version() {
+// targetOf returns the calibration of the last decision, or the shipped calibration if there is no decision.
+func (m *Manager) targetOf(history []watchlist.CalibrationDecision) target {
+	if n := len(history); n > 0 && history[n-1].Version != m.shipped.Version() {
 		return target{history[n-1].Version, history[n-1].File}
 	}
-	return target{version: s.shipped.Version()}
+	return target{version: m.shipped.Version()}
 }
 
-// follow brings the node to the calibration in force whenever that changes, and
-// tries again after a failure.
-func (s *Spaces) follow(ctx context.Context) {
+// followDecisions switches to the calibration in force whenever that changes, and retries after a failure.
+func (m *Manager) followDecisions(ctx context.Context) {
 	pause := minRetry
 	retry := time.NewTimer(pause)
 	defer retry.Stop()
@@ -58,26 +54,26 @@ func (s *Spaces) follow(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-s.poke:
+		case <-m.wakeup:
 			pause = minRetry
 		case <-retry.C:
 		}
-		s.past.prune(s.Applied(), s.opt.Gallery.History, s.opt.Logger)
-		to := s.target(*s.history.Load())
-		if s.cur.Load().calib.Version() == to.version {
-			s.report.current()
+		m.archives.prune(m.Applied(), m.opt.Gallery.History, m.opt.Logger)
+		to := m.targetOf(*m.history.Load())
+		if m.cur.Load().calib.Version() == to.version {
+			m.progress.current()
 			continue
 		}
-		err := s.change(ctx, to)
+		err := m.switchTo(ctx, to)
 		switch {
 		case err == nil:
-			s.wake() // another decision may have come
+			m.wake() // Another decision may have arrived meanwhile.
 		case ctx.Err() != nil:
 			return
 		default:
-			if s.report.failed(err) {
-				s.opt.Logger.Error("this node still compares faces by an earlier calibration than the one in force",
-					"used", s.cur.Load().calib.Version(), "in_force", to.version, "reason", err)
+			if m.progress.failed(err) {
+				m.opt.Logger.Error("this node still compares faces by an earlier calibration than the one in force",
+					"used", m.cur.Load().calib.Version(), "in_force", to.version, "reason", err)
 			}
 			retry.Reset(pause)
 			pause = min(2*pause, maxRetry)
@@ -85,89 +81,87 @@ func (s *Spaces) follow(ctx context.Context) {
 	}
 }
 
-// change builds the space of a calibration and puts it in place of the present
-// one.
-func (s *Spaces) change(ctx context.Context, to target) error {
-	s.report.begin(int64(s.Stats().Templates))
-	c, err := s.fetch(ctx, to)
+// switchTo builds the space of a calibration and swaps it for the current space.
+func (m *Manager) switchTo(ctx context.Context, to target) error {
+	m.progress.begin(int64(m.Stats().Templates))
+	c, err := m.fetchCalibration(ctx, to)
 	if err != nil {
 		return err
 	}
-	s.report.set(Changing) // the file has come, if it was missing
+	m.progress.set(Changing) // The file may have been missing before.
 	begin := time.Now()
-	s.opt.Logger.Info("the gallery is projected into another space", "from", s.cur.Load().calib.Version(), "to", to.version)
-	next := s.newSpace(c, s.folder(to.version))
-	m, err := s.matcher(c, next.gallery)
+	m.opt.Logger.Info("the gallery is projected into another space", "from", m.cur.Load().calib.Version(), "to", to.version)
+	next := m.newSpace(c, m.folder(to.version))
+	match, err := m.newMatcher(c, next.gallery)
 	if err != nil {
 		return errors.Join(err, next.close())
 	}
-	next.match.Store(&m)
-	old, at, err := s.build(ctx, next)
+	next.match.Store(&match)
+	old, at, err := m.build(ctx, next)
 	if err != nil {
 		return errors.Join(err, next.close())
 	}
-	s.report.changed()
-	s.opt.Logger.Info("faces are compared by another calibration now", "from", old.calib.Version(), "to", to.version,
+	m.progress.changed()
+	m.opt.Logger.Info("faces are compared by another calibration now", "from", old.calib.Version(), "to", to.version,
 		"index", at, "templates", next.gallery.Size(), "took", time.Since(begin).Round(time.Millisecond).String())
-	s.retire(ctx)
+	m.retire(ctx)
 	return nil
 }
 
-// fetch gets the file of a calibration from this disk or from any node.
-func (s *Spaces) fetch(ctx context.Context, to target) (*models.Calibration, error) {
+// fetchCalibration gets a calibration file from this disk or from any other node.
+func (m *Manager) fetchCalibration(ctx context.Context, to target) (*models.Calibration, error) {
 	if to.file == "" {
-		return s.shipped, nil
+		return m.shipped, nil
 	}
-	b, err := s.files.Get(ctx, to.file)
+	b, err := m.files.Get(ctx, to.file)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", errNoFile, err)
 	}
-	return s.fitting(b, to.version)
+	return m.parseChecked(b, to.version)
 }
 
-// build fills a space with the list while the present one serves, and swaps them
-// once both hold the same state. It gives the space that served, and the raft
-// index of the swap.
-func (s *Spaces) build(ctx context.Context, next *space) (old *space, at uint64, err error) {
-	s.writer.Lock()
-	id := s.registry.Load() // before the view: files are never those of a later registry
-	v, err := s.reg.View()
+// build fills next with the list while the current space keeps serving, and swaps the two once both hold the same
+// state. It returns the replaced space and the raft index of the swap.
+func (m *Manager) build(ctx context.Context, next *space) (old *space, at uint64, err error) {
+	m.writer.Lock()
+	id := m.registry.Load() // Load the id before the view, so that files never carry a later registry's id.
+	v, err := m.reg.View()
 	if err != nil {
-		s.writer.Unlock()
+		m.writer.Unlock()
 		return nil, 0, fmt.Errorf("read the list: %w", err)
 	}
-	epoch, index := s.epoch, v.State().Index
-	s.queue = &queue{after: index}
-	s.writer.Unlock()
+	epoch, index := m.epoch, v.State().Index
+	m.queue = &queue{after: index}
+	m.writer.Unlock()
 
 	if id != nil {
 		next.recall(*id)
 	}
-	err = errors.Join(next.rebuild(s.counted(ctx, v.Each()), index), v.Close())
-	// The new gallery knows no earlier state: a stamp must not name one any more.
-	err = errors.Join(err, s.awaitStamped(ctx, index))
+	err = errors.Join(next.rebuild(m.countProgress(ctx, v.Each()), index), v.Close())
+	// The new gallery knows no state before index, so no stamp may still name such a state.
+	err = errors.Join(err, m.awaitStamped(ctx, index))
 	for err == nil {
 		var batch []change
-		s.writer.Lock()
-		switch batch = s.queue.take(); {
-		case s.epoch != epoch || s.queue.overflowed:
+		m.writer.Lock()
+		switch batch = m.queue.take(); {
+		case m.epoch != epoch || m.queue.overflowed:
 			err = errOvertaken
 		case len(batch) == 0:
-			old = s.cur.Load()
+			old = m.cur.Load()
 			if at = old.gallery.Applied(); at > next.gallery.Applied() {
 				err = next.apply(nil, at)
 			}
 			if err == nil {
 				next.since = at
-				s.since.Store(at)
-				s.cur.Store(next)
-				s.leaving.Store(&leaving{space: old, idle: old.uses.shut(), fed: true})
-				s.queue = nil
-				s.writer.Unlock()
+				m.since.Store(at)
+				m.cur.Store(next)
+				m.retiring.Store(&retiring{space: old, idle: old.refs.close(), fed: true})
+				m.queue = nil
+				m.writer.Unlock()
 				return old, at, nil
 			}
 		}
-		s.writer.Unlock()
+		m.writer.Unlock()
 		for _, c := range batch {
 			if err == nil {
 				err = next.apply(c.changes, c.index)
@@ -175,18 +169,17 @@ func (s *Spaces) build(ctx context.Context, next *space) (old *space, at uint64,
 		}
 		err = errors.Join(err, ctx.Err())
 	}
-	s.writer.Lock()
-	s.queue = nil
-	s.writer.Unlock()
+	m.writer.Lock()
+	m.queue = nil
+	m.writer.Unlock()
 	return nil, 0, err
 }
 
-// awaitStamped returns once a list stamp has an index; the registry may be ahead
-// of it for a moment.
-func (s *Spaces) awaitStamped(ctx context.Context, index uint64) error {
+// awaitStamped waits until the node's list stamp has reached index. The registry can briefly be ahead of the stamp.
+func (m *Manager) awaitStamped(ctx context.Context, index uint64) error {
 	tick := time.NewTicker(time.Millisecond)
 	defer tick.Stop()
-	for s.stamped() < index {
+	for m.stamped() < index {
 		select {
 		case <-tick.C:
 		case <-ctx.Done():
@@ -196,15 +189,15 @@ func (s *Spaces) awaitStamped(ctx context.Context, index uint64) error {
 	return nil
 }
 
-// counted passes entries on, counts their faces, and ends with ctx.
-func (s *Spaces) counted(ctx context.Context, entries iter.Seq2[*watchlist.Entry, error]) iter.Seq2[*watchlist.Entry, error] {
+// countProgress passes entries through and counts their faces as progress. The sequence stops when ctx ends.
+func (m *Manager) countProgress(ctx context.Context, entries iter.Seq2[*watchlist.Entry, error]) iter.Seq2[*watchlist.Entry, error] {
 	return func(yield func(*watchlist.Entry, error) bool) {
 		for e, err := range entries {
 			if err == nil {
 				err = ctx.Err()
 			}
 			if err == nil && e.Status == watchlist.StatusActive {
-				s.report.done.Add(int64(len(e.Faces)))
+				m.progress.done.Add(int64(len(e.Faces)))
 			}
 			if !yield(e, err) || err != nil {
 				return
@@ -213,52 +206,52 @@ func (s *Spaces) counted(ctx context.Context, entries iter.Seq2[*watchlist.Entry
 	}
 }
 
-// retire waits for the searches in the space that was replaced, writes its last
-// state and makes its files a past space, as of the index up to which it served.
-// What can't be kept is removed: replays of its searches are refused then.
-func (s *Spaces) retire(ctx context.Context) {
-	defer s.leaving.Store(nil)
-	l := s.leaving.Load()
+// retire waits for the searches in the replaced space, saves its last state and archives its files under the last
+// index that it served. Files that can't be saved are removed, and replays of their searches are then refused.
+func (m *Manager) retire(ctx context.Context) {
+	defer m.retiring.Store(nil)
+	l := m.retiring.Load()
 	old := l.space
 	select {
 	case <-l.idle:
-	case <-ctx.Done(): // the API has ended its searches before
+	case <-ctx.Done(): // The API has already ended its searches.
 	}
-	s.writer.Lock()
+	m.writer.Lock()
 	l.fed = false
 	until := old.gallery.Applied()
-	s.writer.Unlock()
+	m.writer.Unlock()
 	var err error
-	if old.keeper != nil && !s.opt.Forget {
-		saving, cancel := context.WithTimeout(ctx, saveTime)
+	if old.keeper != nil && !m.opt.NoArchive {
+		saving, cancel := context.WithTimeout(ctx, saveTimeout)
 		err = old.keeper.Save(saving)
 		cancel()
 	}
-	if err := old.close(); err != nil { // it tries once more, for a few seconds
-		s.opt.Logger.Error("close the replaced gallery", "error", err)
+	if err := old.close(); err != nil { // close tries once more to save, for a few seconds.
+		m.opt.Logger.Error("close the replaced gallery", "error", err)
 	}
 	if old.keeper == nil {
 		return
 	}
-	from, saved := s.folder(old.calib.Version()), old.keeper.KeptStats().Applied
-	if s.opt.Forget {
+	from, saved := m.folder(old.calib.Version()), old.keeper.KeptStats().Applied
+	if m.opt.NoArchive {
 		if err := os.RemoveAll(from); err != nil {
-			s.opt.Logger.Error("the replaced gallery's files can't be removed", "error", err)
+			m.opt.Logger.Error("the replaced gallery's files can't be removed", "error", err)
 		}
 		return
 	}
 	if saved == old.gallery.Applied() || err == nil && saved > 0 {
-		if err = os.Rename(from, s.past.folder(past{until: until, version: old.calib.Version()})); err == nil {
+		if err = os.Rename(from, m.archives.folder(archive{until: until, version: old.calib.Version()})); err == nil {
 			return
 		}
 	}
-	s.opt.Logger.Error("the replaced gallery can't be kept; its searches can't be replayed on this node", "calibration", old.calib.Version(), "error", err)
+	m.opt.Logger.Error("the replaced gallery can't be kept; its searches can't be replayed on this node",
+		"calibration", old.calib.Version(), "error", err)
 	if err := os.RemoveAll(from); err != nil {
-		s.opt.Logger.Error("old gallery files can't be removed", "error", err)
+		m.opt.Logger.Error("old gallery files can't be removed", "error", err)
 	}
 }
 
-// change is one call of Apply.
+// change records one call of Apply.
 type change struct {
 	changes []watchlist.Change
 	index   uint64

@@ -1,20 +1,15 @@
-// Package galleries keeps the calibrated space that a node compares faces in, and
-// changes it when the cluster decides on another calibration.
+// Package galleries manages a node's face galleries across changes of calibration. Create a Manager for each encoder
+// with New, call SetFiles, give the managers to the state machine as indexes, and then call Set.Start. The API
+// searches through the Manager of the first encoder.
 //
-// A space is one calibration with the gallery that it projected and the matcher
-// over both. The node searches one space at a time: a search takes it once, at
-// its beginning, and uses nothing of another, so no answer mixes two. After a
-// decision the next space is built beside the one that serves, from the registry
-// and from the changes that come meanwhile, and takes its place in one step at
-// the same raft index. A node that can't get the file or can't use it goes on
-// with the space that it has and says so.
+// A space is one calibration, the gallery that was projected with it, and the matcher over both. A search pins one
+// space at its start, so no answer mixes two calibrations. When the cluster decides on another calibration, the
+// Manager builds the next space beside the serving one, from the registry and the changes that arrive meanwhile, and
+// swaps the two at one raft index. A node that can't get or use the file keeps its space and says so in its status.
 //
-// Each space has a folder of its own for the gallery's files, named after the
-// version. When a space is replaced, its files become a past space, kept for as
-// long as the gallery's history reaches, so that a search made in it can be
-// replayed with its own calibration.
+// Each space keeps its files in a folder named after its version. A replaced space becomes an archive, which stays as
+// long as the gallery's history reaches, so that a search can be replayed with its own calibration.
 //
-// The gallery of a second encoder has Spaces of its own, which follow the decisions on
-// the calibration of both encoders (watchlist.DecisionsFor). The matcher of the first
-// ones takes them for each search as well (Hold). What they replaced is not kept.
+// The Manager of a second encoder follows the decisions on the calibration of both encoders and keeps no archives. The
+// first encoder's matcher pins the second encoder's space for each search too.
 package galleries

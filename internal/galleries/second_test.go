@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"vigie/cluster/blob"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -38,25 +39,27 @@ func TestSpacesOfTwoEncoders(t *testing.T) {
 	w.put(bothEntry(1, configured), entryOf(2))
 	file, dlib := doctored(t, 0.5)
 	w.decide(file, dlib)
-	if st := w.spaces.Status(); st.InForce != configured.Version() || st.Used != configured.Version() || st.State != Current || len(st.History) != 0 || len(st.All) != 1 {
+	if st := w.manager.Status(); st.InForce != configured.Version() || st.Used != configured.Version() || st.State != Current ||
+		len(st.History) != 0 || len(st.All) != 1 {
 		t.Errorf("a decision on dlib's calibration: %+v", st)
 	}
 	d := configured.Data()
 	d.Parts = slices.Clone(d.Parts)
 	d.LLR.Slope *= 1.5
 	file, other := sealed(t, d)
-	if err := w.files.Accept(digest(file), file); err != nil {
+	if err := w.files.Accept(blob.Name(file), file); err != nil {
 		t.Fatal(err)
 	}
-	before, err := w.spaces.Hold()
+	before, err := w.manager.hold()
 	if err != nil || before.Calibration.Version() != configured.Version() || before.Since != 0 || before.Gallery.Size() != 1 {
 		t.Fatalf("%+v, %v", before, err)
 	}
 	w.decide(file, other)
-	w.await("the swap", func() bool { return w.spaces.Used() == other.Version() })
+	w.await("the swap", func() bool { return w.manager.Used() == other.Version() })
 	w.put(bothEntry(3, configured))
-	after, err := w.spaces.Hold()
-	if err != nil || after.Calibration.Version() != other.Version() || after.Since != w.index-1 || after.Gallery.Size() != 2 || before.Gallery.Size() != 2 {
+	after, err := w.manager.hold()
+	if err != nil || after.Calibration.Version() != other.Version() || after.Since != w.index-1 || after.Gallery.Size() != 2 ||
+		before.Gallery.Size() != 2 {
 		t.Errorf("%+v, %v; before it %d", after, err, before.Gallery.Size())
 	}
 	after.Release()
@@ -68,7 +71,8 @@ func TestSpacesOfTwoEncoders(t *testing.T) {
 	}
 	w.close()
 	w.open()
-	if st := w.spaces.Status(); st.Used != other.Version() || st.InForce != other.Version() || st.Shipped != configured.Version() || len(st.History) != 1 || len(st.All) != 2 {
+	if st := w.manager.Status(); st.Used != other.Version() || st.InForce != other.Version() || st.Shipped != configured.Version() ||
+		len(st.History) != 1 || len(st.All) != 2 {
 		t.Errorf("after a restart: %+v", st)
 	}
 }
@@ -87,10 +91,10 @@ func TestInspectOfTwoEncoders(t *testing.T) {
 	file := fileOf(t, both.Data())
 	first, second := newWorld(t), newWorldOf(t, both)
 	second.put(bothEntry(1, both))
-	if _, err := (Reports{Spaces: first.spaces}).Inspect(file); err == nil {
+	if _, err := reportsOf(first.manager, nil).Inspect(file); err == nil {
 		t.Error("a node with dlib alone takes a calibration of two encoders")
 	}
-	reports := Reports{Spaces: first.spaces, Second: second.spaces}
+	reports := reportsOf(first.manager, second.manager)
 	got, err := reports.Inspect(file)
 	if err != nil || got.Version != both.Version() || got.Model != both.Model() || got.Point.GallerySize != 1 {
 		t.Errorf("%+v, %v", got, err)

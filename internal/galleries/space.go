@@ -2,8 +2,6 @@ package galleries
 
 import (
 	"bytes"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"iter"
 	"os"
@@ -16,24 +14,23 @@ import (
 	"vigie/watchlist"
 )
 
-// space is one calibration with its gallery, the gallery's files, and the
-// matcher over both.
+// space is one calibration with its gallery, the gallery's files, and the matcher that searches the gallery.
 type space struct {
 	calib   *models.Calibration
 	gallery *face.Gallery
-	keeper  *face.Keeper // nil without files
+	keeper  *face.Keeper // keeper is nil if no files are kept.
 	match   atomic.Pointer[Matcher]
-	uses    uses
-	// since is the raft index at which it took another's place, 0 for the first one;
-	// set before it is found.
+	refs    refCount
+	// since is the raft index at which this space replaced another, or 0 for the first space. It is set before the space
+	// is published.
 	since uint64
 }
 
-// newSpace makes an empty space whose files lie in a folder.
-func (s *Spaces) newSpace(c *models.Calibration, folder string) *space {
-	sp := &space{calib: c, gallery: face.New(c, s.opt.Gallery)}
-	if s.opt.Key != nil {
-		sp.keeper = face.Keep(sp.gallery, file.NewDir(folder, s.opt.Key), face.KeepOptions{Calibration: c.Version(), Logger: s.opt.Logger})
+// newSpace returns an empty space that keeps its files in folder.
+func (m *Manager) newSpace(c *models.Calibration, folder string) *space {
+	sp := &space{calib: c, gallery: face.New(c, m.opt.Gallery)}
+	if m.opt.Key != nil {
+		sp.keeper = face.Keep(sp.gallery, file.NewDir(folder, m.opt.Key), face.KeepOptions{Calibration: c.Version(), Logger: m.opt.Logger})
 	}
 	return sp
 }
@@ -72,17 +69,16 @@ func (sp *space) close() error {
 	return sp.gallery.Close()
 }
 
-// choose picks the space to start with: the calibration in force when its file
-// is on this disk and fits, else the one before it, and so on, at last the
-// shipped one. One whose gallery files are here goes before one that would have
-// to be built first: the node answers at once and changes beside that.
-func (s *Spaces) choose(history []watchlist.CalibrationDecision) *space {
+// chooseInitial picks the space to start with. It prefers the newest usable calibration whose gallery files are on
+// disk, so that the node answers at once and switches in the background. Otherwise it takes the newest usable
+// calibration.
+func (m *Manager) chooseInitial(history []watchlist.CalibrationDecision) *space {
 	var first, kept *models.Calibration
-	for _, c := range s.usable(history) {
+	for _, c := range m.listUsable(history) {
 		if first == nil {
 			first = c
 		}
-		if kept == nil && s.hasFiles(c.Version()) {
+		if kept == nil && m.hasFiles(c.Version()) {
 			kept = c
 		}
 	}
@@ -90,19 +86,20 @@ func (s *Spaces) choose(history []watchlist.CalibrationDecision) *space {
 	if kept != nil {
 		c = kept
 	}
-	if s.opt.Key != nil {
-		if err := os.MkdirAll(s.opt.Dir, 0o700); err != nil {
-			s.opt.Logger.Error("the folder of the gallery's files can't be made", "error", err)
+	if m.opt.Key != nil {
+		if err := os.MkdirAll(m.opt.Dir, 0o700); err != nil {
+			m.opt.Logger.Error("the folder of the gallery's files can't be made", "error", err)
 		}
-		s.sweep(c.Version(), s.target(history).version)
+		m.removeUnused(c.Version(), m.targetOf(history).version)
 	}
-	s.opt.Logger.Info("faces are compared by this calibration", "calibration", c.Version(), "in_force", s.target(history).version, "shipped", s.shipped.Version())
-	return s.newSpace(c, s.folder(c.Version()))
+	m.opt.Logger.Info("faces are compared by this calibration", "calibration", c.Version(), "in_force", m.targetOf(history).version,
+		"shipped", m.shipped.Version())
+	return m.newSpace(c, m.folder(c.Version()))
 }
 
-// usable lists the calibrations that this node could start with, the one in
-// force first.
-func (s *Spaces) usable(history []watchlist.CalibrationDecision) []*models.Calibration {
+// listUsable returns the calibrations that this node could start with: the decided ones, newest first, then the
+// shipped one.
+func (m *Manager) listUsable(history []watchlist.CalibrationDecision) []*models.Calibration {
 	var out []*models.Calibration
 	seen := map[string]bool{}
 	for i := len(history) - 1; i >= 0; i-- {
@@ -111,53 +108,52 @@ func (s *Spaces) usable(history []watchlist.CalibrationDecision) []*models.Calib
 			continue
 		}
 		seen[d.Version] = true
-		c, err := s.local(d)
+		c, err := m.loadLocal(d)
 		if err != nil {
-			s.opt.Logger.Warn("a calibration of the history can't be used at the start", "calibration", d.Version, "reason", err)
+			m.opt.Logger.Warn("a calibration of the history can't be used at the start", "calibration", d.Version, "reason", err)
 			continue
 		}
 		out = append(out, c)
 	}
-	if !seen[s.shipped.Version()] {
-		out = append(out, s.shipped)
+	if !seen[m.shipped.Version()] {
+		out = append(out, m.shipped)
 	}
 	if len(out) == 0 {
-		out = append(out, s.shipped)
+		out = append(out, m.shipped)
 	}
 	return out
 }
 
-// local reads the calibration of a decision from this disk.
-func (s *Spaces) local(d watchlist.CalibrationDecision) (*models.Calibration, error) {
-	if d.Version == s.shipped.Version() {
-		return s.shipped, nil
+// loadLocal loads the calibration of a decision from this disk.
+func (m *Manager) loadLocal(d watchlist.CalibrationDecision) (*models.Calibration, error) {
+	if d.Version == m.shipped.Version() {
+		return m.shipped, nil
 	}
-	if s.files == nil {
+	if m.files == nil {
 		return nil, watchlist.ErrNotFound
 	}
-	b, err := s.files.Local(d.File)
+	b, err := m.files.Local(d.File)
 	if err != nil {
 		return nil, err
 	}
-	return s.fitting(b, d.Version)
+	return m.parseChecked(b, d.Version)
 }
 
-// fitting reads a file and checks that it is the version that was decided and
-// that the engine's templates fit it.
-func (s *Spaces) fitting(b []byte, version string) (*models.Calibration, error) {
-	c, err := read(b)
+// parseChecked parses a calibration file and checks that it has the decided version and fits the engine's templates.
+func (m *Manager) parseChecked(b []byte, version string) (*models.Calibration, error) {
+	c, err := parseCalibration(b)
 	switch {
 	case err != nil:
 		return nil, err
 	case c.Version() != version:
 		return nil, fmt.Errorf("the file holds another version than %s: %w", version, errUnusable)
-	case c.Model() != s.opt.Model:
+	case c.Model() != m.opt.Model:
 		return nil, fmt.Errorf("calibration %s is for another model than this node's engine: %w", version, errOtherModel)
 	}
 	return c, nil
 }
 
-func read(b []byte) (*models.Calibration, error) {
+func parseCalibration(b []byte) (*models.Calibration, error) {
 	c, err := models.LoadCalibration(bytes.NewReader(b))
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", errUnusable, err)
@@ -165,28 +161,22 @@ func read(b []byte) (*models.Calibration, error) {
 	return c, nil
 }
 
-func digest(b []byte) watchlist.BlobID {
-	h := sha256.Sum256(b)
-	return watchlist.BlobID(hex.EncodeToString(h[:]))
+// hasFiles reports whether the gallery of a version has a manifest on disk.
+func (m *Manager) hasFiles(version string) bool {
+	_, err := os.Stat(filepath.Join(m.folder(version), "manifest"))
+	return m.opt.Key != nil && err == nil
 }
 
-// hasFiles tells that a whole set of gallery files may be there.
-func (s *Spaces) hasFiles(version string) bool {
-	_, err := os.Stat(filepath.Join(s.folder(version), "manifest"))
-	return s.opt.Key != nil && err == nil
-}
-
-// sweep removes from the gallery's folder what no space uses: the files of an
-// earlier release, which lay in the folder itself, and those of calibrations
-// that were given up.
-func (s *Spaces) sweep(keep ...string) {
-	list, err := os.ReadDir(s.opt.Dir)
+// removeUnused removes everything from the gallery folder but the archives and the versions in keep: abandoned
+// calibrations, and the files that earlier releases wrote directly into the folder.
+func (m *Manager) removeUnused(keep ...string) {
+	list, err := os.ReadDir(m.opt.Dir)
 	if err != nil {
-		s.opt.Logger.Error("the folder of the gallery's files can't be read", "error", err)
+		m.opt.Logger.Error("the folder of the gallery's files can't be read", "error", err)
 		return
 	}
 	for _, e := range list {
-		_, isPast := parsePast(e.Name())
+		_, isPast := parseArchive(e.Name())
 		stays := isPast
 		for _, k := range keep {
 			stays = stays || e.Name() == k
@@ -194,8 +184,8 @@ func (s *Spaces) sweep(keep ...string) {
 		if stays {
 			continue
 		}
-		if err := os.RemoveAll(filepath.Join(s.opt.Dir, e.Name())); err != nil {
-			s.opt.Logger.Error("old gallery files can't be removed", "error", err)
+		if err := os.RemoveAll(filepath.Join(m.opt.Dir, e.Name())); err != nil {
+			m.opt.Logger.Error("old gallery files can't be removed", "error", err)
 		}
 	}
 }

@@ -9,65 +9,62 @@ import (
 	"vigie/watchlist"
 )
 
-// errNoFile: no node that answers has the file.
+// errNoFile means that none of the reachable nodes has the file.
 var errNoFile = errors.New("no node that answers has the file")
 
-// State says how a node stands to the calibration in force.
+// State says whether a node uses the calibration in force and, if not, why.
 type State string
 
-// The states.
+// In every state but Current the node serves with the earlier calibration. After a failure it tries again.
 const (
-	// Current: the node compares by the calibration in force.
+	// Current means that the node compares by the calibration in force.
 	Current State = "current"
-	// Changing: it builds the gallery of that calibration; the earlier one serves.
+	// Changing means that the node is building the gallery for the calibration in force.
 	Changing State = "changing"
-	// NoFile: it can't get the file, Unusable: it can't use it, OtherModel: its
-	// engine makes templates of another model, Failed: building failed. It goes on
-	// with the earlier calibration and tries again.
+	// NoFile means that the node can't get the file, Unusable that it can't use the file, OtherModel that its engine makes
+	// templates of another model, and Failed that the build failed.
 	NoFile     State = "no_file"
 	Unusable   State = "unusable_file"
 	OtherModel State = "other_model"
 	Failed     State = "failed"
 )
 
-// Status is how this node stands to the calibration in force.
+// Status describes which calibration a node uses and how far a change has got.
 type Status struct {
 	State State
-	// InForce is the version that was decided; without a decision it is that of
-	// this release. Used is what the node compares with now, Shipped what this
-	// release brought.
+	// InForce is the decided version, or Shipped if there is no decision. Used is the version that the node compares with
+	// now, and Shipped the version that came with this release.
 	InForce, Used, Shipped string
 	// Done of Total templates are projected, while State is Changing.
 	Done, Total int64
 	// Changes and Failures count since the start.
 	Changes, Failures uint64
-	// History holds the decisions on templates of this engine's kind, All those on
-	// any, oldest first.
+	// History holds the decisions for this manager's model, and All those for every model, oldest first.
 	History, All []watchlist.CalibrationDecision
 }
 
-// reporter remembers how the last change went.
-type reporter struct {
+// progress records how the last change went.
+type progress struct {
 	done              atomic.Int64
 	changes, failures atomic.Uint64
 
-	mu    sync.Mutex // guards the fields below
-	state State
-	told  State // the failure that was logged last, "" for none since the last success
-	total int64
+	mu     sync.Mutex // guards the fields below
+	state  State
+	logged State // logged is the failure that was logged last, or "" after a success.
+	total  int64
 }
 
-func (r *reporter) set(s State) {
+func (r *progress) set(s State) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.state = s; s == Current {
-		r.told = ""
+		r.logged = ""
 	}
 }
 
-func (r *reporter) current() { r.set(Current) }
+func (r *progress) current() { r.set(Current) }
 
-func (r *reporter) begin(total int64) {
+func (r *progress) begin(total int64) {
 	r.done.Store(0)
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -77,13 +74,13 @@ func (r *reporter) begin(total int64) {
 	}
 }
 
-func (r *reporter) changed() {
+func (r *progress) changed() {
 	r.changes.Add(1)
 	r.set(Current)
 }
 
-// failed notes why a change failed and reports whether that is news.
-func (r *reporter) failed(err error) bool {
+// failed records why a change failed, and reports whether that reason has not been logged yet.
+func (r *progress) failed(err error) bool {
 	r.failures.Add(1)
 	state := Failed
 	switch {
@@ -98,48 +95,48 @@ func (r *reporter) failed(err error) bool {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	news := state != Changing && state != r.told
+	news := state != Changing && state != r.logged
 	if r.state = state; news {
-		r.told = state
+		r.logged = state
 	}
 	return news
 }
 
-// Status reports from memory and never blocks for long.
-func (s *Spaces) Status() Status {
-	history := *s.history.Load()
+// Status answers from memory and never blocks for long.
+func (m *Manager) Status() Status {
+	history := *m.history.Load()
 	st := Status{
-		State: Current, InForce: s.target(history).version, Shipped: s.shipped.Version(),
-		Changes: s.report.changes.Load(), Failures: s.report.failures.Load(), History: history, All: *s.all.Load(),
+		State: Current, InForce: m.targetOf(history).version, Shipped: m.shipped.Version(),
+		Changes: m.progress.changes.Load(), Failures: m.progress.failures.Load(), History: history, All: *m.all.Load(),
 	}
-	sp := s.cur.Load()
+	sp := m.cur.Load()
 	if sp == nil {
 		return st
 	}
 	if st.Used = sp.calib.Version(); st.Used == st.InForce {
 		return st
 	}
-	s.report.mu.Lock()
-	defer s.report.mu.Unlock()
-	if st.State = s.report.state; st.State == Current || st.State == "" {
-		st.State = Changing // it is about to begin
+	m.progress.mu.Lock()
+	defer m.progress.mu.Unlock()
+	if st.State = m.progress.state; st.State == Current || st.State == "" {
+		st.State = Changing // The change is about to begin.
 	}
-	st.Done, st.Total = s.report.done.Load(), s.report.total
+	st.Done, st.Total = m.progress.done.Load(), m.progress.total
 	return st
 }
 
-// Used is the version that the node compares with now, "" before the start.
-func (s *Spaces) Used() string {
-	if sp := s.cur.Load(); sp != nil {
+// Used returns the version that the node compares with now, or "" before the first decision.
+func (m *Manager) Used() string {
+	if sp := m.cur.Load(); sp != nil {
 		return sp.calib.Version()
 	}
 	return ""
 }
 
-// Calibration is what the node compares with now.
-func (s *Spaces) Calibration() *models.Calibration {
-	if sp := s.cur.Load(); sp != nil {
+// Calibration returns the calibration that the node compares with now.
+func (m *Manager) Calibration() *models.Calibration {
+	if sp := m.cur.Load(); sp != nil {
 		return sp.calib
 	}
-	return s.shipped
+	return m.shipped
 }

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/blob"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
 	"vigie/index/face"
@@ -106,14 +107,14 @@ func (s *shelf) Accept(id watchlist.BlobID, b []byte) error {
 // world is a node's state machine in small: a registry, and spaces that follow
 // it.
 type world struct {
-	t      testing.TB
-	dir    string
-	key    *seal.Key
-	reg    *registry.Store
-	files  *shelf
-	spaces *Spaces
-	index  uint64
-	second *models.Calibration // of two encoders, in place of the shipped one; nil for dlib alone
+	t       testing.TB
+	dir     string
+	key     *seal.Key
+	reg     *registry.Store
+	files   *shelf
+	manager *Manager
+	index   uint64
+	second  *models.Calibration // of two encoders, in place of the shipped one; nil for dlib alone
 }
 
 func newWorld(t testing.TB) *world { return newWorldOf(t, nil) }
@@ -144,37 +145,37 @@ func (w *world) open() {
 	var err error
 	o := Options{
 		Shipped: models.ShippedCalibration(), Model: models.DlibModel, Gallery: face.Options{History: 1000},
-		Dir: filepath.Join(w.dir, "gallery"), Key: w.key, Target: func() float64 { return 0.01 }, Logger: slog.New(slog.NewTextHandler(io.Discard, nil)),
+		Dir: filepath.Join(w.dir, "gallery"), Key: w.key, Logger: slog.New(slog.NewTextHandler(io.Discard, nil)),
 	}
 	start := w.newMatcher
 	if w.second != nil {
-		o.Shipped, o.Model, o.Forget = fileOf(w.t, w.second.Data()), w.second.Model(), true
+		o.Shipped, o.Model, o.NoArchive = fileOf(w.t, w.second.Data()), w.second.Model(), true
 		start = func(*models.Calibration, *face.Gallery) (Matcher, error) { return nil, nil }
 	}
-	w.spaces, err = New(o)
+	w.manager, err = New(o)
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	w.spaces.SetFiles(w.files)
+	w.manager.SetFiles(w.files)
 	history, err := w.reg.Calibrations()
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	w.spaces.Decided(history)
-	w.spaces.Recall(w.reg.ID())
+	w.manager.Decided(history)
+	w.manager.Recall(w.reg.ID())
 	index, _, _ := w.reg.Position()
-	if w.spaces.Applied() != index || index == 0 {
-		if err := w.spaces.Rebuild(w.reg.Each(), index); err != nil {
+	if w.manager.Applied() != index || index == 0 {
+		if err := w.manager.Rebuild(w.reg.Each(), index); err != nil {
 			w.t.Fatal(err)
 		}
 	}
-	if err := w.spaces.Start(w.reg, w.spaces.Applied, start); err != nil {
+	if err := w.manager.start(w.reg, w.manager.Applied, start); err != nil {
 		w.t.Fatal(err)
 	}
 }
 
 func (w *world) close() {
-	if err := w.spaces.Close(); err != nil {
+	if err := w.manager.Close(); err != nil {
 		w.t.Error(err)
 	}
 }
@@ -195,7 +196,7 @@ func (w *world) put(entries ...*watchlist.Entry) {
 	}); err != nil {
 		w.t.Error(err)
 	}
-	if err := w.spaces.Apply(changes, w.index); err != nil {
+	if err := w.manager.Apply(changes, w.index); err != nil {
 		w.t.Error(err)
 	}
 }
@@ -208,7 +209,10 @@ func (w *world) decide(file []byte, c *models.Calibration) {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	d := watchlist.CalibrationDecision{Number: uint64(len(history) + 1), Version: c.Version(), Model: c.Model(), File: digest(file), Index: w.index, Reason: "a test of the change"}
+	d := watchlist.CalibrationDecision{
+		Number: uint64(len(history) + 1), Version: c.Version(), Model: c.Model(), File: blob.Name(file), Index: w.index,
+		Reason: "a test of the change",
+	}
 	if len(history) == 0 {
 		d.Shipped = true
 	} else {
@@ -217,8 +221,8 @@ func (w *world) decide(file []byte, c *models.Calibration) {
 	if err := w.reg.Update(w.index, 1, func(tx *registry.Tx) error { return tx.PutCalibration(d) }); err != nil {
 		w.t.Fatal(err)
 	}
-	w.spaces.Decided(append(history, d))
-	if err := w.spaces.Apply(nil, w.index); err != nil {
+	w.manager.Decided(append(history, d))
+	if err := w.manager.Apply(nil, w.index); err != nil {
 		w.t.Fatal(err)
 	}
 }
@@ -233,7 +237,7 @@ func (w *world) await(what string, ok func() bool) {
 	for !ok() {
 		select {
 		case <-deadline:
-			w.t.Fatalf("%s did not come about: %+v", what, w.spaces.Status())
+			w.t.Fatalf("%s did not come about: %+v", what, w.manager.Status())
 		case <-tick.C:
 		}
 	}
@@ -242,7 +246,7 @@ func (w *world) await(what string, ok func() bool) {
 func (w *world) awaitUsed(c *models.Calibration) {
 	w.t.Helper()
 	w.await("calibration "+c.Version(), func() bool {
-		return w.spaces.Used() == c.Version() && w.spaces.leaving.Load() == nil && w.spaces.Status().State == Current
+		return w.manager.Used() == c.Version() && w.manager.retiring.Load() == nil && w.manager.Status().State == Current
 	})
 }
 
@@ -257,7 +261,8 @@ func template(seed uint64) []float32 {
 
 func entryOf(n uint64) *watchlist.Entry {
 	return &watchlist.Entry{
-		ID: watchlist.EntryID(fmt.Sprintf("SEN-0192f0c1-0000-7000-8000-%012d", n)), Status: watchlist.StatusActive, Revision: 1, ExpiresAt: 1 << 50,
+		ID: watchlist.EntryID(fmt.Sprintf("SEN-0192f0c1-0000-7000-8000-%012d", n)), Status: watchlist.StatusActive,
+		Revision: 1, ExpiresAt: 1 << 50,
 		Faces: []watchlist.Face{{ID: "f", Model: models.DlibModel, Template: watchlist.EncodeTemplate(template(n))}},
 	}
 }
@@ -271,7 +276,7 @@ func (nothing) Extract(context.Context, watchlist.Photo) (watchlist.FaceSample, 
 }
 
 func (n nothing) Stamp() watchlist.ListStamp {
-	return watchlist.ListStamp{AppliedIndex: n.w.spaces.Applied()}
+	return watchlist.ListStamp{AppliedIndex: n.w.manager.Applied()}
 }
 
 type noNames struct{}
@@ -288,7 +293,8 @@ func (noDocuments) Search(context.Context, []watchlist.Document) ([]watchlist.Do
 
 func (w *world) newMatcher(c *models.Calibration, g *face.Gallery) (Matcher, error) {
 	return matcher.New(matcher.Config{
-		Gallery: g, Names: noNames{}, Documents: noDocuments{}, Entries: w.reg, Encoder: nothing{w}, Calibration: c, Strangers: c, Stamper: nothing{w},
+		Gallery: g, Names: noNames{}, Documents: noDocuments{}, Entries: w.reg, Encoder: nothing{w}, Calibration: c,
+		Strangers: c, Stamper: nothing{w},
 		Oldest: g.Oldest, Clock: func() int64 { return 1 }, NewQueryID: func() watchlist.QueryID { return "q" },
 		BaseRate: 1e-4, TargetFPIR: 0.5, Logger: slog.New(slog.DiscardHandler),
 	})
@@ -296,5 +302,11 @@ func (w *world) newMatcher(c *models.Calibration, g *face.Gallery) (Matcher, err
 
 // probe searches the template of an entry.
 func probe(n uint64) watchlist.Probe {
-	return watchlist.Probe{Templates: []watchlist.FaceSample{{Template: template(n), Model: models.DlibModel}}, Purpose: "test", Reason: "a test", Limit: 50}
+	return watchlist.Probe{
+		Templates: []watchlist.FaceSample{{Template: template(n), Model: models.DlibModel}}, Purpose: "test", Reason: "a test", Limit: 50,
+	}
+}
+
+func reportsOf(first, second *Manager) Reports {
+	return Reports{Set{first, second}, func() float64 { return 0.01 }}
 }

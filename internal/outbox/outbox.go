@@ -15,58 +15,51 @@ import (
 )
 
 const (
-	// errandBatch is how many findings one command carries on: an event has up to 50 of
-	// its own.
-	errandBatch = watchlist.MaxFindings - 50
-	// errandEvery is the pace at which the cluster is told, and asked again when it did
-	// not take something: one command at each step, whatever was found.
-	errandEvery = time.Second
-	// errandStride is how many audit events without findings are read at a start before
-	// the cluster is told, so that the next one need not read them again.
-	errandStride = 10_000
+	// batchSize is the number of findings at which a batch is full. The last event added may bring up to 50 more.
+	batchSize = watchlist.MaxFindings - 50
+	// interval is the pace of proposals and retries: one command per interval, whatever was found.
+	interval = time.Second
+	// checkpointStride is the number of audit events without findings after which a start records its position, so that
+	// the next start need not read them again.
+	checkpointStride = 10_000
 )
 
-// Outbox sends on to the cluster what the node's audit log holds for it: discreet
-// alerts, and verdicts that were given while the node was cut off. The log is the only
-// place where they are kept, so what an answer rests on is on the disk before it leaves,
-// and a restart loses nothing. An officer who watches the cluster's index must not see
-// that something was found: after a search of anybody the cluster is told in any
-// case, at a steady pace, how far the log was looked at. At an edge post, findings go to the
-// home, which may take weeks; its own index goes on at that pace all the same.
+// Outbox is an audit log that forwards the findings in its events to the cluster. It is safe for concurrent use.
 type Outbox struct {
 	*audit.Log
 	node *cluster.Node
 	log  *slog.Logger
 	wake chan struct{}
-	// before is the last event of earlier runs.
-	before uint64
-	// post: this is an edge post.
-	post bool
-	// lost is what its home may have lost; for tellHome alone.
-	lost lost
+	// lastBeforeStart is the last event of earlier runs.
+	lastBeforeStart uint64
+	// isEdgePost reports that findings go to a home cluster.
+	isEdgePost bool
+	// resend is used by forwardToHome only.
+	resend resendState
 
-	mu   sync.Mutex
-	owed []errand // guarded by mu
-	// asked tells that somebody has searched since the cluster was told last;
-	// guarded by mu.
-	asked bool
-	// writing counts the events that are being written, by how many the log had when
-	// each began: those behind that may have findings that are not in owed yet. Guarded
-	// by mu.
+	mu      sync.Mutex
+	pending []item // pending is guarded by mu.
+	// searched reports that somebody has searched since the last proposal. It is guarded by mu.
+	searched bool
+	// writing counts the running appends by the length that the log had when each began. Events beyond such a length may
+	// have findings that are not in pending yet. It is guarded by mu.
 	writing map[uint64]int
 }
 
-// errand is an event with findings, or the last of many without any.
-type errand struct {
+// item is an event with findings, or the last of a run of events without any.
+type item struct {
 	seq      uint64
 	findings []watchlist.Finding
-	// at is when that was, Unix milliseconds; of what was read from the log alone.
+	// at is the event's time in Unix milliseconds. It is set only for items that were read back from the log.
 	at int64
 }
 
 // New returns the outbox of a node. Call New before this run appends an event to the audit log.
 func New(n *cluster.Node, log *slog.Logger) *Outbox {
-	return &Outbox{Log: n.Audit(), node: n, log: log, wake: make(chan struct{}, 1), before: n.Audit().Count(), writing: map[uint64]int{}, post: n.Home() != nil}
+	return &Outbox{
+		Log: n.Audit(), node: n, log: log, wake: make(chan struct{}, 1), lastBeforeStart: n.Audit().Count(), writing: map[uint64]int{},
+		isEdgePost: n.Home() != nil,
+	}
 }
 
 // Append implements api.Auditor.
@@ -85,11 +78,11 @@ func (e *Outbox) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, e
 		return seq, err
 	}
 	if len(ev.Findings) > 0 {
-		e.owed = append(e.owed, errand{seq: seq, findings: ev.Findings})
+		e.pending = append(e.pending, item{seq: seq, findings: ev.Findings})
 	} else if ev.Kind != watchlist.AuditSearch {
 		return seq, nil
 	}
-	e.asked = true
+	e.searched = true
 	select {
 	case e.wake <- struct{}{}:
 	default:
@@ -97,25 +90,25 @@ func (e *Outbox) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, e
 	return seq, nil
 }
 
-// Run works until ctx ends: first on what earlier runs left.
+// Run forwards findings until ctx ends, beginning with those that earlier runs left.
 func (e *Outbox) Run(ctx context.Context) {
 	for {
-		left, err := e.left()
-		if err == nil && e.post {
-			e.begin(left)
+		backlog, err := e.readBacklog()
+		if err == nil && e.isEdgePost {
+			e.queueBacklog(backlog)
 			var home sync.WaitGroup
-			home.Go(func() { e.tellHome(ctx) })
+			home.Go(func() { e.forwardToHome(ctx) })
 			defer home.Wait()
 			break
 		}
 		if err == nil {
-			for _, x := range left {
+			for _, x := range backlog {
 				e.deliver(ctx, x)
 			}
 			break
 		}
 		e.log.Error("the registry does not tell what of the audit log the cluster has got", "error", err)
-		if !pause(ctx, time.Minute) {
+		if !sleep(ctx, time.Minute) {
 			return
 		}
 	}
@@ -125,25 +118,25 @@ func (e *Outbox) Run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
-		for pause(ctx, errandEvery) {
-			next, n, any := e.next()
-			if !any {
+		for sleep(ctx, interval) {
+			next, n, ok := e.nextProposal()
+			if !ok {
 				break
 			}
 			e.deliver(ctx, next)
 			e.mu.Lock()
-			e.owed = e.owed[n:]
+			e.pending = e.pending[n:]
 			e.mu.Unlock()
 		}
 	}
 }
 
-// begin has an edge post's findings of earlier runs sent on before others. How far the log
-// was looked at is noted at each start, whether there are any or not.
-func (e *Outbox) begin(left []errand) {
-	left = slices.DeleteFunc(left, func(x errand) bool { return len(x.findings) == 0 })
+// queueBacklog puts an edge post's findings of earlier runs at the front of the queue. Every start records how far the
+// log was processed, whether or not there are findings.
+func (e *Outbox) queueBacklog(backlog []item) {
+	backlog = slices.DeleteFunc(backlog, func(x item) bool { return len(x.findings) == 0 })
 	e.mu.Lock()
-	e.owed, e.asked = append(left, e.owed...), true
+	e.pending, e.searched = append(backlog, e.pending...), true
 	e.mu.Unlock()
 	select {
 	case e.wake <- struct{}{}:
@@ -151,82 +144,82 @@ func (e *Outbox) begin(left []errand) {
 	}
 }
 
-// tellHome brings an edge post's findings to its home until ctx ends. That they have arrived
-// is noted with the next search: a note of its own would tell that there were any.
-func (e *Outbox) tellHome(ctx context.Context) {
-	for pause(ctx, errandEvery) {
+// forwardToHome sends an edge post's findings to its home cluster until ctx ends. Their arrival is recorded only with
+// the next search, because a proposal of its own would reveal that there were findings.
+func (e *Outbox) forwardToHome(ctx context.Context) {
+	for sleep(ctx, interval) {
 		e.mu.Lock()
-		next, n := batch(e.owed)
+		next, n := takeBatch(e.pending)
 		e.mu.Unlock()
 		if n == 0 {
-			e.tellAgain(ctx)
+			e.resendNext(ctx)
 			continue
 		}
 		e.deliver(ctx, next)
 		e.mu.Lock()
-		e.owed = e.owed[n:]
+		e.pending = e.pending[n:]
 		e.mu.Unlock()
 	}
 }
 
-// batch gives what fits into one command, from the first n of those owed.
-func batch(owed []errand) (out errand, n int) {
-	for ; n < len(owed) && len(out.findings) < errandBatch; n++ {
-		out.findings = append(out.findings, owed[n].findings...)
+// takeBatch merges the first n pending items into one that fits a command.
+func takeBatch(pending []item) (out item, n int) {
+	for ; n < len(pending) && len(out.findings) < batchSize; n++ {
+		out.findings = append(out.findings, pending[n].findings...)
 	}
 	return out, n
 }
 
-// next gives what the cluster is told at one step, from the first n of those owed, and up to
-// which event the log was then looked at. any is false when there is nothing to tell.
-func (e *Outbox) next() (out errand, n int, any bool) {
+// nextProposal returns the next proposal: the findings of the first n pending items, and the event up to which the log
+// is then processed. ok is false if there is nothing to propose.
+func (e *Outbox) nextProposal() (out item, n int, ok bool) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	any, e.asked = e.asked || len(e.owed) > 0 && !e.post, false
-	if !e.post {
-		out, n = batch(e.owed)
+	ok, e.searched = e.searched || len(e.pending) > 0 && !e.isEdgePost, false
+	if !e.isEdgePost {
+		out, n = takeBatch(e.pending)
 	}
 	out.seq = e.Count()
 	for from := range e.writing {
 		out.seq = min(out.seq, from)
 	}
-	for _, x := range e.owed[n:] {
+	for _, x := range e.pending[n:] {
 		out.seq = min(out.seq, x.seq-1)
 	}
-	return out, n, any
+	return out, n, ok
 }
 
-// left reads the events of earlier runs that the cluster has not looked at.
-func (e *Outbox) left() ([]errand, error) {
+// readBacklog reads the events of earlier runs that the cluster has not received.
+func (e *Outbox) readBacklog() ([]item, error) {
 	from, err := e.node.Registry().SentOn(e.node.ID())
 	if err != nil {
 		return nil, err
 	}
-	if from > e.before {
-		from = 0 // the log was begun anew; what is sent twice counts once
+	if from > e.lastBeforeStart {
+		from = 0 // The log was replaced. The cluster ignores duplicates.
 	}
-	out, read := e.found(from+1, e.before)
-	if read >= errandStride {
-		out = append(out, errand{seq: e.before})
+	out, read := e.readFindings(from+1, e.lastBeforeStart)
+	if read >= checkpointStride {
+		out = append(out, item{seq: e.lastBeforeStart})
 	}
 	return out, nil
 }
 
-// found reads the events from one to another and gives those with findings, and how many came
-// behind the last of them. A part of the log that can't be read is named and left out: it must not
-// keep later alerts back.
-func (e *Outbox) found(from, to uint64) (out []errand, read uint64) {
+// readFindings returns the events in a range that have findings, and how many events follow the last of them. An
+// unreadable part of the log is reported and skipped, so that it can't hold back later alerts.
+func (e *Outbox) readFindings(from, to uint64) (out []item, read uint64) {
 	for _, part := range e.Parts() {
 		last := min(part.Last, to)
 		for at := max(part.First, from); at <= last; {
 			events, err := e.Read(at, min(audit.MaxRead, int(last-at)+1))
 			if err != nil || len(events) == 0 {
-				e.log.Error("a part of the audit log can't be searched for what the cluster has not got; 'vigie audit verify' tells more", "event", "audit_unread", "from", at, "to", last, "error", err)
+				e.log.Error("a part of the audit log can't be searched for what the cluster has not got; 'vigie audit verify' tells more",
+					"event", "audit_unread", "from", at, "to", last, "error", err)
 				break
 			}
 			for _, ev := range events {
 				if read++; len(ev.Findings) > 0 {
-					out = append(out, errand{ev.Seq, ev.Findings, ev.Time})
+					out = append(out, item{ev.Seq, ev.Findings, ev.Time})
 					read = 0
 				}
 			}
@@ -236,10 +229,10 @@ func (e *Outbox) found(from, to uint64) (out []errand, read uint64) {
 	return out, read
 }
 
-// deliver brings findings to the cluster, however long that takes.
-func (e *Outbox) deliver(ctx context.Context, x errand) {
+// deliver brings findings to the cluster, and retries until that succeeds or ctx ends.
+func (e *Outbox) deliver(ctx context.Context, x item) {
 	c := command.Adjudicate{Node: e.node.ID(), Seq: x.seq, Findings: x.findings}
-	wait := errandEvery
+	wait := interval
 	for first := true; ctx.Err() == nil; first = false {
 		r, err := e.send(ctx, c)
 		if err == nil {
@@ -250,41 +243,41 @@ func (e *Outbox) deliver(ctx context.Context, x errand) {
 			}
 			return
 		}
-		if e.post && errors.Is(err, watchlist.ErrNotFound) {
+		if e.isEdgePost && errors.Is(err, watchlist.ErrNotFound) {
 			for _, f := range c.Findings {
-				e.log.Error("WHAT WAS FOUND AT THIS POST REACHES NOBODY: the home cluster removed the post long ago. It is in this post's audit log alone", "event", "finding_lost", "query", string(f.Encounter.Query))
+				e.log.Error("WHAT WAS FOUND AT THIS POST REACHES NOBODY: the home cluster removed the post long ago. "+
+					"It is in this post's audit log alone", "event", "finding_lost", "query", string(f.Encounter.Query))
 			}
 			return
 		}
-		if n := given(c.Findings); first && n > 0 {
+		if n := countVerdicts(c.Findings); first && n > 0 {
 			e.log.Warn("verdicts that were given at this post wait for the cluster", "verdicts", n, "error", err)
 		}
 		if h := e.node.Home(); h != nil {
-			wait = homePatience(wait, h.Removed, err)
+			wait = homeBackoff(wait, h.Removed, err)
 		}
-		if !pause(ctx, wait) {
+		if !sleep(ctx, wait) {
 			return
 		}
 	}
 }
 
-// homePatience is how long a post waits, after it has waited for last, before it sends its home
-// something again. Each try costs the link a new connection: also while the home answers that it has
-// no majority, or is of an earlier release. Only without a link it costs nothing, and a post that
-// was removed does not know whether there is one.
-func homePatience(last time.Duration, removed bool, err error) time.Duration {
+// homeBackoff returns how long a post waits before it tries its home cluster again, given the last wait. Each try
+// costs the link a connection, also while the home has no majority or runs an earlier release. A try is free only
+// while there is no link, and a removed post can't tell whether there is one.
+func homeBackoff(last time.Duration, removed bool, err error) time.Duration {
 	switch {
 	case removed:
 		return time.Minute
-	case errors.Is(err, watchlist.ErrNoLeader): // no link: nothing was sent
-		return errandEvery
+	case errors.Is(err, watchlist.ErrNoLeader): // There is no link, so nothing was sent.
+		return interval
 	}
 	return min(2*last, time.Minute)
 }
 
-// given counts the verdicts among findings: the log tells of these alone, since whoever reads
-// it must not learn that a search has found somebody to be checked discreetly.
-func given(findings []watchlist.Finding) (n int) {
+// countVerdicts counts the verdicts among findings. Only verdicts are logged, because a reader of the log must not
+// learn that a search found somebody who is to be checked discreetly.
+func countVerdicts(findings []watchlist.Finding) (n int) {
 	for i := range findings {
 		if findings[i].Step != nil {
 			n++
@@ -293,16 +286,16 @@ func given(findings []watchlist.Finding) (n int) {
 	return n
 }
 
-// send brings findings into the log; those of an edge post belong into its home's.
+// send proposes a command. An edge post's findings go to its home cluster instead.
 func (e *Outbox) send(ctx context.Context, c command.Adjudicate) (command.Result, error) {
-	if e.post && len(c.Findings) > 0 {
+	if e.isEdgePost && len(c.Findings) > 0 {
 		return e.node.TellHome(ctx, c)
 	}
 	return e.node.Propose(ctx, command.New(string(e.node.ID()), c))
 }
 
-// pause waits; false when ctx has ended.
-func pause(ctx context.Context, d time.Duration) bool {
+// sleep waits for d, and reports false if ctx ended first.
+func sleep(ctx context.Context, d time.Duration) bool {
 	t := time.NewTimer(d)
 	defer t.Stop()
 	select {

@@ -20,53 +20,55 @@ import (
 	"vigie/watchlist/names"
 )
 
-// eraser hands the erasing of records to the API.
-type eraser struct{ node *cluster.Node }
+// eraseAdapter implements api.Eraser.
+type eraseAdapter struct{ node *cluster.Node }
 
 // EraseEnded implements api.Eraser.
-func (e eraser) EraseEnded(ctx context.Context, actor, reason string) (int, error) {
+func (e eraseAdapter) EraseEnded(ctx context.Context, actor, reason string) (int, error) {
 	return e.node.EraseEnded(ctx, actor, reason, true)
 }
 
 // Erasures implements api.Eraser.
-func (e eraser) Erasures(after string, limit int) ([]watchlist.Erasure, string, error) {
+func (e eraseAdapter) Erasures(after string, limit int) ([]watchlist.Erasure, string, error) {
 	return e.node.Registry().Erasures(after, limit)
 }
 
-// nameFamilies joins what the registry and the name index know of spelling families.
-type nameFamilies struct {
+// familyAdapter implements api.NameFamilies from the registry and the name index.
+type familyAdapter struct {
 	reg   *registry.Store
 	index *name.Index
 }
 
 // FamilyChanges lists the changes that were proposed.
-func (n nameFamilies) FamilyChanges() ([]watchlist.FamilyChange, error) { return n.reg.FamilyChanges() }
+func (n familyAdapter) FamilyChanges() ([]watchlist.FamilyChange, error) {
+	return n.reg.FamilyChanges()
+}
 
-// Table is the table that searches go by.
-func (n nameFamilies) Table() *names.Table { return n.index.Table() }
+// Table returns the table that searches use.
+func (n familyAdapter) Table() *names.Table { return n.index.Table() }
 
-// Preview says what another table would do.
-func (n nameFamilies) Preview(ctx context.Context, now, then *names.Table, spellings []string) (watchlist.FamilyImpact, error) {
+// Preview estimates what another table would change.
+func (n familyAdapter) Preview(ctx context.Context, now, then *names.Table, spellings []string) (watchlist.FamilyImpact, error) {
 	return n.index.Preview(ctx, now, then, spellings)
 }
 
-// provisionalDesk hands the entries that a node took without a quorum to the API.
-type provisionalDesk struct {
+// provisionalAdapter implements api.Provisional, for the entries that a node accepted without a quorum.
+type provisionalAdapter struct {
 	*provisional.Journal
 	blobs *blob.Store
 }
 
 // KeepPhoto implements api.Provisional.
-func (d provisionalDesk) KeepPhoto(_ context.Context, photo []byte) (watchlist.BlobID, error) {
+func (d provisionalAdapter) KeepPhoto(_ context.Context, photo []byte) (watchlist.BlobID, error) {
 	id := blob.Name(photo)
 	return id, d.blobs.Accept(id, photo)
 }
 
-// countingDesk tells the API what the nodes have counted.
-type countingDesk struct{ node *cluster.Node }
+// statisticsAdapter implements api.Statistician.
+type statisticsAdapter struct{ node *cluster.Node }
 
 // Searches implements api.Statistician.
-func (d countingDesk) Searches(ctx context.Context) ([]watchlist.Tally, []api.CountedNode, error) {
+func (d statisticsAdapter) Searches(ctx context.Context) ([]watchlist.Tally, []api.CountedNode, error) {
 	sums, list, err := d.node.Searches(ctx)
 	out := make([]api.CountedNode, len(list))
 	for i, c := range list {
@@ -75,11 +77,11 @@ func (d countingDesk) Searches(ctx context.Context) ([]watchlist.Tally, []api.Co
 	return sums, out, err
 }
 
-// webhookDesk is api.Webhooks.
-type webhookDesk struct{ *registry.Store }
+// webhookAdapter implements api.Webhooks.
+type webhookAdapter struct{ *registry.Store }
 
 // TestWebhook implements api.Webhooks.
-func (webhookDesk) TestWebhook(ctx context.Context, w *watchlist.Webhook) (string, error) {
+func (webhookAdapter) TestWebhook(ctx context.Context, w *watchlist.Webhook) (string, error) {
 	r := webhook.NewReceiver(w)
 	defer r.Close()
 	err := r.Post(ctx, uuid.NewString(), webhook.Message{Type: "test", Timestamp: time.Now().UTC().Truncate(time.Millisecond)})
@@ -90,11 +92,11 @@ func (webhookDesk) TestWebhook(ctx context.Context, w *watchlist.Webhook) (strin
 	return "", err
 }
 
-// rotationDesk tells the API of the keys, and replaces them.
-type rotationDesk struct{ node *cluster.Node }
+// rotationAdapter implements api.Rotation.
+type rotationAdapter struct{ node *cluster.Node }
 
 // Keys implements api.Rotation.
-func (d rotationDesk) Keys() (api.KeyStatus, error) {
+func (d rotationAdapter) Keys() (api.KeyStatus, error) {
 	st := d.node.Keys()
 	a, err := d.node.Authority()
 	return api.KeyStatus{
@@ -105,7 +107,7 @@ func (d rotationDesk) Keys() (api.KeyStatus, error) {
 }
 
 // Rotate implements api.Rotation.
-func (d rotationDesk) Rotate(ctx context.Context, what api.KeyChange) error {
+func (d rotationAdapter) Rotate(ctx context.Context, what api.KeyChange) error {
 	switch {
 	case what.Key == "node":
 		return d.node.RotateNodeKey()
@@ -119,14 +121,15 @@ func (d rotationDesk) Rotate(ctx context.Context, what api.KeyChange) error {
 	return d.node.RotateAuthority(ctx, what.Absent)
 }
 
-// courierDesk takes files of partners over: their lists, and what they say of ours.
-type courierDesk struct {
+// courierAdapter implements api.PartnerFeeds. A courier's file holds the partner's list and the partner's
+// acknowledgement of this country's list.
+type courierAdapter struct {
 	*cluster.Node
 	server *feedserve.Server
 }
 
 // ImportFeed implements api.PartnerFeeds.
-func (d courierDesk) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
+func (d courierAdapter) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
 	if err := d.Node.ImportFeed(ctx, origin, actor, file); err != nil {
 		return err
 	}
@@ -138,13 +141,13 @@ func (d courierDesk) ImportFeed(ctx context.Context, origin watchlist.Country, a
 	return feedserve.Explain(err)
 }
 
-// photoDesk gives the API photos, those of partner countries' entries among them.
-type photoDesk struct {
+// photoAdapter implements api.Blobs, including the photos of partner countries' entries.
+type photoAdapter struct {
 	*blob.Store
 	node *cluster.Node
 }
 
 // Photo implements api.Blobs.
-func (d photoDesk) Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error) {
+func (d photoAdapter) Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error) {
 	return d.node.Photo(ctx, e, id)
 }

@@ -10,21 +10,21 @@ import (
 	"vigie/watchlist"
 )
 
-// auditDesk shows the API the audit log. last is what the other nodes remember of it: its last
-// checkpoint, or watchlist.ErrNotFound.
-type auditDesk struct {
+// auditAdapter implements api.AuditReader. last returns this log's latest checkpoint as the cluster has replicated it,
+// or watchlist.ErrNotFound.
+type auditAdapter struct {
 	*audit.Log
 	last func() (watchlist.AuditCheckpoint, error)
 }
 
-func newAuditDesk(n *cluster.Node) auditDesk {
-	return auditDesk{n.Audit(), func() (watchlist.AuditCheckpoint, error) { return n.Registry().LastCheckpoint(n.ID()) }}
+func newAuditAdapter(n *cluster.Node) auditAdapter {
+	return auditAdapter{n.Audit(), func() (watchlist.AuditCheckpoint, error) { return n.Registry().LastCheckpoint(n.ID()) }}
 }
 
-// Verify implements api.AuditReader. A log can be whole in itself and still not be the one
-// that was: an older copy of the folder, or made anew by somebody who has the node's key.
-func (d auditDesk) Verify() (api.AuditProof, error) {
-	last, err := d.last() // the log may grow meanwhile, this may not
+// Verify implements api.AuditReader. It also compares the log with its replicated checkpoint, because a log with an
+// intact chain may still be an older copy, or a forgery by somebody who has the node's key.
+func (d auditAdapter) Verify() (api.AuditProof, error) {
+	last, err := d.last() // Read the checkpoint first, so that it is not ahead of the verified log.
 	known := err == nil
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return api.AuditProof{}, err
@@ -49,7 +49,9 @@ func (d auditDesk) Verify() (api.AuditProof, error) {
 		}
 	}
 	if r.Events < last.Last || head != hex.EncodeToString(last.Head) {
-		return api.AuditProof{Damage: "whole in itself, but not the log that the other nodes remember: it was replaced by an older copy, begun anew, or made again"}, nil
+		return api.AuditProof{
+			Damage: "whole in itself, but not the log that the other nodes remember: it was replaced by an older copy, begun anew, or made again",
+		}, nil
 	}
 	out.Remembered = last.Last
 	return out, nil

@@ -44,8 +44,9 @@ func TestVerifiedAgainstOthers(t *testing.T) {
 		"another end":        {watchlist.AuditCheckpoint{Last: 3, Head: events[2].Prev}, nil, false},
 		"more than there is": {watchlist.AuditCheckpoint{Last: 4, Head: end}, nil, false},
 	} {
-		got, err := auditDesk{l, func() (watchlist.AuditCheckpoint, error) { return x.last, x.err }}.Verify()
-		if err != nil || (got.Damage == "") != x.same || !x.same && !strings.Contains(got.Damage, "other nodes remember") || x.same && got.Remembered != x.last.Last {
+		got, err := auditAdapter{l, func() (watchlist.AuditCheckpoint, error) { return x.last, x.err }}.Verify()
+		if err != nil || (got.Damage == "") != x.same || !x.same && !strings.Contains(got.Damage, "other nodes remember") ||
+			x.same && got.Remembered != x.last.Last {
 			t.Errorf("%s: %+v %v", name, got, err)
 		}
 	}

@@ -15,20 +15,17 @@ import (
 )
 
 const (
-	// deadlinesEvery is how old a count may be at least before there is another, and
-	// deadlinesShare which part of the time may go into counting: a long list is counted
-	// less often.
-	deadlinesEvery = time.Minute
-	deadlinesShare = 100
-	// deadlinesPatience is how long a question waits for a count under way.
-	deadlinesPatience = 200 * time.Millisecond
+	// recountInterval is the age at which a count is refreshed even if the list has not changed. After a count, the next
+	// one waits restFactor times as long as the count took, so a long list is counted less often.
+	recountInterval = time.Minute
+	restFactor      = 100
+	// countWait is how long a caller waits for a running count.
+	countWait = 200 * time.Millisecond
 )
 
-// deadlines counts the entries that their owner has to look at. It is safe for concurrent
-// use.
-type deadlines struct {
-	// outlines gives all entries, country the owner of those that count, position what
-	// changes when one does.
+// deadlineCounter counts this country's entries that expire or are due for review soon. It is safe for concurrent use.
+type deadlineCounter struct {
+	// outlines yields all entries, of which those of country count. position changes whenever an entry changes.
 	outlines func() iter.Seq2[*watchlist.Entry, error]
 	country  watchlist.Country
 	position func() uint64
@@ -37,43 +34,42 @@ type deadlines struct {
 
 	mu   sync.Mutex // guards the fields below
 	last api.Deadlines
-	// at is the position of the last count, began and rested when it began and when there
-	// may be another although something has changed.
-	at            uint64
-	began, rested time.Time
-	// under is closed when the count under way is done, nil without one.
-	under chan struct{}
-	// waiting counts those who wait for it: it leaves searches the processors otherwise.
+	// at is the position of the last count, and began its start. No count starts before restUntil.
+	at               uint64
+	began, restUntil time.Time
+	// running is closed when the running count ends. It is nil if no count runs.
+	running chan struct{}
+	// waiting counts the callers that wait. Without any, the count yields the processors to searches.
 	waiting atomic.Int32
 }
 
-// newDeadlines counts on the node's own copy of the list.
-func (s *server) newDeadlines() *deadlines {
+// newDeadlines returns a counter over this node's copy of the list.
+func (s *server) newDeadlines() *deadlineCounter {
 	reg := s.node.Registry()
-	return &deadlines{
-		outlines: reg.EachOutline, now: s.clock, log: s.log,
+	return &deadlineCounter{
+		outlines: reg.EachOutline, now: s.policy.now, log: s.log,
 		country:  watchlist.Country(s.conf.Origin.Country),
 		position: func() uint64 { index, _, _ := reg.Position(); return index },
 	}
 }
 
-// get gives the last count. When that is old, or the list has changed, it begins another
-// and waits for it a moment: short lists are right but for the rest after a slow count.
-func (d *deadlines) get() api.Deadlines {
+// get returns the last count. If that count is old or the list has changed, get starts another and waits for it
+// briefly, so the answer for a short list is current except in the rest after a slow count.
+func (d *deadlineCounter) get() api.Deadlines {
 	d.mu.Lock()
-	if now := time.Now(); d.under == nil && now.After(d.rested) && (d.at != d.position() || now.Sub(d.began) > deadlinesEvery) {
-		d.began, d.at, d.under = now, d.position(), make(chan struct{})
-		go d.count(d.under)
+	if now := time.Now(); d.running == nil && now.After(d.restUntil) && (d.at != d.position() || now.Sub(d.began) > recountInterval) {
+		d.began, d.at, d.running = now, d.position(), make(chan struct{})
+		go d.count(d.running)
 	}
-	under := d.under
+	running := d.running
 	d.mu.Unlock()
-	if under != nil {
-		patience := time.NewTimer(deadlinesPatience)
-		defer patience.Stop()
+	if running != nil {
+		timeout := time.NewTimer(countWait)
+		defer timeout.Stop()
 		d.waiting.Add(1)
 		select {
-		case <-under:
-		case <-patience.C:
+		case <-running:
+		case <-timeout.C:
 		}
 		d.waiting.Add(-1)
 	}
@@ -82,7 +78,7 @@ func (d *deadlines) get() api.Deadlines {
 	return d.last
 }
 
-func (d *deadlines) count(done chan struct{}) {
+func (d *deadlineCounter) count(done chan struct{}) {
 	begin := time.Now()
 	sum := api.Deadlines{Deadlines: watchlist.Deadlines{At: d.now()}}
 	var failed error
@@ -96,8 +92,12 @@ func (d *deadlines) count(done chan struct{}) {
 		if e.ID.Origin() == d.country {
 			sum.Count(e)
 			if !e.ReviewWithin(0, sum.At) {
-				sum.Reviews += one(e.ReviewWithin(watchlist.FirstNoticeDays, sum.At))
-				sum.ReviewsSoon += one(e.ReviewWithin(watchlist.LastNoticeDays, sum.At))
+				if e.ReviewWithin(watchlist.FirstNoticeDays, sum.At) {
+					sum.Reviews++
+				}
+				if e.ReviewWithin(watchlist.LastNoticeDays, sum.At) {
+					sum.ReviewsSoon++
+				}
 			}
 		}
 	}
@@ -108,28 +108,17 @@ func (d *deadlines) count(done chan struct{}) {
 	} else {
 		d.log.Warn("the entries that end soon could not be counted", "error", failed)
 	}
-	d.rested, d.under = time.Now().Add(deadlinesShare*time.Since(begin)), nil
+	d.restUntil, d.running = time.Now().Add(restFactor*time.Since(begin)), nil
 	close(done)
 }
 
-// one counts what is true.
-func one(is bool) int {
-	if is {
-		return 1
-	}
-	return 0
-}
-
-// metrics shows the last count to Prometheus.
-func (d *deadlines) metrics() []prometheus.Collector {
-	gauge := func(name, help string, value func(api.Deadlines) int) prometheus.Collector {
-		return prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "vigie_entries_" + name, Help: help}, func() float64 { return float64(value(d.get())) })
-	}
-	return []prometheus.Collector{
-		gauge("ending", "Own entries that end within four months.", func(x api.Deadlines) int { return x.Ending }),
-		gauge("ending_soon", "Own entries that end within 15 days.", func(x api.Deadlines) int { return x.Soon }),
-		gauge("review_due_soon", "Own entries that are to be reviewed within 15 days.", func(x api.Deadlines) int { return x.ReviewsSoon }),
-		gauge("review_overdue", "Own entries that should have been reviewed.", func(x api.Deadlines) int { return x.Overdue }),
-		gauge("extensions", "How often own entries were extended.", func(x api.Deadlines) int { return x.Extensions }),
-	}
+func (d *deadlineCounter) registerMetrics(reg prometheus.Registerer) {
+	reg.MustRegister(collector(func(m sampler) {
+		n := d.get()
+		m.gauge("vigie_entries_ending", "Own entries that end within four months.", float64(n.Ending))
+		m.gauge("vigie_entries_ending_soon", "Own entries that end within 15 days.", float64(n.Soon))
+		m.gauge("vigie_entries_review_due_soon", "Own entries that are to be reviewed within 15 days.", float64(n.ReviewsSoon))
+		m.gauge("vigie_entries_review_overdue", "Own entries that should have been reviewed.", float64(n.Overdue))
+		m.gauge("vigie_entries_extensions", "How often own entries were extended.", float64(n.Extensions))
+	}))
 }

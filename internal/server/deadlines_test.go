@@ -20,7 +20,9 @@ func TestDeadlinesAreCounted(t *testing.T) {
 	}
 	list := []*watchlist.Entry{entry("SEN-1", 10, -1), entry("SEN-2", 100, 5), entry("SEN-3", 900, 100), entry("MLI-1", 1, 1)}
 	position, counts, broken := uint64(1), 0, error(nil)
-	d := &deadlines{country: "SEN", now: func() int64 { return now }, log: slog.New(slog.DiscardHandler), position: func() uint64 { return position }}
+	d := &deadlineCounter{
+		country: "SEN", now: func() int64 { return now }, log: slog.New(slog.DiscardHandler), position: func() uint64 { return position },
+	}
 	d.outlines = func() iter.Seq2[*watchlist.Entry, error] {
 		counts++
 		return func(yield func(*watchlist.Entry, error) bool) {
@@ -40,7 +42,7 @@ func TestDeadlinesAreCounted(t *testing.T) {
 		for end := time.Now().Add(time.Minute); ; time.Sleep(time.Millisecond) {
 			d.get()
 			d.mu.Lock()
-			done := d.under == nil && d.at == position
+			done := d.running == nil && d.at == position
 			d.mu.Unlock()
 			if done {
 				break

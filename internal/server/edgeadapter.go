@@ -13,15 +13,15 @@ import (
 	"vigie/watchlist/command"
 )
 
-// edgeDesk tells the API about edge posts, and invites them.
-type edgeDesk struct {
+// edgeAdapter implements api.EdgePosts.
+type edgeAdapter struct {
 	reg    *registry.Store
 	server *feedserve.Server
 	*cluster.Node
 }
 
 // EdgePosts implements api.EdgePosts.
-func (d edgeDesk) EdgePosts() ([]api.EdgePostStatus, error) {
+func (d edgeAdapter) EdgePosts() ([]api.EdgePostStatus, error) {
 	posts, err := d.reg.EdgePosts()
 	if err != nil {
 		return nil, err
@@ -47,7 +47,7 @@ func (d edgeDesk) EdgePosts() ([]api.EdgePostStatus, error) {
 }
 
 // Invite implements api.EdgePosts.
-func (d edgeDesk) Invite(name string, addresses []string) (put command.EdgePostPut, invitation string, err error) {
+func (d edgeAdapter) Invite(name string, addresses []string) (put command.EdgePostPut, invitation string, err error) {
 	own, err := d.reg.Cluster()
 	if err != nil {
 		return put, "", err

@@ -15,42 +15,42 @@ import (
 	"vigie/watchlist/command"
 )
 
-// evidenceDesk makes the file on a hit for the API.
-type evidenceDesk struct {
+// evidenceAdapter implements api.Evidence: it assembles the signed files for a court.
+type evidenceAdapter struct {
 	node         *cluster.Node
 	calibrations galleries.Reports
 }
 
 // Dossier implements api.Evidence.
-func (d evidenceDesk) Dossier(ctx context.Context, q api.Disclosure) ([]byte, error) {
+func (d evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte, error) {
 	reg, e := d.node.Registry(), &q.Record.Encounter
 	setup, err := reg.Cluster()
 	if err != nil {
 		return nil, err
 	}
-	h := &dossier.Hit{Disclosed: disclosed(setup, q.By, q.Recipient, q.Reason), Record: q.Record}
-	from := min(e.At, q.Record.OpenedAt) // the searching node's clock may have been ahead
+	h := &dossier.Hit{Disclosed: newDisclosed(setup, q.By, q.Recipient, q.Reason), Record: q.Record}
+	from := min(e.At, q.Record.OpenedAt) // The searching node's clock may have been ahead.
 	if h.Logs, err = d.node.Evidence(ctx, cluster.EvidenceQuery{Query: e.Query, Record: q.Record.ID, Entry: e.Entry, From: from}); err != nil {
 		return nil, err
 	}
 	files := map[string][]byte{}
-	if err := d.entry(ctx, h, setup.Origin.Country, files); err != nil {
+	if err := d.addEntry(ctx, h, setup.Origin.Country, files); err != nil {
 		return nil, err
 	}
-	people, version, err := spokenOf(h)
+	people, version, err := findReferences(h)
 	if err != nil {
 		return nil, err
 	}
-	if err := d.calibration(ctx, h, version, files); err != nil {
+	if err := d.addCalibration(ctx, h, version, files); err != nil {
 		return nil, err
 	}
 	if h.Calibration != nil && h.Calibration.Decision != nil {
 		people = append(people, h.Calibration.Decision.By)
 	}
-	if err := d.name(&h.Disclosed, people); err != nil {
+	if err := d.addNames(&h.Disclosed, people); err != nil {
 		return nil, err
 	}
-	if at := &h.Record.Encounter; h.Nodes[at.Node] == "" { // an edge post, or a node that was removed since
+	if at := &h.Record.Encounter; h.Nodes[at.Node] == "" { // An edge post, or a node that was removed since.
 		h.Nodes[at.Node] = cmp.Or(at.Post, string(at.Node))
 		if !slices.ContainsFunc(h.Logs, func(l cluster.NodeEvidence) bool { return l.Node == at.Node }) {
 			h.Logs = append(h.Logs, cluster.NodeEvidence{Node: at.Node, Missing: true})
@@ -60,18 +60,19 @@ func (d evidenceDesk) Dossier(ctx context.Context, q api.Disclosure) ([]byte, er
 	return dossier.Pack(h, files, setup.CACert, d.node)
 }
 
-// disclosed begins a file for an authority.
-func disclosed(setup command.ClusterSetup, by, recipient, reason string) dossier.Disclosed {
+// newDisclosed returns the header that all files for a court share.
+func newDisclosed(setup command.ClusterSetup, by, recipient, reason string) dossier.Disclosed {
 	return dossier.Disclosed{
-		Cluster: setup.ClusterID, Origin: setup.Origin, MadeAt: time.Now().UTC().Truncate(time.Millisecond), MadeBy: by, Recipient: recipient, Reason: reason,
+		Cluster: setup.ClusterID, Origin: setup.Origin, MadeAt: time.Now().UTC().Truncate(time.Millisecond),
+		MadeBy: by, Recipient: recipient, Reason: reason,
 		Accounts: map[string]string{}, Nodes: map[watchlist.NodeID]string{},
 	}
 }
 
-// name adds what accounts and nodes are called.
-func (d evidenceDesk) name(out *dossier.Disclosed, people []string) error {
+// addNames adds the names of the accounts and nodes.
+func (d evidenceAdapter) addNames(out *dossier.Disclosed, people []string) error {
 	for _, id := range people {
-		out.Accounts[id] = d.account(id)
+		out.Accounts[id] = d.accountName(id)
 	}
 	members, err := d.node.Registry().Members()
 	for _, m := range members {
@@ -86,12 +87,12 @@ func (d evidenceDesk) name(out *dossier.Disclosed, people []string) error {
 }
 
 // Journal implements api.Evidence.
-func (d evidenceDesk) Journal(ctx context.Context, q api.JournalDisclosure) ([]byte, error) {
+func (d evidenceAdapter) Journal(ctx context.Context, q api.JournalDisclosure) ([]byte, error) {
 	setup, err := d.node.Registry().Cluster()
 	if err != nil {
 		return nil, err
 	}
-	j := &dossier.Journal{Disclosed: disclosed(setup, q.By, q.Recipient, q.Reason), Asked: cluster.JournalQuery{
+	j := &dossier.Journal{Disclosed: newDisclosed(setup, q.By, q.Recipient, q.Reason), Asked: cluster.JournalQuery{
 		From: q.From.UnixMilli(), Until: q.Until.UnixMilli(), Entry: q.Entry, Account: q.Account, Post: q.Post,
 	}}
 	if j.Logs, err = d.node.Journal(ctx, j.Asked); err != nil {
@@ -107,15 +108,15 @@ func (d evidenceDesk) Journal(ctx context.Context, q api.JournalDisclosure) ([]b
 			people = append(people, ev.Principal)
 		}
 	}
-	if err := d.name(&j.Disclosed, people); err != nil {
+	if err := d.addNames(&j.Disclosed, people); err != nil {
 		return nil, err
 	}
 	j.Witnesses = d.node.Witnesses(ctx, j.Checkpoints())
 	return dossier.PackJournal(j, setup.CACert, d.node)
 }
 
-// entry adds the entry as it stood, and its photos.
-func (d evidenceDesk) entry(ctx context.Context, h *dossier.Hit, own watchlist.Country, files map[string][]byte) error {
+// addEntry adds the entry as it was at the time of the search, and its photos.
+func (d evidenceAdapter) addEntry(ctx context.Context, h *dossier.Hit, own watchlist.Country, files map[string][]byte) error {
 	e := &h.Record.Encounter
 	if e.Entry.Origin() != own {
 		h.Absent = dossier.AbsentForeign
@@ -140,16 +141,16 @@ func (d evidenceDesk) entry(ctx context.Context, h *dossier.Hit, own watchlist.C
 		}
 	}
 	h.Entry = now.Clone()
-	h.Entry.Distinct = nil // names other entries
+	h.Entry.Distinct = nil // Distinct names other entries, which the court has not asked for.
 	return addPhotos(ctx, d.node.Blobs(), h, files)
 }
 
-// photoSource gives photos; the error wraps watchlist.ErrNotFound for one that no node has.
+// photoSource returns photos. The error wraps watchlist.ErrNotFound if no node has the photo.
 type photoSource interface {
 	Get(ctx context.Context, id watchlist.BlobID) ([]byte, error)
 }
 
-// addPhotos adds the photos of a file's entry, and names those that are nowhere.
+// addPhotos adds the photos of the hit's entry, and lists those that no node has.
 func addPhotos(ctx context.Context, from photoSource, h *dossier.Hit, files map[string][]byte) error {
 	for i := range h.Entry.Faces {
 		f := &h.Entry.Faces[i]
@@ -170,9 +171,8 @@ func addPhotos(ctx context.Context, from photoSource, h *dossier.Hit, files map[
 	return nil
 }
 
-// spokenOf lists the accounts that a file speaks of, and gives the calibration that the
-// search went by.
-func spokenOf(h *dossier.Hit) (people []string, calibration string, err error) {
+// findReferences returns the accounts that a hit mentions, and the version of the calibration that its search used.
+func findReferences(h *dossier.Hit) (people []string, calibration string, err error) {
 	people = []string{h.MadeBy, h.Record.Encounter.By}
 	for _, s := range h.Record.Steps {
 		people = append(people, s.By)
@@ -192,8 +192,8 @@ func spokenOf(h *dossier.Hit) (people []string, calibration string, err error) {
 	return people, calibration, nil
 }
 
-// calibration adds what the score of a face was worth.
-func (d evidenceDesk) calibration(ctx context.Context, h *dossier.Hit, version string, files map[string][]byte) error {
+// addCalibration adds the calibration that the face score was judged by.
+func (d evidenceAdapter) addCalibration(ctx context.Context, h *dossier.Hit, version string, files map[string][]byte) error {
 	if version == "" {
 		return nil
 	}
@@ -216,24 +216,26 @@ func (d evidenceDesk) calibration(ctx context.Context, h *dossier.Hit, version s
 		}
 	}
 	if report.Version != version {
-		return nil // of a release that this node does not run any more
+		return nil // The calibration was shipped with a release that this node no longer runs.
 	}
-	c.Model, c.Groups = report.Model, measured(report)
+	c.Model, c.Groups = report.Model, groupErrorRates(report)
 	h.Calibration, files["calibration.json"] = c, file
 	return nil
 }
 
-// measured gives what a calibration was measured at, per group of people.
-func measured(r api.CalibrationReport) []dossier.Measured {
+// groupErrorRates returns the error rates that were measured for a calibration, per group of people.
+func groupErrorRates(r api.CalibrationReport) []dossier.Measured {
 	out := make([]dossier.Measured, len(r.Folds))
 	for i, f := range r.Folds {
-		out[i] = dossier.Measured{Group: f.Group, Persons: f.Persons, FMR: f.SharedFMR, Strangers: f.ImpostorPairs, FNMR: f.SharedFNMR, Mated: f.MatedPairs}
+		out[i] = dossier.Measured{
+			Group: f.Group, Persons: f.Persons, FMR: f.SharedFMR, Strangers: f.ImpostorPairs, FNMR: f.SharedFNMR, Mated: f.MatedPairs,
+		}
 	}
 	return dossier.Pool(out)
 }
 
-// account names whoever an id stands for.
-func (d evidenceDesk) account(id string) string {
+// accountName returns the login or key label for an id, or the id itself if it is unknown.
+func (d evidenceAdapter) accountName(id string) string {
 	if u, err := d.node.Registry().User(watchlist.UserID(id)); err == nil {
 		return u.Login
 	}

@@ -24,7 +24,8 @@ func TestPhotoOnNoNode(t *testing.T) {
 	if err := addPhotos(t.Context(), shelf{"b": fmt.Errorf("on no node: %w", watchlist.ErrNotFound)}, h, files); err != nil {
 		t.Fatal(err)
 	}
-	if len(files) != 1 || files[dossier.PhotoFile("a")] == nil || len(h.MissingPhotos) != 1 || h.MissingPhotos[0] != "b" || h.Entry.Faces[0].Template != nil {
+	if len(files) != 1 || files[dossier.PhotoFile("a")] == nil || len(h.MissingPhotos) != 1 || h.MissingPhotos[0] != "b" ||
+		h.Entry.Faces[0].Template != nil {
 		t.Errorf("%v, missing %v", files, h.MissingPhotos)
 	}
 	broken := errors.New("the disk is broken")

@@ -11,7 +11,7 @@ import (
 	"vigie/internal/hint"
 )
 
-// protectKeys seals the key files as the configuration says.
+// protectKeys seals the key files as node.master_key says.
 func (s *server) protectKeys() error {
 	source, files := s.conf.Node.MasterKey, []string{s.conf.Node.NodeKeyFile, s.conf.Node.ClusterKeyFile}
 	for _, dir := range slices.Compact([]string{filepath.Dir(files[0]), filepath.Dir(files[1])}) {
@@ -25,12 +25,13 @@ func (s *server) protectKeys() error {
 	for _, path := range files {
 		changed, err := seal.Protect(path, source)
 		if errors.Is(err, fs.ErrNotExist) && !errors.Is(err, seal.ErrNoMaster) {
-			continue // there is no node either, which opening it will say
+			continue // openNode reports a missing key.
 		} else if err != nil {
 			return fmt.Errorf("seal the key files as node.master_key says: %w", err)
 		}
 		if changed && source != seal.Bare {
-			s.log.Warn("a key file is sealed with the master key from now on; the disk has held it bare, so replace the key once: 'vigie cluster rotate node', 'vigie cluster rotate cluster'", "file", path, "master", source)
+			s.log.Warn("a key file is sealed with the master key from now on; the disk has held it bare, so replace the key once: "+
+				"'vigie cluster rotate node', 'vigie cluster rotate cluster'", "file", path, "master", source)
 		}
 	}
 	return nil

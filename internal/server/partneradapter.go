@@ -19,23 +19,24 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// certifyFor is how long the certificate that a cluster asks for lets a key sign.
-const certifyFor = 2 * 365 * 24 * time.Hour
+// certificateLife is how long a requested country certificate lets an online key sign.
+const certificateLife = 2 * 365 * 24 * time.Hour
 
-// partnerDesk tells the API what partners are told, and draws what its commands need.
-type partnerDesk struct {
+// partnerAdapter implements the API's interfaces for partner countries. It reports the state of the feeds and
+// generates the keys that partner commands carry.
+type partnerAdapter struct {
 	reg    *registry.Store
 	server *feedserve.Server
 }
 
-func (d partnerDesk) own() (watchlist.Origin, error) {
+func (d partnerAdapter) origin() (watchlist.Origin, error) {
 	setup, err := d.reg.Cluster()
 	return setup.Origin, err
 }
 
 // Country implements api.Partners.
-func (d partnerDesk) Country() (api.CountryStatus, error) {
-	own, err := d.own()
+func (d partnerAdapter) Country() (api.CountryStatus, error) {
+	own, err := d.origin()
 	if err != nil {
 		return api.CountryStatus{}, err
 	}
@@ -46,7 +47,7 @@ func (d partnerDesk) Country() (api.CountryStatus, error) {
 	} else if err != nil {
 		return out, err
 	}
-	out.SetUp, out.Certified = true, certified(b, b.Epoch, 0, time.Now().UnixMilli())
+	out.SetUp, out.Certified = true, isCertified(b, b.Epoch, 0, time.Now().UnixMilli())
 	if out.Certified {
 		out.Until = certifiedUntil(b)
 	}
@@ -58,10 +59,13 @@ func (d partnerDesk) Country() (api.CountryStatus, error) {
 		return out, err
 	}
 	out.Fingerprint = feed.Fingerprint(card)
-	// Not below the epoch: an earlier restore of the same backup may have had the next serials.
-	next := feed.Certificate{Origin: own.Country, Serial: max(b.Serial+1, b.Epoch), Country: feed.Country{Threshold: b.Threshold, Keys: b.CountryKeys}}
+	// The serial is at least the epoch, because an earlier restore of the same backup may have used the next serials.
+	next := feed.Certificate{
+		Origin: own.Country, Serial: max(b.Serial+1, b.Epoch), Country: feed.Country{Threshold: b.Threshold, Keys: b.CountryKeys},
+	}
 	for _, s := range b.Signers {
-		next.Keys = append(next.Keys, feed.FeedKey{Key: s.Verifier, From: b.Epoch, To: b.Epoch, Until: time.Now().Add(certifyFor).UnixMilli()})
+		next.Keys = append(next.Keys,
+			feed.FeedKey{Key: s.Verifier, From: b.Epoch, To: b.Epoch, Until: time.Now().Add(certificateLife).UnixMilli()})
 	}
 	out.Request = next.Text()
 	b.TLSKey, b.Recipient, b.Signers = nil, nil, slices.Clone(b.Signers)
@@ -72,8 +76,8 @@ func (d partnerDesk) Country() (api.CountryStatus, error) {
 	return out, nil
 }
 
-// certified reports whether an online key of this cluster may sign for partners.
-func certified(b watchlist.Border, epoch, size uint64, at int64) bool {
+// isCertified reports whether one of this cluster's online keys may sign for partners.
+func isCertified(b watchlist.Border, epoch, size uint64, at int64) bool {
 	if b.Serial == 0 {
 		return false
 	}
@@ -85,7 +89,7 @@ func certified(b watchlist.Border, epoch, size uint64, at int64) bool {
 	return slices.ContainsFunc(b.Signers, func(s watchlist.FeedSigner) bool { return slices.Contains(good, s.Verifier) })
 }
 
-// certifiedUntil is when the certificate in force ends to be good for our keys.
+// certifiedUntil returns when the current certificate stops covering this cluster's keys, in Unix milliseconds.
 func certifiedUntil(b watchlist.Border) int64 {
 	c, err := feed.ParseRequest(b.Certificate)
 	if err != nil {
@@ -99,7 +103,7 @@ func certifiedUntil(b watchlist.Border) int64 {
 }
 
 // Partners implements api.Partners.
-func (d partnerDesk) Partners() ([]api.PartnerStatus, error) {
+func (d partnerAdapter) Partners() ([]api.PartnerStatus, error) {
 	all, err := d.reg.Partners()
 	if err != nil || len(all) == 0 {
 		return nil, err
@@ -121,14 +125,17 @@ func (d partnerDesk) Partners() ([]api.PartnerStatus, error) {
 			}
 			st.Sending = &api.PartnerSending{
 				Feed: string(f.ID), Epoch: f.Epoch, Size: f.Size, Records: f.Live, Policy: f.Policy, KeyNo: uint64(f.Keys.Generation),
-				Issued: f.Issued, Keyed: f.KeyedAt, Unfinished: f.Walk != "", Certified: f.Keys.Epoch == f.Epoch && certified(b, f.Epoch, f.Size, f.Issued),
+				Issued: f.Issued, Keyed: f.KeyedAt, Unfinished: f.Walk != "",
+				Certified:   f.Keys.Epoch == f.Epoch && isCertified(b, f.Epoch, f.Size, f.Issued),
 				BodyVersion: f.BodyVersion(),
 			}
 			if x := f.Cosigned; x != nil {
 				st.Sending.Cosigned, st.Sending.CosignedAt = x.Size, x.At
 			}
 			if l := f.Lost; l != nil {
-				st.Sending.Loss = &api.FeedLoss{Epoch: f.Epoch, At: l.At, Returned: l.Back, Ended: l.Ended, Unclear: l.Unclear, Newer: l.Newer, Photos: l.Photos}
+				st.Sending.Loss = &api.FeedLoss{
+					Epoch: f.Epoch, At: l.At, Returned: l.Back, Ended: l.Ended, Unclear: l.Unclear, Newer: l.Newer, Photos: l.Photos,
+				}
 				if f.Fork != nil {
 					st.Sending.Loss.Left = f.Fork.Size
 				}
@@ -149,18 +156,20 @@ func (d partnerDesk) Partners() ([]api.PartnerStatus, error) {
 }
 
 // Returned implements api.Losses.
-func (d partnerDesk) Returned(after string, limit int) ([]api.ReturnedRecord, string, error) {
+func (d partnerAdapter) Returned(after string, limit int) ([]api.ReturnedRecord, string, error) {
 	all, next, err := d.reg.ReturnedAfter(after, limit)
 	out := make([]api.ReturnedRecord, len(all))
 	for i, r := range all {
-		out[i] = api.ReturnedRecord{ID: string(r.Entry), Report: r.Report, Revision: r.Revision, Groups: r.Groups, LostPhotos: len(r.Lacks), From: r.From, At: r.At}
+		out[i] = api.ReturnedRecord{
+			ID: string(r.Entry), Report: r.Report, Revision: r.Revision, Groups: r.Groups, LostPhotos: len(r.Lacks), From: r.From, At: r.At,
+		}
 	}
 	return out, next, err
 }
 
 // Sharing implements api.Partners.
-func (d partnerDesk) Sharing(version uint64) (api.SharingDecision, error) {
-	own, err := d.own()
+func (d partnerAdapter) Sharing(version uint64) (api.SharingDecision, error) {
+	own, err := d.origin()
 	if err != nil {
 		return api.SharingDecision{}, err
 	}
@@ -180,7 +189,7 @@ func (d partnerDesk) Sharing(version uint64) (api.SharingDecision, error) {
 }
 
 // Export implements api.Partners.
-func (d partnerDesk) Export(c watchlist.Country, from, lost uint64, w io.Writer) error {
+func (d partnerAdapter) Export(c watchlist.Country, from, lost uint64, w io.Writer) error {
 	b := bufio.NewWriterSize(w, 64<<10)
 	if _, err := feedserve.Export(d.reg, string(c), from, lost, b); err != nil {
 		return feedserve.Explain(err)
@@ -189,8 +198,8 @@ func (d partnerDesk) Export(c watchlist.Country, from, lost uint64, w io.Writer)
 }
 
 // SetUp implements api.PartnerKeys.
-func (d partnerDesk) SetUp(said watchlist.Border, newKey bool) (command.BorderPut, error) {
-	own, err := d.own()
+func (d partnerAdapter) SetUp(said watchlist.Border, newKey bool) (command.BorderPut, error) {
+	own, err := d.origin()
 	if err != nil {
 		return command.BorderPut{}, err
 	}
@@ -211,13 +220,14 @@ func (d partnerDesk) SetUp(said watchlist.Border, newKey bool) (command.BorderPu
 }
 
 // Pair implements api.PartnerKeys.
-func (d partnerDesk) Pair(text, fingerprint string, follow, replace bool) (command.PartnerPut, error) {
+func (d partnerAdapter) Pair(text, fingerprint string, follow, replace bool) (command.PartnerPut, error) {
 	card, err := feed.ParseCard(text)
 	if err != nil {
 		return command.PartnerPut{}, fieldError("/card", "malformed", "not a whole card as 'vigie partner card' writes it")
 	}
 	if !strings.EqualFold(strings.ReplaceAll(fingerprint, "-", ""), strings.ReplaceAll(feed.Fingerprint(card), "-", "")) {
-		return command.PartnerPut{}, fieldError("/fingerprint", "not_allowed", "the card has another fingerprint: it was changed on the way, or is another country's")
+		return command.PartnerPut{}, fieldError("/fingerprint", "not_allowed",
+			"the card has another fingerprint: it was changed on the way, or is another country's")
 	}
 	put := command.PartnerPut{Card: card, Follow: follow && len(card.Addresses) > 0, Create: !replace}
 	if replace {
@@ -225,7 +235,7 @@ func (d partnerDesk) Pair(text, fingerprint string, follow, replace bool) (comma
 		put.Keys = &keys
 		return put, err
 	}
-	own, err := d.own()
+	own, err := d.origin()
 	if err != nil {
 		return put, err
 	}
@@ -248,8 +258,8 @@ func fieldError(pointer, code, detail string) error {
 	return watchlist.ValidationError{{Pointer: pointer, Code: code, Detail: detail}}
 }
 
-// nextKeys draws the next secrets of the feed to a country.
-func (d partnerDesk) nextKeys(c watchlist.Country, recipient []byte) (command.FeedKeys, error) {
+// nextKeys generates the next keys of the feed to a country.
+func (d partnerAdapter) nextKeys(c watchlist.Country, recipient []byte) (command.FeedKeys, error) {
 	feeds, err := d.reg.Feeds()
 	if err != nil {
 		return command.FeedKeys{}, err
@@ -263,7 +273,7 @@ func (d partnerDesk) nextKeys(c watchlist.Country, recipient []byte) (command.Fe
 }
 
 // Rekey implements api.PartnerKeys.
-func (d partnerDesk) Rekey(c watchlist.Country) (command.FeedRekey, error) {
+func (d partnerAdapter) Rekey(c watchlist.Country) (command.FeedRekey, error) {
 	p, err := d.reg.Partner(c)
 	if err != nil {
 		return command.FeedRekey{}, err
@@ -273,12 +283,12 @@ func (d partnerDesk) Rekey(c watchlist.Country) (command.FeedRekey, error) {
 }
 
 // Copy implements api.PartnerKeys.
-func (d partnerDesk) Copy(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error) {
+func (d partnerAdapter) Copy(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error) {
 	return feed.CopyOf(e, g)
 }
 
 // Disclosures implements api.Disclosures.
-func (d partnerDesk) Disclosures() ([]api.PartnerDisclosure, error) {
+func (d partnerAdapter) Disclosures() ([]api.PartnerDisclosure, error) {
 	all, err := d.reg.Disclosures()
 	out := make([]api.PartnerDisclosure, len(all))
 	for i, x := range all {
@@ -288,7 +298,7 @@ func (d partnerDesk) Disclosures() ([]api.PartnerDisclosure, error) {
 }
 
 // Disclosed implements api.Disclosures.
-func (d partnerDesk) Disclosed(id watchlist.EntryID) ([]api.DisclosedPart, error) {
+func (d partnerAdapter) Disclosed(id watchlist.EntryID) ([]api.DisclosedPart, error) {
 	all, err := d.reg.Disclosed(id)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return nil, nil
@@ -314,7 +324,7 @@ func (d partnerDesk) Disclosed(id watchlist.EntryID) ([]api.DisclosedPart, error
 }
 
 // Holders implements api.Disclosures.
-func (d partnerDesk) Holders(id watchlist.EntryID) (out []api.EntryHolder, err error) {
+func (d partnerAdapter) Holders(id watchlist.EntryID) (out []api.EntryHolder, err error) {
 	v, err := d.reg.View()
 	if err != nil {
 		return nil, err
@@ -340,7 +350,7 @@ func (d partnerDesk) Holders(id watchlist.EntryID) (out []api.EntryHolder, err e
 			return nil, err
 		}
 		if k.Leaf == nil {
-			continue // never of the last leaf of a record
+			continue // A record's last leaf is never missing.
 		}
 		h := api.EntryHolder{Partner: f.Country, Revision: k.Leaf.Revision, Gone: k.Leaf.Type == feed.Tombstone, ToldAt: k.Leaf.Time}
 		if x := f.Cosigned; x != nil && x.Size > at {

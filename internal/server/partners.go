@@ -8,8 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
-
+	"vigie/cluster"
 	"vigie/cluster/feedserve"
 	"vigie/internal/hint"
 	"vigie/watchlist"
@@ -17,39 +16,44 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// makePartners makes what serves and renews the feeds to partner countries. It listens
-// to nobody yet.
-func (s *server) makePartners() (err error) {
-	s.keeper = &feedserve.Keeper{Registry: s.node.Registry(), Leads: s.node.Leads, Propose: s.node.Propose, Logger: s.log}
+// openFeeds creates the server of the feeds to partner countries and edge posts. openPartners makes it listen.
+func (s *server) openFeeds(context.Context) (err error) {
+	blobs, audit := s.node.Blobs(), feedAuditor{s.node}
 	s.partners, err = feedserve.New(feedserve.Config{
-		Registry: s.node.Registry(), Wait: s.node.WaitIndex, Propose: s.node.Propose, File: s.node.Blobs().Piece, Fetch: s.node.Fetch, Logger: s.log, Clock: s.node.TrustedTime,
-		Disclosed: s.disclosed, TakenBack: s.takenBack, Held: s.node.HeldPhoto, Keep: s.node.Blobs().Put, Lost: s.node.Blobs().Lost, UpgradeWait: 10 * time.Minute,
+		Registry:    s.node.Registry(),
+		Wait:        s.node.WaitIndex,
+		Propose:     s.node.Propose,
+		Clock:       s.node.TrustedTime,
+		Fetch:       s.node.Fetch,
+		Held:        s.node.HeldPhoto,
+		File:        blobs.Piece,
+		Keep:        blobs.Put,
+		Lost:        blobs.Lost,
+		Disclosed:   audit.recordFetch,
+		TakenBack:   audit.recordBackfill,
+		UpgradeWait: 10 * time.Minute,
+		Logger:      s.log,
 	})
-	if err != nil {
-		return err
-	}
-	s.metrics.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "vigie_feed_mirror_bytes", Help: "Memory that this node holds for the feeds to partners and edge posts that it serves, about."}, func() float64 { return float64(s.partners.Memory()) }))
-	return nil
+	return err
 }
 
-// openPartners renews the feeds while this node leads, and serves them when an address
-// is configured.
-func (s *server) openPartners(ctx context.Context) (func() error, error) {
+// openPartners renews the feeds while this node leads, and serves them if listen.partners is set.
+func (s *server) openPartners(ctx context.Context) error {
+	renewer := &feedserve.Keeper{Registry: s.node.Registry(), Leads: s.node.Leads, Propose: s.node.Propose, Logger: s.log}
 	var wg sync.WaitGroup
 	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	wg.Go(func() { s.keeper.Run(life) })
-	stop := func() error {
+	wg.Go(func() { renewer.Run(life) })
+	s.onStop(func() error {
 		cancel()
-		err := s.partners.Close()
-		wg.Wait()
-		return err
-	}
+		defer wg.Wait()
+		return s.partners.Close()
+	})
 	if s.conf.Listen.Partners == "" {
-		return stop, nil
+		return nil
 	}
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.conf.Listen.Partners)
 	if err != nil {
-		return stop, hint.Wrap(fmt.Errorf("listen for partners: %w", err), "Is listen.partners an address of this machine, and free?")
+		return hint.Wrap(fmt.Errorf("listen for partners: %w", err), "Is listen.partners an address of this machine, and free?")
 	}
 	s.log.Info("partners are served", "address", l.Addr().String())
 	wg.Go(func() {
@@ -57,23 +61,26 @@ func (s *server) openPartners(ctx context.Context) (func() error, error) {
 			s.log.Error("partners are not served any more", "error", err)
 		}
 	})
-	return stop, nil
+	return nil
 }
 
-// disclosed records that a partner fetches a part of its feed.
-func (s *server) disclosed(ctx context.Context, to watchlist.Country, part string) error {
-	_, err := s.node.Audit().Append(ctx, watchlist.AuditEvent{
+// feedAuditor writes the audit events of the feed server.
+type feedAuditor struct{ node *cluster.Node }
+
+// recordFetch records that a partner fetches a part of its feed.
+func (a feedAuditor) recordFetch(ctx context.Context, to watchlist.Country, part string) error {
+	_, err := a.node.Audit().Append(ctx, watchlist.AuditEvent{
 		Kind: watchlist.AuditExport, Operation: "feed", Principal: "partner:" + string(to), Role: watchlist.RolePartner, Outcome: "ok",
-		Subject: part, Recipient: string(to), Index: s.node.Stamp().AppliedIndex,
+		Subject: part, Recipient: string(to), Index: a.node.Stamp().AppliedIndex,
 	})
 	return err
 }
 
-// takenBack records the records that a partner or a post gave back after a loss, by what
-// became of them and by what is missing.
-func (s *server) takenBack(ctx context.Context, to string, body command.Body, r command.Result) error {
+// recordBackfill records the entries and reports that a partner or a post gave back after this cluster lost the end of its
+// log. It writes one event for each combination of outcome and missing field groups.
+func (a feedAuditor) recordBackfill(ctx context.Context, to string, body command.Body, r command.Result) error {
 	if p, ok := body.(command.PhotosBack); ok {
-		return s.photosBack(ctx, to, &p, r)
+		return a.recordPhotos(ctx, to, &p, r)
 	}
 	c, ok := body.(command.TakeBack)
 	if !ok {
@@ -97,7 +104,8 @@ func (s *server) takenBack(ctx context.Context, to string, body command.Body, r 
 		e := events[f]
 		if e == nil {
 			e = &watchlist.AuditEvent{
-				Kind: watchlist.AuditWrite, Operation: "takeBack", Principal: "partner:" + to, Role: watchlist.RolePartner, Outcome: f.outcome, Index: r.Index, Subject: c.Feed,
+				Kind: watchlist.AuditWrite, Operation: "takeBack", Principal: "partner:" + to, Role: watchlist.RolePartner, Outcome: f.outcome,
+				Index: r.Index, Subject: c.Feed,
 				Reason: "as signed before the end of the log was lost", Changes: []string{"missing=" + (sharing.All &^ f.groups).String()},
 			}
 			if f.groups == 0 {
@@ -112,17 +120,18 @@ func (s *server) takenBack(ctx context.Context, to string, body command.Body, r 
 		}
 	}
 	for _, f := range order {
-		if _, err := s.node.Audit().Append(ctx, *events[f]); err != nil {
+		if _, err := a.node.Audit().Append(ctx, *events[f]); err != nil {
 			return fmt.Errorf("recording what came back: %w", err)
 		}
 	}
 	return nil
 }
 
-// photosBack records the photos that entries have again.
-func (s *server) photosBack(ctx context.Context, to string, c *command.PhotosBack, r command.Result) error {
+// recordPhotos records the entries whose photos came back.
+func (a feedAuditor) recordPhotos(ctx context.Context, to string, c *command.PhotosBack, r command.Result) error {
 	e := watchlist.AuditEvent{
-		Kind: watchlist.AuditWrite, Operation: "takeBack", Principal: "partner:" + to, Role: watchlist.RolePartner, Outcome: string(command.OK), Index: r.Index, Subject: c.Feed,
+		Kind: watchlist.AuditWrite, Operation: "takeBack", Principal: "partner:" + to, Role: watchlist.RolePartner, Outcome: string(command.OK),
+		Index: r.Index, Subject: c.Feed,
 		Reason: "as signed before the end of the log was lost", Changes: []string{"photo"},
 	}
 	for _, it := range r.Items {
@@ -133,7 +142,7 @@ func (s *server) photosBack(ctx context.Context, to string, c *command.PhotosBac
 	if len(e.Entries) == 0 {
 		return nil
 	}
-	if _, err := s.node.Audit().Append(ctx, e); err != nil {
+	if _, err := a.node.Audit().Append(ctx, e); err != nil {
 		return fmt.Errorf("recording photos that came back: %w", err)
 	}
 	return nil

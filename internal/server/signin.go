@@ -12,8 +12,8 @@ import (
 	"vigie/watchlist"
 )
 
-// signIn is how people sign in, by the configuration.
-func signIn(c *config.Config) (api.SignIn, error) {
+// signInOptions converts the sign_in section of the configuration for the API.
+func signInOptions(c *config.Config) (api.SignIn, error) {
 	in := api.SignIn{Domain: c.SignIn.Domain, Origins: c.SignIn.Origins, Name: "Vigie", Offline: c.SignIn.Offline.Std()}
 	for _, r := range c.SignIn.Both {
 		in.Both = append(in.Both, watchlist.Role(r))
@@ -23,15 +23,16 @@ func signIn(c *config.Config) (api.SignIn, error) {
 	}
 	var err error
 	in.ProviderName, in.Trust = c.SignIn.Provider.Name, c.SignIn.Provider.Trust.Std()
-	in.Provider, err = provider(&c.SignIn.Provider)
+	in.Provider, err = loadProvider(&c.SignIn.Provider)
 	return in, err
 }
 
-// provider reads the files that an identity provider's configuration names.
-func provider(p *config.Provider) (*auth.ProviderConfig, error) {
+// loadProvider converts an identity provider's configuration and reads the files that it names.
+func loadProvider(p *config.Provider) (*auth.ProviderConfig, error) {
 	out := &auth.ProviderConfig{
-		Issuer: p.Issuer, ClientID: p.ClientID, Redirect: p.Console + "/v1/sessions/provider/return", Scopes: append([]string{"openid"}, p.Scopes...),
-		Login: p.Login, Role: p.Role, Post: p.Post, Authority: p.Authority, Roles: map[string]watchlist.Role{}, Authorities: p.Authorities,
+		Issuer: p.Issuer, ClientID: p.ClientID, Redirect: p.Console + "/v1/sessions/provider/return",
+		Scopes: append([]string{"openid"}, p.Scopes...),
+		Login:  p.Login, Role: p.Role, Post: p.Post, Authority: p.Authority, Roles: map[string]watchlist.Role{}, Authorities: p.Authorities,
 	}
 	for value, role := range p.Roles {
 		out.Roles[value] = watchlist.Role(role)

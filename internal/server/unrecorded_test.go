@@ -31,7 +31,7 @@ func (f *fullLog) Append(_ context.Context, ev watchlist.AuditEvent) (uint64, er
 func TestL2SearchesAreRecordedLater(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		to := &fullLog{full: true}
-		u := newUnrecorded(to, "node", time.Now, slog.New(slog.DiscardHandler), newWaiting())
+		u := newBufferedAuditor(to, "node", time.Now, slog.New(slog.DiscardHandler), newUnrecordedGauge())
 		ctx, cancel := context.WithCancel(t.Context())
 		done := make(chan struct{})
 		go func() { u.run(ctx); close(done) }()
@@ -45,7 +45,7 @@ func TestL2SearchesAreRecordedLater(t *testing.T) {
 		synctest.Wait()
 		refused("before the choice is recorded", search)
 		to.full = false
-		time.Sleep(2 * unrecordedEvery)
+		time.Sleep(2 * flushInterval)
 		synctest.Wait()
 		if len(to.events) != 1 || to.events[0].Operation != "unrecorded" {
 			t.Fatalf("the choice: %+v", to.events)
@@ -59,7 +59,7 @@ func TestL2SearchesAreRecordedLater(t *testing.T) {
 		refused("a search for administrators", watchlist.AuditEvent{Kind: watchlist.AuditSearch, Operation: "searchEntries", Outcome: "ok"})
 		time.Sleep(time.Minute)
 		to.full = false
-		time.Sleep(2 * unrecordedEvery)
+		time.Sleep(2 * flushInterval)
 		synctest.Wait()
 		if len(to.events) != 2 || to.events[1].Principal != "awa" || !slices.Equal(to.events[1].Changes, []string{at}) {
 			t.Errorf("recorded later: %+v", to.events)

@@ -18,40 +18,39 @@ import (
 	"vigie/watchlist"
 )
 
-// patience is how long a receiver may take to answer.
-const patience = 10 * time.Second
+// timeout is how long a receiver may take to answer.
+const timeout = 10 * time.Second
 
-// Message is what a receiver is sent, as JSON.
+// Message is the JSON body that a receiver gets.
 type Message struct {
-	// Type is "adjudication." and the verdict as it stands, or "test".
+	// Type is "test", or "adjudication." followed by the current verdict.
 	Type string `json:"type"`
 	// Timestamp is when the record changed.
 	Timestamp time.Time `json:"timestamp"`
 	Data      Record    `json:"data"`
 }
 
-// Record says which record of the second line changed, and how it stands. Whoever may read
-// it finds the rest by its id.
+// Record identifies the changed record of the second line and gives its state. Authorised readers find the rest by its
+// id.
 type Record struct {
 	ID string `json:"id,omitempty"`
-	// Awaits tells that another person must confirm.
+	// Awaits reports that another person must confirm.
 	Awaits bool `json:"awaits"`
-	// Discreet tells that the officer was not shown the lead.
+	// Discreet reports that the officer was not shown the lead.
 	Discreet bool   `json:"discreet"`
 	Post     string `json:"post,omitempty"`
 }
 
-// Changed is the message on a record, and its id, which is the same however often it is
-// sent.
-func Changed(a *watchlist.Adjudication) (id string, m Message) {
+// newMessage returns the message about a record, and an id that stays the same however often the message is sent.
+func newMessage(a *watchlist.Adjudication) (id string, m Message) {
 	return fmt.Sprintf("%s-%d-%d", a.ID, a.Index, a.Place), Message{
 		Type: "adjudication." + string(a.Status), Timestamp: time.UnixMilli(a.ChangedAt).UTC(),
 		Data: Record{ID: string(a.ID), Awaits: a.Awaits, Discreet: a.Encounter.Discreet, Post: a.Encounter.Post},
 	}
 }
 
-// Fault is why a receiver did not take a message: "untrusted" for its certificate,
-// "status_" and the number for its answer, or "unreachable".
+// Fault says why a receiver did not accept a message. Code is "untrusted" for a bad certificate, "status_" followed by
+// the HTTP status, or "unreachable".
 type Fault struct {
 	Code string
 	err  error
@@ -60,7 +59,7 @@ type Fault struct {
 // Error implements error.
 func (f *Fault) Error() string { return f.Code }
 
-// Unwrap gives the cause, which may quote the address and with it a password in it.
+// Unwrap returns the cause. The cause may quote the URL, including a password in it.
 func (f *Fault) Unwrap() error { return f.err }
 
 // Receiver posts messages to one webhook. It is safe for concurrent use.
@@ -69,7 +68,7 @@ type Receiver struct {
 	client *http.Client
 }
 
-// NewReceiver makes one for a webhook that is valid.
+// NewReceiver returns the receiver of a valid webhook.
 func NewReceiver(w *watchlist.Webhook) *Receiver {
 	t := &http.Transport{
 		Proxy: http.ProxyFromEnvironment, TLSClientConfig: &tls.Config{MinVersion: tls.VersionTLS12},
@@ -80,8 +79,8 @@ func NewReceiver(w *watchlist.Webhook) *Receiver {
 		t.TLSClientConfig.RootCAs.AppendCertsFromPEM([]byte(w.Certificates))
 	}
 	return &Receiver{hook: *w, client: &http.Client{
-		Transport: t, Timeout: patience,
-		// What an administrator entered is where messages go.
+		Transport: t, Timeout: timeout,
+		// Messages go only to the address that an administrator entered.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
 }
@@ -126,5 +125,5 @@ func (r *Receiver) Post(ctx context.Context, id string, m Message) error {
 	return nil
 }
 
-// Close ends idle connections.
+// Close closes idle connections.
 func (r *Receiver) Close() { r.client.CloseIdleConnections() }

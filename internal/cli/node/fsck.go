@@ -47,7 +47,7 @@ func FsckCmd(env *cli.Env) *cobra.Command {
 				return fsckCodes(env)
 			}
 			opt := fsck.Options{
-				NodeKeyFile: nodeKey, ClusterKeyFile: clusterKey, Known: append(server.GalleryFolders(), server.NamesFolder),
+				NodeKeyFile: nodeKey, ClusterKeyFile: clusterKey, Known: []string{server.GalleryFolder, server.SecondGalleryFolder, server.NamesFolder},
 				Extra: []fsck.Extra{{Name: "gallery", Check: checkGalleries}},
 			}
 			if len(args) == 1 {

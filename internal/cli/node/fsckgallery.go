@@ -21,7 +21,7 @@ import (
 // are a cache: what does not fit is rebuilt, and is damage only when bytes changed or
 // the content is wrong.
 func checkGalleries(ctx context.Context, paths cluster.Paths, key *seal.Key, reg *registry.Store, rep *fsck.Report) (n int, unit string, err error) {
-	for _, name := range server.GalleryFolders() {
+	for _, name := range []string{server.GalleryFolder, server.SecondGalleryFolder} {
 		for _, dir := range galleriesIn(filepath.Join(paths.Root, name)) {
 			where, err := filepath.Rel(paths.Root, dir)
 			if err != nil {

@@ -10,38 +10,38 @@ import (
 	"vigie/watchlist"
 )
 
-// Reports shows Spaces to the API, and those of a second encoder beside them (nil
-// without one). It is safe for concurrent use.
+// Reports implements api.Calibrations for a Set. It is safe for concurrent use.
 type Reports struct {
-	*Spaces
-	Second *Spaces
+	Set
+	// TargetFPIR returns the target FPIR at which the node searches now.
+	TargetFPIR func() float64
 }
 
 // Status implements api.Calibrations.
 func (r Reports) Status() api.CalibrationStatus {
-	out := r.Spaces.shown()
+	out := r.status(r.First)
 	if r.Second != nil {
-		second := r.Second.shown()
+		second := r.status(r.Second)
 		out.Second = &second
 	}
 	return out
 }
 
-func (s *Spaces) shown() api.CalibrationStatus {
-	st := s.Status()
+func (r Reports) status(m *Manager) api.CalibrationStatus {
+	st := m.Status()
 	return api.CalibrationStatus{
 		InForce: st.InForce, Used: st.Used, Shipped: st.Shipped, State: string(st.State), Projected: min(st.Done, st.Total), ToProject: st.Total,
-		Templates: s.Stats().Templates, Report: s.describe(s.Calibration()), History: st.History, All: st.All,
+		Templates: m.Stats().Templates, Report: r.describe(m.Calibration()), History: st.History, All: st.All,
 	}
 }
 
 // Shipped implements api.Calibrations.
 func (r Reports) Shipped() ([]byte, api.CalibrationReport) {
-	return r.opt.Shipped, r.describe(r.shipped)
+	return r.First.opt.Shipped, r.describe(r.First.shipped)
 }
 
-// Inspect implements api.Calibrations. Beyond what LoadCalibration asks for, the
-// calibration must be for this node's engine and say on whom it rests.
+// Inspect implements api.Calibrations. Besides passing models.LoadCalibration, the calibration must fit this node's
+// engine and describe its cohort.
 func (r Reports) Inspect(file []byte) (api.CalibrationReport, error) {
 	refuse := func(code, detail string) (api.CalibrationReport, error) {
 		return api.CalibrationReport{}, watchlist.ValidationError{{Pointer: "/file", Code: code, Detail: detail}}
@@ -56,34 +56,31 @@ func (r Reports) Inspect(file []byte) (api.CalibrationReport, error) {
 	if head.FormatVersion > models.CompositeCalibrationFormat {
 		return refuse("format_version", "a newer release wrote the file than this node runs")
 	}
-	c, err := read(file)
+	c, err := parseCalibration(file)
 	switch {
 	case errors.Is(err, models.ErrChanged):
 		return refuse("digest", "the file was changed since it was fitted: its content does not give its version")
 	case err != nil:
 		return refuse("malformed", "the file has unknown or missing fields, or values out of range")
 	}
-	of := r.Spaces
+	of := r.First
 	if r.Second != nil && c.Model() == r.Second.opt.Model {
 		of = r.Second
 	}
 	if c.Model() != of.opt.Model {
-		return refuse("other_model", "the calibration is for templates of another model than this node's engine makes; one of two encoders is adopted on a node that runs both")
+		return refuse("other_model", "the calibration is for templates of another model than this node's engine makes; "+
+			"one of two encoders is adopted on a node that runs both")
 	}
 	if err := c.CheckCohort(); err != nil {
-		return refuse("cohort", err.Error()) // it holds numbers only
+		return refuse("cohort", err.Error()) // The error holds only numbers, no personal data.
 	}
-	return of.describe(c), nil
+	return r.describe(c), nil
 }
 
-// describe gives a calibration at the present size of the list.
-func (s *Spaces) describe(c *models.Calibration) api.CalibrationReport {
+// describe reports on a calibration at the current size of the list.
+func (r Reports) describe(c *models.Calibration) api.CalibrationReport {
 	d := c.Data()
-	size := s.Stats().Templates
-	if s.opt.Beside != nil {
-		size += s.opt.Beside()
-	}
-	op := watchlist.OperatingPoint{TargetFPIR: s.opt.Target(), GallerySize: size, Calibration: c.Version(), Cohort: c.Cohort()}
+	op := watchlist.OperatingPoint{TargetFPIR: r.TargetFPIR(), GallerySize: r.Templates(), Calibration: c.Version(), Cohort: c.Cohort()}
 	op.FMR, op.Threshold = c.OperatingPoint(op.TargetFPIR, op.GallerySize)
 	op.LowQualityThreshold = c.ThresholdAtFMR(op.FMR * matcher.LowQualityFMR)
 	out := api.CalibrationReport{Version: c.Version(), Model: c.Model(), Point: op}

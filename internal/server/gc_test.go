@@ -10,7 +10,7 @@ import (
 
 func TestCollectorPercent(t *testing.T) {
 	for live, want := range map[uint64]int{0: 800, 16 << 20: 800, 32 << 20: 400, 64 << 20: 200, 120 << 20: 100, 4 << 30: 100} {
-		if got := collectorPercent(live); got != want {
+		if got := gcPercent(live); got != want {
 			t.Errorf("%d live bytes: %d%%, want %d%%", live, got, want)
 		}
 	}
@@ -20,13 +20,13 @@ func TestCollectorPercent(t *testing.T) {
 // the next collection on, and one that is small again is not.
 func TestCollectorFollowsTheHeap(t *testing.T) {
 	t.Setenv("GOGC", "")
-	before := debug.SetGCPercent(usualPercent)
+	before := debug.SetGCPercent(defaultGCPercent)
 	defer debug.SetGCPercent(before)
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	calmCollector(ctx)
+	tuneGC(ctx)
 	now := func() int {
-		p := debug.SetGCPercent(usualPercent)
+		p := debug.SetGCPercent(defaultGCPercent)
 		debug.SetGCPercent(p)
 		return p
 	}
@@ -41,10 +41,10 @@ func TestCollectorFollowsTheHeap(t *testing.T) {
 		}
 		t.Fatalf("%s: still %d%%", what, now())
 	}
-	until("small heap", func(p int) bool { return p > usualPercent })
-	held := make([]byte, 2*calmHeap)
-	until("large heap", func(p int) bool { return p == usualPercent })
+	until("small heap", func(p int) bool { return p > defaultGCPercent })
+	held := make([]byte, 2*minGCInterval)
+	until("large heap", func(p int) bool { return p == defaultGCPercent })
 	runtime.KeepAlive(held)
 	held = nil
-	until("small again", func(p int) bool { return p > usualPercent })
+	until("small again", func(p int) bool { return p > defaultGCPercent })
 }

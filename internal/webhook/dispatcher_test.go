@@ -41,13 +41,18 @@ func TestNextLeaderGoesOn(t *testing.T) {
 	ids := make(chan string, 100)
 	room := httptest.NewTLSServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { ids <- r.Header.Get("webhook-id") }))
 	defer room.Close()
-	o := office{watchlist.Webhook{Name: "room", URL: room.URL, Secret: []byte("s"), Certificates: string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: room.Certificate().Raw}))}}
+	o := office{
+		watchlist.Webhook{
+			Name: "room", URL: room.URL, Secret: []byte("s"),
+			Certificates: string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: room.Certificate().Raw})),
+		},
+	}
 	hear := func(n int) (out []string) {
 		ctx, end := context.WithCancel(t.Context())
 		done := make(chan struct{})
 		go func() {
 			defer close(done)
-			NewTeller(o, o, slog.New(slog.DiscardHandler), prometheus.NewRegistry()).Run(ctx)
+			NewDispatcher(o, o, slog.New(slog.DiscardHandler), prometheus.NewRegistry()).Run(ctx)
 		}()
 		for range n {
 			select {

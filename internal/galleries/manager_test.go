@@ -12,6 +12,7 @@ import (
 
 	"go.uber.org/goleak"
 
+	"vigie/cluster/blob"
 	"vigie/cluster/registry"
 	"vigie/models"
 	"vigie/watchlist"
@@ -72,7 +73,7 @@ func checkLead(t testing.TB, lead *watchlist.Lead, by map[string]*models.Calibra
 // it is behind until the file comes.
 func TestChangeUnderSearches(t *testing.T) {
 	a, b := newWorld(t), newWorld(t)
-	shipped := a.spaces.Calibration()
+	shipped := a.manager.Calibration()
 	file, other := doctored(t, 0.5)
 	by := map[string]*models.Calibration{shipped.Version(): shipped, other.Version(): other}
 	nodes := []*world{a, b}
@@ -82,7 +83,7 @@ func TestChangeUnderSearches(t *testing.T) {
 			w.put(entryOf(n))
 		}
 	}
-	if err := a.files.Accept(digest(file), file); err != nil {
+	if err := a.files.Accept(blob.Name(file), file); err != nil {
 		t.Fatal(err)
 	}
 
@@ -93,7 +94,7 @@ func TestChangeUnderSearches(t *testing.T) {
 			work.Go(func() {
 				seen := map[string]bool{}
 				for n := uint64(0); ctx.Err() == nil; n = (n + 1) % 200 {
-					lead, err := w.spaces.Match(context.Background(), probe(n))
+					lead, err := w.manager.Match(context.Background(), probe(n))
 					if err != nil {
 						t.Errorf("match: %v", err)
 						return
@@ -118,11 +119,11 @@ func TestChangeUnderSearches(t *testing.T) {
 		}
 	}
 	a.awaitUsed(other)
-	b.await("a miss of the file", func() bool { return b.spaces.Status().State == NoFile })
-	if st := b.spaces.Status(); st.Used != shipped.Version() || st.InForce != other.Version() || st.Failures == 0 {
+	b.await("a miss of the file", func() bool { return b.manager.Status().State == NoFile })
+	if st := b.manager.Status(); st.Used != shipped.Version() || st.InForce != other.Version() || st.Failures == 0 {
 		t.Errorf("the node behind: %+v", st)
 	}
-	if err := b.files.Accept(digest(file), file); err != nil {
+	if err := b.files.Accept(blob.Name(file), file); err != nil {
 		t.Fatal(err)
 	}
 	b.awaitUsed(other)
@@ -130,14 +131,15 @@ func TestChangeUnderSearches(t *testing.T) {
 	work.Wait()
 	for n := range uint64(300) {
 		for _, w := range nodes {
-			lead, err := w.spaces.Match(t.Context(), probe(n))
-			if err != nil || len(lead.Candidates) == 0 || lead.Candidates[0].Entry.ID != entryOf(n).ID || checkLead(t, lead, by, template(n)) != other.Version() {
+			lead, err := w.manager.Match(t.Context(), probe(n))
+			if err != nil || len(lead.Candidates) == 0 || lead.Candidates[0].Entry.ID != entryOf(n).ID ||
+				checkLead(t, lead, by, template(n)) != other.Version() {
 				t.Fatalf("after the change: %v", err)
 			}
 		}
 	}
-	if a.spaces.Stats().Live != 300 || a.spaces.Applied() != b.spaces.Applied() {
-		t.Errorf("%d templates, applied %d and %d", a.spaces.Stats().Live, a.spaces.Applied(), b.spaces.Applied())
+	if a.manager.Stats().Live != 300 || a.manager.Applied() != b.manager.Applied() {
+		t.Errorf("%d templates, applied %d and %d", a.manager.Stats().Live, a.manager.Applied(), b.manager.Applied())
 	}
 }
 
@@ -146,7 +148,7 @@ func TestChangeUnderSearches(t *testing.T) {
 // a restart, and until it is pruned.
 func TestReplayInThePastSpace(t *testing.T) {
 	w := newWorld(t)
-	shipped := w.spaces.Calibration()
+	shipped := w.manager.Calibration()
 	file, other := doctored(t, 0.5)
 	w.decide(models.ShippedCalibration(), shipped)
 	for n := range uint64(20) {
@@ -156,7 +158,7 @@ func TestReplayInThePastSpace(t *testing.T) {
 	gone := entryOf(3)
 	gone.Status, gone.WithdrawnReason = watchlist.StatusWithdrawn, "test"
 	w.put(gone)
-	if err := w.files.Accept(digest(file), file); err != nil {
+	if err := w.files.Accept(blob.Name(file), file); err != nil {
 		t.Fatal(err)
 	}
 	w.decide(file, other)
@@ -165,7 +167,7 @@ func TestReplayInThePastSpace(t *testing.T) {
 
 	low := -1.0
 	ask := func(asOf uint64, calibration string) (*watchlist.Replay, error) {
-		return w.spaces.Replay(t.Context(), watchlist.ReplayQuery{
+		return w.manager.Replay(t.Context(), watchlist.ReplayQuery{
 			Templates: probe(3).Templates, AsOf: asOf, MinScore: &low, Limit: 200, Calibration: calibration, Purpose: "test", Reason: "a test",
 		})
 	}
@@ -205,18 +207,18 @@ func TestReplayInThePastSpace(t *testing.T) {
 		if round == "running" {
 			w.close()
 			w.open()
-			if w.spaces.Used() != other.Version() {
-				t.Fatalf("after a restart: %s", w.spaces.Used())
+			if w.manager.Used() != other.Version() {
+				t.Fatalf("after a restart: %s", w.manager.Used())
 			}
 		}
 	}
 	for i := range uint64(1100) { // beyond the history
 		w.index++
-		if err := w.spaces.Apply(nil, w.index); err != nil {
+		if err := w.manager.Apply(nil, w.index); err != nil {
 			t.Fatal(i, err)
 		}
 	}
-	w.await("the removal of the past space", func() bool { return len(w.spaces.past.list()) == 0 })
+	w.await("the removal of the past space", func() bool { return len(w.manager.archives.list()) == 0 })
 	var lost *watchlist.CalibrationError
 	if _, err := ask(searched, ""); !errors.As(err, &lost) || lost.Version != shipped.Version() {
 		t.Errorf("a search of a forgotten space: %v", err)
@@ -227,14 +229,14 @@ func TestReplayInThePastSpace(t *testing.T) {
 // next start, from files when it has them; a decision back is followed too.
 func TestRestartResumes(t *testing.T) {
 	w := newWorld(t)
-	shipped := w.spaces.Calibration()
+	shipped := w.manager.Calibration()
 	file, other := doctored(t, 0.5)
 	w.decide(models.ShippedCalibration(), shipped)
 	w.put(entryOf(1), entryOf(2))
 	w.decide(file, other)
-	w.await("a miss of the file", func() bool { return w.spaces.Status().State == NoFile })
+	w.await("a miss of the file", func() bool { return w.manager.Status().State == NoFile })
 	w.close()
-	if err := w.files.Accept(digest(file), file); err != nil {
+	if err := w.files.Accept(blob.Name(file), file); err != nil {
 		t.Fatal(err)
 	}
 	// Files of an earlier release lie in the folder itself.
@@ -249,12 +251,12 @@ func TestRestartResumes(t *testing.T) {
 	w.awaitUsed(other)
 	w.decide(models.ShippedCalibration(), shipped)
 	w.awaitUsed(shipped)
-	lead, err := w.spaces.Match(t.Context(), probe(2))
+	lead, err := w.manager.Match(t.Context(), probe(2))
 	if err != nil || lead.Candidates[0].Entry.ID != entryOf(2).ID || lead.Models["calibration"] != shipped.Version() {
 		t.Errorf("after the way back: %v", err)
 	}
-	want := []past{{3, shipped.Version()}, {4, other.Version()}}
-	if got := w.spaces.past.list(); !slices.Equal(got, want) {
+	want := []archive{{3, shipped.Version()}, {4, other.Version()}}
+	if got := w.manager.archives.list(); !slices.Equal(got, want) {
 		t.Errorf("past spaces: %v, want %v", got, want)
 	}
 }
@@ -263,39 +265,39 @@ func TestRestartResumes(t *testing.T) {
 // anew, and what it then shows is the new list.
 func TestOvertaken(t *testing.T) {
 	w := newWorld(t)
-	shipped := w.spaces.Calibration()
+	shipped := w.manager.Calibration()
 	file, other := doctored(t, 0.5)
 	w.decide(models.ShippedCalibration(), shipped)
 	for n := range uint64(50) {
 		w.put(entryOf(n))
 	}
-	if err := w.files.Accept(digest(file), file); err != nil {
+	if err := w.files.Accept(blob.Name(file), file); err != nil {
 		t.Fatal(err)
 	}
-	next := w.spaces.newSpace(other, w.spaces.folder("aside"))
+	next := w.manager.newSpace(other, w.manager.folder("aside"))
 	defer next.close()
-	begun, resume, stamped := make(chan struct{}), make(chan struct{}), w.spaces.stamped
-	w.spaces.stamped = sync.OnceValue(func() uint64 { // build asks once it has read the list
+	begun, resume, stamped := make(chan struct{}), make(chan struct{}), w.manager.stamped
+	w.manager.stamped = sync.OnceValue(func() uint64 { // build asks once it has read the list
 		close(begun)
 		<-resume
 		return stamped()
 	})
 	done := make(chan error)
 	go func() {
-		_, _, err := w.spaces.build(t.Context(), next)
+		_, _, err := w.manager.build(t.Context(), next)
 		done <- err
 	}()
 	<-begun
-	if err := w.spaces.Rebuild(w.reg.Each(), w.index); err != nil {
+	if err := w.manager.Rebuild(w.reg.Each(), w.index); err != nil {
 		t.Fatal(err)
 	}
 	close(resume)
 	err := <-done
-	w.spaces.stamped = stamped
+	w.manager.stamped = stamped
 	if !errors.Is(err, errOvertaken) {
 		t.Errorf("a build that was overtaken: %v", err)
 	}
-	if w.spaces.Used() != shipped.Version() || w.spaces.queue != nil {
+	if w.manager.Used() != shipped.Version() || w.manager.queue != nil {
 		t.Error("it took effect all the same")
 	}
 	q := &queue{}
@@ -324,19 +326,19 @@ func (p *pausing) View() (*registry.View, error) {
 // as soon as it has it, not only when it has changed.
 func TestStatusWhileTheFileHasCome(t *testing.T) {
 	w := newWorld(t)
-	shipped := w.spaces.Calibration()
+	shipped := w.manager.Calibration()
 	file, other := doctored(t, 0.5)
 	w.decide(models.ShippedCalibration(), shipped)
 	w.put(entryOf(1))
 	reg := &pausing{Registry: w.reg, begun: make(chan struct{}), resume: make(chan struct{})}
-	w.spaces.reg = reg
+	w.manager.reg = reg
 	w.decide(file, other)
-	w.await("a miss of the file", func() bool { return w.spaces.Status().State == NoFile })
-	if err := w.files.Accept(digest(file), file); err != nil {
+	w.await("a miss of the file", func() bool { return w.manager.Status().State == NoFile })
+	if err := w.files.Accept(blob.Name(file), file); err != nil {
 		t.Fatal(err)
 	}
 	<-reg.begun
-	if st := w.spaces.Status(); st.State != Changing || st.Failures == 0 {
+	if st := w.manager.Status(); st.State != Changing || st.Failures == 0 {
 		t.Errorf("while it projects its gallery: %+v", st)
 	}
 	close(reg.resume)
@@ -360,38 +362,40 @@ func (m slow) Match(ctx context.Context, p watchlist.Probe) (*watchlist.Lead, er
 // says so.
 func TestSearchAcrossTheSwap(t *testing.T) {
 	w := newWorld(t)
-	shipped := w.spaces.Calibration()
+	shipped := w.manager.Calibration()
 	file, other := doctored(t, 0.5)
 	w.decide(models.ShippedCalibration(), shipped)
 	w.put(entryOf(1), entryOf(2))
-	sp := w.spaces.cur.Load()
+	sp := w.manager.cur.Load()
 	m := slow{*sp.match.Load(), make(chan struct{}), make(chan struct{})}
 	wrapped := Matcher(m)
 	sp.match.Store(&wrapped)
 	answer := make(chan *watchlist.Lead)
 	go func() {
-		lead, err := w.spaces.Match(context.Background(), probe(7))
+		lead, err := w.manager.Match(context.Background(), probe(7))
 		if err != nil {
 			t.Error(err)
 		}
 		answer <- lead
 	}()
 	<-m.begun
-	if err := w.files.Accept(digest(file), file); err != nil {
+	if err := w.files.Accept(blob.Name(file), file); err != nil {
 		t.Fatal(err)
 	}
 	w.decide(file, other)
-	w.await("the swap", func() bool { return w.spaces.Used() == other.Version() })
+	w.await("the swap", func() bool { return w.manager.Used() == other.Version() })
 	gone := entryOf(1)
 	gone.Status, gone.WithdrawnReason = watchlist.StatusWithdrawn, "test"
 	w.put(entryOf(7), gone)
 	close(m.resume)
 	lead := <-answer
-	if lead.Models["calibration"] != shipped.Version() || lead.Stamp.AppliedIndex != w.index || len(lead.Candidates) == 0 || lead.Candidates[0].Entry.ID != entryOf(7).ID {
-		t.Errorf("calibration %s, stamp %d of %d, %d candidates", lead.Models["calibration"], lead.Stamp.AppliedIndex, w.index, len(lead.Candidates))
+	if lead.Models["calibration"] != shipped.Version() || lead.Stamp.AppliedIndex != w.index || len(lead.Candidates) == 0 ||
+		lead.Candidates[0].Entry.ID != entryOf(7).ID {
+		t.Errorf("calibration %s, stamp %d of %d, %d candidates",
+			lead.Models["calibration"], lead.Stamp.AppliedIndex, w.index, len(lead.Candidates))
 	}
 	w.awaitUsed(other)
-	if got := w.spaces.past.list(); len(got) != 1 || got[0].until != w.index {
+	if got := w.manager.archives.list(); len(got) != 1 || got[0].until != w.index {
 		t.Errorf("past spaces: %v, want up to %d", got, w.index)
 	}
 }
@@ -402,9 +406,12 @@ func TestSearchAcrossTheSwap(t *testing.T) {
 func TestReportCountsWhatIsComparedBeside(t *testing.T) {
 	w := newWorld(t)
 	w.put(entryOf(1), entryOf(2))
-	alone := w.spaces.describe(w.spaces.Calibration()).Point
-	w.spaces.opt.Beside = func() int { return 40 }
-	both := w.spaces.describe(w.spaces.Calibration()).Point
+	alone := reportsOf(w.manager, nil).describe(w.manager.Calibration()).Point
+	beside := newWorld(t)
+	for n := range uint64(40) {
+		beside.put(entryOf(100 + n))
+	}
+	both := reportsOf(w.manager, beside.manager).describe(w.manager.Calibration()).Point
 	if alone.GallerySize != 2 || both.GallerySize != 42 || !(both.Threshold > alone.Threshold) {
 		t.Errorf("alone %+v, beside 40: %+v", alone, both)
 	}

@@ -1,0 +1,141 @@
+package server
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus/promhttp"
+
+	"vigie/api"
+	"vigie/internal/galleries"
+	"vigie/internal/hint"
+	"vigie/watchlist"
+)
+
+// openAPI creates the REST server and its listener. run serves on them once all else has started.
+func (s *server) openAPI(ctx context.Context) error {
+	hosts, err := apiHosts(s.conf.Advertise.API, s.conf.Advertise.Hosts)
+	if err != nil {
+		return err
+	}
+	signIn, err := signInOptions(s.conf)
+	if err != nil {
+		return err
+	}
+	certs := newCertSource(s.node, hosts)
+	if _, err := certs.get(nil); err != nil {
+		return fmt.Errorf("issue the API certificate: %w", err)
+	}
+	s.api, err = api.New(s.apiDeps(), api.Options{
+		TLS:           &tls.Config{MinVersion: tls.VersionTLS13, GetCertificate: certs.get},
+		Contract:      s.contract,
+		SignIn:        signIn,
+		Post:          postName(s.conf.Node.Post, s.node.Home()),
+		Purpose:       watchlist.Purpose(s.conf.Node.Purpose),
+		Reason:        s.conf.Node.Reason,
+		TargetFPIR:    s.conf.Match.TargetFPIR,
+		MaxPhotoBytes: s.conf.Faces.MaxBytes,
+		StopGrace:     s.conf.Node.StopGrace.Std(),
+		Now:           s.node.Now,
+		ReceiptKeys:   func() ([][]byte, error) { return s.node.DeriveKeys("vigie/receipt/1") },
+		Spent:         s.detector.Spent,
+		FacesSpent:    s.detector.FacesSpent,
+		Logger:        s.log,
+		Registry:      s.metrics,
+	})
+	if err != nil {
+		return err
+	}
+	if s.listener, err = (&net.ListenConfig{}).Listen(ctx, "tcp", s.conf.Listen.API); err != nil {
+		return hint.Wrap(fmt.Errorf("listen for the API: %w", err),
+			"Is another vigie running, or is listen.api not an address of this machine? 'vigie doctor' tells.")
+	}
+	return nil
+}
+
+// apiDeps connects the API to the node, the indexes and the adapters, and registers the adapters' metrics.
+func (s *server) apiDeps() api.Deps {
+	node, reg := s.node, s.node.Registry()
+	calibrations := galleries.Reports{Set: s.galleries, TargetFPIR: s.policy.targetFPIR}
+	partners := partnerAdapter{reg, s.partners}
+	partners.registerMetrics(s.metrics)
+	deadlines := s.newDeadlines()
+	deadlines.registerMetrics(s.metrics)
+	return api.Deps{
+		Writer:       node,
+		Consistency:  node,
+		ClusterAdmin: node,
+		Services:     node,
+
+		Entries:       reg,
+		Reports:       reg,
+		Accounts:      reg,
+		AccountList:   reg,
+		Passkeys:      reg,
+		Adjudications: reg,
+		Cases:         reg,
+		SearchRules:   reg,
+
+		Matcher:      s.galleries.First,
+		Distinctness: s.galleries.First,
+		Faces:        s.galleries,
+		Calibrations: calibrations,
+		Enroller:     s.faces,
+		Names:        s.names.index,
+		Families:     familyAdapter{reg, s.names.index},
+		Texts:        s.texts,
+
+		Auditor:     s.auditor,
+		AuditReader: newAuditAdapter(node),
+		Evidence:    evidenceAdapter{node, calibrations},
+		Statistics:  statisticsAdapter{node},
+		Blobs:       photoAdapter{node.Blobs(), node},
+		Provisional: provisionalAdapter{node.Provisional(), node.Blobs()},
+		Eraser:      eraseAdapter{node},
+		Rotation:    rotationAdapter{node},
+		Webhooks:    webhookAdapter{reg},
+		Cluster:     &statusAdapter{server: s, deadlines: deadlines},
+
+		Partners:    partners,
+		PartnerKeys: partners,
+		Losses:      partners,
+		Disclosures: partners,
+		Feeds:       courierAdapter{node, s.partners},
+		EdgePosts:   edgeAdapter{reg, s.partners, node},
+	}
+}
+
+// postName returns the post that is recorded for officers who have none of their own: the configured post, or else the
+// name by which the home cluster knows this edge post. Whoever gets an alert must know where to go.
+func postName(configured string, home *watchlist.Home) string {
+	if configured != "" || home == nil {
+		return configured
+	}
+	return home.Post
+}
+
+// openMetrics serves plain HTTP metrics when an address is configured.
+func (s *server) openMetrics(ctx context.Context) error {
+	if s.conf.Listen.Metrics == "" {
+		return nil
+	}
+	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.conf.Listen.Metrics)
+	if err != nil {
+		return fmt.Errorf("listen for metrics: %w", err)
+	}
+	mux := http.NewServeMux()
+	mux.Handle("GET /metrics", promhttp.HandlerFor(s.metrics, promhttp.HandlerOpts{}))
+	web := &http.Server{Handler: mux, ReadHeaderTimeout: 5 * time.Second}
+	go func() {
+		if err := web.Serve(l); !errors.Is(err, http.ErrServerClosed) {
+			s.log.Error("metrics are not served any more", "error", err)
+		}
+	}()
+	s.onStop(web.Close)
+	return nil
+}

@@ -1,0 +1,70 @@
+package server
+
+import (
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"net"
+	"slices"
+	"sync"
+	"time"
+
+	"vigie/cluster"
+)
+
+// certRefreshInterval is how long an API certificate is used before the next one is issued.
+const certRefreshInterval = 24 * time.Hour
+
+// certSource provides the API's certificate and reissues it daily, so that it never expires while the node runs. It
+// reissues at once after a clock correction or a rotation of the certificate authority. It is safe for concurrent use.
+type certSource struct {
+	now   func() time.Time
+	issue func() (tls.Certificate, error)
+	// valid reports whether the current certificate authority signed a certificate.
+	valid func(*x509.Certificate) bool
+
+	mu       sync.Mutex // guards the fields below
+	cert     *tls.Certificate
+	issuedAt time.Time
+}
+
+func newCertSource(node *cluster.Node, hosts []string) *certSource {
+	issue := func() (tls.Certificate, error) {
+		cert, _, err := node.APICertificate(hosts)
+		return cert, err
+	}
+	return &certSource{now: node.Now, issue: issue, valid: node.Vouches}
+}
+
+// get implements tls.Config.GetCertificate. If issuing fails, the old certificate stays in use.
+func (s *certSource) get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if now := s.now(); s.cert != nil && time.Since(s.issuedAt) < certRefreshInterval && now.After(s.cert.Leaf.NotBefore) &&
+		now.Before(s.cert.Leaf.NotAfter) && s.valid(s.cert.Leaf) {
+		return s.cert, nil
+	}
+	c, err := s.issue()
+	if err != nil {
+		if s.cert != nil {
+			return s.cert, nil
+		}
+		return nil, err
+	}
+	s.cert, s.issuedAt = &c, time.Now()
+	return s.cert, nil
+}
+
+// apiHosts lists the names and addresses that the API's certificate covers.
+func apiHosts(advertise string, more []string) ([]string, error) {
+	host, _, err := net.SplitHostPort(advertise)
+	if err != nil {
+		return nil, err
+	}
+	if host == "" {
+		return nil, errors.New("the advertised API address has no host")
+	}
+	hosts := append([]string{host, "localhost", "127.0.0.1", "::1"}, more...)
+	slices.Sort(hosts)
+	return slices.Compact(hosts), nil
+}
