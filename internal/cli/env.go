@@ -4,11 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"runtime"
+	"runtime/debug"
 
 	"github.com/spf13/cobra"
 
 	"vigie/internal/config"
 	"vigie/internal/hint"
+	"vigie/matcher/face/dlib"
 )
 
 // Env is one run of vigie: its streams, its environment and the flags that subcommands share.
@@ -44,4 +47,32 @@ func (env *Env) LoadConfig() (*config.Config, error) {
 		return nil, hint.Wrap(problems, "Every key is explained by 'vigie config example'.")
 	}
 	return nil, hint.Wrap(fmt.Errorf("read the configuration: %w", err), "Begin with 'vigie init' (new cluster) or 'vigie join' (one more node); both write it.")
+}
+
+// BuildInfo describes this build of the program; 'vigie version --json' prints it.
+type BuildInfo struct {
+	Version  string `json:"version"`
+	Revision string `json:"revision"`
+	Go       string `json:"go"`
+	Platform string `json:"platform"`
+	// FaceEngine reports whether the face engine is compiled in.
+	FaceEngine bool `json:"face_engine"`
+}
+
+// Build describes this build. Without a version from the linker it reports the module's version.
+func (env *Env) Build() BuildInfo {
+	b := BuildInfo{Version: env.Version, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH, FaceEngine: dlib.Available()}
+	info, ok := debug.ReadBuildInfo()
+	if !ok {
+		return b
+	}
+	if b.Version == "" {
+		b.Version = info.Main.Version
+	}
+	for _, s := range info.Settings {
+		if s.Key == "vcs.revision" {
+			b.Revision = s.Value
+		}
+	}
+	return b
 }

@@ -11,7 +11,7 @@ import (
 	"vigie/cluster/seal"
 )
 
-// finding is one broken rule, by the dotted path of its key.
+// finding is one broken rule, identified by the dotted path of its key.
 type finding struct{ path, detail string }
 
 var (
@@ -78,12 +78,12 @@ func (c *Config) checkAddresses() []finding {
 		path, addr string
 		optional   bool
 	}{{"listen.api", c.Listen.API, false}, {"listen.cluster", c.Listen.Cluster, false}, {"listen.metrics", c.Listen.Metrics, true}, {"listen.partners", c.Listen.Partners, true}} {
-		if _, ok := port(a.addr); !ok && !(a.optional && a.addr == "") {
+		if _, ok := splitAddress(a.addr); !ok && !(a.optional && a.addr == "") {
 			out = append(out, finding{a.path, "use ADDRESS:PORT, such as 127.0.0.1:8443"})
 		}
 	}
 	for _, a := range []struct{ path, addr string }{{"advertise.api", c.Advertise.API}, {"advertise.cluster", c.Advertise.Cluster}} {
-		host, ok := port(a.addr)
+		host, ok := splitAddress(a.addr)
 		switch ip := net.ParseIP(host); {
 		case !ok:
 			out = append(out, finding{a.path, "use HOST:PORT as the other nodes reach it"})
@@ -92,7 +92,7 @@ func (c *Config) checkAddresses() []finding {
 		}
 	}
 	for name, addr := range c.Link.Moved {
-		if host, ok := port(addr); !ok || host == "" {
+		if host, ok := splitAddress(addr); !ok || host == "" {
 			out = append(out, finding{"link.moved", "use NAME: HOST:PORT, the node's name and where it is reached now; " + name + " has none"})
 		}
 	}
@@ -107,8 +107,8 @@ func (c *Config) checkAddresses() []finding {
 	return out
 }
 
-// port splits HOST:PORT; ok tells that the port is a number from 0 to 65535.
-func port(addr string) (host string, ok bool) {
+// splitAddress returns the host of HOST:PORT. ok reports whether the port is a number from 0 to 65535.
+func splitAddress(addr string) (host string, ok bool) {
 	host, p, err := net.SplitHostPort(addr)
 	if err != nil {
 		return "", false

@@ -2,10 +2,14 @@ package config
 
 import (
 	"fmt"
+	"io"
+	"log/slog"
 	"path/filepath"
 	"time"
 
 	"go.yaml.in/yaml/v3"
+
+	"vigie/watchlist"
 )
 
 // Config is the whole file. The zero value is not usable: begin with Default.
@@ -31,30 +35,26 @@ type Node struct {
 	// It is shown in status and metrics; the node's identity is a UUID of its
 	// own, so the name may change.
 	Name string `yaml:"name"`
-	// Post is the border post that this node serves, "" (the default) for none.
-	// It is written into the audit events of searches made without a post of
-	// their own.
+	// Post is the border post that this node serves, or "" (the default) for none. It is recorded with the searches of
+	// accounts that have no post of their own.
 	Post string `yaml:"post"`
-	// Purpose and Reason are the post's policy for searches: the console fills them in
-	// for its officers, who may type another reason. Default border_check, and the words
-	// for a border check with the name of the post.
+	// Purpose and Reason are the defaults that the console fills in for searches; an officer may type another reason. They
+	// default to border_check and to a standard text with the post's name.
 	Purpose string `yaml:"purpose"`
 	Reason  string `yaml:"reason"`
-	// DataDir holds registry, raft log, photos, audit log and the gallery's
-	// files, which alone can be deleted while the node is stopped; default
-	// /var/lib/vigie. Losing it loses this node's copy only; moving it while
-	// the node runs corrupts it.
+	// DataDir holds the registry, the raft log, the photos, the audit log and the gallery's files; default /var/lib/vigie.
+	// Only the gallery's files may be deleted, while the node is stopped. Losing the folder loses only this node's copy;
+	// moving it while the node runs corrupts it.
 	DataDir string `yaml:"data_dir"`
 	// ClusterKeyFile seals what all nodes share; default DATA_DIR/keys/cluster.key.
 	// Put it on another disk than the data, so that a stolen disk yields
 	// nothing.
 	ClusterKeyFile string `yaml:"cluster_key_file"`
-	// NodeKeyFile seals what this node stores; default DATA_DIR/keys/node.key. Lost
-	// key means lost data on this node: join it again.
+	// NodeKeyFile seals what this node stores; default DATA_DIR/keys/node.key. If the key is lost, so is this node's data,
+	// and the node must join again.
 	NodeKeyFile string `yaml:"node_key_file"`
-	// MasterKey seals both key files, so that a disk with them yields nothing:
-	// credential:NAME is a secret that systemd gives to the service, none takes the
-	// seal off. Default "": they stay as they are, bare at first.
+	// MasterKey seals both key files, so that a stolen disk yields nothing. credential:NAME is a secret that systemd gives
+	// to the service, and none removes the seal. The default "" leaves the files as they are, which is unsealed at first.
 	MasterKey string `yaml:"master_key"`
 	// StopGrace is how long a stopping node waits for requests in flight,
 	// default 20s, at most 10m.
@@ -73,6 +73,11 @@ type Origin struct {
 	Country string `yaml:"country"`
 	// Authority is the office in full, such as "Direction nationale".
 	Authority string `yaml:"authority"`
+}
+
+// Owner returns the origin as the replicated state holds it.
+func (o Origin) Owner() watchlist.Origin {
+	return watchlist.Origin{Country: watchlist.Country(o.Country), Authority: o.Authority}
 }
 
 // Listen says on which addresses the node accepts connections.
@@ -109,9 +114,8 @@ type Link struct {
 	// Profile is lan (default), regional or satellite. A profile too fast for
 	// the link makes elections flap; one too slow makes failover take longer.
 	Profile string `yaml:"profile"`
-	// Moved says where other nodes are reached, NAME: HOST:PORT, default none. It
-	// is for the day when all nodes get other addresses at once: one that moves
-	// alone tells the others by itself. Names are as in 'vigie cluster members'.
+	// Moved maps node names, as in 'vigie cluster members', to new HOST:PORT addresses; default none. It is needed only
+	// when all nodes move at once, because a single node announces its new address itself.
 	Moved map[string]string `yaml:"moved"`
 }
 
@@ -155,10 +159,9 @@ type Match struct {
 	// Travellers is the number of searches a day at all posts together that the
 	// entry-impact test assumes, default 1000, 1 to 1000000000.
 	Travellers float64 `yaml:"travellers_per_day"`
-	// Population is a file of 'vigie population build', relative to this file's
-	// folder, "" (the default) for none: the people whom the entry-impact test
-	// shows an entry to. A file that can't be used does not stop the node; the
-	// test says so.
+	// Population is a file from 'vigie population build', relative to the configuration's folder, or "" (the default) for
+	// none. The entry impact test compares entries with these people. An unusable file does not stop the node; the test
+	// reports it.
 	Population string `yaml:"population"`
 	// Kernel is the code that scans the faces: auto (default) for the fastest
 	// that this CPU can run, else avx512vnni, avx2 or portable. All give the
@@ -171,21 +174,20 @@ type Match struct {
 	// default 100000, 1 to 100000000. A withdrawn face stays in memory for so
 	// long, hidden from every match.
 	History int64 `yaml:"history"`
-	// Unrecorded has this node answer travellers' searches also while its audit log can't be
-	// written; default false: it refuses them. They are recorded as soon as that can be done,
-	// unless the node dies before. The choice is recorded at each start, before it counts.
+	// Unrecorded lets this node answer searches for travellers while its audit log can't be written; default false. Such
+	// searches are recorded as soon as possible, unless the node dies first. The setting is recorded at each start, before
+	// it takes effect.
 	Unrecorded bool `yaml:"unrecorded"`
 }
 
-// Retention says how long what has ended is kept. The leader goes by its own: write the
+// Retention says how long ended records and audit events are kept. The leader applies its own values, so write the
 // same on all nodes.
 type Retention struct {
 	// Ended is how long after its end date or its withdrawal a record is erased on all
 	// nodes, default 720h (30 days); 0s keeps it for ever, else 1h or more.
 	Ended Duration `yaml:"ended"`
-	// Traces is how long after that a node's log, snapshots and the history of its
-	// gallery may still hold it, default 720h, 1h or more. Searches before the last
-	// erasure that is older can't be replayed.
+	// Traces is how long an erased record may remain in a node's log, snapshots and gallery history; default 720h, at
+	// least 1h. Once its traces are gone, searches from before the erasure can't be replayed.
 	Traces Duration `yaml:"traces"`
 	// Audit is how long the events of a node's audit log are kept, default 43800h (five
 	// years, as long as hits); 4392h (six months) or more. Files go as a whole, so that
@@ -193,24 +195,21 @@ type Retention struct {
 	Audit Duration `yaml:"audit"`
 }
 
-// Watch says from when on an account that looks through the list is noticed, for which an
-// incident is opened, and stopped.
+// Watch sets the limits at which the abuse detector opens an incident about an account and stops the account.
 type Watch struct {
 	// Entries is how many different entries an account may be shown within 24 hours at
 	// this node, default 1000; 0 is no limit.
 	Entries int `yaml:"entries_per_day"`
-	// Searches is how often it may search, default 5000; 0 is no limit. Raise it where
-	// gates share a key.
+	// Searches is how often an account may search, default 5000; 0 is no limit. Raise it where gates share a key.
 	Searches int `yaml:"searches_per_day"`
-	// Again is how many of its searches may show it one and the same entry, default 100;
-	// 0 is no limit. Whoever wants to work out a listed person's face needs more.
+	// Again is how many of an account's searches may show the same entry, default 100; 0 is no limit. Reconstructing a
+	// listed person's face takes more searches than that.
 	Again int `yaml:"same_entry_per_day"`
 	// Guesses is how many wrong passwords may be given for one account at this node, default
 	// 30; 0 is no limit.
 	Guesses int `yaml:"wrong_passwords_per_day"`
-	// StopAt is how many times beyond one of these limits a person's browsing is stopped,
-	// default 3; 0 is never. Border checks and a supervisor's queue are counted apart and go on.
-	// Administrators and API keys are noticed only.
+	// StopAt is the multiple of these limits beyond which a person's browsing is stopped, default 3; 0 is never. Border
+	// checks and a supervisor's queue are counted separately and go on. Administrators and API keys only raise alerts.
 	StopAt int `yaml:"stop_at"`
 }
 
@@ -223,7 +222,7 @@ type Log struct {
 	Format string `yaml:"format"`
 }
 
-// Default gives the documented defaults. Origin is empty and must be filled.
+// Default returns the documented defaults. Origin is empty and must be filled in.
 func Default() Config {
 	return Config{
 		Node:      Node{Name: "vigie", Purpose: "border_check", DataDir: "/var/lib/vigie", StopGrace: Duration(20 * time.Second), MaxClockJump: Duration(9600 * time.Hour)},
@@ -238,7 +237,7 @@ func Default() Config {
 	}
 }
 
-// Path is the file that Load read, absolute.
+// Path returns the absolute path of the file that Load read.
 func (c *Config) Path() string { return c.path }
 
 // resolve fills the defaults that follow from other fields, and makes relative
@@ -293,5 +292,18 @@ func (d *Duration) UnmarshalYAML(n *yaml.Node) error {
 // MarshalText implements encoding.TextMarshaler.
 func (d Duration) MarshalText() ([]byte, error) { return []byte(time.Duration(d).String()), nil }
 
-// Std gives the standard library's type.
+// Std returns d as a time.Duration.
 func (d Duration) Std() time.Duration { return time.Duration(d) }
+
+// Logger returns a logger that writes to w in the configured format, from the configured level up.
+func (c Log) Logger(w io.Writer) *slog.Logger {
+	var level slog.Level
+	if err := level.UnmarshalText([]byte(c.Level)); err != nil {
+		level = slog.LevelInfo // Load has checked the level.
+	}
+	opt := &slog.HandlerOptions{Level: level}
+	if c.Format == "text" {
+		return slog.New(slog.NewTextHandler(w, opt))
+	}
+	return slog.New(slog.NewJSONHandler(w, opt))
+}

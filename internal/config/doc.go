@@ -1,11 +1,9 @@
-// Package config reads Vigie's configuration file: strict YAML, one document,
-// no unknown key. Everything that is wrong is reported as FILE:LINE: what and
-// what to do, all of it at once, so that one edit mends the file.
+// Package config reads Vigie's configuration file. Call Find for the path and Load for the Config, which is plain data
+// and safe to read from several goroutines.
 //
-// The file is documentation too: example.yaml, which `vigie config example`
-// prints and `vigie init` writes, holds every key with its default and with the
-// consequence of changing it, and a test keeps it equal to Default.
+// The file is strict YAML: one document and no unknown key. Load reports all problems at once, each as FILE:LINE with
+// what to do, so that one edit can fix the file.
 //
-// A Config is plain data; it is safe to read from several goroutines once Load
-// has returned it.
+// example.yaml, which `vigie config example` prints and `vigie init` writes, documents every key with its default and
+// the effect of changing it. A test keeps that file equal to Default.
 package config

@@ -14,9 +14,8 @@ import (
 //go:embed example.yaml
 var example []byte
 
-// Example gives the commented example file, with the values of set put in. The
-// keys of set are dotted paths such as "node.name"; an unknown one is an error.
-// The result keeps all comments.
+// Example returns the commented example file with the values of set filled in. The keys of set are dotted paths such
+// as "node.name", and an unknown key is an error.
 func Example(set map[string]string) ([]byte, error) {
 	if len(set) == 0 {
 		return bytes.Clone(example), nil

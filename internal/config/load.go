@@ -15,6 +15,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"vigie/cluster/seal"
+	"vigie/internal/hint"
 	"vigie/watchlist/sheet"
 )
 
@@ -46,9 +48,8 @@ func (p Problems) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// Find gives the configuration file to use: the one asked for, $VIGIE_CONFIG as
-// getenv knows it, ./vigie.yaml or /etc/vigie/vigie.yaml, whichever is first.
-// When there is none it gives "./vigie.yaml".
+// Find returns the configuration file to use: asked, $VIGIE_CONFIG, or the first of ./vigie.yaml and
+// /etc/vigie/vigie.yaml that exists. If there is none it returns "vigie.yaml".
 func Find(asked string, getenv func(string) string) string {
 	if asked != "" {
 		return asked
@@ -114,7 +115,7 @@ var (
 	typeRE    = regexp.MustCompile("^cannot unmarshal !!(\\w+) `.*` into (\\S+)$")
 )
 
-// decodeProblems turns the YAML package's errors into ours.
+// decodeProblems converts the YAML package's errors into Problems.
 func decodeProblems(path string, err error) Problems {
 	var te *yaml.TypeError
 	texts := []string{err.Error()}
@@ -140,10 +141,9 @@ func decodeProblems(path string, err error) Problems {
 	return out
 }
 
-// keysOf lists the keys of the section whose Go type has the given name, those of
-// the whole file when there is none.
+// keysOf lists the keys of the section with the given Go type name, or the top-level keys if there is no such section.
 func keysOf(typeName string) []string {
-	t, ok := section(reflect.TypeFor[Config](), typeName)
+	t, ok := findSection(reflect.TypeFor[Config](), typeName)
 	if !ok {
 		t = reflect.TypeFor[Config]()
 	}
@@ -156,14 +156,14 @@ func keysOf(typeName string) []string {
 	return keys
 }
 
-// section finds a section, at any depth.
-func section(t reflect.Type, name string) (reflect.Type, bool) {
+// findSection finds a section's type by name, at any depth.
+func findSection(t reflect.Type, name string) (reflect.Type, bool) {
 	if t.Name() == name {
 		return t, true
 	}
 	for i := range t.NumField() {
 		if f := t.Field(i).Type; f.Kind() == reflect.Struct {
-			if found, ok := section(f, name); ok {
+			if found, ok := findSection(f, name); ok {
 				return found, true
 			}
 		}
@@ -181,8 +181,7 @@ func locate(file string, root *yaml.Node, found []finding) Problems {
 	return out
 }
 
-// lineOf gives the line of the value at path, or that of its nearest section
-// that is in the file, or 0.
+// lineOf returns the line of the value at path, or else the line of its nearest section in the file, or 0.
 func lineOf(root *yaml.Node, path []string) int {
 	n := root
 	if n.Kind == yaml.DocumentNode && len(n.Content) > 0 {
@@ -209,4 +208,13 @@ func child(n *yaml.Node, key string) *yaml.Node {
 		}
 	}
 	return nil
+}
+
+// LoadClusterKey loads the key that seals what all nodes share.
+func LoadClusterKey(c *Config) (*seal.Key, error) {
+	key, err := seal.Load(c.Node.ClusterKeyFile)
+	if err != nil {
+		return nil, hint.Wrap(fmt.Errorf("the cluster's key: %w", err), "Run this on a node of the cluster, as the user that runs vigie.")
+	}
+	return key, nil
 }

@@ -20,13 +20,12 @@ type Second struct {
 	// digits; default: that of the build that this project has measured with on this
 	// platform.
 	LibrarySHA256 string `yaml:"library_sha256"`
-	// Calibration is the calibration file of both encoders together, which counts until
-	// the cluster decides on one (ADR 0010); default: the
-	// built-in one of the recipe, which not every recipe has.
+	// Calibration is the calibration file for both encoders together. It applies until the cluster decides on a
+	// calibration (ADR 0010). The default is the recipe's built-in calibration, which not every recipe has.
 	Calibration string `yaml:"calibration"`
 }
 
-// On tells that a second encoder is asked for.
+// On reports whether a second encoder is configured.
 func (s Second) On() bool { return s.Recipe != "" }
 
 func (s *Second) resolve(abs func(string) string) {

@@ -24,16 +24,16 @@ type SignIn struct {
 	Offline Duration `yaml:"offline"`
 }
 
-// Provider is an identity provider (OpenID Connect), with what its claims mean here.
+// Provider is an OpenID Connect identity provider, and the meaning of its claims.
 type Provider struct {
-	// Issuer is its address, "" (the default) for none.
+	// Issuer is the provider's address, or "" (the default) for none.
 	Issuer string `yaml:"issuer"`
-	// Name is what people call it, on the button of the sign-in page.
+	// Name labels the provider's button on the sign-in page.
 	Name string `yaml:"name"`
-	// ClientID is this cluster's name there; SecretFile holds the secret, "" for none.
+	// ClientID is this cluster's name at the provider. SecretFile holds the client secret, or is "" for none.
 	ClientID   string `yaml:"client_id"`
 	SecretFile string `yaml:"client_secret_file"`
-	// CAFile holds the authority of its certificate, "" for those of the system.
+	// CAFile holds the CA of the provider's certificate, or is "" for the system's CAs.
 	CAFile string `yaml:"ca_file"`
 	// Console is the address that people come back to, default this node's.
 	Console string `yaml:"console"`
@@ -45,12 +45,11 @@ type Provider struct {
 	Role      string `yaml:"role_claim"`
 	Post      string `yaml:"post_claim"`
 	Authority string `yaml:"authority_claim"`
-	// Roles gives roles by the values of Role, Authorities services by those of Authority,
-	// "" for the service that runs the cluster. What is not listed is refused.
+	// Roles maps the values of the Role claim to roles. Authorities maps the values of the Authority claim to services,
+	// with "" for the service that runs the cluster. Unlisted values are refused.
 	Roles       map[string]string `yaml:"roles"`
 	Authorities map[string]string `yaml:"authorities"`
-	// Trust is how long after it vouched for a person their passkeys go on working,
-	// default 168h.
+	// Trust is how long a person's passkeys keep working after the provider last vouched for the person; default 168h.
 	Trust Duration `yaml:"trust"`
 }
 
@@ -77,20 +76,20 @@ func (p *Provider) check() []finding {
 	return out
 }
 
-// peopleRoles are those that a person can have.
+// peopleRoles lists the roles that a person can have.
 var peopleRoles = []string{"officer", "supervisor", "administrator", "auditor"}
 
-// resolve finds the node's own addresses in the domain.
+// resolve defaults Origins to those addresses of the node that lie in the domain.
 func (s *SignIn) resolve(a *Advertise) {
 	if s.Domain == "" || len(s.Origins) > 0 {
 		return
 	}
 	host, port, err := net.SplitHostPort(a.API)
 	if err != nil {
-		return // checkAddresses says so
+		return // checkAddresses reports this.
 	}
 	for _, h := range append([]string{host, "localhost"}, a.Hosts...) {
-		if !s.holds(h) {
+		if !s.inDomain(h) {
 			continue
 		}
 		origin := "https://" + h
@@ -103,8 +102,8 @@ func (s *SignIn) resolve(a *Advertise) {
 	}
 }
 
-// holds tells whether a host name lies in the domain.
-func (s *SignIn) holds(host string) bool {
+// inDomain reports whether a host name lies in the domain.
+func (s *SignIn) inDomain(host string) bool {
 	return host == s.Domain || strings.HasSuffix(host, "."+s.Domain)
 }
 
@@ -128,7 +127,7 @@ func (s *SignIn) check() []finding {
 	add(len(s.Origins) == 0, "domain", "no address of this node lies in that domain: add its host name to advertise.hosts")
 	for _, o := range s.Origins {
 		u, err := url.Parse(o)
-		add(err != nil || u.Scheme != "https" || u.Path != "" || !s.holds(u.Hostname()), "origins", "list addresses in the domain as browsers show them, such as https://"+s.Domain+":8443")
+		add(err != nil || u.Scheme != "https" || u.Path != "" || !s.inDomain(u.Hostname()), "origins", "list addresses in the domain as browsers show them, such as https://"+s.Domain+":8443")
 	}
 	return out
 }

@@ -26,38 +26,38 @@ const (
 	pageFile      = "dossier.html"
 )
 
-// Disclosed is what all files for a court have: whose list they are about, who gave them to
-// whom and why, and what the audit logs say.
+// Disclosed is the part that all files for a court share: whose list the file is about, who disclosed it to whom and
+// why, and the extracts of the audit logs.
 type Disclosed struct {
 	Format int `json:"format"`
 	// Cluster and Origin say whose list it is.
 	Cluster string           `json:"cluster"`
 	Origin  watchlist.Origin `json:"origin"`
 	MadeAt  time.Time        `json:"made_at"`
-	// MadeBy is the account that disclosed, to whom and why.
+	// MadeBy is the account that disclosed the file to Recipient for Reason.
 	MadeBy    string `json:"made_by"`
 	Recipient string `json:"recipient"`
 	Reason    string `json:"reason"`
 
 	Logs []cluster.NodeEvidence `json:"logs"`
-	// Witnesses signed that they remember the checkpoints of Logs.
+	// Witnesses holds the signatures of the nodes that confirm the checkpoints in Logs.
 	Witnesses []cluster.Signature `json:"witnesses"`
-	// Accounts names the accounts that the events speak of, Nodes the nodes.
+	// Accounts maps the account ids in the events to names, and Nodes does the same for nodes.
 	Accounts map[string]string           `json:"accounts"`
 	Nodes    map[watchlist.NodeID]string `json:"nodes"`
 }
 
-// Hit is what a court is told of a hit.
+// Hit is the content of the file about one hit.
 type Hit struct {
 	Disclosed
 	Record watchlist.Adjudication `json:"record"`
-	// Entry is as it stood at Record.Encounter.Revision, without templates; nil when it
-	// can't be shown, and Absent says why.
+	// Entry is the entry at Record.Encounter.Revision, without templates. It is nil if the entry can't be shown, and
+	// Absent then says why.
 	Entry  *watchlist.Entry `json:"entry,omitempty"`
 	Absent string           `json:"entry_absent,omitempty"`
-	// MissingPhotos are those of the entry that no node had that answered.
+	// MissingPhotos lists the entry's photos that no reachable node had.
 	MissingPhotos []watchlist.BlobID `json:"photos_missing,omitempty"`
-	// Calibration is what the score of a face was worth, nil when no face was compared.
+	// Calibration describes the calibration of the search, or is nil if no face was compared.
 	Calibration *Calibration `json:"calibration,omitempty"`
 }
 
@@ -69,20 +69,19 @@ type Calibration struct {
 	Groups   []Measured                     `json:"groups"`
 }
 
-// Measured is the result of one group of people who were left out of the fit.
+// Measured holds the error rates of one group of people who were left out of the fit.
 type Measured struct {
 	Group   string `json:"group"`
 	Persons int    `json:"persons"`
-	// FMR is the false match rate at a threshold that all groups share, over Strangers
-	// pairs of photos of two people; FNMR the rate of misses there, over Mated pairs of
-	// one. Of 1.
+	// FMR is the false match rate over Strangers non-mated pairs, at a threshold that all groups share. FNMR is the false
+	// non-match rate over Mated pairs at that threshold. Both are fractions of 1.
 	FMR       float64 `json:"fmr"`
 	Strangers int     `json:"stranger_pairs"`
 	FNMR      float64 `json:"fnmr"`
 	Mated     int     `json:"mated_pairs"`
 }
 
-// Pool puts the parts together in which a group was measured, each on other people.
+// Pool merges the folds of each group. Every fold was measured on different people.
 func Pool(parts []Measured) (out []Measured) {
 	for _, p := range parts {
 		i := slices.IndexFunc(out, func(m Measured) bool { return m.Group == p.Group })
@@ -91,15 +90,15 @@ func Pool(parts []Measured) (out []Measured) {
 			continue
 		}
 		m := &out[i]
-		m.FMR = share(m.FMR, m.Strangers, p.FMR, p.Strangers)
-		m.FNMR = share(m.FNMR, m.Mated, p.FNMR, p.Mated)
+		m.FMR = weightedMean(m.FMR, m.Strangers, p.FMR, p.Strangers)
+		m.FNMR = weightedMean(m.FNMR, m.Mated, p.FNMR, p.Mated)
 		m.Persons, m.Strangers, m.Mated = m.Persons+p.Persons, m.Strangers+p.Strangers, m.Mated+p.Mated
 	}
 	return out
 }
 
-// share is the mean of two rates by what they were counted over.
-func share(a float64, n int, b float64, m int) float64 {
+// weightedMean returns the mean of two rates, weighted by their numbers of pairs.
+func weightedMean(a float64, n int, b float64, m int) float64 {
 	if n+m == 0 {
 		return 0
 	}
@@ -113,7 +112,7 @@ const (
 	AbsentForeign = "foreign"
 )
 
-// Checkpoints lists those that the events lead to, in a fixed order.
+// Checkpoints lists the checkpoints of all logs, in a fixed order.
 func (d *Disclosed) Checkpoints() (out []watchlist.AuditCheckpoint) {
 	for _, l := range d.Logs {
 		out = append(out, l.Checkpoints...)
@@ -136,13 +135,13 @@ type signed struct {
 	cluster.Signature
 }
 
-// Signer signs for the node that makes a file.
+// Signer signs on behalf of the node that makes a file.
 type Signer interface {
 	Sign(b []byte) (cluster.Signature, error)
 }
 
-// Pack writes a hit and the files that go with it, by name, into a signed archive.
-// authority is the cluster's certificate, DER.
+// Pack writes a hit and its accompanying files into a signed archive. authority is the cluster's CA certificate in DER
+// form.
 func Pack(h *Hit, files map[string][]byte, authority []byte, s Signer) ([]byte, error) {
 	h.Format = Format
 	page, err := hitPage(h, files)
@@ -157,15 +156,15 @@ func Pack(h *Hit, files map[string][]byte, authority []byte, s Signer) ([]byte, 
 	return h.pack(caseFile, h, all, authority, s)
 }
 
-// pack signs the files of an archive, and what is said, which gets a name.
-func (d *Disclosed) pack(name string, said any, all map[string][]byte, authority []byte, s Signer) ([]byte, error) {
+// pack adds content as the JSON file name, signs the manifest of all files, and returns the archive.
+func (d *Disclosed) pack(name string, content any, all map[string][]byte, authority []byte, s Signer) ([]byte, error) {
 	var err error
-	if all[name], err = json.MarshalIndent(said, "", "  "); err != nil {
+	if all[name], err = json.MarshalIndent(content, "", "  "); err != nil {
 		return nil, fmt.Errorf("write %s: %w", name, err)
 	}
 	m := manifest{Format: Format, MadeAt: d.MadeAt, SHA256: map[string]string{}}
 	for name, b := range all {
-		m.SHA256[name] = sum(b)
+		m.SHA256[name] = hexSHA256(b)
 	}
 	if all[manifestFile], err = json.MarshalIndent(m, "", "  "); err != nil {
 		return nil, fmt.Errorf("write the manifest: %w", err)
@@ -177,15 +176,15 @@ func (d *Disclosed) pack(name string, said any, all map[string][]byte, authority
 	if all[signatureFile], err = json.MarshalIndent(signed{d.Cluster, authority, sig}, "", "  "); err != nil {
 		return nil, fmt.Errorf("write the signature: %w", err)
 	}
-	return archive(all, d.MadeAt)
+	return zipFiles(all, d.MadeAt)
 }
 
-func sum(b []byte) string {
+func hexSHA256(b []byte) string {
 	h := sha256.Sum256(b)
 	return hex.EncodeToString(h[:])
 }
 
-func archive(files map[string][]byte, at time.Time) ([]byte, error) {
+func zipFiles(files map[string][]byte, at time.Time) ([]byte, error) {
 	var buf bytes.Buffer
 	z := zip.NewWriter(&buf)
 	for _, name := range slices.Sorted(maps.Keys(files)) {

@@ -1,8 +1,8 @@
-// Package dossier writes what authorities ask for: the file on a hit for a court, signed
-// and checked offline, and the file on the whole installation for the data protection
-// authority. Both are read in a browser, in French, and by machines.
+// Package dossier writes and verifies the documents that authorities ask for. Pack and PackJournal write signed files
+// for a court, and Verify checks such a file offline. PrivacyPage, PublicPage and LetterPage render the pages for the
+// data protection authority, the public, and a person who asks about their data. All pages are in French.
 //
-// The file on a hit is a ZIP archive. manifest.json names every other file by its SHA-256
-// and is signed by the node that made it; each audit event has the proof that it was in
-// its node's log, against checkpoints that the other nodes sign to remember.
+// A file for a court is a ZIP archive. Its manifest.json lists every other file by SHA-256 and is signed by the node
+// that made the archive. Each audit event comes with a proof that it was in its node's log, against checkpoints that
+// the other nodes confirm by their signatures.
 package dossier

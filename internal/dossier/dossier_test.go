@@ -26,8 +26,8 @@ func TestPool(t *testing.T) {
 	if len(got) != 2 || got[0].Persons != 30 || got[0].Strangers != 400 || got[0].FMR < 0.1749 || got[0].FMR > 0.1751 || got[0].FNMR != 0.125 {
 		t.Errorf("%+v", got)
 	}
-	if rate(0.0005) != "1 sur 2000" || rate(0.125) != "12,5 %" || rate(0) != "aucune observée" {
-		t.Error(rate(0.0005), rate(0.125), rate(0))
+	if formatRate(0.0005) != "1 sur 2000" || formatRate(0.125) != "12,5 %" || formatRate(0) != "aucune observée" {
+		t.Error(formatRate(0.0005), formatRate(0.125), formatRate(0))
 	}
 }
 

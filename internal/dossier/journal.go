@@ -10,22 +10,22 @@ import (
 	"vigie/watchlist"
 )
 
-// The files of a journal's archive: what was asked and answered, with proofs; the events, one
-// a line, for other programs; and the page.
+// The files of a journal's archive: the query and its result with proofs, the events as JSON lines for other programs,
+// and the page.
 const (
 	journalFile     = "journal.json"
 	journalLines    = "events.jsonl"
 	journalPageFile = "journal.html"
 )
 
-// Journal is what a court is told of who did what in a time.
+// Journal is the content of the file about who did what in a period.
 type Journal struct {
 	Disclosed
 	Asked cluster.JournalQuery `json:"asked"`
 }
 
-// Part is what was read of a node's log: events by their numbers, 0 for none, how many of
-// them are in the journal, and when the last one was.
+// Part describes what was read of one node's log: the first and last event numbers (0 for none), the time of the last
+// event, and how many events the journal shows.
 type Part struct {
 	Node        string
 	First, Last uint64
@@ -33,7 +33,7 @@ type Part struct {
 	Shown       int
 }
 
-// journalView is what the page of a journal is made of.
+// journalView is the data of a journal's page.
 type journalView struct {
 	*Journal
 	Lines []line
@@ -41,7 +41,7 @@ type journalView struct {
 	Parts []Part
 }
 
-// PackJournal writes a journal into a signed archive, as Pack does a hit.
+// PackJournal writes a journal into a signed archive, as Pack does for a hit.
 func PackJournal(j *Journal, authority []byte, s Signer) ([]byte, error) {
 	j.Format = Format
 	v := journalView{Journal: j, Parts: j.Parts()}
@@ -71,7 +71,7 @@ func PackJournal(j *Journal, authority []byte, s Signer) ([]byte, error) {
 	return j.pack(journalFile, j, files, authority, s)
 }
 
-// Parts says what was read of each log, by the checkpoints that the other nodes remember.
+// Parts describes what was read of each log, according to the replicated checkpoints.
 func (j *Journal) Parts() (out []Part) {
 	for _, l := range j.Logs {
 		p := Part{Node: string(l.Node), Shown: len(l.Events)}
@@ -91,7 +91,8 @@ func (j *Journal) Parts() (out []Part) {
 	return out
 }
 
-// Sight says whether an event showed an entry to whoever asked: "" when it did.
+// Sight explains, in French, why an entry was found but not shown to the person who searched. It returns "" if the
+// entry was shown.
 func (l line) Sight(id watchlist.EntryID) string {
 	for _, x := range l.Entries {
 		if x == id {

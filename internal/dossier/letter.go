@@ -2,16 +2,16 @@ package dossier
 
 import "time"
 
-// Letter answers a person who asked about their own data. Without Disclosed it says the
-// same to everybody, but for who they are.
+// Letter is the answer to a person who asked about their own data. Without Disclosed, every recipient gets the same
+// text.
 type Letter struct {
 	Office, Name, Contact, Request string
 	ReceivedAt, At                 time.Time
-	// Disclosed is what they are told beyond that, in French.
+	// Disclosed is what the person is told in addition, in French.
 	Disclosed string
 }
 
-// LetterPage writes the letter, to be printed.
+// LetterPage renders the letter as printable HTML.
 func LetterPage(l *Letter) ([]byte, error) {
 	return render("letter.tmpl", l, func(s string) string { return s })
 }

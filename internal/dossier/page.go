@@ -19,7 +19,7 @@ import (
 //go:embed *.tmpl
 var pages embed.FS
 
-// line is an audit event as it is read on the page.
+// line is an audit event as the page shows it.
 type line struct {
 	watchlist.AuditEvent
 	At   time.Time
@@ -27,20 +27,19 @@ type line struct {
 	Who  string
 }
 
-// hitView is what the page of a hit is made of.
+// hitView is the data of a hit's page.
 type hitView struct {
 	*Hit
 	Lines  []line
 	Search *line
 	Photos []template.URL
-	Gaps   []string // what is missing of the logs
+	Gaps   []string // Gaps says what is missing from the logs.
 }
 
-// PhotoFile names the photo of an entry in the archive.
+// PhotoFile returns the name of a photo within the archive.
 func PhotoFile(id watchlist.BlobID) string { return "photos/" + string(id) + ".jpg" }
 
-// hitPage writes the page of a hit, with its photos in it: it is read from within the
-// archive too.
+// hitPage renders the page of a hit. The photos are embedded, so that the page can be opened from within the archive.
 func hitPage(h *Hit, files map[string][]byte) ([]byte, error) {
 	v := hitView{Hit: h}
 	var err error
@@ -63,11 +62,11 @@ func hitPage(h *Hit, files map[string][]byte) ([]byte, error) {
 
 func (d *Disclosed) name(account string) string { return cmp.Or(d.Accounts[account], account) }
 
-// lines gives all events in the order of time, and says what is missing of the logs.
+// lines returns all events in order of time, and what is missing from the logs.
 func (d *Disclosed) lines() (out []line, gaps []string, err error) {
 	for _, l := range d.Logs {
 		node := cmp.Or(d.Nodes[l.Node], string(l.Node))
-		gaps = append(gaps, gapsOf(&l, node)...)
+		gaps = append(gaps, describeGaps(&l, node)...)
 		for i := range l.Events {
 			ev, err := l.Events[i].Open()
 			if err != nil {
@@ -80,8 +79,8 @@ func (d *Disclosed) lines() (out []line, gaps []string, err error) {
 	return out, gaps, nil
 }
 
-// gapsOf says what the log of a node lacks.
-func gapsOf(l *cluster.NodeEvidence, node string) (out []string) {
+// describeGaps says, in French, what a node's log lacks.
+func describeGaps(l *cluster.NodeEvidence, node string) (out []string) {
 	for _, g := range []struct {
 		is   bool
 		text string
@@ -93,7 +92,7 @@ func gapsOf(l *cluster.NodeEvidence, node string) (out []string) {
 		{l.Anew, "a été recommencé depuis la recherche, et ce qu'il contenait avant manque : demandez pourquoi"},
 		{l.Dropped, "a été effacé en partie, à la fin de sa durée de conservation"},
 		{l.Cut, "compte plus d'événements qu'il n'en figure ici : les plus anciens manquent"},
-		{l.Until > 0, "n'est prouvé que jusqu'au " + day(time.UnixMilli(l.Until))},
+		{l.Until > 0, "n'est prouvé que jusqu'au " + formatTime(time.UnixMilli(l.Until))},
 	} {
 		if g.is {
 			out = append(out, "le journal de "+node+" "+g.text)
@@ -102,14 +101,14 @@ func gapsOf(l *cluster.NodeEvidence, node string) (out []string) {
 	return out
 }
 
-// render fills a page.
+// render executes a page's template. name maps an account id to the account's name.
 func render(page string, v any, name func(string) string) ([]byte, error) {
 	t, err := template.New(page).Funcs(template.FuncMap{
 		"name":  name,
-		"when":  func(ms int64) string { return day(time.UnixMilli(ms)) },
-		"day":   day,
+		"when":  func(ms int64) string { return formatTime(time.UnixMilli(ms)) },
+		"day":   formatTime,
 		"word":  Word,
-		"rate":  rate,
+		"rate":  formatRate,
 		"short": func(s any) string { return fmt.Sprintf("%.13s", fmt.Sprint(s)) },
 	}).ParseFS(pages, page, "style.tmpl")
 	if err != nil {
@@ -122,15 +121,15 @@ func render(page string, v any, name func(string) string) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-func day(t time.Time) string {
+func formatTime(t time.Time) string {
 	if t.IsZero() || t.UnixMilli() == 0 {
 		return "—"
 	}
 	return t.UTC().Format("02/01/2006 15:04:05") + " UTC"
 }
 
-// rate shows a share of 1 as one in so many, or in per cent when it is large.
-func rate(x float64) string {
+// formatRate shows a share of 1 as one in so many, or in per cent when it is large.
+func formatRate(x float64) string {
 	switch {
 	case x <= 0:
 		return "aucune observée"
@@ -140,7 +139,7 @@ func rate(x float64) string {
 	return strings.Replace(fmt.Sprintf("%.1f %%", 100*x), ".", ",", 1)
 }
 
-// words are the French of what the records say in codes.
+// words maps the codes in records to French.
 var words = map[string]string{
 	"possible": "possible", "confirmed": "confirmé", "not_same_person": "pas la même personne", "inconclusive": "sans conclusion",
 	"face_compared": "visages comparés par une personne", "document_examined": "document examiné", "interview": "entretien", "fingerprints": "empreintes", "owner_consulted": "propriétaire de la fiche consulté",
@@ -167,8 +166,8 @@ var words = map[string]string{
 	"verdict": "verdict", "until": "jusqu'au", "misused_identity": "identité usurpée", "withdrawn": "retrait", "dry_run": "essai à blanc",
 }
 
-// Word gives the French of a code, also of one with a value ("verdict=confirmed"), or the
-// code.
+// Word returns the French for a code, or the code itself if it is unknown. A code may have a value, as in
+// "verdict=confirmed".
 func Word(code any) string {
 	s := fmt.Sprint(code)
 	if what, value, ok := strings.Cut(s, "="); ok {

@@ -6,22 +6,21 @@ import (
 	"vigie/watchlist"
 )
 
-// Privacy is what the data protection authority is told of an installation. Texts are
-// French.
+// Privacy is the content of the file for the data protection authority. Its texts are in French.
 type Privacy struct {
 	Origin                watchlist.Origin `json:"origin"`
 	MadeAt                time.Time        `json:"made_at"`
 	MadeBy, Node, Version string
 
-	// What no machine knows, as the controller gives it; Todo lists what is missing.
+	// The controller supplies these facts, which no node knows. Todo lists those that are missing.
 	Controller, Contact, Authorisation, Processors string
 	Todo                                           []string
 
 	Purposes   []watchlist.Purpose
 	Categories []watchlist.Category
 	Entries    int
-	// Ended is how soon ended records are erased, Traces how soon copies are, AuditKept
-	// how long the log is kept, Session how long a sign-in holds.
+	// Ended is how soon ended records are erased, Traces how soon their copies are, AuditKept how long the audit log is
+	// kept, and Session how long a sign-in lasts.
 	Ended, Traces, AuditKept, Session string
 
 	Roles    []RoleUse
@@ -46,14 +45,14 @@ type RoleUse struct {
 	May      string
 }
 
-// ProgramUse is a program that may ask by a key, such as an automated gate.
+// ProgramUse is a program that uses an API key, such as an automated gate.
 type ProgramUse struct {
 	Label, Post string
 	Role        watchlist.Role
 }
 
-// PostUse is an edge post, with how many records it has a copy of. Of one that was removed
-// nobody knows that it has erased them.
+// PostUse is an edge post and the number of records that it has a copy of. Nobody can confirm that a removed post has
+// erased its copy.
 type PostUse struct {
 	Name    string
 	Records int64
@@ -74,13 +73,13 @@ type Policy struct {
 // Grant is one rule of a sharing policy, in words.
 type Grant struct{ To, What, Groups string }
 
-// Period is a period's numbers, rounded.
+// Period holds the rounded statistics of one period.
 type Period struct {
 	Period                                                  string
 	Searches, Leads, Confirmed, NotSamePerson, Inconclusive int64
 }
 
-// PrivacyPage writes the file on an installation, to be read and printed.
+// PrivacyPage renders the file for the data protection authority as printable HTML.
 func PrivacyPage(p *Privacy) ([]byte, error) {
 	for _, x := range []struct{ value, what string }{
 		{p.Controller, "qui est responsable"}, {p.Contact, "où écrire"}, {p.Authorisation, "le numéro d'autorisation"}, {p.Processors, "les sous-traitants"},

@@ -6,12 +6,12 @@ import (
 	"vigie/watchlist"
 )
 
-// Public is what everybody is told of an installation: no account, post, machine or partner
-// is named, and numbers are those of statistics, rounded.
+// Public is the content of the page for the public. It names no account, post, machine or partner, and its numbers are
+// rounded.
 type Public struct {
 	Origin watchlist.Origin `json:"origin"`
 	MadeAt time.Time        `json:"made_at"`
-	// Contact is where people write to about their data; "" is said to be missing.
+	// Contact is where people can write about their data. The page marks an empty Contact as missing.
 	Contact string `json:"contact"`
 	// Ended is how soon ended records are erased, AuditKept how long the log is kept, in
 	// French.
@@ -22,14 +22,14 @@ type Public struct {
 	Calibration Calibration `json:"calibration"`
 
 	Rounded int `json:"rounded_to"`
-	// Partial tells that a node could not be asked: wait until it is back. Apart is how many
-	// edge posts count their searches themselves.
+	// Partial reports that a node could not be asked, so the page should not be published yet. Apart is the number of edge
+	// posts, which count their own searches.
 	Partial bool     `json:"partial"`
 	Apart   int      `json:"edge_posts"`
 	Periods []Period `json:"periods"`
 }
 
-// PublicPage writes the page for the public.
+// PublicPage renders the page for the public as HTML.
 func PublicPage(p *Public) ([]byte, error) {
 	return render("public.tmpl", p, func(s string) string { return s })
 }

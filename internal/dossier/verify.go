@@ -18,31 +18,29 @@ import (
 	"vigie/watchlist"
 )
 
-// The most that an archive may hold, before anything in it is trusted: bytes once it is
-// unpacked, and files.
+// The limits on an archive that is not trusted yet: its unpacked size in bytes, and its number of files.
 const (
 	maxUnpacked = 256 << 20
 	maxFiles    = 1000
 )
 
-// Verified is what an archive was found to be: one on a hit, or a journal.
+// Verified is the result of verifying an archive. Either Hit or Journal is set.
 type Verified struct {
 	Hit     *Hit     `json:"dossier,omitempty"`
 	Journal *Journal `json:"journal,omitempty"`
-	// Node signed it, Authority is the fingerprint of the certificate that vouches for the
-	// nodes (SHA-256 of its key, hexadecimal).
+	// Node signed the archive. Authority is the hexadecimal SHA-256 of the key of the CA that certifies the nodes.
 	Node      watchlist.NodeID `json:"signed_by"`
 	Authority string           `json:"authority"`
-	// Events were proved to have been in the logs; Excerpts of them are shown in part, for
-	// which there is the word of the log's node. Witnesses of the other nodes remember the
-	// same logs. Missing are nodes whose logs are not in it.
+	// Events counts the events that are proved to have been in the logs. Excerpts counts those shown only in part, for
+	// which the log's node vouches. Witnesses counts the other nodes that confirm the logs, and Missing lists the nodes
+	// whose logs are absent.
 	Events    int                `json:"events"`
 	Excerpts  int                `json:"excerpts"`
 	Witnesses int                `json:"witnesses"`
 	Missing   []watchlist.NodeID `json:"missing,omitempty"`
 }
 
-// Disclosed is what both kinds have.
+// Disclosed returns the part that hits and journals share.
 func (v *Verified) Disclosed() *Disclosed {
 	if v.Journal != nil {
 		return &v.Journal.Disclosed
@@ -50,11 +48,11 @@ func (v *Verified) Disclosed() *Disclosed {
 	return &v.Hit.Disclosed
 }
 
-// ErrAuthority: none of the authorities that the reader knows vouches for an archive.
+// ErrAuthority means that none of the trusted certificate authorities vouches for an archive.
 var ErrAuthority = errors.New("another authority than the one given vouches for it")
 
-// Authorities reads the certificates of a cluster's authorities (PEM): a file for clients has
-// two while one takes the other's place, and whoever keeps old ones may have more.
+// Authorities parses a cluster's CA certificates from PEM. A file has two during a rotation, and more if old ones were
+// kept.
 func Authorities(text []byte) ([]*x509.Certificate, error) {
 	var out []*x509.Certificate
 	for {
@@ -70,9 +68,8 @@ func Authorities(text []byte) ([]*x509.Certificate, error) {
 	}
 }
 
-// Verify checks an archive of Pack or PackJournal, offline. trusted are the cluster's authorities
-// as the reader knows them, of which one must vouch for it; without any, the archive's own word
-// is taken, and the fingerprint must then be compared.
+// Verify checks an archive from Pack or PackJournal offline. One of the trusted certificate authorities must vouch for
+// the archive. If none is given, the archive's own CA is accepted and the caller must compare its fingerprint.
 func Verify(b []byte, trusted ...*x509.Certificate) (*Verified, error) {
 	files, err := unpack(b)
 	if err != nil {
@@ -100,7 +97,7 @@ func Verify(b []byte, trusted ...*x509.Certificate) (*Verified, error) {
 		return nil, errors.New("there are files that the manifest does not name, or it names others")
 	}
 	for name, want := range m.SHA256 {
-		if f, ok := files[name]; !ok || sum(f) != want {
+		if f, ok := files[name]; !ok || hexSHA256(f) != want {
 			return nil, fmt.Errorf("%s was changed or is missing", name)
 		}
 	}
@@ -113,18 +110,18 @@ func Verify(b []byte, trusted ...*x509.Certificate) (*Verified, error) {
 	if err != nil || out.Journal == nil && out.Hit == nil {
 		return nil, errors.New("dossier.json or journal.json is missing or damaged")
 	}
-	return out, out.logs(authority, s.Cluster, s.Node)
+	return out, out.checkLogs(authority, s.Cluster, s.Node)
 }
 
-// logs checks every event's proof, and every witness.
-func (v *Verified) logs(authority *x509.Certificate, clusterID string, maker watchlist.NodeID) error {
+// checkLogs checks every event's proof and every witness's signature.
+func (v *Verified) checkLogs(authority *x509.Certificate, clusterID string, maker watchlist.NodeID) error {
 	d := v.Disclosed()
 	for _, l := range d.Logs {
 		if l.Missing {
 			v.Missing = append(v.Missing, l.Node)
 			continue
 		}
-		if err := vouched(&l, authority, clusterID, d.MadeAt); err != nil {
+		if err := checkLogSignature(&l, authority, clusterID, d.MadeAt); err != nil {
 			return fmt.Errorf("the log of node %s: %w", l.Node, err)
 		}
 		known := map[uint64]*watchlist.AuditCheckpoint{}
@@ -133,11 +130,11 @@ func (v *Verified) logs(authority *x509.Certificate, clusterID string, maker wat
 				known[c.Number] = &l.Checkpoints[i]
 			}
 		}
-		if err := unbroken(l.Read, known); err != nil {
+		if err := checkContiguous(l.Read, known); err != nil {
 			return fmt.Errorf("the log of node %s: %w", l.Node, err)
 		}
 		for _, e := range l.Events {
-			if err := proved(&e, known); err != nil {
+			if err := checkProof(&e, known); err != nil {
 				return fmt.Errorf("audit event %d of node %s: %w", e.Seq, l.Node, err)
 			}
 			v.Events++
@@ -163,8 +160,8 @@ func (v *Verified) logs(authority *x509.Certificate, clusterID string, maker wat
 	return nil
 }
 
-// vouched checks that a node signed what the file says of its log.
-func vouched(l *cluster.NodeEvidence, authority *x509.Certificate, clusterID string, at time.Time) error {
+// checkLogSignature checks that a node signed what the file says about its log.
+func checkLogSignature(l *cluster.NodeEvidence, authority *x509.Certificate, clusterID string, at time.Time) error {
 	if l.Signature == nil || l.Signature.Node != l.Node {
 		return errors.New("the node has not signed it")
 	}
@@ -175,8 +172,8 @@ func vouched(l *cluster.NodeEvidence, authority *x509.Certificate, clusterID str
 	return l.Signature.Check(b, authority, clusterID, at)
 }
 
-// unbroken checks that each checkpoint of a span goes on where the one before it ended.
-func unbroken(s *cluster.CheckpointSpan, known map[uint64]*watchlist.AuditCheckpoint) error {
+// checkContiguous checks that each checkpoint of a span begins where the previous one ended.
+func checkContiguous(s *cluster.CheckpointSpan, known map[uint64]*watchlist.AuditCheckpoint) error {
 	if s == nil {
 		return nil
 	}
@@ -188,7 +185,7 @@ func unbroken(s *cluster.CheckpointSpan, known map[uint64]*watchlist.AuditCheckp
 	return nil
 }
 
-func proved(e *audit.Proved, known map[uint64]*watchlist.AuditCheckpoint) error {
+func checkProof(e *audit.Proved, known map[uint64]*watchlist.AuditCheckpoint) error {
 	c := known[e.Checkpoint]
 	if c == nil {
 		return errors.New("its checkpoint is missing")
@@ -200,7 +197,7 @@ func proved(e *audit.Proved, known map[uint64]*watchlist.AuditCheckpoint) error 
 	return err
 }
 
-// unpack reads all files of an archive. A name that comes twice is refused.
+// unpack reads all files of an archive, and refuses a name that occurs twice.
 func unpack(b []byte) (map[string][]byte, error) {
 	z, err := zip.NewReader(bytes.NewReader(b), int64(len(b)))
 	if err != nil {

@@ -5,13 +5,16 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
 	"path/filepath"
 	"runtime"
 
+	"vigie/cluster/seal"
 	"vigie/internal/config"
 	"vigie/internal/hint"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
+	"vigie/matcher/population"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -139,4 +142,18 @@ func ModelsDir(configured string) (string, error) {
 		return dir, aerr
 	}
 	return "", err
+}
+
+// OpenPopulation reads a population file that is sealed with the cluster key.
+func OpenPopulation(path string, key *seal.Key) (*population.Population, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	held, err := population.Read(f, key)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	return held, nil
 }

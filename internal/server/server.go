@@ -225,7 +225,7 @@ func (s *server) checkOrigin() error {
 	} else if err != nil {
 		return fmt.Errorf("read the cluster's origin: %w", err)
 	}
-	want := watchlist.Origin{Country: watchlist.Country(s.conf.Origin.Country), Authority: s.conf.Origin.Authority}
+	want := s.conf.Origin.Owner()
 	if setup.Origin != want {
 		return hint.Wrap(fmt.Errorf("%s: origin says %s, %s, but this cluster belongs to %s, %s",
 			s.conf.Path(), want.Country, want.Authority, setup.Origin.Country, setup.Origin.Authority),

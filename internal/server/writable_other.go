@@ -2,5 +2,5 @@
 
 package server
 
-// CheckWritable returns an error with a hint if this process can't write into dir. A missing folder is no error here.
+// CheckWritable checks nothing outside Linux.
 func CheckWritable(string) error { return nil }

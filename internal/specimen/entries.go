@@ -7,12 +7,13 @@ import (
 	"time"
 
 	"vigie/watchlist"
+	"vigie/watchlist/mrz"
 )
 
-// Mark is what every specimen entry carries in its case reference.
+// Mark is the prefix of every specimen entry's case reference.
 const Mark = "SPECIMEN"
 
-// Known are the entries that the demonstration's probes look for.
+// The entries that the demonstration's probes look for.
 const (
 	// KnownName is the index of the entry that MisspeltName looks for.
 	KnownName = 0
@@ -20,11 +21,11 @@ const (
 	KnownDocument = 1
 )
 
-// MisspeltName is how an officer who only heard the name of entry KnownName may
-// type it: another country's spelling of the same name.
+// MisspeltName is the name of entry KnownName in another country's spelling, as an officer who only heard it might
+// type it.
 const MisspeltName = "Mamadu Seku Jallow"
 
-// Birth date of entry KnownName, as given with MisspeltName.
+// MisspeltBirth is the date of birth that goes with MisspeltName.
 const MisspeltBirth = "1984"
 
 const (
@@ -38,27 +39,27 @@ var (
 	documentExpiry = watchlist.PartialDate{Year: 2031, Month: 6, Day: 30}
 )
 
-// Entries makes the first n entries of the list, at least 2. now sets the dates
-// of issue and end; everything else is the same on every run.
+// Entries returns the first n entries of the list, and at least 2. now sets the dates of issue and expiry; everything
+// else is the same on every run.
 func Entries(n int, now time.Time) []watchlist.Entry {
 	rnd := rand.New(rand.NewPCG(2026, 11))
 	out := make([]watchlist.Entry, 0, max(n, 2))
 	seen, numbers := map[string]bool{}, map[string]bool{}
 	for i := 0; len(out) < max(n, 2); i++ {
-		e := blank(len(out), now)
+		e := newEntry(len(out), now)
 		switch len(out) {
 		case KnownName:
 			fillKnownName(&e)
 		case KnownDocument:
 			fillKnownDocument(&e)
 		default:
-			fill(&e, rnd, regions[i%len(regions)])
+			fillRandom(&e, rnd, regions[i%len(regions)])
 		}
 		if seen[e.Names[0].Full] {
-			continue // the sequence goes on, so the list stays the same
+			continue // The sequence still advances, so the list stays reproducible.
 		}
 		seen[e.Names[0].Full] = true
-		for i := range e.Documents { // no two people have one passport
+		for i := range e.Documents { // Passport numbers must be unique.
 			d := &e.Documents[i]
 			for n := 0; numbers[d.Number]; n++ {
 				d.Number = fmt.Sprintf("U%07d", n)
@@ -70,21 +71,20 @@ func Entries(n int, now time.Time) []watchlist.Entry {
 	return out
 }
 
-// Person makes an entry for somebody known by a face, from a label such as a
-// folder's name.
+// Person returns an entry for somebody who is known by a face, named by label.
 func Person(i int, label string, now time.Time) watchlist.Entry {
-	e := blank(i, now)
+	e := newEntry(i, now)
 	e.Names = []watchlist.Name{{Kind: watchlist.NamePrimary, Full: label}}
 	return e
 }
 
-// PersonName gives the i-th made-up name for a demonstration portrait.
+// PersonName returns the i-th fictional name for a portrait.
 func PersonName(i int) string {
 	r := regions[i%len(regions)]
 	return fmt.Sprintf("%s %s", r.women[(3*i+7)%len(r.women)], r.surnames[(5*i+9)%len(r.surnames)])
 }
 
-func blank(i int, now time.Time) watchlist.Entry {
+func newEntry(i int, now time.Time) watchlist.Entry {
 	day := now.UTC().Truncate(24 * time.Hour)
 	categories := []watchlist.Category{watchlist.CategorySmuggler, watchlist.CategoryTrafficker, watchlist.CategoryDocumentFraud, watchlist.CategoryFacilitator}
 	actions := []watchlist.Action{watchlist.ActionArrest, watchlist.ActionLocate, watchlist.ActionDiscreetCheck, watchlist.ActionInquiryCheck}
@@ -110,7 +110,7 @@ func fillKnownDocument(e *watchlist.Entry) {
 	e.Documents = []watchlist.Document{{Type: "passport", Number: documentNumber, Issuer: "UTO", Expiry: documentExpiry, Status: watchlist.DocumentStolen}}
 }
 
-func fill(e *watchlist.Entry, rnd *rand.Rand, p people) {
+func fillRandom(e *watchlist.Entry, rnd *rand.Rand, p region) {
 	given, sex := p.men, watchlist.SexMale
 	if rnd.IntN(4) == 0 {
 		given, sex = p.women, watchlist.SexFemale
@@ -122,7 +122,7 @@ func fill(e *watchlist.Entry, rnd *rand.Rand, p people) {
 	n.Full = n.Given + " " + n.Surname
 	e.Names, e.Sex, e.Nationalities = []watchlist.Name{n}, sex, []watchlist.Country{watchlist.Country(p.country)}
 	birth := watchlist.Birth{From: watchlist.PartialDate{Year: 1960 + rnd.IntN(45)}, Place: p.cities[rnd.IntN(len(p.cities))]}
-	if rnd.IntN(3) > 0 { // many records of the region hold the year only
+	if rnd.IntN(3) > 0 { // Many records in the region have only a year of birth.
 		birth.From.Month, birth.From.Day = 1+rnd.IntN(12), 1+rnd.IntN(28)
 	}
 	e.Births = []watchlist.Birth{birth}
@@ -137,15 +137,14 @@ func fill(e *watchlist.Entry, rnd *rand.Rand, p people) {
 	}
 }
 
-// MRZ gives the two lines of the machine readable zone (TD3, ICAO Doc 9303 part
-// 4) of the passport of entry KnownDocument.
+// MRZ returns the two MRZ lines (TD3, ICAO Doc 9303 part 4) of the passport of entry KnownDocument.
 func MRZ() []string {
 	first := pad("P<UTO"+strings.ReplaceAll(documentSurname, " ", "<")+"<<"+documentGiven, 44)
 	number := pad(documentNumber, 9)
 	birth, expiry := sixDigits(documentBirth), sixDigits(documentExpiry)
 	personal := pad("", 14)
-	second := number + check(number) + "UTO" + birth + check(birth) + "F" + expiry + check(expiry) + personal + "<"
-	return []string{first, second + check(number+check(number)+birth+check(birth)+expiry+check(expiry)+personal+"<")}
+	second := number + checkDigit(number) + "UTO" + birth + checkDigit(birth) + "F" + expiry + checkDigit(expiry) + personal + "<"
+	return []string{first, second + checkDigit(number+checkDigit(number)+birth+checkDigit(birth)+expiry+checkDigit(expiry)+personal+"<")}
 }
 
 func pad(s string, n int) string { return s + strings.Repeat("<", n-len(s)) }
@@ -154,19 +153,4 @@ func sixDigits(d watchlist.PartialDate) string {
 	return fmt.Sprintf("%02d%02d%02d", d.Year%100, d.Month, d.Day)
 }
 
-// check gives the check digit of Doc 9303 part 3 §4.9: weights 7, 3, 1, letters
-// from 10, filler 0, modulo 10.
-func check(s string) string {
-	sum := 0
-	for i, c := range s {
-		v := 0
-		switch {
-		case c >= '0' && c <= '9':
-			v = int(c - '0')
-		case c >= 'A' && c <= 'Z':
-			v = int(c-'A') + 10
-		}
-		sum += v * []int{7, 3, 1}[i%3]
-	}
-	return fmt.Sprint(sum % 10)
-}
+func checkDigit(s string) string { return string(mrz.CheckDigit(s)) }

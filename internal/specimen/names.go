@@ -1,8 +1,8 @@
 package specimen
 
-// people are name parts that occur together in one country. Given names and
-// surnames are paired at random within it.
-type people struct {
+// region holds the name parts and cities of one country. Given names and surnames are paired at random within a
+// region.
+type region struct {
 	country  string
 	cities   []string
 	men      []string
@@ -10,7 +10,7 @@ type people struct {
 	surnames []string
 }
 
-var regions = []people{
+var regions = []region{
 	{
 		"SEN",
 		[]string{"Dakar", "Thiès", "Saint-Louis", "Ziguinchor", "Kaolack"},

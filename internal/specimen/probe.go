@@ -12,12 +12,11 @@ import (
 	"golang.org/x/image/draw"
 )
 
-// Transformation says what Probe does to a photo, for the reader of a screen.
+// Transformation describes for the user what Probe does to a photo.
 const Transformation = "cropped by 6 %, resized to 85 %, darker (gamma 1.25) with a light gradient, JPEG quality 70"
 
-// Probe makes a probe from an enrolled photo when there is no second photo of
-// the person: a transformed copy, see Transformation. It tests the machinery,
-// not the recognition of people, and whoever shows its result must say so.
+// Probe returns a transformed copy of an enrolled photo, for when there is no second photo of the person. A search
+// with the copy tests the pipeline and not recognition, and the caller must say so with the result.
 func Probe(photo []byte) ([]byte, error) {
 	src, _, err := image.Decode(bytes.NewReader(photo))
 	if err != nil {

@@ -81,7 +81,7 @@ func ClusterCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-// findMember finds the one node that is called so.
+// findMember returns a client and the id of the one node that has the given name or id.
 func findMember(ctx context.Context, env *cli.Env, name string) (*client.Client, string, error) {
 	c := env.Client()
 	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
@@ -113,9 +113,7 @@ func writeMembers(w io.Writer, st *client.ClusterStatus) {
 		}
 		cli.Row(w, m.Name, m.Id, role, m.Voting, answers, listAge(&m), cli.Dash(m.Version), m.ApiAddr)
 	}
-	if line := upgradeLine(st); line != "" {
-		fmt.Fprintln(w, line)
-	}
+	writeLines(w, upgradeLine(st))
 	q := st.Quorum
 	fmt.Fprintf(w, "%d voters, %d answer, writes need %d.\n", q.Voters, q.Answering, q.Needed)
 	if q.Advice != "" {

@@ -76,7 +76,7 @@ func runLogin(ctx context.Context, env *cli.Env, f cli.Link, login string) error
 	if err != nil {
 		return err
 	}
-	f.Key = kept.Key // it was shown once, and nobody can get it back
+	f.Key = kept.Key // Keep the API key: it was shown once and can't be recovered.
 	if err := cli.WriteContext(env.ContextPath(), f); err != nil {
 		return err
 	}
@@ -109,8 +109,7 @@ func runLogout(ctx context.Context, env *cli.Env, f cli.Link) error {
 	return env.Say("Signed out.")
 }
 
-// readSecret asks for a secret: without echo on a terminal, else one line of the
-// input.
+// readSecret asks for a secret without echo on a terminal, and otherwise reads one line of standard input.
 func readSecret(env *cli.Env, lines *bufio.Reader, prompt string) (string, error) {
 	if f, ok := env.In.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
 		fmt.Fprint(env.Err, prompt)
@@ -120,9 +119,9 @@ func readSecret(env *cli.Env, lines *bufio.Reader, prompt string) (string, error
 	}
 	s, err := lines.ReadString('\n')
 	if s = strings.TrimRight(s, "\r\n"); s == "" {
-		return "", fmt.Errorf("no password on standard input: %w", errors.Join(err, errQuietInput))
+		return "", fmt.Errorf("no password on standard input: %w", errors.Join(err, errNeedOneLine))
 	}
 	return s, nil
 }
 
-var errQuietInput = errors.New("give it as one line")
+var errNeedOneLine = errors.New("give it as one line")

@@ -56,9 +56,9 @@ func writeKeys(w io.Writer, st *client.DataKeys) {
 		cli.Row(w, "problem", st.Node.Problem)
 	}
 	cli.Row(w, "cluster key", all)
-	waitsFor(w, st.Cluster.WaitsFor)
+	writeWaitsFor(w, st.Cluster.WaitsFor)
 	cli.Row(w, "TLS key", tls)
-	waitsFor(w, st.Tls.WaitsFor)
+	writeWaitsFor(w, st.Tls.WaitsFor)
 	cli.Row(w, "authority", map[client.DataKeysAuthorityStep]string{
 		client.DataKeysAuthorityStepSettled:    "one",
 		client.DataKeysAuthorityStepAccepting:  "being replaced, step 1 of 3: members accept the next one",
@@ -74,19 +74,19 @@ func writeKeys(w io.Writer, st *client.DataKeys) {
 			cli.Row(w, "  SHA-256", command.AuthorityName(cert.Raw), "until "+cert.NotAfter.Format(time.DateOnly))
 		}
 	}
-	waitsFor(w, st.Authority.WaitsFor)
+	writeWaitsFor(w, st.Authority.WaitsFor)
 	for _, name := range st.Authority.Absent {
 		cli.Row(w, "  goes on without", name)
 	}
 }
 
-func waitsFor(w io.Writer, names []string) {
+func writeWaitsFor(w io.Writer, names []string) {
 	for _, name := range names {
 		cli.Row(w, "  waits for", name)
 	}
 }
 
-const rotateHelp = `node: the key of what the asked node stores. cluster: the key of what all nodes share;
+const rotateLong = `node: the key of what the asked node stores. cluster: the key of what all nodes share;
 every member must answer. Old data is sealed anew in the background, and the old key is
 destroyed when nothing needs it. A copy of the old key opens nothing that is written from
 now on. Make a backup afterwards.
@@ -108,7 +108,7 @@ func rotateCmd(env *cli.Env) *cobra.Command {
 	var without []string
 	cmd := &cobra.Command{
 		Use: "rotate node|cluster|tls|authority", Short: "Replace a key or the certificate authority, while everything works",
-		Long: rotateHelp, Example: "  vigie cluster rotate node --reason 'yearly'\n  vigie cluster rotate authority --reason 'a node was stolen'\n  vigie cluster rotate authority --without kidira-2 --reason 'its link is cut until May'\n  vigie cluster rotate authority --finish --reason 'all clients have the new certificate'",
+		Long: rotateLong, Example: "  vigie cluster rotate node --reason 'yearly'\n  vigie cluster rotate authority --reason 'a node was stolen'\n  vigie cluster rotate authority --without kidira-2 --reason 'its link is cut until May'\n  vigie cluster rotate authority --finish --reason 'all clients have the new certificate'",
 		Args: cli.ExactArgs(1, "node, cluster, tls or authority"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := cli.OneOf("the key", args[0], []string{"node", "cluster", "tls", "authority"}); err != nil {
@@ -131,7 +131,7 @@ func rotateCmd(env *cli.Env) *cobra.Command {
 				}
 				in.Without = append(in.Without, id)
 			}
-			if finish { // its own commands must go on
+			if finish { // Store the new CA first, so that this context file keeps working.
 				st, err := cli.Answer[client.DataKeys](c.GetDataKeys(cmd.Context()))
 				if err != nil {
 					return err
@@ -147,7 +147,7 @@ func rotateCmd(env *cli.Env) *cobra.Command {
 			if err := env.UpdateCA(st.Authority.Certificates); err != nil {
 				return err
 			}
-			return env.Say("%s", rotated(args[0], finish))
+			return env.Say("%s", rotationMessage(args[0], finish))
 		},
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
@@ -156,7 +156,7 @@ func rotateCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-func rotated(key string, finish bool) string {
+func rotationMessage(key string, finish bool) string {
 	switch {
 	case finish:
 		return "The earlier authority counts no more."

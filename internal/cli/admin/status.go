@@ -25,14 +25,14 @@ func StatusCmd(env *cli.Env) *cobra.Command {
 			}
 			st, err := cli.Answer[client.ClusterStatus](c.GetCluster(cmd.Context()))
 			if cli.ProblemCode(err) == "forbidden" {
-				st, err = nil, nil // an officer sees the list's age and the account
+				st, err = nil, nil // An officer sees only the list's age and the account.
 			}
 			if err != nil {
 				return err
 			}
 			var keys *client.DataKeys
 			if st != nil && me.Role == client.RoleAdministrator {
-				keys, _ = cli.Answer[client.DataKeys](c.GetDataKeys(cmd.Context())) // the rest is shown in any case
+				keys, _ = cli.Answer[client.DataKeys](c.GetDataKeys(cmd.Context())) // The rest of the status is shown even if this fails.
 			}
 			return env.Emit(struct {
 				*client.ClusterStatus
@@ -40,14 +40,10 @@ func StatusCmd(env *cli.Env) *cobra.Command {
 			}{st, me}, func(w io.Writer) {
 				if st != nil {
 					WriteStatus(w, st)
-					if line := authorityLine(keys, time.Now()); line != "" {
-						fmt.Fprintln(w, line)
-					}
+					writeLines(w, authorityLine(keys, time.Now()))
 				} else {
 					fmt.Fprintln(w, cli.StampLine(me.Stamp))
-					for _, line := range cli.PartnerAgeLines(me.Stamp.Partners) {
-						fmt.Fprintln(w, line)
-					}
+					writeLines(w, cli.PartnerAgeLines(me.Stamp.Partners)...)
 				}
 				cli.Rowf(w, "You: %s (%s, %s)", me.Name, me.Kind, me.Role)
 			})
@@ -57,7 +53,8 @@ func StatusCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-// WriteStatus writes the table of status.
+// WriteStatus writes the report of 'vigie status': a table of the nodes, then a line for each component and each
+// warning.
 func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	cli.Row(w, "NODE", "ROLE", "STATE", "API", "CLUSTER", "LAG", "LIST AGE", "REACHABLE", "DISK", "CALIBRATION")
 	for _, m := range st.Members {
@@ -83,60 +80,48 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 		}
 		cli.Row(w, m.Name, role, cli.Dash(state), m.ApiAddr, m.ClusterAddr, lag, listAge(&m), reach, cli.Dash(string(m.Disk)), cli.Dash(m.Calibration))
 	}
-	fmt.Fprintln(w, cli.StampLine(st.Stamp))
-	if line := homeLine(st.Home); line != "" {
-		cli.Row(w, line)
-	}
-	cli.Row(w, galleryLine(st.Gallery))
-	cli.Row(w, diskLine(st.Disk))
-	for _, line := range replicationLines(&st.Replication, time.Now()) {
-		cli.Row(w, line)
-	}
-	for _, line := range cli.PartnerListLines(st.Partners, st.Origin.Country) {
-		fmt.Fprintln(w, line)
-	}
-	for _, line := range secondLines(st.SecondEncoder) {
-		cli.Row(w, line)
-	}
-	cli.Row(w, textLine(st.Text))
+	writeLines(w, cli.StampLine(st.Stamp), homeLine(st.Home), galleryLine(st.Gallery), diskLine(st.Disk))
+	writeLines(w, replicationLines(&st.Replication, time.Now())...)
+	writeLines(w, cli.PartnerListLines(st.Partners, st.Origin.Country)...)
+	writeLines(w, secondEncoderLines(st.SecondEncoder)...)
+	writeLines(w, textLine(st.Text))
 	cli.Rowf(w, "Origin: %s, %s. Term %d, committed index %d, version %s.", st.Origin.Country, st.Origin.Authority, st.Term, st.CommitIndex, st.Version)
-	if line := mixedLine(st.Members); line != "" {
-		fmt.Fprintln(w, line)
-	}
+	writeLines(w, mixedCalibrationsLine(st.Members))
 	if st.Divergence != "" {
-		fmt.Fprintln(w, "THE NODES' STATES DIFFER: "+cli.Printable(st.Divergence)+".")
+		cli.Rowf(w, "THE NODES' STATES DIFFER: %s.", st.Divergence)
 	}
 	if st.Clock != "" {
-		fmt.Fprintln(w, "THIS NODE'S CLOCK: "+cli.Printable(st.Clock)+".")
+		cli.Rowf(w, "THIS NODE'S CLOCK: %s.", st.Clock)
 	}
 	if f := st.FaceSearch; f.Reason != "" && !f.On {
 		cli.Rowf(w, "FACE SEARCH IS OFF since %s: %s. 'vigie cluster face-search on' ends that.", cli.FormatTime(f.Since), f.Reason)
 	}
-	for _, line := range incidentLines(st.Incidents, time.Now()) {
-		cli.Row(w, line)
-	}
-	if line := deadlinesLine(&st.Deadlines); line != "" {
-		fmt.Fprintln(w, line)
-	}
-	for _, line := range waitingLines(st.Members) {
-		cli.Row(w, line)
-	}
-	if line := upgradeLine(st); line != "" {
-		fmt.Fprintln(w, line)
-	}
+	writeLines(w, incidentLines(st.Incidents, time.Now())...)
+	writeLines(w, deadlinesLine(&st.Deadlines))
+	writeLines(w, provisionalLines(st.Members)...)
+	writeLines(w, upgradeLine(st))
 	if st.Quorum.Advice != "" {
-		fmt.Fprintln(w, "Quorum: "+cli.Printable(st.Quorum.Advice)+".")
+		cli.Rowf(w, "Quorum: %s.", st.Quorum.Advice)
 	}
 	if st.Leader == "" {
 		text := "NO LEADER: matching goes on, writes wait for a majority of the voters."
-		if st.Quorum.Advice == "" { // which knows better: this node may be the one that is out
+		if st.Quorum.Advice == "" { // The advice knows better: this node may be the one that is excluded.
 			text += " If that is lost for good: 'vigie recover --help'."
 		}
 		fmt.Fprintln(w, text)
 	}
 }
 
-// diskLine says how the node's disk does.
+// writeLines writes each line that is not empty.
+func writeLines(w io.Writer, lines ...string) {
+	for _, line := range lines {
+		if line != "" {
+			cli.Row(w, line)
+		}
+	}
+}
+
+// diskLine describes the health of the node's disk.
 func diskLine(d client.Disk) string {
 	if d.State == "" {
 		return "Disk: the node is of a release that does not say"
@@ -148,9 +133,9 @@ func diskLine(d client.Disk) string {
 	return text
 }
 
-// mixedLine says that the nodes compare faces by different calibrations, "" when
-// they agree as far as is known.
-func mixedLine(members []client.Member) string {
+// mixedCalibrationsLine warns that the nodes use different calibrations, or returns "" if they agree as far as is
+// known.
+func mixedCalibrationsLine(members []client.Member) string {
 	first := ""
 	for _, m := range members {
 		switch {
@@ -164,9 +149,8 @@ func mixedLine(members []client.Member) string {
 	return ""
 }
 
-// secondLines say which second encoder the node runs and what its gallery holds; none
-// without one.
-func secondLines(e client.SecondEncoder) []string {
+// secondEncoderLines describes the node's second encoder and its gallery, if there is one.
+func secondEncoderLines(e client.SecondEncoder) []string {
 	if e.Recipe == "" {
 		return nil
 	}
@@ -184,7 +168,7 @@ func secondLines(e client.SecondEncoder) []string {
 	}
 }
 
-// galleryLine says what the face index of the node holds.
+// galleryLine describes the node's face index.
 func galleryLine(g client.Gallery) string {
 	text := fmt.Sprintf("Gallery: %d templates (%d rows with the history) in %d segments, kernel %s, %.1f MB hot, replays from index %d to %d",
 		g.Templates, g.Rows, g.Segments, cli.Dash(g.Kernel), float64(g.HotBytes)/1e6, g.OldestIndex, g.AppliedIndex)

@@ -12,7 +12,7 @@ import (
 	"vigie/internal/cli"
 )
 
-// listAge says how old a node's list is, "-" when it was never heard.
+// listAge formats the age of a node's list, or returns "-" if the node was never heard from.
 func listAge(m *client.Member) string {
 	if !m.Reachable && m.LastContactMs == 0 {
 		return "-"
@@ -20,8 +20,7 @@ func listAge(m *client.Member) string {
 	return cli.FormatDuration(time.Duration(m.ListAgeMs) * time.Millisecond)
 }
 
-// replicationLines say how replication does on the node; none of a release that
-// does not tell.
+// replicationLines describes replication on the node. It returns nothing for a release that reports no counters.
 func replicationLines(r *client.Replication, now time.Time) []string {
 	if r.LeaderChanges+r.Applied == 0 {
 		return nil
@@ -57,7 +56,7 @@ func writesLine(r *client.Replication) string {
 	return text
 }
 
-// deadlinesLine says which entries their owner has to look at, "" for none.
+// deadlinesLine counts the entries that expire or are due for review, or returns "" if there are none.
 func deadlinesLine(d *client.Deadlines) string {
 	if d.Ending+d.ReviewDue+d.ReviewOverdue+d.Extensions == 0 {
 		return ""
@@ -66,7 +65,7 @@ func deadlinesLine(d *client.Deadlines) string {
 		d.Ending, d.EndingSoon, d.ReviewDue, d.ReviewDueSoon, d.ReviewOverdue, d.Extended, d.Extensions)
 }
 
-// homeLine says whose list an edge post has, "" for any other node.
+// homeLine describes an edge post's link to its home cluster, or returns "" for any other node.
 func homeLine(h client.Home) string {
 	switch {
 	case h.Post == "":
@@ -79,7 +78,7 @@ func homeLine(h client.Home) string {
 	return fmt.Sprintf("Edge post %s: linked to the home cluster (%s).", h.Post, strings.Join(h.Addresses, ", "))
 }
 
-// textLine says in status how the text index of the node stands.
+// textLine describes the node's text index.
 func textLine(t client.TextIndex) string {
 	line := fmt.Sprintf("Text index: %s, %d entries as of index %d, %d behind", t.State, t.Entries, t.AppliedIndex, t.Lag)
 	if t.State != "ready" {
@@ -91,7 +90,7 @@ func textLine(t client.TextIndex) string {
 	return line
 }
 
-// incidentLines say by when the data protection authority must be told of what.
+// incidentLines says by when the data protection authority must be told of each incident.
 func incidentLines(running []client.RunningCase, now time.Time) []string {
 	out := make([]string, len(running))
 	for i, c := range running {
@@ -105,8 +104,8 @@ func incidentLines(running []client.RunningCase, now time.Time) []string {
 	return out
 }
 
-// waitingLines say which nodes hold provisional entries.
-func waitingLines(members []client.Member) []string {
+// provisionalLines names the nodes that hold provisional entries.
+func provisionalLines(members []client.Member) []string {
 	var out []string
 	for _, m := range members {
 		if m.Provisional > 0 {
@@ -116,7 +115,7 @@ func waitingLines(members []client.Member) []string {
 	return out
 }
 
-// upgradeLine says that nodes run releases whose commands differ, "" when none do.
+// upgradeLine names the nodes that hold back an upgrade, or returns "" if all nodes have the same feature level.
 func upgradeLine(st *client.ClusterStatus) string {
 	newest, behind := st.Reader, []string{}
 	for _, m := range st.Members {
@@ -134,8 +133,8 @@ func upgradeLine(st *client.ClusterStatus) string {
 	return cli.Printable(fmt.Sprintf("UPGRADE UNDER WAY: what the new release brings waits for %s.", strings.Join(behind, ", ")))
 }
 
-// authorityLine says that the authority is being replaced, or has to be within a year, "" when
-// neither is so, or when that is not for whoever asks.
+// authorityLine warns that the certificate authority is being rotated or expires within a year. It returns ""
+// otherwise, and if st is nil because the caller may not see the keys.
 func authorityLine(st *client.DataKeys, now time.Time) string {
 	if st == nil || st.Authority.Step == "" {
 		return ""

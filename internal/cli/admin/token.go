@@ -50,11 +50,11 @@ func TokenCmd(env *cli.Env) *cobra.Command {
 	return cli.Group("token", "Admit new nodes", "", create)
 }
 
-// retentionFlags are the flags of 'vigie join' by which a new node keeps everything for as long
-// as the one that was asked, "" where that has the defaults.
+// retentionFlags returns the flags of 'vigie join' that give a new node the same retention periods as the node that
+// was asked. Default values need no flag.
 func retentionFlags(s *client.Settings) string {
 	if s.AuditS == 0 {
-		return "" // of a release that does not tell
+		return "" // The node runs a release that reports no settings.
 	}
 	def, text := config.Default().Retention, ""
 	for _, k := range []struct {

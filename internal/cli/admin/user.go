@@ -141,8 +141,7 @@ lifts their own stop. The incident stays open: see 'vigie incident list'.`,
 	return cmd
 }
 
-// renewal is the change of an account that was in other hands: client.UserPatch can't say
-// that somebody is not disabled.
+// renewal is the patch that resets an account. client.UserPatch can't express "disabled": false.
 type renewal struct {
 	Password   string `json:"password"`
 	MustChange bool   `json:"must_change"`
@@ -184,7 +183,7 @@ A disabled account is opened again.`,
 	}
 }
 
-// findUser finds an account by its login.
+// findUser returns a client and the account with the given login.
 func findUser(ctx context.Context, env *cli.Env, login string) (*client.Client, *client.User, error) {
 	c := env.Client()
 	list, err := cli.Answer[client.UserList](c.ListUsers(ctx, &client.ListUsersParams{}))

@@ -1,7 +1,9 @@
 package demo
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
+	"vigie/api/console"
 	"vigie/cluster/clustertest"
 	"vigie/internal/cli"
 	"vigie/internal/engine"
@@ -62,18 +65,18 @@ second, if there is one, is the probe.`,
 	return cmd
 }
 
-// demo is one demonstration. Its fields are filled in the order of run.
+// demo is one run of the demonstration. run fills its fields in order.
 type demo struct {
 	env   *cli.Env
 	flags demoFlags
-	// out gets the story: standard output, or standard error under --json.
+	// out receives the narration: standard output, or standard error under --json.
 	out io.Writer
 
 	portraits []portrait
 	modelsDir string
 	cluster   *clustertest.Cluster
-	admin     []*client.Client // one per node
-	officer   string           // API key of the role officer
+	admin     []*client.Client // admin has a client for each node.
+	officer   string           // officer is an API key with the role officer.
 	// byName and byDocument are the entries that the probes must find.
 	byName, byDocument string
 	// lastIndex is the raft index of the last write.
@@ -88,8 +91,7 @@ func (d *demo) title(format string, args ...any) {
 	d.say("\n== %s %s", text, strings.Repeat("=", max(3, 76-len([]rune(text)))))
 }
 
-// expect notes a failure when ok is false; the demonstration goes on, so that
-// everything that is wrong is seen at once.
+// expect records a failure if ok is false. The demonstration goes on, so that one run shows every failure.
 func (d *demo) expect(ok bool, format string, args ...any) {
 	if !ok {
 		text := fmt.Sprintf(format, args...)
@@ -123,7 +125,7 @@ func (d *demo) run(ctx context.Context) (err error) {
 			d.say("The data is kept in %s.", dir)
 		}
 	}()
-	for _, step := range []func(context.Context) error{d.load, d.searches, d.failover, d.showState} {
+	for _, step := range []func(context.Context) error{d.loadList, d.runSearches, d.failover, d.showState} {
 		if err := step(ctx); err != nil {
 			return err
 		}
@@ -160,8 +162,8 @@ func (d *demo) startCluster(ctx context.Context, dir string) error {
 	return nil
 }
 
-// load writes the list by the API, and enrols the portraits.
-func (d *demo) load(ctx context.Context) error {
+// loadList writes the list through the API and enrols the portraits.
+func (d *demo) loadList(ctx context.Context) error {
 	d.title("A list of %d SPECIMEN entries, written on %s", demoEntries, d.cluster.Name(0))
 	begin := time.Now()
 	entries := specimen.Entries(demoEntries, time.Now())
@@ -205,7 +207,7 @@ func (d *demo) load(ctx context.Context) error {
 	return nil
 }
 
-// nameProbe is the misspelt name, as an officer may type it.
+// nameProbe returns a search for the misspelt name, as an officer might type it.
 func (d *demo) nameProbe() client.MatchRequest {
 	return client.MatchRequest{
 		Names: []client.ProbeName{{Full: specimen.MisspeltName}}, Birth: client.ProbeBirth{Date: specimen.MisspeltBirth},
@@ -213,9 +215,8 @@ func (d *demo) nameProbe() client.MatchRequest {
 	}
 }
 
-// searches runs one photo, one misspelt name and one passport, each on another
-// node.
-func (d *demo) searches(ctx context.Context) error {
+// runSearches searches for a photo, a misspelt name and a passport, each on a different node.
+func (d *demo) runSearches(ctx context.Context) error {
 	if err := d.searchPhoto(ctx); err != nil {
 		return err
 	}
@@ -250,7 +251,7 @@ func (d *demo) search(ctx context.Context, node int, req client.MatchRequest, ph
 
 // finish waits for Ctrl-C, or ends at once with --once.
 func (d *demo) finish(ctx context.Context, took time.Duration) error {
-	if err := d.summary(took); err != nil {
+	if err := d.printSummary(took); err != nil {
 		return err
 	}
 	if len(d.failures) > 0 {
@@ -289,5 +290,33 @@ func (d *demo) findPortraits() error {
 	if err != nil {
 		return hint.Wrap(fmt.Errorf("no portraits: %w", err), "`make demo-faces` installs some into var/demo-faces; or give your own: --faces DIR, one folder per person.")
 	}
+	return nil
+}
+
+// demoLogin is the account that the demonstration makes for the web console.
+const demoLogin = "officer"
+
+// openConsole creates an account that can sign in at once, and prints the console's address.
+func (d *demo) openConsole(ctx context.Context) error {
+	if !console.Built() {
+		d.say("\nNo web console: this vigie was built without it (`make console`, which needs npm).")
+		return nil
+	}
+	password, err := cli.OneTimePassword()
+	if err != nil {
+		return err
+	}
+	// must_change is true unless it is sent, and the typed request leaves false out.
+	body, err := json.Marshal(map[string]any{"login": demoLogin, "password": password, "role": "officer", "post": "Demo", "must_change": false})
+	if err != nil {
+		return err
+	}
+	_, err = cli.Answer[client.UserWritten](d.admin[0].CreateUserWithBody(ctx, &client.CreateUserParams{IdempotencyKey: cli.IdempotencyKey()}, "application/json", bytes.NewReader(body)))
+	if err != nil {
+		return fmt.Errorf("create the console's account: %w", err)
+	}
+	d.title("The web console")
+	d.say("   %s   login %s, password %s", d.cluster.URL(0), demoLogin, password)
+	d.say("   The browser does not know this demo's CA: let it go on, or import the CA above.")
 	return nil
 }

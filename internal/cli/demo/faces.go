@@ -19,13 +19,12 @@ import (
 type portrait struct {
 	name   string
 	photo  []byte
-	second []byte // another photo of the same person, or nil
-	entry  string // the id, once enrolled
+	second []byte // second is another photo of the same person, or nil.
+	entry  string // entry is the entry's id, once the portrait is enrolled.
 }
 
-// readPortraits reads a folder of people: a folder each, named after the person,
-// or single photos of different people. When own is false, people known by a
-// single photo get made-up names, else the file's.
+// readPortraits reads a folder that holds one subfolder per person, named after the person, or single photos of
+// different people. A single photo is named after its file if own is true, and otherwise gets a fictional name.
 func readPortraits(dir string, own bool) ([]portrait, error) {
 	items, err := os.ReadDir(dir)
 	if err != nil {
@@ -81,13 +80,13 @@ func readPerson(dir string) (p portrait, err error) {
 	return p, nil
 }
 
-// enrol writes an entry for each portrait and adds the photo. A portrait that
-// the face gate refuses is told and left out.
+// enrol writes an entry with a photo for each portrait. A portrait that the face gate refuses is reported and left
+// out.
 func (d *demo) enrol(ctx context.Context) error {
 	var kept []portrait
 	for i, pt := range d.portraits {
 		e := specimen.Person(demoEntries+i, pt.name, time.Now())
-		e.Action = watchlist.ActionInquiryCheck // the console's officer is shown no discreet ones
+		e.Action = watchlist.ActionInquiryCheck // The console's officer would not see a discreet check.
 		in := importer.EntryInput(&e)
 		in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: pt.photo}}}
 		w, err := cli.Answer[client.EntryWritten](d.admin[0].CreateEntry(ctx, &client.CreateEntryParams{IdempotencyKey: fmt.Sprintf("demo-face-%d", i)}, in))
@@ -108,8 +107,7 @@ func (d *demo) enrol(ctx context.Context) error {
 	return nil
 }
 
-// searchPhoto matches a photo of the first enrolled person, by preference one
-// that is not the enrolled one.
+// searchPhoto searches for an enrolled person, with a second photo if anybody has one.
 func (d *demo) searchPhoto(ctx context.Context) error {
 	if len(d.portraits) == 0 {
 		return nil

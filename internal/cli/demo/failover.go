@@ -17,8 +17,7 @@ import (
 	"vigie/internal/specimen"
 )
 
-// failover kills the leader, asks the survivors the same question, and writes as
-// soon as that is possible again.
+// failover kills the leader, repeats a search on the survivors, and writes as soon as that is possible again.
 func (d *demo) failover(ctx context.Context) error {
 	leader, err := d.cluster.Leader(ctx)
 	if err != nil {
@@ -78,8 +77,8 @@ func (d *demo) askSurvivor(ctx context.Context, i int, killed time.Time) error {
 	return nil
 }
 
-// writeUntilDone sends one write to the survivors in turn until one accepts it,
-// always under the same key, so that it takes effect once.
+// writeUntilDone sends a write to the survivors in turn until one accepts it. The idempotency key stays the same, so
+// the write takes effect once.
 func (d *demo) writeUntilDone(ctx context.Context, nodes []int, in client.EntryInput, since time.Time) (*client.EntryWritten, int, error) {
 	var last error
 	for try := 1; time.Since(since) < 30*time.Second; try++ {
@@ -110,7 +109,7 @@ func (d *demo) showState(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	st, err := d.settled(ctx, leader)
+	st, err := d.awaitSettled(ctx, leader)
 	if err != nil {
 		return err
 	}
@@ -135,9 +134,8 @@ func (d *demo) showState(ctx context.Context) error {
 	return nil
 }
 
-// settled gives the leader's status once it has heard from every node again, or
-// as it is after ten seconds.
-func (d *demo) settled(ctx context.Context, leader int) (*client.ClusterStatus, error) {
+// awaitSettled returns the leader's status once the leader has heard from every node again, or after ten seconds.
+func (d *demo) awaitSettled(ctx context.Context, leader int) (*client.ClusterStatus, error) {
 	for begin := time.Now(); ; {
 		st, err := cli.Answer[client.ClusterStatus](d.admin[leader].GetCluster(ctx))
 		if err != nil {
@@ -165,8 +163,7 @@ func (d *demo) otherURLs(but int) []string {
 	return out
 }
 
-// demoSummary is what the demonstration prints under --json, once, when the run
-// is over.
+// demoSummary is what the demonstration prints under --json when it ends.
 type demoSummary struct {
 	OK       bool     `json:"ok"`
 	Failures []string `json:"failures"`
@@ -174,12 +171,12 @@ type demoSummary struct {
 	Nodes    []string `json:"nodes"`
 	CA       string   `json:"ca"`
 	Context  string   `json:"context"`
-	// Curl asks the misspelt name again.
+	// Curl is a command line that repeats the search for the misspelt name.
 	Curl string `json:"curl"`
 }
 
-// summary prints the outcome as JSON, when that is asked for.
-func (d *demo) summary(took time.Duration) error {
+// printSummary prints the outcome as JSON under --json.
+func (d *demo) printSummary(took time.Duration) error {
 	if !d.env.JSON {
 		return nil
 	}
@@ -197,7 +194,7 @@ func (d *demo) summary(took time.Duration) error {
 	return d.env.EmitJSON(s)
 }
 
-// curlLine gives the name probe as a command line of curl.
+// curlLine returns the search for the misspelt name as a curl command.
 func (d *demo) curlLine(node int) (string, error) {
 	body, err := json.Marshal(d.nameProbe())
 	if err != nil {

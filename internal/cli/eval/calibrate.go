@@ -22,8 +22,8 @@ import (
 	"vigie/models"
 )
 
-// faceCalibration holds the flags of calibrate.
-type faceCalibration struct {
+// calibrateFlags holds the flags of 'vigie calibrate'.
+type calibrateFlags struct {
 	out, anchor, models string
 	cache               cacheFlags
 	second              secondFlags
@@ -31,7 +31,7 @@ type faceCalibration struct {
 
 // CalibrateCmd returns the command 'vigie calibrate'.
 func CalibrateCmd(env *cli.Env) *cobra.Command {
-	var f faceCalibration
+	var f calibrateFlags
 	cmd := &cobra.Command{
 		Use: "calibrate DIR --out FILE", Short: "Fit a face calibration from labelled photos", Args: cli.ExactArgs(1, "a folder of photos"),
 		Long: `Reads DIR/<group>/<person>/<photo>, with pairs to leave out in DIR/exclude.csv, and
@@ -66,21 +66,21 @@ run has succeeded, unless you say --keep-cache.`,
 	return cmd
 }
 
-// calibrateFaces fits a calibration, writes its file and says what it is.
-func calibrateFaces(ctx context.Context, env *cli.Env, dir string, f faceCalibration) (err error) {
-	if err := writable(f.out); err != nil {
+// calibrateFaces fits a calibration, writes its file and prints a summary.
+func calibrateFaces(ctx context.Context, env *cli.Env, dir string, f calibrateFlags) (err error) {
+	if err := checkWritable(f.out); err != nil {
 		return err
 	}
 	parts, err := f.second.parts()
 	if err != nil {
 		return err
 	}
-	encoder, err := offlineEngine(env, f.models, f.second)
+	encoder, err := startEngine(env, f.models, f.second)
 	if err != nil {
 		return err
 	}
 	defer encoder.Close()
-	options := evalOptions(env)
+	options := progressOptions(env)
 	if options.Cache, err = f.cache.open(encoder.Model()); err != nil {
 		return err
 	}
@@ -106,8 +106,8 @@ func calibrateFaces(ctx context.Context, env *cli.Env, dir string, f faceCalibra
 	})
 }
 
-// offlineEngine starts a face engine for a measurement on this machine.
-func offlineEngine(env *cli.Env, modelsDir string, second secondFlags) (*face.Engine, error) {
+// startEngine starts a face engine in this process.
+func startEngine(env *cli.Env, modelsDir string, second secondFlags) (*face.Engine, error) {
 	dir, err := engine.ModelsDir(modelsDir)
 	if err != nil {
 		return nil, err
@@ -133,9 +133,9 @@ func offlineEngine(env *cli.Env, modelsDir string, second secondFlags) (*face.En
 	return e, nil
 }
 
-// evalOptions shows the progress on standard error: a bar on a terminal, else a line
-// every ten seconds.
-func evalOptions(env *cli.Env) evalfaces.Options {
+// progressOptions returns options that show progress on standard error: a bar on a terminal, otherwise a line every
+// ten seconds.
+func progressOptions(env *cli.Env) evalfaces.Options {
 	bars := map[string]*progressbar.ProgressBar{}
 	said := time.Now()
 	return evalfaces.Options{Progress: func(step string, done, total int) {
@@ -153,8 +153,8 @@ func evalOptions(env *cli.Env) evalfaces.Options {
 	}}
 }
 
-// writable tells before a long run whether durable.Write will be able to write its result.
-func writable(path string) error {
+// checkWritable checks, before a long run, that the result can be written to path.
+func checkWritable(path string) error {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		return fmt.Errorf("can't write %s: it is a folder; name a file", path)
 	}

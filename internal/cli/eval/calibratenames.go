@@ -44,7 +44,7 @@ posterior, and the expected calibration error.`,
 			}{out, c.Version(), c.Data().NamesVersion, c.Data().Check}, func(w io.Writer) {
 				cli.Row(w, "written", out)
 				cli.Fieldf(w, "version", "%s, for the name rules %s", c.Version(), c.Data().NamesVersion)
-				writeCheck(w, c.Data().Check)
+				writeCalibrationCheck(w, c.Data().Check)
 			})
 		},
 	}
@@ -52,8 +52,8 @@ posterior, and the expected calibration error.`,
 	return cmd
 }
 
-// writeCheck shows the test on people that the fit did not see.
-func writeCheck(w io.Writer, c score.Check) {
+// writeCalibrationCheck writes the results on the people who were left out of the fit.
+func writeCalibrationCheck(w io.Writer, c score.Check) {
 	cli.Fieldf(w, "tested on", "%d mated pairs, %d of strangers, %d folds that share no person", c.Mated, c.Others, c.Folds)
 	for _, p := range c.Priors {
 		cli.Row(w, fmt.Sprintf("prior %g", p.Prior), fmt.Sprintf("expected calibration error %.4f", p.ECE))

@@ -19,8 +19,8 @@ import (
 	"vigie/internal/engine"
 )
 
-// faceEvaluation holds the flags of evaluate faces.
-type faceEvaluation struct {
+// evaluateFlags holds the flags of 'vigie evaluate faces'.
+type evaluateFlags struct {
 	calibration, models string
 	out                 string
 	degrade             int
@@ -29,7 +29,7 @@ type faceEvaluation struct {
 }
 
 func evaluateFacesCmd(env *cli.Env) *cobra.Command {
-	var f faceEvaluation
+	var f evaluateFlags
 	cmd := &cobra.Command{
 		Use: "faces DIR", Short: "Error rates of the face pipeline on labelled photos", Args: cli.ExactArgs(1, "a folder of photos"),
 		Long: `Measures the face pipeline on your own photos and machine:
@@ -83,19 +83,19 @@ unless you say --keep-cache. Without --cache no template is written anywhere.`,
 }
 
 // evaluateFaces measures, writes the model card and prints the report.
-func evaluateFaces(ctx context.Context, env *cli.Env, dir string, f faceEvaluation) (err error) {
+func evaluateFaces(ctx context.Context, env *cli.Env, dir string, f evaluateFlags) (err error) {
 	if f.out != "" {
 		if err := os.MkdirAll(f.out, 0o755); err != nil {
 			return fmt.Errorf("make the folder of the model card: %w", err)
 		}
-		if err := writable(filepath.Join(f.out, "card.md")); err != nil {
+		if err := checkWritable(filepath.Join(f.out, "card.md")); err != nil {
 			return err
 		}
 	}
 	on := benchmarks.ThisMachine(time.Now())
 	build := env.Build()
 	on.Commit = strings.TrimSpace(build.Version + " " + build.Revision)
-	encoder, err := offlineEngine(env, f.models, f.second)
+	encoder, err := startEngine(env, f.models, f.second)
 	if err != nil {
 		return err
 	}
@@ -104,7 +104,7 @@ func evaluateFaces(ctx context.Context, env *cli.Env, dir string, f faceEvaluati
 	if err != nil {
 		return err
 	}
-	options := evalOptions(env)
+	options := progressOptions(env)
 	options.Degrade = f.degrade
 	if options.Cache, err = f.cache.open(encoder.Model()); err != nil {
 		return err
@@ -114,7 +114,7 @@ func evaluateFaces(ctx context.Context, env *cli.Env, dir string, f faceEvaluati
 	if err != nil {
 		return err
 	}
-	var unwritten error // no reason to keep back what took so long
+	var unwritten error // The report is printed even if the card fails: it took long to make.
 	if f.out != "" {
 		if unwritten = card.Write(f.out, r, on); unwritten == nil {
 			env.Note("model card: %s/card.md", f.out)

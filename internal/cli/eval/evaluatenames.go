@@ -109,7 +109,7 @@ func writeNameReport(w io.Writer, r *evalnames.Report) {
 	cli.Row(w, "name rules", r.Version)
 }
 
-// writeNameSearches prints what an engine found, and how fast.
+// writeNameSearches writes an engine's recall, false alerts and speed.
 func writeNameSearches(w io.Writer, r *evalnames.Report) {
 	cli.Fieldf(w, "recall at rank 1, 10, 200", "%.4f  %.4f  %.4f", r.RecallAt1, r.RecallAt10, r.CandidateRecallAt200)
 	cli.Row(w, fmt.Sprintf("recall at score %.2f", r.Threshold), fmt.Sprintf("%.4f", r.RecallAtThreshold))

@@ -47,7 +47,7 @@ func modelsVerifyCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			problems := append([]models.Problem{}, models.Verify(found)...) // [] in JSON, never null
+			problems := append([]models.Problem{}, models.Verify(found)...) // JSON must show [], never null.
 			if err := env.Emit(struct {
 				Dir      string           `json:"dir"`
 				Problems []models.Problem `json:"problems"`

@@ -1,7 +1,6 @@
 package eval
 
 import (
-	"encoding/json"
 	"io"
 	"path/filepath"
 
@@ -24,10 +23,7 @@ the recipe is checked and printed: a beginning for a recipe of your own.`,
 				if err != nil {
 					return err
 				}
-				e := json.NewEncoder(env.Out)
-				e.SetIndent("", "  ")
-				e.SetEscapeHTML(false)
-				return e.Encode(r)
+				return env.EmitJSON(r)
 			}
 			names, recipes, err := models.BuiltinRecipes()
 			if err != nil {

@@ -28,18 +28,18 @@ entry impact' can count who of them would be shown an entry, instead of estimati
 		populationBuildCmd(env), populationShowCmd(env))
 }
 
-// populationGroup is what became of a group's photos.
+// populationGroup counts what became of a group's photos.
 type populationGroup struct {
 	Name string `json:"name"`
-	// Persons and Photos are held; Refused are photos that the gate refused,
-	// WithoutPhoto persons none of whose photos passed.
+	// Persons and Photos count what the file holds. Refused counts the photos that the gate refused, by code, and
+	// WithoutPhoto the persons of whom no photo passed.
 	Persons      int            `json:"persons"`
 	Photos       int            `json:"photos"`
 	Refused      map[string]int `json:"refused,omitzero"`
 	WithoutPhoto int            `json:"persons_without_photo"`
 }
 
-// populationReport is what build and show say.
+// populationReport is what 'vigie population build' and 'vigie population show' print.
 type populationReport struct {
 	File      string            `json:"file"`
 	Digest    string            `json:"digest"`
@@ -89,12 +89,12 @@ alone).`,
 			if err != nil {
 				return err
 			}
-			encoder, err := offlineEngine(env, modelsDir, second)
+			encoder, err := startEngine(env, modelsDir, second)
 			if err != nil {
 				return err
 			}
 			defer encoder.Close()
-			o := evalOptions(env)
+			o := progressOptions(env)
 			o.ProbesOnly = true
 			set, err := evalfaces.Load(cmd.Context(), args[0], encoder, o)
 			if err != nil {
@@ -112,7 +112,7 @@ alone).`,
 	return cmd
 }
 
-// buildPopulation makes the file out of encoded photos.
+// buildPopulation writes a population file from encoded photos.
 func buildPopulation(env *cli.Env, out, basis string, set *evalfaces.Set, key *seal.Key) error {
 	var persons []population.Person
 	var groups []populationGroup
@@ -146,7 +146,7 @@ func buildPopulation(env *cli.Env, out, basis string, set *evalfaces.Set, key *s
 	held, err := population.New(set.Model, basis, time.Now().UnixMilli(), persons)
 	if err != nil {
 		for _, g := range groups {
-			env.Note("group %q: %d persons, %d photos; refused: %s", g.Name, g.Persons, g.Photos, refusals(g.Refused))
+			env.Note("group %q: %d persons, %d photos; refused: %s", g.Name, g.Persons, g.Photos, formatRefusals(g.Refused))
 		}
 		return err
 	}
@@ -197,13 +197,13 @@ func emitPopulation(env *cli.Env, file string, about watchlist.Population, group
 				cli.Row(w, g.Name, g.Persons, g.Photos)
 				continue
 			}
-			cli.Row(w, g.Name, g.Persons, g.Photos, refusals(g.Refused), g.WithoutPhoto)
+			cli.Row(w, g.Name, g.Persons, g.Photos, formatRefusals(g.Refused), g.WithoutPhoto)
 		}
 	})
 }
 
-// refusals lists codes with their counts.
-func refusals(by map[string]int) string {
+// formatRefusals lists codes with their counts.
+func formatRefusals(by map[string]int) string {
 	var b bytes.Buffer
 	for i, code := range slices.Sorted(maps.Keys(by)) {
 		if i > 0 {
@@ -214,7 +214,7 @@ func refusals(by map[string]int) string {
 	return cli.Dash(b.String())
 }
 
-// loadClusterKey loads the key that seals what all nodes share.
+// loadClusterKey loads the cluster key that the configuration names.
 func loadClusterKey(env *cli.Env) (*seal.Key, error) {
 	c, err := env.LoadConfig()
 	if err != nil {

@@ -32,22 +32,22 @@ The backup is good only when it says so: the file is read back, restored into a
 temporary folder, and the state hash compared. To that end it is also encrypted for a
 key that is drawn for this run and forgotten.`
 
-// backupReport is what backup and its verification print.
+// backupReport is what 'vigie backup' and 'vigie backup verify' print.
 type backupReport struct {
 	File string `json:"file"`
-	// Verified: everything was restored beside, and the state hash is right.
+	// Verified reports that the backup was restored into a temporary folder and had the right state hash.
 	Verified bool      `json:"verified"`
 	Cluster  string    `json:"cluster"`
 	Node     string    `json:"node"`
 	Taken    time.Time `json:"taken"`
-	// Current is when the node last knew that its list was current, absent when unknown.
+	// Current is when the node last knew that its list was current. It is absent if unknown.
 	Current   time.Time `json:"current,omitzero"`
 	Index     uint64    `json:"index"`
 	StateHash string    `json:"state_hash"`
 	Entries   uint64    `json:"entries"`
 	Blobs     int       `json:"blobs"`
-	// Lacks counts the photos and files that are not in it, LackedBy the records that refer to them,
-	// which are known when it is made.
+	// Lacks counts the photos and files that the backup lacks. LackedBy names the records that refer to them, and is known
+	// only while the backup is made.
 	Lacks       int      `json:"lacks,omitempty"`
 	LackedBy    []string `json:"lacked_by,omitempty"`
 	AuditEvents uint64   `json:"audit_events"`
@@ -83,15 +83,15 @@ func BackupCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-// backupTarget is where a backup goes and for whom it is.
+// backupTarget says where a backup goes and who can decrypt it.
 type backupTarget struct {
 	path       string
 	recipients []agefile.Recipient
-	// incomplete allows it to lack photos.
+	// incomplete allows the backup to lack photos.
 	incomplete bool
 }
 
-// runBackup writes FILE.partial, verifies it, and renames it.
+// runBackup writes FILE.partial, verifies that file, and renames it to FILE.
 func runBackup(ctx context.Context, env *cli.Env, t backupTarget) (err error) {
 	c, err := env.LoadConfig()
 	if err != nil {
@@ -129,7 +129,7 @@ func runBackup(ctx context.Context, env *cli.Env, t backupTarget) (err error) {
 		return hint.Wrap(err, "Stop this node first (systemctl stop vigie); the other nodes go on. Start it again afterwards.")
 	case errors.Is(err, watchlist.ErrNotFound), errors.Is(err, blob.ErrCorrupt):
 		return hint.Wrap(err, "A photo is not whole on this node: back up another one, and run 'vigie fsck' here. If no other one is left: --incomplete.")
-	case noRoom(err):
+	case isNoRoom(err):
 		return hint.Wrap(err, "Make room where the backup is written, or name another disk by --to. Nothing is wrong with the node.")
 	case err != nil:
 		return hint.Wrap(err, "'vigie fsck' tells what is wrong with the data folder.")
@@ -138,7 +138,7 @@ func runBackup(ctx context.Context, env *cli.Env, t backupTarget) (err error) {
 		return fmt.Errorf("sync the backup: %w", err)
 	}
 	rep, err := verifyBackup(partial, trial)
-	if why := untried(err); why != nil {
+	if why := explainNoRoom(err); why != nil {
 		return why
 	} else if err != nil {
 		return fmt.Errorf("the backup is NOT good and was removed: %w", err)
@@ -154,7 +154,7 @@ func runBackup(ctx context.Context, env *cli.Env, t backupTarget) (err error) {
 	return emitBackup(env, rep)
 }
 
-// verifyBackup reads a backup to its end and restores it beside.
+// verifyBackup reads a backup to its end and restores it into a temporary folder.
 func verifyBackup(path string, keys ...agefile.Identity) (rep backupReport, err error) {
 	f, err := os.Open(path)
 	if err != nil {
@@ -177,16 +177,16 @@ func verifyBackup(path string, keys ...agefile.Identity) (rep backupReport, err 
 	}, err
 }
 
-// untried is what to say when a backup could not be tried for want of room, nil when that is not
-// the reason: it may be good.
-func untried(err error) error {
-	if !noRoom(err) {
+// explainNoRoom returns the error to show if a backup, which may well be good, could not be verified for lack of disk
+// space. It returns nil for any other err.
+func explainNoRoom(err error) error {
+	if !isNoRoom(err) {
 		return nil
 	}
 	return hint.Wrap(fmt.Errorf("the backup could not be tried: %w", err), "That takes room for the whole list in the folder for temporary files, %s. Name another one: TMPDIR=/var/tmp vigie backup …", os.TempDir())
 }
 
-func noRoom(err error) bool {
+func isNoRoom(err error) bool {
 	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT)
 }
 
@@ -199,14 +199,14 @@ func openBackup(r io.Reader, keys []agefile.Identity) (*backup.Archive, error) {
 	return a, err
 }
 
-// oldList is how long a node may have been stopped or cut off before its backup is called old.
-const oldList = time.Hour
+// staleListAge is how long a node may have been stopped or cut off before its backup gets a warning.
+const staleListAge = time.Hour
 
 func emitBackup(env *cli.Env, rep backupReport) error {
 	return env.Emit(rep, func(w io.Writer) {
 		cli.Fieldf(w, "good", "%s, %.1f MB, restored beside and compared", rep.File, float64(rep.Bytes)/1e6)
 		cli.Row(w, "taken", cli.FormatTime(rep.Taken), fmt.Sprintf("of node %s, cluster %s", rep.Node, rep.Cluster))
-		if !rep.Current.IsZero() && rep.Taken.Sub(rep.Current) > oldList {
+		if !rep.Current.IsZero() && rep.Taken.Sub(rep.Current) > staleListAge {
 			cli.Row(w, "OLD LIST", "the node last knew on "+cli.FormatTime(rep.Current)+" that it was current", "if other nodes have run since: back up one of them, or let this one catch up first")
 		}
 		cli.Fieldf(w, "holds", "%d entries at index %d, %d photos and files, %d audit events", rep.Entries, rep.Index, rep.Blobs, rep.AuditEvents)
@@ -265,7 +265,7 @@ func backupVerifyCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			rep, err := verifyBackup(args[0], keys...)
-			if why := untried(err); why != nil {
+			if why := explainNoRoom(err); why != nil {
 				return why
 			} else if err != nil {
 				return fmt.Errorf("this backup is NOT good: %w", err)

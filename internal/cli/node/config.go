@@ -32,7 +32,7 @@ func ConfigCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			plain, err := plainConfig(c)
+			plain, err := configAsMap(c)
 			if err != nil {
 				return err
 			}
@@ -53,8 +53,8 @@ func ConfigCmd(env *cli.Env) *cobra.Command {
 	return cli.Group("config", "Print or check the configuration", "", example, check)
 }
 
-// plainConfig gives the configuration under the keys of the file.
-func plainConfig(c *config.Config) (map[string]any, error) {
+// configAsMap returns the configuration under the keys that the file uses.
+func configAsMap(c *config.Config) (map[string]any, error) {
 	b, err := yaml.Marshal(c)
 	if err != nil {
 		return nil, err

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -15,7 +14,6 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/sys/cpu"
 
-	"vigie/api/client"
 	"vigie/cluster/seal"
 	"vigie/index/face/kernel"
 	"vigie/internal/cli"
@@ -33,11 +31,11 @@ type finding struct {
 	// Result is ok, warn or fail.
 	Result string `json:"result"`
 	Detail string `json:"detail"`
-	// Do says what to do about it.
+	// Do says what to do about the finding.
 	Do string `json:"do,omitempty"`
 }
 
-// doctor collects findings.
+// doctor runs the checks and collects their findings.
 type doctor struct {
 	env   *cli.Env
 	found []finding
@@ -111,7 +109,7 @@ func (d *doctor) run(ctx context.Context) {
 	d.checkCluster(ctx, conf)
 }
 
-// checkConfig warns of a file that others may change: it names keys and ports.
+// checkConfig warns if other users may change the file, which names the keys and ports.
 func (d *doctor) checkConfig(c *config.Config) {
 	st, err := os.Stat(c.Path())
 	if err == nil && st.Mode().Perm()&0o022 != 0 {
@@ -121,7 +119,7 @@ func (d *doctor) checkConfig(c *config.Config) {
 	d.ok("config", "%s", c.Path())
 }
 
-// freeWarn and freeFail are the free disk space below which doctor complains.
+// The free disk space, in bytes, below which the check warns or fails.
 const (
 	freeWarn = 2 << 30
 	freeFail = 256 << 20
@@ -209,8 +207,8 @@ func (d *doctor) checkCPU() {
 	}
 }
 
-// checkModels verifies the files, loads them, and times one forward pass, which
-// shows whether an optimised BLAS is in use.
+// checkModels verifies and loads the model files, and times one forward pass to see whether an optimised BLAS is in
+// use.
 func (d *doctor) checkModels(c *config.Config) {
 	if c.Faces.Engine == "off" {
 		d.warn("faces", "set faces.engine to \"on\" to match photos", "the face engine is turned off")
@@ -246,13 +244,12 @@ func (d *doctor) checkModels(c *config.Config) {
 	d.ok("blas", "one face takes %d ms", forward.Milliseconds())
 }
 
-// checkSwap warns when memory may be written to a disk: photos, templates and keys are
-// in it.
+// checkSwap warns if memory, which holds photos, templates and keys, may be swapped to a disk.
 func (d *doctor) checkSwap() {
 	const do = "switch it off (swapoff -a, /etc/fstab), or encrypt it; the package's unit keeps the node out of it"
 	b, err := os.ReadFile("/proc/swaps")
 	if err != nil {
-		return // no Linux
+		return // This is not Linux.
 	}
 	if areas := strings.Split(strings.TrimSpace(string(b)), "\n")[1:]; len(areas) > 0 {
 		d.warn("swap", do, "memory may be written to %s", strings.Fields(areas[0])[0])
@@ -276,96 +273,7 @@ func (d *doctor) checkClock() {
 	}
 }
 
-// checkCalibration tells which nodes compare faces by another calibration than
-// the one in force.
-func (d *doctor) checkCalibration(ctx context.Context, c *client.Client) {
-	cal, err := cli.Answer[client.Calibration](c.GetCalibration(ctx))
-	switch {
-	case err != nil:
-		d.warn("calibration", "use an account that may read it", "not asked: %v", err)
-		return
-	case !cal.Recorded:
-		d.warn("calibration", "record it: vigie calibration adopt --shipped --reason …", "no decision is recorded; every node takes what its release ships, here %s", cal.Used)
-	case cal.State == "current":
-		d.ok("calibration", "%s, in force since %s", cal.Used, decidedAt(cal.History, cal.Version))
-	case cal.State == "changing":
-		d.warn("calibration", "wait; 'vigie calibration show' tells how far it is", "the node still uses %s while it projects its gallery for %s", cal.Used, cal.Version)
-	default:
-		d.fail("calibration", "see the node's log; the file is on the nodes that were up when it was decided", "the node uses %s, in force is %s: %s", cal.Used, cal.Version, cal.State)
-	}
-	if s := cal.Second; s.Version != "" {
-		switch {
-		case !s.Recorded:
-			d.warn("second", "record it: vigie calibration adopt FILE --reason …", "no decision is recorded on the calibration of both encoders; every node takes what its configuration names, here %s", s.Used)
-		case s.State == "current":
-			d.ok("second", "calibration of both encoders %s, in force since %s", s.Used, decidedAt(cal.History, s.Version))
-		default:
-			d.warn("second", "'vigie calibration show' and the node's log tell more", "the node compares scores of both encoders by %s, in force is %s: %s", s.Used, s.Version, s.State)
-		}
-	}
-	for _, n := range cal.Nodes {
-		if !n.Current && n.Calibration != "" && n.Calibration != cal.Used {
-			d.warn("calibration", "'vigie calibration show' on that node tells why", "%s uses %s, in force is %s", n.Name, n.Calibration, cal.Version)
-		}
-	}
-	if cal.Shipped != cal.Version && cal.Recorded {
-		d.warn("calibration", "decide whether to adopt it: vigie calibration adopt --shipped --dry-run --reason …", "this release ships %s, in force is %s", cal.Shipped, cal.Version)
-	}
-}
-
-// checkCluster asks a node, when it is known how, and tries every member's
-// addresses from here.
-func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
-	c, err := d.env.Dial()
-	if err != nil {
-		d.warn("cluster", "give --server and --ca, or run 'vigie login'", "not asked: %v", err)
-		return
-	}
-	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
-	if err != nil {
-		d.fail("cluster", "is a node running? systemctl status vigie", "%v", err)
-		return
-	}
-	if st.Leader == "" {
-		d.fail("cluster", cmp.Or(st.Quorum.Advice, "start more nodes: a majority of the voters must run"), "%s sees no leader", st.Node.Name)
-	} else {
-		d.ok("cluster", "%d nodes, term %d, %s", len(st.Members), st.Term, cli.StampLine(st.Stamp))
-	}
-	if st.Divergence != "" {
-		d.fail("divergence", "see the text; 'vigie fsck --explain' tells what fsck finds", "%s", st.Divergence)
-	} else {
-		d.ok("divergence", "the nodes' states agree, as far as is known")
-	}
-	d.checkCalibration(ctx, c)
-	d.checkDisks(st)
-	d.checkLinks(ctx, conf.Link.Profile, conf.Advertise.Cluster, st.Members)
-	for _, m := range st.Members {
-		for _, addr := range []string{m.ClusterAddr, m.ApiAddr} {
-			conn, err := (&net.Dialer{Timeout: 3 * time.Second}).DialContext(ctx, "tcp", addr)
-			if err != nil {
-				d.fail("reach", "is the node running, and is the port open between the machines?", "%s at %s: %v", m.Name, addr, err)
-				continue
-			}
-			conn.Close()
-			d.ok("reach", "%s at %s", m.Name, addr)
-			if addr == m.ApiAddr {
-				d.checkRetention(ctx, conf, &m)
-			}
-		}
-	}
-}
-
-// decidedAt says since when a version is in force; history is the newest first.
-func decidedAt(history []client.CalibrationDecision, version string) string {
-	for _, d := range history {
-		if d.Version == version {
-			return cli.FormatTime(d.At)
-		}
-	}
-	return ""
-}
-
-// checkKernel tells which code scans the faces here.
+// checkKernel reports which kernel searches faces on this CPU.
 func (d *doctor) checkKernel(name string) {
 	k, err := engine.Kernel(name)
 	switch best := kernel.Best().Name(); {
@@ -380,14 +288,14 @@ func (d *doctor) checkKernel(name string) {
 	}
 }
 
-// checkPopulation opens the population that the node is to hold.
+// checkPopulation opens the configured population file.
 func (d *doctor) checkPopulation(c *config.Config) {
 	if c.Match.Population == "" {
 		return
 	}
 	key, err := config.LoadClusterKey(c)
 	if err != nil {
-		return // checkKeys says it
+		return // checkKeys reports this.
 	}
 	held, err := engine.OpenPopulation(c.Match.Population, key)
 	if err != nil {
@@ -402,8 +310,8 @@ func (d *doctor) checkPopulation(c *config.Config) {
 	d.ok("population", "%d persons in %d groups, made %s, for %s", held.Persons(), len(about.Groups), cli.FormatMillis(about.CreatedAt), about.Model)
 }
 
-// templateModel is the model of the templates that a node makes; dlib's where the
-// second encoder's recipe can't be read, which checkSecond says.
+// templateModel returns the model of the node's templates. It falls back to dlib's if the second encoder's recipe
+// can't be read, which checkSecond reports.
 func templateModel(second config.Second) string {
 	if second.On() {
 		if r, err := models.OpenRecipe(second.Recipe); err == nil {

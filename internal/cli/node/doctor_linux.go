@@ -2,7 +2,7 @@ package node
 
 import "golang.org/x/sys/unix"
 
-// freeSpace gives the bytes that an ordinary user can still write at path.
+// freeSpace returns how many bytes an ordinary user can still write at path.
 func freeSpace(path string) (uint64, error) {
 	var st unix.Statfs_t
 	if err := unix.Statfs(path, &st); err != nil {

@@ -14,22 +14,20 @@ import (
 	"vigie/models"
 )
 
-// checkSecond does what a start does with the second encoder: it reads recipe and
-// calibration, verifies library and model, loads them and encodes a picture. It says
-// under which licence the weights may be used.
+// checkSecond loads and tests the second encoder as a starting node would, and reports the licence of its weights.
 func (d *doctor) checkSecond(c *config.Config) {
 	const check = "second"
 	if !c.Faces.Second.On() {
 		return
 	}
-	const mend = "mend it, or set faces.second.recipe to \"\" to run with dlib alone"
+	const fix = "mend it, or set faces.second.recipe to \"\" to run with dlib alone"
 	if !onnx.Available() {
 		d.fail(check, "build with cgo: `make build`; or set faces.second.recipe to \"\"", "%v", onnx.ErrAbsent)
 		return
 	}
 	s, err := engine.LoadSecond(c.Faces.Second)
 	if err != nil {
-		d.fail(check, cmp.Or(hint.Of(err), mend), "%v", err)
+		d.fail(check, cmp.Or(hint.Of(err), fix), "%v", err)
 		return
 	}
 	dir, err := models.FindDir(c.Faces.ModelsDir)
@@ -39,13 +37,13 @@ func (d *doctor) checkSecond(c *config.Config) {
 	}
 	e, err := face.NewEngine(face.Options{ModelDir: dir, Workers: 1, Second: &s.Options, Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
-		d.fail(check, mend, "%v", err)
+		d.fail(check, fix, "%v", err)
 		return
 	}
 	defer e.Close()
 	forward, err := e.SecondTest()
 	if err != nil {
-		d.fail(check, mend, "%v", err)
+		d.fail(check, fix, "%v", err)
 		return
 	}
 	f := s.Recipe.File

@@ -17,8 +17,8 @@ import (
 	"vigie/internal/server"
 )
 
-// exitCannot is fsck's exit code when the folder could not be checked.
-const exitCannot = 2
+// exitNotChecked is fsck's exit code when the folder could not be checked.
+const exitNotChecked = 2
 
 const fsckLong = `Checks everything in the data folder of a node that does not run, and writes nothing
 there: raft log (checksums, gaps, every command), vote, snapshots, registry (pages,
@@ -44,7 +44,7 @@ func FsckCmd(env *cli.Env) *cobra.Command {
 			"  vigie fsck /mnt/copy --node-key-file node.key --cluster-key-file cluster.key",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if explain {
-				return fsckCodes(env)
+				return printFsckCodes(env)
 			}
 			opt := fsck.Options{
 				NodeKeyFile: nodeKey, ClusterKeyFile: clusterKey, Known: []string{server.GalleryFolder, server.SecondGalleryFolder, server.NamesFolder},
@@ -52,8 +52,8 @@ func FsckCmd(env *cli.Env) *cobra.Command {
 			}
 			if len(args) == 1 {
 				opt.Dir = args[0]
-			} else if err := fsckConfig(env, &opt); err != nil {
-				return cli.WithExitCode(err, exitCannot)
+			} else if err := applyFsckConfig(env, &opt); err != nil {
+				return cli.WithExitCode(err, exitNotChecked)
 			}
 			return runFsck(cmd.Context(), env, opt)
 		},
@@ -65,9 +65,9 @@ func FsckCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-// fsckConfig takes folder and keys from the configuration, and checks that nobody
-// else can change it.
-func fsckConfig(env *cli.Env, opt *fsck.Options) error {
+// applyFsckConfig takes the folder and the keys from the configuration, and adds a check that no other user can change
+// the configuration file.
+func applyFsckConfig(env *cli.Env, opt *fsck.Options) error {
 	c, err := env.LoadConfig()
 	if err != nil {
 		return err
@@ -93,11 +93,11 @@ func runFsck(ctx context.Context, env *cli.Env, opt fsck.Options) error {
 	rep, err := fsck.Run(ctx, opt)
 	switch {
 	case errors.Is(err, cluster.ErrInUse):
-		return cli.WithExitCode(hint.Wrap(err, "Stop the node first: systemctl stop vigie. 'vigie doctor' checks a running one."), exitCannot)
+		return cli.WithExitCode(hint.Wrap(err, "Stop the node first: systemctl stop vigie. 'vigie doctor' checks a running one."), exitNotChecked)
 	case err != nil:
-		return cli.WithExitCode(err, exitCannot)
+		return cli.WithExitCode(err, exitNotChecked)
 	}
-	if err := env.Emit(rep, func(w io.Writer) { fsckTable(w, rep) }); err != nil {
+	if err := env.Emit(rep, func(w io.Writer) { writeFsckReport(w, rep) }); err != nil {
 		return err
 	}
 	if !rep.Clean {
@@ -106,7 +106,7 @@ func runFsck(ctx context.Context, env *cli.Env, opt fsck.Options) error {
 	return nil
 }
 
-// fsckProgress tells on standard error, every five seconds, how far a long part is.
+// fsckProgress returns a function that prints the progress of a long check on standard error, every five seconds.
 func fsckProgress(env *cli.Env) func(part string, done, total int) {
 	const every = 5 * time.Second
 	last := time.Now()
@@ -123,7 +123,7 @@ func fsckProgress(env *cli.Env) func(part string, done, total int) {
 	}
 }
 
-func fsckTable(w io.Writer, rep *fsck.Report) {
+func writeFsckReport(w io.Writer, rep *fsck.Report) {
 	for _, part := range rep.Parts {
 		cli.Row(w, "read", part.Name, fmt.Sprintf("%d %s, %d ms", part.Items, part.Unit, part.Took))
 	}
@@ -170,7 +170,7 @@ type fsckCode struct {
 	Do      string     `json:"do,omitempty"`
 }
 
-func fsckCodes(env *cli.Env) error {
+func printFsckCodes(env *cli.Env) error {
 	var list []fsckCode
 	for _, c := range fsck.Codes() {
 		level, meaning, do := fsck.Explain(c)

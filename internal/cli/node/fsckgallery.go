@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"vigie/cluster"
 	"vigie/cluster/fsck"
@@ -17,12 +18,11 @@ import (
 	"vigie/watchlist"
 )
 
-// checkGalleries checks the files of the face galleries against the registry. They
-// are a cache: what does not fit is rebuilt, and is damage only when bytes changed or
-// the content is wrong.
+// checkGalleries checks the face galleries' files against the registry. The files are a cache that the node rebuilds
+// when it is outdated, so only changed bytes or wrong content count as damage.
 func checkGalleries(ctx context.Context, paths cluster.Paths, key *seal.Key, reg *registry.Store, rep *fsck.Report) (n int, unit string, err error) {
 	for _, name := range []string{server.GalleryFolder, server.SecondGalleryFolder} {
-		for _, dir := range galleriesIn(filepath.Join(paths.Root, name)) {
+		for _, dir := range findGalleries(filepath.Join(paths.Root, name)) {
 			where, err := filepath.Rel(paths.Root, dir)
 			if err != nil {
 				return n, "", err
@@ -39,28 +39,20 @@ func checkGalleries(ctx context.Context, paths cluster.Paths, key *seal.Key, reg
 	return n, "segments", nil
 }
 
-// galleriesIn lists a folder and those in it that hold gallery files.
-func galleriesIn(root string) []string {
+// findGalleries lists the folders at or below root that hold files.
+func findGalleries(root string) []string {
 	var out []string
+	isFile := func(e fs.DirEntry) bool { return !e.IsDir() }
 	_ = filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
 		if err != nil || !d.IsDir() {
 			return nil //nolint:nilerr // a folder that can't be read holds no gallery to check
 		}
-		if list, err := os.ReadDir(path); err == nil && holdsFile(list) {
+		if list, err := os.ReadDir(path); err == nil && slices.ContainsFunc(list, isFile) {
 			out = append(out, path)
 		}
 		return nil
 	})
 	return out
-}
-
-func holdsFile(list []fs.DirEntry) bool {
-	for _, e := range list {
-		if !e.IsDir() {
-			return true
-		}
-	}
-	return false
 }
 
 func checkGallery(where string, d *file.Dir, reg *registry.Store, rep *fsck.Report) (segments int, err error) {
@@ -88,22 +80,22 @@ func checkGallery(where string, d *file.Dir, reg *registry.Store, rep *fsck.Repo
 		rep.Add(fsck.GalleryDiffers, where, in.Applied, "the files lie ahead of the registry, which is at %d", index)
 	}
 	if in.Applied != index {
-		return in.Segments, nil // it takes up the rest from the registry at the next start
+		return in.Segments, nil // The gallery catches up with the registry at the next start.
 	}
-	missing, strange := compareGallery(&in, reg)
-	if missing+strange > 0 {
-		rep.AddCount(fsck.GalleryDiffers, where, in.Applied, missing+strange, "%d entries lack photos, %d should not be there", missing, strange)
+	missing, extra := compareGallery(&in, reg)
+	if missing+extra > 0 {
+		rep.AddCount(fsck.GalleryDiffers, where, in.Applied, missing+extra, "%d entries lack photos, %d should not be there", missing, extra)
 	}
 	return in.Segments, nil
 }
 
-// compareGallery counts the active entries with photos of the gallery's model that
-// the files lack, and the entries in them that are not active.
-func compareGallery(in *face.Inspected, reg *registry.Store) (missing, strange int) {
+// compareGallery counts the active entries whose templates the files lack, and the entries in the files that are not
+// active.
+func compareGallery(in *face.Inspected, reg *registry.Store) (missing, extra int) {
 	active := 0
 	for e, err := range reg.Each() {
 		if err != nil {
-			return 0, 0 // the registry's own check tells
+			return 0, 0 // The registry's own check reports this.
 		}
 		if e.Status != watchlist.StatusActive {
 			continue

@@ -29,11 +29,10 @@ import (
 	"vigie/watchlist/command"
 )
 
-// operatorKeyLife is how long the API key that init writes into the context
-// file works.
+// operatorKeyLife is how long the API key in a new context file is valid.
 const operatorKeyLife = 90 * 24 * time.Hour
 
-// initOutput is what `vigie init` prints. All but the paths is secret.
+// initOutput is what 'vigie init' prints. Everything but the paths is secret.
 type initOutput struct {
 	ClusterID     string           `json:"cluster_id"`
 	NodeID        watchlist.NodeID `json:"node_id"`
@@ -46,7 +45,7 @@ type initOutput struct {
 	AdminPassword string           `json:"admin_password"`
 	AdminKey      string           `json:"admin_key"`
 
-	use string // the flag by which other commands find the context file, "" when they do without
+	contextFlag string // contextFlag is the flag that other commands need to find the context file, or "".
 }
 
 // InitCmd returns the command 'vigie init'.
@@ -60,18 +59,18 @@ yet, the CA certificate beside it, and a context file (mode 0600) with an API ke
 that the other commands find the cluster. Refuses a data folder that isn't empty.`,
 		Example: "  vigie init --name dakar-1 --country SEN --authority 'Direction nationale' --config /etc/vigie/vigie.yaml\n  vigie serve --config /etc/vigie/vigie.yaml",
 	}
-	flags := addNewNodeFlags(env, cmd)
+	flags := addNodeFlags(env, cmd)
 	cmd.Flags().StringVar(&login, "admin", login, "login of the first administrator")
 	cmd.Flags().StringVar(&env.ContextFile, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		c, created, err := newNodeConfig(env, flags)
+		c, created, err := loadOrCreateConfig(env, flags)
 		if err != nil {
 			return err
 		}
 		out, err := initCluster(cmd.Context(), env, c, login)
 		if out == nil {
 			if created {
-				os.Remove(c.Path()) // it was ours, and describes nothing
+				os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
 			}
 			return err
 		}
@@ -86,18 +85,18 @@ func writeInit(w io.Writer, out *initOutput, created bool) {
 		cli.Row(w, "configuration", out.ConfigFile, "written, every key explained")
 	}
 	cli.Row(w, "data", out.DataDir)
-	writeLinks(w, out.CAFile, "give it to clients", out.CAFingerprint, out.ContextFile)
+	writeAccessFiles(w, out.CAFile, "give it to clients", out.CAFingerprint, out.ContextFile)
 	cli.Row(w, "administrator", out.AdminLogin, "one-time password "+out.AdminPassword)
 	cli.Row(w, "")
 	cli.Row(w, "Next:")
 	cli.Row(w, "  vigie serve --config "+cli.ShellQuote(out.ConfigFile))
-	cli.Row(w, "  vigie status"+out.use, "in another terminal")
-	cli.Row(w, "  vigie token create"+out.use, "to add the second and third node: vigie join --token …")
-	cli.Row(w, "  vigie login "+out.AdminLogin+out.use, "to choose a password of your own")
+	cli.Row(w, "  vigie status"+out.contextFlag, "in another terminal")
+	cli.Row(w, "  vigie token create"+out.contextFlag, "to add the second and third node: vigie join --token …")
+	cli.Row(w, "  vigie login "+out.AdminLogin+out.contextFlag, "to choose a password of your own")
 }
 
-// writeLinks names the files that lead to a new cluster, as far as they could be written.
-func writeLinks(w io.Writer, ca, use, fingerprint, context string) {
+// writeAccessFiles names the CA certificate and the context file of a new cluster, as far as they could be written.
+func writeAccessFiles(w io.Writer, ca, use, fingerprint, context string) {
 	if ca != "" {
 		cli.Row(w, "CA certificate", ca, use)
 		cli.Row(w, "CA fingerprint", fingerprint, "SHA-256, to compare by telephone")
@@ -107,16 +106,15 @@ func writeLinks(w io.Writer, ca, use, fingerprint, context string) {
 	}
 }
 
-// initCluster makes the cluster, with more commands for it, then the files that lead to it. When
-// one of these can't be written, the cluster is there all the same: what is told once, such as
-// the password, comes beside the error.
+// initCluster creates the cluster, with more as additional first commands, and then its access files. If a file can't
+// be written the cluster exists all the same, so initCluster returns the one-time secrets together with the error.
 func initCluster(ctx context.Context, env *cli.Env, c *config.Config, login string, more ...command.Envelope) (*initOutput, error) {
 	now := time.Now()
-	user, password, err := firstAdmin(ctx, login, now)
+	user, password, err := newFirstAdmin(ctx, login, now)
 	if err != nil {
 		return nil, err
 	}
-	key, token, err := operatorKey(c.Node.Name, now)
+	key, token, err := newOperatorKey(c.Node.Name, now)
 	if err != nil {
 		return nil, err
 	}
@@ -124,16 +122,12 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, login stri
 	if err != nil {
 		return nil, err
 	}
-	res, err := cluster.Init(ctx, cluster.InitConfig{
-		DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile, Name: c.Node.Name,
-		Origin:           watchlist.Origin{Country: watchlist.Country(c.Origin.Country), Authority: c.Origin.Authority},
-		ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API,
-		Commands: append([]command.Envelope{
-			command.New("local", command.UserPut{User: user, Create: true}),
-			command.New(string(user.ID), command.APIKeyPut{Key: key}), // who answers for what is done with it
-			command.New("local", shipped),
-		}, more...),
-	})
+	commands := append([]command.Envelope{
+		command.New("local", command.UserPut{User: user, Create: true}),
+		command.New(string(user.ID), command.APIKeyPut{Key: key}), // The administrator is accountable for the key.
+		command.New("local", shipped),
+	}, more...)
+	res, err := cluster.Init(ctx, initConfig(c, commands...))
 	if errors.Is(err, cluster.ErrNotEmpty) {
 		return nil, hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away. To start the node that is in it: vigie serve.")
 	} else if err != nil {
@@ -143,19 +137,28 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, login stri
 		ClusterID: res.Cluster, NodeID: res.Node, ConfigFile: c.Path(), DataDir: c.Node.DataDir,
 		AdminLogin: user.Login, AdminPassword: password, AdminKey: token,
 	}
-	out.CAFile, out.CAFingerprint, out.ContextFile, err = leadTo(env, c, res.Cluster, token)
-	out.use = contextFlag(env, out.ContextFile)
+	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, token)
+	out.contextFlag = contextFlag(env, out.ContextFile)
 	return out, err
 }
 
-// leadTo writes the files that lead to a cluster that was just made: its CA certificate and a
-// context file with an API key. One of them may be written when the other can't.
-func leadTo(env *cli.Env, c *config.Config, cluster, key string) (caFile, fingerprint, context string, err error) {
+// initConfig describes the first node of a new cluster, which begins with the given commands.
+func initConfig(c *config.Config, commands ...command.Envelope) cluster.InitConfig {
+	return cluster.InitConfig{
+		Name: c.Node.Name, Origin: c.Origin.Owner(), Commands: commands,
+		DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile,
+		ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API,
+	}
+}
+
+// saveAccessFiles writes the CA certificate of a new cluster and a context file with an API key. One file may be
+// written although the other fails.
+func saveAccessFiles(env *cli.Env, c *config.Config, cluster, key string) (caFile, fingerprint, context string, err error) {
 	ca, err := readCA(c)
 	if err == nil {
 		var cerr error
 		caFile, fingerprint, err = writeCA(c, ca)
-		context, cerr = newContext(env, c, cli.Link{Server: "https://" + c.Advertise.API, CA: string(pemCert(ca)), Key: key, ClusterID: cluster})
+		context, cerr = saveContext(env, c, cli.Link{Server: "https://" + c.Advertise.API, CA: string(encodeCertPEM(ca)), Key: key, ClusterID: cluster})
 		err = errors.Join(err, cerr)
 	}
 	if err != nil {
@@ -165,9 +168,8 @@ func leadTo(env *cli.Env, c *config.Config, cluster, key string) (caFile, finger
 	return caFile, fingerprint, context, err
 }
 
-// shippedDecision records what the release of the first node brings as the first
-// calibration in force: later releases that bring another one change nothing by
-// themselves. Every node of this release keeps the file.
+// shippedDecision returns the command that puts this release's calibration in force, so that later releases with
+// another calibration change nothing by themselves. Every node of this release has the file.
 func shippedDecision() (command.CalibrationPut, error) {
 	c, err := models.DefaultCalibration()
 	if err != nil {
@@ -179,8 +181,7 @@ func shippedDecision() (command.CalibrationPut, error) {
 	}, nil
 }
 
-// readCA gives the CA certificate of the node that the configuration names, in
-// DER form. The node must not run.
+// readCA returns the CA certificate, in DER form, of the configured node. The node must be stopped.
 func readCA(c *config.Config) (der []byte, err error) {
 	key, err := seal.Load(c.Node.NodeKeyFile)
 	if err != nil {
@@ -198,38 +199,36 @@ func readCA(c *config.Config) (der []byte, err error) {
 	return setup.CACert, nil
 }
 
-func pemCert(der []byte) []byte {
+func encodeCertPEM(der []byte) []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})
 }
 
-// writeCA writes the CA certificate beside the configuration and gives its path
-// and the SHA-256 of its DER form. One of an earlier cluster gets another name: files for a
-// court are verified with it.
+// writeCA writes the CA certificate beside the configuration, and returns its path and the SHA-256 of its DER form.
+// The certificate of an earlier cluster is renamed and kept, because it verifies that cluster's files for a court.
 func writeCA(c *config.Config, der []byte) (path, fingerprint string, err error) {
 	sum := sha256.Sum256(der)
 	path = filepath.Join(filepath.Dir(c.Path()), "ca.pem")
-	if old, err := os.ReadFile(path); err == nil && !bytes.Equal(old, pemCert(der)) {
+	if old, err := os.ReadFile(path); err == nil && !bytes.Equal(old, encodeCertPEM(der)) {
 		was := sha256.Sum256(old)
 		if err := os.Rename(path, filepath.Join(filepath.Dir(path), fmt.Sprintf("ca-before-%x.pem", was[:4]))); err != nil {
 			return "", "", fmt.Errorf("keep the earlier CA certificate: %w", err)
 		}
 	}
-	if err := os.WriteFile(path, pemCert(der), 0o644); err != nil {
+	if err := os.WriteFile(path, encodeCertPEM(der), 0o644); err != nil {
 		return "", "", fmt.Errorf("write the CA certificate: %w", err)
 	}
 	return path, hex.EncodeToString(sum[:]), nil
 }
 
-// newContext writes the context file. One that leads to another cluster is left
-// alone, and the new one goes beside the configuration; so does one that would be in the
-// data folder.
-func newContext(env *cli.Env, c *config.Config, f cli.Link) (string, error) {
+// saveContext writes the context file and returns its path. The file goes beside the configuration if the usual path
+// is taken or lies in the data folder.
+func saveContext(env *cli.Env, c *config.Config, f cli.Link) (string, error) {
 	path := env.ContextPath()
 	beside := filepath.Join(filepath.Dir(c.Path()), "context.json")
 	if _, err := os.Stat(path); err == nil {
 		path = beside
 		env.Note("%s exists and is left alone; use the new one with --context %s", env.ContextPath(), path)
-	} else if inside(path, c.Node.DataDir) && !inside(beside, c.Node.DataDir) {
+	} else if isInside(path, c.Node.DataDir) && !isInside(beside, c.Node.DataDir) {
 		path = beside
 		env.Note("no key is written into the data folder, which may be stolen: use VIGIE_CONTEXT=%s", path)
 	}
@@ -239,7 +238,7 @@ func newContext(env *cli.Env, c *config.Config, f cli.Link) (string, error) {
 	return filepath.Abs(path)
 }
 
-// contextFlag is what other commands need to find a context file, "" for the one that they take.
+// contextFlag returns the flag that other commands need to find a context file, or "" for the default file.
 func contextFlag(env *cli.Env, file string) string {
 	if file == "" || file == env.DefaultContextPath() {
 		return ""
@@ -247,16 +246,16 @@ func contextFlag(env *cli.Env, file string) string {
 	return " --context " + cli.ShellQuote(file)
 }
 
-// inside reports whether a path is in a folder.
-func inside(path, folder string) bool {
+// isInside reports whether path lies in folder.
+func isInside(path, folder string) bool {
 	p, err1 := filepath.Abs(path)
 	f, err2 := filepath.Abs(folder)
 	rel, err := filepath.Rel(f, p)
 	return errors.Join(err, err1, err2) == nil && filepath.IsLocal(rel)
 }
 
-// firstAdmin makes the first administrator, with a one-time password.
-func firstAdmin(ctx context.Context, login string, now time.Time) (watchlist.User, string, error) {
+// newFirstAdmin returns the first administrator's account and its one-time password.
+func newFirstAdmin(ctx context.Context, login string, now time.Time) (watchlist.User, string, error) {
 	password, err := cli.OneTimePassword()
 	if err != nil {
 		return watchlist.User{}, "", err
@@ -279,8 +278,8 @@ func firstAdmin(ctx context.Context, login string, now time.Time) (watchlist.Use
 	}, password, nil
 }
 
-// operatorKey makes the API key of the context file.
-func operatorKey(node string, now time.Time) (watchlist.APIKey, string, error) {
+// newOperatorKey returns a new API key for the context file, and its token.
+func newOperatorKey(node string, now time.Time) (watchlist.APIKey, string, error) {
 	id := uuid.New()
 	tok, err := auth.NewAPIKeyToken(watchlist.KeyID(hex.EncodeToString(id[:8])))
 	if err != nil {

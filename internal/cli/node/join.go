@@ -11,9 +11,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cluster"
+	"vigie/cluster/feed"
+	"vigie/cluster/feedpull"
 	"vigie/internal/cli"
 	"vigie/internal/config"
 	"vigie/internal/hint"
+	"vigie/watchlist/command"
 )
 
 // JoinCmd returns the command 'vigie join'.
@@ -32,7 +35,7 @@ The machine becomes an edge post: it follows the cluster's list at a tenth of th
 and has accounts and an audit log of its own ('vigie cluster post --help').`,
 		Example: "  vigie join --token vigie1.… --name dakar-2 --country SEN --authority 'Direction nationale' --api 10.0.0.2:8443 --cluster 10.0.0.2:8444\n  vigie join --token - < token.txt\n  vigie join --feed vigie-post1.… --api 10.0.0.2:8443",
 	}
-	flags := addNewNodeFlags(env, cmd)
+	flags := addNodeFlags(env, cmd)
 	cmd.Flags().StringVar(&token, "token", "", "join token, or - to read it from standard input (required)")
 	cmd.Flags().StringVar(&invitation, "feed", "", "invitation of an edge post, or - to read it from standard input")
 	cmd.Flags().StringVar(&login, "admin", login, "with --feed: login of the post's first administrator")
@@ -40,7 +43,7 @@ and has accounts and an audit log of its own ('vigie cluster post --help').`,
 	cmd.MarkFlagsMutuallyExclusive("token", "feed")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if invitation != "" {
-			text, err := wordOrInput(env, invitation)
+			text, err := argOrStdin(env, invitation)
 			if err != nil {
 				return err
 			}
@@ -49,17 +52,17 @@ and has accounts and an audit log of its own ('vigie cluster post --help').`,
 		if token == "" {
 			return hint.Wrap(cli.Usagef("--token is missing"), "Get one on a node of the cluster: vigie token create")
 		}
-		token, err := wordOrInput(env, token)
+		token, err := argOrStdin(env, token)
 		if err != nil {
 			return err
 		}
-		c, created, err := newNodeConfig(env, flags)
+		c, created, err := loadOrCreateConfig(env, flags)
 		if err != nil {
 			return err
 		}
 		if err := joinCluster(cmd.Context(), c, token); err != nil {
 			if created {
-				os.Remove(c.Path()) // it was ours, and describes nothing
+				os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
 			}
 			return err
 		}
@@ -69,7 +72,7 @@ and has accounts and an audit log of its own ('vigie cluster post --help').`,
 		}{c.Path(), c.Node.DataDir}, func(w io.Writer) {
 			cli.Row(w, "This machine holds a node's identity now. Next:")
 			if created {
-				cli.Row(w, "  "+sameEverywhere)
+				cli.Row(w, "  "+adviceCompareConfig)
 			}
 			cli.Row(w, "  vigie serve --config "+cli.ShellQuote(c.Path()))
 		})
@@ -77,8 +80,8 @@ and has accounts and an audit log of its own ('vigie cluster post --help').`,
 	return cmd
 }
 
-// wordOrInput gives a word, or for - that on standard input.
-func wordOrInput(env *cli.Env, word string) (string, error) {
+// argOrStdin returns word, or the content of standard input if word is "-".
+func argOrStdin(env *cli.Env, word string) (string, error) {
 	if word != "-" {
 		return word, nil
 	}
@@ -99,4 +102,42 @@ func joinCluster(ctx context.Context, c *config.Config, token string) error {
 		return hint.Wrap(fmt.Errorf("join the cluster: %w", err), "A token works once and for a limited time; its addresses must be reachable from here. A new one: vigie token create")
 	}
 	return nil
+}
+
+// joinFeed makes this machine an edge post: a cluster of its own that follows the list of the inviting cluster.
+func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text, login string) error {
+	inv, err := feed.ParseInvitation(text)
+	if err != nil {
+		return hint.Wrap(cli.AsUsage(err), "Copy the whole word that 'vigie cluster post add' printed.")
+	}
+	flags.defaults = map[string]string{"origin.country": string(inv.Feed.Origin()), "origin.authority": inv.Authority, "node.name": inv.Feed.Post()}
+	c, created, err := loadOrCreateConfig(env, flags)
+	if err != nil {
+		return err
+	}
+	undo := func(err error) error {
+		if created {
+			os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
+		}
+		return err
+	}
+	// The invitation works only once, so check the country and the data folder first.
+	if own, home := c.Origin.Country, string(inv.Feed.Origin()); own != home {
+		return undo(hint.Wrap(fmt.Errorf("%s: origin.country is %s, and the invitation is of %s", c.Path(), own, home), "A post belongs to the country of its home. The invitation still works."))
+	}
+	if err := cluster.Vacant(c.Node.DataDir, c.Node.NodeKeyFile, c.Node.ClusterKeyFile); err != nil {
+		return undo(hint.Wrap(err, "Choose another node.data_dir, or move what the old one holds elsewhere, with its keys."))
+	}
+	home, err := feedpull.Join(ctx, inv, feedpull.Options{})
+	if err != nil {
+		return undo(hint.Wrap(fmt.Errorf("join the home cluster: %w", err), "An invitation works once and for a week; its addresses must be reachable from here. A new one: vigie cluster post add"))
+	}
+	out, err := initCluster(ctx, env, c, login, command.New("local", command.HomePut{Home: home}))
+	if out == nil {
+		return undo(err)
+	}
+	return errors.Join(env.Emit(out, func(w io.Writer) {
+		cli.Row(w, "edge post", home.Post, "follows the list of "+string(inv.Feed.Origin())+", "+inv.Authority)
+		writeInit(w, out, created)
+	}), err)
 }

@@ -2,5 +2,5 @@
 
 package node
 
-// checkOwner knows Linux alone.
+// checkOwner checks nothing outside Linux.
 func checkOwner(string) error { return nil }

@@ -55,14 +55,14 @@ func RecoverCmd(env *cli.Env) *cobra.Command {
 
 // recoverReport is what recover prints.
 type recoverReport struct {
-	// Done: the cluster was recovered. Otherwise nothing was changed.
+	// Done reports that the cluster was recovered. Otherwise nothing was changed.
 	Done bool `json:"done"`
 	*cluster.RecoverPlan
 	Confirm string `json:"confirm"`
 }
 
 func runRecover(ctx context.Context, env *cli.Env, reason, confirm string) error {
-	c, err := ownConfig(env)
+	c, err := loadConfigAsOwner(env)
 	if err != nil {
 		return err
 	}

@@ -15,7 +15,6 @@ import (
 	"vigie/internal/cli"
 	"vigie/internal/config"
 	"vigie/internal/hint"
-	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
@@ -36,7 +35,7 @@ type restoreOutput struct {
 	NodeID        string    `json:"node_id"`
 	FromCluster   string    `json:"from_cluster"`
 	Taken         time.Time `json:"taken"`
-	Current       time.Time `json:"current,omitzero"` // as of backup
+	Current       time.Time `json:"current,omitzero"` // Current is as in backupReport.
 	Index         uint64    `json:"index"`
 	Entries       uint64    `json:"entries"`
 	ConfigFile    string    `json:"config_file"`
@@ -45,8 +44,8 @@ type restoreOutput struct {
 	CAFingerprint string    `json:"ca_fingerprint"`
 	ContextFile   string    `json:"context_file"`
 
-	created bool   // the configuration, with defaults
-	use     string // as of initOutput
+	created     bool // created reports that a configuration with default values was written.
+	contextFlag string
 }
 
 // RestoreCmd returns the command 'vigie restore'.
@@ -57,7 +56,7 @@ func RestoreCmd(env *cli.Env) *cobra.Command {
 		Args:    cli.ExactArgs(1, "one backup"),
 		Example: "  vigie restore 2026-11-24.vigie --identity backup-key.txt --reason 'fire in Dakar, ticket 71' --name dakar-1 --config /etc/vigie/vigie.yaml\n  vigie serve --config /etc/vigie/vigie.yaml",
 	}
-	flags := addNewNodeFlags(env, cmd)
+	flags := addNodeFlags(env, cmd)
 	cmd.Flags().StringVar(&identity, "identity", "", "file of the private key (required)")
 	cmd.Flags().StringVar(&reason, "reason", "", "why, for the audit log (required)")
 	cmd.Flags().StringVar(&env.ContextFile, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
@@ -74,8 +73,8 @@ func RestoreCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-// runRestore opens the backup, makes the configuration if there is none, and restores.
-func runRestore(ctx context.Context, env *cli.Env, file, identity, reason string, flags *newNode) (out *restoreOutput, err error) {
+// runRestore opens the backup, writes a configuration if there is none, and restores the backup.
+func runRestore(ctx context.Context, env *cli.Env, file, identity, reason string, flags *nodeFlags) (out *restoreOutput, err error) {
 	keys, err := cli.ReadIdentities(identity)
 	if err != nil {
 		return nil, err
@@ -93,34 +92,31 @@ func runRestore(ctx context.Context, env *cli.Env, file, identity, reason string
 	if _, err := os.Stat(config.Find(env.ConfigFile, env.Getenv)); err != nil {
 		*flags.values["country"], *flags.values["authority"] = string(m.Origin.Country), m.Origin.Authority
 	}
-	c, created, err := newNodeConfig(env, flags)
+	c, created, err := loadOrCreateConfig(env, flags)
 	if err != nil {
 		return nil, err
 	}
 	if out, err = restoreInto(ctx, env, c, a, reason); out != nil {
 		out.created = created
 	} else if created {
-		os.Remove(c.Path()) // it was ours, and describes nothing
+		os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
 	}
 	return out, err
 }
 
 func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.Archive, reason string) (*restoreOutput, error) {
 	m := a.Manifest()
-	if own := (watchlist.Origin{Country: watchlist.Country(c.Origin.Country), Authority: c.Origin.Authority}); own != m.Origin {
+	if own := c.Origin.Owner(); own != m.Origin {
 		return nil, hint.Wrap(cli.Usagef("%s: origin says %s, %s, the backup belongs to %s, %s", c.Path(), own.Country, own.Authority, m.Origin.Country, m.Origin.Authority),
 			"The owner of a list never changes: correct the configuration.")
 	}
-	key, token, err := operatorKey(c.Node.Name, time.Now())
+	key, token, err := newOperatorKey(c.Node.Name, time.Now())
 	if err != nil {
 		return nil, err
 	}
 	key.Label = "operator of " + c.Node.Name + " (vigie restore)"
 	res, err := cluster.Restore(ctx, cluster.RestoreConfig{
-		Init: cluster.InitConfig{
-			DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile, Name: c.Node.Name, Origin: m.Origin,
-			ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API, Commands: []command.Envelope{command.New("local", command.APIKeyPut{Key: key})},
-		},
+		Init: initConfig(c, command.New("local", command.APIKeyPut{Key: key})),
 		From: m.Cluster, FromNode: m.Node, Reason: reason, Taken: m.Taken, MaxClockJump: c.Node.MaxClockJump.Std(),
 	}, a)
 	if errors.Is(err, cluster.ErrNotEmpty) {
@@ -134,26 +130,26 @@ func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.
 		ClusterID: res.Cluster, NodeID: string(res.Node), FromCluster: m.Cluster, Taken: m.Taken, Current: m.Current, Index: res.Index, Entries: res.Entries,
 		ConfigFile: c.Path(), DataDir: c.Node.DataDir,
 	}
-	out.CAFile, out.CAFingerprint, out.ContextFile, err = leadTo(env, c, res.Cluster, token)
-	out.use = contextFlag(env, out.ContextFile)
+	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, token)
+	out.contextFlag = contextFlag(env, out.ContextFile)
 	return out, err
 }
 
 func writeRestore(w io.Writer, out *restoreOutput) {
 	asOf := out.Taken
 	if !out.Current.IsZero() {
-		asOf = out.Current // the node may have been cut off when it was backed up
+		asOf = out.Current // The node may have been cut off when it was backed up.
 	}
 	cli.Fieldf(w, "restored", "%d entries, as of index %d of cluster %s, %s", out.Entries, out.Index, out.FromCluster, cli.FormatTime(asOf))
 	cli.Row(w, "new cluster", out.ClusterID, "keep the nodes of the old one switched off")
 	cli.Row(w, "data", out.DataDir)
-	writeLinks(w, out.CAFile, "give it to clients: the old one is not trusted any more", out.CAFingerprint, out.ContextFile)
+	writeAccessFiles(w, out.CAFile, "give it to clients: the old one is not trusted any more", out.CAFingerprint, out.ContextFile)
 	cli.Row(w, "")
 	cli.Row(w, "Next:")
 	if out.created {
-		cli.Row(w, "  "+sameAsBefore)
+		cli.Row(w, "  "+adviceRestoreConfig)
 	}
 	cli.Row(w, "  vigie serve --config "+cli.ShellQuote(out.ConfigFile))
-	cli.Row(w, "  vigie token create"+out.use, "to add further nodes: vigie join --token …")
-	cli.Row(w, "  vigie country returned"+out.use, "what partner countries and edge posts give back, once they come: entries and photos written after the backup")
+	cli.Row(w, "  vigie token create"+out.contextFlag, "to add further nodes: vigie join --token …")
+	cli.Row(w, "  vigie country returned"+out.contextFlag, "what partner countries and edge posts give back, once they come: entries and photos written after the backup")
 }

@@ -20,31 +20,30 @@ import (
 	"vigie/models"
 )
 
-// writeBill writes the software bill of materials of the running program (CycloneDX, JSON):
-// the Go modules and npm packages that are compiled in, the face models that it accepts, and
-// the shared libraries that it has loaded.
-func writeBill(w io.Writer, version string) error {
+// writeSBOM writes the running program's software bill of materials as CycloneDX JSON: the Go modules and npm packages
+// that are compiled in, the face models that it accepts, and the shared libraries that it has loaded.
+func writeSBOM(w io.Writer, version string) error {
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return fmt.Errorf("this program was built without its list of modules")
 	}
-	parts := modules(info)
+	parts := listModules(info)
 	pages, err := console.Packages()
 	if err != nil {
 		return err
 	}
 	for _, p := range pages {
-		parts = append(parts, part(cyclonedx.ComponentTypeLibrary, p.Name, p.Version, "pkg:npm/"+strings.Replace(p.Name, "@", "%40", 1), cyclonedx.HashAlgoSHA512, hex.EncodeToString(p.SHA512)))
+		parts = append(parts, newComponent(cyclonedx.ComponentTypeLibrary, p.Name, p.Version, "pkg:npm/"+strings.Replace(p.Name, "@", "%40", 1), cyclonedx.HashAlgoSHA512, hex.EncodeToString(p.SHA512)))
 	}
 	for _, m := range models.Manifest() {
-		parts = append(parts, part(cyclonedx.ComponentTypeMachineLearningModel, m.Name, "", "", cyclonedx.HashAlgoSHA256, m.SHA256))
+		parts = append(parts, newComponent(cyclonedx.ComponentTypeMachineLearningModel, m.Name, "", "", cyclonedx.HashAlgoSHA256, m.SHA256))
 	}
-	libraries, err := loaded("/proc/self/maps")
+	libraries, err := listLibraries("/proc/self/maps")
 	if err != nil {
 		return err
 	}
 	bom := cyclonedx.NewBOM()
-	program := part(cyclonedx.ComponentTypeApplication, "vigie", version, "", "", "")
+	program := newComponent(cyclonedx.ComponentTypeApplication, "vigie", version, "", "", "")
 	bom.Metadata = &cyclonedx.Metadata{Component: &program}
 	parts = append(parts, libraries...)
 	bom.Components = &parts
@@ -54,8 +53,9 @@ func writeBill(w io.Writer, version string) error {
 	return nil
 }
 
-// part describes a component; purl lacks the version. Without a digest sum is "".
-func part(kind cyclonedx.ComponentType, name, version, purl string, algo cyclonedx.HashAlgorithm, sum string) cyclonedx.Component {
+// newComponent describes a component. purl is the package URL without the version, and sum is "" if there is no
+// digest.
+func newComponent(kind cyclonedx.ComponentType, name, version, purl string, algo cyclonedx.HashAlgorithm, sum string) cyclonedx.Component {
 	c := cyclonedx.Component{Type: kind, Name: name, Version: version, BOMRef: name + "@" + version}
 	if purl != "" {
 		c.PackageURL = purl + "@" + version
@@ -66,21 +66,21 @@ func part(kind cyclonedx.ComponentType, name, version, purl string, algo cyclone
 	return c
 }
 
-// modules lists the Go modules that are compiled in, and the standard library.
-func modules(info *debug.BuildInfo) []cyclonedx.Component {
-	out := []cyclonedx.Component{part(cyclonedx.ComponentTypeLibrary, "stdlib", strings.TrimPrefix(runtime.Version(), "go"), "pkg:golang/stdlib", "", "")}
+// listModules lists the Go modules that are compiled in, and the standard library.
+func listModules(info *debug.BuildInfo) []cyclonedx.Component {
+	out := []cyclonedx.Component{newComponent(cyclonedx.ComponentTypeLibrary, "stdlib", strings.TrimPrefix(runtime.Version(), "go"), "pkg:golang/stdlib", "", "")}
 	for _, m := range info.Deps {
 		if m.Replace != nil {
 			m = m.Replace
 		}
-		out = append(out, part(cyclonedx.ComponentTypeLibrary, m.Path, m.Version, "pkg:golang/"+m.Path, "", ""))
+		out = append(out, newComponent(cyclonedx.ComponentTypeLibrary, m.Path, m.Version, "pkg:golang/"+m.Path, "", ""))
 	}
 	return out
 }
 
-// loaded lists the shared libraries of this process by Linux' list of its memory; there are
-// none in a program without the face engine, nor on other systems.
-func loaded(maps string) ([]cyclonedx.Component, error) {
+// listLibraries lists this process's shared libraries from Linux's memory map. There are none without the face engine
+// or on other systems.
+func listLibraries(maps string) ([]cyclonedx.Component, error) {
 	b, err := os.ReadFile(maps)
 	if err != nil {
 		return nil, nil //nolint:nilerr // not Linux
@@ -100,7 +100,7 @@ func loaded(maps string) ([]cyclonedx.Component, error) {
 		}
 		sum := sha256.Sum256(b)
 		name, version, _ := strings.Cut(filepath.Base(path), ".so")
-		out = append(out, part(cyclonedx.ComponentTypeLibrary, name, strings.TrimPrefix(version, "."), "", cyclonedx.HashAlgoSHA256, hex.EncodeToString(sum[:])))
+		out = append(out, newComponent(cyclonedx.ComponentTypeLibrary, name, strings.TrimPrefix(version, "."), "", cyclonedx.HashAlgoSHA256, hex.EncodeToString(sum[:])))
 	}
 	return out, nil
 }

@@ -19,7 +19,7 @@ requests, finishes those in flight (node.stop_grace), hands over leadership and 
 with exit code 0. A second signal ends it at once; nothing acknowledged is lost.`,
 		Example: "  vigie serve --config /etc/vigie/vigie.yaml",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := ownConfig(env)
+			c, err := loadConfigAsOwner(env)
 			if err != nil {
 				return err
 			}
@@ -33,7 +33,7 @@ with exit code 0. A second signal ends it at once; nothing acknowledged is lost.
 	return cmd
 }
 
-// FaceWorkerCmd reads photos for a node, in a process without rights.
+// FaceWorkerCmd returns the hidden command by which a node starts its sandboxed face worker.
 func FaceWorkerCmd(env *cli.Env) *cobra.Command {
 	var workers int
 	var maxBytes int64
@@ -48,8 +48,9 @@ func FaceWorkerCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-// ownConfig is loadConfig for whoever writes into the data folder.
-func ownConfig(env *cli.Env) (*config.Config, error) {
+// loadConfigAsOwner loads the configuration for a command that writes into the data folder, and checks the folder's
+// owner.
+func loadConfigAsOwner(env *cli.Env) (*config.Config, error) {
 	c, err := env.LoadConfig()
 	if err != nil {
 		return nil, err

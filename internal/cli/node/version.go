@@ -17,7 +17,7 @@ func VersionCmd(env *cli.Env) *cobra.Command {
 		Example: "  vigie version\n  vigie version --sbom >vigie.cdx.json",
 		RunE: func(*cobra.Command, []string) error {
 			if bill {
-				return writeBill(env.Out, env.Build().Version)
+				return writeSBOM(env.Out, env.Build().Version)
 			}
 			b := env.Build()
 			return env.Emit(b, func(w io.Writer) {

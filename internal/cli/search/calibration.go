@@ -25,17 +25,11 @@ recorded for good. 'vigie calibrate' makes a file.`,
 	return cmd
 }
 
-func fetchCalibration(env *cli.Env, cmd *cobra.Command) (*client.Calibration, *client.Client, error) {
-	c := env.Client()
-	cal, err := cli.Answer[client.Calibration](c.GetCalibration(cmd.Context()))
-	return cal, c, err
-}
-
 func calibrationShowCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "show", Short: "Show the calibration in force and which node uses it", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			cal, _, err := fetchCalibration(env, cmd)
+			cal, err := cli.Answer[client.Calibration](env.Client().GetCalibration(cmd.Context()))
 			if err != nil {
 				return err
 			}
@@ -48,7 +42,7 @@ func calibrationHistoryCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "history", Short: "List all decisions, the newest first", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			cal, _, err := fetchCalibration(env, cmd)
+			cal, err := cli.Answer[client.Calibration](env.Client().GetCalibration(cmd.Context()))
 			if err != nil {
 				return err
 			}
@@ -113,7 +107,7 @@ func adoptCalibration(env *cli.Env, cmd *cobra.Command, in client.CalibrationAdo
 			return err
 		}
 		in.Previous = client.CalibrationVersion(cal.Version)
-		// The node says what is wrong with a file that can't be read here.
+		// If the file can't be parsed here, the node will say what is wrong with it.
 		if file, err := models.LoadCalibration(bytes.NewReader(in.File)); err == nil && watchlist.IsComposite(file.Model()) && cal.Second.Version != "" {
 			in.Previous = client.CalibrationVersion(cal.Second.Version)
 		}
@@ -122,17 +116,18 @@ func adoptCalibration(env *cli.Env, cmd *cobra.Command, in client.CalibrationAdo
 	if err != nil {
 		return err
 	}
-	return env.Emit(out, func(w io.Writer) { writeChange(w, out) })
+	return env.Emit(out, func(w io.Writer) { writeCalibrationChange(w, out) })
 }
 
-// writeCalibration shows what is in force, then the nodes, then on whom it rests.
+// writeCalibration writes the calibration in force, the calibration that each node uses, and the cohorts that were
+// measured.
 func writeCalibration(w io.Writer, cal *client.Calibration) {
 	cli.Row(w, "in force", cal.Version)
 	cli.Row(w, "used here", cal.Used+" ("+calibrationState(string(cal.State), cal.Projected, cal.ToProject)+")")
 	if !cal.Recorded {
 		cli.Row(w, "decision", "none: each node takes what its release ships; 'vigie calibration adopt --shipped' records it")
 	} else {
-		writeDecided(w, "decided", cal.History, cal.Version)
+		writeDecision(w, "decided", cal.History, cal.Version)
 	}
 	if cal.Shipped != cal.Version {
 		cli.Row(w, "shipped", cal.Shipped, "this node's release brings another; it takes effect only when it is adopted")
@@ -143,7 +138,7 @@ func writeCalibration(w io.Writer, cal *client.Calibration) {
 		if !s.Recorded {
 			cli.Row(w, "  decision", "none: each node takes what its configuration names; 'vigie calibration adopt' records one")
 		} else {
-			writeDecided(w, "  decided", cal.History, s.Version)
+			writeDecision(w, "  decided", cal.History, s.Version)
 		}
 		if s.Recorded && s.Configured != s.Version {
 			cli.Row(w, "  configured", s.Configured, "this node's configuration names another; the decision counts")
@@ -164,8 +159,8 @@ func writeCalibration(w io.Writer, cal *client.Calibration) {
 	writeReports(w, cal.Report)
 }
 
-// writeDecided shows the last decision for a version; history is the newest first.
-func writeDecided(w io.Writer, head string, history []client.CalibrationDecision, version string) {
+// writeDecision writes the last decision for a version. history lists the newest decision first.
+func writeDecision(w io.Writer, head string, history []client.CalibrationDecision, version string) {
 	for _, d := range history {
 		if d.Version == version {
 			cli.Row(w, head, cli.FormatTime(d.At), "by "+d.By, d.Reason)
@@ -174,7 +169,7 @@ func writeDecided(w io.Writer, head string, history []client.CalibrationDecision
 	}
 }
 
-// calibrationState says how a node stands to the calibration in force.
+// calibrationState describes whether a node uses the calibration in force.
 func calibrationState(state string, projected, toProject int64) string {
 	switch state {
 	case "current":
@@ -191,8 +186,8 @@ func calibrationState(state string, projected, toProject int64) string {
 	return "NOT THE ONE IN FORCE: see the node's log"
 }
 
-// writeChange shows two calibrations side by side.
-func writeChange(w io.Writer, c *client.CalibrationChange) {
+// writeCalibrationChange compares the current calibration with the proposed one.
+func writeCalibrationChange(w io.Writer, c *client.CalibrationChange) {
 	if c.DryRun {
 		cli.Rowf(w, "Nothing was decided. %s in place of %s would change:", c.Then.Version, c.Now.Version)
 	} else {
@@ -203,7 +198,7 @@ func writeChange(w io.Writer, c *client.CalibrationChange) {
 	writeReports(w, c.Now, c.Then)
 }
 
-// writeReports shows calibrations as tables, one after the other.
+// writeReports writes three tables about the calibrations: operating points, cohorts and error rates.
 func writeReports(w io.Writer, list ...client.CalibrationReport) {
 	cli.Row(w, "CALIBRATION", "TARGET FPIR", "TEMPLATES", "FMR", "THRESHOLD", "MEASURED ON")
 	for _, r := range list {

@@ -12,7 +12,7 @@ import (
 	"vigie/internal/cli"
 )
 
-// The words that the flags of hits take, as the API's contract lists them.
+// The values of --verdict and --ground, as the API contract lists them.
 var (
 	verdicts = []string{"possible", "confirmed", "not_same_person", "inconclusive"}
 	grounds  = []string{"face_compared", "document_examined", "interview", "fingerprints", "owner_consulted"}
@@ -30,7 +30,7 @@ shown to officers; what was found on them waits here for the second line.`,
 	return cmd
 }
 
-// verdictFlags are what every verdict is made of.
+// verdictFlags holds the flags that make up a verdict.
 type verdictFlags struct {
 	verdict, note string
 	grounds       []string
@@ -104,7 +104,7 @@ verdict and sends it on when the link is back.`,
 	return cmd
 }
 
-// readLead reads a lead that was printed as JSON.
+// readLead reads a lead that 'vigie match --json' printed.
 func readLead(env *cli.Env, file string) (*client.Lead, error) {
 	if file == "" {
 		return nil, cli.Usagef("give the lead: --lead FILE, printed by 'vigie match … --json'")

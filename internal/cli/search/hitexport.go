@@ -12,8 +12,8 @@ import (
 	"vigie/internal/cli"
 )
 
-// encrypted reads an answer encrypted.
-type encrypted struct {
+// encryptedBody reads a response body through an encrypting reader, and closes the body itself.
+type encryptedBody struct {
 	io.Reader
 	io.Closer
 }
@@ -49,7 +49,7 @@ with 'vigie audit verify FILE --identity KEY-FILE --open dossier.zip'.`,
 				if err != nil {
 					return errors.Join(fmt.Errorf("encrypt the file: %w", err), body.Close())
 				}
-				body = encrypted{sealed, body}
+				body = encryptedBody{sealed, body}
 			}
 			n, err := cli.SaveBody(file, body)
 			if err != nil {

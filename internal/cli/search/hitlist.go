@@ -12,7 +12,7 @@ import (
 	"vigie/internal/hint"
 )
 
-// watchSeconds is how long one request waits for news.
+// watchSeconds is how long one request of 'vigie hit watch' waits for changes.
 const watchSeconds = 25
 
 func hitListCmd(env *cli.Env) *cobra.Command {
@@ -34,7 +34,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 			return env.Emit(list, func(w io.Writer) {
 				cli.Row(w, "CHANGED", "STATUS", "ACTION", "POST", "SEARCHED", "BAND", "ENTRY", "RECORD")
 				for _, a := range list.Items {
-					hitRow(w, &a)
+					writeHitRow(w, &a)
 				}
 				cli.MoreRow(w, cmd, "before", list.Next)
 			})
@@ -48,11 +48,11 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-func hitRow(w io.Writer, a *client.Adjudication) {
+func writeHitRow(w io.Writer, a *client.Adjudication) {
 	cli.Row(w, cli.FormatTime(a.ChangedAt), hitStatus(a), cli.Dash(string(a.Action)), cli.Dash(a.Post), cli.FormatTime(a.SearchedAt), a.Band, a.EntryId, a.Id)
 }
 
-// hitStatus says in a cell how a record stands.
+// hitStatus describes the state of a record for a table cell.
 func hitStatus(a *client.Adjudication) string {
 	out := string(a.Status)
 	if a.Awaits {
@@ -66,7 +66,7 @@ func hitStatus(a *client.Adjudication) string {
 
 func hitWatchCmd(env *cli.Env) *cobra.Command {
 	since := ""
-	return watchFlags(&cobra.Command{
+	cmd := &cobra.Command{
 		Use: "watch", Short: "Print what changes, as it changes, until interrupted", Args: cli.NoArgs,
 		Long:    "Waits at the node and prints a line for each record that is new or has changed. The place\nat the end of a line is where --since goes on after an interruption, so that nothing is\nmissed.",
 		Example: "  vigie hit watch\n  vigie hit watch --since 4711.1",
@@ -90,22 +90,19 @@ func hitWatchCmd(env *cli.Env) *cobra.Command {
 					return hint.Wrap(err, "Go on where this ended: vigie hit watch --since %s", since)
 				}
 				for _, a := range list.Items {
-					if err := printNews(env, &a); err != nil {
+					if err := printChange(env, &a); err != nil {
 						return err
 					}
 				}
 				since = list.Next
 			}
 		},
-	}, &since)
-}
-
-func watchFlags(cmd *cobra.Command, since *string) *cobra.Command {
-	cmd.Flags().StringVar(since, "since", "", "the place to go on from (default: what is new from now on)")
+	}
+	cmd.Flags().StringVar(&since, "since", "", "the place to go on from (default: what is new from now on)")
 	return cmd
 }
 
-func printNews(env *cli.Env, a *client.Adjudication) error {
+func printChange(env *cli.Env, a *client.Adjudication) error {
 	if env.JSON {
 		return env.EmitJSON(a)
 	}
@@ -141,11 +138,7 @@ func writeHit(w io.Writer, a *client.Adjudication) {
 		if s.Late {
 			how += ", too late to count"
 		}
-		words := make([]string, len(s.Grounds))
-		for i, g := range s.Grounds {
-			words[i] = string(g)
-		}
-		cli.Fieldf(w, "verdict", "%s on %s, %s by %s (%s) at %s%s", s.Verdict, cli.Dash(strings.Join(words, ", ")), cli.FormatTime(s.At), s.By, s.Role, cli.Dash(s.Post), how)
+		cli.Fieldf(w, "verdict", "%s on %s, %s by %s (%s) at %s%s", s.Verdict, cli.Dash(cli.Join(s.Grounds)), cli.FormatTime(s.At), s.By, s.Role, cli.Dash(s.Post), how)
 		if s.Note != "" {
 			cli.Row(w, "", s.Note)
 		}

@@ -10,7 +10,7 @@ import (
 	"vigie/internal/cli"
 )
 
-// probeFlags are what every kind of match shares.
+// probeFlags holds the flags that all subcommands of 'vigie match' share.
 type probeFlags struct {
 	birth, birthTo, sex, nationality, purpose, reason string
 	face                                              string
@@ -91,7 +91,7 @@ func matchPhotoCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 	return cmd
 }
 
-// readPictures reads the photos of a probe, and the document's if there is one.
+// readPictures reads the photos of a probe, and the document's portrait if there is one.
 func readPictures(files []string, document string) ([]client.Picture, error) {
 	var out []client.Picture
 	for _, f := range files {
@@ -135,7 +135,7 @@ func matchNameCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 	}
 }
 
-// request makes the part of the probe that all kinds share.
+// request builds the part of the probe that all subcommands share.
 func (f *probeFlags) request() (client.MatchRequest, error) {
 	if f.purpose == "" || f.reason == "" {
 		return client.MatchRequest{}, cli.Usagef("every search needs --purpose and --reason; both are audited")
@@ -171,5 +171,5 @@ func runMatch(ctx context.Context, env *cli.Env, req client.MatchRequest, photos
 	return env.PrintLead(lead)
 }
 
-// languages are those that advice is written in, the first by default.
+// languages lists the languages of advice. The first is the default.
 var languages = []string{"fr", "en", "pt"}

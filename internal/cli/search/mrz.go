@@ -26,7 +26,7 @@ them against the document; --proposal N searches with the one that it shows.`,
 		Example: "  vigie match mrz 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<' 'L898902C36UTO7408122F1204159ZE184226B<<<<<10' --purpose border_check --reason 'primary inspection'",
 		Args:    cli.Args(cobra.RangeArgs(1, 3), "two or three lines, or -"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			lines, err := zoneLines(env, args)
+			lines, err := readMRZLines(env, args)
 			if err != nil {
 				return err
 			}
@@ -35,7 +35,7 @@ them against the document; --proposal N searches with the one that it shows.`,
 				return err
 			}
 			if cmd.Flags().Changed("proposal") {
-				if lines, err = takeProposal(cmd.Context(), env, lines, proposal); err != nil {
+				if lines, err = chooseProposal(cmd.Context(), env, lines, proposal); err != nil {
 					return err
 				}
 			}
@@ -76,12 +76,12 @@ func matchDocumentCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 	return cmd
 }
 
-// longestZoneLine is the width of a passport's lines. Anything longer may be a whole zone.
-const longestZoneLine = 44
+// maxMRZLine is the width of a passport's MRZ lines. A longer line may be a whole MRZ.
+const maxMRZLine = 44
 
-// zoneLines gives the lines of the arguments, or of standard input for "-". The node reads
-// them, with their spaces, and parts a zone that comes in one string.
-func zoneLines(env *cli.Env, args []string) ([]string, error) {
+// readMRZLines returns the MRZ lines in the arguments, or on standard input for "-". The node handles spaces within a
+// line, and splits an MRZ that comes as one string.
+func readMRZLines(env *cli.Env, args []string) ([]string, error) {
 	if len(args) == 1 && args[0] == "-" {
 		b, err := env.ReadText("-")
 		if err != nil {
@@ -95,15 +95,15 @@ func zoneLines(env *cli.Env, args []string) ([]string, error) {
 			lines = append(lines, line)
 		}
 	}
-	if len(lines) == 0 || len(lines) > 3 || len(lines) == 1 && len(lines[0]) <= longestZoneLine {
+	if len(lines) == 0 || len(lines) > 3 || len(lines) == 1 && len(lines[0]) <= maxMRZLine {
 		return nil, cli.Usagef("a machine readable zone has two or three lines, not %d: give all of them, and nothing else", len(lines))
 	}
 	return lines, nil
 }
 
-// takeProposal gives the lines of a proposal that the user chose by its number, and
-// says on standard error what it changes.
-func takeProposal(ctx context.Context, env *cli.Env, lines []string, n int) ([]string, error) {
+// chooseProposal returns the lines of the alternative reading with number n, and says on standard error what that
+// reading changes.
+func chooseProposal(ctx context.Context, env *cli.Env, lines []string, n int) ([]string, error) {
 	r, err := cli.Answer[client.MrzReading](env.Client().ReadMrz(ctx, client.MrzReadRequest{Lines: lines}))
 	if err != nil {
 		return nil, err
@@ -112,12 +112,12 @@ func takeProposal(ctx context.Context, env *cli.Env, lines []string, n int) ([]s
 		return nil, cli.Usagef("--proposal: there are %d proposals for these lines; 'vigie mrz read' shows them", len(r.Proposals))
 	}
 	chosen := r.Proposals[n-1]
-	env.Note("Searching with another reading than the lines given: %s.", repairText(chosen.Repairs))
+	env.Note("Searching with another reading than the lines given: %s.", describeRepairs(chosen.Repairs))
 	return chosen.Lines, nil
 }
 
-// MrzCmd returns the command 'vigie mrz'.
-func MrzCmd(env *cli.Env) *cobra.Command {
+// MRZCmd returns the command 'vigie mrz'.
+func MRZCmd(env *cli.Env) *cobra.Command {
 	cmd := cli.Group("mrz", "Read the machine readable zone of a document", "", mrzReadCmd(env))
 	env.AddLinkFlags(cmd)
 	return cmd
@@ -139,7 +139,7 @@ read right, that does not change the exit code.`,
 			if err := cli.OneOf("--lang", lang, languages); err != nil {
 				return err
 			}
-			lines, err := zoneLines(env, args)
+			lines, err := readMRZLines(env, args)
 			if err != nil {
 				return err
 			}
@@ -189,15 +189,15 @@ func writeReading(w io.Writer, r *client.MrzReading, lang string) {
 		cli.Row(w, "advice", adviceIn(a.Advice, lang))
 	}
 	for i, p := range r.Proposals {
-		cli.Row(w, fmt.Sprintf("proposal %d", i+1), repairText(p.Repairs))
+		cli.Row(w, fmt.Sprintf("proposal %d", i+1), describeRepairs(p.Repairs))
 		for _, l := range p.Lines {
 			cli.Row(w, "", l)
 		}
 	}
 }
 
-// repairText lists what a reading changes, lines and places counted from 1.
-func repairText(repairs []client.MrzRepair) string {
+// describeRepairs lists the characters that a reading changes. Lines and positions count from 1.
+func describeRepairs(repairs []client.MrzRepair) string {
 	var parts []string
 	for _, r := range repairs {
 		line := 1

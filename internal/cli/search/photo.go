@@ -14,8 +14,8 @@ import (
 	"vigie/watchlist"
 )
 
-// photoChecked is one file's line under --json.
-type photoChecked struct {
+// photoResult is the result for one file under --json.
+type photoResult struct {
 	File    string              `json:"file"`
 	Verdict client.PhotoVerdict `json:"verdict"`
 }
@@ -59,10 +59,10 @@ code is 1 when a photo would be refused.`,
 			if err != nil {
 				return err
 			}
-			all := make([]photoChecked, len(args))
+			all := make([]photoResult, len(args))
 			refused := false
 			for i, path := range args {
-				v, err := refusedHere(path)
+				v, err := checkFileSize(path)
 				if err != nil {
 					return err
 				}
@@ -71,11 +71,11 @@ code is 1 when a photo would be refused.`,
 						return err
 					}
 					v, err = cli.Answer[client.PhotoVerdict](c.JudgePhoto(cmd.Context(), params, client.QualityRequest{Photo: photo}))
-					if v, err = unreadable(v, err); err != nil {
+					if v, err = verdictIfUnreadable(v, err); err != nil {
 						return fmt.Errorf("%s: %w", path, err)
 					}
 				}
-				all[i] = photoChecked{path, *v}
+				all[i] = photoResult{path, *v}
 				refused = refused || !v.Accepted
 			}
 			if err := env.Emit(all, func(w io.Writer) { writeVerdicts(w, all, lang) }); err != nil {
@@ -95,9 +95,9 @@ code is 1 when a photo would be refused.`,
 	return cmd
 }
 
-// refusedHere is the verdict on a file that is empty or larger than a node takes, nil for
-// any other. The rest of a folder is judged all the same.
-func refusedHere(path string) (*client.PhotoVerdict, error) {
+// checkFileSize returns the verdict on a file that is empty or too large for a node, and nil for any other file. A
+// verdict, unlike an error, lets the command go on with the other files.
+func checkFileSize(path string) (*client.PhotoVerdict, error) {
 	st, err := os.Stat(path)
 	if err != nil || st.IsDir() || st.Size() > 0 && st.Size() <= cli.MaxPhotoBytes {
 		return nil, err
@@ -111,9 +111,9 @@ func refusedHere(path string) (*client.PhotoVerdict, error) {
 	return v, nil
 }
 
-// unreadable makes a verdict of the refusal of a file that is no photo to judge, so that
-// the others of a folder are judged all the same.
-func unreadable(v *client.PhotoVerdict, err error) (*client.PhotoVerdict, error) {
+// verdictIfUnreadable turns the node's refusal of a file that is no usable image into a verdict, so that the command
+// goes on with the other files.
+func verdictIfUnreadable(v *client.PhotoVerdict, err error) (*client.PhotoVerdict, error) {
 	var refused *cli.ProblemError
 	if !errors.As(err, &refused) {
 		return v, err
@@ -125,9 +125,8 @@ func unreadable(v *client.PhotoVerdict, err error) (*client.PhotoVerdict, error)
 	return nil, err
 }
 
-// writeVerdicts writes a line for each photo and, for a single one, its
-// components too.
-func writeVerdicts(w io.Writer, all []photoChecked, lang string) {
+// writeVerdicts writes a line for each photo. For a single photo it adds the quality components.
+func writeVerdicts(w io.Writer, all []photoResult, lang string) {
 	cli.Row(w, "PHOTO", "VERDICT", "EYES PX", "FLAGS", "ADVICE")
 	for _, x := range all {
 		v := x.Verdict

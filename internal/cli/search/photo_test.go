@@ -17,12 +17,12 @@ import (
 // a folder is judged; any other refusal ends the command.
 func TestUnreadablePhoto(t *testing.T) {
 	advice := client.Advice{Fr: "Envoyez une photo JPEG."}
-	v, err := unreadable(nil, hint.Wrap(&cli.ProblemError{Problem: client.Problem{Code: watchlist.FaceUnsupported, Advice: advice}}, "a hint"))
+	v, err := verdictIfUnreadable(nil, hint.Wrap(&cli.ProblemError{Problem: client.Problem{Code: watchlist.FaceUnsupported, Advice: advice}}, "a hint"))
 	if err != nil || v.Accepted || v.Code != watchlist.FaceUnsupported || v.Advice != advice {
 		t.Errorf("%+v, %v", v, err)
 	}
 	for _, fault := range []error{errors.New("no connection"), hint.Wrap(&cli.ProblemError{Problem: client.Problem{Code: "forbidden"}}, "a hint")} {
-		if _, err := unreadable(nil, fault); !errors.Is(err, fault) {
+		if _, err := verdictIfUnreadable(nil, fault); !errors.Is(err, fault) {
 			t.Errorf("%v became %v", fault, err)
 		}
 	}
@@ -31,7 +31,7 @@ func TestUnreadablePhoto(t *testing.T) {
 // TestRefusedHere: files whose size no node takes get a verdict without being sent.
 func TestRefusedHere(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "photo.jpg")
-	if _, err := refusedHere(path); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := checkFileSize(path); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("no file: %v", err)
 	}
 	writeFile(t, path, nil)
@@ -39,7 +39,7 @@ func TestRefusedHere(t *testing.T) {
 		if err := os.Truncate(path, size); err != nil {
 			t.Fatal(err)
 		}
-		v, err := refusedHere(path)
+		v, err := checkFileSize(path)
 		if err != nil || (v == nil) != (want == "") || v != nil && (v.Accepted || v.Code != want || v.Detail == "" || v.Advice.Fr == "") {
 			t.Errorf("%d bytes: %+v, %v", size, v, err)
 		}

@@ -35,7 +35,7 @@ func searchRulesShowCmd(env *cli.Env) *cobra.Command {
 			}
 			return env.Emit(r, func(w io.Writer) {
 				cli.Fieldf(w, "target FPIR", "%g at most; this node searches at %g (match.target_fpir %g)", r.TargetFpir, r.NodeFpir, r.NodeSetting)
-				cli.Row(w, "minors", minorsRule(r.MinorsFpir))
+				cli.Row(w, "minors", describeMinorsRule(r.MinorsFpir))
 				for _, c := range r.History {
 					writeRuleChange(w, &c)
 				}
@@ -44,7 +44,7 @@ func searchRulesShowCmd(env *cli.Env) *cobra.Command {
 	}
 }
 
-func minorsRule(fpir float64) string {
+func describeMinorsRule(fpir float64) string {
 	if fpir == 0 {
 		return "not found by their faces; by names and documents, for the second line"
 	}

@@ -85,7 +85,7 @@ func webhookTestCmd(env *cli.Env) *cobra.Command {
 	}
 }
 
-// faultHint says what to do about a fault.
+// faultHint says what to do about a webhook's fault.
 func faultHint(fault string) string {
 	switch fault {
 	case "unreachable":

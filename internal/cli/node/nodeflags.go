@@ -16,17 +16,16 @@ import (
 	"vigie/internal/hint"
 )
 
-// newNode holds the flags of init and join that write a configuration.
-type newNode struct {
+// nodeFlags holds the flags of init, join and restore from which a configuration is written.
+type nodeFlags struct {
 	values map[string]*string
 	set    []string
-	// known are values that an invitation tells, for a configuration that is written now and
-	// without a flag.
-	known map[string]string
+	// defaults holds values from an invitation. They apply to a new configuration where no flag is given.
+	defaults map[string]string
 }
 
-// newNodeFlags maps flags to configuration keys.
-var newNodeFlags = []struct{ flag, key, help string }{
+// nodeFlagKeys maps flags to configuration keys.
+var nodeFlagKeys = []struct{ flag, key, help string }{
 	{"name", "node.name", "what operators call the node, such as dakar-1"},
 	{"data-dir", "node.data_dir", "folder for the node's data"},
 	{"country", "origin.country", "country that owns the entries, ISO 3166-1 alpha-3"},
@@ -36,9 +35,9 @@ var newNodeFlags = []struct{ flag, key, help string }{
 	{"profile", "link.profile", "lan, regional or satellite"},
 }
 
-func addNewNodeFlags(env *cli.Env, cmd *cobra.Command) *newNode {
-	n := &newNode{values: map[string]*string{}}
-	for _, f := range newNodeFlags {
+func addNodeFlags(env *cli.Env, cmd *cobra.Command) *nodeFlags {
+	n := &nodeFlags{values: map[string]*string{}}
+	for _, f := range nodeFlagKeys {
 		n.values[f.flag] = cmd.Flags().String(f.flag, "", f.help)
 	}
 	cmd.Flags().StringArrayVar(&n.set, "set", nil, "KEY=VALUE, any other key of the configuration, such as faces.engine=off; may be repeated")
@@ -47,12 +46,11 @@ func addNewNodeFlags(env *cli.Env, cmd *cobra.Command) *newNode {
 	return n
 }
 
-// config loads the configuration, or writes it from the flags when there is
-// none yet; created tells which.
-func newNodeConfig(env *cli.Env, n *newNode) (c *config.Config, created bool, err error) {
+// loadOrCreateConfig loads the configuration, or writes it from the flags if there is none; created says which.
+func loadOrCreateConfig(env *cli.Env, n *nodeFlags) (c *config.Config, created bool, err error) {
 	path := config.Find(env.ConfigFile, env.Getenv)
 	given := map[string]string{}
-	for _, f := range newNodeFlags {
+	for _, f := range nodeFlagKeys {
 		if v := *n.values[f.flag]; v != "" {
 			given[f.key] = v
 		}
@@ -68,12 +66,12 @@ func newNodeConfig(env *cli.Env, n *newNode) (c *config.Config, created bool, er
 		if len(given) > 0 {
 			return nil, false, cli.Usagef("%s exists and its values count: leave the flags out, or name another file with --config", path)
 		}
-		c, err := ownConfig(env)
+		c, err := loadConfigAsOwner(env)
 		return c, false, err
 	} else if !errors.Is(err, fs.ErrNotExist) {
 		return nil, false, err
 	}
-	for k, v := range n.known {
+	for k, v := range n.defaults {
 		given[k] = cmp.Or(given[k], v)
 	}
 	if given["origin.country"] == "" || given["origin.authority"] == "" {
@@ -99,9 +97,9 @@ func newNodeConfig(env *cli.Env, n *newNode) (c *config.Config, created bool, er
 	return c, true, nil
 }
 
-// What to do about a configuration that was written with the defaults. The leader erases ended
-// records on all nodes, for good, by its own retention.ended.
+// Advice about a configuration that was written with default values. The leader erases ended records on all nodes,
+// irreversibly, by its own retention.ended.
 const (
-	sameEverywhere = "compare sign_in, retention, match and watch with another node's configuration: they must be the same on all nodes"
-	sameAsBefore   = "the configuration is new: set sign_in, retention, match and watch as they were, before records are erased by the defaults"
+	adviceCompareConfig = "compare sign_in, retention, match and watch with another node's configuration: they must be the same on all nodes"
+	adviceRestoreConfig = "the configuration is new: set sign_in, retention, match and watch as they were, before records are erased by the defaults"
 )
