@@ -45,7 +45,8 @@ func TestJoinFeedKeepsTheConfiguration(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	inv, _, err := feedserve.NewInvitation(watchlist.Origin{Country: "SEN", Authority: "A"}, border, "kidira", []string{"127.0.0.1:1"}, time.Now())
+	inv, _, err := feedserve.NewInvitation(watchlist.Origin{Country: "SEN", Authority: "A"}, border, "kidira",
+		[]string{"127.0.0.1:1"}, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +58,9 @@ func TestJoinFeedKeepsTheConfiguration(t *testing.T) {
 	for country, want := range map[string]string{"SEN": "join the home cluster", "GMB": "The invitation still works"} {
 		dir := t.TempDir()
 		file := filepath.Join(dir, "vigie.yaml")
-		b, err := config.Example(map[string]string{"origin.country": country, "origin.authority": "B", "node.data_dir": filepath.Join(dir, "data")})
+		b, err := config.Example(map[string]string{
+			"origin.country": country, "origin.authority": "B", "node.data_dir": filepath.Join(dir, "data"),
+		})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -70,7 +73,8 @@ func TestJoinFeedKeepsTheConfiguration(t *testing.T) {
 		}
 	}
 	// One that is written now belongs to the home's country, without a flag.
-	v.fails(cli.ExitFailure, "join the home cluster", "join", "--feed", word, "--config", filepath.Join(t.TempDir(), "vigie.yaml"), "--data-dir", t.TempDir())
+	v.fails(cli.ExitFailure, "join the home cluster", "join", "--feed", word, "--config",
+		filepath.Join(t.TempDir(), "vigie.yaml"), "--data-dir", t.TempDir())
 }
 
 // TestRootWritesNothingForOthers: files of root's in the folder of the service's user
@@ -87,5 +91,6 @@ func TestRootWritesNothingForOthers(t *testing.T) {
 		t.Fatal(err)
 	}
 	v := &runner{t: t, env: map[string]string{}}
-	v.fails(cli.ExitFailure, "runuser -u nobody", "init", "--config", filepath.Join(t.TempDir(), "vigie.yaml"), "--name", "n", "--country", "SEN", "--authority", "A", "--set", "node.data_dir="+filepath.Join(dir, "new"))
+	v.fails(cli.ExitFailure, "runuser -u nobody", "init", "--config", filepath.Join(t.TempDir(), "vigie.yaml"), "--name", "n",
+		"--country", "SEN", "--authority", "A", "--set", "node.data_dir="+filepath.Join(dir, "new"))
 }

@@ -31,7 +31,8 @@ type Env struct {
 
 // AddConfigFlag adds --config to a command that reads the configuration file.
 func (env *Env) AddConfigFlag(cmd *cobra.Command) {
-	cmd.Flags().StringVarP(&env.ConfigFile, "config", "c", "", "configuration file (default $VIGIE_CONFIG, ./vigie.yaml or /etc/vigie/vigie.yaml)")
+	cmd.Flags().StringVarP(&env.ConfigFile, "config", "c", "",
+		"configuration file (default $VIGIE_CONFIG, ./vigie.yaml or /etc/vigie/vigie.yaml)")
 	_ = cmd.MarkFlagFilename("config", "yaml", "yml")
 }
 
@@ -46,7 +47,8 @@ func (env *Env) LoadConfig() (*config.Config, error) {
 	case errors.As(err, &problems):
 		return nil, hint.Wrap(problems, "Every key is explained by 'vigie config example'.")
 	}
-	return nil, hint.Wrap(fmt.Errorf("read the configuration: %w", err), "Begin with 'vigie init' (new cluster) or 'vigie join' (one more node); both write it.")
+	return nil, hint.Wrap(fmt.Errorf("read the configuration: %w", err),
+		"Begin with 'vigie init' (new cluster) or 'vigie join' (one more node); both write it.")
 }
 
 // BuildInfo describes this build of the program; 'vigie version --json' prints it.

@@ -44,7 +44,8 @@ func (e *exitError) Unwrap() error { return e.err }
 var ErrSilent = errors.New("failed")
 
 // masterHint says how a command gets the master key that seals the key files.
-const masterHint = "systemd gives it to the service, by LoadCredentialEncrypted= in its unit. For a command:\nsystemd-run --pty -p User=vigie -p LoadCredentialEncrypted=vigie-master vigie …"
+const masterHint = "systemd gives it to the service, by LoadCredentialEncrypted= in its unit. For a command:\n" +
+	"systemd-run --pty -p User=vigie -p LoadCredentialEncrypted=vigie-master vigie …"
 
 // Exit prints the error with which cmd ended, if any, and returns the exit code.
 func (env *Env) Exit(cmd *cobra.Command, err error) int {

@@ -85,8 +85,10 @@ func decisionLine(d client.LeadDecision) string {
 
 // OperatingPointLines states the face score thresholds of dlib and, if there is one, of the second encoder.
 func OperatingPointLines(first, second client.OperatingPoint, encoder string) []string {
-	out := []string{Printable(fmt.Sprintf("Faces: threshold %.3f for FPIR %g over %d templates, %.3f for references of low quality (calibration %s)",
-		first.Threshold, first.TargetFpir, first.GallerySize, first.LowQualityThreshold, first.Calibration))}
+	out := []string{
+		Printable(fmt.Sprintf("Faces: threshold %.3f for FPIR %g over %d templates, %.3f for references of low quality (calibration %s)",
+			first.Threshold, first.TargetFpir, first.GallerySize, first.LowQualityThreshold, first.Calibration)),
+	}
 	if second.Calibration != "" {
 		out = append(out, Printable(fmt.Sprintf("Second encoder: threshold %.3f, %.3f for references of low quality (calibration %s, %s)",
 			second.Threshold, second.LowQualityThreshold, second.Calibration, encoder)))
@@ -122,7 +124,8 @@ func WriteCandidate(w io.Writer, c client.Candidate, partners []client.PartnerAg
 			birth += " in " + place
 		}
 	}
-	Row(w, fmt.Sprintf("%d.", c.Rank), fmt.Sprintf("%s%s%s", mark, name, birth), strings.ToUpper(string(c.Band)), formatIf(figures, "log odds %+.1f", c.LogOdds), fmt.Sprintf("%s, %s", c.Category, c.Action))
+	Row(w, fmt.Sprintf("%d.", c.Rank), fmt.Sprintf("%s%s%s", mark, name, birth), strings.ToUpper(string(c.Band)),
+		formatIf(figures, "log odds %+.1f", c.LogOdds), fmt.Sprintf("%s, %s", c.Category, c.Action))
 	writeCandidateNotes(w, c)
 	if c.Limited.Notice.Fr != "" {
 		Row(w, "", "  "+c.Limited.Notice.Fr, "", "", "")
@@ -134,12 +137,14 @@ func WriteCandidate(w io.Writer, c client.Candidate, partners []client.PartnerAg
 		Row(w, "", fmt.Sprintf("  %s (%s: %s)", l.Notice.Fr, l.Action, strings.Join(l.Entries, " ")), "", "", "")
 	}
 	for _, e := range c.Evidence {
-		Row(w, "", fmt.Sprintf("  %s: %s", e.Kind, e.Reason), formatIf(figures, "similarity %.3f", e.Score), cmp.Or(formatIf(figures, "LLR %+.1f", e.Llr), string(e.Side)), e.Code)
+		Row(w, "", fmt.Sprintf("  %s: %s", e.Kind, e.Reason), formatIf(figures, "similarity %.3f", e.Score),
+			cmp.Or(formatIf(figures, "LLR %+.1f", e.Llr), string(e.Side)), e.Code)
 		if by := e.Params["encoder"]; by != "" {
 			Row(w, "", "    compared by "+by+", calibration "+e.Params["calibration"], "", "", "")
 		}
 		for _, t := range e.Pairs {
-			Row(w, "", fmt.Sprintf("    %s ~ %s", Dash(t.Probe), Dash(t.Entry)), fmt.Sprintf("similarity %.3f", t.Score), fmt.Sprintf("LLR %+.1f", t.Llr), fmt.Sprintf("%s, borne by %.2g%% of names", t.Rule, 100*t.Frequency))
+			Row(w, "", fmt.Sprintf("    %s ~ %s", Dash(t.Probe), Dash(t.Entry)), fmt.Sprintf("similarity %.3f", t.Score),
+				fmt.Sprintf("LLR %+.1f", t.Llr), fmt.Sprintf("%s, borne by %.2g%% of names", t.Rule, 100*t.Frequency))
 		}
 	}
 	for _, a := range c.Adjustments {
@@ -193,7 +198,8 @@ func writeDocumentFinding(out io.Writer, d client.DocumentFinding) {
 		mark = "SPECIMEN "
 	}
 	fmt.Fprintf(out, "DOCUMENT (%s): %s\n", Printable(string(d.Kind)), Printable(d.Notice.Fr))
-	fmt.Fprintf(out, "  %sreported: %s\n", mark, Printable(fmt.Sprintf("%s %s %s, %s, %s, reference %s, report %s", d.Issuer, d.Type, NumberRange(d.Number, d.NumberTo), d.Status, d.Reported, d.Reference, d.ReportId)))
+	fmt.Fprintf(out, "  %sreported: %s\n", mark, Printable(fmt.Sprintf("%s %s %s, %s, %s, reference %s, report %s",
+		d.Issuer, d.Type, NumberRange(d.Number, d.NumberTo), d.Status, d.Reported, d.Reference, d.ReportId)))
 }
 
 // StampLine says which state of the list the node answered from.

@@ -152,7 +152,8 @@ func (env *Env) ResolveLink() (Link, error) {
 		f.CA = string(pem)
 	}
 	if f.Server == "" {
-		return f, hint.Wrap(errors.New("no node to ask"), "Give --server https://HOST:PORT and --ca FILE, or run 'vigie demo' or 'vigie init' first.")
+		return f, hint.Wrap(errors.New("no node to ask"),
+			"Give --server https://HOST:PORT and --ca FILE, or run 'vigie demo' or 'vigie init' first.")
 	}
 	if !strings.Contains(f.Server, "://") {
 		f.Server = "https://" + f.Server
@@ -243,15 +244,18 @@ func withProblemHint(pe *ProblemError) error {
 	case "forbidden":
 		return hint.Wrap(pe, "This account's role may not do that; 'vigie status' shows who you are.")
 	case "no_leader":
-		return hint.Wrap(pe, "Matching goes on. Writes wait for a majority of nodes: 'vigie status' shows who is missing. To look out for somebody here until then: 'vigie provisional --help'.")
+		return hint.Wrap(pe, "Matching goes on. Writes wait for a majority of nodes: 'vigie status' shows who is missing. "+
+			"To look out for somebody here until then: 'vigie provisional --help'.")
 	case "member_away", "leader_stays":
-		return hint.Wrap(pe, "'vigie cluster members' shows which nodes do not answer: start them or mend their links first. If one is gone for good, take that one out first.")
+		return hint.Wrap(pe, "'vigie cluster members' shows which nodes do not answer: start them or mend their links first. "+
+			"If one is gone for good, take that one out first.")
 	case "revision_conflict":
 		return hint.Wrap(pe, "Somebody changed the entry meanwhile: read it again, then repeat your change.")
 	case "mrz_check_digit":
 		return hint.Wrap(pe, "'vigie mrz read' with the same lines shows other readings; --accept-errors searches with the lines as they are.")
 	case "history_gone":
-		return hint.Wrap(pe, "A node remembers match.history indexes back. Another node may have kept more: 'vigie status --server …' shows from which index on.")
+		return hint.Wrap(pe,
+			"A node remembers match.history indexes back. Another node may have kept more: 'vigie status --server …' shows from which index on.")
 	case "overloaded":
 		return hint.Wrap(pe, "Nothing is lost and nothing was found: ask again.")
 	case "face_engine_absent":
@@ -267,7 +271,8 @@ func connectError(err error) error {
 	case errors.Is(err, context.Canceled):
 		return errors.New("interrupted")
 	case errors.As(err, &unknown):
-		return hint.Wrap(err, "The node's certificate is not signed by the CA that was given: check --ca, or that this is the right node. If the cluster's authority was replaced, an administrator has its certificate: vigie cluster keys --out ca.pem")
+		return hint.Wrap(err, "The node's certificate is not signed by the CA that was given: check --ca, or that this is the right node. "+
+			"If the cluster's authority was replaced, an administrator has its certificate: vigie cluster keys --out ca.pem")
 	case errors.Is(err, context.DeadlineExceeded) || os.IsTimeout(err):
 		return hint.Wrap(err, "No answer in time. Is the address right? 'vigie doctor' on that machine says what is wrong.")
 	case errors.As(err, &op):
@@ -292,7 +297,8 @@ func Retry(ctx context.Context, f func() error) error {
 	for deadline := time.Now().Add(30 * time.Second); ; {
 		err := f()
 		var pe *ProblemError
-		if err == nil || !errors.As(err, &pe) || pe.Status != 503 && pe.Status != 429 || pe.Code == "face_engine_absent" || time.Now().After(deadline) {
+		if err == nil || !errors.As(err, &pe) || pe.Status != 503 && pe.Status != 429 || pe.Code == "face_engine_absent" ||
+			time.Now().After(deadline) {
 			return err
 		}
 		select {

@@ -67,7 +67,8 @@ func PartnerListLines(partners []client.PartnerList, own string) []string {
 		if p.Origin == own {
 			who = "Home's list"
 		}
-		text := fmt.Sprintf("%s: %d entries, %d reported documents, %s old, step %d of epoch %d", who, p.Entries, p.Reports, FormatDuration(time.Duration(p.AgeMs)*time.Millisecond), p.Size, p.Epoch)
+		text := fmt.Sprintf("%s: %d entries, %d reported documents, %s old, step %d of epoch %d",
+			who, p.Entries, p.Reports, FormatDuration(time.Duration(p.AgeMs)*time.Millisecond), p.Size, p.Epoch)
 		if p.Behind > 0 {
 			text += fmt.Sprintf(", %d steps behind", p.Behind)
 		}
@@ -82,7 +83,8 @@ func PartnerListLines(partners []client.PartnerList, own string) []string {
 			text += "; the list stays as it was verified last"
 		}
 		if p.Unusable > 0 {
-			text += fmt.Sprintf("; %d records can't be found here, the last one %s: %s", p.Unusable, p.UnusableRecord, explainUnusable(p.UnusableReason))
+			text += fmt.Sprintf("; %d records can't be found here, the last one %s: %s",
+				p.Unusable, p.UnusableRecord, explainUnusable(p.UnusableReason))
 		}
 		if p.Deleting > 0 {
 			text = fmt.Sprintf("%s was removed: %d records are still to be deleted", who, p.Deleting)

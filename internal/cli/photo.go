@@ -97,7 +97,8 @@ func ReadPhoto(path string) ([]byte, error) {
 		return nil, fmt.Errorf("%s is a folder; name one photo", path)
 	}
 	if st.Size() > MaxPhotoBytes {
-		return nil, hint.Wrap(fmt.Errorf("%s has %d bytes; at most %d are accepted", path, st.Size(), MaxPhotoBytes), "Make it smaller: 1280 pixels on the long side is plenty.")
+		return nil, hint.Wrap(fmt.Errorf("%s has %d bytes; at most %d are accepted", path, st.Size(), MaxPhotoBytes),
+			"Make it smaller: 1280 pixels on the long side is plenty.")
 	}
 	b, err := os.ReadFile(path)
 	if err == nil && len(b) == 0 {

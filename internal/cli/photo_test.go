@@ -29,15 +29,21 @@ func TestPhotosFitTheRequest(t *testing.T) {
 	if err := FitPhotos(t.Context(), photos, MaxJSONPhotoBytes); err != nil {
 		t.Fatal(err)
 	}
-	if n := len(photos[0]) + len(photos[1]) + len(photos[2]); n > MaxJSONPhotoBytes || longSide(photos[0]) != 2400 || longSide(photos[2]) != 2400 || !bytes.Equal(photos[1], small) {
+	if n := len(photos[0]) + len(photos[1]) + len(photos[2]); n > MaxJSONPhotoBytes || longSide(photos[0]) != 2400 ||
+		longSide(photos[2]) != 2400 || !bytes.Equal(photos[1], small) {
 		t.Errorf("%d bytes, long sides %d and %d", n, longSide(photos[0]), longSide(photos[2]))
 	}
 	photos = [][]byte{large, small}
 	if err := FitPhotos(t.Context(), photos, MaxJSONPhotoBytes); err != nil || !bytes.Equal(photos[0], large) {
 		t.Errorf("a photo that fits was changed, %v", err)
 	}
-	pictures := []client.Picture{{Bytes: heavy(t, 3000, 2000, 9_000_000), Source: client.PhotoInputSourceLive}, {Bytes: heavy(t, 3000, 2000, 9_000_000)}, {Bytes: heavy(t, 3000, 2000, 9_000_000)}}
-	if err := FitPictures(t.Context(), pictures); err != nil || len(pictures[0].Bytes) > 1_000_000 || pictures[0].Source != client.PhotoInputSourceLive {
+	pictures := []client.Picture{
+		{Bytes: heavy(t, 3000, 2000, 9_000_000), Source: client.PhotoInputSourceLive},
+		{Bytes: heavy(t, 3000, 2000, 9_000_000)},
+		{Bytes: heavy(t, 3000, 2000, 9_000_000)},
+	}
+	if err := FitPictures(t.Context(), pictures); err != nil || len(pictures[0].Bytes) > 1_000_000 ||
+		pictures[0].Source != client.PhotoInputSourceLive {
 		t.Errorf("three photos of a probe: %v, the first has %d bytes", err, len(pictures[0].Bytes))
 	}
 	var refused *watchlist.FaceError

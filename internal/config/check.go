@@ -30,8 +30,10 @@ func (c *Config) check() []finding {
 	}
 	add(!nameRE.MatchString(c.Node.Name), "node.name", "use 1 to 63 letters, digits, dots or dashes, such as dakar-1")
 	add(len(c.Node.Post) > 100, "node.post", "at most 100 bytes")
-	add(!slices.Contains([]string{"border_check", "second_line_check", "investigation", "test"}, c.Node.Purpose), "node.purpose", "use border_check, second_line_check, investigation or test")
-	add(c.Node.Reason != "" && len(strings.TrimSpace(c.Node.Reason)) < 3 || len(c.Node.Reason) > 300, "node.reason", "use 3 to 300 bytes, or nothing")
+	add(!slices.Contains([]string{"border_check", "second_line_check", "investigation", "test"}, c.Node.Purpose), "node.purpose",
+		"use border_check, second_line_check, investigation or test")
+	add(c.Node.Reason != "" && len(strings.TrimSpace(c.Node.Reason)) < 3 || len(c.Node.Reason) > 300, "node.reason",
+		"use 3 to 300 bytes, or nothing")
 	add(c.Node.DataDir == "", "node.data_dir", "name the folder for the node's data, such as /var/lib/vigie")
 	add(c.Node.ClusterKeyFile == c.Node.NodeKeyFile, "node.node_key_file", "the node key and the cluster key need a file each")
 	if err := seal.CheckSource(c.Node.MasterKey); err != nil {
@@ -39,14 +41,17 @@ func (c *Config) check() []finding {
 	}
 	add(c.Node.StopGrace.Std() < 0 || c.Node.StopGrace.Std() > 10*time.Minute, "node.stop_grace", "use 0s to 10m")
 	add(c.Node.MaxClockJump.Std() < time.Hour, "node.max_clock_jump", "use 1h or more; 9600h is 400 days")
-	add(!countryRE.MatchString(c.Origin.Country), "origin.country", "give the ISO 3166-1 alpha-3 code of the country that owns the entries, such as SEN")
-	add(strings.TrimSpace(c.Origin.Authority) == "" || len(c.Origin.Authority) > 200, "origin.authority", "name the authority that owns the entries, at most 200 bytes")
+	add(!countryRE.MatchString(c.Origin.Country), "origin.country",
+		"give the ISO 3166-1 alpha-3 code of the country that owns the entries, such as SEN")
+	add(strings.TrimSpace(c.Origin.Authority) == "" || len(c.Origin.Authority) > 200, "origin.authority",
+		"name the authority that owns the entries, at most 200 bytes")
 	add(!slices.Contains([]string{"lan", "regional", "satellite"}, c.Link.Profile), "link.profile", "use lan, regional or satellite")
 	out = append(append(out, c.checkAddresses()...), c.SignIn.check()...)
 	if s := c.Faces.Second; s.On() {
 		add(c.Faces.Engine == "off", "faces.second.recipe", "a second encoder needs faces.engine on")
 		add(s.Dir == "", "faces.second.dir", "name the folder of the recipe's model file")
-		add(s.LibrarySHA256 != "" && !digestRE.MatchString(s.LibrarySHA256), "faces.second.library_sha256", "give 64 small hexadecimal digits, or nothing for the known build")
+		add(s.LibrarySHA256 != "" && !digestRE.MatchString(s.LibrarySHA256), "faces.second.library_sha256",
+			"give 64 small hexadecimal digits, or nothing for the known build")
 	}
 	add(c.Faces.Engine != "on" && c.Faces.Engine != "off", "faces.engine", "use on or off")
 	add(c.Faces.Workers < 0 || c.Faces.Workers > 64, "faces.workers", "use 0 (one per core) to 64")
@@ -56,7 +61,8 @@ func (c *Config) check() []finding {
 	add(!(c.Match.TargetFPIR >= 1e-6 && c.Match.TargetFPIR <= 0.5), "match.target_fpir", "use 0.000001 to 0.5")
 	add(!(c.Match.BaseRate >= 1e-9 && c.Match.BaseRate <= 0.5), "match.base_rate", "use 0.000000001 to 0.5")
 	add(!(c.Match.Travellers >= 1 && c.Match.Travellers <= 1e9), "match.travellers_per_day", "use 1 to 1000000000")
-	add(!slices.Contains([]string{"auto", "avx512vnni", "avx2", "portable"}, c.Match.Kernel), "match.kernel", "use auto, avx512vnni, avx2 or portable")
+	add(!slices.Contains([]string{"auto", "avx512vnni", "avx2", "portable"}, c.Match.Kernel), "match.kernel",
+		"use auto, avx512vnni, avx2 or portable")
 	add(c.Match.MaxWaiting < 1 || c.Match.MaxWaiting > 10_000, "match.max_waiting", "use 1 to 10000")
 	add(c.Match.History < 1 || c.Match.History > 100_000_000, "match.history", "use 1 to 100000000")
 	add(c.Retention.Ended != 0 && c.Retention.Ended.Std() < time.Hour, "retention.ended", "use 1h or more, or 0s to keep everything")
@@ -77,7 +83,12 @@ func (c *Config) checkAddresses() []finding {
 	for _, a := range []struct {
 		path, addr string
 		optional   bool
-	}{{"listen.api", c.Listen.API, false}, {"listen.cluster", c.Listen.Cluster, false}, {"listen.metrics", c.Listen.Metrics, true}, {"listen.partners", c.Listen.Partners, true}} {
+	}{
+		{"listen.api", c.Listen.API, false},
+		{"listen.cluster", c.Listen.Cluster, false},
+		{"listen.metrics", c.Listen.Metrics, true},
+		{"listen.partners", c.Listen.Partners, true},
+	} {
 		if _, ok := splitAddress(a.addr); !ok && !(a.optional && a.addr == "") {
 			out = append(out, finding{a.path, "use ADDRESS:PORT, such as 127.0.0.1:8443"})
 		}

@@ -225,9 +225,15 @@ type Log struct {
 // Default returns the documented defaults. Origin is empty and must be filled in.
 func Default() Config {
 	return Config{
-		Node:      Node{Name: "vigie", Purpose: "border_check", DataDir: "/var/lib/vigie", StopGrace: Duration(20 * time.Second), MaxClockJump: Duration(9600 * time.Hour)},
-		Listen:    Listen{API: "127.0.0.1:8443", Cluster: "127.0.0.1:8444"},
-		SignIn:    SignIn{Offline: Duration(72 * time.Hour), Provider: Provider{Login: "preferred_username", Role: "roles", Scopes: []string{"profile"}, Trust: Duration(168 * time.Hour)}},
+		Node: Node{
+			Name: "vigie", Purpose: "border_check", DataDir: "/var/lib/vigie", StopGrace: Duration(20 * time.Second),
+			MaxClockJump: Duration(9600 * time.Hour),
+		},
+		Listen: Listen{API: "127.0.0.1:8443", Cluster: "127.0.0.1:8444"},
+		SignIn: SignIn{
+			Offline:  Duration(72 * time.Hour),
+			Provider: Provider{Login: "preferred_username", Role: "roles", Scopes: []string{"profile"}, Trust: Duration(168 * time.Hour)},
+		},
 		Link:      Link{Profile: "lan"},
 		Faces:     Faces{Engine: "on", MaxQueue: 32, MaxBytes: 10 << 20, MaxPixels: 40_000_000},
 		Match:     Match{TargetFPIR: 0.01, BaseRate: 0.0001, Travellers: 1000, Kernel: "auto", MaxWaiting: 64, History: 100_000},

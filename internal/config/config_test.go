@@ -29,7 +29,9 @@ func TestExampleHoldsTheDefaults(t *testing.T) {
 	if n := strings.Count(string(b), "#"); n < 30 {
 		t.Errorf("only %d comments survived", n)
 	}
-	for _, k := range []string{"Node", "Origin", "Listen", "Advertise", "SignIn", "Provider", "Link", "Faces", "Second", "Match", "Retention", "Watch", "Log"} {
+	for _, k := range []string{
+		"Node", "Origin", "Listen", "Advertise", "SignIn", "Provider", "Link", "Faces", "Second", "Match", "Retention", "Watch", "Log",
+	} {
 		for _, key := range keysOf(k) {
 			if !strings.Contains(string(b), "  "+key+":") {
 				t.Errorf("the example lacks %s.%s", k, key)
@@ -55,9 +57,13 @@ func TestRelativePathsFollowTheFile(t *testing.T) {
 
 func TestSecondEncoderPaths(t *testing.T) {
 	for in, want := range map[string]Second{
-		"faces: {engine: 'off'}\n":                                                         {},
-		"faces: {second: {recipe: sface-2021dec, dir: m}}\n":                               {Recipe: "sface-2021dec", Dir: "/etc/x/m", Library: "/etc/x/m/libonnxruntime.so.1"},
-		"faces: {second: {recipe: r.json, dir: /m, library: l.so, calibration: c.json}}\n": {Recipe: "/etc/x/r.json", Dir: "/m", Library: "/etc/x/l.so", Calibration: "/etc/x/c.json"},
+		"faces: {engine: 'off'}\n": {},
+		"faces: {second: {recipe: sface-2021dec, dir: m}}\n": {
+			Recipe: "sface-2021dec", Dir: "/etc/x/m", Library: "/etc/x/m/libonnxruntime.so.1",
+		},
+		"faces: {second: {recipe: r.json, dir: /m, library: l.so, calibration: c.json}}\n": {
+			Recipe: "/etc/x/r.json", Dir: "/m", Library: "/etc/x/l.so", Calibration: "/etc/x/c.json",
+		},
 	} {
 		c, err := Parse("/etc/x/vigie.yaml", []byte(minimal+in))
 		if err != nil {
@@ -70,7 +76,8 @@ func TestSecondEncoderPaths(t *testing.T) {
 }
 
 func TestOriginsOfPasskeys(t *testing.T) {
-	c, err := Parse("v.yaml", []byte(minimal+"advertise: {api: 'rosso.vigie.example:8443', hosts: [vigie.example, other.example, 10.0.0.1]}\nsign_in: {domain: vigie.example}\n"))
+	c, err := Parse("v.yaml", []byte(minimal+"advertise: {api: 'rosso.vigie.example:8443', hosts: "+
+		"[vigie.example, other.example, 10.0.0.1]}\nsign_in: {domain: vigie.example}\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -100,15 +107,36 @@ func TestProblemsNameFileAndLine(t *testing.T) {
 		{"all addresses", minimal + "listen:\n  api: 0.0.0.0:8443\n", "v.yaml: advertise.api: the node listens on all addresses"},
 		{"no port", minimal + "listen:\n  cluster: localhost\n", "v.yaml:5: listen.cluster: use ADDRESS:PORT"},
 		{"same address", minimal + "listen:\n  cluster: 127.0.0.1:8443\n", "listen.cluster: the API and the cluster need an address each"},
-		{"unknown key of the second encoder", minimal + "faces:\n  second:\n    model: x\n", `v.yaml:6: unknown key "model"; known here: recipe, dir, library`},
+		{
+			"unknown key of the second encoder", minimal + "faces:\n  second:\n    model: x\n",
+			`v.yaml:6: unknown key "model"; known here: recipe, dir, library`,
+		},
 		{"second without dir", minimal + "faces:\n  second:\n    recipe: sface-2021dec\n", "v.yaml:6: faces.second.dir: name the folder"},
-		{"second without engine", minimal + "faces:\n  engine: \"off\"\n  second: {recipe: x, dir: y}\n", "v.yaml:6: faces.second.recipe: a second encoder needs faces.engine on"},
-		{"second with a bad digest", minimal + "faces:\n  second: {recipe: x, dir: y, library_sha256: ABC}\n", "v.yaml:5: faces.second.library_sha256: give 64"},
+		{
+			"second without engine", minimal + "faces:\n  engine: \"off\"\n  second: {recipe: x, dir: y}\n",
+			"v.yaml:6: faces.second.recipe: a second encoder needs faces.engine on",
+		},
+		{
+			"second with a bad digest", minimal + "faces:\n  second: {recipe: x, dir: y, library_sha256: ABC}\n",
+			"v.yaml:5: faces.second.library_sha256: give 64",
+		},
 		{"passkeys at an address", minimal + "sign_in:\n  domain: 10.0.0.1\n", "v.yaml:5: sign_in.domain: give a host name"},
-		{"passkeys elsewhere", minimal + "sign_in:\n  domain: vigie.example\n", "v.yaml:5: sign_in.domain: no address of this node lies in that domain"},
-		{"origin elsewhere", minimal + "sign_in:\n  domain: vigie.example\n  origins: ['https://notvigie.example']\n", "v.yaml:6: sign_in.origins: list addresses in the domain"},
-		{"provider without roles", minimal + "sign_in:\n  provider: {issuer: 'https://id.example', client_id: vigie, name: x}\n", "v.yaml:5: sign_in.provider.roles: say which values"},
-		{"provider in clear", minimal + "sign_in:\n  provider: {issuer: 'http://id.example', client_id: vigie, name: x, roles: {a: officer}}\n", "v.yaml:5: sign_in.provider.issuer: give the provider's address"},
+		{
+			"passkeys elsewhere", minimal + "sign_in:\n  domain: vigie.example\n",
+			"v.yaml:5: sign_in.domain: no address of this node lies in that domain",
+		},
+		{
+			"origin elsewhere", minimal + "sign_in:\n  domain: vigie.example\n  origins: ['https://notvigie.example']\n",
+			"v.yaml:6: sign_in.origins: list addresses in the domain",
+		},
+		{
+			"provider without roles", minimal + "sign_in:\n  provider: {issuer: 'https://id.example', client_id: vigie, name: x}\n",
+			"v.yaml:5: sign_in.provider.roles: say which values",
+		},
+		{
+			"provider in clear", minimal + "sign_in:\n  provider: {issuer: 'http://id.example', client_id: vigie, name: x, roles: {a: officer}}\n",
+			"v.yaml:5: sign_in.provider.issuer: give the provider's address",
+		},
 		{"both without passkeys", minimal + "sign_in:\n  both: [administrator]\n", "v.yaml:5: sign_in.both: passkeys need sign_in.domain"},
 		{"host with port", minimal + "advertise:\n  hosts: [a, 'b:1']\n", "v.yaml:5: advertise.hosts"},
 	} {

@@ -96,7 +96,12 @@ func Parse(path string, b []byte) (*Config, error) {
 	}
 	var more yaml.Node
 	if err := dec.Decode(&more); !errors.Is(err, io.EOF) {
-		return nil, Problems{{File: path, Line: max(more.Line, 1), Detail: "the file holds more than one document: everything after '---' would be ignored, so remove it"}}
+		return nil, Problems{
+			{
+				File: path, Line: max(more.Line, 1),
+				Detail: "the file holds more than one document: everything after '---' would be ignored, so remove it",
+			},
+		}
 	}
 	var root yaml.Node
 	if err := yaml.Unmarshal(b, &root); err != nil {
@@ -129,7 +134,8 @@ func decodeProblems(path string, err error) Problems {
 			p.Line, _ = strconv.Atoi(m[1])
 			p.Detail = m[2]
 		}
-		p.Detail = strings.ReplaceAll(p.Detail, "found character that cannot start any token", "a tab, or another character that YAML does not allow here: indent with spaces")
+		p.Detail = strings.ReplaceAll(p.Detail, "found character that cannot start any token",
+			"a tab, or another character that YAML does not allow here: indent with spaces")
 		if m := unknownRE.FindStringSubmatch(p.Detail); m != nil {
 			p.Detail = fmt.Sprintf("unknown key %q; known here: %s", m[1], strings.Join(keysOf(m[2]), ", "))
 		} else if m := typeRE.FindStringSubmatch(p.Detail); m != nil {

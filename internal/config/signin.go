@@ -64,7 +64,8 @@ func (p *Provider) check() []finding {
 		return nil
 	}
 	u, err := url.Parse(p.Issuer)
-	add(err != nil || u.Host == "" || u.Scheme != "https" && !(u.Scheme == "http" && u.Hostname() == "127.0.0.1"), "issuer", "give the provider's address as it names itself, such as https://id.police.example/realms/vigie")
+	add(err != nil || u.Host == "" || u.Scheme != "https" && !(u.Scheme == "http" && u.Hostname() == "127.0.0.1"), "issuer",
+		"give the provider's address as it names itself, such as https://id.police.example/realms/vigie")
 	add(p.ClientID == "", "client_id", "give the name under which the provider knows this cluster")
 	add(p.Name == "" || len(p.Name) > 60, "name", "say in at most 60 bytes what people call the provider")
 	add(len(p.Roles) == 0, "roles", "say which values of the claim give which role, such as vigie-officer: officer")
@@ -123,11 +124,13 @@ func (s *SignIn) check() []finding {
 		add(len(s.Origins) > 0, "origins", "passkeys need sign_in.domain")
 		return out
 	}
-	add(net.ParseIP(s.Domain) != nil || s.Domain != strings.ToLower(s.Domain) || strings.ContainsAny(s.Domain, ":/ "), "domain", "give a host name in small letters, without port or scheme; browsers take no passkeys at an IP address")
+	add(net.ParseIP(s.Domain) != nil || s.Domain != strings.ToLower(s.Domain) || strings.ContainsAny(s.Domain, ":/ "), "domain",
+		"give a host name in small letters, without port or scheme; browsers take no passkeys at an IP address")
 	add(len(s.Origins) == 0, "domain", "no address of this node lies in that domain: add its host name to advertise.hosts")
 	for _, o := range s.Origins {
 		u, err := url.Parse(o)
-		add(err != nil || u.Scheme != "https" || u.Path != "" || !s.inDomain(u.Hostname()), "origins", "list addresses in the domain as browsers show them, such as https://"+s.Domain+":8443")
+		add(err != nil || u.Scheme != "https" || u.Path != "" || !s.inDomain(u.Hostname()),
+			"origins", "list addresses in the domain as browsers show them, such as https://"+s.Domain+":8443")
 	}
 	return out
 }

@@ -33,7 +33,10 @@ func TestPool(t *testing.T) {
 
 // TestWords: a court reads French, also of what the log says in codes.
 func TestWords(t *testing.T) {
-	for code, want := range map[string]string{"passport": "passeport", "getFacePhoto": "photo regardée", "verdict=confirmed": "verdict : confirmé", "until=2027-01-02": "jusqu'au : 2027-01-02", "unheard": "unheard"} {
+	for code, want := range map[string]string{
+		"passport": "passeport", "getFacePhoto": "photo regardée", "verdict=confirmed": "verdict : confirmé",
+		"until=2027-01-02": "jusqu'au : 2027-01-02", "unheard": "unheard",
+	} {
 		if got := Word(code); got != want {
 			t.Errorf("%s: %q, want %q", code, got, want)
 		}
@@ -68,7 +71,9 @@ func TestSignerCannotInventEvents(t *testing.T) {
 	if o.cert, err = authority.SignNode(&o.key.PublicKey, "c1", "n1", now); err != nil {
 		t.Fatal(err)
 	}
-	ev := watchlist.AuditEvent{Seq: 1, Prev: make([]byte, sha256.Size), Kind: watchlist.AuditSearch, Operation: "match", Principal: "u1", Outcome: "ok"}
+	ev := watchlist.AuditEvent{
+		Seq: 1, Prev: make([]byte, sha256.Size), Kind: watchlist.AuditSearch, Operation: "match", Principal: "u1", Outcome: "ok",
+	}
 	page, err := audit.NewPage([]watchlist.AuditEvent{ev})
 	if err != nil {
 		t.Fatal(err)
@@ -86,7 +91,8 @@ func TestSignerCannotInventEvents(t *testing.T) {
 			t.Fatal(err)
 		}
 		h := &Hit{Disclosed: Disclosed{Cluster: "c1", MadeAt: now, Logs: []cluster.NodeEvidence{{
-			Node: "n1", Events: []audit.Proved{{Event: b, Seq: 1, Checkpoint: 1}}, Checkpoints: []watchlist.AuditCheckpoint{{Node: "n1", Number: 1, First: 1, Last: 1, Head: page.Head, Root: root}},
+			Node: "n1", Events: []audit.Proved{{Event: b, Seq: 1, Checkpoint: 1}},
+			Checkpoints: []watchlist.AuditCheckpoint{{Node: "n1", Number: 1, First: 1, Last: 1, Head: page.Head, Root: root}},
 		}}}}
 		said, err := h.Logs[0].Signed()
 		if err != nil {
@@ -112,10 +118,15 @@ func TestSignerCannotInventEvents(t *testing.T) {
 	}
 	journal := func(drop int) []byte {
 		t.Helper()
-		j := &Journal{Disclosed: Disclosed{Cluster: "c1", MadeAt: now, Logs: []cluster.NodeEvidence{{Node: "n1", Read: &cluster.CheckpointSpan{First: 1, Last: 3}}}}}
+		j := &Journal{
+			Disclosed: Disclosed{
+				Cluster: "c1", MadeAt: now, Logs: []cluster.NodeEvidence{{Node: "n1", Read: &cluster.CheckpointSpan{First: 1, Last: 3}}},
+			},
+		}
 		for i := range uint64(3) {
 			if int(i) != drop {
-				j.Logs[0].Checkpoints = append(j.Logs[0].Checkpoints, watchlist.AuditCheckpoint{Node: "n1", Number: i + 1, First: 10*i + 1, Last: 10*i + 10, Root: root})
+				j.Logs[0].Checkpoints = append(j.Logs[0].Checkpoints,
+					watchlist.AuditCheckpoint{Node: "n1", Number: i + 1, First: 10*i + 1, Last: 10*i + 10, Root: root})
 			}
 		}
 		said, err := j.Logs[0].Signed()
@@ -133,11 +144,13 @@ func TestSignerCannotInventEvents(t *testing.T) {
 		}
 		return file
 	}
-	if v, err := Verify(journal(-1), authority.Certificate()); err != nil || v.Journal == nil || len(v.Journal.Parts()) != 1 || v.Journal.Parts()[0].Last != 30 {
+	if v, err := Verify(journal(-1), authority.Certificate()); err != nil || v.Journal == nil || len(v.Journal.Parts()) != 1 ||
+		v.Journal.Parts()[0].Last != 30 {
 		t.Errorf("%+v %v", v, err)
 	}
 	for drop := range 3 {
-		if _, err := Verify(journal(drop), authority.Certificate()); err == nil || !strings.Contains(err.Error(), "a part of what was read is missing") {
+		if _, err := Verify(journal(drop), authority.Certificate()); err == nil ||
+			!strings.Contains(err.Error(), "a part of what was read is missing") {
 			t.Errorf("a log without its part %d: %v", drop, err)
 		}
 	}

@@ -82,7 +82,10 @@ type Period struct {
 // PrivacyPage renders the file for the data protection authority as printable HTML.
 func PrivacyPage(p *Privacy) ([]byte, error) {
 	for _, x := range []struct{ value, what string }{
-		{p.Controller, "qui est responsable"}, {p.Contact, "où écrire"}, {p.Authorisation, "le numéro d'autorisation"}, {p.Processors, "les sous-traitants"},
+		{p.Controller, "qui est responsable"},
+		{p.Contact, "où écrire"},
+		{p.Authorisation, "le numéro d'autorisation"},
+		{p.Processors, "les sous-traitants"},
 	} {
 		if x.value == "" {
 			p.Todo = append(p.Todo, x.what)

@@ -86,7 +86,9 @@ func PersonName(i int) string {
 
 func newEntry(i int, now time.Time) watchlist.Entry {
 	day := now.UTC().Truncate(24 * time.Hour)
-	categories := []watchlist.Category{watchlist.CategorySmuggler, watchlist.CategoryTrafficker, watchlist.CategoryDocumentFraud, watchlist.CategoryFacilitator}
+	categories := []watchlist.Category{
+		watchlist.CategorySmuggler, watchlist.CategoryTrafficker, watchlist.CategoryDocumentFraud, watchlist.CategoryFacilitator,
+	}
 	actions := []watchlist.Action{watchlist.ActionArrest, watchlist.ActionLocate, watchlist.ActionDiscreetCheck, watchlist.ActionInquiryCheck}
 	return watchlist.Entry{
 		Category: categories[i%len(categories)], Action: actions[(i/3)%len(actions)], Status: watchlist.StatusActive,
@@ -107,7 +109,9 @@ func fillKnownDocument(e *watchlist.Entry) {
 	e.Names = []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "Aïssatou Kourouma Sylla", Surname: "Kourouma Sylla", Given: "Aïssatou"}}
 	e.Births = []watchlist.Birth{{From: documentBirth, Place: "Kankan"}}
 	e.Sex, e.Nationalities = watchlist.SexFemale, []watchlist.Country{"UTO"}
-	e.Documents = []watchlist.Document{{Type: "passport", Number: documentNumber, Issuer: "UTO", Expiry: documentExpiry, Status: watchlist.DocumentStolen}}
+	e.Documents = []watchlist.Document{
+		{Type: "passport", Number: documentNumber, Issuer: "UTO", Expiry: documentExpiry, Status: watchlist.DocumentStolen},
+	}
 }
 
 func fillRandom(e *watchlist.Entry, rnd *rand.Rand, p region) {
@@ -132,7 +136,8 @@ func fillRandom(e *watchlist.Entry, rnd *rand.Rand, p region) {
 	if rnd.IntN(2) == 0 {
 		e.Documents = []watchlist.Document{{
 			Type: "passport", Number: fmt.Sprintf("U%07d", 1_000_000+rnd.IntN(8_999_999)), Issuer: "UTO",
-			Expiry: watchlist.PartialDate{Year: 2027 + rnd.IntN(8), Month: 1 + rnd.IntN(12), Day: 1 + rnd.IntN(28)}, Status: watchlist.DocumentUnknown,
+			Expiry: watchlist.PartialDate{Year: 2027 + rnd.IntN(8), Month: 1 + rnd.IntN(12), Day: 1 + rnd.IntN(28)},
+			Status: watchlist.DocumentUnknown,
 		}}
 	}
 }

@@ -72,7 +72,9 @@ func TestMRZ(t *testing.T) {
 		t.Errorf("got  %s\nwant %s", MRZ()[0], want)
 	}
 	// Doc 9303 part 4, appendix B: the check digits of the specimen passport.
-	for in, digit := range map[string]string{"L898902C3": "6", "740812": "2", "120415": "9", "ZE184226B<<<<<": "1", "L898902C3674081221204159ZE184226B<<<<<1": "0"} {
+	for in, digit := range map[string]string{
+		"L898902C3": "6", "740812": "2", "120415": "9", "ZE184226B<<<<<": "1", "L898902C3674081221204159ZE184226B<<<<<1": "0",
+	} {
 		if got := checkDigit(in); got != digit {
 			t.Errorf("checkDigit(%s) = %s, want %s", in, got, digit)
 		}

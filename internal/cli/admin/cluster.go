@@ -16,7 +16,10 @@ import (
 func ClusterCmd(env *cli.Env) *cobra.Command {
 	members := &cobra.Command{
 		Use: "members", Short: "List the nodes, and say how many voters may still fail", Args: cli.NoArgs,
-		Long: "A voter counts for every write and every election; a nonvoter only receives. Vigie never\nremoves a node by itself: one behind a cut link looks like a dead one, and goes on\nmatching. This says which silent voters endanger the quorum, and what to do if they are\ngone for good.",
+		Long: `A voter counts for every write and every election; a nonvoter only receives. Vigie never
+removes a node by itself: one behind a cut link looks like a dead one, and goes on
+matching. This says which silent voters endanger the quorum, and what to do if they are
+gone for good.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			st, err := cli.Answer[client.ClusterStatus](env.Client().GetCluster(cmd.Context()))
 			if err != nil {
@@ -30,7 +33,8 @@ func ClusterCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	transfer := &cobra.Command{
-		Use: "transfer [NODE]", Short: "Hand leadership to another node, before maintenance", Args: cli.Args(cobra.MaximumNArgs(1), "the name or id of a voter, or nothing for the one that is furthest"),
+		Use: "transfer [NODE]", Short: "Hand leadership to another node, before maintenance",
+		Args: cli.Args(cobra.MaximumNArgs(1), "the name or id of a voter, or nothing for the one that is furthest"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := env.Dial()
 			params, text := &client.TransferLeadershipParams{}, "Another node leads now; 'vigie status' shows which."
@@ -49,7 +53,10 @@ func ClusterCmd(env *cli.Env) *cobra.Command {
 	}
 	remove := &cobra.Command{
 		Use: "remove NODE", Short: "Take a node out of the cluster for good", Args: cli.ExactArgs(1, "the name or id of a node"),
-		Long: "The node loses its vote and its certificate is refused from then on. What was searched and\ndecided there stands in its own audit log, on its disk alone: keep that, with the node's\nkey, for as long as the log is to be kept. To come back it joins anew, in an empty data\nfolder, as another node.",
+		Long: `The node loses its vote and its certificate is refused from then on. What was searched and
+decided there stands in its own audit log, on its disk alone: keep that, with the node's
+key, for as long as the log is to be kept. To come back it joins anew, in an empty data
+folder, as another node.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, id, err := findMember(cmd.Context(), env, args[0])
 			if err != nil {
@@ -63,7 +70,9 @@ func ClusterCmd(env *cli.Env) *cobra.Command {
 	}
 	promote := &cobra.Command{
 		Use: "promote NODE", Short: "Make a nonvoter a voter", Args: cli.ExactArgs(1, "the name or id of a node"),
-		Long: "From then on writes and elections count on the node, so it needs a good link. An odd\nnumber of voters is best: a fourth one lets no more of them fail than three do. There is\nno way back but 'remove'.",
+		Long: `From then on writes and elections count on the node, so it needs a good link. An odd
+number of voters is best: a fourth one lets no more of them fail than three do. There is
+no way back but 'remove'.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, id, err := findMember(cmd.Context(), env, args[0])
 			if err != nil {
@@ -75,7 +84,8 @@ func ClusterCmd(env *cli.Env) *cobra.Command {
 			return env.Say("%s votes as soon as it holds the list; 'vigie cluster members' shows it.", args[0])
 		},
 	}
-	cmd := cli.Group("cluster", "List the nodes, remove or promote one, hand leadership over", "", members, transfer, remove, promote, faceSearchCmd(env), edgePostCmd(env), keysCmd(env), rotateCmd(env))
+	cmd := cli.Group("cluster", "List the nodes, remove or promote one, hand leadership over", "", members, transfer, remove,
+		promote, faceSearchCmd(env), edgePostCmd(env), keysCmd(env), rotateCmd(env))
 	cmd.Aliases = []string{"node"}
 	env.AddLinkFlags(cmd)
 	return cmd
@@ -125,7 +135,8 @@ func faceSearchCmd(env *cli.Env) *cobra.Command {
 	reason := ""
 	cmd := &cobra.Command{
 		Use: "face-search on|off", Short: "Stop face search on all nodes at once, or allow it again", Args: cli.ExactArgs(1, "on or off"),
-		Long:    "For when face search does harm. Searches by name and document go on, and every lead\nthat left photos out says so. A node that is cut off hears of it when it is back.",
+		Long: `For when face search does harm. Searches by name and document go on, and every lead
+that left photos out says so. A node that is cut off hears of it when it is back.`,
 		Example: "  vigie cluster face-search off --reason 'false alerts since the new cameras'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if args[0] != "on" && args[0] != "off" {

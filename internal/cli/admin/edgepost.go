@@ -34,7 +34,9 @@ func edgePostAddCmd(env *cli.Env) *cobra.Command {
 	in := client.EdgePostInput{}
 	cmd := &cobra.Command{
 		Use: "add NAME --address HOST:PORT", Short: "Invite a post", Args: cli.ExactArgs(1, "a name for the post, such as kidira"),
-		Long:    "Prints the word that the post's machine joins with, once and within a week. Whoever has it\nfirst becomes the post: hand it over as you would a key. Add a post again that has not\njoined, and the earlier word is worth nothing.",
+		Long: `Prints the word that the post's machine joins with, once and within a week. Whoever has it
+first becomes the post: hand it over as you would a key. Add a post again that has not
+joined, and the earlier word is worth nothing.`,
 		Example: "  vigie cluster post add kidira --address sn1.example:8445 --address sn2.example:8445",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(in.Addresses) == 0 {
@@ -54,7 +56,8 @@ func edgePostAddCmd(env *cli.Env) *cobra.Command {
 			})
 		},
 	}
-	cmd.Flags().StringArrayVar(&in.Addresses, "address", nil, "HOST:PORT of a node that the post can reach (listen.partners there); several times for several")
+	cmd.Flags().StringArrayVar(&in.Addresses, "address", nil,
+		"HOST:PORT of a node that the post can reach (listen.partners there); several times for several")
 	return cmd
 }
 
@@ -84,7 +87,9 @@ func edgePostListCmd(env *cli.Env) *cobra.Command {
 func edgePostRemoveCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "remove NAME", Short: "Remove a post: it gets nothing more, and deletes its list", Args: cli.ExactArgs(1, "the name of a post"),
-		Long: "The post is told when it asks next, and hands in what its officers had decided until 30\ndays later: wait for a post that is cut off before its machine is set up anew. Of one that was stolen and never asks again, only the\nseal of its disk protects the list.",
+		Long: `The post is told when it asks next, and hands in what its officers had decided until 30
+days later: wait for a post that is cut off before its machine is set up anew. Of one that was stolen and never asks again, only the
+seal of its disk protects the list.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := cli.Check(env.Client().RemoveEdgePost(cmd.Context(), args[0])); err != nil {
 				return err
@@ -96,8 +101,11 @@ func edgePostRemoveCmd(env *cli.Env) *cobra.Command {
 
 func edgePostHomeCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "home HOST:PORT...", Short: "At a post: tell it where its home cluster is reached from now on", Args: cli.Args(cobra.RangeArgs(1, 8), "1 to 8 addresses, HOST:PORT of listen.partners on nodes of the home cluster"),
-		Long:    "For a home whose nodes have other addresses now. It is still known by its key: no other\ncluster can take its place. Run it at the post; 'vigie status' then shows whether the home\nanswers.",
+		Use: "home HOST:PORT...", Short: "At a post: tell it where its home cluster is reached from now on",
+		Args: cli.Args(cobra.RangeArgs(1, 8), "1 to 8 addresses, HOST:PORT of listen.partners on nodes of the home cluster"),
+		Long: `For a home whose nodes have other addresses now. It is still known by its key: no other
+cluster can take its place. Run it at the post; 'vigie status' then shows whether the home
+answers.`,
 		Example: "  vigie cluster post home sn1.example:8445 sn2.example:8445",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := cli.Check(env.Client().MoveHome(cmd.Context(), client.HomeInput{Addresses: args})); err != nil {

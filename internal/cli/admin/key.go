@@ -43,7 +43,8 @@ func keyCreateCmd(env *cli.Env) *cobra.Command {
 			}
 			// The write may have gone through another node: wait until the one that was
 			// asked knows the key, so that it works there when it is printed.
-			if _, err := cli.Answer[client.KeyList](c.ListKeys(cmd.Context(), &client.ListKeysParams{Consistency: "local", MinIndex: k.Index})); err != nil {
+			if _, err := cli.Answer[client.KeyList](c.ListKeys(cmd.Context(),
+				&client.ListKeysParams{Consistency: "local", MinIndex: k.Index})); err != nil {
 				env.Note("the key is created, but this node may not know it yet: %v", err)
 			}
 			return env.Emit(k, func(w io.Writer) {
@@ -57,7 +58,8 @@ func keyCreateCmd(env *cli.Env) *cobra.Command {
 	cmd.Flags().StringVar(&role, "role", "officer", "officer, supervisor, administrator, partner or auditor")
 	cli.CompleteFlag(cmd, "role", roles)
 	cmd.Flags().StringVar(&post, "post", "", "border post of the machine")
-	cmd.Flags().BoolVar(&templates, "templates", false, "let an officer's machine search by face templates that it computes itself: a gate with an encoder of its own")
+	cmd.Flags().BoolVar(&templates, "templates", false,
+		"let an officer's machine search by face templates that it computes itself: a gate with an encoder of its own")
 	cmd.Flags().StringVar(&service, "service", "", "another service of the country that the machine works for")
 	cmd.Flags().IntVar(&days, "days", 365, "days until the key ends, 0 for never")
 	return cmd
@@ -74,7 +76,8 @@ func keyListCmd(env *cli.Env) *cobra.Command {
 			return env.Emit(list, func(w io.Writer) {
 				cli.Row(w, "ID", "LABEL", "ROLE", "POST", "CREATED", "ENDS", "REVOKED", "MADE BY")
 				for _, k := range list.Items {
-					cli.Row(w, k.Id, k.Label, k.Role, cli.Dash(k.Post), cli.FormatDate(k.CreatedAt), cli.FormatDate(k.ExpiresAt), k.Revoked, cli.Dash(k.MadeBy))
+					cli.Row(w, k.Id, k.Label, k.Role, cli.Dash(k.Post), cli.FormatDate(k.CreatedAt), cli.FormatDate(k.ExpiresAt),
+						k.Revoked, cli.Dash(k.MadeBy))
 				}
 			})
 		},

@@ -18,7 +18,8 @@ func keysCmd(env *cli.Env) *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use: "keys", Short: "Show how the keys of the asked node and the cluster's authority stand", Args: cli.NoArgs,
-		Long: "Says which keys are being replaced, how far that is and who holds it up. --out writes the\ncertificates that clients need to know the nodes by: two while the authority is replaced.",
+		Long: `Says which keys are being replaced, how far that is and who holds it up. --out writes the
+certificates that clients need to know the nodes by: two while the authority is replaced.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			st, err := cli.Answer[client.DataKeys](env.Client().GetDataKeys(cmd.Context()))
 			if err != nil {
@@ -63,7 +64,8 @@ func writeKeys(w io.Writer, st *client.DataKeys) {
 		client.DataKeysAuthorityStepSettled:    "one",
 		client.DataKeysAuthorityStepAccepting:  "being replaced, step 1 of 3: members accept the next one",
 		client.DataKeysAuthorityStepCertifying: "being replaced, step 2 of 3: members take certificates of the next one",
-		client.DataKeysAuthorityStepReady:      "being replaced, step 3 of 3: give clients the certificates ('vigie cluster keys --out ca.pem'), then 'vigie cluster rotate authority --finish'",
+		client.DataKeysAuthorityStepReady: "being replaced, step 3 of 3: " +
+			"give clients the certificates ('vigie cluster keys --out ca.pem'), then 'vigie cluster rotate authority --finish'",
 	}[st.Authority.Step])
 	for rest := []byte(st.Authority.Certificates); ; {
 		var block *pem.Block
@@ -108,7 +110,10 @@ func rotateCmd(env *cli.Env) *cobra.Command {
 	var without []string
 	cmd := &cobra.Command{
 		Use: "rotate node|cluster|tls|authority", Short: "Replace a key or the certificate authority, while everything works",
-		Long: rotateLong, Example: "  vigie cluster rotate node --reason 'yearly'\n  vigie cluster rotate authority --reason 'a node was stolen'\n  vigie cluster rotate authority --without kidira-2 --reason 'its link is cut until May'\n  vigie cluster rotate authority --finish --reason 'all clients have the new certificate'",
+		Long: rotateLong, Example: `  vigie cluster rotate node --reason 'yearly'
+  vigie cluster rotate authority --reason 'a node was stolen'
+  vigie cluster rotate authority --without kidira-2 --reason 'its link is cut until May'
+  vigie cluster rotate authority --finish --reason 'all clients have the new certificate'`,
 		Args: cli.ExactArgs(1, "node, cluster, tls or authority"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := cli.OneOf("the key", args[0], []string{"node", "cluster", "tls", "authority"}); err != nil {

@@ -78,14 +78,16 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 		if m.Diverged {
 			state = strings.TrimPrefix(state+", DIVERGED", ", ")
 		}
-		cli.Row(w, m.Name, role, cli.Dash(state), m.ApiAddr, m.ClusterAddr, lag, listAge(&m), reach, cli.Dash(string(m.Disk)), cli.Dash(m.Calibration))
+		cli.Row(w, m.Name, role, cli.Dash(state), m.ApiAddr, m.ClusterAddr, lag, listAge(&m),
+			reach, cli.Dash(string(m.Disk)), cli.Dash(m.Calibration))
 	}
 	writeLines(w, cli.StampLine(st.Stamp), homeLine(st.Home), galleryLine(st.Gallery), diskLine(st.Disk))
 	writeLines(w, replicationLines(&st.Replication, time.Now())...)
 	writeLines(w, cli.PartnerListLines(st.Partners, st.Origin.Country)...)
 	writeLines(w, secondEncoderLines(st.SecondEncoder)...)
 	writeLines(w, textLine(st.Text))
-	cli.Rowf(w, "Origin: %s, %s. Term %d, committed index %d, version %s.", st.Origin.Country, st.Origin.Authority, st.Term, st.CommitIndex, st.Version)
+	cli.Rowf(w, "Origin: %s, %s. Term %d, committed index %d, version %s.",
+		st.Origin.Country, st.Origin.Authority, st.Term, st.CommitIndex, st.Version)
 	writeLines(w, mixedCalibrationsLine(st.Members))
 	if st.Divergence != "" {
 		cli.Rowf(w, "THE NODES' STATES DIFFER: %s.", st.Divergence)
@@ -126,9 +128,11 @@ func diskLine(d client.Disk) string {
 	if d.State == "" {
 		return "Disk: the node is of a release that does not say"
 	}
-	text := fmt.Sprintf("Disk: %s, %d of %d MiB free, reserve %d MiB, slowest sync %.1f ms", d.State, d.FreeBytes>>20, d.SizeBytes>>20, d.ReserveBytes>>20, d.SyncMs)
+	text := fmt.Sprintf("Disk: %s, %d of %d MiB free, reserve %d MiB, slowest sync %.1f ms",
+		d.State, d.FreeBytes>>20, d.SizeBytes>>20, d.ReserveBytes>>20, d.SyncMs)
 	if d.Problem != "" {
-		text = fmt.Sprintf("DISK %s since %s: %s. %s", strings.ToUpper(string(d.State)), d.Since.UTC().Format("2006-01-02 15:04 MST"), d.Problem, text)
+		text = fmt.Sprintf("DISK %s since %s: %s. %s",
+			strings.ToUpper(string(d.State)), d.Since.UTC().Format("2006-01-02 15:04 MST"), d.Problem, text)
 	}
 	return text
 }

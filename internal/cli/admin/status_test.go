@@ -76,7 +76,8 @@ func TestStatusTellsWhenTheAuthorityEnds(t *testing.T) {
 	if line := authorityLine(&st, now); line != "" {
 		t.Errorf("a new authority: %s", line)
 	}
-	if line := authorityLine(&st, now.Add(pki.AuthorityLife-300*24*time.Hour)); !strings.Contains(line, "ENDS on "+authority.Certificate().NotAfter.UTC().Format(time.DateOnly)) {
+	if line := authorityLine(&st, now.Add(pki.AuthorityLife-300*24*time.Hour)); !strings.Contains(line,
+		"ENDS on "+authority.Certificate().NotAfter.UTC().Format(time.DateOnly)) {
 		t.Errorf("300 days before its end: %q", line)
 	}
 }

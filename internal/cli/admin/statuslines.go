@@ -30,7 +30,8 @@ func replicationLines(r *client.Replication, now time.Time) []string {
 		leader = "leader known for " + cli.FormatDuration(now.Sub(r.LeaderSince))
 	}
 	lines := []string{
-		fmt.Sprintf("Elections since the node started: %s, %d leaders, %s without one; this node stood %d times and won %d", leader, r.LeaderChanges, cli.FormatDuration(time.Duration(r.LeaderlessMs)*time.Millisecond), r.Elections, r.ElectionsWon),
+		fmt.Sprintf("Elections since the node started: %s, %d leaders, %s without one; this node stood %d times and won %d",
+			leader, r.LeaderChanges, cli.FormatDuration(time.Duration(r.LeaderlessMs)*time.Millisecond), r.Elections, r.ElectionsWon),
 		writesLine(r),
 	}
 	snap := "none yet"
@@ -49,7 +50,8 @@ func replicationLines(r *client.Replication, now time.Time) []string {
 }
 
 func writesLine(r *client.Replication) string {
-	text := fmt.Sprintf("Writes: %d log entries applied (a batch p50 %.1f ms, p99 %.1f ms), %d committed and not applied yet", r.Applied, r.ApplyP50Ms, r.ApplyP99Ms, r.ApplyLag)
+	text := fmt.Sprintf("Writes: %d log entries applied (a batch p50 %.1f ms, p99 %.1f ms), %d committed and not applied yet",
+		r.Applied, r.ApplyP50Ms, r.ApplyP99Ms, r.ApplyLag)
 	if r.Commits > 0 {
 		text += fmt.Sprintf("; %d proposed here as the leader (p50 %.1f ms, p99 %.1f ms)", r.Commits, r.CommitP50Ms, r.CommitP99Ms)
 	}
@@ -61,7 +63,8 @@ func deadlinesLine(d *client.Deadlines) string {
 	if d.Ending+d.ReviewDue+d.ReviewOverdue+d.Extensions == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Your entries: %d end within four months, %d OF THEM WITHIN 15 DAYS ('vigie entry list --ending-within 122'). To be reviewed: %d within four months, %d within 15 days, %d OVERDUE (--review-within 122). %d were extended, %d times in all.",
+	return fmt.Sprintf("Your entries: %d end within four months, %d OF THEM WITHIN 15 DAYS ('vigie entry list --ending-within 122'). "+
+		"To be reviewed: %d within four months, %d within 15 days, %d OVERDUE (--review-within 122). %d were extended, %d times in all.",
 		d.Ending, d.EndingSoon, d.ReviewDue, d.ReviewDueSoon, d.ReviewOverdue, d.Extended, d.Extensions)
 }
 
@@ -73,7 +76,8 @@ func homeLine(h client.Home) string {
 	case h.Removed:
 		return fmt.Sprintf("THE HOME CLUSTER HAS REMOVED THIS POST (%s): its list is deleted, nobody is found here.", h.Post)
 	case !h.Linked:
-		return fmt.Sprintf("Edge post %s: NO LINK to the home cluster (%s). Matching goes on with the list as it is.", h.Post, strings.Join(h.Addresses, ", "))
+		return fmt.Sprintf("Edge post %s: NO LINK to the home cluster (%s). Matching goes on with the list as it is.",
+			h.Post, strings.Join(h.Addresses, ", "))
 	}
 	return fmt.Sprintf("Edge post %s: linked to the home cluster (%s).", h.Post, strings.Join(h.Addresses, ", "))
 }
@@ -109,7 +113,8 @@ func provisionalLines(members []client.Member) []string {
 	var out []string
 	for _, m := range members {
 		if m.Provisional > 0 {
-			out = append(out, fmt.Sprintf("%d PROVISIONAL ENTRIES of %s wait for a decision: vigie provisional list --server https://%s", m.Provisional, m.Name, m.ApiAddr))
+			out = append(out, fmt.Sprintf("%d PROVISIONAL ENTRIES of %s wait for a decision: vigie provisional list --server https://%s",
+				m.Provisional, m.Name, m.ApiAddr))
 		}
 	}
 	return out
@@ -148,7 +153,8 @@ func authorityLine(st *client.DataKeys, now time.Time) string {
 		if err != nil || cert.NotAfter.After(now.AddDate(1, 0, 0)) {
 			return ""
 		}
-		return "THE CERTIFICATE AUTHORITY ENDS on " + cert.NotAfter.UTC().Format(time.DateOnly) + ", and from then on the nodes refuse each other. Before that: 'vigie cluster rotate authority'."
+		return "THE CERTIFICATE AUTHORITY ENDS on " + cert.NotAfter.UTC().Format(time.DateOnly) +
+			", and from then on the nodes refuse each other. Before that: 'vigie cluster rotate authority'."
 	}
 	text := "THE CERTIFICATE AUTHORITY IS BEING REPLACED"
 	if len(st.Authority.WaitsFor) > 0 {

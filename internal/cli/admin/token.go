@@ -17,7 +17,8 @@ func TokenCmd(env *cli.Env) *cobra.Command {
 	role, ttl := "voter", time.Hour
 	create := &cobra.Command{
 		Use: "create", Short: "Make a token that admits one new node", Args: cli.NoArgs,
-		Long:    "The token is shown once and works once. It pins the cluster's certificate authority,\nso the new node can't be fooled into another cluster. Treat it as a password.",
+		Long: `The token is shown once and works once. It pins the cluster's certificate authority,
+so the new node can't be fooled into another cluster. Treat it as a password.`,
 		Example: "  vigie token create --role voter\n  vigie token create --role nonvoter --ttl 10m",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if role != "voter" && role != "nonvoter" {
@@ -27,7 +28,8 @@ func TokenCmd(env *cli.Env) *cobra.Command {
 				return cli.Usagef("--ttl: use 1m to 24h")
 			}
 			c := env.Client()
-			tok, err := cli.Answer[client.Token](c.CreateJoinToken(cmd.Context(), client.TokenCreate{Role: client.NodeRole(role), TtlSeconds: int(ttl.Seconds())}))
+			tok, err := cli.Answer[client.Token](c.CreateJoinToken(cmd.Context(),
+				client.TokenCreate{Role: client.NodeRole(role), TtlSeconds: int(ttl.Seconds())}))
 			if err != nil {
 				return err
 			}
@@ -39,7 +41,8 @@ func TokenCmd(env *cli.Env) *cobra.Command {
 				cli.Row(w, "token", tok.Token)
 				cli.Row(w, "role", tok.Role)
 				cli.Row(w, "works until", cli.FormatTime(tok.ExpiresAt))
-				cli.Fieldf(w, "on the new node", "vigie join --config /etc/vigie/vigie.yaml --token TOKEN --name NAME --api HOST:8443 --cluster HOST:8444 --country %s --authority %s%s", st.Origin.Country, cli.ShellQuote(st.Origin.Authority), retentionFlags(&st.Settings))
+				cli.Fieldf(w, "on the new node", "vigie join --config /etc/vigie/vigie.yaml --token TOKEN --name NAME --api HOST:8443 --cluster "+
+					"HOST:8444 --country %s --authority %s%s", st.Origin.Country, cli.ShellQuote(st.Origin.Authority), retentionFlags(&st.Settings))
 			})
 		},
 	}

@@ -45,9 +45,10 @@ the cluster: what an administrator of it writes belongs to that service, and
 			if err != nil {
 				return err
 			}
-			u, err := cli.Answer[client.UserWritten](c.CreateUser(cmd.Context(), &client.CreateUserParams{IdempotencyKey: cli.IdempotencyKey()}, client.UserCreate{
-				Login: args[0], Password: password, Role: client.Role(role), Post: post, Authority: service, MustChange: true,
-			}))
+			u, err := cli.Answer[client.UserWritten](c.CreateUser(cmd.Context(),
+				&client.CreateUserParams{IdempotencyKey: cli.IdempotencyKey()}, client.UserCreate{
+					Login: args[0], Password: password, Role: client.Role(role), Post: post, Authority: service, MustChange: true,
+				}))
 			if err != nil {
 				return err
 			}
@@ -168,7 +169,8 @@ A disabled account is opened again.`,
 			if err != nil {
 				return fmt.Errorf("encode the change: %w", err)
 			}
-			done, err := cli.Answer[client.UserWritten](c.UpdateUserWithBody(cmd.Context(), u.Id, &client.UpdateUserParams{IdempotencyKey: cli.IdempotencyKey()}, "application/merge-patch+json", bytes.NewReader(body)))
+			done, err := cli.Answer[client.UserWritten](c.UpdateUserWithBody(cmd.Context(),
+				u.Id, &client.UpdateUserParams{IdempotencyKey: cli.IdempotencyKey()}, "application/merge-patch+json", bytes.NewReader(body)))
 			if err != nil {
 				return err
 			}

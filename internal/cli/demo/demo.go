@@ -177,7 +177,8 @@ func (d *demo) loadList(ctx context.Context) error {
 		}
 		var r *client.ImportReport
 		err := cli.Retry(ctx, func() (err error) {
-			r, err = cli.Answer[client.ImportReport](d.admin[0].ImportEntries(ctx, "demo", &client.ImportEntriesParams{IdempotencyKey: fmt.Sprintf("demo-list-%d", line)}, req))
+			r, err = cli.Answer[client.ImportReport](d.admin[0].ImportEntries(ctx, "demo",
+				&client.ImportEntriesParams{IdempotencyKey: fmt.Sprintf("demo-list-%d", line)}, req))
 			return err
 		})
 		if err != nil {
@@ -193,13 +194,15 @@ func (d *demo) loadList(ctx context.Context) error {
 	}
 	d.byName, d.byDocument = ids[specimen.KnownName], ids[specimen.KnownDocument]
 	took := time.Since(begin)
-	d.say("   %d entries on a majority's disks in %s: %.0f a second, %d to a request", len(ids), took.Round(time.Millisecond), float64(len(ids))/took.Seconds(), cli.ImportChunkLines)
+	d.say("   %d entries on a majority's disks in %s: %.0f a second, %d to a request",
+		len(ids), took.Round(time.Millisecond), float64(len(ids))/took.Seconds(), cli.ImportChunkLines)
 	if err := d.enrol(ctx); err != nil {
 		return err
 	}
-	k, err := cli.Answer[client.KeyCreated](d.admin[0].CreateKey(ctx, &client.CreateKeyParams{IdempotencyKey: cli.IdempotencyKey()}, client.KeyCreate{
-		Label: "demo officer", Role: "officer", Post: "Demo post", ExpiresAt: time.Now().Add(24 * time.Hour).UTC().Truncate(time.Second),
-	}))
+	k, err := cli.Answer[client.KeyCreated](d.admin[0].CreateKey(ctx,
+		&client.CreateKeyParams{IdempotencyKey: cli.IdempotencyKey()}, client.KeyCreate{
+			Label: "demo officer", Role: "officer", Post: "Demo post", ExpiresAt: time.Now().Add(24 * time.Hour).UTC().Truncate(time.Second),
+		}))
 	if err != nil {
 		return fmt.Errorf("create the officer's key: %w", err)
 	}
@@ -255,7 +258,8 @@ func (d *demo) finish(ctx context.Context, took time.Duration) error {
 		return err
 	}
 	if len(d.failures) > 0 {
-		d.say("\nThe run took %s and %d things went wrong:\n  %s", took.Round(100*time.Millisecond), len(d.failures), strings.Join(d.failures, "\n  "))
+		d.say("\nThe run took %s and %d things went wrong:\n  %s",
+			took.Round(100*time.Millisecond), len(d.failures), strings.Join(d.failures, "\n  "))
 		if d.flags.once {
 			return errors.New("the demonstration did not go as it should")
 		}
@@ -276,7 +280,8 @@ func (d *demo) finish(ctx context.Context, took time.Duration) error {
 func (d *demo) findPortraits() error {
 	dir, err := engine.ModelsDir("")
 	if errors.Is(err, engine.ErrNotBuilt) {
-		d.say("WITHOUT FACES: this vigie was built without the face engine (tag nodlib). Build it\nwith cgo and the Debian packages that `make deps` installs to match photos.")
+		d.say("WITHOUT FACES: this vigie was built without the face engine (tag nodlib). Build it\n" +
+			"with cgo and the Debian packages that `make deps` installs to match photos.")
 		return nil
 	} else if err != nil {
 		return err
@@ -288,7 +293,8 @@ func (d *demo) findPortraits() error {
 	}
 	d.portraits, err = readPortraits(folder, d.flags.faces != "")
 	if err != nil {
-		return hint.Wrap(fmt.Errorf("no portraits: %w", err), "`make demo-faces` installs some into var/demo-faces; or give your own: --faces DIR, one folder per person.")
+		return hint.Wrap(fmt.Errorf("no portraits: %w", err),
+			"`make demo-faces` installs some into var/demo-faces; or give your own: --faces DIR, one folder per person.")
 	}
 	return nil
 }
@@ -307,11 +313,14 @@ func (d *demo) openConsole(ctx context.Context) error {
 		return err
 	}
 	// must_change is true unless it is sent, and the typed request leaves false out.
-	body, err := json.Marshal(map[string]any{"login": demoLogin, "password": password, "role": "officer", "post": "Demo", "must_change": false})
+	body, err := json.Marshal(map[string]any{
+		"login": demoLogin, "password": password, "role": "officer", "post": "Demo", "must_change": false,
+	})
 	if err != nil {
 		return err
 	}
-	_, err = cli.Answer[client.UserWritten](d.admin[0].CreateUserWithBody(ctx, &client.CreateUserParams{IdempotencyKey: cli.IdempotencyKey()}, "application/json", bytes.NewReader(body)))
+	_, err = cli.Answer[client.UserWritten](d.admin[0].CreateUserWithBody(ctx, &client.CreateUserParams{IdempotencyKey: cli.IdempotencyKey()},
+		"application/json", bytes.NewReader(body)))
 	if err != nil {
 		return fmt.Errorf("create the console's account: %w", err)
 	}

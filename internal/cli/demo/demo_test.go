@@ -13,7 +13,8 @@ func TestDemoPassportIsRead(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if d.Format != mrz.TD3 || len(d.Wrong()) > 0 || len(d.Repairs) > 0 || len(d.Warnings) > 0 || d.Issuer != "UTO" || d.Surname != "KOUROUMA SYLLA" || d.Given != "AISSATOU" {
+	if d.Format != mrz.TD3 || len(d.Wrong()) > 0 || len(d.Repairs) > 0 || len(d.Warnings) > 0 || d.Issuer != "UTO" ||
+		d.Surname != "KOUROUMA SYLLA" || d.Given != "AISSATOU" {
 		t.Errorf("%+v", d)
 	}
 	known := specimen.Entries(2, time.Now())[specimen.KnownDocument]

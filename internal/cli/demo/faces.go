@@ -89,7 +89,8 @@ func (d *demo) enrol(ctx context.Context) error {
 		e.Action = watchlist.ActionInquiryCheck // The console's officer would not see a discreet check.
 		in := importer.EntryInput(&e)
 		in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: pt.photo}}}
-		w, err := cli.Answer[client.EntryWritten](d.admin[0].CreateEntry(ctx, &client.CreateEntryParams{IdempotencyKey: fmt.Sprintf("demo-face-%d", i)}, in))
+		w, err := cli.Answer[client.EntryWritten](d.admin[0].CreateEntry(ctx,
+			&client.CreateEntryParams{IdempotencyKey: fmt.Sprintf("demo-face-%d", i)}, in))
 		if c := cli.ProblemCode(err); strings.HasPrefix(c, "no_face") || strings.HasPrefix(c, "face_") || c == "multiple_faces" {
 			d.say("   portrait %d was refused by the face gate: %s", i+1, c)
 			continue
@@ -126,7 +127,8 @@ func (d *demo) searchPhoto(ctx context.Context) error {
 		if probe, err = specimen.Probe(pt.photo); err != nil {
 			return err
 		}
-		d.say("   The probe is a TRANSFORMED COPY of the enrolled portrait, made in memory:\n   %s.\n   It shows the machinery at work, not how well people are recognised.", specimen.Transformation)
+		d.say("   The probe is a TRANSFORMED COPY of the enrolled portrait, made in memory:\n   %s.\n"+
+			"   It shows the machinery at work, not how well people are recognised.", specimen.Transformation)
 	} else {
 		d.say("   The probe is another photo of %s than the enrolled one.", cli.Printable(pt.name))
 	}

@@ -43,7 +43,8 @@ func (d *demo) failover(ctx context.Context) error {
 		return err
 	}
 	gap := time.Since(killed)
-	d.say("   A write on the survivors succeeded %.0f ms after the kill (try %d): entry %s, index %d.", float64(gap.Microseconds())/1000, tries, w.Id, w.Index)
+	d.say("   A write on the survivors succeeded %.0f ms after the kill (try %d): entry %s, index %d.",
+		float64(gap.Microseconds())/1000, tries, w.Id, w.Index)
 	d.lastIndex = w.Index
 	for _, i := range survivors {
 		e, err := cli.Answer[client.Entry](d.admin[i].GetEntry(ctx, w.Id, &client.GetEntryParams{Consistency: "local", MinIndex: w.Index}))
@@ -83,7 +84,8 @@ func (d *demo) writeUntilDone(ctx context.Context, nodes []int, in client.EntryI
 	var last error
 	for try := 1; time.Since(since) < 30*time.Second; try++ {
 		one, cancel := context.WithTimeout(ctx, 5*time.Second)
-		w, err := cli.Answer[client.EntryWritten](d.admin[nodes[try%len(nodes)]].CreateEntry(one, &client.CreateEntryParams{IdempotencyKey: "demo-after-failover"}, in))
+		w, err := cli.Answer[client.EntryWritten](d.admin[nodes[try%len(nodes)]].CreateEntry(one,
+			&client.CreateEntryParams{IdempotencyKey: "demo-after-failover"}, in))
 		cancel()
 		if err == nil {
 			return w, try, nil
@@ -201,5 +203,6 @@ func (d *demo) curlLine(node int) (string, error) {
 		return "", err
 	}
 	return fmt.Sprintf("curl --silent --show-error --cacert %s -H %s -H 'Content-Type: application/json' --data %s %s/v1/match",
-		cli.ShellQuote(d.cluster.Admin.CAFile), cli.ShellQuote("Authorization: Bearer "+d.officer), cli.ShellQuote(string(body)), d.cluster.URL(node)), nil
+		cli.ShellQuote(d.cluster.Admin.CAFile), cli.ShellQuote("Authorization: Bearer "+d.officer),
+		cli.ShellQuote(string(body)), d.cluster.URL(node)), nil
 }

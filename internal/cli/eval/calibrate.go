@@ -45,7 +45,8 @@ for dlib and that second encoder together, weighed as the recipe says.
 With --cache a run that was ended goes on where it was: the folder then holds templates,
 which are BIOMETRIC DATA. It must be yours alone, and the templates are removed when the
 run has succeeded, unless you say --keep-cache.`,
-		Example: "  vigie calibrate faces/ --out calibration.json\n  vigie calibrate faces/ --recipe sface-2021dec --recipe-dir /usr/share/vigie/models --out both.json",
+		Example: `  vigie calibrate faces/ --out calibration.json
+  vigie calibrate faces/ --recipe sface-2021dec --recipe-dir /usr/share/vigie/models --out both.json`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if f.out == "" {
 				return cli.Usagef("say where the calibration goes: --out FILE")
@@ -58,7 +59,8 @@ run has succeeded, unless you say --keep-cache.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&f.out, "out", "", "file to write (required)")
-	flags.StringVar(&f.anchor, "anchor", "", "group whose impostor scores set the false match rates (default: west_african where there is such a group, else the one whose strangers are most alike)")
+	flags.StringVar(&f.anchor, "anchor", "", "group whose impostor scores set the false match rates (default: "+
+		"west_african where there is such a group, else the one whose strangers are most alike)")
 	flags.StringVar(&f.models, "models", "", "folder of the models (default: where serve would find them)")
 	f.cache.add(flags)
 	f.second.add(flags)
@@ -116,7 +118,9 @@ func startEngine(env *cli.Env, modelsDir string, second secondFlags) (*face.Engi
 	if err != nil {
 		return nil, err
 	}
-	e, err := face.NewEngine(face.Options{ModelDir: dir, Workers: runtime.NumCPU(), Queue: 1000, Second: o, Logger: slog.New(slog.DiscardHandler)})
+	e, err := face.NewEngine(face.Options{
+		ModelDir: dir, Workers: runtime.NumCPU(), Queue: 1000, Second: o, Logger: slog.New(slog.DiscardHandler),
+	})
 	if err != nil {
 		return nil, err
 	}

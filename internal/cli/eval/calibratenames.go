@@ -15,7 +15,8 @@ import (
 func calibrateNamesCmd(env *cli.Env) *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
-		Use: "names DIR --out FILE", Short: "Fit the calibration of names and dates of birth", Args: cli.ExactArgs(1, "a folder of labelled names"),
+		Use: "names DIR --out FILE", Short: "Fit the calibration of names and dates of birth",
+		Args: cli.ExactArgs(1, "a folder of labelled names"),
 		Long: `Reads the labelled names of a folder (the test data's names/: OFAC, UN, name_bench,
 West African spellings, counts of Senegalese officials' names, synthetic strangers) and
 writes what a likeness, a frequent word, a conflict and a date of birth are worth: counts

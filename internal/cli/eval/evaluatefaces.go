@@ -61,7 +61,10 @@ Progress goes to standard error. With --cache a run that was ended goes on where
 was: the folder then holds templates, which are BIOMETRIC DATA. It is made with mode
 0700 and must be yours alone; the templates are removed when the run has succeeded,
 unless you say --keep-cache. Without --cache no template is written anywhere.`,
-		Example: "  vigie evaluate faces faces/ --out card/\n  vigie evaluate faces faces/ --calibration mine.json --json\n  vigie evaluate faces faces/ --recipe faceplugin-0.0.1\n  vigie evaluate faces faces/ --cache /root/vigie-eval --out card/",
+		Example: `  vigie evaluate faces faces/ --out card/
+  vigie evaluate faces faces/ --calibration mine.json --json
+  vigie evaluate faces faces/ --recipe faceplugin-0.0.1
+  vigie evaluate faces faces/ --cache /root/vigie-eval --out card/`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := f.cache.check(); err != nil {
 				return err
@@ -77,7 +80,8 @@ unless you say --keep-cache. Without --cache no template is written anywhere.`,
 	flags.StringVar(&f.models, "models", "", "folder of the models (default: where serve would find them)")
 	f.second.add(flags)
 	flags.StringVar(&f.out, "out", "", "folder for card.md, its plots (SVG) and report.json")
-	flags.IntVar(&f.degrade, "degrade", 20, "persons of each group whose second photo is made worse in 17 steps (blur, noise, JPEG, gamma, small eyes, yaw); 0: none")
+	flags.IntVar(&f.degrade, "degrade", 20,
+		"persons of each group whose second photo is made worse in 17 steps (blur, noise, JPEG, gamma, small eyes, yaw); 0: none")
 	f.cache.add(flags)
 	return cmd
 }

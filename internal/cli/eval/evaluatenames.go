@@ -28,7 +28,9 @@ semicolons too. Queries with an id that no target has are left out and counted.
 With --against another engine is asked the same queries and printed beside ours.
 It must have been given the same targets, and the ids are its own: watchman's
 sourceID, yente's id. Names leave this machine for that address.`,
-		Example: "  vigie evaluate names --targets list.tsv --queries queries.tsv\n  vigie evaluate names --pairs name_bench_cases.csv --json\n  vigie evaluate names --targets list.tsv --queries queries.tsv --against http://127.0.0.1:8084 --engine watchman --plot det.svg",
+		Example: `  vigie evaluate names --targets list.tsv --queries queries.tsv
+  vigie evaluate names --pairs name_bench_cases.csv --json
+  vigie evaluate names --targets list.tsv --queries queries.tsv --against http://127.0.0.1:8084 --engine watchman --plot det.svg`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			bar := env.Progress(1, "names")
 			o := evalnames.Options{RulesOnly: rulesOnly, Progress: func(done, total int) {

@@ -22,7 +22,8 @@ const secondDir = "var/models-eval"
 type secondFlags struct{ recipe, dir string }
 
 func (f *secondFlags) add(flags *pflag.FlagSet) {
-	flags.StringVar(&f.recipe, "recipe", "", "add the second encoder of this recipe: a built-in name or a file NAME.json (default: dlib alone)")
+	flags.StringVar(&f.recipe, "recipe", "",
+		"add the second encoder of this recipe: a built-in name or a file NAME.json (default: dlib alone)")
 	flags.StringVar(&f.dir, "recipe-dir", secondDir, "folder of the recipe's model file and of libonnxruntime.so.1")
 }
 

@@ -12,7 +12,8 @@ import (
 
 func modelsRecipesCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "recipes [RECIPE]", Short: "List the built-in recipes of second encoders, or print one", Args: cli.Args(cobra.MaximumNArgs(1), "at most one recipe"),
+		Use: "recipes [RECIPE]", Short: "List the built-in recipes of second encoders, or print one",
+		Args: cli.Args(cobra.MaximumNArgs(1), "at most one recipe"),
 		Long: `A recipe says how an ONNX face encoder is fed and which file it is, by digest. Without
 an argument the built-in ones are listed. With one, a built-in name or a file NAME.json,
 the recipe is checked and printed: a beginning for a recipe of your own.`,

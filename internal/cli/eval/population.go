@@ -53,7 +53,8 @@ func populationBuildCmd(env *cli.Env) *cobra.Command {
 	var out, basis, modelsDir string
 	var second secondFlags
 	cmd := &cobra.Command{
-		Use: "build DIR --out FILE --basis TEXT", Short: "Encode photos of consenting people into a sealed population", Args: cli.ExactArgs(1, "a folder of photos"),
+		Use: "build DIR --out FILE --basis TEXT", Short: "Encode photos of consenting people into a sealed population",
+		Args: cli.ExactArgs(1, "a folder of photos"),
 		Long: `Reads DIR/<group>/<person>/<photo>.jpg (as 'vigie evaluate faces') and writes a file
 that a node holds with match.population: the templates, made and judged as those of
 travellers, and the name of the group. No photo, name or path is kept.
@@ -77,7 +78,8 @@ persons leave 9 in a thousand. One photo a person is best: with several, a perso
 once when any of them reaches the threshold, and the count comes out high. A group needs
 5 persons at least, a file holds 100,000 photos at most (51 MB of memory with dlib
 alone).`,
-		Example: "  vigie population build volunteers/ --out /var/lib/vigie/population --basis 'written consent, staff of Dakar airport, May 2026'",
+		Example: "  vigie population build volunteers/ --out /var/lib/vigie/population --basis 'written consent, " +
+			"staff of Dakar airport, May 2026'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if out == "" || basis == "" {
 				return cli.Usagef("say where the file goes and by which right these people are held: --out FILE --basis TEXT")
@@ -139,7 +141,8 @@ func buildPopulation(env *cli.Env, out, basis string, set *evalfaces.Set, key *s
 			persons = append(persons, *all[name])
 		}
 		if row.Photos > row.Persons {
-			env.Note("note: group %q has several photos of some persons; each counts once, when any photo reaches the threshold, so its counts come out high", g.Name)
+			env.Note("note: group %q has several photos of some persons; "+
+				"each counts once, when any photo reaches the threshold, so its counts come out high", g.Name)
 		}
 		groups = append(groups, row)
 	}
@@ -159,7 +162,8 @@ func buildPopulation(env *cli.Env, out, basis string, set *evalfaces.Set, key *s
 func populationShowCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "show FILE", Short: "Say whom a population file holds, by group", Args: cli.ExactArgs(1, "a population file"),
-		Long:    "Opens the file with the cluster's key and prints digest, date, model, basis and the\ncounts of its groups: what an answer that rests on it names.",
+		Long: `Opens the file with the cluster's key and prints digest, date, model, basis and the
+counts of its groups: what an answer that rests on it names.`,
 		Example: "  vigie population show /var/lib/vigie/population",
 		RunE: func(_ *cobra.Command, args []string) error {
 			key, err := loadClusterKey(env)
@@ -183,7 +187,10 @@ func populationShowCmd(env *cli.Env) *cobra.Command {
 }
 
 func emitPopulation(env *cli.Env, file string, about watchlist.Population, groups []populationGroup) error {
-	report := populationReport{File: file, Digest: about.Digest, CreatedAt: time.UnixMilli(about.CreatedAt).UTC(), Model: about.Model, Basis: about.Basis, Groups: groups}
+	report := populationReport{
+		File: file, Digest: about.Digest, CreatedAt: time.UnixMilli(about.CreatedAt).UTC(), Model: about.Model,
+		Basis: about.Basis, Groups: groups,
+	}
 	return env.Emit(report, func(w io.Writer) {
 		cli.Row(w, "file", report.File, "BIOMETRIC DATA, sealed")
 		cli.Row(w, "digest", report.Digest)

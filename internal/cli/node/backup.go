@@ -128,7 +128,8 @@ func runBackup(ctx context.Context, env *cli.Env, t backupTarget) (err error) {
 	case errors.Is(err, cluster.ErrInUse):
 		return hint.Wrap(err, "Stop this node first (systemctl stop vigie); the other nodes go on. Start it again afterwards.")
 	case errors.Is(err, watchlist.ErrNotFound), errors.Is(err, blob.ErrCorrupt):
-		return hint.Wrap(err, "A photo is not whole on this node: back up another one, and run 'vigie fsck' here. If no other one is left: --incomplete.")
+		return hint.Wrap(err,
+			"A photo is not whole on this node: back up another one, and run 'vigie fsck' here. If no other one is left: --incomplete.")
 	case isNoRoom(err):
 		return hint.Wrap(err, "Make room where the backup is written, or name another disk by --to. Nothing is wrong with the node.")
 	case err != nil:
@@ -172,7 +173,8 @@ func verifyBackup(path string, keys ...agefile.Identity) (rep backupReport, err 
 	events, err := backup.Verify(a)
 	m := a.Manifest()
 	return backupReport{
-		File: path, Verified: err == nil, Cluster: m.Cluster, Node: string(m.Node), Taken: m.Taken, Current: m.Current, Index: m.Index, StateHash: m.StateHash,
+		File: path, Verified: err == nil, Cluster: m.Cluster, Node: string(m.Node), Taken: m.Taken, Current: m.Current,
+		Index: m.Index, StateHash: m.StateHash,
 		Entries: m.Entries, Blobs: m.Blobs, Lacks: m.Lacks, AuditEvents: events, Bytes: st.Size(),
 	}, err
 }
@@ -183,7 +185,8 @@ func explainNoRoom(err error) error {
 	if !isNoRoom(err) {
 		return nil
 	}
-	return hint.Wrap(fmt.Errorf("the backup could not be tried: %w", err), "That takes room for the whole list in the folder for temporary files, %s. Name another one: TMPDIR=/var/tmp vigie backup …", os.TempDir())
+	return hint.Wrap(fmt.Errorf("the backup could not be tried: %w", err), "That takes room for the whole list in the folder for temporary "+
+		"files, %s. Name another one: TMPDIR=/var/tmp vigie backup …", os.TempDir())
 }
 
 func isNoRoom(err error) bool {
@@ -207,7 +210,8 @@ func emitBackup(env *cli.Env, rep backupReport) error {
 		cli.Fieldf(w, "good", "%s, %.1f MB, restored beside and compared", rep.File, float64(rep.Bytes)/1e6)
 		cli.Row(w, "taken", cli.FormatTime(rep.Taken), fmt.Sprintf("of node %s, cluster %s", rep.Node, rep.Cluster))
 		if !rep.Current.IsZero() && rep.Taken.Sub(rep.Current) > staleListAge {
-			cli.Row(w, "OLD LIST", "the node last knew on "+cli.FormatTime(rep.Current)+" that it was current", "if other nodes have run since: back up one of them, or let this one catch up first")
+			cli.Row(w, "OLD LIST", "the node last knew on "+cli.FormatTime(rep.Current)+" that it was current",
+				"if other nodes have run since: back up one of them, or let this one catch up first")
 		}
 		cli.Fieldf(w, "holds", "%d entries at index %d, %d photos and files, %d audit events", rep.Entries, rep.Index, rep.Blobs, rep.AuditEvents)
 		cli.Row(w, "state", rep.StateHash)
@@ -224,7 +228,9 @@ func backupKeyCmd(env *cli.Env) *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use: "key --out FILE", Short: "Make a key pair for backups", Args: cli.NoArgs,
-		Long: "Writes a private key (age, X25519), mode 0600, and prints the recipient to back up for.\nMake it on a machine that is not a node, and keep two copies of the file in safes: without\nit no backup can be read, and with it every one can.",
+		Long: `Writes a private key (age, X25519), mode 0600, and prints the recipient to back up for.
+Make it on a machine that is not a node, and keep two copies of the file in safes: without
+it no backup can be read, and with it every one can.`,
 		RunE: func(*cobra.Command, []string) error {
 			if out == "" {
 				return cli.Usagef("--out is required")
@@ -258,7 +264,8 @@ func backupVerifyCmd(env *cli.Env) *cobra.Command {
 	var identity string
 	cmd := &cobra.Command{
 		Use: "verify FILE --identity KEY-FILE", Short: "Prove that a backup can still be restored", Args: cli.ExactArgs(1, "one backup"),
-		Long: "Reads the whole file, restores it into a temporary folder, and compares the state hash,\nthe photos and the audit chain. Works anywhere; no node is touched.",
+		Long: `Reads the whole file, restores it into a temporary folder, and compares the state hash,
+the photos and the audit chain. Works anywhere; no node is touched.`,
 		RunE: func(_ *cobra.Command, args []string) error {
 			keys, err := cli.ReadIdentities(identity)
 			if err != nil {

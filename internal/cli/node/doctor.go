@@ -57,7 +57,8 @@ func (d *doctor) fail(check, do, format string, args ...any) {
 func DoctorCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "doctor", Short: "Check this machine: configuration, models, CPU, disk, clock, ports, keys, cluster", Args: cli.NoArgs,
-		Long:    "Each check says ok, warn or fail, and what to do. It changes nothing, and may run\nbeside a running node. Exit code 1 when a check failed.",
+		Long: `Each check says ok, warn or fail, and what to do. It changes nothing, and may run
+beside a running node. Exit code 1 when a check failed.`,
 		Example: "  vigie doctor --config /etc/vigie/vigie.yaml\n  vigie doctor --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			d := &doctor{env: env}
@@ -199,7 +200,8 @@ func (d *doctor) checkPorts(ctx context.Context, c *config.Config) {
 func (d *doctor) checkCPU() {
 	switch {
 	case !cpu.X86.HasAVX && !cpu.ARM64.HasASIMD:
-		d.warn("cpu", "a machine with AVX (x86-64) or NEON (arm64) is several times faster", "no vector instructions that the face engine and the gallery use")
+		d.warn("cpu", "a machine with AVX (x86-64) or NEON (arm64) is several times faster",
+			"no vector instructions that the face engine and the gallery use")
 	case cpu.X86.HasAVX && !(cpu.X86.HasAVX2 && cpu.X86.HasFMA):
 		d.warn("cpu", "a machine with AVX2 and FMA is about twice as fast", "AVX without AVX2 and FMA")
 	default:
@@ -280,9 +282,11 @@ func (d *doctor) checkKernel(name string) {
 	case err != nil:
 		d.fail("kernel", "set match.kernel to \"auto\"", "%v", err)
 	case k.Name() != best:
-		d.warn("kernel", "set match.kernel to \"auto\", unless the slower one is wanted", "faces are searched with %s, this CPU can run %s", k.Name(), best)
+		d.warn("kernel", "set match.kernel to \"auto\", unless the slower one is wanted", "faces are searched with %s, this CPU can run %s",
+			k.Name(), best)
 	case best == "portable":
-		d.warn("kernel", "a machine with AVX2 or AVX-512 VNNI searches several times faster", "faces are searched with portable, the only one that this CPU can run")
+		d.warn("kernel", "a machine with AVX2 or AVX-512 VNNI searches several times faster",
+			"faces are searched with portable, the only one that this CPU can run")
 	default:
 		d.ok("kernel", "faces are searched with %s; this CPU can run %s", best, engine.KernelNames())
 	}
@@ -304,10 +308,12 @@ func (d *doctor) checkPopulation(c *config.Config) {
 	}
 	about := held.About()
 	if want := templateModel(c.Faces.Second); about.Model != want && !watchlist.ModelHasPart(about.Model, want) {
-		d.warn("population", "build it again from the photos, with --recipe where faces.second is on", "no entry is replayed against it: its templates are of %s, the node compares %s", about.Model, want)
+		d.warn("population", "build it again from the photos, with --recipe where faces.second is on",
+			"no entry is replayed against it: its templates are of %s, the node compares %s", about.Model, want)
 		return
 	}
-	d.ok("population", "%d persons in %d groups, made %s, for %s", held.Persons(), len(about.Groups), cli.FormatMillis(about.CreatedAt), about.Model)
+	d.ok("population", "%d persons in %d groups, made %s, for %s",
+		held.Persons(), len(about.Groups), cli.FormatMillis(about.CreatedAt), about.Model)
 }
 
 // templateModel returns the model of the node's templates. It falls back to dlib's if the second encoder's recipe

@@ -61,31 +61,38 @@ func (d *doctor) checkCalibration(ctx context.Context, c *client.Client) {
 		d.warn("calibration", "use an account that may read it", "not asked: %v", err)
 		return
 	case !cal.Recorded:
-		d.warn("calibration", "record it: vigie calibration adopt --shipped --reason …", "no decision is recorded; every node takes what its release ships, here %s", cal.Used)
+		d.warn("calibration", "record it: vigie calibration adopt --shipped --reason …",
+			"no decision is recorded; every node takes what its release ships, here %s", cal.Used)
 	case cal.State == "current":
 		d.ok("calibration", "%s, in force since %s", cal.Used, decidedAt(cal.History, cal.Version))
 	case cal.State == "changing":
-		d.warn("calibration", "wait; 'vigie calibration show' tells how far it is", "the node still uses %s while it projects its gallery for %s", cal.Used, cal.Version)
+		d.warn("calibration", "wait; 'vigie calibration show' tells how far it is",
+			"the node still uses %s while it projects its gallery for %s", cal.Used, cal.Version)
 	default:
-		d.fail("calibration", "see the node's log; the file is on the nodes that were up when it was decided", "the node uses %s, in force is %s: %s", cal.Used, cal.Version, cal.State)
+		d.fail("calibration", "see the node's log; the file is on the nodes that were up when it was decided",
+			"the node uses %s, in force is %s: %s", cal.Used, cal.Version, cal.State)
 	}
 	if s := cal.Second; s.Version != "" {
 		switch {
 		case !s.Recorded:
-			d.warn("second", "record it: vigie calibration adopt FILE --reason …", "no decision is recorded on the calibration of both encoders; every node takes what its configuration names, here %s", s.Used)
+			d.warn("second", "record it: vigie calibration adopt FILE --reason …",
+				"no decision is recorded on the calibration of both encoders; every node takes what its configuration names, here %s", s.Used)
 		case s.State == "current":
 			d.ok("second", "calibration of both encoders %s, in force since %s", s.Used, decidedAt(cal.History, s.Version))
 		default:
-			d.warn("second", "'vigie calibration show' and the node's log tell more", "the node compares scores of both encoders by %s, in force is %s: %s", s.Used, s.Version, s.State)
+			d.warn("second", "'vigie calibration show' and the node's log tell more",
+				"the node compares scores of both encoders by %s, in force is %s: %s", s.Used, s.Version, s.State)
 		}
 	}
 	for _, n := range cal.Nodes {
 		if !n.Current && n.Calibration != "" && n.Calibration != cal.Used {
-			d.warn("calibration", "'vigie calibration show' on that node tells why", "%s uses %s, in force is %s", n.Name, n.Calibration, cal.Version)
+			d.warn("calibration", "'vigie calibration show' on that node tells why", "%s uses %s, in force is %s",
+				n.Name, n.Calibration, cal.Version)
 		}
 	}
 	if cal.Shipped != cal.Version && cal.Recorded {
-		d.warn("calibration", "decide whether to adopt it: vigie calibration adopt --shipped --dry-run --reason …", "this release ships %s, in force is %s", cal.Shipped, cal.Version)
+		d.warn("calibration", "decide whether to adopt it: vigie calibration adopt --shipped --dry-run --reason …",
+			"this release ships %s, in force is %s", cal.Shipped, cal.Version)
 	}
 }
 
@@ -119,9 +126,11 @@ func (d *doctor) checkLinks(ctx context.Context, profile, self string, members [
 	case string(fits) == profile:
 		d.ok("links", "round trips of up to %s to the voters (%s) fit link.profile %s", shown, name, profile)
 	case cluster.Profile(profile).Quicker(fits):
-		d.warn("links", "set link.profile to "+string(fits)+" on all voters, or make the far node a nonvoter", "a round trip to %s takes %s: too long for link.profile %s, leaders will change for no reason", name, shown, profile)
+		d.warn("links", "set link.profile to "+string(fits)+" on all voters, or make the far node a nonvoter",
+			"a round trip to %s takes %s: too long for link.profile %s, leaders will change for no reason", name, shown, profile)
 	default:
-		d.warn("links", "set link.profile to "+string(fits)+" on all voters, if the links are always as good as now", "round trips take %s at most: with link.profile %s a lost leader is replaced later than need be", shown, profile)
+		d.warn("links", "set link.profile to "+string(fits)+" on all voters, if the links are always as good as now",
+			"round trips take %s at most: with link.profile %s a lost leader is replaced later than need be", shown, profile)
 	}
 }
 
@@ -158,7 +167,8 @@ func (d *doctor) checkRetention(ctx context.Context, conf *config.Config, m *cli
 		return // The member is starting, or its release reports no settings.
 	}
 	if own, its := conf.Retention.Ended.Std(), time.Duration(st.Settings.EndedS)*time.Second; own != its {
-		d.fail("retention", "write the same retention into all nodes' configurations, and restart them: the one that leads erases on all, for good",
+		d.fail("retention",
+			"write the same retention into all nodes' configurations, and restart them: the one that leads erases on all, for good",
 			"retention.ended is %s here and %s on %s (0s: for ever)", own, its, m.Name)
 	}
 }

@@ -47,7 +47,8 @@ func (d *doctor) checkSecond(c *config.Config) {
 		return
 	}
 	f := s.Recipe.File
-	d.ok(check, "%s: one face takes %d ms; configured calibration %s; licence: %s", s.Recipe.ID, forward.Milliseconds(), s.Calibration.Version(), f.Licence)
+	d.ok(check, "%s: one face takes %d ms; configured calibration %s; licence: %s",
+		s.Recipe.ID, forward.Milliseconds(), s.Calibration.Version(), f.Licence)
 	for _, path := range []string{s.Options.Library, filepath.Dir(s.Options.Library), s.Options.Model} {
 		if st, err := os.Stat(path); err == nil && st.Mode().Perm()&0o022 != 0 {
 			d.warn(check, "chmod go-w "+path, "%s can be changed by other users; what it holds runs with the node's rights", path)

@@ -20,7 +20,9 @@ import (
 
 // checkGalleries checks the face galleries' files against the registry. The files are a cache that the node rebuilds
 // when it is outdated, so only changed bytes or wrong content count as damage.
-func checkGalleries(ctx context.Context, paths cluster.Paths, key *seal.Key, reg *registry.Store, rep *fsck.Report) (n int, unit string, err error) {
+func checkGalleries(
+	ctx context.Context, paths cluster.Paths, key *seal.Key, reg *registry.Store, rep *fsck.Report,
+) (n int, unit string, err error) {
 	for _, name := range []string{server.GalleryFolder, server.SecondGalleryFolder} {
 		for _, dir := range findGalleries(filepath.Join(paths.Root, name)) {
 			where, err := filepath.Rel(paths.Root, dir)

@@ -57,7 +57,8 @@ func InitCmd(env *cli.Env) *cobra.Command {
 an administrator with a one-time password. Writes the configuration when there is none
 yet, the CA certificate beside it, and a context file (mode 0600) with an API key, so
 that the other commands find the cluster. Refuses a data folder that isn't empty.`,
-		Example: "  vigie init --name dakar-1 --country SEN --authority 'Direction nationale' --config /etc/vigie/vigie.yaml\n  vigie serve --config /etc/vigie/vigie.yaml",
+		Example: `  vigie init --name dakar-1 --country SEN --authority 'Direction nationale' --config /etc/vigie/vigie.yaml
+  vigie serve --config /etc/vigie/vigie.yaml`,
 	}
 	flags := addNodeFlags(env, cmd)
 	cmd.Flags().StringVar(&login, "admin", login, "login of the first administrator")
@@ -129,7 +130,8 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, login stri
 	}, more...)
 	res, err := cluster.Init(ctx, initConfig(c, commands...))
 	if errors.Is(err, cluster.ErrNotEmpty) {
-		return nil, hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away. To start the node that is in it: vigie serve.")
+		return nil, hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err),
+			"Choose another node.data_dir, or move the old one away. To start the node that is in it: vigie serve.")
 	} else if err != nil {
 		return nil, fmt.Errorf("make the cluster: %w", err)
 	}
@@ -158,7 +160,8 @@ func saveAccessFiles(env *cli.Env, c *config.Config, cluster, key string) (caFil
 	if err == nil {
 		var cerr error
 		caFile, fingerprint, err = writeCA(c, ca)
-		context, cerr = saveContext(env, c, cli.Link{Server: "https://" + c.Advertise.API, CA: string(encodeCertPEM(ca)), Key: key, ClusterID: cluster})
+		context, cerr = saveContext(env, c,
+			cli.Link{Server: "https://" + c.Advertise.API, CA: string(encodeCertPEM(ca)), Key: key, ClusterID: cluster})
 		err = errors.Join(err, cerr)
 	}
 	if err != nil {

@@ -33,13 +33,17 @@ shows how far it is.
 On a satellite or 2G link, --feed takes an invitation of 'vigie cluster post add' instead.
 The machine becomes an edge post: it follows the cluster's list at a tenth of the traffic,
 and has accounts and an audit log of its own ('vigie cluster post --help').`,
-		Example: "  vigie join --token vigie1.… --name dakar-2 --country SEN --authority 'Direction nationale' --api 10.0.0.2:8443 --cluster 10.0.0.2:8444\n  vigie join --token - < token.txt\n  vigie join --feed vigie-post1.… --api 10.0.0.2:8443",
+		Example: `  vigie join --token vigie1.… --name dakar-2 --country SEN --authority 'Direction nationale' --api 10.0.0.2:8443 --cluster ` +
+			`10.0.0.2:8444
+  vigie join --token - < token.txt
+  vigie join --feed vigie-post1.… --api 10.0.0.2:8443`,
 	}
 	flags := addNodeFlags(env, cmd)
 	cmd.Flags().StringVar(&token, "token", "", "join token, or - to read it from standard input (required)")
 	cmd.Flags().StringVar(&invitation, "feed", "", "invitation of an edge post, or - to read it from standard input")
 	cmd.Flags().StringVar(&login, "admin", login, "with --feed: login of the post's first administrator")
-	cmd.Flags().StringVar(&env.ContextFile, "context", "", "with --feed: context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
+	cmd.Flags().StringVar(&env.ContextFile, "context", "",
+		"with --feed: context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 	cmd.MarkFlagsMutuallyExclusive("token", "feed")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if invitation != "" {
@@ -97,9 +101,11 @@ func joinCluster(ctx context.Context, c *config.Config, token string) error {
 	if errors.Is(err, cluster.ErrNotEmpty) {
 		return hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away.")
 	} else if errors.Is(err, os.ErrExist) {
-		return hint.Wrap(fmt.Errorf("join the cluster: %w", err), "Without it, data that it belongs to can't be read, such as an audit log: move it to where that is. The token still works.")
+		return hint.Wrap(fmt.Errorf("join the cluster: %w", err),
+			"Without it, data that it belongs to can't be read, such as an audit log: move it to where that is. The token still works.")
 	} else if err != nil {
-		return hint.Wrap(fmt.Errorf("join the cluster: %w", err), "A token works once and for a limited time; its addresses must be reachable from here. A new one: vigie token create")
+		return hint.Wrap(fmt.Errorf("join the cluster: %w", err),
+			"A token works once and for a limited time; its addresses must be reachable from here. A new one: vigie token create")
 	}
 	return nil
 }
@@ -110,7 +116,9 @@ func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text, login s
 	if err != nil {
 		return hint.Wrap(cli.AsUsage(err), "Copy the whole word that 'vigie cluster post add' printed.")
 	}
-	flags.defaults = map[string]string{"origin.country": string(inv.Feed.Origin()), "origin.authority": inv.Authority, "node.name": inv.Feed.Post()}
+	flags.defaults = map[string]string{
+		"origin.country": string(inv.Feed.Origin()), "origin.authority": inv.Authority, "node.name": inv.Feed.Post(),
+	}
 	c, created, err := loadOrCreateConfig(env, flags)
 	if err != nil {
 		return err
@@ -123,14 +131,16 @@ func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text, login s
 	}
 	// The invitation works only once, so check the country and the data folder first.
 	if own, home := c.Origin.Country, string(inv.Feed.Origin()); own != home {
-		return undo(hint.Wrap(fmt.Errorf("%s: origin.country is %s, and the invitation is of %s", c.Path(), own, home), "A post belongs to the country of its home. The invitation still works."))
+		return undo(hint.Wrap(fmt.Errorf("%s: origin.country is %s, and the invitation is of %s", c.Path(), own, home),
+			"A post belongs to the country of its home. The invitation still works."))
 	}
 	if err := cluster.Vacant(c.Node.DataDir, c.Node.NodeKeyFile, c.Node.ClusterKeyFile); err != nil {
 		return undo(hint.Wrap(err, "Choose another node.data_dir, or move what the old one holds elsewhere, with its keys."))
 	}
 	home, err := feedpull.Join(ctx, inv, feedpull.Options{})
 	if err != nil {
-		return undo(hint.Wrap(fmt.Errorf("join the home cluster: %w", err), "An invitation works once and for a week; its addresses must be reachable from here. A new one: vigie cluster post add"))
+		return undo(hint.Wrap(fmt.Errorf("join the home cluster: %w", err),
+			"An invitation works once and for a week; its addresses must be reachable from here. A new one: vigie cluster post add"))
 	}
 	out, err := initCluster(ctx, env, c, login, command.New("local", command.HomePut{Home: home}))
 	if out == nil {

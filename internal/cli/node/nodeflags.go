@@ -101,5 +101,6 @@ func loadOrCreateConfig(env *cli.Env, n *nodeFlags) (c *config.Config, created b
 // irreversibly, by its own retention.ended.
 const (
 	adviceCompareConfig = "compare sign_in, retention, match and watch with another node's configuration: they must be the same on all nodes"
-	adviceRestoreConfig = "the configuration is new: set sign_in, retention, match and watch as they were, before records are erased by the defaults"
+	adviceRestoreConfig = "the configuration is new: " +
+		"set sign_in, retention, match and watch as they were, before records are erased by the defaults"
 )

@@ -39,7 +39,8 @@ func RecoverCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "recover", Short: "Carry on with what is left of a cluster that lost its majority for good", Long: recoverLong, Args: cli.NoArgs,
 		Example: "  systemctl stop vigie\n  vigie recover --config /etc/vigie/vigie.yaml\n" +
-			"  vigie recover --config /etc/vigie/vigie.yaml --reason 'fire in Dakar, ticket 71' --confirm 'commit 2 changes and forget dakar-2 dakar-3'\n  systemctl start vigie",
+			"  vigie recover --config /etc/vigie/vigie.yaml --reason 'fire in Dakar, " +
+			"ticket 71' --confirm 'commit 2 changes and forget dakar-2 dakar-3'\n  systemctl start vigie",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if confirm != "" && reason == "" {
 				return cli.Usagef("--reason is required with --confirm: it goes into the audit log")
@@ -76,7 +77,9 @@ func runRecover(ctx context.Context, env *cli.Env, reason, confirm string) error
 	})
 	switch {
 	case errors.As(err, &damaged):
-		return hint.Wrap(err, "The recovery must be noted in the audit log. Recover another node, if one is left. If this is the last: move %s to a safe place, since it is evidence, and run this again. A new log then begins with the recovery.", cli.ShellQuote(filepath.Join(c.Node.DataDir, "audit")))
+		return hint.Wrap(err, "The recovery must be noted in the audit log. Recover another node, if one is left. If this is the last: "+
+			"move %s to a safe place, since it is evidence, and run this again. A new log then begins with the recovery.",
+			cli.ShellQuote(filepath.Join(c.Node.DataDir, "audit")))
 	case errors.Is(err, cluster.ErrInUse):
 		return hint.Wrap(err, "Stop this node first (systemctl stop vigie). The others may go on: they are asked.")
 	case errors.Is(err, cluster.ErrNotConfirmed):
@@ -93,7 +96,8 @@ func runRecover(ctx context.Context, env *cli.Env, reason, confirm string) error
 }
 
 func writeRecovery(w io.Writer, rep *recoverReport, config string) {
-	cli.Row(w, "node", rep.Name, fmt.Sprintf("its log ends at index %d of term %d; known to be committed: up to %d", rep.LogIndex, rep.LogTerm, rep.Applied))
+	cli.Row(w, "node", rep.Name, fmt.Sprintf("its log ends at index %d of term %d; known to be committed: up to %d",
+		rep.LogIndex, rep.LogTerm, rep.Applied))
 	for _, m := range rep.Members {
 		what := "forget"
 		if m.Stays {
@@ -105,13 +109,15 @@ func writeRecovery(w io.Writer, rep *recoverReport, config string) {
 		cli.Row(w, "commit", "nothing that is in doubt")
 	}
 	for _, u := range rep.Commits {
-		cli.Row(w, "commit", fmt.Sprintf("index %d, %s, by %s", u.Index, cli.FormatMillis(u.Time), u.Actor), strings.TrimSpace(u.What+" "+strings.Join(u.Subjects, " ")))
+		cli.Row(w, "commit", fmt.Sprintf("index %d, %s, by %s", u.Index, cli.FormatMillis(u.Time), u.Actor),
+			strings.TrimSpace(u.What+" "+strings.Join(u.Subjects, " ")))
 	}
 	if rep.PhotosMissing > 0 {
 		cli.Row(w, "photos", fmt.Sprintf("%d are not on this node", rep.PhotosMissing), "nodes that stay may have them")
 	}
 	if rep.Epoch > 0 {
-		cli.Row(w, "partners", fmt.Sprintf("what they are told begins epoch %d", rep.Epoch), "they get nothing new until the offline key has signed for it: 'vigie country request', 'sign', 'install'")
+		cli.Row(w, "partners", fmt.Sprintf("what they are told begins epoch %d", rep.Epoch),
+			"they get nothing new until the offline key has signed for it: 'vigie country request', 'sign', 'install'")
 		cli.Row(w, "", "what they hold of the lost end comes back, photos included: 'vigie country returned'")
 	}
 	cli.Row(w, "")

@@ -53,8 +53,10 @@ func RestoreCmd(env *cli.Env) *cobra.Command {
 	var identity, reason string
 	cmd := &cobra.Command{
 		Use: "restore FILE --identity KEY-FILE --reason TEXT", Short: "Make a new cluster of one node from a backup", Long: restoreLong,
-		Args:    cli.ExactArgs(1, "one backup"),
-		Example: "  vigie restore 2026-11-24.vigie --identity backup-key.txt --reason 'fire in Dakar, ticket 71' --name dakar-1 --config /etc/vigie/vigie.yaml\n  vigie serve --config /etc/vigie/vigie.yaml",
+		Args: cli.ExactArgs(1, "one backup"),
+		Example: `  vigie restore 2026-11-24.vigie --identity backup-key.txt --reason 'fire in Dakar, ticket 71' --name dakar-1 --config ` +
+			`/etc/vigie/vigie.yaml
+  vigie serve --config /etc/vigie/vigie.yaml`,
 	}
 	flags := addNodeFlags(env, cmd)
 	cmd.Flags().StringVar(&identity, "identity", "", "file of the private key (required)")
@@ -107,7 +109,8 @@ func runRestore(ctx context.Context, env *cli.Env, file, identity, reason string
 func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.Archive, reason string) (*restoreOutput, error) {
 	m := a.Manifest()
 	if own := c.Origin.Owner(); own != m.Origin {
-		return nil, hint.Wrap(cli.Usagef("%s: origin says %s, %s, the backup belongs to %s, %s", c.Path(), own.Country, own.Authority, m.Origin.Country, m.Origin.Authority),
+		return nil, hint.Wrap(cli.Usagef("%s: origin says %s, %s, the backup belongs to %s, %s",
+			c.Path(), own.Country, own.Authority, m.Origin.Country, m.Origin.Authority),
 			"The owner of a list never changes: correct the configuration.")
 	}
 	key, token, err := newOperatorKey(c.Node.Name, time.Now())
@@ -122,12 +125,14 @@ func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.
 	if errors.Is(err, cluster.ErrNotEmpty) {
 		return nil, hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away.")
 	} else if errors.Is(err, cluster.ErrClock) {
-		return nil, hint.Wrap(err, "This machine says that it is %s, the backup is of %s. Is that right? Then restore it with a longer node.max_clock_jump.", cli.FormatTime(time.Now()), cli.FormatTime(m.Taken))
+		return nil, hint.Wrap(err, "This machine says that it is %s, the backup is of %s. "+
+			"Is that right? Then restore it with a longer node.max_clock_jump.", cli.FormatTime(time.Now()), cli.FormatTime(m.Taken))
 	} else if err != nil {
 		return nil, err
 	}
 	out := &restoreOutput{
-		ClusterID: res.Cluster, NodeID: string(res.Node), FromCluster: m.Cluster, Taken: m.Taken, Current: m.Current, Index: res.Index, Entries: res.Entries,
+		ClusterID: res.Cluster, NodeID: string(res.Node), FromCluster: m.Cluster, Taken: m.Taken, Current: m.Current,
+		Index: res.Index, Entries: res.Entries,
 		ConfigFile: c.Path(), DataDir: c.Node.DataDir,
 	}
 	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, token)
@@ -151,5 +156,6 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 	}
 	cli.Row(w, "  vigie serve --config "+cli.ShellQuote(out.ConfigFile))
 	cli.Row(w, "  vigie token create"+out.contextFlag, "to add further nodes: vigie join --token …")
-	cli.Row(w, "  vigie country returned"+out.contextFlag, "what partner countries and edge posts give back, once they come: entries and photos written after the backup")
+	cli.Row(w, "  vigie country returned"+out.contextFlag,
+		"what partner countries and edge posts give back, once they come: entries and photos written after the backup")
 }

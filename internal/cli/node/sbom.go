@@ -33,7 +33,8 @@ func writeSBOM(w io.Writer, version string) error {
 		return err
 	}
 	for _, p := range pages {
-		parts = append(parts, newComponent(cyclonedx.ComponentTypeLibrary, p.Name, p.Version, "pkg:npm/"+strings.Replace(p.Name, "@", "%40", 1), cyclonedx.HashAlgoSHA512, hex.EncodeToString(p.SHA512)))
+		parts = append(parts, newComponent(cyclonedx.ComponentTypeLibrary, p.Name, p.Version, "pkg:npm/"+strings.Replace(p.Name, "@", "%40", 1),
+			cyclonedx.HashAlgoSHA512, hex.EncodeToString(p.SHA512)))
 	}
 	for _, m := range models.Manifest() {
 		parts = append(parts, newComponent(cyclonedx.ComponentTypeMachineLearningModel, m.Name, "", "", cyclonedx.HashAlgoSHA256, m.SHA256))
@@ -68,7 +69,9 @@ func newComponent(kind cyclonedx.ComponentType, name, version, purl string, algo
 
 // listModules lists the Go modules that are compiled in, and the standard library.
 func listModules(info *debug.BuildInfo) []cyclonedx.Component {
-	out := []cyclonedx.Component{newComponent(cyclonedx.ComponentTypeLibrary, "stdlib", strings.TrimPrefix(runtime.Version(), "go"), "pkg:golang/stdlib", "", "")}
+	out := []cyclonedx.Component{
+		newComponent(cyclonedx.ComponentTypeLibrary, "stdlib", strings.TrimPrefix(runtime.Version(), "go"), "pkg:golang/stdlib", "", ""),
+	}
 	for _, m := range info.Deps {
 		if m.Replace != nil {
 			m = m.Replace
@@ -100,7 +103,8 @@ func listLibraries(maps string) ([]cyclonedx.Component, error) {
 		}
 		sum := sha256.Sum256(b)
 		name, version, _ := strings.Cut(filepath.Base(path), ".so")
-		out = append(out, newComponent(cyclonedx.ComponentTypeLibrary, name, strings.TrimPrefix(version, "."), "", cyclonedx.HashAlgoSHA256, hex.EncodeToString(sum[:])))
+		out = append(out, newComponent(cyclonedx.ComponentTypeLibrary, name, strings.TrimPrefix(version, "."), "", cyclonedx.HashAlgoSHA256,
+			hex.EncodeToString(sum[:])))
 	}
 	return out, nil
 }

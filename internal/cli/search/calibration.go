@@ -74,7 +74,8 @@ stops at the decision, which it does not know.
 A file for two encoders (from 'vigie calibrate DIR --recipe') takes the place of what
 the nodes with that second encoder compare by; ask one of them. The others keep it and
 go on with dlib's.`,
-		Example: "  vigie calibration adopt calibration.json --reason 'fitted on 400 more officials' --dry-run\n  vigie calibration adopt --shipped --reason 'the release of May brings a larger cohort'",
+		Example: `  vigie calibration adopt calibration.json --reason 'fitted on 400 more officials' --dry-run
+  vigie calibration adopt --shipped --reason 'the release of May brings a larger cohort'`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if (len(args) == 1) == shipped {
 				return cli.Usagef("give a calibration file, or --shipped for the one that this program brings")
@@ -89,7 +90,8 @@ go on with dlib's.`,
 					return err
 				}
 			}
-			return adoptCalibration(env, cmd, client.CalibrationAdopt{File: file, Previous: client.CalibrationVersion(previous), Reason: reason, DryRun: dry})
+			return adoptCalibration(env, cmd,
+				client.CalibrationAdopt{File: file, Previous: client.CalibrationVersion(previous), Reason: reason, DryRun: dry})
 		},
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why, in at least 10 characters (required)")
@@ -108,11 +110,13 @@ func adoptCalibration(env *cli.Env, cmd *cobra.Command, in client.CalibrationAdo
 		}
 		in.Previous = client.CalibrationVersion(cal.Version)
 		// If the file can't be parsed here, the node will say what is wrong with it.
-		if file, err := models.LoadCalibration(bytes.NewReader(in.File)); err == nil && watchlist.IsComposite(file.Model()) && cal.Second.Version != "" {
+		if file, err := models.LoadCalibration(bytes.NewReader(in.File)); err == nil &&
+			watchlist.IsComposite(file.Model()) && cal.Second.Version != "" {
 			in.Previous = client.CalibrationVersion(cal.Second.Version)
 		}
 	}
-	out, err := cli.Answer[client.CalibrationChange](c.AdoptCalibration(cmd.Context(), &client.AdoptCalibrationParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+	out, err := cli.Answer[client.CalibrationChange](c.AdoptCalibration(cmd.Context(),
+		&client.AdoptCalibrationParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 	if err != nil {
 		return err
 	}
@@ -191,7 +195,8 @@ func writeCalibrationChange(w io.Writer, c *client.CalibrationChange) {
 	if c.DryRun {
 		cli.Rowf(w, "Nothing was decided. %s in place of %s would change:", c.Then.Version, c.Now.Version)
 	} else {
-		cli.Rowf(w, "Decided at index %d: %s in place of %s. 'vigie calibration show' tells which nodes use it.", c.Index, c.Then.Version, c.Now.Version)
+		cli.Rowf(w, "Decided at index %d: %s in place of %s. 'vigie calibration show' tells which nodes use it.",
+			c.Index, c.Then.Version, c.Now.Version)
 	}
 	cli.Rowf(w, "Templates to project anew on this node: %d", c.Templates)
 	cli.Row(w, "")
@@ -213,10 +218,12 @@ func writeReports(w io.Writer, list ...client.CalibrationReport) {
 		}
 	}
 	cli.Row(w, "")
-	cli.Row(w, "CALIBRATION", "TESTED", "GROUP", "MATED PAIRS", "IMPOSTOR PAIRS", "FNMR AT FMR 1E-3", "AT 1E-4", "FMR AT SHARED THRESHOLD", "FNMR")
+	cli.Row(w, "CALIBRATION", "TESTED", "GROUP", "MATED PAIRS", "IMPOSTOR PAIRS", "FNMR AT FMR 1E-3", "AT 1E-4",
+		"FMR AT SHARED THRESHOLD", "FNMR")
 	for _, r := range list {
 		for _, f := range r.Folds {
-			cli.Row(w, r.Version, f.Fold, f.Group, f.MatedPairs, f.ImpostorPairs, fmt.Sprintf("%.4f", f.FnmrAtFmr1e3), fmt.Sprintf("%.4f", f.FnmrAtFmr1e4), fmt.Sprintf("%.2g", f.SharedFmr), fmt.Sprintf("%.4f", f.SharedFnmr))
+			cli.Row(w, r.Version, f.Fold, f.Group, f.MatedPairs, f.ImpostorPairs, fmt.Sprintf("%.4f", f.FnmrAtFmr1e3),
+				fmt.Sprintf("%.4f", f.FnmrAtFmr1e4), fmt.Sprintf("%.2g", f.SharedFmr), fmt.Sprintf("%.4f", f.SharedFnmr))
 		}
 	}
 }

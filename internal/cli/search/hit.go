@@ -25,7 +25,8 @@ func HitCmd(env *cli.Env) *cobra.Command {
 refuse or search somebody. Every verdict is kept with who, when, where and on what
 ground, and with nothing of the traveller. Entries that ask for a discreet check are not
 shown to officers; what was found on them waits here for the second line.`,
-		hitReportCmd(env), hitListCmd(env), hitWatchCmd(env), hitShowCmd(env), hitDecideCmd(env), hitClearCmd(env), hitExportCmd(env), hitReportsCmd(env), hitAcknowledgeCmd(env), hitWebhookCmd(env))
+		hitReportCmd(env), hitListCmd(env), hitWatchCmd(env), hitShowCmd(env), hitDecideCmd(env), hitClearCmd(env), hitExportCmd(env),
+		hitReportsCmd(env), hitAcknowledgeCmd(env), hitWebhookCmd(env))
 	env.AddLinkFlags(cmd)
 	return cmd
 }
@@ -71,7 +72,8 @@ func hitReportCmd(env *cli.Env) *cobra.Command {
 		Long: `Reads a lead as 'vigie match … --json' printed it; any node takes it. The verdict
 possible passes the candidate on to the second line. A node that is cut off keeps the
 verdict and sends it on when the link is back.`,
-		Example: "  vigie match photo probe.jpg --purpose border_check --reason 'lane 3' --json >lead.json\n  vigie hit report --lead lead.json --rank 1 --verdict not_same_person --ground face_compared,document_examined",
+		Example: `  vigie match photo probe.jpg --purpose border_check --reason 'lane 3' --json >lead.json
+  vigie hit report --lead lead.json --rank 1 --verdict not_same_person --ground face_compared,document_examined`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			in, err := f.input()
 			if err != nil {
@@ -142,7 +144,8 @@ func hitDecideCmd(env *cli.Env) *cobra.Command {
 	f := &verdictFlags{}
 	cmd := &cobra.Command{
 		Use: "decide RECORD", Short: "Decide as the second line", Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
-		Long:    "The account that has confirmed already does not count twice. The verdict possible opens a\ndecided record again; what was said before stays in it.",
+		Long: `The account that has confirmed already does not count twice. The verdict possible opens a
+decided record again; what was said before stays in it.`,
 		Example: "  vigie hit decide SEN-0192f0c1-… --verdict confirmed --ground fingerprints",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in, err := f.input()
@@ -150,7 +153,8 @@ func hitDecideCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			c := env.Client()
-			out, err := cli.Answer[client.VerdictTaken](c.DecideAdjudication(cmd.Context(), args[0], &client.DecideAdjudicationParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			out, err := cli.Answer[client.VerdictTaken](c.DecideAdjudication(cmd.Context(),
+				args[0], &client.DecideAdjudicationParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 			if err != nil {
 				return err
 			}

@@ -14,7 +14,8 @@ import (
 func hitClearCmd(env *cli.Env) *cobra.Command {
 	in, until, withdraw := client.ClearanceInput{}, "", false
 	cmd := &cobra.Command{
-		Use: "clear RECORD", Short: "Remember that a traveller is another person, so that no post holds them up again", Args: cli.ExactArgs(1, "the id of a record that says not_same_person"),
+		Use: "clear RECORD", Short: "Remember that a traveller is another person, so that no post holds them up again",
+		Args: cli.ExactArgs(1, "the id of a record that says not_same_person"),
 		Long: `After the verdict not_same_person, and with the traveller's agreement. Leads on somebody
 who shows one of the documents then say that they were ruled out before; the officer
 decides. Kept are hashes of the numbers, until the end date.
@@ -22,7 +23,8 @@ decides. Kept are hashes of the numbers, until the end date.
 --misused-identity: the wanted person uses this traveller's name or document. Then the
 entry is left out of the traveller's leads, if a photo is searched and the face speaks
 against the entry's.`,
-		Example: "  vigie hit clear SEN-0192f0c1-… --document A00123456 --until 2027-06-30 --reason 'stopped twice for a resemblance'\n  vigie hit clear SEN-0192f0c1-… --withdraw --reason \"at the traveller's wish\"",
+		Example: `  vigie hit clear SEN-0192f0c1-… --document A00123456 --until 2027-06-30 --reason 'stopped twice for a resemblance'
+  vigie hit clear SEN-0192f0c1-… --withdraw --reason "at the traveller's wish"`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if in.Reason == "" {
 				return cli.Usagef("say why: --reason TEXT, at least 10 characters; it is kept")
@@ -32,7 +34,8 @@ against the entry's.`,
 				return err
 			}
 			if withdraw {
-				out, err := cli.Answer[client.ClearanceWritten](c.WithdrawClearance(cmd.Context(), args[0], &client.WithdrawClearanceParams{IdempotencyKey: cli.IdempotencyKey()}, client.ClearanceWithdrawal{Reason: in.Reason}))
+				out, err := cli.Answer[client.ClearanceWritten](c.WithdrawClearance(cmd.Context(),
+					args[0], &client.WithdrawClearanceParams{IdempotencyKey: cli.IdempotencyKey()}, client.ClearanceWithdrawal{Reason: in.Reason}))
 				if err != nil {
 					return err
 				}
@@ -45,7 +48,8 @@ against the entry's.`,
 				return cli.Usagef("--until: use YYYY-MM-DD")
 			}
 			in.Until = importer.EndOf(in.Until)
-			out, err := cli.Answer[client.ClearanceWritten](c.ClearTraveller(cmd.Context(), args[0], &client.ClearTravellerParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			out, err := cli.Answer[client.ClearanceWritten](c.ClearTraveller(cmd.Context(),
+				args[0], &client.ClearTravellerParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 			if err != nil {
 				return err
 			}

@@ -21,7 +21,8 @@ type encryptedBody struct {
 func hitExportCmd(env *cli.Env) *cobra.Command {
 	in, file, encrypt := client.Disclosure{}, "", []string(nil)
 	cmd := &cobra.Command{
-		Use: "export RECORD", Short: "Write the signed file on a hit for a court", Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list --status confirmed' shows hits"),
+		Use: "export RECORD", Short: "Write the signed file on a hit for a court",
+		Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list --status confirmed' shows hits"),
 		Long: `One ZIP archive: the entry as it stood when it came up, the verdicts, who saw and did what,
 and what the score of a face was worth; dossier.html is to be read. All nodes are asked for
 their audit logs; the file names those that are cut off. Whoever gets it checks it with
@@ -30,7 +31,8 @@ their audit logs; the file names those that are cut off. Whoever gets it checks 
 It holds names and photos. With --encrypt it is readable only by whoever has the private key
 (age, X25519): the court makes one with 'vigie backup key' or age-keygen, and opens the file
 with 'vigie audit verify FILE --identity KEY-FILE --open dossier.zip'.`,
-		Example: "  vigie hit export SEN-0192f0c1-… --to dossier.zip --recipient 'Tribunal de Dakar, 3e cabinet' --reason 'requisition 112/2026'\n" +
+		Example: "  vigie hit export SEN-0192f0c1-… --to dossier.zip --recipient 'Tribunal de Dakar, " +
+			"3e cabinet' --reason 'requisition 112/2026'\n" +
 			"  vigie hit export SEN-0192f0c1-… --to dossier.zip.age --encrypt age1… --recipient 'Tribunal de Dakar' --reason 'requisition 112/2026'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if file == "" || in.Recipient == "" || in.Reason == "" {

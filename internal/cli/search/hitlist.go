@@ -27,7 +27,8 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			c := env.Client()
-			list, err := cli.Answer[client.AdjudicationList](c.ListAdjudications(cmd.Context(), &client.ListAdjudicationsParams{Status: client.Verdict(status), Before: before, Limit: limit}))
+			list, err := cli.Answer[client.AdjudicationList](c.ListAdjudications(cmd.Context(),
+				&client.ListAdjudicationsParams{Status: client.Verdict(status), Before: before, Limit: limit}))
 			if err != nil {
 				return err
 			}
@@ -49,7 +50,8 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 }
 
 func writeHitRow(w io.Writer, a *client.Adjudication) {
-	cli.Row(w, cli.FormatTime(a.ChangedAt), hitStatus(a), cli.Dash(string(a.Action)), cli.Dash(a.Post), cli.FormatTime(a.SearchedAt), a.Band, a.EntryId, a.Id)
+	cli.Row(w, cli.FormatTime(a.ChangedAt), hitStatus(a), cli.Dash(string(a.Action)), cli.Dash(a.Post),
+		cli.FormatTime(a.SearchedAt), a.Band, a.EntryId, a.Id)
 }
 
 // hitStatus describes the state of a record for a table cell.
@@ -68,7 +70,9 @@ func hitWatchCmd(env *cli.Env) *cobra.Command {
 	since := ""
 	cmd := &cobra.Command{
 		Use: "watch", Short: "Print what changes, as it changes, until interrupted", Args: cli.NoArgs,
-		Long:    "Waits at the node and prints a line for each record that is new or has changed. The place\nat the end of a line is where --since goes on after an interruption, so that nothing is\nmissed.",
+		Long: `Waits at the node and prints a line for each record that is new or has changed. The place
+at the end of a line is where --since goes on after an interruption, so that nothing is
+missed.`,
 		Example: "  vigie hit watch\n  vigie hit watch --since 4711.1",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c := env.Client()
@@ -83,7 +87,8 @@ func hitWatchCmd(env *cli.Env) *cobra.Command {
 				}
 			}
 			for {
-				list, err := cli.Answer[client.AdjudicationList](c.ListAdjudications(ctx, &client.ListAdjudicationsParams{Since: since, Wait: watchSeconds}))
+				list, err := cli.Answer[client.AdjudicationList](c.ListAdjudications(ctx,
+					&client.ListAdjudicationsParams{Since: since, Wait: watchSeconds}))
 				if ctx.Err() != nil {
 					return nil
 				} else if err != nil {
@@ -113,7 +118,8 @@ func printChange(env *cli.Env, a *client.Adjudication) error {
 
 func hitShowCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "show RECORD", Short: "Show what people made of a candidate", Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
+		Use: "show RECORD", Short: "Show what people made of a candidate",
+		Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			a, err := cli.Answer[client.Adjudication](env.Client().GetAdjudication(cmd.Context(), args[0], &client.GetAdjudicationParams{}))
 			if err != nil {
@@ -138,7 +144,8 @@ func writeHit(w io.Writer, a *client.Adjudication) {
 		if s.Late {
 			how += ", too late to count"
 		}
-		cli.Fieldf(w, "verdict", "%s on %s, %s by %s (%s) at %s%s", s.Verdict, cli.Dash(cli.Join(s.Grounds)), cli.FormatTime(s.At), s.By, s.Role, cli.Dash(s.Post), how)
+		cli.Fieldf(w, "verdict", "%s on %s, %s by %s (%s) at %s%s",
+			s.Verdict, cli.Dash(cli.Join(s.Grounds)), cli.FormatTime(s.At), s.By, s.Role, cli.Dash(s.Post), how)
 		if s.Note != "" {
 			cli.Row(w, "", s.Note)
 		}

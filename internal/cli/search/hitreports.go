@@ -19,7 +19,8 @@ that partner, also by courier, however long the link is down. The owner acknowle
 within 12 hours; after that it is LATE.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c := env.Client()
-			list, err := cli.Answer[client.HitReportList](c.ListHitReports(cmd.Context(), &client.ListHitReportsParams{Waiting: waiting, Limit: 500}))
+			list, err := cli.Answer[client.HitReportList](c.ListHitReports(cmd.Context(),
+				&client.ListHitReportsParams{Waiting: waiting, Limit: 500}))
 			if err != nil {
 				return err
 			}
@@ -47,10 +48,12 @@ within 12 hours; after that it is LATE.`,
 
 func hitAcknowledgeCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "acknowledge REPORT", Short: "Tell a partner that its report on our entry was read", Args: cli.ExactArgs(1, "the id of a report; 'vigie hit reports' shows them"),
+		Use: "acknowledge REPORT", Short: "Tell a partner that its report on our entry was read",
+		Args: cli.ExactArgs(1, "the id of a report; 'vigie hit reports' shows them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c := env.Client()
-			out, err := cli.Answer[client.ClearanceWritten](c.AcknowledgeHitReport(cmd.Context(), args[0], &client.AcknowledgeHitReportParams{IdempotencyKey: cli.IdempotencyKey()}))
+			out, err := cli.Answer[client.ClearanceWritten](c.AcknowledgeHitReport(cmd.Context(),
+				args[0], &client.AcknowledgeHitReportParams{IdempotencyKey: cli.IdempotencyKey()}))
 			if err != nil {
 				return err
 			}

@@ -53,8 +53,9 @@ decides. Every search is audited with purpose and reason.`,
 func matchPhotoCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "photo FILE…", Short: "Match one to four photos of the same person",
-		Example: "  vigie match photo probe.jpg --purpose border_check --reason 'primary inspection, lane 3'\n  vigie match photo a.jpg b.jpg --name 'Mamadu Djallo' --birth 1984 --purpose second_line_check --reason 'forged visa'",
-		Args:    cli.Args(cobra.RangeArgs(1, 4), "one to four photos"),
+		Example: `  vigie match photo probe.jpg --purpose border_check --reason 'primary inspection, lane 3'
+  vigie match photo a.jpg b.jpg --name 'Mamadu Djallo' --birth 1984 --purpose second_line_check --reason 'forged visa'`,
+		Args: cli.Args(cobra.RangeArgs(1, 4), "one to four photos"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			req, err := f.request()
 			if err != nil {
@@ -86,7 +87,8 @@ func matchPhotoCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&f.face, "face", "", "LEFT,TOP,RIGHT,BOTTOM: which of several faces, as the refusal listed them")
-	cmd.Flags().StringVar(&f.document, "document", "", "a photo of the portrait in the document; the others then show the person present, and both are compared")
+	cmd.Flags().StringVar(&f.document, "document", "",
+		"a photo of the portrait in the document; the others then show the person present, and both are compared")
 	cmd.Flags().StringArrayVar(&f.names, "name", nil, "a name to compare as well; may be repeated")
 	return cmd
 }

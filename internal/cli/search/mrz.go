@@ -23,8 +23,9 @@ string, as readers deliver them. A national number in the zone is searched too.
 
 When check digits are wrong, 'vigie mrz read' shows other readings of the zone. Hold
 them against the document; --proposal N searches with the one that it shows.`,
-		Example: "  vigie match mrz 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<' 'L898902C36UTO7408122F1204159ZE184226B<<<<<10' --purpose border_check --reason 'primary inspection'",
-		Args:    cli.Args(cobra.RangeArgs(1, 3), "two or three lines, or -"),
+		Example: "  vigie match mrz 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<' 'L898902C36UTO7408122F1204159ZE184226B<<<<<10' " +
+			"--purpose border_check --reason 'primary inspection'",
+		Args: cli.Args(cobra.RangeArgs(1, 3), "two or three lines, or -"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			lines, err := readMRZLines(env, args)
 			if err != nil {
@@ -53,7 +54,9 @@ func matchDocumentCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 	kind, issuer := "", ""
 	cmd := &cobra.Command{
 		Use: "document NUMBER", Short: "Match a document number typed by hand",
-		Long:    "Looks the number up among the documents of wanted persons and among those that are\nreported lost, stolen, revoked or forged. Give the issuer: a number alone names no\ndocument.",
+		Long: `Looks the number up among the documents of wanted persons and among those that are
+reported lost, stolen, revoked or forged. Give the issuer: a number alone names no
+document.`,
 		Example: "  vigie match document A00123456 --issuer SEN --type passport --purpose border_check --reason 'primary inspection'",
 		Args:    cli.ExactArgs(1, "a document number"),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -104,7 +104,8 @@ func checkFileSize(path string) (*client.PhotoVerdict, error) {
 	}
 	v := &client.PhotoVerdict{Code: watchlist.FaceCorrupt, Detail: "The file is empty."}
 	if st.Size() > 0 {
-		v.Code, v.Detail = watchlist.FaceImageTooLarge, fmt.Sprintf("The file has %d bytes; at most %d are accepted.", st.Size(), cli.MaxPhotoBytes)
+		v.Code, v.Detail = watchlist.FaceImageTooLarge, fmt.Sprintf("The file has %d bytes; at most %d are accepted.",
+			st.Size(), cli.MaxPhotoBytes)
 	}
 	a, _ := watchlist.PhotoAdvice(v.Code)
 	v.Advice = client.Advice{Fr: a.French, En: a.English, Pt: a.Portuguese}

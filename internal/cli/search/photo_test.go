@@ -17,11 +17,14 @@ import (
 // a folder is judged; any other refusal ends the command.
 func TestUnreadablePhoto(t *testing.T) {
 	advice := client.Advice{Fr: "Envoyez une photo JPEG."}
-	v, err := verdictIfUnreadable(nil, hint.Wrap(&cli.ProblemError{Problem: client.Problem{Code: watchlist.FaceUnsupported, Advice: advice}}, "a hint"))
+	v, err := verdictIfUnreadable(nil,
+		hint.Wrap(&cli.ProblemError{Problem: client.Problem{Code: watchlist.FaceUnsupported, Advice: advice}}, "a hint"))
 	if err != nil || v.Accepted || v.Code != watchlist.FaceUnsupported || v.Advice != advice {
 		t.Errorf("%+v, %v", v, err)
 	}
-	for _, fault := range []error{errors.New("no connection"), hint.Wrap(&cli.ProblemError{Problem: client.Problem{Code: "forbidden"}}, "a hint")} {
+	for _, fault := range []error{
+		errors.New("no connection"), hint.Wrap(&cli.ProblemError{Problem: client.Problem{Code: "forbidden"}}, "a hint"),
+	} {
 		if _, err := verdictIfUnreadable(nil, fault); !errors.Is(err, fault) {
 			t.Errorf("%v became %v", fault, err)
 		}
@@ -35,7 +38,9 @@ func TestRefusedHere(t *testing.T) {
 		t.Errorf("no file: %v", err)
 	}
 	writeFile(t, path, nil)
-	for size, want := range map[int64]string{0: watchlist.FaceCorrupt, 1: "", cli.MaxPhotoBytes: "", cli.MaxPhotoBytes + 1: watchlist.FaceImageTooLarge} {
+	for size, want := range map[int64]string{
+		0: watchlist.FaceCorrupt, 1: "", cli.MaxPhotoBytes: "", cli.MaxPhotoBytes + 1: watchlist.FaceImageTooLarge,
+	} {
 		if err := os.Truncate(path, size); err != nil {
 			t.Fatal(err)
 		}

@@ -52,7 +52,8 @@ func describeMinorsRule(fpir float64) string {
 }
 
 func writeRuleChange(w io.Writer, c *client.RuleChange) {
-	cli.Row(w, fmt.Sprintf("change %d", c.Number), fmt.Sprintf("%s: target FPIR %g, minors %g; by %.13s on %s: %s", c.Status, c.TargetFpir, c.MinorsFpir, c.ProposedBy, cli.FormatTime(c.ProposedAt), c.Reason))
+	cli.Row(w, fmt.Sprintf("change %d", c.Number), fmt.Sprintf("%s: target FPIR %g, minors %g; by %.13s on %s: %s",
+		c.Status, c.TargetFpir, c.MinorsFpir, c.ProposedBy, cli.FormatTime(c.ProposedAt), c.Reason))
 	switch {
 	case c.Status == "proposed":
 		cli.Fieldf(w, "next", "another administrator: vigie search-rules review %d --accept --reason …", c.Number)
@@ -89,7 +90,8 @@ func searchRulesProposeCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().Float64Var(&in.TargetFpir, "target-fpir", 0, "the highest target FPIR that counts of a node's setting; default: as it is")
-	cmd.Flags().Float64Var(&in.MinorsFpir, "minors-fpir", 0, "that for entries about minors, at most a tenth of it; 0: not by face; default: as it is")
+	cmd.Flags().Float64Var(&in.MinorsFpir, "minors-fpir", 0,
+		"that for entries about minors, at most a tenth of it; 0: not by face; default: as it is")
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, 10 characters at least (required)")
 	return cmd
 }

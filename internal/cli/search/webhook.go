@@ -24,7 +24,8 @@ or entry: whoever may read the record opens it here.`,
 func webhookSetCmd(env *cli.Env) *cobra.Command {
 	file := ""
 	cmd := &cobra.Command{
-		Use: "set NAME URL", Short: "Tell a system, or change where and by what secret", Args: cli.ExactArgs(2, "a name of small letters, and an https address"),
+		Use: "set NAME URL", Short: "Tell a system, or change where and by what secret",
+		Args:    cli.ExactArgs(2, "a name of small letters, and an https address"),
 		Long:    "Prints the secret that the receiver verifies messages with, once. Setting a webhook again\ndraws another one.",
 		Example: "  vigie hit webhook set command-room https://alerts.example/vigie",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -46,7 +47,8 @@ func webhookSetCmd(env *cli.Env) *cobra.Command {
 			})
 		},
 	}
-	cmd.Flags().StringVar(&file, "certificates", "", "PEM `FILE` that the receiver's certificate must rest on; without it those that the nodes' machines trust")
+	cmd.Flags().StringVar(&file, "certificates", "",
+		"PEM `FILE` that the receiver's certificate must rest on; without it those that the nodes' machines trust")
 	return cmd
 }
 
