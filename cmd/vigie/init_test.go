@@ -11,7 +11,6 @@ import (
 
 	"vigie/cluster/feedserve"
 	"vigie/internal/cli"
-	"vigie/internal/cli/node"
 	"vigie/internal/config"
 	"vigie/watchlist"
 )
@@ -84,9 +83,6 @@ func TestRootWritesNothingForOthers(t *testing.T) {
 		t.Skip("only root can give a folder away")
 	}
 	dir := t.TempDir()
-	if err := node.CheckOwner(filepath.Join(dir, "new")); err != nil {
-		t.Errorf("root's own folder: %v", err)
-	}
 	if err := os.Chown(dir, 65534, 65534); err != nil {
 		t.Fatal(err)
 	}

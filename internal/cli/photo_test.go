@@ -66,12 +66,3 @@ func TestPickedFaceOfLargePhoto(t *testing.T) {
 		}
 	}
 }
-
-func jpegBytes(t *testing.T, m image.Image) []byte {
-	t.Helper()
-	var b bytes.Buffer
-	if err := jpeg.Encode(&b, m, nil); err != nil {
-		t.Fatal(err)
-	}
-	return b.Bytes()
-}

@@ -75,8 +75,8 @@ func Load(path string) (*Config, error) {
 	return Parse(path, b)
 }
 
-// Parse reads and checks a file's bytes; path names it in errors, and its folder
-// is what relative paths inside it are relative to.
+// Parse parses and checks the content of a file. path names the file in errors, and relative paths in the file resolve
+// against its folder.
 func Parse(path string, b []byte) (*Config, error) {
 	c := Default()
 	abs, err := filepath.Abs(path)

@@ -19,8 +19,8 @@ type SignIn struct {
 	Both []string `yaml:"both"`
 	// Provider is an identity provider at which people may sign in; off by default.
 	Provider Provider `yaml:"provider"`
-	// Offline is how old the list may be while people sign in at a node that is cut off,
-	// default 72h; 0s: nobody does.
+	// Offline is how old a cut-off node's list may be while that node still lets people sign in; default 72h. With 0s
+	// nobody signs in at a cut-off node.
 	Offline Duration `yaml:"offline"`
 }
 

@@ -61,7 +61,7 @@ type Hit struct {
 	Calibration *Calibration `json:"calibration,omitempty"`
 }
 
-// Calibration says what a face score is worth, and on whom that was measured.
+// Calibration describes the calibration of face scores, and the people on whom it was measured.
 type Calibration struct {
 	Version  string                         `json:"version"`
 	Model    string                         `json:"model"`

@@ -131,7 +131,7 @@ func formatTime(t time.Time) string {
 	return t.UTC().Format("02/01/2006 15:04:05") + " UTC"
 }
 
-// formatRate shows a share of 1 as one in so many, or in per cent when it is large.
+// formatRate formats a fraction in French: as "1 sur N" if it is small, and otherwise in per cent.
 func formatRate(x float64) string {
 	switch {
 	case x <= 0:

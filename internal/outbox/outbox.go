@@ -63,102 +63,102 @@ func New(n *cluster.Node, log *slog.Logger) *Outbox {
 }
 
 // Append implements api.Auditor.
-func (e *Outbox) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, error) {
-	e.mu.Lock()
-	from := e.Count()
-	e.writing[from]++
-	e.mu.Unlock()
-	seq, err := e.Log.Append(ctx, ev)
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	if e.writing[from]--; e.writing[from] == 0 {
-		delete(e.writing, from)
+func (o *Outbox) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, error) {
+	o.mu.Lock()
+	from := o.Count()
+	o.writing[from]++
+	o.mu.Unlock()
+	seq, err := o.Log.Append(ctx, ev)
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if o.writing[from]--; o.writing[from] == 0 {
+		delete(o.writing, from)
 	}
 	if err != nil {
 		return seq, err
 	}
 	if len(ev.Findings) > 0 {
-		e.pending = append(e.pending, item{seq: seq, findings: ev.Findings})
+		o.pending = append(o.pending, item{seq: seq, findings: ev.Findings})
 	} else if ev.Kind != watchlist.AuditSearch {
 		return seq, nil
 	}
-	e.searched = true
+	o.searched = true
 	select {
-	case e.wake <- struct{}{}:
+	case o.wake <- struct{}{}:
 	default:
 	}
 	return seq, nil
 }
 
 // Run forwards findings until ctx ends, beginning with those that earlier runs left.
-func (e *Outbox) Run(ctx context.Context) {
+func (o *Outbox) Run(ctx context.Context) {
 	for {
-		backlog, err := e.readBacklog()
-		if err == nil && e.isEdgePost {
-			e.queueBacklog(backlog)
+		backlog, err := o.readBacklog()
+		if err == nil && o.isEdgePost {
+			o.queueBacklog(backlog)
 			var home sync.WaitGroup
-			home.Go(func() { e.forwardToHome(ctx) })
+			home.Go(func() { o.forwardToHome(ctx) })
 			defer home.Wait()
 			break
 		}
 		if err == nil {
 			for _, x := range backlog {
-				e.deliver(ctx, x)
+				o.deliver(ctx, x)
 			}
 			break
 		}
-		e.log.Error("the registry does not tell what of the audit log the cluster has got", "error", err)
+		o.log.Error("the registry does not tell what of the audit log the cluster has got", "error", err)
 		if !sleep(ctx, time.Minute) {
 			return
 		}
 	}
 	for {
 		select {
-		case <-e.wake:
+		case <-o.wake:
 		case <-ctx.Done():
 			return
 		}
 		for sleep(ctx, interval) {
-			next, n, ok := e.nextProposal()
+			next, n, ok := o.nextProposal()
 			if !ok {
 				break
 			}
-			e.deliver(ctx, next)
-			e.mu.Lock()
-			e.pending = e.pending[n:]
-			e.mu.Unlock()
+			o.deliver(ctx, next)
+			o.mu.Lock()
+			o.pending = o.pending[n:]
+			o.mu.Unlock()
 		}
 	}
 }
 
 // queueBacklog puts an edge post's findings of earlier runs at the front of the queue. Every start records how far the
 // log was processed, whether or not there are findings.
-func (e *Outbox) queueBacklog(backlog []item) {
+func (o *Outbox) queueBacklog(backlog []item) {
 	backlog = slices.DeleteFunc(backlog, func(x item) bool { return len(x.findings) == 0 })
-	e.mu.Lock()
-	e.pending, e.searched = append(backlog, e.pending...), true
-	e.mu.Unlock()
+	o.mu.Lock()
+	o.pending, o.searched = append(backlog, o.pending...), true
+	o.mu.Unlock()
 	select {
-	case e.wake <- struct{}{}:
+	case o.wake <- struct{}{}:
 	default:
 	}
 }
 
 // forwardToHome sends an edge post's findings to its home cluster until ctx ends. Their arrival is recorded only with
 // the next search, because a proposal of its own would reveal that there were findings.
-func (e *Outbox) forwardToHome(ctx context.Context) {
+func (o *Outbox) forwardToHome(ctx context.Context) {
 	for sleep(ctx, interval) {
-		e.mu.Lock()
-		next, n := takeBatch(e.pending)
-		e.mu.Unlock()
+		o.mu.Lock()
+		next, n := takeBatch(o.pending)
+		o.mu.Unlock()
 		if n == 0 {
-			e.resendNext(ctx)
+			o.resendNext(ctx)
 			continue
 		}
-		e.deliver(ctx, next)
-		e.mu.Lock()
-		e.pending = e.pending[n:]
-		e.mu.Unlock()
+		o.deliver(ctx, next)
+		o.mu.Lock()
+		o.pending = o.pending[n:]
+		o.mu.Unlock()
 	}
 }
 
@@ -172,48 +172,48 @@ func takeBatch(pending []item) (out item, n int) {
 
 // nextProposal returns the next proposal: the findings of the first n pending items, and the event up to which the log
 // is then processed. ok is false if there is nothing to propose.
-func (e *Outbox) nextProposal() (out item, n int, ok bool) {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	ok, e.searched = e.searched || len(e.pending) > 0 && !e.isEdgePost, false
-	if !e.isEdgePost {
-		out, n = takeBatch(e.pending)
+func (o *Outbox) nextProposal() (out item, n int, ok bool) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	ok, o.searched = o.searched || len(o.pending) > 0 && !o.isEdgePost, false
+	if !o.isEdgePost {
+		out, n = takeBatch(o.pending)
 	}
-	out.seq = e.Count()
-	for from := range e.writing {
+	out.seq = o.Count()
+	for from := range o.writing {
 		out.seq = min(out.seq, from)
 	}
-	for _, x := range e.pending[n:] {
+	for _, x := range o.pending[n:] {
 		out.seq = min(out.seq, x.seq-1)
 	}
 	return out, n, ok
 }
 
 // readBacklog reads the events of earlier runs that the cluster has not received.
-func (e *Outbox) readBacklog() ([]item, error) {
-	from, err := e.node.Registry().SentOn(e.node.ID())
+func (o *Outbox) readBacklog() ([]item, error) {
+	from, err := o.node.Registry().SentOn(o.node.ID())
 	if err != nil {
 		return nil, err
 	}
-	if from > e.lastBeforeStart {
+	if from > o.lastBeforeStart {
 		from = 0 // The log was replaced. The cluster ignores duplicates.
 	}
-	out, read := e.readFindings(from+1, e.lastBeforeStart)
+	out, read := o.readFindings(from+1, o.lastBeforeStart)
 	if read >= checkpointStride {
-		out = append(out, item{seq: e.lastBeforeStart})
+		out = append(out, item{seq: o.lastBeforeStart})
 	}
 	return out, nil
 }
 
 // readFindings returns the events in a range that have findings, and how many events follow the last of them. An
 // unreadable part of the log is reported and skipped, so that it can't hold back later alerts.
-func (e *Outbox) readFindings(from, to uint64) (out []item, read uint64) {
-	for _, part := range e.Parts() {
+func (o *Outbox) readFindings(from, to uint64) (out []item, read uint64) {
+	for _, part := range o.Parts() {
 		last := min(part.Last, to)
 		for at := max(part.First, from); at <= last; {
-			events, err := e.Read(at, min(audit.MaxRead, int(last-at)+1))
+			events, err := o.Read(at, min(audit.MaxRead, int(last-at)+1))
 			if err != nil || len(events) == 0 {
-				e.log.Error("a part of the audit log can't be searched for what the cluster has not got; 'vigie audit verify' tells more",
+				o.log.Error("a part of the audit log can't be searched for what the cluster has not got; 'vigie audit verify' tells more",
 					"event", "audit_unread", "from", at, "to", last, "error", err)
 				break
 			}
@@ -230,30 +230,30 @@ func (e *Outbox) readFindings(from, to uint64) (out []item, read uint64) {
 }
 
 // deliver brings findings to the cluster, and retries until that succeeds or ctx ends.
-func (e *Outbox) deliver(ctx context.Context, x item) {
-	c := command.Adjudicate{Node: e.node.ID(), Seq: x.seq, Findings: x.findings}
+func (o *Outbox) deliver(ctx context.Context, x item) {
+	c := command.Adjudicate{Node: o.node.ID(), Seq: x.seq, Findings: x.findings}
 	wait := interval
 	for first := true; ctx.Err() == nil; first = false {
-		r, err := e.send(ctx, c)
+		r, err := o.send(ctx, c)
 		if err == nil {
 			for _, it := range r.Items {
 				if it.Code != command.OK {
-					e.log.Error("a verdict that was kept here was refused", "event", "verdict_refused", "audit_event", c.Seq, "code", string(it.Code))
+					o.log.Error("a verdict that was kept here was refused", "event", "verdict_refused", "audit_event", c.Seq, "code", string(it.Code))
 				}
 			}
 			return
 		}
-		if e.isEdgePost && errors.Is(err, watchlist.ErrNotFound) {
+		if o.isEdgePost && errors.Is(err, watchlist.ErrNotFound) {
 			for _, f := range c.Findings {
-				e.log.Error("WHAT WAS FOUND AT THIS POST REACHES NOBODY: the home cluster removed the post long ago. "+
+				o.log.Error("WHAT WAS FOUND AT THIS POST REACHES NOBODY: the home cluster removed the post long ago. "+
 					"It is in this post's audit log alone", "event", "finding_lost", "query", string(f.Encounter.Query))
 			}
 			return
 		}
 		if n := countVerdicts(c.Findings); first && n > 0 {
-			e.log.Warn("verdicts that were given at this post wait for the cluster", "verdicts", n, "error", err)
+			o.log.Warn("verdicts that were given at this post wait for the cluster", "verdicts", n, "error", err)
 		}
-		if h := e.node.Home(); h != nil {
+		if h := o.node.Home(); h != nil {
 			wait = homeBackoff(wait, h.Removed, err)
 		}
 		if !sleep(ctx, wait) {
@@ -287,11 +287,11 @@ func countVerdicts(findings []watchlist.Finding) (n int) {
 }
 
 // send proposes a command. An edge post's findings go to its home cluster instead.
-func (e *Outbox) send(ctx context.Context, c command.Adjudicate) (command.Result, error) {
-	if e.isEdgePost && len(c.Findings) > 0 {
-		return e.node.TellHome(ctx, c)
+func (o *Outbox) send(ctx context.Context, c command.Adjudicate) (command.Result, error) {
+	if o.isEdgePost && len(c.Findings) > 0 {
+		return o.node.TellHome(ctx, c)
 	}
-	return e.node.Propose(ctx, command.New(string(e.node.ID()), c))
+	return o.node.Propose(ctx, command.New(string(o.node.ID()), c))
 }
 
 // sleep waits for d, and reports false if ctx ended first.

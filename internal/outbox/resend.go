@@ -26,43 +26,43 @@ type resendState struct {
 
 // resendNext resends the next batch that the home cluster may have lost, if any. Completion is recorded only after the
 // last batch, so a post that stops earlier begins again.
-func (e *Outbox) resendNext(ctx context.Context) {
-	l := &e.resend
-	if l.epoch == 0 && !e.beginResend() {
+func (o *Outbox) resendNext(ctx context.Context) {
+	l := &o.resend
+	if l.epoch == 0 && !o.beginResend() {
 		return
 	}
 	if next, n := takeBatch(l.pending); n > 0 {
-		if e.deliver(ctx, next); ctx.Err() != nil {
+		if o.deliver(ctx, next); ctx.Err() != nil {
 			return // The batch may not have arrived.
 		}
 		if l.pending = l.pending[n:]; len(l.pending) > 0 {
 			return
 		}
 	}
-	if err := e.node.NoteToldHome(l.epoch); err != nil {
-		e.log.Warn("what was found at this post is sent to its home again after the next start, too", "error", err)
+	if err := o.node.NoteToldHome(l.epoch); err != nil {
+		o.log.Warn("what was found at this post is sent to its home again after the next start, too", "error", err)
 	}
 	// Always log this, and without a count, so that nobody learns whether there were discreet alerts.
-	e.log.Info("the home may have lost what was found at this post, and has it again", "event", "home_told_again")
+	o.log.Info("the home may have lost what was found at this post, and has it again", "event", "home_told_again")
 	*l = resendState{confirmed: l.epoch}
 }
 
 // beginResend reports whether the home cluster has lost data since it last had everything. If so, beginResend loads
 // the findings to resend from the audit log.
-func (e *Outbox) beginResend() bool {
-	l, now := &e.resend, e.node.HomeEpoch()
+func (o *Outbox) beginResend() bool {
+	l, now := &o.resend, o.node.HomeEpoch()
 	if now <= max(l.confirmed, 1) {
 		return false
 	}
 	if l.confirmed == 0 {
-		l.confirmed = e.node.ToldHome()
+		l.confirmed = o.node.ToldHome()
 	}
 	if now <= l.confirmed {
 		return false
 	}
 	// Events after this point reach the restored home cluster in the ordinary way.
-	list, _ := e.readFindings(1, e.Count())
-	oldest := e.node.Now().Add(-maxResendAge).UnixMilli()
+	list, _ := o.readFindings(1, o.Count())
+	oldest := o.node.Now().Add(-maxResendAge).UnixMilli()
 	l.epoch, l.pending = now, slices.DeleteFunc(list, func(x item) bool { return x.at < oldest })
 	return true
 }

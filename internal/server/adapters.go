@@ -2,13 +2,16 @@ package server
 
 import (
 	"context"
+	"encoding/hex"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/google/uuid"
 
 	"vigie/api"
 	"vigie/cluster"
+	"vigie/cluster/audit"
 	"vigie/cluster/blob"
 	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
@@ -17,6 +20,7 @@ import (
 	"vigie/index/name"
 	"vigie/internal/webhook"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 	"vigie/watchlist/names"
 )
 
@@ -59,17 +63,17 @@ type provisionalAdapter struct {
 }
 
 // KeepPhoto implements api.Provisional.
-func (d provisionalAdapter) KeepPhoto(_ context.Context, photo []byte) (watchlist.BlobID, error) {
+func (a provisionalAdapter) KeepPhoto(_ context.Context, photo []byte) (watchlist.BlobID, error) {
 	id := blob.Name(photo)
-	return id, d.blobs.Accept(id, photo)
+	return id, a.blobs.Accept(id, photo)
 }
 
 // statisticsAdapter implements api.Statistician.
 type statisticsAdapter struct{ node *cluster.Node }
 
 // Searches implements api.Statistician.
-func (d statisticsAdapter) Searches(ctx context.Context) ([]watchlist.Tally, []api.CountedNode, error) {
-	sums, list, err := d.node.Searches(ctx)
+func (a statisticsAdapter) Searches(ctx context.Context) ([]watchlist.Tally, []api.CountedNode, error) {
+	sums, list, err := a.node.Searches(ctx)
 	out := make([]api.CountedNode, len(list))
 	for i, c := range list {
 		out[i] = api.CountedNode{ID: c.Node, Complete: c.Now, Until: c.Until, Post: c.Post}
@@ -96,29 +100,29 @@ func (webhookAdapter) TestWebhook(ctx context.Context, w *watchlist.Webhook) (st
 type rotationAdapter struct{ node *cluster.Node }
 
 // Keys implements api.Rotation.
-func (d rotationAdapter) Keys() (api.KeyStatus, error) {
-	st := d.node.Keys()
-	a, err := d.node.Authority()
+func (a rotationAdapter) Keys() (api.KeyStatus, error) {
+	st := a.node.Keys()
+	ca, err := a.node.Authority()
 	return api.KeyStatus{
 		Resealing: st.Resealing, Done: st.Done, Problem: st.Problem, Retiring: st.Retiring, WaitsFor: st.WaitsFor,
 		Renaming: st.Renaming, Unaware: st.Unaware,
-		Authorities: a.Certificates, Issued: a.Issued, Behind: a.WaitsFor, Absent: a.Absent,
+		Authorities: ca.Certificates, Issued: ca.Issued, Behind: ca.WaitsFor, Absent: ca.Absent,
 	}, err
 }
 
 // Rotate implements api.Rotation.
-func (d rotationAdapter) Rotate(ctx context.Context, what api.KeyChange) error {
+func (a rotationAdapter) Rotate(ctx context.Context, what api.KeyChange) error {
 	switch {
 	case what.Key == "node":
-		return d.node.RotateNodeKey()
+		return a.node.RotateNodeKey()
 	case what.Key == "tls":
-		return d.node.RotateTLSKey()
+		return a.node.RotateTLSKey()
 	case what.Key == "cluster":
-		return d.node.RotateClusterKey(ctx)
+		return a.node.RotateClusterKey(ctx)
 	case what.Finish:
-		return d.node.DropAuthority(ctx)
+		return a.node.DropAuthority(ctx)
 	}
-	return d.node.RotateAuthority(ctx, what.Absent)
+	return a.node.RotateAuthority(ctx, what.Absent)
 }
 
 // courierAdapter implements api.PartnerFeeds. A courier's file holds the partner's list and the partner's
@@ -129,11 +133,11 @@ type courierAdapter struct {
 }
 
 // ImportFeed implements api.PartnerFeeds.
-func (d courierAdapter) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
-	if err := d.Node.ImportFeed(ctx, origin, actor, file); err != nil {
+func (a courierAdapter) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
+	if err := a.Node.ImportFeed(ctx, origin, actor, file); err != nil {
 		return err
 	}
-	err := d.server.Courier(ctx, origin, file)
+	err := a.server.Courier(ctx, origin, file)
 	var r *feed.Rejection
 	if errors.As(err, &r) {
 		return &watchlist.FeedError{Reason: string(r.Reason), Detail: r.Detail}
@@ -148,6 +152,112 @@ type photoAdapter struct {
 }
 
 // Photo implements api.Blobs.
-func (d photoAdapter) Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error) {
-	return d.node.Photo(ctx, e, id)
+func (a photoAdapter) Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error) {
+	return a.node.Photo(ctx, e, id)
+}
+
+// auditAdapter implements api.AuditReader. last returns this log's latest checkpoint as the cluster has replicated it,
+// or watchlist.ErrNotFound.
+type auditAdapter struct {
+	*audit.Log
+	last func() (watchlist.AuditCheckpoint, error)
+}
+
+func newAuditAdapter(n *cluster.Node) auditAdapter {
+	return auditAdapter{n.Audit(), func() (watchlist.AuditCheckpoint, error) { return n.Registry().LastCheckpoint(n.ID()) }}
+}
+
+// Verify implements api.AuditReader. It also compares the log with its replicated checkpoint, because a log with an
+// intact chain may still be an older copy, or a forgery by somebody who has the node's key.
+func (a auditAdapter) Verify() (api.AuditProof, error) {
+	last, err := a.last() // Read the checkpoint first, so that it is not ahead of the verified log.
+	known := err == nil
+	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+		return api.AuditProof{}, err
+	}
+	r, err := a.Log.Verify()
+	var bad *audit.CorruptError
+	if errors.As(err, &bad) {
+		return api.AuditProof{Events: max(bad.Seq, 1) - 1, Damage: bad.Reason}, nil
+	}
+	out := api.AuditProof{Events: r.Events, LastTime: r.LastTime, Head: r.Head}
+	if err != nil || !known {
+		return out, err
+	}
+	head := r.Head
+	if r.Events > last.Last {
+		next, err := a.Read(last.Last+1, 1)
+		if err != nil {
+			return api.AuditProof{}, err
+		}
+		if len(next) == 1 && next[0].Seq == last.Last+1 {
+			head = hex.EncodeToString(next[0].Prev)
+		}
+	}
+	if r.Events < last.Last || head != hex.EncodeToString(last.Head) {
+		return api.AuditProof{
+			Damage: "whole in itself, but not the log that the other nodes remember: it was replaced by an older copy, begun anew, or made again",
+		}, nil
+	}
+	out.Remembered = last.Last
+	return out, nil
+}
+
+// edgeAdapter implements api.EdgePosts.
+type edgeAdapter struct {
+	reg    *registry.Store
+	server *feedserve.Server
+	*cluster.Node
+}
+
+// EdgePosts implements api.EdgePosts.
+func (a edgeAdapter) EdgePosts() ([]api.EdgePostStatus, error) {
+	posts, err := a.reg.EdgePosts()
+	if err != nil {
+		return nil, err
+	}
+	feeds, err := a.reg.Feeds()
+	if err != nil {
+		return nil, err
+	}
+	out := make([]api.EdgePostStatus, len(posts))
+	for i, p := range posts {
+		out[i].EdgePost = p
+		at := slices.IndexFunc(feeds, func(f registry.Feed) bool { return string(f.ID) == p.Feed && !f.Ended })
+		if at < 0 {
+			continue
+		}
+		f := &feeds[at]
+		out[i].Records, out[i].Size = f.Live, f.Size
+		if c, ok := a.server.Seen(f.ID.To()); ok {
+			out[i].Asked, out[i].Verified = c.At, c.Size
+		}
+	}
+	return out, nil
+}
+
+// Invite implements api.EdgePosts.
+func (a edgeAdapter) Invite(name string, addresses []string) (put command.EdgePostPut, invitation string, err error) {
+	own, err := a.reg.Cluster()
+	if err != nil {
+		return put, "", err
+	}
+	if !watchlist.ValidAddresses(addresses) {
+		return put, "", fieldError("/addresses", "malformed", "at most 8 addresses of the form HOST:PORT")
+	}
+	b, err := a.reg.EdgeBorder()
+	if errors.Is(err, watchlist.ErrNotFound) {
+		b, err = feedserve.NewEdgeBorder(own.Origin.Country, time.Now())
+		put.Border = &b
+	}
+	if err != nil {
+		return put, "", err
+	}
+	inv, post, err := feedserve.NewInvitation(own.Origin, b, name, addresses, time.Now())
+	if err != nil {
+		return put, "", err
+	}
+	put.Post = post
+	invitation, err = inv.Text()
+	return put, invitation, err
 }

@@ -22,32 +22,32 @@ type evidenceAdapter struct {
 }
 
 // Dossier implements api.Evidence.
-func (d evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte, error) {
-	reg, e := d.node.Registry(), &q.Record.Encounter
+func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte, error) {
+	reg, e := a.node.Registry(), &q.Record.Encounter
 	setup, err := reg.Cluster()
 	if err != nil {
 		return nil, err
 	}
 	h := &dossier.Hit{Disclosed: newDisclosed(setup, q.By, q.Recipient, q.Reason), Record: q.Record}
 	from := min(e.At, q.Record.OpenedAt) // The searching node's clock may have been ahead.
-	if h.Logs, err = d.node.Evidence(ctx, cluster.EvidenceQuery{Query: e.Query, Record: q.Record.ID, Entry: e.Entry, From: from}); err != nil {
+	if h.Logs, err = a.node.Evidence(ctx, cluster.EvidenceQuery{Query: e.Query, Record: q.Record.ID, Entry: e.Entry, From: from}); err != nil {
 		return nil, err
 	}
 	files := map[string][]byte{}
-	if err := d.addEntry(ctx, h, setup.Origin.Country, files); err != nil {
+	if err := a.addEntry(ctx, h, setup.Origin.Country, files); err != nil {
 		return nil, err
 	}
 	people, version, err := findReferences(h)
 	if err != nil {
 		return nil, err
 	}
-	if err := d.addCalibration(ctx, h, version, files); err != nil {
+	if err := a.addCalibration(ctx, h, version, files); err != nil {
 		return nil, err
 	}
 	if h.Calibration != nil && h.Calibration.Decision != nil {
 		people = append(people, h.Calibration.Decision.By)
 	}
-	if err := d.addNames(&h.Disclosed, people); err != nil {
+	if err := a.addNames(&h.Disclosed, people); err != nil {
 		return nil, err
 	}
 	if at := &h.Record.Encounter; h.Nodes[at.Node] == "" { // An edge post, or a node that was removed since.
@@ -56,8 +56,8 @@ func (d evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 			h.Logs = append(h.Logs, cluster.NodeEvidence{Node: at.Node, Missing: true})
 		}
 	}
-	h.Witnesses = d.node.Witnesses(ctx, h.Checkpoints())
-	return dossier.Pack(h, files, setup.CACert, d.node)
+	h.Witnesses = a.node.Witnesses(ctx, h.Checkpoints())
+	return dossier.Pack(h, files, setup.CACert, a.node)
 }
 
 // newDisclosed returns the header that all files for a court share.
@@ -70,11 +70,11 @@ func newDisclosed(setup command.ClusterSetup, by, recipient, reason string) doss
 }
 
 // addNames adds the names of the accounts and nodes.
-func (d evidenceAdapter) addNames(out *dossier.Disclosed, people []string) error {
+func (a evidenceAdapter) addNames(out *dossier.Disclosed, people []string) error {
 	for _, id := range people {
-		out.Accounts[id] = d.accountName(id)
+		out.Accounts[id] = a.accountName(id)
 	}
-	members, err := d.node.Registry().Members()
+	members, err := a.node.Registry().Members()
 	for _, m := range members {
 		out.Nodes[m.ID] = m.Name
 	}
@@ -87,15 +87,15 @@ func (d evidenceAdapter) addNames(out *dossier.Disclosed, people []string) error
 }
 
 // Journal implements api.Evidence.
-func (d evidenceAdapter) Journal(ctx context.Context, q api.JournalDisclosure) ([]byte, error) {
-	setup, err := d.node.Registry().Cluster()
+func (a evidenceAdapter) Journal(ctx context.Context, q api.JournalDisclosure) ([]byte, error) {
+	setup, err := a.node.Registry().Cluster()
 	if err != nil {
 		return nil, err
 	}
 	j := &dossier.Journal{Disclosed: newDisclosed(setup, q.By, q.Recipient, q.Reason), Asked: cluster.JournalQuery{
 		From: q.From.UnixMilli(), Until: q.Until.UnixMilli(), Entry: q.Entry, Account: q.Account, Post: q.Post,
 	}}
-	if j.Logs, err = d.node.Journal(ctx, j.Asked); err != nil {
+	if j.Logs, err = a.node.Journal(ctx, j.Asked); err != nil {
 		return nil, err
 	}
 	people := []string{q.By, q.Account}
@@ -108,21 +108,21 @@ func (d evidenceAdapter) Journal(ctx context.Context, q api.JournalDisclosure) (
 			people = append(people, ev.Principal)
 		}
 	}
-	if err := d.addNames(&j.Disclosed, people); err != nil {
+	if err := a.addNames(&j.Disclosed, people); err != nil {
 		return nil, err
 	}
-	j.Witnesses = d.node.Witnesses(ctx, j.Checkpoints())
-	return dossier.PackJournal(j, setup.CACert, d.node)
+	j.Witnesses = a.node.Witnesses(ctx, j.Checkpoints())
+	return dossier.PackJournal(j, setup.CACert, a.node)
 }
 
 // addEntry adds the entry as it was at the time of the search, and its photos.
-func (d evidenceAdapter) addEntry(ctx context.Context, h *dossier.Hit, own watchlist.Country, files map[string][]byte) error {
+func (a evidenceAdapter) addEntry(ctx context.Context, h *dossier.Hit, own watchlist.Country, files map[string][]byte) error {
 	e := &h.Record.Encounter
 	if e.Entry.Origin() != own {
 		h.Absent = dossier.AbsentForeign
 		return nil
 	}
-	now, err := d.node.Registry().Entry(e.Entry)
+	now, err := a.node.Registry().Entry(e.Entry)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		h.Absent = dossier.AbsentErased
 		return nil
@@ -131,7 +131,7 @@ func (d evidenceAdapter) addEntry(ctx context.Context, h *dossier.Hit, own watch
 		return err
 	}
 	if now.Revision != e.Revision {
-		x, err := d.node.Registry().Exhibit(e.Entry, e.Revision)
+		x, err := a.node.Registry().Exhibit(e.Entry, e.Revision)
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 			return err
 		}
@@ -142,7 +142,7 @@ func (d evidenceAdapter) addEntry(ctx context.Context, h *dossier.Hit, own watch
 	}
 	h.Entry = now.Clone()
 	h.Entry.Distinct = nil // Distinct names other entries, which the court has not asked for.
-	return addPhotos(ctx, d.node.Blobs(), h, files)
+	return addPhotos(ctx, a.node.Blobs(), h, files)
 }
 
 // photoSource returns photos. The error wraps watchlist.ErrNotFound if no node has the photo.
@@ -193,13 +193,13 @@ func findReferences(h *dossier.Hit) (people []string, calibration string, err er
 }
 
 // addCalibration adds the calibration that the face score was judged by.
-func (d evidenceAdapter) addCalibration(ctx context.Context, h *dossier.Hit, version string, files map[string][]byte) error {
+func (a evidenceAdapter) addCalibration(ctx context.Context, h *dossier.Hit, version string, files map[string][]byte) error {
 	if version == "" {
 		return nil
 	}
 	c := &dossier.Calibration{Version: version}
-	file, report := d.calibrations.Shipped()
-	decisions, err := d.node.Registry().Calibrations()
+	file, report := a.calibrations.Shipped()
+	decisions, err := a.node.Registry().Calibrations()
 	if err != nil {
 		return err
 	}
@@ -208,10 +208,10 @@ func (d evidenceAdapter) addCalibration(ctx context.Context, h *dossier.Hit, ver
 			continue
 		}
 		c.Decision = &decisions[i]
-		if file, err = d.node.Blobs().Get(ctx, c.Decision.File); err != nil {
+		if file, err = a.node.Blobs().Get(ctx, c.Decision.File); err != nil {
 			return err
 		}
-		if report, err = d.calibrations.Inspect(file); err != nil {
+		if report, err = a.calibrations.Inspect(file); err != nil {
 			return err
 		}
 	}
@@ -235,11 +235,11 @@ func groupErrorRates(r api.CalibrationReport) []dossier.Measured {
 }
 
 // accountName returns the login or key label for an id, or the id itself if it is unknown.
-func (d evidenceAdapter) accountName(id string) string {
-	if u, err := d.node.Registry().User(watchlist.UserID(id)); err == nil {
+func (a evidenceAdapter) accountName(id string) string {
+	if u, err := a.node.Registry().User(watchlist.UserID(id)); err == nil {
 		return u.Login
 	}
-	if k, err := d.node.Registry().APIKey(watchlist.KeyID(id)); err == nil {
+	if k, err := a.node.Registry().APIKey(watchlist.KeyID(id)); err == nil {
 		return k.Label
 	}
 	return id

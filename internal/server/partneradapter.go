@@ -29,19 +29,19 @@ type partnerAdapter struct {
 	server *feedserve.Server
 }
 
-func (d partnerAdapter) origin() (watchlist.Origin, error) {
-	setup, err := d.reg.Cluster()
+func (a partnerAdapter) origin() (watchlist.Origin, error) {
+	setup, err := a.reg.Cluster()
 	return setup.Origin, err
 }
 
 // Country implements api.Partners.
-func (d partnerAdapter) Country() (api.CountryStatus, error) {
-	own, err := d.origin()
+func (a partnerAdapter) Country() (api.CountryStatus, error) {
+	own, err := a.origin()
 	if err != nil {
 		return api.CountryStatus{}, err
 	}
 	out := api.CountryStatus{Country: own.Country}
-	b, err := d.reg.Border()
+	b, err := a.reg.Border()
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return out, nil
 	} else if err != nil {
@@ -103,16 +103,16 @@ func certifiedUntil(b watchlist.Border) int64 {
 }
 
 // Partners implements api.Partners.
-func (d partnerAdapter) Partners() ([]api.PartnerStatus, error) {
-	all, err := d.reg.Partners()
+func (a partnerAdapter) Partners() ([]api.PartnerStatus, error) {
+	all, err := a.reg.Partners()
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
-	feeds, err := d.reg.Feeds()
+	feeds, err := a.reg.Feeds()
 	if err != nil {
 		return nil, err
 	}
-	b, err := d.reg.Border()
+	b, err := a.reg.Border()
 	if err != nil {
 		return nil, err
 	}
@@ -145,7 +145,7 @@ func (d partnerAdapter) Partners() ([]api.PartnerStatus, error) {
 				return nil, err
 			}
 			st.Sending.History = feed.History(f.ID, f.Epoch, f.Size, root)
-			if c, ok := d.server.Seen(f.ID.To()); ok {
+			if c, ok := a.server.Seen(f.ID.To()); ok {
 				st.Sending.Asked, st.Sending.Verified, st.Sending.Ahead = c.At, c.Size, c.Epoch == f.Epoch && c.Size > f.Size
 				st.Sending.Another = c.Another
 			}
@@ -156,8 +156,8 @@ func (d partnerAdapter) Partners() ([]api.PartnerStatus, error) {
 }
 
 // Returned implements api.Losses.
-func (d partnerAdapter) Returned(after string, limit int) ([]api.ReturnedRecord, string, error) {
-	all, next, err := d.reg.ReturnedAfter(after, limit)
+func (a partnerAdapter) Returned(after string, limit int) ([]api.ReturnedRecord, string, error) {
+	all, next, err := a.reg.ReturnedAfter(after, limit)
 	out := make([]api.ReturnedRecord, len(all))
 	for i, r := range all {
 		out[i] = api.ReturnedRecord{
@@ -168,12 +168,12 @@ func (d partnerAdapter) Returned(after string, limit int) ([]api.ReturnedRecord,
 }
 
 // Sharing implements api.Partners.
-func (d partnerAdapter) Sharing(version uint64) (api.SharingDecision, error) {
-	own, err := d.origin()
+func (a partnerAdapter) Sharing(version uint64) (api.SharingDecision, error) {
+	own, err := a.origin()
 	if err != nil {
 		return api.SharingDecision{}, err
 	}
-	list, err := d.reg.SharingDecisions()
+	list, err := a.reg.SharingDecisions()
 	switch {
 	case err != nil:
 		return api.SharingDecision{}, err
@@ -189,21 +189,21 @@ func (d partnerAdapter) Sharing(version uint64) (api.SharingDecision, error) {
 }
 
 // Export implements api.Partners.
-func (d partnerAdapter) Export(c watchlist.Country, from, lost uint64, w io.Writer) error {
+func (a partnerAdapter) Export(c watchlist.Country, from, lost uint64, w io.Writer) error {
 	b := bufio.NewWriterSize(w, 64<<10)
-	if _, err := feedserve.Export(d.reg, string(c), from, lost, b); err != nil {
+	if _, err := feedserve.Export(a.reg, string(c), from, lost, b); err != nil {
 		return feedserve.Explain(err)
 	}
 	return b.Flush()
 }
 
 // SetUp implements api.PartnerKeys.
-func (d partnerAdapter) SetUp(said watchlist.Border, newKey bool) (command.BorderPut, error) {
-	own, err := d.origin()
+func (a partnerAdapter) SetUp(said watchlist.Border, newKey bool) (command.BorderPut, error) {
+	own, err := a.origin()
 	if err != nil {
 		return command.BorderPut{}, err
 	}
-	_, err = d.reg.Border()
+	_, err = a.reg.Border()
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return command.BorderPut{}, err
 	}
@@ -220,7 +220,7 @@ func (d partnerAdapter) SetUp(said watchlist.Border, newKey bool) (command.Borde
 }
 
 // Pair implements api.PartnerKeys.
-func (d partnerAdapter) Pair(text, fingerprint string, follow, replace bool) (command.PartnerPut, error) {
+func (a partnerAdapter) Pair(text, fingerprint string, follow, replace bool) (command.PartnerPut, error) {
 	card, err := feed.ParseCard(text)
 	if err != nil {
 		return command.PartnerPut{}, fieldError("/card", "malformed", "not a whole card as 'vigie partner card' writes it")
@@ -231,15 +231,15 @@ func (d partnerAdapter) Pair(text, fingerprint string, follow, replace bool) (co
 	}
 	put := command.PartnerPut{Card: card, Follow: follow && len(card.Addresses) > 0, Create: !replace}
 	if replace {
-		keys, err := d.nextKeys(card.Country, card.Recipient)
+		keys, err := a.nextKeys(card.Country, card.Recipient)
 		put.Keys = &keys
 		return put, err
 	}
-	own, err := d.origin()
+	own, err := a.origin()
 	if err != nil {
 		return put, err
 	}
-	b, err := d.reg.Border()
+	b, err := a.reg.Border()
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return put, fieldError("", "required", "set up this country first: 'vigie country setup'")
 	} else if err != nil {
@@ -259,8 +259,8 @@ func fieldError(pointer, code, detail string) error {
 }
 
 // nextKeys generates the next keys of the feed to a country.
-func (d partnerAdapter) nextKeys(c watchlist.Country, recipient []byte) (command.FeedKeys, error) {
-	feeds, err := d.reg.Feeds()
+func (a partnerAdapter) nextKeys(c watchlist.Country, recipient []byte) (command.FeedKeys, error) {
+	feeds, err := a.reg.Feeds()
 	if err != nil {
 		return command.FeedKeys{}, err
 	}
@@ -273,23 +273,23 @@ func (d partnerAdapter) nextKeys(c watchlist.Country, recipient []byte) (command
 }
 
 // Rekey implements api.PartnerKeys.
-func (d partnerAdapter) Rekey(c watchlist.Country) (command.FeedRekey, error) {
-	p, err := d.reg.Partner(c)
+func (a partnerAdapter) Rekey(c watchlist.Country) (command.FeedRekey, error) {
+	p, err := a.reg.Partner(c)
 	if err != nil {
 		return command.FeedRekey{}, err
 	}
-	keys, err := d.nextKeys(c, p.Card.Recipient)
+	keys, err := a.nextKeys(c, p.Card.Recipient)
 	return command.FeedRekey{Keys: keys}, err
 }
 
 // Copy implements api.PartnerKeys.
-func (d partnerAdapter) Copy(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error) {
+func (a partnerAdapter) Copy(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error) {
 	return feed.CopyOf(e, g)
 }
 
 // Disclosures implements api.Disclosures.
-func (d partnerAdapter) Disclosures() ([]api.PartnerDisclosure, error) {
-	all, err := d.reg.Disclosures()
+func (a partnerAdapter) Disclosures() ([]api.PartnerDisclosure, error) {
+	all, err := a.reg.Disclosures()
 	out := make([]api.PartnerDisclosure, len(all))
 	for i, x := range all {
 		out[i] = api.PartnerDisclosure{To: x.To, Entry: x.Entry, Groups: x.Groups, By: x.By, Reason: x.Reason, At: x.At}
@@ -298,8 +298,8 @@ func (d partnerAdapter) Disclosures() ([]api.PartnerDisclosure, error) {
 }
 
 // Disclosed implements api.Disclosures.
-func (d partnerAdapter) Disclosed(id watchlist.EntryID) ([]api.DisclosedPart, error) {
-	all, err := d.reg.Disclosed(id)
+func (a partnerAdapter) Disclosed(id watchlist.EntryID) ([]api.DisclosedPart, error) {
+	all, err := a.reg.Disclosed(id)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return nil, nil
 	} else if err != nil {
@@ -324,8 +324,8 @@ func (d partnerAdapter) Disclosed(id watchlist.EntryID) ([]api.DisclosedPart, er
 }
 
 // Holders implements api.Disclosures.
-func (d partnerAdapter) Holders(id watchlist.EntryID) (out []api.EntryHolder, err error) {
-	v, err := d.reg.View()
+func (a partnerAdapter) Holders(id watchlist.EntryID) (out []api.EntryHolder, err error) {
+	v, err := a.reg.View()
 	if err != nil {
 		return nil, err
 	}
@@ -356,7 +356,7 @@ func (d partnerAdapter) Holders(id watchlist.EntryID) (out []api.EntryHolder, er
 		if x := f.Cosigned; x != nil && x.Size > at {
 			h.Confirmed, h.SignedAt = true, x.At
 		}
-		if c, ok := d.server.Seen(f.ID.To()); ok && c.Epoch == f.Epoch && c.Held > at {
+		if c, ok := a.server.Seen(f.ID.To()); ok && c.Epoch == f.Epoch && c.Held > at {
 			h.Confirmed = true
 		}
 		out = append(out, h)

@@ -21,27 +21,27 @@ type statusAdapter struct {
 }
 
 // Status implements api.ClusterInfo.
-func (c *statusAdapter) Status() api.ClusterStatus {
-	st := c.node.Status()
+func (a *statusAdapter) Status() api.ClusterStatus {
+	st := a.node.Status()
 	out := api.ClusterStatus{
 		Node:    watchlist.Member{ID: st.ID, Name: st.Name, Role: st.Role},
-		Version: c.version, Reader: int(st.Reader), State: st.State, Divergence: st.Divergence, Clock: st.ClockProblem,
+		Version: a.version, Reader: int(st.Reader), State: st.State, Divergence: st.Divergence, Clock: st.ClockProblem,
 		Leader: st.Leader, Term: st.Term, Committed: st.CommitIndex, Applied: st.Stamp.AppliedIndex,
-		Replication: replicationStatus(&st), Partners: st.Partners, Deadlines: c.deadlines.get(),
-		Gallery: c.galleryStatus(c.galleries.First), Second: c.secondStatus(), Text: textStatus(c.texts.Status()),
+		Replication: replicationStatus(&st), Partners: st.Partners, Deadlines: a.deadlines.get(),
+		Gallery: a.galleryStatus(a.galleries.First), Second: a.secondStatus(), Text: textStatus(a.texts.Status()),
 	}
 	out.Settings = api.Settings{
-		TargetFPIR: c.policy.targetFPIR(), Unrecorded: c.conf.Match.Unrecorded,
-		Audit: c.conf.Retention.Audit.Std(), Ended: c.conf.Retention.Ended.Std(), Traces: c.conf.Retention.Traces.Std(),
+		TargetFPIR: a.policy.targetFPIR(), Unrecorded: a.conf.Match.Unrecorded,
+		Audit: a.conf.Retention.Audit.Std(), Ended: a.conf.Retention.Ended.Std(), Traces: a.conf.Retention.Traces.Std(),
 	}
 	out.Disk = api.DiskStatus{
 		State: st.Disk.State.String(), Problem: st.Disk.Problem, Since: st.Disk.Since,
 		Free: st.Disk.Free, Size: st.Disk.Size, Reserve: st.Disk.Reserve, Sync: st.Disk.Worst, Errors: st.Disk.Errors,
 	}
-	if h := c.node.Home(); h != nil {
-		out.Home = &api.HomeStatus{Post: h.Post, Addresses: h.Addresses, Linked: c.node.Linked(), Removed: h.Removed}
+	if h := a.node.Home(); h != nil {
+		out.Home = &api.HomeStatus{Post: h.Post, Addresses: h.Addresses, Linked: a.node.Linked(), Removed: h.Removed}
 	}
-	if f, err := c.node.FaceSearch(); err == nil {
+	if f, err := a.node.FaceSearch(); err == nil {
 		out.FaceSearch = f
 	}
 	q := &st.Quorum
@@ -63,10 +63,10 @@ func (c *statusAdapter) Status() api.ClusterStatus {
 	return out
 }
 
-func (c *statusAdapter) galleryStatus(m *galleries.Manager) api.GalleryStatus {
+func (a *statusAdapter) galleryStatus(m *galleries.Manager) api.GalleryStatus {
 	st := m.Stats()
 	out := api.GalleryStatus{
-		Kernel: c.kernel, Model: m.Model(), Templates: st.Templates, Rows: st.Rows, Skipped: st.Skipped, Segments: st.Segments,
+		Kernel: a.kernel, Model: m.Model(), Templates: st.Templates, Rows: st.Rows, Skipped: st.Skipped, Segments: st.Segments,
 		HotBytes: int64(st.Rows) * int64(st.HotBytes), Oldest: st.Oldest, Applied: st.Applied,
 	}
 	if files, ok := m.KeptStats(); ok {
@@ -76,15 +76,15 @@ func (c *statusAdapter) galleryStatus(m *galleries.Manager) api.GalleryStatus {
 }
 
 // secondStatus describes the second encoder, or returns nil if there is none.
-func (c *statusAdapter) secondStatus() *api.SecondEncoder {
-	if c.second == nil {
+func (a *statusAdapter) secondStatus() *api.SecondEncoder {
+	if a.second == nil {
 		return nil
 	}
-	m, recipe := c.galleries.Second, c.second.Recipe
+	m, recipe := a.galleries.Second, a.second.Recipe
 	used := m.Calibration()
 	return &api.SecondEncoder{
 		Recipe: recipe.ID, Model: used.Model(), Licence: recipe.File.Licence, Use: recipe.Use,
-		Calibration: used.Version(), InForce: m.Status().InForce, Cohort: used.Cohort(), Gallery: c.galleryStatus(m),
+		Calibration: used.Version(), InForce: m.Status().InForce, Cohort: used.Cohort(), Gallery: a.galleryStatus(m),
 	}
 }
 
@@ -106,15 +106,15 @@ func replicationStatus(st *cluster.Status) api.Replication {
 }
 
 // Origin implements api.ClusterInfo.
-func (c *statusAdapter) Origin() (watchlist.Origin, error) {
-	if o := c.origin.Load(); o != nil {
+func (a *statusAdapter) Origin() (watchlist.Origin, error) {
+	if o := a.origin.Load(); o != nil {
 		return *o, nil
 	}
-	setup, err := c.node.Registry().Cluster()
+	setup, err := a.node.Registry().Cluster()
 	if err != nil {
 		return watchlist.Origin{}, fmt.Errorf("read the cluster's origin: %w", err)
 	}
-	c.origin.Store(&setup.Origin)
+	a.origin.Store(&setup.Origin)
 	return setup.Origin, nil
 }
 

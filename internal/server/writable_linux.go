@@ -21,6 +21,6 @@ func CheckWritable(dir string) error {
 			"As a service the node may write into /var/lib/vigie alone. For another folder: systemctl edit vigie, below [Service] "+
 				"the line ReadWritePaths=%s, then systemctl restart vigie. Otherwise the disk is mounted read-only: dmesg says why.", dir)
 	}
-	return hint.Wrap(fmt.Errorf("%s can't be written to: %w",
-		dir, err), "It has to belong to the user that runs the node: chown -R vigie: %s", dir)
+	return hint.Wrap(fmt.Errorf("%s can't be written to: %w", dir, err),
+		"It has to belong to the user that runs the node: chown -R vigie: %s", dir)
 }

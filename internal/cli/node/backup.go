@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -139,10 +140,8 @@ func runBackup(ctx context.Context, env *cli.Env, t backupTarget) (err error) {
 		return fmt.Errorf("sync the backup: %w", err)
 	}
 	rep, err := verifyBackup(partial, trial)
-	if why := explainNoRoom(err); why != nil {
-		return why
-	} else if err != nil {
-		return fmt.Errorf("the backup is NOT good and was removed: %w", err)
+	if err != nil {
+		return cmp.Or(explainNoRoom(err), fmt.Errorf("the backup is NOT good and was removed: %w", err))
 	}
 	if err := os.Rename(partial, t.path); err != nil {
 		return fmt.Errorf("name the backup: %w", err)
@@ -272,10 +271,8 @@ the photos and the audit chain. Works anywhere; no node is touched.`,
 				return err
 			}
 			rep, err := verifyBackup(args[0], keys...)
-			if why := explainNoRoom(err); why != nil {
-				return why
-			} else if err != nil {
-				return fmt.Errorf("this backup is NOT good: %w", err)
+			if err != nil {
+				return cmp.Or(explainNoRoom(err), fmt.Errorf("this backup is NOT good: %w", err))
 			}
 			return emitBackup(env, rep)
 		},

@@ -85,7 +85,7 @@ func loadOrCreateConfig(env *cli.Env, n *nodeFlags) (c *config.Config, created b
 	if c, err = config.Parse(path, b); err != nil {
 		return nil, false, hint.Wrap(cli.AsUsage(err), "%s was not written; the lines are those that it would have.", path)
 	}
-	if err := CheckOwner(c.Node.DataDir); err != nil {
+	if err := checkOwner(c.Node.DataDir); err != nil {
 		return nil, false, err
 	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {

@@ -55,5 +55,5 @@ func loadConfigAsOwner(env *cli.Env) (*config.Config, error) {
 	if err != nil {
 		return nil, err
 	}
-	return c, CheckOwner(c.Node.DataDir)
+	return c, checkOwner(c.Node.DataDir)
 }

@@ -4,6 +4,9 @@ package node
 
 import "errors"
 
+// checkOwner checks nothing outside Linux.
+func checkOwner(string) error { return nil }
+
 var errPlatform = errors.New("not known on this system")
 
 func freeSpace(string) (uint64, error) { return 0, errPlatform }

@@ -1,6 +1,0 @@
-//go:build !linux
-
-package node
-
-// checkOwner checks nothing outside Linux.
-func checkOwner(string) error { return nil }
