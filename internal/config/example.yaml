@@ -160,8 +160,8 @@ faces:
     calibration: ""
 
 match:
-  # Share of searches for people who are NOT listed that may still return a face
-  # candidate. Lower: fewer false leads, more missed persons.
+  # Share of searches for people who are NOT listed that may still raise an alert, by
+  # all evidence together. Lower: fewer false leads, more missed persons.
   target_fpir: 0.01
   # Assumed share of travellers who are listed. Moves the bands of all leads,
   # not their order.
@@ -205,8 +205,8 @@ watch:
   searches_per_day: 5000
   same_entry_per_day: 100
   # How many times beyond one of these limits the account is stopped until the last 24
-  # hours hold less: it can then neither search nor read. 0 is never. Administrators and
-  # API keys, on which a whole post may hang, are noticed only.
+  # hours hold less: it can then only make border checks and work its queue. 0 is never.
+  # Administrators and API keys, on which a whole post may hang, are noticed only.
   stop_at: 3
   # An account for which more wrong passwords than this are given within 24 hours is told of
   # in the same way. It is not shut.
