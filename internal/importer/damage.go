@@ -140,7 +140,7 @@ const exactDigits = 15
 type seriesStats struct {
 	lengths map[int]int
 	zero    bool // some begin with 0
-	exact   bool // exact some have a digit other than 0 after the first exactDigits
+	exact   bool // some have a digit other than 0 after the first exactDigits
 }
 
 func (h *seriesStats) add(number string) {

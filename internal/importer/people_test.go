@@ -173,8 +173,8 @@ func TestSpecimenIsNeverGuessed(t *testing.T) {
 }
 
 func TestAliasesOnLinesOfTheirOwn(t *testing.T) {
-	recs, bad := collect(t, CSV([]byte(header+"A-1;arrestation;x;03/02/2026;N;P;\"Foday\nLe Grand / Fo\";;;;;;;\n"),
-		mapping(t, ExampleMapping)))
+	recs, bad := collect(t,
+		CSV([]byte(header+"A-1;arrestation;x;03/02/2026;N;P;\"Foday\nLe Grand / Fo\";;;;;;;\n"), mapping(t, ExampleMapping)))
 	if bad != "" || len(recs) != 1 || len(recs[0].Entry.Names) != 4 || recs[0].Entry.Names[2].Full != "Le Grand" {
 		t.Errorf("%+v, problems: %s", recs, bad)
 	}

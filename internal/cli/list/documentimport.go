@@ -3,7 +3,6 @@ package list
 import (
 	"context"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"io"
 	"iter"
@@ -17,7 +16,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/internal/cli"
-	"vigie/internal/hint"
 	"vigie/internal/importer"
 	"vigie/watchlist"
 )
@@ -29,7 +27,7 @@ const reportsPerRequest = 250
 type documentImport struct {
 	env                *cli.Env
 	path, label, batch string
-	dates              string // dates the date layout of a CSV file
+	dates              string // the date layout of a CSV file
 	dryRun             bool
 	keepUntil          time.Time
 	records            iter.Seq2[*importer.Report, error]
@@ -112,48 +110,21 @@ func (d *documentImport) open(path string) error {
 
 // run checks all lines, then writes the good ones unless it is a dry run.
 func (d *documentImport) run(ctx context.Context) error {
-	good, err := d.check(time.Now())
+	now, r := time.Now(), &d.report
+	good, err := checkLines(d.records, &r.Lines, &r.Problems, func(rec *importer.Report) []importer.Problem {
+		return rec.Check(now, d.keepUntil)
+	})
 	if err != nil {
-		return err
+		return fmt.Errorf("%s: %w", d.path, err)
 	}
+	r.Good, r.Warnings = len(good), importer.ReportDoubts(good)
 	if !d.dryRun && len(good) > 0 {
 		err = d.write(ctx, good)
 	}
 	if perr := d.print(err); perr != nil {
 		return perr
 	}
-	switch {
-	case err != nil && d.report.Batch == "":
-		return err // nothing was written
-	case err != nil:
-		return hint.Wrap(err, "What is written stays written. Run the same command again to go on.")
-	case len(d.report.Problems) > 0:
-		return cli.ErrSilent
-	}
-	return nil
-}
-
-func (d *documentImport) check(now time.Time) ([]*importer.Report, error) {
-	var good []*importer.Report
-	for rec, err := range d.records {
-		d.report.Lines++
-		var bad importer.Problems
-		switch {
-		case errors.As(err, &bad):
-			d.report.Problems = append(d.report.Problems, bad...)
-		case err != nil:
-			return nil, fmt.Errorf("%s: %w", d.path, err)
-		default:
-			if bad = rec.Check(now, d.keepUntil); len(bad) > 0 {
-				d.report.Problems = append(d.report.Problems, bad...)
-				continue
-			}
-			good = append(good, rec)
-		}
-	}
-	d.report.Good = len(good)
-	d.report.Warnings = importer.ReportDoubts(good)
-	return good, nil
+	return explainImport(err, r.Batch != "", r.Problems)
 }
 
 // write sends the lines. A report's id is derived from batch and line, so a line whose answer was lost is found
@@ -232,17 +203,8 @@ func toReportInput(r *watchlist.ReportedDocument) client.ReportInput {
 // print shows the report; stopped is why the import ended early, or nil.
 func (d *documentImport) print(stopped error) error {
 	r := d.report
-	if r.Problems == nil {
-		r.Problems = []importer.Problem{}
-	}
 	return d.env.Emit(r, func(w io.Writer) {
-		for _, x := range r.Problems {
-			cli.Row(w, x.Error())
-		}
-		for _, x := range r.Warnings {
-			cli.Row(w, "WARNING: "+x.Error())
-		}
-		cli.Rowf(w, "%d lines, %d good, %d problems.", r.Lines, r.Good, len(r.Problems))
+		writeFindings(w, r.Lines, r.Good, r.Problems, r.Warnings)
 		switch {
 		case r.DryRun:
 			cli.Row(w, "Dry run: nothing was sent.")

@@ -119,8 +119,8 @@ whom to call, are shown to the officer with a lead.`,
 			for i, b := range files {
 				f, err := sendFace(cmd.Context(), c, w.Id, b, cli.IdempotencyKey())
 				if err != nil {
-					return hint.Wrap(fmt.Errorf("entry %s is written, but %s was refused: %w",
-						w.Id, photos[i], err), "Add another photo: vigie entry face-add %s FILE", w.Id)
+					return hint.Wrap(fmt.Errorf("entry %s is written, but %s was refused: %w", w.Id, photos[i], err),
+						"Add another photo: vigie entry face-add %s FILE", w.Id)
 				}
 				w.Revision, w.Index = f.Revision, f.Index
 				for _, x := range f.Warnings {
@@ -132,8 +132,8 @@ whom to call, are shown to the officer with a lead.`,
 			}
 			if err := printImpact(cmd.Context(), env, c, w.Id,
 				client.ImpactRequest{Purpose: "investigation", Reason: "draft of case " + in.CaseReference}); err != nil {
-				return hint.Wrap(fmt.Errorf("the draft %s is written, but not what it does to the list: %w",
-					w.Id, err), "Ask again: vigie entry impact %s --reason TEXT", w.Id)
+				return hint.Wrap(fmt.Errorf("the draft %s is written, but not what it does to the list: %w", w.Id, err),
+					"Ask again: vigie entry impact %s --reason TEXT", w.Id)
 			}
 			return nil
 		},

@@ -192,42 +192,64 @@ func (im *importRun) run(ctx context.Context) error {
 	if perr := im.print(err); perr != nil {
 		return perr
 	}
-	if err != nil && (im.report.Batch == "" || hint.Of(err) != "") {
-		return err // nothing was written, or the error says how to go on
-	}
-	if err != nil {
+	return explainImport(err, im.report.Batch != "", im.report.Problems)
+}
+
+// explainImport returns the error that an import of entries or documents ends with. begun tells that a batch was started.
+func explainImport(err error, begun bool, problems []importer.Problem) error {
+	switch {
+	case err != nil && begun && hint.Of(err) == "":
 		return hint.Wrap(err, "What is written stays written. Run the same command again to go on.")
-	}
-	if len(im.report.Problems) > 0 {
+	case err == nil && len(problems) > 0:
 		return cli.ErrSilent
 	}
-	return nil
+	return err
+}
+
+// checkLines counts the lines of a file, collects their problems, and returns the records in which check finds none.
+func checkLines[R any](records iter.Seq2[*R, error], lines *int, problems *[]importer.Problem,
+	check func(*R) []importer.Problem,
+) (good []*R, _ error) {
+	*problems = []importer.Problem{} // never null in JSON
+	for rec, err := range records {
+		*lines++
+		var bad importer.Problems
+		if err == nil {
+			bad = check(rec)
+		} else if !errors.As(err, &bad) {
+			return nil, err
+		}
+		if *problems = append(*problems, bad...); err == nil && len(bad) == 0 {
+			good = append(good, rec)
+		}
+	}
+	return good, nil
+}
+
+// writeFindings prints the problems and warnings of an import, and then their count.
+func writeFindings(w io.Writer, lines, good int, problems, warnings []importer.Problem) {
+	for _, x := range problems {
+		cli.Row(w, x.Error())
+	}
+	for _, x := range warnings {
+		cli.Row(w, "WARNING: "+x.Error())
+	}
+	cli.Rowf(w, "%d lines, %d good, %d problems.", lines, good, len(problems))
 }
 
 // check reads every line and keeps those that can be written.
 func (im *importRun) check(now time.Time) ([]*importer.Record, error) {
-	var good []*importer.Record
-	for rec, err := range im.records() {
-		im.report.Lines++
-		if err != nil {
-			var bad importer.Problems
-			if !errors.As(err, &bad) {
-				return nil, fmt.Errorf("%s: %w", im.path, err)
-			}
-			im.report.Problems = append(im.report.Problems, bad...)
-			continue
-		}
+	good, err := checkLines(im.records(), &im.report.Lines, &im.report.Problems, func(rec *importer.Record) []importer.Problem {
 		bad := rec.Check(now)
 		for _, name := range rec.Photos {
 			if detail := im.checkPhoto(name); detail != "" {
 				bad = append(bad, importer.Problem{Line: rec.Line, Field: "photos", Detail: detail})
 			}
 		}
-		if len(bad) > 0 {
-			im.report.Problems = append(im.report.Problems, bad...)
-			continue
-		}
-		good = append(good, rec)
+		return bad
+	})
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", im.path, err)
 	}
 	im.report.Good = len(good)
 	im.report.Warnings = importer.Doubts(good)
@@ -279,21 +301,12 @@ func (im *importRun) openJournal() (*importer.Journal, error) {
 // print shows the report; stopped is why the import ended early, or nil.
 func (im *importRun) print(stopped error) error {
 	r := im.report
-	if r.Problems == nil {
-		r.Problems = []importer.Problem{}
-	}
 	// Requests finish in any order, but people read the report by line.
 	byLine := func(a, b importer.Problem) int { return a.Line - b.Line }
 	slices.SortStableFunc(r.Problems, byLine)
 	slices.SortStableFunc(r.Warnings, byLine)
 	return im.env.Emit(r, func(w io.Writer) {
-		for _, x := range r.Problems {
-			cli.Row(w, x.Error())
-		}
-		for _, x := range r.Warnings {
-			cli.Row(w, "WARNING: "+x.Error())
-		}
-		cli.Rowf(w, "%d lines, %d good, %d problems.", r.Lines, r.Good, len(r.Problems))
+		writeFindings(w, r.Lines, r.Good, r.Problems, r.Warnings)
 		switch {
 		case r.DryRun:
 			cli.Row(w, "Dry run: nothing was sent.")

@@ -50,8 +50,8 @@ line, for another system. 'vigie audit export' asks all nodes.`,
 			return env.Emit(page, func(w io.Writer) {
 				cli.Row(w, "SEQ", "TIME", "KIND", "OPERATION", "WHO", "ROLE", "PURPOSE", "OUTCOME", "INDEX", "THRESHOLD", "VERSIONS", "ENTRIES")
 				for _, e := range page.Items {
-					cli.Row(w, e.Seq, cli.FormatTime(e.Time), e.Kind, e.Operation, fmt.Sprintf("%.13s",
-						e.Principal), cli.Dash(e.Role), cli.Dash(e.Purpose), e.Outcome,
+					cli.Row(w, e.Seq, cli.FormatTime(e.Time), e.Kind, e.Operation, fmt.Sprintf("%.13s", e.Principal), cli.Dash(e.Role),
+						cli.Dash(e.Purpose), e.Outcome,
 						formatNumber(e.Index), formatThresholds(e), cli.Dash(formatVersions(e.Models)), cli.Dash(strings.Join(e.Entries, " ")))
 				}
 				cli.MoreRow(w, cmd, "cursor", page.Next)

@@ -62,12 +62,12 @@ func verifyDossier(env *cli.Env, file, ca, identity, open string) error {
 	}
 	v, err := dossier.Verify(b, trusted...)
 	if errors.Is(err, dossier.ErrAuthority) {
-		return hint.Wrap(fmt.Errorf("%s does not hold: %w",
-			file, err), "It is of another cluster, or the authority was replaced between: give the ca.pem of the time when the file was made.")
+		return hint.Wrap(fmt.Errorf("%s does not hold: %w", file, err),
+			"It is of another cluster, or the authority was replaced between: give the ca.pem of the time when the file was made.")
 	}
 	if err != nil {
-		return hint.Wrap(fmt.Errorf("%s does not hold: %w",
-			file, err), "It was changed after it was made, or is of somebody else. Ask whoever sent it for another copy.")
+		return hint.Wrap(fmt.Errorf("%s does not hold: %w", file, err),
+			"It was changed after it was made, or is of somebody else. Ask whoever sent it for another copy.")
 	}
 	if open != "" {
 		if _, err := cli.SaveBody(open, io.NopCloser(bytes.NewReader(b))); err != nil {

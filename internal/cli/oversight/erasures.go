@@ -23,8 +23,8 @@ func erasuresCmd(env *cli.Env) *cobra.Command {
 			return env.Emit(page, func(w io.Writer) {
 				cli.Row(w, "RECORD", "KIND", "ERASED", "BY", "REASON", "TRACES MAY BE LEFT ON")
 				for _, e := range page.Items {
-					cli.Row(w, e.Record, e.Kind, cli.FormatTime(e.ErasedAt), fmt.Sprintf("%.13s",
-						e.ErasedBy), e.Reason, cli.Dash(strings.Join(e.TracesOn, " ")))
+					cli.Row(w, e.Record, e.Kind, cli.FormatTime(e.ErasedAt), fmt.Sprintf("%.13s", e.ErasedBy), e.Reason,
+						cli.Dash(strings.Join(e.TracesOn, " ")))
 				}
 				cli.MoreRow(w, cmd, "cursor", page.Next)
 			})
