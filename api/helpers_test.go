@@ -30,6 +30,9 @@ var testNow = time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)
 // cheap keeps password hashing fast in tests.
 var cheap = auth.Params{Memory: 64, Time: 1, Threads: 1}
 
+// sharedContract is parsed once for all rigs; parsing takes longer than most tests.
+var sharedContract = sync.OnceValue(ReadContract)
+
 // syncBuffer is a log that may be read while it is written.
 type syncBuffer struct {
 	mu sync.Mutex
@@ -64,7 +67,7 @@ func newRig(t testing.TB, change ...func(*Options)) *rig {
 	opt := Options{
 		Logger: slog.New(slog.NewJSONHandler(r.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 		Now:    func() time.Time { return testNow }, Passwords: cheap, ReadPatience: 50 * time.Millisecond, TargetFPIR: 0.03,
-		StreamLife: time.Millisecond,
+		StreamLife: time.Millisecond, Contract: sharedContract(),
 	}
 	for _, f := range change {
 		f(&opt)
