@@ -16,6 +16,8 @@ import (
 	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/metadb"
 	"github.com/hashicorp/raft-wal/types"
+
+	"vigie/internal/racetest"
 )
 
 // faults is a file system whose calls a test can hold up or fail.
@@ -392,6 +394,7 @@ func TestTermWaitsForTheDisk(t *testing.T) {
 // TestEveryFlippedByte flips a bit in each byte of a log's file: either the log is
 // refused, or it holds exactly what was stored.
 func TestEveryFlippedByte(t *testing.T) {
+	racetest.SkipIfShort(t)
 	dir, v := t.TempDir(), newFaults()
 	l := openTest(t, dir, v, 32<<10)
 	want := entries(1, 12, 3, 60)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"vigie/cluster/feed"
+	"vigie/internal/racetest"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -142,6 +143,7 @@ func (x *receiver) sync(h *history, at int64) {
 // TestRandomHistories: whatever changes at the origin, and however a receiver is cut
 // off on the way, in the end it holds what the policy lets it see, and nothing else.
 func TestRandomHistories(t *testing.T) {
+	racetest.SkipIfShort(t)
 	ends := 0
 	for seed := range uint64(12) {
 		h := newHistory(t, seed)

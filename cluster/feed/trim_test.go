@@ -10,11 +10,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/cluster/feed"
+	"vigie/internal/racetest"
 )
 
 // TestForgottenTree: a tree whose first leaves are forgotten proves the same as the whole one,
 // from there on, whether it holds the later leaves or reads them.
 func TestForgottenTree(t *testing.T) {
+	racetest.SkipIfShort(t)
 	const all = 2100
 	hashes := make([][]byte, all)
 	whole := feed.NewTree()

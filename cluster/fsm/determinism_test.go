@@ -10,6 +10,7 @@ import (
 
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
+	"vigie/internal/racetest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 
@@ -184,6 +185,7 @@ func (m *model) put(p command.EntryPut) (command.Code, uint64) {
 // TestModel drives random entry commands, restarts and restores against the
 // model.
 func TestModel(t *testing.T) {
+	racetest.SkipIfShort(t)
 	key := newKey(t)
 	dirs := 0
 	base := t.TempDir()

@@ -3,6 +3,8 @@ package fsm_test
 import (
 	"math/rand/v2"
 	"testing"
+
+	"vigie/internal/racetest"
 )
 
 // TestCheckpoints: however the log is cut into batches, every node knows the same
@@ -10,6 +12,7 @@ import (
 // never reaches the state machine, and after a restart or a restored state none that
 // it did not pass.
 func TestCheckpoints(t *testing.T) {
+	racetest.SkipIfShort(t)
 	key := newKey(t)
 	j := newJournal(t, key)
 	j.add(setupBody())

@@ -17,6 +17,7 @@ import (
 
 	"vigie/cluster/feed"
 	"vigie/cluster/registry"
+	"vigie/internal/racetest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -251,6 +252,7 @@ func (j *journal) share(n int, seed uint64) {
 // TestFeedsAgree: nodes that cut the log into other transactions, restart and restore
 // on the way have the same feeds, and these show what the policy says and no more.
 func TestFeedsAgree(t *testing.T) {
+	racetest.SkipIfShort(t)
 	key := newKey(t)
 	j := newJournal(t, key)
 	j.add(setupBody())

@@ -8,6 +8,7 @@ import (
 
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
+	"vigie/internal/racetest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 
@@ -119,6 +120,7 @@ func TestKeeperStarts(t *testing.T) {
 // TestKeeperModel: whatever the history and however old the files, a keeper that
 // starts from them holds what the registry holds.
 func TestKeeperModel(t *testing.T) {
+	racetest.SkipIfShort(t)
 	for seed := range uint64(6) {
 		rng := rand.New(rand.NewPCG(seed, 2))
 		o := newOne(t)

@@ -13,11 +13,13 @@ import (
 	"testing"
 
 	"vigie/index/indextest"
+	"vigie/internal/racetest"
 )
 
 // TestExact: exact search returns what a brute-force float64
 // scan returns, bit for bit.
 func TestExact(t *testing.T) {
+	racetest.SkipIfShort(t)
 	rounds := uint64(24)
 	if testing.Short() {
 		rounds = 8
@@ -63,6 +65,7 @@ func FuzzExact(f *testing.F) {
 // VIGIE_FUZZ_SEARCHES says: a few thousand without it, a million for a release.
 // Most galleries are small and change all the time; every hundredth is large.
 func TestExactMillion(t *testing.T) {
+	racetest.SkipIfShort(t)
 	total := int64(4000)
 	if testing.Short() {
 		total = 1000

@@ -7,12 +7,14 @@ import (
 	"testing"
 
 	"vigie/index/indextest"
+	"vigie/internal/racetest"
 	"vigie/watchlist"
 )
 
 // TestForetold searches with forecasts that are too bold, right, and too shy: all give
 // the same answers, and only the bold ones look again.
 func TestForetold(t *testing.T) {
+	racetest.SkipIfShort(t)
 	rng := rand.New(rand.NewPCG(5, 6))
 	space := unitSpace{model: indextest.Model}
 	g := New(space, Options{})

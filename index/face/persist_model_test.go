@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"vigie/index/face/file"
+	"vigie/internal/racetest"
 	"vigie/watchlist"
 )
 
@@ -14,6 +15,7 @@ import (
 // since their files, and holds every answer, present and past, to the
 // definition.
 func TestKeeperModel(t *testing.T) {
+	racetest.SkipIfShort(t)
 	worlds := 12
 	if testing.Short() {
 		worlds = 4

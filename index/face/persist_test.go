@@ -16,6 +16,7 @@ import (
 	"vigie/cluster/seal"
 	"vigie/index/face/file"
 	"vigie/index/indextest"
+	"vigie/internal/racetest"
 	"vigie/watchlist"
 )
 
@@ -114,6 +115,7 @@ func finds(t testing.TB, g *Gallery, e *watchlist.Entry, asOf uint64) bool {
 // TestKeeperConformance runs the suite of all indexes while the files are
 // written as fast as can be.
 func TestKeeperConformance(t *testing.T) {
+	racetest.SkipIfShort(t)
 	indextest.Run(t, func(t testing.TB) *Keeper {
 		s := newShelf(t)
 		k := Keep(New(s.space, Options{}), file.NewDir(s.dir, s.seal), KeepOptions{Every: time.Nanosecond})

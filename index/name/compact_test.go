@@ -8,12 +8,14 @@ import (
 
 	gocmp "github.com/google/go-cmp/cmp"
 
+	"vigie/internal/racetest"
 	"vigie/watchlist"
 )
 
 // TestMemoryStaysBounded writes entries over and over under names that were never
 // there before: what is gone is dropped, its words, ids and numbers.
 func TestMemoryStaysBounded(t *testing.T) {
+	racetest.SkipIfShort(t)
 	x := newIndex(t)
 	x.slack = 500
 	const living = 200

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"vigie/index/face/kernel"
+	"vigie/internal/racetest"
 )
 
 // rotated is the rotated vector at a position, in units of 8-bit steps, in
@@ -36,6 +37,7 @@ func (b *Basis) points(code *[Dims]byte, p int) (four, eight float64) {
 // TestErrorsAreUpperBounds holds the bounds that Append works out against
 // float64.
 func TestErrorsAreUpperBounds(t *testing.T) {
+	racetest.SkipIfShort(t)
 	r := rand.New(rand.NewPCG(11, 12))
 	for n := range 3 * len(shapes) {
 		s := newScene(t, r, n%len(shapes))
@@ -81,6 +83,7 @@ func TestErrorsAreUpperBounds(t *testing.T) {
 // TestRotationBoundHolds tries vectors whose values all lie halfway between two multiples of
 // the grain, but for the largest.
 func TestRotationBoundHolds(t *testing.T) {
+	racetest.SkipIfShort(t)
 	r := rand.New(rand.NewPCG(13, 14))
 	worst := 0.0
 	for _, dim := range []int{16, 80, 128, 512} {
@@ -111,6 +114,7 @@ func TestRotationBoundHolds(t *testing.T) {
 // in float64, for random codes and queries: a row whose code point is near enough
 // must pass.
 func TestThresholdsAreTheLeastValues(t *testing.T) {
+	racetest.SkipIfShort(t)
 	r := rand.New(rand.NewPCG(15, 16))
 	tight, passing, high := [3]int{}, [3]int{}, 0
 	for n := range 60 {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"vigie/index/face/kernel"
+	"vigie/internal/racetest"
 )
 
 // TestReadersScanWhileRowsAreAppended runs scans of published marks beside the
@@ -101,6 +102,7 @@ func TestNothingAllocates(t *testing.T) {
 // survivors in each, so that both buffers are used again, and that the second plane
 // is read for single rows, for whole chunks, and by turns.
 func TestEveryChunkIsSeen(t *testing.T) {
+	racetest.SkipIfShort(t)
 	n := 12*chunkRows + 77
 	_, rows := fitted(t, 64, n, 0, 25)
 	deepened, both := false, false

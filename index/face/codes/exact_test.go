@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/index/face/kernel"
+	"vigie/internal/racetest"
 )
 
 // scene is a segment and the vectors in it.
@@ -224,6 +225,7 @@ func (s *scene) codesOf(k *kernel.Set) *Codes {
 }
 
 func TestScanLosesNothing(t *testing.T) {
+	racetest.SkipIfShort(t)
 	seed := uint64(time.Now().UnixNano())
 	t.Logf("seed %d", seed)
 	scenes := 150

@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"vigie/internal/racetest"
 )
 
 var update = flag.Bool("update", false, "write the golden files anew")
@@ -122,6 +124,7 @@ func TestGolden(t *testing.T) {
 
 // TestEveryFlippedByte changes every byte of both kinds of file in turn.
 func TestEveryFlippedByte(t *testing.T) {
+	racetest.SkipIfShort(t)
 	d := newDir(t, newKey(t))
 	ref := writeSegment(t, d, tiny(t))
 	writeManifest(t, d, manifestOf(ref))

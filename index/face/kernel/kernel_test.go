@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"vigie/internal/racetest"
 )
 
 // eachSet runs f once for every Set of this CPU, and for the one that it would have
@@ -54,6 +56,7 @@ func TestScanMatchesModel(t *testing.T) {
 
 // TestLongScans takes several runs of a packing scan, with few and many survivors.
 func TestLongScans(t *testing.T) {
+	racetest.SkipIfShort(t)
 	eachSet(t, func(t *testing.T, s *Set) {
 		r := rand.New(rand.NewPCG(11, 12))
 		for planes := 1; planes <= MaxPlanes; planes++ {
@@ -98,6 +101,7 @@ func (g *gallery) scan(s *Set, lanes int, thr int32, base uint32, out []uint32, 
 }
 
 func TestRefineMatchesModel(t *testing.T) {
+	racetest.SkipIfShort(t)
 	eachSet(t, func(t *testing.T, s *Set) {
 		r := rand.New(rand.NewPCG(3, 4))
 		for round := range 400 {
