@@ -7,6 +7,3 @@ import "vigie/watchlist"
 type Acknowledge struct {
 	Report watchlist.AdjudicationID `cbor:"1,keyasint"`
 }
-
-// Kind implements Body.
-func (Acknowledge) Kind() Kind { return KindAcknowledge }

@@ -12,6 +12,3 @@ type Adjudicate struct {
 	Node     watchlist.NodeID    `cbor:"2,keyasint,omitempty"`
 	Seq      uint64              `cbor:"3,keyasint,omitempty"`
 }
-
-// Kind implements Body.
-func (Adjudicate) Kind() Kind { return KindAdjudicate }

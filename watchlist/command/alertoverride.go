@@ -13,6 +13,3 @@ type AlertOverridePut struct {
 	// NameAlerts is as in watchlist.AlertOverride; 0 for a withdrawal.
 	NameAlerts float64 `cbor:"5,keyasint,omitempty"`
 }
-
-// Kind implements Body.
-func (AlertOverridePut) Kind() Kind { return KindAlertOverridePut }

@@ -39,15 +39,6 @@ type AuthorityDrop struct {
 	Cert []byte `cbor:"1,keyasint"`
 }
 
-// Kind implements Body.
-func (MemberKeys) Kind() Kind { return KindMemberKeys }
-
-// Kind implements Body.
-func (AuthorityPut) Kind() Kind { return KindAuthorityPut }
-
-// Kind implements Body.
-func (AuthorityDrop) Kind() Kind { return KindAuthorityDrop }
-
 // AuthorityName names an authority by its certificate (DER), as in watchlist.Member.Trusts.
 func AuthorityName(cert []byte) string {
 	h := sha256.Sum256(cert)

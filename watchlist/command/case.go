@@ -20,12 +20,3 @@ type CanaryPut struct {
 	Canary watchlist.Canary `cbor:"1,keyasint"`
 	Drop   bool             `cbor:"2,keyasint,omitempty"`
 }
-
-// Kind implements Body.
-func (CaseOpen) Kind() Kind { return KindCaseOpen }
-
-// Kind implements Body.
-func (CaseAdd) Kind() Kind { return KindCaseAdd }
-
-// Kind implements Body.
-func (CanaryPut) Kind() Kind { return KindCanaryPut }

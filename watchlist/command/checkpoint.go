@@ -10,6 +10,3 @@ type Checkpoint struct {
 	Tallies    []watchlist.Tally         `cbor:"2,keyasint,omitempty"`
 	Anew       bool                      `cbor:"3,keyasint,omitempty"`
 }
-
-// Kind implements Body.
-func (Checkpoint) Kind() Kind { return KindCheckpoint }

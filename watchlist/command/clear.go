@@ -8,6 +8,3 @@ import "vigie/watchlist"
 type Clear struct {
 	Clearance watchlist.Clearance `cbor:"1,keyasint"`
 }
-
-// Kind implements Body.
-func (Clear) Kind() Kind { return KindClear }

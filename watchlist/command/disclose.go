@@ -26,12 +26,6 @@ type ReceivedDisclosures struct {
 	List []byte `cbor:"3,keyasint"`
 }
 
-// Kind implements Body.
-func (Disclose) Kind() Kind { return KindDisclose }
-
-// Kind implements Body.
-func (ReceivedDisclosures) Kind() Kind { return KindReceivedDisclosures }
-
 // ServicesReader is the reader version from which on accounts belong to services, rules
 // stand between these, and groups of fields are disclosed.
 const ServicesReader uint16 = 4

@@ -31,15 +31,3 @@ type EdgePostDrop struct {
 type HomePut struct {
 	Home watchlist.Home `cbor:"1,keyasint"`
 }
-
-// Kind implements Body.
-func (EdgePostPut) Kind() Kind { return KindEdgePostPut }
-
-// Kind implements Body.
-func (EdgePostJoin) Kind() Kind { return KindEdgePostJoin }
-
-// Kind implements Body.
-func (EdgePostDrop) Kind() Kind { return KindEdgePostDrop }
-
-// Kind implements Body.
-func (HomePut) Kind() Kind { return KindHomePut }

@@ -11,14 +11,8 @@ type Erase struct {
 	Reason  string               `cbor:"3,keyasint"`
 }
 
-// Kind implements Body.
-func (Erase) Kind() Kind { return KindErase }
-
 // FaceSearchPut switches face search off or on, on every node that hears of it.
 type FaceSearchPut struct {
 	Off    bool   `cbor:"1,keyasint"`
 	Reason string `cbor:"2,keyasint"`
 }
-
-// Kind implements Body.
-func (FaceSearchPut) Kind() Kind { return KindFaceSearch }

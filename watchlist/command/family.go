@@ -21,9 +21,3 @@ type FamilyReview struct {
 	Reason    string `cbor:"3,keyasint"`
 	IfVersion uint64 `cbor:"4,keyasint"`
 }
-
-// Kind implements Body.
-func (FamilyPropose) Kind() Kind { return KindFamilyPropose }
-
-// Kind implements Body.
-func (FamilyReview) Kind() Kind { return KindFamilyReview }

@@ -6,6 +6,3 @@ type FeedBodies struct {
 	Feed    string `cbor:"1,keyasint"`
 	Version uint8  `cbor:"2,keyasint"`
 }
-
-// Kind implements Body.
-func (FeedBodies) Kind() Kind { return KindFeedBodies }

@@ -16,9 +16,6 @@ type Group struct {
 	Decoded []Envelope `cbor:"-"`
 }
 
-// Kind implements Body.
-func (Group) Kind() Kind { return KindGroup }
-
 // GroupReader is the reader version that brought Group.
 const GroupReader uint16 = 2
 

@@ -33,12 +33,3 @@ type FeedTrim struct {
 	Feed string `cbor:"1,keyasint"`
 	Size uint64 `cbor:"2,keyasint"`
 }
-
-// Kind implements Body.
-func (FeedTrim) Kind() Kind { return KindFeedTrim }
-
-// Kind implements Body.
-func (HeadsSeen) Kind() Kind { return KindHeadsSeen }
-
-// Kind implements Body.
-func (FeedCosigned) Kind() Kind { return KindFeedCosigned }

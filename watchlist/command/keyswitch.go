@@ -11,6 +11,3 @@ type KeySwitch struct {
 	// replaced meanwhile, and CAKey is not its key. It is empty before AuthorityReader.
 	Replaces []byte `cbor:"3,keyasint,omitempty"`
 }
-
-// Kind implements Body.
-func (KeySwitch) Kind() Kind { return KindKeySwitch }

@@ -80,6 +80,76 @@ var kinds = map[Kind]kindInfo{
 	KindWebhooksTaken:       {decodeAs[WebhooksTaken], 4},
 }
 
+// The Kind methods implement Body. They stand in the order of the table.
+
+func (EntryPut) Kind() Kind            { return KindEntryPut }
+func (EntryBatch) Kind() Kind          { return KindEntryBatch }
+func (BatchUndo) Kind() Kind           { return KindBatchUndo }
+func (UserPut) Kind() Kind             { return KindUserPut }
+func (SessionPut) Kind() Kind          { return KindSessionPut }
+func (SessionDrop) Kind() Kind         { return KindSessionDrop }
+func (APIKeyPut) Kind() Kind           { return KindAPIKeyPut }
+func (MemberPut) Kind() Kind           { return KindMemberPut }
+func (MemberDrop) Kind() Kind          { return KindMemberDrop }
+func (TokenPut) Kind() Kind            { return KindTokenPut }
+func (TokenBurn) Kind() Kind           { return KindTokenBurn }
+func (ClusterSetup) Kind() Kind        { return KindClusterSetup }
+func (CalibrationPut) Kind() Kind      { return KindCalibration }
+func (ReportPut) Kind() Kind           { return KindReportPut }
+func (ReportUndo) Kind() Kind          { return KindReportUndo }
+func (FamilyPropose) Kind() Kind       { return KindFamilyPropose }
+func (FamilyReview) Kind() Kind        { return KindFamilyReview }
+func (BorderPut) Kind() Kind           { return KindBorderPut }
+func (SharingPut) Kind() Kind          { return KindSharingPut }
+func (PartnerPut) Kind() Kind          { return KindPartnerPut }
+func (PartnerDrop) Kind() Kind         { return KindPartnerDrop }
+func (FeedRekey) Kind() Kind           { return KindFeedRekey }
+func (FeedTick) Kind() Kind            { return KindFeedTick }
+func (BorderCertify) Kind() Kind       { return KindBorderCertify }
+func (BorderEpoch) Kind() Kind         { return KindBorderEpoch }
+func (ReceivedParts) Kind() Kind       { return KindReceivedParts }
+func (ReceivedPiece) Kind() Kind       { return KindReceivedPiece }
+func (ReceivedMark) Kind() Kind        { return KindReceivedMark }
+func (ReceivedPurge) Kind() Kind       { return KindReceivedPurge }
+func (Erase) Kind() Kind               { return KindErase }
+func (FaceSearchPut) Kind() Kind       { return KindFaceSearch }
+func (Adjudicate) Kind() Kind          { return KindAdjudicate }
+func (Clear) Kind() Kind               { return KindClear }
+func (Acknowledge) Kind() Kind         { return KindAcknowledge }
+func (ReaderPut) Kind() Kind           { return KindReaderPut }
+func (Group) Kind() Kind               { return KindGroup }
+func (RulesPropose) Kind() Kind        { return KindRulesPropose }
+func (RulesReview) Kind() Kind         { return KindRulesReview }
+func (AlertOverridePut) Kind() Kind    { return KindAlertOverridePut }
+func (StopLift) Kind() Kind            { return KindStopLift }
+func (Checkpoint) Kind() Kind          { return KindCheckpoint }
+func (CaseOpen) Kind() Kind            { return KindCaseOpen }
+func (CaseAdd) Kind() Kind             { return KindCaseAdd }
+func (CanaryPut) Kind() Kind           { return KindCanaryPut }
+func (EdgePostPut) Kind() Kind         { return KindEdgePostPut }
+func (EdgePostJoin) Kind() Kind        { return KindEdgePostJoin }
+func (EdgePostDrop) Kind() Kind        { return KindEdgePostDrop }
+func (HomePut) Kind() Kind             { return KindHomePut }
+func (FeedsLost) Kind() Kind           { return KindFeedsLost }
+func (TakeBack) Kind() Kind            { return KindTakeBack }
+func (HeadsSeen) Kind() Kind           { return KindHeadsSeen }
+func (FeedCosigned) Kind() Kind        { return KindFeedCosigned }
+func (PhotosBack) Kind() Kind          { return KindPhotosBack }
+func (FeedTrim) Kind() Kind            { return KindFeedTrim }
+func (Disclose) Kind() Kind            { return KindDisclose }
+func (ReceivedDisclosures) Kind() Kind { return KindReceivedDisclosures }
+func (FeedBodies) Kind() Kind          { return KindFeedBodies }
+func (PasskeyPut) Kind() Kind          { return KindPasskeyPut }
+func (PasskeyDrop) Kind() Kind         { return KindPasskeyDrop }
+func (PasskeyUse) Kind() Kind          { return KindPasskeyUse }
+func (KeySwitch) Kind() Kind           { return KindKeySwitch }
+func (MemberKeys) Kind() Kind          { return KindMemberKeys }
+func (AuthorityPut) Kind() Kind        { return KindAuthorityPut }
+func (AuthorityDrop) Kind() Kind       { return KindAuthorityDrop }
+func (WebhookPut) Kind() Kind          { return KindWebhookPut }
+func (WebhookDrop) Kind() Kind         { return KindWebhookDrop }
+func (WebhooksTaken) Kind() Kind       { return KindWebhooksTaken }
+
 func decodeAs[T Body](raw []byte) (Body, error) {
 	var v T
 	if err := strict.Unmarshal(raw, &v); err != nil {

@@ -73,27 +73,3 @@ type FeedRekey struct {
 // FeedTick renews the time of the feeds and goes on with what is unfinished in them:
 // records to be looked at again after a change of policy, and feeds to be deleted.
 type FeedTick struct{}
-
-// Kind implements Body.
-func (BorderPut) Kind() Kind { return KindBorderPut }
-
-// Kind implements Body.
-func (BorderCertify) Kind() Kind { return KindBorderCertify }
-
-// Kind implements Body.
-func (BorderEpoch) Kind() Kind { return KindBorderEpoch }
-
-// Kind implements Body.
-func (SharingPut) Kind() Kind { return KindSharingPut }
-
-// Kind implements Body.
-func (PartnerPut) Kind() Kind { return KindPartnerPut }
-
-// Kind implements Body.
-func (PartnerDrop) Kind() Kind { return KindPartnerDrop }
-
-// Kind implements Body.
-func (FeedRekey) Kind() Kind { return KindFeedRekey }
-
-// Kind implements Body.
-func (FeedTick) Kind() Kind { return KindFeedTick }

@@ -23,12 +23,3 @@ type PasskeyUse struct {
 	// Account is as in SessionPut.
 	Account uint64 `cbor:"4,keyasint,omitempty"`
 }
-
-// Kind implements Body.
-func (PasskeyPut) Kind() Kind { return KindPasskeyPut }
-
-// Kind implements Body.
-func (PasskeyDrop) Kind() Kind { return KindPasskeyDrop }
-
-// Kind implements Body.
-func (PasskeyUse) Kind() Kind { return KindPasskeyUse }

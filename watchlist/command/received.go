@@ -54,15 +54,3 @@ type ReceivedMark struct {
 type ReceivedPurge struct {
 	Origin watchlist.Country `cbor:"1,keyasint"`
 }
-
-// Kind implements Body.
-func (ReceivedParts) Kind() Kind { return KindReceivedParts }
-
-// Kind implements Body.
-func (ReceivedPiece) Kind() Kind { return KindReceivedPiece }
-
-// Kind implements Body.
-func (ReceivedMark) Kind() Kind { return KindReceivedMark }
-
-// Kind implements Body.
-func (ReceivedPurge) Kind() Kind { return KindReceivedPurge }

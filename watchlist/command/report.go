@@ -26,9 +26,3 @@ type ReportUndo struct {
 	Batch  watchlist.BatchID `cbor:"1,keyasint"`
 	Reason string            `cbor:"2,keyasint"`
 }
-
-// Kind implements Body.
-func (ReportPut) Kind() Kind { return KindReportPut }
-
-// Kind implements Body.
-func (ReportUndo) Kind() Kind { return KindReportUndo }

@@ -9,9 +9,6 @@ type RulesPropose struct {
 	Reason string                `cbor:"2,keyasint"`
 }
 
-// Kind implements Body.
-func (RulesPropose) Kind() Kind { return KindRulesPropose }
-
 // RulesReview decides on proposed search rules. The actor must be the account of an
 // administrator, and to accept them another one than who proposed them.
 type RulesReview struct {
@@ -19,6 +16,3 @@ type RulesReview struct {
 	Accept bool   `cbor:"2,keyasint"`
 	Reason string `cbor:"3,keyasint"`
 }
-
-// Kind implements Body.
-func (RulesReview) Kind() Kind { return KindRulesReview }

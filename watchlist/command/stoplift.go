@@ -7,6 +7,3 @@ import "vigie/watchlist"
 type StopLift struct {
 	User watchlist.UserID `cbor:"1,keyasint"`
 }
-
-// Kind implements Body.
-func (StopLift) Kind() Kind { return KindStopLift }

@@ -48,12 +48,3 @@ type ReturnedEntry struct {
 	Entry  watchlist.Entry `cbor:"1,keyasint"`
 	Groups sharing.Groups  `cbor:"2,keyasint"`
 }
-
-// Kind implements Body.
-func (FeedsLost) Kind() Kind { return KindFeedsLost }
-
-// Kind implements Body.
-func (TakeBack) Kind() Kind { return KindTakeBack }
-
-// Kind implements Body.
-func (PhotosBack) Kind() Kind { return KindPhotosBack }

@@ -10,9 +10,6 @@ type ReaderPut struct {
 	Version uint16 `cbor:"1,keyasint"`
 }
 
-// Kind implements Body.
-func (ReaderPut) Kind() Kind { return KindReaderPut }
-
 // minReader is the oldest reader version that can apply a body.
 func minReader(b Body) uint16 {
 	return max(kinds[b.Kind()].reader, fieldsReader(b))

@@ -28,12 +28,3 @@ type WebhookTaken struct {
 	Place uint32 `cbor:"3,keyasint,omitempty"`
 	Fault string `cbor:"4,keyasint,omitempty"`
 }
-
-// Kind implements Body.
-func (WebhookPut) Kind() Kind { return KindWebhookPut }
-
-// Kind implements Body.
-func (WebhookDrop) Kind() Kind { return KindWebhookDrop }
-
-// Kind implements Body.
-func (WebhooksTaken) Kind() Kind { return KindWebhooksTaken }
