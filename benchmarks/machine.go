@@ -1,14 +1,14 @@
 package benchmarks
 
 import (
-	"bufio"
 	"fmt"
 	"os"
 	"os/exec"
 	"runtime"
-	"strconv"
 	"strings"
 	"time"
+
+	"vigie/benchmarks/internal/harness"
 )
 
 // Machine says where and of what a measurement was made.
@@ -30,10 +30,8 @@ func ThisMachine(now time.Time) Machine {
 		Cores: runtime.NumCPU(), OS: runtime.GOOS + "/" + runtime.GOARCH,
 		Go: runtime.Version(), Date: now.UTC().Format("2006-01-02 15:04"),
 	}
-	m.CPU = procField("/proc/cpuinfo", "model name")
-	if kb, err := strconv.Atoi(strings.TrimSuffix(procField("/proc/meminfo", "MemTotal"), " kB")); err == nil {
-		m.MemMiB = kb / 1024
-	}
+	m.CPU = harness.ReadProcField("/proc/cpuinfo", "model name")
+	m.MemMiB = harness.ReadKilobytes("/proc/meminfo", "MemTotal") / 1024
 	if b, err := os.ReadFile("/proc/loadavg"); err == nil {
 		m.LoadAvg = strings.Join(strings.Fields(string(b))[:3], " ")
 	}
@@ -47,20 +45,4 @@ func ThisMachine(now time.Time) Machine {
 func (m Machine) Heading(title, command string) string {
 	return fmt.Sprintf("## %s\n\n`%s`, %s, commit %s, %s, %d cores, load before %s.\n\n",
 		title, command, m.Date, m.Commit, m.CPU, m.Cores, m.LoadAvg)
-}
-
-func procField(file, key string) string {
-	f, err := os.Open(file)
-	if err != nil {
-		return ""
-	}
-	defer f.Close()
-	sc := bufio.NewScanner(f)
-	for sc.Scan() {
-		k, v, ok := strings.Cut(sc.Text(), ":")
-		if ok && strings.TrimSpace(k) == key {
-			return strings.TrimSpace(v)
-		}
-	}
-	return ""
 }

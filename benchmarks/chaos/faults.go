@@ -12,6 +12,8 @@ import (
 	"syscall"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
+
 	"vigie/cluster/disk"
 )
 
@@ -56,7 +58,7 @@ func faults() []kind {
 func kill(ctx context.Context, r *run, node int) error {
 	r.traffic.down(node)
 	r.c.Kill9(node)
-	if err := nap(ctx, time.Duration(r.rnd.IntN(1000))*time.Millisecond); err != nil {
+	if err := harness.Sleep(ctx, time.Duration(r.rnd.IntN(1000))*time.Millisecond); err != nil {
 		return err
 	}
 	return r.restart(ctx, node)
@@ -108,7 +110,7 @@ func fill(ctx context.Context, r *run, list ...int) error {
 	for _, i := range list {
 		errs = append(errs, ballast(filepath.Join(r.c.Dir(i), "data", "ballast")))
 	}
-	errs = append(errs, nap(ctx, time.Second+time.Duration(r.rnd.IntN(1000))*time.Millisecond))
+	errs = append(errs, harness.Sleep(ctx, time.Second+time.Duration(r.rnd.IntN(1000))*time.Millisecond))
 	for _, i := range list {
 		errs = append(errs, os.Remove(filepath.Join(r.c.Dir(i), "data", "ballast")))
 	}
@@ -210,7 +212,7 @@ func syncError(ctx context.Context, r *run, node int) error {
 	if err := cmd.Start(); err != nil {
 		return fmt.Errorf("starting strace: %w", err)
 	}
-	err := nap(ctx, 1500*time.Millisecond)
+	err := harness.Sleep(ctx, 1500*time.Millisecond)
 	_ = cmd.Process.Signal(os.Interrupt)
 	_ = cmd.Wait() // it ends by the signal
 	if err != nil {
@@ -240,17 +242,8 @@ func (r *run) searches(ctx context.Context, node int) error {
 			r.res.Died++
 			return r.c.Restart(ctx, node) //nolint:wrapcheck // it says which
 		}
-		if nerr := nap(ctx, 50*time.Millisecond); nerr != nil {
+		if nerr := harness.Sleep(ctx, 50*time.Millisecond); nerr != nil {
 			return fmt.Errorf("%s answers no searches (%d): %w", r.c.Name(node), status, errors.Join(err, nerr))
 		}
-	}
-}
-
-func nap(ctx context.Context, d time.Duration) error {
-	select {
-	case <-time.After(d):
-		return nil
-	case <-ctx.Done():
-		return ctx.Err() //nolint:wrapcheck // nothing to add
 	}
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"time"
+
+	"vigie/benchmarks/internal/harness"
 )
 
 // The faults of links. Nobody is marked as down: a node that is cut off must answer
@@ -13,7 +15,7 @@ import (
 func cutOff(ctx context.Context, r *run, node int) error {
 	err := r.net.Cut(node)
 	if err == nil {
-		err = nap(ctx, time.Second+time.Duration(r.rnd.IntN(3000))*time.Millisecond)
+		err = harness.Sleep(ctx, time.Second+time.Duration(r.rnd.IntN(3000))*time.Millisecond)
 	}
 	return errors.Join(err, r.net.Mend(node))
 }
@@ -39,7 +41,7 @@ func halfLink(ctx context.Context, r *run, node int) error {
 	}
 	err = r.net.Part(leader, node)
 	if err == nil {
-		err = nap(ctx, time.Second+time.Duration(r.rnd.IntN(3000))*time.Millisecond)
+		err = harness.Sleep(ctx, time.Second+time.Duration(r.rnd.IntN(3000))*time.Millisecond)
 	}
 	return errors.Join(err, r.net.Join(leader, node))
 }
@@ -48,7 +50,7 @@ func halfLink(ctx context.Context, r *run, node int) error {
 func slowLink(ctx context.Context, r *run, node int) error {
 	err := r.net.Limit(node, 512)
 	if err == nil {
-		err = nap(ctx, 3*time.Second)
+		err = harness.Sleep(ctx, 3*time.Second)
 	}
 	return errors.Join(err, r.net.Limit(node, 0))
 }

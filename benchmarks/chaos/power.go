@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"sync"
 	"time"
+
+	"vigie/benchmarks/internal/harness"
 )
 
 // powerCut takes the power from one node: its disk loses what was not synced.
@@ -36,7 +38,7 @@ func (r *run) cut(ctx context.Context, list ...int) error {
 	}); err != nil {
 		return err
 	}
-	if err := nap(ctx, time.Duration(r.rnd.IntN(500))*time.Millisecond); err != nil {
+	if err := harness.Sleep(ctx, time.Duration(r.rnd.IntN(500))*time.Millisecond); err != nil {
 		return err
 	}
 	// Together: a node is ready once it hears a leader.
@@ -57,8 +59,7 @@ func (r *run) fsck(ctx context.Context, node int) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.res.Checked++
-	var exit *exec.ExitError
-	if errors.As(err, &exit) && exit.ExitCode() == 1 {
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 {
 		r.res.Damaged++
 		r.opt.Say(fmt.Sprintf("%s after a power cut:\n%s", r.c.Name(node), out))
 		return nil
@@ -85,6 +86,6 @@ func pause(ctx context.Context, r *run, node int) error {
 	if err := stopProcess(pid); err != nil {
 		return fmt.Errorf("halting a node: %w", err)
 	}
-	err := nap(ctx, 500*time.Millisecond+time.Duration(r.rnd.IntN(1500))*time.Millisecond)
+	err := harness.Sleep(ctx, 500*time.Millisecond+time.Duration(r.rnd.IntN(1500))*time.Millisecond)
 	return errors.Join(err, continueProcess(pid))
 }

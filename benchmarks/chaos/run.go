@@ -1,6 +1,7 @@
 package chaos
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -123,9 +124,7 @@ func Run(ctx context.Context, opt Options) (_ *Result, err error) {
 	if opt.Say == nil {
 		opt.Say = func(string) {}
 	}
-	if opt.Nodes == 0 {
-		opt.Nodes = 3
-	}
+	opt.Nodes = cmp.Or(opt.Nodes, 3)
 	r := &run{opt: opt, rnd: rand.New(rand.NewPCG(opt.Seed, 1)), res: *NewResult(opt.Seed)}
 	r.res.Clusters[opt.Nodes]++
 	kinds := slices.DeleteFunc(faults(), func(k kind) bool { return opt.only != "" && k.name != opt.only })

@@ -1,15 +1,15 @@
 package chaos
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"sync"
 	"time"
+
+	"vigie/benchmarks/internal/harness"
 
 	"vigie/cluster/clustertest"
 )
@@ -52,10 +52,7 @@ func startTraffic(ctx context.Context, c *clustertest.Cluster) *traffic {
 			defer tick.Stop()
 			for ctx.Err() == nil {
 				t.search(ctx, i)
-				select {
-				case <-tick.C:
-				case <-ctx.Done():
-				}
+				_ = harness.Await(ctx, tick.C) // The loop sees that ctx has ended.
 			}
 		})
 	}
@@ -69,12 +66,7 @@ const halted = 2 * time.Second
 func (t *traffic) watchHalts(ctx context.Context) {
 	tick := time.NewTicker(halted / 20)
 	defer tick.Stop()
-	for last := time.Now(); ; {
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return
-		}
+	for last := time.Now(); harness.Await(ctx, tick.C) == nil; {
 		if time.Since(last) > halted {
 			for i := range t.c.Len() {
 				t.mark(i, 0)
@@ -145,10 +137,7 @@ func (t *traffic) write(ctx context.Context, node int, ref string) {
 			t.mu.Unlock()
 			return
 		}
-		select {
-		case <-time.After(10 * time.Millisecond):
-		case <-ctx.Done():
-		}
+		_ = harness.Sleep(ctx, 10*time.Millisecond) // The loop sees that ctx has ended.
 	}
 }
 
@@ -160,7 +149,7 @@ func (t *traffic) search(ctx context.Context, node int) {
 	}
 	status, answer, err := send(ctx, t.c, node, "/v1/match", []byte(`{"purpose":"test","reason":"chaos","names":[{"full":"Specimen Nobody"}]}`), "")
 	if err != nil {
-		_ = nap(ctx, halted/10) // until a halt would have been seen
+		_ = harness.Sleep(ctx, halted/10) // until a halt would have been seen
 	}
 	if ctx.Err() != nil || t.alive(node) != before {
 		return
@@ -225,29 +214,8 @@ func stamped(lead []byte) bool {
 func send(ctx context.Context, c *clustertest.Cluster, node int, path string, body []byte, key string) (int, []byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, c.URL(node)+path, bytes.NewReader(body))
-	if err != nil {
-		return 0, nil, fmt.Errorf("making a request: %w", err)
-	}
-	req.Header.Set("Content-Type", "application/json")
-	if key != "" {
-		req.Header.Set("Idempotency-Key", key)
-	}
-	return do(c, req)
-}
-
-func do(c *clustertest.Cluster, req *http.Request) (int, []byte, error) {
-	req.Header.Set("Authorization", "Bearer "+c.Admin.Key)
-	res, err := c.Client().Do(req)
-	if err != nil {
-		return 0, nil, fmt.Errorf("asking a node: %w", err)
-	}
-	defer res.Body.Close()
-	b, err := io.ReadAll(res.Body)
-	if err != nil {
-		return 0, nil, fmt.Errorf("reading a node's answer: %w", err)
-	}
-	return res.StatusCode, b, nil
+	req := harness.Request{Method: http.MethodPost, URL: c.URL(node) + path, APIKey: c.Admin.Key, IdempotencyKey: key, Body: body}
+	return req.Send(ctx, c.Client())
 }
 
 // list reads all entries of a node's own copy.
@@ -258,11 +226,7 @@ func list(ctx context.Context, c *clustertest.Cluster, node int) ([]entry, error
 		if cursor != "" {
 			path += "&cursor=" + url.QueryEscape(cursor)
 		}
-		req, err := http.NewRequestWithContext(ctx, http.MethodGet, path, nil)
-		if err != nil {
-			return nil, fmt.Errorf("making a request: %w", err)
-		}
-		status, b, err := do(c, req)
+		status, b, err := harness.Request{Method: http.MethodGet, URL: path, APIKey: c.Admin.Key}.Send(ctx, c.Client())
 		if err != nil {
 			return nil, err
 		}

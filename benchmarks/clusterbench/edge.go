@@ -5,9 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"os"
 	"strconv"
 	"time"
+
+	"vigie/benchmarks/internal/harness"
 
 	"vigie/benchmarks/gen"
 	"vigie/cluster/clustertest"
@@ -45,7 +46,7 @@ func (b *bench) edge(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := nap(ctx, 10*time.Second); err != nil { // what a new post has to do is over
+	if err := harness.Sleep(ctx, 10*time.Second); err != nil { // what a new post has to do is over
 		return err
 	}
 	_, port, err := net.SplitHostPort(p.post.ClusterAddr(0))
@@ -65,7 +66,7 @@ func (b *bench) edge(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, w.close()) }()
-	quiet, err := b.hearPost(ctx, p, w, "edge post, no changes", func() error { return nap(ctx, max(b.Idle, edgeIdle)) })
+	quiet, err := b.hearPost(ctx, p, w, "edge post, no changes", func() error { return harness.Sleep(ctx, max(b.Idle, edgeIdle)) })
 	if err != nil {
 		return err
 	}
@@ -99,7 +100,8 @@ func (b *bench) pair(ctx context.Context) (p edgePair, err error) {
 		return p, err
 	}
 	var in struct{ Invitation string }
-	if err := must(ctx, p.home, 0, "POST", "/v1/edge-posts", encoded(map[string]any{"name": "bench", "addresses": []string{addr}}), &in); err != nil {
+	post := harness.EncodeJSON(map[string]any{"name": "bench", "addresses": []string{addr}})
+	if err := must(ctx, p.home, 0, "POST", "/v1/edge-posts", post, &in); err != nil {
 		return p, err
 	}
 	p.post, err = b.alone(ctx, clustertest.Options{Feed: in.Invitation})
@@ -108,16 +110,8 @@ func (b *bench) pair(ctx context.Context) (p edgePair, err error) {
 
 // alone starts a cluster of one.
 func (b *bench) alone(ctx context.Context, opt clustertest.Options) (*clustertest.Cluster, error) {
-	dir, err := os.MkdirTemp("", "vigie-cluster-bench-")
-	if err != nil {
-		return nil, fmt.Errorf("make a folder: %w", err)
-	}
-	opt.Binary, opt.Dir, opt.Nodes = b.Binary, dir, 1
-	c, err := clustertest.Start(ctx, opt)
-	if err != nil {
-		return nil, errors.Join(fmt.Errorf("start a node: %w", err), os.RemoveAll(dir))
-	}
-	return c, nil
+	opt.Nodes = 1
+	return b.startNodes(ctx, opt)
 }
 
 // hearPost counts what the post exchanges while something goes on.
@@ -158,10 +152,11 @@ func (b *bench) change(ctx context.Context, p edgePair) error {
 		return err
 	}
 	for i, name := range gen.Names(11, changes) {
-		if err := must(ctx, p.home, 0, "POST", "/v1/entries", encoded(entry(name, templates[i], b.cal.Model())), nil); err != nil {
+		body := harness.EncodeJSON(harness.MakeEntry(name, templates[i], b.cal.Model()))
+		if err := must(ctx, p.home, 0, "POST", "/v1/entries", body, nil); err != nil {
 			return err
 		}
-		if err := nap(ctx, changeEvery); err != nil {
+		if err := harness.Sleep(ctx, changeEvery); err != nil {
 			return err
 		}
 	}
@@ -173,7 +168,7 @@ func (b *bench) change(ctx context.Context, p edgePair) error {
 		if st.Stamp.Entries == changes {
 			return nil
 		}
-		if err := nap(ctx, 100*time.Millisecond); err != nil {
+		if err := harness.Sleep(ctx, 100*time.Millisecond); err != nil {
 			return err
 		}
 	}

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
+
 	"vigie/benchmarks"
 	"vigie/benchmarks/chaos"
 )
@@ -125,7 +127,7 @@ func (b *bench) once(ctx context.Context, rnd *rand.Rand, f fault, series string
 	if err := w.until(ctx, begin); err != nil {
 		return nil, 0, 0, 0, err
 	}
-	if err := nap(ctx, quiet+time.Duration(rnd.Int64N(int64(quiet/2)))); err != nil {
+	if err := harness.Sleep(ctx, quiet+time.Duration(rnd.Int64N(int64(quiet/2)))); err != nil {
 		return nil, 0, 0, 0, err
 	}
 	at, call, heal, err := f.do(ctx, leader)
@@ -161,13 +163,4 @@ func (b *bench) transfer(ctx context.Context, leader int) (time.Time, time.Durat
 	at := time.Now()
 	err := must(ctx, b.c, leader, http.MethodPost, "/v1/cluster/transfer", nil, nil)
 	return at, time.Since(at), nil, err
-}
-
-func nap(ctx context.Context, d time.Duration) error {
-	select {
-	case <-time.After(d):
-		return nil
-	case <-ctx.Done():
-		return ctx.Err() //nolint:wrapcheck // nothing to add
-	}
 }

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
+
 	"vigie/cluster/clustertest"
 )
 
@@ -69,7 +71,7 @@ func (b *bench) idle(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	if err := nap(ctx, b.Idle/10); err != nil { // what a new node has to do is over
+	if err := harness.Sleep(ctx, b.Idle/10); err != nil { // what a new node has to do is over
 		return err
 	}
 	w, err := listen(owners(list))
@@ -117,7 +119,7 @@ func (b *bench) hear(ctx context.Context, list []*idleCluster, w *wire) error {
 	b.Progress(fmt.Sprintf("listening to idle nodes for %v", b.Idle))
 	w.reset()
 	begin := time.Now()
-	err := nap(ctx, b.Idle)
+	err := harness.Sleep(ctx, b.Idle)
 	took := time.Since(begin).Seconds()
 	counts, herr := w.counts()
 	if err := errors.Join(err, herr, w.close()); err != nil {

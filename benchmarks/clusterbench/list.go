@@ -10,6 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
+
 	"vigie/benchmarks/gen"
 )
 
@@ -103,7 +105,7 @@ func (b *bench) fill(ctx context.Context) (*target, error) {
 		return nil, err
 	}
 	b.report.Import = im
-	return &target{name: names[b.Entries-1], gallery: b.Entries, body: encoded(map[string]any{
+	return &target{name: names[b.Entries-1], gallery: b.Entries, body: harness.EncodeJSON(map[string]any{
 		"purpose": "test", "reason": "benchmark", "names": []map[string]any{{"full": names[b.Entries-1]}},
 		"templates": []map[string]any{{"values": templates[b.Entries-1], "model": b.cal.Model()}},
 	})}, nil
@@ -115,9 +117,9 @@ func (b *bench) requests(names []string, templates [][]float32) [][]byte {
 	for at := 0; at < len(names); at += batchLines {
 		var lines []map[string]any
 		for i := at; i < min(at+batchLines, len(names)); i++ {
-			lines = append(lines, map[string]any{"line": i + 1, "entry": entry(names[i], templates[i], b.cal.Model())})
+			lines = append(lines, map[string]any{"line": i + 1, "entry": harness.MakeEntry(names[i], templates[i], b.cal.Model())})
 		}
-		out = append(out, encoded(map[string]any{"label": "benchmark", "lines": lines}))
+		out = append(out, harness.EncodeJSON(map[string]any{"label": "benchmark", "lines": lines}))
 	}
 	return out
 }
@@ -223,7 +225,7 @@ func (b *bench) rest(ctx context.Context) error {
 	b.Progress("waiting for the text indexes")
 	ctx, cancel := context.WithTimeout(ctx, 5*settle)
 	defer cancel()
-	question := encoded(map[string]any{"purpose": "test", "reason": "benchmark", "text": "Derniere"})
+	question := harness.EncodeJSON(map[string]any{"purpose": "test", "reason": "benchmark", "text": "Derniere"})
 	for _, node := range all(b.c) {
 		for {
 			status, answer, err := send(ctx, b.c, node, http.MethodPost, "/v1/entries/search?consistency=local", question, "")
@@ -258,9 +260,7 @@ func (b *bench) calm(ctx context.Context) error {
 	}
 	before, err := used()
 	for quiet, end := 0, time.Now().Add(2*time.Minute); err == nil && quiet < 3 && time.Now().Before(end); quiet++ {
-		select {
-		case <-time.After(time.Second):
-		case <-ctx.Done():
+		if harness.Sleep(ctx, time.Second) != nil {
 			return ctx.Err()
 		}
 		now := 0.0

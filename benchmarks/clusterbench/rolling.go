@@ -7,6 +7,8 @@ import (
 	"sync"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
+
 	"vigie/benchmarks"
 	"vigie/benchmarks/chaos"
 	"vigie/cluster/clustertest"
@@ -92,7 +94,7 @@ func startReaders(ctx context.Context, c *clustertest.Cluster) *readers {
 	r := &readers{c: c, quit: quit}
 	for i := range c.Len() {
 		r.wg.Go(func() {
-			for nap(ctx, readEvery) == nil {
+			for harness.Sleep(ctx, readEvery) == nil {
 				r.read(ctx, i)
 			}
 		})

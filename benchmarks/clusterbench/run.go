@@ -120,13 +120,19 @@ func (b *bench) on(step func(context.Context) error) func(context.Context) error
 
 // start makes a cluster of three in a folder of its own.
 func (b *bench) start(ctx context.Context, set map[string]string) (*clustertest.Cluster, error) {
+	return b.startNodes(ctx, clustertest.Options{Nodes: 3, Set: set})
+}
+
+// startNodes runs the program as a cluster in a new folder.
+func (b *bench) startNodes(ctx context.Context, opt clustertest.Options) (*clustertest.Cluster, error) {
 	dir, err := os.MkdirTemp("", "vigie-cluster-bench-")
 	if err != nil {
 		return nil, fmt.Errorf("make a folder: %w", err)
 	}
-	c, err := clustertest.Start(ctx, clustertest.Options{Binary: b.Binary, Dir: dir, Nodes: 3, Set: set})
+	opt.Binary, opt.Dir = b.Binary, dir
+	c, err := clustertest.Start(ctx, opt)
 	if err != nil {
-		return nil, errors.Join(fmt.Errorf("start three nodes: %w", err), os.RemoveAll(dir))
+		return nil, errors.Join(fmt.Errorf("start the nodes: %w", err), os.RemoveAll(dir))
 	}
 	return c, nil
 }

@@ -8,6 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
+
 	"vigie/cluster/clustertest"
 )
 
@@ -48,7 +50,7 @@ func startWriters(ctx context.Context, c *clustertest.Cluster, nodes []int, seri
 
 // write sends one entry until it is acknowledged.
 func (w *writers) write(ctx context.Context, i, node int, name string) {
-	body := encoded(entry(name, nil, ""))
+	body := harness.EncodeJSON(harness.MakeEntry(name, nil, ""))
 	begin := time.Now()
 	for ; ctx.Err() == nil; node = (node + 1) % w.c.Len() {
 		status, answer, err := send(ctx, w.c, node, http.MethodPost, "/v1/entries", body, name)
@@ -67,10 +69,7 @@ func (w *writers) write(ctx context.Context, i, node int, name string) {
 			}
 			return
 		}
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
-		}
+		_ = harness.Sleep(ctx, pause) // The loop sees that ctx has ended.
 	}
 }
 

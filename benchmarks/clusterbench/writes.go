@@ -11,6 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
+
 	"vigie/benchmarks"
 	"vigie/benchmarks/bareraft"
 	"vigie/benchmarks/gen"
@@ -169,7 +171,7 @@ func (b *bench) entries(seed uint64, n int, face bool) ([][]byte, error) {
 	}
 	out := make([][]byte, n)
 	for i := range out {
-		out[i] = encoded(entry(names[i], templates[i], b.cal.Model()))
+		out[i] = harness.EncodeJSON(harness.MakeEntry(names[i], templates[i], b.cal.Model()))
 	}
 	return out, nil
 }

@@ -2,6 +2,7 @@ package core
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -62,11 +63,7 @@ func (r *Report) photoTables(b *strings.Builder) {
 }
 
 func stageText(s map[string]float64) string {
-	var names []string
-	for n := range s {
-		names = append(names, n)
-	}
-	slices.Sort(names)
+	names := slices.Sorted(maps.Keys(s))
 	for i, n := range names {
 		names[i] = fmt.Sprintf("%s %.1f", n, s[n])
 	}

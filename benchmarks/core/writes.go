@@ -6,6 +6,8 @@ import (
 	"sync"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
+
 	"vigie/benchmarks"
 	"vigie/benchmarks/gen"
 	"vigie/models"
@@ -33,7 +35,7 @@ func (b *bench) writes(ctx context.Context, clients int) error {
 			bad := 0
 			for i := c; time.Now().Before(end) && ctx.Err() == nil; i += clients {
 				t := time.Now()
-				if err := b.call(ctx, "POST", url, entryBody(names[i%len(names)], nil, ""), nil); err != nil {
+				if err := b.call(ctx, "POST", url, harness.MakeEntry(names[i%len(names)], nil, ""), nil); err != nil {
 					bad++
 					mu.Lock()
 					last = err
@@ -90,7 +92,7 @@ func (b *bench) fill(ctx context.Context, size int) error {
 	for at := 0; at < n; at += 256 {
 		var lines []map[string]any
 		for i := at; i < min(at+256, n); i++ {
-			lines = append(lines, map[string]any{"line": i + 1, "entry": entryBody(names[i], draw.Draw(), cal.Model())})
+			lines = append(lines, map[string]any{"line": i + 1, "entry": harness.MakeEntry(names[i], draw.Draw(), cal.Model())})
 		}
 		var out struct {
 			Rejected int `json:"rejected"`

@@ -1,16 +1,15 @@
 package desk
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
-	"net/http"
 	"os"
 	"slices"
 	"time"
+
+	"vigie/benchmarks/internal/harness"
 
 	"golang.org/x/sync/errgroup"
 
@@ -73,32 +72,7 @@ func (n *node) close() error { return errors.Join(n.cluster.Close(), os.RemoveAl
 
 // call sends one request and decodes the answer. Any status but 2xx is an error.
 func (n *node) call(ctx context.Context, key, method, path string, in, out any) error {
-	var body io.Reader
-	if in != nil {
-		encoded, err := json.Marshal(in)
-		if err != nil {
-			return err
-		}
-		body = bytes.NewReader(encoded)
-	}
-	req, err := http.NewRequestWithContext(ctx, method, n.cluster.URL(0)+path, body)
-	if err != nil {
-		return err
-	}
-	req.Header = http.Header{"Content-Type": {"application/json"}, "Authorization": {"Bearer " + key}}
-	resp, err := n.cluster.Client().Do(req)
-	if err != nil {
-		return err
-	}
-	defer resp.Body.Close()
-	answer, err := io.ReadAll(resp.Body)
-	if err != nil {
-		return err
-	}
-	if resp.StatusCode/100 != 2 {
-		return fmt.Errorf("%s %s: %s: %.400s", method, path, resp.Status, answer)
-	}
-	return json.Unmarshal(answer, out)
+	return harness.Request{Method: method, URL: n.cluster.URL(0) + path, APIKey: key}.Call(ctx, n.cluster.Client(), in, out)
 }
 
 // adoptCalibration puts a face calibration in force and waits until searches go by it.

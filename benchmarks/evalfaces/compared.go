@@ -2,6 +2,7 @@ package evalfaces
 
 import (
 	"crypto/sha256"
+	"maps"
 	"slices"
 )
 
@@ -44,11 +45,7 @@ func (g GroupSet) atMost(n int) GroupSet {
 	if len(g.Photos) <= n {
 		return g
 	}
-	order := make([]string, 0, len(photos))
-	for p := range photos {
-		order = append(order, p)
-	}
-	slices.SortFunc(order, func(a, b string) int {
+	order := slices.SortedFunc(maps.Keys(photos), func(a, b string) int {
 		if mates := photos[a] > 1; mates != (photos[b] > 1) {
 			if mates {
 				return -1

@@ -1,6 +1,7 @@
 package evalfaces
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -58,15 +59,7 @@ func discard(t *calibrate.Table, photos []PhotoResult, threshold float64) map[st
 		if len(list) < discardMates {
 			continue
 		}
-		slices.SortStableFunc(list, func(x, y comparison) int {
-			switch {
-			case x.quality < y.quality:
-				return -1
-			case x.quality > y.quality:
-				return 1
-			}
-			return 0
-		})
+		slices.SortStableFunc(list, func(x, y comparison) int { return cmp.Compare(x.quality, y.quality) })
 		for k := range int(math.Round(discardMost/discardStep)) + 1 {
 			gone := int(math.Round(float64(k) * discardStep * float64(len(list))))
 			missed := 0

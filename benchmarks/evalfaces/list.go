@@ -161,8 +161,7 @@ func readable(path string) error {
 
 // plain takes the path out of an error of the file system.
 func plain(err error) error {
-	var p *fs.PathError
-	if errors.As(err, &p) {
+	if p, ok := errors.AsType[*fs.PathError](err); ok {
 		return p.Err
 	}
 	return err

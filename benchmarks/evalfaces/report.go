@@ -3,6 +3,7 @@ package evalfaces
 import (
 	"encoding/json"
 	"io"
+	"maps"
 	"slices"
 )
 
@@ -168,10 +169,5 @@ func (r *Report) WriteJSON(w io.Writer) error {
 
 // GroupNames gives the groups in a fixed order.
 func (f Figures) GroupNames() []string {
-	names := make([]string, 0, len(f.Groups))
-	for n := range f.Groups {
-		names = append(names, n)
-	}
-	slices.Sort(names)
-	return names
+	return slices.Sorted(maps.Keys(f.Groups))
 }

@@ -1,6 +1,7 @@
 package evalfaces
 
 import (
+	"maps"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -102,10 +103,7 @@ func (t *scoreList) interval(threshold float64) *Interval {
 			missed[a.person]++
 		}
 	}
-	var persons []int
-	for p := range all {
-		persons = append(persons, p)
-	}
+	persons := slices.Collect(maps.Keys(all))
 	if len(persons) == 0 {
 		return nil
 	}

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"math/rand/v2"
 
+	"vigie/benchmarks/internal/harness"
+
 	"vigie/benchmarks/gen"
 	"vigie/index/name"
 	"vigie/matcher"
@@ -95,7 +97,7 @@ func indexed(token func(names.Raw) *names.Token, entries []*watchlist.Entry) (*n
 	if err != nil {
 		return nil, err
 	}
-	if err := x.Rebuild(all(entries), 1); err != nil {
+	if err := x.Rebuild(harness.YieldEntries(entries), 1); err != nil {
 		_ = x.Close()
 		return nil, err
 	}

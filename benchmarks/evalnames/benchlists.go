@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strconv"
 
+	"vigie/benchmarks/internal/harness"
+
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -138,7 +140,7 @@ func (b *bench) alertSet(ctx context.Context) error {
 		entries = append(entries, entry(id, n))
 		list = append(list, asked{otherwise(rng, n), id, id})
 	}
-	if err := x.Rebuild(all(entries), 2); err != nil {
+	if err := x.Rebuild(harness.YieldEntries(entries), 2); err != nil {
 		return fmt.Errorf("add the positives: %w", err)
 	}
 	mated, err := ask(ctx, ours(x), list, func(int, int) {})

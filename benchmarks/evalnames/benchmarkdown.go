@@ -2,6 +2,8 @@ package evalnames
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"vigie/benchmarks"
@@ -26,7 +28,7 @@ func (b *Bench) Markdown() string {
 		fmt.Fprintf(&s, "| %s | %d | %.1f |\n", r.What, r.Found, r.Millis)
 	}
 	s.WriteString("\nData, SHA-256:")
-	for _, f := range sortedKeys(b.Hashes) {
+	for _, f := range slices.Sorted(maps.Keys(b.Hashes)) {
 		fmt.Fprintf(&s, " %s `%.16s…`;", f, b.Hashes[f])
 	}
 	s.WriteString("\n")
@@ -42,7 +44,7 @@ func (r *Large) Markdown() string {
 	fmt.Fprintf(&s, "%d names, one entry each, given names and surnames as often as the region bears them, in a process of its own: from the index's sealed file (%.0f MiB) to the first answer %.1f s, from the list without it %.1f s, %d MiB in RAM (%d at most, while a second index was built), %.0f queries a second with one client per core, an update seen after at most %.1f ms. Equal answers after a rebuild in another order, and from the file: %t.\n\n",
 		r.Names, r.FileMiB, r.StartSeconds, r.BuildSeconds, r.RSSMiB, r.RSSPeakMiB, r.QPS, r.UpdateMillis, r.Same)
 	fmt.Fprintf(&s, "| searches, one client, best of %d passes | count | p50 ms | p95 ms | p99 ms | max ms |\n|---|---|---|---|---|---|\n", passes)
-	for _, set := range sortedKeys(r.Sets) {
+	for _, set := range slices.Sorted(maps.Keys(r.Sets)) {
 		l := r.Sets[set]
 		fmt.Fprintf(&s, "| %s | %d | %.2f | %.2f | %.2f | %.2f |\n", set, l.Count, l.P50, l.P95, l.P99, l.Max)
 	}

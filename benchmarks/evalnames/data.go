@@ -1,16 +1,10 @@
 package evalnames
 
 import (
-	"bytes"
-	"compress/gzip"
-	"crypto/sha256"
-	"encoding/csv"
-	"encoding/hex"
 	"fmt"
-	"io"
-	"os"
 	"path/filepath"
-	"strings"
+
+	"vigie/benchmarks/internal/harness"
 )
 
 // Data reads the labelled names under a folder, the names folder of the test
@@ -27,27 +21,11 @@ func OpenData(dir string) *Data { return &Data{dir: dir, Hashes: map[string]stri
 // rows reads a CSV file, unpacked when it ends in .gz. A file without a header
 // has headless set.
 func (d *Data) rows(path string, headless bool) ([][]string, error) {
-	b, err := os.ReadFile(filepath.Join(d.dir, path))
+	rows, hash, err := harness.ReadCSV(filepath.Join(d.dir, path), !headless)
 	if err != nil {
 		return nil, fmt.Errorf("read the labelled names: %w", err)
 	}
-	sum := sha256.Sum256(b)
-	d.Hashes[path] = hex.EncodeToString(sum[:])
-	var in io.Reader = bytes.NewReader(b)
-	if strings.HasSuffix(path, ".gz") {
-		if in, err = gzip.NewReader(in); err != nil {
-			return nil, fmt.Errorf("unpack %s: %w", path, err)
-		}
-	}
-	r := csv.NewReader(in)
-	r.FieldsPerRecord, r.LazyQuotes = -1, true
-	rows, err := r.ReadAll()
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
-	}
-	if !headless && len(rows) > 0 {
-		rows = rows[1:]
-	}
+	d.Hashes[path] = hash
 	return rows, nil
 }
 

@@ -74,8 +74,7 @@ func (e *Engine) finder() (finder, error) {
 		resp, err := client.Do(req)
 		if err != nil {
 			// The error of the client holds the address, and with it the name.
-			var ue *url.Error
-			if errors.As(err, &ue) {
+			if ue, ok := errors.AsType[*url.Error](err); ok {
 				err = ue.Err
 			}
 			return nil, fmt.Errorf("ask %s: %w", e.Name, err)

@@ -6,13 +6,17 @@ import (
 	"errors"
 	"fmt"
 	"hash/fnv"
+	"maps"
 	"math"
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"vigie/benchmarks/internal/harness"
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/gen"
@@ -268,7 +272,7 @@ const passes = 3
 func (r *Large) latencies(ctx context.Context, x *name.Index, sets map[string][]string) error {
 	took := map[string][]time.Duration{}
 	for pass := range passes + 1 {
-		for _, set := range sortedKeys(sets) {
+		for _, set := range slices.Sorted(maps.Keys(sets)) {
 			for i, full := range sets[set] {
 				start := time.Now()
 				if _, err := answer(ctx, x, full); err != nil {
@@ -286,7 +290,7 @@ func (r *Large) latencies(ctx context.Context, x *name.Index, sets map[string][]
 	}
 	var every []time.Duration
 	var queries []query
-	for _, set := range sortedKeys(sets) {
+	for _, set := range slices.Sorted(maps.Keys(sets)) {
 		every = append(every, took[set]...)
 		r.Sets[set] = benchmarks.Summarise(took[set])
 		for _, full := range sets[set] {
@@ -333,7 +337,7 @@ func (r *Large) updates(ctx context.Context, x *name.Index) error {
 // and scores.
 func digest(ctx context.Context, x *name.Index, sets map[string][]string) (uint64, error) {
 	h := fnv.New64a()
-	for _, set := range sortedKeys(sets) {
+	for _, set := range slices.Sorted(maps.Keys(sets)) {
 		for i := 0; i < len(sets[set]); i += 8 {
 			found, err := answer(ctx, x, sets[set][i])
 			if err != nil {
@@ -348,16 +352,4 @@ func digest(ctx context.Context, x *name.Index, sets map[string][]string) (uint6
 }
 
 // memory reads a line of the process's own status, in MiB; 0 where there is none.
-func memory(line string) int {
-	b, err := os.ReadFile("/proc/self/status")
-	if err != nil {
-		return 0
-	}
-	for l := range strings.Lines(string(b)) {
-		if v, ok := strings.CutPrefix(l, line+":"); ok {
-			kb, _ := strconv.Atoi(strings.TrimSuffix(strings.TrimSpace(v), " kB"))
-			return kb / 1024
-		}
-	}
-	return 0
-}
+func memory(line string) int { return harness.ReadKilobytes("/proc/self/status", line) / 1024 }

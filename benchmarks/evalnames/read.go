@@ -34,8 +34,7 @@ func readText(what string, r io.Reader) ([]byte, error) {
 
 // at says in which file an error of package sheet lies.
 func at(what string, err error) error {
-	var bad sheet.Error
-	if errors.As(err, &bad) {
+	if bad, ok := errors.AsType[sheet.Error](err); ok {
 		return fmt.Errorf("%s line %d: %s", what, bad.Line, bad.Detail)
 	}
 	return err

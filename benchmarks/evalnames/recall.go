@@ -1,6 +1,7 @@
 package evalnames
 
 import (
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -81,7 +82,7 @@ func clustered(list []outcome, counts func(o outcome) []int) [][]int {
 		}
 	}
 	var rows [][]int
-	for _, k := range sortedKeys(by) {
+	for _, k := range slices.Sorted(maps.Keys(by)) {
 		rows = append(rows, by[k])
 	}
 	return rows

@@ -2,6 +2,7 @@ package evalnames
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -52,7 +53,7 @@ func (p person) spelt(r region, rng *rand.Rand, orthography string) string {
 
 // keys gives the canonical forms of a kind in order, particles left out.
 func (r region) keys(kind string) []string {
-	return slices.DeleteFunc(sortedKeys(r[kind]), func(c string) bool { return c == "Ould" || c == "Mint" })
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(r[kind])), func(c string) bool { return c == "Ould" || c == "Mint" })
 }
 
 // people draws n different people from the region's families, each family and
@@ -80,13 +81,4 @@ func (r region) spell(rng *rand.Rand, kind, canonical, orthography string) strin
 		return f[rng.IntN(len(f))]
 	}
 	return canonical
-}
-
-func sortedKeys[V any](m map[string]V) []string {
-	var out []string
-	for k := range m {
-		out = append(out, k)
-	}
-	slices.Sort(out)
-	return out
 }

@@ -5,12 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"iter"
 	"runtime"
 	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"vigie/benchmarks/internal/harness"
 
 	"vigie/index/name"
 	"vigie/matcher"
@@ -114,7 +115,7 @@ func runQueries(ctx context.Context, o Options, r *Report) error {
 	}
 	defer x.Close()
 	start := time.Now()
-	if err := x.Rebuild(all(entries), 1); err != nil {
+	if err := x.Rebuild(harness.YieldEntries(entries), 1); err != nil {
 		return err
 	}
 	r.BuildMillis = millis(time.Since(start))
@@ -131,16 +132,6 @@ func runQueries(ctx context.Context, o Options, r *Report) error {
 	}
 	r.Against = &Report{Version: o.Against.String(), Threshold: o.Against.Threshold, Targets: r.Targets, Queries: r.Queries}
 	return measure(ctx, find, queries, r.Against, o.Progress)
-}
-
-func all(entries []*watchlist.Entry) iter.Seq2[*watchlist.Entry, error] {
-	return func(yield func(*watchlist.Entry, error) bool) {
-		for _, e := range entries {
-			if !yield(e, nil) {
-				return
-			}
-		}
-	}
 }
 
 // measure asks the queries one after another.

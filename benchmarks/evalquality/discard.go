@@ -2,6 +2,7 @@ package evalquality
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"slices"
 
@@ -122,11 +123,7 @@ func discard(group, score string, photos []evalfaces.PhotoResult, list []compari
 	for _, c := range list {
 		persons[c.person], probes[c.probe] = true, true
 	}
-	order := make([]int, 0, len(probes))
-	for i := range probes {
-		order = append(order, i)
-	}
-	slices.SortFunc(order, func(a, b int) int {
+	order := slices.SortedFunc(maps.Keys(probes), func(a, b int) int {
 		return cmp.Or(cmp.Compare(rank(photos[a].Quality, score), rank(photos[b].Quality, score)), cmp.Compare(a, b))
 	})
 	d.Persons, d.Probes, d.LeftOut = len(persons), len(order), int(math.Round(worst*float64(len(order))))

@@ -1,19 +1,14 @@
 package fitnames
 
 import (
-	"bytes"
-	"compress/gzip"
-	"crypto/sha256"
-	"encoding/csv"
-	"encoding/hex"
 	"fmt"
 	"hash/fnv"
-	"io"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+
+	"vigie/benchmarks/internal/harness"
 
 	"vigie/matcher/score"
 	"vigie/watchlist"
@@ -51,27 +46,11 @@ type reader struct {
 
 // rows gives the records of a CSV file without its header.
 func (r *reader) rows(name string, header bool) ([][]string, error) {
-	b, err := os.ReadFile(filepath.Join(r.dir, filepath.FromSlash(name)))
+	rows, hash, err := harness.ReadCSV(filepath.Join(r.dir, filepath.FromSlash(name)), header)
 	if err != nil {
 		return nil, fmt.Errorf("name data: %w", err)
 	}
-	sum := sha256.Sum256(b)
-	r.files = append(r.files, score.CohortFile{Name: name, SHA256: hex.EncodeToString(sum[:])})
-	var in io.Reader = bytes.NewReader(b)
-	if strings.HasSuffix(name, ".gz") {
-		if in, err = gzip.NewReader(in); err != nil {
-			return nil, fmt.Errorf("name data: %s: %w", name, err)
-		}
-	}
-	c := csv.NewReader(in)
-	c.FieldsPerRecord, c.LazyQuotes = -1, true
-	rows, err := c.ReadAll()
-	if err != nil {
-		return nil, fmt.Errorf("name data: %s: %w", name, err)
-	}
-	if header && len(rows) > 0 {
-		rows = rows[1:]
-	}
+	r.files = append(r.files, score.CohortFile{Name: name, SHA256: hash})
 	if len(rows) == 0 {
 		return nil, fmt.Errorf("name data: %s is empty", name)
 	}

@@ -1,6 +1,7 @@
 package fitnames
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -26,12 +27,8 @@ type Options struct {
 // Fit reads a folder of labelled names, VIGIE_TESTDATA/names, and fits a
 // calibration. It fails when a file is missing or malformed, and when ctx ends.
 func Fit(ctx context.Context, dir string, o Options) (*score.Calibration, error) {
-	if o.Others == 0 {
-		o.Others = 400_000
-	}
-	if o.Strangers == 0 {
-		o.Strangers = 20_000
-	}
+	o.Others = cmp.Or(o.Others, 400_000)
+	o.Strangers = cmp.Or(o.Strangers, 20_000)
 	if o.Progress == nil {
 		o.Progress = func(string) {}
 	}
@@ -105,15 +102,7 @@ func fitSums(pairs []pair, rough *score.Calibration, use func(*pair) bool) (c sc
 			order = append(order, i)
 		}
 	}
-	slices.SortStableFunc(order, func(a, b int) int {
-		switch {
-		case sums[a] < sums[b]:
-			return -1
-		case sums[a] > sums[b]:
-			return 1
-		}
-		return a - b
-	})
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Or(cmp.Compare(sums[a], sums[b]), a-b) })
 	var pts []point
 	var bin tally
 	for k, i := range order {

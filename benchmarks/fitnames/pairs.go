@@ -2,8 +2,8 @@ package fitnames
 
 import (
 	"math/rand/v2"
-	"runtime"
-	"sync"
+
+	"vigie/benchmarks/internal/harness"
 
 	"vigie/matcher/score"
 	"vigie/watchlist"
@@ -109,16 +109,10 @@ func observe(pairs []pair) {
 
 // inParallel calls f for 0 to n-1; each call must write to its own place only.
 func inParallel(n int, f func(i int)) {
-	var wg sync.WaitGroup
-	workers := runtime.GOMAXPROCS(0)
-	for w := range workers {
-		wg.Go(func() {
-			for i := w * n / workers; i < (w+1)*n/workers; i++ {
-				f(i)
-			}
-		})
-	}
-	wg.Wait()
+	_ = harness.RunOnAllCores(n, func(i int) error {
+		f(i)
+		return nil
+	})
 }
 
 // words lists the core words of the first name and what became of them, and those

@@ -106,6 +106,11 @@ func (g *Region) Rewrite(r *rand.Rand, w Written) string {
 			text[i] = w.forms[r.IntN(len(w.forms))]
 		}
 	}
+	return writeDown(r, text)
+}
+
+// writeDown joins the words of a name, at times with the last one first and at times mistyped.
+func writeDown(r *rand.Rand, text []string) string {
 	if r.Float64() < orderChanged {
 		last := len(text) - 1
 		text = append([]string{text[last]}, text[:last]...)

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"unicode"
 
-	"vigie/benchmarks/gen"
 	"vigie/watchlist/names"
 )
 
@@ -128,12 +127,5 @@ func (g *Region) Respell(r *rand.Rand, w Written) string {
 		}
 		text = append(text, word)
 	}
-	if last := len(text) - 1; r.Float64() < orderChanged {
-		text = append([]string{text[last]}, text[:last]...)
-	}
-	s := strings.Join(text, " ")
-	if r.Float64() < mistyped {
-		s = gen.Misspell(r.Uint64(), s)
-	}
-	return s
+	return writeDown(r, text)
 }

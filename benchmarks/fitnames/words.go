@@ -1,6 +1,7 @@
 package fitnames
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -132,15 +133,7 @@ type point struct{ x, y, w float64 }
 // isotonic is the least-squares fit that never falls (Barlow et al. 1972): adjacent
 // points out of order are pooled. A pool keeps the places of its ends.
 func isotonic(pts []point) score.Curve {
-	slices.SortFunc(pts, func(a, b point) int {
-		switch {
-		case a.x < b.x:
-			return -1
-		case a.x > b.x:
-			return 1
-		}
-		return 0
-	})
+	slices.SortFunc(pts, func(a, b point) int { return cmp.Compare(a.x, b.x) })
 	type pool struct{ first, last, y, w float64 }
 	var pools []pool
 	for _, p := range pts {

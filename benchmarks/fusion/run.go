@@ -1,6 +1,7 @@
 package fusion
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -100,12 +101,8 @@ type Bin struct {
 
 // Run draws the rounds, searches and counts.
 func Run(ctx context.Context, o Options) (*Report, error) {
-	if o.Rounds == 0 {
-		o.Rounds = 8
-	}
-	if o.Entries == 0 {
-		o.Entries = 2000
-	}
+	o.Rounds = cmp.Or(o.Rounds, 8)
+	o.Entries = cmp.Or(o.Entries, 2000)
 	s, err := newStream(o, rand.New(rand.NewPCG(o.Seed, 3)))
 	if err != nil {
 		return nil, err
@@ -157,9 +154,7 @@ func (rep *Report) count(results []result) {
 		}
 		people[side][r.who] = true
 		b := string(r.band)
-		if b == "" {
-			b = "none"
-		}
+		b = cmp.Or(b, "none")
 		bands[side][b]++
 	}
 	for b := range bands[0] {
@@ -232,15 +227,7 @@ func fnirs(results []result) (out table) {
 				strangers = append(strangers, r.value[k])
 			}
 		}
-		slices.SortFunc(strangers, func(a, b float64) int {
-			switch {
-			case a > b:
-				return -1
-			case a < b:
-				return 1
-			}
-			return 0
-		})
+		slices.SortFunc(strangers, func(a, b float64) int { return cmp.Compare(b, a) })
 		t := math.Inf(-1)
 		if n := int(fpir * float64(len(strangers))); n < len(strangers) {
 			t = strangers[n]

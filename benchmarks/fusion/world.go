@@ -6,8 +6,8 @@ import (
 	"iter"
 	"log/slog"
 	"math"
-	"runtime"
-	"sync"
+
+	"vigie/benchmarks/internal/harness"
 
 	"vigie/index/document"
 	"vigie/index/face"
@@ -50,16 +50,6 @@ func (noPhotos) Extract(context.Context, watchlist.Photo) (watchlist.FaceSample,
 	return watchlist.FaceSample{}, nil, &watchlist.FaceError{Code: watchlist.FaceEngineAbsent}
 }
 
-func all(list []*watchlist.Entry) iter.Seq2[*watchlist.Entry, error] {
-	return func(yield func(*watchlist.Entry, error) bool) {
-		for _, e := range list {
-			if !yield(e, nil) {
-				return
-			}
-		}
-	}
-}
-
 func newWorld(list []*watchlist.Entry, cal *models.Calibration) (*world, error) {
 	w := &world{list: list, byID: map[watchlist.EntryID]*watchlist.Entry{}, gallery: face.New(cal, face.Options{}), documents: document.New()}
 	for _, e := range list {
@@ -70,7 +60,7 @@ func newWorld(list []*watchlist.Entry, cal *models.Calibration) (*world, error) 
 		return nil, err
 	}
 	for _, rebuild := range []func(iter.Seq2[*watchlist.Entry, error], uint64) error{w.gallery.Rebuild, w.names.Rebuild, w.documents.Rebuild} {
-		if err := rebuild(all(list), 1); err != nil {
+		if err := rebuild(harness.YieldEntries(list), 1); err != nil {
 			return nil, err
 		}
 	}
@@ -113,20 +103,12 @@ func (w *world) search(ctx context.Context, travellers []traveller) ([]result, e
 	}
 	share /= float64(len(travellers))
 	prior := math.Log10(share / (1 - share) / float64(len(w.list)))
-	errs := make([]error, runtime.GOMAXPROCS(0))
-	var wg sync.WaitGroup
-	for k := range errs {
-		wg.Go(func() {
-			for i := k; i < len(travellers) && errs[k] == nil; i += len(errs) {
-				out[i], errs[k] = w.one(ctx, &travellers[i], prior)
-			}
-		})
-	}
-	wg.Wait()
-	for _, err := range errs {
-		if err != nil {
-			return nil, err
-		}
+	err := harness.RunOnAllCores(len(travellers), func(i int) (err error) {
+		out[i], err = w.one(ctx, &travellers[i], prior)
+		return err
+	})
+	if err != nil {
+		return nil, err
 	}
 	return out, nil
 }

@@ -95,8 +95,7 @@ func (r *run) picture(dir, kind, id string) ([]byte, error) {
 // engine refuses.
 func (r *run) template(ctx context.Context, photo []byte) ([]float32, error) {
 	s, _, err := r.encoder.Extract(ctx, watchlist.Photo{Bytes: photo})
-	var refused *watchlist.FaceError
-	if errors.As(err, &refused) {
+	if _, ok := errors.AsType[*watchlist.FaceError](err); ok {
 		return nil, nil
 	}
 	if err != nil {

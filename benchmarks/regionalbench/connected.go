@@ -8,6 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
+
 	"vigie/benchmarks"
 )
 
@@ -59,12 +61,7 @@ func (b *bench) watch(ctx context.Context) (all []*watcher, stop func()) {
 func (w *watcher) run(ctx context.Context, probe map[string]any) {
 	tick := time.NewTicker(look)
 	defer tick.Stop()
-	for {
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return
-		}
+	for harness.Await(ctx, tick.C) == nil {
 		found, err := w.x.finds(ctx, w.node, probe)
 		w.note(found, err, ctx.Err() != nil)
 	}
@@ -154,10 +151,8 @@ func (b *bench) connected(ctx context.Context) error {
 				added, taken = append(added, in), append(taken, out)
 			}
 		})
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return ctx.Err()
+		if err := harness.Await(ctx, tick.C); err != nil {
+			return err
 		}
 	}
 	wg.Wait()

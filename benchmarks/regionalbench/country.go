@@ -1,18 +1,18 @@
 package regionalbench
 
 import (
-	"bytes"
 	"context"
 	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
 	"time"
+
+	"vigie/benchmarks/internal/harness"
 
 	"golang.org/x/mod/sumdb/note"
 
@@ -182,25 +182,9 @@ func (x *country) ask(ctx context.Context, node int, method, path string, in, ou
 }
 
 func (x *country) once(ctx context.Context, node int, method, path, key string, body []byte) (int, []byte, error) {
-	req, err := http.NewRequestWithContext(ctx, method, x.c.URL(node)+path, bytes.NewReader(body))
-	if err != nil {
-		return 0, nil, fmt.Errorf("make a request: %w", err)
-	}
-	if body != nil {
-		req.Header.Set("Content-Type", "application/json")
-	}
+	req := harness.Request{Method: method, URL: x.c.URL(node) + path, APIKey: x.c.Admin.Key, Body: body}
 	if method != http.MethodGet && path != "/v1/match" {
-		req.Header.Set("Idempotency-Key", key)
+		req.IdempotencyKey = key
 	}
-	req.Header.Set("Authorization", "Bearer "+x.c.Admin.Key)
-	res, err := x.c.Client().Do(req)
-	if err != nil {
-		return 0, nil, fmt.Errorf("ask %s: %w", x.code, err)
-	}
-	defer res.Body.Close()
-	b, err := io.ReadAll(res.Body)
-	if err != nil {
-		return 0, nil, fmt.Errorf("read an answer of %s: %w", x.code, err)
-	}
-	return res.StatusCode, b, nil
+	return req.Send(ctx, x.c.Client())
 }

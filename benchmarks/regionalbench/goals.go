@@ -1,6 +1,7 @@
 package regionalbench
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -50,9 +51,7 @@ func (r *Report) Markdown() string {
 		"withheld values | found | a granted value found |\n|---|---|---|---|---|---|---|---|\n")
 	for _, x := range r.Searches {
 		found := strings.Join(x.Found, ", ")
-		if found == "" {
-			found = "none"
-		}
+		found = cmp.Or(found, "none")
 		fmt.Fprintf(&b, "| %s | %d | %d | %d | %d | %d | %s | %v |\n", x.Partner, x.Link, x.Plain, x.Boxes, x.Cut, x.Withheld, found, x.Granted)
 	}
 	return b.String()

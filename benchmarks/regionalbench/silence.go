@@ -8,6 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
+
 	"vigie/benchmarks/gen"
 )
 
@@ -101,9 +103,7 @@ func (b *bench) cutAgain(ctx context.Context) error {
 	// 500 bytes a change, and a reserve.
 	pause := time.Duration(float64(b.Changes) * 500 * 8 / float64(b.Kbit*1000) * 0.9 / float64(max(b.Cuts, 1)) * 1e9)
 	for range b.Cuts {
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
+		if harness.Sleep(ctx, pause) != nil {
 			return fmt.Errorf("all had arrived before the link was cut %d times", b.Cuts)
 		}
 		if err := b.way.cut(true); err != nil {
@@ -209,10 +209,8 @@ func (b *bench) write(ctx context.Context, batch string, n int) error {
 		})
 	}
 	wg.Wait()
-	for _, err := range errs {
-		if err != nil {
-			return fmt.Errorf("import: %w", err)
-		}
+	if err := cmp.Or(errs...); err != nil {
+		return fmt.Errorf("import: %w", err)
 	}
 	return nil
 }

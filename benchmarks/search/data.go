@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"iter"
 	"math"
-	"runtime"
 	"strconv"
-	"sync"
+
+	"vigie/benchmarks/internal/harness"
 
 	"vigie/benchmarks/gen"
 	"vigie/index/face"
@@ -109,28 +109,14 @@ func (d *data) projectAll() error {
 	}
 	d.hold[1] = mem.New(d.n * d.dim * 4)
 	d.rows = d.hold[1].Float32s()
-	workers := runtime.GOMAXPROCS(0)
-	fails := make([]error, workers)
-	var wg sync.WaitGroup
-	for w := range workers {
-		wg.Go(func() {
-			for i := w * d.n / workers; i < (w+1)*d.n/workers; i++ {
-				z, err := d.space.Project(d.template(i))
-				if err != nil {
-					fails[w] = fmt.Errorf("project template %d: %w", i, err)
-					return
-				}
-				copy(d.rows[i*d.dim:], z)
-			}
-		})
-	}
-	wg.Wait()
-	for _, err := range fails {
+	return harness.RunOnAllCores(d.n, func(i int) error {
+		z, err := d.space.Project(d.template(i))
 		if err != nil {
-			return err
+			return fmt.Errorf("project template %d: %w", i, err)
 		}
-	}
-	return nil
+		copy(d.rows[i*d.dim:], z)
+		return nil
+	})
 }
 
 func (d *data) template(i int) []float32 { return d.templates[i*d.dim : (i+1)*d.dim] }

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
@@ -75,10 +76,8 @@ func (c *comparison) manySide(g *face.Gallery, clients int) side {
 		}
 		wg.Wait()
 		took := time.Since(start)
-		for _, err := range fails {
-			if err != nil {
-				return 0, fmt.Errorf("search: %w", err)
-			}
+		if err := cmp.Or(fails...); err != nil {
+			return 0, fmt.Errorf("search: %w", err)
 		}
 		n, err := c.truth.differences(c.kind, c.k, c.low(), got[from:])
 		bad += n

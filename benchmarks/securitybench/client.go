@@ -1,13 +1,12 @@
 package securitybench
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
-	"net/http"
 	"time"
+
+	"vigie/benchmarks/internal/harness"
 
 	"vigie/cluster/clustertest"
 )
@@ -20,29 +19,16 @@ const patience = 20 * time.Second
 func ask(ctx context.Context, c *clustertest.Cluster, node int, method, path string, in, out any) error {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	var body io.Reader
+	req := harness.Request{Method: method, URL: c.URL(node) + path, APIKey: c.Admin.Key}
 	if in != nil {
-		body = bytes.NewReader(encoded(in))
+		req.Body = harness.EncodeJSON(in)
 	}
-	req, err := http.NewRequestWithContext(ctx, method, c.URL(node)+path, body)
-	if err != nil {
-		return fmt.Errorf("make a request: %w", err)
-	}
-	if in != nil {
-		req.Header.Set("Content-Type", "application/json")
-	}
-	req.Header.Set("Authorization", "Bearer "+c.Admin.Key)
-	res, err := c.Client().Do(req)
-	if err != nil {
-		return fmt.Errorf("ask %s: %w", c.Name(node), err)
-	}
-	defer res.Body.Close()
-	b, err := io.ReadAll(res.Body)
+	status, b, err := req.Send(ctx, c.Client())
 	switch raw, ok := out.(*[]byte); {
 	case err != nil:
-		return fmt.Errorf("read the answer of %s: %w", c.Name(node), err)
-	case res.StatusCode/100 != 2:
-		return &refusal{res.StatusCode, fmt.Sprintf("%s: %s %s: %d %.300s", c.Name(node), method, path, res.StatusCode, b)}
+		return fmt.Errorf("%s: %w", c.Name(node), err)
+	case status/100 != 2:
+		return &refusal{status, fmt.Sprintf("%s: %s %s: %d %.300s", c.Name(node), method, path, status, b)}
 	case ok:
 		*raw = b
 	case out != nil:
@@ -61,12 +47,3 @@ type refusal struct {
 
 // Error implements error.
 func (r *refusal) Error() string { return r.text }
-
-// encoded is JSON of what can't fail to encode.
-func encoded(v any) []byte {
-	b, err := json.Marshal(v)
-	if err != nil {
-		panic(err) // constant types
-	}
-	return b
-}

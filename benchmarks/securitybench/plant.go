@@ -11,6 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
+
 	"vigie/watchlist"
 )
 
@@ -61,7 +63,7 @@ func (p person) marks(who string) map[string][]byte {
 	packed := watchlist.EncodeTemplate(p.template)
 	out := map[string][]byte{
 		who + ": name": []byte(p.surname), who + ": document": []byte(p.number), who + ": template": packed[64:96],
-		who + ": template as sent": bytes.Trim(encoded(p.template[16:20]), "[]"),
+		who + ": template as sent": bytes.Trim(harness.EncodeJSON(p.template[16:20]), "[]"),
 	}
 	if p.photo != nil {
 		addPhoto(out, who+": photo", p.photo)

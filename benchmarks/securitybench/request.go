@@ -2,6 +2,7 @@ package securitybench
 
 import (
 	"encoding/json"
+	"maps"
 	"math/rand/v2"
 	"net/url"
 	"regexp"
@@ -9,6 +10,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"vigie/benchmarks/internal/harness"
 
 	"github.com/getkin/kin-openapi/openapi3"
 )
@@ -77,7 +80,7 @@ func (m *maker) request(op *operation) request {
 		}
 		text, ok := m.value(v.Name, v.Schema, 0).(string)
 		if !ok {
-			text = string(encoded(m.value(v.Name, v.Schema, 0)))
+			text = string(harness.EncodeJSON(m.value(v.Name, v.Schema, 0)))
 		}
 		switch v.In {
 		case openapi3.ParameterInPath:
@@ -100,7 +103,7 @@ func (m *maker) request(op *operation) request {
 		r.path += "?" + query.Encode()
 	}
 	for kind, media := range op.content {
-		r.kind, r.body = kind, string(encoded(m.value("", media.Schema, 0)))
+		r.kind, r.body = kind, string(harness.EncodeJSON(m.value("", media.Schema, 0)))
 		if strings.HasPrefix(kind, "multipart/") {
 			r.kind += "; boundary=x"
 			r.body = "--x\r\nContent-Disposition: form-data; name=\"" + pick([]string{"probe", "photo", "face", "file"}) + "\"\r\nContent-Type: application/json\r\n\r\n" + r.body + "\r\n--x--"
@@ -172,9 +175,7 @@ func (m *maker) value(name string, ref *openapi3.SchemaRef, depth int) any {
 	out := map[string]any{}
 	for _, part := range s.AllOf {
 		if more, ok := m.value(name, part, depth).(map[string]any); ok {
-			for k, v := range more {
-				out[k] = v
-			}
+			maps.Copy(out, more)
 		}
 	}
 	for k, p := range s.Properties {

@@ -15,7 +15,7 @@ type Hit struct {
 // the k nearest rows of each query. It is not safe for concurrent use.
 type Batch struct {
 	set           *Set
-	dim, n, k     int
+	dim, k        int
 	rows, width   int       // of a tile
 	panels        []float32 // per width queries: dim times width values
 	norms, bounds []float32 // per query, padded to whole panels
@@ -41,7 +41,7 @@ func (s *Set) NewBatch(queries []float32, dim, k int, limit float32) *Batch {
 	rows, width := s.tileShape()
 	padded := (n + width - 1) / width * width
 	b := &Batch{
-		set: s, dim: dim, n: n, k: k, rows: rows, width: width,
+		set: s, dim: dim, k: k, rows: rows, width: width,
 		panels: make([]float32, padded*dim), norms: make([]float32, padded), bounds: make([]float32, padded),
 		best: make([][]Hit, n), out: make([]float32, rows*width), masks: make([]uint32, rows),
 		spare: make([]float32, rows*(dim+1)),
