@@ -105,8 +105,7 @@ func (n *Node) tellShutOut(is bool) {
 // shutsOut reports whether an error of a call is that the peer does not count this node among the
 // members.
 func shutsOut(err error) bool {
-	var unheard *rpc.CallError
-	if !errors.As(err, &unheard) {
+	if _, ok := errors.AsType[*rpc.CallError](err); !ok {
 		return errors.Is(err, transport.ErrNotMember)
 	}
 	var op *net.OpError

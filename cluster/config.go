@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -183,33 +184,19 @@ func (c *Config) setDefaults() error {
 	if c.Now == nil {
 		c.Now = time.Now
 	}
-	if c.MaxClockJump == 0 {
-		c.MaxClockJump = maxIdleTime
-	}
+	c.MaxClockJump = cmp.Or(c.MaxClockJump, maxIdleTime)
 	if c.uptime == nil {
 		c.uptime = c.Seams.Uptime
 	}
 	if c.uptime == nil {
 		c.uptime = uptime
 	}
-	if c.SnapshotThreshold == 0 {
-		c.SnapshotThreshold = 8192
-	}
-	if c.SnapshotInterval == 0 {
-		c.SnapshotInterval = 2 * time.Minute
-	}
-	if c.ScrubEvery == 0 {
-		c.ScrubEvery = 24 * time.Hour
-	}
-	if c.Traces == 0 {
-		c.Traces = 30 * 24 * time.Hour
-	}
-	if c.EraseEvery == 0 {
-		c.EraseEvery = 24 * time.Hour
-	}
-	if c.TrailingLogs == 0 {
-		c.TrailingLogs = 10240
-	}
+	c.SnapshotThreshold = cmp.Or(c.SnapshotThreshold, 8192)
+	c.SnapshotInterval = cmp.Or(c.SnapshotInterval, 2*time.Minute)
+	c.ScrubEvery = cmp.Or(c.ScrubEvery, 24*time.Hour)
+	c.Traces = cmp.Or(c.Traces, 30*24*time.Hour)
+	c.EraseEvery = cmp.Or(c.EraseEvery, 24*time.Hour)
+	c.TrailingLogs = cmp.Or(c.TrailingLogs, 10240)
 	return nil
 }
 

@@ -7,6 +7,8 @@ import (
 	"sync"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/internal/rpc"
@@ -214,9 +216,7 @@ func (n *Node) followLoop(ctx context.Context) {
 				n.log.Debug("the leader did not confirm the list", "error", err)
 			}
 		}
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
+		if !wait.Until(ctx, tick.C) {
 			return
 		}
 	}

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	"vigie/cluster/disk"
 	"vigie/watchlist"
 )
@@ -42,12 +44,7 @@ func (n *Node) diskLoop(ctx context.Context) {
 	defer tick.Stop()
 	var tried time.Time
 	was := n.disk.State()
-	for {
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return
-		}
+	for wait.Until(ctx, tick.C) {
 		state := n.disk.State()
 		if state == disk.Corrupt && was != state {
 			select {

@@ -334,12 +334,8 @@ func (n *Node) leads() bool { return n.rep.Leads() }
 func (n *Node) Leads() bool { return n.leads() }
 
 func (n *Node) hasOtherVoter() bool {
-	for _, s := range n.servers() {
-		if s.Suffrage == raft.Voter && s.ID != raft.ServerID(n.id.Node) {
-			return true
-		}
-	}
-	return false
+	self := raft.ServerID(n.id.Node)
+	return slices.ContainsFunc(n.servers(), func(s raft.Server) bool { return s.Suffrage == raft.Voter && s.ID != self })
 }
 
 // servers is raft's latest configuration.

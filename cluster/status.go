@@ -9,6 +9,8 @@ import (
 	"sync"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/disk"
@@ -371,9 +373,7 @@ func (n *Node) housekeeping(ctx context.Context) {
 	defer tick.Stop()
 	var swept, saved, renewed time.Time
 	for {
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
+		if !wait.Until(ctx, tick.C) {
 			n.book.keep()
 			return
 		}

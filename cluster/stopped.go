@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -30,12 +31,8 @@ func PathsOf(dir string) Paths {
 // KeyFiles gives the two key files of a data folder: the ones given, or where they
 // lie by default.
 func (p Paths) KeyFiles(nodeKeyFile, clusterKeyFile string) (node, cluster string) {
-	if nodeKeyFile == "" {
-		nodeKeyFile = filepath.Join(p.Keys, "node.key")
-	}
-	if clusterKeyFile == "" {
-		clusterKeyFile = filepath.Join(p.Keys, "cluster.key")
-	}
+	nodeKeyFile = cmp.Or(nodeKeyFile, filepath.Join(p.Keys, "node.key"))
+	clusterKeyFile = cmp.Or(clusterKeyFile, filepath.Join(p.Keys, "cluster.key"))
 	return nodeKeyFile, clusterKeyFile
 }
 

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -21,9 +22,7 @@ func (n *Node) NewToken(ctx context.Context, role watchlist.NodeRole, ttl time.D
 	if role != watchlist.NodeVoter && role != watchlist.NodeNonvoter {
 		return "", fmt.Errorf("a node joins as voter or nonvoter, not as %q", string(role))
 	}
-	if ttl == 0 {
-		ttl = pki.TokenDefaultLife
-	}
+	ttl = cmp.Or(ttl, pki.TokenDefaultLife)
 	if ttl < 0 || ttl > pki.TokenMaxLife {
 		return "", fmt.Errorf("a join token lasts at most %s", pki.TokenMaxLife)
 	}

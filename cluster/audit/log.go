@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -90,9 +91,7 @@ type Log struct {
 // cut) are cut off, logged and counted by Cut; any other damage is a
 // *CorruptError, and the log does not open.
 func Open(dir string, opt Options) (*Log, error) {
-	if opt.SegmentSize == 0 {
-		opt.SegmentSize = defaultSegment
-	}
+	opt.SegmentSize = cmp.Or(opt.SegmentSize, defaultSegment)
 	if opt.Now == nil {
 		opt.Now = time.Now
 	}

@@ -8,7 +8,8 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"time"
+
+	"vigie/cluster/internal/wait"
 
 	"vigie/internal/durable"
 	"vigie/watchlist"
@@ -141,9 +142,7 @@ func (l *Log) resealHead(ctx context.Context, current func([]byte) bool) error {
 		default:
 		}
 		l.gate.RUnlock()
-		select {
-		case <-time.After(headEvery):
-		case <-ctx.Done():
+		if wait.Sleep(ctx, headEvery) != nil {
 			return ctx.Err()
 		}
 	}

@@ -8,6 +8,8 @@ import (
 	"os"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	"vigie/watchlist"
 )
 
@@ -32,9 +34,7 @@ func (s *Store) Reseal(ctx context.Context, current func(sealed []byte) bool, to
 				continue
 			}
 			changed = true
-			select {
-			case <-time.After(scrubPause):
-			case <-ctx.Done():
+			if wait.Sleep(ctx, scrubPause) != nil {
 				return fmt.Errorf("sealing the blobs anew: %w", ctx.Err())
 			}
 		}

@@ -7,6 +7,8 @@ import (
 	"os"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	"vigie/watchlist"
 )
 
@@ -20,9 +22,7 @@ const scrubPause = time.Millisecond
 func (s *Store) Scrub(ctx context.Context) (mended int, err error) {
 	var bad []error
 	for _, id := range s.local() {
-		select {
-		case <-time.After(scrubPause):
-		case <-ctx.Done():
+		if wait.Sleep(ctx, scrubPause) != nil {
 			return mended, fmt.Errorf("reading the blobs: %w", ctx.Err())
 		}
 		_, err := s.readLocal(id)

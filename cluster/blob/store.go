@@ -1,6 +1,7 @@
 package blob
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -126,9 +127,7 @@ const partialLife = 7 * 24 * time.Hour
 // Open opens the store in dir, makes what is missing, removes temporary files
 // that a crash left, and starts the background fetcher.
 func Open(dir string, opt Options) (*Store, error) {
-	if opt.Retry == 0 {
-		opt.Retry = 30 * time.Second
-	}
+	opt.Retry = cmp.Or(opt.Retry, 30*time.Second)
 	if opt.Disk == nil {
 		opt.Disk = anyDisk{}
 	}

@@ -20,6 +20,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	"vigie/watchlist"
 )
 
@@ -412,10 +414,8 @@ func (c *Cluster) Leader(ctx context.Context) (int, error) {
 				return i, nil
 			}
 		}
-		select {
-		case <-ctx.Done():
+		if !wait.Until(ctx, tick.C) {
 			return -1, fmt.Errorf("no leader: %w", ctx.Err())
-		case <-tick.C:
 		}
 	}
 }
@@ -453,10 +453,8 @@ func (c *Cluster) Converge(ctx context.Context, atLeast uint64) (map[int]watchli
 			}
 			return stamps, nil
 		}
-		select {
-		case <-ctx.Done():
+		if !wait.Until(ctx, tick.C) {
 			return stamps, fmt.Errorf("the nodes did not reach the same index of at least %d: %w", atLeast, ctx.Err())
-		case <-tick.C:
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package clustertest
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -58,27 +59,17 @@ func (o *Options) fill() error {
 	if o.Binary == "" || o.Dir == "" {
 		return errors.New("clustertest: Binary and Dir are required")
 	}
-	if o.Nodes == 0 {
-		o.Nodes = 3
-	}
+	o.Nodes = cmp.Or(o.Nodes, 3)
 	if o.Nodes < 1 || o.Nodes > 9 {
 		return fmt.Errorf("clustertest: %d nodes; 1 to 9 are possible", o.Nodes)
 	}
-	if o.Workers == 0 {
-		o.Workers = 1
-	}
-	if o.Country == "" {
-		o.Country = "SEN"
-	}
-	if o.Authority == "" {
-		o.Authority = "Clustertest"
-	}
+	o.Workers = cmp.Or(o.Workers, 1)
+	o.Country = cmp.Or(o.Country, "SEN")
+	o.Authority = cmp.Or(o.Authority, "Clustertest")
 	if o.Env == nil {
 		o.Env = os.Environ()
 	}
-	if o.ReadyTimeout == 0 {
-		o.ReadyTimeout = 3 * time.Minute
-	}
+	o.ReadyTimeout = cmp.Or(o.ReadyTimeout, 3*time.Minute)
 	if o.Progress == nil {
 		o.Progress = func(string) {}
 	}

@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"time"
+
+	"vigie/cluster/internal/wait"
 )
 
 // Repaired waits until nothing that a node has found damaged lies aside in its folder any more.
@@ -16,10 +18,8 @@ func (c *Cluster) Repaired(ctx context.Context, i int) error {
 		if _, err := os.Lstat(filepath.Join(c.Dir(i), "data", "damaged")); os.IsNotExist(err) {
 			return nil
 		}
-		select {
-		case <-ctx.Done():
+		if !wait.Until(ctx, tick.C) {
 			return fmt.Errorf("%s does not repair itself: %w", c.Name(i), ctx.Err())
-		case <-tick.C:
 		}
 	}
 }

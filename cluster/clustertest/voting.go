@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"time"
+
+	"vigie/cluster/internal/wait"
 )
 
 // waitVoting waits until every node counts for the quorum: a node that joined is
@@ -25,10 +27,8 @@ func (c *Cluster) waitVoting(ctx context.Context) error {
 				return nil
 			}
 		}
-		select {
-		case <-ctx.Done():
+		if !wait.Until(ctx, tick.C) {
 			return fmt.Errorf("not all of the %d nodes vote: %w", len(c.nodes), ctx.Err())
-		case <-tick.C:
 		}
 	}
 }

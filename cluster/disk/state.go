@@ -1,6 +1,7 @@
 package disk
 
 import (
+	"cmp"
 	"errors"
 	"syscall"
 	"time"
@@ -68,24 +69,12 @@ const (
 )
 
 func (l *Limits) fill(size int64) {
-	if l.Slow == 0 {
-		l.Slow = time.Second
-	}
-	if l.Hung == 0 {
-		l.Hung = 5 * time.Second
-	}
-	if l.Probe == 0 {
-		l.Probe = 5 * time.Second
-	}
-	if l.Watch == 0 {
-		l.Watch = watchEvery
-	}
-	if l.Low == 0 {
-		l.Low = min(maxLow, size/16)
-	}
-	if l.Reserve == 0 {
-		l.Reserve = min(maxLow, size/16)
-	}
+	l.Slow = cmp.Or(l.Slow, time.Second)
+	l.Hung = cmp.Or(l.Hung, 5*time.Second)
+	l.Probe = cmp.Or(l.Probe, 5*time.Second)
+	l.Watch = cmp.Or(l.Watch, watchEvery)
+	l.Low = cmp.Or(l.Low, min(maxLow, size/16))
+	l.Reserve = cmp.Or(l.Reserve, min(maxLow, size/16))
 	l.Reserve = max(l.Reserve, 0)
 }
 

@@ -1,7 +1,6 @@
 package feed
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -70,17 +69,21 @@ func (c Certificate) Text() string {
 
 // Sign gives the signed note of a certificate.
 func (c Certificate) Sign(signers ...note.Signer) ([]byte, error) {
-	text := c.Text()
-	again, err := parseCertificate(text)
+	return signNote("certificate", c.Text(), parseCertificate, signers)
+}
+
+// signNote signs a text once it has read back as itself. The errors call it what.
+func signNote[T interface{ Text() string }](what, text string, parse func(string) (T, error), signers []note.Signer) ([]byte, error) {
+	again, err := parse(text)
 	if err != nil {
-		return nil, fmt.Errorf("sign certificate: it does not read back: %w", err)
+		return nil, fmt.Errorf("sign %s: it does not read back: %w", what, err)
 	}
 	if again.Text() != text {
-		return nil, errors.New("sign certificate: it reads back as another one")
+		return nil, fmt.Errorf("sign %s: it reads back as another one", what)
 	}
 	b, err := note.Sign(&note.Note{Text: text}, signers...)
 	if err != nil {
-		return nil, fmt.Errorf("sign certificate: %w", err)
+		return nil, fmt.Errorf("sign %s: %w", what, err)
 	}
 	return b, nil
 }

@@ -3,7 +3,6 @@ package feed
 import (
 	"crypto/sha256"
 	"encoding/base64"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -74,19 +73,7 @@ func (c Checkpoint) Text() string {
 // Sign gives the signed note of a checkpoint. The same checkpoint and key give the
 // same bytes.
 func (c Checkpoint) Sign(signers ...note.Signer) ([]byte, error) {
-	text := c.Text()
-	again, err := parseCheckpoint(text)
-	if err != nil {
-		return nil, fmt.Errorf("sign checkpoint: it does not read back: %w", err)
-	}
-	if again.Text() != text {
-		return nil, errors.New("sign checkpoint: it reads back as another one")
-	}
-	b, err := note.Sign(&note.Note{Text: text}, signers...)
-	if err != nil {
-		return nil, fmt.Errorf("sign checkpoint: %w", err)
-	}
-	return b, nil
+	return signNote("checkpoint", c.Text(), parseCheckpoint, signers)
 }
 
 // lines reads the fields of a note's text, one after the other.

@@ -76,8 +76,7 @@ func reject(r Reason, detail string) *Rejection { return &Rejection{Reason: r, D
 
 // ReasonOf gives the reason of an error of this package, "" for another error.
 func ReasonOf(err error) Reason {
-	var r *Rejection
-	if errors.As(err, &r) {
+	if r, ok := errors.AsType[*Rejection](err); ok {
 		return r.Reason
 	}
 	return ""

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 
 	"vigie/watchlist/sharing"
 )
@@ -81,12 +82,8 @@ func shownSalt(seed []byte, g sharing.Groups) ([]byte, error) {
 
 // groupNumber is 0 to 5 in the order of sharing.Each.
 func groupNumber(g sharing.Groups) int {
-	for i, one := range sharing.Each() {
-		if one == g {
-			return i
-		}
-	}
-	return -1
+	each := sharing.Each()
+	return slices.Index(each[:], g)
 }
 
 // digest commits to the body of a group: SHA-256 over domain, group number, salt and

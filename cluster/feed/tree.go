@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/transparency-dev/merkle/compact"
 	"github.com/transparency-dev/merkle/proof"
@@ -229,10 +230,5 @@ func consistent(from, to uint64, p [][]byte, fromRoot, toRoot []byte) bool {
 
 // hashesValid reports whether every hash has the length of SHA-256.
 func hashesValid(list [][]byte) bool {
-	for _, h := range list {
-		if len(h) != sha256.Size {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(list, func(h []byte) bool { return len(h) != sha256.Size })
 }

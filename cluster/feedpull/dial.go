@@ -75,8 +75,7 @@ var errStranger = errors.New("the other side does not know the key that this clu
 
 // explain adds to an error of the network what it means, where more is known.
 func explain(err error) error {
-	var op *net.OpError
-	if errors.As(err, &op) && op.Op == "remote error" { // a TLS alert
+	if op, ok := errors.AsType[*net.OpError](err); ok && op.Op == "remote error" { // a TLS alert
 		return fmt.Errorf("%w (%w)", errStranger, err)
 	}
 	return err

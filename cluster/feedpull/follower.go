@@ -6,11 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"sync/atomic"
 	"time"
 
 	"vigie/cluster/feed"
 	"vigie/cluster/received"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -253,12 +255,7 @@ func (f *follower) withKey(ctx context.Context, parts []command.ReceivedPart) ([
 func (k *kept) agrees() bool { return received.Agrees(&k.Received, k.r) }
 
 func (k *kept) hasKey(epoch uint64) bool {
-	for _, x := range k.Keys {
-		if x.Epoch == epoch {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(k.Keys, func(x registry.ReceivedKey) bool { return x.Epoch == epoch })
 }
 
 // take is intake.take, and fetches the content key if it is another by now.

@@ -14,6 +14,8 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
 	"vigie/watchlist"
@@ -185,7 +187,7 @@ func File(ctx context.Context, h *watchlist.Home, id watchlist.BlobID, of watchl
 			break
 		}
 		if c.next(); tried >= len(h.Addresses) {
-			sleep(ctx, lastReach) // the link may be back in a moment, and a part is here
+			wait.Until(ctx, time.After(lastReach)) // the link may be back in a moment, and a part is here
 		}
 	}
 	switch {

@@ -1,6 +1,7 @@
 package feedpull
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/binary"
@@ -11,6 +12,8 @@ import (
 	"slices"
 	"sync/atomic"
 	"time"
+
+	"vigie/cluster/internal/wait"
 
 	"golang.org/x/time/rate"
 
@@ -72,15 +75,9 @@ type Puller struct {
 
 // New makes a Puller. Run starts it.
 func New(c Cluster, opt Options) *Puller {
-	if opt.Pause == 0 {
-		opt.Pause = firstPause
-	}
-	if opt.Witness == 0 {
-		opt.Witness = witnessEvery
-	}
-	if opt.Idle == 0 {
-		opt.Idle = defaultIdle
-	}
+	opt.Pause = cmp.Or(opt.Pause, firstPause)
+	opt.Witness = cmp.Or(opt.Witness, witnessEvery)
+	opt.Idle = cmp.Or(opt.Idle, defaultIdle)
 	return &Puller{c: c, opt: opt}
 }
 
@@ -197,7 +194,7 @@ func (p *Puller) follow(ctx context.Context, x watchlist.Partner) {
 			log.Error("a partner can't be followed; this is tried again each minute", "error", err)
 		}
 		told = true
-		if sleep(ctx, lastPause); ctx.Err() != nil {
+		if wait.Until(ctx, time.After(lastPause)); ctx.Err() != nil {
 			return
 		}
 	}
@@ -238,10 +235,10 @@ func (p *Puller) follow(ctx context.Context, x watchlist.Partner) {
 		}
 		f.c.next()
 		pause = min(pause, most)
-		if wait := max(jitter(pause), retryAfter(err)); f.spared {
-			f.later = time.Now().Add(wait)
+		if rest := max(jitter(pause), retryAfter(err)); f.spared {
+			f.later = time.Now().Add(rest)
 		} else {
-			sleep(ctx, wait)
+			wait.Until(ctx, time.After(rest))
 		}
 		pause = min(2*pause, most)
 	}
@@ -289,8 +286,7 @@ func patience(err error) time.Duration {
 }
 
 func retryAfter(err error) time.Duration {
-	var s *statusError
-	if errors.As(err, &s) {
+	if s, ok := errors.AsType[*statusError](err); ok {
 		return s.after
 	}
 	return 0
@@ -301,13 +297,4 @@ func jitter(d time.Duration) time.Duration {
 	var b [8]byte
 	_, _ = rand.Read(b[:]) // never fails
 	return d/2 + time.Duration(binary.BigEndian.Uint64(b[:])%uint64(d/2+1))
-}
-
-func sleep(ctx context.Context, d time.Duration) {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-	case <-ctx.Done():
-	}
 }

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -38,12 +40,7 @@ type Keeper struct {
 func (k *Keeper) Run(ctx context.Context) {
 	tick := time.NewTicker(look)
 	defer tick.Stop()
-	for {
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return
-		}
+	for wait.Until(ctx, tick.C) {
 		if !k.Leads() {
 			continue
 		}
@@ -51,10 +48,7 @@ func (k *Keeper) Run(ctx context.Context) {
 		if err != nil && ctx.Err() == nil && !errors.Is(err, watchlist.ErrNoLeader) {
 			k.Logger.Warn("the feeds to partners could not be renewed", "error", err)
 			// What fails now hardly succeeds half a second later.
-			select {
-			case <-time.After(10 * time.Second):
-			case <-ctx.Done():
-			}
+			wait.Until(ctx, time.After(10*time.Second))
 		}
 	}
 }

@@ -2,6 +2,7 @@ package fsck
 
 import (
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -92,12 +93,7 @@ func (r *Report) AddCount(code Code, where string, index uint64, n int, format s
 
 // Has reports whether a code was found.
 func (r *Report) Has(code Code) bool {
-	for _, f := range r.Findings {
-		if f.Code == code {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Code == code })
 }
 
 // part notes what was read, and how long it took since begin.

@@ -18,23 +18,9 @@ func (s *step) entryBatch(c *command.EntryBatch) (command.Result, error) {
 	if utf8.RuneCountInString(c.Label) > watchlist.MaxShort {
 		return invalid("/label", "too_long", "at most 200 characters")
 	}
-	if !s.setup.done {
-		return refused(command.ForeignOrigin)
-	}
-	b, err := s.tx.Batch(c.Batch)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if found {
-		if theirs, err := s.foreignBatch(b); err != nil || theirs {
-			return command.Result{Code: command.ForeignOrigin}, err
-		}
-	} else {
-		b = watchlist.Batch{ID: c.Batch, Label: c.Label, Actor: s.env.Actor, CreatedAt: s.now}
-		if err := s.queue(s.now+UndoWindow, registry.DueBatch, []byte(c.Batch)); err != nil {
-			return command.Result{}, err
-		}
+	b, code, err := s.openBatch(c.Batch, c.Label)
+	if err != nil || code != command.OK {
+		return command.Result{Code: code}, err
 	}
 	out := command.Result{Code: command.OK, Items: make([]command.Result, 0, len(c.Items))}
 	room := maxBatchFields
@@ -65,6 +51,26 @@ func (s *step) entryBatch(c *command.EntryBatch) (command.Result, error) {
 	}
 	b.UpdatedAt, b.UndoUntil = s.now, s.now+UndoWindow
 	return out, s.tx.PutBatch(b)
+}
+
+// openBatch gives the batch that an import goes on with, or begins it. The code says whether the sender may write to it.
+func (s *step) openBatch(id watchlist.BatchID, label string) (watchlist.Batch, command.Code, error) {
+	if !s.setup.done {
+		return watchlist.Batch{}, command.ForeignOrigin, nil
+	}
+	b, err := s.tx.Batch(id)
+	found, err := exists(err)
+	if err != nil {
+		return b, "", err
+	}
+	if !found {
+		b = watchlist.Batch{ID: id, Label: label, Actor: s.env.Actor, CreatedAt: s.now}
+		return b, command.OK, s.queue(s.now+UndoWindow, registry.DueBatch, []byte(id))
+	}
+	if theirs, err := s.foreignBatch(b); err != nil || theirs {
+		return b, command.ForeignOrigin, err
+	}
+	return b, command.OK, nil
 }
 
 // batchUndo takes up to maxUndo entries of a batch back, in the order of its records.

@@ -51,24 +51,10 @@ func (s *step) reportPut(c *command.ReportPut) (command.Result, error) {
 	if utf8.RuneCountInString(c.Label) > watchlist.MaxShort {
 		return invalid("/label", "too_long", "at most 200 characters")
 	}
-	if !s.setup.done {
-		return refused(command.ForeignOrigin)
-	}
 	id := reportBatches + c.Batch
-	b, err := s.tx.Batch(id)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if found {
-		if theirs, err := s.foreignBatch(b); err != nil || theirs {
-			return command.Result{Code: command.ForeignOrigin}, err
-		}
-	} else {
-		b = watchlist.Batch{ID: id, Label: c.Label, Actor: s.env.Actor, CreatedAt: s.now}
-		if err := s.queue(s.now+UndoWindow, registry.DueBatch, []byte(id)); err != nil {
-			return command.Result{}, err
-		}
+	b, code, err := s.openBatch(id, c.Label)
+	if err != nil || code != command.OK {
+		return command.Result{Code: code}, err
 	}
 	out := command.Result{Code: command.OK, Items: make([]command.Result, 0, len(c.Items))}
 	room := maxBatchFields

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"fmt"
 
 	"vigie/watchlist"
@@ -19,9 +20,7 @@ func (s *step) serviceOf(actor string) (sender, error) {
 		}
 		s.senders.keep(actor, by, s.tx.Accounts())
 	}
-	if by.service == "" {
-		by.service = s.setup.origin.Authority
-	}
+	by.service = cmp.Or(by.service, s.setup.origin.Authority)
 	return by, nil
 }
 

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"fmt"
 	"runtime"
 	"sync"
@@ -29,12 +30,7 @@ func (f *FSM) tellIndexes(changes []watchlist.Change, reports []watchlist.Report
 		wg.Go(func() { errs[i] = tell(ix, changes, reports, index) })
 	}
 	wg.Wait()
-	for _, err := range errs {
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+	return cmp.Or(errs...)
 }
 
 func tell(ix Index, changes []watchlist.Change, reports []watchlist.ReportChange, index uint64) error {

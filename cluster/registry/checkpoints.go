@@ -56,18 +56,8 @@ func (s *Store) Checkpoint(node watchlist.NodeID, number uint64) (watchlist.Audi
 
 // Checkpoints gives those of a node's audit log, oldest first.
 func (s *Store) Checkpoints(node watchlist.NodeID) ([]watchlist.AuditCheckpoint, error) {
-	return read(s, func(v *View) (out []watchlist.AuditCheckpoint, err error) {
-		for r, err := range v.scanPrefix(bucketCheckpoints, []byte(string(node)+"/")) {
-			if err != nil {
-				return nil, err
-			}
-			p, err := decodeAs[watchlist.AuditCheckpoint](bucketCheckpoints, r)
-			if err != nil {
-				return nil, err
-			}
-			out = append(out, p)
-		}
-		return out, nil
+	return read(s, func(v *View) ([]watchlist.AuditCheckpoint, error) {
+		return allWithPrefix[watchlist.AuditCheckpoint](v, bucketCheckpoints, []byte(string(node)+"/"))
 	})
 }
 

@@ -10,18 +10,8 @@ func ClearanceKey(entry watchlist.EntryID, id watchlist.AdjudicationID) []byte {
 // Clearances lists the travellers who are known to be others than the person of an
 // entry, also those whose time is over.
 func (s *Store) Clearances(entry watchlist.EntryID) ([]watchlist.Clearance, error) {
-	return read(s, func(v *View) (out []watchlist.Clearance, err error) {
-		for r, err := range v.scanPrefix(bucketClearances, ClearanceKey(entry, "")) {
-			if err != nil {
-				return nil, err
-			}
-			c, err := decodeAs[watchlist.Clearance](bucketClearances, r)
-			if err != nil {
-				return nil, err
-			}
-			out = append(out, c)
-		}
-		return out, nil
+	return read(s, func(v *View) ([]watchlist.Clearance, error) {
+		return allWithPrefix[watchlist.Clearance](v, bucketClearances, ClearanceKey(entry, ""))
 	})
 }
 

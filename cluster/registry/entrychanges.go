@@ -21,17 +21,11 @@ func (s *Store) EntryChanges(id watchlist.EntryID) ([]watchlist.EntryChange, err
 				out = append(out, c)
 			}
 		}
-		for r, err := range v.scanPrefix(bucketEntryChanges, []byte(string(id)+"/")) {
-			if err != nil {
-				return nil, err
-			}
-			c, err := decodeAs[watchlist.EntryChange](bucketEntryChanges, r)
-			if err != nil {
-				return nil, err
-			}
-			out = append(out, c)
+		kept, err := allWithPrefix[watchlist.EntryChange](v, bucketEntryChanges, []byte(string(id)+"/"))
+		if err != nil {
+			return nil, err
 		}
-		return out, nil
+		return append(out, kept...), nil
 	})
 }
 
@@ -46,17 +40,5 @@ func (t *Tx) dropRevisions(b bucket, id watchlist.EntryID) error {
 	if !t.has(b, prefix) {
 		return nil
 	}
-	var keys [][]byte
-	for r, err := range t.scanPrefix(b, prefix) {
-		if err != nil {
-			return err
-		}
-		keys = append(keys, r.Key)
-	}
-	for _, k := range keys {
-		if err := t.drop(b, k); err != nil {
-			return err
-		}
-	}
-	return nil
+	return t.dropWithPrefix(b, prefix)
 }

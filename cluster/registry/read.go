@@ -326,15 +326,20 @@ func (s *Store) Batches() ([]watchlist.Batch, error) {
 // Undos gives up to limit records of what a batch wrote and was not put back yet: first
 // the lists of created entries, then single ones, each in the order of entry ids.
 func (v *View) Undos(batch watchlist.BatchID, limit int) ([]Undo, error) {
-	var out []Undo
-	prefix := v.g.hide(bucketUndo.name, []byte(batch))[:undoPrefix]
-	c := v.tx.Bucket([]byte(bucketUndo.name)).Cursor()
+	return readUndos[Undo](v, bucketUndo, batch, limit)
+}
+
+// readUndos gives up to limit of a batch's records in a bucket that exists.
+func readUndos[T any](v *View, b bucket, batch watchlist.BatchID, limit int) ([]T, error) {
+	var out []T
+	prefix := v.g.hide(b.name, []byte(batch))[:undoPrefix]
+	c := v.tx.Bucket([]byte(b.name)).Cursor()
 	for k, sealed := c.Seek(prefix); k != nil && bytes.HasPrefix(k, prefix) && len(out) < limit; k, sealed = c.Next() {
-		r, err := v.open(bucketUndo, k, sealed)
+		r, err := v.open(b, k, sealed)
 		if err != nil {
 			return nil, err
 		}
-		u, err := decodeAs[Undo](bucketUndo, r)
+		u, err := decodeAs[T](b, r)
 		if err != nil {
 			return nil, err
 		}

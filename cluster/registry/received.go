@@ -156,7 +156,7 @@ func (t *Tx) PutReceived(r Received) error { return t.putAs(bucketReceived, []by
 
 // DropReceived forgets a feed; its records must be gone.
 func (t *Tx) DropReceived(origin watchlist.Country) error {
-	if err := t.dropPrefix(bucketReceivedTable, origin); err != nil {
+	if err := t.dropWithPrefix(bucketReceivedTable, receivedPrefix(origin)); err != nil {
 		return err
 	}
 	return t.drop(bucketReceived, []byte(origin))
@@ -183,7 +183,7 @@ func (t *Tx) PutReceivedPiece(origin watchlist.Country, number int, b []byte) er
 
 // DropReceivedPieces forgets what is staged.
 func (t *Tx) DropReceivedPieces(origin watchlist.Country) error {
-	return t.dropPrefix(bucketReceivedPieces, origin)
+	return t.dropWithPrefix(bucketReceivedPieces, receivedPrefix(origin))
 }
 
 // receivedLeafKey is that of a record of a kind: an id may have been an entry's and be a
@@ -237,9 +237,10 @@ func (t *Tx) dropAny(b bucket, key []byte) error {
 	return t.drop(b, key)
 }
 
-func (t *Tx) dropPrefix(b bucket, origin watchlist.Country) error {
+// dropWithPrefix deletes the records whose keys begin with a prefix.
+func (t *Tx) dropWithPrefix(b bucket, prefix []byte) error {
 	var keys [][]byte
-	for r, err := range t.scanPrefix(b, receivedPrefix(origin)) {
+	for r, err := range t.scanPrefix(b, prefix) {
 		if err != nil {
 			return err
 		}

@@ -1,7 +1,6 @@
 package registry
 
 import (
-	"bytes"
 	"iter"
 
 	"vigie/watchlist"
@@ -87,23 +86,8 @@ func (v *View) ReportUndo(batch watchlist.BatchID, id watchlist.ReportID) (Repor
 // ReportUndos gives up to limit of the reports that a batch wrote and that were not
 // put back yet, in the order of ids.
 func (v *View) ReportUndos(batch watchlist.BatchID, limit int) ([]ReportUndo, error) {
-	bb := v.tx.Bucket([]byte(bucketReportUndo.name))
-	if bb == nil {
+	if v.tx.Bucket([]byte(bucketReportUndo.name)) == nil {
 		return nil, nil
 	}
-	var out []ReportUndo
-	prefix := v.g.hide(bucketReportUndo.name, []byte(batch))[:undoPrefix]
-	c := bb.Cursor()
-	for k, sealed := c.Seek(prefix); k != nil && bytes.HasPrefix(k, prefix) && len(out) < limit; k, sealed = c.Next() {
-		r, err := v.open(bucketReportUndo, k, sealed)
-		if err != nil {
-			return nil, err
-		}
-		u, err := decodeAs[ReportUndo](bucketReportUndo, r)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, u)
-	}
-	return out, nil
+	return readUndos[ReportUndo](v, bucketReportUndo, batch, limit)
 }

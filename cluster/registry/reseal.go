@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	bolt "go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
 )
@@ -38,9 +40,7 @@ func (s *Store) Reseal(ctx context.Context, current func(sealed []byte) bool, to
 			if !changed {
 				continue
 			}
-			select {
-			case <-time.After(resealRest):
-			case <-ctx.Done():
+			if wait.Sleep(ctx, resealRest) != nil {
 				return fmt.Errorf("registry: seal anew: %w", ctx.Err())
 			}
 		}

@@ -321,16 +321,19 @@ func (g *generation) getState(tx *bolt.Tx) (State, error) {
 	return st, nil
 }
 
-func (g *generation) putState(tx *bolt.Tx, st State) error {
-	b, err := command.Marshal(st)
+func (g *generation) putState(tx *bolt.Tx, st State) error { return g.putMeta(tx, metaPosition, st) }
+
+// putMeta seals v and stores it under a key of the meta bucket.
+func (g *generation) putMeta(tx *bolt.Tx, key []byte, v any) error {
+	b, err := command.Marshal(v)
 	if err != nil {
 		return err
 	}
-	sealed, err := g.sealer.Seal(b, metaAD(metaPosition))
+	sealed, err := g.sealer.Seal(b, metaAD(key))
 	if err != nil {
 		return err
 	}
-	return tx.Bucket(metaBucket).Put(metaPosition, sealed)
+	return tx.Bucket(metaBucket).Put(key, sealed)
 }
 
 func metaAD(key []byte) []byte { return associated(string(metaBucket), key) }

@@ -78,19 +78,7 @@ func (g *generation) resetTouched(tx *bolt.Tx, position uint64) error {
 	if _, err := tx.CreateBucket(touchedBucket); err != nil {
 		return err
 	}
-	return g.putTouched(tx, touched{At: position, Since: position})
-}
-
-func (g *generation) putTouched(tx *bolt.Tx, t touched) error {
-	b, err := command.Marshal(t)
-	if err != nil {
-		return err
-	}
-	sealed, err := g.sealer.Seal(b, metaAD(metaTouched))
-	if err != nil {
-		return err
-	}
-	return tx.Bucket(metaBucket).Put(metaTouched, sealed)
+	return g.putMeta(tx, metaTouched, touched{At: position, Since: position})
 }
 
 // beginTouched makes the list ready for the lines of a transaction. A file of an
@@ -142,7 +130,7 @@ func (t *Tx) endTouched() error {
 		}
 	}
 	t.touched.At = t.state.Index
-	return t.g.putTouched(t.tx, t.touched)
+	return t.g.putMeta(t.tx, metaTouched, t.touched)
 }
 
 // ID names the file that holds the state. Another one takes its place when a

@@ -77,30 +77,23 @@ func (v *View) Records() iter.Seq2[Record, error] {
 // scan iterates over one bucket in the order of the file's keys, from the first
 // key that is not before from. It stops after an error.
 func (v *View) scan(b bucket, from []byte) iter.Seq2[Record, error] {
+	return v.scanWithin(b, nil, from)
+}
+
+// scanPrefix is scan for the keys that begin with a prefix.
+func (v *View) scanPrefix(b bucket, prefix []byte) iter.Seq2[Record, error] {
+	return v.scanWithin(b, prefix, prefix)
+}
+
+// scanWithin is scan for as long as the keys begin with a prefix.
+func (v *View) scanWithin(b bucket, prefix, from []byte) iter.Seq2[Record, error] {
 	return func(yield func(Record, error) bool) {
 		bb := v.tx.Bucket([]byte(b.name))
 		if bb == nil {
 			return // of a format that the file has not reached
 		}
 		c := bb.Cursor()
-		for k, sealed := c.Seek(from); k != nil; k, sealed = c.Next() {
-			r, err := v.open(b, k, sealed)
-			if !yield(r, err) || err != nil {
-				return
-			}
-		}
-	}
-}
-
-// scanPrefix is scan for the keys that begin with a prefix.
-func (v *View) scanPrefix(b bucket, prefix []byte) iter.Seq2[Record, error] {
-	return func(yield func(Record, error) bool) {
-		bb := v.tx.Bucket([]byte(b.name))
-		if bb == nil {
-			return
-		}
-		c := bb.Cursor()
-		for k, sealed := c.Seek(prefix); bytes.HasPrefix(k, prefix); k, sealed = c.Next() {
+		for k, sealed := c.Seek(from); k != nil && bytes.HasPrefix(k, prefix); k, sealed = c.Next() {
 			r, err := v.open(b, k, sealed)
 			if !yield(r, err) || err != nil {
 				return
@@ -175,9 +168,12 @@ func decodeAs[T any](b bucket, r Record) (T, error) {
 }
 
 // allAs reads and decodes a whole bucket.
-func allAs[T any](v *View, b bucket) ([]T, error) {
+func allAs[T any](v *View, b bucket) ([]T, error) { return allWithPrefix[T](v, b, nil) }
+
+// allWithPrefix reads and decodes the records whose keys begin with a prefix.
+func allWithPrefix[T any](v *View, b bucket, prefix []byte) ([]T, error) {
 	var out []T
-	for r, err := range v.scan(b, nil) {
+	for r, err := range v.scanPrefix(b, prefix) {
 		if err != nil {
 			return nil, err
 		}

@@ -12,6 +12,8 @@ import (
 	"syscall"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	"golang.org/x/sync/errgroup"
 
 	"vigie/cluster/registry"
@@ -156,7 +158,7 @@ func (f *Fetcher) Fetch(ctx context.Context, least func() uint64) (State, error)
 				f.opt.Logger.Warn("there is no room on the disk for the state, trying again now and then", "event", "transfer_no_room", "error", err)
 			}
 			t.full = true
-			if err := rest(ctx, cmp.Or(f.opt.RoomWait, roomWait)); err != nil {
+			if err := wait.Sleep(ctx, cmp.Or(f.opt.RoomWait, roomWait)); err != nil {
 				return State{}, err
 			}
 			continue
@@ -164,7 +166,7 @@ func (f *Fetcher) Fetch(ctx context.Context, least func() uint64) (State, error)
 		if round%tellAfter == 0 {
 			f.opt.Logger.Warn("the state can't be fetched now, trying on", "event", "transfer_waits", "error", err)
 		}
-		if err := rest(ctx, pause); err != nil {
+		if err := wait.Sleep(ctx, pause); err != nil {
 			return State{}, err
 		}
 	}
@@ -181,18 +183,6 @@ func (f *Fetcher) Clear() error {
 		return fmt.Errorf("remove a transfer: %w", err)
 	}
 	return nil
-}
-
-// rest pauses for d or until ctx ends.
-func rest(ctx context.Context, d time.Duration) error {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
 }
 
 // transfer is one Fetch.
@@ -297,7 +287,7 @@ func (t *transfer) from(ctx context.Context, peer watchlist.NodeID) (State, erro
 			return st, err
 		}
 		t.opt.Logger.Debug("a transfer was cut and goes on", "source", string(peer), "error", err)
-		if err := rest(ctx, firstPause); err != nil {
+		if err := wait.Sleep(ctx, firstPause); err != nil {
 			return State{}, err
 		}
 	}

@@ -1,6 +1,7 @@
 package transport
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -90,9 +91,7 @@ type Config struct {
 }
 
 func (c *Config) setDefaults() {
-	if c.Handshake == 0 {
-		c.Handshake = defaultHandshake
-	}
+	c.Handshake = cmp.Or(c.Handshake, defaultHandshake)
 	if c.Now == nil {
 		c.Now = time.Now
 	}

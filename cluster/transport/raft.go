@@ -2,7 +2,9 @@ package transport
 
 import (
 	"context"
+	"maps"
 	"net"
+	"slices"
 	"sync"
 	"time"
 
@@ -46,10 +48,7 @@ func (s *streamLayer) deliver(c net.Conn) {
 func (s *streamLayer) stop() {
 	s.once.Do(func() { close(s.done) })
 	s.mu.Lock()
-	open := make([]*dialledConn, 0, len(s.out))
-	for c := range s.out {
-		open = append(open, c)
-	}
+	open := slices.Collect(maps.Keys(s.out))
 	s.mu.Unlock()
 	for _, c := range open {
 		s.t.drop(c, "shutting down")

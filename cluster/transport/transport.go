@@ -6,7 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"net"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -238,10 +240,7 @@ func (t *Transport) Close() error {
 	t.now.Load().closeIdle()
 	t.Stale()
 	t.mu.Lock()
-	open := make([]net.Conn, 0, len(t.conns))
-	for c := range t.conns {
-		open = append(open, c)
-	}
+	open := slices.Collect(maps.Keys(t.conns))
 	t.mu.Unlock()
 	for _, c := range open {
 		t.drop(c, "shutting down")

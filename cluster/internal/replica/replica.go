@@ -11,6 +11,8 @@ import (
 	"syscall"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
@@ -379,10 +381,8 @@ func (r *Replica) AwaitLeader(ctx context.Context) error {
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
 	for !r.Leads() {
-		select {
-		case <-ctx.Done():
+		if !wait.Until(ctx, tick.C) {
 			return fmt.Errorf("waiting for the first election: %w", errors.Join(watchlist.ErrNoLeader, ctx.Err()))
-		case <-tick.C:
 		}
 	}
 	return nil

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/internal/datadir"
@@ -152,12 +154,7 @@ func (s *Service) mergeKeys(raw []byte) error {
 func (s *Service) RunClusterKey(ctx context.Context) {
 	tick := time.NewTicker(keysEvery)
 	defer tick.Stop()
-	for {
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return
-		}
+	for wait.Until(ctx, tick.C) {
 		err := s.followClusterKey()
 		if err == nil && s.ID.ClusterKey.Len() > 1 && s.ID.ClusterKey.Newest() {
 			err = s.retireClusterKey(ctx)

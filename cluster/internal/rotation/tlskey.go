@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/pki"
@@ -51,12 +53,7 @@ func (s *Service) RunCertificate(ctx context.Context) {
 	}
 	tick := time.NewTicker(keysEvery)
 	defer tick.Stop()
-	for {
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return
-		}
+	for wait.Until(ctx, tick.C) {
 		err := s.FollowAuthority(ctx)
 		if err == nil {
 			err = s.followTLSKey(ctx)

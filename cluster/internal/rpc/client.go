@@ -10,6 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/cluster/internal/wait"
+
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -133,11 +135,4 @@ func ClassifyLeaderError(err error) error {
 }
 
 // Pause waits for d, as between two tries. It returns false if ctx ends first.
-func Pause(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return true
-	case <-ctx.Done():
-		return false
-	}
-}
+func Pause(ctx context.Context, d time.Duration) bool { return wait.Sleep(ctx, d) == nil }

@@ -14,8 +14,7 @@ import (
 // ImportFeed imports a courier's file of a partner's feed; see feedpull.Import. A refusal is a *watchlist.FeedError.
 func (s *Service) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
 	err := feedpull.Import(ctx, s.Cluster, origin, actor, file)
-	var r *feed.Rejection
-	if errors.As(err, &r) {
+	if r, ok := errors.AsType[*feed.Rejection](err); ok {
 		return &watchlist.FeedError{Reason: string(r.Reason), Detail: r.Detail}
 	}
 	return err

@@ -1,0 +1,2 @@
+// Package wait lets time pass, unless a context ends first.
+package wait

@@ -1,0 +1,24 @@
+package wait
+
+import (
+	"context"
+	"time"
+)
+
+// Sleep waits for d. It returns the error of ctx if that ends first.
+func Sleep(ctx context.Context, d time.Duration) error {
+	if !Until(ctx, time.After(d)) {
+		return ctx.Err()
+	}
+	return nil
+}
+
+// Until waits for a timer or a ticker. It returns false if ctx ends first.
+func Until(ctx context.Context, c <-chan time.Time) bool {
+	select {
+	case <-c:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
