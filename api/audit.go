@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -57,12 +58,8 @@ func (s *Server) record(ctx context.Context, c *call, outcome string) error {
 		e.Principal, e.Role, e.Post = c.who.ID, c.who.Role, c.who.Post
 	}
 	e.Authority = c.who.Authority
-	if e.Principal == "" {
-		e.Principal = "unknown"
-	}
-	if e.Post == "" {
-		e.Post = s.opt.Post
-	}
+	e.Principal = cmp.Or(e.Principal, "unknown")
+	e.Post = cmp.Or(e.Post, s.opt.Post)
 	actx, cancel := context.WithTimeout(context.WithoutCancel(ctx), auditPatience)
 	defer cancel()
 	if _, err := s.deps.Auditor.Append(actx, e); err != nil {

@@ -129,8 +129,7 @@ func (s *service) adopt(ctx context.Context, idem idempotent, file []byte, put c
 		return command.Result{}, err
 	}
 	r, err := s.propose(ctx, idem, put)
-	var refused *apiError
-	if errors.As(err, &refused) {
+	if refused, ok := errors.AsType[*apiError](err); ok {
 		switch refused.code {
 		case "revision_conflict":
 			return r, fail("calibration_conflict")

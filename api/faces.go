@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"vigie/api/auth"
@@ -80,8 +81,7 @@ func (s *service) template(in gen.TemplateInput, pointer string) (watchlist.Face
 
 // at names the place of a photo in the error about it.
 func at(err error, pointer string) error {
-	var face *watchlist.FaceError
-	if !errors.As(err, &face) {
+	if _, ok := errors.AsType[*watchlist.FaceError](err); !ok {
 		return err
 	}
 	e := asAPIError(err)
@@ -198,12 +198,7 @@ func (s *service) RemoveFace(ctx context.Context, req gen.RemoveFaceRequestObjec
 }
 
 func faceIndex(e *watchlist.Entry, id string) int {
-	for i := range e.Faces {
-		if e.Faces[i].ID == id {
-			return i
-		}
-	}
-	return -1
+	return slices.IndexFunc(e.Faces, func(f watchlist.Face) bool { return f.ID == id })
 }
 
 // comparing is for how long after a search its officer may look at the candidates' photos.

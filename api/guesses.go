@@ -1,6 +1,7 @@
 package api
 
 import (
+	"maps"
 	"sync"
 	"time"
 )
@@ -28,11 +29,7 @@ func (p *places) add(key string, now time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if len(p.m) >= loginKeys {
-		for k, at := range p.m {
-			if now.Sub(at) > placeKept {
-				delete(p.m, k)
-			}
-		}
+		maps.DeleteFunc(p.m, func(_ string, at time.Time) bool { return now.Sub(at) > placeKept })
 		for k := range p.m {
 			if len(p.m) < loginKeys {
 				break

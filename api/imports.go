@@ -273,29 +273,41 @@ func written(it item, id watchlist.EntryID, revision uint64) gen.ImportResult {
 // UndoImport takes a batch back.
 func (s *service) UndoImport(ctx context.Context, req gen.UndoImportRequestObject) (gen.UndoImportResponseObject, error) {
 	c := callOf(ctx)
-	c.event.Reason = req.Body.Reason
+	c.event.Reason, c.event.Subject = req.Body.Reason, req.Batch
 	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Batch, Body: req.Body}}
-	c.event.Subject = req.Batch
-	out := gen.UndoReport{Batch: req.Batch}
+	out, err := s.undoBatch(ctx, idem, req.Batch, command.BatchUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason})
+	if err != nil {
+		return nil, err
+	}
+	return gen.UndoImport200JSONResponse(out), nil
+}
+
+// undoBatch proposes the undoing of a batch of entries or of reports until nothing of it is left.
+func (s *service) undoBatch(ctx context.Context, idem idempotent, batch string, undo command.Body) (gen.UndoReport, error) {
+	c := callOf(ctx)
+	out := gen.UndoReport{Batch: batch}
 	for n := 0; ; n++ {
-		r, err := s.propose(ctx, idem.part(n), command.BatchUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason})
+		r, err := s.propose(ctx, idem.part(n), undo)
 		if err != nil {
-			return nil, err
+			return out, err
 		}
 		out.Index, out.Replayed = int64(r.Index), r.Replayed
 		for _, one := range r.Items {
-			if one.Code == command.OK {
-				out.Undone++
-				if len(c.event.Entries) < maxAudited {
-					c.event.Entries = append(c.event.Entries, one.Entry)
-				}
-			} else {
+			if one.Code != command.OK {
 				out.Kept++
+				continue
+			}
+			out.Undone++
+			switch kind := undo.Kind(); {
+			case kind == command.KindBatchUndo && len(c.event.Entries) < maxAudited:
+				c.event.Entries = append(c.event.Entries, one.Entry)
+			case kind == command.KindReportUndo && len(c.event.Reports) < maxAudited:
+				c.event.Reports = append(c.event.Reports, one.Report)
 			}
 		}
 		c.event.Changes = []string{"undone=" + itoa(out.Undone), "kept=" + itoa(out.Kept)}
 		if !r.More {
-			return gen.UndoImport200JSONResponse(out), nil
+			return out, nil
 		}
 	}
 }

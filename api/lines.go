@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"io"
+	"maps"
 	"net/http"
 	"strings"
 
@@ -79,9 +80,7 @@ func (v *validator) lines(request map[string]any) (any, []rejectedLine, error) {
 	}
 	if len(list) == 0 || len(good) > 0 {
 		shell := map[string]any{}
-		for k, x := range request {
-			shell[k] = x
-		}
+		maps.Copy(shell, request)
 		if len(good) > 0 {
 			shell["lines"] = good[:1] // all of them are checked
 		}

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -139,9 +140,7 @@ func (s *service) probe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzResult,
 		Names: optional(in.Names, probeName), Sex: watchlist.Sex(in.Sex), Nationality: watchlist.Country(in.Nationality),
 		Purpose: watchlist.Purpose(in.Purpose), Reason: in.Reason, Limit: in.Limit, Explain: in.Explain,
 	}
-	if p.Limit == 0 {
-		p.Limit = defaultLimit
-	}
+	p.Limit = cmp.Or(p.Limit, defaultLimit)
 	var errs watchlist.ValidationError
 	p.Birth = birthIn(in.Birth.Date, in.Birth.To, strings.TrimSpace(in.Birth.Place), "/birth", &errs)
 	p.Parents = parentsIn(in.Parents)
@@ -226,8 +225,7 @@ type pointed interface{ JSONPointer() string }
 // matchError points the matcher's errors into the request as it was sent: a
 // name or document that came from MRZ lines is not in its lists.
 func matchError(err error, in *gen.MatchRequest) error {
-	var face *watchlist.FaceError
-	if errors.As(err, &face) {
+	if _, ok := errors.AsType[*watchlist.FaceError](err); ok {
 		return faceError(err, len(in.Photos), len(in.Templates))
 	}
 	var list watchlist.ValidationError

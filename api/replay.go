@@ -35,8 +35,7 @@ func (s *service) ReplaySearch(ctx context.Context, req gen.ReplaySearchRequestO
 	}
 	var out *watchlist.Replay
 	if err := s.inSlot(ctx, func() (err error) { out, err = s.deps.Matcher.Replay(ctx, q); return err }); err != nil {
-		var face *watchlist.FaceError
-		if errors.As(err, &face) {
+		if _, ok := errors.AsType[*watchlist.FaceError](err); ok {
 			return nil, faceError(err, len(in.Photos), len(in.Templates))
 		}
 		return nil, err

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -151,9 +152,7 @@ func (s *service) putReport(ctx context.Context, idem idempotent, it command.Rep
 	if err != nil {
 		return gen.ReportWritten{}, err
 	}
-	if r.Report == "" {
-		r.Report = it.Report.ID
-	}
+	r.Report = cmp.Or(r.Report, it.Report.ID)
 	c.event.Reports = []watchlist.ReportID{r.Report}
 	c.headers["ETag"] = etag(r.Revision)
 	return gen.ReportWritten{Id: string(r.Report), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}, nil
@@ -358,28 +357,11 @@ func (s *service) UndoReports(ctx context.Context, req gen.UndoReportsRequestObj
 	c := callOf(ctx)
 	c.event.Reason, c.event.Subject = req.Body.Reason, req.Batch
 	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Batch, Body: req.Body}}
-	out := gen.UndoReport{Batch: req.Batch}
-	for n := 0; ; n++ {
-		r, err := s.propose(ctx, idem.part(n), command.ReportUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason})
-		if err != nil {
-			return nil, err
-		}
-		out.Index, out.Replayed = int64(r.Index), r.Replayed
-		for _, one := range r.Items {
-			if one.Code != command.OK {
-				out.Kept++
-				continue
-			}
-			out.Undone++
-			if len(c.event.Reports) < maxAudited {
-				c.event.Reports = append(c.event.Reports, one.Report)
-			}
-		}
-		c.event.Changes = []string{"undone=" + itoa(out.Undone), "kept=" + itoa(out.Kept)}
-		if !r.More {
-			return gen.UndoReports200JSONResponse(out), nil
-		}
+	out, err := s.undoBatch(ctx, idem, req.Batch, command.ReportUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason})
+	if err != nil {
+		return nil, err
 	}
+	return gen.UndoReports200JSONResponse(out), nil
 }
 
 // ReportReader reads this node's copy of the reported documents. Reports are

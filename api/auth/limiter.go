@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"maps"
 	"math"
 	"net/netip"
 	"sync"
@@ -67,11 +68,7 @@ func (l *Limiter) Reset(key string) {
 }
 
 func (l *Limiter) forget(now time.Time) {
-	for k, r := range l.m {
-		if r.TokensAt(now) >= float64(l.burst) {
-			delete(l.m, k)
-		}
-	}
+	maps.DeleteFunc(l.m, func(_ string, r *rate.Limiter) bool { return r.TokensAt(now) >= float64(l.burst) })
 }
 
 // AddressGroup is what an address counts as where tries are limited: itself, or the /64

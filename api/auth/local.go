@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"maps"
 	"sync"
 	"time"
 
@@ -35,11 +36,7 @@ type LocalSessions struct {
 func (l *LocalSessions) Put(s LocalSession, now time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for hash, old := range l.m {
-		if now.UnixMilli() >= old.ExpiresAt {
-			delete(l.m, hash)
-		}
-	}
+	maps.DeleteFunc(l.m, func(_ string, old LocalSession) bool { return now.UnixMilli() >= old.ExpiresAt })
 	if len(l.m) >= maxLocal {
 		return false
 	}
@@ -90,11 +87,7 @@ type Once struct {
 func (o *Once) First(key string, ends, now time.Time) bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	for k, at := range o.m {
-		if !now.Before(at) {
-			delete(o.m, k)
-		}
-	}
+	maps.DeleteFunc(o.m, func(_ string, at time.Time) bool { return !now.Before(at) })
 	if _, used := o.m[key]; used {
 		return false
 	}

@@ -2,6 +2,7 @@ package client
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -60,15 +61,9 @@ func New(cfg Config) (*Client, error) {
 			return nil, errors.New("the CA holds no PEM certificate")
 		}
 	}
-	if cfg.Timeout == 0 {
-		cfg.Timeout = 60 * time.Second
-	}
-	if cfg.Retries == 0 {
-		cfg.Retries = 3
-	}
-	if cfg.MaxWait == 0 {
-		cfg.MaxWait = 10 * time.Second
-	}
+	cfg.Timeout = cmp.Or(cfg.Timeout, 60*time.Second)
+	cfg.Retries = cmp.Or(cfg.Retries, 3)
+	cfg.MaxWait = cmp.Or(cfg.MaxWait, 10*time.Second)
 	d := &doer{cfg: cfg, http: &http.Client{
 		Timeout:   cfg.Timeout,
 		Transport: &http.Transport{TLSClientConfig: conf, ForceAttemptHTTP2: true, MaxIdleConnsPerHost: 16, IdleConnTimeout: 90 * time.Second},
@@ -287,8 +282,7 @@ func (d *doer) Do(r *http.Request) (*http.Response, error) {
 // withoutQuery takes the query out of the address in an error of net/http: what
 // was asked for must not get into a log.
 func withoutQuery(err error) error {
-	var where *url.Error
-	if errors.As(err, &where) {
+	if where, ok := errors.AsType[*url.Error](err); ok {
 		where.URL, _, _ = strings.Cut(where.URL, "?")
 	}
 	return err

@@ -3,8 +3,10 @@ package console
 import (
 	"embed"
 	"io/fs"
+	"maps"
 	"net/http"
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -71,11 +73,7 @@ func load(from fs.FS) map[string]page {
 
 // Paths lists the addresses that Handler answers.
 func Paths() []string {
-	out := make([]string, 0, len(files))
-	for at := range files {
-		out = append(out, at)
-	}
-	return out
+	return slices.Collect(maps.Keys(files))
 }
 
 // Built tells whether this program holds the console, or only the notice.
