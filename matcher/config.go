@@ -1,6 +1,7 @@
 package matcher
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -223,9 +224,7 @@ func New(c Config) (*Matcher, error) {
 	case c.Second != nil && !watchlist.ModelHasPart(own, c.Gallery.Model()):
 		return nil, fmt.Errorf("matcher: templates of %q do not begin with those of %q", own, c.Gallery.Model())
 	}
-	if c.Travellers == 0 {
-		c.Travellers = watchlist.DefaultTravellers
-	}
+	c.Travellers = cmp.Or(c.Travellers, watchlist.DefaultTravellers)
 	if c.NameTable == nil {
 		c.NameTable = names.Shipped
 	}

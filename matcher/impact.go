@@ -50,9 +50,7 @@ func (m *Matcher) Impact(ctx context.Context, q watchlist.ImpactQuery) (*watchli
 		Entry: e.ID, Revision: e.Revision, Status: e.EffectiveStatus(m.c.Clock()),
 		Travellers: q.Travellers, Models: m.leadModels(),
 	}
-	if out.Travellers == 0 {
-		out.Travellers = m.c.Travellers
-	}
+	out.Travellers = cmp.Or(out.Travellers, m.c.Travellers)
 	out.ToAdd, out.NameAlerts = m.ToAdd(e), m.namesakeShare(e)*out.Travellers
 	if err := m.guard("impact", func() error { return m.expect(e, out) }); err != nil {
 		return nil, err

@@ -1,6 +1,7 @@
 package matcher
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -41,9 +42,7 @@ func (m *Matcher) match(ctx context.Context, probe watchlist.Probe, spaces []spa
 	if err := check(&probe); err != nil {
 		return nil, err
 	}
-	if probe.Limit == 0 {
-		probe.Limit = DefaultLimit
-	}
+	probe.Limit = cmp.Or(probe.Limit, DefaultLimit)
 	off := m.c.FacesOff != nil && len(probe.Photos)+len(probe.Templates) > 0 && m.c.FacesOff()
 	if off {
 		if probe.Photos, probe.Templates = nil, nil; len(probe.Names)+len(probe.Documents) == 0 {

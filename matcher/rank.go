@@ -3,6 +3,7 @@ package matcher
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -207,11 +208,7 @@ func (q *query) gather(ctx context.Context) ([]*suspect, error) {
 	if err := q.load.failure(); err != nil {
 		return nil, fmt.Errorf("match: %w", err)
 	}
-	out := make([]*suspect, 0, len(byID))
-	for _, s := range byID {
-		out = append(out, s)
-	}
-	slices.SortFunc(out, func(a, b *suspect) int { return strings.Compare(string(a.entry.ID), string(b.entry.ID)) })
+	out := slices.SortedFunc(maps.Values(byID), func(a, b *suspect) int { return strings.Compare(string(a.entry.ID), string(b.entry.ID)) })
 	return out, q.compareFaces(ctx, out)
 }
 

@@ -1,6 +1,7 @@
 package matcher
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -34,9 +35,7 @@ func (m *Matcher) Replay(ctx context.Context, r watchlist.ReplayQuery) (*watchli
 	if err := checkReplay(&r, m.c.Second != nil); err != nil {
 		return nil, err
 	}
-	if r.Limit == 0 {
-		r.Limit = DefaultReplayLimit
-	}
+	r.Limit = cmp.Or(r.Limit, DefaultReplayLimit)
 	m, release, err := m.held()
 	if err != nil {
 		return nil, fmt.Errorf("replay: %w", err)

@@ -1,6 +1,7 @@
 package matcher
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -55,9 +56,7 @@ func check(p *watchlist.Probe) error {
 		add("/names", "too_many", fmt.Sprintf("at most %d items", MaxNames))
 	}
 	for i, n := range p.Names {
-		if n.Kind == "" {
-			n.Kind = watchlist.NamePrimary
-		}
+		n.Kind = cmp.Or(n.Kind, watchlist.NamePrimary)
 		watchlist.CheckName(n, fmt.Sprintf("/names/%d", i), &errs)
 	}
 	if p.Birth != (watchlist.Birth{}) {
@@ -78,9 +77,7 @@ func check(p *watchlist.Probe) error {
 		add("/documents", "too_many", fmt.Sprintf("at most %d items", MaxDocuments))
 	}
 	for i, d := range p.Documents {
-		if d.Type == "" {
-			d.Type = "other"
-		}
+		d.Type = cmp.Or(d.Type, "other")
 		watchlist.CheckDocument(d, fmt.Sprintf("/documents/%d", i), &errs)
 	}
 	if len(p.Photos)+len(p.Templates)+len(p.Names)+len(p.Documents) == 0 {

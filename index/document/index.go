@@ -1,10 +1,12 @@
 package document
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"hash/maphash"
 	"iter"
+	"maps"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -79,10 +81,7 @@ func (x *Index) Search(ctx context.Context, docs []watchlist.Document) ([]watchl
 			}
 		})
 	}
-	out := make([]watchlist.DocumentMatch, 0, len(best))
-	for _, m := range best {
-		out = append(out, m)
-	}
+	out := slices.AppendSeq(make([]watchlist.DocumentMatch, 0, len(best)), maps.Values(best))
 	slices.SortFunc(out, compare)
 	return out, nil
 }
@@ -113,10 +112,7 @@ func compare(a, b watchlist.DocumentMatch) int {
 		}
 		return 1
 	}
-	if c := strings.Compare(string(a.Entry), string(b.Entry)); c != 0 {
-		return c
-	}
-	return a.Document - b.Document
+	return cmp.Or(strings.Compare(string(a.Entry), string(b.Entry)), a.Document-b.Document)
 }
 
 // Apply takes over changed entries, in order, and publishes them all at once. It

@@ -1,6 +1,7 @@
 package face
 
 import (
+	"cmp"
 	"fmt"
 	"log/slog"
 	"math"
@@ -74,9 +75,7 @@ func (o Options) withDefaults() Options {
 	case o.MaxWaiting < 0:
 		o.MaxWaiting = 0
 	}
-	if o.History == 0 {
-		o.History = defaultHistory
-	}
+	o.History = cmp.Or(o.History, defaultHistory)
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"runtime"
+	"slices"
 
 	"vigie/index/face/file"
 )
@@ -138,20 +139,11 @@ func (k *Keeper) freeSpace() {
 		}
 	}
 	for id, f := range k.files {
-		if !named(refs, f.ref) {
+		if !slices.Contains(refs, f.ref) {
 			delete(k.files, id)
 		}
 	}
 	if err := k.dir.Sweep(refs); err != nil {
 		k.log.Error("the gallery's unfinished files can't be removed", "error", err)
 	}
-}
-
-func named(refs []file.Ref, r file.Ref) bool {
-	for _, x := range refs {
-		if x == r {
-			return true
-		}
-	}
-	return false
 }

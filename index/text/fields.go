@@ -1,6 +1,7 @@
 package text
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"unicode"
@@ -51,12 +52,7 @@ var weights = map[string]int{
 
 // Fields lists the fields that a query may name, sorted.
 func Fields() []string {
-	out := make([]string, 0, len(weights))
-	for f := range weights {
-		out = append(out, f)
-	}
-	slices.Sort(out)
-	return out
+	return slices.Sorted(maps.Keys(weights))
 }
 
 // contents is what is indexed of an entry: folded texts by field.

@@ -1,6 +1,7 @@
 package text
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 
@@ -107,12 +108,7 @@ func parse(text string) (*parsed, error) {
 
 // asks reports whether the query looks for something.
 func (p *parsed) asks() bool {
-	for _, c := range p.clauses {
-		if !c.not {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(p.clauses, func(c clause) bool { return !c.not })
 }
 
 // common reports whether a clause is a word that says nothing.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -76,11 +77,7 @@ func (v *view) search(ctx context.Context, p *parsed, q watchlist.TextQuery) (wa
 			all[id] = p.rank(id, hit.Locations)
 		}
 	}
-	list := make([]found, 0, len(all))
-	for _, f := range all {
-		list = append(list, f)
-	}
-	slices.SortFunc(list, func(a, b found) int {
+	list := slices.SortedFunc(maps.Values(all), func(a, b found) int {
 		return cmp.Or(cmp.Compare(b.score, a.score), strings.Compare(string(a.id), string(b.id)))
 	})
 	out := watchlist.TextResult{Total: total, Index: v.applied}

@@ -1,6 +1,7 @@
 package score
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strconv"
@@ -198,12 +199,8 @@ func last(b watchlist.Birth) watchlist.PartialDate {
 
 // day gives a number that orders dates; what is not known of one counts as unknown.
 func day(d watchlist.PartialDate, unknown int) int {
-	if d.Month == 0 {
-		d.Month = unknown
-	}
-	if d.Day == 0 {
-		d.Day = unknown
-	}
+	d.Month = cmp.Or(d.Month, unknown)
+	d.Day = cmp.Or(d.Day, unknown)
 	return d.Year*10_000 + d.Month*100 + d.Day
 }
 

@@ -1,6 +1,7 @@
 package calibrate
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -50,12 +51,8 @@ func (in Input) spaces(dim int) []Part {
 	}
 	out := make([]Part, len(in.Parts))
 	for i, p := range in.Parts {
-		if p.Keep == 0 {
-			p.Keep = p.Dim
-		}
-		if p.Lambda == 0 {
-			p.Lambda = Lambda
-		}
+		p.Keep = cmp.Or(p.Keep, p.Dim)
+		p.Lambda = cmp.Or(p.Lambda, Lambda)
 		out[i] = p
 	}
 	return out

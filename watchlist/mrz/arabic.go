@@ -1,6 +1,7 @@
 package mrz
 
 import (
+	"maps"
 	"slices"
 	"strings"
 )
@@ -87,11 +88,7 @@ var arabicLetters = backwards(arabic)
 
 func backwards(table map[rune]string) map[string]rune {
 	out := map[string]rune{"XAH": 'ة'}
-	var letters []rune
-	for r := range table {
-		letters = append(letters, r)
-	}
-	slices.Sort(letters) // the basic letters come before their variants
+	letters := slices.Sorted(maps.Keys(table)) // the basic letters come before their variants
 	for _, r := range letters {
 		if s := table[r]; out[s] == 0 {
 			out[s] = r

@@ -1,6 +1,7 @@
 package mrz
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -37,12 +38,8 @@ func parts(s string) (yy, mm, dd int, ok bool) {
 	yy, okY = read(s[0:2])
 	mm, okM = read(s[2:4])
 	dd, okD = read(s[4:6])
-	if mm == 0 {
-		mm = -1
-	}
-	if dd == 0 {
-		dd = -1
-	}
+	mm = cmp.Or(mm, -1)
+	dd = cmp.Or(dd, -1)
 	return yy, mm, dd, okY && okM && okD && mm <= 12 && dd <= 31
 }
 

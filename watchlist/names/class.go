@@ -318,5 +318,5 @@ func calledBy(r Raw) (out []string) {
 // otherServant reports whether two words are servants of God by two of his names.
 func otherServant(a, b *Token) bool {
 	return a.Called != nil && b.Called != nil && strings.HasPrefix(a.Text, "abd") && strings.HasPrefix(b.Text, "abd") &&
-		!slices.ContainsFunc(a.Called, func(s string) bool { return contains(b.Called, s) })
+		!slices.ContainsFunc(a.Called, func(s string) bool { return slices.Contains(b.Called, s) })
 }

@@ -1,6 +1,9 @@
 package names
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // The sound of a word is a string over capital consonants and small vowels. The
 // rules below respell each orthography to it. Abbreviations: fr French, en
@@ -47,21 +50,12 @@ func soundsOf(rich string, consonantal bool) []string {
 	sounds := []string{join(sc.units, -1, 0)}
 	for i, u := range sc.units {
 		for k := 1; k < len(u); k++ {
-			if s := join(sc.units, i, k); len(sounds) < maxSounds && !contains(sounds, s) {
+			if s := join(sc.units, i, k); len(sounds) < maxSounds && !slices.Contains(sounds, s) {
 				sounds = append(sounds, s)
 			}
 		}
 	}
 	return sounds
-}
-
-func contains(list []string, s string) bool {
-	for _, x := range list {
-		if x == s {
-			return true
-		}
-	}
-	return false
 }
 
 // join concatenates the first readings, but reading k of unit i.

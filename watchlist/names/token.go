@@ -113,7 +113,7 @@ func NewTokenByRules(r Raw) *Token {
 	if r.Syllabic {
 		t.Sounds = t.Sounds[:1]
 	} else if w := otherArticle(r); w != "" {
-		if s := soundsOf(w, r.Consonantal)[0]; !contains(t.Sounds, s) {
+		if s := soundsOf(w, r.Consonantal)[0]; !slices.Contains(t.Sounds, s) {
 			t.Sounds, t.article = append(t.Sounds[:min(len(t.Sounds), maxSounds-1)], s), true
 		}
 	}
@@ -159,10 +159,8 @@ func (t *Token) SharesFamily(u *Token) bool {
 // of u.
 func (t *Token) SharesSkeleton(u *Token) bool {
 	for _, a := range t.Skeletons {
-		for _, b := range u.Skeletons {
-			if a == b {
-				return true
-			}
+		if slices.Contains(u.Skeletons, a) {
+			return true
 		}
 	}
 	return false

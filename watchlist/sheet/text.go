@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -42,12 +43,7 @@ var (
 func Marked(b []byte) bool { return begins(b, utf8Mark) || begins(b, wideMarks...) }
 
 func begins(b []byte, with ...[]byte) bool {
-	for _, w := range with {
-		if bytes.HasPrefix(b, w) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(with, func(w []byte) bool { return bytes.HasPrefix(b, w) })
 }
 
 // Text gives a file's text as UTF-8 without a byte order mark; its lines end with \n or

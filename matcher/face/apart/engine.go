@@ -1,6 +1,7 @@
 package apart
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -54,12 +55,8 @@ const again = time.Second
 // Open starts the process and waits until it is ready. It fails with a *StartError
 // when the process says why it can't work.
 func Open(opt Options) (*Engine, error) {
-	if opt.Start == 0 {
-		opt.Start = time.Minute
-	}
-	if opt.Patience == 0 {
-		opt.Patience = 30 * time.Second
-	}
+	opt.Start = cmp.Or(opt.Start, time.Minute)
+	opt.Patience = cmp.Or(opt.Patience, 30*time.Second)
 	if opt.Logger == nil {
 		opt.Logger = slog.New(slog.DiscardHandler)
 	}

@@ -93,16 +93,6 @@ func (a *asm) data32(name string, v []uint32) operand.Mem {
 	return m
 }
 
-// data64 writes a read-only table of 64-bit numbers.
-func (a *asm) data64(name string, v []uint64) operand.Mem {
-	m := a.StaticGlobal(name)
-	a.DataAttributes(attr.RODATA | attr.NOPTR)
-	for i, n := range v {
-		a.AddDatum(8*i, operand.U64(n))
-	}
-	return m
-}
-
 // same fills a vector of AVX2.
 func same(v uint32) []uint32 { return []uint32{v, v, v, v, v, v, v, v} }
 
