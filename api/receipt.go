@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
@@ -65,10 +66,7 @@ func (s *service) receiptOf(c *call, l *watchlist.Lead) *receipt {
 
 // postOf is where whoever makes a request works.
 func (s *service) postOf(c *call) string {
-	if c.who.Post != "" {
-		return c.who.Post
-	}
-	return s.opt.Post
+	return cmp.Or(c.who.Post, s.opt.Post)
 }
 
 func (s *service) sealReceipt(r *receipt) (string, error) {

@@ -1,6 +1,7 @@
 package matcher
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -110,15 +111,7 @@ func (q *query) compare(s *suspect) ([]watchlist.Evidence, Admission) {
 		}
 	}
 	by.Document = by.Document || s.byNeighbour && otherwise(out) > 0
-	slices.SortStableFunc(out, func(a, b watchlist.Evidence) int {
-		switch x, y := math.Abs(a.LLR), math.Abs(b.LLR); {
-		case x > y:
-			return -1
-		case x < y:
-			return 1
-		}
-		return 0
-	})
+	slices.SortStableFunc(out, func(a, b watchlist.Evidence) int { return cmp.Compare(math.Abs(b.LLR), math.Abs(a.LLR)) })
 	return out, by
 }
 

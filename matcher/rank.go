@@ -1,6 +1,7 @@
 package matcher
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -51,13 +52,7 @@ func (q *query) rank(ctx context.Context) error {
 	}
 	out = append(out, more...)
 	slices.SortFunc(out, func(a, b scored) int {
-		if a.LogOdds != b.LogOdds {
-			if a.LogOdds > b.LogOdds {
-				return -1
-			}
-			return 1
-		}
-		return strings.Compare(string(a.Entry.ID), string(b.Entry.ID))
+		return cmp.Or(cmp.Compare(b.LogOdds, a.LogOdds), strings.Compare(string(a.Entry.ID), string(b.Entry.ID)))
 	})
 	if out, err = q.clear(ctx, out); err != nil {
 		return err

@@ -10,6 +10,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"time"
+
+	"vigie/benchmarks/internal/harness"
 )
 
 // size is how many nodes a Cluster has.
@@ -120,10 +122,8 @@ func (c *Cluster) leader(ctx context.Context) (*process, error) {
 				return p, nil
 			}
 		}
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return nil, fmt.Errorf("no bare node leads: %w", ctx.Err())
+		if err := harness.Await(ctx, tick.C); err != nil {
+			return nil, fmt.Errorf("no bare node leads: %w", err)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -167,10 +168,7 @@ func (n *node) load(l Load) Result {
 	}
 	wg.Wait()
 	took := time.Since(begin).Seconds()
-	var all []time.Duration
-	for _, t := range times {
-		all = append(all, t...)
-	}
+	all := slices.Concat(times...)
 	return Result{Writes: len(all), Failed: int(failed.Load()), Seconds: took, Latency: benchmarks.Summarise(all)}
 }
 

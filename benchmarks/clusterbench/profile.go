@@ -2,6 +2,7 @@ package clusterbench
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -258,13 +259,7 @@ func shares(counts map[string]int, of int) []Share {
 		out = append(out, Share{what, float64(n) * 100 / float64(of)})
 	}
 	slices.SortFunc(out, func(x, y Share) int {
-		if x.Percent != y.Percent {
-			if x.Percent > y.Percent {
-				return -1
-			}
-			return 1
-		}
-		return strings.Compare(x.What, y.What)
+		return cmp.Or(cmp.Compare(y.Percent, x.Percent), strings.Compare(x.What, y.What))
 	})
 	return out
 }

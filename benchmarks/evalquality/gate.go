@@ -1,6 +1,7 @@
 package evalquality
 
 import (
+	"cmp"
 	"errors"
 	"math"
 	"slices"
@@ -107,15 +108,7 @@ func spread(gates []Gate, of func(Gate) Share) Spread {
 	if len(gates) < 2 {
 		return Spread{}
 	}
-	byRate := func(a, b Gate) int {
-		switch x, y := of(a).Rate, of(b).Rate; {
-		case x < y:
-			return -1
-		case x > y:
-			return 1
-		}
-		return 0
-	}
+	byRate := func(a, b Gate) int { return cmp.Compare(of(a).Rate, of(b).Rate) }
 	high, low := slices.MaxFunc(gates, byRate), slices.MinFunc(gates, byRate)
 	a, b := of(high), of(low)
 	d := a.Rate - b.Rate

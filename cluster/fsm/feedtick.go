@@ -1,6 +1,8 @@
 package fsm
 
 import (
+	"slices"
+
 	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist/command"
@@ -55,12 +57,7 @@ func (s *step) feedTick() (command.Result, error) {
 
 // unfinished reports whether a FeedTick would find work.
 func (s *step) unfinished() bool {
-	for _, f := range s.feeds {
-		if f.Ended || f.publisher != nil && f.Walk != "" {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(s.feeds, func(f *outFeed) bool { return f.Ended || f.publisher != nil && f.Walk != "" })
 }
 
 // trim deletes a part of an ended feed, and at last the feed.

@@ -57,7 +57,6 @@ type folder struct {
 	out             []Raw
 	text, rich, alt strings.Builder
 	source          []rune
-	digits          bool
 	syllabic        bool
 }
 
@@ -160,7 +159,6 @@ func (f *folder) ascii(r rune) {
 	case r == '\'' || r == '`' || r == '"':
 	case r >= '0' && r <= '9':
 		if s := digitLetters[r]; s != "" && f.text.Len() > 0 {
-			f.digits = true
 			f.add(s, s, s)
 		}
 	default:

@@ -158,10 +158,5 @@ func (t *Token) SharesFamily(u *Token) bool {
 // SharesSkeleton reports whether a reading of t has the consonants of a reading
 // of u.
 func (t *Token) SharesSkeleton(u *Token) bool {
-	for _, a := range t.Skeletons {
-		if slices.Contains(u.Skeletons, a) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(t.Skeletons, func(a string) bool { return slices.Contains(u.Skeletons, a) })
 }

@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -169,10 +170,7 @@ func (t *Transport) handleInstall(rpc raft.RPC, req *raft.InstallSnapshotRequest
 // is unknown. A node whose configuration has index 0 never stands for election, and earlier releases wrote such
 // snapshots.
 func configurationIndex(index, snapshot uint64) uint64 {
-	if index == 0 {
-		return snapshot
-	}
-	return index
+	return cmp.Or(index, snapshot)
 }
 
 // resetLogEnd makes raft forget a stale last index before it takes entries again. Nothing is written.
