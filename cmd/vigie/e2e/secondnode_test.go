@@ -90,6 +90,7 @@ func (s *secondCluster) restart(node int, change func()) string {
 func (s *secondCluster) enrol(node int, key string, portrait int) client.EntryWritten {
 	s.t.Helper()
 	in := importer.EntryInput(&specimen.Entries(3, time.Now())[2])
+	in.Documents = nil // two entries with one document would be refused as duplicates
 	in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: s.portraits[portrait]}}}
 	r := call(s.t, s.Cluster, node, "POST", "/v1/entries", mustJSON(s.t, in), "Idempotency-Key", key)
 	if r.status != http.StatusCreated {
