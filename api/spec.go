@@ -82,7 +82,7 @@ func routeKey(method, path string) string { return method + " " + path }
 
 var pathParam = regexp.MustCompile(`\{([a-z_]+)\}`)
 
-// Contract is the API's contract on its way from its text, for one server.
+// Contract is the API's contract on its way from its text. Servers may share one.
 type Contract struct {
 	wait func() (*openapi3.T, error)
 }
@@ -90,9 +90,25 @@ type Contract struct {
 // ReadContract begins to read the contract, as far as requests are concerned, which a
 // program need not wait for before it calls New.
 func ReadContract() *Contract {
-	c := &Contract{sync.OnceValues(func() (*openapi3.T, error) { return loadContract(requests) })}
+	c := &Contract{sync.OnceValues(loadRequests)}
 	go c.wait()
 	return c
+}
+
+// loadRequests parses the contract of requests and removes its security requirements: the guard
+// checks them, and the validator would read whole bodies for their sake.
+func loadRequests() (*openapi3.T, error) {
+	doc, err := loadContract(requests)
+	if err != nil {
+		return nil, err
+	}
+	doc.Security = nil
+	for _, item := range doc.Paths.Map() {
+		for _, op := range item.Operations() {
+			op.Security = nil
+		}
+	}
+	return doc, nil
 }
 
 // loadContract parses a contract. Tests alone check that it is a sound one: that takes as

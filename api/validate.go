@@ -30,15 +30,7 @@ type validator struct {
 	whole, params echo.MiddlewareFunc
 }
 
-// newValidator takes doc over and removes its security requirements: the guard
-// has checked them, and the filter would read whole bodies for their sake.
 func newValidator(doc *openapi3.T) *validator {
-	doc.Security = nil
-	for _, item := range doc.Paths.Map() {
-		for _, op := range item.Operations() {
-			op.Security = nil
-		}
-	}
 	options := func(excludeBody bool) *oapimw.Options {
 		return &oapimw.Options{
 			Options: openapi3filter.Options{
