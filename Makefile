@@ -111,7 +111,10 @@ lint: deps $(CONSOLE) ## gofumpt, vet and staticcheck; ESLint and the type check
 	@out="$$($(TOOL) gofumpt -l $$(git ls-files '*.go' | grep -v '\.gen\.go$$'))"; if [ -n "$$out" ]; then echo "not gofumpt-ed:" $$out; exit 1; fi
 	$(GO) vet -tags e2e ./...
 	$(GO) vet -tags nodlib ./matcher/face/... ./cmd/vigie
-	$(TOOL) staticcheck -tags e2e ./...
+	@# staticcheck reads cgo files where the build cache first saw them, and that checkout may be gone.
+	@out="$$($(TOOL) staticcheck -tags e2e ./... 2>&1)" && exit 0; if ! grep -q 'raw cgo file' <<<"$$out"; then echo "$$out"; exit 1; fi; \
+	echo "*** staticcheck SKIPS the cgo files, which another checkout compiled; after 'go clean -cache' it reads them" >&2; \
+	$(TOOL) staticcheck -tags nodlib,e2e $$($(GO) list ./... | grep -v '/face/\(dlib\|onnx\)') ./cmd/vigie/e2e
 	cd $(WEB) && npm run --silent lint && npm run --silent check
 
 # Many packages wait for nodes and leave the cores idle, so four run at a time even on two cores.
