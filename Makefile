@@ -117,9 +117,11 @@ lint: deps $(CONSOLE) ## gofumpt, vet and staticcheck; ESLint and the type check
 	$(TOOL) staticcheck -tags nodlib,e2e $$($(GO) list ./... | grep -v '/face/\(dlib\|onnx\)') ./cmd/vigie/e2e
 	cd $(WEB) && npm run --silent lint && npm run --silent check
 
-# Many packages wait for nodes and leave the cores idle, so four run at a time even on two cores.
-test-unit: lint models demo-faces mrz-oracle test-asm ## lint, and each package's tests with -short
-	$(GO) test -short -p 4 -timeout 30m ./...
+# test-race runs every short test of these packages, so test-unit leaves them out.
+RACE_ONLY := ^vigie/(api|cluster|cluster/(internal/.*|audit|backup|feedpull|feedserve|fsck|transfer|transport))$$
+# Many packages wait for nodes and leave the cores idle, so several run at a time even on two cores.
+test-unit: lint models demo-faces mrz-oracle test-asm ## lint, and the packages' tests with -short
+	$(GO) test -short -p 3 -timeout 30m $$($(GO) list ./... | grep -vE '$(RACE_ONLY)')
 
 test-race: test-race-cluster test-race-search ## cluster, index and api with -short, under the race detector
 

@@ -6,7 +6,6 @@ import (
 
 	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/registry"
-	"vigie/internal/racetest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -16,7 +15,6 @@ import (
 // what is live. The partner goes on, a new one takes the state, and one that was restored from
 // before keeps its list and is told why.
 func TestFeedForgets(t *testing.T) {
-	racetest.SkipIfShort(t)
 	const quarter = 91 * 24 * 60 * 60 * 1000
 	mali, sen := newCountry(t, "MLI"), newLone(t)
 	for _, l := range []*lone{mali, sen} {

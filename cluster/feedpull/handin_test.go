@@ -11,7 +11,6 @@ import (
 	"vigie/cluster/feedserve"
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
-	"vigie/internal/racetest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -244,7 +243,6 @@ func TestDecisionsAfterTheLossStand(t *testing.T) {
 // TestEmptiedListIsHandedIn: a partner whose whole list was taken away after the backup says
 // so, though that concerns more buckets than one part may have.
 func TestEmptiedListIsHandedIn(t *testing.T) {
-	racetest.SkipIfShort(t)
 	t.Parallel() // it waits most of the time
 	x := newLoss(t)
 	const all = 1800 // in more than 1,024 buckets

@@ -15,7 +15,6 @@ import (
 	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/registry"
-	"vigie/internal/racetest"
 )
 
 // TestPull: a new feed, an entry more, a change and a withdrawal arrive; then a long
@@ -54,7 +53,6 @@ func TestPull(t *testing.T) {
 // TestPullState: a long list is taken over by bucket, and a state that went wrong here
 // is repaired by the buckets that differ.
 func TestPullState(t *testing.T) {
-	racetest.SkipIfShort(t)
 	l := newLone(t)
 	s := l.pair()
 	s.Do(func(o *feedtest.Origin) {
@@ -90,7 +88,6 @@ func TestPullState(t *testing.T) {
 // TestPullSameBucket: a partner that answers with the same bucket, whichever is asked for, keeps
 // this cluster busy no longer than any other that makes things up.
 func TestPullSameBucket(t *testing.T) {
-	racetest.SkipIfShort(t)
 	l := newLone(t)
 	s := l.pair()
 	s.Do(func(o *feedtest.Origin) {
