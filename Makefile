@@ -123,13 +123,13 @@ RACE_ONLY := ^vigie/(api|cluster|cluster/(internal/.*|audit|backup|feedpull|feed
 test-unit: lint models demo-faces mrz-oracle test-asm ## lint, and the packages' tests with -short
 	$(GO) test -short -p 3 -timeout 30m $$($(GO) list ./... | grep -vE '$(RACE_ONLY)')
 
-test-race: test-race-cluster test-race-search ## cluster, index and api with -short, under the race detector
-
-test-race-cluster:
-	$(GO) test -short -race -p 3 -timeout 30m ./cluster/...
-
-test-race-search:
-	$(GO) test -short -race -p 3 -timeout 30m ./index/... ./api/...
+# The root of cluster takes longest and mostly waits, so it starts first and the other packages run beside it.
+test-race: ## cluster, index and api with -short, under the race detector
+test-race: RACE = ./cluster/... ./index/... ./api/...
+test-race-cluster: RACE = ./cluster/...
+test-race-search: RACE = ./index/... ./api/...
+test-race test-race-cluster test-race-search:
+	$(GO) test -short -race -p 3 -timeout 30m $(RACE)
 
 test-e2e: build models demo-faces ## the built program with -short: real nodes, then the console
 	$(E2E) -short -timeout 30m
