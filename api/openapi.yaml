@@ -379,7 +379,8 @@ paths:
       description: |
         For a screen that locked itself: checks the password, or a passkey, of the
         session's own account and changes nothing. It needs no leader, so that a post that is cut off
-        can unlock its screens. Attempts are limited like those to sign in.
+        can unlock its screens. Attempts are limited like those to sign in. An account from
+        the identity provider has no password: it proves itself by a passkey, or signs in again.
       x-permission: own
       x-audit: login
       x-max-body: 16384
@@ -5306,6 +5307,8 @@ components:
         authority: {type: string, description: 'The service that the account belongs to.'}
         must_change: {type: boolean, description: 'A new password is due before anything else.'}
         must_enrol: {type: boolean, description: 'A passkey is due before anything else.'}
+        provider: {type: boolean, description: 'The account comes from the identity provider and has no password here.'}
+        session_age_ms: {type: integer, format: int64, description: 'For such an account, how long ago this session began; at least 1.'}
         node_name: {type: string, description: 'The name of the node that answers.'}
         country: {allOf: [{$ref: '#/components/schemas/Country'}], description: 'Whose list this is; UTO, Utopia, is a demonstration''s.'}
         usual_purpose: {allOf: [{$ref: '#/components/schemas/Purpose'}], description: 'What searches at this node are for, unless a person says otherwise.'}

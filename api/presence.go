@@ -24,6 +24,8 @@ func (s *service) ConfirmPresence(ctx context.Context, req gen.ConfirmPresenceRe
 		if err := s.presentByPasskey(ctx, &req.Body.Passkey); err != nil {
 			return nil, err
 		}
+	} else if _, provider := s.providerSessionAge(&c.who); provider {
+		return nil, &apiError{code: "sign_in_again", detail: "This account has no password here. Use a passkey or the identity provider."}
 	} else if _, err := s.askPassword(ctx, req.Body.Password); err != nil {
 		return nil, err
 	}
@@ -66,8 +68,7 @@ func (s *service) askPassword(ctx context.Context, password string) (watchlist.U
 		return u, err
 	}
 	if u.Provider != "" {
-		session, err := s.deps.Accounts.Session(c.who.TokenHash)
-		if err != nil || s.opt.Now().UnixMilli()-session.CreatedAt > freshSession.Milliseconds() {
+		if age, _ := s.providerSessionAge(&c.who); age == 0 || age > freshSession {
 			return u, fail("sign_in_again")
 		}
 		return u, nil
@@ -81,4 +82,16 @@ func (s *service) askPassword(ctx context.Context, password string) (watchlist.U
 	}
 	s.loginLimit.Reset(limitKey)
 	return u, nil
+}
+
+// providerSessionAge reports whether the caller's account comes from the identity provider, and if so
+// how long ago the session began. The age is 0 only if the session is not in the registry.
+func (s *service) providerSessionAge(who *auth.Identity) (age time.Duration, provider bool) {
+	if u, err := s.deps.Accounts.User(watchlist.UserID(who.ID)); who.Machine || err != nil || u.Provider == "" {
+		return 0, false
+	}
+	if session, err := s.deps.Accounts.Session(who.TokenHash); err == nil {
+		age = max(time.Millisecond, s.opt.Now().Sub(time.UnixMilli(session.CreatedAt)))
+	}
+	return age, true
 }

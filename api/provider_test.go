@@ -203,3 +203,18 @@ func TestProviderSignsEverybodyOut(t *testing.T) {
 	}
 	v.problem("too_many_attempts", end("x"))
 }
+
+// TestProviderAccountHasNoPassword: no text unlocks the screen of such an account, however new its session is.
+func TestProviderAccountHasNoPassword(t *testing.T) {
+	v := newVisitor(t)
+	v.p.Be(claims(nil))
+	token, _ := v.enter(v.back())
+	v.want(403, ask{method: "POST", path: "/v1/me/presence", token: token, body: map[string]any{"password": "anything"}})
+	*v.now = v.now.Add(time.Minute)
+	if me := decode[gen.Me](t, v.want(200, ask{path: "/v1/me", token: token})); !me.Provider || me.SessionAgeMs != 60_000 {
+		t.Errorf("provider %v, session of %d ms", me.Provider, me.SessionAgeMs)
+	}
+	if me := decode[gen.Me](t, v.want(200, ask{path: "/v1/me", role: officer})); me.Provider {
+		t.Error("an API key comes from the provider")
+	}
+}

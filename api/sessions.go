@@ -200,11 +200,12 @@ func (s *service) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 	if err != nil {
 		return nil, err
 	}
+	age, provider := s.providerSessionAge(&who)
 	return gen.GetMe200JSONResponse{
 		Country: gen.Country(service.Country),
 		Id:      who.ID, Name: who.Name, Kind: kind, Role: gen.Role(who.Role), Post: who.Post, Authority: service.Authority,
 		MustChange: who.MustChange, MustEnrol: owes, NodeName: s.deps.Cluster.Status().Node.Name, Permissions: perms, Stamp: stampOut(s.deps.Consistency.Stamp()),
-		UsualPurpose: gen.Purpose(s.opt.Purpose), UsualReason: s.opt.Reason,
+		UsualPurpose: gen.Purpose(s.opt.Purpose), UsualReason: s.opt.Reason, Provider: provider, SessionAgeMs: age.Milliseconds(),
 	}, nil
 }
 

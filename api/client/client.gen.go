@@ -4022,8 +4022,14 @@ type Me struct {
 	NodeName    string   `json:"node_name,omitempty,omitzero"`
 	Permissions []string `json:"permissions"`
 	Post        string   `json:"post,omitempty,omitzero"`
-	Role        Role     `json:"role"`
-	Stamp       Stamp    `json:"stamp"`
+
+	// Provider The account comes from the identity provider and has no password here.
+	Provider bool `json:"provider,omitempty,omitzero"`
+	Role     Role `json:"role"`
+
+	// SessionAgeMs For such an account, how long ago this session began; at least 1.
+	SessionAgeMs int64 `json:"session_age_ms,omitempty,omitzero"`
+	Stamp        Stamp `json:"stamp"`
 
 	// UsualPurpose What searches at this node are for, unless a person says otherwise.
 	UsualPurpose Purpose `json:"usual_purpose,omitempty,omitzero"`
@@ -8458,7 +8464,8 @@ type ClientInterface interface {
 	//
 	// For a screen that locked itself: checks the password, or a passkey, of the
 	// session's own account and changes nothing. It needs no leader, so that a post that is cut off
-	// can unlock its screens. Attempts are limited like those to sign in.
+	// can unlock its screens. Attempts are limited like those to sign in. An account from
+	// the identity provider has no password: it proves itself by a passkey, or signs in again.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -8469,7 +8476,8 @@ type ClientInterface interface {
 	//
 	// For a screen that locked itself: checks the password, or a passkey, of the
 	// session's own account and changes nothing. It needs no leader, so that a post that is cut off
-	// can unlock its screens. Attempts are limited like those to sign in.
+	// can unlock its screens. Attempts are limited like those to sign in. An account from
+	// the identity provider has no password: it proves itself by a passkey, or signs in again.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -11886,7 +11894,8 @@ func (c *Raw) ChangeMyPassword(ctx context.Context, body ChangeMyPasswordJSONReq
 //
 // For a screen that locked itself: checks the password, or a passkey, of the
 // session's own account and changes nothing. It needs no leader, so that a post that is cut off
-// can unlock its screens. Attempts are limited like those to sign in.
+// can unlock its screens. Attempts are limited like those to sign in. An account from
+// the identity provider has no password: it proves itself by a passkey, or signs in again.
 //
 // Takes any type of body and a specified content type.
 //
@@ -11907,7 +11916,8 @@ func (c *Raw) ConfirmPresenceWithBody(ctx context.Context, contentType string, b
 //
 // For a screen that locked itself: checks the password, or a passkey, of the
 // session's own account and changes nothing. It needs no leader, so that a post that is cut off
-// can unlock its screens. Attempts are limited like those to sign in.
+// can unlock its screens. Attempts are limited like those to sign in. An account from
+// the identity provider has no password: it proves itself by a passkey, or signs in again.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -21735,7 +21745,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// For a screen that locked itself: checks the password, or a passkey, of the
 	// session's own account and changes nothing. It needs no leader, so that a post that is cut off
-	// can unlock its screens. Attempts are limited like those to sign in.
+	// can unlock its screens. Attempts are limited like those to sign in. An account from
+	// the identity provider has no password: it proves itself by a passkey, or signs in again.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -21746,7 +21757,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// For a screen that locked itself: checks the password, or a passkey, of the
 	// session's own account and changes nothing. It needs no leader, so that a post that is cut off
-	// can unlock its screens. Attempts are limited like those to sign in.
+	// can unlock its screens. Attempts are limited like those to sign in. An account from
+	// the identity provider has no password: it proves itself by a passkey, or signs in again.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -29945,7 +29957,8 @@ func (c *ClientWithResponses) ChangeMyPasswordWithResponse(ctx context.Context, 
 //
 // For a screen that locked itself: checks the password, or a passkey, of the
 // session's own account and changes nothing. It needs no leader, so that a post that is cut off
-// can unlock its screens. Attempts are limited like those to sign in.
+// can unlock its screens. Attempts are limited like those to sign in. An account from
+// the identity provider has no password: it proves itself by a passkey, or signs in again.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -29962,7 +29975,8 @@ func (c *ClientWithResponses) ConfirmPresenceWithBodyWithResponse(ctx context.Co
 //
 // For a screen that locked itself: checks the password, or a passkey, of the
 // session's own account and changes nothing. It needs no leader, so that a post that is cut off
-// can unlock its screens. Attempts are limited like those to sign in.
+// can unlock its screens. Attempts are limited like those to sign in. An account from
+// the identity provider has no password: it proves itself by a passkey, or signs in again.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //

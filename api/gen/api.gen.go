@@ -4023,8 +4023,14 @@ type Me struct {
 	NodeName    string   `json:"node_name,omitempty,omitzero"`
 	Permissions []string `json:"permissions"`
 	Post        string   `json:"post,omitempty,omitzero"`
-	Role        Role     `json:"role"`
-	Stamp       Stamp    `json:"stamp"`
+
+	// Provider The account comes from the identity provider and has no password here.
+	Provider bool `json:"provider,omitempty,omitzero"`
+	Role     Role `json:"role"`
+
+	// SessionAgeMs For such an account, how long ago this session began; at least 1.
+	SessionAgeMs int64 `json:"session_age_ms,omitempty,omitzero"`
+	Stamp        Stamp `json:"stamp"`
 
 	// UsualPurpose What searches at this node are for, unless a person says otherwise.
 	UsualPurpose Purpose `json:"usual_purpose,omitempty,omitzero"`

@@ -14,6 +14,15 @@ const patience = 8_000
 const forever = 60_000
 
 /**
+ * Whether the session began after this tab left for the identity provider, and only just now. The address
+ * alone proves nothing: anybody at a locked screen can follow the link, come back and type it.
+ */
+function beganAtProvider(me: Schemas['Me']): boolean {
+  const leftAt = Number(sessionStorage.getItem('provider'))
+  return leftAt > 0 && !!me.session_age_ms && me.session_age_ms <= Math.min(Date.now() - leftAt, idleMinutes * 60_000)
+}
+
+/**
  * Who uses this screen, and how the node does. Nothing of it is kept on the device
  * but the mark that this tab is open, which a reload leaves and a new tab has not: a
  * session without it is locked.
@@ -116,9 +125,8 @@ class Session {
       if (this.phase === 'in') this.phase = 'starting'
     }
     this.me = me
-    if (sessionStorage.getItem('provider') && location.search === '?provider=in') {
-      // Straight from the identity provider, which has just asked who it is.
-      sessionStorage.setItem('open', me.id)
+    if (location.search === '?provider=in') {
+      if (beganAtProvider(me)) this.open(me.id)
       history.replaceState(null, '', location.pathname + location.hash)
     }
     sessionStorage.removeItem('provider')
@@ -183,10 +191,15 @@ class Session {
     this.once = password
     this.era++
     this.renewed = this.next = false
-    sessionStorage.removeItem('locked')
-    sessionStorage.setItem('open', session.user.id)
-    this.note()
+    this.open(session.user.id)
     await this.again()
+  }
+
+  /** Marks this tab as unlocked for an account that has just proved who it is. */
+  private open(id: string) {
+    sessionStorage.removeItem('locked')
+    sessionStorage.setItem('open', id)
+    this.note()
   }
 
   /** Looks anew at what whoever is signed in may do. */
@@ -220,9 +233,7 @@ class Session {
 
   async unlock(proof: Schemas['PresenceInput']) {
     await answer(api.POST('/v1/me/presence', { body: proof }))
-    sessionStorage.removeItem('locked')
-    sessionStorage.setItem('open', this.me?.id ?? '')
-    this.note()
+    this.open(this.me?.id ?? '')
     this.phase = 'in'
   }
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Schemas } from '../api'
   import Problem from '../parts/Problem.svelte'
+  import { traveller } from '../traveller.svelte'
   import { prove, ways } from './passkey'
   import { t } from './words'
 
@@ -29,7 +30,12 @@
     <Problem of={failure} />
   {/if}
   {#if provider && offered.provider}
-    <p class="row"><a class="button" href="/v1/sessions/provider" onclick={() => sessionStorage.setItem('provider', 'asked')}>{t('provider.use', { name: offered.provider })}</a></p>
+    <p class="row">
+      <a class="button" href="/v1/sessions/provider" onclick={() => sessionStorage.setItem('provider', String(Date.now()))}>
+        {t('provider.use', { name: offered.provider })}
+      </a>
+    </p>
+    {#if !traveller.empty}<p class="hint">{t('provider.clears', { name: offered.provider })}</p>{/if}
     {#if told && told !== 'in'}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(why[told as keyof typeof why] ?? 'provider.refused')}</p>{/if}
   {/if}
 {/await}

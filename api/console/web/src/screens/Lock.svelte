@@ -28,11 +28,15 @@
   {#if session.waiting}<p class="mark" role="status">{t('nav.waiting', { n: session.waiting })}</p>{/if}
   <form onsubmit={go}>
     <p class="who">{session.me?.name}</p>
-    <Password id="password" label={t('signin.password')} bind:value={password} complete="current-password" focus />
-    <Problem of={failure} />
-    <button class="main" disabled={busy}>{t('lock.go')}</button>
+    {#if !session.me?.provider}
+      <Password id="password" label={t('signin.password')} bind:value={password} complete="current-password" focus />
+      <Problem of={failure} />
+      <button class="main" disabled={busy}>{t('lock.go')}</button>
+    {/if}
   </form>
-  {#await import('../passkey/Use.svelte') then other}<other.default use={(passkey) => session.unlock({ passkey })} />{:catch}<!-- the link is down -->{/await}
+  {#await import('../passkey/Use.svelte') then other}
+    <other.default provider={session.me?.provider} use={(passkey) => session.unlock({ passkey })} />
+  {:catch}<!-- the link is down -->{/await}
   {#if session.reason !== 'leaving'}<button class="quiet" onclick={() => session.leave()}>{t('lock.other')}</button>
   {:else}<button class="quiet" onclick={() => (session.next = true)}>{t('lock.next')}</button>{/if}
 </main>

@@ -21,6 +21,7 @@ export default {
   'passkey.of': 'Passkeys of {login}',
   'passkey.lost': 'Was a device lost? Remove its passkey: the sessions of the account end too.',
   'provider.use': 'Sign in with {name}',
+  'provider.clears': 'Going through {name} clears what was typed.',
   'provider.down': 'This service does not answer. Use your password or a passkey.',
   'provider.unmapped': 'This service knows you, but gives you no role here. See the administrator.',
   'provider.refused': 'The sign-in did not succeed. Try again.',

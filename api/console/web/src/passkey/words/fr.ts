@@ -21,6 +21,7 @@ export default {
   'passkey.of': 'Clés d’accès de {login}',
   'passkey.lost': 'Appareil perdu ? Retirez sa clé : les sessions du compte se ferment aussi.',
   'provider.use': 'Se connecter avec {name}',
+  'provider.clears': 'Passer par {name} efface la saisie en cours.',
   'provider.down': 'Ce service ne répond pas. Prenez votre mot de passe ou une clé d’accès.',
   'provider.unmapped': 'Ce service vous connaît, mais ne vous donne aucun rôle ici. Voyez l’administrateur.',
   'provider.refused': 'La connexion n’a pas abouti. Réessayez.',

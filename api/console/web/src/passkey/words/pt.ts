@@ -21,6 +21,7 @@ export default {
   'passkey.of': 'Chaves de acesso de {login}',
   'passkey.lost': 'Perdeu-se um aparelho? Retire a chave: as sessões da conta também terminam.',
   'provider.use': 'Entrar com {name}',
+  'provider.clears': 'Entrar com {name} apaga o que foi escrito.',
   'provider.down': 'Este serviço não responde. Use a palavra-passe ou uma chave de acesso.',
   'provider.unmapped': 'Este serviço conhece-o, mas não lhe dá nenhuma função aqui. Fale com o administrador.',
   'provider.refused': 'A sessão não foi iniciada. Tente de novo.',
