@@ -1,5 +1,6 @@
 <script lang="ts">
   import { come } from './api'
+  import { desk } from './desk.svelte'
   import Current from './parts/Current.svelte'
   import Navigation from './parts/Navigation.svelte'
   import StatusBar from './parts/StatusBar.svelte'
@@ -35,6 +36,7 @@
 {:else if session.phase === 'enrol'}
   {#await come(() => import('./passkey/Due.svelte')) then due}<due.default />{/await}
 {:else if session.phase === 'locked'}
+  {#if desk.held}<aside class="problem"><p role="status">{t('scan.locked')}</p></aside>{/if}
   <Lock />
 {:else}
   <a class="skip" href="#content" onclick={skip}>{t('app.skip')}</a>

@@ -2,7 +2,10 @@ import './opened'
 import { flushSync, mount } from 'svelte'
 import App from './App.svelte'
 import './app.css'
+import { desk } from './desk.svelte'
 import { takeOver } from './early'
+import { listenForReaders } from './reader/burst'
+import { to } from './route.svelte'
 import { session } from './session.svelte'
 import { theme } from './theme'
 import { traveller } from './traveller.svelte'
@@ -12,7 +15,15 @@ theme()
 // In French if the words of another language do not come: better than nothing at all.
 await speak(preferred()).catch(() => {})
 session.onback.add(() => traveller.resume())
-session.onwipe.add(() => traveller.wipe())
+session.onwipe.add(() => desk.wipe())
+listenForReaders({
+  wants: () => (desk.open ? 'all' : session.may('match.run') && ['in', 'locked'].includes(session.phase) ? 'certain' : 'none'),
+  begin: () => (desk.reading = true),
+  receive(lines) {
+    if (!desk.open) location.hash = to('search')
+    void desk.receiveScan(lines)
+  },
+})
 const known = session.start()
 // Whoever was here before does not get to see the sign-in; others go on typing in it meanwhile.
 if (!session.before) await known

@@ -52,6 +52,12 @@ class Traveller {
   /** A photo that is being made, which takes a cheap tablet a moment. */
   coming: Promise<Photo> | null = null
   private usual = ''
+  /** What the form holds has been searched, with this photo: a scan is then somebody else's. */
+  private searched: { photo: Photo | null } | null = null
+
+  get busy() {
+    return this.state === 'sending' || this.state === 'waiting'
+  }
 
   get birth() {
     const two = (s: string) => s.trim().padStart(2, '0')
@@ -104,9 +110,25 @@ class Traveller {
 
   /** Forgets the traveller; purpose and reason stay, as long as the same person works. */
   clear() {
-    this.cancel()
     this.coming = null
     this.show(null)
+    this.clearAllButPhoto()
+  }
+
+  /** Puts a reader's lines in the form. They join what has not been searched yet, and replace all that has. */
+  takeScan(zone: string) {
+    if (this.searched) {
+      if (this.photo === this.searched.photo) this.show(null)
+      this.clearAllButPhoto()
+    }
+    this.problem = null
+    this.anyway = false
+    this.zone = zone
+  }
+
+  private clearAllButPhoto() {
+    this.cancel()
+    this.searched = null
     this.zone = this.name = this.day = this.month = this.year = this.number = ''
     this.father = this.mother = this.place = ''
     this.anyway = false
@@ -154,6 +176,7 @@ class Traveller {
     this.usual = usual
     this.problem = null
     this.state = 'sending'
+    this.searched = { photo: this.photo }
     const call = (this.call = new AbortController())
     const late = setTimeout(() => call.abort(), patience)
     try {
@@ -184,6 +207,7 @@ class Traveller {
     }
     if (!(e instanceof Refused)) throw e
     this.state = 'form'
+    if (!this.lead) this.searched = null
     if (e.problem.code === 'unauthenticated') return session.ended()
     this.boxes = e.problem.boxes ?? []
     this.problem = e

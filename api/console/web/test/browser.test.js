@@ -15,6 +15,7 @@ if (missing.length) {
   before(() => all)
   await import('./officer.js')
   await import('./zone.js')
+  await import('./reader.js')
   await import('./tablet.js')
   await import('./second.js')
   await import('./office.js')

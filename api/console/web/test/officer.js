@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { accessible, fits, shot, sizes, tablet } from './browser.js'
 import { portraits } from './cluster.js'
+import { scan } from './wedge.js'
 import { en, enter, fr, held, password, pt, seated, world } from './world.js'
 
 for (const [locale, login, words] of [['fr-SN', 'awa.diop', fr], ['en-GM', 'ebrima', en], ['pt-GW', 'quinta', pt]]) {
@@ -126,7 +127,7 @@ test('a reader types the lines wherever the focus is; a misread one is put right
   const { page, context, wrong } = await seated('awa.diop')
   await page.getByRole('heading', { name: fr.form }).click()
   // The reader took a 5 for an S.
-  await page.keyboard.type('P<GINDIALLO<<MAMADOU<<<<<<<<<<<<<<<<<<<<<<<<\nO0001234S1GIN8405173M3001019<<<<<<<<<<<<<<<6')
+  await scan(page, 'P<GINDIALLO<<MAMADOU<<<<<<<<<<<<<<<<<<<<<<<<\nO0001234S1GIN8405173M3001019<<<<<<<<<<<<<<<6')
   await page.getByText('À relire sur le document').waitFor()
   await accessible(page, 'wrong check digits')
   await shot(page, 'zone')

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import { answer, api, Refused, type Schemas } from '../api'
   import { traveller, zoneLines } from '../traveller.svelte'
   import { advice, country, date, t } from '../words.svelte'
@@ -27,6 +28,11 @@
     read = '' // an answer that still comes is to other lines
     traveller.anyway = false
     if (complete) soon = setTimeout(() => look(text), 150)
+  })
+
+  // A scan whose lines lack their fillers may not look whole, and yet the officer needs to see which digit is wrong.
+  $effect(() => {
+    if (traveller.problem?.problem.code === 'mrz_check_digit') untrack(() => look(lines.join('\n')))
   })
 
   async function look(text: string) {

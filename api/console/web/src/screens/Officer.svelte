@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { tick } from 'svelte'
+  import { onMount } from 'svelte'
+  import { desk, usualReason } from '../desk.svelte'
   import Camera from '../parts/Camera.svelte'
   import Example from '../parts/Example.svelte'
   import Lead from '../parts/Lead.svelte'
@@ -12,29 +13,26 @@
   import { traveller } from '../traveller.svelte'
   import { t } from '../words.svelte'
 
-  let nothing = $state(false)
-  const usual = $derived(session.me?.usual_reason || [t('why.reason.default'), session.me?.post].filter(Boolean).join(', '))
-  const busy = $derived(traveller.state === 'sending' || traveller.state === 'waiting')
+  const busy = $derived(traveller.busy)
+  const next = () => desk.startNext()
 
-  async function search(e?: SubmitEvent) {
+  function search(e?: SubmitEvent) {
     e?.preventDefault()
-    // Whoever is quicker than the tablet means the photo that was just taken.
-    await traveller.coming?.catch(() => {})
-    nothing = traveller.empty
-    if (!traveller.goodBirth) document.getElementById('year')?.focus() // what is wrong stands below it, perhaps out of sight
-    if (nothing || !traveller.goodBirth || busy) return
-    await traveller.search(usual)
+    void desk.search()
   }
-  async function next() {
-    traveller.clear()
-    nothing = false
-    await tick()
-    scrollTo({ top: 0 })
-    document.getElementById('form-title')?.focus({ preventScroll: true })
+  function noteInput() {
+    desk.obstacle = ''
+    traveller.changed()
   }
 
-  // A reader types as a keyboard does, wherever the focus is: what is typed outside
-  // of a field goes to the document's lines.
+  // A document may have been scanned while the screen was locked, or another one was open.
+  onMount(() => {
+    desk.open = true
+    if (desk.held) void desk.receiveScan(desk.held)
+    return () => (desk.open = false)
+  })
+
+  // What is typed outside of a field goes to the document's lines.
   function typed(e: KeyboardEvent) {
     const at = e.target as HTMLElement
     if (e.ctrlKey || e.altKey || e.metaKey || !/^[A-Za-z0-9<]$/.test(e.key) || at.closest('input, textarea, select') || traveller.state !== 'form') return
@@ -51,8 +49,9 @@
 
 <svelte:window onkeydown={typed} onbeforeunload={leaving} />
 
-<main id="content" class="desk" class:answered={traveller.state === 'answered'}>
-  <form class="probe" onsubmit={search} oninput={() => traveller.changed()} autocomplete="off" aria-labelledby="form-title">
+<main id="content" class="desk" class:answered={traveller.state === 'answered'} class:reading={desk.reading}>
+  {#if desk.reading}<p class="scanning" role="status">{t('scan.reading')}</p>{/if}
+  <form class="probe" onsubmit={search} oninput={noteInput} autocomplete="off" aria-labelledby="form-title">
     <h1 id="form-title" tabindex="-1">{t('form.title')}</h1>
     {#if session.me?.country === 'UTO' && traveller.empty}<Example {search} />{/if}
     <section aria-label={t('photo.title')}>
@@ -67,10 +66,12 @@
       <h2 id="person-title">{t('person.title')}</h2>
       <Person />
     </section>
-    <Why {usual} />
+    <Why usual={usualReason()} />
     <div class="go">
       {#if traveller.state === 'waiting'}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('form.waiting')}</p>{/if}
-      {#if nothing && traveller.empty}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('form.empty')}</p>{/if}
+      {#if desk.obstacle === 'garbled' || (desk.obstacle && traveller.empty)}
+        <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(`form.${desk.obstacle}`)}</p>
+      {/if}
       {#if !traveller.boxes.length}<Problem of={traveller.problem} />{/if}
       <div class="row">
         {#if busy}

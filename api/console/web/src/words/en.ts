@@ -91,6 +91,10 @@ const en: Words = {
   'form.empty': 'A photo, a document, a name or a number is needed.',
   'form.waiting': 'No answer from the post. The search goes out by itself, once, when the link is back.',
   'form.cancel': 'Don’t send it',
+  'form.garbled':
+    'The scan is unreadable, so nothing was searched. Scan again, or have the reader’s keyboard setting checked (AZERTY or QWERTY).',
+  'scan.reading': 'Reading the document…',
+  'scan.locked': 'A document was scanned but not searched yet. Unlock the screen.',
 
   'photo.title': 'Photo of the traveller',
   'photo.open': 'Use the camera',

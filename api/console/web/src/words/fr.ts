@@ -91,6 +91,10 @@ const fr = {
   'form.empty': 'Il faut une photo, un document, un nom ou un numéro.',
   'form.waiting': 'Poste injoignable. La recherche partira d’elle-même, une fois, au retour du lien.',
   'form.cancel': 'Ne pas envoyer',
+  'form.garbled':
+    'Lecture illisible, rien n’a été cherché. Repassez le document ; sinon, faites régler le clavier du lecteur (AZERTY ou QWERTY).',
+  'scan.reading': 'Lecture du document…',
+  'scan.locked': 'Un document a été lu, mais pas encore cherché. Déverrouillez l’écran.',
 
   'photo.title': 'Photo du voyageur',
   'photo.open': 'Photographier',

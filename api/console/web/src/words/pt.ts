@@ -91,6 +91,10 @@ const pt: Words = {
   'form.empty': 'É preciso uma foto, um documento, um nome ou um número.',
   'form.waiting': 'O posto não responde. A procura segue por si, uma vez, quando a ligação voltar.',
   'form.cancel': 'Não enviar',
+  'form.garbled':
+    'Leitura ilegível, nada foi procurado. Volte a passar o documento, ou mande acertar o teclado do leitor (AZERTY ou QWERTY).',
+  'scan.reading': 'A ler o documento…',
+  'scan.locked': 'Um documento foi lido, mas ainda não procurado. Desbloqueie o ecrã.',
 
   'photo.title': 'Foto do viajante',
   'photo.open': 'Fotografar',

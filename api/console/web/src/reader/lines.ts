@@ -1,0 +1,16 @@
+/** The length of a line by that of the whole zone: 2 lines of 44 or 36 characters, or 3 of 30. */
+const widths: Record<number, number> = { 88: 44, 72: 36, 90: 30 }
+
+/** Splits what a reader sent into lines, also when it sent nothing between them. */
+export function splitLines(text: string): string[] {
+  const lines = text.replaceAll(' ', '').split('\n').filter(Boolean)
+  const [only = ''] = lines
+  const width = lines.length === 1 && widths[only.length]
+  return width ? Array.from({ length: only.length / width }, (_, i) => only.slice(i * width, (i + 1) * width)) : lines
+}
+
+/** Reports whether the last line seems to be there. The line of the name may be short, because readers drop its fillers. */
+export const looksWhole = (lines: string[]) => lines.length > 2 || (lines.length === 2 && [36, 44].includes(lines[1]!.length))
+
+/** Reports whether two readings may be of one document: they share a line, or one broke off within it. */
+export const shareLine = (one: string[], other: string[]) => one.some((a) => other.some((b) => a.startsWith(b) || b.startsWith(a)))
