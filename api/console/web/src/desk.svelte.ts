@@ -1,11 +1,15 @@
 import { tick } from 'svelte'
 import { countForeign } from './reader/layout'
+import { shareLine } from './reader/lines'
 import { session } from './session.svelte'
-import { traveller } from './traveller.svelte'
+import { traveller, zoneLines } from './traveller.svelte'
 import { t } from './words.svelte'
 
 /** Gives the reason that counts when none was typed. */
 export const usualReason = () => session.me?.usual_reason || [t('why.reason.default'), session.me?.post].filter(Boolean).join(', ')
+
+/** What going on would lose: a chosen verdict, a lead without one, the alert on a document, or what was entered and not searched. */
+export type Loss = 'verdict' | 'lead' | 'document' | 'unsearched'
 
 /** How the desk goes from one traveller to the next, at a touch or at a scan. */
 class Desk {
@@ -17,6 +21,24 @@ class Desk {
   held = $state.raw<string[] | null>(null)
   /** Why the console itself did not send the search. */
   obstacle = $state<'' | 'empty' | 'garbled'>('')
+  /** What the officer is being asked to give up, and for which step. */
+  question = $state.raw<{ loss: Loss; step: 'next' | 'edit' } | null>(null)
+
+  /** What the result on the screen still needs from the officer. */
+  get unfinished(): Loss | null {
+    if (traveller.state !== 'answered') return null
+    if (Object.values(traveller.verdicts).some((form) => form.verdict && !form.sending)) return 'verdict'
+    return traveller.undecided.length ? 'lead' : null
+  }
+
+  /** Says what a scan of these lines would lose. */
+  private findLoss(lines: string[]): Loss | null {
+    if (traveller.state === 'answered') return this.unfinished ?? (traveller.reported.length ? 'document' : null)
+    if (traveller.state === 'waiting' || traveller.amended) return 'unsearched'
+    // A photo or typed data that came with another document may be another person's.
+    const before = zoneLines(traveller.zone)
+    return traveller.unsearched && before.length && !shareLine(before, lines) ? 'unsearched' : null
+  }
 
   /** Searches what the form holds, unless something is missing or wrong. */
   async search() {
@@ -37,6 +59,12 @@ class Desk {
     const zone = lines.join('\n')
     // Some readers send a document twice.
     if (traveller.busy && zone === traveller.zone) return
+    const loss = this.findLoss(lines)
+    this.question = loss && { loss, step: 'next' }
+    if (loss) {
+      this.held = lines
+      return
+    }
     traveller.takeScan(zone)
     this.obstacle = countForeign(zone) ? 'garbled' : ''
     if (!this.obstacle) await this.search()
@@ -44,10 +72,20 @@ class Desk {
     if (this.obstacle || traveller.problem?.problem.code.startsWith('mrz_')) document.getElementById('zone')?.scrollIntoView()
   }
 
-  /** Goes on to the next traveller. */
-  async startNext() {
-    traveller.clear()
+  /** Leaves the result for the next traveller or for the form, after a question if that would lose something. */
+  requestStep(step: 'next' | 'edit') {
+    const loss = this.unfinished
+    if (loss) this.question = { loss, step }
+    else void this.takeStep(step)
+  }
+
+  /** Leaves the result without asking. The next traveller is the one whose scan is held, if there is one. */
+  async takeStep(step: 'next' | 'edit') {
+    this.question = null
     this.obstacle = ''
+    if (step === 'edit') traveller.edit()
+    else traveller.clear()
+    if (step === 'next' && this.held) return this.receiveScan(this.held)
     await tick()
     scrollTo({ top: 0 })
     document.getElementById('form-title')?.focus({ preventScroll: true })
@@ -55,7 +93,7 @@ class Desk {
 
   /** Forgets everything, for the next person who signs in. */
   wipe() {
-    this.held = null
+    this.held = this.question = null
     this.obstacle = ''
     traveller.wipe()
   }

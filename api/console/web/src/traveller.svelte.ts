@@ -52,11 +52,37 @@ class Traveller {
   /** A photo that is being made, which takes a cheap tablet a moment. */
   coming: Promise<Photo> | null = null
   private usual = ''
-  /** What the form holds has been searched, with this photo: a scan is then somebody else's. */
-  private searched: { photo: Photo | null } | null = null
+  /** What the form holds has been searched, as it stood here: a scan is then somebody else's. */
+  private searched: { photo: Photo | null; typed: string } | null = null
 
   get busy() {
     return this.state === 'sending' || this.state === 'waiting'
+  }
+
+  /** All that was typed beside the document's lines, as one text. */
+  private get typed() {
+    return [this.name, this.birth, this.number, this.father, this.mother, this.place].join('\n').trim()
+  }
+
+  /** Whether the form holds anything beside the document's lines, and has not been searched. */
+  get unsearched() {
+    return !this.searched && Boolean(this.photo || this.coming || this.typed)
+  }
+
+  /** Whether something was typed since the last search. */
+  get amended() {
+    return Boolean(this.searched && this.typed && this.typed !== this.searched.typed)
+  }
+
+  /** The verdicts that are still to be given on the candidates who pass the threshold. */
+  get undecided() {
+    const passing = session.may('verdicts.give') ? (this.lead?.candidates.filter((c) => c.threshold !== 'below') ?? []) : []
+    return passing.flatMap((c) => this.verdicts[c.entry_id] ?? []).filter((form) => !form.said && !form.sending)
+  }
+
+  /** The reports on the traveller's documents. A number that is only near a reported one is none. */
+  get reported() {
+    return this.lead?.documents?.filter((found) => found.kind !== 'near') ?? []
   }
 
   get birth() {
@@ -176,7 +202,7 @@ class Traveller {
     this.usual = usual
     this.problem = null
     this.state = 'sending'
-    this.searched = { photo: this.photo }
+    this.searched = { photo: this.photo, typed: this.typed }
     const call = (this.call = new AbortController())
     const late = setTimeout(() => call.abort(), patience)
     try {

@@ -16,6 +16,7 @@ if (missing.length) {
   await import('./officer.js')
   await import('./zone.js')
   await import('./reader.js')
+  await import('./losses.js')
   await import('./tablet.js')
   await import('./second.js')
   await import('./office.js')

@@ -137,6 +137,7 @@ test('a reader types the lines wherever the focus is; a misread one is put right
   await page.getByRole('heading', { name: fr.lead }).waitFor()
   assert.match(await page.locator('main').innerText(), /Nom identique/)
   await page.getByRole('button', { name: 'Voyageur suivant' }).click()
+  await page.getByRole('button', { name: 'Continuer quand même' }).click()
   assert.equal(await page.locator('#zone').inputValue(), '', 'the next traveller begins with nothing')
   assert.deepEqual(wrong, [])
   await context.close()

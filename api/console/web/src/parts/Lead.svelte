@@ -1,13 +1,15 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import type { Schemas } from '../api'
+  import { desk } from '../desk.svelte'
   import { session } from '../session.svelte'
   import { traveller } from '../traveller.svelte'
   import { advice, listed, t, word } from '../words.svelte'
   import Basis from './Basis.svelte'
   import Candidate from './Candidate.svelte'
+  import HeldScan from './HeldScan.svelte'
 
-  let { lead, next }: { lead: Schemas['Lead']; next: () => void } = $props()
+  let { lead }: { lead: Schemas['Lead'] } = $props()
   const kinds = ['face', 'name', 'birth', 'document'] as const
   const missing = $derived(kinds.filter((k) => !traveller.asked.includes(k)))
   const names = (of: readonly Schemas['EvidenceKind'][]) => listed(of.map((k) => t(`kind.${k}`)))
@@ -66,8 +68,11 @@
   <p>{t('lead.used', { what: names(traveller.asked) })}{#if missing.length}{' '}{t('lead.unused', { what: names(missing) })}{/if}</p>
   {#if faulty}<p class="problem">{t('lead.better', { advice: advice(faulty) })}</p>{/if}
   <Basis {lead} />
-  <div class="go row">
-    <button type="button" class:main={lead.outcome === 'need_more'} onclick={() => traveller.edit()}>{t('lead.edit')}</button>
-    <button type="button" class:main={lead.outcome !== 'need_more'} onclick={next}>{t('lead.next')}</button>
+  <div class="go">
+    <HeldScan />
+    <div class="row">
+      <button type="button" class:main={lead.outcome === 'need_more'} onclick={() => desk.requestStep('edit')}>{t('lead.edit')}</button>
+      <button type="button" class:main={lead.outcome !== 'need_more'} onclick={() => desk.requestStep('next')}>{t('lead.next')}</button>
+    </div>
   </div>
 </section>

@@ -14,3 +14,6 @@ export const looksWhole = (lines: string[]) => lines.length > 2 || (lines.length
 
 /** Reports whether two readings may be of one document: they share a line, or one broke off within it. */
 export const shareLine = (one: string[], other: string[]) => one.some((a) => other.some((b) => a.startsWith(b) || b.startsWith(a)))
+
+/** Gives the holder's name as the lines have it, to say whose scan it is before the node has read it. */
+export const readName = (lines: string[]) => (lines[2] ?? lines[0]?.slice(5, 44) ?? '').replace(/<+/g, ' ').trim()

@@ -3,7 +3,9 @@
   import { desk, usualReason } from '../desk.svelte'
   import Camera from '../parts/Camera.svelte'
   import Example from '../parts/Example.svelte'
+  import HeldScan from '../parts/HeldScan.svelte'
   import Lead from '../parts/Lead.svelte'
+  import LossQuestion from '../parts/LossQuestion.svelte'
   import Person from '../parts/Person.svelte'
   import Picture from '../parts/Picture.svelte'
   import Problem from '../parts/Problem.svelte'
@@ -14,7 +16,6 @@
   import { t } from '../words.svelte'
 
   const busy = $derived(traveller.busy)
-  const next = () => desk.startNext()
 
   function search(e?: SubmitEvent) {
     e?.preventDefault()
@@ -51,7 +52,8 @@
 
 <main id="content" class="desk" class:answered={traveller.state === 'answered'} class:reading={desk.reading}>
   {#if desk.reading}<p class="scanning" role="status">{t('scan.reading')}</p>{/if}
-  <form class="probe" onsubmit={search} oninput={noteInput} autocomplete="off" aria-labelledby="form-title">
+  <!-- A wide screen shows the form beside the result, where one key would put an unfinished result away. -->
+  <form class="probe" onsubmit={search} oninput={noteInput} autocomplete="off" aria-labelledby="form-title" inert={!!desk.unfinished}>
     <h1 id="form-title" tabindex="-1">{t('form.title')}</h1>
     {#if session.me?.country === 'UTO' && traveller.empty}<Example {search} />{/if}
     <section aria-label={t('photo.title')}>
@@ -68,6 +70,7 @@
     </section>
     <Why usual={usualReason()} />
     <div class="go">
+      {#if traveller.state !== 'answered'}<HeldScan />{/if}
       {#if traveller.state === 'waiting'}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('form.waiting')}</p>{/if}
       {#if desk.obstacle === 'garbled' || (desk.obstacle && traveller.empty)}
         <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(`form.${desk.obstacle}`)}</p>
@@ -77,13 +80,15 @@
         {#if busy}
           <button type="button" onclick={() => traveller.cancel()}>{t('form.cancel')}</button>
         {:else if !traveller.empty}
-          <button type="button" onclick={next}>{t('form.clear')}</button>
+          <button type="button" onclick={() => desk.takeStep('next')}>{t('form.clear')}</button>
         {/if}
         <button class="main" aria-disabled={busy}>{t(busy ? 'form.searching' : 'form.search')}</button>
       </div>
     </div>
   </form>
   {#if traveller.state === 'answered' && traveller.lead}
-    <Lead lead={traveller.lead} {next} />
+    <Lead lead={traveller.lead} />
   {/if}
+  <!-- A search that waited for the link may bring a lead while the question is open. -->
+  {#if desk.question}<LossQuestion step={desk.question.step} loss={desk.unfinished ?? desk.question.loss} />{/if}
 </main>

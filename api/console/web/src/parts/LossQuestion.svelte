@@ -1,0 +1,27 @@
+<script lang="ts">
+  import { tick } from 'svelte'
+  import { desk, type Loss } from '../desk.svelte'
+  import { t } from '../words.svelte'
+  import HeldScan from './HeldScan.svelte'
+
+  // Asks before something is lost. The safe answer has the focus, and Escape gives it too.
+  let { loss, step }: { loss: Loss; step: 'next' | 'edit' } = $props()
+  let dialog: HTMLDialogElement
+
+  async function goBack() {
+    const chosen = loss === 'verdict'
+    dialog.close()
+    desk.question = null
+    await tick()
+    if (chosen) document.querySelector<HTMLElement>('.verdict button.main')?.focus()
+  }
+</script>
+
+<dialog class="question" aria-labelledby="question-title" aria-describedby="question-more" bind:this={dialog} oncancel={goBack}
+  {@attach (element) => element.showModal()}>
+  <h2 id="question-title">{t(`loss.${loss}`)}</h2>
+  <p id="question-more">{t(`loss.${loss}.more`)}</p>
+  <HeldScan />
+  <button type="button" class="main" onclick={goBack}>{t('loss.back')}</button>
+  <button type="button" onclick={() => desk.takeStep(step)}>{t(`loss.${step}`)}</button>
+</dialog>
