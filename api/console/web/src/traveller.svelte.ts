@@ -1,6 +1,8 @@
 import { answer, api, Refused, type Schemas, Unreachable } from './api'
+import { listPassing, readOutcome } from './outcome'
 import { base64, type Photo } from './photo'
 import { session } from './session.svelte'
+import { playOutcome } from './sound'
 import { VerdictForm } from './verdict.svelte'
 
 const patience = 90_000
@@ -76,7 +78,7 @@ class Traveller {
 
   /** The verdicts that are still to be given on the candidates who pass the threshold. */
   get undecided() {
-    const passing = session.may('verdicts.give') ? (this.lead?.candidates.filter((c) => c.threshold !== 'below') ?? []) : []
+    const passing = this.lead && session.may('verdicts.give') ? listPassing(this.lead) : []
     return passing.flatMap((c) => this.verdicts[c.entry_id] ?? []).filter((form) => !form.said && !form.sending)
   }
 
@@ -216,6 +218,7 @@ class Traveller {
       for (const v of all) v.others = all.filter((o) => o !== v)
       this.lead = lead
       this.state = 'answered'
+      playOutcome(readOutcome(lead))
     } catch (e) {
       if (this.call !== call) return
       this.failed(e)

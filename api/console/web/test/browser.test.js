@@ -17,6 +17,7 @@ if (missing.length) {
   await import('./zone.js')
   await import('./reader.js')
   await import('./losses.js')
+  await import('./result.js')
   await import('./tablet.js')
   await import('./second.js')
   await import('./office.js')

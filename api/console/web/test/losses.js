@@ -50,7 +50,7 @@ test('a lead without a verdict is left only on purpose', async () => {
   await page.keyboard.press('x')
   assert.equal(await page.locator('#name').inputValue(), '', 'the form beside the lead takes no key')
   await press(page, 'Corriger')
-  await press(page, 'Modifier quand même')
+  await press(page, 'Corriger quand même')
   await press(page, fr.search)
   await page.getByRole('heading', { name: fr.lead }).waitFor()
   await scan(page, passports.clean)

@@ -7,6 +7,9 @@ import { portraits } from './cluster.js'
 import { scan } from './wedge.js'
 import { en, enter, fr, held, password, pt, seated, world } from './world.js'
 
+/** Opens or closes all that a result folds away. */
+const unfold = (page, open = true) => page.locator('.lead details').evaluateAll((all, open) => all.forEach((d) => (d.open = open)), open)
+
 for (const [locale, login, words] of [['fr-SN', 'awa.diop', fr], ['en-GM', 'ebrima', en], ['pt-GW', 'quinta', pt]]) {
   test(`from the sign-in to a lead by camera in three taps, ${locale}`, async () => {
     const { page, context, wrong } = await tablet(world.browser, world.url, { locale })
@@ -38,10 +41,14 @@ for (const [locale, login, words] of [['fr-SN', 'awa.diop', fr], ['en-GM', 'ebri
     assert.equal(await page.evaluate(() => globalThis.taps), 3)
     const text = await page.locator('main').innerText()
     assert.match(text, /Mamadou DIALLO/)
+    await unfold(page)
     assert.match(await page.locator('.basis').innerText(), /\d s$/m, 'how long it took from the photo on')
     assert.match(text, words.notice)
-    assert.doesNotMatch(text, /%|\bmatch\b|correspondance|identifi(é|ed|cado)\b/i)
+    assert.doesNotMatch(await page.locator('main').innerText(), /%|\bmatch\b|correspondance|identifi(é|ed|cado)\b/i)
     await page.locator('img[src^="/v1/"]').waitFor() // the listed photo of the officer's own lead
+    await accessible(page, 'lead, unfolded')
+    await fits(page, 'lead, unfolded')
+    await unfold(page, false)
     await accessible(page, 'lead')
     await shot(page, `lead-${locale.slice(0, 2)}`)
     await fits(page, 'lead')
@@ -135,6 +142,7 @@ test('a reader types the lines wherever the focus is; a misread one is put right
   await page.getByText('Tous les chiffres de contrôle sont justes.').waitFor()
   await page.locator('#zone').press('Enter')
   await page.getByRole('heading', { name: fr.lead }).waitFor()
+  await page.getByText('Indices et détails').click()
   assert.match(await page.locator('main').innerText(), /Nom identique/)
   await page.getByRole('button', { name: 'Voyageur suivant' }).click()
   await page.getByRole('button', { name: 'Continuer quand même' }).click()
@@ -227,11 +235,13 @@ test('the second line sees the two photos side by side', async () => {
   await page.getByRole('heading', { name: fr.lead }).waitFor()
   await page.waitForFunction(() => [...document.querySelectorAll('.pair img')].filter((i) => i.naturalWidth > 0).length >= 2)
   // From the photo to the lead, and the node's own part of it, which the first line is not told.
+  await page.getByText('Listes, versions et réglage').click()
   const took = await page.locator('.basis').getByText(/ s, dont /).innerText()
   const [all, node] = took.match(/[\d,]+(?= s)/g).map((n) => Number(n.replace(',', '.')))
   assert.ok(node > 0 && all >= node, took)
   console.log(`# from the photo to the lead ${all} s, of which the node's stages took ${node} s`)
   await accessible(page, 'lead with photos')
+  await page.evaluate(() => scrollTo(0, 0))
   await shot(page, 'lead-desktop')
   // A detail that is touched on one is enlarged on both.
   await page.locator('.frame').first().click({ position: { x: 100, y: 60 } })

@@ -10,7 +10,8 @@
   const seconds = (ms: number) => new Intl.NumberFormat(lang(), { maximumSignificantDigits: 2 }).format(ms / 1000)
 </script>
 
-<section class="basis">
+<details class="basis">
+  <summary>{t('lead.versions')}</summary>
   <h2>{t('lead.list')}</h2>
   <dl class="read">
     <div><dt>{t('lead.own')}</dt><dd>{age(lead.stamp.age_ms)}</dd></div>
@@ -19,17 +20,14 @@
     {/each}
     <div><dt>{t('lead.took')}</dt><dd>{node ? t('lead.took.parts', { all: seconds(traveller.took), node: seconds(node) }) : t('lead.took.all', { all: seconds(traveller.took) })}</dd></div>
   </dl>
-  <details>
-    <summary>{t('lead.versions')}</summary>
-    {#if lead.decision}
-      <p>{t('lead.point', { n: Math.round(1 / lead.decision.target_fpir) })} {t('lead.out', { n: lead.decision.ruled_out })}</p>
-    {/if}
-    {#if point.gallery_size}
-      <p lang="en">{t('lead.cohort', { cohort: point.cohort.replace(/^measured on /, '') })}</p>
-    {/if}
-    <dl class="read small">
-      {#each Object.entries(lead.models) as [what, version] (what)}<div><dt>{what}</dt><dd>{version}</dd></div>{/each}
-      <div><dt>{t('lead.query')}</dt><dd>{lead.query_id}</dd></div>
-    </dl>
-  </details>
-</section>
+  {#if lead.decision}
+    <p>{t('lead.point', { n: Math.round(1 / lead.decision.target_fpir) })} {t('lead.out', { n: lead.decision.ruled_out })}</p>
+  {/if}
+  {#if point.gallery_size}
+    <p lang="en">{t('lead.cohort', { cohort: point.cohort.replace(/^measured on /, '') })}</p>
+  {/if}
+  <dl class="read small">
+    {#each Object.entries(lead.models) as [what, version] (what)}<div><dt>{what}</dt><dd>{version}</dd></div>{/each}
+    <div><dt>{t('lead.query')}</dt><dd>{lead.query_id}</dd></div>
+  </dl>
+</details>

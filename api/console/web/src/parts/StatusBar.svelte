@@ -1,5 +1,6 @@
 <script lang="ts">
   import { session } from '../session.svelte'
+  import { chooseSound, wantsSound } from '../sound'
   import { theme, type Theme } from '../theme'
   import { traveller } from '../traveller.svelte'
   import { age, colon, country, t } from '../words.svelte'
@@ -58,6 +59,9 @@
         <button type="button" class="quiet" aria-pressed={display === one} onclick={() => choose(one)}>{t(`menu.theme.${one}`)}</button>
       {/each}
     </fieldset>
+    <label class="check">
+      <input type="checkbox" checked={wantsSound()} onchange={(e) => chooseSound(e.currentTarget.checked)} /> {t('menu.sound')}
+    </label>
     {#await import('../passkey/Item.svelte') then mine}<mine.default />{:catch}<!-- the link is down -->{/await}
     <button onclick={() => session.lock('chosen')}>{t('menu.lock')}</button>
     <button onclick={() => session.leave()}>{t('menu.leave')}</button>

@@ -8,7 +8,7 @@
   // second: for the second line, which decides, notes more, and may open a decided record again.
   let { form, second = false, decided = false }: { form: VerdictForm; second?: boolean; decided?: boolean } = $props()
   const id = $props.id()
-  const signs = { possible: '→', confirmed: '✓', not_same_person: '✕', inconclusive: '?' }
+  const signs = { possible: '→', confirmed: '=', not_same_person: '≠', inconclusive: '?' }
   const offered = $derived(decided ? verdicts.slice(0, 1) : second ? verdicts.slice(1) : verdicts)
   let section: HTMLElement
   let result = $state<HTMLElement>()

@@ -1,0 +1,51 @@
+<script lang="ts">
+  import { tick } from 'svelte'
+  import type { Schemas } from '../api'
+  import { desk } from '../desk.svelte'
+  import { readOutcome } from '../outcome'
+  import { traveller } from '../traveller.svelte'
+  import { t } from '../words.svelte'
+  import HeldScan from './HeldScan.svelte'
+
+  // The bar below a result. Its main button is the one thing to do now, and it has none while a verdict waits to be saved.
+  let { lead }: { lead: Schemas['Lead'] } = $props()
+  const asksMore = $derived(lead.outcome === 'need_more' && !desk.unfinished)
+  // The button stays in place while it sends, so that a second touch does not go on to the next traveller.
+  let sending = $state(false)
+  // The node records nothing about a reported document, and going on is not what it calls for.
+  const done = $derived(!desk.unfinished && !asksMore && !sending && readOutcome(lead) !== 'document')
+
+  /** Passes every candidate that has no verdict to the second line, and shows what the node says. */
+  async function refer() {
+    if (sending) return
+    sending = true
+    const given = traveller.undecided.map((form) => {
+      form.choose('possible')
+      return form.give()
+    })
+    await tick()
+    showAnswer()
+    await Promise.all(given)
+    sending = false
+    await tick()
+    showAnswer()
+  }
+
+  function showAnswer() {
+    const answer = document.querySelector<HTMLElement>('.verdict .problem') ?? document.querySelector<HTMLElement>('.verdict .taken')
+    answer?.scrollIntoView({ block: 'nearest' })
+    answer?.focus({ preventScroll: true })
+  }
+</script>
+
+<div class="go">
+  <HeldScan />
+  <div class="row steps-on">
+    <button type="button" class:main={done} onclick={() => desk.requestStep('next')}>{t('lead.next')}</button>
+    {#if sending || desk.unfinished === 'lead'}
+      <button type="button" class="main" aria-disabled={sending} onclick={refer}>{t(sending ? 'verdict.sending' : 'lead.send')}</button>
+    {:else if asksMore}
+      <button type="button" class="main" onclick={() => desk.requestStep('edit')}>{t('lead.complete')}</button>
+    {/if}
+  </div>
+</div>

@@ -1,0 +1,37 @@
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import type { Schemas } from '../api'
+  import { listPassing, readOutcome } from '../outcome'
+  import { advice, t } from '../words.svelte'
+
+  // The outcome and what to do about it. Each has its own words, icon and colour.
+  let { lead }: { lead: Schemas['Lead'] } = $props()
+  const outcome = $derived(readOutcome(lead))
+  const icons = {
+    none: 'M12 2a10 10 0 1 0 0 20 10 10 0 0 0 0-20M8 12h8',
+    need_more: 'M3 3h18v15H9l-6 4zM9.500 8.500a2.500 2.500 0 1 1 2.500 2.500v1M12 15v.010',
+    refer: 'M12 2 1 21h22zM12 9v5M12 17.500v.010',
+    document: 'M5 2h14v20H5zM9 7l6 6M15 7l-6 6M9 18h6',
+  }
+  const heading = $derived.by(() => {
+    if (outcome === 'need_more') return t('lead.title.more')
+    return outcome === 'document' ? t('lead.title.document') : t('lead.title', { n: listPassing(lead).length })
+  })
+  let title: HTMLElement
+
+  onMount(() => {
+    scrollTo({ top: 0 })
+    title.focus({ preventScroll: true })
+  })
+</script>
+
+<div class="outcome {outcome}">
+  <svg viewBox="0 0 24 24" aria-hidden="true"><path d={icons[outcome]} /></svg>
+  <div>
+    <h1 id="lead-title" tabindex="-1" aria-describedby="searched instruction" bind:this={title}>{heading}</h1>
+    <p id="instruction">{t(`lead.do.${outcome}`)}</p>
+    {#if outcome === 'need_more'}
+      <ul class="ask">{#each lead.ask_for ?? [] as s (s.code)}<li>{advice(s.advice)}</li>{/each}</ul>
+    {/if}
+  </div>
+</div>
