@@ -43,7 +43,7 @@ class Desk {
   /** Searches what the form holds, unless something is missing or wrong. */
   async search() {
     // Whoever is quicker than the tablet means the photo that was just taken.
-    await traveller.coming?.catch(() => {})
+    await traveller.waitForPhotos()
     this.obstacle = traveller.empty ? 'empty' : ''
     // What is wrong stands below the year, perhaps out of sight.
     if (!traveller.goodBirth) document.getElementById('year')?.focus()

@@ -23,6 +23,10 @@ class Traveller {
   /** The faces found when there are several, and the one that was chosen. */
   boxes = $state.raw<Schemas['Box'][]>([])
   face = $state.raw<Schemas['Box'] | null>(null)
+  /** The photo in the document, and the face in it when it has several. */
+  portrait = $state.raw<Photo | null>(null)
+  private portraitFace: Schemas['Box'] | null = null
+  private portraitComing: Promise<Photo> | null = null
   zone = $state('')
   /** The document shows lines whose check digits are wrong. */
   anyway = $state(false)
@@ -31,6 +35,10 @@ class Traveller {
   month = $state('')
   year = $state('')
   number = $state('')
+  /** The country that issued the typed number, and the nationality, as the codes of ICAO Doc 9303. */
+  issuer = $state('')
+  nationality = $state('')
+  sex = $state<Schemas['Sex'] | ''>('')
   father = $state('')
   mother = $state('')
   /** The place of birth. */
@@ -55,7 +63,7 @@ class Traveller {
   coming: Promise<Photo> | null = null
   private usual = ''
   /** What the form holds has been searched, as it stood here: a scan is then somebody else's. */
-  private searched: { photo: Photo | null; typed: string } | null = null
+  private searched: { photo: Photo | null; portrait: Photo | null; typed: string } | null = null
 
   get busy() {
     return this.state === 'sending' || this.state === 'waiting'
@@ -63,12 +71,13 @@ class Traveller {
 
   /** All that was typed beside the document's lines, as one text. */
   private get typed() {
-    return [this.name, this.birth, this.number, this.father, this.mother, this.place].join('\n').trim()
+    return [this.name, this.birth, this.number, this.issuer, this.nationality, this.sex, this.father, this.mother, this.place]
+      .join('\n').trim()
   }
 
   /** Whether the form holds anything beside the document's lines, and has not been searched. */
   get unsearched() {
-    return !this.searched && Boolean(this.photo || this.coming || this.typed)
+    return !this.searched && Boolean(this.photo || this.portrait || this.coming || this.typed)
   }
 
   /** Whether something was typed since the last search. */
@@ -103,7 +112,7 @@ class Traveller {
   }
 
   get empty() {
-    return !this.photo && !this.zone.trim() && !this.name.trim() && !this.number.trim()
+    return !this.photo && !this.portrait && !this.zone.trim() && !this.name.trim() && !this.number.trim()
   }
 
   /** Takes a photo once it is made, unless its traveller has gone by then. Rejects when it is no picture. */
@@ -113,6 +122,26 @@ class Traveller {
     if (this.coming !== photo) return URL.revokeObjectURL(made.url)
     this.coming = null
     this.show(made)
+  }
+
+  /** Takes the document's photo as `take` does the traveller's. */
+  async takePortrait(photo: Promise<Photo>) {
+    this.portraitComing = photo
+    const made = await photo
+    if (this.portraitComing !== photo) return URL.revokeObjectURL(made.url)
+    this.showPortrait(made)
+  }
+
+  showPortrait(photo: Photo | null) {
+    this.changed()
+    if (this.portrait) URL.revokeObjectURL(this.portrait.url)
+    this.portrait = photo
+    this.portraitComing = this.portraitFace = this.problem = null
+  }
+
+  /** Waits until the photos that are being made are there, or have failed. */
+  async waitForPhotos() {
+    await Promise.allSettled([this.coming, this.portraitComing])
   }
 
   /** What is asked has changed: an answer that is here, or still comes, is to something else. */
@@ -140,25 +169,27 @@ class Traveller {
   clear() {
     this.coming = null
     this.show(null)
-    this.clearAllButPhoto()
+    this.showPortrait(null)
+    this.clearAllButPhotos()
   }
 
   /** Puts a reader's lines in the form. They join what has not been searched yet, and replace all that has. */
   takeScan(zone: string) {
     if (this.searched) {
       if (this.photo === this.searched.photo) this.show(null)
-      this.clearAllButPhoto()
+      if (this.portrait && this.portrait === this.searched.portrait) this.showPortrait(null)
+      this.clearAllButPhotos()
     }
     this.problem = null
     this.anyway = false
     this.zone = zone
   }
 
-  private clearAllButPhoto() {
+  private clearAllButPhotos() {
     this.cancel()
     this.searched = null
     this.zone = this.name = this.day = this.month = this.year = this.number = ''
-    this.father = this.mother = this.place = ''
+    this.father = this.mother = this.place = this.issuer = this.nationality = this.sex = ''
     this.anyway = false
     this.lead = null
     this.asked = []
@@ -175,26 +206,31 @@ class Traveller {
   private request(usual: string): Schemas['MatchRequest'] {
     const lines = zoneLines(this.zone)
     const [father, mother, place] = [this.father.trim(), this.mother.trim(), this.place.trim()]
+    const [issuer, nationality] = [this.issuer, this.nationality].map((code) => code.trim().toUpperCase())
     return {
       purpose: this.purpose || usualPurpose(), reason: this.reason.trim() || usual, limit: 10, explain: false,
       ...(lines.length && { mrz: { lines, accept_errors: this.anyway } }),
       ...(this.name.trim() && { names: [{ full: this.name.trim() }] }),
       ...(this.birth && { birth: { date: this.birth, ...(place && { place }) } }),
       ...((father || mother) && { parents: { father, mother } }),
-      ...(this.number.trim() && { documents: [{ number: this.number.trim() }] }),
+      ...(this.number.trim() && { documents: [{ number: this.number.trim(), ...(issuer && { issuer }) }] }),
+      ...(nationality && { nationality }),
+      ...(this.sex && { sex: this.sex }),
     }
   }
 
   private async send(body: Schemas['MatchRequest'], signal: AbortSignal): Promise<Schemas['Lead']> {
-    const { photo, face } = this
-    if (photo && !face) {
+    const photos = ([[this.photo, this.face, 'live'], [this.portrait, this.portraitFace, 'document']] as const)
+      .flatMap(([photo, face, source]) => (photo ? [{ photo, face, source }] : []))
+    if (photos.length && !photos.some(({ face }) => face)) {
       // As a form the photo needs no base64: a quarter less on a poor link.
       const form = new FormData()
       form.append('probe', new Blob([JSON.stringify(body)], { type: 'application/json' }))
-      form.append('live_photo', photo.bytes)
+      for (const { photo, source } of photos) form.append(`${source}_photo`, photo.bytes)
       return answer(api.POST('/v1/match', { body: form as never, bodySerializer: (f) => f as unknown as FormData, signal }))
     }
-    if (photo && face) body = { ...body, photos: [{ image: await base64(photo), face, source: 'live' }] }
+    const encoded = photos.map(async ({ photo, face, source }) => ({ image: await base64(photo), source, ...(face && { face }) }))
+    if (photos.length) body = { ...body, photos: await Promise.all(encoded) }
     return answer(api.POST('/v1/match', { body, signal }))
   }
 
@@ -204,7 +240,7 @@ class Traveller {
     this.usual = usual
     this.problem = null
     this.state = 'sending'
-    this.searched = { photo: this.photo, typed: this.typed }
+    this.searched = { photo: this.photo, portrait: this.portrait, typed: this.typed }
     const call = (this.call = new AbortController())
     const late = setTimeout(() => call.abort(), patience)
     try {
@@ -238,16 +274,29 @@ class Traveller {
     this.state = 'form'
     if (!this.lead) this.searched = null
     if (e.problem.code === 'unauthenticated') return session.ended()
-    this.boxes = e.problem.boxes ?? []
     this.problem = e
+    if (!this.portraitRefused) this.boxes = e.problem.boxes ?? []
+    else if (e.problem.boxes?.[0] && !this.portraitFace) {
+      // Many documents repeat the portrait as a small ghost image. The largest face comes first.
+      this.portraitFace = e.problem.boxes[0]
+      void this.search()
+    }
+  }
+
+  /** Whether the node refused the document's photo, which is sent after the traveller's. */
+  get portraitRefused() {
+    const pointer = `/photos/${this.photo ? 1 : 0}`
+    return Boolean(this.portrait && this.problem?.problem.errors?.some((field) => field.pointer?.startsWith(pointer)))
   }
 
   private kinds(lead: Schemas['Lead']): Schemas['EvidenceKind'][] {
     const zone = lead.mrz
     const has: [Schemas['EvidenceKind'], unknown][] = [
-      ['face', this.photo && !lead.cues.some((c) => c.code === 'face_search_off')], ['name', this.name.trim() || zone?.surname || zone?.given],
+      ['face', (this.photo || this.portrait) && !lead.cues.some((c) => c.code === 'face_search_off')],
+      ['name', this.name.trim() || zone?.surname || zone?.given],
       ['birth', this.birth || zone?.birth?.date], ['document', this.number.trim() || zone?.number],
       ['parents', this.father.trim() || this.mother.trim()], ['birth_place', this.birth && this.place.trim()],
+      ['sex', this.sex], ['nationality', this.nationality.trim()],
     ]
     return has.filter(([, is]) => is).map(([kind]) => kind)
   }

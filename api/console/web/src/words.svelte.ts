@@ -84,7 +84,8 @@ export const date = (d: string) => d.split('-').reverse().join('/')
 /** Day and time of something that happened, on the device's clock. */
 export const moment = (at: string) => new Intl.DateTimeFormat(now.lang, { dateStyle: 'short', timeStyle: 'short' }).format(new Date(at))
 
-const regions: Record<string, string> = {
+/** The countries of the region and its usual destinations: the code on documents, and the one that browsers know. */
+export const regions: Record<string, string> = {
   SEN: 'SN', GMB: 'GM', MLI: 'ML', MRT: 'MR', GIN: 'GN', GNB: 'GW', CPV: 'CV', CIV: 'CI', BFA: 'BF', NER: 'NE',
   NGA: 'NG', GHA: 'GH', TGO: 'TG', BEN: 'BJ', SLE: 'SL', LBR: 'LR', MAR: 'MA', DZA: 'DZ', ESP: 'ES', PRT: 'PT', FRA: 'FR',
 }

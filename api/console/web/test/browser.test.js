@@ -18,6 +18,7 @@ if (missing.length) {
   await import('./reader.js')
   await import('./losses.js')
   await import('./result.js')
+  await import('./papers.js')
   await import('./tablet.js')
   await import('./second.js')
   await import('./office.js')

@@ -1,12 +1,13 @@
 <script lang="ts">
   import { Refused, Unreachable } from '../api'
   import { session } from '../session.svelte'
-  import { advice, type Key, t } from '../words.svelte'
+  import { advice, colon, type Key, t } from '../words.svelte'
 
-  let { of }: { of: unknown } = $props()
+  // about: the thing that the problem is with, where the node's words leave that open.
+  let { of, about }: { of: unknown; about?: string } = $props()
 
   /** The officer's fields, by where the node finds them in a search. */
-  const fields = { names: 'person.name', birth: 'person.birth', documents: 'person.number' } as const
+  const fields = { names: 'person.name', birth: 'person.birth', documents: 'person.number', nationality: 'papers.nationality' } as const
 
   /** What to do, in the reader's language: the node's own advice before ours. */
   function words(e: unknown): string {
@@ -26,6 +27,7 @@
         return t(`problem.${p.code}` satisfies Key)
       case 'invalid': case 'invalid_request':
         for (const f of p.errors ?? []) {
+          if (f.pointer === '/documents/0/issuer') return t('problem.field', { field: t('papers.issuer') })
           const field = fields[(f.pointer ?? '').split('/')[1] as keyof typeof fields]
           if (field) return t('problem.field', { field: t(field) })
         }
@@ -36,5 +38,5 @@
 </script>
 
 {#if of}
-  <p class="problem" role="alert"><span aria-hidden="true">▲</span> {words(of)}</p>
+  <p class="problem" role="alert"><span aria-hidden="true">▲</span> {about ? about + colon() : ''}{words(of)}</p>
 {/if}

@@ -14,7 +14,8 @@
 </script>
 
 <div class="searched">
-  {#if traveller.photo}<img src={traveller.photo.url} alt={t('photo.title')} />{/if}
+  {#if traveller.photo}<img src={traveller.photo.url} alt={t('photo.title')} />
+  {:else if traveller.portrait}<img src={traveller.portrait.url} alt={t('papers.photo')} />{/if}
   <p id="searched"><strong><bdi>{name || t('lead.nameless')}</bdi></strong> <span>{details}</span></p>
   <button type="button" class="quiet" onclick={() => desk.requestStep('edit')}>{t('lead.edit')}</button>
 </div>

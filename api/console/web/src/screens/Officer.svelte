@@ -6,6 +6,7 @@
   import HeldScan from '../parts/HeldScan.svelte'
   import Lead from '../parts/Lead.svelte'
   import LossQuestion from '../parts/LossQuestion.svelte'
+  import Papers from '../parts/Papers.svelte'
   import Person from '../parts/Person.svelte'
   import Picture from '../parts/Picture.svelte'
   import Problem from '../parts/Problem.svelte'
@@ -68,6 +69,7 @@
       <h2 id="person-title">{t('person.title')}</h2>
       <Person />
     </section>
+    <Papers />
     <Why usual={usualReason()} />
     <div class="go">
       {#if traveller.state !== 'answered'}<HeldScan />{/if}
@@ -75,7 +77,8 @@
       {#if desk.obstacle === 'garbled' || (desk.obstacle && traveller.empty)}
         <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(`form.${desk.obstacle}`)}</p>
       {/if}
-      {#if !traveller.boxes.length}<Problem of={traveller.problem} />{/if}
+      {#if traveller.portraitRefused}<Problem of={traveller.problem} about={t('papers.photo')} />
+      {:else if !traveller.boxes.length}<Problem of={traveller.problem} />{/if}
       <div class="row">
         {#if busy}
           <button type="button" onclick={() => traveller.cancel()}>{t('form.cancel')}</button>
