@@ -258,7 +258,7 @@ const en: Words = {
   'verdict.possible': 'For the second line',
   'verdict.confirmed': 'Same person',
   'verdict.not_same_person': 'Another person',
-  'verdict.inconclusive': 'Inconclusive',
+  'verdict.inconclusive': 'No conclusion',
   'verdict.title': 'Your verdict',
   'verdict.pass': 'Second line',
   'verdict.grounds': 'What does it rest on?',
