@@ -49,6 +49,20 @@ class Desk {
     if (!traveller.goodBirth) document.getElementById('year')?.focus()
     if (this.obstacle || !traveller.goodBirth || traveller.busy) return
     await traveller.search(usualReason())
+    // A scan that came meanwhile has its turn, unless the answer asks for more about this traveller.
+    if (this.held && !this.question && traveller.lead?.outcome !== 'need_more') await this.receiveScan(this.held)
+  }
+
+  /**
+   * Is called before the first key of a run, and gives what to call if the run is a reader's. Keys that go into a field
+   * give up a search that is under way; if they were a reader's, that search is sent again.
+   */
+  expectScan() {
+    const sending = traveller.state === 'sending'
+    return () => {
+      this.reading = true
+      if (sending && traveller.state === 'form') void this.search()
+    }
   }
 
   /** Takes a reader's lines and searches them. Lines that cannot be searched stay in the form, which says why. */
@@ -59,9 +73,11 @@ class Desk {
     const zone = lines.join('\n')
     // Some readers send a document twice.
     if (traveller.busy && zone === traveller.zone) return
-    const loss = this.findLoss(lines)
+    // The answer that is on its way may be a lead, so the next document waits for it.
+    const sending = traveller.state === 'sending'
+    const loss = sending ? null : this.findLoss(lines)
     this.question = loss && { loss, step: 'next' }
-    if (loss) {
+    if (loss || sending) {
       this.held = lines
       return
     }

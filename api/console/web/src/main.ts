@@ -18,7 +18,7 @@ session.onback.add(() => traveller.resume())
 session.onwipe.add(() => desk.wipe())
 listenForReaders({
   wants: () => (desk.open ? 'all' : session.may('match.run') && ['in', 'locked'].includes(session.phase) ? 'certain' : 'none'),
-  begin: () => (desk.reading = true),
+  expect: () => desk.expectScan(),
   receive(lines) {
     if (!desk.open) location.hash = to('search')
     void desk.receiveScan(lines)

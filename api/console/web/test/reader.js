@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { accessible, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
 import { garble, makeZone, openDesk, passports, scan } from './wedge.js'
-import { fr, held, password } from './world.js'
+import { fr, password } from './world.js'
 
 const waitForHeading = (page, name) => page.getByRole('heading', { name }).waitFor()
 const splitText = (text) => text.trim().split('\n')
@@ -45,16 +45,27 @@ test('a scan joins a photo and data that were not searched yet, and never those 
   await context.close()
 })
 
-test('a second scan replaces a first whose answer is late', async () => {
+test('a second scan waits for a late answer: it follows a clean one by itself, and never hides a lead', async () => {
   const { page, context } = await openDesk()
-  const release = await held(page, '**/v1/match')
-  const asked = page.waitForRequest('**/v1/match')
+  async function scanBeforeTheAnswer(first, second) {
+    // Every search waits, also the one that is sent again after the reader's first keys went into a field.
+    let release
+    const released = new Promise((ok) => (release = ok))
+    await page.route('**/v1/match', (route) => released.then(() => route.continue()).catch(() => {}))
+    const asked = page.waitForRequest('**/v1/match')
+    await scan(page, first)
+    await asked
+    await scan(page, second)
+    await page.locator('.held').waitFor()
+    release()
+  }
   await page.locator('#zone').focus()
-  await scan(page, passports.clean)
-  await asked
-  await scan(page, passports.wanted)
-  await waitForHeading(page, fr.lead)
-  release()
+  await scanBeforeTheAnswer(passports.clean, passports.other)
+  await page.locator('.held').waitFor({ state: 'detached' })
+  await waitForHeading(page, 'Aucune piste')
+  assert.equal(await page.locator('#zone').inputValue(), passports.other.trim())
+  await scanBeforeTheAnswer(passports.wanted, passports.clean)
+  await page.getByRole('dialog', { name: 'Il manque un verdict' }).waitFor()
   assert.equal(await page.locator('#zone').inputValue(), passports.wanted.trim())
   await context.close()
 })

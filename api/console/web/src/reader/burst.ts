@@ -14,8 +14,8 @@ const longSilence = 1000
 export type Listener = {
   /** Says which bursts are wanted now. With `certain`, long text without a zone's fillers is left alone: it may be a password. */
   wants(): 'all' | 'certain' | 'none'
-  /** A reader has begun to type. */
-  begin(): void
+  /** A run of keys begins. The result is called if they are a reader's, once what they wrote into a field is undone. */
+  expect(): () => void
   /** The reader has finished. */
   receive(lines: string[]): void
 }
@@ -48,6 +48,7 @@ export function listenForReaders(listener: Listener) {
   let run: Stroke[] = []
   let recognised = false
   let restoreFields = () => {}
+  let announceReader = () => {}
   let timer: ReturnType<typeof setTimeout> | undefined
   let scanEnded = -Infinity
 
@@ -78,12 +79,15 @@ export function listenForReaders(listener: Listener) {
       if (Math.abs(e.timeStamp - scanEnded) < 2 * silence) swallow(e)
       return endRun()
     }
-    if (!run.length) restoreFields = rememberFields()
+    if (!run.length) {
+      restoreFields = rememberFields()
+      announceReader = listener.expect()
+    }
     run.push(e)
     if (!recognised && comesFromReader(run, wanted === 'certain')) {
       recognised = true
       restoreFields()
-      listener.begin()
+      announceReader()
     }
     if (recognised) {
       swallow(e)
