@@ -75,7 +75,8 @@ func TestE2EEntryFields(t *testing.T) {
 	sen := startNodes(t, clustertest.Options{Nodes: 1, Country: "SEN", Set: set})
 	mali := startNodes(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: set})
 	pairCountries(t, sen, mali)
-	setPolicy(t, sen, "grants:\n  - partner: MLI\n    groups: [identity, documents, case]\ncaveats:\n  - caveat: police\n    withhold: [photo]\n")
+	setPolicy(t, sen, "grants:\n  - partner: MLI\n    groups: [identity, documents, case]\n"+
+		"caveats:\n  - caveat: police\n    withhold: [photo]\n")
 	other := enrolDetailed(t, sen).Id
 
 	posted := makeFullEntry(t, "POSTED", other)

@@ -51,7 +51,8 @@ func forEachRelease(t *testing.T, test func(t *testing.T, dir string)) {
 
 func startSurfaceNode(t *testing.T) *clustertest.Cluster {
 	models, _ := needFaces(t) // without the face engine, its metrics are missing
-	return startNodes(t, clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models, Set: map[string]string{"listen.partners": "127.0.0.1:0"}})
+	set := map[string]string{"listen.partners": "127.0.0.1:0"}
+	return startNodes(t, clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models, Set: set})
 }
 
 // TestReleasedSurface: every command, flag, route, field, configuration key and metric of a release is still there.
@@ -201,7 +202,8 @@ func storeSpecimens(t *testing.T, c *clustertest.Cluster) *storedData {
 	if r.decode(t, &w); r.status != http.StatusCreated {
 		t.Fatalf("create: %d %s", r.status, r.body)
 	}
-	call(t, c, 0, "PATCH", "/v1/entries/"+w.Id, []byte(`{"action":"arrest"}`), "If-Match", `"1"`, "Content-Type", "application/merge-patch+json")
+	call(t, c, 0, "PATCH", "/v1/entries/"+w.Id, []byte(`{"action":"arrest"}`),
+		"If-Match", `"1"`, "Content-Type", "application/merge-patch+json")
 	v.ok("match", "name", "Mamadu Djallo", "--purpose", "test", "--reason", "end-to-end test")
 
 	stored := &storedData{Key: key.Secret, Entry: w.Id, Reads: map[string]any{}}

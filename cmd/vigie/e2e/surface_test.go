@@ -198,7 +198,8 @@ func parseSurface(text string) surface {
 
 func TestSurfaceBreaksAreFound(t *testing.T) {
 	old := parseSurface("command vigie a --flag\nschema In is object\nschema In.a is string\nrequires schema In field:a")
-	now := parseSurface("command vigie b\nschema In is object\nschema In.a is integer\nrequires schema In field:b\nrequires schema New field:c")
+	now := parseSurface("command vigie b\nschema In is object\nschema In.a is integer\n" +
+		"requires schema In field:b\nrequires schema New field:c")
 	want := []string{"gone: command vigie a --flag", "gone: schema In.a is string", "newly requires schema In field:b"}
 	if got := now.findBreaks(old); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
