@@ -56,7 +56,10 @@ type confirmation struct {
 // flattering: without a note it is the time since that command, and wallclock.UnknownAge
 // while the clock contradicts what is on the disk.
 func newFreshness(dir datadir.Layout, now func() time.Time, last int64, uptime func() time.Duration, applied func() uint64) *freshness {
-	f := &freshness{path: dir.IdentityFile(datadir.CurrentFile), now: now, uptime: uptime, applied: applied, last: last, start: uptime(), before: wallclock.UnknownAge}
+	f := &freshness{
+		path: dir.IdentityFile(datadir.CurrentFile), now: now, uptime: uptime, applied: applied, last: last, start: uptime(),
+		before: wallclock.UnknownAge,
+	}
 	f.bridge()
 	return f
 }

@@ -95,7 +95,9 @@ func firstCommands(ctx context.Context, dir datadir.Layout, cfg *Config, id *dat
 
 // aloneReplica starts the replica of the only voter without a network and waits until
 // it leads. The caller stops it.
-func aloneReplica(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, boot *raft.Configuration) (rep *replica.Replica, p *replica.Proposer, err error) {
+func aloneReplica(
+	ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, boot *raft.Configuration,
+) (rep *replica.Replica, p *replica.Proposer, err error) {
 	timing, err := ProfileLAN.timing()
 	if err != nil {
 		return nil, nil, err

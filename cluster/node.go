@@ -276,7 +276,9 @@ func (n *Node) openStores(watch *blobWatch) error {
 	if n.provisional, err = provisional.Open(n.dir.Provisional(), n.id.NodeKey, n.log); err != nil {
 		return err
 	}
-	n.audit, err = audit.Open(n.dir.Audit(), audit.Options{Sealer: n.id.NodeKey, Node: n.id.Node, Logger: n.log, Now: n.Now, Behind: n.steady.Behind, Watch: n.disk.Begin, Ready: n.disk.Answers})
+	n.audit, err = audit.Open(n.dir.Audit(), audit.Options{
+		Sealer: n.id.NodeKey, Node: n.id.Node, Logger: n.log, Now: n.Now, Behind: n.steady.Behind, Watch: n.disk.Begin, Ready: n.disk.Answers,
+	})
 	return err
 }
 

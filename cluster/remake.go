@@ -67,7 +67,8 @@ func (n *Node) awaitRegistry(ctx context.Context) error {
 		}
 		if time.Since(told) > 10*time.Second {
 			told = time.Now()
-			n.log.Error("the registry is being made anew; nobody is answered until a leader has confirmed it", "event", "repair_waits", "index", n.rep.FSM.Applied(), "error", err)
+			n.log.Error("the registry is being made anew; nobody is answered until a leader has confirmed it", "event", "repair_waits", "index",
+				n.rep.FSM.Applied(), "error", err)
 		}
 		if !rpc.Pause(ctx, n.timing.heartbeat/4) {
 			return fmt.Errorf("making the registry anew: %w", errors.Join(ctx.Err(), err))

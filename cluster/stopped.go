@@ -25,7 +25,10 @@ type Paths struct {
 // PathsOf names the parts of the data folder dir.
 func PathsOf(dir string) Paths {
 	l := datadir.Layout(dir)
-	return Paths{Root: dir, Identity: l.Identity(), Keys: l.Keys(), Raft: l.Raft(), Registry: l.Registry(), Blobs: l.Blobs(), Audit: l.Audit(), AuditBefore: l.AuditBefore(), Provisional: l.Provisional(), Transfer: l.Transfer(), Damaged: l.Damaged(), Lock: l.LockFile()}
+	return Paths{
+		Root: dir, Identity: l.Identity(), Keys: l.Keys(), Raft: l.Raft(), Registry: l.Registry(), Blobs: l.Blobs(), Audit: l.Audit(),
+		AuditBefore: l.AuditBefore(), Provisional: l.Provisional(), Transfer: l.Transfer(), Damaged: l.Damaged(), Lock: l.LockFile(),
+	}
 }
 
 // KeyFiles gives the two key files of a data folder: the ones given, or where they

@@ -92,7 +92,8 @@ func survey(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Id
 	}
 	// It only dials; the port is never served.
 	t, err := transport.Listen(ctx, transport.Config{
-		Listen: "127.0.0.1:0", Dial: cfg.Dial, Self: id.Node, Cluster: id.Cluster, Authorities: func() []*x509.Certificate { return id.Authorities().Certificates() }, Certificate: id.Certificate,
+		Listen: "127.0.0.1:0", Dial: cfg.Dial, Self: id.Node, Cluster: id.Cluster,
+		Authorities: func() []*x509.Certificate { return id.Authorities().Certificates() }, Certificate: id.Certificate,
 		Directory: b, Control: http.NotFoundHandler(), Join: http.NotFoundHandler(), Logger: cfg.Logger, Now: cfg.Now,
 	})
 	if err != nil {

@@ -238,6 +238,7 @@ func (n *Node) tellLeader(id watchlist.NodeID) {
 		n.log.Warn("no leader is known", "event", "leader_lost", "term", n.rep.Raft.CurrentTerm())
 	default:
 		n.moved.tell()
-		n.log.Info("a leader is known", "event", "leader", "leader", string(id), "own", id == n.id.Node, "term", n.rep.Raft.CurrentTerm(), "without_ms", gap.Milliseconds())
+		n.log.Info("a leader is known", "event", "leader", "leader", string(id), "own", id == n.id.Node, "term", n.rep.Raft.CurrentTerm(),
+			"without_ms", gap.Milliseconds())
 	}
 }

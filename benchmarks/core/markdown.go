@@ -30,7 +30,8 @@ func (r *Report) Markdown() string {
 	}
 	r.photoTables(&b)
 	b.WriteString(benchmarks.Details)
-	b.WriteString("Durable REST writes (one entry each, acknowledged by the leader after a majority's fsync):\n\n| clients | writes/s | p50 | p99 | failed |\n|---|---|---|---|---|\n")
+	b.WriteString("Durable REST writes (one entry each, acknowledged by the leader after a majority's fsync):\n\n" +
+		"| clients | writes/s | p50 | p99 | failed |\n|---|---|---|---|---|\n")
 	for _, w := range r.Writes {
 		fmt.Fprintf(&b, "| %d | %.0f | %.1f | %.1f | %d |\n", w.Clients, w.PerSecond, w.Latency.P50, w.Latency.P99, w.Failed)
 	}

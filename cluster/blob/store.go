@@ -131,7 +131,10 @@ func Open(dir string, opt Options) (*Store, error) {
 	if opt.Disk == nil {
 		opt.Disk = anyDisk{}
 	}
-	s := &Store{dir: dir, opt: opt, wanted: make(map[watchlist.BlobID]bool), wake: make(chan struct{}, 1), slots: make(map[watchlist.NodeID]chan struct{}), syncDir: durable.SyncDir}
+	s := &Store{
+		dir: dir, opt: opt, wanted: make(map[watchlist.BlobID]bool), wake: make(chan struct{}, 1),
+		slots: make(map[watchlist.NodeID]chan struct{}), syncDir: durable.SyncDir,
+	}
 	if err := os.RemoveAll(s.tmpDir()); err != nil {
 		return nil, fmt.Errorf("clearing temporary blobs: %w", err)
 	}

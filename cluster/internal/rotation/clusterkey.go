@@ -86,8 +86,8 @@ func (s *Service) RotateClusterKey(ctx context.Context) error {
 	return err
 }
 
-// shareKeys gives every member the next key and returns the members. The current key, which is identified as the key
-// that sealed present, keeps sealing for now.
+// shareKeys gives every member the next key and returns the members. Members go on sealing with the current key, the
+// one that sealed the value present, until the switch is replicated.
 func (s *Service) shareKeys(ctx context.Context, next *seal.Key, present []byte) ([]watchlist.NodeID, error) {
 	both, err := next.Preferring(present)
 	if err != nil {
