@@ -123,9 +123,9 @@ RACE_ONLY := ^vigie/(api|cluster|cluster/(internal/.*|audit|backup|feedpull|feed
 test-unit: lint models demo-faces mrz-oracle test-asm ## lint, and the packages' tests with -short
 	$(GO) test -short -p 3 -timeout 30m $$($(GO) list ./... | grep -vE '$(RACE_ONLY)')
 
-# The root of cluster takes longest and mostly waits, so it starts first and the other packages run beside it.
+# The roots of cluster and api take longest and mostly wait, so they start first and the other packages run beside them.
 test-race: ## cluster, index and api with -short, under the race detector
-test-race: RACE = ./cluster/... ./index/... ./api/...
+test-race: RACE = ./cluster ./api ./cluster/... ./index/... ./api/...
 test-race-cluster: RACE = ./cluster/...
 test-race-search: RACE = ./index/... ./api/...
 test-race test-race-cluster test-race-search:
@@ -137,7 +137,7 @@ test-e2e: build models demo-faces ## the built program with -short: real nodes, 
 
 test-console: APT += chromium
 test-console: build models demo-faces ## the console in Debian's Chromium against real nodes; pictures in var/console
-	node --test $(WEB)/test/*.test.js
+	node --test --test-concurrency=3 $(WEB)/test/*.test.js
 
 test-nodlib: ## each package's tests without cgo and the face engine
 	CGO_ENABLED=0 $(GO) test -short -p 4 -timeout 45m -tags nodlib ./...

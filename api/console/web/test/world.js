@@ -1,4 +1,4 @@
-// One cluster, one browser and its accounts for all tests of the console.
+// One cluster, one browser and its accounts for all tests of one process.
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { after } from 'node:test'

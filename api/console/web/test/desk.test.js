@@ -1,0 +1,4 @@
+// The officer's screens.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./officer.js', './zone.js', './reader.js', './losses.js', './result.js', './papers.js')
