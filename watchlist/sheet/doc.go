@@ -1,7 +1,6 @@
-// Package sheet reads tables and texts that people give to Vigie, as spreadsheets, Windows
-// and editors save them: in UTF-8 or UTF-16, separated by commas, semicolons, tabs or
-// bars, with titles above the headers and rows of mere separators. What can't be read for
-// certain is refused with its line and what to do.
+// Package sheet reads tables and texts as spreadsheets, Windows and editors save them. Load takes any such file and
+// tells its format by content: xlsx, ods, or text in a usual encoding, separated by commas, semicolons, tabs or bars.
+// Open reads a text whose headers are known. What can't be read for certain is refused with its line and what to do.
 //
-// No error holds a cell: cells are personal data. The types are for one goroutine.
+// No error holds a cell, since cells are personal data, and nothing is written to disk. The types are for one goroutine.
 package sheet

@@ -19,11 +19,13 @@ const titles = 20
 // Table is a table whose rows are read one after the other.
 type Table struct {
 	// Heads are the headers and Line is where they stand; none in a table without.
-	Heads []string
-	Line  int
-	rows  *csv.Reader
-	read  bool // rest holds all rows that Next has not given yet
-	rest  []record
+	Heads  []string
+	Line   int
+	rows   *csv.Reader
+	comma  rune
+	read   bool // rest holds all rows that Next has not given yet
+	fitted bool // the rows in rest were checked against the headers
+	rest   []record
 }
 
 // Open finds the headers of a table: the first row that names all wanted columns. comma
@@ -45,7 +47,7 @@ func Open(text []byte, comma rune, wanted ...string) (t *Table, lacks []string) 
 				continue // a title may hold a quotation mark
 			}
 			line, _ := rows.FieldPos(0)
-			this := &Table{Heads: cells, Line: line, rows: rows}
+			this := &Table{Heads: cells, Line: line, rows: rows, comma: c}
 			without := slices.DeleteFunc(slices.Clone(wanted), func(w string) bool {
 				at, _ := this.Column(w)
 				return at >= 0
@@ -67,10 +69,10 @@ func Headless(text []byte) *Table {
 	first, _, _ := bytes.Cut(bytes.TrimSpace(text), []byte("\n"))
 	for _, c := range ",;\t" {
 		if bytes.ContainsRune(first, c) {
-			return &Table{rows: reader(text, c)}
+			return &Table{rows: reader(text, c), comma: c}
 		}
 	}
-	return &Table{rows: reader(text, ',')}
+	return &Table{rows: reader(text, ','), comma: ','}
 }
 
 func reader(text []byte, comma rune) *csv.Reader {
@@ -81,7 +83,7 @@ func reader(text []byte, comma rune) *csv.Reader {
 }
 
 // Comma is what separates the cells.
-func (t *Table) Comma() rune { return t.rows.Comma }
+func (t *Table) Comma() rune { return t.comma }
 
 // Column gives the place of the column with a header, -1 for none: the one that is
 // written so, else the one that differs in case, accents, spaces, - or _ alone. twice says
@@ -125,7 +127,7 @@ func (t *Table) Next() (line int, cells []string, err error) {
 	}
 	r := t.rest[0]
 	t.rest = t.rest[1:]
-	if r.err == nil && t.Heads != nil {
+	if r.err == nil && t.Heads != nil && !t.fitted {
 		r.err = t.misfit(r)
 	}
 	if r.err != nil {
@@ -188,10 +190,12 @@ func (t *Table) misfit(r record) error {
 	width := len(t.Heads)
 	switch {
 	case len(r.cells) > width:
-		return Error{Line: r.line, Detail: fmt.Sprintf("%d columns, and the headers have %d: a text that holds a %q stands in quotation marks", len(r.cells), width, t.rows.Comma)}
+		return Error{Line: r.line, Detail: fmt.Sprintf("%d columns, and the headers have %d: "+
+			"a text that holds a %q stands in quotation marks", len(r.cells), width, t.comma)}
 	case len(r.cells) < width:
-		return Error{Line: r.line, Detail: fmt.Sprintf("%d columns, and the headers have %d: a text with a line break stands in quotation marks", len(r.cells), width)}
-	case swallowed(r.cells, t.rows.Comma):
+		return Error{Line: r.line, Detail: fmt.Sprintf("%d columns, and the headers have %d: "+
+			"a text with a line break stands in quotation marks", len(r.cells), width)}
+	case swallowed(r.cells, t.comma):
 		return Error{Line: r.line, Detail: "a quotation mark seems not to be closed: the lines after it were read as one cell"}
 	}
 	return nil
@@ -202,7 +206,8 @@ func (t *Table) misfit(r record) error {
 func tidy(cells []string) (empty bool) {
 	empty = true
 	for i, c := range cells {
-		c = strings.TrimFunc(strings.ReplaceAll(c, "\u00a0", " "), func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) })
+		c = strings.TrimFunc(strings.ReplaceAll(c, "\u00a0", " "+
+			""), func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) })
 		cells[i] = c
 		empty = empty && c == ""
 	}
