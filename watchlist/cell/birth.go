@@ -1,0 +1,131 @@
+package cell
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"vigie/watchlist"
+	"vigie/watchlist/docnum"
+)
+
+// ApproximateYears is how far "vers 1980" reaches to either side.
+const ApproximateYears = 2
+
+// maxAlternatives is how many dates one cell may offer.
+const maxAlternatives = watchlist.MaxBirths
+
+// The errors and doubts of births.
+var (
+	ErrAge     = &Error{"birth_age", "an age changes with time: give the year of birth, such as vers 1990"}
+	ErrNotBorn = &Error{"birth_future", "the date of birth lies in the future: check the year, and write it with four digits"}
+	ErrTooOld  = &Error{"birth_too_old", "nobody who was born then lives: " +
+		"an empty cell that a spreadsheet took for a date? Clear the cell"}
+	ErrRange     = &Error{"birth_range", "the range ends before it begins: write it like 1980-1985"}
+	DoubtYearDay = &Error{
+		"year_as_day", "a spreadsheet has turned a bare year into a day of 1905; it is read as that year again: check it in the source",
+	}
+)
+
+const aboutWords = `vers|v|ver|circa|ca|c|env|environ|autour de|about|abt|around|approx|approximately|approximativement|est|estimated|` +
+	`presume|presumee|cerca de|por volta de|aprox|aproximadamente`
+
+var (
+	// approximate matches a folded date with a sign of doubt before or after it.
+	approximate = regexp.MustCompile(
+		`^(?:(?:nee?|born|nascid[oa]) )?(?:(?:(?:` + aboutWords + `)\b\.?|~|≈|±|\+/?-) ?)+(.+)$|^(.*\d),? ?\(?(?:` + aboutWords + `|` +
+			`\?)\.?\)?$`)
+	age       = regexp.MustCompile(`\b\d{1,2} ?(ans|years?|yrs|anos)\b`)
+	yearRange = regexp.MustCompile(`^((?:19|20)\d\d) ?[-/–] ?((?:19|20)\d\d|1[3-9]|[2-9]\d)$`)
+	dateRange = regexp.MustCompile(`^(?:(?:entre|between) (.+) (?:et|and|e)|(?:de |du |from )?(.*\d{4}(?:-\d\d){0,2}) ?(?:a|au|to|ate|` +
+		` -|–|\.\.)) ?(\d.*)$`)
+	// dateSeparator matches what stands between alternative dates. A slash counts only between two whole dates.
+	dateSeparator = regexp.MustCompile(`(?i)\s(?:ou|or)\s|[;|\n]`)
+	slashedDates  = regexp.MustCompile(`(\d[-/.]\d{4})(?: ?/ |, ?| )(\d{1,2}[-/.]\d)`)
+	// birthPlace matches a date that is followed by its place: "12/03/1984 à Thiès", "1984, Mbour", "1984 (Kayes)".
+	birthPlace = regexp.MustCompile(`^(.*\d\d)(?:,?\s+(?i:à|a|au|at|in|em|en)\s+|\s*[,(/-]\s*|\s+)(\pL[^\d]{2,}?)\)?$`)
+)
+
+// cutPlace separates a place of birth from the date before it.
+func cutPlace(text string) (date, place string) {
+	m := birthPlace.FindStringSubmatch(text)
+	if m == nil || approximate.MatchString("1980 "+Fold(m[2])) || age.MatchString(Fold(text)) || findMonth(key(m[2])) != "" ||
+		fillerWords[key(m[2])] || unknownParts[strings.Fields(key(m[2]))[0]] || key(m[2]) == "utc" || key(m[2]) == "gmt" {
+		return text, ""
+	}
+	if strings.Contains(m[2], "(") {
+		m[2] += ")"
+	}
+	return m[1], m[2]
+}
+
+// ReadBirths reads a date of birth, a range ("vers 1980", "1984/1985") or alternatives ("1980 ou 1985"), with a place that
+// may follow. An empty text gives none. doubt is set when a birth was read but should be checked.
+func (r Dates) ReadBirths(text string) (births []watchlist.Birth, doubt, err *Error) {
+	if Empty(text) {
+		return nil, nil, nil
+	}
+	text, place := cutPlace(docnum.Digits(text))
+	for _, part := range dateSeparator.Split(slashedDates.ReplaceAllString(text, "$1;$2"), maxAlternatives) {
+		b, err := r.readBirth(strings.TrimSpace(part))
+		if err != nil {
+			return nil, nil, err
+		}
+		if year := r.findYearInDay(b); year != 0 {
+			b.From, doubt = watchlist.PartialDate{Year: year}, DoubtYearDay
+		}
+		switch b.Place = place; {
+		case b.From.IsZero() || slices.Contains(births, b):
+		case b.From.Year <= 1905:
+			return nil, nil, ErrTooOld
+		case b.From.String() > r.Today.AddDate(0, 0, 1).Format(time.DateOnly):
+			return nil, nil, ErrNotBorn
+		case !b.To.IsZero() && b.To.String() < b.From.String():
+			return nil, nil, ErrRange
+		default:
+			births = append(births, b)
+		}
+	}
+	return births, doubt, nil
+}
+
+func (r Dates) readBirth(text string) (b watchlist.Birth, err *Error) {
+	if d, err := watchlist.ParsePartialDate(text); err == nil {
+		return watchlist.Birth{From: d}, nil
+	}
+	text = Fold(text)
+	if m := approximate.FindStringSubmatch(text); m != nil {
+		if b, err = r.readBirth(m[1] + m[2]); err != nil || b.From.IsZero() || !b.To.IsZero() {
+			return b, err
+		}
+		year := b.From.Year
+		b.From, b.To = watchlist.PartialDate{Year: year - ApproximateYears}, watchlist.PartialDate{Year: year + ApproximateYears}
+		return b, nil
+	}
+	from, to := text, ""
+	if m := yearRange.FindStringSubmatch(text); m != nil {
+		from, to = m[1], m[1][:4-len(m[2])]+m[2]
+	} else if m := dateRange.FindStringSubmatch(clockTime.ReplaceAllString(text, "")); m != nil {
+		from, to = m[1]+m[2], m[3]
+	} else if age.MatchString(text) {
+		return b, ErrAge
+	}
+	if b.From, err = r.Read(from); err == nil {
+		b.To, err = r.Read(to)
+	}
+	return b, err
+}
+
+// findYearInDay returns the year that somebody typed into a column of dates, which then showed it as a day: day 1984 is
+// 6 June 1905. It returns 0 for any other birth.
+func (r Dates) findYearInDay(b watchlist.Birth) int {
+	if b.From.Year != 1905 || b.From.Day == 0 || !b.To.IsZero() {
+		return 0
+	}
+	days := int(time.Date(1905, time.Month(b.From.Month), b.From.Day, 0, 0, 0, 0, time.UTC).Sub(dayZero).Hours() / 24)
+	if days < 1900 || days > r.Today.Year() {
+		return 0
+	}
+	return days
+}

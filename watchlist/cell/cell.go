@@ -1,0 +1,70 @@
+package cell
+
+import (
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+)
+
+// Error says why a text was not read, or what is doubtful about its reading, and what to do.
+type Error struct {
+	// Code names the cause for programs and translations.
+	Code string
+	// Detail gives cause and remedy in English.
+	Detail string
+}
+
+// Error implements error.
+func (e *Error) Error() string { return e.Detail }
+
+// Fold returns a text in small letters without accents, with single spaces.
+func Fold(text string) string {
+	text = strings.Map(func(r rune) rune {
+		if unicode.Is(unicode.Mn, r) || unicode.Is(unicode.Cf, r) {
+			return -1
+		}
+		return unicode.ToLower(r)
+	}, norm.NFD.String(text))
+	return strings.Join(strings.Fields(text), " ")
+}
+
+// Words returns the folded words of a text: its runs of letters and digits.
+func Words(text string) []string {
+	return strings.FieldsFunc(Fold(text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+}
+
+// key returns the form in which a text is looked up in a word list.
+func key(text string) string { return strings.Join(Words(text), " ") }
+
+// makeSet returns the keys of phrases that are separated by commas.
+func makeSet(phrases string) map[string]bool {
+	set := map[string]bool{}
+	for phrase := range strings.SplitSeq(phrases, ",") {
+		set[key(phrase)] = true
+	}
+	return set
+}
+
+// placeholders are what people write for "nothing". The empty key stands for mere punctuation, such as - or ?.
+var placeholders = makeSet(`, néant, ras, r.a.s., rien, rien à signaler, n/a, na, n/d, nd, n.c., nc, nr, s/o, s/n, sans, sans objet,
+	aucun, aucune, inconnu, inconnue, inconnus, inconnues, inconnu(e), ignoré, ignorée, indéterminé, indéterminée, non connu, non connue,
+	non renseigné, non renseignée, non précisé, non précisée, non disponible, non communiqué, non communiquée, non déclaré, non déclarée,
+	non identifié, non identifiée, à préciser, à déterminer, à compléter, à vérifier, vide, sans alias, pas d'alias, sans papiers,
+	sans pièce, sans document, pas de passeport, snp, sp, fnu, lnu, x, xx, xxx, xxxx, xxxxx, nil, null, nan, none, unknown, unk, n/k,
+	not known, not available, not applicable, not given, not stated, not provided, tbc, tbd, desconhecido, desconhecida, desconhecido(a),
+	nenhum, nenhuma, nada, nada consta, não consta, sem, sem informação, ignorado, ignorada, não informado, não indicado, s/d, s/i`)
+
+// alsoNames are placeholders that people bear as names.
+var alsoNames = makeSet("na, nan, nil, nada, sem, sans, ras, rien")
+
+// Empty reports whether a text says that there is no value: "Néant", "RAS", "N/A", "inconnu", "-", "#N/A" and the like.
+// Other errors of a spreadsheet, such as "####", hide a value and are not empty.
+func Empty(text string) bool {
+	return text == "" || len(text) < 24 && !strings.Contains(text, "##") && placeholders[key(text)]
+}
+
+// EmptyName is Empty for a surname or given name, where "Nada" and "SEM" are names.
+func EmptyName(text string) bool {
+	return Empty(text) && (!alsoNames[key(text)] || text == "RAS" || text == "NA" || text == "NIL" || text == "NaN")
+}
