@@ -64,7 +64,9 @@ var pureImports = map[string][]string{
 	"watchlist/names":   {"golang.org/x/text/", "github.com/mozillazg/go-unidecode"},
 	"watchlist/command": {"github.com/fxamacker/cbor/"},
 	"watchlist/sharing": {"github.com/fxamacker/cbor/"},
-	"watchlist/sheet":   {"golang.org/x/text/"},
+	"watchlist/sheet":   {"golang.org/x/text/", "github.com/xuri/excelize/"},
+	"watchlist/cell":    {"golang.org/x/text/"},
+	"watchlist/roster":  {},
 	"cluster/feed":      {"github.com/fxamacker/cbor/", "github.com/klauspost/compress/", "github.com/transparency-dev/merkle/", "golang.org/x/mod/sumdb/note"},
 }
 

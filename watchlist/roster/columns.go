@@ -1,0 +1,258 @@
+package roster
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"vigie/watchlist/cell"
+	"vigie/watchlist/sheet"
+)
+
+// Column says how one column was read.
+type Column struct {
+	Sheet string
+	// Index counts from 1. Header is "" for a column that has values but no header.
+	Index  int
+	Header string
+	Field  Field
+	// Order is the order of day and month, where it matters. OrderBy says what settled it: "option", "values", "header",
+	// "other_columns" or "language". It is "open" when nothing did.
+	Order   cell.Order
+	OrderBy string
+
+	meaning meaning
+	// owner is the index in the table's columns of the numbers that a document's attribute belongs to, or -1 for all numbers.
+	owner int
+}
+
+// Name returns the header, or "column N" for a column without one.
+func (c *Column) Name() string {
+	if c.Header == "" {
+		return "column " + strconv.Itoa(c.Index)
+	}
+	return strings.Join(strings.Fields(c.Header), " ")
+}
+
+// columns are those of one table, from left to right.
+type columns []Column
+
+// newColumns reads a row as headers. The options' own assignments come first.
+func newColumns(headers []string, opt *Options) columns {
+	all := make(columns, len(headers))
+	for i, header := range headers {
+		m := readHeader(header, opt.Kind)
+		for name, field := range opt.Columns {
+			if header != "" && cell.Fold(name) == cell.Fold(header) || name == strconv.Itoa(i+1) {
+				m.field, m.document, m.order = field, "", cell.UnknownOrder
+			}
+		}
+		all[i] = Column{Index: i + 1, Header: header, Field: m.field, meaning: m, owner: -1}
+	}
+	return all
+}
+
+func (all columns) has(fields ...Field) bool {
+	return slices.ContainsFunc(all, func(c Column) bool { return slices.Contains(fields, c.Field) })
+}
+
+// score counts the fields that the headers name. It is 0 unless one of them identifies a person or a document.
+func (all columns) score() int {
+	if !all.has(FullName, Surname, Given) && !all.has(numberFields...) {
+		return 0
+	}
+	fields := map[Field]bool{}
+	for _, c := range all {
+		fields[c.Field] = true
+	}
+	delete(fields, Unused)
+	return len(fields)
+}
+
+// findLanguage returns the language that most headers are in, or "" when two have as many.
+func (all columns) findLanguage() string {
+	var votes [len(languages)]int
+	for _, c := range all {
+		for i := range votes {
+			votes[i] += int(c.meaning.language >> i & 1)
+		}
+	}
+	best := slices.Index(votes[:], slices.Max(votes[:]))
+	if slices.Contains(votes[best+1:], votes[best]) {
+		return ""
+	}
+	return languages[best]
+}
+
+// refine settles what a header alone leaves open, by the other headers and by the values.
+func (all columns) refine(rows []sheet.Row, opt *Options) {
+	hasSurname, hasGiven := all.has(Surname), all.has(Given)
+	for i := range all {
+		c := &all[i]
+		key := headerKey(c.Header)
+		if opt.assigns(c) {
+			continue
+		}
+		switch {
+		case (c.Field == Unused || c.Field == Counter || key == "no" || key == "no serial") && countsRows(rows, i):
+			c.Field = Counter
+		case c.Field == Counter:
+			c.Field = Unused
+		case key == "name" && all.hasOther(i, Given) && !hasSurname:
+			c.Field = Surname
+		case (key == "name" || key == "nome") && !hasSurname, key == "nom" && !hasGiven:
+			c.Field = FullName
+		case key == "name other" && hasSurname && !hasGiven:
+			c.Field = Given
+		case key == "name other" && hasSurname && !all.has(Middle) && all.hasOther(i, Alias):
+			c.Field = Middle
+		case (c.Field == Unused || slices.Contains(numberFields, c.Field)) && holdsDocumentTypes(rows, i):
+			c.Field, c.meaning.document = DocumentType, ""
+		case c.Field == DocumentType && opt.Kind == Documents && !all.has(numberFields...):
+			c.Field = DocumentNumber
+		}
+	}
+	for i := range all {
+		if c := &all[i]; c.Field == Unused && !opt.assigns(c) && headerKey(c.Header) == "no" && i > 0 && all[i-1].Field == DocumentType {
+			c.Field = DocumentNumber
+		}
+	}
+	for i := range all {
+		if c := &all[i]; slices.Contains(attributeFields, c.Field) {
+			all.findOwner(c)
+		}
+	}
+}
+
+func (all columns) hasOther(index int, field Field) bool {
+	return all[:index].has(field) || all[index+1:].has(field)
+}
+
+// findOwner finds the numbers that an attribute describes: those of the type that its header names, else those without a
+// type, else the nearest on its left. A visa beside the travel document is not meant. Without numbers it is not used.
+func (all columns) findOwner(c *Column) {
+	wanted := []Field{Field(c.meaning.document), DocumentNumber}
+	for _, field := range wanted {
+		for i := range all {
+			if all[i].Field == field && (c.owner < 0 || i < c.Index) {
+				c.owner = i
+			}
+		}
+		if c.owner >= 0 {
+			return
+		}
+	}
+	for i := range all {
+		if slices.Contains(numberFields, all[i].Field) && (c.owner < 0 || i < c.Index && all[i].Field != Visa) {
+			c.owner = i
+		}
+	}
+	if c.owner < 0 || c.meaning.document != "" {
+		c.Field = Unused
+	}
+}
+
+func cellAt(row sheet.Row, index int) string {
+	if index < len(row.Cells) {
+		return row.Cells[index]
+	}
+	return ""
+}
+
+// countsRows reports whether most values of a column are one more than the one above, starting low.
+func countsRows(rows []sheet.Row, index int) bool {
+	numbers, steps, last := 0, 0, 0
+	for _, row := range rows[:min(len(rows), 200)] {
+		text := strings.TrimRight(cellAt(row, index), ".)-")
+		if n, err := strconv.Atoi(text); err == nil && len(text) < 6 {
+			if numbers++; n == last+1 {
+				steps++
+			}
+			last = n
+		}
+	}
+	return steps*2 > numbers && numbers*2 >= min(len(rows), 200)-4
+}
+
+// holdsDocumentTypes reports whether most values of a column are types of document, such as "Passeport" or "CNI".
+func holdsDocumentTypes(rows []sheet.Row, index int) bool {
+	filled, types := 0, 0
+	for _, row := range rows[:min(len(rows), 200)] {
+		if text := cellAt(row, index); !cell.Empty(text) {
+			filled++
+			if kind, _ := cell.DocumentTypes.Read(text); kind != "" && kind != "other" && len(text) > 1 {
+				types++
+			}
+		}
+	}
+	return types*2 > filled
+}
+
+// settleOrders decides for each column of dates whether the day or the month comes first.
+func (all columns) settleOrders(rows []sheet.Row, language string, opt *Options) {
+	candidates := map[*Column][]cell.Order{}
+	var shown []cell.Order
+	for i := range all {
+		if !slices.Contains(dateFields, all[i].Field) {
+			continue
+		}
+		var evidence cell.OrderEvidence
+		for _, row := range rows {
+			evidence.Add(cellAt(row, i), opt.Today)
+		}
+		if evidence.Matters() {
+			candidates[&all[i]] = evidence.Candidates()
+			if found := candidates[&all[i]]; len(found) == 1 && !slices.Contains(shown, found[0]) {
+				shown = append(shown, found[0])
+			}
+		}
+	}
+	for c, possible := range candidates {
+		switch {
+		case opt.Order != cell.UnknownOrder:
+			c.Order, c.OrderBy = opt.Order, "option"
+		case len(possible) == 1:
+			c.Order, c.OrderBy = possible[0], "values"
+		case slices.Contains(possible, c.meaning.order):
+			c.Order, c.OrderBy = c.meaning.order, "header"
+		case len(shown) == 1 && slices.Contains(possible, shown[0]):
+			c.Order, c.OrderBy = shown[0], "other_columns"
+		case (language == "fr" || language == "pt") && slices.Contains(possible, cell.DayFirst):
+			c.Order, c.OrderBy = cell.DayFirst, "language"
+		default: // English is written day first in Banjul and month first by American software
+			c.OrderBy = "open"
+		}
+	}
+}
+
+// findSwappedDates notices a workbook that was typed day first into a spreadsheet that expects the month first, or the
+// reverse. It made dates of what it could, with day and month swapped, and kept the rest as text.
+func findSwappedDates(rows []sheet.Row, c *Column) *Problem {
+	dates, texts, first := 0, 0, 0
+	for _, row := range rows {
+		text := cellAt(row, c.Index-1)
+		var a, b, year int
+		if t, err := time.Parse(time.DateOnly, text); err == nil && t.Day() > 12 {
+			return nil
+		} else if err == nil && t.Day() != int(t.Month()) {
+			if dates++; first == 0 {
+				first = row.Line
+			}
+		} else if n, _ := fmt.Sscanf(text, "%d/%d/%d", &a, &b, &year); n == 3 && a*b > 0 {
+			if max(a, b) <= 12 {
+				return nil
+			}
+			texts++
+		}
+	}
+	if dates < 2 || texts < 2 {
+		return nil
+	}
+	return &Problem{
+		Sheet: c.Sheet, Line: first, Column: c.Name(), Code: "dates_swapped",
+		Detail: "only the dates up to the 12th are stored as dates, the others as text: the spreadsheet may have swapped day and month; " +
+			"check them against the source",
+	}
+}

@@ -1,0 +1,115 @@
+package roster
+
+import (
+	"slices"
+	"strings"
+)
+
+// Field says what a column holds.
+type Field string
+
+// The fields of a person.
+const (
+	FullName     Field = "name"
+	Surname      Field = "surname"
+	Given        Field = "given"
+	Middle       Field = "middle_name"
+	OtherSurname Field = "other_surname"
+	Alias        Field = "alias"
+	Birth        Field = "birth"
+	BirthPlace   Field = "birth_place"
+	Sex          Field = "sex"
+	Nationality  Field = "nationality"
+	Father       Field = "father"
+	Mother       Field = "mother"
+	Parents      Field = "parents"
+	Photo        Field = "photo"
+)
+
+// The fields of a document. A column of numbers may also be named by the type of its documents, such as "passport".
+const (
+	DocumentNumber Field = "number"
+	DocumentType   Field = "type"
+	DocumentIssuer Field = "issuer"
+	DocumentExpiry Field = "expiry"
+	DocumentStatus Field = "document_status"
+	Passport       Field = "passport"
+	IdentityCard   Field = "identity_card"
+	Residence      Field = "residence_permit"
+	Visa           Field = "visa"
+	Licence        Field = "driving_licence"
+)
+
+// The fields of an entry or a report, which Row.Text returns unread.
+const (
+	Category      Field = "category"
+	Action        Field = "action"
+	Status        Field = "status"
+	LegalBasis    Field = "legal_basis"
+	Offence       Field = "offence"
+	CaseReference Field = "case_reference"
+	Issued        Field = "issued"
+	ReviewBy      Field = "review_by"
+	ExpiresAt     Field = "expires_at"
+	ReleasableTo  Field = "releasable_to"
+	Facts         Field = "facts"
+	Assessments   Field = "assessments"
+	Caveats       Field = "caveats"
+	Warnings      Field = "warnings"
+	Contact       Field = "contact"
+	Specimen      Field = "specimen"
+	NumberTo      Field = "number_to"
+	Reported      Field = "reported"
+	KeepUntil     Field = "keep_until"
+)
+
+// The columns that are not read.
+const (
+	Unused  Field = "unused"
+	Counter Field = "row_counter"
+)
+
+var (
+	nameFields   = []Field{FullName, Surname, Given, Middle, OtherSurname, Alias}
+	numberFields = []Field{DocumentNumber, Passport, IdentityCard, Residence, Visa, Licence}
+	// attributeFields describe the document in a column of numbers.
+	attributeFields = []Field{DocumentType, DocumentIssuer, DocumentExpiry, DocumentStatus}
+	dateFields      = []Field{Birth, DocumentExpiry, Issued, ReviewBy, ExpiresAt, Reported, KeepUntil}
+
+	personFields = slices.Concat(nameFields, []Field{Birth, BirthPlace, Sex, Nationality}, numberFields, attributeFields)
+	// fieldsOf lists the fields that each kind of table may have.
+	fieldsOf = map[Kind][]Field{
+		Travellers: personFields,
+		Entries: slices.Concat(personFields, []Field{
+			Father, Mother, Parents, Photo, Category, Action, Status, LegalBasis, Offence, CaseReference, Issued, ReviewBy, ExpiresAt,
+			ReleasableTo, Facts, Assessments, Caveats, Warnings, Contact, Specimen,
+		}),
+		Documents: slices.Concat(numberFields, []Field{
+			DocumentType, DocumentIssuer, DocumentExpiry, Status, NumberTo, Reported, CaseReference, KeepUntil, ReleasableTo, Specimen,
+		}),
+	}
+)
+
+// Kind says what the rows of a table are. It decides which headers count.
+type Kind int
+
+// The kinds of table.
+const (
+	// Travellers is a manifest. Every sheet with the headers of one is read.
+	Travellers Kind = iota
+	// Entries is a list of wanted persons.
+	Entries
+	// Documents is a list of lost, stolen or forged documents.
+	Documents
+)
+
+// Fields lists what a column of this kind of table can be read as.
+func (k Kind) Fields() []Field { return append(slices.Clone(fieldsOf[k]), Unused) }
+
+func joinFields(fields []Field) string {
+	names := make([]string, len(fields))
+	for i, f := range fields {
+		names[i] = string(f)
+	}
+	return strings.Join(names, ", ")
+}

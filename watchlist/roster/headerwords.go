@@ -1,0 +1,94 @@
+package roster
+
+// headerWords lists the headers of each field in French, English and Portuguese, separated by bars; the lists are
+// model-written. Headers are compared by headerKey, so word order, plurals, articles and "n°" against "numéro" do not matter.
+var headerWords = map[Field]string{
+	FullName: `nom et prénom, nom complet, identité, nom du passager, passager, voyageur, personne recherchée, nom de la personne,
+		prénom et nom de famille, intéressé, mis en cause, suspect, individu |
+		full name, name in full, passenger, passenger name, traveller, traveller name, name and surname, surname and given name,
+		suspect name,
+		surname and first name, last name first name, family name given name, family name and given name, name of person, wanted person,
+		pax name, crew name, subject, subject name, surname and other name |
+		nome completo, nome e apelido, nome e sobrenome, passageiro, nome do passageiro, suspeito, nome do suspeito`,
+	Surname: `nom, nom de famille, patronyme, nom patronymique, nom de naissance | surname, last name, lastname, family name, familyname |
+		apelido, sobrenome, último nome, nome de família`,
+	Given: `prénom, prénom usuel, premier prénom | name, given, given name, givenname, first name, firstname, forename, christian name |
+		nome, nome próprio, primeiro nome, prenome`,
+	Middle: `deuxième prénom, autre prénom, post-nom, postnom | middle name, middlename, second name | nome do meio, segundo nome`,
+	OtherSurname: `nom de jeune fille, nom d'épouse, nom marital, nom d'usage, épouse | maiden name, married name | nome de solteira,
+		nome de casada`,
+	Alias: `alias, surnom, dit, pseudonyme, pseudo, sobriquet, autre nom, autre identité, nom d'emprunt, nom arabe, nom en arabe,
+		alias connu |
+		alias, aliases, aka, a.k.a., also known as, known as, nickname, other name, arabic name, known alias, name in arabic |
+		alias, alcunha, vulgo, outro nome, pseudónimo, conhecido por, nominho`,
+	Birth: `date de naissance, naissance, né, né le, né vers, ddn, dn, date naiss, date nais, dt naiss, date de nce, année de naissance,
+		date et lieu de naissance, né le à |
+		date of birth, birth, birthdate, dateofbirth, dob, d.o.b., born, born on, birthday, year of birth, yob, date and place of birth |
+		data de nascimento, nascimento, data nasc, dt nasc, nascido, ano de nascimento, data e local de nascimento`,
+	BirthPlace: `lieu de naissance, lieu naiss, lieu nais, ldn, ville de naissance, lieu de nce |
+		place of birth, birthplace, pob, p.o.b., town of birth, city of birth |
+		local de nascimento, lugar de nascimento, naturalidade, natural de`,
+	Sex: `sexe, genre, h/f, m/f | sex, gender, m/f | sexo, género, m/f`,
+	Nationality: `nationalité, nation, nat, natio, pays de nationalité, citoyenneté, double nationalité, autre nationalité,
+		code nationalité |
+		nationality, nationalities, nat, citizenship, country of citizenship, country of nationality, citizen, nationality code |
+		nacionalidade, cidadania, país de nacionalidade`,
+	Father: `père, nom du père, prénom du père, prénom et nom du père, fils de, fille de, fils/fille de | father, father's name, son of |
+		pai, nome do pai, filho de`,
+	Mother:  `mère, nom de la mère, prénom de la mère, prénom et nom de la mère | mother, mother's name | mãe, nome da mãe`,
+	Parents: `filiation, parents, nom des parents | parents, parentage | filiação`,
+	Photo: `photo, photographie, fichier photo, nom de la photo, image, portrait, photo d'identité |
+		photo, photograph, picture, image, photo file, image file, mugshot | foto, fotografia, imagem`,
+
+	Category: `catégorie, rôle, qualité | category, role | categoria`,
+	Action: `mesure, conduite à tenir, cat, action, mesure à prendre, mesure demandée, action demandée |
+		action, measure, action required, action to take, action to be taken, requested action | medida, ação, acção, medida a tomar`,
+	Status: `statut, état, situation | status, state | estado, situação, estatuto`,
+	LegalBasis: `base légale, base juridique, fondement juridique, fondement légal, mandat, n° mandat, mandat d'arrêt, référence du mandat |
+		legal basis, warrant, warrant no, arrest warrant | base legal, fundamento legal, mandado, n° do mandado, mandado de captura`,
+	Offence: `motif, infraction, délit, motif de recherche, motif de la recherche, chef d'accusation, chef d'inculpation, qualification,
+		nature de l'infraction, recherché pour | offence, offense, charge, crime, reason, wanted for | motivo, crime, infração,
+		infracção, delito`,
+	CaseReference: `dossier, n° dossier, référence, réf, n° réf, n° de référence, affaire, n° affaire, référence du dossier, réf dossier,
+		n° pv, pv, procès-verbal, n° de procédure, n° fiche, référence pv |
+		case, case no, case reference, case ref, case id, case file, reference, ref, ref no, reference no, file no, file ref, report no |
+		processo, n° do processo, referência, n° do auto`,
+	Issued: `date du mandat, date de l'avis, date d'inscription, date de signalement, date de diffusion, inscrit le, recherché depuis |
+		issued, warrant date, date listed, listed on, listing date, wanted since | data do mandado, data de inscrição`,
+	ReviewBy: `réexamen, date de réexamen, date de révision, à revoir le | review by, review date, review | revisão, data de revisão`,
+	ExpiresAt: `fin du signalement, date de fin, échéance, date d'échéance, fin de la mesure, fin de recherche |
+		expires at, end date, listed until | data de fim, fim da medida, prazo`,
+	ReleasableTo: `communicable à, diffusable à, partagé avec | releasable to, shared with | partilhável com, comunicável a`,
+	Facts:        `faits, résumé des faits, faits reprochés | facts, summary of facts | factos, fatos`,
+	Assessments:  `appréciation, évaluation | assessment | avaliação, apreciação`,
+	Caveats:      `consigne, restriction, mise en garde | caveat, handling | ressalva, restrição`,
+	Warnings:     `danger, dangerosité, avertissement | warning, danger, caution | perigo, aviso, perigosidade`,
+	Contact:      `service à contacter, service à appeler, à contacter, à prévenir | contact, whom to call | serviço a contactar`,
+	Specimen:     `spécimen | specimen | espécime`,
+	NumberTo:     `dernier n°, n° de fin, n° fin, jusqu'au n°, au n° | number to, last no | último n°, n° final`,
+	Reported: `date de déclaration, déclaré le, date de la perte, date du vol, date de perte ou vol, signalé le |
+		reported, date reported, reported on, report date, date of loss, date of theft | data da declaração, data da participação,
+		declarado em`,
+	KeepUntil: `conserver jusqu'au, à conserver jusqu'au | keep until | conservar até`,
+	Counter: `n° d'ordre, ordre, rang, ligne | s/n, sn, s/no, sl no, sr no, serial, serial no, seq, row, line, item | n° de ordem,
+		ordem, linha`,
+}
+
+// The words of headers about documents, which combine freely: "Issuing State of identity or travel document".
+var (
+	documentWords = `document, doc, pièce, titre, voyage, identité, identification | document, doc, identity, travel, identification |
+		documento, viagem, identidade, identificação`
+	attributeWords = map[Field]string{
+		DocumentNumber: `n°, série, premier, début, référence | no, serial, first | n°, série`,
+		DocumentType:   `type, nature | type, kind, nature | tipo`,
+		DocumentIssuer: `pays, état, émetteur, émission, délivrance, délivré, code | issuer, issuing, issue, issuance, country, state,
+			code |
+			país, estado, emissor, emissão, emitente`,
+		DocumentExpiry: `date, expiration, exp, expire, validité, fin, valable, jusqu'au |
+			date, expiry, expiration, exp, expires, valid, until, validity | data, validade, caducidade, expiração, válido, até`,
+		DocumentStatus: `statut | status | situação`,
+	}
+	// expiryWords and issuerWords make such a header clear without a word for the document.
+	expiryWords = "expiration exp expire validite valable expiry valid validity validade caducidade expiracao valido"
+	issuerWords = "emetteur issuer issuing emissor emitente"
+)

@@ -1,0 +1,298 @@
+package roster
+
+import (
+	"cmp"
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"vigie/watchlist"
+	"vigie/watchlist/cell"
+	"vigie/watchlist/sheet"
+)
+
+// Row is one person or reported document.
+type Row struct {
+	// Sheet is "" unless several sheets were read.
+	Sheet string
+	Line  int
+	// Cells are as the file has them.
+	Cells    []string
+	Pictures [][]byte
+
+	Names []watchlist.Name
+	// Births have BirthPlace as their place, unless their own cell names one. BirthPlace is set without a birth too.
+	Births        []watchlist.Birth
+	BirthPlace    string
+	Sex           watchlist.Sex
+	Nationalities []watchlist.Country
+	// Documents have the type "other" where the table does not say, except in a list of documents, where it is "".
+	Documents []watchlist.Document
+	Parents   watchlist.Parents
+
+	// Problems are about what could not be read and is missing above. Warnings are about what was read but is doubtful.
+	Problems []Problem
+	Warnings []Problem
+
+	table *table
+}
+
+// Headers returns the headers above Cells.
+func (r *Row) Headers() []string {
+	headers := make([]string, len(r.table.columns))
+	for i, c := range r.table.columns {
+		headers[i] = c.Header
+	}
+	return headers
+}
+
+// Text is the unread text of a cell.
+type Text struct {
+	Value, Column string
+	// Dates reads it if it is a date.
+	Dates cell.Dates
+}
+
+// Texts returns the cells of a field that are not empty, from left to right.
+func (r *Row) Texts(field Field) (texts []Text) {
+	for i := range r.table.columns {
+		if c := &r.table.columns[i]; c.Field == field {
+			if text := r.readText(c); !cell.Empty(text.Value) {
+				texts = append(texts, text)
+			}
+		}
+	}
+	return texts
+}
+
+// readText returns a column's cell after the options' replacements.
+func (r *Row) readText(c *Column) Text {
+	t := r.table
+	text := Text{Column: c.Name(), Dates: cell.Dates{Order: c.Order, Today: t.opt.Today}}
+	text.Dates.Future = c.Field != Birth && c.Field != Issued && c.Field != Reported
+	if c.Index <= len(r.Cells) && (!sheet.Failed(r.Cells[c.Index-1]) || cell.Empty(r.Cells[c.Index-1])) {
+		text.Value = r.Cells[c.Index-1]
+	}
+	if len(t.values) > 0 && !slices.Contains(nameFields, c.Field) && !slices.Contains(numberFields, c.Field) {
+		if to, ok := t.values[cell.Fold(text.Value)]; ok {
+			text.Value = to
+		}
+	}
+	return text
+}
+
+// addProblem records an error of a column's cell, if there is one.
+func (r *Row) addProblem(column string, err *cell.Error) {
+	if err != nil {
+		r.Problems = append(r.Problems, Problem{r.Sheet, r.Line, column, err.Code, err.Detail})
+	}
+}
+
+func (r *Row) addWarning(column string, doubt *cell.Error) {
+	if doubt != nil {
+		r.Warnings = append(r.Warnings, Problem{r.Sheet, r.Line, column, doubt.Code, doubt.Detail})
+	}
+}
+
+var (
+	errNoValue = &cell.Error{Code: "cell_error", Detail: "a spreadsheet shows an error or ### here: " +
+		"fix the formula or widen the column, and save again"}
+	errEncoding = &cell.Error{Code: "name_encoding", Detail: "a wrong encoding has changed its letters: " +
+		"save the list as .xlsx from its source"}
+	errNobody = &cell.Error{Code: "row_unidentified", Detail: "the row has no name and no document number: add one, or delete the row"}
+	errDigits = &cell.Error{Code: "name_digits", Detail: "a number or date stands in the name: " +
+		"check whether the row's cells have shifted"}
+	doubtName  = &cell.Error{Code: "name_part_missing", Detail: "this part of the name is given as unknown, and left out"}
+	errParents = &cell.Error{Code: "parents_form", Detail: "father and mother can't be told apart: " +
+		"write them like de Modou et de Awa DIOP"}
+
+	longDigits = regexp.MustCompile(`\d{3}|^\d+$`)
+)
+
+// readRow reads what identifies a person or a document.
+func (t *table) readRow(raw sheet.Row) Row {
+	r := Row{Sheet: t.name, Line: raw.Line, Cells: raw.Cells, Pictures: raw.Pictures, table: t}
+	if bad := new(sheet.Error); errors.As(raw.Err, bad) {
+		r.addProblem("", &cell.Error{Code: "row_shifted", Detail: bad.Detail})
+		// Names stand in the first columns and have mostly kept their place, so a manifest can still screen by them.
+		r.readNames()
+		r.Problems = r.Problems[:1]
+		return r
+	}
+	for i := range t.columns {
+		if c, text := &t.columns[i], cellAt(raw, i); c.Field != Unused && c.Field != Counter && sheet.Failed(text) && !cell.Empty(text) {
+			r.addProblem(c.Name(), errNoValue)
+		}
+	}
+	r.readNames()
+	r.readBirths()
+	r.readSex()
+	r.readParents()
+	for _, text := range r.Texts(Nationality) {
+		countries, err := cell.Countries(text.Value)
+		r.addProblem(text.Column, err)
+		for _, c := range countries {
+			if !slices.Contains(r.Nationalities, c) {
+				r.Nationalities = append(r.Nationalities, c)
+			}
+		}
+	}
+	for i := range t.columns {
+		if slices.Contains(numberFields, t.columns[i].Field) {
+			r.readDocuments(i)
+		}
+	}
+	if len(r.Names)+len(r.Documents)+len(r.Problems) == 0 && (t.opt.Kind != Entries || len(r.Pictures)+len(r.Texts(Photo)) == 0) {
+		r.addProblem("", errNobody)
+	}
+	return r
+}
+
+func (r *Row) readNames() {
+	cells := map[Field][]string{}
+	for i := range r.table.columns {
+		c := &r.table.columns[i]
+		if !slices.Contains(nameFields, c.Field) {
+			continue
+		}
+		switch text := r.readText(c).Value; {
+		case c.Field != Surname && c.Field != Given && c.Field != FullName && cell.Empty(text), text == "":
+		case cell.EmptyName(text):
+			if len(cell.Words(text)) > 0 {
+				r.addWarning(c.Name(), doubtName)
+			}
+		case c.Field != Alias && longDigits.MatchString(text):
+			r.addProblem(c.Name(), errDigits)
+		default:
+			if sheet.Misread(text) {
+				r.addProblem(c.Name(), errEncoding)
+			}
+			cells[c.Field] = append(cells[c.Field], text)
+		}
+	}
+	given := strings.Join(slices.Concat(cells[Given], cells[Middle]), " ")
+	surname := strings.Join(cells[Surname], " ")
+	if len(cells[FullName]) == 0 || surname != "" && given != "" {
+		r.Names = cell.Names(surname, given)
+	}
+	for _, text := range cells[FullName] {
+		r.Names = cell.AppendNames(r.Names, cell.FullNames(text)...)
+	}
+	for _, text := range cells[OtherSurname] {
+		r.Names = cell.AppendNames(r.Names, cell.Names(text, given)...)
+	}
+	for _, text := range cells[Alias] {
+		r.Names = cell.AppendNames(r.Names, cell.Aliases(text)...)
+	}
+	if len(r.Names) > 0 {
+		r.Names[0].Kind = watchlist.NamePrimary
+	}
+}
+
+func (r *Row) readBirths() {
+	if places := r.Texts(BirthPlace); len(places) > 0 {
+		r.BirthPlace = strings.Join(strings.Fields(places[0].Value), " ")
+	}
+	for _, text := range r.Texts(Birth) {
+		births, doubt, err := text.Dates.ReadBirths(text.Value)
+		r.addProblem(text.Column, err)
+		r.addWarning(text.Column, doubt)
+		for _, b := range births {
+			b.Place = cmp.Or(b.Place, r.BirthPlace)
+			// A column with the year alone repeats the column with the date.
+			if !slices.ContainsFunc(r.Births, func(have watchlist.Birth) bool {
+				return have == b || b.To.IsZero() && b.From == watchlist.PartialDate{Year: have.From.Year}
+			}) {
+				r.Births = append(r.Births, b)
+			}
+		}
+	}
+}
+
+func (r *Row) readSex() {
+	for i := range r.table.columns {
+		if c := &r.table.columns[i]; c.Field == Sex && r.Sex == "" {
+			var err *cell.Error
+			r.Sex, err = cell.Sexes.Read(r.readText(c).Value) // X is a sex here, and no placeholder
+			r.addProblem(c.Name(), err)
+		}
+	}
+}
+
+// parentage matches "fils de Modou et de Awa DIOP".
+var parentage = regexp.MustCompile(`(?is)^(?:(?:fils|fille|son|daughter|filh[oa]) )?(?:de |d['’]|of )?(.+?)` +
+	`(?:\s(?:et|and|e|&)\s|\s?[/;\n]\s?)(?:de |d['’]|of )?(.+)$`)
+
+func (r *Row) readParents() {
+	join := func(field Field) string {
+		var parts []string
+		for _, text := range r.Texts(field) {
+			parts = append(parts, strings.Fields(text.Value)...)
+		}
+		return strings.Join(parts, " ")
+	}
+	r.Parents = watchlist.Parents{Father: join(Father), Mother: join(Mother)}
+	for _, text := range r.Texts(Parents) {
+		m := parentage.FindStringSubmatch(text.Value)
+		if m == nil {
+			r.addWarning(text.Column, errParents)
+			continue
+		}
+		for i, parent := range []*string{&r.Parents.Father, &r.Parents.Mother} {
+			if *parent == "" && !cell.Empty(m[i+1]) {
+				*parent = strings.Join(strings.Fields(m[i+1]), " ")
+			}
+		}
+	}
+}
+
+// readDocuments reads a column of numbers with the columns that describe them.
+func (r *Row) readDocuments(index int) {
+	t := r.table
+	numbers := r.readText(&t.columns[index])
+	documents, err := cell.Documents(numbers.Value)
+	if r.addProblem(numbers.Column, err); len(documents) == 0 {
+		return
+	}
+	var common watchlist.Document
+	if field := t.columns[index].Field; field != DocumentNumber {
+		common.Type = string(field)
+	}
+	for i := range t.columns {
+		if c := &t.columns[i]; c.owner == index && slices.Contains(attributeFields, c.Field) {
+			r.readAttribute(c, &common)
+		}
+	}
+	for _, d := range documents {
+		d.Type, d.Issuer = cmp.Or(d.Type, common.Type), cmp.Or(d.Issuer, common.Issuer)
+		d.Expiry, d.Status = common.Expiry, common.Status
+		if d.Type == "" && t.opt.Kind != Documents {
+			d.Type = "other"
+		}
+		r.Documents = append(r.Documents, d)
+	}
+}
+
+func (r *Row) readAttribute(c *Column, d *watchlist.Document) {
+	text := r.readText(c)
+	if cell.Empty(text.Value) {
+		return
+	}
+	var err *cell.Error
+	switch c.Field {
+	case DocumentType:
+		if d.Type, err = cell.DocumentTypes.Read(text.Value); err != nil {
+			if d.Type = cell.FindDocumentType(text.Value); d.Type != "" {
+				err = nil
+			}
+		}
+	case DocumentIssuer:
+		d.Issuer, err = cell.Country(text.Value)
+	case DocumentExpiry:
+		d.Expiry, err = text.Dates.Read(text.Value)
+	case DocumentStatus:
+		d.Status, err = cell.DocumentStatuses.Read(text.Value)
+	}
+	r.addProblem(text.Column, err)
+}
