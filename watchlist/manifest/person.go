@@ -1,0 +1,84 @@
+package manifest
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"vigie/watchlist"
+	"vigie/watchlist/docnum"
+	"vigie/watchlist/sheet"
+)
+
+// maxNumber is the length of the longest document number that is searched.
+const maxNumber = 40
+
+// warn adds a warning to the person.
+func (p *Person) warn(w Warning) { p.Warnings = appendWarning(p.Warnings, w) }
+
+// addName adds a name that the matcher accepts, and warns of any other.
+func (p *Person) addName(name watchlist.Name, line int) {
+	var errs watchlist.ValidationError
+	if watchlist.CheckName(name, "", &errs); len(errs) > 0 {
+		p.warn(warnUnreadable(FieldName, line))
+		return
+	}
+	p.Names = append(p.Names, name)
+}
+
+// addDocument adds a document that the matcher accepts, and warns of any other. It reports whether the document was added.
+func (p *Person) addDocument(d watchlist.Document, line int) bool {
+	d.Number = docnum.Shorten(docnum.Digits(d.Number), maxNumber)
+	var errs watchlist.ValidationError
+	switch watchlist.CheckDocument(d, "", &errs); {
+	case len(errs) > 0:
+		p.warn(warnUnreadable(FieldDocument, line))
+	case len(p.Documents) == MaxDocuments:
+		p.warn(warnTooManyDocuments(line))
+	default:
+		p.Documents = append(p.Documents, d)
+		return true
+	}
+	return false
+}
+
+// setBirthPlace adds the place to the date of birth. The matcher takes no place without a date.
+func (p *Person) setBirthPlace(place string, line int) {
+	if place == "" || p.Birth.From.IsZero() {
+		return
+	}
+	birth := p.Birth
+	birth.Place = place
+	var errs watchlist.ValidationError
+	if watchlist.CheckBirth(birth, "", &errs); len(errs) > 0 {
+		p.warn(warnUnreadable(FieldBirthPlace, line))
+		return
+	}
+	p.Birth = birth
+}
+
+// warnOfMissingName says when a person is searched without a name, or can't be searched at all.
+func (p *Person) warnOfMissingName() {
+	switch {
+	case !p.Searchable():
+		p.Warnings = append(p.Warnings, WarnNothingToSearch(p.Line))
+	case len(p.Names) == 0 && !slices.ContainsFunc(p.Warnings, func(w Warning) bool { return w.Field == FieldName }):
+		p.Warnings = append(p.Warnings, warnNoName(p.Line))
+	}
+}
+
+// cleanName removes the characters that no name has, such as those that a wrong character set leaves behind, and reports
+// whether the name shows traces of one.
+func cleanName(text string) (clean string, damaged bool) {
+	clean = strings.Map(func(r rune) rune {
+		switch {
+		case r == '<' || unicode.IsSpace(r) && r != '\u0085': // Names that are copied from an MRZ keep its fillers.
+			return ' '
+		case r >= ' ' && r <= '~', unicode.IsLetter(r), unicode.IsMark(r), strings.ContainsRune("’‘´‐‑–\u200c\u200d", r):
+			return r
+		}
+		damaged = true
+		return -1
+	}, text)
+	return strings.Join(strings.Fields(clean), " "), damaged || sheet.Misread(text)
+}

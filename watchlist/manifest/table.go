@@ -1,0 +1,157 @@
+package manifest
+
+import (
+	"cmp"
+	"errors"
+	"strconv"
+	"strings"
+
+	"vigie/watchlist/cell"
+	"vigie/watchlist/roster"
+	"vigie/watchlist/sheet"
+)
+
+// maxNames is the most names that are searched for one person.
+const maxNames = 10
+
+// columnFields gives the field that a warning about a column's cell names. It is only read.
+var columnFields = map[roster.Field]string{
+	roster.FullName: FieldName, roster.Surname: FieldName, roster.Given: FieldName, roster.Middle: FieldName,
+	roster.OtherSurname: FieldName, roster.Alias: FieldName,
+	roster.Birth: FieldBirth, roster.BirthPlace: FieldBirthPlace, roster.Sex: FieldSex, roster.Nationality: FieldNationality,
+	roster.DocumentNumber: FieldDocument, roster.Passport: FieldDocument, roster.IdentityCard: FieldDocument,
+	roster.Residence: FieldDocument, roster.Visa: FieldDocument, roster.Licence: FieldDocument,
+	roster.DocumentType: FieldDocumentType, roster.DocumentIssuer: FieldIssuer, roster.DocumentExpiry: FieldExpiry,
+}
+
+// readTable reads a table with package roster, and words its problems for an officer.
+func readTable(file []byte, opt Options) (*Manifest, error) {
+	order := map[string]cell.Order{"dmy": cell.DayFirst, "mdy": cell.MonthFirst}[opt.DateOrder]
+	list, err := roster.Read(file, roster.Options{Kind: roster.Travellers, Today: opt.Today, MaxRows: MaxPersons, Order: order})
+	if err != nil {
+		return nil, convertTableError(err)
+	}
+	m := &Manifest{Format: FormatTable}
+	fields := map[[2]string]string{} // fields is indexed by sheet and column.
+	for _, c := range list.Columns {
+		field := columnFields[c.Field]
+		fields[[2]string{c.Sheet, c.Name()}] = field
+		m.Columns = append(m.Columns, Column{Header: c.Name(), Field: field})
+	}
+	for i := range list.Rows {
+		m.Persons = append(m.Persons, convertRow(&list.Rows[i], fields))
+	}
+	if len(list.Skipped) > 0 {
+		m.Warnings = append(m.Warnings, warnLinesSkipped(listLines(list.Skipped)))
+	}
+	for _, p := range list.Warnings {
+		if w, ok := convertTableWarning(p); ok {
+			m.Warnings = appendWarning(m.Warnings, w)
+		}
+	}
+	return m, nil
+}
+
+func convertRow(row *roster.Row, fields map[[2]string]string) Person {
+	p := Person{Sheet: row.Sheet, Line: row.Line, Sex: row.Sex}
+	for _, problem := range row.Problems {
+		switch field := fields[[2]string{problem.Sheet, problem.Column}]; {
+		case problem.Code == "row_unidentified": // warnOfMissingName says so.
+		case problem.Code == "name_encoding":
+			p.warn(warnDamagedName(row.Line))
+		case problem.Code == "date_ambiguous":
+			p.warn(warnDateOrder(field, row.Line))
+		case field == "":
+			p.warn(warnDoubtfulRow(row.Line))
+		default:
+			p.warn(warnUnreadable(field, row.Line))
+		}
+	}
+	for _, doubt := range row.Warnings {
+		if field := fields[[2]string{doubt.Sheet, doubt.Column}]; field != "" {
+			p.warn(warnDoubtful(field, row.Line))
+		}
+	}
+	for _, name := range row.Names[:min(len(row.Names), maxNames)] {
+		p.addName(name, row.Line)
+	}
+	if len(row.Names) > maxNames {
+		p.warn(warnDoubtful(FieldName, row.Line))
+	}
+	// A search takes one date of birth and one nationality. Picking one of several could rule a listed person out.
+	switch {
+	case len(row.Births) == 1:
+		p.Birth.From, p.Birth.To = row.Births[0].From, row.Births[0].To
+		p.setBirthPlace(row.Births[0].Place, row.Line)
+	case len(row.Births) > 1:
+		p.warn(warnUnreadable(FieldBirth, row.Line))
+	}
+	if len(row.Nationalities) == 1 {
+		p.Nationality = row.Nationalities[0]
+	}
+	for _, d := range row.Documents {
+		d.Status = ""
+		p.addDocument(d, row.Line)
+	}
+	p.warnOfMissingName()
+	return p
+}
+
+// listLines lists the first lines of some problems, such as "1, 2, Crew 40".
+func listLines(problems []roster.Problem) string {
+	var lines []string
+	for _, p := range problems[:min(len(problems), MaxWarnings)] {
+		lines = append(lines, strings.TrimSpace(p.Sheet+" "+strconv.Itoa(p.Line)))
+	}
+	if len(problems) > MaxWarnings {
+		lines = append(lines, "…")
+	}
+	return strings.Join(lines, ", ")
+}
+
+// convertTableWarning words a warning about a sheet or a column. It reports false for one that asks nothing of an officer.
+func convertTableWarning(p roster.Problem) (Warning, bool) {
+	w := Warning{Code: p.Code, Line: p.Line}
+	switch p.Code {
+	case "rows_hidden", "sex_mulher":
+		return w, false
+	case "sheet_unread":
+		w.Advice = formatAdvice(
+			"La feuille « %s » n’a pas été lue. Si elle contient des voyageurs, ajoutez-y des titres de colonnes.",
+			"The sheet “%s” was not read. If it lists travellers, add column headers to it.",
+			"A folha «%s» não foi lida. Se tiver viajantes, acrescente-lhe cabeçalhos de coluna.", p.Sheet)
+	case "dates_swapped":
+		w.Advice = formatAdvice(
+			"Colonne « %s » : un tableur a pu inverser le jour et le mois. Vérifiez ces dates sur les documents.",
+			"Column “%s”: a spreadsheet may have swapped day and month. Check these dates on the documents.",
+			"Coluna «%s»: uma folha de cálculo pode ter trocado o dia e o mês. Verifique estas datas nos documentos.", p.Column)
+	default:
+		w.Advice = formatAdvice("Vérifiez le tableau (%s).", "Check the table (%s).", "Verifique a tabela (%s).", p.Error())
+	}
+	return w, true
+}
+
+// convertTableError words the refusal of a table. The table reader gives its details in English only.
+func convertTableError(err error) error {
+	if large, ok := errors.AsType[sheet.TooLargeError](err); ok {
+		return &Error{"table_too_large", true, formatAdvice(
+			"Le tableau est trop grand, et personne n’a été recherché. Découpez-le en fichiers de %d personnes au plus (%s).",
+			"The table is too large, and nobody was searched. A file may hold at most %d persons (%s).",
+			"A tabela é demasiado grande e ninguém foi pesquisado. Divida-a em ficheiros de %d pessoas no máximo (%s).",
+			MaxPersons, large.Detail)}
+	}
+	problem, _ := errors.AsType[roster.Problem](err)
+	switch problem.Code {
+	case "file_empty":
+		return errNobody()
+	case "headers_missing":
+		return &Error{problem.Code, false, formatAdvice(
+			"Ce n’est pas un message PAXLST, et aucun titre de colonne n’est reconnu. Ajoutez une ligne : Nom, Prénoms, Date de naissance.",
+			"This is no PAXLST message, and no column header is recognised. Add a row such as: Surname, Given names, Date of birth.",
+			"Não é uma mensagem PAXLST e nenhum cabeçalho foi reconhecido. Acrescente uma linha: Apelido, Nomes próprios, Data de nascimento.")}
+	}
+	return &Error{cmp.Or(problem.Code, "file_unreadable"), false, formatAdvice(
+		"Le fichier est illisible. Envoyez un message PAXLST ou un tableau CSV, xlsx ou ods (%v).",
+		"The file can’t be read. Send a PAXLST message, or a table as CSV, xlsx or ods (%v).",
+		"O ficheiro é ilegível. Envie uma mensagem PAXLST ou uma tabela CSV, xlsx ou ods (%v).", err)}
+}
