@@ -37,6 +37,8 @@ const fr = {
   'operation.discardProvisional': 'Fiche provisoire écartée',
   'operation.addFace': 'Ajout d’une photo à une fiche',
   'operation.removeFace': 'Retrait d’une photo d’une fiche',
+  'operation.matchManifest': 'Contrôle d’un manifeste refusé',
+  'operation.listThumbnails': 'Vignettes vues dans la liste',
   'operation.getFacePhoto': 'Vue d’une photo de la liste',
   'operation.listReports': 'Lecture des documents signalés',
   'operation.createReport': 'Signalement d’un document',

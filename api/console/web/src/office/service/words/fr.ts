@@ -336,6 +336,8 @@ const fr = {
   'figures.none': 'Aucune recherche encore.',
   'figures.running': 'en cours, à ne pas publier',
   'figures.rounded': 'Chaque nombre est arrondi à {n} près, pour ne désigner personne.',
+  'figures.publish': 'Arrondir, pour publier',
+  'figures.exact': 'Nombres exacts, à ne pas publier : un petit nombre peut désigner quelqu’un.',
   'figures.late': 'Il manque les dernières recherches de : {nodes}.',
   'figures.onein': '1 sur {n}',
   'figures.ofhundred': '{n} sur 100',
