@@ -38,7 +38,7 @@ func (s *Server) isStopped(account string, role watchlist.Role) bool {
 // is work on a traveller. The purpose of a match is not known yet: budgetedMatcher judges it.
 func (s *Server) checkBudget(ec echo.Context, c *call) error {
 	discloses := c.op.audit == watchlist.AuditSearch || c.op.audit == watchlist.AuditRead || c.op.audit == watchlist.AuditExport
-	if !discloses || c.op.id == "match" || c.who.Machine || !s.isStopped(c.who.ID, c.who.Role) {
+	if !discloses || c.op.id == "match" || c.op.id == "matchManifest" || c.who.Machine || !s.isStopped(c.who.ID, c.who.Role) {
 		return nil
 	}
 	if work, err := s.isDeskWork(ec, c); err != nil || work {

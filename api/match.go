@@ -37,12 +37,7 @@ func (s *service) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 		return nil, err
 	}
 	c.event.Evidence = evidenceKinds(p)
-	v, err := s.sight(c)
-	if err != nil {
-		return nil, err
-	}
-	p.FirstLine, p.Hidden = c.who.Role == watchlist.RoleOfficer, v.hides()
-	if p.FirstLine && len(in.Templates) > 0 && !c.who.Templates {
+	if c.who.Role == watchlist.RoleOfficer && len(in.Templates) > 0 && !c.who.Templates {
 		e := failField("forbidden", "/templates", "not_allowed", "send photos, or have an administrator make a key with templates")
 		e.detail = "Whoever chooses templates can work out a listed person's: it takes an API key that was made for it."
 		return nil, e
@@ -52,9 +47,28 @@ func (s *service) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 			return nil, err
 		}
 	}
+	out, err := s.searchProbe(ctx, p)
+	if err != nil {
+		return nil, matchError(err, in)
+	}
+	if zone != nil {
+		out.Mrz = *zone
+	}
+	return gen.Match200JSONResponse(*out), nil
+}
+
+// searchProbe searches for one traveller and returns the lead as the caller may see it, with its receipt. It fills in the
+// audit event of the call in ctx, which must be recorded before the lead leaves the node.
+func (s *service) searchProbe(ctx context.Context, p *watchlist.Probe) (*gen.Lead, error) {
+	c := callOf(ctx)
+	v, err := s.sight(c)
+	if err != nil {
+		return nil, err
+	}
+	p.FirstLine, p.Hidden = c.who.Role == watchlist.RoleOfficer, v.hides()
 	var lead *watchlist.Lead
 	if err := s.inSlot(ctx, func() (err error) { lead, err = s.deps.Matcher.Match(ctx, *p); return err }); err != nil {
-		return nil, matchError(err, in)
+		return nil, err
 	}
 	if lead.Query == "" {
 		id, err := s.opt.NewID()
@@ -71,7 +85,7 @@ func (s *service) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 	limited := v.narrow(c, lead.Candidates)
 	s.narrowCues(v, lead.Cues)
 	v.narrowReports(lead.Documents)
-	out := leadOut(lead, in.Explain, s.opt.Now())
+	out := leadOut(lead, p.Explain, s.opt.Now())
 	putLimits(out.Candidates, limited)
 	if p.FirstLine {
 		inWords(&out)
@@ -79,15 +93,11 @@ func (s *service) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 	if len(lead.Candidates) > 0 {
 		r := s.receiptOf(c, lead)
 		r.Shown = list(lead.Candidates, shownOf)
-		var err error
 		if out.Receipt, err = s.sealReceipt(r); err != nil {
 			return nil, err
 		}
 	}
-	if zone != nil {
-		out.Mrz = *zone
-	}
-	return gen.Match200JSONResponse(out), nil
+	return &out, nil
 }
 
 // busy is what a search is told that found no slot, or no place in the gallery's

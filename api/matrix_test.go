@@ -63,6 +63,10 @@ var matrix = map[string][]watchlist.Role{
 	"exportDossier": {admin}, "exportAudit": {admin, watchlist.RoleAuditor},
 	"listIncidents": {admin, watchlist.RoleAuditor}, "openIncident": {admin}, "addIncidentStep": {admin},
 	"listSubjectRequests": {admin}, "openSubjectRequest": {admin}, "addSubjectRequestStep": {admin}, "searchForSubject": {admin},
+
+	"matchManifest":  {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
+	"listThumbnails": {watchlist.RoleSupervisor, admin},
+
 	"getStatistics": {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor},
 	"getMetrics":    {admin, watchlist.RoleAuditor, watchlist.RoleNode},
 }

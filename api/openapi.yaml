@@ -956,6 +956,74 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/match/manifest:
+    post:
+      operationId: matchManifest
+      tags: [match]
+      summary: Screen the travellers of a manifest
+      description: |
+        Reads a carrier's list of passengers or crew and searches every traveller. The
+        content tells the format: a UN/EDIFACT PAXLST message, or a table (IMO FAL 6 or the
+        carrier's own columns, as CSV, xlsx or ods). A file holds at most 8 MiB and 5,000
+        persons (422 `manifest_too_large`); one that can't be read gives 422 `manifest_unreadable`.
+
+        Each traveller is one search as by `/v1/match`: the same rules on budgets, discreet
+        checks and what a service sees, an audit event `match` of its own whose `subject` is
+        the manifest's `id`, and a `receipt` with candidates. The request itself makes an
+        event only when it is refused. Nothing of the file is kept.
+
+        Every person of the file is in the answer, in the file's order. A value that can't be
+        read is left out of the search and named in the traveller's `warnings`. A traveller
+        who could not be searched has the outcome `not_screened`, which is not `none`.
+
+        With `stream` the answer comes in parts, as events `part` that each hold a
+        `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
+      x-permission: match.run
+      x-audit: search
+      x-max-body: 12582912
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ManifestRequest'}
+            example: {file: Tm9tO1Byw6lub20KRElBTExPO01hbWFkb3UK, purpose: border_check, reason: 'ferry from Banjul, 14:00'}
+      responses:
+        '200':
+          description: The travellers.
+          headers: *stampHeaders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ManifestResult'}
+              example:
+                id: manifest-0192f0c1-7777-7abc-8def-0123456789ab
+                format: table
+                persons: 1
+                notice: A lead is not an identification. A person decides.
+                columns: [{header: Nom, field: surname}, {header: Prénom, field: given}]
+                warnings: []
+                stamp: {node: 7f0c1d52-0b7c-4b1e-9a55-0d5a3a1b2c3d, applied_index: 42, state_hash: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08, age_ms: 120, connected: true, entries: 50}
+                travellers:
+                  - position: 1
+                    line: 2
+                    person: {name: Mamadou DIALLO, surname: DIALLO, given: Mamadou}
+                    outcome: none
+                    query_id: 0192f0c1-2222-7abc-8def-0123456789ab
+                    candidates: []
+                    warnings: []
+            text/event-stream:
+              schema: {type: string}
+              example: "event: part\ndata: {}\n\n"
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/mrz:
     post:
       operationId: readMrz
@@ -1119,6 +1187,42 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMedia'}
         '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/entries/thumbnails:
+    post:
+      operationId: listThumbnails
+      tags: [entries]
+      summary: Read small photos for a list of entries
+      description: |
+        The first photo of each entry, at most 96 pixels on its long side, from this node's
+        copy of the list. One audit event names the entries. Left out are entries without a
+        photo at hand, those whose photos the caller's service may not see, and those of
+        partner countries, whose photos are fetched only for somebody who opens the entry.
+      x-permission: photos.read
+      x-audit: read
+      x-max-body: 16384
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ThumbnailRequest'}
+            example: {entries: [SEN-0192f0c1-3333-7abc-8def-0123456789ab]}
+      responses:
+        '200':
+          description: The small photos.
+          headers: *stampHeaders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ThumbnailList'}
+              example: {items: [{entry_id: SEN-0192f0c1-3333-7abc-8def-0123456789ab, image: /9j/4AAQ}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
@@ -4507,6 +4611,10 @@ paths:
         - name: period
           in: query
           schema: {type: string, enum: [month, year], default: month}
+        - name: exact
+          in: query
+          description: 'For administrators of the service that runs the cluster: no rounding (`rounded_to` is 1), and times however few the candidates. Not for publication.'
+          schema: {type: boolean}
       responses:
         '200':
           description: The numbers.
@@ -5964,6 +6072,100 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/HitReport'}}
         truncated: {type: boolean, description: 'There are more than `limit`.'}
+    ManifestRequest:
+      type: object
+      additionalProperties: false
+      required: [file, purpose, reason]
+      properties:
+        file: {type: string, format: byte, description: 'The file as the carrier sent it.'}
+        purpose: {$ref: '#/components/schemas/Purpose'}
+        reason: {type: string, description: 'Why these travellers are searched now; kept in the audit log.', minLength: 3, maxLength: 500, pattern: '\S'}
+        limit: {type: integer, minimum: 1, maximum: 50, default: 10, description: 'The most candidates for one traveller.'}
+        explain: {type: boolean, description: 'Ask for the token pairings of name comparisons.'}
+        min_index: {type: integer, format: int64, minimum: 0, description: 'Wait until the node has applied this index.'}
+        date_order: {type: string, enum: [dmy, mdy], description: 'For a table: whether 01/02/1990 has the day or the month first.'}
+        stream: {type: boolean, description: 'Answer in parts, as an event stream.'}
+    ManifestResult:
+      type: object
+      additionalProperties: false
+      required: [id, format, persons, notice, warnings, stamp, travellers]
+      properties:
+        id: {type: string, description: 'The `subject` of the audit events of its searches.'}
+        format: {type: string, enum: [paxlst, table]}
+        transport: {type: array, description: 'The flights, vessels or vehicles that a PAXLST message names.', items: {type: string}}
+        persons: {type: integer, description: 'How many travellers the file holds.'}
+        notice: {type: string}
+        columns: {type: array, description: 'How the columns of a table were read.', items: {$ref: '#/components/schemas/ManifestColumn'}}
+        warnings: {type: array, description: 'About the file as a whole.', items: {$ref: '#/components/schemas/ManifestWarning'}}
+        stamp: {$ref: '#/components/schemas/Stamp'}
+        travellers: {type: array, items: {$ref: '#/components/schemas/ManifestTraveller'}}
+    ManifestColumn:
+      type: object
+      additionalProperties: false
+      required: [header]
+      properties:
+        header: {type: string}
+        field: {type: string, description: 'What the column was read as. Absent: it was not used.'}
+    ManifestWarning:
+      type: object
+      additionalProperties: false
+      required: [code, advice]
+      properties:
+        code: {type: string, description: 'Such as `unreadable_value`, `person_count` or `cut_short`. Of a traveller whose search failed: the code of the problem.'}
+        field: {type: string, description: 'The value that it is about, such as `birth`.'}
+        line: {type: integer, description: 'The line of the file, from 1.'}
+        advice: {$ref: '#/components/schemas/Advice'}
+    ManifestPerson:
+      description: What was read of a traveller, and searched.
+      type: object
+      additionalProperties: false
+      properties:
+        role: {type: string, enum: [passenger, crew], description: 'Absent when the file does not say.'}
+        name: {type: string}
+        surname: {type: string}
+        given: {type: string}
+        birth: {$ref: '#/components/schemas/ProbeBirth'}
+        sex: {$ref: '#/components/schemas/Sex'}
+        nationality: {$ref: '#/components/schemas/Country'}
+        documents: {type: array, items: {$ref: '#/components/schemas/ProbeDocument'}}
+    ManifestTraveller:
+      description: One traveller and their lead, whose fields are those of `Lead`.
+      type: object
+      additionalProperties: false
+      required: [position, line, person, outcome, candidates, warnings]
+      properties:
+        position: {type: integer, description: 'The place among the travellers of the file, from 1.'}
+        line: {type: integer, description: 'The line or row of the file where the traveller begins, from 1. A PAXLST message may be one line.'}
+        sheet: {type: string, description: 'The sheet that `line` counts in, when a workbook has travellers on several.'}
+        person: {$ref: '#/components/schemas/ManifestPerson'}
+        outcome: {type: string, enum: [none, refer, need_more, not_screened]}
+        query_id: {type: string}
+        candidates: {type: array, items: {$ref: '#/components/schemas/Candidate'}}
+        truncated: {type: boolean}
+        documents: {type: array, items: {$ref: '#/components/schemas/DocumentFinding'}}
+        cues: {type: array, items: {$ref: '#/components/schemas/Cue'}}
+        ask_for: {type: array, items: {$ref: '#/components/schemas/Settle'}}
+        receipt: {type: string}
+        warnings: {type: array, items: {$ref: '#/components/schemas/ManifestWarning'}}
+    ThumbnailRequest:
+      type: object
+      additionalProperties: false
+      required: [entries]
+      properties:
+        entries: {type: array, minItems: 1, maxItems: 50, items: {$ref: '#/components/schemas/EntryId'}}
+    ThumbnailList:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Thumbnail'}}
+    Thumbnail:
+      type: object
+      additionalProperties: false
+      required: [entry_id, image]
+      properties:
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        image: {type: string, format: byte, description: 'JPEG.'}
     Statistics:
       type: object
       additionalProperties: false

@@ -105,6 +105,9 @@ var problemKinds = map[string]kind{
 	"mrz_malformed":        {422, "Not a machine-readable zone", "The lines are not those of a TD1, TD2, TD3, MRV-A or MRV-B document.", 0},
 	"mrz_check_digit":      {422, "Wrong check digits", "Read the lines again, ask /v1/mrz for other readings, or set mrz.accept_errors to search all the same.", 0},
 
+	"manifest_unreadable": {422, "The manifest can't be read", "Send a PAXLST message, or a table with a column of names.", 0},
+	"manifest_too_large":  {422, "The manifest is too large", "Split the file and screen each part.", 0},
+
 	watchlist.FaceNone:           {422, "No face", "The photo shows no face.", 0},
 	watchlist.FaceMultiple:       {422, "Several faces", "Pick one of the boxes.", 0},
 	watchlist.FaceTooSmall:       {422, "Face too small", "Go closer.", 0},

@@ -13,8 +13,16 @@ import (
 // countPage is how many records of verdicts are read at a time.
 const countPage = 1000
 
-// GetStatistics sums over all nodes, in numbers that give nobody away.
+// GetStatistics sums over all nodes. The numbers are rounded so that they give nobody away, unless an administrator asks for
+// exact ones.
 func (s *service) GetStatistics(ctx context.Context, req gen.GetStatisticsRequestObject) (gen.GetStatisticsResponseObject, error) {
+	c, exact := callOf(ctx), req.Params.Exact
+	// Exact counts cover every service, so they are for those who can read the whole audit log anyway.
+	if exact && (c.who.Role != watchlist.RoleAdministrator || c.who.Authority != "") {
+		c.denied()
+		const detail = "Exact counts are for administrators of the service that runs the cluster. Ask without exact."
+		return nil, &apiError{code: "forbidden", detail: detail}
+	}
 	now := s.opt.Now().UTC()
 	since, digits := req.Params.Since, len("2006-01")
 	if since == "" {
@@ -27,14 +35,17 @@ func (s *service) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 	if err != nil {
 		return nil, err
 	}
-	callOf(ctx).stamp(s.deps.Consistency.Stamp())
+	c.stamp(s.deps.Consistency.Stamp())
 	sums, err := s.tallies(searches, since[:digits], digits)
 	if err != nil {
 		return nil, err
 	}
 	out := gen.Statistics{RoundedTo: watchlist.CountStep, Complete: true, Rows: []gen.StatisticsRow{}, Nodes: []gen.CountedNode{}}
+	if exact {
+		out.RoundedTo, c.event.Changes = 1, []string{"exact"}
+	}
 	for _, t := range sums {
-		out.Rows = append(out.Rows, rowOut(&t, now))
+		out.Rows = append(out.Rows, rowOut(&t, now, exact))
 	}
 	names := map[watchlist.NodeID]string{}
 	for _, m := range s.deps.Cluster.Status().Members {
@@ -108,13 +119,16 @@ func (s *service) tallies(searches []watchlist.Tally, since string, digits int) 
 	return out, nil
 }
 
-func rowOut(t *watchlist.Tally, now time.Time) gen.StatisticsRow {
-	round := func(n uint64) int64 { return int64(watchlist.RoundCount(n)) }
+func rowOut(t *watchlist.Tally, now time.Time, exact bool) gen.StatisticsRow {
+	round, within := func(n uint64) int64 { return int64(watchlist.RoundCount(n)) }, t.DecidedWithin
+	if exact {
+		round, within = func(n uint64) int64 { return int64(n) }, t.DecisionTime
+	}
 	out := gen.StatisticsRow{
 		Period: t.Month, Post: t.Post, Running: t.Month == now.Format("2006-01")[:len(t.Month)],
 		Searches: round(t.Searches), Leads: round(t.Leads), Possible: round(t.Possible),
 		Confirmed: round(t.Confirmed), NotSamePerson: round(t.NotSamePerson), Inconclusive: round(t.Inconclusive),
-		HalfWithinS: int(t.DecidedWithin(0.5).Seconds()), NineTenthsWithinS: int(t.DecidedWithin(0.9).Seconds()),
+		HalfWithinS: int(within(0.5).Seconds()), NineTenthsWithinS: int(within(0.9).Seconds()),
 	}
 	if t.Post == allPosts {
 		out.Post, out.AllPosts = "", true

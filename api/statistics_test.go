@@ -65,3 +65,26 @@ func TestL29StatisticsNameNobody(t *testing.T) {
 	r.problem("forbidden", ask{method: "GET", path: "/v1/statistics", role: officer})
 	r.problem("invalid_request", ask{method: "GET", path: "/v1/statistics?since=2026-13", role: admin})
 }
+
+func TestExactStatisticsAreForAdministrators(t *testing.T) {
+	r := newRig(t)
+	r.w.counted.tallies = []watchlist.Tally{{Month: "2026-11", Post: "Rosso", Searches: 41, Leads: 2}}
+	r.w.judged.list = []watchlist.Adjudication{{
+		ID: "x", Status: watchlist.VerdictConfirmed, Index: 1, DecidedAt: testNow.UnixMilli() + 90_000,
+		Encounter: watchlist.Encounter{At: testNow.UnixMilli(), Post: "Rosso"},
+	}}
+	exact := decode[gen.Statistics](t, r.want(200, ask{method: "GET", path: "/v1/statistics?exact=true", role: admin}))
+	want := gen.StatisticsRow{
+		Period: "2026-11", Post: "Rosso", Running: true, Searches: 41, Leads: 2, Confirmed: 1, HalfWithinS: 120, NineTenthsWithinS: 120,
+	}
+	if exact.RoundedTo != 1 || exact.Rows[0] != want {
+		t.Errorf("exact: %+v", exact)
+	}
+	rounded := decode[gen.Statistics](t, r.want(200, ask{method: "GET", path: "/v1/statistics", role: admin}))
+	if want = (gen.StatisticsRow{Period: "2026-11", Post: "Rosso", Running: true, Searches: 40}); rounded.Rows[0] != want {
+		t.Errorf("by default: %+v", rounded)
+	}
+	for _, role := range []watchlist.Role{watchlist.RoleSupervisor, watchlist.RoleAuditor} {
+		r.problem("forbidden", ask{method: "GET", path: "/v1/statistics?exact=true", role: role})
+	}
+}

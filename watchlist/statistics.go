@@ -111,14 +111,27 @@ const (
 // RoundCount rounds a count for publication.
 func RoundCount(n uint64) uint64 { return (n + CountStep/2) / CountStep * CountStep }
 
-// DecidedWithin is the shortest of VerdictTimes within which a share of the candidates
-// was decided on; 0 when they are too few to say, or when it took longer.
+// DecidedWithin is DecisionTime for publication. It is 0 when the candidates are too few.
 func (t *Tally) DecidedWithin(share float64) time.Duration {
-	var all, sum uint64
+	if t.countTimed() <= FewPeople {
+		return 0
+	}
+	return t.DecisionTime(share)
+}
+
+// countTimed counts the candidates whose time to a decision is known.
+func (t *Tally) countTimed() (all uint64) {
 	for _, n := range t.Within {
 		all += n
 	}
-	if all <= FewPeople {
+	return all
+}
+
+// DecisionTime is the shortest of VerdictTimes within which a share of the candidates was decided on. It is 0 when none
+// was decided on, or when it took longer.
+func (t *Tally) DecisionTime(share float64) time.Duration {
+	all, sum := t.countTimed(), uint64(0)
+	if all == 0 {
 		return 0
 	}
 	for i, d := range VerdictTimes() {

@@ -870,6 +870,84 @@ func (e LeadOutcome) Valid() bool {
 	}
 }
 
+// Defines values for ManifestPersonRole.
+const (
+	ManifestPersonRoleCrew      ManifestPersonRole = "crew"
+	ManifestPersonRolePassenger ManifestPersonRole = "passenger"
+)
+
+// Valid indicates whether the value is a known member of the ManifestPersonRole enum.
+func (e ManifestPersonRole) Valid() bool {
+	switch e {
+	case ManifestPersonRoleCrew:
+		return true
+	case ManifestPersonRolePassenger:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ManifestRequestDateOrder.
+const (
+	ManifestRequestDateOrderDmy ManifestRequestDateOrder = "dmy"
+	ManifestRequestDateOrderMdy ManifestRequestDateOrder = "mdy"
+)
+
+// Valid indicates whether the value is a known member of the ManifestRequestDateOrder enum.
+func (e ManifestRequestDateOrder) Valid() bool {
+	switch e {
+	case ManifestRequestDateOrderDmy:
+		return true
+	case ManifestRequestDateOrderMdy:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ManifestResultFormat.
+const (
+	ManifestResultFormatPaxlst ManifestResultFormat = "paxlst"
+	ManifestResultFormatTable  ManifestResultFormat = "table"
+)
+
+// Valid indicates whether the value is a known member of the ManifestResultFormat enum.
+func (e ManifestResultFormat) Valid() bool {
+	switch e {
+	case ManifestResultFormatPaxlst:
+		return true
+	case ManifestResultFormatTable:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ManifestTravellerOutcome.
+const (
+	ManifestTravellerOutcomeNeedMore    ManifestTravellerOutcome = "need_more"
+	ManifestTravellerOutcomeNone        ManifestTravellerOutcome = "none"
+	ManifestTravellerOutcomeNotScreened ManifestTravellerOutcome = "not_screened"
+	ManifestTravellerOutcomeRefer       ManifestTravellerOutcome = "refer"
+)
+
+// Valid indicates whether the value is a known member of the ManifestTravellerOutcome enum.
+func (e ManifestTravellerOutcome) Valid() bool {
+	switch e {
+	case ManifestTravellerOutcomeNeedMore:
+		return true
+	case ManifestTravellerOutcomeNone:
+		return true
+	case ManifestTravellerOutcomeNotScreened:
+		return true
+	case ManifestTravellerOutcomeRefer:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for MeKind.
 const (
 	MeKindKey  MeKind = "key"
@@ -3969,6 +4047,130 @@ type Links struct {
 // Login defines model for Login.
 type Login = string
 
+// ManifestColumn defines model for ManifestColumn.
+type ManifestColumn struct {
+	// Field What the column was read as. Absent: it was not used.
+	Field  string `json:"field,omitempty,omitzero"`
+	Header string `json:"header"`
+}
+
+// ManifestPerson What was read of a traveller, and searched.
+type ManifestPerson struct {
+	Birth     ProbeBirth      `json:"birth,omitempty,omitzero"`
+	Documents []ProbeDocument `json:"documents,omitempty,omitzero"`
+	Given     string          `json:"given,omitempty,omitzero"`
+	Name      string          `json:"name,omitempty,omitzero"`
+
+	// Nationality ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Nationality Country `json:"nationality,omitempty,omitzero"`
+
+	// Role Absent when the file does not say.
+	Role ManifestPersonRole `json:"role,omitempty,omitzero"`
+
+	// Sex As in ICAO Doc 9303. Absent means unknown.
+	Sex     Sex    `json:"sex,omitempty,omitzero"`
+	Surname string `json:"surname,omitempty,omitzero"`
+}
+
+// ManifestPersonRole Absent when the file does not say.
+type ManifestPersonRole string
+
+// ManifestRequest defines model for ManifestRequest.
+type ManifestRequest struct {
+	// DateOrder For a table: whether 01/02/1990 has the day or the month first.
+	DateOrder ManifestRequestDateOrder `json:"date_order,omitempty,omitzero"`
+
+	// Explain Ask for the token pairings of name comparisons.
+	Explain bool `json:"explain,omitempty,omitzero"`
+
+	// File The file as the carrier sent it.
+	File []byte `json:"file"`
+
+	// Limit The most candidates for one traveller.
+	Limit int `json:"limit,omitempty,omitzero"`
+
+	// MinIndex Wait until the node has applied this index.
+	MinIndex int64   `json:"min_index,omitempty,omitzero"`
+	Purpose  Purpose `json:"purpose"`
+
+	// Reason Why these travellers are searched now; kept in the audit log.
+	Reason string `json:"reason"`
+
+	// Stream Answer in parts, as an event stream.
+	Stream bool `json:"stream,omitempty,omitzero"`
+}
+
+// ManifestRequestDateOrder For a table: whether 01/02/1990 has the day or the month first.
+type ManifestRequestDateOrder string
+
+// ManifestResult defines model for ManifestResult.
+type ManifestResult struct {
+	// Columns How the columns of a table were read.
+	Columns []ManifestColumn     `json:"columns,omitempty,omitzero"`
+	Format  ManifestResultFormat `json:"format"`
+
+	// Id The `subject` of the audit events of its searches.
+	Id     string `json:"id"`
+	Notice string `json:"notice"`
+
+	// Persons How many travellers the file holds.
+	Persons int   `json:"persons"`
+	Stamp   Stamp `json:"stamp"`
+
+	// Transport The flights, vessels or vehicles that a PAXLST message names.
+	Transport  []string            `json:"transport,omitempty,omitzero"`
+	Travellers []ManifestTraveller `json:"travellers"`
+
+	// Warnings About the file as a whole.
+	Warnings []ManifestWarning `json:"warnings"`
+}
+
+// ManifestResultFormat defines model for ManifestResult.Format.
+type ManifestResultFormat string
+
+// ManifestTraveller One traveller and their lead, whose fields are those of `Lead`.
+type ManifestTraveller struct {
+	AskFor     []Settle          `json:"ask_for,omitempty,omitzero"`
+	Candidates []Candidate       `json:"candidates"`
+	Cues       []Cue             `json:"cues,omitempty,omitzero"`
+	Documents  []DocumentFinding `json:"documents,omitempty,omitzero"`
+
+	// Line The line or row of the file where the traveller begins, from 1. A PAXLST message may be one line.
+	Line    int                      `json:"line"`
+	Outcome ManifestTravellerOutcome `json:"outcome"`
+
+	// Person What was read of a traveller, and searched.
+	Person ManifestPerson `json:"person"`
+
+	// Position The place among the travellers of the file, from 1.
+	Position int    `json:"position"`
+	QueryId  string `json:"query_id,omitempty,omitzero"`
+	Receipt  string `json:"receipt,omitempty,omitzero"`
+
+	// Sheet The sheet that `line` counts in, when a workbook has travellers on several.
+	Sheet     string            `json:"sheet,omitempty,omitzero"`
+	Truncated bool              `json:"truncated,omitempty,omitzero"`
+	Warnings  []ManifestWarning `json:"warnings"`
+}
+
+// ManifestTravellerOutcome defines model for ManifestTraveller.Outcome.
+type ManifestTravellerOutcome string
+
+// ManifestWarning defines model for ManifestWarning.
+type ManifestWarning struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice"`
+
+	// Code Such as `unreadable_value`, `person_count` or `cut_short`. Of a traveller whose search failed: the code of the problem.
+	Code string `json:"code"`
+
+	// Field The value that it is about, such as `birth`.
+	Field string `json:"field,omitempty,omitzero"`
+
+	// Line The line of the file, from 1.
+	Line int `json:"line,omitempty,omitzero"`
+}
+
 // MatchRequest defines model for MatchRequest.
 type MatchRequest struct {
 	Birth     ProbeBirth      `json:"birth,omitempty,omitzero"`
@@ -5610,6 +5812,24 @@ type TextIndex struct {
 // TextIndexState `building`: no search by text yet. `refreshing`: answers, and clears away what is outdated.
 type TextIndexState string
 
+// Thumbnail defines model for Thumbnail.
+type Thumbnail struct {
+	EntryId EntryId `json:"entry_id"`
+
+	// Image JPEG.
+	Image []byte `json:"image"`
+}
+
+// ThumbnailList defines model for ThumbnailList.
+type ThumbnailList struct {
+	Items []Thumbnail `json:"items"`
+}
+
+// ThumbnailRequest defines model for ThumbnailRequest.
+type ThumbnailRequest struct {
+	Entries []EntryId `json:"entries"`
+}
+
 // Token defines model for Token.
 type Token struct {
 	ExpiresAt time.Time `json:"expires_at"`
@@ -6658,6 +6878,9 @@ type GetStatisticsParams struct {
 	// Since The first month, UTC; by default eleven months ago.
 	Since  string                    `form:"since,omitempty" json:"since,omitempty,omitzero"`
 	Period GetStatisticsParamsPeriod `form:"period,omitempty" json:"period,omitempty,omitzero"`
+
+	// Exact For administrators of the service that runs the cluster: no rounding (`rounded_to` is 1), and times however few the candidates. Not for publication.
+	Exact bool `form:"exact,omitempty" json:"exact,omitempty,omitzero"`
 }
 
 // GetStatisticsParamsPeriod defines parameters for GetStatistics.
@@ -6789,6 +7012,9 @@ type CreateEntryJSONRequestBody = EntryInput
 // SearchEntriesJSONRequestBody defines body for SearchEntries for application/json ContentType.
 type SearchEntriesJSONRequestBody = EntrySearch
 
+// ListThumbnailsJSONRequestBody defines body for ListThumbnails for application/json ContentType.
+type ListThumbnailsJSONRequestBody = ThumbnailRequest
+
 // UpdateEntryApplicationMergePatchPlusJSONRequestBody defines body for UpdateEntry for application/merge-patch+json ContentType.
 type UpdateEntryApplicationMergePatchPlusJSONRequestBody = EntryPatch
 
@@ -6842,6 +7068,9 @@ type MatchJSONRequestBody = MatchRequest
 
 // MatchMultipartRequestBody defines body for Match for multipart/form-data ContentType.
 type MatchMultipartRequestBody MatchMultipartBody
+
+// MatchManifestJSONRequestBody defines body for MatchManifest for application/json ContentType.
+type MatchManifestJSONRequestBody = ManifestRequest
 
 // AddMyPasskeyJSONRequestBody defines body for AddMyPasskey for application/json ContentType.
 type AddMyPasskeyJSONRequestBody = PasskeyCreate
@@ -7832,6 +8061,30 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/entries/search (the `SearchEntries` operationId).
 	SearchEntries(ctx context.Context, params *SearchEntriesParams, body SearchEntriesJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// ListThumbnailsWithBody Read small photos for a list of entries
+	//
+	// The first photo of each entry, at most 96 pixels on its long side, from this node's
+	// copy of the list. One audit event names the entries. Left out are entries without a
+	// photo at hand, those whose photos the caller's service may not see, and those of
+	// partner countries, whose photos are fetched only for somebody who opens the entry.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/entries/thumbnails (the `ListThumbnails` operationId).
+	ListThumbnailsWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ListThumbnails Read small photos for a list of entries
+	//
+	// The first photo of each entry, at most 96 pixels on its long side, from this node's
+	// copy of the list. One audit event names the entries. Left out are entries without a
+	// photo at hand, those whose photos the caller's service may not see, and those of
+	// partner countries, whose photos are fetched only for somebody who opens the entry.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/entries/thumbnails (the `ListThumbnails` operationId).
+	ListThumbnails(ctx context.Context, body ListThumbnailsJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// GetEntry Read an entry
 	//
 	// The whole entry without templates. The `ETag` is the revision that `If-Match` wants.
@@ -8380,6 +8633,54 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/match (the `Match` operationId).
 	Match(ctx context.Context, body MatchJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// MatchManifestWithBody Screen the travellers of a manifest
+	//
+	// Reads a carrier's list of passengers or crew and searches every traveller. The
+	// content tells the format: a UN/EDIFACT PAXLST message, or a table (IMO FAL 6 or the
+	// carrier's own columns, as CSV, xlsx or ods). A file holds at most 8 MiB and 5,000
+	// persons (422 `manifest_too_large`); one that can't be read gives 422 `manifest_unreadable`.
+	//
+	// Each traveller is one search as by `/v1/match`: the same rules on budgets, discreet
+	// checks and what a service sees, an audit event `match` of its own whose `subject` is
+	// the manifest's `id`, and a `receipt` with candidates. The request itself makes an
+	// event only when it is refused. Nothing of the file is kept.
+	//
+	// Every person of the file is in the answer, in the file's order. A value that can't be
+	// read is left out of the search and named in the traveller's `warnings`. A traveller
+	// who could not be searched has the outcome `not_screened`, which is not `none`.
+	//
+	// With `stream` the answer comes in parts, as events `part` that each hold a
+	// `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/match/manifest (the `MatchManifest` operationId).
+	MatchManifestWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// MatchManifest Screen the travellers of a manifest
+	//
+	// Reads a carrier's list of passengers or crew and searches every traveller. The
+	// content tells the format: a UN/EDIFACT PAXLST message, or a table (IMO FAL 6 or the
+	// carrier's own columns, as CSV, xlsx or ods). A file holds at most 8 MiB and 5,000
+	// persons (422 `manifest_too_large`); one that can't be read gives 422 `manifest_unreadable`.
+	//
+	// Each traveller is one search as by `/v1/match`: the same rules on budgets, discreet
+	// checks and what a service sees, an audit event `match` of its own whose `subject` is
+	// the manifest's `id`, and a `receipt` with candidates. The request itself makes an
+	// event only when it is refused. Nothing of the file is kept.
+	//
+	// Every person of the file is in the answer, in the file's order. A value that can't be
+	// read is left out of the search and named in the traveller's `warnings`. A traveller
+	// who could not be searched has the outcome `not_screened`, which is not `none`.
+	//
+	// With `stream` the answer comes in parts, as events `part` that each hold a
+	// `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/match/manifest (the `MatchManifest` operationId).
+	MatchManifest(ctx context.Context, body MatchManifestJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// GetMe Who am I, and how fresh is the list here
 	//
@@ -10762,6 +11063,50 @@ func (c *Raw) SearchEntries(ctx context.Context, params *SearchEntriesParams, bo
 	return c.Client.Do(req)
 }
 
+// ListThumbnailsWithBody Read small photos for a list of entries
+//
+// The first photo of each entry, at most 96 pixels on its long side, from this node's
+// copy of the list. One audit event names the entries. Left out are entries without a
+// photo at hand, those whose photos the caller's service may not see, and those of
+// partner countries, whose photos are fetched only for somebody who opens the entry.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/entries/thumbnails (the `ListThumbnails` operationId).
+func (c *Raw) ListThumbnailsWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewListThumbnailsRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ListThumbnails Read small photos for a list of entries
+//
+// The first photo of each entry, at most 96 pixels on its long side, from this node's
+// copy of the list. One audit event names the entries. Left out are entries without a
+// photo at hand, those whose photos the caller's service may not see, and those of
+// partner countries, whose photos are fetched only for somebody who opens the entry.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/entries/thumbnails (the `ListThumbnails` operationId).
+func (c *Raw) ListThumbnails(ctx context.Context, body ListThumbnailsJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewListThumbnailsRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // GetEntry Read an entry
 //
 // The whole entry without templates. The `ETag` is the revision that `If-Match` wants.
@@ -11711,6 +12056,74 @@ func (c *Raw) MatchWithBody(ctx context.Context, contentType string, body io.Rea
 // Corresponds with POST /v1/match (the `Match` operationId).
 func (c *Raw) Match(ctx context.Context, body MatchJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewMatchRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// MatchManifestWithBody Screen the travellers of a manifest
+//
+// Reads a carrier's list of passengers or crew and searches every traveller. The
+// content tells the format: a UN/EDIFACT PAXLST message, or a table (IMO FAL 6 or the
+// carrier's own columns, as CSV, xlsx or ods). A file holds at most 8 MiB and 5,000
+// persons (422 `manifest_too_large`); one that can't be read gives 422 `manifest_unreadable`.
+//
+// Each traveller is one search as by `/v1/match`: the same rules on budgets, discreet
+// checks and what a service sees, an audit event `match` of its own whose `subject` is
+// the manifest's `id`, and a `receipt` with candidates. The request itself makes an
+// event only when it is refused. Nothing of the file is kept.
+//
+// Every person of the file is in the answer, in the file's order. A value that can't be
+// read is left out of the search and named in the traveller's `warnings`. A traveller
+// who could not be searched has the outcome `not_screened`, which is not `none`.
+//
+// With `stream` the answer comes in parts, as events `part` that each hold a
+// `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/match/manifest (the `MatchManifest` operationId).
+func (c *Raw) MatchManifestWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewMatchManifestRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// MatchManifest Screen the travellers of a manifest
+//
+// Reads a carrier's list of passengers or crew and searches every traveller. The
+// content tells the format: a UN/EDIFACT PAXLST message, or a table (IMO FAL 6 or the
+// carrier's own columns, as CSV, xlsx or ods). A file holds at most 8 MiB and 5,000
+// persons (422 `manifest_too_large`); one that can't be read gives 422 `manifest_unreadable`.
+//
+// Each traveller is one search as by `/v1/match`: the same rules on budgets, discreet
+// checks and what a service sees, an audit event `match` of its own whose `subject` is
+// the manifest's `id`, and a `receipt` with candidates. The request itself makes an
+// event only when it is refused. Nothing of the file is kept.
+//
+// Every person of the file is in the answer, in the file's order. A value that can't be
+// read is left out of the search and named in the traveller's `warnings`. A traveller
+// who could not be searched has the outcome `not_screened`, which is not `none`.
+//
+// With `stream` the answer comes in parts, as events `part` that each hold a
+// `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/match/manifest (the `MatchManifest` operationId).
+func (c *Raw) MatchManifest(ctx context.Context, body MatchManifestJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewMatchManifestRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -15792,6 +16205,46 @@ func NewSearchEntriesRequestWithBody(server string, params *SearchEntriesParams,
 	return req, nil
 }
 
+// NewListThumbnailsRequest calls the generic ListThumbnails builder with application/json body
+func NewListThumbnailsRequest(server string, body ListThumbnailsJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewListThumbnailsRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewListThumbnailsRequestWithBody constructs an http.Request for the ListThumbnails method, with any body, and a specified content type
+func NewListThumbnailsRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/entries/thumbnails")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
 // NewGetEntryRequest constructs an http.Request for the GetEntry method
 func NewGetEntryRequest(server string, entry EntryId, params *GetEntryParams) (*http.Request, error) {
 	var err error
@@ -17324,6 +17777,46 @@ func NewMatchRequestWithBody(server string, contentType string, body io.Reader) 
 	}
 
 	operationPath := fmt.Sprintf("/v1/match")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
+// NewMatchManifestRequest calls the generic MatchManifest builder with application/json body
+func NewMatchManifestRequest(server string, body MatchManifestJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewMatchManifestRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewMatchManifestRequestWithBody constructs an http.Request for the MatchManifest method, with any body, and a specified content type
+func NewMatchManifestRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/match/manifest")
 	if operationPath[0] == '/' {
 		operationPath = "." + operationPath
 	}
@@ -19463,6 +19956,14 @@ func NewGetStatisticsRequest(server string, params *GetStatisticsParams) (*http.
 			}
 		}
 
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "exact", params.Exact, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
 		if encoded := queryValues.Encode(); encoded != "" {
 			rawQueryFragments = append(rawQueryFragments, encoded)
 		}
@@ -21085,6 +21586,30 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/entries/search (the `SearchEntries` operationId).
 	SearchEntriesWithResponse(ctx context.Context, params *SearchEntriesParams, body SearchEntriesJSONRequestBody, reqEditors ...RequestEditorFn) (*SearchEntriesResponse, error)
 
+	// ListThumbnailsWithBodyWithResponse Read small photos for a list of entries
+	//
+	// The first photo of each entry, at most 96 pixels on its long side, from this node's
+	// copy of the list. One audit event names the entries. Left out are entries without a
+	// photo at hand, those whose photos the caller's service may not see, and those of
+	// partner countries, whose photos are fetched only for somebody who opens the entry.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/entries/thumbnails (the `ListThumbnails` operationId).
+	ListThumbnailsWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ListThumbnailsResponse, error)
+
+	// ListThumbnailsWithResponse Read small photos for a list of entries
+	//
+	// The first photo of each entry, at most 96 pixels on its long side, from this node's
+	// copy of the list. One audit event names the entries. Left out are entries without a
+	// photo at hand, those whose photos the caller's service may not see, and those of
+	// partner countries, whose photos are fetched only for somebody who opens the entry.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/entries/thumbnails (the `ListThumbnails` operationId).
+	ListThumbnailsWithResponse(ctx context.Context, body ListThumbnailsJSONRequestBody, reqEditors ...RequestEditorFn) (*ListThumbnailsResponse, error)
+
 	// GetEntryWithResponse Read an entry
 	//
 	// The whole entry without templates. The `ETag` is the revision that `If-Match` wants.
@@ -21655,6 +22180,54 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/match (the `Match` operationId).
 	MatchWithResponse(ctx context.Context, body MatchJSONRequestBody, reqEditors ...RequestEditorFn) (*MatchResponse, error)
+
+	// MatchManifestWithBodyWithResponse Screen the travellers of a manifest
+	//
+	// Reads a carrier's list of passengers or crew and searches every traveller. The
+	// content tells the format: a UN/EDIFACT PAXLST message, or a table (IMO FAL 6 or the
+	// carrier's own columns, as CSV, xlsx or ods). A file holds at most 8 MiB and 5,000
+	// persons (422 `manifest_too_large`); one that can't be read gives 422 `manifest_unreadable`.
+	//
+	// Each traveller is one search as by `/v1/match`: the same rules on budgets, discreet
+	// checks and what a service sees, an audit event `match` of its own whose `subject` is
+	// the manifest's `id`, and a `receipt` with candidates. The request itself makes an
+	// event only when it is refused. Nothing of the file is kept.
+	//
+	// Every person of the file is in the answer, in the file's order. A value that can't be
+	// read is left out of the search and named in the traveller's `warnings`. A traveller
+	// who could not be searched has the outcome `not_screened`, which is not `none`.
+	//
+	// With `stream` the answer comes in parts, as events `part` that each hold a
+	// `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/match/manifest (the `MatchManifest` operationId).
+	MatchManifestWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*MatchManifestResponse, error)
+
+	// MatchManifestWithResponse Screen the travellers of a manifest
+	//
+	// Reads a carrier's list of passengers or crew and searches every traveller. The
+	// content tells the format: a UN/EDIFACT PAXLST message, or a table (IMO FAL 6 or the
+	// carrier's own columns, as CSV, xlsx or ods). A file holds at most 8 MiB and 5,000
+	// persons (422 `manifest_too_large`); one that can't be read gives 422 `manifest_unreadable`.
+	//
+	// Each traveller is one search as by `/v1/match`: the same rules on budgets, discreet
+	// checks and what a service sees, an audit event `match` of its own whose `subject` is
+	// the manifest's `id`, and a `receipt` with candidates. The request itself makes an
+	// event only when it is refused. Nothing of the file is kept.
+	//
+	// Every person of the file is in the answer, in the file's order. A value that can't be
+	// read is left out of the search and named in the traveller's `warnings`. A traveller
+	// who could not be searched has the outcome `not_screened`, which is not `none`.
+	//
+	// With `stream` the answer comes in parts, as events `part` that each hold a
+	// `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/match/manifest (the `MatchManifest` operationId).
+	MatchManifestWithResponse(ctx context.Context, body MatchManifestJSONRequestBody, reqEditors ...RequestEditorFn) (*MatchManifestResponse, error)
 
 	// GetMeWithResponse Who am I, and how fresh is the list here
 	//
@@ -24395,6 +24968,47 @@ func (r SearchEntriesResponse) ContentType() string {
 	return ""
 }
 
+type ListThumbnailsResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *ThumbnailList
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ListThumbnailsResponse) GetJSON200() *ThumbnailList {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ListThumbnailsResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ListThumbnailsResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ListThumbnailsResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ListThumbnailsResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type GetEntryResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -25434,6 +26048,47 @@ func (r MatchResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r MatchResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type MatchManifestResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *ManifestResult
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r MatchManifestResponse) GetJSON200() *ManifestResult {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r MatchManifestResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r MatchManifestResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r MatchManifestResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r MatchManifestResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -28997,6 +29652,42 @@ func (c *ClientWithResponses) SearchEntriesWithResponse(ctx context.Context, par
 	return ParseSearchEntriesResponse(rsp)
 }
 
+// ListThumbnailsWithBodyWithResponse Read small photos for a list of entries
+//
+// The first photo of each entry, at most 96 pixels on its long side, from this node's
+// copy of the list. One audit event names the entries. Left out are entries without a
+// photo at hand, those whose photos the caller's service may not see, and those of
+// partner countries, whose photos are fetched only for somebody who opens the entry.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/entries/thumbnails (the `ListThumbnails` operationId).
+func (c *ClientWithResponses) ListThumbnailsWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ListThumbnailsResponse, error) {
+	rsp, err := c.ListThumbnailsWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseListThumbnailsResponse(rsp)
+}
+
+// ListThumbnailsWithResponse Read small photos for a list of entries
+//
+// The first photo of each entry, at most 96 pixels on its long side, from this node's
+// copy of the list. One audit event names the entries. Left out are entries without a
+// photo at hand, those whose photos the caller's service may not see, and those of
+// partner countries, whose photos are fetched only for somebody who opens the entry.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/entries/thumbnails (the `ListThumbnails` operationId).
+func (c *ClientWithResponses) ListThumbnailsWithResponse(ctx context.Context, body ListThumbnailsJSONRequestBody, reqEditors ...RequestEditorFn) (*ListThumbnailsResponse, error) {
+	rsp, err := c.ListThumbnails(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseListThumbnailsResponse(rsp)
+}
+
 // GetEntryWithResponse Read an entry
 //
 // The whole entry without templates. The `ETag` is the revision that `If-Match` wants.
@@ -29812,6 +30503,66 @@ func (c *ClientWithResponses) MatchWithResponse(ctx context.Context, body MatchJ
 		return nil, err
 	}
 	return ParseMatchResponse(rsp)
+}
+
+// MatchManifestWithBodyWithResponse Screen the travellers of a manifest
+//
+// Reads a carrier's list of passengers or crew and searches every traveller. The
+// content tells the format: a UN/EDIFACT PAXLST message, or a table (IMO FAL 6 or the
+// carrier's own columns, as CSV, xlsx or ods). A file holds at most 8 MiB and 5,000
+// persons (422 `manifest_too_large`); one that can't be read gives 422 `manifest_unreadable`.
+//
+// Each traveller is one search as by `/v1/match`: the same rules on budgets, discreet
+// checks and what a service sees, an audit event `match` of its own whose `subject` is
+// the manifest's `id`, and a `receipt` with candidates. The request itself makes an
+// event only when it is refused. Nothing of the file is kept.
+//
+// Every person of the file is in the answer, in the file's order. A value that can't be
+// read is left out of the search and named in the traveller's `warnings`. A traveller
+// who could not be searched has the outcome `not_screened`, which is not `none`.
+//
+// With `stream` the answer comes in parts, as events `part` that each hold a
+// `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/match/manifest (the `MatchManifest` operationId).
+func (c *ClientWithResponses) MatchManifestWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*MatchManifestResponse, error) {
+	rsp, err := c.MatchManifestWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseMatchManifestResponse(rsp)
+}
+
+// MatchManifestWithResponse Screen the travellers of a manifest
+//
+// Reads a carrier's list of passengers or crew and searches every traveller. The
+// content tells the format: a UN/EDIFACT PAXLST message, or a table (IMO FAL 6 or the
+// carrier's own columns, as CSV, xlsx or ods). A file holds at most 8 MiB and 5,000
+// persons (422 `manifest_too_large`); one that can't be read gives 422 `manifest_unreadable`.
+//
+// Each traveller is one search as by `/v1/match`: the same rules on budgets, discreet
+// checks and what a service sees, an audit event `match` of its own whose `subject` is
+// the manifest's `id`, and a `receipt` with candidates. The request itself makes an
+// event only when it is refused. Nothing of the file is kept.
+//
+// Every person of the file is in the answer, in the file's order. A value that can't be
+// read is left out of the search and named in the traveller's `warnings`. A traveller
+// who could not be searched has the outcome `not_screened`, which is not `none`.
+//
+// With `stream` the answer comes in parts, as events `part` that each hold a
+// `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/match/manifest (the `MatchManifest` operationId).
+func (c *ClientWithResponses) MatchManifestWithResponse(ctx context.Context, body MatchManifestJSONRequestBody, reqEditors ...RequestEditorFn) (*MatchManifestResponse, error) {
+	rsp, err := c.MatchManifest(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseMatchManifestResponse(rsp)
 }
 
 // GetMeWithResponse Who am I, and how fresh is the list here
@@ -32333,6 +33084,32 @@ func ParseSearchEntriesResponse(rsp *http.Response) (*SearchEntriesResponse, err
 	return response, nil
 }
 
+// ParseListThumbnailsResponse parses an HTTP response from a ListThumbnailsWithResponse call
+func ParseListThumbnailsResponse(rsp *http.Response) (*ListThumbnailsResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ListThumbnailsResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest ThumbnailList
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
 // ParseGetEntryResponse parses an HTTP response from a GetEntryWithResponse call
 func ParseGetEntryResponse(rsp *http.Response) (*GetEntryResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -32973,6 +33750,35 @@ func ParseMatchResponse(rsp *http.Response) (*MatchResponse, error) {
 			return nil, err
 		}
 		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseMatchManifestResponse parses an HTTP response from a MatchManifestWithResponse call
+func ParseMatchManifestResponse(rsp *http.Response) (*MatchManifestResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &MatchManifestResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest ManifestResult
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	case rsp.StatusCode == 200:
+		// Content-type (text/event-stream) unsupported
 
 	}
 

@@ -871,6 +871,84 @@ func (e LeadOutcome) Valid() bool {
 	}
 }
 
+// Defines values for ManifestPersonRole.
+const (
+	ManifestPersonRoleCrew      ManifestPersonRole = "crew"
+	ManifestPersonRolePassenger ManifestPersonRole = "passenger"
+)
+
+// Valid indicates whether the value is a known member of the ManifestPersonRole enum.
+func (e ManifestPersonRole) Valid() bool {
+	switch e {
+	case ManifestPersonRoleCrew:
+		return true
+	case ManifestPersonRolePassenger:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ManifestRequestDateOrder.
+const (
+	ManifestRequestDateOrderDmy ManifestRequestDateOrder = "dmy"
+	ManifestRequestDateOrderMdy ManifestRequestDateOrder = "mdy"
+)
+
+// Valid indicates whether the value is a known member of the ManifestRequestDateOrder enum.
+func (e ManifestRequestDateOrder) Valid() bool {
+	switch e {
+	case ManifestRequestDateOrderDmy:
+		return true
+	case ManifestRequestDateOrderMdy:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ManifestResultFormat.
+const (
+	ManifestResultFormatPaxlst ManifestResultFormat = "paxlst"
+	ManifestResultFormatTable  ManifestResultFormat = "table"
+)
+
+// Valid indicates whether the value is a known member of the ManifestResultFormat enum.
+func (e ManifestResultFormat) Valid() bool {
+	switch e {
+	case ManifestResultFormatPaxlst:
+		return true
+	case ManifestResultFormatTable:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ManifestTravellerOutcome.
+const (
+	ManifestTravellerOutcomeNeedMore    ManifestTravellerOutcome = "need_more"
+	ManifestTravellerOutcomeNone        ManifestTravellerOutcome = "none"
+	ManifestTravellerOutcomeNotScreened ManifestTravellerOutcome = "not_screened"
+	ManifestTravellerOutcomeRefer       ManifestTravellerOutcome = "refer"
+)
+
+// Valid indicates whether the value is a known member of the ManifestTravellerOutcome enum.
+func (e ManifestTravellerOutcome) Valid() bool {
+	switch e {
+	case ManifestTravellerOutcomeNeedMore:
+		return true
+	case ManifestTravellerOutcomeNone:
+		return true
+	case ManifestTravellerOutcomeNotScreened:
+		return true
+	case ManifestTravellerOutcomeRefer:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for MeKind.
 const (
 	MeKindKey  MeKind = "key"
@@ -3970,6 +4048,130 @@ type Links struct {
 // Login defines model for Login.
 type Login = string
 
+// ManifestColumn defines model for ManifestColumn.
+type ManifestColumn struct {
+	// Field What the column was read as. Absent: it was not used.
+	Field  string `json:"field,omitempty,omitzero"`
+	Header string `json:"header"`
+}
+
+// ManifestPerson What was read of a traveller, and searched.
+type ManifestPerson struct {
+	Birth     ProbeBirth      `json:"birth,omitempty,omitzero"`
+	Documents []ProbeDocument `json:"documents,omitempty,omitzero"`
+	Given     string          `json:"given,omitempty,omitzero"`
+	Name      string          `json:"name,omitempty,omitzero"`
+
+	// Nationality ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Nationality Country `json:"nationality,omitempty,omitzero"`
+
+	// Role Absent when the file does not say.
+	Role ManifestPersonRole `json:"role,omitempty,omitzero"`
+
+	// Sex As in ICAO Doc 9303. Absent means unknown.
+	Sex     Sex    `json:"sex,omitempty,omitzero"`
+	Surname string `json:"surname,omitempty,omitzero"`
+}
+
+// ManifestPersonRole Absent when the file does not say.
+type ManifestPersonRole string
+
+// ManifestRequest defines model for ManifestRequest.
+type ManifestRequest struct {
+	// DateOrder For a table: whether 01/02/1990 has the day or the month first.
+	DateOrder ManifestRequestDateOrder `json:"date_order,omitempty,omitzero"`
+
+	// Explain Ask for the token pairings of name comparisons.
+	Explain bool `json:"explain,omitempty,omitzero"`
+
+	// File The file as the carrier sent it.
+	File []byte `json:"file"`
+
+	// Limit The most candidates for one traveller.
+	Limit int `json:"limit,omitempty,omitzero"`
+
+	// MinIndex Wait until the node has applied this index.
+	MinIndex int64   `json:"min_index,omitempty,omitzero"`
+	Purpose  Purpose `json:"purpose"`
+
+	// Reason Why these travellers are searched now; kept in the audit log.
+	Reason string `json:"reason"`
+
+	// Stream Answer in parts, as an event stream.
+	Stream bool `json:"stream,omitempty,omitzero"`
+}
+
+// ManifestRequestDateOrder For a table: whether 01/02/1990 has the day or the month first.
+type ManifestRequestDateOrder string
+
+// ManifestResult defines model for ManifestResult.
+type ManifestResult struct {
+	// Columns How the columns of a table were read.
+	Columns []ManifestColumn     `json:"columns,omitempty,omitzero"`
+	Format  ManifestResultFormat `json:"format"`
+
+	// Id The `subject` of the audit events of its searches.
+	Id     string `json:"id"`
+	Notice string `json:"notice"`
+
+	// Persons How many travellers the file holds.
+	Persons int   `json:"persons"`
+	Stamp   Stamp `json:"stamp"`
+
+	// Transport The flights, vessels or vehicles that a PAXLST message names.
+	Transport  []string            `json:"transport,omitempty,omitzero"`
+	Travellers []ManifestTraveller `json:"travellers"`
+
+	// Warnings About the file as a whole.
+	Warnings []ManifestWarning `json:"warnings"`
+}
+
+// ManifestResultFormat defines model for ManifestResult.Format.
+type ManifestResultFormat string
+
+// ManifestTraveller One traveller and their lead, whose fields are those of `Lead`.
+type ManifestTraveller struct {
+	AskFor     []Settle          `json:"ask_for,omitempty,omitzero"`
+	Candidates []Candidate       `json:"candidates"`
+	Cues       []Cue             `json:"cues,omitempty,omitzero"`
+	Documents  []DocumentFinding `json:"documents,omitempty,omitzero"`
+
+	// Line The line or row of the file where the traveller begins, from 1. A PAXLST message may be one line.
+	Line    int                      `json:"line"`
+	Outcome ManifestTravellerOutcome `json:"outcome"`
+
+	// Person What was read of a traveller, and searched.
+	Person ManifestPerson `json:"person"`
+
+	// Position The place among the travellers of the file, from 1.
+	Position int    `json:"position"`
+	QueryId  string `json:"query_id,omitempty,omitzero"`
+	Receipt  string `json:"receipt,omitempty,omitzero"`
+
+	// Sheet The sheet that `line` counts in, when a workbook has travellers on several.
+	Sheet     string            `json:"sheet,omitempty,omitzero"`
+	Truncated bool              `json:"truncated,omitempty,omitzero"`
+	Warnings  []ManifestWarning `json:"warnings"`
+}
+
+// ManifestTravellerOutcome defines model for ManifestTraveller.Outcome.
+type ManifestTravellerOutcome string
+
+// ManifestWarning defines model for ManifestWarning.
+type ManifestWarning struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice"`
+
+	// Code Such as `unreadable_value`, `person_count` or `cut_short`. Of a traveller whose search failed: the code of the problem.
+	Code string `json:"code"`
+
+	// Field The value that it is about, such as `birth`.
+	Field string `json:"field,omitempty,omitzero"`
+
+	// Line The line of the file, from 1.
+	Line int `json:"line,omitempty,omitzero"`
+}
+
 // MatchRequest defines model for MatchRequest.
 type MatchRequest struct {
 	Birth     ProbeBirth      `json:"birth,omitempty,omitzero"`
@@ -5611,6 +5813,24 @@ type TextIndex struct {
 // TextIndexState `building`: no search by text yet. `refreshing`: answers, and clears away what is outdated.
 type TextIndexState string
 
+// Thumbnail defines model for Thumbnail.
+type Thumbnail struct {
+	EntryId EntryId `json:"entry_id"`
+
+	// Image JPEG.
+	Image []byte `json:"image"`
+}
+
+// ThumbnailList defines model for ThumbnailList.
+type ThumbnailList struct {
+	Items []Thumbnail `json:"items"`
+}
+
+// ThumbnailRequest defines model for ThumbnailRequest.
+type ThumbnailRequest struct {
+	Entries []EntryId `json:"entries"`
+}
+
 // Token defines model for Token.
 type Token struct {
 	ExpiresAt time.Time `json:"expires_at"`
@@ -6659,6 +6879,9 @@ type GetStatisticsParams struct {
 	// Since The first month, UTC; by default eleven months ago.
 	Since  string                    `form:"since,omitempty" json:"since,omitempty,omitzero"`
 	Period GetStatisticsParamsPeriod `form:"period,omitempty" json:"period,omitempty,omitzero"`
+
+	// Exact For administrators of the service that runs the cluster: no rounding (`rounded_to` is 1), and times however few the candidates. Not for publication.
+	Exact bool `form:"exact,omitempty" json:"exact,omitempty,omitzero"`
 }
 
 // GetStatisticsParamsPeriod defines parameters for GetStatistics.
@@ -6790,6 +7013,9 @@ type CreateEntryJSONRequestBody = EntryInput
 // SearchEntriesJSONRequestBody defines body for SearchEntries for application/json ContentType.
 type SearchEntriesJSONRequestBody = EntrySearch
 
+// ListThumbnailsJSONRequestBody defines body for ListThumbnails for application/json ContentType.
+type ListThumbnailsJSONRequestBody = ThumbnailRequest
+
 // UpdateEntryApplicationMergePatchPlusJSONRequestBody defines body for UpdateEntry for application/merge-patch+json ContentType.
 type UpdateEntryApplicationMergePatchPlusJSONRequestBody = EntryPatch
 
@@ -6843,6 +7069,9 @@ type MatchJSONRequestBody = MatchRequest
 
 // MatchMultipartRequestBody defines body for Match for multipart/form-data ContentType.
 type MatchMultipartRequestBody MatchMultipartBody
+
+// MatchManifestJSONRequestBody defines body for MatchManifest for application/json ContentType.
+type MatchManifestJSONRequestBody = ManifestRequest
 
 // AddMyPasskeyJSONRequestBody defines body for AddMyPasskey for application/json ContentType.
 type AddMyPasskeyJSONRequestBody = PasskeyCreate
@@ -7056,6 +7285,9 @@ type ServerInterface interface {
 	// SearchEntries Search entries by name or by text
 	// (POST /v1/entries/search)
 	SearchEntries(ctx echo.Context, params SearchEntriesParams) error
+	// ListThumbnails Read small photos for a list of entries
+	// (POST /v1/entries/thumbnails)
+	ListThumbnails(ctx echo.Context) error
 	// GetEntry Read an entry
 	// (GET /v1/entries/{entry})
 	GetEntry(ctx echo.Context, entry EntryId, params GetEntryParams) error
@@ -7134,6 +7366,9 @@ type ServerInterface interface {
 	// Match Search the watchlist with a probe
 	// (POST /v1/match)
 	Match(ctx echo.Context) error
+	// MatchManifest Screen the travellers of a manifest
+	// (POST /v1/match/manifest)
+	MatchManifest(ctx echo.Context) error
 	// GetMe Who am I, and how fresh is the list here
 	// (GET /v1/me)
 	GetMe(ctx echo.Context) error
@@ -8451,6 +8686,15 @@ func (w *ServerInterfaceWrapper) SearchEntries(ctx echo.Context) error {
 	return err
 }
 
+// ListThumbnails converts echo context to params.
+func (w *ServerInterfaceWrapper) ListThumbnails(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ListThumbnails(ctx)
+	return err
+}
+
 // GetEntry converts echo context to params.
 func (w *ServerInterfaceWrapper) GetEntry(ctx echo.Context) error {
 	var err error
@@ -9304,6 +9548,15 @@ func (w *ServerInterfaceWrapper) Match(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.Match(ctx)
+	return err
+}
+
+// MatchManifest converts echo context to params.
+func (w *ServerInterfaceWrapper) MatchManifest(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.MatchManifest(ctx)
 	return err
 }
 
@@ -10285,6 +10538,13 @@ func (w *ServerInterfaceWrapper) GetStatistics(ctx echo.Context) error {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter period: %s", err))
 	}
 
+	// ------------- Optional query parameter "exact" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "exact", ctx.QueryParams(), &params.Exact, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter exact: %s", err))
+	}
+
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.GetStatistics(ctx, params)
 	return err
@@ -10723,6 +10983,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/entries/:entry/impact", wrapper.EntryImpact, options.OperationMiddlewares["entryImpact"]...)
 	router.POST(options.BaseURL+"/v1/entries/:entry/withdraw", wrapper.WithdrawEntry, options.OperationMiddlewares["withdrawEntry"]...)
 	router.POST(options.BaseURL+"/v1/entries/search", wrapper.SearchEntries, options.OperationMiddlewares["searchEntries"]...)
+	router.POST(options.BaseURL+"/v1/entries/thumbnails", wrapper.ListThumbnails, options.OperationMiddlewares["listThumbnails"]...)
 	router.GET(options.BaseURL+"/v1/erasures", wrapper.ListErasures, options.OperationMiddlewares["listErasures"]...)
 	router.POST(options.BaseURL+"/v1/erasures", wrapper.EraseRecords, options.OperationMiddlewares["eraseRecords"]...)
 	router.PUT(options.BaseURL+"/v1/face-search", wrapper.SwitchFaceSearch, options.OperationMiddlewares["switchFaceSearch"]...)
@@ -10738,6 +10999,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/keys", wrapper.CreateKey, options.OperationMiddlewares["createKey"]...)
 	router.DELETE(options.BaseURL+"/v1/keys/:key", wrapper.RevokeKey, options.OperationMiddlewares["revokeKey"]...)
 	router.POST(options.BaseURL+"/v1/match", wrapper.Match, options.OperationMiddlewares["match"]...)
+	router.POST(options.BaseURL+"/v1/match/manifest", wrapper.MatchManifest, options.OperationMiddlewares["matchManifest"]...)
 	router.GET(options.BaseURL+"/v1/me", wrapper.GetMe, options.OperationMiddlewares["getMe"]...)
 	router.GET(options.BaseURL+"/v1/me/passkeys", wrapper.ListMyPasskeys, options.OperationMiddlewares["listMyPasskeys"]...)
 	router.POST(options.BaseURL+"/v1/me/passkeys", wrapper.AddMyPasskey, options.OperationMiddlewares["addMyPasskey"]...)
@@ -11834,6 +12096,28 @@ func (response SearchEntries200JSONResponse) VisitSearchEntriesResponse(w http.R
 	return err
 }
 
+type ListThumbnailsRequestObject struct {
+	Body *ListThumbnailsJSONRequestBody
+}
+
+type ListThumbnailsResponseObject interface {
+	VisitListThumbnailsResponse(w http.ResponseWriter) error
+}
+
+type ListThumbnails200JSONResponse ThumbnailList
+
+func (response ListThumbnails200JSONResponse) VisitListThumbnailsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type GetEntryRequestObject struct {
 	Entry  EntryId `json:"entry"`
 	Params GetEntryParams
@@ -12429,6 +12713,71 @@ func (response Match200JSONResponse) VisitMatchResponse(w http.ResponseWriter) e
 	w.WriteHeader(200)
 	_, err := buf.WriteTo(w)
 	return err
+}
+
+type MatchManifestRequestObject struct {
+	Body *MatchManifestJSONRequestBody
+}
+
+type MatchManifestResponseObject interface {
+	VisitMatchManifestResponse(w http.ResponseWriter) error
+}
+
+type MatchManifest200JSONResponse ManifestResult
+
+func (response MatchManifest200JSONResponse) VisitMatchManifestResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type MatchManifest200TexteventStreamResponse struct {
+	Body          io.Reader
+	ContentLength int64
+}
+
+func (response MatchManifest200TexteventStreamResponse) VisitMatchManifestResponse(w http.ResponseWriter) error {
+
+	w.Header().Set("Content-Type", "text/event-stream")
+	if response.ContentLength != 0 {
+		w.Header().Set("Content-Length", fmt.Sprint(response.ContentLength))
+	}
+	w.WriteHeader(200)
+
+	if closer, ok := response.Body.(io.ReadCloser); ok {
+		defer closer.Close()
+	}
+	flusher, ok := w.(http.Flusher)
+	if !ok {
+		// If w doesn't support flushing, fall back to io.Copy.
+		_, err := io.Copy(w, response.Body)
+		return err
+	}
+	// text/event-stream messages are typically small; use a
+	// modest buffer and flush after each chunk so clients see
+	// events immediately instead of waiting on OS buffering.
+	buf := make([]byte, 4096)
+	for {
+		n, err := response.Body.Read(buf)
+		if n > 0 {
+			if _, writeErr := w.Write(buf[:n]); writeErr != nil {
+				return writeErr
+			}
+			flusher.Flush()
+		}
+		if err != nil {
+			if err == io.EOF {
+				return nil
+			}
+			return err
+		}
+	}
 }
 
 type GetMeRequestObject struct {
@@ -13792,6 +14141,9 @@ type StrictServerInterface interface {
 	// SearchEntries Search entries by name or by text
 	// (POST /v1/entries/search)
 	SearchEntries(ctx context.Context, request SearchEntriesRequestObject) (SearchEntriesResponseObject, error)
+	// ListThumbnails Read small photos for a list of entries
+	// (POST /v1/entries/thumbnails)
+	ListThumbnails(ctx context.Context, request ListThumbnailsRequestObject) (ListThumbnailsResponseObject, error)
 	// GetEntry Read an entry
 	// (GET /v1/entries/{entry})
 	GetEntry(ctx context.Context, request GetEntryRequestObject) (GetEntryResponseObject, error)
@@ -13870,6 +14222,9 @@ type StrictServerInterface interface {
 	// Match Search the watchlist with a probe
 	// (POST /v1/match)
 	Match(ctx context.Context, request MatchRequestObject) (MatchResponseObject, error)
+	// MatchManifest Screen the travellers of a manifest
+	// (POST /v1/match/manifest)
+	MatchManifest(ctx context.Context, request MatchManifestRequestObject) (MatchManifestResponseObject, error)
 	// GetMe Who am I, and how fresh is the list here
 	// (GET /v1/me)
 	GetMe(ctx context.Context, request GetMeRequestObject) (GetMeResponseObject, error)
@@ -15679,6 +16034,52 @@ func (sh *strictHandler) SearchEntries(ctx echo.Context, params SearchEntriesPar
 	return nil
 }
 
+// ListThumbnails operation middleware
+func (sh *strictHandler) ListThumbnails(ctx echo.Context) error {
+	var request ListThumbnailsRequestObject
+
+	var body ListThumbnailsJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListThumbnails(ctx.Request().Context(), request.(ListThumbnailsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListThumbnails")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ListThumbnailsResponseObject); ok {
+		return validResponse.VisitListThumbnailsResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
 // GetEntry operation middleware
 func (sh *strictHandler) GetEntry(ctx echo.Context, entry EntryId, params GetEntryParams) error {
 	var request GetEntryRequestObject
@@ -16706,6 +17107,52 @@ func (sh *strictHandler) Match(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(MatchResponseObject); ok {
 		return validResponse.VisitMatchResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// MatchManifest operation middleware
+func (sh *strictHandler) MatchManifest(ctx echo.Context) error {
+	var request MatchManifestRequestObject
+
+	var body MatchManifestJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.MatchManifest(ctx.Request().Context(), request.(MatchManifestRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "MatchManifest")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(MatchManifestResponseObject); ok {
+		return validResponse.VisitMatchManifestResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

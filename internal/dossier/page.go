@@ -180,6 +180,7 @@ var words = map[string]string{
 	"decideAlertOverride": "décision sur l'alerte au nom seul", "alert_override": "alerte au nom seul",
 	"propose": "proposée", "approve": "approuvée", "withdraw": "retirée", "name_alerts_per_day": "fausses alertes attendues par jour",
 	"liftStop": "arrêt d'un compte levé", "stop_lifted": "arrêt levé",
+	"listThumbnails": "vignette vue dans la liste", "matchManifest": "manifeste refusé",
 	"verdict": "verdict", "until": "jusqu'au", "misused_identity": "identité usurpée", "withdrawn": "retrait", "dry_run": "essai à blanc",
 }
 

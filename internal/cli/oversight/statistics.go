@@ -17,6 +17,7 @@ func StatisticsCmd(env *cli.Env) *cobra.Command {
 		Use: "statistics", Short: "Count searches, leads and verdicts per post and month", Args: cli.NoArgs,
 		Long: `Sums over all nodes, without personal data. Numbers are rounded to multiples of five, so
 that 0, 1 and 2 are 0; sums are rounded by themselves. Publish a period once it is over.
+With --exact an administrator gets the counts as they are; do not publish those.
 What a node that is cut off has answered is added when it is back; the last lines name it.`,
 		Example: "  vigie statistics --since 2026-01\n  vigie statistics --since 2025-01 --by-year --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -35,6 +36,7 @@ What a node that is cut off has answered is added when it is back; the last line
 	}
 	cmd.Flags().StringVar(&params.Since, "since", "", "first month, such as 2026-01 (default: eleven months ago)")
 	cmd.Flags().BoolVar(&year, "by-year", false, "whole years")
+	cmd.Flags().BoolVar(&params.Exact, "exact", false, "do not round (administrators only; not for publication)")
 	env.AddLinkFlags(cmd)
 	return cmd
 }
@@ -52,6 +54,11 @@ func writeStatistics(w io.Writer, st *client.Statistics) {
 		}
 		cli.Row(w, period, post, r.Searches, r.Leads, r.Possible, r.Confirmed, r.NotSamePerson, r.Inconclusive, formatSeconds(r.HalfWithinS),
 			formatSeconds(r.NineTenthsWithinS))
+	}
+	if st.RoundedTo > 1 {
+		cli.Rowf(w, "Rounded to multiples of %d. An administrator gets exact counts with --exact.", st.RoundedTo)
+	} else {
+		cli.Row(w, "Exact counts: not for publication.")
 	}
 	for _, n := range st.Nodes {
 		switch {

@@ -31,7 +31,8 @@ the candidates with the evidence for and against each. A border check lists thos
 evidence passes the threshold; second_line_check and investigation list the others too.
 An empty list is not a clearance, and a first rank is not an identification; a person
 decides. Every search is audited with purpose and reason.`,
-		matchPhotoCmd(env, f), matchNameCmd(env, f), matchMRZCmd(env, f), matchDocumentCmd(env, f))
+		matchPhotoCmd(env, f), matchNameCmd(env, f), matchMRZCmd(env, f), matchDocumentCmd(env, f),
+		matchManifestCmd(env, f))
 	pf := cmd.PersistentFlags()
 	pf.StringVar(&f.birth, "birth", "", "date of birth: YYYY, YYYY-MM or YYYY-MM-DD")
 	pf.StringVar(&f.birthTo, "birth-to", "", "end of a range of dates of birth")

@@ -1,0 +1,227 @@
+package search
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/schollz/progressbar/v3"
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+	"vigie/internal/hint"
+	"vigie/watchlist/manifest"
+)
+
+// manifestTimeout replaces the default of --timeout, which is meant for one search.
+const manifestTimeout = "10m"
+
+// outcomeOrder lists the outcomes from the most urgent to the least.
+var outcomeOrder = []client.ManifestTravellerOutcome{
+	client.ManifestTravellerOutcomeRefer,
+	client.ManifestTravellerOutcomeNotScreened,
+	client.ManifestTravellerOutcomeNeedMore,
+	client.ManifestTravellerOutcomeNone,
+}
+
+func matchManifestCmd(env *cli.Env, f *probeFlags) *cobra.Command {
+	var dateOrder string
+	cmd := &cobra.Command{
+		Use: "manifest FILE", Short: "Screen every traveller of a bus, a ferry or a flight",
+		Long: `FILE is a PAXLST message or a table (IMO FAL 6 or the carrier's own columns; CSV, xlsx
+or ods) of at most 5,000 persons; - reads standard input. Each traveller is one audited
+search, and nothing of the file is kept. --timeout is 10 minutes unless it is given.
+
+Alerts are printed first, then travellers with warnings; --json lists everybody in the
+order of the file. A row without a readable name or document is reported as not screened.
+The exit code is 1 if the node broke off before it had searched everybody.`,
+		Example: "  vigie match manifest ferry.xlsx --purpose border_check --reason 'ferry from Banjul, 14:00'",
+		Args:    cli.ExactArgs(1, "the file of the manifest"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			req, err := f.manifestRequest(cmd, dateOrder)
+			if err != nil {
+				return err
+			}
+			if req.File, err = readManifestFile(env, args[0]); err != nil {
+				return err
+			}
+			if !cmd.Flags().Changed("timeout") {
+				if err := cmd.Flags().Set("timeout", manifestTimeout); err != nil {
+					return err
+				}
+			}
+			return runManifest(cmd, env, req)
+		},
+	}
+	cmd.Flags().StringVar(&dateOrder, "date-order", "", "dmy or mdy: how a table's dates such as 01/02/1990 are read")
+	cli.CompleteFlag(cmd, "date-order", []string{"dmy", "mdy"})
+	return cmd
+}
+
+// manifestRequest builds a request without its file.
+func (f *probeFlags) manifestRequest(cmd *cobra.Command, dateOrder string) (client.ManifestRequest, error) {
+	for _, flag := range []string{"birth", "birth-to", "birth-place", "father", "mother", "sex", "nationality"} {
+		if cmd.Flags().Changed(flag) {
+			return client.ManifestRequest{}, cli.Usagef("--%s describes one traveller: leave it out, the file has each traveller's data", flag)
+		}
+	}
+	probe, err := f.request()
+	if err == nil && dateOrder != "" {
+		err = cli.OneOf("--date-order", dateOrder, []string{"dmy", "mdy"})
+	}
+	return client.ManifestRequest{
+		Purpose: probe.Purpose, Reason: probe.Reason, Limit: probe.Limit, Explain: probe.Explain, MinIndex: probe.MinIndex,
+		DateOrder: client.ManifestRequestDateOrder(dateOrder),
+	}, err
+}
+
+// readManifestFile reads a file, or standard input for "-". It refuses a file that the node would refuse for its size.
+func readManifestFile(env *cli.Env, path string) ([]byte, error) {
+	source := env.In
+	if path != "-" {
+		file, err := os.Open(path)
+		if err != nil {
+			return nil, fmt.Errorf("open the manifest: %w", err)
+		}
+		defer file.Close()
+		source = file
+	}
+	b, err := io.ReadAll(io.LimitReader(source, manifest.MaxBytes+1))
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("read the manifest: %w", err)
+	case len(b) == 0:
+		return nil, hint.Wrap(errors.New("the manifest is an empty file"), "Ask the carrier for the file again.")
+	case len(b) > manifest.MaxBytes:
+		return nil, hint.Wrap(fmt.Errorf("the manifest is larger than %d MiB", manifest.MaxBytes>>20),
+			"Split it into files of at most %d persons, and screen each.", manifest.MaxPersons)
+	}
+	return b, nil
+}
+
+// runManifest screens a manifest. It prints the travellers that were searched even if the answer broke off.
+func runManifest(cmd *cobra.Command, env *cli.Env, req client.ManifestRequest) error {
+	var bar *progressbar.ProgressBar
+	result, broken := env.Client().ScreenManifest(cmd.Context(), req, func(sofar *client.ManifestResult) {
+		if bar == nil {
+			bar = env.Progress(sofar.Persons, "travellers")
+		}
+		_ = bar.Set(len(sofar.Travellers)) // A bar that can't be drawn is no reason to stop.
+	})
+	if result == nil {
+		_, err := cli.Answer[struct{}](nil, broken) // Answer adds the hint that fits the error.
+		return err
+	}
+	if err := printManifest(env, result); err != nil {
+		return err
+	}
+	if broken != nil {
+		return hint.Wrap(fmt.Errorf("only %d of %d travellers are in the result: %w", len(result.Travellers), result.Persons, broken),
+			"Screen the file again; on a slow link, raise --timeout.")
+	}
+	if slices.ContainsFunc(result.Travellers, searchFailed) {
+		return errors.New("the node did not search every traveller; the warnings of those who are not screened say why")
+	}
+	return nil
+}
+
+// searchFailed reports whether a traveller is not screened because of the node rather than the file. The last warning has the cause.
+func searchFailed(t client.ManifestTraveller) bool {
+	if t.Outcome != client.ManifestTravellerOutcomeNotScreened || len(t.Warnings) == 0 {
+		return false
+	}
+	cause := t.Warnings[len(t.Warnings)-1].Code
+	return cause != manifest.CodeNothingToSearch && cause != "invalid"
+}
+
+func printManifest(env *cli.Env, m *client.ManifestResult) error {
+	if env.JSON {
+		return env.EmitJSON(m)
+	}
+	w := tabwriter.NewWriter(env.Out, 0, 4, 2, ' ', 0)
+	writeManifestSummary(w, m)
+	for _, outcome := range outcomeOrder {
+		for _, t := range m.Travellers {
+			if t.Outcome == outcome && (outcome != client.ManifestTravellerOutcomeNone || len(t.Warnings)+len(t.Cues)+len(t.Candidates) > 0) {
+				writeTraveller(w, &t, m.Stamp.Partners)
+			}
+		}
+	}
+	cli.Row(w)
+	cli.Row(w, m.Notice)
+	cli.Row(w, cli.StampLine(m.Stamp))
+	for _, line := range cli.PartnerAgeLines(m.Stamp.Partners) {
+		cli.Row(w, line)
+	}
+	cli.Rowf(w, "Audited as %s", m.Id)
+	return w.Flush()
+}
+
+func writeManifestSummary(w io.Writer, m *client.ManifestResult) {
+	count := map[client.ManifestTravellerOutcome]int{}
+	for _, t := range m.Travellers {
+		count[t.Outcome]++
+	}
+	cli.Rowf(w, "Travellers: %d. Refer: %d. Need more: %d. Not screened: %d. No lead: %d.", m.Persons,
+		count[client.ManifestTravellerOutcomeRefer], count[client.ManifestTravellerOutcomeNeedMore],
+		count[client.ManifestTravellerOutcomeNotScreened]+m.Persons-len(m.Travellers), count[client.ManifestTravellerOutcomeNone])
+	if len(m.Transport) > 0 {
+		cli.Row(w, "Transport: "+strings.Join(m.Transport, ", "))
+	}
+	var columns []string
+	for _, c := range m.Columns {
+		if c.Field == "" {
+			c.Field = "not used"
+		}
+		columns = append(columns, fmt.Sprintf("%s (%s)", c.Header, c.Field))
+	}
+	if len(columns) > 0 {
+		cli.Row(w, "Columns: "+strings.Join(columns, ", "))
+	}
+	for _, warning := range m.Warnings {
+		cli.Row(w, "WARNING: "+warning.Advice.En)
+	}
+}
+
+func writeTraveller(w io.Writer, t *client.ManifestTraveller, partners []client.PartnerAge) {
+	who := []string{cli.Dash(t.Person.Name)}
+	if t.Person.Birth.Date != "" {
+		who = append(who, "born "+t.Person.Birth.Date)
+	}
+	for _, d := range t.Person.Documents {
+		who = append(who, d.Number)
+	}
+	outcome := strings.ToUpper(strings.ReplaceAll(string(t.Outcome), "_", " "))
+	if t.Outcome == client.ManifestTravellerOutcomeNone {
+		outcome = "No lead"
+	}
+	cli.Row(w)
+	place := fmt.Sprintf("line %d", t.Line)
+	if t.Sheet != "" {
+		place += " of sheet " + t.Sheet
+	}
+	cli.Rowf(w, "%s: traveller %d, %s: %s", outcome, t.Position, place, strings.Join(who, ", "))
+	for _, warning := range t.Warnings {
+		cli.Row(w, "  warning: "+warning.Advice.En)
+	}
+	for _, s := range t.AskFor {
+		cli.Row(w, "  ask for: "+s.Advice.En)
+	}
+	for _, d := range t.Documents {
+		cli.Rowf(w, "  DOCUMENT %s (%s, report %s): %s", cli.NumberRange(d.Number, d.NumberTo), d.Status, d.ReportId, d.Notice.En)
+	}
+	for _, c := range t.Cues {
+		cli.Rowf(w, "  note (%s): %s", c.Code, c.Reason)
+	}
+	for _, c := range t.Candidates {
+		cli.WriteCandidate(w, c, partners)
+	}
+	if t.Truncated {
+		cli.Row(w, "  There are more candidates: raise --limit to see them.")
+	}
+}
