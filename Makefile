@@ -158,7 +158,7 @@ record-release: build models demo-faces ## pin what this commit offers and store
 e2e-calibrate: build models demo-faces ## a calibration fitted from VIGIE_TESTDATA's photos and adopted: minutes
 	VIGIE_CALIBRATE=1 $(E2E) -v -timeout 30m -run '^TestCalibrateFromPhotos$$'
 
-bench: bench-core bench-faces bench-search bench-morphs bench-recaptures bench-names bench-desk bench-cluster bench-regional bench-security ## all benchmarks
+bench: bench-core bench-faces bench-search bench-morphs bench-recaptures bench-names bench-desk bench-manifest bench-cluster bench-regional bench-security ## all benchmarks
 
 bench-core: build models demo-faces ## benchmarks/out/core.json and docs/benchmarks/core.md
 	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core
@@ -207,6 +207,11 @@ bench-desk: deps models var/bench/vigie-$(RELEASE) ## travellers at a real node:
 	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '$(LDFLAGS)' -o var/bench/vigie-nodlib ./cmd/vigie && \
 	$(GO) run ./benchmarks/cmd/bench -area desk -binary var/bench/vigie-nodlib -release var/bench/vigie-$(RELEASE) \
 	  -faces var/faces -names "$(VIGIE_TESTDATA)/names" $(BENCH)
+
+.PHONY: bench-manifest
+bench-manifest: build ## a manifest of 500 travellers against 500 single requests, at 100,000 entries
+	@if [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-manifest: no names in $(VIGIE_TESTDATA); set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	$(GO) run ./benchmarks/cmd/bench -area manifest -binary bin/vigie -names "$(VIGIE_TESTDATA)/names" $(BENCH)
 
 bench-names: ## name search: recall, false alerts, speed at a million names
 	@if [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-names: no labelled names in $(VIGIE_TESTDATA)/names; set VIGIE_TESTDATA" >&2; exit 0; fi; \

@@ -27,10 +27,11 @@ func main() {
 
 func run(ctx context.Context) error {
 	binary := flag.String("binary", "bin/vigie", "the program to measure")
-	area := flag.String("area", "core", "what to measure: core, faces, search, morphs, recaptures, names, desk, fusion, cluster, regional, security, security-requests, security-images")
+	area := flag.String("area", "core", "what to measure: core, faces, search, morphs, recaptures, names, desk, manifest, fusion, "+
+		"cluster, regional, security, security-requests, security-images")
 	dir := flag.String("faces", "", "for -area faces, search, morphs, recaptures, desk and fusion: DIR/<group>/<person>/<photo>.jpg")
 	portraits := flag.String("portraits", "", "for -area morphs and recaptures: the folder of consented portraits")
-	labelled := flag.String("names", "", "for -area names, desk and fusion: the folder of labelled names")
+	labelled := flag.String("names", "", "for -area names, desk, manifest and fusion: the folder of labelled names")
 	templates := flag.String("templates", "", "for -area desk and fusion: the folder that vigie evaluate faces --keep-cache left; \"\": the face engine makes them; for -area faces: a private folder that keeps them between runs")
 	list := flag.String("list", "", "for -area names-large and names-start: the list, a name a line")
 	peers := flag.String("peers", "", "for -area search: the program of benchmarks/peers; \"\" leaves FAISS and hnswlib out")
@@ -46,7 +47,7 @@ func run(ctx context.Context) error {
 	clients := flag.Int("clients", 0, "for -area cluster: one pass of the writes by so many clients, nothing is written; 0 for all")
 	within := flag.Duration("within", 2*time.Minute, "for -area security and its parts: how long events may be written, and requests or photos sent; they are judged as far as they came")
 	release := flag.String("release", "", "for -area desk: the earlier program that -binary is held against")
-	seed := flag.Uint64("seed", 2026, "for -area desk: the seed of lists and travellers")
+	seed := flag.Uint64("seed", 2026, "for -area desk and manifest: the seed of lists and travellers")
 	quick := flag.Bool("quick", false, "a short run that only shows that everything works")
 	flag.Parse()
 	photos := faceFlags{photos: *dir, models: *models, evalModels: *evalModels, templates: *templates, only: *only, out: *out, results: *results}
@@ -64,6 +65,8 @@ func run(ctx context.Context) error {
 		return measureFusion(ctx, photos, *labelled, *quick)
 	case "desk":
 		return measureDesk(ctx, deskFlags{photos, *binary, *release, *labelled, *seed, *quick})
+	case "manifest":
+		return measureManifest(ctx, deskFlags{photos, *binary, *release, *labelled, *seed, *quick})
 	case "cluster":
 		return measureCluster(ctx, *binary, *only, *clients, *quick, *out, *results)
 	case "regional":
