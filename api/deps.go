@@ -47,6 +47,8 @@ type Deps struct {
 	Services      Services
 	Disclosures   Disclosures
 
+	// Holders may be nil; then a dry run of an import does not find duplicate documents.
+	Holders DocumentHolders
 	// Distinctness may be nil; then no entry is flagged as singling nobody out.
 	Distinctness Distinctness
 }

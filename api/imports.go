@@ -159,6 +159,11 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 	if old != nil && same(old, e) {
 		return item{}, &gen.ImportResult{Line: line.Line, Outcome: gen.ImportResultOutcomeUnchanged, Id: string(id), Revision: int64(old.Revision)}, nil
 	}
+	if dry {
+		if err := s.findDuplicate(callOf(ctx), e, old); err != nil {
+			return item{}, nil, err
+		}
+	}
 	put.Entry, put.Assessment = *e, assessed(e, old, &line.Entry)
 	put.Entry.Extensions, put.Entry.Creation = nil, nil // the state machine keeps them
 	b, err := command.Marshal(put)

@@ -33,6 +33,7 @@ var matrix = map[string][]watchlist.Role{
 	"listProvisional": {watchlist.RoleSupervisor, admin}, "createProvisional": {watchlist.RoleSupervisor, admin}, "discardProvisional": {watchlist.RoleSupervisor, admin}, "acceptProvisional": {admin},
 	"eraseRecords": {admin}, "listErasures": {admin, watchlist.RoleAuditor},
 	"addFace": {admin}, "removeFace": {admin}, "importEntries": {admin}, "undoImport": {admin},
+	"readList": {admin}, "readValues": everyone,
 	"listReports": {watchlist.RoleSupervisor, admin}, "getReport": {watchlist.RoleSupervisor, admin},
 	"createReport": {admin}, "replaceReport": {admin}, "withdrawReport": {admin}, "importReports": {admin}, "undoReports": {admin},
 	"getCluster":        {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor, watchlist.RoleNode},
@@ -103,14 +104,14 @@ func TestRoleMatrix(t *testing.T) {
 		}
 		for _, role := range append(slices.Clone(everyone), "") {
 			t.Run(fmt.Sprintf("%s/%s", op.id, role), func(t *testing.T) {
-				cell(t, r, a, role, allowed)
+				tryRole(t, r, a, role, allowed)
 			})
 		}
 	}
 }
 
-// cell tries one role (or nobody) on one operation.
-func cell(t *testing.T, r *rig, a ask, role watchlist.Role, allowed []watchlist.Role) {
+// tryRole tries one role (or nobody) on one operation.
+func tryRole(t *testing.T, r *rig, a ask, role watchlist.Role, allowed []watchlist.Role) {
 	before := r.eventCount()
 	a.role = role
 	rec := r.do(a)

@@ -2267,6 +2267,97 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/imports/read:
+    post:
+      operationId: readList
+      tags: [imports]
+      summary: Read an office's list without writing it
+      description: |
+        Reads a list of wanted persons or of reported documents as `vigie import file` and
+        `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+        usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+        `list_too_large`); one that can't be read gives 422 `list_unreadable`.
+
+        Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
+        `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
+        lines: answer it and send the file again.
+      x-permission: imports.write
+      x-audit: read
+      x-max-body: 50331648
+      x-max-values: 524288
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ListRequest'}
+            example: {file: Tm9tO1Byw6lub20KRElBTExPO01hbWFkb3UK, set: {category: smuggler, action: locate}}
+      responses:
+        '200':
+          description: How the file was read, and its lines.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ListReading'}
+              example:
+                format: csv
+                columns: [{column: 1, header: Nom, field: surname}, {column: 2, header: Prénom, field: given}]
+                fields: [name, surname, given, unused]
+                question: {line: 0, code: fields_missing, detail: 'the file does not say offence: set each for all lines'}
+                missing: [offence]
+                count: 0
+                lines: []
+                problems: []
+                warnings: []
+                skipped: []
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/values/read:
+    post:
+      operationId: readValues
+      tags: [imports]
+      summary: Read dates, countries and numbers as people type them
+      description: |
+        For forms: gives the reading that an import would give each text. Nothing is searched,
+        kept or audited. A text that can't be read for certain gets a `problem`, with 200.
+      x-permission: own
+      x-audit: none
+      x-max-body: 65536
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/TypedValues'}
+            example: {date_order: day_first, values: [{kind: birth, text: vers 1980}, {kind: countries, text: Sénégalaise}]}
+      responses:
+        '200':
+          description: The readings, in the order of the texts.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ValueReadings'}
+              example: {values: [{birth: {date: '1978', to: '1982'}}, {countries: [SEN]}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/imports/{batch}/entries:
     post:
       operationId: importEntries
@@ -7509,6 +7600,125 @@ components:
       required: [reason]
       properties:
         reason: {type: string, minLength: 3, maxLength: 500, pattern: '\S'}
+
+    DateOrder: {type: string, description: 'Whether 03/04/1984 has the day or the month first.', enum: [day_first, month_first]}
+
+    ListRequest:
+      type: object
+      additionalProperties: false
+      required: [file]
+      properties:
+        file: {type: string, format: byte}
+        kind: {type: string, enum: [entries, documents], description: 'Default `entries`.'}
+        set: {$ref: '#/components/schemas/ListSettings'}
+        columns: {$ref: '#/components/schemas/ListSettings'}
+        values: {$ref: '#/components/schemas/ListSettings'}
+        sheet: {type: string, maxLength: 200, description: 'The sheet to read, where several hold a list.'}
+        date_order: {$ref: '#/components/schemas/DateOrder'}
+        photo_files:
+          description: The paths of the photo files that the caller has. Each line's `photo_files` are among them.
+          type: array
+          maxItems: 200000
+          items: {type: string, maxLength: 1000}
+        rejected:
+          description: Asks for `rejected_rows` in place of `lines`, with these reasons.
+          type: array
+          maxItems: 100000
+          items: {$ref: '#/components/schemas/ListProblem'}
+
+    ListSettings:
+      description: |
+        As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
+        by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
+      type: object
+      maxProperties: 256
+      additionalProperties: {type: string, maxLength: 4000}
+
+    ListProblem:
+      type: object
+      additionalProperties: false
+      required: [line, detail]
+      properties:
+        line: {type: integer, minimum: 0, description: '0 for what concerns the whole file.'}
+        field: {type: string, maxLength: 200, description: 'The header of a column, or a JSON pointer into the entry.'}
+        code: {type: string, maxLength: 64}
+        detail: {type: string, maxLength: 1000}
+
+    ListColumn:
+      type: object
+      additionalProperties: false
+      required: [column, header, field]
+      properties:
+        column: {type: integer, description: 'From 1.'}
+        header: {type: string}
+        field: {type: string, description: 'One of `fields`, or `row_counter`.'}
+        date_order: {type: string, description: '`day_first`, `month_first` or `year_first`, where it matters and is settled.'}
+        date_order_by: {type: string, description: 'What settled it: `option`, `values`, `header`, `other_columns`, `language`; or `open`.'}
+
+    ListLine:
+      description: A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`.
+      type: object
+      additionalProperties: false
+      required: [line]
+      properties:
+        line: {type: integer}
+        entry: {$ref: '#/components/schemas/EntryInput'}
+        report: {$ref: '#/components/schemas/ReportInput'}
+        photo_files: {type: array, description: 'For the caller to add to `faces`.', items: {type: string}}
+
+    ListReading:
+      type: object
+      additionalProperties: false
+      required: [columns, fields, count, lines, problems, warnings, skipped]
+      properties:
+        format: {type: string}
+        encoding: {type: string}
+        separator: {type: string}
+        sheets: {type: array, description: 'The sheets that have the headers of a list.', items: {type: string}}
+        columns: {type: array, items: {$ref: '#/components/schemas/ListColumn'}}
+        fields: {type: array, description: 'What a column can be read as.', items: {type: string}}
+        question: {$ref: '#/components/schemas/ListProblem'}
+        missing: {type: array, description: 'With the question `fields_missing`: what `set` must give.', items: {type: string}}
+        count: {type: integer, description: 'The persons or documents of the file, with those that have problems.'}
+        lines: {type: array, items: {$ref: '#/components/schemas/ListLine'}}
+        problems: {type: array, description: 'Of the lines that are not in `lines`.', items: {$ref: '#/components/schemas/ListProblem'}}
+        warnings: {type: array, items: {$ref: '#/components/schemas/ListProblem'}}
+        skipped: {type: array, description: 'Titles and footers.', items: {$ref: '#/components/schemas/ListProblem'}}
+        rejected_rows: {type: string, format: byte, description: 'A workbook (xlsx) of the `rejected` rows of a table, with their reasons.'}
+
+    TypedValues:
+      type: object
+      additionalProperties: false
+      required: [values]
+      properties:
+        date_order: {$ref: '#/components/schemas/DateOrder'}
+        values: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/TypedValue'}}
+
+    TypedValue:
+      type: object
+      additionalProperties: false
+      required: [kind, text]
+      properties:
+        kind: {type: string, enum: [birth, past_date, future_date, countries, document_number]}
+        text: {type: string, maxLength: 400}
+
+    ValueReadings:
+      type: object
+      additionalProperties: false
+      required: [values]
+      properties:
+        values: {type: array, items: {$ref: '#/components/schemas/ValueReading'}}
+
+    ValueReading:
+      description: Has the field of the text's kind, or a `problem`. It is empty for a text such as "néant".
+      type: object
+      additionalProperties: false
+      properties:
+        birth: {$ref: '#/components/schemas/Birth'}
+        date: {$ref: '#/components/schemas/PartialDate'}
+        countries: {type: array, items: {$ref: '#/components/schemas/Country'}}
+        document_number: {type: string}
+        problem: {$ref: '#/components/schemas/FieldProblem'}
 
     ImportRequest:
       type: object

@@ -71,6 +71,8 @@ var problemKinds = map[string]kind{
 
 	"exists":             {409, "Already exists", "The id or login is taken.", 0},
 	"duplicate_person":   {409, "The person is on the list already", "errors names the entry that has the same document. Change that one, or say in distinct_from why they are two people.", 0},
+	"list_unreadable":    {422, "The list can't be read", "errors names the cause and the remedy.", 0},
+	"list_too_large":     {413, "The list is too large", "errors names the limit.", 0},
 	"duplicate_face":     {409, "Face already enrolled", "The entry has this very photo or template: another photo of the person adds something.", 0},
 	"not_confirmed":      {409, "Nobody has confirmed it", "The record is no hit, and the file holds a listed person's data. Ask for it with unconfirmed if a court looks into a mistake.", 0},
 	"bad_transition":     {409, "The lifecycle doesn't allow it", "What is withdrawn stays withdrawn; an entry can't go back to draft.", 0},

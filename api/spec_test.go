@@ -94,7 +94,7 @@ func checkResponses(t *testing.T, where string, op *openapi3.Operation) {
 // of codes to words.
 func TestObjectsAreClosed(t *testing.T) {
 	doc := contractDoc(t)
-	open := []string{"StringMap"}
+	open := []string{"StringMap", "ListSettings"}
 	for name, ref := range doc.Components.Schemas {
 		walkSchema(name, ref, func(where string, s *openapi3.Schema) {
 			if !s.Type.Is("object") || slices.Contains(open, where) {

@@ -2,6 +2,7 @@ package api
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -232,15 +233,16 @@ func rule(x *openapi3.SchemaError) (code, detail string) {
 	case "enum":
 		return "unknown_value", "allowed here: " + known(enumValues(x.Schema))
 	case "type", "nullable":
-		return "wrong_type", "not of the type that the contract says"
+		return "wrong_type", "the JSON type must be " + strings.Join(x.Schema.Type.Slice(), " or ")
 	case "format", "pattern":
-		return "malformed", "not in the form that the contract says"
+		return "malformed", describeForm(x.Schema)
 	case "minLength", "minItems", "minProperties":
-		return "too_short", "less than the contract allows"
+		return "too_short", describeSize("at least", x.SchemaField, max(x.Schema.MinLength, x.Schema.MinItems, x.Schema.MinProps))
 	case "maxLength", "maxItems", "maxProperties":
-		return "too_long", "more than the contract allows"
+		limit := cmp.Or(x.Schema.MaxLength, x.Schema.MaxItems, x.Schema.MaxProps, new(uint64))
+		return "too_long", describeSize("at most", x.SchemaField, *limit)
 	case "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf":
-		return "out_of_range", "outside the range that the contract allows"
+		return "out_of_range", describeRange(x.Schema)
 	}
 	return "invalid", "not as the contract says"
 }

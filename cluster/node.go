@@ -314,6 +314,11 @@ func (n *Node) ID() watchlist.NodeID { return n.id.Node }
 // Registry is the node's replicated state, for reading.
 func (n *Node) Registry() *registry.Store { return n.rep.Registry }
 
+// DocumentHolders returns the ids of a country's own entries that may hold a normalised document number.
+func (n *Node) DocumentHolders(country watchlist.Country, number string) []watchlist.EntryID {
+	return n.rep.FSM.DocumentHolders(country, number)
+}
+
 // Blobs is the node's photo store.
 func (n *Node) Blobs() *blob.Store { return n.blobs }
 

@@ -327,6 +327,24 @@ func (e DataKeysAuthorityStep) Valid() bool {
 	}
 }
 
+// Defines values for DateOrder.
+const (
+	DateOrderDayFirst   DateOrder = "day_first"
+	DateOrderMonthFirst DateOrder = "month_first"
+)
+
+// Valid indicates whether the value is a known member of the DateOrder enum.
+func (e DateOrder) Valid() bool {
+	switch e {
+	case DateOrderDayFirst:
+		return true
+	case DateOrderMonthFirst:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for DiskState.
 const (
 	DiskStateCorrupt DiskState = "corrupt"
@@ -864,6 +882,24 @@ func (e LeadOutcome) Valid() bool {
 	case LeadOutcomeNone:
 		return true
 	case LeadOutcomeRefer:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ListRequestKind.
+const (
+	ListRequestKindDocuments ListRequestKind = "documents"
+	ListRequestKindEntries   ListRequestKind = "entries"
+)
+
+// Valid indicates whether the value is a known member of the ListRequestKind enum.
+func (e ListRequestKind) Valid() bool {
+	switch e {
+	case ListRequestKindDocuments:
+		return true
+	case ListRequestKindEntries:
 		return true
 	default:
 		return false
@@ -1425,6 +1461,33 @@ func (e TextIndexState) Valid() bool {
 	case TextIndexStateReady:
 		return true
 	case TextIndexStateRefreshing:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for TypedValueKind.
+const (
+	TypedValueKindBirth          TypedValueKind = "birth"
+	TypedValueKindCountries      TypedValueKind = "countries"
+	TypedValueKindDocumentNumber TypedValueKind = "document_number"
+	TypedValueKindFutureDate     TypedValueKind = "future_date"
+	TypedValueKindPastDate       TypedValueKind = "past_date"
+)
+
+// Valid indicates whether the value is a known member of the TypedValueKind enum.
+func (e TypedValueKind) Valid() bool {
+	switch e {
+	case TypedValueKindBirth:
+		return true
+	case TypedValueKindCountries:
+		return true
+	case TypedValueKindDocumentNumber:
+		return true
+	case TypedValueKindFutureDate:
+		return true
+	case TypedValueKindPastDate:
 		return true
 	default:
 		return false
@@ -2707,6 +2770,9 @@ type DataKeys struct {
 
 // DataKeysAuthorityStep `settled`: there is one. Otherwise another takes its place: members begin to accept it (`accepting`), take certificates of it (`certifying`), and all have done so (`ready`).
 type DataKeysAuthorityStep string
+
+// DateOrder Whether 03/04/1984 has the day or the month first.
+type DateOrder string
 
 // Deadlines The cluster's own entries that their owner has to look at. Counted every minute at most, and less often on a long list.
 type Deadlines struct {
@@ -4043,6 +4109,116 @@ type Links struct {
 	// Notice One short instruction for whoever takes the photo or reads the document.
 	Notice Advice `json:"notice,omitempty,omitzero"`
 }
+
+// ListColumn defines model for ListColumn.
+type ListColumn struct {
+	// Column From 1.
+	Column int `json:"column"`
+
+	// DateOrder `day_first`, `month_first` or `year_first`, where it matters and is settled.
+	DateOrder string `json:"date_order,omitempty,omitzero"`
+
+	// DateOrderBy What settled it: `option`, `values`, `header`, `other_columns`, `language`; or `open`.
+	DateOrderBy string `json:"date_order_by,omitempty,omitzero"`
+
+	// Field One of `fields`, or `row_counter`.
+	Field  string `json:"field"`
+	Header string `json:"header"`
+}
+
+// ListLine A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`.
+type ListLine struct {
+	Entry EntryInput `json:"entry,omitempty,omitzero"`
+	Line  int        `json:"line"`
+
+	// PhotoFiles For the caller to add to `faces`.
+	PhotoFiles []string `json:"photo_files,omitempty,omitzero"`
+
+	// Report A document, or with `number_to` a run of documents. Nothing here names a person.
+	Report ReportInput `json:"report,omitempty,omitzero"`
+}
+
+// ListProblem defines model for ListProblem.
+type ListProblem struct {
+	Code   string `json:"code,omitempty,omitzero"`
+	Detail string `json:"detail"`
+
+	// Field The header of a column, or a JSON pointer into the entry.
+	Field string `json:"field,omitempty,omitzero"`
+
+	// Line 0 for what concerns the whole file.
+	Line int `json:"line"`
+}
+
+// ListReading defines model for ListReading.
+type ListReading struct {
+	Columns []ListColumn `json:"columns"`
+
+	// Count The persons or documents of the file, with those that have problems.
+	Count    int    `json:"count"`
+	Encoding string `json:"encoding,omitempty,omitzero"`
+
+	// Fields What a column can be read as.
+	Fields []string   `json:"fields"`
+	Format string     `json:"format,omitempty,omitzero"`
+	Lines  []ListLine `json:"lines"`
+
+	// Missing With the question `fields_missing`: what `set` must give.
+	Missing []string `json:"missing,omitempty,omitzero"`
+
+	// Problems Of the lines that are not in `lines`.
+	Problems []ListProblem `json:"problems"`
+	Question ListProblem   `json:"question,omitempty,omitzero"`
+
+	// RejectedRows A workbook (xlsx) of the `rejected` rows of a table, with their reasons.
+	RejectedRows []byte `json:"rejected_rows,omitempty,omitzero"`
+	Separator    string `json:"separator,omitempty,omitzero"`
+
+	// Sheets The sheets that have the headers of a list.
+	Sheets []string `json:"sheets,omitempty,omitzero"`
+
+	// Skipped Titles and footers.
+	Skipped  []ListProblem `json:"skipped"`
+	Warnings []ListProblem `json:"warnings"`
+}
+
+// ListRequest defines model for ListRequest.
+type ListRequest struct {
+	// Columns As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
+	// by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
+	Columns ListSettings `json:"columns,omitempty,omitzero"`
+
+	// DateOrder Whether 03/04/1984 has the day or the month first.
+	DateOrder DateOrder `json:"date_order,omitempty,omitzero"`
+	File      []byte    `json:"file"`
+
+	// Kind Default `entries`.
+	Kind ListRequestKind `json:"kind,omitempty,omitzero"`
+
+	// PhotoFiles The paths of the photo files that the caller has. Each line's `photo_files` are among them.
+	PhotoFiles []string `json:"photo_files,omitempty,omitzero"`
+
+	// Rejected Asks for `rejected_rows` in place of `lines`, with these reasons.
+	Rejected []ListProblem `json:"rejected,omitempty,omitzero"`
+
+	// Set As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
+	// by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
+	Set ListSettings `json:"set,omitempty,omitzero"`
+
+	// Sheet The sheet to read, where several hold a list.
+	Sheet string `json:"sheet,omitempty,omitzero"`
+
+	// Values As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
+	// by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
+	Values ListSettings `json:"values,omitempty,omitzero"`
+}
+
+// ListRequestKind Default `entries`.
+type ListRequestKind string
+
+// ListSettings As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
+// by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
+type ListSettings map[string]string
 
 // Login defines model for Login.
 type Login = string
@@ -5861,6 +6037,22 @@ type TokenPair struct {
 	Score float64 `json:"score"`
 }
 
+// TypedValue defines model for TypedValue.
+type TypedValue struct {
+	Kind TypedValueKind `json:"kind"`
+	Text string         `json:"text"`
+}
+
+// TypedValueKind defines model for TypedValue.Kind.
+type TypedValueKind string
+
+// TypedValues defines model for TypedValues.
+type TypedValues struct {
+	// DateOrder Whether 03/04/1984 has the day or the month first.
+	DateOrder DateOrder    `json:"date_order,omitempty,omitzero"`
+	Values    []TypedValue `json:"values"`
+}
+
 // UndoReport defines model for UndoReport.
 type UndoReport struct {
 	Batch BatchId `json:"batch"`
@@ -5934,6 +6126,23 @@ type UserWritten struct {
 
 // Uuid defines model for Uuid.
 type Uuid = string
+
+// ValueReading Has the field of the text's kind, or a `problem`. It is empty for a text such as "néant".
+type ValueReading struct {
+	// Birth A partial date, or a range when `to` is given.
+	Birth     Birth     `json:"birth,omitempty,omitzero"`
+	Countries []Country `json:"countries,omitempty,omitzero"`
+
+	// Date YYYY, YYYY-MM or YYYY-MM-DD.
+	Date           PartialDate  `json:"date,omitempty,omitzero"`
+	DocumentNumber string       `json:"document_number,omitempty,omitzero"`
+	Problem        FieldProblem `json:"problem,omitempty,omitzero"`
+}
+
+// ValueReadings defines model for ValueReadings.
+type ValueReadings struct {
+	Values []ValueReading `json:"values"`
+}
 
 // Verdict What became of a candidate; a confirmed one is a hit.
 type Verdict string
@@ -7048,6 +7257,9 @@ type JudgePhotoJSONRequestBody = QualityRequest
 // JudgePhotoMultipartRequestBody defines body for JudgePhoto for multipart/form-data ContentType.
 type JudgePhotoMultipartRequestBody JudgePhotoMultipartBody
 
+// ReadListJSONRequestBody defines body for ReadList for application/json ContentType.
+type ReadListJSONRequestBody = ListRequest
+
 // ImportEntriesJSONRequestBody defines body for ImportEntries for application/json ContentType.
 type ImportEntriesJSONRequestBody = ImportRequest
 
@@ -7146,6 +7358,9 @@ type UpdateUserApplicationMergePatchPlusJSONRequestBody = UserPatch
 
 // LiftStopJSONRequestBody defines body for LiftStop for application/json ContentType.
 type LiftStopJSONRequestBody = ReasonInput
+
+// ReadValuesJSONRequestBody defines body for ReadValues for application/json ContentType.
+type ReadValuesJSONRequestBody = TypedValues
 
 // SetWebhookJSONRequestBody defines body for SetWebhook for application/json ContentType.
 type SetWebhookJSONRequestBody = WebhookInput
@@ -8430,6 +8645,38 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/hit-reports/{adjudication}/acknowledge (the `AcknowledgeHitReport` operationId).
 	AcknowledgeHitReport(ctx context.Context, adjudication AdjudicationId, params *AcknowledgeHitReportParams, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// ReadListWithBody Read an office's list without writing it
+	//
+	// Reads a list of wanted persons or of reported documents as `vigie import file` and
+	// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+	// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+	// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
+	//
+	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
+	// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
+	// lines: answer it and send the file again.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/imports/read (the `ReadList` operationId).
+	ReadListWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ReadList Read an office's list without writing it
+	//
+	// Reads a list of wanted persons or of reported documents as `vigie import file` and
+	// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+	// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+	// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
+	//
+	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
+	// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
+	// lines: answer it and send the file again.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/imports/read (the `ReadList` operationId).
+	ReadList(ctx context.Context, body ReadListJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// ImportEntriesWithBody Write up to 256 entries of a batch
 	//
 	// Each line stands alone: a bad one is rejected and the others are
@@ -9473,6 +9720,26 @@ type ClientInterface interface {
 	//
 	// Corresponds with DELETE /v1/users/{user}/passkeys/{passkey} (the `RemoveUserPasskey` operationId).
 	RemoveUserPasskey(ctx context.Context, user UserId, passkey PasskeyId, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ReadValuesWithBody Read dates, countries and numbers as people type them
+	//
+	// For forms: gives the reading that an import would give each text. Nothing is searched,
+	// kept or audited. A text that can't be read for certain gets a `problem`, with 200.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/values/read (the `ReadValues` operationId).
+	ReadValuesWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ReadValues Read dates, countries and numbers as people type them
+	//
+	// For forms: gives the reading that an import would give each text. Nothing is searched,
+	// kept or audited. A text that can't be read for certain gets a `problem`, with 200.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/values/read (the `ReadValues` operationId).
+	ReadValues(ctx context.Context, body ReadValuesJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListWebhooks Who outside is told of the second line's records
 	//
@@ -11712,6 +11979,58 @@ func (c *Raw) AcknowledgeHitReport(ctx context.Context, adjudication Adjudicatio
 	return c.Client.Do(req)
 }
 
+// ReadListWithBody Read an office's list without writing it
+//
+// Reads a list of wanted persons or of reported documents as `vigie import file` and
+// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
+//
+// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
+// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
+// lines: answer it and send the file again.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/imports/read (the `ReadList` operationId).
+func (c *Raw) ReadListWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewReadListRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ReadList Read an office's list without writing it
+//
+// Reads a list of wanted persons or of reported documents as `vigie import file` and
+// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
+//
+// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
+// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
+// lines: answer it and send the file again.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/imports/read (the `ReadList` operationId).
+func (c *Raw) ReadList(ctx context.Context, body ReadListJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewReadListRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // ImportEntriesWithBody Write up to 256 entries of a batch
 //
 // Each line stands alone: a bad one is rejected and the others are
@@ -13696,6 +14015,46 @@ func (c *Raw) ListUserPasskeys(ctx context.Context, user UserId, reqEditors ...R
 // Corresponds with DELETE /v1/users/{user}/passkeys/{passkey} (the `RemoveUserPasskey` operationId).
 func (c *Raw) RemoveUserPasskey(ctx context.Context, user UserId, passkey PasskeyId, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewRemoveUserPasskeyRequest(c.Server, user, passkey)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ReadValuesWithBody Read dates, countries and numbers as people type them
+//
+// For forms: gives the reading that an import would give each text. Nothing is searched,
+// kept or audited. A text that can't be read for certain gets a `problem`, with 200.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/values/read (the `ReadValues` operationId).
+func (c *Raw) ReadValuesWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewReadValuesRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ReadValues Read dates, countries and numbers as people type them
+//
+// For forms: gives the reading that an import would give each text. Nothing is searched,
+// kept or audited. A text that can't be read for certain gets a `problem`, with 200.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/values/read (the `ReadValues` operationId).
+func (c *Raw) ReadValues(ctx context.Context, body ReadValuesJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewReadValuesRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -17305,6 +17664,46 @@ func NewAcknowledgeHitReportRequest(server string, adjudication AdjudicationId, 
 	return req, nil
 }
 
+// NewReadListRequest calls the generic ReadList builder with application/json body
+func NewReadListRequest(server string, body ReadListJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewReadListRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewReadListRequestWithBody constructs an http.Request for the ReadList method, with any body, and a specified content type
+func NewReadListRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/imports/read")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
 // NewImportEntriesRequest calls the generic ImportEntries builder with application/json body
 func NewImportEntriesRequest(server string, batch BatchId, params *ImportEntriesParams, body ImportEntriesJSONRequestBody) (*http.Request, error) {
 	var bodyReader io.Reader
@@ -20494,6 +20893,46 @@ func NewRemoveUserPasskeyRequest(server string, user UserId, passkey PasskeyId) 
 	return req, nil
 }
 
+// NewReadValuesRequest calls the generic ReadValues builder with application/json body
+func NewReadValuesRequest(server string, body ReadValuesJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewReadValuesRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewReadValuesRequestWithBody constructs an http.Request for the ReadValues method, with any body, and a specified content type
+func NewReadValuesRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/values/read")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
 // NewListWebhooksRequest constructs an http.Request for the ListWebhooks method
 func NewListWebhooksRequest(server string, params *ListWebhooksParams) (*http.Request, error) {
 	var err error
@@ -21971,6 +22410,38 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/hit-reports/{adjudication}/acknowledge (the `AcknowledgeHitReport` operationId).
 	AcknowledgeHitReportWithResponse(ctx context.Context, adjudication AdjudicationId, params *AcknowledgeHitReportParams, reqEditors ...RequestEditorFn) (*AcknowledgeHitReportResponse, error)
 
+	// ReadListWithBodyWithResponse Read an office's list without writing it
+	//
+	// Reads a list of wanted persons or of reported documents as `vigie import file` and
+	// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+	// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+	// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
+	//
+	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
+	// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
+	// lines: answer it and send the file again.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/imports/read (the `ReadList` operationId).
+	ReadListWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ReadListResponse, error)
+
+	// ReadListWithResponse Read an office's list without writing it
+	//
+	// Reads a list of wanted persons or of reported documents as `vigie import file` and
+	// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+	// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+	// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
+	//
+	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
+	// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
+	// lines: answer it and send the file again.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/imports/read (the `ReadList` operationId).
+	ReadListWithResponse(ctx context.Context, body ReadListJSONRequestBody, reqEditors ...RequestEditorFn) (*ReadListResponse, error)
+
 	// ImportEntriesWithBodyWithResponse Write up to 256 entries of a batch
 	//
 	// Each line stands alone: a bad one is rejected and the others are
@@ -23076,6 +23547,26 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with DELETE /v1/users/{user}/passkeys/{passkey} (the `RemoveUserPasskey` operationId).
 	RemoveUserPasskeyWithResponse(ctx context.Context, user UserId, passkey PasskeyId, reqEditors ...RequestEditorFn) (*RemoveUserPasskeyResponse, error)
+
+	// ReadValuesWithBodyWithResponse Read dates, countries and numbers as people type them
+	//
+	// For forms: gives the reading that an import would give each text. Nothing is searched,
+	// kept or audited. A text that can't be read for certain gets a `problem`, with 200.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/values/read (the `ReadValues` operationId).
+	ReadValuesWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ReadValuesResponse, error)
+
+	// ReadValuesWithResponse Read dates, countries and numbers as people type them
+	//
+	// For forms: gives the reading that an import would give each text. Nothing is searched,
+	// kept or audited. A text that can't be read for certain gets a `problem`, with 200.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/values/read (the `ReadValues` operationId).
+	ReadValuesWithResponse(ctx context.Context, body ReadValuesJSONRequestBody, reqEditors ...RequestEditorFn) (*ReadValuesResponse, error)
 
 	// ListWebhooksWithResponse Who outside is told of the second line's records
 	//
@@ -25692,6 +26183,47 @@ func (r AcknowledgeHitReportResponse) ContentType() string {
 	return ""
 }
 
+type ReadListResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *ListReading
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ReadListResponse) GetJSON200() *ListReading {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ReadListResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ReadListResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ReadListResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ReadListResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ImportEntriesResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -28198,6 +28730,47 @@ func (r RemoveUserPasskeyResponse) ContentType() string {
 	return ""
 }
 
+type ReadValuesResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *ValueReadings
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ReadValuesResponse) GetJSON200() *ValueReadings {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ReadValuesResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ReadValuesResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ReadValuesResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ReadValuesResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ListWebhooksResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -30205,6 +30778,50 @@ func (c *ClientWithResponses) AcknowledgeHitReportWithResponse(ctx context.Conte
 	return ParseAcknowledgeHitReportResponse(rsp)
 }
 
+// ReadListWithBodyWithResponse Read an office's list without writing it
+//
+// Reads a list of wanted persons or of reported documents as `vigie import file` and
+// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
+//
+// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
+// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
+// lines: answer it and send the file again.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/imports/read (the `ReadList` operationId).
+func (c *ClientWithResponses) ReadListWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ReadListResponse, error) {
+	rsp, err := c.ReadListWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseReadListResponse(rsp)
+}
+
+// ReadListWithResponse Read an office's list without writing it
+//
+// Reads a list of wanted persons or of reported documents as `vigie import file` and
+// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
+//
+// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
+// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
+// lines: answer it and send the file again.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/imports/read (the `ReadList` operationId).
+func (c *ClientWithResponses) ReadListWithResponse(ctx context.Context, body ReadListJSONRequestBody, reqEditors ...RequestEditorFn) (*ReadListResponse, error) {
+	rsp, err := c.ReadList(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseReadListResponse(rsp)
+}
+
 // ImportEntriesWithBodyWithResponse Write up to 256 entries of a batch
 //
 // Each line stands alone: a bad one is rejected and the others are
@@ -31881,6 +32498,38 @@ func (c *ClientWithResponses) RemoveUserPasskeyWithResponse(ctx context.Context,
 	return ParseRemoveUserPasskeyResponse(rsp)
 }
 
+// ReadValuesWithBodyWithResponse Read dates, countries and numbers as people type them
+//
+// For forms: gives the reading that an import would give each text. Nothing is searched,
+// kept or audited. A text that can't be read for certain gets a `problem`, with 200.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/values/read (the `ReadValues` operationId).
+func (c *ClientWithResponses) ReadValuesWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ReadValuesResponse, error) {
+	rsp, err := c.ReadValuesWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseReadValuesResponse(rsp)
+}
+
+// ReadValuesWithResponse Read dates, countries and numbers as people type them
+//
+// For forms: gives the reading that an import would give each text. Nothing is searched,
+// kept or audited. A text that can't be read for certain gets a `problem`, with 200.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/values/read (the `ReadValues` operationId).
+func (c *ClientWithResponses) ReadValuesWithResponse(ctx context.Context, body ReadValuesJSONRequestBody, reqEditors ...RequestEditorFn) (*ReadValuesResponse, error) {
+	rsp, err := c.ReadValues(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseReadValuesResponse(rsp)
+}
+
 // ListWebhooksWithResponse Who outside is told of the second line's records
 //
 // How far each receiver is, and why it did not take a message, is noted every five minutes.
@@ -33532,6 +34181,32 @@ func ParseAcknowledgeHitReportResponse(rsp *http.Response) (*AcknowledgeHitRepor
 	return response, nil
 }
 
+// ParseReadListResponse parses an HTTP response from a ReadListWithResponse call
+func ParseReadListResponse(rsp *http.Response) (*ReadListResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ReadListResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest ListReading
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
 // ParseImportEntriesResponse parses an HTTP response from a ImportEntriesWithResponse call
 func ParseImportEntriesResponse(rsp *http.Response) (*ImportEntriesResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -35058,6 +35733,32 @@ func ParseRemoveUserPasskeyResponse(rsp *http.Response) (*RemoveUserPasskeyRespo
 	response := &RemoveUserPasskeyResponse{
 		Body:         bodyBytes,
 		HTTPResponse: rsp,
+	}
+
+	return response, nil
+}
+
+// ParseReadValuesResponse parses an HTTP response from a ReadValuesWithResponse call
+func ParseReadValuesResponse(rsp *http.Response) (*ReadValuesResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ReadValuesResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest ValueReadings
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
 	}
 
 	return response, nil

@@ -328,6 +328,24 @@ func (e DataKeysAuthorityStep) Valid() bool {
 	}
 }
 
+// Defines values for DateOrder.
+const (
+	DateOrderDayFirst   DateOrder = "day_first"
+	DateOrderMonthFirst DateOrder = "month_first"
+)
+
+// Valid indicates whether the value is a known member of the DateOrder enum.
+func (e DateOrder) Valid() bool {
+	switch e {
+	case DateOrderDayFirst:
+		return true
+	case DateOrderMonthFirst:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for DiskState.
 const (
 	DiskStateCorrupt DiskState = "corrupt"
@@ -865,6 +883,24 @@ func (e LeadOutcome) Valid() bool {
 	case LeadOutcomeNone:
 		return true
 	case LeadOutcomeRefer:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ListRequestKind.
+const (
+	ListRequestKindDocuments ListRequestKind = "documents"
+	ListRequestKindEntries   ListRequestKind = "entries"
+)
+
+// Valid indicates whether the value is a known member of the ListRequestKind enum.
+func (e ListRequestKind) Valid() bool {
+	switch e {
+	case ListRequestKindDocuments:
+		return true
+	case ListRequestKindEntries:
 		return true
 	default:
 		return false
@@ -1426,6 +1462,33 @@ func (e TextIndexState) Valid() bool {
 	case TextIndexStateReady:
 		return true
 	case TextIndexStateRefreshing:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for TypedValueKind.
+const (
+	TypedValueKindBirth          TypedValueKind = "birth"
+	TypedValueKindCountries      TypedValueKind = "countries"
+	TypedValueKindDocumentNumber TypedValueKind = "document_number"
+	TypedValueKindFutureDate     TypedValueKind = "future_date"
+	TypedValueKindPastDate       TypedValueKind = "past_date"
+)
+
+// Valid indicates whether the value is a known member of the TypedValueKind enum.
+func (e TypedValueKind) Valid() bool {
+	switch e {
+	case TypedValueKindBirth:
+		return true
+	case TypedValueKindCountries:
+		return true
+	case TypedValueKindDocumentNumber:
+		return true
+	case TypedValueKindFutureDate:
+		return true
+	case TypedValueKindPastDate:
 		return true
 	default:
 		return false
@@ -2708,6 +2771,9 @@ type DataKeys struct {
 
 // DataKeysAuthorityStep `settled`: there is one. Otherwise another takes its place: members begin to accept it (`accepting`), take certificates of it (`certifying`), and all have done so (`ready`).
 type DataKeysAuthorityStep string
+
+// DateOrder Whether 03/04/1984 has the day or the month first.
+type DateOrder string
 
 // Deadlines The cluster's own entries that their owner has to look at. Counted every minute at most, and less often on a long list.
 type Deadlines struct {
@@ -4044,6 +4110,116 @@ type Links struct {
 	// Notice One short instruction for whoever takes the photo or reads the document.
 	Notice Advice `json:"notice,omitempty,omitzero"`
 }
+
+// ListColumn defines model for ListColumn.
+type ListColumn struct {
+	// Column From 1.
+	Column int `json:"column"`
+
+	// DateOrder `day_first`, `month_first` or `year_first`, where it matters and is settled.
+	DateOrder string `json:"date_order,omitempty,omitzero"`
+
+	// DateOrderBy What settled it: `option`, `values`, `header`, `other_columns`, `language`; or `open`.
+	DateOrderBy string `json:"date_order_by,omitempty,omitzero"`
+
+	// Field One of `fields`, or `row_counter`.
+	Field  string `json:"field"`
+	Header string `json:"header"`
+}
+
+// ListLine A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`.
+type ListLine struct {
+	Entry EntryInput `json:"entry,omitempty,omitzero"`
+	Line  int        `json:"line"`
+
+	// PhotoFiles For the caller to add to `faces`.
+	PhotoFiles []string `json:"photo_files,omitempty,omitzero"`
+
+	// Report A document, or with `number_to` a run of documents. Nothing here names a person.
+	Report ReportInput `json:"report,omitempty,omitzero"`
+}
+
+// ListProblem defines model for ListProblem.
+type ListProblem struct {
+	Code   string `json:"code,omitempty,omitzero"`
+	Detail string `json:"detail"`
+
+	// Field The header of a column, or a JSON pointer into the entry.
+	Field string `json:"field,omitempty,omitzero"`
+
+	// Line 0 for what concerns the whole file.
+	Line int `json:"line"`
+}
+
+// ListReading defines model for ListReading.
+type ListReading struct {
+	Columns []ListColumn `json:"columns"`
+
+	// Count The persons or documents of the file, with those that have problems.
+	Count    int    `json:"count"`
+	Encoding string `json:"encoding,omitempty,omitzero"`
+
+	// Fields What a column can be read as.
+	Fields []string   `json:"fields"`
+	Format string     `json:"format,omitempty,omitzero"`
+	Lines  []ListLine `json:"lines"`
+
+	// Missing With the question `fields_missing`: what `set` must give.
+	Missing []string `json:"missing,omitempty,omitzero"`
+
+	// Problems Of the lines that are not in `lines`.
+	Problems []ListProblem `json:"problems"`
+	Question ListProblem   `json:"question,omitempty,omitzero"`
+
+	// RejectedRows A workbook (xlsx) of the `rejected` rows of a table, with their reasons.
+	RejectedRows []byte `json:"rejected_rows,omitempty,omitzero"`
+	Separator    string `json:"separator,omitempty,omitzero"`
+
+	// Sheets The sheets that have the headers of a list.
+	Sheets []string `json:"sheets,omitempty,omitzero"`
+
+	// Skipped Titles and footers.
+	Skipped  []ListProblem `json:"skipped"`
+	Warnings []ListProblem `json:"warnings"`
+}
+
+// ListRequest defines model for ListRequest.
+type ListRequest struct {
+	// Columns As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
+	// by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
+	Columns ListSettings `json:"columns,omitempty,omitzero"`
+
+	// DateOrder Whether 03/04/1984 has the day or the month first.
+	DateOrder DateOrder `json:"date_order,omitempty,omitzero"`
+	File      []byte    `json:"file"`
+
+	// Kind Default `entries`.
+	Kind ListRequestKind `json:"kind,omitempty,omitzero"`
+
+	// PhotoFiles The paths of the photo files that the caller has. Each line's `photo_files` are among them.
+	PhotoFiles []string `json:"photo_files,omitempty,omitzero"`
+
+	// Rejected Asks for `rejected_rows` in place of `lines`, with these reasons.
+	Rejected []ListProblem `json:"rejected,omitempty,omitzero"`
+
+	// Set As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
+	// by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
+	Set ListSettings `json:"set,omitempty,omitzero"`
+
+	// Sheet The sheet to read, where several hold a list.
+	Sheet string `json:"sheet,omitempty,omitzero"`
+
+	// Values As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
+	// by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
+	Values ListSettings `json:"values,omitempty,omitzero"`
+}
+
+// ListRequestKind Default `entries`.
+type ListRequestKind string
+
+// ListSettings As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
+// by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
+type ListSettings map[string]string
 
 // Login defines model for Login.
 type Login = string
@@ -5862,6 +6038,22 @@ type TokenPair struct {
 	Score float64 `json:"score"`
 }
 
+// TypedValue defines model for TypedValue.
+type TypedValue struct {
+	Kind TypedValueKind `json:"kind"`
+	Text string         `json:"text"`
+}
+
+// TypedValueKind defines model for TypedValue.Kind.
+type TypedValueKind string
+
+// TypedValues defines model for TypedValues.
+type TypedValues struct {
+	// DateOrder Whether 03/04/1984 has the day or the month first.
+	DateOrder DateOrder    `json:"date_order,omitempty,omitzero"`
+	Values    []TypedValue `json:"values"`
+}
+
 // UndoReport defines model for UndoReport.
 type UndoReport struct {
 	Batch BatchId `json:"batch"`
@@ -5935,6 +6127,23 @@ type UserWritten struct {
 
 // Uuid defines model for Uuid.
 type Uuid = string
+
+// ValueReading Has the field of the text's kind, or a `problem`. It is empty for a text such as "néant".
+type ValueReading struct {
+	// Birth A partial date, or a range when `to` is given.
+	Birth     Birth     `json:"birth,omitempty,omitzero"`
+	Countries []Country `json:"countries,omitempty,omitzero"`
+
+	// Date YYYY, YYYY-MM or YYYY-MM-DD.
+	Date           PartialDate  `json:"date,omitempty,omitzero"`
+	DocumentNumber string       `json:"document_number,omitempty,omitzero"`
+	Problem        FieldProblem `json:"problem,omitempty,omitzero"`
+}
+
+// ValueReadings defines model for ValueReadings.
+type ValueReadings struct {
+	Values []ValueReading `json:"values"`
+}
 
 // Verdict What became of a candidate; a confirmed one is a hit.
 type Verdict string
@@ -7049,6 +7258,9 @@ type JudgePhotoJSONRequestBody = QualityRequest
 // JudgePhotoMultipartRequestBody defines body for JudgePhoto for multipart/form-data ContentType.
 type JudgePhotoMultipartRequestBody JudgePhotoMultipartBody
 
+// ReadListJSONRequestBody defines body for ReadList for application/json ContentType.
+type ReadListJSONRequestBody = ListRequest
+
 // ImportEntriesJSONRequestBody defines body for ImportEntries for application/json ContentType.
 type ImportEntriesJSONRequestBody = ImportRequest
 
@@ -7147,6 +7359,9 @@ type UpdateUserApplicationMergePatchPlusJSONRequestBody = UserPatch
 
 // LiftStopJSONRequestBody defines body for LiftStop for application/json ContentType.
 type LiftStopJSONRequestBody = ReasonInput
+
+// ReadValuesJSONRequestBody defines body for ReadValues for application/json ContentType.
+type ReadValuesJSONRequestBody = TypedValues
 
 // SetWebhookJSONRequestBody defines body for SetWebhook for application/json ContentType.
 type SetWebhookJSONRequestBody = WebhookInput
@@ -7339,6 +7554,9 @@ type ServerInterface interface {
 	// AcknowledgeHitReport Tell a partner that its report was read
 	// (POST /v1/hit-reports/{adjudication}/acknowledge)
 	AcknowledgeHitReport(ctx echo.Context, adjudication AdjudicationId, params AcknowledgeHitReportParams) error
+	// ReadList Read an office's list without writing it
+	// (POST /v1/imports/read)
+	ReadList(ctx echo.Context) error
 	// ImportEntries Write up to 256 entries of a batch
 	// (POST /v1/imports/{batch}/entries)
 	ImportEntries(ctx echo.Context, batch BatchId, params ImportEntriesParams) error
@@ -7528,6 +7746,9 @@ type ServerInterface interface {
 	// RemoveUserPasskey Remove a lost passkey
 	// (DELETE /v1/users/{user}/passkeys/{passkey})
 	RemoveUserPasskey(ctx echo.Context, user UserId, passkey PasskeyId) error
+	// ReadValues Read dates, countries and numbers as people type them
+	// (POST /v1/values/read)
+	ReadValues(ctx echo.Context) error
 	// ListWebhooks Who outside is told of the second line's records
 	// (GET /v1/webhooks)
 	ListWebhooks(ctx echo.Context, params ListWebhooksParams) error
@@ -9311,6 +9532,15 @@ func (w *ServerInterfaceWrapper) AcknowledgeHitReport(ctx echo.Context) error {
 	return err
 }
 
+// ReadList converts echo context to params.
+func (w *ServerInterfaceWrapper) ReadList(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ReadList(ctx)
+	return err
+}
+
 // ImportEntries converts echo context to params.
 func (w *ServerInterfaceWrapper) ImportEntries(ctx echo.Context) error {
 	var err error
@@ -10815,6 +11045,15 @@ func (w *ServerInterfaceWrapper) RemoveUserPasskey(ctx echo.Context) error {
 	return err
 }
 
+// ReadValues converts echo context to params.
+func (w *ServerInterfaceWrapper) ReadValues(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ReadValues(ctx)
+	return err
+}
+
 // ListWebhooks converts echo context to params.
 func (w *ServerInterfaceWrapper) ListWebhooks(ctx echo.Context) error {
 	var err error
@@ -10992,6 +11231,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/hit-reports/:adjudication/acknowledge", wrapper.AcknowledgeHitReport, options.OperationMiddlewares["acknowledgeHitReport"]...)
 	router.POST(options.BaseURL+"/v1/imports/:batch/entries", wrapper.ImportEntries, options.OperationMiddlewares["importEntries"]...)
 	router.POST(options.BaseURL+"/v1/imports/:batch/undo", wrapper.UndoImport, options.OperationMiddlewares["undoImport"]...)
+	router.POST(options.BaseURL+"/v1/imports/read", wrapper.ReadList, options.OperationMiddlewares["readList"]...)
 	router.GET(options.BaseURL+"/v1/incidents", wrapper.ListIncidents, options.OperationMiddlewares["listIncidents"]...)
 	router.POST(options.BaseURL+"/v1/incidents", wrapper.OpenIncident, options.OperationMiddlewares["openIncident"]...)
 	router.POST(options.BaseURL+"/v1/incidents/:case/steps", wrapper.AddIncidentStep, options.OperationMiddlewares["addIncidentStep"]...)
@@ -11053,6 +11293,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/users/:user/lift-stop", wrapper.LiftStop, options.OperationMiddlewares["liftStop"]...)
 	router.GET(options.BaseURL+"/v1/users/:user/passkeys", wrapper.ListUserPasskeys, options.OperationMiddlewares["listUserPasskeys"]...)
 	router.DELETE(options.BaseURL+"/v1/users/:user/passkeys/:passkey", wrapper.RemoveUserPasskey, options.OperationMiddlewares["removeUserPasskey"]...)
+	router.POST(options.BaseURL+"/v1/values/read", wrapper.ReadValues, options.OperationMiddlewares["readValues"]...)
 	router.GET(options.BaseURL+"/v1/webhooks", wrapper.ListWebhooks, options.OperationMiddlewares["listWebhooks"]...)
 	router.DELETE(options.BaseURL+"/v1/webhooks/:webhook", wrapper.RemoveWebhook, options.OperationMiddlewares["removeWebhook"]...)
 	router.PUT(options.BaseURL+"/v1/webhooks/:webhook", wrapper.SetWebhook, options.OperationMiddlewares["setWebhook"]...)
@@ -12514,6 +12755,28 @@ func (response AcknowledgeHitReport200JSONResponse) VisitAcknowledgeHitReportRes
 	return err
 }
 
+type ReadListRequestObject struct {
+	Body *ReadListJSONRequestBody
+}
+
+type ReadListResponseObject interface {
+	VisitReadListResponse(w http.ResponseWriter) error
+}
+
+type ReadList200JSONResponse ListReading
+
+func (response ReadList200JSONResponse) VisitReadListResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ImportEntriesRequestObject struct {
 	Batch  BatchId `json:"batch"`
 	Params ImportEntriesParams
@@ -13924,6 +14187,28 @@ func (response RemoveUserPasskey204Response) VisitRemoveUserPasskeyResponse(w ht
 	return nil
 }
 
+type ReadValuesRequestObject struct {
+	Body *ReadValuesJSONRequestBody
+}
+
+type ReadValuesResponseObject interface {
+	VisitReadValuesResponse(w http.ResponseWriter) error
+}
+
+type ReadValues200JSONResponse ValueReadings
+
+func (response ReadValues200JSONResponse) VisitReadValuesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListWebhooksRequestObject struct {
 	Params ListWebhooksParams
 }
@@ -14195,6 +14480,9 @@ type StrictServerInterface interface {
 	// AcknowledgeHitReport Tell a partner that its report was read
 	// (POST /v1/hit-reports/{adjudication}/acknowledge)
 	AcknowledgeHitReport(ctx context.Context, request AcknowledgeHitReportRequestObject) (AcknowledgeHitReportResponseObject, error)
+	// ReadList Read an office's list without writing it
+	// (POST /v1/imports/read)
+	ReadList(ctx context.Context, request ReadListRequestObject) (ReadListResponseObject, error)
 	// ImportEntries Write up to 256 entries of a batch
 	// (POST /v1/imports/{batch}/entries)
 	ImportEntries(ctx context.Context, request ImportEntriesRequestObject) (ImportEntriesResponseObject, error)
@@ -14384,6 +14672,9 @@ type StrictServerInterface interface {
 	// RemoveUserPasskey Remove a lost passkey
 	// (DELETE /v1/users/{user}/passkeys/{passkey})
 	RemoveUserPasskey(ctx context.Context, request RemoveUserPasskeyRequestObject) (RemoveUserPasskeyResponseObject, error)
+	// ReadValues Read dates, countries and numbers as people type them
+	// (POST /v1/values/read)
+	ReadValues(ctx context.Context, request ReadValuesRequestObject) (ReadValuesResponseObject, error)
 	// ListWebhooks Who outside is told of the second line's records
 	// (GET /v1/webhooks)
 	ListWebhooks(ctx context.Context, request ListWebhooksRequestObject) (ListWebhooksResponseObject, error)
@@ -16739,6 +17030,52 @@ func (sh *strictHandler) AcknowledgeHitReport(ctx echo.Context, adjudication Adj
 	return nil
 }
 
+// ReadList operation middleware
+func (sh *strictHandler) ReadList(ctx echo.Context) error {
+	var request ReadListRequestObject
+
+	var body ReadListJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ReadList(ctx.Request().Context(), request.(ReadListRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ReadList")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ReadListResponseObject); ok {
+		return validResponse.VisitReadListResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
 // ImportEntries operation middleware
 func (sh *strictHandler) ImportEntries(ctx echo.Context, batch BatchId, params ImportEntriesParams) error {
 	var request ImportEntriesRequestObject
@@ -19024,6 +19361,52 @@ func (sh *strictHandler) RemoveUserPasskey(ctx echo.Context, user UserId, passke
 		return err
 	} else if validResponse, ok := response.(RemoveUserPasskeyResponseObject); ok {
 		return validResponse.VisitRemoveUserPasskeyResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ReadValues operation middleware
+func (sh *strictHandler) ReadValues(ctx echo.Context) error {
+	var request ReadValuesRequestObject
+
+	var body ReadValuesJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ReadValues(ctx.Request().Context(), request.(ReadValuesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ReadValues")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ReadValuesResponseObject); ok {
+		return validResponse.VisitReadValuesResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

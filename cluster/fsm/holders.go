@@ -4,6 +4,7 @@ import (
 	"hash/maphash"
 	"iter"
 	"slices"
+	"sync"
 
 	"github.com/google/uuid"
 
@@ -17,8 +18,10 @@ import (
 // (BenchmarkHolders), on disk nothing, where a key by chance for each would cost an import
 // a page.
 //
-// It is an Index of the state machine's own, for its goroutine.
+// It is an Index of the state machine's own. That goroutine reads it without a lock.
 type holders struct {
+	// mu is held while the maps change, and by readers on other goroutines.
+	mu   sync.RWMutex
 	seed maphash.Seed
 	// country owns the entries; others are left out.
 	country watchlist.Country
@@ -44,6 +47,15 @@ func (h *holders) find(number string) []watchlist.EntryID {
 		out = append(out, h.name(id))
 	}
 	return out
+}
+
+// DocumentHolders returns the ids of a country's own entries that may hold a normalised document number. It is safe for
+// concurrent use.
+func (f *FSM) DocumentHolders(country watchlist.Country, number string) []watchlist.EntryID {
+	h := f.holders
+	h.mu.RLock()
+	defer h.mu.RUnlock()
+	return (&holders{seed: h.seed, country: country, first: h.first, more: h.more}).find(number)
 }
 
 func (h *holders) name(id uuid.UUID) watchlist.EntryID {
@@ -99,6 +111,8 @@ func (h *holders) drop(k uint64, id uuid.UUID) {
 
 // Apply implements Index.
 func (h *holders) Apply(changes []watchlist.Change, index uint64) error {
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	for _, c := range changes {
 		if c.Entry != nil {
 			h.put(c.Entry)
@@ -110,6 +124,8 @@ func (h *holders) Apply(changes []watchlist.Change, index uint64) error {
 
 // Rebuild implements Index.
 func (h *holders) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint64) error {
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	clear(h.first)
 	clear(h.more)
 	for e, err := range entries {

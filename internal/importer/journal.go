@@ -88,6 +88,22 @@ func OpenJournal(path string, h Header) (*Journal, error) {
 	return j, nil
 }
 
+// ReadJournal is OpenJournal for a dry run: the journal knows the steps of the file at path, if there is one, and keeps
+// new steps in memory.
+func ReadJournal(path string, h Header) (*Journal, error) {
+	j := &Journal{header: h, done: map[stepKey]Step{}}
+	b, err := os.ReadFile(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return j, nil
+	} else if err != nil {
+		return nil, err
+	}
+	if _, err := j.read(b); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	return j, nil
+}
+
 func (j *Journal) create(path string) (err error) {
 	if j.file, err = os.OpenFile(path, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600); err != nil {
 		return err
@@ -126,7 +142,7 @@ func (j *Journal) read(b []byte) (keep int64, err error) {
 
 func (j *Journal) append(v any) error {
 	b, err := json.Marshal(v)
-	if err != nil {
+	if err != nil || j.file == nil {
 		return err
 	}
 	_, err = j.file.Write(append(b, '\n'))
@@ -167,5 +183,8 @@ func Key(batch watchlist.BatchID, line, photo int) string {
 func (j *Journal) Close() error {
 	j.mu.Lock()
 	defer j.mu.Unlock()
+	if j.file == nil {
+		return nil
+	}
 	return errors.Join(j.file.Sync(), j.file.Close())
 }

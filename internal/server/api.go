@@ -76,6 +76,7 @@ func (s *server) apiDeps() api.Deps {
 		Consistency:  node,
 		ClusterAdmin: node,
 		Services:     node,
+		Holders:      node,
 
 		Entries:       reg,
 		Reports:       reg,

@@ -129,3 +129,19 @@ func (r Dates) findYearInDay(b watchlist.Birth) int {
 	}
 	return days
 }
+
+// ReadOneBirth is ReadBirths for a field that takes a single birth, and has nowhere to show a doubt. An empty text gives
+// the zero birth.
+func (r Dates) ReadOneBirth(text string) (watchlist.Birth, *Error) {
+	births, doubt, err := r.ReadBirths(text)
+	switch {
+	case doubt != nil:
+		return watchlist.Birth{}, ErrTooOld
+	case len(births) > 1:
+		return watchlist.Birth{}, &Error{"birth_several", "several dates stand where one is expected: keep one, " +
+			"or write a range like 1980-1985"}
+	case len(births) == 0:
+		return watchlist.Birth{}, err
+	}
+	return births[0], nil
+}

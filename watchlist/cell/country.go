@@ -161,3 +161,11 @@ var countryNames = sync.OnceValue(func() map[string][]watchlist.Country {
 	}
 	return names
 })
+
+// CountryCode is Country for a flag or a field of JSON. There, a code of ICAO Doc 9303 always means what that standard says.
+func CountryCode(text string) (watchlist.Country, *Error) {
+	if code := watchlist.Country(strings.ToUpper(text)); country.Assigned(code) {
+		return code, nil
+	}
+	return Country(text)
+}

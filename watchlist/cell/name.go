@@ -33,6 +33,9 @@ var (
 		captain, passeur, convoyeur, apprenti, père, mère, fils, fille, e`)
 )
 
+// DoubtNamePart is the warning for a surname or given name that EmptyName leaves out.
+var DoubtNamePart = &Error{"name_part_missing", "this part of the name is given as unknown, and left out"}
+
 // otherName is a name that a cell gives beside its main one.
 type otherName struct {
 	text string
@@ -207,6 +210,10 @@ func Aliases(text string) []watchlist.Name {
 		return nil
 	}
 	var list nameList
+	if surname, given, ok := strings.Cut(text, ","); ok && isCapitals(surname) && !strings.Contains(surname, " ") && !isCapitals(given) &&
+		!aliasSeparator.MatchString(given) { // "DIALLO, Mamadou" is one name
+		text = given + " " + surname
+	}
 	for _, part := range aliasSeparator.Split(joiningSlash.ReplaceAllString(text, "$1 / $2"), watchlist.MaxNames+1) {
 		main, others := splitName(part)
 		for _, other := range append([]otherName{{text: main}}, others...) {

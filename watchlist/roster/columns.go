@@ -191,7 +191,7 @@ func holdsDocumentTypes(rows []sheet.Row, index int) bool {
 }
 
 // settleOrders decides for each column of dates whether the day or the month comes first.
-func (all columns) settleOrders(rows []sheet.Row, language string, opt *Options) {
+func (all columns) settleOrders(rows []sheet.Row, language string, opt *Options) error {
 	candidates := map[*Column][]cell.Order{}
 	var shown []cell.Order
 	for i := range all {
@@ -211,6 +211,9 @@ func (all columns) settleOrders(rows []sheet.Row, language string, opt *Options)
 	}
 	for c, possible := range candidates {
 		switch {
+		case opt.Order != cell.UnknownOrder && len(possible) == 1 && possible[0] != opt.Order:
+			return Problem{Column: c.Name(), Code: "date_order_contradicted", Detail: "its dates are written " + string(possible[0]) +
+				", against the order that was given: leave the order out, or correct the column"}
 		case opt.Order != cell.UnknownOrder:
 			c.Order, c.OrderBy = opt.Order, "option"
 		case len(possible) == 1:
@@ -225,6 +228,7 @@ func (all columns) settleOrders(rows []sheet.Row, language string, opt *Options)
 			c.OrderBy = "open"
 		}
 	}
+	return nil
 }
 
 // findSwappedDates notices a workbook that was typed day first into a spreadsheet that expects the month first, or the

@@ -41,7 +41,7 @@ var headerWords = map[Field]string{
 		photo, photograph, picture, image, photo file, image file, mugshot | foto, fotografia, imagem`,
 
 	Category: `catégorie, rôle, qualité | category, role | categoria`,
-	Action: `mesure, conduite à tenir, cat, action, mesure à prendre, mesure demandée, action demandée |
+	Action: `mesure, consigne, conduite à tenir, cat, action, mesure à prendre, mesure demandée, action demandée |
 		action, measure, action required, action to take, action to be taken, requested action | medida, ação, acção, medida a tomar`,
 	Status: `statut, état, situation | status, state | estado, situação, estatuto`,
 	LegalBasis: `base légale, base juridique, fondement juridique, fondement légal, mandat, n° mandat, mandat d'arrêt, référence du mandat |
@@ -61,11 +61,13 @@ var headerWords = map[Field]string{
 	ReleasableTo: `communicable à, diffusable à, partagé avec | releasable to, shared with | partilhável com, comunicável a`,
 	Facts:        `faits, résumé des faits, faits reprochés | facts, summary of facts | factos, fatos`,
 	Assessments:  `appréciation, évaluation | assessment | avaliação, apreciação`,
-	Caveats:      `consigne, restriction, mise en garde | caveat, handling | ressalva, restrição`,
-	Warnings:     `danger, dangerosité, avertissement | warning, danger, caution | perigo, aviso, perigosidade`,
-	Contact:      `service à contacter, service à appeler, à contacter, à prévenir | contact, whom to call | serviço a contactar`,
-	Specimen:     `spécimen | specimen | espécime`,
-	NumberTo:     `dernier n°, n° de fin, n° fin, jusqu'au n°, au n° | number to, last no | último n°, n° final`,
+	Caveats:      `restriction, mise en garde | caveat, handling | ressalva, restrição`,
+	Warnings:     `danger, dangerosité, avertissement | warning, safety warning, danger, caution | perigo, aviso, perigosidade`,
+	// A column "Contact" often holds the wanted person's own number.
+	Contact: `service à contacter, service à appeler, à contacter, à prévenir, qui appeler | whom to call | serviço a contactar,
+		a quem ligar`,
+	Specimen: `spécimen | specimen | espécime`,
+	NumberTo: `dernier n°, n° de fin, n° fin, jusqu'au n°, au n° | number to, last no | último n°, n° final`,
 	Reported: `date de déclaration, déclaré le, date de la perte, date du vol, date de perte ou vol, signalé le |
 		reported, date reported, reported on, report date, date of loss, date of theft | data da declaração, data da participação,
 		declarado em`,

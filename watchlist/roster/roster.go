@@ -80,7 +80,7 @@ type List struct {
 	Warnings []Problem
 }
 
-// Read reads a table. The error is a Problem, or a sheet.TooLargeError.
+// Read reads a table. The error is a Problem, or a sheet.TooLargeError. With CodeChooseSheet, the list has its Sheets.
 func Read(file []byte, opt Options) (*List, error) {
 	opt.MaxRows = cmp.Or(opt.MaxRows, DefaultMaxRows)
 	if opt.Today.IsZero() {
@@ -103,10 +103,12 @@ func Read(file []byte, opt Options) (*List, error) {
 	}
 	tables, err := list.chooseTables(book, &opt)
 	if err != nil {
-		return nil, err
+		return list, err
 	}
 	for _, t := range tables {
-		t.read(list, &opt)
+		if err := t.read(list, &opt); err != nil {
+			return nil, err
+		}
 	}
 	for name := range opt.Columns {
 		one := Options{Columns: map[string]Field{name: Unused}}

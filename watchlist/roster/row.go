@@ -103,7 +103,6 @@ var (
 	errNobody = &cell.Error{Code: "row_unidentified", Detail: "the row has no name and no document number: add one, or delete the row"}
 	errDigits = &cell.Error{Code: "name_digits", Detail: "a number or date stands in the name: " +
 		"check whether the row's cells have shifted"}
-	doubtName  = &cell.Error{Code: "name_part_missing", Detail: "this part of the name is given as unknown, and left out"}
 	errParents = &cell.Error{Code: "parents_form", Detail: "father and mother can't be told apart: " +
 		"write them like de Modou et de Awa DIOP"}
 
@@ -160,7 +159,7 @@ func (r *Row) readNames() {
 		case c.Field != Surname && c.Field != Given && c.Field != FullName && cell.Empty(text), text == "":
 		case cell.EmptyName(text):
 			if len(cell.Words(text)) > 0 {
-				r.addWarning(c.Name(), doubtName)
+				r.addWarning(c.Name(), cell.DoubtNamePart)
 			}
 		case c.Field != Alias && longDigits.MatchString(text):
 			r.addProblem(c.Name(), errDigits)

@@ -121,8 +121,13 @@ var footer = regexp.MustCompile(`^((arretee?|fait a|fait le|feito em|done at|eta
 	`passagers|passengers|confidentiel|confidential|le (chef|commissaire|directeur|commandant|capitaine)|the master|o (chefe|diretor))\b|` +
 	`(date|data|page|pagina|nb|note|nota|source|fonte) ?[:0-9]|crew( list)?$|\*)`)
 
+// IsFooter reports whether a row holds nothing but a closing line, such as "Arrêtée la présente liste à huit personnes".
+func IsFooter(cells []string) bool {
+	return countFilled(cells) == 1 && footer.MatchString(cell.Fold(strings.Join(cells, "")))
+}
+
 // read adds the table's columns and rows to the list.
-func (t *table) read(list *List, opt *Options) {
+func (t *table) read(list *List, opt *Options) error {
 	t.values = map[string]string{}
 	for from, to := range opt.Values {
 		t.values[cell.Fold(from)] = to
@@ -140,7 +145,9 @@ func (t *table) read(list *List, opt *Options) {
 	language := t.columns.findLanguage()
 	list.Language = cmp.Or(list.Language, language)
 	rows = t.dropNotes(list, rows)
-	t.columns.settleOrders(rows, language, opt)
+	if err := t.columns.settleOrders(rows, language, opt); err != nil {
+		return err
+	}
 	t.checkColumns(list, rows, language)
 	filled, hidden := 0, 0
 	for _, row := range rows {
@@ -169,6 +176,7 @@ func (t *table) read(list *List, opt *Options) {
 				"anchor a photo to a cell of its person's row", n),
 		})
 	}
+	return nil
 }
 
 // countValues counts the filled cells of a row, without its counter.

@@ -75,6 +75,9 @@ type Row struct {
 	Err error
 }
 
+// IsWorkbook reports whether a file begins as a workbook does, and not as a text.
+func IsWorkbook(file []byte) bool { return begins(file, packed...) }
+
 // Load reads a file. The error is an Error or a TooLargeError.
 func Load(file []byte, limits Limits) (*Book, error) {
 	switch {
@@ -184,7 +187,7 @@ func (s *Sheet) Fit(rows []Row, width int) []Row {
 // Open is the function Open for a sheet.
 func (s *Sheet) Open(wanted ...string) (t *Table, lacks []string) {
 	for i, row := range s.Rows[:min(titles, len(s.Rows))] {
-		this := &Table{Heads: row.Cells, Line: row.Line, comma: s.separator, read: true, fitted: true}
+		this := &Table{Heads: row.Cells, Line: row.Line, comma: s.separator, sheet: s, read: true, fitted: true}
 		without := slices.DeleteFunc(slices.Clone(wanted), func(w string) bool {
 			at, _ := this.Column(w)
 			return at >= 0

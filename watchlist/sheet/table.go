@@ -23,8 +23,9 @@ type Table struct {
 	Line   int
 	rows   *csv.Reader
 	comma  rune
-	read   bool // rest holds all rows that Next has not given yet
-	fitted bool // the rows in rest were checked against the headers
+	sheet  *Sheet // nil for a text
+	read   bool   // rest holds all rows that Next has not given yet
+	fitted bool   // the rows in rest were checked against the headers
 	rest   []record
 }
 
@@ -80,6 +81,14 @@ func reader(text []byte, comma rune) *csv.Reader {
 	r.Comma, r.FieldsPerRecord = comma, -1
 	r.TrimLeadingSpace = comma != '\t' // else it would pass over empty cells
 	return r
+}
+
+// Pictures returns the pictures in a workbook's row.
+func (t *Table) Pictures(line int) [][]byte {
+	if t.sheet == nil || t.sheet.findRow(line) == nil {
+		return nil
+	}
+	return t.sheet.findRow(line).Pictures
 }
 
 // Comma is what separates the cells.

@@ -106,6 +106,9 @@ var failed = regexp.MustCompile(`^(#[\p{Lu}/0]+[!?]|#N/[AD]|##+|Err:[0-9]{3})$`)
 // does not have or has no room for: #N/A, #REF!, #NOM?, ####.
 func Failed(cell string) bool { return failed.MatchString(cell) }
 
+// IsNotAvailable reports whether a cell holds #N/A, the one such value that hides nothing: a look-up found no entry.
+func IsNotAvailable(cell string) bool { return cell == "#N/A" || cell == "#N/D" }
+
 // NoValue says so.
 const NoValue = "a spreadsheet has no value here, or no room to show it: mend the formula or the width of the column, and save the list again"
 

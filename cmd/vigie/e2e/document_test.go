@@ -61,7 +61,8 @@ func testE2EDocuments(t *testing.T, c *clustertest.Cluster) {
 		t.Errorf("a withdrawn report is found:\n%s", out)
 	}
 	v.fails(exitFailure, "409", "document", "remove", w.Id, "--reason", "again")
-	v.fails(exitFailure, "/issuer", "document", "add", "A1", "--issuer", "QQQ", "--status", "lost", "--reported", "2026", "--reference", "x")
+	v.fails(exitFailure, "--issuer",
+		"document", "add", "A1", "--issuer", "QQQ", "--status", "lost", "--reported", "2026", "--reference", "x")
 	v.fails(exitFailure, "/number_to", "document", "add", "A1", "--to", "B2", "--issuer", "UTO", "--status", "stolen_blank", "--reported", "2026", "--reference", "x")
 	v.fails(exitUsage, "--issuer", "document", "add", "A1")
 }
@@ -83,7 +84,7 @@ func testDocumentImport(t *testing.T, v *cli, match []string) {
 	if code != exitFailure {
 		t.Fatalf("exit %d\n%s%s", code, out, errs)
 	}
-	v.has(out, "line 4: /issuer", "line 5: /status", "4 lines, 2 good, 2 problems.", "2 reports created, 0 replaced, 0 unchanged")
+	v.has(out, "line 4: issuer", "line 5: status", "4 lines, 2 good, 2 problems.", "2 reports created, 0 replaced, 0 unchanged")
 	_, batch, _ := strings.Cut(out, "vigie document undo ")
 	batch, _, _ = strings.Cut(batch, " ")
 	_, again, _ := v.run(t.Context(), "", "document", "import", file)

@@ -7,8 +7,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster"
-	"vigie/internal/importer"
 	"vigie/watchlist"
+	"vigie/watchlist/listfile"
 )
 
 // These types read what commands print with --json. They repeat the program's own, so that a
@@ -45,8 +45,8 @@ type importReport struct {
 	Written  int                `json:"written"`
 	Photos   int                `json:"photos"`
 	Skipped  int                `json:"skipped"`
-	Problems []importer.Problem `json:"problems"`
-	Warnings []importer.Problem `json:"warnings,omitempty"`
+	Problems []listfile.Problem `json:"problems"`
+	Warnings []listfile.Problem `json:"warnings,omitempty"`
 }
 
 type restoreOutput struct {

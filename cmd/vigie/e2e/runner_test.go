@@ -138,5 +138,6 @@ func (c *cli) get(path string) []byte {
 // exampleEntry returns the output of `vigie entry example`.
 func exampleEntry(t *testing.T) string {
 	t.Helper()
-	return (&cli{t: t}).ok("entry", "example")
+	asSpecimen := strings.NewReplacer(`"specimen": false`, `"specimen": true`, `"releasable_to": [],`, "")
+	return asSpecimen.Replace((&cli{t: t}).ok("entry", "example"))
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -40,7 +41,7 @@ func readPortraits(dir string, own bool) ([]portrait, error) {
 				return nil, err
 			}
 			p.name = it.Name()
-		case importer.CheckPhotoName(it.Name()) == "":
+		case isPhoto(it.Name()):
 			if p.photo, err = cli.ReadPhoto(path); err != nil {
 				return nil, err
 			}
@@ -64,7 +65,7 @@ func readPerson(dir string) (p portrait, err error) {
 		return p, err
 	}
 	for _, it := range items {
-		if it.IsDir() || importer.CheckPhotoName(it.Name()) != "" {
+		if it.IsDir() || !isPhoto(it.Name()) {
 			continue
 		}
 		b, err := cli.ReadPhoto(filepath.Join(dir, it.Name()))
@@ -134,4 +135,9 @@ func (d *demo) searchPhoto(ctx context.Context) error {
 	}
 	req := client.MatchRequest{Purpose: "test", Reason: "demonstration of vigie", Limit: 3}
 	return d.search(ctx, 0, req, []client.Picture{{Bytes: probe}}, pt.entry)
+}
+
+// isPhoto reports whether a file's name is that of a JPEG, PNG or WebP image.
+func isPhoto(name string) bool {
+	return slices.Contains([]string{".jpg", ".jpeg", ".png", ".webp"}, strings.ToLower(filepath.Ext(name)))
 }

@@ -9,7 +9,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/internal/cli"
-	"vigie/internal/importer"
 )
 
 // documentStatuses are the values of --status, as the API contract lists them.
@@ -47,12 +46,17 @@ func documentAddCmd(env *cli.Env) *cobra.Command {
 			if err := cli.OneOf("--type", kind, cli.DocumentTypes); err != nil {
 				return err
 			}
-			until, err := parseKeepUntil(keep, time.Now())
+			typed := env.Typed()
+			in.Issuer, in.Reported = typed.Country("--issuer", in.Issuer), typed.Date("--reported", in.Reported, false)
+			in.Expiry = typed.Date("--expiry", in.Expiry, true)
+			for _, c := range releasable {
+				in.ReleasableTo = append(in.ReleasableTo, typed.Country("--releasable-to", c))
+			}
+			until, err := parseKeepUntil(typed, keep)
 			if err != nil {
 				return err
 			}
 			in.Number, in.Type, in.Status, in.KeepUntil = args[0], client.DocumentType(kind), client.ReportStatus(status), until
-			in.Issuer, in.ReleasableTo = strings.ToUpper(in.Issuer), releasable
 			c := env.Client()
 			w, err := cli.Answer[client.ReportWritten](c.CreateReport(cmd.Context(),
 				&client.CreateReportParams{IdempotencyKey: cli.IdempotencyKey()}, in))
@@ -80,15 +84,16 @@ func documentAddCmd(env *cli.Env) *cobra.Command {
 }
 
 // parseKeepUntil reads the end date of a report; the default is keepYears from now.
-func parseKeepUntil(text string, now time.Time) (time.Time, error) {
+func parseKeepUntil(typed *cli.Typed, text string) (time.Time, error) {
+	now := typed.Dates.Today
 	if text == "" {
-		return now.UTC().AddDate(keepYears, 0, 0).Truncate(24 * time.Hour), nil
+		return now.UTC().AddDate(keepYears, 0, 0).Truncate(24 * time.Hour), typed.Err
 	}
-	t, err := time.Parse(time.DateOnly, text)
-	if err != nil || !t.After(now) {
-		return t, cli.Usagef("--keep-until: use YYYY-MM-DD, a day to come")
+	t := typed.Day("--keep-until", text, true)
+	if typed.Err == nil && !t.After(now) {
+		return t, cli.Usagef("--keep-until: give a day to come, such as 2036-12-31")
 	}
-	return importer.EndOf(t), nil
+	return t, typed.Err
 }
 
 func printReportWritten(env *cli.Env, r *client.ReportWritten) error {

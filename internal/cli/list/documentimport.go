@@ -5,10 +5,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"io"
-	"iter"
-	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/google/uuid"
@@ -16,8 +13,9 @@ import (
 
 	"vigie/api/client"
 	"vigie/internal/cli"
-	"vigie/internal/importer"
 	"vigie/watchlist"
+	"vigie/watchlist/cell"
+	"vigie/watchlist/listfile"
 )
 
 // reportsPerRequest is how many lines an import of documents sends in one request.
@@ -27,10 +25,9 @@ const reportsPerRequest = 250
 type documentImport struct {
 	env                *cli.Env
 	path, label, batch string
-	dates              string // the date layout of a CSV file
+	read               readFlags
 	dryRun             bool
 	keepUntil          time.Time
-	records            iter.Seq2[*importer.Report, error]
 	report             documentReport
 }
 
@@ -43,20 +40,21 @@ type documentReport struct {
 	Created   int                `json:"created"`
 	Replaced  int                `json:"replaced"`
 	Unchanged int                `json:"unchanged"`
-	Problems  []importer.Problem `json:"problems"`
+	Problems  []listfile.Problem `json:"problems"`
 	// Warnings are about lines that were written despite them.
-	Warnings []importer.Problem `json:"warnings,omitempty"`
+	Warnings []listfile.Problem `json:"warnings,omitempty"`
+	Reading  *reading           `json:"reading,omitempty"`
 }
 
 func documentImportCmd(env *cli.Env) *cobra.Command {
 	d := &documentImport{env: env}
 	keep := ""
 	cmd := &cobra.Command{
-		Use: "import FILE", Short: "Import reported documents from a CSV or JSON lines file", Args: cli.ExactArgs(1, "a file"),
-		Long: `A CSV file has headers in its first line: type, number, issuer, status, reported and
-reference; and where needed number_to, expiry, keep_until, releasable_to, specimen.
-Where a spreadsheet has changed the dates, --dates says how it writes them.
-A .jsonl file has the same fields, one object a line. Run with --dry-run first.
+		Use: "import FILE", Short: "Import reported documents from xlsx, ods, CSV, text or JSON lines", Args: cli.ExactArgs(1, "a file"),
+		Long: `A table has the columns type, number, issuer, status, reported and reference, under these
+or their usual French or Portuguese headers; and where needed number_to, expiry, keep_until,
+releasable_to, specimen. --set supplies a column that it lacks. JSON lines have the same
+fields, one object a line. Run with --dry-run first.
 
 Good lines are written, bad ones listed. The batch is named after the file's content:
 running the command again writes nothing twice. 'vigie document undo BATCH' takes a
@@ -64,62 +62,56 @@ batch back.`,
 		Example: "  vigie document import stolen.csv --dry-run\n  vigie document import stolen.csv --label 'list of March'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var err error
-			if d.keepUntil, err = parseKeepUntil(keep, time.Now()); err != nil {
+			if d.keepUntil, err = parseKeepUntil(env.Typed(), keep); err != nil {
 				return err
 			}
-			if err := d.open(args[0]); err != nil {
+			list, err := d.open(args[0])
+			if err != nil {
 				return err
 			}
-			return d.run(cmd.Context())
+			return d.run(cmd.Context(), list)
 		},
 	}
 	f := cmd.Flags()
 	f.StringVar(&d.label, "label", "", "what to call the batch (default: the file's name)")
 	f.StringVar(&d.batch, "batch", "", "name the batch; needed to import a file again after its batch was undone")
-	f.StringVar(&d.dates, "dates", "",
-		"how a CSV file writes dates if not with the year first: 02/01/2006 for 17/05/2026, 01/02/2006 for 05/17/2026")
+	d.read.add(cmd, listfile.ReportKeys)
 	f.StringVar(&keep, "keep-until", "", "YYYY-MM-DD: end of reports that don't say theirs (default: ten years from now)")
 	f.BoolVar(&d.dryRun, "dry-run", false, "check everything here and send nothing")
 	return cmd
 }
 
 // open reads the file and names the batch.
-func (d *documentImport) open(path string) error {
-	b, err := os.ReadFile(path)
+func (d *documentImport) open(path string) (*listfile.List, error) {
+	opt, err := d.read.options()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	switch strings.ToLower(filepath.Ext(path)) {
-	case ".csv":
-		d.records = importer.ReportsCSV(b, d.dates)
-	case ".jsonl", ".ndjson":
-		d.records = importer.ReportsJSONLines(b)
-	default:
-		return cli.Usagef("%s: the name of the file ends with .csv or .jsonl", filepath.Base(path))
+	b, err := readListFile(path)
+	if err != nil {
+		return nil, err
 	}
 	d.path = path
 	if d.label == "" {
 		d.label = filepath.Base(path)
 	}
 	if d.batch == "" {
-		d.batch = fmt.Sprintf("documents-%.6x", sha256.Sum256(b))
+		d.batch = fmt.Sprintf("documents-%.6x", sha256.Sum256(append(b, cell.Fold(opt.Sheet)...)))
 	}
-	d.report.DryRun = d.dryRun
-	return nil
+	list, err := listfile.ReadReports(b, opt, d.keepUntil)
+	return list, explainReading(path, list, err)
 }
 
-// run checks all lines, then writes the good ones unless it is a dry run.
-func (d *documentImport) run(ctx context.Context) error {
-	now, r := time.Now(), &d.report
-	good, err := checkLines(d.records, &r.Lines, &r.Problems, func(rec *importer.Report) []importer.Problem {
-		return rec.Check(now, d.keepUntil)
-	})
-	if err != nil {
-		return fmt.Errorf("%s: %w", d.path, err)
+// run writes the good lines unless it is a dry run, and prints the report.
+func (d *documentImport) run(ctx context.Context, list *listfile.List) (err error) {
+	r := &d.report
+	r.DryRun, r.Lines, r.Good, r.Reading = d.dryRun, list.Lines, len(list.Reports), newReading(list)
+	r.Problems, r.Warnings = list.Problems, list.Warnings
+	if !d.dryRun && len(list.Reports) > 0 {
+		err = d.write(ctx, list.Reports)
 	}
-	r.Good, r.Warnings = len(good), importer.ReportDoubts(good)
-	if !d.dryRun && len(good) > 0 {
-		err = d.write(ctx, good)
+	if err == nil {
+		err = r.Reading.saveRejected(list, r.Problems, d.path, &d.read, d.dryRun)
 	}
 	if perr := d.print(err); perr != nil {
 		return perr
@@ -129,7 +121,7 @@ func (d *documentImport) run(ctx context.Context) error {
 
 // write sends the lines. A report's id is derived from batch and line, so a line whose answer was lost is found
 // "unchanged" on the next run.
-func (d *documentImport) write(ctx context.Context, good []*importer.Report) error {
+func (d *documentImport) write(ctx context.Context, good []*listfile.Report) error {
 	c := d.env.Client()
 	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
 	if err != nil {
@@ -143,7 +135,10 @@ func (d *documentImport) write(ctx context.Context, good []*importer.Report) err
 		req := client.ReportImportRequest{Label: d.label}
 		for _, rec := range good[:n] {
 			req.Lines = append(req.Lines,
-				client.ReportImportLine{Line: rec.Line, Id: d.deriveReportID(st.Origin.Country, rec.Line), Report: toReportInput(&rec.Document)})
+				client.ReportImportLine{
+					Line: rec.Line, Id: d.deriveReportID(st.Origin.Country, rec.Line),
+					Report: toReportInput(&rec.Document),
+				})
 		}
 		var out *client.ImportReport
 		err := cli.Retry(ctx, func() (err error) {
@@ -169,11 +164,11 @@ func (d *documentImport) countResults(out *client.ImportReport) {
 			continue
 		}
 		if len(r.Errors) == 0 {
-			d.report.Problems = append(d.report.Problems, importer.Problem{Line: r.Line, Detail: "refused by the node: " + r.Code})
+			d.report.Problems = append(d.report.Problems, listfile.Problem{Line: r.Line, Detail: "refused by the node: " + r.Code})
 		}
 		for _, e := range r.Errors {
 			d.report.Problems = append(d.report.Problems,
-				importer.Problem{Line: r.Line, Field: e.Pointer, Detail: fmt.Sprintf("refused by the node: %s %s", e.Code, e.Detail)})
+				listfile.Problem{Line: r.Line, Field: e.Pointer, Detail: fmt.Sprintf("refused by the node: %s %s", e.Code, e.Detail)})
 		}
 	}
 }
@@ -204,6 +199,7 @@ func toReportInput(r *watchlist.ReportedDocument) client.ReportInput {
 func (d *documentImport) print(stopped error) error {
 	r := d.report
 	return d.env.Emit(r, func(w io.Writer) {
+		r.Reading.write(w)
 		writeFindings(w, r.Lines, r.Good, r.Problems, r.Warnings)
 		switch {
 		case r.DryRun:
@@ -212,6 +208,7 @@ func (d *documentImport) print(stopped error) error {
 			cli.Rowf(w, "Batch %s: %d reports created, %d replaced, %d unchanged.", r.Batch, r.Created, r.Replaced, r.Unchanged)
 			cli.Row(w, "Undo it: vigie document undo "+r.Batch+" --reason …")
 		}
+		r.Reading.writeRemedies(w, r.Problems)
 		if stopped != nil {
 			cli.Row(w, "STOPPED before the end.")
 		}

@@ -2,6 +2,7 @@ package list
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"vigie/api/client"
 	"vigie/internal/cli"
 	"vigie/internal/hint"
+	"vigie/watchlist/listfile"
 )
 
 // EntryCmd returns the command 'vigie entry'.
@@ -55,13 +57,16 @@ const entryExample = `{
   "issued": "2026-11-23T00:00:00Z",
   "review_by": "2027-11-23T00:00:00Z",
   "expires_at": "2028-11-23T00:00:00Z",
-  "specimen": true
+  "releasable_to": [],
+  "specimen": false
 }
 `
 
 func entryExampleCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "example", Short: "Print an entry as JSON, to be filled in", Args: cli.NoArgs,
+		Long: `Dates may be plain days, such as 2028-12-26. "releasable_to" lists the partner countries that
+may get the entry, such as ["GMB", "MRT"]. "specimen": true marks an entry for an exercise.`,
 		RunE: func(*cobra.Command, []string) error {
 			_, err := io.WriteString(env.Out, exampleEntry(time.Now()))
 			return err
@@ -69,10 +74,14 @@ func entryExampleCmd(env *cli.Env) *cobra.Command {
 	}
 }
 
+// readJSON reads an entry, or a part of one, whose dates and countries may be as people type them.
 func readJSON(env *cli.Env, path string, into any) error {
 	b, err := env.ReadText(path)
 	if err != nil {
 		return err
+	}
+	if b, err = listfile.NormaliseJSON(b, env.Typed().Dates); err != nil {
+		return fmt.Errorf("%s: %w", path, err)
 	}
 	return decodeStrictJSON(b, into)
 }
@@ -81,6 +90,9 @@ func decodeStrictJSON(b []byte, into any) error {
 	dec := json.NewDecoder(bytes.NewReader(b))
 	dec.DisallowUnknownFields()
 	if err := dec.Decode(into); err != nil {
+		if wrong := new(json.UnmarshalTypeError); errors.As(err, &wrong) {
+			err = fmt.Errorf("%s: a JSON %s can't stand here", cmp.Or(wrong.Field, "the whole"), wrong.Value)
+		}
 		return hint.Wrap(fmt.Errorf("the JSON does not fit: %w", err), "'vigie entry example' prints one that does.")
 	}
 	if _, err := dec.Token(); !errors.Is(err, io.EOF) {

@@ -15,6 +15,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/internal/cli"
+	"vigie/watchlist/listfile"
 )
 
 func entryEditCmd(env *cli.Env) *cobra.Command {
@@ -92,7 +93,11 @@ func buildPatch(ctx context.Context, env *cli.Env, e *client.Entry, set []string
 	default:
 		return buildPatchInEditor(ctx, env, e)
 	}
-	return json.Marshal(patch)
+	b, err := json.Marshal(patch)
+	if err != nil {
+		return nil, err
+	}
+	return listfile.NormaliseJSON(b, env.Typed().Dates)
 }
 
 // buildPatchInEditor lets the user edit the entry and returns the changes as a merge patch.

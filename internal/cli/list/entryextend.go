@@ -1,13 +1,10 @@
 package list
 
 import (
-	"time"
-
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
 	"vigie/internal/cli"
-	"vigie/internal/importer"
 )
 
 func entryExtendCmd(env *cli.Env) *cobra.Command {
@@ -26,18 +23,15 @@ ends within four months.`,
 				return cli.Usagef("give --until, --review or both, and --assessment")
 			}
 			patch := map[string]any{"extension_assessment": assessment}
-			for field, day := range map[string]string{"expires_at": until, "review_by": review} {
-				if day == "" {
-					continue
-				}
-				t, err := time.Parse(time.DateOnly, day)
-				if err != nil {
-					return cli.Usagef("a date is YYYY-MM-DD")
-				}
-				if field == "expires_at" {
-					t = importer.EndOf(t)
-				}
-				patch[field] = t
+			typed := env.Typed()
+			if until != "" {
+				patch["expires_at"] = typed.Day("--until", until, true)
+			}
+			if review != "" {
+				patch["review_by"] = typed.Day("--review", review, false)
+			}
+			if typed.Err != nil {
+				return typed.Err
 			}
 			c := env.Client()
 			e, err := cli.Answer[client.Entry](c.GetEntry(cmd.Context(), args[0], &client.GetEntryParams{}))

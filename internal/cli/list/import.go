@@ -19,19 +19,21 @@ import (
 	"vigie/internal/hint"
 	"vigie/internal/importer"
 	"vigie/watchlist"
+	"vigie/watchlist/listfile"
 )
 
 // ImportCmd returns the command 'vigie import'.
 func ImportCmd(env *cli.Env) *cobra.Command {
 	cmd := cli.Group("import", "Write many entries from a file, or undo that",
 		`Reads a list, checks every line, and writes the good ones. Run with --dry-run first.
-Save a spreadsheet as "CSV UTF-8", with document numbers formatted as text.
+'vigie import file' takes a list as it is; the others need a mapping or Vigie's own form.
 
 It may be interrupted at any time (Ctrl-C, a broken link): a journal beside the input
 remembers the batch and what is done, and running the same command again goes on.
 Nothing is written twice. 'vigie import undo BATCH' takes a batch back.`,
-		importFileCmd(env, "csv", "Import a CSV file; --mapping says what its columns mean"),
-		importFileCmd(env, "jsonl", "Import JSON lines, each an entry as 'vigie entry example' shows, with \"photos\": [\"a.jpg\"]"),
+		importFileCmd(env),
+		importFormatCmd(env, "csv", "Import a table; --mapping says what its columns mean"),
+		importFormatCmd(env, "jsonl", "Import JSON lines, each an entry as 'vigie entry example' shows, with \"photos\": [\"a.jpg\"]"),
 		importUndoCmd(env), importMappingCmd(env))
 	return cmd
 }
@@ -42,7 +44,17 @@ type importFlags struct {
 	dryRun, restart        bool
 }
 
-func importFileCmd(env *cli.Env, kind, short string) *cobra.Command {
+func (f *importFlags) add(cmd *cobra.Command, dryRun string) {
+	fl := cmd.Flags()
+	fl.StringVar(&f.photos, "photos", "", "folder or zip file with the photos that the list names")
+	fl.StringVar(&f.label, "label", "", "what to call the batch (default: the file's name)")
+	fl.BoolVar(&f.dryRun, "dry-run", false, dryRun)
+	fl.BoolVar(&f.restart, "restart", false,
+		"begin a new batch although a journal of an earlier one exists; enters everybody again, so undo that one first")
+}
+
+// importFormatCmd returns 'vigie import csv' or 'vigie import jsonl'.
+func importFormatCmd(env *cli.Env, kind, short string) *cobra.Command {
 	f := importFlags{}
 	example := "  vigie import " + kind + " list." + kind + " --photos photos/"
 	if kind == "csv" {
@@ -52,25 +64,32 @@ func importFileCmd(env *cli.Env, kind, short string) *cobra.Command {
 		Use: kind + " FILE", Short: short, Args: cli.ExactArgs(1, "a file"),
 		Example: example + " --dry-run\n" + example + " --label 'transfer of 23 November'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			im, err := newImport(env, args[0], kind, f)
+			im, err := newImport(env, args[0], f)
 			if err != nil {
 				return err
 			}
 			defer im.close()
-			return im.run(cmd.Context())
+			records := listfile.JSONLines(im.input, time.Now())
+			if kind == "csv" {
+				m, err := im.readMapping()
+				if err != nil {
+					return err
+				}
+				records = listfile.CSV(im.input, m, time.Now())
+			}
+			good, err := im.check(records)
+			if err != nil {
+				return err
+			}
+			return im.run(cmd.Context(), good)
 		},
 	}
-	fl := cmd.Flags()
 	if kind == "csv" {
-		fl.StringVar(&f.mapping, "mapping", "", "YAML file: which column becomes what; 'vigie import mapping' prints one (required)")
+		cmd.Flags().StringVar(&f.mapping, "mapping", "", "YAML file: which column becomes what; "+
+			"'vigie import mapping' prints one (required)")
 		_ = cmd.MarkFlagFilename("mapping", "yaml", "yml")
 	}
-	fl.StringVar(&f.photos, "photos", "", "folder that the photo names in the file are relative to")
-	fl.StringVar(&f.label, "label", "", "what to call the batch (default: the file's name)")
-	fl.BoolVar(&f.dryRun, "dry-run", false, "check everything here, photos' presence included, and send nothing")
-	fl.BoolVar(&f.restart, "restart", false,
-		"begin a new batch although a journal of an earlier one exists; enters everybody again, so undo that one first")
-	_ = cmd.MarkFlagDirname("photos")
+	f.add(cmd, "check everything and write nothing; photos are checked by the node, if one can be reached")
 	env.AddLinkFlags(cmd)
 	return cmd
 }
@@ -79,7 +98,7 @@ func importMappingCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "mapping", Short: "Print a commented mapping file for CSV", Args: cli.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
-			_, err := io.WriteString(env.Out, importer.ExampleMapping)
+			_, err := io.WriteString(env.Out, listfile.ExampleMapping)
 			return err
 		},
 	}
@@ -116,14 +135,20 @@ func importUndoCmd(env *cli.Env) *cobra.Command {
 
 // importRun is one import: the input in memory, and the progress of writing it.
 type importRun struct {
-	env     *cli.Env
-	flags   importFlags
-	path    string
-	input   []byte
-	records func() iter.Seq2[*importer.Record, error]
-	mapSum  string
-	photos  *os.Root
-	report  importReport
+	env    *cli.Env
+	flags  importFlags
+	path   string
+	input  []byte
+	photos photoSource
+	// mapSum is the digest of what says how to read the input, and sheet the part of a workbook; a journal belongs to both.
+	mapSum, sheet string
+	// asksNode tells that a dry run has the node check the lines.
+	asksNode bool
+	// saveRejected, if set, runs before the report is printed.
+	saveRejected func() error
+	report       importReport
+	// refused has the lines that the node did not take.
+	refused map[int]bool
 }
 
 // importReport is what an import prints.
@@ -136,58 +161,66 @@ type importReport struct {
 	Photos  int               `json:"photos"`
 	// Skipped counts the lines that an earlier run wrote.
 	Skipped  int                `json:"skipped"`
-	Problems []importer.Problem `json:"problems"`
+	Problems []listfile.Problem `json:"problems"`
 	// Warnings are about lines that were written despite them.
-	Warnings []importer.Problem `json:"warnings,omitempty"`
+	Warnings []listfile.Problem `json:"warnings,omitempty"`
+	Reading  *reading           `json:"reading,omitempty"`
 }
 
-func newImport(env *cli.Env, path, kind string, f importFlags) (*importRun, error) {
-	im := &importRun{env: env, flags: f, path: path}
-	im.report.DryRun = f.dryRun
-	var err error
-	if im.input, err = os.ReadFile(path); err != nil {
+func newImport(env *cli.Env, path string, f importFlags) (im *importRun, err error) {
+	im = &importRun{env: env, flags: f, path: path, refused: map[int]bool{}, report: importReport{DryRun: f.dryRun}}
+	if im.input, err = readListFile(path); err == nil && f.photos != "" {
+		im.photos, err = openPhotos(f.photos)
+	}
+	return im, err
+}
+
+func (im *importRun) readMapping() (*listfile.Mapping, error) {
+	if im.flags.mapping == "" {
+		return nil, hint.Wrap(cli.Usagef("--mapping is missing: it says what the columns mean"),
+			"'vigie import file' needs none. Or begin with: vigie import mapping > mapping.yaml")
+	}
+	text, err := os.ReadFile(im.flags.mapping)
+	if err != nil {
 		return nil, err
 	}
-	if kind == "csv" {
-		if f.mapping == "" {
-			return nil, hint.Wrap(cli.Usagef("--mapping is missing: it says what the columns mean"),
-				"Begin with: vigie import mapping > mapping.yaml")
-		}
-		text, err := os.ReadFile(f.mapping)
-		if err != nil {
-			return nil, err
-		}
-		m, err := importer.ParseMapping(f.mapping, text)
-		if err != nil {
-			return nil, cli.AsUsage(err)
-		}
-		im.mapSum = importer.Digest(text)
-		im.records = func() iter.Seq2[*importer.Record, error] { return importer.CSV(im.input, m) }
-	} else {
-		im.records = func() iter.Seq2[*importer.Record, error] { return importer.JSONLines(im.input) }
+	m, err := listfile.ParseMapping(im.flags.mapping, text)
+	if err != nil {
+		return nil, cli.AsUsage(err)
 	}
-	if f.photos != "" {
-		if im.photos, err = os.OpenRoot(f.photos); err != nil {
-			return nil, fmt.Errorf("open the photo folder: %w", err)
-		}
-	}
-	return im, nil
+	im.mapSum = importer.Digest(text)
+	return m, nil
 }
 
 func (im *importRun) close() {
-	if im.photos != nil {
-		im.photos.Close()
+	if im.photos.closer != nil {
+		im.photos.closer.Close()
 	}
 }
 
-// run checks all lines, then writes the good ones unless it is a dry run.
-func (im *importRun) run(ctx context.Context) error {
-	good, err := im.check(time.Now())
-	if err != nil {
-		return err
+// run writes the records whose photos can be read, or in a dry run has them checked, and prints the report.
+func (im *importRun) run(ctx context.Context, good []*listfile.Record) (err error) {
+	good = slices.DeleteFunc(good, func(rec *listfile.Record) bool {
+		before := len(im.report.Problems)
+		for n := range rec.CountPhotos() {
+			if detail := im.photos.check(rec, n); detail != "" {
+				im.report.Problems = append(im.report.Problems, listfile.Problem{Line: rec.Line, Field: "photos", Detail: detail})
+			}
+		}
+		return len(im.report.Problems) > before
+	})
+	im.report.Good = len(good)
+	if im.flags.dryRun && !im.asksNode && slices.ContainsFunc(good, func(rec *listfile.Record) bool { return rec.CountPhotos() > 0 }) {
+		_, unreachable := cli.Answer[client.ClusterStatus](im.env.Client().GetCluster(ctx))
+		if im.asksNode = unreachable == nil; !im.asksNode {
+			im.report.Warnings = append(im.report.Warnings, listfile.Problem{Detail: "no node answers, so nobody has looked at the photos"})
+		}
 	}
-	if !im.flags.dryRun && len(good) > 0 {
+	if len(good) > 0 && (!im.flags.dryRun || im.asksNode) {
 		err = im.write(ctx, good)
+	}
+	if im.saveRejected != nil && err == nil {
+		err = im.saveRejected()
 	}
 	if perr := im.print(err); perr != nil {
 		return perr
@@ -196,7 +229,7 @@ func (im *importRun) run(ctx context.Context) error {
 }
 
 // explainImport returns the error that an import of entries or documents ends with. begun tells that a batch was started.
-func explainImport(err error, begun bool, problems []importer.Problem) error {
+func explainImport(err error, begun bool, problems []listfile.Problem) error {
 	switch {
 	case err != nil && begun && hint.Of(err) == "":
 		return hint.Wrap(err, "What is written stays written. Run the same command again to go on.")
@@ -206,28 +239,8 @@ func explainImport(err error, begun bool, problems []importer.Problem) error {
 	return err
 }
 
-// checkLines counts the lines of a file, collects their problems, and returns the records in which check finds none.
-func checkLines[R any](records iter.Seq2[*R, error], lines *int, problems *[]importer.Problem,
-	check func(*R) []importer.Problem,
-) (good []*R, _ error) {
-	*problems = []importer.Problem{} // never null in JSON
-	for rec, err := range records {
-		*lines++
-		var bad importer.Problems
-		if err == nil {
-			bad = check(rec)
-		} else if !errors.As(err, &bad) {
-			return nil, err
-		}
-		if *problems = append(*problems, bad...); err == nil && len(bad) == 0 {
-			good = append(good, rec)
-		}
-	}
-	return good, nil
-}
-
 // writeFindings prints the problems and warnings of an import, and then their count.
-func writeFindings(w io.Writer, lines, good int, problems, warnings []importer.Problem) {
+func writeFindings(w io.Writer, lines, good int, problems, warnings []listfile.Problem) {
 	for _, x := range problems {
 		cli.Row(w, x.Error())
 	}
@@ -238,43 +251,16 @@ func writeFindings(w io.Writer, lines, good int, problems, warnings []importer.P
 }
 
 // check reads every line and keeps those that can be written.
-func (im *importRun) check(now time.Time) ([]*importer.Record, error) {
-	good, err := checkLines(im.records(), &im.report.Lines, &im.report.Problems, func(rec *importer.Record) []importer.Problem {
-		bad := rec.Check(now)
-		for _, name := range rec.Photos {
-			if detail := im.checkPhoto(name); detail != "" {
-				bad = append(bad, importer.Problem{Line: rec.Line, Field: "photos", Detail: detail})
-			}
-		}
-		return bad
-	})
+func (im *importRun) check(records iter.Seq2[*listfile.Record, error]) ([]*listfile.Record, error) {
+	now, r := time.Now(), &im.report
+	good, err := listfile.CheckLines(records, &r.Lines, &r.Problems,
+		func(rec *listfile.Record) []listfile.Problem { return rec.Check(now) })
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", im.path, err)
 	}
-	im.report.Good = len(good)
-	im.report.Warnings = importer.Doubts(good)
+	good, problems := im.photos.index.Resolve(good)
+	r.Problems, r.Warnings = append(r.Problems, problems...), listfile.Doubts(good)
 	return good, nil
-}
-
-func (im *importRun) checkPhoto(name string) string {
-	if im.photos == nil {
-		return "the line names a photo: give --photos DIR"
-	}
-	f, err := im.openPhoto(name)
-	if err != nil {
-		return "the photo is not in the photo folder, or can't be read"
-	}
-	defer f.Close()
-	st, err := f.Stat()
-	switch {
-	case err != nil:
-		return "the photo can't be read"
-	case st.IsDir() || st.Size() == 0:
-		return "the photo is empty"
-	case st.Size() > cli.MaxPhotoBytes:
-		return fmt.Sprintf("the photo has %d bytes; at most %d are accepted", st.Size(), cli.MaxPhotoBytes)
-	}
-	return ""
 }
 
 // journalPath returns the path of an input file's journal.
@@ -283,14 +269,21 @@ func journalPath(input string) string { return input + ".vigie-journal" }
 // openJournal opens the journal of an earlier run, or starts a new journal.
 func (im *importRun) openJournal() (*importer.Journal, error) {
 	path := journalPath(im.path)
-	if im.flags.restart {
+	if im.sheet != "" {
+		path = journalPath(im.path + "." + importer.Digest([]byte(im.sheet))[:8])
+	}
+	open := importer.OpenJournal
+	if im.flags.dryRun {
+		if open = importer.ReadJournal; im.flags.restart {
+			path = ""
+		}
+	} else if im.flags.restart {
 		if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
 			return nil, err
 		}
 	}
 	batch := fmt.Sprintf("import-%s-%s", time.Now().UTC().Format("20060102"), uuid.NewString()[:8])
-	j, err := importer.OpenJournal(path,
-		importer.Header{Batch: watchlist.BatchID(batch), Input: importer.Digest(im.input), Mapping: im.mapSum})
+	j, err := open(path, importer.Header{Batch: watchlist.BatchID(batch), Input: importer.Digest(im.input), Mapping: im.mapSum})
 	if errors.Is(err, importer.ErrOtherInput) {
 		return nil, hint.Wrap(err, "Put corrected lines into a file of their own and import that. If the earlier batch was undone, "+
 			"give --restart to begin a new batch from %s; otherwise that enters everybody a second time.", filepath.Base(im.path))
@@ -302,21 +295,27 @@ func (im *importRun) openJournal() (*importer.Journal, error) {
 func (im *importRun) print(stopped error) error {
 	r := im.report
 	// Requests finish in any order, but people read the report by line.
-	byLine := func(a, b importer.Problem) int { return a.Line - b.Line }
-	slices.SortStableFunc(r.Problems, byLine)
-	slices.SortStableFunc(r.Warnings, byLine)
+	listfile.SortByLine(r.Problems)
+	listfile.SortByLine(r.Warnings)
 	return im.env.Emit(r, func(w io.Writer) {
+		r.Reading.write(w)
 		writeFindings(w, r.Lines, r.Good, r.Problems, r.Warnings)
 		switch {
+		case r.DryRun && r.Skipped > 0:
+			cli.Rowf(w, "Dry run: nothing was written. An earlier run has written %d of these lines.", r.Skipped)
+		case r.DryRun && im.asksNode:
+			cli.Row(w, "Dry run: nothing was written.")
 		case r.DryRun:
 			cli.Row(w, "Dry run: nothing was sent.")
 		case r.Batch != "":
-			cli.Rowf(w, "Batch %s: %d entries and %d photos written, %d written by an earlier run.", r.Batch, r.Written, r.Photos, r.Skipped)
+			cli.Rowf(w, "Batch %s: %d entries and %d photos written, "+
+				"%d written by an earlier run.", r.Batch, r.Written, r.Photos, r.Skipped)
 			cli.Row(w, "Undo it: vigie import undo "+string(r.Batch)+" --reason …")
-			if len(r.Problems) > 0 {
+			if len(r.Problems) > 0 && (r.Reading == nil || r.Reading.Rejected == "") {
 				cli.Row(w, "Correct the lines with problems in a file of their own, and import that.")
 			}
 		}
+		r.Reading.writeRemedies(w, r.Problems)
 		if stopped != nil {
 			cli.Row(w, "STOPPED before the end.")
 		}

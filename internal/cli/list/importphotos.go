@@ -4,19 +4,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
-
-	"golang.org/x/text/unicode/norm"
 
 	"vigie/api/client"
 	"vigie/internal/cli"
 	"vigie/internal/importer"
 	"vigie/matcher/face"
 	"vigie/watchlist"
+	"vigie/watchlist/listfile"
 )
 
 // linePhoto is the n-th photo of a line, counted from 1.
@@ -27,10 +24,10 @@ type linePhoto struct {
 
 // loadLine reads a line's photos. Photos that together exceed a request are shrunk; a photo that can't be shrunk is
 // refused.
-func (s *sender) loadLine(ctx context.Context, rec *importer.Record) (pendingLine, error) {
+func (s *sender) loadLine(ctx context.Context, rec *listfile.Record) (pendingLine, error) {
 	pc := pendingLine{rec: rec}
-	for i, name := range rec.Photos {
-		b, err := s.im.readPhoto(name)
+	for i := range rec.CountPhotos() {
+		b, err := s.im.photos.read(rec, i)
 		if err != nil {
 			return pc, err
 		}
@@ -118,9 +115,9 @@ func (s *sender) refusePhoto(line, n int, code string, errs []client.FieldProble
 
 // retryPhotos sends the photos that an earlier run could not add to a written entry. An entry that is unchanged since
 // is sent again whole. A changed entry only gets the photos added, so that nobody's edits are lost.
-func (s *sender) retryPhotos(ctx context.Context, rec *importer.Record, step importer.Step) (again bool, err error) {
+func (s *sender) retryPhotos(ctx context.Context, rec *listfile.Record, step importer.Step) (again bool, err error) {
 	var open []int
-	for i := range rec.Photos {
+	for i := range rec.CountPhotos() {
 		if _, done := s.journal.Done(rec.Line, i+1); !done {
 			open = append(open, i+1)
 		}
@@ -135,7 +132,7 @@ func (s *sender) retryPhotos(ctx context.Context, rec *importer.Record, step imp
 	switch {
 	case e.Status == "withdrawn":
 		return false, nil
-	case uint64(e.Revision) == step.Revision:
+	case uint64(e.Revision) == step.Revision || s.im.flags.dryRun:
 		return true, nil
 	}
 	for _, n := range open {
@@ -147,8 +144,8 @@ func (s *sender) retryPhotos(ctx context.Context, rec *importer.Record, step imp
 }
 
 // addPhoto adds one photo to an entry.
-func (s *sender) addPhoto(ctx context.Context, rec *importer.Record, n int, entry watchlist.EntryID) error {
-	b, err := s.im.readPhoto(rec.Photos[n-1])
+func (s *sender) addPhoto(ctx context.Context, rec *listfile.Record, n int, entry watchlist.EntryID) error {
+	b, err := s.im.photos.read(rec, n-1)
 	if err != nil {
 		return err
 	}
@@ -167,29 +164,4 @@ func (s *sender) addPhoto(ctx context.Context, rec *importer.Record, n int, entr
 		return s.refusePhoto(rec.Line, n, pe.Code, pe.Errors)
 	}
 	return err
-}
-
-// openPhoto opens a photo by its name in the list. Windows may have written \ for /, and macOS may have decomposed the
-// accents.
-func (im *importRun) openPhoto(name string) (*os.File, error) {
-	f, err := im.photos.Open(name)
-	if err == nil {
-		return f, nil
-	}
-	name = strings.ReplaceAll(name, `\`, "/")
-	for _, form := range []norm.Form{norm.NFC, norm.NFD} {
-		if f, err := im.photos.Open(form.String(name)); err == nil {
-			return f, nil
-		}
-	}
-	return nil, err
-}
-
-func (im *importRun) readPhoto(name string) ([]byte, error) {
-	f, err := im.openPhoto(name)
-	if err != nil {
-		return nil, fmt.Errorf("read a photo: %w", err)
-	}
-	defer f.Close()
-	return io.ReadAll(io.LimitReader(f, cli.MaxPhotoBytes+1))
 }

@@ -12,6 +12,7 @@ import (
 	"vigie/api/client"
 	"vigie/internal/importer"
 	"vigie/watchlist"
+	"vigie/watchlist/listfile"
 )
 
 // newSender returns a sender with a journal and a photo folder, but no node.
@@ -23,7 +24,7 @@ func newSender(t *testing.T, files map[string][]byte) *sender {
 			t.Fatal(err)
 		}
 	}
-	root, err := os.OpenRoot(dir)
+	photos, err := openPhotos(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,20 +32,8 @@ func newSender(t *testing.T, files map[string][]byte) *sender {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { root.Close(); j.Close() })
-	return &sender{im: &importRun{photos: root}, journal: j, origin: "SEN"}
-}
-
-// TestPhotosAreFoundByTheNameInTheList: é is one letter on Windows, two signs on a Mac.
-func TestPhotosAreFoundByTheNameInTheList(t *testing.T) {
-	s := newSender(t, map[string][]byte{"Fode\u0301.jpg": []byte("x"), "Aïda.jpg": []byte("x")})
-	for name, found := range map[string]bool{
-		"Fodé.jpg": true, "Ai\u0308da.jpg": true, `.\Aïda.jpg`: true, "Fode.jpg": false, `..\Aïda.jpg`: false,
-	} {
-		if detail := s.im.checkPhoto(name); (detail == "") != found {
-			t.Errorf("%s: %s", name, detail)
-		}
-	}
+	t.Cleanup(func() { photos.closer.Close(); j.Close() })
+	return &sender{im: &importRun{photos: photos, refused: map[int]bool{}}, journal: j, origin: "SEN"}
 }
 
 func TestPackShrinksPhotosToFitARequest(t *testing.T) {
@@ -63,7 +52,7 @@ func TestPackShrinksPhotosToFitARequest(t *testing.T) {
 	}
 	small := jpegBytes(t, image.NewGray(image.Rect(0, 0, 200, 200)))
 	s := newSender(t, map[string][]byte{"a.jpg": big, "b.jpg": big, "cut.jpg": big[:len(big)/2], "small.jpg": small})
-	pc, err := s.loadLine(t.Context(), &importer.Record{Line: 7, Photos: []string{"a.jpg", "cut.jpg", "small.jpg", "b.jpg"}})
+	pc, err := s.loadLine(t.Context(), &listfile.Record{Line: 7, Photos: []string{"a.jpg", "cut.jpg", "small.jpg", "b.jpg"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -85,7 +74,7 @@ func TestPackShrinksPhotosToFitARequest(t *testing.T) {
 
 func TestARefusedPhotoIsDroppedAlone(t *testing.T) {
 	s := newSender(t, nil)
-	rec := &importer.Record{Line: 3, Entry: watchlist.Entry{Names: []watchlist.Name{{Full: "N"}}}}
+	rec := &listfile.Record{Line: 3, Entry: watchlist.Entry{Names: []watchlist.Name{{Full: "N"}}}}
 	sent := []pendingLine{{rec: rec, photos: []linePhoto{{1, []byte("a")}, {2, []byte("bb")}, {3, []byte("c")}}, size: 4}}
 	rejected := client.ImportResult{
 		Line: 3, Outcome: "rejected", Code: "no_face", Errors: []client.FieldProblem{{Pointer: "/faces/1/photo", Code: "no_face"}},
@@ -108,7 +97,7 @@ func TestARefusedPhotoIsDroppedAlone(t *testing.T) {
 		}
 	}
 	// Nobody is left to look for when the only photo of a nameless line goes.
-	alone := []pendingLine{{rec: &importer.Record{Line: 4}, photos: []linePhoto{{1, []byte("a")}}}}
+	alone := []pendingLine{{rec: &listfile.Record{Line: 4}, photos: []linePhoto{{1, []byte("a")}}}}
 	rejected.Line, rejected.Errors[0].Pointer = 4, "/faces/0/photo"
 	if again, err := s.recordResults(alone, &client.ImportReport{Results: []client.ImportResult{rejected}}); err != nil || len(again) != 0 {
 		t.Errorf("%v %+v", err, again)

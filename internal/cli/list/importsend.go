@@ -18,6 +18,7 @@ import (
 	"vigie/internal/cli"
 	"vigie/internal/importer"
 	"vigie/watchlist"
+	"vigie/watchlist/listfile"
 )
 
 const (
@@ -48,7 +49,7 @@ func (s *sender) updateReport(change func(*importReport)) {
 }
 
 // write sends the records with their photos, in requests that fit a node's limits.
-func (im *importRun) write(ctx context.Context, good []*importer.Record) (err error) {
+func (im *importRun) write(ctx context.Context, good []*listfile.Record) (err error) {
 	c := im.env.Client()
 	// The cluster's origin is part of the entries' ids; asking for it also finds
 	// out whether the node can be reached before anything is begun.
@@ -61,7 +62,9 @@ func (im *importRun) write(ctx context.Context, good []*importer.Record) (err er
 		return err
 	}
 	defer func() { err = errors.Join(err, j.Close()) }()
-	im.report.Batch = j.Batch()
+	if !im.flags.dryRun {
+		im.report.Batch = j.Batch()
+	}
 	s := &sender{im: im, c: c, journal: j, origin: st.Origin.Country, bar: im.env.Progress(len(good), "import")}
 	defer func() { _ = s.bar.Finish() }()
 	return s.sendAll(ctx, good)
@@ -69,13 +72,13 @@ func (im *importRun) write(ctx context.Context, good []*importer.Record) (err er
 
 // pendingLine is a line to be sent: the record and its photos.
 type pendingLine struct {
-	rec    *importer.Record
+	rec    *listfile.Record
 	photos []linePhoto
 	size   int // bytes of the photos
 }
 
 // sendAll sends the lines that are not done yet, a few requests at once.
-func (s *sender) sendAll(ctx context.Context, good []*importer.Record) error {
+func (s *sender) sendAll(ctx context.Context, good []*listfile.Record) error {
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(parallelRequests)
 	err := s.fillRequests(ctx, good, func(open []pendingLine) {
@@ -93,7 +96,7 @@ func (s *sender) sendAll(ctx context.Context, good []*importer.Record) error {
 }
 
 // fillRequests groups lines into requests and passes each to send, until ctx ends.
-func (s *sender) fillRequests(ctx context.Context, good []*importer.Record, send func([]pendingLine)) error {
+func (s *sender) fillRequests(ctx context.Context, good []*listfile.Record, send func([]pendingLine)) error {
 	var open []pendingLine
 	size := 0
 	flush := func() {
@@ -151,8 +154,9 @@ func (s *sender) send(ctx context.Context, open []pendingLine) error {
 			req.Lines = append(req.Lines, line)
 		}
 		var report *client.ImportReport
+		params := &client.ImportEntriesParams{DryRun: s.im.flags.dryRun}
 		err := cli.Retry(ctx, func() (err error) {
-			report, err = cli.Answer[client.ImportReport](s.c.ImportEntries(ctx, string(s.journal.Batch()), &client.ImportEntriesParams{}, req))
+			report, err = cli.Answer[client.ImportReport](s.c.ImportEntries(ctx, string(s.journal.Batch()), params, req))
 			return err
 		})
 		if err != nil {
@@ -188,6 +192,7 @@ func (s *sender) recordResults(sent []pendingLine, report *client.ImportReport) 
 			if !dropped {
 				s.recordRefusal(pc.rec.Line, "", r.Code, r.Errors)
 			}
+			s.updateReport(func(r *importReport) { r.Good, s.im.refused[pc.rec.Line] = r.Good-1, true })
 			err = s.journal.Record(importer.Step{Line: pc.rec.Line, Entry: watchlist.EntryID(r.Id), Refused: r.Code})
 			if err != nil {
 				return nil, err
@@ -207,10 +212,12 @@ func (s *sender) recordWritten(pc pendingLine, r client.ImportResult) error {
 	if id == "" {
 		id = watchlist.EntryID(s.deriveEntryID(pc.rec.Line))
 	}
+	if s.recordWarnings(pc.rec.Line, "", r.Warnings); s.im.flags.dryRun {
+		return nil
+	}
 	if _, earlier := s.journal.Done(pc.rec.Line, 0); !earlier {
 		s.updateReport(func(r *importReport) { r.Written++ })
 	}
-	s.recordWarnings(pc.rec.Line, "", r.Warnings)
 	steps := []importer.Step{{Line: pc.rec.Line, Entry: id, Revision: uint64(r.Revision)}}
 	for _, ph := range pc.photos {
 		if _, earlier := s.journal.Done(pc.rec.Line, ph.n); !earlier {
@@ -227,7 +234,7 @@ func (s *sender) recordWritten(pc pendingLine, r client.ImportResult) error {
 }
 
 // isPhotoOnly reports whether nothing but photos identifies the person.
-func isPhotoOnly(r *importer.Record) bool {
+func isPhotoOnly(r *listfile.Record) bool {
 	return len(r.Entry.Names) == 0 && len(r.Entry.Documents) == 0
 }
 
@@ -239,15 +246,15 @@ func (s *sender) recordWarnings(line int, field string, warnings []client.Warnin
 			where = x.Pointer
 		}
 		s.updateReport(func(r *importReport) {
-			r.Warnings = append(r.Warnings, importer.Problem{Line: line, Field: where, Detail: x.Detail})
+			r.Warnings = append(r.Warnings, listfile.Problem{Line: line, Field: where, Code: x.Code, Detail: x.Detail})
 		})
 	}
 }
 
 func (s *sender) recordRefusal(line int, field, code string, errs []client.FieldProblem) {
-	var problems []importer.Problem
+	var problems []listfile.Problem
 	if len(errs) == 0 {
-		problems = append(problems, importer.Problem{Line: line, Field: field, Detail: "refused by the node: " + code})
+		problems = append(problems, listfile.Problem{Line: line, Field: field, Code: code, Detail: "refused by the node: " + code})
 	}
 	for _, e := range errs {
 		where := field
@@ -255,7 +262,7 @@ func (s *sender) recordRefusal(line int, field, code string, errs []client.Field
 			where = e.Pointer
 		}
 		problems = append(problems,
-			importer.Problem{Line: line, Field: where, Detail: fmt.Sprintf("refused by the node: %s %s", e.Code, e.Detail)})
+			listfile.Problem{Line: line, Field: where, Code: e.Code, Detail: fmt.Sprintf("refused by the node: %s %s", e.Code, e.Detail)})
 	}
 	s.updateReport(func(r *importReport) { r.Problems = append(r.Problems, problems...) })
 }

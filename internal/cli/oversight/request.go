@@ -54,7 +54,10 @@ func requestOpenCmd(env *cli.Env) *cobra.Command {
 			for _, d := range documents {
 				in.Claimant.Documents = append(in.Claimant.Documents, client.ProbeDocument{Number: d})
 			}
-			in.Claimant.Birth.Date = birth
+			typed := env.Typed()
+			if in.Claimant.Birth = typed.Birth("--birth", birth); typed.Err != nil {
+				return typed.Err
+			}
 			c := env.Client()
 			out, err := cli.Answer[client.CaseWritten](c.OpenSubjectRequest(cmd.Context(),
 				&client.OpenSubjectRequestParams{IdempotencyKey: cli.IdempotencyKey()}, in))

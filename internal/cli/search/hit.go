@@ -11,7 +11,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/internal/cli"
-	"vigie/internal/importer"
+	"vigie/watchlist/listfile"
 )
 
 // The values of --verdict and --ground, as the API contract lists them.
@@ -203,7 +203,7 @@ against the entry's.`,
 			if in.Until, err = time.Parse(time.DateOnly, until); err != nil {
 				return cli.Usagef("--until: use YYYY-MM-DD")
 			}
-			in.Until = importer.EndOf(in.Until)
+			in.Until = listfile.EndOf(in.Until)
 			out, err := cli.Answer[client.ClearanceWritten](c.ClearTraveller(cmd.Context(),
 				args[0], &client.ClearTravellerParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 			if err != nil {

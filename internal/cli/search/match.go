@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 
 // probeFlags holds the flags that all subcommands of 'vigie match' share.
 type probeFlags struct {
+	env                                               *cli.Env
 	birth, birthTo, sex, nationality, purpose, reason string
 	face                                              string
 	document                                          string
@@ -24,7 +26,7 @@ type probeFlags struct {
 
 // MatchCmd returns the command 'vigie match'.
 func MatchCmd(env *cli.Env) *cobra.Command {
-	f := &probeFlags{}
+	f := &probeFlags{env: env}
 	cmd := cli.Group("match", "Ask who a traveller may be",
 		`Sends a probe to a node and prints the lead: its outcome (none, refer, or need more) and
 the candidates with the evidence for and against each. A border check lists those whose
@@ -34,13 +36,13 @@ decides. Every search is audited with purpose and reason.`,
 		matchPhotoCmd(env, f), matchNameCmd(env, f), matchMRZCmd(env, f), matchDocumentCmd(env, f),
 		matchManifestCmd(env, f))
 	pf := cmd.PersistentFlags()
-	pf.StringVar(&f.birth, "birth", "", "date of birth: YYYY, YYYY-MM or YYYY-MM-DD")
+	pf.StringVar(&f.birth, "birth", "", "date of birth, such as 1984-03-17, 17/03/1984, 1984 or 'vers 1980'")
 	pf.StringVar(&f.birthTo, "birth-to", "", "end of a range of dates of birth")
 	pf.StringVar(&f.birthPlace, "birth-place", "", "place of birth; goes with --birth")
 	pf.StringVar(&f.father, "father", "", "the father's name; the given name will do")
 	pf.StringVar(&f.mother, "mother", "", "the mother's name")
 	pf.StringVar(&f.sex, "sex", "", "M, F or X")
-	pf.StringVar(&f.nationality, "nationality", "", "ISO 3166-1 alpha-3 code")
+	pf.StringVar(&f.nationality, "nationality", "", "a country's code, name or demonym")
 	pf.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required)")
 	pf.StringVar(&f.reason, "reason", "", "why this person is searched now (required)")
 	pf.IntVar(&f.limit, "limit", 10, "most candidates to show, 1 to 50")
@@ -152,18 +154,21 @@ func (f *probeFlags) request() (client.MatchRequest, error) {
 	if f.birthPlace != "" && f.birth == "" {
 		return client.MatchRequest{}, cli.Usagef("--birth-place goes with --birth: give the year at least")
 	}
+	typed := f.env.Typed()
 	req := client.MatchRequest{
 		Parents: client.Parents{Father: f.father, Mother: f.mother},
 		Purpose: client.Purpose(f.purpose), Reason: f.reason, Limit: f.limit, Explain: f.explain, MinIndex: f.minIndex,
-		Sex: client.Sex(strings.ToUpper(f.sex)), Nationality: strings.ToUpper(f.nationality),
+		Sex: typed.Sex("--sex", f.sex), Nationality: typed.Country("--nationality", f.nationality),
 	}
-	if f.birth != "" {
-		req.Birth = client.ProbeBirth{Date: f.birth, To: f.birthTo, Place: f.birthPlace}
+	if b := typed.Birth("--birth", f.birth); b.Date != "" {
+		req.Birth = client.ProbeBirth{
+			Date: b.Date, To: cmp.Or(typed.Date("--birth-to", f.birthTo, false), b.To), Place: cmp.Or(f.birthPlace, b.Place),
+		}
 	}
 	for _, n := range f.names {
 		req.Names = append(req.Names, client.ProbeName{Full: n})
 	}
-	return req, nil
+	return req, typed.Err
 }
 
 func runMatch(ctx context.Context, env *cli.Env, req client.MatchRequest, photos []client.Picture) error {

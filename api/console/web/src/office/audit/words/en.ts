@@ -48,6 +48,7 @@ const en: Words = {
   'operation.importReports': 'Reported documents imported',
   'operation.undoReports': 'Import of documents undone',
   'operation.importEntries': 'Entries imported',
+  'operation.readList': 'List file read',
   'operation.undoImport': 'Import of entries undone',
   'operation.createJoinToken': 'Join token created for a node',
   'operation.removeMember': 'Node removed',

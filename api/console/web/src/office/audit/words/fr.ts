@@ -48,6 +48,7 @@ const fr = {
   'operation.importReports': 'Import de documents signalés',
   'operation.undoReports': 'Annulation d’un import de documents',
   'operation.importEntries': 'Import de fiches',
+  'operation.readList': 'Lecture d’un fichier de liste',
   'operation.undoImport': 'Annulation d’un import de fiches',
   'operation.createJoinToken': 'Jeton donné à un nœud',
   'operation.removeMember': 'Exclusion d’un nœud',

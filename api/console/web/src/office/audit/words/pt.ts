@@ -48,6 +48,7 @@ const pt: Words = {
   'operation.importReports': 'Importação de documentos sinalizados',
   'operation.undoReports': 'Importação de documentos anulada',
   'operation.importEntries': 'Importação de fichas',
+  'operation.readList': 'Leitura de um ficheiro de lista',
   'operation.undoImport': 'Importação de fichas anulada',
   'operation.createJoinToken': 'Código de adesão criado para um nó',
   'operation.removeMember': 'Nó removido',

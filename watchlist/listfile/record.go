@@ -1,4 +1,4 @@
-package importer
+package listfile
 
 import (
 	"fmt"
@@ -6,8 +6,10 @@ import (
 	"time"
 
 	"vigie/watchlist"
+	"vigie/watchlist/cell"
 	"vigie/watchlist/country"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
 
@@ -19,24 +21,29 @@ type Record struct {
 	Entry watchlist.Entry
 	// Assessment is the justification for a later review or end date.
 	Assessment string
-	// Photos are file names relative to the photo folder, without "..".
+	// Photos are the names of photo files; PhotoIndex.Resolve replaces them by the files' paths.
 	Photos []string
+	// Pictures are the photos that the file itself holds.
+	Pictures [][]byte
+
+	// Warnings are about values that were read but are doubtful.
+	Warnings []Problem
 }
 
 // Problem is one thing that is wrong in one line of the input.
 type Problem struct {
+	// Line is 0 for what concerns the whole file.
 	Line int `json:"line"`
 	// Field is the column, or a JSON pointer into the entry.
-	Field  string `json:"field,omitempty"`
+	Field string `json:"field,omitempty"`
+	// Code names the cause for programs and translations, where it has a name.
+	Code   string `json:"code,omitempty"`
 	Detail string `json:"detail"`
 }
 
 // Error implements error as "line N: field: detail".
 func (p Problem) Error() string {
-	if p.Field == "" {
-		return fmt.Sprintf("line %d: %s", p.Line, p.Detail)
-	}
-	return fmt.Sprintf("line %d: %s: %s", p.Line, p.Field, p.Detail)
+	return roster.Problem{Line: p.Line, Column: p.Field, Detail: p.Detail}.Error()
 }
 
 // placeholder stands for the id that the node will give, so that the entry's own
@@ -50,7 +57,7 @@ func (r *Record) Check(now time.Time) []Problem {
 	e := r.Entry
 	e.Origin = watchlist.Origin{Country: "XXX", Authority: "import"}
 	e.ID = watchlist.NewEntryID(e.Origin.Country, placeholder)
-	if len(e.Names) == 0 && len(e.Documents) == 0 && len(r.Photos) > 0 {
+	if len(e.Names) == 0 && len(e.Documents) == 0 && r.CountPhotos() > 0 {
 		// The photos will identify the person, so a placeholder satisfies the rule on identity.
 		e.Documents = []watchlist.Document{{Type: "other", Number: "0"}}
 	}
@@ -60,17 +67,27 @@ func (r *Record) Check(now time.Time) []Problem {
 			return []Problem{{Line: r.Line, Detail: err.Error()}}
 		}
 		for _, f := range fields {
-			out = append(out, Problem{Line: r.Line, Field: f.Pointer, Detail: f.Detail})
+			out = append(out, Problem{Line: r.Line, Field: f.Pointer, Code: f.Code, Detail: f.Detail})
 		}
 	}
 	out = append(out, r.findImplausible()...)
 	if e.ExpiresAt > 0 && e.ExpiresAt <= now.UnixMilli() {
 		out = append(out, Problem{Line: r.Line, Field: "/expires_at", Detail: "the end date has passed: the entry could never match"})
 	}
-	if len(r.Photos) > watchlist.MaxFaces {
+	if r.CountPhotos() > watchlist.MaxFaces {
 		out = append(out, Problem{Line: r.Line, Field: "photos", Detail: fmt.Sprintf("at most %d photos", watchlist.MaxFaces)})
 	}
 	return out
+}
+
+// CountPhotos counts the photo files and the pictures.
+func (r *Record) CountPhotos() int { return len(r.Photos) + len(r.Pictures) }
+
+// keepBirthPlace notes a place of birth among the facts when there is no date, since a birth needs one.
+func (r *Record) keepBirthPlace(place string) {
+	if e := &r.Entry; place != "" && len(e.Births) == 0 {
+		e.Facts = strings.TrimSpace(e.Facts + "\nLieu de naissance : " + place)
+	}
 }
 
 // deriveFields sets the fields that follow from others.
@@ -127,8 +144,10 @@ func (r *Record) findImplausible() (out []Problem) {
 		}
 	}
 	for i, d := range e.Documents {
-		if detail := checkNumberCell(d.Number); detail != "" {
-			add(fmt.Sprintf("/documents/%d/number", i), detail)
+		if several, err := cell.Documents(d.Number); err != nil && err != cell.ErrNoNumber {
+			add(fmt.Sprintf("/documents/%d/number", i), err.Detail)
+		} else if len(several) > 1 {
+			add(fmt.Sprintf("/documents/%d/number", i), "two document numbers stand in one: give each a document of its own")
 		}
 		if d.Issuer.Valid() && d.Issuer != "" && !country.Assigned(d.Issuer) {
 			add(fmt.Sprintf("/documents/%d/issuer", i), noCountry)

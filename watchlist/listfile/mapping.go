@@ -1,4 +1,4 @@
-package importer
+package listfile
 
 import (
 	"bytes"
@@ -19,8 +19,7 @@ type Mapping struct {
 	// Delimiter is one character, "," by default; "tab" means a tab. If the header uses another common delimiter, that one
 	// is taken.
 	Delimiter string `yaml:"delimiter"`
-	// Encoding is utf-8 (default, UTF-16 with its mark too), windows-1252, windows-1256
-	// or iso-8859-15.
+	// Encoding is windows-1252, windows-1256 or iso-8859-15. With utf-8, or without it, the content tells.
 	Encoding string `yaml:"encoding"`
 
 	Category      Source        `yaml:"category"`
@@ -61,7 +60,7 @@ type NameMap struct {
 	Given   Source `yaml:"given"`
 }
 
-// BirthMap makes one birth; left out where the date is empty.
+// BirthMap makes one birth. Where the date is empty, the place is kept among the facts.
 type BirthMap struct {
 	Date  Source `yaml:"date"`
 	To    Source `yaml:"to"`
@@ -96,8 +95,8 @@ type Source struct {
 	Values map[string]string `yaml:"values"`
 	// Split cuts a cell into several values.
 	Split string `yaml:"split"`
-	// Format is a Go time layout for dates, such as 02/01/2006; readDate lists the other forms that are read. Without it a
-	// date is YYYY, YYYY-MM or YYYY-MM-DD.
+	// Format is a Go time layout for dates, such as 02/01/2006. It settles the order of day and month; without it a date
+	// such as 03/04/1984 is refused.
 	Format string `yaml:"format"`
 	// PlusDays makes a date that many days after the entry's date of issue.
 	PlusDays int `yaml:"plus_days"`
@@ -173,7 +172,7 @@ func mappingError(path string, err error) error {
 	for i, t := range texts {
 		t = strings.TrimPrefix(t, "yaml: ")
 		t = strings.TrimPrefix(t, "line ")
-		t = strings.ReplaceAll(t, " in type importer.", " in ")
+		t = strings.ReplaceAll(t, " in type listfile.", " in ")
 		t = strings.ReplaceAll(t, "found character that cannot start any token",
 			"a tab, or another character that YAML does not allow here: indent with spaces")
 		texts[i] = path + ":" + t
@@ -223,8 +222,8 @@ func (m *Mapping) check() error {
 const ExampleMapping = `# How the columns of a CSV file become watchlist entries.
 # A bare string names a column. {value: x} is a constant, and what an empty cell
 # becomes. {values: {CELL: value}} translates. {split: ";"} cuts one cell into
-# several values. {format: 02/01/2006} reads dates (Go layout); without it a date
-# is YYYY, YYYY-MM or YYYY-MM-DD. {plus_days: 1095} is that long after issued.
+# several values. {format: 02/01/2006} says that the day comes before the month
+# (a Go layout). {plus_days: 1095} is that long after issued.
 delimiter: ";"          # one character, or tab
 encoding: utf-8         # utf-8, windows-1252, windows-1256 (Arabic) or iso-8859-15
 

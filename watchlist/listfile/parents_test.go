@@ -1,4 +1,4 @@
-package importer
+package listfile
 
 import (
 	"slices"
@@ -21,8 +21,8 @@ func TestParentsWarningsAndContact(t *testing.T) {
 		`"case_reference":"A-1","issued":"2026-02-03","expires_at":"2029-02-03","parents":{"father":"Sékou","mother":"Saran KEÏTA"},` +
 		`"warnings":["armed","escape_risk"],"contact":"Brigade, 800 00 17"}`
 	for format, records := range map[string]func(func(*Record, error) bool){
-		"CSV":        CSV(csv("Sékou;Saran KEÏTA;Armé, évasion, armé;Brigade, 800 00 17"), m),
-		"JSON lines": JSONLines([]byte(jsonl)),
+		"CSV":        CSV(csv("Sékou;Saran KEÏTA;Armé, évasion, armé;Brigade, 800 00 17"), m, now),
+		"JSON lines": JSONLines([]byte(jsonl), now),
 	} {
 		recs, bad := collect(t, records)
 		if bad != "" || len(recs) != 1 {
@@ -39,7 +39,7 @@ func TestParentsWarningsAndContact(t *testing.T) {
 		";;dangereux;": "line 2: DANGER: a warning is armed, violent or escape_risk",
 		"SÃ©kou;;;":    "line 2: /parents/father: its letters were changed",
 	} {
-		if _, bad := collect(t, CSV(csv(cells), untranslated)); !strings.HasPrefix(bad, want) {
+		if _, bad := collect(t, CSV(csv(cells), untranslated, now)); !strings.HasPrefix(bad, want) {
 			t.Errorf("%s: %q, want %q", cells, bad, want)
 		}
 	}

@@ -1,4 +1,4 @@
-package importer
+package listfile
 
 import (
 	"fmt"
@@ -9,6 +9,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
+	"vigie/watchlist/cell"
 	"vigie/watchlist/sheet"
 )
 
@@ -21,7 +22,7 @@ const people = header +
 // read returns name, birth and document of each record, and the problems.
 func read(t *testing.T, list string, m *Mapping) (string, string) {
 	t.Helper()
-	recs, bad := collect(t, CSV([]byte(list), m))
+	recs, bad := collect(t, CSV([]byte(list), m, now))
 	var out []string
 	for _, r := range recs {
 		e := r.Entry
@@ -45,8 +46,11 @@ func TestListsAsTheyAreSaved(t *testing.T) {
 		"Arabic digits": {
 			strings.NewReplacer("17/05/1984", "١٧/٠٥/١٩٨٤", "01234567", "٠١٢٣٤٥٦٧", "00987654", "۰۰۹۸۷۶۵۴").Replace(people), good,
 		},
-		"times":       {strings.NewReplacer("17/05/1984", "17/05/1984 00:00", "03/04/1990", "1990-04-03 00:00:00").Replace(people), good},
-		"short dates": {strings.Replace(people, "03/04/1990", "3.4.1990", 1), good},
+		"times": {strings.NewReplacer("17/05/1984", "17/05/1984 00:00", "03/04/1990", "1990-04-03 "+
+			"00:00:00").Replace(people), good},
+		"a date as a number":   {strings.Replace(people, "17/05/1984", "30819", 1), good},
+		"two digits of a year": {strings.Replace(people, "17/05/1984", "17/05/84", 1), good},
+		"short dates":          {strings.Replace(people, "03/04/1990", "3.4.1990", 1), good},
 		"unknown days": {
 			strings.NewReplacer("17/05/1984", "00/00/1984", "03/04/1990", "04/1990").Replace(people),
 			"Fodé KANTÉ 1984 01234567, Aïssata SOW 1990-04 00987654",
@@ -70,29 +74,26 @@ func TestNothingIsMisread(t *testing.T) {
 			strings.NewReplacer("17/05/1984", "05/17/1984", "03/04/1990", "04/03/1990").Replace(people),
 			"line 2: NAISSANCE: day and month stand the other way round than the format 02/01/2006 says",
 		},
-		"one month too many": {strings.Replace(people, "03/04/1990", "04/13/1990", 1), "line 3: NAISSANCE: a date is"},
-		"a date as a number": {
-			strings.Replace(people, "17/05/1984", "30819", 1), "line 2: NAISSANCE: a spreadsheet has made a number of this date",
-		},
+		"one month too many": {strings.Replace(people, "03/04/1990", "04/13/1990", 1), "line 3: NAISSANCE: " +
+			"day and month stand the other way"},
 		"an empty cell as date": {
-			strings.Replace(people, "17/05/1984", "00/01/1900", 1), "line 2: /births/0/date: nobody who was born then lives",
+			strings.Replace(people, "17/05/1984", "00/01/1900", 1), "line 2: NAISSANCE: nobody who was born then lives",
 		},
-		"two digits of a year": {strings.Replace(people, "17/05/1984", "17/05/84", 1), "line 2: NAISSANCE: a date is"},
 		"decimals": {
-			strings.Replace(people, "01234567", "1234567,00", 1), "line 2: /documents/0/number: a spreadsheet has given this number decimals",
+			strings.Replace(people, "01234567", "1234567,00", 1), "line 2: PASSEPORT: a spreadsheet has given this number decimals",
 		},
 		"UTF-8 read as Windows": {twice, "line 2: /names/0/full: its letters were changed"},
 		"letters given up":      {strings.Replace(people, "É", "\ufffd", 1), "line 2: /names/0/full: its letters were changed"},
-		"a formula that failed": {strings.Replace(people, "KANTÉ", "#N/A", 1), "line 2: NOM: a spreadsheet has no value here"},
-		"a column too narrow":   {strings.Replace(people, "17/05/1984", "########", 1), "line 2: NAISSANCE: a spreadsheet has no value here"},
-		"two names in a cell":   {strings.Replace(people, "KANTÉ", "\"KANTÉ\nBA\"", 1), "line 2: /names/0/full: a name is one line"},
+		"a formula that failed": {strings.Replace(people, "KANTÉ", "#REF!", 1), "line 2: NOM: a spreadsheet has no value here"},
+		"a column too narrow": {strings.Replace(people, "17/05/1984", "########", 1), "line 2: NAISSANCE: " +
+			"a spreadsheet has no value here"},
 	} {
 		if got, bad := read(t, c.list, m); !strings.HasPrefix(bad, c.want) {
 			t.Errorf("%s: %s, problems: %s", name, got, bad)
 		}
 	}
 	if _, bad := read(t, people, mapping(t, strings.ReplaceAll(ExampleMapping, ", format: 02/01/2006", ""))); !strings.Contains(bad,
-		"line 3: NAISSANCE: a date is YYYY, YYYY-MM or YYYY-MM-DD; for another order") {
+		"line 3: NAISSANCE: day and month can be read either way: give the column its format") {
 		t.Errorf("without a format: %s", bad)
 	}
 }
@@ -115,8 +116,9 @@ func TestDatesAreNoMoreExactThanTheyAre(t *testing.T) {
 		{"12/00/1984", "02/01/2006", ""},
 		{"198405", "02/01/2006", ""},
 	} {
-		if d, detail := readDate(c[0], c[1]); d.String() != c[2] || (detail == "") != (c[2] != "") {
-			t.Errorf("%s as %q: %s %s, want %s", c[0], c[1], d, detail, c[2])
+		dates := cell.Dates{Order: OrderOf(c[1]), Today: now}
+		if d, err := dates.Read(applyLayout(c[0], c[1], dates)); d.String() != c[2] || (err == nil) != (c[2] != "") {
+			t.Errorf("%s as %q: %s %v, want %s", c[0], c[1], d, err, c[2])
 		}
 	}
 }
@@ -161,8 +163,9 @@ func TestOtherEncodings(t *testing.T) {
 // TestSpecimenIsNeverGuessed: an exercise's entry must not become a live one.
 func TestSpecimenIsNeverGuessed(t *testing.T) {
 	m := mapping(t, ExampleMapping+"specimen: LIEU\n")
-	for cell, want := range map[string]string{"VRAI": "true ", "non": "false ", "": "false ", "peut-être": "line 2: LIEU: use true or false"} {
-		recs, bad := collect(t, CSV([]byte(header+"A-1;arrestation;x;03/02/2026;N;P;;;"+cell+";;;;;\n"), m))
+	for cell, want := range map[string]string{"VRAI": "true ", "non": "false ", "": "false ", "peut-être": "line 2: LIEU: " +
+		"use true or false"} {
+		recs, bad := collect(t, CSV([]byte(header+"A-1;arrestation;x;03/02/2026;N;P;;;"+cell+";;;;;\n"), m, now))
 		if len(recs) == 1 {
 			bad = fmt.Sprint(recs[0].Entry.Specimen, " ", bad)
 		}
@@ -174,7 +177,7 @@ func TestSpecimenIsNeverGuessed(t *testing.T) {
 
 func TestAliasesOnLinesOfTheirOwn(t *testing.T) {
 	recs, bad := collect(t,
-		CSV([]byte(header+"A-1;arrestation;x;03/02/2026;N;P;\"Foday\nLe Grand / Fo\";;;;;;;\n"), mapping(t, ExampleMapping)))
+		CSV([]byte(header+"A-1;arrestation;x;03/02/2026;N;P;\"Foday\nLe Grand / Fo\";;;;;;;\n"), mapping(t, ExampleMapping), now))
 	if bad != "" || len(recs) != 1 || len(recs[0].Entry.Names) != 4 || recs[0].Entry.Names[2].Full != "Le Grand" {
 		t.Errorf("%+v, problems: %s", recs, bad)
 	}
@@ -194,7 +197,7 @@ func TestDoubts(t *testing.T) {
 		file += "passport;" + number + ";" + issuer + ";lost;02/01/2026;PV\n"
 	}
 	var list []*Report
-	for r, err := range ReportsCSV([]byte(file), "02/01/2006") {
+	for r, err := range readReportTable([]byte(file), "02/01/2006") {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -221,20 +224,20 @@ func TestDocumentNumbersInOneCell(t *testing.T) {
 		m          *Mapping
 		cell, want string
 	}{
-		{plain, "A0123456 / A0234567", "two document numbers"},
-		{plain, "A0123456, A0234567", "two document numbers"},
-		{plain, "\"A0123456\nA0234567\"", "two document numbers"},
-		{plain, "A0123456 et A0234567", "two document numbers"},
+		{plain, "A0123456 / A0234567", "A0123456 MLI, A0234567 MLI"},
+		{plain, "A0123456, A0234567", "A0123456 MLI, A0234567 MLI"},
+		{plain, "\"A0123456\nA0234567\"", "A0123456 MLI, A0234567 MLI"},
+		{plain, "A0123456 et A0234567", "A0123456 MLI, A0234567 MLI"},
 		{plain, "A0123456 - A0123499", "two document numbers"},
 		{plain, "A0123456 ancien A0234567", "two document numbers"},
 		{plain, "A0123456 (ancien : 284 1678)", "two document numbers"},
-		{plain, "A0123456 ou PP A0234567", "two document numbers"},
+		{plain, "A0123456 ou PP A0234567", "A0123456 MLI, A0234567 MLI"},
 		{plain, "A01 ordinaire 23456", "there are words"},
 		{plain, "Kayes 004512", "there are words"},
-		// Labels and remarks that a search sets aside.
-		{plain, "Passeport n° A0123456", "Passeport n° A0123456 MLI"},
-		{plain, "A0123456 (périmé)", "A0123456 (périmé) MLI"},
-		{plain, "A0123456, délivré le 12.03.2020", "A0123456, délivré le 12.03.2020 MLI"},
+		// Labels and remarks are taken off.
+		{plain, "Passeport n° A0123456", "A0123456 MLI"},
+		{plain, "A0123456 (périmé)", "A0123456 MLI"},
+		{plain, "A0123456, délivré le 12.03.2020", "A0123456 MLI"},
 		{plain, "1.75112E12", "a spreadsheet has rounded"},
 		{split, "A0123456 / A0234567", "A0123456 MLI, A0234567 MLI"},
 		{split, "\"A0123456\nA0234567\"", "A0123456 MLI, A0234567 MLI"},
@@ -246,9 +249,9 @@ func TestDocumentNumbersInOneCell(t *testing.T) {
 		{plain, "ab123456", "ab123456 MLI"},
 		{plain, "A123456(7)", "A123456(7) MLI"},
 		{plain, "12E45678", "12E45678 MLI"},
-		{plain, "INCONNU", "INCONNU MLI"},
+		{plain, "oui", "a word stands in place"},
 	} {
-		recs, got := collect(t, CSV([]byte(header+"A-1;arrestation;x;03/02/2026;N;P;;;;;;"+c.cell+";MLI;\n"), c.m))
+		recs, got := collect(t, CSV([]byte(header+"A-1;arrestation;x;03/02/2026;N;P;;;;;;"+c.cell+";MLI;\n"), c.m, now))
 		if got == "" {
 			var out []string
 			for _, d := range recs[0].Entry.Documents {
@@ -256,24 +259,24 @@ func TestDocumentNumbersInOneCell(t *testing.T) {
 			}
 			got = strings.Join(out, ", ")
 		}
-		if got = strings.TrimPrefix(got, "line 2: /documents/0/number: "); !strings.HasPrefix(got, c.want) {
+		if got = strings.TrimPrefix(got, "line 2: PASSEPORT: "); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: %s, want %s", c.cell, got, c.want)
 		}
 	}
 }
 
-// TestSeveralNamesInOne: such a name is less like either than a lead asks for.
+// TestSeveralNamesInOne: each becomes a name of its own.
 func TestSeveralNamesInOne(t *testing.T) {
 	m := mapping(t, strings.Replace(ExampleMapping, "surname: NOM, given: PRENOMS", "full: NOM", 1))
 	for name, want := range map[string]bool{
 		"Aïssata SOW / Aïcha BA": true, "Aïssata SOW alias Aïcha BA": true, "Aïssata SOW ou SO": true, "SOW | BA": true,
-		"SOW, Aïssata": false, "Mamadou dit Papa DIALLO": false, "A/Rahman OULD SIDI": false, "Wei OU": false,
+		"SOW, Aïssata": false, "Mamadou dit Papa DIALLO": true, "A/Rahman OULD SIDI": false, "Wei OU": false,
 	} {
-		recs, bad := collect(t, CSV([]byte(header+"A-1;arrestation;x;03/02/2026;"+name+";;;;;;;;;\n"), m))
+		recs, bad := collect(t, CSV([]byte(header+"A-1;arrestation;x;03/02/2026;"+name+";;;;;;;;;\n"), m, now))
 		if bad != "" || len(recs) != 1 {
 			t.Fatalf("%s: %s", name, bad)
 		}
-		if got := Doubts(recs); (len(got) == 1 && got[0].Field == "/names/0/full") != want {
+		if got := recs[0].Entry.Names; (len(got) > 1) != want || len(Doubts(recs)) > 0 {
 			t.Errorf("%s: %v", name, got)
 		}
 	}

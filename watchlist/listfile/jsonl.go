@@ -1,4 +1,4 @@
-package importer
+package listfile
 
 import (
 	"bufio"
@@ -9,10 +9,13 @@ import (
 	"io"
 	"iter"
 	"reflect"
+	"slices"
 	"strings"
 	"time"
 
 	"vigie/watchlist"
+	"vigie/watchlist/cell"
+	"vigie/watchlist/country"
 	"vigie/watchlist/sheet"
 )
 
@@ -80,7 +83,15 @@ func EndOf(t time.Time) time.Time { return t.AddDate(0, 0, 1).Add(-time.Second) 
 
 // JSONLines reads one JSON object per line and skips empty lines. For each line it yields a record or Problems, never
 // both. Any other error ends the sequence.
-func JSONLines(b []byte) iter.Seq2[*Record, error] { return readJSONLines(b, parseJSONRecord) }
+func JSONLines(b []byte, today time.Time) iter.Seq2[*Record, error] {
+	return readJSONLines(b, func(line int, b []byte) (*Record, error) {
+		rec, err := readJSONRecord(line, b, cell.Dates{Today: today})
+		if err == nil {
+			rec.deriveFields()
+		}
+		return rec, err
+	})
+}
 
 // readJSONLines reads each line that is not empty.
 func readJSONLines[R any](b []byte, read func(line int, b []byte) (*R, error)) iter.Seq2[*R, error] {
@@ -88,7 +99,7 @@ func readJSONLines[R any](b []byte, read func(line int, b []byte) (*R, error)) i
 		text, err := sheet.Text(b)
 		var bad sheet.Error
 		if errors.As(err, &bad) {
-			yield(nil, Problem(bad))
+			yield(nil, fromSheet(bad))
 			return
 		}
 		sc := bufio.NewScanner(bytes.NewReader(text))
@@ -109,7 +120,22 @@ func readJSONLines[R any](b []byte, read func(line int, b []byte) (*R, error)) i
 	}
 }
 
-func parseJSONRecord(line int, b []byte) (*Record, error) {
+// readJSONRecord reads one line. One that is not in the API's form may have dates and countries as people type them.
+func readJSONRecord(line int, b []byte, dates cell.Dates) (*Record, error) {
+	rec, err := decodeJSONRecord(line, b)
+	isTyped := func(c watchlist.Country) bool { return !country.Assigned(c) }
+	if err == nil && len(rec.Entry.Sex) < 2 && rec.Entry.Sex != "H" && !slices.ContainsFunc(rec.Entry.Nationalities, isTyped) {
+		return rec, nil
+	}
+	b, err = NormaliseJSON(b, dates)
+	if problem := (Problem{}); errors.As(err, &problem) {
+		problem.Line = line
+		return nil, Problems{problem}
+	}
+	return decodeJSONRecord(line, b)
+}
+
+func decodeJSONRecord(line int, b []byte) (*Record, error) {
 	var in jsonEntry
 	dec := json.NewDecoder(bytes.NewReader(b))
 	dec.DisallowUnknownFields()
@@ -129,16 +155,6 @@ func parseJSONRecord(line int, b []byte) (*Record, error) {
 		ReviewBy: int64(in.ReviewBy), ExpiresAt: int64(in.ExpiresAt), ReleasableTo: in.ReleasableTo, Caveats: in.Caveats,
 		Specimen: in.Specimen, Distinct: in.Distinct, Parents: in.Parents, Warnings: in.Warnings, Contact: in.Contact,
 	}}
-	var found Problems
-	for i, name := range in.Photos {
-		if detail := CheckPhotoName(name); detail != "" {
-			found = append(found, Problem{Line: line, Field: fmt.Sprintf("/photos/%d", i), Detail: detail})
-		}
-	}
-	if len(found) > 0 {
-		return nil, found
-	}
-	rec.deriveFields()
 	return rec, nil
 }
 
@@ -167,7 +183,8 @@ func jsonProblem(line int, err error) Problem {
 	case errors.As(err, &se):
 		return Problem{Line: line, Detail: fmt.Sprintf("not JSON, at byte %d", se.Offset)}
 	case strings.HasPrefix(err.Error(), "json: unknown field "):
-		return Problem{Line: line, Field: strings.Trim(strings.TrimPrefix(err.Error(), "json: unknown field "), `"`), Detail: "unknown field"}
+		return Problem{Line: line, Field: strings.Trim(strings.TrimPrefix(err.Error(), "json: "+
+			"unknown field "), `"`), Detail: "unknown field"}
 	case errors.Is(err, io.ErrUnexpectedEOF):
 		return Problem{Line: line, Detail: "the JSON object is cut off"}
 	}

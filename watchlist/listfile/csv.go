@@ -1,4 +1,4 @@
-package importer
+package listfile
 
 import (
 	"bytes"
@@ -8,11 +8,13 @@ import (
 	"iter"
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/charmap"
 
+	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
 
@@ -47,24 +49,21 @@ func (m *Mapping) decoder() (*encoding.Decoder, error) {
 	return nil, errors.New(" encoding: use utf-8, windows-1252, windows-1256 (Arabic) or iso-8859-15")
 }
 
-// decodeText converts a file from the mapping's encoding to UTF-8.
+// decodeText converts a file from the mapping's encoding to UTF-8. Without one, the encoding is told by content.
 func (m *Mapping) decodeText(b []byte) ([]byte, error) {
 	dec, err := m.decoder()
 	if err != nil {
 		return nil, err
 	}
-	text, err := sheet.Text(b)
+	text, encoding, err := sheet.Decode(b)
 	var bad sheet.Error
-	other := errors.As(err, &bad) && bad.Detail == sheet.OtherEncoding
 	switch {
-	case dec == nil && other:
-		bad.Detail += "; or say in the mapping what it is, such as encoding: windows-1252"
-		return nil, Problem(bad)
-	case err != nil && !other:
-		return nil, Problem(bad)
+	case errors.As(err, &bad) && (dec == nil || sheet.Marked(b)):
+		return nil, fromSheet(bad)
 	case dec == nil:
 		return text, nil
-	case !other && (sheet.Marked(b) || bytes.ContainsFunc(text, func(r rune) bool { return r >= utf8.RuneSelf })):
+	case strings.HasPrefix(encoding, "utf") && (sheet.Marked(b) ||
+		bytes.ContainsFunc(text, func(r rune) bool { return r >= utf8.RuneSelf })):
 		return nil, Problem{Line: 1, Detail: "the file is Unicode, not " + m.Encoding + ": say encoding: utf-8 in the mapping"}
 	}
 	if text, err = dec.Bytes(b); err != nil {
@@ -73,9 +72,39 @@ func (m *Mapping) decodeText(b []byte) ([]byte, error) {
 	return sheet.Lines(text), nil
 }
 
-// CSV reads a CSV file; the header is the first line that names the mapping's columns. For each line it yields a
+// findHeaders opens a text, or the one sheet of a workbook, at the row that names the wanted columns.
+func (m *Mapping) findHeaders(b []byte, wanted []string) (t *sheet.Table, lacks []string, _ error) {
+	if !sheet.IsWorkbook(b) {
+		comma, err := m.delimiter()
+		if err != nil {
+			return nil, nil, err
+		}
+		text, err := m.decodeText(b)
+		if err != nil {
+			return nil, nil, err
+		}
+		t, lacks = sheet.Open(text, comma, wanted...)
+		return t, lacks, nil
+	}
+	book, err := sheet.Load(b, sheet.Limits{Rows: roster.DefaultMaxRows})
+	if err != nil {
+		return nil, nil, err
+	}
+	for i := range book.Sheets {
+		this, without := book.Sheets[i].Open(wanted...)
+		if this != nil && t != nil && len(without)+len(lacks) == 0 {
+			return nil, nil, Problem{Detail: "several sheets have the mapping's columns: save the one to import as a file of its own"}
+		}
+		if this != nil && (t == nil || len(without) < len(lacks)) {
+			t, lacks = this, without
+		}
+	}
+	return t, lacks, nil
+}
+
+// CSV reads a text or a workbook; the header is the first line that names the mapping's columns. For each line it yields a
 // record or Problems, never both. Any other error ends the sequence: the mapping does not fit the file.
-func CSV(b []byte, m *Mapping) iter.Seq2[*Record, error] {
+func CSV(b []byte, m *Mapping, today time.Time) iter.Seq2[*Record, error] {
 	return func(yield func(*Record, error) bool) {
 		t, columns, err := m.openTable(b)
 		if err != nil {
@@ -83,8 +112,11 @@ func CSV(b []byte, m *Mapping) iter.Seq2[*Record, error] {
 			return
 		}
 		rows := readRows(t)
+		if last := len(rows) - 1; last > 0 && roster.IsFooter(rows[last].cells) {
+			rows = rows[:last]
+		}
 		for _, s := range m.sources() {
-			if err := checkDayMonthOrder(t, rows, s.Column, s.Format); err != nil {
+			if err := checkDayMonthOrder(t, rows, s.Column, s.Format, today); err != nil {
 				yield(nil, err)
 				return
 			}
@@ -92,7 +124,7 @@ func CSV(b []byte, m *Mapping) iter.Seq2[*Record, error] {
 		for _, r := range rows {
 			var rec *Record
 			if r.err == nil {
-				rec, r.err = m.readRecord(r.line, columns, r.cells)
+				rec, r.err = m.readRecord(r, columns, today)
 			}
 			if !yield(rec, r.err) {
 				return
@@ -103,9 +135,10 @@ func CSV(b []byte, m *Mapping) iter.Seq2[*Record, error] {
 
 // row is a row of a table, or the Problems that it has.
 type row struct {
-	line  int
-	cells []string
-	err   error
+	line     int
+	cells    []string
+	pictures [][]byte
+	err      error
 }
 
 func readRows(t *sheet.Table) []row {
@@ -117,30 +150,24 @@ func readRows(t *sheet.Table) []row {
 		}
 		var bad sheet.Error
 		if errors.As(err, &bad) {
-			err = Problems{Problem(bad)}
+			err = Problems{fromSheet(bad)}
 		}
-		rows = append(rows, row{line, cells, err})
+		rows = append(rows, row{line, cells, t.Pictures(line), err})
 	}
 }
 
 // openTable finds the header and returns the position of each of the mapping's columns.
 func (m *Mapping) openTable(b []byte) (*sheet.Table, map[string]int, error) {
-	comma, err := m.delimiter()
-	if err != nil {
-		return nil, nil, err
-	}
-	text, err := m.decodeText(b)
-	if err != nil {
-		return nil, nil, err
-	}
 	var wanted []string
 	for _, s := range m.sources() {
 		if s.Column != "" && !slices.Contains(wanted, s.Column) {
 			wanted = append(wanted, s.Column)
 		}
 	}
-	t, lacks := sheet.Open(text, comma, wanted...)
+	t, lacks, err := m.findHeaders(b, wanted)
 	switch {
+	case err != nil:
+		return nil, nil, err
 	case t == nil:
 		return nil, nil, Problem{Line: 1, Detail: "the file is empty; its first line must hold the headers"}
 	case len(lacks) > 0 && len(lacks) == len(wanted):

@@ -1,4 +1,4 @@
-package importer
+package listfile
 
 import (
 	"errors"
@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/watchlist"
+	"vigie/watchlist/roster"
 )
 
 var reportNow = time.Date(2026, 11, 23, 0, 0, 0, 0, time.UTC)
@@ -19,7 +20,7 @@ var reportNow = time.Date(2026, 11, 23, 0, 0, 0, 0, time.UTC)
 // outcome returns the good numbers and the problems of a file.
 func outcome(t *testing.T, file string) (good, bad []string, broken error) {
 	t.Helper()
-	records := ReportsCSV([]byte(file), "")
+	records := readReportTable([]byte(file), "")
 	if strings.HasPrefix(file, "{") {
 		records = ReportsJSONLines([]byte(file))
 	}
@@ -41,13 +42,15 @@ func outcome(t *testing.T, file string) (good, bad []string, broken error) {
 	return good, bad, nil
 }
 
-func TestReportsCSV(t *testing.T) {
+func TestReportTable(t *testing.T) {
 	good, bad, err := outcome(t, "\ufeffType,number,issuer,status,reported,reference,number_to,keep_until,releasable_to,specimen,expiry\n"+
 		"passport,A1,SEN,lost,2026-01-02,PV 1,,2030-01-01,MLI GMB,true,2031\n"+
 		"passport,A100,SEN,stolen_blank,2026,PV 2,A199,,,,\n"+
 		"passport,A1,SEN,lost,2026-13-02,PV 3,,soon,,maybe,\n"+
 		"passport,,SEN,gone,2026,PV 4,,2020-01-01,,,\n"+
 		"passport,A5,QQQ,lost,2026,,,,,,\n"+
+		"passport,A6,SEN,,2026,PV 5,,2020-01-01,,,\n"+
+		"passport,A7,SEN,lost,2026,,,,,,\n"+
 		"too,few\n")
 	if err != nil {
 		t.Fatal(err)
@@ -56,15 +59,15 @@ func TestReportsCSV(t *testing.T) {
 		t.Errorf("good (-want +got):\n%s", d)
 	}
 	if d := cmp.Diff([]string{
-		"4 reported", "4 keep_until", "4 specimen", "5 /number", "5 /status", "5 /keep_until", "6 /reference", "6 /issuer", "7 ",
+		"4 reported", "4 keep_until", "4 specimen", "5 ", "6 issuer", "7 /status", "7 /keep_until", "8 /reference", "9 ",
 	}, bad); d != "" {
 		t.Errorf("problems (-want +got):\n%s", d)
 	}
 	for name, file := range map[string]string{
-		"empty": "", "unknown column": "type,number,issuer,status,reported,reference,holder\n",
+		"empty":          "",
 		"missing column": "type;number;issuer;status;reported\n",
-		"twice":          "type,number,number,issuer,status,reported,reference\n", "a workbook": "PK\x03\x04",
-		"no headers": "passport,A1,SEN,lost,2026,PV 1\n",
+		"a workbook":     "PK\x03\x04",
+		"no headers":     "passport,A1,SEN,lost,2026,PV 1\n",
 	} {
 		if _, _, err := outcome(t, file); err == nil {
 			t.Errorf("%s: no error", name)
@@ -97,12 +100,12 @@ func TestReportsJSONLines(t *testing.T) {
 func TestReportProblemsHideContents(t *testing.T) {
 	const secret = "PLANTED77"
 	fields := []string{"passport", "A1", "SEN", "lost", "2026", "PV 1", "A2", "2031", "2031-01-01", "MLI", "true"}
-	for i, column := range ReportColumns {
+	for i, column := range reportColumns {
 		cells := slices.Clone(fields)
 		cells[i] = secret + strings.Repeat(secret, 100)
-		csv := strings.Join(ReportColumns, ",") + "\n" + strings.Join(cells, ",") + "\n"
+		csv := strings.Join(reportColumns, ",") + "\n" + strings.Join(cells, ",") + "\n"
 		jsonl := fmt.Sprintf("{%q:%q}\n{%q:[%q]}\n{%q:%q", column, cells[i], column, cells[i], column, cells[i])
-		for _, records := range []iter.Seq2[*Report, error]{ReportsCSV([]byte(csv), ""), ReportsJSONLines([]byte(jsonl))} {
+		for _, records := range []iter.Seq2[*Report, error]{readReportTable([]byte(csv), ""), ReportsJSONLines([]byte(jsonl))} {
 			for r, err := range records {
 				bad := Problems{}
 				if r != nil {
@@ -120,11 +123,11 @@ func TestReportProblemsHideContents(t *testing.T) {
 }
 
 func FuzzReports(f *testing.F) {
-	f.Add([]byte(strings.Join(ReportColumns, ";")+"\npassport;A1;SEN;lost;2026;PV 1;A2;2031;2031-01-01;MLI GMB;true\n"), false)
+	f.Add([]byte(strings.Join(reportColumns, ";")+"\npassport;A1;SEN;lost;2026;PV 1;A2;2031;2031-01-01;MLI GMB;true\n"), false)
 	f.Add([]byte(
 		`{"type":"visa","number":"V1","issuer":"D","status":"revoked","reported":"2026-03","reference":"PV","keep_until":"2030-01-01"}`), true)
 	f.Fuzz(func(t *testing.T, b []byte, lines bool) {
-		records := ReportsCSV(b, "02/01/2006")
+		records := readReportTable(b, "02/01/2006")
 		if lines {
 			records = ReportsJSONLines(b)
 		}
@@ -149,17 +152,36 @@ func FuzzReports(f *testing.F) {
 // TestReportNeedsANumber checks that "inconnu" is refused: whoever typed it as a traveller's
 // number would be told that the document is stolen.
 func TestReportNeedsANumber(t *testing.T) {
-	csv := "type;number;issuer;status;reported;reference\npassport;inconnu;SEN;stolen;2026;PV 1\npassport;PP A0471902;SEN;stolen;2026;PV 2\n"
+	csv := "type;number;issuer;status;reported;reference\npassport;inconnu;SEN;stolen;2026;PV 1\npassport;PP " +
+		"A0471902;SEN;stolen;2026;PV 2\n"
 	var got []string
-	for r, err := range ReportsCSV([]byte(csv), "") {
+	for r, err := range readReportTable([]byte(csv), "") {
 		if err != nil {
-			t.Fatal(err)
-		}
-		for _, p := range r.Check(now, now.AddDate(1, 0, 0)) {
-			got = append(got, p.Error())
+			got = append(got, err.Error())
+		} else if bad := r.Check(now, now.AddDate(1, 0, 0)); len(bad) > 0 {
+			t.Error(bad)
 		}
 	}
-	if len(got) != 1 || !strings.HasPrefix(got[0], "line 2: /number: a word stands in place of the number") {
+	if len(got) != 1 || !strings.HasPrefix(got[0], "line 2: the row has no name and no document number") {
 		t.Errorf("problems %q", got)
 	}
+}
+
+// reportColumns are the headers of a table of reports, as the manual gives them.
+var reportColumns = []string{
+	"type", "number", "issuer", "status", "reported", "reference", "number_to", "expiry", "keep_until", "releasable_to", "specimen",
+}
+
+// readReportTable yields the reports of a table before they are checked.
+func readReportTable(file []byte, layout string) iter.Seq2[*Report, error] {
+	opt := Options{Options: roster.Options{Kind: roster.Documents, Today: now, Order: OrderOf(layout)}}
+	list := &List{}
+	err := list.readTable(file, &opt)
+	if err == nil {
+		if reports := list.readReportRows(&opt); list.Question == nil {
+			return reports
+		}
+		err = *list.Question
+	}
+	return func(yield func(*Report, error) bool) { yield(nil, err) }
 }

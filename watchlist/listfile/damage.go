@@ -1,4 +1,4 @@
-package importer
+package listfile
 
 import (
 	"fmt"
@@ -6,49 +6,11 @@ import (
 	"strings"
 
 	"vigie/watchlist"
-	"vigie/watchlist/docnum"
 )
 
 // This file finds damage that spreadsheets and editors do to names and numbers, which field validation misses.
 
-var (
-	exponent = regexp.MustCompile(`^[0-9]([.,][0-9]+[eE][+]?|[eE][+])[0-9]+$`)
-	decimals = regexp.MustCompile(`^[0-9]+[.,]0+$`)
-	digits   = regexp.MustCompile(`^[0-9]+$`)
-	// numberSeparator matches what people write between two document numbers.
-	numberSeparator = regexp.MustCompile(`(?i)[/;,|&+\n]|\s([-–]|et|ou|à|au|and|or|to|e|até)\s`)
-	// digitGroups matches a number among remarks.
-	digitGroups = regexp.MustCompile(`\pL?[0-9][0-9 .-]*`)
-	// remarkWords matches words within a number.
-	remarkWords = regexp.MustCompile(`[:°º№]|\(\pL{2}|(^|[^\pL\pN])(\p{Ll}{3,}|\pL{5,})([^\pL\pN]|$)`)
-)
-
-// checkNumberCell says why a cell is not a usable document number, or returns "". Such a cell would be stored as a
-// number that is on no document. Labels and remarks that searches ignore are accepted.
-func checkNumberCell(cell string) string {
-	number, remarks := docnum.Cut(cell)
-	switch {
-	case exponent.MatchString(number):
-		return "a spreadsheet has rounded this number: format the column as text"
-	case decimals.MatchString(number):
-		return "a spreadsheet has given this number decimals, and taken away any 0 at its beginning: format the column as text"
-	case countNumbers(numberSeparator.Split(number, -1))+countNumbers(digitGroups.FindAllString(remarks, -1)) > 1:
-		return "two document numbers stand in one cell: put them apart, in a mapping by split; a single number is written without / or ,"
-	case remarkWords.MatchString(number) && countNumbers([]string{number}) > 0:
-		return "there are words beside the document number: leave the number alone"
-	}
-	return ""
-}
-
-// countNumbers counts the texts that could each be a whole document number.
-func countNumbers(texts []string) (n int) {
-	for _, s := range texts {
-		if docnum.Identifies(docnum.Normalise(s)) {
-			n++
-		}
-	}
-	return n
-}
+var digits = regexp.MustCompile(`^[0-9]+$`)
 
 // series identifies the documents of one kind and issuer.
 type series struct {
@@ -71,10 +33,11 @@ var nameSeparator = regexp.MustCompile(`[;|]|\s/|/\s|\s(?i:alias)\s|\sou\s`)
 func Doubts(list []*Record) (out []Problem) {
 	var all []locatedNumber
 	for _, r := range list {
+		out = append(out, r.Warnings...)
 		for i, n := range r.Entry.Names {
 			if nameSeparator.MatchString(n.Full) {
 				out = append(out, Problem{
-					r.Line, fmt.Sprintf("/names/%d/full", i),
+					r.Line, fmt.Sprintf("/names/%d/full", i), "names_joined",
 					"several names seem to stand in one, by which neither is found: put each into a name of its own, in a mapping by split",
 				})
 			}
@@ -115,7 +78,7 @@ func findLostDigits(all []locatedNumber) (out []Problem) {
 		}
 		if usual := h.commonLength(); !h.zero && len(n.number) < usual && len(n.number) >= usual-2 {
 			out = append(out, Problem{
-				n.line, n.field,
+				n.line, n.field, "zeros_lost",
 				"shorter than most numbers of this issuer, of which none begins with 0: " +
 					"a spreadsheet takes such zeros away, unless the column is formatted as text",
 			})
@@ -123,7 +86,7 @@ func findLostDigits(all []locatedNumber) (out []Problem) {
 		}
 		if len(n.number) > exactDigits && !h.exact {
 			out = append(out, Problem{
-				n.line, n.field,
+				n.line, n.field, "digits_lost",
 				"all long numbers of this issuer end with 0: " +
 					"a spreadsheet makes zeros of the digits after the 15th, unless the column is formatted as text",
 			})

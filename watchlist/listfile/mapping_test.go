@@ -1,9 +1,6 @@
-package importer
+package listfile
 
 import (
-	"errors"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -48,7 +45,7 @@ func TestCSVToEntry(t *testing.T) {
 	in := header +
 		"A-1;Arrestation;Passage en bande;03/02/2026;KANTÉ;Fodé;Le Grand / Foday ;17/05/1984;Kayes;h;mli, gin;a 12-34;mli;a.jpg;b.png\n"
 	in = strings.Replace(in, "a.jpg;b.png", `"a.jpg;b.png"`, 1)
-	recs, bad := collect(t, CSV([]byte(in), mapping(t, ExampleMapping)))
+	recs, bad := collect(t, CSV([]byte(in), mapping(t, ExampleMapping), now))
 	if bad != "" || len(recs) != 1 {
 		t.Fatalf("%d records, problems:\n%s", len(recs), bad)
 	}
@@ -78,32 +75,34 @@ func TestCSVProblemsNameTheLine(t *testing.T) {
 	good := "A-1;arrestation;x;03/02/2026;N;P;;;;;;;;\n"
 	for _, tc := range []struct{ name, in, want string }{
 		{"empty file", "", "line 1: the file is empty"},
-		{"a workbook", "PK\x03\x04", "line 1: this is a workbook, not a text: save its sheet as CSV UTF-8"},
+		{"a broken workbook", "PK\x03\x04", "line 1: the workbook is damaged"},
 		{
 			"no headers", "KANTÉ;Fodé\n",
 			`line 1: no line has the headers that the mapping names: "DOSSIER" (mapping line 9), "MESURE" (mapping line 11), "MOTIF" (mapping ` +
 				`line 13)`,
 		},
 		{"missing column", "DOSSIER;NOM\n", `line 1: the mapping names columns that the file lacks: "MESURE" (mapping line`},
-		{"twice the header", strings.Replace(header, "LIEU", "NOM", 1) + good, "line 1: the mapping names columns that the file lacks: \"LIEU\""},
+		{"twice the header", strings.Replace(header, "LIEU", "NOM", 1) + good, "line 1: the mapping names columns that the file lacks: " +
+			"\"LIEU\""},
 		{"twice the header besides", strings.Replace(header, "\n", ";NOM\n", 1), "line 1: NOM: two columns have this header"},
 		{"short line", header + good + "A-2;x\n" + good, "line 3: 2 columns, and the headers have 14"},
-		{"bare quote", header + good + "A\"2;arrestation;x;03/02/2026;N;P;;;;;;;;\n", "line 3: a quotation mark within a text is written twice"},
-		{"untranslated", header + strings.Replace(good, "arrestation", "SECRET", 1), "line 2: MESURE: the cell is not in the mapping's values"},
-		{"date", header + strings.Replace(good, "03/02/2026", "3 fév. 2026", 1), "line 2: DATE: a date is YYYY"},
+		{"bare quote", header + good + "A\"2;arrestation;x;03/02/2026;N;P;;;;;;;;\n", "line 3: " +
+			"a quotation mark within a text is written twice"},
+		{"untranslated", header + strings.Replace(good, "arrestation", "SECRET", 1), "line 2: MESURE: " +
+			"the cell is not in the mapping's values"},
+		{"date", header + strings.Replace(good, "03/02/2026", "hier", 1), "line 2: DATE: this is not read as a date"},
 		{"no name", header + strings.Replace(good, ";N;P;", ";;;", 1), "line 2: /names: an entry needs a name"},
-		{"photo outside", header + strings.Replace(good, "\n", "../x.jpg\n", 1), "line 2: PHOTO: a photo is named relative to the photo folder"},
-		{"photo kind", header + strings.Replace(good, "\n", "x.gif\n", 1), "line 2: PHOTO: a photo is a .jpg"},
 		{"over", header + strings.Replace(good, "03/02/2026", "03/02/2016", 1), "line 2: /expires_at: the end date has passed"},
-		{"multi-line cell", header + strings.Replace(good, ";x;", ";\"x\ny\";", 1) + strings.Replace(good, ";N;P;", ";;;", 1), "line 4: /names"},
+		{"multi-line cell", header + strings.Replace(good, ";x;", ";\"x\ny\";", 1) + strings.Replace(good, ";N;P;", ";;;", 1), "line " +
+			"4: /names"},
 		{
 			"a birth to come", header + strings.Replace(good, ";N;P;;;", ";N;P;;2058-05-17;", 1),
-			"line 2: /births/0/date: the date of birth lies after",
+			"line 2: NAISSANCE: the date of birth lies in the future",
 		},
-		{"two letters of a country", header + strings.Replace(good, ";N;P;;;;;;", ";N;P;;;;;SN;", 1), "line 2: /nationalities/0: "},
+		{"an ambiguous country", header + strings.Replace(good, ";N;P;;;;;;", ";N;P;;;;;NIG;", 1), "line 2: NATIONALITE: this may mean"},
 		{
 			"a rounded number", header + strings.Replace(good, ";N;P;;;;;;;", ";N;P;;;;;;1,75112E+12;", 1),
-			"line 2: /documents/0/number: a spreadsheet has rounded",
+			"line 2: PASSEPORT: a spreadsheet has rounded",
 		},
 		{
 			"a quotation mark that swallows lines",
@@ -114,13 +113,9 @@ func TestCSVProblemsNameTheLine(t *testing.T) {
 			"a quotation mark that swallows the rest", header + good + strings.Replace(good, ";x;", ";\"x;", 1) + good + good,
 			"line 3: a quotation mark is not closed",
 		},
-		{
-			"not UTF-8", header + strings.Replace(good, ";N;", ";\xe9;", 1),
-			"line 2: the text is not UTF-8: save the file as CSV UTF-8, or as a text in UTF-8; or say in the mapping",
-		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			_, bad := collect(t, CSV([]byte(tc.in), mapping(t, ExampleMapping)))
+			_, bad := collect(t, CSV([]byte(tc.in), mapping(t, ExampleMapping), now))
 			if !strings.Contains(bad, tc.want) {
 				t.Errorf("got  %s\nwant %s", bad, tc.want)
 			}
@@ -133,7 +128,7 @@ func TestCSVProblemsNameTheLine(t *testing.T) {
 
 func TestCSVGoesOnAfterABadLine(t *testing.T) {
 	good := "A-1;arrestation;x;03/02/2026;N;P;;;;;;;;\n"
-	recs, bad := collect(t, CSV([]byte(header+good+"A-2;x\n"+good), mapping(t, ExampleMapping)))
+	recs, bad := collect(t, CSV([]byte(header+good+"A-2;x\n"+good), mapping(t, ExampleMapping), now))
 	if len(recs) != 2 || recs[1].Line != 4 || !strings.HasPrefix(bad, "line 3: 2 columns") {
 		t.Errorf("%d records, problems:\n%s", len(recs), bad)
 	}
@@ -141,7 +136,7 @@ func TestCSVGoesOnAfterABadLine(t *testing.T) {
 
 func TestCSVEncoding(t *testing.T) {
 	text := strings.Replace(ExampleMapping, "encoding: utf-8 ", "encoding: windows-1252 ", 1)
-	recs, bad := collect(t, CSV([]byte(header+"A-1;arrestation;x;03/02/2026;N\xe9n\xe9;P;;;;;;;;\n"), mapping(t, text)))
+	recs, bad := collect(t, CSV([]byte(header+"A-1;arrestation;x;03/02/2026;N\xe9n\xe9;P;;;;;;;;\n"), mapping(t, text), now))
 	if bad != "" || recs[0].Entry.Names[0].Surname != "Néné" {
 		t.Errorf("%d records, problems: %s", len(recs), bad)
 	}
@@ -151,12 +146,12 @@ func TestCSVEncoding(t *testing.T) {
 func TestCSVEncodingIsWrong(t *testing.T) {
 	m := mapping(t, strings.Replace(ExampleMapping, "encoding: utf-8 ", "encoding: windows-1252 ", 1))
 	for _, mark := range []string{"", "\ufeff"} {
-		if recs, bad := collect(t, CSV([]byte(mark+header+"A-1;arrestation;x;03/02/2026;Néné;P;;;;;;;;\n"), m)); len(recs) != 0 ||
+		if recs, bad := collect(t, CSV([]byte(mark+header+"A-1;arrestation;x;03/02/2026;Néné;P;;;;;;;;\n"), m, now)); len(recs) != 0 ||
 			!strings.Contains(bad, "line 1: the file is Unicode, not windows-1252") {
 			t.Errorf("%d records, problems: %s", len(recs), bad)
 		}
 	}
-	if recs, bad := collect(t, JSONLines([]byte("{\"facts\":\"Fod\xe9\"}\n"))); len(recs) != 0 ||
+	if recs, bad := collect(t, JSONLines([]byte("{\"facts\":\"Fod\xe9\"}\n"), now)); len(recs) != 0 ||
 		!strings.Contains(bad, "line 1: the text is not UTF-8") {
 		t.Errorf("JSON: %d records, problems: %s", len(recs), bad)
 	}
@@ -171,22 +166,22 @@ func TestSpreadsheetsLeftovers(t *testing.T) {
 		"old Mac line ends":  strings.ReplaceAll(header+good+good, "\n", "\r"),
 		"Excel's first line": "sep=;\r\n" + header + good + good,
 	} {
-		recs, bad := collect(t, CSV([]byte(in), mapping(t, ExampleMapping)))
+		recs, bad := collect(t, CSV([]byte(in), mapping(t, ExampleMapping), now))
 		if len(recs) != 2 || bad != "" {
 			t.Errorf("%s: %d records, problems: %s", name, len(recs), bad)
 		}
 	}
-	recs, _ := collect(t, CSV([]byte("sep=;\n"+header+good), mapping(t, ExampleMapping)))
+	recs, _ := collect(t, CSV([]byte("sep=;\n"+header+good), mapping(t, ExampleMapping), now))
 	if len(recs) != 1 || recs[0].Line != 3 {
 		t.Errorf("%+v", recs)
 	}
 	text := "sep=;\ntype;number;issuer;status;reported;reference;\npassport;A1;SEN;lost;2026-01-02;PV 1;\n;;;;;;\n" +
 		"passport;1,7E+12;SEN;lost;2026-01-02;PV 1;\npassport;A3;SEN;lost;2026-01-02;PV 1;x\n"
 	numbers, problems, err := outcome(t, text)
-	if d := cmp.Diff([]string{"3 A1 2036"}, numbers); d != "" || err != nil {
+	if d := cmp.Diff([]string{"3 A1 2036", "6 A3 2036"}, numbers); d != "" || err != nil {
 		t.Errorf("reported documents: %v\n%s", err, d)
 	}
-	if d := cmp.Diff([]string{"5 number", "6 "}, problems); d != "" {
+	if d := cmp.Diff([]string{"5 number"}, problems); d != "" {
 		t.Error(d)
 	}
 }
@@ -215,7 +210,7 @@ func TestMappingErrors(t *testing.T) {
 const line = `{"category":"smuggler","action":"arrest","legal_basis":"b","offence":"o","case_reference":"c","issued":"2026-01-02","expires_at":"2027-01-02T00:00:00Z","names":[{"full":"Fodé Kanté"}],"births":[{"date":"1984-05"}],"photos":["a.jpg"]}`
 
 func TestJSONLines(t *testing.T) {
-	recs, bad := collect(t, JSONLines([]byte("\n"+line+"\n")))
+	recs, bad := collect(t, JSONLines([]byte("\n"+line+"\n"), now))
 	if bad != "" || len(recs) != 1 {
 		t.Fatalf("%d records: %s", len(recs), bad)
 	}
@@ -226,83 +221,41 @@ func TestJSONLines(t *testing.T) {
 	for _, tc := range []struct{ name, in, want string }{
 		{"unknown field", strings.Replace(line, `"names"`, `"nmaes"`, 1), "line 1: nmaes: unknown field"},
 		{"wrong type", strings.Replace(line, `"c"`, `7`, 1), "line 1: /case_reference: a string is expected"},
-		{"a list where an object is expected", strings.Replace(line, `{"full":"Fodé Kanté"}`, `[]`, 1), "line 1: /names: an object is expected"},
+		{"a list where an object is expected", strings.Replace(line, `{"full":"Fodé Kanté"}`, `[]`, 1), "line 1: /names: " +
+			"an object is expected"},
 		{"an object where a list is expected", strings.Replace(line, `["a.jpg"]`, `{}`, 1), "line 1: /photos: a list is expected"},
 		{"no object", "[]", "line 1: one JSON object a line"},
 		{"null", "null", "line 1: one JSON object a line"},
 		{"cut", line[:50], "line 1: the JSON object is cut off"},
 		{"broken", "{]", "line 1: not JSON, at byte 2"},
 		{"two objects", line + line, "line 1: one JSON object a line"},
-		{"bad date", strings.Replace(line, "2026-01-02", "02.01.26", 1), "line 1: a value is malformed"},
-		{"photo", strings.Replace(line, "a.jpg", "/etc/a.jpg", 1), "line 1: /photos/0: a photo is named relative"},
+		{"bad date", strings.Replace(line, "2026-01-02", "02.01.26", 1), "line 1: /issued: day and month can be read either way"},
 		{"too long", strings.Repeat(" ", maxLine+1), "line 1: the line is longer"},
 		{"second line", line + "\n{}\n", "line 2: /category: not one of the allowed values"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			if _, bad := collect(t, JSONLines([]byte(tc.in))); !strings.Contains(bad, tc.want) {
+			if _, bad := collect(t, JSONLines([]byte(tc.in), now)); !strings.Contains(bad, tc.want) {
 				t.Errorf("got  %s\nwant %s", bad, tc.want)
 			}
 		})
 	}
 }
 
-func TestJournalResumes(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "j")
-	h := Header{Batch: "b1", Input: Digest([]byte("in"))}
-	j, err := OpenJournal(path, h)
-	if err != nil {
-		t.Fatal(err)
+// TestLastDayCounts: whoever is wanted until a day is wanted on that day too.
+func TestLastDayCounts(t *testing.T) {
+	want := time.Date(2027, 12, 31, 23, 59, 59, 0, time.UTC)
+	recs, bad := collect(t, JSONLines([]byte(strings.Replace(line, "2027-01-02T00:00:00Z", "2027-12-31", 1)), now))
+	if bad != "" || recs[0].Entry.ExpiresAt != want.UnixMilli() {
+		t.Errorf("JSON: %s %+v", bad, recs)
 	}
-	for _, s := range []Step{{Line: 2, Entry: "SEN-x", Revision: 1}, {Line: 2, Photo: 1}, {Line: 3, Refused: "no_face"}} {
-		if err := j.Record(s); err != nil {
-			t.Fatal(err)
-		}
-	}
-	key := j.Key(2, 1)
-	if err := j.Close(); err != nil {
-		t.Fatal(err)
-	}
-	f, err := os.OpenFile(path, os.O_APPEND|os.O_WRONLY, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := f.WriteString(`{"line":4,"ent`); err != nil { // a crash in the middle of a line
-		t.Fatal(err)
-	}
-	f.Close()
-
-	again, err := OpenJournal(path, Header{Batch: "another", Input: h.Input})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if again.Batch() != "b1" || again.Key(2, 1) != key || key == again.Key(2, 0) || key == again.Key(3, 1) {
-		t.Error("the batch or its keys changed")
-	}
-	if s, ok := again.Done(2, 0); !ok || s.Entry != "SEN-x" {
-		t.Errorf("line 2: %+v %v", s, ok)
-	}
-	for _, k := range [][2]int{{3, 0}, {4, 0}, {2, 2}} {
-		if _, ok := again.Done(k[0], k[1]); ok {
-			t.Errorf("line %d photo %d counts as done", k[0], k[1])
-		}
-	}
-	if err := again.Record(Step{Line: 4}); err != nil {
-		t.Fatal(err)
-	}
-	again.Close()
-	third, err := OpenJournal(path, h)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer third.Close()
-	if _, ok := third.Done(4, 0); !ok {
-		t.Error("the line written after the cut-off one is lost")
-	}
-	if _, err := OpenJournal(path, Header{Batch: "b", Input: "other"}); !errors.Is(err, ErrOtherInput) {
-		t.Errorf("another input: %v", err)
-	}
-	if st, _ := os.Stat(path); st.Mode().Perm() != 0o600 {
-		t.Errorf("mode %v", st.Mode())
+	text := strings.NewReplacer("issued: {column: DATE, format: 02/01/2006}", "issued: {value: 2026-01-02}", "expires_at: {plus_days: "+
+		"1095}",
+		"expires_at: {column: DATE, format: 02/01/2006}").Replace(ExampleMapping)
+	recs, bad = collect(t,
+		CSV([]byte(header+"A-1;Arrestation;Passage en bande;31/12/2027;KANTÉ;Fodé;;17/05/1984;Kayes;h;mli;a "+
+			"12-34;mli;\n"), mapping(t, text), now))
+	if bad != "" || recs[0].Entry.ExpiresAt != want.UnixMilli() {
+		t.Errorf("CSV: %s %+v", bad, recs)
 	}
 }
 
@@ -313,7 +266,7 @@ func FuzzCSV(f *testing.F) {
 		f.Fatal(err)
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
-		for r, err := range CSV(b, m) {
+		for r, err := range CSV(b, m, now) {
 			if (r == nil) == (err == nil) {
 				t.Fatal("a line gives a record or a problem, never both or none")
 			}
@@ -322,20 +275,4 @@ func FuzzCSV(f *testing.F) {
 			}
 		}
 	})
-}
-
-// TestLastDayCounts: whoever is wanted until a day is wanted on that day too.
-func TestLastDayCounts(t *testing.T) {
-	want := time.Date(2027, 12, 31, 23, 59, 59, 0, time.UTC)
-	recs, bad := collect(t, JSONLines([]byte(strings.Replace(line, "2027-01-02T00:00:00Z", "2027-12-31", 1))))
-	if bad != "" || recs[0].Entry.ExpiresAt != want.UnixMilli() {
-		t.Errorf("JSON: %s %+v", bad, recs)
-	}
-	text := strings.NewReplacer("issued: {column: DATE, format: 02/01/2006}", "issued: {value: 2026-01-02}", "expires_at: {plus_days: 1095}",
-		"expires_at: {column: DATE, format: 02/01/2006}").Replace(ExampleMapping)
-	recs, bad = collect(t,
-		CSV([]byte(header+"A-1;Arrestation;Passage en bande;31/12/2027;KANTÉ;Fodé;;17/05/1984;Kayes;h;mli;a 12-34;mli;\n"), mapping(t, text)))
-	if bad != "" || recs[0].Entry.ExpiresAt != want.UnixMilli() {
-		t.Errorf("CSV: %s %+v", bad, recs)
-	}
 }

@@ -1,0 +1,8 @@
+// Package listfile reads lists of wanted persons and of reported documents from files, for the CLI and the API alike.
+//
+// ReadEntries and ReadReports tell the format by content and need no mapping. They return the lines that can be written,
+// the problems of the others, and how the file was read. CSV reads a table by a Mapping instead, and JSONLines reads
+// Vigie's own form without supplying anything; both yield one Record or its Problems for each line.
+//
+// A Problem names line, field, cause and remedy, and never the value, which is personal data. The package does no I/O.
+package listfile

@@ -1,0 +1,201 @@
+package listfile
+
+import (
+	"bytes"
+	"errors"
+	"iter"
+	"slices"
+	"strings"
+	"time"
+
+	"vigie/watchlist/cell"
+	"vigie/watchlist/roster"
+	"vigie/watchlist/sheet"
+)
+
+// Options says how to read a list. Only Today is required.
+type Options struct {
+	// Options of the table reader. Its Kind is set by the function that is called.
+	roster.Options
+	// Set supplies fields for the lines that lack them, as people write them: "expires_at" → "31/12/2029".
+	Set map[string]string
+	// Photos finds the photo files that lines name. With nil, a line that names one is refused.
+	Photos *PhotoIndex
+}
+
+// List is a file as it was read.
+type List struct {
+	// Format is "xlsx", "ods", "csv" or "jsonl". The others are those of roster.List.
+	Format, Encoding, Separator, Language string
+	Sheets                                []string
+	Columns                               []roster.Column
+
+	// Question is what must be answered before any line is read, or nil. With CodeFieldsMissing, Missing lists the keys
+	// that Options.Set must have.
+	Question *Problem
+	Missing  []string
+
+	// Lines counts the persons or documents of the file. Records or Reports holds those that can be written; the others
+	// have Problems.
+	Lines   int
+	Records []*Record
+	Reports []*Report
+	// Problems are never nil. Warnings are about lines that can be written, or about the file. Skipped lists titles and footers.
+	Problems, Warnings, Skipped []Problem
+
+	// rows are the table's rows, for RejectedRows.
+	rows []roster.Row
+}
+
+// CodeFieldsMissing is the code of the Question about required fields that the file lacks.
+const CodeFieldsMissing = "fields_missing"
+
+// ReadEntries reads a list of wanted persons. The error is a Problem, or a sheet.TooLargeError.
+func ReadEntries(file []byte, opt Options) (*List, error) {
+	opt.Kind = roster.Entries
+	list := &List{Problems: []Problem{}}
+	defaults, err := readEntryDefaults(&opt)
+	if err != nil {
+		return nil, err
+	}
+	var records iter.Seq2[*Record, error]
+	if isJSONLines(file) {
+		list.Format, records = "jsonl", readJSONLines(file, func(line int, b []byte) (*Record, error) {
+			return readJSONRecord(line, b, cell.Dates{Order: opt.Order, Today: opt.Today})
+		})
+	} else if err := list.readTable(file, &opt); err != nil || list.Question != nil {
+		return list, err
+	} else if records = list.readEntryRows(&opt); list.Question != nil {
+		return list, nil
+	}
+	list.Records, err = CheckLines(records, &list.Lines, &list.Problems, func(r *Record) []Problem {
+		defaults.apply(r)
+		r.deriveFields()
+		return r.Check(opt.Today)
+	})
+	if err != nil {
+		return nil, err
+	}
+	list.Records = list.refuseDuplicates(opt.Photos.resolve(list))
+	list.Warnings = append(list.Warnings, Doubts(list.Records)...)
+	list.sortFindings()
+	return list, nil
+}
+
+// ReadReports reads a list of reported documents. A report without an end gets keepUntil. The error is a Problem, or a
+// sheet.TooLargeError.
+func ReadReports(file []byte, opt Options, keepUntil time.Time) (*List, error) {
+	opt.Kind = roster.Documents
+	list := &List{Problems: []Problem{}}
+	defaults, err := readReportDefaults(&opt)
+	if err != nil {
+		return nil, err
+	}
+	var reports iter.Seq2[*Report, error]
+	if isJSONLines(file) {
+		list.Format, reports = "jsonl", ReportsJSONLines(file)
+	} else if err := list.readTable(file, &opt); err != nil || list.Question != nil {
+		return list, err
+	} else if reports = list.readReportRows(&opt); list.Question != nil {
+		return list, nil
+	}
+	list.Reports, err = CheckLines(reports, &list.Lines, &list.Problems, func(r *Report) []Problem {
+		defaults.apply(r)
+		return r.Check(opt.Today, keepUntil)
+	})
+	if err != nil {
+		return nil, err
+	}
+	list.Warnings = append(list.Warnings, ReportDoubts(list.Reports)...)
+	list.sortFindings()
+	return list, nil
+}
+
+func isJSONLines(file []byte) bool {
+	start := bytes.TrimLeft(file[:min(len(file), 256)], "\x00\xef\xbb\xbf\xfe\xff \t\r\n")
+	return bytes.HasPrefix(start, []byte("{"))
+}
+
+// readTable reads the file's rows and says how.
+func (l *List) readTable(file []byte, opt *Options) error {
+	table, err := roster.Read(file, opt.Options)
+	var bad roster.Problem
+	if errors.As(err, &bad) && bad.Code == roster.CodeChooseSheet {
+		l.Sheets, l.Question = table.Sheets, &Problem{Code: bad.Code, Detail: bad.Detail}
+		return nil
+	} else if errors.As(err, &bad) {
+		return fromTable(bad)[0]
+	} else if err != nil {
+		return err
+	}
+	l.Format, l.Encoding, l.Separator, l.Language = table.Format, table.Encoding, table.Separator, table.Language
+	l.Sheets, l.Columns, l.rows = table.Sheets, table.Columns, table.Rows
+	l.Warnings, l.Skipped = fromTable(table.Warnings...), fromTable(table.Skipped...)
+	return nil
+}
+
+func fromTable(problems ...roster.Problem) (out Problems) {
+	for _, p := range problems {
+		field := p.Column
+		if p.Sheet != "" && field == "" {
+			field = "sheet " + p.Sheet
+		}
+		out = append(out, Problem{Line: p.Line, Field: field, Code: p.Code, Detail: p.Detail})
+	}
+	return out
+}
+
+func fromSheet(err sheet.Error) Problem {
+	return Problem{Line: err.Line, Field: err.Field, Detail: err.Detail}
+}
+
+func (l *List) hasColumn(fields ...roster.Field) bool {
+	return slices.ContainsFunc(l.Columns, func(c roster.Column) bool { return slices.Contains(fields, c.Field) })
+}
+
+// requireFields asks for the required fields that neither the file nor Options.Set has.
+func (l *List) requireFields(opt *Options, fields ...string) {
+	for _, field := range fields {
+		if opt.Set[field] == "" {
+			l.Missing = append(l.Missing, field)
+		}
+	}
+	if l.Missing != nil {
+		l.Question = &Problem{Code: CodeFieldsMissing, Detail: "the file does not say " + strings.Join(l.Missing, ", ") + ": " +
+			"set each for all lines"}
+	}
+}
+
+func (l *List) sortFindings() {
+	refused := map[int]bool{}
+	for _, p := range l.Problems {
+		refused[p.Line] = true
+	}
+	l.Warnings = slices.DeleteFunc(l.Warnings, func(p Problem) bool { return p.Line > 0 && refused[p.Line] && p.Code != "dates_swapped" })
+	SortByLine(l.Problems)
+	SortByLine(l.Warnings)
+}
+
+// SortByLine puts problems into the order in which people read a report.
+func SortByLine(problems []Problem) {
+	slices.SortStableFunc(problems, func(a, b Problem) int { return a.Line - b.Line })
+}
+
+// CheckLines counts the lines of a file, collects their problems, and returns the records in which check finds none.
+// An error that is no Problems ends it.
+func CheckLines[R any](records iter.Seq2[*R, error], lines *int, problems *[]Problem, check func(*R) []Problem) (good []*R, _ error) {
+	*problems = []Problem{} // never null in JSON
+	for rec, err := range records {
+		*lines++
+		var bad Problems
+		if err == nil {
+			bad = check(rec)
+		} else if !errors.As(err, &bad) {
+			return nil, err
+		}
+		if *problems = append(*problems, bad...); err == nil && len(bad) == 0 {
+			good = append(good, rec)
+		}
+	}
+	return good, nil
+}

@@ -1,0 +1,61 @@
+package listfile
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"vigie/watchlist/cell"
+	"vigie/watchlist/roster"
+	"vigie/watchlist/sheet"
+)
+
+// orderHints are what the table reader understands, in a header, as the order of its dates.
+var orderHints = map[cell.Order]string{cell.DayFirst: " (dd/mm/yyyy)", cell.MonthFirst: " (mm/dd/yyyy)", cell.YearFirst: " (yy/mm/dd)"}
+
+// RejectedRows returns a workbook (xlsx) of the rows that have problems, with their line and reasons in two more columns.
+// Once corrected, it can be imported as it is. It is nil for a file that is no table, and where no row has a problem.
+func (l *List) RejectedRows(problems []Problem) ([]byte, error) {
+	reasons := map[int][]string{}
+	for _, p := range problems {
+		reasons[p.Line] = append(reasons[p.Line], Problem{Field: p.Field, Detail: p.Detail}.Error())
+	}
+	var rows []sheet.Row
+	var above []string
+	for i := range l.rows {
+		row := &l.rows[i]
+		if reasons[row.Line] == nil {
+			continue
+		}
+		headers := row.Headers()
+		if !slices.Equal(headers, above) {
+			above = slices.Clone(headers)
+			rows = append(rows, sheet.Row{Cells: append(l.addOrderHints(headers), l.nameReasonColumns()...)})
+		}
+		// The cells of a row that has too many stand behind the reason, where they shift nothing.
+		cells := append(slices.Clone(row.Cells), make([]string, max(0, len(headers)-len(row.Cells)))...)
+		cells = slices.Insert(cells, len(headers), strconv.Itoa(row.Line), strings.Join(reasons[row.Line], "\n"))
+		rows = append(rows, sheet.Row{Cells: cells, Pictures: row.Pictures})
+	}
+	if rows == nil {
+		return nil, nil
+	}
+	return sheet.WriteXLSX(rows)
+}
+
+// addOrderHints notes the order of day and month in the headers: the rejected rows alone may not show it.
+func (l *List) addOrderHints(headers []string) []string {
+	for _, c := range l.Columns {
+		if c.Index <= len(headers) && headers[c.Index-1] == c.Header && c.OrderBy != "header" && c.Field != roster.Unused {
+			headers[c.Index-1] += orderHints[c.Order]
+		}
+	}
+	return headers
+}
+
+func (l *List) nameReasonColumns() []string {
+	return map[string][]string{
+		"fr": {"Ligne d'origine", "Cause du rejet"}, "pt": {"Linha de origem", "Causa da rejeição"}, "en": {"Source line", "Why rejected"},
+	}[cmp.Or(l.Language, "en")]
+}

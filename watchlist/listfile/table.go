@@ -1,0 +1,162 @@
+package listfile
+
+import (
+	"iter"
+	"regexp"
+	"slices"
+
+	"vigie/watchlist"
+	"vigie/watchlist/cell"
+	"vigie/watchlist/roster"
+)
+
+var (
+	// neverListed matches the folded words for people whom Vigie does not list.
+	neverListed = regexp.MustCompile(`^(migrante?s?|e?migrant.? (clandestin|irregul)|immigra|imigra|candidat|victim|vitima|temoin|` +
+		`witness|` +
+		`testemunha|refugie|refugee|passager|passenger)`)
+	// noLongerWanted matches the folded words for a search that is over.
+	noLongerWanted = regexp.MustCompile(`^(arrete|interpelle|detenu|ecroue|defere|leve|cess|clos|classe|annule|retire|decede|libere|` +
+		`expire|` +
+		`inacti|arrested|detained|in custody|lifted|cancel|withdrawn|deceased|released|detid|pres[oa]|falecid|arquivad|encerrad)`)
+
+	errNeverListed = &cell.Error{Code: "never_listed", Detail: "migrants, victims and witnesses are never listed: delete the row"}
+	errOver        = &cell.Error{Code: "no_longer_wanted", Detail: "by its status the person is no longer wanted: delete the row, " +
+		"or write active"}
+)
+
+// readEntryRows makes a record of each row of the table, or sets the Question.
+func (l *List) readEntryRows(opt *Options) iter.Seq2[*Record, error] {
+	unused := map[roster.Field]bool{
+		roster.Category: dropUnknownTerms(l, roster.Category, cell.Categories),
+		roster.Action:   dropUnknownTerms(l, roster.Action, cell.Actions),
+		roster.Status:   dropUnknownTerms(l, roster.Status, cell.Statuses),
+	}
+	var lacking []string
+	for _, f := range []roster.Field{
+		roster.Category, roster.Action, roster.LegalBasis, roster.Offence, roster.CaseReference,
+		roster.ExpiresAt,
+	} {
+		if !l.hasColumn(f) {
+			lacking = append(lacking, string(f))
+		}
+	}
+	l.requireFields(opt, lacking...)
+	return func(yield func(*Record, error) bool) {
+		for i := range l.rows {
+			if !yield(l.readEntryRow(&l.rows[i], unused)) {
+				return
+			}
+		}
+	}
+}
+
+// dropUnknownTerms reports whether no cell of a field's columns holds one of its terms, and then marks them as unused:
+// "Situation" may as well be the family's.
+func dropUnknownTerms[T ~string](l *List, field roster.Field, terms cell.Terms[T]) bool {
+	for i := range l.rows {
+		for _, text := range l.rows[i].Texts(field) {
+			if _, err := terms.Read(text.Value); err == nil {
+				return false
+			}
+		}
+	}
+	for i := range l.Columns {
+		if c := &l.Columns[i]; c.Field == field {
+			c.Field = roster.Unused
+		}
+	}
+	return true
+}
+
+func (l *List) readEntryRow(row *roster.Row, unused map[roster.Field]bool) (*Record, error) {
+	if len(row.Problems) > 0 && row.Problems[0].Column == "" {
+		return nil, fromTable(row.Problems...)
+	}
+	v := &values{line: row.Line, found: fromTable(row.Problems...)}
+	for _, text := range slices.Concat(row.Texts(roster.Category), row.Texts(roster.Status)) {
+		switch folded := cell.Fold(text.Value); {
+		case neverListed.MatchString(folded) && !isCategory(text.Value):
+			return nil, Problems{{Line: row.Line, Field: text.Column, Code: errNeverListed.Code, Detail: errNeverListed.Detail}}
+		case noLongerWanted.MatchString(folded):
+			return nil, Problems{{Line: row.Line, Field: text.Column, Code: errOver.Code, Detail: errOver.Detail}}
+		}
+	}
+	v.texts = func(field roster.Field) []roster.Text {
+		if unused[field] {
+			return nil
+		}
+		return row.Texts(field)
+	}
+	r := &Record{Line: row.Line, Pictures: row.Pictures, Entry: watchlist.Entry{
+		Names: row.Names, Births: row.Births, Sex: row.Sex, Nationalities: row.Nationalities, Documents: row.Documents,
+		Parents: row.Parents,
+	}}
+	v.readCase(&r.Entry)
+	if len(v.found) > 0 {
+		return nil, v.found
+	}
+	r.keepBirthPlace(row.BirthPlace)
+	for _, text := range row.Texts(roster.Photo) {
+		// Beside an embedded picture, the cell often says just "oui".
+		if len(row.Pictures) == 0 && !saysWhetherPhoto.MatchString(cell.Fold(text.Value)) {
+			r.Photos = append(r.Photos, cell.Split(text.Value)...)
+		}
+	}
+	l.Warnings = append(l.Warnings, fromTable(row.Warnings...)...)
+	return r, nil
+}
+
+var saysWhetherPhoto = regexp.MustCompile(`^(oui|non|yes|no|sim|nao|ci.jointe?|voir .*|disponible|pas de photo|sans photo|no photo)$`)
+
+func isCategory(text string) bool {
+	_, err := cell.Categories.Read(text)
+	return err == nil
+}
+
+// readReportRows makes a report of each row of the table, or sets the Question.
+func (l *List) readReportRows(opt *Options) iter.Seq2[*Report, error] {
+	var lacking []string
+	if !l.hasColumn(roster.DocumentType) && l.hasColumn(roster.DocumentNumber) {
+		lacking = append(lacking, "type")
+	}
+	for i, f := range []roster.Field{roster.DocumentIssuer, roster.Status, roster.Reported, roster.CaseReference} {
+		if !l.hasColumn(f) {
+			lacking = append(lacking, []string{"issuer", "status", "reported", "reference"}[i])
+		}
+	}
+	l.requireFields(opt, lacking...)
+	return func(yield func(*Report, error) bool) {
+		for i := range l.rows {
+			if !yield(readReportRow(&l.rows[i])) {
+				return
+			}
+		}
+	}
+}
+
+func readReportRow(row *roster.Row) (*Report, error) {
+	v := &values{line: row.Line, texts: row.Texts, found: fromTable(row.Problems...)}
+	if len(row.Problems) > 0 && row.Problems[0].Column == "" {
+		return nil, v.found
+	}
+	r := &Report{Line: row.Line}
+	v.readReport(&r.Document)
+	if len(row.Documents) > 1 {
+		v.addProblem("", &cell.Error{Code: "number_several", Detail: "the row has several document numbers: give each a row of its own"})
+	}
+	for _, text := range row.Texts(roster.NumberTo) {
+		last, err := cell.Documents(text.Value)
+		if v.addProblem(text.Column, err); len(last) > 1 {
+			v.addProblem(text.Column, cell.ErrTwoNumbers)
+		} else if len(last) == 1 {
+			r.Document.NumberTo = last[0].Number
+		}
+	}
+	if len(v.found) > 0 {
+		return nil, v.found
+	}
+	d := row.Documents[0]
+	r.Document.Type, r.Document.Number, r.Document.Issuer, r.Document.Expiry = d.Type, d.Number, d.Issuer, d.Expiry
+	return r, nil
+}
