@@ -78,11 +78,18 @@ export function age(ms: number): string {
   return days > 36_000 ? t('age.never') : t('age.days', { n: days })
 }
 
-/** A partial date (YYYY, YYYY-MM or YYYY-MM-DD) as it is read aloud. */
+// All three languages write dates as in the region's passports: 17/05/1984, and times from 00:00 to 23:59. The browser's own
+// formats are not used, because its English puts the month first.
+
+/** Writes a partial date (YYYY, YYYY-MM or YYYY-MM-DD) with the day first. */
 export const date = (d: string) => d.split('-').reverse().join('/')
 
-/** Day and time of something that happened, on the device's clock. */
-export const moment = (at: string) => new Intl.DateTimeFormat(now.lang, { dateStyle: 'short', timeStyle: 'short' }).format(new Date(at))
+/** Writes the day and time of something that happened, on the device's clock. */
+export function moment(at: string | number): string {
+  const time = new Date(at)
+  const local = new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toISOString()
+  return `${date(local.slice(0, 10))} ${local.slice(11, 16)}`
+}
 
 /** The countries of the region and its usual destinations: the code on documents, and the one that browsers know. */
 export const regions: Record<string, string> = {

@@ -1,4 +1,4 @@
-import { extend, lang } from '../words.svelte'
+import { date, extend, lang } from '../words.svelte'
 
 const both = <A, B>(entries: { default: A }, service: { default: B }) => ({ default: { ...entries.default, ...service.default } })
 
@@ -9,8 +9,8 @@ export const t = await extend({
   pt: async () => both(await import('./words/pt'), await import('./service/words/pt')),
 })
 
-/** A day, such as 5 janv. 2027. */
-export const day = (iso: string) => new Intl.DateTimeFormat(lang(), { dateStyle: 'medium', timeZone: 'UTC' }).format(new Date(iso))
+/** Writes the day of an instant in UTC, such as 05/01/2027. */
+export const day = (iso: string) => date(new Date(iso).toISOString().slice(0, 10))
 
 /** A number as the language writes it. */
 export const number = (n: number) => new Intl.NumberFormat(lang()).format(n)

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import DateField from '../parts/DateField.svelte'
   import Problem from '../parts/Problem.svelte'
   import { session } from '../session.svelte'
   import { moment } from '../words.svelte'
@@ -44,7 +45,7 @@
         </div>
         <div class="field">
           <label for="clear-until">{t('clear.until')}</label>
-          <input id="clear-until" type="date" bind:value={form.until} min={ahead(1)} max={ahead(365)} required />
+          <DateField id="clear-until" bind:value={form.until} min={ahead(1)} max={ahead(365)} required />
         </div>
         <label class="check"><input type="checkbox" bind:checked={form.misused} aria-describedby="clear-misused-more" /> {t('clear.misused')}</label>
         <p class="hint" id="clear-misused-more">{t('clear.misused.hint')}</p>

@@ -39,6 +39,8 @@ const en: Words = {
 
   'nav.label': 'Screens',
   'nav.search': 'Traveller',
+  'nav.manifest': 'Manifest',
+  'nav.more': 'More',
   'nav.second': 'Second line',
   'nav.reports': 'Hit reports',
   'nav.waiting': '{n, plural, one {# lead waits for the second line.} other {# leads wait for the second line.}}',
@@ -77,6 +79,9 @@ const en: Words = {
   'status.specimen': 'SPECIMEN: demonstration data',
   'status.node': 'Node {name}',
 
+  'date.pattern': 'dd/mm/yyyy',
+  'date.unreadable': 'Enter the date like this: {example}.',
+  'date.range': 'Enter a date from {min} to {max}.',
   'age.now': 'a few seconds',
   'age.minutes': '{n, plural, one {# minute} other {# minutes}}',
   'age.hours': '{n, plural, one {# hour} other {# hours}}',

@@ -39,6 +39,8 @@ const fr = {
 
   'nav.label': 'Écrans',
   'nav.search': 'Voyageur',
+  'nav.manifest': 'Manifeste',
+  'nav.more': 'Plus',
   'nav.second': 'Deuxième ligne',
   'nav.reports': 'Avis entre pays',
   'nav.waiting': '{n, plural, one {# piste attend la deuxième ligne.} other {# pistes attendent la deuxième ligne.}}',
@@ -77,6 +79,9 @@ const fr = {
   'status.specimen': 'SPÉCIMEN : données de démonstration',
   'status.node': 'Nœud {name}',
 
+  'date.pattern': 'jj/mm/aaaa',
+  'date.unreadable': 'Écrivez la date ainsi : {example}.',
+  'date.range': 'Choisissez une date du {min} au {max}.',
   'age.now': 'quelques secondes',
   'age.minutes': '{n, plural, one {# minute} other {# minutes}}',
   'age.hours': '{n, plural, one {# heure} other {# heures}}',

@@ -39,6 +39,8 @@ const pt: Words = {
 
   'nav.label': 'Ecrãs',
   'nav.search': 'Viajante',
+  'nav.manifest': 'Manifesto',
+  'nav.more': 'Mais',
   'nav.second': 'Segunda linha',
   'nav.reports': 'Avisos entre países',
   'nav.waiting': '{n, plural, one {# pista espera pela segunda linha.} other {# pistas esperam pela segunda linha.}}',
@@ -77,6 +79,9 @@ const pt: Words = {
   'status.specimen': 'ESPÉCIME: dados de demonstração',
   'status.node': 'Nó {name}',
 
+  'date.pattern': 'dd/mm/aaaa',
+  'date.unreadable': 'Escreva a data assim: {example}.',
+  'date.range': 'Indique uma data de {min} a {max}.',
   'age.now': 'poucos segundos',
   'age.minutes': '{n, plural, one {# minuto} other {# minutos}}',
   'age.hours': '{n, plural, one {# hora} other {# horas}}',

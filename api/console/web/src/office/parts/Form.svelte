@@ -22,7 +22,10 @@
 
   function sent(e: SubmitEvent) {
     e.preventDefault()
-    submit()
+    // A date that can't be read has no value, and must not pass for one that was left empty.
+    const unreadable = (e.target as HTMLFormElement).querySelector<HTMLElement>('[data-unreadable]')
+    if (unreadable) unreadable.focus()
+    else submit()
   }
 </script>
 

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte'
   import type { HTMLInputAttributes } from 'svelte/elements'
   import { shared } from '../faults'
+  import DateField from '../../parts/DateField.svelte'
 
   type Props = {
     label: string
@@ -29,6 +30,8 @@
     <select {...about} bind:value>{#each options as [code, words] (code)}<option value={code}>{words}</option>{/each}</select>
   {:else if rows}
     <textarea {...about} {rows} maxlength={rest.maxlength} bind:value dir="auto"></textarea>
+  {:else if rest.type === 'date' || rest.type === 'datetime-local'}
+    <DateField {...about} withTime={rest.type === 'datetime-local'} bind:value />
   {:else}
     <input type="text" autocomplete="off" dir="auto" {...rest} {...about} bind:value />
   {/if}

@@ -1,0 +1,25 @@
+import { date } from './words.svelte'
+
+const dayFirst = /^(?<day>\d\d?)[/.-](?<month>\d\d?)[/.-](?<year>\d{4})$/
+const digitsOnly = /^(?<day>\d\d)(?<month>\d\d)(?<year>\d{4})$/
+const yearFirst = /^(?<year>\d{4})-(?<month>\d\d)-(?<day>\d\d)$/
+const clock = /^([01]?\d|2[0-3])[:h]([0-5]\d)$/
+
+/** Reads 31/12/2026, 31122026 or 2026-12-31 as YYYY-MM-DD, and with withTime a time after it as THH:MM. Gives '' for anything else. */
+export function readDate(text: string, withTime: boolean): string {
+  const [first = '', ...rest] = text.trim().split(/[\sT]+/)
+  const { year, month, day } = (dayFirst.exec(first) ?? digitsOnly.exec(first) ?? yearFirst.exec(first))?.groups ?? {}
+  if (!year || !month || !day) return ''
+  const iso = `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`
+  // Date moves 30 February into March, and toJSON gives null for what it can't read at all.
+  if (!new Date(iso).toJSON()?.startsWith(iso)) return ''
+  if (!withTime) return rest.length ? '' : iso
+  const [, hour, minute] = clock.exec(rest.join('')) ?? []
+  return hour ? `${iso}T${hour.padStart(2, '0')}:${minute}` : ''
+}
+
+/** Writes what readDate gives with the day first. */
+export function writeDate(value: string): string {
+  const [day = '', ...time] = value.split('T')
+  return [date(day), ...time].join(' ')
+}
