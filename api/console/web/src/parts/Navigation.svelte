@@ -7,7 +7,9 @@
   const all = $derived(allowed())
   const current = $derived(route.screen)
 
-  // On a phone the row of screens is longer than the screen.
+  // A tablet shows every screen, in two rows if need be. On a phone one row slides sideways, and a button unfolds it.
+  const long = $derived(all.length > 3)
+  let unfolded = $state(false)
   let nav = $state<HTMLElement>()
   let width = $state(0)
   $effect(() => {
@@ -22,8 +24,17 @@
 </script>
 
 {#if all.length > 1}
-  <nav class="screens" bind:this={nav} bind:clientWidth={width} aria-label={t('nav.label')}>
-    {#each all as s (s.at)}<a href={to(s.at)} aria-current={s === current ? 'page' : undefined}>{t(s.title)}{#if s.waiting?.()}<span class="count" aria-hidden="true">{s.waiting()}</span>{/if}</a>{/each}
+  <nav class="screens" class:long class:unfolded style:--columns={Math.ceil(all.length / 2)} aria-label={t('nav.label')}>
+    <div class:two-rows={all.length > 6} bind:this={nav} bind:clientWidth={width}>
+      {#each all as s (s.at)}
+        <a href={to(s.at)} aria-current={s === current ? 'page' : undefined} onclick={() => (unfolded = false)}>
+          {t(s.title)}{#if s.waiting?.()}<span class="count" aria-hidden="true">{s.waiting()}</span>{/if}
+        </a>
+      {/each}
+    </div>
+    {#if long}
+      <button type="button" class="quiet" aria-expanded={unfolded} onclick={() => (unfolded = !unfolded)}>{t('nav.more')}</button>
+    {/if}
   </nav>
   <p class="unseen" role="status">{#if session.waiting}{t('nav.waiting', { n: session.waiting })}{/if}</p>
 {/if}

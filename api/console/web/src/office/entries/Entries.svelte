@@ -9,6 +9,7 @@
 </script>
 
 <script lang="ts">
+  import { onDestroy } from 'svelte'
   import { answer, api } from '../../api'
   import { session } from '../../session.svelte'
   import { country, date } from '../../words.svelte'
@@ -21,6 +22,7 @@
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { day, t } from '../words'
+  import { Thumbnails } from './thumbnails.svelte'
 
   type List = Schemas['EntryList']
   const sending = new Sending()
@@ -63,24 +65,39 @@
   }
   void search()
 
+  const thumbnails = new Thumbnails()
+  $effect(() => void thumbnails.load((found ?? list.value)?.items ?? []))
+  onDestroy(() => thumbnails.release())
+
   const statuses = ['draft', 'active', 'suspended', 'withdrawn', 'expired'] as const
   const categories = ['smuggler', 'trafficker', 'document_fraud', 'facilitator'] as const
+  const columns = ['entry.names', 'entry.births', 'entry.action', 'entries.sought', 'entry.status', 'entry.review'] as const
+  const heads = $derived(columns.map((key) => t(key)))
   const soon = 120 * 86_400_000
   const near = (e: Schemas['EntrySummary']) => e.status === 'active' && Date.parse(e.review_by) - session.now < soon
 </script>
 
 {#snippet listed(l: List)}
-  <Table label={t('entries.title')} heads={[t('entry.names'), t('entry.births'), t('entries.sought'), t('entry.status'), t('entry.review')]} rows={l.items} key={(e) => e.id} none={t('entries.none')}>
+  <Table label={t('entries.title')} {heads} rows={l.items} key={(e) => e.id} none={t('entries.none')}>
     {#snippet row(e)}
       <th scope="row">
-        <a href={to('entries', e.id)}><bdi>{e.names[0]?.full ?? t('entries.unnamed')}</bdi></a>
-        {#if e.names[1]}<span class="note"><bdi>{e.names[1].full}</bdi>{e.names.length > 2 ? ` +${e.names.length - 2}` : ''}</span>{/if}
-        {#if e.indistinct}<span class="note warn">▲ {t('card.indistinct')}</span>{/if}
+        <div class="person">
+          {#if session.may('photos.read')}
+            {@const url = thumbnails.urls[e.id]}
+            {#if url}<img class="thumbnail" src={url} alt="" />{:else}<span class="thumbnail"></span>{/if}
+          {/if}
+          <div>
+            <a href={to('entries', e.id)}><bdi>{e.names[0]?.full ?? t('entries.unnamed')}</bdi></a>
+            {#if e.names[1]}<span class="note"><bdi>{e.names[1].full}</bdi>{e.names.length > 2 ? ` +${e.names.length - 2}` : ''}</span>{/if}
+            {#if e.indistinct}<span class="note warn">▲ {t('card.indistinct')}</span>{/if}
+          </div>
+        </div>
       </th>
       <td>{e.births?.[0] ? date(e.births[0].date) : '–'}</td>
+      <td>{t(`action.${e.action}`)}</td>
       <td>{t(`category.${e.category}`)}<span class="note">{e.origin ? `${country(e.origin.country)}, ${e.origin.authority}` : ''}</span></td>
       <td><span class="tag {e.status}">{t(`status.${e.status}`)}</span>{#if e.specimen}{' '}<span class="note">{t('card.specimen')}</span>{/if}</td>
-      <td class:warn={near(e)}>{near(e) ? '▲ ' : ''}{day(e.review_by)}</td>
+      <td class:warn={near(e)}>{near(e) ? '▲\u00a0' : ''}{day(e.review_by)}</td>
     {/snippet}
   </Table>
 {/snippet}

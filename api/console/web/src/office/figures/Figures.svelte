@@ -2,7 +2,7 @@
   import { untrack } from 'svelte'
   import { answer, api, type Schemas } from '../../api'
   import { session } from '../../session.svelte'
-  import { lang, listed, moment } from '../../words.svelte'
+  import { date, listed, moment } from '../../words.svelte'
   import '../office.css'
   import Input from '../parts/Input.svelte'
   import Shown from '../parts/Shown.svelte'
@@ -18,13 +18,16 @@
   let post = $state('')
   /** How many rules were decided here: the figures below go by them. */
   let decided = $state(0)
-  const numbers = new Reading<Schemas['Statistics']>(() => answer(api.GET('/v1/statistics', { params: { query: { period: period as 'month' | 'year' } } })))
+  /** Administrators of the service that runs the cluster see exact counts, unless they ask for the ones that may be published. */
+  const mayBeExact = session.may('accounts.manage')
+  let rounded = $state(!mayBeExact)
+  const numbers = new Reading<Schemas['Statistics']>(() =>
+    answer(api.GET('/v1/statistics', { params: { query: { period: period as 'month' | 'year', exact: !rounded || undefined } } })))
   $effect(() => {
-    void period
+    void [period, rounded]
     if (untrack(() => session.may('statistics.read'))) void numbers.look()
   })
 
-  const named = (p: string) => (p.length < 5 ? p : new Intl.DateTimeFormat(lang(), { month: 'long', year: 'numeric', timeZone: 'UTC' }).format(new Date(`${p}-01T00:00:00Z`)))
   const rows = (s: Schemas['Statistics']) => s.rows.filter((r) => (post ? !r.all_posts && (r.post ?? '–') === post : r.all_posts))
   const posts = (s: Schemas['Statistics']) => [...new Set(s.rows.filter((r) => !r.all_posts).map((r) => r.post ?? '–'))].sort()
   const most = (s: Schemas['Statistics']) => Math.max(1, ...rows(s).map((r) => r.searches))
@@ -45,10 +48,11 @@
           <Input label={t('figures.period')} at="/period" bind:value={period} options={[['month', t('figures.month')], ['year', t('figures.year')]]} />
           <Input label={t('account.post')} at="/post" bind:value={post} options={[['', t('figures.posts')], ...posts(s).map((p) => [p, p] as const)]} />
         </div>
-        {#if rows(s).some((r) => r.confirmed + r.not_same_person + r.possible + r.inconclusive > 0)}<Outcomes rows={rows(s)} {named} />{/if}
+        {#if mayBeExact}<label class="check"><input type="checkbox" bind:checked={rounded} /> {t('figures.publish')}</label>{/if}
+        {#if rows(s).some((r) => r.confirmed + r.not_same_person + r.possible + r.inconclusive > 0)}<Outcomes rows={rows(s)} />{/if}
         <Table label={t('figures.title')} heads={[t('figures.period'), t('figures.searches'), t('figures.leads'), t('figures.confirmed'), t('figures.other'), t('figures.overruled'), t('figures.open')]} rows={rows(s)} key={(r) => r.period} none={t('figures.none')}>
           {#snippet row(r)}
-            <th scope="row">{named(r.period)}{#if r.running}<span class="note">{t('figures.running')}</span>{/if}</th>
+            <th scope="row">{date(r.period)}{#if r.running}<span class="note">{t('figures.running')}</span>{/if}</th>
             <td>{number(r.searches)}<progress class="bar-of" max={most(s)} value={r.searches} aria-hidden="true"></progress></td>
             <td>{number(r.leads)}</td>
             <td>{number(r.confirmed)}</td>
@@ -57,7 +61,12 @@
             <td>{number(r.possible + r.inconclusive)}</td>
           {/snippet}
         </Table>
-        <p class="hint">{t('figures.rounded', { n: s.rounded_to })}{#if late(s).length}{' '}{t('figures.late', { nodes: listed(late(s).map((n) => `${n.name} (${n.counted_until ? moment(n.counted_until) : '–'})`)) })}{/if}</p>
+        <p class="hint">
+          {s.rounded_to > 1 ? t('figures.rounded', { n: s.rounded_to }) : t('figures.exact')}
+          {#if late(s).length}
+            {t('figures.late', { nodes: listed(late(s).map((n) => `${n.name} (${n.counted_until ? moment(n.counted_until) : '–'})`)) })}
+          {/if}
+        </p>
       {/snippet}
     </Shown>
   {/if}

@@ -1,11 +1,12 @@
 <script lang="ts">
   import type { Schemas } from '../../api'
+  import { date } from '../../words.svelte'
   import { number, t } from '../words'
   import { edge, steps } from './plot'
 
   /** What became of the leads, period by period. */
   type Row = Schemas['StatisticsRow']
-  let { rows, named }: { rows: Row[]; named: (period: string) => string } = $props()
+  let { rows }: { rows: Row[] } = $props()
   let width = $state(600)
   const height = 220
   const most = 12
@@ -32,7 +33,7 @@
     {#each shown as r, i (r.period)}
       {@const left = edge.left + room * i + (room - broad) / 2}
       {#each parts(r) as p (p.kind)}{#if p.to > p.from}<rect class={p.kind} fill={fill(p.kind)} x={left} width={broad} y={y(p.to)} height={y(p.from) - y(p.to)} />{/if}{/each}
-      <text x={left + broad / 2} y={height - 20} text-anchor="middle">{room > 90 ? named(r.period) : r.period.slice(-2)}</text>
+      <text x={left + broad / 2} y={height - 20} text-anchor="middle">{room > 90 ? date(r.period) : r.period.slice(-2)}</text>
     {/each}
   </svg>
   <ul class="legend">{#each kinds as [kind] (kind)}<li><svg viewBox="0 0 32 16" aria-hidden="true"><rect class={kind} fill={fill(kind)} x="1" y="1" width="30" height="14" /></svg>{t(`figures.${kind}`)}</li>{/each}</ul>
