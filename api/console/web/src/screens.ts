@@ -30,6 +30,7 @@ export const screens: Screen[] = [
     waiting: () => session.waiting, watch: async () => (await import('./second/queue.svelte')).queue.start(),
   },
   { at: 'reports', title: 'nav.reports', may: 'verdicts.read', load: () => import('./second/Reports.svelte') },
+  { at: 'manifest', title: 'nav.manifest', may: 'match.run', load: () => import('./manifest/Screen.svelte') },
   { at: 'entries', title: 'nav.entries', may: 'entries.read', load: () => import('./office/entries/Screen.svelte') },
   { at: 'documents', title: 'nav.documents', may: 'documents.read', load: () => import('./office/documents/Screen.svelte') },
   { at: 'partners', title: 'nav.partners', may: 'cluster.manage', load: () => import('./office/partners/Partners.svelte') },

@@ -44,7 +44,7 @@ test('whoever has several screens goes from one to the other, and an officer has
   await context.close()
 
   const officer = await seated('moussa')
-  assert.equal(await officer.page.getByRole('navigation').count(), 0)
+  assert.equal(await officer.page.getByRole('link', { name: 'Deuxième ligne' }).count(), 0)
   await officer.page.evaluate(() => (location.hash = '#/second'))
   await officer.page.getByRole('heading', { name: fr.form }).waitFor()
   assert.equal(await officer.page.evaluate(() => fetch('/v1/adjudications').then((r) => r.status)), 403)

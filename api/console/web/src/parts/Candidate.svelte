@@ -10,8 +10,9 @@
 
   // probe: the photo of whoever was searched, to compare with.
   // folded: the evidence and the entry's further details open at a touch.
-  type Props = { candidate: Schemas['Candidate']; verdict?: VerdictForm; probe?: string | undefined; folded?: boolean }
-  let { candidate: c, verdict, probe, folded = false }: Props = $props()
+  // receipt: that of the candidate's lead, when it is not the lead at the desk.
+  type Props = { candidate: Schemas['Candidate']; verdict?: VerdictForm; probe?: string | undefined; folded?: boolean; receipt?: string }
+  let { candidate: c, verdict, probe, folded = false, receipt }: Props = $props()
   const dots = { strong: '●●●', possible: '●●○', weak: '●○○' }
   const rtl = { Arab: 'ar', Nkoo: 'nqo', Latn: undefined }
 
@@ -51,7 +52,7 @@
   {#if c.limited}<p class="caveats"><span aria-hidden="true">▲</span> {advice(c.limited.notice)}</p>{/if}
   {#if c.cleared}<p class="caveats"><span aria-hidden="true">▲</span> {advice(c.cleared.advice)}</p>{/if}
   {#if (verdict || session.may('photos.read')) && c.faces.length}
-    <Photos entry={c.entry_id} {faces} {probe} receipt={session.may('photos.read') ? undefined : traveller.lead?.receipt} />
+    <Photos entry={c.entry_id} {faces} {probe} receipt={session.may('photos.read') ? undefined : (receipt ?? traveller.lead?.receipt)} />
   {/if}
   <p>
     {t('card.action')}{colon()}<span class="action">{t(`action.${c.action}`)}</span>

@@ -1,0 +1,62 @@
+<script lang="ts">
+  import Candidate from '../parts/Candidate.svelte'
+  import Outcome from '../parts/Outcome.svelte'
+  import { to } from '../route.svelte'
+  import { advice, colon } from '../words.svelte'
+  import Remarks from './Remarks.svelte'
+  import { screening } from './screening.svelte'
+  import { asLead, describePerson, type Traveller } from './travellers'
+  import { t } from './words'
+
+  // One traveller's lead, shown as at the desk.
+  let { traveller }: { traveller: Traveller } = $props()
+  const forms = $derived(screening.getForms(traveller))
+  const unsaid = $derived(traveller.outcome === 'refer' ? screening.listOpenForms(traveller) : [])
+  const sending = $derived(unsaid.some((form) => form.sending))
+  const following = $derived(screening.undecided.find((other) => other !== traveller))
+  let barHeight = $state(0)
+
+  /** Passes every candidate that has no verdict to the second line. */
+  function refer() {
+    for (const form of unsaid.filter((form) => !form.sending)) {
+      form.choose('possible')
+      void form.give()
+    }
+  }
+</script>
+
+<section class="lead" aria-labelledby="lead-title" style:--bar-height="{barHeight}px">
+  <div class="searched">
+    <p id="searched">
+      <strong><bdi>{traveller.person.name || t('lead.nameless')}</bdi></strong>
+      <span>{describePerson(traveller.person)}</span>
+    </p>
+  </div>
+  <Outcome lead={asLead(traveller)} />
+  <Remarks {traveller} />
+  {#each traveller.documents ?? [] as found, i (i)}
+    <div class="finding">
+      <strong>{t('finding.title')}{colon()}{found.number}{found.number_to ? `–${found.number_to}` : ''}</strong>
+      <p>{advice(found.notice)}</p>
+    </div>
+  {/each}
+  {#if traveller.candidates.length}
+    <ol class="cards">
+      {#each traveller.candidates as candidate (candidate.entry_id)}
+        <li><Candidate {candidate} verdict={forms[candidate.entry_id]} receipt={traveller.receipt} folded /></li>
+      {/each}
+    </ol>
+    {#if traveller.truncated}<p>{t('lead.more')}</p>{/if}
+    <p>{t('lead.notice')} {t('lead.polite')}</p>
+  {/if}
+  <div class="go" bind:offsetHeight={barHeight}>
+    <div class="row steps-on">
+      <a class="button" href={to('manifest')}>{t('manifest.back')}</a>
+      {#if unsaid.length}
+        <button type="button" class="main" aria-disabled={sending} onclick={refer}>{t(sending ? 'verdict.sending' : 'lead.send')}</button>
+      {:else if following}
+        <a class="button" href={to('manifest', String(following.position))}>{t('manifest.following')}</a>
+      {/if}
+    </div>
+  </div>
+</section>

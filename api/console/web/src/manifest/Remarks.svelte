@@ -1,0 +1,13 @@
+<script lang="ts">
+  import { advice, word } from '../words.svelte'
+  import type { Traveller } from './travellers'
+
+  // What could not be read of a traveller, and what the node noticed about their document.
+  let { traveller }: { traveller: Traveller } = $props()
+  const remarks = $derived([
+    ...traveller.warnings.map((warning) => advice(warning.advice)),
+    ...(traveller.cues ?? []).map((cue) => word('cue', cue.code, cue.reason)),
+  ])
+</script>
+
+{#each remarks as remark, i (i)}<p class="warn"><span aria-hidden="true">▲</span> {remark}</p>{/each}

@@ -1,0 +1,99 @@
+<script lang="ts">
+  import type { Schemas } from '../api'
+  import { begin } from '../route.svelte'
+  import { session } from '../session.svelte'
+  import { advice, age, colon, moment, word } from '../words.svelte'
+  import Row from './Row.svelte'
+  import { screening } from './screening.svelte'
+  import { findGroup, type Group, groups } from './travellers'
+  import { t } from './words'
+
+  let { result }: { result: Schemas['ManifestResult'] } = $props()
+  const listGroup = (group: Group) => result.travellers.filter((traveller) => findGroup(traveller) === group)
+  const cleared = $derived(listGroup('none'))
+  /** Thousands of travellers without a lead are only drawn, and printed, for somebody who asks. */
+  let showsCleared = $state(false)
+
+  /** The one line that says what to do, with the colours of the desk's outcomes. */
+  const summary = $derived.by(() => {
+    const [referred, unsure] = [listGroup('refer').length, listGroup('not_screened').length + listGroup('need_more').length]
+    if (referred) return { colour: 'refer', text: t('manifest.summary.refer', { n: referred }) }
+    if (screening.running) return null
+    if (screening.missing) return { colour: 'need_more', text: t('manifest.summary.partial') }
+    if (unsure) return { colour: 'need_more', text: t('manifest.summary.desk', { n: unsure }) }
+    return { colour: 'none', text: t('manifest.summary.none') }
+  })
+  const subject = $derived([screening.file?.name, ...(result.transport ?? []), t('manifest.travellers', { n: result.persons })])
+
+  /** What the officer chose to do, while they are asked whether alerts without a verdict may be lost. */
+  let pending = $state.raw<(() => void) | null>(null)
+  function leave(step: () => void, asked = false) {
+    pending = screening.undecided.length && !asked ? step : null
+    if (pending) return
+    step()
+    begin()
+  }
+</script>
+
+<p class="subject"><bdi>{subject.filter(Boolean).join(' · ')}</bdi></p>
+{#if screening.running}
+  <div class="progress">
+    <label>
+      {t('manifest.progress', { done: result.travellers.length, all: result.persons })}
+      <progress max={result.persons} value={result.travellers.length}></progress>
+    </label>
+    <button type="button" onclick={() => screening.stop()}>{t('manifest.stop')}</button>
+  </div>
+{/if}
+<div role="status">{#if summary}<p class="outcome {summary.colour}">{summary.text}</p>{/if}</div>
+{#if screening.missing && !screening.running}
+  <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('manifest.missing', { n: screening.missing })}</p>
+{/if}
+{#if !result.stamp.connected}
+  <p class="problem"><span aria-hidden="true">▲</span> {t('manifest.cut', { age: age(result.stamp.age_ms) })}</p>
+{/if}
+{#each result.warnings as warning, i (i)}<p class="problem"><span aria-hidden="true">▲</span> {advice(warning.advice)}</p>{/each}
+
+{#each groups.filter((group) => group !== 'none') as group (group)}
+  {@const travellers = listGroup(group)}
+  {#if travellers.length}
+    <h2>{t(`manifest.group.${group}`)} ({travellers.length})</h2>
+    <ul class="travellers {group}">{#each travellers as traveller (traveller.position)}<Row {traveller} />{/each}</ul>
+  {/if}
+{/each}
+{#if cleared.length}
+  <details bind:open={showsCleared}>
+    <summary>{t('manifest.group.none')} ({cleared.length})</summary>
+    {#if showsCleared}<ul class="travellers">{#each cleared as traveller (traveller.position)}<Row {traveller} />{/each}</ul>{/if}
+  </details>
+{/if}
+{#if result.columns}
+  <details class="columns">
+    <summary>{t('manifest.columns')}</summary>
+    <ul>
+      {#each result.columns as { header, field }, i (i)}
+        <li><bdi>{header}</bdi>{colon()}{field ? word('manifest.field', field) : t('manifest.column.unused')}</li>
+      {/each}
+    </ul>
+  </details>
+{/if}
+
+<p class="compared">{t('manifest.papers')} {t('lead.notice')}</p>
+<p class="hint id">{t('manifest.record', { at: moment(screening.startedAt), who: session.me?.name ?? '', id: result.id })}</p>
+{#if !screening.running}
+  <div class="actions">
+    <button type="button" onclick={() => print()}>{t('manifest.print')}</button>
+    {#if screening.missing}<button type="button" onclick={() => leave(() => screening.start())}>{t('manifest.again')}</button>{/if}
+    <button type="button" onclick={() => leave(() => screening.clear())}>{t('manifest.another')}</button>
+  </div>
+{/if}
+
+{#if pending}
+  {@const step = pending}
+  <dialog class="question" aria-labelledby="manifest-loss" onclose={() => (pending = null)} {@attach (element) => element.showModal()}>
+    <h2 id="manifest-loss">{t('manifest.loss', { n: screening.undecided.length })}</h2>
+    <p>{t('manifest.loss.more')}</p>
+    <form method="dialog"><button class="main">{t('loss.back')}</button></form>
+    <button type="button" onclick={() => leave(step, true)}>{t('loss.next')}</button>
+  </dialog>
+{/if}

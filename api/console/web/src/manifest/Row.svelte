@@ -1,0 +1,41 @@
+<script lang="ts">
+  import Warnings from '../parts/Warnings.svelte'
+  import { to } from '../route.svelte'
+  import { advice, colon } from '../words.svelte'
+  import Remarks from './Remarks.svelte'
+  import { screening } from './screening.svelte'
+  import { describePerson, type Traveller } from './travellers'
+  import { t } from './words'
+
+  // One traveller in the result. A printed row says enough to find the traveller and to know what to do.
+  let { traveller }: { traveller: Traveller } = $props()
+  const name = $derived(traveller.person.name || t('lead.nameless'))
+  const opens = $derived(traveller.outcome === 'refer' || traveller.outcome === 'need_more')
+  const needsVerdict = $derived(traveller.outcome === 'refer' && Object.keys(screening.getForms(traveller)).length > 0)
+  const decided = $derived(!screening.listOpenForms(traveller).length)
+</script>
+
+<li>
+  <p class="who">
+    {#if opens}<a href={to('manifest', String(traveller.position))}><bdi>{name}</bdi></a>{:else}<strong><bdi>{name}</bdi></strong>{/if}
+    {#if needsVerdict}<span class={decided ? 'fine' : 'mark'}>{t(decided ? 'manifest.handled' : 'manifest.todo')}</span>{/if}
+  </p>
+  <p class="hint">
+    {[
+      t('manifest.place', { position: traveller.position, line: traveller.line }),
+      traveller.sheet,
+      traveller.person.role === 'crew' && t('manifest.crew'),
+      describePerson(traveller.person),
+    ].filter(Boolean).join(' · ')}
+  </p>
+  {#if traveller.outcome === 'refer'}
+    {#each traveller.candidates as candidate (candidate.entry_id)}
+      <p>{t('manifest.lead')}{colon()}<bdi>{candidate.names[0]?.full ?? t(`category.${candidate.category}`)}</bdi></p>
+      <p>{t('card.action')}{colon()}<span class="action">{t(`action.${candidate.action}`)}</span></p>
+      <Warnings {candidate} />
+    {/each}
+  {/if}
+  {#each traveller.documents ?? [] as found, i (i)}<p class="action">{found.number}{colon()}{advice(found.notice)}</p>{/each}
+  {#each traveller.ask_for ?? [] as ask (ask.code)}<p>{advice(ask.advice)}</p>{/each}
+  <Remarks {traveller} />
+</li>

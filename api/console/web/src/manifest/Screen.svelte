@@ -1,0 +1,21 @@
+<script lang="ts">
+  import './manifest.css'
+  import Alert from './Alert.svelte'
+  import Result from './Result.svelte'
+  import { screening } from './screening.svelte'
+  import { t } from './words'
+  import Upload from './Upload.svelte'
+
+  // id is the position of the traveller who is open, or empty for the whole manifest.
+  let { id }: { id: string } = $props()
+  const open = $derived(screening.result?.travellers[Number(id) - 1])
+</script>
+
+<main id="content" class="manifest" class:desk={open} class:wide={!open}>
+  {#if open && open.outcome !== 'not_screened'}
+    {#key open.position}<Alert traveller={open} />{/key}
+  {:else}
+    <h1>{t('manifest.title')}</h1>
+    {#if screening.result}<Result result={screening.result} />{:else}<Upload />{/if}
+  {/if}
+</main>

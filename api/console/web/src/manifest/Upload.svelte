@@ -1,0 +1,46 @@
+<script lang="ts">
+  import Problem from '../parts/Problem.svelte'
+  import { screening, usualReason } from './screening.svelte'
+  import { t } from './words'
+
+  function choose(e: Event & { currentTarget: HTMLInputElement }) {
+    screening.file = e.currentTarget.files?.[0] ?? screening.file
+    screening.obstacle = ''
+    screening.problem = null
+    e.currentTarget.value = '' // The same file can be chosen again after it was corrected.
+  }
+
+  function submit(e: SubmitEvent) {
+    e.preventDefault()
+    void screening.start()
+  }
+</script>
+
+<form onsubmit={submit}>
+  <p>{t('manifest.help')}</p>
+  <div class="field">
+    <label class="button">
+      <input type="file" class="unseen" onchange={choose} disabled={screening.running} aria-describedby="manifest-file" />
+      {t('manifest.choose')}
+    </label>
+    <p id="manifest-file" class:hint={!screening.file}>
+      {#if screening.file}<strong><bdi>{screening.file.name}</bdi></strong>{:else}{t('manifest.formats')}{/if}
+    </p>
+  </div>
+  <div class="field">
+    <label for="manifest-reason">{t('why.reason')}</label>
+    <input id="manifest-reason" bind:value={screening.reason} placeholder={usualReason()} minlength="3" maxlength="500" autocomplete="off"
+      aria-describedby="manifest-reason-more" />
+    <p class="hint" id="manifest-reason-more">{t('manifest.reason.hint')}</p>
+  </div>
+  <div class="field">
+    <label for="manifest-order">{t('manifest.order')}</label>
+    <select id="manifest-order" bind:value={screening.dateOrder}>
+      {#each ['', 'dmy', 'mdy'] as const as order (order)}<option value={order}>{t(`manifest.order.${order || 'auto'}`)}</option>{/each}
+    </select>
+  </div>
+  {#if screening.obstacle}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(`manifest.${screening.obstacle}`)}</p>{/if}
+  <Problem of={screening.problem} />
+  <button class="main" aria-disabled={screening.running}>{t(screening.running ? 'manifest.sending' : 'manifest.start')}</button>
+  {#if screening.running}<button type="button" class="quiet" onclick={() => screening.stop()}>{t('manifest.stop')}</button>{/if}
+</form>

@@ -1,0 +1,133 @@
+// Screening a carrier's manifest, and the administrators' navigation, list, dates and figures.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { accessible, fits, shot, sizes } from './browser.js'
+import { seated, wanted, world } from './world.js'
+
+const innocents = 230
+const bus = [
+  'Nom;Prénom;Date de naissance;Siège',
+  ...Array.from({ length: innocents }, (_, i) => `XOBUS;Awa;17/05/1984;${i + 1}`),
+  'WXOHALT;Zerbinetta;12/08/1974;231',
+  'WXOWATCH;Quirinella;;232',
+  '<b>XOTAG</b>;Binta;31/02/1990;233',
+  ';;14/03/1990;rang du fond',
+].join('\n')
+
+const open = (page, screen) => page.getByRole('navigation').getByRole('link', { name: screen, exact: true }).click()
+async function screen(page, content) {
+  await page.getByLabel('Choisir le fichier').setInputFiles({ name: 'bus-banjul.csv', mimeType: 'text/csv', buffer: Buffer.from(content) })
+  await page.getByRole('button', { name: 'Contrôler les voyageurs' }).click()
+}
+
+test('an officer screens a bus, sees its alert first, prints it and refers it', async () => {
+  const { page, context, wrong } = await seated('manifest.awa')
+  await open(page, 'Manifeste')
+  await screen(page, 'pas;une\nliste;du tout')
+  await page.getByRole('alert').getByText('aucun titre de colonne').waitFor()
+  await accessible(page, 'the form')
+  await shot(page, 'manifest-form')
+
+  await screen(page, bus)
+  await page.getByRole('button', { name: 'Imprimer' }).waitFor()
+  await page.getByRole('status').getByText('1 voyageur à orienter').waitFor()
+  // The discreet check is among those without a lead.
+  assert.deepEqual(await page.locator('main h2, main summary').allInnerTexts(), [
+    'À orienter en deuxième ligne (1)', 'Non recherchés (1)', 'Sans piste, avec une remarque (1)', `Sans piste (${innocents + 1})`,
+    'Comment les colonnes ont été lues',
+  ])
+  await page.getByText('Nº 234, ligne 235').waitFor()
+  assert.equal(await page.locator('main b').count(), 0)
+  await accessible(page, 'the result')
+  await fits(page, 'the result')
+  await shot(page, 'manifest-result', { fullPage: true })
+
+  await page.setViewportSize(sizes.tablet)
+  await page.emulateMedia({ media: 'print', colorScheme: 'dark' })
+  const printed = await page.locator('body').innerText()
+  assert.match(printed, /Zerbinetta WXOHALT[^]*Si l’identité est confirmée[^]*Peut être armée[^]*manifest\.awa/)
+  assert.doesNotMatch(printed, /Imprimer|XOBUS/)
+  await shot(page, 'manifest-print')
+  await page.emulateMedia({ media: 'screen', colorScheme: 'light' })
+  await page.setViewportSize(sizes.phone)
+
+  await page.getByRole('button', { name: 'Autre manifeste' }).click()
+  await page.getByRole('dialog', { name: '1 alerte attend encore un verdict' }).getByRole('button', { name: 'Revenir' }).click()
+  await page.getByRole('link', { name: 'Zerbinetta WXOHALT' }).click()
+  await page.getByRole('heading', { name: wanted }).waitFor()
+  await page.waitForFunction(() => document.querySelector('.frame img')?.naturalWidth > 0)
+  await accessible(page, 'an alert')
+  await shot(page, 'manifest-alert')
+  await page.getByRole('button', { name: 'Envoyer en deuxième ligne' }).click()
+  await page.locator('.taken').waitFor()
+  assert.match(JSON.stringify(await world.cluster.vigie('hit', 'list')), /"status":"possible"[^]*"status":"possible"/)
+  await page.getByRole('link', { name: 'Retour au manifeste' }).click()
+  await page.getByText('Verdict enregistré').waitFor()
+  await page.getByRole('button', { name: 'Autre manifeste' }).click()
+
+  // An answer that breaks off after its first part must not read as a bus without a lead.
+  await page.route('**/v1/match/manifest', async (route) => {
+    const response = await route.fetch()
+    await route.fulfill({ response, body: `${(await response.text()).split('\n\n')[0]}\n\n` })
+  }, { times: 1 })
+  await screen(page, bus)
+  await page.getByRole('status').getByText('Contrôle incomplet').waitFor()
+  await page.getByRole('alert').getByText(/134/).waitFor()
+  await page.getByRole('button', { name: 'Contrôler de nouveau' }).click()
+  await page.getByRole('status').getByText('1 voyageur à orienter').waitFor()
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('an administrator on a tablet sees every screen, photos and actions, day-first dates and exact counts', async () => {
+  const { page, context, wrong } = await seated('manifest.bineta', { role: 'administrator', viewport: sizes.tablet })
+  const listHidden = () => page.locator('.screens a').evaluateAll((links) => links.filter((link) => {
+    const [box, row] = [link.getBoundingClientRect(), link.parentElement.getBoundingClientRect()]
+    return box.left < row.left - 1 || box.right > Math.min(row.right, innerWidth) + 1
+  }).map((link) => link.innerText))
+  await open(page, 'Fiches')
+  const row = page.getByRole('row', { name: wanted })
+  await row.locator('img').evaluate((photo) => photo.decode())
+  assert.match(await row.innerText(), /12\/08\/1974\s+Interpeller[^]*01\/01\/\d{4}/)
+  for (const width of [600, 736, 1024, 1280, 800]) {
+    await page.setViewportSize({ width, height: 1000 })
+    assert.deepEqual(await listHidden(), [], `at ${width} px`)
+  }
+  await accessible(page, 'the list')
+  await shot(page, 'office-list-tablet')
+
+  await page.setViewportSize(sizes.phone)
+  await shot(page, 'office-list-phone')
+  await page.getByRole('button', { name: 'Plus', exact: true }).click()
+  assert.deepEqual(await listHidden(), [])
+  await shot(page, 'office-list-phone-unfolded')
+  await page.setViewportSize(sizes.tablet)
+
+  await open(page, 'Chiffres')
+  const readSearches = async () => Number((await page.getByRole('row').nth(1).getByRole('cell').first().innerText()).replace(/\D/g, ''))
+  await page.getByText('Nombres exacts').waitFor()
+  const exact = await readSearches()
+  assert.equal(exact, (await world.cluster.vigie('statistics', '--exact')).rows.at(-1).searches)
+  await shot(page, 'office-figures-tablet')
+  await page.getByLabel('Arrondir, pour publier').check()
+  await page.getByText('Chaque nombre est arrondi').waitFor()
+  assert.equal(await readSearches(), Math.round(exact / 5) * 5)
+
+  // A date that is none must not pass for a key without an end.
+  await open(page, 'Comptes')
+  await page.getByRole('button', { name: 'Ajouter une clé', exact: true }).click()
+  const dialog = page.getByRole('dialog')
+  const year = new Date().getUTCFullYear() + 1
+  await dialog.getByLabel('Nom', { exact: true }).fill('portique')
+  await dialog.getByPlaceholder('jj/mm/aaaa').fill(`30/02/${year}`)
+  await dialog.getByRole('button', { name: 'Créer la clé' }).click()
+  await dialog.getByText('Écrivez la date ainsi').waitFor()
+  await dialog.getByPlaceholder('jj/mm/aaaa').fill(`3/2/${year}`)
+  const sent = page.waitForRequest((request) => request.url().endsWith('/v1/keys') && request.method() === 'POST')
+  await dialog.getByRole('button', { name: 'Créer la clé' }).click()
+  assert.match((await sent).postDataJSON().expires_at, new RegExp(`^${year}-02-03T`))
+  await page.locator('.secret').waitFor()
+  assert.equal((await world.cluster.vigie('key', 'list')).items.filter((key) => key.label === 'portique').length, 1)
+  assert.deepEqual(wrong, [])
+  await context.close()
+})

@@ -1,0 +1,4 @@
+// Manifests, and the administrators' screens on a tablet.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./manifest.js')
