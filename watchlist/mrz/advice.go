@@ -26,6 +26,22 @@ var advice = map[string]watchlist.Advice{
 	CodeLength:    {French: "La ligne n'a pas la bonne longueur : relisez-la en entier, chevrons compris.", English: "The line has the wrong length: read all of it, fillers included.", Portuguese: "A linha não tem o comprimento certo: leia-a toda, incluindo os <."},
 	CodeCharacter: {French: "Seuls A à Z, 0 à 9 et < figurent dans une telle ligne.", English: "Only A to Z, 0 to 9 and < occur in such a line.", Portuguese: "Só A a Z, 0 a 9 e < aparecem nessa linha."},
 
+	WarningDoubtful: {
+		French:     "Des caractères sont douteux sur l'image : comparez-les avec le document.",
+		English:    "Some characters are doubtful in the picture: compare them with the document.",
+		Portuguese: "Há caracteres duvidosos na imagem: compare-os com o documento.",
+	},
+	CodeNotFound: {
+		French:     "Aucune zone lisible : reprenez l'image, avec toutes les lignes entières, nettes et sans reflet.",
+		English:    "No readable zone: take the picture again, with all lines whole, sharp and without glare.",
+		Portuguese: "Nenhuma zona legível: repita a imagem, com todas as linhas inteiras, nítidas e sem reflexos.",
+	},
+	AdviceChipUnverified: {
+		French:     "La signature de la puce n'est pas vérifiée : ses données ne prouvent pas que le document est authentique.",
+		English:    "The chip's signature is not verified: its data does not prove that the document is genuine.",
+		Portuguese: "A assinatura do chip não é verificada: os seus dados não provam que o documento é autêntico.",
+	},
+
 	AdviceExpired: {
 		French:     "Document expiré : sa date d'expiration est passée.",
 		English:    "Expired document: its date of expiry has passed.",
@@ -47,6 +63,9 @@ const (
 // AdviceExpired is the code of the advice on a document whose date of expiry has passed. It is
 // no warning, since the zone was read right.
 const AdviceExpired = "document_expired"
+
+// AdviceChipUnverified is the code of the advice on a zone that comes from a document's chip.
+const AdviceChipUnverified = "chip_signature_not_verified"
 
 // Advice says in three languages what to do about a warning, about the wrong
 // check digit of a field, or about an error's code; ok tells whether there is

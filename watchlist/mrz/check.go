@@ -10,6 +10,14 @@ import (
 
 // check compares all check digits and proposes repairs for the wrong ones.
 func (d *Document) check(l *layout, lines []string) {
+	d.compareDigits(l, lines, d.propose)
+}
+
+// wrongDigit is told about a wrong check digit: its field, what it covers and where it is.
+type wrongDigit func(field string, spans []span, digit span, lines []string)
+
+// compareDigits fills d.Checks, and calls onWrong for each wrong digit but the composite one.
+func (d *Document) compareDigits(l *layout, lines []string, onWrong wrongDigit) {
 	if _, digit, ok := overflow(l, lines); ok {
 		// Doc 9303 does not say whether the digit covers the filler in its usual
 		// place, and states print both (its own example fits both).
@@ -18,18 +26,18 @@ func (d *Document) check(l *layout, lines []string) {
 		if with := []span{l.number, l.number.digit(), rest}; CheckDigit(concat(with, lines)) == digit.of(lines)[0] {
 			spans = with
 		}
-		d.one(FieldNumber, spans, digit, lines, false)
+		d.one(FieldNumber, spans, digit, lines, false, onWrong)
 	} else {
-		d.one(FieldNumber, []span{l.number}, l.number.digit(), lines, false)
+		d.one(FieldNumber, []span{l.number}, l.number.digit(), lines, false, onWrong)
 	}
-	d.one(FieldBirth, []span{l.birth}, l.birth.digit(), lines, false)
+	d.one(FieldBirth, []span{l.birth}, l.birth.digit(), lines, false, onWrong)
 	if l.expiry.to > 0 {
-		d.one(FieldExpiry, []span{l.expiry}, l.expiry.digit(), lines, false)
+		d.one(FieldExpiry, []span{l.expiry}, l.expiry.digit(), lines, false, onWrong)
 	} else {
 		d.Checks = append(d.Checks, Check{Field: FieldExpiry, Status: StatusAbsent})
 	}
 	if l.personal.to > 0 {
-		d.one(FieldPersonal, []span{l.personal}, l.personal.digit(), lines, true)
+		d.one(FieldPersonal, []span{l.personal}, l.personal.digit(), lines, true, onWrong)
 	} else {
 		d.Checks = append(d.Checks, Check{Field: FieldPersonal, Status: StatusAbsent})
 	}
@@ -37,12 +45,12 @@ func (d *Document) check(l *layout, lines []string) {
 		d.Checks = append(d.Checks, Check{Field: FieldComposite, Status: StatusAbsent})
 		return
 	}
-	d.one(FieldComposite, l.composite, l.compositeDigit, lines, false)
+	d.one(FieldComposite, l.composite, l.compositeDigit, lines, false, onWrong)
 }
 
 // one compares one check digit. An empty optional field may have a filler for
 // its digit.
-func (d *Document) one(field string, spans []span, digit span, lines []string, optional bool) {
+func (d *Document) one(field string, spans []span, digit span, lines []string, optional bool, onWrong wrongDigit) {
 	text := concat(spans, lines)
 	printed := digit.of(lines)[0]
 	c := Check{Field: field, Pointer: fmt.Sprintf("/mrz/%d", digit.line), Position: digit.from}
@@ -54,7 +62,7 @@ func (d *Document) one(field string, spans []span, digit span, lines []string, o
 	default:
 		c.Status = StatusWrong
 		if field != FieldComposite {
-			d.propose(field, spans, digit, lines)
+			onWrong(field, spans, digit, lines)
 		}
 	}
 	d.Checks = append(d.Checks, c)
