@@ -43,7 +43,7 @@ var soleImporters = []struct {
 	{"github.com/blevesearch/", []string{"index/text"}, "bleve serves the search by text, and nothing on the way of a match (ADR 0013)"},
 	{"github.com/Kagami/go-face", []string{"matcher/face/dlib"}, "the only C++ on untrusted pixels"},
 	{"github.com/yalue/onnxruntime_go", []string{"matcher/face/onnx"}, "the runtime's library is loaded in one place"},
-	{"C", []string{"matcher/face/dlib"}, "everything else builds without cgo"},
+	{"C", []string{"matcher/face/dlib", "matcher/face/jp2"}, "everything else builds without cgo"},
 	{"github.com/labstack/echo", []string{"api"}, "the move to echo v5 stays a one-package change"},
 	{"github.com/hashicorp/raft", []string{"cluster", "benchmarks/bareraft"}, "consensus stays in the cluster; a benchmark holds it against raft alone"},
 	{"github.com/spf13/cobra", []string{"internal/cli", "cmd/vigie"}, "server code has no command line"},
@@ -51,13 +51,18 @@ var soleImporters = []struct {
 	{"vigie/benchmarks", []string{"benchmarks", "internal/cli/eval"}, "a node runs no evaluation code"},
 	{"log", []string{"cluster"}, "logs go through an injected slog.Logger; raft's own logger wants one"},
 	{"math/rand", nil, "math/rand/v2 draws better"},
-	{"math/rand/v2", []string{"benchmarks", "index/indextest", "internal/specimen"}, "secrets need crypto/rand, and Apply must be deterministic"},
+	{
+		"math/rand/v2",
+		[]string{"benchmarks", "index/indextest", "internal/specimen", "matcher/ocr/ocrtest"},
+		"secrets need crypto/rand, and Apply must be deterministic",
+	},
 }
 
 // pureImports lists what the pure packages may import besides the standard
 // library and their own module's packages.
 var pureImports = map[string][]string{
 	"watchlist":         {},
+	"watchlist/chip":    {},
 	"watchlist/country": {"golang.org/x/text/"},
 	"watchlist/docnum":  {},
 	"watchlist/mrz":     {"golang.org/x/text/"},

@@ -1,0 +1,71 @@
+package ocr
+
+import (
+	"math"
+	"slices"
+)
+
+// Costs are negative log-likelihoods, in nats.
+const (
+	// evidenceScale turns the log of a residual into a cost. It is half the number of independent
+	// pixels that a cell behaves as if it had.
+	evidenceScale = 14.0
+	// residualFloor stands for what the templates get wrong about any real print.
+	residualFloor = 0.02
+)
+
+// cell is what one character position shows.
+type cell struct {
+	// costs holds the cost of each of mrz.Characters; the least is 0.
+	costs [glyphCount]float64
+	// obscured tells that the cell is much fainter than its row, or looks much less like a character.
+	obscured bool
+	// contrast is that of the ink, as a share of the row's median.
+	contrast float64
+}
+
+// readCells compares every cell of a fitted row with every character.
+func (r *row) readCells() []cell {
+	cells := make([]cell, r.last-r.first+1)
+	contrasts, residuals := make([]float64, len(cells)), make([]float64, len(cells))
+	set := r.style.templates()
+	var ink patch
+	for i := range cells {
+		contrasts[i] = r.sample(r.first+i, &ink)
+		costs := cells[i].costs[:]
+		for glyph := range costs {
+			costs[glyph] = set[glyph].measureResidual(&ink) + residualFloor
+		}
+		residuals[i] = slices.Min(costs)
+		contrasts[i] /= set[max(slices.Index(costs, residuals[i]), 0)].length
+		for glyph := range costs {
+			costs[glyph] = evidenceScale * math.Log(costs[glyph]/residuals[i])
+		}
+	}
+	usualContrast, usualResidual := median(contrasts), median(residuals)
+	for i := range cells {
+		cells[i].contrast = contrasts[i] / usualContrast
+		cells[i].obscured = cells[i].contrast < 0.12 || residuals[i] > min(max(4*usualResidual, 0.3), 0.5)
+	}
+	return cells
+}
+
+// countUnclear counts the cells that are obscured, or could be any of many characters.
+func countUnclear(cells [][]cell) (count int) {
+	const manyCharacters = 5
+	for _, c := range slices.Concat(cells...) {
+		if slices.Sort(c.costs[:]); c.obscured || c.costs[manyCharacters-1] < doubtMargin {
+			count++
+		}
+	}
+	return count
+}
+
+// mayContinue reports whether more characters may be hidden after the row's cells: the picture ends
+// there, or the ink fades into glare.
+func (r *row) mayContinue(cells []cell) bool {
+	beyond := r.centre.at(float64(r.last) + 1.3)
+	size := r.picture[0].Rect.Size()
+	outside := real(beyond) < 0 || imag(beyond) < 0 || real(beyond) > float64(size.X) || imag(beyond) > float64(size.Y)
+	return outside || cells[len(cells)-1].contrast < 0.5
+}
