@@ -6,7 +6,7 @@ GO ?= go
 VERSION := $(shell git describe --always --dirty 2>/dev/null || echo unknown)
 LDFLAGS := -X main.version=$(VERSION)
 TOOL := $(GO) tool -modfile=tools/go.mod
-APT := libdlib-dev libopenblas-dev liblapack-dev libatlas-base-dev libjpeg62-turbo-dev
+APT := libdlib-dev libopenblas-dev liblapack-dev libatlas-base-dev libjpeg62-turbo-dev libopenjp2-7-dev pkg-config
 MODELS := var/models/dlib_face_recognition_resnet_model_v1.dat var/models/shape_predictor_5_face_landmarks.dat var/models/mmod_human_face_detector.dat
 FACES := $(foreach n,1 2 3 4 5 6,var/demo-faces/profile-picture-$(n).jpg)
 FUZZTIME ?= 30s
@@ -16,7 +16,7 @@ export OPENBLAS_NUM_THREADS := 1
 export GOFLAGS += -trimpath
 E2E = VIGIE_BINARY=$(CURDIR)/bin/vigie $(GO) test ./cmd/vigie/e2e -tags e2e -count=1 -parallel 3
 
-.PHONY: var/faces build console release sbom deb test-deb deps models models-eval mrz-oracle demo-faces demo test test-unit test-e2e test-long record-release lint test-nodlib test-once test-fuzz test-cgo test-race test-race-cluster test-race-search test-asm test-arm64 test-console bench bench-core bench-faces bench-search bench-morphs bench-recaptures bench-names bench-desk bench-fusion bench-cluster bench-regional bench-security chaos sim sim-short sim-bugs fuzz fuzz-search soak e2e e2e-calibrate calibrate-names generate fmt clean help
+.PHONY: var/faces build console release sbom deb test-deb deps models models-eval mrz-oracle demo-faces demo test test-unit test-e2e test-long record-release lint test-nodlib test-once test-fuzz test-cgo test-race test-race-cluster test-race-search test-asm test-arm64 test-console bench bench-core bench-faces bench-search bench-morphs bench-recaptures bench-mrz bench-names bench-desk bench-fusion bench-cluster bench-regional bench-security chaos sim sim-short sim-bugs fuzz fuzz-search soak e2e e2e-calibrate calibrate-names generate fmt clean help
 
 help: ## list the targets
 	@grep -hE '^[a-z0-9/-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -114,7 +114,7 @@ lint: deps $(CONSOLE) ## gofumpt, vet and staticcheck; ESLint and the type check
 	@# staticcheck reads cgo files where the build cache first saw them, and that checkout may be gone.
 	@out="$$($(TOOL) staticcheck -tags e2e ./... 2>&1)" && exit 0; if ! grep -q 'raw cgo file' <<<"$$out"; then echo "$$out"; exit 1; fi; \
 	echo "*** staticcheck SKIPS the cgo files, which another checkout compiled; after 'go clean -cache' it reads them" >&2; \
-	$(TOOL) staticcheck -tags nodlib,e2e $$($(GO) list ./... | grep -v '/face/\(dlib\|onnx\)') ./cmd/vigie/e2e
+	$(TOOL) staticcheck -tags nodlib,e2e $$($(GO) list ./... | grep -v '/face/\(dlib\|onnx\|jp2\)') ./cmd/vigie/e2e
 	cd $(WEB) && npm run --silent lint && npm run --silent check
 
 # test-race runs every short test of these packages, so test-unit leaves them out.
@@ -158,7 +158,7 @@ record-release: build models demo-faces ## pin what this commit offers and store
 e2e-calibrate: build models demo-faces ## a calibration fitted from VIGIE_TESTDATA's photos and adopted: minutes
 	VIGIE_CALIBRATE=1 $(E2E) -v -timeout 30m -run '^TestCalibrateFromPhotos$$'
 
-bench: bench-core bench-faces bench-search bench-morphs bench-recaptures bench-names bench-desk bench-manifest bench-cluster bench-regional bench-security ## all benchmarks
+bench: bench-core bench-faces bench-search bench-morphs bench-recaptures bench-mrz bench-names bench-desk bench-manifest bench-cluster bench-regional bench-security ## all benchmarks
 
 bench-core: build models demo-faces ## benchmarks/out/core.json and docs/benchmarks/core.md
 	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core
@@ -191,6 +191,11 @@ bench-recaptures: models ## simulated photos of prints and screens: what cues fi
 	@if [ ! -d "$(VIGIE_TESTDATA)/faces/london_frll" ]; then echo "*** SKIPPED bench-recaptures: no portraits in $(VIGIE_TESTDATA)/faces/london_frll; set VIGIE_TESTDATA" >&2; exit 0; fi; \
 	$(LAY_OUT_FACES) && \
 	$(GO) run ./benchmarks/cmd/bench -area recaptures -portraits "$(VIGIE_TESTDATA)/faces/london_frll" -faces var/faces
+
+PAGES ?= 500
+bench-mrz: build models demo-faces ## zones read in specimens and in PAGES camera pictures of each kind; the time of a reading
+	$(GO) test -count=1 -timeout 60m -v -run '^TestScan' ./matcher/face -pages $(PAGES)
+	$(E2E) -v -run '^TestScanTime$$'
 
 # The release that users have; bench-desk holds this tree against it.
 RELEASE := 0060e6d0

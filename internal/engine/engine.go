@@ -15,15 +15,18 @@ import (
 	"vigie/internal/config"
 	"vigie/internal/hint"
 	"vigie/matcher/face"
+	"vigie/matcher/face/apart"
 	"vigie/matcher/face/dlib"
 	"vigie/matcher/population"
 	"vigie/models"
 	"vigie/watchlist"
+	"vigie/watchlist/mrz"
 )
 
 // Engine turns photos into templates. *face.Engine implements it.
 type Engine interface {
 	photoReader
+	apart.PageWorker
 	Model() string
 	Close() error
 }
@@ -119,6 +122,10 @@ func (n disabled) Enrol(context.Context, watchlist.Photo) (watchlist.FaceSample,
 func (n disabled) Judge(context.Context, watchlist.Photo, bool) (watchlist.FaceSample, error) {
 	return watchlist.FaceSample{}, n.refuse()
 }
+
+func (n disabled) ScanPage(context.Context, []byte) (mrz.Scan, error) { return mrz.Scan{}, n.refuse() }
+
+func (n disabled) ConvertToJPEG(context.Context, []byte) ([]byte, error) { return nil, n.refuse() }
 
 func (n disabled) Model() string { return n.model }
 

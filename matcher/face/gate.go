@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/image/webp"
 
+	"vigie/matcher/face/jp2"
 	"vigie/watchlist"
 )
 
@@ -34,6 +35,7 @@ const (
 	formatJPEG format = iota + 1
 	formatPNG
 	formatWebP
+	formatJP2
 )
 
 // header is what the gate learned without decoding a pixel.
@@ -61,6 +63,14 @@ func (h header) upright() (width, height int) {
 type gate struct {
 	maxBytes  int64
 	maxPixels int
+	// strips lets through pictures of any proportions.
+	strips bool
+}
+
+// forPages returns the gate for pictures of documents, which may be cropped to the strip of the zone.
+func (g gate) forPages() gate {
+	g.strips = true
+	return g
 }
 
 func (g gate) check(b []byte) (header, error) {
@@ -103,7 +113,7 @@ func (g gate) checkSize(cfg image.Config) error {
 		return refuse(watchlist.FaceImageTooLarge, nil, "The photo has %d x %d px, more than %d a side or %d megapixels: send it smaller.", w, h, maxSide, g.maxPixels/1_000_000)
 	case w < minSide || h < minSide:
 		return refuse(watchlist.FaceImageTooSmall, nil, "The photo has %d x %d px and needs %d a side: send the original.", w, h, minSide)
-	case w > maxAspect*h || h > maxAspect*w:
+	case !g.strips && (w > maxAspect*h || h > maxAspect*w):
 		return errUnsupported(fmt.Sprintf("A strip of %d x %d px is no portrait", w, h))
 	}
 	return nil
@@ -145,6 +155,8 @@ func sniff(b []byte) (format, error) {
 			return 0, errUnsupported("The WebP is animated")
 		}
 		return formatWebP, nil
+	case jp2.Detect(b):
+		return formatJP2, nil
 	case at(0, "GIF8"):
 		return 0, errUnsupported("GIF is not accepted")
 	case at(4, "ftyp"):
@@ -188,6 +200,9 @@ func decodeConfig(f format, b []byte) (cfg image.Config, err error) {
 		return jpeg.DecodeConfig(r)
 	case formatPNG:
 		return png.DecodeConfig(r)
+	case formatJP2:
+		head, err := jp2.ReadHeader(b)
+		return image.Config{ColorModel: color.YCbCrModel, Width: head.Width, Height: head.Height}, err
 	default:
 		return webp.DecodeConfig(r)
 	}
@@ -200,7 +215,7 @@ func decodeError(err error) error {
 	}
 	var j jpeg.UnsupportedError
 	var p png.UnsupportedError
-	if errors.As(err, &j) || errors.As(err, &p) {
+	if errors.As(err, &j) || errors.As(err, &p) || errors.Is(err, jp2.ErrUnsupported) || errors.Is(err, jp2.ErrAbsent) {
 		return errRare(err)
 	}
 	return errCorrupt(err)

@@ -36,6 +36,8 @@ func decodeBytes(f format, cfg image.Config, b []byte) int64 {
 		perPixel = frameOf(b).bytesPerPixel()
 	case formatPNG:
 		perPixel = pngBytesPerPixel(cfg.ColorModel)
+	case formatJP2:
+		perPixel = 4*2*4 + converted // four components of 32 bits, in the tile and in the picture
 	default:
 		switch cfg.ColorModel {
 		case color.YCbCrModel:

@@ -12,6 +12,8 @@ import (
 	"io"
 
 	"golang.org/x/image/webp"
+
+	"vigie/matcher/face/jp2"
 )
 
 // jpegQuality is that of the JPEGs kept: high enough that a second encoding
@@ -36,8 +38,8 @@ type picture struct{ y, cb, cr plane }
 
 func (p picture) long() int { return max(p.y.w, p.y.h) }
 
-// decode decodes the whole file by Go code to a picture in stored position.
-// Reading stops when ctx ends.
+// decode decodes the whole file to a picture in stored position. Except for
+// JPEG 2000, Go code does it and stops when ctx ends.
 func decode(ctx context.Context, h header, b []byte) (p picture, err error) {
 	defer recoverAs(&err)
 	r := &ctxReader{ended: ctx.Err, r: bytes.NewReader(b)}
@@ -47,6 +49,8 @@ func decode(ctx context.Context, h header, b []byte) (p picture, err error) {
 		img, err = jpeg.Decode(r)
 	case formatPNG:
 		img, err = png.Decode(r)
+	case formatJP2:
+		img, err = jp2.Decode(b)
 	default:
 		img, err = webp.Decode(r)
 	}

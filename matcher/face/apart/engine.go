@@ -181,6 +181,8 @@ func (e *Engine) try(ctx context.Context, req *request, tickets int64) (reply, e
 func (e *Engine) check(req *request, r *reply) error {
 	wantsTemplate := req.Task == taskExtract || req.Task == taskEnrol
 	switch {
+	case req.Task == taskScanPage:
+		return checkScan(r.Scan)
 	case wantsTemplate && r.Sample.Model != e.model:
 		return errors.New("the face worker answers with a template of another model")
 	case wantsTemplate:
@@ -188,7 +190,7 @@ func (e *Engine) check(req *request, r *reply) error {
 			return fmt.Errorf("the face worker's answer: %w", err)
 		}
 	}
-	if req.Task == taskEnrol && (len(r.Kept) < 4 || r.Kept[0] != 0xff || r.Kept[1] != 0xd8) {
+	if (req.Task == taskEnrol || req.Task == taskConvert) && !isJPEG(r.Kept) {
 		return errors.New("the face worker gives no JPEG to keep")
 	}
 	return nil

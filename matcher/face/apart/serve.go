@@ -92,6 +92,8 @@ func do(w Worker, req *request) *reply {
 		out.Sample, out.Kept, err = w.Enrol(ctx, req.Photo)
 	case taskJudge, taskEnrolOK:
 		out.Sample, err = w.Judge(ctx, req.Photo, req.Task == taskEnrolOK)
+	case taskScanPage, taskConvert:
+		err = doPageTask(ctx, w, req, out)
 	default:
 		err = errors.New("the face worker does not know this task: node and worker are of different releases")
 	}

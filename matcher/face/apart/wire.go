@@ -9,6 +9,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"vigie/watchlist"
+	"vigie/watchlist/mrz"
 )
 
 // overhead is what a message may have beside the photo in it.
@@ -25,6 +26,9 @@ const (
 	taskEnrol   task = "enrol"
 	taskJudge   task = "judge" // as a probe
 	taskEnrolOK task = "judge-reference"
+
+	taskScanPage task = "scan-page"
+	taskConvert  task = "convert"
 )
 
 type request struct {
@@ -35,11 +39,13 @@ type request struct {
 type reply struct {
 	Sample watchlist.FaceSample  `cbor:"1,keyasint"`
 	Stages []watchlist.StageTime `cbor:"2,keyasint,omitempty"`
-	// Kept is the photo that an entry keeps.
+	// Kept is the photo that an entry keeps, or the answer to taskConvert.
 	Kept []byte `cbor:"3,keyasint,omitempty"`
 	// Refused is a *watchlist.FaceError, Failed any other error.
 	Refused *refusal `cbor:"4,keyasint,omitempty"`
 	Failed  string   `cbor:"5,keyasint,omitempty"`
+	// Scan answers taskScanPage.
+	Scan *mrz.Scan `cbor:"6,keyasint,omitempty"`
 }
 
 type refusal struct {

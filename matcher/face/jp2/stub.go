@@ -1,0 +1,8 @@
+//go:build nodlib || !cgo
+
+package jp2
+
+import "image"
+
+// Decode fails with ErrAbsent.
+func Decode([]byte) (image.Image, error) { return nil, ErrAbsent }
