@@ -31,7 +31,7 @@ export async function jpeg(from: Blob | HTMLVideoElement, longest: number, quali
 }
 
 /** The photo as JSON wants it. */
-export async function base64(photo: Photo): Promise<string> {
+export async function base64(photo: Pick<Photo, 'bytes'>): Promise<string> {
   const bytes = new Uint8Array(await photo.bytes.arrayBuffer())
   let text = ''
   for (let i = 0; i < bytes.length; i += 0x8000) text += String.fromCharCode(...bytes.subarray(i, i + 0x8000))

@@ -1,5 +1,6 @@
 import { answer, api, Refused, type Schemas, Unreachable } from './api'
 import { listPassing, readOutcome } from './outcome'
+import type { DocumentReading } from './page/read'
 import { base64, type Photo } from './photo'
 import { session } from './session.svelte'
 import { playOutcome } from './sound'
@@ -28,6 +29,9 @@ class Traveller {
   private portraitFace: Schemas['Box'] | null = null
   private portraitComing: Promise<Photo> | null = null
   zone = $state('')
+  /** The last reading of a picture or a chip, and one that the node is still working on. */
+  reading = $state.raw<DocumentReading | null>(null)
+  readingComing = $state.raw<Promise<DocumentReading> | null>(null)
   /** The document shows lines whose check digits are wrong. */
   anyway = $state(false)
   name = $state('')
@@ -67,6 +71,11 @@ class Traveller {
 
   get busy() {
     return this.state === 'sending' || this.state === 'waiting'
+  }
+
+  /** The reading that the lines in the form came from; null once they have been changed by hand. */
+  get currentReading() {
+    return this.reading && (!this.reading.zone || this.reading.zone === this.zone) ? this.reading : null
   }
 
   /** All that was typed beside the document's lines, as one text. */
@@ -132,6 +141,23 @@ class Traveller {
     this.showPortrait(made)
   }
 
+  /** Puts a reading in the form as a reader's lines are, unless its traveller has gone by then. Gives it if it was taken. */
+  async takeReading(coming: Promise<DocumentReading>) {
+    this.readingComing = coming
+    try {
+      const reading = await coming
+      if (this.readingComing !== coming) {
+        if (reading.portrait) URL.revokeObjectURL(reading.portrait.url)
+        return null
+      }
+      this.takeScan(reading.zone || (this.searched ? '' : this.zone))
+      if (reading.portrait) this.showPortrait(reading.portrait)
+      return (this.reading = reading)
+    } finally {
+      if (this.readingComing === coming) this.readingComing = null
+    }
+  }
+
   showPortrait(photo: Photo | null) {
     this.changed()
     if (this.portrait) URL.revokeObjectURL(this.portrait.url)
@@ -141,7 +167,7 @@ class Traveller {
 
   /** Waits until the photos that are being made are there, or have failed. */
   async waitForPhotos() {
-    await Promise.allSettled([this.coming, this.portraitComing])
+    await Promise.allSettled([this.coming, this.portraitComing, this.readingComing])
   }
 
   /** What is asked has changed: an answer that is here, or still comes, is to something else. */
@@ -175,6 +201,9 @@ class Traveller {
 
   /** Puts a reader's lines in the form. They join what has not been searched yet, and replace all that has. */
   takeScan(zone: string) {
+    // The portrait of a document that was read before may be another person's.
+    if (this.portrait && this.portrait === this.reading?.portrait) this.showPortrait(null)
+    this.reading = this.readingComing = null
     if (this.searched) {
       if (this.photo === this.searched.photo) this.show(null)
       if (this.portrait && this.portrait === this.searched.portrait) this.showPortrait(null)
@@ -187,7 +216,7 @@ class Traveller {
 
   private clearAllButPhotos() {
     this.cancel()
-    this.searched = null
+    this.searched = this.reading = this.readingComing = null
     this.zone = this.name = this.day = this.month = this.year = this.number = ''
     this.father = this.mother = this.place = this.issuer = this.nationality = this.sex = ''
     this.anyway = false
@@ -203,13 +232,22 @@ class Traveller {
     this.purpose = ''
   }
 
+  /** The part of a search that holds the document's lines. */
+  private requestZone(): Pick<Schemas['MatchRequest'], 'mrz' | 'chip'> {
+    const [lines, reading] = [zoneLines(this.zone), this.currentReading]
+    if (!lines.length) return {}
+    if (reading?.chip?.dg1) return { chip: { dg1: reading.chip.dg1, accept_errors: this.anyway } }
+    // The node warns of doubts when it gets other readings, so the lines stand in for them if there are none.
+    const others = reading?.otherReadings.length ? reading.otherReadings : [lines]
+    return { mrz: { lines, accept_errors: this.anyway, ...(reading?.doubts.length && { other_readings: others }) } }
+  }
+
   private request(usual: string): Schemas['MatchRequest'] {
-    const lines = zoneLines(this.zone)
     const [father, mother, place] = [this.father.trim(), this.mother.trim(), this.place.trim()]
     const [issuer, nationality] = [this.issuer, this.nationality].map((code) => code.trim().toUpperCase())
     return {
       purpose: this.purpose || usualPurpose(), reason: this.reason.trim() || usual, limit: 10, explain: false,
-      ...(lines.length && { mrz: { lines, accept_errors: this.anyway } }),
+      ...this.requestZone(),
       ...(this.name.trim() && { names: [{ full: this.name.trim() }] }),
       ...(this.birth && { birth: { date: this.birth, ...(place && { place }) } }),
       ...((father || mother) && { parents: { father, mother } }),
@@ -279,6 +317,10 @@ class Traveller {
     else if (e.problem.boxes?.[0] && !this.portraitFace) {
       // Many documents repeat the portrait as a small ghost image. The largest face comes first.
       this.portraitFace = e.problem.boxes[0]
+      void this.search()
+    } else if (this.portrait === this.reading?.portrait && this.zone.trim()) {
+      // A poor portrait must not keep the lines from being searched.
+      this.showPortrait(null)
       void this.search()
     }
   }

@@ -17,6 +17,7 @@
   /** Readers also drop the fillers at the end of a line, so the data line alone may tell that a zone is complete. */
   const complete = $derived(whole(length) || (lines.length === 2 && lines[1]!.length === 44))
   const expired = $derived(reading?.result.advice?.find((a) => a.code === 'document_expired'))
+  const doubtful = $derived(Boolean(traveller.currentReading?.doubts.length))
   const wrong = $derived(reading?.result.checks.some((c) => c.status === 'wrong') ?? false)
 
   // It is read as soon as it is whole.
@@ -81,7 +82,7 @@
     </dl>
     {#if expired}<p class="problem"><strong><span aria-hidden="true">▲</span> {advice(expired.advice)}</strong></p>{/if}
     {#if reading.consistent}
-      {#if !expired}<p class="fine"><span aria-hidden="true">✓</span> {t('zone.good')}</p>{/if}
+      {#if !expired && !doubtful}<p class="fine"><span aria-hidden="true">✓</span> {t('zone.good')}</p>{/if}
     {:else}
       <div class="problem">
         <strong><span aria-hidden="true">▲</span> {t('zone.bad')}</strong>

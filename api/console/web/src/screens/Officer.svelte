@@ -17,6 +17,8 @@
   import { t } from '../words.svelte'
 
   const busy = $derived(traveller.busy)
+  /** The camera shows a document. A tablet cannot run it for the face at the same time. */
+  let filming = $state(false)
 
   function search(e?: SubmitEvent) {
     e?.preventDefault()
@@ -60,11 +62,15 @@
     <section aria-label={t('photo.title')}>
       {#if traveller.photo}
         <Picture onface={() => search()} />
-      {:else}
+      {:else if !filming}
         <Camera taken={(photo) => traveller.take(photo)} />
       {/if}
     </section>
     <Zone />
+    <!-- The form works without this part, so it is fetched after the form is shown. -->
+    {#await import('../page/PageReader.svelte').catch(() => null) then part}
+      {#if part}<part.default bind:filming />{/if}
+    {/await}
     <section aria-labelledby="person-title">
       <h2 id="person-title">{t('person.title')}</h2>
       <Person />

@@ -21,6 +21,8 @@ const en: Words = {
   'operation.revokeKey': 'API key revoked',
   'operation.match': 'Traveller checked against the list',
   'operation.readMrz': 'Machine-readable zone read',
+  'operation.scanMrz': 'Document picture read',
+  'operation.readChip': 'Document chip read',
   'operation.listEntries': 'List of entries viewed',
   'operation.createEntry': 'Entry created',
   'operation.searchEntries': 'Entries searched',

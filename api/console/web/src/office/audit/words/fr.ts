@@ -21,6 +21,8 @@ const fr = {
   'operation.revokeKey': 'Révocation d’une clé de machine',
   'operation.match': 'Recherche d’un voyageur',
   'operation.readMrz': 'Lecture d’une zone de document',
+  'operation.scanMrz': 'Lecture de l’image d’un document',
+  'operation.readChip': 'Lecture de la puce d’un document',
   'operation.listEntries': 'Lecture de la liste des fiches',
   'operation.createEntry': 'Création d’une fiche',
   'operation.searchEntries': 'Recherche de fiches',

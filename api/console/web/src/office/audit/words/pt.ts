@@ -21,6 +21,8 @@ const pt: Words = {
   'operation.revokeKey': 'Chave de API revogada',
   'operation.match': 'Controlo de um viajante na lista',
   'operation.readMrz': 'Leitura da zona de leitura ótica',
+  'operation.scanMrz': 'Leitura da imagem de um documento',
+  'operation.readChip': 'Leitura do chip de um documento',
   'operation.listEntries': 'Consulta da lista de fichas',
   'operation.createEntry': 'Ficha criada',
   'operation.searchEntries': 'Pesquisa de fichas',

@@ -1,0 +1,38 @@
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import { t } from './words'
+
+  // Shows the rear camera at a resolution that is enough for the document's lines.
+  let { ontake, onclose, onfail }: {
+    ontake: (video: HTMLVideoElement) => void
+    onclose: () => void
+    onfail: (why: 'denied' | 'absent') => void
+  } = $props()
+  let video: HTMLVideoElement
+  let ready = $state(false)
+
+  onMount(() => {
+    let closed = false
+    const opening = navigator.mediaDevices.getUserMedia({
+      video: { facingMode: { ideal: 'environment' }, width: { ideal: 1920 }, height: { ideal: 1440 } },
+    })
+    opening.then(
+      (stream) => closed || (video.srcObject = stream),
+      (e: unknown) => closed || onfail(e instanceof DOMException && e.name === 'NotAllowedError' ? 'denied' : 'absent'),
+    )
+    return () => {
+      closed = true
+      opening.then((stream) => stream.getTracks().forEach((track) => track.stop()), () => {})
+    }
+  })
+</script>
+
+<div class="finder">
+  <video bind:this={video} autoplay playsinline muted onloadeddata={() => (ready = true)}></video>
+  <p>{t('page.guide')}</p>
+</div>
+<div class="row shoot">
+  <button type="button" class="quiet" onclick={onclose}>{t('photo.close')}</button>
+  <button type="button" class="shutter" disabled={!ready} aria-label={t('page.take')} onclick={() => ontake(video)}></button>
+  <span></span>
+</div>
