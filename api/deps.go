@@ -51,6 +51,8 @@ type Deps struct {
 	Holders DocumentHolders
 	// Distinctness may be nil; then no entry is flagged as singling nobody out.
 	Distinctness Distinctness
+	// Pages may be nil; then pictures of documents are refused as on a node without a face engine.
+	Pages PageReader
 }
 
 func (d *Deps) check() error {

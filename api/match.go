@@ -54,6 +54,9 @@ func (s *service) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 	if zone != nil {
 		out.Mrz = *zone
 	}
+	if hasChip(in.Chip) {
+		out.Chip = chipNotice()
+	}
 	return gen.Match200JSONResponse(*out), nil
 }
 
@@ -168,7 +171,7 @@ func (s *service) probe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzResult,
 	if p.Photos, p.Templates, err = s.samples(in.Photos, in.Templates); err != nil {
 		return nil, nil, err
 	}
-	zone, err := s.readZone(&in.Mrz, p)
+	zone, err := s.readDocument(in, p)
 	return p, zone, err
 }
 
@@ -236,7 +239,7 @@ type pointed interface{ JSONPointer() string }
 // name or document that came from MRZ lines is not in its lists.
 func matchError(err error, in *gen.MatchRequest) error {
 	if _, ok := errors.AsType[*watchlist.FaceError](err); ok {
-		return faceError(err, len(in.Photos), len(in.Templates))
+		return pointAtChip(faceError(err, len(in.Photos), len(in.Templates)), in)
 	}
 	var list watchlist.ValidationError
 	if !errors.As(err, &list) {

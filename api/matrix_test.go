@@ -22,6 +22,8 @@ var matrix = map[string][]watchlist.Role{
 	"endSession": everyone, "getMe": everyone, "changeMyPassword": everyone, "confirmPresence": everyone,
 	"judgePhoto": {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
 	"readMrz":    {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
+	"scanMrz":    {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
+	"readChip":   {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
 	"match":      {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
 	"listUsers":  {admin}, "createUser": {admin}, "updateUser": {admin},
 	"listKeys": {admin}, "createKey": {admin}, "revokeKey": {admin},

@@ -51,7 +51,8 @@ func (s *service) readZone(in *gen.MrzInput, p *watchlist.Probe) (*gen.MrzResult
 		return nil, e
 	}
 	d.Probe(p)
-	return zoneOut(&d, "/mrz", s.opt.Now()), nil
+	result := zoneOut(&d, "/mrz", s.opt.Now())
+	return result, s.addOtherReadings(in.OtherReadings, p, result)
 }
 
 // zoneError words the refusal of lines that are no zone. under is the pointer of

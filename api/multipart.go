@@ -78,8 +78,8 @@ func (s *service) jsonPart(p *multipart.Part, schema, base string, dst any) erro
 // content by the face engine.
 func (s *service) photoPart(p *multipart.Part, pointer string) ([]byte, error) {
 	media, _, err := mime.ParseMediaType(p.Header.Get("Content-Type"))
-	if err != nil || !slices.Contains([]string{mediaJPEG, "image/png", "image/webp", "application/octet-stream"}, media) {
-		return nil, failField(watchlist.FaceUnsupported, pointer, watchlist.FaceUnsupported, "JPEG, PNG or WebP")
+	if err != nil || !slices.Contains([]string{mediaJPEG, "image/png", "image/webp", "image/jp2", "application/octet-stream"}, media) {
+		return nil, failField(watchlist.FaceUnsupported, pointer, watchlist.FaceUnsupported, "JPEG, PNG, WebP or JPEG 2000")
 	}
 	b, err := part(p, s.opt.MaxPhotoBytes, failField(watchlist.FaceImageTooLarge, pointer, "too_long", "at most "+itoa(int(s.opt.MaxPhotoBytes))+" bytes"))
 	if err != nil {

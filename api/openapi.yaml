@@ -899,9 +899,9 @@ paths:
                 document_photo: *photoParts
             encoding:
               probe: {contentType: application/json}
-              photo: {contentType: 'image/jpeg, image/png, image/webp'}
-              live_photo: {contentType: 'image/jpeg, image/png, image/webp'}
-              document_photo: {contentType: 'image/jpeg, image/png, image/webp'}
+              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
+              live_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
+              document_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
       responses:
         '200':
           description: The lead.
@@ -1066,6 +1066,110 @@ paths:
                   given: ANNA MARIA
                   checks: [{field: document_number, status: ok, pointer: /lines/1, position: 9}]
                 proposals: []
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/mrz/scan:
+    post:
+      operationId: scanMrz
+      tags: [match]
+      summary: Read the machine-readable zone in a picture without searching
+      description: |
+        Takes a photo or a scan of a data page, lying in any direction, and
+        gives the lines, what they say, and the portrait cut from the page.
+        Nothing is searched and nothing is kept. To search, send `lines` and
+        `other_readings` to `match` as `mrz`, and `portrait` as a photo whose
+        `source` is `document`.
+
+        Characters that the picture leaves open are listed in `doubts`: a person
+        compares them with the document. A picture without a readable zone gives
+        422 `mrz_not_found`.
+      x-permission: match.run
+      x-audit: read
+      x-max-body: 16777216
+      x-max-multipart: 11534336
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MrzScanRequest'}
+            example: {image: /9j/4AAQSkZJRgABAQ==}
+          multipart/form-data:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [photo]
+              properties:
+                photo: {type: string, format: binary}
+            encoding:
+              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
+      responses:
+        '200':
+          description: What was read.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MrzScan'}
+              example:
+                lines: ['P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<', 'L898902C36UTO7408122F1204159ZE184226B<<<<<10']
+                consistent: true
+                result: {format: TD3, number: L898902C3, surname: ERIKSSON, given: ANNA MARIA, checks: []}
+                warnings: []
+                doubts: []
+                other_readings: []
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/chip:
+    post:
+      operationId: readChip
+      tags: [match]
+      summary: Read the data groups of a document's chip without searching
+      description: |
+        Gives the machine-readable zone of DG1 and the portrait of DG2. Nothing
+        is searched and nothing is kept; `match` takes the same files as `chip`.
+        The chip's signature is not verified. A file that is not the data group
+        that it is sent as gives 422 `chip_malformed`.
+      x-permission: match.run
+      x-audit: read
+      x-max-body: 2097152
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ChipInput'}
+            example: {dg1: YVtfH1hQPFVUT0VSSUtTU09OPDxBTk5BPE1BUklBPDw8PDw8PDw8PDw8PDw8PDw8PEw4OTg5MDJDMzZVVE83NDA4MTIyRjEyMDQxNTlaRTE4NDIyNkI8PDw8PDEw}
+      responses:
+        '200':
+          description: What was read.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChipReading'}
+              example:
+                lines: ['P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<', 'L898902C36UTO7408122F1204159ZE184226B<<<<<10']
+                result: {format: TD3, number: L898902C3, surname: ERIKSSON, given: ANNA MARIA, checks: []}
+                chip:
+                  signature_verified: false
+                  advice: {fr: 'La signature de la puce n’est pas vérifiée.', en: 'The chip’s signature is not verified.', pt: 'A assinatura do chip não é verificada.'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1817,7 +1921,7 @@ paths:
                 photo: {type: string, format: binary}
                 face: {$ref: '#/components/schemas/Box'}
             encoding:
-              photo: {contentType: 'image/jpeg, image/png, image/webp'}
+              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
               face: {contentType: application/json}
       responses:
         '201':
@@ -1889,7 +1993,7 @@ paths:
                 photo: {type: string, format: binary}
                 face: {$ref: '#/components/schemas/Box'}
             encoding:
-              photo: {contentType: 'image/jpeg, image/png, image/webp'}
+              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
               face: {contentType: application/json}
       responses:
         '200':
@@ -4902,9 +5006,9 @@ paths:
                 document_photo: *photoParts
             encoding:
               probe: {contentType: application/json}
-              photo: {contentType: 'image/jpeg, image/png, image/webp'}
-              live_photo: {contentType: 'image/jpeg, image/png, image/webp'}
-              document_photo: {contentType: 'image/jpeg, image/png, image/webp'}
+              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
+              live_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
+              document_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
       responses:
         '200':
           description: What the search finds in the earlier list. The stamp is that of the list now.
@@ -5641,6 +5745,7 @@ components:
         nationality: {$ref: '#/components/schemas/Country'}
         documents: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/ProbeDocument'}}
         mrz: {$ref: '#/components/schemas/MrzInput'}
+        chip: {$ref: '#/components/schemas/ChipInput'}
         purpose: {$ref: '#/components/schemas/Purpose'}
         reason: {type: string, description: 'Why this person is searched now; kept in the audit log.', minLength: 3, maxLength: 500, pattern: '\S'}
         limit: {type: integer, minimum: 1, maximum: 50, default: 10}
@@ -5652,7 +5757,7 @@ components:
       additionalProperties: false
       required: [image]
       properties:
-        image: {type: string, format: byte, minLength: 4, description: 'JPEG, PNG or WebP, base64.'}
+        image: {type: string, format: byte, minLength: 4, description: 'JPEG, PNG, WebP or JPEG 2000, base64.'}
         face: {$ref: '#/components/schemas/Box'}
         source: {type: string, enum: [live, document], description: 'What was photographed: the person present, or the photo in the document. Given both, the answer compares them (`cues`).'}
     Box:
@@ -5720,6 +5825,11 @@ components:
           maxItems: 3
           items: {type: string, minLength: 1, maxLength: 200}
         accept_errors: {type: boolean, default: false, description: 'Search even though check digits are wrong.'}
+        other_readings:
+          description: Other readings of the same zone, as `scanMrz` gives them. Their names and numbers are searched too.
+          type: array
+          maxItems: 4
+          items: {type: array, minItems: 1, maxItems: 3, items: {type: string, minLength: 1, maxLength: 200}}
     MrzResult:
       description: What the machine-readable zone says, and which check digits hold. In a problem only `format` and `checks`.
       type: object
@@ -5778,6 +5888,65 @@ components:
         result: {$ref: '#/components/schemas/MrzResult'}
         consistent: {type: boolean, description: 'No check digit is wrong and there is no warning. It says that the zone was read right, not that the document is valid: see `result.expired`.'}
         proposals: {type: array, description: 'Other readings of the whole zone; at most eight.', items: {$ref: '#/components/schemas/MrzProposal'}}
+    MrzScanRequest:
+      type: object
+      additionalProperties: false
+      required: [image]
+      properties:
+        image: {type: string, format: byte, minLength: 4, description: 'JPEG, PNG, WebP or JPEG 2000, base64.'}
+    MrzScan:
+      description: What a picture of a data page shows.
+      type: object
+      additionalProperties: false
+      required: [lines, result, consistent, warnings, doubts, other_readings]
+      properties:
+        lines: {type: array, description: 'The likeliest reading.', items: {type: string}}
+        result: {$ref: '#/components/schemas/MrzResult'}
+        consistent: {type: boolean, description: 'There is no warning. It says that the zone was read right, not that the document is valid.'}
+        warnings:
+          description: '`doubtful_characters`, the warnings of `result`, and the fields whose check digit is wrong. `result.advice` has their words.'
+          type: array
+          items: {type: string}
+        doubts: {type: array, items: {$ref: '#/components/schemas/MrzDoubt'}}
+        other_readings: {type: array, description: 'At most four other readings, the likeliest first.', items: {type: array, items: {type: string}}}
+        portrait: {type: string, format: byte, description: 'The largest face on the page, upright: JPEG, base64. Absent when none is found.'}
+    MrzDoubt:
+      description: A character that the picture leaves open.
+      type: object
+      additionalProperties: false
+      required: [line, position, read, others]
+      properties:
+        line: {type: integer, description: 'From 0.'}
+        position: {type: integer, description: 'Its place in the line, from 0.'}
+        read: {type: string, description: 'The character in `lines`.'}
+        others: {type: array, description: 'What else it may be, the likeliest first; empty when it can hardly be seen.', items: {type: string}}
+    ChipInput:
+      description: |
+        Files of a document's chip (ICAO Doc 9303-10) as a desk reader delivers them; at least one. In a search, DG1
+        takes the place of `mrz.lines` and DG2 counts as one of the four photos. The chip's signature is not verified.
+      type: object
+      additionalProperties: false
+      properties:
+        dg1: {type: string, format: byte, description: 'The machine-readable zone, base64.'}
+        dg2: {type: string, format: byte, description: 'The portrait by ISO/IEC 19794-5 or 39794-5, base64; at most 1 MiB.'}
+        accept_errors: {type: boolean, description: 'Search even though check digits of DG1 are wrong.'}
+    ChipNotice:
+      description: Says that data came from a chip, and that nothing proves who wrote it there.
+      type: object
+      additionalProperties: false
+      required: [signature_verified, advice]
+      properties:
+        signature_verified: {type: boolean, description: 'Always false.'}
+        advice: {$ref: '#/components/schemas/Advice'}
+    ChipReading:
+      type: object
+      additionalProperties: false
+      required: [chip]
+      properties:
+        lines: {type: array, description: 'The lines of DG1.', items: {type: string}}
+        result: {$ref: '#/components/schemas/MrzResult'}
+        portrait: {type: string, format: byte, description: 'The portrait of DG2: JPEG, base64.'}
+        chip: {$ref: '#/components/schemas/ChipNotice'}
     MrzProposal:
       description: One other reading in which all check digits hold. Take it only if the document shows it.
       type: object
@@ -5825,6 +5994,7 @@ components:
         faces: {type: array, items: {$ref: '#/components/schemas/ProbeFace'}}
         truncated: {type: boolean, description: 'More candidates met the operating point than `limit`.'}
         mrz: {$ref: '#/components/schemas/MrzResult'}
+        chip: {$ref: '#/components/schemas/ChipNotice'}
         receipt: {type: string, description: 'To say what became of a candidate (`POST /v1/adjudications`), at any node. Absent without candidates.'}
         outcome: {$ref: '#/components/schemas/LeadOutcome'}
         decision: {$ref: '#/components/schemas/LeadDecision'}

@@ -105,6 +105,8 @@ var problemKinds = map[string]kind{
 	"invalid":              {422, "A rule is broken", "errors says which field and which rule.", 0},
 	"idempotency_mismatch": {422, "Idempotency key used before", "The key belongs to another request; draw a new one.", 0},
 	"mrz_malformed":        {422, "Not a machine-readable zone", "The lines are not those of a TD1, TD2, TD3, MRV-A or MRV-B document.", 0},
+	"mrz_not_found":        {422, "No machine-readable zone found", "Take the picture again: all lines whole, sharp and without glare.", 0},
+	"chip_malformed":       {422, "Not a data group of a chip", "Send DG1 and DG2 as the reader saved them.", 0},
 	"mrz_check_digit":      {422, "Wrong check digits", "Read the lines again, ask /v1/mrz for other readings, or set mrz.accept_errors to search all the same.", 0},
 
 	"manifest_unreadable": {422, "The manifest can't be read", "Send a PAXLST message, or a table with a column of names.", 0},
@@ -117,7 +119,7 @@ var problemKinds = map[string]kind{
 	watchlist.FaceTooBlurred:     {422, "Photo too blurred", "Hold the camera still and focus.", 0},
 	watchlist.FaceOverexposed:    {422, "Face overexposed", "Use less light, or no flash.", 0},
 	watchlist.FaceTurnedAway:     {422, "Face turned away", "Look straight at the lens.", 0},
-	watchlist.FaceUnsupported:    {415, "Image format not accepted", "Send JPEG, PNG or WebP.", 0},
+	watchlist.FaceUnsupported:    {415, "Image format not accepted", "Send JPEG, PNG, WebP or JPEG 2000.", 0},
 	watchlist.FaceCorrupt:        {422, "Damaged image", "The image can't be decoded.", 0},
 	watchlist.FaceImageTooLarge:  {413, "Image too large", "Send a smaller image.", 0},
 	watchlist.FaceImageTooSmall:  {422, "Image too small", "Send a larger image.", 0},

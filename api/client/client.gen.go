@@ -2508,6 +2508,43 @@ type Category string
 // ChangePlace A place in the order of changes.
 type ChangePlace = string
 
+// ChipInput Files of a document's chip (ICAO Doc 9303-10) as a desk reader delivers them; at least one. In a search, DG1
+// takes the place of `mrz.lines` and DG2 counts as one of the four photos. The chip's signature is not verified.
+type ChipInput struct {
+	// AcceptErrors Search even though check digits of DG1 are wrong.
+	AcceptErrors bool `json:"accept_errors,omitempty,omitzero"`
+
+	// Dg1 The machine-readable zone, base64.
+	Dg1 []byte `json:"dg1,omitempty,omitzero"`
+
+	// Dg2 The portrait by ISO/IEC 19794-5 or 39794-5, base64; at most 1 MiB.
+	Dg2 []byte `json:"dg2,omitempty,omitzero"`
+}
+
+// ChipNotice Says that data came from a chip, and that nothing proves who wrote it there.
+type ChipNotice struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice"`
+
+	// SignatureVerified Always false.
+	SignatureVerified bool `json:"signature_verified"`
+}
+
+// ChipReading defines model for ChipReading.
+type ChipReading struct {
+	// Chip Says that data came from a chip, and that nothing proves who wrote it there.
+	Chip ChipNotice `json:"chip"`
+
+	// Lines The lines of DG1.
+	Lines []string `json:"lines,omitempty,omitzero"`
+
+	// Portrait The portrait of DG2: JPEG, base64.
+	Portrait []byte `json:"portrait,omitempty,omitzero"`
+
+	// Result What the machine-readable zone says, and which check digits hold. In a problem only `format` and `checks`.
+	Result MrzResult `json:"result,omitempty,omitzero"`
+}
+
 // Claimant defines model for Claimant.
 type Claimant struct {
 	Birth ProbeBirth `json:"birth,omitempty,omitzero"`
@@ -4022,6 +4059,9 @@ type Lead struct {
 	AskFor     []Settle    `json:"ask_for,omitempty,omitzero"`
 	Candidates []Candidate `json:"candidates"`
 
+	// Chip Says that data came from a chip, and that nothing proves who wrote it there.
+	Chip ChipNotice `json:"chip,omitempty,omitzero"`
+
 	// Cues Signs that a photo or the document may not be what it seems. Advice: they change no candidate.
 	Cues []Cue `json:"cues"`
 
@@ -4349,7 +4389,11 @@ type ManifestWarning struct {
 
 // MatchRequest defines model for MatchRequest.
 type MatchRequest struct {
-	Birth     ProbeBirth      `json:"birth,omitempty,omitzero"`
+	Birth ProbeBirth `json:"birth,omitempty,omitzero"`
+
+	// Chip Files of a document's chip (ICAO Doc 9303-10) as a desk reader delivers them; at least one. In a search, DG1
+	// takes the place of `mrz.lines` and DG2 counts as one of the four photos. The chip's signature is not verified.
+	Chip      ChipInput       `json:"chip,omitempty,omitzero"`
 	Documents []ProbeDocument `json:"documents,omitempty,omitzero"`
 
 	// Explain Ask for the token pairings of name comparisons.
@@ -4485,6 +4529,21 @@ type MrzCheck struct {
 // MrzCheckStatus defines model for MrzCheck.Status.
 type MrzCheckStatus string
 
+// MrzDoubt A character that the picture leaves open.
+type MrzDoubt struct {
+	// Line From 0.
+	Line int `json:"line"`
+
+	// Others What else it may be, the likeliest first; empty when it can hardly be seen.
+	Others []string `json:"others"`
+
+	// Position Its place in the line, from 0.
+	Position int `json:"position"`
+
+	// Read The character in `lines`.
+	Read string `json:"read"`
+}
+
 // MrzInput defines model for MrzInput.
 type MrzInput struct {
 	// AcceptErrors Search even though check digits are wrong.
@@ -4494,6 +4553,9 @@ type MrzInput struct {
 	// before 2021, or all of them in one string. Spaces, lower case, « for < and missing fillers at the
 	// end of a line are accepted.
 	Lines []string `json:"lines"`
+
+	// OtherReadings Other readings of the same zone, as `scanMrz` gives them. Their names and numbers are searched too.
+	OtherReadings [][]string `json:"other_readings,omitempty,omitzero"`
 }
 
 // MrzProposal One other reading in which all check digits hold. Take it only if the document shows it.
@@ -4585,6 +4647,34 @@ type MrzResult struct {
 
 	// Warnings Codes of other oddities.
 	Warnings []string `json:"warnings,omitempty,omitzero"`
+}
+
+// MrzScan What a picture of a data page shows.
+type MrzScan struct {
+	// Consistent There is no warning. It says that the zone was read right, not that the document is valid.
+	Consistent bool       `json:"consistent"`
+	Doubts     []MrzDoubt `json:"doubts"`
+
+	// Lines The likeliest reading.
+	Lines []string `json:"lines"`
+
+	// OtherReadings At most four other readings, the likeliest first.
+	OtherReadings [][]string `json:"other_readings"`
+
+	// Portrait The largest face on the page, upright: JPEG, base64. Absent when none is found.
+	Portrait []byte `json:"portrait,omitempty,omitzero"`
+
+	// Result What the machine-readable zone says, and which check digits hold. In a problem only `format` and `checks`.
+	Result MrzResult `json:"result"`
+
+	// Warnings `doubtful_characters`, the warnings of `result`, and the fields whose check digit is wrong. `result.advice` has their words.
+	Warnings []string `json:"warnings"`
+}
+
+// MrzScanRequest defines model for MrzScanRequest.
+type MrzScanRequest struct {
+	// Image JPEG, PNG, WebP or JPEG 2000, base64.
+	Image []byte `json:"image"`
 }
 
 // Name defines model for Name.
@@ -5040,7 +5130,7 @@ type PhotoInput struct {
 	// Face A face in pixels of the upright photo; right and bottom are exclusive.
 	Face Box `json:"face,omitempty,omitzero"`
 
-	// Image JPEG, PNG or WebP, base64.
+	// Image JPEG, PNG, WebP or JPEG 2000, base64.
 	Image []byte `json:"image"`
 
 	// Source What was photographed: the person present, or the photo in the document. Given both, the answer compares them (`cues`).
@@ -6861,6 +6951,11 @@ type MatchMultipartBody struct {
 	Probe         MatchRequest         `json:"probe"`
 }
 
+// ScanMrzMultipartBody defines parameters for ScanMrz.
+type ScanMrzMultipartBody struct {
+	Photo openapi_types.File `json:"photo"`
+}
+
 // ListNameFamiliesParams defines parameters for ListNameFamilies.
 type ListNameFamiliesParams struct {
 	// Consistency `leader` (default) for a linearizable answer, `local` for this node's own copy.
@@ -7179,6 +7274,9 @@ type AdoptCalibrationJSONRequestBody = CalibrationAdopt
 // MarkCanaryJSONRequestBody defines body for MarkCanary for application/json ContentType.
 type MarkCanaryJSONRequestBody = CanaryInput
 
+// ReadChipJSONRequestBody defines body for ReadChip for application/json ContentType.
+type ReadChipJSONRequestBody = ChipInput
+
 // MoveHomeJSONRequestBody defines body for MoveHome for application/json ContentType.
 type MoveHomeJSONRequestBody = HomeInput
 
@@ -7298,6 +7396,12 @@ type ConfirmPresenceJSONRequestBody = PresenceInput
 
 // ReadMrzJSONRequestBody defines body for ReadMrz for application/json ContentType.
 type ReadMrzJSONRequestBody = MrzReadRequest
+
+// ScanMrzJSONRequestBody defines body for ScanMrz for application/json ContentType.
+type ScanMrzJSONRequestBody = MrzScanRequest
+
+// ScanMrzMultipartRequestBody defines body for ScanMrz for multipart/form-data ContentType.
+type ScanMrzMultipartRequestBody ScanMrzMultipartBody
 
 // ProposeFamilyChangeJSONRequestBody defines body for ProposeFamilyChange for application/json ContentType.
 type ProposeFamilyChangeJSONRequestBody = FamilyChangeInput
@@ -7858,6 +7962,30 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/canaries (the `MarkCanary` operationId).
 	MarkCanary(ctx context.Context, params *MarkCanaryParams, body MarkCanaryJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ReadChipWithBody Read the data groups of a document's chip without searching
+	//
+	// Gives the machine-readable zone of DG1 and the portrait of DG2. Nothing
+	// is searched and nothing is kept; `match` takes the same files as `chip`.
+	// The chip's signature is not verified. A file that is not the data group
+	// that it is sent as gives 422 `chip_malformed`.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/chip (the `ReadChip` operationId).
+	ReadChipWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ReadChip Read the data groups of a document's chip without searching
+	//
+	// Gives the machine-readable zone of DG1 and the portrait of DG2. Nothing
+	// is searched and nothing is kept; `match` takes the same files as `chip`.
+	// The chip's signature is not verified. A file that is not the data group
+	// that it is sent as gives 422 `chip_malformed`.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/chip (the `ReadChip` operationId).
+	ReadChip(ctx context.Context, body ReadChipJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// GetCluster The cluster as this node sees it
 	//
@@ -9063,6 +9191,40 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/mrz (the `ReadMrz` operationId).
 	ReadMrz(ctx context.Context, body ReadMrzJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ScanMrzWithBody Read the machine-readable zone in a picture without searching
+	//
+	// Takes a photo or a scan of a data page, lying in any direction, and
+	// gives the lines, what they say, and the portrait cut from the page.
+	// Nothing is searched and nothing is kept. To search, send `lines` and
+	// `other_readings` to `match` as `mrz`, and `portrait` as a photo whose
+	// `source` is `document`.
+	//
+	// Characters that the picture leaves open are listed in `doubts`: a person
+	// compares them with the document. A picture without a readable zone gives
+	// 422 `mrz_not_found`.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/mrz/scan (the `ScanMrz` operationId).
+	ScanMrzWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ScanMrz Read the machine-readable zone in a picture without searching
+	//
+	// Takes a photo or a scan of a data page, lying in any direction, and
+	// gives the lines, what they say, and the portrait cut from the page.
+	// Nothing is searched and nothing is kept. To search, send `lines` and
+	// `other_readings` to `match` as `mrz`, and `portrait` as a photo whose
+	// `source` is `document`.
+	//
+	// Characters that the picture leaves open are listed in `doubts`: a person
+	// compares them with the document. A picture without a readable zone gives
+	// 422 `mrz_not_found`.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/mrz/scan (the `ScanMrz` operationId).
+	ScanMrz(ctx context.Context, body ScanMrzJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListNameFamilies The table of spelling families in force
 	//
@@ -10503,6 +10665,50 @@ func (c *Raw) MarkCanaryWithBody(ctx context.Context, params *MarkCanaryParams, 
 // Corresponds with POST /v1/canaries (the `MarkCanary` operationId).
 func (c *Raw) MarkCanary(ctx context.Context, params *MarkCanaryParams, body MarkCanaryJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewMarkCanaryRequest(c.Server, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ReadChipWithBody Read the data groups of a document's chip without searching
+//
+// Gives the machine-readable zone of DG1 and the portrait of DG2. Nothing
+// is searched and nothing is kept; `match` takes the same files as `chip`.
+// The chip's signature is not verified. A file that is not the data group
+// that it is sent as gives 422 `chip_malformed`.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/chip (the `ReadChip` operationId).
+func (c *Raw) ReadChipWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewReadChipRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ReadChip Read the data groups of a document's chip without searching
+//
+// Gives the machine-readable zone of DG1 and the portrait of DG2. Nothing
+// is searched and nothing is kept; `match` takes the same files as `chip`.
+// The chip's signature is not verified. A file that is not the data group
+// that it is sent as gives 422 `chip_malformed`.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/chip (the `ReadChip` operationId).
+func (c *Raw) ReadChip(ctx context.Context, body ReadChipJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewReadChipRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -12708,6 +12914,60 @@ func (c *Raw) ReadMrzWithBody(ctx context.Context, contentType string, body io.R
 // Corresponds with POST /v1/mrz (the `ReadMrz` operationId).
 func (c *Raw) ReadMrz(ctx context.Context, body ReadMrzJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewReadMrzRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ScanMrzWithBody Read the machine-readable zone in a picture without searching
+//
+// Takes a photo or a scan of a data page, lying in any direction, and
+// gives the lines, what they say, and the portrait cut from the page.
+// Nothing is searched and nothing is kept. To search, send `lines` and
+// `other_readings` to `match` as `mrz`, and `portrait` as a photo whose
+// `source` is `document`.
+//
+// Characters that the picture leaves open are listed in `doubts`: a person
+// compares them with the document. A picture without a readable zone gives
+// 422 `mrz_not_found`.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/mrz/scan (the `ScanMrz` operationId).
+func (c *Raw) ScanMrzWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewScanMrzRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ScanMrz Read the machine-readable zone in a picture without searching
+//
+// Takes a photo or a scan of a data page, lying in any direction, and
+// gives the lines, what they say, and the portrait cut from the page.
+// Nothing is searched and nothing is kept. To search, send `lines` and
+// `other_readings` to `match` as `mrz`, and `portrait` as a photo whose
+// `source` is `document`.
+//
+// Characters that the picture leaves open are listed in `doubts`: a person
+// compares them with the document. A picture without a readable zone gives
+// 422 `mrz_not_found`.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/mrz/scan (the `ScanMrz` operationId).
+func (c *Raw) ScanMrz(ctx context.Context, body ScanMrzJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewScanMrzRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -15134,6 +15394,46 @@ func NewMarkCanaryRequestWithBody(server string, params *MarkCanaryParams, conte
 		req.Header.Set("Idempotency-Key", headerParam0)
 
 	}
+
+	return req, nil
+}
+
+// NewReadChipRequest calls the generic ReadChip builder with application/json body
+func NewReadChipRequest(server string, body ReadChipJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewReadChipRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewReadChipRequestWithBody constructs an http.Request for the ReadChip method, with any body, and a specified content type
+func NewReadChipRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/chip")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
 
 	return req, nil
 }
@@ -18523,6 +18823,46 @@ func NewReadMrzRequestWithBody(server string, contentType string, body io.Reader
 	return req, nil
 }
 
+// NewScanMrzRequest calls the generic ScanMrz builder with application/json body
+func NewScanMrzRequest(server string, body ScanMrzJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewScanMrzRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewScanMrzRequestWithBody constructs an http.Request for the ScanMrz method, with any body, and a specified content type
+func NewScanMrzRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/mrz/scan")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
 // NewListNameFamiliesRequest constructs an http.Request for the ListNameFamilies method
 func NewListNameFamiliesRequest(server string, params *ListNameFamiliesParams) (*http.Request, error) {
 	var err error
@@ -21584,6 +21924,30 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/canaries (the `MarkCanary` operationId).
 	MarkCanaryWithResponse(ctx context.Context, params *MarkCanaryParams, body MarkCanaryJSONRequestBody, reqEditors ...RequestEditorFn) (*MarkCanaryResponse, error)
 
+	// ReadChipWithBodyWithResponse Read the data groups of a document's chip without searching
+	//
+	// Gives the machine-readable zone of DG1 and the portrait of DG2. Nothing
+	// is searched and nothing is kept; `match` takes the same files as `chip`.
+	// The chip's signature is not verified. A file that is not the data group
+	// that it is sent as gives 422 `chip_malformed`.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/chip (the `ReadChip` operationId).
+	ReadChipWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ReadChipResponse, error)
+
+	// ReadChipWithResponse Read the data groups of a document's chip without searching
+	//
+	// Gives the machine-readable zone of DG1 and the portrait of DG2. Nothing
+	// is searched and nothing is kept; `match` takes the same files as `chip`.
+	// The chip's signature is not verified. A file that is not the data group
+	// that it is sent as gives 422 `chip_malformed`.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/chip (the `ReadChip` operationId).
+	ReadChipWithResponse(ctx context.Context, body ReadChipJSONRequestBody, reqEditors ...RequestEditorFn) (*ReadChipResponse, error)
+
 	// GetClusterWithResponse The cluster as this node sees it
 	//
 	// Role, leader, indexes and lag of every node, from this node's own knowledge; answered also when cut off.
@@ -22840,6 +23204,40 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/mrz (the `ReadMrz` operationId).
 	ReadMrzWithResponse(ctx context.Context, body ReadMrzJSONRequestBody, reqEditors ...RequestEditorFn) (*ReadMrzResponse, error)
+
+	// ScanMrzWithBodyWithResponse Read the machine-readable zone in a picture without searching
+	//
+	// Takes a photo or a scan of a data page, lying in any direction, and
+	// gives the lines, what they say, and the portrait cut from the page.
+	// Nothing is searched and nothing is kept. To search, send `lines` and
+	// `other_readings` to `match` as `mrz`, and `portrait` as a photo whose
+	// `source` is `document`.
+	//
+	// Characters that the picture leaves open are listed in `doubts`: a person
+	// compares them with the document. A picture without a readable zone gives
+	// 422 `mrz_not_found`.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/mrz/scan (the `ScanMrz` operationId).
+	ScanMrzWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ScanMrzResponse, error)
+
+	// ScanMrzWithResponse Read the machine-readable zone in a picture without searching
+	//
+	// Takes a photo or a scan of a data page, lying in any direction, and
+	// gives the lines, what they say, and the portrait cut from the page.
+	// Nothing is searched and nothing is kept. To search, send `lines` and
+	// `other_readings` to `match` as `mrz`, and `portrait` as a photo whose
+	// `source` is `document`.
+	//
+	// Characters that the picture leaves open are listed in `doubts`: a person
+	// compares them with the document. A picture without a readable zone gives
+	// 422 `mrz_not_found`.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/mrz/scan (the `ScanMrz` operationId).
+	ScanMrzWithResponse(ctx context.Context, body ScanMrzJSONRequestBody, reqEditors ...RequestEditorFn) (*ScanMrzResponse, error)
 
 	// ListNameFamiliesWithResponse The table of spelling families in force
 	//
@@ -24422,6 +24820,47 @@ func (r MarkCanaryResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r MarkCanaryResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ReadChipResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *ChipReading
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ReadChipResponse) GetJSON200() *ChipReading {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ReadChipResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ReadChipResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ReadChipResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ReadChipResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -26928,6 +27367,47 @@ func (r ReadMrzResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r ReadMrzResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ScanMrzResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *MrzScan
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ScanMrzResponse) GetJSON200() *MrzScan {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ScanMrzResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ScanMrzResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ScanMrzResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ScanMrzResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -29544,6 +30024,42 @@ func (c *ClientWithResponses) MarkCanaryWithResponse(ctx context.Context, params
 	return ParseMarkCanaryResponse(rsp)
 }
 
+// ReadChipWithBodyWithResponse Read the data groups of a document's chip without searching
+//
+// Gives the machine-readable zone of DG1 and the portrait of DG2. Nothing
+// is searched and nothing is kept; `match` takes the same files as `chip`.
+// The chip's signature is not verified. A file that is not the data group
+// that it is sent as gives 422 `chip_malformed`.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/chip (the `ReadChip` operationId).
+func (c *ClientWithResponses) ReadChipWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ReadChipResponse, error) {
+	rsp, err := c.ReadChipWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseReadChipResponse(rsp)
+}
+
+// ReadChipWithResponse Read the data groups of a document's chip without searching
+//
+// Gives the machine-readable zone of DG1 and the portrait of DG2. Nothing
+// is searched and nothing is kept; `match` takes the same files as `chip`.
+// The chip's signature is not verified. A file that is not the data group
+// that it is sent as gives 422 `chip_malformed`.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/chip (the `ReadChip` operationId).
+func (c *ClientWithResponses) ReadChipWithResponse(ctx context.Context, body ReadChipJSONRequestBody, reqEditors ...RequestEditorFn) (*ReadChipResponse, error) {
+	rsp, err := c.ReadChip(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseReadChipResponse(rsp)
+}
+
 // GetClusterWithResponse The cluster as this node sees it
 //
 // Role, leader, indexes and lag of every node, from this node's own knowledge; answered also when cut off.
@@ -31401,6 +31917,52 @@ func (c *ClientWithResponses) ReadMrzWithResponse(ctx context.Context, body Read
 	return ParseReadMrzResponse(rsp)
 }
 
+// ScanMrzWithBodyWithResponse Read the machine-readable zone in a picture without searching
+//
+// Takes a photo or a scan of a data page, lying in any direction, and
+// gives the lines, what they say, and the portrait cut from the page.
+// Nothing is searched and nothing is kept. To search, send `lines` and
+// `other_readings` to `match` as `mrz`, and `portrait` as a photo whose
+// `source` is `document`.
+//
+// Characters that the picture leaves open are listed in `doubts`: a person
+// compares them with the document. A picture without a readable zone gives
+// 422 `mrz_not_found`.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/mrz/scan (the `ScanMrz` operationId).
+func (c *ClientWithResponses) ScanMrzWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ScanMrzResponse, error) {
+	rsp, err := c.ScanMrzWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseScanMrzResponse(rsp)
+}
+
+// ScanMrzWithResponse Read the machine-readable zone in a picture without searching
+//
+// Takes a photo or a scan of a data page, lying in any direction, and
+// gives the lines, what they say, and the portrait cut from the page.
+// Nothing is searched and nothing is kept. To search, send `lines` and
+// `other_readings` to `match` as `mrz`, and `portrait` as a photo whose
+// `source` is `document`.
+//
+// Characters that the picture leaves open are listed in `doubts`: a person
+// compares them with the document. A picture without a readable zone gives
+// 422 `mrz_not_found`.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/mrz/scan (the `ScanMrz` operationId).
+func (c *ClientWithResponses) ScanMrzWithResponse(ctx context.Context, body ScanMrzJSONRequestBody, reqEditors ...RequestEditorFn) (*ScanMrzResponse, error) {
+	rsp, err := c.ScanMrz(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseScanMrzResponse(rsp)
+}
+
 // ListNameFamiliesWithResponse The table of spelling families in force
 //
 // Diallo, Jallow and Djaló are one family's name. The table is what the
@@ -33107,6 +33669,32 @@ func ParseMarkCanaryResponse(rsp *http.Response) (*MarkCanaryResponse, error) {
 	return response, nil
 }
 
+// ParseReadChipResponse parses an HTTP response from a ReadChipWithResponse call
+func ParseReadChipResponse(rsp *http.Response) (*ReadChipResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ReadChipResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest ChipReading
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
 // ParseGetClusterResponse parses an HTTP response from a GetClusterWithResponse call
 func ParseGetClusterResponse(rsp *http.Response) (*GetClusterResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -34628,6 +35216,32 @@ func ParseReadMrzResponse(rsp *http.Response) (*ReadMrzResponse, error) {
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest MrzReading
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseScanMrzResponse parses an HTTP response from a ScanMrzWithResponse call
+func ParseScanMrzResponse(rsp *http.Response) (*ScanMrzResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ScanMrzResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest MrzScan
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

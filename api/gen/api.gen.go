@@ -2509,6 +2509,43 @@ type Category string
 // ChangePlace A place in the order of changes.
 type ChangePlace = string
 
+// ChipInput Files of a document's chip (ICAO Doc 9303-10) as a desk reader delivers them; at least one. In a search, DG1
+// takes the place of `mrz.lines` and DG2 counts as one of the four photos. The chip's signature is not verified.
+type ChipInput struct {
+	// AcceptErrors Search even though check digits of DG1 are wrong.
+	AcceptErrors bool `json:"accept_errors,omitempty,omitzero"`
+
+	// Dg1 The machine-readable zone, base64.
+	Dg1 []byte `json:"dg1,omitempty,omitzero"`
+
+	// Dg2 The portrait by ISO/IEC 19794-5 or 39794-5, base64; at most 1 MiB.
+	Dg2 []byte `json:"dg2,omitempty,omitzero"`
+}
+
+// ChipNotice Says that data came from a chip, and that nothing proves who wrote it there.
+type ChipNotice struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice"`
+
+	// SignatureVerified Always false.
+	SignatureVerified bool `json:"signature_verified"`
+}
+
+// ChipReading defines model for ChipReading.
+type ChipReading struct {
+	// Chip Says that data came from a chip, and that nothing proves who wrote it there.
+	Chip ChipNotice `json:"chip"`
+
+	// Lines The lines of DG1.
+	Lines []string `json:"lines,omitempty,omitzero"`
+
+	// Portrait The portrait of DG2: JPEG, base64.
+	Portrait []byte `json:"portrait,omitempty,omitzero"`
+
+	// Result What the machine-readable zone says, and which check digits hold. In a problem only `format` and `checks`.
+	Result MrzResult `json:"result,omitempty,omitzero"`
+}
+
 // Claimant defines model for Claimant.
 type Claimant struct {
 	Birth ProbeBirth `json:"birth,omitempty,omitzero"`
@@ -4023,6 +4060,9 @@ type Lead struct {
 	AskFor     []Settle    `json:"ask_for,omitempty,omitzero"`
 	Candidates []Candidate `json:"candidates"`
 
+	// Chip Says that data came from a chip, and that nothing proves who wrote it there.
+	Chip ChipNotice `json:"chip,omitempty,omitzero"`
+
 	// Cues Signs that a photo or the document may not be what it seems. Advice: they change no candidate.
 	Cues []Cue `json:"cues"`
 
@@ -4350,7 +4390,11 @@ type ManifestWarning struct {
 
 // MatchRequest defines model for MatchRequest.
 type MatchRequest struct {
-	Birth     ProbeBirth      `json:"birth,omitempty,omitzero"`
+	Birth ProbeBirth `json:"birth,omitempty,omitzero"`
+
+	// Chip Files of a document's chip (ICAO Doc 9303-10) as a desk reader delivers them; at least one. In a search, DG1
+	// takes the place of `mrz.lines` and DG2 counts as one of the four photos. The chip's signature is not verified.
+	Chip      ChipInput       `json:"chip,omitempty,omitzero"`
 	Documents []ProbeDocument `json:"documents,omitempty,omitzero"`
 
 	// Explain Ask for the token pairings of name comparisons.
@@ -4486,6 +4530,21 @@ type MrzCheck struct {
 // MrzCheckStatus defines model for MrzCheck.Status.
 type MrzCheckStatus string
 
+// MrzDoubt A character that the picture leaves open.
+type MrzDoubt struct {
+	// Line From 0.
+	Line int `json:"line"`
+
+	// Others What else it may be, the likeliest first; empty when it can hardly be seen.
+	Others []string `json:"others"`
+
+	// Position Its place in the line, from 0.
+	Position int `json:"position"`
+
+	// Read The character in `lines`.
+	Read string `json:"read"`
+}
+
 // MrzInput defines model for MrzInput.
 type MrzInput struct {
 	// AcceptErrors Search even though check digits are wrong.
@@ -4495,6 +4554,9 @@ type MrzInput struct {
 	// before 2021, or all of them in one string. Spaces, lower case, « for < and missing fillers at the
 	// end of a line are accepted.
 	Lines []string `json:"lines"`
+
+	// OtherReadings Other readings of the same zone, as `scanMrz` gives them. Their names and numbers are searched too.
+	OtherReadings [][]string `json:"other_readings,omitempty,omitzero"`
 }
 
 // MrzProposal One other reading in which all check digits hold. Take it only if the document shows it.
@@ -4586,6 +4648,34 @@ type MrzResult struct {
 
 	// Warnings Codes of other oddities.
 	Warnings []string `json:"warnings,omitempty,omitzero"`
+}
+
+// MrzScan What a picture of a data page shows.
+type MrzScan struct {
+	// Consistent There is no warning. It says that the zone was read right, not that the document is valid.
+	Consistent bool       `json:"consistent"`
+	Doubts     []MrzDoubt `json:"doubts"`
+
+	// Lines The likeliest reading.
+	Lines []string `json:"lines"`
+
+	// OtherReadings At most four other readings, the likeliest first.
+	OtherReadings [][]string `json:"other_readings"`
+
+	// Portrait The largest face on the page, upright: JPEG, base64. Absent when none is found.
+	Portrait []byte `json:"portrait,omitempty,omitzero"`
+
+	// Result What the machine-readable zone says, and which check digits hold. In a problem only `format` and `checks`.
+	Result MrzResult `json:"result"`
+
+	// Warnings `doubtful_characters`, the warnings of `result`, and the fields whose check digit is wrong. `result.advice` has their words.
+	Warnings []string `json:"warnings"`
+}
+
+// MrzScanRequest defines model for MrzScanRequest.
+type MrzScanRequest struct {
+	// Image JPEG, PNG, WebP or JPEG 2000, base64.
+	Image []byte `json:"image"`
 }
 
 // Name defines model for Name.
@@ -5041,7 +5131,7 @@ type PhotoInput struct {
 	// Face A face in pixels of the upright photo; right and bottom are exclusive.
 	Face Box `json:"face,omitempty,omitzero"`
 
-	// Image JPEG, PNG or WebP, base64.
+	// Image JPEG, PNG, WebP or JPEG 2000, base64.
 	Image []byte `json:"image"`
 
 	// Source What was photographed: the person present, or the photo in the document. Given both, the answer compares them (`cues`).
@@ -6862,6 +6952,11 @@ type MatchMultipartBody struct {
 	Probe         MatchRequest         `json:"probe"`
 }
 
+// ScanMrzMultipartBody defines parameters for ScanMrz.
+type ScanMrzMultipartBody struct {
+	Photo openapi_types.File `json:"photo"`
+}
+
 // ListNameFamiliesParams defines parameters for ListNameFamilies.
 type ListNameFamiliesParams struct {
 	// Consistency `leader` (default) for a linearizable answer, `local` for this node's own copy.
@@ -7180,6 +7275,9 @@ type AdoptCalibrationJSONRequestBody = CalibrationAdopt
 // MarkCanaryJSONRequestBody defines body for MarkCanary for application/json ContentType.
 type MarkCanaryJSONRequestBody = CanaryInput
 
+// ReadChipJSONRequestBody defines body for ReadChip for application/json ContentType.
+type ReadChipJSONRequestBody = ChipInput
+
 // MoveHomeJSONRequestBody defines body for MoveHome for application/json ContentType.
 type MoveHomeJSONRequestBody = HomeInput
 
@@ -7299,6 +7397,12 @@ type ConfirmPresenceJSONRequestBody = PresenceInput
 
 // ReadMrzJSONRequestBody defines body for ReadMrz for application/json ContentType.
 type ReadMrzJSONRequestBody = MrzReadRequest
+
+// ScanMrzJSONRequestBody defines body for ScanMrz for application/json ContentType.
+type ScanMrzJSONRequestBody = MrzScanRequest
+
+// ScanMrzMultipartRequestBody defines body for ScanMrz for multipart/form-data ContentType.
+type ScanMrzMultipartRequestBody ScanMrzMultipartBody
 
 // ProposeFamilyChangeJSONRequestBody defines body for ProposeFamilyChange for application/json ContentType.
 type ProposeFamilyChangeJSONRequestBody = FamilyChangeInput
@@ -7422,6 +7526,9 @@ type ServerInterface interface {
 	// MarkCanary Mark an entry as one that nobody has business with, or no more
 	// (POST /v1/canaries)
 	MarkCanary(ctx echo.Context, params MarkCanaryParams) error
+	// ReadChip Read the data groups of a document's chip without searching
+	// (POST /v1/chip)
+	ReadChip(ctx echo.Context) error
 	// GetCluster The cluster as this node sees it
 	// (GET /v1/cluster)
 	GetCluster(ctx echo.Context) error
@@ -7611,6 +7718,9 @@ type ServerInterface interface {
 	// ReadMrz Read a machine-readable zone without searching
 	// (POST /v1/mrz)
 	ReadMrz(ctx echo.Context) error
+	// ScanMrz Read the machine-readable zone in a picture without searching
+	// (POST /v1/mrz/scan)
+	ScanMrz(ctx echo.Context) error
 	// ListNameFamilies The table of spelling families in force
 	// (GET /v1/name-families)
 	ListNameFamilies(ctx echo.Context, params ListNameFamiliesParams) error
@@ -8200,6 +8310,15 @@ func (w *ServerInterfaceWrapper) MarkCanary(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.MarkCanary(ctx, params)
+	return err
+}
+
+// ReadChip converts echo context to params.
+func (w *ServerInterfaceWrapper) ReadChip(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ReadChip(ctx)
 	return err
 }
 
@@ -9869,6 +9988,15 @@ func (w *ServerInterfaceWrapper) ReadMrz(ctx echo.Context) error {
 	return err
 }
 
+// ScanMrz converts echo context to params.
+func (w *ServerInterfaceWrapper) ScanMrz(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ScanMrz(ctx)
+	return err
+}
+
 // ListNameFamilies converts echo context to params.
 func (w *ServerInterfaceWrapper) ListNameFamilies(ctx echo.Context) error {
 	var err error
@@ -11185,6 +11313,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.PUT(options.BaseURL+"/v1/calibration", wrapper.AdoptCalibration, options.OperationMiddlewares["adoptCalibration"]...)
 	router.GET(options.BaseURL+"/v1/canaries", wrapper.ListCanaries, options.OperationMiddlewares["listCanaries"]...)
 	router.POST(options.BaseURL+"/v1/canaries", wrapper.MarkCanary, options.OperationMiddlewares["markCanary"]...)
+	router.POST(options.BaseURL+"/v1/chip", wrapper.ReadChip, options.OperationMiddlewares["readChip"]...)
 	router.GET(options.BaseURL+"/v1/cluster", wrapper.GetCluster, options.OperationMiddlewares["getCluster"]...)
 	router.PUT(options.BaseURL+"/v1/cluster/home", wrapper.MoveHome, options.OperationMiddlewares["moveHome"]...)
 	router.GET(options.BaseURL+"/v1/cluster/keys", wrapper.GetDataKeys, options.OperationMiddlewares["getDataKeys"]...)
@@ -11248,6 +11377,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.PUT(options.BaseURL+"/v1/me/password", wrapper.ChangeMyPassword, options.OperationMiddlewares["changeMyPassword"]...)
 	router.POST(options.BaseURL+"/v1/me/presence", wrapper.ConfirmPresence, options.OperationMiddlewares["confirmPresence"]...)
 	router.POST(options.BaseURL+"/v1/mrz", wrapper.ReadMrz, options.OperationMiddlewares["readMrz"]...)
+	router.POST(options.BaseURL+"/v1/mrz/scan", wrapper.ScanMrz, options.OperationMiddlewares["scanMrz"]...)
 	router.GET(options.BaseURL+"/v1/name-families", wrapper.ListNameFamilies, options.OperationMiddlewares["listNameFamilies"]...)
 	router.GET(options.BaseURL+"/v1/name-families/changes", wrapper.ListFamilyChanges, options.OperationMiddlewares["listFamilyChanges"]...)
 	router.POST(options.BaseURL+"/v1/name-families/changes", wrapper.ProposeFamilyChange, options.OperationMiddlewares["proposeFamilyChange"]...)
@@ -11771,6 +11901,28 @@ type MarkCanaryResponseObject interface {
 type MarkCanary200JSONResponse CaseWritten
 
 func (response MarkCanary200JSONResponse) VisitMarkCanaryResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ReadChipRequestObject struct {
+	Body *ReadChipJSONRequestBody
+}
+
+type ReadChipResponseObject interface {
+	VisitReadChipResponse(w http.ResponseWriter) error
+}
+
+type ReadChip200JSONResponse ChipReading
+
+func (response ReadChip200JSONResponse) VisitReadChipResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -13199,6 +13351,29 @@ func (response ReadMrz200JSONResponse) VisitReadMrzResponse(w http.ResponseWrite
 	return err
 }
 
+type ScanMrzRequestObject struct {
+	JSONBody      *ScanMrzJSONRequestBody
+	MultipartBody *multipart.Reader
+}
+
+type ScanMrzResponseObject interface {
+	VisitScanMrzResponse(w http.ResponseWriter) error
+}
+
+type ScanMrz200JSONResponse MrzScan
+
+func (response ScanMrz200JSONResponse) VisitScanMrzResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListNameFamiliesRequestObject struct {
 	Params ListNameFamiliesParams
 }
@@ -14348,6 +14523,9 @@ type StrictServerInterface interface {
 	// MarkCanary Mark an entry as one that nobody has business with, or no more
 	// (POST /v1/canaries)
 	MarkCanary(ctx context.Context, request MarkCanaryRequestObject) (MarkCanaryResponseObject, error)
+	// ReadChip Read the data groups of a document's chip without searching
+	// (POST /v1/chip)
+	ReadChip(ctx context.Context, request ReadChipRequestObject) (ReadChipResponseObject, error)
 	// GetCluster The cluster as this node sees it
 	// (GET /v1/cluster)
 	GetCluster(ctx context.Context, request GetClusterRequestObject) (GetClusterResponseObject, error)
@@ -14537,6 +14715,9 @@ type StrictServerInterface interface {
 	// ReadMrz Read a machine-readable zone without searching
 	// (POST /v1/mrz)
 	ReadMrz(ctx context.Context, request ReadMrzRequestObject) (ReadMrzResponseObject, error)
+	// ScanMrz Read the machine-readable zone in a picture without searching
+	// (POST /v1/mrz/scan)
+	ScanMrz(ctx context.Context, request ScanMrzRequestObject) (ScanMrzResponseObject, error)
 	// ListNameFamilies The table of spelling families in force
 	// (GET /v1/name-families)
 	ListNameFamilies(ctx context.Context, request ListNameFamiliesRequestObject) (ListNameFamiliesResponseObject, error)
@@ -15354,6 +15535,52 @@ func (sh *strictHandler) MarkCanary(ctx echo.Context, params MarkCanaryParams) e
 		return err
 	} else if validResponse, ok := response.(MarkCanaryResponseObject); ok {
 		return validResponse.VisitMarkCanaryResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ReadChip operation middleware
+func (sh *strictHandler) ReadChip(ctx echo.Context) error {
+	var request ReadChipRequestObject
+
+	var body ReadChipJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ReadChip(ctx.Request().Context(), request.(ReadChipRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ReadChip")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ReadChipResponseObject); ok {
+		return validResponse.VisitReadChipResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}
@@ -17791,6 +18018,62 @@ func (sh *strictHandler) ReadMrz(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(ReadMrzResponseObject); ok {
 		return validResponse.VisitReadMrzResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ScanMrz operation middleware
+func (sh *strictHandler) ScanMrz(ctx echo.Context) error {
+	var request ScanMrzRequestObject
+
+	if strings.HasPrefix(ctx.Request().Header.Get("Content-Type"), "application/json") {
+		var body ScanMrzJSONRequestBody
+		var err error
+		if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+			// A request validator built on kin-openapi's openapi3filter with
+			// KeepValidatedValue leaves the value it validated on the body. Bind
+			// that value, matching member names exactly, so the handler receives
+			// what was validated instead of a second, case-insensitive decode.
+			// Otherwise bind only the request body, so that path and query
+			// parameters are not also bound into the body struct.
+			if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+				err = binder.BindBody(ctx, &body)
+			}
+		} else {
+			// A custom binder is installed on the Echo instance; defer to it
+			// entirely, since echo.Binder does not expose body-only binding and
+			// the binder may do more than decode (for example call ctx.Validate).
+			err = ctx.Bind(&body)
+		}
+		if err != nil {
+			return err
+		}
+		request.JSONBody = &body
+
+	}
+	if strings.HasPrefix(ctx.Request().Header.Get("Content-Type"), "multipart/form-data") {
+		if reader, err := ctx.Request().MultipartReader(); err != nil {
+			return err
+		} else {
+			request.MultipartBody = reader
+		}
+	}
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ScanMrz(ctx.Request().Context(), request.(ScanMrzRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ScanMrz")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ScanMrzResponseObject); ok {
+		return validResponse.VisitScanMrzResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -92,6 +92,7 @@ func (s *server) apiDeps() api.Deps {
 		Faces:        s.galleries,
 		Calibrations: calibrations,
 		Enroller:     s.faces,
+		Pages:        s.faces,
 		Names:        s.names.index,
 		Families:     familyAdapter{reg, s.names.index},
 		Texts:        s.texts,

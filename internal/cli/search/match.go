@@ -34,7 +34,7 @@ evidence passes the threshold; second_line_check and investigation list the othe
 An empty list is not a clearance, and a first rank is not an identification; a person
 decides. Every search is audited with purpose and reason.`,
 		matchPhotoCmd(env, f), matchNameCmd(env, f), matchMRZCmd(env, f), matchDocumentCmd(env, f),
-		matchManifestCmd(env, f))
+		matchManifestCmd(env, f), matchScanCmd(env, f), matchChipCmd(env, f))
 	pf := cmd.PersistentFlags()
 	pf.StringVar(&f.birth, "birth", "", "date of birth, such as 1984-03-17, 17/03/1984, 1984 or 'vers 1980'")
 	pf.StringVar(&f.birthTo, "birth-to", "", "end of a range of dates of birth")

@@ -121,7 +121,7 @@ func chooseProposal(ctx context.Context, env *cli.Env, lines []string, n int) ([
 
 // MRZCmd returns the command 'vigie mrz'.
 func MRZCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("mrz", "Read the machine readable zone of a document", "", mrzReadCmd(env))
+	cmd := cli.Group("mrz", "Read the machine readable zone of a document", "", mrzReadCmd(env), mrzScanCmd(env))
 	env.AddLinkFlags(cmd)
 	return cmd
 }
