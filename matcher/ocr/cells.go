@@ -8,7 +8,7 @@ import (
 // Costs are negative log-likelihoods, in nats.
 const (
 	// evidenceScale turns the log of a residual into a cost. It is half the number of independent
-	// pixels that a cell behaves as if it had.
+	// pixels that a sharp cell behaves as if it had.
 	evidenceScale = 14.0
 	// residualFloor stands for what the templates get wrong about any real print.
 	residualFloor = 0.02
@@ -29,9 +29,11 @@ func (r *row) readCells() []cell {
 	cells := make([]cell, r.last-r.first+1)
 	contrasts, residuals := make([]float64, len(cells)), make([]float64, len(cells))
 	set := r.style.templates()
+	scale := evidenceScale / (1 + 0.07*blurs[r.style.blurX]*blurs[r.style.blurY]) // Blur leaves fewer independent pixels.
 	var ink patch
 	for i := range cells {
 		contrasts[i] = r.sample(r.first+i, &ink)
+		r.isolate(r.first+i, &ink, r.style)
 		costs := cells[i].costs[:]
 		for glyph := range costs {
 			costs[glyph] = set[glyph].measureResidual(&ink) + residualFloor
@@ -39,7 +41,7 @@ func (r *row) readCells() []cell {
 		residuals[i] = slices.Min(costs)
 		contrasts[i] /= set[max(slices.Index(costs, residuals[i]), 0)].length
 		for glyph := range costs {
-			costs[glyph] = evidenceScale * math.Log(costs[glyph]/residuals[i])
+			costs[glyph] = scale * math.Log(costs[glyph]/residuals[i])
 		}
 	}
 	usualContrast, usualResidual := median(contrasts), median(residuals)

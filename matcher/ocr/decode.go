@@ -12,7 +12,7 @@ import (
 // All of these are costs in nats.
 const (
 	// doubtMargin: a reading that costs less than this above the best one is a doubt.
-	doubtMargin = 3.5
+	doubtMargin = 4.0
 	// faultCost is the price of a wrong check digit, an unknown country or an impossible date.
 	faultCost = 6.0
 	// maxOverride is the most evidence of the picture that a check digit may overrule. A forged

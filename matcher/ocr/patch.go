@@ -47,13 +47,43 @@ func (p *patch) normalise() float64 {
 	return length
 }
 
+// measureStripes returns how well a normalised patch correlates with the best pattern of purely
+// horizontal or purely vertical stripes, such as the edge of a page.
+func (p *patch) measureStripes() float64 {
+	var rows [cellHeight]float32
+	var columns [cellWidth]float32
+	for y := range rows {
+		for x, v := range p[y*cellWidth:][:cellWidth] {
+			rows[y] += v
+			columns[x] += v
+		}
+	}
+	blas := gonum.Implementation{}
+	horizontal := blas.Sdot(cellHeight, rows[:], 1, rows[:], 1) / cellWidth
+	vertical := blas.Sdot(cellWidth, columns[:], 1, columns[:], 1) / cellHeight
+	return math.Sqrt(float64(max(horizontal, vertical)))
+}
+
 func (p *patch) scale(factor float64) {
 	gonum.Implementation{}.Sscal(len(p), float32(factor), p[:], 1)
 }
 
-// blur returns the patch under a Gaussian of the given deviations, in pixels.
-func (p *patch) blur(sigmaX, sigmaY float64) *patch {
-	return (*patch)(blurAxis(blurAxis(p[:], sigmaX, 1, cellWidth), sigmaY, cellWidth, cellHeight))
+func (p *patch) add(q *patch, factor float64) {
+	gonum.Implementation{}.Saxpy(len(p), float32(factor), q[:], 1, p[:], 1)
+}
+
+// blur spreads the patch by a Gaussian of the given deviations, in pixels. It returns the cell on
+// the left, the patch's own cell, and the cell on the right.
+func (p *patch) blur(sigmaX, sigmaY float64) (cells [3]patch) {
+	const width = len(cells) * cellWidth
+	wide := make([]float32, width*cellHeight)
+	for i, v := range blurAxis(p[:], sigmaY, cellWidth, cellHeight) {
+		wide[i/cellWidth*width+cellWidth+i%cellWidth] = v
+	}
+	for i, v := range blurAxis(wide, sigmaX, 1, width) {
+		cells[i%width/cellWidth][i/width*cellWidth+i%cellWidth] = v
+	}
+	return cells
 }
 
 // blurAxis blurs pixels along the axis that has the given stride and length. There is no ink outside.

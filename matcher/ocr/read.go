@@ -15,7 +15,7 @@ const (
 	// maxChainsTried bounds the work of one search.
 	maxChainsTried = 8
 	// maxDoubts is the number of doubts beyond which a reading is a guess, and is not given.
-	maxDoubts = 20
+	maxDoubts = 30
 	// doubtsPerFault weighs a fault against doubts when readings are compared.
 	doubtsPerFault = 4
 )
@@ -125,7 +125,7 @@ func readWindow(w window) *Result {
 	for i, r := range rows {
 		cells[i] = r.readCells()
 	}
-	if countUnclear(cells) > maxDoubts {
+	if countUnclear(cells) > 2*maxDoubts/3 {
 		return nil
 	}
 	if last := len(rows) - 1; w.width == 36 && rows[last].mayContinue(cells[last]) {

@@ -84,6 +84,19 @@ func (r *row) sample(column int, cell *patch) float64 {
 	return cell.normalise()
 }
 
+// isolate removes the neighbours' ink from a column's cell, if the style is blurred enough for that to matter.
+func (r *row) isolate(column int, cell *patch, s style) {
+	glyphAt := func(column int) int {
+		if m := r.matches[column]; m.correlation >= goodMatch {
+			return m.glyph
+		}
+		return -1
+	}
+	if own := glyphAt(column); own >= 0 && s.blurX > searchStyle.blurX {
+		s.templates().removeSpill(cell, glyphAt(column-1), own, glyphAt(column+1))
+	}
+}
+
 // probe returns the mean correlation of a few cells spread over the row.
 func (r *row) probe() float64 {
 	const count = 8
@@ -118,13 +131,17 @@ func (r *row) measure(from, to int) {
 	}
 	var cell patch
 	set := r.style.templates()
+	// Heavy blur hides the characters' height, so less of a deviation is believed then.
+	heightRange := min(0.25, 0.3/blurs[r.style.blurY])
 	for column := from; column <= to; column++ {
 		r.sample(column, &cell)
+		r.isolate(column, &cell, r.style)
 		glyph, correlation := set.findBest(&cell)
 		off := set[glyph].measureMisfit(&cell)
 		centre, across, down := r.frame(float64(column))
 		centre += across*complex(off.right/cellWidth, 0) + down*complex(off.down/cellWidth, 0)
 		shape := (r.shape.at(float64(column))+1i)*complex(1+off.growth, 0) + complex(off.slant, -1)
+		shape = complex(real(shape), min(max(imag(shape), -heightRange), 1.5*heightRange))
 		r.matches[column] = match{glyph, correlation, centre, shape}
 	}
 }
@@ -200,10 +217,10 @@ func (r *row) countGood() (count int) {
 // adaptStyle takes the stroke weight and blur with which the row's characters match best.
 func (r *row) adaptStyle() {
 	var cells []patch
-	var glyphs []int
+	var columns []int
 	for column := r.first; column <= r.last; column++ {
-		if m := r.matches[column]; m.correlation >= goodMatch {
-			cells, glyphs = append(cells, patch{}), append(glyphs, m.glyph)
+		if r.matches[column].correlation >= goodMatch {
+			cells, columns = append(cells, patch{}), append(columns, column)
 			r.sample(column, &cells[len(cells)-1])
 		}
 	}
@@ -212,8 +229,9 @@ func (r *row) adaptStyle() {
 		before := best
 		for _, s := range candidates {
 			set, score := s.templates(), 0.0
-			for i := range cells {
-				score += set[glyphs[i]].ink.dot(&cells[i])
+			for i, cell := range cells {
+				r.isolate(columns[i], &cell, s)
+				score += set[r.matches[columns[i]].glyph].ink.dot(&cell)
 			}
 			if score > best {
 				best, r.style = score, s

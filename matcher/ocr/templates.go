@@ -20,7 +20,7 @@ var (
 	// inkThresholds make strokes thinner or bolder: a blurred glyph has ink where it is darker than this.
 	inkThresholds = [...]float32{0.68, 0.5, 0.33, 0.18}
 	// blurs are deviations in pixels of a cell.
-	blurs = [...]float64{0.5, 0.9, 1.3, 1.75, 2.3}
+	blurs = [...]float64{0.5, 0.9, 1.35, 1.9, 2.55, 3.3}
 	// searchStyle is blurred, so that it also matches cells that are a little off.
 	searchStyle = style{weight: 1, blurX: 2, blurY: 2}
 )
@@ -35,12 +35,14 @@ type template struct {
 	changes [4]patch
 	// normal holds the dot products of ink and changes with each other.
 	normal matrix
+	// spillLeft and spillRight are the ink that blur carries into the neighbouring cells, not normalised.
+	spillLeft, spillRight patch
 }
 
 // templateSet has a template for each of mrz.Characters.
 type templateSet [glyphCount]template
 
-// templateCache holds the sets that were needed so far, at most 80 of 240 KB.
+// templateCache holds the sets that were needed so far, at most 96 of 340 KB.
 var templateCache sync.Map
 
 // templates returns the set of a style. It is shared, and only read.
@@ -50,10 +52,17 @@ func (s style) templates() *templateSet {
 	}
 	set := new(templateSet)
 	for i := range set {
-		set[i].fill(sharpGlyphs()[s.weight][i].blur(blurs[s.blurX], blurs[s.blurY]))
+		cells := sharpGlyphs()[s.weight][i].blur(blurs[s.blurX], blurs[s.blurY])
+		set[i].fill(&cells[1])
+		set[i].spillLeft, set[i].spillRight = cells[0], cells[2]
 	}
 	templateCache.Store(s, set)
 	return set
+}
+
+// atLeast returns the style with no less blur than another.
+func (s style) atLeast(other style) style {
+	return style{s.weight, max(s.blurX, other.blurX), max(s.blurY, other.blurY)}
 }
 
 // neighbours lists the styles that differ by one step.
@@ -62,7 +71,8 @@ func (s style) neighbours() []style {
 	for _, d := range []style{{1, 0, 0}, {0, 1, 0}, {0, 0, 1}, {0, 1, 1}} {
 		for _, sign := range []int{1, -1} {
 			n := style{s.weight + sign*d.weight, s.blurX + sign*d.blurX, s.blurY + sign*d.blurY}
-			if min(n.weight, n.blurX, n.blurY) >= 0 && n.weight < len(inkThresholds) && max(n.blurX, n.blurY) < len(blurs) {
+			least, most := min(n.blurX, n.blurY), max(n.blurX, n.blurY)
+			if min(n.weight, least) >= 0 && n.weight < len(inkThresholds) && most < len(blurs) && most-least <= 2 {
 				out = append(out, n)
 			}
 		}
@@ -120,7 +130,8 @@ func (t *template) fill(ink *patch) {
 	}
 }
 
-// findBest returns the character whose template correlates best with a cell.
+// findBest returns the character whose template correlates best with a cell. The correlation is
+// halved if mere stripes explain the cell better, so that lines and edges are not taken for text.
 func (set *templateSet) findBest(cell *patch) (glyph int, correlation float64) {
 	correlation = -1
 	for i := range set {
@@ -128,7 +139,23 @@ func (set *templateSet) findBest(cell *patch) (glyph int, correlation float64) {
 			glyph, correlation = i, c
 		}
 	}
+	if cell.measureStripes() > correlation {
+		return glyph, correlation / 2
+	}
 	return glyph, correlation
+}
+
+// removeSpill takes from a cell that shows a glyph the ink that blur has carried in from its
+// neighbours. A neighbour of -1 is absent.
+func (set *templateSet) removeSpill(cell *patch, left, glyph, right int) {
+	strength := max(set[glyph].ink.dot(cell), 0) / set[glyph].length
+	if left >= 0 {
+		cell.add(&set[left].spillRight, -strength)
+	}
+	if right >= 0 {
+		cell.add(&set[right].spillLeft, -strength)
+	}
+	cell.normalise()
 }
 
 // misfit is how a character in a cell differs from its template: a shift in pixels of the cell, and

@@ -33,6 +33,8 @@ func startRow(picture pyramid, c chain, scale float64) *row {
 		if scores[r] < minProbe-0.05 || r.tryOffsets(scores[r], &r.shape.terms[0], -0.18, 0.18) < minProbe {
 			continue
 		}
+		r.measure(r.first, r.last)
+		r.adaptStyle()
 		r.refine()
 		r.refine()
 		sum := 0.0
@@ -65,7 +67,7 @@ func (r *row) complete() bool {
 // columns. It returns nil if there is none.
 func (r *row) findNeighbour(direction float64) *row {
 	for _, spacing := range r.findInkPeaks(direction) {
-		next := &row{picture: r.picture, shape: r.shape, first: r.first, last: r.last, style: searchStyle}
+		next := &row{picture: r.picture, shape: r.shape, first: r.first, last: r.last, style: r.style.atLeast(searchStyle)}
 		var knots []knot
 		for column := float64(r.first); column <= float64(r.last); column++ {
 			centre, _, down := r.frame(column)
@@ -191,7 +193,10 @@ func (w window) fitRows() []*row {
 	rows := make([]*row, len(w.rows))
 	for i, r := range w.rows {
 		fitted := *r
-		fitted.first, fitted.last, fitted.matches = w.starts[i], w.starts[i]+w.width-1, nil
+		fitted.first, fitted.last, fitted.matches = w.starts[i], w.starts[i]+w.width-1, map[int]match{}
+		for column := fitted.first; column <= fitted.last; column++ {
+			fitted.matches[column] = r.matches[column]
+		}
 		fitted.refine()
 		fitted.adaptStyle()
 		fitted.refine()

@@ -63,7 +63,7 @@ test('one picture from the camera is searched with its lines and its portrait', 
     }
   })
   await shot(page, 'page-form', { fullPage: true })
-  await press(page, 'Photographier la page')
+  await press(page, 'Scanner la page')
   await page.locator('.shutter:enabled').waitFor()
   await accessible(page, 'camera for the page')
   await shot(page, 'page-camera')

@@ -1,5 +1,5 @@
 export default {
-  'page.camera': 'Photograph the page',
+  'page.camera': 'Scan the page',
   'page.file': 'Open a file',
   'page.hint': 'A picture of the data page, or the chip’s files DG1 and DG2.',
   'page.guide': 'The whole page, without glare',
@@ -14,6 +14,6 @@ export default {
   'page.portrait': 'Portrait taken from the document',
   'page.portrait.none': 'No usable portrait: the search goes without it.',
   'page.files': 'Open one picture, or the files DG1 and DG2 of one chip.',
-  'page.chip.damaged': 'A chip file is damaged: read the chip again, or photograph the page.',
+  'page.chip.damaged': 'A chip file is damaged: read the chip again, or scan the page.',
   'page.unreachable': 'The server does not answer: try again, or type the lines.',
 }

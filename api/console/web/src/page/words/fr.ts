@@ -1,5 +1,5 @@
 export default {
-  'page.camera': 'Photographier la page',
+  'page.camera': 'Scanner la page',
   'page.file': 'Ouvrir un fichier',
   'page.hint': 'Une image de la page d’identité, ou les fichiers DG1 et DG2 de la puce.',
   'page.guide': 'Toute la page, sans reflet',
@@ -14,6 +14,6 @@ export default {
   'page.portrait': 'Portrait tiré du document',
   'page.portrait.none': 'Aucun portrait utilisable : la recherche se fait sans lui.',
   'page.files': 'Ouvrez une seule image, ou les fichiers DG1 et DG2 d’une seule puce.',
-  'page.chip.damaged': 'Fichier de la puce abîmé : relisez la puce, ou photographiez la page.',
+  'page.chip.damaged': 'Fichier de la puce abîmé : relisez la puce, ou scannez la page.',
   'page.unreachable': 'Le serveur ne répond pas : réessayez, ou saisissez les lignes.',
 }

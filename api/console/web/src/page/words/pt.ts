@@ -1,5 +1,5 @@
 export default {
-  'page.camera': 'Fotografar a página',
+  'page.camera': 'Digitalizar a página',
   'page.file': 'Abrir um ficheiro',
   'page.hint': 'Uma imagem da página de dados, ou os ficheiros DG1 e DG2 do chip.',
   'page.guide': 'A página inteira, sem reflexos',
@@ -14,6 +14,6 @@ export default {
   'page.portrait': 'Retrato tirado do documento',
   'page.portrait.none': 'Nenhum retrato utilizável: a pesquisa faz-se sem ele.',
   'page.files': 'Abra uma só imagem, ou os ficheiros DG1 e DG2 de um só chip.',
-  'page.chip.damaged': 'Ficheiro do chip danificado: leia o chip de novo, ou fotografe a página.',
+  'page.chip.damaged': 'Ficheiro do chip danificado: leia o chip de novo, ou digitalize a página.',
   'page.unreachable': 'O servidor não responde: tente de novo, ou escreva as linhas.',
 }
