@@ -39,9 +39,10 @@ func (r *row) readCells() []cell {
 			costs[glyph] = set[glyph].measureResidual(&ink) + residualFloor
 		}
 		residuals[i] = slices.Min(costs)
-		contrasts[i] /= set[max(slices.Index(costs, residuals[i]), 0)].length
-		for glyph := range costs {
-			costs[glyph] = scale * math.Log(costs[glyph]/residuals[i])
+		best := &set[max(slices.Index(costs, residuals[i]), 0)]
+		contrasts[i] /= best.length
+		for glyph, residual := range costs {
+			costs[glyph] = min(scale*math.Log(residual/residuals[i]), capCost(best, &set[glyph], residual-residuals[i]))
 		}
 	}
 	usualContrast, usualResidual := median(contrasts), median(residuals)
@@ -50,6 +51,19 @@ func (r *row) readCells() []cell {
 		cells[i].obscured = cells[i].contrast < 0.12 || residuals[i] > min(max(4*usualResidual, 0.3), 0.5)
 	}
 	return cells
+}
+
+// capCost bounds the cost of a character whose residual exceeds that of the best one by excess. A cell
+// that lies between two templates, such as an E with a faded bar, is a doubt however sharp the picture is.
+func capCost(best, other *template, excess float64) float64 {
+	// A cell a third of the way from best to other has this share of the excess that best itself would have.
+	const doubtfulShare = 1.0 / 3
+	const lookAlike = 0.2
+	if excess == 0 || excess > lookAlike {
+		return math.Inf(1)
+	}
+	share := excess / other.measureResidual(&best.ink) / doubtfulShare
+	return doubtMargin * share * share
 }
 
 // countUnclear counts the cells that are obscured, or could be any of many characters.
