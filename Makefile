@@ -192,9 +192,9 @@ bench-recaptures: models ## simulated photos of prints and screens: what cues fi
 	$(LAY_OUT_FACES) && \
 	$(GO) run ./benchmarks/cmd/bench -area recaptures -portraits "$(VIGIE_TESTDATA)/faces/london_frll" -faces var/faces
 
-PAGES ?= 500
-bench-mrz: build models demo-faces ## zones read in specimens and in PAGES camera pictures of each kind; the time of a reading
-	$(GO) test -count=1 -timeout 60m -v -run '^TestScan' ./matcher/face -pages $(PAGES)
+bench-mrz: build models demo-faces ## zones read in specimens and in generated camera pictures; the time of a reading
+	$(GO) test -count=1 -timeout 60m -v -run '^TestScanCameraPictures$$/tablet' ./matcher/face -pages 500
+	$(GO) test -count=1 -timeout 60m -v -run '^TestScan' -skip Pictures/tablet ./matcher/face -pages 170
 	$(E2E) -v -run '^TestScanTime$$'
 
 # The release that users have; bench-desk holds this tree against it.

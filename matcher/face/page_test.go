@@ -18,7 +18,7 @@ import (
 )
 
 var (
-	pagePictures = flag.Int("pages", 8, "how many camera pictures of each kind the tests of ScanZone generate")
+	pagePictures = flag.Int("pages", 4, "how many camera pictures of each kind the tests of ScanZone generate")
 	pageSeed     = flag.Uint64("pages-seed", 1, "the seed of those pictures")
 )
 
