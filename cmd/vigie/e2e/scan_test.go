@@ -150,7 +150,8 @@ func testChip(t *testing.T, c *clustertest.Cluster, portrait image.Image, id str
 	if reading.Result.Surname != "FICTIF" || !strings.HasPrefix(string(reading.Portrait), "\xff\xd8") || reading.Chip.Advice.Fr == "" {
 		t.Errorf("the chip reads as %+v", reading)
 	}
-	r := call(t, c, 0, "POST", "/v1/match", mustJSON(t, client.MatchRequest{Purpose: "test", Reason: "e2e", Chip: client.ChipInput{Dg2: jp2}}))
+	faceless := client.MatchRequest{Purpose: "test", Reason: "end-to-end", Chip: client.ChipInput{Dg2: jp2}}
+	r := call(t, c, 0, "POST", "/v1/match", mustJSON(t, faceless))
 	v.has(string(r.body), "no_face", "/chip/dg2")
 }
 
