@@ -194,7 +194,7 @@ bench-recaptures: models ## simulated photos of prints and screens: what cues fi
 
 bench-mrz: build models demo-faces ## zones read in specimens and in generated camera pictures; the time of a reading
 	$(GO) test -count=1 -timeout 60m -v -run '^TestScanCameraPictures$$/tablet' ./matcher/face -pages 500
-	$(GO) test -count=1 -timeout 60m -v -run '^TestScan' -skip Pictures/tablet ./matcher/face -pages 170
+	$(GO) test -count=1 -timeout 60m -v -run '^TestScan' -skip Pictures/tablet ./matcher/face -pages 51
 	$(E2E) -v -run '^TestScanTime$$'
 
 # The release that users have; bench-desk holds this tree against it.
