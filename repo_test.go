@@ -71,6 +71,7 @@ var pureImports = map[string][]string{
 	"watchlist/sharing": {"github.com/fxamacker/cbor/"},
 	"watchlist/sheet":   {"golang.org/x/text/", "github.com/xuri/excelize/"},
 	"watchlist/cell":    {"golang.org/x/text/"},
+	"watchlist/foreign": {},
 	"watchlist/roster":  {},
 	"cluster/feed":      {"github.com/fxamacker/cbor/", "github.com/klauspost/compress/", "github.com/transparency-dev/merkle/", "golang.org/x/mod/sumdb/note"},
 }

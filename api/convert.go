@@ -130,6 +130,7 @@ func entryOut(e *watchlist.Entry, now time.Time) gen.Entry {
 		CreatedAt: millis(e.CreatedAt), UpdatedAt: millis(e.UpdatedAt), WithdrawnReason: e.WithdrawnReason,
 		DistinctFrom: optional(e.Distinct, distinctionOut), Extensions: optional(e.Extensions, extensionOut), AlertOverride: overrideOut(e),
 		Parents: parentsOut(e.Parents), Warnings: castAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
+		Source: sourceOut(e.Source),
 	}
 }
 

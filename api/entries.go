@@ -59,6 +59,9 @@ func (s *service) ListEntries(ctx context.Context, req gen.ListEntriesRequestObj
 	if p.Indistinct {
 		filters = append(filters, codeIndistinct)
 	}
+	if p.Source != "" {
+		filters = append(filters, string(p.Source))
+	}
 	cur, err := parseCursor(p.Cursor, filters...)
 	if err != nil {
 		return nil, err
@@ -74,6 +77,9 @@ func (s *service) ListEntries(ctx context.Context, req gen.ListEntriesRequestObj
 	}
 	keep, err := s.keepsDue(callOf(ctx), v.keeps(s.keeps(p.Status, p.Category), sharing.Core), p.EndingWithin, p.ReviewWithin)
 	if err != nil {
+		return nil, err
+	}
+	if keep, err = s.keepImported(callOf(ctx), keep, string(p.Source)); err != nil {
 		return nil, err
 	}
 	found, next, err := s.deps.Entries.Entries(watchlist.EntryID(cur.After), limit, func(e *watchlist.Entry) bool {
@@ -122,7 +128,7 @@ func (s *service) listed(ctx context.Context, v sight, found []*watchlist.Entry)
 	for i, e := range found {
 		part, limited := v.part(c, e)
 		out[i] = summaryOut(part, now)
-		out[i].Limited, out[i].Indistinct = limited, s.isIndistinct(v, e)
+		out[i].Limited, out[i].Indistinct, out[i].Source = limited, s.isIndistinct(v, e), sourceOut(part.Source)
 		c.event.Entries = append(c.event.Entries, e.ID)
 	}
 	return out

@@ -139,11 +139,17 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 		return item{}, nil, err
 	}
 	e := &watchlist.Entry{ID: id, Origin: origin, Status: watchlist.StatusActive}
+	if old != nil && line.Source.Id != "" {
+		line.Entry = updateIdentity(old, &line.Entry)
+	}
 	if old != nil {
 		e = old.Clone()
 		if len(line.Entry.Faces) > 0 {
 			e.Faces = nil
 		}
+	}
+	if line.Source.Id != "" {
+		e.Source = watchlist.Source{Format: string(line.Source.Format), List: line.Source.List, ID: line.Source.Id}
 	}
 	part := idem
 	if part.key != "" {
@@ -197,7 +203,7 @@ func same(a, b *watchlist.Entry) bool {
 		}
 	}
 	x, y := inputOf(a), inputOf(b)
-	return reflect.DeepEqual(x, y)
+	return reflect.DeepEqual(x, y) && a.Source == b.Source
 }
 
 // writeItems proposes the items in commands that fit the log.

@@ -21,7 +21,7 @@ const (
 )
 
 // ReadList reads an uploaded list and returns its lines, without writing anything.
-func (s *service) ReadList(_ context.Context, req gen.ReadListRequestObject) (gen.ReadListResponseObject, error) {
+func (s *service) ReadList(ctx context.Context, req gen.ReadListRequestObject) (gen.ReadListResponseObject, error) {
 	in := req.Body
 	kind, read, err := readList(in, s.opt.Now())
 	var problem listfile.Problem
@@ -33,7 +33,12 @@ func (s *service) ReadList(_ context.Context, req gen.ReadListRequestObject) (ge
 	case err != nil:
 		return nil, err
 	}
+	gone, err := s.linkImported(ctx, read)
+	if err != nil {
+		return nil, err
+	}
 	out := gen.ListReading{
+		Gone: gone, Unchosen: read.Unchosen,
 		Format: read.Format, Encoding: read.Encoding, Separator: read.Separator, Sheets: read.Sheets, Missing: read.Missing,
 		Count:  read.Lines,
 		Fields: castAll[string](kind.Fields()), Columns: list(read.Columns, listColumnOut),
@@ -58,7 +63,7 @@ func readList(in *gen.ListRequest, now time.Time) (roster.Kind, *listfile.List, 
 	if len(in.File) > maxListBytes {
 		return 0, nil, sheet.TooLargeError{Detail: "the file has more than 32 MiB: split it, or use 'vigie import file'"}
 	}
-	opt := listfile.Options{Set: in.Set}
+	opt := listfile.Options{Set: in.Set, Only: in.Only, All: in.All}
 	opt.Today, opt.Sheet, opt.Order, opt.Values = now, in.Sheet, cell.Order(in.DateOrder), in.Values
 	opt.Columns = map[string]roster.Field{}
 	for column, field := range in.Columns {
@@ -84,7 +89,10 @@ func listColumnOut(c roster.Column) gen.ListColumn {
 }
 
 func entryLineOut(r *listfile.Record) gen.ListLine {
-	line := gen.ListLine{Line: r.Line, Entry: inputOf(&r.Entry), PhotoFiles: r.Photos}
+	line := gen.ListLine{
+		Line: r.Line, Id: string(r.Entry.ID), Source: sourceOut(r.Entry.Source), Entry: inputOf(&r.Entry),
+		PhotoFiles: r.Photos,
+	}
 	line.Entry.ExtensionAssessment = r.Assessment
 	for _, picture := range r.Pictures {
 		line.Entry.Faces = append(line.Entry.Faces, gen.FaceInput{Photo: gen.PhotoInput{Image: picture}})

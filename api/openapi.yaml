@@ -1204,6 +1204,10 @@ paths:
           in: query
           description: Only entries of this category.
           schema: {$ref: '#/components/schemas/Category'}
+        - name: source
+          in: query
+          description: Only this service's own entries that were imported from a list of this format and are not withdrawn.
+          schema: {type: string, enum: [un, ftm, nist]}
         - name: indistinct
           in: query
           description: 'Only entries that single nobody out: a common name without a full date of birth, a photo or a document.'
@@ -2379,7 +2383,8 @@ paths:
       description: |
         Reads a list of wanted persons or of reported documents as `vigie import file` and
         `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
-        usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+        usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
+        ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
         `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 
         Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
@@ -7399,6 +7404,7 @@ components:
         limited: {$ref: '#/components/schemas/Limited'}
         disclosed: {type: array, description: 'Of a partner country''s entry: what it has disclosed beyond what it shares.', items: {$ref: '#/components/schemas/DisclosedPart'}}
         alert_override: {$ref: '#/components/schemas/AlertOverride'}
+        source: {$ref: '#/components/schemas/EntrySource'}
         parents: {$ref: '#/components/schemas/Parents'}
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
         contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
@@ -7510,6 +7516,7 @@ components:
       additionalProperties: false
       required: [id, category, action, status, revision, names, faces, specimen, review_by, expires_at, updated_at]
       properties:
+        source: {$ref: '#/components/schemas/EntrySource'}
         id: {$ref: '#/components/schemas/EntryId'}
         origin: {$ref: '#/components/schemas/Origin'}
         category: {$ref: '#/components/schemas/Category'}
@@ -7785,6 +7792,12 @@ components:
         values: {$ref: '#/components/schemas/ListSettings'}
         sheet: {type: string, maxLength: 200, description: 'The sheet to read, where several hold a list.'}
         date_order: {$ref: '#/components/schemas/DateOrder'}
+        only:
+          description: Chooses the persons of another service's list by patterns for their ids, such as `LYi.02*`.
+          type: array
+          maxItems: 200
+          items: {type: string, maxLength: 200}
+        all: {type: boolean, description: 'Takes every person of such a list.'}
         photo_files:
           description: The paths of the photo files that the caller has. Each line's `photo_files` are among them.
           type: array
@@ -7826,12 +7839,16 @@ components:
         date_order_by: {type: string, description: 'What settled it: `option`, `values`, `header`, `other_columns`, `language`; or `open`.'}
 
     ListLine:
-      description: A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`.
+      description: |
+        A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`. Send
+        `source` on with it, and `id`, which it has when it updates an entry.
       type: object
       additionalProperties: false
       required: [line]
       properties:
         line: {type: integer}
+        id: {$ref: '#/components/schemas/EntryId'}
+        source: {$ref: '#/components/schemas/EntrySource'}
         entry: {$ref: '#/components/schemas/EntryInput'}
         report: {$ref: '#/components/schemas/ReportInput'}
         photo_files: {type: array, description: 'For the caller to add to `faces`.', items: {type: string}}
@@ -7854,6 +7871,11 @@ components:
         problems: {type: array, description: 'Of the lines that are not in `lines`.', items: {$ref: '#/components/schemas/ListProblem'}}
         warnings: {type: array, items: {$ref: '#/components/schemas/ListProblem'}}
         skipped: {type: array, description: 'Titles and footers.', items: {$ref: '#/components/schemas/ListProblem'}}
+        unchosen: {type: integer, description: 'The persons of another service''s list that `only` leaves out.'}
+        gone:
+          description: Entries whose persons that list no longer has. Nothing withdraws them by itself.
+          type: array
+          items: {$ref: '#/components/schemas/GoneEntry'}
         rejected_rows: {type: string, format: byte, description: 'A workbook (xlsx) of the `rejected` rows of a table, with their reasons.'}
 
     TypedValues:
@@ -7905,6 +7927,27 @@ components:
         line: {type: integer, minimum: 1, description: 'The line of the source file.'}
         id: {$ref: '#/components/schemas/EntryId'}
         entry: {$ref: '#/components/schemas/EntryInput'}
+        source: {$ref: '#/components/schemas/EntrySource'}
+    EntrySource:
+      description: |
+        The record of another service's list that an entry was imported from. A line of an import that has a `source`
+        and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
+        facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
+        only to an entry without any.
+      type: object
+      additionalProperties: false
+      required: [format, id]
+      properties:
+        format: {type: string, enum: [un, ftm, nist]}
+        list: {type: string, maxLength: 200, description: 'The sanctions regime or dataset.'}
+        id: {type: string, minLength: 1, maxLength: 200}
+    GoneEntry:
+      type: object
+      additionalProperties: false
+      required: [entry_id, source]
+      properties:
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        source: {$ref: '#/components/schemas/EntrySource'}
     ImportReport:
       type: object
       additionalProperties: false

@@ -111,6 +111,7 @@ func (e *Entry) Validate() error {
 	e.checkDistinct(c)
 	c.parents(e.Parents)
 	e.checkWarnings(c)
+	c.source(e.Source)
 	return c.err()
 }
 

@@ -564,6 +564,27 @@ func (e EntryInputStatus) Valid() bool {
 	}
 }
 
+// Defines values for EntrySourceFormat.
+const (
+	EntrySourceFormatFtm  EntrySourceFormat = "ftm"
+	EntrySourceFormatNist EntrySourceFormat = "nist"
+	EntrySourceFormatUn   EntrySourceFormat = "un"
+)
+
+// Valid indicates whether the value is a known member of the EntrySourceFormat enum.
+func (e EntrySourceFormat) Valid() bool {
+	switch e {
+	case EntrySourceFormatFtm:
+		return true
+	case EntrySourceFormatNist:
+		return true
+	case EntrySourceFormatUn:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for EntryStatus.
 const (
 	EntryStatusActive    EntryStatus = "active"
@@ -1620,6 +1641,27 @@ func (e ListEntriesParamsConsistency) Valid() bool {
 	case ListEntriesParamsConsistencyLeader:
 		return true
 	case ListEntriesParamsConsistencyLocal:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ListEntriesParamsSource.
+const (
+	ListEntriesParamsSourceFtm  ListEntriesParamsSource = "ftm"
+	ListEntriesParamsSourceNist ListEntriesParamsSource = "nist"
+	ListEntriesParamsSourceUn   ListEntriesParamsSource = "un"
+)
+
+// Valid indicates whether the value is a known member of the ListEntriesParamsSource enum.
+func (e ListEntriesParamsSource) Valid() bool {
+	switch e {
+	case ListEntriesParamsSourceFtm:
+		return true
+	case ListEntriesParamsSourceNist:
+		return true
+	case ListEntriesParamsSourceUn:
 		return true
 	default:
 		return false
@@ -3087,7 +3129,13 @@ type Entry struct {
 	Revision     int64     `json:"revision"`
 
 	// Sex As in ICAO Doc 9303. Absent means unknown.
-	Sex       Sex         `json:"sex,omitempty,omitzero"`
+	Sex Sex `json:"sex,omitempty,omitzero"`
+
+	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
+	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
+	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
+	// only to an entry without any.
+	Source    EntrySource `json:"source,omitempty,omitzero"`
 	Specimen  bool        `json:"specimen"`
 	Status    EntryStatus `json:"status"`
 	UpdatedAt time.Time   `json:"updated_at"`
@@ -3252,6 +3300,21 @@ type EntrySearch struct {
 	Text string `json:"text,omitempty,omitzero"`
 }
 
+// EntrySource The record of another service's list that an entry was imported from. A line of an import that has a `source`
+// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
+// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
+// only to an entry without any.
+type EntrySource struct {
+	Format EntrySourceFormat `json:"format"`
+	Id     string            `json:"id"`
+
+	// List The sanctions regime or dataset.
+	List string `json:"list,omitempty,omitzero"`
+}
+
+// EntrySourceFormat defines model for EntrySource.Format.
+type EntrySourceFormat string
+
 // EntryStatus defines model for EntryStatus.
 type EntryStatus string
 
@@ -3278,11 +3341,17 @@ type EntrySummary struct {
 	Limited Limited `json:"limited,omitempty,omitzero"`
 
 	// Matched The fields in which the words of a search by text were found, the most telling first.
-	Matched   []string    `json:"matched,omitempty,omitzero"`
-	Names     []Name      `json:"names"`
-	Origin    Origin      `json:"origin,omitempty,omitzero"`
-	ReviewBy  time.Time   `json:"review_by"`
-	Revision  int64       `json:"revision"`
+	Matched  []string  `json:"matched,omitempty,omitzero"`
+	Names    []Name    `json:"names"`
+	Origin   Origin    `json:"origin,omitempty,omitzero"`
+	ReviewBy time.Time `json:"review_by"`
+	Revision int64     `json:"revision"`
+
+	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
+	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
+	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
+	// only to an entry without any.
+	Source    EntrySource `json:"source,omitempty,omitzero"`
 	Specimen  bool        `json:"specimen"`
 	Status    EntryStatus `json:"status"`
 	UpdatedAt time.Time   `json:"updated_at"`
@@ -3789,6 +3858,17 @@ type GalleryFiles struct {
 	WrittenBytes int64 `json:"written_bytes"`
 }
 
+// GoneEntry defines model for GoneEntry.
+type GoneEntry struct {
+	EntryId EntryId `json:"entry_id"`
+
+	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
+	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
+	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
+	// only to an entry without any.
+	Source EntrySource `json:"source"`
+}
+
 // Ground What a verdict rests on. The face is compared by a person.
 type Ground string
 
@@ -3958,6 +4038,12 @@ type ImportLine struct {
 
 	// Line The line of the source file.
 	Line int `json:"line"`
+
+	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
+	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
+	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
+	// only to an entry without any.
+	Source EntrySource `json:"source,omitempty,omitzero"`
 }
 
 // ImportReport defines model for ImportReport.
@@ -4166,9 +4252,11 @@ type ListColumn struct {
 	Header string `json:"header"`
 }
 
-// ListLine A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`.
+// ListLine A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`. Send
+// `source` on with it, and `id`, which it has when it updates an entry.
 type ListLine struct {
 	Entry EntryInput `json:"entry,omitempty,omitzero"`
+	Id    EntryId    `json:"id,omitempty,omitzero"`
 	Line  int        `json:"line"`
 
 	// PhotoFiles For the caller to add to `faces`.
@@ -4176,6 +4264,12 @@ type ListLine struct {
 
 	// Report A document, or with `number_to` a run of documents. Nothing here names a person.
 	Report ReportInput `json:"report,omitempty,omitzero"`
+
+	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
+	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
+	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
+	// only to an entry without any.
+	Source EntrySource `json:"source,omitempty,omitzero"`
 }
 
 // ListProblem defines model for ListProblem.
@@ -4199,9 +4293,12 @@ type ListReading struct {
 	Encoding string `json:"encoding,omitempty,omitzero"`
 
 	// Fields What a column can be read as.
-	Fields []string   `json:"fields"`
-	Format string     `json:"format,omitempty,omitzero"`
-	Lines  []ListLine `json:"lines"`
+	Fields []string `json:"fields"`
+	Format string   `json:"format,omitempty,omitzero"`
+
+	// Gone Entries whose persons that list no longer has. Nothing withdraws them by itself.
+	Gone  []GoneEntry `json:"gone,omitempty,omitzero"`
+	Lines []ListLine  `json:"lines"`
 
 	// Missing With the question `fields_missing`: what `set` must give.
 	Missing []string `json:"missing,omitempty,omitzero"`
@@ -4218,12 +4315,18 @@ type ListReading struct {
 	Sheets []string `json:"sheets,omitempty,omitzero"`
 
 	// Skipped Titles and footers.
-	Skipped  []ListProblem `json:"skipped"`
+	Skipped []ListProblem `json:"skipped"`
+
+	// Unchosen The persons of another service's list that `only` leaves out.
+	Unchosen int           `json:"unchosen,omitempty,omitzero"`
 	Warnings []ListProblem `json:"warnings"`
 }
 
 // ListRequest defines model for ListRequest.
 type ListRequest struct {
+	// All Takes every person of such a list.
+	All bool `json:"all,omitempty,omitzero"`
+
 	// Columns As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
 	// by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
 	Columns ListSettings `json:"columns,omitempty,omitzero"`
@@ -4234,6 +4337,9 @@ type ListRequest struct {
 
 	// Kind Default `entries`.
 	Kind ListRequestKind `json:"kind,omitempty,omitzero"`
+
+	// Only Chooses the persons of another service's list by patterns for their ids, such as `LYi.02*`.
+	Only []string `json:"only,omitempty,omitzero"`
 
 	// PhotoFiles The paths of the photo files that the caller has. Each line's `photo_files` are among them.
 	PhotoFiles []string `json:"photo_files,omitempty,omitzero"`
@@ -6702,6 +6808,9 @@ type ListEntriesParams struct {
 	// Category Only entries of this category.
 	Category Category `form:"category,omitempty" json:"category,omitempty,omitzero"`
 
+	// Source Only this service's own entries that were imported from a list of this format and are not withdrawn.
+	Source ListEntriesParamsSource `form:"source,omitempty" json:"source,omitempty,omitzero"`
+
 	// Indistinct Only entries that single nobody out: a common name without a full date of birth, a photo or a document.
 	Indistinct bool `form:"indistinct,omitempty" json:"indistinct,omitempty,omitzero"`
 
@@ -6715,6 +6824,9 @@ type ListEntriesParams struct {
 
 // ListEntriesParamsConsistency defines parameters for ListEntries.
 type ListEntriesParamsConsistency string
+
+// ListEntriesParamsSource defines parameters for ListEntries.
+type ListEntriesParamsSource string
 
 // CreateEntryParams defines parameters for CreateEntry.
 type CreateEntryParams struct {
@@ -8777,7 +8889,8 @@ type ClientInterface interface {
 	//
 	// Reads a list of wanted persons or of reported documents as `vigie import file` and
 	// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
-	// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+	// usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
+	// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 	// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 	//
 	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
@@ -8793,7 +8906,8 @@ type ClientInterface interface {
 	//
 	// Reads a list of wanted persons or of reported documents as `vigie import file` and
 	// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
-	// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+	// usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
+	// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 	// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 	//
 	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
@@ -12189,7 +12303,8 @@ func (c *Raw) AcknowledgeHitReport(ctx context.Context, adjudication Adjudicatio
 //
 // Reads a list of wanted persons or of reported documents as `vigie import file` and
 // `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
-// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+// usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
+// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 // `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 //
 // Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
@@ -12215,7 +12330,8 @@ func (c *Raw) ReadListWithBody(ctx context.Context, contentType string, body io.
 //
 // Reads a list of wanted persons or of reported documents as `vigie import file` and
 // `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
-// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+// usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
+// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 // `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 //
 // Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
@@ -16695,6 +16811,14 @@ func NewListEntriesRequest(server string, params *ListEntriesParams) (*http.Requ
 		}
 
 		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "category", params.Category, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "source", params.Source, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
 			return nil, err
 		} else {
 			for _, qp := range strings.Split(queryFrag, "&") {
@@ -22778,7 +22902,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// Reads a list of wanted persons or of reported documents as `vigie import file` and
 	// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
-	// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+	// usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
+	// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 	// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 	//
 	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
@@ -22794,7 +22919,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// Reads a list of wanted persons or of reported documents as `vigie import file` and
 	// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
-	// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+	// usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
+	// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 	// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 	//
 	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
@@ -31298,7 +31424,8 @@ func (c *ClientWithResponses) AcknowledgeHitReportWithResponse(ctx context.Conte
 //
 // Reads a list of wanted persons or of reported documents as `vigie import file` and
 // `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
-// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+// usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
+// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 // `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 //
 // Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
@@ -31320,7 +31447,8 @@ func (c *ClientWithResponses) ReadListWithBodyWithResponse(ctx context.Context, 
 //
 // Reads a list of wanted persons or of reported documents as `vigie import file` and
 // `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
-// usual encoding, or JSON lines. The file has at most 32 MiB and 200,000 rows (413
+// usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
+// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 // `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 //
 // Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or

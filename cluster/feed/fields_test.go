@@ -20,6 +20,7 @@ func fullEntry() *watchlist.Entry {
 	e.Assessments, e.Caveats, e.Specimen, e.WithdrawnReason = "an opinion", []string{"police use"}, true, "found"
 	e.CreatedAt, e.UpdatedAt, e.Creation = testTime, testTime, &watchlist.Creation{}
 	e.Extensions, e.Distinct = []watchlist.Extension{{}}, []watchlist.Distinction{{}}
+	e.Source = watchlist.Source{Format: "un", ID: "XXi.001"}
 	return e
 }
 
@@ -31,6 +32,7 @@ func TestEveryEntryFieldHasItsPlace(t *testing.T) {
 	places := map[string]place{
 		"ReleasableTo": {home, sharing.Case}, "WithdrawnReason": {home, sharing.Case}, "Extensions": {home, sharing.Case},
 		"Distinct": {home, sharing.Case}, "AlertOverride": {home, sharing.Case}, "Creation": {home, home},
+		"Source": {home, sharing.Case},
 	}
 	for group, fields := range map[sharing.Groups][]string{
 		sharing.Core: {

@@ -120,7 +120,7 @@ const LiftReader uint16 = 8
 
 // entryReader is the oldest reader version that knows the newest fields that an entry uses.
 func entryReader(e *watchlist.Entry) uint16 {
-	return since(e.HasDetails() || e.AlertOverride != nil, DetailsReader)
+	return since(e.HasDetails() || e.AlertOverride != nil || e.Source != watchlist.Source{}, DetailsReader)
 }
 
 func (p *EntryPut) reader() uint16 {

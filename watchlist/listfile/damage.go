@@ -42,6 +42,9 @@ func Doubts(list []*Record) (out []Problem) {
 				})
 			}
 		}
+		if r.Entry.Source.ID != "" {
+			continue // no spreadsheet has touched another service's file
+		}
 		for i, d := range r.Entry.Documents {
 			all = append(all, locatedNumber{r.Line, fmt.Sprintf("/documents/%d/number", i), d.Number, series{d.Type, d.Issuer}})
 		}

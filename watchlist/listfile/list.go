@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/foreign"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
@@ -21,11 +22,14 @@ type Options struct {
 	Set map[string]string
 	// Photos finds the photo files that lines name. With nil, a line that names one is refused.
 	Photos *PhotoIndex
+	// Only chooses the persons of another service's list by patterns for their ids, and All takes every one.
+	Only []string
+	All  bool
 }
 
 // List is a file as it was read.
 type List struct {
-	// Format is "xlsx", "ods", "csv" or "jsonl". The others are those of roster.List.
+	// Format is "xlsx", "ods", "csv", "jsonl" or one of package foreign. The others are those of roster.List.
 	Format, Encoding, Separator, Language string
 	Sheets                                []string
 	Columns                               []roster.Column
@@ -43,8 +47,13 @@ type List struct {
 	// Problems are never nil. Warnings are about lines that can be written, or about the file. Skipped lists titles and footers.
 	Problems, Warnings, Skipped []Problem
 
-	// rows are the table's rows, for RejectedRows.
-	rows []roster.Row
+	// Unchosen counts the persons of another service's list that Options.Only leaves out, and NoPersons its other records.
+	Unchosen, NoPersons int
+
+	// rows are the table's rows, for RejectedRows. foreign and isChosen are another service's file and the choice, for Link.
+	rows     []roster.Row
+	foreign  *foreign.File
+	isChosen func(id string) bool
 }
 
 // CodeFieldsMissing is the code of the Question about required fields that the file lacks.
@@ -58,15 +67,9 @@ func ReadEntries(file []byte, opt Options) (*List, error) {
 	if err != nil {
 		return nil, err
 	}
-	var records iter.Seq2[*Record, error]
-	if isJSONLines(file) {
-		list.Format, records = "jsonl", readJSONLines(file, func(line int, b []byte) (*Record, error) {
-			return readJSONRecord(line, b, cell.Dates{Order: opt.Order, Today: opt.Today})
-		})
-	} else if err := list.readTable(file, &opt); err != nil || list.Question != nil {
+	records, err := list.openEntries(file, &opt)
+	if err != nil || list.Question != nil {
 		return list, err
-	} else if records = list.readEntryRows(&opt); list.Question != nil {
-		return list, nil
 	}
 	list.Records, err = CheckLines(records, &list.Lines, &list.Problems, func(r *Record) []Problem {
 		defaults.apply(r)
@@ -80,6 +83,27 @@ func ReadEntries(file []byte, opt Options) (*List, error) {
 	list.Warnings = append(list.Warnings, Doubts(list.Records)...)
 	list.sortFindings()
 	return list, nil
+}
+
+// openEntries tells the format and returns the file's records, or sets the Question.
+func (l *List) openEntries(file []byte, opt *Options) (iter.Seq2[*Record, error], error) {
+	switch other, err := readForeign(file, opt); {
+	case err != nil:
+		return nil, err
+	case other != nil:
+		return l.choosePersons(other, opt), nil
+	case len(opt.Only) > 0:
+		return nil, Problem{Code: "only_foreign", Detail: "only another service's list has ids to choose by: delete the other rows instead"}
+	case isJSONLines(file):
+		l.Format = "jsonl"
+		return readJSONLines(file, func(line int, b []byte) (*Record, error) {
+			return readJSONRecord(line, b, cell.Dates{Order: opt.Order, Today: opt.Today})
+		}), nil
+	}
+	if err := l.readTable(file, opt); err != nil || l.Question != nil {
+		return nil, err
+	}
+	return l.readEntryRows(opt), nil
 }
 
 // ReadReports reads a list of reported documents. A report without an end gets keepUntil. The error is a Problem, or a

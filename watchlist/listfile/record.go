@@ -17,7 +17,7 @@ import (
 type Record struct {
 	// Line is the line of the input where the record begins, from 1.
 	Line int
-	// Entry has everything but ID, Origin, Revision and Faces.
+	// Entry has everything but Origin, Revision and Faces. It has an ID when it updates an entry; see List.Link.
 	Entry watchlist.Entry
 	// Assessment is the justification for a later review or end date.
 	Assessment string
@@ -26,6 +26,8 @@ type Record struct {
 	// Pictures are the photos that the file itself holds.
 	Pictures [][]byte
 
+	// FormerIDs are earlier ids of the entry's Source.
+	FormerIDs []string
 	// Warnings are about values that were read but are doubtful.
 	Warnings []Problem
 }
@@ -144,7 +146,7 @@ func (r *Record) findImplausible() (out []Problem) {
 		}
 	}
 	for i, d := range e.Documents {
-		if several, err := cell.Documents(d.Number); err != nil && err != cell.ErrNoNumber {
+		if several, err := cell.Documents(d.Number); err != nil && err != cell.ErrNoNumber && e.Source.ID == "" {
 			add(fmt.Sprintf("/documents/%d/number", i), err.Detail)
 		} else if len(several) > 1 {
 			add(fmt.Sprintf("/documents/%d/number", i), "two document numbers stand in one: give each a document of its own")

@@ -110,3 +110,47 @@ func testImportFile(t *testing.T, c *clustertest.Cluster, engine bool) {
 		v.ok("import", "undo", batch, "--reason", "end-to-end test")
 	}
 }
+
+// testImportSource imports two editions of a UN list. The newer one updates the entry that changed, keeps what an
+// administrator decided about it, and names the person who has left.
+func testImportSource(t *testing.T, c *clustertest.Cluster) {
+	v, list := newCLI(t, c), filepath.Join(t.TempDir(), "consolidated.xml")
+	publish := func(persons ...string) {
+		text := "<CONSOLIDATED_LIST><INDIVIDUALS>\n"
+		for _, person := range persons {
+			id, name, _ := strings.Cut(person, " ")
+			text += "<INDIVIDUAL><FIRST_NAME>" + name + "</FIRST_NAME><REFERENCE_NUMBER>" + id + "</REFERENCE_NUMBER></INDIVIDUAL>\n"
+		}
+		writeFile(t, list, []byte(text+"</INDIVIDUALS></CONSOLIDATED_LIST>"))
+	}
+	command := []string{
+		"import", "file", list, "--set", "category=smuggler", "--set", "action=refuse", "--set", "legal_basis=resolution",
+		"--set", "offence=smuggling", "--set", "expires_at=" + time.Now().AddDate(2, 0, 0).Format(time.DateOnly),
+	}
+	imported := func() map[string]client.EntrySummary {
+		var page client.EntryList
+		call(t, c, 0, "GET", "/v1/entries?source=un", nil).decode(t, &page)
+		bySource := map[string]client.EntrySummary{}
+		for _, e := range page.Items {
+			bySource[e.Source.Id] = e
+		}
+		return bySource
+	}
+	publish("XXi.001 Specimen Wxuno", "XXi.002 Specimen Wxdue", "XXi.003 Specimen Wxtre", "XXi.100 Specimen Wxcento")
+	v.fails(exitUsage, "--only PATTERN", command...)
+	command = append(command, "--only", "XXi.00*")
+	v.has(v.ok(command...), "3 entries and 0 photos written", "1 persons who were not chosen")
+	first := imported()
+	if len(first) != 3 || first["XXi.001"].Status != "draft" {
+		t.Fatalf("imported %v", first)
+	}
+	v.ok("entry", "edit", first["XXi.001"].Id, "--set", "status=active", "--set", "action=arrest")
+
+	publish("XXi.001 Specimen Wxprimo", "XXi.003 Specimen Wxtre")
+	v.has(v.ok(command...), "1 have changed and 1 have not", "XXi.002 has left the list", "entry withdraw "+first["XXi.002"].Id)
+	v.has(v.ok("entry", "get", first["XXi.001"].Id), "Wxprimo", "active, revision 3", "on sight: arrest", "un XXi.001")
+	if after := imported(); len(after) != 3 || after["XXi.003"].Revision != 1 {
+		t.Errorf("after the newer file: %v", after)
+	}
+	v.ok("entry", "withdraw", first["XXi.001"].Id, "--reason", "end of the test")
+}

@@ -233,6 +233,9 @@ func writeEntry(w io.Writer, e *client.Entry) {
 	cli.Row(w, "legal basis", e.LegalBasis)
 	cli.Row(w, "offence", e.Offence)
 	cli.Row(w, "case", e.CaseReference)
+	if e.Source.Id != "" {
+		cli.Row(w, "imported from", string(e.Source.Format)+" "+e.Source.Id)
+	}
 	cli.Fieldf(w, "valid", "%s to %s, review by %s", cli.FormatDate(e.Issued), cli.FormatDate(e.ExpiresAt), cli.FormatDate(e.ReviewBy))
 	for _, x := range e.Extensions {
 		cli.Fieldf(w, "extended", "%s by %s, until then review by %s, end %s: %s",

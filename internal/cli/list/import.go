@@ -144,6 +144,8 @@ type importRun struct {
 	mapSum, sheet string
 	// asksNode tells that a dry run has the node check the lines.
 	asksNode bool
+	// bySource tells that lines find their entries by their source, so that a newer file under the same name enters nobody twice.
+	bySource bool
 	// saveRejected, if set, runs before the report is printed.
 	saveRejected func() error
 	report       importReport
@@ -284,6 +286,10 @@ func (im *importRun) openJournal() (*importer.Journal, error) {
 	}
 	batch := fmt.Sprintf("import-%s-%s", time.Now().UTC().Format("20060102"), uuid.NewString()[:8])
 	j, err := open(path, importer.Header{Batch: watchlist.BatchID(batch), Input: importer.Digest(im.input), Mapping: im.mapSum})
+	if errors.Is(err, importer.ErrOtherInput) && im.bySource && !im.flags.restart {
+		im.flags.restart = true
+		return im.openJournal()
+	}
 	if errors.Is(err, importer.ErrOtherInput) {
 		return nil, hint.Wrap(err, "Put corrected lines into a file of their own and import that. If the earlier batch was undone, "+
 			"give --restart to begin a new batch from %s; otherwise that enters everybody a second time.", filepath.Base(im.path))

@@ -1,6 +1,7 @@
 package list
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -10,9 +11,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"vigie/api/client"
 	"vigie/internal/cli"
 	"vigie/internal/hint"
 	"vigie/internal/importer"
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/listfile"
 	"vigie/watchlist/roster"
@@ -94,6 +97,8 @@ func explainReading(path string, list *listfile.List, err error) error {
 		return fmt.Errorf("%s: %w", path, err)
 	case list.Question == nil:
 		return nil
+	case list.Question.Code == listfile.CodeChoosePersons:
+		return hint.Wrap(cli.Usagef("%s: %s", path, list.Question.Detail), "Add --only PATTERN, such as --only 'LYi.02*', or --all.")
 	case list.Question.Code == roster.CodeChooseSheet:
 		return hint.Wrap(cli.Usagef("%s: %s", path, list.Question.Detail), "Add --sheet NAME.")
 	}
@@ -107,14 +112,21 @@ func explainReading(path string, list *listfile.List, err error) error {
 func importFileCmd(env *cli.Env) *cobra.Command {
 	var f importFlags
 	var read readFlags
+	var only []string
+	all := false
 	cmd := &cobra.Command{
-		Use: "file LIST", Short: "Import a list as it is: xlsx, ods, CSV, text or JSON lines", Args: cli.ExactArgs(1, "a file"),
+		Use: "file LIST", Short: "Import a list as it is: a spreadsheet, a text, " +
+			"or another service's file", Args: cli.ExactArgs(1, "a file"),
 		Long: `Tells the format by content and recognises headers in French, English and Portuguese.
 The report says how each column was read and which were not used. --set supplies what the
 file lacks; "issued" is today and "review_by" in a year unless the file or --set says more.
 
 Photos come from the workbook itself, or from --photos: by a column that names them, or by
 files that are called after the case or the document number.
+
+It also reads the UN's consolidated list (XML), FollowTheMoney and ANSI/NIST-ITL. Choose
+their persons with --only or --all. They come in as drafts unless --set status=active. A
+newer file updates them, and names those who have left the list.
 
 Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and import that.`,
 		Example: "  vigie import file list.xlsx --set category=smuggler --set action=locate --set legal_basis='warrant 12/2026' \\\n" +
@@ -129,7 +141,7 @@ Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and 
 				return err
 			}
 			defer im.close()
-			opt.Photos = im.photos.index
+			opt.Photos, opt.Only, opt.All = im.photos.index, only, all
 			list, err := listfile.ReadEntries(im.input, opt)
 			if err := explainReading(im.path, list, err); err != nil {
 				return err
@@ -141,7 +153,10 @@ Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and 
 			}
 			im.mapSum, im.sheet, im.asksNode = importer.Digest(settings), cell.Fold(opt.Sheet), true
 			im.report.Lines, im.report.Problems, im.report.Warnings = list.Lines, list.Problems, list.Warnings
-			im.report.Reading = newReading(list)
+			im.report.Reading, im.bySource = newReading(list), list.SourceFormat() != ""
+			if im.report.Reading.Gone, err = linkImported(cmd.Context(), env, list); err != nil {
+				return err
+			}
 			im.saveRejected = func() error {
 				// A line whose photo the node refused is written without it, and would be entered twice.
 				rejected := slices.DeleteFunc(slices.Clone(im.report.Problems), func(p listfile.Problem) bool {
@@ -153,7 +168,33 @@ Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and 
 		},
 	}
 	read.add(cmd, listfile.EntryKeys)
+	cmd.Flags().StringSliceVar(&only, "only", nil, "of another service's list, the persons whose ids fit a pattern such as 'LYi.02[1-6]'")
+	cmd.Flags().BoolVar(&all, "all", false, "of another service's list, every person")
+	cmd.MarkFlagsMutuallyExclusive("only", "all")
 	f.add(cmd, "check everything, also on the node, and write nothing")
 	env.AddLinkFlags(cmd)
 	return cmd
+}
+
+// linkImported connects a list from another service with the entries that its earlier files made, and returns those whose
+// persons it no longer has.
+func linkImported(ctx context.Context, env *cli.Env, list *listfile.List) ([]listfile.Imported, error) {
+	if list.SourceFormat() == "" {
+		return nil, nil
+	}
+	var earlier []listfile.Imported
+	c, params := env.Client(), &client.ListEntriesParams{Source: client.ListEntriesParamsSource(list.SourceFormat()), Limit: 500}
+	for {
+		page, err := cli.Answer[client.EntryList](c.ListEntries(ctx, params))
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range page.Items {
+			source := watchlist.Source{Format: string(e.Source.Format), List: e.Source.List, ID: e.Source.Id}
+			earlier = append(earlier, listfile.Imported{Entry: watchlist.EntryID(e.Id), Source: source})
+		}
+		if params.Cursor = page.Next; page.Next == "" {
+			return list.Link(earlier), nil
+		}
+	}
 }

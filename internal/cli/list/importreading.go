@@ -24,6 +24,13 @@ type reading struct {
 	Columns   []readColumn       `json:"columns,omitempty"`
 	Unused    []string           `json:"unused_columns,omitempty"`
 	Skipped   []listfile.Problem `json:"skipped_lines,omitempty"`
+	// The following concern another service's list. Updated and Unchanged count the persons that an earlier file brought, and
+	// Gone lists those who have left it.
+	Unchosen  int                 `json:"unchosen,omitempty"`
+	NoPersons int                 `json:"not_persons,omitempty"`
+	Updated   int                 `json:"updated,omitempty"`
+	Unchanged int                 `json:"unchanged,omitempty"`
+	Gone      []listfile.Imported `json:"gone,omitempty"`
 	// Rejected is the path of the workbook with the rejected rows.
 	Rejected string `json:"rejected_rows,omitempty"`
 }
@@ -38,12 +45,21 @@ type readColumn struct {
 
 func newReading(list *listfile.List) *reading {
 	r := &reading{Format: list.Format, Encoding: list.Encoding, Separator: list.Separator, Skipped: list.Skipped}
+	r.Unchosen, r.NoPersons = list.Unchosen, list.NoPersons
 	for _, c := range list.Columns {
 		if r.Columns = append(r.Columns, readColumn{c.Index, c.Name(), c.Field, c.Order, c.OrderBy}); c.Field == roster.Unused {
 			r.Unused = append(r.Unused, c.Name())
 		}
 	}
 	return r
+}
+
+func (r *reading) countUpdate(changed bool) {
+	if changed {
+		r.Updated++
+	} else {
+		r.Unchanged++
+	}
 }
 
 var orderReasons = map[string]string{
@@ -59,6 +75,9 @@ func (r *reading) write(w io.Writer) {
 		cli.Rowf(w, "Read as text in %s, separated by %q.", r.Encoding, r.Separator)
 	} else {
 		cli.Rowf(w, "Read as %s.", r.Format)
+	}
+	if r.Unchosen+r.NoPersons > 0 {
+		cli.Rowf(w, "Left out: %d persons who were not chosen, and %d records that are no persons.", r.Unchosen, r.NoPersons)
 	}
 	for _, c := range r.Columns {
 		read := strings.ReplaceAll(string(c.Field), "unused", "NOT USED")
@@ -88,6 +107,12 @@ func (r *reading) writeRemedies(w io.Writer, problems []listfile.Problem) {
 			cli.Row(w, "Say what an ambiguous country means for all lines with --value, such as --value NIG=NER.")
 			break
 		}
+	}
+	if r.Updated+r.Unchanged > 0 {
+		cli.Rowf(w, "Of the persons that an earlier file brought, %d have changed and %d have not.", r.Updated, r.Unchanged)
+	}
+	for _, e := range r.Gone {
+		cli.Rowf(w, "%s has left the list. To withdraw it: vigie entry withdraw %s --reason 'removed by its source'", e.Source.ID, e.Entry)
 	}
 	if r.Rejected != "" {
 		cli.Row(w, "The rejected rows are in "+r.Rejected+", each with its reason. Correct them and import that file.")

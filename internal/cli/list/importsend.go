@@ -1,6 +1,7 @@
 package list
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
@@ -147,6 +148,9 @@ func (s *sender) send(ctx context.Context, open []pendingLine) error {
 		req := client.ImportRequest{Label: s.im.label()}
 		for _, pc := range open {
 			line := client.ImportLine{Line: pc.rec.Line, Id: s.deriveEntryID(pc.rec.Line), Entry: importer.EntryInput(&pc.rec.Entry)}
+			source := pc.rec.Entry.Source
+			line.Source = client.EntrySource{Format: client.EntrySourceFormat(source.Format), List: source.List, Id: source.ID}
+			line.Id = cmp.Or(string(pc.rec.Entry.ID), line.Id)
 			line.Entry.ExtensionAssessment = pc.rec.Assessment
 			for _, ph := range pc.photos {
 				line.Entry.Faces = append(line.Entry.Faces, client.FaceInput{Photo: client.PhotoInput{Image: ph.bytes}})
@@ -212,10 +216,13 @@ func (s *sender) recordWritten(pc pendingLine, r client.ImportResult) error {
 	if id == "" {
 		id = watchlist.EntryID(s.deriveEntryID(pc.rec.Line))
 	}
+	if pc.rec.Entry.ID != "" {
+		s.updateReport(func(report *importReport) { report.Reading.countUpdate(r.Outcome == "replaced") })
+	}
 	if s.recordWarnings(pc.rec.Line, "", r.Warnings); s.im.flags.dryRun {
 		return nil
 	}
-	if _, earlier := s.journal.Done(pc.rec.Line, 0); !earlier {
+	if _, earlier := s.journal.Done(pc.rec.Line, 0); !earlier && (pc.rec.Entry.ID == "" || r.Outcome != "unchanged") {
 		s.updateReport(func(r *importReport) { r.Written++ })
 	}
 	steps := []importer.Step{{Line: pc.rec.Line, Entry: id, Revision: uint64(r.Revision)}}

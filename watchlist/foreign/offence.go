@@ -1,0 +1,47 @@
+package foreign
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"vigie/watchlist"
+	"vigie/watchlist/cell"
+)
+
+// offenceCategories maps INTERPOL's offence codes to the categories that they settle.
+var offenceCategories = map[string]watchlist.Category{
+	"IIO": watchlist.CategorySmuggler, "IIP": watchlist.CategoryTrafficker, "IIT": watchlist.CategoryTrafficker,
+	"PCT": watchlist.CategoryDocumentFraud,
+}
+
+// illegalImmigration is the offence code of a migrant.
+const illegalImmigration = "III"
+
+var (
+	errMigrant  = &cell.Error{Code: "never_listed", Detail: "offence code III marks a migrant, and migrants are never listed"}
+	errNoPerson = &cell.Error{
+		Code: "no_person", Detail: "the transaction has no name and no face: ask its sender for one with a Type-2 name or a Type-10 face",
+	}
+)
+
+// setOffence reads the offence of an ANSI/NIST-ITL transaction, and the day on which its record ends.
+func (p *Person) setOffence(codes []string, description, expiry string) {
+	for _, code := range cell.Words(strings.Join(codes, " ")) {
+		if code = strings.ToUpper(code); code == illegalImmigration {
+			p.Refusal = errMigrant
+		}
+		p.Entry.Category = cmp.Or(p.Entry.Category, offenceCategories[code])
+	}
+	p.Entry.Offence = tidy(description)
+	if d, err := p.dates.Read(expiry); err == nil && d.Day > 0 {
+		p.Entry.ExpiresAt = time.Date(d.Year, time.Month(d.Month), d.Day, 23, 59, 59, 0, time.UTC).UnixMilli()
+	}
+}
+
+// requirePerson refuses a transaction that describes nobody, such as a fingerprint alone or the answer to a search.
+func (p *Person) requirePerson() {
+	if len(p.Entry.Names)+len(p.Pictures) == 0 {
+		p.Refusal = cmp.Or(p.Refusal, errNoPerson)
+	}
+}

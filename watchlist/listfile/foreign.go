@@ -1,0 +1,158 @@
+package listfile
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"iter"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"vigie/watchlist"
+	"vigie/watchlist/foreign"
+	"vigie/watchlist/roster"
+	"vigie/watchlist/sheet"
+)
+
+// CodeChoosePersons is the code of the Question about which persons of a public list are meant.
+const CodeChoosePersons = "persons_unchosen"
+
+// readForeign reads another service's file. It returns nil for any other file.
+func readForeign(file []byte, opt *Options) (*foreign.File, error) {
+	fields := map[string]string{}
+	for tag, field := range opt.Columns {
+		fields[tag] = string(field)
+	}
+	f, err := foreign.Read(file, foreign.Options{Today: opt.Today, MaxPersons: cmp.Or(opt.MaxRows, roster.DefaultMaxRows), Fields: fields})
+	if bad := new(sheet.Error); errors.As(err, bad) {
+		return nil, fromSheet(*bad)
+	}
+	return f, err
+}
+
+// newSelection returns the test of Options.Only. Each pattern is a shell pattern or a regular expression for the whole id.
+func newSelection(opt *Options) func(id string) bool {
+	var expressions []*regexp.Regexp
+	for _, pattern := range opt.Only {
+		if !strings.HasPrefix(pattern, "^") {
+			pattern = "^(?:" + pattern + ")$"
+		}
+		if re, err := regexp.Compile(pattern); err == nil {
+			expressions = append(expressions, re)
+		}
+	}
+	return func(id string) bool {
+		return len(opt.Only) == 0 || slices.ContainsFunc(expressions, func(re *regexp.Regexp) bool { return re.MatchString(id) }) ||
+			slices.ContainsFunc(opt.Only, func(pattern string) bool {
+				fits, _ := path.Match(pattern, id)
+				return fits
+			})
+	}
+}
+
+// choosePersons makes a record of each chosen person of another service's file, or sets the Question.
+func (l *List) choosePersons(f *foreign.File, opt *Options) iter.Seq2[*Record, error] {
+	l.Format, l.foreign, l.isChosen = f.Format, f, newSelection(opt)
+	chosen := slices.DeleteFunc(slices.Clone(f.Persons), func(p *foreign.Person) bool {
+		return !l.isChosen(p.ID) && !slices.ContainsFunc(p.FormerIDs, l.isChosen)
+	})
+	l.Unchosen, l.NoPersons = len(f.Persons)-len(chosen), f.Others
+	// A transaction of ANSI/NIST-ITL is about one person, so choosing the file is the choice.
+	if len(opt.Only) == 0 && !opt.All && f.Format != foreign.NIST && len(f.Persons) > 0 {
+		l.Question = &Problem{Code: CodeChoosePersons, Detail: fmt.Sprintf(
+			"a public list holds many people who are no smugglers: choose among its %d persons by their ids, or take all", len(f.Persons))}
+		return nil
+	}
+	if len(chosen) == 0 && len(f.Persons) > 0 {
+		l.Warnings = append(l.Warnings, Problem{Code: "nobody_chosen", Detail: "no id fits the pattern; * stands for any characters"})
+	}
+	var lacking []string
+	lacks := func(field string, is func(*watchlist.Entry) bool) {
+		if slices.ContainsFunc(chosen, func(p *foreign.Person) bool { return p.Refusal == nil && is(&p.Entry) }) {
+			lacking = append(lacking, field)
+		}
+	}
+	lacks("category", func(e *watchlist.Entry) bool { return e.Category == "" })
+	lacks("action", func(*watchlist.Entry) bool { return true })
+	lacks("legal_basis", func(*watchlist.Entry) bool { return true })
+	lacks("offence", func(e *watchlist.Entry) bool { return e.Offence == "" })
+	lacks("expires_at", func(e *watchlist.Entry) bool { return e.ExpiresAt == 0 })
+	l.requireFields(opt, lacking...)
+	return func(yield func(*Record, error) bool) {
+		for _, p := range chosen {
+			if !yield(l.makeRecord(p, opt)) {
+				return
+			}
+		}
+	}
+}
+
+func (l *List) makeRecord(p *foreign.Person, opt *Options) (*Record, error) {
+	if p.Refusal != nil {
+		return nil, Problems{{Line: p.Line, Code: p.Refusal.Code, Detail: p.Refusal.Detail}}
+	}
+	r := &Record{Line: p.Line, Entry: p.Entry, Pictures: p.Pictures, FormerIDs: p.FormerIDs}
+	e := &r.Entry
+	if p.ID != "" {
+		e.Source = watchlist.Source{Format: l.Format, List: p.List, ID: p.ID}
+	}
+	if opt.Set["case_reference"] == "" {
+		e.CaseReference = cmp.Or(e.CaseReference, p.ID)
+	}
+	if opt.Set["status"] == "" {
+		e.Status = watchlist.StatusDraft
+	}
+	if opt.Set["expires_at"] != "" && e.ExpiresAt <= opt.Today.UnixMilli() {
+		e.ExpiresAt = 0 // the sender's own record has ended
+	}
+	for _, w := range p.Warnings {
+		l.Warnings = append(l.Warnings, Problem{Line: p.Line, Code: w.Code, Detail: w.Detail})
+	}
+	return r, nil
+}
+
+// Imported is an entry that came from another service's file and is not withdrawn.
+type Imported struct {
+	Entry  watchlist.EntryID `json:"entry"`
+	Source watchlist.Source  `json:"source"`
+}
+
+// SourceFormat returns the format whose earlier imports Link needs, or "" for an office's own list.
+func (l *List) SourceFormat() string {
+	if l.foreign == nil {
+		return ""
+	}
+	return l.foreign.Format
+}
+
+// Link gives each record that was imported before the id of its entry, so that writing it updates that entry. It
+// returns the entries whose persons the file has removed, for an administrator to withdraw.
+func (l *List) Link(earlier []Imported) (gone []Imported) {
+	entries := map[string]watchlist.EntryID{}
+	for _, e := range earlier {
+		entries[e.Source.ID] = e.Entry
+	}
+	linked := map[watchlist.EntryID]bool{}
+	for _, r := range l.Records {
+		for _, id := range append([]string{r.Entry.Source.ID}, r.FormerIDs...) {
+			if entry := entries[id]; r.Entry.ID == "" && entry != "" && !linked[entry] {
+				r.Entry.ID, linked[entry] = entry, true
+			}
+		}
+	}
+	present := map[string]bool{}
+	for _, p := range l.foreign.Persons {
+		for _, id := range append([]string{p.ID}, p.FormerIDs...) {
+			present[id] = true
+		}
+	}
+	for _, e := range earlier {
+		left := slices.Contains(l.foreign.Lists, e.Source.List) || slices.Contains(l.foreign.Deleted, e.Source.ID)
+		if left && !present[e.Source.ID] && l.isChosen(e.Source.ID) {
+			gone = append(gone, e)
+		}
+	}
+	return gone
+}
