@@ -57,7 +57,8 @@ func NewAdjudicationID(origin Country, query QueryID, entry EntryID) Adjudicatio
 // Encounter says that an entry came up as a candidate: when, where and by whose search.
 // It holds nothing of the probe. At is the answering node's clock in Unix milliseconds.
 type Encounter struct {
-	Query    QueryID `json:"query" cbor:"1,keyasint"`
+	Query QueryID `json:"query" cbor:"1,keyasint"`
+	// Entry is the id of the entry or, for a document that is reported, the id of the report.
 	Entry    EntryID `json:"entry" cbor:"2,keyasint"`
 	Revision uint64  `json:"revision" cbor:"3,keyasint"`
 	Band     Band    `json:"band" cbor:"4,keyasint"`
@@ -122,6 +123,11 @@ type Adjudication struct {
 	// Index is the raft index of the last change, Place counts the changes there.
 	Index uint64 `json:"index" cbor:"11,keyasint"`
 	Place uint32 `json:"place" cbor:"12,keyasint"`
+	// Document tells that the record is about a reported document and no person. VerdictConfirmed then means that the
+	// traveller showed that document, and VerdictNotSamePerson that it was another one.
+	Document bool `json:"document,omitempty" cbor:"13,keyasint,omitempty"`
+	// FollowUps are what was done after the hit, oldest first. They stay when the record is opened again.
+	FollowUps []FollowUp `json:"follow_ups,omitempty" cbor:"14,keyasint,omitempty"`
 }
 
 // AdjudicationPlace is a place in the order of changes: the raft index of a change, and
@@ -139,4 +145,15 @@ type AdjudicationQuery struct {
 	// Status lists only records that stand so, "" all.
 	Status Verdict
 	Limit  int
+	// Entry lists only the records on that entry, and By only those of that account's searches; "" lists all.
+	Entry EntryID
+	By    string
+	// ChangedSince ends a list with Newest at the first record that changed earlier, in Unix milliseconds.
+	ChangedSince int64
+}
+
+// Admits reports whether a record has the status, entry and account that the query asks for.
+func (q *AdjudicationQuery) Admits(a *Adjudication) bool {
+	e := &a.Encounter
+	return (q.Status == "" || q.Status == a.Status) && (q.Entry == "" || q.Entry == e.Entry) && (q.By == "" || q.By == e.By)
 }

@@ -51,10 +51,10 @@ func TallySearch(e *AuditEvent) (Tally, bool) {
 	return t, true
 }
 
-// TallyVerdict counts a candidate by how its record stands; false for a discreet alert, which
-// is not counted.
+// TallyVerdict counts a candidate by how its record stands; false for a discreet alert or a
+// reported document, which are not counted.
 func TallyVerdict(a *Adjudication) (Tally, bool) {
-	if a.Encounter.Discreet {
+	if a.Encounter.Discreet || a.Document {
 		return Tally{}, false
 	}
 	t := Tally{Month: MonthOf(a.Encounter.At), Post: a.Encounter.Post}

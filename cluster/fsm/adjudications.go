@@ -75,18 +75,23 @@ func (s *step) finding(f *watchlist.Finding) (command.Result, error) {
 	if err := s.unclear(&a); err != nil {
 		return command.Result{}, err
 	}
+	return s.storeAdjudication(&a)
+}
+
+// storeAdjudication stores a changed record at the end of the order of changes, and renews what depends on it.
+func (s *step) storeAdjudication(a *watchlist.Adjudication) (command.Result, error) {
 	s.placed++
 	a.ChangedAt, a.Index, a.Place = s.now, s.index, s.placed
 	if err := s.queue(a.KeepUntil(), registry.DueAdjudication, []byte(a.ID)); err != nil {
 		return command.Result{}, err
 	}
-	if err := s.reportHit(&a); err != nil {
+	if err := s.reportHit(a); err != nil {
 		return command.Result{}, err
 	}
-	if err := s.keepExhibit(&a); err != nil {
+	if err := s.keepExhibit(a); err != nil {
 		return command.Result{}, err
 	}
-	return s.adjudicated(&a, false), s.tx.PutAdjudication(a)
+	return s.adjudicated(a, false), s.tx.PutAdjudication(*a)
 }
 
 // adjudication gives the record of a candidate, a new one if there is none.
@@ -101,6 +106,14 @@ func (s *step) adjudication(e *watchlist.Encounter) (a watchlist.Adjudication, f
 	known, err := exists(err)
 	if known {
 		a.Action = listed.Action
+	}
+	if known || err != nil || s.reader < command.ReferralsReader {
+		return a, false, err
+	}
+	// A finding has no field for this, so that members and homes of an earlier release take it too.
+	_, err = s.tx.Report(watchlist.ReportID(e.Entry))
+	if a.Document, err = exists(err); a.Document {
+		a.Action = watchlist.ActionSeizeDocument
 	}
 	return a, false, err
 }

@@ -38,7 +38,7 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 		return command.Result{Code: command.OK, Entry: entry, Adjudication: a.ID}, s.tx.DropClearance(old)
 	}
 	c.Entry, c.By, c.At = entry, s.env.Actor, s.now
-	if a.Status != watchlist.VerdictNotSamePerson {
+	if a.Status != watchlist.VerdictNotSamePerson || a.Document {
 		return refused(command.BadTransition)
 	}
 	if v := c.Validate(s.now); len(v) > 0 {

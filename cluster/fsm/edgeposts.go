@@ -18,7 +18,7 @@ func atHome(b command.Body) bool {
 	switch b := b.(type) {
 	case command.EntryPut, command.EntryBatch, command.BatchUndo, command.ReportPut, command.ReportUndo, command.Erase, command.RulesPropose, command.RulesReview,
 		command.BorderPut, command.BorderCertify, command.BorderEpoch, command.SharingPut, command.PartnerPut, command.EdgePostPut,
-		command.Clear, command.Acknowledge, command.Disclose, command.AlertOverridePut:
+		command.Clear, command.Acknowledge, command.Disclose, command.AlertOverridePut, command.FollowUpAdd:
 		return true
 	case command.Adjudicate:
 		return len(b.Findings) > 0 // without any it says how far an audit log was sent on

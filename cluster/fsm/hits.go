@@ -11,10 +11,10 @@ import (
 const day int64 = 24 * 3600 * 1000
 
 // reportHit tells the owner of a partner's entry what became of it here: each decision,
-// and that one is open again.
+// and that one is open again. Hit reports are about entries, so none is made on a document.
 func (s *step) reportHit(a *watchlist.Adjudication) error {
 	to := a.Encounter.Entry.Origin()
-	if to == s.setup.origin.Country || len(a.Steps) == 0 {
+	if to == s.setup.origin.Country || len(a.Steps) == 0 || a.Document {
 		return nil
 	}
 	old, err := s.tx.HitReport(a.ID)

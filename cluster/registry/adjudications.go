@@ -57,7 +57,10 @@ func (s *Store) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudi
 			if err != nil {
 				return nil, err
 			}
-			if q.Status == "" || q.Status == a.Status {
+			if q.Newest && a.ChangedAt < q.ChangedSince {
+				break
+			}
+			if q.Admits(&a) {
 				out = append(out, a)
 			}
 		}

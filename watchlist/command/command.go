@@ -42,6 +42,7 @@ const (
 	KindAdjudicate    Kind = 36
 	KindClear         Kind = 37
 	KindAcknowledge   Kind = 38
+	KindFollowUpAdd   Kind = 39
 
 	KindReaderPut Kind = 40 // of the cluster itself, from here on
 	KindGroup     Kind = 41

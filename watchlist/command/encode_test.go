@@ -83,6 +83,9 @@ func samples() map[string]command.Envelope {
 	bodies["feed_trim"] = command.FeedTrim{Feed: "SEN/partner/MLI/0123456789abcdef", Size: 5}
 	bodies["feed_bodies"] = command.FeedBodies{Feed: "SEN/partner/MLI/0123456789abcdef", Version: 2}
 	bodies["entry_put_details"] = command.EntryPut{Op: command.OpCreate, Entry: detailedEntry()}
+	bodies["follow_up_add"] = command.FollowUpAdd{
+		Adjudication: "SEN-0192f0c1-6666-8abc-8def-0123456789ab", Measure: watchlist.MeasureHandedOver,
+	}
 	bodies["stop_lift"] = command.StopLift{User: "u2"}
 	bodies["alert_override_put"] = command.AlertOverridePut{
 		Entry: e.ID, IfRevision: 4, Step: watchlist.OverridePropose, Reason: "expected this week", NameAlerts: 2.5,

@@ -118,6 +118,10 @@ const DetailsReader uint16 = 8
 // LiftReader is the reader version from which on an administrator can lift the stop of an account.
 const LiftReader uint16 = 8
 
+// ReferralsReader is the reader version from which on referrals have attachments, hits record what
+// followed, and a record tells that it is about a reported document.
+const ReferralsReader uint16 = 8
+
 // entryReader is the oldest reader version that knows the newest fields that an entry uses.
 func entryReader(e *watchlist.Entry) uint16 {
 	return since(e.HasDetails() || e.AlertOverride != nil || e.Source != watchlist.Source{}, DetailsReader)

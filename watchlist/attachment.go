@@ -1,0 +1,120 @@
+package watchlist
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"slices"
+)
+
+// The bounds of an attachment.
+const (
+	// KeepAttachment is how long an undecided referral keeps its attachment, in milliseconds.
+	KeepAttachment int64 = 72 * 3600 * 1000
+	// MaxAttachedPhotos is the most photos of one attachment, and MaxAttachedPhoto the most bytes of each.
+	MaxAttachedPhotos = 2
+	MaxAttachedPhoto  = 1 << 20
+	// MaxAttachment is the most bytes of an encoded attachment.
+	MaxAttachment = MaxAttachedPhotos*MaxAttachedPhoto + 1<<16
+)
+
+// ErrReferralClosed means that a referral takes no attachment any more: it is decided or too old, or its entry is gone.
+var ErrReferralClosed = errors.New("the referral takes no attachment any more")
+
+// Attachment is what an officer sends to the second line with a referral. It is the only record of a traveller that
+// reaches a disk, and it never enters a command, an audit event, a feed or a backup.
+type Attachment struct {
+	// Record is the adjudication that the referral opened.
+	Record AdjudicationID `cbor:"1,keyasint"`
+	// By is the account that searched, as Encounter.By names it.
+	By string `cbor:"2,keyasint"`
+	// At is when the first node took the attachment, in Unix milliseconds.
+	At        int64     `cbor:"3,keyasint"`
+	Traveller Traveller `cbor:"4,keyasint"`
+}
+
+// Traveller is what was read or typed about a referred traveller. Nothing in it is verified, indexed or searched.
+type Traveller struct {
+	Names       []string            `cbor:"1,keyasint,omitempty"`
+	Birth       string              `cbor:"2,keyasint,omitempty"`
+	BirthPlace  string              `cbor:"3,keyasint,omitempty"`
+	Sex         Sex                 `cbor:"4,keyasint,omitempty"`
+	Nationality Country             `cbor:"5,keyasint,omitempty"`
+	Parents     Parents             `cbor:"6,keyasint,omitzero"`
+	Documents   []TravellerDocument `cbor:"7,keyasint,omitempty"`
+	Photos      []TravellerPhoto    `cbor:"8,keyasint,omitempty"`
+}
+
+// TravellerDocument is a document that a referred traveller showed.
+type TravellerDocument struct {
+	Number string  `cbor:"1,keyasint"`
+	Issuer Country `cbor:"2,keyasint,omitempty"`
+}
+
+// TravellerPhoto is a photo of a referred traveller, as it was sent. No node decodes it.
+type TravellerPhoto struct {
+	Image  []byte      `cbor:"1,keyasint"`
+	Source PhotoSource `cbor:"2,keyasint"`
+}
+
+// Validate lists what is wrong with a traveller's photos, or that nothing is given at all. The pointers lead into the
+// API's request. The API's contract bounds the texts.
+func (t *Traveller) Validate() ValidationError {
+	k := &checker{}
+	if len(t.Names)+len(t.Documents)+len(t.Photos) == 0 {
+		k.add("/traveller", "required", "give a name, a document or a photo")
+	}
+	k.count("/traveller/photos", len(t.Photos), MaxAttachedPhotos)
+	for i, p := range t.Photos {
+		at := fmt.Sprintf("/traveller/photos/%d/image", i)
+		if len(p.Image) > MaxAttachedPhoto {
+			k.add(at, "too_long", "at most 1 MiB: send a smaller photo")
+		}
+		if !isPicture(p.Image) {
+			k.add(at, "malformed", "not a picture: send JPEG, PNG or WebP")
+		}
+	}
+	return k.errs
+}
+
+// isPicture reports whether a file begins as JPEG, PNG or WebP files do.
+func isPicture(b []byte) bool {
+	isWebP := len(b) >= 12 && string(b[:4]) == "RIFF" && string(b[8:12]) == "WEBP"
+	return isWebP || bytes.HasPrefix(b, []byte("\xff\xd8\xff")) || bytes.HasPrefix(b, []byte("\x89PNG\r\n\x1a\n"))
+}
+
+// AttachmentUntil returns when the record's attachment must be erased, in Unix milliseconds, or 0 if a decision has
+// already ended it. Opening a record again does not bring back what a decision erased. Opening a hit again starts
+// another KeepAttachment.
+func (a *Adjudication) AttachmentUntil() int64 {
+	ends := func(s VerdictStep) bool {
+		return !s.Late && (s.Verdict == VerdictNotSamePerson || s.Verdict == VerdictInconclusive)
+	}
+	switch {
+	case slices.ContainsFunc(a.Steps, ends):
+		return 0
+	case a.Status == VerdictConfirmed:
+		return a.KeepUntil()
+	case a.Round > 0:
+		return a.Steps[a.Round].At + KeepAttachment
+	}
+	return a.ReferredAt() + KeepAttachment
+}
+
+// ReferredAt returns the time from which a referral's age is counted: that of the search, unless the post's clock was
+// ahead of the cluster's.
+func (a *Adjudication) ReferredAt() int64 { return min(a.Encounter.At, a.OpenedAt) }
+
+// AttachmentState says whether a referral's attachment can be shown, or why not.
+type AttachmentState string
+
+// The states of an attachment.
+const (
+	AttachmentPresent AttachmentState = "present"
+	// AttachmentAbsent: no node has one. None was sent, or it is still on its way.
+	AttachmentAbsent AttachmentState = "absent"
+	// AttachmentUnreachable: a node that may have one does not answer.
+	AttachmentUnreachable AttachmentState = "unreachable"
+	// AttachmentErased: the record keeps none any more.
+	AttachmentErased AttachmentState = "erased"
+)

@@ -1,0 +1,36 @@
+package watchlist
+
+// Measure is what was done after a hit.
+type Measure string
+
+// The measures.
+const (
+	MeasureArrested   Measure = "arrested"
+	MeasureRefused    Measure = "refused"
+	MeasureHandedOver Measure = "handed_over"
+	MeasureReleased   Measure = "released"
+)
+
+// MaxFollowUps is the most follow-ups of one hit. It is part of the replicated behaviour.
+const MaxFollowUps = 10
+
+// FollowUp records one measure. A hit may have several, such as an arrest and then a handover.
+type FollowUp struct {
+	Measure Measure `json:"measure" cbor:"1,keyasint"`
+	// By is the account that recorded the measure, and At the stamped time in Unix milliseconds.
+	By string `json:"by" cbor:"2,keyasint"`
+	At int64  `json:"at" cbor:"3,keyasint"`
+}
+
+// Valid reports whether m is one of the measures.
+func (m Measure) Valid() bool {
+	return m == MeasureArrested || m == MeasureRefused || m == MeasureHandedOver || m == MeasureReleased
+}
+
+// LastMeasure returns the measure that was recorded last, or "".
+func (a *Adjudication) LastMeasure() Measure {
+	if len(a.FollowUps) == 0 {
+		return ""
+	}
+	return a.FollowUps[len(a.FollowUps)-1].Measure
+}
