@@ -144,6 +144,19 @@ func (n *Node) Fetch(ctx context.Context, e watchlist.EntryID, id watchlist.Blob
 	n.upstream.Fetch(ctx, e, id)
 }
 
+// Attach stores the attachment of a referral on this node; see [referral.Service.Attach].
+func (n *Node) Attach(a *watchlist.Attachment) error { return n.referrals.Attach(a) }
+
+// Attachment returns the attachment of a record from whichever member holds it; see [referral.Service.Attachment].
+func (n *Node) Attachment(ctx context.Context, a *watchlist.Adjudication) (*watchlist.Attachment, watchlist.AttachmentState, error) {
+	return n.referrals.Attachment(ctx, a)
+}
+
+// Referrals returns what became of an account's referrals; see [referral.Service.Referrals].
+func (n *Node) Referrals(ctx context.Context, q watchlist.ReferralQuery) (list []watchlist.Referral, current bool, err error) {
+	return n.referrals.Referrals(ctx, q)
+}
+
 // EraseEnded erases the records that ended Config.Retention ago or earlier; see [retention.Service.EraseEnded].
 func (n *Node) EraseEnded(ctx context.Context, actor, reason string, all bool) (erased int, err error) {
 	return n.retention.EraseEnded(ctx, actor, reason, all)

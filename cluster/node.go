@@ -20,6 +20,7 @@ import (
 	"vigie/cluster/fsm"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/evidence"
+	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
@@ -54,6 +55,7 @@ type Node struct {
 	upstream  *upstream.Service
 	retention *retention.Service
 	rotation  *rotation.Service
+	referrals *referral.Service
 
 	proposals *replica.Proposer
 	fresh     *freshness
@@ -157,6 +159,9 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	}
 	n.wireEvidence(control)
 	n.wireRetention()
+	if err := n.wireReferrals(control); err != nil {
+		return nil, err
+	}
 	n.wireRotation(control, join)
 	n.net.Serve()
 	if err := n.register(); err != nil {
@@ -179,6 +184,7 @@ func (n *Node) startLoops(life context.Context) {
 	n.background(life, "following", n.followLoop)
 	n.background(life, "partners", n.upstream.Run)
 	n.background(life, "erasing", n.retention.Run)
+	n.background(life, "attachments", n.referrals.Run)
 	n.background(life, "checkpoints", n.evidence.Run)
 	n.background(life, "node key", n.rotation.RunNodeKey)
 	n.background(life, "cluster key", n.rotation.RunClusterKey)

@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"vigie/cluster/internal/evidence"
+	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/upstream"
@@ -70,6 +71,29 @@ func (n *Node) wireRetention() {
 	}
 }
 
+func (n *Node) wireReferrals(control *http.ServeMux) error {
+	store, err := referral.OpenStore(n.dir.Referrals(), n.id.NodeKey)
+	if err != nil {
+		return err
+	}
+	n.referrals = &referral.Service{
+		Log:         n.log,
+		Store:       store,
+		Registry:    n.rep.Registry,
+		Net:         n.net,
+		Others:      n.book.others,
+		Reachable:   func(id watchlist.NodeID) bool { return n.progress.get(id).ok },
+		Provisional: n.provisional.All,
+		Home:        n.upstream,
+		IsEdgePost:  func() bool { return n.Home() != nil },
+		Stamp:       n.Stamp,
+		WaitIndex:   n.WaitIndex,
+		Now:         n.Now,
+	}
+	n.referrals.Register(control)
+	return nil
+}
+
 func (n *Node) wireRotation(control, join *http.ServeMux) {
 	n.rotation = &rotation.Service{
 		Log:            n.log,
@@ -80,6 +104,7 @@ func (n *Node) wireRotation(control, join *http.ServeMux) {
 		Blobs:          n.blobs,
 		Audit:          n.audit,
 		Provisional:    n.provisional,
+		Attachments:    n.referrals.Store,
 		Net:            n.net,
 		TLS:            n.tls,
 		NodeKeyFile:    n.cfg.NodeKeyFile,

@@ -19,7 +19,7 @@ import (
 
 // Paths names the parts of a data folder.
 type Paths struct {
-	Root, Identity, Keys, Raft, Registry, Blobs, Audit, AuditBefore, Provisional, Transfer, Damaged, Lock string
+	Root, Identity, Keys, Raft, Registry, Blobs, Audit, AuditBefore, Provisional, Referrals, Transfer, Damaged, Lock string
 }
 
 // PathsOf names the parts of the data folder dir.
@@ -28,6 +28,7 @@ func PathsOf(dir string) Paths {
 	return Paths{
 		Root: dir, Identity: l.Identity(), Keys: l.Keys(), Raft: l.Raft(), Registry: l.Registry(), Blobs: l.Blobs(), Audit: l.Audit(),
 		AuditBefore: l.AuditBefore(), Provisional: l.Provisional(), Transfer: l.Transfer(), Damaged: l.Damaged(), Lock: l.LockFile(),
+		Referrals: l.Referrals(),
 	}
 }
 

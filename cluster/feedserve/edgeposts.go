@@ -71,12 +71,17 @@ func NewInvitation(own watchlist.Origin, b watchlist.Border, name string, addres
 // received reads what an edge post sends, as deterministic CBOR. joined tells that these are
 // findings, else it is about to join.
 func (s *Server) received(w http.ResponseWriter, req *http.Request, body any, joined bool) (guest, bool) {
+	return s.receivedUpTo(w, req, body, joined, command.MaxEncoded)
+}
+
+// receivedUpTo is received for a body of at most limit bytes.
+func (s *Server) receivedUpTo(w http.ResponseWriter, req *http.Request, body any, joined bool, limit int64) (guest, bool) {
 	g, err := s.guest(req.TLS)
 	if err != nil || g.post == nil {
 		http.Error(w, "unknown_post", http.StatusForbidden)
 		return g, false
 	}
-	b, err := io.ReadAll(http.MaxBytesReader(w, req.Body, command.MaxEncoded))
+	b, err := io.ReadAll(http.MaxBytesReader(w, req.Body, limit))
 	switch {
 	case g.post.RemovedAt > 0 && !(joined && time.Since(time.UnixMilli(g.post.RemovedAt)) < lateFindings):
 		s.refuse(w, g.to, errRemoved)
@@ -121,12 +126,15 @@ func (s *Server) serveFindings(w http.ResponseWriter, req *http.Request) {
 func ofPost(name string, list []watchlist.Finding) {
 	for i := range list {
 		f := &list[i]
-		f.Encounter.By = name + "/" + f.Encounter.By
+		f.Encounter.By = accountAtPost(name, f.Encounter.By)
 		if f.Step != nil {
-			f.Step.By, f.Step.Role, f.Step.Kept = name+"/"+f.Step.By, watchlist.RoleOfficer, true
+			f.Step.By, f.Step.Role, f.Step.Kept = accountAtPost(name, f.Step.By), watchlist.RoleOfficer, true
 		}
 	}
 }
+
+// accountAtPost returns the name under which the home knows an account of an edge post.
+func accountAtPost(post, account string) string { return post + "/" + account }
 
 // proposed has a command applied and answers with its result.
 func (s *Server) proposed(w http.ResponseWriter, req *http.Request, g guest, body command.Body) {

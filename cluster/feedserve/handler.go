@@ -91,6 +91,10 @@ func (s *Server) handler() http.Handler {
 	mux.HandleFunc("POST /feed/1/findings", s.serveFindings)
 	mux.HandleFunc("POST /feed/1/held", s.serveHandIn)
 	mux.HandleFunc("POST /feed/1/witness", s.serveWitness)
+	if s.cfg.Attach != nil && s.cfg.Referrals != nil {
+		mux.HandleFunc("POST /feed/1/attachment", s.serveAttachment)
+		mux.HandleFunc("POST /feed/1/referrals", s.serveReferrals)
+	}
 	return mux
 }
 

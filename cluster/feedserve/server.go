@@ -87,6 +87,10 @@ type Config struct {
 	// Lost, if set, lists the photos that entries name and that no node of this cluster had
 	// when it was last asked: recipients give them back.
 	Lost func() []watchlist.BlobID
+	// Attach stores the attachment of a referral that an edge post made, and Referrals tells the
+	// post what became of its referrals. Without them neither is served.
+	Attach    func(a *watchlist.Attachment) error
+	Referrals func(ctx context.Context, q watchlist.ReferralQuery) (list []watchlist.Referral, current bool, err error)
 }
 
 // Server answers partners and edge posts. It is safe for concurrent use.
@@ -111,6 +115,8 @@ type held struct {
 	mu    sync.Mutex
 	id    feed.ID
 	m     *mirror
+	// referralWaits bounds the requests of an edge post that wait for a decision.
+	referralWaits chan struct{}
 	// photo is what has come of one that is handed in.
 	photo incoming
 	// rest drops the mirror when nobody has asked for mirrorLife.
@@ -308,6 +314,7 @@ func (s *Server) held(to string) *held {
 	h := s.feeds[to]
 	if h == nil {
 		h = &held{slots: make(chan struct{}, maxRequests), waits: make(chan struct{}, maxRequests), told: rate.NewLimiter(toldPace, maxTold)}
+		h.referralWaits = make(chan struct{}, maxReferralWaits)
 		h.rest = time.AfterFunc(mirrorLife, func() { s.drop(h) })
 		s.feeds[to] = h
 	}

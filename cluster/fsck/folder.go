@@ -60,7 +60,10 @@ func (c *checker) folder(context.Context) error {
 		return err
 	}
 	p := c.paths
-	known := append([]string{p.Identity, p.Keys, p.Raft, p.Registry, p.Blobs, p.Audit, p.AuditBefore, p.Provisional, p.Transfer, p.Damaged, p.Lock}, filepath.Join(p.Root, "lost+found"))
+	known := []string{
+		p.Identity, p.Keys, p.Raft, p.Registry, p.Blobs, p.Audit, p.AuditBefore, p.Provisional, p.Referrals, p.Transfer, p.Damaged, p.Lock,
+		filepath.Join(p.Root, "lost+found"),
+	}
 	for _, name := range disk.Files() {
 		known = append(known, filepath.Join(p.Root, name))
 	}

@@ -41,6 +41,9 @@ func (l Layout) Audit() string { return l.join("audit") }
 // Provisional holds entries taken without a quorum.
 func (l Layout) Provisional() string { return l.join("provisional") }
 
+// Referrals holds the attachments of referrals.
+func (l Layout) Referrals() string { return l.join("referrals") }
+
 // AuditBefore holds the audit log of the node whose backup was restored here.
 func (l Layout) AuditBefore() string { return l.join("audit-before") }
 

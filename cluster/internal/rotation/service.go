@@ -11,6 +11,7 @@ import (
 	"vigie/cluster/audit"
 	"vigie/cluster/blob"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/seam"
@@ -70,6 +71,7 @@ type Service struct {
 	Blobs       *blob.Store
 	Audit       *audit.Log
 	Provisional *provisional.Journal
+	Attachments *referral.Store
 	Net         seam.Callers
 	// TLS is nil in a simulation.
 	TLS *transport.Transport

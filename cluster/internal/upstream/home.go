@@ -40,6 +40,26 @@ func (s *Service) TellHome(ctx context.Context, a command.Adjudicate) (command.R
 	return feedpull.Tell(ctx, h, a, feedpull.Options{Logger: s.Log})
 }
 
+// SendAttachment hands the attachment of a referral to this edge post's home. The error is watchlist.ErrNoLeader while
+// the link is down.
+func (s *Service) SendAttachment(ctx context.Context, a *watchlist.Attachment) error {
+	h := s.home()
+	if h == nil || h.Removed || !s.puller.Linked() {
+		return watchlist.ErrNoLeader
+	}
+	return feedpull.SendAttachment(ctx, h, a, feedpull.Options{Logger: s.Log})
+}
+
+// AskReferrals asks this edge post's home what became of an account's referrals. The error is watchlist.ErrNoLeader while
+// the link is down.
+func (s *Service) AskReferrals(ctx context.Context, q watchlist.ReferralQuery) ([]watchlist.Referral, error) {
+	h := s.home()
+	if h == nil || h.Removed || !s.puller.Linked() {
+		return nil, watchlist.ErrNoLeader
+	}
+	return feedpull.AskReferrals(ctx, h, q, feedpull.Options{Logger: s.Log})
+}
+
 // HomeEpoch returns the epoch of the feed from this edge post's home, or 0. The epoch rises when the home is restored
 // from a backup or loses the end of its log, and may thereby have lost findings.
 func (s *Service) HomeEpoch() uint64 {

@@ -1,0 +1,54 @@
+package feedpull
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// SendAttachment hands the attachment of a referral to an edge post's home. Without an error the post may erase its copy.
+func SendAttachment(ctx context.Context, h *watchlist.Home, a *watchlist.Attachment, opt Options) error {
+	_, err := postHome(ctx, h, "attachment", a, opt)
+	return err
+}
+
+// AskReferrals asks an edge post's home what became of the referrals of one of the post's accounts.
+func AskReferrals(ctx context.Context, h *watchlist.Home, q watchlist.ReferralQuery, opt Options) ([]watchlist.Referral, error) {
+	b, err := postHome(ctx, h, "referrals", q, opt)
+	if err != nil {
+		return nil, err
+	}
+	var list []watchlist.Referral
+	if err := command.Unmarshal(b, &list); err != nil {
+		return nil, fmt.Errorf("read the home's referrals: %w", err)
+	}
+	return list, nil
+}
+
+// postHome posts a value as CBOR to each address of the home in turn, and returns the first good answer.
+func postHome(ctx context.Context, h *watchlist.Home, path string, v any, opt Options) ([]byte, error) {
+	body, err := command.Marshal(v)
+	if err != nil {
+		return nil, fmt.Errorf("ask the home: %w", err)
+	}
+	opt.Idle = defaultIdle
+	c, err := homeClient(h, &opt)
+	if err != nil {
+		return nil, err
+	}
+	defer c.close()
+	errs := []error{errors.New("no address of the home took the request")}
+	for range h.Addresses {
+		b, err := c.ask(ctx, http.MethodPost, path, body, maxResult)
+		if err == nil {
+			return b, nil
+		}
+		errs = append(errs, err)
+		c.next()
+	}
+	return nil, errors.Join(errs...)
+}

@@ -1,0 +1,10 @@
+// Package referral keeps the attachments of referrals, and tells officers what became of theirs. Fill in a Service, call
+// Register, and keep Run running in a goroutine.
+//
+// An attachment is the photo and data of a referred traveller. It is one sealed file on one node, outside the raft log,
+// the registry, the blobs and the audit log, so that deleting the file erases it. Other members fetch it for each look
+// and store nothing. An edge post hands its files to its home and then erases them.
+//
+// The replicated record decides how long the file stays. Each node applies that rule to its own files by its own
+// clock, so a node that is cut off erases them after 72 hours too.
+package referral

@@ -1,0 +1,235 @@
+package referral
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"syscall"
+
+	"vigie/cluster/internal/rpc"
+	"vigie/internal/durable"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// maxUndecided is the most attachments of undecided referrals that a node holds, so that they can't fill its disk.
+const maxUndecided = 1000
+
+// Sealer encrypts files. Open fails when the bytes or ad are not those of Seal.
+type Sealer interface {
+	Seal(plain, ad []byte) ([]byte, error)
+	Open(sealed, ad []byte) ([]byte, error)
+}
+
+// file describes a stored attachment. All of it stands in the file's name, so that a file that can't be read any more
+// is still erased on time.
+type file struct {
+	record watchlist.AdjudicationID
+	// at is Attachment.At.
+	at int64
+	// hit reports that the record was last seen confirmed.
+	hit bool
+}
+
+func (f file) name() string {
+	state := "open"
+	if f.hit {
+		state = "hit"
+	}
+	return fmt.Sprintf("%s.%d.%s", f.record, f.at, state)
+}
+
+// parseName is the inverse of file.name.
+func parseName(name string) (f file, ok bool) {
+	parts := strings.Split(name, ".")
+	if len(parts) != 3 {
+		return f, false
+	}
+	at, err := strconv.ParseInt(parts[1], 10, 64)
+	f = file{record: watchlist.AdjudicationID(parts[0]), at: at, hit: parts[2] == "hit"}
+	return f, err == nil && f.name() == name
+}
+
+// Store holds attachments as sealed files in one folder. It is safe for concurrent use.
+type Store struct {
+	dir    string
+	sealer Sealer
+
+	mu    sync.Mutex
+	files map[watchlist.AdjudicationID]file // files is guarded by mu.
+}
+
+// OpenStore lists the attachments in dir, which need not exist, and erases what a crash left half-written.
+func OpenStore(dir string, sealer Sealer) (*Store, error) {
+	s := &Store{dir: dir, sealer: sealer, files: map[watchlist.AdjudicationID]file{}}
+	list, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("listing the attachments of referrals: %w", err)
+	}
+	for _, item := range list {
+		if f, ok := parseName(item.Name()); ok {
+			s.files[f.record] = f
+		} else if strings.HasPrefix(item.Name(), ".") && item.Type().IsRegular() { // a temporary file of durable.WriteFile
+			if err := shred(filepath.Join(dir, item.Name())); err != nil {
+				return nil, fmt.Errorf("erasing a half-written attachment: %w", err)
+			}
+		}
+	}
+	return s, nil
+}
+
+func (s *Store) path(f file) string { return filepath.Join(s.dir, f.name()) }
+
+// associatedData ties a sealed file to its record and to this format.
+func associatedData(id watchlist.AdjudicationID) []byte { return []byte("vigie/attachment/1 " + id) }
+
+// list describes all stored attachments.
+func (s *Store) list() []file {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Collect(maps.Values(s.files))
+}
+
+// put stores an attachment durably. A record keeps its first attachment, so sending one again changes nothing.
+func (s *Store) put(a *watchlist.Attachment) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if _, ok := s.files[a.Record]; ok {
+		return nil
+	}
+	undecided := 0
+	for _, f := range s.files {
+		if !f.hit {
+			undecided++
+		}
+	}
+	if undecided >= maxUndecided {
+		return fmt.Errorf("%d attachments wait for a decision: %w", undecided, watchlist.ErrOverloaded)
+	}
+	f := file{record: a.Record, at: a.At}
+	err := s.write(f, a)
+	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
+		err = errors.Join(watchlist.ErrDiskFull, err)
+	}
+	if _, statErr := os.Stat(s.path(f)); statErr == nil { // A file whose folder could not be synced must be erased too.
+		s.files[a.Record] = f
+	}
+	return err
+}
+
+func (s *Store) write(f file, a *watchlist.Attachment) error {
+	plain, err := command.Marshal(a)
+	if err != nil {
+		return fmt.Errorf("encoding an attachment: %w", err)
+	}
+	sealed, err := s.sealer.Seal(plain, associatedData(f.record))
+	if err != nil {
+		return fmt.Errorf("sealing an attachment: %w", err)
+	}
+	if err := os.MkdirAll(s.dir, 0o700); err != nil {
+		return fmt.Errorf("storing an attachment: %w", err)
+	}
+	return errors.Join(durable.WriteFile(s.path(f), sealed, 0o600), durable.SyncDir(filepath.Dir(s.dir)))
+}
+
+// get reads the attachment of a record. The error is watchlist.ErrNotFound if there is none.
+func (s *Store) get(id watchlist.AdjudicationID) (*watchlist.Attachment, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	f, ok := s.files[id]
+	if !ok {
+		return nil, watchlist.ErrNotFound
+	}
+	return s.read(f)
+}
+
+func (s *Store) read(f file) (*watchlist.Attachment, error) {
+	sealed, err := os.ReadFile(s.path(f))
+	if err != nil {
+		return nil, fmt.Errorf("reading an attachment: %w", err)
+	}
+	plain, err := s.sealer.Open(sealed, associatedData(f.record))
+	if err != nil {
+		return nil, fmt.Errorf("opening the seal of attachment %s: %w", f.name(), err)
+	}
+	a := &watchlist.Attachment{}
+	return a, rpc.Decode(plain, a)
+}
+
+// markHit notes in the file's name whether the record is a hit.
+func (s *Store) markHit(id watchlist.AdjudicationID, hit bool) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	old, ok := s.files[id]
+	if !ok || old.hit == hit {
+		return nil
+	}
+	marked := file{record: id, at: old.at, hit: hit}
+	if err := os.Rename(s.path(old), s.path(marked)); err != nil {
+		return fmt.Errorf("marking an attachment: %w", err)
+	}
+	s.files[id] = marked
+	return durable.SyncDir(s.dir)
+}
+
+// erase destroys the attachment of a record, if there is one.
+func (s *Store) erase(id watchlist.AdjudicationID) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	f, ok := s.files[id]
+	if !ok {
+		return nil
+	}
+	if err := shred(s.path(f)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("erasing an attachment: %w", err)
+	}
+	delete(s.files, id)
+	return durable.SyncDir(s.dir)
+}
+
+// shred overwrites a file and removes it. The file is removed also if it can't be overwritten, as on a full disk that
+// copies on write.
+func shred(path string) error {
+	if f, err := os.OpenFile(path, os.O_WRONLY, 0); err == nil {
+		if info, err := f.Stat(); err == nil {
+			_, _ = f.Write(make([]byte, info.Size()))
+			_ = f.Sync()
+		}
+		_ = f.Close()
+	}
+	return os.Remove(path)
+}
+
+// Reseal writes every attachment again with the sealer's present key. A damaged file is left as it is.
+func (s *Store) Reseal() error {
+	for _, f := range s.list() {
+		if err := s.reseal(f.record); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Store) reseal(id watchlist.AdjudicationID) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	f, ok := s.files[id]
+	if !ok {
+		return nil
+	}
+	a, err := s.read(f)
+	if err == nil {
+		return s.write(f, a)
+	}
+	if _, isDisk := errors.AsType[*fs.PathError](err); isDisk && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return nil
+}
