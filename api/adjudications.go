@@ -96,7 +96,9 @@ func (s *service) verdict(ctx context.Context, e watchlist.Encounter, in verdict
 		return out, err
 	}
 	id := watchlist.NewAdjudicationID(own.Country, e.Query, e.Entry)
-	c.event.Query, c.event.Entries, c.event.Subject = e.Query, []watchlist.EntryID{e.Entry}, "adjudication:"+string(id)
+	isDocument := s.isReport(e.Entry)
+	c.event.Query, c.event.Subject = e.Query, "adjudication:"+string(id)
+	c.auditSubject(e.Entry, isDocument)
 	c.event.Changes = []string{"verdict=" + string(in.verdict)}
 	if c.who.Machine {
 		return out, verdictFail("people_only")
@@ -116,7 +118,11 @@ func (s *service) verdict(ctx context.Context, e watchlist.Encounter, in verdict
 	r, err := s.proposeWithin(ctx, verdictPatience, i, command.Adjudicate{Findings: []watchlist.Finding{f}})
 	switch {
 	case err == nil:
-		out.Status, out.Awaits, out.Index, out.Replayed, out.Advice = gen.Verdict(r.Status), r.Awaits, int64(r.Index), r.Replayed, adviceOut(watchlist.NextStep(r.Status, r.Awaits, r.Single))
+		out.Status, out.Awaits, out.Index, out.Replayed = gen.Verdict(r.Status), r.Awaits, int64(r.Index), r.Replayed
+		out.Advice = nextStepOut(watchlist.Referral{Document: isDocument, Status: r.Status, Awaits: r.Awaits, Single: r.Single})
+		if r.Status == watchlist.VerdictPossible {
+			out.AttachToken = s.issueAttachToken(c, id, &e)
+		}
 		return out, nil
 	case !keepable(err):
 		return out, verdictRefused(err)
@@ -125,6 +131,9 @@ func (s *service) verdict(ctx context.Context, e watchlist.Encounter, in verdict
 	c.event.Findings = []watchlist.Finding{f}
 	out.Kept, out.Status = true, gen.Verdict(watchlist.VerdictPossible)
 	out.Advice = adviceOut(watchlist.KeptAdvice(step.Verdict, asAPIError(err).code == "at_home"))
+	if step.Verdict == watchlist.VerdictPossible || step.Verdict == watchlist.VerdictConfirmed {
+		out.AttachToken = s.issueAttachToken(c, id, &e)
+	}
 	return out, nil
 }
 
@@ -168,8 +177,11 @@ func (s *service) GetAdjudication(ctx context.Context, req gen.GetAdjudicationRe
 	if err != nil {
 		return nil, err
 	}
-	callOf(ctx).event.Entries = []watchlist.EntryID{a.Encounter.Entry}
-	out := adjudicationOut(a)
+	v, err := s.sight(callOf(ctx))
+	if err != nil {
+		return nil, err
+	}
+	out := s.discloseRecord(callOf(ctx), v, a)
 	if out.Clearance, err = s.clearanceOf(&a); err != nil {
 		return nil, err
 	}
@@ -180,7 +192,9 @@ func (s *service) GetAdjudication(ctx context.Context, req gen.GetAdjudicationRe
 // changed from there on, and waits for some.
 func (s *service) ListAdjudications(ctx context.Context, req gen.ListAdjudicationsRequestObject) (gen.ListAdjudicationsResponseObject, error) {
 	c, p := callOf(ctx), req.Params
-	q := watchlist.AdjudicationQuery{Newest: p.Since == "", Status: watchlist.Verdict(p.Status), Limit: p.Limit}
+	q := watchlist.AdjudicationQuery{
+		Newest: p.Since == "", Status: watchlist.Verdict(p.Status), Entry: watchlist.EntryID(p.EntryId), Limit: p.Limit,
+	}
 	def(&q.Limit, defaultPage)
 	from := p.Since
 	if q.Newest {
@@ -206,8 +220,7 @@ func (s *service) ListAdjudications(ctx context.Context, req gen.ListAdjudicatio
 	c.stamp(s.deps.Consistency.Stamp())
 	out := gen.AdjudicationList{Items: []gen.Adjudication{}, Next: p.Since}
 	for _, a := range found {
-		out.Items = append(out.Items, adjudicationOut(a))
-		c.event.Entries = append(c.event.Entries, a.Encounter.Entry)
+		out.Items = append(out.Items, s.discloseRecord(c, v, a))
 	}
 	if n := len(found); n > 0 && (!q.Newest || n == q.Limit) {
 		out.Next = placeOut(found[n-1].Index, found[n-1].Place)

@@ -25,6 +25,8 @@ type judgedFake struct {
 	// cleared are the travellers who are known to be others.
 	cleared []watchlist.Clearance
 	hits    []watchlist.HitReport
+	// attached are the attachments that were stored.
+	attached []*watchlist.Attachment
 }
 
 func (j *judgedFake) HitReports() ([]watchlist.HitReport, error) {
@@ -101,7 +103,7 @@ func (j *judgedFake) Adjudications(q watchlist.AdjudicationQuery) (out []watchli
 		slices.Reverse(list)
 	}
 	for _, a := range list {
-		if (a.Index > q.From.Index) != q.Newest && a.Index != q.From.Index && len(out) < q.Limit && (q.Status == "" || q.Status == a.Status) {
+		if (a.Index > q.From.Index) != q.Newest && a.Index != q.From.Index && len(out) < q.Limit && q.Admits(&a) {
 			out = append(out, a)
 		}
 	}

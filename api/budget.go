@@ -52,7 +52,7 @@ func (s *Server) checkBudget(ec echo.Context, c *call) error {
 func (s *Server) isDeskWork(ec echo.Context, c *call) (bool, error) {
 	entry := watchlist.EntryID(ec.Param("entry"))
 	switch {
-	case c.op.id == "readMrz" || c.op.id == "scanMrz" || c.op.id == "readChip":
+	case c.op.id == "readMrz" || c.op.id == "scanMrz" || c.op.id == "readChip", c.op.id == "listMyReferrals" || c.op.id == "getMyShift":
 		return true, nil
 	case c.op.id == "getFacePhoto" && s.holdsReceipt(c, ec.QueryParam("receipt"), entry):
 		return true, nil

@@ -68,6 +68,9 @@ func (s *service) clearing(ctx context.Context, c *call, id, reason string) (wat
 		return watchlist.Adjudication{}, verdictFail("people_only")
 	}
 	a, err := s.adjudication(ctx, id)
+	if err == nil && s.isAboutDocument(&a) {
+		return a, &apiError{code: "bad_transition", detail: aboutDocument}
+	}
 	if err == nil {
 		c.event.Entries = []watchlist.EntryID{a.Encounter.Entry}
 	}

@@ -46,6 +46,7 @@ type Deps struct {
 	Webhooks      Webhooks
 	Services      Services
 	Disclosures   Disclosures
+	Referrals     Referrals
 
 	// Holders may be nil; then a dry run of an import does not find duplicate documents.
 	Holders DocumentHolders
@@ -97,6 +98,7 @@ func (d *Deps) check() error {
 		{"Webhooks", d.Webhooks == nil},
 		{"Services", d.Services == nil},
 		{"Disclosures", d.Disclosures == nil},
+		{"Referrals", d.Referrals == nil},
 	} {
 		if c.nil {
 			errs = append(errs, missing(c.name))

@@ -26,6 +26,9 @@ func (s *service) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 	if err != nil {
 		return nil, err
 	}
+	if s.isAboutDocument(&a) {
+		return nil, &apiError{code: "bad_transition", detail: aboutDocument}
+	}
 	if a.Status != watchlist.VerdictConfirmed && !req.Body.Unconfirmed {
 		return nil, fail("not_confirmed")
 	}

@@ -85,11 +85,14 @@ func (s *service) tell(ctx context.Context, w http.ResponseWriter, found []watch
 	if len(found) > 0 {
 		c, now := callOf(ctx), s.deps.Consistency.Stamp()
 		c.event.Index, c.event.StateHash = now.AppliedIndex, now.StateHash
-		c.event.Kind, c.event.Entries, c.recorded = c.op.audit, nil, false
+		c.event.Kind, c.event.Entries, c.event.Reports, c.recorded = c.op.audit, nil, nil, false
+		v, err := s.sight(c)
+		if err != nil {
+			return err
+		}
 		out = nil
 		for _, a := range found {
-			c.event.Entries = append(c.event.Entries, a.Encounter.Entry)
-			b, err := json.Marshal(adjudicationOut(a))
+			b, err := json.Marshal(s.discloseRecord(c, v, a))
 			if err != nil {
 				return fmt.Errorf("encode a record: %w", err)
 			}

@@ -40,6 +40,9 @@ func (s *service) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 		return err != nil || v.of(e) == 0
 	}
 	all = slices.DeleteFunc(all, func(h watchlist.HitReport) bool {
+		if req.Params.EntryId != "" && req.Params.EntryId != string(h.Entry) {
+			return true
+		}
 		return unseen(h.Entry) || h.Acknowledges != "" || req.Params.Waiting && h.AnsweredAt > 0
 	})
 	slices.SortStableFunc(all, func(a, b watchlist.HitReport) int {

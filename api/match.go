@@ -93,12 +93,8 @@ func (s *service) searchProbe(ctx context.Context, p *watchlist.Probe) (*gen.Lea
 	if p.FirstLine {
 		inWords(&out)
 	}
-	if len(lead.Candidates) > 0 {
-		r := s.receiptOf(c, lead)
-		r.Shown = list(lead.Candidates, shownOf)
-		if out.Receipt, err = s.sealReceipt(r); err != nil {
-			return nil, err
-		}
+	if out.Receipt, err = s.issueReceipt(c, lead); err != nil {
+		return nil, err
 	}
 	return &out, nil
 }

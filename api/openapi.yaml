@@ -4036,6 +4036,11 @@ paths:
           in: query
           description: Only records that stand so; `possible` is the queue of the second line.
           schema: {$ref: '#/components/schemas/Verdict'}
+        - &onEntry
+          name: entry_id
+          in: query
+          description: Only those on this entry.
+          schema: {$ref: '#/components/schemas/EntryId'}
         - name: since
           in: query
           description: Changes behind this place.
@@ -4076,6 +4081,10 @@ paths:
         person, or to take a document, it takes two people, one of them of the second
         line (`awaits`). The same account does not count twice (403 `same_person`), an
         API key not at all (403 `people_only`). `advice` says what to do next.
+
+        A reported document is referred and decided in the same way, with the `report_id`
+        of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
+        document, `not_same_person` that it is another.
 
         A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
         the link is back, with the time at which it was given. Others may
@@ -4199,6 +4208,190 @@ paths:
             schema: {$ref: '#/components/schemas/DecisionInput'}
             example: {verdict: confirmed, grounds: [fingerprints]}
       responses: *verdictResponses
+
+  /v1/adjudications/{adjudication}/attachment:
+    put:
+      operationId: attachTraveller
+      tags: [adjudications]
+      summary: Send the traveller's photo and data with a referral
+      description: |
+        For the account that searched, after a verdict that passed the candidate on:
+        `token` is that answer's `attach_token`. The referral stands whatever becomes of
+        this request. A record keeps its first attachment, so the request may be repeated.
+
+        The attachment is one sealed file on this node, also while the node is cut off;
+        an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
+        is erased with the decision unless the hit is confirmed, 72 hours after the search
+        without a decision, and with the entry. From then on the answer is 409.
+      x-permission: verdicts.give
+      x-audit: write
+      x-max-body: 3145728
+      parameters:
+        - {$ref: '#/components/parameters/AdjudicationId'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/AttachmentInput'}
+            example:
+              token: 3q2-7w
+              traveller: &travellerExample {names: [ERIKSSON ANNA MARIA], birth: '1974-08-12', documents: [{number: L898902C3, issuer: UTO}]}
+      responses:
+        '204':
+          description: On this node's disk.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+    get:
+      operationId: getAttachment
+      tags: [adjudications]
+      summary: See the traveller of a referral
+      description: |
+        For people of the second line; no API key gets it. This node fetches the attachment
+        from the node that holds it, and keeps no copy. Without one, `state` says why.
+      x-permission: verdicts.decide
+      x-audit: read
+      parameters:
+        - {$ref: '#/components/parameters/AdjudicationId'}
+      responses:
+        '200':
+          description: The attachment, or why there is none.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Attachment'}
+              example: {state: present, keep_until: '2026-11-27T10:00:00Z', traveller: *travellerExample}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/adjudications/{adjudication}/follow-ups:
+    post:
+      operationId: addFollowUp
+      tags: [adjudications]
+      summary: Record what followed a hit
+      description: |
+        For people of the second line, on a record that is `confirmed` (else 409). A hit
+        takes up to ten measures, such as an arrest and then a handover. None is ever
+        removed, and repeating the last one changes nothing.
+      x-permission: verdicts.decide
+      x-audit: write
+      x-max-body: 1024
+      parameters:
+        - {$ref: '#/components/parameters/AdjudicationId'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/FollowUpInput'}
+            example: {measure: handed_over}
+      responses:
+        '200':
+          description: On a quorum.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+            Idempotency-Replayed: {$ref: '#/components/headers/Replayed'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ClearanceWritten'}
+              example: {id: SEN-0192f0c1-6666-8abc-8def-0123456789ab, index: 44, replayed: false}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/me/referrals:
+    get:
+      operationId: listMyReferrals
+      tags: [adjudications]
+      summary: What became of the leads of one's own searches
+      description: |
+        The records that verdicts on one's own leads opened, at any node, the last change
+        first, 200 at most. An edge post asks its home. To follow them live, send the last
+        answer's `version` as `seen`, with `wait`. Discreet alerts are never listed, and
+        change neither `version` nor when the answer comes.
+      x-permission: verdicts.give
+      x-audit: read
+      parameters:
+        - &shiftHours
+          name: hours
+          in: query
+          description: How many hours to look back.
+          schema: {type: integer, minimum: 1, maximum: 72, default: 12}
+        - name: seen
+          in: query
+          description: The `version` that the client has.
+          schema: {type: string, maxLength: 64}
+        - name: wait
+          in: query
+          description: Seconds to wait for another version than `seen`.
+          schema: {type: integer, minimum: 0, maximum: 50, default: 0}
+      responses:
+        '200':
+          description: The referrals.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ReferralList'}
+              example: {items: [], version: 4f53cda18c2baa0c, current: true}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/me/shift:
+    get:
+      operationId: getMyShift
+      tags: [adjudications]
+      summary: Count one's own checks
+      description: From this node's audit log, by the outcome that the account was shown.
+      x-permission: verdicts.give
+      x-audit: read
+      parameters:
+        - *shiftHours
+      responses:
+        '200':
+          description: The counts.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Shift'}
+              example: {since: '2026-11-24T06:00:00Z', searches: 212, alerts: 3}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
 
   /v1/adjudications/{adjudication}/clearance:
     post:
@@ -4338,6 +4531,7 @@ paths:
           in: query
           description: Only those that were not acknowledged.
           schema: {type: boolean, default: false}
+        - *onEntry
       responses:
         '200':
           description: The reports.
@@ -6000,7 +6194,7 @@ components:
         truncated: {type: boolean, description: 'More candidates met the operating point than `limit`.'}
         mrz: {$ref: '#/components/schemas/MrzResult'}
         chip: {$ref: '#/components/schemas/ChipNotice'}
-        receipt: {type: string, description: 'To say what became of a candidate (`POST /v1/adjudications`), at any node. Absent without candidates.'}
+        receipt: {type: string, description: 'To say what became of a candidate (`POST /v1/adjudications`), at any node. Absent without a candidate or a reported document.'}
         outcome: {$ref: '#/components/schemas/LeadOutcome'}
         decision: {$ref: '#/components/schemas/LeadDecision'}
         ask_for: {type: array, description: 'With `need_more`: what to ask the traveller for, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
@@ -6057,6 +6251,113 @@ components:
         index: {type: integer, format: int64}
         replayed: {type: boolean}
         advice: {$ref: '#/components/schemas/Advice'}
+        attach_token: {type: string, description: 'Lets the account that searched attach the traveller, if the verdict passed the candidate on.'}
+    Traveller:
+      description: What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
+      type: object
+      additionalProperties: false
+      properties:
+        names: {type: array, maxItems: 5, items: {type: string, minLength: 1, maxLength: 200}}
+        birth: {$ref: '#/components/schemas/PartialDate'}
+        birth_place: {type: string, maxLength: 200}
+        sex: {$ref: '#/components/schemas/Sex'}
+        nationality: {$ref: '#/components/schemas/Country'}
+        parents: {$ref: '#/components/schemas/Parents'}
+        documents: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/TravellerDocument'}}
+        photos: {type: array, maxItems: 2, items: {$ref: '#/components/schemas/TravellerPhoto'}}
+    TravellerDocument:
+      type: object
+      additionalProperties: false
+      required: [number]
+      properties:
+        number: {type: string, minLength: 1, maxLength: 120}
+        issuer: {$ref: '#/components/schemas/Country'}
+    TravellerPhoto:
+      type: object
+      additionalProperties: false
+      required: [image]
+      properties:
+        image: {type: string, format: byte, minLength: 4, description: 'JPEG, PNG or WebP of at most 1 MiB, base64.'}
+        of_document: {type: boolean, description: 'It is the photo in the document, not one of the person present.'}
+    AttachmentInput:
+      type: object
+      additionalProperties: false
+      required: [token, traveller]
+      properties:
+        token: {type: string, minLength: 1, maxLength: 100}
+        traveller: {$ref: '#/components/schemas/Traveller'}
+    AttachmentState:
+      type: string
+      description: '`absent`: none was sent, or it is still on its way. `unreachable`: a node that may hold it does not answer.'
+      enum: [present, absent, unreachable, erased]
+    Attachment:
+      type: object
+      additionalProperties: false
+      required: [state]
+      properties:
+        state: {$ref: '#/components/schemas/AttachmentState'}
+        keep_until: {type: string, format: date-time, description: 'It is erased then at the latest, as the record stands now.'}
+        traveller: {$ref: '#/components/schemas/Traveller'}
+    Measure: {type: string, description: 'What was done after a hit.', enum: [arrested, refused, handed_over, released]}
+    FollowUpInput:
+      type: object
+      additionalProperties: false
+      required: [measure]
+      properties:
+        measure: {$ref: '#/components/schemas/Measure'}
+    FollowUp:
+      type: object
+      additionalProperties: false
+      required: [measure, by, at]
+      properties:
+        measure: {$ref: '#/components/schemas/Measure'}
+        by: {type: string, description: 'The account that recorded it.'}
+        by_login: {type: string}
+        at: {type: string, format: date-time}
+    ReferredDocument:
+      description: The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
+      type: object
+      additionalProperties: false
+      required: [report_id]
+      properties:
+        report_id: {$ref: '#/components/schemas/EntryId'}
+        number: {type: string}
+        number_to: {type: string}
+        issuer: {$ref: '#/components/schemas/Country'}
+        status: {$ref: '#/components/schemas/ReportStatus'}
+        withdrawn: {type: boolean, description: 'The report counts no more.'}
+    Referral:
+      description: What the account that searched may know of an adjudication.
+      type: object
+      additionalProperties: false
+      required: [id, entry_id, status, awaits, searched_at, changed_at, advice]
+      properties:
+        id: {$ref: '#/components/schemas/EntryId'}
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        entry_name: {type: string, description: 'As a lead shows it; absent once the entry has ended.'}
+        document: {$ref: '#/components/schemas/ReferredDocument'}
+        status: {$ref: '#/components/schemas/Verdict'}
+        awaits: {type: boolean, description: 'Somebody has confirmed; another person must.'}
+        measure: {$ref: '#/components/schemas/Measure'}
+        searched_at: {type: string, format: date-time}
+        changed_at: {type: string, format: date-time}
+        advice: {$ref: '#/components/schemas/Advice'}
+    ReferralList:
+      type: object
+      additionalProperties: false
+      required: [items, version, current]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Referral'}}
+        version: {type: string}
+        current: {type: boolean, description: 'False while the link is down: decisions may be missing, and an edge post lists nothing.'}
+    Shift:
+      type: object
+      additionalProperties: false
+      required: [since, searches, alerts]
+      properties:
+        since: {type: string, format: date-time}
+        searches: {type: integer, description: 'Searches of the account that this node answered.'}
+        alerts: {type: integer, description: 'Those with the outcome `refer`.'}
     VerdictStep:
       type: object
       additionalProperties: false
@@ -6066,6 +6367,7 @@ components:
         grounds: {type: array, items: {$ref: '#/components/schemas/Ground'}}
         note: {type: string}
         by: {type: string, description: 'The account.'}
+        by_login: {type: string, description: 'Absent for an account of an edge post, or one that was deleted.'}
         role: {$ref: '#/components/schemas/Role'}
         post: {type: string}
         at: {type: string, format: date-time}
@@ -6098,6 +6400,10 @@ components:
         steps: {type: array, items: {$ref: '#/components/schemas/VerdictStep'}}
         place: {$ref: '#/components/schemas/ChangePlace'}
         clearance: {$ref: '#/components/schemas/Clearance'}
+        entry_name: {type: string, description: 'The entry''s first name as it is now, for readers who may see it.'}
+        searched_by_login: {type: string, description: 'Absent for an API key, an account of an edge post, or one that was deleted.'}
+        document: {$ref: '#/components/schemas/ReferredDocument'}
+        follow_ups: {type: array, description: 'What was done after the hit, oldest first.', items: {$ref: '#/components/schemas/FollowUp'}}
     ClearanceInput:
       type: object
       additionalProperties: false

@@ -64,6 +64,33 @@ func (s *service) receiptOf(c *call, l *watchlist.Lead) *receipt {
 	return &receipt{Query: l.Query, At: s.opt.Now().UnixMilli(), Node: l.Stamp.Node, Post: s.postOf(c), By: c.who.ID}
 }
 
+// issueReceipt seals the receipt of a lead's candidates and reported documents. It returns "" if the lead has neither.
+func (s *service) issueReceipt(c *call, l *watchlist.Lead) (string, error) {
+	r := s.receiptOf(c, l)
+	r.Shown = list(l.Candidates, shownOf)
+	for _, f := range l.Documents {
+		if f.Kind != watchlist.ReportNear { // A near number only asks to be read again.
+			r.Shown = append(r.Shown, shownOfDocument(f))
+		}
+	}
+	if len(r.Shown) == 0 {
+		return "", nil
+	}
+	return s.sealReceipt(r)
+}
+
+// shownOfDocument gives what a record keeps of a reported document. The report's id stands in for the entry's.
+func shownOfDocument(f watchlist.DocumentFinding) shown {
+	band := watchlist.BandStrong
+	if f.Kind == watchlist.ReportConfusable || f.OtherType || f.IssuerUnknown {
+		band = watchlist.BandPossible
+	}
+	return shown{
+		Entry: watchlist.EntryID(f.Report.ID), Revision: f.Report.Revision, Band: band,
+		CarriedBy: []watchlist.EvidenceKind{watchlist.EvidenceDocument},
+	}
+}
+
 // postOf is where whoever makes a request works.
 func (s *service) postOf(c *call) string {
 	return cmp.Or(c.who.Post, s.opt.Post)
@@ -99,7 +126,7 @@ func (s *Server) openReceipt(text string, entry watchlist.EntryID) (watchlist.En
 			return r.encounter(c), nil
 		}
 	}
-	return watchlist.Encounter{}, failField("invalid", "/entry_id", "not_in_lead", "no candidate of that lead")
+	return watchlist.Encounter{}, failField("invalid", "/entry_id", "not_in_lead", "no candidate or reported document of that lead")
 }
 
 // receiptMarks gives the marks that a receipt may have, that of a new one first.

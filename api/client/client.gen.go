@@ -90,6 +90,30 @@ func (e AlertOverrideInputStep) Valid() bool {
 	}
 }
 
+// Defines values for AttachmentState.
+const (
+	AttachmentStateAbsent      AttachmentState = "absent"
+	AttachmentStateErased      AttachmentState = "erased"
+	AttachmentStatePresent     AttachmentState = "present"
+	AttachmentStateUnreachable AttachmentState = "unreachable"
+)
+
+// Valid indicates whether the value is a known member of the AttachmentState enum.
+func (e AttachmentState) Valid() bool {
+	switch e {
+	case AttachmentStateAbsent:
+		return true
+	case AttachmentStateErased:
+		return true
+	case AttachmentStatePresent:
+		return true
+	case AttachmentStateUnreachable:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for AuditEventKind.
 const (
 	AuditEventKindAlert   AuditEventKind = "alert"
@@ -1017,6 +1041,30 @@ func (e MeKind) Valid() bool {
 	case MeKindKey:
 		return true
 	case MeKindUser:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for Measure.
+const (
+	MeasureArrested   Measure = "arrested"
+	MeasureHandedOver Measure = "handed_over"
+	MeasureRefused    Measure = "refused"
+	MeasureReleased   Measure = "released"
+)
+
+// Valid indicates whether the value is a known member of the Measure enum.
+func (e Measure) Valid() bool {
+	switch e {
+	case MeasureArrested:
+		return true
+	case MeasureHandedOver:
+		return true
+	case MeasureRefused:
+		return true
+	case MeasureReleased:
 		return true
 	default:
 		return false
@@ -2011,9 +2059,18 @@ type Adjudication struct {
 	DecidedAt time.Time `json:"decided_at,omitempty,omitzero"`
 
 	// Discreet The first line was not shown the candidate.
-	Discreet bool    `json:"discreet"`
-	EntryId  EntryId `json:"entry_id"`
-	Id       EntryId `json:"id"`
+	Discreet bool `json:"discreet"`
+
+	// Document The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
+	Document ReferredDocument `json:"document,omitempty,omitzero"`
+	EntryId  EntryId          `json:"entry_id"`
+
+	// EntryName The entry's first name as it is now, for readers who may see it.
+	EntryName string `json:"entry_name,omitempty,omitzero"`
+
+	// FollowUps What was done after the hit, oldest first.
+	FollowUps []FollowUp `json:"follow_ups,omitempty,omitzero"`
+	Id        EntryId    `json:"id"`
 
 	// KeepUntil It is deleted then.
 	KeepUntil time.Time `json:"keep_until"`
@@ -2031,6 +2088,9 @@ type Adjudication struct {
 	Revision   int64     `json:"revision"`
 	SearchedAt time.Time `json:"searched_at"`
 	SearchedBy string    `json:"searched_by"`
+
+	// SearchedByLogin Absent for an API key, an account of an edge post, or one that was deleted.
+	SearchedByLogin string `json:"searched_by_login,omitempty,omitzero"`
 
 	// Status What became of a candidate; a confirmed one is a hit.
 	Status Verdict       `json:"status"`
@@ -2096,6 +2156,29 @@ type AlertOverrideInput struct {
 
 // AlertOverrideInputStep defines model for AlertOverrideInput.Step.
 type AlertOverrideInputStep string
+
+// Attachment defines model for Attachment.
+type Attachment struct {
+	// KeepUntil It is erased then at the latest, as the record stands now.
+	KeepUntil time.Time `json:"keep_until,omitempty,omitzero"`
+
+	// State `absent`: none was sent, or it is still on its way. `unreachable`: a node that may hold it does not answer.
+	State AttachmentState `json:"state"`
+
+	// Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
+	Traveller Traveller `json:"traveller,omitempty,omitzero"`
+}
+
+// AttachmentInput defines model for AttachmentInput.
+type AttachmentInput struct {
+	Token string `json:"token"`
+
+	// Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
+	Traveller Traveller `json:"traveller"`
+}
+
+// AttachmentState `absent`: none was sent, or it is still on its way. `unreachable`: a node that may hold it does not answer.
+type AttachmentState string
 
 // AuditEvent defines model for AuditEvent.
 type AuditEvent struct {
@@ -3814,6 +3897,24 @@ type FieldProblem struct {
 	Pointer string `json:"pointer,omitempty,omitzero"`
 }
 
+// FollowUp defines model for FollowUp.
+type FollowUp struct {
+	At time.Time `json:"at"`
+
+	// By The account that recorded it.
+	By      string `json:"by"`
+	ByLogin string `json:"by_login,omitempty,omitzero"`
+
+	// Measure What was done after a hit.
+	Measure Measure `json:"measure"`
+}
+
+// FollowUpInput defines model for FollowUpInput.
+type FollowUpInput struct {
+	// Measure What was done after a hit.
+	Measure Measure `json:"measure"`
+}
+
 // Gallery The face index of this node.
 type Gallery struct {
 	// AppliedIndex The last index that a replay can ask for.
@@ -4172,7 +4273,7 @@ type Lead struct {
 	// QueryId Ties the lead to its audit event.
 	QueryId string `json:"query_id"`
 
-	// Receipt To say what became of a candidate (`POST /v1/adjudications`), at any node. Absent without candidates.
+	// Receipt To say what became of a candidate (`POST /v1/adjudications`), at any node. Absent without a candidate or a reported document.
 	Receipt string `json:"receipt,omitempty,omitzero"`
 
 	// SecondOperatingPoint The operating point of the second encoder's scores; absent where the node
@@ -4568,6 +4669,9 @@ type Me struct {
 
 // MeKind defines model for Me.Kind.
 type MeKind string
+
+// Measure What was done after a hit.
+type Measure string
 
 // Member defines model for Member.
 type Member struct {
@@ -5477,6 +5581,54 @@ type ReasonInput struct {
 	Reason string `json:"reason"`
 }
 
+// Referral What the account that searched may know of an adjudication.
+type Referral struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice"`
+
+	// Awaits Somebody has confirmed; another person must.
+	Awaits    bool      `json:"awaits"`
+	ChangedAt time.Time `json:"changed_at"`
+
+	// Document The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
+	Document ReferredDocument `json:"document,omitempty,omitzero"`
+	EntryId  EntryId          `json:"entry_id"`
+
+	// EntryName As a lead shows it; absent once the entry has ended.
+	EntryName string  `json:"entry_name,omitempty,omitzero"`
+	Id        EntryId `json:"id"`
+
+	// Measure What was done after a hit.
+	Measure    Measure   `json:"measure,omitempty,omitzero"`
+	SearchedAt time.Time `json:"searched_at"`
+
+	// Status What became of a candidate; a confirmed one is a hit.
+	Status Verdict `json:"status"`
+}
+
+// ReferralList defines model for ReferralList.
+type ReferralList struct {
+	// Current False while the link is down: decisions may be missing, and an edge post lists nothing.
+	Current bool       `json:"current"`
+	Items   []Referral `json:"items"`
+	Version string     `json:"version"`
+}
+
+// ReferredDocument The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
+type ReferredDocument struct {
+	// Issuer ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Issuer   Country `json:"issuer,omitempty,omitzero"`
+	Number   string  `json:"number,omitempty,omitzero"`
+	NumberTo string  `json:"number_to,omitempty,omitzero"`
+	ReportId EntryId `json:"report_id"`
+
+	// Status Why the document is not to be accepted as it stands.
+	Status ReportStatus `json:"status,omitempty,omitzero"`
+
+	// Withdrawn The report counts no more.
+	Withdrawn bool `json:"withdrawn,omitempty,omitzero"`
+}
+
 // Replay defines model for Replay.
 type Replay struct {
 	AsOfIndex int64 `json:"as_of_index"`
@@ -6026,6 +6178,16 @@ type SharingPolicy struct {
 	Services []ServiceRule `json:"services,omitempty,omitzero"`
 }
 
+// Shift defines model for Shift.
+type Shift struct {
+	// Alerts Those with the outcome `refer`.
+	Alerts int `json:"alerts"`
+
+	// Searches Searches of the account that this node answered.
+	Searches int       `json:"searches"`
+	Since    time.Time `json:"since"`
+}
+
 // SignInWays defines model for SignInWays.
 type SignInWays struct {
 	Passkeys bool `json:"passkeys"`
@@ -6233,6 +6395,41 @@ type TokenPair struct {
 	Score float64 `json:"score"`
 }
 
+// Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
+type Traveller struct {
+	// Birth YYYY, YYYY-MM or YYYY-MM-DD.
+	Birth      PartialDate         `json:"birth,omitempty,omitzero"`
+	BirthPlace string              `json:"birth_place,omitempty,omitzero"`
+	Documents  []TravellerDocument `json:"documents,omitempty,omitzero"`
+	Names      []string            `json:"names,omitempty,omitzero"`
+
+	// Nationality ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Nationality Country `json:"nationality,omitempty,omitzero"`
+
+	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
+	Parents Parents          `json:"parents,omitempty,omitzero"`
+	Photos  []TravellerPhoto `json:"photos,omitempty,omitzero"`
+
+	// Sex As in ICAO Doc 9303. Absent means unknown.
+	Sex Sex `json:"sex,omitempty,omitzero"`
+}
+
+// TravellerDocument defines model for TravellerDocument.
+type TravellerDocument struct {
+	// Issuer ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Issuer Country `json:"issuer,omitempty,omitzero"`
+	Number string  `json:"number"`
+}
+
+// TravellerPhoto defines model for TravellerPhoto.
+type TravellerPhoto struct {
+	// Image JPEG, PNG or WebP of at most 1 MiB, base64.
+	Image []byte `json:"image"`
+
+	// OfDocument It is the photo in the document, not one of the person present.
+	OfDocument bool `json:"of_document,omitempty,omitzero"`
+}
+
 // TypedValue defines model for TypedValue.
 type TypedValue struct {
 	Kind TypedValueKind `json:"kind"`
@@ -6363,7 +6560,10 @@ type VerdictStep struct {
 	At time.Time `json:"at"`
 
 	// By The account.
-	By      string   `json:"by"`
+	By string `json:"by"`
+
+	// ByLogin Absent for an account of an edge post, or one that was deleted.
+	ByLogin string   `json:"by_login,omitempty,omitzero"`
 	Grounds []Ground `json:"grounds,omitempty,omitzero"`
 
 	// Kept It was given at a post that was cut off; `at` is that post's clock.
@@ -6383,6 +6583,9 @@ type VerdictStep struct {
 type VerdictTaken struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice"`
+
+	// AttachToken Lets the account that searched attach the traveller, if the verdict passed the candidate on.
+	AttachToken string `json:"attach_token,omitempty,omitzero"`
 
 	// Awaits Another person must confirm.
 	Awaits bool    `json:"awaits"`
@@ -6564,6 +6767,9 @@ type ListAdjudicationsParams struct {
 	// Status Only records that stand so; `possible` is the queue of the second line.
 	Status Verdict `form:"status,omitempty" json:"status,omitempty,omitzero"`
 
+	// EntryId Only those on this entry.
+	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+
 	// Since Changes behind this place.
 	Since ChangePlace `form:"since,omitempty" json:"since,omitempty,omitzero"`
 
@@ -6603,6 +6809,12 @@ type ClearTravellerParams struct {
 
 // WithdrawClearanceParams defines parameters for WithdrawClearance.
 type WithdrawClearanceParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
+// AddFollowUpParams defines parameters for AddFollowUp.
+type AddFollowUpParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
@@ -6996,6 +7208,9 @@ type ListHitReportsParams struct {
 
 	// Waiting Only those that were not acknowledged.
 	Waiting bool `form:"waiting,omitempty" json:"waiting,omitempty,omitzero"`
+
+	// EntryId Only those on this entry.
+	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
 }
 
 // AcknowledgeHitReportParams defines parameters for AcknowledgeHitReport.
@@ -7061,6 +7276,24 @@ type MatchMultipartBody struct {
 	LivePhoto     []openapi_types.File `json:"live_photo,omitempty,omitzero"`
 	Photo         []openapi_types.File `json:"photo,omitempty,omitzero"`
 	Probe         MatchRequest         `json:"probe"`
+}
+
+// ListMyReferralsParams defines parameters for ListMyReferrals.
+type ListMyReferralsParams struct {
+	// Hours How many hours to look back.
+	Hours int `form:"hours,omitempty" json:"hours,omitempty,omitzero"`
+
+	// Seen The `version` that the client has.
+	Seen string `form:"seen,omitempty" json:"seen,omitempty,omitzero"`
+
+	// Wait Seconds to wait for another version than `seen`.
+	Wait int `form:"wait,omitempty" json:"wait,omitempty,omitzero"`
+}
+
+// GetMyShiftParams defines parameters for GetMyShift.
+type GetMyShiftParams struct {
+	// Hours How many hours to look back.
+	Hours int `form:"hours,omitempty" json:"hours,omitempty,omitzero"`
 }
 
 // ScanMrzMultipartBody defines parameters for ScanMrz.
@@ -7359,6 +7592,9 @@ type ListWebhooksParams struct {
 // GiveVerdictJSONRequestBody defines body for GiveVerdict for application/json ContentType.
 type GiveVerdictJSONRequestBody = VerdictInput
 
+// AttachTravellerJSONRequestBody defines body for AttachTraveller for application/json ContentType.
+type AttachTravellerJSONRequestBody = AttachmentInput
+
 // ClearTravellerJSONRequestBody defines body for ClearTraveller for application/json ContentType.
 type ClearTravellerJSONRequestBody = ClearanceInput
 
@@ -7367,6 +7603,9 @@ type WithdrawClearanceJSONRequestBody = ClearanceWithdrawal
 
 // ExportDossierJSONRequestBody defines body for ExportDossier for application/json ContentType.
 type ExportDossierJSONRequestBody = Disclosure
+
+// AddFollowUpJSONRequestBody defines body for AddFollowUp for application/json ContentType.
+type AddFollowUpJSONRequestBody = FollowUpInput
 
 // DecideAdjudicationJSONRequestBody defines body for DecideAdjudication for application/json ContentType.
 type DecideAdjudicationJSONRequestBody = DecisionInput
@@ -7707,6 +7946,10 @@ type ClientInterface interface {
 	// line (`awaits`). The same account does not count twice (403 `same_person`), an
 	// API key not at all (403 `people_only`). `advice` says what to do next.
 	//
+	// A reported document is referred and decided in the same way, with the `report_id`
+	// of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
+	// document, `not_same_person` that it is another.
+	//
 	// A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
 	// the link is back, with the time at which it was given. Others may
 	// have decided by then: it is recorded all the same, and changes nothing.
@@ -7724,6 +7967,10 @@ type ClientInterface interface {
 	// person, or to take a document, it takes two people, one of them of the second
 	// line (`awaits`). The same account does not count twice (403 `same_person`), an
 	// API key not at all (403 `people_only`). `advice` says what to do next.
+	//
+	// A reported document is referred and decided in the same way, with the `report_id`
+	// of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
+	// document, `not_same_person` that it is another.
 	//
 	// A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
 	// the link is back, with the time at which it was given. Others may
@@ -7752,6 +7999,46 @@ type ClientInterface interface {
 	//
 	// Corresponds with GET /v1/adjudications/{adjudication} (the `GetAdjudication` operationId).
 	GetAdjudication(ctx context.Context, adjudication AdjudicationId, params *GetAdjudicationParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// GetAttachment See the traveller of a referral
+	//
+	// For people of the second line; no API key gets it. This node fetches the attachment
+	// from the node that holds it, and keeps no copy. Without one, `state` says why.
+	//
+	// Corresponds with GET /v1/adjudications/{adjudication}/attachment (the `GetAttachment` operationId).
+	GetAttachment(ctx context.Context, adjudication AdjudicationId, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// AttachTravellerWithBody Send the traveller's photo and data with a referral
+	//
+	// For the account that searched, after a verdict that passed the candidate on:
+	// `token` is that answer's `attach_token`. The referral stands whatever becomes of
+	// this request. A record keeps its first attachment, so the request may be repeated.
+	//
+	// The attachment is one sealed file on this node, also while the node is cut off;
+	// an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
+	// is erased with the decision unless the hit is confirmed, 72 hours after the search
+	// without a decision, and with the entry. From then on the answer is 409.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with PUT /v1/adjudications/{adjudication}/attachment (the `AttachTraveller` operationId).
+	AttachTravellerWithBody(ctx context.Context, adjudication AdjudicationId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// AttachTraveller Send the traveller's photo and data with a referral
+	//
+	// For the account that searched, after a verdict that passed the candidate on:
+	// `token` is that answer's `attach_token`. The referral stands whatever becomes of
+	// this request. A record keeps its first attachment, so the request may be repeated.
+	//
+	// The attachment is one sealed file on this node, also while the node is cut off;
+	// an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
+	// is erased with the decision unless the hit is confirmed, 72 hours after the search
+	// without a decision, and with the entry. From then on the answer is 409.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with PUT /v1/adjudications/{adjudication}/attachment (the `AttachTraveller` operationId).
+	AttachTraveller(ctx context.Context, adjudication AdjudicationId, body AttachTravellerJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ClearTravellerWithBody Remember that the traveller is another person
 	//
@@ -7844,6 +8131,28 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/adjudications/{adjudication}/dossier (the `ExportDossier` operationId).
 	ExportDossier(ctx context.Context, adjudication AdjudicationId, body ExportDossierJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// AddFollowUpWithBody Record what followed a hit
+	//
+	// For people of the second line, on a record that is `confirmed` (else 409). A hit
+	// takes up to ten measures, such as an arrest and then a handover. None is ever
+	// removed, and repeating the last one changes nothing.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/adjudications/{adjudication}/follow-ups (the `AddFollowUp` operationId).
+	AddFollowUpWithBody(ctx context.Context, adjudication AdjudicationId, params *AddFollowUpParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// AddFollowUp Record what followed a hit
+	//
+	// For people of the second line, on a record that is `confirmed` (else 409). A hit
+	// takes up to ten measures, such as an arrest and then a handover. None is ever
+	// removed, and repeating the last one changes nothing.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/adjudications/{adjudication}/follow-ups (the `AddFollowUp` operationId).
+	AddFollowUp(ctx context.Context, adjudication AdjudicationId, params *AddFollowUpParams, body AddFollowUpJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// DecideAdjudicationWithBody Decide as the second line
 	//
@@ -9274,6 +9583,23 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/me/presence (the `ConfirmPresence` operationId).
 	ConfirmPresence(ctx context.Context, body ConfirmPresenceJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// ListMyReferrals What became of the leads of one's own searches
+	//
+	// The records that verdicts on one's own leads opened, at any node, the last change
+	// first, 200 at most. An edge post asks its home. To follow them live, send the last
+	// answer's `version` as `seen`, with `wait`. Discreet alerts are never listed, and
+	// change neither `version` nor when the answer comes.
+	//
+	// Corresponds with GET /v1/me/referrals (the `ListMyReferrals` operationId).
+	ListMyReferrals(ctx context.Context, params *ListMyReferralsParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// GetMyShift Count one's own checks
+	//
+	// From this node's audit log, by the outcome that the account was shown.
+	//
+	// Corresponds with GET /v1/me/shift (the `GetMyShift` operationId).
+	GetMyShift(ctx context.Context, params *GetMyShiftParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// ReadMrzWithBody Read a machine-readable zone without searching
 	//
 	// For the reader at the desk: what the lines say, which check digits hold,
@@ -10181,6 +10507,10 @@ func (c *Raw) ListAdjudications(ctx context.Context, params *ListAdjudicationsPa
 // line (`awaits`). The same account does not count twice (403 `same_person`), an
 // API key not at all (403 `people_only`). `advice` says what to do next.
 //
+// A reported document is referred and decided in the same way, with the `report_id`
+// of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
+// document, `not_same_person` that it is another.
+//
 // A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
 // the link is back, with the time at which it was given. Others may
 // have decided by then: it is recorded all the same, and changes nothing.
@@ -10208,6 +10538,10 @@ func (c *Raw) GiveVerdictWithBody(ctx context.Context, params *GiveVerdictParams
 // person, or to take a document, it takes two people, one of them of the second
 // line (`awaits`). The same account does not count twice (403 `same_person`), an
 // API key not at all (403 `people_only`). `advice` says what to do next.
+//
+// A reported document is referred and decided in the same way, with the `report_id`
+// of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
+// document, `not_same_person` that it is another.
 //
 // A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
 // the link is back, with the time at which it was given. Others may
@@ -10257,6 +10591,76 @@ func (c *Raw) FollowAdjudications(ctx context.Context, params *FollowAdjudicatio
 // Corresponds with GET /v1/adjudications/{adjudication} (the `GetAdjudication` operationId).
 func (c *Raw) GetAdjudication(ctx context.Context, adjudication AdjudicationId, params *GetAdjudicationParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewGetAdjudicationRequest(c.Server, adjudication, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// GetAttachment See the traveller of a referral
+//
+// For people of the second line; no API key gets it. This node fetches the attachment
+// from the node that holds it, and keeps no copy. Without one, `state` says why.
+//
+// Corresponds with GET /v1/adjudications/{adjudication}/attachment (the `GetAttachment` operationId).
+func (c *Raw) GetAttachment(ctx context.Context, adjudication AdjudicationId, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewGetAttachmentRequest(c.Server, adjudication)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// AttachTravellerWithBody Send the traveller's photo and data with a referral
+//
+// For the account that searched, after a verdict that passed the candidate on:
+// `token` is that answer's `attach_token`. The referral stands whatever becomes of
+// this request. A record keeps its first attachment, so the request may be repeated.
+//
+// The attachment is one sealed file on this node, also while the node is cut off;
+// an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
+// is erased with the decision unless the hit is confirmed, 72 hours after the search
+// without a decision, and with the entry. From then on the answer is 409.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with PUT /v1/adjudications/{adjudication}/attachment (the `AttachTraveller` operationId).
+func (c *Raw) AttachTravellerWithBody(ctx context.Context, adjudication AdjudicationId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewAttachTravellerRequestWithBody(c.Server, adjudication, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// AttachTraveller Send the traveller's photo and data with a referral
+//
+// For the account that searched, after a verdict that passed the candidate on:
+// `token` is that answer's `attach_token`. The referral stands whatever becomes of
+// this request. A record keeps its first attachment, so the request may be repeated.
+//
+// The attachment is one sealed file on this node, also while the node is cut off;
+// an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
+// is erased with the decision unless the hit is confirmed, 72 hours after the search
+// without a decision, and with the entry. From then on the answer is 409.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with PUT /v1/adjudications/{adjudication}/attachment (the `AttachTraveller` operationId).
+func (c *Raw) AttachTraveller(ctx context.Context, adjudication AdjudicationId, body AttachTravellerJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewAttachTravellerRequest(c.Server, adjudication, body)
 	if err != nil {
 		return nil, err
 	}
@@ -10409,6 +10813,48 @@ func (c *Raw) ExportDossierWithBody(ctx context.Context, adjudication Adjudicati
 // Corresponds with POST /v1/adjudications/{adjudication}/dossier (the `ExportDossier` operationId).
 func (c *Raw) ExportDossier(ctx context.Context, adjudication AdjudicationId, body ExportDossierJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewExportDossierRequest(c.Server, adjudication, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// AddFollowUpWithBody Record what followed a hit
+//
+// For people of the second line, on a record that is `confirmed` (else 409). A hit
+// takes up to ten measures, such as an arrest and then a handover. None is ever
+// removed, and repeating the last one changes nothing.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/adjudications/{adjudication}/follow-ups (the `AddFollowUp` operationId).
+func (c *Raw) AddFollowUpWithBody(ctx context.Context, adjudication AdjudicationId, params *AddFollowUpParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewAddFollowUpRequestWithBody(c.Server, adjudication, params, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// AddFollowUp Record what followed a hit
+//
+// For people of the second line, on a record that is `confirmed` (else 409). A hit
+// takes up to ten measures, such as an arrest and then a handover. None is ever
+// removed, and repeating the last one changes nothing.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/adjudications/{adjudication}/follow-ups (the `AddFollowUp` operationId).
+func (c *Raw) AddFollowUp(ctx context.Context, adjudication AdjudicationId, params *AddFollowUpParams, body AddFollowUpJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewAddFollowUpRequest(c.Server, adjudication, params, body)
 	if err != nil {
 		return nil, err
 	}
@@ -12988,6 +13434,43 @@ func (c *Raw) ConfirmPresence(ctx context.Context, body ConfirmPresenceJSONReque
 	return c.Client.Do(req)
 }
 
+// ListMyReferrals What became of the leads of one's own searches
+//
+// The records that verdicts on one's own leads opened, at any node, the last change
+// first, 200 at most. An edge post asks its home. To follow them live, send the last
+// answer's `version` as `seen`, with `wait`. Discreet alerts are never listed, and
+// change neither `version` nor when the answer comes.
+//
+// Corresponds with GET /v1/me/referrals (the `ListMyReferrals` operationId).
+func (c *Raw) ListMyReferrals(ctx context.Context, params *ListMyReferralsParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewListMyReferralsRequest(c.Server, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// GetMyShift Count one's own checks
+//
+// From this node's audit log, by the outcome that the account was shown.
+//
+// Corresponds with GET /v1/me/shift (the `GetMyShift` operationId).
+func (c *Raw) GetMyShift(ctx context.Context, params *GetMyShiftParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewGetMyShiftRequest(c.Server, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // ReadMrzWithBody Read a machine-readable zone without searching
 //
 // For the reader at the desk: what the lines say, which check digits hold,
@@ -14712,6 +15195,14 @@ func NewListAdjudicationsRequest(server string, params *ListAdjudicationsParams)
 			}
 		}
 
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "entry_id", params.EntryId, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
 		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "since", params.Since, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
 			return nil, err
 		} else {
@@ -14923,6 +15414,87 @@ func NewGetAdjudicationRequest(server string, adjudication AdjudicationId, param
 	return req, nil
 }
 
+// NewGetAttachmentRequest constructs an http.Request for the GetAttachment method
+func NewGetAttachmentRequest(server string, adjudication AdjudicationId) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "adjudication", adjudication, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/adjudications/%s/attachment", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
+// NewAttachTravellerRequest calls the generic AttachTraveller builder with application/json body
+func NewAttachTravellerRequest(server string, adjudication AdjudicationId, body AttachTravellerJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewAttachTravellerRequestWithBody(server, adjudication, "application/json", bodyReader)
+}
+
+// NewAttachTravellerRequestWithBody constructs an http.Request for the AttachTraveller method, with any body, and a specified content type
+func NewAttachTravellerRequestWithBody(server string, adjudication AdjudicationId, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "adjudication", adjudication, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/adjudications/%s/attachment", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPut, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
 // NewClearTravellerRequest calls the generic ClearTraveller builder with application/json body
 func NewClearTravellerRequest(server string, adjudication AdjudicationId, params *ClearTravellerParams, body ClearTravellerJSONRequestBody) (*http.Request, error) {
 	var bodyReader io.Reader
@@ -15086,6 +15658,66 @@ func NewExportDossierRequestWithBody(server string, adjudication AdjudicationId,
 	}
 
 	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
+// NewAddFollowUpRequest calls the generic AddFollowUp builder with application/json body
+func NewAddFollowUpRequest(server string, adjudication AdjudicationId, params *AddFollowUpParams, body AddFollowUpJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewAddFollowUpRequestWithBody(server, adjudication, params, "application/json", bodyReader)
+}
+
+// NewAddFollowUpRequestWithBody constructs an http.Request for the AddFollowUp method, with any body, and a specified content type
+func NewAddFollowUpRequestWithBody(server string, adjudication AdjudicationId, params *AddFollowUpParams, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "adjudication", adjudication, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/adjudications/%s/follow-ups", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	if params != nil {
+
+		var headerParam0 string
+
+		headerParam0, err = runtime.StyleParamWithOptions("simple", false, "Idempotency-Key", params.IdempotencyKey, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "string", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("Idempotency-Key", headerParam0)
+
+	}
 
 	return req, nil
 }
@@ -18027,6 +18659,14 @@ func NewListHitReportsRequest(server string, params *ListHitReportsParams) (*htt
 			}
 		}
 
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "entry_id", params.EntryId, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
 		if encoded := queryValues.Encode(); encoded != "" {
 			rawQueryFragments = append(rawQueryFragments, encoded)
 		}
@@ -18903,6 +19543,122 @@ func NewConfirmPresenceRequestWithBody(server string, contentType string, body i
 	}
 
 	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
+// NewListMyReferralsRequest constructs an http.Request for the ListMyReferrals method
+func NewListMyReferralsRequest(server string, params *ListMyReferralsParams) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/me/referrals")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "hours", params.Hours, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "seen", params.Seen, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "wait", params.Wait, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
+// NewGetMyShiftRequest constructs an http.Request for the GetMyShift method
+func NewGetMyShiftRequest(server string, params *GetMyShiftParams) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/me/shift")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "hours", params.Hours, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
 
 	return req, nil
 }
@@ -21668,6 +22424,10 @@ type ClientWithResponsesInterface interface {
 	// line (`awaits`). The same account does not count twice (403 `same_person`), an
 	// API key not at all (403 `people_only`). `advice` says what to do next.
 	//
+	// A reported document is referred and decided in the same way, with the `report_id`
+	// of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
+	// document, `not_same_person` that it is another.
+	//
 	// A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
 	// the link is back, with the time at which it was given. Others may
 	// have decided by then: it is recorded all the same, and changes nothing.
@@ -21685,6 +22445,10 @@ type ClientWithResponsesInterface interface {
 	// person, or to take a document, it takes two people, one of them of the second
 	// line (`awaits`). The same account does not count twice (403 `same_person`), an
 	// API key not at all (403 `people_only`). `advice` says what to do next.
+	//
+	// A reported document is referred and decided in the same way, with the `report_id`
+	// of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
+	// document, `not_same_person` that it is another.
 	//
 	// A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
 	// the link is back, with the time at which it was given. Others may
@@ -21717,6 +22481,48 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with GET /v1/adjudications/{adjudication} (the `GetAdjudication` operationId).
 	GetAdjudicationWithResponse(ctx context.Context, adjudication AdjudicationId, params *GetAdjudicationParams, reqEditors ...RequestEditorFn) (*GetAdjudicationResponse, error)
+
+	// GetAttachmentWithResponse See the traveller of a referral
+	//
+	// For people of the second line; no API key gets it. This node fetches the attachment
+	// from the node that holds it, and keeps no copy. Without one, `state` says why.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/adjudications/{adjudication}/attachment (the `GetAttachment` operationId).
+	GetAttachmentWithResponse(ctx context.Context, adjudication AdjudicationId, reqEditors ...RequestEditorFn) (*GetAttachmentResponse, error)
+
+	// AttachTravellerWithBodyWithResponse Send the traveller's photo and data with a referral
+	//
+	// For the account that searched, after a verdict that passed the candidate on:
+	// `token` is that answer's `attach_token`. The referral stands whatever becomes of
+	// this request. A record keeps its first attachment, so the request may be repeated.
+	//
+	// The attachment is one sealed file on this node, also while the node is cut off;
+	// an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
+	// is erased with the decision unless the hit is confirmed, 72 hours after the search
+	// without a decision, and with the entry. From then on the answer is 409.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with PUT /v1/adjudications/{adjudication}/attachment (the `AttachTraveller` operationId).
+	AttachTravellerWithBodyWithResponse(ctx context.Context, adjudication AdjudicationId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*AttachTravellerResponse, error)
+
+	// AttachTravellerWithResponse Send the traveller's photo and data with a referral
+	//
+	// For the account that searched, after a verdict that passed the candidate on:
+	// `token` is that answer's `attach_token`. The referral stands whatever becomes of
+	// this request. A record keeps its first attachment, so the request may be repeated.
+	//
+	// The attachment is one sealed file on this node, also while the node is cut off;
+	// an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
+	// is erased with the decision unless the hit is confirmed, 72 hours after the search
+	// without a decision, and with the entry. From then on the answer is 409.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with PUT /v1/adjudications/{adjudication}/attachment (the `AttachTraveller` operationId).
+	AttachTravellerWithResponse(ctx context.Context, adjudication AdjudicationId, body AttachTravellerJSONRequestBody, reqEditors ...RequestEditorFn) (*AttachTravellerResponse, error)
 
 	// ClearTravellerWithBodyWithResponse Remember that the traveller is another person
 	//
@@ -21809,6 +22615,28 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/adjudications/{adjudication}/dossier (the `ExportDossier` operationId).
 	ExportDossierWithResponse(ctx context.Context, adjudication AdjudicationId, body ExportDossierJSONRequestBody, reqEditors ...RequestEditorFn) (*ExportDossierResponse, error)
+
+	// AddFollowUpWithBodyWithResponse Record what followed a hit
+	//
+	// For people of the second line, on a record that is `confirmed` (else 409). A hit
+	// takes up to ten measures, such as an arrest and then a handover. None is ever
+	// removed, and repeating the last one changes nothing.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/adjudications/{adjudication}/follow-ups (the `AddFollowUp` operationId).
+	AddFollowUpWithBodyWithResponse(ctx context.Context, adjudication AdjudicationId, params *AddFollowUpParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*AddFollowUpResponse, error)
+
+	// AddFollowUpWithResponse Record what followed a hit
+	//
+	// For people of the second line, on a record that is `confirmed` (else 409). A hit
+	// takes up to ten measures, such as an arrest and then a handover. None is ever
+	// removed, and repeating the last one changes nothing.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/adjudications/{adjudication}/follow-ups (the `AddFollowUp` operationId).
+	AddFollowUpWithResponse(ctx context.Context, adjudication AdjudicationId, params *AddFollowUpParams, body AddFollowUpJSONRequestBody, reqEditors ...RequestEditorFn) (*AddFollowUpResponse, error)
 
 	// DecideAdjudicationWithBodyWithResponse Decide as the second line
 	//
@@ -23299,6 +24127,27 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/me/presence (the `ConfirmPresence` operationId).
 	ConfirmPresenceWithResponse(ctx context.Context, body ConfirmPresenceJSONRequestBody, reqEditors ...RequestEditorFn) (*ConfirmPresenceResponse, error)
 
+	// ListMyReferralsWithResponse What became of the leads of one's own searches
+	//
+	// The records that verdicts on one's own leads opened, at any node, the last change
+	// first, 200 at most. An edge post asks its home. To follow them live, send the last
+	// answer's `version` as `seen`, with `wait`. Discreet alerts are never listed, and
+	// change neither `version` nor when the answer comes.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/me/referrals (the `ListMyReferrals` operationId).
+	ListMyReferralsWithResponse(ctx context.Context, params *ListMyReferralsParams, reqEditors ...RequestEditorFn) (*ListMyReferralsResponse, error)
+
+	// GetMyShiftWithResponse Count one's own checks
+	//
+	// From this node's audit log, by the outcome that the account was shown.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/me/shift (the `GetMyShift` operationId).
+	GetMyShiftWithResponse(ctx context.Context, params *GetMyShiftParams, reqEditors ...RequestEditorFn) (*GetMyShiftResponse, error)
+
 	// ReadMrzWithBodyWithResponse Read a machine-readable zone without searching
 	//
 	// For the reader at the desk: what the lines say, which check digits hold,
@@ -24474,6 +25323,81 @@ func (r GetAdjudicationResponse) ContentType() string {
 	return ""
 }
 
+type GetAttachmentResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Attachment
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r GetAttachmentResponse) GetJSON200() *Attachment {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r GetAttachmentResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r GetAttachmentResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r GetAttachmentResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r GetAttachmentResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type AttachTravellerResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+}
+
+// GetBody returns the raw response body bytes
+func (r AttachTravellerResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r AttachTravellerResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r AttachTravellerResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r AttachTravellerResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ClearTravellerResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -24584,6 +25508,47 @@ func (r ExportDossierResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r ExportDossierResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type AddFollowUpResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *ClearanceWritten
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r AddFollowUpResponse) GetJSON200() *ClearanceWritten {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r AddFollowUpResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r AddFollowUpResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r AddFollowUpResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r AddFollowUpResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -27458,6 +28423,88 @@ func (r ConfirmPresenceResponse) ContentType() string {
 	return ""
 }
 
+type ListMyReferralsResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *ReferralList
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ListMyReferralsResponse) GetJSON200() *ReferralList {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ListMyReferralsResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ListMyReferralsResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ListMyReferralsResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ListMyReferralsResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type GetMyShiftResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Shift
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r GetMyShiftResponse) GetJSON200() *Shift {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r GetMyShiftResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r GetMyShiftResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r GetMyShiftResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r GetMyShiftResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ReadMrzResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -29626,6 +30673,10 @@ func (c *ClientWithResponses) ListAdjudicationsWithResponse(ctx context.Context,
 // line (`awaits`). The same account does not count twice (403 `same_person`), an
 // API key not at all (403 `people_only`). `advice` says what to do next.
 //
+// A reported document is referred and decided in the same way, with the `report_id`
+// of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
+// document, `not_same_person` that it is another.
+//
 // A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
 // the link is back, with the time at which it was given. Others may
 // have decided by then: it is recorded all the same, and changes nothing.
@@ -29649,6 +30700,10 @@ func (c *ClientWithResponses) GiveVerdictWithBodyWithResponse(ctx context.Contex
 // person, or to take a document, it takes two people, one of them of the second
 // line (`awaits`). The same account does not count twice (403 `same_person`), an
 // API key not at all (403 `people_only`). `advice` says what to do next.
+//
+// A reported document is referred and decided in the same way, with the `report_id`
+// of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
+// document, `not_same_person` that it is another.
 //
 // A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
 // the link is back, with the time at which it was given. Others may
@@ -29698,6 +30753,66 @@ func (c *ClientWithResponses) GetAdjudicationWithResponse(ctx context.Context, a
 		return nil, err
 	}
 	return ParseGetAdjudicationResponse(rsp)
+}
+
+// GetAttachmentWithResponse See the traveller of a referral
+//
+// For people of the second line; no API key gets it. This node fetches the attachment
+// from the node that holds it, and keeps no copy. Without one, `state` says why.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/adjudications/{adjudication}/attachment (the `GetAttachment` operationId).
+func (c *ClientWithResponses) GetAttachmentWithResponse(ctx context.Context, adjudication AdjudicationId, reqEditors ...RequestEditorFn) (*GetAttachmentResponse, error) {
+	rsp, err := c.GetAttachment(ctx, adjudication, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseGetAttachmentResponse(rsp)
+}
+
+// AttachTravellerWithBodyWithResponse Send the traveller's photo and data with a referral
+//
+// For the account that searched, after a verdict that passed the candidate on:
+// `token` is that answer's `attach_token`. The referral stands whatever becomes of
+// this request. A record keeps its first attachment, so the request may be repeated.
+//
+// The attachment is one sealed file on this node, also while the node is cut off;
+// an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
+// is erased with the decision unless the hit is confirmed, 72 hours after the search
+// without a decision, and with the entry. From then on the answer is 409.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with PUT /v1/adjudications/{adjudication}/attachment (the `AttachTraveller` operationId).
+func (c *ClientWithResponses) AttachTravellerWithBodyWithResponse(ctx context.Context, adjudication AdjudicationId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*AttachTravellerResponse, error) {
+	rsp, err := c.AttachTravellerWithBody(ctx, adjudication, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseAttachTravellerResponse(rsp)
+}
+
+// AttachTravellerWithResponse Send the traveller's photo and data with a referral
+//
+// For the account that searched, after a verdict that passed the candidate on:
+// `token` is that answer's `attach_token`. The referral stands whatever becomes of
+// this request. A record keeps its first attachment, so the request may be repeated.
+//
+// The attachment is one sealed file on this node, also while the node is cut off;
+// an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
+// is erased with the decision unless the hit is confirmed, 72 hours after the search
+// without a decision, and with the entry. From then on the answer is 409.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with PUT /v1/adjudications/{adjudication}/attachment (the `AttachTraveller` operationId).
+func (c *ClientWithResponses) AttachTravellerWithResponse(ctx context.Context, adjudication AdjudicationId, body AttachTravellerJSONRequestBody, reqEditors ...RequestEditorFn) (*AttachTravellerResponse, error) {
+	rsp, err := c.AttachTraveller(ctx, adjudication, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseAttachTravellerResponse(rsp)
 }
 
 // ClearTravellerWithBodyWithResponse Remember that the traveller is another person
@@ -29826,6 +30941,40 @@ func (c *ClientWithResponses) ExportDossierWithResponse(ctx context.Context, adj
 		return nil, err
 	}
 	return ParseExportDossierResponse(rsp)
+}
+
+// AddFollowUpWithBodyWithResponse Record what followed a hit
+//
+// For people of the second line, on a record that is `confirmed` (else 409). A hit
+// takes up to ten measures, such as an arrest and then a handover. None is ever
+// removed, and repeating the last one changes nothing.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/adjudications/{adjudication}/follow-ups (the `AddFollowUp` operationId).
+func (c *ClientWithResponses) AddFollowUpWithBodyWithResponse(ctx context.Context, adjudication AdjudicationId, params *AddFollowUpParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*AddFollowUpResponse, error) {
+	rsp, err := c.AddFollowUpWithBody(ctx, adjudication, params, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseAddFollowUpResponse(rsp)
+}
+
+// AddFollowUpWithResponse Record what followed a hit
+//
+// For people of the second line, on a record that is `confirmed` (else 409). A hit
+// takes up to ten measures, such as an arrest and then a handover. None is ever
+// removed, and repeating the last one changes nothing.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/adjudications/{adjudication}/follow-ups (the `AddFollowUp` operationId).
+func (c *ClientWithResponses) AddFollowUpWithResponse(ctx context.Context, adjudication AdjudicationId, params *AddFollowUpParams, body AddFollowUpJSONRequestBody, reqEditors ...RequestEditorFn) (*AddFollowUpResponse, error) {
+	rsp, err := c.AddFollowUp(ctx, adjudication, params, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseAddFollowUpResponse(rsp)
 }
 
 // DecideAdjudicationWithBodyWithResponse Decide as the second line
@@ -32001,6 +33150,39 @@ func (c *ClientWithResponses) ConfirmPresenceWithResponse(ctx context.Context, b
 	return ParseConfirmPresenceResponse(rsp)
 }
 
+// ListMyReferralsWithResponse What became of the leads of one's own searches
+//
+// The records that verdicts on one's own leads opened, at any node, the last change
+// first, 200 at most. An edge post asks its home. To follow them live, send the last
+// answer's `version` as `seen`, with `wait`. Discreet alerts are never listed, and
+// change neither `version` nor when the answer comes.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/me/referrals (the `ListMyReferrals` operationId).
+func (c *ClientWithResponses) ListMyReferralsWithResponse(ctx context.Context, params *ListMyReferralsParams, reqEditors ...RequestEditorFn) (*ListMyReferralsResponse, error) {
+	rsp, err := c.ListMyReferrals(ctx, params, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseListMyReferralsResponse(rsp)
+}
+
+// GetMyShiftWithResponse Count one's own checks
+//
+// From this node's audit log, by the outcome that the account was shown.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/me/shift (the `GetMyShift` operationId).
+func (c *ClientWithResponses) GetMyShiftWithResponse(ctx context.Context, params *GetMyShiftParams, reqEditors ...RequestEditorFn) (*GetMyShiftResponse, error) {
+	rsp, err := c.GetMyShift(ctx, params, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseGetMyShiftResponse(rsp)
+}
+
 // ReadMrzWithBodyWithResponse Read a machine-readable zone without searching
 //
 // For the reader at the desk: what the lines say, which check digits hold,
@@ -33505,6 +34687,48 @@ func ParseGetAdjudicationResponse(rsp *http.Response) (*GetAdjudicationResponse,
 	return response, nil
 }
 
+// ParseGetAttachmentResponse parses an HTTP response from a GetAttachmentWithResponse call
+func ParseGetAttachmentResponse(rsp *http.Response) (*GetAttachmentResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &GetAttachmentResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Attachment
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseAttachTravellerResponse parses an HTTP response from a AttachTravellerWithResponse call
+func ParseAttachTravellerResponse(rsp *http.Response) (*AttachTravellerResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &AttachTravellerResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	return response, nil
+}
+
 // ParseClearTravellerResponse parses an HTTP response from a ClearTravellerWithResponse call
 func ParseClearTravellerResponse(rsp *http.Response) (*ClearTravellerResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -33568,6 +34792,32 @@ func ParseExportDossierResponse(rsp *http.Response) (*ExportDossierResponse, err
 	response := &ExportDossierResponse{
 		Body:         bodyBytes,
 		HTTPResponse: rsp,
+	}
+
+	return response, nil
+}
+
+// ParseAddFollowUpResponse parses an HTTP response from a AddFollowUpWithResponse call
+func ParseAddFollowUpResponse(rsp *http.Response) (*AddFollowUpResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &AddFollowUpResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest ClearanceWritten
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
 	}
 
 	return response, nil
@@ -35323,6 +36573,58 @@ func ParseConfirmPresenceResponse(rsp *http.Response) (*ConfirmPresenceResponse,
 	response := &ConfirmPresenceResponse{
 		Body:         bodyBytes,
 		HTTPResponse: rsp,
+	}
+
+	return response, nil
+}
+
+// ParseListMyReferralsResponse parses an HTTP response from a ListMyReferralsWithResponse call
+func ParseListMyReferralsResponse(rsp *http.Response) (*ListMyReferralsResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ListMyReferralsResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest ReferralList
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseGetMyShiftResponse parses an HTTP response from a GetMyShiftWithResponse call
+func ParseGetMyShiftResponse(rsp *http.Response) (*GetMyShiftResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &GetMyShiftResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Shift
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
 	}
 
 	return response, nil

@@ -91,6 +91,30 @@ func (e AlertOverrideInputStep) Valid() bool {
 	}
 }
 
+// Defines values for AttachmentState.
+const (
+	AttachmentStateAbsent      AttachmentState = "absent"
+	AttachmentStateErased      AttachmentState = "erased"
+	AttachmentStatePresent     AttachmentState = "present"
+	AttachmentStateUnreachable AttachmentState = "unreachable"
+)
+
+// Valid indicates whether the value is a known member of the AttachmentState enum.
+func (e AttachmentState) Valid() bool {
+	switch e {
+	case AttachmentStateAbsent:
+		return true
+	case AttachmentStateErased:
+		return true
+	case AttachmentStatePresent:
+		return true
+	case AttachmentStateUnreachable:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for AuditEventKind.
 const (
 	AuditEventKindAlert   AuditEventKind = "alert"
@@ -1018,6 +1042,30 @@ func (e MeKind) Valid() bool {
 	case MeKindKey:
 		return true
 	case MeKindUser:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for Measure.
+const (
+	MeasureArrested   Measure = "arrested"
+	MeasureHandedOver Measure = "handed_over"
+	MeasureRefused    Measure = "refused"
+	MeasureReleased   Measure = "released"
+)
+
+// Valid indicates whether the value is a known member of the Measure enum.
+func (e Measure) Valid() bool {
+	switch e {
+	case MeasureArrested:
+		return true
+	case MeasureHandedOver:
+		return true
+	case MeasureRefused:
+		return true
+	case MeasureReleased:
 		return true
 	default:
 		return false
@@ -2012,9 +2060,18 @@ type Adjudication struct {
 	DecidedAt time.Time `json:"decided_at,omitempty,omitzero"`
 
 	// Discreet The first line was not shown the candidate.
-	Discreet bool    `json:"discreet"`
-	EntryId  EntryId `json:"entry_id"`
-	Id       EntryId `json:"id"`
+	Discreet bool `json:"discreet"`
+
+	// Document The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
+	Document ReferredDocument `json:"document,omitempty,omitzero"`
+	EntryId  EntryId          `json:"entry_id"`
+
+	// EntryName The entry's first name as it is now, for readers who may see it.
+	EntryName string `json:"entry_name,omitempty,omitzero"`
+
+	// FollowUps What was done after the hit, oldest first.
+	FollowUps []FollowUp `json:"follow_ups,omitempty,omitzero"`
+	Id        EntryId    `json:"id"`
 
 	// KeepUntil It is deleted then.
 	KeepUntil time.Time `json:"keep_until"`
@@ -2032,6 +2089,9 @@ type Adjudication struct {
 	Revision   int64     `json:"revision"`
 	SearchedAt time.Time `json:"searched_at"`
 	SearchedBy string    `json:"searched_by"`
+
+	// SearchedByLogin Absent for an API key, an account of an edge post, or one that was deleted.
+	SearchedByLogin string `json:"searched_by_login,omitempty,omitzero"`
 
 	// Status What became of a candidate; a confirmed one is a hit.
 	Status Verdict       `json:"status"`
@@ -2097,6 +2157,29 @@ type AlertOverrideInput struct {
 
 // AlertOverrideInputStep defines model for AlertOverrideInput.Step.
 type AlertOverrideInputStep string
+
+// Attachment defines model for Attachment.
+type Attachment struct {
+	// KeepUntil It is erased then at the latest, as the record stands now.
+	KeepUntil time.Time `json:"keep_until,omitempty,omitzero"`
+
+	// State `absent`: none was sent, or it is still on its way. `unreachable`: a node that may hold it does not answer.
+	State AttachmentState `json:"state"`
+
+	// Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
+	Traveller Traveller `json:"traveller,omitempty,omitzero"`
+}
+
+// AttachmentInput defines model for AttachmentInput.
+type AttachmentInput struct {
+	Token string `json:"token"`
+
+	// Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
+	Traveller Traveller `json:"traveller"`
+}
+
+// AttachmentState `absent`: none was sent, or it is still on its way. `unreachable`: a node that may hold it does not answer.
+type AttachmentState string
 
 // AuditEvent defines model for AuditEvent.
 type AuditEvent struct {
@@ -3815,6 +3898,24 @@ type FieldProblem struct {
 	Pointer string `json:"pointer,omitempty,omitzero"`
 }
 
+// FollowUp defines model for FollowUp.
+type FollowUp struct {
+	At time.Time `json:"at"`
+
+	// By The account that recorded it.
+	By      string `json:"by"`
+	ByLogin string `json:"by_login,omitempty,omitzero"`
+
+	// Measure What was done after a hit.
+	Measure Measure `json:"measure"`
+}
+
+// FollowUpInput defines model for FollowUpInput.
+type FollowUpInput struct {
+	// Measure What was done after a hit.
+	Measure Measure `json:"measure"`
+}
+
 // Gallery The face index of this node.
 type Gallery struct {
 	// AppliedIndex The last index that a replay can ask for.
@@ -4173,7 +4274,7 @@ type Lead struct {
 	// QueryId Ties the lead to its audit event.
 	QueryId string `json:"query_id"`
 
-	// Receipt To say what became of a candidate (`POST /v1/adjudications`), at any node. Absent without candidates.
+	// Receipt To say what became of a candidate (`POST /v1/adjudications`), at any node. Absent without a candidate or a reported document.
 	Receipt string `json:"receipt,omitempty,omitzero"`
 
 	// SecondOperatingPoint The operating point of the second encoder's scores; absent where the node
@@ -4569,6 +4670,9 @@ type Me struct {
 
 // MeKind defines model for Me.Kind.
 type MeKind string
+
+// Measure What was done after a hit.
+type Measure string
 
 // Member defines model for Member.
 type Member struct {
@@ -5478,6 +5582,54 @@ type ReasonInput struct {
 	Reason string `json:"reason"`
 }
 
+// Referral What the account that searched may know of an adjudication.
+type Referral struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice"`
+
+	// Awaits Somebody has confirmed; another person must.
+	Awaits    bool      `json:"awaits"`
+	ChangedAt time.Time `json:"changed_at"`
+
+	// Document The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
+	Document ReferredDocument `json:"document,omitempty,omitzero"`
+	EntryId  EntryId          `json:"entry_id"`
+
+	// EntryName As a lead shows it; absent once the entry has ended.
+	EntryName string  `json:"entry_name,omitempty,omitzero"`
+	Id        EntryId `json:"id"`
+
+	// Measure What was done after a hit.
+	Measure    Measure   `json:"measure,omitempty,omitzero"`
+	SearchedAt time.Time `json:"searched_at"`
+
+	// Status What became of a candidate; a confirmed one is a hit.
+	Status Verdict `json:"status"`
+}
+
+// ReferralList defines model for ReferralList.
+type ReferralList struct {
+	// Current False while the link is down: decisions may be missing, and an edge post lists nothing.
+	Current bool       `json:"current"`
+	Items   []Referral `json:"items"`
+	Version string     `json:"version"`
+}
+
+// ReferredDocument The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
+type ReferredDocument struct {
+	// Issuer ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Issuer   Country `json:"issuer,omitempty,omitzero"`
+	Number   string  `json:"number,omitempty,omitzero"`
+	NumberTo string  `json:"number_to,omitempty,omitzero"`
+	ReportId EntryId `json:"report_id"`
+
+	// Status Why the document is not to be accepted as it stands.
+	Status ReportStatus `json:"status,omitempty,omitzero"`
+
+	// Withdrawn The report counts no more.
+	Withdrawn bool `json:"withdrawn,omitempty,omitzero"`
+}
+
 // Replay defines model for Replay.
 type Replay struct {
 	AsOfIndex int64 `json:"as_of_index"`
@@ -6027,6 +6179,16 @@ type SharingPolicy struct {
 	Services []ServiceRule `json:"services,omitempty,omitzero"`
 }
 
+// Shift defines model for Shift.
+type Shift struct {
+	// Alerts Those with the outcome `refer`.
+	Alerts int `json:"alerts"`
+
+	// Searches Searches of the account that this node answered.
+	Searches int       `json:"searches"`
+	Since    time.Time `json:"since"`
+}
+
 // SignInWays defines model for SignInWays.
 type SignInWays struct {
 	Passkeys bool `json:"passkeys"`
@@ -6234,6 +6396,41 @@ type TokenPair struct {
 	Score float64 `json:"score"`
 }
 
+// Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
+type Traveller struct {
+	// Birth YYYY, YYYY-MM or YYYY-MM-DD.
+	Birth      PartialDate         `json:"birth,omitempty,omitzero"`
+	BirthPlace string              `json:"birth_place,omitempty,omitzero"`
+	Documents  []TravellerDocument `json:"documents,omitempty,omitzero"`
+	Names      []string            `json:"names,omitempty,omitzero"`
+
+	// Nationality ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Nationality Country `json:"nationality,omitempty,omitzero"`
+
+	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
+	Parents Parents          `json:"parents,omitempty,omitzero"`
+	Photos  []TravellerPhoto `json:"photos,omitempty,omitzero"`
+
+	// Sex As in ICAO Doc 9303. Absent means unknown.
+	Sex Sex `json:"sex,omitempty,omitzero"`
+}
+
+// TravellerDocument defines model for TravellerDocument.
+type TravellerDocument struct {
+	// Issuer ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Issuer Country `json:"issuer,omitempty,omitzero"`
+	Number string  `json:"number"`
+}
+
+// TravellerPhoto defines model for TravellerPhoto.
+type TravellerPhoto struct {
+	// Image JPEG, PNG or WebP of at most 1 MiB, base64.
+	Image []byte `json:"image"`
+
+	// OfDocument It is the photo in the document, not one of the person present.
+	OfDocument bool `json:"of_document,omitempty,omitzero"`
+}
+
 // TypedValue defines model for TypedValue.
 type TypedValue struct {
 	Kind TypedValueKind `json:"kind"`
@@ -6364,7 +6561,10 @@ type VerdictStep struct {
 	At time.Time `json:"at"`
 
 	// By The account.
-	By      string   `json:"by"`
+	By string `json:"by"`
+
+	// ByLogin Absent for an account of an edge post, or one that was deleted.
+	ByLogin string   `json:"by_login,omitempty,omitzero"`
 	Grounds []Ground `json:"grounds,omitempty,omitzero"`
 
 	// Kept It was given at a post that was cut off; `at` is that post's clock.
@@ -6384,6 +6584,9 @@ type VerdictStep struct {
 type VerdictTaken struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice"`
+
+	// AttachToken Lets the account that searched attach the traveller, if the verdict passed the candidate on.
+	AttachToken string `json:"attach_token,omitempty,omitzero"`
 
 	// Awaits Another person must confirm.
 	Awaits bool    `json:"awaits"`
@@ -6565,6 +6768,9 @@ type ListAdjudicationsParams struct {
 	// Status Only records that stand so; `possible` is the queue of the second line.
 	Status Verdict `form:"status,omitempty" json:"status,omitempty,omitzero"`
 
+	// EntryId Only those on this entry.
+	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+
 	// Since Changes behind this place.
 	Since ChangePlace `form:"since,omitempty" json:"since,omitempty,omitzero"`
 
@@ -6604,6 +6810,12 @@ type ClearTravellerParams struct {
 
 // WithdrawClearanceParams defines parameters for WithdrawClearance.
 type WithdrawClearanceParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
+// AddFollowUpParams defines parameters for AddFollowUp.
+type AddFollowUpParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
@@ -6997,6 +7209,9 @@ type ListHitReportsParams struct {
 
 	// Waiting Only those that were not acknowledged.
 	Waiting bool `form:"waiting,omitempty" json:"waiting,omitempty,omitzero"`
+
+	// EntryId Only those on this entry.
+	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
 }
 
 // AcknowledgeHitReportParams defines parameters for AcknowledgeHitReport.
@@ -7062,6 +7277,24 @@ type MatchMultipartBody struct {
 	LivePhoto     []openapi_types.File `json:"live_photo,omitempty,omitzero"`
 	Photo         []openapi_types.File `json:"photo,omitempty,omitzero"`
 	Probe         MatchRequest         `json:"probe"`
+}
+
+// ListMyReferralsParams defines parameters for ListMyReferrals.
+type ListMyReferralsParams struct {
+	// Hours How many hours to look back.
+	Hours int `form:"hours,omitempty" json:"hours,omitempty,omitzero"`
+
+	// Seen The `version` that the client has.
+	Seen string `form:"seen,omitempty" json:"seen,omitempty,omitzero"`
+
+	// Wait Seconds to wait for another version than `seen`.
+	Wait int `form:"wait,omitempty" json:"wait,omitempty,omitzero"`
+}
+
+// GetMyShiftParams defines parameters for GetMyShift.
+type GetMyShiftParams struct {
+	// Hours How many hours to look back.
+	Hours int `form:"hours,omitempty" json:"hours,omitempty,omitzero"`
 }
 
 // ScanMrzMultipartBody defines parameters for ScanMrz.
@@ -7360,6 +7593,9 @@ type ListWebhooksParams struct {
 // GiveVerdictJSONRequestBody defines body for GiveVerdict for application/json ContentType.
 type GiveVerdictJSONRequestBody = VerdictInput
 
+// AttachTravellerJSONRequestBody defines body for AttachTraveller for application/json ContentType.
+type AttachTravellerJSONRequestBody = AttachmentInput
+
 // ClearTravellerJSONRequestBody defines body for ClearTraveller for application/json ContentType.
 type ClearTravellerJSONRequestBody = ClearanceInput
 
@@ -7368,6 +7604,9 @@ type WithdrawClearanceJSONRequestBody = ClearanceWithdrawal
 
 // ExportDossierJSONRequestBody defines body for ExportDossier for application/json ContentType.
 type ExportDossierJSONRequestBody = Disclosure
+
+// AddFollowUpJSONRequestBody defines body for AddFollowUp for application/json ContentType.
+type AddFollowUpJSONRequestBody = FollowUpInput
 
 // DecideAdjudicationJSONRequestBody defines body for DecideAdjudication for application/json ContentType.
 type DecideAdjudicationJSONRequestBody = DecisionInput
@@ -7602,6 +7841,12 @@ type ServerInterface interface {
 	// GetAdjudication Read what people made of one candidate
 	// (GET /v1/adjudications/{adjudication})
 	GetAdjudication(ctx echo.Context, adjudication AdjudicationId, params GetAdjudicationParams) error
+	// GetAttachment See the traveller of a referral
+	// (GET /v1/adjudications/{adjudication}/attachment)
+	GetAttachment(ctx echo.Context, adjudication AdjudicationId) error
+	// AttachTraveller Send the traveller's photo and data with a referral
+	// (PUT /v1/adjudications/{adjudication}/attachment)
+	AttachTraveller(ctx echo.Context, adjudication AdjudicationId) error
 	// ClearTraveller Remember that the traveller is another person
 	// (POST /v1/adjudications/{adjudication}/clearance)
 	ClearTraveller(ctx echo.Context, adjudication AdjudicationId, params ClearTravellerParams) error
@@ -7611,6 +7856,9 @@ type ServerInterface interface {
 	// ExportDossier The file on a hit, for a court
 	// (POST /v1/adjudications/{adjudication}/dossier)
 	ExportDossier(ctx echo.Context, adjudication AdjudicationId) error
+	// AddFollowUp Record what followed a hit
+	// (POST /v1/adjudications/{adjudication}/follow-ups)
+	AddFollowUp(ctx echo.Context, adjudication AdjudicationId, params AddFollowUpParams) error
 	// DecideAdjudication Decide as the second line
 	// (POST /v1/adjudications/{adjudication}/verdicts)
 	DecideAdjudication(ctx echo.Context, adjudication AdjudicationId, params DecideAdjudicationParams) error
@@ -7827,6 +8075,12 @@ type ServerInterface interface {
 	// ConfirmPresence Prove that it is still the same person
 	// (POST /v1/me/presence)
 	ConfirmPresence(ctx echo.Context) error
+	// ListMyReferrals What became of the leads of one's own searches
+	// (GET /v1/me/referrals)
+	ListMyReferrals(ctx echo.Context, params ListMyReferralsParams) error
+	// GetMyShift Count one's own checks
+	// (GET /v1/me/shift)
+	GetMyShift(ctx echo.Context, params GetMyShiftParams) error
 	// ReadMrz Read a machine-readable zone without searching
 	// (POST /v1/mrz)
 	ReadMrz(ctx echo.Context) error
@@ -8035,6 +8289,13 @@ func (w *ServerInterfaceWrapper) ListAdjudications(ctx echo.Context) error {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter status: %s", err))
 	}
 
+	// ------------- Optional query parameter "entry_id" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "entry_id", ctx.QueryParams(), &params.EntryId, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter entry_id: %s", err))
+	}
+
 	// ------------- Optional query parameter "since" -------------
 
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "since", ctx.QueryParams(), &params.Since, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
@@ -8150,6 +8411,38 @@ func (w *ServerInterfaceWrapper) GetAdjudication(ctx echo.Context) error {
 	return err
 }
 
+// GetAttachment converts echo context to params.
+func (w *ServerInterfaceWrapper) GetAttachment(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "adjudication" -------------
+	var adjudication AdjudicationId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "adjudication", ctx.Param("adjudication"), &adjudication, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter adjudication: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.GetAttachment(ctx, adjudication)
+	return err
+}
+
+// AttachTraveller converts echo context to params.
+func (w *ServerInterfaceWrapper) AttachTraveller(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "adjudication" -------------
+	var adjudication AdjudicationId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "adjudication", ctx.Param("adjudication"), &adjudication, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter adjudication: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.AttachTraveller(ctx, adjudication)
+	return err
+}
+
 // ClearTraveller converts echo context to params.
 func (w *ServerInterfaceWrapper) ClearTraveller(ctx echo.Context) error {
 	var err error
@@ -8235,6 +8528,42 @@ func (w *ServerInterfaceWrapper) ExportDossier(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.ExportDossier(ctx, adjudication)
+	return err
+}
+
+// AddFollowUp converts echo context to params.
+func (w *ServerInterfaceWrapper) AddFollowUp(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "adjudication" -------------
+	var adjudication AdjudicationId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "adjudication", ctx.Param("adjudication"), &adjudication, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter adjudication: %s", err))
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params AddFollowUpParams
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "Idempotency-Key" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Idempotency-Key")]; found {
+		var IdempotencyKey IdempotencyKey
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for Idempotency-Key, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Idempotency-Key", valueList[0], &IdempotencyKey, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter Idempotency-Key: %s", err))
+		}
+
+		params.IdempotencyKey = IdempotencyKey
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.AddFollowUp(ctx, adjudication, params)
 	return err
 }
 
@@ -9729,6 +10058,13 @@ func (w *ServerInterfaceWrapper) ListHitReports(ctx echo.Context) error {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter waiting: %s", err))
 	}
 
+	// ------------- Optional query parameter "entry_id" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "entry_id", ctx.QueryParams(), &params.EntryId, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter entry_id: %s", err))
+	}
+
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.ListHitReports(ctx, params)
 	return err
@@ -10095,6 +10431,56 @@ func (w *ServerInterfaceWrapper) ConfirmPresence(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.ConfirmPresence(ctx)
+	return err
+}
+
+// ListMyReferrals converts echo context to params.
+func (w *ServerInterfaceWrapper) ListMyReferrals(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ListMyReferralsParams
+	// ------------- Optional query parameter "hours" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "hours", ctx.QueryParams(), &params.Hours, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter hours: %s", err))
+	}
+
+	// ------------- Optional query parameter "seen" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "seen", ctx.QueryParams(), &params.Seen, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter seen: %s", err))
+	}
+
+	// ------------- Optional query parameter "wait" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "wait", ctx.QueryParams(), &params.Wait, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter wait: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ListMyReferrals(ctx, params)
+	return err
+}
+
+// GetMyShift converts echo context to params.
+func (w *ServerInterfaceWrapper) GetMyShift(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params GetMyShiftParams
+	// ------------- Optional query parameter "hours" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "hours", ctx.QueryParams(), &params.Hours, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter hours: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.GetMyShift(ctx, params)
 	return err
 }
 
@@ -11419,9 +11805,12 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/adjudications", wrapper.ListAdjudications, options.OperationMiddlewares["listAdjudications"]...)
 	router.POST(options.BaseURL+"/v1/adjudications", wrapper.GiveVerdict, options.OperationMiddlewares["giveVerdict"]...)
 	router.GET(options.BaseURL+"/v1/adjudications/:adjudication", wrapper.GetAdjudication, options.OperationMiddlewares["getAdjudication"]...)
+	router.GET(options.BaseURL+"/v1/adjudications/:adjudication/attachment", wrapper.GetAttachment, options.OperationMiddlewares["getAttachment"]...)
+	router.PUT(options.BaseURL+"/v1/adjudications/:adjudication/attachment", wrapper.AttachTraveller, options.OperationMiddlewares["attachTraveller"]...)
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/clearance", wrapper.ClearTraveller, options.OperationMiddlewares["clearTraveller"]...)
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/clearance/withdraw", wrapper.WithdrawClearance, options.OperationMiddlewares["withdrawClearance"]...)
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/dossier", wrapper.ExportDossier, options.OperationMiddlewares["exportDossier"]...)
+	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/follow-ups", wrapper.AddFollowUp, options.OperationMiddlewares["addFollowUp"]...)
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/verdicts", wrapper.DecideAdjudication, options.OperationMiddlewares["decideAdjudication"]...)
 	router.GET(options.BaseURL+"/v1/adjudications/stream", wrapper.FollowAdjudications, options.OperationMiddlewares["followAdjudications"]...)
 	router.GET(options.BaseURL+"/v1/audit", wrapper.ListAudit, options.OperationMiddlewares["listAudit"]...)
@@ -11495,6 +11884,8 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/me/passkeys/challenge", wrapper.BeginMyPasskey, options.OperationMiddlewares["beginMyPasskey"]...)
 	router.PUT(options.BaseURL+"/v1/me/password", wrapper.ChangeMyPassword, options.OperationMiddlewares["changeMyPassword"]...)
 	router.POST(options.BaseURL+"/v1/me/presence", wrapper.ConfirmPresence, options.OperationMiddlewares["confirmPresence"]...)
+	router.GET(options.BaseURL+"/v1/me/referrals", wrapper.ListMyReferrals, options.OperationMiddlewares["listMyReferrals"]...)
+	router.GET(options.BaseURL+"/v1/me/shift", wrapper.GetMyShift, options.OperationMiddlewares["getMyShift"]...)
 	router.POST(options.BaseURL+"/v1/mrz", wrapper.ReadMrz, options.OperationMiddlewares["readMrz"]...)
 	router.POST(options.BaseURL+"/v1/mrz/scan", wrapper.ScanMrz, options.OperationMiddlewares["scanMrz"]...)
 	router.GET(options.BaseURL+"/v1/name-families", wrapper.ListNameFamilies, options.OperationMiddlewares["listNameFamilies"]...)
@@ -11747,6 +12138,45 @@ func (response GetAdjudication200JSONResponse) VisitGetAdjudicationResponse(w ht
 	return err
 }
 
+type GetAttachmentRequestObject struct {
+	Adjudication AdjudicationId `json:"adjudication"`
+}
+
+type GetAttachmentResponseObject interface {
+	VisitGetAttachmentResponse(w http.ResponseWriter) error
+}
+
+type GetAttachment200JSONResponse Attachment
+
+func (response GetAttachment200JSONResponse) VisitGetAttachmentResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type AttachTravellerRequestObject struct {
+	Adjudication AdjudicationId `json:"adjudication"`
+	Body         *AttachTravellerJSONRequestBody
+}
+
+type AttachTravellerResponseObject interface {
+	VisitAttachTravellerResponse(w http.ResponseWriter) error
+}
+
+type AttachTraveller204Response struct {
+}
+
+func (response AttachTraveller204Response) VisitAttachTravellerResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
 type ClearTravellerRequestObject struct {
 	Adjudication AdjudicationId `json:"adjudication"`
 	Params       ClearTravellerParams
@@ -11821,6 +12251,30 @@ func (response ExportDossier200ApplicationoctetStreamResponse) VisitExportDossie
 		defer closer.Close()
 	}
 	_, err := io.Copy(w, response.Body)
+	return err
+}
+
+type AddFollowUpRequestObject struct {
+	Adjudication AdjudicationId `json:"adjudication"`
+	Params       AddFollowUpParams
+	Body         *AddFollowUpJSONRequestBody
+}
+
+type AddFollowUpResponseObject interface {
+	VisitAddFollowUpResponse(w http.ResponseWriter) error
+}
+
+type AddFollowUp200JSONResponse ClearanceWritten
+
+func (response AddFollowUp200JSONResponse) VisitAddFollowUpResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
 	return err
 }
 
@@ -13448,6 +13902,50 @@ func (response ConfirmPresence204Response) VisitConfirmPresenceResponse(w http.R
 	return nil
 }
 
+type ListMyReferralsRequestObject struct {
+	Params ListMyReferralsParams
+}
+
+type ListMyReferralsResponseObject interface {
+	VisitListMyReferralsResponse(w http.ResponseWriter) error
+}
+
+type ListMyReferrals200JSONResponse ReferralList
+
+func (response ListMyReferrals200JSONResponse) VisitListMyReferralsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetMyShiftRequestObject struct {
+	Params GetMyShiftParams
+}
+
+type GetMyShiftResponseObject interface {
+	VisitGetMyShiftResponse(w http.ResponseWriter) error
+}
+
+type GetMyShift200JSONResponse Shift
+
+func (response GetMyShift200JSONResponse) VisitGetMyShiftResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ReadMrzRequestObject struct {
 	Body *ReadMrzJSONRequestBody
 }
@@ -14606,6 +15104,12 @@ type StrictServerInterface interface {
 	// GetAdjudication Read what people made of one candidate
 	// (GET /v1/adjudications/{adjudication})
 	GetAdjudication(ctx context.Context, request GetAdjudicationRequestObject) (GetAdjudicationResponseObject, error)
+	// GetAttachment See the traveller of a referral
+	// (GET /v1/adjudications/{adjudication}/attachment)
+	GetAttachment(ctx context.Context, request GetAttachmentRequestObject) (GetAttachmentResponseObject, error)
+	// AttachTraveller Send the traveller's photo and data with a referral
+	// (PUT /v1/adjudications/{adjudication}/attachment)
+	AttachTraveller(ctx context.Context, request AttachTravellerRequestObject) (AttachTravellerResponseObject, error)
 	// ClearTraveller Remember that the traveller is another person
 	// (POST /v1/adjudications/{adjudication}/clearance)
 	ClearTraveller(ctx context.Context, request ClearTravellerRequestObject) (ClearTravellerResponseObject, error)
@@ -14615,6 +15119,9 @@ type StrictServerInterface interface {
 	// ExportDossier The file on a hit, for a court
 	// (POST /v1/adjudications/{adjudication}/dossier)
 	ExportDossier(ctx context.Context, request ExportDossierRequestObject) (ExportDossierResponseObject, error)
+	// AddFollowUp Record what followed a hit
+	// (POST /v1/adjudications/{adjudication}/follow-ups)
+	AddFollowUp(ctx context.Context, request AddFollowUpRequestObject) (AddFollowUpResponseObject, error)
 	// DecideAdjudication Decide as the second line
 	// (POST /v1/adjudications/{adjudication}/verdicts)
 	DecideAdjudication(ctx context.Context, request DecideAdjudicationRequestObject) (DecideAdjudicationResponseObject, error)
@@ -14831,6 +15338,12 @@ type StrictServerInterface interface {
 	// ConfirmPresence Prove that it is still the same person
 	// (POST /v1/me/presence)
 	ConfirmPresence(ctx context.Context, request ConfirmPresenceRequestObject) (ConfirmPresenceResponseObject, error)
+	// ListMyReferrals What became of the leads of one's own searches
+	// (GET /v1/me/referrals)
+	ListMyReferrals(ctx context.Context, request ListMyReferralsRequestObject) (ListMyReferralsResponseObject, error)
+	// GetMyShift Count one's own checks
+	// (GET /v1/me/shift)
+	GetMyShift(ctx context.Context, request GetMyShiftRequestObject) (GetMyShiftResponseObject, error)
 	// ReadMrz Read a machine-readable zone without searching
 	// (POST /v1/mrz)
 	ReadMrz(ctx context.Context, request ReadMrzRequestObject) (ReadMrzResponseObject, error)
@@ -15171,6 +15684,79 @@ func (sh *strictHandler) GetAdjudication(ctx echo.Context, adjudication Adjudica
 	return nil
 }
 
+// GetAttachment operation middleware
+func (sh *strictHandler) GetAttachment(ctx echo.Context, adjudication AdjudicationId) error {
+	var request GetAttachmentRequestObject
+
+	request.Adjudication = adjudication
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetAttachment(ctx.Request().Context(), request.(GetAttachmentRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetAttachment")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(GetAttachmentResponseObject); ok {
+		return validResponse.VisitGetAttachmentResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// AttachTraveller operation middleware
+func (sh *strictHandler) AttachTraveller(ctx echo.Context, adjudication AdjudicationId) error {
+	var request AttachTravellerRequestObject
+
+	request.Adjudication = adjudication
+
+	var body AttachTravellerJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.AttachTraveller(ctx.Request().Context(), request.(AttachTravellerRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "AttachTraveller")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(AttachTravellerResponseObject); ok {
+		return validResponse.VisitAttachTravellerResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
 // ClearTraveller operation middleware
 func (sh *strictHandler) ClearTraveller(ctx echo.Context, adjudication AdjudicationId, params ClearTravellerParams) error {
 	var request ClearTravellerRequestObject
@@ -15311,6 +15897,55 @@ func (sh *strictHandler) ExportDossier(ctx echo.Context, adjudication Adjudicati
 		return err
 	} else if validResponse, ok := response.(ExportDossierResponseObject); ok {
 		return validResponse.VisitExportDossierResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// AddFollowUp operation middleware
+func (sh *strictHandler) AddFollowUp(ctx echo.Context, adjudication AdjudicationId, params AddFollowUpParams) error {
+	var request AddFollowUpRequestObject
+
+	request.Adjudication = adjudication
+	request.Params = params
+
+	var body AddFollowUpJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.AddFollowUp(ctx.Request().Context(), request.(AddFollowUpRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "AddFollowUp")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(AddFollowUpResponseObject); ok {
+		return validResponse.VisitAddFollowUpResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}
@@ -18091,6 +18726,56 @@ func (sh *strictHandler) ConfirmPresence(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(ConfirmPresenceResponseObject); ok {
 		return validResponse.VisitConfirmPresenceResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ListMyReferrals operation middleware
+func (sh *strictHandler) ListMyReferrals(ctx echo.Context, params ListMyReferralsParams) error {
+	var request ListMyReferralsRequestObject
+
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListMyReferrals(ctx.Request().Context(), request.(ListMyReferralsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListMyReferrals")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ListMyReferralsResponseObject); ok {
+		return validResponse.VisitListMyReferralsResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// GetMyShift operation middleware
+func (sh *strictHandler) GetMyShift(ctx echo.Context, params GetMyShiftParams) error {
+	var request GetMyShiftRequestObject
+
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetMyShift(ctx.Request().Context(), request.(GetMyShiftRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetMyShift")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(GetMyShiftResponseObject); ok {
+		return validResponse.VisitGetMyShiftResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

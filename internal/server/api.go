@@ -77,6 +77,7 @@ func (s *server) apiDeps() api.Deps {
 		ClusterAdmin: node,
 		Services:     node,
 		Holders:      node,
+		Referrals:    node,
 
 		Entries:       reg,
 		Reports:       reg,

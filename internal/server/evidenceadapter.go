@@ -177,6 +177,9 @@ func findReferences(h *dossier.Hit) (people []string, calibration string, err er
 	for _, s := range h.Record.Steps {
 		people = append(people, s.By)
 	}
+	for _, f := range h.Record.FollowUps {
+		people = append(people, f.By)
+	}
 	for _, l := range h.Logs {
 		for i := range l.Events {
 			ev, err := l.Events[i].Open()

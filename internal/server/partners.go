@@ -29,6 +29,8 @@ func (s *server) openFeeds(context.Context) (err error) {
 		File:        blobs.Piece,
 		Keep:        blobs.Put,
 		Lost:        blobs.Lost,
+		Attach:      s.node.Attach,
+		Referrals:   s.node.Referrals,
 		Disclosed:   audit.recordFetch,
 		TakenBack:   audit.recordBackfill,
 		UpgradeWait: 10 * time.Minute,

@@ -1,0 +1,114 @@
+package api
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"vigie/api/gen"
+	"vigie/watchlist"
+)
+
+func (j *judgedFake) Attach(a *watchlist.Attachment) error {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.attached = append(j.attached, a)
+	return nil
+}
+
+func (j *judgedFake) Attachment(_ context.Context, a *watchlist.Adjudication) (*watchlist.Attachment, watchlist.AttachmentState, error) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	for _, x := range j.attached {
+		if x.Record == a.ID {
+			return x, watchlist.AttachmentPresent, nil
+		}
+	}
+	return nil, watchlist.AttachmentAbsent, nil
+}
+
+func (j *judgedFake) Referrals(context.Context, watchlist.ReferralQuery) ([]watchlist.Referral, bool, error) {
+	return nil, true, nil
+}
+
+// TestOnlyAReferralTakesAnAttachment: nobody stores a traveller without having searched and referred them, only people of
+// the second line see them, and no command, audit event or log holds anything of them.
+func TestOnlyAReferralTakesAnAttachment(t *testing.T) {
+	r := newRig(t)
+	searcher, colleague, second := r.account("one", officer), r.account("two", officer), r.account("three", watchlist.RoleSupervisor)
+	lead := r.leadFor(searcher)
+	give := func(token, verdict string) gen.VerdictTaken {
+		return decode[gen.VerdictTaken](t, r.want(200, ask{method: "POST", path: judgedPath, token: token, body: verdictOn(&lead, verdict)}))
+	}
+	if give(colleague, "possible").AttachToken != "" {
+		t.Error("who did not search may attach")
+	}
+	taken := give(searcher, "possible")
+	path := judgedPath + "/" + taken.Id + "/attachment"
+	body := map[string]any{"token": taken.AttachToken, "traveller": map[string]any{"names": []string{"Plantedname"}}}
+	for name, a := range map[string]ask{
+		"another account": {method: "PUT", path: path, token: colleague, body: body},
+		"another record":  {method: "PUT", path: samplePath.Replace(judgedPath + "/:adjudication/attachment"), token: searcher, body: body},
+	} {
+		if p := r.problem("invalid", a); p.Errors[0].Pointer != "/token" || len(r.w.judged.attached) > 0 {
+			t.Errorf("%s: %+v", name, p.Errors)
+		}
+	}
+	r.want(204, ask{method: "PUT", path: path, token: searcher, body: body})
+
+	r.problem("forbidden", ask{method: "GET", path: path, token: searcher})
+	r.problem("forbidden", ask{method: "GET", path: path, role: watchlist.RoleAuditor})
+	r.problem("people_only", ask{method: "GET", path: path, role: admin})
+	got := decode[gen.Attachment](t, r.want(200, ask{method: "GET", path: path, token: second}))
+	if e := r.lastEvent(); got.Traveller.Names[0] != "Plantedname" || e.Operation != "getAttachment" || e.Subject != "adjudication:"+taken.Id {
+		t.Errorf("%+v, event %+v", got, e)
+	}
+	if all := jsonText(t, r.w.log) + jsonText(t, r.w.events) + r.log.String(); strings.Contains(all, "Planted") {
+		t.Error("the traveller is in a command, an audit event or the log")
+	}
+	if give(searcher, "not_same_person").AttachToken != "" {
+		t.Error("a traveller who is ruled out may be stored")
+	}
+}
+
+// TestQueueNamesEntryAndOfficer: the second line reads names in its queue; an auditor, who may read no entry, gets none.
+func TestQueueNamesEntryAndOfficer(t *testing.T) {
+	r := newRig(t)
+	r.account("one", officer)
+	id := watchlist.EntryID(r.enrolled())
+	r.w.judged.list = []watchlist.Adjudication{{
+		ID: "SEN-0192f0c1-6666-8abc-8def-0123456789ab", Status: watchlist.VerdictPossible, Index: 1,
+		Encounter: watchlist.Encounter{Entry: id, By: "one", Band: watchlist.BandStrong},
+	}}
+	e, err := r.w.Entry(id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for role, want := range map[watchlist.Role]string{watchlist.RoleSupervisor: e.Names[0].Full, watchlist.RoleAuditor: ""} {
+		got := decode[gen.AdjudicationList](t, r.want(200, ask{method: "GET", path: judgedPath + "?entry_id=" + string(id), role: role})).Items
+		if len(got) != 1 || got[0].EntryName != want || got[0].SearchedByLogin != "one" {
+			t.Errorf("%s reads %+v", role, got)
+		}
+	}
+}
+
+// TestShiftCountsOwnSearches: the count reaches across pages of the audit log, and ends where the shift began.
+func TestShiftCountsOwnSearches(t *testing.T) {
+	r := newRig(t)
+	token := r.account("one", officer)
+	add := func(n int, by string, hoursAgo int64, outcome watchlist.LeadOutcome) {
+		for range n {
+			r.w.events = append(r.w.events, watchlist.AuditEvent{
+				Seq: uint64(len(r.w.events) + 1), Time: testNow.UnixMilli() - hoursAgo*3_600_000,
+				Kind: watchlist.AuditSearch, Principal: by, Outcome: "ok", LeadOutcome: outcome,
+			})
+		}
+	}
+	add(5, "one", 13, watchlist.OutcomeRefer)
+	add(3, "one", 11, watchlist.OutcomeRefer)
+	add(7, "two", 2, watchlist.OutcomeRefer)
+	add(2*shiftPage, "one", 1, watchlist.OutcomeNone)
+	if got := decode[gen.Shift](t, r.want(200, ask{method: "GET", path: "/v1/me/shift", token: token})); got.Searches != 2*shiftPage+3 || got.Alerts != 3 {
+		t.Errorf("%+v", got)
+	}
+}
