@@ -25,9 +25,11 @@ func HitCmd(env *cli.Env) *cobra.Command {
 	cmd := cli.Group("hit", "Say what became of a lead, and follow the second line's queue",
 		`A lead becomes a hit when a person confirms it: two, where the entry asks to hold,
 refuse or search somebody. Every verdict is kept with who, when, where and on what
-ground, and with nothing of the traveller. Entries that ask for a discreet check are not
-shown to officers; what was found on them waits here for the second line.`,
+ground. A referral can carry the traveller's photo and data, for the second line alone.
+Entries that ask for a discreet check are not shown to officers; what was found on them
+waits here for the second line.`,
 		hitReportCmd(env), hitListCmd(env), hitWatchCmd(env), hitShowCmd(env), hitDecideCmd(env), hitClearCmd(env), hitExportCmd(env),
+		hitTravellerCmd(env), hitFollowUpCmd(env), hitAwaitCmd(env), hitShiftCmd(env),
 		hitReportsCmd(env), hitAcknowledgeCmd(env), hitWebhookCmd(env))
 	env.AddLinkFlags(cmd)
 	return cmd
@@ -68,14 +70,20 @@ func (f *verdictFlags) input() (in client.DecisionInput, err error) {
 }
 
 func hitReportCmd(env *cli.Env) *cobra.Command {
-	f, file, entry, rank := &verdictFlags{}, "", "", 1
+	f, traveller, file, entry, rank := &verdictFlags{}, &travellerFlags{}, "", "", 1
 	cmd := &cobra.Command{
 		Use: "report --lead FILE", Short: "Say what became of a candidate of a lead", Args: cli.NoArgs,
 		Long: `Reads a lead as 'vigie match … --json' printed it; any node takes it. The verdict
 possible passes the candidate on to the second line. A node that is cut off keeps the
-verdict and sends it on when the link is back.`,
+verdict and sends it on when the link is back. Reported documents are ranked after the
+candidates: confirmed says that it is the reported document, not_same_person that it is
+another.
+
+A referral carries what the lead's MRZ says of the traveller, and what --photo,
+--document-photo, --name, --birth and --number add. It stands if they can't be sent.`,
 		Example: `  vigie match photo probe.jpg --purpose border_check --reason 'lane 3' --json >lead.json
-  vigie hit report --lead lead.json --rank 1 --verdict not_same_person --ground face_compared,document_examined`,
+  vigie hit report --lead lead.json --rank 1 --verdict not_same_person --ground face_compared,document_examined
+  vigie hit report --lead lead.json --verdict possible --photo probe.jpg`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			in, err := f.input()
 			if err != nil {
@@ -86,10 +94,9 @@ verdict and sends it on when the link is back.`,
 				return err
 			}
 			if entry == "" {
-				if rank < 1 || rank > len(lead.Candidates) {
-					return cli.Usagef("--rank: the lead has %d candidates", len(lead.Candidates))
+				if entry, err = pickRanked(lead, rank); err != nil {
+					return err
 				}
-				entry = lead.Candidates[rank-1].EntryId
 			}
 			c := env.Client()
 			out, err := cli.Answer[client.VerdictTaken](c.GiveVerdict(cmd.Context(), &client.GiveVerdictParams{IdempotencyKey: cli.IdempotencyKey()},
@@ -97,15 +104,37 @@ verdict and sends it on when the link is back.`,
 			if err != nil {
 				return err
 			}
-			return printVerdict(env, out)
+			if err := printVerdict(env, out); err != nil {
+				return err
+			}
+			traveller.attach(cmd.Context(), env, lead, out)
+			return nil
 		},
 	}
 	f.add(cmd)
+	traveller.add(cmd)
 	cmd.Flags().StringVar(&file, "lead", "", "file with the lead, - for standard input (required)")
 	cmd.Flags().IntVar(&rank, "rank", rank, "which candidate")
-	cmd.Flags().StringVar(&entry, "entry", "", "which candidate, by the id of its entry")
+	cmd.Flags().StringVar(&entry, "entry", "", "which candidate, by the id of its entry; or which document, by the id of its report")
 	_ = cmd.MarkFlagFilename("lead", "json")
 	return cmd
+}
+
+// pickRanked returns the id of a lead's candidate or, after the candidates, of a reported document.
+func pickRanked(lead *client.Lead, rank int) (string, error) {
+	var ids []string
+	for _, c := range lead.Candidates {
+		ids = append(ids, c.EntryId)
+	}
+	for _, d := range lead.Documents {
+		if d.Kind != client.DocumentFindingKindNear {
+			ids = append(ids, d.ReportId)
+		}
+	}
+	if rank < 1 || rank > len(ids) {
+		return "", cli.Usagef("--rank: the lead has %d candidates and %d reported documents", len(lead.Candidates), len(ids)-len(lead.Candidates))
+	}
+	return ids[rank-1], nil
 }
 
 // readLead reads a lead that 'vigie match --json' printed.

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -16,10 +17,10 @@ import (
 const watchSeconds = 25
 
 func hitListCmd(env *cli.Env) *cobra.Command {
-	status, before, all, limit := "possible", "", false, 100
+	status, before, entry, all, limit := "possible", "", "", false, 100
 	cmd := &cobra.Command{
 		Use: "list", Short: "List what waits for the second line, or the hits", Args: cli.NoArgs,
-		Example: "  vigie hit list\n  vigie hit list --status confirmed",
+		Example: "  vigie hit list\n  vigie hit list --status confirmed --entry SEN-0192f0c1-…",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if all {
 				status = ""
@@ -28,12 +29,12 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 			}
 			c := env.Client()
 			list, err := cli.Answer[client.AdjudicationList](c.ListAdjudications(cmd.Context(),
-				&client.ListAdjudicationsParams{Status: client.Verdict(status), Before: before, Limit: limit}))
+				&client.ListAdjudicationsParams{Status: client.Verdict(status), EntryId: entry, Before: before, Limit: limit}))
 			if err != nil {
 				return err
 			}
 			return env.Emit(list, func(w io.Writer) {
-				cli.Row(w, "CHANGED", "STATUS", "ACTION", "POST", "SEARCHED", "BAND", "ENTRY", "RECORD")
+				cli.Row(w, "CHANGED", "STATUS", "ACTION", "POST", "SEARCHED", "BAND", "ENTRY", "RECORD", "OFFICER", "ABOUT")
 				for _, a := range list.Items {
 					writeHitRow(w, &a)
 				}
@@ -43,6 +44,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.StringVar(&status, "status", status, strings.Join(verdicts, ", "))
+	f.StringVar(&entry, "entry", "", "only records on this entry, at all posts")
 	f.BoolVar(&all, "all", false, "records of every status")
 	f.IntVar(&limit, "limit", limit, "most records to show, 1 to 500")
 	f.StringVar(&before, "before", "", "go on where the last page ended")
@@ -51,19 +53,41 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 
 func writeHitRow(w io.Writer, a *client.Adjudication) {
 	cli.Row(w, cli.FormatTime(a.ChangedAt), hitStatus(a), cli.Dash(string(a.Action)), cli.Dash(a.Post),
-		cli.FormatTime(a.SearchedAt), a.Band, a.EntryId, a.Id)
+		cli.FormatTime(a.SearchedAt), a.Band, a.EntryId, a.Id, cmp.Or(a.SearchedByLogin, a.SearchedBy),
+		describeSubject(a.EntryName, &a.Document))
 }
 
 // hitStatus describes the state of a record for a table cell.
 func hitStatus(a *client.Adjudication) string {
-	out := string(a.Status)
-	if a.Awaits {
-		out += ", one more must confirm"
+	var last client.Measure
+	if n := len(a.FollowUps); n > 0 {
+		last = a.FollowUps[n-1].Measure
 	}
+	out := describeStatus(a.Status, a.Awaits, last)
 	if a.Discreet {
 		out += ", DISCREET"
 	}
 	return out
+}
+
+// describeStatus words a verdict with what is still needed and what followed.
+func describeStatus(status client.Verdict, awaits bool, last client.Measure) string {
+	out := string(status)
+	if awaits {
+		out += ", one more must confirm"
+	}
+	if last != "" {
+		out += ", " + string(last)
+	}
+	return out
+}
+
+// describeSubject names the listed person or the reported document that a record is about.
+func describeSubject(name string, d *client.ReferredDocument) string {
+	if d.ReportId == "" {
+		return cli.Dash(name)
+	}
+	return strings.Join(strings.Fields(fmt.Sprintf("document %s %s %s", d.Number, d.Issuer, d.Status)), " ")
 }
 
 func hitWatchCmd(env *cli.Env) *cobra.Command {
@@ -133,8 +157,10 @@ func hitShowCmd(env *cli.Env) *cobra.Command {
 func writeHit(w io.Writer, a *client.Adjudication) {
 	cli.Row(w, "record", a.Id)
 	cli.Row(w, "status", hitStatus(a))
+	cli.Row(w, "about", describeSubject(a.EntryName, &a.Document))
 	cli.Fieldf(w, "entry", "%s, revision %d, action %s", a.EntryId, a.Revision, cli.Dash(string(a.Action)))
-	cli.Fieldf(w, "came up", "%s at %s, searched by %s", cli.FormatTime(a.SearchedAt), cli.Dash(a.Post), a.SearchedBy)
+	cli.Fieldf(w, "came up", "%s at %s, searched by %s", cli.FormatTime(a.SearchedAt), cli.Dash(a.Post),
+		describeAccount(a.SearchedBy, a.SearchedByLogin))
 	cli.Fieldf(w, "lead", "%s, carried by %s, query %s on node %.8s", a.Band, cli.Dash(cli.Join(a.CarriedBy)), a.QueryId, a.Node)
 	for _, s := range a.Steps {
 		how := ""
@@ -145,10 +171,13 @@ func writeHit(w io.Writer, a *client.Adjudication) {
 			how += ", too late to count"
 		}
 		cli.Fieldf(w, "verdict", "%s on %s, %s by %s (%s) at %s%s",
-			s.Verdict, cli.Dash(cli.Join(s.Grounds)), cli.FormatTime(s.At), s.By, s.Role, cli.Dash(s.Post), how)
+			s.Verdict, cli.Dash(cli.Join(s.Grounds)), cli.FormatTime(s.At), describeAccount(s.By, s.ByLogin), s.Role, cli.Dash(s.Post), how)
 		if s.Note != "" {
 			cli.Row(w, "", s.Note)
 		}
+	}
+	for _, f := range a.FollowUps {
+		cli.Fieldf(w, "followed", "%s, recorded %s by %s", f.Measure, cli.FormatTime(f.At), describeAccount(f.By, f.ByLogin))
 	}
 	if c := a.Clearance; !c.Until.IsZero() {
 		what := "ruled out"
@@ -159,6 +188,9 @@ func writeHit(w io.Writer, a *client.Adjudication) {
 	}
 	cli.Row(w, "kept until", cli.FormatTime(a.KeepUntil))
 }
+
+// describeAccount gives an account's id, after its login if that is known.
+func describeAccount(id, login string) string { return strings.TrimSpace(login + " " + id) }
 
 func hitReportsCmd(env *cli.Env) *cobra.Command {
 	waiting := false

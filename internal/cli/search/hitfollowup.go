@@ -1,0 +1,41 @@
+package search
+
+import (
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+// measures are the values of --measure, as the API contract lists them.
+var measures = []string{"arrested", "refused", "handed_over", "released"}
+
+func hitFollowUpCmd(env *cli.Env) *cobra.Command {
+	measure := ""
+	cmd := &cobra.Command{
+		Use: "follow-up RECORD", Short: "Record what followed a confirmed hit",
+		Args:    cli.ExactArgs(1, "the id of a hit; 'vigie hit list --status confirmed' shows them"),
+		Long:    "For the second line. A hit may have several measures, such as an arrest and then a handover.\nNone is ever removed.",
+		Example: "  vigie hit follow-up SEN-0192f0c1-… --measure handed_over",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if measure == "" {
+				return cli.Usagef("say what was done: --measure %s", strings.Join(measures, "|"))
+			}
+			if err := cli.OneOf("--measure", measure, measures); err != nil {
+				return err
+			}
+			out, err := cli.Answer[client.ClearanceWritten](env.Client().AddFollowUp(cmd.Context(), args[0],
+				&client.AddFollowUpParams{IdempotencyKey: cli.IdempotencyKey()}, client.FollowUpInput{Measure: client.Measure(measure)}))
+			if err != nil {
+				return err
+			}
+			return env.Emit(out, func(w io.Writer) { cli.Row(w, "Recorded: "+measure+".") })
+		},
+	}
+	cmd.Flags().StringVar(&measure, "measure", "", strings.Join(measures, ", ")+" (required)")
+	cli.CompleteFlag(cmd, "measure", measures)
+	return cmd
+}

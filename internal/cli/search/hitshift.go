@@ -1,0 +1,111 @@
+package search
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+const (
+	// maxShiftHours is how far back the API lists an account's referrals.
+	maxShiftHours = 72
+	// awaitPause is how long 'vigie hit await' pauses after an answer without news.
+	awaitPause = 2 * time.Second
+	linkDown   = "The link is down: decisions may be missing. Ask the second line in person."
+)
+
+// shiftOutput is what 'vigie hit shift --json' prints.
+type shiftOutput struct {
+	client.Shift
+	Referrals []client.Referral `json:"referrals"`
+	Current   bool              `json:"current"`
+}
+
+func hitShiftCmd(env *cli.Env) *cobra.Command {
+	hours := 12
+	cmd := &cobra.Command{
+		Use: "shift", Short: "Count your own checks, and list what became of your leads", Args: cli.NoArgs,
+		Example: "  vigie hit shift --hours 8",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if hours < 1 || hours > maxShiftHours {
+				return cli.Usagef("--hours: give 1 to %d", maxShiftHours)
+			}
+			c := env.Client()
+			shift, err := cli.Answer[client.Shift](c.GetMyShift(cmd.Context(), &client.GetMyShiftParams{Hours: hours}))
+			if err != nil {
+				return err
+			}
+			list, err := cli.Answer[client.ReferralList](c.ListMyReferrals(cmd.Context(), &client.ListMyReferralsParams{Hours: hours}))
+			if err != nil {
+				return err
+			}
+			out := shiftOutput{Shift: *shift, Referrals: list.Items, Current: list.Current}
+			return env.Emit(out, func(w io.Writer) { writeShift(w, &out) })
+		},
+	}
+	cmd.Flags().IntVar(&hours, "hours", hours, "how far to look back")
+	return cmd
+}
+
+func writeShift(w io.Writer, s *shiftOutput) {
+	cli.Row(w, fmt.Sprintf("Since %s: %d searches at this node, %d with an alert.", cli.FormatTime(s.Since), s.Searches, s.Alerts))
+	if !s.Current {
+		cli.Row(w, linkDown)
+	}
+	if len(s.Referrals) > 0 {
+		cli.Row(w, "SEARCHED", "STATUS", "ABOUT", "RECORD")
+	}
+	for _, r := range s.Referrals {
+		cli.Row(w, cli.FormatTime(r.SearchedAt), describeStatus(r.Status, r.Awaits, r.Measure), describeSubject(r.EntryName, &r.Document), r.Id)
+	}
+}
+
+func hitAwaitCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "await RECORD", Short: "Wait until the second line has answered your referral",
+		Args: cli.ExactArgs(1, "the id of a record, as 'vigie hit report' printed it"),
+		Long: "Ends with a decision, or when somebody has confirmed and another person must.",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, ctx := env.Client(), cmd.Context()
+			for seen, warned := "", false; ; {
+				list, err := cli.Answer[client.ReferralList](c.ListMyReferrals(ctx,
+					&client.ListMyReferralsParams{Hours: maxShiftHours, Seen: seen, Wait: watchSeconds}))
+				if err != nil {
+					return err
+				}
+				i := slices.IndexFunc(list.Items, func(r client.Referral) bool { return r.Id == args[0] })
+				switch {
+				case i >= 0 && (list.Items[i].Status != "possible" || list.Items[i].Awaits):
+					return printAnswer(env, &list.Items[i])
+				case !warned && !list.Current:
+					env.Note(linkDown)
+					warned = true
+				case !warned && i < 0:
+					env.Note("This is none of your referrals of the last 72 hours, or it has not arrived yet; waiting. 'vigie hit shift' lists them.")
+					warned = true
+				}
+				if list.Version == seen {
+					select {
+					case <-ctx.Done():
+					case <-time.After(awaitPause):
+					}
+				}
+				seen = list.Version
+			}
+		},
+	}
+}
+
+func printAnswer(env *cli.Env, r *client.Referral) error {
+	return env.Emit(r, func(w io.Writer) {
+		cli.Row(w, "record", r.Id)
+		cli.Row(w, "status", describeStatus(r.Status, r.Awaits, r.Measure))
+		cli.Row(w, "next", r.Advice.Fr)
+	})
+}
