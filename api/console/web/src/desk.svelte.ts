@@ -1,8 +1,10 @@
 import { tick } from 'svelte'
+import { readOutcome } from './outcome'
 import { countForeign } from './reader/layout'
 import { shareLine } from './reader/lines'
 import { session } from './session.svelte'
 import { traveller, zoneLines } from './traveller.svelte'
+import type { VerdictForm } from './verdict.svelte'
 import { t } from './words.svelte'
 
 /** Gives the reason that counts when none was typed. */
@@ -10,6 +12,9 @@ export const usualReason = () => session.me?.usual_reason || [t('why.reason.defa
 
 /** What going on would lose: a chosen verdict, a lead without one, the alert on a document, or what was entered and not searched. */
 export type Loss = 'verdict' | 'lead' | 'document' | 'unsearched'
+
+/** Whether the second line has decided meanwhile, so that a verdict that was only chosen is no loss. */
+const isDecided = (form: VerdictForm) => Boolean(form.answer && form.answer.status !== 'possible')
 
 /** How the desk goes from one traveller to the next, at a touch or at a scan. */
 class Desk {
@@ -27,13 +32,14 @@ class Desk {
   /** What the result on the screen still needs from the officer. */
   get unfinished(): Loss | null {
     if (traveller.state !== 'answered') return null
-    if (Object.values(traveller.verdicts).some((form) => form.verdict && !form.sending)) return 'verdict'
-    return traveller.undecided.length ? 'lead' : null
+    if (Object.values(traveller.verdicts).some((form) => form.verdict && !form.sending && !isDecided(form))) return 'verdict'
+    if (!traveller.lead || !traveller.undecided.length) return null
+    return readOutcome(traveller.lead) === 'document' ? 'document' : 'lead'
   }
 
   /** Says what a scan of these lines would lose. */
   private findLoss(lines: string[]): Loss | null {
-    if (traveller.state === 'answered') return this.unfinished ?? (traveller.reported.length ? 'document' : null)
+    if (traveller.state === 'answered') return this.unfinished
     if (traveller.state === 'waiting' || traveller.amended) return 'unsearched'
     // A photo or typed data that came with another document may be another person's.
     const before = zoneLines(traveller.zone)

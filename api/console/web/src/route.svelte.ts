@@ -13,7 +13,7 @@ session.onwipe.add(() => {
 })
 
 /** The screens that whoever is signed in may use. */
-export const allowed = () => screens.filter((s) => session.may(s.may))
+export const allowed = () => screens.filter((s) => session.may(s.may) && (!s.role || s.role === session.me?.role))
 
 /** The screen that is open, undefined for accounts without any, and the id behind it. */
 export const route = {

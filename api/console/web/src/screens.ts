@@ -1,4 +1,6 @@
 import type { Component } from 'svelte'
+import type { Schemas } from './api'
+import { referrals } from './referrals.svelte'
 import Officer from './screens/Officer.svelte'
 import { session } from './session.svelte'
 import type { Key } from './words.svelte'
@@ -15,6 +17,8 @@ export type Screen = {
   title: Key
   /** The permission that it needs. */
   may: string
+  /** The only role that it is for, if other roles with that permission have a better screen. */
+  role?: Schemas['Role']
   /** Gives its component; what officers don't use is loaded when it is opened. */
   load: () => Promise<{ default: Component<{ id: string }> | Component }>
   /** How much waits there, and what keeps that number true while somebody is signed in. */
@@ -25,6 +29,10 @@ export type Screen = {
 /** Every screen, in the order of the navigation. One starts at the first that one may use. */
 export const screens: Screen[] = [
   { at: 'search', title: 'nav.search', may: 'match.run', load: async () => ({ default: Officer }) },
+  {
+    at: 'shift', title: 'nav.shift', may: 'verdicts.give', role: 'officer', load: () => import('./shift/Shift.svelte'),
+    waiting: () => referrals.unseen.length,
+  },
   {
     at: 'second', title: 'nav.second', may: 'verdicts.read', load: () => import('./second/Queue.svelte'),
     waiting: () => session.waiting, watch: async () => (await import('./second/queue.svelte')).queue.start(),

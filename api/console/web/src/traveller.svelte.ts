@@ -1,10 +1,11 @@
 import { answer, api, Refused, type Schemas, Unreachable } from './api'
-import { listPassing, readOutcome } from './outcome'
+import { readOutcome } from './outcome'
 import type { DocumentReading } from './page/read'
 import { base64, type Photo } from './photo'
+import { createVerdicts, listReferable } from './referral'
 import { session } from './session.svelte'
 import { playOutcome } from './sound'
-import { VerdictForm } from './verdict.svelte'
+import type { VerdictForm } from './verdict.svelte'
 
 const patience = 90_000
 
@@ -13,10 +14,6 @@ export const zoneLines = (text: string) => text.toUpperCase().split('\n').map((l
 
 /** What searches at this post are for. */
 export const usualPurpose = () => session.me?.usual_purpose ?? 'border_check'
-
-const verdictOn = (lead: Schemas['Lead'], entry: string) =>
-  new VerdictForm((said, key, signal) =>
-    api.POST('/v1/adjudications', { params: { header: { 'Idempotency-Key': key } }, body: { receipt: lead.receipt ?? '', entry_id: entry, ...said }, signal }))
 
 /** What is typed about the traveller at the desk, and the lead that came back. It lives in memory alone. */
 class Traveller {
@@ -60,7 +57,7 @@ class Traveller {
   /** What the lead was asked with. */
   asked = $state.raw<Schemas['EvidenceKind'][]>([])
   problem = $state.raw<Refused | null>(null)
-  /** What is said of each candidate, by its entry. */
+  /** What is said of each candidate and reported document, by the id of its entry or report. */
   verdicts = $state.raw<Record<string, VerdictForm>>({})
   private call: AbortController | null = null
   /** A photo that is being made, which takes a cheap tablet a moment. */
@@ -94,15 +91,10 @@ class Traveller {
     return Boolean(this.searched && this.typed && this.typed !== this.searched.typed)
   }
 
-  /** The verdicts that are still to be given on the candidates who pass the threshold. */
+  /** The verdicts that are still to be given on the candidates who pass the threshold, and on reported documents. */
   get undecided() {
-    const passing = this.lead && session.may('verdicts.give') ? listPassing(this.lead) : []
-    return passing.flatMap((c) => this.verdicts[c.entry_id] ?? []).filter((form) => !form.said && !form.sending)
-  }
-
-  /** The reports on the traveller's documents. A number that is only near a reported one is none. */
-  get reported() {
-    return this.lead?.documents?.filter((found) => found.kind !== 'near') ?? []
+    const ids = this.lead && session.may('verdicts.give') ? listReferable(this.lead) : []
+    return ids.flatMap((id) => this.verdicts[id] ?? []).filter((form) => !form.said && !form.sending)
   }
 
   get birth() {
@@ -283,13 +275,12 @@ class Traveller {
     const late = setTimeout(() => call.abort(), patience)
     try {
       const begun = performance.now()
-      const lead = await this.send(this.request(usual), call.signal)
+      const request = this.request(usual)
+      const lead = await this.send(request, call.signal)
       if (this.call !== call) return
       this.took = performance.now() - begun + (this.photo?.took ?? 0)
       this.asked = this.kinds(lead)
-      this.verdicts = Object.fromEntries(lead.candidates.map((c) => [c.entry_id, verdictOn(lead, c.entry_id)]))
-      const all = Object.values(this.verdicts)
-      for (const v of all) v.others = all.filter((o) => o !== v)
+      this.verdicts = createVerdicts(lead, { request, photo: this.photo, face: this.face, portrait: this.portrait })
       this.lead = lead
       this.state = 'answered'
       playOutcome(readOutcome(lead))

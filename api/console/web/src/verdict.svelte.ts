@@ -1,11 +1,19 @@
 import type { Answer, Schemas } from './api'
+import { referrals } from './referrals.svelte'
 import { surely } from './surely'
+import { t } from './words.svelte'
 
 type Verdict = Schemas['Verdict']
 
 /** In the order of their keys, Alt+1 to Alt+4. */
 export const verdicts = ['possible', 'confirmed', 'not_same_person', 'inconclusive'] as const
 export const grounds = ['face_compared', 'document_examined', 'interview', 'fingerprints', 'owner_consulted'] as const
+
+/** Words a verdict on a person, or on a reported document. */
+export const nameVerdict = (verdict: Verdict, onDocument = false) =>
+  t(onDocument && (verdict === 'confirmed' || verdict === 'not_same_person') ? `verdict.document.${verdict}` : `verdict.${verdict}`)
+
+type Send = (said: Schemas['DecisionInput'], key: string, signal: AbortSignal) => Promise<Answer<Schemas['VerdictTaken']>>
 
 /** What somebody says of one candidate, and what the node made of it. It outlives the lock. */
 export class VerdictForm {
@@ -22,8 +30,28 @@ export class VerdictForm {
   /** The other candidates of the lead, and whether they are ruled out by the same word. */
   others = $state.raw<VerdictForm[]>([])
   them = $state(false)
+  /** How far the traveller's photo and data have come after a referral. */
+  attachment = $state<'' | 'sending' | 'sent' | 'failed'>('')
+  /** The last verdict that was taken. Unlike `taken` it stays while another one is chosen. */
+  last = $state.raw<Schemas['VerdictTaken'] | null>(null)
+  /** Whether a verdict of this form has passed its candidate on. */
+  private referred = $state(false)
 
-  constructor(private readonly send: (said: Schemas['DecisionInput'], key: string, signal: AbortSignal) => Promise<Answer<Schemas['VerdictTaken']>>) {}
+  constructor(private readonly send: Send, readonly ontaken?: (taken: Schemas['VerdictTaken']) => void) {}
+
+  /** What came of it since this form passed its candidate on: a decision, or a confirmation that needs a second one. */
+  get answer(): Schemas['Referral'] | undefined {
+    const isOpen = this.referred && (this.said === 'possible' || this.said === 'confirmed')
+    const now = isOpen ? referrals.items?.find((r) => r.id === this.last?.id) : undefined
+    return now && (now.status !== 'possible' || (now.awaits && this.said !== 'confirmed')) ? now : undefined
+  }
+
+  /** How the record stands as far as this device knows; undefined before a verdict. */
+  get status(): Verdict | undefined {
+    // The node calls every verdict that it keeps possible, but one that rules a candidate out is acted on at once.
+    if (this.last?.kept && !this.last.attach_token && this.said) return this.said
+    return this.answer?.status ?? this.last?.status
+  }
 
   /** Passing a candidate on needs no ground; any other verdict rests on something. */
   choose(verdict: Verdict) {
@@ -52,11 +80,13 @@ export class VerdictForm {
       }
     }
     try {
-      this.taken = await surely((key, signal) => this.send(said, key, signal))
+      this.taken = this.last = await surely((key, signal) => this.send(said, key, signal))
       this.said = verdict
+      this.referred ||= Boolean(this.taken.attach_token)
       this.verdict = this.note = ''
       this.grounds = []
       this.them = false
+      this.ontaken?.(this.taken)
     } catch (e) {
       this.problem = e
     }

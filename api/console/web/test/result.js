@@ -31,7 +31,7 @@ async function inspect(page, name) {
   await page.setViewportSize(sizes.phone)
 }
 
-test('the first screen of a lead has the traveller, the instruction, all warnings, the photos and the button that refers', async () => {
+test('the first screen of a lead has the traveller, the instruction, all warnings, the photos and the verdict buttons', async () => {
   const describe = (full, more) => ({ action: 'arrest', names: [{ kind: 'primary', full }], births: [{ date: '1981-06-09' }], ...more })
   const entries = [
     await world.cluster.entry(describe('Ismaila XORBANE', { warnings: ['armed'], contact: 'Brigade de Rosso, 800 00 17' }), portraits[3]),
@@ -45,8 +45,10 @@ test('the first screen of a lead has the traveller, the instruction, all warning
   await inspect(page, 'refer')
   await expectInSight(page, [
     'XORBANE ISMAILA', '09/06/1981 · B20481937', 'Orientez le voyageur', 'Peut être armé', 'Risque de fuite', 'Brigade de Rosso',
-    page.locator('.pair'),
+    page.locator('.pair'), page.locator('.offer').first(),
   ])
+  const [photos, offer] = await Promise.all(['.frame', '.verdict'].map((part) => page.locator(part).first().boundingBox()))
+  assert.ok(photos.y + photos.height <= offer.y, `the verdict buttons at ${offer.y} cover the photos, down to ${photos.y + photos.height}`)
   assert.equal(await page.locator('.evidence').first().isVisible(), false)
   assert.equal(await page.getByRole('button', { name: 'Même personne' }).first().locator('.sign').innerText(), '=')
   await shot(page, 'result-refer-whole', { fullPage: true })
@@ -98,12 +100,12 @@ test('the outcomes differ in words, icon, colour and sound, and a stolen passpor
 
   await scan(page, makeZone('VAMZOLI<<PERPETUA', 'S61937204').join('\n'))
   await noteOutcome('Document signalé')
-  await expectInSight(page, ['Conduisez le voyageur et son document', 'signalé volé'])
-  assert.equal(await readMainButton(page), '')
+  await expectInSight(page, ['Conduisez le voyageur et son document', 'signalé volé', page.locator('.offer')])
+  assert.equal(await readMainButton(page), 'Envoyer en deuxième ligne')
   await inspect(page, 'document')
   // The next scan does not wipe the alert away.
   await scan(page, passports.wanted)
-  await page.getByRole('dialog', { name: 'Le document précédent est signalé' }).getByRole('button', { name: 'Continuer' }).click()
+  await page.getByRole('dialog', { name: 'Ce document est signalé' }).getByRole('button', { name: 'Continuer' }).click()
   await noteOutcome(fr.lead)
 
   await page.getByRole('button', { name: 'Voyageur suivant' }).click()

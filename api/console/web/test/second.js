@@ -25,7 +25,7 @@ async function second(login, options = desktop) {
   return t
 }
 
-test('whoever has several screens goes from one to the other, and an officer has one', async () => {
+test('whoever has several screens goes from one to the other, and an officer has no queue', async () => {
   const { page, context, wrong } = await second('binta')
   assert.equal(await page.evaluate(() => document.activeElement?.tagName), 'H1')
   await page.reload()

@@ -51,14 +51,17 @@
   </header>
   {#if c.limited}<p class="caveats"><span aria-hidden="true">▲</span> {advice(c.limited.notice)}</p>{/if}
   {#if c.cleared}<p class="caveats"><span aria-hidden="true">▲</span> {advice(c.cleared.advice)}</p>{/if}
-  {#if (verdict || session.may('photos.read')) && c.faces.length}
-    <Photos entry={c.entry_id} {faces} {probe} receipt={session.may('photos.read') ? undefined : (receipt ?? traveller.lead?.receipt)} />
-  {/if}
-  <p>
-    {t('card.action')}{colon()}<span class="action">{t(`action.${c.action}`)}</span>
-    <span class="category">({t(`category.${c.category}`)})</span>
-  </p>
-  {#if verdict}<Verdict form={verdict} />{/if}
+  <!-- The verdict's buttons stay on the screen while any of this is, and never cover the name or a warning. -->
+  <div>
+    {#if (verdict || session.may('photos.read')) && c.faces.length}
+      <Photos entry={c.entry_id} {faces} {probe} receipt={session.may('photos.read') ? undefined : (receipt ?? traveller.lead?.receipt)} />
+    {/if}
+    <p>
+      {t('card.action')}{colon()}<span class="action">{t(`action.${c.action}`)}</span>
+      <span class="category">({t(`category.${c.category}`)})</span>
+    </p>
+    {#if verdict}<Verdict form={verdict} />{/if}
+  </div>
   <details open={!folded}>
     <summary>{t('card.evidence')}</summary>
     <ul class="evidence">

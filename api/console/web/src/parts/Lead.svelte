@@ -1,14 +1,18 @@
 <script lang="ts">
   import type { Schemas } from '../api'
   import { readOutcome } from '../outcome'
+  import { listReferable } from '../referral'
   import { session } from '../session.svelte'
+  import { playOutcome } from '../sound'
   import { traveller } from '../traveller.svelte'
   import { advice, colon, listed, t, word } from '../words.svelte'
   import Basis from './Basis.svelte'
   import Candidate from './Candidate.svelte'
+  import Decision from './Decision.svelte'
   import NextStep from './NextStep.svelte'
   import Outcome from './Outcome.svelte'
   import Searched from './Searched.svelte'
+  import Verdict from './Verdict.svelte'
   import Warnings from './Warnings.svelte'
 
   let { lead }: { lead: Schemas['Lead'] } = $props()
@@ -19,23 +23,43 @@
   // A scan does not stop at the form, so what is odd about its lines is said here. The expiry has a cue of its own.
   const oddities = $derived(lead.mrz?.advice?.filter((a) => a.code !== 'document_expired') ?? [])
   const cues = $derived([...lead.cues.map((cue) => word('cue', cue.code, cue.reason)), ...oddities.map((a) => advice(a.advice))])
+  let barHeight = $state(0)
+
+  /** The second line's answer that says what to do. Nobody is told to go on while anything about the traveller is open. */
+  const answer = $derived.by(() => {
+    const forms = Object.values(traveller.verdicts)
+    const answers = forms.flatMap((form) => form.answer ?? [])
+    const urgent = answers.find((a) => a.status === 'confirmed') ?? answers.find((a) => a.awaits)
+    const isOpen = forms.some((form) => form.status === 'possible' || form.status === 'confirmed')
+    if (urgent || isOpen || listReferable(lead).some((id) => !traveller.verdicts[id]?.status)) return urgent
+    return answers.find((a) => a.status === 'inconclusive') ?? answers[0]
+  })
+  const answered = $derived(answer?.status)
+  $effect(() => {
+    if (!answered) return
+    scrollTo({ top: 0 })
+    playOutcome(answered === 'confirmed' ? 'refer' : 'need_more')
+  })
 </script>
 
-<section class="lead" aria-labelledby="lead-title">
+<section class="lead" aria-labelledby="lead-title" style:--bar-height="{barHeight}px">
   <Searched {lead} />
-  <Outcome {lead} />
+  {#if answer}<Decision {answer} {lead} />{:else}<Outcome {lead} />{/if}
   <!-- The cards of further candidates begin below the first screen, and their warnings must not. -->
   {#each lead.candidates.slice(1) as candidate (candidate.entry_id)}
     {#if candidate.threshold !== 'below'}<Warnings {candidate} label={t('card.rank', { n: candidate.rank }) + colon()} />{/if}
   {/each}
 
   {#each lead.documents ?? [] as found, i (i)}
+    {@const isFirst = lead.documents?.find((d) => d.report_id === found.report_id && d.kind !== 'near') === found}
+    {@const verdict = isFirst && session.may('verdicts.give') && traveller.verdicts[found.report_id]}
     <div class="finding">
       <strong>
         {readOutcome(lead) === 'document' ? '' : t('finding.title') + colon()}{found.number}{found.number_to ? `–${found.number_to}` : ''}
         {#if found.specimen}({t('card.specimen')}){/if}
       </strong>
       <p>{advice(found.notice)}</p>
+      {#if verdict}<Verdict form={verdict} onDocument />{/if}
     </div>
   {/each}
   {#if cues.length}
@@ -62,5 +86,5 @@
   </p>
   {#if faulty}<p class="problem">{t('lead.better', { advice: advice(faulty) })}</p>{/if}
   <Basis {lead} />
-  <NextStep {lead} />
+  <NextStep {lead} bind:height={barHeight} />
 </section>

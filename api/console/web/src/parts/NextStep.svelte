@@ -2,20 +2,21 @@
   import { tick } from 'svelte'
   import type { Schemas } from '../api'
   import { desk } from '../desk.svelte'
-  import { readOutcome } from '../outcome'
   import { traveller } from '../traveller.svelte'
   import { t } from '../words.svelte'
   import HeldScan from './HeldScan.svelte'
 
   // The bar below a result. Its main button is the one thing to do now, and it has none while a verdict waits to be saved.
-  let { lead }: { lead: Schemas['Lead'] } = $props()
+  // height is the bar's, in pixels.
+  let { lead, height = $bindable() }: { lead: Schemas['Lead']; height: number } = $props()
   const asksMore = $derived(lead.outcome === 'need_more' && !desk.unfinished)
   // The button stays in place while it sends, so that a second touch does not go on to the next traveller.
   let sending = $state(false)
-  // The node records nothing about a reported document, and going on is not what it calls for.
-  const done = $derived(!desk.unfinished && !asksMore && !sending && readOutcome(lead) !== 'document')
+  // While the second line waits for this officer's confirmation, going on is not the thing to do.
+  const awaited = $derived(Object.values(traveller.verdicts).some((form) => form.answer?.awaits))
+  const done = $derived(!desk.unfinished && !asksMore && !sending && !awaited)
 
-  /** Passes every candidate that has no verdict to the second line, and shows what the node says. */
+  /** Passes every candidate and reported document that has no verdict to the second line, and shows what the node says. */
   async function refer() {
     if (sending) return
     sending = true
@@ -38,11 +39,11 @@
   }
 </script>
 
-<div class="go">
+<div class="go" bind:offsetHeight={height}>
   <HeldScan />
   <div class="row steps-on">
     <button type="button" class:main={done} onclick={() => desk.requestStep('next')}>{t('lead.next')}</button>
-    {#if sending || desk.unfinished === 'lead'}
+    {#if sending || desk.unfinished === 'lead' || desk.unfinished === 'document'}
       <button type="button" class="main" aria-disabled={sending} onclick={refer}>{t(sending ? 'verdict.sending' : 'lead.send')}</button>
     {:else if asksMore}
       <button type="button" class="main" onclick={() => desk.requestStep('edit')}>{t('lead.complete')}</button>

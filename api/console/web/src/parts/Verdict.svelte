@@ -1,15 +1,25 @@
 <script lang="ts">
   import { tick } from 'svelte'
+  import { referrals } from '../referrals.svelte'
   import { session } from '../session.svelte'
-  import { grounds, type VerdictForm, verdicts } from '../verdict.svelte'
+  import { grounds, nameVerdict, type VerdictForm, verdicts } from '../verdict.svelte'
   import { advice, t } from '../words.svelte'
   import Problem from './Problem.svelte'
 
   // second: for the second line, which decides, notes more, and may open a decided record again.
-  let { form, second = false, decided = false }: { form: VerdictForm; second?: boolean; decided?: boolean } = $props()
+  // onDocument: the verdict is on a reported document.
+  type Props = { form: VerdictForm; second?: boolean; decided?: boolean; onDocument?: boolean }
+  let { form, second = false, decided = false, onDocument = false }: Props = $props()
   const id = $props.id()
   const signs = { possible: '→', confirmed: '=', not_same_person: '≠', inconclusive: '?' }
-  const offered = $derived(decided ? verdicts.slice(0, 1) : second ? verdicts.slice(1) : verdicts)
+  const offered = $derived(decided ? verdicts.slice(0, 1) : second || form.answer ? verdicts.slice(1) : verdicts)
+  const answer = $derived(form.answer)
+  const settled = $derived(answer && answer.status !== 'possible')
+  // The buttons come back by themselves when the second line has confirmed and needs a second person.
+  const offering = $derived(!settled && (!form.taken || answer?.awaits))
+  $effect(() => {
+    if (form.last && referrals.unseen.length) referrals.markSeen(form.last.id)
+  })
   let section: HTMLElement
   let result = $state<HTMLElement>()
   let why = $state<HTMLFieldSetElement>()
@@ -40,8 +50,8 @@
     if (/^[A-Z0-9<]$/.test(e.key) && !e.altKey) read = e.timeStamp
     if (e.key === 'Enter' && e.timeStamp - read < 300 && section.contains(e.target as Node) && !(e.target instanceof HTMLTextAreaElement)) e.preventDefault()
     const verdict = verdicts[Number(/^Digit([1-4])$/.exec(e.code)?.[1]) - 1]
-    if (!e.altKey || e.ctrlKey || e.metaKey || !verdict || !offered.includes(verdict) || form.taken) return
-    const here = document.activeElement?.closest('.card')?.querySelector('.offer')
+    if (!e.altKey || e.ctrlKey || e.metaKey || !verdict || !offered.includes(verdict) || !offering) return
+    const here = document.activeElement?.closest('.card, .finding')?.querySelector('.offer')
     if (!section.contains(here ?? document.querySelector('.offer'))) return
     e.preventDefault()
     void choose(verdict)
@@ -50,20 +60,44 @@
 
 <svelte:window onkeydown={keys} />
 
-<div class="verdict" role="group" aria-labelledby="{id}-title" bind:this={section}>
-  <h3 id="{id}-title">{t('verdict.title')}</h3>
-  {#if form.taken}
+<div class="verdict" class:compact={!second} class:pinned={!second && offering && !form.verdict} role="group" aria-labelledby="{id}-title"
+  bind:this={section}>
+  <svelte:element this={second ? 'h3' : 'p'} id="{id}-title" class:unseen={!second}>{t('verdict.title')}</svelte:element>
+  {#if answer && settled}
     <div class="taken" tabindex="-1" bind:this={result}>
-      <p class="fine"><span aria-hidden="true">✓</span> {t('verdict.taken', { verdict: t(`verdict.${form.said || 'possible'}`) })}</p>
-      {#if form.taken.kept}<p class="mark">{t('verdict.kept')}</p>{/if}
-      <p class="action">{advice(form.taken.advice)}</p>
+      <p class="fine">{t('decision.taken', { verdict: nameVerdict(answer.status, onDocument) })}</p>
+      <p class="action">{advice(answer.advice)}</p>
     </div>
-    {#if second || form.taken.status === 'possible'}<button type="button" class="quiet" onclick={again}>{t(decided ? 'verdict.reopen' : 'verdict.again')}</button>{/if}
+  {:else if form.taken && !offering}
+    {@const taken = form.taken}
+    <div class="taken" tabindex="-1" bind:this={result}>
+      <p class="fine">
+        <span aria-hidden="true">✓</span> {t('verdict.taken', { verdict: nameVerdict(form.said || 'possible', onDocument) })}
+      </p>
+      {#if taken.kept && !referrals.items?.some((r) => r.id === taken.id)}<p class="mark">{t('verdict.kept')}</p>{/if}
+      <p class="action">{advice(taken.advice)}</p>
+      {#if !second && taken.attach_token}
+        <p class="hint" role="status">
+          {#if form.attachment}{t(`attachment.${form.attachment}`)}{/if}
+          {t(referrals.current ? 'decision.coming' : 'decision.cut')}
+        </p>
+        {#if form.attachment === 'failed'}
+          <button type="button" onclick={() => form.ontaken?.(taken)}>{t('attachment.again')}</button>
+        {/if}
+      {/if}
+    </div>
+    {#if second || taken.status === 'possible'}
+      <button type="button" class="quiet" onclick={again}>{t(decided ? 'verdict.reopen' : 'verdict.again')}</button>
+    {/if}
   {:else}
     <div class="offer">
       {#each offered as v (v)}
         <button type="button" aria-pressed={form.verdict === v} aria-disabled={form.sending} aria-keyshortcuts="Alt+{verdicts.indexOf(v) + 1}" onclick={() => choose(v)}>
-          <span class="sign {v}" aria-hidden="true">{signs[v]}</span> <span>{t(v !== 'possible' ? `verdict.${v}` : decided ? 'verdict.reopen' : 'verdict.pass')} <kbd aria-hidden="true">Alt+{verdicts.indexOf(v) + 1}</kbd></span>
+          <span class="sign {v}" aria-hidden="true">{signs[v]}</span>
+          <span>
+            {v !== 'possible' ? nameVerdict(v, onDocument) : t(decided ? 'verdict.reopen' : 'verdict.pass')}
+            <kbd aria-hidden="true">Alt+{verdicts.indexOf(v) + 1}</kbd>
+          </span>
         </button>
       {/each}
     </div>

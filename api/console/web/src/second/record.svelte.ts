@@ -54,6 +54,8 @@ export class Opened {
   problem = $state.raw<unknown>(null)
   /** The traveller at the desk, for the eye alone: the photo is sent nowhere. */
   photo = $state.raw<Photo | null>(null)
+  /** What followed the hit, chosen and not saved yet. */
+  measure = $state<Schemas['Measure'] | ''>('')
   clearance = new ClearanceForm()
   verdict: VerdictForm
 
@@ -67,7 +69,7 @@ export class Opened {
     this.problem = null
     try {
       this.record = await answer(api.GET('/v1/adjudications/{adjudication}', { params: { path: { adjudication: this.id } } }))
-      if (session.may('entries.read'))
+      if (session.may('entries.read') && !this.record.document)
         this.entry = await answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: this.record.entry_id }, query: { consistency: 'local' } } }))
     } catch (e) {
       this.problem = e

@@ -6,6 +6,7 @@
   import Lines from '../parts/Lines.svelte'
   import Shown from '../parts/Shown.svelte'
   import { to } from '../../route.svelte'
+  import EntryHits from '../../second/EntryHits.svelte'
   import Preview from '../partners/Preview.svelte'
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
@@ -91,6 +92,7 @@
       </div>
     </div>
 
+    {#if session.may('verdicts.read')}<EntryHits {id} />{/if}
     {#if mine(e)}
       {#if !over(e)}<AlertOverride entry={e} changed={() => entry.look()} />{/if}
       <History {id} revision={e.revision} />

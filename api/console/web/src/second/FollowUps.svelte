@@ -1,0 +1,68 @@
+<script lang="ts">
+  import { api, type Schemas } from '../api'
+  import Problem from '../parts/Problem.svelte'
+  import { session } from '../session.svelte'
+  import { surely } from '../surely'
+  import { moment } from '../words.svelte'
+  import { nameAccount } from './names'
+  import type { Opened } from './record.svelte'
+  import { t } from './words'
+
+  // What followed a hit. A measure can't be taken back, so it is chosen first and then saved.
+  let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
+  const id = $props.id()
+  const measures = ['arrested', 'refused', 'handed_over', 'released'] as const
+  let sending = $state(false)
+  let problem = $state.raw<unknown>(null)
+
+  async function save() {
+    const { measure } = one
+    if (!measure || sending) return
+    sending = true
+    problem = null
+    const path = { adjudication: one.id }
+    try {
+      await surely((key, signal) => api.POST('/v1/adjudications/{adjudication}/follow-ups', {
+        params: { path, header: { 'Idempotency-Key': key } }, body: { measure }, signal,
+      }))
+      one.measure = ''
+      await one.read()
+    } catch (e) {
+      problem = e
+    }
+    sending = false
+  }
+</script>
+
+<section class="follow-ups" aria-labelledby={id}>
+  <h3 {id}>{t(record.follow_ups?.length ? 'follow.title' : 'follow.ask')}</h3>
+  <div role="status">
+    {#each record.follow_ups ?? [] as done, i (i)}
+      <p>
+        <strong>{t(`measure.${done.measure}`)}</strong>
+        <span class="hint">{nameAccount(done.by, done.by_login)}, {moment(done.at)}</span>
+      </p>
+    {/each}
+  </div>
+  {#if record.status === 'confirmed' && session.may('verdicts.decide')}
+    <div class="measures">
+      {#each measures as measure (measure)}
+        <button type="button" aria-pressed={one.measure === measure} onclick={() => (one.measure = measure)}>
+          {t(`measure.${measure}`)}
+        </button>
+      {/each}
+    </div>
+    {#if one.measure}
+      <button type="button" class="main" aria-disabled={sending} onclick={save}>{t(sending ? 'verdict.sending' : 'follow.save')}</button>
+    {/if}
+    <Problem of={problem} />
+  {/if}
+</section>
+
+<style>
+  .follow-ups { margin: .6rem 0; padding: .5rem .8rem; border: 2px solid var(--main); border-radius: .6rem; }
+  h3 { margin: 0; font-size: 1.1rem; color: var(--ink); }
+  .measures { display: grid; grid-template-columns: repeat(auto-fit, minmax(8rem, 1fr)); gap: .5rem; margin: .5rem 0; }
+  .measures button { padding-inline: .4rem; line-height: 1.2; }
+  [aria-pressed='true'] { border: 3px solid var(--main); }
+</style>

@@ -1,0 +1,17 @@
+import type { Schemas } from '../api'
+import { nameVerdict } from '../verdict.svelte'
+import { t } from './words'
+
+/** Names an account by its login. Where the node knows none, as for an edge post's, the end of the id tells accounts apart. */
+export const nameAccount = (id: string, login: string | undefined) => login ?? `…${id.slice(-6)}`
+
+/** Names the listed person or the reported document that a record is about; '' where the reader may not know. */
+export function nameSubject({ document, entry_name }: Schemas['Adjudication']): string {
+  return document ? [t(`referred.${document.status ?? 'unknown'}`), document.number].filter(Boolean).join(' ') : (entry_name ?? '')
+}
+
+/** Says how a record stands, with the last thing that followed a hit. */
+export function nameStatus(record: Schemas['Adjudication']): string {
+  const last = record.follow_ups?.at(-1)
+  return nameVerdict(record.status, !!record.document) + (last ? ` · ${t(`measure.${last.measure}`)}` : '')
+}

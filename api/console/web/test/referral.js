@@ -1,0 +1,132 @@
+// An officer on a phone and a supervisor on a tablet, at two nodes, pass travellers back and forth.
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { accessible, fits, shot, sizes, tablet } from './browser.js'
+import { portraits } from './cluster.js'
+import { makeZone, passports, scan } from './wedge.js'
+import { enter, fr, seated, wanted, world } from './world.js'
+
+const officer = await seated('premiere.ligne')
+const supervisor = await tablet(world.browser, world.cluster.url(1), { viewport: sizes.tablet })
+await enter(supervisor.page, 'deuxieme.ligne', fr, 'supervisor')
+await supervisor.page.getByRole('link', { name: 'Deuxième ligne' }).click()
+const [desk, office] = [officer.page, supervisor.page]
+after(() => assert.deepEqual([...officer.wrong, ...supervisor.wrong], []))
+
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+const waitForPhotos = (page, n) =>
+  page.waitForFunction((n) => [...document.querySelectorAll('.pair img')].filter((i) => i.naturalWidth > 0).length === n, n)
+
+/** Checks a screen, and leaves pictures of it on a phone and on a tablet. */
+async function inspect(page, name, options) {
+  await accessible(page, name)
+  await fits(page, name)
+  const before = page.viewportSize()
+  for (const size of ['phone', 'tablet']) {
+    await page.setViewportSize(sizes[size])
+    await shot(page, `referral-${name}-${size}`, options)
+  }
+  await page.setViewportSize(before)
+}
+
+async function decide(page, verdict, ground) {
+  await page.getByRole('button', { name: verdict }).click()
+  await page.getByLabel(ground).check()
+  await press(page, 'Enregistrer le verdict')
+}
+
+/** Opens the newest row of the queue that says all of these things. */
+async function openRow(...texts) {
+  const back = office.getByRole('link', { name: 'Toutes les pistes' })
+  if (await back.count()) await back.click()
+  await texts.reduce((rows, hasText) => rows.filter({ hasText }), office.locator('.list a.entry')).first().click()
+}
+
+test('a scan is referred with its traveller, confirmed by two, and followed up', async () => {
+  await desk.setInputFiles('input[type=file]', portraits[2])
+  await scan(desk, passports.wanted)
+  await desk.getByRole('heading', { name: fr.lead }).waitFor()
+  await waitForPhotos(desk, 2)
+  await inspect(desk, '1-lead')
+  await press(desk, 'Envoyer en deuxième ligne')
+  await desk.getByText('Données du voyageur jointes').waitFor()
+  await inspect(desk, '2-sent')
+
+  await office.locator('.list a.entry').first().waitFor()
+  await inspect(office, '3-queue')
+  await openRow(wanted, 'Rosso, agent premiere.ligne')
+  await office.locator('.traveller').getByText('WXOHALT ZERBINETTA').waitFor()
+  assert.match(await office.locator('.traveller').innerText(), /12\/08\/1974[^]*R55120983/)
+  await waitForPhotos(office, 2)
+  await inspect(office, '4-record', { fullPage: true })
+  await decide(office, 'Même personne', 'Visage comparé')
+
+  await desk.getByRole('heading', { name: 'À vous de comparer' }).waitFor()
+  await inspect(desk, '5-awaits')
+  await decide(desk, 'Même personne', 'Visage comparé')
+  await desk.locator('.decision', { hasText: 'Interpeller' }).waitFor()
+  await inspect(desk, '6-confirmed')
+
+  await press(office, 'Arrestation')
+  await inspect(office, '7-follow-up', { fullPage: true })
+  await press(office, 'Noter cette suite')
+  await office.getByRole('heading', { name: 'Suite donnée' }).waitFor()
+  await waitForPhotos(office, 2) // A hit keeps its traveller.
+
+  await office.getByRole('link', { name: 'Fiches' }).click()
+  await office.getByRole('link', { name: wanted }).click()
+  await office.locator('.hits li', { hasText: /Rosso[^]*Même personne · Arrestation[^]*premiere\.ligne/ }).waitFor()
+  await inspect(office, '8-entry', { fullPage: true })
+  await office.getByRole('link', { name: 'Deuxième ligne' }).click()
+})
+
+test('a referral stands without its attachment, and an innocent traveller is erased with the decision', async () => {
+  const body = JSON.stringify({ status: 507, code: 'disk_full' })
+  const full = { status: 507, contentType: 'application/problem+json', headers: { 'Cache-Control': 'no-store' }, body }
+  await desk.route('**/attachment', (route) => route.fulfill(full), { times: 1 })
+  await scan(desk, passports.wanted)
+  await press(desk, 'Envoyer en deuxième ligne')
+  await desk.getByText('sans les données du voyageur').waitFor()
+  await openRow(wanted, 'Interpeller')
+  await office.getByText('Rien n’est joint').waitFor()
+  await press(desk, 'Renvoyer ses données')
+  await office.locator('.traveller').getByText('WXOHALT ZERBINETTA').waitFor()
+
+  await decide(office, 'Autre personne', 'Entretien')
+  await office.getByText('ne sont pas conservées').waitFor()
+  await desk.locator('.decision', { hasText: /Autre personne[^]*Poursuivez le contrôle normal/ }).waitFor()
+  await inspect(desk, '9-ruled-out')
+})
+
+test('a stolen passport is referred, and its decision waits in the officer’s shift beside no discreet alert', async () => {
+  await world.cluster.vigie(
+    'document', 'add', 'S61937204', '--issuer', 'UTO', '--status', 'stolen', '--reported', '2026-03-01', '--reference', 'SPECIMEN',
+    '--server', world.url)
+  await scan(desk, makeZone('VAMZOLI<<PERPETUA', 'S61937204').join('\n'))
+  await desk.getByRole('heading', { name: 'Document signalé' }).waitFor()
+  await inspect(desk, '10-document')
+  await press(desk, 'Envoyer en deuxième ligne')
+  await desk.getByText('Transmis à la deuxième ligne').waitFor()
+  await press(desk, 'Voyageur suivant')
+  await desk.getByLabel('Nom et prénoms').fill('Quirinella Wxowatch')
+  await desk.keyboard.press('Enter')
+  await desk.getByRole('heading', { name: 'Aucune piste' }).waitFor()
+
+  await openRow('Quirinella Wxowatch', 'Contrôle discret')
+  await decide(office, 'Même personne', 'Entretien')
+  await office.getByText('Confirmé par une personne').waitFor()
+  await openRow('Document volé S61937204')
+  await office.locator('.traveller').getByText('VAMZOLI PERPETUA').waitFor()
+  await inspect(office, '11-document-record', { fullPage: true })
+  await decide(office, 'Autre document', 'Document examiné')
+
+  const tab = desk.getByRole('link', { name: 'Mon service' })
+  assert.equal(await tab.locator('.count').innerText(), '1')
+  await tab.click()
+  await desk.locator('li', { hasText: /Autre document[^]*Nouveau[^]*S61937204/ }).waitFor()
+  await desk.locator('li', { hasText: 'Même personne · Arrestation' }).waitFor()
+  await desk.locator('dd').first().getByText('4').waitFor()
+  assert.deepEqual(await desk.locator('dd').allInnerTexts(), ['4', '3', '0', '1'])
+  assert.equal(await desk.locator('main li').count(), 3)
+  await inspect(desk, '12-shift')
+})

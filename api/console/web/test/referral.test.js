@@ -1,0 +1,4 @@
+// The way of a referral, from the officer's screen to the second line and back.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./referral.js')
