@@ -50,7 +50,7 @@ func (s *service) AttachTraveller(ctx context.Context, req gen.AttachTravellerRe
 	}
 	token, err := base64.RawURLEncoding.DecodeString(req.Body.Token)
 	if err != nil || !slices.ContainsFunc(marks, func(m []byte) bool { return hmac.Equal(token, m) }) {
-		return nil, failField("invalid", "/token", "not_genuine", "not the attach_token of your referral of this record: refer the lead first")
+		return nil, failField("invalid", "/token", "not_genuine", "not your attach_token for this record: refer the lead first")
 	}
 	err = s.deps.Referrals.Attach(&watchlist.Attachment{
 		Record: id, By: c.who.ID, At: s.opt.Now().UnixMilli(), Traveller: attachedTravellerIn(&req.Body.Traveller),

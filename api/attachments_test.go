@@ -38,7 +38,8 @@ func TestOnlyAReferralTakesAnAttachment(t *testing.T) {
 	searcher, colleague, second := r.account("one", officer), r.account("two", officer), r.account("three", watchlist.RoleSupervisor)
 	lead := r.leadFor(searcher)
 	give := func(token, verdict string) gen.VerdictTaken {
-		return decode[gen.VerdictTaken](t, r.want(200, ask{method: "POST", path: judgedPath, token: token, body: verdictOn(&lead, verdict)}))
+		answer := r.want(200, ask{method: "POST", path: judgedPath, token: token, body: verdictOn(&lead, verdict)})
+		return decode[gen.VerdictTaken](t, answer)
 	}
 	if give(colleague, "possible").AttachToken != "" {
 		t.Error("who did not search may attach")
@@ -60,7 +61,8 @@ func TestOnlyAReferralTakesAnAttachment(t *testing.T) {
 	r.problem("forbidden", ask{method: "GET", path: path, role: watchlist.RoleAuditor})
 	r.problem("people_only", ask{method: "GET", path: path, role: admin})
 	got := decode[gen.Attachment](t, r.want(200, ask{method: "GET", path: path, token: second}))
-	if e := r.lastEvent(); got.Traveller.Names[0] != "Plantedname" || e.Operation != "getAttachment" || e.Subject != "adjudication:"+taken.Id {
+	e := r.lastEvent()
+	if got.Traveller.Names[0] != "Plantedname" || e.Operation != "getAttachment" || e.Subject != "adjudication:"+taken.Id {
 		t.Errorf("%+v, event %+v", got, e)
 	}
 	if all := jsonText(t, r.w.log) + jsonText(t, r.w.events) + r.log.String(); strings.Contains(all, "Planted") {
@@ -85,7 +87,8 @@ func TestQueueNamesEntryAndOfficer(t *testing.T) {
 		t.Fatal(err)
 	}
 	for role, want := range map[watchlist.Role]string{watchlist.RoleSupervisor: e.Names[0].Full, watchlist.RoleAuditor: ""} {
-		got := decode[gen.AdjudicationList](t, r.want(200, ask{method: "GET", path: judgedPath + "?entry_id=" + string(id), role: role})).Items
+		answer := r.want(200, ask{method: "GET", path: judgedPath + "?entry_id=" + string(id), role: role})
+		got := decode[gen.AdjudicationList](t, answer).Items
 		if len(got) != 1 || got[0].EntryName != want || got[0].SearchedByLogin != "one" {
 			t.Errorf("%s reads %+v", role, got)
 		}
@@ -108,7 +111,8 @@ func TestShiftCountsOwnSearches(t *testing.T) {
 	add(3, "one", 11, watchlist.OutcomeRefer)
 	add(7, "two", 2, watchlist.OutcomeRefer)
 	add(2*shiftPage, "one", 1, watchlist.OutcomeNone)
-	if got := decode[gen.Shift](t, r.want(200, ask{method: "GET", path: "/v1/me/shift", token: token})); got.Searches != 2*shiftPage+3 || got.Alerts != 3 {
+	got := decode[gen.Shift](t, r.want(200, ask{method: "GET", path: "/v1/me/shift", token: token}))
+	if got.Searches != 2*shiftPage+3 || got.Alerts != 3 {
 		t.Errorf("%+v", got)
 	}
 }

@@ -29,7 +29,9 @@ func (s *service) discloseRecord(c *call, v sight, a watchlist.Adjudication) gen
 		out.Steps[i].ByLogin = s.findLogin(out.Steps[i].By)
 	}
 	for _, f := range a.FollowUps {
-		out.FollowUps = append(out.FollowUps, gen.FollowUp{Measure: gen.Measure(f.Measure), By: f.By, ByLogin: s.findLogin(f.By), At: millis(f.At)})
+		out.FollowUps = append(out.FollowUps, gen.FollowUp{
+			Measure: gen.Measure(f.Measure), By: f.By, ByLogin: s.findLogin(f.By), At: millis(f.At),
+		})
 	}
 	return out
 }

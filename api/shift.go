@@ -23,7 +23,8 @@ func (s *service) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRe
 	waiting, cancel := s.untilStopping(ctx)
 	defer cancel()
 	found, current, err := s.deps.Referrals.Referrals(waiting, watchlist.ReferralQuery{
-		By: c.who.ID, Within: time.Duration(cmp.Or(p.Hours, shiftHours)) * time.Hour, Seen: p.Seen, Wait: time.Duration(p.Wait) * time.Second,
+		By: c.who.ID, Within: time.Duration(cmp.Or(p.Hours, shiftHours)) * time.Hour,
+		Seen: p.Seen, Wait: time.Duration(p.Wait) * time.Second,
 	})
 	if err != nil {
 		return nil, err

@@ -28,13 +28,15 @@ func TestFollowUps(t *testing.T) {
 		add("s2", m, command.OK) // The same again changes nothing.
 	}
 	add("s1", watchlist.MeasureReleased, command.Invalid)
-	changed, err := o.reg.Adjudications(watchlist.AdjudicationQuery{From: watchlist.AdjudicationPlace{Index: hit.Index, Place: 1}, Limit: 9})
+	atHit := watchlist.AdjudicationPlace{Index: hit.Index, Place: 1}
+	changed, err := o.reg.Adjudications(watchlist.AdjudicationQuery{From: atHit, Limit: 9})
 	if err != nil || len(changed) != 1 {
 		t.Errorf("whoever follows the queue is told %v, %v", changed, err)
 	}
 	o.verdict(1, "s2", watchlist.VerdictPossible)
 	a, err := o.reg.Adjudication(id)
-	if err != nil || len(a.FollowUps) != watchlist.MaxFollowUps || a.LastMeasure() != watchlist.MeasureHandedOver || a.FollowUps[1].By != "s1" {
+	if err != nil || len(a.FollowUps) != watchlist.MaxFollowUps || a.LastMeasure() != watchlist.MeasureHandedOver ||
+		a.FollowUps[1].By != "s1" {
 		t.Errorf("after it was opened again: %+v, %v", a.FollowUps, err)
 	}
 	id = "SEN-0192f0c1-6666-8abc-8def-0123456789ab"

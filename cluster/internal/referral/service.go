@@ -97,7 +97,9 @@ func (s *Service) Attach(a *watchlist.Attachment) error {
 }
 
 // Attachment returns the attachment of a record from whichever member holds it, or nil and the reason why not.
-func (s *Service) Attachment(ctx context.Context, record *watchlist.Adjudication) (*watchlist.Attachment, watchlist.AttachmentState, error) {
+func (s *Service) Attachment(
+	ctx context.Context, record *watchlist.Adjudication,
+) (*watchlist.Attachment, watchlist.AttachmentState, error) {
 	if keeps, err := s.keepsAttachment(record); err != nil || !keeps {
 		return nil, watchlist.AttachmentErased, err
 	}

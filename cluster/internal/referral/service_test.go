@@ -222,7 +222,7 @@ func TestAttachRefusals(t *testing.T) {
 		change func(*post, *watchlist.Attachment)
 		want   error
 	}{
-		"decided":          {func(p *post, _ *watchlist.Attachment) { p.decide(watchlist.VerdictInconclusive) }, watchlist.ErrReferralClosed},
+		"decided":          {func(p *post, _ *watchlist.Attachment) { p.decide("inconclusive") }, watchlist.ErrReferralClosed},
 		"another account":  {func(_ *post, a *watchlist.Attachment) { a.By = "kidira/officer" }, watchlist.ErrReferralClosed},
 		"during upgrade":   {func(p *post, _ *watchlist.Attachment) { p.reader = 7 }, watchlist.ErrUpgrading},
 		"a path for an id": {func(_ *post, a *watchlist.Attachment) { a.Record = "../keys" }, watchlist.ErrNotFound},

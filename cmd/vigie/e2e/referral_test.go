@@ -150,7 +150,7 @@ func awaitReader(t *testing.T, c *clustertest.Cluster) {
 func (d *desk) searchStolen(admin *cli) (lead string) {
 	admin.ok("document", "add", "S61937204", "--issuer", "UTO", "--status", "stolen", "--reported", "2026-03-01", "--reference", "SPECIMEN")
 	until(d.t, patience, "the document is not reported", func() bool {
-		lead = d.officer.ok("match", "document", "S61937204", "--issuer", "UTO", "--purpose", "test", "--reason", "end-to-end test", "--json")
+		lead = d.officer.ok("match", "document", "S61937204", "--issuer", "UTO", "--purpose", "test", "--reason", "end-to-end", "--json")
 		return strings.Contains(lead, "receipt")
 	})
 	return lead
@@ -271,7 +271,8 @@ func TestE2EReferralBesideTheRelease(t *testing.T) {
 	d.second.has(d.second.ok("hit", "list"), "document S61937204")
 	d.second.ok("hit", "decide", document.Id, "--verdict", "inconclusive", "--ground", "document_examined")
 	var hit client.VerdictTaken
-	must(t, json.Unmarshal([]byte(d.second.ok("hit", "decide", person.Id, "--verdict", "confirmed", "--ground", "interview", "--json")), &hit))
+	out := d.second.ok("hit", "decide", person.Id, "--verdict", "confirmed", "--ground", "interview", "--json")
+	must(t, json.Unmarshal([]byte(out), &hit))
 	d.second.fails(exitFailure, "Not every node", "hit", "follow-up", person.Id, "--measure", "released")
 	if _, err := c.Converge(t.Context(), uint64(hit.Index)); err != nil || countAttachments(t, c) > 0 {
 		t.Fatalf("%d attachments, %v", countAttachments(t, c), err)

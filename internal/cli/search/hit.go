@@ -132,7 +132,8 @@ func pickRanked(lead *client.Lead, rank int) (string, error) {
 		}
 	}
 	if rank < 1 || rank > len(ids) {
-		return "", cli.Usagef("--rank: the lead has %d candidates and %d reported documents", len(lead.Candidates), len(ids)-len(lead.Candidates))
+		people := len(lead.Candidates)
+		return "", cli.Usagef("--rank: the lead has %d candidates and %d reported documents", people, len(ids)-people)
 	}
 	return ids[rank-1], nil
 }

@@ -77,7 +77,8 @@ func (f *travellerFlags) attach(ctx context.Context, env *cli.Env, lead *client.
 		return
 	}
 	if err == nil {
-		_, err = cli.Answer[struct{}](env.Client().AttachTraveller(ctx, taken.Id, client.AttachmentInput{Token: taken.AttachToken, Traveller: t}))
+		in := client.AttachmentInput{Token: taken.AttachToken, Traveller: t}
+		_, err = cli.Answer[struct{}](env.Client().AttachTraveller(ctx, taken.Id, in))
 	}
 	if err != nil {
 		env.Note("The referral stands, but the traveller's photo and data were not sent: %v", err)

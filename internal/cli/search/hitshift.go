@@ -62,7 +62,8 @@ func writeShift(w io.Writer, s *shiftOutput) {
 		cli.Row(w, "SEARCHED", "STATUS", "ABOUT", "RECORD")
 	}
 	for _, r := range s.Referrals {
-		cli.Row(w, cli.FormatTime(r.SearchedAt), describeStatus(r.Status, r.Awaits, r.Measure), describeSubject(r.EntryName, &r.Document), r.Id)
+		cli.Row(w, cli.FormatTime(r.SearchedAt), describeStatus(r.Status, r.Awaits, r.Measure),
+			describeSubject(r.EntryName, &r.Document), r.Id)
 	}
 }
 
@@ -87,7 +88,7 @@ func hitAwaitCmd(env *cli.Env) *cobra.Command {
 					env.Note(linkDown)
 					warned = true
 				case !warned && i < 0:
-					env.Note("This is none of your referrals of the last 72 hours, or it has not arrived yet; waiting. 'vigie hit shift' lists them.")
+					env.Note("Waiting: the record has not arrived yet, or is none of yours. 'vigie hit shift' lists them.")
 					warned = true
 				}
 				if list.Version == seen {

@@ -84,7 +84,7 @@ export async function accessible(page, where) {
   // A card that is still being faded in has too little contrast for a moment.
   await page.evaluate(() => Promise.allSettled(document.getAnimations().filter((a) => a.effect.getComputedTiming().endTime < Infinity).map((a) => a.finished)))
   // What a bar covers can be scrolled out from beneath it.
-  const stick = (position) => page.evaluate((p) => document.querySelectorAll('.bar, .go').forEach((e) => (e.style.position = p)), position)
+  const stick = (position) => page.evaluate((p) => document.querySelectorAll('.bar, .go, .pinned').forEach((e) => (e.style.position = p)), position)
   await stick('static')
   const found = await page.evaluate(() =>
     globalThis.axe.run(document, { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] }).then((r) => r.violations.map((v) => `${v.id}: ${v.nodes.map((n) => n.target + ' ' + n.failureSummary).join('; ')}`)))

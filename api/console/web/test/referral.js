@@ -68,6 +68,7 @@ test('a scan is referred with its traveller, confirmed by two, and followed up',
   await inspect(desk, '6-confirmed')
 
   await press(office, 'Arrestation')
+  assert.equal(await office.getByText('Une autre personne doit confirmer').count(), 0)
   await inspect(office, '7-follow-up', { fullPage: true })
   await press(office, 'Noter cette suite')
   await office.getByRole('heading', { name: 'Suite donnée' }).waitFor()

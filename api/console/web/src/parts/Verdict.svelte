@@ -75,7 +75,8 @@
         <span aria-hidden="true">✓</span> {t('verdict.taken', { verdict: nameVerdict(form.said || 'possible', onDocument) })}
       </p>
       {#if taken.kept && !referrals.items?.some((r) => r.id === taken.id)}<p class="mark">{t('verdict.kept')}</p>{/if}
-      <p class="action">{advice(taken.advice)}</p>
+      <!-- The advice to wait for a second person is over once the record is decided. -->
+      {#if !(decided && taken.awaits)}<p class="action">{advice(taken.advice)}</p>{/if}
       {#if !second && taken.attach_token}
         <p class="hint" role="status">
           {#if form.attachment}{t(`attachment.${form.attachment}`)}{/if}

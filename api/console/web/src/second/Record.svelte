@@ -49,10 +49,8 @@
   <Problem of={one.problem} />
   {#if a}
     <h2 id="record-title" tabindex="-1" {@attach (title) => title.focus()}>{t('record.title', { post: a.post || t('status.nopost'), time: moment(a.searched_at) })}</h2>
-    <p>
-      <strong>{a.awaits ? t('queue.awaits') : nameStatus(a)}</strong>
-      · {t('record.role.officer')} {nameAccount(a.searched_by, a.searched_by_login)}
-    </p>
+    <p class="hint">{t('record.role.officer')} {nameAccount(a.searched_by, a.searched_by_login)}</p>
+    <p><strong>{a.awaits ? t('queue.awaits') : nameStatus(a)}</strong></p>
     {#if a.discreet}<p class="problem"><span aria-hidden="true">▲</span> {t('record.discreet')}</p>{/if}
     <p>{t(`card.band.${a.band}`)}{#if a.carried_by.length}{colon()}{listed(a.carried_by.map((k) => t(`kind.${k}`)))}{/if}</p>
 
@@ -87,7 +85,8 @@
       <ol class="steps">
         {#each a.steps as s, i (i)}
           <li>
-            <strong>{nameVerdict(s.verdict, !!a.document)}</strong>{#if s.grounds?.length}<span>{s.grounds.map((g) => t(`ground.${g}`)).join(' · ')}</span>{/if}
+            <strong>{nameVerdict(s.verdict, !!a.document)}</strong>
+            {#if s.grounds?.length}<span>{s.grounds.map((g) => t(`ground.${g}`)).join(' · ')}</span>{/if}
             <span class="hint">{who(s)}, {t('queue.at', { post: s.post || t('status.nopost'), time: moment(s.at) })}</span>
             {#if s.note}<span class="note">« <bdi>{s.note}</bdi> »</span>{/if}
             {#if s.kept}<span class="mark">{t('record.kept')}</span>{/if}
@@ -96,7 +95,9 @@
         {/each}
       </ol>
     {:else}<p>{t('record.nobody')}</p>{/if}
-    {#if session.may('evidence.export') && !a.document}<p><a class="button" href={to('log', `dossier/${id}`)}>{t('record.dossier')}</a></p>{/if}
+    {#if session.may('evidence.export') && !a.document}
+      <p><a class="button" href={to('log', `dossier/${id}`)}>{t('record.dossier')}</a></p>
+    {/if}
     <p class="hint id">{t('lead.query')} {a.query_id}<br />{t('record.until', { time: moment(a.keep_until) })}</p>
   {:else if !one.problem}
     <p role="status">{t('app.starting')}</p>

@@ -18,12 +18,13 @@ export class AttachmentView {
   /** Reads the attachment, and again for a minute while that of a new referral has not arrived. */
   async read(record: Schemas['Adjudication']) {
     const reading = ++this.reading
+    const params = { path: { adjudication: record.id } }
     const expected = Date.now() - Date.parse(record.opened_at) < expectedFor
     for (const pause of [0, ...(expected ? pauses : [])]) {
       if (pause) await new Promise((ok) => setTimeout(ok, pause))
       if (reading !== this.reading) return
       try {
-        const found = await answer(api.GET('/v1/adjudications/{adjudication}/attachment', { params: { path: { adjudication: record.id } } }))
+        const found = await answer(api.GET('/v1/adjudications/{adjudication}/attachment', { params }))
         if (reading !== this.reading) return
         this.show(found)
         if (found.state === 'present' || found.state === 'erased') return
