@@ -1,6 +1,7 @@
 <script lang="ts">
   import Candidate from '../parts/Candidate.svelte'
   import Outcome from '../parts/Outcome.svelte'
+  import Verdict from '../parts/Verdict.svelte'
   import { to } from '../route.svelte'
   import { advice, colon } from '../words.svelte'
   import Remarks from './Remarks.svelte'
@@ -16,7 +17,7 @@
   const following = $derived(screening.undecided.find((other) => other !== traveller))
   let barHeight = $state(0)
 
-  /** Passes every candidate that has no verdict to the second line. */
+  /** Passes every candidate and reported document that has no verdict to the second line. */
   function refer() {
     for (const form of unsaid.filter((form) => !form.sending)) {
       form.choose('possible')
@@ -35,9 +36,12 @@
   <Outcome lead={asLead(traveller)} />
   <Remarks {traveller} />
   {#each traveller.documents ?? [] as found, i (i)}
+    {@const isFirst = traveller.documents?.find((d) => d.report_id === found.report_id && d.kind !== 'near') === found}
+    {@const verdict = isFirst && forms[found.report_id]}
     <div class="finding">
       <strong>{t('finding.title')}{colon()}{found.number}{found.number_to ? `–${found.number_to}` : ''}</strong>
       <p>{advice(found.notice)}</p>
+      {#if verdict}<Verdict form={verdict} onDocument />{/if}
     </div>
   {/each}
   {#if traveller.candidates.length}

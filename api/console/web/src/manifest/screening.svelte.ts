@@ -74,7 +74,7 @@ class Screening {
     const request = { file, purpose: 'border_check', reason, limit: 10, date_order: this.dateOrder || undefined } as const
     for await (const part of streamParts(request, signal)) {
       if (signal.aborted) return
-      for (const traveller of part.travellers) if (traveller.receipt) this.forms[traveller.position] = createForms(traveller)
+      for (const traveller of part.travellers) if (traveller.receipt) this.forms[traveller.position] = createForms(traveller, reason)
       this.result = { ...part, travellers: [...(this.result?.travellers ?? []), ...part.travellers] }
     }
     if (!this.result) throw new Unreachable()

@@ -1,5 +1,6 @@
-import { api, type Schemas } from '../api'
-import { VerdictForm } from '../verdict.svelte'
+import type { Schemas } from '../api'
+import { createVerdicts } from '../referral'
+import type { VerdictForm } from '../verdict.svelte'
 import { date } from '../words.svelte'
 
 export type Traveller = Schemas['ManifestTraveller']
@@ -23,15 +24,11 @@ export function describePerson({ birth, nationality, documents = [] }: Schemas['
 /** Gives a traveller's result to the desk's components. They read only the fields that a traveller and a lead share. */
 export const asLead = (traveller: Traveller) => traveller as unknown as Schemas['Lead']
 
-/** Makes the verdict forms of a traveller's candidates, by entry. */
-export function createForms(traveller: Traveller): Record<string, VerdictForm> {
-  const forms = traveller.candidates.map(({ entry_id }) => {
-    const form = new VerdictForm((said, key, signal) => {
-      const body = { receipt: traveller.receipt ?? '', entry_id, ...said }
-      return api.POST('/v1/adjudications', { params: { header: { 'Idempotency-Key': key } }, body, signal })
-    })
-    return [entry_id, form] as const
-  })
-  for (const [, form] of forms) form.others = forms.map(([, other]) => other).filter((other) => other !== form)
-  return Object.fromEntries(forms)
+/** Makes the verdict forms of a traveller's candidates and reported documents. A referral takes the traveller's data with it. */
+export function createForms(traveller: Traveller, reason: string): Record<string, VerdictForm> {
+  const { name, birth, sex, nationality, documents } = traveller.person
+  const request: Schemas['MatchRequest'] = {
+    names: name ? [{ full: name }] : [], birth, sex, nationality, documents, purpose: 'border_check', reason, limit: 10, explain: false,
+  }
+  return createVerdicts(asLead(traveller), { request, photo: null, face: null, portrait: null })
 }
