@@ -35,7 +35,7 @@ var matrix = map[string][]watchlist.Role{
 	"listProvisional": {watchlist.RoleSupervisor, admin}, "createProvisional": {watchlist.RoleSupervisor, admin}, "discardProvisional": {watchlist.RoleSupervisor, admin}, "acceptProvisional": {admin},
 	"eraseRecords": {admin}, "listErasures": {admin, watchlist.RoleAuditor},
 	"addFace": {admin}, "removeFace": {admin}, "importEntries": {admin}, "undoImport": {admin},
-	"readList": {admin}, "readValues": everyone,
+	"readList": {admin}, "changeEntries": {admin}, "readValues": everyone,
 	"listReports": {watchlist.RoleSupervisor, admin}, "getReport": {watchlist.RoleSupervisor, admin},
 	"createReport": {admin}, "replaceReport": {admin}, "withdrawReport": {admin}, "importReports": {admin}, "undoReports": {admin},
 	"getCluster":        {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor, watchlist.RoleNode},

@@ -2529,6 +2529,56 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/imports/{batch}/changes:
+    post:
+      operationId: changeEntries
+      tags: [imports]
+      summary: Change who may get a set of entries, or their review date
+      description: |
+        Changes the caller's own entries that pass the filter and have not ended, up to 256 a
+        request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview
+        and writes nothing. Each entry stands alone. `/v1/imports/{batch}/undo` takes the
+        batch back. A review date that is later than before needs `extension_assessment`.
+      x-permission: imports.write
+      x-audit: write
+      x-max-body: 16384
+      parameters:
+        - {$ref: '#/components/parameters/BatchId'}
+        - name: dry_run
+          in: query
+          description: Preview only.
+          schema: {type: boolean, default: false}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SetChange'}
+            example: {filter: {category: smuggler}, add_releasable_to: [GMB], reason: agreement of 12 November}
+      responses:
+        '200':
+          description: What became, or would become, of each entry.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SetChangeReport'}
+              example:
+                results:
+                  - entry_id: SEN-0192f0c1-3333-7abc-8def-0123456789ab
+                    outcome: changed
+                    before: {releasable_to: [], review_by: '2027-11-23T00:00:00Z'}
+                    after: {releasable_to: [GMB], review_by: '2027-11-23T00:00:00Z'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/imports/{batch}/undo:
     post:
       operationId: undoImport
@@ -8247,6 +8297,55 @@ components:
         format: {type: string, enum: [un, ftm, nist]}
         list: {type: string, maxLength: 200, description: 'The sanctions regime or dataset.'}
         id: {type: string, minLength: 1, maxLength: 200}
+    SetChange:
+      description: Has at least one of the lists of countries, or `review_by`.
+      type: object
+      additionalProperties: false
+      required: [filter, reason]
+      properties:
+        filter: {$ref: '#/components/schemas/SetFilter'}
+        clear_releasable_to: {type: boolean, description: 'Removes every country, before any are added.'}
+        add_releasable_to: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Country'}}
+        remove_releasable_to: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Country'}}
+        review_by: {type: string, format: date-time}
+        extension_assessment: {type: string, maxLength: 500, description: 'It is kept with each entry whose review it postpones.'}
+        reason: {type: string, minLength: 3, maxLength: 500, pattern: '\S'}
+        after: {$ref: '#/components/schemas/EntryId'}
+    SetFilter:
+      description: As the parameters of `GET /v1/entries`. An empty filter takes every entry.
+      type: object
+      additionalProperties: false
+      properties:
+        status: {$ref: '#/components/schemas/EntryStatus'}
+        category: {$ref: '#/components/schemas/Category'}
+        ending_within: {type: integer, minimum: 0, maximum: 3660}
+        review_within: {type: integer, minimum: 0, maximum: 3660}
+        case_reference: {type: string, maxLength: 200, description: 'Only entries whose case reference begins so.'}
+    SetChangeReport:
+      type: object
+      additionalProperties: false
+      required: [results]
+      properties:
+        results: {type: array, items: {$ref: '#/components/schemas/SetChangeResult'}}
+        next: {$ref: '#/components/schemas/EntryId'}
+    SetChangeResult:
+      type: object
+      additionalProperties: false
+      required: [entry_id, outcome, before, after]
+      properties:
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        outcome: {type: string, enum: [changed, unchanged, rejected]}
+        before: {$ref: '#/components/schemas/SetFields'}
+        after: {$ref: '#/components/schemas/SetFields'}
+        code: {type: string, description: 'Why it was rejected.'}
+        errors: {type: array, items: {$ref: '#/components/schemas/FieldProblem'}}
+    SetFields:
+      type: object
+      additionalProperties: false
+      required: [releasable_to, review_by]
+      properties:
+        releasable_to: {type: array, items: {$ref: '#/components/schemas/Country'}}
+        review_by: {type: string, format: date-time}
     GoneEntry:
       type: object
       additionalProperties: false

@@ -1434,6 +1434,27 @@ func (e SecondEncoderUse) Valid() bool {
 	}
 }
 
+// Defines values for SetChangeResultOutcome.
+const (
+	SetChangeResultOutcomeChanged   SetChangeResultOutcome = "changed"
+	SetChangeResultOutcomeRejected  SetChangeResultOutcome = "rejected"
+	SetChangeResultOutcomeUnchanged SetChangeResultOutcome = "unchanged"
+)
+
+// Valid indicates whether the value is a known member of the SetChangeResultOutcome enum.
+func (e SetChangeResultOutcome) Valid() bool {
+	switch e {
+	case SetChangeResultOutcomeChanged:
+		return true
+	case SetChangeResultOutcomeRejected:
+		return true
+	case SetChangeResultOutcomeUnchanged:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for SettleCode.
 const (
 	SettleCodeBetterPhoto         SettleCode = "better_photo"
@@ -6102,6 +6123,61 @@ type SessionCreate struct {
 	Password string       `json:"password"`
 }
 
+// SetChange Has at least one of the lists of countries, or `review_by`.
+type SetChange struct {
+	AddReleasableTo []Country `json:"add_releasable_to,omitempty,omitzero"`
+	After           EntryId   `json:"after,omitempty,omitzero"`
+
+	// ClearReleasableTo Removes every country, before any are added.
+	ClearReleasableTo bool `json:"clear_releasable_to,omitempty,omitzero"`
+
+	// ExtensionAssessment It is kept with each entry whose review it postpones.
+	ExtensionAssessment string `json:"extension_assessment,omitempty,omitzero"`
+
+	// Filter As the parameters of `GET /v1/entries`. An empty filter takes every entry.
+	Filter             SetFilter `json:"filter"`
+	Reason             string    `json:"reason"`
+	RemoveReleasableTo []Country `json:"remove_releasable_to,omitempty,omitzero"`
+	ReviewBy           time.Time `json:"review_by,omitempty,omitzero"`
+}
+
+// SetChangeReport defines model for SetChangeReport.
+type SetChangeReport struct {
+	Next    EntryId           `json:"next,omitempty,omitzero"`
+	Results []SetChangeResult `json:"results"`
+}
+
+// SetChangeResult defines model for SetChangeResult.
+type SetChangeResult struct {
+	After  SetFields `json:"after"`
+	Before SetFields `json:"before"`
+
+	// Code Why it was rejected.
+	Code    string                 `json:"code,omitempty,omitzero"`
+	EntryId EntryId                `json:"entry_id"`
+	Errors  []FieldProblem         `json:"errors,omitempty,omitzero"`
+	Outcome SetChangeResultOutcome `json:"outcome"`
+}
+
+// SetChangeResultOutcome defines model for SetChangeResult.Outcome.
+type SetChangeResultOutcome string
+
+// SetFields defines model for SetFields.
+type SetFields struct {
+	ReleasableTo []Country `json:"releasable_to"`
+	ReviewBy     time.Time `json:"review_by"`
+}
+
+// SetFilter As the parameters of `GET /v1/entries`. An empty filter takes every entry.
+type SetFilter struct {
+	// CaseReference Only entries whose case reference begins so.
+	CaseReference string      `json:"case_reference,omitempty,omitzero"`
+	Category      Category    `json:"category,omitempty,omitzero"`
+	EndingWithin  int         `json:"ending_within,omitempty,omitzero"`
+	ReviewWithin  int         `json:"review_within,omitempty,omitzero"`
+	Status        EntryStatus `json:"status,omitempty,omitzero"`
+}
+
 // Settings What the configuration of the node that is asked means for people. Durations are seconds.
 type Settings struct {
 	// AuditS How long audit events are kept.
@@ -7219,6 +7295,12 @@ type AcknowledgeHitReportParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// ChangeEntriesParams defines parameters for ChangeEntries.
+type ChangeEntriesParams struct {
+	// DryRun Preview only.
+	DryRun bool `form:"dry_run,omitempty" json:"dry_run,omitempty,omitzero"`
+}
+
 // ImportEntriesParams defines parameters for ImportEntries.
 type ImportEntriesParams struct {
 	// DryRun Check only.
@@ -7708,6 +7790,9 @@ type JudgePhotoMultipartRequestBody JudgePhotoMultipartBody
 
 // ReadListJSONRequestBody defines body for ReadList for application/json ContentType.
 type ReadListJSONRequestBody = ListRequest
+
+// ChangeEntriesJSONRequestBody defines body for ChangeEntries for application/json ContentType.
+type ChangeEntriesJSONRequestBody = SetChange
 
 // ImportEntriesJSONRequestBody defines body for ImportEntries for application/json ContentType.
 type ImportEntriesJSONRequestBody = ImportRequest
@@ -9227,6 +9312,30 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/imports/read (the `ReadList` operationId).
 	ReadList(ctx context.Context, body ReadListJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ChangeEntriesWithBody Change who may get a set of entries, or their review date
+	//
+	// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
+	// request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview
+	// and writes nothing. Each entry stands alone. `/v1/imports/{batch}/undo` takes the
+	// batch back. A review date that is later than before needs `extension_assessment`.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/imports/{batch}/changes (the `ChangeEntries` operationId).
+	ChangeEntriesWithBody(ctx context.Context, batch BatchId, params *ChangeEntriesParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ChangeEntries Change who may get a set of entries, or their review date
+	//
+	// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
+	// request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview
+	// and writes nothing. Each entry stands alone. `/v1/imports/{batch}/undo` takes the
+	// batch back. A review date that is later than before needs `extension_assessment`.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/imports/{batch}/changes (the `ChangeEntries` operationId).
+	ChangeEntries(ctx context.Context, batch BatchId, params *ChangeEntriesParams, body ChangeEntriesJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ImportEntriesWithBody Write up to 256 entries of a batch
 	//
@@ -12789,6 +12898,50 @@ func (c *Raw) ReadListWithBody(ctx context.Context, contentType string, body io.
 // Corresponds with POST /v1/imports/read (the `ReadList` operationId).
 func (c *Raw) ReadList(ctx context.Context, body ReadListJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewReadListRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ChangeEntriesWithBody Change who may get a set of entries, or their review date
+//
+// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
+// request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview
+// and writes nothing. Each entry stands alone. `/v1/imports/{batch}/undo` takes the
+// batch back. A review date that is later than before needs `extension_assessment`.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/imports/{batch}/changes (the `ChangeEntries` operationId).
+func (c *Raw) ChangeEntriesWithBody(ctx context.Context, batch BatchId, params *ChangeEntriesParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewChangeEntriesRequestWithBody(c.Server, batch, params, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ChangeEntries Change who may get a set of entries, or their review date
+//
+// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
+// request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview
+// and writes nothing. Each entry stands alone. `/v1/imports/{batch}/undo` takes the
+// batch back. A review date that is later than before needs `extension_assessment`.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/imports/{batch}/changes (the `ChangeEntries` operationId).
+func (c *Raw) ChangeEntries(ctx context.Context, batch BatchId, params *ChangeEntriesParams, body ChangeEntriesJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewChangeEntriesRequest(c.Server, batch, params, body)
 	if err != nil {
 		return nil, err
 	}
@@ -18768,6 +18921,76 @@ func NewReadListRequestWithBody(server string, contentType string, body io.Reade
 	return req, nil
 }
 
+// NewChangeEntriesRequest calls the generic ChangeEntries builder with application/json body
+func NewChangeEntriesRequest(server string, batch BatchId, params *ChangeEntriesParams, body ChangeEntriesJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewChangeEntriesRequestWithBody(server, batch, params, "application/json", bodyReader)
+}
+
+// NewChangeEntriesRequestWithBody constructs an http.Request for the ChangeEntries method, with any body, and a specified content type
+func NewChangeEntriesRequestWithBody(server string, batch BatchId, params *ChangeEntriesParams, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "batch", batch, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/imports/%s/changes", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "dry_run", params.DryRun, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
 // NewImportEntriesRequest calls the generic ImportEntries builder with application/json body
 func NewImportEntriesRequest(server string, batch BatchId, params *ImportEntriesParams, body ImportEntriesJSONRequestBody) (*http.Request, error) {
 	var bodyReader io.Reader
@@ -23760,6 +23983,30 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/imports/read (the `ReadList` operationId).
 	ReadListWithResponse(ctx context.Context, body ReadListJSONRequestBody, reqEditors ...RequestEditorFn) (*ReadListResponse, error)
 
+	// ChangeEntriesWithBodyWithResponse Change who may get a set of entries, or their review date
+	//
+	// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
+	// request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview
+	// and writes nothing. Each entry stands alone. `/v1/imports/{batch}/undo` takes the
+	// batch back. A review date that is later than before needs `extension_assessment`.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/imports/{batch}/changes (the `ChangeEntries` operationId).
+	ChangeEntriesWithBodyWithResponse(ctx context.Context, batch BatchId, params *ChangeEntriesParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ChangeEntriesResponse, error)
+
+	// ChangeEntriesWithResponse Change who may get a set of entries, or their review date
+	//
+	// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
+	// request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview
+	// and writes nothing. Each entry stands alone. `/v1/imports/{batch}/undo` takes the
+	// batch back. A review date that is later than before needs `extension_assessment`.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/imports/{batch}/changes (the `ChangeEntries` operationId).
+	ChangeEntriesWithResponse(ctx context.Context, batch BatchId, params *ChangeEntriesParams, body ChangeEntriesJSONRequestBody, reqEditors ...RequestEditorFn) (*ChangeEntriesResponse, error)
+
 	// ImportEntriesWithBodyWithResponse Write up to 256 entries of a batch
 	//
 	// Each line stands alone: a bad one is rejected and the others are
@@ -27748,6 +27995,47 @@ func (r ReadListResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r ReadListResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ChangeEntriesResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *SetChangeReport
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ChangeEntriesResponse) GetJSON200() *SetChangeReport {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ChangeEntriesResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ChangeEntriesResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ChangeEntriesResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ChangeEntriesResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -32615,6 +32903,42 @@ func (c *ClientWithResponses) ReadListWithResponse(ctx context.Context, body Rea
 	return ParseReadListResponse(rsp)
 }
 
+// ChangeEntriesWithBodyWithResponse Change who may get a set of entries, or their review date
+//
+// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
+// request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview
+// and writes nothing. Each entry stands alone. `/v1/imports/{batch}/undo` takes the
+// batch back. A review date that is later than before needs `extension_assessment`.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/imports/{batch}/changes (the `ChangeEntries` operationId).
+func (c *ClientWithResponses) ChangeEntriesWithBodyWithResponse(ctx context.Context, batch BatchId, params *ChangeEntriesParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ChangeEntriesResponse, error) {
+	rsp, err := c.ChangeEntriesWithBody(ctx, batch, params, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseChangeEntriesResponse(rsp)
+}
+
+// ChangeEntriesWithResponse Change who may get a set of entries, or their review date
+//
+// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
+// request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview
+// and writes nothing. Each entry stands alone. `/v1/imports/{batch}/undo` takes the
+// batch back. A review date that is later than before needs `extension_assessment`.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/imports/{batch}/changes (the `ChangeEntries` operationId).
+func (c *ClientWithResponses) ChangeEntriesWithResponse(ctx context.Context, batch BatchId, params *ChangeEntriesParams, body ChangeEntriesJSONRequestBody, reqEditors ...RequestEditorFn) (*ChangeEntriesResponse, error) {
+	rsp, err := c.ChangeEntries(ctx, batch, params, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseChangeEntriesResponse(rsp)
+}
+
 // ImportEntriesWithBodyWithResponse Write up to 256 entries of a batch
 //
 // Each line stands alone: a bad one is rejected and the others are
@@ -36163,6 +36487,32 @@ func ParseReadListResponse(rsp *http.Response) (*ReadListResponse, error) {
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest ListReading
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseChangeEntriesResponse parses an HTTP response from a ChangeEntriesWithResponse call
+func ParseChangeEntriesResponse(rsp *http.Response) (*ChangeEntriesResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ChangeEntriesResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest SetChangeReport
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

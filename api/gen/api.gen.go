@@ -1435,6 +1435,27 @@ func (e SecondEncoderUse) Valid() bool {
 	}
 }
 
+// Defines values for SetChangeResultOutcome.
+const (
+	SetChangeResultOutcomeChanged   SetChangeResultOutcome = "changed"
+	SetChangeResultOutcomeRejected  SetChangeResultOutcome = "rejected"
+	SetChangeResultOutcomeUnchanged SetChangeResultOutcome = "unchanged"
+)
+
+// Valid indicates whether the value is a known member of the SetChangeResultOutcome enum.
+func (e SetChangeResultOutcome) Valid() bool {
+	switch e {
+	case SetChangeResultOutcomeChanged:
+		return true
+	case SetChangeResultOutcomeRejected:
+		return true
+	case SetChangeResultOutcomeUnchanged:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for SettleCode.
 const (
 	SettleCodeBetterPhoto         SettleCode = "better_photo"
@@ -6103,6 +6124,61 @@ type SessionCreate struct {
 	Password string       `json:"password"`
 }
 
+// SetChange Has at least one of the lists of countries, or `review_by`.
+type SetChange struct {
+	AddReleasableTo []Country `json:"add_releasable_to,omitempty,omitzero"`
+	After           EntryId   `json:"after,omitempty,omitzero"`
+
+	// ClearReleasableTo Removes every country, before any are added.
+	ClearReleasableTo bool `json:"clear_releasable_to,omitempty,omitzero"`
+
+	// ExtensionAssessment It is kept with each entry whose review it postpones.
+	ExtensionAssessment string `json:"extension_assessment,omitempty,omitzero"`
+
+	// Filter As the parameters of `GET /v1/entries`. An empty filter takes every entry.
+	Filter             SetFilter `json:"filter"`
+	Reason             string    `json:"reason"`
+	RemoveReleasableTo []Country `json:"remove_releasable_to,omitempty,omitzero"`
+	ReviewBy           time.Time `json:"review_by,omitempty,omitzero"`
+}
+
+// SetChangeReport defines model for SetChangeReport.
+type SetChangeReport struct {
+	Next    EntryId           `json:"next,omitempty,omitzero"`
+	Results []SetChangeResult `json:"results"`
+}
+
+// SetChangeResult defines model for SetChangeResult.
+type SetChangeResult struct {
+	After  SetFields `json:"after"`
+	Before SetFields `json:"before"`
+
+	// Code Why it was rejected.
+	Code    string                 `json:"code,omitempty,omitzero"`
+	EntryId EntryId                `json:"entry_id"`
+	Errors  []FieldProblem         `json:"errors,omitempty,omitzero"`
+	Outcome SetChangeResultOutcome `json:"outcome"`
+}
+
+// SetChangeResultOutcome defines model for SetChangeResult.Outcome.
+type SetChangeResultOutcome string
+
+// SetFields defines model for SetFields.
+type SetFields struct {
+	ReleasableTo []Country `json:"releasable_to"`
+	ReviewBy     time.Time `json:"review_by"`
+}
+
+// SetFilter As the parameters of `GET /v1/entries`. An empty filter takes every entry.
+type SetFilter struct {
+	// CaseReference Only entries whose case reference begins so.
+	CaseReference string      `json:"case_reference,omitempty,omitzero"`
+	Category      Category    `json:"category,omitempty,omitzero"`
+	EndingWithin  int         `json:"ending_within,omitempty,omitzero"`
+	ReviewWithin  int         `json:"review_within,omitempty,omitzero"`
+	Status        EntryStatus `json:"status,omitempty,omitzero"`
+}
+
 // Settings What the configuration of the node that is asked means for people. Durations are seconds.
 type Settings struct {
 	// AuditS How long audit events are kept.
@@ -7220,6 +7296,12 @@ type AcknowledgeHitReportParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// ChangeEntriesParams defines parameters for ChangeEntries.
+type ChangeEntriesParams struct {
+	// DryRun Preview only.
+	DryRun bool `form:"dry_run,omitempty" json:"dry_run,omitempty,omitzero"`
+}
+
 // ImportEntriesParams defines parameters for ImportEntries.
 type ImportEntriesParams struct {
 	// DryRun Check only.
@@ -7710,6 +7792,9 @@ type JudgePhotoMultipartRequestBody JudgePhotoMultipartBody
 // ReadListJSONRequestBody defines body for ReadList for application/json ContentType.
 type ReadListJSONRequestBody = ListRequest
 
+// ChangeEntriesJSONRequestBody defines body for ChangeEntries for application/json ContentType.
+type ChangeEntriesJSONRequestBody = SetChange
+
 // ImportEntriesJSONRequestBody defines body for ImportEntries for application/json ContentType.
 type ImportEntriesJSONRequestBody = ImportRequest
 
@@ -8024,6 +8109,9 @@ type ServerInterface interface {
 	// ReadList Read an office's list without writing it
 	// (POST /v1/imports/read)
 	ReadList(ctx echo.Context) error
+	// ChangeEntries Change who may get a set of entries, or their review date
+	// (POST /v1/imports/{batch}/changes)
+	ChangeEntries(ctx echo.Context, batch BatchId, params ChangeEntriesParams) error
 	// ImportEntries Write up to 256 entries of a batch
 	// (POST /v1/imports/{batch}/entries)
 	ImportEntries(ctx echo.Context, batch BatchId, params ImportEntriesParams) error
@@ -10115,6 +10203,31 @@ func (w *ServerInterfaceWrapper) ReadList(ctx echo.Context) error {
 	return err
 }
 
+// ChangeEntries converts echo context to params.
+func (w *ServerInterfaceWrapper) ChangeEntries(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "batch" -------------
+	var batch BatchId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "batch", ctx.Param("batch"), &batch, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter batch: %s", err))
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ChangeEntriesParams
+	// ------------- Optional query parameter "dry_run" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "dry_run", ctx.QueryParams(), &params.DryRun, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter dry_run: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ChangeEntries(ctx, batch, params)
+	return err
+}
+
 // ImportEntries converts echo context to params.
 func (w *ServerInterfaceWrapper) ImportEntries(ctx echo.Context) error {
 	var err error
@@ -11866,6 +11979,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/faces/quality", wrapper.JudgePhoto, options.OperationMiddlewares["judgePhoto"]...)
 	router.GET(options.BaseURL+"/v1/hit-reports", wrapper.ListHitReports, options.OperationMiddlewares["listHitReports"]...)
 	router.POST(options.BaseURL+"/v1/hit-reports/:adjudication/acknowledge", wrapper.AcknowledgeHitReport, options.OperationMiddlewares["acknowledgeHitReport"]...)
+	router.POST(options.BaseURL+"/v1/imports/:batch/changes", wrapper.ChangeEntries, options.OperationMiddlewares["changeEntries"]...)
 	router.POST(options.BaseURL+"/v1/imports/:batch/entries", wrapper.ImportEntries, options.OperationMiddlewares["importEntries"]...)
 	router.POST(options.BaseURL+"/v1/imports/:batch/undo", wrapper.UndoImport, options.OperationMiddlewares["undoImport"]...)
 	router.POST(options.BaseURL+"/v1/imports/read", wrapper.ReadList, options.OperationMiddlewares["readList"]...)
@@ -13491,6 +13605,30 @@ type ReadListResponseObject interface {
 type ReadList200JSONResponse ListReading
 
 func (response ReadList200JSONResponse) VisitReadListResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ChangeEntriesRequestObject struct {
+	Batch  BatchId `json:"batch"`
+	Params ChangeEntriesParams
+	Body   *ChangeEntriesJSONRequestBody
+}
+
+type ChangeEntriesResponseObject interface {
+	VisitChangeEntriesResponse(w http.ResponseWriter) error
+}
+
+type ChangeEntries200JSONResponse SetChangeReport
+
+func (response ChangeEntries200JSONResponse) VisitChangeEntriesResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -15287,6 +15425,9 @@ type StrictServerInterface interface {
 	// ReadList Read an office's list without writing it
 	// (POST /v1/imports/read)
 	ReadList(ctx context.Context, request ReadListRequestObject) (ReadListResponseObject, error)
+	// ChangeEntries Change who may get a set of entries, or their review date
+	// (POST /v1/imports/{batch}/changes)
+	ChangeEntries(ctx context.Context, request ChangeEntriesRequestObject) (ChangeEntriesResponseObject, error)
 	// ImportEntries Write up to 256 entries of a batch
 	// (POST /v1/imports/{batch}/entries)
 	ImportEntries(ctx context.Context, request ImportEntriesRequestObject) (ImportEntriesResponseObject, error)
@@ -18051,6 +18192,55 @@ func (sh *strictHandler) ReadList(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(ReadListResponseObject); ok {
 		return validResponse.VisitReadListResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ChangeEntries operation middleware
+func (sh *strictHandler) ChangeEntries(ctx echo.Context, batch BatchId, params ChangeEntriesParams) error {
+	var request ChangeEntriesRequestObject
+
+	request.Batch = batch
+	request.Params = params
+
+	var body ChangeEntriesJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ChangeEntries(ctx.Request().Context(), request.(ChangeEntriesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ChangeEntries")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ChangeEntriesResponseObject); ok {
+		return validResponse.VisitChangeEntriesResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

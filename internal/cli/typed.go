@@ -72,3 +72,13 @@ func (t *Typed) Sex(flag, text string) client.Sex {
 	t.check(flag, err)
 	return client.Sex(sex)
 }
+
+// Countries reads the countries of a flag that takes several. A text such as "none" gives none.
+func (t *Typed) Countries(flag string, texts []string) (codes []string) {
+	for _, text := range texts {
+		if code := t.Country(flag, strings.TrimSpace(text)); code != "" {
+			codes = append(codes, code)
+		}
+	}
+	return codes
+}

@@ -47,6 +47,7 @@ func testE2ECommands(t *testing.T, c *clustertest.Cluster, engine bool) {
 	t.Run("accounts", func(t *testing.T) { testAccountCommands(t, c) })
 	t.Run("import", func(t *testing.T) { testImportCommand(t, c) })
 	t.Run("import file", func(t *testing.T) { testImportFile(t, c, engine) })
+	t.Run("edit many", func(t *testing.T) { testEditMany(t, c) })
 	t.Run("import source", func(t *testing.T) { testImportSource(t, c) })
 	if engine {
 		t.Run("import photos", func(t *testing.T) { testImportPhotos(t, c) })

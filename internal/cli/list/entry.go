@@ -23,7 +23,9 @@ import (
 // EntryCmd returns the command 'vigie entry'.
 func EntryCmd(env *cli.Env) *cobra.Command {
 	cmd := cli.Group("entry", "Add, read, change and withdraw entries", "",
-		entryAddCmd(env), entryGetCmd(env), entryImpactCmd(env), alertAnywayCmd(env), entryListCmd(env), entryEditCmd(env), entryExtendCmd(env),
+		entryAddCmd(env), entryGetCmd(env), entryImpactCmd(env), alertAnywayCmd(env), entryListCmd(env), entryEditCmd(env),
+		entryExtendCmd(env),
+		entryEditManyCmd(env),
 		entryWithdrawCmd(env), entryHistoryCmd(env), entryHoldersCmd(env), entryEraseCmd(env), faceAddCmd(env),
 		faceRemoveCmd(env), entryExampleCmd(env))
 	env.AddLinkFlags(cmd)
@@ -111,8 +113,9 @@ audited like a search; activate it with 'vigie entry edit'.
 
 "parents" tell namesakes apart. "warnings" (armed, violent, escape_risk) and "contact",
 whom to call, are shown to the officer with a lead.`,
-		Example: "  vigie entry example > e.json   # then edit it\n  vigie entry add e.json --photo front.jpg\n  vigie entry add - < e.json",
-		Args:    cli.ExactArgs(1, "a JSON file, or -"),
+		Example: "  vigie entry example > e.json   # then edit it\n  vigie entry add e.json --photo front.jpg\n  vigie entry add - < " +
+			"e.json",
+		Args: cli.ExactArgs(1, "a JSON file, or -"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var in client.EntryInput
 			if err := readJSON(env, args[0], &in); err != nil {

@@ -69,7 +69,12 @@ document.`,
 			if err != nil {
 				return err
 			}
-			req.Documents = []client.ProbeDocument{{Number: args[0], Type: client.DocumentType(kind), Issuer: strings.ToUpper(issuer)}}
+			typed := env.Typed()
+			issuer = typed.Country("--issuer", issuer)
+			req.Documents = []client.ProbeDocument{{Number: args[0], Type: client.DocumentType(kind), Issuer: issuer}}
+			if typed.Err != nil {
+				return typed.Err
+			}
 			return runMatch(cmd.Context(), env, req, nil)
 		},
 	}

@@ -1,4 +1,4 @@
 // The administrators' and auditors' screens.
 import { runInBrowser } from './suite.js'
 
-await runInBrowser('./office.js', './entries.js', './choices.js', './languages.js', './passkeys.js', './outcome.js')
+await runInBrowser('./office.js', './entries.js', './choices.js', './languages.js', './passkeys.js', './outcome.js', './many.js')

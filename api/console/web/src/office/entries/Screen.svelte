@@ -5,6 +5,8 @@
   import Names from '../names/Names.svelte'
   import Import, { wipeRuns } from '../imports/Import.svelte'
   import { entries } from '../imports/entries'
+  import ChangeMany from '../many/ChangeMany.svelte'
+  import { t as many } from '../many/words'
   import '../office.css'
   import { t } from '../words'
   import Provisional from '../provisional/Provisional.svelte'
@@ -28,11 +30,15 @@
   {#if entry === 'new'}<Edit />
   {:else if entry === 'provisional'}<Provisional />
   {:else if entry === 'names'}<Names />
+  {:else if entry === 'many'}<ChangeMany />
   {:else if entry === 'import'}
     <p><a class="back" href={to('entries')}>← {t('entries.title')}</a></p>
     <h1>{t('import.entries')}</h1>
     <Import kind={entries} />
   {:else if what === 'edit'}{#key entry}<Edit id={entry} />{/key}
   {:else if entry}{#key entry}<Entry id={entry} />{/key}
-  {:else}<Entries />{/if}
+  {:else}
+    <Entries />
+    {#if session.may('imports.write')}<p><a class="back" href={to('entries', 'many')}>{many('many.title')}</a></p>{/if}
+  {/if}
 </main>

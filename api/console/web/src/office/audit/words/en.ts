@@ -49,6 +49,7 @@ const en: Words = {
   'operation.withdrawReport': 'Document report withdrawn',
   'operation.importReports': 'Reported documents imported',
   'operation.undoReports': 'Import of documents undone',
+  'operation.changeEntries': 'Change to a set of entries',
   'operation.importEntries': 'Entries imported',
   'operation.readList': 'List file read',
   'operation.undoImport': 'Import of entries undone',

@@ -49,6 +49,7 @@ const fr = {
   'operation.withdrawReport': 'Retrait d’un signalement',
   'operation.importReports': 'Import de documents signalés',
   'operation.undoReports': 'Annulation d’un import de documents',
+  'operation.changeEntries': 'Modification d’un ensemble de fiches',
   'operation.importEntries': 'Import de fiches',
   'operation.readList': 'Lecture d’un fichier de liste',
   'operation.undoImport': 'Annulation d’un import de fiches',

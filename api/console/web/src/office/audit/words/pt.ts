@@ -49,6 +49,7 @@ const pt: Words = {
   'operation.withdrawReport': 'Sinalização retirada',
   'operation.importReports': 'Importação de documentos sinalizados',
   'operation.undoReports': 'Importação de documentos anulada',
+  'operation.changeEntries': 'Alteração de um conjunto de fichas',
   'operation.importEntries': 'Importação de fichas',
   'operation.readList': 'Leitura de um ficheiro de lista',
   'operation.undoImport': 'Importação de fichas anulada',

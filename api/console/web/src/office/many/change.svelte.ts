@@ -1,0 +1,47 @@
+import { answer, api, type Schemas } from '../../api'
+import { Sending } from '../send.svelte'
+
+type Result = Schemas['SetChangeResult']
+
+/** One change to a set of entries: previewed first, then written under a batch name by which it can be undone. */
+export class SetChange {
+  readonly batch = `change-${new Date().toISOString().slice(0, 10)}-${crypto.randomUUID().slice(0, 8)}`
+  readonly sending = new Sending()
+  phase = $state<'previewing' | 'previewed' | 'writing' | 'written' | 'undone'>('previewing')
+  results = $state.raw<Result[]>([])
+  undone = $state.raw<Schemas['UndoReport'] | null>(null)
+
+  constructor(private readonly request: Schemas['SetChange']) {}
+
+  get counts(): Record<Result['outcome'], number> {
+    const counts = { changed: 0, unchanged: 0, rejected: 0 }
+    for (const result of this.results) counts[result.outcome]++
+    return counts
+  }
+
+  /** Goes through the set page by page. After a refusal the phase stays, and the same call starts again. */
+  async send(preview: boolean): Promise<void> {
+    this.phase = preview ? 'previewing' : 'writing'
+    const params = { path: { batch: this.batch }, query: { dry_run: preview } }
+    const results: Result[] = []
+    for (let after: string | undefined; ; ) {
+      const body = { ...this.request, ...(after && { after }) }
+      const page = await this.sending.run([params, after], (_, signal) =>
+        answer(api.POST('/v1/imports/{batch}/changes', { params, body, signal })))
+      if (!page) return
+      results.push(...page.results)
+      after = page.next
+      if (!after) break
+    }
+    this.results = results
+    this.phase = preview ? 'previewed' : 'written'
+  }
+
+  async undo(): Promise<void> {
+    const path = { batch: this.batch }
+    const body = { reason: this.request.reason }
+    this.undone = await this.sending.run([path], (key, signal) =>
+      answer(api.POST('/v1/imports/{batch}/undo', { params: { path, header: { 'Idempotency-Key': key } }, body, signal }))) ?? null
+    if (this.undone) this.phase = 'undone'
+  }
+}

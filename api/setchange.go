@@ -1,0 +1,136 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"vigie/api/gen"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// setChangePage is how many entries one request changes.
+const setChangePage = 256
+
+// ChangeEntries changes the countries or the review date of one page of a filtered set. It writes them as an import
+// does, so that the batch can be undone. A request that is sent again finds its entries unchanged.
+func (s *service) ChangeEntries(ctx context.Context, req gen.ChangeEntriesRequestObject) (gen.ChangeEntriesResponseObject, error) {
+	c, in, dry := callOf(ctx), req.Body, req.Params.DryRun
+	c.imports(req.Batch, dry)
+	c.event.Reason = in.Reason
+	if err := checkSetChange(in); err != nil {
+		return nil, err
+	}
+	if err := s.catchUp(ctx); err != nil {
+		return nil, err
+	}
+	page, next, err := s.findSet(c, in)
+	if err != nil {
+		return nil, err
+	}
+	out := gen.SetChangeReport{Results: make([]gen.SetChangeResult, len(page)), Next: string(next)}
+	var items []item
+	for i, old := range page {
+		put := command.EntryPut{Op: command.OpReplace, IfRevision: old.Revision, Entry: *applySetChange(old, in), Reason: in.Reason}
+		result := &out.Results[i]
+		result.EntryId, result.Before, result.After = string(old.ID), setFieldsOut(old), setFieldsOut(&put.Entry)
+		if put.Entry.ReviewBy == old.ReviewBy && slices.Equal(put.Entry.ReleasableTo, old.ReleasableTo) {
+			result.Outcome = "unchanged"
+			continue
+		}
+		size, err := completePut(&put, old, in.ExtensionAssessment)
+		if err != nil {
+			setOutcome(result, rejection(0, err))
+			continue
+		}
+		items = append(items, item{line: i, named: true, put: put, size: size})
+	}
+	var written gen.ImportReport
+	write := gen.ImportEntriesRequestObject{Batch: req.Batch, Params: gen.ImportEntriesParams{DryRun: dry}, Body: &gen.ImportRequest{}}
+	if err := s.writeItems(ctx, write, idempotent{once: new([]byte)}, items, &written); err != nil {
+		return nil, err
+	}
+	for _, r := range written.Results {
+		setOutcome(&out.Results[r.Line], r)
+	}
+	return gen.ChangeEntries200JSONResponse(out), nil
+}
+
+func checkSetChange(in *gen.SetChange) error {
+	var errs watchlist.ValidationError
+	if countriesIn(in.AddReleasableTo, "/add_releasable_to", &errs); len(errs) > 0 {
+		return errs
+	}
+	if !in.ClearReleasableTo && len(in.AddReleasableTo)+len(in.RemoveReleasableTo) == 0 && in.ReviewBy.IsZero() {
+		return failField("invalid", "/review_by", "required", "nothing would change: give countries to add or remove, or a review date")
+	}
+	return nil
+}
+
+// findSet returns the next page of the caller's own entries that pass the filter and have not ended.
+func (s *service) findSet(c *call, in *gen.SetChange) ([]*watchlist.Entry, watchlist.EntryID, error) {
+	origin, err := s.owner(c)
+	if err != nil {
+		return nil, "", err
+	}
+	f, now := &in.Filter, s.opt.Now().UnixMilli()
+	keep, err := s.keepsDue(c, s.keeps(f.Status, f.Category), f.EndingWithin, f.ReviewWithin)
+	if err != nil {
+		return nil, "", err
+	}
+	return s.deps.Entries.Entries(watchlist.EntryID(in.After), setChangePage, func(e *watchlist.Entry) bool {
+		return e.Origin == origin && !e.Ended(now) && strings.HasPrefix(e.CaseReference, f.CaseReference) && keep(e)
+	})
+}
+
+func applySetChange(old *watchlist.Entry, in *gen.SetChange) *watchlist.Entry {
+	e := old.Clone()
+	e.ReleasableTo = slices.DeleteFunc(e.ReleasableTo, func(c watchlist.Country) bool {
+		return (in.ClearReleasableTo || slices.Contains(in.RemoveReleasableTo, string(c))) &&
+			!slices.Contains(in.AddReleasableTo, string(c))
+	})
+	for _, c := range castAll[watchlist.Country](in.AddReleasableTo) {
+		if !slices.Contains(e.ReleasableTo, c) {
+			e.ReleasableTo = append(e.ReleasableTo, c)
+		}
+	}
+	if !in.ReviewBy.IsZero() {
+		e.ReviewBy = in.ReviewBy.UnixMilli()
+	}
+	return e
+}
+
+// completePut checks a write as the state machine will, so that a preview finds the same, and returns its size in a batch.
+func completePut(put *command.EntryPut, old *watchlist.Entry, assessment string) (int, error) {
+	e := &put.Entry
+	if err := e.Validate(); err != nil {
+		return 0, err
+	}
+	if e.Extends(old) {
+		if errs := watchlist.CheckAssessment(assessment); len(errs) > 0 {
+			return 0, errs
+		}
+		put.Assessment = assessment
+	}
+	e.Extensions, e.Creation, e.AlertOverride = nil, nil, nil // the state machine keeps them
+	b, err := command.Marshal(*put)
+	if err != nil {
+		return 0, fmt.Errorf("measure an entry: %w", err)
+	}
+	if len(b) > room {
+		return 0, watchlist.ErrTooLarge
+	}
+	return len(b) + 16, nil
+}
+
+func setOutcome(result *gen.SetChangeResult, written gen.ImportResult) {
+	if result.Outcome = "changed"; written.Outcome == gen.ImportResultOutcomeRejected {
+		result.Outcome, result.Code, result.Errors, result.After = "rejected", written.Code, written.Errors, result.Before
+	}
+}
+
+func setFieldsOut(e *watchlist.Entry) gen.SetFields {
+	return gen.SetFields{ReleasableTo: append([]gen.Country{}, castAll[gen.Country](e.ReleasableTo)...), ReviewBy: millis(e.ReviewBy)}
+}
