@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
@@ -49,6 +50,9 @@ var (
 
 // cutPlace separates a place of birth from the date before it.
 func cutPlace(text string) (date, place string) {
+	if !strings.ContainsFunc(text, unicode.IsLetter) {
+		return text, ""
+	}
 	m := birthPlace.FindStringSubmatch(text)
 	if m == nil || approximate.MatchString("1980 "+Fold(m[2])) || age.MatchString(Fold(text)) || findMonth(key(m[2])) != "" ||
 		fillerWords[key(m[2])] || unknownParts[strings.Fields(key(m[2]))[0]] || key(m[2]) == "utc" || key(m[2]) == "gmt" {
@@ -93,6 +97,10 @@ func (r Dates) ReadBirths(text string) (births []watchlist.Birth, doubt, err *Er
 func (r Dates) readBirth(text string) (b watchlist.Birth, err *Error) {
 	if d, err := watchlist.ParsePartialDate(text); err == nil {
 		return watchlist.Birth{From: d}, nil
+	}
+	if len(text) == len("02/01/2006") && strings.Count(text, "/") == 2 && text[len(text)-1] != '?' { // the usual form needs no patterns
+		b.From, err = r.Read(text)
+		return b, err
 	}
 	text = Fold(text)
 	if m := approximate.FindStringSubmatch(text); m != nil {

@@ -20,6 +20,9 @@ func (e *Error) Error() string { return e.Detail }
 
 // Fold returns a text in small letters without accents, with single spaces.
 func Fold(text string) string {
+	if !strings.ContainsFunc(text, func(r rune) bool { return r <= ' ' || r > '~' }) {
+		return strings.ToLower(text)
+	}
 	text = strings.Map(func(r rune) rune {
 		if unicode.Is(unicode.Mn, r) || unicode.Is(unicode.Cf, r) {
 			return -1

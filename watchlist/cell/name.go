@@ -116,6 +116,9 @@ func readNamePart(text string) (alternatives []string, others []otherName) {
 	if EmptyName(text) {
 		return []string{""}, nil
 	}
+	if !strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) }) { // most cells are one word
+		return []string{text}, nil
+	}
 	main, others := splitName(text)
 	for _, part := range nameSeparator.Split(joiningSlash.ReplaceAllString(main, "$1 / $2"), maxAlternatives) {
 		if part = tidyName(part); !EmptyName(part) {

@@ -260,3 +260,14 @@ func findSwappedDates(rows []sheet.Row, c *Column) *Problem {
 			"check them against the source",
 	}
 }
+
+// holdsSingleWords reports whether most values of a column are one word.
+func holdsSingleWords(rows []sheet.Row, index int) bool {
+	single := 0
+	for _, row := range rows {
+		if len(strings.Fields(cellAt(row, index))) == 1 {
+			single++
+		}
+	}
+	return single*2 > len(rows)
+}

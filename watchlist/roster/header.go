@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/docnum"
 )
 
 // languages are in the order of headerWords.
@@ -31,6 +32,7 @@ var (
 	// headerParts matches what separates the languages of a header, or a header from its explanation.
 	headerParts = regexp.MustCompile(`[/(\n|:]| - | ou | or `)
 
+	fullWidth   = strings.NewReplacer("（", "(", "）", ")", "／", "/", "：", ":")
 	articles    = strings.Fields("de du des d la le l et ou of the and or da do das dos e if appropriate en in")
 	numberWords = strings.Fields("n no nos num numero numeros number numbers nr nro nb nbr")
 )
@@ -104,7 +106,7 @@ func readHeader(header string, kind Kind) meaning {
 	if f := Field(header); f != FullName && slices.Contains(fieldsOf[kind], f) {
 		return meaning{field: f}
 	}
-	text := cell.Fold(strings.ReplaceAll(camelCase.ReplaceAllString(header, "$1 $2"), "\n", "|"))
+	text := cell.Fold(strings.ReplaceAll(camelCase.ReplaceAllString(fullWidth.Replace(header), "$1 $2"), "\n", "|"))
 	var order cell.Order
 	if hint := dateHint.FindStringSubmatch(text); hint != nil {
 		order = []cell.Order{cell.DayFirst, cell.MonthFirst, cell.YearFirst}[slices.IndexFunc(hint[1:],
@@ -114,6 +116,9 @@ func readHeader(header string, kind Kind) meaning {
 	m := lookUpHeader(text)
 	if m.field == Unused {
 		m = lookUpParts(text)
+	}
+	if m.field == Unused {
+		m = lookUpLoosely(text)
 	}
 	m.order = order
 	if kind == Documents {
@@ -149,6 +154,34 @@ func lookUpParts(text string) meaning {
 		}
 	}
 	return m
+}
+
+// qualifiers say whose value a column holds, or how sure it is, and leave its field as it is.
+var qualifiers = headerKeyWords(`personne individu intéressé intéressée suspect recherché recherchée mis cause passager voyageur titulaire
+	présumé présumée déclaré déclarée connu connue éventuel éventuelle actuel actuelle usuel si person wanted subject passenger traveller
+	traveler pax crew holder known alleged current any pessoa suspeito passageiro titular`)
+
+// lookUpLoosely reads a header with a qualifier ("Prénom du suspect"), or a long one with a typing error ("Nationnalité").
+func lookUpLoosely(text string) meaning {
+	words := headerKeyWords(text)
+	bare := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return slices.Contains(qualifiers, word) })
+	key := strings.Join(bare, " ")
+	// "Passenger No" numbers the rows, and "Passenger status" is not an entry's.
+	if m := lookUpHeader(key); len(bare) < len(words) && m.field != Unused && m.field != Status {
+		return m
+	}
+	found := meaning{field: Unused}
+	for known, m := range loadVocabulary().headers {
+		// One letter makes another word of a short header, and often of one about the case: "warning" and "warming".
+		if len(known) < len("prenom") || !slices.Contains(personFields, m.field) || !docnum.OneEdit(known, key) {
+			continue
+		}
+		if found.field != Unused && found.field != m.field {
+			return meaning{field: Unused}
+		}
+		found.field, found.language = m.field, found.language|m.language
+	}
+	return found
 }
 
 func lookUpHeader(text string) meaning {

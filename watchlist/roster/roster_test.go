@@ -114,7 +114,7 @@ func TestReportSaysHowColumnsWereRead(t *testing.T) {
 func TestHeaders(t *testing.T) {
 	for want, headers := range map[Field]string{
 		Surname:        "Nom¦NOMS¦Family name¦last_name¦LastName¦Apelido¦Nom / Surname¦Nom\nName¦Nom de famille (en majuscules)",
-		Given:          "Prénoms¦PRENOM(S)¦Given names¦First Name¦Nome próprio",
+		Given:          "Prénoms¦PRENOM(S)¦Given names¦First Name¦Nome próprio¦PRÉNOM（S）¦Prénom du suspect¦Prenon",
 		FullName:       "Prénoms et Nom¦Nom & Prénom(s)¦Nom/Prénom¦Full name¦Nome completo",
 		Birth:          "Né le¦Née le¦Date de naissance (JJ/MM/AAAA)¦D.O.B.¦Birth date¦Data de nascimento¦Date et lieu de naissance",
 		BirthPlace:     "Né à¦Né(e) à¦Place of birth¦Naturalidade",
@@ -136,6 +136,13 @@ func TestHeaders(t *testing.T) {
 				t.Errorf("%q is read as %s, want %s", header, got, want)
 			}
 		}
+	}
+}
+
+func TestSurnamesAloneAreNoticed(t *testing.T) {
+	list := read(t, []byte("Nom;Petit nom;Nationnalité;Date de naissance présumée\nSOW;Awa;SEN;1984\n"), Options{Kind: Entries})
+	if expect(t, list, "2|SOW|1984|SEN"); len(list.Warnings) != 1 || list.Warnings[0].Code != "names_single_word" {
+		t.Error(list.Warnings)
 	}
 }
 

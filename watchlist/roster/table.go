@@ -233,6 +233,13 @@ func (t *table) checkColumns(list *List, rows []sheet.Row, language string) {
 				list.Warnings = append(list.Warnings, *p)
 			}
 		}
+		if c.Field == FullName && t.columns.has(Unused) && holdsSingleWords(rows, i) {
+			list.Warnings = append(list.Warnings, Problem{
+				Sheet: t.name, Column: c.Name(), Code: "names_single_word",
+				Detail: "it is read as the whole name, but most are one word: if an unused column has the given names, " +
+					"read that one as given",
+			})
+		}
 		if c.Field == Sex && language == "pt" && t.values["m"] == "" && has("H") && has("M") && !has("F") {
 			t.values["m"] = "F"
 			list.Warnings = append(list.Warnings, Problem{
