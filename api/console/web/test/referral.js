@@ -121,6 +121,7 @@ test('a stolen passport is referred, and its decision waits in the officer’s s
   await inspect(office, '11-document-record', { fullPage: true })
   await decide(office, 'Autre document', 'Document examiné')
 
+  await press(desk, 'Voyageur suivant') // A phone shows no navigation beside a result.
   const tab = desk.getByRole('link', { name: 'Mon service' })
   assert.equal(await tab.locator('.count').innerText(), '1')
   await tab.click()
