@@ -1,6 +1,7 @@
 // Entries that are written over a poor link, or while a session ends: each says what was typed for it, once.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import './imports.js'
 import { admin, describe, press } from './office.js'
 import { fr, held, password, world } from './world.js'
 
@@ -76,7 +77,6 @@ test('a list whose import was undone is not said to be there, and can be importe
   const csv = 'NOM;PRENOMS;NAISSANCE;MESURE;MOTIF;MANDAT;DOSSIER\nXUNDU;Astou;1980;arrestation;Trafic;M 1;U-1\n'
   const check = async () => {
     await page.setInputFiles('input[type=file]', { name: 'liste.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) })
-    await page.getByLabel('arrestation', { exact: true }).selectOption('arrest')
     await press(page, 'Vérifier, sans rien écrire')
   }
   const listed = async () => (await world.cluster.vigie('entry', 'list')).items.some((e) => e.status === 'active' && e.names[0]?.full === 'Astou XUNDU')

@@ -312,15 +312,13 @@ test('a list is checked before anything is written, and can be undone', async ()
   const { page, context, wrong } = await admin('Fiches')
   await page.getByRole('link', { name: 'Importer une liste' }).click()
   const csv = 'NOM;PRENOMS;NAISSANCE;MESURE;MOTIF;MANDAT;DOSSIER;PHOTO\nSANÉ;Lamine;12/04/1986;arrestation;Trafic;M 1;D-1;lamine.jpg\nTOURÉ;;1990;refus;Trafic;M 2;D-2;\n;;;refus;Trafic;M 3;D-3;\n'
-  const american = csv.replace('12/04/1986', '04/23/1986')
-  await page.setInputFiles('input[type=file]', { name: 'liste.csv', mimeType: 'text/csv', buffer: Buffer.from(american, 'latin1') })
-  await page.getByText('Date de naissance, ligne 2 : le mois est écrit avant le jour').waitFor()
-  assert.equal(await page.getByRole('button', { name: 'Vérifier, sans rien écrire' }).count(), 0)
-  await page.setInputFiles('input[type=file]', { name: 'liste.csv', mimeType: 'text/csv', buffer: Buffer.from(`Liste de mars\n\n${csv}`.replace('1986;', '1986 00:00;'), 'latin1') })
-  await page.getByText('Il manque une photo que le fichier nomme').waitFor()
-  await page.locator('input[accept="image/*"]').setInputFiles({ name: 'lamine.jpg', mimeType: 'image/jpeg', buffer: await readFile(portraits[3]) })
-  await page.getByLabel('arrestation', { exact: true }).selectOption('arrest')
-  await page.getByLabel('refus', { exact: true }).selectOption('refuse')
+  const buffer = Buffer.from(`Liste de mars\n\n${csv}`.replace('1986;', '1986 00:00;'), 'latin1')
+  await page.setInputFiles('input[type=file]', { name: 'liste.csv', mimeType: 'text/csv', buffer })
+  await press(page, 'Vérifier, sans rien écrire')
+  await page.getByText('Il manque la photo de 1 ligne, à partir de la ligne 4').waitFor()
+  await page.getByLabel('Choisir des photos ou un zip')
+    .setInputFiles({ name: 'Lamine.JPG', mimeType: 'image/jpeg', buffer: await readFile(portraits[3]) })
+  await page.getByText('Il manque la photo').waitFor({ state: 'detached' })
   await pictures(page, 'import')
   await press(page, 'Vérifier, sans rien écrire')
   await page.getByText('2 lignes sont bonnes').waitFor()
@@ -351,17 +349,16 @@ test('a list is checked before anything is written, and can be undone', async ()
 test('a long list shows how far it is, can be stopped, and goes on', async () => {
   const { page, context, wrong } = await admin('Fiches')
   await page.getByRole('link', { name: 'Importer une liste' }).click()
-  const lines = Array.from({ length: 230 }, (_, i) => `WXIMPORT;N${i};1980;arrestation;Trafic;M;L-${i}`)
+  const lines = Array.from({ length: 230 }, (_, i) => `WXIMPORT;N${i.toString(16)};1980;arrestation;Trafic;M;L-${i}`)
   // The node takes its time with the second part.
   let parts = 0
   let go
   const held = new Promise((ok) => (go = ok))
-  await page.route((u) => u.pathname.startsWith('/v1/imports/'), async (route) => {
+  await page.route((u) => u.pathname.startsWith('/v1/imports/entries-'), async (route) => {
     if (++parts === 2) await held
     await route.continue()
   })
   await page.setInputFiles('input[type=file]', { name: 'longue.csv', mimeType: 'text/csv', buffer: Buffer.from(['NOM;PRENOMS;NAISSANCE;MESURE;MOTIF;MANDAT;DOSSIER', ...lines].join('\n')) })
-  await page.getByLabel('arrestation', { exact: true }).selectOption('arrest')
   await press(page, 'Vérifier, sans rien écrire')
   await page.getByText('100 lignes sur 230').waitFor()
   assert.equal(await page.getByRole('progressbar').getAttribute('max'), '230')

@@ -1,6 +1,6 @@
 import { getContext, setContext } from 'svelte'
 import { Refused, type Schemas } from '../api'
-import { advice, word } from '../words.svelte'
+import { advice, country, word } from '../words.svelte'
 import { t } from './words'
 
 type Field = Schemas['FieldProblem']
@@ -9,9 +9,20 @@ type Field = Schemas['FieldProblem']
 export const fields = (e: unknown): Field[] =>
   e instanceof Refused ? (e.problem.errors ?? []).filter((f, i, all) => all.findIndex((o) => o.pointer === f.pointer && o.parameter === f.parameter) === i) : []
 
+/** Makes a refusal like the node's, so that a form shows each problem at its field. */
+export const refuseFields = (errors: Field[]) =>
+  new Refused({ type: 'about:blank', title: 'Invalid', status: 422, code: 'invalid', trace_id: '', errors }, 0)
+
+/** Lists the countries that an ambiguous text may mean, with their names. The node gives them in the problem's detail only. */
+export const listCandidates = (detail = '') =>
+  (detail.match(/\b[A-Z]{3}\b/g) ?? []).map((code) => [code, country(code) === code ? code : `${country(code)} (${code})`] as const)
+
 /** What is wrong with a field, and what to do. */
 export function ruled(f: Field): string {
   if (f.advice) return advice(f.advice)
+  if (f.code === 'country_ambiguous') {
+    return t('rule.country_ambiguous', { countries: listCandidates(f.detail).map(([, name]) => name).join(', ') })
+  }
   const last = f.pointer?.split('/').pop() ?? ''
   return word('rule', `${f.code}.${last}`, '') || word('rule', f.code, '') || t('rule.other', { code: f.code })
 }

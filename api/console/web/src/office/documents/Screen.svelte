@@ -1,14 +1,14 @@
 <script lang="ts">
   import { to } from '../../route.svelte'
   import { session } from '../../session.svelte'
-  import Import, { wipeRuns } from '../imports/Import.svelte'
+  import Import, { wipeUploads } from '../imports/Import.svelte'
   import '../office.css'
   import { t } from '../words'
   import Documents from './Documents.svelte'
   import { documents } from './kind'
 
   let { id }: { id: string } = $props()
-  session.onwipe.add(wipeRuns)
+  session.onwipe.add(wipeUploads)
 </script>
 
 <main id="content" class="wide office">

@@ -3,7 +3,7 @@
   import { begin, to } from '../../route.svelte'
   import { session } from '../../session.svelte'
   import Names from '../names/Names.svelte'
-  import Import, { wipeRuns } from '../imports/Import.svelte'
+  import Import, { wipeUploads } from '../imports/Import.svelte'
   import { entries } from '../imports/entries'
   import ChangeMany from '../many/ChangeMany.svelte'
   import { t as many } from '../many/words'
@@ -23,7 +23,7 @@
     if (before !== undefined && before !== id) void tick().then(begin)
     before = id
   })
-  for (const wipe of [wipeDraft, wipeSearch, wipeRuns]) session.onwipe.add(wipe)
+  for (const wipe of [wipeDraft, wipeSearch, wipeUploads]) session.onwipe.add(wipe)
 </script>
 
 <main id="content" class="wide office">

@@ -1,50 +1,47 @@
+<!-- How the node read each column. Choosing another field has the file read again. -->
 <script lang="ts">
-  import { type Mapping, meanings, type Target } from './columns'
-  import { named } from './kinds'
-  import type { Sheet } from './sheet'
+  import type { Schemas } from '../../api'
+  import { word } from '../../words.svelte'
+  import Input from '../parts/Input.svelte'
   import { t } from '../words'
+  import { nameUnused, nameColumn } from './findings'
+  import type { Upload } from './upload.svelte'
 
-  type Props = { sheet: Sheet; targets: Target[]; mapping: Mapping }
-  let { sheet, targets, mapping }: Props = $props()
-  const first = $derived(sheet.rows[0]?.cells ?? [])
+  let { upload, reading }: { upload: Upload; reading: Schemas['ListReading'] } = $props()
+  const unused = $derived(nameUnused(reading))
+  // A sheet may hold several tables, whose columns have the same numbers. Their headers tell them apart.
+  const hasSeveralTables = $derived(new Set(reading.columns.map(({ column }) => column)).size < reading.columns.length)
 
-  function chosen(target: Target) {
-    const source = mapping[target.key]!
-    source.means = Number(source.column) < 0 ? {} : meanings(target, sheet, Number(source.column))
+  function listFields(column: Schemas['ListColumn']) {
+    const fields = reading.fields.includes(column.field) ? reading.fields : [...reading.fields, column.field]
+    return fields.map((field) => [field, word('column', field)] as const)
+  }
+
+  const findKey = ({ column, header }: Schemas['ListColumn']) => (hasSeveralTables && header !== `column ${column}` ? header : `${column}`)
+
+  function correctColumn(column: Schemas['ListColumn'], field: string) {
+    upload.columns[findKey(column)] = field
+    void upload.read()
+  }
+
+  function makeHint(column: Schemas['ListColumn']) {
+    if (column.field === 'unused' && (upload.columns[findKey(column)] ?? 'unused') !== 'unused' && !upload.sending.busy) {
+      return t('import.column.unread')
+    }
+    return column.date_order && word('import.read', column.date_order)
   }
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="scroll" role="region" aria-label={t('import.columns')} tabindex="0">
-  <table>
-    <thead><tr><th scope="col">{t('import.field')}</th><th scope="col">{t('import.column')}</th><th scope="col">{t('import.value')}</th></tr></thead>
-    <tbody>
-      {#each targets as target (target.key)}
-        {@const source = mapping[target.key]!}
-        {@const column = Number(source.column)}
-        <tr>
-          <th scope="row">{named(target.key)}</th>
-          <td>
-            <select aria-label={t('import.column.of', { field: named(target.key) })} bind:value={source.column} onchange={() => chosen(target)}>
-              <option value="-1">{t('import.nocolumn')}</option>
-              {#each sheet.heads as head, i (i)}<option value={String(i)}>{head || i + 1}</option>{/each}
-            </select>
-          </td>
-          <td>
-            {#if column >= 0 && target.options}
-              {#each Object.keys(source.means) as cell (cell)}
-                <div class="meaning"><span><bdi>{cell}</bdi> =</span>
-                  <select aria-label={cell} bind:value={source.means[cell]}><option value="">{t('choose')}</option>{#each target.options as [code, words] (code)}<option value={code}>{words}</option>{/each}</select>
-                </div>
-              {/each}
-            {:else if column >= 0}<span class="note">{t('import.example')} <bdi>{first[column] || '–'}</bdi></span>
-            {:else if target.needed && target.options}
-              <select aria-label={t('import.all', { field: named(target.key) })} bind:value={source.value}><option value="">{t('choose')}</option>{#each target.options as [code, words] (code)}<option value={code}>{words}</option>{/each}</select>
-            {:else if target.needed}<input aria-label={t('import.all', { field: named(target.key) })} bind:value={source.value} dir="auto" autocomplete="off" />
-            {:else}<span class="note">–</span>{/if}
-          </td>
-        </tr>
-      {/each}
-    </tbody>
-  </table>
-</div>
+<section class="panel" aria-labelledby="import-columns">
+  <h2 id="import-columns">{t('import.columns')}</h2>
+  {#if unused.length}
+    <p class="problem"><span aria-hidden="true">▲</span> {t('import.unused', { n: unused.length, names: unused.join(', ') })}</p>
+  {/if}
+  <div class="answers">
+    {#each reading.columns as column, i (i)}
+      <Input label={t('import.column.of', { name: nameColumn(column) })} at="/columns/{i}" options={listFields(column)}
+        hint={makeHint(column)}
+        bind:value={() => upload.columns[findKey(column)] ?? column.field, (field) => correctColumn(column, field)} />
+    {/each}
+  </div>
+</section>

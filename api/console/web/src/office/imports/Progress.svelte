@@ -1,56 +1,84 @@
+<!-- How far an import is, and what it found. -->
 <script lang="ts">
+  import { to } from '../../route.svelte'
   import Fault from '../parts/Fault.svelte'
-  import Table from '../parts/Table.svelte'
-  import { ruled } from '../faults'
-  import { word } from '../../words.svelte'
   import { number, t } from '../words'
-  import { named } from './kinds'
+  import { countLines, type Finding, nameUnused } from './findings'
+  import Findings from './Findings.svelte'
   import type { Run } from './run.svelte'
+  import type { Upload } from './upload.svelte'
 
-  type Props = { run: Run; again: () => void; what: 'entries' | 'documents' }
-  let { run, again, what }: Props = $props()
-  const busy = $derived(run.phase === 'checking' || run.phase === 'writing')
-  const good = $derived(run.counts.created + run.counts.replaced)
-  const most = 200
-
-  /** The words of a field that a pointer names. */
-  function field(pointer = ''): string {
-    const parts = pointer.split('/').filter((p) => p && !/^\d+$/.test(p))
-    const key = parts.pop() ?? ''
-    const words = word('column', key, '')
-    return words ? named(key) : parts.length ? field(parts.join('/')) : key
-  }
-  const rows = $derived(run.bad.slice(0, most).flatMap((r) => (r.errors?.length ? r.errors.map((e, i) => ({ id: `${r.line}-${i}`, line: r.line, field: field(e.pointer), why: ruled(e) })) : [{ id: `${r.line}`, line: r.line, field: '', why: word('fault', r.code ?? '', r.code) }])))
+  type Props = { upload: Upload; run: Run; forgetFile: () => void }
+  let { upload, run, forgetFile }: Props = $props()
+  const { reading, kind, batch } = $derived(run.job)
+  const isComplete = $derived(run.phase === 'checked' || run.phase === 'written')
+  const unused = $derived(nameUnused(reading))
 </script>
+
+{#snippet table(label: string, findings: Finding[])}
+  {#if findings.length}
+    <h3>{label}</h3>
+    <Findings {label} {findings} />
+  {/if}
+{/snippet}
 
 <section class="panel first" aria-labelledby="run">
   <h2 id="run">{t(`run.${run.phase}`)}</h2>
-  {#if busy}
+  <p class="file-name"><strong><bdi>{upload.file.name}</bdi></strong> {t('import.lines', { n: reading.count })}</p>
+  {#if run.busy}
     <progress max={run.total} value={run.done} aria-labelledby="run"></progress>
     <p role="status">{t('run.progress', { done: number(run.done), total: number(run.total) })}</p>
     {#if run.sending.state === 'waiting'}<p class="problem" role="alert">▲ {t('send.waiting')}</p>{/if}
-    <button type="button" onclick={() => run.sending.cancel()}>{t('run.stop')}</button>
+    <button type="button" onclick={() => run.stop()}>{t('run.stop')}</button>
   {:else}
     <Fault of={run.sending.problem} />
-    {#if run.phase === 'checked' || run.phase === 'written'}
+    {#if isComplete}
       <ul>
-        <li>{t(run.phase === 'checked' ? 'run.good' : 'run.done', { n: good })}</li>
-        {#if run.counts.unchanged}<li>{t('run.unchanged', { n: run.counts.unchanged })}</li>{/if}
-        {#if run.bad.length}<li class="wrong">{t('run.bad', { n: run.bad.length })}</li>{/if}
-        {#if run.warned.length}<li>{t('run.warned', { n: run.warned.length })}</li>{/if}
+        <li>{t(run.phase === 'checked' ? 'run.good' : 'run.done', { n: run.good })}</li>
+        {#if run.unchanged}<li>{t('run.unchanged', { n: run.unchanged })}</li>{/if}
+        {#if run.problems.length}<li class="wrong">{t('run.bad', { n: countLines(run.problems) })}</li>{/if}
+        {#if run.refusedPhotos.length}<li class="wrong">{t('run.photos', { n: run.refusedPhotos.length })}</li>{/if}
+        {#if countLines(run.warnings)}<li>{t('run.warned', { n: countLines(run.warnings) })}</li>{/if}
+        {#if reading.skipped.length}<li>{t('import.skipped', { n: reading.skipped.length })}</li>{/if}
+        {#if reading.unchosen}<li>{t('run.unchosen', { n: reading.unchosen })}</li>{/if}
+        {#if unused.length}<li>{t('import.unused', { n: unused.length, names: unused.join(', ') })}</li>{/if}
       </ul>
+      {#if reading.lines.some(({ id, entry }) => !id && entry?.status === 'draft')}<p>{t('run.drafts')}</p>{/if}
       {#if run.phase === 'checked'}<p>{t('run.nothing')}</p>{/if}
-      {#if run.withdrawn.length}<p class="problem">▲ {t('run.withdrawn', { n: run.withdrawn.length })} <button type="button" onclick={() => run.anew()}>{t('run.anew')}</button></p>{/if}
+      {#if run.withdrawn.length}
+        <p class="problem">
+          ▲ {t('run.withdrawn', { n: run.withdrawn.length })}
+          <button type="button" onclick={() => run.replaceWithdrawn()}>{t('run.anew')}</button>
+        </p>
+      {/if}
     {:else if run.phase === 'stopped'}<p>{t('run.partly')}</p>{/if}
-    {#if rows.length}<Table label={t('run.bad', { n: run.bad.length })} heads={[t('run.line'), t('import.field'), t('run.why')]} {rows} key={(r) => r.id} none="">
-      {#snippet row(r)}<th scope="row">{r.line}</th><td>{r.field}</td><td>{r.why}</td>{/snippet}
-    </Table>{/if}
-    {#if run.phase === 'written' || run.phase === 'stopped'}<p>{t('run.batch')} <code>{run.batch}</code></p>{/if}
+    {#if run.phase === 'written' || run.phase === 'stopped'}<p>{t('run.batch')} <code>{batch}</code></p>{/if}
     <div class="does">
-      {#if run.phase === 'checked' && good}<button type="button" class="main" onclick={() => run.write()}>{t(`run.write.${what}`, { n: good })}</button>{/if}
-      {#if run.phase === 'stopped'}<button type="button" class="main" onclick={() => run.write()}>{t('run.resume')}</button>{/if}
-      {#if run.phase === 'ready'}<button type="button" class="main" onclick={() => run.check()}>{t('import.check')}</button>{/if}
-      <button type="button" onclick={again}>{t(run.phase === 'written' ? 'run.another' : 'run.back')}</button>
+      {#if run.phase === 'checked' && run.good}
+        <button type="button" class="main" onclick={() => run.write()}>{t(`run.write.${kind.name}`, { n: run.good })}</button>
+      {:else if run.phase === 'stopped'}
+        <button type="button" class="main" onclick={() => run.write()}>{t('run.resume')}</button>
+      {:else if run.phase === 'ready'}
+        <button type="button" class="main" onclick={() => run.check()}>{t('import.check')}</button>
+      {/if}
+      {#if run.phase === 'written'}<button type="button" onclick={forgetFile}>{t('run.another')}</button>
+      {:else}<button type="button" onclick={() => (upload.run = null)}>{t('run.back')}</button>{/if}
+      {#if isComplete && run.problems.length && reading.columns.length}
+        <button type="button" aria-disabled={upload.sending.busy} onclick={() => upload.saveRejected(run.problems)}>
+          {t('run.download')}
+        </button>
+      {/if}
     </div>
+    <Fault of={upload.sending.problem} />
+    {@render table(t('run.problems'), run.problems)}
+    {@render table(t('run.photos.title'), run.refusedPhotos)}
+    {@render table(t('run.warnings'), run.warnings)}
+    {#if reading.gone?.length}
+      <h3>{t('run.gone', { n: reading.gone.length })}</h3>
+      <p>{t('run.gone.help')}</p>
+      <ul>
+        {#each reading.gone as { entry_id, source } (entry_id)}<li><a href={to('entries', entry_id)}><bdi>{source.id}</bdi></a></li>{/each}
+      </ul>
+    {/if}
   {/if}
 </section>

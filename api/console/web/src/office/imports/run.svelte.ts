@@ -1,80 +1,164 @@
 import type { Schemas } from '../../api'
 import { Sending } from '../send.svelte'
-import { digest, hex } from './sheet'
+import { listFaces } from './faces'
+import { dropRejected, type Finding, listRejections } from './findings'
+import { deriveId } from './ids'
+import type { Kind, Line } from './kinds'
+import type { PhotoFiles } from './photos'
 
-/** One line on its way: what is sent, and the files of its photos. */
-export type Line = { line: number; body: unknown; photos?: string[] }
-/** Sends some lines of a batch. */
-export type Post = (batch: string, lines: Line[], ids: string[], dry: boolean, key: string, signal: AbortSignal) => Promise<Schemas['ImportReport']>
+type ListLine = Schemas['ListLine']
+/** What a run imports. country is the cluster's, with which every id begins. */
+type Job = { kind: Kind; batch: string; label: string; country: string; reading: Schemas['ListReading']; photos: PhotoFiles }
+/** A line that is ready to be sent. photoIndexes says which of the line's photos each of its faces is. */
+type Prepared = { original: ListLine; line: Line; photoIndexes: number[]; bytes: number }
 
-const none = { created: 0, replaced: 0, unchanged: 0, rejected: 0 }
-const most = 100
+// The limits of one request. The node takes 8 MiB, and needs time for each photo.
+const maxLines = 100
+const maxPhotos = 10
+const maxBytes = 7 << 20
 
-/** An id that follows from batch and line: a line that was written although its answer got lost is found again. after: how many records of that line were withdrawn. */
-async function idOf(country: string, batch: string, line: number, after = 0): Promise<string> {
-  const u = (await digest(new TextEncoder().encode(`vigie console/${batch}/${line}${after ? `/${after}` : ''}`))).slice(0, 16)
-  u[6] = (u[6]! & 0x0f) | 0x70
-  u[8] = (u[8]! & 0x3f) | 0x80
-  return `${country}-${hex(u).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')}`
-}
+const measure = (value: unknown) => new Blob([JSON.stringify(value)]).size
 
 /** One import: first all lines are checked, then the good ones are written. It goes on while another screen is open. */
 export class Run {
+  phase = $state<'ready' | 'checking' | 'checked' | 'writing' | 'stopped' | 'written'>('ready')
   done = $state(0)
   total = $state(0)
-  counts = $state({ ...none })
-  bad = $state.raw<Schemas['ImportResult'][]>([])
-  warned = $state.raw<Schemas['ImportResult'][]>([])
-  phase = $state<'ready' | 'checking' | 'checked' | 'writing' | 'stopped' | 'written'>('ready')
-  sending = new Sending()
-  /** By line, how many of its records were withdrawn: what is withdrawn stays so, and its id with it. */
-  private after = new Map<number, number>()
+  /** The lines that are new or changed, and those that are stored already. */
+  good = $state(0)
+  unchanged = $state(0)
+  /** Why lines are left out, by the reader or by the node's checks. */
+  problems = $state.raw<Finding[]>([])
+  warnings = $state.raw<Finding[]>([])
+  /** The photos that are left out. Their lines are written without them. */
+  refusedPhotos = $state.raw<(Finding & { photoIndex: number })[]>([])
+  readonly sending = new Sending()
+  /** By line, how many of its earlier records were withdrawn. */
+  private withdrawals: Record<number, number> = {}
+  /** Goes up with each start and stop, so that a pass that was stopped notices it. */
+  private pass = 0
 
-  constructor(readonly batch: string, private country: string, private lines: Line[], private post: Post) {
-    this.total = lines.length
+  constructor(readonly job: Job) {}
+
+  get busy() {
+    return this.phase === 'checking' || this.phase === 'writing'
+  }
+
+  /** The lines that this import has written before, and whose records were withdrawn since, as by an undo. */
+  get withdrawn() {
+    return this.phase === 'checked' ? this.problems.filter((problem) => problem.code === 'bad_transition') : []
   }
 
   /** Checks every line and writes nothing. */
-  check = () => this.go(true, this.lines)
-
-  /** Lines that this import has written before, whose records were withdrawn since, as by an undo. */
-  get withdrawn() {
-    return this.phase === 'checked' ? this.bad.filter((r) => r.code === 'bad_transition') : []
+  check() {
+    this.problems = this.job.reading.problems
+    this.warnings = this.job.reading.warnings
+    this.refusedPhotos = []
+    return this.sendLines(this.job.reading.lines, true)
   }
 
   /** Checks every line again, with new records in the place of withdrawn ones. */
-  anew() {
-    for (const { line } of this.withdrawn) this.after.set(line, (this.after.get(line) ?? 0) + 1)
+  replaceWithdrawn() {
+    for (const { line } of this.withdrawn) this.withdrawals[line] = (this.withdrawals[line] ?? 0) + 1
     return this.check()
   }
 
-  /** Writes the lines that were found good; after a stop it goes on, since what is written stays unchanged. */
+  /** Writes the lines that were found good. After a stop it starts again, and what is written stays unchanged. */
   write() {
-    const refused = new Set(this.bad.map((r) => r.line))
-    return this.go(false, this.lines.filter((l) => !refused.has(l.line)))
+    return this.sendLines(dropRejected(this.job.reading.lines, this.problems), false)
   }
 
-  private async go(dry: boolean, lines: Line[]) {
-    if (this.sending.busy) return
-    this.phase = dry ? 'checking' : 'writing'
-    this.done = 0
+  stop() {
+    this.pass++
+    this.sending.cancel()
+    if (this.busy) this.phase = this.phase === 'checking' ? 'ready' : 'stopped'
+  }
+
+  private async sendLines(lines: ListLine[], dryRun: boolean) {
+    const pass = ++this.pass
+    const { kind, batch, label } = this.job
+    this.phase = dryRun ? 'checking' : 'writing'
     this.total = lines.length
-    this.counts = { ...none }
-    if (dry) this.bad = []
-    this.warned = []
-    for (let from = 0; from < lines.length; ) {
-      const some = lines.slice(from, from + (lines[from]!.photos?.length ? 10 : most))
-      const ids = await Promise.all(some.map((l) => idOf(this.country, this.batch, l.line, this.after.get(l.line))))
-      const got = await this.sending.run([this.batch, dry, from], (key, signal) => this.post(this.batch, some, ids, dry, key, signal))
-      if (!got) {
-        this.phase = dry ? 'ready' : 'stopped'
-        return
-      }
-      for (const k of Object.keys(none) as (keyof typeof none)[]) this.counts[k] += got[k]
-      this.bad = [...this.bad, ...got.results.filter((r) => r.outcome === 'rejected')]
-      this.warned = [...this.warned, ...got.results.filter((r) => r.warnings?.length)]
-      this.done = from += some.length
+    this.done = this.good = this.unchanged = 0
+    for (let waiting = lines; waiting.length; ) {
+      const part = await this.preparePart(waiting)
+      if (pass !== this.pass) return
+      const request = [batch, dryRun, part.map(({ line, photoIndexes }) => [line.id, photoIndexes])]
+      const report = await this.sending.run(request, (key, signal) =>
+        kind.send({ batch, label, lines: part.map(({ line }) => line), dryRun, key, signal }))
+      if (pass !== this.pass) return
+      if (!report) return this.stop()
+      const again = this.recordResults(part, report, dryRun)
+      waiting = [...again, ...waiting.slice(part.length)]
+      this.done = lines.length - waiting.length
     }
-    this.phase = dry ? 'checked' : 'written'
+    this.phase = dryRun ? 'checked' : 'written'
+  }
+
+  /** Prepares as many of the first lines as fit into one request. */
+  private async preparePart(lines: ListLine[]): Promise<Prepared[]> {
+    const part: Prepared[] = []
+    let [bytes, photos] = [0, 0]
+    for (const line of lines.slice(0, maxLines)) {
+      const prepared = await this.prepareLine(line)
+      bytes += prepared.bytes
+      photos += prepared.photoIndexes.length
+      if (part.length && bytes > maxBytes) break
+      part.push(prepared)
+      if (photos >= maxPhotos) break
+    }
+    return part
+  }
+
+  /** Gives a line its id, and those of its photos that were not refused. */
+  private async prepareLine(original: ListLine): Promise<Prepared> {
+    const { country, batch, photos } = this.job
+    const id = original.id ?? await deriveId(country, batch, original.line, this.withdrawals[original.line])
+    const faces: Schemas['FaceInput'][] = []
+    const line = { ...original, id, entry: original.entry && { ...original.entry, faces } }
+    const prepared: Prepared = { original, line, photoIndexes: [], bytes: measure(line) }
+    for (const [index, load] of listFaces(original, photos).entries()) {
+      if (this.refusedPhotos.some((photo) => photo.line === original.line && photo.photoIndex === index)) continue
+      const face = await load().catch(() => undefined)
+      const bytes = face ? measure(face) : 0
+      if (!face || prepared.bytes + bytes > maxBytes) {
+        this.refusePhoto(original, index, { line: original.line, code: face ? 'image_too_large' : 'photo_unreadable', detail: '' })
+        continue
+      }
+      faces.push(face)
+      prepared.photoIndexes.push(index)
+      prepared.bytes += bytes
+    }
+    return prepared
+  }
+
+  /** Records what became of the lines. It returns those that were rejected for a photo, to be sent again without it. */
+  private recordResults(part: Prepared[], report: Schemas['ImportReport'], dryRun: boolean): ListLine[] {
+    this.good += report.created + report.replaced
+    this.unchanged += report.unchanged
+    const again: ListLine[] = []
+    for (const result of report.results) {
+      // The dry run finds every warning that the real run does, and likely duplicates too.
+      if (dryRun && result.warnings?.length) {
+        const found = result.warnings.map(({ pointer, code, detail }) => ({ line: result.line, field: pointer, code, detail }))
+        this.warnings = [...this.warnings, ...found]
+      }
+      if (result.outcome !== 'rejected') continue
+      const reasons = listRejections(result)
+      const sent = part.find(({ line }) => line.line === result.line)
+      const photoIndex = sent?.photoIndexes[Number(/\/faces\/(\d+)/.exec(reasons[0]!.field ?? '')?.[1])]
+      if (sent && photoIndex !== undefined) {
+        this.refusePhoto(sent.original, photoIndex, reasons[0]!)
+        again.push(sent.original)
+      } else {
+        this.problems = [...this.problems, ...reasons]
+      }
+    }
+    return again
+  }
+
+  private refusePhoto(line: ListLine, photoIndex: number, reason: Finding) {
+    const file = line.photo_files?.[photoIndex - (line.entry?.faces?.length ?? 0)]
+    this.refusedPhotos = [...this.refusedPhotos, { ...reason, field: file ?? 'photos', photoIndex }]
   }
 }

@@ -1,0 +1,52 @@
+import type { Schemas } from '../../api'
+import { word } from '../../words.svelte'
+import { ruled } from '../faults'
+import { t } from '../words'
+
+/** A problem or a warning about a line, or about the whole file when `line` is 0. */
+export type Finding = Schemas['ListProblem'] & { advice?: Schemas['Advice'] }
+
+/** The codes whose detail holds a count or a line number, which their translation repeats. */
+const withNumber = ['duplicate_line', 'likely_duplicate_line', 'rows_hidden', 'pictures_loose', 'photos_unused'] as const
+/** The codes with many causes, which only the node's English detail tells apart. */
+const withDetail = ['file_unreadable', 'value_set_aside']
+
+/** Says in the user's language what a finding means and what to do, or else in the node's English. */
+export function explain({ code = '', field = '', detail, advice }: Finding): string {
+  const numbered = withNumber.find((known) => known === code)
+  if (numbered) return t(`rule.${numbered}`, { n: Number(/\d+/.exec(detail)?.[0] ?? 0) })
+  if (withDetail.includes(code)) return `${word('rule', code)} (${detail})`
+  if (advice || word('rule', code, '')) return ruled({ code, pointer: field, detail, advice })
+  return word('warning', code, '') || word('fault', code, '') || detail || code
+}
+
+/** Names the field of a finding: a JSON pointer in the user's language, a column by its own header. */
+export function nameField(field = ''): string {
+  if (field.startsWith('/')) return field.split('/').map((part) => word('column', part, '')).findLast(Boolean) ?? field
+  if (field === 'photos') return t('column.photo')
+  if (field.startsWith('sheet ')) return t('import.sheet.named', { name: field.slice('sheet '.length) })
+  return /^column \d+$/.test(field) ? t('import.column.numbered', { n: field.slice('column '.length) }) : field
+}
+
+/** Lists why the node rejected a line. */
+export function listRejections({ line, code, errors }: Schemas['ImportResult']): Finding[] {
+  if (!errors?.length) return [{ line, code, detail: '' }]
+  return errors.map((error) => ({
+    line, field: error.pointer, code: code === 'duplicate_person' ? code : error.code, detail: error.detail ?? '', advice: error.advice,
+  }))
+}
+
+/** Leaves out the lines that have problems. */
+export function dropRejected(lines: Schemas['ListLine'][], problems: Finding[]): Schemas['ListLine'][] {
+  const rejected = new Set(problems.map((problem) => problem.line))
+  return lines.filter(({ line }) => !rejected.has(line))
+}
+
+/** Counts the lines that have findings. */
+export const countLines = (findings: Finding[]) => new Set(findings.map((finding) => finding.line).filter(Boolean)).size
+
+/** Names a column by its header. The node calls one without a header "column 3". */
+export const nameColumn = ({ column, header }: Schemas['ListColumn']) => (header === `column ${column}` ? `${column}` : header)
+
+/** Names the columns of which nothing is imported. */
+export const nameUnused = (reading: Schemas['ListReading']) => reading.columns.filter(({ field }) => field === 'unused').map(nameColumn)

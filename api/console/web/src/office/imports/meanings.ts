@@ -1,0 +1,27 @@
+import type { Schemas } from '../../api'
+import { listCandidates } from '../faults'
+import type { Choices } from '../choices'
+import type { Kind } from './kinds'
+
+/** A question about a word that the node could not read, and its answer: the cell `text` stands for `meaning`. */
+export type Meaning = { problem?: Schemas['ListProblem']; lines: number[]; text: string; meaning: string }
+
+export const isAnswered = ({ text, meaning }: Meaning) => Boolean(text.trim() && meaning.trim())
+
+/** Lists what a word may mean. It is undefined for an unknown country, whose name is typed. */
+export function listOptions(kind: Kind, { problem }: Meaning): Choices | undefined {
+  if (!problem) return Object.values(kind.listMeanings()).flat()
+  return problem.code === 'country_ambiguous' ? listCandidates(problem.detail) : kind.listMeanings()[problem.code ?? '']
+}
+
+/** Makes one question of the problems that have the same column and cause. */
+export function findMeanings(kind: Kind, problems: Schemas['ListProblem'][]): Meaning[] {
+  const codes = ['country_ambiguous', 'country_unknown', ...Object.keys(kind.listMeanings())]
+  const questions = new Map<string, Meaning>()
+  for (const problem of problems.filter(({ code = '' }) => codes.includes(code))) {
+    const key = `${problem.field}/${problem.detail}`
+    if (!questions.has(key)) questions.set(key, { problem, lines: [], text: '', meaning: '' })
+    questions.get(key)!.lines.push(problem.line)
+  }
+  return [...questions.values()]
+}

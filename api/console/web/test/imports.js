@@ -1,0 +1,154 @@
+// Lists that the node reads for the console: its questions, photos, rejected rows and other services' lists.
+import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { test } from 'node:test'
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
+import { fits, shot, sizes } from './browser.js'
+import { portraits } from './cluster.js'
+import { admin, pictures, press } from './office.js'
+import { world } from './world.js'
+
+const check = (page) => press(page, 'Vérifier, sans rien écrire')
+const makeFile = (name, content) => ({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(content) })
+const chooseFile = (page, name, content) => page.getByLabel(/^Choisir (le|un autre) fichier/).setInputFiles(makeFile(name, content))
+
+async function openImport(screen = 'Fiches') {
+  const tablet = await admin(screen)
+  await tablet.page.getByRole('link', { name: 'Importer une liste' }).click()
+  return tablet
+}
+
+async function fillCase(page) {
+  await page.getByLabel('Consigne', { exact: true }).selectOption('locate')
+  await page.getByLabel('Infraction', { exact: true }).fill('Trafic de migrants')
+  await page.getByLabel('Base légale', { exact: true }).fill('Mandat 7/2026')
+}
+
+async function findEntry(name) {
+  const found = (await world.cluster.vigie('entry', 'list')).items.find((entry) => entry.names[0]?.full === name)
+  assert.ok(found, `${name} is not stored`)
+  return world.cluster.vigie('entry', 'get', found.id)
+}
+
+async function takePictures(page, name) {
+  await pictures(page, name)
+  await fits(page, name)
+  await page.setViewportSize(sizes.phone)
+  await shot(page, `office-${name}-phone`, { fullPage: true })
+  await page.setViewportSize(sizes.desktop)
+}
+
+/** Makes an OpenDocument workbook of sheets, each a list of rows whose cells are separated by semicolons. */
+function makeWorkbook(sheets) {
+  const makeCell = (text) => `<table:table-cell office:value-type="string"><text:p>${text}</text:p></table:table-cell>`
+  const makeRow = (row) => `<table:table-row>${row.split(';').map(makeCell).join('')}</table:table-row>`
+  const tables = Object.entries(sheets)
+    .map(([name, rows]) => `<table:table table:name="${name}">${rows.map(makeRow).join('')}</table:table>`)
+  const spaces = ['office', 'table', 'text'].map((name) => `xmlns:${name}="urn:oasis:names:tc:opendocument:xmlns:${name}:1.0"`)
+  return zipSync({
+    mimetype: [strToU8('application/vnd.oasis.opendocument.spreadsheet'), { level: 0 }],
+    'content.xml': strToU8(`<office:document-content ${spaces.join(' ')}><office:body><office:spreadsheet>${tables.join('')}` +
+      '</office:spreadsheet></office:body></office:document-content>'),
+  })
+}
+
+test('a list is imported by answering the node’s questions, and its rejected rows come back', async () => {
+  await world.cluster.entry({ names: [{ kind: 'primary', full: 'Yoro Xidel' }], documents: [{ type: 'passport', number: 'A07700441' }] })
+  const { page, context, wrong } = await openImport()
+  await chooseFile(page, 'empty.csv', '\n')
+  await page.getByText('Ce fichier est vide.').waitFor()
+  await chooseFile(page, 'wanted.csv', [
+    'Wanted persons', '', 'Surname,Given names,Date of birth,Nationality,Passport,Photo,Case reference,Street tag,Shoe size',
+    'XANDAW,Ebrima,03/04/1984,NIG,n° A07700112,C:\\photos\\EBRIMA.jpg,Q-1,Long Ebou,43',
+    'XOLLEY,Fatou,05/06/1990,Gambian,A07700223,blank,Q-2,,38',
+    'XANNEH,Lamin,07/08/2064,Gambian,A07700334,,Q-3,,41',
+    'XIDEL,Yero,01/02/1979,Gambian,A07700441,,Q-4,,44',
+  ].join('\n'))
+  await page.getByText(/ne sont pas importées.*Street tag, Shoe size/).waitFor()
+  await check(page)
+  await page.getByText('Il y a des champs à corriger.').waitFor()
+  for (const label of ['Consigne', 'Dans ce fichier, 03/04/1984 est']) {
+    assert.equal(await page.getByLabel(label, { exact: true }).getAttribute('aria-invalid'), 'true', label)
+  }
+  await fillCase(page)
+  await page.getByLabel('Dans ce fichier').selectOption('month_first')
+  await page.getByLabel(/Street tag/).selectOption('alias')
+  await page.getByText(/n’est pas importée.*Shoe size/).waitFor()
+  const blank = await page.screenshot({ type: 'jpeg', clip: { x: 0, y: 0, width: 400, height: 400 } })
+  const zip = zipSync({ 'photos/ebrima.jpg': await readFile(portraits[3]), 'photos/blank.jpg': blank })
+  await page.getByLabel('Choisir des photos ou un zip').setInputFiles(makeFile('photos.zip', zip))
+  await page.getByText('Il manque la photo').waitFor({ state: 'detached' })
+  await page.getByLabel('Texte de la cellule').fill('NIG')
+  await page.getByLabel('Signifie').selectOption('NER')
+  await takePictures(page, 'import-questions')
+  await check(page)
+  await page.getByText('2 lignes sont bonnes').waitFor()
+  await page.getByRole('row', { name: /^5 photos\/blank.jpg Aucun visage/ }).waitFor()
+  await page.getByRole('row', { name: /^6 Date of birth Cette naissance est dans le futur/ }).waitFor()
+  await takePictures(page, 'import-findings')
+
+  const download = page.waitForEvent('download')
+  await press(page, 'Télécharger les lignes à corriger')
+  const rejected = Object.values(unzipSync(await readFile(await (await download).path()))).map((part) => strFromU8(part)).join()
+  for (const text of ['XANNEH', 'dans le futur', 'XIDEL', 'Une autre fiche a déjà ce document']) assert.ok(rejected.includes(text), text)
+  assert.doesNotMatch(rejected, /XANDAW|XOLLEY/)
+
+  await press(page, 'Écrire 2 fiches')
+  await page.getByText('2 lignes écrites').waitFor()
+  await page.getByText('1 photo refusée').waitFor()
+  const { names, births, nationalities, documents, faces } = await findEntry('Ebrima XANDAW')
+  assert.deepEqual([names[1].full, births, nationalities], ['Long Ebou', [{ date: '1984-03-04' }], ['NER']])
+  assert.deepEqual([documents[0].number, faces.length], ['A07700112', 1])
+  assert.equal((await findEntry('Fatou XOLLEY')).faces?.length ?? 0, 0)
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('the second sheet of a workbook does not overwrite the documents of the first', async () => {
+  const { page, context, wrong } = await openImport('Documents')
+  const workbook = makeWorkbook({ Mars: ['N° Passeport;État', 'A07711001;volé'], Avril: ['N° Passeport;État', 'A07711002;perdu'] })
+  for (const sheet of ['Mars', 'Avril']) {
+    await chooseFile(page, 'vols.ods', workbook)
+    await page.getByLabel('Feuille à lire').selectOption(sheet)
+    await page.getByLabel('Référence du signalement', { exact: true }).fill('PV 9/2026')
+    await page.getByLabel('Pays émetteur', { exact: true }).fill('Atlantide')
+    await check(page)
+    await page.locator('.field', { has: page.getByLabel('Pays émetteur', { exact: true }) }).getByText('Pays inconnu').waitFor()
+    await page.getByLabel('Pays émetteur', { exact: true }).fill('Sénégal')
+    await check(page)
+    await press(page, 'Écrire 1 document')
+    await press(page, 'Un autre fichier')
+  }
+  await page.getByRole('link', { name: '← Documents signalés' }).click()
+  await page.getByRole('row', { name: /A07711001.*Sénégal.*Volé/ }).waitFor()
+  await page.getByRole('row', { name: /A07711002.*Sénégal.*Perdu/ }).waitFor()
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('a newer list of another service updates its persons, and names those who are gone', async () => {
+  const { page, context, wrong } = await openImport()
+  async function checkList(persons) {
+    const entities = persons
+      .map(([id, name, born]) => ({ id, schema: 'Person', datasets: ['sea'], properties: { name: [name], birthDate: [born] } }))
+    await chooseFile(page, 'entities.ftm.json', entities.map((entity) => JSON.stringify(entity)).join('\n'))
+    await page.getByLabel('Identifiants', { exact: true }).fill('boat-*')
+    await press(page, 'Continuer')
+    await fillCase(page)
+    await check(page)
+  }
+  await checkList([['boat-1', 'Salem Xarabi', '1971'], ['boat-2', 'Nuri Xawad', '1972'], ['bank-1', 'Omar Xeddin', '1973']])
+  await page.getByText('1 personne non choisie').waitFor()
+  await press(page, 'Écrire 2 fiches')
+  await press(page, 'Un autre fichier')
+  const first = await findEntry('Salem Xarabi')
+  await checkList([['boat-1', 'Salem Xarabi', '1975']])
+  await press(page, 'Écrire 1 fiche')
+  await page.getByText('1 ligne écrite').waitFor()
+  const { births, status, source } = await world.cluster.vigie('entry', 'get', first.id)
+  assert.deepEqual([births, status, source], [[{ date: '1975' }], 'draft', { format: 'ftm', list: 'sea', id: 'boat-1' }])
+  await page.getByRole('link', { name: 'boat-2' }).click()
+  await page.getByRole('heading', { name: 'Nuri Xawad' }).waitFor()
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
