@@ -4,5 +4,7 @@
 // the problems of the others, and how the file was read. CSV reads a table by a Mapping instead, and JSONLines reads
 // Vigie's own form without supplying anything; both yield one Record or its Problems for each line.
 //
+// ReadEntries also reads the files of package exportfile, whose texts it does not interpret.
+//
 // A Problem names line, field, cause and remedy, and never the value, which is personal data. The package does no I/O.
 package listfile

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/exportfile"
 	"vigie/watchlist/foreign"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
@@ -54,6 +55,9 @@ type List struct {
 	rows     []roster.Row
 	foreign  *foreign.File
 	isChosen func(id string) bool
+	// isExport tells that Vigie wrote the file, and exported is its table if it is one.
+	isExport bool
+	exported *exportfile.Table
 }
 
 // CodeFieldsMissing is the code of the Question about required fields that the file lacks.
@@ -61,6 +65,20 @@ const CodeFieldsMissing = "fields_missing"
 
 // ReadEntries reads a list of wanted persons. The error is a Problem, or a sheet.TooLargeError.
 func ReadEntries(file []byte, opt Options) (*List, error) {
+	if bytes.HasPrefix(file, []byte(exportfile.EncryptedPrefix)) {
+		return nil, Problem{Code: "file_encrypted", Detail: "the file is encrypted: import it with 'vigie import file --identity KEY-FILE'"}
+	}
+	archive, err := exportfile.OpenArchive(bytes.NewReader(file), int64(len(file)))
+	if err != nil {
+		return nil, explainArchive(err)
+	}
+	if archive != nil {
+		return readArchive(archive, opt)
+	}
+	return readEntryList(file, opt)
+}
+
+func readEntryList(file []byte, opt Options) (*List, error) {
 	opt.Kind = roster.Entries
 	list := &List{Problems: []Problem{}}
 	defaults, err := readEntryDefaults(&opt)
@@ -74,19 +92,28 @@ func ReadEntries(file []byte, opt Options) (*List, error) {
 	list.Records, err = CheckLines(records, &list.Lines, &list.Problems, func(r *Record) []Problem {
 		defaults.apply(r)
 		r.deriveFields()
+		if list.isExport {
+			// A stored name or number may look odd, and must come back all the same.
+			return r.checkRules(opt.Today)
+		}
 		return r.Check(opt.Today)
 	})
 	if err != nil {
 		return nil, err
 	}
 	list.Records = list.refuseDuplicates(opt.Photos.resolve(list))
-	list.Warnings = append(list.Warnings, Doubts(list.Records)...)
+	if !list.isExport {
+		list.Warnings = append(list.Warnings, Doubts(list.Records)...)
+	}
 	list.sortFindings()
 	return list, nil
 }
 
 // openEntries tells the format and returns the file's records, or sets the Question.
 func (l *List) openEntries(file []byte, opt *Options) (iter.Seq2[*Record, error], error) {
+	if records, err := l.openExportedJSON(file, opt); records != nil || err != nil {
+		return records, err
+	}
 	switch other, err := readForeign(file, opt); {
 	case err != nil:
 		return nil, err
@@ -100,7 +127,14 @@ func (l *List) openEntries(file []byte, opt *Options) (iter.Seq2[*Record, error]
 			return readJSONRecord(line, b, cell.Dates{Order: opt.Order, Today: opt.Today})
 		}), nil
 	}
-	if err := l.readTable(file, opt); err != nil || l.Question != nil {
+	book, err := loadBook(file, opt)
+	if err != nil {
+		return nil, err
+	}
+	if records, err := l.openExportedTable(book, opt); records != nil || err != nil {
+		return records, err
+	}
+	if err := l.readTable(book, opt); err != nil || l.Question != nil {
 		return nil, err
 	}
 	return l.readEntryRows(opt), nil
@@ -118,7 +152,9 @@ func ReadReports(file []byte, opt Options, keepUntil time.Time) (*List, error) {
 	var reports iter.Seq2[*Report, error]
 	if isJSONLines(file) {
 		list.Format, reports = "jsonl", ReportsJSONLines(file)
-	} else if err := list.readTable(file, &opt); err != nil || list.Question != nil {
+	} else if book, err := loadBook(file, &opt); err != nil {
+		return list, err
+	} else if err := list.readTable(book, &opt); err != nil || list.Question != nil {
 		return list, err
 	} else if reports = list.readReportRows(&opt); list.Question != nil {
 		return list, nil
@@ -140,9 +176,17 @@ func isJSONLines(file []byte) bool {
 	return bytes.HasPrefix(start, []byte("{"))
 }
 
-// readTable reads the file's rows and says how.
-func (l *List) readTable(file []byte, opt *Options) error {
-	table, err := roster.Read(file, opt.Options)
+func loadBook(file []byte, opt *Options) (*sheet.Book, error) {
+	book, err := roster.Load(file, opt.Options)
+	if bad := new(roster.Problem); errors.As(err, bad) {
+		return nil, fromTable(*bad)[0]
+	}
+	return book, err
+}
+
+// readTable reads the book's rows and says how.
+func (l *List) readTable(book *sheet.Book, opt *Options) error {
+	table, err := roster.ReadBook(book, opt.Options)
 	var bad roster.Problem
 	if errors.As(err, &bad) && bad.Code == roster.CodeChooseSheet {
 		l.Sheets, l.Question = table.Sheets, &Problem{Code: bad.Code, Detail: bad.Detail}

@@ -17,7 +17,8 @@ import (
 type Record struct {
 	// Line is the line of the input where the record begins, from 1.
 	Line int
-	// Entry has everything but Origin, Revision and Faces. It has an ID when it updates an entry; see List.Link.
+	// Entry has everything but Origin and Faces. It has an ID when it updates an entry (see List.Link) or comes from an
+	// export, and a Revision only in the second case.
 	Entry watchlist.Entry
 	// Assessment is the justification for a later review or end date.
 	Assessment string
@@ -55,6 +56,11 @@ const placeholder = "00000000-0000-7000-8000-000000000000"
 // Check applies the rules of the watchlist to the record. now is the time of the
 // check: an entry that is already over is refused, since it would never match.
 func (r *Record) Check(now time.Time) []Problem {
+	return append(r.checkRules(now), r.findImplausible()...)
+}
+
+// checkRules is Check without the search for values that are allowed but can't be meant.
+func (r *Record) checkRules(now time.Time) []Problem {
 	var out []Problem
 	e := r.Entry
 	e.Origin = watchlist.Origin{Country: "XXX", Authority: "import"}
@@ -72,7 +78,6 @@ func (r *Record) Check(now time.Time) []Problem {
 			out = append(out, Problem{Line: r.Line, Field: f.Pointer, Code: f.Code, Detail: f.Detail})
 		}
 	}
-	out = append(out, r.findImplausible()...)
 	if e.ExpiresAt > 0 && e.ExpiresAt <= now.UnixMilli() {
 		out = append(out, Problem{Line: r.Line, Field: "/expires_at", Detail: "the end date has passed: the entry could never match"})
 	}

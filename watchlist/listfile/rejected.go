@@ -22,6 +22,9 @@ func (l *List) RejectedRows(problems []Problem) ([]byte, error) {
 		reasons[p.Line] = append(reasons[p.Line], Problem{Field: p.Field, Detail: p.Detail}.Error())
 	}
 	var rows []sheet.Row
+	if l.exported != nil {
+		rows = l.listRejectedExportRows(reasons)
+	}
 	var above []string
 	for i := range l.rows {
 		row := &l.rows[i]
@@ -58,4 +61,21 @@ func (l *List) nameReasonColumns() []string {
 	return map[string][]string{
 		"fr": {"Ligne d'origine", "Cause du rejet"}, "pt": {"Linha de origem", "Causa da rejeição"}, "en": {"Source line", "Why rejected"},
 	}[cmp.Or(l.Language, "en")]
+}
+
+// listRejectedExportRows returns the headers and the rows that have reasons, with their reasons in one more column.
+func (l *List) listRejectedExportRows(reasons map[int][]string) (rows []sheet.Row) {
+	headers := l.exported.Headers
+	for _, row := range l.exported.Body {
+		if reasons[row.Line] == nil {
+			continue
+		}
+		if rows == nil {
+			rows = []sheet.Row{{Cells: slices.Concat(headers, l.nameReasonColumns())}}
+		}
+		cells := slices.Concat(row.Cells, make([]string, max(0, len(headers)-len(row.Cells))))
+		cells = slices.Insert(cells, len(headers), strconv.Itoa(row.Line), strings.Join(reasons[row.Line], "\n"))
+		rows = append(rows, sheet.Row{Cells: cells, Pictures: row.Pictures})
+	}
+	return rows
 }

@@ -176,7 +176,10 @@ var reportColumns = []string{
 func readReportTable(file []byte, layout string) iter.Seq2[*Report, error] {
 	opt := Options{Options: roster.Options{Kind: roster.Documents, Today: now, Order: OrderOf(layout)}}
 	list := &List{}
-	err := list.readTable(file, &opt)
+	book, err := loadBook(file, &opt)
+	if err == nil {
+		err = list.readTable(book, &opt)
+	}
 	if err == nil {
 		if reports := list.readReportRows(&opt); list.Question == nil {
 			return reports

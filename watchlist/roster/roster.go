@@ -82,6 +82,24 @@ type List struct {
 
 // Read reads a table. The error is a Problem, or a sheet.TooLargeError. With CodeChooseSheet, the list has its Sheets.
 func Read(file []byte, opt Options) (*List, error) {
+	book, err := Load(file, opt)
+	if err != nil {
+		return nil, err
+	}
+	return ReadBook(book, opt)
+}
+
+// Load is the first half of Read: it returns the file's cells.
+func Load(file []byte, opt Options) (*sheet.Book, error) {
+	book, err := sheet.Load(file, sheet.Limits{Rows: cmp.Or(opt.MaxRows, DefaultMaxRows)})
+	if bad := new(sheet.Error); errors.As(err, bad) {
+		return nil, Problem{Line: bad.Line, Code: "file_unreadable", Detail: bad.Detail}
+	}
+	return book, err
+}
+
+// ReadBook is the second half of Read: it interprets the cells.
+func ReadBook(book *sheet.Book, opt Options) (*List, error) {
 	opt.MaxRows = cmp.Or(opt.MaxRows, DefaultMaxRows)
 	if opt.Today.IsZero() {
 		return nil, errors.New("roster: Options.Today is not set")
@@ -90,12 +108,6 @@ func Read(file []byte, opt Options) (*List, error) {
 		if !slices.Contains(opt.Kind.Fields(), field) {
 			return nil, Problem{Column: name, Code: "field_unknown", Detail: "a column is read as one of " + joinFields(opt.Kind.Fields())}
 		}
-	}
-	book, err := sheet.Load(file, sheet.Limits{Rows: opt.MaxRows})
-	if bad := new(sheet.Error); errors.As(err, bad) {
-		return nil, Problem{Line: bad.Line, Code: "file_unreadable", Detail: bad.Detail}
-	} else if err != nil {
-		return nil, err
 	}
 	list := &List{Format: book.Format, Encoding: book.Encoding}
 	if book.Separator != 0 {

@@ -64,6 +64,9 @@ type Sheet struct {
 	separator     rune
 }
 
+// IsText reports whether the sheet comes from a text, whose rows keep the empty cells at their ends.
+func (s *Sheet) IsText() bool { return s.separator != 0 }
+
 // Row is a row that holds anything. Cells have no space around them; a workbook's dates are written like 1984-03-17.
 type Row struct {
 	// Line is the number of the row, or of the text's line where it begins, from 1.
