@@ -119,6 +119,8 @@ type Case struct {
 	// case for it; "" when a person opened it.
 	Watch     string `json:"watch,omitempty" cbor:"10,keyasint,omitempty"`
 	ChangedAt int64  `json:"changed_at" cbor:"11,keyasint"`
+	// Export is set in a case of the kind CaseExport, and in no other.
+	Export *ExportNotice `json:"export,omitempty" cbor:"12,keyasint,omitempty"`
 }
 
 // KeepUntil is when the case is deleted: never while it is open.
@@ -128,6 +130,8 @@ func (c *Case) KeepUntil() int64 {
 		return 0
 	case c.Kind.Request():
 		return c.ClosedAt + KeepRequest
+	case c.Kind == CaseExport:
+		return c.ClosedAt + KeepExportNotice
 	}
 	return c.ClosedAt + KeepIncident
 }

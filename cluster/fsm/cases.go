@@ -17,6 +17,9 @@ func (s *step) administers() (bool, error) {
 // person's. What is noticed again while the clock of such a case runs is added to it;
 // afterwards it is a new one.
 func (s *step) caseOpen(c *watchlist.Case) (command.Result, error) {
+	if c.Export != nil {
+		return s.noteExport(c)
+	}
 	if c.Watch == "" {
 		if ok, err := s.administers(); err != nil || !ok {
 			return command.Result{Code: command.PeopleOnly}, err

@@ -20,6 +20,8 @@ func atHome(b command.Body) bool {
 		command.BorderPut, command.BorderCertify, command.BorderEpoch, command.SharingPut, command.PartnerPut, command.EdgePostPut,
 		command.Clear, command.Acknowledge, command.Disclose, command.AlertOverridePut, command.FollowUpAdd:
 		return true
+	case command.CaseOpen:
+		return b.Case.Export != nil // the administrators at home would not learn of it
 	case command.Adjudicate:
 		return len(b.Findings) > 0 // without any it says how far an audit log was sent on
 	}

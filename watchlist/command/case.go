@@ -4,7 +4,7 @@ import "vigie/watchlist"
 
 // CaseOpen begins a case. Apply sets its id, its steps but for one to begin with, and of
 // an incident the deadline. With a Watch, a case that is open for the same thing is the
-// result.
+// result. The notice of an export brings its own id, and is closed at once.
 type CaseOpen struct {
 	Case watchlist.Case `cbor:"1,keyasint"`
 }

@@ -35,6 +35,8 @@ func fieldsReader(b Body) uint16 {
 		return since(v.Account != 0, GuardsReader)
 	case APIKeyPut:
 		return max(since(v.Key.Authority != "", ServicesReader), since(v.Key.By != "" || v.Key.RevokedAt != 0 || v.Key.Templates, GuardsReader))
+	case CaseOpen:
+		return since(v.Case.Export != nil, ExportsReader)
 	case SharingPut:
 		return since(v.limits(), ServicesReader)
 	case BorderEpoch:
@@ -121,6 +123,9 @@ const LiftReader uint16 = 8
 // ReferralsReader is the reader version from which on referrals have attachments, hits record what
 // followed, and a record tells that it is about a reported document.
 const ReferralsReader uint16 = 8
+
+// ExportsReader is the reader version from which on a case can be the notice of an export.
+const ExportsReader uint16 = 8
 
 // entryReader is the oldest reader version that knows the newest fields that an entry uses.
 func entryReader(e *watchlist.Entry) uint16 {
