@@ -24,7 +24,7 @@ func (s *service) cases(ctx context.Context, requests bool, minIndex int64) (gen
 	if err != nil {
 		return out, err
 	}
-	all = slices.DeleteFunc(all, func(c watchlist.Case) bool { return c.Kind.Request() != requests })
+	all = slices.DeleteFunc(all, func(c watchlist.Case) bool { return c.Export != nil || c.Kind.Request() != requests })
 	slices.SortStableFunc(all, func(a, b watchlist.Case) int {
 		if runs := a.MetAt == 0; runs != (b.MetAt == 0) {
 			return map[bool]int{true: -1, false: 1}[runs]

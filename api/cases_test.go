@@ -54,6 +54,11 @@ func (f *casesFake) Case(id watchlist.CaseID) (watchlist.Case, error) {
 func (f *casesFake) open(c watchlist.Case, now int64) command.Result {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	if c.Export != nil {
+		c.KnownAt, c.ClosedAt = now, now
+		f.list = append(f.list, c)
+		return command.Result{Code: command.OK, Case: c.ID}
+	}
 	c.ID = watchlist.NewCaseID(c.Kind, now, len(f.list)+1)
 	if !c.Kind.Request() {
 		c.Due = c.KnownAt + watchlist.IncidentTerm

@@ -23,6 +23,10 @@ func (s *service) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 	if err != nil {
 		return nil, err
 	}
+	exports, err := s.listRecentExports(callOf(ctx).who.Principal)
+	if err != nil {
+		return nil, err
+	}
 	stamp := s.deps.Consistency.Stamp()
 	callOf(ctx).stamp(stamp)
 	st := s.deps.Cluster.Status()
@@ -36,7 +40,7 @@ func (s *service) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		Origin: gen.Origin{Country: string(origin.Country), Authority: origin.Authority},
 		Stamp:  stampOut(stamp), Members: list(st.Members, memberOut), Gallery: galleryOut(st.Gallery), SecondEncoder: secondOut(st.Second),
 		Text: textOut(st.Text), Divergence: st.Divergence, Clock: st.Clock, Disk: diskOut(st.Disk), Replication: replicationOut(&st.Replication),
-		Partners: optional(st.Partners, partnerListOut), Incidents: running,
+		Partners: optional(st.Partners, partnerListOut), Incidents: running, Exports: exports,
 		Settings: gen.Settings{
 			TargetFpir: st.Settings.TargetFPIR, EndedS: int64(st.Settings.Ended.Seconds()), TracesS: int64(st.Settings.Traces.Seconds()), SessionS: int64(s.opt.SessionLife.Seconds()),
 			AuditS: int64(st.Settings.Audit.Seconds()), Unrecorded: st.Settings.Unrecorded,

@@ -139,8 +139,12 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 		return item{}, nil, err
 	}
 	e := &watchlist.Entry{ID: id, Origin: origin, Status: watchlist.StatusActive}
-	if old != nil && line.Source.Id != "" {
+	isExported := line.Revision > 0
+	if old != nil && line.Source.Id != "" && !isExported {
 		line.Entry = updateIdentity(old, &line.Entry)
+	}
+	if old != nil && isExported && hasSamePhotos(line, old) {
+		line.Entry.Faces = nil
 	}
 	if old != nil {
 		e = old.Clone()
@@ -148,7 +152,7 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 			e.Faces = nil
 		}
 	}
-	if line.Source.Id != "" {
+	if line.Source.Id != "" || isExported {
 		e.Source = watchlist.Source{Format: string(line.Source.Format), List: line.Source.List, ID: line.Source.Id}
 	}
 	part := idem
@@ -164,6 +168,9 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 	}
 	if old != nil && same(old, e) {
 		return item{}, &gen.ImportResult{Line: line.Line, Outcome: gen.ImportResultOutcomeUnchanged, Id: string(id), Revision: int64(old.Revision)}, nil
+	}
+	if err := refuseStaleLine(line, old); err != nil {
+		return item{}, nil, err
 	}
 	if dry {
 		if err := s.findDuplicate(callOf(ctx), e, old); err != nil {

@@ -91,7 +91,7 @@ func listColumnOut(c roster.Column) gen.ListColumn {
 func entryLineOut(r *listfile.Record) gen.ListLine {
 	line := gen.ListLine{
 		Line: r.Line, Id: string(r.Entry.ID), Source: sourceOut(r.Entry.Source), Entry: inputOf(&r.Entry),
-		PhotoFiles: r.Photos,
+		PhotoFiles: r.Photos, Revision: int64(r.Entry.Revision),
 	}
 	line.Entry.ExtensionAssessment = r.Assessment
 	for _, picture := range r.Pictures {

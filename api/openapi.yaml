@@ -2375,6 +2375,48 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/exports:
+    post:
+      operationId: exportList
+      tags: [entries]
+      summary: Export the list
+      description: |
+        The entries of the caller's own service as one file, which `POST /v1/imports/read` reads back. Withdrawn and
+        expired entries are left out unless `status` asks for them. With `photos` the file is a ZIP archive.
+
+        Before the first byte the export is audited, and announced in `exports` of `GET /v1/cluster` on every node. So a
+        node without a majority refuses it, and so does an edge post. The file is streamed: if the export fails on the
+        way, the node breaks the connection, and the caller must discard what has arrived.
+      x-permission: entries.export
+      x-audit: export
+      x-max-body: 8192
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ListExport'}
+            example: {format: xlsx, reason: yearly review, status: active}
+      responses:
+        '200':
+          description: The file.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+            X-Vigie-Entries:
+              description: How many entries fitted the filters when the export began.
+              schema: {type: integer}
+          content:
+            application/octet-stream:
+              schema: {type: string, format: binary}
+              example: (a file)
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
   /v1/imports/read:
     post:
       operationId: readList
@@ -6615,6 +6657,40 @@ components:
         id: {type: string}
         index: {type: integer, format: int64}
         replayed: {type: boolean}
+    ListExport:
+      description: What to export. The filters are those of `GET /v1/entries`.
+      type: object
+      additionalProperties: false
+      required: [format, reason]
+      properties:
+        format: {type: string, description: '`ftm` is FollowTheMoney.', enum: [jsonl, csv, xlsx, ftm]}
+        reason: {type: string, minLength: 1, maxLength: 300, description: 'It is audited and shown to the other administrators.'}
+        photos: {type: boolean}
+        encrypt_to:
+          description: The public age keys (X25519) of those who may read the file.
+          type: array
+          maxItems: 20
+          items: {type: string, maxLength: 200}
+        status: {$ref: '#/components/schemas/EntryStatus'}
+        category: {$ref: '#/components/schemas/Category'}
+        source: {type: string, enum: [un, ftm, nist]}
+        indistinct: {type: boolean}
+        ending_within: {type: integer, minimum: 0, maximum: 3660}
+        review_within: {type: integer, minimum: 0, maximum: 3660}
+    ExportNotice:
+      description: An export of the list that was begun.
+      type: object
+      additionalProperties: false
+      required: [at, by, reason, format, entries, photos, encrypted]
+      properties:
+        at: {type: string, format: date-time}
+        by: {type: string, description: 'The name of the account or API key.'}
+        authority: {type: string, description: 'Its service; absent for the one that runs the cluster.'}
+        reason: {type: string}
+        format: {type: string}
+        entries: {type: integer}
+        photos: {type: boolean}
+        encrypted: {type: boolean}
     RunningCase:
       description: An incident whose clock runs.
       type: object
@@ -8197,13 +8273,14 @@ components:
     ListLine:
       description: |
         A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`. Send
-        `source` on with it, and `id`, which it has when it updates an entry.
+        `source` on with it, and `id` and `revision`, which it may have when it updates an entry.
       type: object
       additionalProperties: false
       required: [line]
       properties:
         line: {type: integer}
         id: {$ref: '#/components/schemas/EntryId'}
+        revision: {type: integer, format: int64}
         source: {$ref: '#/components/schemas/EntrySource'}
         entry: {$ref: '#/components/schemas/EntryInput'}
         report: {$ref: '#/components/schemas/ReportInput'}
@@ -8282,6 +8359,11 @@ components:
       properties:
         line: {type: integer, minimum: 1, description: 'The line of the source file.'}
         id: {$ref: '#/components/schemas/EntryId'}
+        revision:
+          description: The revision that was exported. The line then replaces the whole entry, unless that has another revision by now.
+          type: integer
+          format: int64
+          minimum: 0
         entry: {$ref: '#/components/schemas/EntryInput'}
         source: {$ref: '#/components/schemas/EntrySource'}
     EntrySource:
@@ -8456,6 +8538,10 @@ components:
         settings: {$ref: '#/components/schemas/Settings'}
         partners: {type: array, description: 'The lists received of partner countries; on an edge post also that of its home.', items: {$ref: '#/components/schemas/PartnerList'}}
         home: {$ref: '#/components/schemas/Home'}
+        exports:
+          description: The exports of the last 30 days, newest first; for administrators and auditors.
+          type: array
+          items: {$ref: '#/components/schemas/ExportNotice'}
         incidents: {type: array, description: 'Those whose clock runs: tell the data protection authority by then.', items: {$ref: '#/components/schemas/RunningCase'}}
         reader: {type: integer, description: 'The version of replicated commands that every node was able to read, and that may be written: what a new release brings waits until all nodes run it. Older releases refuse the data from then on.'}
     Settings:

@@ -17,6 +17,8 @@ const (
 	MatchRun     Permission = "match.run"
 	EntriesRead  Permission = "entries.read"
 	EntriesWrite Permission = "entries.write"
+	// EntriesExport gives a copy of the entries of one's own service.
+	EntriesExport Permission = "entries.export"
 	// ProvisionalWrite lets a post that is cut off add what matches there alone.
 	ProvisionalWrite Permission = "provisional.write"
 	PhotosRead       Permission = "photos.read"
@@ -70,7 +72,7 @@ func granted(r watchlist.Role) []Permission {
 		return []Permission{MatchRun, EntriesRead, ProvisionalWrite, PhotosRead, ClusterRead, CalibrationRead, DocumentsRead, FamiliesRead, VerdictsGive, VerdictsRead, VerdictsDecide, StatisticsRead}
 	case watchlist.RoleAdministrator:
 		return []Permission{
-			MatchRun, EntriesRead, EntriesWrite, ProvisionalWrite, PhotosRead, ImportsWrite, AccountsManage,
+			MatchRun, EntriesRead, EntriesWrite, EntriesExport, ProvisionalWrite, PhotosRead, ImportsWrite, AccountsManage,
 			ClusterRead, ClusterManage, AuditRead, AuditReplay, MetricsRead, CalibrationRead, CalibrationDecide,
 			DocumentsRead, DocumentsWrite, FamiliesRead, FamiliesDecide,
 			VerdictsGive, VerdictsRead, VerdictsDecide, StatisticsRead, EvidenceExport, IncidentsRead, IncidentsManage, RequestsManage, CanariesManage, WebhooksManage,
@@ -90,6 +92,7 @@ func hosted() []Permission {
 	return []Permission{
 		MatchRun, EntriesRead, EntriesWrite, ProvisionalWrite, PhotosRead, ImportsWrite, ClusterRead, MetricsRead, CalibrationRead,
 		FamiliesRead, VerdictsGive, VerdictsRead, VerdictsDecide, StatisticsRead, EvidenceExport, DocumentsRead, DocumentsWrite,
+		EntriesExport,
 	}
 }
 

@@ -933,6 +933,51 @@ func (e LeadOutcome) Valid() bool {
 	}
 }
 
+// Defines values for ListExportFormat.
+const (
+	ListExportFormatCsv   ListExportFormat = "csv"
+	ListExportFormatFtm   ListExportFormat = "ftm"
+	ListExportFormatJsonl ListExportFormat = "jsonl"
+	ListExportFormatXlsx  ListExportFormat = "xlsx"
+)
+
+// Valid indicates whether the value is a known member of the ListExportFormat enum.
+func (e ListExportFormat) Valid() bool {
+	switch e {
+	case ListExportFormatCsv:
+		return true
+	case ListExportFormatFtm:
+		return true
+	case ListExportFormatJsonl:
+		return true
+	case ListExportFormatXlsx:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ListExportSource.
+const (
+	ListExportSourceFtm  ListExportSource = "ftm"
+	ListExportSourceNist ListExportSource = "nist"
+	ListExportSourceUn   ListExportSource = "un"
+)
+
+// Valid indicates whether the value is a known member of the ListExportSource enum.
+func (e ListExportSource) Valid() bool {
+	switch e {
+	case ListExportSourceFtm:
+		return true
+	case ListExportSourceNist:
+		return true
+	case ListExportSourceUn:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for ListRequestKind.
 const (
 	ListRequestKindDocuments ListRequestKind = "documents"
@@ -2769,6 +2814,9 @@ type ClusterStatus struct {
 	// Divergence Which states of nodes differ, and what to do; absent when all agree as far as is known.
 	Divergence string `json:"divergence,omitempty,omitzero"`
 
+	// Exports The exports of the last 30 days, newest first; for administrators and auditors.
+	Exports []ExportNotice `json:"exports,omitempty,omitzero"`
+
 	// FaceSearch The last decision on face search; absent while there was none, and it is on.
 	FaceSearch FaceSearch `json:"face_search,omitempty,omitzero"`
 
@@ -3559,6 +3607,22 @@ type EvidenceSide string
 // EvidenceKind defines model for EvidenceKind.
 type EvidenceKind string
 
+// ExportNotice An export of the list that was begun.
+type ExportNotice struct {
+	At time.Time `json:"at"`
+
+	// Authority Its service; absent for the one that runs the cluster.
+	Authority string `json:"authority,omitempty,omitzero"`
+
+	// By The name of the account or API key.
+	By        string `json:"by"`
+	Encrypted bool   `json:"encrypted"`
+	Entries   int    `json:"entries"`
+	Format    string `json:"format"`
+	Photos    bool   `json:"photos"`
+	Reason    string `json:"reason"`
+}
+
 // Extension A decision to keep an entry longer.
 type Extension struct {
 	Assessment string    `json:"assessment"`
@@ -4161,6 +4225,9 @@ type ImportLine struct {
 	// Line The line of the source file.
 	Line int `json:"line"`
 
+	// Revision The revision that was exported. The line then replaces the whole entry, unless that has another revision by now.
+	Revision int64 `json:"revision,omitempty,omitzero"`
+
 	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
@@ -4374,8 +4441,34 @@ type ListColumn struct {
 	Header string `json:"header"`
 }
 
+// ListExport What to export. The filters are those of `GET /v1/entries`.
+type ListExport struct {
+	Category Category `json:"category,omitempty,omitzero"`
+
+	// EncryptTo The public age keys (X25519) of those who may read the file.
+	EncryptTo    []string `json:"encrypt_to,omitempty,omitzero"`
+	EndingWithin int      `json:"ending_within,omitempty,omitzero"`
+
+	// Format `ftm` is FollowTheMoney.
+	Format     ListExportFormat `json:"format"`
+	Indistinct bool             `json:"indistinct,omitempty,omitzero"`
+	Photos     bool             `json:"photos,omitempty,omitzero"`
+
+	// Reason It is audited and shown to the other administrators.
+	Reason       string           `json:"reason"`
+	ReviewWithin int              `json:"review_within,omitempty,omitzero"`
+	Source       ListExportSource `json:"source,omitempty,omitzero"`
+	Status       EntryStatus      `json:"status,omitempty,omitzero"`
+}
+
+// ListExportFormat `ftm` is FollowTheMoney.
+type ListExportFormat string
+
+// ListExportSource defines model for ListExport.Source.
+type ListExportSource string
+
 // ListLine A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`. Send
-// `source` on with it, and `id`, which it has when it updates an entry.
+// `source` on with it, and `id` and `revision`, which it may have when it updates an entry.
 type ListLine struct {
 	Entry EntryInput `json:"entry,omitempty,omitzero"`
 	Id    EntryId    `json:"id,omitempty,omitzero"`
@@ -4385,7 +4478,8 @@ type ListLine struct {
 	PhotoFiles []string `json:"photo_files,omitempty,omitzero"`
 
 	// Report A document, or with `number_to` a run of documents. Nothing here names a person.
-	Report ReportInput `json:"report,omitempty,omitzero"`
+	Report   ReportInput `json:"report,omitempty,omitzero"`
+	Revision int64       `json:"revision,omitempty,omitzero"`
 
 	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
@@ -7779,6 +7873,9 @@ type WithdrawEntryJSONRequestBody = ReasonInput
 // EraseRecordsJSONRequestBody defines body for EraseRecords for application/json ContentType.
 type EraseRecordsJSONRequestBody = ErasureInput
 
+// ExportListJSONRequestBody defines body for ExportList for application/json ContentType.
+type ExportListJSONRequestBody = ListExport
+
 // SwitchFaceSearchJSONRequestBody defines body for SwitchFaceSearch for application/json ContentType.
 type SwitchFaceSearchJSONRequestBody = FaceSearchInput
 
@@ -9202,6 +9299,34 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/erasures (the `EraseRecords` operationId).
 	EraseRecords(ctx context.Context, body EraseRecordsJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ExportListWithBody Export the list
+	//
+	// The entries of the caller's own service as one file, which `POST /v1/imports/read` reads back. Withdrawn and
+	// expired entries are left out unless `status` asks for them. With `photos` the file is a ZIP archive.
+	//
+	// Before the first byte the export is audited, and announced in `exports` of `GET /v1/cluster` on every node. So a
+	// node without a majority refuses it, and so does an edge post. The file is streamed: if the export fails on the
+	// way, the node breaks the connection, and the caller must discard what has arrived.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/exports (the `ExportList` operationId).
+	ExportListWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ExportList Export the list
+	//
+	// The entries of the caller's own service as one file, which `POST /v1/imports/read` reads back. Withdrawn and
+	// expired entries are left out unless `status` asks for them. With `photos` the file is a ZIP archive.
+	//
+	// Before the first byte the export is audited, and announced in `exports` of `GET /v1/cluster` on every node. So a
+	// node without a majority refuses it, and so does an edge post. The file is streamed: if the export fails on the
+	// way, the node breaks the connection, and the caller must discard what has arrived.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/exports (the `ExportList` operationId).
+	ExportList(ctx context.Context, body ExportListJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// SwitchFaceSearchWithBody Stop face search on all nodes, or allow it again
 	//
@@ -12708,6 +12833,54 @@ func (c *Raw) EraseRecordsWithBody(ctx context.Context, contentType string, body
 // Corresponds with POST /v1/erasures (the `EraseRecords` operationId).
 func (c *Raw) EraseRecords(ctx context.Context, body EraseRecordsJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewEraseRecordsRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ExportListWithBody Export the list
+//
+// The entries of the caller's own service as one file, which `POST /v1/imports/read` reads back. Withdrawn and
+// expired entries are left out unless `status` asks for them. With `photos` the file is a ZIP archive.
+//
+// Before the first byte the export is audited, and announced in `exports` of `GET /v1/cluster` on every node. So a
+// node without a majority refuses it, and so does an edge post. The file is streamed: if the export fails on the
+// way, the node breaks the connection, and the caller must discard what has arrived.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/exports (the `ExportList` operationId).
+func (c *Raw) ExportListWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewExportListRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ExportList Export the list
+//
+// The entries of the caller's own service as one file, which `POST /v1/imports/read` reads back. Withdrawn and
+// expired entries are left out unless `status` asks for them. With `photos` the file is a ZIP archive.
+//
+// Before the first byte the export is audited, and announced in `exports` of `GET /v1/cluster` on every node. So a
+// node without a majority refuses it, and so does an edge post. The file is streamed: if the export fails on the
+// way, the node breaks the connection, and the caller must discard what has arrived.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/exports (the `ExportList` operationId).
+func (c *Raw) ExportList(ctx context.Context, body ExportListJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewExportListRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -18657,6 +18830,46 @@ func NewEraseRecordsRequestWithBody(server string, contentType string, body io.R
 	return req, nil
 }
 
+// NewExportListRequest calls the generic ExportList builder with application/json body
+func NewExportListRequest(server string, body ExportListJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewExportListRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewExportListRequestWithBody constructs an http.Request for the ExportList method, with any body, and a specified content type
+func NewExportListRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/exports")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
 // NewSwitchFaceSearchRequest calls the generic SwitchFaceSearch builder with application/json body
 func NewSwitchFaceSearchRequest(server string, body SwitchFaceSearchJSONRequestBody) (*http.Request, error) {
 	var bodyReader io.Reader
@@ -23869,6 +24082,34 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/erasures (the `EraseRecords` operationId).
 	EraseRecordsWithResponse(ctx context.Context, body EraseRecordsJSONRequestBody, reqEditors ...RequestEditorFn) (*EraseRecordsResponse, error)
 
+	// ExportListWithBodyWithResponse Export the list
+	//
+	// The entries of the caller's own service as one file, which `POST /v1/imports/read` reads back. Withdrawn and
+	// expired entries are left out unless `status` asks for them. With `photos` the file is a ZIP archive.
+	//
+	// Before the first byte the export is audited, and announced in `exports` of `GET /v1/cluster` on every node. So a
+	// node without a majority refuses it, and so does an edge post. The file is streamed: if the export fails on the
+	// way, the node breaks the connection, and the caller must discard what has arrived.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/exports (the `ExportList` operationId).
+	ExportListWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ExportListResponse, error)
+
+	// ExportListWithResponse Export the list
+	//
+	// The entries of the caller's own service as one file, which `POST /v1/imports/read` reads back. Withdrawn and
+	// expired entries are left out unless `status` asks for them. With `photos` the file is a ZIP archive.
+	//
+	// Before the first byte the export is audited, and announced in `exports` of `GET /v1/cluster` on every node. So a
+	// node without a majority refuses it, and so does an edge post. The file is streamed: if the export fails on the
+	// way, the node breaks the connection, and the caller must discard what has arrived.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/exports (the `ExportList` operationId).
+	ExportListWithResponse(ctx context.Context, body ExportListJSONRequestBody, reqEditors ...RequestEditorFn) (*ExportListResponse, error)
+
 	// SwitchFaceSearchWithBodyWithResponse Stop face search on all nodes, or allow it again
 	//
 	// Takes effect on every connected node as soon as it has applied the change; one
@@ -27797,6 +28038,40 @@ func (r EraseRecordsResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r EraseRecordsResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ExportListResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+}
+
+// GetBody returns the raw response body bytes
+func (r ExportListResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ExportListResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ExportListResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ExportListResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -32741,6 +33016,46 @@ func (c *ClientWithResponses) EraseRecordsWithResponse(ctx context.Context, body
 	return ParseEraseRecordsResponse(rsp)
 }
 
+// ExportListWithBodyWithResponse Export the list
+//
+// The entries of the caller's own service as one file, which `POST /v1/imports/read` reads back. Withdrawn and
+// expired entries are left out unless `status` asks for them. With `photos` the file is a ZIP archive.
+//
+// Before the first byte the export is audited, and announced in `exports` of `GET /v1/cluster` on every node. So a
+// node without a majority refuses it, and so does an edge post. The file is streamed: if the export fails on the
+// way, the node breaks the connection, and the caller must discard what has arrived.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/exports (the `ExportList` operationId).
+func (c *ClientWithResponses) ExportListWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ExportListResponse, error) {
+	rsp, err := c.ExportListWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseExportListResponse(rsp)
+}
+
+// ExportListWithResponse Export the list
+//
+// The entries of the caller's own service as one file, which `POST /v1/imports/read` reads back. Withdrawn and
+// expired entries are left out unless `status` asks for them. With `photos` the file is a ZIP archive.
+//
+// Before the first byte the export is audited, and announced in `exports` of `GET /v1/cluster` on every node. So a
+// node without a majority refuses it, and so does an edge post. The file is streamed: if the export fails on the
+// way, the node breaks the connection, and the caller must discard what has arrived.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/exports (the `ExportList` operationId).
+func (c *ClientWithResponses) ExportListWithResponse(ctx context.Context, body ExportListJSONRequestBody, reqEditors ...RequestEditorFn) (*ExportListResponse, error) {
+	rsp, err := c.ExportList(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseExportListResponse(rsp)
+}
+
 // SwitchFaceSearchWithBodyWithResponse Stop face search on all nodes, or allow it again
 //
 // Takes effect on every connected node as soon as it has applied the change; one
@@ -36372,6 +36687,22 @@ func ParseEraseRecordsResponse(rsp *http.Response) (*EraseRecordsResponse, error
 		}
 		response.JSON200 = &dest
 
+	}
+
+	return response, nil
+}
+
+// ParseExportListResponse parses an HTTP response from a ExportListWithResponse call
+func ParseExportListResponse(rsp *http.Response) (*ExportListResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ExportListResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
 	}
 
 	return response, nil

@@ -934,6 +934,51 @@ func (e LeadOutcome) Valid() bool {
 	}
 }
 
+// Defines values for ListExportFormat.
+const (
+	ListExportFormatCsv   ListExportFormat = "csv"
+	ListExportFormatFtm   ListExportFormat = "ftm"
+	ListExportFormatJsonl ListExportFormat = "jsonl"
+	ListExportFormatXlsx  ListExportFormat = "xlsx"
+)
+
+// Valid indicates whether the value is a known member of the ListExportFormat enum.
+func (e ListExportFormat) Valid() bool {
+	switch e {
+	case ListExportFormatCsv:
+		return true
+	case ListExportFormatFtm:
+		return true
+	case ListExportFormatJsonl:
+		return true
+	case ListExportFormatXlsx:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ListExportSource.
+const (
+	ListExportSourceFtm  ListExportSource = "ftm"
+	ListExportSourceNist ListExportSource = "nist"
+	ListExportSourceUn   ListExportSource = "un"
+)
+
+// Valid indicates whether the value is a known member of the ListExportSource enum.
+func (e ListExportSource) Valid() bool {
+	switch e {
+	case ListExportSourceFtm:
+		return true
+	case ListExportSourceNist:
+		return true
+	case ListExportSourceUn:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for ListRequestKind.
 const (
 	ListRequestKindDocuments ListRequestKind = "documents"
@@ -2770,6 +2815,9 @@ type ClusterStatus struct {
 	// Divergence Which states of nodes differ, and what to do; absent when all agree as far as is known.
 	Divergence string `json:"divergence,omitempty,omitzero"`
 
+	// Exports The exports of the last 30 days, newest first; for administrators and auditors.
+	Exports []ExportNotice `json:"exports,omitempty,omitzero"`
+
 	// FaceSearch The last decision on face search; absent while there was none, and it is on.
 	FaceSearch FaceSearch `json:"face_search,omitempty,omitzero"`
 
@@ -3560,6 +3608,22 @@ type EvidenceSide string
 // EvidenceKind defines model for EvidenceKind.
 type EvidenceKind string
 
+// ExportNotice An export of the list that was begun.
+type ExportNotice struct {
+	At time.Time `json:"at"`
+
+	// Authority Its service; absent for the one that runs the cluster.
+	Authority string `json:"authority,omitempty,omitzero"`
+
+	// By The name of the account or API key.
+	By        string `json:"by"`
+	Encrypted bool   `json:"encrypted"`
+	Entries   int    `json:"entries"`
+	Format    string `json:"format"`
+	Photos    bool   `json:"photos"`
+	Reason    string `json:"reason"`
+}
+
 // Extension A decision to keep an entry longer.
 type Extension struct {
 	Assessment string    `json:"assessment"`
@@ -4162,6 +4226,9 @@ type ImportLine struct {
 	// Line The line of the source file.
 	Line int `json:"line"`
 
+	// Revision The revision that was exported. The line then replaces the whole entry, unless that has another revision by now.
+	Revision int64 `json:"revision,omitempty,omitzero"`
+
 	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
@@ -4375,8 +4442,34 @@ type ListColumn struct {
 	Header string `json:"header"`
 }
 
+// ListExport What to export. The filters are those of `GET /v1/entries`.
+type ListExport struct {
+	Category Category `json:"category,omitempty,omitzero"`
+
+	// EncryptTo The public age keys (X25519) of those who may read the file.
+	EncryptTo    []string `json:"encrypt_to,omitempty,omitzero"`
+	EndingWithin int      `json:"ending_within,omitempty,omitzero"`
+
+	// Format `ftm` is FollowTheMoney.
+	Format     ListExportFormat `json:"format"`
+	Indistinct bool             `json:"indistinct,omitempty,omitzero"`
+	Photos     bool             `json:"photos,omitempty,omitzero"`
+
+	// Reason It is audited and shown to the other administrators.
+	Reason       string           `json:"reason"`
+	ReviewWithin int              `json:"review_within,omitempty,omitzero"`
+	Source       ListExportSource `json:"source,omitempty,omitzero"`
+	Status       EntryStatus      `json:"status,omitempty,omitzero"`
+}
+
+// ListExportFormat `ftm` is FollowTheMoney.
+type ListExportFormat string
+
+// ListExportSource defines model for ListExport.Source.
+type ListExportSource string
+
 // ListLine A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`. Send
-// `source` on with it, and `id`, which it has when it updates an entry.
+// `source` on with it, and `id` and `revision`, which it may have when it updates an entry.
 type ListLine struct {
 	Entry EntryInput `json:"entry,omitempty,omitzero"`
 	Id    EntryId    `json:"id,omitempty,omitzero"`
@@ -4386,7 +4479,8 @@ type ListLine struct {
 	PhotoFiles []string `json:"photo_files,omitempty,omitzero"`
 
 	// Report A document, or with `number_to` a run of documents. Nothing here names a person.
-	Report ReportInput `json:"report,omitempty,omitzero"`
+	Report   ReportInput `json:"report,omitempty,omitzero"`
+	Revision int64       `json:"revision,omitempty,omitzero"`
 
 	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
@@ -7780,6 +7874,9 @@ type WithdrawEntryJSONRequestBody = ReasonInput
 // EraseRecordsJSONRequestBody defines body for EraseRecords for application/json ContentType.
 type EraseRecordsJSONRequestBody = ErasureInput
 
+// ExportListJSONRequestBody defines body for ExportList for application/json ContentType.
+type ExportListJSONRequestBody = ListExport
+
 // SwitchFaceSearchJSONRequestBody defines body for SwitchFaceSearch for application/json ContentType.
 type SwitchFaceSearchJSONRequestBody = FaceSearchInput
 
@@ -8094,6 +8191,9 @@ type ServerInterface interface {
 	// EraseRecords Erase records that have ended
 	// (POST /v1/erasures)
 	EraseRecords(ctx echo.Context) error
+	// ExportList Export the list
+	// (POST /v1/exports)
+	ExportList(ctx echo.Context) error
 	// SwitchFaceSearch Stop face search on all nodes, or allow it again
 	// (PUT /v1/face-search)
 	SwitchFaceSearch(ctx echo.Context) error
@@ -10092,6 +10192,15 @@ func (w *ServerInterfaceWrapper) EraseRecords(ctx echo.Context) error {
 	return err
 }
 
+// ExportList converts echo context to params.
+func (w *ServerInterfaceWrapper) ExportList(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ExportList(ctx)
+	return err
+}
+
 // SwitchFaceSearch converts echo context to params.
 func (w *ServerInterfaceWrapper) SwitchFaceSearch(ctx echo.Context) error {
 	var err error
@@ -11975,6 +12084,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/entries/thumbnails", wrapper.ListThumbnails, options.OperationMiddlewares["listThumbnails"]...)
 	router.GET(options.BaseURL+"/v1/erasures", wrapper.ListErasures, options.OperationMiddlewares["listErasures"]...)
 	router.POST(options.BaseURL+"/v1/erasures", wrapper.EraseRecords, options.OperationMiddlewares["eraseRecords"]...)
+	router.POST(options.BaseURL+"/v1/exports", wrapper.ExportList, options.OperationMiddlewares["exportList"]...)
 	router.PUT(options.BaseURL+"/v1/face-search", wrapper.SwitchFaceSearch, options.OperationMiddlewares["switchFaceSearch"]...)
 	router.POST(options.BaseURL+"/v1/faces/quality", wrapper.JudgePhoto, options.OperationMiddlewares["judgePhoto"]...)
 	router.GET(options.BaseURL+"/v1/hit-reports", wrapper.ListHitReports, options.OperationMiddlewares["listHitReports"]...)
@@ -13506,6 +13616,34 @@ func (response EraseRecords200JSONResponse) VisitEraseRecordsResponse(w http.Res
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(200)
 	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ExportListRequestObject struct {
+	Body *ExportListJSONRequestBody
+}
+
+type ExportListResponseObject interface {
+	VisitExportListResponse(w http.ResponseWriter) error
+}
+
+type ExportList200ApplicationoctetStreamResponse struct {
+	Body          io.Reader
+	ContentLength int64
+}
+
+func (response ExportList200ApplicationoctetStreamResponse) VisitExportListResponse(w http.ResponseWriter) error {
+
+	w.Header().Set("Content-Type", "application/octet-stream")
+	if response.ContentLength != 0 {
+		w.Header().Set("Content-Length", fmt.Sprint(response.ContentLength))
+	}
+	w.WriteHeader(200)
+
+	if closer, ok := response.Body.(io.ReadCloser); ok {
+		defer closer.Close()
+	}
+	_, err := io.Copy(w, response.Body)
 	return err
 }
 
@@ -15410,6 +15548,9 @@ type StrictServerInterface interface {
 	// EraseRecords Erase records that have ended
 	// (POST /v1/erasures)
 	EraseRecords(ctx context.Context, request EraseRecordsRequestObject) (EraseRecordsResponseObject, error)
+	// ExportList Export the list
+	// (POST /v1/exports)
+	ExportList(ctx context.Context, request ExportListRequestObject) (ExportListResponseObject, error)
 	// SwitchFaceSearch Stop face search on all nodes, or allow it again
 	// (PUT /v1/face-search)
 	SwitchFaceSearch(ctx context.Context, request SwitchFaceSearchRequestObject) (SwitchFaceSearchResponseObject, error)
@@ -17992,6 +18133,52 @@ func (sh *strictHandler) EraseRecords(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(EraseRecordsResponseObject); ok {
 		return validResponse.VisitEraseRecordsResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ExportList operation middleware
+func (sh *strictHandler) ExportList(ctx echo.Context) error {
+	var request ExportListRequestObject
+
+	var body ExportListJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ExportList(ctx.Request().Context(), request.(ExportListRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ExportList")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ExportListResponseObject); ok {
+		return validResponse.VisitExportListResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}
