@@ -99,6 +99,7 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 		cli.Rowf(w, "FACE SEARCH IS OFF since %s: %s. 'vigie cluster face-search on' ends that.", cli.FormatTime(f.Since), f.Reason)
 	}
 	writeLines(w, incidentLines(st.Incidents, time.Now())...)
+	writeLines(w, describeExports(st.Exports)...)
 	writeLines(w, deadlinesLine(&st.Deadlines))
 	writeLines(w, provisionalLines(st.Members)...)
 	writeLines(w, upgradeLine(st))

@@ -40,8 +40,8 @@ Nothing is written twice. 'vigie import undo BATCH' takes a batch back.`,
 
 // importFlags are the flags of one import.
 type importFlags struct {
-	mapping, photos, label string
-	dryRun, restart        bool
+	mapping, photos, label, identity string
+	dryRun, restart                  bool
 }
 
 func (f *importFlags) add(cmd *cobra.Command, dryRun string) {
@@ -171,7 +171,7 @@ type importReport struct {
 
 func newImport(env *cli.Env, path string, f importFlags) (im *importRun, err error) {
 	im = &importRun{env: env, flags: f, path: path, refused: map[int]bool{}, report: importReport{DryRun: f.dryRun}}
-	if im.input, err = readListFile(path); err == nil && f.photos != "" {
+	if err = im.openInput(); err == nil && f.photos != "" {
 		im.photos, err = openPhotos(f.photos)
 	}
 	return im, err

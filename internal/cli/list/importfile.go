@@ -78,9 +78,13 @@ func (f *readFlags) options() (opt listfile.Options, err error) {
 // readListFile reads a list into memory, and refuses one that is too large before doing so.
 func readListFile(path string) ([]byte, error) {
 	if st, err := os.Stat(path); err == nil && st.Size() > sheet.MaxFileBytes {
-		return nil, fmt.Errorf("%s has more than %d MiB: split it, and keep photos in a folder", path, sheet.MaxFileBytes>>20)
+		return nil, explainTooLarge(path)
 	}
 	return os.ReadFile(path)
+}
+
+func explainTooLarge(path string) error {
+	return fmt.Errorf("%s has more than %d MiB: split it, and keep photos in a folder", path, sheet.MaxFileBytes>>20)
 }
 
 // setExamples are the values that a hint shows for the required fields.
@@ -128,6 +132,9 @@ It also reads the UN's consolidated list (XML), FollowTheMoney and ANSI/NIST-ITL
 their persons with --only or --all. They come in as drafts unless --set status=active. A
 newer file updates them, and names those who have left the list.
 
+A file of 'vigie export' is read exactly as it stands, with its photos. Its entries keep
+their ids, so a corrected export updates them.
+
 Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and import that.`,
 		Example: "  vigie import file list.xlsx --set category=smuggler --set action=locate --set legal_basis='warrant 12/2026' \\\n" +
 			"    --set offence='smuggling of migrants' --set expires_at=2029-12-31 --dry-run",
@@ -170,6 +177,7 @@ Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and 
 	read.add(cmd, listfile.EntryKeys)
 	cmd.Flags().StringSliceVar(&only, "only", nil, "of another service's list, the persons whose ids fit a pattern such as 'LYi.02[1-6]'")
 	cmd.Flags().BoolVar(&all, "all", false, "of another service's list, every person")
+	cmd.Flags().StringVar(&f.identity, "identity", "", "file of the private key, for an export that is encrypted")
 	cmd.MarkFlagsMutuallyExclusive("only", "all")
 	f.add(cmd, "check everything, also on the node, and write nothing")
 	env.AddLinkFlags(cmd)

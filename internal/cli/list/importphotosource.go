@@ -51,16 +51,21 @@ func openPhotoArchive(path string) (photoSource, error) {
 	if err != nil && !errors.Is(err, zip.ErrInsecurePath) { // nothing is unpacked, so a path can do no harm
 		return photoSource{}, cli.Usagef("--photos: %s is no folder and no zip file, or it is damaged", path)
 	}
+	return indexPhotoArchive(archive.File, archive), nil
+}
+
+// indexPhotoArchive makes a source of the files of a zip file, which closer closes.
+func indexPhotoArchive(archive []*zip.File, closer io.Closer) photoSource {
 	files := map[string]*zip.File{}
 	var paths []string
-	for _, f := range archive.File {
+	for _, f := range archive {
 		name := f.Name
 		if !utf8.ValidString(name) { // Windows writes the names in its code page for MS-DOS
 			name, _ = charmap.CodePage850.NewDecoder().String(name)
 		}
 		files[name], paths = f, append(paths, name)
 	}
-	return photoSource{listfile.NewPhotoIndex(paths), func(path string) (io.ReadCloser, error) { return files[path].Open() }, archive}, nil
+	return photoSource{listfile.NewPhotoIndex(paths), func(path string) (io.ReadCloser, error) { return files[path].Open() }, closer}
 }
 
 // read returns a photo of a record, counted from 0: first its files, then the pictures of the list itself.

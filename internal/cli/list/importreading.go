@@ -19,6 +19,7 @@ import (
 // reading is the part of an import's report that says how the file was read.
 type reading struct {
 	Format    string             `json:"format"`
+	IsExport  bool               `json:"export,omitempty"`
 	Encoding  string             `json:"encoding,omitempty"`
 	Separator string             `json:"separator,omitempty"`
 	Columns   []readColumn       `json:"columns,omitempty"`
@@ -45,7 +46,7 @@ type readColumn struct {
 
 func newReading(list *listfile.List) *reading {
 	r := &reading{Format: list.Format, Encoding: list.Encoding, Separator: list.Separator, Skipped: list.Skipped}
-	r.Unchosen, r.NoPersons = list.Unchosen, list.NoPersons
+	r.Unchosen, r.NoPersons, r.IsExport = list.Unchosen, list.NoPersons, list.IsExport()
 	for _, c := range list.Columns {
 		if r.Columns = append(r.Columns, readColumn{c.Index, c.Name(), c.Field, c.Order, c.OrderBy}); c.Field == roster.Unused {
 			r.Unused = append(r.Unused, c.Name())
@@ -75,6 +76,9 @@ func (r *reading) write(w io.Writer) {
 		cli.Rowf(w, "Read as text in %s, separated by %q.", r.Encoding, r.Separator)
 	} else {
 		cli.Rowf(w, "Read as %s.", r.Format)
+	}
+	if r.IsExport {
+		cli.Row(w, "It is an export of Vigie, so its texts are taken as they stand.")
 	}
 	if r.Unchosen+r.NoPersons > 0 {
 		cli.Rowf(w, "Left out: %d persons who were not chosen, and %d records that are no persons.", r.Unchosen, r.NoPersons)
@@ -108,7 +112,9 @@ func (r *reading) writeRemedies(w io.Writer, problems []listfile.Problem) {
 			break
 		}
 	}
-	if r.Updated+r.Unchanged > 0 {
+	if r.Updated+r.Unchanged > 0 && r.IsExport {
+		cli.Rowf(w, "Of the entries that were on the list already, %d have changed and %d have not.", r.Updated, r.Unchanged)
+	} else if r.Updated+r.Unchanged > 0 {
 		cli.Rowf(w, "Of the persons that an earlier file brought, %d have changed and %d have not.", r.Updated, r.Unchanged)
 	}
 	for _, e := range r.Gone {

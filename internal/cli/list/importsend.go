@@ -1,7 +1,6 @@
 package list
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
@@ -150,7 +149,10 @@ func (s *sender) send(ctx context.Context, open []pendingLine) error {
 			line := client.ImportLine{Line: pc.rec.Line, Id: s.deriveEntryID(pc.rec.Line), Entry: importer.EntryInput(&pc.rec.Entry)}
 			source := pc.rec.Entry.Source
 			line.Source = client.EntrySource{Format: client.EntrySourceFormat(source.Format), List: source.List, Id: source.ID}
-			line.Id = cmp.Or(string(pc.rec.Entry.ID), line.Id)
+			// An export from another country brings new entries, since an id names its owner.
+			if id := pc.rec.Entry.ID; id != "" && string(id.Origin()) == s.origin {
+				line.Id, line.Revision = string(id), int64(pc.rec.Entry.Revision)
+			}
 			line.Entry.ExtensionAssessment = pc.rec.Assessment
 			for _, ph := range pc.photos {
 				line.Entry.Faces = append(line.Entry.Faces, client.FaceInput{Photo: client.PhotoInput{Image: ph.bytes}})
@@ -216,7 +218,7 @@ func (s *sender) recordWritten(pc pendingLine, r client.ImportResult) error {
 	if id == "" {
 		id = watchlist.EntryID(s.deriveEntryID(pc.rec.Line))
 	}
-	if pc.rec.Entry.ID != "" {
+	if pc.rec.Entry.ID != "" && r.Outcome != "created" {
 		s.updateReport(func(report *importReport) { report.Reading.countUpdate(r.Outcome == "replaced") })
 	}
 	if s.recordWarnings(pc.rec.Line, "", r.Warnings); s.im.flags.dryRun {
@@ -228,7 +230,9 @@ func (s *sender) recordWritten(pc pendingLine, r client.ImportResult) error {
 	steps := []importer.Step{{Line: pc.rec.Line, Entry: id, Revision: uint64(r.Revision)}}
 	for _, ph := range pc.photos {
 		if _, earlier := s.journal.Done(pc.rec.Line, ph.n); !earlier {
-			s.updateReport(func(r *importReport) { r.Photos++ })
+			if pc.rec.Entry.Revision == 0 || r.Outcome != "unchanged" {
+				s.updateReport(func(r *importReport) { r.Photos++ })
+			}
 			steps = append(steps, importer.Step{Line: pc.rec.Line, Photo: ph.n, Entry: id})
 		}
 	}
