@@ -13,6 +13,9 @@
   import { answer, api } from '../../api'
   import { session } from '../../session.svelte'
   import { country, date } from '../../words.svelte'
+  import Export from '../export/Export.svelte'
+  import Notices from '../export/Notices.svelte'
+  import { t as exportWords } from '../export/words'
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
@@ -65,6 +68,10 @@
   }
   void search()
 
+  let exporting = $state(false)
+  const cluster = new Reading<Schemas['ClusterStatus']>(() => answer(api.GET('/v1/cluster')))
+  if (session.may('entries.export')) void cluster.look()
+
   const thumbnails = new Thumbnails()
   $effect(() => void thumbnails.load((found ?? list.value)?.items ?? []))
   onDestroy(() => thumbnails.release())
@@ -106,9 +113,14 @@
   <h1>{t('entries.title')}</h1>
   <div class="does">
     {#if session.may('entries.write')}<a class="button" href={to('entries', 'import')}>{t('import.title')}</a>{/if}
+    {#if session.may('entries.export')}
+      <button type="button" aria-expanded={exporting} onclick={() => (exporting = !exporting)}>{exportWords('export.open')}</button>
+    {/if}
     {#if session.may('entries.write') || (session.may('provisional.write') && !session.me?.stamp.connected)}<a class="button main" href={to('entries', 'new')}>{t('entries.new')}</a>{/if}
   </div>
 </header>
+
+<Notices notices={cluster.value?.exports} />
 
 <section class="panel">
   <Form {sending} go={sought.words.trim() ? t('entries.search') : t('entries.list')} submit={search} label={t('entries.search')}>
@@ -122,6 +134,10 @@
     {#if sought.words.trim()}<Input label={t('reason')} at="/reason" bind:value={sought.reason} maxlength={500} hint={t('reason.hint')} />{/if}
   </Form>
 </section>
+
+{#if exporting}
+  <Export filters={{ ...filters(), ...(!sought.words.trim() && due()) }} close={() => (exporting = false)} done={() => cluster.look()} />
+{/if}
 
 {#if found}
   <p role="status">{t('entries.found', { n: found.items.length })}</p>

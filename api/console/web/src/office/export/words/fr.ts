@@ -1,0 +1,23 @@
+export default {
+  'export.open': 'Exporter',
+  'export.title': 'Exporter la liste',
+  'export.help':
+    'Les fiches de votre service, selon les filtres ci-dessus, sans les mots cherchés. Les autres administrateurs en sont informés.',
+  'export.ended': 'Les fiches retirées ou expirées ne sont écrites que si le filtre les demande, et ne se réimportent pas.',
+  'export.format': 'Format',
+  'export.format.xlsx': 'Classeur (xlsx)',
+  'export.format.csv': 'Texte (CSV)',
+  'export.format.jsonl': 'Lignes JSON',
+  'export.format.ftm': 'FollowTheMoney',
+  'export.photos': 'Avec les photos, dans une archive ZIP',
+  'export.key': 'Clé publique du destinataire',
+  'export.key.hint': 'Elle commence par age1. Sans clé, le fichier est lisible par quiconque le trouve.',
+  'export.reason': 'Motif de l’export',
+  'export.go': 'Écrire le fichier',
+  'export.written': '{name} est enregistré sur cet appareil. Vous répondez de cette copie.',
+  'export.broken': 'L’export s’est interrompu : aucun fichier n’a été enregistré. Recommencez.',
+  'export.recent': 'Exports de la liste depuis 30 jours',
+  'export.notice': '{when} : {by} a exporté {n, plural, one {# fiche} other {# fiches}}',
+  'export.notice.photos': 'avec photos',
+  'export.notice.encrypted': 'chiffré',
+}

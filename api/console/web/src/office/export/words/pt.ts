@@ -1,0 +1,23 @@
+export default {
+  'export.open': 'Exportar',
+  'export.title': 'Exportar a lista',
+  'export.help':
+    'As fichas do seu serviço, segundo os filtros acima, sem as palavras procuradas. Os outros administradores são informados.',
+  'export.ended': 'As fichas retiradas ou expiradas só são escritas se o filtro as pedir, e não se voltam a importar.',
+  'export.format': 'Formato',
+  'export.format.xlsx': 'Livro (xlsx)',
+  'export.format.csv': 'Texto (CSV)',
+  'export.format.jsonl': 'Linhas JSON',
+  'export.format.ftm': 'FollowTheMoney',
+  'export.photos': 'Com as fotos, num arquivo ZIP',
+  'export.key': 'Chave pública do destinatário',
+  'export.key.hint': 'Começa por age1. Sem chave, quem encontrar o ficheiro pode lê-lo.',
+  'export.reason': 'Motivo da exportação',
+  'export.go': 'Escrever o ficheiro',
+  'export.written': '{name} está guardado neste aparelho. Responde por esta cópia.',
+  'export.broken': 'A exportação foi interrompida: nenhum ficheiro foi guardado. Tente de novo.',
+  'export.recent': 'Exportações da lista nos últimos 30 dias',
+  'export.notice': '{when}: {by} exportou {n, plural, one {# ficha} other {# fichas}}',
+  'export.notice.photos': 'com fotos',
+  'export.notice.encrypted': 'cifrado',
+}

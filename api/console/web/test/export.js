@@ -1,0 +1,44 @@
+import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { test } from 'node:test'
+import { accessible, shot, sizes } from './browser.js'
+import { seated, world } from './world.js'
+
+async function openEntries(login) {
+  const seat = await seated(login, { role: 'administrator', viewport: sizes.desktop, hasTouch: false })
+  await seat.page.getByRole('navigation').getByRole('link', { name: 'Fiches', exact: true }).click()
+  return seat
+}
+
+test('an administrator exports the filtered list, and another one is told', async () => {
+  await world.cluster.entry({ names: [{ kind: 'primary', full: 'Penda Xoulé' }], category: 'facilitator' })
+  await world.cluster.entry({ names: [{ kind: 'primary', full: 'Ousmane Xardo' }], category: 'smuggler' })
+  const { page, context } = await openEntries('fatou.sarr')
+  await page.locator('select:has(option[value=facilitator])').selectOption('facilitator')
+  await page.getByRole('button', { name: 'Exporter', exact: true }).click()
+  await page.getByLabel('Format', { exact: true }).selectOption('csv')
+  await page.getByLabel('Motif de l’export').fill('revue annuelle')
+  const write = () => page.getByRole('button', { name: 'Écrire le fichier' }).click()
+  const downloads = []
+  page.on('download', (download) => downloads.push(download))
+
+  await page.route('**/v1/exports', (route) => route.abort(), { times: 1 })
+  await write()
+  await page.getByText('aucun fichier n’a été enregistré').waitFor()
+
+  const [download] = await Promise.all([page.waitForEvent('download'), write()])
+  assert.equal(downloads.length, 1)
+  assert.match(download.suggestedFilename(), /^vigie-.*\.csv$/)
+  const file = await readFile(await download.path(), 'utf8')
+  assert.match(file, /Penda Xoulé/)
+  assert.doesNotMatch(file, /Xardo/)
+  await page.getByText(/fatou\.sarr a exporté/).waitFor()
+  await accessible(page, 'export')
+  await shot(page, 'office-export', { fullPage: true })
+  await context.close()
+
+  const other = await openEntries('omar.ba')
+  await other.page.getByText(/fatou\.sarr a exporté 1 fiche \(csv\)\. revue annuelle/).waitFor()
+  assert.deepEqual(other.wrong, [])
+  await other.context.close()
+})
