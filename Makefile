@@ -16,7 +16,7 @@ export OPENBLAS_NUM_THREADS := 1
 export GOFLAGS += -trimpath
 E2E = VIGIE_BINARY=$(CURDIR)/bin/vigie $(GO) test ./cmd/vigie/e2e -tags e2e -count=1 -parallel 3
 
-.PHONY: var/faces build console release sbom deb test-deb deps models models-eval mrz-oracle demo-faces demo test test-unit test-e2e test-long record-release lint test-nodlib test-once test-fuzz test-cgo test-race test-race-cluster test-race-search test-asm test-arm64 test-console bench bench-core bench-faces bench-search bench-morphs bench-recaptures bench-mrz bench-names bench-desk bench-fusion bench-cluster bench-regional bench-security chaos sim sim-short sim-bugs fuzz fuzz-search soak e2e e2e-calibrate calibrate-names generate fmt clean help
+.PHONY: bench-lists var/faces build console release sbom deb test-deb deps models models-eval mrz-oracle demo-faces demo test test-unit test-e2e test-long record-release lint test-nodlib test-once test-fuzz test-cgo test-race test-race-cluster test-race-search test-asm test-arm64 test-console bench bench-core bench-faces bench-search bench-morphs bench-recaptures bench-mrz bench-names bench-desk bench-fusion bench-cluster bench-regional bench-security chaos sim sim-short sim-bugs fuzz fuzz-search soak e2e e2e-calibrate calibrate-names generate fmt clean help
 
 help: ## list the targets
 	@grep -hE '^[a-z0-9/-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -158,7 +158,7 @@ record-release: build models demo-faces ## pin what this commit offers and store
 e2e-calibrate: build models demo-faces ## a calibration fitted from VIGIE_TESTDATA's photos and adopted: minutes
 	VIGIE_CALIBRATE=1 $(E2E) -v -timeout 30m -run '^TestCalibrateFromPhotos$$'
 
-bench: bench-core bench-faces bench-search bench-morphs bench-recaptures bench-mrz bench-names bench-desk bench-manifest bench-cluster bench-regional bench-security ## all benchmarks
+bench: bench-core bench-faces bench-search bench-morphs bench-recaptures bench-mrz bench-names bench-desk bench-manifest bench-lists bench-cluster bench-regional bench-security ## all benchmarks
 
 bench-core: build models demo-faces ## benchmarks/out/core.json and docs/benchmarks/core.md
 	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core
@@ -204,6 +204,9 @@ var/bench/vigie-$(RELEASE):
 	git archive $(RELEASE) | tar -x -C var/bench/release
 	cd var/bench/release && CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '-X main.version=$(RELEASE)' -o $(CURDIR)/$@ ./cmd/vigie
 	@rm -rf var/bench/release
+
+bench-lists: ## export and reading of 100,000 rows against 10,000, and the export's memory
+	$(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./benchmarks/listbench
 
 bench-fusion: bench-desk
 bench-desk: deps models var/bench/vigie-$(RELEASE) ## travellers at a real node: innocents alerted on, listed persons found, time of a search
