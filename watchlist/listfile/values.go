@@ -96,14 +96,15 @@ func (v *values) readCountries(field roster.Field) (all []watchlist.Country) {
 }
 
 func (v *values) readBool(field roster.Field) bool {
-	for _, text := range v.texts(field) {
-		yes, ok := sheet.Yes(text.Value)
-		if !ok {
-			v.addProblem(text.Column, &cell.Error{Code: "yes_or_no", Detail: "use true or false"})
-		}
-		return yes
+	texts := v.texts(field)
+	if len(texts) == 0 {
+		return false
 	}
-	return false
+	yes, ok := sheet.Yes(texts[0].Value)
+	if !ok {
+		v.addProblem(texts[0].Column, &cell.Error{Code: "yes_or_no", Detail: "use true or false"})
+	}
+	return yes
 }
 
 // readCase reads what an entry says about the case.
