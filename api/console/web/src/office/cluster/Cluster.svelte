@@ -3,6 +3,7 @@
   import { answer, api, type Schemas } from '../../api'
   import { session } from '../../session.svelte'
   import { age, country, moment, t as common } from '../../words.svelte'
+  import Notices from '../export/Notices.svelte'
   import '../office.css'
   import Lines from '../parts/Lines.svelte'
   import Shown from '../parts/Shown.svelte'
@@ -44,6 +45,7 @@
   <h1>{t('cluster.title')}</h1>
   <Shown of={cluster}>
     {#snippet children(c)}
+      <Notices notices={c.exports} />
       {#if c.quorum}
         <p class={c.quorum.answering > c.quorum.needed ? 'fine' : 'problem'}><span aria-hidden="true">{c.quorum.answering > c.quorum.needed ? '✓' : '▲'}</span>
           {t(c.quorum.answering < c.quorum.needed ? 'quorum.lost' : c.quorum.answering === c.quorum.needed ? 'quorum.edge' : 'quorum.good', { answering: c.quorum.answering, voters: c.quorum.voters })}</p>

@@ -23,7 +23,7 @@ export const entries: Kind = {
   }),
   send: ({ batch, label, lines, dryRun, key, signal }) => answer(api.POST('/v1/imports/{batch}/entries', {
     params: { path: { batch }, query: { dry_run: dryRun }, header: { 'Idempotency-Key': key } },
-    body: { label, lines: lines.map(({ line, id, entry, source }) => ({ line, id, entry: entry!, source })) },
+    body: { label, lines: lines.map(({ line, id, revision, entry, source }) => ({ line, id, revision, entry: entry!, source })) },
     signal,
   })),
   undo: (batch, reason, key, signal) => answer(api.POST('/v1/imports/{batch}/undo', {
