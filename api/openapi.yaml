@@ -899,9 +899,9 @@ paths:
                 document_photo: *photoParts
             encoding:
               probe: {contentType: application/json}
-              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
-              live_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
-              document_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
+              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
+              live_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
+              document_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
       responses:
         '200':
           description: The lead.
@@ -1110,7 +1110,7 @@ paths:
               properties:
                 photo: {type: string, format: binary}
             encoding:
-              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
+              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
       responses:
         '200':
           description: What was read.
@@ -1925,7 +1925,7 @@ paths:
                 photo: {type: string, format: binary}
                 face: {$ref: '#/components/schemas/Box'}
             encoding:
-              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
+              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
               face: {contentType: application/json}
       responses:
         '201':
@@ -1997,7 +1997,7 @@ paths:
                 photo: {type: string, format: binary}
                 face: {$ref: '#/components/schemas/Box'}
             encoding:
-              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
+              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
               face: {contentType: application/json}
       responses:
         '200':
@@ -5297,9 +5297,9 @@ paths:
                 document_photo: *photoParts
             encoding:
               probe: {contentType: application/json}
-              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
-              live_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
-              document_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2'}
+              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
+              live_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
+              document_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
       responses:
         '200':
           description: What the search finds in the earlier list. The stamp is that of the list now.
@@ -6048,7 +6048,7 @@ components:
       additionalProperties: false
       required: [image]
       properties:
-        image: {type: string, format: byte, minLength: 4, description: 'JPEG, PNG, WebP or JPEG 2000, base64.'}
+        image: {type: string, format: byte, minLength: 4, description: 'JPEG, PNG, WebP, JPEG 2000, TIFF, BMP or GIF, base64.'}
         face: {$ref: '#/components/schemas/Box'}
         source: {type: string, enum: [live, document], description: 'What was photographed: the person present, or the photo in the document. Given both, the answer compares them (`cues`).'}
     Box:
@@ -6184,7 +6184,7 @@ components:
       additionalProperties: false
       required: [image]
       properties:
-        image: {type: string, format: byte, minLength: 4, description: 'JPEG, PNG, WebP or JPEG 2000, base64.'}
+        image: {type: string, format: byte, minLength: 4, description: 'JPEG, PNG, WebP, JPEG 2000, TIFF, BMP or GIF, base64.'}
     MrzScan:
       description: What a picture of a data page shows.
       type: object

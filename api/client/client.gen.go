@@ -4998,7 +4998,7 @@ type MrzScan struct {
 
 // MrzScanRequest defines model for MrzScanRequest.
 type MrzScanRequest struct {
-	// Image JPEG, PNG, WebP or JPEG 2000, base64.
+	// Image JPEG, PNG, WebP, JPEG 2000, TIFF, BMP or GIF, base64.
 	Image []byte `json:"image"`
 }
 
@@ -5455,7 +5455,7 @@ type PhotoInput struct {
 	// Face A face in pixels of the upright photo; right and bottom are exclusive.
 	Face Box `json:"face,omitempty,omitzero"`
 
-	// Image JPEG, PNG, WebP or JPEG 2000, base64.
+	// Image JPEG, PNG, WebP, JPEG 2000, TIFF, BMP or GIF, base64.
 	Image []byte `json:"image"`
 
 	// Source What was photographed: the person present, or the photo in the document. Given both, the answer compares them (`cues`).

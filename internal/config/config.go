@@ -138,7 +138,7 @@ type Faces struct {
 	// MaxBytes caps one photo file, default 10485760 (10 MiB), 64 KiB to 64
 	// MiB.
 	MaxBytes int64 `yaml:"max_bytes"`
-	// MaxPixels caps one photo's decoded size, default 40000000, 1 to 200
+	// MaxPixels caps one photo's decoded size, default 110000000, 1 to 200
 	// million. Decoding takes 1.5 to 15 bytes a pixel by the kind of file; a
 	// photo that would take more than 160 MB is refused below this limit too.
 	MaxPixels int `yaml:"max_pixels"`
@@ -236,7 +236,7 @@ func Default() Config {
 			Provider: Provider{Login: "preferred_username", Role: "roles", Scopes: []string{"profile"}, Trust: Duration(168 * time.Hour)},
 		},
 		Link:      Link{Profile: "lan"},
-		Faces:     Faces{Engine: "on", MaxQueue: 32, MaxBytes: 10 << 20, MaxPixels: 40_000_000},
+		Faces:     Faces{Engine: "on", MaxQueue: 32, MaxBytes: 10 << 20, MaxPixels: 110_000_000},
 		Match:     Match{TargetFPIR: 0.01, BaseRate: 0.0001, Travellers: 1000, Kernel: "auto", MaxWaiting: 64, History: 100_000},
 		Log:       Log{Level: "info", Format: "json"},
 		Retention: Retention{Ended: Duration(720 * time.Hour), Traces: Duration(720 * time.Hour), Audit: Duration(43_800 * time.Hour)},

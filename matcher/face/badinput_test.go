@@ -110,7 +110,7 @@ func TestBadInput(t *testing.T) {
 		{"65,500-pixel JPEG", jpegHeader(65500, 65500, 3), watchlist.FaceImageTooLarge},
 		{"65,500-pixel PNG", pngHeader(65500, 65500, 8, 2), watchlist.FaceImageTooLarge},
 		{"2-gigapixel PNG side", pngHeader(1<<31-1, 40, 8, 0), watchlist.FaceImageTooLarge},
-		{"48 megapixels", jpegHeader(8000, 6000, 3), watchlist.FaceImageTooLarge},
+		{"121 megapixels", jpegHeader(11000, 11000, 3), watchlist.FaceImageTooLarge},
 		{"24 megapixels of 16 bits", pngHeader(6000, 4000, 16, 6), watchlist.FaceImageTooLarge},
 		{"strip", jpegHeader(4000, 40, 3), watchlist.FaceUnsupported},
 		{"11 MB", make([]byte, 11<<20), watchlist.FaceImageTooLarge},

@@ -282,7 +282,7 @@ func (s *stuck) Close()                                        {}
 
 func TestOverload(t *testing.T) {
 	e := newEngine(Options{Workers: 1, Queue: 1})
-	s := &stuck{entered: make(chan struct{}), leave: make(chan struct{})}
+	s := &stuck{entered: make(chan struct{}, 9), leave: make(chan struct{})}
 	e.fill([]recogniser{s})
 	photo := watchlist.Photo{Bytes: jpegOf(t, grey(64, 64), 80)}
 	ctx, cancel := context.WithCancel(context.Background())
@@ -300,7 +300,7 @@ func TestOverload(t *testing.T) {
 	if err := <-results; code(err) != watchlist.FaceEngineOverload || !errors.Is(err, context.Canceled) {
 		t.Errorf("cancelled photo: %v", err)
 	}
-	go func() { s.leave <- struct{}{}; <-s.entered; s.leave <- struct{}{} }()
+	close(s.leave)
 	if err := <-results; code(err) != watchlist.FaceNone {
 		t.Errorf("first photo: %v", err)
 	}

@@ -133,7 +133,16 @@ func (j *job) run(ctx context.Context, p watchlist.Photo) (err error) {
 	if err != nil {
 		return err
 	}
-	boxes := seen.boxes(found)
+	width, height := j.head.upright()
+	turn, err := j.findTurn(worker, seen, found)
+	if err == nil && turn != noTurn {
+		j.head.orientation = addTurn(j.head.orientation, turn)
+		found, seen, fine, err = j.search(ctx, worker)
+	}
+	if err != nil {
+		return err
+	}
+	boxes := turnBack(seen.boxes(found), turn, width, height)
 	i, err := pick(p.Face, boxes)
 	if err != nil {
 		return err

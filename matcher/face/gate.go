@@ -7,9 +7,12 @@ import (
 	"fmt"
 	"image"
 	"image/color"
+	"image/gif"
 	"image/jpeg"
 	"image/png"
 
+	"golang.org/x/image/bmp"
+	"golang.org/x/image/tiff"
 	"golang.org/x/image/webp"
 
 	"vigie/matcher/face/jp2"
@@ -19,7 +22,7 @@ import (
 // The gate's limits. They are what a photo of a person needs, with room.
 const (
 	defaultMaxBytes  = 10 << 20
-	defaultMaxPixels = 40_000_000
+	defaultMaxPixels = 110_000_000
 	maxSide          = 12_000
 	minSide          = 32
 	// maxAspect refuses strips, which show nobody.
@@ -36,6 +39,9 @@ const (
 	formatPNG
 	formatWebP
 	formatJP2
+	formatBMP
+	formatGIF
+	formatTIFF
 )
 
 // header is what the gate learned without decoding a pixel.
@@ -158,7 +164,14 @@ func sniff(b []byte) (format, error) {
 	case jp2.Detect(b):
 		return formatJP2, nil
 	case at(0, "GIF8"):
-		return 0, errUnsupported("GIF is not accepted")
+		if bytes.Contains(b, []byte("NETSCAPE2.0")) { // the extension that makes an animation loop
+			return 0, errUnsupported("The GIF is animated")
+		}
+		return formatGIF, nil
+	case at(0, "BM") && at(6, "\x00\x00\x00\x00"):
+		return formatBMP, nil
+	case at(0, "II*\x00") || at(0, "MM\x00*"):
+		return formatTIFF, nil
 	case at(4, "ftyp"):
 		return 0, errUnsupported("HEIC, AVIF and video files are not accepted")
 	}
@@ -200,6 +213,12 @@ func decodeConfig(f format, b []byte) (cfg image.Config, err error) {
 		return jpeg.DecodeConfig(r)
 	case formatPNG:
 		return png.DecodeConfig(r)
+	case formatBMP:
+		return bmp.DecodeConfig(r)
+	case formatGIF:
+		return gif.DecodeConfig(r)
+	case formatTIFF:
+		return tiff.DecodeConfig(r)
 	case formatJP2:
 		head, err := jp2.ReadHeader(b)
 		return image.Config{ColorModel: color.YCbCrModel, Width: head.Width, Height: head.Height}, err
@@ -215,7 +234,8 @@ func decodeError(err error) error {
 	}
 	var j jpeg.UnsupportedError
 	var p png.UnsupportedError
-	if errors.As(err, &j) || errors.As(err, &p) || errors.Is(err, jp2.ErrUnsupported) || errors.Is(err, jp2.ErrAbsent) {
+	if errors.As(err, &j) || errors.As(err, &p) || errors.As(err, new(tiff.UnsupportedError)) || errors.Is(err, bmp.ErrUnsupported) ||
+		errors.Is(err, jp2.ErrUnsupported) || errors.Is(err, jp2.ErrAbsent) {
 		return errRare(err)
 	}
 	return errCorrupt(err)

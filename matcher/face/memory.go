@@ -7,9 +7,9 @@ import (
 )
 
 // maxDecodeBytes caps the memory that decoding one photo may take, by the
-// estimate of decodeBytes: 160 MB a worker. It leaves room for baseline JPEGs up
-// to the default limit of pixels, for progressive ones of 21 megapixels (10 when
-// their colours are not subsampled), and for PNGs of 22.
+// estimate of decodeBytes: 160 MB a worker. It leaves room for baseline JPEGs of
+// 106 megapixels (53 when their colours are not subsampled), for progressive ones of
+// 21 (10), and for PNGs of 22.
 const maxDecodeBytes = 160_000_000
 
 // converted is what a picture takes, in bytes a pixel, when fromAny makes three
@@ -34,7 +34,9 @@ func decodeBytes(f format, cfg image.Config, b []byte) int64 {
 	switch f {
 	case formatJPEG:
 		perPixel = frameOf(b).bytesPerPixel()
-	case formatPNG:
+	case formatTIFF:
+		perPixel = 2*pngBytesPerPixel(cfg.ColorModel) + 1 // a strip may be as large as the picture
+	case formatPNG, formatBMP, formatGIF:
 		perPixel = pngBytesPerPixel(cfg.ColorModel)
 	case formatJP2:
 		perPixel = 4*2*4 + converted // four components of 32 bits, in the tile and in the picture

@@ -42,7 +42,10 @@ func orientation(f format, b []byte) int {
 // exif gives the EXIF metadata of a photo, which are a small TIFF file; nil for none.
 func exif(f format, b []byte) []byte {
 	const head = "Exif\x00\x00" // in JPEGs; some programs write it elsewhere too
-	if f == formatJP2 {
+	switch f {
+	case formatTIFF:
+		return b
+	case formatJP2, formatBMP, formatGIF:
 		return nil
 	}
 	if f == formatJPEG {

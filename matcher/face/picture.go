@@ -7,10 +7,13 @@ import (
 	"image"
 	"image/color"
 	"image/draw"
+	"image/gif"
 	"image/jpeg"
 	"image/png"
 	"io"
 
+	"golang.org/x/image/bmp"
+	"golang.org/x/image/tiff"
 	"golang.org/x/image/webp"
 
 	"vigie/matcher/face/jp2"
@@ -49,6 +52,12 @@ func decode(ctx context.Context, h header, b []byte) (p picture, err error) {
 		img, err = jpeg.Decode(r)
 	case formatPNG:
 		img, err = png.Decode(r)
+	case formatBMP:
+		img, err = bmp.Decode(r)
+	case formatGIF:
+		img, err = gif.Decode(r)
+	case formatTIFF:
+		img, err = tiff.Decode(r)
 	case formatJP2:
 		img, err = jp2.Decode(b)
 	default:
