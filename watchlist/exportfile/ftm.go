@@ -1,6 +1,7 @@
 package exportfile
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -72,6 +73,9 @@ func describePerson(l *Line) properties {
 			p.add("lastName", n.Surname)
 			p.add("firstName", n.Given)
 		}
+	}
+	if p["name"] == nil { // the model requires one
+		p.add("name", cmp.Or(cmp.Or(p["alias"]...), string(l.ID)))
 	}
 	for _, b := range l.Births {
 		p.add("birthDate", b.From.String())
