@@ -1,6 +1,7 @@
 package api
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -9,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -86,19 +88,45 @@ func TestExportThatFailsBreaksTheConnection(t *testing.T) {
 	r.w.entries[watchlist.EntryID(r.enrolled())].Faces = []watchlist.Face{{Photo: "here"}, {Photo: "lost"}}
 	node := httptest.NewServer(r.s.Handler())
 	defer node.Close()
-	req := r.request(askExport(map[string]any{"photos": true}))
-	req.RequestURI, req.URL.Scheme, req.URL.Host = "", "http", node.Listener.Addr().String()
-	res, err := node.Client().Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer res.Body.Close()
-	if n, err := io.Copy(io.Discard, res.Body); res.StatusCode != 200 || n == 0 || err == nil {
-		t.Errorf("status %d, %d bytes, error %v", res.StatusCode, n, err)
+	if status, n, err := downloadWithPhotos(r, node); status != 200 || n == 0 || err == nil {
+		t.Errorf("status %d, %d bytes, error %v", status, n, err)
 	}
 	if event := r.lastEvent(); event.Operation != "exportList" || event.Outcome != "photo_not_here" {
 		t.Errorf("%+v", event)
 	}
+}
+
+// slowBlobs takes its time over each photo, as a slow disk or link would.
+type slowBlobs struct{ Blobs }
+
+func (slowBlobs) Get(context.Context, watchlist.BlobID) ([]byte, error) {
+	time.Sleep(50 * time.Millisecond)
+	return make([]byte, 100<<10), nil
+}
+
+func TestExportOutlastsTheDeadlineOfAnAnswer(t *testing.T) {
+	r := newRig(t)
+	r.s.deps.Blobs = slowBlobs{r.s.deps.Blobs}
+	r.w.entries[watchlist.EntryID(r.enrolled())].Faces = []watchlist.Face{{Photo: "a"}, {Photo: "b"}}
+	node := httptest.NewUnstartedServer(r.s.Handler())
+	node.Config.WriteTimeout = 20 * time.Millisecond
+	node.Start()
+	defer node.Close()
+	if status, n, err := downloadWithPhotos(r, node); status != 200 || n < 200<<10 || err != nil {
+		t.Errorf("status %d, %d bytes, error %v", status, n, err)
+	}
+}
+
+func downloadWithPhotos(r *rig, node *httptest.Server) (status int, size int64, _ error) {
+	req := r.request(askExport(map[string]any{"photos": true}))
+	req.RequestURI, req.URL.Scheme, req.URL.Host = "", "http", node.Listener.Addr().String()
+	res, err := node.Client().Do(req)
+	if err != nil {
+		return 0, 0, err
+	}
+	defer res.Body.Close()
+	size, err = io.Copy(io.Discard, res.Body)
+	return res.StatusCode, size, err
 }
 
 func TestExportedLineReplacesOnlyItsOwnRevision(t *testing.T) {
