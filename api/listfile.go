@@ -46,6 +46,9 @@ func (s *service) ReadList(ctx context.Context, req gen.ReadListRequestObject) (
 			listProblemOut),
 		Lines: []gen.ListLine{},
 	}
+	for i, p := range read.Problems {
+		out.Problems[i].Cell = read.FindUnknownWord(p)
+	}
 	switch {
 	case read.Question != nil:
 		out.Question = listProblemOut(*read.Question)

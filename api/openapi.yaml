@@ -8258,6 +8258,7 @@ components:
         field: {type: string, maxLength: 200, description: 'The header of a column, or a JSON pointer into the entry.'}
         code: {type: string, maxLength: 64}
         detail: {type: string, maxLength: 1000}
+        cell: {type: string, maxLength: 200, description: 'The text of a cell whose word is unknown or ambiguous, as a key for `values`.'}
 
     ListColumn:
       type: object
@@ -8335,7 +8336,7 @@ components:
         values: {type: array, items: {$ref: '#/components/schemas/ValueReading'}}
 
     ValueReading:
-      description: Has the field of the text's kind, or a `problem`. It is empty for a text such as "néant".
+      description: Has the field of the text's kind, or a `problem`. It is empty for a text such as "néant". A number has a `document_type` where a label such as "CNI" names one.
       type: object
       additionalProperties: false
       properties:
@@ -8343,6 +8344,7 @@ components:
         date: {$ref: '#/components/schemas/PartialDate'}
         countries: {type: array, items: {$ref: '#/components/schemas/Country'}}
         document_number: {type: string}
+        document_type: {$ref: '#/components/schemas/DocumentType'}
         problem: {$ref: '#/components/schemas/FieldProblem'}
 
     ImportRequest:

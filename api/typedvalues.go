@@ -39,7 +39,7 @@ func readValue(v gen.TypedValue, dates cell.Dates) (gen.ValueReading, *cell.Erro
 		} else if len(documents) == 0 {
 			return gen.ValueReading{}, err
 		}
-		return gen.ValueReading{DocumentNumber: documents[0].Number}, nil
+		return gen.ValueReading{DocumentNumber: documents[0].Number, DocumentType: gen.DocumentType(documents[0].Type)}, nil
 	default:
 		dates.Future = v.Kind == "future_date"
 		d, err := dates.Read(text)

@@ -4490,6 +4490,8 @@ type ListLine struct {
 
 // ListProblem defines model for ListProblem.
 type ListProblem struct {
+	// Cell The text of a cell whose word is unknown or ambiguous, as a key for `values`.
+	Cell   string `json:"cell,omitempty,omitzero"`
 	Code   string `json:"code,omitempty,omitzero"`
 	Detail string `json:"detail"`
 
@@ -6690,7 +6692,7 @@ type UserWritten struct {
 // Uuid defines model for Uuid.
 type Uuid = string
 
-// ValueReading Has the field of the text's kind, or a `problem`. It is empty for a text such as "néant".
+// ValueReading Has the field of the text's kind, or a `problem`. It is empty for a text such as "néant". A number has a `document_type` where a label such as "CNI" names one.
 type ValueReading struct {
 	// Birth A partial date, or a range when `to` is given.
 	Birth     Birth     `json:"birth,omitempty,omitzero"`
@@ -6699,6 +6701,7 @@ type ValueReading struct {
 	// Date YYYY, YYYY-MM or YYYY-MM-DD.
 	Date           PartialDate  `json:"date,omitempty,omitzero"`
 	DocumentNumber string       `json:"document_number,omitempty,omitzero"`
+	DocumentType   DocumentType `json:"document_type,omitempty,omitzero"`
 	Problem        FieldProblem `json:"problem,omitempty,omitzero"`
 }
 
