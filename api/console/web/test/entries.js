@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import './imports.js'
-import { admin, describe, press } from './office.js'
+import { admin, describe, pictures, press } from './office.js'
 import { fr, held, password, world } from './world.js'
 
 test('an entry that comes late does not take the place of the one that is changed', async () => {
@@ -30,6 +30,7 @@ test('a session that ends while an entry is sent costs no second entry', async (
   const { page, context, wrong } = await admin('Fiches')
   await page.getByRole('link', { name: 'Nouvelle fiche' }).click()
   await describe(page, 'Fodé SYLLA')
+  await page.getByLabel('Date', { exact: true }).fill('12 mars 1984')
   const entries = (u) => u.pathname === '/v1/entries'
   await page.route(entries, async (route) => {
     await route.fetch()
@@ -137,6 +138,41 @@ test('parents, warnings and contact are imported from their columns', async () =
   const { id } = (await world.cluster.vigie('entry', 'list')).items.find((e) => e.names[0]?.full === 'Bintou XIRASSY')
   const { parents, warnings, contact } = await world.cluster.vigie('entry', 'get', id)
   assert.deepEqual([parents, warnings, contact], [{ father: 'Kaba', mother: 'Saran KEITA' }, ['armed', 'violent'], 'Brigade, 800 00 18'])
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('births, dates, countries and numbers are read as people type them, and a refusal stands at its field', async () => {
+  const { page, context, wrong } = await admin('Fiches')
+  const field = (label) => page.getByLabel(label, { exact: true })
+  const refusal = (label, text) => page.locator('.field', { has: field(label) }).getByText(text)
+  const year = new Date().getUTCFullYear() + 2
+  await page.getByRole('link', { name: 'Nouvelle fiche' }).click()
+  await describe(page, 'Gora XIAM')
+  await page.getByText('Documents', { exact: true }).last().click()
+  await field('Date').fill('31/02/1980')
+  await field('Nationalités').fill('Sénégalaise')
+  await field('Numéro').fill('CNI n° 1751198001234')
+  await field('Pays émetteur').fill('NIG')
+  await field('Expire le').fill('03/04/2031')
+  await field('Fin').fill(`${year}`)
+  await press(page, 'Enregistrer le brouillon')
+  await refusal('Date', 'Cette date n’existe pas').waitFor()
+  await refusal('Pays émetteur', 'Niger (NER), Nigeria (NGA)').waitFor()
+  await refusal('Fin', 'Il faut une date complète').waitFor()
+  await pictures(page, 'typed')
+  await field('Date').fill('vers 1980')
+  await field('Pays émetteur').fill('Sénégal')
+  await field('Fin').fill(`12 mars ${year}`)
+  await press(page, 'Enregistrer le brouillon')
+  await page.getByRole('link', { name: 'Modifier', exact: true }).click()
+  await field('Nationalités').fill('SEN, gambienne')
+  await press(page, 'Enregistrer')
+  await page.getByRole('heading', { name: 'Ce que dit la fiche' }).waitFor()
+  const { id } = (await world.cluster.vigie('entry', 'list')).items.find((e) => e.names[0]?.full === 'Gora XIAM')
+  const { births, nationalities, documents: [paper], expires_at } = await world.cluster.vigie('entry', 'get', id)
+  assert.deepEqual([births, nationalities, expires_at], [[{ date: '1978', to: '1982' }], ['SEN', 'GMB'], `${year}-03-12T23:59:59Z`])
+  assert.deepEqual([paper.number, paper.issuer, paper.expiry], ['1751198001234', 'SEN', '2031-04-03'])
   assert.deepEqual(wrong, [])
   await context.close()
 })

@@ -1,24 +1,31 @@
 <script lang="ts">
   import { answer, api } from '../../api'
-  import { partial } from '../entries/draft.svelte'
   import { once, over } from '../once.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
+  import { TypedValues } from '../typed'
   import { t } from '../words'
 
   let { done, close }: { done: () => Promise<void>; close: () => void } = $props()
   const sending = new Sending()
   const typed = once.request
+  const values = new TypedValues()
   typed.received ||= new Date().toISOString().slice(0, 10)
 
   async function add() {
-    const { kind, title, received, name, birth, number, contact, proof } = typed
+    const isRead = await values.read(sending, () => [
+      { pointer: '/claimant/birth/date', kind: 'birth', text: typed.birth },
+      { pointer: '/claimant/documents/0/number', kind: 'document_number', text: typed.number },
+    ])
+    if (!isRead) return false
+    const { kind, title, received, name, contact, proof } = typed
+    const [birth, number] = [values.get('birth', typed.birth).birth, values.get('document_number', typed.number).document_number]
     const body = {
       kind: kind as 'access' | 'rectification', title: title.trim(), received_at: received ? `${received}T00:00:00Z` : '',
       claimant: {
         names: [{ full: name.trim() }], contact: contact.trim(), proof: proof.trim(),
-        ...(birth.trim() && { birth: { date: partial(birth) } }), ...(number.trim() && { documents: [{ number: number.trim() }] }),
+        birth, ...(number && { documents: [{ number }] }),
       },
     }
     const got = await sending.run(body, (key, signal) => answer(api.POST('/v1/subject-requests', { params: { header: { 'Idempotency-Key': key } }, body, signal })))
@@ -35,8 +42,8 @@
   </div>
   <Input label={t('name.full')} at="/claimant/names/0/full" bind:value={typed.name} maxlength={200} />
   <div class="grid">
-    <Input label={t('column.birth')} at="/claimant/birth/date" bind:value={typed.birth} maxlength={12} hint={t('birth.hint')} />
-    <Input label={t('document.number')} at="/claimant/documents/0/number" bind:value={typed.number} maxlength={40} />
+    <Input label={t('column.birth')} at="/claimant/birth/date" bind:value={typed.birth} maxlength={100} hint={t('birth.hint')} />
+    <Input label={t('document.number')} at="/claimant/documents/0/number" bind:value={typed.number} maxlength={100} />
   </div>
   <Input label={t('request.contact')} at="/claimant/contact" bind:value={typed.contact} maxlength={200} />
   <Input label={t('request.proof')} at="/claimant/proof" bind:value={typed.proof} maxlength={200} hint={t('request.proof.hint')} />

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../../api'
-  import { country } from '../../words.svelte'
-  import { written } from '../entries/draft.svelte'
+  import { listDocumentTypes } from '../choices'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
-  import { ends, reportOf, statuses, types } from './kind'
+  import { listStatuses } from './kind'
+  import { ReportDraft } from './report.svelte'
 
   /** The report to change, null for a new one. */
   type Props = { report: Schemas['Report'] | null; done: () => Promise<void>; close: () => void }
@@ -15,14 +15,12 @@
   // The dialog is made anew for each report.
   const was = (() => report)()
   let withdrawing = $state(false)
-  const said = $state({
-    type: was?.type ?? 'passport', number: was?.number ?? '', number_to: was?.number_to ?? '', issuer: was?.issuer ?? '', status: was?.status ?? 'stolen',
-    reported: written(was?.reported ?? new Date().toISOString().slice(0, 10)), reference: was?.reference ?? '', keep_until: written(was?.keep_until.slice(0, 10) ?? ends()), expiry: written(was?.expiry),
-  } as Record<string, string>)
+  const draft = new ReportDraft(was)
   const about = () => ({ path: { report: was!.id }, header: { 'If-Match': `"${was!.revision}"` } })
 
   async function save() {
-    const body = { ...reportOf($state.snapshot(said), was?.keep_until), ...(was && { specimen: was.specimen, releasable_to: was.releasable_to ?? [] }) }
+    if (!(await draft.typed.read(sending, draft.listTyped))) return false
+    const body = draft.input
     const got = await sending.run([was?.id, was?.revision, body], (key, signal) => {
       if (!was) return answer(api.POST('/v1/documents', { params: { header: { 'Idempotency-Key': key } }, body, signal }))
       const { path, header } = about()
@@ -43,14 +41,16 @@
 {:else}
   <Ask title={was ? t('report.change.of', { number: was.number }) : t('report.add')} go={t('edit.save')} {sending} submit={save} close={() => withdrawing || close()}>
     <div class="grid">
-      <Input label={t('document.type')} at="/type" bind:value={said.type!} options={types.map((k) => [k, t(`document.${k}`)])} />
-      <Input label={t('document.state')} at="/status" bind:value={said.status!} options={statuses.map((k) => [k, t(`report.${k}`)])} />
-      <Input label={t('document.number')} at="/number" bind:value={said.number!} maxlength={40} spellcheck="false" />
-      <Input label={t('column.number_to')} at="/number_to" bind:value={said.number_to!} maxlength={40} spellcheck="false" hint={t('report.run.hint')} />
-      <Input label={t('document.issuer')} at="/issuer" bind:value={said.issuer!} maxlength={3} hint={said.issuer!.length === 3 ? country(said.issuer!.toUpperCase()) : t('countries.hint')} />
-      <Input label={t('report.reported')} at="/reported" bind:value={said.reported!} maxlength={12} />
-      <Input label={t('entry.expires')} at="/keep_until" bind:value={said.keep_until!} maxlength={12} />
-      <Input label={t('entry.reference')} at="/reference" bind:value={said.reference!} maxlength={200} hint={t('report.reference.hint')} />
+      <Input label={t('document.type')} at="/type" bind:value={draft.type} options={listDocumentTypes()} />
+      <Input label={t('document.state')} at="/status" bind:value={draft.status} options={listStatuses()} />
+      <Input label={t('document.number')} at="/number" bind:value={draft.number} maxlength={100} spellcheck="false" />
+      <Input label={t('column.number_to')} at="/number_to" bind:value={draft.numberTo} maxlength={100} spellcheck="false"
+        hint={t('report.run.hint')} />
+      <Input label={t('document.issuer')} at="/issuer" bind:value={draft.issuer} maxlength={100}
+        hint={draft.typed.nameCountries('country', draft.issuer) || t('document.issuer.hint')} />
+      <Input label={t('report.reported')} at="/reported" bind:value={draft.reported} maxlength={100} />
+      <Input label={t('entry.expires')} at="/keep_until" bind:value={draft.keepUntil} maxlength={100} />
+      <Input label={t('entry.reference')} at="/reference" bind:value={draft.reference} maxlength={200} hint={t('report.reference.hint')} />
     </div>
     {#if was}<button type="button" class="quiet" onclick={() => (withdrawing = true)}>{t('report.withdraw')}</button>{/if}
   </Ask>

@@ -1,32 +1,18 @@
-import { answer, api, type Schemas } from '../../api'
+import { answer, api } from '../../api'
 import { type Choices, listDocumentTypes } from '../choices'
-import { ahead, partial, through } from '../entries/draft.svelte'
+import { ahead } from '../entries/draft.svelte'
 import type { Kind } from '../imports/kinds'
 import { t } from '../words'
 
-type Input = Schemas['ReportInput']
-export const types = ['passport', 'identity_card', 'residence_permit', 'visa', 'driving_licence', 'other'] as const
 export const statuses = ['lost', 'stolen', 'stolen_blank', 'revoked', 'forged_series'] as const
 export const listStatuses = (): Choices => statuses.map((code) => [code, t(`report.${code}`)])
-
-/** Years that a report is kept unless it says otherwise. */
-const years = 10
-export const ends = () => ahead(years)
-
-/** A report as the API takes it, from what was typed, field by field; until: when the one that is changed ended. */
-export const reportOf = (s: Record<string, string>, until?: string): Input => ({
-  specimen: false,
-  type: s.type as Input['type'], number: s.number!.trim(), issuer: s.issuer!.trim().toUpperCase(), status: s.status as Input['status'],
-  reported: partial(s.reported!), reference: s.reference!.trim(), keep_until: /^\d{4}-\d\d-\d\d$/.test(partial(s.keep_until!)) ? through(partial(s.keep_until!), until) : s.keep_until!,
-  ...(s.number_to?.trim() && { number_to: s.number_to.trim() }), ...(s.expiry?.trim() && { expiry: partial(s.expiry) }),
-})
 
 /** Lists of reported documents. */
 export const documents: Kind = {
   name: 'documents',
   listSettings: () => [
     { key: 'type', options: listDocumentTypes(), proposed: 'passport' },
-    { key: 'issuer', hint: t('import.issuer.hint') },
+    { key: 'issuer', hint: t('document.issuer.hint') },
     { key: 'status', options: listStatuses() },
     { key: 'reported', isDate: true, proposed: ahead(0) },
     { key: 'reference', hint: t('report.reference.hint') },

@@ -1,17 +1,14 @@
 <script lang="ts">
-  import { country } from '../../words.svelte'
+  import { listActions, listCategories } from '../choices'
   import Input from '../parts/Input.svelte'
   import { t } from '../words'
   import { type Draft, safetyWarnings } from './draft.svelte'
 
   let { draft }: { draft: Draft } = $props()
-  const categories = (['smuggler', 'trafficker', 'document_fraud', 'facilitator'] as const).map((c) => [c, t(`category.${c}`)] as const)
-  const actions = (['locate', 'discreet_check', 'inquiry_check', 'specific_check', 'refuse', 'seize_document', 'arrest'] as const).map((a) => [a, t(`action.${a}`)] as const)
-  const read = $derived(draft.releasable.toUpperCase().split(/[\s,;]+/).filter(Boolean).map(country).join(', '))
 </script>
 
-<Input label={t('entry.category')} at="/category" bind:value={draft.category} options={categories} />
-<Input label={t('entry.action')} at="/action" bind:value={draft.action} options={[['', t('choose')], ...actions]} />
+<Input label={t('entry.category')} at="/category" bind:value={draft.category} options={listCategories()} />
+<Input label={t('entry.action')} at="/action" bind:value={draft.action} options={[['', t('choose')], ...listActions()]} />
 <fieldset>
   <legend>{t('entry.warnings')}</legend>
   <div class="grid">
@@ -25,15 +22,18 @@
 <Input label={t('entry.basis')} at="/legal_basis" bind:value={draft.basis} maxlength={4000} hint={t('edit.basis.hint')} />
 <Input label={t('entry.reference')} at="/case_reference" bind:value={draft.reference} maxlength={200} />
 <div class="grid">
-  <Input label={t('entry.issued')} at="/issued" type="date" bind:value={draft.issued} />
-  <Input label={t('entry.review')} at="/review_by" type="date" bind:value={draft.review} />
-  <Input label={t('entry.expires')} at="/expires_at" type="date" bind:value={draft.expires} />
+  <Input label={t('entry.issued')} at="/issued" bind:value={draft.issued} maxlength={100} />
+  <Input label={t('entry.review')} at="/review_by" bind:value={draft.review} maxlength={100}
+    onchange={() => draft.typed.readAhead('future_day', draft.review)} />
+  <Input label={t('entry.expires')} at="/expires_at" bind:value={draft.expires} maxlength={100}
+    onchange={() => draft.typed.readAhead('future_day', draft.expires)} />
 </div>
 <details open={!!(draft.facts || draft.assessments || draft.caveats || draft.releasable)}>
   <summary>{t('edit.more')}</summary>
   <Input label={t('entry.facts')} at="/facts" rows={3} bind:value={draft.facts} maxlength={4000} hint={t('edit.facts.hint')} />
   <Input label={t('entry.assessments')} at="/assessments" rows={3} bind:value={draft.assessments} maxlength={4000} hint={t('edit.assessments.hint')} />
   <Input label={t('entry.caveats')} at="/caveats" rows={2} bind:value={draft.caveats} hint={t('edit.caveats.hint')} />
-  <Input label={t('entry.releasable')} at="/releasable_to" bind:value={draft.releasable} hint={read || t('edit.releasable.hint')} />
+  <Input label={t('entry.releasable')} at="/releasable_to" bind:value={draft.releasable} maxlength={400}
+    hint={draft.typed.nameCountries('countries', draft.releasable) || t('edit.releasable.hint')} />
 </details>
 <label class="check"><input type="checkbox" bind:checked={draft.specimen} /> {t('edit.specimen')}</label>

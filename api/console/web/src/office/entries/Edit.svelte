@@ -65,7 +65,7 @@
 
   async function save() {
     const { draft, base } = kept!
-    draft.tidy()
+    if (!(await draft.readTyped())) return
     const input = draft.input
     const photos = draft.portraits.map((p) => [p.photo.url, p.face])
     const here = apart
@@ -92,11 +92,13 @@
   async function meet(draft: Draft, base: Schemas['Entry']) {
     try {
       const now = await answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: id } } }))
-      if (kept?.draft !== draft) return
+      // The form could be changed while it was sent, and the merge needs all of it read.
+      const conflict = draft.sending.problem
+      if (!(await draft.readTyped()) || kept?.draft !== draft) return
       theirs = differences(base, now)
       const input = merged(new Draft(base).input, draft.input, new Draft(now).input)
       const next = new Draft({ ...input, id, revision: now.revision })
-      next.sending.problem = draft.sending.problem
+      next.sending.problem = conflict
       next.reason = draft.reason
       next.assessment = draft.assessment
       kept = { draft: next, base: now }
@@ -111,7 +113,7 @@
   }
   const ended = (day: string, iso = '') => day > iso.slice(0, 10)
   /** Who keeps an entry longer than was decided says why this one. */
-  const longer = $derived(!!kept?.base && kept.base.status !== 'draft' && (ended(kept.draft.review, kept.base.review_by) || ended(kept.draft.expires, kept.base.expires_at)))
+  const longer = $derived(!!kept?.base && kept.base.status !== 'draft' && (ended(kept.draft.reviewDay, kept.base.review_by) || ended(kept.draft.lastDay, kept.base.expires_at)))
   /** The entry that has the same document, when there is one. */
   const other = $derived.by(() => {
     const e = draft?.sending.problem

@@ -84,6 +84,12 @@
       <section class="panel" aria-labelledby="said">
         <h2 id="said">{t('entry.said')}</h2>
         <dl class="told">{#each told(e).filter((f) => f.lines.length && f.key !== 'entry.status') as f (f.key)}<dt>{f.label}</dt><dd><Lines lines={f.lines} /></dd>{/each}</dl>
+        {#if e.source}
+          <p>
+            {t('entry.source', { format: t(`entry.source.${e.source.format}`) })}
+            <bdi>{[e.source.list, e.source.id].filter(Boolean).join(', ')}</bdi>
+          </p>
+        {/if}
         <p class="hint">{t('entry.origin', { owner: `${country(e.origin.country)}, ${e.origin.authority}` })}<br />{t('entry.changed', { revision: e.revision, at: moment(e.updated_at) })}<br /><span class="id">{e.id}</span></p>
       </section>
       <div>

@@ -1,14 +1,12 @@
 <script lang="ts">
-  import { country } from '../../words.svelte'
+  import { listDocumentTypes, listSexes } from '../choices'
   import Input from '../parts/Input.svelte'
   import { t } from '../words'
   import type { Draft } from './draft.svelte'
 
   let { draft }: { draft: Draft } = $props()
   const kinds = (['primary', 'alias', 'weak'] as const).map((k) => [k, t(`name.${k}`)] as const)
-  const types = (['passport', 'identity_card', 'residence_permit', 'visa', 'driving_licence', 'other'] as const).map((k) => [k, t(`document.${k}`)] as const)
   const states = (['valid', 'lost', 'stolen', 'cancelled', 'forged', 'unknown'] as const).map((k) => [k, t(`document.status.${k}`)] as const)
-  const read = $derived(draft.nationalities.toUpperCase().split(/[\s,;]+/).filter(Boolean).map(country).join(', '))
 </script>
 
 {#each draft.names as name, i (i)}
@@ -28,8 +26,8 @@
   <fieldset class="item">
     <legend>{t('edit.birth', { n: i + 1 })}</legend>
     <div class="grid">
-      <Input label={t('birth.date')} at="/births/{i}/date" bind:value={birth.date} maxlength={12} hint={t('birth.hint')} />
-      <Input label={t('birth.to')} at="/births/{i}/to" bind:value={birth.to} maxlength={12} hint={t('birth.to.hint')} />
+      <Input label={t('birth.date')} at="/births/{i}/date" bind:value={birth.date} maxlength={100} hint={t('birth.hint')} />
+      <Input label={t('birth.to')} at="/births/{i}/to" bind:value={birth.to} maxlength={100} hint={t('birth.to.hint')} />
       <Input label={t('birth.place')} at="/births/{i}/place" bind:value={birth.place} maxlength={200} />
     </div>
   </fieldset>
@@ -43,8 +41,9 @@
 </div>
 
 <div class="grid">
-  <Input label={t('entry.sex')} at="/sex" bind:value={draft.sex} options={[['', t('unknown')], ...(['M', 'F', 'X'] as const).map((s) => [s, t(`sex.${s}`)] as const)]} />
-  <Input label={t('entry.nationalities')} at="/nationalities" bind:value={draft.nationalities} hint={read || t('countries.hint')} maxlength={200} />
+  <Input label={t('entry.sex')} at="/sex" bind:value={draft.sex} options={[['', t('unknown')], ...listSexes()]} />
+  <Input label={t('entry.nationalities')} at="/nationalities" bind:value={draft.nationalities} maxlength={400}
+    hint={draft.typed.nameCountries('countries', draft.nationalities) || t('entry.nationalities.hint')} />
 </div>
 
 <details open={draft.documents[0]?.number !== ''}>
@@ -53,10 +52,11 @@
     <fieldset class="item">
       <legend>{t('edit.document', { n: i + 1 })}</legend>
       <div class="grid">
-        <Input label={t('document.type')} at="/documents/{i}/type" bind:value={paper.type as string} options={types} />
-        <Input label={t('document.number')} at="/documents/{i}/number" bind:value={paper.number} maxlength={40} spellcheck="false" />
-        <Input label={t('document.issuer')} at="/documents/{i}/issuer" bind:value={paper.issuer} maxlength={3} hint={paper.issuer.length === 3 ? country(paper.issuer.toUpperCase()) : t('countries.hint')} />
-        <Input label={t('document.expiry')} at="/documents/{i}/expiry" bind:value={paper.expiry} maxlength={12} />
+        <Input label={t('document.type')} at="/documents/{i}/type" bind:value={paper.type as string} options={listDocumentTypes()} />
+        <Input label={t('document.number')} at="/documents/{i}/number" bind:value={paper.number} maxlength={100} spellcheck="false" />
+        <Input label={t('document.issuer')} at="/documents/{i}/issuer" bind:value={paper.issuer} maxlength={100}
+          hint={draft.typed.nameCountries('country', paper.issuer) || t('document.issuer.hint')} />
+        <Input label={t('document.expiry')} at="/documents/{i}/expiry" bind:value={paper.expiry} maxlength={100} />
         <Input label={t('document.state')} at="/documents/{i}/status" bind:value={paper.status as string} options={states} />
       </div>
     </fieldset>

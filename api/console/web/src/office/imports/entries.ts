@@ -15,7 +15,7 @@ export const entries: Kind = {
     { key: 'case_reference' },
     { key: 'expires_at', isDate: true, proposed: ahead(3) },
     { key: 'status', options: [['active', t('status.active')], ['draft', t('status.draft')]], hint: t('import.status.hint') },
-    { key: 'issuer', hint: t('import.issuer.hint') },
+    { key: 'issuer', hint: t('document.issuer.hint') },
     { key: 'releasable_to', hint: t('edit.releasable.hint') },
   ],
   listMeanings: () => ({
