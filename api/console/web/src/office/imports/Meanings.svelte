@@ -25,9 +25,11 @@
           <p>{explain(one.problem)}</p>
         {/if}
         <div class="answers">
-          <Input label={t('import.meanings.text')} at="/values/{i}/text" bind:value={one.text} maxlength={200} spellcheck="false" />
-          <Input label={t('import.meanings.means')} at="/values/{i}" bind:value={one.meaning} maxlength={200}
-            options={options && [['', t('choose')], ...options]} />
+          {#if !one.problem?.cell}
+            <Input label={t('import.meanings.text')} at="/values/{i}/text" bind:value={one.text} maxlength={200} spellcheck="false" />
+          {/if}
+          <Input label={one.problem?.cell ? t('import.meanings.of', { word: one.text }) : t('import.meanings.means')} at="/values/{i}"
+            bind:value={one.meaning} maxlength={200} options={options && [['', t('choose')], ...options]} />
         </div>
       </fieldset>
     {/each}

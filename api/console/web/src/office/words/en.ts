@@ -358,6 +358,7 @@ const en: Words = {
   'import.meanings.text': 'Text of the cell',
   'import.meanings.means': 'Means',
   'import.meanings.add': 'Explain a word of the file',
+  'import.meanings.of': '‘{word}’ means',
 
   'column.surname': 'Surname',
   'column.given': 'Given names',

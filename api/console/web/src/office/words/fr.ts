@@ -362,6 +362,7 @@ const fr = {
   'import.meanings.text': 'Texte de la cellule',
   'import.meanings.means': 'Signifie',
   'import.meanings.add': 'Préciser un mot du fichier',
+  'import.meanings.of': '« {word} » signifie',
 
   'column.surname': 'Nom de famille',
   'column.given': 'Prénoms',

@@ -360,6 +360,7 @@ const pt: Words = {
   'import.meanings.text': 'Texto da célula',
   'import.meanings.means': 'Significa',
   'import.meanings.add': 'Esclarecer uma palavra do ficheiro',
+  'import.meanings.of': '«{word}» significa',
 
   'column.surname': 'Apelido',
   'column.given': 'Nomes próprios',
