@@ -172,7 +172,7 @@ test('births, dates, countries and numbers are read as people type them, and a r
   const { id } = (await world.cluster.vigie('entry', 'list')).items.find((e) => e.names[0]?.full === 'Gora XIAM')
   const { births, nationalities, documents: [paper], expires_at } = await world.cluster.vigie('entry', 'get', id)
   assert.deepEqual([births, nationalities, expires_at], [[{ date: '1978', to: '1982' }], ['SEN', 'GMB'], `${year}-03-12T23:59:59Z`])
-  assert.deepEqual([paper.number, paper.issuer, paper.expiry], ['1751198001234', 'SEN', '2031-04-03'])
+  assert.deepEqual([paper.type, paper.number, paper.issuer, paper.expiry], ['identity_card', '1751198001234', 'SEN', '2031-04-03'])
   assert.deepEqual(wrong, [])
   await context.close()
 })

@@ -63,6 +63,14 @@ export class TypedValues {
     }
   }
 
+  /** Moves a read number's label, as in "CNI n° 1751198401238", into the document's type, where it can be seen and changed. */
+  moveLabel(paper: { type: string; number: string }) {
+    const { document_type, document_number = '' } = this.get('document_number', paper.number)
+    if (!document_type) return
+    paper.type = document_type
+    paper.number = this.remember('document_number', document_number, { document_number })
+  }
+
   /** Reads a text before the form is sent. A failure is ignored, because sending the form reads it again and reports it. */
   async readAhead(kind: TypedKind, text: string) {
     const unread = this.listUnread([{ pointer: '', kind, text }])

@@ -20,6 +20,7 @@
 
   async function save() {
     if (!(await draft.typed.read(sending, draft.listTyped))) return false
+    draft.typed.moveLabel(draft)
     const body = draft.input
     const got = await sending.run([was?.id, was?.revision, body], (key, signal) => {
       if (!was) return answer(api.POST('/v1/documents', { params: { header: { 'Idempotency-Key': key } }, body, signal }))

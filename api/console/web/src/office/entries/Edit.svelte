@@ -113,7 +113,8 @@
   }
   const ended = (day: string, iso = '') => day > iso.slice(0, 10)
   /** Who keeps an entry longer than was decided says why this one. */
-  const longer = $derived(!!kept?.base && kept.base.status !== 'draft' && (ended(kept.draft.reviewDay, kept.base.review_by) || ended(kept.draft.lastDay, kept.base.expires_at)))
+  const longer = $derived(!!kept?.base && kept.base.status !== 'draft' &&
+    (ended(kept.draft.reviewDay, kept.base.review_by) || ended(kept.draft.lastDay, kept.base.expires_at)))
   /** The entry that has the same document, when there is one. */
   const other = $derived.by(() => {
     const e = draft?.sending.problem

@@ -143,6 +143,7 @@ export class Draft {
     this.tidy()
     if (!(await this.typed.read(this.sending, () => this.listTyped()))) return false
     this.tidy() // A row that says "néant" is empty too.
+    for (const one of this.documents) this.typed.moveLabel(one)
     return true
   }
 
