@@ -1,11 +1,12 @@
 import { answer, api, type Schemas } from '../../api'
+import { ahead } from '../entries/draft.svelte'
 import { Sending } from '../send.svelte'
 
 type Result = Schemas['SetChangeResult']
 
 /** One change to a set of entries: previewed first, then written under a batch name by which it can be undone. */
 export class SetChange {
-  readonly batch = `change-${new Date().toISOString().slice(0, 10)}-${crypto.randomUUID().slice(0, 8)}`
+  readonly batch = `change-${ahead(0)}-${crypto.randomUUID().slice(0, 8)}`
   readonly sending = new Sending()
   phase = $state<'previewing' | 'previewed' | 'writing' | 'written' | 'undone'>('previewing')
   results = $state.raw<Result[]>([])
