@@ -109,9 +109,11 @@ test-long: test-asm test-fuzz build models demo-faces mrz-oracle ## before a rel
 
 lint: deps $(CONSOLE) ## gofumpt, vet and staticcheck; ESLint and the type checker for the console
 	@out="$$($(TOOL) gofumpt -l $$(git ls-files '*.go' | grep -v '\.gen\.go$$'))"; if [ -n "$$out" ]; then echo "not gofumpt-ed:" $$out; exit 1; fi
-	$(GO) vet -tags e2e ./...
+	@# vet and staticcheck read cgo files where the build cache first saw them, and that checkout may be gone.
+	@out="$$($(GO) vet -tags e2e ./... 2>&1)" && exit 0; if ! grep -q 'raw cgo file' <<<"$$out"; then echo "$$out"; exit 1; fi; \
+	echo "*** vet SKIPS its check of cgo calls, whose files another checkout compiled; after 'go clean -cache' it reads them" >&2; \
+	$(GO) vet -cgocall=false -tags e2e ./...
 	$(GO) vet -tags nodlib ./matcher/face/... ./cmd/vigie
-	@# staticcheck reads cgo files where the build cache first saw them, and that checkout may be gone.
 	@out="$$($(TOOL) staticcheck -tags e2e ./... 2>&1)" && exit 0; if ! grep -q 'raw cgo file' <<<"$$out"; then echo "$$out"; exit 1; fi; \
 	echo "*** staticcheck SKIPS the cgo files, which another checkout compiled; after 'go clean -cache' it reads them" >&2; \
 	$(TOOL) staticcheck -tags nodlib,e2e $$($(GO) list ./... | grep -v '/face/\(dlib\|onnx\|jp2\)') ./cmd/vigie/e2e

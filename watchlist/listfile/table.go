@@ -2,6 +2,7 @@ package listfile
 
 import (
 	"iter"
+	"maps"
 	"regexp"
 	"slices"
 
@@ -28,9 +29,9 @@ var (
 // readEntryRows makes a record of each row of the table, or sets the Question.
 func (l *List) readEntryRows(opt *Options) iter.Seq2[*Record, error] {
 	unused := map[roster.Field]bool{
-		roster.Category: dropUnknownTerms(l, roster.Category, cell.Categories),
-		roster.Action:   dropUnknownTerms(l, roster.Action, cell.Actions),
-		roster.Status:   dropUnknownTerms(l, roster.Status, cell.Statuses),
+		roster.Category: dropUnknownTerms(l, roster.Category, cell.Categories, opt),
+		roster.Action:   dropUnknownTerms(l, roster.Action, cell.Actions, opt),
+		roster.Status:   dropUnknownTerms(l, roster.Status, cell.Statuses, opt),
 	}
 	var lacking []string
 	for _, f := range []roster.Field{
@@ -53,7 +54,10 @@ func (l *List) readEntryRows(opt *Options) iter.Seq2[*Record, error] {
 
 // dropUnknownTerms reports whether no cell of a field's columns holds one of its terms, and then marks them as unused:
 // "Situation" may as well be the family's.
-func dropUnknownTerms[T ~string](l *List, field roster.Field, terms cell.Terms[T]) bool {
+func dropUnknownTerms[T ~string](l *List, field roster.Field, terms cell.Terms[T], opt *Options) bool {
+	if slices.Contains(slices.Collect(maps.Values(opt.Columns)), field) {
+		return false // the caller has said what the column is, and wants to hear of its unknown words
+	}
 	for i := range l.rows {
 		for _, text := range l.rows[i].Texts(field) {
 			if _, err := terms.Read(text.Value); err == nil {
