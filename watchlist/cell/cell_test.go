@@ -124,7 +124,7 @@ func TestCountries(t *testing.T) {
 		"[SEN GMB]":          "SEN/GMB¦SEN GMB¦sénégalaise et gambienne¦sénégalo-gambienne¦Sénégal, Gambie",
 		"[]":                 "Inconnue¦-¦N/A",
 		CodeCountryAmbiguous: "NIG¦MAU¦GUI¦MAL¦Congo¦congolaise¦guineense¦GB¦SEN/NIG",
-		"country_unknown":    "QQQ¦Dakar¦Peul¦Wolof¦Guinée (Labé)¦ZZ¦né à Mali¦Fula",
+		"country_unknown":    "####¦QQQ¦Dakar¦Peul¦Wolof¦Guinée (Labé)¦ZZ¦né à Mali¦Fula",
 	})
 }
 

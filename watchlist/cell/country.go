@@ -103,6 +103,9 @@ func readCountryList(text string) ([]watchlist.Country, *Error) {
 		return nil, ErrCountry
 	}
 	words := Words(text)
+	if len(words) == 0 {
+		return nil, ErrCountry
+	}
 	if first, ok := combiningForms[words[0]]; ok && len(words) > 1 {
 		rest, err := readCountry(strings.Join(words[1:], " "))
 		return append([]watchlist.Country{first}, rest...), err
