@@ -64,7 +64,7 @@ func (s *service) ExportList(ctx context.Context, req gen.ExportListRequestObjec
 		if in.Photos || len(recipients) > 0 || opt.Format == exportfile.XLSX {
 			w.Header().Set(gzhttp.HeaderNoCompression, "1")
 		}
-		err := writeExport(patientWriter{w, s.opt.AnswerTimeout}, entries, opt, recipients)
+		err := writeExport(deadlineWriter{w, s.opt.AnswerTimeout}, entries, opt, recipients)
 		if err != nil {
 			c.recorded = false // a second event says that the export broke off
 		}
@@ -165,15 +165,15 @@ type exportStream func(http.ResponseWriter) error
 // VisitExportListResponse implements gen.ExportListResponseObject.
 func (write exportStream) VisitExportListResponse(w http.ResponseWriter) error { return write(w) }
 
-// patientWriter gives each write its own deadline, because a long list on a slow link outlasts that of a whole answer.
-type patientWriter struct {
+// deadlineWriter gives each write its own deadline, because a long list on a slow link outlasts that of a whole answer.
+type deadlineWriter struct {
 	response http.ResponseWriter
-	patience time.Duration
+	timeout  time.Duration
 }
 
-func (w patientWriter) Write(p []byte) (int, error) {
+func (w deadlineWriter) Write(p []byte) (int, error) {
 	// Where the connection has no deadlines, there is none to extend.
-	_ = http.NewResponseController(w.response).SetWriteDeadline(time.Now().Add(w.patience))
+	_ = http.NewResponseController(w.response).SetWriteDeadline(time.Now().Add(w.timeout))
 	n, err := w.response.Write(p)
 	if err != nil {
 		return n, fail("client_gone")

@@ -179,14 +179,11 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 	}
 	put.Entry, put.Assessment = *e, assessed(e, old, &line.Entry)
 	put.Entry.Extensions, put.Entry.Creation = nil, nil // the state machine keeps them
-	b, err := command.Marshal(put)
+	size, err := measurePut(put)
 	if err != nil {
-		return item{}, nil, fmt.Errorf("measure an entry: %w", err)
+		return item{}, nil, err
 	}
-	if len(b) > room {
-		return item{}, nil, watchlist.ErrTooLarge
-	}
-	it := item{line: line.Line, named: line.Id != "", put: put, size: len(b) + 16}
+	it := item{line: line.Line, named: line.Id != "", put: put, size: size}
 	if len(line.Entry.Faces) > 0 {
 		it.warnings = s.warnOfFaces(e)
 	}
@@ -328,4 +325,16 @@ func (s *service) undoBatch(ctx context.Context, idem idempotent, batch string, 
 			return out, nil
 		}
 	}
+}
+
+// measurePut returns the size of a write in a batch, and refuses one that no batch can hold.
+func measurePut(put command.EntryPut) (int, error) {
+	b, err := command.Marshal(put)
+	if err != nil {
+		return 0, fmt.Errorf("measure an entry: %w", err)
+	}
+	if len(b) > room {
+		return 0, watchlist.ErrTooLarge
+	}
+	return len(b) + 16, nil
 }

@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -115,14 +114,7 @@ func completePut(put *command.EntryPut, old *watchlist.Entry, assessment string)
 		put.Assessment = assessment
 	}
 	e.Extensions, e.Creation, e.AlertOverride = nil, nil, nil // the state machine keeps them
-	b, err := command.Marshal(*put)
-	if err != nil {
-		return 0, fmt.Errorf("measure an entry: %w", err)
-	}
-	if len(b) > room {
-		return 0, watchlist.ErrTooLarge
-	}
-	return len(b) + 16, nil
+	return measurePut(*put)
 }
 
 func setOutcome(result *gen.SetChangeResult, written gen.ImportResult) {

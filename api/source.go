@@ -55,17 +55,11 @@ func (s *service) linkImported(ctx context.Context, read *listfile.List) ([]gen.
 		return nil, err
 	}
 	var earlier []listfile.Imported
-	for after := watchlist.EntryID(""); ; {
-		var page []*watchlist.Entry
-		if page, after, err = s.deps.Entries.Entries(after, 1000, keep); err != nil {
+	for e, err := range s.walkEntries(ctx, keep) {
+		if err != nil {
 			return nil, err
 		}
-		for _, e := range page {
-			earlier = append(earlier, listfile.Imported{Entry: e.ID, Source: e.Source})
-		}
-		if after == "" {
-			break
-		}
+		earlier = append(earlier, listfile.Imported{Entry: e.ID, Source: e.Source})
 	}
 	return list(read.Link(earlier), func(e listfile.Imported) gen.GoneEntry {
 		if len(c.event.Entries) < maxAudited {
