@@ -67,5 +67,6 @@ func testE2EMrz(t *testing.T, c *clustertest.Cluster) {
 	v.fails(exitUsage, "--proposal: there are", append(append([]string{"match", "mrz", "--proposal", "9"}, bad...), probe...)...)
 	v.fails(exitFailure, "deux ou trois lignes", append([]string{"match", "mrz", "HELLO", "WORLD"}, probe...)...)
 	v.fails(exitUsage, "two or three lines", "mrz", "read", "ONE")
-	v.fails(exitFailure, "/nationality", append([]string{"match", "name", "Awa", "--nationality", "QQQ"}, probe...)...)
+	v.fails(exitFailure, "--nationality: this is not known as a country",
+		append([]string{"match", "name", "Awa", "--nationality", "QQQ"}, probe...)...)
 }
