@@ -34,8 +34,7 @@ func (s *Store) Scrub(ctx context.Context) (mended int, err error) {
 			bad = append(bad, fmt.Errorf("blob %s: %w", id, err))
 			continue
 		}
-		s.damaged(id)
-		if err := s.bring(ctx, id); err != nil {
+		if err := s.replaceDamaged(ctx, id); err != nil {
 			s.Want(id)
 			bad = append(bad, fmt.Errorf("blob %s is damaged: %w", id, err))
 			continue
@@ -43,6 +42,22 @@ func (s *Store) Scrub(ctx context.Context) (mended int, err error) {
 		mended++
 	}
 	return mended, errors.Join(bad...)
+}
+
+// replaceDamaged fetches a damaged blob again, and succeeds only if the copy on disk can then be read. It tries twice,
+// because the first try may join a fetch that had stored its copy before the damage came.
+func (s *Store) replaceDamaged(ctx context.Context, id watchlist.BlobID) (err error) {
+	for range 2 {
+		s.damaged(id)
+		if err = s.bring(ctx, id); err != nil {
+			return err
+		}
+		if _, err = s.readLocal(id); err == nil {
+			return nil
+		}
+	}
+	s.damaged(id)
+	return err
 }
 
 // young is how old a blob must be before Keep may delete it: an entry that names it may
