@@ -52,14 +52,37 @@ func (s *service) AttachTraveller(ctx context.Context, req gen.AttachTravellerRe
 	if err != nil || !slices.ContainsFunc(marks, func(m []byte) bool { return hmac.Equal(token, m) }) {
 		return nil, failField("invalid", "/token", "not_genuine", "not your attach_token for this record: refer the lead first")
 	}
-	err = s.deps.Referrals.Attach(&watchlist.Attachment{
-		Record: id, By: c.who.ID, At: s.opt.Now().UnixMilli(), Traveller: attachedTravellerIn(&req.Body.Traveller),
-	})
+	traveller := attachedTravellerIn(&req.Body.Traveller)
+	if err := s.makeAttachable(ctx, traveller.Photos); err != nil {
+		return nil, err
+	}
+	err = s.deps.Referrals.Attach(&watchlist.Attachment{Record: id, By: c.who.ID, At: s.opt.Now().UnixMilli(), Traveller: traveller})
 	if errors.Is(err, watchlist.ErrReferralClosed) {
 		const detail = "The referral is decided, is older than 72 hours, or its entry was erased. Nothing of the traveller was kept."
 		return nil, &apiError{code: "bad_transition", detail: detail}
 	}
 	return gen.AttachTraveller204Response{}, err
+}
+
+// makeAttachable converts, in place, the photos that are too large for an attachment or that a browser can't show. A
+// photo that this node can't convert stays as it is, and Attach refuses it.
+func (s *service) makeAttachable(ctx context.Context, photos []watchlist.TravellerPhoto) error {
+	for i, p := range photos {
+		if p.Attachable() {
+			continue
+		}
+		converted, err := s.convertPhoto(ctx, p.Image)
+		if err == nil {
+			photos[i].Image = converted
+			continue
+		}
+		switch asAPIError(err).code {
+		case watchlist.FaceEngineAbsent, watchlist.FaceUnsupported, watchlist.FaceCorrupt:
+		default:
+			return at(err, "/traveller/photos/"+itoa(i)+"/image")
+		}
+	}
+	return nil
 }
 
 // GetAttachment shows a referred traveller to a person of the second line.

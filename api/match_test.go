@@ -211,7 +211,7 @@ func TestMatchForm(t *testing.T) {
 	if len(p.Photos) != 2 || string(p.Photos[1].Bytes) != "second" || p.Names[0].Full != "Mamadu Djallo" || p.Reason != "lane 3" {
 		t.Errorf("probe %+v", p)
 	}
-	big := filePart{"photo", mediaJPEG, strings.Repeat("x", 10<<20+1)}
+	big := filePart{"photo", mediaJPEG, strings.Repeat("x", 30<<20+1)}
 	for _, c := range []struct {
 		name, code string
 		a          ask
@@ -227,10 +227,10 @@ func TestMatchForm(t *testing.T) {
 		{"probe as text", "unsupported_media_type", send(filePart{"probe", "text/plain", "{}"}, photo)},
 		{"probe without purpose", "invalid_request", send(filePart{"probe", mediaJSON, `{"reason":"abc"}`}, photo)},
 		{"probe with photos", "invalid_request", send(filePart{"probe", mediaJSON, `{"reason":"abc","purpose":"test","photos":[{"image":"AAAA"}]}`}, photo)},
-		{"photo as PDF", "image_unsupported", send(probe, filePart{"photo", "application/pdf", "x"})},
+		{"photo as video", "image_unsupported", send(probe, filePart{"photo", "video/mp4", "x"})},
 		{"empty photo", "image_corrupt", send(probe, filePart{"photo", mediaJPEG, ""})},
-		{"photo over 10 MiB", "image_too_large", send(probe, big)},
-		{"form over 24 MiB", "body_too_large", send(probe, filePart{"photo", mediaJPEG, strings.Repeat("x", 10<<20)}, filePart{"photo", mediaJPEG, strings.Repeat("x", 10<<20)}, filePart{"photo", mediaJPEG, strings.Repeat("x", 10<<20)})},
+		{"photo over 30 MiB", "image_too_large", send(probe, big)},
+		{"form over 32 MiB", "body_too_large", send(probe, filePart{"photo", mediaJPEG, strings.Repeat("x", 11<<20)}, filePart{"photo", mediaJPEG, strings.Repeat("x", 11<<20)}, filePart{"photo", mediaJPEG, strings.Repeat("x", 11<<20)})},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := r.problem(c.code, c.a)

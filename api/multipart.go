@@ -76,7 +76,8 @@ func (s *service) jsonPart(p *multipart.Part, schema, base string, dst any) erro
 
 // photoMedia are the media types that a photo's part may claim.
 var photoMedia = []string{
-	mediaJPEG, "image/png", "image/webp", "image/jp2", "image/tiff", "image/bmp", "image/gif", "application/octet-stream",
+	mediaJPEG, "image/png", "image/webp", "image/jp2", "image/tiff", "image/bmp", "image/gif", "image/heic", "image/heif", "image/avif",
+	"application/pdf", "application/octet-stream",
 }
 
 // photoPart reads a photo; the media type that the client claims is checked, the
@@ -84,7 +85,8 @@ var photoMedia = []string{
 func (s *service) photoPart(p *multipart.Part, pointer string) ([]byte, error) {
 	media, _, err := mime.ParseMediaType(p.Header.Get("Content-Type"))
 	if err != nil || !slices.Contains(photoMedia, media) {
-		return nil, failField(watchlist.FaceUnsupported, pointer, watchlist.FaceUnsupported, "JPEG, PNG, WebP, JPEG 2000, TIFF, BMP or GIF")
+		return nil, failField(watchlist.FaceUnsupported, pointer, watchlist.FaceUnsupported,
+			"JPEG, PNG, WebP, HEIC, AVIF, JPEG 2000, TIFF, BMP, GIF or PDF")
 	}
 	b, err := part(p, s.opt.MaxPhotoBytes, failField(watchlist.FaceImageTooLarge, pointer, "too_long", "at most "+itoa(int(s.opt.MaxPhotoBytes))+" bytes"))
 	if err != nil {

@@ -843,10 +843,10 @@ paths:
         probe live in memory only and are gone after the answer.
 
         As multipart: one `probe` part (JSON, the same object without `photos`),
-        which comes first, and one to four `photo` parts of at most 10 MiB each
-        and 24 MiB together with the rest of the form. A part named `live_photo`
+        which comes first, and one to four `photo` parts of at most 30 MiB each
+        and 32 MiB together with the rest of the form. A part named `live_photo`
         or `document_photo` also says what was photographed. As JSON the body takes at
-        most 8 MiB, in base64 some 6 MiB of photos.
+        most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 
         To an officer, candidates whose entries ask for a discreet check are not shown:
         answer, size and time are as if they were not on the list, and the second line
@@ -870,7 +870,7 @@ paths:
       x-permission: match.run
       x-audit: search
       x-max-body: 8388608
-      x-max-multipart: 25165824
+      x-max-multipart: 33554432
       requestBody:
         required: true
         content:
@@ -899,9 +899,12 @@ paths:
                 document_photo: *photoParts
             encoding:
               probe: {contentType: application/json}
-              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
-              live_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
-              document_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
+              photo: &photoTypes
+                contentType: >-
+                  image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif, image/heic, image/heif, image/avif,
+                  application/pdf
+              live_photo: *photoTypes
+              document_photo: *photoTypes
       responses:
         '200':
           description: The lead.
@@ -1094,8 +1097,8 @@ paths:
         422 `mrz_not_found`.
       x-permission: match.run
       x-audit: read
-      x-max-body: 16777216
-      x-max-multipart: 11534336
+      x-max-body: 44040192
+      x-max-multipart: 32505856
       requestBody:
         required: true
         content:
@@ -1110,7 +1113,7 @@ paths:
               properties:
                 photo: {type: string, format: binary}
             encoding:
-              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
+              photo: *photoTypes
       responses:
         '200':
           description: What was read.
@@ -1126,6 +1129,55 @@ paths:
                 warnings: []
                 doubts: []
                 other_readings: []
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/photos/convert:
+    post:
+      operationId: convertPhoto
+      tags: [faces]
+      summary: Turn a photo of any accepted format into a small JPEG
+      description: |
+        For a client that can't show or shrink a file itself, such as HEIC, TIFF or a
+        PDF's scanned page. The JPEG is upright, has no metadata, and is at most 1280
+        pixels wide or high. No face is looked for, nothing is searched and nothing is
+        kept, so there is no audit event. A photo has at most 30 MiB, in either form.
+      x-permission: match.run
+      x-audit: none
+      x-max-body: 44040192
+      x-max-multipart: 32505856
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PhotoFile'}
+            example: {image: /9j/4AAQSkZJRgABAQ==}
+          multipart/form-data:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [photo]
+              properties:
+                photo: {type: string, format: binary}
+            encoding:
+              photo: *photoTypes
+      responses:
+        '200':
+          description: The JPEG.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PhotoFile'}
+              example: {image: /9j/4AAQSkZJRgABAQ==}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1898,14 +1950,14 @@ paths:
         was computed elsewhere with the model that this cluster runs. The photo
         must show exactly one usable face, or `face` must pick one by its box.
         It is kept upright, without metadata, at most 1280 pixels wide or high.
-        A photo has at most 10 MiB, in either form. A photo or template that
+        A photo has at most 30 MiB, in either form. A photo or template that
         the entry has already is refused (409 `duplicate_face`). It is enrolled
         once a majority of the voters keeps the photo; when too few can be
         reached, 503 `file_not_taken`, and the entry is as before.
       x-permission: entries.write
       x-audit: write
-      x-max-body: 16777216
-      x-max-multipart: 11534336
+      x-max-body: 44040192
+      x-max-multipart: 32505856
       parameters:
         - {$ref: '#/components/parameters/EntryId'}
         - {$ref: '#/components/parameters/IfMatch'}
@@ -1925,7 +1977,7 @@ paths:
                 photo: {type: string, format: binary}
                 face: {$ref: '#/components/schemas/Box'}
             encoding:
-              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
+              photo: *photoTypes
               face: {contentType: application/json}
       responses:
         '201':
@@ -1975,8 +2027,8 @@ paths:
         photo is a problem.
       x-permission: match.run
       x-audit: none
-      x-max-body: 16777216
-      x-max-multipart: 11534336
+      x-max-body: 44040192
+      x-max-multipart: 32505856
       parameters:
         - name: use
           in: query
@@ -1997,7 +2049,7 @@ paths:
                 photo: {type: string, format: binary}
                 face: {$ref: '#/components/schemas/Box'}
             encoding:
-              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
+              photo: *photoTypes
               face: {contentType: application/json}
       responses:
         '200':
@@ -4317,7 +4369,7 @@ paths:
         without a decision, and with the entry. From then on the answer is 409.
       x-permission: verdicts.give
       x-audit: write
-      x-max-body: 3145728
+      x-max-body: 44040192
       parameters:
         - {$ref: '#/components/parameters/AdjudicationId'}
       requestBody:
@@ -5273,7 +5325,7 @@ paths:
       x-permission: audit.replay
       x-audit: search
       x-max-body: 8388608
-      x-max-multipart: 25165824
+      x-max-multipart: 33554432
       requestBody:
         required: true
         content:
@@ -5297,9 +5349,9 @@ paths:
                 document_photo: *photoParts
             encoding:
               probe: {contentType: application/json}
-              photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
-              live_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
-              document_photo: {contentType: 'image/jpeg, image/png, image/webp, image/jp2, image/tiff, image/bmp, image/gif'}
+              photo: *photoTypes
+              live_photo: *photoTypes
+              document_photo: *photoTypes
       responses:
         '200':
           description: What the search finds in the earlier list. The stamp is that of the list now.
@@ -6048,7 +6100,7 @@ components:
       additionalProperties: false
       required: [image]
       properties:
-        image: {type: string, format: byte, minLength: 4, description: 'JPEG, PNG, WebP, JPEG 2000, TIFF, BMP or GIF, base64.'}
+        image: {type: string, format: byte, minLength: 4, description: 'JPEG, PNG, WebP, HEIC, AVIF, JPEG 2000, TIFF, BMP, GIF or PDF, base64.'}
         face: {$ref: '#/components/schemas/Box'}
         source: {type: string, enum: [live, document], description: 'What was photographed: the person present, or the photo in the document. Given both, the answer compares them (`cues`).'}
     Box:
@@ -6184,7 +6236,7 @@ components:
       additionalProperties: false
       required: [image]
       properties:
-        image: {type: string, format: byte, minLength: 4, description: 'JPEG, PNG, WebP, JPEG 2000, TIFF, BMP or GIF, base64.'}
+        image: {type: string, format: byte, minLength: 4, description: 'JPEG, PNG, WebP, HEIC, AVIF, JPEG 2000, TIFF, BMP, GIF or PDF, base64.'}
     MrzScan:
       description: What a picture of a data page shows.
       type: object
@@ -6364,12 +6416,22 @@ components:
       properties:
         number: {type: string, minLength: 1, maxLength: 120}
         issuer: {$ref: '#/components/schemas/Country'}
+    PhotoFile:
+      type: object
+      additionalProperties: false
+      required: [image]
+      properties:
+        image: {type: string, format: byte, minLength: 4, description: 'The file, base64.'}
     TravellerPhoto:
       type: object
       additionalProperties: false
       required: [image]
       properties:
-        image: {type: string, format: byte, minLength: 4, description: 'JPEG, PNG or WebP of at most 1 MiB, base64.'}
+        image:
+          type: string
+          format: byte
+          minLength: 4
+          description: Base64. JPEG, PNG or WebP of at most 1 MiB is kept as it is, any other photo as `convertPhoto` gives it.
         of_document: {type: boolean, description: 'It is the photo in the document, not one of the person present.'}
     AttachmentInput:
       type: object

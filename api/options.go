@@ -63,7 +63,7 @@ type Options struct {
 	// signed in already have one more to themselves.
 	PasswordSlots int
 
-	// MaxPhotoBytes caps one photo; default 10 MiB.
+	// MaxPhotoBytes caps one photo; default 30 MiB.
 	MaxPhotoBytes int64
 	// MaxMatches is how many matches and replays run at once, default 16 per
 	// core: the gallery serves up to eight that wait for it in one pass, and
@@ -154,7 +154,7 @@ func (o Options) withDefaults() Options {
 	def(&o.SessionLife, 12*time.Hour)
 	def(&o.Passwords, auth.DefaultParams())
 	def(&o.PasswordSlots, 2)
-	def(&o.MaxPhotoBytes, 10<<20)
+	def(&o.MaxPhotoBytes, 30<<20)
 	def(&o.MaxMatches, 16*runtime.GOMAXPROCS(0))
 	def(&o.MatchPatience, 2*time.Second)
 	def(&o.MaxUploadBytes, 64<<20)

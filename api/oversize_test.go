@@ -114,12 +114,12 @@ func TestOversizeBodyFromCurl(t *testing.T) {
 func TestPhotoSizesInTheContract(t *testing.T) {
 	doc := contractDoc(t)
 	for path, caps := range map[string][]string{
-		"/v1/match":                 {"x-max-multipart", "24 MiB together", "x-max-body", "at most 8 MiB"},
+		"/v1/match":                 {"x-max-multipart", "32 MiB together", "x-max-body", "at most 8 MiB"},
 		"/v1/entries/{entry}/faces": {"x-max-multipart", "", "x-max-body", ""},
 	} {
 		op := doc.Paths.Find(path).Post
 		text := strings.Join(strings.Fields(op.Description), " ")
-		if !strings.Contains(text, "at most 10 MiB") {
+		if !strings.Contains(text, "at most 30 MiB") {
 			t.Errorf("%s doesn't say how large a photo may be", path)
 		}
 		for i := 0; i < len(caps); i += 2 {
@@ -133,13 +133,13 @@ func TestPhotoSizesInTheContract(t *testing.T) {
 		}
 	}
 	r := newRig(t)
-	photo := strings.Repeat("x", 10<<20)
+	photo := strings.Repeat("x", 30<<20)
 	send := func(last int) ask {
-		kind, body := formBody(t, filePart{"probe", mediaJSON, `{"purpose":"test","reason":"sizes"}`}, filePart{"photo", mediaJPEG, photo}, filePart{"photo", mediaJPEG, photo}, filePart{"photo", mediaJPEG, photo[:last]})
+		kind, body := formBody(t, filePart{"probe", mediaJSON, `{"purpose":"test","reason":"sizes"}`}, filePart{"photo", mediaJPEG, photo}, filePart{"photo", mediaJPEG, photo[:last]})
 		return ask{method: "POST", path: "/v1/match", role: officer, kind: kind, body: body}
 	}
-	r.want(200, send(4<<20-2048))
-	r.problem("body_too_large", send(4<<20))
+	r.want(200, send(2<<20-2048))
+	r.problem("body_too_large", send(2<<20))
 	id := r.enrolled()
 	r.want(201, ask{method: "POST", path: "/v1/entries/" + id + "/faces", role: admin, body: map[string]any{"photo": map[string]any{"image": []byte(photo)}}})
 	kind, body := formBody(t, filePart{"photo", mediaJPEG, "y" + photo[1:]})

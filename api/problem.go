@@ -119,7 +119,7 @@ var problemKinds = map[string]kind{
 	watchlist.FaceTooBlurred:     {422, "Photo too blurred", "Hold the camera still and focus.", 0},
 	watchlist.FaceOverexposed:    {422, "Face overexposed", "Use less light, or no flash.", 0},
 	watchlist.FaceTurnedAway:     {422, "Face turned away", "Look straight at the lens.", 0},
-	watchlist.FaceUnsupported:    {415, "Image format not accepted", "Send JPEG, PNG, WebP or JPEG 2000.", 0},
+	watchlist.FaceUnsupported:    {415, "Image format not accepted", "Send a photo in a usual format, or a PDF of one scanned page.", 0},
 	watchlist.FaceCorrupt:        {422, "Damaged image", "The image can't be decoded.", 0},
 	watchlist.FaceImageTooLarge:  {413, "Image too large", "Send a smaller image.", 0},
 	watchlist.FaceImageTooSmall:  {422, "Image too small", "Send a larger image.", 0},

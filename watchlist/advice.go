@@ -19,7 +19,7 @@ var photoAdvice = map[string]Advice{
 	FaceTooBlurred:     {"Photo trop floue : tenez l'appareil immobile et refaites la mise au point.", "Too blurred: hold the camera still and focus again.", "Foto desfocada demais: segure a câmara firme e foque de novo."},
 	FaceOverexposed:    {"Visage sans détail dans le blanc : réduisez la lumière ou le flash.", "The face is lost in white: less light, or no flash.", "Rosto sem detalhe no branco: reduza a luz ou o flash."},
 	FaceTurnedAway:     {"Regardez l'objectif, de face.", "Look straight at the lens.", "Olhe de frente para a objetiva."},
-	FaceUnsupported:    {"Envoyez une photo JPEG, PNG ou WebP.", "Send a JPEG, PNG or WebP photo.", "Envie uma foto JPEG, PNG ou WebP."},
+	FaceUnsupported:    {"Envoyez une photo, ou un PDF d'une seule page numérisée, sans mot de passe.", "Send a photo, or a PDF of one scanned page, without a password.", "Envie uma foto, ou um PDF de uma só página digitalizada, sem palavra-passe."},
 	FaceCorrupt:        {"Fichier endommagé : envoyez-le de nouveau ou reprenez la photo.", "Damaged file: send it again or take the photo again.", "Ficheiro danificado: envie-o de novo ou tire outra foto."},
 	FaceImageTooLarge:  {"Fichier trop grand : réduisez la photo.", "File too large: make the photo smaller.", "Ficheiro grande demais: reduza a foto."},
 	FaceImageTooSmall:  {"Image trop petite : envoyez l'original.", "Image too small: send the original.", "Imagem pequena demais: envie o original."},

@@ -51,7 +51,7 @@ type TravellerDocument struct {
 	Issuer Country `cbor:"2,keyasint,omitempty"`
 }
 
-// TravellerPhoto is a photo of a referred traveller, as it was sent. No node decodes it.
+// TravellerPhoto is a photo of a referred traveller. One that is Attachable is kept as it was sent, and no node decodes it.
 type TravellerPhoto struct {
 	Image  []byte      `cbor:"1,keyasint"`
 	Source PhotoSource `cbor:"2,keyasint"`
@@ -71,10 +71,15 @@ func (t *Traveller) Validate() ValidationError {
 			k.add(at, "too_long", "at most 1 MiB: send a smaller photo")
 		}
 		if !isPicture(p.Image) {
-			k.add(at, "malformed", "not a picture: send JPEG, PNG or WebP")
+			k.add(at, "malformed", "not a picture that this node reads: send JPEG, PNG or WebP")
 		}
 	}
 	return k.errs
+}
+
+// Attachable reports whether the photo can be attached as it is: it is small enough, and every browser shows it.
+func (p TravellerPhoto) Attachable() bool {
+	return len(p.Image) <= MaxAttachedPhoto && isPicture(p.Image)
 }
 
 // isPicture reports whether a file begins as JPEG, PNG or WebP files do.

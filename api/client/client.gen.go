@@ -5000,7 +5000,7 @@ type MrzScan struct {
 
 // MrzScanRequest defines model for MrzScanRequest.
 type MrzScanRequest struct {
-	// Image JPEG, PNG, WebP, JPEG 2000, TIFF, BMP or GIF, base64.
+	// Image JPEG, PNG, WebP, HEIC, AVIF, JPEG 2000, TIFF, BMP, GIF or PDF, base64.
 	Image []byte `json:"image"`
 }
 
@@ -5452,12 +5452,18 @@ type PasswordChange struct {
 	Old string      `json:"old"`
 }
 
+// PhotoFile defines model for PhotoFile.
+type PhotoFile struct {
+	// Image The file, base64.
+	Image []byte `json:"image"`
+}
+
 // PhotoInput defines model for PhotoInput.
 type PhotoInput struct {
 	// Face A face in pixels of the upright photo; right and bottom are exclusive.
 	Face Box `json:"face,omitempty,omitzero"`
 
-	// Image JPEG, PNG, WebP, JPEG 2000, TIFF, BMP or GIF, base64.
+	// Image JPEG, PNG, WebP, HEIC, AVIF, JPEG 2000, TIFF, BMP, GIF or PDF, base64.
 	Image []byte `json:"image"`
 
 	// Source What was photographed: the person present, or the photo in the document. Given both, the answer compares them (`cues`).
@@ -6595,7 +6601,7 @@ type TravellerDocument struct {
 
 // TravellerPhoto defines model for TravellerPhoto.
 type TravellerPhoto struct {
-	// Image JPEG, PNG or WebP of at most 1 MiB, base64.
+	// Image Base64. JPEG, PNG or WebP of at most 1 MiB is kept as it is, any other photo as `convertPhoto` gives it.
 	Image []byte `json:"image"`
 
 	// OfDocument It is the photo in the document, not one of the person present.
@@ -7627,6 +7633,11 @@ type RotatePartnerParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// ConvertPhotoMultipartBody defines parameters for ConvertPhoto.
+type ConvertPhotoMultipartBody struct {
+	Photo openapi_types.File `json:"photo"`
+}
+
 // CreateProvisionalParams defines parameters for CreateProvisional.
 type CreateProvisionalParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
@@ -7956,6 +7967,12 @@ type DisclosePartnerEntryJSONRequestBody = PartnerDisclosureInput
 
 // ImportPartnerFileJSONRequestBody defines body for ImportPartnerFile for application/json ContentType.
 type ImportPartnerFileJSONRequestBody = PartnerFile
+
+// ConvertPhotoJSONRequestBody defines body for ConvertPhoto for application/json ContentType.
+type ConvertPhotoJSONRequestBody = PhotoFile
+
+// ConvertPhotoMultipartRequestBody defines body for ConvertPhoto for multipart/form-data ContentType.
+type ConvertPhotoMultipartRequestBody ConvertPhotoMultipartBody
 
 // CreateProvisionalJSONRequestBody defines body for CreateProvisional for application/json ContentType.
 type CreateProvisionalJSONRequestBody = EntryInput
@@ -9133,7 +9150,7 @@ type ClientInterface interface {
 	// was computed elsewhere with the model that this cluster runs. The photo
 	// must show exactly one usable face, or `face` must pick one by its box.
 	// It is kept upright, without metadata, at most 1280 pixels wide or high.
-	// A photo has at most 10 MiB, in either form. A photo or template that
+	// A photo has at most 30 MiB, in either form. A photo or template that
 	// the entry has already is refused (409 `duplicate_face`). It is enrolled
 	// once a majority of the voters keeps the photo; when too few can be
 	// reached, 503 `file_not_taken`, and the entry is as before.
@@ -9149,7 +9166,7 @@ type ClientInterface interface {
 	// was computed elsewhere with the model that this cluster runs. The photo
 	// must show exactly one usable face, or `face` must pick one by its box.
 	// It is kept upright, without metadata, at most 1280 pixels wide or high.
-	// A photo has at most 10 MiB, in either form. A photo or template that
+	// A photo has at most 30 MiB, in either form. A photo or template that
 	// the entry has already is refused (409 `duplicate_face`). It is enrolled
 	// once a majority of the voters keeps the photo; when too few can be
 	// reached, 503 `file_not_taken`, and the entry is as before.
@@ -9601,10 +9618,10 @@ type ClientInterface interface {
 	// probe live in memory only and are gone after the answer.
 	//
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
-	// which comes first, and one to four `photo` parts of at most 10 MiB each
-	// and 24 MiB together with the rest of the form. A part named `live_photo`
+	// which comes first, and one to four `photo` parts of at most 30 MiB each
+	// and 32 MiB together with the rest of the form. A part named `live_photo`
 	// or `document_photo` also says what was photographed. As JSON the body takes at
-	// most 8 MiB, in base64 some 6 MiB of photos.
+	// most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 	//
 	// To an officer, candidates whose entries ask for a discreet check are not shown:
 	// answer, size and time are as if they were not on the list, and the second line
@@ -9639,10 +9656,10 @@ type ClientInterface interface {
 	// probe live in memory only and are gone after the answer.
 	//
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
-	// which comes first, and one to four `photo` parts of at most 10 MiB each
-	// and 24 MiB together with the rest of the form. A part named `live_photo`
+	// which comes first, and one to four `photo` parts of at most 30 MiB each
+	// and 32 MiB together with the rest of the form. A part named `live_photo`
 	// or `document_photo` also says what was photographed. As JSON the body takes at
-	// most 8 MiB, in base64 some 6 MiB of photos.
+	// most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 	//
 	// To an officer, candidates whose entries ask for a discreet check are not shown:
 	// answer, size and time are as if they were not on the list, and the second line
@@ -10144,6 +10161,30 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/passkeys/challenge (the `CreatePasskeyChallenge` operationId).
 	CreatePasskeyChallenge(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ConvertPhotoWithBody Turn a photo of any accepted format into a small JPEG
+	//
+	// For a client that can't show or shrink a file itself, such as HEIC, TIFF or a
+	// PDF's scanned page. The JPEG is upright, has no metadata, and is at most 1280
+	// pixels wide or high. No face is looked for, nothing is searched and nothing is
+	// kept, so there is no audit event. A photo has at most 30 MiB, in either form.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/photos/convert (the `ConvertPhoto` operationId).
+	ConvertPhotoWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ConvertPhoto Turn a photo of any accepted format into a small JPEG
+	//
+	// For a client that can't show or shrink a file itself, such as HEIC, TIFF or a
+	// PDF's scanned page. The JPEG is upright, has no metadata, and is at most 1280
+	// pixels wide or high. No face is looked for, nothing is searched and nothing is
+	// kept, so there is no audit event. A photo has at most 30 MiB, in either form.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/photos/convert (the `ConvertPhoto` operationId).
+	ConvertPhoto(ctx context.Context, body ConvertPhotoJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListProvisional List the entries that match on this node alone
 	//
@@ -12556,7 +12597,7 @@ func (c *Raw) ListEntryChanges(ctx context.Context, entry EntryId, params *ListE
 // was computed elsewhere with the model that this cluster runs. The photo
 // must show exactly one usable face, or `face` must pick one by its box.
 // It is kept upright, without metadata, at most 1280 pixels wide or high.
-// A photo has at most 10 MiB, in either form. A photo or template that
+// A photo has at most 30 MiB, in either form. A photo or template that
 // the entry has already is refused (409 `duplicate_face`). It is enrolled
 // once a majority of the voters keeps the photo; when too few can be
 // reached, 503 `file_not_taken`, and the entry is as before.
@@ -12582,7 +12623,7 @@ func (c *Raw) AddFaceWithBody(ctx context.Context, entry EntryId, params *AddFac
 // was computed elsewhere with the model that this cluster runs. The photo
 // must show exactly one usable face, or `face` must pick one by its box.
 // It is kept upright, without metadata, at most 1280 pixels wide or high.
-// A photo has at most 10 MiB, in either form. A photo or template that
+// A photo has at most 30 MiB, in either form. A photo or template that
 // the entry has already is refused (409 `duplicate_face`). It is enrolled
 // once a majority of the voters keeps the photo; when too few can be
 // reached, 503 `file_not_taken`, and the entry is as before.
@@ -13394,10 +13435,10 @@ func (c *Raw) RevokeKey(ctx context.Context, key KeyId, reqEditors ...RequestEdi
 // probe live in memory only and are gone after the answer.
 //
 // As multipart: one `probe` part (JSON, the same object without `photos`),
-// which comes first, and one to four `photo` parts of at most 10 MiB each
-// and 24 MiB together with the rest of the form. A part named `live_photo`
+// which comes first, and one to four `photo` parts of at most 30 MiB each
+// and 32 MiB together with the rest of the form. A part named `live_photo`
 // or `document_photo` also says what was photographed. As JSON the body takes at
-// most 8 MiB, in base64 some 6 MiB of photos.
+// most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 //
 // To an officer, candidates whose entries ask for a discreet check are not shown:
 // answer, size and time are as if they were not on the list, and the second line
@@ -13442,10 +13483,10 @@ func (c *Raw) MatchWithBody(ctx context.Context, contentType string, body io.Rea
 // probe live in memory only and are gone after the answer.
 //
 // As multipart: one `probe` part (JSON, the same object without `photos`),
-// which comes first, and one to four `photo` parts of at most 10 MiB each
-// and 24 MiB together with the rest of the form. A part named `live_photo`
+// which comes first, and one to four `photo` parts of at most 30 MiB each
+// and 32 MiB together with the rest of the form. A part named `live_photo`
 // or `document_photo` also says what was photographed. As JSON the body takes at
-// most 8 MiB, in base64 some 6 MiB of photos.
+// most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 //
 // To an officer, candidates whose entries ask for a discreet check are not shown:
 // answer, size and time are as if they were not on the list, and the second line
@@ -14368,6 +14409,50 @@ func (c *Raw) RotatePartner(ctx context.Context, country PartnerCountry, params 
 // Corresponds with POST /v1/passkeys/challenge (the `CreatePasskeyChallenge` operationId).
 func (c *Raw) CreatePasskeyChallenge(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewCreatePasskeyChallengeRequest(c.Server)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ConvertPhotoWithBody Turn a photo of any accepted format into a small JPEG
+//
+// For a client that can't show or shrink a file itself, such as HEIC, TIFF or a
+// PDF's scanned page. The JPEG is upright, has no metadata, and is at most 1280
+// pixels wide or high. No face is looked for, nothing is searched and nothing is
+// kept, so there is no audit event. A photo has at most 30 MiB, in either form.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/photos/convert (the `ConvertPhoto` operationId).
+func (c *Raw) ConvertPhotoWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewConvertPhotoRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ConvertPhoto Turn a photo of any accepted format into a small JPEG
+//
+// For a client that can't show or shrink a file itself, such as HEIC, TIFF or a
+// PDF's scanned page. The JPEG is upright, has no metadata, and is at most 1280
+// pixels wide or high. No face is looked for, nothing is searched and nothing is
+// kept, so there is no audit event. A photo has at most 30 MiB, in either form.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/photos/convert (the `ConvertPhoto` operationId).
+func (c *Raw) ConvertPhoto(ctx context.Context, body ConvertPhotoJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewConvertPhotoRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -21181,6 +21266,46 @@ func NewCreatePasskeyChallengeRequest(server string) (*http.Request, error) {
 	return req, nil
 }
 
+// NewConvertPhotoRequest calls the generic ConvertPhoto builder with application/json body
+func NewConvertPhotoRequest(server string, body ConvertPhotoJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewConvertPhotoRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewConvertPhotoRequestWithBody constructs an http.Request for the ConvertPhoto method, with any body, and a specified content type
+func NewConvertPhotoRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/photos/convert")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
 // NewListProvisionalRequest constructs an http.Request for the ListProvisional method
 func NewListProvisionalRequest(server string) (*http.Request, error) {
 	var err error
@@ -23907,7 +24032,7 @@ type ClientWithResponsesInterface interface {
 	// was computed elsewhere with the model that this cluster runs. The photo
 	// must show exactly one usable face, or `face` must pick one by its box.
 	// It is kept upright, without metadata, at most 1280 pixels wide or high.
-	// A photo has at most 10 MiB, in either form. A photo or template that
+	// A photo has at most 30 MiB, in either form. A photo or template that
 	// the entry has already is refused (409 `duplicate_face`). It is enrolled
 	// once a majority of the voters keeps the photo; when too few can be
 	// reached, 503 `file_not_taken`, and the entry is as before.
@@ -23923,7 +24048,7 @@ type ClientWithResponsesInterface interface {
 	// was computed elsewhere with the model that this cluster runs. The photo
 	// must show exactly one usable face, or `face` must pick one by its box.
 	// It is kept upright, without metadata, at most 1280 pixels wide or high.
-	// A photo has at most 10 MiB, in either form. A photo or template that
+	// A photo has at most 30 MiB, in either form. A photo or template that
 	// the entry has already is refused (409 `duplicate_face`). It is enrolled
 	// once a majority of the voters keeps the photo; when too few can be
 	// reached, 503 `file_not_taken`, and the entry is as before.
@@ -24393,10 +24518,10 @@ type ClientWithResponsesInterface interface {
 	// probe live in memory only and are gone after the answer.
 	//
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
-	// which comes first, and one to four `photo` parts of at most 10 MiB each
-	// and 24 MiB together with the rest of the form. A part named `live_photo`
+	// which comes first, and one to four `photo` parts of at most 30 MiB each
+	// and 32 MiB together with the rest of the form. A part named `live_photo`
 	// or `document_photo` also says what was photographed. As JSON the body takes at
-	// most 8 MiB, in base64 some 6 MiB of photos.
+	// most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 	//
 	// To an officer, candidates whose entries ask for a discreet check are not shown:
 	// answer, size and time are as if they were not on the list, and the second line
@@ -24431,10 +24556,10 @@ type ClientWithResponsesInterface interface {
 	// probe live in memory only and are gone after the answer.
 	//
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
-	// which comes first, and one to four `photo` parts of at most 10 MiB each
-	// and 24 MiB together with the rest of the form. A part named `live_photo`
+	// which comes first, and one to four `photo` parts of at most 30 MiB each
+	// and 32 MiB together with the rest of the form. A part named `live_photo`
 	// or `document_photo` also says what was photographed. As JSON the body takes at
-	// most 8 MiB, in base64 some 6 MiB of photos.
+	// most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 	//
 	// To an officer, candidates whose entries ask for a discreet check are not shown:
 	// answer, size and time are as if they were not on the list, and the second line
@@ -24968,6 +25093,30 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/passkeys/challenge (the `CreatePasskeyChallenge` operationId).
 	CreatePasskeyChallengeWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*CreatePasskeyChallengeResponse, error)
+
+	// ConvertPhotoWithBodyWithResponse Turn a photo of any accepted format into a small JPEG
+	//
+	// For a client that can't show or shrink a file itself, such as HEIC, TIFF or a
+	// PDF's scanned page. The JPEG is upright, has no metadata, and is at most 1280
+	// pixels wide or high. No face is looked for, nothing is searched and nothing is
+	// kept, so there is no audit event. A photo has at most 30 MiB, in either form.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/photos/convert (the `ConvertPhoto` operationId).
+	ConvertPhotoWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ConvertPhotoResponse, error)
+
+	// ConvertPhotoWithResponse Turn a photo of any accepted format into a small JPEG
+	//
+	// For a client that can't show or shrink a file itself, such as HEIC, TIFF or a
+	// PDF's scanned page. The JPEG is upright, has no metadata, and is at most 1280
+	// pixels wide or high. No face is looked for, nothing is searched and nothing is
+	// kept, so there is no audit event. A photo has at most 30 MiB, in either form.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/photos/convert (the `ConvertPhoto` operationId).
+	ConvertPhotoWithResponse(ctx context.Context, body ConvertPhotoJSONRequestBody, reqEditors ...RequestEditorFn) (*ConvertPhotoResponse, error)
 
 	// ListProvisionalWithResponse List the entries that match on this node alone
 	//
@@ -29843,6 +29992,47 @@ func (r CreatePasskeyChallengeResponse) ContentType() string {
 	return ""
 }
 
+type ConvertPhotoResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *PhotoFile
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ConvertPhotoResponse) GetJSON200() *PhotoFile {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ConvertPhotoResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ConvertPhotoResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ConvertPhotoResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ConvertPhotoResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ListProvisionalResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -32769,7 +32959,7 @@ func (c *ClientWithResponses) ListEntryChangesWithResponse(ctx context.Context, 
 // was computed elsewhere with the model that this cluster runs. The photo
 // must show exactly one usable face, or `face` must pick one by its box.
 // It is kept upright, without metadata, at most 1280 pixels wide or high.
-// A photo has at most 10 MiB, in either form. A photo or template that
+// A photo has at most 30 MiB, in either form. A photo or template that
 // the entry has already is refused (409 `duplicate_face`). It is enrolled
 // once a majority of the voters keeps the photo; when too few can be
 // reached, 503 `file_not_taken`, and the entry is as before.
@@ -32791,7 +32981,7 @@ func (c *ClientWithResponses) AddFaceWithBodyWithResponse(ctx context.Context, e
 // was computed elsewhere with the model that this cluster runs. The photo
 // must show exactly one usable face, or `face` must pick one by its box.
 // It is kept upright, without metadata, at most 1280 pixels wide or high.
-// A photo has at most 10 MiB, in either form. A photo or template that
+// A photo has at most 30 MiB, in either form. A photo or template that
 // the entry has already is refused (409 `duplicate_face`). It is enrolled
 // once a majority of the voters keeps the photo; when too few can be
 // reached, 503 `file_not_taken`, and the entry is as before.
@@ -33477,10 +33667,10 @@ func (c *ClientWithResponses) RevokeKeyWithResponse(ctx context.Context, key Key
 // probe live in memory only and are gone after the answer.
 //
 // As multipart: one `probe` part (JSON, the same object without `photos`),
-// which comes first, and one to four `photo` parts of at most 10 MiB each
-// and 24 MiB together with the rest of the form. A part named `live_photo`
+// which comes first, and one to four `photo` parts of at most 30 MiB each
+// and 32 MiB together with the rest of the form. A part named `live_photo`
 // or `document_photo` also says what was photographed. As JSON the body takes at
-// most 8 MiB, in base64 some 6 MiB of photos.
+// most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 //
 // To an officer, candidates whose entries ask for a discreet check are not shown:
 // answer, size and time are as if they were not on the list, and the second line
@@ -33521,10 +33711,10 @@ func (c *ClientWithResponses) MatchWithBodyWithResponse(ctx context.Context, con
 // probe live in memory only and are gone after the answer.
 //
 // As multipart: one `probe` part (JSON, the same object without `photos`),
-// which comes first, and one to four `photo` parts of at most 10 MiB each
-// and 24 MiB together with the rest of the form. A part named `live_photo`
+// which comes first, and one to four `photo` parts of at most 30 MiB each
+// and 32 MiB together with the rest of the form. A part named `live_photo`
 // or `document_photo` also says what was photographed. As JSON the body takes at
-// most 8 MiB, in base64 some 6 MiB of photos.
+// most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 //
 // To an officer, candidates whose entries ask for a discreet check are not shown:
 // answer, size and time are as if they were not on the list, and the second line
@@ -34315,6 +34505,42 @@ func (c *ClientWithResponses) CreatePasskeyChallengeWithResponse(ctx context.Con
 		return nil, err
 	}
 	return ParseCreatePasskeyChallengeResponse(rsp)
+}
+
+// ConvertPhotoWithBodyWithResponse Turn a photo of any accepted format into a small JPEG
+//
+// For a client that can't show or shrink a file itself, such as HEIC, TIFF or a
+// PDF's scanned page. The JPEG is upright, has no metadata, and is at most 1280
+// pixels wide or high. No face is looked for, nothing is searched and nothing is
+// kept, so there is no audit event. A photo has at most 30 MiB, in either form.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/photos/convert (the `ConvertPhoto` operationId).
+func (c *ClientWithResponses) ConvertPhotoWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ConvertPhotoResponse, error) {
+	rsp, err := c.ConvertPhotoWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseConvertPhotoResponse(rsp)
+}
+
+// ConvertPhotoWithResponse Turn a photo of any accepted format into a small JPEG
+//
+// For a client that can't show or shrink a file itself, such as HEIC, TIFF or a
+// PDF's scanned page. The JPEG is upright, has no metadata, and is at most 1280
+// pixels wide or high. No face is looked for, nothing is searched and nothing is
+// kept, so there is no audit event. A photo has at most 30 MiB, in either form.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/photos/convert (the `ConvertPhoto` operationId).
+func (c *ClientWithResponses) ConvertPhotoWithResponse(ctx context.Context, body ConvertPhotoJSONRequestBody, reqEditors ...RequestEditorFn) (*ConvertPhotoResponse, error) {
+	rsp, err := c.ConvertPhoto(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseConvertPhotoResponse(rsp)
 }
 
 // ListProvisionalWithResponse List the entries that match on this node alone
@@ -37788,6 +38014,32 @@ func ParseCreatePasskeyChallengeResponse(rsp *http.Response) (*CreatePasskeyChal
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest PasskeyChallenge
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseConvertPhotoResponse parses an HTTP response from a ConvertPhotoWithResponse call
+func ParseConvertPhotoResponse(rsp *http.Response) (*ConvertPhotoResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ConvertPhotoResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest PhotoFile
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

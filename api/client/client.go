@@ -193,6 +193,15 @@ func (c *Client) AddPhoto(ctx context.Context, entry string, params *AddFacePara
 	return c.AddFaceWithBody(ctx, entry, params, kind, body)
 }
 
+// ConvertPhotoFile sends a photo to convertPhoto as a form.
+func (c *Client) ConvertPhotoFile(ctx context.Context, photo []byte) (*http.Response, error) {
+	kind, body, err := form(photoParts([][]byte{photo}))
+	if err != nil {
+		return nil, err
+	}
+	return c.ConvertPhotoWithBody(ctx, kind, body)
+}
+
 // probeForm writes a request and its photos as a form.
 func probeForm(req any, photos []formPart) (contentType string, body io.Reader, err error) {
 	probe, err := json.Marshal(req)

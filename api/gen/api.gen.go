@@ -5001,7 +5001,7 @@ type MrzScan struct {
 
 // MrzScanRequest defines model for MrzScanRequest.
 type MrzScanRequest struct {
-	// Image JPEG, PNG, WebP, JPEG 2000, TIFF, BMP or GIF, base64.
+	// Image JPEG, PNG, WebP, HEIC, AVIF, JPEG 2000, TIFF, BMP, GIF or PDF, base64.
 	Image []byte `json:"image"`
 }
 
@@ -5453,12 +5453,18 @@ type PasswordChange struct {
 	Old string      `json:"old"`
 }
 
+// PhotoFile defines model for PhotoFile.
+type PhotoFile struct {
+	// Image The file, base64.
+	Image []byte `json:"image"`
+}
+
 // PhotoInput defines model for PhotoInput.
 type PhotoInput struct {
 	// Face A face in pixels of the upright photo; right and bottom are exclusive.
 	Face Box `json:"face,omitempty,omitzero"`
 
-	// Image JPEG, PNG, WebP, JPEG 2000, TIFF, BMP or GIF, base64.
+	// Image JPEG, PNG, WebP, HEIC, AVIF, JPEG 2000, TIFF, BMP, GIF or PDF, base64.
 	Image []byte `json:"image"`
 
 	// Source What was photographed: the person present, or the photo in the document. Given both, the answer compares them (`cues`).
@@ -6596,7 +6602,7 @@ type TravellerDocument struct {
 
 // TravellerPhoto defines model for TravellerPhoto.
 type TravellerPhoto struct {
-	// Image JPEG, PNG or WebP of at most 1 MiB, base64.
+	// Image Base64. JPEG, PNG or WebP of at most 1 MiB is kept as it is, any other photo as `convertPhoto` gives it.
 	Image []byte `json:"image"`
 
 	// OfDocument It is the photo in the document, not one of the person present.
@@ -7628,6 +7634,11 @@ type RotatePartnerParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// ConvertPhotoMultipartBody defines parameters for ConvertPhoto.
+type ConvertPhotoMultipartBody struct {
+	Photo openapi_types.File `json:"photo"`
+}
+
 // CreateProvisionalParams defines parameters for CreateProvisional.
 type CreateProvisionalParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
@@ -7957,6 +7968,12 @@ type DisclosePartnerEntryJSONRequestBody = PartnerDisclosureInput
 
 // ImportPartnerFileJSONRequestBody defines body for ImportPartnerFile for application/json ContentType.
 type ImportPartnerFileJSONRequestBody = PartnerFile
+
+// ConvertPhotoJSONRequestBody defines body for ConvertPhoto for application/json ContentType.
+type ConvertPhotoJSONRequestBody = PhotoFile
+
+// ConvertPhotoMultipartRequestBody defines body for ConvertPhoto for multipart/form-data ContentType.
+type ConvertPhotoMultipartRequestBody ConvertPhotoMultipartBody
 
 // CreateProvisionalJSONRequestBody defines body for CreateProvisional for application/json ContentType.
 type CreateProvisionalJSONRequestBody = EntryInput
@@ -8329,6 +8346,9 @@ type ServerInterface interface {
 	// CreatePasskeyChallenge Ask for a challenge
 	// (POST /v1/passkeys/challenge)
 	CreatePasskeyChallenge(ctx echo.Context) error
+	// ConvertPhoto Turn a photo of any accepted format into a small JPEG
+	// (POST /v1/photos/convert)
+	ConvertPhoto(ctx echo.Context) error
 	// ListProvisional List the entries that match on this node alone
 	// (GET /v1/provisional)
 	ListProvisional(ctx echo.Context) error
@@ -11269,6 +11289,15 @@ func (w *ServerInterfaceWrapper) CreatePasskeyChallenge(ctx echo.Context) error 
 	return err
 }
 
+// ConvertPhoto converts echo context to params.
+func (w *ServerInterfaceWrapper) ConvertPhoto(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ConvertPhoto(ctx)
+	return err
+}
+
 // ListProvisional converts echo context to params.
 func (w *ServerInterfaceWrapper) ListProvisional(ctx echo.Context) error {
 	var err error
@@ -12132,6 +12161,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/partners/:country/files", wrapper.ImportPartnerFile, options.OperationMiddlewares["importPartnerFile"]...)
 	router.POST(options.BaseURL+"/v1/partners/:country/rotate", wrapper.RotatePartner, options.OperationMiddlewares["rotatePartner"]...)
 	router.POST(options.BaseURL+"/v1/passkeys/challenge", wrapper.CreatePasskeyChallenge, options.OperationMiddlewares["createPasskeyChallenge"]...)
+	router.POST(options.BaseURL+"/v1/photos/convert", wrapper.ConvertPhoto, options.OperationMiddlewares["convertPhoto"]...)
 	router.GET(options.BaseURL+"/v1/provisional", wrapper.ListProvisional, options.OperationMiddlewares["listProvisional"]...)
 	router.POST(options.BaseURL+"/v1/provisional", wrapper.CreateProvisional, options.OperationMiddlewares["createProvisional"]...)
 	router.POST(options.BaseURL+"/v1/provisional/:entry/accept", wrapper.AcceptProvisional, options.OperationMiddlewares["acceptProvisional"]...)
@@ -14667,6 +14697,29 @@ func (response CreatePasskeyChallenge200JSONResponse) VisitCreatePasskeyChalleng
 	return err
 }
 
+type ConvertPhotoRequestObject struct {
+	JSONBody      *ConvertPhotoJSONRequestBody
+	MultipartBody *multipart.Reader
+}
+
+type ConvertPhotoResponseObject interface {
+	VisitConvertPhotoResponse(w http.ResponseWriter) error
+}
+
+type ConvertPhoto200JSONResponse PhotoFile
+
+func (response ConvertPhoto200JSONResponse) VisitConvertPhotoResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListProvisionalRequestObject struct {
 }
 
@@ -15686,6 +15739,9 @@ type StrictServerInterface interface {
 	// CreatePasskeyChallenge Ask for a challenge
 	// (POST /v1/passkeys/challenge)
 	CreatePasskeyChallenge(ctx context.Context, request CreatePasskeyChallengeRequestObject) (CreatePasskeyChallengeResponseObject, error)
+	// ConvertPhoto Turn a photo of any accepted format into a small JPEG
+	// (POST /v1/photos/convert)
+	ConvertPhoto(ctx context.Context, request ConvertPhotoRequestObject) (ConvertPhotoResponseObject, error)
 	// ListProvisional List the entries that match on this node alone
 	// (GET /v1/provisional)
 	ListProvisional(ctx context.Context, request ListProvisionalRequestObject) (ListProvisionalResponseObject, error)
@@ -19831,6 +19887,62 @@ func (sh *strictHandler) CreatePasskeyChallenge(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(CreatePasskeyChallengeResponseObject); ok {
 		return validResponse.VisitCreatePasskeyChallengeResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ConvertPhoto operation middleware
+func (sh *strictHandler) ConvertPhoto(ctx echo.Context) error {
+	var request ConvertPhotoRequestObject
+
+	if strings.HasPrefix(ctx.Request().Header.Get("Content-Type"), "application/json") {
+		var body ConvertPhotoJSONRequestBody
+		var err error
+		if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+			// A request validator built on kin-openapi's openapi3filter with
+			// KeepValidatedValue leaves the value it validated on the body. Bind
+			// that value, matching member names exactly, so the handler receives
+			// what was validated instead of a second, case-insensitive decode.
+			// Otherwise bind only the request body, so that path and query
+			// parameters are not also bound into the body struct.
+			if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+				err = binder.BindBody(ctx, &body)
+			}
+		} else {
+			// A custom binder is installed on the Echo instance; defer to it
+			// entirely, since echo.Binder does not expose body-only binding and
+			// the binder may do more than decode (for example call ctx.Validate).
+			err = ctx.Bind(&body)
+		}
+		if err != nil {
+			return err
+		}
+		request.JSONBody = &body
+
+	}
+	if strings.HasPrefix(ctx.Request().Header.Get("Content-Type"), "multipart/form-data") {
+		if reader, err := ctx.Request().MultipartReader(); err != nil {
+			return err
+		} else {
+			request.MultipartBody = reader
+		}
+	}
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ConvertPhoto(ctx.Request().Context(), request.(ConvertPhotoRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ConvertPhoto")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ConvertPhotoResponseObject); ok {
+		return validResponse.VisitConvertPhotoResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -13,8 +13,8 @@ import (
 	"vigie/matcher/face"
 )
 
-// The most bytes that the photos of one request may have together. A node accepts 24 MiB as a form and 8 MiB as JSON,
-// in which base64 turns three bytes into four.
+// The most bytes that the photos of one request may have together. Every release accepts 24 MiB as a form and 8 MiB as
+// JSON, in which base64 turns three bytes into four.
 const (
 	MaxJSONPhotoBytes = 6_000_000
 	MaxFormPhotoBytes = 25_000_000
@@ -85,7 +85,7 @@ func longSide(photo []byte) int {
 }
 
 // MaxPhotoBytes is the size of the largest photo that a node accepts by default.
-const MaxPhotoBytes = 10 << 20
+const MaxPhotoBytes = 30 << 20
 
 // ReadPhoto reads a photo file, and refuses a file that is empty or larger than MaxPhotoBytes.
 func ReadPhoto(path string) ([]byte, error) {

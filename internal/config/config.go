@@ -135,12 +135,12 @@ type Faces struct {
 	// MaxQueue is how many photos may wait for a worker, default 32, 1 to
 	// 10000; beyond it the answer is 503 with Retry-After.
 	MaxQueue int `yaml:"max_queue"`
-	// MaxBytes caps one photo file, default 10485760 (10 MiB), 64 KiB to 64
+	// MaxBytes caps one photo file, default 31457280 (30 MiB), 64 KiB to 64
 	// MiB.
 	MaxBytes int64 `yaml:"max_bytes"`
 	// MaxPixels caps one photo's decoded size, default 110000000, 1 to 200
-	// million. Decoding takes 1.5 to 15 bytes a pixel by the kind of file; a
-	// photo that would take more than 160 MB is refused below this limit too.
+	// million. A photo whose decoding would take more than 160 MB is refused
+	// below this limit too.
 	MaxPixels int `yaml:"max_pixels"`
 	// Second adds a second face encoder; off by default.
 	Second Second `yaml:"second"`
@@ -236,7 +236,7 @@ func Default() Config {
 			Provider: Provider{Login: "preferred_username", Role: "roles", Scopes: []string{"profile"}, Trust: Duration(168 * time.Hour)},
 		},
 		Link:      Link{Profile: "lan"},
-		Faces:     Faces{Engine: "on", MaxQueue: 32, MaxBytes: 10 << 20, MaxPixels: 110_000_000},
+		Faces:     Faces{Engine: "on", MaxQueue: 32, MaxBytes: 30 << 20, MaxPixels: 110_000_000},
 		Match:     Match{TargetFPIR: 0.01, BaseRate: 0.0001, Travellers: 1000, Kernel: "auto", MaxWaiting: 64, History: 100_000},
 		Log:       Log{Level: "info", Format: "json"},
 		Retention: Retention{Ended: Duration(720 * time.Hour), Traces: Duration(720 * time.Hour), Audit: Duration(43_800 * time.Hour)},

@@ -136,9 +136,8 @@ faces:
   # Photos that may wait for a worker; beyond it the answer is 503.
   max_queue: 32
   # Largest photo file, in bytes, and largest decoded photo, in pixels. A photo
-  # that takes more than 160 MB to decode is refused all the same (a progressive
-  # JPEG takes up to 15 bytes a pixel, a PNG 7, a baseline JPEG 1.5 to 3).
-  max_bytes: 10485760
+  # that takes more than 160 MB to decode is refused all the same.
+  max_bytes: 31457280
   max_pixels: 110000000
   # A second face encoder beside dlib: an ONNX model that a recipe describes. A node
   # that is asked for one and can't run it does not start.

@@ -113,7 +113,7 @@ func TestBadInput(t *testing.T) {
 		{"121 megapixels", jpegHeader(11000, 11000, 3), watchlist.FaceImageTooLarge},
 		{"24 megapixels of 16 bits", pngHeader(6000, 4000, 16, 6), watchlist.FaceImageTooLarge},
 		{"strip", jpegHeader(4000, 40, 3), watchlist.FaceUnsupported},
-		{"11 MB", make([]byte, 11<<20), watchlist.FaceImageTooLarge},
+		{"31 MB", make([]byte, 31<<20), watchlist.FaceImageTooLarge},
 		{"progressive JPEG of many scans", scans, watchlist.FaceUnsupported},
 		{"no face", jpegOf(t, grey(400, 300), 90), watchlist.FaceNone},
 		{"16-bit black PNG", pngOf(t, deepPNG), watchlist.FaceNone},

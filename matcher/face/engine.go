@@ -41,7 +41,7 @@ type Options struct {
 	// Queue is how many photos may wait for a worker; default 16 per worker.
 	// One more is refused with face_engine_overloaded.
 	Queue int
-	// MaxBytes caps a photo's file, default 10 MiB; MaxPixels its picture,
+	// MaxBytes caps a photo's file, default 30 MiB; MaxPixels its picture,
 	// default 40 million, of which a 16-bit picture counts double.
 	MaxBytes  int64
 	MaxPixels int

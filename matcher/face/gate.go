@@ -21,7 +21,7 @@ import (
 
 // The gate's limits. They are what a photo of a person needs, with room.
 const (
-	defaultMaxBytes  = 10 << 20
+	defaultMaxBytes  = 30 << 20
 	defaultMaxPixels = 110_000_000
 	maxSide          = 12_000
 	minSide          = 32

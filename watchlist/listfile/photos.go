@@ -25,7 +25,8 @@ type photoFile struct {
 	folders []string
 }
 
-var photoExtensions = strings.Fields(".jpg .jpeg .jpe .jfif .png .webp .bmp .gif .tif .tiff .jp2 .heic .heif .avif .pdf")
+var photoExtensions = strings.Fields(`.jpg .jpeg .jpe .jfif .png .webp .bmp .gif .tif .tiff .jp2 .j2k .jpf .jpx
+	.heic .heif .hif .avif .pdf`)
 
 // splitPhotoPath returns the folders and the file's name in the form in which they are compared.
 func splitPhotoPath(name string) (folders []string, file string) {

@@ -1,6 +1,13 @@
+import { api, patiently, Refused } from './api'
+import { advice, t } from './words.svelte'
+
+/** What a file chooser offers. Some systems don't know the later ones as images. */
+export const photoTypes = 'image/*,application/pdf,.heic,.heif,.hif,.avif,.jp2,.j2k,.tif,.tiff,.jfif,.pdf'
+const patience = 90_000
+
 /** The longest side that is sent, in pixels: more adds bytes and no certainty. */
 export const longest = 1280
-const quality = 0.85
+export const quality = 0.85
 
 /** A photo as it is sent: upright, small, without the file's metadata. */
 export type Photo = { bytes: Blob; url: string; width: number; height: number; /** What making it took, in milliseconds. */ took: number }
@@ -8,8 +15,39 @@ export type Photo = { bytes: Blob; url: string; width: number; height: number; /
 /** Shrinks what a camera or a file gives; throws when it is no picture. */
 export async function shrink(from: Blob | HTMLVideoElement): Promise<Photo> {
   const begun = performance.now()
-  const small = await jpeg(from, longest, quality)
+  const small = await jpeg(from, longest, quality).catch((e: unknown) => {
+    if (from instanceof Blob) return convertAtNode(from)
+    throw e
+  })
   return { ...small, url: URL.createObjectURL(small.bytes), took: performance.now() - begun }
+}
+
+/** Labels a file as mere bytes: the node tells a format by content, and browsers name some types wrongly. */
+export const unlabelled = (file: Blob) => new Blob([file], { type: 'application/octet-stream' })
+
+/** Uploads a file that this browser can't decode, such as HEIC, TIFF or PDF, and gives the JPEG that the node makes of it. */
+export async function convertAtNode(file: Blob): Promise<Omit<Photo, 'url' | 'took'>> {
+  const form = new FormData()
+  form.append('photo', unlabelled(file))
+  const { image } = await patiently(() => api.POST('/v1/photos/convert', {
+    body: form as never, bodySerializer: (f) => f as unknown as FormData, signal: AbortSignal.timeout(patience),
+  }))
+  return decodeJpeg(image)
+}
+
+/** Reads a JPEG that the node sent in base64. */
+export async function decodeJpeg(encoded: string): Promise<Omit<Photo, 'url' | 'took'>> {
+  const bytes = new Blob([Uint8Array.from(atob(encoded), (c) => c.charCodeAt(0))], { type: 'image/jpeg' })
+  const picture = await createImageBitmap(bytes)
+  const { width, height } = picture
+  picture.close()
+  return { bytes, width, height }
+}
+
+/** Says why a file gave no photo, with the node's advice if it refused the file. */
+export function explainUnreadable(e: unknown): string {
+  const given = e instanceof Refused && e.problem.advice
+  return given ? `${t('photo.refused')} ${advice(given)}` : t('photo.unreadable')
 }
 
 /** A picture as JPEG whose longest side has at most so many pixels; throws when it is none. */

@@ -1,5 +1,5 @@
 import { answer, api, type Schemas } from '../api'
-import { base64, jpeg, type Photo } from '../photo'
+import { base64, decodeJpeg, jpeg, type Photo, unlabelled } from '../photo'
 
 /** What the node read in a picture of a data page, or in a chip's files. */
 export type DocumentReading = {
@@ -42,7 +42,7 @@ async function preparePicture(from: Blob | HTMLVideoElement): Promise<Blob> {
   try {
     return (await jpeg(from, longest, quality)).bytes
   } catch (e) {
-    if (from instanceof Blob) return new Blob([from], { type: 'application/octet-stream' })
+    if (from instanceof Blob) return unlabelled(from)
     throw e
   }
 }
@@ -65,11 +65,8 @@ export async function readFiles(files: File[]): Promise<DocumentReading> {
 
 async function decodePortrait(encoded: string | undefined): Promise<Photo | null> {
   if (!encoded) return null
-  const bytes = new Blob([Uint8Array.from(atob(encoded), (c) => c.charCodeAt(0))], { type: 'image/jpeg' })
-  const picture = await createImageBitmap(bytes)
-  const { width, height } = picture
-  picture.close()
-  return { bytes, width, height, url: URL.createObjectURL(bytes), took: 0 }
+  const portrait = await decodeJpeg(encoded)
+  return { ...portrait, url: URL.createObjectURL(portrait.bytes), took: 0 }
 }
 
 /** Gives the reading after the officer has said which character the document shows at a doubt. */

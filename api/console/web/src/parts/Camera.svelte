@@ -7,7 +7,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { type Guidance, guide } from '../guidance'
-  import { type Photo, shrink } from '../photo'
+  import { explainUnreadable, type Photo, photoTypes, shrink } from '../photo'
   import { advice, t } from '../words.svelte'
 
   // taken gets a photo that is still being made, which takes a cheap tablet a moment.
@@ -15,6 +15,7 @@
   let video = $state<HTMLVideoElement>()
   let stream = $state.raw<MediaStream | null>(null)
   let trouble = $state<'' | 'denied' | 'absent' | 'unreadable'>('')
+  let failure = $state.raw<unknown>()
   let ready = $state(false)
   let shot = $state(false)
   let guidance = $state.raw<Guidance>()
@@ -51,7 +52,8 @@
     shot = true
     try {
       await taken(shrink(from))
-    } catch {
+    } catch (e) {
+      failure = e
       trouble = 'unreadable'
     }
     shot = false
@@ -104,8 +106,12 @@
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M3 8h4l2-3h6l2 3h4v11H3z" /><circle cx="12" cy="13" r="3.500" /></svg>{t('photo.open')}
     </button>
     <label class="button">
-      <input type="file" class="unseen" accept="image/*" onchange={pick} />{t('photo.upload')}
+      <input type="file" class="unseen" accept={photoTypes} onchange={pick} />{t('photo.upload')}
     </label>
   </div>
-  {#if trouble}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(`photo.${trouble}`)}</p>{/if}
+  {#if trouble}
+    <p class="problem" role="alert">
+      <span aria-hidden="true">▲</span> {trouble === 'unreadable' ? explainUnreadable(failure) : t(`photo.${trouble}`)}
+    </p>
+  {/if}
 {/if}

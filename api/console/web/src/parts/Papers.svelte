@@ -1,17 +1,17 @@
 <script lang="ts">
-  import { shrink } from '../photo'
+  import { explainUnreadable, photoTypes, shrink } from '../photo'
   import { traveller } from '../traveller.svelte'
   import { country, regions, t } from '../words.svelte'
 
   // What else a document says: its photo, who issued it, and its holder's nationality and sex.
   let open = $state(Boolean(traveller.portrait || traveller.issuer || traveller.nationality || traveller.sex))
-  let unreadable = $state(false)
+  let unreadable = $state.raw<unknown>()
 
   async function pickPhoto(e: Event & { currentTarget: HTMLInputElement }) {
     const file = e.currentTarget.files?.[0]
     e.currentTarget.value = ''
-    unreadable = false
-    if (file) await traveller.takePortrait(shrink(file)).catch(() => (unreadable = true))
+    unreadable = undefined
+    if (file) await traveller.takePortrait(shrink(file)).catch((e: unknown) => (unreadable = e))
   }
 </script>
 
@@ -23,8 +23,8 @@
       <button type="button" onclick={() => traveller.showPortrait(null)}>{t('photo.remove')}</button>
     </div>
   {:else}
-    <label class="button"><input type="file" class="unseen" accept="image/*" onchange={pickPhoto} />{t('papers.photo.add')}</label>
-    {#if unreadable}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('photo.unreadable')}</p>{/if}
+    <label class="button"><input type="file" class="unseen" accept={photoTypes} onchange={pickPhoto} />{t('papers.photo.add')}</label>
+    {#if unreadable}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {explainUnreadable(unreadable)}</p>{/if}
   {/if}
   {#each ['issuer', 'nationality'] as const as field (field)}
     <div class="field">

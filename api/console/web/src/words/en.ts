@@ -128,6 +128,7 @@ const en: Words = {
   'photo.aimed': 'Good: take the photo.',
   'photo.denied': 'The camera is not allowed: allow it in the browser, or choose a photo.',
   'photo.absent': 'There is no camera here: choose a photo.',
+  'photo.refused': 'This file is no photo that can be read here.',
   'photo.unreadable': 'This file is no photo that can be read here. Try a JPEG.',
   'photo.several': 'Several faces: tap the traveller’s.',
   'photo.face': 'Face {n}',

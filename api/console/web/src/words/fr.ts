@@ -128,6 +128,7 @@ const fr = {
   'photo.aimed': 'Bien : prenez la photo.',
   'photo.denied': 'L’appareil photo est refusé : autorisez-le dans le navigateur, ou choisissez une photo.',
   'photo.absent': 'Pas d’appareil photo ici : choisissez une photo.',
+  'photo.refused': 'Ce fichier n’est pas une photo lisible ici.',
   'photo.unreadable': 'Ce fichier n’est pas une photo lisible ici. Essayez un JPEG.',
   'photo.several': 'Plusieurs visages : touchez celui du voyageur.',
   'photo.face': 'Visage {n}',

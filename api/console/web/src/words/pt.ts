@@ -128,6 +128,7 @@ const pt: Words = {
   'photo.aimed': 'Bem: tire a foto.',
   'photo.denied': 'A câmara foi recusada: autorize-a no navegador, ou escolha uma foto.',
   'photo.absent': 'Não há câmara aqui: escolha uma foto.',
+  'photo.refused': 'Este ficheiro não é uma foto que se possa ler aqui.',
   'photo.unreadable': 'Este ficheiro não é uma foto que se possa ler aqui. Tente um JPEG.',
   'photo.several': 'Vários rostos: toque no do viajante.',
   'photo.face': 'Rosto {n}',

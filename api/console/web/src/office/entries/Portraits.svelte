@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Schemas } from '../../api'
+  import { explainUnreadable, photoTypes } from '../../photo'
   import { advice, word } from '../../words.svelte'
   import Fault from '../parts/Fault.svelte'
   import { t } from '../words'
@@ -8,14 +9,16 @@
 
   let { all, change, most = 10 }: { all: Portrait[]; change: (all: Portrait[]) => void; most?: number } = $props()
   let busy = $state(false)
-  let unreadable = $state(false)
+  let unreadable = $state.raw<unknown>()
 
   async function pick(e: Event & { currentTarget: HTMLInputElement }) {
     const files = [...(e.currentTarget.files ?? [])].slice(0, most - all.length)
     e.currentTarget.value = ''
     busy = true
-    const got = await Promise.all(files.map(taken))
-    unreadable = got.includes(undefined)
+    unreadable = undefined
+    const got: (Portrait | undefined)[] = []
+    // One at a time, since the node takes only so many bytes from one account at once.
+    for (const file of files) got.push(await taken(file).catch((e: unknown) => void (unreadable = e)))
     change([...all, ...got.filter((p) => p !== undefined)])
     busy = false
   }
@@ -61,6 +64,6 @@
   {/each}
 </ul>
 {#if all.length < most}
-  <label class="button"><input type="file" class="unseen" accept="image/*" multiple={most > 1} onchange={pick} disabled={busy} />{busy ? t('photo.judging') : t('photo.add')}</label>
+  <label class="button"><input type="file" class="unseen" accept={photoTypes} multiple={most > 1} onchange={pick} disabled={busy} />{busy ? t('photo.judging') : t('photo.add')}</label>
 {/if}
-{#if unreadable}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('photo.unreadable')}</p>{/if}
+{#if unreadable}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {explainUnreadable(unreadable)}</p>{/if}

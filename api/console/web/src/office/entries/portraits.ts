@@ -22,10 +22,9 @@ export async function judged(photo: Photo, face: Schemas['Box'] | null = null): 
   }
 }
 
-/** A chosen file as a portrait; undefined when it is no picture that this browser reads. */
-export async function taken(file: File): Promise<Portrait | undefined> {
-  const photo = await shrink(file).catch(() => undefined)
-  return photo && judged(photo)
+/** A chosen file as a portrait; throws when neither this browser nor the node reads it. */
+export async function taken(file: File): Promise<Portrait> {
+  return judged(await shrink(file))
 }
 
 /** The portraits as an entry takes them when it is created. */

@@ -1,5 +1,6 @@
 <!-- The photo files of a list. The node decides which line each belongs to. -->
 <script lang="ts">
+  import { photoTypes } from '../../photo'
   import { t } from '../words'
   import { countLines } from './findings'
   import type { Upload } from './upload.svelte'
@@ -24,7 +25,7 @@
   {/if}
   <div class="does">
     <label class="button">
-      <input type="file" class="unseen" accept="image/*,.jp2,.zip" multiple onchange={addFiles} />{t('import.photos')}
+      <input type="file" class="unseen" accept="{photoTypes},.zip" multiple onchange={addFiles} />{t('import.photos')}
     </label>
     <label class="button"><input type="file" class="unseen" webkitdirectory onchange={addFiles} />{t('import.photos.folder')}</label>
     <span role="status">{upload.photos.size ? t('import.photos.chosen', { n: upload.photos.size }) : ''}</span>

@@ -1,5 +1,5 @@
 import type { Schemas } from '../../api'
-import { jpeg, longest } from '../../photo'
+import { convertAtNode, jpeg, longest } from '../../photo'
 import { encoded } from '../bytes'
 import type { PhotoFiles } from './photos'
 
@@ -7,6 +7,8 @@ type Face = Schemas['FaceInput']
 
 /** An embedded picture with at most this many characters of base64 is sent as it is. */
 const smallPicture = 500_000
+/** A file that the browser can't decode is sent within its line up to this size, in bytes. */
+const smallFile = 500_000
 const jpegQuality = 0.85
 
 /** Returns a loader for each photo of a line: first those embedded in the list, then the files that it names. */
@@ -18,8 +20,10 @@ export function listFaces(line: Schemas['ListLine'], files: PhotoFiles): (() => 
   return [...embedded, ...(line.photo_files ?? []).map((path) => async () => makeFace(await files.get(path)!()))]
 }
 
-/** Shrinks a photo. One that the browser can't decode, such as JPEG 2000, goes to the node as it is. */
+/** Shrinks a photo. One that the browser can't decode, such as HEIC, goes to the node as it is, ahead of its line if it is large. */
 async function makeFace(photo: Blob): Promise<Face> {
-  const small = await jpeg(photo, longest, jpegQuality).then(({ bytes }) => bytes, () => photo)
+  const small = await jpeg(photo, longest, jpegQuality)
+    .catch((e: unknown) => (photo.size > smallFile ? convertAtNode(photo) : Promise.reject(e as Error)))
+    .then(({ bytes }) => bytes, () => photo)
   return { photo: { image: await encoded(small) } }
 }
