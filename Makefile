@@ -6,7 +6,7 @@ GO ?= go
 VERSION := $(shell git describe --always --dirty 2>/dev/null || echo unknown)
 LDFLAGS := -X main.version=$(VERSION)
 TOOL := $(GO) tool -modfile=tools/go.mod
-APT := libdlib-dev libopenblas-dev liblapack-dev libatlas-base-dev libjpeg62-turbo-dev libopenjp2-7-dev libheif-dev libpng-dev libtiff-dev pkg-config
+APT := libdlib-dev libopenblas-dev liblapack-dev libatlas-base-dev libjpeg62-turbo-dev libopenjp2-7-dev libheif-dev libpng-dev libtiff-dev libpoppler-private-dev pkg-config
 MODELS := var/models/dlib_face_recognition_resnet_model_v1.dat var/models/shape_predictor_5_face_landmarks.dat var/models/mmod_human_face_detector.dat
 FACES := $(foreach n,1 2 3 4 5 6,var/demo-faces/profile-picture-$(n).jpg)
 FUZZTIME ?= 30s
@@ -116,7 +116,7 @@ lint: deps $(CONSOLE) ## gofumpt, vet and staticcheck; ESLint and the type check
 	$(GO) vet -tags nodlib ./matcher/face/... ./cmd/vigie
 	@out="$$($(TOOL) staticcheck -tags e2e ./... 2>&1)" && exit 0; if ! grep -q 'raw cgo file' <<<"$$out"; then echo "$$out"; exit 1; fi; \
 	echo "*** staticcheck SKIPS the cgo files, which another checkout compiled; after 'go clean -cache' it reads them" >&2; \
-	$(TOOL) staticcheck -tags nodlib,e2e $$($(GO) list ./... | grep -v '/face/\(dlib\|onnx\|jp2\|heif\|reduce\)') ./cmd/vigie/e2e
+	$(TOOL) staticcheck -tags nodlib,e2e $$($(GO) list ./... | grep -v '/face/\(dlib\|onnx\|jp2\|heif\|pdf\|rows\)') ./cmd/vigie/e2e
 	cd $(WEB) && npm run --silent lint && npm run --silent check
 
 # test-race runs every short test of these packages, so test-unit leaves them out.

@@ -11,7 +11,7 @@ description: |
   Compares travellers with a list of wanted smugglers and traffickers, by face,
   name and document, and answers with ranked, explained leads. A person decides.
 license: Apache-2.0
-depends: [adduser, libdlib19.1, libopenblas0 | libblas3, liblapack3, libjpeg62-turbo, libopenjp2-7, libheif1, libpng16-16, libtiff6]
+depends: [adduser, libdlib19.1, libopenblas0 | libblas3, liblapack3, libjpeg62-turbo, libopenjp2-7, libheif1, libpng16-16, libtiff6, libpoppler126]
 recommends: [ca-certificates]
 contents:
   - {src: bin/vigie, dst: /usr/bin/vigie, file_info: {mode: 0755}}
