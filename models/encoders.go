@@ -107,6 +107,9 @@ type Library struct {
 	Path string `json:"path"`
 }
 
+// RuntimeVersion is the version of the ONNX Runtime of Libraries.
+const RuntimeVersion = "1.24.3"
+
 const runtimeCard = `What: the ONNX Runtime 1.24.3, a library that runs neural networks. It holds no model. It is loaded
 when a second encoder is asked for, and only if its digest is the one expected.`
 
@@ -118,7 +121,7 @@ func Libraries() []Library {
 			Path:     "bin/napi-v6/linux/" + arch + "/libonnxruntime.so.1",
 			File: File{
 				Name: "libonnxruntime.so.1", Size: size, SHA256: digest, Licence: "MIT",
-				Source: "package onnxruntime-node 1.24.3", Card: runtimeCard,
+				Source: "package onnxruntime-node " + RuntimeVersion, Card: runtimeCard,
 			},
 		}
 	}

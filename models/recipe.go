@@ -2,6 +2,7 @@ package models
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -20,12 +21,15 @@ const (
 	RecipeFormatVersion = 1
 )
 
-// RecipeSide is the side, in pixels, of the face picture that ArcFace-shaped
-// encoders see.
+// RecipeSide is the side, in pixels, at which a face is cut out for a second encoder.
+// It is the input size of ArcFace-shaped encoders.
 const RecipeSide = 112
 
 // maxRecipeBytes bounds what ParseRecipe reads.
 const maxRecipeBytes = 64 << 10
+
+// maxModelBytes bounds the files that a recipe names.
+const maxModelBytes = 1 << 30
 
 // Recipe says how an ONNX face encoder is to be fed, and what may be done with
 // it: everything that its templates depend on besides the photo.
@@ -37,6 +41,8 @@ type Recipe struct {
 	ID string `json:"id"`
 	// File is the model file, with its digest, licence, source and card.
 	File File `json:"file"`
+	// Original is what File is converted from; zero for a model that is published as ONNX.
+	Original Original `json:"original,omitzero"`
 	// Use is UseOperation or UseEvaluation.
 	Use string `json:"use"`
 
@@ -76,8 +82,8 @@ const (
 	MirrorBoth       = "both"
 )
 
-// RecipeInput is how pixels become the input tensor of 1 x 3 x 112 x 112 ("nchw")
-// or 1 x 112 x 112 x 3 ("nhwc") float32: (level - Subtract) / Divide, levels being
+// RecipeInput is how pixels become the input tensor of 1 x 3 x Side x Side ("nchw")
+// or 1 x Side x Side x 3 ("nhwc") float32: (level - Subtract) / Divide, levels being
 // 0 to 255.
 type RecipeInput struct {
 	// Name is the input's name in the model; empty takes its only input.
@@ -86,12 +92,17 @@ type RecipeInput struct {
 	Layout   string  `json:"layout"`   // "nchw" or "nhwc"
 	Subtract float64 `json:"subtract"`
 	Divide   float64 `json:"divide"`
+	// Side is the side of the input in pixels, 64 to 256, or 0 for RecipeSide.
+	Side int `json:"side,omitempty"`
 }
 
+// Pixels returns the side of the input in pixels.
+func (in RecipeInput) Pixels() int { return cmp.Or(in.Side, RecipeSide) }
+
 // RecipeAlignment says where three points of the face lie in the picture of
-// 112 x 112 pixels: the similarity with the least squares brings them there. Eyes
-// are named as on the picture; an eye's centre is the middle of its two corners,
-// the nose's base is the fifth landmark of dlib.
+// 112 x 112 pixels, which is then scaled to the input's side: the similarity with the
+// least squares brings them there. Eyes are named as on the picture; an eye's centre
+// is the middle of its two corners, the nose's base is the fifth landmark of dlib.
 type RecipeAlignment struct {
 	LeftEye  [2]float64 `json:"left_eye"`
 	RightEye [2]float64 `json:"right_eye"`
@@ -102,7 +113,7 @@ type RecipeAlignment struct {
 type RecipeOutput struct {
 	// Name is the output's name in the model; empty takes its only output.
 	Name string `json:"name,omitempty"`
-	// Dim is 128 or 512.
+	// Dim is 32 to 512.
 	Dim int `json:"dim"`
 	// Normalise is "l2" when only the direction of the output counts, "none" when
 	// its length does too: it weighs the mirror image.
@@ -142,7 +153,7 @@ func (r Recipe) Check() error {
 	square := func(p [2]float64) bool {
 		return p[0] >= 0 && p[0] <= RecipeSide && p[1] >= 0 && p[1] <= RecipeSide
 	}
-	a := r.Alignment
+	a, o, plain := r.Alignment, r.Original, r.Original == Original{}
 	for _, rule := range []struct {
 		ok           bool
 		field, wants string
@@ -151,20 +162,24 @@ func (r Recipe) Check() error {
 		{r.FormatVersion == RecipeFormatVersion, "format_version", fmt.Sprintf("this program knows %d", RecipeFormatVersion)},
 		{recipeID.MatchString(r.ID), "id", "use NAME/VERSION of small letters, digits, dots and dashes"},
 		{plainName(r.File.Name), "file.name", "name the model file, without a folder"},
-		{r.File.Size > 0 && r.File.Size <= 1<<30, "file.size", "give the size in bytes, at most 1 GiB"},
+		{r.File.Size > 0 && r.File.Size <= maxModelBytes, "file.size", "give the size in bytes, at most 1 GiB"},
 		{digestRE.MatchString(r.File.SHA256), "file.sha256", "give 64 small hexadecimal digits"},
 		{len(r.File.Licence) >= 3, "file.licence", "say under which terms the weights may be used"},
 		{len(r.File.Source) >= 3, "file.source", "say where the weights come from"},
 		{len(r.File.Card) >= 100, "file.card", "say what it is, what it was trained on, what is published of it and how it fails"},
+		{plain || strings.HasPrefix(o.URL, "https://"), "original.url", "give the https address of the folder of both files"},
+		{plain || o.Graph.valid(), "original.graph", "give the name, size and sha256 of the .xml file"},
+		{plain || o.Weights.valid(), "original.weights", "give the name, size and sha256 of the .bin file"},
 		{oneOf(r.Use, UseOperation, UseEvaluation), "use", `use "operation" or "evaluation"`},
 		{oneOf(r.Input.Channels, "rgb", "bgr"), "input.channels", `use "rgb" or "bgr"`},
 		{oneOf(r.Input.Layout, "nchw", "nhwc"), "input.layout", `use "nchw" or "nhwc"`},
 		{r.Input.Subtract >= 0 && r.Input.Subtract <= 255, "input.subtract", "use 0 to 255"},
 		{r.Input.Divide >= 1 && r.Input.Divide <= 255, "input.divide", "use 1 to 255"},
+		{r.Input.Pixels() >= 64 && r.Input.Pixels() <= 256, "input.side", "use 64 to 256"},
 		{square(a.LeftEye), "alignment.left_eye", "use 0 to 112"},
 		{square(a.RightEye) && a.RightEye[0]-a.LeftEye[0] >= 10, "alignment.right_eye", "use 0 to 112, at least 10 right of the left eye"},
 		{square(a.NoseBase) && a.NoseBase[1] > max(a.LeftEye[1], a.RightEye[1]), "alignment.nose_base", "use 0 to 112, below the eyes"},
-		{r.Output.Dim == 128 || r.Output.Dim == 512, "output.dim", "use 128 or 512"},
+		{r.Output.Dim >= 32 && r.Output.Dim <= 512, "output.dim", "use 32 to 512"},
 		{oneOf(r.Output.Normalise, "l2", "none"), "output.normalise", `use "l2" or "none"`},
 		{oneOf(r.Mirror, MirrorNone, MirrorReferences, MirrorBoth), "mirror", `use "none", "references" or "both"`},
 		{r.Comparison.Weight > 0 && r.Comparison.Weight < 1, "comparison.weight", "use a share between 0 and 1"},
@@ -182,6 +197,15 @@ var digestRE = regexp.MustCompile(`^[0-9a-f]{64}$`)
 
 func plainName(s string) bool {
 	return s != "" && len(s) <= 200 && s != "." && s != ".." && !strings.ContainsAny(s, "/\\\x00")
+}
+
+// TemplateDim returns the number of values that the encoder takes up in a template: its own, then zeros up to 128 or
+// 512. Nodes and partners of every release accept templates of those lengths, and refuse others.
+func (r Recipe) TemplateDim() int {
+	if r.Output.Dim <= 128 {
+		return 128
+	}
+	return 512
 }
 
 // CompositeModel names templates that hold a dlib template and, after it, the

@@ -11,7 +11,7 @@ import (
 // The recipes that ship are sound, and say what an operator must know.
 func TestBuiltinRecipes(t *testing.T) {
 	names, recipes, err := BuiltinRecipes()
-	if err != nil || len(names) != 2 {
+	if err != nil || len(names) != 3 {
 		t.Fatalf("%v, %v", names, err)
 	}
 	seen := map[string]bool{}
@@ -21,7 +21,15 @@ func TestBuiltinRecipes(t *testing.T) {
 		}
 		seen[r.ID] = true
 	}
-	eval, sface := recipes[0], recipes[1]
+	eval, reid, sface := recipes[0], recipes[1], recipes[2]
+	if names[1] != RecommendedRecipe || reid.Use != UseOperation || !strings.Contains(reid.File.Card, "Trained on: VGGFace2") {
+		t.Errorf("the recommended recipe: %+v", reid)
+	}
+	for i, r := range recipes {
+		if n := DlibDim + r.TemplateDim(); n != 256 && n != 640 {
+			t.Errorf("%s makes templates of %d values, which released nodes and partners refuse", names[i], n)
+		}
+	}
 	if eval.Use != UseEvaluation || !strings.Contains(eval.File.Card, "UNDOCUMENTED") {
 		t.Error("the evaluation model is not marked as one")
 	}
@@ -60,7 +68,10 @@ func TestRecipeRefusals(t *testing.T) {
 		"alignment.left_eye":  func(r *Recipe) { r.Alignment.LeftEye[0] = 113 },
 		"alignment.right_eye": func(r *Recipe) { r.Alignment.RightEye = r.Alignment.LeftEye },
 		"alignment.nose_base": func(r *Recipe) { r.Alignment.NoseBase[1] = 20 },
-		"output.dim":          func(r *Recipe) { r.Output.Dim = 256 },
+		"output.dim":          func(r *Recipe) { r.Output.Dim = 513 },
+		"input.side":          func(r *Recipe) { r.Input.Side = 63 },
+		"original.url":        func(r *Recipe) { r.Original.URL = "ftp://example.org/" },
+		"original.graph":      func(r *Recipe) { r.Original.URL = "https://example.org/" },
 		"output.normalise":    func(r *Recipe) { r.Output.Normalise = "l1" },
 		"mirror":              func(r *Recipe) { r.Mirror = "yes" },
 		"comparison.weight":   func(r *Recipe) { r.Comparison.Weight = 1 },
@@ -126,7 +137,21 @@ func TestBuiltinCalibrations(t *testing.T) {
 	if c, err := BuiltinCalibration(DlibModel); err != nil || c.Version() != shipped(t).Version() {
 		t.Errorf("dlib: %v", err)
 	}
-	r, err := OpenRecipe("faceplugin-0.0.1")
+	for _, name := range []string{"faceplugin-0.0.1", RecommendedRecipe} {
+		checkBuiltinCalibration(t, name)
+	}
+	sface, err := OpenRecipe("sface-2021dec")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := BuiltinCalibration(sface.CompositeModel()); err == nil || !strings.Contains(err.Error(), "no calibration is built in") {
+		t.Errorf("a model that nobody calibrated: %v", err)
+	}
+}
+
+func checkBuiltinCalibration(t *testing.T, recipe string) {
+	t.Helper()
+	r, err := OpenRecipe(recipe)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -136,7 +161,8 @@ func TestBuiltinCalibrations(t *testing.T) {
 	}
 	d := c.Data()
 	dlib, second := d.Parts[0], d.Parts[1]
-	if c.Model() != r.CompositeModel() || dlib.Model != DlibModel || dlib.Dim != DlibDim || second.Model != r.ID || second.Dim != r.Output.Dim ||
+	if c.Model() != r.CompositeModel() || dlib.Model != DlibModel || dlib.Dim != DlibDim ||
+		second.Model != r.ID || second.Dim != r.TemplateDim() ||
 		second.Keep != r.Comparison.Keep || second.Weight != r.Comparison.Weight || second.LambdaShare != r.Comparison.Lambda {
 		t.Errorf("the calibration is not the recipe's: %s, %+v", c.Model(), r.Comparison)
 	}
@@ -147,12 +173,5 @@ func TestBuiltinCalibrations(t *testing.T) {
 		if f.Fold == FoldAll && f.Group == "west_african" && (f.MatedPairs < 100 || f.FNMR1e3 > 0.03 || f.FNMR1e4 > 0.08) {
 			t.Errorf("%+v", f)
 		}
-	}
-	sface, err := OpenRecipe("sface-2021dec")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := BuiltinCalibration(sface.CompositeModel()); err == nil || !strings.Contains(err.Error(), "no calibration is built in") {
-		t.Errorf("a model that nobody calibrated: %v", err)
 	}
 }

@@ -39,7 +39,7 @@ func PartsFor(r models.Recipe) []Part {
 	c := r.Comparison
 	return []Part{
 		{Model: models.DlibModel, Dim: models.DlibDim, Weight: 1 - c.Weight},
-		{Model: r.ID, Dim: r.Output.Dim, Keep: c.Keep, Weight: c.Weight, Lambda: c.Lambda},
+		{Model: r.ID, Dim: r.TemplateDim(), Keep: c.Keep, Weight: c.Weight, Lambda: c.Lambda},
 	}
 }
 
@@ -87,7 +87,10 @@ func fitSpace(groups []Group, weights []float64, parts []Part) (*space, error) {
 	s := &space{parts: parts}
 	from := 0
 	for _, p := range parts {
-		t, err := fitTransform(groups, weights, p, from)
+		// The zeros that pad an encoding tell nothing, and would make the fit several times slower.
+		own := p
+		own.Dim = max(countUsed(groups, from, p.Dim), p.Keep)
+		t, err := fitTransform(groups, weights, own, from)
 		if err != nil {
 			return nil, err
 		}
@@ -95,6 +98,29 @@ func fitSpace(groups []Group, weights []float64, parts []Part) (*space, error) {
 		from += p.Dim
 	}
 	return s, nil
+}
+
+// countUsed returns how many of a part's dim values come before the zeros that all templates end in.
+func countUsed(groups []Group, from, dim int) (used int) {
+	for _, g := range groups {
+		for _, s := range g.Samples {
+			for i := used; i < dim; i++ {
+				if s.Template[from+i] != 0 {
+					used = i + 1
+				}
+			}
+		}
+	}
+	return used
+}
+
+// padRows widens the rows of a matrix from width to dim values, with zeros.
+func padRows(matrix []float64, width, dim int) []float64 {
+	out := make([]float64, len(matrix)/width*dim)
+	for row := range len(matrix) / width {
+		copy(out[row*dim:], matrix[row*width:][:width])
+	}
+	return out
 }
 
 // apply projects one template.
@@ -109,7 +135,7 @@ func (s *space) apply(template []float32) ([]float64, error) {
 		for _, v := range z {
 			out = append(out, float64(length*v))
 		}
-		template = template[t.dim:]
+		template = template[s.parts[i].Dim:]
 	}
 	return out, nil
 }
@@ -118,15 +144,15 @@ func (s *space) apply(template []float32) ([]float64, error) {
 // or as the whole of one for a single encoder.
 func (s *space) describe(d *models.CalibrationData, composite bool) {
 	if !composite {
-		t := s.transforms[0]
-		d.Lambda, d.Mean, d.Whitening = t.lambda, t.mean, t.whitening
+		t, dim := s.transforms[0], s.parts[0].Dim
+		d.Lambda, d.Mean, d.Whitening = t.lambda, padRows(t.mean, t.dim, dim), padRows(t.whitening, t.dim, dim)
 		return
 	}
 	for i, t := range s.transforms {
 		p := s.parts[i]
 		d.Parts = append(d.Parts, models.Part{
 			Model: p.Model, Dim: p.Dim, Keep: p.Keep, Weight: p.Weight,
-			LambdaShare: p.Lambda, Lambda: t.lambda, Mean: t.mean, Whitening: t.whitening,
+			LambdaShare: p.Lambda, Lambda: t.lambda, Mean: padRows(t.mean, t.dim, p.Dim), Whitening: padRows(t.whitening, t.dim, p.Dim),
 		})
 	}
 }

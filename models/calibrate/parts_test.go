@@ -3,6 +3,7 @@ package calibrate
 import (
 	"math"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -111,5 +112,29 @@ func TestPartsFor(t *testing.T) {
 	p := PartsFor(r)
 	if p[0].Model != models.DlibModel || p[0].Dim != 128 || p[1].Dim != 512 || p[0].Weight+p[1].Weight != 1 || p[1].Keep != r.Comparison.Keep {
 		t.Errorf("%+v", p)
+	}
+}
+
+// Zeros that pad an encoder's values change no score.
+func TestFitPadded(t *testing.T) {
+	plain, padded := twofold(1), twofold(1)
+	padded.Parts[1].Dim += 8
+	for _, g := range padded.Groups {
+		for i, s := range g.Samples {
+			g.Samples[i].Template = append(s.Template, make([]float32, 8)...)
+		}
+	}
+	var projections [2][]float32
+	for i, in := range []Input{plain, padded} {
+		c, err := Fit(in, Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if projections[i], err = c.Project(in.Groups[0].Samples[0].Template); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if !slices.Equal(projections[0], projections[1]) {
+		t.Errorf("padded, the template is projected to %v instead of %v", projections[1], projections[0])
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"vigie/models"
 )
 
-// Side is the side of the picture that encoders see, in pixels.
+// Side is the side of a chip, in pixels. An encoder with another input size sees the chip scaled.
 const Side = models.RecipeSide
 
 // Picture is a picture as RGB triples, row by row without padding:
@@ -113,14 +113,15 @@ func (p Picture) add(sum *[3]float64, x, y float64) {
 	}
 }
 
-// fill writes the chip as the recipe's input tensor, which has as many values.
+// fill writes the chip as the recipe's input tensor, at the recipe's side.
 func (c *Chip) fill(tensor []float32, in models.RecipeInput) {
-	for i, level := range c {
+	side := in.Pixels()
+	for i, level := range c.scale(side) {
 		channel, pixel := i%3, i/3
 		if in.Channels == "bgr" {
 			channel = 2 - channel
 		}
-		at := channel*Side*Side + pixel
+		at := channel*side*side + pixel
 		if in.Layout == "nhwc" {
 			at = 3*pixel + channel
 		}

@@ -105,3 +105,22 @@ func TestMean(t *testing.T) {
 		t.Errorf("the mean is %v", got)
 	}
 }
+
+// A scaled chip shows the same ramps, with the centres of its pixels where they belong.
+func TestScale(t *testing.T) {
+	c := new(Chip)
+	for i := range Side * Side {
+		c[3*i], c[3*i+1], c[3*i+2] = float32(i%Side), float32(i/Side), 200
+	}
+	for _, side := range []int{64, 128, 256} {
+		levels := c.scale(side)
+		source := func(at int) float64 { return (float64(at)+0.5)*Side/float64(side) - 0.5 }
+		for _, p := range [][2]int{{7, 50}, {side / 2, 9}, {side - 8, side - 11}} {
+			for channel, want := range []float64{source(p[0]), source(p[1]), 200} {
+				if got := levels[3*(p[1]*side+p[0])+channel]; math.Abs(float64(got)-want) > 0.06 {
+					t.Errorf("side %d: channel %d of pixel %v is %v, not %v", side, channel, p, got, want)
+				}
+			}
+		}
+	}
+}

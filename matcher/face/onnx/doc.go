@@ -1,5 +1,5 @@
 // Package onnx runs a second face encoder: any ArcFace-shaped ONNX model that a
-// models.Recipe describes (a picture of 112 x 112 px in, 128 or 512 values out),
+// models.Recipe describes (a square picture in, up to 512 values out),
 // through the ONNX Runtime. The runtime is a shared library that is loaded by
 // path when an encoder is opened: a program without it links and runs. Model and
 // library are read only if their SHA-256 is the expected one.

@@ -70,7 +70,11 @@ func Open(o Options, n int) ([]*Encoder, error) {
 	}
 	var out []*Encoder
 	for range n {
-		e, err := newEncoder(model, o.Recipe)
+		var e *Encoder
+		err := withoutDenormals(func() (err error) {
+			e, err = newEncoder(model, o.Recipe)
+			return err
+		})
 		if err != nil {
 			for _, e := range out {
 				e.Close()
@@ -108,6 +112,9 @@ func newEncoder(model []byte, r models.Recipe) (_ *Encoder, err error) {
 	if err := errors.Join(options.SetIntraOpNumThreads(1), options.SetInterOpNumThreads(1), options.SetExecutionMode(ort.ExecutionModeSequential)); err != nil {
 		return nil, err
 	}
+	if err := options.AddSessionConfigEntry("session.set_denormal_as_zero", "1"); err != nil {
+		return nil, err
+	}
 	e.session, err = ort.NewAdvancedSessionWithONNXData(model, []string{in.Name}, []string{out.Name}, []ort.Value{e.input}, []ort.Value{e.output}, options)
 	return e, err
 }
@@ -119,9 +126,10 @@ func shapes(model []byte, r models.Recipe) (in, out ort.InputOutputInfo, err err
 	if err != nil {
 		return in, out, err
 	}
-	want := ort.NewShape(1, 3, Side, Side)
+	side := int64(r.Input.Pixels())
+	want := ort.NewShape(1, 3, side, side)
 	if r.Input.Layout == "nhwc" {
-		want = ort.NewShape(1, Side, Side, 3)
+		want = ort.NewShape(1, side, side, 3)
 	}
 	if in, err = pick("input", ins, r.Input.Name, want); err != nil {
 		return in, out, err
@@ -152,7 +160,7 @@ func pick(what string, list []ort.InputOutputInfo, name string, want ort.Shape) 
 }
 
 // Embed encodes a chip: the recipe's Output.Dim values, finite, as the model gives
-// them.
+// them, and zeros up to the recipe's TemplateDim.
 func (e *Encoder) Embed(c *Chip) ([]float32, error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -160,10 +168,11 @@ func (e *Encoder) Embed(c *Chip) ([]float32, error) {
 		return nil, ErrClosed
 	}
 	c.fill(e.input.GetData(), e.recipe.Input)
-	if err := e.session.Run(); err != nil {
+	if err := withoutDenormals(e.session.Run); err != nil {
 		return nil, fmt.Errorf("second encoder: %w", err)
 	}
-	out := append([]float32(nil), e.output.GetData()...)
+	out := make([]float32, e.recipe.TemplateDim())
+	copy(out, e.output.GetData())
 	zero := true
 	for _, v := range out {
 		if f := float64(v); math.IsNaN(f) || math.IsInf(f, 0) {

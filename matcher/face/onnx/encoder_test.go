@@ -31,7 +31,7 @@ func colours() *onnx.Chip {
 // A model of SFace's shape gives what its weights say, whatever the layout, and
 // the same bits from every worker.
 func TestEmbed(t *testing.T) {
-	lib := onnxtest.Library(t, root)
+	lib := onnxtest.Runtime(t, root)
 	var first []float32
 	for _, layout := range []string{"nchw", "nhwc"} {
 		pool, err := onnx.Open(onnx.Options{Library: lib, Model: onnxtest.Write(t, 128, layout), Recipe: onnxtest.Recipe(128, layout)}, 3)
@@ -99,7 +99,7 @@ func TestEmbed(t *testing.T) {
 
 // What is absent, changed or of another shape is named, and nothing crashes.
 func TestOpenRefuses(t *testing.T) {
-	lib := onnxtest.Library(t, root)
+	lib := onnxtest.Runtime(t, root)
 	dir := t.TempDir()
 	text := filepath.Join(dir, "text.so")
 	if err := os.WriteFile(text, []byte("no library"), 0o600); err != nil {

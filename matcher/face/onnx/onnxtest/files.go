@@ -25,6 +25,17 @@ func Library(t testing.TB, root string) string {
 	return path
 }
 
+// Runtime gives the path of the ONNX Runtime for a test that needs no evaluation model
+// beside it: that of `make models-recommended`, else as Library does.
+func Runtime(t testing.TB, root string) string {
+	t.Helper()
+	path, err := filepath.Abs(filepath.Join(root, "var", "models", "libonnxruntime.so.1"))
+	if _, absent := os.Stat(path); err != nil || absent != nil {
+		return Library(t, root)
+	}
+	return path
+}
+
 // Recipe gives a recipe for Model(dim, layout), shaped as SFace's is.
 func Recipe(dim int, layout string) models.Recipe {
 	b := Model(dim, layout)
