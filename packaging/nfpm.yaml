@@ -16,6 +16,8 @@ recommends: [ca-certificates]
 contents:
   - {src: bin/vigie, dst: /usr/bin/vigie, file_info: {mode: 0755}}
   - {src: var/models/*.dat, dst: /usr/share/vigie/models/, file_info: {mode: 0644}}
+  - {src: var/models/libonnxruntime.so.1, dst: /usr/share/vigie/models/libonnxruntime.so.1, file_info: {mode: 0644}}
+  - {src: packaging/onnxruntime.copyright, dst: /usr/share/doc/vigie/onnxruntime.copyright, file_info: {mode: 0644}}
   - {src: packaging/vigie.service, dst: /lib/systemd/system/vigie.service, file_info: {mode: 0644}}
   - {src: internal/config/example.yaml, dst: /usr/share/doc/vigie/vigie.yaml, file_info: {mode: 0644}}
   - {src: README.md, dst: /usr/share/doc/vigie/README.md, file_info: {mode: 0644}}

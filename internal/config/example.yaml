@@ -143,7 +143,7 @@ faces:
   # that is asked for one and can't run it does not start.
   second:
     # A built-in recipe (see 'vigie models recipes') or a file NAME.json. Empty: dlib
-    # alone.
+    # alone. 'vigie init' and 'vigie join' write reid-0095 here if it is installed.
     recipe: ""
     # Folder of the recipe's model file ('vigie models add' puts it there).
     dir: ""

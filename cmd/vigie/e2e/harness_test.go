@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"mime/multipart"
 	"net/http"
 	"net/textproto"
@@ -148,6 +149,10 @@ const patience = 2 * time.Minute
 func startNodes(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
 	t.Helper()
 	opt.Binary = vigieBinary(t)
+	// A test's nodes must not depend on whether this machine has the recommended second encoder.
+	set := map[string]string{"faces.second.recipe": ""}
+	maps.Copy(set, opt.Set)
+	opt.Set = set
 	if opt.Dir == "" {
 		opt.Dir = t.TempDir()
 	}

@@ -78,6 +78,7 @@ run() {
 }
 dpkg -i /package.deb
 test "$(stat -c %U:%a /var/lib/vigie)" = vigie:700
+test -s /usr/share/vigie/models/libonnxruntime.so.1
 as env VIGIE_CONTEXT=/etc/vigie/context.json vigie init --config /etc/vigie/vigie.yaml --name n1 --country SEN --authority Test --api 127.0.0.1:PORT1 --cluster 127.0.0.1:PORT2 >/dev/null
 run
 dpkg -i /package.deb

@@ -116,7 +116,7 @@ func startEngine(env *cli.Env, modelsDir string, second secondFlags) (*face.Engi
 	if err != nil {
 		return nil, err
 	}
-	o, err := second.options()
+	o, err := second.options(dir)
 	if err != nil {
 		return nil, err
 	}

@@ -63,7 +63,7 @@ was: the folder then holds templates, which are BIOMETRIC DATA. It is made with 
 unless you say --keep-cache. Without --cache no template is written anywhere.`,
 		Example: `  vigie evaluate faces faces/ --out card/
   vigie evaluate faces faces/ --calibration mine.json --json
-  vigie evaluate faces faces/ --recipe faceplugin-0.0.1
+  vigie evaluate faces faces/ --recipe reid-0095
   vigie evaluate faces faces/ --cache /root/vigie-eval --out card/`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := f.cache.check(); err != nil {

@@ -3,20 +3,25 @@ package eval
 import (
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
-	"runtime"
 
 	"github.com/spf13/pflag"
 
 	"vigie/benchmarks/evalfaces"
 	"vigie/internal/cli"
+	"vigie/internal/engine"
+	"vigie/internal/hint"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
 
-// secondDir is the default folder of second encoders.
-const secondDir = "var/models-eval"
+// The default folders of dlib's models, and of second encoders other than the recommended one.
+const (
+	firstDir  = "var/models"
+	secondDir = "var/models-eval"
+)
 
 // secondFlags holds the flags that add a second encoder to a measurement.
 type secondFlags struct{ recipe, dir string }
@@ -24,11 +29,12 @@ type secondFlags struct{ recipe, dir string }
 func (f *secondFlags) add(flags *pflag.FlagSet) {
 	flags.StringVar(&f.recipe, "recipe", "",
 		"add the second encoder of this recipe: a built-in name or a file NAME.json (default: dlib alone)")
-	flags.StringVar(&f.dir, "recipe-dir", secondDir, "folder of the recipe's model file and of libonnxruntime.so.1")
+	flags.StringVar(&f.dir, "recipe-dir", secondDir,
+		"folder of the recipe's model file and of libonnxruntime.so.1, if they are not beside dlib's models")
 }
 
-// options returns the second encoder's options, or nil if none is requested.
-func (f secondFlags) options() (*onnx.Options, error) {
+// options returns the second encoder's options, or nil if none is requested. modelsDir is the folder of dlib's models.
+func (f secondFlags) options(modelsDir string) (*onnx.Options, error) {
 	if f.recipe == "" {
 		return nil, nil
 	}
@@ -36,21 +42,22 @@ func (f secondFlags) options() (*onnx.Options, error) {
 	if err != nil {
 		return nil, err
 	}
-	library, err := runtimeLibrary()
+	library, err := engine.RuntimeLibrary()
 	if err != nil {
 		return nil, err
 	}
-	return &onnx.Options{Library: filepath.Join(f.dir, library.File.Name), Model: filepath.Join(f.dir, r.File.Name), Recipe: r}, nil
-}
-
-// runtimeLibrary returns the build of the ONNX Runtime for this platform.
-func runtimeLibrary() (models.Library, error) {
-	platform := runtime.GOOS + "/" + runtime.GOARCH
-	lib, ok := models.LibraryFor(platform)
-	if !ok {
-		return lib, fmt.Errorf("no build of the ONNX Runtime is known for %s", platform)
+	holdsModel := func(dir string) bool {
+		_, err := os.Stat(filepath.Join(dir, r.File.Name))
+		return err == nil
 	}
-	return lib, nil
+	dir := f.dir
+	if dir == secondDir && holdsModel(modelsDir) {
+		dir = modelsDir
+	} else if f.recipe == models.RecommendedRecipe && !holdsModel(dir) {
+		return nil, hint.Wrap(fmt.Errorf("%s is not installed: %s is missing", f.recipe, r.File.Name),
+			"Run %s; or name its folder with --recipe-dir.", engine.InstallRecommended)
+	}
+	return &onnx.Options{Library: filepath.Join(dir, library.File.Name), Model: filepath.Join(dir, r.File.Name), Recipe: r}, nil
 }
 
 // parts returns how the combined templates divide between the two encoders.

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/internal/cli"
+	"vigie/internal/engine"
 	"vigie/models"
 )
 
@@ -16,7 +17,7 @@ func ModelsCmd(env *cli.Env) *cobra.Command {
 	return cli.Group("models", "Verify and install the biometric models",
 		"The face engine needs three files. Their names, sizes, digests, licences and model\n"+
 			"cards are compiled in: 'vigie models list'. `make models` fetches and installs them.\n"+
-			"A second encoder is optional: 'vigie models recipes'.",
+			"A second encoder is optional, and misses fewer persons: 'vigie models add reid-0095'.",
 		modelsListCmd(env), modelsVerifyCmd(env), modelsInstallCmd(env), modelsRecipesCmd(env), modelsAddCmd(env), modelsAddRuntimeCmd(env))
 }
 
@@ -75,7 +76,7 @@ func modelsVerifyCmd(env *cli.Env) *cobra.Command {
 }
 
 func modelsInstallCmd(env *cli.Env) *cobra.Command {
-	from, to := "", "var/models"
+	from, to := "", firstDir
 	cmd := &cobra.Command{
 		Use: "install --from DIR", Short: "Copy the model files from a folder, checked", Args: cli.NoArgs,
 		Long: "Copies the files of the manifest and checks each before it takes its place. Files\n" +
@@ -126,40 +127,6 @@ the recipe is checked and printed: a beginning for a recipe of your own.`,
 	}
 }
 
-func modelsAddCmd(env *cli.Env) *cobra.Command {
-	recipe, file, to := "", "", secondDir
-	cmd := &cobra.Command{
-		Use: "add --recipe RECIPE --file FILE", Short: "Add the model file of a second encoder, checked", Args: cli.NoArgs,
-		Long: `Copies FILE under the recipe's name to the folder of --to, if it is the file that the
-recipe names: size and SHA-256. RECIPE is a built-in name or a file NAME.json. Then
-'vigie calibrate --recipe' fits a calibration for dlib and that encoder together, and
-'vigie evaluate faces --recipe' measures both and each alone. A node runs it when its
-configuration says so: faces.second.`,
-		Example: "  vigie models add --recipe sface-2021dec --file face_recognition_sface_2021dec.onnx --to /usr/share/vigie/models",
-		RunE: func(*cobra.Command, []string) error {
-			if recipe == "" || file == "" {
-				return cli.Usagef("name the recipe and the model file: --recipe RECIPE --file FILE")
-			}
-			r, err := models.OpenRecipe(recipe)
-			if err != nil {
-				return err
-			}
-			if err := models.InstallFile(r.File, file, to); err != nil {
-				return err
-			}
-			if r.Use == models.UseEvaluation {
-				env.Note("note: %s is for evaluation only: %s", r.ID, r.File.Licence)
-			}
-			return env.Say("%s is right. Licence: %s", filepath.Join(to, r.File.Name), r.File.Licence)
-		},
-	}
-	f := cmd.Flags()
-	f.StringVar(&recipe, "recipe", "", "recipe of the encoder (required)")
-	f.StringVar(&file, "file", "", "the model file (required)")
-	f.StringVar(&to, "to", to, "folder to install into; calibrate and evaluate find it there by --recipe-dir")
-	return cmd
-}
-
 func modelsAddRuntimeCmd(env *cli.Env) *cobra.Command {
 	from, to := "", secondDir
 	cmd := &cobra.Command{
@@ -171,7 +138,7 @@ func modelsAddRuntimeCmd(env *cli.Env) *cobra.Command {
 			if from == "" {
 				return cli.Usagef("say where the package is: --from DIR")
 			}
-			lib, err := runtimeLibrary()
+			lib, err := engine.RuntimeLibrary()
 			if err != nil {
 				return err
 			}

@@ -330,10 +330,26 @@ func templateModel(second config.Second) string {
 	return models.DlibModel
 }
 
+// recommendSecond tells a node that compares faces by dlib alone how to get the recommended second encoder.
+func (d *doctor) recommendSecond(check string, c config.Faces) {
+	if c.Engine == "off" || !onnx.Available() {
+		return
+	}
+	const name, alone = models.RecommendedRecipe, "faces are compared by dlib alone, which misses about twice as many listed persons"
+	dir, err := engine.FindRecommended(c.ModelsDir)
+	if err != nil {
+		d.warn(check, fmt.Sprintf("%v; then run 'vigie doctor' again", err), "%s as with %s, which is not installed", alone, name)
+		return
+	}
+	d.warn(check, fmt.Sprintf("set faces.second.recipe to %q and faces.second.dir to %q, and restart the node", name, dir),
+		"%s as with %s, which is installed", alone, name)
+}
+
 // checkSecond loads and tests the second encoder as a starting node would, and reports the licence of its weights.
 func (d *doctor) checkSecond(c *config.Config) {
 	const check = "second"
 	if !c.Faces.Second.On() {
+		d.recommendSecond(check, c.Faces)
 		return
 	}
 	const fix = "mend it, or set faces.second.recipe to \"\" to run with dlib alone"

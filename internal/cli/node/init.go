@@ -46,6 +46,7 @@ type initOutput struct {
 	AdminKey      string           `json:"admin_key"`
 
 	contextFlag string // contextFlag is the flag that other commands need to find the context file, or "".
+	faces       config.Faces
 }
 
 // InitCmd returns the command 'vigie init'.
@@ -56,7 +57,9 @@ func InitCmd(env *cli.Env) *cobra.Command {
 		Long: `Makes the cluster's certificate authority and keys, the first node's data folder, and
 an administrator with a one-time password. Writes the configuration when there is none
 yet, the CA certificate beside it, and a context file (mode 0600) with an API key, so
-that the other commands find the cluster. Refuses a data folder that isn't empty.`,
+that the other commands find the cluster. Refuses a data folder that isn't empty.
+A new configuration turns the second face encoder reid-0095 on if it is installed
+('vigie models add'); --set faces.second.recipe= leaves it off.`,
 		Example: `  vigie init --name dakar-1 --country SEN --authority 'Direction nationale' --config /etc/vigie/vigie.yaml
   vigie serve --config /etc/vigie/vigie.yaml`,
 	}
@@ -86,6 +89,7 @@ func writeInit(w io.Writer, out *initOutput, created bool) {
 		cli.Row(w, "configuration", out.ConfigFile, "written, every key explained")
 	}
 	cli.Row(w, "data", out.DataDir)
+	writeEncoders(w, out.faces)
 	writeAccessFiles(w, out.CAFile, "give it to clients", out.CAFingerprint, out.ContextFile)
 	cli.Row(w, "administrator", out.AdminLogin, "one-time password "+out.AdminPassword)
 	cli.Row(w, "")
@@ -137,7 +141,7 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, login stri
 	}
 	out := &initOutput{
 		ClusterID: res.Cluster, NodeID: res.Node, ConfigFile: c.Path(), DataDir: c.Node.DataDir,
-		AdminLogin: user.Login, AdminPassword: password, AdminKey: token,
+		AdminLogin: user.Login, AdminPassword: password, AdminKey: token, faces: c.Faces,
 	}
 	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, token)
 	out.contextFlag = contextFlag(env, out.ContextFile)

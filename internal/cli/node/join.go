@@ -28,7 +28,8 @@ func JoinCmd(env *cli.Env) *cobra.Command {
 token pins the cluster's certificate authority and works once. Writes the configuration
 when there is none yet. When the node serves for the first time it fetches the list, in
 pieces, over bad links too, and then becomes a member; 'vigie status' on another node
-shows how far it is.
+shows how far it is. If the other nodes run the second face encoder, install it here first
+('vigie models add reid-0095'): a new configuration then turns it on.
 
 On a satellite or 2G link, --feed takes an invitation of 'vigie cluster post add' instead.
 The machine becomes an edge post: it follows the cluster's list at a tenth of the traffic,
@@ -74,6 +75,7 @@ and has accounts and an audit log of its own ('vigie cluster post --help').`,
 			ConfigFile string `json:"config_file"`
 			DataDir    string `json:"data_dir"`
 		}{c.Path(), c.Node.DataDir}, func(w io.Writer) {
+			writeEncoders(w, c.Faces)
 			cli.Row(w, "This machine holds a node's identity now. Next:")
 			if created {
 				cli.Row(w, "  "+adviceCompareConfig)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -13,7 +14,9 @@ import (
 
 	"vigie/internal/cli"
 	"vigie/internal/config"
+	"vigie/internal/engine"
 	"vigie/internal/hint"
+	"vigie/models"
 )
 
 // nodeFlags holds the flags of init, join and restore from which a configuration is written.
@@ -78,6 +81,7 @@ func loadOrCreateConfig(env *cli.Env, n *nodeFlags) (c *config.Config, created b
 		return nil, false, hint.Wrap(cli.Usagef("%s does not exist yet: say who owns the entries with --country and --authority", path),
 			"For example: --name dakar-1 --country SEN --authority 'Direction nationale'")
 	}
+	chooseSecondEncoder(env, path, given)
 	b, err := config.Example(given)
 	if err != nil {
 		return nil, false, cli.AsUsage(err)
@@ -95,6 +99,36 @@ func loadOrCreateConfig(env *cli.Env, n *nodeFlags) (c *config.Config, created b
 		return nil, false, fmt.Errorf("write the configuration: %w", err)
 	}
 	return c, true, nil
+}
+
+// chooseSecondEncoder adds the recommended second encoder to the values of a new configuration at path, if it is installed
+// and the values do not decide otherwise. The choice is written down, so a node never changes by what is installed later.
+func chooseSecondEncoder(env *cli.Env, path string, given map[string]string) {
+	const recipeKey, dirKey = "faces.second.recipe", "faces.second.dir"
+	recipe, decided := given[recipeKey]
+	if given["faces.engine"] == "off" || decided && (recipe != models.RecommendedRecipe || given[dirKey] != "") {
+		return
+	}
+	place := cmp.Or(given[dirKey], given["faces.models_dir"])
+	if place != "" && !filepath.IsAbs(place) {
+		place = filepath.Join(filepath.Dir(path), place)
+	}
+	dir, err := engine.FindRecommended(place)
+	if err == nil {
+		given[recipeKey], given[dirKey] = models.RecommendedRecipe, dir
+	} else if engine.IsDamaged(err) {
+		env.Note("warning: the second face encoder %s is not used: %v", models.RecommendedRecipe, err)
+	}
+}
+
+// writeEncoders says which face encoders a new node runs, if any.
+func writeEncoders(w io.Writer, faces config.Faces) {
+	switch {
+	case faces.Second.On():
+		cli.Row(w, "face encoders", "dlib and "+faces.Second.Recipe)
+	case faces.Engine != "off":
+		cli.Row(w, "face encoders", "dlib alone", "a second one misses fewer persons: see 'vigie doctor'")
+	}
 }
 
 // Advice about a configuration that was written with default values. The leader erases ended records on all nodes,

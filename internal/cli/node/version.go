@@ -19,6 +19,7 @@ import (
 
 	"vigie/api/console"
 	"vigie/internal/cli"
+	"vigie/internal/engine"
 	"vigie/models"
 )
 
@@ -70,6 +71,10 @@ func writeSBOM(w io.Writer, version string) error {
 	}
 	for _, m := range models.Manifest() {
 		parts = append(parts, newComponent(cyclonedx.ComponentTypeMachineLearningModel, m.Name, "", "", cyclonedx.HashAlgoSHA256, m.SHA256))
+	}
+	if lib, err := engine.RuntimeLibrary(); err == nil { // Only the face worker loads it, so the memory map does not show it.
+		parts = append(parts, newComponent(cyclonedx.ComponentTypeLibrary, "onnxruntime", models.RuntimeVersion,
+			"pkg:npm/onnxruntime-node", cyclonedx.HashAlgoSHA256, lib.File.SHA256))
 	}
 	libraries, err := listLibraries("/proc/self/maps")
 	if err != nil {

@@ -1,0 +1,143 @@
+package eval
+
+import (
+	"cmp"
+	"context"
+	"net/url"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/internal/cli"
+	"vigie/internal/engine"
+	"vigie/internal/hint"
+	"vigie/models"
+)
+
+// downloadTimeout bounds the download of a model. A link of 16 kbit/s carries the recommended one in that time.
+const downloadTimeout = 30 * time.Minute
+
+// addFlags holds the flags of 'vigie models add'.
+type addFlags struct{ recipe, file, from, url, to string }
+
+func modelsAddCmd(env *cli.Env) *cobra.Command {
+	var f addFlags
+	cmd := &cobra.Command{
+		Use: "add RECIPE [--from DIR | --file FILE]", Short: "Add the model file of a second encoder, checked",
+		Args: cli.Args(cobra.MaximumNArgs(1), "one recipe"),
+		Long: `RECIPE is a built-in name or a file NAME.json. The recommended one is reid-0095: its
+two files are downloaded from Intel (2.6 MB) or taken from the folder of --from, checked
+by size and SHA-256, and converted for the ONNX Runtime. They go beside dlib's models,
+where 'vigie init', 'vigie join' and 'vigie evaluate faces --recipe' find them. A node
+that exists already changes only when its configuration says so: faces.second.
+
+For other recipes, --file names the ONNX file, which is copied if it is the recipe's.
+'vigie calibrate --recipe' then fits a calibration for dlib and that encoder together.`,
+		Example: `  vigie models add reid-0095
+  vigie models add reid-0095 --from /media/usb/intel
+  vigie models add sface-2021dec --file face_recognition_sface_2021dec.onnx --to /usr/share/vigie/models`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 1 {
+				if f.recipe != "" {
+					return cli.Usagef("name the recipe once: as the argument, or with --recipe")
+				}
+				f.recipe = args[0]
+			}
+			if f.recipe == "" {
+				return cli.Usagef("name the recipe, such as %s; 'vigie models recipes' lists them", models.RecommendedRecipe)
+			}
+			for _, name := range []string{"file", "from", "url"} { // An unset variable in a script must not start a download.
+				if flag := cmd.Flags().Lookup(name); flag.Changed && flag.Value.String() == "" {
+					return cli.Usagef("--%s is empty: give it a value, or leave it out", name)
+				}
+			}
+			return addModel(cmd.Context(), env, f)
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&f.recipe, "recipe", "", "recipe of the encoder, in place of the argument")
+	flags.StringVar(&f.file, "file", "", "the recipe's ONNX file")
+	flags.StringVar(&f.from, "from", "", "folder that holds the publisher's .xml and .bin files")
+	flags.StringVar(&f.url, "url", "", "address of a folder to download those files from (default: the publisher's)")
+	flags.StringVar(&f.to, "to", "", "folder to install into (default: that of dlib's models for reid-0095, else "+secondDir+")")
+	cmd.MarkFlagsMutuallyExclusive("file", "from", "url")
+	return cmd
+}
+
+// addModel installs a recipe's model file, and says what is left to do.
+func addModel(ctx context.Context, env *cli.Env, f addFlags) error {
+	r, err := models.OpenRecipe(f.recipe)
+	if err != nil {
+		return err
+	}
+	recommended := f.recipe == models.RecommendedRecipe
+	if f.to == "" {
+		if f.to, err = defaultFolder(recommended); err != nil {
+			return err
+		}
+	}
+	switch {
+	case f.file != "":
+		err = models.InstallFile(r.File, f.file, f.to)
+	case r.Original == models.Original{}:
+		err = cli.Usagef("name the recipe and the model file: --recipe RECIPE --file FILE")
+	case models.VerifyFile(r.File, filepath.Join(f.to, r.File.Name), "") != nil:
+		err = installOriginal(ctx, env, r, f)
+	}
+	if err != nil {
+		return err
+	}
+	if r.Use == models.UseEvaluation {
+		env.Note("note: %s is for evaluation only: %s", r.ID, r.File.Licence)
+	}
+	if recommended {
+		noteNextSteps(env, f.to)
+	}
+	return env.Say("%s is right. Licence: %s", filepath.Join(f.to, r.File.Name), r.File.Licence)
+}
+
+// defaultFolder returns the folder that a model is installed into without --to.
+func defaultFolder(recommended bool) (string, error) {
+	if !recommended {
+		return secondDir, nil
+	}
+	dir, err := models.FindDir("")
+	if err != nil && os.Getenv(models.EnvDir) == "" {
+		return firstDir, nil // dlib's models are not installed yet, and will go there too.
+	}
+	return dir, err
+}
+
+// installOriginal converts the publisher's files, from a folder or from the web.
+func installOriginal(ctx context.Context, env *cli.Env, r models.Recipe, f addFlags) error {
+	o := r.Original
+	source := models.FolderSource(f.from)
+	if f.from == "" {
+		folder, err := url.Parse(cmp.Or(f.url, o.URL))
+		if err != nil || folder.Scheme != "https" && folder.Scheme != "http" || folder.Host == "" {
+			return cli.Usagef("--url: give an address that begins with https:// or http://; for a folder of this machine use --from")
+		}
+		ctx, cancel := context.WithTimeout(ctx, downloadTimeout)
+		defer cancel()
+		env.Note("downloading from %s", folder.Redacted())
+		source = models.WebSource(ctx, folder)
+	}
+	if err := models.InstallOriginal(r, source, f.to); err != nil {
+		return hint.Wrap(err, "Nothing was installed. It takes the right to write into %s, and %s and %s, unchanged, from %s. "+
+			"Name a folder that holds both with --from DIR.", f.to, o.Graph.Name, o.Weights.Name, o.URL)
+	}
+	return nil
+}
+
+// noteNextSteps says what else a node needs to run the recommended encoder from dir.
+func noteNextSteps(env *cli.Env, dir string) {
+	if err := engine.VerifyRuntime(dir); err != nil {
+		env.Note("note: the encoder needs the ONNX Runtime: %v", err)
+	}
+	if abs, err := filepath.Abs(dir); err == nil {
+		env.Note("note: on a node that exists already, set faces.second.recipe to %q and faces.second.dir to %q, and restart it",
+			models.RecommendedRecipe, abs)
+	}
+}
