@@ -17,7 +17,7 @@ export OPENBLAS_NUM_THREADS := 1
 export GOFLAGS += -trimpath
 E2E = VIGIE_BINARY=$(CURDIR)/bin/vigie $(GO) test ./cmd/vigie/e2e -tags e2e -count=1 -parallel 3
 
-.PHONY: bench-lists var/faces build console release sbom deb test-deb deps models models-recommended models-eval mrz-oracle demo-faces demo test test-unit test-e2e test-long record-release lint test-nodlib test-once test-fuzz test-cgo test-race test-race-cluster test-race-search test-asm test-arm64 test-console bench bench-core bench-faces bench-search bench-morphs bench-recaptures bench-mrz bench-names bench-desk bench-fusion bench-cluster bench-regional bench-security chaos sim sim-short sim-bugs fuzz fuzz-search soak e2e e2e-calibrate calibrate-names generate fmt clean help
+.PHONY: bench-encoder bench-lists var/faces build console release sbom deb test-deb deps models models-recommended models-eval mrz-oracle demo-faces demo test test-unit test-e2e test-long record-release lint test-nodlib test-once test-fuzz test-cgo test-race test-race-cluster test-race-search test-asm test-arm64 test-console bench bench-core bench-faces bench-search bench-morphs bench-recaptures bench-mrz bench-names bench-desk bench-fusion bench-cluster bench-regional bench-security chaos sim sim-short sim-bugs fuzz fuzz-search soak e2e e2e-calibrate calibrate-names generate fmt clean help
 
 help: ## list the targets
 	@grep -hE '^[a-z0-9/-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -180,10 +180,15 @@ LAY_OUT_FACES = rm -rf var/faces && $(GO) run ./benchmarks/cmd/facelayout "$(VIG
 var/faces: ## VIGIE_TESTDATA's photos as var/faces/GROUP/PERSON/PHOTO, which `vigie evaluate faces` and `vigie calibrate` read
 	$(LAY_OUT_FACES)
 
-bench-faces: models ## error rates per group on VIGIE_TESTDATA's photos
+# The benchmarks of faces take Intel's encoder from VIGIE_TESTDATA if it is there, and never download it.
+INTEL = $(VIGIE_TESTDATA)/models/reid-0095
+bench-encoder: models
+	@if [ -d "$(INTEL)" ]; then $(MAKE) --no-print-directory models-recommended FROM="$(INTEL)"; fi
+
+bench-faces: bench-encoder ## error rates per group on VIGIE_TESTDATA's photos
 	@if [ ! -d "$(VIGIE_TESTDATA)/faces" ]; then echo "*** SKIPPED bench-faces: no photos in $(VIGIE_TESTDATA)/faces; set VIGIE_TESTDATA" >&2; exit 0; fi; \
 	$(LAY_OUT_FACES) && \
-	$(GO) run ./benchmarks/cmd/bench -area faces -faces var/faces
+	$(GO) run ./benchmarks/cmd/bench -area faces -faces var/faces $(BENCH)
 
 var/bench/peers: benchmarks/peers/peers.cc | deps
 	@mkdir -p var/bench
@@ -221,11 +226,10 @@ bench-lists: ## export and reading of 100,000 rows against 10,000, and the expor
 	$(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./benchmarks/listbench
 
 bench-fusion: bench-desk
-bench-desk: deps models var/bench/vigie-$(RELEASE) ## travellers at a real node: innocents alerted on, listed persons found, time of a search
+bench-desk: build bench-encoder var/bench/vigie-$(RELEASE) ## travellers at a real node: innocents alerted on, listed persons found, time of a search
 	@if [ ! -d "$(VIGIE_TESTDATA)/faces" ] || [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-desk: no photos or names in $(VIGIE_TESTDATA); set VIGIE_TESTDATA" >&2; exit 0; fi; \
 	$(LAY_OUT_FACES) && \
-	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '$(LDFLAGS)' -o var/bench/vigie-nodlib ./cmd/vigie && \
-	$(GO) run ./benchmarks/cmd/bench -area desk -binary var/bench/vigie-nodlib -release var/bench/vigie-$(RELEASE) \
+	$(GO) run ./benchmarks/cmd/bench -area desk -binary bin/vigie -release var/bench/vigie-$(RELEASE) \
 	  -faces var/faces -names "$(VIGIE_TESTDATA)/names" $(BENCH)
 
 .PHONY: bench-manifest

@@ -21,15 +21,16 @@ type subject struct {
 	mated            bool
 }
 
-// fold is a half of the persons, with a calibration that was fitted without them.
+// fold is a half of the persons, with calibrations that were fitted without them.
 type fold struct {
 	// halves divide the persons again: one half is listed while the other travels.
-	halves      [2][]subject
-	calibration []byte
+	halves [2][]subject
+	// calibrations holds a file for each model of templates.
+	calibrations map[string][]byte
 }
 
 // makeFolds divides the group's persons in two at random, evenly by who has two photos.
-func makeFolds(set *evalfaces.Set, r *rand.Rand) ([2]fold, error) {
+func makeFolds(set *evalfaces.Set, all []encoders, r *rand.Rand) ([2]fold, error) {
 	var folds [2]fold
 	people := subjectsOf(set)
 	if len(people) < 8 {
@@ -42,9 +43,13 @@ func makeFolds(set *evalfaces.Set, r *rand.Rand) ([2]fold, error) {
 		*half = append(*half, s)
 	}
 	for i := range folds {
-		var err error
-		if folds[i].calibration, err = calibrateWithout(set, slices.Concat(folds[i].halves[:]...)); err != nil {
-			return folds, err
+		folds[i].calibrations = map[string][]byte{}
+		for _, e := range all {
+			file, err := calibrateWithout(set, e, slices.Concat(folds[i].halves[:]...))
+			if err != nil {
+				return folds, err
+			}
+			folds[i].calibrations[e.model] = file
 		}
 	}
 	return folds, nil
@@ -76,7 +81,7 @@ func subjectsOf(set *evalfaces.Set) (out []subject) {
 }
 
 // calibrateWithout fits a face calibration on all photos but those of some persons, and gives its file.
-func calibrateWithout(set *evalfaces.Set, unseen []subject) ([]byte, error) {
+func calibrateWithout(set *evalfaces.Set, e encoders, unseen []subject) ([]byte, error) {
 	rest := evalfaces.Set{Model: set.Model}
 	for _, g := range set.Groups {
 		g.Photos = slices.DeleteFunc(slices.Clone(g.Photos), func(p evalfaces.PhotoResult) bool {
@@ -84,7 +89,12 @@ func calibrateWithout(set *evalfaces.Set, unseen []subject) ([]byte, error) {
 		})
 		rest.Groups = append(rest.Groups, g)
 	}
-	in := calibrate.Input{Model: set.Model, Groups: rest.Templates(), Excluded: set.Corrected(), InputSHA256: set.InputSHA256}
+	in := calibrate.Input{Model: e.model, Parts: e.parts, Groups: rest.Templates(), Excluded: set.Corrected(), InputSHA256: set.InputSHA256}
+	for _, g := range in.Groups {
+		for i, s := range g.Samples {
+			g.Samples[i] = s.Values(0, e.dim)
+		}
+	}
 	c, err := calibrate.Fit(in, calibrate.Options{})
 	if err != nil {
 		return nil, fmt.Errorf("desk: calibrate without the travellers: %w", err)

@@ -53,7 +53,7 @@ func MeasureManifest(ctx context.Context, o ManifestOptions) (report *ManifestRe
 	for i := range list {
 		list[i] = s.drawListed()
 	}
-	n, err := startNode(ctx, o.Binary, "")
+	n, err := startNode(ctx, o.Binary, dlibAlone())
 	if err != nil {
 		return nil, err
 	}

@@ -30,7 +30,7 @@ type object = map[string]any
 type node struct {
 	cluster *clustertest.Cluster
 	dir     string
-	model   string
+	faces   encoders
 	// index is that of the last write; searches wait for it.
 	index uint64
 }
@@ -56,16 +56,18 @@ func (l lead) refers(entry string) bool {
 	return false
 }
 
-func startNode(ctx context.Context, binary, model string) (*node, error) {
+func startNode(ctx context.Context, binary string, faces encoders) (*node, error) {
 	dir, err := os.MkdirTemp("", "vigie-desk-")
 	if err != nil {
 		return nil, err
 	}
-	c, err := clustertest.Start(ctx, clustertest.Options{Binary: binary, Dir: dir + "/cluster", Nodes: 1})
+	c, err := clustertest.Start(ctx, clustertest.Options{
+		Binary: binary, Dir: dir + "/cluster", Nodes: 1, Faces: faces.isPair(), ModelsDir: faces.modelsDir,
+	})
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("start %s: %w", binary, err), os.RemoveAll(dir))
 	}
-	return &node{cluster: c, dir: dir, model: model}, nil
+	return &node{cluster: c, dir: dir, faces: faces}, nil
 }
 
 func (n *node) close() error { return errors.Join(n.cluster.Close(), os.RemoveAll(n.dir)) }
@@ -77,8 +79,13 @@ func (n *node) call(ctx context.Context, key, method, path string, in, out any) 
 
 // adoptCalibration puts a face calibration in force and waits until searches go by it.
 func (n *node) adoptCalibration(ctx context.Context, file []byte) error {
-	var want, inForce struct {
+	type versioned struct {
 		Version string `json:"version"`
+	}
+	var want versioned
+	var inForce struct {
+		versioned
+		Second versioned `json:"second"`
 	}
 	if err := json.Unmarshal(file, &want); err != nil {
 		return err
@@ -87,7 +94,11 @@ func (n *node) adoptCalibration(ctx context.Context, file []byte) error {
 	if err := n.call(ctx, admin, "GET", "/v1/calibration", nil, &inForce); err != nil {
 		return err
 	}
-	request := object{"file": file, "previous": inForce.Version, "reason": "fitted without the travellers"}
+	previous, key := inForce.Version, "calibration"
+	if n.faces.isPair() {
+		previous, key = inForce.Second.Version, "calibration_second"
+	}
+	request := object{"file": file, "previous": previous, "reason": "fitted without the travellers"}
 	if err := n.call(ctx, admin, "PUT", "/v1/calibration", request, &object{}); err != nil {
 		return err
 	}
@@ -98,7 +109,7 @@ func (n *node) adoptCalibration(ctx context.Context, file []byte) error {
 			Models map[string]string `json:"models"`
 		}
 		probe := object{"names": []object{{"full": "Specimen"}}, "purpose": "test", "reason": "benchmark"}
-		if err := n.call(ctx, admin, "POST", "/v1/match", probe, &answer); err != nil || answer.Models["calibration"] == want.Version {
+		if err := n.call(ctx, admin, "POST", "/v1/match", probe, &answer); err != nil || answer.Models[key] == want.Version {
 			return err
 		}
 		time.Sleep(50 * time.Millisecond)
@@ -161,7 +172,7 @@ func (n *node) entryOf(p listedPerson) object {
 		e["documents"] = p.documents()
 	}
 	if p.face != nil {
-		e["faces"] = []object{{"template": object{"values": p.face.reference, "model": n.model}}}
+		e["faces"] = []object{{"template": n.faces.template(p.face.reference)}}
 	}
 	return e
 }
@@ -177,7 +188,7 @@ func (n *node) search(ctx context.Context, key string, p papers) (l lead, err er
 		"names": []object{{"full": p.written}}, "birth": object{"date": p.birth}, "nationality": p.nationality, "documents": p.documents(),
 	}
 	if p.face != nil {
-		probe["templates"] = []object{{"values": p.face, "model": n.model}}
+		probe["templates"] = []object{n.faces.template(p.face)}
 	}
 	err = n.call(ctx, key, "POST", "/v1/match", probe, &l)
 	return l, err

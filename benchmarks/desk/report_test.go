@@ -8,12 +8,16 @@ import (
 )
 
 // TestGoalsGoByTheWorstRow: a goal is judged by the worst list that it holds for, and never by the
-// earlier release's rows.
+// rows of the earlier release or of dlib alone.
 func TestGoalsGoByTheWorstRow(t *testing.T) {
 	r := Report{
 		Rows: []Row{
 			{series: series{Names: namesOfficials}, Entries: 200, Innocent: Count{5, 1000}, Year: Count{97, 100}, FalsePapers: Count{60, 100}},
-			{series: series{Names: namesUnfitted}, Entries: 2000, Innocent: Count{13, 1000}, Year: Count{91, 100}},
+			{
+				series: series{Names: namesUnfitted}, Entries: 2000,
+				Innocent: Count{13, 1000}, Year: Count{91, 100}, FalsePapers: Count{90, 100},
+			},
+			{series: series{Names: namesOfficials, Alone: true}, Entries: 2000, Innocent: Count{30, 1000}, FalsePapers: Count{50, 100}},
 			{series: series{Names: namesConcentrated}, Entries: 2000, Innocent: Count{19, 1000}, Year: Count{10, 100}},
 			{series: series{Names: namesOfficials, Release: true}, Entries: 200, Innocent: Count{590, 1000}, FalsePapers: Count{70, 100}},
 		},
@@ -27,6 +31,7 @@ func TestGoalsGoByTheWorstRow(t *testing.T) {
 		"concentrated names, by papers": {0.019, true},
 		"with a year, up to 2,000":      {0.91, true},
 		"under false papers":            {0.1, false},
+		"with a stranger's papers":      {0.6, false},
 		"p50":                           {1.2, true},
 		"p99":                           {2, false},
 	} {

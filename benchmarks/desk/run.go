@@ -18,6 +18,9 @@ type Options struct {
 	// Names is the folder of labelled names, Faces the templates of the test photos.
 	Names string
 	Faces *evalfaces.Set
+	// ModelsDir is the absolute path of the models and the runtime. It is needed if Faces are of the recommended pair of
+	// encoders; Binary must then have the face engine.
+	ModelsDir string
 	// Sizes are the lengths of the list, in rising order.
 	Sizes []int
 	// Splits is how often the persons of the photos are divided anew; each division gives four rounds.
@@ -39,31 +42,42 @@ const (
 	namesConcentrated = "concentrated"
 )
 
-// Run measures everything. It takes about a quarter of an hour on two cores.
+// Run measures everything. It takes about twenty minutes on two cores.
 func Run(ctx context.Context, o Options) (*Report, error) {
 	officials, err := fitnames.ReadOfficials(o.Names)
+	if err != nil {
+		return nil, err
+	}
+	all, err := o.listEncoders()
 	if err != nil {
 		return nil, err
 	}
 	r := rand.New(rand.NewPCG(o.Seed, 0))
 	var folds []fold
 	for range o.Splits {
-		pair, err := makeFolds(o.Faces, r)
+		pair, err := makeFolds(o.Faces, all, r)
 		if err != nil {
 			return nil, err
 		}
 		folds = append(folds, pair[:]...)
 	}
 	report := &Report{Seed: o.Seed, Splits: o.Splits}
+	best := all[len(all)-1]
+	report.Model = best.model
 	for _, run := range []struct {
 		series series
 		names  *fitnames.Region
+		faces  encoders
 	}{
-		{series{Names: namesOfficials}, officials},
-		{series{Names: namesUnfitted}, officials.Unfitted(r)},
-		{series{Names: namesConcentrated}, officials.Concentrated()},
-		{series{Names: namesOfficials, Release: true}, officials},
+		{series{Names: namesOfficials}, officials, best},
+		{series{Names: namesUnfitted}, officials.Unfitted(r), best},
+		{series{Names: namesConcentrated}, officials.Concentrated(), best},
+		{series{Names: namesOfficials, Alone: true}, officials, dlibAlone()},
+		{series{Names: namesOfficials, Release: true}, officials, dlibAlone()},
 	} {
+		if run.series.Alone && !best.isPair() {
+			continue
+		}
 		rows := make([]Row, len(o.Sizes))
 		for i, size := range o.Sizes {
 			rows[i] = Row{series: run.series, Entries: size}
@@ -73,7 +87,7 @@ func Run(ctx context.Context, o Options) (*Report, error) {
 			fold := folds[number/2]
 			// Both releases meet the same list and travellers, since the seed is the round's.
 			round := round{
-				Options: o, release: run.series.Release, calibration: fold.calibration,
+				Options: o, release: run.series.Release, faces: run.faces, calibration: fold.calibrations[run.faces.model],
 				stream:   stream{rand.New(rand.NewPCG(o.Seed, uint64(1+number))), run.names},
 				enrolled: fold.halves[number%2], strangers: fold.halves[1-number%2],
 			}
@@ -95,6 +109,7 @@ type round struct {
 	Options
 	stream
 	release     bool
+	faces       encoders
 	calibration []byte
 	// enrolled lend their faces to entries, those with two photos first; strangers lend theirs to innocent travellers.
 	enrolled, strangers []subject
@@ -110,7 +125,7 @@ func (r *round) measure(ctx context.Context, rows []Row) (err error) {
 	if r.release {
 		binary = r.Release
 	}
-	if r.node, err = startNode(ctx, binary, r.Faces.Model); err != nil {
+	if r.node, err = startNode(ctx, binary, r.faces); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, r.node.close()) }()

@@ -24,7 +24,7 @@ func measureSpeed(ctx context.Context, o Options, s *stream) (speed Speed, err e
 	}
 	var nodes [2]*node
 	for i, binary := range []string{o.Binary, o.Release} {
-		if nodes[i], err = startNode(ctx, binary, o.Faces.Model); err != nil {
+		if nodes[i], err = startNode(ctx, binary, dlibAlone()); err != nil {
 			return speed, err
 		}
 		defer func() { err = errors.Join(err, nodes[i].close()) }()

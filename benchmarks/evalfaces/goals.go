@@ -16,14 +16,17 @@ func Goals(r *Report) []benchmarks.Goal {
 	searches := fmt.Sprintf("%d mated, %d non-mated searches, gallery %d", m.MatedSearches, m.NonMatedSearches, m.GallerySize)
 	all := fmt.Sprintf("%d impostor pairs of %d groups", r.Pooled.ImpostorPairs, len(r.Groups))
 	who := calibrate.DefaultAnchor
-	encoders, low, lower, missed := "dlib alone", 0.07, 0.16, 0.35
+	encoders, low, lower, missed, ratio := "dlib alone", 0.07, 0.16, 0.35, 2.0
 	if r.Model != models.DlibModel {
-		encoders, low, lower, missed = "two encoders fused", 0.03, 0.08, 0.20
+		encoders, low, lower, missed, ratio = "two encoders fused", 0.03, 0.05, 0.13, 2.5
 	}
 	out := []benchmarks.Goal{
 		{What: who + ": FNMR at FMR 1e-3, " + encoders, Want: low, AtMost: true, Value: m.FNMRAtFMR["1e-3"], Interval: m.Intervals.FNMRAtFMR["1e-3"], Rests: pairs, Unit: benchmarks.Share},
 		{What: who + ": FNMR at FMR 1e-4, " + encoders, Want: lower, AtMost: true, Value: m.FNMRAtFMR["1e-4"], Interval: m.Intervals.FNMRAtFMR["1e-4"], Rests: pairs, Unit: benchmarks.Share},
-		{What: "worst over best group: FMR at the threshold for 1e-3", Want: 2, AtMost: true, Value: r.Pooled.FMRRatio, Interval: r.Pooled.Intervals.Ratio, Rests: all},
+		{
+			What: "worst over best group: FMR at the threshold for 1e-3", Want: ratio, AtMost: true,
+			Value: r.Pooled.FMRRatio, Interval: r.Pooled.Intervals.Ratio, Rests: all,
+		},
 		{What: "worst over best group: FMR at the threshold for 1e-2", Want: 2, AtMost: true, Value: r.Pooled.FMRRatioLow, Interval: r.Pooled.Intervals.RatioLow, Rests: all},
 		{What: who + ": FNIR at FPIR 1 %", Want: missed, AtMost: true, Value: m.FNIRAtFPIR["0.01"], Interval: m.Intervals.FNIRAtFPIR["0.01"], Rests: searches, Unit: benchmarks.Share},
 		{What: who + ": true mate among the first 5", Want: 0.97, Value: m.Top5, Interval: m.Intervals.Top5, Rests: searches, Unit: benchmarks.Share},

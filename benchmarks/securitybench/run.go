@@ -86,6 +86,7 @@ func (b *bench) start(ctx context.Context, dir string, nodes int) (*clustertest.
 	c, err := clustertest.Start(ctx, clustertest.Options{
 		Binary: b.Binary, Dir: dir, Nodes: nodes, Faces: b.ModelsDir != "", ModelsDir: b.ModelsDir, Workers: 2,
 		Env: append(os.Environ(), "TMPDIR="+dir+"/tmp"),
+		Set: map[string]string{"faces.second.recipe": ""}, // The planted templates are dlib's.
 	})
 	if err != nil {
 		return nil, fmt.Errorf("start the nodes: %w", err)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"time"
 
 	"vigie/benchmarks"
@@ -25,12 +26,16 @@ func measureDesk(ctx context.Context, f deskFlags) error {
 		return errors.New("give -faces DIR, -names DIR and the earlier program with -release FILE (make bench-desk does)")
 	}
 	machine := benchmarks.ThisMachine(time.Now())
-	set, err := loadTemplates(ctx, f.faceFlags)
+	modelsDir, err := filepath.Abs(f.models) // The nodes have another working directory.
+	if err != nil {
+		return err
+	}
+	set, err := encodeWithInstalled(ctx, f.faceFlags)
 	if err != nil {
 		return err
 	}
 	o := desk.Options{
-		Binary: f.binary, Release: f.release, Names: f.names, Faces: set, Seed: f.seed,
+		Binary: f.binary, Release: f.release, Names: f.names, Faces: set, ModelsDir: modelsDir, Seed: f.seed,
 		Sizes: []int{200, 2000, 20_000}, Splits: 3, Strangers: 840, Listed: 340, SpeedEntries: 100_000, SpeedSearches: 2000,
 		Progress: func(s string) { fmt.Fprintln(os.Stderr, s) },
 	}

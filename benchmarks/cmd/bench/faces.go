@@ -23,11 +23,11 @@ import (
 const degradedPersons = 29
 
 // faceFlags say what is measured and where it goes.
-type faceFlags struct{ photos, models, evalModels, templates, only, out, results string }
+type faceFlags struct{ photos, models, templates, only, out, results string }
 
 // measureFaces evaluates dlib alone on a folder of labelled photos, and with the
-// evaluation encoder beside it where `make models-eval` has installed that. Then each
-// photo goes through both encoders once, and dlib alone is dlib's part of that.
+// recommended encoder beside it where `make models-recommended` has installed that. Then
+// each photo goes through both encoders once, and dlib alone is dlib's part of that.
 func measureFaces(ctx context.Context, f faceFlags) error {
 	second, err := f.second()
 	if err != nil {
@@ -44,36 +44,32 @@ func measureFaces(ctx context.Context, f faceFlags) error {
 		dlib = dlibOf{once}
 	}
 	if f.only != "second" {
-		if err := f.measure(ctx, dlib, "faces", "dlib alone, as shipped"); err != nil {
+		if err := f.measure(ctx, dlib, "faces", "dlib alone"); err != nil {
 			return err
 		}
 	}
 	if second == nil {
 		return nil
 	}
-	return f.measure(ctx, once, "faces-second", "dlib fused with the evaluation encoder")
+	return f.measure(ctx, once, "faces-second", "dlib and "+models.RecommendedRecipe+", as recommended")
 }
 
-// second says how to run the evaluation encoder; nil without it.
+// second says how to run the recommended second encoder; nil if it is not installed.
 func (f faceFlags) second() (*onnx.Options, error) {
 	if f.only == "dlib" {
 		return nil, nil
 	}
-	r, err := models.OpenRecipe(evalRecipe)
+	r, err := models.OpenRecipe(models.RecommendedRecipe)
 	if err != nil {
 		return nil, err
 	}
-	o := onnx.Options{Library: filepath.Join(f.evalModels, "libonnxruntime.so.1"), Model: filepath.Join(f.evalModels, r.File.Name), Recipe: r}
+	o := onnx.Options{Library: filepath.Join(f.models, "libonnxruntime.so.1"), Model: filepath.Join(f.models, r.File.Name), Recipe: r}
 	if _, err := os.Stat(o.Model); err != nil {
-		fmt.Fprintf(os.Stderr, "*** SKIPPED the second encoder: no %s; run make models-eval\n", o.Model)
+		fmt.Fprintf(os.Stderr, "*** SKIPPED the second encoder: no %s; run make models-recommended\n", o.Model)
 		return nil, nil
 	}
 	return &o, nil
 }
-
-// evalRecipe is the encoder of `make models-eval`. Nobody documents what it was
-// trained on.
-const evalRecipe = "faceplugin-0.0.1"
 
 // measure evaluates an engine with its built-in calibration and puts the
 // calibration's own person-disjoint table beside the result.

@@ -32,14 +32,14 @@ func run(ctx context.Context) error {
 	dir := flag.String("faces", "", "for -area faces, search, morphs, recaptures, desk and fusion: DIR/<group>/<person>/<photo>.jpg")
 	portraits := flag.String("portraits", "", "for -area morphs and recaptures: the folder of consented portraits")
 	labelled := flag.String("names", "", "for -area names, desk, manifest and fusion: the folder of labelled names")
-	templates := flag.String("templates", "", "for -area desk and fusion: the folder that vigie evaluate faces --keep-cache left; \"\": the face engine makes them; for -area faces: a private folder that keeps them between runs")
+	templates := flag.String("templates", "", "for -area faces and desk: a private folder that keeps templates between runs; "+
+		"for -area fusion: the folder that vigie evaluate faces --keep-cache left")
 	list := flag.String("list", "", "for -area names-large and names-start: the list, a name a line")
 	peers := flag.String("peers", "", "for -area search: the program of benchmarks/peers; \"\" leaves FAISS and hnswlib out")
 	cache := flag.String("cache", "var/bench", "for -area search: where hnswlib's graphs are kept")
 	big := flag.Bool("big", true, "for -area search: 10 million templates too, where memory allows")
 	only := flag.String("only", "", "for -area search: only the steps whose name contains this, nothing is written; for -area faces: dlib or second; for -area names: accuracy or speed; for -area cluster: of writes, faults, list, idle, edge and profile those, with commas, nothing is written")
 	models := flag.String("models", "var/models", "the face models; \"\" leaves photos out")
-	evalModels := flag.String("eval-models", "var/models-eval", "for -area faces: the folder of make models-eval")
 	portrait := flag.String("portrait", "var/demo-faces/profile-picture-1.jpg", "a JPEG of one face")
 	out := flag.String("out", "benchmarks/out", "folder of the JSON results")
 	results := flag.String("results", "docs/benchmarks", "the folder of the areas' pages, or one Markdown file")
@@ -50,7 +50,7 @@ func run(ctx context.Context) error {
 	seed := flag.Uint64("seed", 2026, "for -area desk and manifest: the seed of lists and travellers")
 	quick := flag.Bool("quick", false, "a short run that only shows that everything works")
 	flag.Parse()
-	photos := faceFlags{photos: *dir, models: *models, evalModels: *evalModels, templates: *templates, only: *only, out: *out, results: *results}
+	photos := faceFlags{photos: *dir, models: *models, templates: *templates, only: *only, out: *out, results: *results}
 	switch *area {
 	case "core":
 	case "faces":
