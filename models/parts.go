@@ -26,6 +26,8 @@ type Part struct {
 	Lambda      float64 `json:"lambda"`
 	Mean        Floats  `json:"mean"`
 	Whitening   Floats  `json:"whitening"`
+	// Within is the recipe's comparison.within. Whitening holds its effect; the number serves to repeat the fit.
+	Within float64 `json:"within,omitempty"`
 }
 
 // maxParts bounds the encoders of a composite template.

@@ -66,6 +66,8 @@ type RecipeComparison struct {
 	// the number of leading whitened dimensions that count.
 	Lambda float64 `json:"lambda"`
 	Keep   int     `json:"keep"`
+	// Within is how strongly both encoders' spaces damp the directions in which photos of one person differ; 0 leaves them.
+	Within float64 `json:"within,omitempty"`
 }
 
 // What a model may be used for. UseEvaluation is for weights whose training data
@@ -185,6 +187,7 @@ func (r Recipe) Check() error {
 		{r.Comparison.Weight > 0 && r.Comparison.Weight < 1, "comparison.weight", "use a share between 0 and 1"},
 		{r.Comparison.Lambda >= 0.01 && r.Comparison.Lambda <= 100, "comparison.lambda", "use 0.01 to 100"},
 		{r.Comparison.Keep >= 16 && r.Comparison.Keep <= r.Output.Dim, "comparison.keep", "use 16 to output.dim"},
+		{r.Comparison.Within >= 0 && r.Comparison.Within <= 10, "comparison.within", "use 0 to 10"},
 	} {
 		if !rule.ok {
 			return fmt.Errorf("recipe: %s: %s", rule.field, rule.wants)

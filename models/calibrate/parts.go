@@ -22,6 +22,8 @@ type Part struct {
 	// Lambda is the share of the mean variance added to every variance; 0 takes
 	// the package's Lambda.
 	Lambda float64
+	// Within is how strongly the differences between photos of one person are damped; 0 leaves them.
+	Within float64
 }
 
 // PartsOf gives the parts that a composite calibration was fitted with, none for
@@ -29,7 +31,7 @@ type Part struct {
 func PartsOf(c *models.Calibration) []Part {
 	var out []Part
 	for _, p := range c.Data().Parts {
-		out = append(out, Part{Model: p.Model, Dim: p.Dim, Keep: p.Keep, Weight: p.Weight, Lambda: p.LambdaShare})
+		out = append(out, Part{Model: p.Model, Dim: p.Dim, Keep: p.Keep, Weight: p.Weight, Lambda: p.LambdaShare, Within: p.Within})
 	}
 	return out
 }
@@ -38,8 +40,8 @@ func PartsOf(c *models.Calibration) []Part {
 func PartsFor(r models.Recipe) []Part {
 	c := r.Comparison
 	return []Part{
-		{Model: models.DlibModel, Dim: models.DlibDim, Weight: 1 - c.Weight},
-		{Model: r.ID, Dim: r.TemplateDim(), Keep: c.Keep, Weight: c.Weight, Lambda: c.Lambda},
+		{Model: models.DlibModel, Dim: models.DlibDim, Weight: 1 - c.Weight, Within: c.Within},
+		{Model: r.ID, Dim: r.TemplateDim(), Keep: c.Keep, Weight: c.Weight, Lambda: c.Lambda, Within: c.Within},
 	}
 }
 
@@ -65,7 +67,7 @@ func (in Input) checkParts(dim int) error {
 	}
 	values, weight := 0, 0.0
 	for _, p := range in.Parts {
-		if p.Dim < 2 || p.Keep < 0 || p.Keep > p.Dim || !(p.Weight > 0) || p.Lambda < 0 {
+		if p.Dim < 2 || p.Keep < 0 || p.Keep > p.Dim || !(p.Weight > 0) || p.Lambda < 0 || p.Within < 0 {
 			return errors.New("a part of the templates is malformed")
 		}
 		values, weight = values+p.Dim, weight+p.Weight
@@ -151,7 +153,7 @@ func (s *space) describe(d *models.CalibrationData, composite bool) {
 	for i, t := range s.transforms {
 		p := s.parts[i]
 		d.Parts = append(d.Parts, models.Part{
-			Model: p.Model, Dim: p.Dim, Keep: p.Keep, Weight: p.Weight,
+			Model: p.Model, Dim: p.Dim, Keep: p.Keep, Weight: p.Weight, Within: p.Within,
 			LambdaShare: p.Lambda, Lambda: t.lambda, Mean: padRows(t.mean, t.dim, p.Dim), Whitening: padRows(t.whitening, t.dim, p.Dim),
 		})
 	}

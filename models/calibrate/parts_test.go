@@ -38,7 +38,7 @@ func TestFitComposite(t *testing.T) {
 		t.Fatalf("format version %d with %d parts of %d values", d.FormatVersion, len(d.Parts), d.Dim)
 	}
 	got := PartsOf(c)
-	if got[0] != (Part{"a", 16, 16, 0.4, Lambda}) || got[1] != (Part{"b", 16, 14, 0.6, 1}) {
+	if got[0] != (Part{"a", 16, 16, 0.4, Lambda, 0}) || got[1] != (Part{"b", 16, 14, 0.6, 1, 0}) {
 		t.Errorf("the file says %+v", got)
 	}
 	s, err := fitSpace(in.Groups, Options{Anchor: DefaultAnchor}.weights(in.Groups), in.spaces(32))

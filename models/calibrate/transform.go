@@ -55,7 +55,10 @@ func fitTransform(groups []Group, weights []float64, part Part, from int) (*tran
 			}
 		}
 	}
-	return t, t.whiten(mat.NewSymDense(dim, sum))
+	if err := t.whiten(mat.NewSymDense(dim, sum)); err != nil || part.Within == 0 {
+		return t, err
+	}
+	return t, t.dampWithin(groups, weights, from, part.Within)
 }
 
 func (t *transform) whiten(cov *mat.SymDense) error {
