@@ -18,9 +18,10 @@ func (r *Report) Markdown() string {
 	}
 	r.writeTable(&b)
 	r.faultTable(&b)
-	r.listTable(&b)
+	r.writeImport(&b)
 	r.idleTable(&b)
 	b.WriteString(benchmarks.Details)
+	r.writeStarts(&b)
 	if len(r.Profile) > 0 {
 		b.WriteString("\nWhere the processor time of a node goes while 64 clients write to the leader (entries with templates), sampled by perf, kernel included. A stack counts where the first of the rules of `benchmarks/clusterbench/profile.go` finds a function of it, so that syncs and TLS count as such wherever they are called from. Left, allocation counts apart, as it does with garbage collection; right, with whoever allocates:\n")
 		profileTable(&b, r.Profile)
@@ -100,12 +101,15 @@ func (r *Report) faultTable(b *strings.Builder) {
 	}
 }
 
-func (r *Report) listTable(b *strings.Builder) {
+func (r *Report) writeImport(b *strings.Builder) {
 	if i := r.Import; i != nil {
-		fmt.Fprintf(b, "\n### Import and start\n\nImport of %d entries with a name and a template each, %d requests of %d at once: "+
+		fmt.Fprintf(b, "\n### Import\n\nImport of %d entries with a name and a template each, %d requests of %d at once: "+
 			"%.0f entries/s, CPU µs an entry %s / %s, the clients %s.\n",
 			i.Entries, importers, batchLines, i.PerSecond, i.Cost.Leader, i.Cost.Follower, i.Cost.Client)
 	}
+}
+
+func (r *Report) writeStarts(b *strings.Builder) {
 	if len(r.Restarts)+len(r.Joins) == 0 {
 		return
 	}

@@ -14,16 +14,15 @@ func (b *Bench) Markdown() string {
 	var s strings.Builder
 	fmt.Fprintf(&s, "Rules %s, threshold %.2f, seed %d. Intervals are the middle 95 %% of %d bootstrap samples of persons, or of families for the region's sets.\n\n", b.Version, b.Threshold, b.Seed, replicates)
 	fmt.Fprintf(&s, "The list of the region's sets has %d entries.\n\n", b.ListSize)
-	s.WriteString("| set | searches | persons or families | recall at 1 | at 10 | candidates at 200 | at the threshold | p50 ms | p99 ms |\n|---|---|---|---|---|---|---|---|---|\n")
-	for _, r := range b.Recalls {
-		fmt.Fprintf(&s, "| %s | %d | %d | %s | %s | %s | %s | %.2f | %.2f |\n", r.Set, r.Queries, r.Clusters, r.At1, r.At10, r.At200, r.Reached, r.Latency.P50, r.Latency.P99)
-	}
+	b.writeRecalls(&s, false)
 	fmt.Fprintf(&s, "\nDifferent surname families linked by the rules: %.2f %% of %d pairs (%d families; by key %.2f %%, by score %.2f %%).\n", 100*b.Links.Linked, b.Links.Pairs, b.Links.Families, 100*b.Links.ByKey, 100*b.Links.ByScore)
 	fmt.Fprintf(&s, "\nLabelled Person pairs (name_bench, %d of which %d match): F1 %s over %d folds, each judged by the others' threshold; %.3f with one threshold on all.\n", b.Pairs.Pairs, b.Pairs.Matches, b.Pairs.F1, folds, b.Pairs.InSample)
 	a := b.Alerts
 	fmt.Fprintf(&s, "\nAlerts at the threshold, against %d OFAC rows: false alerts %s of %d strangers. With %d persons listed besides and asked for as documents may write them (last name first, no middle name, a typing mistake): found %s; precision %s among them and %d strangers for each. What an omitted word costs, and how names in Han and Hangul are met, was chosen on the same strangers.\n",
 		a.ListRows, a.FalseAlerts, a.Strangers, a.Mated, a.Found, a.Precision, strangersPerMated)
-	s.WriteString(benchmarks.Details + "| strange name | candidates | slowest of 5, ms |\n|---|---|---|\n")
+	s.WriteString(benchmarks.Details)
+	b.writeRecalls(&s, true)
+	s.WriteString("\n| strange name | candidates | slowest of 5, ms |\n|---|---|---|\n")
 	for _, r := range b.Strange {
 		fmt.Fprintf(&s, "| %s | %d | %.1f |\n", r.What, r.Found, r.Millis)
 	}
@@ -33,6 +32,27 @@ func (b *Bench) Markdown() string {
 	}
 	s.WriteString("\n")
 	return s.String()
+}
+
+// writeRecalls writes the table of recalls. The summary leaves out times, and the subsets of zones other than the weakest.
+func (b *Bench) writeRecalls(s *strings.Builder, detailed bool) {
+	s.WriteString("| set | searches | persons or families | recall at 1 | at 10 | candidates at 200 | at the threshold |")
+	if detailed {
+		s.WriteString(" p50 ms | p99 ms |\n|---|---")
+	} else {
+		s.WriteString("\n")
+	}
+	s.WriteString("|---|---|---|---|---|---|---|\n")
+	for _, r := range b.Recalls {
+		if !detailed && strings.Contains(r.Set, ": ") && !strings.Contains(r.Set, "Arabic") {
+			continue
+		}
+		fmt.Fprintf(s, "| %s | %d | %d | %s | %s | %s | %s |", r.Set, r.Queries, r.Clusters, r.At1, r.At10, r.At200, r.Reached)
+		if detailed {
+			fmt.Fprintf(s, " %.2f | %.2f |", r.Latency.P50, r.Latency.P99)
+		}
+		s.WriteString("\n")
+	}
 }
 
 // String is the share with its interval.

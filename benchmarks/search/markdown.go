@@ -28,11 +28,10 @@ func (r *Report) Markdown() string {
 	var b strings.Builder
 	b.WriteString(r.Machine.Heading("Results", "make bench-search"))
 	b.WriteString(benchmarks.GoalTable(r.Goals))
-	b.WriteString("\nMedian microseconds per mated query on one core:\n\n| comparison | contender | median | recall at 10 / 1 |\n")
-	b.WriteString("|---|---|---|---|\n")
+	b.WriteString("\nMedian microseconds per mated query on one core:\n\n| comparison | contender | median |\n|---|---|---|\n")
 	for _, row := range r.Rows {
-		if row.Kind == "hit" && row.Threads == 1 {
-			fmt.Fprintf(&b, "| %s | %s | %.1f | %s |\n", row.Name, row.Contender, row.MedianUS, found(row))
+		if row.Kind == "hit" && row.Threads == 1 && (row.Contender == "gallery" || row.Contender == "flat") {
+			fmt.Fprintf(&b, "| %s | %s | %.1f |\n", row.Name, row.Contender, row.MedianUS)
 		}
 	}
 	b.WriteString(benchmarks.Details)
