@@ -18,7 +18,7 @@ import (
 
 // encoder turns pixels into templates, step by step.
 type encoder interface {
-	Scan(p dlib.Pixels, part dlib.Part) (dlib.Hits, error)
+	ScanLevels(p dlib.Pixels, first, end int) (dlib.Hits, error)
 	Align(p dlib.Pixels, box image.Rectangle) (dlib.Aligned, error)
 	Steady(p dlib.Pixels, box image.Rectangle) (dlib.Pixels, error)
 	Embed(chip dlib.Pixels) ([128]float32, error)
@@ -35,8 +35,8 @@ type recogniser interface {
 type Options struct {
 	// ModelDir holds the verified models (models.FindDir).
 	ModelDir string
-	// Workers is the number of photos worked on at once, each with its own
-	// encoder of some 40 MB; default: one for every core.
+	// Workers is the number of photos worked on at once, all with the same
+	// models; default: one for every core.
 	Workers int
 	// Queue is how many photos may wait for a worker; default 16 per worker.
 	// One more is refused with face_engine_overloaded.
@@ -102,7 +102,7 @@ func NewEngine(o Options) (*Engine, error) {
 	return e, nil
 }
 
-// openPool loads the models once and copies what workers can't share.
+// openPool loads the models once, for all workers.
 func openPool(dir string, n int) ([]recogniser, error) {
 	first, err := dlib.Open(dir)
 	if err != nil {
@@ -167,7 +167,7 @@ func (e *Engine) Workers() int { return e.count }
 
 // SelfTest encodes a drawn face on one worker and gives the time of one forward
 // pass. The warning is empty, or one sentence for the operator: the engine is
-// slow (reference BLAS), broken, absent or busy.
+// slow, broken, absent or busy.
 func (e *Engine) SelfTest() (forward time.Duration, warning string) {
 	if e.workers == nil {
 		return 0, dlib.ErrAbsent.Error()

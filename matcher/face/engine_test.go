@@ -260,7 +260,7 @@ type stuck struct {
 	panics  bool
 }
 
-func (s *stuck) Scan(dlib.Pixels, dlib.Part) (h dlib.Hits, err error) {
+func (s *stuck) ScanLevels(dlib.Pixels, int, int) (h dlib.Hits, err error) {
 	s.entered <- struct{}{}
 	<-s.leave
 	if s.panics {

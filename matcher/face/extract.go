@@ -76,6 +76,8 @@ type job struct {
 	engine *Engine
 	bar    bar
 	keep   bool
+	// foregroundOnly allows detection to overlook people far behind one clear face.
+	foregroundOnly bool
 
 	template purpose
 
@@ -114,6 +116,7 @@ func (j *job) run(ctx context.Context, p watchlist.Photo) (err error) {
 			err = errCorrupt(fmt.Errorf("face pipeline panicked with a %s", kind))
 		}
 	}()
+	j.foregroundOnly = p.Face == nil && (j.template == asProbe || j.template == asBoth)
 	j.since = time.Now()
 	j.head, err = j.engine.gate.check(p.Bytes)
 	j.lap(StageGate)
@@ -141,6 +144,11 @@ func (j *job) run(ctx context.Context, p watchlist.Photo) (err error) {
 	}
 	if err != nil {
 		return err
+	}
+	if p.Face == nil {
+		if found, err = j.dropGhosts(worker, found, seen, fine); err != nil {
+			return err
+		}
 	}
 	boxes := turnBack(seen.boxes(found), turn, width, height)
 	i, err := pick(p.Face, boxes)
@@ -213,10 +221,7 @@ func (j *job) encode(ctx context.Context, worker encoder, fine view, box image.R
 	if err != nil || j.template == asVerdict {
 		return err
 	}
-	if err := j.embed(worker, &aligned{Aligned: face, seen: near.Pixels, box: box}); err != nil {
-		return err
-	}
-	if err := j.second(near.Pixels, face.Points); err != nil {
+	if err := j.embedWithAll(worker, &aligned{Aligned: face, seen: near.Pixels, box: box}); err != nil {
 		return err
 	}
 	if err := watchlist.CheckTemplate(j.sample.Template); err != nil {

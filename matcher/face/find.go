@@ -76,7 +76,11 @@ func (j *job) search(ctx context.Context, worker encoder) (found []dlib.Detectio
 	seen = fine
 	seen.rgb = fine.scaled(searchSize, false)
 	j.lap(StageDecode)
-	found, err = j.engine.detect(worker, seen.Pixels)
+	detect := j.engine.detect
+	if j.foregroundOnly {
+		detect = j.engine.detectCoarseToFine
+	}
+	found, err = detect(worker, seen.Pixels)
 	j.lap(StageDetect)
 	found = largestFirst(found)
 	if err != nil || len(found) > 0 && (found[0].Box.Dx() >= surelyAll || seen.long() >= j.head.long()) {

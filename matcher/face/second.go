@@ -12,8 +12,7 @@ import (
 	"vigie/models"
 )
 
-// StageSecond is the second encoder's share of StageTime: chip and encoding of
-// a probe or a reference.
+// StageSecond is how much longer than dlib's the second encoder took, which runs beside it.
 const StageSecond = "face_encode_second"
 
 // second is the optional second encoder. A worker for each of the engine's: a
@@ -87,13 +86,17 @@ func (s *second) encode(p dlib.Pixels, points [5]image.Point, as purpose) (probe
 	return probe, reference, nil
 }
 
-// second appends the second encoder's values to the job's templates.
-func (j *job) second(p dlib.Pixels, points [5]image.Point) error {
+// embedWithAll makes the job's templates. A second encoder runs beside dlib's, and its values are appended.
+func (j *job) embedWithAll(worker encoder, face *aligned) error {
 	s := j.engine.second
 	if s == nil {
-		return nil
+		return j.embed(worker, face)
 	}
-	probe, reference, err := s.encode(p, points, j.template)
+	var probe, reference []float32
+	err := runTogether(func() (err error) {
+		probe, reference, err = s.encode(face.seen, face.Points, j.template)
+		return err
+	}, func() error { return j.embed(worker, face) })
 	j.lap(StageSecond)
 	if err != nil {
 		return err

@@ -26,18 +26,24 @@ type outcome struct {
 	panicked any
 }
 
-// beside runs theirs on the helper and ours in this goroutine at the same time,
-// and waits for both, whatever becomes of them.
+// beside runs theirs on the helper and ours in this goroutine, and gives the helper back.
 func (e *Engine) beside(helper recogniser, theirs func(encoder) error, ours func() error) error {
+	return runTogether(func() error {
+		defer func() { e.workers <- helper }()
+		return theirs(helper)
+	}, ours)
+}
+
+// runTogether runs theirs in another goroutine and ours in this one, and waits for both, whatever becomes of them.
+func runTogether(theirs, ours func() error) error {
 	done := make(chan outcome, 1)
 	go func() {
 		var o outcome
 		defer func() {
 			o.panicked = recover()
-			e.workers <- helper
 			done <- o
 		}()
-		o.err = theirs(helper)
+		o.err = theirs()
 	}()
 	var o outcome
 	err := func() error {
@@ -50,28 +56,23 @@ func (e *Engine) beside(helper recogniser, theirs func(encoder) error, ours func
 	return errors.Join(err, o.err)
 }
 
-// detect finds the faces of a picture, the surest first.
-func (e *Engine) detect(worker encoder, p dlib.Pixels) ([]dlib.Detection, error) {
-	helper, ok := e.idle()
-	if !ok {
-		hits, err := worker.Scan(p, dlib.Whole)
-		if err != nil {
-			return nil, err
+// scanLevels searches the levels of a picture's pyramid from first up to, not including, end, and returns the hits of
+// finer levels first. An idle worker takes the two finest levels, which are as much work as all the others.
+func (e *Engine) scanLevels(worker encoder, p dlib.Pixels, first, end int) ([]dlib.Hits, error) {
+	if middle := min(first+2, end-1); middle > first {
+		if helper, ok := e.idle(); ok {
+			hits := make([]dlib.Hits, 2)
+			return hits, e.beside(helper, func(w encoder) (err error) {
+				hits[0], err = w.ScanLevels(p, first, middle)
+				return err
+			}, func() (err error) {
+				hits[1], err = worker.ScanLevels(p, middle, end)
+				return err
+			})
 		}
-		return dlib.Choose(hits)
 	}
-	var fine, coarse dlib.Hits
-	err := e.beside(helper, func(w encoder) (err error) {
-		fine, err = w.Scan(p, dlib.Fine)
-		return err
-	}, func() (err error) {
-		coarse, err = worker.Scan(p, dlib.Coarse)
-		return err
-	})
-	if err != nil {
-		return nil, err
-	}
-	return dlib.Choose(fine, coarse)
+	hits, err := worker.ScanLevels(p, first, end)
+	return []dlib.Hits{hits}, err
 }
 
 // embed encodes crops of a face: those of the steady chip on another worker if

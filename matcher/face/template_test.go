@@ -73,7 +73,7 @@ func TestFirstEncodingIsGoFaces(t *testing.T) {
 		}
 		s.seen = nil
 		got, _, err := e.Enrol(context.Background(), watchlist.Photo{Bytes: file})
-		if err != nil || len(s.seen) != 4 || s.seen[0] != want[0].Template {
+		if err != nil || len(s.seen) != 4 || !dlib.SameEncoding(s.seen[0], want[0].Template) {
 			t.Errorf("photo %d: the first of %d encodings is not go-face's template, or %v", i, len(s.seen), err)
 			continue
 		}

@@ -60,7 +60,7 @@ func TestWarning(t *testing.T) {
 		want string
 	}{
 		{Report{Forward: 15 * time.Millisecond, BLASThreads: 1}, ""},
-		{Report{Forward: 210 * time.Millisecond}, "reference BLAS"},
+		{Report{Forward: 210 * time.Millisecond}, "slow or emulated"},
 		{Report{Forward: 15 * time.Millisecond, BLASThreads: 2}, "OPENBLAS_NUM_THREADS=1"},
 	} {
 		if got := warning(c.rep); (c.want == "") != (got == "") || !strings.Contains(got, c.want) {

@@ -3,6 +3,7 @@ package dlib
 import (
 	"errors"
 	"image"
+	"math"
 	"time"
 )
 
@@ -26,6 +27,15 @@ const (
 	Fine        // the picture itself and the next smaller one
 	Coarse      // all others
 )
+
+// AllLevels is more levels than any pyramid has.
+const AllLevels = 1 << 20
+
+// FindLevel returns the level of the pyramid whose boxes are nearest to a side, in pixels. Level 0 is the picture itself,
+// with boxes of 73 px, and each further level finds faces that are a fifth larger.
+func FindLevel(side int) int {
+	return int(math.Round(math.Log(max(float64(side)/73, 1)) / math.Log(1.2)))
+}
 
 // Detection is one face that the detector sees.
 type Detection struct {
@@ -64,4 +74,14 @@ type Report struct {
 	BLASThreads int
 	// Warning is empty, or one sentence saying what is wrong and what to do.
 	Warning string
+}
+
+// SameEncoding reports whether two encodings differ by rounding alone: by a Euclidean distance of at most 1e-5, where
+// two photos of one person lie about 0.4 apart.
+func SameEncoding(a, b [128]float32) bool {
+	var squares float64
+	for i := range a {
+		squares += math.Pow(float64(a[i]-b[i]), 2)
+	}
+	return math.Sqrt(squares) <= 1e-5
 }

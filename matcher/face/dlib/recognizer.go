@@ -33,8 +33,8 @@ func Open(dir string) (*Recognizer, error) {
 	return &Recognizer{w: w}, nil
 }
 
-// Another makes one more worker in some milliseconds. It shares r's landmark
-// model, has its own encoder, and lives on when r is closed.
+// Another makes one more worker in some milliseconds. It shares r's
+// models, and lives on when r is closed.
 func (r *Recognizer) Another() (*Recognizer, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -54,24 +54,28 @@ type Hits struct{ raw engine.Hits }
 
 // levels gives the levels of the picture's pyramid that belong to a part.
 func (p Part) levels() (first, end int) {
-	const all = 1 << 20
 	switch p {
 	case Fine:
 		return 0, 2
 	case Coarse:
-		return 2, all
+		return 2, AllLevels
 	}
-	return 0, all
+	return 0, AllLevels
 }
 
 // Scan searches a part of the picture's pyramid.
 func (r *Recognizer) Scan(p Pixels, part Part) (Hits, error) {
+	first, end := part.levels()
+	return r.ScanLevels(p, first, end)
+}
+
+// ScanLevels searches the levels of the picture's pyramid from first up to, not including, end.
+func (r *Recognizer) ScanLevels(p Pixels, first, end int) (Hits, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if err := r.ready(p); err != nil {
 		return Hits{}, err
 	}
-	first, end := part.levels()
 	hits, err := r.w.Scan(p.Pix, p.W, p.H, first, end)
 	if err != nil {
 		return Hits{}, fmt.Errorf("face engine: detect: %w", err)
@@ -79,8 +83,8 @@ func (r *Recognizer) Scan(p Pixels, part Part) (Hits, error) {
 	return Hits{hits}, nil
 }
 
-// Choose gives the faces of a picture whose parts were scanned (Fine and Coarse,
-// in this order, or Whole), the surest first.
+// Choose gives the faces of a picture whose parts were scanned (finer levels
+// first), the surest first.
 func Choose(parts ...Hits) ([]Detection, error) {
 	var all engine.Hits
 	for _, p := range parts {

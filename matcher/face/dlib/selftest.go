@@ -13,14 +13,13 @@ import (
 	"time"
 )
 
-// slowForward is the time above which one encoding is called slow: OpenBLAS
-// needs some 15 ms, reference BLAS 210 ms.
+// slowForward is the time above which one encoding is called slow; an ordinary processor needs about 10 ms.
 const slowForward = 90 * time.Millisecond
 
 // SelfTest encodes the drawn specimen three times and gives the least processor time
 // of a pass through the encoder, so that a busy machine isn't blamed. It fails when
 // the engine does not find the specimen or gives another template the next
-// time; it warns when BLAS is slow or threaded.
+// time; it warns when encoding is slow or BLAS is threaded.
 func (r *Recognizer) SelfTest() (Report, error) {
 	p := pixelsOf(Specimen())
 	rep := Report{Forward: math.MaxInt64}
@@ -60,7 +59,7 @@ func (r *Recognizer) one(p Pixels) (Aligned, error) {
 }
 
 // CheckReference encodes the drawn specimen with go-face and with a Recognizer
-// and fails unless the templates are the same bits. It loads the models of dir
+// and fails unless the templates differ by rounding alone. It loads the models of dir
 // twice, about a second.
 func CheckReference(dir string) error {
 	file, err := encode(Specimen())
@@ -95,7 +94,7 @@ func CheckReference(dir string) error {
 	if err != nil {
 		return err
 	}
-	if len(want) != 1 || want[0].Template != got {
+	if len(want) != 1 || !SameEncoding(want[0].Template, got) {
 		return errors.New("the face engine and go-face give different templates of the specimen")
 	}
 	return nil
@@ -116,7 +115,8 @@ func checkSpecimen(first, again [128]float32) error {
 func warning(rep Report) string {
 	switch {
 	case rep.Forward > slowForward:
-		return fmt.Sprintf("encoding one face takes %d ms instead of about 15: libblas.so.3 is probably reference BLAS; install libopenblas0-pthread and select it by `update-alternatives --config libblas.so.3-x86_64-linux-gnu`", rep.Forward.Milliseconds())
+		return fmt.Sprintf("encoding one face takes %d ms instead of about 10: the processor is slow or emulated; use a faster machine",
+			rep.Forward.Milliseconds())
 	case rep.BLASThreads > 1:
 		return fmt.Sprintf("OpenBLAS runs %d threads beside the face workers; set OPENBLAS_NUM_THREADS=1", rep.BLASThreads)
 	}

@@ -25,6 +25,9 @@ type Hits struct{}
 // Scan fails with ErrAbsent.
 func (*Recognizer) Scan(Pixels, Part) (Hits, error) { return Hits{}, ErrAbsent }
 
+// ScanLevels fails with ErrAbsent.
+func (*Recognizer) ScanLevels(Pixels, int, int) (Hits, error) { return Hits{}, ErrAbsent }
+
 // Choose gives no face: in this build there is never a hit.
 func Choose(...Hits) ([]Detection, error) { return nil, nil }
 

@@ -1,85 +1,114 @@
-// dlib's convolution with its arithmetic unchanged and its copying faster.
+// A convolution layer for the encoder, with normalisation, shortcut and ReLU in one pass.
 //
-// dlib's CPU convolution lays every window of the picture side by side in one
-// matrix, and multiplies it by the filters with BLAS. In Debian's library the
-// laying takes a third of the time of a forward pass, since it looks at the
-// edges for every value. Here the picture is first given its zero margin, so that
-// windows are plain copies. The matrix is the same, float for float, and the same
-// BLAS call multiplies it: the answer is dlib's to the last bit.
+// dlib copies every window of the picture into a matrix, and BLAS then packs that matrix and the filters again for each
+// face. Those copies and the separate passes take as long as the arithmetic. Here the filters are packed once, and the
+// windows are read where they lie.
 #ifndef VIGIE_CONVOLUTION_H
 #define VIGIE_CONVOLUTION_H
 
 #include <algorithm>
 #include <cstring>
-#include <memory>
+#include <vector>
 
 #include <dlib/dnn.h>
 
 namespace vigie {
 
-// convolution_ reads the same files as dlib's con_ and only forwards otherwise.
-template <long outputs, long rows, long cols, int stride, int pad>
-class convolution_ : public dlib::con_<outputs, rows, cols, stride, stride, pad, pad> {
+// feature_map is a square of pixels with all channels of a pixel side by side. A margin of zeros, one pixel wide, lies
+// round it, so that a padded convolution needs no test at the edges.
+struct feature_map {
+	long side = 0, channels = 0;
+	std::vector<float> values;
+
+	void reset(long new_side, long new_channels) {
+		side = new_side;
+		channels = new_channels;
+		values.assign(size_t((side + 2) * (side + 2) * channels), 0.0f);
+	}
+	float *at(long row, long col) { return values.data() + ((row + 1) * (side + 2) + col + 1) * channels; }
+	const float *at(long row, long col) const { return values.data() + ((row + 1) * (side + 2) + col + 1) * channels; }
+};
+
+// convolution is not changed by use, so all workers share it.
+class convolution {
 public:
-	template <typename SUBNET> void forward(const SUBNET &sub, dlib::resizable_tensor &out) {
-		const dlib::tensor &in = sub.get_output();
-		const long depth = in.k() * rows * cols;
-		const long nr = (in.nr() + 2 * pad - rows) / stride + 1, nc = (in.nc() + 2 * pad - cols) / stride + 1;
-		const dlib::tensor &params = this->get_layer_params();
-		const bool biased = !this->bias_is_disabled();
-		if (long(params.size()) != outputs * (depth + (biased ? 1 : 0)) || nr <= 0 || nc <= 0)
-			throw dlib::error("a convolution whose filters do not fit the picture");
-		const auto filters = dlib::mat(params.host(), outputs, depth);
-		const float *biases = params.host() + outputs * depth;
-		out.set_size(in.num_samples(), outputs, nr, nc);
-		dlib::matrix<float> windows;
-		windows.set_size(nr * nc, depth);
-		for (long n = 0; n < in.num_samples(); n++) {
-			lay(in, n, nr, nc, &windows(0, 0));
-			out.set_sample(n, filters * dlib::trans(windows));
-			float *at = out.host() + n * outputs * nr * nc;
-			for (long o = 0; biased && o < outputs; o++)
-				for (const float *end = at + nr * nc; at < end; at++)
-					*at += biases[o];
+	// The constructor takes the weights of one of dlib's con_ layers, and folds the affine layer that follows into them.
+	template <typename con_type>
+	convolution(const con_type &con, const dlib::affine_ &affine)
+		: outputs(con.num_filters()), size(con.nr()), stride(con.stride_y()), padding(con.padding_y()) {
+		const dlib::tensor &params = con.get_layer_params();
+		const long depth = long(params.size()) / outputs - 1;
+		if (con.bias_is_disabled() || outputs % block != 0 || depth % (size * size) != 0 || long(affine.get_gamma().get().size()) != outputs)
+			throw dlib::error("the encoder model has a convolution of an unknown form");
+		inputs = depth / (size * size);
+		const float *filters = params.host(), *gamma = affine.get_gamma().get().host(), *beta = affine.get_beta().get().host();
+		weights.resize(size_t(outputs * depth));
+		for (long o = 0; o < outputs; o++) {
+			biases.push_back(filters[outputs * depth + o] * gamma[o] + beta[o]);
+			for (long k = 0; k < inputs; k++)
+				for (long cell = 0; cell < size * size; cell++)
+					weights[size_t((o / block * depth + cell * inputs + k) * block + o % block)] =
+						filters[o * depth + k * size * size + cell] * gamma[o];
 		}
+	}
+
+	long output_channels() const { return outputs; }
+	long output_side(long input_side) const { return (input_side + 2 * padding - size) / stride + 1; }
+	bool halves() const { return stride == 2; }
+
+	// add_to sets out to max(0, out + the convolution of in). out holds zeros or a block's shortcut, and may be the larger.
+	void add_to(const feature_map &in, feature_map &out) const {
+		const long side = output_side(in.side), pixels = side * side;
+		if (in.channels != inputs || out.channels != outputs || out.side < side)
+			throw dlib::error("the layers of the encoder model do not fit each other");
+		for (long first = 0; first < outputs; first += block)
+			for (long pixel = 0; pixel < pixels; pixel += tile) {
+				const float *from[tile];
+				float *to[tile];
+				for (long i = 0; i < tile; i++) {
+					const long p = std::min(pixel + i, pixels - 1), row = p / side, col = p % side;
+					from[i] = in.at(row * stride - padding, col * stride - padding);
+					to[i] = out.at(row, col) + first;
+				}
+				add_tile(from, (in.side + 2) * inputs, first, to, std::min(tile, pixels - pixel));
+			}
 	}
 
 private:
-	// lay writes a row for every window of sample n: channel by channel, each
-	// row by row.
-	static void lay(const dlib::tensor &in, long n, long nr, long nc, float *to) {
-		const long wide = in.nc() + 2 * pad, high = in.nr() + 2 * pad;
-		const std::unique_ptr<float[]> room(pad > 0 ? new float[size_t(in.k() * high * wide)] : nullptr);
-		const float *from = in.host() + n * in.k() * in.nr() * in.nc();
-		if (pad > 0) {
-			widen(from, in.k(), in.nr(), in.nc(), room.get());
-			from = room.get();
+	// A tile of 6 pixels by 16 outputs keeps its sums in 12 of AVX2's 16 registers.
+	static constexpr long lanes = 8, block = 2 * lanes, tile = 6;
+	typedef float floats __attribute__((vector_size(lanes * sizeof(float)), aligned(sizeof(float)), may_alias));
+
+	// add_tile computes one block of outputs for the windows at from, and adds it to the first count places of to.
+	void add_tile(const float *const *from, long row_length, long first, float *const *to, long count) const {
+		const floats *w = reinterpret_cast<const floats *>(weights.data() + first * size * size * inputs);
+		const floats *bias = reinterpret_cast<const floats *>(biases.data() + first);
+		floats low[tile], high[tile];
+		for (long i = 0; i < tile; i++) {
+			low[i] = bias[0];
+			high[i] = bias[1];
 		}
-		for (long r = 0; r < nr; r++)
-			for (long c = 0; c < nc; c++) {
-				const float *corner = from + r * stride * wide + c * stride;
-				for (long k = 0; k < in.k(); k++, corner += high * wide)
-					for (long y = 0; y < rows; y++, to += cols)
-						std::memcpy(to, corner + y * wide, cols * sizeof(float));
+		for (long row = 0; row < size; row++)
+			for (long k = row * row_length, end = k + size * inputs; k < end; k++, w += 2)
+#pragma GCC unroll 6
+				for (long i = 0; i < tile; i++) {
+					low[i] += from[i][k] * w[0];
+					high[i] += from[i][k] * w[1];
+				}
+#pragma GCC unroll 6
+		for (long i = 0; i < tile; i++)
+			if (i < count) {
+				floats *out = reinterpret_cast<floats *>(to[i]);
+				const floats a = out[0] + low[i], b = out[1] + high[i];
+				out[0] = a > 0 ? a : 0;
+				out[1] = b > 0 ? b : 0;
 			}
 	}
 
-	// widen copies k planes with a margin of zeros round each.
-	static void widen(const float *from, long k, long nr, long nc, float *to) {
-		const long wide = nc + 2 * pad;
-		for (long i = 0; i < k; i++) {
-			to = std::fill_n(to, pad * wide + pad, 0.0f);
-			for (long r = 0; r < nr; r++, from += nc) {
-				to = std::copy_n(from, nc, to);
-				to = std::fill_n(to, r + 1 < nr ? 2 * pad : pad + pad * wide, 0.0f);
-			}
-		}
-	}
+	long inputs, outputs, size, stride, padding;
+	std::vector<float> weights; // by block of outputs, window row, window column, input channel, output of the block
+	std::vector<float> biases;
 };
-
-// convolution is con with dlib's default of padding.
-template <long outputs, long rows, long cols, int stride, typename SUBNET>
-using convolution = dlib::add_layer<convolution_<outputs, rows, cols, stride, stride == 1 ? rows / 2 : 0>, SUBNET>;
 
 } // namespace vigie
 

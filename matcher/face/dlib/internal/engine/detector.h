@@ -2,7 +2,7 @@
 //
 // dlib looks for faces in a pyramid of ever smaller pictures, with five filters
 // in each, and then drops the boxes that overlap a surer one. Here the levels of
-// the pyramid may be searched apart; the calls that do the work are dlib's own.
+// the pyramid may be searched apart; features and filters are dlib's own.
 #ifndef VIGIE_DETECTOR_H
 #define VIGIE_DETECTOR_H
 
@@ -12,6 +12,8 @@
 
 #include <dlib/image_processing.h>
 #include <dlib/image_processing/frontal_face_detector.h>
+
+#include "pyramid.h"
 
 namespace vigie {
 
@@ -49,9 +51,9 @@ public:
 				continue;
 			}
 			if (level == 1)
-				pyramid()(picture, small);
+				shrink(picture, small);
 			else {
-				pyramid()(small, smaller);
+				shrink(small, smaller);
 				swap(small, smaller);
 			}
 			if (level >= first)

@@ -11,9 +11,9 @@
 #include <dlib/image_processing.h>
 
 #include "detector.h"
+#include "encoder.h"
 #include "engine.h"
 #include "landmarks.h"
-#include "network.h"
 
 namespace {
 
@@ -65,7 +65,8 @@ vigie_box to(const dlib::rectangle &r) { return {r.left(), r.top(), r.right(), r
 
 struct vigie_worker {
 	std::shared_ptr<const vigie::landmarks> landmarks; // its calls change nothing
-	vigie::network net;
+	std::shared_ptr<const vigie::encoder> encoder;
+	vigie::encoder::buffers buffers;
 	image picture;
 	image chip;
 	std::vector<vigie::hit> hits;
@@ -79,7 +80,7 @@ int vigie_worker_open(const char *dir, vigie_worker **out, vigie_error *err) {
 		w->landmarks = std::make_shared<const vigie::landmarks>(at + "/shape_predictor_5_face_landmarks.dat");
 		if (w->landmarks->points() != VIGIE_POINTS)
 			throw dlib::error("the landmark model does not give 5 points");
-		dlib::deserialize(at + "/dlib_face_recognition_resnet_model_v1.dat") >> w->net;
+		w->encoder = std::make_shared<const vigie::encoder>(at + "/dlib_face_recognition_resnet_model_v1.dat");
 		*out = w.release();
 	});
 }
@@ -184,11 +185,5 @@ int vigie_steady(vigie_worker *w, const uint8_t *rgb, long width, long height, v
 }
 
 int vigie_embed(vigie_worker *w, const uint8_t *chip, float *out, vigie_error *err) {
-	return guarded(err, [&] {
-		fill(w->chip, chip, VIGIE_CHIP, VIGIE_CHIP);
-		const dlib::matrix<float, 0, 1> &d = w->net(w->chip);
-		if (d.size() != VIGIE_TEMPLATE)
-			throw dlib::error("the encoder does not give 128 values");
-		std::memcpy(out, &d(0), VIGIE_TEMPLATE * sizeof(float));
-	});
+	return guarded(err, [&] { w->encoder->encode(chip, w->buffers, out); });
 }

@@ -32,8 +32,8 @@ typedef struct {
 typedef struct vigie_worker vigie_worker;
 
 // vigie_worker_open loads the landmark and encoder models of dir.
-// vigie_worker_another makes a second worker that shares the landmark model of
-// the first and copies its encoder. Each worker serves one call at a time.
+// vigie_worker_another makes a second worker that shares the models of
+// the first. Each worker serves one call at a time.
 int vigie_worker_open(const char *dir, vigie_worker **out, vigie_error *err);
 int vigie_worker_another(const vigie_worker *first, vigie_worker **out, vigie_error *err);
 void vigie_worker_close(vigie_worker *w);

@@ -52,8 +52,7 @@ func Open(dir string) (*Worker, error) {
 	return w, nil
 }
 
-// Another shares w's landmark model and copies its encoder. It lives on when w is
-// closed.
+// Another shares w's models. It lives on when w is closed.
 func (w *Worker) Another() (*Worker, error) {
 	other := &Worker{}
 	var fault C.vigie_error

@@ -1,0 +1,37 @@
+package face
+
+import "vigie/matcher/face/dlib"
+
+// detect finds all faces of a picture, the surest first.
+func (e *Engine) detect(worker encoder, p dlib.Pixels) ([]dlib.Detection, error) {
+	hits, err := e.scanLevels(worker, p, 0, dlib.AllLevels)
+	if err != nil {
+		return nil, err
+	}
+	return dlib.Choose(hits...)
+}
+
+// detectCoarseToFine is detect for a probe. It looks for large faces first, since the search for small ones is most of the
+// work. If it finds one clear face, it looks for others only down to half its side: smaller ones are of people in the
+// background. In every other case it finds what detect finds.
+func (e *Engine) detectCoarseToFine(worker encoder, p dlib.Pixels) ([]dlib.Detection, error) {
+	var hits []dlib.Hits
+	// The face of a portrait has two fifths of the shorter side, so one round is usually enough.
+	first, end := dlib.FindLevel(min(p.W, p.H)/5), dlib.AllLevels
+	for {
+		finer, err := e.scanLevels(worker, p, first, end)
+		if err != nil {
+			return nil, err
+		}
+		hits = append(finer, hits...)
+		found, err := dlib.Choose(hits...)
+		needed := 0
+		if len(found) == 1 && found[0].Score >= surelyUpright {
+			needed = dlib.FindLevel(found[0].Box.Dx() / 2)
+		}
+		if err != nil || needed >= first {
+			return found, err
+		}
+		first, end = needed, first
+	}
+}

@@ -1,0 +1,120 @@
+// The forward pass of dlib's face recognition ResNet (network.h). It sums in another order than dlib, so its values differ
+// from go-face's by rounding alone.
+#ifndef VIGIE_ENCODER_H
+#define VIGIE_ENCODER_H
+
+#include <algorithm>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "convolution.h"
+#include "engine.h"
+#include "network.h"
+
+namespace vigie {
+
+// encoder is not changed by use, so all workers share it.
+class encoder {
+public:
+	// buffers is the memory that one worker computes in.
+	struct buffers {
+		feature_map current, inner, next;
+	};
+
+	explicit encoder(const std::string &file) {
+		const auto net = std::make_unique<network>();
+		dlib::deserialize(file) >> *net;
+		const auto &input = dlib::input_layer(*net);
+		mean = {input.get_avg_red(), input.get_avg_green(), input.get_avg_blue()};
+		const dlib::affine_ *affine = nullptr;
+		dlib::visit_computational_layers(*net, [&](const auto &layer) { take(layer, affine); });
+		std::reverse(layers.begin(), layers.end()); // dlib visits from the output to the input
+		if (long(projection.size()) != layers.back().output_channels() * VIGIE_TEMPLATE)
+			throw dlib::error("the encoder does not give 128 values");
+	}
+
+	// encode writes the VIGIE_TEMPLATE values of a chip.
+	void encode(const uint8_t *chip, buffers &b, float *out) const {
+		b.current.reset(VIGIE_CHIP, 3);
+		for (long row = 0; row < VIGIE_CHIP; row++)
+			for (float *to = b.current.at(row, 0), *end = to + 3 * VIGIE_CHIP; to < end; to += 3)
+				for (size_t c = 0; c < 3; c++)
+					to[c] = (*chip++ - mean[c]) / 256;
+		convolve(layers[0], b.current, b.inner);
+		pool_max(b.inner, b.current);
+		for (size_t i = 1; i + 1 < layers.size(); i += 2) {
+			convolve(layers[i], b.current, b.inner);
+			if (layers[i].halves()) {
+				pool_mean(b.current, layers[i].output_channels(), b.next);
+				std::swap(b.current, b.next);
+			}
+			// The shortcut comes out of a ReLU, so where it is larger than the convolution it needs no other.
+			layers[i + 1].add_to(b.inner, b.current);
+		}
+		project(b.current, out);
+	}
+
+private:
+	// The overloads of take keep the weights of a layer. An affine layer is visited just before its convolution.
+	template <typename other> void take(const other &, const dlib::affine_ *&) {}
+	void take(const dlib::affine_ &layer, const dlib::affine_ *&affine) { affine = &layer; }
+	template <long n, long rows, long cols, int sy, int sx, int py, int px>
+	void take(const dlib::con_<n, rows, cols, sy, sx, py, px> &layer, const dlib::affine_ *&affine) {
+		layers.emplace_back(layer, *affine);
+	}
+	void take(const dlib::fc_<VIGIE_TEMPLATE, dlib::FC_NO_BIAS> &layer, const dlib::affine_ *&) {
+		projection.assign(layer.get_layer_params().begin(), layer.get_layer_params().end());
+	}
+
+	static void convolve(const convolution &layer, const feature_map &in, feature_map &out) {
+		out.reset(layer.output_side(in.side), layer.output_channels());
+		layer.add_to(in, out);
+	}
+
+	// pool_max takes the maximum of 3 x 3 pixels at every second one. No value of in is negative.
+	static void pool_max(const feature_map &in, feature_map &out) {
+		out.reset((in.side - 3) / 2 + 1, in.channels);
+		pool(in, 3, out, [](float sofar, float v) { return std::max(sofar, v); });
+	}
+
+	// pool_mean takes the mean of 2 x 2 pixels, and fills up with zeros to the number of channels.
+	static void pool_mean(const feature_map &in, long channels, feature_map &out) {
+		if (channels < in.channels)
+			throw dlib::error("the layers of the encoder model do not fit each other");
+		out.reset(in.side / 2, channels);
+		pool(in, 2, out, [](float sofar, float v) { return sofar + v / 4; });
+	}
+
+	template <typename F> static void pool(const feature_map &in, long size, feature_map &out, F combine) {
+		for (long row = 0; row < out.side; row++)
+			for (long col = 0; col < out.side; col++)
+				for (long cell = 0; cell < size * size; cell++) {
+					const float *from = in.at(2 * row + cell / size, 2 * col + cell % size);
+					float *to = out.at(row, col);
+					std::transform(to, to + in.channels, from, to, combine);
+				}
+	}
+
+	// project averages each channel over all pixels, and applies the last, fully connected layer.
+	void project(const feature_map &in, float *out) const {
+		std::fill_n(out, VIGIE_TEMPLATE, 0.0f);
+		for (long c = 0; c < in.channels; c++) {
+			float sum = 0;
+			for (long pixel = 0; pixel < in.side * in.side; pixel++)
+				sum += in.at(pixel / in.side, pixel % in.side)[c];
+			const float average = sum / float(in.side * in.side);
+			for (long i = 0; i < VIGIE_TEMPLATE; i++)
+				out[i] += average * projection[size_t(c * VIGIE_TEMPLATE + i)];
+		}
+	}
+
+	std::vector<float> mean;         // of red, green and blue in training
+	std::vector<convolution> layers; // the first one, then two for each residual block
+	std::vector<float> projection;
+};
+
+} // namespace vigie
+
+#endif
