@@ -8,6 +8,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
+	"vigie/models"
 )
 
 // Options say what to measure and with what.
@@ -103,7 +104,7 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 		return nil, fmt.Errorf("face search: %w", err)
 	}
 	r.Faces = faces
-	b := &bench{Options: opt, report: r}
+	b := &bench{Options: opt, report: r, model: models.DlibModel}
 	for _, phase := range []func(context.Context) error{b.singleWrites, b.queries} {
 		if err := b.onFreshCluster(ctx, 3, phase); err != nil {
 			return nil, err
@@ -111,6 +112,9 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 	}
 	if opt.Portrait != nil {
 		if err := b.onFreshCluster(ctx, 1, b.photoPath); err != nil {
+			return nil, err
+		}
+		if err := b.measurePair(ctx); err != nil {
 			return nil, err
 		}
 		r.Goals = goals(r)
@@ -124,6 +128,8 @@ type bench struct {
 	report  *Report
 	// entries counts what the list holds.
 	entries int
+	// recipe is the nodes' second encoder, "" for none, and model that of their templates.
+	recipe, model string
 }
 
 // onFreshCluster runs a phase on new nodes with an empty list. A node alone has
@@ -136,7 +142,7 @@ func (b *bench) onFreshCluster(ctx context.Context, nodes int, phase func(contex
 	defer os.RemoveAll(dir)
 	b.cluster, err = clustertest.Start(ctx, clustertest.Options{
 		Binary: b.Binary, Dir: dir + "/cluster", Nodes: nodes, Faces: nodes == 1, Workers: 2, ModelsDir: b.ModelsDir,
-		Progress: b.Progress,
+		Set: map[string]string{"faces.second.recipe": b.recipe}, Progress: b.Progress,
 	})
 	if err != nil {
 		return fmt.Errorf("start %d nodes: %w", nodes, err)

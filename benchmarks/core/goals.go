@@ -6,6 +6,7 @@ import "vigie/benchmarks"
 // HTTPS, warm.
 func goals(r *Report) []benchmarks.Goal {
 	p50 := func(p PhotoPass) float64 { return p.Latency.P50 }
+	ratio := func(p PhotoPass) float64 { return p.Ratio }
 	portrait, large := r.passes(0), r.passes(1)
 	most := func(what string, want float64, unit string, values []float64) benchmarks.Goal {
 		return benchmarks.Goal{What: what, Want: want, AtMost: true, Unit: unit}.Judge(values...)
@@ -23,7 +24,8 @@ func goals(r *Report) []benchmarks.Goal {
 	return []benchmarks.Goal{
 		most("512 px portrait to answer, p50", 60, "ms", each(portrait, p50)),
 		most("512 px portrait to answer, p99", 110, "ms", each(portrait, func(p PhotoPass) float64 { return p.Latency.P99 })),
-		most("512 px portrait to answer over go-face alone on the same file, by p50", 1.25, "x", each(portrait, func(p PhotoPass) float64 { return p.Ratio })),
+		most("512 px portrait to answer over go-face alone on the same file, by p50", 0.7, "x", each(portrait, ratio)),
+		most("the same with both encoders", 1, "x", each(r.passes(2), ratio)),
 		most("12-megapixel JPEG to answer, p50", 120, "ms", each(large, p50)),
 		least("12-megapixel JPEG: go-face alone on the same file over ours, by p50", 8, each(large, func(p PhotoPass) float64 { return 1 / p.Ratio })),
 		least("portraits per second, node on two cores over one", 1.7, scaling),

@@ -30,7 +30,11 @@ func (r *Report) Markdown() string {
 	}
 	r.photoTables(&b)
 	b.WriteString(benchmarks.Details)
-	b.WriteString("Durable REST writes (one entry each, acknowledged by the leader after a majority's fsync):\n\n" +
+	b.WriteString("| picture, pass by pass | p50 | p99 | go-face p50 | ratio |\n|---|---|---|---|---|\n")
+	for _, p := range r.PhotoPasses {
+		fmt.Fprintf(&b, "| %s | %.1f | %.1f | %.1f | %.2f |\n", p.What, p.Latency.P50, p.Latency.P99, p.GoFace.P50, p.Ratio)
+	}
+	b.WriteString("\nDurable REST writes (one entry each, acknowledged by the leader after a majority's fsync):\n\n" +
 		"| clients | writes/s | p50 | p99 | failed |\n|---|---|---|---|---|\n")
 	for _, w := range r.Writes {
 		fmt.Fprintf(&b, "| %d | %.0f | %.1f | %.1f | %d |\n", w.Clients, w.PerSecond, w.Latency.P50, w.Latency.P99, w.Failed)
@@ -46,16 +50,12 @@ func (r *Report) Markdown() string {
 	return b.String()
 }
 
-// photoTables gives the goals of the photo path and its passes.
+// photoTables gives the goals of the photo path and its throughput.
 func (r *Report) photoTables(b *strings.Builder) {
 	if len(r.PhotoPasses) == 0 {
 		return
 	}
 	b.WriteString("\n" + benchmarks.GoalTable(r.Goals))
-	b.WriteString("\n| picture, pass by pass | p50 | p99 | go-face p50 | ratio |\n|---|---|---|---|---|\n")
-	for _, p := range r.PhotoPasses {
-		fmt.Fprintf(b, "| %s | %.1f | %.1f | %.1f | %.2f |\n", p.What, p.Latency.P50, p.Latency.P99, p.GoFace.P50, p.Ratio)
-	}
 	b.WriteString("\nPortraits per second, two clients:")
 	for _, rate := range r.Rates {
 		fmt.Fprintf(b, " %.1f on one core, %.1f on two (%.2f x);", rate.OneCore, rate.TwoCores, rate.Ratio)

@@ -10,12 +10,15 @@ import (
 	"image"
 	"image/color"
 	"image/jpeg"
+	"os"
+	"path/filepath"
 	"time"
 
 	"golang.org/x/image/draw"
 
 	"vigie/benchmarks"
 	"vigie/matcher/face/dlib"
+	"vigie/models"
 )
 
 // photo is a picture as it is asked about.
@@ -101,6 +104,39 @@ func (b *bench) photoPath(ctx context.Context) error {
 	if err := b.memory(ctx, photos); err != nil {
 		return err
 	}
+	if err := b.compareWithGoFace(ctx, photos); err != nil {
+		return err
+	}
+	for range b.Passes {
+		b.Progress("photo to answer: one core against two")
+		if err := b.scaling(ctx, photos[0]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// measurePair measures the portrait on a node with the recommended second encoder, if that is installed.
+func (b *bench) measurePair(ctx context.Context) error {
+	recipe, err := models.OpenRecipe(models.RecommendedRecipe)
+	if err != nil {
+		return err
+	}
+	if _, err := os.Stat(filepath.Join(b.ModelsDir, recipe.File.Name)); err != nil {
+		b.Progress("*** SKIPPED both encoders: run make models-recommended")
+		return nil
+	}
+	photos, err := b.pictures()
+	if err != nil {
+		return err
+	}
+	photos[0].what += ", both encoders"
+	b.recipe, b.model = models.RecommendedRecipe, recipe.CompositeModel()
+	return b.onFreshCluster(ctx, 1, func(ctx context.Context) error { return b.compareWithGoFace(ctx, photos[:1]) })
+}
+
+// compareWithGoFace fills the largest list, and times each photo beside go-face.
+func (b *bench) compareWithGoFace(ctx context.Context, photos []photo) error {
 	size := b.ListSizes[len(b.ListSizes)-1]
 	b.Progress(fmt.Sprintf("photo to answer: import %d entries", size))
 	if err := b.fill(ctx, size); err != nil {
@@ -121,12 +157,6 @@ func (b *bench) photoPath(ctx context.Context) error {
 		}
 		all.sum()
 		b.report.Photos = append(b.report.Photos, all)
-	}
-	for range b.Passes {
-		b.Progress("photo to answer: one core against two")
-		if err := b.scaling(ctx, photos[0]); err != nil {
-			return err
-		}
 	}
 	return nil
 }

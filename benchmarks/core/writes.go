@@ -74,11 +74,7 @@ func (b *bench) fill(ctx context.Context, size int) error {
 	if n <= 0 {
 		return nil
 	}
-	cal, err := models.DefaultCalibration()
-	if err != nil {
-		return fmt.Errorf("read the calibration: %w", err)
-	}
-	draw, err := gen.NewTemplates(cal, uint64(size))
+	draw, err := prepareTemplates(b.model, uint64(size))
 	if err != nil {
 		return err
 	}
@@ -92,7 +88,7 @@ func (b *bench) fill(ctx context.Context, size int) error {
 	for at := 0; at < n; at += 256 {
 		var lines []map[string]any
 		for i := at; i < min(at+256, n); i++ {
-			lines = append(lines, map[string]any{"line": i + 1, "entry": harness.MakeEntry(names[i], draw.Draw(), cal.Model())})
+			lines = append(lines, map[string]any{"line": i + 1, "entry": harness.MakeEntry(names[i], draw(), b.model)})
 		}
 		var out struct {
 			Rejected int `json:"rejected"`
@@ -108,4 +104,28 @@ func (b *bench) fill(ctx context.Context, size int) error {
 	b.entries = size
 	b.report.Imports = append(b.report.Imports, Import{Entries: n, Seconds: took, PerSecond: float64(n) / took})
 	return nil
+}
+
+// prepareTemplates returns a function that draws templates of a model, which may be composite.
+func prepareTemplates(model string, seed uint64) (func() []float32, error) {
+	cal, err := models.BuiltinCalibration(model)
+	if err != nil {
+		return nil, fmt.Errorf("read the calibration: %w", err)
+	}
+	parts := make([]*gen.Templates, len(cal.Data().Parts))
+	if len(parts) == 0 {
+		whole, err := gen.NewTemplates(cal, seed)
+		return whole.Draw, err
+	}
+	for i, part := range cal.Data().Parts {
+		if parts[i], err = gen.NewPartTemplates(part, seed+uint64(i)); err != nil {
+			return nil, err
+		}
+	}
+	return func() (template []float32) {
+		for _, part := range parts {
+			template = append(template, part.Draw()...)
+		}
+		return template
+	}, nil
 }

@@ -20,6 +20,11 @@ type Templates struct {
 // NewTemplates prepares draws from the cohort of c.
 func NewTemplates(c *models.Calibration, seed uint64) (*Templates, error) {
 	d := c.Data()
+	return NewPartTemplates(models.Part{Dim: d.Dim, Lambda: d.Lambda, Mean: d.Mean, Whitening: d.Whitening}, seed)
+}
+
+// NewPartTemplates prepares draws of one encoder's part of composite templates.
+func NewPartTemplates(d models.Part, seed uint64) (*Templates, error) {
 	t := &Templates{mean: d.Mean, rnd: rand.New(rand.NewPCG(seed, 0x66616365))}
 	for i := 0; i+d.Dim <= len(d.Whitening); i += d.Dim {
 		row := d.Whitening[i : i+d.Dim]
