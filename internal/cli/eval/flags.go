@@ -57,6 +57,9 @@ func (f secondFlags) options(modelsDir string) (*onnx.Options, error) {
 		return nil, hint.Wrap(fmt.Errorf("%s is not installed: %s is missing", f.recipe, r.File.Name),
 			"Run %s; or name its folder with --recipe-dir.", engine.InstallRecommended)
 	}
+	if err := engine.VerifyRuntime(dir); err != nil {
+		return nil, err
+	}
 	return &onnx.Options{Library: filepath.Join(dir, library.File.Name), Model: filepath.Join(dir, r.File.Name), Recipe: r}, nil
 }
 

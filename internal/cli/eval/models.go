@@ -26,6 +26,10 @@ func modelsListCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "list", Short: "List the model files with licence and digest", Args: cli.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
+			recommended, err := models.OpenRecipe(models.RecommendedRecipe)
+			if err != nil {
+				return err
+			}
 			return env.Emit(models.Manifest(), func(w io.Writer) {
 				cli.Row(w, "FILE", "BYTES", "LICENCE", "SHA-256")
 				for _, f := range models.Manifest() {
@@ -33,6 +37,10 @@ func modelsListCmd(env *cli.Env) *cobra.Command {
 					if cards {
 						fmt.Fprintf(w, "%s\nsource: %s\n\n", f.Card, f.Source)
 					}
+				}
+				if f := recommended.File; cards {
+					fmt.Fprintf(w, "The optional second encoder %s. Licence: %s\n", models.RecommendedRecipe, f.Licence)
+					fmt.Fprintf(w, "%s\nsource: %s\n", f.Card, f.Source)
 				}
 			})
 		},

@@ -3,6 +3,8 @@ package eval
 import (
 	"cmp"
 	"context"
+	"errors"
+	"io/fs"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -124,9 +126,12 @@ func installOriginal(ctx context.Context, env *cli.Env, r models.Recipe, f addFl
 		env.Note("downloading from %s", folder.Redacted())
 		source = models.WebSource(ctx, folder)
 	}
-	if err := models.InstallOriginal(r, source, f.to); err != nil {
-		return hint.Wrap(err, "Nothing was installed. It takes the right to write into %s, and %s and %s, unchanged, from %s. "+
-			"Name a folder that holds both with --from DIR.", f.to, o.Graph.Name, o.Weights.Name, o.URL)
+	err := models.InstallOriginal(r, source, f.to)
+	if _, local := errors.AsType[*fs.PathError](err); local && errors.Is(err, fs.ErrPermission) {
+		return hint.Wrap(err, "Nothing was installed. Run the command as a user who has that right, such as root.")
+	} else if err != nil {
+		return hint.Wrap(err, "Nothing was installed. Fetch %s and %s from %s on any machine, and name their folder with --from DIR.",
+			o.Graph.Name, o.Weights.Name, o.URL)
 	}
 	return nil
 }

@@ -338,7 +338,7 @@ func (d *doctor) recommendSecond(check string, c config.Faces) {
 	const name, alone = models.RecommendedRecipe, "faces are compared by dlib alone, which misses about twice as many listed persons"
 	dir, err := engine.FindRecommended(c.ModelsDir)
 	if err != nil {
-		d.warn(check, fmt.Sprintf("%v; then run 'vigie doctor' again", err), "%s as with %s, which is not installed", alone, name)
+		d.warn(check, fmt.Sprintf("%v; then run 'vigie doctor' again", err), "%s as with %s, which is not ready to run", alone, name)
 		return
 	}
 	d.warn(check, fmt.Sprintf("set faces.second.recipe to %q and faces.second.dir to %q, and restart the node", name, dir),

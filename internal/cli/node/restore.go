@@ -46,6 +46,7 @@ type restoreOutput struct {
 
 	created     bool // created reports that a configuration with default values was written.
 	contextFlag string
+	faces       config.Faces
 }
 
 // RestoreCmd returns the command 'vigie restore'.
@@ -99,7 +100,7 @@ func runRestore(ctx context.Context, env *cli.Env, file, identity, reason string
 		return nil, err
 	}
 	if out, err = restoreInto(ctx, env, c, a, reason); out != nil {
-		out.created = created
+		out.created, out.faces = created, c.Faces
 	} else if created {
 		os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
 	}
@@ -148,6 +149,7 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 	cli.Fieldf(w, "restored", "%d entries, as of index %d of cluster %s, %s", out.Entries, out.Index, out.FromCluster, cli.FormatTime(asOf))
 	cli.Row(w, "new cluster", out.ClusterID, "keep the nodes of the old one switched off")
 	cli.Row(w, "data", out.DataDir)
+	writeEncoders(w, out.faces)
 	writeAccessFiles(w, out.CAFile, "give it to clients: the old one is not trusted any more", out.CAFingerprint, out.ContextFile)
 	cli.Row(w, "")
 	cli.Row(w, "Next:")
