@@ -18,16 +18,6 @@ type encoders struct {
 // dlibAlone returns the encoders of a node without a second one.
 func dlibAlone() encoders { return encoders{model: models.DlibModel, dim: models.DlibDim} }
 
-// listEncoders returns the encoders that the templates allow: dlib alone, and then the recommended pair if they are its.
-func (o Options) listEncoders() ([]encoders, error) {
-	r, err := models.OpenRecipe(models.RecommendedRecipe)
-	if err != nil || o.Faces.Model != r.CompositeModel() {
-		return []encoders{dlibAlone()}, err
-	}
-	pair := encoders{model: r.CompositeModel(), dim: models.DlibDim + r.TemplateDim(), parts: calibrate.PartsFor(r), modelsDir: o.ModelsDir}
-	return []encoders{dlibAlone(), pair}, nil
-}
-
 // isPair reports whether there is a second encoder.
 func (e encoders) isPair() bool { return len(e.parts) > 0 }
 

@@ -21,16 +21,15 @@ type subject struct {
 	mated            bool
 }
 
-// fold is a half of the persons, with calibrations that were fitted without them.
+// fold is a half of the persons, with a calibration that was fitted without them.
 type fold struct {
 	// halves divide the persons again: one half is listed while the other travels.
-	halves [2][]subject
-	// calibrations holds a file for each model of templates.
-	calibrations map[string][]byte
+	halves      [2][]subject
+	calibration []byte
 }
 
 // makeFolds divides the group's persons in two at random, evenly by who has two photos.
-func makeFolds(set *evalfaces.Set, all []encoders, r *rand.Rand) ([2]fold, error) {
+func makeFolds(set *evalfaces.Set, e encoders, r *rand.Rand) ([2]fold, error) {
 	var folds [2]fold
 	people := subjectsOf(set)
 	if len(people) < 8 {
@@ -43,14 +42,22 @@ func makeFolds(set *evalfaces.Set, all []encoders, r *rand.Rand) ([2]fold, error
 		*half = append(*half, s)
 	}
 	for i := range folds {
-		folds[i].calibrations = map[string][]byte{}
-		for _, e := range all {
-			file, err := calibrateWithout(set, e, slices.Concat(folds[i].halves[:]...))
-			if err != nil {
-				return folds, err
-			}
-			folds[i].calibrations[e.model] = file
+		var err error
+		if folds[i].calibration, err = calibrateWithout(set, e, slices.Concat(folds[i].halves[:]...)); err != nil {
+			return folds, err
 		}
+	}
+	return folds, nil
+}
+
+// makeSplits divides the persons anew for every split, and returns the folds of all.
+func (o Options) makeSplits(e encoders, r *rand.Rand) (folds []fold, err error) {
+	for range o.Splits {
+		two, err := makeFolds(o.Faces, e, r)
+		if err != nil {
+			return nil, err
+		}
+		folds = append(folds, two[:]...)
 	}
 	return folds, nil
 }

@@ -10,8 +10,6 @@ import (
 // Report is what Run measured.
 type Report struct {
 	Seed uint64 `json:"seed"`
-	// Model names the templates of the rows that are neither of dlib alone nor of the earlier release.
-	Model string `json:"model"`
 	// Splits is as in Options. Each face, and each person with two photos, takes part once in each.
 	Splits int   `json:"splits"`
 	Rows   []Row `json:"rows"`
@@ -22,16 +20,11 @@ type Report struct {
 type series struct {
 	Names   string `json:"names"`
 	Release bool   `json:"release,omitempty"`
-	// Alone marks the rows of dlib alone in a run that measures a pair of encoders.
-	Alone bool `json:"dlib_alone,omitempty"`
 }
 
 func (s series) String() string {
 	if s.Release {
 		return s.Names + ", earlier release"
-	}
-	if s.Alone {
-		return s.Names + ", dlib alone"
 	}
 	return s.Names
 }
@@ -92,7 +85,6 @@ func (r *Report) Goals() []benchmarks.Goal {
 	fullDate := func(row Row) (Count, int) { return row.FullDate, row.FullDate.Of }
 	year := func(row Row) (Count, int) { return row.Year, row.Year.Of }
 	photo := func(row Row) (Count, int) { return row.Photo, r.persons(row.Photo.Of) }
-	falsePapers := func(row Row) (Count, int) { return row.FalsePapers, r.persons(row.FalsePapers.Of) }
 	atMost := func(what string, want float64) benchmarks.Goal {
 		return benchmarks.Goal{What: what, Want: want, AtMost: true, Unit: benchmarks.Share}
 	}
@@ -112,7 +104,6 @@ func (r *Report) Goals() []benchmarks.Goal {
 		r.judge(atLeast("found, entry with a year, up to 2,000 entries", 0.90), short, year),
 		r.judge(atLeast("found, entry with a year, 20,000 entries", 0.90), long, year),
 		r.judge(atLeast("found, photo on both sides", 0.96), usual, photo),
-		r.judge(atLeast("found by face, with a stranger's papers", 0.85), usual, falsePapers),
 		r.judgeFalsePapers(atMost("under false papers, points fewer found than by the earlier release", 0.04)),
 		slower("p50", r.Speed.Now.P50, r.Speed.Release.P50),
 		slower("p99", r.Speed.Now.P99, r.Speed.Release.P99),
@@ -123,7 +114,7 @@ func (r *Report) Goals() []benchmarks.Goal {
 func (r *Report) judge(g benchmarks.Goal, keep func(Row) bool, pick func(Row) (Count, int)) benchmarks.Goal {
 	for _, row := range r.Rows {
 		count, trials := pick(row)
-		if row.Release || row.Alone || !keep(row) || g.Value != nil && (count.rate() > *g.Value) != g.AtMost {
+		if row.Release || !keep(row) || g.Value != nil && (count.rate() > *g.Value) != g.AtMost {
 			continue
 		}
 		g = g.Judge(count.rate())
@@ -141,8 +132,7 @@ func (r *Report) judgeFalsePapers(g benchmarks.Goal) benchmarks.Goal {
 			}
 			if loss := before.FalsePapers.rate() - now.FalsePapers.rate(); g.Value == nil || loss > *g.Value {
 				g = g.Judge(loss)
-				g.Rests = fmt.Sprintf("%d against %d of %d; %s, %d entries",
-					now.FalsePapers.N, before.FalsePapers.N, now.FalsePapers.Of, now.series, now.Entries)
+				g.Rests = fmt.Sprintf("%d against %d of %d; %d entries", now.FalsePapers.N, before.FalsePapers.N, now.FalsePapers.Of, now.Entries)
 			}
 		}
 	}
@@ -152,7 +142,7 @@ func (r *Report) judgeFalsePapers(g benchmarks.Goal) benchmarks.Goal {
 // Markdown gives the tables with their method.
 func (r *Report) Markdown() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "Per cent, the 95 %% interval, and the counts. Faces are compared by `%s` unless a row says otherwise.\n\n", r.Model)
+	b.WriteString("Per cent, the 95 % interval, and the counts.\n\n")
 	b.WriteString("| names | entries | innocents alerted on, by papers | with a photo too |\n|---|---|---|---|\n")
 	for _, row := range r.Rows {
 		fmt.Fprintf(&b, "| %s | %d | %s | %s |\n", row.series, row.Entries,

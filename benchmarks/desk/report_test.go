@@ -8,16 +8,12 @@ import (
 )
 
 // TestGoalsGoByTheWorstRow: a goal is judged by the worst list that it holds for, and never by the
-// rows of the earlier release or of dlib alone.
+// earlier release's rows.
 func TestGoalsGoByTheWorstRow(t *testing.T) {
 	r := Report{
 		Rows: []Row{
 			{series: series{Names: namesOfficials}, Entries: 200, Innocent: Count{5, 1000}, Year: Count{97, 100}, FalsePapers: Count{60, 100}},
-			{
-				series: series{Names: namesUnfitted}, Entries: 2000,
-				Innocent: Count{13, 1000}, Year: Count{91, 100}, FalsePapers: Count{90, 100},
-			},
-			{series: series{Names: namesOfficials, Alone: true}, Entries: 2000, Innocent: Count{30, 1000}, FalsePapers: Count{50, 100}},
+			{series: series{Names: namesUnfitted}, Entries: 2000, Innocent: Count{13, 1000}, Year: Count{91, 100}},
 			{series: series{Names: namesConcentrated}, Entries: 2000, Innocent: Count{19, 1000}, Year: Count{10, 100}},
 			{series: series{Names: namesOfficials, Release: true}, Entries: 200, Innocent: Count{590, 1000}, FalsePapers: Count{70, 100}},
 		},
@@ -31,7 +27,6 @@ func TestGoalsGoByTheWorstRow(t *testing.T) {
 		"concentrated names, by papers": {0.019, true},
 		"with a year, up to 2,000":      {0.91, true},
 		"under false papers":            {0.1, false},
-		"with a stranger's papers":      {0.6, false},
 		"p50":                           {1.2, true},
 		"p99":                           {2, false},
 	} {
@@ -47,5 +42,22 @@ func TestGoalsGoByTheWorstRow(t *testing.T) {
 		if found != 1 {
 			t.Errorf("%d goals about %q", found, what)
 		}
+	}
+}
+
+// TestPairGoals: the pair of encoders is judged by its worst list, and intervals count each person once.
+func TestPairGoals(t *testing.T) {
+	r := PairReport{Report{Splits: 3, Rows: []Row{
+		{Entries: 200, InnocentWithPhoto: Count{11, 1000}, Photo: Count{300, 300}, FalsePapers: Count{285, 300}},
+		{Entries: 2000, InnocentWithPhoto: Count{9, 1000}, Photo: Count{297, 300}, FalsePapers: Count{252, 300}},
+	}}}
+	goals := r.Goals()
+	for i, want := range []float64{0.011, 0.99, 0.84} {
+		if g := goals[i]; *g.Value != want || g.Reached != (i < 2) {
+			t.Errorf("%s: %v, reached %v", g.What, *g.Value, g.Reached)
+		}
+	}
+	if low, _ := benchmarks.WilsonInterval(0.84, 100); goals[2].Interval[0] != low {
+		t.Errorf("the interval is %v", *goals[2].Interval)
 	}
 }

@@ -18,8 +18,7 @@ type Options struct {
 	// Names is the folder of labelled names, Faces the templates of the test photos.
 	Names string
 	Faces *evalfaces.Set
-	// ModelsDir is the absolute path of the models and the runtime. It is needed if Faces are of the recommended pair of
-	// encoders; Binary must then have the face engine.
+	// ModelsDir is the absolute path of the models and the runtime, for RunPair.
 	ModelsDir string
 	// Sizes are the lengths of the list, in rising order.
 	Sizes []int
@@ -42,58 +41,30 @@ const (
 	namesConcentrated = "concentrated"
 )
 
-// Run measures everything. It takes about twenty minutes on two cores.
+// Run measures everything with dlib alone. It takes about a quarter of an hour on two cores.
 func Run(ctx context.Context, o Options) (*Report, error) {
 	officials, err := fitnames.ReadOfficials(o.Names)
 	if err != nil {
 		return nil, err
 	}
-	all, err := o.listEncoders()
+	r := rand.New(rand.NewPCG(o.Seed, 0))
+	folds, err := o.makeSplits(dlibAlone(), r)
 	if err != nil {
 		return nil, err
 	}
-	r := rand.New(rand.NewPCG(o.Seed, 0))
-	var folds []fold
-	for range o.Splits {
-		pair, err := makeFolds(o.Faces, all, r)
-		if err != nil {
-			return nil, err
-		}
-		folds = append(folds, pair[:]...)
-	}
 	report := &Report{Seed: o.Seed, Splits: o.Splits}
-	best := all[len(all)-1]
-	report.Model = best.model
 	for _, run := range []struct {
 		series series
 		names  *fitnames.Region
-		faces  encoders
 	}{
-		{series{Names: namesOfficials}, officials, best},
-		{series{Names: namesUnfitted}, officials.Unfitted(r), best},
-		{series{Names: namesConcentrated}, officials.Concentrated(), best},
-		{series{Names: namesOfficials, Alone: true}, officials, dlibAlone()},
-		{series{Names: namesOfficials, Release: true}, officials, dlibAlone()},
+		{series{Names: namesOfficials}, officials},
+		{series{Names: namesUnfitted}, officials.Unfitted(r)},
+		{series{Names: namesConcentrated}, officials.Concentrated()},
+		{series{Names: namesOfficials, Release: true}, officials},
 	} {
-		if run.series.Alone && !best.isPair() {
-			continue
-		}
-		rows := make([]Row, len(o.Sizes))
-		for i, size := range o.Sizes {
-			rows[i] = Row{series: run.series, Entries: size}
-		}
-		for number := range 2 * len(folds) {
-			o.Progress(fmt.Sprintf("%s, round %d of %d", run.series, number+1, 2*len(folds)))
-			fold := folds[number/2]
-			// Both releases meet the same list and travellers, since the seed is the round's.
-			round := round{
-				Options: o, release: run.series.Release, faces: run.faces, calibration: fold.calibrations[run.faces.model],
-				stream:   stream{rand.New(rand.NewPCG(o.Seed, uint64(1+number))), run.names},
-				enrolled: fold.halves[number%2], strangers: fold.halves[1-number%2],
-			}
-			if err := round.measure(ctx, rows); err != nil {
-				return nil, fmt.Errorf("desk: %s: %w", run.series, err)
-			}
+		rows, err := o.measureSeries(ctx, run.series, run.names, dlibAlone(), folds)
+		if err != nil {
+			return nil, err
 		}
 		report.Rows = append(report.Rows, rows...)
 	}
@@ -102,6 +73,28 @@ func Run(ctx context.Context, o Options) (*Report, error) {
 		return nil, fmt.Errorf("desk: speed: %w", err)
 	}
 	return report, nil
+}
+
+// measureSeries runs two rounds on every fold, and returns a row for each length of the list.
+func (o Options) measureSeries(ctx context.Context, s series, names *fitnames.Region, faces encoders, folds []fold) ([]Row, error) {
+	rows := make([]Row, len(o.Sizes))
+	for i, size := range o.Sizes {
+		rows[i] = Row{series: s, Entries: size}
+	}
+	for number := range 2 * len(folds) {
+		o.Progress(fmt.Sprintf("%s, round %d of %d", s, number+1, 2*len(folds)))
+		fold := folds[number/2]
+		// All releases and encoders meet the same list and travellers, since the seed is the round's.
+		round := round{
+			Options: o, release: s.Release, faces: faces, calibration: fold.calibration,
+			stream:   stream{rand.New(rand.NewPCG(o.Seed, uint64(1+number))), names},
+			enrolled: fold.halves[number%2], strangers: fold.halves[1-number%2],
+		}
+		if err := round.measure(ctx, rows); err != nil {
+			return nil, fmt.Errorf("desk: %s: %w", s, err)
+		}
+	}
+	return rows, nil
 }
 
 // round is one node with a growing list.

@@ -10,6 +10,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/desk"
+	"vigie/models"
 )
 
 // deskFlags are the flags of -area desk.
@@ -42,14 +43,37 @@ func measureDesk(ctx context.Context, f deskFlags) error {
 	if f.quick {
 		o.Sizes, o.Splits, o.Strangers, o.Listed, o.SpeedEntries, o.SpeedSearches = []int{200, 2000}, 1, 250, 100, 2000, 100
 	}
+	if set.Model != models.DlibModel {
+		if err := measureDeskPair(ctx, f, o, machine); err != nil {
+			return err
+		}
+	}
+	if f.only == "second" {
+		return nil
+	}
 	report, err := desk.Run(ctx, o)
 	if err != nil {
 		return err
 	}
-	text := machine.Heading("Results", "make bench-desk") + benchmarks.GoalTable(report.Goals()) + "\n" + report.Markdown()
+	text := machine.Heading("dlib alone", "make bench-desk") + benchmarks.GoalTable(report.Goals()) + "\n" + report.Markdown()
 	fmt.Println(text)
 	if f.quick {
 		return nil
 	}
 	return record(f.out, f.results, "desk", report, text)
+}
+
+// measureDeskPair measures the desk with dlib and the recommended second encoder.
+func measureDeskPair(ctx context.Context, f deskFlags, o desk.Options, machine benchmarks.Machine) error {
+	report, err := desk.RunPair(ctx, o)
+	if err != nil {
+		return err
+	}
+	heading := machine.Heading("dlib and "+models.RecommendedRecipe+", as recommended", "make bench-desk")
+	text := heading + benchmarks.GoalTable(report.Goals()) + "\n" + report.Markdown()
+	fmt.Println(text)
+	if f.quick {
+		return nil
+	}
+	return record(f.out, f.results, "desk-second", report, text)
 }

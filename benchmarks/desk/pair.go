@@ -1,0 +1,69 @@
+package desk
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+
+	"vigie/benchmarks"
+	"vigie/benchmarks/fitnames"
+	"vigie/models"
+	"vigie/models/calibrate"
+)
+
+// PairReport is what RunPair measured. It has no Speed.
+type PairReport struct{ Report }
+
+// RunPair sends the travellers that Run draws from the officials' names to nodes with dlib and the recommended second
+// encoder. Faces must hold templates of both, and Binary must have the face engine.
+func RunPair(ctx context.Context, o Options) (*PairReport, error) {
+	officials, err := fitnames.ReadOfficials(o.Names)
+	if err != nil {
+		return nil, err
+	}
+	r, err := models.OpenRecipe(models.RecommendedRecipe)
+	if err != nil {
+		return nil, err
+	}
+	pair := encoders{model: r.CompositeModel(), dim: models.DlibDim + r.TemplateDim(), parts: calibrate.PartsFor(r), modelsDir: o.ModelsDir}
+	if o.Faces.Model != pair.model {
+		return nil, fmt.Errorf("desk: the templates are of %s, not of %s", o.Faces.Model, pair.model)
+	}
+	folds, err := o.makeSplits(pair, rand.New(rand.NewPCG(o.Seed, 0)))
+	if err != nil {
+		return nil, err
+	}
+	rows, err := o.measureSeries(ctx, series{Names: namesOfficials}, officials, pair, folds)
+	if err != nil {
+		return nil, err
+	}
+	return &PairReport{Report{Seed: o.Seed, Splits: o.Splits, Rows: rows}}, nil
+}
+
+// Goals judges the bounds that depend on faces, each by the worst length of the list.
+func (r *PairReport) Goals() []benchmarks.Goal {
+	all := func(Row) bool { return true }
+	withPhoto := func(row Row) (Count, int) { return row.InnocentWithPhoto, r.persons(row.StrangerFaces) }
+	photo := func(row Row) (Count, int) { return row.Photo, r.persons(row.Photo.Of) }
+	falsePapers := func(row Row) (Count, int) { return row.FalsePapers, r.persons(row.FalsePapers.Of) }
+	const share = benchmarks.Share
+	return []benchmarks.Goal{
+		r.judge(benchmarks.Goal{What: "innocents alerted on, with a photo too", Want: 0.012, AtMost: true, Unit: share}, all, withPhoto),
+		r.judge(benchmarks.Goal{What: "found, photo on both sides", Want: 0.96, Unit: share}, all, photo),
+		r.judge(benchmarks.Goal{What: "found under false papers", Want: 0.85, Unit: share}, all, falsePapers),
+	}
+}
+
+// Markdown gives the table of the travellers who show a face.
+func (r *PairReport) Markdown() string {
+	var b strings.Builder
+	b.WriteString("| entries | innocents alerted on, with a photo too | found: photo on both sides | under false papers |\n")
+	b.WriteString("|---|---|---|---|\n")
+	for _, row := range r.Rows {
+		mated := r.persons(row.Photo.Of)
+		fmt.Fprintf(&b, "| %d | %s | %s | %s |\n", row.Entries,
+			row.InnocentWithPhoto.cell(r.persons(row.StrangerFaces)), row.Photo.cell(mated), row.FalsePapers.cell(mated))
+	}
+	return b.String()
+}
