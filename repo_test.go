@@ -43,7 +43,11 @@ var soleImporters = []struct {
 	{"github.com/blevesearch/", []string{"index/text"}, "bleve serves the search by text, and nothing on the way of a match (ADR 0013)"},
 	{"github.com/Kagami/go-face", []string{"matcher/face/dlib"}, "the only C++ on untrusted pixels"},
 	{"github.com/yalue/onnxruntime_go", []string{"matcher/face/onnx"}, "the runtime's library is loaded in one place"},
-	{"C", []string{"matcher/face/dlib", "matcher/face/jp2"}, "everything else builds without cgo"},
+	{
+		"C",
+		[]string{"matcher/face/dlib", "matcher/face/jp2", "matcher/face/heif", "matcher/face/pdf", "matcher/face/rows"},
+		"everything else builds without cgo",
+	},
 	{"github.com/labstack/echo", []string{"api"}, "the move to echo v5 stays a one-package change"},
 	{"github.com/hashicorp/raft", []string{"cluster", "benchmarks/bareraft"}, "consensus stays in the cluster; a benchmark holds it against raft alone"},
 	{"github.com/spf13/cobra", []string{"internal/cli", "cmd/vigie"}, "server code has no command line"},

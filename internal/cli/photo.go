@@ -6,11 +6,16 @@ import (
 	"errors"
 	"fmt"
 	"image"
+	"net/http"
 	"os"
+	"slices"
 
 	"vigie/api/client"
 	"vigie/internal/hint"
 	"vigie/matcher/face"
+	"vigie/matcher/face/heif"
+	"vigie/matcher/face/jp2"
+	"vigie/watchlist"
 )
 
 // The most bytes that the photos of one request may have together. Every release accepts 24 MiB as a form and 8 MiB as
@@ -22,7 +27,7 @@ const (
 
 // FitPhotos shrinks photos in place until together they have at most room bytes. Two photos from a phone may exceed a
 // JSON request. Photos within their share of room stay as they are.
-func FitPhotos(ctx context.Context, photos [][]byte, room int) error {
+func FitPhotos(ctx context.Context, c *client.Client, photos [][]byte, room int) error {
 	for _, long := range ShrinkSizes {
 		total := 0
 		for _, b := range photos {
@@ -35,7 +40,7 @@ func FitPhotos(ctx context.Context, photos [][]byte, room int) error {
 			if len(b) <= room/len(photos) {
 				continue
 			}
-			small, err := face.Shrink(ctx, b, long)
+			small, err := ShrinkPhoto(ctx, c, b, long)
 			if err != nil {
 				return fmt.Errorf("photo %d of %d is too large for the request, and can't be made smaller: %w", i+1, len(photos), err)
 			}
@@ -45,13 +50,41 @@ func FitPhotos(ctx context.Context, photos [][]byte, room int) error {
 	return nil
 }
 
-// FitPictures is FitPhotos for the photos of a probe, which are sent as a form.
-func FitPictures(ctx context.Context, photos []client.Picture) error {
+// ShrinkPhoto returns a photo as a JPEG of at most long pixels. The node converts the formats that only its sandboxed
+// process should decode. A file that is refused gives a *watchlist.FaceError.
+func ShrinkPhoto(ctx context.Context, c *client.Client, photo []byte, long int) ([]byte, error) {
+	if !face.NeedsSandbox(photo) {
+		return face.Shrink(ctx, photo, long)
+	}
+	var converted *client.PhotoFile
+	err := Retry(ctx, func() (err error) {
+		converted, err = Answer[client.PhotoFile](c.ConvertPhotoFile(ctx, photo))
+		return err
+	})
+	refusals := []int{http.StatusRequestEntityTooLarge, http.StatusUnsupportedMediaType, http.StatusUnprocessableEntity}
+	if problem, ok := errors.AsType[*ProblemError](err); ok && slices.Contains(refusals, problem.Status) {
+		return nil, &watchlist.FaceError{Code: problem.Code, Detail: problem.Detail}
+	} else if err != nil {
+		return nil, err
+	}
+	return converted.Image, nil
+}
+
+// FitForm is FitPhotos for a form. One photo stays as it is, so that the boxes in the answer are in its pixels.
+func FitForm(ctx context.Context, c *client.Client, photos [][]byte) error {
+	if len(photos) == 1 {
+		return nil
+	}
+	return FitPhotos(ctx, c, photos, MaxFormPhotoBytes)
+}
+
+// FitPictures is FitForm for the photos of a probe.
+func FitPictures(ctx context.Context, c *client.Client, photos []client.Picture) error {
 	all := make([][]byte, len(photos))
 	for i := range photos {
 		all[i] = photos[i].Bytes
 	}
-	if err := FitPhotos(ctx, all, MaxFormPhotoBytes); err != nil {
+	if err := FitForm(ctx, c, all); err != nil {
 		return err
 	}
 	for i := range photos {
@@ -62,9 +95,12 @@ func FitPictures(ctx context.Context, photos []client.Picture) error {
 
 // PhotoWithFace returns a photo with one face selected, shrunk to fit a JSON request; a form can't select a face. The
 // box is scaled with the photo.
-func PhotoWithFace(ctx context.Context, photo []byte, box client.Box) (client.PhotoInput, error) {
+func PhotoWithFace(ctx context.Context, c *client.Client, photo []byte, box client.Box) (client.PhotoInput, error) {
+	if len(photo) > MaxJSONPhotoBytes && longSide(photo) == 0 {
+		return client.PhotoInput{}, Usagef("--face: a file of this kind may have %d bytes: crop it to the one face", MaxJSONPhotoBytes)
+	}
 	fit := [][]byte{photo}
-	if err := FitPhotos(ctx, fit, MaxJSONPhotoBytes); err != nil {
+	if err := FitPhotos(ctx, c, fit, MaxJSONPhotoBytes); err != nil {
 		return client.PhotoInput{}, err
 	}
 	if was, is := longSide(photo), longSide(fit[0]); was != is && was > 0 {
@@ -75,8 +111,14 @@ func PhotoWithFace(ctx context.Context, photo []byte, box client.Box) (client.Ph
 	return client.PhotoInput{Image: fit[0], Face: box}, nil
 }
 
-// longSide returns the long side of a photo in pixels, or 0 if the bytes are no image.
+// longSide returns the long side of a photo in pixels, or 0 if the bytes are no image or a PDF.
 func longSide(photo []byte) int {
+	if h, err := heif.ReadHeader(photo); err == nil {
+		return max(h.Size.X, h.Size.Y)
+	}
+	if h, err := jp2.ReadHeader(photo); err == nil {
+		return max(h.Width, h.Height)
+	}
 	c, _, err := image.DecodeConfig(bytes.NewReader(photo))
 	if err != nil {
 		return 0
@@ -86,6 +128,9 @@ func longSide(photo []byte) int {
 
 // MaxPhotoBytes is the size of the largest photo that a node accepts by default.
 const MaxPhotoBytes = 30 << 20
+
+// PhotoExtensions lists what the shell completes for a photo.
+var PhotoExtensions = []string{"jpg", "jpeg", "jfif", "png", "webp", "heic", "heif", "avif", "jp2", "tif", "tiff", "bmp", "gif", "pdf"}
 
 // ReadPhoto reads a photo file, and refuses a file that is empty or larger than MaxPhotoBytes.
 func ReadPhoto(path string) ([]byte, error) {

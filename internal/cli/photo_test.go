@@ -26,7 +26,7 @@ func heavy(t *testing.T, w, h, size int) []byte {
 func TestPhotosFitTheRequest(t *testing.T) {
 	small, large := heavy(t, 600, 800, 100_000), heavy(t, 3000, 2000, 3_500_000)
 	photos := [][]byte{large, small, large}
-	if err := FitPhotos(t.Context(), photos, MaxJSONPhotoBytes); err != nil {
+	if err := FitPhotos(t.Context(), nil, photos, MaxJSONPhotoBytes); err != nil {
 		t.Fatal(err)
 	}
 	if n := len(photos[0]) + len(photos[1]) + len(photos[2]); n > MaxJSONPhotoBytes || longSide(photos[0]) != 2400 ||
@@ -34,7 +34,7 @@ func TestPhotosFitTheRequest(t *testing.T) {
 		t.Errorf("%d bytes, long sides %d and %d", n, longSide(photos[0]), longSide(photos[2]))
 	}
 	photos = [][]byte{large, small}
-	if err := FitPhotos(t.Context(), photos, MaxJSONPhotoBytes); err != nil || !bytes.Equal(photos[0], large) {
+	if err := FitPhotos(t.Context(), nil, photos, MaxJSONPhotoBytes); err != nil || !bytes.Equal(photos[0], large) {
 		t.Errorf("a photo that fits was changed, %v", err)
 	}
 	pictures := []client.Picture{
@@ -42,12 +42,12 @@ func TestPhotosFitTheRequest(t *testing.T) {
 		{Bytes: heavy(t, 3000, 2000, 9_000_000)},
 		{Bytes: heavy(t, 3000, 2000, 9_000_000)},
 	}
-	if err := FitPictures(t.Context(), pictures); err != nil || len(pictures[0].Bytes) > 1_000_000 ||
+	if err := FitPictures(t.Context(), nil, pictures); err != nil || len(pictures[0].Bytes) > 1_000_000 ||
 		pictures[0].Source != client.PhotoInputSourceLive {
 		t.Errorf("three photos of a probe: %v, the first has %d bytes", err, len(pictures[0].Bytes))
 	}
 	var refused *watchlist.FaceError
-	if err := FitPhotos(t.Context(), [][]byte{make([]byte, MaxJSONPhotoBytes+1)}, MaxJSONPhotoBytes); !errors.As(err, &refused) {
+	if err := FitPhotos(t.Context(), nil, [][]byte{make([]byte, MaxJSONPhotoBytes+1)}, MaxJSONPhotoBytes); !errors.As(err, &refused) {
 		t.Errorf("what is no photo: %v", err)
 	}
 }
@@ -60,7 +60,7 @@ func TestPickedFaceOfLargePhoto(t *testing.T) {
 		5_000_000: box,
 		9_000_000: {Left: 800, Top: 400, Right: 1040, Bottom: 641},
 	} {
-		in, err := PhotoWithFace(t.Context(), heavy(t, 2000, 3000, size), box)
+		in, err := PhotoWithFace(t.Context(), nil, heavy(t, 2000, 3000, size), box)
 		if err != nil || in.Face != want || len(in.Image) > MaxJSONPhotoBytes {
 			t.Errorf("%d bytes: %v, box %+v, %d bytes", size, err, in.Face, len(in.Image))
 		}

@@ -15,7 +15,10 @@ import (
 	"golang.org/x/image/tiff"
 	"golang.org/x/image/webp"
 
+	"vigie/matcher/face/heif"
 	"vigie/matcher/face/jp2"
+	"vigie/matcher/face/pdf"
+	"vigie/matcher/face/rows"
 	"vigie/watchlist"
 )
 
@@ -23,7 +26,7 @@ import (
 const (
 	defaultMaxBytes  = 30 << 20
 	defaultMaxPixels = 110_000_000
-	maxSide          = 12_000
+	maxSide          = 16_384
 	minSide          = 32
 	// maxAspect refuses strips, which show nobody.
 	maxAspect = 8
@@ -42,6 +45,8 @@ const (
 	formatBMP
 	formatGIF
 	formatTIFF
+	formatHEIF
+	formatPDF
 )
 
 // header is what the gate learned without decoding a pixel.
@@ -52,6 +57,8 @@ type header struct {
 	orientation int
 	// components of a JPEG: 1, 3 or 4.
 	components int
+	// reducing says that decodeReducing reads the file.
+	reducing bool
 }
 
 func (h header) long() int { return max(h.width, h.height) }
@@ -65,12 +72,15 @@ func (h header) upright() (width, height int) {
 }
 
 // gate judges a file by its first bytes and its header: size, kind, dimensions,
-// memory to decode it, animation, number of scans. It costs microseconds and takes no slot.
+// memory to decode it, animation, number of scans. It costs microseconds, for a PDF
+// milliseconds, and takes no slot.
 type gate struct {
 	maxBytes  int64
 	maxPixels int
 	// strips lets through pictures of any proportions.
 	strips bool
+	// inGo judges as a build without the C libraries does.
+	inGo bool
 }
 
 // forPages returns the gate for pictures of documents, which may be cropped to the strip of the zone.
@@ -87,14 +97,19 @@ func (g gate) check(b []byte) (header, error) {
 	if err != nil {
 		return header{}, err
 	}
-	cfg, err := decodeConfig(f, b)
+	p, err := planDecoding(f, b, g.inGo || !rows.Available)
 	if err != nil {
 		return header{}, decodeError(err)
 	}
+	cfg := p.Config
 	if err := g.checkSize(cfg); err != nil {
 		return header{}, err
 	}
-	if decodeBytes(f, cfg, b) > maxDecodeBytes {
+	if p.pixels > g.maxPixels {
+		return header{}, refuse(watchlist.FaceImageTooLarge, nil,
+			"The pictures in the file have more than %d megapixels: send it smaller.", g.maxPixels/1_000_000)
+	}
+	if p.memory > maxDecodeBytes {
 		return header{}, refuse(watchlist.FaceImageTooLarge, nil, "Decoding this photo of %d x %d px takes more than %d MB: send it smaller, or as a baseline JPEG.", cfg.Width, cfg.Height, maxDecodeBytes/1_000_000)
 	}
 	if f == formatJPEG && countScans(b) > maxScans {
@@ -102,7 +117,7 @@ func (g gate) check(b []byte) (header, error) {
 	}
 	return header{
 		format: f, width: cfg.Width, height: cfg.Height,
-		orientation: orientation(f, b), components: components(cfg.ColorModel),
+		orientation: p.orientation, components: components(cfg.ColorModel), reducing: p.reducing,
 	}, nil
 }
 
@@ -172,8 +187,12 @@ func sniff(b []byte) (format, error) {
 		return formatBMP, nil
 	case at(0, "II*\x00") || at(0, "MM\x00*"):
 		return formatTIFF, nil
+	case heif.Detect(b):
+		return formatHEIF, nil
 	case at(4, "ftyp"):
-		return 0, errUnsupported("HEIC, AVIF and video files are not accepted")
+		return 0, errUnsupported("The file is a video or an animation")
+	case pdf.Detect(b):
+		return formatPDF, nil
 	}
 	return 0, errUnsupported("The file is not a photo that Vigie reads")
 }
@@ -231,6 +250,12 @@ func decodeConfig(f format, b []byte) (cfg image.Config, err error) {
 func decodeError(err error) error {
 	if refusal := libraryError(err); refusal != nil {
 		return refusal
+	}
+	if why, ok := errors.AsType[rows.UnsupportedError](err); ok {
+		return refuse(watchlist.FaceUnsupported, nil, "%s", why)
+	}
+	if errors.Is(err, rows.ErrAbsent) {
+		return errUnsupported("This build of Vigie reads no HEIC, AVIF or PDF")
 	}
 	var j jpeg.UnsupportedError
 	var p png.UnsupportedError

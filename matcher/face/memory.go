@@ -7,14 +7,17 @@ import (
 )
 
 // maxDecodeBytes caps the memory that decoding one photo may take, by the
-// estimate of decodeBytes: 160 MB a worker. It leaves room for baseline JPEGs of
-// 106 megapixels (53 when their colours are not subsampled), for progressive ones of
-// 21 (10), and for PNGs of 22.
+// estimate of planDecoding: 160 MB a worker. Go's decoders hold the whole picture, so
+// it leaves them room for PNGs of 22 megapixels. planDecoding gives larger files to
+// decoders that reduce them as they read.
 const maxDecodeBytes = 160_000_000
 
 // converted is what a picture takes, in bytes a pixel, when fromAny makes three
 // planes of it.
 const converted = 3
+
+// jp2BytesPerPixel allows for four components of 32 bits, in the tile and in the picture.
+const jp2BytesPerPixel = 4*2*4 + converted
 
 // frame is what a JPEG's frame header says of the memory it needs.
 type frame struct {
@@ -39,7 +42,7 @@ func decodeBytes(f format, cfg image.Config, b []byte) int64 {
 	case formatPNG, formatBMP, formatGIF:
 		perPixel = pngBytesPerPixel(cfg.ColorModel)
 	case formatJP2:
-		perPixel = 4*2*4 + converted // four components of 32 bits, in the tile and in the picture
+		perPixel = jp2BytesPerPixel
 	default:
 		switch cfg.ColorModel {
 		case color.YCbCrModel:

@@ -21,9 +21,9 @@ func framed(marker byte, w, h uint16, factors ...byte) []byte {
 	return b
 }
 
-// The memory that a file asks for is bounded by its header, whatever its size.
+// The memory that a file asks for is bounded by its header, whatever its size. These are the limits of Go's decoders.
 func TestMemoryIsBounded(t *testing.T) {
-	g := gate{maxBytes: defaultMaxBytes, maxPixels: defaultMaxPixels}
+	g := gate{maxBytes: defaultMaxBytes, maxPixels: defaultMaxPixels, inGo: true}
 	const baseline, progressive = 0xc0, 0xc2
 	rgb := framed(baseline, 5000, 4000, 0x11, 0x11, 0x11)
 	rgb[12], rgb[15], rgb[18] = 'R', 'G', 'B'

@@ -41,10 +41,18 @@ type picture struct{ y, cb, cr plane }
 
 func (p picture) long() int { return max(p.y.w, p.y.h) }
 
-// decode decodes the whole file to a picture in stored position. Except for
-// JPEG 2000, Go code does it and stops when ctx ends.
+// decode decodes the whole file to a picture in stored position. The picture may
+// be smaller than the header says if h.reducing is set. Except for JPEG 2000 and PDF,
+// decoding stops when ctx ends.
 func decode(ctx context.Context, h header, b []byte) (p picture, err error) {
 	defer recoverAs(&err)
+	if h.reducing {
+		img, err := decodeReducing(ctx, h, b)
+		if err != nil {
+			return picture{}, err
+		}
+		return fromImage(img), nil
+	}
 	r := &ctxReader{ended: ctx.Err, r: bytes.NewReader(b)}
 	var img image.Image
 	switch h.format {

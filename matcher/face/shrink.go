@@ -7,6 +7,13 @@ import (
 	"vigie/watchlist"
 )
 
+// NeedsSandbox reports whether a file is a HEIC, AVIF, PDF, TIFF or JPEG 2000. Large C libraries read these, so a program
+// that is not confined leaves them to a node.
+func NeedsSandbox(b []byte) bool {
+	f, _ := sniff(b)
+	return f == formatHEIF || f == formatPDF || f == formatTIFF || f == formatJP2
+}
+
 // Shrink gives a copy of a photo for a narrow link: an upright JPEG without
 // metadata, the long side at most long pixels. It needs neither an engine nor a
 // slot, takes what the default gate of an Engine takes, and refuses as Extract

@@ -24,9 +24,9 @@ type source interface {
 }
 
 // open gives the photo's source. Ordinary JPEGs are decoded by libjpeg, as often
-// and as large as asked for; everything else by Go code, once.
+// and as large as asked for; everything else once.
 func open(ctx context.Context, h header, b []byte) (source, error) {
-	if h.format == formatJPEG && dlib.Available() && (h.components == 1 || h.components == 3) {
+	if h.format == formatJPEG && !h.reducing && dlib.Available() && (h.components == 1 || h.components == 3) {
 		return jpegSource{dlib.JPEG{
 			Bytes: b, Width: h.width, Height: h.height, Components: h.components,
 			MaxScans: maxScans, MaxMemory: maxDecodeBytes,
@@ -35,6 +35,9 @@ func open(ctx context.Context, h header, b []byte) (source, error) {
 	p, err := decode(ctx, h, b)
 	if err != nil {
 		return nil, err
+	}
+	if p.y.w != h.width || p.y.h != h.height {
+		return reduced{planes{p}, image.Pt(h.width, h.height)}, nil
 	}
 	return planes{p}, nil
 }
@@ -107,6 +110,23 @@ func (p plane) cut(part image.Rectangle, whole plane) plane {
 
 func (s planes) kept(_ context.Context, long int) (picture, error) {
 	return s.scaled(long, false), nil
+}
+
+// reduced is a photo that was decoded at less than its size.
+type reduced struct {
+	planes
+	size image.Point
+}
+
+func (s reduced) window(ctx context.Context, part image.Rectangle, span, sharp int) (rgb, image.Rectangle, error) {
+	small := image.Pt(s.y.w, s.y.h)
+	p, got, err := s.planes.window(ctx, scaleOutward(part, s.size, small), span*small.X/s.size.X, sharp)
+	return p, scaleOutward(got, small, s.size), err
+}
+
+// scaleOutward maps a part of a picture of one size to the pixels that cover it at another.
+func scaleOutward(r image.Rectangle, from, to image.Point) image.Rectangle {
+	return image.Rect(r.Min.X*to.X/from.X, r.Min.Y*to.Y/from.Y, (r.Max.X*to.X+from.X-1)/from.X, (r.Max.Y*to.Y+from.Y-1)/from.Y)
 }
 
 // libraryError gives the refusal for an error of libjpeg, nil for another error.

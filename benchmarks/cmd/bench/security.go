@@ -2,16 +2,20 @@ package main
 
 import (
 	"bytes"
+	"compress/gzip"
 	"context"
 	"errors"
 	"fmt"
 	"image"
 	"image/jpeg"
 	"image/png"
+	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
+	"golang.org/x/image/bmp"
 	"golang.org/x/image/draw"
 
 	"vigie/benchmarks/securitybench"
@@ -69,8 +73,14 @@ func (f securityFlags) write(area string, report any, text string) error {
 	return record(f.out, f.results, area, report, text)
 }
 
-// specimens are pictures of a drawn face, from the root of the repository.
-const specimens = "matcher/face/testdata/specimen*"
+// specimens are the patterns of pictures of a drawn face, from the root of the repository: JPEG and WebP, and then HEIC,
+// AVIF, PDF, TIFF, JPEG 2000 and GIF.
+var specimens = []string{"matcher/face/testdata/specimen*", "matcher/face/testdata/formats/*.*"}
+
+// largeSpecimens are gzipped pictures for the decoders that read only large files.
+var largeSpecimens = []string{
+	"matcher/face/testdata/formats/large/50mp-progressive.jpg.gz", "matcher/face/testdata/formats/large/50mp.png.gz",
+}
 
 // measureSpoilt sends photos that were made to break the decoder; it needs a program with
 // the face engine.
@@ -105,8 +115,7 @@ func measureSpoilt(ctx context.Context, f securityFlags) error {
 // second, and one changed byte spoils more of them.
 const smallSide = 80
 
-// picturesOf gives the portrait as JPEG and PNG, also made small, and the specimens, of which
-// some are WebP.
+// picturesOf gives the portrait as JPEG and PNG, also made small, and as BMP, and the specimens.
 func picturesOf(portrait []byte) ([][]byte, error) {
 	img, err := jpeg.Decode(bytes.NewReader(portrait))
 	if err != nil {
@@ -115,24 +124,40 @@ func picturesOf(portrait []byte) ([][]byte, error) {
 	at := img.Bounds()
 	small := image.NewRGBA(image.Rect(0, 0, smallSide, smallSide*at.Dy()/at.Dx()))
 	draw.CatmullRom.Scale(small, small.Bounds(), img, at, draw.Src, nil)
-	var whole, lossless, lossy bytes.Buffer
-	if err := errors.Join(png.Encode(&whole, img), png.Encode(&lossless, small), jpeg.Encode(&lossy, small, nil)); err != nil {
+	var whole, lossless, lossy, bitmap bytes.Buffer
+	err = errors.Join(png.Encode(&whole, img), png.Encode(&lossless, small), jpeg.Encode(&lossy, small, nil), bmp.Encode(&bitmap, small))
+	if err != nil {
 		return nil, fmt.Errorf("encode the portrait: %w", err)
 	}
-	out := [][]byte{portrait, whole.Bytes()}
+	out := [][]byte{portrait, whole.Bytes(), bitmap.Bytes()}
 	for range 8 { // as often as that
 		out = append(out, lossless.Bytes(), lossy.Bytes())
 	}
-	files, err := filepath.Glob(specimens)
-	if err != nil || len(files) == 0 {
-		return nil, fmt.Errorf("no pictures %s: run this in the repository's root", specimens)
-	}
-	for _, f := range files {
-		p, err := os.ReadFile(f)
-		if err != nil {
-			return nil, fmt.Errorf("read a picture: %w", err)
+	for _, pattern := range slices.Concat(specimens, largeSpecimens) {
+		files, err := filepath.Glob(pattern)
+		if err != nil || len(files) == 0 {
+			return nil, fmt.Errorf("no pictures %s: run this in the repository's root", pattern)
 		}
-		out = append(out, p)
+		for _, f := range files {
+			p, err := readSpecimen(f)
+			if err != nil {
+				return nil, fmt.Errorf("read a picture: %w", err)
+			}
+			out = append(out, p)
+		}
 	}
 	return out, nil
+}
+
+// readSpecimen reads a file, and unpacks it if it is gzipped.
+func readSpecimen(path string) ([]byte, error) {
+	b, err := os.ReadFile(path)
+	if err != nil || filepath.Ext(path) != ".gz" {
+		return b, err
+	}
+	r, err := gzip.NewReader(bytes.NewReader(b))
+	if err != nil {
+		return nil, err
+	}
+	return io.ReadAll(r)
 }

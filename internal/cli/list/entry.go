@@ -154,7 +154,7 @@ whom to call, are shown to the officer with a lead.`,
 		},
 	}
 	cmd.Flags().StringArrayVar(&photos, "photo", nil, "a photo of the person; may be repeated")
-	_ = cmd.MarkFlagFilename("photo", "jpg", "jpeg", "png", "webp")
+	_ = cmd.MarkFlagFilename("photo", cli.PhotoExtensions...)
 	return cmd
 }
 

@@ -11,7 +11,6 @@ import (
 	"vigie/api/client"
 	"vigie/internal/cli"
 	"vigie/internal/importer"
-	"vigie/matcher/face"
 	"vigie/watchlist"
 	"vigie/watchlist/listfile"
 )
@@ -52,7 +51,7 @@ func (s *sender) shrinkPhotos(ctx context.Context, pc *pendingLine, long, share 
 	pc.size = 0
 	for _, ph := range pc.photos {
 		if len(ph.bytes) > share {
-			small, err := face.Shrink(ctx, ph.bytes, long)
+			small, err := cli.ShrinkPhoto(ctx, s.c, ph.bytes, long)
 			var fe *watchlist.FaceError
 			switch {
 			case errors.As(err, &fe):

@@ -42,7 +42,7 @@ func provisionalAddCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := cli.FitPhotos(cmd.Context(), files, cli.MaxJSONPhotoBytes); err != nil {
+			if err := cli.FitPhotos(cmd.Context(), env.Client(), files, cli.MaxJSONPhotoBytes); err != nil {
 				return err
 			}
 			for _, b := range files {
@@ -62,7 +62,7 @@ func provisionalAddCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringArrayVar(&photos, "photo", nil, "a photo of the person; may be repeated")
-	_ = cmd.MarkFlagFilename("photo", "jpg", "jpeg", "png", "webp")
+	_ = cmd.MarkFlagFilename("photo", cli.PhotoExtensions...)
 	return cmd
 }
 

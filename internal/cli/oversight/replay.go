@@ -40,7 +40,7 @@ replay, and each replay is audited with purpose and reason.`,
 			"  vigie audit replay --photo probe.jpg --as-of 812 --min-score 0.6912 --purpose investigation --reason 'complaint 2026-17'\n" +
 			"  vigie audit replay --photo a.jpg --photo b.jpg --as-of 812 --fmr 1e-6 --purpose investigation --reason 'complaint 2026-17' --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			req, photos, err := f.buildRequest(cmd)
+			req, photos, err := f.buildRequest(cmd, env)
 			if err != nil {
 				return err
 			}
@@ -48,7 +48,7 @@ replay, and each replay is audited with purpose and reason.`,
 		},
 	}
 	fl := cmd.Flags()
-	fl.StringArrayVar(&f.photos, "photo", nil, "a photo of the person, JPEG, PNG or WebP; up to four times")
+	fl.StringArrayVar(&f.photos, "photo", nil, "a photo of the person; up to four times")
 	fl.StringArrayVar(&f.templates, "template", nil,
 		"a file with a template in place of a photo, JSON: {\"model\": …, \"values\": […]}; up to four times")
 	fl.Int64Var(&f.asOf, "as-of", 0, "the index of the search's audit event (required)")
@@ -67,7 +67,7 @@ replay, and each replay is audited with purpose and reason.`,
 }
 
 // buildRequest reads the flags and files of a replay.
-func (f *replayFlags) buildRequest(cmd *cobra.Command) (req client.ReplayRequest, photos [][]byte, err error) {
+func (f *replayFlags) buildRequest(cmd *cobra.Command, env *cli.Env) (req client.ReplayRequest, photos [][]byte, err error) {
 	switch {
 	case len(f.photos)+len(f.templates) == 0:
 		return req, nil, cli.Usagef("give the face: --photo FILE or --template FILE")
@@ -102,7 +102,7 @@ func (f *replayFlags) buildRequest(cmd *cobra.Command) (req client.ReplayRequest
 	if photos, err = cli.ReadPhotos(f.photos); err != nil {
 		return req, nil, err
 	}
-	if err := cli.FitPhotos(cmd.Context(), photos, cli.MaxFormPhotoBytes); err != nil { // as the search did
+	if err := cli.FitForm(cmd.Context(), env.Client(), photos); err != nil { // as the search did
 		return req, nil, err
 	}
 	for _, path := range f.templates {

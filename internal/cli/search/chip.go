@@ -35,7 +35,7 @@ document is genuine.`,
 			if err != nil {
 				return err
 			}
-			photos, err := readLivePhotos(cmd.Context(), live)
+			photos, err := readLivePhotos(cmd.Context(), env, live)
 			if err != nil {
 				return err
 			}

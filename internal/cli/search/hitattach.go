@@ -31,7 +31,7 @@ func (f *travellerFlags) add(cmd *cobra.Command) {
 }
 
 // readTraveller joins the flags and the lead's MRZ, and reads the photos.
-func (f *travellerFlags) readTraveller(ctx context.Context, zone *client.MrzResult) (client.Traveller, error) {
+func (f *travellerFlags) readTraveller(ctx context.Context, c *client.Client, zone *client.MrzResult) (client.Traveller, error) {
 	t := client.Traveller{Birth: zone.Birth.Date, Sex: zone.Sex, Nationality: zone.Nationality}
 	if f.birth != "" {
 		t.Birth = f.birth
@@ -52,7 +52,7 @@ func (f *travellerFlags) readTraveller(ctx context.Context, zone *client.MrzResu
 		}
 		photos, err := cli.ReadPhotos([]string{path})
 		if err == nil {
-			err = cli.FitPhotos(ctx, photos, watchlist.MaxAttachedPhoto)
+			err = cli.FitPhotos(ctx, c, photos, watchlist.MaxAttachedPhoto)
 		}
 		if err != nil {
 			return t, err
@@ -72,7 +72,7 @@ func (f *travellerFlags) attach(ctx context.Context, env *cli.Env, lead *client.
 		}
 		return
 	}
-	t, err := f.readTraveller(ctx, &lead.Mrz)
+	t, err := f.readTraveller(ctx, env.Client(), &lead.Mrz)
 	if err == nil && !given && len(t.Names)+len(t.Documents) == 0 {
 		return
 	}

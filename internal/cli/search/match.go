@@ -69,7 +69,7 @@ func matchPhotoCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 				return err
 			}
 			if f.face == "" {
-				if err := cli.FitPictures(cmd.Context(), photos); err != nil {
+				if err := cli.FitPictures(cmd.Context(), env.Client(), photos); err != nil {
 					return err
 				}
 				return runMatch(cmd.Context(), env, req, photos)
@@ -81,7 +81,7 @@ func matchPhotoCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			one, err := cli.PhotoWithFace(cmd.Context(), photos[0].Bytes, box)
+			one, err := cli.PhotoWithFace(cmd.Context(), env.Client(), photos[0].Bytes, box)
 			if err != nil {
 				return err
 			}

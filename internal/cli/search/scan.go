@@ -156,7 +156,7 @@ characters are named: compare them with the document.`,
 			if err != nil {
 				return err
 			}
-			photos, err := readLivePhotos(cmd.Context(), live)
+			photos, err := readLivePhotos(cmd.Context(), env, live)
 			if err != nil {
 				return err
 			}
@@ -203,7 +203,7 @@ func addLivePhotoFlag(cmd *cobra.Command, files *[]string) {
 }
 
 // readLivePhotos reads the photos of the person present, and leaves room for the document's portrait.
-func readLivePhotos(ctx context.Context, files []string) ([]client.Picture, error) {
+func readLivePhotos(ctx context.Context, env *cli.Env, files []string) ([]client.Picture, error) {
 	if len(files) > 3 {
 		return nil, cli.Usagef("--photo: give three at most, since the document's portrait is the fourth")
 	}
@@ -214,5 +214,5 @@ func readLivePhotos(ctx context.Context, files []string) ([]client.Picture, erro
 	for i := range photos {
 		photos[i].Source = client.PhotoInputSourceLive
 	}
-	return photos, cli.FitPictures(ctx, photos)
+	return photos, cli.FitPictures(ctx, env.Client(), photos)
 }

@@ -32,7 +32,8 @@ static OPJ_OFF_T skip_source(OPJ_OFF_T count, void *data) {
 }
 
 // decode_image returns NULL if the file is damaged, or has another size than the caller has approved.
-static opj_image_t *decode_image(const unsigned char *bytes, size_t size, OPJ_CODEC_FORMAT format, unsigned width, unsigned height) {
+static opj_image_t *decode_image(const unsigned char *bytes, size_t size, OPJ_CODEC_FORMAT format, unsigned width, unsigned height,
+	unsigned halvings) {
 	source s = {bytes, size, 0};
 	opj_image_t *image = NULL;
 	opj_stream_t *stream = opj_stream_create(1 << 16, OPJ_TRUE);
@@ -41,6 +42,7 @@ static opj_image_t *decode_image(const unsigned char *bytes, size_t size, OPJ_CO
 	if (ok) {
 		opj_dparameters_t parameters;
 		opj_set_default_decoder_parameters(&parameters);
+		parameters.cp_reduce = halvings;
 		opj_stream_set_user_data(stream, &s, NULL);
 		opj_stream_set_user_data_length(stream, size);
 		opj_stream_set_read_function(stream, read_source);
@@ -69,7 +71,11 @@ import (
 
 // Decode returns the picture with 8 bits a sample. Transparency is ignored. The caller bounds the
 // memory by the size that ReadHeader gives.
-func Decode(file []byte) (image.Image, error) {
+func Decode(file []byte) (image.Image, error) { return DecodeHalved(file, 0) }
+
+// DecodeHalved is Decode with the sides halved so many times, each of which saves three quarters of the memory. It fails
+// for a file that has no such resolution; encoders write five by default.
+func DecodeHalved(file []byte, halvings int) (image.Image, error) {
 	head, err := ReadHeader(file)
 	if err != nil {
 		return nil, err
@@ -78,11 +84,13 @@ func Decode(file []byte) (image.Image, error) {
 	if bytes.HasPrefix(file, []byte(fileSignature)) {
 		format = C.OPJ_CODEC_JP2
 	}
-	decoded := C.decode_image((*C.uchar)(&file[0]), C.size_t(len(file)), format, C.uint(head.Width), C.uint(head.Height))
+	decoded := C.decode_image((*C.uchar)(&file[0]), C.size_t(len(file)), format, C.uint(head.Width), C.uint(head.Height),
+		C.uint(halvings))
 	if decoded == nil {
 		return nil, ErrCorrupt
 	}
 	defer C.opj_image_destroy(decoded)
+	head.Width, head.Height = (head.Width-1)>>halvings+1, (head.Height-1)>>halvings+1
 	if decoded.color_space == C.OPJ_CLRSPC_CMYK || decoded.color_space == C.OPJ_CLRSPC_EYCC || decoded.numcomps == 0 {
 		return nil, fmt.Errorf("%w: colour space %d", ErrUnsupported, decoded.color_space)
 	}

@@ -1,6 +1,7 @@
 // The further fields of the officer's form: the document's photo, its issuer, nationality and sex.
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
+import { resolve } from 'node:path'
 import { test } from 'node:test'
 import { accessible, fits, shot } from './browser.js'
 import { portraits } from './cluster.js'
@@ -64,6 +65,23 @@ test('a document’s photo is named when it is refused, and compared with the tr
   await press(page, fr.search)
   await page.getByText('La photo du document ne ressemble pas à la personne présente').waitFor()
   assert.deepEqual((await searches()).map((s) => s.photos), Array(3).fill(['live', 'document']))
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('a file that the browser can’t decode is converted by the node, and one that the node refuses is explained', async () => {
+  const { page, context, wrong, searches } = await openDesk()
+  const card = (name) => resolve(import.meta.dirname, '../../../../matcher/face/testdata/formats', name)
+  await page.getByLabel('Choisir une photo').setInputFiles(card('refused/two-scans.pdf'))
+  await page.getByRole('alert').getByText(/une seule page numérisée/).waitFor()
+  await page.getByLabel('Choisir une photo').setInputFiles(card('tiles-irot-exif.heic'))
+  await page.getByText('Photo du document, pays et sexe').click()
+  await page.getByLabel('Ajouter la photo du document').setInputFiles(card('rotate-90.pdf'))
+  await page.waitForFunction(() => [...document.images].filter((i) => i.naturalWidth === 384 && i.naturalHeight === 512).length === 2)
+  const answered = page.waitForResponse('**/v1/match')
+  await press(page, fr.search)
+  assert.equal((await answered).status(), 200)
+  assert.deepEqual((await searches()).map((search) => search.photos), [['live', 'document']])
   assert.deepEqual(wrong, [])
   await context.close()
 })

@@ -1,0 +1,214 @@
+#!/usr/bin/python3
+"""Writes the files of formats/. Run it in this folder, with Debian's python3-pil, libheif-examples, libavif-bin,
+libtiff-tools, libopenjp2-tools, libjpeg-turbo-progs and qpdf.
+
+Each file shows the same card when a viewer displays it: the drawn face, 3 wide to 4 high, with a red, a green, a blue and
+a yellow corner in reading order. Files in large/ are gzipped, and those in refused/ must not be read."""
+import gzip, io, os, struct, subprocess, sys, tempfile, zlib
+from PIL import Image, ImageDraw
+
+FACE = Image.open(sys.argv[1] if len(sys.argv) > 1 else 'specimen-lossless.webp').convert('RGB')
+OUT = sys.argv[2] if len(sys.argv) > 2 else 'formats'
+TEMP = tempfile.TemporaryDirectory()
+T = Image.Transpose
+
+
+def card(width=384):
+    height, corner = width * 4 // 3, width // 8
+    im = Image.new('RGB', (width, height), (200, 200, 200))
+    side = min(width * 5 // 6, 1600)
+    im.paste(FACE.resize((side, side), Image.BICUBIC), ((width - side) // 2, (height - side) // 2))
+    for i, colour in enumerate([(220, 30, 30), (30, 180, 30), (30, 30, 220), (230, 220, 40)]):
+        x, y = i % 2 * (width - corner), i // 2 * (height - corner)
+        ImageDraw.Draw(im).rectangle([x, y, x + corner - 1, y + corner - 1], colour)
+    return im
+
+
+def see_through(im):
+    """Hides a black bar under transparency, at the middle of the left edge."""
+    im = im.convert('RGBA')
+    ImageDraw.Draw(im).rectangle([0, im.height * 2 // 5, im.width // 10, im.height * 3 // 5], (0, 0, 0, 0))
+    return im
+
+
+def write(name, data):
+    if name.startswith('large/'):
+        name, data = name + '.gz', gzip.compress(data, mtime=0)
+    os.makedirs(os.path.dirname(f'{OUT}/{name}'), exist_ok=True)
+    open(f'{OUT}/{name}', 'wb').write(data)
+
+
+def encode(im, kind, **options):
+    out = io.BytesIO()
+    im.save(out, kind, **options)
+    return out.getvalue()
+
+
+def run(command, data, source, target):
+    source, target = f'{TEMP.name}/in.{source}', f'{TEMP.name}/out.{target}'
+    open(source, 'wb').write(data)
+    subprocess.run([word.strip('"') for word in command.format(source, target).split()], check=True, stdout=subprocess.DEVNULL)
+    return open(target, 'rb').read()
+
+
+def png(im, deep=False, interlaced=False):
+    """Pillow writes neither colours of 16 bits nor passes."""
+    chunk = lambda kind, data: struct.pack('>I', len(data)) + kind + data + struct.pack('>I', zlib.crc32(kind + data))
+    passes = [(0, 0, 8, 8), (4, 0, 8, 8), (0, 4, 4, 8), (2, 0, 4, 4), (0, 2, 2, 4), (1, 0, 2, 2), (0, 1, 1, 2)]
+    n, raw, lines = len(im.mode), im.tobytes(), []
+    for x, top, across, down in passes if interlaced else [(0, 0, 1, 1)]:
+        for y in range(top, im.height, down):
+            row, copies = raw[n * im.width * y:n * im.width * (y + 1)], 1 + deep
+            line = bytearray(len(range(x, im.width, across)) * n * copies)
+            for c in range(n * copies):
+                line[c::n * copies] = row[n * x + c // copies::n * across]
+            lines.append(b'\0' + line)
+    head = struct.pack('>IIBBBBB', *im.size, 8 << deep, {1: 0, 3: 2, 4: 6}[n], 0, 0, interlaced)
+    return b'\x89PNG\r\n\x1a\n' + chunk(b'IHDR', head) + chunk(b'IDAT', zlib.compress(b''.join(lines))) + chunk(b'IEND', b'')
+
+
+def heic(im, options='', deep=False):
+    return run(f'heif-enc -q 50 -p preset=ultrafast {options} {{}} -o {{}}', png(im, deep), 'png', 'heic')
+
+
+def avif(im, options=''):
+    return run(f'avifenc -s 10 --min 20 --max 24 {options} {{}} {{}}', png(im), 'png', 'avif')
+
+
+def box(kind, *parts):
+    return struct.pack('>I', 8 + sum(map(len, parts))) + kind.encode() + b''.join(parts)
+
+
+def phone_heic(im, tile, transforms=(), exif=1, coded={}):
+    """A grid of hidden tiles with EXIF metadata, as iPhones write it. Equal tiles share their bytes."""
+    cut = lambda file, kind: (lambda at: file[at:at + struct.unpack('>I', file[at:at + 4])[0]])(file.index(kind) - 4)
+    columns, lines = -(-im.width // tile), -(-im.height // tile)
+    data, places, extents, zero = b'', {}, [], bytes(4)
+    for i in range(columns * lines):
+        part = im.crop((i % columns * tile, i // columns * tile, (i % columns + 1) * tile, (i // columns + 1) * tile))
+        key = part.tobytes()
+        if key not in coded:
+            coded[key] = heic(part)
+        if key not in places:
+            stream = cut(coded[key], b'mdat')[8:]
+            places[key], data = (len(data), len(stream)), data + stream
+        extents.append(places[key])
+    tags = Image.Exif()
+    tags[0x0112], tags[0x010f] = exif, 'SECRET-MAKER'
+    for extra in struct.pack('>BBBBHH', 0, 0, lines - 1, columns - 1, *im.size), struct.pack('>I', 6) + tags.tobytes():
+        extents.append((len(data), len(extra)))
+        data += extra
+    n = columns * lines
+    grid, kinds = n + 1, [b'hvc1'] * n + [b'grid', b'Exif']
+    ispe = lambda *size: box('ispe', zero, struct.pack('>II', *size))
+    properties = [cut(coded[key], b'hvcC'), ispe(tile, tile), ispe(*im.size)] + [box(kind, value) for kind, value in transforms]
+    of_grid = bytes([3] + [0x84 + i for i in range(len(transforms))])
+    head = lambda start: box('ftyp', b'heic', zero, b'mif1heic') + box(
+        'meta', zero, box('hdlr', zero, zero, b'pict', bytes(13)), box('pitm', zero, struct.pack('>H', grid)),
+        box('iinf', zero, struct.pack('>H', n + 2),
+            *[box('infe', struct.pack('>IHH', 2 << 24 | (kind != b'grid'), i + 1, 0), kind, b'\0') for i, kind in enumerate(kinds)]),
+        box('iref', zero, box('dimg', struct.pack(f'>{n + 2}H', grid, n, *range(1, grid))),
+            box('cdsc', struct.pack('>3H', n + 2, 1, grid))),
+        box('iprp', box('ipco', *properties), box('ipma', zero, struct.pack('>I', grid),
+            *[struct.pack('>H3B', i, 2, 0x81, 2) for i in range(1, grid)], struct.pack('>HB', grid, len(of_grid)), of_grid)),
+        box('iloc', zero, struct.pack('>HH', 0x4400, n + 2),
+            *[struct.pack('>HHHII', i + 1, 0, 1, start + at, size) for i, (at, size) in enumerate(extents)]))
+    return head(len(head(0)) + 8) + box('mdat', data)
+
+
+def picture(im, kind):
+    """Gives the dictionary and the data of a picture in a PDF."""
+    if kind == 'CCITTFax':
+        file = encode(im.convert('L').point(lambda v: 255 * (v > 160)).convert('1'), 'TIFF', compression='group4', strip_size=1 << 30)
+        tags = Image.open(io.BytesIO(file)).tag_v2
+        colours = f'/DeviceGray/BitsPerComponent 1/DecodeParms<</K -1/Columns {im.width}/BlackIs1 true>>'
+        data = file[tags[273][0]:][:tags[279][0]]
+    else:
+        colours = '/DeviceRGB/BitsPerComponent 8'
+        data = {'DCT': lambda: encode(im, 'JPEG'), 'Flate': lambda: zlib.compress(im.tobytes()), 'JPX': lambda: jp2(im)}[kind]()
+    return f'/Subtype/Image/Width {im.width}/Height {im.height}/Filter/{kind}Decode/ColorSpace{colours}', data
+
+
+def pdf(*pages, kind='DCT', strips=1, rotate=0, margin=0):
+    """A page is a picture, or None for one of text."""
+    objects, kids = [b'<</Type/Catalog/Pages 2 0 R>>', b''], []
+    def add(entries, data=None):
+        stream = f'<<{entries}/Length {len(data or "")}>>stream\n'.encode() + (data or b'') + b'\nendstream'
+        objects.append(stream if data else f'<<{entries}>>'.encode())
+        return f'{len(objects)} 0 R'
+    for im in pages:
+        (width, height), names, drawing = im.size if im else (600, 800), '', 'BT /F 12 Tf 9 9 Td (Specimen) Tj ET '
+        for i in range(strips if im else 0):
+            top, bottom = height * i // strips, height * (i + 1) // strips
+            names += f'/I{i} ' + add(*picture(im.crop((0, top, width, bottom)), kind))
+            place = [width, 0, 0, bottom - top, margin, margin + height - bottom]
+            drawing += f'q {" ".join(f"{v * .24:.2f}" for v in place)} cm /I{i} Do Q '
+        size = f'{(width + 2 * margin) * .24:.2f} {(height + 2 * margin) * .24:.2f}'
+        kids.append(add(f'/Type/Page/Parent 2 0 R/MediaBox[0 0 {size}]/Rotate {rotate}/Contents {add("", drawing.encode())}'
+                        f'/Resources<</XObject<<{names}>>/Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>'))
+    objects[1] = f'<</Type/Pages/Count {len(kids)}/Kids[{" ".join(kids)}]>>'.encode()
+    file, table = b'%PDF-1.5\n', f'xref\n0 {len(objects) + 1}\n0000000000 65535 f \n'
+    for i, o in enumerate(objects):
+        table += f'{len(file):010} 00000 n \n'
+        file += b'%d 0 obj\n%s\nendobj\n' % (i + 1, o)
+    return file + f'{table}trailer<</Size {len(objects) + 1}/Root 1 0 R>>\nstartxref\n{len(file)}\n%%EOF\n'.encode()
+
+
+def jp2(im):
+    return run('opj_compress -q 42 -i {} -o {}', encode(im, 'PPM'), 'ppm', 'jp2')
+
+
+def tiff(im, options):
+    return run(f'tiffcp {options} {{}} {{}}', encode(im, 'TIFF'), 'tif', 'tif')
+
+
+c = card()
+left, right = c.transpose(T.ROTATE_90), c.transpose(T.ROTATE_270)
+write('plain.heic', heic(c))
+write('odd-size.heic', heic(card(387)))
+write('10-bit.heic', heic(c, '-b 10', deep=True))
+write('alpha.heic', heic(see_through(c)))
+write('grey.heic', heic(c.convert('L')))
+write('grey-10-bit.heic', heic(c.convert('L'), '-b 10', deep=True))
+write('tiles-irot-exif.heic', phone_heic(left, 256, [('irot', b'\3')], exif=6))
+write('tiles-irot-imir.heic', phone_heic(c.transpose(T.TRANSPOSE), 256, [('irot', b'\1'), ('imir', b'\0')], exif=5))
+write('tiles-stale-exif.heic', phone_heic(c, 256, exif=6))
+write('10-bit-709-limited.avif', avif(c, '-d 10 -y 420 -r limited --cicp 1/1/1'))
+write('grey.avif', avif(c, '-y 400'))
+write('tiles-alpha.avif', avif(see_through(c), '--grid 2x2'))
+write('irot.avif', avif(right, '--irot 1'))
+write('imir.avif', avif(c.transpose(T.FLIP_LEFT_RIGHT), '--imir 1'))
+write('crop.avif', avif(c.crop((-64, -32, 400, 600)), '--crop 64,32,384,512'))
+for kind in 'DCT', 'Flate', 'JPX':
+    write(f'{kind.lower()}.pdf', pdf(c, kind=kind))
+write('grey-fax.pdf', pdf(c, kind='CCITTFax'))
+write('strips.pdf', pdf(c, strips=5))
+write('rotate-90.pdf', pdf(left, rotate=90, margin=900))
+write('rotate-180.pdf', pdf(c.transpose(T.ROTATE_180), rotate=180))
+write('second-page.pdf', pdf(None, c, None))
+write('restricted.pdf', run('qpdf --object-streams=generate --encrypt "" owner 256 --print=none -- {} {}', pdf(c), 'pdf', 'pdf'))
+write('jpeg.tif', tiff(c, '-c jpeg -r 64'))
+write('tiles-alpha.tif', tiff(see_through(c), '-c zip -t'))
+write('turned.tif', encode(left, 'TIFF', compression='tiff_adobe_deflate', tiffinfo={274: 6}))
+write('plain.jp2', jp2(c))
+write('plain.gif', encode(c, 'GIF'))
+write('refused/password.pdf', run('qpdf --encrypt user owner 256 -- {} {}', pdf(c), 'pdf', 'pdf'))
+write('refused/two-scans.pdf', pdf(c, c))
+write('refused/text.pdf', pdf(None))
+write('refused/51-pages.pdf', run('qpdf --object-streams=generate {} {}', pdf(c, *[None] * 50), 'pdf', 'pdf'))
+write('refused/two-pages.tif', encode(c, 'TIFF', compression='jpeg', save_all=True, append_images=[c]))
+
+for name, width in ('12mp', 3024), ('48mp', 6048):
+    write(f'large/{name}.heic', phone_heic(card(width).transpose(T.ROTATE_90), 512, [('irot', b'\3')], exif=6))
+write('large/300dpi-jpx.pdf', pdf(card(2550), kind='JPX'))
+write('large/600dpi.pdf', pdf(card(5100)))
+write('large/35mp.tif', tiff(card(5100), '-c zip -r 64'))
+write('large/12mp.jp2', jp2(card(3024)))
+write('large/48mp-interlaced-alpha.png', png(see_through(card(6000)), interlaced=True))
+for name, width, sampling in ('48mp', 6000, 0), ('50mp', 6144, 2), ('108mp', 9024, 2):
+    c = card(width)
+    baseline = encode(c, 'JPEG', subsampling=sampling)
+    write(f'large/{name}.jpg', baseline)
+    write(f'large/{name}-progressive.jpg', run('jpegtran -progressive -outfile {1} {0}', baseline, 'jpg', 'jpg'))
+    if name != '48mp':
+        write(f'large/{name}.png', encode(c, 'PNG'))
