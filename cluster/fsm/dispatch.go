@@ -114,6 +114,8 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.feedTrim(&body)
 	case command.FeedBodies:
 		return s.feedBodies(body)
+	case command.Reencode:
+		return s.reencode(&body)
 	case command.HeadsSeen:
 		return s.headsSeen(&body)
 	case command.FeedCosigned:

@@ -113,6 +113,9 @@ func (s *step) entryBack(f *outFeed, b *command.ReturnedEntry, photos bool) (com
 	if !marked || mark.Revision < b.Entry.Revision {
 		mark = registry.Returned{Entry: id, Revision: b.Entry.Revision}
 	}
+	if found && s.reader >= command.ReencodeReader {
+		old = withReturnedTemplates(old, b.Entry.Faces)
+	}
 	e := merged(old, b, mark.Groups)
 	e.InheritOverride(old)
 	extrasBack(e, b, carried)

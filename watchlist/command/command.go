@@ -71,6 +71,7 @@ const (
 	KindDisclose            Kind = 60
 	KindReceivedDisclosures Kind = 61
 	KindFeedBodies          Kind = 62
+	KindReencode            Kind = 63
 
 	KindPasskeyPut  Kind = 70
 	KindPasskeyDrop Kind = 71

@@ -86,6 +86,9 @@ func samples() map[string]command.Envelope {
 	bodies["follow_up_add"] = command.FollowUpAdd{
 		Adjudication: "SEN-0192f0c1-6666-8abc-8def-0123456789ab", Measure: watchlist.MeasureHandedOver,
 	}
+	bodies["reencode"] = command.Reencode{Model: "a+b", Items: []command.ReencodeEntry{{
+		Entry: e.ID, Faces: []command.ReencodeFace{{ID: "f1", Photo: e.Faces[0].Photo, IfModel: "a", Values: []byte{1, 2, 3, 4}}},
+	}}}
 	bodies["stop_lift"] = command.StopLift{User: "u2"}
 	bodies["alert_override_put"] = command.AlertOverridePut{
 		Entry: e.ID, IfRevision: 4, Step: watchlist.OverridePropose, Reason: "expected this week", NameAlerts: 2.5,

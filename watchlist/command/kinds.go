@@ -69,6 +69,7 @@ var kinds = map[Kind]kindInfo{
 	KindDisclose:            {decodeAs[Disclose], ServicesReader},
 	KindReceivedDisclosures: {decodeAs[ReceivedDisclosures], ServicesReader},
 	KindFeedBodies:          {decodeAs[FeedBodies], DetailsReader},
+	KindReencode:            {decodeAs[Reencode], ReencodeReader},
 	KindPasskeyPut:          {decodeAs[PasskeyPut], AccessReader},
 	KindPasskeyDrop:         {decodeAs[PasskeyDrop], AccessReader},
 	KindPasskeyUse:          {decodeAs[PasskeyUse], AccessReader},
@@ -141,6 +142,7 @@ func (FeedTrim) Kind() Kind            { return KindFeedTrim }
 func (Disclose) Kind() Kind            { return KindDisclose }
 func (ReceivedDisclosures) Kind() Kind { return KindReceivedDisclosures }
 func (FeedBodies) Kind() Kind          { return KindFeedBodies }
+func (Reencode) Kind() Kind            { return KindReencode }
 func (PasskeyPut) Kind() Kind          { return KindPasskeyPut }
 func (PasskeyDrop) Kind() Kind         { return KindPasskeyDrop }
 func (PasskeyUse) Kind() Kind          { return KindPasskeyUse }
