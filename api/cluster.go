@@ -38,9 +38,11 @@ func (s *service) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		State: st.State, Leader: string(st.Leader), Term: int64(st.Term),
 		CommitIndex: int64(st.Committed), AppliedIndex: int64(st.Applied), Version: st.Version,
 		Origin: gen.Origin{Country: string(origin.Country), Authority: origin.Authority},
-		Stamp:  stampOut(stamp), Members: list(st.Members, memberOut), Gallery: galleryOut(st.Gallery), SecondEncoder: secondOut(st.Second),
-		Text: textOut(st.Text), Divergence: st.Divergence, Clock: st.Clock, Disk: diskOut(st.Disk), Replication: replicationOut(&st.Replication),
-		Partners: optional(st.Partners, partnerListOut), Incidents: running, Exports: exports,
+		Stamp:  stampOut(stamp), Members: list(st.Members, memberOut), Gallery: galleryOut(st.Gallery),
+		SecondEncoder: secondOut(st.Second, s.deps.StoredPhotos.Reencoding()),
+		Text:          textOut(st.Text), Divergence: st.Divergence, Clock: st.Clock, Disk: diskOut(st.Disk),
+		Replication: replicationOut(&st.Replication),
+		Partners:    optional(st.Partners, partnerListOut), Incidents: running, Exports: exports,
 		Settings: gen.Settings{
 			TargetFpir: st.Settings.TargetFPIR, EndedS: int64(st.Settings.Ended.Seconds()), TracesS: int64(st.Settings.Traces.Seconds()), SessionS: int64(s.opt.SessionLife.Seconds()),
 			AuditS: int64(st.Settings.Audit.Seconds()), Unrecorded: st.Settings.Unrecorded,
@@ -90,13 +92,14 @@ func replicationOut(r *Replication) gen.Replication {
 	return out
 }
 
-func secondOut(e *SecondEncoder) gen.SecondEncoder {
+func secondOut(e *SecondEncoder, progress watchlist.Reencoding) gen.SecondEncoder {
 	if e == nil {
 		return gen.SecondEncoder{}
 	}
 	return gen.SecondEncoder{
 		Recipe: e.Recipe, Model: e.Model, Licence: e.Licence, Use: gen.SecondEncoderUse(e.Use),
 		Calibration: e.Calibration, CalibrationInForce: e.InForce, Cohort: e.Cohort, Gallery: galleryOut(e.Gallery),
+		Reencoding: reencodingOut(progress),
 	}
 }
 

@@ -30,6 +30,7 @@ type Deps struct {
 	Cluster      ClusterInfo
 	ClusterAdmin ClusterAdmin
 	Rotation     Rotation
+	StoredPhotos StoredPhotos
 	Calibrations Calibrations
 	Families     NameFamilies
 	Feeds        PartnerFeeds
@@ -83,6 +84,7 @@ func (d *Deps) check() error {
 		{"Cluster", d.Cluster == nil},
 		{"ClusterAdmin", d.ClusterAdmin == nil},
 		{"Rotation", d.Rotation == nil},
+		{"StoredPhotos", d.StoredPhotos == nil},
 		{"Calibrations", d.Calibrations == nil},
 		{"Families", d.Families == nil},
 		{"Feeds", d.Feeds == nil},

@@ -23,6 +23,8 @@ const (
 // world stands in for the rest of the node: a registry with a state machine of
 // its own, a matcher, a blob store, an audit log.
 type world struct {
+	stored storedFake
+
 	settings    Settings
 	apart       []int // the faces that Apart lists
 	mu          sync.Mutex
@@ -99,7 +101,7 @@ func (w *world) deps() Deps {
 	return Deps{
 		Writer: w, Entries: w, Reports: w, Accounts: w, AccountList: w, Passkeys: w, Matcher: w, Enroller: w, Faces: w, Blobs: w, Provisional: &w.provisional, Eraser: eraserFake{w},
 		Auditor: w, AuditReader: w, Consistency: w, Names: nameFake{w}, Texts: textFake{w}, Cluster: w, ClusterAdmin: w, Rotation: w, Calibrations: calibFake{w}, Families: &w.families, Feeds: feedsFake{w}, Partners: &w.partners, PartnerKeys: &w.partners, Losses: &w.partners, EdgePosts: &w.partners, Adjudications: &w.judged, SearchRules: &w.rules, Statistics: &w.counted, Evidence: &w.evidence, Cases: &w.cases, Webhooks: &w.hooks, Services: &w.partners, Disclosures: &w.partners,
-		Referrals: &w.judged,
+		Referrals: &w.judged, StoredPhotos: &w.stored,
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 // table. An operation that isn't listed fails the test.
 var matrix = map[string][]watchlist.Role{
 	"startProviderSession": nil, "finishProviderSession": nil, "endProviderSessions": nil,
+	"checkFaces": {admin}, "repairFace": {admin}, "requestReencoding": {admin},
 	"getDataKeys": {admin}, "rotateDataKey": {admin},
 	"createPasskeySession": nil, "createPasskeyChallenge": nil, "getSignIn": nil,
 	"listMyPasskeys": everyone, "beginMyPasskey": everyone, "addMyPasskey": everyone, "removeMyPasskey": everyone,

@@ -2078,6 +2078,120 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/faces/check:
+    get:
+      operationId: checkFaces
+      tags: [faces]
+      summary: Find stored photos that were enrolled upside down
+      description: |
+        Encodes the stored photos of the entries of the caller's service that have not ended, and lists
+        those that do not give their template. Nothing is changed. A page takes about five seconds and
+        may be empty: go on until there is no `next`. Searches go first. An edge post refuses (403 `at_home`).
+      x-permission: entries.write
+      x-audit: read
+      parameters:
+        - {$ref: '#/components/parameters/Cursor'}
+      responses:
+        '200':
+          description: One page.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FaceCheck'}
+              example: {checked: 21, no_photo: 0, items: [{entry_id: SEN-0192f0c1-3333-7abc-8def-0123456789ab, face_id: 0192f0c1-4444-7abc-8def-0123456789ab, problem: upside_down}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/faces/reencoding:
+    post:
+      operationId: requestReencoding
+      tags: [faces]
+      summary: Re-encode every photo that this node's second encoder has not seen
+      description: |
+        A node re-encodes the photos that were enrolled without a second encoder by itself. This has it
+        also try again those that failed or were missing, replace the values of another second encoder,
+        and start if its encoder is for evaluation. A restart of the node ends the request.
+        `GET /v1/cluster` tells the progress. 409 `no_second_encoder` on a node without one.
+      x-permission: cluster.manage
+      x-audit: cluster
+      x-max-body: 4096
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReasonInput'}
+            example: {reason: the encoder was changed}
+      responses:
+        '202':
+          description: Begun.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Reencoding'}
+              example: {state: working, total: 1000, done: 400, pending: 597, no_photo: 2, missing: 0, failed: 1, other_encoder: 0}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/entries/{entry}/faces/{face}/repair:
+    post:
+      operationId: repairFace
+      tags: [faces]
+      summary: Turn a photo upright that was enrolled upside down
+      description: |
+        A new face, of the same photo upright, takes the place of this one. It is a change in the entry's
+        history. Any other photo is refused (409 `not_repairable`), and a face that was repaired is gone (404).
+      x-permission: entries.write
+      x-audit: write
+      x-max-body: 4096
+      parameters:
+        - {$ref: '#/components/parameters/EntryId'}
+        - {$ref: '#/components/parameters/FaceId'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReasonInput'}
+            example: {reason: enrolled upside down}
+      responses:
+        '200':
+          description: Written on a quorum.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FaceWritten'}
+              example:
+                id: SEN-0192f0c1-3333-7abc-8def-0123456789ab
+                revision: 2
+                index: 46
+                replayed: false
+                face: {id: 0192f0c1-4444-7abc-8def-0123456789ab, model: dlib-resnet-v1, has_photo: true, quality: {inter_eye_px: 81.5, sharpness: 210.4, dark: 0.01, bright: 0.02}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/entries/{entry}/faces/{face}:
     delete:
       operationId: removeFace
@@ -8751,6 +8865,52 @@ components:
         calibration_in_force: {type: string, description: 'What it should: another one while the gallery is projected anew after a decision, or when the node can''t follow it.'}
         cohort: {type: string, description: 'On whom that calibration was measured.'}
         gallery: {$ref: '#/components/schemas/Gallery'}
+        reencoding: {$ref: '#/components/schemas/Reencoding'}
+    Reencoding:
+      description: |
+        How far this node's second encoder has got with the faces of this country's entries that have not
+        ended; absent at an edge post. Faces that are not `done` keep their templates and are found as before.
+      type: object
+      additionalProperties: false
+      required: [state, total, done, pending, no_photo, missing, failed, other_encoder]
+      properties:
+        state:
+          type: string
+          description: |
+            `on_request`: the encoder is for evaluation, and does not start by itself. The work waits while a member
+            runs an older release (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
+          enum: [working, done, on_request, upgrading, face_search_off, blocked]
+        total: {type: integer, description: 'The sum of the other counts.'}
+        done: {type: integer, description: 'Have the values of both encoders.'}
+        pending: {type: integer, description: 'Are still to get them.'}
+        no_photo: {type: integer, description: 'Were enrolled as templates.'}
+        missing: {type: integer, description: 'No node that answers has the photo; it is asked for again every 15 minutes.'}
+        failed: {type: integer, description: 'The photo does not give its template; `GET /v1/faces/check` tells why.'}
+        other_encoder: {type: integer, description: 'Have the values of another second encoder.'}
+    FaceCheck:
+      type: object
+      additionalProperties: false
+      required: [checked, no_photo, items]
+      properties:
+        checked: {type: integer, description: 'The photos of this page.'}
+        no_photo: {type: integer, description: 'Its faces that were enrolled as templates, and can''t be checked.'}
+        items: {type: array, items: {$ref: '#/components/schemas/FaceFinding'}}
+        next: {type: string, description: 'The cursor of the next page; absent on the last.'}
+    FaceFinding:
+      type: object
+      additionalProperties: false
+      required: [entry_id, face_id, problem]
+      properties:
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        face_id: {type: string}
+        problem:
+          type: string
+          description: |
+            `upside_down`: the template was made of the photo upside down or on its side, and can be repaired.
+            `upside_down_group`: the same, but a person must pick one of several faces and enrol it again.
+            `missing`: no node that answers has the photo. `refused`: the stored copy would not be enrolled.
+            `other_face`: no face on the photo gives the template.
+          enum: [upside_down, upside_down_group, missing, refused, other_face]
     TextIndex:
       description: The text index of this node.
       type: object

@@ -79,6 +79,8 @@ var problemKinds = map[string]kind{
 	"still_connected":    {409, "The list can be written", "This node has a quorum: create an ordinary entry, which all nodes get.", 0},
 	"provisional_full":   {409, "Too many provisional entries", "This node takes no more: drop some that are over.", 0},
 	"rotating":           {409, "An earlier key is still being replaced", "GET /v1/cluster/keys says how far that is.", 0},
+	"no_second_encoder":  {409, "No second encoder", "This node compares by one encoder: ask one that has faces.second configured.", 0},
+	"not_repairable":     {409, "The photo can't be repaired", "It is not one face upside down: remove it, and enrol a photo again.", 0},
 	"not_rotating":       {409, "Nothing is being replaced", "The cluster has one certificate authority: begin with the key authority, without finish.", 0},
 	"no_other_voter":     {409, "No other voter", "The cluster needs another voter for that: join one first.", 0},
 	"no_edge_post":       {409, "No edge post", "This cluster follows no home: ask the node of the edge post itself.", 0},

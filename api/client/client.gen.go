@@ -711,6 +711,33 @@ func (e EvidenceKind) Valid() bool {
 	}
 }
 
+// Defines values for FaceFindingProblem.
+const (
+	FaceFindingProblemMissing         FaceFindingProblem = "missing"
+	FaceFindingProblemOtherFace       FaceFindingProblem = "other_face"
+	FaceFindingProblemRefused         FaceFindingProblem = "refused"
+	FaceFindingProblemUpsideDown      FaceFindingProblem = "upside_down"
+	FaceFindingProblemUpsideDownGroup FaceFindingProblem = "upside_down_group"
+)
+
+// Valid indicates whether the value is a known member of the FaceFindingProblem enum.
+func (e FaceFindingProblem) Valid() bool {
+	switch e {
+	case FaceFindingProblemMissing:
+		return true
+	case FaceFindingProblemOtherFace:
+		return true
+	case FaceFindingProblemRefused:
+		return true
+	case FaceFindingProblemUpsideDown:
+		return true
+	case FaceFindingProblemUpsideDownGroup:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for FamilyChangeKind.
 const (
 	FamilyChangeKindAdd      FamilyChangeKind = "add"
@@ -1257,6 +1284,36 @@ func (e Purpose) Valid() bool {
 	case PurposeSecondLineCheck:
 		return true
 	case PurposeTest:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ReencodingState.
+const (
+	ReencodingStateBlocked       ReencodingState = "blocked"
+	ReencodingStateDone          ReencodingState = "done"
+	ReencodingStateFaceSearchOff ReencodingState = "face_search_off"
+	ReencodingStateOnRequest     ReencodingState = "on_request"
+	ReencodingStateUpgrading     ReencodingState = "upgrading"
+	ReencodingStateWorking       ReencodingState = "working"
+)
+
+// Valid indicates whether the value is a known member of the ReencodingState enum.
+func (e ReencodingState) Valid() bool {
+	switch e {
+	case ReencodingStateBlocked:
+		return true
+	case ReencodingStateDone:
+		return true
+	case ReencodingStateFaceSearchOff:
+		return true
+	case ReencodingStateOnRequest:
+		return true
+	case ReencodingStateUpgrading:
+		return true
+	case ReencodingStateWorking:
 		return true
 	default:
 		return false
@@ -3652,6 +3709,37 @@ type Face struct {
 	ReplaceBy time.Time `json:"replace_by,omitempty,omitzero"`
 }
 
+// FaceCheck defines model for FaceCheck.
+type FaceCheck struct {
+	// Checked The photos of this page.
+	Checked int           `json:"checked"`
+	Items   []FaceFinding `json:"items"`
+
+	// Next The cursor of the next page; absent on the last.
+	Next string `json:"next,omitempty,omitzero"`
+
+	// NoPhoto Its faces that were enrolled as templates, and can't be checked.
+	NoPhoto int `json:"no_photo"`
+}
+
+// FaceFinding defines model for FaceFinding.
+type FaceFinding struct {
+	EntryId EntryId `json:"entry_id"`
+	FaceId  string  `json:"face_id"`
+
+	// Problem `upside_down`: the template was made of the photo upside down or on its side, and can be repaired.
+	// `upside_down_group`: the same, but a person must pick one of several faces and enrol it again.
+	// `missing`: no node that answers has the photo. `refused`: the stored copy would not be enrolled.
+	// `other_face`: no face on the photo gives the template.
+	Problem FaceFindingProblem `json:"problem"`
+}
+
+// FaceFindingProblem `upside_down`: the template was made of the photo upside down or on its side, and can be repaired.
+// `upside_down_group`: the same, but a person must pick one of several faces and enrol it again.
+// `missing`: no node that answers has the photo. `refused`: the stored copy would not be enrolled.
+// `other_face`: no face on the photo gives the template.
+type FaceFindingProblem string
+
 // FaceImpact defines model for FaceImpact.
 type FaceImpact struct {
 	// Comparable It has a template of the model that is compared.
@@ -5704,6 +5792,39 @@ type ReasonInput struct {
 	Reason string `json:"reason"`
 }
 
+// Reencoding How far this node's second encoder has got with the faces of this country's entries that have not
+// ended; absent at an edge post. Faces that are not `done` keep their templates and are found as before.
+type Reencoding struct {
+	// Done Have the values of both encoders.
+	Done int `json:"done"`
+
+	// Failed The photo does not give its template; `GET /v1/faces/check` tells why.
+	Failed int `json:"failed"`
+
+	// Missing No node that answers has the photo; it is asked for again every 15 minutes.
+	Missing int `json:"missing"`
+
+	// NoPhoto Were enrolled as templates.
+	NoPhoto int `json:"no_photo"`
+
+	// OtherEncoder Have the values of another second encoder.
+	OtherEncoder int `json:"other_encoder"`
+
+	// Pending Are still to get them.
+	Pending int `json:"pending"`
+
+	// State `on_request`: the encoder is for evaluation, and does not start by itself. The work waits while a member
+	// runs an older release (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
+	State ReencodingState `json:"state"`
+
+	// Total The sum of the other counts.
+	Total int `json:"total"`
+}
+
+// ReencodingState `on_request`: the encoder is for evaluation, and does not start by itself. The work waits while a member
+// runs an older release (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
+type ReencodingState string
+
 // Referral What the account that searched may know of an adjudication.
 type Referral struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
@@ -6172,6 +6293,10 @@ type SecondEncoder struct {
 
 	// Recipe The id of its recipe.
 	Recipe string `json:"recipe"`
+
+	// Reencoding How far this node's second encoder has got with the faces of this country's entries that have not
+	// ended; absent at an edge post. Faces that are not `done` keep their templates and are found as before.
+	Reencoding Reencoding `json:"reencoding,omitempty,omitzero"`
 
 	// Use `evaluation`: its training data is not documented; it is for measuring, not for decisions about people.
 	Use SecondEncoderUse `json:"use"`
@@ -7364,6 +7489,12 @@ type ListErasuresParams struct {
 	Cursor Cursor `form:"cursor,omitempty" json:"cursor,omitempty,omitzero"`
 }
 
+// CheckFacesParams defines parameters for CheckFaces.
+type CheckFacesParams struct {
+	// Cursor `next` of the page before, with the same filters.
+	Cursor Cursor `form:"cursor,omitempty" json:"cursor,omitempty,omitzero"`
+}
+
 // JudgePhotoMultipartBody defines parameters for JudgePhoto.
 type JudgePhotoMultipartBody struct {
 	// Face A face in pixels of the upright photo; right and bottom are exclusive.
@@ -7878,6 +8009,9 @@ type AddFaceJSONRequestBody = FaceInput
 // AddFaceMultipartRequestBody defines body for AddFace for multipart/form-data ContentType.
 type AddFaceMultipartRequestBody AddFaceMultipartBody
 
+// RepairFaceJSONRequestBody defines body for RepairFace for application/json ContentType.
+type RepairFaceJSONRequestBody = ReasonInput
+
 // EntryImpactJSONRequestBody defines body for EntryImpact for application/json ContentType.
 type EntryImpactJSONRequestBody = ImpactRequest
 
@@ -7898,6 +8032,9 @@ type JudgePhotoJSONRequestBody = QualityRequest
 
 // JudgePhotoMultipartRequestBody defines body for JudgePhoto for multipart/form-data ContentType.
 type JudgePhotoMultipartRequestBody JudgePhotoMultipartBody
+
+// RequestReencodingJSONRequestBody defines body for RequestReencoding for application/json ContentType.
+type RequestReencodingJSONRequestBody = ReasonInput
 
 // ReadListJSONRequestBody defines body for ReadList for application/json ContentType.
 type ReadListJSONRequestBody = ListRequest
@@ -9194,6 +9331,26 @@ type ClientInterface interface {
 	// Corresponds with GET /v1/entries/{entry}/faces/{face}/photo (the `GetFacePhoto` operationId).
 	GetFacePhoto(ctx context.Context, entry EntryId, face FaceId, params *GetFacePhotoParams, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// RepairFaceWithBody Turn a photo upright that was enrolled upside down
+	//
+	// A new face, of the same photo upright, takes the place of this one. It is a change in the entry's
+	// history. Any other photo is refused (409 `not_repairable`), and a face that was repaired is gone (404).
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/entries/{entry}/faces/{face}/repair (the `RepairFace` operationId).
+	RepairFaceWithBody(ctx context.Context, entry EntryId, face FaceId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// RepairFace Turn a photo upright that was enrolled upside down
+	//
+	// A new face, of the same photo upright, takes the place of this one. It is a change in the entry's
+	// history. Any other photo is refused (409 `not_repairable`), and a face that was repaired is gone (404).
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/entries/{entry}/faces/{face}/repair (the `RepairFace` operationId).
+	RepairFace(ctx context.Context, entry EntryId, face FaceId, body RepairFaceJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// ListEntryHolders Which partner countries still hold an entry
 	//
 	// For each present partner that was shown the entry: what it was told last, and whether it
@@ -9372,6 +9529,15 @@ type ClientInterface interface {
 	// Corresponds with PUT /v1/face-search (the `SwitchFaceSearch` operationId).
 	SwitchFaceSearch(ctx context.Context, body SwitchFaceSearchJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// CheckFaces Find stored photos that were enrolled upside down
+	//
+	// Encodes the stored photos of the entries of the caller's service that have not ended, and lists
+	// those that do not give their template. Nothing is changed. A page takes about five seconds and
+	// may be empty: go on until there is no `next`. Searches go first. An edge post refuses (403 `at_home`).
+	//
+	// Corresponds with GET /v1/faces/check (the `CheckFaces` operationId).
+	CheckFaces(ctx context.Context, params *CheckFacesParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// JudgePhotoWithBody Judge a photo without searching
 	//
 	// For guidance while a photo is taken, and before an entry is made: whether
@@ -9405,6 +9571,30 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/faces/quality (the `JudgePhoto` operationId).
 	JudgePhoto(ctx context.Context, params *JudgePhotoParams, body JudgePhotoJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// RequestReencodingWithBody Re-encode every photo that this node's second encoder has not seen
+	//
+	// A node re-encodes the photos that were enrolled without a second encoder by itself. This has it
+	// also try again those that failed or were missing, replace the values of another second encoder,
+	// and start if its encoder is for evaluation. A restart of the node ends the request.
+	// `GET /v1/cluster` tells the progress. 409 `no_second_encoder` on a node without one.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/faces/reencoding (the `RequestReencoding` operationId).
+	RequestReencodingWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// RequestReencoding Re-encode every photo that this node's second encoder has not seen
+	//
+	// A node re-encodes the photos that were enrolled without a second encoder by itself. This has it
+	// also try again those that failed or were missing, replace the values of another second encoder,
+	// and start if its encoder is for evaluation. A restart of the node ends the request.
+	// `GET /v1/cluster` tells the progress. 409 `no_second_encoder` on a node without one.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/faces/reencoding (the `RequestReencoding` operationId).
+	RequestReencoding(ctx context.Context, body RequestReencodingJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListHitReports What became of entries in other countries
 	//
@@ -12681,6 +12871,46 @@ func (c *Raw) GetFacePhoto(ctx context.Context, entry EntryId, face FaceId, para
 	return c.Client.Do(req)
 }
 
+// RepairFaceWithBody Turn a photo upright that was enrolled upside down
+//
+// A new face, of the same photo upright, takes the place of this one. It is a change in the entry's
+// history. Any other photo is refused (409 `not_repairable`), and a face that was repaired is gone (404).
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/entries/{entry}/faces/{face}/repair (the `RepairFace` operationId).
+func (c *Raw) RepairFaceWithBody(ctx context.Context, entry EntryId, face FaceId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewRepairFaceRequestWithBody(c.Server, entry, face, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// RepairFace Turn a photo upright that was enrolled upside down
+//
+// A new face, of the same photo upright, takes the place of this one. It is a change in the entry's
+// history. Any other photo is refused (409 `not_repairable`), and a face that was repaired is gone (404).
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/entries/{entry}/faces/{face}/repair (the `RepairFace` operationId).
+func (c *Raw) RepairFace(ctx context.Context, entry EntryId, face FaceId, body RepairFaceJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewRepairFaceRequest(c.Server, entry, face, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // ListEntryHolders Which partner countries still hold an entry
 //
 // For each present partner that was shown the entry: what it was told last, and whether it
@@ -12979,6 +13209,25 @@ func (c *Raw) SwitchFaceSearch(ctx context.Context, body SwitchFaceSearchJSONReq
 	return c.Client.Do(req)
 }
 
+// CheckFaces Find stored photos that were enrolled upside down
+//
+// Encodes the stored photos of the entries of the caller's service that have not ended, and lists
+// those that do not give their template. Nothing is changed. A page takes about five seconds and
+// may be empty: go on until there is no `next`. Searches go first. An edge post refuses (403 `at_home`).
+//
+// Corresponds with GET /v1/faces/check (the `CheckFaces` operationId).
+func (c *Raw) CheckFaces(ctx context.Context, params *CheckFacesParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewCheckFacesRequest(c.Server, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // JudgePhotoWithBody Judge a photo without searching
 //
 // For guidance while a photo is taken, and before an entry is made: whether
@@ -13023,6 +13272,50 @@ func (c *Raw) JudgePhotoWithBody(ctx context.Context, params *JudgePhotoParams, 
 // Corresponds with POST /v1/faces/quality (the `JudgePhoto` operationId).
 func (c *Raw) JudgePhoto(ctx context.Context, params *JudgePhotoParams, body JudgePhotoJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewJudgePhotoRequest(c.Server, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// RequestReencodingWithBody Re-encode every photo that this node's second encoder has not seen
+//
+// A node re-encodes the photos that were enrolled without a second encoder by itself. This has it
+// also try again those that failed or were missing, replace the values of another second encoder,
+// and start if its encoder is for evaluation. A restart of the node ends the request.
+// `GET /v1/cluster` tells the progress. 409 `no_second_encoder` on a node without one.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/faces/reencoding (the `RequestReencoding` operationId).
+func (c *Raw) RequestReencodingWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewRequestReencodingRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// RequestReencoding Re-encode every photo that this node's second encoder has not seen
+//
+// A node re-encodes the photos that were enrolled without a second encoder by itself. This has it
+// also try again those that failed or were missing, replace the values of another second encoder,
+// and start if its encoder is for evaluation. A restart of the node ends the request.
+// `GET /v1/cluster` tells the progress. 409 `no_second_encoder` on a node without one.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/faces/reencoding (the `RequestReencoding` operationId).
+func (c *Raw) RequestReencoding(ctx context.Context, body RequestReencodingJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewRequestReencodingRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -18639,6 +18932,60 @@ func NewGetFacePhotoRequest(server string, entry EntryId, face FaceId, params *G
 	return req, nil
 }
 
+// NewRepairFaceRequest calls the generic RepairFace builder with application/json body
+func NewRepairFaceRequest(server string, entry EntryId, face FaceId, body RepairFaceJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewRepairFaceRequestWithBody(server, entry, face, "application/json", bodyReader)
+}
+
+// NewRepairFaceRequestWithBody constructs an http.Request for the RepairFace method, with any body, and a specified content type
+func NewRepairFaceRequestWithBody(server string, entry EntryId, face FaceId, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "entry", entry, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	var pathParam1 string
+
+	pathParam1, err = runtime.StyleParamWithOptions("simple", false, "face", face, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/entries/%s/faces/%s/repair", pathParam0, pathParam1)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
 // NewListEntryHoldersRequest constructs an http.Request for the ListEntryHolders method
 func NewListEntryHoldersRequest(server string, entry EntryId, params *ListEntryHoldersParams) (*http.Request, error) {
 	var err error
@@ -18998,6 +19345,56 @@ func NewSwitchFaceSearchRequestWithBody(server string, contentType string, body 
 	return req, nil
 }
 
+// NewCheckFacesRequest constructs an http.Request for the CheckFaces method
+func NewCheckFacesRequest(server string, params *CheckFacesParams) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/faces/check")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "cursor", params.Cursor, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewJudgePhotoRequest calls the generic JudgePhoto builder with application/json body
 func NewJudgePhotoRequest(server string, params *JudgePhotoParams, body JudgePhotoJSONRequestBody) (*http.Request, error) {
 	var bodyReader io.Reader
@@ -19049,6 +19446,46 @@ func NewJudgePhotoRequestWithBody(server string, params *JudgePhotoParams, conte
 			rawQueryFragments = append(rawQueryFragments, encoded)
 		}
 		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
+// NewRequestReencodingRequest calls the generic RequestReencoding builder with application/json body
+func NewRequestReencodingRequest(server string, body RequestReencodingJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewRequestReencodingRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewRequestReencodingRequestWithBody constructs an http.Request for the RequestReencoding method, with any body, and a specified content type
+func NewRequestReencodingRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/faces/reencoding")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
 	}
 
 	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
@@ -24080,6 +24517,26 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with GET /v1/entries/{entry}/faces/{face}/photo (the `GetFacePhoto` operationId).
 	GetFacePhotoWithResponse(ctx context.Context, entry EntryId, face FaceId, params *GetFacePhotoParams, reqEditors ...RequestEditorFn) (*GetFacePhotoResponse, error)
 
+	// RepairFaceWithBodyWithResponse Turn a photo upright that was enrolled upside down
+	//
+	// A new face, of the same photo upright, takes the place of this one. It is a change in the entry's
+	// history. Any other photo is refused (409 `not_repairable`), and a face that was repaired is gone (404).
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/entries/{entry}/faces/{face}/repair (the `RepairFace` operationId).
+	RepairFaceWithBodyWithResponse(ctx context.Context, entry EntryId, face FaceId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*RepairFaceResponse, error)
+
+	// RepairFaceWithResponse Turn a photo upright that was enrolled upside down
+	//
+	// A new face, of the same photo upright, takes the place of this one. It is a change in the entry's
+	// history. Any other photo is refused (409 `not_repairable`), and a face that was repaired is gone (404).
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/entries/{entry}/faces/{face}/repair (the `RepairFace` operationId).
+	RepairFaceWithResponse(ctx context.Context, entry EntryId, face FaceId, body RepairFaceJSONRequestBody, reqEditors ...RequestEditorFn) (*RepairFaceResponse, error)
+
 	// ListEntryHoldersWithResponse Which partner countries still hold an entry
 	//
 	// For each present partner that was shown the entry: what it was told last, and whether it
@@ -24262,6 +24719,17 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with PUT /v1/face-search (the `SwitchFaceSearch` operationId).
 	SwitchFaceSearchWithResponse(ctx context.Context, body SwitchFaceSearchJSONRequestBody, reqEditors ...RequestEditorFn) (*SwitchFaceSearchResponse, error)
 
+	// CheckFacesWithResponse Find stored photos that were enrolled upside down
+	//
+	// Encodes the stored photos of the entries of the caller's service that have not ended, and lists
+	// those that do not give their template. Nothing is changed. A page takes about five seconds and
+	// may be empty: go on until there is no `next`. Searches go first. An edge post refuses (403 `at_home`).
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/faces/check (the `CheckFaces` operationId).
+	CheckFacesWithResponse(ctx context.Context, params *CheckFacesParams, reqEditors ...RequestEditorFn) (*CheckFacesResponse, error)
+
 	// JudgePhotoWithBodyWithResponse Judge a photo without searching
 	//
 	// For guidance while a photo is taken, and before an entry is made: whether
@@ -24295,6 +24763,30 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/faces/quality (the `JudgePhoto` operationId).
 	JudgePhotoWithResponse(ctx context.Context, params *JudgePhotoParams, body JudgePhotoJSONRequestBody, reqEditors ...RequestEditorFn) (*JudgePhotoResponse, error)
+
+	// RequestReencodingWithBodyWithResponse Re-encode every photo that this node's second encoder has not seen
+	//
+	// A node re-encodes the photos that were enrolled without a second encoder by itself. This has it
+	// also try again those that failed or were missing, replace the values of another second encoder,
+	// and start if its encoder is for evaluation. A restart of the node ends the request.
+	// `GET /v1/cluster` tells the progress. 409 `no_second_encoder` on a node without one.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/faces/reencoding (the `RequestReencoding` operationId).
+	RequestReencodingWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*RequestReencodingResponse, error)
+
+	// RequestReencodingWithResponse Re-encode every photo that this node's second encoder has not seen
+	//
+	// A node re-encodes the photos that were enrolled without a second encoder by itself. This has it
+	// also try again those that failed or were missing, replace the values of another second encoder,
+	// and start if its encoder is for evaluation. A restart of the node ends the request.
+	// `GET /v1/cluster` tells the progress. 409 `no_second_encoder` on a node without one.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/faces/reencoding (the `RequestReencoding` operationId).
+	RequestReencodingWithResponse(ctx context.Context, body RequestReencodingJSONRequestBody, reqEditors ...RequestEditorFn) (*RequestReencodingResponse, error)
 
 	// ListHitReportsWithResponse What became of entries in other countries
 	//
@@ -27991,6 +28483,47 @@ func (r GetFacePhotoResponse) ContentType() string {
 	return ""
 }
 
+type RepairFaceResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *FaceWritten
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r RepairFaceResponse) GetJSON200() *FaceWritten {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r RepairFaceResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r RepairFaceResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r RepairFaceResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r RepairFaceResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ListEntryHoldersResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -28264,6 +28797,47 @@ func (r SwitchFaceSearchResponse) ContentType() string {
 	return ""
 }
 
+type CheckFacesResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *FaceCheck
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r CheckFacesResponse) GetJSON200() *FaceCheck {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r CheckFacesResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r CheckFacesResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r CheckFacesResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r CheckFacesResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type JudgePhotoResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -28299,6 +28873,47 @@ func (r JudgePhotoResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r JudgePhotoResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type RequestReencodingResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON202 the response for an HTTP 202 `application/json` response
+	JSON202 *Reencoding
+}
+
+// GetJSON202 returns the response for an HTTP 202 `application/json` response
+func (r RequestReencodingResponse) GetJSON202() *Reencoding {
+	return r.JSON202
+}
+
+// GetBody returns the raw response body bytes
+func (r RequestReencodingResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r RequestReencodingResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r RequestReencodingResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r RequestReencodingResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -33031,6 +33646,38 @@ func (c *ClientWithResponses) GetFacePhotoWithResponse(ctx context.Context, entr
 	return ParseGetFacePhotoResponse(rsp)
 }
 
+// RepairFaceWithBodyWithResponse Turn a photo upright that was enrolled upside down
+//
+// A new face, of the same photo upright, takes the place of this one. It is a change in the entry's
+// history. Any other photo is refused (409 `not_repairable`), and a face that was repaired is gone (404).
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/entries/{entry}/faces/{face}/repair (the `RepairFace` operationId).
+func (c *ClientWithResponses) RepairFaceWithBodyWithResponse(ctx context.Context, entry EntryId, face FaceId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*RepairFaceResponse, error) {
+	rsp, err := c.RepairFaceWithBody(ctx, entry, face, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseRepairFaceResponse(rsp)
+}
+
+// RepairFaceWithResponse Turn a photo upright that was enrolled upside down
+//
+// A new face, of the same photo upright, takes the place of this one. It is a change in the entry's
+// history. Any other photo is refused (409 `not_repairable`), and a face that was repaired is gone (404).
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/entries/{entry}/faces/{face}/repair (the `RepairFace` operationId).
+func (c *ClientWithResponses) RepairFaceWithResponse(ctx context.Context, entry EntryId, face FaceId, body RepairFaceJSONRequestBody, reqEditors ...RequestEditorFn) (*RepairFaceResponse, error) {
+	rsp, err := c.RepairFace(ctx, entry, face, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseRepairFaceResponse(rsp)
+}
+
 // ListEntryHoldersWithResponse Which partner countries still hold an entry
 //
 // For each present partner that was shown the entry: what it was told last, and whether it
@@ -33285,6 +33932,23 @@ func (c *ClientWithResponses) SwitchFaceSearchWithResponse(ctx context.Context, 
 	return ParseSwitchFaceSearchResponse(rsp)
 }
 
+// CheckFacesWithResponse Find stored photos that were enrolled upside down
+//
+// Encodes the stored photos of the entries of the caller's service that have not ended, and lists
+// those that do not give their template. Nothing is changed. A page takes about five seconds and
+// may be empty: go on until there is no `next`. Searches go first. An edge post refuses (403 `at_home`).
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/faces/check (the `CheckFaces` operationId).
+func (c *ClientWithResponses) CheckFacesWithResponse(ctx context.Context, params *CheckFacesParams, reqEditors ...RequestEditorFn) (*CheckFacesResponse, error) {
+	rsp, err := c.CheckFaces(ctx, params, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseCheckFacesResponse(rsp)
+}
+
 // JudgePhotoWithBodyWithResponse Judge a photo without searching
 //
 // For guidance while a photo is taken, and before an entry is made: whether
@@ -33329,6 +33993,42 @@ func (c *ClientWithResponses) JudgePhotoWithResponse(ctx context.Context, params
 		return nil, err
 	}
 	return ParseJudgePhotoResponse(rsp)
+}
+
+// RequestReencodingWithBodyWithResponse Re-encode every photo that this node's second encoder has not seen
+//
+// A node re-encodes the photos that were enrolled without a second encoder by itself. This has it
+// also try again those that failed or were missing, replace the values of another second encoder,
+// and start if its encoder is for evaluation. A restart of the node ends the request.
+// `GET /v1/cluster` tells the progress. 409 `no_second_encoder` on a node without one.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/faces/reencoding (the `RequestReencoding` operationId).
+func (c *ClientWithResponses) RequestReencodingWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*RequestReencodingResponse, error) {
+	rsp, err := c.RequestReencodingWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseRequestReencodingResponse(rsp)
+}
+
+// RequestReencodingWithResponse Re-encode every photo that this node's second encoder has not seen
+//
+// A node re-encodes the photos that were enrolled without a second encoder by itself. This has it
+// also try again those that failed or were missing, replace the values of another second encoder,
+// and start if its encoder is for evaluation. A restart of the node ends the request.
+// `GET /v1/cluster` tells the progress. 409 `no_second_encoder` on a node without one.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/faces/reencoding (the `RequestReencoding` operationId).
+func (c *ClientWithResponses) RequestReencodingWithResponse(ctx context.Context, body RequestReencodingJSONRequestBody, reqEditors ...RequestEditorFn) (*RequestReencodingResponse, error) {
+	rsp, err := c.RequestReencoding(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseRequestReencodingResponse(rsp)
 }
 
 // ListHitReportsWithResponse What became of entries in other countries
@@ -36791,6 +37491,32 @@ func ParseGetFacePhotoResponse(rsp *http.Response) (*GetFacePhotoResponse, error
 	return response, nil
 }
 
+// ParseRepairFaceResponse parses an HTTP response from a RepairFaceWithResponse call
+func ParseRepairFaceResponse(rsp *http.Response) (*RepairFaceResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &RepairFaceResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest FaceWritten
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
 // ParseListEntryHoldersResponse parses an HTTP response from a ListEntryHoldersWithResponse call
 func ParseListEntryHoldersResponse(rsp *http.Response) (*ListEntryHoldersResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -36953,6 +37679,32 @@ func ParseSwitchFaceSearchResponse(rsp *http.Response) (*SwitchFaceSearchRespons
 	return response, nil
 }
 
+// ParseCheckFacesResponse parses an HTTP response from a CheckFacesWithResponse call
+func ParseCheckFacesResponse(rsp *http.Response) (*CheckFacesResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &CheckFacesResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest FaceCheck
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
 // ParseJudgePhotoResponse parses an HTTP response from a JudgePhotoWithResponse call
 func ParseJudgePhotoResponse(rsp *http.Response) (*JudgePhotoResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -36973,6 +37725,32 @@ func ParseJudgePhotoResponse(rsp *http.Response) (*JudgePhotoResponse, error) {
 			return nil, err
 		}
 		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseRequestReencodingResponse parses an HTTP response from a RequestReencodingWithResponse call
+func ParseRequestReencodingResponse(rsp *http.Response) (*RequestReencodingResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &RequestReencodingResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 202:
+		var dest Reencoding
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON202 = &dest
 
 	}
 

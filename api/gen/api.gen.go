@@ -712,6 +712,33 @@ func (e EvidenceKind) Valid() bool {
 	}
 }
 
+// Defines values for FaceFindingProblem.
+const (
+	FaceFindingProblemMissing         FaceFindingProblem = "missing"
+	FaceFindingProblemOtherFace       FaceFindingProblem = "other_face"
+	FaceFindingProblemRefused         FaceFindingProblem = "refused"
+	FaceFindingProblemUpsideDown      FaceFindingProblem = "upside_down"
+	FaceFindingProblemUpsideDownGroup FaceFindingProblem = "upside_down_group"
+)
+
+// Valid indicates whether the value is a known member of the FaceFindingProblem enum.
+func (e FaceFindingProblem) Valid() bool {
+	switch e {
+	case FaceFindingProblemMissing:
+		return true
+	case FaceFindingProblemOtherFace:
+		return true
+	case FaceFindingProblemRefused:
+		return true
+	case FaceFindingProblemUpsideDown:
+		return true
+	case FaceFindingProblemUpsideDownGroup:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for FamilyChangeKind.
 const (
 	FamilyChangeKindAdd      FamilyChangeKind = "add"
@@ -1258,6 +1285,36 @@ func (e Purpose) Valid() bool {
 	case PurposeSecondLineCheck:
 		return true
 	case PurposeTest:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ReencodingState.
+const (
+	ReencodingStateBlocked       ReencodingState = "blocked"
+	ReencodingStateDone          ReencodingState = "done"
+	ReencodingStateFaceSearchOff ReencodingState = "face_search_off"
+	ReencodingStateOnRequest     ReencodingState = "on_request"
+	ReencodingStateUpgrading     ReencodingState = "upgrading"
+	ReencodingStateWorking       ReencodingState = "working"
+)
+
+// Valid indicates whether the value is a known member of the ReencodingState enum.
+func (e ReencodingState) Valid() bool {
+	switch e {
+	case ReencodingStateBlocked:
+		return true
+	case ReencodingStateDone:
+		return true
+	case ReencodingStateFaceSearchOff:
+		return true
+	case ReencodingStateOnRequest:
+		return true
+	case ReencodingStateUpgrading:
+		return true
+	case ReencodingStateWorking:
 		return true
 	default:
 		return false
@@ -3653,6 +3710,37 @@ type Face struct {
 	ReplaceBy time.Time `json:"replace_by,omitempty,omitzero"`
 }
 
+// FaceCheck defines model for FaceCheck.
+type FaceCheck struct {
+	// Checked The photos of this page.
+	Checked int           `json:"checked"`
+	Items   []FaceFinding `json:"items"`
+
+	// Next The cursor of the next page; absent on the last.
+	Next string `json:"next,omitempty,omitzero"`
+
+	// NoPhoto Its faces that were enrolled as templates, and can't be checked.
+	NoPhoto int `json:"no_photo"`
+}
+
+// FaceFinding defines model for FaceFinding.
+type FaceFinding struct {
+	EntryId EntryId `json:"entry_id"`
+	FaceId  string  `json:"face_id"`
+
+	// Problem `upside_down`: the template was made of the photo upside down or on its side, and can be repaired.
+	// `upside_down_group`: the same, but a person must pick one of several faces and enrol it again.
+	// `missing`: no node that answers has the photo. `refused`: the stored copy would not be enrolled.
+	// `other_face`: no face on the photo gives the template.
+	Problem FaceFindingProblem `json:"problem"`
+}
+
+// FaceFindingProblem `upside_down`: the template was made of the photo upside down or on its side, and can be repaired.
+// `upside_down_group`: the same, but a person must pick one of several faces and enrol it again.
+// `missing`: no node that answers has the photo. `refused`: the stored copy would not be enrolled.
+// `other_face`: no face on the photo gives the template.
+type FaceFindingProblem string
+
 // FaceImpact defines model for FaceImpact.
 type FaceImpact struct {
 	// Comparable It has a template of the model that is compared.
@@ -5705,6 +5793,39 @@ type ReasonInput struct {
 	Reason string `json:"reason"`
 }
 
+// Reencoding How far this node's second encoder has got with the faces of this country's entries that have not
+// ended; absent at an edge post. Faces that are not `done` keep their templates and are found as before.
+type Reencoding struct {
+	// Done Have the values of both encoders.
+	Done int `json:"done"`
+
+	// Failed The photo does not give its template; `GET /v1/faces/check` tells why.
+	Failed int `json:"failed"`
+
+	// Missing No node that answers has the photo; it is asked for again every 15 minutes.
+	Missing int `json:"missing"`
+
+	// NoPhoto Were enrolled as templates.
+	NoPhoto int `json:"no_photo"`
+
+	// OtherEncoder Have the values of another second encoder.
+	OtherEncoder int `json:"other_encoder"`
+
+	// Pending Are still to get them.
+	Pending int `json:"pending"`
+
+	// State `on_request`: the encoder is for evaluation, and does not start by itself. The work waits while a member
+	// runs an older release (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
+	State ReencodingState `json:"state"`
+
+	// Total The sum of the other counts.
+	Total int `json:"total"`
+}
+
+// ReencodingState `on_request`: the encoder is for evaluation, and does not start by itself. The work waits while a member
+// runs an older release (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
+type ReencodingState string
+
 // Referral What the account that searched may know of an adjudication.
 type Referral struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
@@ -6173,6 +6294,10 @@ type SecondEncoder struct {
 
 	// Recipe The id of its recipe.
 	Recipe string `json:"recipe"`
+
+	// Reencoding How far this node's second encoder has got with the faces of this country's entries that have not
+	// ended; absent at an edge post. Faces that are not `done` keep their templates and are found as before.
+	Reencoding Reencoding `json:"reencoding,omitempty,omitzero"`
 
 	// Use `evaluation`: its training data is not documented; it is for measuring, not for decisions about people.
 	Use SecondEncoderUse `json:"use"`
@@ -7365,6 +7490,12 @@ type ListErasuresParams struct {
 	Cursor Cursor `form:"cursor,omitempty" json:"cursor,omitempty,omitzero"`
 }
 
+// CheckFacesParams defines parameters for CheckFaces.
+type CheckFacesParams struct {
+	// Cursor `next` of the page before, with the same filters.
+	Cursor Cursor `form:"cursor,omitempty" json:"cursor,omitempty,omitzero"`
+}
+
 // JudgePhotoMultipartBody defines parameters for JudgePhoto.
 type JudgePhotoMultipartBody struct {
 	// Face A face in pixels of the upright photo; right and bottom are exclusive.
@@ -7879,6 +8010,9 @@ type AddFaceJSONRequestBody = FaceInput
 // AddFaceMultipartRequestBody defines body for AddFace for multipart/form-data ContentType.
 type AddFaceMultipartRequestBody AddFaceMultipartBody
 
+// RepairFaceJSONRequestBody defines body for RepairFace for application/json ContentType.
+type RepairFaceJSONRequestBody = ReasonInput
+
 // EntryImpactJSONRequestBody defines body for EntryImpact for application/json ContentType.
 type EntryImpactJSONRequestBody = ImpactRequest
 
@@ -7899,6 +8033,9 @@ type JudgePhotoJSONRequestBody = QualityRequest
 
 // JudgePhotoMultipartRequestBody defines body for JudgePhoto for multipart/form-data ContentType.
 type JudgePhotoMultipartRequestBody JudgePhotoMultipartBody
+
+// RequestReencodingJSONRequestBody defines body for RequestReencoding for application/json ContentType.
+type RequestReencodingJSONRequestBody = ReasonInput
 
 // ReadListJSONRequestBody defines body for ReadList for application/json ContentType.
 type ReadListJSONRequestBody = ListRequest
@@ -8196,6 +8333,9 @@ type ServerInterface interface {
 	// GetFacePhoto Read an enrolled photo
 	// (GET /v1/entries/{entry}/faces/{face}/photo)
 	GetFacePhoto(ctx echo.Context, entry EntryId, face FaceId, params GetFacePhotoParams) error
+	// RepairFace Turn a photo upright that was enrolled upside down
+	// (POST /v1/entries/{entry}/faces/{face}/repair)
+	RepairFace(ctx echo.Context, entry EntryId, face FaceId) error
 	// ListEntryHolders Which partner countries still hold an entry
 	// (GET /v1/entries/{entry}/holders)
 	ListEntryHolders(ctx echo.Context, entry EntryId, params ListEntryHoldersParams) error
@@ -8217,9 +8357,15 @@ type ServerInterface interface {
 	// SwitchFaceSearch Stop face search on all nodes, or allow it again
 	// (PUT /v1/face-search)
 	SwitchFaceSearch(ctx echo.Context) error
+	// CheckFaces Find stored photos that were enrolled upside down
+	// (GET /v1/faces/check)
+	CheckFaces(ctx echo.Context, params CheckFacesParams) error
 	// JudgePhoto Judge a photo without searching
 	// (POST /v1/faces/quality)
 	JudgePhoto(ctx echo.Context, params JudgePhotoParams) error
+	// RequestReencoding Re-encode every photo that this node's second encoder has not seen
+	// (POST /v1/faces/reencoding)
+	RequestReencoding(ctx echo.Context) error
 	// ListHitReports What became of entries in other countries
 	// (GET /v1/hit-reports)
 	ListHitReports(ctx echo.Context, params ListHitReportsParams) error
@@ -10082,6 +10228,30 @@ func (w *ServerInterfaceWrapper) GetFacePhoto(ctx echo.Context) error {
 	return err
 }
 
+// RepairFace converts echo context to params.
+func (w *ServerInterfaceWrapper) RepairFace(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "entry" -------------
+	var entry EntryId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "entry", ctx.Param("entry"), &entry, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter entry: %s", err))
+	}
+
+	// ------------- Path parameter "face" -------------
+	var face FaceId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "face", ctx.Param("face"), &face, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter face: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.RepairFace(ctx, entry, face)
+	return err
+}
+
 // ListEntryHolders converts echo context to params.
 func (w *ServerInterfaceWrapper) ListEntryHolders(ctx echo.Context) error {
 	var err error
@@ -10233,6 +10403,24 @@ func (w *ServerInterfaceWrapper) SwitchFaceSearch(ctx echo.Context) error {
 	return err
 }
 
+// CheckFaces converts echo context to params.
+func (w *ServerInterfaceWrapper) CheckFaces(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params CheckFacesParams
+	// ------------- Optional query parameter "cursor" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "cursor", ctx.QueryParams(), &params.Cursor, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter cursor: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.CheckFaces(ctx, params)
+	return err
+}
+
 // JudgePhoto converts echo context to params.
 func (w *ServerInterfaceWrapper) JudgePhoto(ctx echo.Context) error {
 	var err error
@@ -10248,6 +10436,15 @@ func (w *ServerInterfaceWrapper) JudgePhoto(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.JudgePhoto(ctx, params)
+	return err
+}
+
+// RequestReencoding converts echo context to params.
+func (w *ServerInterfaceWrapper) RequestReencoding(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.RequestReencoding(ctx)
 	return err
 }
 
@@ -12109,6 +12306,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/entries/:entry/faces", wrapper.AddFace, options.OperationMiddlewares["addFace"]...)
 	router.DELETE(options.BaseURL+"/v1/entries/:entry/faces/:face", wrapper.RemoveFace, options.OperationMiddlewares["removeFace"]...)
 	router.GET(options.BaseURL+"/v1/entries/:entry/faces/:face/photo", wrapper.GetFacePhoto, options.OperationMiddlewares["getFacePhoto"]...)
+	router.POST(options.BaseURL+"/v1/entries/:entry/faces/:face/repair", wrapper.RepairFace, options.OperationMiddlewares["repairFace"]...)
 	router.GET(options.BaseURL+"/v1/entries/:entry/holders", wrapper.ListEntryHolders, options.OperationMiddlewares["listEntryHolders"]...)
 	router.POST(options.BaseURL+"/v1/entries/:entry/impact", wrapper.EntryImpact, options.OperationMiddlewares["entryImpact"]...)
 	router.POST(options.BaseURL+"/v1/entries/:entry/withdraw", wrapper.WithdrawEntry, options.OperationMiddlewares["withdrawEntry"]...)
@@ -12118,7 +12316,9 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/erasures", wrapper.EraseRecords, options.OperationMiddlewares["eraseRecords"]...)
 	router.POST(options.BaseURL+"/v1/exports", wrapper.ExportList, options.OperationMiddlewares["exportList"]...)
 	router.PUT(options.BaseURL+"/v1/face-search", wrapper.SwitchFaceSearch, options.OperationMiddlewares["switchFaceSearch"]...)
+	router.GET(options.BaseURL+"/v1/faces/check", wrapper.CheckFaces, options.OperationMiddlewares["checkFaces"]...)
 	router.POST(options.BaseURL+"/v1/faces/quality", wrapper.JudgePhoto, options.OperationMiddlewares["judgePhoto"]...)
+	router.POST(options.BaseURL+"/v1/faces/reencoding", wrapper.RequestReencoding, options.OperationMiddlewares["requestReencoding"]...)
 	router.GET(options.BaseURL+"/v1/hit-reports", wrapper.ListHitReports, options.OperationMiddlewares["listHitReports"]...)
 	router.POST(options.BaseURL+"/v1/hit-reports/:adjudication/acknowledge", wrapper.AcknowledgeHitReport, options.OperationMiddlewares["acknowledgeHitReport"]...)
 	router.POST(options.BaseURL+"/v1/imports/:batch/changes", wrapper.ChangeEntries, options.OperationMiddlewares["changeEntries"]...)
@@ -13538,6 +13738,30 @@ func (response GetFacePhoto200ImagejpegResponse) VisitGetFacePhotoResponse(w htt
 	return err
 }
 
+type RepairFaceRequestObject struct {
+	Entry EntryId `json:"entry"`
+	Face  FaceId  `json:"face"`
+	Body  *RepairFaceJSONRequestBody
+}
+
+type RepairFaceResponseObject interface {
+	VisitRepairFaceResponse(w http.ResponseWriter) error
+}
+
+type RepairFace200JSONResponse FaceWritten
+
+func (response RepairFace200JSONResponse) VisitRepairFaceResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListEntryHoldersRequestObject struct {
 	Entry  EntryId `json:"entry"`
 	Params ListEntryHoldersParams
@@ -13696,6 +13920,28 @@ func (response SwitchFaceSearch204Response) VisitSwitchFaceSearchResponse(w http
 	return nil
 }
 
+type CheckFacesRequestObject struct {
+	Params CheckFacesParams
+}
+
+type CheckFacesResponseObject interface {
+	VisitCheckFacesResponse(w http.ResponseWriter) error
+}
+
+type CheckFaces200JSONResponse FaceCheck
+
+func (response CheckFaces200JSONResponse) VisitCheckFacesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type JudgePhotoRequestObject struct {
 	Params        JudgePhotoParams
 	JSONBody      *JudgePhotoJSONRequestBody
@@ -13716,6 +13962,28 @@ func (response JudgePhoto200JSONResponse) VisitJudgePhotoResponse(w http.Respons
 	}
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type RequestReencodingRequestObject struct {
+	Body *RequestReencodingJSONRequestBody
+}
+
+type RequestReencodingResponseObject interface {
+	VisitRequestReencodingResponse(w http.ResponseWriter) error
+}
+
+type RequestReencoding202JSONResponse Reencoding
+
+func (response RequestReencoding202JSONResponse) VisitRequestReencodingResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(202)
 	_, err := buf.WriteTo(w)
 	return err
 }
@@ -15589,6 +15857,9 @@ type StrictServerInterface interface {
 	// GetFacePhoto Read an enrolled photo
 	// (GET /v1/entries/{entry}/faces/{face}/photo)
 	GetFacePhoto(ctx context.Context, request GetFacePhotoRequestObject) (GetFacePhotoResponseObject, error)
+	// RepairFace Turn a photo upright that was enrolled upside down
+	// (POST /v1/entries/{entry}/faces/{face}/repair)
+	RepairFace(ctx context.Context, request RepairFaceRequestObject) (RepairFaceResponseObject, error)
 	// ListEntryHolders Which partner countries still hold an entry
 	// (GET /v1/entries/{entry}/holders)
 	ListEntryHolders(ctx context.Context, request ListEntryHoldersRequestObject) (ListEntryHoldersResponseObject, error)
@@ -15610,9 +15881,15 @@ type StrictServerInterface interface {
 	// SwitchFaceSearch Stop face search on all nodes, or allow it again
 	// (PUT /v1/face-search)
 	SwitchFaceSearch(ctx context.Context, request SwitchFaceSearchRequestObject) (SwitchFaceSearchResponseObject, error)
+	// CheckFaces Find stored photos that were enrolled upside down
+	// (GET /v1/faces/check)
+	CheckFaces(ctx context.Context, request CheckFacesRequestObject) (CheckFacesResponseObject, error)
 	// JudgePhoto Judge a photo without searching
 	// (POST /v1/faces/quality)
 	JudgePhoto(ctx context.Context, request JudgePhotoRequestObject) (JudgePhotoResponseObject, error)
+	// RequestReencoding Re-encode every photo that this node's second encoder has not seen
+	// (POST /v1/faces/reencoding)
+	RequestReencoding(ctx context.Context, request RequestReencodingRequestObject) (RequestReencodingResponseObject, error)
 	// ListHitReports What became of entries in other countries
 	// (GET /v1/hit-reports)
 	ListHitReports(ctx context.Context, request ListHitReportsRequestObject) (ListHitReportsResponseObject, error)
@@ -18004,6 +18281,55 @@ func (sh *strictHandler) GetFacePhoto(ctx echo.Context, entry EntryId, face Face
 	return nil
 }
 
+// RepairFace operation middleware
+func (sh *strictHandler) RepairFace(ctx echo.Context, entry EntryId, face FaceId) error {
+	var request RepairFaceRequestObject
+
+	request.Entry = entry
+	request.Face = face
+
+	var body RepairFaceJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.RepairFace(ctx.Request().Context(), request.(RepairFaceRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "RepairFace")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(RepairFaceResponseObject); ok {
+		return validResponse.VisitRepairFaceResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
 // ListEntryHolders operation middleware
 func (sh *strictHandler) ListEntryHolders(ctx echo.Context, entry EntryId, params ListEntryHoldersParams) error {
 	var request ListEntryHoldersRequestObject
@@ -18290,6 +18616,31 @@ func (sh *strictHandler) SwitchFaceSearch(ctx echo.Context) error {
 	return nil
 }
 
+// CheckFaces operation middleware
+func (sh *strictHandler) CheckFaces(ctx echo.Context, params CheckFacesParams) error {
+	var request CheckFacesRequestObject
+
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.CheckFaces(ctx.Request().Context(), request.(CheckFacesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "CheckFaces")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(CheckFacesResponseObject); ok {
+		return validResponse.VisitCheckFacesResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
 // JudgePhoto operation middleware
 func (sh *strictHandler) JudgePhoto(ctx echo.Context, params JudgePhotoParams) error {
 	var request JudgePhotoRequestObject
@@ -18341,6 +18692,52 @@ func (sh *strictHandler) JudgePhoto(ctx echo.Context, params JudgePhotoParams) e
 		return err
 	} else if validResponse, ok := response.(JudgePhotoResponseObject); ok {
 		return validResponse.VisitJudgePhotoResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// RequestReencoding operation middleware
+func (sh *strictHandler) RequestReencoding(ctx echo.Context) error {
+	var request RequestReencodingRequestObject
+
+	var body RequestReencodingJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.RequestReencoding(ctx.Request().Context(), request.(RequestReencodingRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "RequestReencoding")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(RequestReencodingResponseObject); ok {
+		return validResponse.VisitRequestReencodingResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

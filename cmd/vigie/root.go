@@ -67,7 +67,7 @@ func rootCommand(env *cli.Env) *cobra.Command {
 	add("ask",
 		search.MatchCmd(env), search.HitCmd(env), search.MRZCmd(env), search.PhotoCmd(env),
 		list.EntryCmd(env), list.ProvisionalCmd(env), list.DocumentCmd(env), list.ImportCmd(env), list.ExportCmd(env),
-		list.NamesCmd(env),
+		list.NamesCmd(env), list.FacesCmd(env),
 		oversight.StatisticsCmd(env), oversight.IncidentCmd(env), oversight.RequestCmd(env),
 		admin.StatusCmd(env), admin.UserCmd(env), admin.KeyCmd(env), admin.LoginCmd(env),
 		partner.CountryCmd(env), partner.PartnerCmd(env),

@@ -168,6 +168,7 @@ var words = map[string]string{
 	"searchEntries": "liste interrogée",
 	"createEntry":   "fiche créée", "replaceEntry": "fiche remplacée", "updateEntry": "fiche changée", "withdrawEntry": "fiche retirée",
 	"addFace": "photo ajoutée", "removeFace": "photo retirée",
+	"repairFace": "photo remise à l'endroit", "reencodeFaces": "gabarit complété par le second encodeur",
 	"importEntries": "import", "undoImport": "import annulé", "acceptProvisional": "fiche provisoire reprise",
 	"entryImpact": "effet de la fiche mesuré", "previewPartnerEntry": "aperçu pour un partenaire",
 	"giveVerdict": "verdict sur une piste", "decideAdjudication": "verdict sur le dossier", "getAdjudication": "dossier ouvert",

@@ -94,6 +94,7 @@ func (s *server) apiDeps() api.Deps {
 		Calibrations: calibrations,
 		Enroller:     s.faces,
 		Pages:        s.faces,
+		StoredPhotos: storedPhotosAdapter{&s.examiner, s.reencoder},
 		Names:        s.names.index,
 		Families:     familyAdapter{reg, s.names.index},
 		Texts:        s.texts,

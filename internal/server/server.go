@@ -27,6 +27,7 @@ import (
 	"vigie/internal/galleries"
 	"vigie/internal/hint"
 	"vigie/internal/outbox"
+	"vigie/internal/reencode"
 	"vigie/internal/webhook"
 	"vigie/models"
 	"vigie/watchlist"
@@ -50,6 +51,7 @@ type server struct {
 	contract *api.Contract
 	faces    engine.Engine
 	second   *engine.Second // second is nil without a second encoder.
+	examiner reencode.Examiner
 
 	key         *seal.Key // key is the node key, which also seals the indexes' files.
 	kernel      string
@@ -59,13 +61,14 @@ type server struct {
 	biographics *biographic.Index
 	texts       *text.Index
 
-	node     *cluster.Node
-	policy   searchPolicy
-	partners *feedserve.Server
-	detector *abuse.Detector
-	auditor  api.Auditor
-	api      *api.Server
-	listener net.Listener
+	node      *cluster.Node
+	policy    searchPolicy
+	partners  *feedserve.Server
+	detector  *abuse.Detector
+	auditor   api.Auditor
+	reencoder *reencode.Worker // reencoder is nil on a node that re-encodes nothing.
+	api       *api.Server
+	listener  net.Listener
 }
 
 // errRebuild ends a run of a node that rebuilds its registry in the next run.
@@ -109,7 +112,8 @@ func (s *server) run(ctx context.Context) (err error) {
 	tuneGC(ctx)
 	s.contract = api.ReadContract()
 	for _, open := range []func(context.Context) error{
-		s.openEngine, s.openIndexes, s.openNode, s.openFeeds, s.openMatcher, s.openAuditor, s.openAPI, s.openMetrics, s.openPartners,
+		s.openEngine, s.openIndexes, s.openNode, s.openFeeds, s.openMatcher, s.openAuditor, s.openReencoder,
+		s.openAPI, s.openMetrics, s.openPartners,
 	} {
 		if err := open(ctx); err != nil {
 			return err
@@ -147,6 +151,8 @@ func (s *server) openEngine(context.Context) error {
 	}
 	s.onStop(s.faces.Close)
 	s.metrics.MustRegister(engine.WorkerCollector(s.faces))
+	s.examiner = reencode.Examiner{Engine: s.faces, Traffic: new(reencode.Traffic)}
+	s.faces = foregroundEngine{s.faces, s.examiner.Traffic}
 	return nil
 }
 

@@ -167,10 +167,14 @@ func secondEncoderLines(e client.SecondEncoder) []string {
 	if e.CalibrationInForce != e.Calibration {
 		behind = ", BEHIND: " + e.CalibrationInForce + " is in force"
 	}
-	return []string{
+	lines := []string{
 		fmt.Sprintf("Second encoder: %s, calibration %s%s, licence: %s%s", e.Recipe, e.Calibration, behind, e.Licence, use),
 		"Second " + strings.ToLower(galleryLine(e.Gallery)[:1]) + galleryLine(e.Gallery)[1:],
 	}
+	if e.Reencoding.State != "" {
+		lines = append(lines, cli.DescribeReencoding(e.Reencoding))
+	}
+	return lines
 }
 
 // galleryLine describes the node's face index.

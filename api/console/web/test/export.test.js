@@ -1,4 +1,4 @@
-// The export of the list, from the form to the file and to the notice that another administrator sees.
+// The export of the list, from the form to the notice that another administrator sees, and the check of stored photos.
 import { runInBrowser } from './suite.js'
 
-await runInBrowser('./export.js')
+await runInBrowser('./export.js', './stored.js')

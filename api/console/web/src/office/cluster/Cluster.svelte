@@ -10,6 +10,7 @@
   import Table from '../parts/Table.svelte'
   import { knowPeople, who } from '../people.svelte'
   import { Reading } from '../read.svelte'
+  import StoredPhotos from '../stored/StoredPhotos.svelte'
   import { number, size, t } from '../words'
   import FaceSearch from './FaceSearch.svelte'
   import Map from './Map.svelte'
@@ -76,6 +77,7 @@
           <dl class="told">{#each facts(c) as [label, text] (label)}<dt>{label}</dt><dd><Lines lines={[{ text }]} /></dd>{/each}</dl>
         </section>
       </div>
+      <StoredPhotos status={c} changed={() => cluster.look()} />
       {#if c.partners?.length}
         <h2>{t('cluster.partners')}</h2>
         <Table label={t('cluster.partners')} heads={[t('partner.country'), t('partner.entries'), t('node.age'), t('partner.signed')]} rows={c.partners} key={(p) => p.origin} none="">
