@@ -11,7 +11,7 @@ test('an administrator follows the re-encoding, checks the stored photos and rep
   const reencoding = { state: 'working', total: 10, done: 4, pending: 5, no_photo: 0, missing: 0, failed: 1, other_encoder: 0 }
   await page.route('**/v1/cluster', async (route) => {
     const response = await route.fetch()
-    await route.fulfill({ response, json: { ...(await response.json()), second_encoder: { reencoding } } })
+    await route.fulfill({ response, json: { ...(await response.json()), second_encoder: { gallery: { templates: 4 }, reencoding } } })
   })
   await page.getByRole('navigation').getByRole('link', { name: 'Nœuds', exact: true }).click()
   const panel = page.getByRole('region', { name: 'Photos conservées' })

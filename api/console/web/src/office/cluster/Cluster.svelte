@@ -34,7 +34,7 @@
   const disk = (m: Schemas['Member']) => (m.disk ? t(`disk.${m.disk}`) : '–')
   const facts = (c: Status): [string, string][] => [
     [t('cluster.list'), t('cluster.entries', { n: c.stamp.entries })],
-    [t('cluster.templates'), number(c.gallery.templates)],
+    [t('cluster.templates'), number(c.gallery.templates + (c.second_encoder?.gallery.templates ?? 0))],
     ...(c.disk ? [[t('cluster.disk'), t('cluster.free', { free: size(c.disk.free_bytes), all: size(c.disk.size_bytes) })] as [string, string]] : []),
     [t('cluster.text'), t(`text.${c.text.state}`)],
     [t('cluster.version'), c.version],
