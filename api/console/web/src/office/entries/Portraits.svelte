@@ -55,7 +55,7 @@
       </div>
       <div>
         {#if p.verdict}
-          <p class={good(p) && !poor(p) ? 'fine' : 'problem'}><span aria-hidden="true">{good(p) && !poor(p) ? '✓' : '▲'}</span> {t(good(p) ? (poor(p) ? 'photo.poor' : 'photo.good') : 'photo.refused')}{#if !good(p) || poor(p)}{' '}{why(p.verdict)}{/if}</p>
+          <p class={good(p) && !poor(p) ? 'fine' : 'problem'}><span aria-hidden="true">{good(p) && !poor(p) ? '✓' : '▲'}</span> {t(good(p) ? (poor(p) ? 'photo.poor' : 'photo.good') : 'photo.unfit')}{#if !good(p) || poor(p)}{' '}{why(p.verdict)}{/if}</p>
         {/if}
         <Fault of={p.problem} />
         <button type="button" onclick={() => remove(p)}>{t('photo.remove')}</button>

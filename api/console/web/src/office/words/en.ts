@@ -154,7 +154,7 @@ const en: Words = {
   'photo.judging': 'Checking…',
   'photo.good': 'This photo is suitable.',
   'photo.poor': 'Usable, but replace it when you can.',
-  'photo.refused': 'This photo is not suitable.',
+  'photo.unfit': 'This photo is not suitable.',
   'photo.enrol': 'Add this photo to the entry',
   'photo.none': 'No photo: this entry can only be found by name or document.',
   'photo.away': 'This node does not have the photo',

@@ -153,7 +153,7 @@ const fr = {
   'photo.judging': 'Examen…',
   'photo.good': 'Cette photo convient.',
   'photo.poor': 'Utilisable, mais à remplacer dès que possible.',
-  'photo.refused': 'Cette photo ne convient pas.',
+  'photo.unfit': 'Cette photo ne convient pas.',
   'photo.enrol': 'Ajouter cette photo à la fiche',
   'photo.none': 'Aucune photo : la fiche ne peut être trouvée que par nom ou document.',
   'photo.away': 'Photo absente de ce nœud',

@@ -154,7 +154,7 @@ const pt: Words = {
   'photo.judging': 'A avaliar…',
   'photo.good': 'Esta foto é adequada.',
   'photo.poor': 'Pode ser usada, mas substitua-a logo que possível.',
-  'photo.refused': 'Esta foto não é adequada.',
+  'photo.unfit': 'Esta foto não é adequada.',
   'photo.enrol': 'Adicionar esta foto à ficha',
   'photo.none': 'Nenhuma foto: a ficha só pode ser encontrada por nome ou documento.',
   'photo.away': 'Este nó não tem a foto',
