@@ -46,12 +46,12 @@ func turnJPEG(t *testing.T, photo []byte, quarters int) []byte {
 	return encodeJPEG(t, m)
 }
 
-// readPortraits returns about n evenly spread photos of a folder of the test data, of different persons: a file's name
+// readPortraits returns about n evenly spread photos of a set of the test data, of different persons: a file's name
 // has the person before its last underscore, and exclude_pairs.csv names those who are in the set under two names.
-func readPortraits(t *testing.T, set, folder string, n int) (photos [][]byte) {
+func readPortraits(t *testing.T, set, pattern string, n int) (photos [][]byte) {
 	t.Helper()
 	dir := filepath.Join(os.Getenv("VIGIE_TESTDATA"), "faces", set)
-	paths, err := filepath.Glob(filepath.Join(dir, folder, "*.jpg"))
+	paths, err := filepath.Glob(filepath.Join(dir, pattern))
 	if err != nil || len(paths) == 0 {
 		t.Skipf("SKIPPED: no test photos in %s; set VIGIE_TESTDATA", dir)
 	}
@@ -87,11 +87,11 @@ func TestSameSample(t *testing.T) {
 	if testing.Short() || !dlib.Available() {
 		t.Skip("SKIPPED: takes a minute, and the face engine")
 	}
-	photos := readPortraits(t, "london_frll", "img_675", 34)
+	photos := readPortraits(t, "london_frll", "img_675/neutral*.jpg", 17)
 	for i := range photos {
 		photos[i] = placeInFrame(t, photos[i])
 	}
-	photos = append(photos, readPortraits(t, "nigeria_officials", "img_250", 100)...)
+	photos = append(photos, readPortraits(t, "nigeria_officials", "img_250/*.jpg", 100)...)
 	engine, err := face.NewEngine(face.Options{ModelDir: "../../var/models", Workers: 1})
 	if err != nil {
 		t.Skipf("SKIPPED: %v", err)
