@@ -10,7 +10,8 @@ description: |
   replicated watchlist for border posts
   Compares travellers with a list of wanted smugglers and traffickers, by face,
   name and document, and answers with ranked, explained leads. A person decides.
-license: Apache-2.0
+# The source is under Apache-2.0, but the program links poppler.
+license: GPL-3.0-only
 depends: [adduser, libdlib19.1, libopenblas0 | libblas3, liblapack3, libjpeg62-turbo, libopenjp2-7, libheif1, libpng16-16, libtiff6, libpoppler126]
 recommends: [ca-certificates]
 contents:

@@ -212,8 +212,8 @@ func (d *doctor) checkCPU() {
 	}
 }
 
-// checkModels verifies and loads the model files, and times one forward pass to see whether an optimised BLAS is in
-// use.
+// checkModels verifies and loads the model files, and times one forward pass through the encoder. The check keeps
+// the name "blas", which scripts may look for.
 func (d *doctor) checkModels(c *config.Config) {
 	if c.Faces.Engine == "off" {
 		d.warn("faces", "set faces.engine to \"on\" to match photos", "the face engine is turned off")
@@ -243,7 +243,7 @@ func (d *doctor) checkModels(c *config.Config) {
 	defer e.Close()
 	forward, warning := e.SelfTest()
 	if warning != "" {
-		d.warn("blas", "install OpenBLAS: apt-get install libopenblas0; then update-alternatives --config libblas.so.3", "%s", warning)
+		d.warn("blas", "see the text; photos are still matched, but slowly", "%s", warning)
 		return
 	}
 	d.ok("blas", "one face takes %d ms", forward.Milliseconds())
