@@ -38,20 +38,21 @@ func measureFaces(ctx context.Context, f faceFlags) error {
 		return fmt.Errorf("start the face engine: %w", err)
 	}
 	defer func() { _ = engine.Close() }()
+	machine := benchmarks.ThisMachine(time.Now()) // The first result changes its page, and the tree would count as dirty.
 	once := newOnce(engine)
 	var dlib evalfaces.Engine = once
 	if second != nil {
 		dlib = dlibOf{once}
 	}
 	if f.only != "second" {
-		if err := f.measure(ctx, dlib, "faces", "dlib alone"); err != nil {
+		if err := f.measure(ctx, machine, dlib, "faces", "dlib alone"); err != nil {
 			return err
 		}
 	}
 	if second == nil {
 		return nil
 	}
-	return f.measure(ctx, once, "faces-second", "dlib and "+models.RecommendedRecipe+", as recommended")
+	return f.measure(ctx, machine, once, "faces-second", "dlib and "+models.RecommendedRecipe+", as recommended")
 }
 
 // second says how to run the recommended second encoder; nil if it is not installed.
@@ -73,8 +74,7 @@ func (f faceFlags) second() (*onnx.Options, error) {
 
 // measure evaluates an engine with its built-in calibration and puts the
 // calibration's own person-disjoint table beside the result.
-func (f faceFlags) measure(ctx context.Context, engine evalfaces.Engine, name, title string) error {
-	machine := benchmarks.ThisMachine(time.Now())
+func (f faceFlags) measure(ctx context.Context, machine benchmarks.Machine, engine evalfaces.Engine, name, title string) error {
 	cal, err := models.BuiltinCalibration(engine.Model())
 	if err != nil {
 		return fmt.Errorf("read the calibration: %w", err)
