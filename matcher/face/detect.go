@@ -4,7 +4,12 @@ import "vigie/matcher/face/dlib"
 
 // detect finds all faces of a picture, the surest first.
 func (e *Engine) detect(worker encoder, p dlib.Pixels) ([]dlib.Detection, error) {
-	hits, err := e.scanLevels(worker, p, 0, dlib.AllLevels)
+	return e.detectFrom(worker, p, 0)
+}
+
+// detectFrom is detect for the faces of a level of the pyramid and larger ones.
+func (e *Engine) detectFrom(worker encoder, p dlib.Pixels, finest int) ([]dlib.Detection, error) {
+	hits, err := e.scanLevels(worker, p, finest, dlib.AllLevels)
 	if err != nil {
 		return nil, err
 	}
@@ -26,7 +31,7 @@ func (e *Engine) detectCoarseToFine(worker encoder, p dlib.Pixels) ([]dlib.Detec
 		hits = append(finer, hits...)
 		found, err := dlib.Choose(hits...)
 		needed := 0
-		if len(found) == 1 && found[0].Score >= surelyUpright {
+		if len(found) == 1 && found[0].Score >= clearFace {
 			needed = dlib.FindLevel(found[0].Box.Dx() / 2)
 		}
 		if err != nil || needed >= first {

@@ -7,15 +7,16 @@ import (
 	"vigie/watchlist"
 )
 
-// The detector finds one in eight faces that are upside down, with a low score, and none that lie on their side. Of 404
-// portraits (the London set and Nigerian officials) no inverted one scored above 0.62, and each scored higher upright.
+// The detector finds one in ten faces that are upside down, with a low score, and none that lie on their side. Of 1,121
+// portraits (the London set, Nigerian and US officials) no inverted one scored above 0.66, and the upright face had at
+// least 0.69 of the side of the inverted one.
 const (
 	// surelyUpright is the score from which no other direction is tried.
 	surelyUpright = 0.9
 	// hardlyAFace is the score below which the quarter turns are tried as well as the half turn.
 	hardlyAFace = 0.3
-	// surelyTurned is the score that a turned photo needs where no face was found as it was sent.
-	surelyTurned = 0.5
+	// clearFace is the score from which a detection is believed by itself; 96 % of those portraits reach it.
+	clearFace = 0.5
 )
 
 // The turns, as the EXIF orientations that make them.
@@ -33,23 +34,26 @@ func findBestScore(found []dlib.Detection) (best float64) {
 	return best
 }
 
-// findTurn returns the turn that sets the faces of a photo upright. found are the faces in the view as it was sent.
+// findTurn returns the turn that sets the faces of a photo upright. found are the faces in the view as it was sent,
+// the largest first.
 func (j *job) findTurn(worker encoder, seen view, found []dlib.Detection) (int, error) {
 	chosen, best := noTurn, findBestScore(found)
 	if best >= surelyUpright {
 		return noTurn, nil
 	}
-	turns := []int{halfTurn}
-	if best < hardlyAFace {
-		turns = append(turns, clockwise, anticlockwise)
-	}
-	if len(found) == 0 {
-		best = surelyTurned
-	}
 	defer j.lap(StageDetect)
 	small := seen.scaled(searchSize, false)
+	turns, finest := []int{halfTurn, clockwise, anticlockwise}, 0
+	if best >= hardlyAFace {
+		// Only this face is in doubt, so much smaller ones need no search.
+		side := found[len(found)-1].Box.Dx() * small.long() / seen.long()
+		turns, finest = turns[:1], dlib.FindLevel(side*2/3)
+	}
+	if len(found) == 0 {
+		best = clearFace
+	}
 	for _, turn := range turns {
-		turned, err := j.engine.detect(worker, small.turn(turn).Pixels)
+		turned, err := j.engine.detectFrom(worker, small.turn(turn).Pixels, finest)
 		if err != nil {
 			return noTurn, err
 		}
