@@ -28,6 +28,8 @@ type Part struct {
 	Whitening   Floats  `json:"whitening"`
 	// Within is the recipe's comparison.within. Whitening holds its effect; the number serves to repeat the fit.
 	Within float64 `json:"within,omitempty"`
+	// Margin is the recipe's comparison.margin. The table of false match rates holds its effect.
+	Margin float64 `json:"margin,omitempty"`
 }
 
 // maxParts bounds the encoders of a composite template.

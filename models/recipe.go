@@ -68,6 +68,9 @@ type RecipeComparison struct {
 	Keep   int     `json:"keep"`
 	// Within is how strongly both encoders' spaces damp the directions in which photos of one person differ; 0 leaves them.
 	Within float64 `json:"within,omitempty"`
+	// Margin is the factor by which low false match rates are stated higher than they were fitted, for an encoder whose
+	// closest strangers are more frequent than the fitted tail says; 0 states them as fitted.
+	Margin float64 `json:"margin,omitempty"`
 }
 
 // What a model may be used for. UseEvaluation is for weights whose training data
@@ -188,6 +191,7 @@ func (r Recipe) Check() error {
 		{r.Comparison.Lambda >= 0.01 && r.Comparison.Lambda <= 100, "comparison.lambda", "use 0.01 to 100"},
 		{r.Comparison.Keep >= 16 && r.Comparison.Keep <= r.Output.Dim, "comparison.keep", "use 16 to output.dim"},
 		{r.Comparison.Within >= 0 && r.Comparison.Within <= 10, "comparison.within", "use 0 to 10"},
+		{r.Comparison.Margin == 0 || r.Comparison.Margin >= 1 && r.Comparison.Margin <= 5, "comparison.margin", "use 1 to 5"},
 	} {
 		if !rule.ok {
 			return fmt.Errorf("recipe: %s: %s", rule.field, rule.wants)

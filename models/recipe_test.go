@@ -77,6 +77,7 @@ func TestRecipeRefusals(t *testing.T) {
 		"comparison.weight":   func(r *Recipe) { r.Comparison.Weight = 1 },
 		"comparison.lambda":   func(r *Recipe) { r.Comparison.Lambda = 0 },
 		"comparison.within":   func(r *Recipe) { r.Comparison.Within = -1 },
+		"comparison.margin":   func(r *Recipe) { r.Comparison.Margin = 0.5 },
 		"comparison.keep":     func(r *Recipe) { r.Comparison.Keep = 129 },
 	} {
 		r := good
@@ -165,7 +166,7 @@ func checkBuiltinCalibration(t *testing.T, recipe string) {
 	if c.Model() != r.CompositeModel() || dlib.Model != DlibModel || dlib.Dim != DlibDim ||
 		second.Model != r.ID || second.Dim != r.TemplateDim() ||
 		second.Keep != r.Comparison.Keep || second.Weight != r.Comparison.Weight || second.LambdaShare != r.Comparison.Lambda ||
-		second.Within != r.Comparison.Within {
+		second.Within != r.Comparison.Within || second.Margin != r.Comparison.Margin {
 		t.Errorf("the calibration is not the recipe's: %s, %+v", c.Model(), r.Comparison)
 	}
 	if len(d.Cohort.Groups) != 3 || d.FMR.Group != "west_african" || d.FMR.Pairs < 200_000 {

@@ -42,6 +42,9 @@ func Fit(in Input, o Options) (*models.Calibration, error) {
 		return nil, fmt.Errorf("calibrate: %w", err)
 	}
 	d.FMR = cross.fmr[worst]
+	for _, p := range in.Parts {
+		addMargin(d.FMR.Rates, p.Margin)
+	}
 	if d.LLR, err = fitLLR(cross.mated(), cross.scores[worst].Impostor, d.FMR); err != nil {
 		return nil, fmt.Errorf("calibrate: %w", err)
 	}

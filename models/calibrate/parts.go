@@ -24,6 +24,8 @@ type Part struct {
 	Lambda float64
 	// Within is how strongly the differences between photos of one person are damped; 0 leaves them.
 	Within float64
+	// Margin is the factor by which the encoder asks low false match rates to be raised; 0 asks for none.
+	Margin float64
 }
 
 // PartsOf gives the parts that a composite calibration was fitted with, none for
@@ -31,7 +33,9 @@ type Part struct {
 func PartsOf(c *models.Calibration) []Part {
 	var out []Part
 	for _, p := range c.Data().Parts {
-		out = append(out, Part{Model: p.Model, Dim: p.Dim, Keep: p.Keep, Weight: p.Weight, Lambda: p.LambdaShare, Within: p.Within})
+		out = append(out, Part{
+			Model: p.Model, Dim: p.Dim, Keep: p.Keep, Weight: p.Weight, Lambda: p.LambdaShare, Within: p.Within, Margin: p.Margin,
+		})
 	}
 	return out
 }
@@ -41,7 +45,7 @@ func PartsFor(r models.Recipe) []Part {
 	c := r.Comparison
 	return []Part{
 		{Model: models.DlibModel, Dim: models.DlibDim, Weight: 1 - c.Weight, Within: c.Within},
-		{Model: r.ID, Dim: r.TemplateDim(), Keep: c.Keep, Weight: c.Weight, Lambda: c.Lambda, Within: c.Within},
+		{Model: r.ID, Dim: r.TemplateDim(), Keep: c.Keep, Weight: c.Weight, Lambda: c.Lambda, Within: c.Within, Margin: c.Margin},
 	}
 }
 
@@ -153,7 +157,7 @@ func (s *space) describe(d *models.CalibrationData, composite bool) {
 	for i, t := range s.transforms {
 		p := s.parts[i]
 		d.Parts = append(d.Parts, models.Part{
-			Model: p.Model, Dim: p.Dim, Keep: p.Keep, Weight: p.Weight, Within: p.Within,
+			Model: p.Model, Dim: p.Dim, Keep: p.Keep, Weight: p.Weight, Within: p.Within, Margin: p.Margin,
 			LambdaShare: p.Lambda, Lambda: t.lambda, Mean: padRows(t.mean, t.dim, p.Dim), Whitening: padRows(t.whitening, t.dim, p.Dim),
 		})
 	}

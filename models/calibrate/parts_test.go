@@ -38,7 +38,7 @@ func TestFitComposite(t *testing.T) {
 		t.Fatalf("format version %d with %d parts of %d values", d.FormatVersion, len(d.Parts), d.Dim)
 	}
 	got := PartsOf(c)
-	if got[0] != (Part{"a", 16, 16, 0.4, Lambda, 0}) || got[1] != (Part{"b", 16, 14, 0.6, 1, 0}) {
+	if got[0] != (Part{"a", 16, 16, 0.4, Lambda, 0, 0}) || got[1] != (Part{"b", 16, 14, 0.6, 1, 0, 0}) {
 		t.Errorf("the file says %+v", got)
 	}
 	s, err := fitSpace(in.Groups, Options{Anchor: DefaultAnchor}.weights(in.Groups), in.spaces(32))
@@ -87,6 +87,29 @@ func TestFitComposite(t *testing.T) {
 	}
 	if !(fnmr(c) < fnmr(first)) {
 		t.Errorf("FNMR %v of both, %v of one", fnmr(c), fnmr(first))
+	}
+}
+
+// A margin raises the thresholds of searches to those of a lower rate, in the table and beyond it, and leaves the
+// scores that many strangers reach as they were.
+func TestMarginRaisesThresholds(t *testing.T) {
+	in := twofold(1)
+	plain, err := Fit(in, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	in.Parts[1].Margin = 3
+	careful, err := Fit(in, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for fitted, stated := range map[float64]float64{0.1: 0.1, 5e-4: 1.5e-3, 1e-6: 3e-6} {
+		if got, want := careful.ThresholdAtFMR(stated), plain.ThresholdAtFMR(fitted); math.Abs(got-want) > 1e-9 {
+			t.Errorf("the threshold for %g is %v, not %v", stated, got, want)
+		}
+	}
+	if got := PartsOf(careful)[1].Margin; got != 3 {
+		t.Errorf("the file says a margin of %v", got)
 	}
 }
 

@@ -62,6 +62,15 @@ func fitFMR(group string, persons int, strangers []comparison) (models.FMRModel,
 	return m, nil
 }
 
+// addMargin multiplies the false match rates of 1e-3 and below by margin, which raises the thresholds of searches. The
+// tail continues from the table's last row, so it is raised too. Rates of 1e-2 and above stay as they were counted, and
+// the factor grows evenly in between, so that the table keeps falling for a margin below 10.
+func addMargin(rates []float64, margin float64) {
+	for i, rate := range rates {
+		rates[i] *= math.Pow(max(margin, 1), min(max(math.Log10(1e-2/rate), 0), 1))
+	}
+}
+
 // endingTail fits scores above start with a tail that ends at 1 by maximum
 // likelihood: the share that reaches s is ((1-s)/(1-start))^(1/a), so that a is the
 // mean of ln((1-start)/(1-s)).
