@@ -12,7 +12,7 @@ const (
 	// minGCInterval is how many bytes a node may allocate between two garbage collections, however small its heap.
 	// Otherwise a node with a short list would collect many times a second while entries are written. With its face worker
 	// such a node stays below 300 MB.
-	minGCInterval = 128 << 20
+	minGCInterval = 64 << 20
 	// maxGCPercent applies to a node that holds almost nothing.
 	maxGCPercent = 800
 	// defaultGCPercent is Go's default.

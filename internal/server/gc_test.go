@@ -9,7 +9,7 @@ import (
 )
 
 func TestCollectorPercent(t *testing.T) {
-	for live, want := range map[uint64]int{0: 800, 16 << 20: 800, 32 << 20: 400, 64 << 20: 200, 120 << 20: 100, 4 << 30: 100} {
+	for live, want := range map[uint64]int{0: 800, 8 << 20: 800, 16 << 20: 400, 32 << 20: 200, 60 << 20: 100, 4 << 30: 100} {
 		if got := gcPercent(live); got != want {
 			t.Errorf("%d live bytes: %d%%, want %d%%", live, got, want)
 		}
