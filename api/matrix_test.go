@@ -77,6 +77,7 @@ var matrix = map[string][]watchlist.Role{
 
 	"matchManifest":  {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
 	"listThumbnails": {watchlist.RoleSupervisor, admin},
+	"getFirstSteps":  {admin},
 
 	"getStatistics": {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor},
 	"getMetrics":    {admin, watchlist.RoleAuditor, watchlist.RoleNode},

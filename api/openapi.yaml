@@ -19,7 +19,9 @@ info:
     does not fit this contract, 422 that it fits but breaks a rule. No error
     repeats a value that was sent. An unknown field is named when it is spelt
     like a field (`^[a-z_]{1,40}$`), else the object that holds it; an object
-    that names a member twice is refused (`duplicate_key`).
+    that names a member twice is refused (`duplicate_key`). Control and
+    bidirectional characters are refused in every text but passwords and MRZ
+    lines (422, `control_character`).
 
     **Consistency.** Reads of the registry are linearizable by default
     (`consistency=leader`) and fail with 503 `no_leader` on a node that is cut
@@ -197,7 +199,9 @@ paths:
       operationId: finishProviderSession
       tags: [sessions]
       summary: Come back from the identity provider
-      description: Where the provider sends people. Leads to the console, signed in or with the code of the problem.
+      description: >-
+        Where the provider sends people. Leads to the console, signed in or with the code of the problem. Unknown
+        parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
       x-permission: public
       x-audit: login
       security: []
@@ -519,6 +523,29 @@ paths:
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/first-steps:
+    get:
+      operationId: getFirstSteps
+      tags: [accounts]
+      summary: How far a new cluster is set up
+      description: Whether there are accounts, a list and a first search, as this node knows it. The console leads through what is missing.
+      x-permission: accounts.manage
+      x-audit: none
+      responses:
+        '200':
+          description: The steps that are done.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FirstSteps'}
+              example: {accounts: true, list: false, search: false}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
@@ -1415,7 +1442,9 @@ paths:
         then `text` is answered with `text_index_building`, and `GET /v1/cluster`
         shows how far it is. `text_index` in the answer is the raft index that the
         search saw: at least `min_index`, and all that was committed before unless
-        `consistency` is `local`.
+        `consistency` is `local`. Even then a search by text waits for the entries that
+        this node holds, and is answered with `text_index_building` if that takes too
+        long, as after a large import.
       x-permission: entries.read
       x-audit: search
       x-max-body: 8192
@@ -7839,6 +7868,28 @@ components:
         quota_mb: {type: integer, description: 'The most that its records take here, in MiB.'}
         sending: {$ref: '#/components/schemas/PartnerSending'}
         receiving: {$ref: '#/components/schemas/PartnerList'}
+        obstacles:
+          description: >-
+            Why nothing flows; absent when nothing is known against the exchange. When the partner's list is missing
+            or late, the node tries the partner's addresses to find out, for up to five seconds.
+          type: array
+          items: {$ref: '#/components/schemas/PartnerObstacle'}
+    PartnerObstacle:
+      description: One reason why nothing reaches a partner, or nothing comes from it.
+      type: object
+      additionalProperties: false
+      required: [direction, code, detail, remedy]
+      properties:
+        direction: {type: string, description: '`sending` or `receiving`.'}
+        code:
+          type: string
+          description: >-
+            Sending: `not_certified`, `another_history`, `lost_history`, `no_address`, `no_listener`, `never_fetched`,
+            `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`,
+            `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`,
+            `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`. More may be added.
+        detail: {type: string, description: 'The cause, in English.'}
+        remedy: {type: string, description: 'What to do, in English.'}
     PartnerSending:
       description: The feed to a partner.
       type: object
@@ -8716,6 +8767,11 @@ components:
         settings: {$ref: '#/components/schemas/Settings'}
         partners: {type: array, description: 'The lists received of partner countries; on an edge post also that of its home.', items: {$ref: '#/components/schemas/PartnerList'}}
         home: {$ref: '#/components/schemas/Home'}
+        last_backup: {$ref: '#/components/schemas/LastBackup'}
+        key_files_warning: {type: string, description: 'Why whoever steals this machine or its disk can read the data, and what to do; absent when nothing is known against the key files.'}
+        webhooks_set_aside: {type: integer, description: 'Messages that a webhook''s receiver refused, and that nobody has looked at.'}
+        webhooks_disabled: {type: integer, description: 'Webhooks that get nothing, because their receiver said that it is gone.'}
+        webhooks_failing: {type: integer, description: 'Webhooks whose receiver does not take its next message; nothing is lost meanwhile.'}
         exports:
           description: The exports of the last 30 days, newest first; for administrators and auditors.
           type: array
@@ -8911,13 +8967,30 @@ components:
             `missing`: no node that answers has the photo. `refused`: the stored copy would not be enrolled.
             `other_face`: no face on the photo gives the template.
           enum: [upside_down, upside_down_group, missing, refused, other_face]
+    LastBackup:
+      description: The last backup of this node that was verified by a trial restore; absent when there is none.
+      type: object
+      additionalProperties: false
+      required: [taken_at, age_s, index]
+      properties:
+        taken_at: {type: string, format: date-time}
+        age_s: {type: integer, format: int64}
+        index: {type: integer, format: int64, description: 'The raft index of its state.'}
+    FirstSteps:
+      type: object
+      additionalProperties: false
+      required: [accounts, list, search]
+      properties:
+        accounts: {type: boolean, description: 'At least two people have an account that is not disabled.'}
+        list: {type: boolean, description: 'The list has an active entry, or more than 200 of any status.'}
+        search: {type: boolean, description: 'There is a list, and a search has been counted.'}
     TextIndex:
       description: The text index of this node.
       type: object
       additionalProperties: false
       required: [state, entries, applied_index, lag, done, total, failures]
       properties:
-        state: {type: string, enum: [building, ready, refreshing], description: '`building`: no search by text yet. `refreshing`: answers, and clears away what is outdated.'}
+        state: {type: string, enum: [building, ready, refreshing], description: '`building`: it still reads entries, after a start or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.'}
         entries: {type: integer, description: 'Entries that can be found, of any status.'}
         applied_index: {type: integer, format: int64, description: 'The raft index that searches see; 0 while `building`.'}
         lag: {type: integer, format: int64, description: 'How many raft indexes that is behind this node''s list.'}

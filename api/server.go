@@ -40,7 +40,9 @@ type Server struct {
 
 	auth   *auth.Authenticator
 	listed atomic.Bool // see hasList
-	hasher *auth.Hasher
+	// searched is set once a search is known to have been counted.
+	searched atomic.Bool
+	hasher   *auth.Hasher
 	// known checks the passwords of people who are signed in: strangers at the sign-in
 	// must not keep a locked screen locked.
 	known       *auth.Hasher

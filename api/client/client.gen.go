@@ -2886,6 +2886,12 @@ type ClusterStatus struct {
 	// Incidents Those whose clock runs: tell the data protection authority by then.
 	Incidents []RunningCase `json:"incidents,omitempty,omitzero"`
 
+	// KeyFilesWarning Why whoever steals this machine or its disk can read the data, and what to do; absent when nothing is known against the key files.
+	KeyFilesWarning string `json:"key_files_warning,omitempty,omitzero"`
+
+	// LastBackup The last backup of this node that was verified by a trial restore; absent when there is none.
+	LastBackup LastBackup `json:"last_backup,omitempty,omitzero"`
+
 	// Leader The id of the leader; absent when there is none.
 	Leader  string   `json:"leader,omitempty,omitzero"`
 	Members []Member `json:"members"`
@@ -2918,6 +2924,15 @@ type ClusterStatus struct {
 	// Text The text index of this node.
 	Text    TextIndex `json:"text"`
 	Version string    `json:"version"`
+
+	// WebhooksDisabled Webhooks that get nothing, because their receiver said that it is gone.
+	WebhooksDisabled int `json:"webhooks_disabled,omitempty,omitzero"`
+
+	// WebhooksFailing Webhooks whose receiver does not take its next message; nothing is lost meanwhile.
+	WebhooksFailing int `json:"webhooks_failing,omitempty,omitzero"`
+
+	// WebhooksSetAside Messages that a webhook's receiver refused, and that nobody has looked at.
+	WebhooksSetAside int `json:"webhooks_set_aside,omitempty,omitzero"`
 }
 
 // CountedNode defines model for CountedNode.
@@ -4070,6 +4085,18 @@ type FieldProblem struct {
 	Pointer string `json:"pointer,omitempty,omitzero"`
 }
 
+// FirstSteps defines model for FirstSteps.
+type FirstSteps struct {
+	// Accounts At least two people have an account that is not disabled.
+	Accounts bool `json:"accounts"`
+
+	// List The list has an active entry, or more than 200 of any status.
+	List bool `json:"list"`
+
+	// Search There is a list, and a search has been counted.
+	Search bool `json:"search"`
+}
+
 // FollowUp defines model for FollowUp.
 type FollowUp struct {
 	At time.Time `json:"at"`
@@ -4415,6 +4442,15 @@ type KeyRotation struct {
 
 // KeyRotationKey defines model for KeyRotation.Key.
 type KeyRotationKey string
+
+// LastBackup The last backup of this node that was verified by a trial restore; absent when there is none.
+type LastBackup struct {
+	AgeS int64 `json:"age_s"`
+
+	// Index The raft index of its state.
+	Index   int64     `json:"index"`
+	TakenAt time.Time `json:"taken_at"`
+}
 
 // Lead defines model for Lead.
 type Lead struct {
@@ -5197,6 +5233,9 @@ type Partner struct {
 	Follow      bool   `json:"follow"`
 	Name        string `json:"name"`
 
+	// Obstacles Why nothing flows; absent when nothing is known against the exchange. When the partner's list is missing or late, the node tries the partner's addresses to find out, for up to five seconds.
+	Obstacles []PartnerObstacle `json:"obstacles,omitempty,omitzero"`
+
 	// QuotaMb The most that its records take here, in MiB.
 	QuotaMb int `json:"quota_mb,omitempty,omitzero"`
 
@@ -5359,6 +5398,21 @@ type PartnerList struct {
 
 	// WitnessedAt When the partner last proved that it shows here what it shows to all of its partners.
 	WitnessedAt time.Time `json:"witnessed_at,omitempty,omitzero"`
+}
+
+// PartnerObstacle One reason why nothing reaches a partner, or nothing comes from it.
+type PartnerObstacle struct {
+	// Code Sending: `not_certified`, `another_history`, `lost_history`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`. More may be added.
+	Code string `json:"code"`
+
+	// Detail The cause, in English.
+	Detail string `json:"detail"`
+
+	// Direction `sending` or `receiving`.
+	Direction string `json:"direction"`
+
+	// Remedy What to do, in English.
+	Remedy string `json:"remedy"`
 }
 
 // PartnerPage defines model for PartnerPage.
@@ -6639,14 +6693,14 @@ type TextIndex struct {
 	// Lag How many raft indexes that is behind this node's list.
 	Lag int64 `json:"lag"`
 
-	// State `building`: no search by text yet. `refreshing`: answers, and clears away what is outdated.
+	// State `building`: it still reads entries, after a start or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
 	State TextIndexState `json:"state"`
 
 	// Total of how many.
 	Total int `json:"total"`
 }
 
-// TextIndexState `building`: no search by text yet. `refreshing`: answers, and clears away what is outdated.
+// TextIndexState `building`: it still reads entries, after a start or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
 type TextIndexState string
 
 // Thumbnail defines model for Thumbnail.
@@ -9126,7 +9180,9 @@ type ClientInterface interface {
 	// then `text` is answered with `text_index_building`, and `GET /v1/cluster`
 	// shows how far it is. `text_index` in the answer is the raft index that the
 	// search saw: at least `min_index`, and all that was committed before unless
-	// `consistency` is `local`.
+	// `consistency` is `local`. Even then a search by text waits for the entries that
+	// this node holds, and is answered with `text_index_building` if that takes too
+	// long, as after a large import.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -9157,7 +9213,9 @@ type ClientInterface interface {
 	// then `text` is answered with `text_index_building`, and `GET /v1/cluster`
 	// shows how far it is. `text_index` in the answer is the raft index that the
 	// search saw: at least `min_index`, and all that was committed before unless
-	// `consistency` is `local`.
+	// `consistency` is `local`. Even then a search by text waits for the entries that
+	// this node holds, and is answered with `text_index_building` if that takes too
+	// long, as after a large import.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -9595,6 +9653,13 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/faces/reencoding (the `RequestReencoding` operationId).
 	RequestReencoding(ctx context.Context, body RequestReencodingJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// GetFirstSteps How far a new cluster is set up
+	//
+	// Whether there are accounts, a list and a first search, as this node knows it. The console leads through what is missing.
+	//
+	// Corresponds with GET /v1/first-steps (the `GetFirstSteps` operationId).
+	GetFirstSteps(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListHitReports What became of entries in other countries
 	//
@@ -10581,7 +10646,7 @@ type ClientInterface interface {
 
 	// FinishProviderSession Come back from the identity provider
 	//
-	// Where the provider sends people. Leads to the console, signed in or with the code of the problem.
+	// Where the provider sends people. Leads to the console, signed in or with the code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
 	//
 	// Corresponds with GET /v1/sessions/provider/return (the `FinishProviderSession` operationId).
 	FinishProviderSession(ctx context.Context, params *FinishProviderSessionParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -12506,7 +12571,9 @@ func (c *Raw) CreateEntry(ctx context.Context, params *CreateEntryParams, body C
 // then `text` is answered with `text_index_building`, and `GET /v1/cluster`
 // shows how far it is. `text_index` in the answer is the raft index that the
 // search saw: at least `min_index`, and all that was committed before unless
-// `consistency` is `local`.
+// `consistency` is `local`. Even then a search by text waits for the entries that
+// this node holds, and is answered with `text_index_building` if that takes too
+// long, as after a large import.
 //
 // Takes any type of body and a specified content type.
 //
@@ -12547,7 +12614,9 @@ func (c *Raw) SearchEntriesWithBody(ctx context.Context, params *SearchEntriesPa
 // then `text` is answered with `text_index_building`, and `GET /v1/cluster`
 // shows how far it is. `text_index` in the answer is the raft index that the
 // search saw: at least `min_index`, and all that was committed before unless
-// `consistency` is `local`.
+// `consistency` is `local`. Even then a search by text waits for the entries that
+// this node holds, and is answered with `text_index_building` if that takes too
+// long, as after a large import.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -13316,6 +13385,23 @@ func (c *Raw) RequestReencodingWithBody(ctx context.Context, contentType string,
 // Corresponds with POST /v1/faces/reencoding (the `RequestReencoding` operationId).
 func (c *Raw) RequestReencoding(ctx context.Context, body RequestReencodingJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewRequestReencodingRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// GetFirstSteps How far a new cluster is set up
+//
+// Whether there are accounts, a list and a first search, as this node knows it. The console leads through what is missing.
+//
+// Corresponds with GET /v1/first-steps (the `GetFirstSteps` operationId).
+func (c *Raw) GetFirstSteps(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewGetFirstStepsRequest(c.Server)
 	if err != nil {
 		return nil, err
 	}
@@ -15161,7 +15247,7 @@ func (c *Raw) EndProviderSessionsWithFormdataBody(ctx context.Context, body EndP
 
 // FinishProviderSession Come back from the identity provider
 //
-// Where the provider sends people. Leads to the console, signed in or with the code of the problem.
+// Where the provider sends people. Leads to the console, signed in or with the code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
 //
 // Corresponds with GET /v1/sessions/provider/return (the `FinishProviderSession` operationId).
 func (c *Raw) FinishProviderSession(ctx context.Context, params *FinishProviderSessionParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -19494,6 +19580,33 @@ func NewRequestReencodingRequestWithBody(server string, contentType string, body
 	}
 
 	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
+// NewGetFirstStepsRequest constructs an http.Request for the GetFirstSteps method
+func NewGetFirstStepsRequest(server string) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/first-steps")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
 
 	return req, nil
 }
@@ -24304,7 +24417,9 @@ type ClientWithResponsesInterface interface {
 	// then `text` is answered with `text_index_building`, and `GET /v1/cluster`
 	// shows how far it is. `text_index` in the answer is the raft index that the
 	// search saw: at least `min_index`, and all that was committed before unless
-	// `consistency` is `local`.
+	// `consistency` is `local`. Even then a search by text waits for the entries that
+	// this node holds, and is answered with `text_index_building` if that takes too
+	// long, as after a large import.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -24335,7 +24450,9 @@ type ClientWithResponsesInterface interface {
 	// then `text` is answered with `text_index_building`, and `GET /v1/cluster`
 	// shows how far it is. `text_index` in the answer is the raft index that the
 	// search saw: at least `min_index`, and all that was committed before unless
-	// `consistency` is `local`.
+	// `consistency` is `local`. Even then a search by text waits for the entries that
+	// this node holds, and is answered with `text_index_building` if that takes too
+	// long, as after a large import.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -24787,6 +24904,15 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/faces/reencoding (the `RequestReencoding` operationId).
 	RequestReencodingWithResponse(ctx context.Context, body RequestReencodingJSONRequestBody, reqEditors ...RequestEditorFn) (*RequestReencodingResponse, error)
+
+	// GetFirstStepsWithResponse How far a new cluster is set up
+	//
+	// Whether there are accounts, a list and a first search, as this node knows it. The console leads through what is missing.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/first-steps (the `GetFirstSteps` operationId).
+	GetFirstStepsWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*GetFirstStepsResponse, error)
 
 	// ListHitReportsWithResponse What became of entries in other countries
 	//
@@ -25827,7 +25953,7 @@ type ClientWithResponsesInterface interface {
 
 	// FinishProviderSessionWithResponse Come back from the identity provider
 	//
-	// Where the provider sends people. Leads to the console, signed in or with the code of the problem.
+	// Where the provider sends people. Leads to the console, signed in or with the code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -28914,6 +29040,47 @@ func (r RequestReencodingResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r RequestReencodingResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type GetFirstStepsResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *FirstSteps
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r GetFirstStepsResponse) GetJSON200() *FirstSteps {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r GetFirstStepsResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r GetFirstStepsResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r GetFirstStepsResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r GetFirstStepsResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -33337,7 +33504,9 @@ func (c *ClientWithResponses) CreateEntryWithResponse(ctx context.Context, param
 // then `text` is answered with `text_index_building`, and `GET /v1/cluster`
 // shows how far it is. `text_index` in the answer is the raft index that the
 // search saw: at least `min_index`, and all that was committed before unless
-// `consistency` is `local`.
+// `consistency` is `local`. Even then a search by text waits for the entries that
+// this node holds, and is answered with `text_index_building` if that takes too
+// long, as after a large import.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -33374,7 +33543,9 @@ func (c *ClientWithResponses) SearchEntriesWithBodyWithResponse(ctx context.Cont
 // then `text` is answered with `text_index_building`, and `GET /v1/cluster`
 // shows how far it is. `text_index` in the answer is the raft index that the
 // search saw: at least `min_index`, and all that was committed before unless
-// `consistency` is `local`.
+// `consistency` is `local`. Even then a search by text waits for the entries that
+// this node holds, and is answered with `text_index_building` if that takes too
+// long, as after a large import.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -34029,6 +34200,21 @@ func (c *ClientWithResponses) RequestReencodingWithResponse(ctx context.Context,
 		return nil, err
 	}
 	return ParseRequestReencodingResponse(rsp)
+}
+
+// GetFirstStepsWithResponse How far a new cluster is set up
+//
+// Whether there are accounts, a list and a first search, as this node knows it. The console leads through what is missing.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/first-steps (the `GetFirstSteps` operationId).
+func (c *ClientWithResponses) GetFirstStepsWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*GetFirstStepsResponse, error) {
+	rsp, err := c.GetFirstSteps(ctx, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseGetFirstStepsResponse(rsp)
 }
 
 // ListHitReportsWithResponse What became of entries in other countries
@@ -35580,7 +35766,7 @@ func (c *ClientWithResponses) EndProviderSessionsWithFormdataBodyWithResponse(ct
 
 // FinishProviderSessionWithResponse Come back from the identity provider
 //
-// Where the provider sends people. Leads to the console, signed in or with the code of the problem.
+// Where the provider sends people. Leads to the console, signed in or with the code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
 //
 // Returns a wrapper object for the known response body format(s).
 //
@@ -37751,6 +37937,32 @@ func ParseRequestReencodingResponse(rsp *http.Response) (*RequestReencodingRespo
 			return nil, err
 		}
 		response.JSON202 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseGetFirstStepsResponse parses an HTTP response from a GetFirstStepsWithResponse call
+func ParseGetFirstStepsResponse(rsp *http.Response) (*GetFirstStepsResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &GetFirstStepsResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest FirstSteps
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
 
 	}
 

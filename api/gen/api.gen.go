@@ -2887,6 +2887,12 @@ type ClusterStatus struct {
 	// Incidents Those whose clock runs: tell the data protection authority by then.
 	Incidents []RunningCase `json:"incidents,omitempty,omitzero"`
 
+	// KeyFilesWarning Why whoever steals this machine or its disk can read the data, and what to do; absent when nothing is known against the key files.
+	KeyFilesWarning string `json:"key_files_warning,omitempty,omitzero"`
+
+	// LastBackup The last backup of this node that was verified by a trial restore; absent when there is none.
+	LastBackup LastBackup `json:"last_backup,omitempty,omitzero"`
+
 	// Leader The id of the leader; absent when there is none.
 	Leader  string   `json:"leader,omitempty,omitzero"`
 	Members []Member `json:"members"`
@@ -2919,6 +2925,15 @@ type ClusterStatus struct {
 	// Text The text index of this node.
 	Text    TextIndex `json:"text"`
 	Version string    `json:"version"`
+
+	// WebhooksDisabled Webhooks that get nothing, because their receiver said that it is gone.
+	WebhooksDisabled int `json:"webhooks_disabled,omitempty,omitzero"`
+
+	// WebhooksFailing Webhooks whose receiver does not take its next message; nothing is lost meanwhile.
+	WebhooksFailing int `json:"webhooks_failing,omitempty,omitzero"`
+
+	// WebhooksSetAside Messages that a webhook's receiver refused, and that nobody has looked at.
+	WebhooksSetAside int `json:"webhooks_set_aside,omitempty,omitzero"`
 }
 
 // CountedNode defines model for CountedNode.
@@ -4071,6 +4086,18 @@ type FieldProblem struct {
 	Pointer string `json:"pointer,omitempty,omitzero"`
 }
 
+// FirstSteps defines model for FirstSteps.
+type FirstSteps struct {
+	// Accounts At least two people have an account that is not disabled.
+	Accounts bool `json:"accounts"`
+
+	// List The list has an active entry, or more than 200 of any status.
+	List bool `json:"list"`
+
+	// Search There is a list, and a search has been counted.
+	Search bool `json:"search"`
+}
+
 // FollowUp defines model for FollowUp.
 type FollowUp struct {
 	At time.Time `json:"at"`
@@ -4416,6 +4443,15 @@ type KeyRotation struct {
 
 // KeyRotationKey defines model for KeyRotation.Key.
 type KeyRotationKey string
+
+// LastBackup The last backup of this node that was verified by a trial restore; absent when there is none.
+type LastBackup struct {
+	AgeS int64 `json:"age_s"`
+
+	// Index The raft index of its state.
+	Index   int64     `json:"index"`
+	TakenAt time.Time `json:"taken_at"`
+}
 
 // Lead defines model for Lead.
 type Lead struct {
@@ -5198,6 +5234,9 @@ type Partner struct {
 	Follow      bool   `json:"follow"`
 	Name        string `json:"name"`
 
+	// Obstacles Why nothing flows; absent when nothing is known against the exchange. When the partner's list is missing or late, the node tries the partner's addresses to find out, for up to five seconds.
+	Obstacles []PartnerObstacle `json:"obstacles,omitempty,omitzero"`
+
 	// QuotaMb The most that its records take here, in MiB.
 	QuotaMb int `json:"quota_mb,omitempty,omitzero"`
 
@@ -5360,6 +5399,21 @@ type PartnerList struct {
 
 	// WitnessedAt When the partner last proved that it shows here what it shows to all of its partners.
 	WitnessedAt time.Time `json:"witnessed_at,omitempty,omitzero"`
+}
+
+// PartnerObstacle One reason why nothing reaches a partner, or nothing comes from it.
+type PartnerObstacle struct {
+	// Code Sending: `not_certified`, `another_history`, `lost_history`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`. More may be added.
+	Code string `json:"code"`
+
+	// Detail The cause, in English.
+	Detail string `json:"detail"`
+
+	// Direction `sending` or `receiving`.
+	Direction string `json:"direction"`
+
+	// Remedy What to do, in English.
+	Remedy string `json:"remedy"`
 }
 
 // PartnerPage defines model for PartnerPage.
@@ -6640,14 +6694,14 @@ type TextIndex struct {
 	// Lag How many raft indexes that is behind this node's list.
 	Lag int64 `json:"lag"`
 
-	// State `building`: no search by text yet. `refreshing`: answers, and clears away what is outdated.
+	// State `building`: it still reads entries, after a start or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
 	State TextIndexState `json:"state"`
 
 	// Total of how many.
 	Total int `json:"total"`
 }
 
-// TextIndexState `building`: no search by text yet. `refreshing`: answers, and clears away what is outdated.
+// TextIndexState `building`: it still reads entries, after a start or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
 type TextIndexState string
 
 // Thumbnail defines model for Thumbnail.
@@ -8366,6 +8420,9 @@ type ServerInterface interface {
 	// RequestReencoding Re-encode every photo that this node's second encoder has not seen
 	// (POST /v1/faces/reencoding)
 	RequestReencoding(ctx echo.Context) error
+	// GetFirstSteps How far a new cluster is set up
+	// (GET /v1/first-steps)
+	GetFirstSteps(ctx echo.Context) error
 	// ListHitReports What became of entries in other countries
 	// (GET /v1/hit-reports)
 	ListHitReports(ctx echo.Context, params ListHitReportsParams) error
@@ -10448,6 +10505,15 @@ func (w *ServerInterfaceWrapper) RequestReencoding(ctx echo.Context) error {
 	return err
 }
 
+// GetFirstSteps converts echo context to params.
+func (w *ServerInterfaceWrapper) GetFirstSteps(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.GetFirstSteps(ctx)
+	return err
+}
+
 // ListHitReports converts echo context to params.
 func (w *ServerInterfaceWrapper) ListHitReports(ctx echo.Context) error {
 	var err error
@@ -12319,6 +12385,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/faces/check", wrapper.CheckFaces, options.OperationMiddlewares["checkFaces"]...)
 	router.POST(options.BaseURL+"/v1/faces/quality", wrapper.JudgePhoto, options.OperationMiddlewares["judgePhoto"]...)
 	router.POST(options.BaseURL+"/v1/faces/reencoding", wrapper.RequestReencoding, options.OperationMiddlewares["requestReencoding"]...)
+	router.GET(options.BaseURL+"/v1/first-steps", wrapper.GetFirstSteps, options.OperationMiddlewares["getFirstSteps"]...)
 	router.GET(options.BaseURL+"/v1/hit-reports", wrapper.ListHitReports, options.OperationMiddlewares["listHitReports"]...)
 	router.POST(options.BaseURL+"/v1/hit-reports/:adjudication/acknowledge", wrapper.AcknowledgeHitReport, options.OperationMiddlewares["acknowledgeHitReport"]...)
 	router.POST(options.BaseURL+"/v1/imports/:batch/changes", wrapper.ChangeEntries, options.OperationMiddlewares["changeEntries"]...)
@@ -13984,6 +14051,27 @@ func (response RequestReencoding202JSONResponse) VisitRequestReencodingResponse(
 	}
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(202)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetFirstStepsRequestObject struct {
+}
+
+type GetFirstStepsResponseObject interface {
+	VisitGetFirstStepsResponse(w http.ResponseWriter) error
+}
+
+type GetFirstSteps200JSONResponse FirstSteps
+
+func (response GetFirstSteps200JSONResponse) VisitGetFirstStepsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
 	_, err := buf.WriteTo(w)
 	return err
 }
@@ -15890,6 +15978,9 @@ type StrictServerInterface interface {
 	// RequestReencoding Re-encode every photo that this node's second encoder has not seen
 	// (POST /v1/faces/reencoding)
 	RequestReencoding(ctx context.Context, request RequestReencodingRequestObject) (RequestReencodingResponseObject, error)
+	// GetFirstSteps How far a new cluster is set up
+	// (GET /v1/first-steps)
+	GetFirstSteps(ctx context.Context, request GetFirstStepsRequestObject) (GetFirstStepsResponseObject, error)
 	// ListHitReports What became of entries in other countries
 	// (GET /v1/hit-reports)
 	ListHitReports(ctx context.Context, request ListHitReportsRequestObject) (ListHitReportsResponseObject, error)
@@ -18738,6 +18829,29 @@ func (sh *strictHandler) RequestReencoding(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(RequestReencodingResponseObject); ok {
 		return validResponse.VisitRequestReencodingResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// GetFirstSteps operation middleware
+func (sh *strictHandler) GetFirstSteps(ctx echo.Context) error {
+	var request GetFirstStepsRequestObject
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetFirstSteps(ctx.Request().Context(), request.(GetFirstStepsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetFirstSteps")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(GetFirstStepsResponseObject); ok {
+		return validResponse.VisitGetFirstStepsResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}
