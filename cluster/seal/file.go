@@ -1,6 +1,7 @@
 package seal
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -57,6 +58,25 @@ func (k *Key) Save(path string) error {
 		return err
 	}
 	return k.save(path, source)
+}
+
+// EnvMaster is the environment variable that names the master key of new key files, as KIND:NAME.
+const EnvMaster = "VIGIE_MASTER_KEY"
+
+// Create writes the key file of a new node, as Save does. The master key that EnvMaster names seals it, so that the disk
+// never holds the key bare. Without that variable the file is bare.
+func (k *Key) Create(path string) error {
+	return k.save(path, cmp.Or(os.Getenv(EnvMaster), Bare))
+}
+
+// CheckCreate fails if Create would, because the master key that EnvMaster names is not at hand.
+func CheckCreate() error {
+	if source := cmp.Or(os.Getenv(EnvMaster), Bare); source != Bare {
+		if _, err := master(source); err != nil {
+			return fmt.Errorf("$%s: %w", EnvMaster, err)
+		}
+	}
+	return nil
 }
 
 func (k *Key) save(path, source string) error {

@@ -48,14 +48,13 @@ type Node struct {
 	// moving it while the node runs corrupts it.
 	DataDir string `yaml:"data_dir"`
 	// ClusterKeyFile seals what all nodes share; default DATA_DIR/keys/cluster.key.
-	// Put it on another disk than the data, so that a stolen disk yields
-	// nothing.
+	// A stolen data disk yields nothing only if both key files lie on another medium, or a TPM seals them.
 	ClusterKeyFile string `yaml:"cluster_key_file"`
 	// NodeKeyFile seals what this node stores; default DATA_DIR/keys/node.key. If the key is lost, so is this node's data,
 	// and the node must join again.
 	NodeKeyFile string `yaml:"node_key_file"`
-	// MasterKey seals both key files, so that a stolen disk yields nothing. credential:NAME is a secret that systemd gives
-	// to the service, and none removes the seal. The default "" leaves the files as they are, which is unsealed at first.
+	// MasterKey seals the key files. credential:NAME is a secret that systemd gives to the service; it protects a stolen disk
+	// only if a TPM keeps it. none removes the seal. The default "" leaves the files as they are.
 	MasterKey string `yaml:"master_key"`
 	// StopGrace is how long a stopping node waits for requests in flight,
 	// default 20s, at most 10m.

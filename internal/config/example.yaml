@@ -22,15 +22,16 @@ node:
   # /var/lib/vigie alone; another folder, also of key files, needs ReadWritePaths= in
   # the unit ('systemctl edit vigie').
   data_dir: /var/lib/vigie
-  # Key that seals what all nodes share. Empty: DATA_DIR/keys/cluster.key. On another
-  # disk than the data, a stolen data disk yields nothing.
+  # Key that seals what all nodes share. Empty: DATA_DIR/keys/cluster.key. A stolen data
+  # disk yields nothing only if both key files lie on another medium, or a TPM seals them.
   cluster_key_file: ""
   # Key that seals what this node stores. Empty: DATA_DIR/keys/node.key. Without it
   # this node's data can't be read again.
   node_key_file: ""
-  # What seals both key files. credential:vigie-master is a secret that systemd gives to
-  # the service alone, kept under the machine's TPM; none takes the seal off. Empty: they
-  # stay as they are, bare at first. Without it the keys can't be read again.
+  # What seals the key files. credential:vigie-master is a secret that systemd gives to
+  # the service, and without which the keys can't be read again; it protects a stolen disk
+  # only if a TPM keeps it. none takes the seal off. Empty: they stay as they are, which is
+  # sealed if vigie-run made them, and otherwise bare.
   master_key: ""
   # How long a stopping node waits for requests in flight.
   stop_grace: 20s

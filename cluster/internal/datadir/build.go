@@ -43,6 +43,9 @@ func Build(dir Layout, nodeKeyFile, clusterKeyFile string, id *Identity, fill fu
 	if err := CheckUnused(nodeKeyFile, clusterKeyFile); err != nil { // before fill, which may use up a join token
 		return err
 	}
+	if err := seal.CheckCreate(); err != nil {
+		return err
+	}
 	tmpName, err := os.MkdirTemp(string(dir), buildPrefix)
 	if err != nil {
 		return fmt.Errorf("making a temporary folder: %w", err)
@@ -193,7 +196,7 @@ func saveKeys(keys map[string]*seal.Key) (made []string, err error) {
 		if err = os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 			break
 		}
-		if err = key.Save(path); err != nil {
+		if err = key.Create(path); err != nil {
 			break
 		}
 		made = append(made, path)

@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -122,7 +121,7 @@ func (id *Identity) keyFiles(nodeKeyFile, clusterKeyFile string) map[string]*sea
 
 // AuditBeforeKeyFile is the path of Identity.AuditBeforeKey, beside the node key.
 func AuditBeforeKeyFile(nodeKeyFile string) string {
-	return filepath.Join(filepath.Dir(nodeKeyFile), "audit-before.key")
+	return seal.AuditBeforeFile(nodeKeyFile)
 }
 
 // Certificate returns the node's TLS certificate, chained to its issuer. It is safe for concurrent use.
