@@ -2,6 +2,7 @@ package watchlist
 
 import (
 	"crypto/x509"
+	"fmt"
 	"net/url"
 	"regexp"
 )
@@ -16,7 +17,16 @@ const (
 	// certificates, in bytes.
 	MaxWebhookURL   = 500
 	MaxCertificates = 32 << 10
+	// MaxSetAside is how many refused messages are kept for one receiver.
+	MaxSetAside = 50
+	// MaxFormerSecrets is how many replaced secrets sign beside the present one, and SecretOverlap for how long, in
+	// milliseconds.
+	MaxFormerSecrets = 3
+	SecretOverlap    = 24 * 3600_000
 )
+
+// WebhookGone is the fault of a receiver that has answered 410 Gone.
+const WebhookGone = "status_410"
 
 // WebhookSecretSize is the length of the key that signs what a receiver is sent, in bytes.
 const WebhookSecretSize = 32
@@ -44,7 +54,36 @@ type Webhook struct {
 	Place   uint32 `json:"place" cbor:"8,keyasint,omitempty"`
 	TakenAt int64  `json:"taken_at" cbor:"9,keyasint,omitempty"`
 	Fault   string `json:"fault,omitempty" cbor:"10,keyasint,omitempty"`
+	// FormerSecrets sign beside Secret until they end, so that a receiver has time to take the new one. The newest is last.
+	FormerSecrets []WebhookSecret `json:"-" cbor:"11,keyasint,omitempty"`
+	// SetAside lists the last MaxSetAside messages that the receiver refused while it took others, the oldest first.
+	// GivenUp counts those that the list had no more room for.
+	SetAside []WebhookMessage `json:"set_aside,omitempty" cbor:"12,keyasint,omitempty"`
+	GivenUp  int              `json:"given_up,omitempty" cbor:"13,keyasint,omitempty"`
 }
+
+// WebhookSecret is a secret that was replaced. Until is in Unix milliseconds.
+type WebhookSecret struct {
+	Secret []byte `cbor:"1,keyasint"`
+	Until  int64  `cbor:"2,keyasint"`
+}
+
+// WebhookMessage names a message that was set aside: the change at Index and Place of a record of the second line.
+type WebhookMessage struct {
+	Record AdjudicationID `json:"record" cbor:"1,keyasint"`
+	Index  uint64         `json:"index" cbor:"2,keyasint"`
+	Place  uint32         `json:"place" cbor:"3,keyasint,omitempty"`
+	// ChangedAt is when the record changed, in Unix milliseconds.
+	ChangedAt int64 `json:"changed_at" cbor:"4,keyasint"`
+	// Fault is how the receiver refused the message.
+	Fault string `json:"fault" cbor:"5,keyasint"`
+}
+
+// ID returns the message's webhook-id, which stays the same however often the message is sent.
+func (m WebhookMessage) ID() string { return fmt.Sprintf("%s-%d-%d", m.Record, m.Index, m.Place) }
+
+// Disabled reports whether the receiver has said that it is gone. It gets nothing until the webhook is set again.
+func (w *Webhook) Disabled() bool { return w.Fault == WebhookGone }
 
 // Validate names the fields that are wrong, as pointers into the request of the API.
 func (w *Webhook) Validate() (v ValidationError) {

@@ -124,6 +124,8 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.webhookPut(body.Webhook)
 	case command.WebhookDrop:
 		return s.webhookDrop(body.Name)
+	case command.WebhookClear:
+		return s.webhookClear(body.Name)
 	case command.WebhooksTaken:
 		return s.webhooksTaken(body.Webhooks)
 	case command.PasskeyPut:

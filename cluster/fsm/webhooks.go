@@ -1,6 +1,8 @@
 package fsm
 
 import (
+	"slices"
+
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -16,10 +18,12 @@ func (s *step) webhookPut(w watchlist.Webhook) (command.Result, error) {
 		return command.Result{}, err
 	}
 	w.By, w.At, w.Index, w.Place, w.TakenAt, w.Fault = s.env.Actor, s.now, s.index, 0, 0, ""
+	w.FormerSecrets, w.SetAside, w.GivenUp = nil, nil, 0
 	found := false
 	for _, old := range all {
 		if old.Name == w.Name {
 			w.Index, w.Place, w.TakenAt, found = old.Index, old.Place, old.TakenAt, true
+			w.FormerSecrets, w.SetAside, w.GivenUp = s.retireSecret(&old), old.SetAside, old.GivenUp
 		}
 	}
 	switch {
@@ -29,6 +33,46 @@ func (s *step) webhookPut(w watchlist.Webhook) (command.Result, error) {
 		return invalid("/name", "too_many", "at most 8 receivers")
 	}
 	return command.Result{Code: command.OK}, s.tx.PutWebhook(w)
+}
+
+// retireSecret returns the secrets that go on signing when a webhook gets a new one.
+func (s *step) retireSecret(old *watchlist.Webhook) []watchlist.WebhookSecret {
+	if s.reader < command.WebhooksReader {
+		return nil
+	}
+	retired := watchlist.WebhookSecret{Secret: old.Secret, Until: s.now + watchlist.SecretOverlap}
+	former := append(s.dropEndedSecrets(old.FormerSecrets), retired)
+	return former[max(0, len(former)-watchlist.MaxFormerSecrets):]
+}
+
+func (s *step) dropEndedSecrets(list []watchlist.WebhookSecret) []watchlist.WebhookSecret {
+	return slices.DeleteFunc(list, func(x watchlist.WebhookSecret) bool { return x.Until <= s.now })
+}
+
+// webhookClear gives up the messages that were set aside for a receiver.
+func (s *step) webhookClear(name string) (command.Result, error) {
+	if admin, err := s.administrator(); err != nil || !admin {
+		return command.Result{Code: command.PeopleOnly}, err
+	}
+	w, err := s.tx.Webhook(name)
+	if found, err := exists(err); err != nil || !found {
+		return command.Result{Code: command.NotFound}, err
+	}
+	w.SetAside, w.GivenUp = nil, 0
+	return command.Result{Code: command.OK}, s.tx.PutWebhook(w)
+}
+
+// updateSetAside applies a report to a webhook's list of refused messages. A message that the webhook's position has
+// passed was reported before, and may have been cleared since.
+func updateSetAside(w *watchlist.Webhook, x *command.WebhookTaken) {
+	for _, m := range x.SetAside {
+		if m.Index > w.Index || m.Index == w.Index && m.Place > w.Place {
+			w.SetAside = append(w.SetAside, m)
+		}
+	}
+	w.SetAside = slices.DeleteFunc(w.SetAside, func(m watchlist.WebhookMessage) bool { return slices.Contains(x.Settled, m) })
+	over := max(0, len(w.SetAside)-watchlist.MaxSetAside)
+	w.SetAside, w.GivenUp = w.SetAside[over:], w.GivenUp+over
 }
 
 // webhookDrop has a receiver told no more.
@@ -55,6 +99,8 @@ func (s *step) webhooksTaken(list []command.WebhookTaken) (command.Result, error
 		if !found || x.Index < w.Index || x.Index == w.Index && x.Place < w.Place {
 			continue
 		}
+		updateSetAside(&w, &x)
+		w.FormerSecrets = s.dropEndedSecrets(w.FormerSecrets)
 		w.Index, w.Place, w.TakenAt, w.Fault = x.Index, x.Place, s.now, x.Fault
 		if err := s.tx.PutWebhook(w); err != nil {
 			return command.Result{}, err

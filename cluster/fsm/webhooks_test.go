@@ -1,6 +1,7 @@
 package fsm_test
 
 import (
+	"bytes"
 	"testing"
 
 	"vigie/watchlist"
@@ -48,5 +49,58 @@ func TestWebhooksGoOnWhereTheyWere(t *testing.T) {
 		if got := as("b1", command.WebhookPut{Webhook: hook}); (got == command.OK) != (i < watchlist.MaxWebhooks-1) {
 			t.Errorf("receiver %d: %s", i+2, got)
 		}
+	}
+}
+
+// TestWebhookKeepsFormerSecretsAndRefusedMessages: both are bounded, and no secret is kept while a member runs an older release.
+func TestWebhookKeepsFormerSecretsAndRefusedMessages(t *testing.T) {
+	o := newBureau(t)
+	as := func(by string, b command.Body) command.Code { return o.node.apply(o.addAs(by, "", nil, b))[0].Code }
+	stored := func() watchlist.Webhook {
+		t.Helper()
+		all, err := o.reg.Webhooks()
+		if err != nil || len(all) != 1 {
+			t.Fatalf("%+v %v", all, err)
+		}
+		return all[0]
+	}
+	set := func(fill byte) {
+		secret := bytes.Repeat([]byte{fill}, watchlist.WebhookSecretSize)
+		hook := watchlist.Webhook{Name: "room", URL: "https://alerts.example", Secret: secret}
+		as("b1", command.WebhookPut{Webhook: hook})
+	}
+	set(1)
+	set(2)
+	if w := stored(); len(w.FormerSecrets) != 0 {
+		t.Errorf("an older member would store another webhook than %+v", w)
+	}
+	o.want(command.OK, command.ReaderPut{Version: command.WebhooksReader})
+
+	report := command.WebhookTaken{Name: "room", Index: 1000}
+	for i := range uint64(watchlist.MaxSetAside + 2) {
+		report.SetAside = append(report.SetAside, watchlist.WebhookMessage{Record: "SEN-x", Index: 100 + i, Fault: "status_400"})
+	}
+	taken := func() { o.want(command.OK, command.WebhooksTaken{Webhooks: []command.WebhookTaken{report}}) }
+	taken()
+	report.Settled = report.SetAside[2:3]
+	taken() // The leader has not learnt that its first report arrived.
+	for secret := range byte(4) {
+		set(3 + secret)
+	}
+	w := stored()
+	if len(w.SetAside) != watchlist.MaxSetAside-1 || w.SetAside[0].Index != 103 || w.GivenUp != 2 {
+		t.Errorf("%d set aside, %d given up: %+v", len(w.SetAside), w.GivenUp, w.SetAside)
+	}
+	if f := w.FormerSecrets; len(f) != watchlist.MaxFormerSecrets || f[0].Secret[0] != 3 || f[2].Until != w.At+watchlist.SecretOverlap {
+		t.Errorf("former secrets: %+v", f)
+	}
+	if as("nobody", command.WebhookClear{Name: "room"}) != command.PeopleOnly ||
+		as("b1", command.WebhookClear{Name: "x"}) != command.NotFound {
+		t.Error("a clearing was not refused")
+	}
+	as("b1", command.WebhookClear{Name: "room"})
+	taken()
+	if w := stored(); len(w.SetAside)+w.GivenUp != 0 {
+		t.Errorf("after the clearing: %+v", w)
 	}
 }

@@ -1,9 +1,11 @@
 package webhook
 
 import (
+	"bytes"
 	"context"
+	"errors"
 	"log/slog"
-	"reflect"
+	"slices"
 	"sync"
 	"time"
 
@@ -14,14 +16,15 @@ import (
 )
 
 const (
-	// pollInterval is how often the leader looks for changes. maxBackoff is the longest pause after a refused message.
+	// pollInterval is how often the leader looks for changes.
 	pollInterval = time.Second
-	maxBackoff   = 5 * time.Minute
 	// recordInterval is how often the receivers' progress is recorded. The pace is the same whether or not anything was
 	// sent, because neither the raft index nor the log may reveal that a recent search raised an alert.
-	recordInterval = 5 * time.Minute
+	recordInterval = 30 * time.Second
 	// batchSize is how many records are read at once.
 	batchSize = 50
+	// reportSize keeps the command that records the progress of all receivers below the size of a log entry.
+	reportSize = 25
 )
 
 // List is this node's copy of the webhooks and of the second line's records.
@@ -37,33 +40,30 @@ type Cluster interface {
 	Propose(ctx context.Context, e command.Envelope) (command.Result, error)
 }
 
-// Dispatcher notifies the receivers while this node leads. After a change of leader, up to five minutes of messages
-// are sent again under the same ids.
+// Dispatcher notifies the receivers while this node leads. After a change of leader, the messages since the last record
+// of progress are sent again under the same ids.
 type Dispatcher struct {
 	list      List
 	cluster   Cluster
 	log       *slog.Logger
-	faulty    *prometheus.GaugeVec
-	receivers map[string]*progress
+	metrics   metrics
+	followers map[string]*follower
 }
 
-// progress is one receiver's position in the records.
-type progress struct {
-	*Receiver
+// follower is the goroutine that serves one receiver.
+type follower struct {
+	hook   watchlist.Webhook
+	queue  *queue
 	cancel context.CancelFunc
-	mu     sync.Mutex
-	from   watchlist.AdjudicationPlace // from is guarded by mu, as is fault.
-	// fault says why the last message was not accepted.
-	fault string
+	// logged is the last fault that was written to the log.
+	logged string
+	// disabled is true once the cluster knows that the receiver is gone.
+	disabled bool
 }
 
-// NewDispatcher returns a dispatcher and registers its metric with reg. Run does the work.
+// NewDispatcher returns a dispatcher and registers its metrics with reg. Run does the work.
 func NewDispatcher(l List, c Cluster, log *slog.Logger, reg prometheus.Registerer) *Dispatcher {
-	t := &Dispatcher{list: l, cluster: c, log: log, receivers: map[string]*progress{}, faulty: prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "vigie_webhook_faulty", Help: "1 where a webhook's receiver did not take its last message, by its name, on the leader.",
-	}, []string{"webhook"})}
-	reg.MustRegister(t.faulty)
-	return t
+	return &Dispatcher{list: l, cluster: c, log: log, followers: map[string]*follower{}, metrics: newMetrics(reg)}
 }
 
 // Run dispatches messages until ctx ends.
@@ -80,22 +80,30 @@ func (t *Dispatcher) Run(ctx context.Context) {
 			return
 		case <-tick.C:
 		}
-		var hooks []watchlist.Webhook
-		if t.cluster.Leads() {
-			var err error
-			if hooks, err = t.list.Webhooks(); err != nil {
-				t.log.Error("the webhooks could not be read", "error", err)
-				continue
-			}
+		hooks, err := t.list.Webhooks()
+		if err != nil {
+			t.log.Error("the webhooks could not be read", "error", err)
+			continue
+		}
+		t.metrics.show(hooks)
+		if !t.cluster.Leads() {
+			hooks = nil
 		}
 		t.stopStale(hooks)
 		for i := range hooks {
-			if w := &hooks[i]; t.receivers[w.Name] == nil {
+			w := &hooks[i]
+			if t.followers[w.Name] == nil {
 				life, end := context.WithCancel(ctx)
-				p := &progress{Receiver: NewReceiver(w), cancel: end, from: watchlist.AdjudicationPlace{Index: w.Index, Place: w.Place}}
-				t.receivers[w.Name] = p
-				running.Go(func() { t.follow(life, p) })
+				receiver := NewReceiver(w)
+				f := &follower{hook: *w, queue: newQueue(w, t.list, receiver.Post, time.Now), cancel: end}
+				t.followers[w.Name] = f
+				running.Go(func() {
+					defer receiver.Close()
+					t.follow(life, f)
+				})
 			}
+			t.followers[w.Name].disabled = w.Disabled()
+			t.followers[w.Name].queue.progress.learnSetAside(w.SetAside)
 		}
 		if len(hooks) > 0 && time.Since(noted) >= recordInterval {
 			noted = time.Now()
@@ -104,87 +112,72 @@ func (t *Dispatcher) Run(ctx context.Context) {
 	}
 }
 
-// stopStale stops the receivers whose webhook has been removed or changed.
+// stopStale stops the followers whose webhook has been removed or set again. Setting a webhook always draws a new secret.
 func (t *Dispatcher) stopStale(hooks []watchlist.Webhook) {
-	for name, p := range t.receivers {
-		kept := false
-		for i := range hooks {
-			w := hooks[i] // A change of the receiver's progress alone does not count.
-			w.Index, w.Place, w.TakenAt, w.Fault = p.hook.Index, p.hook.Place, p.hook.TakenAt, p.hook.Fault
-			kept = kept || reflect.DeepEqual(w, p.hook)
-		}
-		if !kept {
-			p.cancel()
-			t.faulty.DeleteLabelValues(name)
-			delete(t.receivers, name)
+	for name, f := range t.followers {
+		if !slices.ContainsFunc(hooks, func(w watchlist.Webhook) bool { return w.Name == name && bytes.Equal(w.Secret, f.hook.Secret) }) {
+			f.cancel()
+			t.metrics.faulty.DeleteLabelValues(name)
+			delete(t.followers, name)
 		}
 	}
 }
 
-// follow sends changes to one receiver, in order, until ctx ends.
-func (t *Dispatcher) follow(ctx context.Context, p *progress) {
-	defer p.Close()
-	pause := pollInterval
+// follow sends changes to one receiver until ctx ends.
+func (t *Dispatcher) follow(ctx context.Context, f *follower) {
+	tick := time.NewTicker(pollInterval)
+	defer tick.Stop()
 	for {
-		timer := time.NewTimer(pause)
 		select {
 		case <-ctx.Done():
-			timer.Stop()
 			return
-		case <-timer.C:
+		case <-tick.C:
 		}
-		p.mu.Lock()
-		from := p.from
-		p.mu.Unlock()
-		news, err := t.list.Adjudications(watchlist.AdjudicationQuery{From: from, Limit: batchSize})
-		if err != nil {
-			t.log.Error("the second line's records could not be read for a webhook", "webhook", p.hook.Name, "error", err)
-		}
-		pause = t.send(ctx, p, news, pause)
-	}
-}
-
-// send posts records and returns the pause before the next poll, which doubles after each failure.
-func (t *Dispatcher) send(ctx context.Context, p *progress, news []watchlist.Adjudication, pause time.Duration) time.Duration {
-	for i := range news {
-		id, m := newMessage(&news[i])
-		err := p.Post(ctx, id, m)
-		if ctx.Err() != nil {
-			return pause
-		}
-		p.mu.Lock()
-		if p.fault = ""; err == nil {
-			p.from = watchlist.AdjudicationPlace{Index: news[i].Index, Place: news[i].Place}
-		} else {
-			p.fault = err.Error()
-		}
-		p.mu.Unlock()
-		if err != nil {
-			return min(2*pause, maxBackoff)
+		if err := f.queue.deliver(ctx); err != nil && ctx.Err() == nil {
+			t.log.Error("the second line's records could not be read for a webhook", "webhook", f.hook.Name, "error", err)
 		}
 	}
-	return pollInterval
 }
 
 // recordProgress reports the receivers' progress to the cluster, the log and the metrics.
 func (t *Dispatcher) recordProgress(ctx context.Context) {
-	var c command.WebhooksTaken
-	for name, p := range t.receivers {
-		p.mu.Lock()
-		x := command.WebhookTaken{Name: name, Index: p.from.Index, Place: p.from.Place, Fault: p.fault}
-		p.mu.Unlock()
-		c.Webhooks = append(c.Webhooks, x)
-		faulty := 0.0
-		if x.Fault != "" {
-			faulty = 1
+	for name, f := range t.followers {
+		fault := f.queue.progress.report(0).Fault
+		if fault != "" && fault != f.logged {
 			t.log.Warn("a webhook's receiver does not take its messages; 'vigie hit webhook test' tries it", "event", "webhook",
-				"webhook", name, "fault", x.Fault)
+				"webhook", name, "fault", fault)
 		}
-		t.faulty.WithLabelValues(name).Set(faulty)
+		f.logged = fault
+		t.metrics.faulty.WithLabelValues(name).Set(countIf(fault != ""))
+	}
+	err := t.proposeProgress(ctx, reportSize)
+	if errors.Is(err, watchlist.ErrUpgrading) { // Some member can't store refused messages yet, so they stay in memory.
+		err = t.proposeProgress(ctx, 0)
+	}
+	if err != nil && ctx.Err() == nil {
+		t.log.Warn("how far webhooks are could not be noted", "error", err)
+	}
+}
+
+// proposeProgress proposes the progress of all receivers, with at most limit newly refused and limit settled messages each.
+func (t *Dispatcher) proposeProgress(ctx context.Context, limit int) error {
+	var c command.WebhooksTaken
+	for _, f := range t.followers {
+		if !f.disabled { // A repeated report could cross the command that sets the webhook again, and disable it anew.
+			c.Webhooks = append(c.Webhooks, f.queue.progress.report(limit))
+		}
 	}
 	ctx, end := context.WithTimeout(ctx, timeout)
 	defer end()
-	if _, err := t.cluster.Propose(ctx, command.New(string(t.cluster.ID()), c)); err != nil && ctx.Err() == nil {
-		t.log.Warn("how far webhooks are could not be noted", "error", err)
+	if _, err := t.cluster.Propose(ctx, command.New(string(t.cluster.ID()), c)); err != nil {
+		return err
 	}
+	for _, x := range c.Webhooks {
+		t.followers[x.Name].queue.progress.forget(x)
+		if len(x.SetAside) > 0 {
+			t.log.Warn("a webhook's receiver refuses some messages; 'vigie hit webhook list' names them", "event", "webhook",
+				"webhook", x.Name, "set_aside", len(x.SetAside))
+		}
+	}
+	return nil
 }

@@ -3,5 +3,6 @@
 // Receiver.Post send a single message.
 //
 // Messages are signed as Standard Webhooks specifies, hold no name, face or entry, and are delivered in order and at
-// least once.
+// least once. They wait for as long as the receiver is down. A message that the receiver refuses while it takes a later
+// one is set aside, and tried again now and then until an administrator clears it.
 package webhook

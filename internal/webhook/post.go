@@ -7,10 +7,10 @@ import (
 	"crypto/x509"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
 
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
@@ -18,8 +18,12 @@ import (
 	"vigie/watchlist"
 )
 
-// timeout is how long a receiver may take to answer.
-const timeout = 10 * time.Second
+const (
+	// timeout is how long a receiver may take to answer. Standard Webhooks recommends 15 to 30 seconds.
+	timeout = 20 * time.Second
+	// maxRetryAfter bounds the pause that a receiver can ask for, so that a wrong header does not stop alerts for days.
+	maxRetryAfter = time.Hour
+)
 
 // Message is the JSON body that a receiver gets.
 type Message struct {
@@ -43,7 +47,7 @@ type Record struct {
 
 // newMessage returns the message about a record, and an id that stays the same however often the message is sent.
 func newMessage(a *watchlist.Adjudication) (id string, m Message) {
-	return fmt.Sprintf("%s-%d-%d", a.ID, a.Index, a.Place), Message{
+	return watchlist.WebhookMessage{Record: a.ID, Index: a.Index, Place: a.Place}.ID(), Message{
 		Type: "adjudication." + string(a.Status), Timestamp: time.UnixMilli(a.ChangedAt).UTC(),
 		Data: Record{ID: string(a.ID), Awaits: a.Awaits, Discreet: a.Encounter.Discreet, Post: a.Encounter.Post},
 	}
@@ -54,6 +58,24 @@ func newMessage(a *watchlist.Adjudication) (id string, m Message) {
 type Fault struct {
 	Code string
 	err  error
+	// status is the HTTP status, or 0 if there was no answer.
+	status int
+	// retryAfter is the pause that the receiver has asked for, or 0.
+	retryAfter time.Duration
+}
+
+// throttles reports whether the receiver has asked to be left alone, for a while or for good.
+func (f *Fault) throttles() bool {
+	return f.retryAfter > 0 || f.status == http.StatusTooManyRequests || f.status == http.StatusGone
+}
+
+// suggestsOutage reports whether the fault is one that a receiver shows when it is down or overloaded.
+func (f *Fault) suggestsOutage() bool {
+	switch f.status {
+	case 0, http.StatusRequestTimeout, http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
+		return true
+	}
+	return f.throttles()
 }
 
 // Error implements error.
@@ -91,18 +113,14 @@ func (r *Receiver) Post(ctx context.Context, id string, m Message) error {
 	if err != nil {
 		return err
 	}
-	signer, err := standardwebhooks.NewWebhookRaw(r.hook.Secret)
-	if err != nil {
-		return err
-	}
 	now := time.Now()
-	signature, err := signer.Sign(id, now, body)
+	signature, err := r.sign(id, now, body)
 	if err != nil {
 		return err
 	}
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, r.hook.URL, bytes.NewReader(body))
 	if err != nil {
-		return &Fault{"unreachable", err}
+		return &Fault{Code: "unreachable", err: err}
 	}
 	req.Header.Set("Content-Type", "application/json")
 	req.Header.Set("User-Agent", "vigie")
@@ -113,16 +131,56 @@ func (r *Receiver) Post(ctx context.Context, id string, m Message) error {
 	var cert *tls.CertificateVerificationError
 	switch {
 	case errors.As(err, &cert):
-		return &Fault{"untrusted", err}
+		return &Fault{Code: "untrusted", err: err}
 	case err != nil:
-		return &Fault{"unreachable", err}
+		return &Fault{Code: "unreachable", err: err}
 	}
 	defer res.Body.Close()
 	_, _ = io.CopyN(io.Discard, res.Body, 1<<16) // so that the connection can be used again
 	if res.StatusCode/100 != 2 {
-		return &Fault{"status_" + strconv.Itoa(res.StatusCode), nil}
+		return &Fault{Code: "status_" + strconv.Itoa(res.StatusCode), status: res.StatusCode, retryAfter: readRetryAfter(res.Header)}
 	}
 	return nil
+}
+
+// sign returns the signatures of a message, separated by spaces: one by the webhook's secret, and one by each replaced
+// secret that has not ended.
+func (r *Receiver) sign(id string, now time.Time, body []byte) (string, error) {
+	secrets := [][]byte{r.hook.Secret}
+	for _, former := range r.hook.FormerSecrets {
+		if now.UnixMilli() < former.Until {
+			secrets = append(secrets, former.Secret)
+		}
+	}
+	signatures := make([]string, len(secrets))
+	for i, secret := range secrets {
+		signer, err := standardwebhooks.NewWebhookRaw(secret)
+		if err != nil {
+			return "", err
+		}
+		if signatures[i], err = signer.Sign(id, now, body); err != nil {
+			return "", err
+		}
+	}
+	return strings.Join(signatures, " "), nil
+}
+
+// readRetryAfter reads the header Retry-After, which holds seconds or a date (RFC 9110, 10.2.3). It returns 0 for a
+// header that is absent or malformed.
+func readRetryAfter(h http.Header) time.Duration {
+	text := h.Get("Retry-After")
+	if seconds, err := strconv.ParseUint(text, 10, 32); err == nil || errors.Is(err, strconv.ErrRange) {
+		return min(time.Duration(seconds)*time.Second, maxRetryAfter)
+	}
+	until, err := http.ParseTime(text)
+	if err != nil {
+		return 0
+	}
+	now, err := http.ParseTime(h.Get("Date")) // The receiver's clock may differ from the node's.
+	if err != nil {
+		now = time.Now()
+	}
+	return min(max(0, until.Sub(now)), maxRetryAfter)
 }
 
 // Close closes idle connections.

@@ -85,6 +85,7 @@ const (
 	KindWebhookPut    Kind = 100
 	KindWebhookDrop   Kind = 101
 	KindWebhooksTaken Kind = 102
+	KindWebhookClear  Kind = 103
 )
 
 // Op says what an EntryPut does, for the audit and for the precondition.

@@ -80,6 +80,7 @@ var kinds = map[Kind]kindInfo{
 	KindWebhookPut:          {decodeAs[WebhookPut], 4},
 	KindWebhookDrop:         {decodeAs[WebhookDrop], 4},
 	KindWebhooksTaken:       {decodeAs[WebhooksTaken], 4},
+	KindWebhookClear:        {decodeAs[WebhookClear], WebhooksReader},
 }
 
 // The Kind methods implement Body. They stand in the order of the table.
@@ -153,6 +154,7 @@ func (AuthorityDrop) Kind() Kind       { return KindAuthorityDrop }
 func (WebhookPut) Kind() Kind          { return KindWebhookPut }
 func (WebhookDrop) Kind() Kind         { return KindWebhookDrop }
 func (WebhooksTaken) Kind() Kind       { return KindWebhooksTaken }
+func (WebhookClear) Kind() Kind        { return KindWebhookClear }
 
 func decodeAs[T Body](raw []byte) (Body, error) {
 	var v T

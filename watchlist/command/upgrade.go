@@ -39,6 +39,8 @@ func fieldsReader(b Body) uint16 {
 		return since(v.Case.Export != nil, ExportsReader)
 	case SharingPut:
 		return since(v.limits(), ServicesReader)
+	case WebhooksTaken:
+		return v.reader()
 	case BorderEpoch:
 		return since(v.To > 0, EpochsReader)
 	case TakeBack:

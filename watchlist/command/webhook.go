@@ -1,6 +1,10 @@
 package command
 
-import "vigie/watchlist"
+import (
+	"slices"
+
+	"vigie/watchlist"
+)
 
 // WebhookPut has a receiver told of the second line's records, or changes one. Apply sets
 // who and when, and has a new one told of what changes from here on. The actor must be the
@@ -27,4 +31,22 @@ type WebhookTaken struct {
 	Index uint64 `cbor:"2,keyasint"`
 	Place uint32 `cbor:"3,keyasint,omitempty"`
 	Fault string `cbor:"4,keyasint,omitempty"`
+	// SetAside lists the messages up to Index and Place that were newly set aside. Settled lists those that were set aside
+	// and need no more sending, because the receiver has taken them after all or their record has changed again.
+	SetAside []watchlist.WebhookMessage `cbor:"5,keyasint,omitempty"`
+	Settled  []watchlist.WebhookMessage `cbor:"6,keyasint,omitempty"`
+}
+
+// WebhookClear gives up the messages that were set aside for a receiver. The actor must be the account of an
+// administrator.
+type WebhookClear struct {
+	Name string `cbor:"1,keyasint"`
+}
+
+// WebhooksReader is the reader version from which on messages are set aside, and a replaced secret goes on signing.
+const WebhooksReader uint16 = 8
+
+// reader returns the oldest reader version that knows the fields that the command uses.
+func (c WebhooksTaken) reader() uint16 {
+	return since(slices.ContainsFunc(c.Webhooks, func(x WebhookTaken) bool { return len(x.SetAside)+len(x.Settled) > 0 }), WebhooksReader)
 }
