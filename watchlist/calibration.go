@@ -2,8 +2,9 @@ package watchlist
 
 import (
 	"regexp"
-	"strings"
 	"unicode/utf8"
+
+	"vigie/watchlist/frozen"
 )
 
 // The bounds of a calibration decision: a reason that a court can read has at
@@ -57,7 +58,7 @@ func (d *CalibrationDecision) Validate() ValidationError {
 	add(!ValidCalibration(d.Version), "/file", "malformed", "the version is not of the form of a calibration's")
 	add(d.Model == "" || len(d.Model) > MaxShort, "/file", "malformed", "the file names no model, or one of more than 200 bytes")
 	add(!d.File.Valid(), "/file", "malformed", "the file is not named by its SHA-256")
-	n := utf8.RuneCountInString(strings.TrimSpace(d.Reason))
+	n := utf8.RuneCountInString(frozen.TrimSpace(d.Reason))
 	add(n < MinCalibrationReason, "/reason", "too_short", "say why, in at least 10 characters")
 	add(len(d.Reason) > MaxCalibrationReason, "/reason", "too_long", "at most 1000 bytes")
 	return v

@@ -3,10 +3,10 @@ package watchlist
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"unicode/utf8"
 
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/frozen"
 )
 
 // MaxDistinctions is how many entries one can be told apart from.
@@ -44,7 +44,7 @@ func (e *Entry) checkDistinct(c *checker) {
 		if !d.Entry.Valid() || d.Entry == e.ID {
 			c.add("/entry", "malformed", "the id of another entry")
 		}
-		if utf8.RuneCountInString(strings.TrimSpace(d.Reason)) < MinFamilyReason {
+		if utf8.RuneCountInString(frozen.TrimSpace(d.Reason)) < MinFamilyReason {
 			c.add("/reason", "too_short", fmt.Sprintf("say why they are two people, in at least %d characters", MinFamilyReason))
 		} else {
 			c.text("/reason", d.Reason, MaxNote, true)

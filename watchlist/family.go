@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"unicode/utf8"
+
+	"vigie/watchlist/frozen"
 )
 
 // The bounds of changes to the table of spelling families. They are part of the
@@ -169,7 +171,7 @@ func (c *FamilyChange) checkSpellings(k *checker) {
 func (c *checker) spelling(ptr, s string) {
 	c.text(ptr, s, MaxSpelling, true)
 	c.visible(ptr, s)
-	if strings.TrimSpace(s) != s || strings.ContainsAny(s, ",\t\n") {
+	if frozen.TrimSpace(s) != s || strings.ContainsAny(s, ",\t\n") {
 		c.add(ptr, "malformed", "one word, without commas or space around it")
 	}
 }
@@ -178,7 +180,7 @@ func (c *checker) spelling(ptr, s string) {
 func (c *checker) why(ptr, s string) {
 	before := len(c.errs)
 	c.text(ptr, s, MaxFamilyReason, true)
-	if len(c.errs) == before && utf8.RuneCountInString(strings.TrimSpace(s)) < MinFamilyReason {
+	if len(c.errs) == before && utf8.RuneCountInString(frozen.TrimSpace(s)) < MinFamilyReason {
 		c.add(ptr, "too_short", fmt.Sprintf("at least %d characters", MinFamilyReason))
 	}
 }

@@ -2,8 +2,9 @@ package watchlist
 
 import (
 	"fmt"
-	"strings"
 	"unicode/utf8"
+
+	"vigie/watchlist/frozen"
 )
 
 // The notices that the owner of an entry gets before it ends, in days: four months and
@@ -44,7 +45,7 @@ func (e *Entry) Extends(before *Entry) bool {
 func CheckAssessment(text string) ValidationError {
 	c := &checker{}
 	const at = "/extension_assessment"
-	if n := utf8.RuneCountInString(strings.TrimSpace(text)); n < MinAssessment {
+	if n := utf8.RuneCountInString(frozen.TrimSpace(text)); n < MinAssessment {
 		c.add(at, "required", fmt.Sprintf("the review or end date moves back: say in %d characters or more why this entry is still needed", MinAssessment))
 	} else {
 		c.text(at, text, MaxAssessment, true)

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"unicode/utf8"
+
+	"vigie/watchlist/frozen"
 )
 
 // The limits of a card.
@@ -56,7 +58,8 @@ func (c *PartnerCard) Validate() ValidationError {
 
 // ValidCardName reports whether s may stand on a card.
 func ValidCardName(s string) bool {
-	return strings.TrimSpace(s) != "" && utf8.ValidString(s) && utf8.RuneCountInString(s) <= MaxShort && !strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r == 0x7f })
+	return frozen.TrimSpace(s) != "" && utf8.ValidString(s) && utf8.RuneCountInString(s) <= MaxShort &&
+		!strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r == 0x7f })
 }
 
 // ValidAddresses reports whether every address is host:port and they are few.

@@ -2,9 +2,9 @@ package watchlist
 
 import (
 	"fmt"
-	"strings"
 
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/frozen"
 )
 
 // ReportID names one reported document: "<ORIGIN>-<uuidv7>", like an EntryID.
@@ -105,7 +105,7 @@ func (r *ReportedDocument) Validate() error {
 	}
 	c.countries("/releasable_to", r.ReleasableTo)
 	c.text("/withdrawn_reason", r.WithdrawnReason, MaxText, r.Withdrawn)
-	if !r.Withdrawn && strings.TrimSpace(r.WithdrawnReason) != "" {
+	if !r.Withdrawn && frozen.TrimSpace(r.WithdrawnReason) != "" {
 		c.add("/withdrawn_reason", "not_allowed", "only a withdrawn report has this reason")
 	}
 	return c.err()

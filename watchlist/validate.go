@@ -5,8 +5,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 	"unicode/utf8"
+
+	"vigie/watchlist/frozen"
 )
 
 // The size limits of an entry, per list and per text field (in characters).
@@ -54,13 +55,13 @@ func (c *checker) err() error {
 // characters other than newline and tab.
 func (c *checker) text(ptr, s string, max int, required bool) {
 	switch {
-	case required && strings.TrimSpace(s) == "":
+	case required && frozen.TrimSpace(s) == "":
 		c.add(ptr, "required", "this field is required")
 	case !utf8.ValidString(s):
 		c.add(ptr, "invalid_utf8", "the text is not valid UTF-8")
 	case utf8.RuneCountInString(s) > max:
 		c.add(ptr, "too_long", fmt.Sprintf("at most %d characters", max))
-	case strings.IndexFunc(s, func(r rune) bool { return unicode.IsControl(r) && r != '\n' && r != '\t' }) >= 0:
+	case strings.IndexFunc(s, func(r rune) bool { return frozen.IsControl(r) && r != '\n' && r != '\t' }) >= 0:
 		c.add(ptr, "control_character", "control characters are not allowed")
 	}
 }
@@ -247,7 +248,7 @@ func (c *checker) name(n Name) {
 	c.text("/full", n.Full, MaxName, true)
 	c.text("/surname", n.Surname, MaxName, false)
 	c.text("/given", n.Given, MaxName, false)
-	if n.Full != "" && strings.IndexFunc(n.Full, unicode.IsLetter) < 0 {
+	if n.Full != "" && strings.IndexFunc(n.Full, frozen.IsLetter) < 0 {
 		c.add("/full", "no_letters", "a name has at least one letter")
 	}
 }
@@ -281,7 +282,7 @@ func CheckDocument(d Document, ptr string, errs *ValidationError) {
 func (c *checker) document(d Document) {
 	oneOf(c, "/type", d.Type, "passport", "identity_card", "residence_permit", "visa", "driving_licence", "other")
 	c.text("/number", d.Number, 40, true)
-	if d.Number != "" && strings.IndexFunc(d.Number, func(r rune) bool { return r < 128 && (unicode.IsLetter(r) || unicode.IsDigit(r)) }) < 0 {
+	if d.Number != "" && strings.IndexFunc(d.Number, isASCIIAlphanumeric) < 0 {
 		c.add("/number", "malformed", "a document number has letters A-Z or digits")
 	}
 	if d.Issuer != "" && !d.Issuer.Valid() {
@@ -291,4 +292,8 @@ func (c *checker) document(d Document) {
 		c.add("/expiry", "malformed", "a date is YYYY, YYYY-MM or YYYY-MM-DD")
 	}
 	oneOf(c, "/status", d.Status, DocumentValid, DocumentLost, DocumentStolen, DocumentCancelled, DocumentForged, DocumentUnknown, "")
+}
+
+func isASCIIAlphanumeric(r rune) bool {
+	return r >= '0' && r <= '9' || r < utf8.RuneSelf && frozen.IsLetter(r)
 }

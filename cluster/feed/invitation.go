@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"vigie/watchlist"
+	"vigie/watchlist/frozen"
 )
 
 // EdgeName is the TLS server name by which an edge post asks for its home. Partners, who
@@ -74,7 +75,7 @@ func (i *Invitation) Text() (string, error) {
 // ParseInvitation reads the text of an invitation. Its errors hold nothing of it.
 func ParseInvitation(text string) (Invitation, error) {
 	var i Invitation
-	body, ok := strings.CutPrefix(strings.TrimSpace(text), invitationHead)
+	body, ok := strings.CutPrefix(frozen.TrimSpace(text), invitationHead)
 	raw, err := base64.RawURLEncoding.DecodeString(body)
 	if !ok || err != nil || len(text) > maxInvitation || len(raw) < 4 {
 		return i, fmt.Errorf("not an invitation, which begins with %s", invitationHead)

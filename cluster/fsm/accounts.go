@@ -3,11 +3,11 @@ package fsm
 import (
 	"slices"
 	"strings"
-	"unicode"
 
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/frozen"
 )
 
 func knownRole(r watchlist.Role) bool {
@@ -27,7 +27,8 @@ func checkUser(u watchlist.User) watchlist.ValidationError {
 	if u.ID == "" || len(u.ID) > watchlist.MaxShort {
 		add("/id", "required", "an account has an id of at most 200 bytes")
 	}
-	if u.Login == "" || len(u.Login) > watchlist.MaxShort || u.Login != strings.ToLower(u.Login) || strings.IndexFunc(u.Login, notLogin) >= 0 {
+	if u.Login == "" || len(u.Login) > watchlist.MaxShort || u.Login != frozen.ToLower(u.Login) ||
+		strings.IndexFunc(u.Login, notLogin) >= 0 {
 		add("/login", "malformed", "a login is lower case, without spaces, of at most 200 bytes")
 	}
 	if !knownRole(u.Role) {
@@ -42,7 +43,7 @@ func checkUser(u watchlist.User) watchlist.ValidationError {
 	return v
 }
 
-func notLogin(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }
+func notLogin(r rune) bool { return frozen.IsSpace(r) || frozen.IsControl(r) }
 
 // guarded tells that changes of accounts and of what decisions rest on are held to what
 // people rely on: a log from before is applied as it was.

@@ -1,13 +1,13 @@
 package fsm
 
 import (
-	"strings"
 	"unicode/utf8"
 
 	"vigie/cluster/planted"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/frozen"
 )
 
 // entryBatch writes the items of an import; each stands alone.
@@ -75,7 +75,7 @@ func (s *step) openBatch(id watchlist.BatchID, label string) (watchlist.Batch, c
 
 // batchUndo takes up to maxUndo entries of a batch back, in the order of its records.
 func (s *step) batchUndo(c *command.BatchUndo) (command.Result, error) {
-	if strings.TrimSpace(c.Reason) == "" || utf8.RuneCountInString(c.Reason) > watchlist.MaxText {
+	if frozen.TrimSpace(c.Reason) == "" || utf8.RuneCountInString(c.Reason) > watchlist.MaxText {
 		return invalid("/reason", "required", "undoing a batch needs a reason of at most 4000 characters")
 	}
 	b, err := s.tx.Batch(c.Batch)

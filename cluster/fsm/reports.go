@@ -3,12 +3,12 @@ package fsm
 import (
 	"errors"
 	"iter"
-	"strings"
 	"unicode/utf8"
 
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/frozen"
 )
 
 // Reported is an Index that also follows the reported documents.
@@ -169,7 +169,7 @@ func (s *step) noteReportUndo(batch watchlist.BatchID, r, old *watchlist.Reporte
 
 // reportUndo takes up to maxUndo reports of a batch back, in the order of ids.
 func (s *step) reportUndo(c *command.ReportUndo) (command.Result, error) {
-	if strings.TrimSpace(c.Reason) == "" || utf8.RuneCountInString(c.Reason) > watchlist.MaxText {
+	if frozen.TrimSpace(c.Reason) == "" || utf8.RuneCountInString(c.Reason) > watchlist.MaxText {
 		return invalid("/reason", "required", "undoing a batch needs a reason of at most 4000 characters")
 	}
 	id := reportBatches + c.Batch

@@ -23,7 +23,7 @@ func (f *FSM) Snapshot() (raft.FSMSnapshot, error) {
 	if err != nil {
 		return nil, fmt.Errorf("snapshot: %w", err)
 	}
-	return &frozen{view: v, sealer: f.sealer, log: f.log, waiting: &f.waiting}, nil
+	return &heldSnapshot{view: v, sealer: f.sealer, log: f.log, waiting: &f.waiting}, nil
 }
 
 // Hurry lets snapshots be written without rests, at low priority still, until the
@@ -34,8 +34,8 @@ func (f *FSM) Hurry() (done func()) {
 	return func() { f.waiting.Add(-1) }
 }
 
-// frozen is the state at one raft index. Raft writes it out beside Apply.
-type frozen struct {
+// heldSnapshot is the state at one raft index. Raft writes it out beside Apply.
+type heldSnapshot struct {
 	view   *registry.View
 	sealer Sealer
 	log    *slog.Logger
@@ -45,7 +45,7 @@ type frozen struct {
 
 // Persist writes the state to sink and closes it, or cancels it on an error. It
 // leaves the processor to searches: see snapshot.Pacer.
-func (z *frozen) Persist(sink raft.SnapshotSink) error {
+func (z *heldSnapshot) Persist(sink raft.SnapshotSink) error {
 	pace := snapshot.NewPacer(z.waiting)
 	write := func() error { return writeSnapshot(sink, z.sealer, z.view, pace.Step) }
 	if err := snapshot.AtLowPriority(write); err != nil {
@@ -58,7 +58,7 @@ func (z *frozen) Persist(sink raft.SnapshotSink) error {
 }
 
 // Release lets the view go.
-func (z *frozen) Release() {
+func (z *heldSnapshot) Release() {
 	if err := z.view.Close(); err != nil {
 		z.log.Error("release snapshot", "error", err)
 	}

@@ -1,9 +1,6 @@
 package docnum
 
-import (
-	"strings"
-	"unicode"
-)
+import "strings"
 
 // Normalise returns the form in which document numbers are compared: capital
 // letters A to Z and digits, everything else dropped. Arabic-Indic and full-width
@@ -12,7 +9,13 @@ func Normalise(number string) string {
 	var b strings.Builder
 	b.Grow(len(number))
 	for _, r := range number {
-		switch r = unicode.ToUpper(r); {
+		switch {
+		case r >= 'a' && r <= 'z':
+			b.WriteByte(byte(r - 'a' + 'A'))
+		case r == 'ı': // The dotless i and the long s have their capitals in ASCII too.
+			b.WriteByte('I')
+		case r == 'ſ':
+			b.WriteByte('S')
 		case r >= 'A' && r <= 'Z' || r >= '0' && r <= '9':
 			b.WriteByte(byte(r))
 		case r >= 0x0660 && r <= 0x0669: // Arabic-Indic
@@ -24,28 +27,6 @@ func Normalise(number string) string {
 		}
 	}
 	return b.String()
-}
-
-// Digits writes the digits of all scripts as 0 to 9, as documents have them beside their own:
-// Arabic, Persian, N'Ko, Adlam. The rest of the text stays.
-func Digits(text string) string {
-	return strings.Map(func(r rune) rune {
-		if r < 0x80 {
-			return r
-		}
-		// Unicode has digits in tens, from zero on.
-		for _, x := range unicode.Nd.R16 {
-			if lo := rune(x.Lo); r >= lo && r <= rune(x.Hi) {
-				return '0' + (r-lo)%10
-			}
-		}
-		for _, x := range unicode.Nd.R32 {
-			if lo := rune(x.Lo); r >= lo && r <= rune(x.Hi) {
-				return '0' + (r-lo)%10
-			}
-		}
-		return r
-	}, text)
 }
 
 // minIdentifying is the shortest number that is taken for one document's alone.

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"vigie/watchlist"
+	"vigie/watchlist/frozen"
 )
 
 // Format is the version of a Policy's encoding.
@@ -89,7 +89,7 @@ type Policy struct {
 }
 
 // fold is how caveats and names of services are compared.
-func fold(s string) string { return strings.ToLower(strings.TrimSpace(s)) }
+func fold(s string) string { return frozen.ToLower(frozen.TrimSpace(s)) }
 
 // Validate checks what Encode and Decode demand. The error names the place, never
 // a value.
