@@ -158,7 +158,12 @@ func (s *service) change(ctx context.Context, idem idempotent, op command.Op, e 
 	if event.Changes, err = changed(&before, e); err != nil {
 		return gen.EntryWritten{}, err
 	}
-	w, err := s.put(ctx, idem, command.EntryPut{Op: op, Entry: *e, IfRevision: revision, Assessment: assessed(e, &before, in), Reason: in.Reason})
+	put := s.put
+	if differsInTermsOnly(e, &before) {
+		put = s.putTerms
+	}
+	p := command.EntryPut{Op: op, Entry: *e, IfRevision: revision, Assessment: assessed(e, &before, in), Reason: in.Reason}
+	w, err := put(ctx, idem, p)
 	w.Warnings = slices.Concat(warnOfWords(e, &before), s.warnOfIndistinct(e), warnOfEndedOverride(e, &before))
 	return w, err
 }
@@ -253,7 +258,7 @@ func (s *service) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryReques
 		}
 		e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, req.Body.Reason
 		c.event.Reason = req.Body.Reason
-		w, err := s.put(ctx, idem.part(try), command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision})
+		w, err := s.putTerms(ctx, idem.part(try), command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision})
 		if again(err, req.Params.IfMatch, try) {
 			continue
 		}

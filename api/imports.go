@@ -179,7 +179,7 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 	}
 	put.Entry, put.Assessment = *e, assessed(e, old, &line.Entry)
 	put.Entry.Extensions, put.Entry.Creation = nil, nil // the state machine keeps them
-	size, err := measurePut(put)
+	size, err := measurePut(&put, old)
 	if err != nil {
 		return item{}, nil, err
 	}
@@ -236,6 +236,9 @@ func (s *service) writeItems(ctx context.Context, req gen.ImportEntriesRequestOb
 			}
 		}
 		r, err := s.proposeLines(ctx, idem.part(n), body, ids)
+		if slices.ContainsFunc(body.Items, func(p command.EntryPut) bool { return p.TermsOnly }) {
+			err = explainTermsWait(err)
+		}
 		if err != nil {
 			return err
 		}
@@ -327,9 +330,14 @@ func (s *service) undoBatch(ctx context.Context, idem idempotent, batch string, 
 	}
 }
 
-// measurePut returns the size of a write in a batch, and refuses one that no batch can hold.
-func measurePut(put command.EntryPut) (int, error) {
+// measurePut returns the size of a write in a batch, and refuses one that no batch can hold. It reduces a large
+// write to its terms if nothing else differs from old, the stored entry or nil.
+func measurePut(put *command.EntryPut, old *watchlist.Entry) (int, error) {
 	b, err := command.Marshal(put)
+	if len(b) > room && differsInTermsOnly(&put.Entry, old) {
+		*put = put.KeepTermsOnly()
+		b, err = command.Marshal(put)
+	}
 	if err != nil {
 		return 0, fmt.Errorf("measure an entry: %w", err)
 	}

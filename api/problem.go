@@ -99,7 +99,7 @@ var problemKinds = map[string]kind{
 	"revision_conflict":    {412, "The record has changed", "Read it again and repeat the change on its present revision.", 0},
 
 	"body_too_large":  {413, "The request is too large", "The contract's x-max-body and x-max-multipart say how much is accepted.", 0},
-	"entry_too_large": {413, "The record is too large", "One record takes at most 64 KiB besides its photos.", 0},
+	"entry_too_large": {413, "The record is too large", "One record takes at most 64 KiB besides its photos: shorten its texts.", 0},
 
 	"unsupported_media_type": {415, "Content type not accepted", "The contract lists the content types of this operation.", 0},
 	"unsupported_encoding":   {415, "Content encoding not accepted", "Send the body without Content-Encoding.", 0},

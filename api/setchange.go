@@ -114,7 +114,7 @@ func completePut(put *command.EntryPut, old *watchlist.Entry, assessment string)
 		put.Assessment = assessment
 	}
 	e.Extensions, e.Creation, e.AlertOverride = nil, nil, nil // the state machine keeps them
-	return measurePut(*put)
+	return measurePut(put, old)
 }
 
 func setOutcome(result *gen.SetChangeResult, written gen.ImportResult) {

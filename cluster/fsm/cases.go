@@ -171,7 +171,7 @@ func (s *step) canaryPut(c *command.CanaryPut) (command.Result, error) {
 		return refused(command.NotFound)
 	case e.Origin.Country != s.setup.origin.Country:
 		return refused(command.ForeignOrigin)
-	case x.Reason == "" || len(x.Reason) > watchlist.MaxShort:
+	case x.Reason == "" || s.exceedsShort(x.Reason):
 		return invalid("/reason", "required", "1 to 200 bytes")
 	}
 	x.By, x.At = s.env.Actor, s.now

@@ -22,7 +22,7 @@ func (s *step) disclose(c *command.Disclose) (command.Result, error) {
 		return refused(command.NotFound)
 	case c.Groups == 0 || !c.Groups.Valid() || c.Groups.Has(sharing.Core):
 		return invalid("/groups", "unknown_value", "one or more groups beside the core")
-	case c.Reason == "" || len(c.Reason) > watchlist.MaxShort:
+	case c.Reason == "" || s.exceedsShort(c.Reason):
 		return invalid("/reason", "required", "1 to 200 bytes")
 	}
 	if theirs, err := s.foreign(e.Origin); err != nil || theirs || e.Origin.Country != s.setup.origin.Country {

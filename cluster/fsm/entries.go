@@ -22,6 +22,11 @@ func (s *step) entryPut(p *command.EntryPut, batch *watchlist.Batch) (command.Re
 	if !found {
 		old = nil
 	}
+	if p.TermsOnly && found {
+		whole := *p
+		whole.Entry = *old.WithTerms(&p.Entry)
+		p = &whole
+	}
 	code := s.refuseEntry(p, old)
 	if theirs, err := s.foreign(p.Entry.Origin); err != nil {
 		return command.Result{}, err

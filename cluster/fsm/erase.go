@@ -11,7 +11,7 @@ func (s *step) erase(c *command.Erase) (command.Result, error) {
 	switch n := len(c.Entries) + len(c.Reports); {
 	case n == 0 || n > watchlist.MaxErase:
 		return invalid("/entries", "count", "1 to 256 records at once")
-	case c.Reason == "" || len(c.Reason) > watchlist.MaxShort:
+	case c.Reason == "" || s.exceedsShort(c.Reason):
 		return invalid("/reason", "required", "1 to 200 bytes")
 	}
 	guest, err := s.guest()

@@ -197,7 +197,7 @@ func (s *step) keySwitch(c *command.KeySwitch) (command.Result, error) {
 
 // faceSearchPut switches face search for the whole cluster.
 func (s *step) faceSearchPut(c *command.FaceSearchPut) (command.Result, error) {
-	if c.Reason == "" || len(c.Reason) > watchlist.MaxShort {
+	if c.Reason == "" || s.exceedsShort(c.Reason) {
 		return invalid("/reason", "required", "1 to 200 bytes")
 	}
 	return command.Result{Code: command.OK}, s.tx.PutFaceSearch(watchlist.FaceSearch{Off: c.Off, By: s.env.Actor, At: s.now, Reason: c.Reason})

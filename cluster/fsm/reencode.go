@@ -8,6 +8,10 @@ import (
 	"vigie/watchlist/command"
 )
 
+// maxReencoded bounds the bytes of an entry that re-encoding has enlarged. A larger entry would fit no command any more, and
+// partners and edge posts would refuse the feed that carries it, with all withdrawals after it.
+const maxReencoded = command.MaxEncoded - 1<<10
+
 // reencode gives stored faces the values of a second encoder.
 func (s *step) reencode(c *command.Reencode) (command.Result, error) {
 	out := command.Result{Code: command.OK}
@@ -48,6 +52,11 @@ func (s *step) reencodeEntry(model string, item command.ReencodeEntry) (command.
 	}
 	if len(item.Faces) == 0 || e.ValidateFaces() != nil {
 		return command.Invalid, nil
+	}
+	typed := *e
+	typed.Extensions, typed.Creation, typed.AlertOverride = nil, nil, nil
+	if b, err := command.Marshal(typed); err != nil || len(b) > maxReencoded {
+		return command.Invalid, err
 	}
 	return command.OK, s.write(record{entry: e, anew: true})
 }

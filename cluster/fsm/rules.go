@@ -3,6 +3,7 @@ package fsm
 import (
 	"fmt"
 	"slices"
+	"unicode/utf8"
 
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -12,6 +13,15 @@ import (
 // ruled tells that the rules on extensions and duplicates hold: from the command on that
 // let every member read what they need, so that a log from before is applied as it was.
 func (s *step) ruled() bool { return s.reader >= command.RulesReader }
+
+// exceedsShort reports whether a short reason is too long. Older members count bytes, so that they refuse a reason with
+// accents that the API allows.
+func (s *step) exceedsShort(reason string) bool {
+	if s.reader < command.TermsReader {
+		return len(reason) > watchlist.MaxShort
+	}
+	return utf8.RuneCountInString(reason) > watchlist.MaxShort
+}
 
 // extend keeps the record of earlier extensions and, when a version is to last longer than
 // the one before, adds the assessment that this rests on (L14).

@@ -137,6 +137,15 @@ type EntryPut struct {
 	Assessment string `cbor:"4,keyasint,omitempty"`
 	// Reason is why somebody changed the entry, for its history.
 	Reason string `cbor:"5,keyasint,omitempty"`
+	// TermsOnly says that Entry holds only id, origin and terms (see Entry.WithTerms), and that the rest stays as it is
+	// stored. Such a command is small however large the entry is.
+	TermsOnly bool `cbor:"6,keyasint,omitempty"`
+}
+
+// KeepTermsOnly returns p without the part of its entry that TermsOnly leaves as it is stored.
+func (p EntryPut) KeepTermsOnly() EntryPut {
+	p.Entry, p.TermsOnly = *new(watchlist.Entry).WithTerms(&p.Entry), true
+	return p
 }
 
 // EntryBatch writes entries of one import batch; each item stands alone.

@@ -82,6 +82,7 @@ func samples() map[string]command.Envelope {
 	bodies["feed_cosigned"] = command.FeedCosigned{Feed: "SEN/partner/MLI/0123456789abcdef", Size: 5, Note: []byte("n")}
 	bodies["feed_trim"] = command.FeedTrim{Feed: "SEN/partner/MLI/0123456789abcdef", Size: 5}
 	bodies["feed_bodies"] = command.FeedBodies{Feed: "SEN/partner/MLI/0123456789abcdef", Version: 2}
+	bodies["entry_put_terms"] = command.EntryPut{Op: command.OpPatch, Entry: sampleEntry(), IfRevision: 3, Reason: "levé"}.KeepTermsOnly()
 	bodies["entry_put_details"] = command.EntryPut{Op: command.OpCreate, Entry: detailedEntry()}
 	bodies["follow_up_add"] = command.FollowUpAdd{
 		Adjudication: "SEN-0192f0c1-6666-8abc-8def-0123456789ab", Measure: watchlist.MeasureHandedOver,

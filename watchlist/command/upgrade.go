@@ -134,7 +134,14 @@ func entryReader(e *watchlist.Entry) uint16 {
 	return since(e.HasDetails() || e.AlertOverride != nil || e.Source != watchlist.Source{}, DetailsReader)
 }
 
+// TermsReader is the reader version from which on the terms of an entry can change without the rest of it, and short
+// reasons are measured in characters, as the API does, and not in bytes.
+const TermsReader uint16 = 8
+
 func (p *EntryPut) reader() uint16 {
+	if p.TermsOnly {
+		return TermsReader
+	}
 	if least := entryReader(&p.Entry); least > 1 {
 		return least
 	}

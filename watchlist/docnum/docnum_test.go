@@ -95,3 +95,17 @@ func TestRange(t *testing.T) {
 		t.Errorf("a run of one: %+v, %v", r, err)
 	}
 }
+
+// TestNormaliseTakesTheReleasedLetters: replicated state depends on which characters count as the letters A to Z.
+func TestNormaliseTakesTheReleasedLetters(t *testing.T) {
+	got := ""
+	for r := range rune(0x110000) {
+		if n := Normalise(string(r)); n >= "A" {
+			got += string(r) + n
+		}
+	}
+	const want = "AABBCCDDEEFFGGHHIIJJKKLLMMNNOOPPQQRRSSTTUUVVWWXXYYZZaAbBcCdDeEfFgGhHiIjJkKlLmMnNoOpPqQrRsStTuUvVwWxXyYzZıIſS"
+	if got != want {
+		t.Errorf("characters and their letters: %s", got)
+	}
+}
