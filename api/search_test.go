@@ -121,10 +121,11 @@ func TestTextSearch(t *testing.T) {
 		t.Errorf("%v %s", rec.Header(), rec.Body)
 	}
 	r.w.textErr, r.w.textBehind = nil, true
-	r.problem("index_not_reached", search("zzfaux"))
+	// An index that lags behind the node's list says so, and never answers without the newest entries.
+	r.problem("text_index_building", search("zzfaux"))
 	local := search("zzfaux")
 	local.path += "?consistency=local"
-	r.want(200, local)
+	r.problem("text_index_building", local)
 	local.path += "&min_index=1"
-	r.problem("index_not_reached", local)
+	r.problem("text_index_building", local)
 }

@@ -13,22 +13,21 @@ import (
 // that have expired, or have not, since the index does not know the time.
 const maxTextHits = 2000
 
-// searchText finds entries by text. The answer sees what the read level asks for: the
-// index is waited for, up to min_index and, unless the read is local, up to the list
-// that the leader confirmed.
+// searchText finds entries by text. It waits until the index has all of this node's list, because an entry that is
+// missing from the answer would be taken for one that is not listed.
 func (s *service) searchText(ctx context.Context, req gen.SearchEntriesRequestObject) (gen.SearchEntriesResponseObject, error) {
 	in, local := req.Body, req.Params.Consistency == gen.SearchEntriesParamsConsistencyLocal
 	if err := s.freshen(ctx, !local, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	upTo := uint64(max(req.Params.MinIndex, 0))
-	if !local {
-		upTo = max(upTo, s.deps.Consistency.Stamp().AppliedIndex)
-	}
+	upTo := max(uint64(max(req.Params.MinIndex, 0)), s.deps.Consistency.Stamp().AppliedIndex)
 	wctx, cancel := context.WithTimeout(ctx, s.opt.ReadPatience)
 	defer cancel()
 	if err := s.deps.Texts.Wait(wctx, upTo); err != nil {
-		return nil, behind(ctx, err)
+		if wctx.Err() != nil && ctx.Err() == nil {
+			err = watchlist.ErrTextBuilding // The node has the list, and only its text index is behind.
+		}
+		return nil, err
 	}
 	res, err := s.deps.Texts.Search(ctx, watchlist.TextQuery{
 		Text: in.Text, Status: storedStatus(in.Status), Category: watchlist.Category(in.Category), K: maxTextHits,

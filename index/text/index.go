@@ -40,6 +40,10 @@ type Index struct {
 	// dirty are the entries that changed up to told and were not read since.
 	dirty map[watchlist.EntryID]struct{}
 	told  uint64
+	// noted counts the changes that Apply was told.
+	noted int
+	// src is set once, by Start.
+	src Source
 	// stale: everything must be read anew. ready: searches are answered.
 	stale, ready, closed bool
 	building             bool
@@ -59,8 +63,8 @@ type Index struct {
 
 // Status tells how an index stands.
 type Status struct {
-	// Ready tells that searches are answered, Building that all entries are being
-	// read: Done of Total.
+	// Ready tells that searches are answered without a long wait, Building that all
+	// entries are being read. Done of Total entries are read, then or while it is not ready.
 	Ready, Building bool
 	Done, Total     int
 	// Entries can be found, as of raft index Applied; Lag is how many raft indexes
@@ -86,7 +90,10 @@ func New(log *slog.Logger) (*Index, error) {
 
 // Start reads the source from now on, in the background. It is called once.
 func (x *Index) Start(src Source) {
-	w := &worker{Index: x, src: src}
+	x.mu.Lock()
+	x.src = src
+	x.mu.Unlock()
+	w := &worker{Index: x}
 	x.poke()
 	x.wg.Go(w.run)
 }
@@ -116,7 +123,7 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 	for _, c := range changes {
 		x.dirty[c.ID] = struct{}{}
 	}
-	x.told = index
+	x.told, x.noted = index, x.noted+len(changes)
 	x.poke()
 	return nil
 }
@@ -249,6 +256,10 @@ func (x *Index) Status() Status {
 	st := Status{Ready: x.ready, Building: x.building, Done: x.done, Total: x.total, Waiting: len(x.dirty), Failures: x.failures}
 	if x.ready {
 		st.Entries, st.Applied = x.core.size(), x.core.Applied()
+	}
+	if x.ready && st.Waiting > maxBacklog {
+		st.Ready, st.Total = false, max(x.src.Count(), st.Waiting)
+		st.Done = st.Total - st.Waiting
 	}
 	if x.told > st.Applied {
 		st.Lag = x.told - st.Applied

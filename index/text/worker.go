@@ -16,6 +16,8 @@ const (
 	// batches, and share how many times longer than a batch took the worker rests
 	// while more keep coming: writing entries goes before finding them by text.
 	gatherFor, share = 250 * time.Millisecond, 49
+	// maxBacklog is how many changed entries a search can wait for: about a second's work.
+	maxBacklog = 8 * page
 	// retryAfter is how long the worker waits after a failure.
 	retryAfter = 10 * time.Second
 )
@@ -23,9 +25,8 @@ const (
 // worker is the goroutine that fills an index.
 type worker struct {
 	*Index
-	src Source
-	// paused is the last raft index that was told when the last rest began.
-	paused uint64
+	// paused is how many changes had been noted when the last rest began.
+	paused int
 }
 
 // run goes on until the index is closed.
@@ -53,8 +54,8 @@ func (w *worker) step() bool {
 	case stale || w.core.worn():
 		err = w.build()
 	default:
-		begun, told := time.Now(), w.Applied()
-		if _, err = w.take(nil); err == nil && !w.pause(time.Since(begun), told) {
+		begun := time.Now()
+		if _, err = w.take(nil); err == nil && !w.pause(time.Since(begun)) {
 			return false
 		}
 	}
@@ -75,17 +76,23 @@ func (w *worker) step() bool {
 	return w.rest(w.retry)
 }
 
-// pause rests after changes were taken over in that time, with told the last raft
-// index when that began, and reports whether the index is still open. Nobody who
-// waits for the index waits for the rest. When no change came in the rest before,
-// this one is as short as the work.
-func (w *worker) pause(took time.Duration, told uint64) bool {
-	rest := max(w.gather, share*took)
-	if told == w.paused {
-		rest = took
+// pause rests after changes were taken over in that time, and reports whether the index is still open. Nobody who
+// waits for the index waits for the rest.
+func (w *worker) pause(took time.Duration) bool {
+	w.mu.Lock()
+	arrived, backlog := w.noted-w.paused, len(w.dirty)
+	w.paused = w.noted
+	w.mu.Unlock()
+	return w.restFor(chooseRest(took, w.gather, arrived, backlog), w.hurried())
+}
+
+// chooseRest returns the rest after a batch, by how many changes have arrived since the batch before and how many wait. A
+// backlog is worked off at half speed as soon as an import has ended, whatever else is written.
+func chooseRest(took, gather time.Duration, arrived, backlog int) time.Duration {
+	if backlog >= page && arrived < page {
+		return took
 	}
-	w.paused = w.Applied()
-	return w.restFor(rest, w.hurried())
+	return max(gather, share*took)
 }
 
 // rest waits and reports whether the index is still open.
