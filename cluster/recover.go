@@ -17,6 +17,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/audit"
+	"vigie/cluster/disk"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/replica"
 	"vigie/internal/durable"
@@ -88,6 +89,10 @@ func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done boo
 	}
 	if dir.Quarantined(dir.Raft()) {
 		return nil, false, fmt.Errorf("this node can't carry the cluster on, %w: recover another one, or take a 'vigie backup' here and restore that", ErrRepairing)
+	}
+	// Raft and the state machine wait for room without end, and a recovery cannot be taken back once it has begun.
+	if err := disk.MakeRoom(cfg.DataDir); err != nil {
+		return nil, false, err
 	}
 	r, err := begunRecovery(dir)
 	if err != nil {
@@ -283,7 +288,7 @@ func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, 
 		return 0, "", err
 	}
 	defer func() { err = errors.Join(err, rep.Stop()) }()
-	if err := rep.Raft.Barrier(0).Error(); err != nil {
+	if err := rep.Await(ctx, rep.Raft.Barrier(0)); err != nil {
 		return 0, "", fmt.Errorf("committing what the log holds: %w", err)
 	}
 	self, err := rep.Registry.Member(id.Node)

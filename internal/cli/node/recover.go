@@ -14,6 +14,7 @@ import (
 	"vigie/cluster/audit"
 	"vigie/internal/cli"
 	"vigie/internal/hint"
+	"vigie/watchlist"
 )
 
 const recoverLong = `For a cluster that has lost the majority of its voters FOR GOOD: burnt, stolen, disks
@@ -67,6 +68,7 @@ func runRecover(ctx context.Context, env *cli.Env, reason, confirm string) error
 	if err != nil {
 		return err
 	}
+	defer warnOfFullDisk(env, c.Node.DataDir)()
 	var damaged *audit.CorruptError
 	plan, done, err := cluster.Recover(ctx, cluster.RecoverConfig{
 		Config: cluster.Config{
@@ -86,6 +88,8 @@ func runRecover(ctx context.Context, env *cli.Env, reason, confirm string) error
 		return hint.Wrap(err, "Nothing was changed. The words for the plan as it is now: %s", cli.ShellQuote(plan.Words()))
 	case errors.Is(err, cluster.ErrRecovering):
 		return hint.Wrap(err, "It is not finished, and the node will not start. Mend what is said above and run 'vigie recover' again.")
+	case errors.Is(err, watchlist.ErrDiskFull):
+		return hint.Wrap(err, "Nothing was changed. Make room on that disk, and run 'vigie recover' again.")
 	case errors.Is(err, cluster.ErrQuorumLives):
 		return hint.Wrap(err, "Nothing was changed.")
 	case err != nil:

@@ -26,8 +26,8 @@ with 'vigie token create'. Members, join tokens and sessions are not taken over.
 
 What was written after the backup is lost. The new audit log begins with the restore;
 the old one lies in DATA_DIR/audit-before, its key beside the node's ('vigie audit verify
---dir'). Passwords and API keys of the old cluster work; an API key for you is written
-into the context file, as 'vigie init' does.`
+--dir'), and logs of earlier restores inside it. Passwords and API keys of the old cluster
+work; an API key for you is written into the context file, as 'vigie init' does.`
 
 // restoreOutput is what restore prints.
 type restoreOutput struct {
@@ -119,6 +119,7 @@ func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.
 		return nil, err
 	}
 	key.Label = "operator of " + c.Node.Name + " (vigie restore)"
+	defer warnOfFullDisk(env, c.Node.DataDir)()
 	res, err := cluster.Restore(ctx, cluster.RestoreConfig{
 		Init: initConfig(c, command.New("local", command.APIKeyPut{Key: key})),
 		From: m.Cluster, FromNode: m.Node, Reason: reason, Taken: m.Taken, MaxClockJump: c.Node.MaxClockJump.Std(),
