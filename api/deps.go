@@ -53,6 +53,8 @@ type Deps struct {
 	Holders DocumentHolders
 	// Distinctness may be nil; then no entry is flagged as singling nobody out.
 	Distinctness Distinctness
+	// Listing may be nil; then a filtered list reads every entry.
+	Listing EntryFinder
 	// Pages may be nil; then pictures of documents are refused as on a node without a face engine.
 	Pages PageReader
 }

@@ -82,7 +82,8 @@ func (s *service) ListEntries(ctx context.Context, req gen.ListEntriesRequestObj
 	if keep, err = s.keepImported(callOf(ctx), keep, string(p.Source)); err != nil {
 		return nil, err
 	}
-	found, next, err := s.deps.Entries.Entries(watchlist.EntryID(cur.After), limit, func(e *watchlist.Entry) bool {
+	filter := listFilter{p.Status, p.Category, p.EndingWithin, p.ReviewWithin}
+	found, next, err := s.readPage(watchlist.EntryID(cur.After), limit, filter, func(e *watchlist.Entry) bool {
 		return keep(e) && (!p.Indistinct || s.isIndistinct(v, e))
 	})
 	if err != nil {

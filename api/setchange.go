@@ -79,7 +79,8 @@ func (s *service) findSet(c *call, in *gen.SetChange) ([]*watchlist.Entry, watch
 	if err != nil {
 		return nil, "", err
 	}
-	return s.deps.Entries.Entries(watchlist.EntryID(in.After), setChangePage, func(e *watchlist.Entry) bool {
+	filter := listFilter{f.Status, f.Category, f.EndingWithin, f.ReviewWithin}
+	return s.readPage(watchlist.EntryID(in.After), setChangePage, filter, func(e *watchlist.Entry) bool {
 		return e.Origin == origin && !e.Ended(now) && strings.HasPrefix(e.CaseReference, f.CaseReference) && keep(e)
 	})
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // EachOutline is EachAhead for those who read nothing of an entry but its outline: id,
-// status, names, births, nationalities, documents, the dates of review and end, extensions,
+// category, status, names, births, nationalities, documents, the dates of review and end, extensions,
 // and of its faces the photos' hashes. All other fields are left empty.
 func (s *Store) EachOutline() iter.Seq2[*watchlist.Entry, error] { return s.ahead((*View).outlineOf) }
 
@@ -18,6 +18,7 @@ func (v *View) outlineOf(key, sealed []byte) (*watchlist.Entry, error) {
 		return nil, err
 	}
 	var part struct { // the keys are those of watchlist.Entry
+		Category      watchlist.Category    `cbor:"3,keyasint"`
 		Status        watchlist.Status      `cbor:"5,keyasint"`
 		Names         []watchlist.Name      `cbor:"7,keyasint"`
 		Births        []watchlist.Birth     `cbor:"8,keyasint,omitempty"`
@@ -34,7 +35,7 @@ func (v *View) outlineOf(key, sealed []byte) (*watchlist.Entry, error) {
 		return nil, corrupt(bucketEntries, err)
 	}
 	e := &watchlist.Entry{ID: watchlist.EntryID(r.Key), Status: part.Status, Documents: part.Documents, ReviewBy: part.ReviewBy, ExpiresAt: part.ExpiresAt, Extensions: part.Extensions}
-	e.Names, e.Births, e.Nationalities = part.Names, part.Births, part.Nationalities
+	e.Category, e.Names, e.Births, e.Nationalities = part.Category, part.Names, part.Births, part.Nationalities
 	for _, f := range part.Faces {
 		e.Faces = append(e.Faces, watchlist.Face{Photo: f.Photo})
 	}

@@ -32,7 +32,7 @@ func TestOutline(t *testing.T) {
 			t.Fatal(err)
 		}
 		o := watchlist.Entry{ID: e.ID, Status: e.Status, Documents: e.Documents, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, Extensions: e.Extensions}
-		o.Names, o.Births, o.Nationalities = e.Names, e.Births, e.Nationalities
+		o.Category, o.Names, o.Births, o.Nationalities = e.Category, e.Names, e.Births, e.Nationalities
 		for _, f := range e.Faces {
 			o.Faces = append(o.Faces, watchlist.Face{Photo: f.Photo})
 		}

@@ -1,0 +1,91 @@
+package listing
+
+import (
+	"fmt"
+	"iter"
+	"slices"
+	"sync"
+
+	"vigie/watchlist"
+)
+
+// row holds the fields of an entry that filters read.
+type row struct {
+	status              watchlist.Status
+	category            watchlist.Category
+	reviewBy, expiresAt int64
+}
+
+func newRow(e *watchlist.Entry) row { return row{e.Status, e.Category, e.ReviewBy, e.ExpiresAt} }
+
+// Index follows the registry. It is safe for concurrent use, and its zero value is empty.
+type Index struct {
+	mu      sync.RWMutex
+	rows    map[watchlist.EntryID]row
+	applied uint64
+}
+
+// Apply takes over changed entries, in order.
+func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.rows == nil {
+		x.rows = map[watchlist.EntryID]row{}
+	}
+	for _, c := range changes {
+		if c.Entry == nil {
+			delete(x.rows, c.ID)
+		} else {
+			x.rows[c.ID] = newRow(c.Entry)
+		}
+	}
+	x.applied = index
+	return nil
+}
+
+// Rebuild replaces the index by the entries of a registry, as of index.
+func (x *Index) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint64) error {
+	rows := map[watchlist.EntryID]row{}
+	for e, err := range entries {
+		if err != nil {
+			return fmt.Errorf("rebuild the listing index: %w", err)
+		}
+		rows[e.ID] = newRow(e)
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.rows, x.applied = rows, index
+	return nil
+}
+
+// Outlined tells that Rebuild reads only the outline of an entry.
+func (x *Index) Outlined() bool { return true }
+
+// Applied is the raft index of the last Apply or Rebuild.
+func (x *Index) Applied() uint64 {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	return x.applied
+}
+
+// Find returns the first limit ids after the given one, in order, of the entries that keep accepts. keep sees only id,
+// status, category and the dates of review and end, and must not hold on to the entry.
+func (x *Index) Find(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) []watchlist.EntryID {
+	var found []watchlist.EntryID
+	var last watchlist.EntryID // Ids beyond it are known not to be among the first.
+	var e watchlist.Entry
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	for id, r := range x.rows {
+		e.ID, e.Status, e.Category, e.ReviewBy, e.ExpiresAt = id, r.status, r.category, r.reviewBy, r.expiresAt
+		if !keep(&e) || id <= after || last != "" && id > last {
+			continue
+		}
+		if found = append(found, id); len(found) > 2*limit {
+			slices.Sort(found)
+			found, last = found[:limit], found[limit]
+		}
+	}
+	slices.Sort(found)
+	return found[:min(len(found), limit)]
+}
