@@ -27,7 +27,7 @@ type RestoreSource interface {
 	// Records hands over every record and then gives the state that they add up to.
 	Records(add func(registry.Record) error) (registry.State, error)
 	// Rest hands over the blobs, and the files of the audit log with the key that
-	// opens them (AuditKeyName).
+	// opens them (AuditKeyName). Files of the logs of earlier restores have a folder in their name.
 	Rest(blob func(plain []byte) error, auditFile func(name string, b []byte) error) error
 }
 
@@ -164,7 +164,14 @@ func restoreFiles(tmp datadir.Layout, id *datadir.Identity, src RestoreSource, l
 				key = b
 				return nil
 			}
-			return durable.WriteFile(filepath.Join(tmp.AuditBefore(), filepath.Base(name)), b, 0o600)
+			if !filepath.IsLocal(name) {
+				return errors.New("the backup has an audit file outside its folder")
+			}
+			path := filepath.Join(tmp.AuditBefore(), name)
+			if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+				return fmt.Errorf("making a folder: %w", err)
+			}
+			return errors.Join(durable.WriteFile(path, b, 0o600), durable.SyncDir(filepath.Dir(filepath.Dir(path))))
 		},
 	)
 	return key, err

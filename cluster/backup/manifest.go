@@ -9,14 +9,20 @@ import (
 	"vigie/watchlist"
 )
 
-// Format is the version of the archive that this release writes.
+// Format is the version of an archive with one audit log.
 const Format = 1
+
+// formatEarlierLogs is the version of an archive that also holds the audit logs of earlier restores. A release that knows
+// only Format would mix their files.
+const formatEarlierLogs = 2
 
 const (
 	nameManifest = "manifest.json"
 	prefixState  = "state/"
 	prefixBlob   = "blob/"
 	prefixAudit  = "audit/"
+	// earlierLog is the folder, inside that of an audit log, of the log that came before it.
+	earlierLog = "audit-before"
 	// piece is the size of one part of the state, bytes.
 	piece = 1 << 20
 	// maxManifest and maxFile bound what is read into memory at once.
@@ -63,8 +69,8 @@ func parseManifest(b []byte) (Manifest, error) {
 	if err := json.Unmarshal(b, &m); err != nil {
 		return m, fmt.Errorf("manifest: %w", ErrDamaged)
 	}
-	if m.Format > Format {
-		return m, fmt.Errorf("format %d, this release reads up to %d: %w", m.Format, Format, ErrVersion)
+	if m.Format > formatEarlierLogs {
+		return m, fmt.Errorf("format %d, this release reads up to %d: %w", m.Format, formatEarlierLogs, ErrVersion)
 	}
 	if m.Format < 1 {
 		return m, fmt.Errorf("format %d: %w", m.Format, ErrDamaged)

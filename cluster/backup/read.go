@@ -147,6 +147,9 @@ func (a *Archive) Rest(onBlob func(plain []byte) error, onAudit func(name string
 			blobs++
 			err = onBlob(b)
 		} else if file, ok := strings.CutPrefix(name, prefixAudit); ok {
+			if !isAuditName(file) {
+				return fmt.Errorf("an audit file outside its folder: %w", ErrDamaged)
+			}
 			if file != cluster.AuditKeyName {
 				audits++
 			}
@@ -165,4 +168,12 @@ func (a *Archive) Rest(onBlob func(plain []byte) error, onAudit func(name string
 		return fmt.Errorf("%d blobs and %d audit files, the manifest says %d and %d: %w", blobs, audits, a.manifest.Blobs, a.manifest.AuditFiles, ErrDamaged)
 	}
 	return nil
+}
+
+// isAuditName reports whether name is that of a file in the audit log's folder, or in that of an earlier log.
+func isAuditName(name string) bool {
+	if inner, ok := strings.CutPrefix(name, earlierLog+"/"); ok {
+		return isAuditName(inner)
+	}
+	return name != "" && name != "." && name != ".." && !strings.Contains(name, "/")
 }

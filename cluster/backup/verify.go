@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"vigie/cluster"
 	"vigie/cluster/audit"
@@ -57,10 +56,11 @@ func verifyFiles(a *Archive, reg *registry.Store, dir string) (events uint64, er
 			key = b
 			return nil
 		}
-		if strings.ContainsRune(name, filepath.Separator) {
-			return fmt.Errorf("an audit file outside its folder: %w", ErrDamaged)
+		path := filepath.Join(dir, name)
+		if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+			return fmt.Errorf("make a temporary folder: %w", err)
 		}
-		return os.WriteFile(filepath.Join(dir, name), b, 0o600)
+		return os.WriteFile(path, b, 0o600)
 	})
 	if err != nil {
 		return 0, err
@@ -89,6 +89,16 @@ func verifyFiles(a *Archive, reg *registry.Store, dir string) (events uint64, er
 	if err != nil {
 		return 0, fmt.Errorf("the audit log's key: %w", ErrDamaged)
 	}
-	rep, err := audit.Verify(dir, k)
+	return verifyLogs(dir, k)
+}
+
+// verifyLogs checks the audit log in dir and the earlier ones inside it, and counts the events of the first.
+func verifyLogs(dir string, key *seal.Key) (events uint64, err error) {
+	if _, err := os.Stat(filepath.Join(dir, earlierLog)); err == nil {
+		if _, err := verifyLogs(filepath.Join(dir, earlierLog), key); err != nil {
+			return 0, fmt.Errorf("%s: %w", earlierLog, err)
+		}
+	}
+	rep, err := audit.Verify(dir, key)
 	return rep.Events, err
 }

@@ -8,14 +8,13 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
 	"filippo.io/age"
 
 	"vigie/cluster"
+	"vigie/cluster/audit"
 	"vigie/cluster/blob"
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
@@ -23,7 +22,7 @@ import (
 	"vigie/watchlist"
 )
 
-// Options says what to back up. Dir is the data folder of a node that does not run.
+// Options says what to back up. Dir is the data folder of a node.
 type Options struct {
 	Dir string
 	// NodeKeyFile and ClusterKeyFile are as in cluster.Config.
@@ -38,15 +37,7 @@ type Options struct {
 	Lacking func(record string, id watchlist.BlobID)
 }
 
-// writer writes one archive.
-type writer struct {
-	opt   Options
-	paths cluster.Paths
-	key   *seal.Key
-	tar   *tar.Writer
-}
-
-// Write makes a backup for the recipients. It changes nothing in the folder and keeps
+// Write makes a backup of a stopped node for the recipients. It changes nothing in the folder and keeps
 // a node from starting on it meanwhile. The error wraps cluster.ErrInUse when the node
 // runs, and watchlist.ErrNotFound or blob.ErrCorrupt when a blob that the registry
 // refers to is not whole here, unless Options.Lacking is set.
@@ -56,91 +47,123 @@ func Write(ctx context.Context, opt Options, w io.Writer, recipients ...age.Reci
 		return m, fmt.Errorf("back up: %w", err)
 	}
 	defer func() { err = errors.Join(err, release()) }()
-	b := &writer{opt: opt, paths: cluster.PathsOf(opt.Dir)}
-	nodeFile, clusterFile := b.paths.KeyFiles(opt.NodeKeyFile, opt.ClusterKeyFile)
-	if b.key, err = seal.Load(nodeFile); err != nil {
+	paths := cluster.PathsOf(opt.Dir)
+	nodeFile, clusterFile := paths.KeyFiles(opt.NodeKeyFile, opt.ClusterKeyFile)
+	key, err := seal.Load(nodeFile)
+	if err != nil {
 		return m, fmt.Errorf("node key: %w", err)
 	}
 	clusterKey, err := seal.Load(clusterFile)
 	if err != nil {
 		return m, fmt.Errorf("cluster key: %w", err)
 	}
-	id, err := cluster.ReadIdentity(opt.Dir, b.key, clusterKey)
+	id, err := cluster.ReadIdentity(opt.Dir, key, clusterKey)
 	if err != nil {
 		return m, err
 	}
-	reg, err := registry.OpenReadOnly(b.paths.Registry, b.key)
+	reg, err := registry.OpenReadOnly(paths.Registry, key)
 	if err != nil {
 		return m, err
 	}
 	defer func() { err = errors.Join(err, reg.Close()) }()
-	sealed, err := age.Encrypt(w, recipients...)
-	if err != nil {
-		return m, fmt.Errorf("encrypt: %w", err)
+	src := source{
+		node: id.Node, name: id.Name, current: id.Current, registry: reg, auditKey: key,
+		readBlob: func(_ context.Context, id watchlist.BlobID) ([]byte, error) { return blob.Read(paths.Blobs, key, id) },
 	}
-	b.tar = tar.NewWriter(sealed)
-	if m, err = b.write(ctx, id, reg); err != nil {
+	if src.audit, err = audit.ListFiles(paths.Audit); err != nil {
 		return m, err
 	}
-	if err := errors.Join(b.tar.Close(), sealed.Close()); err != nil {
+	err = encrypt(w, recipients, func(plain io.Writer) (err error) {
+		m, err = writeArchive(ctx, opt, src, plain)
+		return err
+	})
+	return m, err
+}
+
+// encrypt writes what write yields to w, as an age file.
+func encrypt(w io.Writer, recipients []age.Recipient, write func(plain io.Writer) error) error {
+	sealed, err := age.Encrypt(w, recipients...)
+	if err != nil {
+		return fmt.Errorf("encrypt: %w", err)
+	}
+	if err := write(sealed); err != nil {
+		return err
+	}
+	if err := sealed.Close(); err != nil {
+		return fmt.Errorf("write backup: %w", err)
+	}
+	return nil
+}
+
+// writer writes one archive.
+type writer struct {
+	opt Options
+	src source
+	tar *tar.Writer
+}
+
+// writeArchive writes the tar that is inside a backup.
+func writeArchive(ctx context.Context, opt Options, src source, w io.Writer) (m Manifest, err error) {
+	m = Manifest{Format: Format, Version: opt.Version, Node: src.node, Name: src.name, Taken: opt.Now.UTC(), Current: src.current.UTC()}
+	if added, err := src.addEarlierLogs(opt); err != nil {
+		return m, err
+	} else if added {
+		m.Format = formatEarlierLogs
+	}
+	b := &writer{opt: opt, src: src, tar: tar.NewWriter(w)}
+	blobs, err := b.writeState(ctx, &m)
+	if err != nil {
+		return m, err
+	}
+	if err := b.files(ctx, blobs); err != nil {
+		return m, err
+	}
+	if err := b.tar.Close(); err != nil {
 		return m, fmt.Errorf("write backup: %w", err)
 	}
 	return m, nil
 }
 
-func (b *writer) write(ctx context.Context, id cluster.Identity, reg *registry.Store) (m Manifest, err error) {
-	v, err := reg.View()
+// writeState completes the manifest, writes it and the state of one moment, and returns the blobs that must follow.
+func (b *writer) writeState(ctx context.Context, m *Manifest) (blobs []watchlist.BlobID, err error) {
+	v, err := b.src.registry.View()
 	if err != nil {
-		return m, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
 	wanted, err := refs(v)
 	if err != nil {
-		return m, err
+		return nil, err
 	}
-	lacks, err := b.leaveOut(ctx, wanted)
-	if err != nil {
-		return m, err
-	}
-	blobs := slices.Sorted(maps.Keys(wanted))
-	audit, err := auditFiles(b.paths.Audit)
-	if err != nil {
-		return m, err
+	if m.Lacks, err = b.leaveOut(ctx, wanted); err != nil {
+		return nil, err
 	}
 	key, err := seal.NewKey()
 	if err != nil {
-		return m, err
+		return nil, err
 	}
 	setup, err := v.Cluster()
 	if err != nil {
-		return m, err
+		return nil, err
 	}
 	st := v.State()
-	m = Manifest{
-		Format: Format, Version: b.opt.Version, Cluster: id.Cluster, Node: id.Node, Name: id.Name, Origin: setup.Origin, Taken: b.opt.Now.UTC(),
-		Index: st.Index, Term: st.Term, StateHash: st.Hash.String(), Records: st.Records, Entries: st.Entries, Blobs: len(blobs), Lacks: lacks, AuditFiles: len(audit),
-	}
-	if !id.Current.IsZero() {
-		m.Current = id.Current.UTC()
-	}
+	m.Cluster, m.Origin, m.Blobs, m.AuditFiles = setup.ClusterID, setup.Origin, len(wanted), len(b.src.audit)
+	m.Index, m.Term, m.StateHash, m.Records, m.Entries = st.Index, st.Term, st.Hash.String(), st.Records, st.Entries
 	if m.StateKey, err = key.Marshal(); err != nil {
-		return m, err
+		return nil, err
 	}
 	text, err := json.MarshalIndent(m, "", "  ")
 	if err != nil {
-		return m, fmt.Errorf("write manifest: %w", err)
+		return nil, fmt.Errorf("write manifest: %w", err)
 	}
 	if err := b.file(nameManifest, text); err != nil {
-		return m, err
+		return nil, err
 	}
 	state := &pieces{b: b}
 	if err := fsm.WriteSnapshot(state, key, v); err != nil {
-		return m, err
+		return nil, err
 	}
-	if err := state.flush(); err != nil {
-		return m, err
-	}
-	return m, b.files(ctx, blobs, audit)
+	return slices.Sorted(maps.Keys(wanted)), state.flush()
 }
 
 // leaveOut takes the blobs that are not whole here out of those wanted, if that is allowed, and
@@ -149,12 +172,12 @@ func (b *writer) leaveOut(ctx context.Context, wanted map[watchlist.BlobID]strin
 	if b.opt.Lacking == nil {
 		return 0, nil
 	}
-	here, err := blob.Inspect(ctx, b.paths.Blobs, b.key, func() {})
-	if err != nil {
-		return 0, err
-	}
 	for _, id := range slices.Sorted(maps.Keys(wanted)) {
-		if _, sound := here.Sound[id]; !sound {
+		_, err := b.src.readBlob(ctx, id)
+		if ctx.Err() != nil {
+			return 0, fmt.Errorf("back up: %w", ctx.Err())
+		}
+		if err != nil {
 			b.opt.Lacking(wanted[id], id)
 			delete(wanted, id)
 			n++
@@ -163,13 +186,13 @@ func (b *writer) leaveOut(ctx context.Context, wanted map[watchlist.BlobID]strin
 	return n, nil
 }
 
-// files writes the blobs and the audit log.
-func (b *writer) files(ctx context.Context, blobs []watchlist.BlobID, audit []string) error {
+// files writes the blobs and the audit logs.
+func (b *writer) files(ctx context.Context, blobs []watchlist.BlobID) error {
 	for i, id := range blobs {
 		if err := ctx.Err(); err != nil {
 			return fmt.Errorf("back up: %w", err)
 		}
-		plain, err := blob.Read(b.paths.Blobs, b.key, id)
+		plain, err := b.src.readBlob(ctx, id)
 		if err != nil {
 			return err
 		}
@@ -180,16 +203,16 @@ func (b *writer) files(ctx context.Context, blobs []watchlist.BlobID, audit []st
 			b.opt.Progress(i+1, len(blobs))
 		}
 	}
-	for _, name := range audit {
-		content, err := os.ReadFile(filepath.Join(b.paths.Audit, name))
+	for _, f := range b.src.audit {
+		content, err := f.Read()
 		if err != nil {
-			return fmt.Errorf("read audit log: %w", err)
+			return err
 		}
-		if err := b.file(prefixAudit+name, content); err != nil {
+		if err := b.file(prefixAudit+f.Name, content); err != nil {
 			return err
 		}
 	}
-	key, err := b.key.Marshal()
+	key, err := b.src.auditKey.Marshal()
 	if err != nil {
 		return err
 	}
@@ -268,25 +291,6 @@ func refs(v *registry.View) (map[watchlist.BlobID]string, error) {
 			if out[id] == "" { // entries come first
 				out[id] = name
 			}
-		}
-	}
-	return out, nil
-}
-
-// auditFiles lists the files of an audit log; a node that never served has none.
-func auditFiles(dir string) ([]string, error) {
-	list, err := os.ReadDir(dir)
-	if errors.Is(err, os.ErrNotExist) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("list audit log: %w", err)
-	}
-	var out []string
-	for _, e := range list {
-		// Nothing but the segments, the head and the beginning: there is spare space too.
-		if name := e.Name(); e.Type().IsRegular() && (name == "head" || name == "start" || filepath.Ext(name) == ".seg") {
-			out = append(out, e.Name())
 		}
 	}
 	return out, nil

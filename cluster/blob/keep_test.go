@@ -44,6 +44,11 @@ func TestKeep(t *testing.T) {
 	if err := os.Chtimes(s.partialPath(lost, 0), long, long); err != nil {
 		t.Fatal(err)
 	}
+	unpin := s.Pin()
+	if n, err := s.Keep(t.Context(), func(watchlist.BlobID) bool { return false }); n != 0 || err != nil {
+		t.Errorf("%d deleted during a backup, %v", n, err)
+	}
+	unpin()
 	n, err := s.Keep(t.Context(), func(id watchlist.BlobID) bool { return id == ids["named"] })
 	if n != 2 || err != nil {
 		t.Errorf("%d deleted, %v", n, err)

@@ -89,9 +89,23 @@ func (s *Store) Keep(ctx context.Context, wanted func(watchlist.BlobID) bool) (d
 	return dropped, nil
 }
 
+// Pin keeps Keep from deleting any blob until unpin is called, so that a backup finds all that its view of the list names.
+func (s *Store) Pin() (unpin func()) {
+	add := func(n int) {
+		s.touching.Lock()
+		defer s.touching.Unlock()
+		s.pins += n
+	}
+	add(1)
+	return func() { add(-1) }
+}
+
 func (s *Store) dropOld(id watchlist.BlobID) (bool, error) {
 	s.touching.Lock()
 	defer s.touching.Unlock()
+	if s.pins > 0 {
+		return false, nil
+	}
 	st, err := os.Stat(s.path(id))
 	// Either way: a clock that was ahead has dated a blob into the future.
 	if err != nil || time.Since(st.ModTime()).Abs() < young {

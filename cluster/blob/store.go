@@ -115,6 +115,7 @@ type Store struct {
 	syncDir func(string) error                 // tests watch it
 
 	touching sync.Mutex // held while a blob is deleted or made young
+	pins     int        // see Pin; guarded by touching
 
 	cacheMu   sync.Mutex // the blob served last, for its next piece
 	cacheID   watchlist.BlobID

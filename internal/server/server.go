@@ -15,11 +15,13 @@ import (
 
 	"vigie/api"
 	"vigie/cluster"
+	"vigie/cluster/backup"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/fsm"
 	"vigie/cluster/seal"
 	"vigie/index/biographic"
 	"vigie/index/document"
+	"vigie/index/listing"
 	"vigie/index/text"
 	"vigie/internal/abuse"
 	"vigie/internal/config"
@@ -60,9 +62,11 @@ type server struct {
 	documents   *document.Index
 	biographics *biographic.Index
 	texts       *text.Index
+	listing     listing.Index
 
 	node      *cluster.Node
 	policy    searchPolicy
+	backups   *backup.Server
 	partners  *feedserve.Server
 	detector  *abuse.Detector
 	auditor   api.Auditor
@@ -113,7 +117,7 @@ func (s *server) run(ctx context.Context) (err error) {
 	s.contract = api.ReadContract()
 	for _, open := range []func(context.Context) error{
 		s.openEngine, s.openIndexes, s.openNode, s.openFeeds, s.openMatcher, s.openAuditor, s.openReencoder,
-		s.openAPI, s.openMetrics, s.openPartners,
+		s.openBackups, s.openAPI, s.openMetrics, s.openPartners,
 	} {
 		if err := open(ctx); err != nil {
 			return err
@@ -158,7 +162,7 @@ func (s *server) openEngine(context.Context) error {
 
 func (s *server) openNode(ctx context.Context) (err error) {
 	c, begin := s.conf, time.Now()
-	indexes := []fsm.Index{s.galleries.First, s.names.fsmIndex(), s.documents, s.biographics, s.texts}
+	indexes := []fsm.Index{s.galleries.First, s.names.fsmIndex(), s.documents, s.biographics, s.texts, &s.listing}
 	if s.galleries.Second != nil {
 		indexes = append(indexes, s.galleries.Second)
 	}

@@ -1,33 +1,32 @@
 package node
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"syscall"
 	"time"
 
 	agefile "filippo.io/age"
 	"github.com/spf13/cobra"
 
-	"vigie/cluster"
 	"vigie/cluster/backup"
-	"vigie/cluster/blob"
 	"vigie/internal/cli"
-	"vigie/internal/durable"
 	"vigie/internal/hint"
-	"vigie/watchlist"
 )
 
 const backupLong = `Writes the whole state of the cluster into one encrypted file: the registry of one
-moment, the photos and calibration files that it refers to, and this node's audit log.
-The node must be stopped; the others go on, so back up a node that does not lead and
-start it again. The file is encrypted for the recipients (age, X25519): this machine
-can't read it again, and the private key belongs elsewhere.
+moment, the photos and calibration files that it refers to, and this node's audit logs.
+Run it on the node's machine, as the node's user or root. The node may run and goes on
+answering, or be stopped. The file is encrypted for the recipients (age, X25519): this
+machine can't read it again, and the private key belongs elsewhere.
+
+With --dir the file is named by node and time, and --keep deletes this node's older
+files of such names there, once the new one is good. The package's timer does that daily.
 
 The backup is good only when it says so: the file is read back, restored into a
 temporary folder, and the state hash compared. To that end it is also encrypted for a
@@ -53,105 +52,101 @@ type backupReport struct {
 	LackedBy    []string `json:"lacked_by,omitempty"`
 	AuditEvents uint64   `json:"audit_events"`
 	Bytes       int64    `json:"bytes"`
+	// Deleted names the older backups that --keep removed.
+	Deleted []string `json:"deleted,omitempty"`
 }
 
-// BackupCmd returns the command 'vigie backup'.
-func BackupCmd(env *cli.Env) *cobra.Command {
-	var to string
-	var recipients []string
-	var incomplete bool
-	cmd := &cobra.Command{
-		Use: "backup --to FILE --recipient age1…", Short: "Back the cluster up into one encrypted file, and prove that it can be restored",
-		Long: backupLong, Args: cli.NoSubcommand,
-		Example: "  vigie backup key --out backup-key.txt           # once, on a machine that is not this one\n" +
-			"  systemctl stop vigie\n  vigie backup --config /etc/vigie/vigie.yaml --to 2026-11-24.vigie --recipient age1…\n  systemctl start vigie",
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			if to == "" || len(recipients) == 0 {
-				return hint.Wrap(cli.Usagef("--to and --recipient are required"), "A recipient is what 'vigie backup key' prints.")
-			}
-			keys, err := cli.ParseRecipients("recipient", recipients)
-			if err != nil {
-				return err
-			}
-			return runBackup(cmd.Context(), env, backupTarget{to, keys, incomplete})
-		},
-	}
-	env.AddConfigFlag(cmd)
-	cmd.Flags().StringVar(&to, "to", "", "file to write; it must not exist")
-	cmd.Flags().StringArrayVar(&recipients, "recipient", nil, "public key to encrypt for, age1…; may be repeated")
-	cmd.Flags().BoolVar(&incomplete, "incomplete", false, "leave out photos that are missing or damaged here, and name their entries")
-	cmd.AddCommand(backupKeyCmd(env), backupVerifyCmd(env))
-	return cmd
-}
-
-// backupTarget says where a backup goes and who can decrypt it.
-type backupTarget struct {
-	path       string
-	recipients []agefile.Recipient
+// backupFlags are the flags of 'vigie backup'.
+type backupFlags struct {
+	to, dir, recipientsFile string
+	recipients              []string
+	keep                    int
 	// incomplete allows the backup to lack photos.
 	incomplete bool
 }
 
-// runBackup writes FILE.partial, verifies that file, and renames it to FILE.
-func runBackup(ctx context.Context, env *cli.Env, t backupTarget) (err error) {
+// BackupCmd returns the command 'vigie backup'.
+func BackupCmd(env *cli.Env) *cobra.Command {
+	var f backupFlags
+	cmd := &cobra.Command{
+		Use: "backup --to FILE --recipient age1…", Short: "Back the cluster up into one encrypted file, and prove that it can be restored",
+		Long: backupLong, Args: cli.NoSubcommand,
+		Example: "  vigie backup key --out backup-key.txt           # once, on a machine that is not this one\n" +
+			"  vigie backup --config /etc/vigie/vigie.yaml --to 2026-11-24.vigie --recipient age1…\n" +
+			"  vigie backup --dir /var/backups/vigie --keep 14 --recipients-file /etc/vigie/backup.recipients",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			switch {
+			case f.to == "" && f.dir == "" || len(f.recipients) == 0 && f.recipientsFile == "":
+				return hint.Wrap(cli.Usagef("--to and --recipient are required"),
+					"A recipient is what 'vigie backup key' prints. --dir and --recipients-file can take their place.")
+			case f.to != "" && f.dir != "":
+				return cli.Usagef("--to and --dir do not go together; give one of them")
+			case cmd.Flags().Changed("keep") && (f.keep < 1 || f.dir == ""):
+				return cli.Usagef("--keep takes 1 or more, and needs --dir")
+			}
+			return runBackup(cmd.Context(), env, f)
+		},
+	}
+	env.AddConfigFlag(cmd)
+	cmd.Flags().StringVar(&f.to, "to", "", "file to write; it must not exist")
+	cmd.Flags().StringVar(&f.dir, "dir", "", "folder to write into, in place of --to")
+	cmd.Flags().IntVar(&f.keep, "keep", 0, "with --dir: how many of this node's backups stay there (default all)")
+	cmd.Flags().StringArrayVar(&f.recipients, "recipient", nil, "public key to encrypt for, age1…; may be repeated")
+	cmd.Flags().StringVar(&f.recipientsFile, "recipients-file", "", "file of such keys, one a line")
+	cmd.Flags().BoolVar(&f.incomplete, "incomplete", false, "leave out photos that are missing or damaged here, and name their entries")
+	cmd.AddCommand(backupKeyCmd(env), backupVerifyCmd(env))
+	return cmd
+}
+
+func runBackup(ctx context.Context, env *cli.Env, f backupFlags) error {
+	recipients, err := readRecipients(f)
+	if err != nil {
+		return err
+	}
 	c, err := env.LoadConfig()
 	if err != nil {
 		return err
 	}
-	if _, err := os.Lstat(t.path); err == nil {
-		return cli.Usagef("%s exists; a backup never replaces another", t.path)
+	now, folder := time.Now(), backupFolder{f.dir, c.Node.Name}
+	if f.dir != "" {
+		f.to = folder.nameFile(now)
 	}
-	trial, err := agefile.GenerateX25519Identity()
+	job := &backupJob{path: f.to, recipients: recipients, incomplete: f.incomplete, opt: backup.Options{
+		Dir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile, Version: env.Build().Version, Now: now,
+	}}
+	defer job.close()
+	rep, err := job.run(ctx)
 	if err != nil {
-		return fmt.Errorf("draw a key: %w", err)
-	}
-	partial := t.path + ".partial"
-	f, err := os.OpenFile(partial, os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o600)
-	if err != nil {
-		return hint.Wrap(fmt.Errorf("make the backup's file: %w", err), "If a run before was ended, remove the .partial file.")
-	}
-	defer func() {
-		err = errors.Join(err, f.Close())
-		if err != nil && partial != "" {
-			err = errors.Join(err, os.Remove(partial))
-		}
-	}()
-	opt := backup.Options{
-		Dir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile,
-		Version: env.Build().Version, Now: time.Now(),
-	}
-	var lackedBy []string
-	if t.incomplete {
-		opt.Lacking = func(record string, _ watchlist.BlobID) { lackedBy = append(lackedBy, record) }
-	}
-	_, err = backup.Write(ctx, opt, f, append(t.recipients, trial.Recipient())...)
-	switch {
-	case errors.Is(err, cluster.ErrInUse):
-		return hint.Wrap(err, "Stop this node first (systemctl stop vigie); the other nodes go on. Start it again afterwards.")
-	case errors.Is(err, watchlist.ErrNotFound), errors.Is(err, blob.ErrCorrupt):
-		return hint.Wrap(err,
-			"A photo is not whole on this node: back up another one, and run 'vigie fsck' here. If no other one is left: --incomplete.")
-	case isNoRoom(err):
-		return hint.Wrap(err, "Make room where the backup is written, or name another disk by --to. Nothing is wrong with the node.")
-	case err != nil:
-		return hint.Wrap(err, "'vigie fsck' tells what is wrong with the data folder.")
-	}
-	if err := f.Sync(); err != nil {
-		return fmt.Errorf("sync the backup: %w", err)
-	}
-	rep, err := verifyBackup(partial, trial)
-	if err != nil {
-		return cmp.Or(explainNoRoom(err), fmt.Errorf("the backup is NOT good and was removed: %w", err))
-	}
-	if err := os.Rename(partial, t.path); err != nil {
-		return fmt.Errorf("name the backup: %w", err)
-	}
-	partial = ""
-	if err := durable.SyncDir(filepath.Dir(t.path)); err != nil {
 		return err
 	}
-	rep.File, rep.LackedBy = t.path, lackedBy
+	if err := job.recordSuccess(backup.Verified{Taken: rep.Taken, Index: rep.Index}); err != nil {
+		env.Note("warning: the backup is good, but 'vigie status' may not show it: %v", err)
+	}
+	if f.keep > 0 {
+		if rep.Deleted, err = folder.deleteOld(f.keep, f.to); err != nil {
+			return fmt.Errorf("%s is good, but older backups could not be deleted: %w", f.to, err)
+		}
+	}
 	return emitBackup(env, rep)
+}
+
+// readRecipients returns the keys of --recipient and --recipients-file.
+func readRecipients(f backupFlags) ([]agefile.Recipient, error) {
+	keys, err := cli.ParseRecipients("recipient", f.recipients)
+	if err != nil || f.recipientsFile == "" {
+		return keys, err
+	}
+	b, err := os.ReadFile(f.recipientsFile)
+	if err != nil {
+		return nil, fmt.Errorf("--recipients-file: %w", err)
+	}
+	more, err := agefile.ParseRecipients(bytes.NewReader(b))
+	if err != nil {
+		// The cause may quote a line, which may be a private key.
+		return nil, hint.Wrap(cli.Usagef("--recipients-file: %s is not a list of public keys", f.recipientsFile),
+			"Write one key a line. A public key begins with age1; the private one belongs on another machine.")
+	}
+	return append(keys, more...), nil
 }
 
 // verifyBackup reads a backup to its end and restores it into a temporary folder.
@@ -219,6 +214,9 @@ func emitBackup(env *cli.Env, rep backupReport) error {
 		}
 		for _, record := range rep.LackedBy {
 			cli.Row(w, "lacks one of", record)
+		}
+		for _, file := range rep.Deleted {
+			cli.Row(w, "deleted", file)
 		}
 	})
 }

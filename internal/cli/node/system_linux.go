@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/user"
 	"path/filepath"
+	"runtime"
 	"strconv"
 	"syscall"
 
@@ -48,6 +49,18 @@ func freeSpace(path string) (uint64, error) {
 		return 0, err
 	}
 	return st.Bavail * uint64(st.Bsize), nil
+}
+
+// yieldToNode limits this process to one core at the lowest priority, so that a node on the same machine answers as usual.
+func yieldToNode() {
+	runtime.GOMAXPROCS(1)
+	// Linux keeps the priority per thread, and new threads inherit it. A refusal only makes the node slower.
+	threads, _ := os.ReadDir("/proc/self/task")
+	for _, thread := range threads {
+		if id, err := strconv.Atoi(thread.Name()); err == nil {
+			_ = unix.Setpriority(unix.PRIO_PROCESS, id, 19)
+		}
+	}
 }
 
 // clockSynced reports whether the kernel considers the clock synchronised.

@@ -7,6 +7,8 @@ import "errors"
 // checkOwner checks nothing outside Linux.
 func checkOwner(string) error { return nil }
 
+func yieldToNode() {}
+
 var errPlatform = errors.New("not known on this system")
 
 func freeSpace(string) (uint64, error) { return 0, errPlatform }

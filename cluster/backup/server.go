@@ -1,0 +1,193 @@
+package backup
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/subtle"
+	"encoding/gob"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"os"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"vigie/cluster"
+	"vigie/cluster/seal"
+	"vigie/cluster/snapshot"
+	"vigie/internal/durable"
+	"vigie/watchlist"
+)
+
+const (
+	// greetingTimeout bounds the wait for the secret, and for the leader's confirmation that the list is current.
+	greetingTimeout = 5 * time.Second
+	// writeTimeout ends a backup whose client has stopped reading, since it holds up the erasure of photos.
+	writeTimeout = 5 * time.Minute
+)
+
+// ServerConfig names the running node that a Server backs up.
+type ServerConfig struct {
+	Node    *cluster.Node
+	NodeKey *seal.Key
+	// Dir, NodeKeyFile and Version are as in Options.
+	Dir, NodeKeyFile, Version string
+	Logger                    *slog.Logger
+}
+
+// Server hands the archive of a running node to a Client on the same machine. It is safe for concurrent use.
+type Server struct {
+	cfg    ServerConfig
+	secret string
+	last   atomic.Pointer[Verified]
+	cancel context.CancelFunc
+	wg     sync.WaitGroup
+}
+
+// StartServer begins to serve backups. A failure is logged and leaves the node without them, because it must go on
+// answering searches, also from a full disk.
+func StartServer(ctx context.Context, cfg ServerConfig) *Server {
+	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	s := &Server{cfg: cfg, secret: rand.Text(), cancel: cancel}
+	last, err := ReadLast(cfg.Dir)
+	if err != nil {
+		cfg.Logger.Warn("the time of the last backup is unknown", "error", err)
+	}
+	s.last.Store(&last)
+	if err := s.listen(ctx); err != nil {
+		cfg.Logger.Warn("until its next start, this node can be backed up only when stopped", "error", err)
+	}
+	return s
+}
+
+// Last returns the node's last verified backup.
+func (s *Server) Last() Verified { return *s.last.Load() }
+
+// Close ends the backups under way.
+func (s *Server) Close() error {
+	s.cancel()
+	s.wg.Wait()
+	_ = os.Remove(endpointFile(s.cfg.Dir)) // A file that stays names a socket that is gone.
+	return nil
+}
+
+func (s *Server) listen(ctx context.Context) error {
+	at := endpoint{Socket: "@vigie-backup-" + rand.Text(), Secret: s.secret}
+	l, err := (&net.ListenConfig{}).Listen(ctx, "unix", at.Socket)
+	if err != nil {
+		return fmt.Errorf("listen for backups: %w", err)
+	}
+	context.AfterFunc(ctx, func() { _ = l.Close() })
+	s.wg.Go(func() {
+		for ctx.Err() == nil {
+			conn, err := l.Accept()
+			if err == nil {
+				s.wg.Go(func() { s.serve(ctx, conn) })
+			} else if ctx.Err() == nil {
+				time.Sleep(100 * time.Millisecond) // The process may be out of file descriptors for now.
+			}
+		}
+	})
+	b, err := json.Marshal(at)
+	if err != nil {
+		return fmt.Errorf("listen for backups: %w", err)
+	}
+	return durable.WriteFile(endpointFile(s.cfg.Dir), b, 0o600)
+}
+
+// serve holds one exchange; see endpoint.
+func (s *Server) serve(ctx context.Context, conn net.Conn) {
+	defer conn.Close()
+	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
+	if !s.checkSecret(conn) {
+		return
+	}
+	in, out := gob.NewDecoder(conn), &sender{conn: conn, gob: gob.NewEncoder(conn), pace: snapshot.NewPacer(new(atomic.Int32))}
+	var req request
+	if in.Decode(&req) != nil {
+		return
+	}
+	err := s.sendArchive(ctx, req, out)
+	if err != nil {
+		s.cfg.Logger.Warn("a backup failed", "error", err)
+	}
+	var proved Verified
+	if out.send(newLastReply(err)) != nil || err != nil || in.Decode(&proved) != nil {
+		return
+	}
+	s.last.Store(&proved)
+	s.cfg.Logger.Info("a backup was verified", "event", "backup", "index", proved.Index)
+	_ = out.send(newLastReply(WriteLast(s.cfg.Dir, proved))) // The client reports a missing answer.
+}
+
+func (s *Server) checkSecret(conn net.Conn) bool {
+	got := make([]byte, len(s.secret))
+	if conn.SetReadDeadline(time.Now().Add(greetingTimeout)) != nil {
+		return false
+	}
+	_, err := io.ReadFull(conn, got)
+	return err == nil && subtle.ConstantTimeCompare(got, []byte(s.secret)) == 1 && conn.SetReadDeadline(time.Time{}) == nil
+}
+
+// sendArchive writes the node's archive at low priority.
+func (s *Server) sendArchive(ctx context.Context, req request, out *sender) error {
+	node := s.cfg.Node
+	confirm, cancel := context.WithTimeout(ctx, greetingTimeout)
+	_ = node.Linearizable(confirm) // A node that is cut off is backed up too; the manifest says how old its list is.
+	cancel()
+	stamp, now := node.Stamp(), node.Now()
+	if stamp.Diverged {
+		return errors.New("this node's state differs from the majority's; back up another node")
+	}
+	event := watchlist.AuditEvent{
+		Kind: watchlist.AuditCluster, Operation: "takeBackup", Principal: "node", Outcome: "ok", Subject: string(node.ID()),
+	}
+	if _, err := node.Audit().Append(ctx, event); err != nil {
+		// A failing disk is when a backup matters most.
+		s.cfg.Logger.Warn("a backup is taken without its audit event", "error", err)
+	}
+	// While the log is held, a rotation cannot destroy the earlier node key, which the view of the registry may need.
+	files, release, err := node.Audit().Snapshot()
+	if err != nil {
+		return err
+	}
+	defer release()
+	defer node.Blobs().Pin()()
+	src := source{
+		node: node.ID(), name: node.Status().Name, current: now.Add(-time.Duration(stamp.AgeMillis) * time.Millisecond),
+		registry: node.Registry(), readBlob: node.Blobs().Get, audit: files, auditKey: s.cfg.NodeKey,
+	}
+	opt := Options{Dir: s.cfg.Dir, NodeKeyFile: s.cfg.NodeKeyFile, Version: s.cfg.Version, Now: now}
+	if req.Incomplete {
+		// A broken connection also fails the archive's next write.
+		opt.Lacking = func(record string, id watchlist.BlobID) { _ = out.send(reply{LackedBy: record, Lacked: id}) }
+	}
+	return snapshot.AtLowPriority(func() error {
+		_, err := writeArchive(ctx, opt, src, out)
+		return err
+	})
+}
+
+// sender writes replies.
+type sender struct {
+	conn net.Conn
+	gob  *gob.Encoder
+	pace *snapshot.Pacer
+}
+
+func (s *sender) send(r reply) error {
+	return errors.Join(s.conn.SetWriteDeadline(time.Now().Add(writeTimeout)), s.gob.Encode(r))
+}
+
+// Write sends a piece of the archive.
+func (s *sender) Write(b []byte) (int, error) {
+	s.pace.Step()
+	if err := s.send(reply{Data: b}); err != nil {
+		return 0, err
+	}
+	return len(b), nil
+}
