@@ -27,7 +27,7 @@ func main() {
 
 func run(ctx context.Context) error {
 	binary := flag.String("binary", "bin/vigie", "the program to measure")
-	area := flag.String("area", "core", "what to measure: core, faces, search, morphs, recaptures, names, desk, manifest, fusion, "+
+	area := flag.String("area", "core", "what to measure: core, faces, search, morphs, recaptures, names, desk, manifest, backup, fusion, "+
 		"cluster, regional, security, security-requests, security-images")
 	dir := flag.String("faces", "", "for -area faces, search, morphs, recaptures, desk and fusion: DIR/<group>/<person>/<photo>.jpg")
 	portraits := flag.String("portraits", "", "for -area morphs and recaptures: the folder of consented portraits")
@@ -67,6 +67,8 @@ func run(ctx context.Context) error {
 		return measureDesk(ctx, deskFlags{photos, *binary, *release, *labelled, *seed, *quick})
 	case "manifest":
 		return measureManifest(ctx, deskFlags{photos, *binary, *release, *labelled, *seed, *quick})
+	case "backup":
+		return measureBackup(ctx, deskFlags{photos, *binary, *release, *labelled, *seed, *quick})
 	case "cluster":
 		return measureCluster(ctx, *binary, *only, *clients, *quick, *out, *results)
 	case "regional":
