@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -30,6 +31,9 @@ func (s *service) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 	stamp := s.deps.Consistency.Stamp()
 	callOf(ctx).stamp(stamp)
 	st := s.deps.Cluster.Status()
+	if !auth.Allowed(callOf(ctx).who.Principal, auth.WebhooksManage) {
+		st.Webhooks = WebhookFaults{} // A count that moves could tell of a discreet alert.
+	}
 	return gen.GetCluster200JSONResponse{
 		Node: gen.Node{
 			Id: string(st.Node.ID), Name: st.Node.Name, Role: gen.NodeRole(st.Node.Role),
@@ -48,8 +52,17 @@ func (s *service) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 			AuditS: int64(st.Settings.Audit.Seconds()), Unrecorded: st.Settings.Unrecorded,
 		},
 		Quorum: quorumOut(&st.Quorum), Reader: st.Reader, FaceSearch: faceSearchOut(st.FaceSearch), Home: homeOut(st.Home),
-		Deadlines: deadlinesOut(st.Deadlines),
+		Deadlines: deadlinesOut(st.Deadlines), LastBackup: convertBackup(st.LastBackup, s.opt.Now()), KeyFilesWarning: st.KeyFilesWarning,
+		WebhooksSetAside: st.Webhooks.SetAside, WebhooksDisabled: st.Webhooks.Disabled, WebhooksFailing: st.Webhooks.Failing,
 	}, nil
+}
+
+// convertBackup returns the zero value for no backup, which the answer leaves out.
+func convertBackup(b *LastBackup, now time.Time) gen.LastBackup {
+	if b == nil {
+		return gen.LastBackup{}
+	}
+	return gen.LastBackup{TakenAt: b.Taken.UTC(), AgeS: int64(now.Sub(b.Taken).Abs().Seconds()), Index: int64(b.Index)}
 }
 
 // deadlinesOut is the zero value before the first count: the answer leaves it out.

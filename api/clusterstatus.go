@@ -45,7 +45,24 @@ type ClusterStatus struct {
 	Version string
 	// Settings is what the node's configuration means for people.
 	Settings Settings
+	// LastBackup is the node's last verified backup, nil for none.
+	LastBackup *LastBackup
+	// KeyFilesWarning says why a thief could read the node's disk, "" if nothing is known.
+	KeyFilesWarning string
+	// Webhooks counts what the receivers of webhooks have not taken.
+	Webhooks WebhookFaults
 }
+
+// LastBackup is a backup that a trial restore has proved.
+type LastBackup struct {
+	Taken time.Time
+	// Index is the raft index of its state.
+	Index uint64
+}
+
+// WebhookFaults counts the messages that were refused and set aside, the webhooks whose receiver is gone, and those whose
+// receiver fails for now.
+type WebhookFaults struct{ SetAside, Disabled, Failing int }
 
 // Deadlines also counts the reviews that fall due within watchlist.FirstNoticeDays, and within
 // LastNoticeDays; those that are overdue are not among them.

@@ -150,6 +150,26 @@ groups:
           resume: Le certificat de {{ $labels.instance }} finit dans {{ humanizeDuration $value }} et n'a pas été renouvelé.
   - name: vigie-records
     rules:
+      - alert: VigieBackupOld
+        expr: min by (job) (vigie_backup_age_seconds) > 48 * 3600
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "No node has a verified backup of the last two days."
+          resume: "Aucun nœud n’a de sauvegarde vérifiée de moins de deux jours."
+      - alert: VigieWebhookRefused
+        expr: max by (job, webhook) (vigie_webhook_set_aside) > 0 or max by (job, webhook) (vigie_webhook_disabled) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The receiver of webhook {{ $labels.webhook }} has refused alerts, or says that it is gone."
+          resume: "Le destinataire du webhook {{ $labels.webhook }} a refusé des alertes, ou dit ne plus exister."
+      - alert: VigieWebhookFailing
+        expr: max by (job, webhook) (vigie_webhook_faulty) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The receiver of webhook {{ $labels.webhook }} takes no alerts; they wait."
+          resume: "Le destinataire du webhook {{ $labels.webhook }} ne prend pas les alertes ; elles attendent."
       - alert: VigieEntriesEnding
         expr: max by (job) (vigie_entries_ending_soon) > 0
         for: 1h

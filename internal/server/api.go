@@ -80,6 +80,7 @@ func (s *server) apiDeps() api.Deps {
 		Referrals:    node,
 
 		Entries:       reg,
+		Listing:       &s.listing,
 		Reports:       reg,
 		Accounts:      reg,
 		AccountList:   reg,
@@ -108,7 +109,7 @@ func (s *server) apiDeps() api.Deps {
 		Eraser:      eraseAdapter{node},
 		Rotation:    rotationAdapter{node},
 		Webhooks:    webhookAdapter{reg},
-		Cluster:     &statusAdapter{server: s, deadlines: deadlines},
+		Cluster:     &statusAdapter{server: s, deadlines: deadlines, keyFilesWarning: s.warnOfKeyFiles()},
 
 		Partners:    partners,
 		PartnerKeys: partners,

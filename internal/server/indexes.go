@@ -157,7 +157,7 @@ func (k nameIndex) Close() error {
 
 // protectKeys seals the key files as node.master_key says.
 func (s *server) protectKeys() error {
-	source, files := s.conf.Node.MasterKey, []string{s.conf.Node.NodeKeyFile, s.conf.Node.ClusterKeyFile}
+	source, files := s.conf.Node.MasterKey, seal.Files(s.conf.Node.NodeKeyFile, s.conf.Node.ClusterKeyFile)
 	for _, dir := range slices.Compact([]string{filepath.Dir(files[0]), filepath.Dir(files[1])}) {
 		if err := CheckWritable(dir); err != nil {
 			s.log.Warn("a key can't be replaced or sealed while the node may not write where its file is", "error", err, "do", hint.Of(err))

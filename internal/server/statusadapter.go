@@ -7,8 +7,10 @@ import (
 
 	"vigie/api"
 	"vigie/cluster"
+	"vigie/cluster/seal"
 	"vigie/index/text"
 	"vigie/internal/galleries"
+	"vigie/internal/webhook"
 	"vigie/watchlist"
 )
 
@@ -16,6 +18,8 @@ import (
 type statusAdapter struct {
 	*server
 	deadlines *deadlineCounter
+	// keyFilesWarning is found once, because only a start changes how the key files are sealed.
+	keyFilesWarning string
 	// origin caches the cluster's owner, which never changes.
 	origin atomic.Pointer[watchlist.Origin]
 }
@@ -37,6 +41,13 @@ func (a *statusAdapter) Status() api.ClusterStatus {
 	out.Disk = api.DiskStatus{
 		State: st.Disk.State.String(), Problem: st.Disk.Problem, Since: st.Disk.Since,
 		Free: st.Disk.Free, Size: st.Disk.Size, Reserve: st.Disk.Reserve, Sync: st.Disk.Worst, Errors: st.Disk.Errors,
+	}
+	out.KeyFilesWarning = a.keyFilesWarning
+	if last := a.backups.Last(); !last.Taken.IsZero() {
+		out.LastBackup = &api.LastBackup{Taken: last.Taken, Index: last.Index}
+	}
+	if hooks, err := a.node.Registry().Webhooks(); err == nil {
+		out.Webhooks = api.WebhookFaults(webhook.Summarize(hooks))
 	}
 	if h := a.node.Home(); h != nil {
 		out.Home = &api.HomeStatus{Post: h.Post, Addresses: h.Addresses, Linked: a.node.Linked(), Removed: h.Removed}
@@ -116,6 +127,15 @@ func (a *statusAdapter) Origin() (watchlist.Origin, error) {
 	}
 	a.origin.Store(&setup.Origin)
 	return setup.Origin, nil
+}
+
+// warnOfKeyFiles says why a thief could read the node's disk, or returns "" if a TPM seals the key files.
+func (s *server) warnOfKeyFiles() string {
+	p, err := seal.Inspect(s.conf.Node.NodeKeyFile, s.conf.Node.ClusterKeyFile)
+	if err != nil || p == seal.ProtectionTPM {
+		return ""
+	}
+	return p.Advice()
 }
 
 // textStatus converts the text index's status for the API.

@@ -56,7 +56,7 @@ func TestE2EBackup(t *testing.T) {
 		t.Fatal(err)
 	}
 	args := []string{"backup", "--config", conf, "--to", file, "--recipient", made.Recipient}
-	v.fails(exitFailure, "Stop this node first", args...)
+	testOnline(t, v, c, node, made.Recipient, key)
 	if err := c.Stop(node); err != nil {
 		t.Fatal(err)
 	}
@@ -68,6 +68,7 @@ func TestE2EBackup(t *testing.T) {
 	if err := c.Restart(t.Context(), node); err != nil {
 		t.Fatal(err)
 	}
+	v.until([]string{fmt.Sprintf("old, at index %d", rep.Index)}, "status", "--server", c.URL(node))
 	if left, _ := filepath.Glob(filepath.Join(dir, "*.partial")); len(left) > 0 {
 		t.Errorf("left: %v", left)
 	}
@@ -78,6 +79,30 @@ func TestE2EBackup(t *testing.T) {
 	}
 	testIncomplete(t, v, filepath.Join(c.Dir(node), "data"), append(args[:4:4], filepath.Join(dir, "i.vigie"), "--recipient", made.Recipient), rep.Blobs)
 	testRestore(t, v, c, file, key, rep, first.Id)
+}
+
+// testOnline backs a running node up twice as the timer does, keeping one file.
+func testOnline(t *testing.T, v *cli, c *clustertest.Cluster, node int, recipient, key string) {
+	conf, dir := filepath.Join(c.Dir(node), "vigie.yaml"), t.TempDir()
+	v.has(v.ok("status", "--server", c.URL(node)), "Backup: NONE", "KEYS: the key files are not sealed")
+	v.has(exported(t, c, node), "vigie_backup_age_seconds +Inf")
+	old := writeFile(t, filepath.Join(dir, c.Name(node)+"-20260101T000000Z.vigie"), nil)
+	args := []string{"backup", "--config", conf, "--dir", dir, "--keep", "1", "--recipients-file"}
+	v.fails(exitUsage, "not a list of public keys", append(args, key)...)
+	rep := v.backup(append(args, writeFile(t, filepath.Join(t.TempDir(), "recipients"), []byte("# safe 1\n"+recipient+"\n")))...)
+	if left, _ := filepath.Glob(filepath.Join(dir, "*")); len(left) != 1 || left[0] != rep.File || left[0] == old {
+		t.Errorf("left: %v", left)
+	}
+	if got := v.backup("backup", "verify", rep.File, "--identity", key); !got.Verified || got.Entries != 30 || got.Blobs == 0 {
+		t.Errorf("%+v", got)
+	}
+	v.has(v.ok("status", "--server", c.URL(node)), fmt.Sprintf("old, at index %d", rep.Index))
+	v.has(v.ok("audit", "list", "--newest", "--json", "--server", c.URL(node)), "takeBackup")
+	_, said, _ := v.run(t.Context(), "", "doctor", "--config", conf)
+	v.has(said, "the last verified backup of this node is")
+	if strings.Contains(exported(t, c, node), "vigie_backup_age_seconds +Inf") {
+		t.Error("the metric knows of no backup")
+	}
 }
 
 // testIncomplete: the last node, whose photos are lost, can still be backed up.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -193,7 +194,10 @@ func TestAlertRulesAndDashboard(t *testing.T) {
 
 // labelsAllowed are the labels of vigie's own metrics. Each has as many values as
 // there are nodes, operations, problems, stages or versions: none grows with use.
-var labelsAllowed = []string{"node", "name", "outcome", "operation", "status", "stage", "queue", "code", "level", "kernel", "le", "used", "in_force", "state", "direction"}
+var labelsAllowed = []string{
+	"node", "name", "outcome", "operation", "status", "stage", "queue", "code", "level", "kernel", "le", "used", "in_force", "state", "direction",
+	"webhook",
+}
 
 // TestE2EObservability: every metric that an alert or a panel asks for is exported
 // by a running node, labels are bounded and tell of no person, and status says in
@@ -223,7 +227,17 @@ func TestE2EObservability(t *testing.T) {
 	if r := call(t, c, leader, http.MethodPost, "/v1/entries", mustJSON(t, in)); r.status != http.StatusCreated {
 		t.Fatalf("%d %s", r.status, r.body)
 	}
-	text := exported(t, c, 0) + exported(t, c, 1) + exported(t, c, 2)
+	// A webhook's metrics exist once there is one.
+	receiver := httptest.NewTLSServer(http.NotFoundHandler())
+	defer receiver.Close()
+	newAccount(t, c, "hook.awa", "administrator", leader).ok("hit", "webhook", "set", "room", receiver.URL)
+	var text string
+	for late := time.Now().Add(patience); time.Now().Before(late); time.Sleep(100 * time.Millisecond) {
+		text = exported(t, c, 0) + exported(t, c, 1) + exported(t, c, 2)
+		if strings.Contains(text, "vigie_webhook_faulty{") && strings.Contains(text, "vigie_webhook_set_aside{") {
+			break
+		}
+	}
 	if strings.Contains(text, planted) {
 		t.Error("the metrics name somebody")
 	}

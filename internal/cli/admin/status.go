@@ -85,7 +85,10 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	writeLines(w, replicationLines(&st.Replication, time.Now())...)
 	writeLines(w, cli.PartnerListLines(st.Partners, st.Origin.Country)...)
 	writeLines(w, secondEncoderLines(st.SecondEncoder)...)
-	writeLines(w, textLine(st.Text))
+	writeLines(w, textLine(st.Text), describeBackup(st.LastBackup), describeWebhooks(st))
+	if st.KeyFilesWarning != "" {
+		cli.Rowf(w, "KEYS: %s.", st.KeyFilesWarning)
+	}
 	cli.Rowf(w, "Origin: %s, %s. Term %d, committed index %d, version %s.",
 		st.Origin.Country, st.Origin.Authority, st.Term, st.CommitIndex, st.Version)
 	writeLines(w, mixedCalibrationsLine(st.Members))

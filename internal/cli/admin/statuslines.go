@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/api/client"
+	"vigie/cluster/backup"
 	"vigie/internal/cli"
 )
 
@@ -92,6 +93,27 @@ func textLine(t client.TextIndex) string {
 		line += fmt.Sprintf(", %d FAILURES; see the node's log", t.Failures)
 	}
 	return line
+}
+
+// describeBackup gives the age of the node's last verified backup.
+func describeBackup(b client.LastBackup) string {
+	if b.TakenAt.IsZero() {
+		return "Backup: NONE of this node is known. See 'vigie backup --help'."
+	}
+	age, mark := time.Duration(b.AgeS)*time.Second, "Backup"
+	if age > backup.MaxAge {
+		mark = "OLD BACKUP"
+	}
+	return fmt.Sprintf("%s: the last verified one of this node is %s old, at index %d", mark, cli.FormatDuration(age), b.Index)
+}
+
+// describeWebhooks warns of alerts that have not reached their receivers, or returns "".
+func describeWebhooks(st *client.ClusterStatus) string {
+	if st.WebhooksSetAside+st.WebhooksDisabled+st.WebhooksFailing == 0 {
+		return ""
+	}
+	return fmt.Sprintf("WEBHOOKS: %d refused messages are set aside, %d receivers are gone, %d fail for now. See 'vigie hit webhook list'.",
+		st.WebhooksSetAside, st.WebhooksDisabled, st.WebhooksFailing)
 }
 
 // incidentLines says by when the data protection authority must be told of each incident.

@@ -15,7 +15,6 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/sys/cpu"
 
-	"vigie/cluster/seal"
 	"vigie/index/face/kernel"
 	"vigie/internal/cli"
 	"vigie/internal/config"
@@ -101,6 +100,7 @@ func (d *doctor) run(ctx context.Context) {
 		d.checkConfig(conf)
 		d.checkDisk(conf)
 		d.checkKeys(conf)
+		d.checkBackup(conf)
 		d.checkPorts(ctx, conf)
 		d.checkPopulation(conf)
 	}
@@ -160,24 +160,6 @@ func (d *doctor) checkDisk(c *config.Config) {
 		d.warn("disk", "make room", "%d MiB free", free>>20)
 	default:
 		d.ok("disk", "%d MiB free", free>>20)
-	}
-}
-
-func (d *doctor) checkKeys(c *config.Config) {
-	for _, path := range []string{c.Node.ClusterKeyFile, c.Node.NodeKeyFile} {
-		st, err := os.Stat(path)
-		switch {
-		case err != nil:
-			d.fail("keys", "restore it from where you keep a copy; without it the data can't be read", "%v", err)
-		case st.Mode().Perm()&0o077 != 0:
-			d.fail("keys", "chmod 600 "+path, "%s can be read by other users", path)
-		default:
-			by := ""
-			if source, err := seal.Source(path); err == nil && source != seal.Bare {
-				by = ", sealed with " + source
-			}
-			d.ok("keys", "%s%s", path, by)
-		}
 	}
 }
 

@@ -16,6 +16,7 @@
   import Map from './Map.svelte'
   import Member from './Member.svelte'
   import Posts from './Posts.svelte'
+  import Safety from './Safety.svelte'
   import Token from './Token.svelte'
 
   type Status = Schemas['ClusterStatus']
@@ -75,6 +76,7 @@
         <section class="panel" aria-labelledby="here">
           <h2 id="here">{t('cluster.here', { name: c.node.name })}</h2>
           <dl class="told">{#each facts(c) as [label, text] (label)}<dt>{label}</dt><dd><Lines lines={[{ text }]} /></dd>{/each}</dl>
+          <Safety status={c} />
         </section>
       </div>
       <StoredPhotos status={c} changed={() => cluster.look()} />

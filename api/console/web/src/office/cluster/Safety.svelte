@@ -1,0 +1,22 @@
+<script lang="ts">
+  import type { Schemas } from '../../api'
+  import { moment } from '../../words.svelte'
+  import { t } from './words'
+
+  const { status }: { status: Schemas['ClusterStatus'] } = $props()
+  /** Seconds after which a daily backup has failed twice. */
+  const maxBackupAge = 48 * 3600
+  const backup = $derived(status.last_backup)
+</script>
+
+{#if status.webhooks_set_aside || status.webhooks_disabled || status.webhooks_failing}
+  <p class="problem">▲ {t('safety.webhooks')}</p>
+{/if}
+{#if !backup}
+  <p class="problem">▲ {t('safety.backup_none')}</p>
+{:else if backup.age_s > maxBackupAge}
+  <p class="problem">▲ {t('safety.backup_old', { at: moment(backup.taken_at) })}</p>
+{:else}
+  <p>{t('safety.backup', { at: moment(backup.taken_at) })}</p>
+{/if}
+{#if status.key_files_warning}<p class="problem">▲ {t('safety.keys')}</p>{/if}
