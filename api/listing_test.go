@@ -46,13 +46,8 @@ func TestFilteredListReadsOnlyItsEntries(t *testing.T) {
 		}
 	}
 	slices.Sort(want)
-	deps := r.w.deps()
-	reader := &countingReader{EntryReader: deps.Entries}
-	deps.Entries, deps.Listing = reader, finderFake{r.w}
-	var err error
-	if r.s, err = New(deps, r.s.opt); err != nil {
-		t.Fatal(err)
-	}
+	reader := &countingReader{EntryReader: r.s.deps.Entries}
+	r.s.deps.Entries, r.s.deps.Listing = reader, finderFake{r.w}
 	var got []string
 	for cursor, more := "", true; more; {
 		page := decode[gen.EntryList](t, r.want(200, ask{method: "GET", path: "/v1/entries?status=draft&limit=2" + cursor, role: admin}))
