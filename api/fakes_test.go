@@ -183,6 +183,8 @@ func (w *world) apply(b command.Body) command.Result {
 		return w.cases.mark(x)
 	case command.WebhookPut:
 		return w.hooks.put(x.Webhook, w.now)
+	case command.WebhookClear:
+		return w.hooks.clear(x.Name)
 	case command.WebhookDrop:
 		return w.hooks.drop(x.Name)
 	case command.CaseAdd:

@@ -71,6 +71,7 @@ var matrix = map[string][]watchlist.Role{
 	"getAdjudication":     {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor},
 	"listCanaries":        {admin, watchlist.RoleAuditor}, "markCanary": {admin, watchlist.RoleAuditor},
 	"listWebhooks": {admin}, "setWebhook": {admin}, "removeWebhook": {admin}, "testWebhook": {admin},
+	"rotateWebhookSecret": {admin}, "clearWebhook": {admin},
 	"exportDossier": {admin}, "exportAudit": {admin, watchlist.RoleAuditor},
 	"listIncidents": {admin, watchlist.RoleAuditor}, "openIncident": {admin}, "addIncidentStep": {admin},
 	"listSubjectRequests": {admin}, "openSubjectRequest": {admin}, "addSubjectRequestStep": {admin}, "searchForSubject": {admin},

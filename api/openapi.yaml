@@ -5013,7 +5013,7 @@ paths:
       operationId: listWebhooks
       tags: [adjudications]
       summary: Who outside is told of the second line's records
-      description: How far each receiver is, and why it did not take a message, is noted every five minutes.
+      description: How far each receiver is, and why it did not take a message, is noted every 30 seconds.
       x-permission: webhooks.manage
       x-audit: none
       parameters:
@@ -5048,9 +5048,12 @@ paths:
 
         Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
         with the secret in this answer: it is shown once, and setting a webhook again draws
-        another. An answer of 2xx means taken; anything else is tried again, ever less often,
-        up to every five minutes. Messages come in order and at least once, a second time
-        under the same `webhook-id`.
+        another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
+        means taken; anything else is tried again, ever less often, up to every five minutes, or
+        after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
+        it then goes on where it was. Messages come in order and at least once, a second time
+        under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+        takes a later one meanwhile, it is set aside, and tried again now and then.
       x-permission: webhooks.manage
       x-audit: policy
       x-max-body: 65536
@@ -5093,6 +5096,56 @@ paths:
       responses:
         '204':
           description: Removed.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/webhooks/{webhook}/secret:
+    post:
+      operationId: rotateWebhookSecret
+      tags: [adjudications]
+      summary: Draw another secret for a webhook
+      description: Sets the webhook again with its present address and certificates.
+      x-permission: webhooks.manage
+      x-audit: policy
+      parameters:
+        - {$ref: '#/components/parameters/WebhookName'}
+      responses:
+        '200':
+          description: Written on a quorum.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WebhookWritten'}
+              example: {name: command-room, secret: whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw, index: 46, former_secret_until: '2026-12-24T08:00:00Z'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/webhooks/{webhook}/set-aside:
+    delete:
+      operationId: clearWebhook
+      tags: [adjudications]
+      summary: Give up the messages that were set aside
+      description: They are not tried again, and the warning about them ends. Their records stay.
+      x-permission: webhooks.manage
+      x-audit: policy
+      parameters:
+        - {$ref: '#/components/parameters/WebhookName'}
+      responses:
+        '204':
+          description: Given up.
           headers:
             X-Trace-Id: {$ref: '#/components/headers/TraceId'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -5993,6 +6046,7 @@ components:
             waits_for: {type: array, description: 'Members that have not done what the step asks.', items: {type: string}}
             absent: {type: array, description: 'Members that somebody has decided not to wait for.', items: {type: string}}
             certificates: {type: string, description: 'PEM: the authority in force, then the next one. Clients need all of them.'}
+            next_certificate: {type: string, description: 'PEM: the next authority alone, while there is one. For clients that install only the first certificate of a file, as Android does.'}
     KeyRotation:
       type: object
       additionalProperties: false
@@ -6738,6 +6792,19 @@ components:
         at: {type: string, format: date-time}
         noted_at: {type: string, format: date-time, description: 'When it was last noted how far the receiver is.'}
         fault: {$ref: '#/components/schemas/WebhookFault'}
+        disabled: {type: boolean, description: 'The receiver has answered 410, and gets nothing until the webhook is set again.'}
+        set_aside: {type: array, description: 'The last 50 messages that the receiver refused while it took others.', items: {$ref: '#/components/schemas/WebhookMessage'}}
+        given_up: {type: integer, description: 'Earlier refused messages, which are neither listed nor tried any more.'}
+        former_secret_until: {type: string, format: date-time, description: 'Until when the secret before the present one signs too.'}
+    WebhookMessage:
+      type: object
+      additionalProperties: false
+      required: [id, adjudication_id, changed_at, fault]
+      properties:
+        id: {type: string, description: 'Its `webhook-id`.'}
+        adjudication_id: {type: string, description: 'The record that it is about.'}
+        changed_at: {type: string, format: date-time}
+        fault: {$ref: '#/components/schemas/WebhookFault'}
     WebhookList:
       type: object
       additionalProperties: false
@@ -6755,6 +6822,7 @@ components:
         name: {type: string}
         secret: {type: string, description: 'What the receiver verifies messages with. It is a credential.'}
         index: {type: integer, format: int64}
+        former_secret_until: {type: string, format: date-time, description: 'Until when the replaced secret signs too. Absent if there was none, or while a member runs an older release.'}
     WebhookTested:
       type: object
       additionalProperties: false

@@ -1,9 +1,11 @@
 package api
 
 import (
+	"bytes"
 	"context"
 	"crypto/rand"
 	"encoding/base64"
+	"time"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -17,7 +19,13 @@ func (s *service) ListWebhooks(ctx context.Context, req gen.ListWebhooksRequestO
 	}
 	all, err := s.deps.Webhooks.Webhooks()
 	return gen.ListWebhooks200JSONResponse{Items: list(all, func(w watchlist.Webhook) gen.Webhook {
-		out := gen.Webhook{Name: w.Name, Url: w.URL, By: w.By, At: millis(w.At), Fault: w.Fault}
+		out := gen.Webhook{Name: w.Name, Url: w.URL, By: w.By, At: millis(w.At), Fault: w.Fault, Disabled: w.Disabled(), GivenUp: w.GivenUp}
+		out.FormerSecretUntil = formerSecretUntil(&w)
+		for _, m := range w.SetAside {
+			out.SetAside = append(out.SetAside, gen.WebhookMessage{
+				Id: m.ID(), AdjudicationId: string(m.Record), ChangedAt: millis(m.ChangedAt), Fault: m.Fault,
+			})
+		}
 		if w.TakenAt > 0 {
 			out.NotedAt = millis(w.TakenAt)
 		}
@@ -29,16 +37,74 @@ func (s *service) ListWebhooks(ctx context.Context, req gen.ListWebhooksRequestO
 // another secret.
 func (s *service) SetWebhook(ctx context.Context, req gen.SetWebhookRequestObject) (gen.SetWebhookResponseObject, error) {
 	callOf(ctx).event.Subject = "webhook:" + req.Webhook
-	w := watchlist.Webhook{Name: req.Webhook, URL: req.Body.Url, Certificates: req.Body.Certificates, Secret: make([]byte, watchlist.WebhookSecretSize)}
+	w := watchlist.Webhook{Name: req.Webhook, URL: req.Body.Url, Certificates: req.Body.Certificates}
 	if v := w.Validate(); len(v) > 0 {
 		return nil, v
 	}
-	_, _ = rand.Read(w.Secret) // never fails
-	r, err := s.propose(ctx, idempotent{}, command.WebhookPut{Webhook: w})
+	out, err := s.putWebhook(ctx, w)
+	return gen.SetWebhook200JSONResponse(out), err
+}
+
+// RotateWebhookSecret draws another secret for a webhook, and keeps its address and certificates.
+func (s *service) RotateWebhookSecret(
+	ctx context.Context, req gen.RotateWebhookSecretRequestObject,
+) (gen.RotateWebhookSecretResponseObject, error) {
+	callOf(ctx).event.Subject = "webhook:" + req.Webhook
+	if err := s.catchUp(ctx); err != nil {
+		return nil, err
+	}
+	w, err := s.findWebhook(req.Webhook)
 	if err != nil {
 		return nil, err
 	}
-	return gen.SetWebhook200JSONResponse{Name: w.Name, Secret: "whsec_" + base64.StdEncoding.EncodeToString(w.Secret), Index: int64(r.Index)}, nil
+	out, err := s.putWebhook(ctx, watchlist.Webhook{Name: w.Name, URL: w.URL, Certificates: w.Certificates})
+	return gen.RotateWebhookSecret200JSONResponse(out), err
+}
+
+// putWebhook stores a webhook with a new secret.
+func (s *service) putWebhook(ctx context.Context, w watchlist.Webhook) (gen.WebhookWritten, error) {
+	w.Secret = make([]byte, watchlist.WebhookSecretSize)
+	_, _ = rand.Read(w.Secret) // never fails
+	r, err := s.propose(ctx, idempotent{}, command.WebhookPut{Webhook: w})
+	if err != nil {
+		return gen.WebhookWritten{}, err
+	}
+	out := gen.WebhookWritten{Name: w.Name, Secret: "whsec_" + base64.StdEncoding.EncodeToString(w.Secret), Index: int64(r.Index)}
+	// The secret is in force and is shown only here, so a failed read must not fail the request.
+	if stored, err := s.findWebhook(w.Name); err == nil && bytes.Equal(stored.Secret, w.Secret) {
+		out.FormerSecretUntil = formerSecretUntil(stored)
+	}
+	return out, nil
+}
+
+// formerSecretUntil returns when the last replaced secret stops signing, or the zero time if there is none.
+func formerSecretUntil(w *watchlist.Webhook) (until time.Time) {
+	if n := len(w.FormerSecrets); n > 0 {
+		until = millis(w.FormerSecrets[n-1].Until)
+	}
+	return until
+}
+
+func (s *service) findWebhook(name string) (*watchlist.Webhook, error) {
+	all, err := s.deps.Webhooks.Webhooks()
+	if err != nil {
+		return nil, err
+	}
+	for i := range all {
+		if all[i].Name == name {
+			return &all[i], nil
+		}
+	}
+	return nil, fail("not_found")
+}
+
+// ClearWebhook gives up the messages that were set aside for a receiver.
+func (s *service) ClearWebhook(ctx context.Context, req gen.ClearWebhookRequestObject) (gen.ClearWebhookResponseObject, error) {
+	callOf(ctx).event.Subject = "webhook:" + req.Webhook
+	if _, err := s.propose(ctx, idempotent{}, command.WebhookClear{Name: req.Webhook}); err != nil {
+		return nil, err
+	}
+	return gen.ClearWebhook204Response{}, nil
 }
 
 // RemoveWebhook has a system outside told no more.
@@ -56,17 +122,12 @@ func (s *service) TestWebhook(ctx context.Context, req gen.TestWebhookRequestObj
 	if err := s.catchUp(ctx); err != nil {
 		return nil, err
 	}
-	all, err := s.deps.Webhooks.Webhooks()
+	w, err := s.findWebhook(req.Webhook)
 	if err != nil {
 		return nil, err
 	}
-	for i := range all {
-		if all[i].Name == req.Webhook {
-			fault, err := s.deps.Webhooks.TestWebhook(ctx, &all[i])
-			return gen.TestWebhook200JSONResponse{Taken: fault == "", Fault: fault}, err
-		}
-	}
-	return nil, fail("not_found")
+	fault, err := s.deps.Webhooks.TestWebhook(ctx, w)
+	return gen.TestWebhook200JSONResponse{Taken: fault == "", Fault: fault}, err
 }
 
 // Webhooks knows the systems outside that are told of the second line's records.

@@ -39,6 +39,15 @@ func (f *hooksFake) drop(name string) command.Result {
 	return command.Result{Code: command.OK}
 }
 
+func (f *hooksFake) clear(name string) command.Result {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if _, ok := f.hooks[name]; !ok {
+		return command.Result{Code: command.NotFound}
+	}
+	return command.Result{Code: command.OK}
+}
+
 func (f *hooksFake) Webhooks() (out []watchlist.Webhook, _ error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -76,6 +85,8 @@ func TestWebhooks(t *testing.T) {
 	r.want(204, ask{method: "DELETE", path: path, role: admin})
 	r.problem("not_found", ask{method: "DELETE", path: path, role: admin})
 	r.problem("not_found", ask{method: "POST", path: path + "/test", role: admin})
+	r.problem("not_found", ask{method: "POST", path: path + "/secret", role: admin})
+	r.problem("not_found", ask{method: "DELETE", path: path + "/set-aside", role: admin})
 	for pointer, body := range map[string]map[string]any{
 		"/url":          {"url": "https:///vigie"},
 		"/certificates": {"url": "https://alerts.example", "certificates": "none"},

@@ -3038,6 +3038,9 @@ type DataKeys struct {
 		// Certificates PEM: the authority in force, then the next one. Clients need all of them.
 		Certificates string `json:"certificates"`
 
+		// NextCertificate PEM: the next authority alone, while there is one. For clients that install only the first certificate of a file, as Android does.
+		NextCertificate string `json:"next_certificate,omitempty,omitzero"`
+
 		// Step `settled`: there is one. Otherwise another takes its place: members begin to accept it (`accepting`), take certificates of it (`certifying`), and all have done so (`ready`).
 		Step DataKeysAuthorityStep `json:"step"`
 
@@ -6973,13 +6976,25 @@ type Webhook struct {
 	At time.Time `json:"at"`
 	By string    `json:"by"`
 
+	// Disabled The receiver has answered 410, and gets nothing until the webhook is set again.
+	Disabled bool `json:"disabled,omitempty,omitzero"`
+
 	// Fault `unreachable`, `untrusted` (its certificate), or `status_` and what it answered.
 	Fault WebhookFault `json:"fault,omitempty,omitzero"`
-	Name  string       `json:"name"`
+
+	// FormerSecretUntil Until when the secret before the present one signs too.
+	FormerSecretUntil time.Time `json:"former_secret_until,omitempty,omitzero"`
+
+	// GivenUp Earlier refused messages, which are neither listed nor tried any more.
+	GivenUp int    `json:"given_up,omitempty,omitzero"`
+	Name    string `json:"name"`
 
 	// NotedAt When it was last noted how far the receiver is.
 	NotedAt time.Time `json:"noted_at,omitempty,omitzero"`
-	Url     string    `json:"url"`
+
+	// SetAside The last 50 messages that the receiver refused while it took others.
+	SetAside []WebhookMessage `json:"set_aside,omitempty,omitzero"`
+	Url      string           `json:"url"`
 }
 
 // WebhookFault `unreachable`, `untrusted` (its certificate), or `status_` and what it answered.
@@ -6999,6 +7014,19 @@ type WebhookList struct {
 	Items []Webhook `json:"items"`
 }
 
+// WebhookMessage defines model for WebhookMessage.
+type WebhookMessage struct {
+	// AdjudicationId The record that it is about.
+	AdjudicationId string    `json:"adjudication_id"`
+	ChangedAt      time.Time `json:"changed_at"`
+
+	// Fault `unreachable`, `untrusted` (its certificate), or `status_` and what it answered.
+	Fault WebhookFault `json:"fault"`
+
+	// Id Its `webhook-id`.
+	Id string `json:"id"`
+}
+
 // WebhookTested defines model for WebhookTested.
 type WebhookTested struct {
 	// Fault `unreachable`, `untrusted` (its certificate), or `status_` and what it answered.
@@ -7008,8 +7036,10 @@ type WebhookTested struct {
 
 // WebhookWritten defines model for WebhookWritten.
 type WebhookWritten struct {
-	Index int64  `json:"index"`
-	Name  string `json:"name"`
+	// FormerSecretUntil Until when the replaced secret signs too. Absent if there was none, or while a member runs an older release.
+	FormerSecretUntil time.Time `json:"former_secret_until,omitempty,omitzero"`
+	Index             int64     `json:"index"`
+	Name              string    `json:"name"`
 
 	// Secret What the receiver verifies messages with. It is a credential.
 	Secret string `json:"secret"`
@@ -10878,7 +10908,7 @@ type ClientInterface interface {
 
 	// ListWebhooks Who outside is told of the second line's records
 	//
-	// How far each receiver is, and why it did not take a message, is noted every five minutes.
+	// How far each receiver is, and why it did not take a message, is noted every 30 seconds.
 	//
 	// Corresponds with GET /v1/webhooks (the `ListWebhooks` operationId).
 	ListWebhooks(ctx context.Context, params *ListWebhooksParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -10901,9 +10931,12 @@ type ClientInterface interface {
 	//
 	// Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 	// with the secret in this answer: it is shown once, and setting a webhook again draws
-	// another. An answer of 2xx means taken; anything else is tried again, ever less often,
-	// up to every five minutes. Messages come in order and at least once, a second time
-	// under the same `webhook-id`.
+	// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
+	// means taken; anything else is tried again, ever less often, up to every five minutes, or
+	// after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
+	// it then goes on where it was. Messages come in order and at least once, a second time
+	// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+	// takes a later one meanwhile, it is set aside, and tried again now and then.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -10921,14 +10954,31 @@ type ClientInterface interface {
 	//
 	// Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 	// with the secret in this answer: it is shown once, and setting a webhook again draws
-	// another. An answer of 2xx means taken; anything else is tried again, ever less often,
-	// up to every five minutes. Messages come in order and at least once, a second time
-	// under the same `webhook-id`.
+	// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
+	// means taken; anything else is tried again, ever less often, up to every five minutes, or
+	// after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
+	// it then goes on where it was. Messages come in order and at least once, a second time
+	// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+	// takes a later one meanwhile, it is set aside, and tried again now and then.
 	//
 	// Takes a body of the `application/json` content type.
 	//
 	// Corresponds with PUT /v1/webhooks/{webhook} (the `SetWebhook` operationId).
 	SetWebhook(ctx context.Context, webhook WebhookName, body SetWebhookJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// RotateWebhookSecret Draw another secret for a webhook
+	//
+	// Sets the webhook again with its present address and certificates.
+	//
+	// Corresponds with POST /v1/webhooks/{webhook}/secret (the `RotateWebhookSecret` operationId).
+	RotateWebhookSecret(ctx context.Context, webhook WebhookName, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ClearWebhook Give up the messages that were set aside
+	//
+	// They are not tried again, and the warning about them ends. Their records stay.
+	//
+	// Corresponds with DELETE /v1/webhooks/{webhook}/set-aside (the `ClearWebhook` operationId).
+	ClearWebhook(ctx context.Context, webhook WebhookName, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// TestWebhook Send a message of type test
 	//
@@ -15719,7 +15769,7 @@ func (c *Raw) ReadValues(ctx context.Context, body ReadValuesJSONRequestBody, re
 
 // ListWebhooks Who outside is told of the second line's records
 //
-// How far each receiver is, and why it did not take a message, is noted every five minutes.
+// How far each receiver is, and why it did not take a message, is noted every 30 seconds.
 //
 // Corresponds with GET /v1/webhooks (the `ListWebhooks` operationId).
 func (c *Raw) ListWebhooks(ctx context.Context, params *ListWebhooksParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -15762,9 +15812,12 @@ func (c *Raw) RemoveWebhook(ctx context.Context, webhook WebhookName, reqEditors
 //
 // Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 // with the secret in this answer: it is shown once, and setting a webhook again draws
-// another. An answer of 2xx means taken; anything else is tried again, ever less often,
-// up to every five minutes. Messages come in order and at least once, a second time
-// under the same `webhook-id`.
+// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
+// means taken; anything else is tried again, ever less often, up to every five minutes, or
+// after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
+// it then goes on where it was. Messages come in order and at least once, a second time
+// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+// takes a later one meanwhile, it is set aside, and tried again now and then.
 //
 // Takes any type of body and a specified content type.
 //
@@ -15792,15 +15845,52 @@ func (c *Raw) SetWebhookWithBody(ctx context.Context, webhook WebhookName, conte
 //
 // Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 // with the secret in this answer: it is shown once, and setting a webhook again draws
-// another. An answer of 2xx means taken; anything else is tried again, ever less often,
-// up to every five minutes. Messages come in order and at least once, a second time
-// under the same `webhook-id`.
+// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
+// means taken; anything else is tried again, ever less often, up to every five minutes, or
+// after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
+// it then goes on where it was. Messages come in order and at least once, a second time
+// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+// takes a later one meanwhile, it is set aside, and tried again now and then.
 //
 // Takes a body of the `application/json` content type.
 //
 // Corresponds with PUT /v1/webhooks/{webhook} (the `SetWebhook` operationId).
 func (c *Raw) SetWebhook(ctx context.Context, webhook WebhookName, body SetWebhookJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewSetWebhookRequest(c.Server, webhook, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// RotateWebhookSecret Draw another secret for a webhook
+//
+// Sets the webhook again with its present address and certificates.
+//
+// Corresponds with POST /v1/webhooks/{webhook}/secret (the `RotateWebhookSecret` operationId).
+func (c *Raw) RotateWebhookSecret(ctx context.Context, webhook WebhookName, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewRotateWebhookSecretRequest(c.Server, webhook)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ClearWebhook Give up the messages that were set aside
+//
+// They are not tried again, and the warning about them ends. Their records stay.
+//
+// Corresponds with DELETE /v1/webhooks/{webhook}/set-aside (the `ClearWebhook` operationId).
+func (c *Raw) ClearWebhook(ctx context.Context, webhook WebhookName, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewClearWebhookRequest(c.Server, webhook)
 	if err != nil {
 		return nil, err
 	}
@@ -23398,6 +23488,74 @@ func NewSetWebhookRequestWithBody(server string, webhook WebhookName, contentTyp
 	return req, nil
 }
 
+// NewRotateWebhookSecretRequest constructs an http.Request for the RotateWebhookSecret method
+func NewRotateWebhookSecretRequest(server string, webhook WebhookName) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "webhook", webhook, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/webhooks/%s/secret", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
+// NewClearWebhookRequest constructs an http.Request for the ClearWebhook method
+func NewClearWebhookRequest(server string, webhook WebhookName) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "webhook", webhook, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/webhooks/%s/set-aside", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodDelete, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewTestWebhookRequest constructs an http.Request for the TestWebhook method
 func NewTestWebhookRequest(server string, webhook WebhookName) (*http.Request, error) {
 	var err error
@@ -26201,7 +26359,7 @@ type ClientWithResponsesInterface interface {
 
 	// ListWebhooksWithResponse Who outside is told of the second line's records
 	//
-	// How far each receiver is, and why it did not take a message, is noted every five minutes.
+	// How far each receiver is, and why it did not take a message, is noted every 30 seconds.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -26228,9 +26386,12 @@ type ClientWithResponsesInterface interface {
 	//
 	// Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 	// with the secret in this answer: it is shown once, and setting a webhook again draws
-	// another. An answer of 2xx means taken; anything else is tried again, ever less often,
-	// up to every five minutes. Messages come in order and at least once, a second time
-	// under the same `webhook-id`.
+	// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
+	// means taken; anything else is tried again, ever less often, up to every five minutes, or
+	// after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
+	// it then goes on where it was. Messages come in order and at least once, a second time
+	// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+	// takes a later one meanwhile, it is set aside, and tried again now and then.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -26248,14 +26409,35 @@ type ClientWithResponsesInterface interface {
 	//
 	// Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 	// with the secret in this answer: it is shown once, and setting a webhook again draws
-	// another. An answer of 2xx means taken; anything else is tried again, ever less often,
-	// up to every five minutes. Messages come in order and at least once, a second time
-	// under the same `webhook-id`.
+	// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
+	// means taken; anything else is tried again, ever less often, up to every five minutes, or
+	// after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
+	// it then goes on where it was. Messages come in order and at least once, a second time
+	// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+	// takes a later one meanwhile, it is set aside, and tried again now and then.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
 	// Corresponds with PUT /v1/webhooks/{webhook} (the `SetWebhook` operationId).
 	SetWebhookWithResponse(ctx context.Context, webhook WebhookName, body SetWebhookJSONRequestBody, reqEditors ...RequestEditorFn) (*SetWebhookResponse, error)
+
+	// RotateWebhookSecretWithResponse Draw another secret for a webhook
+	//
+	// Sets the webhook again with its present address and certificates.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/webhooks/{webhook}/secret (the `RotateWebhookSecret` operationId).
+	RotateWebhookSecretWithResponse(ctx context.Context, webhook WebhookName, reqEditors ...RequestEditorFn) (*RotateWebhookSecretResponse, error)
+
+	// ClearWebhookWithResponse Give up the messages that were set aside
+	//
+	// They are not tried again, and the warning about them ends. Their records stay.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with DELETE /v1/webhooks/{webhook}/set-aside (the `ClearWebhook` operationId).
+	ClearWebhookWithResponse(ctx context.Context, webhook WebhookName, reqEditors ...RequestEditorFn) (*ClearWebhookResponse, error)
 
 	// TestWebhookWithResponse Send a message of type test
 	//
@@ -32078,6 +32260,81 @@ func (r SetWebhookResponse) ContentType() string {
 	return ""
 }
 
+type RotateWebhookSecretResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *WebhookWritten
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r RotateWebhookSecretResponse) GetJSON200() *WebhookWritten {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r RotateWebhookSecretResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r RotateWebhookSecretResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r RotateWebhookSecretResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r RotateWebhookSecretResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ClearWebhookResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+}
+
+// GetBody returns the raw response body bytes
+func (r ClearWebhookResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ClearWebhookResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ClearWebhookResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ClearWebhookResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type TestWebhookResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -36158,7 +36415,7 @@ func (c *ClientWithResponses) ReadValuesWithResponse(ctx context.Context, body R
 
 // ListWebhooksWithResponse Who outside is told of the second line's records
 //
-// How far each receiver is, and why it did not take a message, is noted every five minutes.
+// How far each receiver is, and why it did not take a message, is noted every 30 seconds.
 //
 // Returns a wrapper object for the known response body format(s).
 //
@@ -36197,9 +36454,12 @@ func (c *ClientWithResponses) RemoveWebhookWithResponse(ctx context.Context, web
 //
 // Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 // with the secret in this answer: it is shown once, and setting a webhook again draws
-// another. An answer of 2xx means taken; anything else is tried again, ever less often,
-// up to every five minutes. Messages come in order and at least once, a second time
-// under the same `webhook-id`.
+// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
+// means taken; anything else is tried again, ever less often, up to every five minutes, or
+// after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
+// it then goes on where it was. Messages come in order and at least once, a second time
+// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+// takes a later one meanwhile, it is set aside, and tried again now and then.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -36223,9 +36483,12 @@ func (c *ClientWithResponses) SetWebhookWithBodyWithResponse(ctx context.Context
 //
 // Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 // with the secret in this answer: it is shown once, and setting a webhook again draws
-// another. An answer of 2xx means taken; anything else is tried again, ever less often,
-// up to every five minutes. Messages come in order and at least once, a second time
-// under the same `webhook-id`.
+// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
+// means taken; anything else is tried again, ever less often, up to every five minutes, or
+// after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
+// it then goes on where it was. Messages come in order and at least once, a second time
+// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+// takes a later one meanwhile, it is set aside, and tried again now and then.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -36236,6 +36499,36 @@ func (c *ClientWithResponses) SetWebhookWithResponse(ctx context.Context, webhoo
 		return nil, err
 	}
 	return ParseSetWebhookResponse(rsp)
+}
+
+// RotateWebhookSecretWithResponse Draw another secret for a webhook
+//
+// Sets the webhook again with its present address and certificates.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/webhooks/{webhook}/secret (the `RotateWebhookSecret` operationId).
+func (c *ClientWithResponses) RotateWebhookSecretWithResponse(ctx context.Context, webhook WebhookName, reqEditors ...RequestEditorFn) (*RotateWebhookSecretResponse, error) {
+	rsp, err := c.RotateWebhookSecret(ctx, webhook, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseRotateWebhookSecretResponse(rsp)
+}
+
+// ClearWebhookWithResponse Give up the messages that were set aside
+//
+// They are not tried again, and the warning about them ends. Their records stay.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with DELETE /v1/webhooks/{webhook}/set-aside (the `ClearWebhook` operationId).
+func (c *ClientWithResponses) ClearWebhookWithResponse(ctx context.Context, webhook WebhookName, reqEditors ...RequestEditorFn) (*ClearWebhookResponse, error) {
+	rsp, err := c.ClearWebhook(ctx, webhook, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseClearWebhookResponse(rsp)
 }
 
 // TestWebhookWithResponse Send a message of type test
@@ -39797,6 +40090,48 @@ func ParseSetWebhookResponse(rsp *http.Response) (*SetWebhookResponse, error) {
 		}
 		response.JSON200 = &dest
 
+	}
+
+	return response, nil
+}
+
+// ParseRotateWebhookSecretResponse parses an HTTP response from a RotateWebhookSecretWithResponse call
+func ParseRotateWebhookSecretResponse(rsp *http.Response) (*RotateWebhookSecretResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &RotateWebhookSecretResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest WebhookWritten
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseClearWebhookResponse parses an HTTP response from a ClearWebhookWithResponse call
+func ParseClearWebhookResponse(rsp *http.Response) (*ClearWebhookResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ClearWebhookResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
 	}
 
 	return response, nil

@@ -3039,6 +3039,9 @@ type DataKeys struct {
 		// Certificates PEM: the authority in force, then the next one. Clients need all of them.
 		Certificates string `json:"certificates"`
 
+		// NextCertificate PEM: the next authority alone, while there is one. For clients that install only the first certificate of a file, as Android does.
+		NextCertificate string `json:"next_certificate,omitempty,omitzero"`
+
 		// Step `settled`: there is one. Otherwise another takes its place: members begin to accept it (`accepting`), take certificates of it (`certifying`), and all have done so (`ready`).
 		Step DataKeysAuthorityStep `json:"step"`
 
@@ -6974,13 +6977,25 @@ type Webhook struct {
 	At time.Time `json:"at"`
 	By string    `json:"by"`
 
+	// Disabled The receiver has answered 410, and gets nothing until the webhook is set again.
+	Disabled bool `json:"disabled,omitempty,omitzero"`
+
 	// Fault `unreachable`, `untrusted` (its certificate), or `status_` and what it answered.
 	Fault WebhookFault `json:"fault,omitempty,omitzero"`
-	Name  string       `json:"name"`
+
+	// FormerSecretUntil Until when the secret before the present one signs too.
+	FormerSecretUntil time.Time `json:"former_secret_until,omitempty,omitzero"`
+
+	// GivenUp Earlier refused messages, which are neither listed nor tried any more.
+	GivenUp int    `json:"given_up,omitempty,omitzero"`
+	Name    string `json:"name"`
 
 	// NotedAt When it was last noted how far the receiver is.
 	NotedAt time.Time `json:"noted_at,omitempty,omitzero"`
-	Url     string    `json:"url"`
+
+	// SetAside The last 50 messages that the receiver refused while it took others.
+	SetAside []WebhookMessage `json:"set_aside,omitempty,omitzero"`
+	Url      string           `json:"url"`
 }
 
 // WebhookFault `unreachable`, `untrusted` (its certificate), or `status_` and what it answered.
@@ -7000,6 +7015,19 @@ type WebhookList struct {
 	Items []Webhook `json:"items"`
 }
 
+// WebhookMessage defines model for WebhookMessage.
+type WebhookMessage struct {
+	// AdjudicationId The record that it is about.
+	AdjudicationId string    `json:"adjudication_id"`
+	ChangedAt      time.Time `json:"changed_at"`
+
+	// Fault `unreachable`, `untrusted` (its certificate), or `status_` and what it answered.
+	Fault WebhookFault `json:"fault"`
+
+	// Id Its `webhook-id`.
+	Id string `json:"id"`
+}
+
 // WebhookTested defines model for WebhookTested.
 type WebhookTested struct {
 	// Fault `unreachable`, `untrusted` (its certificate), or `status_` and what it answered.
@@ -7009,8 +7037,10 @@ type WebhookTested struct {
 
 // WebhookWritten defines model for WebhookWritten.
 type WebhookWritten struct {
-	Index int64  `json:"index"`
-	Name  string `json:"name"`
+	// FormerSecretUntil Until when the replaced secret signs too. Absent if there was none, or while a member runs an older release.
+	FormerSecretUntil time.Time `json:"former_secret_until,omitempty,omitzero"`
+	Index             int64     `json:"index"`
+	Name              string    `json:"name"`
 
 	// Secret What the receiver verifies messages with. It is a credential.
 	Secret string `json:"secret"`
@@ -8648,6 +8678,12 @@ type ServerInterface interface {
 	// SetWebhook Have a system outside told of the second line's records
 	// (PUT /v1/webhooks/{webhook})
 	SetWebhook(ctx echo.Context, webhook WebhookName) error
+	// RotateWebhookSecret Draw another secret for a webhook
+	// (POST /v1/webhooks/{webhook}/secret)
+	RotateWebhookSecret(ctx echo.Context, webhook WebhookName) error
+	// ClearWebhook Give up the messages that were set aside
+	// (DELETE /v1/webhooks/{webhook}/set-aside)
+	ClearWebhook(ctx echo.Context, webhook WebhookName) error
 	// TestWebhook Send a message of type test
 	// (POST /v1/webhooks/{webhook}/test)
 	TestWebhook(ctx echo.Context, webhook WebhookName) error
@@ -12254,6 +12290,38 @@ func (w *ServerInterfaceWrapper) SetWebhook(ctx echo.Context) error {
 	return err
 }
 
+// RotateWebhookSecret converts echo context to params.
+func (w *ServerInterfaceWrapper) RotateWebhookSecret(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "webhook" -------------
+	var webhook WebhookName
+
+	err = runtime.BindStyledParameterWithOptions("simple", "webhook", ctx.Param("webhook"), &webhook, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter webhook: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.RotateWebhookSecret(ctx, webhook)
+	return err
+}
+
+// ClearWebhook converts echo context to params.
+func (w *ServerInterfaceWrapper) ClearWebhook(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "webhook" -------------
+	var webhook WebhookName
+
+	err = runtime.BindStyledParameterWithOptions("simple", "webhook", ctx.Param("webhook"), &webhook, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter webhook: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ClearWebhook(ctx, webhook)
+	return err
+}
+
 // TestWebhook converts echo context to params.
 func (w *ServerInterfaceWrapper) TestWebhook(ctx echo.Context) error {
 	var err error
@@ -12461,6 +12529,8 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/webhooks", wrapper.ListWebhooks, options.OperationMiddlewares["listWebhooks"]...)
 	router.DELETE(options.BaseURL+"/v1/webhooks/:webhook", wrapper.RemoveWebhook, options.OperationMiddlewares["removeWebhook"]...)
 	router.PUT(options.BaseURL+"/v1/webhooks/:webhook", wrapper.SetWebhook, options.OperationMiddlewares["setWebhook"]...)
+	router.POST(options.BaseURL+"/v1/webhooks/:webhook/secret", wrapper.RotateWebhookSecret, options.OperationMiddlewares["rotateWebhookSecret"]...)
+	router.DELETE(options.BaseURL+"/v1/webhooks/:webhook/set-aside", wrapper.ClearWebhook, options.OperationMiddlewares["clearWebhook"]...)
 	router.POST(options.BaseURL+"/v1/webhooks/:webhook/test", wrapper.TestWebhook, options.OperationMiddlewares["testWebhook"]...)
 
 }
@@ -15750,6 +15820,44 @@ func (response SetWebhook200JSONResponse) VisitSetWebhookResponse(w http.Respons
 	return err
 }
 
+type RotateWebhookSecretRequestObject struct {
+	Webhook WebhookName `json:"webhook"`
+}
+
+type RotateWebhookSecretResponseObject interface {
+	VisitRotateWebhookSecretResponse(w http.ResponseWriter) error
+}
+
+type RotateWebhookSecret200JSONResponse WebhookWritten
+
+func (response RotateWebhookSecret200JSONResponse) VisitRotateWebhookSecretResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ClearWebhookRequestObject struct {
+	Webhook WebhookName `json:"webhook"`
+}
+
+type ClearWebhookResponseObject interface {
+	VisitClearWebhookResponse(w http.ResponseWriter) error
+}
+
+type ClearWebhook204Response struct {
+}
+
+func (response ClearWebhook204Response) VisitClearWebhookResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
 type TestWebhookRequestObject struct {
 	Webhook WebhookName `json:"webhook"`
 }
@@ -16206,6 +16314,12 @@ type StrictServerInterface interface {
 	// SetWebhook Have a system outside told of the second line's records
 	// (PUT /v1/webhooks/{webhook})
 	SetWebhook(ctx context.Context, request SetWebhookRequestObject) (SetWebhookResponseObject, error)
+	// RotateWebhookSecret Draw another secret for a webhook
+	// (POST /v1/webhooks/{webhook}/secret)
+	RotateWebhookSecret(ctx context.Context, request RotateWebhookSecretRequestObject) (RotateWebhookSecretResponseObject, error)
+	// ClearWebhook Give up the messages that were set aside
+	// (DELETE /v1/webhooks/{webhook}/set-aside)
+	ClearWebhook(ctx context.Context, request ClearWebhookRequestObject) (ClearWebhookResponseObject, error)
 	// TestWebhook Send a message of type test
 	// (POST /v1/webhooks/{webhook}/test)
 	TestWebhook(ctx context.Context, request TestWebhookRequestObject) (TestWebhookResponseObject, error)
@@ -21595,6 +21709,56 @@ func (sh *strictHandler) SetWebhook(ctx echo.Context, webhook WebhookName) error
 		return err
 	} else if validResponse, ok := response.(SetWebhookResponseObject); ok {
 		return validResponse.VisitSetWebhookResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// RotateWebhookSecret operation middleware
+func (sh *strictHandler) RotateWebhookSecret(ctx echo.Context, webhook WebhookName) error {
+	var request RotateWebhookSecretRequestObject
+
+	request.Webhook = webhook
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.RotateWebhookSecret(ctx.Request().Context(), request.(RotateWebhookSecretRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "RotateWebhookSecret")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(RotateWebhookSecretResponseObject); ok {
+		return validResponse.VisitRotateWebhookSecretResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ClearWebhook operation middleware
+func (sh *strictHandler) ClearWebhook(ctx echo.Context, webhook WebhookName) error {
+	var request ClearWebhookRequestObject
+
+	request.Webhook = webhook
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ClearWebhook(ctx.Request().Context(), request.(ClearWebhookRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ClearWebhook")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ClearWebhookResponseObject); ok {
+		return validResponse.VisitClearWebhookResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

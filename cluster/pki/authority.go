@@ -47,9 +47,12 @@ func NewAuthority(clusterID string, now time.Time) (*Authority, error) {
 	if err != nil {
 		return nil, err
 	}
+	// Clients file and look up authorities by subject, so each authority of a cluster has its own. With a UUID the name
+	// stays within the 64 characters of RFC 5280.
+	name := fmt.Sprintf("Vigie cluster %s %08x", clusterID, uint32(serial.Uint64()))
 	tmpl := &x509.Certificate{
 		SerialNumber:          serial,
-		Subject:               pkix.Name{CommonName: "Vigie cluster " + clusterID},
+		Subject:               pkix.Name{CommonName: name},
 		URIs:                  []*url.URL{clusterURI(clusterID)},
 		NotBefore:             now.Add(-Backdate),
 		NotAfter:              now.Add(AuthorityLife),

@@ -228,3 +228,18 @@ func FuzzParseToken(f *testing.F) {
 		}
 	})
 }
+
+// TestAuthoritiesHaveTheirOwnSubjects: a tablet that has the old authority can tell the new one from it.
+func TestAuthoritiesHaveTheirOwnSubjects(t *testing.T) {
+	subjects := map[string]bool{}
+	for range 2 {
+		a, err := NewAuthority(testCluster, time.Unix(1e9, 0))
+		if err != nil {
+			t.Fatal(err)
+		}
+		subjects[a.Certificate().Subject.CommonName] = true
+	}
+	if len(subjects) != 2 {
+		t.Errorf("subjects: %v", subjects)
+	}
+}

@@ -3,10 +3,15 @@
 package e2e
 
 import (
+	"bytes"
 	"context"
+	"crypto/x509"
 	"encoding/json"
+	"encoding/pem"
 	"fmt"
+	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -123,6 +128,8 @@ func TestE2ERotateAuthority(t *testing.T) {
 	boss.ok("cluster", "rotate", "authority", "--reason", "a test")
 	await("members take the next authority", 3, step(client.DataKeysAuthorityStepReady))
 	hand()
+	st, _ := keys(0)
+	checkNewAuthorityAlone(t, bundle, st.Authority.NextCertificate)
 	boss.has(boss.ok("cluster", "rotate", "authority", "--finish", "--reason", "all clients have it"), "counts no more")
 	await("the old authority is still there", 3, step(client.DataKeysAuthorityStepSettled))
 	searches, writes := done()
@@ -155,4 +162,72 @@ func TestE2ERotateAuthority(t *testing.T) {
 	if searches, writes := done(); searches == 0 || writes == 0 {
 		t.Errorf("%d searches, %d writes", searches, writes)
 	}
+}
+
+// checkNewAuthorityAlone checks that the file beside a bundle, and the API's field, hold the bundle's second certificate and
+// nothing else, and that its subject is not the first one's.
+func checkNewAuthorityAlone(t *testing.T, bundle, field string) {
+	t.Helper()
+	first, rest := pem.Decode(readFile(t, bundle))
+	alone := readFile(t, strings.TrimSuffix(bundle, ".pem")+"-new.pem")
+	if !bytes.Equal(alone, rest) || field+"\n" != string(rest) {
+		t.Fatalf("the new certificate is\n%s\nthe file holds\n%s\nthe API says\n%s", rest, alone, field)
+	}
+	second, _ := pem.Decode(alone)
+	certs, err := x509.ParseCertificates(append(first.Bytes, second.Bytes...))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if name := certs[1].Subject.CommonName; name == certs[0].Subject.CommonName || len(name) > 64 {
+		t.Errorf("the new authority is called %q, the old one %q", name, certs[0].Subject.CommonName)
+	}
+}
+
+// TestE2ERotateAuthorityWithReleasedNodes: members that run the release which VIGIE_RELEASED names accept an authority with
+// another subject.
+func TestE2ERotateAuthorityWithReleasedNodes(t *testing.T) {
+	released := os.Getenv("VIGIE_RELEASED")
+	if released == "" {
+		loudSkip(t, "VIGIE_RELEASED does not name the binary of a release")
+	}
+	c, err := clustertest.Start(t.Context(), clustertest.Options{Binary: released, Dir: t.TempDir(), Nodes: 3})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	restart := func(i int) {
+		t.Helper()
+		if err := c.Stop(i); err != nil {
+			t.Fatal(err)
+		}
+		if err := c.Restart(t.Context(), i); err != nil {
+			t.Fatal(err)
+		}
+	}
+	c.Install(0, vigieBinary(t))
+	restart(0)
+	boss, bundle := newCLI(t, c), filepath.Join(t.TempDir(), "ca.pem")
+	await := func(step client.DataKeysAuthorityStep) (st client.DataKeys) {
+		t.Helper()
+		for i := c.Len() - 1; i >= 0; i-- {
+			until(t, 4*time.Minute, c.Name(i)+" at the step "+string(step), func() bool {
+				_, out, _ := boss.run(t.Context(), "", "cluster", "keys", "--json", "--server", c.URL(i))
+				return json.Unmarshal([]byte(out), &st) == nil && st.Authority.Step == step
+			})
+		}
+		return st
+	}
+	done := busy(t, c, 3, "mixed")
+	boss.ok("cluster", "rotate", "authority", "--reason", "a test", "--server", c.URL(0))
+	st := await(client.DataKeysAuthorityStepReady)
+	boss.ok("cluster", "keys", "--out", bundle, "--server", c.URL(1))
+	checkNewAuthorityAlone(t, bundle, st.Authority.NextCertificate)
+	if err := c.Trust(readFile(t, bundle)); err != nil {
+		t.Fatal(err)
+	}
+	boss.ok("cluster", "rotate", "authority", "--finish", "--reason", "all clients have it")
+	await(client.DataKeysAuthorityStepSettled)
+	done()
+	restart(1) // Its connections are made anew, under the new authority alone.
+	busy(t, c, 3, "after")()
 }

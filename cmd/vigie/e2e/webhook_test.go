@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -99,5 +100,109 @@ func testE2EWebhooks(t *testing.T, c *clustertest.Cluster) {
 		case <-time.After(patience):
 			t.Fatal("the room hears of nothing")
 		}
+	}
+}
+
+// pickyRoom is a receiver that always refuses the first message that it sees, and answers 410 while it is gone.
+type pickyRoom struct {
+	mu      sync.Mutex
+	refused string
+	gone    bool
+	// taken holds the ids of the other messages. header and body are those of the last one.
+	taken  map[string]bool
+	header http.Header
+	body   []byte
+}
+
+func (p *pickyRoom) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	switch id := r.Header.Get("webhook-id"); {
+	case p.gone:
+		w.WriteHeader(http.StatusGone)
+	case p.refused == "" || p.refused == id:
+		p.refused = id
+		w.WriteHeader(http.StatusUnprocessableEntity)
+	default:
+		p.taken[id], p.header = true, r.Header
+		p.body, _ = io.ReadAll(r.Body)
+	}
+}
+
+// check runs f while no message arrives.
+func (p *pickyRoom) check(f func() bool) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return f()
+}
+
+// TestE2EWebhookSetsAside: a refused message holds up no alert, and the other nodes show it after the leader has gone.
+// 410 disables the webhook until it is set again, and both secrets sign after a rotation.
+func TestE2EWebhookSetsAside(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 3})
+	h := &hitWorld{t, c, newAccount(t, c, "hook.moussa", "officer", 1), newAccount(t, c, "hook.binta", "supervisor", 1), nil}
+	boss := newAccount(t, c, "hook.awa", "administrator", 0)
+	picky := &pickyRoom{taken: map[string]bool{}}
+	room := httptest.NewTLSServer(picky)
+	defer room.Close()
+	file := filepath.Join(t.TempDir(), "room.pem")
+	writeFile(t, file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: room.Certificate().Raw}))
+	write := func(args ...string) (out client.WebhookWritten) {
+		t.Helper()
+		if err := json.Unmarshal([]byte(boss.ok(append([]string{"hit", "webhook", "--json"}, args...)...)), &out); err != nil {
+			t.Fatal(err)
+		}
+		return out
+	}
+	alert := func(name string) {
+		h.enrols(name, watchlist.ActionDiscreetCheck)
+		h.match(h.officer, name)
+	}
+	awaitTaken := func(n int) {
+		t.Helper()
+		until(t, patience, "a later alert", func() bool { return picky.check(func() bool { return len(picky.taken) == n }) })
+	}
+	old := write("set", "room", room.URL, "--certificates", file)
+	alert("Ndeye Xoomuurtoo")
+	alert("Birame Zaqqalwun")
+	awaitTaken(1)
+	picky.check(func() bool { picky.gone = true; return true })
+	alert("Fatou Wexxiloppe")
+
+	leader, err := c.Leader(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	boss.env["VIGIE_SERVER"] = c.URL((leader + 1) % c.Len())
+	list := func() string { return boss.ok("hit", "webhook", "list") }
+	until(t, 2*patience, "the webhook is disabled", func() bool { return strings.Contains(list(), "DISABLED") })
+	if err := c.Stop(leader); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := c.Leader(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	picky.check(func() bool {
+		picky.gone = false
+		boss.has(list(), "DISABLED", "SET ASIDE", picky.refused, "status_422")
+		return true
+	})
+
+	fresh := write("rotate", "room")
+	awaitTaken(2)
+	for _, secret := range []string{old.Secret, fresh.Secret} {
+		verifier, err := standardwebhooks.NewWebhook(secret)
+		if err != nil || !picky.check(func() bool { return verifier.Verify(picky.body, picky.header) == nil }) {
+			t.Errorf("a secret does not verify during the rotation: %v", err)
+		}
+	}
+	if !old.FormerSecretUntil.IsZero() || fresh.FormerSecretUntil.IsZero() {
+		t.Errorf("the old secret signs until %v, then %v", old.FormerSecretUntil, fresh.FormerSecretUntil)
+	}
+	boss.ok("hit", "webhook", "clear", "room")
+	if out := list(); strings.Contains(out, "SET ASIDE") || strings.Contains(out, "DISABLED") {
+		t.Errorf("after the clearing:\n%s", out)
 	}
 }

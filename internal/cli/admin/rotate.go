@@ -5,6 +5,8 @@ import (
 	"encoding/pem"
 	"io"
 	"os"
+	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -19,7 +21,9 @@ func keysCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "keys", Short: "Show how the keys of the asked node and the cluster's authority stand", Args: cli.NoArgs,
 		Long: `Says which keys are being replaced, how far that is and who holds it up. --out writes the
-certificates that clients need to know the nodes by: two while the authority is replaced.`,
+certificates that clients need to know the nodes by: two while the authority is replaced.
+The new one is then also written alone, as FILE-new.pem for FILE.pem. Install that file on
+tablets, because Android takes only the first certificate of a file.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			st, err := cli.Answer[client.DataKeys](env.Client().GetDataKeys(cmd.Context()))
 			if err != nil {
@@ -29,7 +33,7 @@ certificates that clients need to know the nodes by: two while the authority is 
 				return err
 			}
 			if out != "" {
-				if err := os.WriteFile(out, []byte(st.Authority.Certificates+"\n"), 0o644); err != nil {
+				if err := writeCertificates(env, out, st.Authority.Certificates); err != nil {
 					return err
 				}
 			}
@@ -38,6 +42,26 @@ certificates that clients need to know the nodes by: two while the authority is 
 	}
 	cmd.Flags().StringVar(&out, "out", "", "file for the authority's certificates (PEM)")
 	return cmd
+}
+
+// writeCertificates writes the authorities' certificates to path and, during a rotation, the new one alone beside it.
+// It takes that one from the bundle, which a node of an older release sends too.
+func writeCertificates(env *cli.Env, path, bundle string) error {
+	if err := os.WriteFile(path, []byte(bundle+"\n"), 0o644); err != nil {
+		return err
+	}
+	_, rest := pem.Decode([]byte(bundle))
+	next, _ := pem.Decode(rest)
+	if info, err := os.Lstat(path); next == nil || err != nil || !info.Mode().IsRegular() { // Nothing goes beside /dev/stdout.
+		return err
+	}
+	ext := filepath.Ext(path)
+	alone := strings.TrimSuffix(path, ext) + "-new" + ext
+	if err := os.WriteFile(alone, pem.EncodeToMemory(next), 0o644); err != nil {
+		return err
+	}
+	env.Note("%s holds both certificates; %s holds the new one alone, for tablets, which take only the first of a file", path, alone)
+	return nil
 }
 
 func writeKeys(w io.Writer, st *client.DataKeys) {
@@ -98,9 +122,10 @@ it; one that is gone for good has to be removed first.
 
 authority: the certificate authority of the whole cluster, in three steps. Members accept
 the next one, then take certificates of it, both by themselves. Clients of the API need its
-certificate too: 'vigie cluster keys --out ca.pem'. Then --finish ends the old one. Who is
-away holds up each step, unless you decide with --without NODE not to wait: that node finds
-the new authority by itself when it is back.
+certificate too: 'vigie cluster keys --out ca.pem' writes both, and the new one alone as
+ca-new.pem, for tablets. Then --finish ends the old one. Who is away holds up each step,
+unless you decide with --without NODE not to wait: that node finds the new authority by
+itself when it is back.
 
 'vigie cluster keys' says how far it is.`
 

@@ -18,15 +18,16 @@ func hitWebhookCmd(env *cli.Env) *cobra.Command {
 told within seconds when a record of the second line opens or changes, a discreet alert
 among them. A message holds the record's id, how it stands and the post, and no name, face
 or entry: whoever may read the record opens it here.`,
-		webhookSetCmd(env), webhookListCmd(env), webhookTestCmd(env), webhookRemoveCmd(env))
+		webhookSetCmd(env), webhookListCmd(env), webhookTestCmd(env), webhookRotateCmd(env), webhookClearCmd(env), webhookRemoveCmd(env))
 }
 
 func webhookSetCmd(env *cli.Env) *cobra.Command {
 	file := ""
 	cmd := &cobra.Command{
 		Use: "set NAME URL", Short: "Tell a system, or change where and by what secret",
-		Args:    cli.ExactArgs(2, "a name of small letters, and an https address"),
-		Long:    "Prints the secret that the receiver verifies messages with, once. Setting a webhook again\ndraws another one.",
+		Args: cli.ExactArgs(2, "a name of small letters, and an https address"),
+		Long: "Prints the secret that the receiver verifies messages with, once. Setting a webhook again\n" +
+			"draws another one, as 'rotate' does, and enables a webhook that an answer of 410 disabled.",
 		Example: "  vigie hit webhook set command-room https://alerts.example/vigie",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := client.WebhookInput{Url: args[1]}
@@ -43,13 +44,71 @@ func webhookSetCmd(env *cli.Env) *cobra.Command {
 			}
 			return env.Emit(out, func(w io.Writer) {
 				cli.Row(w, out.Name, "is told from now on; try it: 'vigie hit webhook test "+out.Name+"'")
-				cli.Row(w, "secret", out.Secret)
+				writeWebhookSecret(w, out)
 			})
 		},
 	}
 	cmd.Flags().StringVar(&file, "certificates", "",
 		"PEM `FILE` that the receiver's certificate must rest on; without it those that the nodes' machines trust")
 	return cmd
+}
+
+func writeWebhookSecret(w io.Writer, out *client.WebhookWritten) {
+	cli.Row(w, "secret", out.Secret)
+	if !out.FormerSecretUntil.IsZero() {
+		cli.Row(w, "old secret", "signs too until "+cli.FormatTime(out.FormerSecretUntil))
+	}
+}
+
+func webhookRotateCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "rotate NAME", Short: "Draw another secret", Args: cli.ExactArgs(1, "the name of a webhook"),
+		Long: "Prints the new secret, once. For 24 hours messages are signed with the old one too, so\n" +
+			"the receiver can change over at any time in between.",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			out, err := cli.Answer[client.WebhookWritten](env.Client().RotateWebhookSecret(cmd.Context(), args[0]))
+			if err != nil {
+				return err
+			}
+			if out.FormerSecretUntil.IsZero() {
+				env.Note("warning: the old secret may have ended at once, as it does while a member runs an older release")
+			}
+			return env.Emit(out, func(w io.Writer) { writeWebhookSecret(w, out) })
+		},
+	}
+}
+
+func webhookClearCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "clear NAME", Short: "Give up the messages that were set aside", Args: cli.ExactArgs(1, "the name of a webhook"),
+		Long: "A message that the receiver refuses while it takes later ones is set aside, and tried\n" +
+			"again now and then. 'list' names its record. Clear it once the receiver's people know of\n" +
+			"that record: it is not tried again, and the warning ends.",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := cli.Check(env.Client().ClearWebhook(cmd.Context(), args[0])); err != nil {
+				return err
+			}
+			return env.Say("Nothing is set aside for %s any more.", args[0])
+		},
+	}
+}
+
+// writeWebhookTrouble says what a receiver has not got, and what to do about it.
+func writeWebhookTrouble(w io.Writer, x *client.Webhook) {
+	if x.Disabled {
+		fmt.Fprintf(w, "\n%s is DISABLED: its receiver answered 410 Gone. 'vigie hit webhook set' goes on where it was.\n", x.Name)
+	}
+	if len(x.SetAside)+x.GivenUp == 0 {
+		return
+	}
+	fmt.Fprintf(w, "\nSET ASIDE for %s, until the receiver takes them or 'vigie hit webhook clear %[1]s' gives them up:\n", x.Name)
+	cli.Row(w, "RECORD", "CHANGED", "FAULT", "WEBHOOK-ID")
+	for _, m := range x.SetAside {
+		cli.Row(w, m.AdjudicationId, cli.FormatTime(m.ChangedAt), m.Fault, m.Id)
+	}
+	if x.GivenUp > 0 {
+		fmt.Fprintf(w, "%d earlier ones are not tried any more.\n", x.GivenUp)
+	}
 }
 
 func webhookListCmd(env *cli.Env) *cobra.Command {
@@ -64,6 +123,9 @@ func webhookListCmd(env *cli.Env) *cobra.Command {
 				cli.Row(w, "WEBHOOK", "SINCE", "FAULT", "ADDRESS")
 				for _, x := range list.Items {
 					cli.Row(w, x.Name, cli.FormatTime(x.At), cli.Dash(x.Fault), x.Url)
+				}
+				for i := range list.Items {
+					writeWebhookTrouble(w, &list.Items[i])
 				}
 			})
 		},

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../../api'
+  import { moment } from '../../words.svelte'
   import { once } from '../once.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
@@ -16,6 +17,8 @@
   const sending = new Sending()
   let adding = $state(false)
   let removing = $state('')
+  let rotating = $state('')
+  let clearing = $state('')
   let trying = $state('')
   let tried = $state.raw<(Schemas['WebhookTested'] & { name: string }) | null>(null)
   let name = $state('')
@@ -39,6 +42,23 @@
     if (got) void hooks.look()
     return !!got
   }
+  async function rotate() {
+    const params = { path: { webhook: rotating } }
+    const got = await sending.run(params, (_, signal) => answer(api.POST('/v1/webhooks/{webhook}/secret', { params, signal })))
+    if (!got) return false
+    once.webhook = got.secret
+    void hooks.look()
+    return true
+  }
+  async function clear() {
+    const params = { path: { webhook: clearing } }
+    const got = await sending.run(
+      params,
+      async (_, signal) => (await answer(api.DELETE('/v1/webhooks/{webhook}/set-aside', { params, signal }))) ?? true,
+    )
+    if (got) void hooks.look()
+    return !!got
+  }
   async function test(webhook: string) {
     trying = webhook
     tried = null
@@ -59,14 +79,37 @@
       {#snippet row(w)}
         <th scope="row">{w.name}</th>
         <td><bdi class="id">{w.url}</bdi></td>
-        <td>{day(w.at)}</td>
-        <td>{w.fault || '–'}</td>
+        <td>
+          {day(w.at)}
+          {#if w.former_secret_until}<br />{t('webhook.former', { until: moment(w.former_secret_until) })}{/if}
+        </td>
+        <td>{w.disabled ? t('webhook.disabled') : w.fault || '–'}</td>
         <td class="act">
           <button type="button" class="quiet" aria-label={t('webhook.test.of', { name: w.name })} aria-disabled={!!trying} onclick={() => trying || test(w.name)}>{t('webhook.test')}</button>
+          <button type="button" class="quiet" aria-label={t('webhook.rotate.of', { name: w.name })} onclick={() => (rotating = w.name)}>
+            {t('webhook.rotate')}
+          </button>
           <button type="button" class="quiet" aria-label={t('webhook.remove.of', { name: w.name })} onclick={() => (removing = w.name)}>{t('webhook.remove')}</button>
         </td>
       {/snippet}
     </Table>
+    {#each l.items.filter((w) => w.set_aside?.length || w.given_up) as w (w.name)}
+      {@const label = t('webhook.aside.of', { name: w.name })}
+      {@const heads = [t('webhook.record'), t('webhook.changed'), t('webhook.fault')]}
+      <header class="top">
+        <h3>{label}</h3>
+        <button type="button" onclick={() => (clearing = w.name)}>{t('webhook.clear')}</button>
+      </header>
+      <p>{t('webhook.aside.help')}</p>
+      <Table {label} {heads} rows={w.set_aside ?? []} key={(m) => m.id} none="">
+        {#snippet row(m)}
+          <th scope="row"><bdi class="id">{m.adjudication_id}</bdi></th>
+          <td>{moment(m.changed_at)}</td>
+          <td>{m.fault}</td>
+        {/snippet}
+      </Table>
+      {#if w.given_up}<p>{t('webhook.givenup', { n: w.given_up })}</p>{/if}
+    {/each}
   {/snippet}
 </Shown>
 <p role="status">{#if tried}{tried.taken ? t('webhook.taken', { name: tried.name }) : t('webhook.refused', { name: tried.name, fault: tried.fault ?? '' })}{/if}</p>
@@ -78,6 +121,14 @@
   </Ask>
 {:else if removing}
   <Ask title={t('webhook.remove.of', { name: removing })} go={t('webhook.remove')} {sending} submit={remove} close={() => (removing = '')}><p>{t('webhook.remove.help')}</p></Ask>
+{:else if rotating}
+  <Ask title={t('webhook.rotate.of', { name: rotating })} go={t('webhook.rotate')} {sending} submit={rotate} close={() => (rotating = '')}>
+    <p>{t('webhook.rotate.help')}</p>
+  </Ask>
+{:else if clearing}
+  <Ask title={t('webhook.aside.of', { name: clearing })} go={t('webhook.clear')} {sending} submit={clear} close={() => (clearing = '')}>
+    <p>{t('webhook.clear.help')}</p>
+  </Ask>
 {:else if once.webhook}
   <Secret title={t('webhook.secret')} help={t('webhook.secret.help')} secret={once.webhook} close={() => (once.webhook = '')} />
 {/if}

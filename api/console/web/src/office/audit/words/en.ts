@@ -108,6 +108,8 @@ const en: Words = {
   'operation.addIncidentStep': 'Incident updated',
   'operation.setWebhook': 'Notifications to an external system set up',
   'operation.removeWebhook': 'Notifications to an external system stopped',
+  'operation.rotateWebhookSecret': 'Secret of an external system replaced',
+  'operation.clearWebhook': 'Messages refused by an external system given up',
   'operation.testWebhook': 'Test message sent to an external system',
   'operation.listCanaries': 'Decoy entries viewed',
   'operation.decideAlertOverride': 'Decision on a name-only alert',

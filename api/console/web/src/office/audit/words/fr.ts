@@ -108,6 +108,8 @@ const fr = {
   'operation.addIncidentStep': 'Suite donnée à un incident',
   'operation.setWebhook': 'Un système extérieur sera prévenu',
   'operation.removeWebhook': 'Un système extérieur n’est plus prévenu',
+  'operation.rotateWebhookSecret': 'Secret d’un système extérieur remplacé',
+  'operation.clearWebhook': 'Messages refusés par un système extérieur abandonnés',
   'operation.testWebhook': 'Message d’essai à un système extérieur',
   'operation.listCanaries': 'Lecture des fiches leurres',
   'operation.decideAlertOverride': 'Décision sur l’alerte au nom seul',

@@ -108,6 +108,8 @@ const pt: Words = {
   'operation.addIncidentStep': 'Seguimento de um incidente',
   'operation.setWebhook': 'Notificações a um sistema externo configuradas',
   'operation.removeWebhook': 'Notificações a um sistema externo terminadas',
+  'operation.rotateWebhookSecret': 'Segredo de um sistema externo substituído',
+  'operation.clearWebhook': 'Desistência de mensagens recusadas por um sistema externo',
   'operation.testWebhook': 'Mensagem de teste enviada a um sistema externo',
   'operation.listCanaries': 'Consulta das fichas isco',
   'operation.decideAlertOverride': 'Decisão sobre o alerta só pelo nome',
