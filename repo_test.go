@@ -89,7 +89,7 @@ var bannedCalls = []struct {
 	why     string
 }{
 	{[]string{"cluster/feed", "cluster/fsm", "matcher/score", "watchlist"}, nil, "time", []string{"Now", "Since", "Until"}, "the clock would differ between nodes"},
-	{[]string{""}, []string{"cmd", "benchmarks/cmd"}, "os", []string{"Exit"}, "only main may end the process"},
+	{[]string{""}, []string{"cmd", "benchmarks/cmd", "models/cmd"}, "os", []string{"Exit"}, "only main may end the process"},
 	{[]string{""}, []string{"cmd", "benchmarks/cmd"}, "fmt", []string{"Print", "Printf", "Println"}, "libraries don't talk to the terminal"},
 }
 

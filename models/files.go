@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -73,10 +74,23 @@ func verifyFile(f File, path string) *Problem {
 	return nil
 }
 
+// ShareDir returns the folder of the data that is installed with this program: PREFIX/share/vigie for PREFIX/bin/vigie,
+// after symbolic links are followed. If the program's path is unknown, the prefix is /usr.
+func ShareDir() string {
+	exe, err := os.Executable()
+	if err == nil {
+		exe, err = filepath.EvalSymlinks(exe)
+	}
+	if err != nil {
+		return "/usr/share/vigie"
+	}
+	return filepath.Join(filepath.Dir(exe), "..", "share", "vigie")
+}
+
 // FindDir gives the models directory: configured when it isn't empty, else
-// $VIGIE_MODELS, else the first of ./var/models, /var/lib/vigie/models and
-// /usr/share/vigie/models that holds a file of the manifest. A directory that
-// was named must exist; the contents are left to Verify.
+// $VIGIE_MODELS, else the first of ./var/models, /var/lib/vigie/models, models
+// in ShareDir and /usr/share/vigie/models that holds a file of the manifest. A
+// directory that was named must exist; the contents are left to Verify.
 func FindDir(configured string) (string, error) {
 	for _, named := range []struct{ from, dir string }{
 		{"the configuration", configured}, {"$" + EnvDir, os.Getenv(EnvDir)},
@@ -89,7 +103,9 @@ func FindDir(configured string) (string, error) {
 		}
 		return named.dir, nil
 	}
-	places := []string{filepath.Join("var", "models"), "/var/lib/vigie/models", "/usr/share/vigie/models"}
+	places := slices.Compact([]string{
+		filepath.Join("var", "models"), "/var/lib/vigie/models", filepath.Join(ShareDir(), "models"), "/usr/share/vigie/models",
+	})
 	for _, dir := range places {
 		for _, f := range Manifest() {
 			if _, err := os.Stat(filepath.Join(dir, f.Name)); err == nil {

@@ -126,7 +126,7 @@ type Faces struct {
 	// match as before.
 	Engine string `yaml:"engine"`
 	// ModelsDir holds the three dlib files; default "": $VIGIE_MODELS,
-	// ./var/models, /var/lib/vigie/models, /usr/share/vigie/models, in turn.
+	// ./var/models, /var/lib/vigie/models, ../share/vigie/models from the program, /usr/share/vigie/models, in turn.
 	ModelsDir string `yaml:"models_dir"`
 	// Workers is the number of photos encoded at once, 0 (default) for one per
 	// core, at most 64. Each takes about 150 MB.

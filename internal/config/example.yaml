@@ -97,7 +97,8 @@ sign_in:
     # Asked for beside openid.
     scopes: [profile]
     # The claims of the ID token that say who somebody is, with dots for one within
-    # another (realm_access.roles). Post and authority may be empty: none.
+    # another. Keycloak's realm_access.roles is there only if its "realm roles" mapper
+    # has "Add to ID token" on. Post and authority may be empty: none.
     login_claim: preferred_username
     role_claim: roles
     post_claim: ""
@@ -129,7 +130,8 @@ faces:
   # everything else works.
   engine: "on"
   # Folder of the dlib models. Empty: $VIGIE_MODELS, ./var/models,
-  # /var/lib/vigie/models, /usr/share/vigie/models, in turn.
+  # /var/lib/vigie/models, ../share/vigie/models from the program,
+  # /usr/share/vigie/models, in turn.
   models_dir: ""
   # Photos encoded at once; 0: one per core. Each takes about 150 MB,
   # and up to 160 MB more while it decodes a large photo.

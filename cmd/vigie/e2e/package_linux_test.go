@@ -28,7 +28,11 @@ func TestServiceStaysEnabled(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for name, text := range map[string]string{"systemctl": systemctlStandIn, "adduser": "#!/bin/sh\n", "install": "#!/bin/sh\n"} {
+	const idle = "#!/bin/sh\n"
+	standIns := map[string]string{
+		"systemctl": systemctlStandIn, "adduser": idle, "install": idle, "deb-systemd-helper": idle, "deb-systemd-invoke": idle,
+	}
+	for name, text := range standIns {
 		if err := os.WriteFile(filepath.Join(bin, name), []byte(text), 0o700); err != nil { //nolint:gosec // it is run
 			t.Fatal(err)
 		}

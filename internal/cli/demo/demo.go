@@ -23,6 +23,7 @@ import (
 	"vigie/internal/hint"
 	"vigie/internal/importer"
 	"vigie/internal/specimen"
+	"vigie/models"
 )
 
 // demoEntries is the size of the demonstration list, without the portraits.
@@ -45,8 +46,8 @@ two answer and accept writes, prints addresses and credentials, and waits for Ct
 
 NOT FOR REAL DATA: the credentials are on the screen and everything is thrown away at
 the end, unless --data keeps it. With --json the story goes to standard error, and the
-outcome to standard output. Portraits come from var/demo-faces (` + "`make demo-faces`" + `)
-or from --faces: a folder per person, of which the first photo is enrolled and the
+outcome to standard output. Portraits are installed with the program, or come
+from --faces: a folder per person, of which the first photo is enrolled and the
 second, if there is one, is the probe.`,
 		Example: "  vigie demo\n  vigie demo --once\n  vigie demo --faces ~/portraits --data /tmp/vigie-demo",
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -290,11 +291,14 @@ func (d *demo) findPortraits() error {
 	folder := d.flags.faces
 	if folder == "" {
 		folder = filepath.Join("var", "demo-faces")
+		if _, err := os.Stat(folder); err != nil { // This is not a checkout.
+			folder = filepath.Join(models.ShareDir(), "demo-faces")
+		}
 	}
 	d.portraits, err = readPortraits(folder, d.flags.faces != "")
 	if err != nil {
 		return hint.Wrap(fmt.Errorf("no portraits: %w", err),
-			"`make demo-faces` installs some into var/demo-faces; or give your own: --faces DIR, one folder per person.")
+			"`make install` installs some, and `make demo-faces` does for a checkout; or give your own: --faces DIR, one folder per person.")
 	}
 	return nil
 }
