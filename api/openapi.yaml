@@ -6046,7 +6046,7 @@ components:
             waits_for: {type: array, description: 'Members that have not done what the step asks.', items: {type: string}}
             absent: {type: array, description: 'Members that somebody has decided not to wait for.', items: {type: string}}
             certificates: {type: string, description: 'PEM: the authority in force, then the next one. Clients need all of them.'}
-            next_certificate: {type: string, description: 'PEM: the next authority alone, while there is one. For clients that install only the first certificate of a file, as Android does.'}
+        next_authority: {type: string, description: 'PEM: the next authority alone, while there is one. For clients that install only the first certificate of a file, as Android does.'}
     KeyRotation:
       type: object
       additionalProperties: false
@@ -6793,7 +6793,7 @@ components:
         noted_at: {type: string, format: date-time, description: 'When it was last noted how far the receiver is.'}
         fault: {$ref: '#/components/schemas/WebhookFault'}
         disabled: {type: boolean, description: 'The receiver has answered 410, and gets nothing until the webhook is set again.'}
-        set_aside: {type: array, description: 'The last 50 messages that the receiver refused while it took others.', items: {$ref: '#/components/schemas/WebhookMessage'}}
+        set_aside: {type: array, x-go-type-skip-optional-pointer: false, description: 'The last 50 messages that the receiver refused while it took others.', items: {$ref: '#/components/schemas/WebhookMessage'}}
         given_up: {type: integer, description: 'Earlier refused messages, which are neither listed nor tried any more.'}
         former_secret_until: {type: string, format: date-time, description: 'Until when the secret before the present one signs too.'}
     WebhookMessage:

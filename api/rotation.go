@@ -117,7 +117,7 @@ func (s *service) dataKeys() (out gen.DataKeys, err error) {
 	}
 	a.Certificates = strings.TrimSpace(text.String())
 	if len(st.Authorities) > 1 {
-		a.NextCertificate = strings.TrimSpace(string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: st.Authorities[1].Raw})))
+		out.NextAuthority = strings.TrimSpace(string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: st.Authorities[1].Raw})))
 	}
 	return out, nil
 }

@@ -21,10 +21,10 @@ func (s *service) ListWebhooks(ctx context.Context, req gen.ListWebhooksRequestO
 	return gen.ListWebhooks200JSONResponse{Items: list(all, func(w watchlist.Webhook) gen.Webhook {
 		out := gen.Webhook{Name: w.Name, Url: w.URL, By: w.By, At: millis(w.At), Fault: w.Fault, Disabled: w.Disabled(), GivenUp: w.GivenUp}
 		out.FormerSecretUntil = formerSecretUntil(&w)
-		for _, m := range w.SetAside {
-			out.SetAside = append(out.SetAside, gen.WebhookMessage{
-				Id: m.ID(), AdjudicationId: string(m.Record), ChangedAt: millis(m.ChangedAt), Fault: m.Fault,
-			})
+		if len(w.SetAside) > 0 {
+			out.SetAside = new(list(w.SetAside, func(m watchlist.WebhookMessage) gen.WebhookMessage {
+				return gen.WebhookMessage{Id: m.ID(), AdjudicationId: string(m.Record), ChangedAt: millis(m.ChangedAt), Fault: m.Fault}
+			}))
 		}
 		if w.TakenAt > 0 {
 			out.NotedAt = millis(w.TakenAt)

@@ -3038,9 +3038,6 @@ type DataKeys struct {
 		// Certificates PEM: the authority in force, then the next one. Clients need all of them.
 		Certificates string `json:"certificates"`
 
-		// NextCertificate PEM: the next authority alone, while there is one. For clients that install only the first certificate of a file, as Android does.
-		NextCertificate string `json:"next_certificate,omitempty,omitzero"`
-
 		// Step `settled`: there is one. Otherwise another takes its place: members begin to accept it (`accepting`), take certificates of it (`certifying`), and all have done so (`ready`).
 		Step DataKeysAuthorityStep `json:"step"`
 
@@ -3054,7 +3051,10 @@ type DataKeys struct {
 		// WaitsFor Members that still need the earlier one, or do not answer.
 		WaitsFor []string `json:"waits_for"`
 	} `json:"cluster"`
-	Node struct {
+
+	// NextAuthority PEM: the next authority alone, while there is one. For clients that install only the first certificate of a file, as Android does.
+	NextAuthority string `json:"next_authority,omitempty,omitzero"`
+	Node          struct {
 		// Done How many values, photos and files were looked at.
 		Done int `json:"done"`
 
@@ -6993,8 +6993,8 @@ type Webhook struct {
 	NotedAt time.Time `json:"noted_at,omitempty,omitzero"`
 
 	// SetAside The last 50 messages that the receiver refused while it took others.
-	SetAside []WebhookMessage `json:"set_aside,omitempty,omitzero"`
-	Url      string           `json:"url"`
+	SetAside *[]WebhookMessage `json:"set_aside,omitempty"`
+	Url      string            `json:"url"`
 }
 
 // WebhookFault `unreachable`, `untrusted` (its certificate), or `status_` and what it answered.

@@ -64,7 +64,7 @@ func (s *step) webhookClear(name string) (command.Result, error) {
 
 // updateSetAside applies a report to a webhook's list of refused messages. A message that the webhook's position has
 // passed was reported before, and may have been cleared since.
-func updateSetAside(w *watchlist.Webhook, x *command.WebhookTaken) {
+func updateSetAside(w *watchlist.Webhook, x *command.WebhookRefusals) {
 	for _, m := range x.SetAside {
 		if m.Index > w.Index || m.Index == w.Index && m.Place > w.Place {
 			w.SetAside = append(w.SetAside, m)
@@ -99,7 +99,9 @@ func (s *step) webhooksTaken(list []command.WebhookTaken) (command.Result, error
 		if !found || x.Index < w.Index || x.Index == w.Index && x.Place < w.Place {
 			continue
 		}
-		updateSetAside(&w, &x)
+		if x.Refusals != nil {
+			updateSetAside(&w, x.Refusals)
+		}
 		w.FormerSecrets = s.dropEndedSecrets(w.FormerSecrets)
 		w.Index, w.Place, w.TakenAt, w.Fault = x.Index, x.Place, s.now, x.Fault
 		if err := s.tx.PutWebhook(w); err != nil {

@@ -76,11 +76,13 @@ func TestWebhookKeepsFormerSecretsAndRefusedMessages(t *testing.T) {
 	}
 	o.want(command.OK, command.ReaderPut{Version: command.WebhooksReader})
 
-	report := command.WebhookTaken{Name: "room", Index: 1000}
+	report := &command.WebhookRefusals{}
 	for i := range uint64(watchlist.MaxSetAside + 2) {
 		report.SetAside = append(report.SetAside, watchlist.WebhookMessage{Record: "SEN-x", Index: 100 + i, Fault: "status_400"})
 	}
-	taken := func() { o.want(command.OK, command.WebhooksTaken{Webhooks: []command.WebhookTaken{report}}) }
+	taken := func() {
+		o.want(command.OK, command.WebhooksTaken{Webhooks: []command.WebhookTaken{{Name: "room", Index: 1000, Refusals: report}}})
+	}
 	taken()
 	report.Settled = report.SetAside[2:3]
 	taken() // The leader has not learnt that its first report arrived.

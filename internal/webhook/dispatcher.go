@@ -173,10 +173,13 @@ func (t *Dispatcher) proposeProgress(ctx context.Context, limit int) error {
 		return err
 	}
 	for _, x := range c.Webhooks {
-		t.followers[x.Name].queue.progress.forget(x)
-		if len(x.SetAside) > 0 {
+		if x.Refusals == nil {
+			continue
+		}
+		t.followers[x.Name].queue.progress.forget(x.Refusals)
+		if len(x.Refusals.SetAside) > 0 {
 			t.log.Warn("a webhook's receiver refuses some messages; 'vigie hit webhook list' names them", "event", "webhook",
-				"webhook", x.Name, "set_aside", len(x.SetAside))
+				"webhook", x.Name, "set_aside", len(x.Refusals.SetAside))
 		}
 	}
 	return nil

@@ -99,17 +99,20 @@ func (p *progress) report(limit int) command.WebhookTaken {
 	if len(refused) > limit {
 		from, refused = placeBefore(refused[limit]), refused[:limit]
 	}
-	x := command.WebhookTaken{Name: p.name, Index: from.Index, Place: from.Place, Fault: p.fault, SetAside: slices.Clone(refused)}
+	r := &command.WebhookRefusals{SetAside: slices.Clone(refused)}
 	for _, m := range p.settled {
-		if len(x.Settled) < limit && isBefore(placeBefore(m), from) {
-			x.Settled = append(x.Settled, m)
+		if len(r.Settled) < limit && isBefore(placeBefore(m), from) {
+			r.Settled = append(r.Settled, m)
 		}
 	}
-	return x
+	if len(r.SetAside)+len(r.Settled) == 0 {
+		r = nil
+	}
+	return command.WebhookTaken{Name: p.name, Index: from.Index, Place: from.Place, Fault: p.fault, Refusals: r}
 }
 
 // forget drops the changes that the cluster has learnt from a report.
-func (p *progress) forget(x command.WebhookTaken) {
+func (p *progress) forget(x *command.WebhookRefusals) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	isSettled := func(m watchlist.WebhookMessage) bool { return slices.Contains(x.Settled, m) }

@@ -1,6 +1,7 @@
 package webhook
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // bench runs a queue against a scripted receiver, on a clock of its own. Change n has the index n.
@@ -168,10 +170,11 @@ func TestReportNeverSkipsARefusedMessage(t *testing.T) {
 		index          uint64
 	}{{0, 0, 1}, {1, 1, 3}, {1, 1, 5}, {1, 0, 5}} {
 		x := p.report(step.limit)
-		if x.Index != step.index || len(x.SetAside) != step.refused {
+		refusals := cmp.Or(x.Refusals, &command.WebhookRefusals{})
+		if x.Index != step.index || len(refusals.SetAside) != step.refused {
 			t.Errorf("report %d: %+v", i, x)
 		}
-		p.forget(x)
+		p.forget(refusals)
 	}
 	b.want([]uint64{1, 3, 5}, 2, 4)
 }

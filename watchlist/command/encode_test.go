@@ -120,7 +120,7 @@ func samples() map[string]command.Envelope {
 	bodies["webhooks_taken"] = command.WebhooksTaken{Webhooks: []command.WebhookTaken{{Name: hook.Name, Index: 8, Place: 9, Fault: "refused"}}}
 	aside := []watchlist.WebhookMessage{{Record: "SEN-x", Index: 7, Place: 1, ChangedAt: 2, Fault: "status_400"}}
 	bodies["webhooks_taken_aside"] = command.WebhooksTaken{
-		Webhooks: []command.WebhookTaken{{Name: hook.Name, Index: 8, SetAside: aside, Settled: aside}},
+		Webhooks: []command.WebhookTaken{{Name: hook.Name, Index: 8, Refusals: &command.WebhookRefusals{SetAside: aside, Settled: aside}}},
 	}
 	bodies["webhook_clear"] = command.WebhookClear{Name: hook.Name}
 	bodies["rules_propose"] = command.RulesPropose{Rules: watchlist.SearchRules{TargetFPIR: 0.02, MinorsFPIR: 0.001}, Reason: "few lanes"}

@@ -31,10 +31,16 @@ type WebhookTaken struct {
 	Index uint64 `cbor:"2,keyasint"`
 	Place uint32 `cbor:"3,keyasint,omitempty"`
 	Fault string `cbor:"4,keyasint,omitempty"`
-	// SetAside lists the messages up to Index and Place that were newly set aside. Settled lists those that were set aside
-	// and need no more sending, because the receiver has taken them after all or their record has changed again.
-	SetAside []watchlist.WebhookMessage `cbor:"5,keyasint,omitempty"`
-	Settled  []watchlist.WebhookMessage `cbor:"6,keyasint,omitempty"`
+	// Refusals is nil if the list of refused messages does not change.
+	Refusals *WebhookRefusals `cbor:"5,keyasint,omitempty"`
+}
+
+// WebhookRefusals changes the list of the messages that a receiver has refused.
+type WebhookRefusals struct {
+	// SetAside lists the messages that were newly set aside. Settled lists those that need no more sending, because the
+	// receiver has taken them after all or their record has changed again.
+	SetAside []watchlist.WebhookMessage `cbor:"1,keyasint,omitempty"`
+	Settled  []watchlist.WebhookMessage `cbor:"2,keyasint,omitempty"`
 }
 
 // WebhookClear gives up the messages that were set aside for a receiver. The actor must be the account of an
@@ -48,5 +54,5 @@ const WebhooksReader uint16 = 8
 
 // reader returns the oldest reader version that knows the fields that the command uses.
 func (c WebhooksTaken) reader() uint16 {
-	return since(slices.ContainsFunc(c.Webhooks, func(x WebhookTaken) bool { return len(x.SetAside)+len(x.Settled) > 0 }), WebhooksReader)
+	return since(slices.ContainsFunc(c.Webhooks, func(x WebhookTaken) bool { return x.Refusals != nil }), WebhooksReader)
 }

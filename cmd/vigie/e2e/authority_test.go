@@ -129,7 +129,7 @@ func TestE2ERotateAuthority(t *testing.T) {
 	await("members take the next authority", 3, step(client.DataKeysAuthorityStepReady))
 	hand()
 	st, _ := keys(0)
-	checkNewAuthorityAlone(t, bundle, st.Authority.NextCertificate)
+	checkNewAuthorityAlone(t, bundle, st.NextAuthority)
 	boss.has(boss.ok("cluster", "rotate", "authority", "--finish", "--reason", "all clients have it"), "counts no more")
 	await("the old authority is still there", 3, step(client.DataKeysAuthorityStepSettled))
 	searches, writes := done()
@@ -221,7 +221,7 @@ func TestE2ERotateAuthorityWithReleasedNodes(t *testing.T) {
 	boss.ok("cluster", "rotate", "authority", "--reason", "a test", "--server", c.URL(0))
 	st := await(client.DataKeysAuthorityStepReady)
 	boss.ok("cluster", "keys", "--out", bundle, "--server", c.URL(1))
-	checkNewAuthorityAlone(t, bundle, st.Authority.NextCertificate)
+	checkNewAuthorityAlone(t, bundle, st.NextAuthority)
 	if err := c.Trust(readFile(t, bundle)); err != nil {
 		t.Fatal(err)
 	}

@@ -98,12 +98,16 @@ func writeWebhookTrouble(w io.Writer, x *client.Webhook) {
 	if x.Disabled {
 		fmt.Fprintf(w, "\n%s is DISABLED: its receiver answered 410 Gone. 'vigie hit webhook set' goes on where it was.\n", x.Name)
 	}
-	if len(x.SetAside)+x.GivenUp == 0 {
+	var aside []client.WebhookMessage
+	if x.SetAside != nil {
+		aside = *x.SetAside
+	}
+	if len(aside)+x.GivenUp == 0 {
 		return
 	}
 	fmt.Fprintf(w, "\nSET ASIDE for %s, until the receiver takes them or 'vigie hit webhook clear %[1]s' gives them up:\n", x.Name)
 	cli.Row(w, "RECORD", "CHANGED", "FAULT", "WEBHOOK-ID")
-	for _, m := range x.SetAside {
+	for _, m := range aside {
 		cli.Row(w, m.AdjudicationId, cli.FormatTime(m.ChangedAt), m.Fault, m.Id)
 	}
 	if x.GivenUp > 0 {

@@ -1,4 +1,6 @@
 // The administrators' and auditors' screens.
 import { runInBrowser } from './suite.js'
 
-await runInBrowser('./office.js', './entries.js', './choices.js', './languages.js', './passkeys.js', './outcome.js', './many.js')
+await runInBrowser(
+  './office.js', './entries.js', './choices.js', './languages.js', './passkeys.js', './outcome.js', './many.js', './webhooks.js',
+)
