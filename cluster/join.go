@@ -39,6 +39,8 @@ type JoinConfig struct {
 	ClusterAdvertise, APIAdvertise string
 	// Dial replaces the network, as in Config.
 	Dial transport.DialFunc
+	// Admitted, if set, is told the cluster's owner once the node is admitted. A token of an earlier release does not name it.
+	Admitted func(watchlist.Origin)
 }
 
 // joinRequest is what a new node sends, after the far side proved to be a member
@@ -88,6 +90,9 @@ func Join(ctx context.Context, jc JoinConfig) error {
 		if err != nil {
 			return err
 		}
+		if jc.Admitted != nil {
+			jc.Admitted(id.Setup.Origin)
+		}
 		if err := os.MkdirAll(tmp.Identity(), 0o700); err != nil {
 			return fmt.Errorf("making the identity folder: %w", err)
 		}
@@ -98,6 +103,9 @@ func Join(ctx context.Context, jc JoinConfig) error {
 		return durable.WriteFile(tmp.IdentityFile(datadir.RosterFile), b, 0o600)
 	})
 }
+
+// Origin returns the country and authority that own the cluster. A node knows them from the moment it is admitted.
+func (n *Node) Origin() watchlist.Origin { return n.id.Setup.Origin }
 
 // obtain draws the node's keys and asks the token's addresses, one after the
 // other, to admit it.

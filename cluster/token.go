@@ -17,7 +17,7 @@ const maxTokenAddrs = 8
 // NewToken makes a join token: a word that lets one node join with the given
 // role. ttl 0 means one hour; more than 24 hours is refused. The token names
 // this node's address first, then the other members' (at most 8 in all), their
-// keys and the hash of the cluster's authority. Treat it as a secret.
+// keys, the hash of the cluster's authority and its owner. Treat it as a secret.
 func (n *Node) NewToken(ctx context.Context, role watchlist.NodeRole, ttl time.Duration) (string, error) {
 	if role != watchlist.NodeVoter && role != watchlist.NodeNonvoter {
 		return "", fmt.Errorf("a node joins as voter or nonvoter, not as %q", string(role))
@@ -47,6 +47,7 @@ func (n *Node) NewToken(ctx context.Context, role watchlist.NodeRole, ttl time.D
 	if err != nil {
 		return "", err
 	}
+	tok.Origin = new(n.Origin())
 	put := command.TokenPut{Hash: pki.SecretHash(tok.Secret), Role: role, ExpiresAt: ends}
 	res, err := n.Propose(ctx, command.New(actorNode, put))
 	if err != nil {

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,9 +14,11 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/feed"
 	"vigie/cluster/feedpull"
+	"vigie/cluster/pki"
 	"vigie/internal/cli"
 	"vigie/internal/config"
 	"vigie/internal/hint"
+	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
@@ -26,7 +29,10 @@ func JoinCmd(env *cli.Env) *cobra.Command {
 		Use: "join --token TOKEN | --feed INVITATION", Short: "Make this machine one more node of a cluster, or an edge post", Args: cli.NoArgs,
 		Long: `Fetches the node's identity from the cluster with a token of 'vigie token create'. The
 token pins the cluster's certificate authority and works once. Writes the configuration
-when there is none yet. When the node serves for the first time it fetches the list, in
+when there is none yet. Country and authority come from the cluster: --country and
+--authority are not needed, and must agree with it if given.
+
+When the node serves for the first time it fetches the list, in
 pieces, over bad links too, and then becomes a member; 'vigie status' on another node
 shows how far it is. If the other nodes run the second face encoder, install it here first
 ('vigie models add reid-0095'): a new configuration then turns it on.
@@ -34,8 +40,7 @@ shows how far it is. If the other nodes run the second face encoder, install it 
 On a satellite or 2G link, --feed takes an invitation of 'vigie cluster post add' instead.
 The machine becomes an edge post: it follows the cluster's list at a tenth of the traffic,
 and has accounts and an audit log of its own ('vigie cluster post --help').`,
-		Example: `  vigie join --token vigie1.… --name dakar-2 --country SEN --authority 'Direction nationale' --api 10.0.0.2:8443 --cluster ` +
-			`10.0.0.2:8444
+		Example: `  vigie join --token vigie1.… --name dakar-2 --api 10.0.0.2:8443 --cluster 10.0.0.2:8444
   vigie join --token - < token.txt
   vigie join --feed vigie-post1.… --api 10.0.0.2:8443`,
 	}
@@ -61,20 +66,15 @@ and has accounts and an audit log of its own ('vigie cluster post --help').`,
 		if err != nil {
 			return err
 		}
-		c, created, err := loadOrCreateConfig(env, flags)
+		c, created, err := joinByToken(cmd.Context(), env, flags, token)
 		if err != nil {
-			return err
-		}
-		if err := joinCluster(cmd.Context(), c, token); err != nil {
-			if created {
-				os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
-			}
 			return err
 		}
 		return env.Emit(struct {
 			ConfigFile string `json:"config_file"`
 			DataDir    string `json:"data_dir"`
 		}{c.Path(), c.Node.DataDir}, func(w io.Writer) {
+			cli.Row(w, "owner", c.Origin.Country+", "+c.Origin.Authority)
 			writeEncoders(w, c.Faces)
 			cli.Row(w, "This machine holds a node's identity now. Next:")
 			if created {
@@ -95,11 +95,75 @@ func argOrStdin(env *cli.Env, word string) (string, error) {
 	return strings.TrimSpace(string(b)), err
 }
 
-func joinCluster(ctx context.Context, c *config.Config, token string) error {
-	err := cluster.Join(ctx, cluster.JoinConfig{
+// placeholderOrigin stands in a new configuration until a cluster of an earlier release has told its owner.
+var placeholderOrigin = watchlist.Origin{Country: "XXX", Authority: "not known yet"}
+
+// joinByToken admits this machine to the token's cluster, and returns the configuration with the cluster's owner.
+func joinByToken(ctx context.Context, env *cli.Env, flags *nodeFlags, text string) (c *config.Config, created bool, err error) {
+	token, err := pki.ParseToken(text)
+	if err != nil {
+		return nil, false, hint.Wrap(fmt.Errorf("--token: %w", err), "Copy the whole word that 'vigie token create' printed.")
+	}
+	owner := *cmp.Or(token.Origin, &placeholderOrigin)
+	flags.defaults = map[string]string{"origin.country": string(owner.Country), "origin.authority": owner.Authority}
+	if c, created, err = loadOrCreateConfig(env, flags); err != nil {
+		return nil, false, err
+	}
+	if said := c.Origin; token.Origin != nil && said.Owner() != owner {
+		remedy := "Leave --country and --authority out."
+		if !created {
+			remedy = "Correct origin in " + c.Path() + "."
+		}
+		err = hint.Wrap(cli.Usagef("origin says %s, %q, but the cluster belongs to %s, %q",
+			said.Country, said.Authority, owner.Country, owner.Authority), "%s The token still works.", remedy)
+	} else {
+		owner, err = joinCluster(ctx, c, text)
+	}
+	if err != nil {
+		if created {
+			os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
+		}
+		return nil, false, err
+	}
+	if c.Origin.Owner() != owner {
+		correctOrigin(env, flags, c, created, owner)
+	}
+	return c, created, nil
+}
+
+// correctOrigin gives the configuration of an admitted node the cluster's owner. It rewrites only a file that this run
+// created. The node starts in any case, because it goes by the cluster's owner.
+func correctOrigin(env *cli.Env, flags *nodeFlags, c *config.Config, created bool, owner watchlist.Origin) {
+	said := c.Origin.Owner()
+	c.Origin = config.Origin{Country: string(owner.Country), Authority: owner.Authority}
+	given, err := flags.given()
+	if created && err == nil {
+		given["origin.country"], given["origin.authority"] = c.Origin.Country, c.Origin.Authority
+		_, err = writeConfig(env, c.Path(), given)
+	}
+	mistyped := said.Country != placeholderOrigin.Country && said.Country != owner.Country ||
+		said.Authority != placeholderOrigin.Authority && said.Authority != owner.Authority
+	switch {
+	case !created || err != nil:
+		env.Note("note: the cluster belongs to %s, %q, and the node goes by that: correct origin in %s",
+			owner.Country, owner.Authority, c.Path())
+	case mistyped:
+		env.Note("note: the cluster belongs to %s, %q: that is written to %s in place of what was given",
+			owner.Country, owner.Authority, c.Path())
+	}
+}
+
+// joinCluster spends the token, and returns the cluster's owner.
+func joinCluster(ctx context.Context, c *config.Config, token string) (owner watchlist.Origin, err error) {
+	err = cluster.Join(ctx, cluster.JoinConfig{
 		Token: token, DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile, Name: c.Node.Name,
-		ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API,
+		ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API, Admitted: func(o watchlist.Origin) { owner = o },
 	})
+	return owner, explainJoinError(c, err)
+}
+
+// explainJoinError adds a hint to an error of cluster.Join.
+func explainJoinError(c *config.Config, err error) error {
 	if errors.Is(err, cluster.ErrNotEmpty) {
 		return hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away.")
 	} else if errors.Is(err, os.ErrExist) {
@@ -117,6 +181,9 @@ func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text, login s
 	inv, err := feed.ParseInvitation(text)
 	if err != nil {
 		return hint.Wrap(cli.AsUsage(err), "Copy the whole word that 'vigie cluster post add' printed.")
+	}
+	if login, err = parseAdminLogin(login); err != nil {
+		return err
 	}
 	flags.defaults = map[string]string{
 		"origin.country": string(inv.Feed.Origin()), "origin.authority": inv.Authority, "node.name": inv.Feed.Post(),

@@ -14,6 +14,7 @@ import (
 
 	"vigie/internal/cli"
 	"vigie/internal/config"
+	"vigie/internal/durable"
 	"vigie/internal/engine"
 	"vigie/internal/hint"
 	"vigie/models"
@@ -23,7 +24,7 @@ import (
 type nodeFlags struct {
 	values map[string]*string
 	set    []string
-	// defaults holds values from an invitation. They apply to a new configuration where no flag is given.
+	// defaults holds values from an invitation or a token. They apply to a new configuration where no flag is given.
 	defaults map[string]string
 }
 
@@ -49,9 +50,8 @@ func addNodeFlags(env *cli.Env, cmd *cobra.Command) *nodeFlags {
 	return n
 }
 
-// loadOrCreateConfig loads the configuration, or writes it from the flags if there is none; created says which.
-func loadOrCreateConfig(env *cli.Env, n *nodeFlags) (c *config.Config, created bool, err error) {
-	path := config.Find(env.ConfigFile, env.Getenv)
+// given returns the values of the flags, by configuration key.
+func (n *nodeFlags) given() (map[string]string, error) {
 	given := map[string]string{}
 	for _, f := range nodeFlagKeys {
 		if v := *n.values[f.flag]; v != "" {
@@ -61,9 +61,19 @@ func loadOrCreateConfig(env *cli.Env, n *nodeFlags) (c *config.Config, created b
 	for _, kv := range n.set {
 		k, v, ok := strings.Cut(kv, "=")
 		if !ok {
-			return nil, false, cli.Usagef("--set: use KEY=VALUE")
+			return nil, cli.Usagef("--set: use KEY=VALUE")
 		}
 		given[k] = v
+	}
+	return given, nil
+}
+
+// loadOrCreateConfig loads the configuration, or writes it from the flags if there is none; created says which.
+func loadOrCreateConfig(env *cli.Env, n *nodeFlags) (c *config.Config, created bool, err error) {
+	path := config.Find(env.ConfigFile, env.Getenv)
+	given, err := n.given()
+	if err != nil {
+		return nil, false, err
 	}
 	if _, err := os.Stat(path); err == nil {
 		if len(given) > 0 {
@@ -81,24 +91,31 @@ func loadOrCreateConfig(env *cli.Env, n *nodeFlags) (c *config.Config, created b
 		return nil, false, hint.Wrap(cli.Usagef("%s does not exist yet: say who owns the entries with --country and --authority", path),
 			"For example: --name dakar-1 --country SEN --authority 'Direction nationale'")
 	}
+	c, err = writeConfig(env, path, given)
+	return c, err == nil, err
+}
+
+// writeConfig writes the example configuration with the given values to path.
+func writeConfig(env *cli.Env, path string, given map[string]string) (*config.Config, error) {
 	chooseSecondEncoder(env, path, given)
 	b, err := config.Example(given)
 	if err != nil {
-		return nil, false, cli.AsUsage(err)
+		return nil, cli.AsUsage(err)
 	}
-	if c, err = config.Parse(path, b); err != nil {
-		return nil, false, hint.Wrap(cli.AsUsage(err), "%s was not written; the lines are those that it would have.", path)
+	c, err := config.Parse(path, b)
+	if err != nil {
+		return nil, hint.Wrap(cli.AsUsage(err), "%s was not written; the lines are those that it would have.", path)
 	}
 	if err := checkOwner(c.Node.DataDir); err != nil {
-		return nil, false, err
+		return nil, err
 	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
-		return nil, false, err
+		return nil, err
 	}
-	if err := os.WriteFile(path, b, 0o640); err != nil {
-		return nil, false, fmt.Errorf("write the configuration: %w", err)
+	if err := durable.WriteFile(path, b, 0o640); err != nil {
+		return nil, fmt.Errorf("write the configuration: %w", err)
 	}
-	return c, true, nil
+	return c, nil
 }
 
 // chooseSecondEncoder adds the recommended second encoder to the values of a new configuration at path, if it is installed
