@@ -41,6 +41,9 @@ func (s *Server) admit(next echo.HandlerFunc) echo.HandlerFunc {
 		if !acceptable(r.Header.Values("Accept"), op.produces) {
 			return fail("not_acceptable")
 		}
+		if op.id == opFinishProvider {
+			keepKnownQuery(r, op)
+		}
 		if err := knownQuery(r, op); err != nil {
 			return err
 		}

@@ -2,6 +2,7 @@ package api
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"regexp"
@@ -10,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -101,7 +103,11 @@ func (s *service) whose(account string) (string, error) {
 	if account == "" {
 		return "", nil
 	}
-	u, err := s.deps.Accounts.UserByLogin(account)
+	login, err := auth.ParseLogin(account)
+	if err != nil || account != strings.ToLower(account) {
+		login = account // Only the forms of accents and apostrophes are forgiven.
+	}
+	u, err := s.deps.Accounts.UserByLogin(login)
 	switch {
 	case err == nil:
 		return string(u.ID), nil
@@ -137,7 +143,8 @@ func (s *service) checkPost(post string) error {
 	if slices.Contains(known, post) {
 		return nil
 	}
-	if i := slices.IndexFunc(known, func(x string) bool { return strings.EqualFold(x, post) }); i >= 0 {
+	stored, _ := auth.ParsePost(post) // The post of a node's configuration may be any text.
+	if i := slices.IndexFunc(known, func(x string) bool { return strings.EqualFold(x, cmp.Or(stored, post)) }); i >= 0 {
 		return failField("invalid", "/post", "unknown_value", "the post is written "+strconv.Quote(known[i]))
 	}
 	return nil

@@ -56,10 +56,14 @@ func (s *service) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 	if err != nil {
 		return nil, err
 	}
+	post, err := parsePost(req.Body.Post)
+	if err != nil {
+		return nil, err
+	}
 	now := s.opt.Now()
 	k := watchlist.APIKey{
 		ID: token.ID, SecretHash: token.Hash(), Role: watchlist.Role(req.Body.Role), Label: req.Body.Label,
-		Post: req.Body.Post, Authority: service, CreatedAt: now.UnixMilli(), Templates: req.Body.Templates,
+		Post: post, Authority: service, CreatedAt: now.UnixMilli(), Templates: req.Body.Templates,
 	}
 	if end := req.Body.ExpiresAt; !end.IsZero() {
 		if !end.After(now) {

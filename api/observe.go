@@ -83,6 +83,11 @@ func (s *Server) answer(ctx context.Context, c *call, ec echo.Context, err error
 		// The answer has begun: breaking the connection is the only honest sign.
 		panic(http.ErrAbortHandler)
 	}
+	if wantsConsole(ec.Request(), c.op) {
+		ec.Response().Header().Set("Location", "/?provider="+e.code)
+		ec.Response().WriteHeader(http.StatusSeeOther)
+		return
+	}
 	if werr := e.write(ec.Response(), ec.Request().ProtoMajor, c.trace); werr != nil {
 		s.opt.Logger.DebugContext(ctx, "problem not sent", slog.String("trace", c.trace))
 	}

@@ -6128,7 +6128,13 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Passkey'}}
-    Login: {type: string, minLength: 2, maxLength: 64, pattern: '^[a-z0-9][a-z0-9._@-]*$'}
+    Login:
+      description: >-
+        Latin letters, with or without accents, digits and `. _ @ + ' -`, beginning with a letter or digit. It is stored in
+        lower case, with accents composed (NFC) and a plain apostrophe. No two accounts differ in accents alone.
+      type: string
+      minLength: 2
+      maxLength: 64
     Session:
       type: object
       additionalProperties: false
@@ -6208,14 +6214,14 @@ components:
         authority: {$ref: '#/components/schemas/ServiceName'}
         must_change: {type: boolean, default: true}
     ServiceName: {type: string, description: 'A service of the country, such as customs, as the origin of entries names it. Absent or empty: the one that runs the cluster.', maxLength: 200, pattern: '^([^\s].*)?$'}
-    PostName: {type: string, description: 'The border post.', maxLength: 64, pattern: '^[A-Za-z0-9À-ɏ ._-]*$'}
+    PostName: {type: string, description: 'The border post: Latin letters, digits, spaces and `. _ '' - ( ) , /`. It is stored with accents composed and a plain apostrophe.', maxLength: 64}
     UserPatch:
       type: object
       additionalProperties: false
       minProperties: 1
       properties:
         role: {$ref: '#/components/schemas/Role'}
-        post: {type: string, nullable: true, maxLength: 64, pattern: '^[A-Za-z0-9À-ɏ ._-]*$'}
+        post: {type: string, nullable: true, maxLength: 64, description: 'As `PostName`.'}
         authority: {type: string, nullable: true, maxLength: 200, pattern: '^([^\s].*)?$'}
         disabled: {type: boolean}
         password: {$ref: '#/components/schemas/NewPassword'}

@@ -1,8 +1,10 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"net/http"
 
@@ -50,7 +52,8 @@ func (s *service) providerFault(ctx context.Context, err error) string {
 	case errors.Is(err, auth.ErrProviderRefused):
 		code = "provider_refused"
 	}
-	s.opt.Logger.WarnContext(ctx, "a sign-in by the identity provider failed", slog.String("trace", callOf(ctx).trace), slog.String("code", code), slog.Any("error", err))
+	s.opt.Logger.WarnContext(ctx, "a sign-in by the identity provider failed", slog.String("trace", callOf(ctx).trace),
+		slog.String("code", code), slog.String("error", neutralise(err.Error())))
 	return code
 }
 
@@ -80,8 +83,8 @@ func (s *service) FinishProviderSession(ctx context.Context, req gen.FinishProvi
 
 func (s *service) enterByProvider(ctx context.Context, p gen.FinishProviderSessionParams) error {
 	c := callOf(ctx)
-	if p.Code == "" { // the person gave up, or the provider refused them
-		return auth.ErrProviderRefused
+	if p.Code == "" || p.Error != "" { // the person gave up, or the provider refused them
+		return fmt.Errorf("%w: it says %s: %s", auth.ErrProviderRefused, cmp.Or(p.Error, "nothing"), p.ErrorDescription)
 	}
 	told, err := s.provider.Finish(ctx, p.VigieProvider, p.State, p.Code)
 	if err != nil {
@@ -105,7 +108,12 @@ func (s *service) adoptPerson(ctx context.Context, told *watchlist.User) (watchl
 	if err := s.catchUp(ctx); err != nil {
 		return *told, err
 	}
-	_, err := s.deps.Accounts.User(told.ID)
+	known, err := s.deps.Accounts.User(told.ID)
+	if known.Login != told.Login {
+		if err := s.refuseLookAlike(told); err != nil {
+			return *told, err
+		}
+	}
 	if errors.Is(err, watchlist.ErrNotFound) {
 		r, err := s.propose(ctx, idempotent{}, command.UserPut{User: *told, Create: true})
 		told.Revision = r.Revision

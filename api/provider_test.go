@@ -1,6 +1,7 @@
 package api
 
 import (
+	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
@@ -216,5 +217,89 @@ func TestProviderAccountHasNoPassword(t *testing.T) {
 	}
 	if me := decode[gen.Me](t, v.want(200, ask{path: "/v1/me", role: officer})); me.Provider {
 		t.Error("an API key comes from the provider")
+	}
+}
+
+// TestProviderReturn: whatever a provider adds to the way back, a browser gets the console, and the log gets the cause.
+func TestProviderReturn(t *testing.T) {
+	v := newVisitor(t)
+	v.p.Be(claims(nil))
+	extra := v.back()
+	extra.path += "&authuser=0&hd=police.sn&x=1&x=2&%zz&error_uri="
+	if _, told := v.enter(extra); told != "in" {
+		t.Errorf("with unknown parameters: %s", told)
+	}
+	const back = "/v1/sessions/provider/return?"
+	long := "AADSTS65004;" + url.QueryEscape("declined\r\nforged\x1b[2J\u202e\xff") + strings.Repeat("x", 5000)
+	cancelled := ask{path: back + "error=access_denied&error_subcode=cancel&error_description=" + long}
+	if _, told := v.enter(cancelled); told != "provider_refused" {
+		t.Errorf("cancelled: %s", told)
+	}
+	log := v.log.String()
+	if !strings.Contains(log, "access_denied: AADSTS65004;declined  forged [2J ") ||
+		strings.Contains(log, strings.Repeat("x", maxProviderWords)) {
+		t.Errorf("the log has: %s", log)
+	}
+	wrong := v.back()
+	wrong.path = strings.Replace(wrong.path, "code=", "code=x", 1)
+	if _, told := v.enter(wrong); told != "provider_refused" || !strings.Contains(v.log.String(), "invalid_grant") {
+		t.Errorf("a code that is not taken: %s: %s", told, v.log)
+	}
+	page := map[string]string{"Accept": "text/html,*/*;q=0.8"}
+	if _, told := v.enter(ask{path: back + "code=1&code=2", header: page}); told != "invalid_request" {
+		t.Errorf("two codes: %s", told)
+	}
+	told := ""
+	for range addrBurst {
+		_, told = v.enter(ask{path: back + "error=access_denied", header: page})
+	}
+	if told != "too_many_attempts" {
+		t.Errorf("too often: %s", told)
+	}
+}
+
+// TestLoginSpellings: all spellings of a login are one account, and no second account looks like it.
+func TestLoginSpellings(t *testing.T) {
+	v := newVisitor(t)
+	for _, typed := range []string{"M.N’Diaye@police.sn", "m.n'diaye@police.sn"} {
+		v.p.Be(claims(map[string]any{"preferred_username": typed, "post": "N’Djamena"}))
+		token, _ := v.enter(v.back())
+		me := decode[gen.Me](t, v.want(200, ask{path: "/v1/me", token: token}))
+		if me.Name != "m.n'diaye@police.sn" || me.Post != "N'Djamena" {
+			t.Errorf("%s: %+v", typed, me)
+		}
+	}
+	create := func(login string) ask {
+		body := map[string]any{"login": login, "password": goodPassword, "role": "officer", "post": "Se\u0301libaby"}
+		return ask{method: "POST", path: "/v1/users", role: admin, body: body}
+	}
+	u := decode[gen.UserWritten](t, v.want(201, create("Ai\u0308ssatou.Ba"))).User
+	if u.Login != "aïssatou.ba" || u.Post != "Sélibaby" {
+		t.Errorf("%+v", u)
+	}
+	v.want(201, login("aïssatou.ba", goodPassword))
+	v.want(201, login("ai\u0308ssatou.ba", goodPassword))
+	for i, c := range []struct{ login, api, provider string }{
+		{"aïssatou.ba", "exists", "exists"},
+		{"aîssatou.ba", "exists", "exists"},
+		{"aissatou.ɓa", "exists", "exists"},
+		{"\u0430ïssatou.ba", "invalid_request", "provider_unmapped"},
+	} {
+		v.problem(c.api, create(c.login))
+		v.p.Be(claims(map[string]any{"sub": fmt.Sprint("other", i), "preferred_username": c.login}))
+		if token, told := v.enter(v.back()); told != c.provider || token != "" {
+			t.Errorf("%+q by the provider: %s", c.login, told)
+		}
+	}
+	v.p.Be(claims(map[string]any{"preferred_username": "aissatou.ba"}))
+	if _, told := v.enter(v.back()); told != "exists" {
+		t.Errorf("renamed at the provider to a look-alike: %s", told)
+	}
+	move := func(post string) ask {
+		return ask{method: "PATCH", path: "/v1/users/" + u.Id, role: admin, kind: mediaPatch, body: map[string]string{"post": post}}
+	}
+	v.problem("invalid_request", move("<b>"))
+	if got := decode[gen.UserWritten](t, v.want(200, move("N’Djamena"))).User.Post; got != "N'Djamena" {
+		t.Errorf("post %q", got)
 	}
 }

@@ -26,10 +26,14 @@ const (
 
 // CreateSession signs a person in.
 func (s *service) CreateSession(ctx context.Context, req gen.CreateSessionRequestObject) (gen.CreateSessionResponseObject, error) {
-	if err := s.mayTry(ctx, req.Body.Login); err != nil {
+	login, err := parseLogin(req.Body.Login)
+	if err != nil {
 		return nil, err
 	}
-	u, err := s.checkLogin(ctx, req.Body.Login, req.Body.Password)
+	if err := s.mayTry(ctx, login); err != nil {
+		return nil, err
+	}
+	u, err := s.checkLogin(ctx, login, req.Body.Password)
 	if err == nil {
 		err = s.secondFactor(ctx, u, &req.Body.Passkey)
 	}
@@ -37,7 +41,7 @@ func (s *service) CreateSession(ctx context.Context, req gen.CreateSessionReques
 		s.metrics.logins.WithLabelValues("refused").Inc()
 		return nil, err
 	}
-	from := req.Body.Login + "\n" + callOf(ctx).ip
+	from := login + "\n" + callOf(ctx).ip
 	s.loginLimit.Reset(from)
 	s.places.add(from, s.opt.Now())
 	out, err := s.begin(ctx, u)

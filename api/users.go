@@ -36,6 +36,13 @@ func (s *service) ListUsers(ctx context.Context, req gen.ListUsersRequestObject)
 func (s *service) CreateUser(ctx context.Context, req gen.CreateUserRequestObject) (gen.CreateUserResponseObject, error) {
 	c := callOf(ctx)
 	in := *req.Body
+	var err error
+	if in.Login, err = parseLogin(in.Login); err != nil {
+		return nil, err
+	}
+	if in.Post, err = parsePost(in.Post); err != nil {
+		return nil, err
+	}
 	hash, err := s.newPassword(ctx, in.Password, in.Login, "/password")
 	if err != nil {
 		return nil, err
@@ -59,6 +66,12 @@ func (s *service) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 	u := watchlist.User{
 		ID: watchlist.UserID(id), Login: in.Login, Role: watchlist.Role(in.Role), PasswordHash: hash, Post: in.Post, Authority: service,
 		CreatedAt: s.opt.Now().UnixMilli(), MustChange: in.MustChange == nil || *in.MustChange,
+	}
+	if err := s.catchUp(ctx); err != nil {
+		return nil, err
+	}
+	if err := s.refuseLookAlike(&u); err != nil {
+		return nil, err
 	}
 	r, err := s.propose(ctx, idem, command.UserPut{User: u, Create: true})
 	if err != nil {
@@ -113,6 +126,11 @@ func (s *service) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 		before := *u
 		patchUser(u, &in, hash)
 		var err error
+		if in.Post != nil {
+			if u.Post, err = parsePost(u.Post); err != nil {
+				return err
+			}
+		}
 		if u.Authority, err = s.serviceOf(u.Authority); err != nil {
 			return err
 		}

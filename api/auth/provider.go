@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"regexp"
 	"strings"
 	"sync"
 	"time"
@@ -145,7 +144,7 @@ func (p *Provider) Finish(ctx context.Context, ticket, state, code string) (watc
 	}
 	got, err := p.oauth(known).Exchange(ctx, code, oauth2.VerifierOption(v.Verifier))
 	if refused := (*oauth2.RetrieveError)(nil); errors.As(err, &refused) && refused.Response.StatusCode < 500 {
-		return refuse(errors.New("the code was not taken"))
+		return refuse(fmt.Errorf("the code was not taken: %s %s: %s", refused.Response.Status, refused.ErrorCode, refused.ErrorDescription))
 	} else if err != nil {
 		return watchlist.User{}, fmt.Errorf("%w: %w", ErrProviderDown, err)
 	}
@@ -169,11 +168,6 @@ func (p *Provider) Account(subject string) watchlist.UserID {
 	return watchlist.UserID(uuid.NewSHA1(uuid.NameSpaceURL, []byte(p.cfg.Issuer+"\n"+subject)).String())
 }
 
-var (
-	loginRE = regexp.MustCompile(`^[a-z0-9][a-z0-9._@-]{1,63}$`)
-	postRE  = regexp.MustCompile(`^[A-Za-z0-9À-ɏ ._-]{0,64}$`)
-)
-
 // rank orders roles by what they may; a provider gives no others.
 var rank = []watchlist.Role{watchlist.RoleAdministrator, watchlist.RoleSupervisor, watchlist.RoleOfficer, watchlist.RoleAuditor}
 
@@ -183,8 +177,9 @@ func (p *Provider) account(subject string, claims map[string]any) (watchlist.Use
 	unmapped := func(claim string) (watchlist.User, error) {
 		return watchlist.User{}, fmt.Errorf("claim %s: %w", claim, ErrUnmapped)
 	}
-	if u.Login = strings.ToLower(first(claims, p.cfg.Login)); !loginRE.MatchString(u.Login) {
-		return unmapped(p.cfg.Login)
+	var err error
+	if u.Login, err = ParseLogin(first(claims, p.cfg.Login)); err != nil {
+		return watchlist.User{}, fmt.Errorf("claim %s is missing or no login (%w): %w", p.cfg.Login, err, ErrUnmapped)
 	}
 	held := map[watchlist.Role]bool{}
 	for _, v := range values(claims, p.cfg.Role) {
@@ -195,12 +190,15 @@ func (p *Provider) account(subject string, claims map[string]any) (watchlist.Use
 			u.Role = r
 		}
 	}
+	if len(held) == 0 {
+		return watchlist.User{}, fmt.Errorf("claim %s is not in the ID token, or empty: %w", p.cfg.Role, ErrUnmapped)
+	}
 	if u.Role == "" {
 		return unmapped(p.cfg.Role)
 	}
 	if p.cfg.Post != "" {
-		if u.Post = first(claims, p.cfg.Post); !postRE.MatchString(u.Post) {
-			return unmapped(p.cfg.Post)
+		if u.Post, err = ParsePost(first(claims, p.cfg.Post)); err != nil {
+			return watchlist.User{}, fmt.Errorf("claim %s is no post (%w): %w", p.cfg.Post, err, ErrUnmapped)
 		}
 	}
 	if p.cfg.Authority != "" {

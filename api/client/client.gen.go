@@ -4407,7 +4407,7 @@ type KeyCreate struct {
 	ExpiresAt time.Time   `json:"expires_at,omitempty,omitzero"`
 	Label     string      `json:"label"`
 
-	// Post The border post.
+	// Post The border post: Latin letters, digits, spaces and `. _ ' - ( ) , /`. It is stored with accents composed and a plain apostrophe.
 	Post PostName `json:"post,omitempty,omitzero"`
 	Role Role     `json:"role"`
 
@@ -4711,7 +4711,7 @@ type ListRequestKind string
 // by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
 type ListSettings map[string]string
 
-// Login defines model for Login.
+// Login Latin letters, with or without accents, digits and `. _ @ + ' -`, beginning with a letter or digit. It is stored in lower case, with accents composed (NFC) and a plain apostrophe. No two accounts differ in accents alone.
 type Login = string
 
 // ManifestColumn defines model for ManifestColumn.
@@ -5683,7 +5683,7 @@ type PopulationImpact struct {
 // `replayed`: the counts are measured.
 type PopulationImpactState string
 
-// PostName The border post.
+// PostName The border post: Latin letters, digits, spaces and `. _ ' - ( ) , /`. It is stored with accents composed and a plain apostrophe.
 type PostName = string
 
 // PresenceInput defines model for PresenceInput.
@@ -6400,6 +6400,7 @@ type Session struct {
 
 // SessionCreate defines model for SessionCreate.
 type SessionCreate struct {
+	// Login Latin letters, with or without accents, digits and `. _ @ + ' -`, beginning with a letter or digit. It is stored in lower case, with accents composed (NFC) and a plain apostrophe. No two accounts differ in accents alone.
 	Login Login `json:"login"`
 
 	// Passkey An authenticator's answer: the fields of WebAuthn's AuthenticatorAssertionResponse.
@@ -6842,14 +6843,16 @@ type User struct {
 // UserCreate defines model for UserCreate.
 type UserCreate struct {
 	// Authority A service of the country, such as customs, as the origin of entries names it. Absent or empty: the one that runs the cluster.
-	Authority  ServiceName `json:"authority,omitempty,omitzero"`
-	Login      Login       `json:"login"`
-	MustChange bool        `json:"must_change,omitempty,omitzero"`
+	Authority ServiceName `json:"authority,omitempty,omitzero"`
+
+	// Login Latin letters, with or without accents, digits and `. _ @ + ' -`, beginning with a letter or digit. It is stored in lower case, with accents composed (NFC) and a plain apostrophe. No two accounts differ in accents alone.
+	Login      Login `json:"login"`
+	MustChange bool  `json:"must_change,omitempty,omitzero"`
 
 	// Password At least 12 characters.
 	Password NewPassword `json:"password"`
 
-	// Post The border post.
+	// Post The border post: Latin letters, digits, spaces and `. _ ' - ( ) , /`. It is stored with accents composed and a plain apostrophe.
 	Post PostName `json:"post,omitempty,omitzero"`
 	Role Role     `json:"role"`
 }
@@ -6867,8 +6870,10 @@ type UserPatch struct {
 
 	// Password At least 12 characters.
 	Password NewPassword `json:"password,omitempty,omitzero"`
-	Post     string      `json:"post,omitempty,omitzero"`
-	Role     Role        `json:"role,omitempty,omitzero"`
+
+	// Post As `PostName`.
+	Post string `json:"post,omitempty,omitzero"`
+	Role Role   `json:"role,omitempty,omitzero"`
 }
 
 // UserWritten defines model for UserWritten.

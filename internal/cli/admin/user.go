@@ -2,6 +2,7 @@ package admin
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/internal/cli"
 	"vigie/internal/hint"
@@ -192,8 +194,9 @@ func findUser(ctx context.Context, env *cli.Env, login string) (*client.Client, 
 	if err != nil {
 		return nil, nil, err
 	}
+	stored, _ := auth.ParseLogin(login) // An earlier 'vigie init' took logins that are refused now.
 	for i := range list.Items {
-		if list.Items[i].Login == login {
+		if list.Items[i].Login == cmp.Or(stored, login) {
 			return c, &list.Items[i], nil
 		}
 	}

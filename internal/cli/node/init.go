@@ -46,6 +46,7 @@ type initOutput struct {
 	AdminKey      string           `json:"admin_key"`
 
 	contextFlag string // contextFlag is the flag that other commands need to find the context file, or "".
+	console     string // console is the address of the web console.
 	faces       config.Faces
 }
 
@@ -67,6 +68,10 @@ A new configuration turns the second face encoder reid-0095 on if it is installe
 	cmd.Flags().StringVar(&login, "admin", login, "login of the first administrator")
 	cmd.Flags().StringVar(&env.ContextFile, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		login, err := parseAdminLogin(login)
+		if err != nil {
+			return err
+		}
 		c, created, err := loadOrCreateConfig(env, flags)
 		if err != nil {
 			return err
@@ -83,6 +88,15 @@ A new configuration turns the second face encoder reid-0095 on if it is installe
 	return cmd
 }
 
+// parseAdminLogin returns the value of --admin as it is stored. Nobody could sign in with a login that the API refuses.
+func parseAdminLogin(text string) (string, error) {
+	login, err := auth.ParseLogin(text)
+	if err != nil {
+		return "", cli.Usagef("--admin: %v", err)
+	}
+	return login, nil
+}
+
 func writeInit(w io.Writer, out *initOutput, created bool) {
 	cli.Row(w, "cluster", out.ClusterID)
 	if created {
@@ -95,9 +109,10 @@ func writeInit(w io.Writer, out *initOutput, created bool) {
 	cli.Row(w, "")
 	cli.Row(w, "Next:")
 	cli.Row(w, "  vigie serve --config "+cli.ShellQuote(out.ConfigFile))
+	cli.Row(w, "  open "+out.console, "sign in there: the console leads through accounts, a first list and a first search")
 	cli.Row(w, "  vigie status"+out.contextFlag, "in another terminal")
 	cli.Row(w, "  vigie token create"+out.contextFlag, "to add the second and third node: vigie join --token …")
-	cli.Row(w, "  vigie login "+out.AdminLogin+out.contextFlag, "to choose a password of your own")
+	cli.Row(w, "  vigie login "+cli.ShellQuote(out.AdminLogin)+out.contextFlag, "to choose a password of your own")
 }
 
 // writeAccessFiles names the CA certificate and the context file of a new cluster, as far as they could be written.
@@ -141,7 +156,7 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, login stri
 	}
 	out := &initOutput{
 		ClusterID: res.Cluster, NodeID: res.Node, ConfigFile: c.Path(), DataDir: c.Node.DataDir,
-		AdminLogin: user.Login, AdminPassword: password, AdminKey: token, faces: c.Faces,
+		AdminLogin: user.Login, AdminPassword: password, AdminKey: token, faces: c.Faces, console: "https://" + c.Advertise.API + "/",
 	}
 	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, token)
 	out.contextFlag = contextFlag(env, out.ContextFile)
