@@ -171,7 +171,11 @@ func (s *service) ListPartners(ctx context.Context, req gen.ListPartnersRequestO
 		return nil, err
 	}
 	all, err := s.deps.Partners.Partners()
-	return gen.ListPartners200JSONResponse{Items: list(all, s.partnerOut)}, err
+	if err != nil {
+		return nil, err
+	}
+	items, err := s.describePartners(ctx, all...)
+	return gen.ListPartners200JSONResponse{Items: items}, err
 }
 
 // GetPartner tells about one partner country.
@@ -183,7 +187,8 @@ func (s *service) GetPartner(ctx context.Context, req gen.GetPartnerRequestObjec
 	if err != nil {
 		return nil, err
 	}
-	return gen.GetPartner200JSONResponse(s.partnerOut(p)), nil
+	items, err := s.describePartners(ctx, p)
+	return gen.GetPartner200JSONResponse(items[0]), err
 }
 
 func (s *service) partner(c gen.Country) (PartnerStatus, error) {

@@ -96,6 +96,8 @@ func newClient(p watchlist.PartnerCard, b watchlist.Border, opt *Options) (*clie
 	return pinned(p, key, "", opt), nil
 }
 
+var errWrongKey = errors.New("the node at this address does not hold the key on the partner's card")
+
 // pinned shows a key and accepts no other than that on a card. name is the TLS server name,
 // "" for that of the address.
 func pinned(p watchlist.PartnerCard, key tls.Certificate, name string, opt *Options) *client {
@@ -104,7 +106,7 @@ func pinned(p watchlist.PartnerCard, key tls.Certificate, name string, opt *Opti
 		InsecureSkipVerify: true, // replaced by VerifyConnection: the key is pinned, names and dates are not
 		VerifyConnection: func(s tls.ConnectionState) error {
 			if len(s.PeerCertificates) == 0 || pki.SPKI(s.PeerCertificates[0]) != p.SPKI {
-				return errors.New("the node at this address does not hold the key on the partner's card")
+				return errWrongKey
 			}
 			return nil
 		},

@@ -103,6 +103,7 @@ type Server struct {
 	mu    sync.Mutex
 	feeds map[string]*held // by recipient, see feed.ID.To
 	seen  map[string]Contact
+	addr  string // addr is where Serve listens.
 }
 
 // held is the mirror of the feed to one partner; mu is held while something is made of
@@ -254,11 +255,21 @@ func (s *Server) guest(st *tls.ConnectionState) (guest, error) {
 
 // Serve answers on l until Close. It returns nil then.
 func (s *Server) Serve(l net.Listener) error {
+	s.mu.Lock()
+	s.addr = l.Addr().String()
+	s.mu.Unlock()
 	err := s.web.ServeTLS(Cap(l, maxConns, maxPerHost), "", "")
 	if errors.Is(err, http.ErrServerClosed) {
 		return nil
 	}
 	return err
+}
+
+// Addr returns the address on which the server listens, or "" if it does not.
+func (s *Server) Addr() string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.addr
 }
 
 // Close ends all connections.

@@ -241,7 +241,7 @@ func (a partnerAdapter) Pair(text, fingerprint string, follow, replace bool) (co
 	}
 	b, err := a.reg.Border()
 	if errors.Is(err, watchlist.ErrNotFound) {
-		return put, fieldError("", "required", "set up this country first: 'vigie country setup'")
+		return put, fieldError("", "required", "set up this country first: 'vigie partner init', or 'vigie country setup'")
 	} else if err != nil {
 		return put, err
 	}

@@ -34,8 +34,14 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 	} else {
 		d.ok("divergence", "the nodes' states agree, as far as is known")
 	}
+	if own := conf.Origin; conf.Path() != "" && (own.Country != st.Origin.Country || own.Authority != st.Origin.Authority) {
+		d.warn("origin", "correct origin in "+conf.Path()+"; the node goes by the cluster's",
+			"the configuration says %s, %q, but the cluster belongs to %s, %q",
+			own.Country, own.Authority, st.Origin.Country, st.Origin.Authority)
+	}
 	d.checkCalibration(ctx, c)
 	d.checkDisks(st)
+	d.checkPartners(ctx, c)
 	d.checkLinks(ctx, conf.Link.Profile, conf.Advertise.Cluster, st.Members)
 	for _, m := range st.Members {
 		for _, addr := range []string{m.ClusterAddr, m.ApiAddr} {

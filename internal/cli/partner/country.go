@@ -36,7 +36,8 @@ sign a certificate that says which online keys may speak for the country:
   vigie country sign request.txt --with COUNTRY.key  on the machine without a network
   vigie country install request.txt
 
-Then exchange cards with partners: 'vigie partner card', 'vigie partner add'.
+Then exchange cards with partners: 'vigie partner card', 'vigie partner add'. If one key
+will do and may touch a networked machine, 'vigie partner init' does all of this at once.
 
 When an online key may be in other hands (a stolen node, or 'vigie partner status' says
 that a partner holds a history that this country never signed), revoke it: partners
@@ -59,23 +60,31 @@ that lies in a safe, and a copy in another. With several keys, of which two must
 lost key is no harm.`,
 		Example: "  vigie country key /media/usb/senegal-1.key --name SEN/country/1",
 		RunE: func(_ *cobra.Command, args []string) error {
-			secret, public, err := note.GenerateKey(rand.Reader, name)
-			if err != nil {
-				return cli.Usagef("--name: no spaces and no plus sign, such as SEN/country/1")
-			}
-			for _, f := range []string{args[0], args[0] + ".pub"} {
-				if _, err := os.Lstat(f); !errors.Is(err, os.ErrNotExist) {
-					return cli.Usagef("%s exists; a key never replaces another", f)
-				}
-			}
-			if err := errors.Join(cli.WriteSecret(args[0], []byte(secret+"\n")), cli.WriteSecret(args[0]+".pub", []byte(public+"\n"))); err != nil {
-				return fmt.Errorf("write the key: %w", err)
+			if err := writeCountryKey(args[0], name); err != nil {
+				return err
 			}
 			return env.Say("secret key in %s, public part in %s.pub", args[0], args[0])
 		},
 	}
 	cmd.Flags().StringVar(&name, "name", "country/1", "a name for the key, shown in certificates")
 	return cmd
+}
+
+// writeCountryKey writes a new country key to file, and its public part beside it.
+func writeCountryKey(file, name string) error {
+	secret, public, err := note.GenerateKey(rand.Reader, name)
+	if err != nil {
+		return cli.Usagef("--name: no spaces and no plus sign, such as SEN/country/1")
+	}
+	for _, f := range []string{file, file + ".pub"} {
+		if _, err := os.Lstat(f); !errors.Is(err, os.ErrNotExist) {
+			return cli.Usagef("%s exists; a key never replaces another", f)
+		}
+	}
+	if err := errors.Join(cli.WriteSecret(file, []byte(secret+"\n")), cli.WriteSecret(file+".pub", []byte(public+"\n"))); err != nil {
+		return fmt.Errorf("write the key: %w", err)
+	}
+	return nil
 }
 
 func countrySetupCmd(env *cli.Env) *cobra.Command {
@@ -118,7 +127,8 @@ next. Changed addresses reach partners with a new card.`,
 func fetchCountryStatus(env *cli.Env, cmd *cobra.Command) (*client.CountryStatus, error) {
 	st, err := cli.Answer[client.CountryStatus](env.Client().GetCountry(cmd.Context(), &client.GetCountryParams{}))
 	if err == nil && !st.SetUp && cmd.Name() != "show" {
-		err = hint.Wrap(errors.New("this country is not set up for partners"), "Begin with 'vigie country setup'.")
+		err = hint.Wrap(errors.New("this country is not set up for partners"),
+			"Begin with 'vigie partner init', or with 'vigie country setup'.")
 	}
 	return st, err
 }

@@ -40,6 +40,17 @@ func describeReceiving(p *client.PartnerList) string {
 	return text
 }
 
+// writeObstacles prints why nothing flows, each cause with its remedy.
+func writeObstacles(w io.Writer, partners ...client.Partner) {
+	for _, p := range partners {
+		for _, o := range p.Obstacles {
+			cli.Row(w, "")
+			cli.Rowf(w, "Nothing flows %s: %s", cli.Direction(p.Country, o), o.Detail)
+			cli.Row(w, "  -> "+o.Remedy)
+		}
+	}
+}
+
 // writeHeld prints what this cluster held from a partner that was removed.
 func writeHeld(w io.Writer, h *client.PartnerHeld) {
 	if h.Feed == "" {

@@ -1,6 +1,7 @@
 package partner
 
 import (
+	"fmt"
 	"io"
 	"os"
 	"strings"
@@ -8,7 +9,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
+	"vigie/cluster/feed"
 	"vigie/internal/cli"
+	"vigie/internal/hint"
 )
 
 // PartnerCmd returns the command 'vigie partner'.
@@ -17,12 +20,14 @@ func PartnerCmd(env *cli.Env) *cobra.Command {
 		`Two countries pair by exchanging cards. A card is a file without secrets; its
 fingerprint is read out over a telephone, so that nobody can put another in its place:
 
-  vigie partner card senegal.card              here; send it to the partner
-  vigie partner add mali.card --fingerprint …  the partner's card, and what its people read out
+  vigie partner init senegal.card --name … --address … --key …   once; send the card to the partner
+  vigie partner add mali.card --fingerprint … --share …          its card, and what its people read out
+  vigie partner status                                           what flows, or why nothing does
 
 What a partner sees is the sharing policy ('vigie partner policy'), and never more than
-an entry's releasable_to allows. This country must be set up first: 'vigie country'.`,
-		partnerCardCmd(env), partnerAddCmd(env), partnerListCmd(env, "list", "List the partners"), partnerListCmd(env, "status",
+an entry's releasable_to allows. 'vigie country' sets a country up with offline keys.`,
+		partnerInitCmd(env), partnerCardCmd(env), partnerAddCmd(env),
+		partnerListCmd(env, "list", "List the partners"), partnerListCmd(env, "status",
 			"What each partner is told, and how far it has got"), partnerShowCmd(env),
 		partnerRotateCmd(env), partnerRemoveCmd(env), partnerPolicyCmd(env), partnerPreviewCmd(env), partnerDiscloseCmd(env),
 		partnerDisclosuresCmd(env), partnerExportCmd(env), partnerImportCmd(env), partnerBodyVersionCmd(env))
@@ -40,7 +45,7 @@ func partnerCardCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := os.WriteFile(args[0], []byte(st.Card), 0o644); err != nil {
+			if err := writeCard(args[0], st.Card); err != nil {
 				return err
 			}
 			return env.Emit(struct {
@@ -56,16 +61,25 @@ func partnerCardCmd(env *cli.Env) *cobra.Command {
 
 func partnerAddCmd(env *cli.Env) *cobra.Command {
 	in, courier := client.PartnerInput{}, false
+	var share []string
 	cmd := &cobra.Command{
 		Use: "add CARD --fingerprint F", Short: "Pair with the country whose card this is",
 		Args: cli.ExactArgs(1, "the file with the partner's card"),
 		Long: `--fingerprint is what the partner's people read out, not what came with the file. From
 then on the partner gets what the sharing policy grants it. Its own list is fetched from
-the addresses on its card, unless --courier says that it comes by file.`,
-		Example: "  vigie partner add mali.card --fingerprint ABCD-EFGH-IJKL-MNOP-QRST",
+the addresses on its card, unless --courier says that it comes by file.
+
+--share replaces the policy's grants to this partner. It takes identity (names, birth,
+parents), documents, templates (to search by face), photo, case and reports (reported
+documents), or nothing. Only entries whose releasable_to names the partner leave.`,
+		Example: "  vigie partner add mali.card --fingerprint ABCD-EFGH-IJKL-MNOP-QRST --share identity,documents,templates,reports",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if in.Fingerprint == "" {
 				return cli.Usagef("give --fingerprint, as the partner's people read it out")
+			}
+			grant, err := parseShare(share)
+			if err != nil {
+				return err
 			}
 			b, err := os.ReadFile(args[0])
 			if err != nil {
@@ -77,11 +91,26 @@ the addresses on its card, unless --courier says that it comes by file.`,
 				&client.AddPartnerParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
 				return err
 			}
-			return env.Say("paired; next: vigie partner policy show")
+			if len(share) == 0 {
+				return env.Say("paired; it gets only what the policy grants it ('vigie partner policy show'); next: vigie partner status")
+			}
+			card, err := feed.ParseCard(in.Card)
+			if err == nil {
+				grant.Partner = string(card.Country)
+				err = replaceGrants(cmd.Context(), c, grant)
+			}
+			if err != nil {
+				return hint.Wrap(fmt.Errorf("paired, but the policy could not be changed: %w", err),
+					"Run the command again with --replace.")
+			}
+			return env.Say("paired; %s gets %s of what is releasable to it; next: vigie partner status",
+				card.Country, strings.Join(share, ", "))
 		},
 	}
 	f := cmd.Flags()
 	f.StringVar(&in.Fingerprint, "fingerprint", "", "as the partner's people read it out (required)")
+	f.StringSliceVar(&share, "share", nil, "what the partner gets, between commas: "+strings.Join(shareWords, ", "))
+	cli.CompleteFlag(cmd, "share", shareWords)
 	f.BoolVar(&in.Replace, "replace", false, "the card of a partner that is there already has changed")
 	f.BoolVar(&courier, "courier", false, "don't fetch the partner's list: it comes by file")
 	f.IntVar(&in.QuotaMb, "quota-mb", 0, "the most that the partner's records take here, in MiB (256 unless said otherwise)")
@@ -111,6 +140,10 @@ func partnerListCmd(env *cli.Env, name, short string) *cobra.Command {
 					cli.Row(w, x.Country, f.Records, f.Size, describeVerified(f), formatAgo(f.AskedAt), describeSending(f),
 						describeReceiving(&x.Receiving))
 				}
+				if len(list.Items) == 0 {
+					cli.Row(w, "No partner, so nothing flows. 'vigie partner --help' says how to pair.")
+				}
+				writeObstacles(w, list.Items...)
 			})
 		},
 	}
@@ -154,6 +187,7 @@ a telephone: at the same step both see the same, or somebody else speaks for one
 					cli.Row(w, "  history", cli.Dash(l.History))
 					cli.Row(w, "  shown to all", describeWitness(&l))
 				}
+				writeObstacles(w, *x)
 			})
 		},
 	}

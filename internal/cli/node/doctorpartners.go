@@ -1,0 +1,27 @@
+package node
+
+import (
+	"context"
+
+	"vigie/api/client"
+	"vigie/internal/cli"
+)
+
+// checkPartners says of each partner country why nothing flows, if that is so.
+func (d *doctor) checkPartners(ctx context.Context, c *client.Client) {
+	params := &client.ListPartnersParams{Consistency: client.ListPartnersParamsConsistencyLocal}
+	list, err := cli.Answer[client.PartnerPage](c.ListPartners(ctx, params))
+	if err != nil {
+		d.warn("partners", "use an administrator's account", "not asked: %v", err)
+		return
+	}
+	for _, p := range list.Items {
+		for _, o := range p.Obstacles {
+			d.warn("partners", o.Remedy, "%s: %s", cli.Direction(p.Country, o), o.Detail)
+		}
+		if len(p.Obstacles) == 0 {
+			d.ok("partners", "%s may see %d records; %d of its records are here",
+				p.Country, p.Sending.Records, p.Receiving.Entries+p.Receiving.Reports)
+		}
+	}
+}

@@ -1,0 +1,301 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"vigie/api"
+	"vigie/cluster/feedpull"
+	"vigie/watchlist"
+	"vigie/watchlist/sharing"
+)
+
+const (
+	// probeTimeout bounds the wait for a partner whose list is missing or late.
+	probeTimeout = 5 * time.Second
+	// fetchOverdue is how long a step may stay unconfirmed. A partner with a link confirms every ten minutes.
+	fetchOverdue = time.Hour
+)
+
+// obstacleWords gives the cause and the remedy of each obstacle. PARTNER stands for the partner's country code.
+var obstacleWords = map[string]struct{ cause, remedy string }{
+	"not_certified": {
+		"this country has no valid certificate",
+		"have the offline key sign one: 'vigie country request FILE', 'sign', 'install'",
+	},
+	"another_history": {
+		"PARTNER holds a history that this country never signed",
+		"somebody else has an online key: 'vigie country --help' says how to revoke it",
+	},
+	"lost_history": {
+		"PARTNER holds steps that this cluster has lost, and refuses what it says",
+		"vigie country new-epoch --reason TEXT",
+	},
+	"no_address": {
+		"this country's card has no address, and PARTNER has confirmed no courier's file",
+		"'vigie country setup --name NAME --address HOST:8445', then send a new 'vigie partner card'; " +
+			"or 'vigie partner export PARTNER FILE'",
+	},
+	"no_listener": {
+		"this node does not listen for partners",
+		"set listen.partners, such as 0.0.0.0:8445, on the nodes that the card names, and restart them",
+	},
+	"never_fetched": {
+		"PARTNER has not fetched this country's list yet",
+		"ask whether it has added this country's card, and whether the card's address leads to listen.partners through the firewall",
+	},
+	"not_fetching": {
+		"PARTNER has not confirmed changes that are over an hour old",
+		"ask what 'vigie partner status' says there; without a link, 'vigie partner export PARTNER FILE'",
+	},
+	"no_policy": {
+		"the sharing policy grants PARTNER nothing",
+		"add a grant ('vigie partner policy --help'), or repeat 'vigie partner add' with --replace --share GROUPS",
+	},
+	"no_entry": {
+		"this country has no active entry",
+		"add or activate one, with PARTNER in its releasable_to",
+	},
+	string(sharing.CodeNotReleasable): {
+		"no active entry is releasable to PARTNER",
+		"choose entries: vigie entry edit-many --category smuggler --add-releasable-to PARTNER --reason TEXT",
+	},
+	string(sharing.CodeUnknownCaveat): {
+		"entries that are releasable to PARTNER have a caveat that the policy does not list",
+		"list it under caveats ('vigie partner policy --help')",
+	},
+	string(sharing.CodeCategory): {
+		"entries that are releasable to PARTNER are of a category that the policy does not grant",
+		"add the category to the grant ('vigie partner policy --help')",
+	},
+	string(sharing.CodeNothingLeft): {
+		"the policy leaves nothing to show of entries that are releasable to PARTNER",
+		"grant a group that their caveats do not withhold; 'vigie partner preview ID --partner PARTNER' shows why",
+	},
+	"no_report": {
+		"the policy grants PARTNER reported documents only, and none is releasable to it",
+		"name PARTNER in the releasable_to of documents that this country issued, or grant groups of entries too",
+	},
+	"quarantine": {
+		"the list of PARTNER failed verification, and nothing newer is taken",
+		"the node tries again; if this persists, call the partner with what 'vigie partner show PARTNER' says",
+	},
+	"no_file": {
+		"the list of PARTNER is not fetched, because its card has no address or it was added with --courier, and no file has come",
+		"'vigie partner import FILE'; or get a card with an address and 'vigie partner add CARD --fingerprint F --replace'",
+	},
+	"unreachable": {
+		"no address of PARTNER answers this node",
+		"check the link and the firewalls, and ask whether listen.partners is set there",
+	},
+	"wrong_key": {
+		"what answers at the address of PARTNER does not hold the key on its card",
+		"ask whether that is the address of listen.partners; get a new card and 'vigie partner add CARD --fingerprint F --replace'",
+	},
+	"not_paired": {
+		"PARTNER has not added this country's card, or has removed it",
+		"send it the card ('vigie partner card FILE') and read the fingerprint over the telephone",
+	},
+	"partner_not_certified": {
+		"PARTNER has no valid certificate",
+		"ask it to have its offline key sign one",
+	},
+	"waiting": {
+		"PARTNER answers, but its present list has not arrived yet",
+		"wait a minute; if this persists, read the log of the node that leads",
+	},
+	"unusable": {
+		"none of the records that PARTNER shows can be used here",
+		"'vigie partner show PARTNER' says why",
+	},
+	"shares_nothing": {
+		"the link works, but PARTNER shares nothing with this country",
+		"ask what 'vigie partner status' says there",
+	},
+}
+
+// obstacles collects what stands between this country and one partner.
+type obstacles struct {
+	partner   watchlist.Country
+	receiving bool // receiving is the direction of what is added next.
+	found     []api.PartnerObstacle
+}
+
+// add notes an obstacle, with facts that are put in brackets after its cause.
+func (o *obstacles) add(code string, facts ...string) {
+	name := strings.NewReplacer("PARTNER", string(o.partner))
+	words := obstacleWords[code]
+	cause := name.Replace(words.cause)
+	if len(facts) > 0 {
+		cause += " (" + strings.Join(facts, ", ") + ")"
+	}
+	o.found = append(o.found, api.PartnerObstacle{Receiving: o.receiving, Code: code, Detail: cause, Remedy: name.Replace(words.remedy)})
+}
+
+var _ api.ObstacleFinder = partnerAdapter{}
+
+// Obstacles implements api.ObstacleFinder.
+func (a partnerAdapter) Obstacles(ctx context.Context, p api.PartnerStatus, held watchlist.PartnerList) ([]api.PartnerObstacle, error) {
+	own, err := a.reg.Border()
+	if err != nil {
+		return nil, err
+	}
+	o := &obstacles{partner: p.Card.Country}
+	if p.Sending != nil {
+		if err := errors.Join(a.checkDelivery(o, own, p.Sending), a.checkSharing(o, p.Sending)); err != nil {
+			return nil, err
+		}
+	}
+	o.receiving = true
+	err = checkReceiving(ctx, o, own, &p.Partner, &held)
+	return o.found, err
+}
+
+// checkDelivery finds what keeps the partner from getting this country's feed.
+func (a partnerAdapter) checkDelivery(o *obstacles, own watchlist.Border, f *api.PartnerSending) error {
+	switch {
+	case f.Another:
+		o.add("another_history")
+	case f.Ahead:
+		o.add("lost_history")
+	case !f.Certified:
+		o.add("not_certified")
+	}
+	members, err := a.reg.Members()
+	if err != nil {
+		return err
+	}
+	overdue, err := a.isOverdue(f)
+	if err != nil {
+		return err
+	}
+	// The partner may ask another node. Its signature is replicated, so it tells of all nodes and of couriers.
+	heard := !f.Asked.IsZero() || f.CosignedAt > 0
+	listener := a.server.Addr()
+	switch {
+	case len(own.Addresses) == 0 && !heard:
+		o.add("no_address")
+	case len(own.Addresses) > 0 && listener == "" && (len(members) == 1 || !heard):
+		o.add("no_listener")
+	case !heard:
+		o.add("never_fetched", "the card says "+strings.Join(own.Addresses, " "), "this node listens on "+listener)
+	case overdue:
+		o.add("not_fetching")
+	}
+	return nil
+}
+
+// isOverdue reports whether the first step that the partner has not confirmed is older than fetchOverdue.
+func (a partnerAdapter) isOverdue(f *api.PartnerSending) (overdue bool, err error) {
+	confirmed := max(f.Verified, f.Cosigned)
+	if confirmed >= f.Size {
+		return false, nil
+	}
+	v, err := a.reg.View()
+	if err != nil {
+		return false, err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+	feeds, err := v.Feeds()
+	for i := range feeds {
+		if string(feeds[i].ID) != f.Feed {
+			continue
+		}
+		// Steps that were trimmed away are skipped, and later ones are no older.
+		for k, err := range v.FeedLeaves(&feeds[i], confirmed) {
+			if err != nil || k.Leaf != nil {
+				return err == nil && f.Issued-k.Leaf.Time > fetchOverdue.Milliseconds(), err
+			}
+		}
+	}
+	return false, err
+}
+
+// checkSharing finds why the feed to the partner holds no entry.
+func (a partnerAdapter) checkSharing(o *obstacles, f *api.PartnerSending) error {
+	policy, err := a.Sharing(0)
+	if err != nil {
+		return err
+	}
+	entries, reports := false, false
+	for _, g := range policy.Grants {
+		if g.To.Kind == sharing.Partner && g.To.Country == o.partner {
+			entries, reports = entries || g.Groups != 0, reports || g.Reports
+		}
+	}
+	switch {
+	case !entries && !reports:
+		o.add("no_policy")
+	case !entries:
+		if f.Records == 0 && !f.Unfinished {
+			o.add("no_report")
+		}
+		return nil
+	case !reports && f.Records > 0:
+		return nil // The records are entries, so the list need not be read.
+	}
+	return a.checkEntries(o, &policy.Policy)
+}
+
+// checkEntries reads the list up to the first entry that the partner may see, or would see with a grant. If there is
+// none, it says what holds the entries back.
+func (a partnerAdapter) checkEntries(o *obstacles, policy *sharing.Policy) error {
+	to, now := sharing.Recipient{Kind: sharing.Partner, Country: o.partner}, time.Now().UnixMilli()
+	withheld := map[sharing.Code]int{}
+	for e, err := range a.reg.Each() {
+		if err != nil {
+			return err
+		}
+		if e.Origin.Country != policy.Owner || e.EffectiveStatus(now) != watchlist.StatusActive {
+			continue
+		}
+		view := sharing.Decide(policy, to, e)
+		if view.Shared() || view.Code == sharing.CodeNoGrant {
+			return nil
+		}
+		withheld[view.Code]++
+	}
+	if len(withheld) == 0 {
+		o.add("no_entry")
+	} else if len(withheld) > 1 {
+		delete(withheld, sharing.CodeNotReleasable) // Some entries are releasable, and their reasons count.
+	}
+	for _, code := range slices.Sorted(maps.Keys(withheld)) {
+		o.add(string(code), fmt.Sprintf("entries held back: %d", withheld[code]))
+	}
+	return nil
+}
+
+// checkReceiving finds why the partner's list is missing, late or empty here.
+func checkReceiving(ctx context.Context, o *obstacles, own watchlist.Border, p *watchlist.Partner, held *watchlist.PartnerList) error {
+	empty := held.Entries+held.Reports == 0
+	switch {
+	case held.Quarantine != "":
+		o.add("quarantine", held.Quarantine)
+	case !p.Follow && held.VerifiedAt == 0:
+		o.add("no_file")
+	case p.Follow && (held.VerifiedAt == 0 || held.Late):
+		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+		defer cancel()
+		reach, err := feedpull.Probe(ctx, p.Card, own, time.Now())
+		if err != nil {
+			return err
+		}
+		o.add(reachCodes[reach], p.Card.Addresses...)
+	case empty && held.Unusable > 0:
+		o.add("unusable", held.UnusableReason)
+	case empty:
+		o.add("shares_nothing")
+	}
+	return nil
+}
+
+var reachCodes = map[feedpull.Reach]string{
+	feedpull.Unreachable: "unreachable", feedpull.WrongKey: "wrong_key", feedpull.NotPaired: "not_paired",
+	feedpull.NotCertified: "partner_not_certified", feedpull.Reached: "waiting",
+}
