@@ -42,5 +42,8 @@
   <a class="skip" href="#content" onclick={skip}>{t('app.skip')}</a>
   <StatusBar />
   <Navigation />
+  {#if session.may('accounts.manage')}
+    {#await import('./office/start/FirstSteps.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
+  {/if}
   <Current />
 {/if}

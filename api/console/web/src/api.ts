@@ -6,6 +6,23 @@ export type Schemas = components['schemas']
 /** The REST interface of the node that served this page. */
 export const api = createClient<paths>({ baseUrl: location.origin, credentials: 'same-origin', cache: 'no-store' })
 
+/** Control characters but tabs and line breaks, and the characters that reorder text. */
+const controls = /[^\P{Cc}\t\n\r]|[\u202a-\u202e\u2066-\u2069]/gu
+
+/** Parses an answer of the node. What older releases stored, or partners sent, may hold characters that reorder what is shown. */
+export function parseAnswer<T>(json: string): T {
+  return JSON.parse(json, (_, value: unknown) => (typeof value === 'string' ? value.replace(controls, '\ufffd') : value)) as T
+}
+
+api.use({
+  onResponse({ response, schemaPath, options }) {
+    // Files are saved as they come, and the lines of a list file go back to the node as they are, so that it refuses them.
+    if (options.parseAs !== 'json' || schemaPath === '/v1/imports/read' || !response.ok) return
+    if (!response.headers.get('Content-Type')?.startsWith('application/json')) return
+    return response.text().then((json) => new Response(JSON.stringify(parseAnswer(json)), response))
+  },
+})
+
 /** The node refused a request, and says why. */
 export class Refused extends Error {
   constructor(readonly problem: Schemas['Problem'], readonly retryAfter: number) {

@@ -79,8 +79,9 @@ export class Cluster {
 
   async add(name, how, set) {
     const node = { name, api: await freePort(), partners: await freePort(), config: join(this.dir, name, 'vigie.yaml') }
-    await this.vigie(...how, '--config', node.config, '--name', name, '--data-dir', join(this.dir, name, 'data'), '--country', this.country,
-      '--authority', 'DPAF', '--api', node.api, '--cluster', await freePort(), ...[...set, `listen.partners=${node.partners}`].flatMap((s) => ['--set', s]))
+    node.printed = await this.vigie(...how, '--config', node.config, '--name', name, '--data-dir', join(this.dir, name, 'data'),
+      '--country', this.country, '--authority', 'DPAF', '--api', node.api, '--cluster', await freePort(),
+      ...[...set, `listen.partners=${node.partners}`].flatMap((s) => ['--set', s]))
     this.nodes.push(node)
     await this.run(this.nodes.length - 1)
   }

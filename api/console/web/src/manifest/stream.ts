@@ -1,4 +1,4 @@
-import { answer, api, type Schemas, Unreachable } from '../api'
+import { answer, api, parseAnswer, type Schemas, Unreachable } from '../api'
 
 /** Encodes a file for a JSON request. It rejects when the file can't be read. */
 export function encodeFile(file: File): Promise<string> {
@@ -21,6 +21,6 @@ export async function* streamParts(request: Schemas['ManifestRequest'], signal: 
     if (chunk.done) return
     const lines = (unfinished + chunk.value).split('\n')
     unfinished = lines.pop() ?? ''
-    for (const line of lines) if (line.startsWith('data: ')) yield JSON.parse(line.slice('data: '.length))
+    for (const line of lines) if (line.startsWith('data: ')) yield parseAnswer(line.slice('data: '.length))
   }
 }

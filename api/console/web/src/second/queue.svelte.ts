@@ -1,4 +1,4 @@
-import { answer, api, Refused, type Schemas, Unreachable } from '../api'
+import { answer, api, parseAnswer, Refused, type Schemas, Unreachable } from '../api'
 import { session } from '../session.svelte'
 
 /** How long a request may take, and the stream be silent, in ms: the node speaks every 15 s. */
@@ -112,7 +112,7 @@ class Queue {
       stream.addEventListener('message', (e) => {
         if (run !== this.run) return end()
         heard()
-        this.take([JSON.parse(e.data)])
+        this.take([parseAnswer(e.data)])
         this.since = e.lastEventId
       })
     })

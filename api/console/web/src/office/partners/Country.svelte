@@ -7,6 +7,7 @@
   import Setup from './Setup.svelte'
 
   /** What partners know this country by. */
+  let { changed }: { changed: () => Promise<void> } = $props()
   const country = new Reading<Schemas['CountryStatus']>((consistency) => answer(api.GET('/v1/country', { params: { query: { consistency } } })))
   onMount(() => country.look())
 </script>
@@ -21,7 +22,7 @@
         {#if c.fingerprint}<p>{t('country.fingerprint')} <strong class="id">{c.fingerprint}</strong></p>{/if}
         {#if c.card}<details><summary>{t('country.card')}</summary><pre class="id">{c.card}</pre></details>{/if}
       {/if}
-      <Setup country={c} done={() => country.look()} />
+      <Setup country={c} done={() => country.look().then(changed)} />
     {/snippet}
   </Shown>
 </section>

@@ -12,6 +12,7 @@
   import Country from './Country.svelte'
   import Courier from './Courier.svelte'
   import Manage from './Manage.svelte'
+  import Obstacles from './Obstacles.svelte'
   import Policy from './Policy.svelte'
 
   const partners = new Reading<Schemas['PartnerPage']>((consistency) => answer(api.GET('/v1/partners', { params: { query: { consistency } } })))
@@ -50,10 +51,11 @@
           <td class="act"><Manage partner={p} changed={() => partners.look()} /></td>
         {/snippet}
       </Table>
-      <Policy partners={l.items.map((p) => p.country)} />
+      <Obstacles partners={l.items} />
+      <Policy partners={l.items.map((p) => p.country)} changed={() => partners.look()} />
       {#if l.items.length}<Courier partners={l.items} done={() => partners.look()} />{/if}
     {/snippet}
   </Shown>
-  <Country />
+  <Country changed={() => partners.look()} />
 </main>
 {#if adding}<Add done={() => partners.look()} close={() => (adding = false)} />{/if}

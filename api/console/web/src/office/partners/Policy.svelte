@@ -13,7 +13,7 @@
   import Grant from './Grant.svelte'
 
   /** Who may see what. */
-  let { partners }: { partners: string[] } = $props()
+  let { partners, changed }: { partners: string[]; changed: () => Promise<void> } = $props()
   type P = Schemas['SharingPolicy']
   const policy = new Reading<P>((consistency) => answer(api.GET('/v1/sharing-policy', { params: { query: { consistency } } })))
   let granting = $state<{ partner: string; at: number } | null>(null)
@@ -22,6 +22,10 @@
   let rule = $state<number | null>(null)
   let disclosed = $state(false)
   onMount(() => policy.look())
+  /** A change of the policy also changes why nothing flows. */
+  async function refresh() {
+    await Promise.all([policy.look(), changed()])
+  }
 
   /** All grants with their places, and a line for each partner that has none. */
   const grants = (p: P) => [
@@ -74,8 +78,8 @@
     </Table>
     <p><button type="button" onclick={() => (rule = -1)}>{t('policy.service.add')}</button></p>
     {#if p.decided_at}<p class="hint">{t('policy.decided', { revision: p.revision, at: moment(p.decided_at), by: who(p.decided_by ?? '') })}</p>{/if}
-    {#if granting}<Grant policy={p} {...granting} done={() => policy.look()} close={() => (granting = null)} />
-    {:else if caveat !== null}<Caveat policy={p} {caveat} done={() => policy.look()} close={() => (caveat = null)} />
+    {#if granting}<Grant policy={p} {...granting} done={refresh} close={() => (granting = null)} />
+    {:else if caveat !== null}<Caveat policy={p} {caveat} done={refresh} close={() => (caveat = null)} />
     {:else if rule !== null}<Between policy={p} at={rule} done={() => policy.look()} close={() => (rule = null)} />{/if}
   {/snippet}
 </Shown>

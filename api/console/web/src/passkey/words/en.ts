@@ -24,5 +24,6 @@ export default {
   'provider.clears': 'Going through {name} clears what was typed.',
   'provider.down': 'This service does not answer. Use your password or a passkey.',
   'provider.unmapped': 'This service knows you, but gives you no role here. See the administrator.',
+  'provider.taken': 'Another account has your login, or nearly the same. See the administrator.',
   'provider.refused': 'The sign-in did not succeed. Try again.',
 }

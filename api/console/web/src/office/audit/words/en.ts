@@ -97,6 +97,7 @@ const en: Words = {
   'operation.clearTraveller': 'Traveller ruled out for future checks',
   'operation.withdrawClearance': 'Traveller no longer ruled out',
   'operation.exportDossier': 'Case file exported for a court',
+  'operation.takeBackup': 'Backup taken',
   'operation.exportList': 'List exported',
   'operation.exportAudit': 'Log exported for a court',
   'operation.listHitReports': 'Hit reports viewed',

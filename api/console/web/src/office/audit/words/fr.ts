@@ -97,6 +97,7 @@ const fr = {
   'operation.clearTraveller': 'Documents d’un innocent reconnus',
   'operation.withdrawClearance': 'Documents d’un innocent oubliés',
   'operation.exportDossier': 'Dossier écrit pour la justice',
+  'operation.takeBackup': 'Sauvegarde effectuée',
   'operation.exportList': 'Liste exportée',
   'operation.exportAudit': 'Journal écrit pour la justice',
   'operation.listHitReports': 'Lecture des avis entre pays',

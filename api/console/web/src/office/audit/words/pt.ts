@@ -97,6 +97,7 @@ const pt: Words = {
   'operation.clearTraveller': 'Viajante excluído de futuras pistas',
   'operation.withdrawClearance': 'Exclusão de um viajante anulada',
   'operation.exportDossier': 'Processo exportado para um tribunal',
+  'operation.takeBackup': 'Cópia de segurança efetuada',
   'operation.exportList': 'Lista exportada',
   'operation.exportAudit': 'Registo exportado para um tribunal',
   'operation.listHitReports': 'Consulta dos avisos entre países',

@@ -88,7 +88,7 @@ const en: Words = {
   'account.add.go': 'Create the account',
   'account.change.of': 'Edit the account {login}',
   'account.login': 'Login',
-  'account.login.hint': 'Lower-case letters, digits, full stops and hyphens, such as awa.diop.',
+  'account.login.hint': 'Such as awa.diop, aïssatou.ba or m.n’diaye@police.sn.',
   'account.role': 'Role',
   'account.post': 'Post',
   'account.post.hint': 'The border post where the person works.',

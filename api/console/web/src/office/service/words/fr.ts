@@ -85,7 +85,7 @@ const fr = {
   'account.add.go': 'Créer le compte',
   'account.change.of': 'Modifier le compte {login}',
   'account.login': 'Identifiant',
-  'account.login.hint': 'Minuscules, chiffres, point ou tiret, comme awa.diop.',
+  'account.login.hint': 'Comme awa.diop, aïssatou.ba ou m.n’diaye@police.sn.',
   'account.role': 'Rôle',
   'account.post': 'Poste',
   'account.post.hint': 'Le poste-frontière où travaille la personne.',

@@ -88,7 +88,7 @@ const pt: Words = {
   'account.add.go': 'Criar a conta',
   'account.change.of': 'Alterar a conta {login}',
   'account.login': 'Identificador',
-  'account.login.hint': 'Minúsculas, algarismos, ponto ou hífen, como awa.diop.',
+  'account.login.hint': 'Como awa.diop, aïssatou.ba ou m.n’diaye@police.sn.',
   'account.role': 'Função',
   'account.post': 'Posto',
   'account.post.hint': 'O posto fronteiriço onde a pessoa trabalha.',

@@ -1,0 +1,24 @@
+<script lang="ts">
+  import type { Schemas } from '../../api'
+  import { country } from '../../words.svelte'
+  import { t } from './words'
+  import type fr from './words/fr'
+
+  /** Why nothing flows between this country and its partners, and what to do. */
+  let { partners }: { partners: Schemas['Partner'][] } = $props()
+  const all = $derived(partners.flatMap((p) => (p.obstacles ?? []).map((o) => ({ ...o, partner: p.country }))))
+
+  /** A code of a newer node has no words here, so the node's own are shown. */
+  function describe(o: Schemas['PartnerObstacle']) {
+    const key = `obstacle.${o.code}` as keyof typeof fr
+    return t(key) === key ? `${o.detail}: ${o.remedy}` : t(key)
+  }
+</script>
+
+{#each all as o (`${o.partner}/${o.code}`)}
+  <p class="problem">
+    <span aria-hidden="true">▲</span>
+    <strong>{t(o.direction === 'receiving' ? 'obstacles.from' : 'obstacles.to', { name: country(o.partner) })}</strong>
+    {describe(o)}
+  </p>
+{/each}

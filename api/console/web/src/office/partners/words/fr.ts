@@ -1,0 +1,36 @@
+export default {
+  'obstacles.to': '{name} : rien ne part.',
+  'obstacles.from': '{name} : rien n’arrive.',
+  'obstacle.not_certified': 'Ce pays n’a pas de certificat valable. Faites-en signer un par la clé hors ligne, et installez-le plus bas.',
+  'obstacle.another_history': 'Quelqu’un d’autre a une clé en ligne de ce pays. Révoquez-la : « vigie country --help ».',
+  'obstacle.lost_history': 'Le partenaire a reçu ce que ce pays a perdu depuis. Ouvrez l’époque suivante, plus bas.',
+  'obstacle.no_address':
+    'La carte de ce pays n’a pas d’adresse. Ajoutez-en une plus bas et renvoyez la carte, ou envoyez un fichier par porteur.',
+  'obstacle.no_listener':
+    'Ce nœud n’écoute pas les partenaires. Faites régler listen.partners sur les nœuds que nomme la carte, puis redémarrez-les.',
+  'obstacle.never_fetched':
+    'Le partenaire n’a pas encore demandé la liste. A-t-il ajouté la carte de ce pays ? Le pare-feu le laisse-t-il passer ?',
+  'obstacle.not_fetching':
+    'Le partenaire n’a pas confirmé des changements vieux de plus d’une heure. Appelez-le, ou envoyez un fichier par porteur.',
+  'obstacle.no_policy': 'Aucun partage ne lui est accordé. Choisissez ce qu’il voit dans le tableau suivant.',
+  'obstacle.no_entry': 'Ce pays n’a pas de fiche active. Inscrivez-en une, et destinez-la à ce partenaire.',
+  'obstacle.not_releasable':
+    'Aucune fiche active ne lui est destinée. Nommez-le dans une fiche, ou sous Fiches, « Modifier plusieurs fiches ».',
+  'obstacle.unknown_caveat': 'Les fiches qui lui sont destinées portent une mise en garde inconnue. Ajoutez-la à la liste plus bas.',
+  'obstacle.category_not_granted':
+    'Les fiches qui lui sont destinées sont d’une catégorie qu’il ne voit pas. Accordez-la dans le tableau suivant.',
+  'obstacle.nothing_left': 'Les mises en garde retiennent tout ce qui lui est accordé. Accordez une autre partie des fiches.',
+  'obstacle.no_report':
+    'Il ne voit que les documents signalés, et aucun ne lui est destiné. Destinez-lui-en, ou accordez aussi des fiches.',
+  'obstacle.quarantine': 'Sa liste n’a pas passé la vérification. Le nœud réessaie ; si cela dure, appelez le partenaire.',
+  'obstacle.no_file':
+    'Sa liste vient par porteur, et aucun fichier n’a été lu. Lisez-en un plus bas, ou demandez une carte avec une adresse.',
+  'obstacle.unreachable':
+    'Aucune de ses adresses ne répond. Vérifiez la liaison et les pare-feu, et demandez-lui si listen.partners est réglé.',
+  'obstacle.wrong_key': 'Ce qui répond à son adresse n’a pas la clé de sa carte. Demandez-lui une nouvelle carte, avec la bonne adresse.',
+  'obstacle.not_paired': 'Il n’a pas ajouté la carte de ce pays, ou l’a retirée. Envoyez-la-lui, et lisez l’empreinte au téléphone.',
+  'obstacle.partner_not_certified': 'Il n’a pas de certificat valable. Demandez-lui d’en faire signer un.',
+  'obstacle.waiting': 'Il répond, mais sa liste n’est pas encore arrivée. Revenez dans une minute.',
+  'obstacle.unusable': 'Aucune de ses fiches n’est utilisable ici. « vigie partner show » en dit la cause.',
+  'obstacle.shares_nothing': 'La liaison fonctionne, mais il ne partage rien avec ce pays. Demandez-lui ce que dit son écran.',
+}

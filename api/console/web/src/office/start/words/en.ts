@@ -1,0 +1,16 @@
+export default {
+  'start.title': 'First steps',
+  'start.done': ' (done)',
+  'start.accounts': 'Accounts',
+  'start.accounts.help': 'Give each officer an account of their own. Add a second administrator too: some decisions need two.',
+  'start.accounts.go': 'Open the accounts',
+  'start.list': 'A first list',
+  'start.list.help': 'Import your office’s spreadsheet as it is, or enter one person. A draft is found only once it is activated.',
+  'start.list.import': 'Start from a spreadsheet',
+  'start.list.write': 'Enter one person',
+  'start.search': 'A first search',
+  'start.search.help': 'Type the name of a listed person, even misspelt, and the date of birth. You will see what an officer sees.',
+  'start.search.go': 'Try a search',
+  'start.ready': 'Vigie is ready for the officers. Next, with the operations guide: backups, then two more nodes.',
+  'start.hide': 'Do not show again',
+}

@@ -1,0 +1,77 @@
+// The first day: from the password that init prints to a first lead, by the console's checklist alone.
+import assert from 'node:assert/strict'
+import { existsSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { resolve } from 'node:path'
+import { test } from 'node:test'
+import { accessible, browse, fits, program, shot, sizes, tablet } from './browser.js'
+import { fr } from './catalogue.js'
+import { binary, Cluster, portraits } from './cluster.js'
+
+const missing = [program, binary, portraits[0]].find((file) => !existsSync(file))
+const password = 'une longue phrase de poste'
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+
+async function enterFirstTime(page, login, once) {
+  await page.getByRole('button', { name: 'Se connecter', exact: true }).waitFor()
+  await page.getByLabel('Identifiant', { exact: true }).fill(login)
+  await page.getByLabel('Mot de passe', { exact: true }).fill(once)
+  await press(page, 'Se connecter')
+  await page.getByLabel('Nouveau mot de passe', { exact: true }).fill(password)
+  await page.getByLabel('Le nouveau, encore une fois', { exact: true }).fill(password)
+  await page.getByRole('button', { name: 'Enregistrer' }).click()
+  await page.getByRole('heading', { name: 'Voyageur' }).waitFor()
+}
+
+test('the console leads through accounts, a first list and a first search', { skip: missing && `missing ${missing}` }, async (t) => {
+  const cluster = await Cluster.neighbour('SEN', 'Rosso')
+  t.after(() => cluster.close())
+  const browser = await browse(portraits[0], cluster.dir)
+  t.after(() => browser.close())
+  const { page, wrong } = await tablet(browser, cluster.url(), { viewport: sizes.desktop })
+  await enterFirstTime(page, 'admin', cluster.nodes[0].printed.admin_password)
+  const steps = page.getByRole('complementary', { name: 'Premiers pas' })
+  await steps.waitFor()
+  await accessible(page, 'first steps')
+  await fits(page, 'first steps')
+  await shot(page, 'first-steps')
+
+  await steps.getByRole('link', { name: fr['start.accounts.go'] }).click()
+  await press(page, fr['account.add'])
+  await page.getByRole('dialog').getByLabel('Identifiant').fill('Aïssatou.N’Diaye')
+  await page.getByRole('dialog').getByLabel('Poste').fill('N’Djamena')
+  await press(page, fr['account.add.go'])
+  const once = await page.locator('.secret').textContent()
+  await press(page, fr['secret.noted'])
+  await page.getByRole('row', { name: /aïssatou\.n'diaye.*N'Djamena/ }).waitFor()
+
+  await steps.getByRole('link', { name: fr['start.list.import'] }).click()
+  await page.getByRole('heading', { name: fr['import.entries'] }).waitFor()
+  await shot(page, 'first-steps-list')
+  await steps.getByRole('link', { name: fr['start.list.write'] }).click()
+  await page.getByLabel('Nom complet').fill('Zerbinetta Wxohalt')
+  await page.getByLabel('Consigne').selectOption('locate')
+  for (const label of ['Infraction', 'Base légale', 'Référence du dossier']) await page.getByLabel(label).fill('Spécimen')
+  await press(page, 'Enregistrer le brouillon')
+  await press(page, 'Activer la fiche')
+
+  await steps.getByRole('link', { name: fr['start.search.go'] }).click()
+  await page.getByLabel(fr['person.name'], { exact: true }).fill('Zerbineta Wxohalt')
+  await press(page, 'Chercher')
+  await page.getByText('Zerbinetta Wxohalt').first().waitFor()
+  await steps.getByText('Vigie est prête').waitFor()
+  await shot(page, 'first-steps-done')
+  assert.deepEqual(wrong, [])
+
+  const loaded = []
+  const officer = await tablet(browser, cluster.url(), { first: (p) => p.on('request', (r) => loaded.push(r.url())) })
+  await enterFirstTime(officer.page, 'ai\u0308ssatou.n\'diaye', once)
+  assert.deepEqual(loaded.filter((url) => /FirstSteps|Checklist|first-steps/.test(url)), [])
+})
+
+test('whatever keeps a partner’s list from flowing has words here', async () => {
+  const source = await readFile(resolve(import.meta.dirname, '../../../openapi.yaml'), 'utf8')
+  const codes = [.../Sending: (.*?)More may be added/s.exec(source)[1].matchAll(/`(\w+)`/g)].map((m) => m[1])
+  assert.ok(codes.length > 20, `${codes.length} codes found`)
+  assert.deepEqual(codes.filter((code) => !(`obstacle.${code}` in fr)), [])
+})
