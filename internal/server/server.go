@@ -32,7 +32,6 @@ import (
 	"vigie/internal/reencode"
 	"vigie/internal/webhook"
 	"vigie/models"
-	"vigie/watchlist"
 )
 
 // The limits on client connections, in total and per address. Many screens may share one address.
@@ -194,9 +193,7 @@ func (s *server) openNode(ctx context.Context) (err error) {
 	}
 	s.onStop(s.stopNode)
 	s.policy = searchPolicy{s.node, c.Match.TargetFPIR}
-	if err := s.checkOrigin(); err != nil {
-		return err
-	}
+	s.adoptOrigin()
 	s.log.Info("state is loaded", "entries", s.node.Registry().Count(), "templates", s.galleries.Templates(),
 		"took", time.Since(begin).Round(time.Millisecond).String())
 	return nil
@@ -224,24 +221,6 @@ func (s *server) stopNode() error {
 	ctx, cancel := context.WithTimeout(context.Background(), s.conf.Node.StopGrace.Std()+5*time.Second)
 	defer cancel()
 	return errors.Join(err, s.node.Shutdown(ctx))
-}
-
-// checkOrigin refuses a configuration that names another owner than the cluster has. A node that has just joined and
-// has received nothing yet can't check that.
-func (s *server) checkOrigin() error {
-	setup, err := s.node.Registry().Cluster()
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return nil
-	} else if err != nil {
-		return fmt.Errorf("read the cluster's origin: %w", err)
-	}
-	want := s.conf.Origin.Owner()
-	if setup.Origin != want {
-		return hint.Wrap(fmt.Errorf("%s: origin says %s, %s, but this cluster belongs to %s, %s",
-			s.conf.Path(), want.Country, want.Authority, setup.Origin.Country, setup.Origin.Authority),
-			"The owner of a cluster never changes: correct the configuration.")
-	}
-	return nil
 }
 
 // openAuditor builds the chain through which the API writes audit events: the optional buffer, the abuse detector, the
