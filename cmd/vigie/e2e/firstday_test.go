@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"vigie/api/client"
 )
@@ -22,7 +23,9 @@ func documented(t *testing.T, page, words string) []string {
 	t.Helper()
 	for _, block := range shellBlock.FindAllStringSubmatch(string(readFile(t, filepath.Join(repoRoot, page))), -1) {
 		if strings.Contains(block[1], words) {
-			return strings.Split(strings.TrimSpace(strings.ReplaceAll(block[1], "\\\n", "")), "\n")
+			// The end date of an example must not pass.
+			typed := strings.NewReplacer("\\\n", "", "2029-12-31", time.Now().AddDate(3, 0, 0).Format(time.DateOnly)).Replace(block[1])
+			return strings.Split(strings.TrimSpace(typed), "\n")
 		}
 	}
 	t.Fatalf("%s has no commands with %q", page, words)

@@ -284,6 +284,8 @@ test('accounts: a new officer gets a password that works once; a disabled one is
 test('nodes: who leads and how old each list is; face search stops and resumes everywhere', async () => {
   const { page, context, wrong } = await admin('Nœuds')
   await page.getByRole('row', { name: /dakar-1/ }).getByText('Répond').waitFor()
+  await page.getByText('Ce nœud n’a aucune sauvegarde vérifiée.').waitFor()
+  await page.getByText('qui vole la machine peut lire la liste').waitFor()
   await press(page, 'Suspendre partout')
   await page.getByLabel('Motif').fill('Essai de l’arrêt')
   await page.getByRole('dialog').getByRole('button', { name: 'Suspendre partout' }).click()

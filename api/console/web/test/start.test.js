@@ -53,6 +53,8 @@ test('the console leads through accounts, a first list and a first search', { sk
   await page.getByLabel('Consigne').selectOption('locate')
   for (const label of ['Infraction', 'Base légale', 'Référence du dossier']) await page.getByLabel(label).fill('Spécimen')
   await press(page, 'Enregistrer le brouillon')
+  await page.getByLabel('Motif').fill('Avant activation')
+  await press(page, 'Contrôler')
   await press(page, 'Activer la fiche')
 
   await steps.getByRole('link', { name: fr['start.search.go'] }).click()
