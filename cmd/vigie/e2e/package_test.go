@@ -73,7 +73,7 @@ const installed = `set -eux
 export DEBIAN_FRONTEND=noninteractive
 as() { runuser -u vigie -- "$@"; }
 run() {
-	as vigie serve --config /etc/vigie/vigie.yaml & pid=$!
+	${1:-as vigie} serve --config /etc/vigie/vigie.yaml & pid=$!
 	for i in $(seq 100); do as env VIGIE_CONTEXT=/etc/vigie/context.json vigie status && break; sleep 0.2; done
 	as env VIGIE_CONTEXT=/etc/vigie/context.json vigie status
 	kill $(pgrep -P $pid | head -1) 2>/dev/null || kill $pid
@@ -106,6 +106,7 @@ clean; vigie-run init $flags 2>&1 | grep 'NOT SEALED'; sealed 0; test -z "$(ls -
 ln -sf /bin/true /usr/local/bin/systemd-run
 clean; vigie-run init $flags >/dev/null; sealed 2
 grep LoadCredentialEncrypted=vigie-master /etc/systemd/system/vigie{,-backup}.service.d/credential.conf
+run vigie-run
 vigie-run fsck --config /etc/vigie/vigie.yaml
 if as vigie fsck --config /etc/vigie/vigie.yaml; then false; fi
 vigie backup key --out /tmp/backup.key | grep -o 'age1[a-z0-9]*' | head -1 >/tmp/recipient; chown vigie /tmp/backup.key
