@@ -22,6 +22,9 @@ const auditPatience = 10 * time.Second
 func (s *Server) seal(next gen.StrictHandlerFunc, _ string) gen.StrictHandlerFunc {
 	return func(ctx echo.Context, request any) (any, error) {
 		c := callOf(ctx.Request().Context())
+		if err := checkRequestTexts(c.op.id, request); err != nil {
+			return nil, err
+		}
 		if err := s.settle(ctx.Request().Context(), c.op); err != nil {
 			return nil, err
 		}

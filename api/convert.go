@@ -173,8 +173,11 @@ func inputOf(e *watchlist.Entry) gen.EntryInput {
 
 // applyInput writes a client's fields over e, and leaves id, origin, faces and
 // stamps alone. It returns a watchlist.ValidationError for dates that aren't in
-// the calendar; the other rules are Entry.Validate's.
+// the calendar and for new control characters; the other rules are Entry.Validate's.
 func applyInput(e *watchlist.Entry, in *gen.EntryInput) error {
+	if err := checkTexts("", in, e); err != nil {
+		return err
+	}
 	var errs watchlist.ValidationError
 	e.Category, e.Action = watchlist.Category(in.Category), watchlist.Action(in.Action)
 	if in.Status != "" {

@@ -152,6 +152,9 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 			e.Faces = nil
 		}
 	}
+	if err := checkTexts("/source", &line.Source, old); err != nil {
+		return item{}, nil, err
+	}
 	if line.Source.Id != "" || isExported {
 		e.Source = watchlist.Source{Format: string(line.Source.Format), List: line.Source.List, ID: line.Source.Id}
 	}

@@ -71,7 +71,7 @@ func (s *service) jsonPart(p *multipart.Part, schema, base string, dst any) erro
 	if err := runtime.BindJSONValue(value, dst); err != nil {
 		return fail("invalid_request")
 	}
-	return nil
+	return checkTexts(base, dst, nil)
 }
 
 // photoMedia are the media types that a photo's part may claim.

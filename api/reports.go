@@ -27,6 +27,9 @@ func reportOut(r *watchlist.ReportedDocument, now int64) gen.Report {
 // applyReport writes a client's fields over r and leaves id, origin, stamps and
 // withdrawal alone. The result is validated.
 func applyReport(r *watchlist.ReportedDocument, in *gen.ReportInput) error {
+	if err := checkTexts("", in, r); err != nil {
+		return err
+	}
 	var errs watchlist.ValidationError
 	r.Type, r.Number, r.NumberTo = string(in.Type), numberIn(in.Number), numberIn(in.NumberTo)
 	r.Issuer = countryIn(in.Issuer, "/issuer", &errs)

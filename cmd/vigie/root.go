@@ -46,11 +46,12 @@ func rootCommand(env *cli.Env) *cobra.Command {
 	root := &cobra.Command{
 		Use: "vigie", Short: "A replicated watchlist that matches faces, names and documents", Long: rootLong,
 		SilenceErrors: true, SilenceUsage: true,
-		Args: cli.NoSubcommand,
+		Args: cli.NoSubcommand, PersistentPreRunE: env.CheckFlags,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return cli.AsUsage(err) })
 	root.PersistentFlags().BoolVar(&env.JSON, "json", false, "print JSON instead of tables")
+	env.AddLanguageFlag(root)
 	root.AddGroup(
 		&cobra.Group{ID: "start", Title: "Start:"},
 		&cobra.Group{ID: "ask", Title: "Ask and keep the list (needs a node, see --server):"},
@@ -65,8 +66,10 @@ func rootCommand(env *cli.Env) *cobra.Command {
 	}
 	add("start", demo.DemoCmd(env), node.InitCmd(env), node.JoinCmd(env), node.ServeCmd(env))
 	add("ask",
-		search.MatchCmd(env), search.HitCmd(env), search.MRZCmd(env), search.PhotoCmd(env),
-		list.EntryCmd(env), list.ProvisionalCmd(env), list.DocumentCmd(env), list.ImportCmd(env), list.ExportCmd(env),
+		cli.Translated(search.MatchCmd(env)), cli.Translated(search.HitCmd(env)),
+		cli.Translated(search.MRZCmd(env)), cli.Translated(search.PhotoCmd(env)),
+		cli.Translated(list.EntryCmd(env)), cli.Translated(list.ProvisionalCmd(env)),
+		list.DocumentCmd(env), list.ImportCmd(env), list.ExportCmd(env),
 		list.NamesCmd(env), list.FacesCmd(env),
 		oversight.StatisticsCmd(env), oversight.IncidentCmd(env), oversight.RequestCmd(env),
 		admin.StatusCmd(env), admin.UserCmd(env), admin.KeyCmd(env), admin.LoginCmd(env),

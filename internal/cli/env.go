@@ -27,6 +27,7 @@ type Env struct {
 	ConfigFile  string
 	ContextFile string
 	link        linkFlags
+	lang        string
 }
 
 // AddConfigFlag adds --config to a command that reads the configuration file.

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -44,7 +45,8 @@ func (e *exitError) Unwrap() error { return e.err }
 var ErrSilent = errors.New("failed")
 
 // masterHint says how a command gets the master key that seals the key files.
-const masterHint = "systemd gives it to the service, by LoadCredentialEncrypted= in its unit. For a command:\n" +
+const masterHint = "systemd gives it to the service, by LoadCredentialEncrypted= in its unit.\n" +
+	"For a command, as root: vigie-run COMMAND …, or without the package\n" +
 	"systemd-run --pty -p User=vigie -p LoadCredentialEncrypted=vigie-master vigie …"
 
 // Exit prints the error with which cmd ended, if any, and returns the exit code.
@@ -55,17 +57,18 @@ func (env *Env) Exit(cmd *cobra.Command, err error) int {
 	if errors.Is(err, ErrSilent) {
 		return ExitFailure
 	}
-	fmt.Fprintln(env.Err, "vigie:", err)
-	if advice := hint.Of(err); advice != "" {
-		fmt.Fprintln(env.Err, advice)
-	} else if errors.Is(err, seal.ErrNoMaster) {
-		fmt.Fprintln(env.Err, masterHint)
+	l := env.Language()
+	text, ok := describeFailure(l, err)
+	if !ok || !isTranslated(cmd) {
+		l = English
+		text, _ = describeFailure(l, err)
 	}
+	env.Note("vigie: %s", text)
 	var usage *usageError
 	var problems config.Problems
 	switch {
 	case errors.As(err, &usage):
-		fmt.Fprintf(env.Err, "See '%s --help'.\n", cmd.CommandPath())
+		env.Note("%s", l.Text("See '%s --help'.", cmd.CommandPath()))
 		return ExitUsage
 	case errors.As(err, &problems):
 		return ExitUsage
@@ -77,8 +80,33 @@ func (env *Env) Exit(cmd *cobra.Command, err error) int {
 	return ExitFailure
 }
 
+// describeFailure words an error and its hint, and reports whether all of that has a translation.
+func describeFailure(l Language, err error) (string, bool) {
+	text, ok := l.Sentence(err.Error())
+	if refused, is := errors.AsType[*ProblemError](err); is && refused.Error() == err.Error() {
+		text, ok = refused.describe(l)
+	}
+	advice := hint.Of(err)
+	if advice == "" && errors.Is(err, seal.ErrNoMaster) {
+		advice = masterHint
+	}
+	if advice == "" {
+		return text, ok
+	}
+	advice, known := l.Sentence(advice)
+	return text + "\n" + advice, ok && known
+}
+
 // WithExitCode makes err end the program with the given exit code.
 func WithExitCode(err error, code int) error { return &exitError{err, code} }
 
 // AsUsage marks err as a mistake on the command line.
 func AsUsage(err error) error { return &usageError{err} }
+
+// DescribeCause words an error that stands within a translated sentence. Without a translation, a refusal is told by its code.
+func (l Language) DescribeCause(err error) string {
+	if text, ok := describeFailure(l, err); ok {
+		return text
+	}
+	return cmp.Or(ProblemCode(err), err.Error())
+}

@@ -11,218 +11,238 @@ import (
 	"vigie/api/client"
 )
 
-// PrintLead prints a lead as JSON under --json, and otherwise with WriteLead.
+// PrintLead prints the outcome of a search, the candidates with their evidence, and the list and thresholds that were used.
 func (env *Env) PrintLead(lead *client.Lead) error {
-	if env.JSON {
-		return env.EmitJSON(lead)
-	}
-	return WriteLead(env.Out, lead)
+	return env.Print(lead, func(w *Printer) { w.writeLead(lead) })
 }
 
-// WriteLead writes the outcome of a search, the candidates with their evidence, and the list and thresholds that were
-// used.
+// WriteLead is PrintLead for a command that prints English.
 func WriteLead(out io.Writer, lead *client.Lead) error {
-	writeOutcome(out, lead)
 	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
+	(&Printer{w, English}).writeLead(lead)
+	return w.Flush()
+}
+
+func (p *Printer) writeLead(lead *client.Lead) {
+	p.writeOutcome(lead)
 	for _, c := range lead.Candidates {
-		WriteCandidate(w, c, lead.Stamp.Partners)
-	}
-	if err := w.Flush(); err != nil {
-		return err
+		p.WriteCandidate(c, lead.Stamp.Partners)
 	}
 	if lead.Truncated {
-		fmt.Fprintln(out, "More candidates met the operating point: raise --limit to see them.")
+		p.Rowf("More candidates met the operating point: raise --limit to see them.")
 	}
 	for _, d := range lead.Documents {
-		writeDocumentFinding(out, d)
+		p.writeDocumentFinding(d)
 	}
 	for _, c := range lead.Cues {
-		fmt.Fprintf(out, "Note (%s): %s\n", Printable(c.Code), Printable(c.Reason))
+		p.Rowf("Note%s: %s", p.ShowCode(" (%s)", c.Code), p.Reason(c.Code, c.Reason))
 		if c.EntryId != "" {
-			fmt.Fprintf(out, "  listed person: entry %s%s\n", Printable(string(c.EntryId)), formatIf(c.Score != 0, ", score %.3f", c.Score))
+			p.Rowf("  listed person: entry %s%s", c.EntryId, p.formatIf(c.Score != 0, ", score %.3f", c.Score))
 		}
 	}
-	Row(out, lead.Notice)
-	fmt.Fprintln(out, StampLine(lead.Stamp))
-	for _, line := range PartnerAgeLines(lead.Stamp.Partners) {
-		fmt.Fprintln(out, line)
+	p.WriteNotice(lead.Notice)
+	Row(p, p.StampLine(lead.Stamp))
+	for _, line := range p.PartnerAgeLines(lead.Stamp.Partners) {
+		Row(p, line)
 	}
-	if lead.Outcome != "" {
-		fmt.Fprintln(out, decisionLine(lead.Decision))
+	if d := lead.Decision; lead.Outcome != "" {
+		face := p.formatIf(d.FaceThreshold != 0, ", or a face from %.3f", d.FaceThreshold)
+		p.Rowf("Threshold: LLR %+.2f%s, for FPIR %g; %d ruled out", d.Threshold, face, d.TargetFpir, d.RuledOut)
 	}
 	if lead.OperatingPoint.GallerySize > 0 {
-		for _, line := range OperatingPointLines(lead.OperatingPoint, lead.SecondOperatingPoint, lead.Models["encoder_second"]) {
-			fmt.Fprintln(out, line)
+		for _, line := range p.OperatingPointLines(lead.OperatingPoint, lead.SecondOperatingPoint, lead.Models["encoder_second"]) {
+			Row(p, line)
 		}
 	}
 	if len(lead.Stages) > 0 { // Officers get no timings.
-		fmt.Fprintln(out, StageLine(lead.Stages))
+		Row(p, p.StageLine(lead.Stages))
 	}
-	fmt.Fprintf(out, "Query %s\n", Printable(lead.QueryId))
-	return nil
+	p.Rowf("Query %s", lead.QueryId)
+}
+
+// WriteNotice writes the node's reminder that a person decides. A reminder without a translation is better than none.
+func (p *Printer) WriteNotice(english string) {
+	text, _ := p.Sentence(english)
+	Row(p, text)
+}
+
+// ShowCode formats the code that goes with a sentence. Codes are English words, so other languages leave them to --json.
+func (l Language) ShowCode(format string, code any) string {
+	if l != English {
+		return ""
+	}
+	return fmt.Sprintf(format, code)
 }
 
 // writeOutcome says what to do with the traveller. A node of an earlier release sends no outcome.
-func writeOutcome(out io.Writer, lead *client.Lead) {
+func (p *Printer) writeOutcome(lead *client.Lead) {
 	switch {
 	case lead.Outcome == client.LeadOutcomeRefer:
-		fmt.Fprintln(out, "REFER to the second line.")
+		p.Rowf("REFER to the second line.")
 	case lead.Outcome == client.LeadOutcomeNeedMore:
-		fmt.Fprintln(out, "NEED MORE: what was given does not tell. Search again with:")
+		p.Rowf("NEED MORE: what was given does not tell. Search again with:")
 		for _, s := range lead.AskFor {
-			fmt.Fprintln(out, "  "+Printable(s.Advice.En))
+			Row(p, "  "+p.Advice(s.Advice))
 		}
 	case lead.Outcome == client.LeadOutcomeNone || len(lead.Candidates) == 0:
-		fmt.Fprintln(out, "No candidate at this operating point. That does not mean that the person is not wanted.")
+		p.Rowf("No candidate at this operating point. That does not mean that the person is not wanted.")
 	}
-}
-
-// decisionLine states the threshold that the candidates had to pass.
-func decisionLine(d client.LeadDecision) string {
-	face := formatIf(d.FaceThreshold != 0, ", or a face from %.3f", d.FaceThreshold)
-	return fmt.Sprintf("Threshold: LLR %+.2f%s, for FPIR %g; %d ruled out", d.Threshold, face, d.TargetFpir, d.RuledOut)
 }
 
 // OperatingPointLines states the face score thresholds of dlib and, if there is one, of the second encoder.
-func OperatingPointLines(first, second client.OperatingPoint, encoder string) []string {
+func (l Language) OperatingPointLines(first, second client.OperatingPoint, encoder string) []string {
 	out := []string{
-		Printable(fmt.Sprintf("Faces: threshold %.3f for FPIR %g over %d templates, %.3f for references of low quality (calibration %s)",
-			first.Threshold, first.TargetFpir, first.GallerySize, first.LowQualityThreshold, first.Calibration)),
+		l.Text("Faces: threshold %.3f for FPIR %g over %d templates, %.3f for references of low quality (calibration %s)",
+			first.Threshold, first.TargetFpir, first.GallerySize, first.LowQualityThreshold, first.Calibration),
 	}
 	if second.Calibration != "" {
-		out = append(out, Printable(fmt.Sprintf("Second encoder: threshold %.3f, %.3f for references of low quality (calibration %s, %s)",
-			second.Threshold, second.LowQualityThreshold, second.Calibration, encoder)))
+		out = append(out, l.Text("Second encoder: threshold %.3f, %.3f for references of low quality (calibration %s, %s)",
+			second.Threshold, second.LowQualityThreshold, second.Calibration, encoder))
 	}
 	return out
 }
 
 // WriteCandidate writes a candidate with its evidence. partners lists the countries whose lists the node has copies
 // of.
-func WriteCandidate(w io.Writer, c client.Candidate, partners []client.PartnerAge) {
-	figures, name := c.Prior != 0 || c.LogOdds != 0, "(no name)"
-	if len(c.Names) > 0 {
-		name = c.Names[0].Full
-	}
-	mark := ""
-	if c.Specimen {
-		mark = "SPECIMEN "
-	}
-	if c.Provisional {
-		mark += "PROVISIONAL, known to this node alone: "
-	}
-	if c.Status != client.EntryStatusActive {
-		mark += strings.ToUpper(string(c.Status)) + ", matches no traveller: "
-	}
-	entry := "  entry " + c.EntryId
-	if slices.ContainsFunc(partners, func(p client.PartnerAge) bool { return p.Origin == c.Origin.Country }) {
-		entry += ", a copy of an entry of " + c.Origin.Country + " (" + c.Origin.Authority + "), which alone changes it"
-	}
-	birth := ""
-	if len(c.Births) > 0 {
-		birth = ", born " + c.Births[0].Date
-		if place := c.Births[0].Place; place != "" {
-			birth += " in " + place
-		}
-	}
-	Row(w, fmt.Sprintf("%d.", c.Rank), fmt.Sprintf("%s%s%s", mark, name, birth), strings.ToUpper(string(c.Band)),
-		formatIf(figures, "log odds %+.1f", c.LogOdds), fmt.Sprintf("%s, %s", c.Category, c.Action))
-	writeCandidateNotes(w, c)
-	if c.Limited.Notice.Fr != "" {
-		Row(w, "", "  "+c.Limited.Notice.Fr, "", "", "")
-	}
-	if c.Cleared.Advice.Fr != "" {
-		Row(w, "", "  "+c.Cleared.Advice.Fr, "", "", "")
-	}
-	if l := c.Links; l.First != "" {
-		Row(w, "", fmt.Sprintf("  %s (%s: %s)", l.Notice.Fr, l.Action, strings.Join(l.Entries, " ")), "", "", "")
-	}
+func (p *Printer) WriteCandidate(c client.Candidate, partners []client.PartnerAge) {
+	figures := c.Prior != 0 || c.LogOdds != 0
+	Row(p, fmt.Sprintf("%d.", c.Rank), p.describeCandidate(c), strings.ToUpper(p.Word(c.Band)),
+		p.formatIf(figures, "log odds %+.1f", c.LogOdds), p.Word(c.Category)+", "+p.Word(c.Action))
+	p.writeCandidateNotes(c)
 	for _, e := range c.Evidence {
-		Row(w, "", fmt.Sprintf("  %s: %s", e.Kind, e.Reason), formatIf(figures, "similarity %.3f", e.Score),
-			cmp.Or(formatIf(figures, "LLR %+.1f", e.Llr), string(e.Side)), e.Code)
+		Row(p, "", p.Text("  %s: %s", p.Word(e.Kind), p.describeEvidence(e)), p.formatIf(figures, "similarity %.3f", e.Score),
+			cmp.Or(p.formatIf(figures, "LLR %+.1f", e.Llr), p.Word(e.Side)), p.ShowCode("%s", e.Code))
 		if by := e.Params["encoder"]; by != "" {
-			Row(w, "", "    compared by "+by+", calibration "+e.Params["calibration"], "", "", "")
+			p.writeDetail("  compared by %s, calibration %s", by, e.Params["calibration"])
 		}
 		for _, t := range e.Pairs {
-			Row(w, "", fmt.Sprintf("    %s ~ %s", Dash(t.Probe), Dash(t.Entry)), fmt.Sprintf("similarity %.3f", t.Score),
-				fmt.Sprintf("LLR %+.1f", t.Llr), fmt.Sprintf("%s, borne by %.2g%% of names", t.Rule, 100*t.Frequency))
+			Row(p, "", fmt.Sprintf("    %s ~ %s", Dash(t.Probe), Dash(t.Entry)), p.Text("similarity %.3f", t.Score),
+				p.Text("LLR %+.1f", t.Llr), p.Text("%s, borne by %.2g%% of names", p.Word(t.Rule), 100*t.Frequency))
 		}
 	}
 	for _, a := range c.Adjustments {
-		Row(w, "", "  dependence: "+a.Reason, "", formatIf(figures, "LLR %+.1f", a.Llr), string(a.Code))
+		Row(p, "", p.Text("  dependence: %s", p.Reason(string(a.Code), a.Reason)), "", p.formatIf(figures, "LLR %+.1f", a.Llr),
+			p.ShowCode("%s", a.Code))
 	}
 	if figures {
-		Row(w, "", "  before any evidence", "", formatIf(figures, "log odds %+.1f", c.Prior), "")
+		Row(p, "", p.Text("  before any evidence"), "", p.Text("log odds %+.1f", c.Prior), "")
 	}
-	told := func(what string, kinds []client.EvidenceKind) {
-		if len(kinds) > 0 {
-			Row(w, "", "  "+what+": "+Join(kinds), "", "", "")
+	if len(c.CarriedBy) > 0 {
+		p.writeDetail("carried by: %s", Words(p.Language, c.CarriedBy))
+	}
+	if len(c.ContradictedBy) > 0 {
+		p.writeDetail("contradicted by: %s", Words(p.Language, c.ContradictedBy))
+	}
+	for _, s := range c.WouldSettle {
+		Row(p, "", p.Text("  would settle it: %s", p.Advice(s.Advice)), "", "", p.ShowCode("%s", s.Code))
+	}
+	if slices.ContainsFunc(partners, func(a client.PartnerAge) bool { return a.Origin == c.Origin.Country }) {
+		p.writeDetail("entry %s, a copy of an entry of %s (%s), which alone changes it", c.EntryId, c.Origin.Country, c.Origin.Authority)
+	} else {
+		p.writeDetail("entry %s", c.EntryId)
+	}
+}
+
+// describeCandidate says who is listed, after the marks that limit what the entry counts for.
+func (l Language) describeCandidate(c client.Candidate) string {
+	text := l.Text("(no name)")
+	if len(c.Names) > 0 {
+		text = c.Names[0].Full
+	}
+	if len(c.Births) > 0 {
+		text += l.Text(", born %s", c.Births[0].Date)
+		if place := c.Births[0].Place; place != "" {
+			text += l.Text(" in %s", place)
 		}
 	}
-	told("carried by", c.CarriedBy)
-	told("contradicted by", c.ContradictedBy)
-	for _, s := range c.WouldSettle {
-		Row(w, "", "  would settle it: "+s.Advice.En, "", "", string(s.Code))
+	if c.Status != client.EntryStatusActive {
+		text = l.Text("%s, matches no traveller: %s", strings.ToUpper(l.Word(c.Status)), text)
 	}
-	Row(w, "", entry, "", "", "")
+	if c.Provisional {
+		text = l.Text("PROVISIONAL, known to this node alone: %s", text)
+	}
+	if c.Specimen {
+		text = l.Text("SPECIMEN ") + text
+	}
+	return text
+}
+
+// writeDetail writes an indented line under a candidate's name.
+func (p *Printer) writeDetail(format string, args ...any) {
+	Row(p, "", "  "+p.Text(format, args...), "", "", "")
 }
 
 // writeCandidateNotes writes what the officer must know besides the evidence.
-func writeCandidateNotes(w io.Writer, c client.Candidate) {
+func (p *Printer) writeCandidateNotes(c client.Candidate) {
 	for _, note := range [][2]string{
-		{"WARNING", strings.ToUpper(strings.ReplaceAll(Join(c.Warnings), "_", " "))},
-		{"call", c.Contact},
-		{"father", c.Parents.Father},
-		{"mother", c.Parents.Mother},
+		{p.Word("WARNING"), strings.ToUpper(strings.ReplaceAll(Words(p.Language, c.Warnings), "_", " "))},
+		{p.Word("call"), c.Contact},
+		{p.Word("father"), c.Parents.Father},
+		{p.Word("mother"), c.Parents.Mother},
 	} {
 		if note[1] != "" {
-			Row(w, "", "  "+note[0]+": "+note[1], "", "", "")
+			p.writeDetail("%s: %s", note[0], note[1])
 		}
 	}
+	for _, caveat := range c.Caveats {
+		p.writeDetail("%s: %s", p.Word("caveat"), caveat)
+	}
 	if c.Threshold == client.CandidateThresholdBelow {
-		Row(w, "", "  below the threshold", "", "", "")
+		p.writeDetail("below the threshold")
+	}
+	for _, notice := range []string{p.Advice(c.Limited.Notice), p.Advice(c.Cleared.Advice)} {
+		if notice != "" {
+			p.writeDetail("%s", notice)
+		}
+	}
+	if l := c.Links; l.First != "" {
+		p.writeDetail("%s (%s: %s)", p.Advice(l.Notice), p.Word(l.Action), strings.Join(l.Entries, " "))
 	}
 }
 
 // formatIf formats x, or returns "" if the number was withheld, as it is from first-line officers.
-func formatIf(shown bool, format string, x float64) string {
+func (l Language) formatIf(shown bool, format string, x float64) string {
 	if !shown {
 		return ""
 	}
-	return fmt.Sprintf(format, x)
+	return l.Text(format, x)
 }
 
-// writeDocumentFinding writes what is reported about a document. The notice is in French, like the evidence.
-func writeDocumentFinding(out io.Writer, d client.DocumentFinding) {
+// writeDocumentFinding writes what is reported about a document.
+func (p *Printer) writeDocumentFinding(d client.DocumentFinding) {
 	mark := ""
 	if d.Specimen {
-		mark = "SPECIMEN "
+		mark = p.Text("SPECIMEN ")
 	}
-	fmt.Fprintf(out, "DOCUMENT (%s): %s\n", Printable(string(d.Kind)), Printable(d.Notice.Fr))
-	fmt.Fprintf(out, "  %sreported: %s\n", mark, Printable(fmt.Sprintf("%s %s %s, %s, %s, reference %s, report %s",
-		d.Issuer, d.Type, NumberRange(d.Number, d.NumberTo), d.Status, d.Reported, d.Reference, d.ReportId)))
+	p.Rowf("DOCUMENT%s: %s", p.ShowCode(" (%s)", d.Kind), p.Advice(d.Notice))
+	p.Rowf("  %sreported: %s %s %s, %s, %s, reference %s, report %s",
+		mark, d.Issuer, p.Word(d.Type), p.NumberRange(d.Number, d.NumberTo), p.Word(d.Status), d.Reported, d.Reference, d.ReportId)
 }
 
+// StampLine is Language.StampLine for a command that prints English.
+func StampLine(s client.Stamp) string { return English.StampLine(s) }
+
 // StampLine says which state of the list the node answered from.
-func StampLine(s client.Stamp) string {
-	state := "connected"
+func (l Language) StampLine(s client.Stamp) string {
+	state := l.Text("connected")
 	if !s.Connected {
-		state = "CUT OFF from the cluster"
+		state = l.Text("CUT OFF from the cluster")
 	}
 	if s.Diverged {
-		state += ", DIVERGED: this list differs from the other nodes', ask one of them"
+		state += l.Text(", DIVERGED: this list differs from the other nodes', ask one of them")
 	}
 	if s.Provisional > 0 {
-		state += fmt.Sprintf(", with %d provisional entries of this node", s.Provisional)
+		state += l.Text(", with %d provisional entries of this node", s.Provisional)
 	}
-	return Printable(fmt.Sprintf("List: %d entries, index %d, state %.12s, %s old, %s, node %.8s",
-		s.Entries, s.AppliedIndex, s.StateHash, formatAge(s.AgeMs), state, s.Node))
+	return Printable(l.Text("List: %d entries, index %d, state %.12s, %s old, %s, node %.8s",
+		s.Entries, s.AppliedIndex, s.StateHash, l.formatAge(s.AgeMs), state, s.Node))
 }
 
 // StageLine lists how long each stage of a search took.
-func StageLine(stages []client.Stage) string {
+func (l Language) StageLine(stages []client.Stage) string {
 	parts := make([]string, len(stages))
 	for i, s := range stages {
-		parts[i] = fmt.Sprintf("%s %.2f ms", Printable(s.Stage), float64(s.Us)/1000)
+		parts[i] = fmt.Sprintf("%s %.2f ms", l.Word(s.Stage), float64(s.Us)/1000)
 	}
-	return "Stages: " + strings.Join(parts, ", ")
+	return l.Text("Stages: %s", strings.Join(parts, ", "))
 }

@@ -187,37 +187,48 @@ type ProblemError struct{ client.Problem }
 
 // Error returns the title and the detail, followed by one line for each invalid field.
 func (e *ProblemError) Error() string {
-	text := fmt.Sprintf("the node says %d %s", e.Status, e.Title)
-	if e.Detail != "" {
-		text += ": " + e.Detail
+	text, _ := e.describe(English)
+	return text
+}
+
+// describe words the refusal, and reports whether the language has all that the reader needs. The node gives its advice in
+// all languages, and that stands in for sentences without a translation.
+func (e *ProblemError) describe(l Language) (text string, whole bool) {
+	whole = true
+	translate := func(english string, advised bool) string {
+		text, ok := l.Sentence(english)
+		if whole = whole && (ok || advised); !ok {
+			return ""
+		}
+		return text
+	}
+	advice := l.Advice(e.Advice)
+	text = strings.TrimSpace(l.Text("the node says %d %s", e.Status, translate(e.Title, advice != "")))
+	if detail := translate(e.Detail, advice != ""); detail != "" {
+		text = l.Text("%s: %s", text, detail)
 	}
 	if e.TraceId != "" {
-		text += fmt.Sprintf(" (%s, trace %s)", e.Code, e.TraceId)
+		text += l.Text(" (%s, trace %s)", e.Code, e.TraceId)
 	}
 	lines := []string{text}
 	for _, f := range e.Errors {
-		where, what := f.Pointer, f.Detail
-		if where == "" {
-			where = f.Parameter
-		}
-		if what == "" {
-			what = f.Code
-		}
-		lines = append(lines, fmt.Sprintf("  %s: %s", where, what))
-		if f.Advice.Fr != "" {
-			lines = append(lines, "    "+f.Advice.Fr)
+		remedy := l.Advice(f.Advice)
+		what := translate(f.Detail, remedy != "" || advice != "")
+		lines = append(lines, l.Text("  %s: %s", cmp.Or(f.Pointer, f.Parameter), cmp.Or(what, l.Word(f.Code))))
+		if remedy != "" {
+			lines = append(lines, "    "+remedy)
 		}
 	}
-	if e.Advice.Fr != "" {
-		lines = append(lines, "  "+e.Advice.Fr)
+	if advice != "" {
+		lines = append(lines, "  "+advice)
 	}
 	for _, x := range e.Boxes {
-		lines = append(lines, fmt.Sprintf("  a face at left %d, top %d, right %d, bottom %d", x.Left, x.Top, x.Right, x.Bottom))
+		lines = append(lines, l.Text("  a face at left %d, top %d, right %d, bottom %d", x.Left, x.Top, x.Right, x.Bottom))
 	}
 	for i := range lines {
 		lines[i] = Printable(lines[i])
 	}
-	return strings.Join(lines, "\n")
+	return strings.Join(lines, "\n"), whole
 }
 
 // Answer decodes the response to a request into a new T. A refusal becomes a ProblemError, and both refusals and

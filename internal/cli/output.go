@@ -1,19 +1,19 @@
 package cli
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"os"
 	"strings"
 	"text/tabwriter"
 	"time"
-	"unicode"
 
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"golang.org/x/term"
+
+	"vigie/watchlist/plaintext"
 )
 
 // Emit prints v as JSON under --json. Otherwise it prints what table writes, with aligned columns.
@@ -21,36 +21,55 @@ func (env *Env) Emit(v any, table func(w io.Writer)) error {
 	if env.JSON {
 		return env.EmitJSON(v)
 	}
-	w := tabwriter.NewWriter(env.Out, 0, 4, 2, ' ', 0)
+	w := tabwriter.NewWriter(neutralWriter{env.Out}, 0, 4, 2, ' ', 0)
 	table(w)
 	return w.Flush()
 }
 
 // EmitJSON prints v as indented JSON.
 func (env *Env) EmitJSON(v any) error {
-	enc := json.NewEncoder(env.Out)
+	enc := plaintext.NewJSONEncoder(env.Out)
 	enc.SetIndent("", "  ")
-	enc.SetEscapeHTML(false)
 	return enc.Encode(v)
 }
 
-// Row writes one line of a table. Control characters are removed, so that no stored text can control the terminal.
+// Row writes one row of a table. A cell of several lines goes on in its column, and no stored text can control the terminal.
 func Row(w io.Writer, cells ...any) {
-	text := make([]string, len(cells))
+	rows := [][]string{make([]string, len(cells))}
 	for i, c := range cells {
-		text[i] = Printable(fmt.Sprint(c))
+		text := strings.TrimRight(cleanText(fmt.Sprint(c)), "\n")
+		// Where a cell begins the line, or is indented, its further lines must not pass for rows of their own.
+		if indent := len(text) - len(strings.TrimLeft(text, " ")); i == 0 || indent > 0 {
+			text = strings.ReplaceAll(text, "\n", "\n"+strings.Repeat(" ", min(indent, 4)+4))
+		}
+		for n, line := range strings.Split(text, "\n") {
+			if n == len(rows) {
+				rows = append(rows, make([]string, len(cells)))
+			}
+			rows[n][i] = line
+		}
 	}
-	fmt.Fprintln(w, strings.Join(text, "\t"))
+	for _, row := range rows {
+		fmt.Fprintln(w, strings.Join(row, "\t"))
+	}
 }
 
-// Printable removes control characters and bidirectional overrides from s.
-func Printable(s string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) {
-			return -1
-		}
-		return r
-	}, s)
+// layoutCharacters would shift or reorder the columns of a table: the tab and the direction marks.
+var layoutCharacters = strings.NewReplacer("\t", " ", "\u200e", "", "\u200f", "", "\u061c", "")
+
+func cleanText(s string) string { return layoutCharacters.Replace(plaintext.Neutralise(s)) }
+
+// Printable returns s as one line that can't control the terminal. It shows a line break as ↵.
+func Printable(s string) string { return strings.ReplaceAll(cleanText(s), "\n", " ↵ ") }
+
+// neutralWriter neutralises control characters, also in what a table writes without Row. It must be given whole characters.
+type neutralWriter struct{ to io.Writer }
+
+func (w neutralWriter) Write(b []byte) (int, error) {
+	if _, err := io.WriteString(w.to, plaintext.Neutralise(string(b))); err != nil {
+		return 0, err
+	}
+	return len(b), nil
 }
 
 // nextPage returns the command line that continues cmd's listing at place. It leaves credentials out, because people
@@ -88,7 +107,7 @@ func (env *Env) Say(format string, args ...any) error {
 
 // Note prints one line on standard error.
 func (env *Env) Note(format string, args ...any) {
-	fmt.Fprintf(env.Err, format+"\n", args...)
+	fmt.Fprintf(neutralWriter{env.Err}, format+"\n", args...)
 }
 
 // IsTerminal reports whether w is a terminal.
@@ -151,14 +170,14 @@ func FormatDuration(d time.Duration) string {
 // unknownAge is the lowest age that a node reports for a list that has never been current.
 const unknownAge = 50 * 365 * 24 * time.Hour
 
-func formatAge(ms int64) string {
+func (l Language) formatAge(ms int64) string {
 	switch {
 	case ms < 1000:
 		return fmt.Sprintf("%d ms", ms)
 	case ms < 120_000:
 		return fmt.Sprintf("%.1f s", float64(ms)/1000)
 	}
-	return FormatDuration(time.Duration(ms) * time.Millisecond)
+	return l.Duration(time.Duration(ms) * time.Millisecond)
 }
 
 // Join joins words with commas.
@@ -171,12 +190,7 @@ func Join[T ~string](kinds []T) string {
 }
 
 // NumberRange formats a document number, or a range of numbers if to is not empty.
-func NumberRange(from, to string) string {
-	if to == "" {
-		return from
-	}
-	return from + " to " + to
-}
+func NumberRange(from, to string) string { return English.NumberRange(from, to) }
 
 // Progress returns a progress bar on standard error. The bar is silent under --json and if that is no terminal.
 func (env *Env) Progress(n int, what string) *progressbar.ProgressBar {
@@ -198,8 +212,12 @@ func Fieldf(w io.Writer, label, format string, args ...any) {
 
 // MoreRow ends a page of a list with the command that prints the next page. It writes nothing if next is empty.
 func MoreRow(w io.Writer, cmd *cobra.Command, flag, next string) {
+	label := "more:"
+	if p, ok := w.(*Printer); ok {
+		label = p.Word("more:")
+	}
 	if next != "" {
-		Row(w, "more:", nextPage(cmd, flag, next))
+		Row(w, label, nextPage(cmd, flag, next))
 	}
 }
 

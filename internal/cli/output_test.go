@@ -1,7 +1,10 @@
 package cli
 
 import (
+	"fmt"
+	"io"
 	"os/exec"
+	"strings"
 	"testing"
 )
 
@@ -14,8 +17,20 @@ func TestShellQuote(t *testing.T) {
 	}
 }
 
-func TestPrintableDropsWhatDrivesATerminal(t *testing.T) {
-	if got := Printable("a\x1b[31mb\u202ec\nd"); got != "a[31mbcd" {
+func TestPrintableMarksWhatDrivesATerminal(t *testing.T) {
+	if got := Printable("a\x1b[31mb\u202ec\nd"); got != "a\ufffd[31mb\ufffdc ↵ d" {
 		t.Errorf("%q", got)
+	}
+}
+
+func TestTablesKeepLineBreaks(t *testing.T) {
+	var out strings.Builder
+	err := (&Env{Out: &out}).Emit(nil, func(w io.Writer) {
+		Row(w, "facts", "Passengers: 12\r\n3\tboats")
+		Row(w, "lane 3\nREFER")
+		fmt.Fprintln(w, "\x1b[2J")
+	})
+	if want := "facts  Passengers: 12\n       3 boats\nlane 3\n    REFER\n\ufffd[2J\n"; err != nil || out.String() != want {
+		t.Errorf("%q, %v", out.String(), err)
 	}
 }

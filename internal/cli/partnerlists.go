@@ -21,37 +21,46 @@ func listNameFrench(country string) string {
 	return "Liste de " + country
 }
 
-// formatAgeFrench says in French how old a list is.
-func formatAgeFrench(ms int64) string {
-	switch d := time.Duration(ms) * time.Millisecond; {
+func (l Language) nameList(country string) string {
+	if l == French {
+		return listNameFrench(country)
+	}
+	return l.Text("List of %s", country)
+}
+
+// describeListAge says how old a partner's list is.
+func (l Language) describeListAge(p client.PartnerAge) string {
+	switch d := time.Duration(p.AgeMs) * time.Millisecond; {
+	case d >= unknownAge && p.Late:
+		return l.Text("age unknown, this node's clock is wrong")
 	case d >= unknownAge:
-		return "pas encore reçue en entier"
+		return l.Text("not received in full yet")
 	case d < 2*time.Minute:
-		return "à jour"
+		return l.Text("current")
 	case d < 2*time.Hour:
-		return fmt.Sprintf("%.0f minutes", d.Minutes())
+		return l.Text("%.0f minutes old", d.Minutes())
 	case d < 48*time.Hour:
-		return fmt.Sprintf("%.0f heures", d.Hours())
+		return l.Text("%.0f hours old", d.Hours())
 	default:
-		return fmt.Sprintf("%.0f jours", d.Hours()/24)
+		return l.Text("%.0f days old", d.Hours()/24)
 	}
 }
 
-// PartnerAgeLines says in French how old the list of each partner country is.
-func PartnerAgeLines(partners []client.PartnerAge) []string {
+// PartnerAgeLines is Language.PartnerAgeLines for a command that prints English.
+func PartnerAgeLines(partners []client.PartnerAge) []string { return English.PartnerAgeLines(partners) }
+
+// PartnerAgeLines says how old the list of each partner country is.
+func (l Language) PartnerAgeLines(partners []client.PartnerAge) []string {
 	out := make([]string, len(partners))
 	for i, p := range partners {
-		text := listNameFrench(p.Origin) + " : " + formatAgeFrench(p.AgeMs)
-		if p.Late && time.Duration(p.AgeMs)*time.Millisecond >= unknownAge {
-			text = listNameFrench(p.Origin) + " : âge inconnu, l'horloge de ce nœud est fausse"
-		}
+		text := l.Text("%s: %s", l.nameList(p.Origin), l.describeListAge(p))
 		if p.Quarantine != "" {
-			text += " ; RIEN DE NOUVEAU N'EST ACCEPTÉ (" + p.Quarantine + ")"
+			text += l.Text("; NOTHING NEW IS ACCEPTED (%s)", p.Quarantine)
 		} else if p.Late {
-			text += " ; en retard"
+			text += l.Text("; late")
 		}
 		if p.Unusable > 0 {
-			text += fmt.Sprintf(" ; %d fiche(s) inutilisable(s) ici", p.Unusable)
+			text += l.Text("; %d record(s) unusable here", p.Unusable)
 		}
 		out[i] = Printable(text)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/watchlist"
+	"vigie/watchlist/plaintext"
 )
 
 // Format is the version of the archive that this release writes and reads.
@@ -162,6 +163,7 @@ func (d *Disclosed) pack(name string, content any, all map[string][]byte, author
 	if all[name], err = json.MarshalIndent(content, "", "  "); err != nil {
 		return nil, fmt.Errorf("write %s: %w", name, err)
 	}
+	all[name] = plaintext.EscapeJSON(all[name])
 	m := manifest{Format: Format, MadeAt: d.MadeAt, SHA256: map[string]string{}}
 	for name, b := range all {
 		m.SHA256[name] = hexSHA256(b)

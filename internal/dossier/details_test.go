@@ -26,3 +26,10 @@ func TestPageShowsDetails(t *testing.T) {
 		}
 	}
 }
+
+func TestPagesShowStoredControlCharactersAsMarks(t *testing.T) {
+	page, err := hitPage(&Hit{Entry: &watchlist.Entry{Facts: "12\n3 boats \u202eeno\x1b[2J\x00"}}, nil)
+	if err != nil || !strings.Contains(string(page), "12\n3 boats \ufffdeno\ufffd[2J\ufffd") {
+		t.Errorf("the facts are not on the page as plain text: %v", err)
+	}
+}

@@ -2,12 +2,12 @@ package dossier
 
 import (
 	"bytes"
-	"encoding/json"
 	"fmt"
 	"time"
 
 	"vigie/cluster"
 	"vigie/watchlist"
+	"vigie/watchlist/plaintext"
 )
 
 // The files of a journal's archive: the query and its result with proofs, the events as JSON lines for other programs,
@@ -54,8 +54,7 @@ func PackJournal(j *Journal, authority []byte, s Signer) ([]byte, error) {
 		return nil, err
 	}
 	var lines bytes.Buffer
-	enc := json.NewEncoder(&lines)
-	enc.SetEscapeHTML(false)
+	enc := plaintext.NewJSONEncoder(&lines)
 	for i := range v.Lines {
 		l := &v.Lines[i]
 		if err := enc.Encode(struct {

@@ -14,6 +14,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/watchlist"
+	"vigie/watchlist/plaintext"
 )
 
 //go:embed *.tmpl
@@ -121,7 +122,8 @@ func render(page string, v any, name func(string) string) ([]byte, error) {
 	if err := t.Execute(&b, v); err != nil {
 		return nil, fmt.Errorf("write the page %s: %w", page, err)
 	}
-	return b.Bytes(), nil
+	// An older release, or a partner, may have stored characters that would reorder what the court reads.
+	return []byte(plaintext.Neutralise(b.String())), nil
 }
 
 func formatTime(t time.Time) string {

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"vigie/watchlist/plaintext"
 )
 
 // A few characters would not survive in a cell, so a table has their code instead: \u{7c} for a bar.
@@ -28,7 +30,8 @@ func escapeText(text, separators string) string {
 	return out.String() + text[copied:]
 }
 
-// isFragile reports whether reading a cell would drop or change a character between two texts.
+// isFragile reports whether reading a cell would drop or change a character between two texts, or the character
+// could change how the cell is shown.
 func isFragile(r rune, before, after string) bool {
 	switch r {
 	case '\\':
@@ -40,7 +43,7 @@ func isFragile(r rune, before, after string) bool {
 	case '\u00a0', '\ue000', '\ufffe', '\uffff': // the table reader replaces the first two, and XML forbids the others
 		return true
 	}
-	return (before == "" || after == "") && (unicode.IsSpace(r) || unicode.Is(unicode.Cf, r))
+	return plaintext.IsControl(r) || (before == "" || after == "") && (unicode.IsSpace(r) || unicode.Is(unicode.Cf, r))
 }
 
 // unescapeText undoes escapeText. It drops the spaces that people leave around a value.

@@ -3,13 +3,13 @@ package exportfile
 import (
 	"bufio"
 	"encoding/csv"
-	"encoding/json"
 	"fmt"
 	"io"
 	"iter"
 	"time"
 
 	"vigie/watchlist"
+	"vigie/watchlist/plaintext"
 	"vigie/watchlist/sheet"
 )
 
@@ -77,8 +77,7 @@ type lineWriter struct {
 }
 
 func newLineWriter(w io.Writer, opt Options) (lineWriter, error) {
-	encoder := json.NewEncoder(w)
-	encoder.SetEscapeHTML(false)
+	encoder := plaintext.NewJSONEncoder(w)
 	doNothing := func() error { return nil }
 	columns := listColumns(opt.ReadPhoto != nil)
 	switch opt.Format {

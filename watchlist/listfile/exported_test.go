@@ -287,3 +287,13 @@ func FuzzReadExport(f *testing.F) {
 		}
 	})
 }
+
+func TestExportsHoldControlCharactersAsCodes(t *testing.T) {
+	e := makePlainEntry(1)
+	e.Facts, e.Caveats = "a\u202eb", []string{"c\u2066d"}
+	for _, format := range []exportfile.Format{exportfile.CSV, exportfile.JSONLines, exportfile.FollowTheMoney} {
+		if file := export(t, format, false, e); strings.ContainsAny(file, "\u202e\u2066") || !strings.Contains(file, "202e") {
+			t.Errorf("%s: %+q", format, file)
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/plaintext"
 	"vigie/watchlist/sheet"
 )
 
@@ -15,6 +16,16 @@ const maxNumber = 40
 
 // warn adds a warning to the person.
 func (p *Person) warn(w Warning) { p.Warnings = appendWarning(p.Warnings, w) }
+
+// dropControls returns a value without its control characters, and warns if it had any. Refusing the value instead would let
+// whoever fills in a booking form keep a document out of the search.
+func (p *Person) dropControls(value, field string, line int) string {
+	if _, place := plaintext.Find(value); place == 0 {
+		return value
+	}
+	p.warn(warnControls(field, line))
+	return strings.Join(strings.FieldsFunc(value, plaintext.IsControl), "")
+}
 
 // addName adds a name that the matcher accepts, and warns of any other.
 func (p *Person) addName(name watchlist.Name, line int) {
@@ -28,6 +39,7 @@ func (p *Person) addName(name watchlist.Name, line int) {
 
 // addDocument adds a document that the matcher accepts, and warns of any other. It reports whether the document was added.
 func (p *Person) addDocument(d watchlist.Document, line int) bool {
+	d.Number = p.dropControls(d.Number, FieldDocument, line)
 	d.Number = docnum.Shorten(docnum.Digits(d.Number), maxNumber)
 	var errs watchlist.ValidationError
 	switch watchlist.CheckDocument(d, "", &errs); {
@@ -48,7 +60,7 @@ func (p *Person) setBirthPlace(place string, line int) {
 		return
 	}
 	birth := p.Birth
-	birth.Place = place
+	birth.Place = p.dropControls(place, FieldBirthPlace, line)
 	var errs watchlist.ValidationError
 	if watchlist.CheckBirth(birth, "", &errs); len(errs) > 0 {
 		p.warn(warnUnreadable(FieldBirthPlace, line))

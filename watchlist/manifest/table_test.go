@@ -72,3 +72,10 @@ func TestTableLimitsAndRefusals(t *testing.T) {
 		}
 	}
 }
+
+func TestControlCharactersKeepNobodyOutOfTheSearch(t *testing.T) {
+	p := mustRead(t, strings.NewReplacer("A01234987", "A0123\u202e4987", "Kaolack", "Kao\x1black").Replace(ferry)).Persons[0]
+	if p.Documents[0].Number != "A01234987" || p.Birth.Place != "Kaolack" || len(p.Warnings) != 2 {
+		t.Errorf("%+v", p)
+	}
+}

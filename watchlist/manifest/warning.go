@@ -103,6 +103,13 @@ func warnDoubtful(field string, line int) Warning {
 		"valor duvidoso ou incompleto. Verifique-o no documento.")
 }
 
+func warnControls(field string, line int) Warning {
+	return warnOfField(CodeDoubtfulValue, field, line,
+		"des caractères de contrôle invisibles ont été écartés. Vérifiez la valeur sur le document.",
+		"invisible control characters were left out. Check the value on the document.",
+		"foram retirados caracteres de controlo invisíveis. Verifique o valor no documento.")
+}
+
 func warnDateOrder(field string, line int) Warning {
 	return warnOfField(CodeDateOrder, field, line,
 		"laissée hors de la recherche, car le jour et le mois peuvent être inversés. Indiquez l’ordre des dates et recommencez.",

@@ -9,13 +9,15 @@ import (
 	_ "image/png"
 
 	"github.com/xuri/excelize/v2"
+
+	"vigie/watchlist/plaintext"
 )
 
 // textFormat is the number format "@", in which a spreadsheet keeps whatever is typed as text.
 const textFormat = 49
 
 // WriteXLSX makes a small workbook in memory. Every cell is text, also one that begins like a formula. Pictures in JPEG
-// and PNG stand behind their row's last cell; others are left out.
+// and PNG stand behind their row's last cell; others are left out. Control characters are shown as U+FFFD.
 func WriteXLSX(rows []Row) ([]byte, error) {
 	f := excelize.NewFile()
 	defer f.Close()
@@ -29,7 +31,11 @@ func WriteXLSX(rows []Row) ([]byte, error) {
 	last, _ := excelize.ColumnNumberToName(width)
 	errs = append(errs, f.SetColStyle(name, "A:"+last, text), f.SetColWidth(name, "A", last, 22))
 	for i, row := range rows {
-		errs = append(errs, f.SetSheetRow(name, fmt.Sprint("A", i+1), &row.Cells))
+		cells := make([]string, len(row.Cells))
+		for j, cell := range row.Cells {
+			cells[j] = plaintext.Neutralise(cell)
+		}
+		errs = append(errs, f.SetSheetRow(name, fmt.Sprint("A", i+1), &cells))
 		for j, picture := range row.Pictures {
 			size, format, err := image.DecodeConfig(bytes.NewReader(picture))
 			if err != nil || format != "jpeg" && format != "png" || size.Height == 0 {

@@ -49,7 +49,9 @@ func testE2EDocuments(t *testing.T, c *clustertest.Cluster) {
 		t.Errorf("event %+v", e)
 	}
 	match := []string{"--purpose", "test", "--reason", "end-to-end"}
-	v.has(v.ok(append([]string{"match", "document", "QXO158826", "--issuer", "uto"}, match...)...), "DOCUMENT (confusable)", "numéro voisin", "pas sur la personne", "REFER")
+	v.has(v.ok(append([]string{"match", "document", "QXO158826", "--issuer", "uto"}, match...)...), "DOCUMENT (confusable)", "REFER")
+	v.has(v.ok(append([]string{"match", "document", "QXO158826", "--issuer", "uto", "--lang", "fr"}, match...)...),
+		"numéro voisin", "pas sur la personne")
 	if out := v.ok(append([]string{"match", "document", "QX0158826", "--issuer", "SEN"}, match...)...); strings.Contains(out, "DOCUMENT") {
 		t.Errorf("another issuer's document:\n%s", out)
 	}
@@ -90,8 +92,10 @@ func testDocumentImport(t *testing.T, v *cli, match []string) {
 	_, again, _ := v.run(t.Context(), "", "document", "import", file)
 	v.has(again, "0 reports created, 0 replaced, 2 unchanged")
 	v.has(v.ok("document", "list", "--issuer", "UTO", "--status", "stolen_blank"), "QY0000100 to QY0000199", "yes")
-	v.has(v.ok(append([]string{"match", "document", "qy 0000142", "--issuer", "UTO", "--type", "passport"}, match...)...), "DOCUMENT (in_range)", "volé vierge")
-	v.has(v.ok(append([]string{"match", "document", "QZ5550001", "--issuer", "UTO", "--type", "passport"}, match...)...), "DOCUMENT (same)", "un autre type")
+	v.has(v.ok(append([]string{"match", "document", "qy 0000142", "--issuer", "UTO", "--type", "passport"}, match...)...),
+		"DOCUMENT (in_range)")
+	v.has(v.ok(append([]string{"match", "document", "qy 0000142", "--issuer", "UTO", "--lang", "fr"}, match...)...), "volé vierge")
+	v.has(v.ok(append([]string{"match", "document", "QZ5550001", "--issuer", "UTO", "--type", "passport"}, match...)...), "DOCUMENT (same)", "another type of document")
 	jsonl := writeFile(t, filepath.Join(t.TempDir(), "more.jsonl"), fmt.Appendf(nil, `{"type":"visa","number":"QV7777777","issuer":"UTO","status":"revoked","reported":"2026","reference":"PV 82"}`+"\n"))
 	v.has(v.ok("document", "import", jsonl), "1 reports created")
 	v.has(v.ok("document", "undo", batch, "--reason", "wrong file"), "undone", "2")

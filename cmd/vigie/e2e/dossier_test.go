@@ -19,7 +19,8 @@ func testE2EL28PrivacyDossier(t *testing.T, c *clustertest.Cluster) {
 	v, file := newCLI(t, c), filepath.Join(t.TempDir(), "cdp.html")
 	v.fails(exitUsage, "--to", "dossier", "privacy")
 	v.ok("key", "create", "dossier-gate", "--role", "officer")
-	v.has(v.ok("dossier", "privacy", "--to", file, "--controller", "DPAF, Dakar", "--contact", "BP 12, Dakar"), "le numéro d'autorisation", "--processors")
+	v.has(v.ok("dossier", "privacy", "--to", file, "--controller", "DPAF, Dakar", "--contact", "BP 12, Dakar"),
+		"number of the authorisation", "--processors")
 	b, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)

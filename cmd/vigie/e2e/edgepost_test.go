@@ -143,7 +143,7 @@ func TestE2EEdgePost(t *testing.T) {
 	if a := here.waits(0, o.entries[wanted], 1); a.Id != given.Id || !a.Awaits || !strings.HasPrefix(a.Steps[0].By, "kidira/") || a.Post != "kidira" {
 		t.Errorf("home was told %+v", a)
 	}
-	second.has(second.ok("hit", "decide", given.Id, "--verdict", "confirmed", "--ground", "fingerprints"), "Confirmé")
+	second.has(second.ok("hit", "decide", given.Id, "--verdict", "confirmed", "--ground", "fingerprints", "--lang", "fr"), "Confirmé")
 
 	o.ordered()
 
@@ -237,7 +237,7 @@ func TestE2EEdgePostNeighbour(t *testing.T) {
 	o.entries["Mamadou Diallo"] = w.Id
 	o.join()
 	o.until("a partner's entry", func() bool { return o.finds("Mamadou Diallo") })
-	o.untilSays(o.postV, "Liste du Mali : à jour", "match", "name", "Mamadou", "Diallo", "--purpose", "test", "--reason", "end-to-end")
+	o.untilSays(o.postV, "List of MLI: current", "match", "name", "Mamadou", "Diallo", "--purpose", "test", "--reason", "end-to-end")
 	maliV.ok("entry", "withdraw", w.Id, "--reason", "found")
 	o.until("a partner's withdrawal", func() bool { return !o.finds("Mamadou Diallo") })
 }

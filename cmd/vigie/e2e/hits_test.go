@@ -117,7 +117,7 @@ func testE2EHits(t *testing.T, c *clustertest.Cluster) {
 	h.officer.fails(exitFailure, "403", "hit", "list")
 	h.waits(1, wanted, 1)
 	h.second.has(h.second.ok("hit", "list"), first.Id, "one more must confirm")
-	h.second.has(h.second.ok("hit", "decide", first.Id, "--verdict", "confirmed", "--ground", "fingerprints"), "Confirmé")
+	h.second.has(h.second.ok("hit", "decide", first.Id, "--verdict", "confirmed", "--ground", "fingerprints", "--lang", "fr"), "Confirmé")
 	h.second.has(h.second.ok("hit", "show", first.Id), "confirmed", "face_compared", "fingerprints", "officer", "supervisor")
 	h.third.fails(exitFailure, "409", "hit", "decide", first.Id, "--verdict", "inconclusive", "--ground", "interview")
 	newCLI(t, c).fails(exitFailure, "403", "hit", "decide", first.Id, "--verdict", "possible")
@@ -137,6 +137,7 @@ func (h *hitWorld) clears() {
 	h.second.ok(clear...)
 	h.second.has(h.second.ok("hit", "show", stopped.Id), "ruled out, known by 1 documents")
 	h.officer.env["VIGIE_SERVER"] = h.c.URL(1)
+	search = append(search, "--lang", "fr")
 	said := "Déjà écarté le " + begin.Format("02/01/2006")
 	if out := h.officer.ok(search...); !strings.Contains(out, said) && !strings.Contains(out, "Déjà écarté le "+time.Now().UTC().Format("02/01/2006")) {
 		h.t.Errorf("no %q in:\n%s", said, out)
@@ -172,7 +173,7 @@ func (h *hitWorld) discreet() {
 	}
 	h.second.has(h.second.ok("hit", "list"), "DISCREET", watched)
 	h.second.has(h.match(h.second, name), watched)
-	h.second.has(h.second.ok("hit", "decide", a.Id, "--verdict", "not_same_person", "--ground", "document_examined"), "pas cette personne")
+	h.second.has(h.second.ok("hit", "decide", a.Id, "--verdict", "not_same_person", "--ground", "document_examined"), "Not this person")
 }
 
 // cutOff stops all nodes but the officer's, which keeps the verdict over its own death.

@@ -41,6 +41,7 @@ func TestE2EGoldenLeads(t *testing.T) {
 		if command, ok := strings.CutPrefix(line, "$ vigie "); ok {
 			args := append(goldenArgs(t, command), "--purpose", "test", "--reason", "golden leads", "--min-index", fmt.Sprint(index))
 			out.WriteString(goldenLead(v.ok(args...), byID))
+			out.WriteString(goldenLead(v.ok(append(args, "--lang", "fr")...), byID))
 			leads++
 		}
 	}
@@ -113,7 +114,7 @@ func goldenArgs(t *testing.T, command string) (args []string) {
 func goldenLead(printed string, byID map[string]string) string {
 	var b strings.Builder
 	for line := range strings.Lines(printed) {
-		if strings.HasPrefix(line, "List: ") {
+		if strings.HasPrefix(line, "List: ") || strings.HasPrefix(line, "Liste : ") {
 			break
 		}
 		for id, reference := range byID {

@@ -42,7 +42,8 @@ func testE2EMrz(t *testing.T, c *clustertest.Cluster) {
 
 	v := newCLI(t, c)
 	v.has(v.ok(append([]string{"mrz", "read"}, zone...)...), "TD3", "KEBBEH, ZOUMANA", "AZ0158826", "composite")
-	v.fails(exitFailure, "Chiffre de contrôle faux : numéro du document", append(append([]string{"match", "mrz"}, bad...), probe...)...)
+	v.fails(exitFailure, "Chiffre de contrôle faux : numéro du document",
+		append(append([]string{"match", "mrz", "--lang", "fr"}, bad...), probe...)...)
 	v.fails(exitFailure, "vigie mrz read", append(append([]string{"match", "mrz"}, bad...), probe...)...)
 	v.fails(exitFailure, "Dígito de controlo errado", append([]string{"mrz", "read", "--lang", "pt"}, bad...)...)
 	code, out, errs := v.run(t.Context(), strings.Join(bad, "\n"), "mrz", "read", "-", "--json")
@@ -65,7 +66,7 @@ func testE2EMrz(t *testing.T, c *clustertest.Cluster) {
 		t.Errorf("exit %d\n%s%s", code, out, errs)
 	}
 	v.fails(exitUsage, "--proposal: there are", append(append([]string{"match", "mrz", "--proposal", "9"}, bad...), probe...)...)
-	v.fails(exitFailure, "deux ou trois lignes", append([]string{"match", "mrz", "HELLO", "WORLD"}, probe...)...)
+	v.fails(exitFailure, "two or three lines of 30", append([]string{"match", "mrz", "HELLO", "WORLD"}, probe...)...)
 	v.fails(exitUsage, "two or three lines", "mrz", "read", "ONE")
 	v.fails(exitFailure, "--nationality: this is not known as a country",
 		append([]string{"match", "name", "Awa", "--nationality", "QQQ"}, probe...)...)

@@ -101,5 +101,5 @@ func testZonesAndNumbers(t *testing.T, v *cli, id string) {
 	french := []string{"IDFRAMENDY<DA<COSTA<<<<<<<<<<<751042", "1603751044182JEAN<LUC<<NOE<9102284M0"}
 	v.ok("document", "add", "CNI 160375104418 (volée)", "--type", "identity_card", "--issuer", "FRA", "--status", "stolen",
 		"--reported", "2026", "--reference", "PV 5")
-	v.has(match("", "mrz", french[0], french[1]), "Ce document est signalé volé.", "Émetteur du document signalé : FRA.")
+	v.has(match("", "mrz", french[0], french[1], "--lang", "fr"), "Ce document est signalé volé.", "Émetteur du document signalé : FRA.")
 }

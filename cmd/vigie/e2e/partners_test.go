@@ -102,7 +102,7 @@ func TestE2EPartners(t *testing.T) {
 	if len(l.Stamp.Partners) != 1 || l.Stamp.Partners[0].Origin != "SEN" || l.Stamp.Partners[0].AgeMs > 10*60_000 || l.Candidates[0].Origin.Country != "SEN" {
 		t.Errorf("the lead does not say whose list it is from: %+v %+v", l.Stamp, l.Candidates[0].Origin)
 	}
-	n.maliV.has(n.maliV.ok("match", "name", "Mamadou", "Diallo", "--purpose", "test", "--reason", "end-to-end"), "Liste du Sénégal : à jour", "a copy of an entry of SEN")
+	n.maliV.has(n.maliV.ok("match", "name", "Mamadou", "Diallo", "--purpose", "test", "--reason", "end-to-end"), "List of SEN: current", "a copy of an entry of SEN")
 	n.maliV.has(n.maliV.ok("status"), "Partner SEN: 1 entries")
 	if r := call(t, n.mali, 0, "POST", "/v1/entries/"+w.Id+"/withdraw", []byte(`{"reason":"not ours"}`)); r.status != http.StatusForbidden || r.code() != "foreign_origin" {
 		t.Errorf("a copy was changed: %d %s", r.status, r.body)

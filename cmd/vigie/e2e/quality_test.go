@@ -72,7 +72,7 @@ func TestE2EQuality(t *testing.T) {
 	if !slices.Contains(kept.Quality.Flags, "low_quality_reference") || kept.Use != "reference" {
 		t.Errorf("a small reference: %+v", kept.Quality.Flags)
 	}
-	v.has(v.ok("photo", "check", path, "--enrol"), "accepted", "low_resolution", "Approchez.", "inter_eye_distance")
+	v.has(v.ok("photo", "check", path, "--enrol"), "accepted", "low_resolution", "Come closer.", "inter_eye_distance")
 	v.has(v.ok("photo", "check", path, "--enrol", "--lang", "pt"), "Aproxime-se.")
 	// An empty file is named, and the next one judged.
 	empty := writeFile(t, filepath.Join(dir, "empty.jpg"), nil)

@@ -109,7 +109,7 @@ func TestE2EReferral(t *testing.T) {
 	d.second.fails(exitFailure, "decide first", "hit", "follow-up", ruledOut, "--measure", "released")
 	awaitAttachments(t, c, 1)
 	d.second.ok("hit", "decide", ruledOut, "--verdict", "not_same_person", "--ground", "face_compared")
-	d.officer.has(told(), "not_same_person", "pas cette personne")
+	d.officer.has(told(), "not_same_person", "Not this person")
 	d.second.has(d.second.ok("hit", "traveller", ruledOut), "none is kept")
 	awaitAttachments(t, c, 0)
 
@@ -162,8 +162,9 @@ func (d *desk) referDocument(admin *cli) {
 	taken, _ := d.refer(lead)
 	d.awaitTraveller(taken.Id)
 	d.second.has(d.second.ok("hit", "list"), "document S61937204 UTO stolen")
-	d.second.has(d.second.ok("hit", "decide", taken.Id, "--verdict", "not_same_person", "--ground", "document_examined"), "pas le document")
-	d.officer.has(d.officer.ok("hit", "await", taken.Id), "pas le document")
+	d.second.has(d.second.ok("hit", "decide", taken.Id, "--verdict", "not_same_person", "--ground", "document_examined", "--lang", "fr"),
+		"pas le document")
+	d.officer.has(d.officer.ok("hit", "await", taken.Id, "--lang", "fr"), "pas le document")
 	d.second.fails(exitFailure, "reported document", "hit", "clear", taken.Id, "--withdraw", "--reason", "there is nobody to forget")
 }
 

@@ -50,9 +50,10 @@ func (c *cli) run(ctx context.Context, stdin string, args ...string) (code int, 
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader(stdin), &out, &errs
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	cmd.WaitDelay = patience
-	// The developer's own context file and credentials must not reach the command.
+	// The developer's own context file, credentials and language must not reach the command.
 	cmd.Env = slices.DeleteFunc(os.Environ(), func(v string) bool {
-		return strings.HasPrefix(v, "VIGIE_") || strings.HasPrefix(v, "HOME=") || strings.HasPrefix(v, "XDG_")
+		return strings.HasPrefix(v, "VIGIE_") || strings.HasPrefix(v, "HOME=") || strings.HasPrefix(v, "XDG_") ||
+			strings.HasPrefix(v, "LANG=") || strings.HasPrefix(v, "LC_")
 	})
 	for name, value := range c.env {
 		cmd.Env = append(cmd.Env, name+"="+value)

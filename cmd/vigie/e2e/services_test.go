@@ -55,7 +55,7 @@ func testE2EServices(t *testing.T, c *clustertest.Cluster) {
 			{"match", "document", "KEPTBACK7", "--purpose", "test", "--reason", "end-to-end"},
 		} {
 			out := officer.ok(append(args, on...)...)
-			officer.has(out, w.Id, "CENTIF", "Appelez", "locate")
+			officer.has(out, w.Id, "CENTIF", "Call them before you act", "locate")
 			if low := strings.ToLower(out); strings.Contains(low, "keptback") || strings.Contains(low, "zacharie") {
 				t.Errorf("%s tells an officer of customs:\n%s", c.Name(i), out)
 			}

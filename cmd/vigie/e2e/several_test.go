@@ -161,8 +161,10 @@ func TestE2ESeveralRealPhotos(t *testing.T) {
 	}
 	v.has(v.ok("entry", "face-add", w.Id, portrait(2)), "WARNING", "does not look like the entry's others")
 	out := v.ok("match", "photo", portrait(1), copied, "--purpose", "test", "--reason", "end-to-end test")
-	v.has(out, w.Id, "la moyenne de 2 photos de référence", "la moyenne de 2 photos envoyées", "for references of low quality")
-	out = v.ok("match", "photo", portrait(1), portrait(2), "--purpose", "test", "--reason", "end-to-end test")
+	v.has(out, w.Id, "reference is the mean of 2 photos", "mean of 2 photos sent", "for references of low quality")
+	out = v.ok("match", "photo", portrait(1), copied, "--purpose", "test", "--reason", "end-to-end test", "--lang", "fr")
+	v.has(out, w.Id, "la moyenne de 2 photos de référence", "la moyenne de 2 photos envoyées")
+	out = v.ok("match", "photo", portrait(1), portrait(2), "--purpose", "test", "--reason", "end-to-end test", "--lang", "fr")
 	v.has(out, w.Id, "ne semblent pas montrer une seule personne")
 
 	// An import warns too, and ends well.

@@ -159,10 +159,10 @@ whom to call, are shown to the officer with a lead.`,
 }
 
 func printWritten(env *cli.Env, e *client.EntryWritten) error {
-	return env.Emit(e, func(w io.Writer) {
-		cli.Row(w, "entry", e.Id)
-		cli.Row(w, "revision", e.Revision)
-		cli.Row(w, "index", e.Index)
+	return env.Print(e, func(w *cli.Printer) {
+		w.Field("entry", e.Id)
+		w.Field("revision", e.Revision)
+		w.Field("index", e.Index)
 		writeWarnings(w, e.Warnings)
 	})
 }
@@ -182,10 +182,10 @@ func entryGetCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return env.Emit(e, func(w io.Writer) {
+			return env.Print(e, func(w *cli.Printer) {
 				writeEntry(w, e)
 				if age, ok := parsePartnerAge(res.Header, e.Origin.Country); ok {
-					cli.Row(w, "copy", "of "+e.Origin.Country+"'s list, "+cli.FormatDuration(age)+" old")
+					w.Fieldf("copy", "of %s's list, %s old", e.Origin.Country, w.Duration(age))
 				}
 			})
 		},
@@ -194,68 +194,74 @@ func entryGetCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-func writeEntry(w io.Writer, e *client.Entry) {
-	cli.Row(w, "entry", e.Id)
-	cli.Fieldf(w, "status", "%s, revision %d", e.Status, e.Revision)
-	cli.Row(w, "owner", e.Origin.Country+", "+e.Origin.Authority)
-	if len(e.Limited.Groups) > 0 {
-		cli.Row(w, "shown here", cli.Join(e.Limited.Groups)+". "+e.Limited.Notice.En)
+func writeEntry(w *cli.Printer, e *client.Entry) {
+	w.Field("entry", e.Id)
+	w.Fieldf("status", "%s, revision %d", w.Word(e.Status), e.Revision)
+	if e.WithdrawnReason != "" {
+		w.Field("withdrawn because", e.WithdrawnReason)
 	}
-	cli.Fieldf(w, "wanted as", "%s; on sight: %s", e.Category, e.Action)
+	w.Field("owner", e.Origin.Country+", "+e.Origin.Authority)
+	if len(e.Limited.Groups) > 0 {
+		w.Field("shown here", cli.Words(w.Language, e.Limited.Groups)+". "+w.Advice(e.Limited.Notice))
+	}
+	w.Fieldf("wanted as", "%s; on sight: %s", w.Word(e.Category), w.Word(e.Action))
 	if len(e.Warnings) > 0 {
-		cli.Row(w, "WARNING", cli.Join(e.Warnings))
+		w.Field("WARNING", cli.Words(w.Language, e.Warnings))
 	}
 	if e.Contact != "" {
-		cli.Row(w, "whom to call", e.Contact)
+		w.Field("whom to call", e.Contact)
+	}
+	for _, caveat := range e.Caveats {
+		w.Field("caveat", caveat)
 	}
 	if o := e.AlertOverride; o.State != "" {
-		cli.Row(w, "alerts anyway", string(o.State)+": "+o.Reason)
+		w.Fieldf("alerts anyway", "%s: %s", w.Word(o.State), o.Reason)
 	}
 	for _, n := range e.Names {
-		cli.Row(w, string(n.Kind)+" name", n.Full)
+		w.Field(string(n.Kind)+" name", n.Full)
 	}
 	for _, b := range e.Births {
-		cli.Row(w, "born", strings.TrimSpace(b.Date+" "+b.To+" "+b.Place))
+		w.Field("born", strings.TrimSpace(b.Date+" "+b.To+" "+b.Place))
 	}
 	if e.Parents.Father != "" {
-		cli.Row(w, "father", e.Parents.Father)
+		w.Field("father", e.Parents.Father)
 	}
 	if e.Parents.Mother != "" {
-		cli.Row(w, "mother", e.Parents.Mother)
+		w.Field("mother", e.Parents.Mother)
 	}
-	cli.Row(w, "sex, nationality", cli.Dash(string(e.Sex))+" "+strings.Join(e.Nationalities, " "))
+	w.Field("sex, nationality", cli.Dash(string(e.Sex))+" "+strings.Join(e.Nationalities, " "))
 	for _, d := range e.Documents {
-		cli.Row(w, string(d.Type), strings.TrimSpace(fmt.Sprintf("%s %s %s %s", d.Issuer, d.Number, d.Status, d.Expiry)))
+		w.Field(string(d.Type), strings.TrimSpace(fmt.Sprintf("%s %s %s %s", d.Issuer, d.Number, w.Word(d.Status), d.Expiry)))
 	}
 	for _, f := range e.Faces {
-		cli.Fieldf(w, "face", "%s, eyes %.0f px apart %s", f.Id, f.Quality.InterEyePx, strings.Join(f.Quality.Flags, " "))
+		w.Fieldf("face", "%s, eyes %.0f px apart %s", f.Id, f.Quality.InterEyePx, cli.Words(w.Language, f.Quality.Flags))
 		if !f.ReplaceBy.IsZero() {
-			cli.Row(w, "", "weak reference: find a better photo by "+cli.FormatDate(f.ReplaceBy))
+			w.Fieldf("", "weak reference: find a better photo by %s", cli.FormatDate(f.ReplaceBy))
 		}
 	}
-	cli.Row(w, "legal basis", e.LegalBasis)
-	cli.Row(w, "offence", e.Offence)
-	cli.Row(w, "case", e.CaseReference)
+	w.Field("legal basis", e.LegalBasis)
+	w.Field("offence", e.Offence)
+	w.Field("case", e.CaseReference)
 	if e.Source.Id != "" {
-		cli.Row(w, "imported from", string(e.Source.Format)+" "+e.Source.Id)
+		w.Field("imported from", string(e.Source.Format)+" "+e.Source.Id)
 	}
-	cli.Fieldf(w, "valid", "%s to %s, review by %s", cli.FormatDate(e.Issued), cli.FormatDate(e.ExpiresAt), cli.FormatDate(e.ReviewBy))
+	w.Fieldf("valid", "%s to %s, review by %s", cli.FormatDate(e.Issued), cli.FormatDate(e.ExpiresAt), cli.FormatDate(e.ReviewBy))
 	for _, x := range e.Extensions {
-		cli.Fieldf(w, "extended", "%s by %s, until then review by %s, end %s: %s",
+		w.Fieldf("extended", "%s by %s, until then review by %s, end %s: %s",
 			cli.FormatDate(x.At), x.By, cli.FormatDate(x.ReviewBy), cli.FormatDate(x.ExpiresAt), x.Assessment)
 	}
 	for _, d := range e.DistinctFrom {
-		cli.Row(w, "not the person of", d.Entry+": "+d.Reason)
+		w.Field("not the person of", d.Entry+": "+d.Reason)
 	}
 	if e.Facts != "" {
-		cli.Row(w, "facts", e.Facts)
+		w.Field("facts", e.Facts)
 	}
 	if e.Assessments != "" {
-		cli.Row(w, "assessments", e.Assessments)
+		w.Field("assessments", e.Assessments)
 	}
 	writeDisclosed(w, e.Disclosed)
 	if e.Specimen {
-		cli.Row(w, "SPECIMEN", "demonstration data")
+		w.Fieldf("SPECIMEN", "demonstration data")
 	}
 }
 
@@ -282,21 +288,21 @@ func entryWithdrawCmd(env *cli.Env) *cobra.Command {
 }
 
 // writeDisclosed shows what a partner has disclosed of its entry.
-func writeDisclosed(w io.Writer, list []client.DisclosedPart) {
+func writeDisclosed(w *cli.Printer, list []client.DisclosedPart) {
 	for _, d := range list {
-		cli.Fieldf(w, "disclosed", "%s, of revision %d, on %s:", d.Group, d.Revision, cli.FormatDate(d.ReceivedAt))
+		w.Fieldf("disclosed", "%s, of revision %d, on %s:", w.Word(d.Group), d.Revision, cli.FormatDate(d.ReceivedAt))
 		e := d.Entry
 		for _, n := range e.Names {
-			cli.Row(w, "  "+string(n.Kind)+" name", n.Full)
+			w.Field("  "+string(n.Kind)+" name", n.Full)
 		}
 		for _, b := range e.Births {
-			cli.Row(w, "  born", b.Date+" "+b.Place)
+			w.Field("  born", b.Date+" "+b.Place)
 		}
 		for _, x := range e.Documents {
-			cli.Row(w, "  "+string(x.Type), x.Issuer+" "+x.Number)
+			w.Field("  "+string(x.Type), x.Issuer+" "+x.Number)
 		}
 		for _, f := range e.Faces {
-			cli.Row(w, "  photo", f.Id)
+			w.Field("  photo", f.Id)
 		}
 		for _, l := range [][2]string{
 			{"father", e.Parents.Father},
@@ -308,7 +314,7 @@ func writeDisclosed(w io.Writer, list []client.DisclosedPart) {
 			{"assessments", e.Assessments},
 		} {
 			if l[1] != "" {
-				cli.Row(w, "  "+l[0], l[1])
+				w.Field("  "+l[0], l[1])
 			}
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"strings"
 	"unicode/utf8"
 
@@ -61,7 +60,7 @@ func overrideStepCmd(env *cli.Env, step client.AlertOverrideInputStep, short, do
 			if err != nil {
 				return err
 			}
-			return env.Emit(written, func(w io.Writer) { cli.Rowf(w, done, written.Id) })
+			return env.Print(written, func(w *cli.Printer) { w.Rowf(done, written.Id) })
 		},
 	}
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why (required)")
@@ -83,17 +82,17 @@ func showOverrideCost(ctx context.Context, env *cli.Env, c *client.Client, id, r
 		return 0, err
 	}
 	for _, n := range e.Names {
-		env.Note("Name: %s", cli.Printable(n.Full))
+		env.Tell("Name: %s", n.Full)
 	}
 	if o := e.AlertOverride; o.State != "" {
-		env.Note("Proposed on %s: %s", cli.FormatDate(o.ProposedAt), cli.Printable(o.Reason))
+		env.Tell("Proposed on %s: %s", cli.FormatDate(o.ProposedAt), o.Reason)
 	}
-	env.Note("Expected false alerts by name: %.3g a day at %g travellers a day.", impact.NameAlertsPerDay, impact.TravellersPerDay)
+	env.Tell("Expected false alerts by name: %.3g a day at %g travellers a day.", impact.NameAlertsPerDay, impact.TravellersPerDay)
 	for _, s := range impact.ToAdd {
-		env.Note("Would single the person out instead: %s", cli.Printable(s.Advice.En))
+		env.Tell("Would single the person out instead: %s", env.Language().Advice(s.Advice))
 	}
 	if !impact.Indistinct {
-		env.Note("The entry singles its person out as it is: it needs no such decision today.")
+		env.Tell("The entry singles its person out as it is: it needs no such decision today.")
 	}
 	// The entry was read first: if it changed before the estimate, the node refuses this revision.
 	return e.Revision, nil
@@ -101,7 +100,8 @@ func showOverrideCost(ctx context.Context, env *cli.Env, c *client.Client, id, r
 
 // confirmStep asks on standard error, and reports whether the answer on standard input is yes.
 func confirmStep(env *cli.Env, step client.AlertOverrideInputStep) bool {
-	env.Note("Do you %s that the entry alerts anyway? (yes/no)", step)
+	env.Tell("Do you %s that the entry alerts anyway? (yes/no)", env.Language().Word(step))
 	line, _ := bufio.NewReader(env.In).ReadString('\n') // without an answer it is no
-	return strings.EqualFold(strings.TrimSpace(line), "yes")
+	line = strings.TrimSpace(line)
+	return strings.EqualFold(line, "yes") || strings.EqualFold(line, env.Language().Word("yes"))
 }

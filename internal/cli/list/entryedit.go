@@ -16,6 +16,7 @@ import (
 	"vigie/api/client"
 	"vigie/internal/cli"
 	"vigie/watchlist/listfile"
+	"vigie/watchlist/plaintext"
 )
 
 func entryEditCmd(env *cli.Env) *cobra.Command {
@@ -113,6 +114,7 @@ func buildPatchInEditor(ctx context.Context, env *cli.Env, e *client.Entry) ([]b
 	if err != nil {
 		return nil, err
 	}
+	before = plaintext.EscapeJSON(before) // The editor shows a stored control character as its code.
 	dir, err := makeMemoryDir(env)
 	if err != nil {
 		return nil, err
@@ -148,7 +150,7 @@ func makeMemoryDir(env *cli.Env) (string, error) {
 	}
 	dir, err := os.MkdirTemp("", "vigie-entry-")
 	if err == nil {
-		env.Note("the entry lies in %s while you edit it: this machine has no folder in memory", dir)
+		env.Tell("the entry lies in %s while you edit it: this machine has no folder in memory", dir)
 	}
 	return dir, err
 }

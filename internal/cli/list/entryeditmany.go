@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"io"
 	"strings"
 	"time"
 
@@ -50,7 +49,7 @@ would change. 'vigie import undo BATCH' takes the change back.`,
 			if err != nil && len(report.Results) == 0 {
 				return err
 			}
-			if err := env.Emit(report, report.write); err != nil {
+			if err := env.Print(report, report.write); err != nil {
 				return err
 			}
 			if err != nil {
@@ -111,24 +110,25 @@ func (r *setReport) change(ctx context.Context, c *client.Client, in client.SetC
 	}
 }
 
-func (r *setReport) write(w io.Writer) {
+func (r *setReport) write(w *cli.Printer) {
 	describe := func(f client.SetFields) string {
-		return cmp.Or(strings.Join(f.ReleasableTo, " "), "no country") + ", review by " + cli.FormatDate(f.ReviewBy)
+		return w.Text("%s, review by %s", cmp.Or(strings.Join(f.ReleasableTo, " "), w.Text("no country")), cli.FormatDate(f.ReviewBy))
 	}
 	for _, result := range r.Results {
 		switch {
 		case result.Outcome == "changed":
 			cli.Row(w, result.EntryId, describe(result.Before)+" → "+describe(result.After))
 		case len(result.Errors) > 0:
-			cli.Row(w, result.EntryId, "REJECTED: "+result.Errors[0].Pointer+": "+result.Errors[0].Detail)
+			f := result.Errors[0]
+			cli.Row(w, result.EntryId, w.Text("REJECTED: %s: %s", f.Pointer, w.SentenceOr(f.Detail, f.Code)))
 		case result.Outcome == "rejected":
-			cli.Row(w, result.EntryId, "REJECTED: "+result.Code)
+			cli.Row(w, result.EntryId, w.Text("REJECTED: %s", w.Word(result.Code)))
 		}
 	}
-	cli.Rowf(w, "%d changed, %d already so, %d rejected.", r.Changed, r.Unchanged, r.Rejected)
+	w.Rowf("%d changed, %d already so, %d rejected.", r.Changed, r.Unchanged, r.Rejected)
 	if r.DryRun {
-		cli.Row(w, "Dry run: nothing was written.")
+		w.Rowf("Dry run: nothing was written.")
 	} else if r.Changed > 0 {
-		cli.Row(w, "Undo it: vigie import undo "+r.Batch+" --reason …")
+		w.Rowf("Undo it: vigie import undo %s --reason …", r.Batch)
 	}
 }

@@ -2,7 +2,6 @@ package list
 
 import (
 	"errors"
-	"io"
 
 	"github.com/spf13/cobra"
 
@@ -35,10 +34,10 @@ why. 'vigie audit erasures' shows which nodes still hold traces in log and histo
 			if err != nil {
 				return err
 			}
-			err = env.Emit(out, func(w io.Writer) {
-				cli.Row(w, "erased", out.Erased)
+			err = env.Print(out, func(w *cli.Printer) {
+				w.Field("erased", out.Erased)
 				for _, r := range out.Refused {
-					cli.Row(w, "NOT erased", r.Record, r.Code, r.Detail)
+					w.Field("NOT erased", r.Record, w.ShowCode("%s", r.Code), w.SentenceOr(r.Detail, r.Code))
 				}
 			})
 			if err == nil && len(out.Refused) > 0 {

@@ -2,8 +2,6 @@ package list
 
 import (
 	"context"
-	"io"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -32,13 +30,13 @@ func faceAddCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return env.Emit(f, func(w io.Writer) {
-				cli.Row(w, "face", f.Face.Id)
-				cli.Fieldf(w, "quality", "eyes %.0f px apart %s", f.Face.Quality.InterEyePx, strings.Join(f.Face.Quality.Flags, " "))
-				if a := f.Face.Quality.Advice; a.Fr != "" {
-					cli.Row(w, "conseil", a.Fr)
+			return env.Print(f, func(w *cli.Printer) {
+				w.Field("face", f.Face.Id)
+				w.Fieldf("quality", "eyes %.0f px apart %s", f.Face.Quality.InterEyePx, cli.Words(w.Language, f.Face.Quality.Flags))
+				if advice := w.Advice(f.Face.Quality.Advice); advice != "" {
+					w.Field("advice", advice)
 				}
-				cli.Row(w, "revision", f.Revision)
+				w.Field("revision", f.Revision)
 				writeWarnings(w, f.Warnings)
 			})
 		},
@@ -73,8 +71,8 @@ func sendFace(ctx context.Context, c *client.Client, entry string, photo []byte,
 }
 
 // writeWarnings prints the warnings about a write that succeeded.
-func writeWarnings(w io.Writer, warnings []client.Warning) {
+func writeWarnings(w *cli.Printer, warnings []client.Warning) {
 	for _, x := range warnings {
-		cli.Fieldf(w, "WARNING", "%s: %s", x.Pointer, x.Detail)
+		w.Fieldf("WARNING", "%s: %s", x.Pointer, w.SentenceOr(x.Detail, x.Code))
 	}
 }

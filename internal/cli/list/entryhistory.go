@@ -3,7 +3,6 @@ package list
 import (
 	"context"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -32,8 +31,8 @@ the audit log has who looked ('vigie audit list').`,
 				return env.EmitJSON(list)
 			}
 			who := fetchLogins(cmd.Context(), c)
-			return env.Emit(list, func(w io.Writer) {
-				cli.Row(w, "REVISION", "TIME", "BY", "WHAT", "BEFORE", "AFTER", "REASON")
+			return env.Print(list, func(w *cli.Printer) {
+				w.Head("REVISION", "TIME", "BY", "WHAT", "BEFORE", "AFTER", "REASON")
 				for _, x := range list.Items {
 					by, ok := who[x.By]
 					if !ok {
@@ -41,14 +40,15 @@ the audit log has who looked ('vigie audit list').`,
 					}
 					head := []any{x.Revision, cli.FormatTime(x.At), by}
 					if len(x.Fields) == 0 {
-						cli.Row(w, append(head, x.Operation, "-", "-", cli.Dash(x.Reason))...)
+						cli.Row(w, append(head, w.Word(x.Operation), "-", "-", cli.Dash(x.Reason))...)
 					}
 					for i, f := range x.Fields {
 						if i > 0 {
 							head = []any{"", "", ""}
 							x.Reason = ""
 						}
-						cli.Row(w, append(head, f.Field, cli.Dash(formatCell(f.Before)), cli.Dash(formatCell(f.After)), x.Reason)...)
+						before, after := formatCell(w.Language, f.Field, f.Before), formatCell(w.Language, f.Field, f.After)
+						cli.Row(w, append(head, w.Word(f.Field), cli.Dash(before), cli.Dash(after), x.Reason)...)
 					}
 				}
 				cli.MoreRow(w, cmd, "cursor", list.Next)
@@ -71,15 +71,18 @@ func fetchLogins(ctx context.Context, c *client.Client) map[string]string {
 	return out
 }
 
-// formatCell formats a JSON value for a table: a name by its full form, any other value with all its parts.
-func formatCell(v any) string {
+// codedFields hold codes of the contract, and no text of a person's own.
+var codedFields = []string{"status", "category", "action", "warnings", "type", "state", "alert_override", "specimen"}
+
+// formatCell formats a field's JSON value for a table: a name by its full form, any other value with all its parts.
+func formatCell(l cli.Language, field string, v any) string {
 	switch v := v.(type) {
 	case nil:
 		return ""
 	case []any:
 		out := make([]string, len(v))
 		for i, x := range v {
-			out[i] = formatCell(x)
+			out[i] = formatCell(l, field, x)
 		}
 		return strings.Join(out, "; ")
 	case map[string]any:
@@ -89,11 +92,14 @@ func formatCell(v any) string {
 		var out []string
 		for _, k := range slices.Sorted(maps.Keys(v)) {
 			if k == "father" || k == "mother" {
-				out = append(out, k+":")
+				out = append(out, l.Word(k)+":")
 			}
-			out = append(out, formatCell(v[k]))
+			out = append(out, formatCell(l, k, v[k]))
 		}
 		return strings.Join(out, " ")
+	}
+	if slices.Contains(codedFields, field) {
+		return l.Word(v)
 	}
 	return fmt.Sprint(v)
 }

@@ -1,8 +1,6 @@
 package list
 
 import (
-	"io"
-
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
@@ -25,20 +23,20 @@ ended is not listed either, and may keep what it had.`,
 			if err != nil {
 				return err
 			}
-			return env.Emit(list, func(w io.Writer) {
+			return env.Print(list, func(w *cli.Printer) {
 				if len(list.Items) == 0 {
-					cli.Row(w, "No present partner holds it.")
+					w.Rowf("No present partner holds it.")
 					return
 				}
-				cli.Row(w, "PARTNER", "STATE", "REVISION", "TOLD", "SIGNED")
+				w.Head("PARTNER", "STATE", "REVISION", "TOLD", "SIGNED")
 				for _, h := range list.Items {
 					signed := "-"
 					if !h.SignedAt.IsZero() {
 						signed = cli.FormatTime(h.SignedAt)
 					}
-					cli.Row(w, h.Partner, map[client.EntryHolderState]string{
+					cli.Row(w, h.Partner, w.Word(map[client.EntryHolderState]string{
 						"holds": "holds it", "may_hold": "MAY HOLD IT", "deleted": "has deleted it",
-					}[h.State], h.Revision, cli.FormatTime(h.ToldAt), signed)
+					}[h.State]), h.Revision, cli.FormatTime(h.ToldAt), signed)
 				}
 			})
 		},

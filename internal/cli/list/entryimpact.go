@@ -2,8 +2,7 @@ package list
 
 import (
 	"context"
-	"fmt"
-	"io"
+	"regexp"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -63,74 +62,85 @@ func printImpact(ctx context.Context, env *cli.Env, c *client.Client, id string,
 	if err != nil {
 		return err
 	}
-	return env.Emit(out, func(w io.Writer) { writeImpact(w, out) })
+	return env.Print(out, func(w *cli.Printer) { writeImpact(w, out) })
 }
 
 // writeImpact prints the expected alerts, then the similar entries.
-func writeImpact(w io.Writer, i *client.Impact) {
-	cli.Row(w, "entry", i.EntryId)
-	cli.Fieldf(w, "status", "%s, revision %d", i.Status, i.Revision)
-	cli.Fieldf(w, "expected false alerts", "%.3g a day at %g travellers a day (as many typical faces: %.3g)",
+func writeImpact(w *cli.Printer, i *client.Impact) {
+	w.Field("entry", i.EntryId)
+	w.Fieldf("status", "%s, revision %d", w.Word(i.Status), i.Revision)
+	w.Fieldf("expected false alerts", "%.3g a day at %g travellers a day (as many typical faces: %.3g)",
 		i.AlertsPerDay, i.TravellersPerDay, i.TypicalAlertsPerDay)
 	if i.Indistinct {
-		cli.Row(w, "SINGLES NOBODY OUT", "too many travellers fit it to raise a lead at a border check")
+		w.Fieldf("SINGLES NOBODY OUT", "too many travellers fit it to raise a lead at a border check")
 		for _, s := range i.ToAdd {
-			cli.Row(w, "add", s.Advice.En)
+			w.Field("add", w.Advice(s.Advice))
 		}
-		cli.Fieldf(w, "if made to alert anyway", "%.3g false alerts a day ('vigie entry alert-anyway')", i.NameAlertsPerDay)
+		w.Fieldf("if made to alert anyway", "%.3g false alerts a day ('vigie entry alert-anyway')", i.NameAlertsPerDay)
 	}
 	writePopulationResult(w, i)
 	for _, f := range i.Faces {
 		if f.Comparable {
-			cli.Row(w, "face", f.FaceId, fmt.Sprintf("FMR %.2g at the threshold, %.2f x a typical face", f.Fmr, f.Fmr/max(f.TypicalFmr, 1e-300)))
+			w.Field("face", f.FaceId, w.Text("FMR %.2g at the threshold, %.2f x a typical face", f.Fmr, f.Fmr/max(f.TypicalFmr, 1e-300)))
 		} else {
-			cli.Row(w, "face", f.FaceId, "can't be compared: made by another model")
+			w.Field("face", f.FaceId, w.Text("can't be compared: made by another model"))
 		}
 	}
 	if len(i.Faces) == 0 {
-		cli.Row(w, "face", "none: this entry is found by name and document alone")
+		w.Fieldf("face", "none: this entry is found by name and document alone")
 	}
-	for _, line := range cli.OperatingPointLines(i.OperatingPoint, i.SecondOperatingPoint, i.Models["encoder_second"]) {
+	for _, line := range w.OperatingPointLines(i.OperatingPoint, i.SecondOperatingPoint, i.Models["encoder_second"]) {
 		cli.Row(w, "", line)
 	}
-	cli.Row(w, "rests on", i.OperatingPoint.Cohort)
+	w.Field("rests on", describeCohort(w.Language, i.OperatingPoint.Cohort))
 	if o := i.SecondOperatingPoint; o.Calibration != "" {
-		cli.Row(w, "", "second encoder: "+o.Cohort)
+		w.Fieldf("", "second encoder: %s", describeCohort(w.Language, o.Cohort))
 	}
 	if len(i.Alike) == 0 {
-		cli.Row(w, "alike", "no active entry")
+		w.Fieldf("alike", "no active entry")
 	}
 	for _, c := range i.Alike {
 		what := "alike"
 		if slices.Contains(i.Duplicates, c.EntryId) {
 			what = "LIKELY DUPLICATE"
 		}
-		cli.Row(w, what, c.EntryId)
-		cli.WriteCandidate(w, c, i.Stamp.Partners)
+		w.Field(what, c.EntryId)
+		w.WriteCandidate(c, i.Stamp.Partners)
 	}
 	if i.Truncated {
-		cli.Row(w, "More entries are like this one.")
+		w.Rowf("More entries are like this one.")
 	}
-	cli.Row(w, i.Notice)
-	cli.Row(w, cli.StampLine(i.Stamp))
-	cli.Row(w, "Query "+i.QueryId)
+	w.WriteNotice(i.Notice)
+	cli.Row(w, w.StampLine(i.Stamp))
+	w.Rowf("Query %s", i.QueryId)
+}
+
+// cohortGroup matches one group in a calibration's sentence on whom it was measured.
+var cohortGroup = regexp.MustCompile(`(?:measured on )?(\S+) (\d+) persons, (\d+) photos, (\d+) mated pairs, weight ([0-9.]+)`)
+
+// describeCohort translates that sentence as 'vigie calibrate' writes it.
+func describeCohort(l cli.Language, cohort string) string {
+	if l == cli.English {
+		return cohort
+	}
+	return cohortGroup.ReplaceAllString(cohort, l.Word("$1: $2 persons, $3 photos, $4 mated pairs, weight $5"))
 }
 
 // writePopulationResult prints how the entry scored against the reference population.
-func writePopulationResult(w io.Writer, i *client.Impact) {
+func writePopulationResult(w *cli.Printer, i *client.Impact) {
 	p := i.Population
 	if p.State != "replayed" {
-		cli.Row(w, "measured", p.Detail)
+		w.Field("measured", w.SentenceOr(p.Detail, p.State))
 		return
 	}
 	for _, g := range append(slices.Clone(p.Groups), p.All) {
 		doubt := ""
 		if g.MayBeThisPerson > 0 {
-			doubt = fmt.Sprintf("; %d OF THEM MAY BE THIS PERSON", g.MayBeThisPerson)
+			doubt = w.Text("; %d OF THEM MAY BE THIS PERSON", g.MayBeThisPerson)
 		}
-		cli.Row(w, "measured", g.Name, fmt.Sprintf("%d of %d persons shown%s: %.3g a day (95 %%: %.3g to %.3g)",
+		w.Field("measured", w.Word(g.Name), w.Text("%d of %d persons shown%s: %.3g a day (95 %%: %.3g to %.3g)",
 			g.Shown, g.Persons, doubt, g.AlertsPerDay, g.AlertsPerDayLow, g.AlertsPerDayHigh))
 	}
-	cli.Row(w, "population", p.Digest, fmt.Sprintf("made %s; %s", cli.FormatTime(p.CreatedAt), p.Basis))
-	cli.Row(w, "", p.Detail)
+	w.Field("population", p.Digest, w.Text("made %s; %s", cli.FormatTime(p.CreatedAt), p.Basis))
+	cli.Row(w, "", w.SentenceOr(p.Detail, p.State))
 }

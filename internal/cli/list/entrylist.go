@@ -2,9 +2,6 @@ package list
 
 import (
 	"context"
-	"fmt"
-	"io"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -49,7 +46,7 @@ and punctuation, and with a wrong letter or two unless they have digits:
 			if err != nil {
 				return err
 			}
-			return env.Emit(list, func(w io.Writer) { writeEntries(w, list, cmd) })
+			return env.Print(list, func(w *cli.Printer) { writeEntries(w, list, cmd) })
 		},
 	}
 	fl := cmd.Flags()
@@ -110,39 +107,42 @@ func (f *listFlags) fetch(ctx context.Context, c *client.Client) (*client.EntryL
 }
 
 // formatEnd says when an entry ends, and how often it was extended.
-func formatEnd(e *client.EntrySummary) string {
+func formatEnd(l cli.Language, e *client.EntrySummary) string {
 	if e.Extensions == 0 {
 		return cli.FormatDate(e.ExpiresAt)
 	}
-	return fmt.Sprintf("%s (extended %d×)", cli.FormatDate(e.ExpiresAt), e.Extensions)
+	return l.Text("%s (extended %d×)", cli.FormatDate(e.ExpiresAt), e.Extensions)
 }
 
-func writeEntries(w io.Writer, list *client.EntryList, cmd *cobra.Command) {
-	head := []any{"ENTRY", "NAME", "BORN", "CATEGORY", "ACTION", "STATUS", "FACES", "REVIEW", "ENDS"}
+func writeEntries(w *cli.Printer, list *client.EntryList, cmd *cobra.Command) {
+	head := []string{"ENTRY", "NAME", "BORN", "CATEGORY", "ACTION", "STATUS", "FACES", "REVIEW", "ENDS"}
 	byText := list.TextIndex > 0
 	if byText {
 		head = append(head, "FOUND IN")
 	}
-	cli.Row(w, head...)
+	w.Head(head...)
 	for _, e := range list.Items {
 		name, born := "-", "-"
 		if len(e.Names) > 0 {
 			name = e.Names[0].Full
 		}
 		if e.Indistinct {
-			name += " (singles nobody out)"
+			name += w.Text(" (singles nobody out)")
 		}
 		if len(e.Births) > 0 {
 			born = e.Births[0].Date
 		}
-		cells := []any{e.Id, name, born, e.Category, e.Action, e.Status, e.Faces, cli.FormatDate(e.ReviewBy), formatEnd(&e)}
+		cells := []any{
+			e.Id, name, born, w.Word(e.Category), w.Word(e.Action), w.Word(e.Status), e.Faces,
+			cli.FormatDate(e.ReviewBy), formatEnd(w.Language, &e),
+		}
 		if byText {
-			cells = append(cells, strings.Join(e.Matched, ", "))
+			cells = append(cells, cli.Words(w.Language, e.Matched))
 		}
 		cli.Row(w, cells...)
 	}
 	if list.Truncated {
-		fmt.Fprintln(w, "More entries were found: add a word, or raise --limit.")
+		w.Rowf("More entries were found: add a word, or raise --limit.")
 	}
 	cli.MoreRow(w, cmd, "cursor", list.Next)
 }

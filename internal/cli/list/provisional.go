@@ -2,7 +2,6 @@ package list
 
 import (
 	"context"
-	"io"
 
 	"github.com/spf13/cobra"
 
@@ -54,10 +53,10 @@ func provisionalAddCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return env.Emit(e, func(w io.Writer) {
-				cli.Row(w, "entry", e.Entry.Id)
-				cli.Row(w, "matches", "on this node alone, until "+cli.FormatTime(e.EndsAt))
-				cli.Row(w, "next", describeNextStep(cmd.Context(), c, e.Entry.Id))
+			return env.Print(e, func(w *cli.Printer) {
+				w.Field("entry", e.Entry.Id)
+				w.Fieldf("matches", "on this node alone, until %s", cli.FormatTime(e.EndsAt))
+				w.Field("next", describeNextStep(cmd.Context(), w.Language, c, e.Entry.Id))
 			})
 		},
 	}
@@ -67,13 +66,13 @@ func provisionalAddCmd(env *cli.Env) *cobra.Command {
 }
 
 // describeNextStep says how a provisional entry gets onto the cluster's list.
-func describeNextStep(ctx context.Context, c *client.Client, id string) string {
+func describeNextStep(ctx context.Context, l cli.Language, c *client.Client, id string) string {
 	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
 	if err == nil && st.Home.Post != "" {
-		return "have it added at the home cluster (vigie entry add). When it is on the list here: vigie provisional discard " +
-			id + " --reason TEXT"
+		return l.Text("have it added at the home cluster (vigie entry add). When it is on the list here: "+
+			"vigie provisional discard %s --reason TEXT", id)
 	}
-	return "once the node is connected: vigie provisional accept " + id
+	return l.Text("once the node is connected: vigie provisional accept %s", id)
 }
 
 func provisionalListCmd(env *cli.Env) *cobra.Command {
@@ -84,15 +83,15 @@ func provisionalListCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return env.Emit(list, func(w io.Writer) {
-				cli.Row(w, "ENTRY", "NAME", "WRITTEN", "MATCHES")
+			return env.Print(list, func(w *cli.Printer) {
+				w.Head("ENTRY", "NAME", "WRITTEN", "MATCHES")
 				for _, e := range list.Items {
-					name, state := "-", "no longer"
+					name, state := "-", w.Text("no longer")
 					if len(e.Entry.Names) > 0 {
 						name = e.Entry.Names[0].Full
 					}
 					if e.Matches {
-						state = "until " + cli.FormatTime(e.EndsAt)
+						state = w.Text("until %s", cli.FormatTime(e.EndsAt))
 					}
 					cli.Row(w, e.Entry.Id, name, cli.FormatTime(e.WrittenAt), state)
 				}
@@ -128,7 +127,7 @@ func provisionalDiscardCmd(env *cli.Env) *cobra.Command {
 			if err := cli.Check(env.Client().DiscardProvisional(cmd.Context(), args[0], client.ReasonInput{Reason: reason})); err != nil {
 				return err
 			}
-			return env.Emit(map[string]string{"discarded": args[0]}, func(w io.Writer) { cli.Row(w, "discarded", args[0]) })
+			return env.Print(map[string]string{"discarded": args[0]}, func(w *cli.Printer) { w.Field("discarded", args[0]) })
 		},
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")

@@ -2,7 +2,6 @@ package oversight
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"maps"
@@ -19,6 +18,7 @@ import (
 	"vigie/cluster/seal"
 	"vigie/internal/cli"
 	"vigie/internal/hint"
+	"vigie/watchlist/plaintext"
 )
 
 // AuditCmd returns the command 'vigie audit'.
@@ -69,8 +69,7 @@ line, for another system. 'vigie audit export' asks all nodes.`,
 
 // printAuditLines prints all pages of the log, one event per line.
 func printAuditLines(ctx context.Context, env *cli.Env, c *client.Client, params *client.ListAuditParams) error {
-	enc := json.NewEncoder(env.Out)
-	enc.SetEscapeHTML(false)
+	enc := plaintext.NewJSONEncoder(env.Out)
 	for params.Limit = 500; ; {
 		page, err := cli.Answer[client.AuditPage](c.ListAudit(ctx, params))
 		if err != nil {

@@ -54,8 +54,10 @@ travellers or of wanted people. --json prints the facts instead.`,
 			}
 			return env.Emit(in, func(w io.Writer) {
 				cli.Row(w, file+" is written.")
-				if len(in.Todo) > 0 {
-					cli.Row(w, "Still to say: "+strings.Join(in.Todo, ", ")+" (--controller, --contact, --authorisation, --processors).")
+				for _, flag := range []string{"controller", "contact", "authorisation", "processors"} {
+					if f := cmd.Flag(flag); f.Value.String() == "" {
+						cli.Rowf(w, "Still to say: %s (--%s).", f.Usage, flag)
+					}
 				}
 			})
 		},

@@ -168,10 +168,10 @@ func writeReplay(w io.Writer, r *client.Replay) {
 	}
 	cli.Row(w, r.Notice)
 	if r.NameFamilies.Differs {
-		cli.Row(w, r.NameFamilies.Notice.Fr)
+		cli.Row(w, r.NameFamilies.Notice.En)
 	}
 	cli.Row(w, "Now: "+cli.StampLine(r.Stamp))
-	cli.Row(w, cli.StageLine(r.Stages))
+	cli.Row(w, cli.English.StageLine(r.Stages))
 	cli.Row(w, "Query "+r.QueryId)
 }
 

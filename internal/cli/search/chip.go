@@ -49,7 +49,7 @@ document is genuine.`,
 				req.Chip.Dg2, photos = nil, append(photos, client.Picture{Source: client.PhotoInputSourceDocument, Bytes: portrait})
 			}
 			notice, _ := mrz.Advice(mrz.AdviceChipUnverified)
-			env.Note("%s", notice.English)
+			env.Note("%s", env.Language().Advice(client.Advice{Fr: notice.French, En: notice.English, Pt: notice.Portuguese}))
 			return runMatch(cmd.Context(), env, req, photos)
 		},
 	}

@@ -3,7 +3,6 @@ package search
 import (
 	"encoding/json"
 	"fmt"
-	"io"
 	"strings"
 	"time"
 
@@ -30,7 +29,7 @@ Entries that ask for a discreet check are not shown to officers; what was found 
 waits here for the second line.`,
 		hitReportCmd(env), hitListCmd(env), hitWatchCmd(env), hitShowCmd(env), hitDecideCmd(env), hitClearCmd(env), hitExportCmd(env),
 		hitTravellerCmd(env), hitFollowUpCmd(env), hitAwaitCmd(env), hitShiftCmd(env),
-		hitReportsCmd(env), hitAcknowledgeCmd(env), hitWebhookCmd(env))
+		hitReportsCmd(env), hitAcknowledgeCmd(env), cli.InEnglish(hitWebhookCmd(env)))
 	env.AddLinkFlags(cmd)
 	return cmd
 }
@@ -158,17 +157,17 @@ func readLead(env *cli.Env, file string) (*client.Lead, error) {
 }
 
 func printVerdict(env *cli.Env, v *client.VerdictTaken) error {
-	return env.Emit(v, func(w io.Writer) {
-		cli.Row(w, "record", v.Id)
+	return env.Print(v, func(w *cli.Printer) {
+		w.Field("record", v.Id)
 		switch {
 		case v.Kept:
-			cli.Row(w, "status", "KEPT AT THIS NODE, which is cut off")
+			w.Fieldf("status", "KEPT AT THIS NODE, which is cut off")
 		case v.Awaits:
-			cli.Row(w, "status", "possible, another person must confirm")
+			w.Fieldf("status", "possible, another person must confirm")
 		default:
-			cli.Row(w, "status", v.Status)
+			w.Field("status", w.Word(v.Status))
 		}
-		cli.Row(w, "next", v.Advice.Fr)
+		w.Field("next", w.Advice(v.Advice))
 	})
 }
 
@@ -225,7 +224,7 @@ against the entry's.`,
 				if err != nil {
 					return err
 				}
-				return env.Emit(out, func(w io.Writer) { cli.Row(w, "The traveller is not remembered any more.") })
+				return env.Print(out, func(w *cli.Printer) { w.Rowf("The traveller is not remembered any more.") })
 			}
 			if len(in.Documents) == 0 || until == "" {
 				return cli.Usagef("give --document NUMBER, as printed, and --until YYYY-MM-DD, less than a year ahead")
@@ -239,8 +238,8 @@ against the entry's.`,
 			if err != nil {
 				return err
 			}
-			return env.Emit(out, func(w io.Writer) {
-				cli.Row(w, "Leads on the holder of the document say from now on that they were ruled out, until "+until+".")
+			return env.Print(out, func(w *cli.Printer) {
+				w.Rowf("Leads on the holder of the document say from now on that they were ruled out, until %s.", until)
 			})
 		},
 	}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -68,7 +67,7 @@ func (f *travellerFlags) attach(ctx context.Context, env *cli.Env, lead *client.
 	given := *f != travellerFlags{}
 	if taken.AttachToken == "" {
 		if given {
-			env.Note("Nothing of the traveller was sent: that goes only with a referral by the account that searched.")
+			env.Tell("Nothing of the traveller was sent: that goes only with a referral by the account that searched.")
 		}
 		return
 	}
@@ -81,10 +80,10 @@ func (f *travellerFlags) attach(ctx context.Context, env *cli.Env, lead *client.
 		_, err = cli.Answer[struct{}](env.Client().AttachTraveller(ctx, taken.Id, in))
 	}
 	if err != nil {
-		env.Note("The referral stands, but the traveller's photo and data were not sent: %v", err)
+		env.Tell("The referral stands, but the traveller's photo and data were not sent: %s", env.Language().DescribeCause(err))
 		return
 	}
-	env.Note("The traveller's data is attached, for the second line alone.")
+	env.Tell("The traveller's data is attached, for the second line alone.")
 }
 
 // attachmentWords says why a referral shows no traveller.
@@ -112,7 +111,7 @@ erase what --photos or --json wrote: delete that yourself.`,
 			if err != nil {
 				return err
 			}
-			return env.Emit(a, func(w io.Writer) { writeAttachment(w, a, files) })
+			return env.Print(a, func(w *cli.Printer) { writeAttachment(w, a, files) })
 		},
 	}
 	cmd.Flags().StringVar(&dir, "photos", "", "folder to write the photos to, unsealed")
@@ -144,9 +143,9 @@ func savePhotos(dir, record string, photos []client.TravellerPhoto) (paths []str
 	return paths, nil
 }
 
-func writeAttachment(w io.Writer, a *client.Attachment, files []string) {
+func writeAttachment(w *cli.Printer, a *client.Attachment, files []string) {
 	if why, ok := attachmentWords[a.State]; ok {
-		cli.Row(w, "attachment", why)
+		w.Field("attachment", w.Word(why))
 		return
 	}
 	t := &a.Traveller
@@ -159,17 +158,17 @@ func writeAttachment(w io.Writer, a *client.Attachment, files []string) {
 		{"mother", t.Parents.Mother},
 	} {
 		if row[1] != "" {
-			cli.Row(w, row[0], row[1])
+			w.Field(row[0], row[1])
 		}
 	}
 	for _, d := range t.Documents {
-		cli.Row(w, "document", strings.TrimSpace(d.Number+" "+d.Issuer))
+		w.Field("document", strings.TrimSpace(d.Number+" "+d.Issuer))
 	}
 	for _, path := range files {
-		cli.Row(w, "photo", path)
+		w.Field("photo", path)
 	}
 	if len(files) < len(t.Photos) {
-		cli.Fieldf(w, "photos", "%d; --photos DIR writes them", len(t.Photos))
+		w.Fieldf("photos", "%d; --photos DIR writes them", len(t.Photos))
 	}
-	cli.Row(w, "kept until", cli.FormatTime(a.KeepUntil))
+	w.Field("kept until", cli.FormatTime(a.KeepUntil))
 }

@@ -57,7 +57,8 @@ with 'vigie audit verify FILE --identity KEY-FILE --open dossier.zip'.`,
 			if err != nil {
 				return err
 			}
-			return env.Say("%s: %d bytes for %s. Hand it over whole; 'vigie audit verify %s' checks it.", file, n, in.Recipient, file)
+			return env.Say("%s", env.Language().Text("%s: %d bytes for %s. Hand it over whole; 'vigie audit verify %s' checks it.",
+				file, n, in.Recipient, file))
 		},
 	}
 	cmd.Flags().StringVar(&file, "to", "", "file to write (required)")

@@ -1,7 +1,6 @@
 package search
 
 import (
-	"io"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -32,7 +31,7 @@ func hitFollowUpCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return env.Emit(out, func(w io.Writer) { cli.Row(w, "Recorded: "+measure+".") })
+			return env.Print(out, func(w *cli.Printer) { w.Rowf("Recorded: %s.", w.Word(measure)) })
 		},
 	}
 	cmd.Flags().StringVar(&measure, "measure", "", strings.Join(measures, ", ")+" (required)")

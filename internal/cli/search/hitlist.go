@@ -3,7 +3,6 @@ package search
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -33,8 +32,8 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return env.Emit(list, func(w io.Writer) {
-				cli.Row(w, "CHANGED", "STATUS", "ACTION", "POST", "SEARCHED", "BAND", "ENTRY", "RECORD", "OFFICER", "ABOUT")
+			return env.Print(list, func(w *cli.Printer) {
+				w.Head("CHANGED", "STATUS", "ACTION", "POST", "SEARCHED", "BAND", "ENTRY", "RECORD", "OFFICER", "ABOUT")
 				for _, a := range list.Items {
 					writeHitRow(w, &a)
 				}
@@ -51,43 +50,43 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 	return cmd
 }
 
-func writeHitRow(w io.Writer, a *client.Adjudication) {
-	cli.Row(w, cli.FormatTime(a.ChangedAt), hitStatus(a), cli.Dash(string(a.Action)), cli.Dash(a.Post),
-		cli.FormatTime(a.SearchedAt), a.Band, a.EntryId, a.Id, cmp.Or(a.SearchedByLogin, a.SearchedBy),
-		describeSubject(a.EntryName, &a.Document))
+func writeHitRow(w *cli.Printer, a *client.Adjudication) {
+	cli.Row(w, cli.FormatTime(a.ChangedAt), hitStatus(w.Language, a), cli.Dash(w.Word(a.Action)), cli.Dash(a.Post),
+		cli.FormatTime(a.SearchedAt), w.Word(a.Band), a.EntryId, a.Id, cmp.Or(a.SearchedByLogin, a.SearchedBy),
+		describeSubject(w.Language, a.EntryName, &a.Document))
 }
 
 // hitStatus describes the state of a record for a table cell.
-func hitStatus(a *client.Adjudication) string {
+func hitStatus(l cli.Language, a *client.Adjudication) string {
 	var last client.Measure
 	if n := len(a.FollowUps); n > 0 {
 		last = a.FollowUps[n-1].Measure
 	}
-	out := describeStatus(a.Status, a.Awaits, last)
+	out := describeStatus(l, a.Status, a.Awaits, last)
 	if a.Discreet {
-		out += ", DISCREET"
+		out += l.Text(", DISCREET")
 	}
 	return out
 }
 
 // describeStatus words a verdict with what is still needed and what followed.
-func describeStatus(status client.Verdict, awaits bool, last client.Measure) string {
-	out := string(status)
+func describeStatus(l cli.Language, status client.Verdict, awaits bool, last client.Measure) string {
+	out := l.Word(status)
 	if awaits {
-		out += ", one more must confirm"
+		out += l.Text(", one more must confirm")
 	}
 	if last != "" {
-		out += ", " + string(last)
+		out += ", " + l.Word(last)
 	}
 	return out
 }
 
 // describeSubject names the listed person or the reported document that a record is about.
-func describeSubject(name string, d *client.ReferredDocument) string {
+func describeSubject(l cli.Language, name string, d *client.ReferredDocument) string {
 	if d.ReportId == "" {
 		return cli.Dash(name)
 	}
-	return strings.Join(strings.Fields(fmt.Sprintf("document %s %s %s", d.Number, d.Issuer, d.Status)), " ")
+	return strings.Join(strings.Fields(l.Text("document %s %s %s", d.Number, d.Issuer, l.Word(d.Status))), " ")
 }
 
 func hitWatchCmd(env *cli.Env) *cobra.Command {
@@ -135,8 +134,9 @@ func printChange(env *cli.Env, a *client.Adjudication) error {
 	if env.JSON {
 		return env.EmitJSON(a)
 	}
-	_, err := fmt.Fprintln(env.Out, cli.Printable(fmt.Sprintf("%s  %s  %s  %s  entry %s  record %s  %s",
-		cli.FormatTime(a.ChangedAt), hitStatus(a), cli.Dash(string(a.Action)), cli.Dash(a.Post), a.EntryId, a.Id, a.Place)))
+	l := env.Language()
+	_, err := fmt.Fprintln(env.Out, cli.Printable(l.Text("%s  %s  %s  %s  entry %s  record %s  %s",
+		cli.FormatTime(a.ChangedAt), hitStatus(l, a), cli.Dash(l.Word(a.Action)), cli.Dash(a.Post), a.EntryId, a.Id, a.Place)))
 	return err
 }
 
@@ -149,44 +149,46 @@ func hitShowCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return env.Emit(a, func(w io.Writer) { writeHit(w, a) })
+			return env.Print(a, func(w *cli.Printer) { writeHit(w, a) })
 		},
 	}
 }
 
-func writeHit(w io.Writer, a *client.Adjudication) {
-	cli.Row(w, "record", a.Id)
-	cli.Row(w, "status", hitStatus(a))
-	cli.Row(w, "about", describeSubject(a.EntryName, &a.Document))
-	cli.Fieldf(w, "entry", "%s, revision %d, action %s", a.EntryId, a.Revision, cli.Dash(string(a.Action)))
-	cli.Fieldf(w, "came up", "%s at %s, searched by %s", cli.FormatTime(a.SearchedAt), cli.Dash(a.Post),
+func writeHit(w *cli.Printer, a *client.Adjudication) {
+	w.Field("record", a.Id)
+	w.Field("status", hitStatus(w.Language, a))
+	w.Field("about", describeSubject(w.Language, a.EntryName, &a.Document))
+	w.Fieldf("entry", "%s, revision %d, action %s", a.EntryId, a.Revision, cli.Dash(w.Word(a.Action)))
+	w.Fieldf("came up", "%s at %s, searched by %s", cli.FormatTime(a.SearchedAt), cli.Dash(a.Post),
 		describeAccount(a.SearchedBy, a.SearchedByLogin))
-	cli.Fieldf(w, "lead", "%s, carried by %s, query %s on node %.8s", a.Band, cli.Dash(cli.Join(a.CarriedBy)), a.QueryId, a.Node)
+	w.Fieldf("lead", "%s, carried by %s, query %s on node %.8s",
+		w.Word(a.Band), cli.Dash(cli.Words(w.Language, a.CarriedBy)), a.QueryId, a.Node)
 	for _, s := range a.Steps {
 		how := ""
 		if s.Kept {
-			how += ", kept at a post that was cut off"
+			how += w.Text(", kept at a post that was cut off")
 		}
 		if s.Late {
-			how += ", too late to count"
+			how += w.Text(", too late to count")
 		}
-		cli.Fieldf(w, "verdict", "%s on %s, %s by %s (%s) at %s%s",
-			s.Verdict, cli.Dash(cli.Join(s.Grounds)), cli.FormatTime(s.At), describeAccount(s.By, s.ByLogin), s.Role, cli.Dash(s.Post), how)
+		w.Fieldf("verdict", "%s on %s, %s by %s (%s) at %s%s",
+			w.Word(s.Verdict), cli.Dash(cli.Words(w.Language, s.Grounds)), cli.FormatTime(s.At),
+			describeAccount(s.By, s.ByLogin), w.Word(s.Role), cli.Dash(s.Post), how)
 		if s.Note != "" {
 			cli.Row(w, "", s.Note)
 		}
 	}
 	for _, f := range a.FollowUps {
-		cli.Fieldf(w, "followed", "%s, recorded %s by %s", f.Measure, cli.FormatTime(f.At), describeAccount(f.By, f.ByLogin))
+		w.Fieldf("followed", "%s, recorded %s by %s", w.Word(f.Measure), cli.FormatTime(f.At), describeAccount(f.By, f.ByLogin))
 	}
 	if c := a.Clearance; !c.Until.IsZero() {
-		what := "ruled out"
+		what := w.Text("ruled out")
 		if c.MisusedIdentity {
-			what = "victim of a misused identity"
+			what = w.Text("victim of a misused identity")
 		}
-		cli.Fieldf(w, "traveller", "%s, known by %d documents until %s, by %s: %s", what, c.Documents, cli.FormatTime(c.Until), c.By, c.Reason)
+		w.Fieldf("traveller", "%s, known by %d documents until %s, by %s: %s", what, c.Documents, cli.FormatTime(c.Until), c.By, c.Reason)
 	}
-	cli.Row(w, "kept until", cli.FormatTime(a.KeepUntil))
+	w.Field("kept until", cli.FormatTime(a.KeepUntil))
 }
 
 // describeAccount gives an account's id, after its login if that is known.
@@ -207,20 +209,21 @@ within 12 hours; after that it is LATE.`,
 			if err != nil {
 				return err
 			}
-			return env.Emit(list, func(w io.Writer) {
-				cli.Row(w, "", "PARTNER", "VERDICT", "ENTRY", "POST", "GIVEN", "OFFICER", "ACKNOWLEDGED", "REPORT")
+			return env.Print(list, func(w *cli.Printer) {
+				w.Head("", "PARTNER", "VERDICT", "ENTRY", "POST", "GIVEN", "OFFICER", "ACKNOWLEDGED", "REPORT")
 				for _, h := range list.Items {
-					answered := "waits until " + cli.FormatTime(h.Due)
+					answered := w.Text("waits until %s", cli.FormatTime(h.Due))
 					switch {
 					case !h.AnsweredAt.IsZero():
 						answered = cli.FormatTime(h.AnsweredAt)
 					case h.Late:
-						answered = "LATE since " + cli.FormatTime(h.Due)
+						answered = w.Text("LATE since %s", cli.FormatTime(h.Due))
 					}
-					cli.Row(w, h.Direction, h.Partner, h.Verdict, h.EntryId, cli.Dash(h.Post), cli.FormatTime(h.At), h.Officer, answered, h.Id)
+					cli.Row(w, w.Word(h.Direction), h.Partner, w.Word(h.Verdict), h.EntryId, cli.Dash(h.Post),
+						cli.FormatTime(h.At), h.Officer, answered, h.Id)
 				}
 				if list.Truncated {
-					cli.Row(w, "There are more: --waiting shows only those without an answer.")
+					w.Rowf("There are more: --waiting shows only those without an answer.")
 				}
 			})
 		},
@@ -240,7 +243,7 @@ func hitAcknowledgeCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return env.Emit(out, func(w io.Writer) { cli.Row(w, "Acknowledged; the partner is told with the next step of its feed.") })
+			return env.Print(out, func(w *cli.Printer) { w.Rowf("Acknowledged; the partner is told with the next step of its feed.") })
 		},
 	}
 }

@@ -1,8 +1,6 @@
 package search
 
 import (
-	"fmt"
-	"io"
 	"slices"
 	"time"
 
@@ -46,24 +44,24 @@ func hitShiftCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			out := shiftOutput{Shift: *shift, Referrals: list.Items, Current: list.Current}
-			return env.Emit(out, func(w io.Writer) { writeShift(w, &out) })
+			return env.Print(out, func(w *cli.Printer) { writeShift(w, &out) })
 		},
 	}
 	cmd.Flags().IntVar(&hours, "hours", hours, "how far to look back")
 	return cmd
 }
 
-func writeShift(w io.Writer, s *shiftOutput) {
-	cli.Row(w, fmt.Sprintf("Since %s: %d searches at this node, %d with an alert.", cli.FormatTime(s.Since), s.Searches, s.Alerts))
+func writeShift(w *cli.Printer, s *shiftOutput) {
+	w.Rowf("Since %s: %d searches at this node, %d with an alert.", cli.FormatTime(s.Since), s.Searches, s.Alerts)
 	if !s.Current {
-		cli.Row(w, linkDown)
+		w.Rowf(linkDown)
 	}
 	if len(s.Referrals) > 0 {
-		cli.Row(w, "SEARCHED", "STATUS", "ABOUT", "RECORD")
+		w.Head("SEARCHED", "STATUS", "ABOUT", "RECORD")
 	}
 	for _, r := range s.Referrals {
-		cli.Row(w, cli.FormatTime(r.SearchedAt), describeStatus(r.Status, r.Awaits, r.Measure),
-			describeSubject(r.EntryName, &r.Document), r.Id)
+		cli.Row(w, cli.FormatTime(r.SearchedAt), describeStatus(w.Language, r.Status, r.Awaits, r.Measure),
+			describeSubject(w.Language, r.EntryName, &r.Document), r.Id)
 	}
 }
 
@@ -85,10 +83,10 @@ func hitAwaitCmd(env *cli.Env) *cobra.Command {
 				case i >= 0 && (list.Items[i].Status != "possible" || list.Items[i].Awaits):
 					return printAnswer(env, &list.Items[i])
 				case !warned && !list.Current:
-					env.Note(linkDown)
+					env.Tell(linkDown)
 					warned = true
 				case !warned && i < 0:
-					env.Note("Waiting: the record has not arrived yet, or is none of yours. 'vigie hit shift' lists them.")
+					env.Tell("Waiting: the record has not arrived yet, or is none of yours. 'vigie hit shift' lists them.")
 					warned = true
 				}
 				if list.Version == seen {
@@ -104,9 +102,9 @@ func hitAwaitCmd(env *cli.Env) *cobra.Command {
 }
 
 func printAnswer(env *cli.Env, r *client.Referral) error {
-	return env.Emit(r, func(w io.Writer) {
-		cli.Row(w, "record", r.Id)
-		cli.Row(w, "status", describeStatus(r.Status, r.Awaits, r.Measure))
-		cli.Row(w, "next", r.Advice.Fr)
+	return env.Print(r, func(w *cli.Printer) {
+		w.Field("record", r.Id)
+		w.Field("status", describeStatus(w.Language, r.Status, r.Awaits, r.Measure))
+		w.Field("next", w.Advice(r.Advice))
 	})
 }

@@ -7,7 +7,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"text/tabwriter"
 
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
@@ -109,7 +108,7 @@ func runManifest(cmd *cobra.Command, env *cli.Env, req client.ManifestRequest) e
 	var bar *progressbar.ProgressBar
 	result, broken := env.Client().ScreenManifest(cmd.Context(), req, func(sofar *client.ManifestResult) {
 		if bar == nil {
-			bar = env.Progress(sofar.Persons, "travellers")
+			bar = env.Progress(sofar.Persons, env.Language().Word("travellers"))
 		}
 		_ = bar.Set(len(sofar.Travellers)) // A bar that can't be drawn is no reason to stop.
 	})
@@ -140,10 +139,10 @@ func searchFailed(t client.ManifestTraveller) bool {
 }
 
 func printManifest(env *cli.Env, m *client.ManifestResult) error {
-	if env.JSON {
-		return env.EmitJSON(m)
-	}
-	w := tabwriter.NewWriter(env.Out, 0, 4, 2, ' ', 0)
+	return env.Print(m, func(w *cli.Printer) { writeManifest(w, m) })
+}
+
+func writeManifest(w *cli.Printer, m *client.ManifestResult) {
 	writeManifestSummary(w, m)
 	for _, outcome := range outcomeOrder {
 		for _, t := range m.Travellers {
@@ -153,75 +152,74 @@ func printManifest(env *cli.Env, m *client.ManifestResult) error {
 		}
 	}
 	cli.Row(w)
-	cli.Row(w, m.Notice)
-	cli.Row(w, cli.StampLine(m.Stamp))
-	for _, line := range cli.PartnerAgeLines(m.Stamp.Partners) {
+	w.WriteNotice(m.Notice)
+	cli.Row(w, w.StampLine(m.Stamp))
+	for _, line := range w.PartnerAgeLines(m.Stamp.Partners) {
 		cli.Row(w, line)
 	}
-	cli.Rowf(w, "Audited as %s", m.Id)
-	return w.Flush()
+	w.Rowf("Audited as %s", m.Id)
 }
 
-func writeManifestSummary(w io.Writer, m *client.ManifestResult) {
+func writeManifestSummary(w *cli.Printer, m *client.ManifestResult) {
 	count := map[client.ManifestTravellerOutcome]int{}
 	for _, t := range m.Travellers {
 		count[t.Outcome]++
 	}
-	cli.Rowf(w, "Travellers: %d. Refer: %d. Need more: %d. Not screened: %d. No lead: %d.", m.Persons,
+	w.Rowf("Travellers: %d. Refer: %d. Need more: %d. Not screened: %d. No lead: %d.", m.Persons,
 		count[client.ManifestTravellerOutcomeRefer], count[client.ManifestTravellerOutcomeNeedMore],
 		count[client.ManifestTravellerOutcomeNotScreened]+m.Persons-len(m.Travellers), count[client.ManifestTravellerOutcomeNone])
 	if len(m.Transport) > 0 {
-		cli.Row(w, "Transport: "+strings.Join(m.Transport, ", "))
+		w.Rowf("Transport: %s", strings.Join(m.Transport, ", "))
 	}
 	var columns []string
 	for _, c := range m.Columns {
 		if c.Field == "" {
 			c.Field = "not used"
 		}
-		columns = append(columns, fmt.Sprintf("%s (%s)", c.Header, c.Field))
+		columns = append(columns, fmt.Sprintf("%s (%s)", c.Header, w.Word(c.Field)))
 	}
 	if len(columns) > 0 {
-		cli.Row(w, "Columns: "+strings.Join(columns, ", "))
+		w.Rowf("Columns: %s", strings.Join(columns, ", "))
 	}
 	for _, warning := range m.Warnings {
-		cli.Row(w, "WARNING: "+warning.Advice.En)
+		w.Rowf("WARNING: %s", w.Advice(warning.Advice))
 	}
 }
 
-func writeTraveller(w io.Writer, t *client.ManifestTraveller, partners []client.PartnerAge) {
+func writeTraveller(w *cli.Printer, t *client.ManifestTraveller, partners []client.PartnerAge) {
 	who := []string{cli.Dash(t.Person.Name)}
 	if t.Person.Birth.Date != "" {
-		who = append(who, "born "+t.Person.Birth.Date)
+		who = append(who, w.Text("born %s", t.Person.Birth.Date))
 	}
 	for _, d := range t.Person.Documents {
 		who = append(who, d.Number)
 	}
-	outcome := strings.ToUpper(strings.ReplaceAll(string(t.Outcome), "_", " "))
+	outcome := strings.ToUpper(strings.ReplaceAll(w.Word(t.Outcome), "_", " "))
 	if t.Outcome == client.ManifestTravellerOutcomeNone {
-		outcome = "No lead"
+		outcome = w.Text("No lead")
 	}
 	cli.Row(w)
-	place := fmt.Sprintf("line %d", t.Line)
+	place := w.Text("line %d", t.Line)
 	if t.Sheet != "" {
-		place += " of sheet " + t.Sheet
+		place += w.Text(" of sheet %s", t.Sheet)
 	}
-	cli.Rowf(w, "%s: traveller %d, %s: %s", outcome, t.Position, place, strings.Join(who, ", "))
+	w.Rowf("%s: traveller %d, %s: %s", outcome, t.Position, place, strings.Join(who, ", "))
 	for _, warning := range t.Warnings {
-		cli.Row(w, "  warning: "+warning.Advice.En)
+		w.Rowf("  warning: %s", w.Advice(warning.Advice))
 	}
 	for _, s := range t.AskFor {
-		cli.Row(w, "  ask for: "+s.Advice.En)
+		w.Rowf("  ask for: %s", w.Advice(s.Advice))
 	}
 	for _, d := range t.Documents {
-		cli.Rowf(w, "  DOCUMENT %s (%s, report %s): %s", cli.NumberRange(d.Number, d.NumberTo), d.Status, d.ReportId, d.Notice.En)
+		w.Rowf("  DOCUMENT %s (%s, report %s): %s", w.NumberRange(d.Number, d.NumberTo), w.Word(d.Status), d.ReportId, w.Advice(d.Notice))
 	}
 	for _, c := range t.Cues {
-		cli.Rowf(w, "  note (%s): %s", c.Code, c.Reason)
+		w.Rowf("  note%s: %s", w.ShowCode(" (%s)", c.Code), w.Reason(c.Code, c.Reason))
 	}
 	for _, c := range t.Candidates {
-		cli.WriteCandidate(w, c, partners)
+		w.WriteCandidate(c, partners)
 	}
 	if t.Truncated {
-		cli.Row(w, "  There are more candidates: raise --limit to see them.")
+		w.Rowf("  There are more candidates: raise --limit to see them.")
 	}
 }

@@ -178,6 +178,3 @@ func runMatch(ctx context.Context, env *cli.Env, req client.MatchRequest, photos
 	}
 	return env.PrintLead(lead)
 }
-
-// languages lists the languages of advice. The first is the default.
-var languages = []string{"fr", "en", "pt"}

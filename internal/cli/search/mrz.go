@@ -2,8 +2,6 @@ package search
 
 import (
 	"context"
-	"fmt"
-	"io"
 	"strings"
 	"unicode"
 
@@ -120,7 +118,7 @@ func chooseProposal(ctx context.Context, env *cli.Env, lines []string, n int) ([
 		return nil, cli.Usagef("--proposal: there are %d proposals for these lines; 'vigie mrz read' shows them", len(r.Proposals))
 	}
 	chosen := r.Proposals[n-1]
-	env.Note("Searching with another reading than the lines given: %s.", describeRepairs(chosen.Repairs))
+	env.Tell("Searching with another reading than the lines given: %s.", describeRepairs(env.Language(), chosen.Repairs))
 	return chosen.Lines, nil
 }
 
@@ -132,7 +130,6 @@ func MRZCmd(env *cli.Env) *cobra.Command {
 }
 
 func mrzReadCmd(env *cli.Env) *cobra.Command {
-	lang := languages[0]
 	cmd := &cobra.Command{
 		Use: "read LINE LINE [LINE]", Short: "Say what a zone says, which check digits hold, and how else it may read",
 		Long: `Nothing is searched and nothing is kept. Give each line as one argument, in quotes,
@@ -144,9 +141,6 @@ read right, that does not change the exit code.`,
 		Example: "  vigie mrz read 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<' 'L898902C36UTO7408122F1204159ZE184226B<<<<<10'",
 		Args:    cli.Args(cobra.RangeArgs(1, 3), "two or three lines, or -"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.OneOf("--lang", lang, languages); err != nil {
-				return err
-			}
 			lines, err := readMRZLines(env, args)
 			if err != nil {
 				return err
@@ -155,7 +149,7 @@ read right, that does not change the exit code.`,
 			if err != nil {
 				return err
 			}
-			if err := env.Emit(r, func(w io.Writer) { writeReading(w, r, lang) }); err != nil {
+			if err := env.Print(r, func(w *cli.Printer) { writeReading(w, r) }); err != nil {
 				return err
 			}
 			if !r.Consistent {
@@ -164,40 +158,39 @@ read right, that does not change the exit code.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&lang, "lang", lang, "language of the advice: fr, en or pt")
-	cli.CompleteFlag(cmd, "lang", languages)
 	return cmd
 }
 
-func writeReading(w io.Writer, r *client.MrzReading, lang string) {
+func writeReading(w *cli.Printer, r *client.MrzReading) {
 	z := r.Result
 	cut := ""
 	if z.Truncated {
-		cut = " (may be cut off)"
+		cut = w.Text(" (may be cut off)")
 	}
-	cli.Row(w, "format", z.Format)
-	cli.Row(w, "document", cli.Dash(z.DocumentCode), z.Number, "issued by "+cli.Dash(z.IssuerPrinted))
+	w.Field("format", z.Format)
+	w.Field("document", cli.Dash(z.DocumentCode), z.Number, w.Text("issued by %s", cli.Dash(z.IssuerPrinted)))
 	if len(z.OtherNumbers) > 0 {
-		cli.Row(w, "other numbers", strings.Join(z.OtherNumbers, ", "))
+		w.Field("other numbers", strings.Join(z.OtherNumbers, ", "))
 	}
-	cli.Row(w, "name", strings.TrimSpace(z.Surname+", "+z.Given)+cut)
+	w.Field("name", strings.TrimSpace(z.Surname+", "+z.Given)+cut)
 	if z.LikelySurname != "" || z.LikelyGiven != "" {
-		cli.Row(w, "likely name", z.LikelySurname+", "+z.LikelyGiven)
+		w.Field("likely name", z.LikelySurname+", "+z.LikelyGiven)
 	}
-	cli.Row(w, "born", cli.Dash(z.Birth.Date), "sex "+cli.Dash(string(z.Sex)), "nationality "+cli.Dash(z.NationalityPrinted))
+	w.Field("born", cli.Dash(z.Birth.Date), w.Text("sex %s", cli.Dash(string(z.Sex))),
+		w.Text("nationality %s", cli.Dash(z.NationalityPrinted)))
 	if z.Expired {
-		cli.Row(w, "EXPIRED", z.Expiry)
+		w.Field("EXPIRED", z.Expiry)
 	} else {
-		cli.Row(w, "expires", cli.Dash(z.Expiry))
+		w.Field("expires", cli.Dash(z.Expiry))
 	}
 	for _, c := range z.Checks {
-		cli.Row(w, "check", c.Field, c.Status)
+		w.Field("check", w.Word(c.Field), w.Word(c.Status))
 	}
 	for _, a := range z.Advice {
-		cli.Row(w, "advice", adviceIn(a.Advice, lang))
+		w.Field("advice", w.Advice(a.Advice))
 	}
 	for i, p := range r.Proposals {
-		cli.Row(w, fmt.Sprintf("proposal %d", i+1), describeRepairs(p.Repairs))
+		cli.Row(w, w.Text("proposal %d", i+1), describeRepairs(w.Language, p.Repairs))
 		for _, l := range p.Lines {
 			cli.Row(w, "", l)
 		}
@@ -205,14 +198,14 @@ func writeReading(w io.Writer, r *client.MrzReading, lang string) {
 }
 
 // describeRepairs lists the characters that a reading changes. Lines and positions count from 1.
-func describeRepairs(repairs []client.MrzRepair) string {
+func describeRepairs(l cli.Language, repairs []client.MrzRepair) string {
 	var parts []string
 	for _, r := range repairs {
 		line := 1
 		if n := len(r.Pointer); n > 0 {
 			line += int(r.Pointer[n-1] - '0')
 		}
-		parts = append(parts, fmt.Sprintf("%s: line %d, place %d: %s for %s", r.Field, line, r.Position+1, r.To, r.From))
+		parts = append(parts, l.Text("%s: line %d, place %d: %s for %s", l.Word(r.Field), line, r.Position+1, r.To, r.From))
 	}
 	return strings.Join(parts, "; ")
 }

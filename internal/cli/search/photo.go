@@ -3,9 +3,7 @@ package search
 import (
 	"errors"
 	"fmt"
-	"io"
 	"os"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -29,7 +27,7 @@ func PhotoCmd(env *cli.Env) *cobra.Command {
 
 func photoCheckCmd(env *cli.Env) *cobra.Command {
 	var enrol bool
-	lang, face := languages[0], ""
+	face := ""
 	cmd := &cobra.Command{
 		Use: "check FILE…", Short: "Say whether photos are good enough, and what to mend",
 		Long: `Asks a node to judge each photo as a search would (or, with --enrol, as an
@@ -38,9 +36,6 @@ code is 1 when a photo would be refused.`,
 		Example: "  vigie photo check probe.jpg\n  vigie photo check portraits/*.jpg --enrol --json",
 		Args:    cli.Args(cobra.MinimumNArgs(1), "at least one photo"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.OneOf("--lang", lang, languages); err != nil {
-				return err
-			}
 			photo := client.PhotoInput{}
 			if face != "" {
 				if len(args) != 1 {
@@ -78,7 +73,7 @@ code is 1 when a photo would be refused.`,
 				all[i] = photoResult{path, *v}
 				refused = refused || !v.Accepted
 			}
-			if err := env.Emit(all, func(w io.Writer) { writeVerdicts(w, all, lang) }); err != nil {
+			if err := env.Print(all, func(w *cli.Printer) { writeVerdicts(w, all) }); err != nil {
 				return err
 			}
 			if refused {
@@ -89,9 +84,7 @@ code is 1 when a photo would be refused.`,
 	}
 	f := cmd.Flags()
 	f.BoolVar(&enrol, "enrol", false, "judge as a photo that an entry keeps")
-	f.StringVar(&lang, "lang", lang, "language of the advice: fr, en or pt")
 	f.StringVar(&face, "face", "", "LEFT,TOP,RIGHT,BOTTOM: which of several faces, as the verdict listed them")
-	cli.CompleteFlag(cmd, "lang", languages)
 	return cmd
 }
 
@@ -127,34 +120,30 @@ func verdictIfUnreadable(v *client.PhotoVerdict, err error) (*client.PhotoVerdic
 }
 
 // writeVerdicts writes a line for each photo. For a single photo it adds the quality components.
-func writeVerdicts(w io.Writer, all []photoResult, lang string) {
-	cli.Row(w, "PHOTO", "VERDICT", "EYES PX", "FLAGS", "ADVICE")
+func writeVerdicts(w *cli.Printer, all []photoResult) {
+	w.Head("PHOTO", "VERDICT", "EYES PX", "FLAGS", "ADVICE")
 	for _, x := range all {
 		v := x.Verdict
 		eyes := "-"
 		if v.Quality.Measures != "" {
 			eyes = fmt.Sprintf("%.0f", v.Quality.InterEyePx)
 		}
-		verdict := "accepted"
+		verdict := w.Text("accepted")
 		if !v.Accepted {
-			verdict = "REFUSED " + v.Code
+			verdict = w.Text("REFUSED %s", w.Word(v.Code))
 			if m := v.Measured; m.Component != "" {
-				verdict += fmt.Sprintf(" (%s %.3g, limit %.3g)", m.Component, m.Value, m.Limit)
+				verdict += w.Text(" (%s %.3g, limit %.3g)", w.Word(m.Component), m.Value, m.Limit)
 			}
 		}
-		cli.Row(w, x.File, verdict, eyes, cli.Dash(strings.Join(v.Quality.Flags, " ")), cli.Dash(adviceIn(v.Advice, lang)))
+		cli.Row(w, x.File, verdict, eyes, cli.Dash(cli.Words(w.Language, v.Quality.Flags)), cli.Dash(w.Advice(v.Advice)))
 		for _, b := range v.Boxes {
-			cli.Row(w, "", fmt.Sprintf("a face at %d,%d,%d,%d", b.Left, b.Top, b.Right, b.Bottom), "", "", "")
+			cli.Row(w, "", w.Text("a face at %d,%d,%d,%d", b.Left, b.Top, b.Right, b.Bottom), "", "", "")
 		}
 	}
 	if len(all) != 1 {
 		return
 	}
 	for _, c := range all[0].Verdict.Quality.Components {
-		cli.Row(w, "  "+c.Name, fmt.Sprintf("%.4g, score %d", c.Value, c.Score), "", "", "")
+		w.Field("  "+c.Name, w.Text("%.4g, score %d", c.Value, c.Score), "", "", "")
 	}
-}
-
-func adviceIn(a client.Advice, lang string) string {
-	return map[string]string{"fr": a.Fr, "en": a.En, "pt": a.Pt}[lang]
 }

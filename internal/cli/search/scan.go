@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"slices"
 	"strings"
@@ -21,7 +20,7 @@ import (
 )
 
 func mrzScanCmd(env *cli.Env) *cobra.Command {
-	lang, portrait, local := languages[0], "", false
+	portrait, local := "", false
 	cmd := &cobra.Command{
 		Use: "scan IMAGE", Short: "Read the zone in a photo or scan of a data page",
 		Long: `Nothing is searched and nothing is kept. The page may lie in any direction. Characters
@@ -33,9 +32,6 @@ is wrong. 'vigie match scan' reads and searches in one step.`,
 		Example: "  vigie mrz scan passport.jpg --json\n  vigie mrz scan passport.jpg --portrait holder.jpg",
 		Args:    cli.ExactArgs(1, "one picture"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.OneOf("--lang", lang, languages); err != nil {
-				return err
-			}
 			read := scanOnNode
 			if link, err := env.ResolveLink(); local || err != nil && link.Server == "" && portrait == "" && !hasContextFile(env) {
 				read = scanLocally
@@ -46,7 +42,7 @@ is wrong. 'vigie match scan' reads and searches in one step.`,
 			}
 			found := scan.Portrait
 			scan.Portrait = nil // A face does not belong in a terminal's history.
-			if err := env.Emit(scan, func(w io.Writer) { writeScan(w, scan, lang) }); err != nil {
+			if err := env.Print(scan, func(w *cli.Printer) { writeScan(w, scan) }); err != nil {
 				return err
 			}
 			if err := savePortrait(portrait, found); err != nil {
@@ -58,11 +54,9 @@ is wrong. 'vigie match scan' reads and searches in one step.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&lang, "lang", lang, "language of the advice: fr, en or pt")
 	cmd.Flags().StringVar(&portrait, "portrait", "", "write the page's portrait to this JPEG file")
 	cmd.Flags().BoolVar(&local, "local", false, "read the picture here, without a node")
 	cmd.MarkFlagsMutuallyExclusive("local", "portrait")
-	cli.CompleteFlag(cmd, "lang", languages)
 	return cmd
 }
 
@@ -114,9 +108,9 @@ func savePortrait(path string, portrait []byte) error {
 	return cli.WriteSecret(path, portrait)
 }
 
-func writeScan(w io.Writer, scan *client.MrzScan, lang string) {
+func writeScan(w *cli.Printer, scan *client.MrzScan) {
 	for i, line := range scan.Lines {
-		cli.Row(w, fmt.Sprintf("line %d", i+1), line)
+		cli.Row(w, w.Text("line %d", i+1), line)
 		marks := []byte(strings.Repeat(" ", len(line)))
 		for _, d := range scan.Doubts {
 			if d.Line == i && d.Position >= 0 && d.Position < len(marks) {
@@ -128,18 +122,18 @@ func writeScan(w io.Writer, scan *client.MrzScan, lang string) {
 		}
 	}
 	for _, d := range scan.Doubts {
-		cli.Row(w, "DOUBT", describeDoubt(d))
+		w.Field("DOUBT", describeDoubt(w.Language, d))
 	}
-	writeReading(w, &client.MrzReading{Result: scan.Result}, lang)
+	writeReading(w, &client.MrzReading{Result: scan.Result})
 }
 
 // describeDoubt words a doubt. Lines and places count from 1.
-func describeDoubt(d client.MrzDoubt) string {
-	what := "is hard to see"
+func describeDoubt(l cli.Language, d client.MrzDoubt) string {
+	what := l.Text("is hard to see")
 	if len(d.Others) > 0 {
-		what = "may be " + strings.Join(d.Others, " or ")
+		what = l.Text("may be %s", strings.Join(d.Others, l.Word(" or ")))
 	}
-	return fmt.Sprintf("line %d, place %d: %s %s", d.Line+1, d.Position+1, d.Read, what)
+	return l.Text("line %d, place %d: %s %s", d.Line+1, d.Position+1, d.Read, what)
 }
 
 func matchScanCmd(env *cli.Env, f *probeFlags) *cobra.Command {
@@ -165,20 +159,20 @@ characters are named: compare them with the document.`,
 				return err
 			}
 			for _, d := range scan.Doubts {
-				env.Note("Doubtful, compare with the document: %s.", describeDoubt(d))
+				env.Tell("Doubtful, compare with the document: %s.", describeDoubt(env.Language(), d))
 			}
 			req.Mrz = client.MrzInput{Lines: scan.Lines, OtherReadings: scan.OtherReadings, AcceptErrors: f.acceptErrors}
 			if len(scan.Doubts) > 0 && len(scan.OtherReadings) == 0 {
 				req.Mrz.OtherReadings = [][]string{scan.Lines} // The lead warns of doubts when it gets other readings.
 			}
 			if len(scan.Portrait) == 0 {
-				env.Note("No portrait was found on the page.")
+				env.Tell("No portrait was found on the page.")
 				return runMatch(cmd.Context(), env, req, photos)
 			}
 			portrait := client.Picture{Source: client.PhotoInputSourceDocument, Bytes: scan.Portrait}
 			err = runMatch(cmd.Context(), env, req, append(photos, portrait))
 			if code := findRefusal(err, fmt.Sprintf("/photos/%d", len(photos))); code != "" {
-				env.Note("The page's portrait is left out of the search: %s.", code)
+				env.Tell("The page's portrait is left out of the search: %s.", env.Language().Word(code))
 				return runMatch(cmd.Context(), env, req, photos)
 			}
 			return err

@@ -1,0 +1,39 @@
+package cli
+
+import "io"
+
+// Printer writes rows in one language. It translates labels and formats, and never the values, which are people's own texts.
+type Printer struct {
+	io.Writer
+	Language
+}
+
+// Print is Emit for a command that is translated.
+func (env *Env) Print(v any, table func(w *Printer)) error {
+	return env.Emit(v, func(w io.Writer) { table(&Printer{w, env.Language()}) })
+}
+
+// Tell is Note for a command that is translated.
+func (env *Env) Tell(format string, args ...any) {
+	env.Note("%s", Printable(env.Language().Text(format, args...)))
+}
+
+// Rowf writes a row of one formatted cell.
+func (p *Printer) Rowf(format string, args ...any) { Row(p, p.Text(format, args...)) }
+
+// Field writes a row of a label and its values.
+func (p *Printer) Field(label string, values ...any) {
+	Row(p, append([]any{p.Word(label)}, values...)...)
+}
+
+// Fieldf writes a row of a label and a formatted value.
+func (p *Printer) Fieldf(label, format string, args ...any) { p.Field(label, p.Text(format, args...)) }
+
+// Head writes the headings of a table.
+func (p *Printer) Head(labels ...string) {
+	cells := make([]any, len(labels))
+	for i, label := range labels {
+		cells[i] = p.Word(label)
+	}
+	Row(p, cells...)
+}
