@@ -44,7 +44,10 @@ func Probe(ctx context.Context, card watchlist.PartnerCard, own watchlist.Border
 			c := pinned(card, key, "", &Options{Idle: defaultIdle})
 			defer c.close()
 			c.at = i
-			if outcomes[i] = c.probe(ctx, now); outcomes[i] > WrongKey {
+			if outcomes[i] = c.probe(ctx, now); outcomes[i] == Unreachable {
+				outcomes[i] = c.probe(ctx, now) // A reset of the connection may have hidden the partner's refusal.
+			}
+			if outcomes[i] > WrongKey {
 				cancel() // The partner's other nodes would say the same.
 			}
 		})

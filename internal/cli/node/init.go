@@ -11,6 +11,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/google/uuid"
@@ -46,6 +47,7 @@ type initOutput struct {
 	AdminKey      string           `json:"admin_key"`
 
 	contextFlag string // contextFlag is the flag that other commands need to find the context file, or "".
+	start       string // start is the command that starts the node.
 	console     string // console is the address of the web console.
 	faces       config.Faces
 }
@@ -108,11 +110,19 @@ func writeInit(w io.Writer, out *initOutput, created bool) {
 	cli.Row(w, "administrator", out.AdminLogin, "one-time password "+out.AdminPassword)
 	cli.Row(w, "")
 	cli.Row(w, "Next:")
-	cli.Row(w, "  vigie serve --config "+cli.ShellQuote(out.ConfigFile))
+	cli.Row(w, "  "+out.start)
 	cli.Row(w, "  open "+out.console, "sign in there: the console leads through accounts, a first list and a first search")
 	cli.Row(w, "  vigie status"+out.contextFlag, "in another terminal")
 	cli.Row(w, "  vigie token create"+out.contextFlag, "to add the second and third node: vigie join --token …")
 	cli.Row(w, "  vigie login "+cli.ShellQuote(out.AdminLogin)+out.contextFlag, "to choose a password of your own")
+}
+
+// startCommand returns the command that starts a new node. Only the service can open keys that the package's set-up sealed.
+func startCommand(env *cli.Env, configFile string) string {
+	if strings.HasPrefix(env.Getenv(seal.EnvMaster), "credential:") {
+		return "systemctl start vigie"
+	}
+	return "vigie serve --config " + cli.ShellQuote(configFile)
 }
 
 // writeAccessFiles names the CA certificate and the context file of a new cluster, as far as they could be written.
@@ -159,7 +169,7 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, login stri
 		AdminLogin: user.Login, AdminPassword: password, AdminKey: token, faces: c.Faces, console: "https://" + c.Advertise.API + "/",
 	}
 	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, token)
-	out.contextFlag = contextFlag(env, out.ContextFile)
+	out.contextFlag, out.start = contextFlag(env, out.ContextFile), startCommand(env, c.Path())
 	return out, err
 }
 

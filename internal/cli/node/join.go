@@ -80,7 +80,7 @@ and has accounts and an audit log of its own ('vigie cluster post --help').`,
 			if created {
 				cli.Row(w, "  "+adviceCompareConfig)
 			}
-			cli.Row(w, "  vigie serve --config "+cli.ShellQuote(c.Path()))
+			cli.Row(w, "  "+startCommand(env, c.Path()))
 		})
 	}
 	return cmd
