@@ -183,7 +183,11 @@ func (a partnerAdapter) checkDelivery(o *obstacles, own watchlist.Border, f *api
 	case len(own.Addresses) > 0 && listener == "" && (len(members) == 1 || !heard):
 		o.add("no_listener")
 	case !heard:
-		o.add("never_fetched", "the card says "+strings.Join(own.Addresses, " "), "this node listens on "+listener)
+		facts := []string{"the card says " + strings.Join(own.Addresses, " "), "this node listens on " + listener}
+		if len(members) > 1 {
+			facts = append(facts, "a fetch at another node shows here after some minutes")
+		}
+		o.add("never_fetched", facts...)
 	case overdue:
 		o.add("not_fetching")
 	}
