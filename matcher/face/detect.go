@@ -17,7 +17,7 @@ func (e *Engine) detectFrom(worker encoder, p dlib.Pixels, finest int) ([]dlib.D
 }
 
 // detectCoarseToFine is detect for a probe. It looks for large faces first, since the search for small ones is most of the
-// work. If it finds one clear face, it looks for others only down to half its side: smaller ones are of people in the
+// work. If it finds one clear face, it looks for others only down to about half its side: smaller ones are of people in the
 // background. In every other case it finds what detect finds.
 func (e *Engine) detectCoarseToFine(worker encoder, p dlib.Pixels) ([]dlib.Detection, error) {
 	var hits []dlib.Hits
@@ -32,7 +32,8 @@ func (e *Engine) detectCoarseToFine(worker encoder, p dlib.Pixels) ([]dlib.Detec
 		found, err := dlib.Choose(hits...)
 		needed := 0
 		if len(found) == 1 && found[0].Score >= clearFace {
-			needed = dlib.FindLevel(found[0].Box.Dx() / 2)
+			// A level also finds faces a fifth smaller than its boxes.
+			needed = dlib.FindLevel(found[0].Box.Dx() * 3 / 5)
 		}
 		if err != nil || needed >= first {
 			return found, err
