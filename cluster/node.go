@@ -148,12 +148,13 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	}
 	n.wireUpstream(control)
 	n.steady = &wallclock.Steady{Wall: n.cfg.Now, Uptime: n.cfg.uptime, LastStamp: n.upstream.LastStamp}
-	if err := n.openStores(watch); err != nil {
+	if err := n.openStores(); err != nil {
 		return nil, err
 	}
 	if err := n.startRaft(); err != nil {
 		return nil, n.raftFailed(ctx, err)
 	}
+	watch.attach(n.blobs) // Fetching a missing photo asks raft who leads.
 	if err := n.openTransfers(); err != nil {
 		return nil, err
 	}
@@ -276,8 +277,7 @@ func (n *Node) openBlobs() error {
 	return err
 }
 
-func (n *Node) openStores(watch *blobWatch) error {
-	watch.attach(n.blobs)
+func (n *Node) openStores() error {
 	var err error
 	if n.provisional, err = provisional.Open(n.dir.Provisional(), n.id.NodeKey, n.log); err != nil {
 		return err

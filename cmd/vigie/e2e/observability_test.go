@@ -195,8 +195,8 @@ func TestAlertRulesAndDashboard(t *testing.T) {
 // labelsAllowed are the labels of vigie's own metrics. Each has as many values as
 // there are nodes, operations, problems, stages or versions: none grows with use.
 var labelsAllowed = []string{
-	"node", "name", "outcome", "operation", "status", "stage", "queue", "code", "level", "kernel", "le", "used", "in_force", "state", "direction",
-	"webhook",
+	"node", "name", "outcome", "operation", "status", "stage", "queue", "code", "level", "kernel", "le", "used", "in_force", "state",
+	"direction", "webhook",
 }
 
 // TestE2EObservability: every metric that an alert or a panel asks for is exported
