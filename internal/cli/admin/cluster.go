@@ -188,9 +188,7 @@ so the new node can't be fooled into another cluster. Treat it as a password.`,
 				cli.Row(w, "role", tok.Role)
 				cli.Row(w, "works until", cli.FormatTime(tok.ExpiresAt))
 				cli.Fieldf(w, "on the new node", "vigie join --config /etc/vigie/vigie.yaml --token TOKEN --name NAME --api HOST:8443 --cluster "+
-					"HOST:8444%s", retentionFlags(&st.Settings))
-				cli.Fieldf(w, "an earlier release also needs", "--country %s --authority %s",
-					st.Origin.Country, cli.ShellQuote(st.Origin.Authority))
+					"HOST:8444 --country %s --authority %s%s", st.Origin.Country, cli.ShellQuote(st.Origin.Authority), retentionFlags(&st.Settings))
 			})
 		},
 	}
