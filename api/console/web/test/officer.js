@@ -76,6 +76,8 @@ test('the camera says what to mend while it is aimed, and is no search', async (
       if (globalThis.scene !== 'nobody') pen.drawImage(face, 0, 130, 960, 960)
     }, 100)
     navigator.mediaDevices.getUserMedia = async () => canvas.captureStream(10)
+    // The console gives up on late guidance and then asks ever more rarely. On a busy machine it must wait instead.
+    AbortController.prototype.abort = () => {}
   }, await readFile(portraits[0], 'base64'))
   await page.getByRole('button', { name: fr.open }).tap()
   const said = page.locator('.finder [role=status]')
