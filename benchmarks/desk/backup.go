@@ -16,7 +16,6 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/fitnames"
 )
 
 // writeInterval is the pause between two new entries while searches are timed.
@@ -67,23 +66,15 @@ type nodeStatus struct {
 // MeasureBackup times searches under write load, with and without a backup of the node. It fails if a search does, or if
 // a backup has another state hash than the node had at its index.
 func MeasureBackup(ctx context.Context, o BackupOptions) (report *BackupReport, err error) {
-	officials, err := fitnames.ReadOfficials(o.Names)
+	s, list, err := drawList(o.Names, o.Seed, o.Entries)
 	if err != nil {
 		return nil, err
 	}
-	s := &stream{rand.New(rand.NewPCG(o.Seed, 0)), officials}
-	list := make([]listedPerson, o.Entries)
-	for i := range list {
-		list[i] = s.drawListed()
-	}
-	n, err := startNode(ctx, o.Binary, dlibAlone())
+	n, err := startWithList(ctx, o.Binary, list)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, n.close()) }()
-	if err := n.enrol(ctx, list); err != nil {
-		return nil, err
-	}
 	report = &BackupReport{Entries: o.Entries}
 	if report.TextIndex, report.Drafts, err = n.timeAfterImport(ctx); err != nil {
 		return nil, err

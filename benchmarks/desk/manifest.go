@@ -4,12 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"strings"
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/fitnames"
 )
 
 // listedEvery says how many travellers of a manifest there are for each listed one.
@@ -44,23 +42,15 @@ var manifestRoles = []string{"supervisor", "officer"}
 
 // MeasureManifest times manifests against single requests on one node. It fails if the two give different results.
 func MeasureManifest(ctx context.Context, o ManifestOptions) (report *ManifestReport, err error) {
-	officials, err := fitnames.ReadOfficials(o.Names)
+	s, list, err := drawList(o.Names, o.Seed, o.Entries)
 	if err != nil {
 		return nil, err
 	}
-	s := &stream{rand.New(rand.NewPCG(o.Seed, 0)), officials}
-	list := make([]listedPerson, o.Entries)
-	for i := range list {
-		list[i] = s.drawListed()
-	}
-	n, err := startNode(ctx, o.Binary, dlibAlone())
+	n, err := startWithList(ctx, o.Binary, list)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, n.close()) }()
-	if err := n.enrol(ctx, list); err != nil {
-		return nil, err
-	}
 	report = &ManifestReport{Entries: o.Entries, Travellers: o.Travellers}
 	for _, role := range manifestRoles {
 		for pass := range o.Passes {
