@@ -132,7 +132,10 @@ func (a *statusAdapter) Origin() (watchlist.Origin, error) {
 // warnOfKeyFiles says why a thief could read the node's disk, or returns "" if a TPM seals the key files.
 func (s *server) warnOfKeyFiles() string {
 	p, err := seal.Inspect(s.conf.Node.NodeKeyFile, s.conf.Node.ClusterKeyFile)
-	if err != nil || p == seal.ProtectionTPM {
+	if err != nil {
+		return fmt.Sprintf("whether the key files are sealed is unknown: %v", err)
+	}
+	if p == seal.ProtectionTPM {
 		return ""
 	}
 	return p.Advice()
