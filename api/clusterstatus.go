@@ -61,7 +61,7 @@ type LastBackup struct {
 }
 
 // WebhookFaults counts the messages that were refused and set aside, the webhooks whose receiver is gone, and those whose
-// receiver fails for now.
+// next message is being retried.
 type WebhookFaults struct{ SetAside, Disabled, Failing int }
 
 // Deadlines also counts the reviews that fall due within watchlist.FirstNoticeDays, and within

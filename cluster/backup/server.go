@@ -88,7 +88,7 @@ func (s *Server) listen(ctx context.Context) error {
 			if err == nil {
 				s.wg.Go(func() { s.serve(ctx, conn) })
 			} else if ctx.Err() == nil {
-				time.Sleep(100 * time.Millisecond) // The process may be out of file descriptors for now.
+				time.Sleep(100 * time.Millisecond) // Accept fails while the process has no free file descriptor.
 			}
 		}
 	})

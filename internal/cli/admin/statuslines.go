@@ -112,7 +112,7 @@ func describeWebhooks(st *client.ClusterStatus) string {
 	if st.WebhooksSetAside+st.WebhooksDisabled+st.WebhooksFailing == 0 {
 		return ""
 	}
-	return fmt.Sprintf("WEBHOOKS: %d refused messages are set aside, %d receivers are gone, %d fail for now. See 'vigie hit webhook list'.",
+	return fmt.Sprintf("WEBHOOKS: %d refused messages are set aside, %d receivers are gone, %d are retried. See 'vigie hit webhook list'.",
 		st.WebhooksSetAside, st.WebhooksDisabled, st.WebhooksFailing)
 }
 
