@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/blob"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/pki"
@@ -31,7 +32,9 @@ type InitConfig struct {
 	// Commands are proposed after the cluster's own, in order; the first
 	// administrator for instance. Each must be accepted.
 	Commands []command.Envelope
-	Logger   *slog.Logger
+	// Calibration is the calibration file that one of the commands refers to, if any.
+	Calibration []byte
+	Logger      *slog.Logger
 	// Now is the clock; nil means time.Now.
 	Now func() time.Time
 }
@@ -64,12 +67,35 @@ func Init(ctx context.Context, ic InitConfig) (InitResult, error) {
 		return InitResult{}, err
 	}
 	err = datadir.Build(datadir.Layout(cfg.DataDir), cfg.NodeKeyFile, cfg.ClusterKeyFile, id, func(tmp datadir.Layout) error {
+		if len(ic.Calibration) > 0 {
+			if err := storeCalibration(ctx, tmp, &cfg, id, ic.Calibration); err != nil {
+				return err
+			}
+		}
 		return firstCommands(ctx, tmp, &cfg, id, ic)
 	})
 	if err != nil {
 		return InitResult{}, fmt.Errorf("making a new cluster: %w", err)
 	}
 	return InitResult{Cluster: id.Cluster, Node: id.Node, AuthorityHash: pki.SPKI(id.Authorities().Current)}, nil
+}
+
+// storeCalibration puts a calibration file among the blobs of a new data folder. It also creates the empty audit log,
+// because fsck takes blobs without one for a sign that the log was removed.
+func storeCalibration(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, file []byte) error {
+	blobs, err := blob.Open(dir.Blobs(), blob.Options{Sealer: id.NodeKey, Logger: cfg.Logger})
+	if err != nil {
+		return err
+	}
+	defer blobs.Close()
+	if _, err := blobs.Put(ctx, file); err != nil {
+		return fmt.Errorf("storing the calibration: %w", err)
+	}
+	log, err := openAudit(dir, cfg, id)
+	if err != nil {
+		return err
+	}
+	return log.Close()
 }
 
 // firstCommands runs raft alone, without a network, for as long as it takes to

@@ -71,7 +71,7 @@ func (c *checker) blobs(ctx context.Context) error {
 func (c *checker) auditLog(context.Context) error {
 	begin := time.Now()
 	if !exists(c.paths.Audit) {
-		// A node that never served has none; one that served has blobs' folders too.
+		// A node that never served may have none, but then it has no folder of blobs either.
 		if exists(c.paths.Blobs) {
 			c.rep.Add(AuditMissing, "audit", 0, "")
 		}

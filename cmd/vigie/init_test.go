@@ -90,3 +90,14 @@ func TestRootWritesNothingForOthers(t *testing.T) {
 	v.fails(cli.ExitFailure, "runuser -u nobody", "init", "--config", filepath.Join(t.TempDir(), "vigie.yaml"), "--name", "n",
 		"--country", "SEN", "--authority", "A", "--set", "node.data_dir="+filepath.Join(dir, "new"))
 }
+
+// TestInitLeavesAWholeFolder: a node that has never run passes fsck and can be backed up.
+func TestInitLeavesAWholeFolder(t *testing.T) {
+	dir := t.TempDir()
+	v := &runner{t: t, env: map[string]string{"HOME": dir}}
+	conf := filepath.Join(dir, "vigie.yaml")
+	v.ok("init", "--config", conf, "--country", "SEN", "--authority", "A", "--data-dir", filepath.Join(dir, "data"))
+	v.ok("fsck", "--config", conf)
+	recipient := strings.Fields(v.ok("backup", "key", "--out", filepath.Join(dir, "key.txt")))[1]
+	v.ok("backup", "--config", conf, "--to", filepath.Join(dir, "first.vigie"), "--recipient", recipient)
+}

@@ -157,7 +157,9 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, login stri
 		command.New(string(user.ID), command.APIKeyPut{Key: key}), // The administrator is accountable for the key.
 		command.New("local", shipped),
 	}, more...)
-	res, err := cluster.Init(ctx, initConfig(c, commands...))
+	ic := initConfig(c, commands...)
+	ic.Calibration = models.ShippedCalibration()
+	res, err := cluster.Init(ctx, ic)
 	if errors.Is(err, cluster.ErrNotEmpty) {
 		return nil, hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err),
 			"Choose another node.data_dir, or move the old one away. To start the node that is in it: vigie serve.")
