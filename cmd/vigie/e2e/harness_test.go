@@ -150,9 +150,12 @@ func startNodes(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
 	t.Helper()
 	opt.Binary = vigieBinary(t)
 	// A test's nodes must not depend on whether this machine has the recommended second encoder.
-	set := map[string]string{"faces.second.recipe": ""}
-	maps.Copy(set, opt.Set)
-	opt.Set = set
+	// A test that names the recipe keeps its own map, which it may change for nodes that join later.
+	if _, named := opt.Set["faces.second.recipe"]; !named {
+		set := map[string]string{"faces.second.recipe": ""}
+		maps.Copy(set, opt.Set)
+		opt.Set = set
+	}
 	if opt.Dir == "" {
 		opt.Dir = t.TempDir()
 	}

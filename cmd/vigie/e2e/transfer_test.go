@@ -24,7 +24,7 @@ func TestE2ETransfer(t *testing.T) {
 	t.Parallel()
 	const cuts, most = 5, 256 << 10
 	l := newLink(t)
-	set := map[string]string{"advertise.cluster": l.addr()}
+	set := map[string]string{"advertise.cluster": l.addr(), "faces.second.recipe": ""}
 	c := startNodes(t, clustertest.Options{Nodes: 1, Set: set})
 	delete(set, "advertise.cluster") // the others are reached directly
 	l.to(c.ClusterAddr(0))
