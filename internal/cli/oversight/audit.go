@@ -157,7 +157,7 @@ encrypted takes --identity, the private key; --open writes what was in it.`,
 				return fmt.Errorf("load the node key: %w", err)
 			}
 			if _, err := os.Stat(dir); err != nil {
-				return hint.Wrap(fmt.Errorf("there is no audit log: %w", err), "The log begins when the node first serves. Is it the right folder?")
+				return hint.Wrap(fmt.Errorf("there is no audit log: %w", err), "A node that never served may have none. Is it the right folder?")
 			}
 			r, err := audit.Verify(dir, k)
 			if err != nil {
