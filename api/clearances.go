@@ -95,6 +95,15 @@ func clearedOut(c *watchlist.Clearance) gen.Cleared {
 	return gen.Cleared{At: millis(c.At), Until: millis(c.Until), MisusedIdentity: c.Misused, Advice: adviceOut(c.Notice())}
 }
 
+// clearedLineOut is clearedOut for a lead that does not show the entry.
+func clearedLineOut(c *watchlist.Clearance) gen.Cleared {
+	out := clearedOut(c)
+	if c != nil {
+		out.Advice = adviceOut(c.Line())
+	}
+	return out
+}
+
 // clearanceOf gives that of a record, the zero value for none.
 func (s *service) clearanceOf(a *watchlist.Adjudication) (gen.Clearance, error) {
 	all, err := s.deps.Adjudications.Clearances(a.Encounter.Entry)

@@ -28,7 +28,7 @@ func leadOut(l *watchlist.Lead, explain bool, now time.Time) gen.Lead {
 	return gen.Lead{
 		QueryId: string(l.Query), Notice: notice,
 		Outcome: gen.LeadOutcome(cmp.Or(l.Outcome, watchlist.OutcomeNone)), Decision: leadDecisionOut(l.Decision),
-		AskFor:         optional(l.AskFor, settleOut),
+		AskFor: optional(l.AskFor, settleOut), Cleared: clearedLineOut(l.Cleared),
 		Candidates:     list(l.Candidates, func(c watchlist.Candidate) gen.Candidate { return candidateOut(c, explain, now) }),
 		Cues:           list(l.Cues, cueOut),
 		Documents:      optional(l.Documents, findingOut),

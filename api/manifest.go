@@ -124,7 +124,7 @@ func travellerOut(p *manifest.Person, position int, lead *gen.Lead) gen.Manifest
 	if lead != nil {
 		out.Outcome, out.QueryId, out.Receipt = gen.ManifestTravellerOutcome(lead.Outcome), lead.QueryId, lead.Receipt
 		out.Candidates, out.Truncated, out.Documents, out.AskFor = lead.Candidates, lead.Truncated, lead.Documents, lead.AskFor
-		out.Cues = append(out.Cues, lead.Cues...)
+		out.Cues, out.Cleared = append(out.Cues, lead.Cues...), lead.Cleared
 	}
 	return out
 }

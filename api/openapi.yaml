@@ -886,7 +886,8 @@ paths:
 
         `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
         the entries whose evidence, taken together, passes one threshold (`decision`); with
-        `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
+        `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
+        first line: then it holds the namesakes. For `second_line_check` and `investigation` it
         holds every entry that a name, a face or a document brought up, each marked as
         above or below the `threshold`.
 
@@ -1289,7 +1290,7 @@ paths:
           schema: {type: string, enum: [un, ftm, nist]}
         - name: indistinct
           in: query
-          description: 'Only entries that single nobody out: a common name without a full date of birth, a photo or a document.'
+          description: 'Only entries whose person could pass with a new passport and no question: `alerts` is `with_document` or `never`.'
           schema: {type: boolean}
         - name: ending_within
           in: query
@@ -6545,13 +6546,15 @@ components:
         outcome: {$ref: '#/components/schemas/LeadOutcome'}
         decision: {$ref: '#/components/schemas/LeadDecision'}
         ask_for: {type: array, description: 'With `need_more`: what to ask the traveller for, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
+        cleared: {$ref: '#/components/schemas/Cleared'}
 
     LeadOutcome:
       type: string
       description: |
         What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
         is reported; send the traveller to the second line. `need_more`: the probe says too little to
-        tell namesakes apart; ask for what `ask_for` names and search again.
+        tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
+        and search again. Nearly everybody who is asked is innocent.
       enum: [none, refer, need_more]
 
     LeadDecision:
@@ -7015,7 +7018,9 @@ components:
         misused_identity: {type: boolean}
         documents: {type: integer, description: 'How many documents are known, as hashes.'}
     Cleared:
-      description: The traveller, by a document that was shown, was found to be another person before.
+      description: |
+        The traveller, by a document that was shown, was found to be another person before. In a lead or a
+        manifest's traveller it says that an entry was left out for that reason, and `advice` is one line.
       type: object
       additionalProperties: false
       required: [at, until, misused_identity, advice]
@@ -7122,6 +7127,7 @@ components:
         documents: {type: array, items: {$ref: '#/components/schemas/DocumentFinding'}}
         cues: {type: array, items: {$ref: '#/components/schemas/Cue'}}
         ask_for: {type: array, items: {$ref: '#/components/schemas/Settle'}}
+        cleared: {$ref: '#/components/schemas/Cleared'}
         receipt: {type: string}
         warnings: {type: array, items: {$ref: '#/components/schemas/ManifestWarning'}}
     ThumbnailRequest:
@@ -7295,7 +7301,8 @@ components:
             person present. `document_photo_resembles_listed`: it matches a
             listed person whom the person present does not match; mostly by chance,
             else borrowed, or made of two faces. `photos_identical`: two photos are one picture.
-            `face_search_off`: no face was compared. `minor_cut_off`: a candidate is a
+            `face_search_off`: no face was compared. `face_not_compared`: a photo shows no usable face,
+            and the papers were searched without it. `minor_cut_off`: a candidate is a
             minor, whom only the second line is shown while there is a link.
             `document_expired`: a document of the probe is past its date of expiry.
         reason: {type: string, description: 'The same in French, for the officer.'}
@@ -7443,7 +7450,7 @@ components:
         advice: {$ref: '#/components/schemas/Advice'}
     SettleCode:
       type: string
-      enum: [photo_of_traveller, better_photo, holder_of_document, document_of_traveller, birth_of_traveller, name_of_traveller, photo_of_listed, birth_of_listed, parents_of_traveller, document_of_listed]
+      enum: [photo_of_traveller, better_photo, holder_of_document, document_of_traveller, birth_of_traveller, name_of_traveller, photo_of_listed, birth_of_listed, parents_of_traveller, document_of_listed, birthplace_of_traveller, parents_of_listed]
     Evidence:
       type: object
       additionalProperties: false
@@ -8266,7 +8273,16 @@ components:
         updated_at: {type: string, format: date-time}
         matched: {type: array, description: 'The fields in which the words of a search by text were found, the most telling first.', items: {type: string}}
         limited: {$ref: '#/components/schemas/Limited'}
-        indistinct: {type: boolean, description: 'The entry singles nobody out: a common name without a full date of birth, a photo or a document. It raises no lead at a border check.'}
+        indistinct: {type: boolean, description: 'The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.'}
+        alerts: {$ref: '#/components/schemas/AlertCondition'}
+    AlertCondition:
+      type: string
+      description: |
+        When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
+        with a new passport. `after_question`: once the officer has added the photo, parents or place of birth that
+        Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
+        It follows the list's size and make-up.
+      enum: [always, after_question, with_document, never]
     EntryList:
       type: object
       additionalProperties: false

@@ -73,3 +73,14 @@ func (m *Matcher) recentMakeup(entries int) *watchlist.ListMakeup {
 	}
 	return m.c.Biographics.Makeup()
 }
+
+// ForecastAlerts returns a function that says when an entry alerts, on the list as it is at this call.
+func (m *Matcher) ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForecast {
+	return func(e *watchlist.Entry) watchlist.AlertForecast {
+		out := watchlist.AlertForecast{When: watchlist.AlertsAlways, ToAdd: m.ToAdd(e)}
+		if len(out.ToAdd) > 0 && !e.AlertsAnyway() {
+			out.When = watchlist.AlertsNever
+		}
+		return out
+	}
+}

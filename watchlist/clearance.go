@@ -98,3 +98,13 @@ func (c *Clearance) Notice() Advice {
 	}
 	return a
 }
+
+// Line tells an officer, without a word about the entry, when the traveller was ruled out.
+func (c *Clearance) Line() Advice {
+	day := time.UnixMilli(c.At).UTC().Format("02/01/2006")
+	return Advice{
+		fmt.Sprintf("Voyageur déjà vérifié et écarté le %s.", day),
+		fmt.Sprintf("This traveller was checked and ruled out on %s.", day),
+		fmt.Sprintf("Viajante já verificado e excluído em %s.", day),
+	}
+}

@@ -186,6 +186,8 @@ type Lead struct {
 	// Suppressed are entries that came up and are left out: the traveller had been ruled
 	// out before (Clearance), and the face is another's.
 	Suppressed []EntryID
+	// Cleared is the latest clearance by which an entry was left out that the caller may know of; nil for none.
+	Cleared *Clearance
 }
 
 // Cue is one sign that a photo or document may not be what it seems, such as a

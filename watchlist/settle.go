@@ -23,16 +23,18 @@ type Settle struct {
 
 // What would settle a lead, the most telling first.
 const (
-	SettlePhotoOfTraveller    = "photo_of_traveller"
-	SettleBetterPhoto         = "better_photo"
-	SettleHolderOfDocument    = "holder_of_document"
-	SettleDocumentOfTraveller = "document_of_traveller"
-	SettleBirthOfTraveller    = "birth_of_traveller"
-	SettleNameOfTraveller     = "name_of_traveller"
-	SettleParentsOfTraveller  = "parents_of_traveller"
-	SettlePhotoOfListed       = "photo_of_listed"
-	SettleBirthOfListed       = "birth_of_listed"
-	SettleDocumentOfListed    = "document_of_listed"
+	SettlePhotoOfTraveller      = "photo_of_traveller"
+	SettleBetterPhoto           = "better_photo"
+	SettleHolderOfDocument      = "holder_of_document"
+	SettleDocumentOfTraveller   = "document_of_traveller"
+	SettleBirthOfTraveller      = "birth_of_traveller"
+	SettleNameOfTraveller       = "name_of_traveller"
+	SettleParentsOfTraveller    = "parents_of_traveller"
+	SettleBirthPlaceOfTraveller = "birthplace_of_traveller"
+	SettlePhotoOfListed         = "photo_of_listed"
+	SettleBirthOfListed         = "birth_of_listed"
+	SettleDocumentOfListed      = "document_of_listed"
+	SettleParentsOfListed       = "parents_of_listed"
 )
 
 // settleAdvice words the codes. It is only read.
@@ -46,9 +48,19 @@ var settleAdvice = map[string]Advice{
 	SettlePhotoOfListed:       {"Photo de la personne recherchée, à demander au service auteur de la fiche.", "A photo of the listed person, to be asked of the authority that owns the entry.", "Foto da pessoa procurada, a pedir ao serviço autor da ficha."},
 	SettleBirthOfListed:       {"Date de naissance complète de la personne recherchée, à demander au service auteur de la fiche.", "The listed person's full date of birth, to be asked of the authority that owns the entry.", "Data de nascimento completa da pessoa procurada, a pedir ao serviço autor da ficha."},
 	SettleParentsOfTraveller: {
-		"Noms des parents et lieu de naissance du voyageur.",
-		"The traveller's parents' names and place of birth.",
-		"Nomes dos pais e local de nascimento do viajante.",
+		"Noms du père et de la mère du voyageur.",
+		"The names of the traveller's father and mother.",
+		"Nomes do pai e da mãe do viajante.",
+	},
+	SettleBirthPlaceOfTraveller: {
+		"Lieu de naissance du voyageur.",
+		"The traveller's place of birth.",
+		"Local de nascimento do viajante.",
+	},
+	SettleParentsOfListed: {
+		"Noms du père et de la mère de la personne recherchée.",
+		"The names of the listed person's father and mother.",
+		"Nomes do pai e da mãe da pessoa procurada.",
 	},
 	SettleDocumentOfListed: {
 		"Numéro d'un document d'identité de la personne recherchée.",

@@ -51,6 +51,30 @@ func (e Action) Valid() bool {
 	}
 }
 
+// Defines values for AlertCondition.
+const (
+	AlertConditionAfterQuestion AlertCondition = "after_question"
+	AlertConditionAlways        AlertCondition = "always"
+	AlertConditionNever         AlertCondition = "never"
+	AlertConditionWithDocument  AlertCondition = "with_document"
+)
+
+// Valid indicates whether the value is a known member of the AlertCondition enum.
+func (e AlertCondition) Valid() bool {
+	switch e {
+	case AlertConditionAfterQuestion:
+		return true
+	case AlertConditionAlways:
+		return true
+	case AlertConditionNever:
+		return true
+	case AlertConditionWithDocument:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for AlertOverrideState.
 const (
 	AlertOverrideStateApproved AlertOverrideState = "approved"
@@ -1559,16 +1583,18 @@ func (e SetChangeResultOutcome) Valid() bool {
 
 // Defines values for SettleCode.
 const (
-	SettleCodeBetterPhoto         SettleCode = "better_photo"
-	SettleCodeBirthOfListed       SettleCode = "birth_of_listed"
-	SettleCodeBirthOfTraveller    SettleCode = "birth_of_traveller"
-	SettleCodeDocumentOfListed    SettleCode = "document_of_listed"
-	SettleCodeDocumentOfTraveller SettleCode = "document_of_traveller"
-	SettleCodeHolderOfDocument    SettleCode = "holder_of_document"
-	SettleCodeNameOfTraveller     SettleCode = "name_of_traveller"
-	SettleCodeParentsOfTraveller  SettleCode = "parents_of_traveller"
-	SettleCodePhotoOfListed       SettleCode = "photo_of_listed"
-	SettleCodePhotoOfTraveller    SettleCode = "photo_of_traveller"
+	SettleCodeBetterPhoto           SettleCode = "better_photo"
+	SettleCodeBirthOfListed         SettleCode = "birth_of_listed"
+	SettleCodeBirthOfTraveller      SettleCode = "birth_of_traveller"
+	SettleCodeBirthplaceOfTraveller SettleCode = "birthplace_of_traveller"
+	SettleCodeDocumentOfListed      SettleCode = "document_of_listed"
+	SettleCodeDocumentOfTraveller   SettleCode = "document_of_traveller"
+	SettleCodeHolderOfDocument      SettleCode = "holder_of_document"
+	SettleCodeNameOfTraveller       SettleCode = "name_of_traveller"
+	SettleCodeParentsOfListed       SettleCode = "parents_of_listed"
+	SettleCodeParentsOfTraveller    SettleCode = "parents_of_traveller"
+	SettleCodePhotoOfListed         SettleCode = "photo_of_listed"
+	SettleCodePhotoOfTraveller      SettleCode = "photo_of_traveller"
 )
 
 // Valid indicates whether the value is a known member of the SettleCode enum.
@@ -1580,6 +1606,8 @@ func (e SettleCode) Valid() bool {
 		return true
 	case SettleCodeBirthOfTraveller:
 		return true
+	case SettleCodeBirthplaceOfTraveller:
+		return true
 	case SettleCodeDocumentOfListed:
 		return true
 	case SettleCodeDocumentOfTraveller:
@@ -1587,6 +1615,8 @@ func (e SettleCode) Valid() bool {
 	case SettleCodeHolderOfDocument:
 		return true
 	case SettleCodeNameOfTraveller:
+		return true
+	case SettleCodeParentsOfListed:
 		return true
 	case SettleCodeParentsOfTraveller:
 		return true
@@ -2251,6 +2281,12 @@ type Advice struct {
 	Pt string `json:"pt"`
 }
 
+// AlertCondition When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
+// with a new passport. `after_question`: once the officer has added the photo, parents or place of birth that
+// Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
+// It follows the list's size and make-up.
+type AlertCondition string
+
 // AlertOverride The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
 type AlertOverride struct {
 	ApprovedAt time.Time `json:"approved_at,omitempty,omitzero"`
@@ -2325,7 +2361,8 @@ type AuditEvent struct {
 
 	// LeadOutcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
 	// is reported; send the traveller to the second line. `need_more`: the probe says too little to
-	// tell namesakes apart; ask for what `ask_for` names and search again.
+	// tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
+	// and search again. Nearly everybody who is asked is innocent.
 	LeadOutcome LeadOutcome `json:"lead_outcome,omitempty,omitzero"`
 
 	// Limited The entries of other services of which the sharing policy showed a part, and which.
@@ -2625,7 +2662,8 @@ type Candidate struct {
 	Category  Category       `json:"category"`
 	Caveats   []string       `json:"caveats,omitempty,omitzero"`
 
-	// Cleared The traveller, by a document that was shown, was found to be another person before.
+	// Cleared The traveller, by a document that was shown, was found to be another person before. In a lead or a
+	// manifest's traveller it says that an entry was left out for that reason, and `advice` is one line.
 	Cleared Cleared `json:"cleared,omitempty,omitzero"`
 
 	// Contact Whom to call about a lead: a service and its number.
@@ -2845,7 +2883,8 @@ type ClearanceWritten struct {
 	Replayed bool    `json:"replayed"`
 }
 
-// Cleared The traveller, by a document that was shown, was found to be another person before.
+// Cleared The traveller, by a document that was shown, was found to be another person before. In a lead or a
+// manifest's traveller it says that an entry was left out for that reason, and `advice` is one line.
 type Cleared struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice          Advice    `json:"advice"`
@@ -3015,7 +3054,8 @@ type Cue struct {
 	// person present. `document_photo_resembles_listed`: it matches a
 	// listed person whom the person present does not match; mostly by chance,
 	// else borrowed, or made of two faces. `photos_identical`: two photos are one picture.
-	// `face_search_off`: no face was compared. `minor_cut_off`: a candidate is a
+	// `face_search_off`: no face was compared. `face_not_compared`: a photo shows no usable face,
+	// and the papers were searched without it. `minor_cut_off`: a candidate is a
 	// minor, whom only the second line is shown while there is a link.
 	// `document_expired`: a document of the probe is past its date of expiry.
 	Code    string  `json:"code"`
@@ -3547,10 +3587,16 @@ type EntryStatus string
 
 // EntrySummary defines model for EntrySummary.
 type EntrySummary struct {
-	Action    Action    `json:"action"`
-	Births    []Birth   `json:"births,omitempty,omitzero"`
-	Category  Category  `json:"category"`
-	ExpiresAt time.Time `json:"expires_at"`
+	Action Action `json:"action"`
+
+	// Alerts When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
+	// with a new passport. `after_question`: once the officer has added the photo, parents or place of birth that
+	// Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
+	// It follows the list's size and make-up.
+	Alerts    AlertCondition `json:"alerts,omitempty,omitzero"`
+	Births    []Birth        `json:"births,omitempty,omitzero"`
+	Category  Category       `json:"category"`
+	ExpiresAt time.Time      `json:"expires_at"`
 
 	// Extensions How often the entry was extended.
 	Extensions int `json:"extensions,omitempty,omitzero"`
@@ -3559,7 +3605,7 @@ type EntrySummary struct {
 	Faces int     `json:"faces"`
 	Id    EntryId `json:"id"`
 
-	// Indistinct The entry singles nobody out: a common name without a full date of birth, a photo or a document. It raises no lead at a border check.
+	// Indistinct The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.
 	Indistinct bool `json:"indistinct,omitempty,omitzero"`
 
 	// Limited There when the entry belongs to another service of the country, and the sharing policy
@@ -4464,6 +4510,10 @@ type Lead struct {
 	// Chip Says that data came from a chip, and that nothing proves who wrote it there.
 	Chip ChipNotice `json:"chip,omitempty,omitzero"`
 
+	// Cleared The traveller, by a document that was shown, was found to be another person before. In a lead or a
+	// manifest's traveller it says that an entry was left out for that reason, and `advice` is one line.
+	Cleared Cleared `json:"cleared,omitempty,omitzero"`
+
 	// Cues Signs that a photo or the document may not be what it seems. Advice: they change no candidate.
 	Cues []Cue `json:"cues"`
 
@@ -4482,7 +4532,8 @@ type Lead struct {
 
 	// Outcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
 	// is reported; send the traveller to the second line. `need_more`: the probe says too little to
-	// tell namesakes apart; ask for what `ask_for` names and search again.
+	// tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
+	// and search again. Nearly everybody who is asked is innocent.
 	Outcome LeadOutcome `json:"outcome"`
 
 	// QueryId Ties the lead to its audit event.
@@ -4520,7 +4571,8 @@ type LeadDecision struct {
 
 // LeadOutcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
 // is reported; send the traveller to the second line. `need_more`: the probe says too little to
-// tell namesakes apart; ask for what `ask_for` names and search again.
+// tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
+// and search again. Nearly everybody who is asked is innocent.
 type LeadOutcome string
 
 // Limited There when the entry belongs to another service of the country, and the sharing policy
@@ -4797,10 +4849,14 @@ type ManifestResultFormat string
 
 // ManifestTraveller One traveller and their lead, whose fields are those of `Lead`.
 type ManifestTraveller struct {
-	AskFor     []Settle          `json:"ask_for,omitempty,omitzero"`
-	Candidates []Candidate       `json:"candidates"`
-	Cues       []Cue             `json:"cues,omitempty,omitzero"`
-	Documents  []DocumentFinding `json:"documents,omitempty,omitzero"`
+	AskFor     []Settle    `json:"ask_for,omitempty,omitzero"`
+	Candidates []Candidate `json:"candidates"`
+
+	// Cleared The traveller, by a document that was shown, was found to be another person before. In a lead or a
+	// manifest's traveller it says that an entry was left out for that reason, and `advice` is one line.
+	Cleared   Cleared           `json:"cleared,omitempty,omitzero"`
+	Cues      []Cue             `json:"cues,omitempty,omitzero"`
+	Documents []DocumentFinding `json:"documents,omitempty,omitzero"`
 
 	// Line The line or row of the file where the traveller begins, from 1. A PAXLST message may be one line.
 	Line    int                      `json:"line"`
@@ -7416,7 +7472,7 @@ type ListEntriesParams struct {
 	// Source Only this service's own entries that were imported from a list of this format and are not withdrawn.
 	Source ListEntriesParamsSource `form:"source,omitempty" json:"source,omitempty,omitzero"`
 
-	// Indistinct Only entries that single nobody out: a common name without a full date of birth, a photo or a document.
+	// Indistinct Only entries whose person could pass with a new passport and no question: `alerts` is `with_document` or `never`.
 	Indistinct bool `form:"indistinct,omitempty" json:"indistinct,omitempty,omitzero"`
 
 	// EndingWithin Only active and suspended entries of this cluster's own that end within so many days. Owners look at theirs
@@ -9924,7 +9980,8 @@ type ClientInterface interface {
 	//
 	// `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 	// the entries whose evidence, taken together, passes one threshold (`decision`); with
-	// `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
+	// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
+	// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
 	// holds every entry that a name, a face or a document brought up, each marked as
 	// above or below the `threshold`.
 	//
@@ -9962,7 +10019,8 @@ type ClientInterface interface {
 	//
 	// `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 	// the entries whose evidence, taken together, passes one threshold (`decision`); with
-	// `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
+	// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
+	// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
 	// holds every entry that a name, a face or a document brought up, each marked as
 	// above or below the `threshold`.
 	//
@@ -13885,7 +13943,8 @@ func (c *Raw) RevokeKey(ctx context.Context, key KeyId, reqEditors ...RequestEdi
 //
 // `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 // the entries whose evidence, taken together, passes one threshold (`decision`); with
-// `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
+// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
+// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
 // holds every entry that a name, a face or a document brought up, each marked as
 // above or below the `threshold`.
 //
@@ -13933,7 +13992,8 @@ func (c *Raw) MatchWithBody(ctx context.Context, contentType string, body io.Rea
 //
 // `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 // the entries whose evidence, taken together, passes one threshold (`decision`); with
-// `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
+// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
+// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
 // holds every entry that a name, a face or a document brought up, each marked as
 // above or below the `threshold`.
 //
@@ -25315,7 +25375,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 	// the entries whose evidence, taken together, passes one threshold (`decision`); with
-	// `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
+	// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
+	// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
 	// holds every entry that a name, a face or a document brought up, each marked as
 	// above or below the `threshold`.
 	//
@@ -25353,7 +25414,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 	// the entries whose evidence, taken together, passes one threshold (`decision`); with
-	// `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
+	// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
+	// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
 	// holds every entry that a name, a face or a document brought up, each marked as
 	// above or below the `threshold`.
 	//
@@ -34831,7 +34893,8 @@ func (c *ClientWithResponses) RevokeKeyWithResponse(ctx context.Context, key Key
 //
 // `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 // the entries whose evidence, taken together, passes one threshold (`decision`); with
-// `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
+// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
+// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
 // holds every entry that a name, a face or a document brought up, each marked as
 // above or below the `threshold`.
 //
@@ -34875,7 +34938,8 @@ func (c *ClientWithResponses) MatchWithBodyWithResponse(ctx context.Context, con
 //
 // `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 // the entries whose evidence, taken together, passes one threshold (`decision`); with
-// `need_more` it holds the namesakes. For `second_line_check` and `investigation` it
+// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
+// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
 // holds every entry that a name, a face or a document brought up, each marked as
 // above or below the `threshold`.
 //

@@ -1,0 +1,29 @@
+package watchlist
+
+// AlertCondition says when an entry raises a lead for its own person, who shows papers that agree with the entry.
+type AlertCondition string
+
+// The conditions, from the best to the worst.
+const (
+	// AlertsAlways: the papers are enough, also with a new passport.
+	AlertsAlways AlertCondition = "always"
+	// AlertsAfterQuestion: the officer is asked for a photo, the parents' names or the place of birth, and the answer is enough.
+	AlertsAfterQuestion AlertCondition = "after_question"
+	// AlertsWithDocument: the person passes unless they show a document that the entry lists.
+	AlertsWithDocument AlertCondition = "with_document"
+	// AlertsNever: the person passes whatever papers they show.
+	AlertsNever AlertCondition = "never"
+)
+
+// Indistinct reports whether the person could pass with a new passport and no question.
+func (c AlertCondition) Indistinct() bool { return c == AlertsWithDocument || c == AlertsNever }
+
+// AlertForecast says what a border check makes of an entry on the present list.
+type AlertForecast struct {
+	When AlertCondition
+	// Displaced tells that an entry of the country's own would alert under a better condition if
+	// partners' entries and public lists took none of the budgets.
+	Displaced bool
+	// ToAdd names what would make an indistinct entry alert, the most telling first. It is empty for any other entry.
+	ToAdd []Settle
+}
