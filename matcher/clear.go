@@ -26,10 +26,8 @@ func clearlyAnother(c Calibration, score float64) bool {
 	return llr <= AnotherPerson || llr <= c.LLR(-1) && c.FMR(score) >= asUnlike
 }
 
-// clear marks the candidates of whom the traveller, by the documents shown, is known to
-// be another person, and leaves those out that misuse the traveller's identity. It leaves
-// those out, too, of whom whoever asks must not learn: nobody reads the mark there, and the
-// second line would be sent after the same traveller at each post.
+// clear applies the clearances of the traveller's documents to the candidates. One that the traveller is known not to
+// be is left out, unless a face says otherwise; a wide list keeps it below the threshold.
 func (q *query) clear(ctx context.Context, list []scored) ([]scored, error) {
 	documents := slices.DeleteFunc(slices.Clone(q.probe.Documents), func(d watchlist.Document) bool { return !identifies(d) })
 	if q.m.c.Clearances == nil || len(documents) == 0 {
@@ -41,21 +39,57 @@ func (q *query) clear(ctx context.Context, list []scored) ([]scored, error) {
 		if err != nil {
 			return nil, fmt.Errorf("match: read the clearances: %w", err)
 		}
-		c.Cleared = clearance(known, documents, q.load.now)
-		another := c.Cleared != nil && (c.Cleared.Misused || q.hidden(c.Entry))
-		if another {
-			another, err = q.another(ctx, c.Entry)
+		if c.Cleared = clearance(known, documents, q.load.now); c.Cleared == nil {
+			kept = append(kept, c)
+			continue
 		}
+		holds, err := q.clearanceHolds(ctx, &c)
 		if err != nil {
 			return nil, err
 		}
-		if another {
+		switch {
+		case q.needsPhotoToClear(&c):
+			c.AboveThreshold, c.Band, c.questions = false, watchlist.BandWeak, []string{watchlist.SettlePhotoOfTraveller}
+		case !holds:
+			kept = append(kept, c)
+			continue
+		case q.wide && !c.Cleared.Misused && !q.hidden(c.Entry):
+			c.AboveThreshold, c.Band, c.questions = false, watchlist.BandWeak, nil
+		default:
+			q.noteClearance(&c)
 			q.lead.Suppressed = append(q.lead.Suppressed, c.Entry.ID)
 			continue
 		}
+		q.noteClearance(&c)
 		kept = append(kept, c)
 	}
 	return kept, nil
+}
+
+// clearanceHolds reports whether the faces agree that a cleared traveller is not the entry's person. Where the wanted
+// person uses the traveller's identity, papers prove nothing, and it takes a face that is clearly another's.
+func (q *query) clearanceHolds(ctx context.Context, c *scored) (bool, error) {
+	if c.Cleared.Misused {
+		return q.another(ctx, c.Entry)
+	}
+	return !isFaceAlike(c.Evidence), nil
+}
+
+func isFaceAlike(evidence []watchlist.Evidence) bool {
+	return slices.ContainsFunc(evidence, func(ev watchlist.Evidence) bool { return ev.Kind == watchlist.EvidenceFace && ev.LLR >= leastFaceLLR })
+}
+
+// needsPhotoToClear reports whether a cleared traveller would be stopped or asked about an entry whose photo has not been
+// compared with the person present. The wanted person may have the cleared document in hand.
+func (q *query) needsPhotoToClear(c *scored) bool {
+	return (c.AboveThreshold || len(c.questions) > 0) && !q.hidden(c.Entry) && q.photoWouldTell(c.Entry) && !isFaceAlike(c.Evidence)
+}
+
+// noteClearance puts the latest clearance into the lead, unless its entry is hidden from whoever asks.
+func (q *query) noteClearance(c *scored) {
+	if last := q.lead.Cleared; !q.hidden(c.Entry) && (last == nil || c.Cleared.At > last.At) {
+		q.lead.Cleared = c.Cleared
+	}
 }
 
 // clearance gives what an officer is told of a traveller who was ruled out, once or several

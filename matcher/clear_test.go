@@ -71,7 +71,7 @@ func TestL23MisusedIdentity(t *testing.T) {
 }
 
 // TestL23DiscreetAlert: who was ruled out for an entry that the first line is not shown raises
-// no alert again when the face is another's; the second line, which reads the mark, is shown
+// no alert again unless the face is alike; the second line, which reads the mark, is shown
 // the entry all the same.
 func TestL23DiscreetAlert(t *testing.T) {
 	for name, x := range map[string]struct {
@@ -81,7 +81,7 @@ func TestL23DiscreetAlert(t *testing.T) {
 	}{
 		"ruled out, another face":                 {"B7654321", 0.1, false, false},
 		"the wanted person with that document":    {"B7654321", 0.9, false, true},
-		"a face that is hard to tell":             {"B7654321", 0.2, false, true},
+		"a face that is hard to tell":             {"B7654321", 0.2, false, false},
 		"a traveller whom nobody has looked at":   {"B7654329", 0.1, false, true},
 		"ruled out, asked for by the second line": {"B7654321", 0.1, true, false},
 	} {
@@ -167,4 +167,45 @@ func TestClearlyAnother(t *testing.T) {
 			t.Errorf("score %v, floor %v: %v", x.score, x.floor, got)
 		}
 	}
+}
+
+func TestInnocentIsClearedOnce(t *testing.T) {
+	known := cleared{}
+	d := newDesk(t, func(c *Config) { c.Clearances = known })
+	clearFor := func(e *watchlist.Entry, misused bool) {
+		marks := [][]byte{watchlist.MarkDocument(nil, e.ID, "B7654321")}
+		known[e.ID] = watchlist.Clearance{Entry: e.ID, Marks: marks, Misused: misused, At: 7, Until: testNow + 1}
+	}
+	shows := func(p *watchlist.Probe) { p.Documents = passport("B7654321", "SEN") }
+	live := func(p *watchlist.Probe) { photographed(p); p.Photos[0].Source = watchlist.SourceLive }
+	want := func(what string, lead *watchlist.Lead, outcome string, line bool) {
+		t.Helper()
+		if got := asked(lead); got != outcome || (lead.Cleared != nil) != line {
+			t.Errorf("%s: %q, cleared %v; want %q, %v", what, got, lead.Cleared, outcome, line)
+		}
+	}
+
+	bare := d.list("Moussa DIOP", "1986-03-11")
+	clearFor(bare, false)
+	want("the cleared document", d.check("Moussa Diop", "1986-03-11", shows), "none", true)
+	want("no document", d.check("Moussa Diop", "1986-03-11"), "refer 1:strong", false)
+	want("at the second line", d.check("Moussa Diop", "1986-03-11", shows, func(p *watchlist.Probe) {
+		p.Purpose, p.FirstLine = watchlist.PurposeSecondLine, false
+	}), "none 1:weak", true)
+	clearFor(bare, true)
+	want("a misused identity, and no photo to tell", d.check("Moussa Diop", "1986-03-11", shows), "refer 1:strong", false)
+	clearFor(bare, false)
+	bare.Action = watchlist.ActionDiscreetCheck
+	want("a discreet entry", d.check("Moussa Diop", "1986-03-11", shows), "none", false)
+
+	pictured := d.list("Awa SECK", "1990-02-03", d.photo(0.25))
+	clearFor(pictured, false)
+	want("an entry with a photo", d.check("Awa Seck", "1990-02-03", shows), "need_more photo_of_traveller", true)
+	want("the document's own photo", d.check("Awa Seck", "1990-02-03", shows, func(p *watchlist.Probe) {
+		photographed(p)
+		p.Photos[0].Source = watchlist.SourceDocument
+	}), "need_more photo_of_traveller", true)
+	want("and a face that is not alike", d.check("Awa Seck", "1990-02-03", shows, live), "none", true)
+	d.faces[pictured.ID] = 0.8
+	want("the wanted person with that document", d.check("Awa Seck", "1990-02-03", shows, live), "refer 2:strong", false)
 }

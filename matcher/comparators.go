@@ -6,14 +6,14 @@ import (
 	"vigie/watchlist/names"
 )
 
-// compareWithEntry compares a probe's names with those of one entry.
-type compareWithEntry = func(entry []watchlist.Name) (watchlist.Evidence, bool)
+// compareWithEntry compares a probe's names with those of one entry; count may be nil.
+type compareWithEntry = func(entry []watchlist.Name, count score.NationalCounter) (watchlist.Evidence, bool)
 
 // comparators are the pure functions that compare a probe with an entry in one
 // respect. Their second result is false when there was nothing to compare.
 type comparators struct {
-	// names prepares the probe's names for comparison with many entries; count may be nil.
-	names       func(table *names.Table, probe []watchlist.Name, count score.WordCounter) compareWithEntry
+	// names prepares the probe's names for comparison with many entries.
+	names       func(table *names.Table, probe []watchlist.Name) compareWithEntry
 	birth       func(probe watchlist.Birth, entry []watchlist.Birth) (watchlist.Evidence, bool)
 	sex         func(probe, entry watchlist.Sex) (watchlist.Evidence, bool)
 	nationality func(probe watchlist.Country, entry []watchlist.Country) (watchlist.Evidence, bool)
@@ -23,9 +23,8 @@ type comparators struct {
 // standard are the comparators of matcher/score.
 func standard() comparators {
 	return comparators{
-		names: func(table *names.Table, probe []watchlist.Name, count score.WordCounter) compareWithEntry {
-			parsed := score.NewNamesBy(table, probe)
-			return func(entry []watchlist.Name) (watchlist.Evidence, bool) { return parsed.CompareListed(entry, count) }
+		names: func(table *names.Table, probe []watchlist.Name) compareWithEntry {
+			return score.NewNamesBy(table, probe).CompareCounted
 		},
 		birth:       score.CompareBirth,
 		sex:         score.CompareSex,

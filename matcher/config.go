@@ -129,7 +129,8 @@ type Config struct {
 	Documents DocumentIndex
 	Entries   Entries
 	// Biographics may be nil. Then names are weighed without the list's counts, nobody is
-	// retrieved by date of birth, and the threshold is that of a short list.
+	// retrieved by date of birth, and the threshold is that of a short list. Names are weighed by nationality
+	// only if it has the methods CountAmong and Nationals of package biographic's index.
 	Biographics BiographicIndex
 	// ReportIndex and Reports go together; without them no document is looked up
 	// among the reported ones.
@@ -170,6 +171,12 @@ type Config struct {
 	// TargetFPIR is the share of searches for people who are not on the list
 	// who may be shown anybody, by all evidence together, above 0 and below 1.
 	TargetFPIR float64
+	// TargetAskRate is the share of them who may be asked for a photo, their parents or their place of birth
+	// although their papers are whole. At 0 nobody is.
+	TargetAskRate float64
+	// Country owns the cluster. Its entries keep half of both budgets, whatever partners and public lists add.
+	// With "" all entries but those of public lists are its own.
+	Country watchlist.Country
 	// Rules are what the cluster has decided on face searches; TargetFPIR counts up to
 	// theirs. nil: it counts as it is, and minors are not found by their faces.
 	Rules func() watchlist.SearchRules
@@ -191,6 +198,8 @@ type Matcher struct {
 	spaces     []space
 	compare    comparators
 	thresholds *thresholdCache
+	// isHeld tells that this is the copy that held made for one call.
+	isHeld bool
 }
 
 // New checks the configuration. It fails when a part is missing, a rate is out
@@ -206,6 +215,8 @@ func New(c Config) (*Matcher, error) {
 		return nil, errors.New("matcher: the base rate must lie between 0 and 1")
 	case !(c.TargetFPIR > 0 && c.TargetFPIR < 1):
 		return nil, errors.New("matcher: the target FPIR must lie between 0 and 1")
+	case !(c.TargetAskRate >= 0 && c.TargetAskRate < 1):
+		return nil, errors.New("matcher: the target ask rate must lie between 0 and 1")
 	case c.Second != nil && c.List == nil:
 		return nil, errors.New("matcher: a second encoder needs the list")
 	case c.Population != nil && (c.Replayer == nil || c.Second != nil && c.Second.Replayer == nil):

@@ -11,6 +11,31 @@ import (
 type scored struct {
 	watchlist.Candidate
 	by Admission
+	// deciding are the lines of Evidence that the decision goes by; see decidingEvidence.
+	deciding []watchlist.Evidence
+	// questions are the codes of what the traveller could add to settle a candidate that does not pass.
+	questions []string
+}
+
+// isAnswer reports whether a line compares something that a traveller adds to the papers.
+func isAnswer(ev watchlist.Evidence) bool {
+	return ev.Kind == watchlist.EvidenceFace || ev.Kind == watchlist.EvidenceParents || ev.Kind == watchlist.EvidenceBirthPlace
+}
+
+// decidingEvidence leaves out the answers that speak against an entry without contradicting it, so that true
+// information hides nobody: a poor photo, one parent of two, or the district in place of the village. What
+// contradicts is a face that is clearly another person's, or parents of whom none agrees.
+func (q *query) decidingEvidence(evidence []watchlist.Evidence, face *faceHit) []watchlist.Evidence {
+	isDoubt := func(ev watchlist.Evidence) bool {
+		if ev.Kind == watchlist.EvidenceFace {
+			return ev.LLR < 0 && !clearlyAnother(q.spaces[face.space].calibration, face.Score)
+		}
+		return isAnswer(ev) && ev.LLR < 0 && ev.Code != score.CodeParentsDiffer
+	}
+	if !slices.ContainsFunc(evidence, isDoubt) {
+		return evidence
+	}
+	return slices.DeleteFunc(slices.Clone(evidence), isDoubt)
 }
 
 // passes reports whether a candidate reaches the first line. Three things pass whatever the rest
@@ -23,11 +48,22 @@ func (q *query) passes(c *scored, face *faceHit) bool {
 		return true
 	case face != nil && q.llr(*face) >= leastFaceLLR && bounds(q.thresholds.faces[face.space]).Meets(face.Score, face.LowQuality):
 		return true
-	case c.by.Name && c.Entry.AlertsAnyway() && !isContradicted(c.Evidence):
+	case c.by.Name && c.Entry.AlertsAnyway() && !isContradicted(c.deciding):
 		return true
+	case !c.by.Name && !c.by.Birth && !c.by.Document && supportOf(c.Evidence) < 2:
+		// A face that no paper supports has had its share of the budget above.
+		return false
 	}
-	// A face that no paper supports has had its share of the budget above.
-	return (c.by.Name || c.by.Birth || c.by.Document || supportOf(c.Evidence) >= 2) && c.LogOdds >= q.thresholds.logOdds
+	odds := c.LogOdds
+	if len(c.deciding) < len(c.Evidence) {
+		odds = q.m.c.Fuser.Fuse(c.deciding, c.by, c.Prior).LogOdds
+	}
+	return odds >= leastLogOdds(c.Prior, q.limitsFor(c.Entry).refer)
+}
+
+// reaches reports whether some lines on a candidate are together worth an LLR.
+func (q *query) reaches(c *scored, lines []watchlist.Evidence, llr float64) bool {
+	return q.m.c.Fuser.Fuse(lines, c.by, c.Prior).LogOdds >= leastLogOdds(c.Prior, llr)
 }
 
 // isSameDocument reports whether a line says that the numbers are one, but for characters that
@@ -36,25 +72,27 @@ func isSameDocument(ev watchlist.Evidence) bool {
 	return ev.Code == score.CodeDocumentExact || ev.Code == score.CodeDocumentConfusable
 }
 
-// selectCandidates picks what a lead lists of some scored entries, and reports whether they are
-// namesakes that the probe says too little about to rule them out.
-func (q *query) selectCandidates(list []scored) (out []watchlist.Candidate, unresolved bool) {
-	keep := func(c scored) bool { return c.AboveThreshold }
-	if !slices.ContainsFunc(list, keep) && slices.ContainsFunc(list, q.isUnresolved) {
-		keep, unresolved = q.isUnresolved, true
-	}
+// selectCandidates picks what a lead lists of some scored entries: those that pass and, if there are none and
+// namesakes is set, the namesakes that incomplete papers can't rule out. A wide list has all.
+func (q *query) selectCandidates(list []scored, namesakes bool) (out []watchlist.Candidate) {
+	namesakes = namesakes && !slices.ContainsFunc(list, func(c scored) bool { return c.AboveThreshold })
+	var below []watchlist.Candidate
 	for _, c := range list {
-		if keep(c) || q.wide && c.by.any() {
+		switch {
+		case c.AboveThreshold:
 			out = append(out, c.Candidate)
+		case namesakes && q.isUnresolved(&c), q.wide && c.by.any():
+			below = append(below, c.Candidate)
 		}
 	}
-	return out, unresolved
+	// Those that pass come first, so that the limit never cuts one off for an entry that does not.
+	return append(out, below...)
 }
 
 // isUnresolved reports whether a name or a document number brought an entry up, nothing rules it
-// out, and the officer can supply more.
-func (q *query) isUnresolved(c scored) bool {
-	return (c.by.Name || c.by.Document) && !isContradicted(c.Evidence) && !q.hasWholePapers()
+// out, and the papers are incomplete.
+func (q *query) isUnresolved(c *scored) bool {
+	return (c.by.Name || c.by.Document) && !isContradicted(c.deciding) && !q.hasWholePapers()
 }
 
 // hasWholePapers reports whether the probe holds what a travel document says of a person: the name
@@ -79,18 +117,18 @@ func (q *query) decide(list []scored) {
 			q.lead.Decision.RuledOut++
 		}
 	}
-	withheld, _ := q.selectCandidates(hidden)
-	q.lead.Withheld = ranked(withheld, q.probe.Limit)
+	q.lead.Withheld = ranked(q.selectCandidates(hidden, true), q.probe.Limit)
 
-	shown, unresolved := q.selectCandidates(visible)
+	// The first line is told nothing of a person whom the traveller almost certainly is not.
+	shown := q.selectCandidates(visible, !q.probe.FirstLine)
 	q.lead.Truncated = q.found.more || len(shown) > q.probe.Limit
 	q.lead.Candidates = ranked(shown, q.probe.Limit)
 
-	switch {
+	switch ask := q.askFor(visible); {
 	case q.lead.Decision.RuledOut < len(visible) || slices.ContainsFunc(q.lead.Documents, isReported):
 		q.lead.Outcome = watchlist.OutcomeRefer
-	case unresolved || len(q.lead.Documents) > 0:
-		q.lead.Outcome, q.lead.AskFor = watchlist.OutcomeNeedMore, q.askFor(q.lead.Candidates)
+	case len(ask) > 0 || len(q.lead.Documents) > 0:
+		q.lead.Outcome, q.lead.AskFor = watchlist.OutcomeNeedMore, ask
 	default:
 		q.lead.Outcome = watchlist.OutcomeNone
 	}

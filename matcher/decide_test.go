@@ -3,7 +3,6 @@ package matcher
 import (
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"strings"
 	"testing"
 
@@ -36,6 +35,7 @@ func newDesk(t *testing.T, change ...func(*Config)) *desk {
 	t.Cleanup(func() { _ = d.names.Close() })
 	c := d.config()
 	c.Names, c.Documents, c.Biographics, c.BaseRate = d.names, d.numbers, d.biographics, 1e-4
+	c.TargetAskRate, c.Country = 0.1, id(1).Origin()
 	for _, f := range change {
 		f(&c)
 	}
@@ -75,7 +75,7 @@ func (d *desk) list(full, date string, change ...func(*watchlist.Entry)) *watchl
 // photo gives an entry a photo that every probe's face scores so against.
 func (d *desk) photo(score float64) func(*watchlist.Entry) {
 	return func(e *watchlist.Entry) {
-		e.Faces, d.faces[e.ID] = []watchlist.Face{{ID: "photo", Model: testModel}}, score
+		e.Faces, d.faces[e.ID] = []watchlist.Face{{ID: "photo", Model: testModel, Template: []byte{1}}}, score
 	}
 }
 
@@ -189,29 +189,6 @@ func TestFaceThatStrangersResembleRaisesNoLead(t *testing.T) {
 	}
 }
 
-func TestNeedMore(t *testing.T) {
-	d := newDesk(t)
-	d.list("Mamadou DIALLO", "1979-08-23")
-	d.list("Mamadou DIALLO", "1955-02-11", func(e *watchlist.Entry) { e.Parents.Father = "Alpha" })
-	lead := d.check("Mamadou Diallo", "")
-	d.want("a common name alone", lead, "need_more 1:weak 2:weak")
-	var asked []string
-	for _, s := range lead.AskFor {
-		asked = append(asked, s.Code)
-	}
-	want := []string{watchlist.SettleBirthOfTraveller, watchlist.SettleDocumentOfTraveller, watchlist.SettleParentsOfTraveller}
-	if !slices.Equal(asked, want) {
-		t.Errorf("asks for %v, want %v", asked, want)
-	}
-	d.want("and a year: never strong", d.check("Mamadou Diallo", "1979"), "refer 1:possible")
-	d.want("a year nearby", d.check("Mamadou Diallo", "1983"), "need_more 1:weak")
-	d.want("a year decades off", d.check("Mamadou Diallo", "2005"), "none")
-	d.want("papers that give the year alone", d.check("Mamadou Diallo", "1983", func(p *watchlist.Probe) {
-		p.Documents = passport("B7654321", "GIN")
-	}), "none")
-	d.want("nobody of that name", d.check("Awa Seck", ""), "none")
-}
-
 // TestWithheldChangeNeitherOutcomeNorCounts: an entry that the first line must not learn of leaves
 // the answer as it is for a traveller who has nothing to do with it.
 func TestWithheldChangeNeitherOutcomeNorCounts(t *testing.T) {
@@ -254,19 +231,9 @@ func TestParentsAndPlaceTellNamesakesApart(t *testing.T) {
 	d.want("an unknown father says nothing", says("inconnu", "", ""), "refer 1:possible 2:possible")
 }
 
-func TestIndistinctEntries(t *testing.T) {
+func TestEntryMadeToAlertAnyway(t *testing.T) {
 	d := newDesk(t)
 	common := d.list("Mamadou DIALLO", "")
-	for what, e := range map[string]*watchlist.Entry{
-		"a rare name": d.list("Evaristo ZABALETA", ""),
-		"a date":      d.list("Moussa DIOP", "1986-03-11"),
-		"a photo":     d.list("Ibrahima NDIAYE", "", d.photo(0)),
-		"a document":  d.list("Amadou BA", "", func(e *watchlist.Entry) { e.Documents = passport("A01234567", "SEN") }),
-	} {
-		if missing := d.matcher.ToAdd(e); missing != nil {
-			t.Errorf("an entry with %s is flagged: %v", what, missing)
-		}
-	}
 	impact, err := d.matcher.Impact(t.Context(), watchlist.ImpactQuery{Entry: common.ID, Purpose: watchlist.PurposeTest, Reason: "test"})
 	if err != nil {
 		t.Fatal(err)
@@ -323,8 +290,11 @@ func TestThresholdIsTheSameOnAllNodes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	shape := probeShape{birth: watchlist.BirthByDay}
-	if *predictFalseAlerts(d.biographics.Makeup(), shape, nil) != *predictFalseAlerts(rebuilt.Makeup(), shape, nil) {
+	predict := func(x *biographic.Index) *histogram {
+		all := func(watchlist.EntryProfile) bool { return true }
+		return predictPapers(x.Makeup(), probeShape{birth: watchlist.BirthByDay}, false, all).alerts(nil)
+	}
+	if *predict(d.biographics) != *predict(rebuilt) {
 		t.Error("a rebuilt index predicts other false alerts")
 	}
 }

@@ -98,8 +98,8 @@ func (q *query) compare(s *suspect) ([]watchlist.Evidence, Admission) {
 	}
 	if p.Nationality != "" && len(e.Nationalities) > 0 {
 		ev, ok := compare.nationality(p.Nationality, e.Nationalities)
-		if q.makeup != nil && (by.Name || by.Birth) {
-			ev = score.Shipped().WeighAmongNamesakes(ev, q.makeup.SameNationality)
+		if q.counts.index != nil && (by.Name || by.Birth) {
+			ev = score.Shipped().WeighAmongNamesakes(ev, q.counts.index.Nationals(q.nationalityOf(e)))
 		}
 		add(ev, ok)
 	}
@@ -122,7 +122,8 @@ func (q *query) compareNames(e *watchlist.Entry) (ev watchlist.Evidence, weak, o
 	if len(q.probe.Names) == 0 {
 		return ev, false, false
 	}
-	if ev, ok = q.names(e.Names); !ok || !isWeak(ev) {
+	count := q.counts.among(q.nationalityOf(e), q.probe.Nationality != "")
+	if ev, ok = q.names(e.Names, count); !ok || !isWeak(ev) {
 		return ev, false, ok
 	}
 	var good []watchlist.Name
@@ -133,7 +134,7 @@ func (q *query) compareNames(e *watchlist.Entry) (ev watchlist.Evidence, weak, o
 		}
 	}
 	if len(good) > 0 {
-		if g, found := q.names(good); found && g.Score >= NameThreshold {
+		if g, found := q.names(good, count); found && g.Score >= NameThreshold {
 			if i, err := strconv.Atoi(g.Params["name"]); err == nil && i < len(at) {
 				g.Params["name"] = at[i]
 			}
@@ -143,6 +144,18 @@ func (q *query) compareNames(e *watchlist.Entry) (ev watchlist.Evidence, weak, o
 	ev.LLR = min(ev.LLR, weakNameLLR)
 	ev.Reason += " Il s'agit d'un alias peu fiable."
 	return ev, true, true
+}
+
+// nationalityOf gives the nationality among which an entry's name is weighed: the traveller's if the entry has it,
+// else the entry's first, or "".
+func (q *query) nationalityOf(e *watchlist.Entry) watchlist.Country {
+	switch {
+	case len(e.Nationalities) == 0:
+		return ""
+	case slices.Contains(e.Nationalities, q.probe.Nationality):
+		return q.probe.Nationality
+	}
+	return e.Nationalities[0]
 }
 
 // isWeak reports whether name evidence rests on a weak alias.

@@ -102,7 +102,7 @@ func (w *world) config() Config {
 
 func (w *world) comparators() comparators {
 	return comparators{
-		names: func(*names.Table, []watchlist.Name, score.WordCounter) func([]watchlist.Name) (watchlist.Evidence, bool) {
+		names: func(*names.Table, []watchlist.Name) compareWithEntry {
 			return w.compareNames
 		},
 		birth: func(_ watchlist.Birth, entry []watchlist.Birth) (watchlist.Evidence, bool) {
@@ -129,7 +129,7 @@ func (w *world) comparators() comparators {
 }
 
 // compareNames reports the best name of an entry, as matcher/score does.
-func (w *world) compareNames(entry []watchlist.Name) (best watchlist.Evidence, ok bool) {
+func (w *world) compareNames(entry []watchlist.Name, _ score.NationalCounter) (best watchlist.Evidence, ok bool) {
 	for i, n := range entry {
 		s, known := w.nameScore[n.Full]
 		if !known || ok && s <= best.Score {
@@ -198,7 +198,7 @@ func (f fakeNames) Alike(ctx context.Context, _ []watchlist.Name, _ float64) ([]
 	for _, id := range f.w.named {
 		m := watchlist.NameMatch{Entry: id}
 		if e := f.w.entries[id]; e != nil {
-			ev, _ := f.w.compareNames(e.Names)
+			ev, _ := f.w.compareNames(e.Names, nil)
 			m.Score = ev.Score
 		}
 		out = append(out, m)

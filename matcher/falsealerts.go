@@ -10,7 +10,9 @@ import (
 // The false-alert model predicts the share of unlisted travellers whose fused evidence against
 // some entry reaches a threshold. For each entry it takes the ways in which a stranger's name
 // can agree, by the words' frequencies, and combines them with the ways in which date of birth,
-// nationality, sex and face compare by chance. DESIGN.md, "The decision", says how well it predicts.
+// nationality, sex, document, face, parents and place of birth compare by chance. The last three count
+// only where they speak for the entry, so one prediction holds whether or not the traveller gives them.
+// DESIGN.md, "The decision", says how well it predicts.
 
 const (
 	// llrStep is the width of a histogram's bins, and so the resolution of the threshold.
@@ -36,96 +38,175 @@ func (h *histogram) combine(chances []score.Chance) *histogram {
 	for _, c := range chances {
 		shift := int(math.Round(c.LLR / llrStep))
 		for bin, share := range h {
-			out[min(max(bin+shift, 0), llrBins-1)] += float64(share * c.Share)
+			if share != 0 {
+				out[min(max(bin+shift, 0), llrBins-1)] += float64(share * c.Share)
+			}
 		}
 	}
 	return out
 }
 
-// probeShape is what the threshold depends on of a probe that has a name: which other things it holds.
+// add adds the bins of another histogram from one LLR up to another, which is left out.
+func (h *histogram) add(other *histogram, from, upTo float64) {
+	end := llrBins
+	if upTo <= highestLLR {
+		end = binOf(upTo)
+	}
+	for bin := binOf(from); bin < end; bin++ {
+		h[bin] += other[bin]
+	}
+}
+
+// probeShape is what the thresholds depend on of a probe that has a name: which other things its papers say.
 type probeShape struct {
-	birth       watchlist.BirthPrecision
-	nationality bool
-	sex         bool
-	// calibration is the version of the face calibration, "" for a probe without a face.
-	calibration string
+	birth                 watchlist.BirthPrecision
+	nationality, document bool
 }
 
-// entryClass groups the entries whose dates of birth and faces compare alike with a stranger's.
-type entryClass struct {
-	birth   watchlist.BirthPrecision
-	hasFace bool
+// answers says which of a traveller's answers an entry can be compared with, as bits.
+type answers uint8
+
+const (
+	answerPhoto answers = 1 << iota
+	answerParents
+	answerBirthPlace
+	// answerSets is the number of values of answers.
+	answerSets
+)
+
+func answersOf(e watchlist.EntryProfile, faces bool) (a answers) {
+	if e.HasFace && faces {
+		a |= answerPhoto
+	}
+	if e.HasParents {
+		a |= answerParents
+	}
+	if e.HasBirthPlace {
+		a |= answerBirthPlace
+	}
+	return a
 }
 
-// predictFalseAlerts gives the histogram of the fused evidence between a stranger and the entries
-// whose names speak for that stranger. faces are the chances of a face comparison.
-func predictFalseAlerts(list *watchlist.ListMakeup, shape probeShape, faces []score.Chance) *histogram {
+// prediction holds the histograms of what strangers' papers are worth against some entries, by the answers that these can use.
+type prediction [answerSets]*histogram
+
+// predictPapers predicts the evidence between a stranger's papers and those entries of the list that keep accepts.
+// faces tells that faces are compared.
+func predictPapers(list *watchlist.ListMakeup, shape probeShape, faces bool, keep func(watchlist.EntryProfile) bool) (p prediction) {
 	cal := score.Shipped()
-	names := map[entryClass]*[llrBins]int64{}
+	var names [answerSets][watchlist.BirthByDay + 1]*[llrBins]int64
 	var sameYear, dated int64
 	for _, e := range list.Sample {
-		class := entryClass{min(e.Birth, shape.birth), e.HasFace && shape.calibration != ""}
-		if names[class] == nil {
-			names[class] = new([llrBins]int64)
-		}
-		addNameChances(names[class], e, shape, list)
 		if e.Birth != watchlist.BirthUnknown {
 			sameYear += int64(score.Smooth(e.SameYear, cal.SameYear()) / shareUnit)
 			dated++
 		}
+		if !keep(e) {
+			continue
+		}
+		counts := &names[answersOf(e, faces)][min(e.Birth, shape.birth)]
+		if *counts == nil {
+			*counts = new([llrBins]int64)
+		}
+		addNameChances(*counts, e, shape, list.ShortNames)
 	}
-	scale := shareUnit * float64(list.Entries) / float64(max(1, len(list.Sample)))
-	total := new(histogram)
-	for birth := watchlist.BirthUnknown; birth <= watchlist.BirthByDay; birth++ {
-		for _, hasFace := range []bool{false, true} {
-			counts := names[entryClass{birth, hasFace}]
+	for a := range names {
+		for birth, counts := range names[a] {
 			if counts == nil {
 				continue
 			}
 			h := new(histogram)
 			for bin, n := range counts {
-				h[bin] = float64(n) * scale
+				h[bin] = float64(n) * shareUnit
 			}
-			h = h.combine(cal.BirthChances(birth, float64(sameYear/max(1, dated))*shareUnit))
-			if hasFace {
-				h = h.combine(faces)
+			if p[a] == nil {
+				p[a] = new(histogram)
 			}
-			for bin, share := range h {
-				total[bin] += share
-			}
+			births := cal.BirthChances(watchlist.BirthPrecision(birth), float64(sameYear/max(1, dated))*shareUnit)
+			p[a].add(h.combine(births), lowestLLR, math.Inf(1))
+		}
+	}
+	return p
+}
+
+// addNameChances adds how strangers' names, nationalities, sexes and passports compare with one entry.
+func addNameChances(counts *[llrBins]int64, e watchlist.EntryProfile, shape probeShape, short watchlist.Proportion) {
+	cal := score.Shipped()
+	var compatriot, foreigner float64
+	if shape.nationality && e.HasNationality {
+		same, differs := cal.NationalityChances(e.Nationality)
+		compatriot, foreigner = same.LLR, differs.LLR
+		if shape.document && e.HasDocument {
+			compatriot += score.OtherDocumentLLR
+		}
+	}
+	add := func(chances []score.Chance, llr float64) {
+		if e.HasSex {
+			llr += score.SexChance().LLR
+		}
+		for _, c := range chances {
+			counts[binOf(c.LLR+llr)] += int64(c.Share * max(1, e.Weight) / shareUnit)
+		}
+	}
+	for _, words := range e.Names {
+		if !e.HasNationality {
+			add(cal.NameChances(words, short), 0)
+			continue
+		}
+		if !shape.nationality {
+			words = withoutNationality(words, e.Nationality)
+		}
+		same, others := cal.NameChancesByNationality(words, short, e.Nationality)
+		add(same, compatriot)
+		add(others, foreigner)
+	}
+}
+
+// alerts gives the histogram of the fused evidence when strangers give every answer. faces are the chances of a face comparison.
+func (p prediction) alerts(faces []score.Chance) *histogram {
+	total := new(histogram)
+	for a, h := range p {
+		if h == nil {
+			continue
+		}
+		if answers(a)&answerPhoto != 0 {
+			h = h.combine(faces)
+		}
+		if answers(a)&answerParents != 0 {
+			h = h.combine(score.ParentChances()).combine(score.ParentChances())
+		}
+		if answers(a)&answerBirthPlace != 0 {
+			h = h.combine(score.BirthPlaceChances())
+		}
+		total.add(h, lowestLLR, math.Inf(1))
+	}
+	return total
+}
+
+// questions gives the histogram of the papers that fall short of a threshold by no more than an answer can add.
+func (p prediction) questions(threshold float64) *histogram {
+	total := new(histogram)
+	for a, h := range p {
+		switch {
+		case h == nil, a == 0:
+		case answers(a) == answerBirthPlace:
+			total.add(h, threshold-score.BirthPlaceChances()[0].LLR, threshold)
+		default:
+			total.add(h, lowestLLR, threshold)
 		}
 	}
 	return total
 }
 
-// addNameChances adds how strangers' names, nationalities and sexes compare with one entry.
-func addNameChances(counts *[llrBins]int64, e watchlist.EntryProfile, shape probeShape, list *watchlist.ListMakeup) {
-	nationalities := []score.Chance{{Share: 1}}
-	if shape.nationality && e.HasNationality {
-		same, differs := score.Shipped().NationalityChances(list.SameNationality)
-		nationalities = []score.Chance{same, differs}
-	}
-	sex := 0.0
-	if shape.sex {
-		sex = score.SexChance().LLR
-	}
-	for _, words := range e.Names {
-		for _, name := range score.Shipped().NameChances(words, list.ShortNames) {
-			for _, nationality := range nationalities {
-				counts[binOf(name.LLR+nationality.LLR+sex)] += int64(name.Share * nationality.Share / shareUnit)
-			}
-		}
-	}
-}
-
-// faceChances lists how a stranger's face compares with a listed one, in steps of the score.
+// faceChances lists how a stranger's face compares with a listed one, in steps of the score. What speaks
+// against the entry counts for nothing, since the stranger may as well show no face.
 func faceChances(c Calibration) (out []score.Chance) {
 	const steps = 50
 	above := 1.0
 	for i := 1; i <= steps; i++ {
 		upper := float64(i) / steps
 		beyond := min(above, c.FMR(upper))
-		out = append(out, score.Chance{Share: above - beyond, LLR: c.LLR(upper - 0.5/steps)})
+		out = append(out, score.Chance{Share: above - beyond, LLR: max(0, c.LLR(upper-0.5/steps))})
 		above = beyond
 	}
 	return out

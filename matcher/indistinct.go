@@ -1,44 +1,159 @@
 package matcher
 
 import (
+	"cmp"
 	"slices"
 
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
 
-// ToAdd names what an entry lacks when it singles nobody out, and returns nil for any other entry.
-// An entry singles nobody out when it has no photo and no document, and its name and date of birth
-// would not reach the threshold even for a traveller whose papers agree with them.
+// ForecastAlerts returns a function that says when an entry alerts, on the list as it is at this call.
+func (m *Matcher) ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForecast {
+	var list *watchlist.ListMakeup
+	if m.c.Biographics != nil {
+		list = m.c.Biographics.Makeup()
+	}
+	return m.newForecaster(list).forecast
+}
+
+// ToAdd names what would make an entry alert whose person could pass with a new passport and no question.
+// It returns nil for any other entry.
 func (m *Matcher) ToAdd(e *watchlist.Entry) []watchlist.Settle {
-	if m.c.Biographics == nil || len(e.Faces) > 0 || slices.ContainsFunc(e.Documents, identifies) {
+	if m.c.Biographics == nil {
 		return nil
 	}
-	profile := m.c.Biographics.Profile(e)
-	list := m.recentMakeup(profile.Entries)
-	cal := score.Shipped()
-	best := 0.0
-	for _, words := range profile.Names {
-		best = max(best, cal.NameChances(words, list.ShortNames)[0].LLR)
+	return m.newForecaster(m.recentMakeup(m.c.Biographics.Profile(e).Entries)).forecast(e).ToAdd
+}
+
+// forecaster tries an entry's own person at a first line's desk, by the code that decides real searches.
+type forecaster struct {
+	m *Matcher
+	// budgets are those of papers with a full date and a nationality, alone the same without foreign entries.
+	budgets, alone budgets
+}
+
+func (m *Matcher) newForecaster(list *watchlist.ListMakeup) *forecaster {
+	// The second encoder's gallery counts towards the budget. A node that can't take it can't search either.
+	if now, release, err := m.held(); err == nil {
+		defer release()
+		m = now
 	}
-	birth := 0.0
-	for _, b := range e.Births {
-		ev, _ := score.CompareBirth(b, e.Births)
-		birth = max(birth, ev.LLR)
+	f := &forecaster{m: m, budgets: leastBudgets}
+	if list != nil {
+		f.budgets = m.budgetsFor(list, probeShape{birth: watchlist.BirthByDay, nationality: true, document: true})
 	}
-	best += birth
-	if profile.HasNationality {
-		same, _ := cal.NationalityChances(list.SameNationality)
-		best += same.LLR
+	f.alone = f.budgets
+	f.alone.own = f.budgets.alone
+	return f
+}
+
+// conditions lists the alert conditions from the best to the worst.
+var conditions = []watchlist.AlertCondition{
+	watchlist.AlertsAlways, watchlist.AlertsAfterQuestion, watchlist.AlertsWithDocument, watchlist.AlertsNever,
+}
+
+func isWorse(a, b watchlist.AlertCondition) bool {
+	return slices.Index(conditions, a) > slices.Index(conditions, b)
+}
+
+func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) {
+	plain := *e
+	plain.AlertOverride = nil
+	out.When = f.condition(&plain, f.budgets)
+	if out.When.Indistinct() {
+		out.ToAdd = f.toAdd(&plain)
 	}
-	if threshold, _ := m.papersThreshold(list, probeShape{birth: watchlist.BirthByDay, nationality: true}, m.target()); best >= threshold {
-		return nil
+	switch {
+	case e.AlertsAnyway():
+		out.When = watchlist.AlertsAlways
+	case out.When != watchlist.AlertsAlways && f.alone != f.budgets:
+		out.Displaced = isWorse(out.When, f.condition(&plain, f.alone))
 	}
-	var out []watchlist.Settle
-	if profile.Birth != watchlist.BirthByDay {
+	return out
+}
+
+// condition is the worst that becomes of the papers that an entry's person may hold.
+func (f *forecaster) condition(e *watchlist.Entry, b budgets) watchlist.AlertCondition {
+	worst := watchlist.AlertsAlways
+	for _, p := range ownPapers(e) {
+		q := &query{
+			m: f.m, probe: &p, spaces: f.m.spaces, table: f.m.c.NameTable(), thresholds: thresholds{dated: b, shown: b},
+			lead: &watchlist.Lead{Stamp: watchlist.ListStamp{Connected: true}}, load: &loader{now: f.m.c.Clock()},
+			counts: newListCounts(f.m.c.Biographics),
+		}
+		q.names = f.m.compare.names(q.table, p.Names)
+		switch c, ok := q.weigh(&suspect{entry: e}); {
+		case ok && c.AboveThreshold:
+		case ok && len(c.questions) > 0 && !q.hidden(e):
+			worst = watchlist.AlertsAfterQuestion
+		case slices.ContainsFunc(e.Documents, identifies):
+			return watchlist.AlertsWithDocument
+		default:
+			return watchlist.AlertsNever
+		}
+	}
+	return worst
+}
+
+// ownPapers lists new passports that agree with an entry: in its first name that is no weak alias, for each of its
+// nationalities, and with each kind of date that its best date of birth allows.
+func ownPapers(e *watchlist.Entry) (out []watchlist.Probe) {
+	p := watchlist.Probe{FirstLine: true, Documents: []watchlist.Document{{Type: "passport", Number: newNumber}}}
+	if i := slices.IndexFunc(e.Names, func(n watchlist.Name) bool { return n.Kind != watchlist.NameWeak }); i >= 0 {
+		p.Names = e.Names[i : i+1]
+	}
+	p.Checked = []int{0}
+	for _, d := range e.Documents {
+		d.Number = newNumber
+		p.Documents = append(p.Documents, d)
+	}
+	nationalities := e.Nationalities
+	if len(nationalities) == 0 {
+		nationalities = []watchlist.Country{e.ID.Origin()}
+	}
+	for _, p.Nationality = range nationalities {
+		for _, p.Birth.From = range ownDates(e) {
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
+// newNumber stands for the number of a document that no entry lists.
+const newNumber = "ZQ7XW3KV9J"
+
+// ownDates gives the full dates that papers may show for an entry's best date of birth: that date, or an ordinary
+// day and a register's default day within it.
+func ownDates(e *watchlist.Entry) []watchlist.PartialDate {
+	best := bestPrecision(e)
+	i := slices.IndexFunc(e.Births, func(b watchlist.Birth) bool { return precision(b) == best })
+	if best == 0 {
+		return []watchlist.PartialDate{{Year: 1990, Month: 6, Day: 15}}
+	}
+	d := e.Births[i].From
+	return slices.Compact([]watchlist.PartialDate{
+		{Year: d.Year, Month: cmp.Or(d.Month, 6), Day: cmp.Or(d.Day, 15)},
+		{Year: d.Year, Month: cmp.Or(d.Month, 1), Day: cmp.Or(d.Day, 1)},
+	})
+}
+
+// toAdd names what an indistinct entry lacks and would be helped by. A photo or parents help only where the name is
+// rare enough for a question, and the first line may be asked about the entry.
+func (f *forecaster) toAdd(e *watchlist.Entry) (out []watchlist.Settle) {
+	if !slices.ContainsFunc(e.Births, func(b watchlist.Birth) bool { return b.Precision() == watchlist.BirthByDay }) {
 		out = appendSettle(out, watchlist.SettleBirthOfListed)
 	}
-	return appendSettle(appendSettle(out, watchlist.SettlePhotoOfListed), watchlist.SettleDocumentOfListed)
+	with := *e
+	with.Faces = []watchlist.Face{{Model: f.m.c.Gallery.Model(), Template: []byte{0}}}
+	asked := !f.condition(&with, f.budgets).Indistinct()
+	if len(out) == 0 || asked && !slices.ContainsFunc(e.Faces, f.m.comparable) {
+		out = appendSettle(out, watchlist.SettlePhotoOfListed)
+	}
+	if asked && (e.Parents.Father == "" || e.Parents.Mother == "") {
+		out = appendSettle(out, watchlist.SettleParentsOfListed)
+	}
+	return out
 }
 
 // namesakeShare is the share of strangers who bear a name of the entry and whose date of birth does
@@ -72,15 +187,4 @@ func (m *Matcher) recentMakeup(entries int) *watchlist.ListMakeup {
 		return last
 	}
 	return m.c.Biographics.Makeup()
-}
-
-// ForecastAlerts returns a function that says when an entry alerts, on the list as it is at this call.
-func (m *Matcher) ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForecast {
-	return func(e *watchlist.Entry) watchlist.AlertForecast {
-		out := watchlist.AlertForecast{When: watchlist.AlertsAlways, ToAdd: m.ToAdd(e)}
-		if len(out.ToAdd) > 0 && !e.AlertsAnyway() {
-			out.When = watchlist.AlertsNever
-		}
-		return out
-	}
 }

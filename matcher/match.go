@@ -117,8 +117,8 @@ type query struct {
 	// each.
 	spaces []space
 	points []watchlist.OperatingPoint
-	// makeup describes the list; it is nil without Config.Biographics, and for a probe without a name.
-	makeup *watchlist.ListMakeup
+	// counts says how common words and nationalities are on the list.
+	counts listCounts
 	// thresholds decide who reaches the first line; wide lists the others too.
 	thresholds thresholds
 	wide       bool
@@ -142,7 +142,7 @@ type query struct {
 	// before the search.
 	table *names.Table
 	// names compares the probe's names with an entry's.
-	names func(entry []watchlist.Name) (watchlist.Evidence, bool)
+	names compareWithEntry
 }
 
 // stage notes the wall time of a stage since start. Call it from one goroutine

@@ -9,9 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/matcher/score"
 	"vigie/watchlist"
-	"vigie/watchlist/names"
 )
 
 // suspect is an entry on its way to the candidate list.
@@ -35,7 +33,7 @@ func (q *query) rank(ctx context.Context) error {
 	if q.table == nil { // no name was searched
 		q.table = q.m.c.NameTable()
 	}
-	q.names = q.m.compare.names(q.table, q.probe.Names, q.wordCounter())
+	q.names, q.counts = q.m.compare.names(q.table, q.probe.Names), newListCounts(q.m.c.Biographics)
 	q.setThresholds()
 	suspects, err := q.gather(ctx)
 	if err != nil {
@@ -75,23 +73,6 @@ func (q *query) rank(ctx context.Context) error {
 	return nil
 }
 
-// wordCounter counts the words of names on the list, each once in a query; it is nil without
-// Config.Biographics.
-func (q *query) wordCounter() score.WordCounter {
-	if q.m.c.Biographics == nil {
-		return nil
-	}
-	counts := map[names.Raw]watchlist.Proportion{}
-	return func(word names.Raw) watchlist.Proportion {
-		count, ok := counts[word]
-		if !ok {
-			count = q.m.c.Biographics.Count(word)
-			counts[word] = count
-		}
-		return count
-	}
-}
-
 // admit scores the suspects for which some comparison speaks, and notes their faces.
 func (q *query) admit(ctx context.Context, suspects []*suspect, hits map[watchlist.EntryID]*faceHit) (out []scored, err error) {
 	for _, s := range suspects {
@@ -99,19 +80,27 @@ func (q *query) admit(ctx context.Context, suspects []*suspect, hits map[watchli
 			return nil, fmt.Errorf("match: %w", err)
 		}
 		q.heedAge(s)
-		evidence, by := q.compare(s)
-		if !by.any() && !by.Birth {
-			continue
+		if c, ok := q.weigh(s); ok {
+			out, hits[s.entry.ID] = append(out, c), s.face
 		}
-		c := scored{watchlist.Candidate{Entry: s.entry, Provisional: s.provisional, Evidence: evidence, Prior: q.prior()}, by}
-		fused := q.m.c.Fuser.Fuse(evidence, by, c.Prior)
-		c.LogOdds, c.Adjustments, c.Band = fused.LogOdds, fused.Adjustments, fused.Band
-		if c.AboveThreshold = q.passes(&c, s.face); !c.AboveThreshold {
-			c.Band = watchlist.BandWeak
-		}
-		out, hits[s.entry.ID] = append(out, c), s.face
 	}
 	return out, nil
+}
+
+// weigh compares one suspect, fuses the evidence and decides on it. ok is false when no comparison speaks for the entry.
+func (q *query) weigh(s *suspect) (c scored, ok bool) {
+	evidence, by := q.compare(s)
+	if !by.any() && !by.Birth {
+		return c, false
+	}
+	c = scored{Candidate: watchlist.Candidate{Entry: s.entry, Provisional: s.provisional, Evidence: evidence, Prior: q.prior()}, by: by}
+	fused := q.m.c.Fuser.Fuse(evidence, by, c.Prior)
+	c.LogOdds, c.Adjustments, c.Band = fused.LogOdds, fused.Adjustments, fused.Band
+	c.deciding = q.decidingEvidence(evidence, s.face)
+	if c.AboveThreshold = q.passes(&c, s.face); !c.AboveThreshold {
+		c.Band, c.questions = watchlist.BandWeak, q.questions(&c)
+	}
+	return c, true
 }
 
 // ranked numbers the first candidates, up to a limit.

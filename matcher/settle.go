@@ -20,22 +20,15 @@ func (q *query) settles(e *watchlist.Entry, evidence []watchlist.Evidence) []wat
 		by[ev.Kind] = ev
 	}
 	face, faced := by[watchlist.EvidenceFace]
-	comparable := false
-	for _, f := range e.Faces {
-		comparable = comparable || q.m.comparable(f)
-	}
-	samples := len(q.probe.Photos) + len(q.probe.Templates)
-	mine, theirs := precision(q.probe.Birth), 0
-	for _, b := range e.Births {
-		theirs = max(theirs, precision(b))
-	}
+	comparable := slices.ContainsFunc(e.Faces, q.m.comparable)
+	mine, theirs := precision(q.probe.Birth), bestPrecision(e)
 	var out []watchlist.Settle
 	add := func(code string, when bool) {
 		if when {
 			out = appendSettle(out, code)
 		}
 	}
-	add(watchlist.SettlePhotoOfTraveller, samples == 0 && comparable && (q.m.c.FacesOff == nil || !q.m.c.FacesOff()))
+	add(watchlist.SettlePhotoOfTraveller, len(q.samples) == 0 && q.comparesFaceOf(e))
 	add(watchlist.SettleBetterPhoto, faced && face.LLR > -unsettled && face.LLR < unsettled)
 	add(watchlist.SettleHolderOfDocument, faced && face.LLR <= -unsettled && by[watchlist.EvidenceDocument].LLR >= corroborates)
 	add(watchlist.SettleDocumentOfTraveller, len(q.probe.Documents) == 0 && len(e.Documents) > 0)
@@ -47,39 +40,27 @@ func (q *query) settles(e *watchlist.Entry, evidence []watchlist.Evidence) []wat
 	return out
 }
 
+// comparesFaceOf reports whether a photo of the traveller would be compared with the entry.
+func (q *query) comparesFaceOf(e *watchlist.Entry) bool {
+	return slices.ContainsFunc(e.Faces, q.m.comparable) && (q.m.c.FacesOff == nil || !q.m.c.FacesOff())
+}
+
 // lacksParents reports whether the entry names parents and the probe does not.
 func (q *query) lacksParents(e *watchlist.Entry) bool {
 	return q.probe.Parents == (watchlist.Parents{}) && e.Parents != (watchlist.Parents{})
 }
 
-// askFor names what the officer should add to a probe that leaves namesakes unresolved, or whose
-// document number is close to a reported one.
-func (q *query) askFor(namesakes []watchlist.Candidate) (out []watchlist.Settle) {
-	p := q.probe
-	some := func(has func(*watchlist.Entry) bool) bool {
-		return slices.ContainsFunc(namesakes, func(c watchlist.Candidate) bool { return has(c.Entry) })
-	}
-	hasFace := func(e *watchlist.Entry) bool { return slices.ContainsFunc(e.Faces, q.m.comparable) }
-	for _, ask := range []struct {
-		code string
-		when bool
-	}{
-		{watchlist.SettleNameOfTraveller, len(namesakes) > 0 && len(p.Names) == 0},
-		{watchlist.SettleBirthOfTraveller, len(namesakes) > 0 && precision(p.Birth) < fullDate},
-		{watchlist.SettleDocumentOfTraveller, len(p.Checked) == 0},
-		{watchlist.SettlePhotoOfTraveller, len(q.samples) == 0 && some(hasFace) && (q.m.c.FacesOff == nil || !q.m.c.FacesOff())},
-		{watchlist.SettleParentsOfTraveller, some(q.lacksParents)},
-	} {
-		if ask.when {
-			out = appendSettle(out, ask.code)
-		}
-	}
-	return out
-}
-
 func appendSettle(list []watchlist.Settle, code string) []watchlist.Settle {
 	advice, _ := watchlist.SettleAdvice(code)
 	return append(list, watchlist.Settle{Code: code, Advice: advice})
+}
+
+// bestPrecision is the precision of an entry's most precise date of birth.
+func bestPrecision(e *watchlist.Entry) (best int) {
+	for _, b := range e.Births {
+		best = max(best, precision(b))
+	}
+	return best
 }
 
 // fullDate is the precision of a full date of birth.

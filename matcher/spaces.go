@@ -24,7 +24,7 @@ type Second struct {
 // held is the matcher for one call: over the second encoder's gallery and calibration
 // of this moment, which stay as they are until release.
 func (m *Matcher) held() (now *Matcher, release func(), err error) {
-	if m.c.HoldSecond == nil {
+	if m.c.HoldSecond == nil || m.isHeld {
 		return m, func() {}, nil
 	}
 	s, release, err := m.c.HoldSecond()
@@ -32,7 +32,7 @@ func (m *Matcher) held() (now *Matcher, release func(), err error) {
 		return nil, nil, fmt.Errorf("take the second encoder's gallery: %w", err)
 	}
 	copied := *m
-	copied.c.Second = s
+	copied.c.Second, copied.isHeld = s, true
 	copied.spaces = spacesOf(&copied.c)
 	return &copied, release, nil
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"testing"
 
-	"vigie/matcher/score"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -34,7 +33,7 @@ func TestNamesAreScoredByTheTableThatFoundThem(t *testing.T) {
 	}
 	m.compare = w.comparators()
 	var scored *names.Table
-	m.compare.names = func(by *names.Table, _ []watchlist.Name, _ score.WordCounter) func([]watchlist.Name) (watchlist.Evidence, bool) {
+	m.compare.names = func(by *names.Table, _ []watchlist.Name) compareWithEntry {
 		scored = by
 		return w.compareNames
 	}

@@ -2,88 +2,52 @@ package matcher
 
 import (
 	"math"
-	"sync"
 
-	"vigie/matcher/score"
 	"vigie/watchlist"
 )
 
-const (
-	// leastThreshold is the lowest threshold on the fused evidence, as an LLR. A list of a few entries
-	// could afford any, but evidence that one stranger in a thousand shares singles nobody out.
-	leastThreshold = 3.0
-	// leastFaceLLR is the LLR below which a face raises no lead by itself: strangers look as much alike.
-	leastFaceLLR = 1.0
-	// faceShare is the least share of the false-alert budget that goes to faces when a probe has a
-	// photo and a name. Faces get the larger part because they alone find a person under false papers.
-	faceShare = 0.7
-)
+// leastFaceLLR is the LLR below which a face raises no lead by itself: strangers look as much alike.
+const leastFaceLLR = 1.0
 
 // thresholds are what a search holds its candidates to.
 type thresholds struct {
-	// llr is the least fused evidence that passes, and logOdds the same as Candidate.LogOdds.
-	llr, logOdds float64
+	// dated are for the entries that can use no better date of birth than the probe's. They are those of papers with a
+	// full date, so an undated entry alerts alike whatever the traveller's date says. shown are for the other entries.
+	dated, shown budgets
 	// faces are the operating points, one for each space, at which a face passes whatever the papers say.
 	faces []watchlist.OperatingPoint
 }
 
-// thresholdCache keeps the false-alert predictions for the present make-up of the list.
-type thresholdCache struct {
-	mu          sync.Mutex
-	list        *watchlist.ListMakeup
-	predictions map[probeShape]*histogram
-}
-
-// predict is predictFalseAlerts, computed once for each make-up and shape.
-func (c *thresholdCache) predict(list *watchlist.ListMakeup, shape probeShape, faces Calibration) *histogram {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.list != list {
-		c.list, c.predictions = list, map[probeShape]*histogram{}
-	}
-	if c.predictions[shape] == nil {
-		var chances []score.Chance
-		if shape.calibration != "" {
-			chances = faceChances(faces)
+// limitsFor gives the limits that an entry is held to.
+func (q *query) limitsFor(e *watchlist.Entry) limits {
+	b, known := q.thresholds.dated, q.probe.Birth.Precision()
+	for _, birth := range e.Births {
+		if birth.Precision() > known {
+			b = q.thresholds.shown
 		}
-		c.predictions[shape] = predictFalseAlerts(list, shape, chances)
 	}
-	return c.predictions[shape]
+	if q.m.isOwn(e.ID.Origin(), e.Source != watchlist.Source{}) {
+		return b.own
+	}
+	return b.foreign
 }
 
-func (c *thresholdCache) lastMakeup() *watchlist.ListMakeup {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.list
-}
-
-// papersThreshold gives the least fused evidence, as an LLR, at which probes of a shape keep to a
-// share of the budget, and the share of strangers who are expected to reach it.
-func (m *Matcher) papersThreshold(list *watchlist.ListMakeup, shape probeShape, budget float64) (llr, spent float64) {
-	return m.thresholds.predict(list, shape, m.spaces[0].calibration).thresholdFor(budget, leastThreshold)
-}
-
-// setThresholds divides the false-alert budget between the fused evidence and faces by themselves,
-// and states the result in the lead. What the fused evidence does not spend goes to the faces.
+// setThresholds takes the limits for the probe's papers, gives the faces what those leave of the false-alert
+// budget, and states the result in the lead. Photos and parents have no bearing on the limits.
 func (q *query) setThresholds() {
 	target := q.m.target()
-	faces := len(q.probes) > 0
-	t := thresholds{llr: leastThreshold}
-	spent := 0.0
+	t := thresholds{dated: leastBudgets, shown: leastBudgets}
 	if len(q.probe.Names) > 0 && q.m.c.Biographics != nil {
-		q.makeup = q.m.c.Biographics.Makeup()
-		shape := probeShape{birth: q.probe.Birth.Precision(), nationality: q.probe.Nationality != "", sex: q.probe.Sex != ""}
-		budget := target
-		if faces && size(q.m.spaces) > 0 {
-			shape.calibration, budget = q.m.spaces[0].calibration.Version(), target*(1-faceShare)
-		}
-		t.llr, spent = q.m.papersThreshold(q.makeup, shape, budget)
+		list := q.m.c.Biographics.Makeup()
+		shape := probeShape{birth: watchlist.BirthByDay, nationality: q.probe.Nationality != "", document: len(q.probe.Documents) > 0}
+		t.dated = q.m.budgetsFor(list, shape)
+		shape.birth = q.probe.Birth.Precision()
+		t.shown = q.m.budgetsFor(list, shape)
 	}
-	t.logOdds = leastLogOdds(q.prior(), t.llr)
-	q.lead.Decision = watchlist.LeadDecision{TargetFPIR: target, Threshold: t.llr}
-	if faces {
+	q.lead.Decision = watchlist.LeadDecision{TargetFPIR: target, Threshold: min(t.dated.own.refer, t.shown.own.refer)}
+	if len(q.probes) > 0 {
 		t.faces = q.points
-		if spent > 0 && size(q.m.spaces) > 0 {
+		if spent := t.shown.spent; spent > 0 && size(q.m.spaces) > 0 {
 			t.faces = q.pointsAt(target - spent)
 		}
 		last := len(q.spaces) - 1

@@ -5,12 +5,14 @@ package watchlist
 type ListMakeup struct {
 	// Entries is the number of active entries.
 	Entries int
-	// Sample holds all of them, or some thousands of a long list, chosen by their ids.
+	// Sample holds all of them, or some thousands of a long list, chosen by their ids. Each owner's
+	// entries and each owner's public lists are sampled apart, so that a short list is not lost in a long one.
 	Sample []EntryProfile
 	// ShortNames counts the names of at most two words among those of Sample.
 	ShortNames Proportion
-	// SameNationality counts the pairs of entries that have one nationality among the pairs that
-	// share a word of their names. It says how much a nationality adds to a name.
+	// SameNationality is always zero.
+	//
+	// Deprecated: see EntryProfile.Nationality.
 	SameNationality Proportion
 }
 
@@ -25,6 +27,15 @@ type EntryProfile struct {
 	Birth                   BirthPrecision
 	SameYear                Proportion
 	HasNationality, HasFace bool
+	// Nationality is the share of the entries with a nationality that have this entry's first one.
+	Nationality Proportion
+	// HasSex, HasParents, HasBirthPlace and HasDocument say what else the entry holds.
+	HasSex, HasParents, HasBirthPlace, HasDocument bool
+	// Owner is the country that owns the entry, and Public tells that it was imported from a public list.
+	Owner  Country
+	Public bool
+	// Weight is the number of entries that this one stands for in ListMakeup.Sample.
+	Weight float64
 }
 
 // Proportion is a count among a total.
@@ -36,6 +47,8 @@ type WordCount struct {
 	Regional float64
 	// Listed is the share of the active entries that hold it in some spelling.
 	Listed Proportion
+	// National is the same among the entries of one nationality; zero when none is known.
+	National Proportion
 }
 
 // BirthPrecision says how much a date of birth can tell people apart.

@@ -8,8 +8,8 @@ import (
 )
 
 // EachOutline is EachAhead for those who read nothing of an entry but its outline: id,
-// category, status, names, births, nationalities, documents, the dates of review and end, extensions,
-// and of its faces the photos' hashes. All other fields are left empty.
+// category, status, names, births, sex, nationalities, parents, documents, source, the dates of review
+// and end, extensions, and of its faces the photos' hashes. All other fields are left empty.
 func (s *Store) EachOutline() iter.Seq2[*watchlist.Entry, error] { return s.ahead((*View).outlineOf) }
 
 func (v *View) outlineOf(key, sealed []byte) (*watchlist.Entry, error) {
@@ -22,6 +22,9 @@ func (v *View) outlineOf(key, sealed []byte) (*watchlist.Entry, error) {
 		Status        watchlist.Status      `cbor:"5,keyasint"`
 		Names         []watchlist.Name      `cbor:"7,keyasint"`
 		Births        []watchlist.Birth     `cbor:"8,keyasint,omitempty"`
+		Sex           watchlist.Sex         `cbor:"9,keyasint,omitempty"`
+		Parents       watchlist.Parents     `cbor:"30,keyasint,omitzero"`
+		Source        watchlist.Source      `cbor:"34,keyasint,omitzero"`
 		Nationalities []watchlist.Country   `cbor:"10,keyasint,omitempty"`
 		Documents     []watchlist.Document  `cbor:"11,keyasint,omitempty"`
 		ReviewBy      int64                 `cbor:"19,keyasint"`
@@ -36,6 +39,7 @@ func (v *View) outlineOf(key, sealed []byte) (*watchlist.Entry, error) {
 	}
 	e := &watchlist.Entry{ID: watchlist.EntryID(r.Key), Status: part.Status, Documents: part.Documents, ReviewBy: part.ReviewBy, ExpiresAt: part.ExpiresAt, Extensions: part.Extensions}
 	e.Category, e.Names, e.Births, e.Nationalities = part.Category, part.Names, part.Births, part.Nationalities
+	e.Sex, e.Parents, e.Source = part.Sex, part.Parents, part.Source
 	for _, f := range part.Faces {
 		e.Faces = append(e.Faces, watchlist.Face{Photo: f.Photo})
 	}

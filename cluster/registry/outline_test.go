@@ -20,6 +20,9 @@ func TestOutline(t *testing.T) {
 			e.Documents = []watchlist.Document{{Type: "passport", Number: "A1", Issuer: "SEN", Expiry: watchlist.PartialDate{Year: 2030}, Status: watchlist.DocumentLost}}[:n/2]
 			e.Extensions = []watchlist.Extension{{At: 1, Assessment: "needed"}}[:n%2]
 			e.Faces = []watchlist.Face{{ID: "f1", Model: "m", Template: []byte{1}, Photo: "aa"}, {ID: "f2", Model: "m", Template: []byte{2}}}[:n%3]
+			if n > 1 {
+				e.Sex, e.Parents, e.Source = "M", watchlist.Parents{Father: "Alpha"}, watchlist.Source{Format: "un", ID: "1"}
+			}
 			if err := tx.PutEntry(e); err != nil {
 				return err
 			}
@@ -33,6 +36,7 @@ func TestOutline(t *testing.T) {
 		}
 		o := watchlist.Entry{ID: e.ID, Status: e.Status, Documents: e.Documents, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, Extensions: e.Extensions}
 		o.Category, o.Names, o.Births, o.Nationalities = e.Category, e.Names, e.Births, e.Nationalities
+		o.Sex, o.Parents, o.Source = e.Sex, e.Parents, e.Source
 		for _, f := range e.Faces {
 			o.Faces = append(o.Faces, watchlist.Face{Photo: f.Photo})
 		}

@@ -68,8 +68,11 @@ func TestCountsFollowTheList(t *testing.T) {
 	if got := x.Count(diallo); got != (watchlist.Proportion{Count: 3, Total: 3}) {
 		t.Errorf("holders of Diallo in any spelling: %v", got)
 	}
+	if got := x.CountAmong(diallo, "GIN").National; got != (watchlist.Proportion{Count: 1, Total: 1}) {
+		t.Errorf("holders of Diallo among an entry's compatriots: %v", got)
+	}
 	before := x.Makeup()
-	if before != x.Makeup() || len(before.Sample) != 3 || before.SameNationality != (watchlist.Proportion{Count: 1, Total: 3}) {
+	if before != x.Makeup() || len(before.Sample) != 3 || x.Nationals("GIN") != (watchlist.Proportion{Count: 2, Total: 3}) {
 		t.Errorf("make-up %+v", before)
 	}
 	for i, e := range entries {
@@ -83,7 +86,7 @@ func TestCountsFollowTheList(t *testing.T) {
 		}
 	}
 	l := x.list
-	if len(l.spellings)+len(l.words)+len(l.postings)+len(l.nationalities) != 0 || l.sameNationality != (watchlist.Proportion{}) {
+	if len(l.spellings)+len(l.words)+len(l.postings)+len(l.nationalWords) != 0 || x.Nationals("GIN") != (watchlist.Proportion{}) {
 		t.Errorf("an empty list still holds %d spellings, %d words, %d postings", len(l.spellings), len(l.words), len(l.postings))
 	}
 }

@@ -18,16 +18,28 @@ const (
 
 // list holds the active entries with the counts over them.
 type list struct {
-	records [buckets]map[watchlist.EntryID]*record
+	groups  map[groupKey]*group
 	entries int
 	vocabulary
 	postings map[posting][]*record
 	years    map[int]int
 	dated    int
-	// nationalities counts the holders of each word by nationality, and under "" all who have one.
-	nationalities map[nationalWord]int
-	// sameNationality is as in watchlist.ListMakeup.
-	sameNationality watchlist.Proportion
+	// nationals counts the entries by their first nationality, and under "" all that have one.
+	nationals map[watchlist.Country]int
+	// nationalWords counts the holders of each word by their first nationality.
+	nationalWords map[nationalWord]int
+}
+
+// groupKey tells apart the entries of each owner, and of these the ones from public lists.
+type groupKey struct {
+	owner  watchlist.Country
+	public bool
+}
+
+// group holds the records of one groupKey.
+type group struct {
+	records [buckets]map[watchlist.EntryID]*record
+	entries int
 }
 
 // record is what the index keeps of an entry.
@@ -37,7 +49,9 @@ type record struct {
 	names       [][]*spelling
 	births      []watchlist.Birth
 	nationality watchlist.Country
-	hasFace     bool
+	public      bool
+	// The entry has a photo, a sex, a parent, a place of birth, a document.
+	hasFace, hasSex, hasParents, hasBirthPlace, hasDocument bool
 }
 
 // posting is the key of the entries that hold a word and may have been born in a year.
@@ -53,26 +67,56 @@ type nationalWord struct {
 }
 
 func newList() *list {
-	l := &list{
+	return &list{
+		groups:        map[groupKey]*group{},
 		vocabulary:    newVocabulary(),
 		postings:      map[posting][]*record{},
 		years:         map[int]int{},
-		nationalities: map[nationalWord]int{},
+		nationals:     map[watchlist.Country]int{},
+		nationalWords: map[nationalWord]int{},
 	}
-	for i := range l.records {
-		l.records[i] = map[watchlist.EntryID]*record{}
-	}
-	return l
 }
 
-func (l *list) bucketOf(id watchlist.EntryID) map[watchlist.EntryID]*record {
-	return l.records[crc32.ChecksumIEEE([]byte(id))%buckets]
+func bucketOf(id watchlist.EntryID) uint32 { return crc32.ChecksumIEEE([]byte(id)) % buckets }
+
+// store puts a record into its group.
+func (l *list) store(r *record) {
+	key, bucket := groupKey{r.id.Origin(), r.public}, bucketOf(r.id)
+	if l.groups[key] == nil {
+		l.groups[key] = &group{}
+	}
+	g := l.groups[key]
+	if g.records[bucket] == nil {
+		g.records[bucket] = map[watchlist.EntryID]*record{}
+	}
+	g.records[bucket][r.id] = r
+	g.entries++
+}
+
+// take removes a record from its group and returns it, or nil if there is none.
+func (l *list) take(id watchlist.EntryID) *record {
+	bucket := bucketOf(id)
+	for _, public := range []bool{false, true} {
+		g := l.groups[groupKey{id.Origin(), public}]
+		if g == nil || g.records[bucket][id] == nil {
+			continue
+		}
+		r := g.records[bucket][id]
+		delete(g.records[bucket], id)
+		g.entries--
+		return r
+	}
+	return nil
 }
 
 // newRecord describes an entry; spell gives the spelling of each word.
 func newRecord(e *watchlist.Entry, spell func(names.Raw) *spelling) *record {
-	r := &record{id: e.ID, hasFace: len(e.Faces) > 0}
+	r := &record{
+		id: e.ID, public: e.Source != watchlist.Source{},
+		hasFace: len(e.Faces) > 0, hasSex: e.Sex != "", hasParents: e.Parents != watchlist.Parents{}, hasDocument: len(e.Documents) > 0,
+	}
 	for _, b := range e.Births {
+		r.hasBirthPlace = r.hasBirthPlace || b.Place != ""
 		r.births = append(r.births, watchlist.Birth{From: b.From, To: b.To})
 	}
 	if len(e.Nationalities) > 0 {
@@ -90,7 +134,7 @@ func (l *list) add(e *watchlist.Entry) {
 		return
 	}
 	r := newRecord(e, l.intern)
-	l.bucketOf(r.id)[r.id] = r
+	l.store(r)
 	l.count(r, 1)
 	for _, p := range r.postings() {
 		l.postings[p] = append(l.postings[p], r)
@@ -99,11 +143,10 @@ func (l *list) add(e *watchlist.Entry) {
 
 // remove forgets an entry, and with it every word that no other entry holds.
 func (l *list) remove(id watchlist.EntryID) {
-	r := l.bucketOf(id)[id]
+	r := l.take(id)
 	if r == nil {
 		return
 	}
-	delete(l.bucketOf(id), id)
 	for _, p := range r.postings() {
 		l.postings[p] = slices.DeleteFunc(l.postings[p], func(o *record) bool { return o == r })
 		if len(l.postings[p]) == 0 {
@@ -125,22 +168,18 @@ func (l *list) count(r *record, by int) {
 		l.years[b.From.Year] += by
 		l.dated += by
 	}
+	if r.nationality != "" {
+		l.nationals[r.nationality] += by
+		l.nationals[""] += by
+	}
 	for _, w := range distinctWords(r.names) {
 		w.holders += by
-		if r.nationality != "" {
-			l.sameNationality.Count += l.countPairs(nationalWord{w, r.nationality}, by)
-			l.sameNationality.Total += l.countPairs(nationalWord{w, ""}, by)
+		if key := (nationalWord{w, r.nationality}); r.nationality != "" {
+			if l.nationalWords[key] += by; l.nationalWords[key] == 0 {
+				delete(l.nationalWords, key)
+			}
 		}
 	}
-}
-
-// countPairs changes the number of entries under a key, and gives the change in the number of pairs among them.
-func (l *list) countPairs(key nationalWord, by int) int {
-	before := l.nationalities[key]
-	if l.nationalities[key] += by; before+by == 0 {
-		delete(l.nationalities, key)
-	}
-	return by * min(before, before+by)
 }
 
 // bestBirth is the first of the most precise dates of birth, or the zero value.

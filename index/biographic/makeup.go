@@ -7,9 +7,13 @@ import (
 	"vigie/watchlist/names"
 )
 
-// sampleSize is the number of entries from which a sample stands for the list. It bounds the
-// time of Makeup on a list of any length.
-const sampleSize = 4000
+const (
+	// sampleSize is the number of entries from which a sample stands for the list. It bounds the
+	// time of Makeup on a list of any length.
+	sampleSize = 4000
+	// leastOfGroup is the number of entries that are sampled of a group, however small a part of the list it is.
+	leastOfGroup = 1000
+)
 
 // Count gives the share of the active entries that hold a word in some spelling.
 func (x *Index) Count(raw names.Raw) watchlist.Proportion {
@@ -18,6 +22,46 @@ func (x *Index) Count(raw names.Raw) watchlist.Proportion {
 	out := watchlist.Proportion{Total: x.list.entries}
 	if s := x.list.lookUp(raw); s != nil {
 		out.Count = s.word.holders
+	}
+	return out
+}
+
+// CountAmong says how common a word is on the list and among the entries of one nationality, which may be "".
+func (x *Index) CountAmong(raw names.Raw, nationality watchlist.Country) watchlist.WordCount {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	if s := x.list.lookUp(raw); s != nil {
+		return x.list.countWord(s, nationality)
+	}
+	return watchlist.WordCount{Listed: watchlist.Proportion{Total: x.list.entries}}
+}
+
+// Nationals gives the share of a nationality among the active entries that have one.
+func (x *Index) Nationals(nationality watchlist.Country) watchlist.Proportion {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	return x.list.shareOf(nationality)
+}
+
+func (l *list) shareOf(nationality watchlist.Country) watchlist.Proportion {
+	if nationality == "" {
+		return watchlist.Proportion{}
+	}
+	return watchlist.Proportion{Count: l.nationals[nationality], Total: l.nationals[""]}
+}
+
+// countWord counts a word of an entry. Among its nationality the entry itself is left out where the table knows
+// the word, since every entry would otherwise make its own name look common among a few compatriots. Of a word that
+// the table lacks, that one entry is all that is known.
+func (l *list) countWord(s *spelling, nationality watchlist.Country) watchlist.WordCount {
+	out := watchlist.WordCount{Regional: s.regional, Listed: watchlist.Proportion{Count: s.word.holders, Total: l.entries}}
+	if nationality == "" {
+		return out
+	}
+	out.National = watchlist.Proportion{Count: l.nationalWords[nationalWord{s.word, nationality}], Total: l.nationals[nationality]}
+	if s.inTable && out.National.Count > 0 {
+		out.National.Count--
+		out.National.Total--
 	}
 	return out
 }
@@ -38,14 +82,9 @@ func (x *Index) Makeup() *watchlist.ListMakeup {
 	if m := x.makeup.Load(); m != nil {
 		return m
 	}
-	m := &watchlist.ListMakeup{Entries: x.list.entries, SameNationality: x.list.sameNationality}
-	for _, bucket := range x.list.records {
-		if len(m.Sample) >= sampleSize {
-			break
-		}
-		for _, r := range bucket {
-			m.Sample = append(m.Sample, x.list.profile(r))
-		}
+	m := &watchlist.ListMakeup{Entries: x.list.entries}
+	for _, g := range x.list.groups {
+		m.Sample = x.list.appendSample(m.Sample, g)
 	}
 	for _, e := range m.Sample {
 		for _, name := range e.Names {
@@ -58,6 +97,23 @@ func (x *Index) Makeup() *watchlist.ListMakeup {
 	return m
 }
 
+// appendSample adds the profiles of a group's first buckets, each with the number of entries that it stands for.
+func (l *list) appendSample(sample []watchlist.EntryProfile, g *group) []watchlist.EntryProfile {
+	first, size := len(sample), max(leastOfGroup, sampleSize*g.entries/max(1, l.entries))
+	for _, bucket := range g.records {
+		if len(sample)-first >= size {
+			break
+		}
+		for _, r := range bucket {
+			sample = append(sample, l.profile(r))
+		}
+	}
+	for i := first; i < len(sample); i++ {
+		sample[i].Weight = float64(g.entries) / float64(len(sample)-first)
+	}
+	return sample
+}
+
 func (l *list) profile(r *record) watchlist.EntryProfile {
 	birth := r.bestBirth()
 	p := watchlist.EntryProfile{
@@ -66,6 +122,13 @@ func (l *list) profile(r *record) watchlist.EntryProfile {
 		SameYear:       watchlist.Proportion{Count: l.years[birth.From.Year], Total: l.dated},
 		HasFace:        r.hasFace,
 		HasNationality: r.nationality != "",
+		Nationality:    l.shareOf(r.nationality),
+		HasSex:         r.hasSex,
+		HasParents:     r.hasParents,
+		HasBirthPlace:  r.hasBirthPlace,
+		HasDocument:    r.hasDocument,
+		Owner:          r.id.Origin(),
+		Public:         r.public,
 	}
 	for i, name := range r.names {
 		// Another spelling of the same name meets the same strangers.
@@ -74,7 +137,7 @@ func (l *list) profile(r *record) watchlist.EntryProfile {
 		}
 		words := make([]watchlist.WordCount, len(name))
 		for j, s := range name {
-			words[j] = watchlist.WordCount{Regional: s.regional, Listed: watchlist.Proportion{Count: s.word.holders, Total: l.entries}}
+			words[j] = l.countWord(s, r.nationality)
 		}
 		p.Names = append(p.Names, words)
 	}

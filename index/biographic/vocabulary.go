@@ -27,6 +27,8 @@ type spelling struct {
 	word *word
 	// regional is the share of the region's names that hold the word.
 	regional float64
+	// inTable tells that the table of spelling families knows the word.
+	inTable bool
 	// uses counts the places in records that point at the spelling.
 	uses int
 }
@@ -58,7 +60,7 @@ func (v vocabulary) lookUp(raw names.Raw) *spelling {
 	if w == nil {
 		w = &word{key: key}
 	}
-	return &spelling{raw: raw, word: w, regional: t.Frequency}
+	return &spelling{raw: raw, word: w, regional: t.Frequency, inTable: len(t.Families) > 0}
 }
 
 // intern is lookUp that keeps the spelling until release is called as often.

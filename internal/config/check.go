@@ -59,6 +59,7 @@ func (c *Config) check() []finding {
 	add(c.Faces.MaxBytes < 64<<10 || c.Faces.MaxBytes > 64<<20, "faces.max_bytes", "use 65536 (64 KiB) to 67108864 (64 MiB)")
 	add(c.Faces.MaxPixels < 1_000_000 || c.Faces.MaxPixels > 200_000_000, "faces.max_pixels", "use 1000000 to 200000000")
 	add(!(c.Match.TargetFPIR >= 1e-6 && c.Match.TargetFPIR <= 0.5), "match.target_fpir", "use 0.000001 to 0.5")
+	add(!(c.Match.TargetAskRate >= 0 && c.Match.TargetAskRate <= 0.5), "match.target_ask_rate", "use 0 to 0.5")
 	add(!(c.Match.BaseRate >= 1e-9 && c.Match.BaseRate <= 0.5), "match.base_rate", "use 0.000000001 to 0.5")
 	add(!(c.Match.Travellers >= 1 && c.Match.Travellers <= 1e9), "match.travellers_per_day", "use 1 to 1000000000")
 	add(!slices.Contains([]string{"auto", "avx512vnni", "avx2", "portable"}, c.Match.Kernel), "match.kernel",

@@ -152,6 +152,9 @@ type Match struct {
 	// Lower means fewer false leads and more missed persons. Above 0.01 it counts only as far
 	// as two administrators have decided: 'vigie search-rules'.
 	TargetFPIR float64 `yaml:"target_fpir"`
+	// TargetAskRate is the share of unlisted travellers who may be asked for a photo, their parents or their
+	// place of birth; default 0.1, 0 to 0.5. The rarest names are asked about first; at 0 none is.
+	TargetAskRate float64 `yaml:"target_ask_rate"`
 	// BaseRate is the assumed share of travellers who are listed, default
 	// 0.0001, 0.000000001 to 0.5. It moves the bands of all leads, not their
 	// order.
@@ -236,7 +239,7 @@ func Default() Config {
 		},
 		Link:      Link{Profile: "lan"},
 		Faces:     Faces{Engine: "on", MaxQueue: 32, MaxBytes: 30 << 20, MaxPixels: 110_000_000},
-		Match:     Match{TargetFPIR: 0.01, BaseRate: 0.0001, Travellers: 1000, Kernel: "auto", MaxWaiting: 64, History: 100_000},
+		Match:     Match{TargetFPIR: 0.01, TargetAskRate: 0.1, BaseRate: 0.0001, Travellers: 1000, Kernel: "auto", MaxWaiting: 64, History: 100_000},
 		Log:       Log{Level: "info", Format: "json"},
 		Retention: Retention{Ended: Duration(720 * time.Hour), Traces: Duration(720 * time.Hour), Audit: Duration(43_800 * time.Hour)},
 		Watch:     Watch{Entries: 1000, Searches: 5000, Again: 100, Guesses: 30, StopAt: 3},

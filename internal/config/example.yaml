@@ -165,6 +165,9 @@ match:
   # Share of searches for people who are NOT listed that may still raise an alert, by
   # all evidence together. Lower: fewer false leads, more missed persons.
   target_fpir: 0.01
+  # Share of them who may be asked for a photo, their parents' names or their place of
+  # birth, to tell them from a listed namesake. Lower: more entries can't alert.
+  target_ask_rate: 0.1
   # Assumed share of travellers who are listed. Moves the bands of all leads,
   # not their order.
   base_rate: 0.0001

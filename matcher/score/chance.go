@@ -20,8 +20,8 @@ const (
 	defaultDates = 0.06
 	// ownNationality is the share of listed persons who travel under a nationality that their entry has.
 	ownNationality = 0.75
-	// priorPairs is the number of pairs of entries that the calibration's estimate counts for.
-	priorPairs = 1000
+	// maxNationalityLLR caps a fitting nationality: one that is rare on the list may be common at the post.
+	maxNationalityLLR = 1.0
 )
 
 // NameChances lists the ways in which a stranger's name can speak for a listed name, whose
@@ -29,6 +29,26 @@ const (
 // surname and one of several given names. The first item is for the whole name. short is
 // ListMakeup.ShortNames.
 func (c *Calibration) NameChances(name []watchlist.WordCount, short watchlist.Proportion) []Chance {
+	return c.nameChances(name, short, wordFrequency)
+}
+
+// NameChancesByNationality is NameChances for the strangers of the entry's nationality, and for all others.
+// The shares are of all strangers; nationals is EntryProfile.Nationality.
+func (c *Calibration) NameChancesByNationality(name []watchlist.WordCount, short, nationals watchlist.Proportion) (same, others []Chance) {
+	part := c.nationalShare(nationals)
+	same = c.nameChances(name, short, nationalFrequency)
+	others = c.nameChances(name, short, func(w watchlist.WordCount) float64 {
+		return max(0, listFrequency(w)-float64(part*nationalFrequency(w))) / (1 - part)
+	})
+	for i := range same {
+		same[i].Share *= part
+		others[i].Share *= 1 - part
+	}
+	return same, others
+}
+
+// nameChances is NameChances for strangers who hold each word with the frequency that held gives.
+func (c *Calibration) nameChances(name []watchlist.WordCount, short watchlist.Proportion, held func(watchlist.WordCount) float64) []Chance {
 	// A name with two given names holds a certain one twice as often. So of the names that hold a
 	// given name and a surname, the share twoWords has no third word, and two given names come
 	// together at furtherGiven times the product of their shares.
@@ -38,8 +58,7 @@ func (c *Calibration) NameChances(name []watchlist.WordCount, short watchlist.Pr
 	partial := func(share, sum float64) Chance { return Chance{share, c.nameLLR(sum, MaxPartialNameLLR, true)} }
 	share, sum := 1.0, 0.0
 	for _, w := range name {
-		f := wordFrequency(w)
-		share, sum = share*f, sum+c.equal(f)
+		share, sum = share*held(w), sum+c.equal(wordFrequency(w))
 	}
 	whole := c.nameLLR(sum, MaxNameLLR, true)
 	switch len(name) {
@@ -49,11 +68,11 @@ func (c *Calibration) NameChances(name []watchlist.WordCount, short watchlist.Pr
 		return []Chance{{share * twoWords, whole}, partial(share*(1-twoWords), sum+omitted)}
 	}
 	out := []Chance{{share * furtherGiven, whole}}
-	surname := wordFrequency(name[len(name)-1])
-	for _, w := range name[:len(name)-1] {
-		given := wordFrequency(w)
-		pair := c.equal(given) + c.equal(surname) + float64(float64(len(name)-3)*omitted)
-		out = append(out, partial(given*surname*twoWords, pair+omitted), partial(given*surname*(1-twoWords), pair+conflict))
+	surname := name[len(name)-1]
+	for _, given := range name[:len(name)-1] {
+		both := held(given) * held(surname)
+		pair := c.equal(wordFrequency(given)) + c.equal(wordFrequency(surname)) + float64(float64(len(name)-3)*omitted)
+		out = append(out, partial(both*twoWords, pair+omitted), partial(both*(1-twoWords), pair+conflict))
 	}
 	return out
 }
@@ -92,15 +111,30 @@ func (c *Calibration) birthShare(outcome string) float64 {
 	return 0
 }
 
-// NationalityChances lists how the nationality of a stranger of like name compares with a listed
-// one: it is the same, or it differs. namesakes is ListMakeup.SameNationality.
-func (c *Calibration) NationalityChances(namesakes watchlist.Proportion) (same, differs Chance) {
+// NationalityChances lists how a stranger's nationality compares with a listed one: it is the same, or it
+// differs. nationals is EntryProfile.Nationality.
+func (c *Calibration) NationalityChances(nationals watchlist.Proportion) (same, differs Chance) {
+	share := c.nationalShare(nationals)
+	same = Chance{share, min(maxNationalityLLR, max(0, math.Log10(ownNationality/share)))}
+	return same, Chance{1 - share, min(nationalityDiffers, math.Log10((1-ownNationality)/(1-share)))}
+}
+
+// nationalShare estimates the share of travellers who have a nationality.
+func (c *Calibration) nationalShare(nationals watchlist.Proportion) float64 {
 	// Without a list, the share at which a fitting nationality keeps what the calibration leaves it.
 	expected := ownNationality / math.Pow(10, c.NationalityKept()*nationalitySame)
-	share := (float64(namesakes.Count) + float64(priorPairs*expected)) / float64(namesakes.Total+priorPairs)
-	same = Chance{share, max(0, math.Log10(ownNationality/share))}
-	return same, Chance{1 - share, min(nationalityDiffers, math.Log10((1-ownNationality)/(1-share)))}
+	return (float64(nationals.Count) + float64(priorNationals*expected)) / float64(nationals.Total+priorNationals)
 }
 
 // SexChance is how the sex of a stranger of like name compares with a listed one: given names tell the sex.
 func SexChance() Chance { return Chance{1, sexSame} }
+
+// OtherDocumentLLR is what a traveller's passport is worth beside another listed one of the same country.
+const OtherDocumentLLR = documentDiffers
+
+// ParentChances lists how one parent of a stranger agrees with a listed one: by a common name, by a rare one, or not
+// at all. What speaks against counts for nothing here, since the stranger may as well not name the parent.
+func ParentChances() []Chance { return []Chance{{0.01, 1.2}, {0.01, maxParentLLR}, {0.98, 0}} }
+
+// BirthPlaceChances is ParentChances for the place of birth; the first item is for the same place.
+func BirthPlaceChances() []Chance { return []Chance{{0.12, birthPlaceSame}, {0.88, 0}} }

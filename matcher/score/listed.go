@@ -18,6 +18,9 @@ const (
 	// priorEntries is the number of entries that the table's estimate of a share counts for. A
 	// shorter list changes the estimate little.
 	priorEntries = 300
+	// priorNationals is the same for a share among the entries of one nationality: what the whole
+	// list says of a word counts for so many of them.
+	priorNationals = 60
 	// leastOfRegional keeps a word from becoming rare on a list of mostly foreign names: the
 	// travellers are still the region's.
 	leastOfRegional = 0.5
@@ -30,6 +33,17 @@ type WordCounter func(word names.Raw) watchlist.Proportion
 
 // CompareListed is Compare, with pairs, for an entry of the list that count describes.
 func (n Names) CompareListed(entry []watchlist.Name, count WordCounter) (watchlist.Evidence, bool) {
+	if count == nil {
+		return n.CompareCounted(entry, nil)
+	}
+	return n.CompareCounted(entry, func(word names.Raw) watchlist.WordCount { return watchlist.WordCount{Listed: count(word)} })
+}
+
+// NationalCounter says how common a word is on a list, and among the entries of the nationality in question.
+type NationalCounter func(word names.Raw) watchlist.WordCount
+
+// CompareCounted is CompareListed that takes a word for as common as it is among the entry's compatriots.
+func (n Names) CompareCounted(entry []watchlist.Name, count NationalCounter) (watchlist.Evidence, bool) {
 	best, ok := n.best(entry)
 	if !ok {
 		return watchlist.Evidence{}, false
@@ -43,17 +57,28 @@ func Smooth(listed watchlist.Proportion, expected float64) float64 {
 	return (float64(listed.Count) + float64(priorEntries*expected)) / float64(listed.Total+priorEntries)
 }
 
-// wordFrequency estimates the share of travellers whose name holds a word.
-func wordFrequency(w watchlist.WordCount) float64 {
+// listFrequency estimates the share of all travellers whose name holds a word.
+func listFrequency(w watchlist.WordCount) float64 {
 	return min(mostFrequent, max(Smooth(w.Listed, w.Regional), leastOfRegional*w.Regional))
 }
+
+// nationalFrequency is listFrequency among the travellers of the word count's nationality.
+func nationalFrequency(w watchlist.WordCount) float64 {
+	return min(mostFrequent, (float64(w.National.Count)+float64(priorNationals*listFrequency(w)))/float64(w.National.Total+priorNationals))
+}
+
+// wordFrequency is the frequency that a word is weighed by. A word that is rare among the entry's compatriots
+// is not thereby rare among the travellers, so it is the higher of the two.
+func wordFrequency(w watchlist.WordCount) float64 { return max(listFrequency(w), nationalFrequency(w)) }
 
 // frequencyOf is the share of names that hold the commoner word of a pair.
 func (m nameMatch) frequencyOf(p names.Pair) (frequency float64) {
 	for _, t := range [2]*names.Token{m.probe[p.Probe], m.entry[p.Entry]} {
 		f := t.Frequency
 		if m.listed != nil {
-			f = wordFrequency(watchlist.WordCount{Regional: f, Listed: m.listed(t.Raw)})
+			count := m.listed(t.Raw)
+			count.Regional = f
+			f = wordFrequency(count)
 		}
 		frequency = max(frequency, f)
 	}
@@ -87,10 +112,10 @@ func (c *Calibration) nameLLR(sum, highest float64, listed bool) float64 {
 // ParamAmongNamesakes is set in a line on nationality whose LLR already allows for the name.
 const ParamAmongNamesakes = "among_namesakes"
 
-// WeighAmongNamesakes weighs a line of CompareNationality by how often the list's entries of like
-// name share a nationality; namesakes is ListMakeup.SameNationality.
-func (c *Calibration) WeighAmongNamesakes(ev watchlist.Evidence, namesakes watchlist.Proportion) watchlist.Evidence {
-	same, differs := c.NationalityChances(namesakes)
+// WeighAmongNamesakes weighs a line of CompareNationality beside a name that was weighed among the entry's
+// compatriots; nationals is their share of the list.
+func (c *Calibration) WeighAmongNamesakes(ev watchlist.Evidence, nationals watchlist.Proportion) watchlist.Evidence {
+	same, differs := c.NationalityChances(nationals)
 	ev.LLR, ev.Params = same.LLR, map[string]string{ParamAmongNamesakes: "true"}
 	if ev.Code == CodeNationalityDiffers {
 		ev.LLR = differs.LLR

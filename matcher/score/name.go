@@ -37,7 +37,7 @@ type nameMatch struct {
 	// The surnames as recorded, or "".
 	probeSurname, entrySurname string
 	// listed counts the words on the list that is searched; nil without a list.
-	listed WordCounter
+	listed NationalCounter
 }
 
 func (m nameMatch) evidence(explain bool) watchlist.Evidence {

@@ -1,0 +1,120 @@
+package matcher
+
+import (
+	"math"
+	"sync"
+
+	"vigie/matcher/score"
+	"vigie/watchlist"
+)
+
+const (
+	// leastThreshold is the lowest threshold on the fused evidence, as an LLR. A list of a few entries
+	// could afford any, but evidence that one stranger in a thousand shares singles nobody out.
+	leastThreshold = 3.0
+	// leastToAsk is the same for a question: papers that one stranger in thirty shares are not worth one.
+	leastToAsk = 1.5
+	// mostForFaces is the largest share of the false-alert budget that is kept for faces by themselves, which alone
+	// find a person under false papers. A short gallery gets less: enoughFMR for each of its templates.
+	mostForFaces = 0.4
+	enoughFMR    = 1e-4
+	// ownShare is the share of each budget that a country's own entries keep.
+	ownShare = 0.5
+)
+
+// limits are the least LLRs at which the fused evidence refers a traveller, and at which papers raise a question.
+type limits struct{ refer, ask float64 }
+
+// budgets say how the budgets for false alerts and for questions are spent on probes of one shape.
+type budgets struct {
+	// own is for the country's own entries, foreign for those of partners and public lists. alone is what own
+	// would be if the foreign entries spent nothing.
+	own, foreign, alone limits
+	// spent is the share of strangers whom the fused evidence is expected to refer.
+	spent float64
+}
+
+// leastBudgets hold where nothing is known of the list, or the probe has no name.
+var leastBudgets = func() budgets {
+	l := limits{refer: leastThreshold, ask: leastToAsk}
+	return budgets{own: l, foreign: l, alone: l}
+}()
+
+// budgetKey is all that budgets depend on besides the list's make-up.
+type budgetKey struct {
+	shape probeShape
+	// alerts and questions are the shares of strangers who may be referred by the fused evidence, and asked.
+	alerts, questions float64
+	// calibration is the version of the face calibration, "" when no face is listed.
+	calibration string
+}
+
+// thresholdCache keeps the budgets for the present make-up of the list.
+type thresholdCache struct {
+	mu      sync.Mutex
+	list    *watchlist.ListMakeup
+	budgets map[budgetKey]budgets
+}
+
+func (c *thresholdCache) lastMakeup() *watchlist.ListMakeup {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.list
+}
+
+// isOwn reports whether an entry is the country's own: neither a partner's nor from a public list.
+func (m *Matcher) isOwn(owner watchlist.Country, public bool) bool {
+	return !public && (m.c.Country == "" || owner == m.c.Country)
+}
+
+// budgetsFor is spendBudgets, computed once for each make-up and shape.
+func (m *Matcher) budgetsFor(list *watchlist.ListMakeup, shape probeShape) budgets {
+	target, templates := m.target(), size(m.spaces)
+	key := budgetKey{shape: shape, alerts: target - min(mostForFaces*target, enoughFMR*float64(templates)), questions: m.c.TargetAskRate}
+	if templates > 0 {
+		key.calibration = m.spaces[0].calibration.Version()
+	}
+	c := m.thresholds
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.list != list {
+		c.list, c.budgets = list, map[budgetKey]budgets{}
+	}
+	b, ok := c.budgets[key]
+	if !ok {
+		b = m.spendBudgets(list, key)
+		c.budgets[key] = b
+	}
+	return b
+}
+
+// spendBudgets finds the lowest limits that keep to both budgets.
+func (m *Matcher) spendBudgets(list *watchlist.ListMakeup, key budgetKey) (b budgets) {
+	var faces []score.Chance
+	if key.calibration != "" {
+		faces = faceChances(m.spaces[0].calibration)
+	}
+	own := predictPapers(list, key.shape, faces != nil, func(e watchlist.EntryProfile) bool { return m.isOwn(e.Owner, e.Public) })
+	foreign := predictPapers(list, key.shape, faces != nil, func(e watchlist.EntryProfile) bool { return !m.isOwn(e.Owner, e.Public) })
+
+	alerts := own.alerts(faces)
+	b.own.refer, b.foreign.refer, b.spent = divideBudget(alerts, foreign.alerts(faces), key.alerts, leastThreshold)
+	b.own.ask, b.foreign.ask, _ = divideBudget(own.questions(b.own.refer), foreign.questions(b.foreign.refer), key.questions, leastToAsk)
+	b.alone.refer, _ = alerts.thresholdFor(key.alerts, leastThreshold)
+	b.alone.ask, _ = own.questions(b.alone.refer).thresholdFor(key.questions, leastToAsk)
+	return b
+}
+
+// divideBudget gives the thresholds of own and foreign entries, and what they spend together. One threshold serves
+// both, which finds the most, unless it leaves the own entries less than ownShare could buy them.
+func divideBudget(own, foreign *histogram, budget, floor float64) (ownLLR, foreignLLR, spent float64) {
+	both := *own
+	both.add(foreign, lowestLLR, math.Inf(1))
+	joint, spent := both.thresholdFor(budget, floor)
+	ownLLR, ownSpent := own.thresholdFor(ownShare*budget, floor)
+	if ownLLR >= joint {
+		return joint, joint, spent
+	}
+	foreignLLR, spent = foreign.thresholdFor(budget-ownSpent, floor)
+	return ownLLR, foreignLLR, ownSpent + spent
+}
