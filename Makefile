@@ -241,12 +241,12 @@ bench-mrz: build models demo-faces ## zones read in specimens and in generated c
 	$(GO) test -count=1 -timeout 60m -v -run '^TestScan' -skip Pictures/tablet ./matcher/face -pages 51
 	$(E2E) -v -run '^TestScanTime$$'
 
-# The release that users have; bench-desk holds this tree against it.
-RELEASE := 0060e6d0
-var/bench/vigie-$(RELEASE):
+# The releases that users have; bench-desk holds this tree's speed against the last one.
+RELEASE := 53427f55
+var/bench/vigie-0060e6d0 var/bench/vigie-$(RELEASE): var/bench/vigie-%:
 	@rm -rf var/bench/release && mkdir -p var/bench/release
-	git archive $(RELEASE) | tar -x -C var/bench/release
-	cd var/bench/release && CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '-X main.version=$(RELEASE)' -o $(CURDIR)/$@ ./cmd/vigie
+	git archive $* | tar -x -C var/bench/release
+	cd var/bench/release && CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
 	@rm -rf var/bench/release
 
 bench-lists: ## export and reading of 100,000 rows against 10,000, and the export's memory

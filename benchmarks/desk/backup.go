@@ -124,7 +124,7 @@ func (n *node) timeSearches(ctx context.Context, s *stream, beside func() error)
 	var times []time.Duration
 	seen := map[listState]bool{}
 	// The searches have a node and a stream of their own, since the writes change both.
-	reader, travellers := *n, &stream{rand.New(rand.NewPCG(s.r.Uint64(), 0)), s.names}
+	reader, travellers := *n, &stream{r: rand.New(rand.NewPCG(s.r.Uint64(), 0)), names: s.names}
 	group, ctx := errgroup.WithContext(ctx)
 	group.Go(func() error { defer done.Store(true); return beside() })
 	group.Go(func() error {

@@ -14,7 +14,7 @@ func drawList(names string, seed uint64, entries int) (*stream, []listedPerson, 
 	if err != nil {
 		return nil, nil, err
 	}
-	s := &stream{rand.New(rand.NewPCG(seed, 0)), officials}
+	s := &stream{r: rand.New(rand.NewPCG(seed, 0)), names: officials}
 	list := make([]listedPerson, entries)
 	for i := range list {
 		list[i] = s.drawListed()
@@ -24,7 +24,7 @@ func drawList(names string, seed uint64, entries int) (*stream, []listedPerson, 
 
 // startWithList starts a node without a second encoder, and enrols the list. The caller closes the node.
 func startWithList(ctx context.Context, binary string, list []listedPerson) (*node, error) {
-	n, err := startNode(ctx, binary, dlibAlone())
+	n, err := startNode(ctx, binary, dlibAlone(), nil)
 	if err != nil {
 		return nil, err
 	}

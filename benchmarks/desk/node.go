@@ -5,24 +5,19 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net/url"
 	"os"
 	"slices"
 	"time"
 
 	"vigie/benchmarks/internal/harness"
 
-	"golang.org/x/sync/errgroup"
-
 	"vigie/cluster/clustertest"
+	"vigie/watchlist"
 )
 
-const (
-	// importLines is the number of entries in one request.
-	importLines = 250
-	// desks is the number of searches in flight. An officer's answer is padded to a step of 25 ms,
-	// so one desk would leave the node idle.
-	desks = 24
-)
+// importLines is the number of entries in one request.
+const importLines = 250
 
 type object = map[string]any
 
@@ -35,34 +30,38 @@ type node struct {
 	index uint64
 }
 
-// lead is what the benchmark reads of an answer. An earlier release gives no outcome.
+// lead is what the benchmark reads of an answer.
 type lead struct {
 	Outcome    string `json:"outcome"`
 	Candidates []struct {
 		Entry string `json:"entry_id"`
 	} `json:"candidates"`
+	AskFor []struct {
+		Code string `json:"code"`
+	} `json:"ask_for"`
 }
 
 // alerts reports whether the officer has to do anything.
-func (l lead) alerts() bool { return len(l.Candidates) > 0 || l.Outcome != "" && l.Outcome != "none" }
+func (l lead) alerts() bool { return l.Outcome != "none" }
 
 // refers reports whether the traveller is referred for an entry.
 func (l lead) refers(entry string) bool {
 	for _, c := range l.Candidates {
 		if c.Entry == entry {
-			return l.Outcome == "" || l.Outcome == "refer"
+			return l.Outcome == "refer"
 		}
 	}
 	return false
 }
 
-func startNode(ctx context.Context, binary string, faces encoders) (*node, error) {
+// startNode starts a node; settings are configuration values by their dotted paths.
+func startNode(ctx context.Context, binary string, faces encoders, settings map[string]string) (*node, error) {
 	dir, err := os.MkdirTemp("", "vigie-desk-")
 	if err != nil {
 		return nil, err
 	}
 	c, err := clustertest.Start(ctx, clustertest.Options{
-		Binary: binary, Dir: dir + "/cluster", Nodes: 1, Faces: faces.isPair(), ModelsDir: faces.modelsDir,
+		Binary: binary, Dir: dir + "/cluster", Nodes: 1, Faces: faces.isPair(), ModelsDir: faces.modelsDir, Set: settings,
 	})
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("start %s: %w", binary, err), os.RemoveAll(dir))
@@ -166,7 +165,10 @@ func (n *node) entryOf(p listedPerson) object {
 		"nationalities": []any{p.nationality},
 	}
 	if !p.listedBirth.IsZero() {
-		e["births"] = []object{{"date": p.listedBirth}}
+		e["births"] = []object{birthOf(p.listedBirth, p.place, p.hasPlace)}
+	}
+	if p.hasParents {
+		e["parents"] = object{"father": p.father, "mother": p.mother.Recorded()}
 	}
 	if p.hasDocument {
 		e["documents"] = p.documents()
@@ -177,6 +179,34 @@ func (n *node) entryOf(p listedPerson) object {
 	return e
 }
 
+func birthOf(date watchlist.PartialDate, place string, withPlace bool) object {
+	if withPlace {
+		return object{"date": date, "place": place}
+	}
+	return object{"date": date}
+}
+
+// listIndistinct gives the ids of the entries that the node flags as indistinct.
+func (n *node) listIndistinct(ctx context.Context) (map[string]bool, error) {
+	flagged := map[string]bool{}
+	for query := (url.Values{"indistinct": {"true"}, "limit": {"200"}}); ; {
+		var page struct {
+			Items []struct{ ID string }
+			Next  string
+		}
+		if err := n.call(ctx, n.cluster.Admin.Key, "GET", "/v1/entries?"+query.Encode(), nil, &page); err != nil {
+			return nil, err
+		}
+		for _, e := range page.Items {
+			flagged[e.ID] = true
+		}
+		if page.Next == "" {
+			return flagged, nil
+		}
+		query.Set("cursor", page.Next)
+	}
+}
+
 func (p person) documents() []object {
 	return []object{{"type": "passport", "number": p.passport, "issuer": p.nationality}}
 }
@@ -185,25 +215,15 @@ func (p person) documents() []object {
 func (n *node) search(ctx context.Context, key string, p papers) (l lead, err error) {
 	probe := object{
 		"purpose": "border_check", "reason": "benchmark", "min_index": n.index,
-		"names": []object{{"full": p.written}}, "birth": object{"date": p.birth}, "nationality": p.nationality, "documents": p.documents(),
+		"names": []object{{"full": p.written}}, "birth": birthOf(p.birth, p.place, p.tellsPlace),
+		"nationality": p.nationality, "documents": p.documents(),
+	}
+	if p.tellsParents {
+		probe["parents"] = object{"father": p.father, "mother": p.mothersName}
 	}
 	if p.face != nil {
 		probe["templates"] = []object{n.faces.template(p.face)}
 	}
 	err = n.call(ctx, key, "POST", "/v1/match", probe, &l)
 	return l, err
-}
-
-// searchAll sends the travellers from several desks that share one key.
-func (n *node) searchAll(ctx context.Context, key string, travellers []papers) ([]lead, error) {
-	leads := make([]lead, len(travellers))
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(desks)
-	for i, p := range travellers {
-		group.Go(func() (err error) {
-			leads[i], err = n.search(ctx, key, p)
-			return err
-		})
-	}
-	return leads, group.Wait()
 }

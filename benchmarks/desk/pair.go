@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"strings"
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/fitnames"
@@ -34,7 +33,7 @@ func RunPair(ctx context.Context, o Options) (*PairReport, error) {
 	if err != nil {
 		return nil, err
 	}
-	rows, err := o.measureSeries(ctx, series{Names: namesOfficials}, officials, pair, folds)
+	rows, err := o.measureSeries(ctx, series{Names: namesOfficials}, officials, o.Sizes, pair, folds)
 	if err != nil {
 		return nil, err
 	}
@@ -49,21 +48,11 @@ func (r *PairReport) Goals() []benchmarks.Goal {
 	falsePapers := func(row Row) (Count, int) { return row.FalsePapers, r.persons(row.FalsePapers.Of) }
 	const share = benchmarks.Share
 	return []benchmarks.Goal{
-		r.judge(benchmarks.Goal{What: "innocents alerted on, with a photo too", Want: 0.012, AtMost: true, Unit: share}, all, withPhoto),
+		r.judge(benchmarks.Goal{What: "innocents referred, with a photo too", Want: 0.012, AtMost: true, Unit: share}, all, withPhoto),
 		r.judge(benchmarks.Goal{What: "found, photo on both sides", Want: 0.96, Unit: share}, all, photo),
 		r.judge(benchmarks.Goal{What: "found under false papers", Want: 0.85, Unit: share}, all, falsePapers),
 	}
 }
 
-// Markdown gives the table of the travellers who show a face.
-func (r *PairReport) Markdown() string {
-	var b strings.Builder
-	b.WriteString("| entries | innocents alerted on, with a photo too | found: photo on both sides | under false papers |\n")
-	b.WriteString("|---|---|---|---|\n")
-	for _, row := range r.Rows {
-		mated := r.persons(row.Photo.Of)
-		fmt.Fprintf(&b, "| %d | %s | %s | %s |\n", row.Entries,
-			row.InnocentWithPhoto.cell(r.persons(row.StrangerFaces)), row.Photo.cell(mated), row.FalsePapers.cell(mated))
-	}
-	return b.String()
-}
+// Markdown gives the tables.
+func (r *PairReport) Markdown() string { return r.tables() }

@@ -16,15 +16,17 @@ type Report struct {
 	Speed  Speed `json:"speed"`
 }
 
-// series names the program and the set of names of some rows.
+// series names the set of names of some rows, and match.target_fpir if it is not the shipped one.
 type series struct {
-	Names   string `json:"names"`
-	Release bool   `json:"release,omitempty"`
+	Names  string  `json:"names"`
+	Target float64 `json:"target_fpir,omitempty"`
+	// Release is always false.
+	Release bool `json:"release,omitempty"`
 }
 
 func (s series) String() string {
-	if s.Release {
-		return s.Names + ", earlier release"
+	if s.Target > 0 {
+		return fmt.Sprintf("%s, target %g", s.Names, s.Target)
 	}
 	return s.Names
 }
@@ -33,17 +35,42 @@ func (s series) String() string {
 type Row struct {
 	series
 	Entries int `json:"entries"`
-	// Innocent travellers whose outcome was not "none". Those with a photo share StrangerFaces faces.
+	// Innocent travellers who were asked something, and who were referred in the end. Those with a photo from the
+	// start share StrangerFaces faces.
+	Asked             Count `json:"asked"`
 	Innocent          Count `json:"innocent"`
 	InnocentWithPhoto Count `json:"innocent_with_photo"`
 	StrangerFaces     int   `json:"stranger_faces"`
-	// Listed persons who were referred with their own papers and no photo, by what their entry has.
-	FullDate Count `json:"full_date"`
-	Year     Count `json:"year"`
-	NoBirth  Count `json:"no_birth"`
+	// Listed persons who came with their own papers and were referred in the end, by what their entry has besides the
+	// name. Those of NoBirth have nothing else, or a passport that half of them have renewed.
+	FullDate  Count `json:"full_date"`
+	Year      Count `json:"year"`
+	ByPhoto   Count `json:"by_photo"`
+	ByParents Count `json:"by_parents"`
+	NoBirth   Count `json:"no_birth"`
 	// Listed persons who were referred with a photo on both sides, by whose papers they showed.
 	Photo       Count `json:"photo"`
 	FalsePapers Count `json:"false_papers"`
+	// Flagged are the indistinct entries. Of the persons of the others, PassedUnflagged got "none" at once with a new
+	// passport in the listed name. Hidden were referred by that passport, and not with their face and parents too.
+	Flagged         Count `json:"flagged"`
+	PassedUnflagged Count `json:"passed_unflagged"`
+	Hidden          Count `json:"hidden"`
+}
+
+// countFor gives the count of the listed persons whose entries are of the same kind.
+func (r *Row) countFor(p listedPerson) *Count {
+	switch {
+	case p.listedBirth.Day != 0:
+		return &r.FullDate
+	case p.listedBirth.Year != 0:
+		return &r.Year
+	case p.byPhoto:
+		return &r.ByPhoto
+	case p.hasParents:
+		return &r.ByParents
+	}
+	return &r.NoBirth
 }
 
 // Count is a number of travellers among a total.
@@ -76,15 +103,18 @@ func (r *Report) persons(count int) int { return count / max(1, r.Splits) }
 
 // Goals judges each bound by the worst row that it holds for.
 func (r *Report) Goals() []benchmarks.Goal {
-	usual := func(row Row) bool { return row.Names != namesConcentrated }
-	concentrated := func(row Row) bool { return !usual(row) }
-	short := func(row Row) bool { return usual(row) && row.Entries <= 2000 }
-	long := func(row Row) bool { return usual(row) && row.Entries > 2000 }
-	innocent := func(row Row) (Count, int) { return row.Innocent, row.Innocent.Of }
+	usual := func(row Row) bool {
+		return row.Entries == usualSize && row.Target == 0 && (row.Names == namesOfficials || row.Names == namesUnfitted)
+	}
+	minority := func(row Row) bool { return row.Names == namesMinority }
+	all := func(Row) bool { return true }
+	each := func(pick func(Row) Count) func(Row) (Count, int) {
+		return func(row Row) (Count, int) { return pick(row), pick(row).Of }
+	}
+	innocent := each(func(row Row) Count { return row.Innocent })
 	withPhoto := func(row Row) (Count, int) { return row.InnocentWithPhoto, r.persons(row.StrangerFaces) }
-	fullDate := func(row Row) (Count, int) { return row.FullDate, row.FullDate.Of }
-	year := func(row Row) (Count, int) { return row.Year, row.Year.Of }
-	photo := func(row Row) (Count, int) { return row.Photo, r.persons(row.Photo.Of) }
+	byPhoto := func(row Row) (Count, int) { return row.ByPhoto, r.persons(row.ByPhoto.Of) }
+	dated := each(func(row Row) Count { return Count{row.FullDate.N + row.Year.N, row.FullDate.Of + row.Year.Of} })
 	atMost := func(what string, want float64) benchmarks.Goal {
 		return benchmarks.Goal{What: what, Want: want, AtMost: true, Unit: benchmarks.Share}
 	}
@@ -92,29 +122,30 @@ func (r *Report) Goals() []benchmarks.Goal {
 		return benchmarks.Goal{What: what, Want: want, Unit: benchmarks.Share}
 	}
 	slower := func(what string, now, release float64) benchmarks.Goal {
-		return benchmarks.Goal{What: "time of a search by papers over the earlier release, " + what, Want: 1.5, AtMost: true}.Judge(now / release)
+		return benchmarks.Goal{What: "time of a search by papers over the earlier release, " + what, Want: 1.2, AtMost: true}.Judge(now / release)
 	}
 	return []benchmarks.Goal{
-		r.judge(atMost("innocents alerted on, by papers", 0.012), usual, innocent),
-		r.judge(atMost("innocents alerted on, with a photo too", 0.012), usual, withPhoto),
-		r.judge(atMost("innocents alerted on, concentrated names, by papers", 0.02), concentrated, innocent),
-		r.judge(atMost("innocents alerted on, concentrated names, with a photo too", 0.02), concentrated, withPhoto),
-		r.judge(atLeast("found, entry with a full date, up to 2,000 entries", 0.98), short, fullDate),
-		r.judge(atLeast("found, entry with a full date, 20,000 entries", 0.95), long, fullDate),
-		r.judge(atLeast("found, entry with a year, up to 2,000 entries", 0.90), short, year),
-		r.judge(atLeast("found, entry with a year, 20,000 entries", 0.90), long, year),
-		r.judge(atLeast("found, photo on both sides", 0.96), usual, photo),
-		r.judgeFalsePapers(atMost("under false papers, points fewer found than by the earlier release", 0.04)),
+		r.judge(atMost("innocents asked", 0.10), usual, each(func(row Row) Count { return row.Asked })),
+		r.judge(atMost("innocents referred, by papers", 0.012), usual, innocent),
+		r.judge(atMost("innocents referred, with a photo too", 0.012), usual, withPhoto),
+		r.judge(atLeast("found, entry with a full date", 0.98), usual, each(func(row Row) Count { return row.FullDate })),
+		r.judge(atLeast("found, entry with a year", 0.95), usual, each(func(row Row) Count { return row.Year })),
+		r.judge(atLeast("found, entry with a name and a photo", 0.90), usual, byPhoto),
+		r.judge(atLeast("found, entry with a name and parents", 0.90), usual, each(func(row Row) Count { return row.ByParents })),
+		r.judge(atMost("passed unasked with exact papers, entry not flagged", 0), all, each(func(row Row) Count { return row.PassedUnflagged })),
+		r.judge(atMost("hidden by their own face and parents", 0), all, each(func(row Row) Count { return row.Hidden })),
+		r.judge(atMost("a minority's innocents referred", 0.03), minority, innocent),
+		r.judge(atLeast("found, a minority's dated entries", 0.97), minority, dated),
 		slower("p50", r.Speed.Now.P50, r.Speed.Release.P50),
 		slower("p99", r.Speed.Now.P99, r.Speed.Release.P99),
 	}
 }
 
-// judge fills a goal with the worst of this program's rows that keep accepts.
+// judge fills a goal with the worst of the rows that keep accepts.
 func (r *Report) judge(g benchmarks.Goal, keep func(Row) bool, pick func(Row) (Count, int)) benchmarks.Goal {
 	for _, row := range r.Rows {
 		count, trials := pick(row)
-		if row.Release || !keep(row) || g.Value != nil && (count.rate() > *g.Value) != g.AtMost {
+		if !keep(row) || g.Value != nil && (count.rate() > *g.Value) != g.AtMost {
 			continue
 		}
 		g = g.Judge(count.rate())
@@ -123,41 +154,37 @@ func (r *Report) judge(g benchmarks.Goal, keep func(Row) bool, pick func(Row) (C
 	return g
 }
 
-// judgeFalsePapers fills a goal with the largest loss against the earlier release on the same list.
-func (r *Report) judgeFalsePapers(g benchmarks.Goal) benchmarks.Goal {
-	for _, before := range r.Rows {
-		for _, now := range r.Rows {
-			if !before.Release || now.Release || now.Names != before.Names || now.Entries != before.Entries {
-				continue
-			}
-			if loss := before.FalsePapers.rate() - now.FalsePapers.rate(); g.Value == nil || loss > *g.Value {
-				g = g.Judge(loss)
-				g.Rests = fmt.Sprintf("%d against %d of %d; %d entries", now.FalsePapers.N, before.FalsePapers.N, now.FalsePapers.Of, now.Entries)
-			}
+// tables gives the counts of all rows.
+func (r *Report) tables() string {
+	var b strings.Builder
+	table := func(headings []string, cells func(Row) []string) {
+		fmt.Fprintf(&b, "\n| names | entries | %s |\n|%s\n", strings.Join(headings, " | "), strings.Repeat("---|", 2+len(headings)))
+		for _, row := range r.Rows {
+			fmt.Fprintf(&b, "| %s | %d | %s |\n", row.series, row.Entries, strings.Join(cells(row), " | "))
 		}
 	}
-	return g
+	each := func(c Count) string { return c.cell(c.Of) }
+	byFace := func(c Count) string { return c.cell(r.persons(c.Of)) }
+	plain := func(c Count) string { return fmt.Sprintf("%d/%d", c.N, c.Of) }
+	b.WriteString("Per cent, the 95 % interval, and the counts.\n")
+	table([]string{"innocents asked", "referred in the end", "referred, with a photo from the start"}, func(row Row) []string {
+		return []string{each(row.Asked), each(row.Innocent), row.InnocentWithPhoto.cell(r.persons(row.StrangerFaces))}
+	})
+	table([]string{"found: entry has a name and a full date", "a year", "a photo", "parents", "at most a passport"}, func(row Row) []string {
+		return []string{each(row.FullDate), each(row.Year), byFace(row.ByPhoto), each(row.ByParents), each(row.NoBirth)}
+	})
+	table([]string{"found with a photo from the start", "under false papers", "entries flagged, %", "passed unflagged", "hidden"},
+		func(row Row) []string {
+			flagged := fmt.Sprintf("%.1f", 100*row.Flagged.rate())
+			return []string{byFace(row.Photo), byFace(row.FalsePapers), flagged, plain(row.PassedUnflagged), plain(row.Hidden)}
+		})
+	return b.String()
 }
 
-// Markdown gives the tables with their method.
+// Markdown gives the tables and the time of a search.
 func (r *Report) Markdown() string {
 	var b strings.Builder
-	b.WriteString("Per cent, the 95 % interval, and the counts.\n\n")
-	b.WriteString("| names | entries | innocents alerted on, by papers | with a photo too |\n|---|---|---|---|\n")
-	for _, row := range r.Rows {
-		fmt.Fprintf(&b, "| %s | %d | %s | %s |\n", row.series, row.Entries,
-			row.Innocent.cell(row.Innocent.Of), row.InnocentWithPhoto.cell(r.persons(row.StrangerFaces)))
-	}
-	b.WriteString("\n| names | entries | found: entry has a full date | a year | no date | photo on both sides | under false papers |\n")
-	b.WriteString("|---|---|---|---|---|---|---|\n")
-	for _, row := range r.Rows {
-		fmt.Fprintf(&b, "| %s | %d |", row.series, row.Entries)
-		for _, c := range []Count{row.FullDate, row.Year, row.NoBirth} {
-			fmt.Fprintf(&b, " %s |", c.cell(c.Of))
-		}
-		mated := r.persons(row.Photo.Of)
-		fmt.Fprintf(&b, " %s | %s |\n", row.Photo.cell(mated), row.FalsePapers.cell(mated))
-	}
+	b.WriteString(r.tables())
 	s := r.Speed
 	fmt.Fprintf(&b, "\nA search by papers among %d entries takes %.1f ms (p50) and %.1f ms (p99); ", s.Entries, s.Now.P50, s.Now.P99)
 	fmt.Fprintf(&b, "the earlier release takes %.1f and %.1f ms. ", s.Release.P50, s.Release.P99)

@@ -7,28 +7,27 @@ import (
 	"vigie/benchmarks"
 )
 
-// TestGoalsGoByTheWorstRow: a goal is judged by the worst list that it holds for, and never by the
-// earlier release's rows.
+// TestGoalsGoByTheWorstRow: a goal is judged by the worst list that it holds for.
 func TestGoalsGoByTheWorstRow(t *testing.T) {
 	r := Report{
 		Rows: []Row{
-			{series: series{Names: namesOfficials}, Entries: 200, Innocent: Count{5, 1000}, Year: Count{97, 100}, FalsePapers: Count{60, 100}},
-			{series: series{Names: namesUnfitted}, Entries: 2000, Innocent: Count{13, 1000}, Year: Count{91, 100}},
-			{series: series{Names: namesConcentrated}, Entries: 2000, Innocent: Count{19, 1000}, Year: Count{10, 100}},
-			{series: series{Names: namesOfficials, Release: true}, Entries: 200, Innocent: Count{590, 1000}, FalsePapers: Count{70, 100}},
+			{series: series{Names: namesOfficials}, Entries: 2000, Innocent: Count{5, 1000}, Year: Count{97, 100}},
+			{series: series{Names: namesUnfitted}, Entries: 2000, Innocent: Count{13, 1000}, Year: Count{96, 100}},
+			{series: series{Names: namesOfficials, Target: strictTarget}, Entries: 2000, Year: Count{50, 100}, Hidden: Count{1, 100}},
+			{series: series{Names: namesMinority}, Entries: 2000, Innocent: Count{19, 1000}, Year: Count{10, 100}},
 		},
-		Speed: Speed{Now: benchmarks.Latency{P50: 3, P99: 20}, Release: benchmarks.Latency{P50: 2.5, P99: 10}},
+		Speed: Speed{Now: benchmarks.Latency{P50: 2.75, P99: 20}, Release: benchmarks.Latency{P50: 2.5, P99: 10}},
 	}
 	for what, want := range map[string]struct {
 		value   float64
 		reached bool
 	}{
-		"alerted on, by papers":         {0.013, false},
-		"concentrated names, by papers": {0.019, true},
-		"with a year, up to 2,000":      {0.91, true},
-		"under false papers":            {0.1, false},
-		"p50":                           {1.2, true},
-		"p99":                           {2, false},
+		"referred, by papers":  {0.013, false},
+		"minority's innocents": {0.019, true},
+		"with a year":          {0.96, true},
+		"hidden":               {0.01, false},
+		"p50":                  {1.1, true},
+		"p99":                  {2, false},
 	} {
 		found := 0
 		for _, g := range r.Goals() {

@@ -15,6 +15,9 @@ type Speed struct {
 	Release benchmarks.Latency `json:"release"`
 }
 
+// searchesPerKey is the number of searches that a key makes. A node locks a key out that is shown too many entries.
+const searchesPerKey = 150
+
 // measureSpeed gives both programs the same list and sends each traveller to one and then the
 // other. The key is a supervisor's, since an officer's answers are padded to steps of 25 ms.
 func measureSpeed(ctx context.Context, o Options, s *stream) (speed Speed, err error) {
@@ -24,7 +27,7 @@ func measureSpeed(ctx context.Context, o Options, s *stream) (speed Speed, err e
 	}
 	var nodes [2]*node
 	for i, binary := range []string{o.Binary, o.Release} {
-		if nodes[i], err = startNode(ctx, binary, dlibAlone()); err != nil {
+		if nodes[i], err = startNode(ctx, binary, dlibAlone(), nil); err != nil {
 			return speed, err
 		}
 		defer func() { err = errors.Join(err, nodes[i].close()) }()
@@ -38,7 +41,7 @@ func measureSpeed(ctx context.Context, o Options, s *stream) (speed Speed, err e
 		traveller := s.strangerPapers()
 		for turn := range nodes {
 			i := (search + turn) % len(nodes)
-			if search%releaseSearches == 0 {
+			if search%searchesPerKey == 0 {
 				if keys[i], err = nodes[i].makeKey(ctx, "supervisor"); err != nil {
 					return speed, err
 				}

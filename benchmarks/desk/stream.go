@@ -3,6 +3,7 @@ package desk
 import (
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"time"
 
 	"vigie/benchmarks/fitnames"
@@ -14,6 +15,14 @@ const (
 	entryFullBirth = 0.50
 	entryYear      = 0.35 // the rest have no date of birth
 	entryDocument  = 0.40
+	// entryPhoto and entryParents are undated entries with a name and only that.
+	entryPhoto   = 0.05
+	entryParents = 0.05
+	// datedWithParents and datedWithPlace are the shares of the dated entries that name the parents and the place of birth.
+	datedWithParents = 0.20
+	datedWithPlace   = 0.20
+	// minorityShare is the share of the entries that are a minority's, where there is one.
+	minorityShare = 0.10
 	// renewed is the share of listed persons whose passport is not the one that the list may have.
 	renewed = 0.50
 	// registerDefault is the share of people whose papers give 1 January for an unknown day.
@@ -25,21 +34,41 @@ var countries = []struct {
 	share float64
 }{{"SEN", 0.40}, {"GMB", 0.12}, {"MLI", 0.14}, {"GIN", 0.14}, {"MRT", 0.10}, {"GNB", 0.10}}
 
+// places are where people are born; the capital stands several times.
+var places = strings.Fields(`Dakar Dakar Dakar Dakar Pikine Pikine Touba Thiès Kaolack Mbour Ziguinchor Kolda Louga Matam Tambacounda Podor`)
+
+// minorityCountry is the nationality of the minority, whose people share twenty given names and twenty surnames that
+// Vigie's tables mostly lack.
+const minorityCountry watchlist.Country = "ETH"
+
+var minorityNames = fitnames.NewRegion(
+	strings.Fields(`Abebe Tesfaye Girma Mulugeta Berhanu Getachew Yohannes Tadesse Dawit Fikru
+		Hailu Kassahun Mesfin Negash Tilahun Wondimu Zerihun Endale Sisay Biruk`),
+	strings.Fields(`Bekele Kebede Alemayehu Gebremariam Woldemichael Desta Assefa Mengistu Tsegaye Worku
+		Shiferaw Demissie Ayele Teshome Legesse Mekonnen Yilma Tefera Abera Gizaw`),
+)
+
 // person is what is true of a made-up person.
 type person struct {
 	name        fitnames.Written
 	birth       watchlist.PartialDate
 	nationality watchlist.Country
 	passport    string
+	// father has the child's surname.
+	father string
+	mother fitnames.Written
+	place  string
 }
 
 // listedPerson is a person with what the list knows.
 type listedPerson struct {
 	person
 	// listedBirth is the full date, the year, or zero.
-	listedBirth watchlist.PartialDate
-	hasDocument bool
-	face        *subject // nil without a photo
+	listedBirth                       watchlist.PartialDate
+	hasDocument, hasParents, hasPlace bool
+	// byPhoto tells that the person is listed by name and photo alone.
+	byPhoto bool
+	face    *subject // nil without a photo
 	// id is the entry's id on the node that is being measured.
 	id string
 }
@@ -50,20 +79,46 @@ type papers struct {
 	written string
 	// face is the template of the traveller's photo, nil without one.
 	face []float32
+	// mothersName is how the traveller gives it when asked; tellsParents and tellsPlace say what the probe holds.
+	mothersName              string
+	tellsParents, tellsPlace bool
 }
 
 // stream draws lists and travellers.
 type stream struct {
 	r     *rand.Rand
 	names *fitnames.Region
+	// minority makes the list Senegalese but for minorityShare, and all strangers the minority's.
+	minority bool
 }
 
-func (s *stream) drawPerson() person {
+// drawName draws a name of the region, or a given name and a surname of the minority.
+func (s *stream) drawName(minority bool) fitnames.Written {
+	if !minority {
+		return s.names.Person(s.r)
+	}
+	for {
+		if name := minorityNames.Person(s.r); strings.Count(name.Recorded(), " ") == 1 {
+			return name
+		}
+	}
+}
+
+func (s *stream) drawPerson(minority bool) person {
 	day := time.Date(1960+s.r.IntN(25)+s.r.IntN(22), time.January, 1+s.r.IntN(365), 0, 0, 0, 0, time.UTC)
-	p := person{name: s.names.Person(s.r), passport: s.drawPassport(), nationality: countries[0].code}
+	p := person{name: s.drawName(minority), mother: s.drawName(minority), passport: s.drawPassport(), nationality: countries[0].code}
+	own := strings.Fields(p.name.Recorded())
+	p.father = strings.Fields(s.drawName(minority).Recorded())[0] + " " + own[len(own)-1]
+	p.place = places[s.r.IntN(len(places))]
 	p.birth = watchlist.PartialDate{Year: day.Year(), Month: int(day.Month()), Day: day.Day()}
 	if s.r.Float64() < registerDefault {
 		p.birth.Month, p.birth.Day = 1, 1
+	}
+	if minority {
+		p.nationality = minorityCountry
+	}
+	if s.minority {
+		return p
 	}
 	x := s.r.Float64()
 	for _, c := range countries {
@@ -78,20 +133,27 @@ func (s *stream) drawPerson() person {
 func (s *stream) drawPassport() string { return fmt.Sprintf("A%08d", s.r.IntN(100_000_000)) }
 
 func (s *stream) drawListed() listedPerson {
-	p := listedPerson{person: s.drawPerson(), hasDocument: s.r.Float64() < entryDocument}
+	p := listedPerson{person: s.drawPerson(s.minority && s.r.Float64() < minorityShare), hasDocument: s.r.Float64() < entryDocument}
 	switch x := s.r.Float64(); {
 	case x < entryFullBirth:
 		p.listedBirth = p.birth
 	case x < entryFullBirth+entryYear:
 		p.listedBirth.Year = p.birth.Year
+	case x < entryFullBirth+entryYear+entryPhoto:
+		p.byPhoto, p.hasDocument = true, false
+	case x < entryFullBirth+entryYear+entryPhoto+entryParents:
+		p.hasParents, p.hasDocument = true, false
+	}
+	if !p.listedBirth.IsZero() {
+		p.hasParents, p.hasPlace = s.r.Float64() < datedWithParents, s.r.Float64() < datedWithPlace
 	}
 	return p
 }
 
 // strangerPapers are the papers of somebody who is not on the list.
 func (s *stream) strangerPapers() papers {
-	p := s.drawPerson()
-	return papers{person: p, written: p.name.Recorded()}
+	p := s.drawPerson(s.minority)
+	return papers{person: p, written: p.name.Recorded(), mothersName: p.mother.Recorded()}
 }
 
 // ownPapers are a listed person's own papers: respelt, and perhaps renewed.
@@ -99,5 +161,11 @@ func (s *stream) ownPapers(p person) papers {
 	if s.r.Float64() < renewed {
 		p.passport = s.drawPassport()
 	}
-	return papers{person: p, written: s.names.Respell(s.r, p.name)}
+	return papers{person: p, written: s.names.Respell(s.r, p.name), mothersName: s.names.Respell(s.r, p.mother)}
+}
+
+// exactPapers are a listed person's new passport, with the name as it is listed.
+func (s *stream) exactPapers(p person) papers {
+	p.passport = s.drawPassport()
+	return papers{person: p, written: p.name.Recorded(), mothersName: p.mother.Recorded()}
 }

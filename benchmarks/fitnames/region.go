@@ -57,6 +57,17 @@ func (r *reader) region() (*Region, error) {
 	return &Region{given: families(counts, variants, "given"), surnames: families(counts, variants, "surname")}, nil
 }
 
+// NewRegion makes a region whose people bear each of some given names and surnames equally often, in one spelling.
+func NewRegion(given, surnames []string) *Region {
+	equal := func(words []string) (out []family) {
+		for _, w := range words {
+			out = append(out, family{canonical: w, count: 1})
+		}
+		return out
+	}
+	return &Region{given: equal(given), surnames: equal(surnames)}
+}
+
 // Person draws a name by the counts.
 func (g *Region) Person(r *rand.Rand) Written {
 	s := draw(r, g.surnames)

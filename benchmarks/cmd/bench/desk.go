@@ -43,7 +43,7 @@ func measureDesk(ctx context.Context, f deskFlags) error {
 	if f.quick {
 		o.Sizes, o.Splits, o.Strangers, o.Listed, o.SpeedEntries, o.SpeedSearches = []int{200, 2000}, 1, 250, 100, 2000, 100
 	}
-	if set.Model != models.DlibModel {
+	if set.Model != models.DlibModel && f.only != "dlib" {
 		if err := measureDeskPair(ctx, f, o, machine); err != nil {
 			return err
 		}
@@ -55,8 +55,8 @@ func measureDesk(ctx context.Context, f deskFlags) error {
 	if err != nil {
 		return err
 	}
-	text := machine.Heading("dlib alone", "make bench-desk") + benchmarks.GoalTable(report.Goals()) + "\n" + report.Markdown()
-	fmt.Println(text)
+	text := machine.Heading("dlib alone", "make bench-desk") + report.Markdown()
+	fmt.Println(text + "\n" + benchmarks.GoalTable(report.Goals()))
 	if f.quick {
 		return nil
 	}
@@ -70,8 +70,8 @@ func measureDeskPair(ctx context.Context, f deskFlags, o desk.Options, machine b
 		return err
 	}
 	heading := machine.Heading("dlib and "+models.RecommendedRecipe+", as recommended", "make bench-desk")
-	text := heading + benchmarks.GoalTable(report.Goals()) + "\n" + report.Markdown()
-	fmt.Println(text)
+	text := heading + report.Markdown()
+	fmt.Println(text + "\n" + benchmarks.GoalTable(report.Goals()))
 	if f.quick {
 		return nil
 	}
