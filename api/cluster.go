@@ -28,6 +28,14 @@ func (s *service) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 	if err != nil {
 		return nil, err
 	}
+	var alerts gen.AlertCounts
+	if c := callOf(ctx); s.deps.AlertCounts != nil && auth.Allowed(c.who.Principal, auth.EntriesRead) {
+		v, err := s.sight(c)
+		if err != nil {
+			return nil, err
+		}
+		alerts = s.deps.AlertCounts.Latest().sum(origin.Country, v)
+	}
 	stamp := s.deps.Consistency.Stamp()
 	callOf(ctx).stamp(stamp)
 	st := s.deps.Cluster.Status()
@@ -46,7 +54,7 @@ func (s *service) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		SecondEncoder: secondOut(st.Second, s.deps.StoredPhotos.Reencoding()),
 		Text:          textOut(st.Text), Divergence: st.Divergence, Clock: st.Clock, Disk: diskOut(st.Disk),
 		Replication: replicationOut(&st.Replication),
-		Partners:    optional(st.Partners, partnerListOut), Incidents: running, Exports: exports,
+		Partners:    optional(st.Partners, partnerListOut), Incidents: running, Exports: exports, Alerts: alerts,
 		Settings: gen.Settings{
 			TargetFpir: st.Settings.TargetFPIR, EndedS: int64(st.Settings.Ended.Seconds()), TracesS: int64(st.Settings.Traces.Seconds()), SessionS: int64(s.opt.SessionLife.Seconds()),
 			AuditS: int64(st.Settings.Audit.Seconds()), Unrecorded: st.Settings.Unrecorded,

@@ -51,8 +51,12 @@ type Deps struct {
 
 	// Holders may be nil; then a dry run of an import does not find duplicate documents.
 	Holders DocumentHolders
-	// Distinctness may be nil; then no entry is flagged as singling nobody out.
+	// Distinctness may be nil; then no write warns of an indistinct entry.
 	Distinctness Distinctness
+	// Forecasts may be nil; then no entry says when it alerts.
+	Forecasts AlertForecaster
+	// AlertCounts may be nil; then the status has no counts, and a request for them counts no entry.
+	AlertCounts AlertCounter
 	// Listing may be nil; then a filtered list reads every entry.
 	Listing EntryFinder
 	// Pages may be nil; then pictures of documents are refused as on a node without a face engine.

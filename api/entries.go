@@ -59,6 +59,9 @@ func (s *service) ListEntries(ctx context.Context, req gen.ListEntriesRequestObj
 	if p.Indistinct {
 		filters = append(filters, codeIndistinct)
 	}
+	if p.Displaced {
+		filters = append(filters, "displaced")
+	}
 	if p.Source != "" {
 		filters = append(filters, string(p.Source))
 	}
@@ -83,9 +86,8 @@ func (s *service) ListEntries(ctx context.Context, req gen.ListEntriesRequestObj
 		return nil, err
 	}
 	filter := listFilter{p.Status, p.Category, p.EndingWithin, p.ReviewWithin}
-	found, next, err := s.readPage(watchlist.EntryID(cur.After), limit, filter, func(e *watchlist.Entry) bool {
-		return keep(e) && (!p.Indistinct || s.isIndistinct(v, e))
-	})
+	keep = newForecasts(s.Server, v).narrow(keep, p.Indistinct, p.Displaced)
+	found, next, err := s.readPage(watchlist.EntryID(cur.After), limit, filter, keep)
 	if err != nil {
 		return nil, err
 	}
@@ -124,12 +126,14 @@ func (s *service) keepsDue(c *call, keep func(*watchlist.Entry) bool, ending, re
 
 // listed words entries for a list and names them in the audit event.
 func (s *service) listed(ctx context.Context, v sight, found []*watchlist.Entry) []gen.EntrySummary {
-	c, now := callOf(ctx), s.opt.Now()
+	c, now, forecasts := callOf(ctx), s.opt.Now(), newForecasts(s.Server, v)
 	out := make([]gen.EntrySummary, len(found))
 	for i, e := range found {
 		part, limited := v.part(c, e)
 		out[i] = summaryOut(part, now)
-		out[i].Limited, out[i].Indistinct, out[i].Source = limited, s.isIndistinct(v, e), sourceOut(part.Source)
+		out[i].Limited, out[i].Source = limited, sourceOut(part.Source)
+		f := forecasts.of(e)
+		out[i].Alerts, out[i].Indistinct, out[i].Displaced = gen.AlertCondition(f.When), len(f.ToAdd) > 0, f.Displaced
 		c.event.Entries = append(c.event.Entries, e.ID)
 	}
 	return out
@@ -225,7 +229,8 @@ func (s *service) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (
 	part, limited := v.part(c, e)
 	c.headers["ETag"] = etag(e.Revision)
 	out := entryOut(part, s.opt.Now())
-	out.Limited = limited
+	f := newForecasts(s.Server, v).of(e)
+	out.Limited, out.Alerts, out.Displaced, out.ToAdd = limited, gen.AlertCondition(f.When), f.Displaced, optional(f.ToAdd, settleOut)
 	if out.Disclosed, err = s.disclosed(e, v.of(e)); err != nil {
 		return nil, err
 	}

@@ -77,6 +77,7 @@ func describeExport(in *gen.ListExport) []string {
 	asked := []string{
 		"format=" + string(in.Format), "photos=" + strconv.FormatBool(in.Photos), "status=" + string(in.Status),
 		"category=" + string(in.Category), "source=" + string(in.Source), "indistinct=" + strconv.FormatBool(in.Indistinct),
+		"displaced=" + strconv.FormatBool(in.Displaced),
 		"ending_within=" + strconv.Itoa(in.EndingWithin), "review_within=" + strconv.Itoa(in.ReviewWithin),
 	}
 	return slices.DeleteFunc(asked, func(pair string) bool {
@@ -108,9 +109,9 @@ func (s *service) keepExported(c *call, in *gen.ListExport) (func(*watchlist.Ent
 		keep, err = s.keepImported(c, keep, string(in.Source))
 	}
 	now := s.opt.Now().UnixMilli()
-	return func(e *watchlist.Entry) bool {
-		return e.Origin == origin && (in.Status != "" || !e.Ended(now)) && keep(e) && (!in.Indistinct || s.isIndistinct(sight{}, e))
-	}, err
+	return newForecasts(s.Server, sight{}).narrow(func(e *watchlist.Entry) bool {
+		return e.Origin == origin && (in.Status != "" || !e.Ended(now)) && keep(e)
+	}, in.Indistinct, in.Displaced), err
 }
 
 // walkEntries yields the entries that keep accepts. It reads them page by page, so a slow reader holds no transaction open.

@@ -22,10 +22,12 @@ func (s *service) EntryImpact(ctx context.Context, req gen.EntryImpactRequestObj
 	if err != nil {
 		return nil, err
 	}
+	var forecast watchlist.AlertForecast
 	if e, err := s.deps.Entries.Entry(watchlist.EntryID(req.Entry)); err == nil {
 		if err := v.demand(c, e, sharing.All); err != nil {
 			return nil, err
 		}
+		forecast = newForecasts(s.Server, v).of(e)
 	}
 	q := watchlist.ImpactQuery{
 		Entry: watchlist.EntryID(req.Entry), Travellers: in.TravellersPerDay,
@@ -43,6 +45,10 @@ func (s *service) EntryImpact(ctx context.Context, req gen.EntryImpactRequestObj
 	}
 	limited := v.narrow(c, out.Alike)
 	answer := s.impactOut(out)
+	if forecast.When != "" { // The matcher's ToAdd may rest on a slightly older list, and must not contradict the condition.
+		answer.Alerts, answer.Displaced = gen.AlertCondition(forecast.When), forecast.Displaced
+		answer.Indistinct, answer.ToAdd = len(forecast.ToAdd) > 0, optional(forecast.ToAdd, settleOut)
+	}
 	putLimits(answer.Alike, limited)
 	return gen.EntryImpact200JSONResponse(answer), nil
 }

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"slices"
 	"strings"
 
 	"vigie/api/gen"
@@ -8,47 +9,82 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// codeIndistinct is the warning that an entry singles nobody out.
+// codeIndistinct is the warning that an entry's person could pass with a new passport and no question.
 const codeIndistinct = "indistinct"
 
-// Distinctness judges whether an entry says enough to raise a lead at a border check.
+// Distinctness judges whether an entry says enough to raise a lead at a border check. It is cheap enough for every write.
 type Distinctness interface {
-	// ToAdd names what an entry lacks when it singles nobody out, and returns nil for any other entry.
+	// ToAdd names what would make an indistinct entry alert, and returns nil for any other entry.
 	ToAdd(e *watchlist.Entry) []watchlist.Settle
+}
+
+// AlertForecaster says when entries alert.
+type AlertForecaster interface {
+	// ForecastAlerts returns a function for one goroutine that judges whole entries on the present list.
+	ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForecast
+}
+
+// forecasts tells one reader when entries alert. It serves one request.
+type forecasts struct {
+	forecast func(*watchlist.Entry) watchlist.AlertForecast
+	reader   sight
+	now      int64
+}
+
+func newForecasts(s *Server, reader sight) forecasts {
+	f := forecasts{reader: reader, now: s.opt.Now().UnixMilli()}
+	if s.deps.Forecasts != nil {
+		f.forecast = s.deps.Forecasts.ForecastAlerts()
+	}
+	return f
+}
+
+// of returns the zero value for an entry that has ended, and for one that the reader sees in part: the condition would tell
+// whether the entry has a date of birth, a photo or a document.
+func (f forecasts) of(e *watchlist.Entry) watchlist.AlertForecast {
+	if f.forecast == nil || e.Ended(f.now) || !f.reader.of(e).Has(sharing.All) {
+		return watchlist.AlertForecast{}
+	}
+	return f.forecast(e)
+}
+
+// narrow limits a filter to the entries that are indistinct, displaced or both, as far as each is asked for.
+func (f forecasts) narrow(keep func(*watchlist.Entry) bool, indistinct, displaced bool) func(*watchlist.Entry) bool {
+	if !indistinct && !displaced {
+		return keep
+	}
+	return func(e *watchlist.Entry) bool {
+		if !keep(e) {
+			return false
+		}
+		forecast := f.of(e)
+		return (!indistinct || len(forecast.ToAdd) > 0) && (!displaced || forecast.Displaced)
+	}
 }
 
 // additions words the codes of ToAdd for a warning. It is only read.
 var additions = map[string]string{
-	watchlist.SettleBirthOfListed:    "the full date of birth",
-	watchlist.SettlePhotoOfListed:    "a photo",
-	watchlist.SettleDocumentOfListed: "a document number",
+	watchlist.SettleBirthOfListed:   "the full date of birth",
+	watchlist.SettlePhotoOfListed:   "a photo",
+	watchlist.SettleParentsOfListed: "the parents' names",
 }
 
-// toAdd is Distinctness.ToAdd for an entry that has not ended.
-func (s *service) toAdd(e *watchlist.Entry) []watchlist.Settle {
-	if s.deps.Distinctness == nil || e.Ended(s.opt.Now().UnixMilli()) {
-		return nil
-	}
-	return s.deps.Distinctness.ToAdd(e)
-}
-
-// isIndistinct flags an entry in a list. The flag would tell a reader who sees a part of the entry
-// that it has no photo and no document, so it is for readers who see all of it.
-func (s *service) isIndistinct(v sight, e *watchlist.Entry) bool {
-	return v.of(e).Has(sharing.All) && len(s.toAdd(e)) > 0
-}
-
-// warnOfIndistinct warns of an entry that will raise no lead, and says what to add.
+// warnOfIndistinct warns of an entry whose person could pass with a new passport, and says what to add.
 func (s *service) warnOfIndistinct(e *watchlist.Entry) []gen.Warning {
-	missing := s.toAdd(e)
-	if len(missing) == 0 || e.AlertsAnyway() {
+	if s.deps.Distinctness == nil || e.Ended(s.opt.Now().UnixMilli()) || e.AlertsAnyway() {
 		return nil
 	}
-	words := list(missing, func(m watchlist.Settle) string { return additions[m.Code] })
+	words := list(s.deps.Distinctness.ToAdd(e), func(m watchlist.Settle) string { return additions[m.Code] })
+	if words = slices.DeleteFunc(words, func(w string) bool { return w == "" }); len(words) == 0 {
+		return nil
+	}
 	last := len(words) - 1
+	add := words[last]
+	if last > 0 {
+		add = strings.Join(words[:last], ", ") + " or " + add
+	}
 	return []gen.Warning{{
 		Pointer: "/names", Code: codeIndistinct,
-		Detail: "too many travellers fit this entry, so it raises no lead at a border check: add " +
-			strings.Join(words[:last], ", ") + " or " + words[last],
+		Detail: "too many travellers fit this entry, so it raises no lead for a person with a new passport: add " + add,
 	}}
 }

@@ -41,6 +41,7 @@ var matrix = map[string][]watchlist.Role{
 	"readList":   {admin}, "changeEntries": {admin}, "readValues": everyone,
 	"listReports": {watchlist.RoleSupervisor, admin}, "getReport": {watchlist.RoleSupervisor, admin},
 	"createReport": {admin}, "replaceReport": {admin}, "withdrawReport": {admin}, "importReports": {admin}, "undoReports": {admin},
+	"countAlerts":       {watchlist.RoleSupervisor, admin},
 	"getCluster":        {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor, watchlist.RoleNode},
 	"importPartnerFile": {admin},
 	"createJoinToken":   {admin}, "removeMember": {admin}, "promoteMember": {admin}, "transferLeadership": {admin}, "switchFaceSearch": {admin},

@@ -1290,7 +1290,13 @@ paths:
           schema: {type: string, enum: [un, ftm, nist]}
         - name: indistinct
           in: query
-          description: 'Only entries whose person could pass with a new passport and no question: `alerts` is `with_document` or `never`.'
+          description: |
+            Only entries whose person could pass with a new passport and no question: `alerts` is `with_document` or `never`,
+            or would be if two administrators had not made the entry alert anyway.
+          schema: {type: boolean}
+        - name: displaced
+          in: query
+          description: Only own entries that would alert under a better condition without partners' entries and public lists.
           schema: {type: boolean}
         - name: ending_within
           in: query
@@ -2853,6 +2859,45 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMedia'}
         '422': {$ref: '#/components/responses/Unprocessable'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/alert-counts:
+    get:
+      operationId: countAlerts
+      tags: [entries]
+      summary: Count the active entries by when they alert
+      description: |
+        Counts now, which reads every entry; `alerts` in `GET /v1/cluster` is the last count and answers at once.
+        To see what a change does to the entries that were listed before it, count first, and count again with
+        `unchanged_since` set to the first answer's `last_change`.
+      x-permission: entries.read
+      x-audit: none
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - name: unchanged_since
+          in: query
+          description: Also count, as `unchanged`, the own entries that were last written at or before this time, in Unix milliseconds.
+          schema: {type: integer, format: int64, minimum: 0}
+      responses:
+        '200':
+          description: The counts.
+          headers: *stampHeaders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlertCounts'}
+              example:
+                own: {always: 1700, after_question: 240, with_document: 20, never: 40}
+                public_lists: {always: 0, after_question: 0, with_document: 0, never: 0}
+                partners: {always: 900, after_question: 50, with_document: 10, never: 40}
+                displaced: 12
+                last_change: 1795428000000
+                counted_at: '2026-11-23T10:05:00Z'
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
@@ -6957,6 +7002,7 @@ components:
         category: {$ref: '#/components/schemas/Category'}
         source: {type: string, enum: [un, ftm, nist]}
         indistinct: {type: boolean}
+        displaced: {type: boolean}
         ending_within: {type: integer, minimum: 0, maximum: 3660}
         review_within: {type: integer, minimum: 0, maximum: 3660}
     ExportNotice:
@@ -8144,6 +8190,9 @@ components:
         limited: {$ref: '#/components/schemas/Limited'}
         disclosed: {type: array, description: 'Of a partner country''s entry: what it has disclosed beyond what it shares.', items: {$ref: '#/components/schemas/DisclosedPart'}}
         alert_override: {$ref: '#/components/schemas/AlertOverride'}
+        alerts: {$ref: '#/components/schemas/AlertCondition'}
+        displaced: {type: boolean, description: 'The entry would alert under a better condition without partners'' entries and public lists.'}
+        to_add: {type: array, description: 'Of an indistinct entry: what would make it alert, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
         source: {$ref: '#/components/schemas/EntrySource'}
         parents: {$ref: '#/components/schemas/Parents'}
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
@@ -8275,13 +8324,42 @@ components:
         limited: {$ref: '#/components/schemas/Limited'}
         indistinct: {type: boolean, description: 'The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.'}
         alerts: {$ref: '#/components/schemas/AlertCondition'}
+        displaced: {type: boolean, description: 'The entry would alert under a better condition without partners'' entries and public lists.'}
+    AlertCounts:
+      description: |
+        The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
+        entries the rules between services show the account in full.
+      type: object
+      additionalProperties: false
+      required: [own, public_lists, partners, displaced, last_change, counted_at]
+      properties:
+        own: {$ref: '#/components/schemas/AlertTally'}
+        public_lists: {$ref: '#/components/schemas/AlertTally'}
+        partners: {$ref: '#/components/schemas/AlertTally'}
+        unchanged: {$ref: '#/components/schemas/AlertTally'}
+        displaced: {type: integer, description: 'Own entries that would alert under a better condition without partners'' entries and public lists.'}
+        last_change: {type: integer, format: int64, description: 'When one of the own entries was last written, in Unix milliseconds; 0 without any.'}
+        counted_at: {type: string, format: date-time}
+    AlertTally:
+      description: |
+        How many entries have each `AlertCondition`. `own` are this country's, except those that were imported from another
+        service's list (`source`), which are `public_lists`. `unchanged` is left out if it counts none.
+      type: object
+      additionalProperties: false
+      required: [always, after_question, with_document, never]
+      properties:
+        always: {type: integer}
+        after_question: {type: integer}
+        with_document: {type: integer}
+        never: {type: integer}
     AlertCondition:
       type: string
       description: |
         When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
         with a new passport. `after_question`: once the officer has added the photo, parents or place of birth that
         Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
-        It follows the list's size and make-up.
+        It follows the list's size and make-up. A draft or suspended entry is judged as if it were active. It is left out
+        for an entry that has ended, and for a reader who sees only a part of the entry.
       enum: [always, after_question, with_document, never]
     EntryList:
       type: object
@@ -8440,7 +8518,9 @@ components:
         stamp: {$ref: '#/components/schemas/Stamp'}
         models: {$ref: '#/components/schemas/StringMap'}
         truncated: {type: boolean, description: 'There are more entries like it.'}
-        indistinct: {type: boolean, description: 'The entry singles nobody out, and so raises no lead at a border check unless two administrators decide otherwise.'}
+        alerts: {$ref: '#/components/schemas/AlertCondition'}
+        displaced: {type: boolean, description: 'The entry would alert under a better condition without partners'' entries and public lists.'}
+        indistinct: {type: boolean, description: 'The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.'}
         to_add: {type: array, description: 'With `indistinct`: what would single the person out, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
         name_alerts_per_day: {type: number, format: double, description: 'Strangers a day who are expected to bear the entry''s name, with no date of birth that contradicts it: its false alerts if it is made to alert anyway.'}
     PopulationImpact:
@@ -8507,7 +8587,7 @@ components:
       required: [pointer, code, detail]
       properties:
         pointer: {type: string, description: 'The part of the request that it is about.'}
-        code: {type: string, description: '`face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the entry singles nobody out; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.'}
+        code: {type: string, description: '`face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.'}
         detail: {type: string}
     FaceWritten:
       type: object
@@ -8837,6 +8917,7 @@ components:
         leader: {type: string, description: 'The id of the leader; absent when there is none.'}
         face_search: {$ref: '#/components/schemas/FaceSearch'}
         deadlines: {$ref: '#/components/schemas/Deadlines'}
+        alerts: {$ref: '#/components/schemas/AlertCounts'}
         term: {type: integer, format: int64}
         commit_index: {type: integer, format: int64}
         applied_index: {type: integer, format: int64}

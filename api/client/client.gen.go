@@ -1758,6 +1758,24 @@ func (e Consistency) Valid() bool {
 	}
 }
 
+// Defines values for CountAlertsParamsConsistency.
+const (
+	CountAlertsParamsConsistencyLeader CountAlertsParamsConsistency = "leader"
+	CountAlertsParamsConsistencyLocal  CountAlertsParamsConsistency = "local"
+)
+
+// Valid indicates whether the value is a known member of the CountAlertsParamsConsistency enum.
+func (e CountAlertsParamsConsistency) Valid() bool {
+	switch e {
+	case CountAlertsParamsConsistencyLeader:
+		return true
+	case CountAlertsParamsConsistencyLocal:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for GetCountryParamsConsistency.
 const (
 	GetCountryParamsConsistencyLeader GetCountryParamsConsistency = "leader"
@@ -2284,8 +2302,37 @@ type Advice struct {
 // AlertCondition When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
 // with a new passport. `after_question`: once the officer has added the photo, parents or place of birth that
 // Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
-// It follows the list's size and make-up.
+// It follows the list's size and make-up. A draft or suspended entry is judged as if it were active. It is left out
+// for an entry that has ended, and for a reader who sees only a part of the entry.
 type AlertCondition string
+
+// AlertCounts The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
+// entries the rules between services show the account in full.
+type AlertCounts struct {
+	CountedAt time.Time `json:"counted_at"`
+
+	// Displaced Own entries that would alert under a better condition without partners' entries and public lists.
+	Displaced int `json:"displaced"`
+
+	// LastChange When one of the own entries was last written, in Unix milliseconds; 0 without any.
+	LastChange int64 `json:"last_change"`
+
+	// Own How many entries have each `AlertCondition`. `own` are this country's, except those that were imported from another
+	// service's list (`source`), which are `public_lists`. `unchanged` is left out if it counts none.
+	Own AlertTally `json:"own"`
+
+	// Partners How many entries have each `AlertCondition`. `own` are this country's, except those that were imported from another
+	// service's list (`source`), which are `public_lists`. `unchanged` is left out if it counts none.
+	Partners AlertTally `json:"partners"`
+
+	// PublicLists How many entries have each `AlertCondition`. `own` are this country's, except those that were imported from another
+	// service's list (`source`), which are `public_lists`. `unchanged` is left out if it counts none.
+	PublicLists AlertTally `json:"public_lists"`
+
+	// Unchanged How many entries have each `AlertCondition`. `own` are this country's, except those that were imported from another
+	// service's list (`source`), which are `public_lists`. `unchanged` is left out if it counts none.
+	Unchanged AlertTally `json:"unchanged,omitempty,omitzero"`
+}
 
 // AlertOverride The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
 type AlertOverride struct {
@@ -2315,6 +2362,15 @@ type AlertOverrideInput struct {
 
 // AlertOverrideInputStep defines model for AlertOverrideInput.Step.
 type AlertOverrideInputStep string
+
+// AlertTally How many entries have each `AlertCondition`. `own` are this country's, except those that were imported from another
+// service's list (`source`), which are `public_lists`. `unchanged` is left out if it counts none.
+type AlertTally struct {
+	AfterQuestion int `json:"after_question"`
+	Always        int `json:"always"`
+	Never         int `json:"never"`
+	WithDocument  int `json:"with_document"`
+}
 
 // Attachment defines model for Attachment.
 type Attachment struct {
@@ -2895,7 +2951,10 @@ type Cleared struct {
 
 // ClusterStatus defines model for ClusterStatus.
 type ClusterStatus struct {
-	AppliedIndex int64 `json:"applied_index"`
+	// Alerts The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
+	// entries the rules between services show the account in full.
+	Alerts       AlertCounts `json:"alerts,omitempty,omitzero"`
+	AppliedIndex int64       `json:"applied_index"`
 
 	// Clock What is wrong with the clock of the node that is asked, and what to do; absent when nothing is known against it.
 	Clock       string `json:"clock,omitempty,omitzero"`
@@ -3354,21 +3413,31 @@ type Entry struct {
 
 	// AlertOverride The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
 	AlertOverride AlertOverride `json:"alert_override,omitempty,omitzero"`
-	Assessments   string        `json:"assessments,omitempty,omitzero"`
-	Births        []Birth       `json:"births,omitempty,omitzero"`
-	CaseReference string        `json:"case_reference"`
-	Category      Category      `json:"category"`
-	Caveats       []string      `json:"caveats,omitempty,omitzero"`
+
+	// Alerts When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
+	// with a new passport. `after_question`: once the officer has added the photo, parents or place of birth that
+	// Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
+	// It follows the list's size and make-up. A draft or suspended entry is judged as if it were active. It is left out
+	// for an entry that has ended, and for a reader who sees only a part of the entry.
+	Alerts        AlertCondition `json:"alerts,omitempty,omitzero"`
+	Assessments   string         `json:"assessments,omitempty,omitzero"`
+	Births        []Birth        `json:"births,omitempty,omitzero"`
+	CaseReference string         `json:"case_reference"`
+	Category      Category       `json:"category"`
+	Caveats       []string       `json:"caveats,omitempty,omitzero"`
 
 	// Contact Whom to call about a lead: a service and its number.
 	Contact   string    `json:"contact,omitempty,omitzero"`
 	CreatedAt time.Time `json:"created_at"`
 
 	// Disclosed Of a partner country's entry: what it has disclosed beyond what it shares.
-	Disclosed    []DisclosedPart `json:"disclosed,omitempty,omitzero"`
-	DistinctFrom []Distinction   `json:"distinct_from,omitempty,omitzero"`
-	Documents    []Document      `json:"documents,omitempty,omitzero"`
-	ExpiresAt    time.Time       `json:"expires_at"`
+	Disclosed []DisclosedPart `json:"disclosed,omitempty,omitzero"`
+
+	// Displaced The entry would alert under a better condition without partners' entries and public lists.
+	Displaced    bool          `json:"displaced,omitempty,omitzero"`
+	DistinctFrom []Distinction `json:"distinct_from,omitempty,omitzero"`
+	Documents    []Document    `json:"documents,omitempty,omitzero"`
+	ExpiresAt    time.Time     `json:"expires_at"`
 
 	// Extensions When the entry was kept longer than decided before, oldest first.
 	Extensions []Extension `json:"extensions,omitempty,omitzero"`
@@ -3402,10 +3471,13 @@ type Entry struct {
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 	// only to an entry without any.
-	Source    EntrySource `json:"source,omitempty,omitzero"`
-	Specimen  bool        `json:"specimen"`
-	Status    EntryStatus `json:"status"`
-	UpdatedAt time.Time   `json:"updated_at"`
+	Source   EntrySource `json:"source,omitempty,omitzero"`
+	Specimen bool        `json:"specimen"`
+	Status   EntryStatus `json:"status"`
+
+	// ToAdd Of an indistinct entry: what would make it alert, the most telling first.
+	ToAdd     []Settle  `json:"to_add,omitempty,omitzero"`
+	UpdatedAt time.Time `json:"updated_at"`
 
 	// Warnings What the officer must know before approaching the person.
 	Warnings        []SafetyWarning `json:"warnings,omitempty,omitzero"`
@@ -3592,11 +3664,15 @@ type EntrySummary struct {
 	// Alerts When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
 	// with a new passport. `after_question`: once the officer has added the photo, parents or place of birth that
 	// Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
-	// It follows the list's size and make-up.
-	Alerts    AlertCondition `json:"alerts,omitempty,omitzero"`
-	Births    []Birth        `json:"births,omitempty,omitzero"`
-	Category  Category       `json:"category"`
-	ExpiresAt time.Time      `json:"expires_at"`
+	// It follows the list's size and make-up. A draft or suspended entry is judged as if it were active. It is left out
+	// for an entry that has ended, and for a reader who sees only a part of the entry.
+	Alerts   AlertCondition `json:"alerts,omitempty,omitzero"`
+	Births   []Birth        `json:"births,omitempty,omitzero"`
+	Category Category       `json:"category"`
+
+	// Displaced The entry would alert under a better condition without partners' entries and public lists.
+	Displaced bool      `json:"displaced,omitempty,omitzero"`
+	ExpiresAt time.Time `json:"expires_at"`
 
 	// Extensions How often the entry was extended.
 	Extensions int `json:"extensions,omitempty,omitzero"`
@@ -4324,18 +4400,28 @@ type HomeInput struct {
 
 // Impact defines model for Impact.
 type Impact struct {
+	// Alerts When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
+	// with a new passport. `after_question`: once the officer has added the photo, parents or place of birth that
+	// Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
+	// It follows the list's size and make-up. A draft or suspended entry is judged as if it were active. It is left out
+	// for an entry that has ended, and for a reader who sees only a part of the entry.
+	Alerts AlertCondition `json:"alerts,omitempty,omitzero"`
+
 	// AlertsPerDay Strangers a day to whom a face of this entry is expected to be shown.
 	AlertsPerDay float64 `json:"alerts_per_day"`
 
 	// Alike Active entries like this one, the most alike first.
 	Alike []Candidate `json:"alike"`
 
+	// Displaced The entry would alert under a better condition without partners' entries and public lists.
+	Displaced bool `json:"displaced,omitempty,omitzero"`
+
 	// Duplicates Those of `alike` that are likely to be the same person.
 	Duplicates []EntryId    `json:"duplicates"`
 	EntryId    EntryId      `json:"entry_id"`
 	Faces      []FaceImpact `json:"faces"`
 
-	// Indistinct The entry singles nobody out, and so raises no lead at a border check unless two administrators decide otherwise.
+	// Indistinct The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.
 	Indistinct bool      `json:"indistinct,omitempty,omitzero"`
 	Models     StringMap `json:"models"`
 
@@ -4622,7 +4708,8 @@ type ListColumn struct {
 
 // ListExport What to export. The filters are those of `GET /v1/entries`.
 type ListExport struct {
-	Category Category `json:"category,omitempty,omitzero"`
+	Category  Category `json:"category,omitempty,omitzero"`
+	Displaced bool     `json:"displaced,omitempty,omitzero"`
 
 	// EncryptTo The public age keys (X25519) of those who may read the file.
 	EncryptTo    []string `json:"encrypt_to,omitempty,omitzero"`
@@ -7024,7 +7111,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the entry singles nobody out; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
+	// Code `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -7274,6 +7361,21 @@ type DecideAdjudicationParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// CountAlertsParams defines parameters for CountAlerts.
+type CountAlertsParams struct {
+	// Consistency `leader` (default) for a linearizable answer, `local` for this node's own copy.
+	Consistency CountAlertsParamsConsistency `form:"consistency,omitempty" json:"consistency,omitempty,omitzero"`
+
+	// MinIndex Wait until the node has applied this index.
+	MinIndex MinIndex `form:"min_index,omitempty" json:"min_index,omitempty,omitzero"`
+
+	// UnchangedSince Also count, as `unchanged`, the own entries that were last written at or before this time, in Unix milliseconds.
+	UnchangedSince int64 `form:"unchanged_since,omitempty" json:"unchanged_since,omitempty,omitzero"`
+}
+
+// CountAlertsParamsConsistency defines parameters for CountAlerts.
+type CountAlertsParamsConsistency string
+
 // ListAuditParams defines parameters for ListAudit.
 type ListAuditParams struct {
 	// Limit The most items to return.
@@ -7472,8 +7574,12 @@ type ListEntriesParams struct {
 	// Source Only this service's own entries that were imported from a list of this format and are not withdrawn.
 	Source ListEntriesParamsSource `form:"source,omitempty" json:"source,omitempty,omitzero"`
 
-	// Indistinct Only entries whose person could pass with a new passport and no question: `alerts` is `with_document` or `never`.
+	// Indistinct Only entries whose person could pass with a new passport and no question: `alerts` is `with_document` or `never`,
+	// or would be if two administrators had not made the entry alert anyway.
 	Indistinct bool `form:"indistinct,omitempty" json:"indistinct,omitempty,omitzero"`
+
+	// Displaced Only own entries that would alert under a better condition without partners' entries and public lists.
+	Displaced bool `form:"displaced,omitempty" json:"displaced,omitempty,omitzero"`
 
 	// EndingWithin Only active and suspended entries of this cluster's own that end within so many days. Owners look at theirs
 	// 122 days (four months) and 15 days ahead; `deadlines` in `GET /v1/cluster` counts them. 0 stands for no bound.
@@ -8657,6 +8763,15 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/adjudications/{adjudication}/verdicts (the `DecideAdjudication` operationId).
 	DecideAdjudication(ctx context.Context, adjudication AdjudicationId, params *DecideAdjudicationParams, body DecideAdjudicationJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// CountAlerts Count the active entries by when they alert
+	//
+	// Counts now, which reads every entry; `alerts` in `GET /v1/cluster` is the last count and answers at once.
+	// To see what a change does to the entries that were listed before it, count first, and count again with
+	// `unchanged_since` set to the first answer's `last_change`.
+	//
+	// Corresponds with GET /v1/alert-counts (the `CountAlerts` operationId).
+	CountAlerts(ctx context.Context, params *CountAlertsParams, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListAudit Read this node's audit log
 	//
@@ -11541,6 +11656,25 @@ func (c *Raw) DecideAdjudicationWithBody(ctx context.Context, adjudication Adjud
 // Corresponds with POST /v1/adjudications/{adjudication}/verdicts (the `DecideAdjudication` operationId).
 func (c *Raw) DecideAdjudication(ctx context.Context, adjudication AdjudicationId, params *DecideAdjudicationParams, body DecideAdjudicationJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewDecideAdjudicationRequest(c.Server, adjudication, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// CountAlerts Count the active entries by when they alert
+//
+// Counts now, which reads every entry; `alerts` in `GET /v1/cluster` is the last count and answers at once.
+// To see what a change does to the entries that were listed before it, count first, and count again with
+// `unchanged_since` set to the first answer's `last_change`.
+//
+// Corresponds with GET /v1/alert-counts (the `CountAlerts` operationId).
+func (c *Raw) CountAlerts(ctx context.Context, params *CountAlertsParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewCountAlertsRequest(c.Server, params)
 	if err != nil {
 		return nil, err
 	}
@@ -16730,6 +16864,72 @@ func NewDecideAdjudicationRequestWithBody(server string, adjudication Adjudicati
 	return req, nil
 }
 
+// NewCountAlertsRequest constructs an http.Request for the CountAlerts method
+func NewCountAlertsRequest(server string, params *CountAlertsParams) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/alert-counts")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "consistency", params.Consistency, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "min_index", params.MinIndex, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: "int64"}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "unchanged_since", params.UnchangedSince, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: "int64"}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewListAuditRequest constructs an http.Request for the ListAudit method
 func NewListAuditRequest(server string, params *ListAuditParams) (*http.Request, error) {
 	var err error
@@ -18407,6 +18607,14 @@ func NewListEntriesRequest(server string, params *ListEntriesParams) (*http.Requ
 		}
 
 		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "indistinct", params.Indistinct, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "displaced", params.Displaced, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
 			return nil, err
 		} else {
 			for _, qp := range strings.Split(queryFrag, "&") {
@@ -23995,6 +24203,17 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/adjudications/{adjudication}/verdicts (the `DecideAdjudication` operationId).
 	DecideAdjudicationWithResponse(ctx context.Context, adjudication AdjudicationId, params *DecideAdjudicationParams, body DecideAdjudicationJSONRequestBody, reqEditors ...RequestEditorFn) (*DecideAdjudicationResponse, error)
 
+	// CountAlertsWithResponse Count the active entries by when they alert
+	//
+	// Counts now, which reads every entry; `alerts` in `GET /v1/cluster` is the last count and answers at once.
+	// To see what a change does to the entries that were listed before it, count first, and count again with
+	// `unchanged_since` set to the first answer's `last_change`.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/alert-counts (the `CountAlerts` operationId).
+	CountAlertsWithResponse(ctx context.Context, params *CountAlertsParams, reqEditors ...RequestEditorFn) (*CountAlertsResponse, error)
+
 	// ListAuditWithResponse Read this node's audit log
 	//
 	// Events of this node in their order, from the first, or with `newest` from the last one back. Reading the log is itself an event.
@@ -27097,6 +27316,47 @@ func (r DecideAdjudicationResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r DecideAdjudicationResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type CountAlertsResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *AlertCounts
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r CountAlertsResponse) GetJSON200() *AlertCounts {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r CountAlertsResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r CountAlertsResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r CountAlertsResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r CountAlertsResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -32871,6 +33131,23 @@ func (c *ClientWithResponses) DecideAdjudicationWithResponse(ctx context.Context
 	return ParseDecideAdjudicationResponse(rsp)
 }
 
+// CountAlertsWithResponse Count the active entries by when they alert
+//
+// Counts now, which reads every entry; `alerts` in `GET /v1/cluster` is the last count and answers at once.
+// To see what a change does to the entries that were listed before it, count first, and count again with
+// `unchanged_since` set to the first answer's `last_change`.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/alert-counts (the `CountAlerts` operationId).
+func (c *ClientWithResponses) CountAlertsWithResponse(ctx context.Context, params *CountAlertsParams, reqEditors ...RequestEditorFn) (*CountAlertsResponse, error) {
+	rsp, err := c.CountAlerts(ctx, params, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseCountAlertsResponse(rsp)
+}
+
 // ListAuditWithResponse Read this node's audit log
 //
 // Events of this node in their order, from the first, or with `newest` from the last one back. Reading the log is itself an event.
@@ -36955,6 +37232,32 @@ func ParseDecideAdjudicationResponse(rsp *http.Response) (*DecideAdjudicationRes
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest VerdictTaken
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseCountAlertsResponse parses an HTTP response from a CountAlertsWithResponse call
+func ParseCountAlertsResponse(rsp *http.Response) (*CountAlertsResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &CountAlertsResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest AlertCounts
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

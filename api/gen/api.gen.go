@@ -1759,6 +1759,24 @@ func (e Consistency) Valid() bool {
 	}
 }
 
+// Defines values for CountAlertsParamsConsistency.
+const (
+	CountAlertsParamsConsistencyLeader CountAlertsParamsConsistency = "leader"
+	CountAlertsParamsConsistencyLocal  CountAlertsParamsConsistency = "local"
+)
+
+// Valid indicates whether the value is a known member of the CountAlertsParamsConsistency enum.
+func (e CountAlertsParamsConsistency) Valid() bool {
+	switch e {
+	case CountAlertsParamsConsistencyLeader:
+		return true
+	case CountAlertsParamsConsistencyLocal:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for GetCountryParamsConsistency.
 const (
 	GetCountryParamsConsistencyLeader GetCountryParamsConsistency = "leader"
@@ -2285,8 +2303,37 @@ type Advice struct {
 // AlertCondition When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
 // with a new passport. `after_question`: once the officer has added the photo, parents or place of birth that
 // Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
-// It follows the list's size and make-up.
+// It follows the list's size and make-up. A draft or suspended entry is judged as if it were active. It is left out
+// for an entry that has ended, and for a reader who sees only a part of the entry.
 type AlertCondition string
+
+// AlertCounts The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
+// entries the rules between services show the account in full.
+type AlertCounts struct {
+	CountedAt time.Time `json:"counted_at"`
+
+	// Displaced Own entries that would alert under a better condition without partners' entries and public lists.
+	Displaced int `json:"displaced"`
+
+	// LastChange When one of the own entries was last written, in Unix milliseconds; 0 without any.
+	LastChange int64 `json:"last_change"`
+
+	// Own How many entries have each `AlertCondition`. `own` are this country's, except those that were imported from another
+	// service's list (`source`), which are `public_lists`. `unchanged` is left out if it counts none.
+	Own AlertTally `json:"own"`
+
+	// Partners How many entries have each `AlertCondition`. `own` are this country's, except those that were imported from another
+	// service's list (`source`), which are `public_lists`. `unchanged` is left out if it counts none.
+	Partners AlertTally `json:"partners"`
+
+	// PublicLists How many entries have each `AlertCondition`. `own` are this country's, except those that were imported from another
+	// service's list (`source`), which are `public_lists`. `unchanged` is left out if it counts none.
+	PublicLists AlertTally `json:"public_lists"`
+
+	// Unchanged How many entries have each `AlertCondition`. `own` are this country's, except those that were imported from another
+	// service's list (`source`), which are `public_lists`. `unchanged` is left out if it counts none.
+	Unchanged AlertTally `json:"unchanged,omitempty,omitzero"`
+}
 
 // AlertOverride The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
 type AlertOverride struct {
@@ -2316,6 +2363,15 @@ type AlertOverrideInput struct {
 
 // AlertOverrideInputStep defines model for AlertOverrideInput.Step.
 type AlertOverrideInputStep string
+
+// AlertTally How many entries have each `AlertCondition`. `own` are this country's, except those that were imported from another
+// service's list (`source`), which are `public_lists`. `unchanged` is left out if it counts none.
+type AlertTally struct {
+	AfterQuestion int `json:"after_question"`
+	Always        int `json:"always"`
+	Never         int `json:"never"`
+	WithDocument  int `json:"with_document"`
+}
 
 // Attachment defines model for Attachment.
 type Attachment struct {
@@ -2896,7 +2952,10 @@ type Cleared struct {
 
 // ClusterStatus defines model for ClusterStatus.
 type ClusterStatus struct {
-	AppliedIndex int64 `json:"applied_index"`
+	// Alerts The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
+	// entries the rules between services show the account in full.
+	Alerts       AlertCounts `json:"alerts,omitempty,omitzero"`
+	AppliedIndex int64       `json:"applied_index"`
 
 	// Clock What is wrong with the clock of the node that is asked, and what to do; absent when nothing is known against it.
 	Clock       string `json:"clock,omitempty,omitzero"`
@@ -3355,21 +3414,31 @@ type Entry struct {
 
 	// AlertOverride The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
 	AlertOverride AlertOverride `json:"alert_override,omitempty,omitzero"`
-	Assessments   string        `json:"assessments,omitempty,omitzero"`
-	Births        []Birth       `json:"births,omitempty,omitzero"`
-	CaseReference string        `json:"case_reference"`
-	Category      Category      `json:"category"`
-	Caveats       []string      `json:"caveats,omitempty,omitzero"`
+
+	// Alerts When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
+	// with a new passport. `after_question`: once the officer has added the photo, parents or place of birth that
+	// Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
+	// It follows the list's size and make-up. A draft or suspended entry is judged as if it were active. It is left out
+	// for an entry that has ended, and for a reader who sees only a part of the entry.
+	Alerts        AlertCondition `json:"alerts,omitempty,omitzero"`
+	Assessments   string         `json:"assessments,omitempty,omitzero"`
+	Births        []Birth        `json:"births,omitempty,omitzero"`
+	CaseReference string         `json:"case_reference"`
+	Category      Category       `json:"category"`
+	Caveats       []string       `json:"caveats,omitempty,omitzero"`
 
 	// Contact Whom to call about a lead: a service and its number.
 	Contact   string    `json:"contact,omitempty,omitzero"`
 	CreatedAt time.Time `json:"created_at"`
 
 	// Disclosed Of a partner country's entry: what it has disclosed beyond what it shares.
-	Disclosed    []DisclosedPart `json:"disclosed,omitempty,omitzero"`
-	DistinctFrom []Distinction   `json:"distinct_from,omitempty,omitzero"`
-	Documents    []Document      `json:"documents,omitempty,omitzero"`
-	ExpiresAt    time.Time       `json:"expires_at"`
+	Disclosed []DisclosedPart `json:"disclosed,omitempty,omitzero"`
+
+	// Displaced The entry would alert under a better condition without partners' entries and public lists.
+	Displaced    bool          `json:"displaced,omitempty,omitzero"`
+	DistinctFrom []Distinction `json:"distinct_from,omitempty,omitzero"`
+	Documents    []Document    `json:"documents,omitempty,omitzero"`
+	ExpiresAt    time.Time     `json:"expires_at"`
 
 	// Extensions When the entry was kept longer than decided before, oldest first.
 	Extensions []Extension `json:"extensions,omitempty,omitzero"`
@@ -3403,10 +3472,13 @@ type Entry struct {
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 	// only to an entry without any.
-	Source    EntrySource `json:"source,omitempty,omitzero"`
-	Specimen  bool        `json:"specimen"`
-	Status    EntryStatus `json:"status"`
-	UpdatedAt time.Time   `json:"updated_at"`
+	Source   EntrySource `json:"source,omitempty,omitzero"`
+	Specimen bool        `json:"specimen"`
+	Status   EntryStatus `json:"status"`
+
+	// ToAdd Of an indistinct entry: what would make it alert, the most telling first.
+	ToAdd     []Settle  `json:"to_add,omitempty,omitzero"`
+	UpdatedAt time.Time `json:"updated_at"`
 
 	// Warnings What the officer must know before approaching the person.
 	Warnings        []SafetyWarning `json:"warnings,omitempty,omitzero"`
@@ -3593,11 +3665,15 @@ type EntrySummary struct {
 	// Alerts When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
 	// with a new passport. `after_question`: once the officer has added the photo, parents or place of birth that
 	// Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
-	// It follows the list's size and make-up.
-	Alerts    AlertCondition `json:"alerts,omitempty,omitzero"`
-	Births    []Birth        `json:"births,omitempty,omitzero"`
-	Category  Category       `json:"category"`
-	ExpiresAt time.Time      `json:"expires_at"`
+	// It follows the list's size and make-up. A draft or suspended entry is judged as if it were active. It is left out
+	// for an entry that has ended, and for a reader who sees only a part of the entry.
+	Alerts   AlertCondition `json:"alerts,omitempty,omitzero"`
+	Births   []Birth        `json:"births,omitempty,omitzero"`
+	Category Category       `json:"category"`
+
+	// Displaced The entry would alert under a better condition without partners' entries and public lists.
+	Displaced bool      `json:"displaced,omitempty,omitzero"`
+	ExpiresAt time.Time `json:"expires_at"`
 
 	// Extensions How often the entry was extended.
 	Extensions int `json:"extensions,omitempty,omitzero"`
@@ -4325,18 +4401,28 @@ type HomeInput struct {
 
 // Impact defines model for Impact.
 type Impact struct {
+	// Alerts When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
+	// with a new passport. `after_question`: once the officer has added the photo, parents or place of birth that
+	// Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
+	// It follows the list's size and make-up. A draft or suspended entry is judged as if it were active. It is left out
+	// for an entry that has ended, and for a reader who sees only a part of the entry.
+	Alerts AlertCondition `json:"alerts,omitempty,omitzero"`
+
 	// AlertsPerDay Strangers a day to whom a face of this entry is expected to be shown.
 	AlertsPerDay float64 `json:"alerts_per_day"`
 
 	// Alike Active entries like this one, the most alike first.
 	Alike []Candidate `json:"alike"`
 
+	// Displaced The entry would alert under a better condition without partners' entries and public lists.
+	Displaced bool `json:"displaced,omitempty,omitzero"`
+
 	// Duplicates Those of `alike` that are likely to be the same person.
 	Duplicates []EntryId    `json:"duplicates"`
 	EntryId    EntryId      `json:"entry_id"`
 	Faces      []FaceImpact `json:"faces"`
 
-	// Indistinct The entry singles nobody out, and so raises no lead at a border check unless two administrators decide otherwise.
+	// Indistinct The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.
 	Indistinct bool      `json:"indistinct,omitempty,omitzero"`
 	Models     StringMap `json:"models"`
 
@@ -4623,7 +4709,8 @@ type ListColumn struct {
 
 // ListExport What to export. The filters are those of `GET /v1/entries`.
 type ListExport struct {
-	Category Category `json:"category,omitempty,omitzero"`
+	Category  Category `json:"category,omitempty,omitzero"`
+	Displaced bool     `json:"displaced,omitempty,omitzero"`
 
 	// EncryptTo The public age keys (X25519) of those who may read the file.
 	EncryptTo    []string `json:"encrypt_to,omitempty,omitzero"`
@@ -7025,7 +7112,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the entry singles nobody out; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
+	// Code `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -7275,6 +7362,21 @@ type DecideAdjudicationParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// CountAlertsParams defines parameters for CountAlerts.
+type CountAlertsParams struct {
+	// Consistency `leader` (default) for a linearizable answer, `local` for this node's own copy.
+	Consistency CountAlertsParamsConsistency `form:"consistency,omitempty" json:"consistency,omitempty,omitzero"`
+
+	// MinIndex Wait until the node has applied this index.
+	MinIndex MinIndex `form:"min_index,omitempty" json:"min_index,omitempty,omitzero"`
+
+	// UnchangedSince Also count, as `unchanged`, the own entries that were last written at or before this time, in Unix milliseconds.
+	UnchangedSince int64 `form:"unchanged_since,omitempty" json:"unchanged_since,omitempty,omitzero"`
+}
+
+// CountAlertsParamsConsistency defines parameters for CountAlerts.
+type CountAlertsParamsConsistency string
+
 // ListAuditParams defines parameters for ListAudit.
 type ListAuditParams struct {
 	// Limit The most items to return.
@@ -7473,8 +7575,12 @@ type ListEntriesParams struct {
 	// Source Only this service's own entries that were imported from a list of this format and are not withdrawn.
 	Source ListEntriesParamsSource `form:"source,omitempty" json:"source,omitempty,omitzero"`
 
-	// Indistinct Only entries whose person could pass with a new passport and no question: `alerts` is `with_document` or `never`.
+	// Indistinct Only entries whose person could pass with a new passport and no question: `alerts` is `with_document` or `never`,
+	// or would be if two administrators had not made the entry alert anyway.
 	Indistinct bool `form:"indistinct,omitempty" json:"indistinct,omitempty,omitzero"`
+
+	// Displaced Only own entries that would alert under a better condition without partners' entries and public lists.
+	Displaced bool `form:"displaced,omitempty" json:"displaced,omitempty,omitzero"`
 
 	// EndingWithin Only active and suspended entries of this cluster's own that end within so many days. Owners look at theirs
 	// 122 days (four months) and 15 days ahead; `deadlines` in `GET /v1/cluster` counts them. 0 stands for no bound.
@@ -8346,6 +8452,9 @@ type ServerInterface interface {
 	// DecideAdjudication Decide as the second line
 	// (POST /v1/adjudications/{adjudication}/verdicts)
 	DecideAdjudication(ctx echo.Context, adjudication AdjudicationId, params DecideAdjudicationParams) error
+	// CountAlerts Count the active entries by when they alert
+	// (GET /v1/alert-counts)
+	CountAlerts(ctx echo.Context, params CountAlertsParams) error
 	// ListAudit Read this node's audit log
 	// (GET /v1/audit)
 	ListAudit(ctx echo.Context, params ListAuditParams) error
@@ -9111,6 +9220,38 @@ func (w *ServerInterfaceWrapper) DecideAdjudication(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.DecideAdjudication(ctx, adjudication, params)
+	return err
+}
+
+// CountAlerts converts echo context to params.
+func (w *ServerInterfaceWrapper) CountAlerts(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params CountAlertsParams
+	// ------------- Optional query parameter "consistency" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "consistency", ctx.QueryParams(), &params.Consistency, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter consistency: %s", err))
+	}
+
+	// ------------- Optional query parameter "min_index" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "min_index", ctx.QueryParams(), &params.MinIndex, runtime.BindQueryParameterOptions{Type: "integer", Format: "int64"})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter min_index: %s", err))
+	}
+
+	// ------------- Optional query parameter "unchanged_since" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "unchanged_since", ctx.QueryParams(), &params.UnchangedSince, runtime.BindQueryParameterOptions{Type: "integer", Format: "int64"})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter unchanged_since: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.CountAlerts(ctx, params)
 	return err
 }
 
@@ -9910,6 +10051,13 @@ func (w *ServerInterfaceWrapper) ListEntries(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "indistinct", ctx.QueryParams(), &params.Indistinct, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter indistinct: %s", err))
+	}
+
+	// ------------- Optional query parameter "displaced" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "displaced", ctx.QueryParams(), &params.Displaced, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter displaced: %s", err))
 	}
 
 	// ------------- Optional query parameter "ending_within" -------------
@@ -12459,6 +12607,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/follow-ups", wrapper.AddFollowUp, options.OperationMiddlewares["addFollowUp"]...)
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/verdicts", wrapper.DecideAdjudication, options.OperationMiddlewares["decideAdjudication"]...)
 	router.GET(options.BaseURL+"/v1/adjudications/stream", wrapper.FollowAdjudications, options.OperationMiddlewares["followAdjudications"]...)
+	router.GET(options.BaseURL+"/v1/alert-counts", wrapper.CountAlerts, options.OperationMiddlewares["countAlerts"]...)
 	router.GET(options.BaseURL+"/v1/audit", wrapper.ListAudit, options.OperationMiddlewares["listAudit"]...)
 	router.POST(options.BaseURL+"/v1/audit/exports", wrapper.ExportAudit, options.OperationMiddlewares["exportAudit"]...)
 	router.POST(options.BaseURL+"/v1/audit/replays", wrapper.ReplaySearch, options.OperationMiddlewares["replaySearch"]...)
@@ -12946,6 +13095,28 @@ type DecideAdjudicationResponseObject interface {
 type DecideAdjudication200JSONResponse VerdictTaken
 
 func (response DecideAdjudication200JSONResponse) VisitDecideAdjudicationResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type CountAlertsRequestObject struct {
+	Params CountAlertsParams
+}
+
+type CountAlertsResponseObject interface {
+	VisitCountAlertsResponse(w http.ResponseWriter) error
+}
+
+type CountAlerts200JSONResponse AlertCounts
+
+func (response CountAlerts200JSONResponse) VisitCountAlertsResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -15982,6 +16153,9 @@ type StrictServerInterface interface {
 	// DecideAdjudication Decide as the second line
 	// (POST /v1/adjudications/{adjudication}/verdicts)
 	DecideAdjudication(ctx context.Context, request DecideAdjudicationRequestObject) (DecideAdjudicationResponseObject, error)
+	// CountAlerts Count the active entries by when they alert
+	// (GET /v1/alert-counts)
+	CountAlerts(ctx context.Context, request CountAlertsRequestObject) (CountAlertsResponseObject, error)
 	// ListAudit Read this node's audit log
 	// (GET /v1/audit)
 	ListAudit(ctx context.Context, request ListAuditRequestObject) (ListAuditResponseObject, error)
@@ -16879,6 +17053,31 @@ func (sh *strictHandler) DecideAdjudication(ctx echo.Context, adjudication Adjud
 		return err
 	} else if validResponse, ok := response.(DecideAdjudicationResponseObject); ok {
 		return validResponse.VisitDecideAdjudicationResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// CountAlerts operation middleware
+func (sh *strictHandler) CountAlerts(ctx echo.Context, params CountAlertsParams) error {
+	var request CountAlertsRequestObject
+
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.CountAlerts(ctx.Request().Context(), request.(CountAlertsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "CountAlerts")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(CountAlertsResponseObject); ok {
+		return validResponse.VisitCountAlertsResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -33,6 +33,7 @@ type Matcher interface {
 	Replay(ctx context.Context, q watchlist.ReplayQuery) (*watchlist.Replay, error)
 	Impact(ctx context.Context, q watchlist.ImpactQuery) (*watchlist.Impact, error)
 	ToAdd(e *watchlist.Entry) []watchlist.Settle
+	ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForecast
 }
 
 // Registry is the list that a new space is built from.
@@ -166,7 +167,7 @@ func (m *Manager) Impact(ctx context.Context, q watchlist.ImpactQuery) (*watchli
 	return match.Impact(ctx, q)
 }
 
-// ToAdd names what an entry lacks if it singles nobody out. It returns nil before Start.
+// ToAdd names what would make an indistinct entry alert. It returns nil for any other entry, and before Start.
 func (m *Manager) ToAdd(e *watchlist.Entry) []watchlist.Settle {
 	sp, match, err := m.acquire()
 	if err != nil {
@@ -174,6 +175,25 @@ func (m *Manager) ToAdd(e *watchlist.Entry) []watchlist.Settle {
 	}
 	defer sp.refs.release()
 	return match.ToAdd(e)
+}
+
+// ForecastAlerts returns a function for one goroutine that says when an entry alerts, on the list as it is at the function's first
+// call. The function pins the space during each call, and begins anew in a space that has replaced it. Before Start it returns the
+// zero value.
+func (m *Manager) ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForecast {
+	var used *space
+	var forecast func(*watchlist.Entry) watchlist.AlertForecast
+	return func(e *watchlist.Entry) watchlist.AlertForecast {
+		sp, match, err := m.acquire()
+		if err != nil {
+			return watchlist.AlertForecast{}
+		}
+		defer sp.refs.release()
+		if sp != used {
+			used, forecast = sp, match.ForecastAlerts()
+		}
+		return forecast(e)
+	}
 }
 
 // held is a calibration with its gallery, pinned for one search.

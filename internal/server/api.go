@@ -71,6 +71,8 @@ func (s *server) apiDeps() api.Deps {
 	partners.registerMetrics(s.metrics)
 	deadlines := s.newDeadlines()
 	deadlines.registerMetrics(s.metrics)
+	alerts := s.newAlertCounter()
+	alerts.registerMetrics(s.metrics)
 	return api.Deps{
 		Writer:       node,
 		Consistency:  node,
@@ -91,6 +93,8 @@ func (s *server) apiDeps() api.Deps {
 
 		Matcher:      s.galleries.First,
 		Distinctness: s.galleries.First,
+		Forecasts:    s.galleries.First,
+		AlertCounts:  alerts,
 		Faces:        s.galleries,
 		Calibrations: calibrations,
 		Enroller:     s.faces,
