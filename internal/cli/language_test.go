@@ -110,7 +110,7 @@ func TestEveryPrintedTextIsTranslated(t *testing.T) {
 
 func TestEveryCodeIsWorded(t *testing.T) {
 	shown := []string{
-		"Action", "AlertOverrideState", "AlertOverrideInputStep", "CandidateBand", "Category", "DocumentStatus", "DocumentType",
+		"Action", "AlertCondition", "AlertOverrideState", "AlertOverrideInputStep", "CandidateBand", "Category", "DocumentStatus", "DocumentType",
 		"EntryChangeOperation", "EntryStatus", "EvidenceKind", "EvidenceSide", "FieldGroup", "Ground", "HitReportDirection", "Measure",
 		"MrzCheckStatus", "ReportStatus", "Role", "SafetyWarning", "Verdict",
 	}

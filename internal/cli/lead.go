@@ -74,18 +74,31 @@ func (l Language) ShowCode(format string, code any) string {
 	return fmt.Sprintf(format, code)
 }
 
+// answerFlags names the flags of 'vigie match' that answer a question. It is only read.
+var answerFlags = map[client.SettleCode]string{
+	client.SettleCodePhotoOfTraveller:      "(--photo)",
+	client.SettleCodeBetterPhoto:           "(--photo)",
+	client.SettleCodeParentsOfTraveller:    "(--father, --mother)",
+	client.SettleCodeBirthplaceOfTraveller: "(--birth-place, --birth)",
+	client.SettleCodeBirthOfTraveller:      "(--birth)",
+	client.SettleCodeNameOfTraveller:       "(--name)",
+}
+
 // writeOutcome says what to do with the traveller. A node of an earlier release sends no outcome.
 func (p *Printer) writeOutcome(lead *client.Lead) {
 	switch {
 	case lead.Outcome == client.LeadOutcomeRefer:
 		p.Rowf("REFER to the second line.")
 	case lead.Outcome == client.LeadOutcomeNeedMore:
-		p.Rowf("NEED MORE: what was given does not tell. Search again with:")
+		p.Rowf("NEED MORE: a routine question, not a lead. Repeat the same search and add:")
 		for _, s := range lead.AskFor {
-			Row(p, "  "+p.Advice(s.Advice))
+			Row(p, strings.TrimRight("  "+p.Advice(s.Advice)+" "+answerFlags[s.Code], " "))
 		}
 	case lead.Outcome == client.LeadOutcomeNone || len(lead.Candidates) == 0:
 		p.Rowf("No candidate at this operating point. That does not mean that the person is not wanted.")
+	}
+	if line := p.Advice(lead.Cleared.Advice); line != "" {
+		Row(p, line)
 	}
 }
 

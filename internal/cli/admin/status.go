@@ -104,6 +104,7 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	writeLines(w, incidentLines(st.Incidents, time.Now())...)
 	writeLines(w, describeExports(st.Exports)...)
 	writeLines(w, deadlinesLine(&st.Deadlines))
+	writeLines(w, cli.AlertLines(&st.Alerts)...)
 	writeLines(w, provisionalLines(st.Members)...)
 	writeLines(w, upgradeLine(st))
 	if st.Quorum.Advice != "" {

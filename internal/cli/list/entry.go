@@ -170,7 +170,7 @@ func printWritten(env *cli.Env, e *client.EntryWritten) error {
 func entryGetCmd(env *cli.Env) *cobra.Command {
 	local := false
 	cmd := &cobra.Command{
-		Use: "get ID", Short: "Show an entry", Args: cli.ExactArgs(1, "the id of an entry"),
+		Use: "get ID", Aliases: []string{"show"}, Short: "Show an entry", Args: cli.ExactArgs(1, "the id of an entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c := env.Client()
 			params := &client.GetEntryParams{}
@@ -217,6 +217,7 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	if o := e.AlertOverride; o.State != "" {
 		w.Fieldf("alerts anyway", "%s: %s", w.Word(o.State), o.Reason)
 	}
+	writeAlerts(w, e.Alerts, e.Displaced, e.ToAdd)
 	for _, n := range e.Names {
 		w.Field(string(n.Kind)+" name", n.Full)
 	}
@@ -262,6 +263,27 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	writeDisclosed(w, e.Disclosed)
 	if e.Specimen {
 		w.Fieldf("SPECIMEN", "demonstration data")
+	}
+}
+
+// conditionTexts explains the conditions under which an entry alerts. It is only read.
+var conditionTexts = map[client.AlertCondition]string{
+	client.AlertConditionAlways:        "always: the person's papers are enough, also a new passport",
+	client.AlertConditionAfterQuestion: "after a question: the officer is asked for a photo, the parents or the place of birth",
+	client.AlertConditionWithDocument:  "ONLY WITH A LISTED DOCUMENT: the person passes with a new passport",
+	client.AlertConditionNever:         "NEVER: the person passes whatever papers they show",
+}
+
+// writeAlerts says when an entry alerts and what would improve that. It writes nothing if the node did not say.
+func writeAlerts(w *cli.Printer, when client.AlertCondition, displaced bool, toAdd []client.Settle) {
+	if when != "" {
+		w.Field("alerts", w.Word(cmp.Or(conditionTexts[when], string(when))))
+	}
+	if displaced {
+		w.Fieldf("", "displaced: it would alert more readily without partners' entries and public lists")
+	}
+	for _, s := range toAdd {
+		w.Field("add", w.Advice(s.Advice))
 	}
 }
 

@@ -18,10 +18,11 @@ import (
 
 func alertAnywayCmd(env *cli.Env) *cobra.Command {
 	return cli.Group("alert-anyway", "Make an entry that singles nobody out alert on its name, by two administrators",
-		`A common name without a full date of birth, a photo or a document raises no lead at a border
-check: it would stop every namesake. Add what 'vigie entry impact' names if you can. If the person
-must be looked for all the same, one administrator proposes that and another approves it, both
-signed in with their accounts, and both after seeing the expected false alerts a day.
+		`A common name alone raises no lead at a border check: it would stop every namesake. A document
+number helps only until the person has a new passport. Add what 'vigie entry impact' names if
+you can. If the person must be looked for all the same, one administrator proposes that and
+another approves it, both signed in with their accounts, and both after seeing the expected
+false alerts a day.
 
 The decision outlasts other changes of the entry and ends when its names change. It holds at edge
 posts too, and not in partner countries.`,

@@ -18,8 +18,8 @@ func entryImpactCmd(env *cli.Env) *cobra.Command {
 		Use: "impact ID", Short: "Say what an entry does to the list", Args: cli.ExactArgs(1, "the id of an entry"),
 		Long: `Says, without changing anything, how many strangers a day the faces of an entry are
 expected to be shown for, and which active entries are like it: look-alikes, and the
-same person listed twice. It also tells when the entry singles nobody out, and what to
-add. Look before you activate a draft ("status": "draft" in the
+same person listed twice. It also tells when the entry alerts, and what to add if its
+person could pass with a new passport. Look before you activate a draft ("status": "draft" in the
 file of 'vigie entry add').
 
 Where the node that is asked holds a population (see 'vigie population'), the entry is
@@ -71,11 +71,9 @@ func writeImpact(w *cli.Printer, i *client.Impact) {
 	w.Fieldf("status", "%s, revision %d", w.Word(i.Status), i.Revision)
 	w.Fieldf("expected false alerts", "%.3g a day at %g travellers a day (as many typical faces: %.3g)",
 		i.AlertsPerDay, i.TravellersPerDay, i.TypicalAlertsPerDay)
+	writeAlerts(w, i.Alerts, i.Displaced, i.ToAdd)
 	if i.Indistinct {
-		w.Fieldf("SINGLES NOBODY OUT", "too many travellers fit it to raise a lead at a border check")
-		for _, s := range i.ToAdd {
-			w.Field("add", w.Advice(s.Advice))
-		}
+		w.Fieldf("SINGLES NOBODY OUT", "too many travellers fit its name and birth")
 		w.Fieldf("if made to alert anyway", "%.3g false alerts a day ('vigie entry alert-anyway')", i.NameAlertsPerDay)
 	}
 	writePopulationResult(w, i)

@@ -13,7 +13,7 @@ import (
 type listFlags struct {
 	name, text, purpose, reason, status, category, cursor string
 	limit, ending, review                                 int
-	indistinct                                            bool
+	indistinct, displaced                                 bool
 }
 
 func entryListCmd(env *cli.Env) *cobra.Command {
@@ -59,7 +59,8 @@ and punctuation, and with a wrong letter or two unless they have digits:
 	fl.IntVar(&f.limit, "limit", 100, "most entries to show, 1 to 500")
 	fl.IntVar(&f.ending, "ending-within", 0, "only your own that end within so many days: look at them 122 and 15 days ahead")
 	fl.IntVar(&f.review, "review-within", 0, "only your own that must be reviewed within so many days, or should have been")
-	fl.BoolVar(&f.indistinct, "indistinct", false, "only those that single nobody out: they need a date of birth, a photo or a document")
+	fl.BoolVar(&f.indistinct, "indistinct", false, "only those whose person could pass with a new passport and no question")
+	fl.BoolVar(&f.displaced, "displaced", false, "only your own that would alert more readily without partners' entries and public lists")
 	fl.StringVar(&f.cursor, "cursor", "", "go on where the last page ended")
 	cli.CompleteFlag(cmd, "purpose", cli.Purposes)
 	return cmd
@@ -75,6 +76,8 @@ func (f *listFlags) check() error {
 		return cli.Usagef("--ending-within and --review-within don't go with --name or --text")
 	case f.isSearch() && f.indistinct:
 		return cli.Usagef("--indistinct doesn't go with --name or --text")
+	case f.isSearch() && f.displaced:
+		return cli.Usagef("--displaced doesn't go with --name or --text")
 	case f.name != "" && f.text != "":
 		return cli.Usagef("--name and --text don't go together")
 	case !f.isSearch() && (f.purpose != "" || f.reason != ""):
@@ -98,7 +101,7 @@ func (f *listFlags) fetch(ctx context.Context, c *client.Client) (*client.EntryL
 	if !f.isSearch() {
 		return cli.Answer[client.EntryList](c.ListEntries(ctx, &client.ListEntriesParams{
 			Status: status, Category: category, Limit: f.limit, Cursor: f.cursor,
-			EndingWithin: f.ending, ReviewWithin: f.review, Indistinct: f.indistinct,
+			EndingWithin: f.ending, ReviewWithin: f.review, Indistinct: f.indistinct, Displaced: f.displaced,
 		}))
 	}
 	return cli.Answer[client.EntryList](c.SearchEntries(ctx, &client.SearchEntriesParams{}, client.EntrySearch{
@@ -114,8 +117,20 @@ func formatEnd(l cli.Language, e *client.EntrySummary) string {
 	return l.Text("%s (extended %d×)", cli.FormatDate(e.ExpiresAt), e.Extensions)
 }
 
+// formatAlerts says in a few words when an entry alerts.
+func formatAlerts(l cli.Language, e *client.EntrySummary) string {
+	text := cli.Dash(l.Word(e.Alerts))
+	switch {
+	case e.Displaced:
+		text += l.Text(" (displaced)")
+	case e.Indistinct && e.Alerts == client.AlertConditionAlways:
+		text += l.Text(" (made to alert anyway)")
+	}
+	return text
+}
+
 func writeEntries(w *cli.Printer, list *client.EntryList, cmd *cobra.Command) {
-	head := []string{"ENTRY", "NAME", "BORN", "CATEGORY", "ACTION", "STATUS", "FACES", "REVIEW", "ENDS"}
+	head := []string{"ENTRY", "NAME", "BORN", "CATEGORY", "ACTION", "STATUS", "FACES", "REVIEW", "ENDS", "ALERTS"}
 	byText := list.TextIndex > 0
 	if byText {
 		head = append(head, "FOUND IN")
@@ -126,15 +141,12 @@ func writeEntries(w *cli.Printer, list *client.EntryList, cmd *cobra.Command) {
 		if len(e.Names) > 0 {
 			name = e.Names[0].Full
 		}
-		if e.Indistinct {
-			name += w.Text(" (singles nobody out)")
-		}
 		if len(e.Births) > 0 {
 			born = e.Births[0].Date
 		}
 		cells := []any{
 			e.Id, name, born, w.Word(e.Category), w.Word(e.Action), w.Word(e.Status), e.Faces,
-			cli.FormatDate(e.ReviewBy), formatEnd(w.Language, &e),
+			cli.FormatDate(e.ReviewBy), formatEnd(w.Language, &e), formatAlerts(w.Language, &e),
 		}
 		if byText {
 			cells = append(cells, cli.Words(w.Language, e.Matched))

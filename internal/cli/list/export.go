@@ -69,7 +69,8 @@ them back. With --photos the file is a ZIP archive of the list and its photos.
 	fl.StringVar((*string)(&in.Source), "source", "", "only those imported from another service's list: un, ftm or nist")
 	fl.IntVar(&in.EndingWithin, "ending-within", 0, "only those that end within so many days")
 	fl.IntVar(&in.ReviewWithin, "review-within", 0, "only those that must be reviewed within so many days, or should have been")
-	fl.BoolVar(&in.Indistinct, "indistinct", false, "only those that single nobody out")
+	fl.BoolVar(&in.Indistinct, "indistinct", false, "only those whose person could pass with a new passport and no question")
+	fl.BoolVar(&in.Displaced, "displaced", false, "only those that would alert more readily without partners' entries and public lists")
 	cli.CompleteFlag(cmd, "format", exportFormats)
 	env.AddLinkFlags(cmd)
 	return cmd

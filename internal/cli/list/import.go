@@ -167,6 +167,8 @@ type importReport struct {
 	// Warnings are about lines that were written despite them.
 	Warnings []listfile.Problem `json:"warnings,omitempty"`
 	Reading  *reading           `json:"reading,omitempty"`
+	// Alerts is nil unless the import has changed the counts of the entries by when they alert.
+	Alerts *cli.AlertChange `json:"alerts,omitempty"`
 }
 
 func newImport(env *cli.Env, path string, f importFlags) (im *importRun, err error) {
@@ -321,6 +323,7 @@ func (im *importRun) print(stopped error) error {
 				cli.Row(w, "Correct the lines with problems in a file of their own, and import that.")
 			}
 		}
+		r.Alerts.Write(w)
 		r.Reading.writeRemedies(w, r.Problems)
 		if stopped != nil {
 			cli.Row(w, "STOPPED before the end.")

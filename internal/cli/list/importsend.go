@@ -64,6 +64,8 @@ func (im *importRun) write(ctx context.Context, good []*listfile.Record) (err er
 	defer func() { err = errors.Join(err, j.Close()) }()
 	if !im.flags.dryRun {
 		im.report.Batch = j.Batch()
+		compare := im.env.WatchAlerts(ctx)
+		defer func() { im.report.Alerts = compare() }()
 	}
 	s := &sender{im: im, c: c, journal: j, origin: st.Origin.Country, bar: im.env.Progress(len(good), "import")}
 	defer func() { _ = s.bar.Finish() }()

@@ -41,14 +41,20 @@ the partner for. To send the same file again does no harm.`,
 				return err
 			}
 			defer f.Close()
+			compare := env.WatchAlerts(cmd.Context())
 			held, err := sendFeed(cmd.Context(), env, f)
 			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
 			}
-			return env.Emit(held, func(w io.Writer) {
+			out := struct {
+				*client.PartnerList
+				Alerts *cli.AlertChange `json:"alerts,omitempty"`
+			}{held, compare()}
+			return env.Emit(out, func(w io.Writer) {
 				for _, line := range cli.PartnerListLines([]client.PartnerList{*held}, "") {
 					fmt.Fprintln(w, line)
 				}
+				out.Alerts.Write(w)
 			})
 		},
 	}

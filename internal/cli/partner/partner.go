@@ -1,6 +1,7 @@
 package partner
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"os"
@@ -92,7 +93,7 @@ documents), or nothing. Only entries whose releasable_to names the partner leave
 				return err
 			}
 			if len(share) == 0 {
-				return env.Say("paired; it gets only what the policy grants it ('vigie partner policy show'); next: vigie partner status")
+				return sayPaired(cmd.Context(), env, "it gets only what the policy grants it ('vigie partner policy show')")
 			}
 			card, err := feed.ParseCard(in.Card)
 			if err == nil {
@@ -103,8 +104,7 @@ documents), or nothing. Only entries whose releasable_to names the partner leave
 				return hint.Wrap(fmt.Errorf("paired, but the policy could not be changed: %w", err),
 					"Run the command again with --replace.")
 			}
-			return env.Say("paired; %s gets %s of what is releasable to it; next: vigie partner status",
-				card.Country, strings.Join(share, ", "))
+			return sayPaired(cmd.Context(), env, fmt.Sprintf("%s gets %s of what is releasable to it", card.Country, strings.Join(share, ", ")))
 		},
 	}
 	f := cmd.Flags()
@@ -117,6 +117,27 @@ documents), or nothing. Only entries whose releasable_to names the partner leave
 	return cmd
 }
 
+// sayPaired reports a pairing, and warns that the partner's entries, which arrive later, may displace own entries.
+func sayPaired(ctx context.Context, env *cli.Env, gets string) error {
+	if err := env.Say("paired; %s; next: vigie partner status", gets); err != nil {
+		return err
+	}
+	env.Note("Its entries arrive later and share the false-alert budget: 'vigie partner status' says how many of yours they displace.")
+	if counts := fetchAlertCounts(ctx, env); !counts.CountedAt.IsZero() {
+		env.Note("%s", cli.DescribeDisplaced(&counts))
+	}
+	return nil
+}
+
+// fetchAlertCounts returns the node's last counts, or the zero value: a partner's state is worth showing without them.
+func fetchAlertCounts(ctx context.Context, env *cli.Env) client.AlertCounts {
+	st, err := cli.Answer[client.ClusterStatus](env.Client().GetCluster(ctx))
+	if err != nil {
+		return client.AlertCounts{}
+	}
+	return st.Alerts
+}
+
 func partnerListCmd(env *cli.Env, name, short string) *cobra.Command {
 	return &cobra.Command{
 		Use: name, Short: short, Args: cli.NoArgs,
@@ -126,7 +147,14 @@ func partnerListCmd(env *cli.Env, name, short string) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return env.Emit(list, func(w io.Writer) {
+			out := struct {
+				*client.PartnerPage
+				Alerts client.AlertCounts `json:"alerts,omitzero"`
+			}{PartnerPage: list}
+			if name == "status" && len(list.Items) > 0 {
+				out.Alerts = fetchAlertCounts(cmd.Context(), env)
+			}
+			return env.Emit(out, func(w io.Writer) {
 				if name == "list" {
 					cli.Row(w, "COUNTRY", "NAME", "FINGERPRINT", "PAIRED")
 					for _, x := range list.Items {
@@ -142,6 +170,9 @@ func partnerListCmd(env *cli.Env, name, short string) *cobra.Command {
 				}
 				if len(list.Items) == 0 {
 					cli.Row(w, "No partner, so nothing flows. 'vigie partner --help' says how to pair.")
+				}
+				if !out.Alerts.CountedAt.IsZero() {
+					cli.Row(w, cli.DescribeDisplaced(&out.Alerts))
 				}
 				writeObstacles(w, list.Items...)
 			})

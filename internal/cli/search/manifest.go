@@ -36,8 +36,9 @@ func matchManifestCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 or ods) of at most 5,000 persons; - reads standard input. Each traveller is one audited
 search, and nothing of the file is kept. --timeout is 10 minutes unless it is given.
 
-Alerts are printed first, then travellers with warnings; --json lists everybody in the
-order of the file. A row without a readable name or document is reported as not screened.
+Alerts are printed first, then travellers to check at the desk (need_more in --json), then
+those with warnings or who were ruled out before; --json lists everybody in the order of
+the file. A row without a readable name or document is reported as not screened.
 The exit code is 1 if the node broke off before it had searched everybody.`,
 		Example: "  vigie match manifest ferry.xlsx --purpose border_check --reason 'ferry from Banjul, 14:00'",
 		Args:    cli.ExactArgs(1, "the file of the manifest"),
@@ -146,7 +147,8 @@ func writeManifest(w *cli.Printer, m *client.ManifestResult) {
 	writeManifestSummary(w, m)
 	for _, outcome := range outcomeOrder {
 		for _, t := range m.Travellers {
-			if t.Outcome == outcome && (outcome != client.ManifestTravellerOutcomeNone || len(t.Warnings)+len(t.Cues)+len(t.Candidates) > 0) {
+			noted := len(t.Warnings)+len(t.Cues)+len(t.Candidates) > 0 || !t.Cleared.At.IsZero()
+			if t.Outcome == outcome && (outcome != client.ManifestTravellerOutcomeNone || noted) {
 				writeTraveller(w, &t, m.Stamp.Partners)
 			}
 		}
@@ -165,7 +167,7 @@ func writeManifestSummary(w *cli.Printer, m *client.ManifestResult) {
 	for _, t := range m.Travellers {
 		count[t.Outcome]++
 	}
-	w.Rowf("Travellers: %d. Refer: %d. Need more: %d. Not screened: %d. No lead: %d.", m.Persons,
+	w.Rowf("Travellers: %d. Refer: %d. Check at the desk: %d. Not screened: %d. No lead: %d.", m.Persons,
 		count[client.ManifestTravellerOutcomeRefer], count[client.ManifestTravellerOutcomeNeedMore],
 		count[client.ManifestTravellerOutcomeNotScreened]+m.Persons-len(m.Travellers), count[client.ManifestTravellerOutcomeNone])
 	if len(m.Transport) > 0 {
@@ -195,8 +197,11 @@ func writeTraveller(w *cli.Printer, t *client.ManifestTraveller, partners []clie
 		who = append(who, d.Number)
 	}
 	outcome := strings.ToUpper(strings.ReplaceAll(w.Word(t.Outcome), "_", " "))
-	if t.Outcome == client.ManifestTravellerOutcomeNone {
+	switch t.Outcome {
+	case client.ManifestTravellerOutcomeNone:
 		outcome = w.Text("No lead")
+	case client.ManifestTravellerOutcomeNeedMore:
+		outcome = w.Text("Check at the desk")
 	}
 	cli.Row(w)
 	place := w.Text("line %d", t.Line)
@@ -209,6 +214,9 @@ func writeTraveller(w *cli.Printer, t *client.ManifestTraveller, partners []clie
 	}
 	for _, s := range t.AskFor {
 		w.Rowf("  ask for: %s", w.Advice(s.Advice))
+	}
+	if line := w.Advice(t.Cleared.Advice); line != "" {
+		cli.Row(w, "  "+line)
 	}
 	for _, d := range t.Documents {
 		w.Rowf("  DOCUMENT %s (%s, report %s): %s", w.NumberRange(d.Number, d.NumberTo), w.Word(d.Status), d.ReportId, w.Advice(d.Notice))

@@ -18,7 +18,7 @@ type probeFlags struct {
 	face                                              string
 	document                                          string
 	birthPlace, father, mother                        string
-	names                                             []string
+	names, photos                                     []string
 	limit                                             int
 	explain, acceptErrors                             bool
 	minIndex                                          int64
@@ -31,6 +31,7 @@ func MatchCmd(env *cli.Env) *cobra.Command {
 		`Sends a probe to a node and prints the lead: its outcome (none, refer, or need more) and
 the candidates with the evidence for and against each. A border check lists those whose
 evidence passes the threshold; second_line_check and investigation list the others too.
+Need more is a routine question: repeat the search with the flags that it names.
 An empty list is not a clearance, and a first rank is not an identification; a person
 decides. Every search is audited with purpose and reason.`,
 		matchPhotoCmd(env, f), matchNameCmd(env, f), matchMRZCmd(env, f), matchDocumentCmd(env, f),
@@ -64,7 +65,7 @@ func matchPhotoCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			photos, err := readPictures(args, f.document)
+			photos, err := readPictures(append(args, f.photos...), f.document)
 			if err != nil {
 				return err
 			}
@@ -93,6 +94,7 @@ func matchPhotoCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 	cmd.Flags().StringVar(&f.document, "document", "",
 		"a photo of the portrait in the document; the others then show the person present, and both are compared")
 	cmd.Flags().StringArrayVar(&f.names, "name", nil, "a name to compare as well; may be repeated")
+	f.addPhotoFlag(cmd)
 	return cmd
 }
 
@@ -124,7 +126,7 @@ func readPictures(files []string, document string) ([]client.Picture, error) {
 }
 
 func matchNameCmd(env *cli.Env, f *probeFlags) *cobra.Command {
-	return &cobra.Command{
+	cmd := &cobra.Command{
 		Use: "name NAME…", Short: "Match a name, in any spelling",
 		Long:    "All arguments together are one name: quotes are not needed.",
 		Example: "  vigie match name Mamadu Djallo --birth 1984-05 --purpose border_check --reason 'primary inspection'",
@@ -135,9 +137,28 @@ func matchNameCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return runMatch(cmd.Context(), env, req, nil)
+			return f.matchWithPhotos(cmd.Context(), req)
 		},
 	}
+	f.addPhotoFlag(cmd)
+	return cmd
+}
+
+func (f *probeFlags) addPhotoFlag(cmd *cobra.Command) {
+	cmd.Flags().StringArrayVar(&f.photos, "photo", nil, "a photo of the traveller to compare as well; may be repeated")
+	_ = cmd.MarkFlagFilename("photo", cli.PhotoExtensions...)
+}
+
+// matchWithPhotos searches for a traveller's papers together with the photos of --photo.
+func (f *probeFlags) matchWithPhotos(ctx context.Context, req client.MatchRequest) error {
+	if len(f.photos) == 0 {
+		return runMatch(ctx, f.env, req, nil)
+	}
+	photos, err := readLivePhotos(ctx, f.env, f.photos)
+	if err != nil {
+		return err
+	}
+	return runMatch(ctx, f.env, req, photos)
 }
 
 // request builds the part of the probe that all subcommands share.

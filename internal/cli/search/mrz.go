@@ -39,11 +39,12 @@ them against the document; --proposal N searches with the one that it shows.`,
 				}
 			}
 			req.Mrz = client.MrzInput{Lines: lines, AcceptErrors: f.acceptErrors}
-			return runMatch(cmd.Context(), env, req, nil)
+			return f.matchWithPhotos(cmd.Context(), req)
 		},
 	}
 	cmd.Flags().BoolVar(&f.acceptErrors, "accept-errors", false, "search although check digits are wrong")
 	cmd.Flags().IntVar(&proposal, "proposal", 0, "search with this reading, as 'vigie mrz read' numbers them for the same lines")
+	f.addPhotoFlag(cmd)
 	cmd.MarkFlagsMutuallyExclusive("proposal", "accept-errors")
 	return cmd
 }
@@ -73,12 +74,13 @@ document.`,
 			if typed.Err != nil {
 				return typed.Err
 			}
-			return runMatch(cmd.Context(), env, req, nil)
+			return f.matchWithPhotos(cmd.Context(), req)
 		},
 	}
 	cmd.Flags().StringVar(&kind, "type", "", strings.Join(cli.DocumentTypes, ", "))
 	cmd.Flags().StringVar(&issuer, "issuer", "", "ISO 3166-1 alpha-3 or ICAO code of who issued it")
 	cmd.Flags().StringArrayVar(&f.names, "name", nil, "a name to compare as well; may be repeated")
+	f.addPhotoFlag(cmd)
 	return cmd
 }
 
