@@ -36,14 +36,14 @@ test('a common name asks for more, and parents then tell the namesakes apart', a
   for (const { id } of entries) await world.cluster.vigie('entry', 'withdraw', id, '--reason', 'end of the test')
 })
 
-test('the list of entries filters those that single nobody out, and says what to add', async () => {
+test('the list of entries filters those that single nobody out, and says when they alert', async () => {
   await world.cluster.entry({ names: [{ kind: 'primary', full: 'Amadou DIOP' }] })
   const { page, context, wrong } = await admin('Fiches')
   await page.getByRole('link', { name: wanted }).waitFor()
   await page.getByLabel('Échéance').selectOption('indistinct')
   await page.getByRole('form').getByRole('button').click()
   await page.getByRole('link', { name: wanted }).waitFor({ state: 'detached' })
-  assert.match(await page.getByRole('row', { name: /Amadou DIOP/ }).innerText(), /ajoutez la date de naissance, une photo ou un document/)
+  assert.match(await page.getByRole('row', { name: /Amadou DIOP/ }).innerText(), /Jamais/)
   await shot(page, 'indistinct')
   assert.deepEqual(wrong, [])
   await context.close()

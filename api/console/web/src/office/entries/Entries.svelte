@@ -9,10 +9,13 @@
 </script>
 
 <script lang="ts">
-  import { onDestroy } from 'svelte'
+  import { onDestroy, untrack } from 'svelte'
   import { answer, api } from '../../api'
   import { session } from '../../session.svelte'
   import { country, date } from '../../words.svelte'
+  import Cell from '../alerts/Cell.svelte'
+  import Summary from '../alerts/Summary.svelte'
+  import { t as alertWords } from '../alerts/words'
   import Export from '../export/Export.svelte'
   import Notices from '../export/Notices.svelte'
   import { t as exportWords } from '../export/words'
@@ -27,6 +30,10 @@
   import { day, t } from '../words'
   import { Thumbnails } from './thumbnails.svelte'
 
+  /** A link from the counts names the filter with which the list opens. */
+  let { only }: { only?: 'indistinct' | 'displaced' } = $props()
+  untrack(() => only && Object.assign(sought, nothing, { status: 'active', due: only }))
+
   type List = Schemas['EntryList']
   const sending = new Sending()
   const more = new Sending()
@@ -40,6 +47,7 @@
   /** Those that their owner has to look at. */
   function due() {
     if (sought.due === 'indistinct') return { indistinct: true }
+    if (sought.due === 'displaced') return { displaced: true }
     return sought.due === 'review' ? { review_within: 1 } : sought.due ? { ending_within: Number(sought.due) } : {}
   }
   const list = new Reading<List>((consistency) => answer(api.GET('/v1/entries', { params: { query: { ...filters(), ...due(), consistency, limit: page } } })))
@@ -70,7 +78,7 @@
 
   let exporting = $state(false)
   const cluster = new Reading<Schemas['ClusterStatus']>(() => answer(api.GET('/v1/cluster')))
-  if (session.may('entries.export')) void cluster.look()
+  if (session.may('cluster.read')) void cluster.look()
 
   const thumbnails = new Thumbnails()
   $effect(() => void thumbnails.load((found ?? list.value)?.items ?? []))
@@ -79,7 +87,8 @@
   const statuses = ['draft', 'active', 'suspended', 'withdrawn', 'expired'] as const
   const categories = ['smuggler', 'trafficker', 'document_fraud', 'facilitator'] as const
   const columns = ['entry.names', 'entry.births', 'entry.action', 'entries.sought', 'entry.status', 'entry.review'] as const
-  const heads = $derived(columns.map((key) => t(key)))
+  const heads = $derived([...columns.map((key) => t(key)), alertWords('alerts.column')])
+  const toComplete = $derived((['indistinct', 'displaced'] as const).map((key) => [key, alertWords(`alerts.filter.${key}`)] as const))
   const soon = 120 * 86_400_000
   const near = (e: Schemas['EntrySummary']) => e.status === 'active' && Date.parse(e.review_by) - session.now < soon
 </script>
@@ -96,7 +105,6 @@
           <div>
             <a href={to('entries', e.id)}><bdi>{e.names[0]?.full ?? t('entries.unnamed')}</bdi></a>
             {#if e.names[1]}<span class="note"><bdi>{e.names[1].full}</bdi>{e.names.length > 2 ? ` +${e.names.length - 2}` : ''}</span>{/if}
-            {#if e.indistinct}<span class="note warn">▲ {t('card.indistinct')}</span>{/if}
           </div>
         </div>
       </th>
@@ -105,6 +113,7 @@
       <td>{t(`category.${e.category}`)}<span class="note">{e.origin ? `${country(e.origin.country)}, ${e.origin.authority}` : ''}</span></td>
       <td><span class="tag {e.status}">{t(`status.${e.status}`)}</span>{#if e.specimen}{' '}<span class="note">{t('card.specimen')}</span>{/if}</td>
       <td class:warn={near(e)}>{near(e) ? '▲\u00a0' : ''}{day(e.review_by)}</td>
+      <Cell entry={e} />
     {/snippet}
   </Table>
 {/snippet}
@@ -121,6 +130,7 @@
 </header>
 
 <Notices notices={cluster.value?.exports} />
+<Summary counts={cluster.value?.alerts} />
 
 <section class="panel">
   <Form {sending} go={sought.words.trim() ? t('entries.search') : t('entries.list')} submit={search} label={t('entries.search')}>
@@ -129,7 +139,7 @@
       <Input label={t('entries.words')} at={sought.where === 'name' ? '/q' : '/text'} bind:value={sought.words} maxlength={200} type="search" />
       <Input label={t('entry.status')} at="/status" bind:value={sought.status} options={[['', t('all')], ...statuses.map((s) => [s, t(`status.${s}`)] as const)]} />
       <Input label={t('entry.category')} at="/category" bind:value={sought.category} options={[['', t('all')], ...categories.map((c) => [c, t(`category.${c}`)] as const)]} />
-      {#if !sought.words.trim()}<Input label={t('entries.due')} at="/due" bind:value={sought.due} options={[['', t('all')], ['review', t('entries.due.review')], ['15', t('entries.due.soon')], ['122', t('entries.due.later')], ['indistinct', t('card.indistinct.filter')]]} />{/if}
+      {#if !sought.words.trim()}<Input label={t('entries.due')} at="/due" bind:value={sought.due} options={[['', t('all')], ['review', t('entries.due.review')], ['15', t('entries.due.soon')], ['122', t('entries.due.later')], ...toComplete]} />{/if}
     </div>
     {#if sought.words.trim()}<Input label={t('reason')} at="/reason" bind:value={sought.reason} maxlength={500} hint={t('reason.hint')} />{/if}
   </Form>

@@ -2,6 +2,7 @@
   import { answer, api, type Schemas } from '../../api'
   import { session } from '../../session.svelte'
   import { country, moment, word } from '../../words.svelte'
+  import Condition from '../alerts/Condition.svelte'
   import Ask from '../parts/Ask.svelte'
   import Lines from '../parts/Lines.svelte'
   import Shown from '../parts/Shown.svelte'
@@ -74,8 +75,9 @@
       {/if}
     </header>
     {#if foreign(e)}<p class="problem">{t('entry.foreign', { owner: `${country(e.origin.country)}, ${e.origin.authority}` })}</p>{/if}
-    {#each warnings(e.id) as one, i (i)}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {word('warning', one.code, one.detail)}</p>{/each}
+    {#each warnings(e.id).filter((one) => one.code !== 'indistinct') as one, i (i)}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {word('warning', one.code, one.detail)}</p>{/each}
     {#if e.withdrawn_reason}<p class="problem">{t('entry.withdrawn', { reason: e.withdrawn_reason })}</p>{/if}
+    <Condition entry={e} />
 
     {#if mine(e) && (e.status === 'draft' || e.status === 'suspended')}
       <Impact entry={e} activate={(reason) => become('active', reason, e)} {sending} />

@@ -2,6 +2,7 @@
   import { answer, api, type Schemas } from '../../api'
   import Candidate from '../../parts/Candidate.svelte'
   import { word } from '../../words.svelte'
+  import Condition from '../alerts/Condition.svelte'
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
@@ -37,7 +38,7 @@
       <Input label={t('reason')} at="/reason" bind:value={reason} maxlength={500} hint={t('reason.hint')} />
     </Form>
   {:else}
-    {#if current.indistinct}<NameAlerts impact={current} />{/if}
+    {#if current.indistinct}<NameAlerts impact={current} />{:else}<Condition entry={current} />{/if}
     {#if current.faces.length}
       <p class:problem={common(current)}>{t('impact.alerts', { often: often(current.alerts_per_day), n: number(current.travellers_per_day) })}{#if common(current)}{' '}{t('impact.common')}{/if}</p>
     {:else}<p>{t('impact.noface')}</p>{/if}

@@ -1,6 +1,7 @@
 <!-- How far an import is, and what it found. -->
 <script lang="ts">
   import { to } from '../../route.svelte'
+  import Change from '../alerts/Change.svelte'
   import Fault from '../parts/Fault.svelte'
   import { number, t } from '../words'
   import { countLines, type Finding, nameUnused } from './findings'
@@ -53,6 +54,7 @@
       {/if}
     {:else if run.phase === 'stopped'}<p>{t('run.partly')}</p>{/if}
     {#if run.phase === 'written' || run.phase === 'stopped'}<p>{t('run.batch')} <code>{batch}</code></p>{/if}
+    {#if run.phase === 'written'}<Change watch={run.alerts} />{/if}
     <div class="does">
       {#if run.phase === 'checked' && run.good}
         <button type="button" class="main" onclick={() => run.write()}>{t(`run.write.${kind.name}`, { n: run.good })}</button>

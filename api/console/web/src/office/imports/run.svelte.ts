@@ -1,4 +1,5 @@
 import type { Schemas } from '../../api'
+import { AlertWatch } from '../alerts/watch.svelte'
 import { Sending } from '../send.svelte'
 import { listFaces } from './faces'
 import { dropRejected, type Finding, listRejections } from './findings'
@@ -33,6 +34,7 @@ export class Run {
   /** The photos that are left out. Their lines are written without them. */
   refusedPhotos = $state.raw<(Finding & { photoIndex: number })[]>([])
   readonly sending = new Sending()
+  readonly alerts = new AlertWatch()
   /** By line, how many of its earlier records were withdrawn. */
   private withdrawals: Record<number, number> = {}
   /** Goes up with each start and stop, so that a pass that was stopped notices it. */
@@ -80,6 +82,8 @@ export class Run {
     this.phase = dryRun ? 'checking' : 'writing'
     this.total = lines.length
     this.done = this.good = this.unchanged = 0
+    const watched = !dryRun && kind.name === 'entries'
+    if (watched) await this.alerts.begin()
     for (let waiting = lines; waiting.length; ) {
       const part = await this.preparePart(waiting)
       if (pass !== this.pass) return
@@ -92,7 +96,9 @@ export class Run {
       waiting = [...again, ...waiting.slice(part.length)]
       this.done = lines.length - waiting.length
     }
+    if (pass !== this.pass) return
     this.phase = dryRun ? 'checked' : 'written'
+    if (watched) await this.alerts.end()
   }
 
   /** Prepares as many of the first lines as fit into one request. */

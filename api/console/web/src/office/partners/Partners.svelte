@@ -2,6 +2,7 @@
   import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../../api'
   import { age, country, moment, t as common } from '../../words.svelte'
+  import Displaced from '../alerts/Displaced.svelte'
   import '../office.css'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'
@@ -16,6 +17,11 @@
   import Policy from './Policy.svelte'
 
   const partners = new Reading<Schemas['PartnerPage']>((consistency) => answer(api.GET('/v1/partners', { params: { query: { consistency } } })))
+  const cluster = new Reading<Schemas['ClusterStatus']>(() => answer(api.GET('/v1/cluster')))
+  // The counts follow the partners, which are read again after each change.
+  $effect(() => {
+    if (partners.value?.items.length) void cluster.look()
+  })
   let adding = $state(false)
   onMount(() => {
     void knowPeople()
@@ -51,6 +57,7 @@
           <td class="act"><Manage partner={p} changed={() => partners.look()} /></td>
         {/snippet}
       </Table>
+      {#if l.items.length}<Displaced counts={cluster.value?.alerts} />{/if}
       <Obstacles partners={l.items} />
       <Policy partners={l.items.map((p) => p.country)} changed={() => partners.look()} />
       {#if l.items.length}<Courier partners={l.items} done={() => partners.look()} />{/if}

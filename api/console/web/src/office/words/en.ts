@@ -474,7 +474,7 @@ const en: Words = {
     'case requires it.',
   'warning.likely_duplicate': 'Another entry has a very similar name and the same date of birth. The check below shows which.',
   'warning.letters_changed': 'Some letters in this name were garbled by another program. Retype it from the source.',
-  'warning.indistinct': 'This entry singles nobody out: add a birth, a document or a photo.',
+  'warning.indistinct': 'The person passes with a new passport: add a date of birth, a photo or the parents’ names.',
   'fault.duplicate_person': 'This person seems to be on the list already.',
   'column.facts': 'Facts',
   'column.assessments': 'Assessments',

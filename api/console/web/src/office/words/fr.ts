@@ -476,7 +476,7 @@ const fr = {
   'warning.sensitive_words': 'Le texte semble parler de l’origine, de la religion, des opinions ou de la santé de la personne. Ôtez-le, sauf si la loi le permet et si le dossier l’exige.',
   'warning.likely_duplicate': 'Une autre fiche a presque le même nom et la même date de naissance : le contrôle ci-dessous la montre.',
   'warning.letters_changed': 'Un autre logiciel a changé des lettres de ce nom : écrivez-le comme à la source.',
-  'warning.indistinct': 'Cette fiche ne distingue personne : ajoutez une naissance, un document ou une photo.',
+  'warning.indistinct': 'La personne passe avec un nouveau passeport : ajoutez une date de naissance, une photo ou les noms des parents.',
   'fault.duplicate_person': 'Cette personne semble déjà inscrite.',
   'column.facts': 'Faits',
   'column.assessments': 'Appréciations',

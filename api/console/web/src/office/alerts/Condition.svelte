@@ -1,0 +1,19 @@
+<!-- When one entry alerts, and what would improve that. -->
+<script lang="ts">
+  import type { Schemas } from '../../api'
+  import { advice } from '../../words.svelte'
+  import { missesNewPassport } from './counts'
+  import { t } from './words'
+
+  let { entry }: { entry: Pick<Schemas['Entry'], 'alerts' | 'displaced' | 'to_add'> } = $props()
+  const misses = $derived(missesNewPassport(entry.alerts))
+</script>
+
+{#if entry.alerts}
+  <p class:problem={misses}>
+    {misses ? '▲ ' : ''}{t(`alerts.${entry.alerts}.help`)}
+    {entry.displaced ? t('alerts.displaced') : ''}
+    {entry.to_add?.length ? t('alerts.add') : ''}
+  </p>
+  {#if entry.to_add?.length}<ul>{#each entry.to_add as s (s.code)}<li>{advice(s.advice)}</li>{/each}</ul>{/if}
+{/if}

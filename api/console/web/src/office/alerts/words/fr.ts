@@ -1,0 +1,39 @@
+export default {
+  'alerts.title': 'Quand les fiches alertent',
+  'alerts.column': 'Alerte',
+  'alerts.always': 'Toujours',
+  'alerts.after_question': 'Après une question',
+  'alerts.with_document': 'Seulement avec un document inscrit',
+  'alerts.never': 'Jamais',
+  'alerts.always.help': 'Cette fiche alerte toujours : les papiers de la personne suffisent, même un nouveau passeport.',
+  'alerts.after_question.help':
+    'Cette fiche alerte après une question : Vigie demande à l’agent une photo, les parents ou le lieu de naissance.',
+  'alerts.with_document.help': 'Cette fiche n’alerte qu’avec un document qui y est inscrit : la personne passe avec un nouveau passeport.',
+  'alerts.never.help': 'Cette fiche n’alerte jamais sur des papiers : la personne passe quels qu’ils soient.',
+  'alerts.add': 'Ajoutez si possible :',
+  'alerts.anyway': 'Alerte quand même, par décision',
+  'alerts.displaced': 'Alerterait plus facilement sans les fiches des partenaires et les listes publiques.',
+  'alerts.remedy': 'Ajoutez une date de naissance, une photo ou les noms des parents.',
+  'alerts.filter.indistinct': 'À compléter : manquent un nouveau passeport',
+  'alerts.filter.displaced': 'À compléter : évincées par d’autres listes',
+  'alerts.lists': 'Fiches actives',
+  'alerts.own': 'Fiches du pays',
+  'alerts.public_lists': 'Listes publiques',
+  'alerts.partners': 'Fiches des partenaires',
+  'alerts.counted': 'Comptage : {at}.',
+  'alerts.count.indistinct':
+    '{n, plural, one {# fiche du pays laisse} other {# fiches du pays laissent}} passer la personne avec un nouveau passeport.',
+  'alerts.count.displaced':
+    '{n, plural, one {# fiche du pays est évincée} other {# fiches du pays sont évincées}} par les fiches des partenaires et les listes publiques.',
+  'alerts.none.displaced': 'Aucune fiche du pays n’est évincée par les fiches des partenaires ou les listes publiques.',
+  'alerts.partners.later':
+    'Les fiches d’un nouveau partenaire arrivent plus tard et partagent le budget de fausses alertes avec les vôtres : revenez voir ici.',
+  'alerts.show.indistinct': 'Voir les fiches à compléter',
+  'alerts.show.displaced': 'Voir les fiches évincées',
+  'alerts.change': 'Quand les fiches alertent, avant et après',
+  'alerts.change.displaced': 'Fiches du pays évincées : {before} avant, {after} après.',
+  'alerts.change.worse':
+    'Au moins {n, plural, one {# fiche déjà inscrite alerte} other {# fiches déjà inscrites alertent}} moins facilement, car la liste est plus longue.',
+  'alerts.counting': 'Comptage des fiches selon leur alerte…',
+  'alerts.uncounted': 'Le nœud n’a pas compté quand les fiches alertent, avant et après. Voyez la liste des fiches.',
+}

@@ -1,0 +1,38 @@
+export default {
+  'alerts.title': 'Quando as fichas alertam',
+  'alerts.column': 'Alerta',
+  'alerts.always': 'Sempre',
+  'alerts.after_question': 'Após uma pergunta',
+  'alerts.with_document': 'Só com um documento da ficha',
+  'alerts.never': 'Nunca',
+  'alerts.always.help': 'Esta ficha alerta sempre: os documentos da pessoa bastam, mesmo um passaporte novo.',
+  'alerts.after_question.help': 'Esta ficha alerta após uma pergunta: o Vigie pede ao agente uma foto, os pais ou o local de nascimento.',
+  'alerts.with_document.help': 'Esta ficha só alerta com um documento que nela conste: a pessoa passa com um passaporte novo.',
+  'alerts.never.help': 'Esta ficha nunca alerta por documentos: a pessoa passa com quaisquer que mostre.',
+  'alerts.add': 'Acrescente, se puder:',
+  'alerts.anyway': 'Alerta mesmo assim, por decisão',
+  'alerts.displaced': 'Alertaria mais facilmente sem as fichas dos parceiros e as listas públicas.',
+  'alerts.remedy': 'Acrescente uma data de nascimento, uma foto ou os nomes dos pais.',
+  'alerts.filter.indistinct': 'A completar: falham um passaporte novo',
+  'alerts.filter.displaced': 'A completar: preteridas por outras listas',
+  'alerts.lists': 'Fichas ativas',
+  'alerts.own': 'Fichas do país',
+  'alerts.public_lists': 'Listas públicas',
+  'alerts.partners': 'Fichas dos parceiros',
+  'alerts.counted': 'Contagem: {at}.',
+  'alerts.count.indistinct':
+    '{n, plural, one {# ficha do país deixa} other {# fichas do país deixam}} passar a pessoa com um passaporte novo.',
+  'alerts.count.displaced':
+    '{n, plural, one {# ficha do país é preterida} other {# fichas do país são preteridas}} pelas fichas dos parceiros e pelas listas públicas.',
+  'alerts.none.displaced': 'Nenhuma ficha do país é preterida pelas fichas dos parceiros ou pelas listas públicas.',
+  'alerts.partners.later':
+    'As fichas de um novo parceiro chegam mais tarde e partilham com as suas o orçamento de falsos alertas: volte a ver aqui.',
+  'alerts.show.indistinct': 'Ver as fichas a completar',
+  'alerts.show.displaced': 'Ver as fichas preteridas',
+  'alerts.change': 'Quando as fichas alertam, antes e depois',
+  'alerts.change.displaced': 'Fichas do país preteridas: {before} antes, {after} depois.',
+  'alerts.change.worse':
+    'Pelo menos {n, plural, one {# ficha já inscrita alerta} other {# fichas já inscritas alertam}} menos facilmente, porque a lista é mais longa.',
+  'alerts.counting': 'A contar quando as fichas alertam…',
+  'alerts.uncounted': 'O nó não contou quando as fichas alertam, antes e depois. Veja a lista de fichas.',
+}
