@@ -62,6 +62,16 @@ export async function come<T>(load: () => Promise<T>): Promise<T> {
   }
 }
 
+/** Gives a signal that aborts with the given one, or after so many milliseconds. Chrome has AbortSignal.any only from version 116. */
+export function withTimeout(signal: AbortSignal, timeout: number): AbortSignal {
+  const either = new AbortController()
+  for (const source of [signal, AbortSignal.timeout(timeout)]) {
+    if (source.aborted) either.abort(source.reason)
+    source.addEventListener('abort', () => either.abort(source.reason), { signal: either.signal })
+  }
+  return either.signal
+}
+
 export type Answer<T> = { data?: T; error?: unknown; response: Response }
 
 /** Gives the answer's value; throws Refused or Unreachable. */

@@ -52,7 +52,8 @@ export function explainUnreadable(e: unknown): string {
 
 /** A picture as JPEG whose longest side has at most so many pixels; throws when it is none. */
 export async function jpeg(from: Blob | HTMLVideoElement, longest: number, quality: number): Promise<Omit<Photo, 'url' | 'took'>> {
-  const picture = from instanceof Blob ? await createImageBitmap(from, { imageOrientation: 'from-image' }) : from
+  // A bitmap follows the file's orientation by default. Chrome before version 112 refuses the option that says so.
+  const picture = from instanceof Blob ? await createImageBitmap(from) : from
   const [w, h] = picture instanceof HTMLVideoElement ? [picture.videoWidth, picture.videoHeight] : [picture.width, picture.height]
   const scale = Math.min(1, longest / Math.max(w, h))
   const canvas = document.createElement('canvas')

@@ -1,4 +1,4 @@
-import { answer, api, Refused, type Schemas } from './api'
+import { answer, api, Refused, type Schemas, withTimeout } from './api'
 import { session } from './session.svelte'
 
 /** How long the node holds an answer back, in seconds, and how long the console waits for it, in milliseconds. */
@@ -71,7 +71,7 @@ class Referrals {
   private async ask(seen: string, stopped: AbortSignal) {
     if (session.phase !== 'in' && session.phase !== 'locked') return ''
     try {
-      const signal = AbortSignal.any([stopped, AbortSignal.timeout(patience)])
+      const signal = withTimeout(stopped, patience)
       const list = await answer(api.GET('/v1/me/referrals', { params: { query: seen ? { seen, wait } : {} }, signal }))
       if (!stopped.aborted) this.take(list)
       return list.version
