@@ -1,7 +1,7 @@
 import { tick } from 'svelte'
 import { readOutcome } from './outcome'
 import { countForeign } from './reader/layout'
-import { shareLine } from './reader/lines'
+import { continueLines, isOneLine, shareLine, splitLines } from './reader/lines'
 import { session } from './session.svelte'
 import { traveller, zoneLines } from './traveller.svelte'
 import type { VerdictForm } from './verdict.svelte'
@@ -25,7 +25,7 @@ class Desk {
   /** The lines of a scan that cannot be searched yet. */
   held = $state.raw<string[] | null>(null)
   /** Why the console itself did not send the search. */
-  obstacle = $state<'' | 'empty' | 'garbled'>('')
+  obstacle = $state<'' | 'empty' | 'garbled' | 'partial'>('')
   /** What the officer is being asked to give up, and for which step. */
   question = $state.raw<{ loss: Loss; step: 'next' | 'edit' } | null>(null)
 
@@ -47,7 +47,10 @@ class Desk {
   }
 
   /** Searches what the form holds, unless something is missing or wrong. */
-  async search() {
+  async search(): Promise<void> {
+    // A space may stand for the line break that a one-line field cannot hold.
+    const misplaced = traveller.cutMisplacedZone().toUpperCase().replace(/(?<=\S{28})\s+|\s+(?=\S{28})/g, '\n')
+    if (misplaced) return this.receiveScan(splitLines(misplaced))
     // Whoever is quicker than the tablet means the photo that was just taken.
     await traveller.waitForPhotos()
     this.obstacle = traveller.empty ? 'empty' : ''
@@ -72,7 +75,8 @@ class Desk {
   }
 
   /** Takes a reader's lines and searches them. Lines that cannot be searched stay in the form, which says why. */
-  async receiveScan(lines: string[]) {
+  async receiveScan(scanned: string[]) {
+    const lines = continueLines(zoneLines(traveller.zone), continueLines(this.held ?? [], scanned))
     this.reading = false
     this.held = this.open ? null : lines
     if (this.held) return
@@ -87,11 +91,14 @@ class Desk {
       this.held = lines
       return
     }
-    traveller.takeScan(zone)
-    this.obstacle = countForeign(zone) ? 'garbled' : ''
+    this.obstacle = countForeign(zone) ? 'garbled' : isOneLine(lines) ? 'partial' : ''
+    traveller.takeScan(this.obstacle === 'partial' ? `${zone}\n` : zone)
     if (!this.obstacle) await this.search()
     await tick()
-    if (this.obstacle || traveller.problem?.problem.code.startsWith('mrz_')) document.getElementById('zone')?.scrollIntoView()
+    const field = document.getElementById('zone')
+    if (this.obstacle || traveller.problem?.problem.code.startsWith('mrz_')) field?.scrollIntoView()
+    // The next line may still come, from the reader or from the officer.
+    if (this.obstacle === 'partial') field?.focus({ preventScroll: true })
   }
 
   /** Leaves the result for the next traveller or for the form, after a question if that would lose something. */

@@ -2,6 +2,7 @@ import { answer, api, Refused, type Schemas, Unreachable } from './api'
 import { readOutcome } from './outcome'
 import type { DocumentReading } from './page/read'
 import { base64, type Photo } from './photo'
+import { findZone } from './reader/lines'
 import { createVerdicts, listReferable } from './referral'
 import { session } from './session.svelte'
 import { playOutcome } from './sound'
@@ -204,6 +205,18 @@ class Traveller {
     this.problem = null
     this.anyway = false
     this.zone = zone
+  }
+
+  /** Removes a document's lines from a field that is not meant for them, and gives them. Gives '' if no field has any. */
+  cutMisplacedZone(): string {
+    for (const field of ['name', 'number', 'father', 'mother', 'place', 'reason'] as const) {
+      const text = this[field]
+      const start = findZone(text)
+      if (start < 0) continue
+      this[field] = text.slice(0, start).trim()
+      return text.slice(start)
+    }
+    return ''
   }
 
   private clearAllButPhotos() {

@@ -4,6 +4,10 @@ export type Stroke = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'timeStam
 /** Reports whether a key ends a line. Readers send Enter or Tab there, or nothing. */
 export const endsLine = ({ key }: Stroke) => key === 'Enter' || key === 'Tab'
 
+/** Gives the strokes for text that came without keys. Their places on the keyboard are unknown. */
+export const spellText = (text: string, timeStamp: number): Stroke[] =>
+  [...text].map((c) => ({ key: /[\r\n\t]/.test(c) ? 'Enter' : c, code: '', shiftKey: false, timeStamp }))
+
 /** The places where an AZERTY keyboard has another character of a zone than a QWERTY one. A comma is in no zone. */
 const azerty: Record<string, string> = { KeyQ: 'A', KeyA: 'Q', KeyW: 'Z', KeyZ: 'W', Semicolon: 'M', KeyM: ',', IntlBackslash: '<' }
 

@@ -80,7 +80,7 @@
     <div class="go">
       {#if traveller.state !== 'answered'}<HeldScan />{/if}
       {#if traveller.state === 'waiting'}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('form.waiting')}</p>{/if}
-      {#if desk.obstacle === 'garbled' || (desk.obstacle && traveller.empty)}
+      {#if desk.obstacle && (desk.obstacle !== 'empty' || traveller.empty)}
         <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(`form.${desk.obstacle}`)}</p>
       {/if}
       {#if traveller.portraitRefused}<Problem of={traveller.problem} about={t('papers.photo')} />

@@ -100,6 +100,7 @@ const en: Words = {
   'form.cancel': 'Don’t send it',
   'form.garbled':
     'The scan is unreadable, so nothing was searched. Scan again, or have the reader’s keyboard setting checked (AZERTY or QWERTY).',
+  'form.partial': 'Only one line of the document was read, so nothing was searched. Scan again, or type the rest.',
   'scan.reading': 'Reading the document…',
   'scan.locked': 'A document was scanned but not searched yet. Unlock the screen.',
   'scan.held': 'Document waiting, not searched yet: {name}',

@@ -100,6 +100,7 @@ const fr = {
   'form.cancel': 'Ne pas envoyer',
   'form.garbled':
     'Lecture illisible, rien n’a été cherché. Repassez le document ; sinon, faites régler le clavier du lecteur (AZERTY ou QWERTY).',
+  'form.partial': 'Une seule ligne du document a été lue : rien n’a été cherché. Relisez le document, ou tapez la suite.',
   'scan.reading': 'Lecture du document…',
   'scan.locked': 'Un document a été lu, mais pas encore cherché. Déverrouillez l’écran.',
   'scan.held': 'Document en attente, pas encore cherché : {name}',

@@ -100,6 +100,7 @@ const pt: Words = {
   'form.cancel': 'Não enviar',
   'form.garbled':
     'Leitura ilegível, nada foi procurado. Volte a passar o documento, ou mande acertar o teclado do leitor (AZERTY ou QWERTY).',
+  'form.partial': 'Só foi lida uma linha do documento: nada foi procurado. Volte a ler o documento, ou escreva o resto.',
   'scan.reading': 'A ler o documento…',
   'scan.locked': 'Um documento foi lido, mas ainda não procurado. Desbloqueie o ecrã.',
   'scan.held': 'Documento em espera, ainda não procurado: {name}',
