@@ -1,5 +1,6 @@
 import { tick } from 'svelte'
 import { readOutcome } from './outcome'
+import { answerFields, type Question } from './question'
 import { countForeign } from './reader/layout'
 import { continueLines, isOneLine, shareLine, splitLines } from './reader/lines'
 import { session } from './session.svelte'
@@ -10,8 +11,8 @@ import { t } from './words.svelte'
 /** Gives the reason that counts when none was typed. */
 export const usualReason = () => session.me?.usual_reason || [t('why.reason.default'), session.me?.post].filter(Boolean).join(', ')
 
-/** What going on would lose: a chosen verdict, a lead without one, the alert on a document, or what was entered and not searched. */
-export type Loss = 'verdict' | 'lead' | 'document' | 'unsearched'
+/** What going on would lose: a chosen verdict, a lead without one, a document's alert, an open question, or unsearched entries. */
+export type Loss = 'verdict' | 'lead' | 'document' | 'unanswered' | 'unsearched'
 
 /** Whether the second line has decided meanwhile, so that a verdict that was only chosen is no loss. */
 const isDecided = (form: VerdictForm) => Boolean(form.answer && form.answer.status !== 'possible')
@@ -39,6 +40,8 @@ class Desk {
 
   /** Says what a scan of these lines would lose. */
   private findLoss(lines: string[]): Loss | null {
+    if (traveller.answering === 'document') return null
+    if (traveller.hasOpenQuestion) return this.unfinished ?? 'unanswered'
     if (traveller.state === 'answered') return this.unfinished
     if (traveller.state === 'waiting' || traveller.amended) return 'unsearched'
     // A photo or typed data that came with another document may be another person's.
@@ -59,7 +62,7 @@ class Desk {
     if (this.obstacle || !traveller.goodBirth || traveller.busy) return
     await traveller.search(usualReason())
     // A scan that came meanwhile has its turn, unless the answer asks for more about this traveller.
-    if (this.held && !this.question && traveller.lead?.outcome !== 'need_more') await this.receiveScan(this.held)
+    if (this.held && !this.question && !traveller.hasOpenQuestion) await this.receiveScan(this.held)
   }
 
   /**
@@ -83,6 +86,11 @@ class Desk {
     const zone = lines.join('\n')
     // Some readers send a document twice.
     if (traveller.busy && zone === traveller.zone) return
+    // Scanning the same document again answers no question, and costs no answer.
+    if (traveller.hasOpenQuestion && traveller.answering !== 'document' && zone === traveller.zone) {
+      if (traveller.state === 'form' && !traveller.answering) await this.search()
+      return
+    }
     // The answer that is on its way may be a lead, so the next document waits for it.
     const sending = traveller.state === 'sending'
     const loss = sending ? null : this.findLoss(lines)
@@ -101,9 +109,24 @@ class Desk {
     if (this.obstacle === 'partial') field?.focus({ preventScroll: true })
   }
 
+  /** Opens the camera or the fields for a question. */
+  async answer(question: Question) {
+    this.obstacle = ''
+    traveller.beginAnswer(question)
+    await tick()
+    scrollTo({ top: 0 })
+    document.getElementById(answerFields[question][0] ?? 'form-title')?.focus({ preventScroll: true })
+  }
+
+  /** Takes the scan that is held as the document that was asked for. */
+  async answerWithHeldScan() {
+    traveller.beginAnswer('document')
+    if (this.held) await this.receiveScan(this.held)
+  }
+
   /** Leaves the result for the next traveller or for the form, after a question if that would lose something. */
   requestStep(step: 'next' | 'edit') {
-    const loss = this.unfinished
+    const loss = this.unfinished ?? (step === 'next' && traveller.hasOpenQuestion ? 'unanswered' : null)
     if (loss) this.question = { loss, step }
     else void this.takeStep(step)
   }

@@ -2,6 +2,7 @@ import { answer, api, Refused, type Schemas, Unreachable } from './api'
 import { readOutcome } from './outcome'
 import type { DocumentReading } from './page/read'
 import { base64, type Photo } from './photo'
+import { answerFields, type Question } from './question'
 import { findZone } from './reader/lines'
 import { createVerdicts, listReferable } from './referral'
 import { session } from './session.svelte'
@@ -60,6 +61,12 @@ class Traveller {
   problem = $state.raw<Refused | null>(null)
   /** What is said of each candidate and reported document, by the id of its entry or report. */
   verdicts = $state.raw<Record<string, VerdictForm>>({})
+  /** The question whose camera or fields are shown in place of the whole form. */
+  answering = $state<Question | null>(null)
+  /** For each answer about this traveller, the latest first, the function that takes it out of the form again. */
+  private undoAnswers: (() => void)[] = []
+  /** The lines that the lead was searched with. */
+  private leadZone = ''
   private call: AbortController | null = null
   /** A photo that is being made, which takes a cheap tablet a moment. */
   coming: Promise<Photo> | null = null
@@ -69,6 +76,17 @@ class Traveller {
 
   get busy() {
     return this.state === 'sending' || this.state === 'waiting'
+  }
+
+  /** Whether the last search ended in a question. It stays open until another search has an answer. */
+  get hasOpenQuestion() {
+    return this.lead?.outcome === 'need_more'
+  }
+
+  /** The date that a place of birth is sent with: the typed one, or else the one that the node read in the lines. */
+  get knownBirth(): Schemas['ProbeBirth'] | undefined {
+    if (this.birth) return { date: this.birth }
+    return this.zone === this.leadZone && this.lead?.mrz?.birth?.date ? this.lead.mrz.birth : undefined
   }
 
   /** The reading that the lines in the form came from; null once they have been changed by hand. */
@@ -184,20 +202,50 @@ class Traveller {
     this.problem = null
   }
 
-  /** Forgets the traveller; purpose and reason stay, as long as the same person works. */
-  clear() {
+  /** Opens the camera or the fields for a question. All else that was scanned or typed stays. */
+  beginAnswer(question: Question) {
+    const before = Object.fromEntries(answerFields[question].map((field) => [field, this[field]]))
+    this.undoAnswers.unshift(() => (question === 'photo' ? this.dropPhoto() : Object.assign(this, before)))
+    if (question === 'photo') this.dropPhoto()
+    this.answering = question
+    this.state = 'form'
+  }
+
+  /** Goes back to the question, without what was entered for it. */
+  cancelAnswer() {
+    this.undoAnswers.shift()?.()
+    this.answering = this.problem = null
+    this.state = 'answered'
+  }
+
+  /** Drops the answers when a field that says who the traveller is was changed by hand, since it may now be somebody else. */
+  dropAnswers(changed: 'name' | 'number' | 'zone') {
+    const text = this[changed]
+    for (const undo of this.undoAnswers.splice(0)) undo()
+    this[changed] = text
+  }
+
+  private dropPhoto() {
     this.coming = null
     this.show(null)
+  }
+
+  /** Forgets the traveller; purpose and reason stay, as long as the same person works. */
+  clear() {
+    this.dropPhoto()
     this.showPortrait(null)
     this.clearAllButPhotos()
   }
 
-  /** Puts a reader's lines in the form. They join what has not been searched yet, and replace all that has. */
+  /** Puts a reader's lines in the form. They join what has not been searched yet, and replace all that has unless they were asked for. */
   takeScan(zone: string) {
+    const isAnswer = this.answering === 'document'
+    // A photo that was taken while a question was open is the last traveller's, also if it was never searched.
+    if (this.hasOpenQuestion && !isAnswer) this.clear()
     // The portrait of a document that was read before may be another person's.
     if (this.portrait && this.portrait === this.reading?.portrait) this.showPortrait(null)
     this.reading = this.readingComing = null
-    if (this.searched) {
+    if (this.searched && !isAnswer) {
       if (this.photo === this.searched.photo) this.show(null)
       if (this.portrait && this.portrait === this.searched.portrait) this.showPortrait(null)
       this.clearAllButPhotos()
@@ -225,7 +273,8 @@ class Traveller {
     this.zone = this.name = this.day = this.month = this.year = this.number = ''
     this.father = this.mother = this.place = this.issuer = this.nationality = this.sex = ''
     this.anyway = false
-    this.lead = null
+    this.lead = this.answering = null
+    this.undoAnswers = []
     this.asked = []
     this.verdicts = {}
     this.state = 'form'
@@ -254,7 +303,7 @@ class Traveller {
       purpose: this.purpose || usualPurpose(), reason: this.reason.trim() || usual, limit: 10, explain: false,
       ...this.requestZone(),
       ...(this.name.trim() && { names: [{ full: this.name.trim() }] }),
-      ...(this.birth && { birth: { date: this.birth, ...(place && { place }) } }),
+      ...((this.birth || place) && this.knownBirth && { birth: { ...this.knownBirth, ...(place && { place }) } }),
       ...((father || mother) && { parents: { father, mother } }),
       ...(this.number.trim() && { documents: [{ number: this.number.trim(), ...(issuer && { issuer }) }] }),
       ...(nationality && { nationality }),
@@ -292,9 +341,11 @@ class Traveller {
       const lead = await this.send(request, call.signal)
       if (this.call !== call) return
       this.took = performance.now() - begun + (this.photo?.took ?? 0)
-      this.asked = this.kinds(lead)
+      this.asked = this.kinds(request, lead)
       this.verdicts = createVerdicts(lead, { request, photo: this.photo, face: this.face, portrait: this.portrait })
       this.lead = lead
+      this.leadZone = this.zone
+      this.answering = null
       this.state = 'answered'
       playOutcome(readOutcome(lead))
     } catch (e) {
@@ -335,13 +386,16 @@ class Traveller {
     return Boolean(this.portrait && this.problem?.problem.errors?.some((field) => field.pointer?.startsWith(pointer)))
   }
 
-  private kinds(lead: Schemas['Lead']): Schemas['EvidenceKind'][] {
+  private kinds(request: Schemas['MatchRequest'], lead: Schemas['Lead']): Schemas['EvidenceKind'][] {
     const zone = lead.mrz
+    const hasCue = (code: string) => lead.cues.some((cue) => cue.code === code)
+    // Of two photos, one may have been compared.
+    const skippedFaces = hasCue('face_search_off') || (hasCue('face_not_compared') && !lead.faces.length)
     const has: [Schemas['EvidenceKind'], unknown][] = [
-      ['face', (this.photo || this.portrait) && !lead.cues.some((c) => c.code === 'face_search_off')],
+      ['face', (this.photo || this.portrait) && !skippedFaces],
       ['name', this.name.trim() || zone?.surname || zone?.given],
       ['birth', this.birth || zone?.birth?.date], ['document', this.number.trim() || zone?.number],
-      ['parents', this.father.trim() || this.mother.trim()], ['birth_place', this.birth && this.place.trim()],
+      ['parents', this.father.trim() || this.mother.trim()], ['birth_place', request.birth?.place],
       ['sex', this.sex], ['nationality', this.nationality.trim()],
     ]
     return has.filter(([, is]) => is).map(([kind]) => kind)

@@ -11,7 +11,8 @@
   import { advice, t } from '../words.svelte'
 
   // taken gets a photo that is still being made, which takes a cheap tablet a moment.
-  let { taken }: { taken: (photo: Promise<Photo>) => Promise<void> } = $props()
+  // With opens the camera starts by itself, for this traveller alone.
+  let { taken, opens = false }: { taken: (photo: Promise<Photo>) => Promise<void>; opens?: boolean } = $props()
   let video = $state<HTMLVideoElement>()
   let stream = $state.raw<MediaStream | null>(null)
   let trouble = $state<'' | 'denied' | 'absent' | 'unreadable'>('')
@@ -30,7 +31,7 @@
       const got = await navigator.mediaDevices.getUserMedia({ video: { facingMode: { ideal: facing }, width: { ideal: 1280 }, height: { ideal: 960 } } })
       if (gone || mine !== tries) return got.getTracks().forEach((track) => track.stop())
       stream = got
-      wanted = true
+      if (!opens) wanted = true
     } catch (e) {
       if (mine === tries) trouble = e instanceof DOMException && e.name === 'NotAllowedError' ? 'denied' : 'absent'
     }
@@ -76,7 +77,7 @@
     }
   })
   onMount(() => {
-    if (wanted) void open()
+    if (wanted || opens) void open()
     return () => {
       gone = true
       stop()

@@ -1,11 +1,13 @@
 <script lang="ts">
   import type { Schemas } from '../api'
   import { readOutcome } from '../outcome'
+  import { asksForAnotherPhoto } from '../question'
   import { listReferable } from '../referral'
   import { session } from '../session.svelte'
   import { playOutcome } from '../sound'
   import { traveller } from '../traveller.svelte'
   import { advice, colon, listed, t, word } from '../words.svelte'
+  import Alternatives from './Alternatives.svelte'
   import Basis from './Basis.svelte'
   import Candidate from './Candidate.svelte'
   import Decision from './Decision.svelte'
@@ -22,8 +24,15 @@
   const faulty = $derived(lead.faces.find((f) => f.quality.advice?.fr)?.quality.advice)
   // A scan does not stop at the form, so what is odd about its lines is said here. The expiry has a cue of its own.
   const oddities = $derived(lead.mrz?.advice?.filter((a) => a.code !== 'document_expired') ?? [])
-  const cues = $derived([...lead.cues.map((cue) => word('cue', cue.code, cue.reason)), ...oddities.map((a) => advice(a.advice))])
+  const cues = $derived([...lead.cues.flatMap(wordCue), ...oddities.map((a) => advice(a.advice))])
   let barHeight = $state(0)
+
+  function wordCue({ code, reason }: Schemas['Cue']): string[] {
+    if (code !== 'face_not_compared') return [word('cue', code, reason)]
+    // The request for another photo says it already.
+    if (asksForAnotherPhoto(lead)) return []
+    return [t(lead.faces.length ? 'cue.face_not_compared.one' : 'cue.face_not_compared')]
+  }
 
   /** The second line's answer that says what to do. Nobody is told to go on while anything about the traveller is open. */
   const answer = $derived.by(() => {
@@ -45,6 +54,7 @@
 <section class="lead" aria-labelledby="lead-title" style:--bar-height="{barHeight}px">
   <Searched {lead} />
   {#if answer}<Decision {answer} {lead} />{:else}<Outcome {lead} />{/if}
+  {#if lead.outcome === 'need_more' && !answer}<Alternatives {lead} />{/if}
   <!-- The cards of further candidates begin below the first screen, and their warnings must not. -->
   {#each lead.candidates.slice(1) as candidate (candidate.entry_id)}
     {#if candidate.threshold !== 'below'}<Warnings {candidate} label={t('card.rank', { n: candidate.rank }) + colon()} />{/if}
@@ -79,12 +89,14 @@
     {#if lead.truncated}<p>{t('lead.more')}</p>{/if}
     <p>{t('lead.notice')} {t('lead.polite')}</p>
   {/if}
-  <p class="compared">
-    {t('lead.used', { what: names(traveller.asked) })}
-    {#if missing.length}{t('lead.unused', { what: names(missing) })}{/if}
-    {#if lead.outcome === 'none'}{t('lead.none.not')}{/if}
-  </p>
-  {#if faulty}<p class="problem">{t('lead.better', { advice: advice(faulty) })}</p>{/if}
+  {#if lead.outcome !== 'need_more'}
+    <p class="compared">
+      {t('lead.used', { what: names(traveller.asked) })}
+      {#if missing.length}{t('lead.unused', { what: names(missing) })}{/if}
+      {#if lead.outcome === 'none'}{t('lead.none.not')}{/if}
+    </p>
+  {/if}
+  {#if faulty}<p class={lead.outcome === 'need_more' ? 'hint' : 'problem'}>{t('lead.better', { advice: advice(faulty) })}</p>{/if}
   <Basis {lead} />
   <NextStep {lead} bind:height={barHeight} />
 </section>

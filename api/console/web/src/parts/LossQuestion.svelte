@@ -1,12 +1,16 @@
 <script lang="ts">
   import { tick } from 'svelte'
   import { desk, type Loss } from '../desk.svelte'
+  import { listQuestions } from '../question'
+  import { traveller } from '../traveller.svelte'
   import { t } from '../words.svelte'
   import HeldScan from './HeldScan.svelte'
 
   // Asks before something is lost. The safe answer has the focus, and Escape gives it too.
   let { loss, step }: { loss: Loss; step: 'next' | 'edit' } = $props()
   let dialog: HTMLDialogElement
+  // Only the officer knows whether a scan is the document that was asked for, or the next traveller's.
+  const mayBeAnswer = $derived(loss === 'unanswered' && desk.held && traveller.lead && listQuestions(traveller.lead).includes('document'))
 
   async function goBack() {
     const chosen = loss === 'verdict'
@@ -23,5 +27,6 @@
   <p id="question-more">{t(`loss.${loss}.more`)}</p>
   <HeldScan />
   <button type="button" class="main" onclick={goBack}>{t('loss.back')}</button>
+  {#if mayBeAnswer}<button type="button" onclick={() => desk.answerWithHeldScan()}>{t('loss.unanswered.same')}</button>{/if}
   <button type="button" onclick={() => desk.takeStep(step)}>{t(`loss.${step}`)}</button>
 </dialog>

@@ -2,6 +2,7 @@
   import { tick } from 'svelte'
   import type { Schemas } from '../api'
   import { desk } from '../desk.svelte'
+  import { listQuestions } from '../question'
   import { traveller } from '../traveller.svelte'
   import { t } from '../words.svelte'
   import HeldScan from './HeldScan.svelte'
@@ -10,6 +11,7 @@
   // height is the bar's, in pixels.
   let { lead, height = $bindable() }: { lead: Schemas['Lead']; height: number } = $props()
   const asksMore = $derived(lead.outcome === 'need_more' && !desk.unfinished)
+  const question = $derived(listQuestions(lead)[0])
   // The button stays in place while it sends, so that a second touch does not go on to the next traveller.
   let sending = $state(false)
   // While the second line waits for this officer's confirmation, going on is not the thing to do.
@@ -42,11 +44,11 @@
 <div class="go" bind:offsetHeight={height}>
   <HeldScan />
   <div class="row steps-on">
-    <button type="button" class:main={done} onclick={() => desk.requestStep('next')}>{t('lead.next')}</button>
+    <button type="button" class:main={done} class:quiet={asksMore} onclick={() => desk.requestStep('next')}>{t('lead.next')}</button>
     {#if sending || desk.unfinished === 'lead' || desk.unfinished === 'document'}
       <button type="button" class="main" aria-disabled={sending} onclick={refer}>{t(sending ? 'verdict.sending' : 'lead.send')}</button>
-    {:else if asksMore}
-      <button type="button" class="main" onclick={() => desk.requestStep('edit')}>{t('lead.complete')}</button>
+    {:else if asksMore && question}
+      <button type="button" class="main" onclick={() => desk.answer(question)}>{t(`ask.${question}.go`)}</button>
     {/if}
   </div>
 </div>

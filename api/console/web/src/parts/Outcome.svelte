@@ -2,6 +2,7 @@
   import { onMount } from 'svelte'
   import type { Schemas } from '../api'
   import { listPassing, readOutcome } from '../outcome'
+  import { asksForAnotherPhoto, listQuestions } from '../question'
   import { advice, t } from '../words.svelte'
 
   // The outcome and what to do about it. Each has its own words, icon and colour.
@@ -17,6 +18,11 @@
     if (outcome === 'need_more') return t('lead.title.more')
     return outcome === 'document' ? t('lead.title.document') : t('lead.title', { n: listPassing(lead).length })
   })
+  const instruction = $derived.by(() => {
+    const [question] = outcome === 'need_more' ? listQuestions(lead) : []
+    if (!question) return t(`lead.do.${outcome}`)
+    return t(asksForAnotherPhoto(lead) ? 'ask.photo.again' : `ask.${question}`)
+  })
   let title: HTMLElement
 
   onMount(() => {
@@ -29,9 +35,8 @@
   <svg viewBox="0 0 24 24" aria-hidden="true"><path d={icons[outcome]} /></svg>
   <div>
     <h1 id="lead-title" tabindex="-1" aria-describedby="searched instruction" bind:this={title}>{heading}</h1>
-    <p id="instruction">{t(`lead.do.${outcome}`)}</p>
-    {#if outcome === 'need_more'}
-      <ul class="ask">{#each lead.ask_for ?? [] as s (s.code)}<li>{advice(s.advice)}</li>{/each}</ul>
-    {/if}
+    <p id="instruction">{instruction}</p>
+    {#if outcome === 'need_more'}<p class="aside">{t('ask.routine')}</p>{/if}
+    {#if outcome === 'none' && lead.cleared}<p class="aside">{advice(lead.cleared.advice)}</p>{/if}
   </div>
 </div>

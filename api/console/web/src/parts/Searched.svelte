@@ -5,7 +5,7 @@
   import { date, t } from '../words.svelte'
 
   // Says whom the result is about, so that it cannot be taken for somebody else's.
-  let { lead }: { lead: Schemas['Lead'] } = $props()
+  let { lead, editable = true }: { lead: Schemas['Lead']; editable?: boolean } = $props()
   const join = (parts: (string | undefined)[], by = ' · ') => parts.filter(Boolean).join(by)
   const name = $derived(join([join([lead.mrz?.surname, lead.mrz?.given], ' '), traveller.name.trim()]))
   // A typed date is searched in place of the document's.
@@ -17,5 +17,5 @@
   {#if traveller.photo}<img src={traveller.photo.url} alt={t('photo.title')} />
   {:else if traveller.portrait}<img src={traveller.portrait.url} alt={t('papers.photo')} />{/if}
   <p id="searched"><strong><bdi>{name || t('lead.nameless')}</bdi></strong> <span>{details}</span></p>
-  <button type="button" class="quiet" onclick={() => desk.requestStep('edit')}>{t('lead.edit')}</button>
+  {#if editable}<button type="button" class="quiet" onclick={() => desk.requestStep('edit')}>{t('lead.edit')}</button>{/if}
 </div>

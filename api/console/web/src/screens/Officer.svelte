@@ -1,7 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { desk, usualReason } from '../desk.svelte'
+  import Answer from '../parts/Answer.svelte'
   import Camera from '../parts/Camera.svelte'
+  import DocumentFields from '../parts/DocumentFields.svelte'
   import Example from '../parts/Example.svelte'
   import HeldScan from '../parts/HeldScan.svelte'
   import Lead from '../parts/Lead.svelte'
@@ -10,8 +12,8 @@
   import Person from '../parts/Person.svelte'
   import Picture from '../parts/Picture.svelte'
   import Problem from '../parts/Problem.svelte'
+  import Searched from '../parts/Searched.svelte'
   import Why from '../parts/Why.svelte'
-  import Zone from '../parts/Zone.svelte'
   import { session } from '../session.svelte'
   import { traveller } from '../traveller.svelte'
   import { t } from '../words.svelte'
@@ -24,7 +26,9 @@
     e?.preventDefault()
     void desk.search()
   }
-  function noteInput() {
+  function noteInput(e: Event) {
+    const { id } = e.target as HTMLElement
+    if (!traveller.answering && (id === 'name' || id === 'number' || id === 'zone')) traveller.dropAnswers(id)
     desk.obstacle = ''
     traveller.changed()
   }
@@ -57,26 +61,27 @@
   {#if desk.reading}<p class="scanning" role="status">{t('scan.reading')}</p>{/if}
   <!-- A wide screen shows the form beside the result, where one key would put an unfinished result away. -->
   <form class="probe" onsubmit={search} oninput={noteInput} autocomplete="off" aria-labelledby="form-title" inert={!!desk.unfinished}>
-    <h1 id="form-title" tabindex="-1">{t('form.title')}</h1>
-    {#if session.me?.country === 'UTO' && traveller.empty}<Example {search} />{/if}
-    <section aria-label={t('photo.title')}>
-      {#if traveller.photo}
-        <Picture onface={() => search()} />
-      {:else if !filming}
-        <Camera taken={(photo) => traveller.take(photo)} />
-      {/if}
-    </section>
-    <Zone />
-    <!-- The form works without this part, so it is fetched after the form is shown. -->
-    {#await import('../page/PageReader.svelte').catch(() => null) then part}
-      {#if part}<part.default bind:filming />{/if}
-    {/await}
-    <section aria-labelledby="person-title">
-      <h2 id="person-title">{t('person.title')}</h2>
-      <Person />
-    </section>
-    <Papers />
-    <Why usual={usualReason()} />
+    {#if traveller.answering && traveller.lead}
+      <Searched lead={traveller.lead} editable={false} />
+      <Answer question={traveller.answering} />
+    {:else}
+      <h1 id="form-title" tabindex="-1">{t('form.title')}</h1>
+      {#if session.me?.country === 'UTO' && traveller.empty}<Example {search} />{/if}
+      <section aria-label={t('photo.title')}>
+        {#if traveller.photo}
+          <Picture onface={() => search()} />
+        {:else if !filming}
+          <Camera taken={(photo) => traveller.take(photo)} />
+        {/if}
+      </section>
+      <DocumentFields bind:filming />
+      <section aria-labelledby="person-title">
+        <h2 id="person-title">{t('person.title')}</h2>
+        <Person />
+      </section>
+      <Papers />
+      <Why usual={usualReason()} />
+    {/if}
     <div class="go">
       {#if traveller.state !== 'answered'}<HeldScan />{/if}
       {#if traveller.state === 'waiting'}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('form.waiting')}</p>{/if}
@@ -88,10 +93,14 @@
       <div class="row">
         {#if busy}
           <button type="button" onclick={() => traveller.cancel()}>{t('form.cancel')}</button>
+        {:else if traveller.answering}
+          <button type="button" onclick={() => traveller.cancelAnswer()}>{t('loss.back')}</button>
         {:else if !traveller.empty}
-          <button type="button" onclick={() => desk.takeStep('next')}>{t('form.clear')}</button>
+          <button type="button" onclick={() => desk.requestStep('next')}>{t('form.clear')}</button>
         {/if}
-        <button class="main" aria-disabled={busy}>{t(busy ? 'form.searching' : 'form.search')}</button>
+        {#if traveller.answering !== 'photo' || traveller.photo}
+          <button class="main" aria-disabled={busy}>{t(busy ? 'form.searching' : 'form.search')}</button>
+        {/if}
       </div>
     </div>
   </form>

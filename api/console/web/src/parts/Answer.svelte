@@ -1,0 +1,45 @@
+<script lang="ts">
+  import { desk } from '../desk.svelte'
+  import type { Photo } from '../photo'
+  import type { Question } from '../question'
+  import { traveller } from '../traveller.svelte'
+  import { t } from '../words.svelte'
+  import BirthFields from './BirthFields.svelte'
+  import Camera from './Camera.svelte'
+  import DocumentFields from './DocumentFields.svelte'
+  import Picture from './Picture.svelte'
+  import TextField from './TextField.svelte'
+
+  // The camera or the fields that answer one question.
+  let { question }: { question: Question } = $props()
+  // The node takes a place of birth only with a date.
+  const lacksDate = !traveller.knownBirth
+
+  async function searchWith(photo: Promise<Photo>) {
+    await traveller.take(photo)
+    // The officer may have gone back, or on to the next traveller, while the photo was made.
+    if (traveller.answering === 'photo' && traveller.photo) void desk.search()
+  }
+</script>
+
+<h1 id="form-title" tabindex="-1">{t(`ask.${question}`)}</h1>
+{#if question === 'photo'}
+  <section aria-label={t('photo.title')}>
+    {#if traveller.photo}<Picture onface={() => desk.search()} />{:else}<Camera taken={searchWith} opens />{/if}
+  </section>
+{:else if question === 'parents'}
+  <TextField field="father" />
+  <TextField field="mother" />
+  <p class="hint">{t('ask.parents.hint')}</p>
+{:else if question === 'birthplace'}
+  <TextField field="place" />
+  {#if lacksDate}<BirthFields hint={t('person.birth.hint')} required />{/if}
+{:else if question === 'birth'}
+  <BirthFields hint={t('ask.birth.hint')} />
+{:else if question === 'name'}
+  <TextField field="name" />
+{:else}
+  <DocumentFields />
+  <TextField field="number" />
+{/if}
+<p class="hint otherwise">{t(question === 'photo' ? 'ask.unable.photo' : 'ask.unable')}</p>
