@@ -38,6 +38,10 @@
     if (version) untrack(readAttachment)
   })
   onDestroy(() => attachment.close())
+  $effect(() => {
+    const documents = attachment.found?.traveller?.documents
+    if (documents) untrack(() => one.clearance.propose(documents.map((d) => d.number)))
+  })
 
   $effect(() => {
     void place

@@ -24,6 +24,11 @@ class ClearanceForm {
     return this.documents.split(/[\n,;]/).map((n) => n.trim()).filter(Boolean)
   }
 
+  /** Fills in the numbers that came with the referral. They are needed after the decision, which erases them at the node. */
+  propose(numbers: string[]) {
+    this.documents ||= [...new Set(numbers)].join('\n')
+  }
+
   async write(send: (key: string, signal: AbortSignal) => Promise<Answer<unknown>>) {
     if (this.busy) return false
     this.busy = true
@@ -110,6 +115,10 @@ export function opened(id: string): Opened {
   }
   return last
 }
+// A traveller's numbers outlive the lock, but not the visit to their record.
+addEventListener('hashchange', () => {
+  if (last) last.clearance.documents = ''
+})
 session.onwipe.add(() => {
   last?.show(null)
   last = null

@@ -62,7 +62,8 @@ const en: Words = {
   'hits.all': 'Also show leads that were not confirmed',
   'hits.more': 'Older ones',
   'clear.title': 'Don’t stop this traveller by mistake again',
-  'clear.why': 'They may be stopped at each post for the same resemblance. With their agreement the numbers of their documents are kept, unreadable and for a year at most: the next lead will say that they were ruled out before.',
+  'clear.why':
+    'With their agreement, their document numbers are kept, unreadable and for a year at most. This entry will not stop them again.',
   'clear.remember': 'Remember their documents',
   'clear.documents': 'Numbers of their documents',
   'clear.documents.hint': 'One a line, as printed, four at most.',

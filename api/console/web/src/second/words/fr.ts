@@ -60,7 +60,7 @@ const fr = {
   'hits.all': 'Montrer aussi les pistes non confirmées',
   'hits.more': 'Plus anciennes',
   'clear.title': 'Ne plus arrêter ce voyageur à tort',
-  'clear.why': 'Il peut être arrêté à chaque poste pour la même ressemblance. Avec son accord, les numéros de ses documents sont gardés, illisibles et un an au plus : la prochaine piste dira qu’il a déjà été écarté.',
+  'clear.why': 'Avec son accord, les numéros de ses documents sont gardés, illisibles et un an au plus. Cette fiche ne l’arrêtera plus.',
   'clear.remember': 'Reconnaître ses documents',
   'clear.documents': 'Numéros de ses documents',
   'clear.documents.hint': 'Un par ligne, comme imprimés, quatre au plus.',

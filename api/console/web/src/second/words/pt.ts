@@ -62,7 +62,8 @@ const pt: Words = {
   'hits.all': 'Mostrar também as pistas não confirmadas',
   'hits.more': 'Mais antigos',
   'clear.title': 'Não voltar a parar este viajante por engano',
-  'clear.why': 'Pode ser parado em cada posto pela mesma semelhança. Com o seu acordo, os números dos seus documentos são guardados, ilegíveis e por um ano no máximo: a próxima pista dirá que já foi excluído.',
+  'clear.why':
+    'Com o seu acordo, os números dos seus documentos são guardados, ilegíveis e por um ano no máximo. Esta ficha deixa de o parar.',
   'clear.remember': 'Reconhecer os seus documentos',
   'clear.documents': 'Números dos seus documentos',
   'clear.documents.hint': 'Um por linha, como impressos, quatro no máximo.',
