@@ -10,18 +10,19 @@
 
   let { result }: { result: Schemas['ManifestResult'] } = $props()
   const listGroup = (group: Group) => result.travellers.filter((traveller) => findGroup(traveller) === group)
-  const cleared = $derived(listGroup('none'))
+  const rest = $derived(listGroup('none'))
   /** Thousands of travellers without a lead are only drawn, and printed, for somebody who asks. */
-  let showsCleared = $state(false)
+  let showsRest = $state(false)
 
-  /** The one line that says what to do, with the colours of the desk's outcomes. */
+  /** The lines that say what to do, the most urgent first. "No lead" stands alone, and only when everybody was screened. */
   const summary = $derived.by(() => {
-    const [referred, unsure] = [listGroup('refer').length, listGroup('not_screened').length + listGroup('need_more').length]
-    if (referred) return { colour: 'refer', text: t('manifest.summary.refer', { n: referred }) }
-    if (screening.running) return null
-    if (screening.missing) return { colour: 'need_more', text: t('manifest.summary.partial') }
-    if (unsure) return { colour: 'need_more', text: t('manifest.summary.desk', { n: unsure }) }
-    return { colour: 'none', text: t('manifest.summary.none') }
+    const lines = (['refer', 'not_screened', 'need_more'] as const).flatMap((group) => {
+      const n = listGroup(group).length
+      return n ? [{ colour: group, text: t(`manifest.summary.${group}`, { n }) }] : []
+    })
+    if (screening.running) return lines
+    if (screening.missing) return [...lines, { colour: 'not_screened', text: t('manifest.summary.partial') }]
+    return lines.length ? lines : [{ colour: 'none', text: t('manifest.summary.none') }]
   })
   const subject = $derived([screening.file?.name, ...(result.transport ?? []), t('manifest.travellers', { n: result.persons })])
 
@@ -45,7 +46,7 @@
     <button type="button" onclick={() => screening.stop()}>{t('manifest.stop')}</button>
   </div>
 {/if}
-<div role="status">{#if summary}<p class="outcome {summary.colour}">{summary.text}</p>{/if}</div>
+<div role="status">{#each summary as { colour, text } (text)}<p class="outcome {colour}">{text}</p>{/each}</div>
 {#if screening.missing && !screening.running}
   <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('manifest.missing', { n: screening.missing })}</p>
 {/if}
@@ -61,10 +62,10 @@
     <ul class="travellers {group}">{#each travellers as traveller (traveller.position)}<Row {traveller} />{/each}</ul>
   {/if}
 {/each}
-{#if cleared.length}
-  <details bind:open={showsCleared}>
-    <summary>{t('manifest.group.none')} ({cleared.length})</summary>
-    {#if showsCleared}<ul class="travellers">{#each cleared as traveller (traveller.position)}<Row {traveller} />{/each}</ul>{/if}
+{#if rest.length}
+  <details bind:open={showsRest}>
+    <summary>{t('manifest.group.none')} ({rest.length})</summary>
+    {#if showsRest}<ul class="travellers">{#each rest as traveller (traveller.position)}<Row {traveller} />{/each}</ul>{/if}
   </details>
 {/if}
 {#if result.columns}
