@@ -33,8 +33,8 @@ test('an officer screens a bus, sees its alert first, prints it and refers it', 
   await page.getByRole('status').getByText('1 voyageur à orienter').waitFor()
   // The discreet check is among those without a lead.
   assert.deepEqual(await page.locator('main h2, main summary').allInnerTexts(), [
-    'À orienter en deuxième ligne (1)', 'Non recherchés (1)', 'Sans piste, avec une remarque (1)', `Sans piste (${innocents + 1})`,
-    'Comment les colonnes ont été lues',
+    'À orienter en deuxième ligne (1)', 'Non recherchés\u202f: à rechercher au guichet (1)', 'Sans piste, avec une remarque (1)',
+    `Sans piste (${innocents + 1})`, 'Comment les colonnes ont été lues',
   ])
   await page.getByText('Nº 234, ligne 235').waitFor()
   assert.equal(await page.locator('main b').count(), 0)
@@ -77,6 +77,39 @@ test('an officer screens a bus, sees its alert first, prints it and refers it', 
   await page.getByRole('alert').getByText(/134/).waitFor()
   await page.getByRole('button', { name: 'Contrôler de nouveau' }).click()
   await page.getByRole('status').getByText('1 voyageur à orienter').waitFor()
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('travellers to check at the desk and those not screened are counted, marked and printed beside a referral', async () => {
+  const { page, context, wrong } = await seated('manifest.awa')
+  const say = (fr) => ({ fr, en: fr, pt: fr })
+  await page.route('**/v1/match/manifest', async (route) => {
+    const response = await route.fetch()
+    const part = JSON.parse(/^data: (.*)/m.exec(await response.text())[1])
+    const [, asked, cleared] = part.travellers
+    asked.outcome = 'need_more'
+    asked.ask_for = [{ code: 'photo_of_traveller', advice: say('Photo.') }, { code: 'parents_of_traveller', advice: say('Parents.') }]
+    cleared.cleared = { advice: say('Déjà écarté le 02/03/2026.') }
+    await route.fulfill({ response, body: `data: ${JSON.stringify(part)}\n\n` })
+  })
+  await open(page, 'Manifeste')
+  const rows = ['WXOHALT;Zerbinetta;12/08/1974', 'XOBUS;Awa;17/05/1984', 'XOTAG;Binta;03/02/1990', ';;14/03/1990']
+  await screen(page, ['Nom;Prénom;Date de naissance', ...rows].join('\n'))
+  await page.getByRole('button', { name: 'Imprimer' }).waitFor()
+  assert.deepEqual(await page.locator('p.outcome').allInnerTexts(), [
+    '1 voyageur à orienter en deuxième ligne', '1 voyageur non recherché', '1 voyageur à contrôler au guichet',
+  ])
+  await page.getByText('Sans piste (1)').click()
+  await page.locator('details li', { hasText: /XOTAG[^]*Déjà écarté le 02\/03\/2026/ }).waitFor()
+  assert.equal(await page.locator('details .warn').count(), 0)
+  await accessible(page, 'questions in a manifest')
+  await fits(page, 'questions in a manifest')
+  await shot(page, 'manifest-desk', { fullPage: true })
+  await page.emulateMedia({ media: 'print' })
+  assert.match(await page.locator('ul.need_more').innerText(), /XOBUS\s+À contrôler au guichet[^]*À demander.: Photo\.\s+À défaut.: Parents/)
+  assert.match(await page.locator('ul.not_screened').innerText(), /Non recherché[^]*▲ \S+/)
+  await shot(page, 'manifest-desk-print', { fullPage: true })
   assert.deepEqual(wrong, [])
   await context.close()
 })

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { accessible, fits, shot, sizes, tablet } from './browser.js'
 import { portraits } from './cluster.js'
-import { scan } from './wedge.js'
+import { enterZone, scan } from './wedge.js'
 import { en, enter, fr, held, password, pt, seated, world } from './world.js'
 
 /** Opens or closes all that a result folds away. */
@@ -301,7 +301,7 @@ test('what comes late of one traveller is not shown with the next', async () => 
   const read = page.getByText('Tous les chiffres de contrôle sont justes.')
   const go = await held(page, '**/v1/mrz')
   const asked = page.waitForRequest('**/v1/mrz')
-  await page.locator('#zone').fill(lines)
+  await enterZone(page, lines)
   await asked
   await clear()
   const late = page.waitForResponse('**/v1/mrz')
@@ -309,7 +309,7 @@ test('what comes late of one traveller is not shown with the next', async () => 
   await (await late).finished()
   await page.evaluate(() => new Promise((ok) => requestAnimationFrame(() => requestAnimationFrame(ok))))
   assert.equal(await read.count(), 0, 'the form is empty')
-  await page.locator('#zone').fill(lines) // the same document once more
+  await enterZone(page, lines) // the same document once more
   await read.waitFor()
 
   // A tablet that takes its time with a photo.

@@ -1,12 +1,20 @@
-// An officer on a phone and a supervisor on a tablet, at two nodes, pass travellers back and forth.
+// An officer on an old phone and a supervisor on a tablet, at two nodes, pass travellers back and forth.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { accessible, fits, shot, sizes, tablet } from './browser.js'
 import { portraits } from './cluster.js'
 import { makeZone, passports, scan } from './wedge.js'
-import { enter, fr, seated, wanted, world } from './world.js'
+import { enter, fr, password, seated, wanted, world } from './world.js'
 
-const officer = await seated('premiere.ligne')
+/** Takes from the browser what Chrome 106, the last one for Android 6, does not have. */
+function imitateOldChrome() {
+  delete AbortSignal.any
+  const create = createImageBitmap
+  globalThis.createImageBitmap = (from, options) =>
+    options?.imageOrientation === 'from-image' ? Promise.reject(new TypeError('no such orientation')) : create(from, options)
+}
+
+const officer = await seated('premiere.ligne', { first: (page) => page.addInitScript(imitateOldChrome) })
 const supervisor = await tablet(world.browser, world.cluster.url(1), { viewport: sizes.tablet })
 await enter(supervisor.page, 'deuxieme.ligne', fr, 'supervisor')
 await supervisor.page.getByRole('link', { name: 'Deuxième ligne' }).click()
@@ -97,6 +105,19 @@ test('a referral stands without its attachment, and an innocent traveller is era
   await office.getByText('ne sont pas conservées').waitFor()
   await desk.locator('.decision', { hasText: /Autre personne[^]*Poursuivez le contrôle normal/ }).waitFor()
   await inspect(desk, '9-ruled-out')
+
+  // The number to clear outlives the erased attachment and the lock, but not the visit to the record.
+  const numbers = office.getByLabel('Numéros de ses documents')
+  await press(office, 'Reconnaître ses documents')
+  assert.equal(await numbers.inputValue(), 'R55120983')
+  await inspect(office, '9-clearance', { fullPage: true })
+  await press(office, 'Menu')
+  await press(office, 'Verrouiller l’écran')
+  await office.getByLabel(fr.password, { exact: true }).fill(password)
+  await press(office, 'Déverrouiller')
+  assert.equal(await numbers.inputValue(), 'R55120983')
+  await openRow(wanted, 'Autre personne')
+  assert.equal(await numbers.inputValue(), '')
 })
 
 test('a stolen passport is referred, and its decision waits in the officer’s shift beside no discreet alert', async () => {

@@ -113,7 +113,7 @@ test('the outcomes differ in words, icon, colour and sound, and a stolen passpor
   await page.getByLabel('Nom et prénoms').fill('Mamadou Diallo')
   await page.keyboard.press('Enter')
   await noteOutcome(fr.more)
-  assert.equal(await readMainButton(page), 'Compléter')
+  assert.equal(await readMainButton(page), 'Saisir la date de naissance')
   await inspect(page, 'more')
   for (const i of seen[0].keys()) assert.equal(new Set(seen.map((outcome) => outcome[i])).size, 4, seen.map((outcome) => outcome[i]).join())
   assert.deepEqual(wrong, [])

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
 import { Cluster } from './cluster.js'
+import { enterZone } from './wedge.js'
 import { enter, fr, seated, until, wanted, world } from './world.js'
 
 const lines = 'P<UTOWXOHALT<<ZERBINETTA<<<<<<<<<<<<<<<<<<<<\nL898902C36UTO7408122F1204159ZE184226B<<<<<10'
@@ -162,7 +163,7 @@ test('a record that is opened again shows its entry as it is by then', async () 
 test('an innocent traveller is known at the next post', async () => {
   const officer = await seated('moussa')
   const scan = async () => {
-    await officer.page.locator('#zone').fill(lines)
+    await enterZone(officer.page, lines)
     await officer.page.getByRole('button', { name: fr.search, exact: true }).click()
     await officer.page.getByRole('heading', { name: fr.lead }).waitFor()
   }

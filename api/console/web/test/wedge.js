@@ -20,13 +20,8 @@ export const garble = {
 /** The time of the next scan. It lies far from that of any key which the driver presses by itself. */
 let clock = Date.now() + 24 * 3600_000
 
-/**
- * Types text as a reader does, one key every `pace` milliseconds. The keys carry their own times, and the page's timers wait
- * until the last one is in, so that a busy machine changes nothing. `keyboard: null` sends no places of keys.
- */
-export async function scan(page, text, { pace = 8, keyboard = 'qwerty', gives = (c) => c } = {}) {
-  const start = clock
-  clock += text.length * pace + 5000
+/** Keeps the page's new timers from running until they are released. */
+async function holdTimers(page) {
   await page.evaluate(() => {
     const later = (globalThis.realSetTimeout ??= setTimeout.bind(globalThis))
     const due = (globalThis.due = [])
@@ -40,6 +35,24 @@ export async function scan(page, text, { pace = 8, keyboard = 'qwerty', gives = 
       for (const timer of due) if (timer.id === id) timer.run = () => {}
     }
   })
+}
+
+async function releaseTimers(page) {
+  await page.evaluate(() => {
+    const { due, realSetTimeout } = globalThis
+    Object.assign(globalThis, { due: null, setTimeout: realSetTimeout })
+    for (const timer of due) timer.run()
+  })
+}
+
+/**
+ * Types text as a reader does, one key every `pace` milliseconds. The keys carry their own times, and the page's timers wait
+ * until the last one is in, so that a busy machine changes nothing. `keyboard: null` sends no places of keys.
+ */
+export async function scan(page, text, { pace = 8, keyboard = 'qwerty', gives = (c) => c } = {}) {
+  const start = clock
+  clock += text.length * pace + 5000
+  await holdTimers(page)
   const wire = await page.context().newCDPSession(page)
   await Promise.all([...text].flatMap((c, i) => {
     const [code, shift] = keyboard && /[A-Z0-9<]/.test(c) ? keyboards[keyboard](c) : ['', false]
@@ -50,12 +63,23 @@ export async function scan(page, text, { pace = 8, keyboard = 'qwerty', gives = 
     return ['keyDown', 'keyUp'].map((type) => wire.send('Input.dispatchKeyEvent', { type, timestamp: (start + i * pace) / 1000, ...key }))
   }))
   await wire.detach()
-  await page.evaluate(() => {
-    const { due, realSetTimeout } = globalThis
-    Object.assign(globalThis, { due: null, setTimeout: realSetTimeout })
-    for (const timer of due) timer.run()
-  })
+  await releaseTimers(page)
 }
+
+/** Inserts pieces of text as an Android reader does, without key events. The piece `Enter` is that key. No time passes between them. */
+export async function insert(page, pieces) {
+  await holdTimers(page)
+  await page.evaluate((now) => Object.defineProperty(UIEvent.prototype, 'timeStamp', { value: now, configurable: true }), (clock += 5000))
+  for (const piece of pieces) await (piece === 'Enter' ? page.keyboard.press(piece) : page.keyboard.insertText(piece))
+  await page.evaluate(() => delete UIEvent.prototype.timeStamp)
+  await releaseTimers(page)
+}
+
+/** Leaves text in the field for a document's lines, as a person does who types it. The driver's `fill` would count as a scan. */
+export const enterZone = (page, text) => page.locator('#zone').evaluate((field, text) => {
+  field.value = text
+  field.dispatchEvent(new Event('input', { bubbles: true }))
+}, text)
 
 /** Appends the check digit of ICAO Doc 9303. */
 const check = (text) => text + ([...text].reduce((sum, c, i) => sum + (parseInt(c, 36) || 0) * [7, 3, 1][i % 3], 0) % 10)

@@ -1,0 +1,163 @@
+// What the officer is asked for, and what a result says beside its outcome. The tests choose the node's outcomes.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { accessible, fits, shot, sizes } from './browser.js'
+import { portraits } from './cluster.js'
+import { openDesk, passports, scan } from './wedge.js'
+import { fr } from './world.js'
+
+const say = (fr) => ({ fr, en: fr, pt: fr })
+const ask = (...what) => ({ outcome: 'need_more', ask_for: what.map((w) => ({ code: `${w}_of_traveller`, advice: say(w) })) })
+const faceless = { cues: [{ code: 'face_not_compared', reason: 'Sans visage.' }], faces: [] }
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+const waitForHeading = (page, name) => page.getByRole('heading', { name }).waitFor()
+const waitForQuestion = (page) => page.getByRole('dialog', { name: 'Ce contrôle n’est pas terminé' }).waitFor()
+const [clean, other] = [passports.clean, passports.other].map((text) => text.trim().split('\n'))
+
+/** Opens a desk whose next answers are those of the node with the given changes, one after the other. */
+async function openScriptedDesk(changes, options) {
+  const desk = await openDesk(options)
+  // The driver cannot pass on a form with files, so the page changes the answers itself.
+  await desk.page.evaluate((changes) => {
+    const { fetch } = globalThis
+    globalThis.fetch = async (request, ...more) => {
+      const response = await fetch(request, ...more)
+      if (!request.url?.endsWith('/v1/match') || !response.ok) return response
+      return Response.json({ ...(await response.json()), ...changes.shift() })
+    }
+  }, changes)
+  return desk
+}
+
+async function inspect(page, name) {
+  await accessible(page, name)
+  await fits(page, name)
+  await shot(page, `ask-${name}`)
+}
+
+test('one button opens the camera, an unusable photo is asked for again, and the next traveller has none', async () => {
+  const { page, context, wrong, searches } = await openScriptedDesk([ask('photo', 'parents'), { ...ask('photo'), ...faceless }])
+  await page.route('**/v1/faces/quality', (route) => route.abort())
+  await scan(page, passports.clean)
+  await page.getByText('Prenez le voyageur en photo.').waitFor()
+  assert.deepEqual(await page.locator('.lead .main').allInnerTexts(), [fr.open])
+  assert.equal(await page.locator('.lead :is(.problem, .warnings, .card)').count(), 0)
+  await inspect(page, 'photo')
+  await press(page, fr.open)
+  await page.locator('.shutter:enabled').waitFor()
+  await inspect(page, 'camera')
+  await press(page, fr.take)
+
+  await page.getByText('Reprenez la photo').waitFor()
+  await page.getByText('Sans photo utilisable, appelez la deuxième ligne').waitFor()
+  await inspect(page, 'photo-again')
+  await press(page, fr.open)
+  await press(page, 'Fermer')
+  await page.getByLabel('Choisir une photo').setInputFiles(portraits[4])
+  await waitForHeading(page, 'Aucune piste')
+  await scan(page, passports.other)
+  await page.locator('#searched').getByText('VAMZOLI').waitFor()
+  assert.deepEqual((await searches()).map((s) => [s.mrz.lines, s.photos]), [[clean, []], [clean, ['live']], [clean, ['live']], [other, []]])
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('parents and a place of birth join the scanned lines, and leave with their traveller', async () => {
+  const { page, context, wrong, searches } = await openScriptedDesk([ask('photo', 'parents'), ask('birthplace')])
+  await scan(page, passports.clean)
+  await press(page, 'Saisir les parents')
+  await page.locator('#father:focus').fill('Gorgui')
+  await page.getByLabel('Nom de la mère').fill('Astou')
+  await inspect(page, 'parents')
+  await page.keyboard.press('Enter')
+  await press(page, 'Saisir le lieu de naissance')
+  await page.locator('#place:focus').fill('Kaolack')
+  assert.equal(await page.locator('#year').count(), 0, 'the document has the date')
+  await press(page, fr.search)
+  await page.getByText(/Cherché avec.*parents et lieu de naissance/).waitFor()
+
+  // Whoever types over the last traveller does not search with their answers either.
+  await press(page, 'Corriger')
+  await page.getByLabel('Nom et prénoms').fill('Perpetua Vamzoli')
+  await press(page, fr.search)
+  await waitForHeading(page, 'Aucune piste')
+  const parents = { father: 'Gorgui', mother: 'Astou' }
+  assert.deepEqual((await searches()).slice(1).map((s) => [s.mrz.lines, s.parents, s.birth]), [
+    [clean, parents, undefined], [clean, parents, { date: '1990-01-01', place: 'Kaolack' }], [clean, undefined, undefined],
+  ])
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('an open question is left only on purpose, and what was entered for it is not searched with the next scan', async () => {
+  const { page, context, wrong, searches } = await openScriptedDesk([ask('parents'), ask('photo')], { viewport: sizes.desktop })
+  await scan(page, passports.clean)
+  await page.getByText('Si le voyageur ne peut pas répondre, appelez la deuxième ligne').waitFor()
+  await press(page, 'Voyageur suivant')
+  await waitForQuestion(page)
+  await page.keyboard.press('Escape')
+  await press(page, 'Saisir les parents')
+  await page.getByLabel('Nom du père').fill('Gorgui')
+  await scan(page, passports.clean)
+  assert.equal(await page.getByLabel('Nom du père').inputValue(), 'Gorgui', 'the same document changes nothing')
+  await scan(page, passports.other)
+  await waitForQuestion(page)
+  await press(page, 'Continuer quand même')
+
+  await page.getByText('Prenez le voyageur en photo.').waitFor()
+  await page.getByLabel('Choisir une photo').setInputFiles(portraits[4])
+  await page.locator('.picture').waitFor()
+  await scan(page, passports.clean)
+  await press(page, 'Continuer quand même')
+  await waitForHeading(page, 'Aucune piste')
+  assert.deepEqual((await searches()).map((s) => [s.mrz.lines, s.parents, s.photos]), [clean, other, clean].map((l) => [l, undefined, []]))
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('a document that was asked for joins what was typed, and a place of birth needs a year', async () => {
+  const { page, context, wrong, searches } = await openScriptedDesk([ask('document', 'birthplace'), {}, ask('document')])
+  async function searchName() {
+    await page.getByLabel('Nom et prénoms').fill('Xavier Quintrell')
+    await press(page, fr.search)
+  }
+  await searchName()
+  await press(page, 'Saisir le lieu de naissance')
+  await page.getByLabel('Lieu de naissance').fill('Kaolack')
+  await press(page, fr.search)
+  await page.locator('#year:focus').waitFor()
+  await press(page, 'Revenir')
+  await press(page, 'Lire le document')
+  await inspect(page, 'document')
+  await scan(page, passports.clean)
+  await waitForHeading(page, 'Aucune piste')
+  assert.equal(await page.locator('#place').inputValue(), '')
+  await press(page, 'Voyageur suivant')
+
+  await searchName()
+  await waitForHeading(page, fr.more)
+  await scan(page, passports.clean)
+  await waitForQuestion(page)
+  await inspect(page, 'whose-scan')
+  await press(page, 'C’est le document de ce voyageur')
+  await waitForHeading(page, 'Aucune piste')
+  const pair = [['Xavier Quintrell', undefined], ['Xavier Quintrell', clean]]
+  assert.deepEqual((await searches()).map((s) => [s.names[0].full, s.mrz?.lines]), [...pair, ...pair])
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('"no lead" says when the face was not compared, and has one plain line for a cleared traveller', async () => {
+  const { page, context, wrong } = await openScriptedDesk([faceless, { cleared: { advice: say('Déjà écarté le 02/03/2026.') } }])
+  await page.getByLabel('Choisir une photo').setInputFiles(portraits[4])
+  await scan(page, passports.clean)
+  await waitForHeading(page, 'Aucune piste')
+  assert.match(await page.locator('.lead').innerText(), /Le visage n’a pas été comparé[^]*Cherché avec.: nom[^]*Non comparé.: visage/)
+  await inspect(page, 'faceless')
+  await scan(page, passports.other)
+  await page.locator('.outcome.none').getByText('Déjà écarté le 02/03/2026.').waitFor()
+  assert.equal(await page.locator('.lead :is(.problem, .warnings)').count(), 0)
+  await inspect(page, 'cleared')
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
