@@ -22,6 +22,9 @@ const (
 	// CueFacesOff: face search is switched off in the cluster; only the rest of the
 	// probe was searched.
 	CueFacesOff = "face_search_off"
+	// CueFaceNotCompared: a photo shows no usable face; the rest of the probe was searched
+	// without it.
+	CueFaceNotCompared = "face_not_compared"
 	// CueMinorCutOff: a candidate is a minor, and the second line can't be told over the
 	// link.
 	CueMinorCutOff = "minor_cut_off"
@@ -69,6 +72,19 @@ func (q *query) cue(c watchlist.Cue) {
 	if !slices.ContainsFunc(q.lead.Cues, func(o watchlist.Cue) bool { return o.Code == c.Code && o.Entry == c.Entry }) {
 		q.lead.Cues = append(q.lead.Cues, c)
 	}
+}
+
+// faceNotCompared words the cue for a photo that was refused with a code. others reports that another face was compared.
+func faceNotCompared(code string, source watchlist.PhotoSource, others bool) watchlist.Cue {
+	what := "Le visage n'a pas été comparé : seuls le nom et les documents ont été recherchés."
+	switch {
+	case others && source == watchlist.SourceDocument:
+		what = "La photo du document n'a pas été comparée."
+	case others:
+		what = "Une des photos n'a pas été comparée."
+	}
+	advice, _ := watchlist.PhotoAdvice(code)
+	return watchlist.Cue{Code: CueFaceNotCompared, Reason: what + " " + advice.French}
 }
 
 // bySource gives the numbers of the photos from a source.

@@ -2,7 +2,9 @@ package matcher
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
@@ -10,11 +12,21 @@ import (
 	"vigie/watchlist"
 )
 
+// unusablePhoto lists the refusals that lie with the photo. A fault of the node or of the request still fails the search. So
+// does a photo of several faces: its refusal carries the boxes from which the caller picks one.
+var unusablePhoto = []string{
+	watchlist.FaceNone, watchlist.FaceTooSmall, watchlist.FaceTooBlurred, watchlist.FaceOverexposed, watchlist.FaceTurnedAway,
+	watchlist.FaceUnsupported, watchlist.FaceCorrupt, watchlist.FaceImageTooLarge, watchlist.FaceImageTooSmall,
+}
+
 // takeFaces makes a sample of every photo, side by side, and adds the probe's
-// templates. Stage times of several photos add up.
+// templates. Stage times of several photos add up. A probe with a name or a document
+// goes on without the photos that show no usable face.
 func (q *query) takeFaces(ctx context.Context) error {
 	photos := q.probe.Photos
 	samples := make([]watchlist.FaceSample, len(photos))
+	refusals := make([]string, len(photos))
+	hasPapers := len(q.probe.Names)+len(q.probe.Documents) > 0
 	var mu sync.Mutex
 	spent := map[string]int64{}
 	var order []string
@@ -23,6 +35,10 @@ func (q *query) takeFaces(ctx context.Context) error {
 		group.Go(func() error {
 			return q.m.guard("faces", func() error {
 				s, stages, err := q.m.c.Encoder.Extract(inner, photo)
+				if refusal, ok := errors.AsType[*watchlist.FaceError](err); ok && hasPapers && slices.Contains(unusablePhoto, refusal.Code) {
+					refusals[i] = refusal.Code
+					return nil
+				}
 				if err != nil {
 					return &ProbeError{Pointer: fmt.Sprintf("/photos/%d", i), Err: err}
 				}
@@ -56,7 +72,23 @@ func (q *query) takeFaces(ctx context.Context) error {
 			}}
 		}
 	}
-	q.samples = append(samples, q.probe.Templates...)
+	q.samples = append(q.dropUnusable(samples, refusals), q.probe.Templates...)
 	q.lead.Faces = q.samples
 	return nil
+}
+
+// dropUnusable removes the refused photos from the probe and from their samples, so that sample i is still that of photo i,
+// and adds the cue. refusals holds the code of each refused photo, and "" for the others.
+func (q *query) dropUnusable(samples []watchlist.FaceSample, refusals []string) (usable []watchlist.FaceSample) {
+	var photos []watchlist.Photo
+	for i, photo := range q.probe.Photos {
+		if refusals[i] == "" {
+			photos, usable = append(photos, photo), append(usable, samples[i])
+		}
+	}
+	if first := slices.IndexFunc(refusals, func(code string) bool { return code != "" }); first >= 0 {
+		q.cue(faceNotCompared(refusals[first], q.probe.Photos[first].Source, len(usable)+len(q.probe.Templates) > 0))
+	}
+	q.probe.Photos = photos
+	return usable
 }
