@@ -35,6 +35,7 @@ func foldingDigest() []byte {
 	}
 	for _, full := range []string{
 		"El Hadji Abdou Rahmane N'Diaye-Bâ", "Müller Øre Ñas Straße", "محمد ولد الشيخ عبد الرحمن", "ߊߡߊߘߎ", "𞤃𞤢𞤥𞤢𞤣𞤵", "张伟 이영", "D1allo 0umar", "Иванов",
+		"Aicha M/ Sidi O/Ahmed",
 	} {
 		note(full)
 	}

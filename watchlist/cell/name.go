@@ -27,6 +27,8 @@ var (
 	nameSeparator  = regexp.MustCompile(`[;|]|\s/|/\s|\s(?:ou|or)\s`)
 	aliasSeparator = regexp.MustCompile(`[;|\n,]|\s/|/\s|\s(?:ou|or|et|and|&|-)\s`)
 	joiningSlash   = regexp.MustCompile(`(\pL{2})/(\pL{2})`)
+	// filiation matches O/ or M/, for Ould or Mint, with the spaces that follow.
+	filiation = regexp.MustCompile(`(?i)((?:^|[\s,;(/-])[om]/)\s+`)
 	// remarks are words in brackets that say something about the person and name nobody.
 	remarks = makeSet(`décédé, décédée, dcd, mineur, mineure, en fuite, détenu, détenue, phonétique, à vérifier, deceased, minor, phonetic,
 		falecido, falecida, menor, m, f, h, mr, mrs, ms, mme, mlle, inf, infant, chd, child, enfant, bébé, chauffeur, driver, capitaine,
@@ -46,6 +48,7 @@ type otherName struct {
 // splitName separates the main name of a cell from those behind a marker, in brackets or in quotation marks.
 func splitName(text string) (main string, others []otherName) {
 	text = strings.ReplaceAll(strings.ReplaceAll(text, "dit(e)", "dit"), "DIT(E)", "DIT")
+	text = joinFiliation(text)
 	for _, m := range aside.FindAllStringSubmatch(text, -1) {
 		first, marked := splitAtMarkers(strings.Join(m[1:], ""))
 		if !Empty(first) && !remarks[key(first)] && !strings.ContainsFunc(first, unicode.IsDigit) {
@@ -56,6 +59,9 @@ func splitName(text string) (main string, others []otherName) {
 	main, marked := splitAtMarkers(aside.ReplaceAllString(text, " "))
 	return main, append(marked, others...)
 }
+
+// joinFiliation writes "O/ Ahmed" as "O/Ahmed", so that the slash is not taken for one between two names.
+func joinFiliation(text string) string { return filiation.ReplaceAllString(text, "$1") }
 
 func splitAtMarkers(text string) (main string, others []otherName) {
 	found := nameMarker.FindAllStringSubmatchIndex(text+" ", -1)
@@ -217,7 +223,7 @@ func Aliases(text string) []watchlist.Name {
 		!aliasSeparator.MatchString(given) { // "DIALLO, Mamadou" is one name
 		text = given + " " + surname
 	}
-	for _, part := range aliasSeparator.Split(joiningSlash.ReplaceAllString(text, "$1 / $2"), watchlist.MaxNames+1) {
+	for _, part := range aliasSeparator.Split(joiningSlash.ReplaceAllString(joinFiliation(text), "$1 / $2"), watchlist.MaxNames+1) {
 		main, others := splitName(part)
 		for _, other := range append([]otherName{{text: main}}, others...) {
 			if name := strings.Trim(other.text, `"«»“”() `); !Empty(name) {

@@ -10,8 +10,9 @@
 //  2. Folding (fold.go): invalid UTF-8, control and format characters go, case
 //     and accents go, ICAO Doc 9303 expansions are kept as a second spelling
 //     (Ä is A and AE), Arabic, Ajami, N'Ko and Adlam are written in Latin letters
-//     (arabic.go, nko.go, adlam.go), other scripts through a general table. At
-//     most MaxRunes characters and MaxTokens words are read.
+//     (arabic.go, nko.go, adlam.go), other scripts through a general table. O/ and
+//     M/ are Ould and Mint (filiation.go). At most
+//     MaxRunes characters and MaxTokens words are read.
 //  3. Classes (class.go): honorifics and particles (El Hadji, Cheikh, Ould,
 //     Mint, Ben, Al) are optional, never deleted; one letter is an initial. Words
 //     that are one name together are joined: Abdou Rahmane, Nour al-Din.
@@ -35,7 +36,7 @@ package names
 // Version names the rules and the table of the release; Table.Version says what
 // administrators have added to it. Keys and scores of two versions are not
 // comparable: an index is rebuilt when it changes.
-const Version = "wa-7"
+const Version = "wa-8"
 
 // MaxRunes is how many characters of a name are read, MaxTokens how many words.
 const (

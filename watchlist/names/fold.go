@@ -69,7 +69,7 @@ func Split(n watchlist.Name) []Raw {
 	}
 	f := &folder{}
 	runes := 0
-	s := n.Full
+	s := ExpandFiliation(n.Full)
 	for len(s) > 0 && runes < MaxRunes {
 		r, size := utf8.DecodeRuneInString(s)
 		s = s[size:]

@@ -56,7 +56,7 @@ const (
 
 // scanWritten cuts the first MaxRunes characters of a name into words.
 func scanWritten(full string) written {
-	text := []rune(strings.NewReplacer("(e)", "", "(E)", "", "@", " alias ", "''", `"`).Replace(full))
+	text := []rune(strings.NewReplacer("(e)", "", "(E)", "", "@", " alias ", "''", `"`).Replace(ExpandFiliation(full)))
 	text = text[:min(len(text), MaxRunes)]
 	markSingleQuotes(text)
 	var out written
