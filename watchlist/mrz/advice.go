@@ -31,6 +31,11 @@ var advice = map[string]watchlist.Advice{
 		English:    "Some characters are doubtful in the picture: compare them with the document.",
 		Portuguese: "Há caracteres duvidosos na imagem: compare-os com o documento.",
 	},
+	CodeInName: {
+		French:     "Le nom contient une zone de lecture incomplète ou mal lue : relisez le document en entier, ou saisissez le nom seul.",
+		English:    "The name holds an incomplete or misread machine-readable zone: read the whole document again, or type the name alone.",
+		Portuguese: "O nome contém uma zona de leitura incompleta ou mal lida: leia de novo todo o documento ou escreva só o nome.",
+	},
 	CodeNotFound: {
 		French:     "Aucune zone lisible : reprenez l'image, avec toutes les lignes entières, nettes et sans reflet.",
 		English:    "No readable zone: take the picture again, with all lines whole, sharp and without glare.",

@@ -198,7 +198,7 @@ func (d Document) TravelDocument() (doc watchlist.Document, ok bool) {
 func (d Document) Probe(p *watchlist.Probe) {
 	p.Names = append(p.Names, d.Names()...)
 	if p.Birth.From.IsZero() {
-		p.Birth = d.Birth
+		p.Birth.From, p.Birth.To = d.Birth.From, d.Birth.To
 	}
 	if p.Sex == watchlist.SexUnknown {
 		p.Sex = d.Sex
