@@ -1,6 +1,7 @@
 package manifest
 
 import (
+	"slices"
 	"time"
 
 	"vigie/watchlist"
@@ -77,6 +78,10 @@ type Person struct {
 
 // Searchable reports whether the person has a name or a document. The other values alone find nobody.
 func (p *Person) Searchable() bool { return len(p.Names)+len(p.Documents) > 0 }
+
+// PartlyRead reports whether the file says something about the person's name, birth or documents that could not be read. A
+// search that finds nothing then does not clear the person. The warnings give the reason.
+func (p *Person) PartlyRead() bool { return slices.ContainsFunc(p.Warnings, Warning.mayHideLead) }
 
 // Read reads a manifest. The error is an *Error. Read is safe for concurrent use.
 func Read(file []byte, opt Options) (*Manifest, error) {

@@ -49,18 +49,18 @@ func readPAXLST(text string, start, year int) (*Manifest, error) {
 	segments := newScanner(text, start)
 	line := 0
 	for seg, ok := segments.next(); ok; seg, ok = segments.next() {
-		if err := r.readSegment(&seg); err != nil {
+		if err := r.readJoinedSegments(seg); err != nil {
 			return nil, err
 		}
 		if line = seg.line; len(r.manifest.Persons) > MaxPersons {
 			return nil, errTooManyPersons()
 		}
 	}
+	if r.message != nil {
+		r.warnCutShort(line)
+	}
 	if r.endPerson(); len(r.manifest.Persons) > MaxPersons {
 		return nil, errTooManyPersons()
-	}
-	if r.message != nil {
-		r.warn(warnCutShort(line))
 	}
 	r.checkSplitLists()
 	return &r.manifest, nil
@@ -80,6 +80,8 @@ func (r *paxlstReader) readSegment(seg *segment) error {
 	case "CNT":
 		r.endPerson()
 		r.checkPersonCount(seg)
+	case "UNE", "UNZ":
+		r.endPerson()
 	case "TDT":
 		r.addTransport(seg)
 	case "NAD":
@@ -90,7 +92,7 @@ func (r *paxlstReader) readSegment(seg *segment) error {
 		}
 	default:
 		if !anyTag.MatchString(tag) || !strings.Contains(knownTags, tag) {
-			r.warn(warnUnreadableSegment(seg.line))
+			r.readDamaged(seg)
 			return nil
 		}
 		r.readDetail(seg)
@@ -130,9 +132,10 @@ func (r *paxlstReader) beginMessage(unh *segment) error {
 	if !strings.EqualFold(unh.value(2, 0), "PAXLST") {
 		return errOtherMessage()
 	}
-	if r.endPerson(); r.message != nil {
-		r.warn(warnCutShort(unh.line))
+	if r.message != nil {
+		r.warnCutShort(unh.line)
 	}
+	r.endPerson()
 	r.message = &message{segments: 1}
 	part, err := strconv.Atoi(unh.value(4, 0))
 	if err != nil {

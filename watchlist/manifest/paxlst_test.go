@@ -163,7 +163,7 @@ func TestFaultsWarnAndKeepEverybody(t *testing.T) {
 		second string
 	}{
 		"wrong counts": {edit("42:2", "42:3", "UNT+22", "UNT+9"), []string{"0 person_count 23", "0 segment_count 24"}, ""},
-		"cut short":    {flight[:strings.Index(flight, "CNT")], []string{"0 cut_short 22"}, ""},
+		"cut short":    {flight[:strings.Index(flight, "CNT")], []string{"0 cut_short 22", "2 unreadable_segment 22"}, ""},
 		"first part":   {edit("IATA'", "IATA+XX401+01:C'"), []string{"0 parts_missing 0"}, ""},
 		"last part":    {edit("IATA'", "IATA+XX401+02:F'"), []string{"0 parts_missing 0"}, ""},
 		"no such day":  {edit("050200", "050230"), []string{"2 unreadable_value birth 21"}, "crew|LAMIN JALLOW|JALLOW|M| |GMB"},
@@ -178,7 +178,12 @@ func TestFaultsWarnAndKeepEverybody(t *testing.T) {
 		},
 		"damaged NAD": {
 			edit("NAD+FM", "N#D+FM", "NAT+2+GMB", "DOC+P+PC998877"),
-			[]string{"0 unreadable_segment 19", "2 no_name name 20"},
+			[]string{"0 unreadable_segment 19", "2 unreadable_segment 19"},
+			"crew|LAMIN JALLOW|JALLOW|M|2005-02 ||passport PC998877  ",
+		},
+		"unrecognisable NAD": {
+			edit("NAD+FM", "N#D#FM", "NAT+2+GMB", "DOC+P+PC998877"),
+			[]string{"0 unreadable_segment 19", "1 unreadable_segment 19", "2 no_name name 20"},
 			"|||M|2005-02 ||passport PC998877  ",
 		},
 	} {

@@ -2,6 +2,7 @@ package manifest
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -9,6 +10,8 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/country"
+	"vigie/watchlist/mrz"
+	"vigie/watchlist/names"
 )
 
 // personReader builds a person from a NAD segment and the segments that follow it.
@@ -20,26 +23,35 @@ type personReader struct {
 	birthPlace         string
 	// document is the document that an expiry date or an issuer belongs to, or nil.
 	document *watchlist.Document
+	// zone holds the parts of the name if a machine-readable zone is among them.
+	zone []string
+	// strayDate is the line of a date that is none of a traveller's usual ones, or 0. It may be a damaged date of birth.
+	strayDate int
 }
+
+// roles gives the role for the qualifier of a NAD segment. It is only read.
+var roles = map[string]Role{"FL": RolePassenger, "DDU": RolePassenger, "FM": RoleCrew, "DDT": RoleCrew}
 
 // newPersonReader begins a person with the role and the name of a NAD segment.
 func newPersonReader(nad *segment, year int) *personReader {
 	p := &personReader{Person: Person{Line: nad.line}, year: year}
-	switch strings.ToUpper(nad.value(1, 0)) {
-	case "FL", "DDU":
-		p.Role = RolePassenger
-	case "FM", "DDT":
-		p.Role = RoleCrew
-	}
+	p.Role = roles[strings.ToUpper(nad.value(1, 0))]
 	// The name belongs in the fourth element. Some carriers put it in the third, which is meant for free text.
 	parts := nad.components(4)
 	if strings.Join(parts, "") == "" {
 		parts = nad.components(3)
 	}
+	if slices.ContainsFunc(parts, mrz.InName) {
+		p.zone = parts
+		return p
+	}
 	if len(parts) == 1 {
-		parts = strings.Split(parts[0], "/") // Reservation systems write SURNAME/GIVEN.
+		parts = strings.Split(names.ExpandFiliation(parts[0]), "/") // Reservation systems write SURNAME/GIVEN.
 	}
 	p.readName(parts)
+	if len(p.Names) > 0 && isHalfName(p.Names[0]) && hasStrayText(nad) {
+		p.warn(warnDamagedSegment(nad.line))
+	}
 	return p
 }
 
@@ -97,6 +109,9 @@ func (p *personReader) read(seg *segment) {
 		p.readDocument(seg)
 		return
 	}
+	if isStrayDate(seg) {
+		p.strayDate = seg.line
+	}
 	switch kindOf(seg) {
 	case "ATT+2":
 		p.readSex(seg)
@@ -131,7 +146,9 @@ func (p *personReader) readSex(att *segment) {
 func (p *personReader) readDocument(doc *segment) {
 	p.document = nil
 	number := doc.value(2, 0)
-	if number != "" && p.addDocument(watchlist.Document{Type: documentType(doc.value(1, 0)), Number: number}, doc.line) {
+	if number == "" {
+		p.warn(warnUnreadable(FieldDocument, doc.line))
+	} else if p.addDocument(watchlist.Document{Type: documentType(doc.value(1, 0)), Number: number}, doc.line) {
 		p.document = &p.Documents[len(p.Documents)-1]
 	}
 }
@@ -194,7 +211,14 @@ func parseDate(text string, latestYear int) (watchlist.PartialDate, bool) {
 
 // finish returns the person once all their segments are read.
 func (p *personReader) finish() Person {
+	if p.zone != nil {
+		p.addZone(p.zone, p.year)
+	}
+	if p.strayDate > 0 && p.Birth.From.IsZero() {
+		p.warn(warnDamagedSegment(p.strayDate))
+	}
 	p.setBirthPlace(p.birthPlace, p.Line)
+	p.addUntitledNames()
 	p.warnOfMissingName()
 	return p.Person
 }

@@ -1,6 +1,7 @@
 package manifest
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -14,8 +15,16 @@ import (
 // maxNumber is the length of the longest document number that is searched.
 const maxNumber = 40
 
-// warn adds a warning to the person.
-func (p *Person) warn(w Warning) { p.Warnings = appendWarning(p.Warnings, w) }
+// lostLetters matches the signs that stand in a name where letters were lost.
+var lostLetters = regexp.MustCompile(`\pL[*%$=^~]+\pL|\pL[#?]|[#?]\pL`)
+
+// warn adds a warning to the person. A full list makes room for the first warning that may hide a lead.
+func (p *Person) warn(w Warning) {
+	if len(p.Warnings) == MaxWarnings && w.mayHideLead() && !p.PartlyRead() {
+		p.Warnings = p.Warnings[:MaxWarnings-1]
+	}
+	p.Warnings = appendWarning(p.Warnings, w)
+}
 
 // dropControls returns a value without its control characters, and warns if it had any. Refusing the value instead would let
 // whoever fills in a booking form keep a document out of the search.
@@ -33,6 +42,9 @@ func (p *Person) addName(name watchlist.Name, line int) {
 	if watchlist.CheckName(name, "", &errs); len(errs) > 0 {
 		p.warn(warnUnreadable(FieldName, line))
 		return
+	}
+	if lostLetters.MatchString(name.Full) {
+		p.warn(warnDamagedName(line))
 	}
 	p.Names = append(p.Names, name)
 }
@@ -71,10 +83,11 @@ func (p *Person) setBirthPlace(place string, line int) {
 
 // warnOfMissingName says when a person is searched without a name, or can't be searched at all.
 func (p *Person) warnOfMissingName() {
+	explains := func(w Warning) bool { return w.Field == FieldName && w.mayHideLead() }
 	switch {
 	case !p.Searchable():
 		p.Warnings = append(p.Warnings, WarnNothingToSearch(p.Line))
-	case len(p.Names) == 0 && !slices.ContainsFunc(p.Warnings, func(w Warning) bool { return w.Field == FieldName }):
+	case len(p.Names) == 0 && !slices.ContainsFunc(p.Warnings, explains):
 		p.Warnings = append(p.Warnings, warnNoName(p.Line))
 	}
 }

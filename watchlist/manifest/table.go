@@ -3,10 +3,13 @@ package manifest
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/mrz"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
@@ -38,8 +41,13 @@ func readTable(file []byte, opt Options) (*Manifest, error) {
 		fields[[2]string{c.Sheet, c.Name()}] = field
 		m.Columns = append(m.Columns, Column{Header: c.Name(), Field: field})
 	}
+	unread := surveyUnread(list.Rows, opt.Today)
 	for i := range list.Rows {
-		m.Persons = append(m.Persons, convertRow(&list.Rows[i], fields))
+		p := convertRow(&list.Rows[i], fields, opt.Today.Year())
+		unread.warn(&p, &list.Rows[i])
+		p.addUntitledNames()
+		p.warnOfMissingName()
+		m.Persons = append(m.Persons, p)
 	}
 	if len(list.Skipped) > 0 {
 		m.Warnings = append(m.Warnings, warnLinesSkipped(listLines(list.Skipped)))
@@ -52,11 +60,19 @@ func readTable(file []byte, opt Options) (*Manifest, error) {
 	return m, nil
 }
 
-func convertRow(row *roster.Row, fields map[[2]string]string) Person {
+func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
 	p := Person{Sheet: row.Sheet, Line: row.Line, Sex: row.Sex}
+	cells := nameCells(row)
+	hasZone := slices.ContainsFunc(cells, mrz.InName)
+	if hasZone {
+		row.Names = nil
+	} else {
+		row.Names = append(completeName(row), row.Names...)
+	}
 	for _, problem := range row.Problems {
 		switch field := fields[[2]string{problem.Sheet, problem.Column}]; {
 		case problem.Code == "row_unidentified": // warnOfMissingName says so.
+		case hasZone && (problem.Code == "name_digits" || problem.Code == "name_alone"):
 		case problem.Code == "name_encoding":
 			p.warn(warnDamagedName(row.Line))
 		case problem.Code == "date_ambiguous":
@@ -93,8 +109,38 @@ func convertRow(row *roster.Row, fields map[[2]string]string) Person {
 		d.Status = ""
 		p.addDocument(d, row.Line)
 	}
-	p.warnOfMissingName()
+	if hasZone {
+		p.addZone(cells, year)
+	}
 	return p
+}
+
+// completeName returns the name that a column of whole names makes with a lone column of given names or of surnames, as in
+// "Passenger name" and "First name". It returns none if the whole name has those words already.
+func completeName(row *roster.Row) []watchlist.Name {
+	full := row.Texts(roster.FullName)
+	given, surname := slices.Concat(row.Texts(roster.Given), row.Texts(roster.Middle)), row.Texts(roster.Surname)
+	if len(full) == 0 || (len(given) > 0) == (len(surname) > 0) {
+		return nil
+	}
+	part, have := slices.Concat(given, surname)[0].Value, cell.Words(full[0].Value)
+	switch {
+	case !slices.ContainsFunc(cell.Words(part), func(word string) bool { return !slices.Contains(have, word) }):
+		return nil
+	case len(given) > 0:
+		return cell.Names(full[0].Value, part)
+	}
+	return cell.Names(part, full[0].Value)
+}
+
+// nameCells returns the filled cells of a row's name columns.
+func nameCells(row *roster.Row) (cells []string) {
+	for _, field := range []roster.Field{roster.FullName, roster.Surname, roster.Given, roster.Middle, roster.OtherSurname, roster.Alias} {
+		for _, text := range row.Texts(field) {
+			cells = append(cells, text.Value)
+		}
+	}
+	return cells
 }
 
 // listLines lists the first lines of some problems, such as "1, 2, Crew 40".

@@ -34,6 +34,7 @@ const (
 	CodeSegmentCount      = "segment_count"
 	CodeCutShort          = "cut_short"
 	CodePartsMissing      = "parts_missing"
+	CodeColumnUnread      = "column_unread"
 )
 
 // The fields that a warning can be about.
@@ -60,6 +61,17 @@ var fieldLabels = map[string]watchlist.Advice{
 	FieldDocumentType: {French: "Type de document", English: "Document type", Portuguese: "Tipo de documento"},
 	FieldIssuer:       {French: "Pays de délivrance", English: "Issuing country", Portuguese: "País emissor"},
 	FieldExpiry:       {French: "Date d’expiration", English: "Expiry date", Portuguese: "Data de validade"},
+}
+
+// mayHideLead reports whether a person's warning is about a loss that can keep a listed person from being found.
+func (w Warning) mayHideLead() bool {
+	switch w.Code {
+	case CodeUnreadableValue, CodeDateOrder:
+		return w.Field == FieldName || w.Field == FieldBirth || w.Field == FieldDocument
+	case CodeColumnUnread, CodeUnreadableSegment, CodeCutShort, CodeDoubtfulRow, CodeDamagedName, CodeNoName, CodeTooManyDocuments:
+		return true
+	}
+	return false
 }
 
 // appendWarning adds a warning unless the list has it already or is full.
@@ -115,6 +127,28 @@ func warnDateOrder(field string, line int) Warning {
 		"laissée hors de la recherche, car le jour et le mois peuvent être inversés. Indiquez l’ordre des dates et recommencez.",
 		"left out of the search, because day and month could be either way round. Give the date order and screen the file again.",
 		"excluída da pesquisa, porque o dia e o mês podem estar trocados. Indique a ordem das datas e repita o controlo.")
+}
+
+func warnColumnUnread(field, column string, line int) Warning {
+	a := formatAdvice(
+		"la colonne « %s » semble contenir cette donnée et n’a pas été lue. Corrigez son titre, ou contrôlez ce voyageur au guichet.",
+		"the column “%s” seems to hold some of it and was not read. Correct its header, or check this traveller at the desk.",
+		"a coluna «%s» parece conter este dado e não foi lida. Corrija o cabeçalho ou controle este viajante no balcão.", column)
+	return warnOfField(CodeColumnUnread, field, line, a.French, a.English, a.Portuguese)
+}
+
+func warnUnreadableZone(line int) Warning {
+	return warnOfField(CodeUnreadableValue, FieldName, line,
+		"il contient une zone de lecture (MRZ) incomplète ou mal lue. Contrôlez ce voyageur au guichet.",
+		"it holds an incomplete or misread machine-readable zone. Check this traveller at the desk.",
+		"contém uma zona de leitura (MRZ) incompleta ou mal lida. Controle este viajante no balcão.")
+}
+
+func warnDamagedSegment(line int) Warning {
+	return Warning{CodeUnreadableSegment, "", line, formatAdvice(
+		"Les données de ce voyageur sont abîmées à la ligne %d. Contrôlez-le au guichet, ou redemandez le fichier au transporteur.",
+		"This traveller’s data is damaged at line %d. Check the traveller at the desk, or ask the carrier for the file again.",
+		"Os dados deste viajante estão danificados na linha %d. Controle-o no balcão ou peça de novo o ficheiro à transportadora.", line)}
 }
 
 func warnDoubtfulRow(line int) Warning {
