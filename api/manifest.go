@@ -110,7 +110,8 @@ func manifestWarningOut(w manifest.Warning) gen.ManifestWarning {
 	return gen.ManifestWarning{Code: w.Code, Field: w.Field, Line: w.Line, Advice: adviceOut(w.Advice)}
 }
 
-// travellerOut converts a person. lead is nil for a person who was not searched.
+// travellerOut converts a person. lead is nil for a person who was not searched. A person who was only partly read is not
+// screened, unless what was read is enough to refer.
 func travellerOut(p *manifest.Person, position int, lead *gen.Lead) gen.ManifestTraveller {
 	out := gen.ManifestTraveller{
 		Position:   position,
@@ -125,6 +126,9 @@ func travellerOut(p *manifest.Person, position int, lead *gen.Lead) gen.Manifest
 		out.Outcome, out.QueryId, out.Receipt = gen.ManifestTravellerOutcome(lead.Outcome), lead.QueryId, lead.Receipt
 		out.Candidates, out.Truncated, out.Documents, out.AskFor = lead.Candidates, lead.Truncated, lead.Documents, lead.AskFor
 		out.Cues, out.Cleared = append(out.Cues, lead.Cues...), lead.Cleared
+		if p.PartlyRead() && out.Outcome != gen.ManifestTravellerOutcomeRefer {
+			out.Outcome = gen.ManifestTravellerOutcomeNotScreened
+		}
 	}
 	return out
 }

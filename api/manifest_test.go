@@ -58,7 +58,7 @@ func TestManifestSearchesEachTravellerAsMatchDoes(t *testing.T) {
 	}
 	file := paxlst("PLANTED-DIALLO:AWA'DTM+329:841399", "DISCREET:X", "", "ИВАНОВ:ИВАН'DOC+P+ZZ9PLANT", "ИВАНОВ:ИВАН", "PANIC:X")
 	m := decode[gen.ManifestResult](t, r.want(200, askManifest(officer, file)))
-	const want = "refer+unreadable_value none not_screened+nothing_to_search none+unreadable_value " +
+	const want = "refer+unreadable_value none not_screened+nothing_to_search not_screened+unreadable_value " +
 		"not_screened+unreadable_value+invalid not_screened+internal"
 	if got := listOutcomes(m); got != want || m.Persons != 6 || m.Travellers[2].Line != 4 || m.Travellers[2].Position != 3 {
 		t.Fatalf("%s\n%+v", got, m)

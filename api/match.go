@@ -47,7 +47,8 @@ func (s *service) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 			return nil, err
 		}
 	}
-	out, err := s.searchProbe(ctx, p)
+	// A name was sent and none is searched if the name field held only the data line of a zone.
+	out, err := s.searchProbe(ctx, p, len(in.Names) > 0 && len(p.Names) == 0)
 	if err != nil {
 		return nil, matchError(err, in)
 	}
@@ -61,8 +62,9 @@ func (s *service) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 }
 
 // searchProbe searches for one traveller and returns the lead as the caller may see it, with its receipt. It fills in the
-// audit event of the call in ctx, which must be recorded before the lead leaves the node.
-func (s *service) searchProbe(ctx context.Context, p *watchlist.Probe) (*gen.Lead, error) {
+// audit event of the call in ctx, which must be recorded before the lead leaves the node. With needsName, the caller is
+// asked for the traveller's name unless the rest of the probe is enough to refer.
+func (s *service) searchProbe(ctx context.Context, p *watchlist.Probe, needsName bool) (*gen.Lead, error) {
 	c := callOf(ctx)
 	v, err := s.sight(c)
 	if err != nil {
@@ -79,6 +81,9 @@ func (s *service) searchProbe(ctx context.Context, p *watchlist.Probe) (*gen.Lea
 			return nil, err
 		}
 		lead.Query = watchlist.QueryID(id)
+	}
+	if needsName {
+		askForName(lead)
 	}
 	s.audited(c, lead)
 	s.metrics.lead(lead)
@@ -97,6 +102,14 @@ func (s *service) searchProbe(ctx context.Context, p *watchlist.Probe) (*gen.Lea
 		return nil, err
 	}
 	return &out, nil
+}
+
+// askForName turns the outcome none into a request for the traveller's name.
+func askForName(lead *watchlist.Lead) {
+	if cmp.Or(lead.Outcome, watchlist.OutcomeNone) == watchlist.OutcomeNone {
+		advice, _ := watchlist.SettleAdvice(watchlist.SettleNameOfTraveller)
+		lead.Outcome, lead.AskFor = watchlist.OutcomeNeedMore, []watchlist.Settle{{Code: watchlist.SettleNameOfTraveller, Advice: advice}}
+	}
 }
 
 // busy is what a search is told that found no slot, or no place in the gallery's
@@ -146,7 +159,7 @@ func (s *service) audited(c *call, l *watchlist.Lead) {
 // probe converts a request; zone is what its MRZ lines say.
 func (s *service) probe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzResult, error) {
 	p := &watchlist.Probe{
-		Names: optional(in.Names, probeName), Sex: watchlist.Sex(in.Sex), Nationality: watchlist.Country(in.Nationality),
+		Sex: watchlist.Sex(in.Sex), Nationality: watchlist.Country(in.Nationality),
 		Purpose: watchlist.Purpose(in.Purpose), Reason: in.Reason, Limit: in.Limit, Explain: in.Explain,
 	}
 	p.Limit = cmp.Or(p.Limit, defaultLimit)
@@ -167,8 +180,20 @@ func (s *service) probe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzResult,
 	if p.Photos, p.Templates, err = s.samples(in.Photos, in.Templates); err != nil {
 		return nil, nil, err
 	}
+	inNames, err := s.readNames(in.Names, p)
+	if err != nil {
+		return nil, nil, err
+	}
 	zone, err := s.readDocument(in, p)
-	return p, zone, err
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, d := range inNames {
+		if d.Probe(p); zone == nil && d.Format != "" {
+			zone = zoneOut(&d, "/mrz", s.opt.Now())
+		}
+	}
+	return p, zone, nil
 }
 
 // samples converts the faces of a probe.

@@ -55,6 +55,55 @@ func (s *service) readZone(in *gen.MrzInput, p *watchlist.Probe) (*gen.MrzResult
 	return result, s.addOtherReadings(in.OtherReadings, p, result)
 }
 
+// readNames adds the ordinary names of a request to the probe, and returns the zones that stand in the place of the others.
+func (s *service) readNames(in []gen.ProbeName, p *watchlist.Probe) (zones []mrz.Document, _ error) {
+	for i, n := range in {
+		field := slices.IndexFunc([]string{n.Surname, n.Given, n.Full}, mrz.InName)
+		if field < 0 {
+			p.Names = append(p.Names, probeName(n))
+			continue
+		}
+		pointer := "/names/" + itoa(i) + []string{"/surname", "/given", "/full"}[field]
+		d, ok := mrz.ParseName(nameFields(n), s.opt.Now().Year())
+		if !ok {
+			return nil, zoneInNameError("mrz_malformed", pointer, mrz.CodeInName)
+		}
+		if wrong := d.Wrong(); len(wrong) > 0 {
+			return nil, zoneInNameError("mrz_check_digit", pointer, wrong[0].Field)
+		}
+		zones = append(zones, d)
+	}
+	return zones, nil
+}
+
+// nameFields returns the texts of a name, each once: clients make the full name of the surname and the given names.
+func nameFields(n gen.ProbeName) []string {
+	fields := []string{strings.TrimSpace(n.Surname), strings.TrimSpace(n.Given)}
+	rest := n.Full
+	for _, part := range fields {
+		rest = strings.Replace(rest, part, "", 1)
+	}
+	if mrz.InName(n.Full) && rest == n.Full {
+		return append(fields, n.Full)
+	}
+	if mrz.InName(rest) || !slices.ContainsFunc(fields, mrz.InName) {
+		return []string{n.Full} // The other fields repeat parts of the zone.
+	}
+	return append(fields, strings.Trim(rest, ", "))
+}
+
+// zoneInNameError refuses a zone in a name field. cause is mrz.CodeInName, or the field whose check digit is wrong.
+func zoneInNameError(code, pointer, cause string) error {
+	e := &apiError{code: code, advice: zoneAdvice(mrz.CodeInName)}
+	e.detail = "A name holds a machine-readable zone that can't be read. Nothing was searched."
+	problem := gen.FieldProblem{Pointer: pointer, Code: cause, Detail: e.advice.En, Advice: zoneAdvice(cause)}
+	if cause != mrz.CodeInName {
+		problem.Code, problem.Detail = "wrong_check_digit", cause
+	}
+	e.fields = append(e.fields, problem)
+	return e
+}
+
 // zoneError words the refusal of lines that are no zone. under is the pointer of
 // the object that holds the lines.
 func zoneError(err error, under string) error {

@@ -131,7 +131,7 @@ func (r *screening) match(ctx context.Context, p *manifest.Person) (*gen.Lead, e
 	}
 	event := &callOf(ctx).event
 	event.Evidence = evidenceKinds(probe)
-	lead, err := r.service.searchProbe(ctx, probe)
+	lead, err := r.service.searchProbe(ctx, probe, false)
 	if !pointsInto(err, "/names") {
 		return lead, err
 	}
@@ -140,7 +140,7 @@ func (r *screening) match(ctx context.Context, p *manifest.Person) (*gen.Lead, e
 	}
 	probe.Names = nil
 	event.Evidence = evidenceKinds(probe)
-	return r.service.searchProbe(ctx, probe)
+	return r.service.searchProbe(ctx, probe, false)
 }
 
 // audit records a search. A lead whose event can't be written is withheld.
