@@ -35,7 +35,8 @@ func (q *query) takeFaces(ctx context.Context) error {
 		group.Go(func() error {
 			return q.m.guard("faces", func() error {
 				s, stages, err := q.m.c.Encoder.Extract(inner, photo)
-				if refusal, ok := errors.AsType[*watchlist.FaceError](err); ok && hasPapers && slices.Contains(unusablePhoto, refusal.Code) {
+				refusal, refused := errors.AsType[*watchlist.FaceError](err)
+				if refused && hasPapers && slices.Contains(unusablePhoto, refusal.Code) {
 					refusals[i] = refusal.Code
 					return nil
 				}

@@ -40,7 +40,8 @@ func TestUnusablePhotoDoesNotBlockPapers(t *testing.T) {
 				t.Errorf("%s: %+v, want %+v", code, got, want)
 			}
 			advice, ok := watchlist.PhotoAdvice(code)
-			if !ok || len(got.Cues) != 1 || got.Cues[0].Code != CueFaceNotCompared || !strings.HasSuffix(got.Cues[0].Reason, advice.French) {
+			if !ok || len(got.Cues) != 1 || got.Cues[0].Code != CueFaceNotCompared ||
+				!strings.HasSuffix(got.Cues[0].Reason, advice.French) {
 				t.Errorf("%s: cues %+v", code, got.Cues)
 			}
 		}
@@ -62,7 +63,9 @@ func TestUsablePhotoIsComparedBesideAnUnusableOne(t *testing.T) {
 }
 
 func TestOtherRefusalsOfAPhotoFailTheSearch(t *testing.T) {
-	for _, code := range []string{watchlist.FaceMultiple, watchlist.FaceBoxUnknown, watchlist.FaceEngineOverload, watchlist.FaceEngineAbsent} {
+	for _, code := range []string{
+		watchlist.FaceMultiple, watchlist.FaceBoxUnknown, watchlist.FaceEngineOverload, watchlist.FaceEngineAbsent,
+	} {
 		p := withName(probe())
 		p.Photos = []watchlist.Photo{{Bytes: []byte(watchlist.FaceNone)}, {Bytes: []byte(code)}}
 		_, err := refusingWorld().matcher(t).Match(t.Context(), p)

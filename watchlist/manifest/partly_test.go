@@ -89,6 +89,7 @@ func TestZoneInTheNameIsRead(t *testing.T) {
 func TestUnreadColumns(t *testing.T) {
 	for table, want := range map[string]string{
 		"Surname,Vorname,DOB\nSOW,Awa,17/05/1984":                          FieldName,
+		"Surname,Col2,DOB\nSOW DIALLO,Awa,17/05/1984":                      FieldName,
 		"Nom,Col2,DOB\nSOW,Awa,17/05/1984":                                 FieldName,
 		"Nom,,DOB\nOULD AHMED,Sidi,17/05/1984":                             FieldName,
 		"Name,Vorname,DOB\nSOW DIALLO,Awa,17/05/1984":                      FieldName,

@@ -21,11 +21,11 @@ var (
 	placeHeader = regexp.MustCompile(`\b(?:lieu|pays|ville|place|country|city|town|local|pais|lugar)\b|geburtsort`)
 	// otherHeader matches the columns about the journey, the fare and other people.
 	otherHeader = regexp.MustCompile(`\b(?:port|porto|embar\w*|d[ei]s?e?m?bar\w*|destin\w*|orig\w*|provenance|depart\w*|arriv\w*|` +
-		`from|to|route|trajet|transit|seat|siege|assento|cabin\w*|class\w*|ticket|billet|bilhete|pnr|booking|reserv\w*|prix|price|tarif\w*|` +
-		`fare|montant|amount|preco|bag\w*|poids|weight|tel|tele\w*|phone|mobile|e?mail|contact\w*|ad+ress\w*|morada|residence|domicile|` +
-		`profes\w*|profissao|occupation|rank|rating|grade|fonction|role|statut|status|type|titre|title|civilite|obs|observ\w*|` +
-		`remar\w*|comment\w*|notes?|signature|ship|vessel|navire|navio|vol|flight|voo|vehic\w*|compagnie|company|agen\w*|hotel|` +
-		`chauffeur|driver|pere|mere|father|mother|pai|mae|kin|issue\w*|deliv\w*|emiss\w*|age|idade)\b`)
+		`from|to|route|trajet|transit|seat|siege|assento|cabin\w*|class\w*|ticket|billet|bilhete|pnr|booking|reserv\w*|prix|price|` +
+		`tarif\w*|fare|montant|amount|preco|bag\w*|poids|weight|tel|tele\w*|phone|mobile|e?mail|contact\w*|ad+ress\w*|morada|` +
+		`residence|domicile|profes\w*|profissao|occupation|rank|rating|grade|fonction|role|statut|status|type|titre|title|civilite|` +
+		`obs|observ\w*|remar\w*|comment\w*|notes?|signature|ship|vessel|navire|navio|vol|flight|voo|vehic\w*|compagnie|company|` +
+		`agen\w*|hotel|chauffeur|driver|pere|mere|father|mother|pai|mae|kin|issue\w*|deliv\w*|emiss\w*|age|idade)\b`)
 	// dateShape matches a date in a layout that the table reader may not know.
 	dateShape = regexp.MustCompile(`^\d{1,4}\W*(?:\pL{3,9}|\W\d{1,2}\W)\W*\d{2,4}$`)
 )
@@ -81,13 +81,14 @@ func newUnreadColumn(header string) *unreadColumn {
 func (u *unreadColumns) warn(p *Person, row *roster.Row) {
 	texts := row.Texts(roster.Unused)
 	mayLackName := len(texts) > 0 && !hasBothNames(row) && len(row.Names) > 0
-	half := mayLackName && isHalfName(row.Names[0])
+	half := mayLackName && (isHalfName(row.Names[0]) || len(row.Texts(roster.FullName)) == 0)
 	for _, text := range texts {
 		c := u.columns[[2]string{row.Sheet, text.Column}]
 		hasDigit := strings.ContainsFunc(text.Value, unicode.IsDigit)
 		switch {
 		case c.otherHeader:
-		case hasDigit && p.Birth.From.IsZero() && (c.birthHeader || 2*c.births > c.filled || len(text.Value) > 4 && u.isOldDate(text.Value)):
+		case hasDigit && p.Birth.From.IsZero() &&
+			(c.birthHeader || 2*c.births > c.filled || len(text.Value) > 4 && u.isOldDate(text.Value)):
 			p.warn(warnColumnUnread(FieldBirth, text.Column, row.Line))
 		case !hasDigit && mayLackName && len(text.Value) > 1 && (half || c.nameHeader || 2*c.halfNames > c.filled):
 			p.warn(warnColumnUnread(FieldName, text.Column, row.Line))

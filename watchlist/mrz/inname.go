@@ -61,7 +61,7 @@ func ParseName(fields []string, year int) (Document, bool) {
 	var lines, others []string
 	for _, field := range fields {
 		if !InName(field) {
-			others = append(others, strings.FieldsFunc(field, func(r rune) bool { return printedCharacter(r) == '<' || unicode.IsSpace(r) })...)
+			others = append(others, strings.FieldsFunc(field, isGap)...)
 		} else if !slices.Contains(lines, field) {
 			lines = append(lines, field)
 		}
@@ -86,6 +86,8 @@ func ParseName(fields []string, year int) (Document, bool) {
 	}
 	return d, true
 }
+
+func isGap(r rune) bool { return printedCharacter(r) == '<' || unicode.IsSpace(r) }
 
 // parseLines prefers a whole zone whose check digits hold, then some lines whose digits hold, then a zone with wrong digits.
 func parseLines(lines []string, year int) (Document, bool) {
@@ -195,8 +197,8 @@ func parseNameLine(text string) (Document, bool) {
 	if strings.Trim(s, Characters) != "" || notInName.MatchString(s) || len(s) > layouts[TD3].width && !hasIssuer(s) {
 		return Document{}, false
 	}
-	// A line of the printed width may end in a word that is cut off.
-	if !slices.ContainsFunc(shapes, func(shape struct{ lines, width int }) bool { return shape.width == len(s) }) {
+	// A printed line may end in a word that is cut off, but a name that somebody typed with fillers is whole.
+	if !hasIssuer(s) && len(s) < layouts[TD1].width {
 		s += "<"
 	}
 	var whole, prefixed Document

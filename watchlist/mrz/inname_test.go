@@ -60,8 +60,8 @@ func TestZoneInNameIsReadInEveryForm(t *testing.T) {
 				} {
 					p := probeOfName(t, fields...)
 					number := len(p.Documents) == 1 && p.Documents[0].Number == "A01234987"
-					if hasName(p, "DIALLO MAMADOU ALIOU") != has(nameLine) || len(p.Names) > 0 != has(nameLine) || number != has(numberLine) ||
-						(p.Birth.From.String() == "1984-05-17") != has(birthLine) {
+					if hasName(p, "DIALLO MAMADOU ALIOU") != has(nameLine) || len(p.Names) > 0 != has(nameLine) ||
+						number != has(numberLine) || (p.Birth.From.String() == "1984-05-17") != has(birthLine) {
 						t.Errorf("%q: %+v", fields, p)
 					}
 				}

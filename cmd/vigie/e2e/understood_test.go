@@ -22,7 +22,7 @@ func TestE2EProbeNotUnderstood(t *testing.T) {
 	c := startNodes(t, clustertest.Options{Nodes: 1, Faces: missing == "", ModelsDir: modelsDir})
 	h := &hitWorld{t: t, c: c}
 	h.enrols("Awa Wxohalt", watchlist.ActionArrest)
-	h.enrols("Zerbin O/Wxotta", watchlist.ActionArrest)
+	h.enrols("Zerbin Ould Wxotta", watchlist.ActionArrest)
 	search := func(name string, photos ...client.PhotoInput) []byte {
 		return mustJSON(t, client.MatchRequest{
 			Purpose: "border_check", Reason: "end-to-end", Names: []client.ProbeName{{Full: name}}, Photos: photos,
@@ -35,7 +35,7 @@ func TestE2EProbeNotUnderstood(t *testing.T) {
 	must(t, err)
 	for name, want := range map[string]client.LeadOutcome{
 		strings.Join(lines, " "): "refer", "p«senwxohalt««awa«««": "refer", lines[1]: "need_more", "P<SENNOBODY<<ATALL<<<": "none",
-		"Zerbin Ould Wxotta": "refer",
+		"Zerbin O/ Wxotta": "refer",
 	} {
 		var lead client.Lead
 		if call(t, c, 0, "POST", "/v1/match", search(name)).decode(t, &lead); lead.Outcome != want {
