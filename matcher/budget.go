@@ -16,7 +16,7 @@ const (
 	leastToAsk = 1.5
 	// mostForFaces is the largest share of the false-alert budget that is kept for faces by themselves, which alone
 	// find a person under false papers. A short gallery gets less: enoughFMR for each of its templates.
-	mostForFaces = 0.4
+	mostForFaces = 1.0 / 3
 	enoughFMR    = 1e-4
 	// ownShare is the share of each budget that a country's own entries keep.
 	ownShare = 0.5

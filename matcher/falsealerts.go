@@ -2,6 +2,7 @@ package matcher
 
 import (
 	"math"
+	"slices"
 
 	"vigie/matcher/score"
 	"vigie/watchlist"
@@ -88,13 +89,27 @@ func answersOf(e watchlist.EntryProfile, faces bool) (a answers) {
 }
 
 // prediction holds the histograms of what strangers' papers are worth against some entries, by the answers that these can use.
-type prediction [answerSets]*histogram
+type prediction struct {
+	// all is for all strangers, agreeing for those whose papers disagree in nothing: only they can be asked a question.
+	all, agreeing [answerSets]*histogram
+}
+
+// nameCounts are histograms of names in units of shareUnit, for strangers whose nationality fits the entry and for the others.
+type nameCounts struct{ fitting, foreign [llrBins]int64 }
+
+func histogramOf(counts *[llrBins]int64) *histogram {
+	h := new(histogram)
+	for bin, n := range counts {
+		h[bin] = float64(n) * shareUnit
+	}
+	return h
+}
 
 // predictPapers predicts the evidence between a stranger's papers and those entries of the list that keep accepts.
 // faces tells that faces are compared.
 func predictPapers(list *watchlist.ListMakeup, shape probeShape, faces bool, keep func(watchlist.EntryProfile) bool) (p prediction) {
 	cal := score.Shipped()
-	var names [answerSets][watchlist.BirthByDay + 1]*[llrBins]int64
+	var names [answerSets][watchlist.BirthByDay + 1]*nameCounts
 	var sameYear, dated int64
 	for _, e := range list.Sample {
 		if e.Birth != watchlist.BirthUnknown {
@@ -106,7 +121,7 @@ func predictPapers(list *watchlist.ListMakeup, shape probeShape, faces bool, kee
 		}
 		counts := &names[answersOf(e, faces)][min(e.Birth, shape.birth)]
 		if *counts == nil {
-			*counts = new([llrBins]int64)
+			*counts = new(nameCounts)
 		}
 		addNameChances(*counts, e, shape, list.ShortNames)
 	}
@@ -115,57 +130,59 @@ func predictPapers(list *watchlist.ListMakeup, shape probeShape, faces bool, kee
 			if counts == nil {
 				continue
 			}
-			h := new(histogram)
-			for bin, n := range counts {
-				h[bin] = float64(n) * shareUnit
-			}
-			if p[a] == nil {
-				p[a] = new(histogram)
+			if p.all[a] == nil {
+				p.all[a], p.agreeing[a] = new(histogram), new(histogram)
 			}
 			births := cal.BirthChances(watchlist.BirthPrecision(birth), float64(sameYear/max(1, dated))*shareUnit)
-			p[a].add(h.combine(births), lowestLLR, math.Inf(1))
+			fitting := histogramOf(&counts.fitting)
+			p.all[a].add(fitting.combine(births), lowestLLR, math.Inf(1))
+			p.all[a].add(histogramOf(&counts.foreign).combine(births), lowestLLR, math.Inf(1))
+			births = slices.DeleteFunc(births, func(c score.Chance) bool { return c.LLR <= -undecided })
+			p.agreeing[a].add(fitting.combine(births), lowestLLR, math.Inf(1))
 		}
 	}
 	return p
 }
 
 // addNameChances adds how strangers' names, nationalities, sexes and passports compare with one entry.
-func addNameChances(counts *[llrBins]int64, e watchlist.EntryProfile, shape probeShape, short watchlist.Proportion) {
+func addNameChances(counts *nameCounts, e watchlist.EntryProfile, shape probeShape, short watchlist.Proportion) {
 	cal := score.Shipped()
 	var compatriot, foreigner float64
+	othersCounts := &counts.fitting
 	if shape.nationality && e.HasNationality {
+		othersCounts = &counts.foreign
 		same, differs := cal.NationalityChances(e.Nationality)
 		compatriot, foreigner = same.LLR, differs.LLR
 		if shape.document && e.HasDocument {
 			compatriot += score.OtherDocumentLLR
 		}
 	}
-	add := func(chances []score.Chance, llr float64) {
+	add := func(to *[llrBins]int64, chances []score.Chance, llr float64) {
 		if e.HasSex {
 			llr += score.SexChance().LLR
 		}
 		for _, c := range chances {
-			counts[binOf(c.LLR+llr)] += int64(c.Share * max(1, e.Weight) / shareUnit)
+			to[binOf(c.LLR+llr)] += int64(c.Share * max(1, e.Weight) / shareUnit)
 		}
 	}
 	for _, words := range e.Names {
 		if !e.HasNationality {
-			add(cal.NameChances(words, short), 0)
+			add(&counts.fitting, cal.NameChances(words, short), 0)
 			continue
 		}
 		if !shape.nationality {
 			words = withoutNationality(words, e.Nationality)
 		}
 		same, others := cal.NameChancesByNationality(words, short, e.Nationality)
-		add(same, compatriot)
-		add(others, foreigner)
+		add(&counts.fitting, same, compatriot)
+		add(othersCounts, others, foreigner)
 	}
 }
 
 // alerts gives the histogram of the fused evidence when strangers give every answer. faces are the chances of a face comparison.
 func (p prediction) alerts(faces []score.Chance) *histogram {
 	total := new(histogram)
-	for a, h := range p {
+	for a, h := range p.all {
 		if h == nil {
 			continue
 		}
@@ -186,7 +203,7 @@ func (p prediction) alerts(faces []score.Chance) *histogram {
 // questions gives the histogram of the papers that fall short of a threshold by no more than an answer can add.
 func (p prediction) questions(threshold float64) *histogram {
 	total := new(histogram)
-	for a, h := range p {
+	for a, h := range p.agreeing {
 		switch {
 		case h == nil, a == 0:
 		case answers(a) == answerBirthPlace:
