@@ -36,9 +36,10 @@ func matchManifestCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 or ods) of at most 5,000 persons; - reads standard input. Each traveller is one audited
 search, and nothing of the file is kept. --timeout is 10 minutes unless it is given.
 
-Alerts are printed first, then travellers to check at the desk (need_more in --json), then
-those with warnings or who were ruled out before; --json lists everybody in the order of
-the file. A row without a readable name or document is reported as not screened.
+Alerts are printed first, then travellers who are not screened, those to check at the desk
+(need_more in --json), and those with warnings or who were ruled out before; --json lists
+everybody in the order of the file. A traveller whose name, birth or document could not be
+read in full is not screened, unless the rest is enough for an alert.
 The exit code is 1 if the node broke off before it had searched everybody.`,
 		Example: "  vigie match manifest ferry.xlsx --purpose border_check --reason 'ferry from Banjul, 14:00'",
 		Args:    cli.ExactArgs(1, "the file of the manifest"),
@@ -130,13 +131,15 @@ func runManifest(cmd *cobra.Command, env *cli.Env, req client.ManifestRequest) e
 	return nil
 }
 
-// searchFailed reports whether a traveller is not screened because of the node rather than the file. The last warning has the cause.
+// searchFailed reports whether a traveller is not screened because of the node rather than the file.
+// One who has a query's id was searched by the part that could be read.
 func searchFailed(t client.ManifestTraveller) bool {
-	if t.Outcome != client.ManifestTravellerOutcomeNotScreened || len(t.Warnings) == 0 {
+	if t.Outcome != client.ManifestTravellerOutcomeNotScreened || t.QueryId != "" || len(t.Warnings) == 0 {
 		return false
 	}
-	cause := t.Warnings[len(t.Warnings)-1].Code
-	return cause != manifest.CodeNothingToSearch && cause != "invalid"
+	return !slices.ContainsFunc(t.Warnings, func(w client.ManifestWarning) bool {
+		return w.Code == manifest.CodeNothingToSearch || w.Code == "invalid"
+	})
 }
 
 func printManifest(env *cli.Env, m *client.ManifestResult) error {
