@@ -895,6 +895,10 @@ paths:
         the fields concerned, unless `accept_errors` is set; `/v1/mrz` proposes
         other readings. Country codes are those of ISO 3166-1 and ICAO Doc 9303;
         any other is refused, and left out of what a zone says.
+
+        A zone in a field of `names` is searched as a zone. One that can't be read gives 422
+        `mrz_malformed` or `mrz_check_digit`, which then point at `/names/N/full`,
+        `/names/N/surname` or `/names/N/given`.
       x-permission: match.run
       x-audit: search
       x-max-body: 8388608
@@ -1005,7 +1009,10 @@ paths:
 
         Every person of the file is in the answer, in the file's order. A value that can't be
         read is left out of the search and named in the traveller's `warnings`. A traveller
-        who could not be searched has the outcome `not_screened`, which is not `none`.
+        who could not be searched has the outcome `not_screened`, which is not `none`. So has one
+        whose name, birth or document was only partly read, unless the rest is enough for `refer`.
+        That traveller was searched by the rest, has a `query_id`, and may have `ask_for` and
+        `candidates`. `need_more` means that the traveller is to be checked at the desk.
 
         With `stream` the answer comes in parts, as events `part` that each hold a
         `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
@@ -4734,8 +4741,9 @@ paths:
       description: |
         After the verdict `not_same_person`, so that the traveller is not held up for
         this entry at each post again: a lead on somebody who shows one of these
-        documents then says that they were ruled out before (`cleared`), and the officer
-        decides. Ask the traveller first. Numbers are kept as hashes under a salt of
+        documents then leaves the entry out, unless a face says otherwise, and says when they
+        were ruled out (`cleared`). Where the entry has a photo, the officer is asked for one
+        first. Get the traveller's agreement. Numbers are kept as hashes under a salt of
         their own, until the end date, a year at most.
 
         `misused_identity`: the wanted person uses the traveller's name or document.
@@ -7139,7 +7147,7 @@ components:
       additionalProperties: false
       required: [code, advice]
       properties:
-        code: {type: string, description: 'Such as `unreadable_value`, `person_count` or `cut_short`. Of a traveller whose search failed: the code of the problem.'}
+        code: {type: string, description: 'Such as `unreadable_value`, `person_count`, `cut_short`, or `column_unread`: a part of the name, or the birth, seems to stand in a column that was not read. Of a traveller whose search failed: the code of the problem.'}
         field: {type: string, description: 'The value that it is about, such as `birth`.'}
         line: {type: integer, description: 'The line of the file, from 1.'}
         advice: {$ref: '#/components/schemas/Advice'}
@@ -7167,7 +7175,7 @@ components:
         sheet: {type: string, description: 'The sheet that `line` counts in, when a workbook has travellers on several.'}
         person: {$ref: '#/components/schemas/ManifestPerson'}
         outcome: {type: string, enum: [none, refer, need_more, not_screened]}
-        query_id: {type: string}
+        query_id: {type: string, description: 'Of every traveller who was searched, also of one who is `not_screened` because only a part was read.'}
         candidates: {type: array, items: {$ref: '#/components/schemas/Candidate'}}
         truncated: {type: boolean}
         documents: {type: array, items: {$ref: '#/components/schemas/DocumentFinding'}}

@@ -4953,9 +4953,11 @@ type ManifestTraveller struct {
 	Person ManifestPerson `json:"person"`
 
 	// Position The place among the travellers of the file, from 1.
-	Position int    `json:"position"`
-	QueryId  string `json:"query_id,omitempty,omitzero"`
-	Receipt  string `json:"receipt,omitempty,omitzero"`
+	Position int `json:"position"`
+
+	// QueryId Of every traveller who was searched, also of one who is `not_screened` because only a part was read.
+	QueryId string `json:"query_id,omitempty,omitzero"`
+	Receipt string `json:"receipt,omitempty,omitzero"`
 
 	// Sheet The sheet that `line` counts in, when a workbook has travellers on several.
 	Sheet     string            `json:"sheet,omitempty,omitzero"`
@@ -4971,7 +4973,7 @@ type ManifestWarning struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice"`
 
-	// Code Such as `unreadable_value`, `person_count` or `cut_short`. Of a traveller whose search failed: the code of the problem.
+	// Code Such as `unreadable_value`, `person_count`, `cut_short`, or `column_unread`: a part of the name, or the birth, seems to stand in a column that was not read. Of a traveller whose search failed: the code of the problem.
 	Code string `json:"code"`
 
 	// Field The value that it is about, such as `birth`.
@@ -8634,8 +8636,9 @@ type ClientInterface interface {
 	//
 	// After the verdict `not_same_person`, so that the traveller is not held up for
 	// this entry at each post again: a lead on somebody who shows one of these
-	// documents then says that they were ruled out before (`cleared`), and the officer
-	// decides. Ask the traveller first. Numbers are kept as hashes under a salt of
+	// documents then leaves the entry out, unless a face says otherwise, and says when they
+	// were ruled out (`cleared`). Where the entry has a photo, the officer is asked for one
+	// first. Get the traveller's agreement. Numbers are kept as hashes under a salt of
 	// their own, until the end date, a year at most.
 	//
 	// `misused_identity`: the wanted person uses the traveller's name or document.
@@ -8653,8 +8656,9 @@ type ClientInterface interface {
 	//
 	// After the verdict `not_same_person`, so that the traveller is not held up for
 	// this entry at each post again: a lead on somebody who shows one of these
-	// documents then says that they were ruled out before (`cleared`), and the officer
-	// decides. Ask the traveller first. Numbers are kept as hashes under a salt of
+	// documents then leaves the entry out, unless a face says otherwise, and says when they
+	// were ruled out (`cleared`). Where the entry has a photo, the officer is asked for one
+	// first. Get the traveller's agreement. Numbers are kept as hashes under a salt of
 	// their own, until the end date, a year at most.
 	//
 	// `misused_identity`: the wanted person uses the traveller's name or document.
@@ -10105,6 +10109,10 @@ type ClientInterface interface {
 	// other readings. Country codes are those of ISO 3166-1 and ICAO Doc 9303;
 	// any other is refused, and left out of what a zone says.
 	//
+	// A zone in a field of `names` is searched as a zone. One that can't be read gives 422
+	// `mrz_malformed` or `mrz_check_digit`, which then point at `/names/N/full`,
+	// `/names/N/surname` or `/names/N/given`.
+	//
 	// Takes any type of body and a specified content type.
 	//
 	// Corresponds with POST /v1/match (the `Match` operationId).
@@ -10144,6 +10152,10 @@ type ClientInterface interface {
 	// other readings. Country codes are those of ISO 3166-1 and ICAO Doc 9303;
 	// any other is refused, and left out of what a zone says.
 	//
+	// A zone in a field of `names` is searched as a zone. One that can't be read gives 422
+	// `mrz_malformed` or `mrz_check_digit`, which then point at `/names/N/full`,
+	// `/names/N/surname` or `/names/N/given`.
+	//
 	// Takes a body of the `application/json` content type.
 	//
 	// Corresponds with POST /v1/match (the `Match` operationId).
@@ -10163,7 +10175,10 @@ type ClientInterface interface {
 	//
 	// Every person of the file is in the answer, in the file's order. A value that can't be
 	// read is left out of the search and named in the traveller's `warnings`. A traveller
-	// who could not be searched has the outcome `not_screened`, which is not `none`.
+	// who could not be searched has the outcome `not_screened`, which is not `none`. So has one
+	// whose name, birth or document was only partly read, unless the rest is enough for `refer`.
+	// That traveller was searched by the rest, has a `query_id`, and may have `ask_for` and
+	// `candidates`. `need_more` means that the traveller is to be checked at the desk.
 	//
 	// With `stream` the answer comes in parts, as events `part` that each hold a
 	// `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
@@ -10187,7 +10202,10 @@ type ClientInterface interface {
 	//
 	// Every person of the file is in the answer, in the file's order. A value that can't be
 	// read is left out of the search and named in the traveller's `warnings`. A traveller
-	// who could not be searched has the outcome `not_screened`, which is not `none`.
+	// who could not be searched has the outcome `not_screened`, which is not `none`. So has one
+	// whose name, birth or document was only partly read, unless the rest is enough for `refer`.
+	// That traveller was searched by the rest, has a `query_id`, and may have `ask_for` and
+	// `candidates`. `need_more` means that the traveller is to be checked at the desk.
 	//
 	// With `stream` the answer comes in parts, as events `part` that each hold a
 	// `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
@@ -11436,8 +11454,9 @@ func (c *Raw) AttachTraveller(ctx context.Context, adjudication AdjudicationId, 
 //
 // After the verdict `not_same_person`, so that the traveller is not held up for
 // this entry at each post again: a lead on somebody who shows one of these
-// documents then says that they were ruled out before (`cleared`), and the officer
-// decides. Ask the traveller first. Numbers are kept as hashes under a salt of
+// documents then leaves the entry out, unless a face says otherwise, and says when they
+// were ruled out (`cleared`). Where the entry has a photo, the officer is asked for one
+// first. Get the traveller's agreement. Numbers are kept as hashes under a salt of
 // their own, until the end date, a year at most.
 //
 // `misused_identity`: the wanted person uses the traveller's name or document.
@@ -11465,8 +11484,9 @@ func (c *Raw) ClearTravellerWithBody(ctx context.Context, adjudication Adjudicat
 //
 // After the verdict `not_same_person`, so that the traveller is not held up for
 // this entry at each post again: a lead on somebody who shows one of these
-// documents then says that they were ruled out before (`cleared`), and the officer
-// decides. Ask the traveller first. Numbers are kept as hashes under a salt of
+// documents then leaves the entry out, unless a face says otherwise, and says when they
+// were ruled out (`cleared`). Where the entry has a photo, the officer is asked for one
+// first. Get the traveller's agreement. Numbers are kept as hashes under a salt of
 // their own, until the end date, a year at most.
 //
 // `misused_identity`: the wanted person uses the traveller's name or document.
@@ -14087,6 +14107,10 @@ func (c *Raw) RevokeKey(ctx context.Context, key KeyId, reqEditors ...RequestEdi
 // other readings. Country codes are those of ISO 3166-1 and ICAO Doc 9303;
 // any other is refused, and left out of what a zone says.
 //
+// A zone in a field of `names` is searched as a zone. One that can't be read gives 422
+// `mrz_malformed` or `mrz_check_digit`, which then point at `/names/N/full`,
+// `/names/N/surname` or `/names/N/given`.
+//
 // Takes any type of body and a specified content type.
 //
 // Corresponds with POST /v1/match (the `Match` operationId).
@@ -14136,6 +14160,10 @@ func (c *Raw) MatchWithBody(ctx context.Context, contentType string, body io.Rea
 // other readings. Country codes are those of ISO 3166-1 and ICAO Doc 9303;
 // any other is refused, and left out of what a zone says.
 //
+// A zone in a field of `names` is searched as a zone. One that can't be read gives 422
+// `mrz_malformed` or `mrz_check_digit`, which then point at `/names/N/full`,
+// `/names/N/surname` or `/names/N/given`.
+//
 // Takes a body of the `application/json` content type.
 //
 // Corresponds with POST /v1/match (the `Match` operationId).
@@ -14165,7 +14193,10 @@ func (c *Raw) Match(ctx context.Context, body MatchJSONRequestBody, reqEditors .
 //
 // Every person of the file is in the answer, in the file's order. A value that can't be
 // read is left out of the search and named in the traveller's `warnings`. A traveller
-// who could not be searched has the outcome `not_screened`, which is not `none`.
+// who could not be searched has the outcome `not_screened`, which is not `none`. So has one
+// whose name, birth or document was only partly read, unless the rest is enough for `refer`.
+// That traveller was searched by the rest, has a `query_id`, and may have `ask_for` and
+// `candidates`. `need_more` means that the traveller is to be checked at the desk.
 //
 // With `stream` the answer comes in parts, as events `part` that each hold a
 // `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
@@ -14199,7 +14230,10 @@ func (c *Raw) MatchManifestWithBody(ctx context.Context, contentType string, bod
 //
 // Every person of the file is in the answer, in the file's order. A value that can't be
 // read is left out of the search and named in the traveller's `warnings`. A traveller
-// who could not be searched has the outcome `not_screened`, which is not `none`.
+// who could not be searched has the outcome `not_screened`, which is not `none`. So has one
+// whose name, birth or document was only partly read, unless the rest is enough for `refer`.
+// That traveller was searched by the rest, has a `query_id`, and may have `ask_for` and
+// `candidates`. `need_more` means that the traveller is to be checked at the desk.
 //
 // With `stream` the answer comes in parts, as events `part` that each hold a
 // `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
@@ -24073,8 +24107,9 @@ type ClientWithResponsesInterface interface {
 	//
 	// After the verdict `not_same_person`, so that the traveller is not held up for
 	// this entry at each post again: a lead on somebody who shows one of these
-	// documents then says that they were ruled out before (`cleared`), and the officer
-	// decides. Ask the traveller first. Numbers are kept as hashes under a salt of
+	// documents then leaves the entry out, unless a face says otherwise, and says when they
+	// were ruled out (`cleared`). Where the entry has a photo, the officer is asked for one
+	// first. Get the traveller's agreement. Numbers are kept as hashes under a salt of
 	// their own, until the end date, a year at most.
 	//
 	// `misused_identity`: the wanted person uses the traveller's name or document.
@@ -24092,8 +24127,9 @@ type ClientWithResponsesInterface interface {
 	//
 	// After the verdict `not_same_person`, so that the traveller is not held up for
 	// this entry at each post again: a lead on somebody who shows one of these
-	// documents then says that they were ruled out before (`cleared`), and the officer
-	// decides. Ask the traveller first. Numbers are kept as hashes under a salt of
+	// documents then leaves the entry out, unless a face says otherwise, and says when they
+	// were ruled out (`cleared`). Where the entry has a photo, the officer is asked for one
+	// first. Get the traveller's agreement. Numbers are kept as hashes under a salt of
 	// their own, until the end date, a year at most.
 	//
 	// `misused_identity`: the wanted person uses the traveller's name or document.
@@ -25604,6 +25640,10 @@ type ClientWithResponsesInterface interface {
 	// other readings. Country codes are those of ISO 3166-1 and ICAO Doc 9303;
 	// any other is refused, and left out of what a zone says.
 	//
+	// A zone in a field of `names` is searched as a zone. One that can't be read gives 422
+	// `mrz_malformed` or `mrz_check_digit`, which then point at `/names/N/full`,
+	// `/names/N/surname` or `/names/N/given`.
+	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
 	// Corresponds with POST /v1/match (the `Match` operationId).
@@ -25643,6 +25683,10 @@ type ClientWithResponsesInterface interface {
 	// other readings. Country codes are those of ISO 3166-1 and ICAO Doc 9303;
 	// any other is refused, and left out of what a zone says.
 	//
+	// A zone in a field of `names` is searched as a zone. One that can't be read gives 422
+	// `mrz_malformed` or `mrz_check_digit`, which then point at `/names/N/full`,
+	// `/names/N/surname` or `/names/N/given`.
+	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
 	// Corresponds with POST /v1/match (the `Match` operationId).
@@ -25662,7 +25706,10 @@ type ClientWithResponsesInterface interface {
 	//
 	// Every person of the file is in the answer, in the file's order. A value that can't be
 	// read is left out of the search and named in the traveller's `warnings`. A traveller
-	// who could not be searched has the outcome `not_screened`, which is not `none`.
+	// who could not be searched has the outcome `not_screened`, which is not `none`. So has one
+	// whose name, birth or document was only partly read, unless the rest is enough for `refer`.
+	// That traveller was searched by the rest, has a `query_id`, and may have `ask_for` and
+	// `candidates`. `need_more` means that the traveller is to be checked at the desk.
 	//
 	// With `stream` the answer comes in parts, as events `part` that each hold a
 	// `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
@@ -25686,7 +25733,10 @@ type ClientWithResponsesInterface interface {
 	//
 	// Every person of the file is in the answer, in the file's order. A value that can't be
 	// read is left out of the search and named in the traveller's `warnings`. A traveller
-	// who could not be searched has the outcome `not_screened`, which is not `none`.
+	// who could not be searched has the outcome `not_screened`, which is not `none`. So has one
+	// whose name, birth or document was only partly read, unless the rest is enough for `refer`.
+	// That traveller was searched by the rest, has a `query_id`, and may have `ask_for` and
+	// `candidates`. `need_more` means that the traveller is to be checked at the desk.
 	//
 	// With `stream` the answer comes in parts, as events `part` that each hold a
 	// `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
@@ -32941,8 +32991,9 @@ func (c *ClientWithResponses) AttachTravellerWithResponse(ctx context.Context, a
 //
 // After the verdict `not_same_person`, so that the traveller is not held up for
 // this entry at each post again: a lead on somebody who shows one of these
-// documents then says that they were ruled out before (`cleared`), and the officer
-// decides. Ask the traveller first. Numbers are kept as hashes under a salt of
+// documents then leaves the entry out, unless a face says otherwise, and says when they
+// were ruled out (`cleared`). Where the entry has a photo, the officer is asked for one
+// first. Get the traveller's agreement. Numbers are kept as hashes under a salt of
 // their own, until the end date, a year at most.
 //
 // `misused_identity`: the wanted person uses the traveller's name or document.
@@ -32966,8 +33017,9 @@ func (c *ClientWithResponses) ClearTravellerWithBodyWithResponse(ctx context.Con
 //
 // After the verdict `not_same_person`, so that the traveller is not held up for
 // this entry at each post again: a lead on somebody who shows one of these
-// documents then says that they were ruled out before (`cleared`), and the officer
-// decides. Ask the traveller first. Numbers are kept as hashes under a salt of
+// documents then leaves the entry out, unless a face says otherwise, and says when they
+// were ruled out (`cleared`). Where the entry has a photo, the officer is asked for one
+// first. Get the traveller's agreement. Numbers are kept as hashes under a salt of
 // their own, until the end date, a year at most.
 //
 // `misused_identity`: the wanted person uses the traveller's name or document.
@@ -35180,6 +35232,10 @@ func (c *ClientWithResponses) RevokeKeyWithResponse(ctx context.Context, key Key
 // other readings. Country codes are those of ISO 3166-1 and ICAO Doc 9303;
 // any other is refused, and left out of what a zone says.
 //
+// A zone in a field of `names` is searched as a zone. One that can't be read gives 422
+// `mrz_malformed` or `mrz_check_digit`, which then point at `/names/N/full`,
+// `/names/N/surname` or `/names/N/given`.
+//
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
 // Corresponds with POST /v1/match (the `Match` operationId).
@@ -35225,6 +35281,10 @@ func (c *ClientWithResponses) MatchWithBodyWithResponse(ctx context.Context, con
 // other readings. Country codes are those of ISO 3166-1 and ICAO Doc 9303;
 // any other is refused, and left out of what a zone says.
 //
+// A zone in a field of `names` is searched as a zone. One that can't be read gives 422
+// `mrz_malformed` or `mrz_check_digit`, which then point at `/names/N/full`,
+// `/names/N/surname` or `/names/N/given`.
+//
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
 // Corresponds with POST /v1/match (the `Match` operationId).
@@ -35250,7 +35310,10 @@ func (c *ClientWithResponses) MatchWithResponse(ctx context.Context, body MatchJ
 //
 // Every person of the file is in the answer, in the file's order. A value that can't be
 // read is left out of the search and named in the traveller's `warnings`. A traveller
-// who could not be searched has the outcome `not_screened`, which is not `none`.
+// who could not be searched has the outcome `not_screened`, which is not `none`. So has one
+// whose name, birth or document was only partly read, unless the rest is enough for `refer`.
+// That traveller was searched by the rest, has a `query_id`, and may have `ask_for` and
+// `candidates`. `need_more` means that the traveller is to be checked at the desk.
 //
 // With `stream` the answer comes in parts, as events `part` that each hold a
 // `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
@@ -35280,7 +35343,10 @@ func (c *ClientWithResponses) MatchManifestWithBodyWithResponse(ctx context.Cont
 //
 // Every person of the file is in the answer, in the file's order. A value that can't be
 // read is left out of the search and named in the traveller's `warnings`. A traveller
-// who could not be searched has the outcome `not_screened`, which is not `none`.
+// who could not be searched has the outcome `not_screened`, which is not `none`. So has one
+// whose name, birth or document was only partly read, unless the rest is enough for `refer`.
+// That traveller was searched by the rest, has a `query_id`, and may have `ask_for` and
+// `candidates`. `need_more` means that the traveller is to be checked at the desk.
 //
 // With `stream` the answer comes in parts, as events `part` that each hold a
 // `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.

@@ -4954,9 +4954,11 @@ type ManifestTraveller struct {
 	Person ManifestPerson `json:"person"`
 
 	// Position The place among the travellers of the file, from 1.
-	Position int    `json:"position"`
-	QueryId  string `json:"query_id,omitempty,omitzero"`
-	Receipt  string `json:"receipt,omitempty,omitzero"`
+	Position int `json:"position"`
+
+	// QueryId Of every traveller who was searched, also of one who is `not_screened` because only a part was read.
+	QueryId string `json:"query_id,omitempty,omitzero"`
+	Receipt string `json:"receipt,omitempty,omitzero"`
 
 	// Sheet The sheet that `line` counts in, when a workbook has travellers on several.
 	Sheet     string            `json:"sheet,omitempty,omitzero"`
@@ -4972,7 +4974,7 @@ type ManifestWarning struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice"`
 
-	// Code Such as `unreadable_value`, `person_count` or `cut_short`. Of a traveller whose search failed: the code of the problem.
+	// Code Such as `unreadable_value`, `person_count`, `cut_short`, or `column_unread`: a part of the name, or the birth, seems to stand in a column that was not read. Of a traveller whose search failed: the code of the problem.
 	Code string `json:"code"`
 
 	// Field The value that it is about, such as `birth`.
