@@ -191,6 +191,20 @@ groups:
         annotations:
           summary: "{{ $value }} entries of this country should have been reviewed by now."
           resume: "{{ $value }} fiches de ce pays auraient dû être réexaminées."
+      - alert: VigieEntriesIndistinct
+        expr: max by (job) (sum by (job, instance) (vigie_entries_alerting{list="own", when=~"with_document|never"})) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} entries of this country raise no lead for a person with a new passport."
+          resume: "{{ $value }} fiches de ce pays ne déclenchent aucune piste si la personne a un nouveau passeport."
+      - alert: VigieEntriesDisplaced
+        expr: max by (job) (vigie_entries_displaced) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} entries of this country alert less readily because of partners' entries and public lists."
+          resume: "{{ $value }} fiches de ce pays alertent moins facilement à cause des fiches des partenaires et des listes publiques."
   - name: vigie-disks
     rules:
       - alert: VigieDisk
