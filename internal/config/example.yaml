@@ -166,7 +166,8 @@ match:
   # all evidence together. Lower: fewer false leads, more missed persons.
   target_fpir: 0.01
   # Share of them who may be asked for a photo, their parents' names or their place of
-  # birth, to tell them from a listed namesake. Lower: more entries can't alert.
+  # birth, to tell them from a listed namesake: 0 to 0.5, spent on the rarest names
+  # first. Lower: more entries can't alert ('vigie status' counts them).
   target_ask_rate: 0.1
   # Assumed share of travellers who are listed. Moves the bands of all leads,
   # not their order.
