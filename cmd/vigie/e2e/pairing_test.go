@@ -76,6 +76,8 @@ func TestE2EPairingByTheGuide(t *testing.T) {
 	awaitObstacles(t, sen.cli, "shares_nothing")
 	awaitObstacles(t, mali.cli, "no_entry")
 	mali.has(mali.typeIn(firstDay[len(firstDay)-1]), "Mamadou SPECIMEN")
+	mali.until([]string{"Partners' entries alert: 1 always"}, "status")
+	mali.has(mali.typeIn(lines[2]), "No own entry is displaced")
 
 	sen.typeIn(strings.Replace(add(mali, maliPrint), "identity,documents,templates,reports", "nothing --replace", 1))
 	awaitObstacles(t, sen.cli, "no_policy", "shares_nothing")
