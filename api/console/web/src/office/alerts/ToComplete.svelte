@@ -8,6 +8,7 @@
 
 {#if n}
   <p class="problem">
-    ▲ {t(`alerts.count.${filter}`, { n })} {t('alerts.remedy')} <a href={to('entries', filter)}>{t(`alerts.show.${filter}`)}</a>
+    ▲ {t(`alerts.count.${filter}`, { n })} {t('alerts.remedy')}<br />
+    <a class="back" href={to('entries', filter)}>{t(`alerts.show.${filter}`)}</a>
   </p>
 {/if}
