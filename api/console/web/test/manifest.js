@@ -114,6 +114,26 @@ test('travellers to check at the desk and those not screened are counted, marked
   await context.close()
 })
 
+test('a traveller whose birth stood in an unread column is not screened, and the second line sees the namesakes', async () => {
+  const { id } = await world.cluster.entry({ names: [{ kind: 'primary', full: 'Ibrahima NDIAYE' }], births: [{ date: '1979-04-23' }] })
+  const { page, context, wrong } = await seated('manifest.moussa', { role: 'supervisor' })
+  await open(page, 'Manifeste')
+  await screen(page, 'Nom;Prénom;Xyz\nNDIAYE;Ibrahima;23/04/1979\nXOBUS;Awa;17/05/1984')
+  await page.getByRole('button', { name: 'Imprimer' }).waitFor()
+  assert.deepEqual(await page.locator('p.outcome').allInnerTexts(), ['2 voyageurs non recherchés'])
+  const request = /À demander.: Date de naissance[^]*la colonne «.Xyz.»/
+  assert.match(await page.locator('ul.not_screened li').first().innerText(), request)
+  await page.getByRole('link', { name: 'Ibrahima NDIAYE' }).click()
+  await page.getByRole('heading', { name: 'Non recherché', exact: true }).waitFor()
+  assert.match(await page.locator('.lead').innerText(), request)
+  assert.match(await page.locator('.card').innerText(), /Ibrahima NDIAYE/)
+  await accessible(page, 'a traveller who was not screened')
+  await shot(page, 'manifest-not-screened')
+  assert.deepEqual(wrong, [])
+  await context.close()
+  await world.cluster.vigie('entry', 'withdraw', id, '--reason', 'end of the test')
+})
+
 test('an administrator on a tablet sees every screen, photos and actions, day-first dates and exact counts', async () => {
   const { page, context, wrong } = await seated('manifest.bineta', { role: 'administrator', viewport: sizes.tablet })
   const listHidden = () => page.locator('.screens a').evaluateAll((links) => links.filter((link) => {

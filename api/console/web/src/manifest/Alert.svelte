@@ -5,6 +5,7 @@
   import { to } from '../route.svelte'
   import { advice, colon } from '../words.svelte'
   import Remarks from './Remarks.svelte'
+  import Requests from './Requests.svelte'
   import { screening } from './screening.svelte'
   import { asLead, describePerson, type Traveller } from './travellers'
   import { t } from './words'
@@ -33,7 +34,17 @@
       <span>{describePerson(traveller.person)}</span>
     </p>
   </div>
-  <Outcome lead={asLead(traveller)} />
+  {#if traveller.outcome === 'not_screened'}
+    <div class="outcome not_screened">
+      <div>
+        <h1 id="lead-title" tabindex="-1" {@attach (title) => title.focus()}>{t('manifest.tag.not_screened')}</h1>
+        <p>{t('manifest.do.not_screened')}</p>
+      </div>
+    </div>
+    <Requests {traveller} />
+  {:else}
+    <Outcome lead={asLead(traveller)} />
+  {/if}
   <Remarks {traveller} />
   {#each traveller.documents ?? [] as found, i (i)}
     {@const isFirst = traveller.documents?.find((d) => d.report_id === found.report_id && d.kind !== 'near') === found}

@@ -3,22 +3,22 @@
   import { to } from '../route.svelte'
   import { advice, colon } from '../words.svelte'
   import Remarks from './Remarks.svelte'
+  import Requests from './Requests.svelte'
   import { screening } from './screening.svelte'
-  import { describePerson, type Traveller } from './travellers'
+  import { describePerson, hasPage, type Traveller } from './travellers'
   import { t } from './words'
 
   // One traveller in the result. A printed row says enough to find the traveller and to know what to do.
   let { traveller }: { traveller: Traveller } = $props()
   const name = $derived(traveller.person.name || t('lead.nameless'))
-  const opens = $derived(traveller.outcome === 'refer' || traveller.candidates.length > 0)
-  const [request, ...alternatives] = $derived((traveller.ask_for ?? []).map((ask) => advice(ask.advice)))
   const needsVerdict = $derived(traveller.outcome === 'refer' && Object.keys(screening.getForms(traveller)).length > 0)
   const decided = $derived(!screening.listOpenForms(traveller).length)
 </script>
 
 <li>
   <p class="who">
-    {#if opens}<a href={to('manifest', String(traveller.position))}><bdi>{name}</bdi></a>{:else}<strong><bdi>{name}</bdi></strong>{/if}
+    {#if hasPage(traveller)}<a href={to('manifest', String(traveller.position))}><bdi>{name}</bdi></a>
+    {:else}<strong><bdi>{name}</bdi></strong>{/if}
     {#if needsVerdict}<span class={decided ? 'fine' : 'mark'}>{t(decided ? 'manifest.handled' : 'manifest.todo')}</span>{/if}
     {#if traveller.outcome === 'need_more' || traveller.outcome === 'not_screened'}
       <span class="tag">{t(`manifest.tag.${traveller.outcome}`)}</span>
@@ -40,8 +40,7 @@
     {/each}
   {/if}
   {#each traveller.documents ?? [] as found, i (i)}<p class="action">{found.number}{colon()}{advice(found.notice)}</p>{/each}
-  {#if request}<p>{t('manifest.ask')}{colon()}<strong>{request}</strong></p>{/if}
-  {#if alternatives.length}<p class="hint">{t('ask.instead')} {alternatives.join(' ')}</p>{/if}
+  <Requests {traveller} />
   {#if traveller.outcome === 'none' && traveller.cleared}<p>{advice(traveller.cleared.advice)}</p>{/if}
   <Remarks {traveller} />
 </li>

@@ -3,16 +3,18 @@
   import Alert from './Alert.svelte'
   import Result from './Result.svelte'
   import { screening } from './screening.svelte'
+  import { hasPage } from './travellers'
   import { t } from './words'
   import Upload from './Upload.svelte'
 
   // id is the position of the traveller who is open, or empty for the whole manifest.
   let { id }: { id: string } = $props()
-  const open = $derived(screening.result?.travellers[Number(id) - 1])
+  const chosen = $derived(screening.result?.travellers[Number(id) - 1])
+  const open = $derived(chosen && hasPage(chosen) ? chosen : undefined)
 </script>
 
 <main id="content" class="manifest" class:desk={open} class:wide={!open}>
-  {#if open && open.outcome !== 'not_screened'}
+  {#if open}
     {#key open.position}<Alert traveller={open} />{/key}
   {:else}
     <h1>{t('manifest.title')}</h1>

@@ -15,6 +15,9 @@ export function findGroup(traveller: Traveller): Group {
   return traveller.warnings.length || traveller.cues?.length || traveller.documents?.length ? 'warned' : 'none'
 }
 
+/** Reports whether a traveller has a page of their own, with candidates or a reported document. */
+export const hasPage = (traveller: Traveller) => traveller.outcome === 'refer' || traveller.candidates.length > 0
+
 /** Gives the date of birth, the nationality and the document numbers on one line. */
 export function describePerson({ birth, nationality, documents = [] }: Schemas['ManifestPerson']): string {
   const born = [birth?.date, birth?.to].flatMap((day) => (day ? date(day) : [])).join('–')

@@ -30,6 +30,7 @@ export default {
   'manifest.group.none': 'No lead',
   'manifest.tag.not_screened': 'Not screened',
   'manifest.tag.need_more': 'Check at the desk',
+  'manifest.do.not_screened': 'Search this traveller at the desk.',
   'manifest.ask': 'Ask for',
   'manifest.place': 'No. {position}, line {line}',
   'manifest.crew': 'Crew',

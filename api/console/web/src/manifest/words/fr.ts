@@ -31,6 +31,7 @@ export default {
   'manifest.group.none': 'Sans piste',
   'manifest.tag.not_screened': 'Non recherché',
   'manifest.tag.need_more': 'À contrôler au guichet',
+  'manifest.do.not_screened': 'Recherchez ce voyageur au guichet.',
   'manifest.ask': 'À demander',
   'manifest.place': 'Nº {position}, ligne {line}',
   'manifest.crew': 'Équipage',

@@ -31,6 +31,7 @@ export default {
   'manifest.group.none': 'Sem pista',
   'manifest.tag.not_screened': 'Não pesquisado',
   'manifest.tag.need_more': 'A controlar no balcão',
+  'manifest.do.not_screened': 'Pesquise este viajante no balcão.',
   'manifest.ask': 'A pedir',
   'manifest.place': 'N.º {position}, linha {line}',
   'manifest.crew': 'Tripulação',
