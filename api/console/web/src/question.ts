@@ -22,11 +22,18 @@ const questions: Partial<Record<Schemas['SettleCode'], Question>> = {
   document_of_traveller: 'document',
 }
 
-/** Gives what a lead asks for, the most telling first. */
-export const listQuestions = (lead: Schemas['Lead']) => [...new Set(lead.ask_for?.flatMap(({ code }) => questions[code] ?? []))]
+/** After this many photos without a usable face, the officer is no longer urged to take another. */
+export const maxFailedPhotos = 2
 
-/** Reports whether a lead asks for a photo because the one that was sent is of no use. */
-export function asksForAnotherPhoto(lead: Schemas['Lead']): boolean {
-  const first = lead.ask_for?.[0]?.code
-  return first === 'better_photo' || (first === 'photo_of_traveller' && Boolean(lead.cues?.some((cue) => cue.code === 'face_not_compared')))
+/** Gives what a lead asks for, the most telling first. A photo that has failed too often comes last. */
+export function listQuestions(lead: Schemas['Lead'], failedPhotos = 0): Question[] {
+  const all = [...new Set(lead.ask_for?.flatMap(({ code }) => questions[code] ?? []))]
+  return failedPhotos >= maxFailedPhotos && all.includes('photo') ? [...all.filter((question) => question !== 'photo'), 'photo'] : all
+}
+
+/** Gives what the officer is told to do about a lead's questions: answer one, take the photo again, or call the second line. */
+export function chooseRequest(lead: Schemas['Lead'], failedPhotos = 0): Question | 'photo.again' | 'photo.failed' | undefined {
+  const [first] = listQuestions(lead, failedPhotos)
+  if (first !== 'photo' || !failedPhotos) return first
+  return failedPhotos < maxFailedPhotos ? 'photo.again' : 'photo.failed'
 }

@@ -2,7 +2,7 @@ import { answer, api, Refused, type Schemas, Unreachable } from './api'
 import { readOutcome } from './outcome'
 import type { DocumentReading } from './page/read'
 import { base64, type Photo } from './photo'
-import { answerFields, type Question } from './question'
+import { answerFields, listQuestions, type Question } from './question'
 import { findZone } from './reader/lines'
 import { createVerdicts, listReferable } from './referral'
 import { session } from './session.svelte'
@@ -63,6 +63,8 @@ class Traveller {
   verdicts = $state.raw<Record<string, VerdictForm>>({})
   /** The question whose camera or fields are shown in place of the whole form. */
   answering = $state<Question | null>(null)
+  /** How many searches in a row had a photo of the traveller and still asked for one. */
+  failedPhotos = $state(0)
   /** For each answer about this traveller, the latest first, the function that takes it out of the form again. */
   private undoAnswers: (() => void)[] = []
   /** The lines that the lead was searched with. */
@@ -223,6 +225,7 @@ class Traveller {
     const text = this[changed]
     for (const undo of this.undoAnswers.splice(0)) undo()
     this[changed] = text
+    this.failedPhotos = 0
   }
 
   private dropPhoto() {
@@ -275,6 +278,7 @@ class Traveller {
     this.anyway = false
     this.lead = this.answering = null
     this.undoAnswers = []
+    this.failedPhotos = 0
     this.asked = []
     this.verdicts = {}
     this.state = 'form'
@@ -343,6 +347,7 @@ class Traveller {
       this.took = performance.now() - begun + (this.photo?.took ?? 0)
       this.asked = this.kinds(request, lead)
       this.verdicts = createVerdicts(lead, { request, photo: this.photo, face: this.face, portrait: this.portrait })
+      this.countFailedPhoto(lead)
       this.lead = lead
       this.leadZone = this.zone
       this.answering = null
@@ -354,6 +359,11 @@ class Traveller {
     } finally {
       clearTimeout(late)
     }
+  }
+
+  private countFailedPhoto(lead: Schemas['Lead']) {
+    if (!listQuestions(lead).includes('photo')) this.failedPhotos = 0
+    else if (this.photo) this.failedPhotos++
   }
 
   private failed(e: unknown) {

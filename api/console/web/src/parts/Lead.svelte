@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Schemas } from '../api'
   import { readOutcome } from '../outcome'
-  import { asksForAnotherPhoto } from '../question'
+  import { chooseRequest } from '../question'
   import { listReferable } from '../referral'
   import { session } from '../session.svelte'
   import { playOutcome } from '../sound'
@@ -29,8 +29,9 @@
 
   function wordCue({ code, reason }: Schemas['Cue']): string[] {
     if (code !== 'face_not_compared') return [word('cue', code, reason)]
-    // The request for another photo says it already.
-    if (asksForAnotherPhoto(lead)) return []
+    // These requests say it already.
+    const request = chooseRequest(lead, traveller.failedPhotos)
+    if (request === 'photo.again' || request === 'photo.failed') return []
     return [t(lead.faces.length ? 'cue.face_not_compared.one' : 'cue.face_not_compared')]
   }
 
@@ -53,7 +54,7 @@
 
 <section class="lead" aria-labelledby="lead-title" style:--bar-height="{barHeight}px">
   <Searched {lead} />
-  {#if answer}<Decision {answer} {lead} />{:else}<Outcome {lead} />{/if}
+  {#if answer}<Decision {answer} {lead} />{:else}<Outcome {lead} failedPhotos={traveller.failedPhotos} />{/if}
   {#if lead.outcome === 'need_more' && !answer}<Alternatives {lead} />{/if}
   <!-- The cards of further candidates begin below the first screen, and their warnings must not. -->
   {#each lead.candidates.slice(1) as candidate (candidate.entry_id)}

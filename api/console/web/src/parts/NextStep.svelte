@@ -2,7 +2,7 @@
   import { tick } from 'svelte'
   import type { Schemas } from '../api'
   import { desk } from '../desk.svelte'
-  import { listQuestions } from '../question'
+  import { chooseRequest, listQuestions } from '../question'
   import { traveller } from '../traveller.svelte'
   import { t } from '../words.svelte'
   import HeldScan from './HeldScan.svelte'
@@ -11,7 +11,8 @@
   // height is the bar's, in pixels.
   let { lead, height = $bindable() }: { lead: Schemas['Lead']; height: number } = $props()
   const asksMore = $derived(lead.outcome === 'need_more' && !desk.unfinished)
-  const question = $derived(listQuestions(lead)[0])
+  const question = $derived(listQuestions(lead, traveller.failedPhotos)[0])
+  const callsSecondLine = $derived(chooseRequest(lead, traveller.failedPhotos) === 'photo.failed')
   // The button stays in place while it sends, so that a second touch does not go on to the next traveller.
   let sending = $state(false)
   // While the second line waits for this officer's confirmation, going on is not the thing to do.
@@ -47,7 +48,7 @@
     <button type="button" class:main={done} class:quiet={asksMore} onclick={() => desk.requestStep('next')}>{t('lead.next')}</button>
     {#if sending || desk.unfinished === 'lead' || desk.unfinished === 'document'}
       <button type="button" class="main" aria-disabled={sending} onclick={refer}>{t(sending ? 'verdict.sending' : 'lead.send')}</button>
-    {:else if asksMore && question}
+    {:else if asksMore && question && !callsSecondLine}
       <button type="button" class="main" onclick={() => desk.answer(question)}>{t(`ask.${question}.go`)}</button>
     {/if}
   </div>

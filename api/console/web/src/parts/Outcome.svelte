@@ -2,11 +2,11 @@
   import { onMount } from 'svelte'
   import type { Schemas } from '../api'
   import { listPassing, readOutcome } from '../outcome'
-  import { asksForAnotherPhoto, listQuestions } from '../question'
+  import { chooseRequest } from '../question'
   import { advice, t } from '../words.svelte'
 
   // The outcome and what to do about it. Each has its own words, icon and colour.
-  let { lead }: { lead: Schemas['Lead'] } = $props()
+  let { lead, failedPhotos = 0 }: { lead: Schemas['Lead']; failedPhotos?: number } = $props()
   const outcome = $derived(readOutcome(lead))
   const icons = {
     none: 'M12 2a10 10 0 1 0 0 20 10 10 0 0 0 0-20M8 12h8',
@@ -19,9 +19,8 @@
     return outcome === 'document' ? t('lead.title.document') : t('lead.title', { n: listPassing(lead).length })
   })
   const instruction = $derived.by(() => {
-    const [question] = outcome === 'need_more' ? listQuestions(lead) : []
-    if (!question) return t(`lead.do.${outcome}`)
-    return t(asksForAnotherPhoto(lead) ? 'ask.photo.again' : `ask.${question}`)
+    const request = outcome === 'need_more' && chooseRequest(lead, failedPhotos)
+    return t(request ? `ask.${request}` : `lead.do.${outcome}`)
   })
   let title: HTMLElement
 

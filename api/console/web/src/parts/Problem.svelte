@@ -14,7 +14,9 @@
     if (e instanceof Unreachable) return t('problem.unreachable')
     if (!(e instanceof Refused)) return String(e)
     const p = e.problem
-    if (p.code === 'mrz_check_digit') return t('problem.mrz_check_digit')
+    // Our words send the officer to the field of the lines, which does not help when they stand in the name.
+    const isInName = p.errors?.some((f) => f.pointer?.startsWith('/names/'))
+    if (p.code === 'mrz_check_digit' && !isInName) return t('problem.mrz_check_digit')
     if (p.advice?.fr) return advice(p.advice)
     switch (p.code) {
       case 'too_many_attempts':

@@ -233,6 +233,7 @@ const en: Words = {
   'ask.photo': 'Take a photo of the traveller.',
   'ask.photo.go': 'Use the camera',
   'ask.photo.again': 'The face could not be compared. Take another photo: from the front, with light on the face.',
+  'ask.photo.failed': 'No usable photo could be taken. Call the second line: the check is not finished.',
   'ask.parents': 'Ask for the parents’ names.',
   'ask.parents.go': 'Enter the parents',
   'ask.parents.hint': 'Copy them from a document if you can. Leave an unknown name empty.',

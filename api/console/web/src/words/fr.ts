@@ -233,6 +233,7 @@ const fr = {
   'ask.photo': 'Prenez le voyageur en photo.',
   'ask.photo.go': 'Photographier',
   'ask.photo.again': 'Le visage n’a pas pu être comparé. Reprenez la photo : de face, la lumière devant.',
+  'ask.photo.failed': 'Aucune photo n’est utilisable. Appelez la deuxième ligne : le contrôle n’est pas terminé.',
   'ask.parents': 'Demandez les noms de ses parents.',
   'ask.parents.go': 'Saisir les parents',
   'ask.parents.hint': 'Recopiez-les d’un document si possible. Laissez vide un nom inconnu.',

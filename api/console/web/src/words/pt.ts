@@ -233,6 +233,7 @@ const pt: Words = {
   'ask.photo': 'Tire uma foto ao viajante.',
   'ask.photo.go': 'Fotografar',
   'ask.photo.again': 'Não foi possível comparar o rosto. Tire outra foto: de frente, com luz no rosto.',
+  'ask.photo.failed': 'Nenhuma foto é utilizável. Chame a segunda linha: o controlo não está concluído.',
   'ask.parents': 'Pergunte os nomes dos pais.',
   'ask.parents.go': 'Indicar os pais',
   'ask.parents.hint': 'Copie-os de um documento, se puder. Deixe em branco um nome desconhecido.',
