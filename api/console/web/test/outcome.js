@@ -14,8 +14,8 @@ test('a common name asks for more, and parents then tell the namesakes apart', a
   await page.getByLabel('Nom et prénoms').fill('Ebrima Njie')
   await page.keyboard.press('Enter')
   await page.getByRole('heading', { name: fr.more }).waitFor()
-  assert.match(await page.locator('.ask').innerText(), /Date de naissance complète[^]*Noms des parents/)
-  assert.equal(await page.locator('.card', { hasText: 'sous le seuil' }).count(), 2)
+  await page.getByText('Demandez sa date de naissance.').waitFor()
+  assert.doesNotMatch(await page.locator('.lead').innerText(), /NDIAYE|armé|Brigade/)
   await accessible(page, 'need more')
   await shot(page, 'need-more')
 

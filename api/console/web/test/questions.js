@@ -17,15 +17,7 @@ const [clean, other] = [passports.clean, passports.other].map((text) => text.tri
 /** Opens a desk whose next answers are those of the node with the given changes, one after the other. */
 async function openScriptedDesk(changes, options) {
   const desk = await openDesk(options)
-  // The driver cannot pass on a form with files, so the page changes the answers itself.
-  await desk.page.evaluate((changes) => {
-    const { fetch } = globalThis
-    globalThis.fetch = async (request, ...more) => {
-      const response = await fetch(request, ...more)
-      if (!request.url?.endsWith('/v1/match') || !response.ok) return response
-      return Response.json({ ...(await response.json()), ...changes.shift() })
-    }
-  }, changes)
+  await desk.page.evaluate((changes) => (globalThis.changes = changes), changes)
   return desk
 }
 
@@ -58,6 +50,38 @@ test('one button opens the camera, an unusable photo is asked for again, and the
   await scan(page, passports.other)
   await page.locator('#searched').getByText('VAMZOLI').waitFor()
   assert.deepEqual((await searches()).map((s) => [s.mrz.lines, s.photos]), [[clean, []], [clean, ['live']], [clean, ['live']], [other, []]])
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('another question takes the place of a photo that failed twice, and a document’s poor photo is no failure', async () => {
+  const unanswered = { ...ask('photo', 'parents'), ...faceless }
+  const { page, context, wrong } = await openScriptedDesk([unanswered, unanswered, unanswered])
+  await page.getByText('Photo du document, pays et sexe').click()
+  await page.getByLabel('Ajouter la photo du document').setInputFiles(portraits[4])
+  await scan(page, passports.clean)
+  for (const instruction of ['Prenez le voyageur en photo.', 'Reprenez la photo']) {
+    await page.locator('#instruction').getByText(instruction).waitFor()
+    await press(page, fr.open)
+    await press(page, 'Fermer')
+    await page.getByLabel('Choisir une photo').setInputFiles(portraits[4])
+  }
+  await page.locator('#instruction').getByText('Demandez les noms de ses parents.').waitFor()
+  assert.deepEqual(await page.locator('.lead .main').allInnerTexts(), ['Saisir les parents'])
+  await page.getByText('Le visage n’a pas été comparé').waitFor()
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('lines with a wrong check digit that the node finds in the name are said to stand there', async () => {
+  const { page, context, wrong } = await openDesk()
+  const problem = { code: 'mrz_check_digit', advice: say('Le nom contient une zone.'), errors: [{ pointer: '/names/0/full' }] }
+  await page.route('**/v1/match', (route) => route.fulfill({
+    status: 422, contentType: 'application/problem+json', headers: { 'Cache-Control': 'no-store' }, body: JSON.stringify(problem),
+  }))
+  await page.getByLabel('Nom et prénoms').fill('Xavier Quintrell')
+  await press(page, fr.search)
+  await page.getByRole('alert').getByText('Le nom contient une zone.').waitFor()
   assert.deepEqual(wrong, [])
   await context.close()
 })

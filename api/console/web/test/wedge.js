@@ -100,18 +100,22 @@ export const passports = {
   wanted: joinLines(makeZone('WXOHALT<<ZERBINETTA', 'R55120983', { born: '740812' })),
 }
 
-/** Notes in the page what it searches, with the sources of the photos. The driver does not see the files of a form. */
+/**
+ * Notes in the page what it searches, with the sources of the photos, and merges the next of `changes` into each answer. The driver
+ * can neither see nor pass on the files of a form. This must run before the console, which keeps the `fetch` that it finds.
+ */
 function recordSearches() {
   const { fetch } = globalThis
   globalThis.searches = []
   globalThis.fetch = async (request, ...more) => {
-    if (request.url?.endsWith('/v1/match')) {
-      const form = await request.clone().formData().catch(() => null)
-      const probe = JSON.parse(await (form?.get('probe') ?? request.clone()).text())
-      const sources = form ? [...form.keys()].slice(1).map((part) => part.split('_')[0]) : (probe.photos ?? []).map((p) => p.source)
-      globalThis.searches.push({ ...probe, photos: sources })
-    }
-    return fetch(request, ...more)
+    if (!request.url?.endsWith('/v1/match')) return fetch(request, ...more)
+    const form = await request.clone().formData().catch(() => null)
+    const probe = JSON.parse(await (form?.get('probe') ?? request.clone()).text())
+    const sources = form ? [...form.keys()].slice(1).map((part) => part.split('_')[0]) : (probe.photos ?? []).map((p) => p.source)
+    globalThis.searches.push({ ...probe, photos: sources })
+    const response = await fetch(request, ...more)
+    const change = response.ok && globalThis.changes?.shift()
+    return change ? Response.json({ ...(await response.json()), ...change }) : response
   }
 }
 
