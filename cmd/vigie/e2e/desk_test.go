@@ -41,7 +41,10 @@ func TestE2EDesk(t *testing.T) {
 
 	v.has(v.ok(args("Tandian Papa Ibrahima Khalil", "--birth", "1982-06-17", "--father", "Sekou Tandian")...),
 		"REFER", "Ibrahima TANDIAN", "WARNING: ARMED, ESCAPE RISK", "call: Brigade 800 00 17", "father_same")
-	v.has(v.ok(args("Mamadu Djallo")...), "NEED MORE", "full date of birth", "Mamadou DIALLO", "below the threshold")
+	v.has(v.ok(args("Ismaïla Bah")...), "NEED MORE", "full date of birth", "Ismaïla BAH", "below the threshold")
+	if undated := check("Mamadu Djallo"); len(undated.AskFor) > 0 {
+		t.Errorf("asked for what the entry cannot use: %+v", undated.AskFor)
+	}
 	wide := check("Ismaïla Bah", "--birth", "1965-11-20", "--purpose", "second_line_check")
 	if len(wide.Candidates) != 1 || wide.Candidates[0].Threshold != client.CandidateThresholdBelow {
 		t.Errorf("the second line's list: %+v", wide.Candidates)

@@ -58,6 +58,13 @@ func (o *outpost) enrols(name string, action watchlist.Action) {
 	o.entries[name] = w.Id
 }
 
+// matchPapers searches a name with the date of birth that enrols gives every entry, and returns the lead as JSON.
+func (o *outpost) matchPapers(v *cli, name string) string {
+	o.t.Helper()
+	birth := specimen.Entries(3, time.Now())[2].Births[0].From.String()
+	return v.ok("match", "name", name, "--birth", birth, "--purpose", "test", "--reason", "end-to-end test", "--json")
+}
+
 // join invites a post and makes it, as two people would at two machines.
 func (o *outpost) join() {
 	o.t.Helper()
@@ -136,7 +143,7 @@ func TestE2EEdgePost(t *testing.T) {
 	officer := newAccount(t, o.post, "post.awa", "officer", 0)
 	second := newAccount(t, o.home, "home.binta", "supervisor", 0)
 	there, here := &hitWorld{t: t, c: o.post}, &hitWorld{t: t, c: o.home}
-	given := there.report(officer, there.match(officer, wanted), "confirmed")
+	given := there.report(officer, o.matchPapers(officer, wanted), "confirmed")
 	if !given.Kept || !strings.Contains(given.Advice.Fr, "centre") {
 		t.Errorf("a verdict at a post: %+v", given)
 	}
@@ -156,7 +163,7 @@ func TestE2EEdgePost(t *testing.T) {
 	}
 	for range 2 { // nothing is shown, the second line is to hear of it, and the index goes on
 		before := index()
-		there.match(officer, watched)
+		o.matchPapers(officer, watched)
 		o.until("the index after a discreet alert", func() bool { return index() != before })
 	}
 	must(t, o.post.Stop(0))

@@ -33,8 +33,8 @@ func TestE2EEdgePostHomeRestored(t *testing.T) {
 
 	officer := newAccount(t, o.post, "post.awa", "officer", 0)
 	there, here := &hitWorld{t: t, c: o.post}, &hitWorld{t: t, c: o.home}
-	given := there.report(officer, there.match(officer, wanted), "confirmed")
-	there.match(officer, watched)
+	given := there.report(officer, o.matchPapers(officer, wanted), "confirmed")
+	o.matchPapers(officer, watched)
 	here.waits(0, o.entries[wanted], 1)
 	here.waits(0, o.entries[watched], 0)
 	must(t, o.home.Stop(0))

@@ -138,13 +138,14 @@ func (h *hitWorld) clears() {
 	h.second.has(h.second.ok("hit", "show", stopped.Id), "ruled out, known by 1 documents")
 	h.officer.env["VIGIE_SERVER"] = h.c.URL(1)
 	search = append(search, "--lang", "fr")
-	said := "Déjà écarté le " + begin.Format("02/01/2006")
-	if out := h.officer.ok(search...); !strings.Contains(out, said) && !strings.Contains(out, "Déjà écarté le "+time.Now().UTC().Format("02/01/2006")) {
+	const cleared = "déjà vérifié et écarté le "
+	said := cleared + begin.Format("02/01/2006")
+	if out := h.officer.ok(search...); !strings.Contains(out, said) && !strings.Contains(out, cleared+time.Now().UTC().Format("02/01/2006")) {
 		h.t.Errorf("no %q in:\n%s", said, out)
 	}
 	delete(h.officer.env, "VIGIE_SERVER")
 	h.second.ok("hit", "clear", stopped.Id, "--withdraw", "--reason", "at the traveller's wish")
-	if out := h.second.ok(search...); strings.Contains(out, "Déjà écarté") {
+	if out := h.second.ok(search...); strings.Contains(out, cleared) {
 		h.t.Errorf("still ruled out:\n%s", out)
 	}
 }

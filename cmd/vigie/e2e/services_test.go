@@ -30,7 +30,7 @@ func testE2EServices(t *testing.T, c *clustertest.Cluster) {
 	}
 	centif, customs, officer := as("CENTIF", "administrator"), as("Douanes", "supervisor"), as("Douanes", "officer")
 
-	text := strings.NewReplacer("Mamadou", "Zacharie", "DIALLO", "KEPTBACK", "O00012345", "KEPTBACK7", "Labé", "Keptbackville", "Convicted in 2024.", "keptback facts").Replace(exampleEntry(t))
+	text := strings.NewReplacer("Mamadou", "Zacharie", "DIALLO", "KEPTBACK", "O00012345", "KEPTBACK704", "Labé", "Keptbackville", "Convicted in 2024.", "keptback facts").Replace(exampleEntry(t))
 	var w client.EntryWritten
 	must(t, json.Unmarshal([]byte(centif.ok("entry", "add", writeFile(t, filepath.Join(t.TempDir(), "entry.json"), []byte(text)), "--json")), &w))
 	if _, err := c.Converge(t.Context(), uint64(w.Index)); err != nil {
@@ -52,7 +52,7 @@ func testE2EServices(t *testing.T, c *clustertest.Cluster) {
 		on := []string{"--server", c.URL(i)}
 		for _, args := range [][]string{
 			{"match", "name", "Zacharie", "KEPTBACK", "--purpose", "test", "--reason", "end-to-end", "--explain"},
-			{"match", "document", "KEPTBACK7", "--purpose", "test", "--reason", "end-to-end"},
+			{"match", "document", "KEPTBACK704", "--purpose", "test", "--reason", "end-to-end"},
 		} {
 			out := officer.ok(append(args, on...)...)
 			officer.has(out, w.Id, "CENTIF", "Call them before you act", "locate")
