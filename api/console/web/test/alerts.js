@@ -6,6 +6,11 @@ import { portraits } from './cluster.js'
 import { makeZone, openDesk, scan } from './wedge.js'
 import { fr, seated, wanted, world } from './world.js'
 
+// Every portrait with a usable face is listed, so one entry is withdrawn to give an innocent traveller a face.
+const unlisted = portraits[1]
+const { items } = await world.cluster.vigie('entry', 'list')
+await world.cluster.vigie('entry', 'withdraw', items.find((e) => e.names[0].full.startsWith('Aminata')).id, '--reason', 'Mandat levé')
+
 const addEntry = (full, more, photo) => world.cluster.entry({ names: [{ kind: 'primary', full }], ...more }, photo)
 await addEntry('Amadou DIOP', { caveats: ['Peut être armé'] }, portraits[3])
 await addEntry('Moussa FALL', { documents: [{ type: 'passport', number: 'A04417290', issuer: 'SEN' }] })
@@ -47,7 +52,7 @@ test('the office counts the entries by when they alert, lists those to complete,
   await page.getByText('Quand les fiches alertent').click()
   const counts = page.getByRole('row', { name: 'Fiches du pays' })
   await counts.waitFor()
-  assert.deepEqual(await counts.getByRole('cell').allInnerTexts(), ['4', '1', '1', '1'])
+  assert.deepEqual(await counts.getByRole('cell').allInnerTexts(), ['3', '1', '1', '1'])
   await accessible(page, 'the counts')
   await fits(page, 'the counts')
   await shot(page, 'office-alerts', { fullPage: true })
@@ -71,7 +76,7 @@ test('the office counts the entries by when they alert, lists those to complete,
 
 test('a namesake of an entry with a photo is asked for one, sees nothing of the list, and the face decides', async () => {
   const { page, context, wrong } = await openDesk()
-  for (const [number, face, outcome] of [['K51120374', portraits[4], 'Aucune piste'], ['K60938215', portraits[3], fr.lead]]) {
+  for (const [number, face, outcome] of [['K51120374', unlisted, 'Aucune piste'], ['K60938215', portraits[3], fr.lead]]) {
     await scanPassport(page, 'DIOP<<AMADOU', number)
     await page.getByText('Prenez le voyageur en photo.').waitFor()
     assert.doesNotMatch(await page.locator('.lead').innerText(), /Amadou DIOP|armé|piste/)
@@ -105,7 +110,7 @@ test('a photo without a face leaves the question open, and the second one sends 
   await press(page, 'Voyageur suivant')
   await page.getByRole('dialog', { name: 'Ce contrôle n’est pas terminé' }).getByRole('button', { name: 'Revenir' }).click()
   await openPhotoChoice(page)
-  await page.getByLabel('Choisir une photo').setInputFiles(portraits[4])
+  await page.getByLabel('Choisir une photo').setInputFiles(unlisted)
   await waitForHeading(page, 'Aucune piste')
   assert.deepEqual(wrong, [])
   await context.close()

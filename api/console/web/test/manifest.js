@@ -33,7 +33,7 @@ test('an officer screens a bus, sees its alert first, prints it and refers it', 
   await page.getByRole('status').getByText('1 voyageur à orienter').waitFor()
   // The discreet check is among those without a lead.
   assert.deepEqual(await page.locator('main h2, main summary').allInnerTexts(), [
-    'À orienter en deuxième ligne (1)', 'Non recherchés\u202f: à rechercher au guichet (1)', 'Sans piste, avec une remarque (1)',
+    'À orienter en deuxième ligne (1)', 'Non recherchés\u202f: à rechercher au guichet (2)',
     `Sans piste (${innocents + 1})`, 'Comment les colonnes ont été lues',
   ])
   await page.getByText('Nº 234, ligne 235').waitFor()
@@ -94,8 +94,8 @@ test('travellers to check at the desk and those not screened are counted, marked
     await route.fulfill({ response, body: `data: ${JSON.stringify(part)}\n\n` })
   })
   await open(page, 'Manifeste')
-  const rows = ['WXOHALT;Zerbinetta;12/08/1974', 'XOBUS;Awa;17/05/1984', 'XOTAG;Binta;03/02/1990', ';;14/03/1990']
-  await screen(page, ['Nom;Prénom;Date de naissance', ...rows].join('\n'))
+  const rows = ['WXOHALT;Zerbinetta;12/08/1974;1', 'XOBUS;Awa;17/05/1984;2', 'XOTAG;Binta;03/02/1990;3', ';;14/03/1990;rang du fond']
+  await screen(page, ['Nom;Prénom;Date de naissance;Siège', ...rows].join('\n'))
   await page.getByRole('button', { name: 'Imprimer' }).waitFor()
   assert.deepEqual(await page.locator('p.outcome').allInnerTexts(), [
     '1 voyageur à orienter en deuxième ligne', '1 voyageur non recherché', '1 voyageur à contrôler au guichet',

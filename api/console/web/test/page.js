@@ -113,10 +113,11 @@ test('a chip’s files are searched, with the notice that the signature is not v
   // A portrait without a face is left out, and the lines are searched all the same.
   await page.locator('.searched button').click()
   await openFiles(page, dg1, makeDG2(await drawPage(page)))
-  await page.waitForFunction(() => globalThis.searches.length === 3)
+  await page.waitForFunction(() => globalThis.searches.length === 2)
+  await page.getByText('Le visage n’a pas été comparé').waitFor()
   await page.locator('#searched').getByText('ERIKSSON').waitFor()
   const sent = dg1.toString('base64')
-  assert.deepEqual((await searches()).map((s) => [s.chip.dg1, s.photos]), [[sent, ['document']], [sent, ['document']], [sent, []]])
+  assert.deepEqual((await searches()).map((s) => [s.chip.dg1, s.photos]), [[sent, ['document']], [sent, ['document']]])
   assert.deepEqual(wrong, [])
   await context.close()
 })

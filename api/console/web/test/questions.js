@@ -7,7 +7,9 @@ import { openDesk, passports, scan } from './wedge.js'
 import { fr } from './world.js'
 
 const say = (fr) => ({ fr, en: fr, pt: fr })
-const ask = (...what) => ({ outcome: 'need_more', ask_for: what.map((w) => ({ code: `${w}_of_traveller`, advice: say(w) })) })
+const ask = (...what) => ({
+  outcome: 'need_more', candidates: [], ask_for: what.map((w) => ({ code: `${w}_of_traveller`, advice: say(w) })),
+})
 const faceless = { cues: [{ code: 'face_not_compared', reason: 'Sans visage.' }], faces: [] }
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const waitForHeading = (page, name) => page.getByRole('heading', { name }).waitFor()
@@ -147,7 +149,7 @@ test('a document that was asked for joins what was typed, and a place of birth n
   }
   await searchName()
   await press(page, 'Saisir le lieu de naissance')
-  await page.getByLabel('Lieu de naissance').fill('Kaolack')
+  await page.getByLabel('Lieu de naissance', { exact: true }).fill('Kaolack')
   await press(page, fr.search)
   await page.locator('#year:focus').waitFor()
   await press(page, 'Revenir')

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
-import { Cluster } from './cluster.js'
+import { Cluster, portraits } from './cluster.js'
 import { enterZone } from './wedge.js'
 import { enter, fr, seated, until, wanted, world } from './world.js'
 
@@ -162,12 +162,12 @@ test('a record that is opened again shows its entry as it is by then', async () 
 
 test('an innocent traveller is known at the next post', async () => {
   const officer = await seated('moussa')
-  const scan = async () => {
+  const scan = async (heading) => {
     await enterZone(officer.page, lines)
     await officer.page.getByRole('button', { name: fr.search, exact: true }).click()
-    await officer.page.getByRole('heading', { name: fr.lead }).waitFor()
+    await officer.page.getByRole('heading', { name: heading }).waitFor()
   }
-  await scan()
+  await scan(fr.lead)
   await officer.page.getByRole('button', { name: 'Autre personne' }).first().tap()
   await officer.page.getByLabel('Document examiné').check()
   await officer.page.getByRole('button', { name: 'Enregistrer le verdict' }).tap()
@@ -192,8 +192,13 @@ test('an innocent traveller is known at the next post', async () => {
   await page.getByText('1 document connu').waitFor()
   assert.deepEqual(sent[1], sent[0])
   assert.match(sent[0][1], /T23:59:59Z$/, 'the last day counts too')
-  await scan()
-  await officer.page.getByText('Déjà écarté le').waitFor()
+  // The entry has a photo, so the traveller's is asked for before the clearance counts.
+  await scan(fr.more)
+  await officer.page.locator('.lead').getByRole('button', { name: fr.open }).click()
+  await officer.page.getByRole('button', { name: 'Fermer', exact: true }).click()
+  await officer.page.getByLabel('Choisir une photo').setInputFiles(portraits[3])
+  await officer.page.getByRole('heading', { name: 'Aucune piste' }).waitFor()
+  await officer.page.getByText('déjà vérifié et écarté le').waitFor()
   await next(officer.page)
   await page.getByRole('button', { name: 'Oublier ses documents' }).click()
   await page.getByLabel('Raison').fill('à la demande du voyageur')
