@@ -71,6 +71,7 @@ func (s *service) searchProbe(ctx context.Context, p *watchlist.Probe, needsName
 		return nil, err
 	}
 	p.FirstLine, p.Hidden = c.who.Role == watchlist.RoleOfficer, v.hides()
+	p.Program = c.who.Machine
 	var lead *watchlist.Lead
 	if err := s.inSlot(ctx, func() (err error) { lead, err = s.deps.Matcher.Match(ctx, *p); return err }); err != nil {
 		return nil, err

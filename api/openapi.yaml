@@ -886,8 +886,8 @@ paths:
 
         `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
         the entries whose evidence, taken together, passes one threshold (`decision`); with
-        `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
-        first line: then it holds the namesakes. For `second_line_check` and `investigation` it
+        `need_more` it is empty, unless the papers are incomplete and the caller is a key or an account
+        that is no officer's: then it holds the namesakes. For `second_line_check` and `investigation` it
         holds every entry that a name, a face or a document brought up, each marked as
         above or below the `threshold`.
 

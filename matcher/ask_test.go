@@ -77,6 +77,8 @@ func TestIncompletePapersAreAskedForWhatEntriesHave(t *testing.T) {
 	d.wantAsked("a common name alone", d.check("Mamadou Diallo", ""), "need_more birth_of_traveller parents_of_traveller")
 	d.wantAsked("the second line sees the namesakes", d.check("Mamadou Diallo", "", func(p *watchlist.Probe) { p.FirstLine = false }),
 		"need_more 1:weak 2:weak birth_of_traveller parents_of_traveller")
+	d.wantAsked("so does a program", d.check("Mamadou Diallo", "", func(p *watchlist.Probe) { p.Program = true }),
+		"need_more 1:weak 2:weak birth_of_traveller parents_of_traveller")
 	d.wantAsked("and a year: never strong", d.check("Mamadou Diallo", "1979"), "refer 1:possible")
 	d.wantAsked("a year nearby", d.check("Mamadou Diallo", "1983"), "need_more birth_of_traveller")
 	d.wantAsked("a year decades off", d.check("Mamadou Diallo", "2005"), "none")

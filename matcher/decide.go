@@ -119,8 +119,8 @@ func (q *query) decide(list []scored) {
 	}
 	q.lead.Withheld = ranked(q.selectCandidates(hidden, true), q.probe.Limit)
 
-	// The first line is told nothing of a person whom the traveller almost certainly is not.
-	shown := q.selectCandidates(visible, !q.probe.FirstLine)
+	// An officer is told nothing of a person whom the traveller almost certainly is not. Programs rely on the namesakes.
+	shown := q.selectCandidates(visible, !q.probe.FirstLine || q.probe.Program)
 	q.lead.Truncated = q.found.more || len(shown) > q.probe.Limit
 	q.lead.Candidates = ranked(shown, q.probe.Limit)
 

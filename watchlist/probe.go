@@ -72,6 +72,8 @@ type Probe struct {
 	// FirstLine tells that the answer is read where the traveller stands: candidates
 	// whose entries ask for a discreet check are then withheld from it.
 	FirstLine bool
+	// Program tells that a program reads the answer. It gets the namesakes of incomplete papers at the first line too.
+	Program bool
 	// Hidden, if set, names more entries that are withheld so from whoever asks. It is
 	// called for entries that match, by one goroutine.
 	Hidden func(*Entry) bool

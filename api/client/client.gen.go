@@ -10099,8 +10099,8 @@ type ClientInterface interface {
 	//
 	// `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 	// the entries whose evidence, taken together, passes one threshold (`decision`); with
-	// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
-	// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
+	// `need_more` it is empty, unless the papers are incomplete and the caller is a key or an account
+	// that is no officer's: then it holds the namesakes. For `second_line_check` and `investigation` it
 	// holds every entry that a name, a face or a document brought up, each marked as
 	// above or below the `threshold`.
 	//
@@ -10142,8 +10142,8 @@ type ClientInterface interface {
 	//
 	// `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 	// the entries whose evidence, taken together, passes one threshold (`decision`); with
-	// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
-	// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
+	// `need_more` it is empty, unless the papers are incomplete and the caller is a key or an account
+	// that is no officer's: then it holds the namesakes. For `second_line_check` and `investigation` it
 	// holds every entry that a name, a face or a document brought up, each marked as
 	// above or below the `threshold`.
 	//
@@ -14097,8 +14097,8 @@ func (c *Raw) RevokeKey(ctx context.Context, key KeyId, reqEditors ...RequestEdi
 //
 // `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 // the entries whose evidence, taken together, passes one threshold (`decision`); with
-// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
-// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
+// `need_more` it is empty, unless the papers are incomplete and the caller is a key or an account
+// that is no officer's: then it holds the namesakes. For `second_line_check` and `investigation` it
 // holds every entry that a name, a face or a document brought up, each marked as
 // above or below the `threshold`.
 //
@@ -14150,8 +14150,8 @@ func (c *Raw) MatchWithBody(ctx context.Context, contentType string, body io.Rea
 //
 // `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 // the entries whose evidence, taken together, passes one threshold (`decision`); with
-// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
-// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
+// `need_more` it is empty, unless the papers are incomplete and the caller is a key or an account
+// that is no officer's: then it holds the namesakes. For `second_line_check` and `investigation` it
 // holds every entry that a name, a face or a document brought up, each marked as
 // above or below the `threshold`.
 //
@@ -25630,8 +25630,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 	// the entries whose evidence, taken together, passes one threshold (`decision`); with
-	// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
-	// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
+	// `need_more` it is empty, unless the papers are incomplete and the caller is a key or an account
+	// that is no officer's: then it holds the namesakes. For `second_line_check` and `investigation` it
 	// holds every entry that a name, a face or a document brought up, each marked as
 	// above or below the `threshold`.
 	//
@@ -25673,8 +25673,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 	// the entries whose evidence, taken together, passes one threshold (`decision`); with
-	// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
-	// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
+	// `need_more` it is empty, unless the papers are incomplete and the caller is a key or an account
+	// that is no officer's: then it holds the namesakes. For `second_line_check` and `investigation` it
 	// holds every entry that a name, a face or a document brought up, each marked as
 	// above or below the `threshold`.
 	//
@@ -35222,8 +35222,8 @@ func (c *ClientWithResponses) RevokeKeyWithResponse(ctx context.Context, key Key
 //
 // `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 // the entries whose evidence, taken together, passes one threshold (`decision`); with
-// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
-// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
+// `need_more` it is empty, unless the papers are incomplete and the caller is a key or an account
+// that is no officer's: then it holds the namesakes. For `second_line_check` and `investigation` it
 // holds every entry that a name, a face or a document brought up, each marked as
 // above or below the `threshold`.
 //
@@ -35271,8 +35271,8 @@ func (c *ClientWithResponses) MatchWithBodyWithResponse(ctx context.Context, con
 //
 // `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
 // the entries whose evidence, taken together, passes one threshold (`decision`); with
-// `need_more` it is empty, unless the papers are incomplete and the caller is no officer of the
-// first line: then it holds the namesakes. For `second_line_check` and `investigation` it
+// `need_more` it is empty, unless the papers are incomplete and the caller is a key or an account
+// that is no officer's: then it holds the namesakes. For `second_line_check` and `investigation` it
 // holds every entry that a name, a face or a document brought up, each marked as
 // above or below the `threshold`.
 //
