@@ -75,7 +75,8 @@ func TestMatch(t *testing.T) {
 	want := watchlist.Probe{
 		Photos: []watchlist.Photo{{Bytes: []byte("jpeg bytes"), Face: &watchlist.Box{Left: 1, Top: 2, Right: 3, Bottom: 4}}}, Templates: []watchlist.FaceSample{{Template: ramp(128), Model: testModel}},
 		Names: []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "Mamadu Djallo"}}, Birth: watchlist.Birth{From: watchlist.PartialDate{Year: 1984}, To: watchlist.PartialDate{Year: 1986}},
-		Sex: "M", Nationality: "GIN", Documents: []watchlist.Document{{Type: "other", Number: "O0001"}}, Purpose: "border_check", Reason: "lane 3", Limit: 5, FirstLine: true,
+		Sex: "M", Nationality: "GIN", Documents: []watchlist.Document{{Type: "other", Number: "O0001"}},
+		Purpose: "border_check", Reason: "lane 3", Limit: 5, FirstLine: true, Program: true,
 	}
 	if d := cmp.Diff(want, p); d != "" {
 		t.Errorf("probe: %s", d)

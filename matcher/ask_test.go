@@ -273,7 +273,8 @@ func TestOwnEntriesKeepHalfOfEachBudget(t *testing.T) {
 // TestBudgetHoldsForAMinority: a few entries of a people who share a few names, which no table knows.
 func TestBudgetHoldsForAMinority(t *testing.T) {
 	given := strings.Fields("Abebe Tesfaye Girma Mulugeta Berhanu Getachew Yohannes Tadesse Dawit Fikru Hailu Mesfin Negash Tilahun Sisay")
-	family := strings.Fields("Bekele Kebede Alemayehu Desta Assefa Mengistu Tsegaye Worku Shiferaw Demissie Ayele Teshome Legesse Yilma Gizaw")
+	family := strings.Fields("Bekele Kebede Alemayehu Desta Assefa Mengistu Tsegaye Worku " +
+		"Shiferaw Demissie Ayele Teshome Legesse Yilma Gizaw")
 	r := rand.New(rand.NewPCG(7, 7))
 	draw := func() (full, date string) {
 		_, date = drawPerson(r)

@@ -76,7 +76,9 @@ func (q *query) clearanceHolds(ctx context.Context, c *scored) (bool, error) {
 }
 
 func isFaceAlike(evidence []watchlist.Evidence) bool {
-	return slices.ContainsFunc(evidence, func(ev watchlist.Evidence) bool { return ev.Kind == watchlist.EvidenceFace && ev.LLR >= leastFaceLLR })
+	return slices.ContainsFunc(evidence, func(ev watchlist.Evidence) bool {
+		return ev.Kind == watchlist.EvidenceFace && ev.LLR >= leastFaceLLR
+	})
 }
 
 // needsPhotoToClear reports whether a cleared traveller would be stopped or asked about an entry whose photo has not been

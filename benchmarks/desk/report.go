@@ -122,7 +122,8 @@ func (r *Report) Goals() []benchmarks.Goal {
 		return benchmarks.Goal{What: what, Want: want, Unit: benchmarks.Share}
 	}
 	slower := func(what string, now, release float64) benchmarks.Goal {
-		return benchmarks.Goal{What: "time of a search by papers over the earlier release, " + what, Want: 1.2, AtMost: true}.Judge(now / release)
+		return benchmarks.Goal{What: "time of a search by papers over the earlier release, " + what, Want: 1.2, AtMost: true}.
+			Judge(now / release)
 	}
 	return []benchmarks.Goal{
 		r.judge(atMost("innocents asked", 0.10), usual, each(func(row Row) Count { return row.Asked })),
@@ -132,7 +133,8 @@ func (r *Report) Goals() []benchmarks.Goal {
 		r.judge(atLeast("found, entry with a year", 0.95), usual, each(func(row Row) Count { return row.Year })),
 		r.judge(atLeast("found, entry with a name and a photo", 0.90), usual, byPhoto),
 		r.judge(atLeast("found, entry with a name and parents", 0.90), usual, each(func(row Row) Count { return row.ByParents })),
-		r.judge(atMost("passed unasked with exact papers, entry not flagged", 0), all, each(func(row Row) Count { return row.PassedUnflagged })),
+		r.judge(atMost("passed unasked with exact papers, entry not flagged", 0), all,
+			each(func(row Row) Count { return row.PassedUnflagged })),
 		r.judge(atMost("hidden by their own face and parents", 0), all, each(func(row Row) Count { return row.Hidden })),
 		r.judge(atMost("a minority's innocents referred", 0.03), minority, innocent),
 		r.judge(atLeast("found, a minority's dated entries", 0.97), minority, dated),

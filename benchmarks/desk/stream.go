@@ -35,7 +35,8 @@ var countries = []struct {
 }{{"SEN", 0.40}, {"GMB", 0.12}, {"MLI", 0.14}, {"GIN", 0.14}, {"MRT", 0.10}, {"GNB", 0.10}}
 
 // places are where people are born; the capital stands several times.
-var places = strings.Fields(`Dakar Dakar Dakar Dakar Pikine Pikine Touba Thiès Kaolack Mbour Ziguinchor Kolda Louga Matam Tambacounda Podor`)
+var places = strings.Fields(`Dakar Dakar Dakar Dakar Pikine Pikine Touba Thiès Kaolack Mbour
+	Ziguinchor Kolda Louga Matam Tambacounda Podor`)
 
 // minorityCountry is the nationality of the minority, whose people share twenty given names and twenty surnames that
 // Vigie's tables mostly lack.

@@ -30,7 +30,8 @@ func testE2EServices(t *testing.T, c *clustertest.Cluster) {
 	}
 	centif, customs, officer := as("CENTIF", "administrator"), as("Douanes", "supervisor"), as("Douanes", "officer")
 
-	text := strings.NewReplacer("Mamadou", "Zacharie", "DIALLO", "KEPTBACK", "O00012345", "KEPTBACK704", "Labé", "Keptbackville", "Convicted in 2024.", "keptback facts").Replace(exampleEntry(t))
+	text := strings.NewReplacer("Mamadou", "Zacharie", "DIALLO", "KEPTBACK", "O00012345", "KEPTBACK704",
+		"Labé", "Keptbackville", "Convicted in 2024.", "keptback facts").Replace(exampleEntry(t))
 	var w client.EntryWritten
 	must(t, json.Unmarshal([]byte(centif.ok("entry", "add", writeFile(t, filepath.Join(t.TempDir(), "entry.json"), []byte(text)), "--json")), &w))
 	if _, err := c.Converge(t.Context(), uint64(w.Index)); err != nil {
