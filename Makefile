@@ -15,6 +15,8 @@ FUZZ ?= .
 export OPENBLAS_NUM_THREADS := 1
 # With one set of flags for builds, checks and tests, the face engine's C++ is compiled once.
 export GOFLAGS += -trimpath
+# Property tests draw the same cases in every run; at 0, as in test-long, they draw new ones.
+export RAPID_SEED ?= 2026
 E2E = VIGIE_BINARY=$(CURDIR)/bin/vigie $(GO) test ./cmd/vigie/e2e -tags e2e -count=1 -parallel 3
 
 .PHONY: bench-encoder bench-lists var/faces build console release sbom install install-data install-manual check-prefix test-install deb test-deb deps models models-recommended models-eval mrz-oracle demo-faces demo test test-unit test-e2e test-long record-release lint test-nodlib test-once test-fuzz test-cgo test-race test-race-cluster test-race-search test-asm test-arm64 test-console bench bench-core bench-faces bench-search bench-morphs bench-recaptures bench-mrz bench-names bench-desk bench-fusion bench-cluster bench-regional bench-security chaos sim sim-short sim-bugs fuzz fuzz-search soak e2e e2e-calibrate calibrate-names generate fmt clean help
@@ -138,6 +140,7 @@ demo: build models demo-faces ## three nodes on this machine, with a watchlist, 
 test: ## what CI runs: test-unit, test-race, test-e2e
 	@$(MAKE) --no-print-directory -j1 test-unit test-race test-e2e
 
+test-long: RAPID_SEED = 0
 test-long: test-asm test-fuzz build models demo-faces mrz-oracle ## before a release: every test, also those that -short skips or shortens
 	$(GO) test -timeout 60m ./...
 	$(GO) test -race -timeout 90m ./cluster/...

@@ -154,7 +154,12 @@ func TestLeadProperties(t *testing.T) {
 			}
 			if i > 0 {
 				last := lead.Candidates[i-1]
-				if c.LogOdds > last.LogOdds || c.LogOdds == last.LogOdds && c.Entry.ID < last.Entry.ID {
+				// Those that pass come first; each group goes by its odds.
+				swapped := c.LogOdds > last.LogOdds || c.LogOdds == last.LogOdds && c.Entry.ID < last.Entry.ID
+				if c.AboveThreshold != last.AboveThreshold {
+					swapped = c.AboveThreshold
+				}
+				if swapped {
 					t.Fatalf("candidates %d and %d are out of order", i, i+1)
 				}
 			}
