@@ -1,0 +1,126 @@
+# Benchmarks, chaos and simulation. The Makefile includes this file; `make help-bench` lists its targets.
+.PHONY: help-bench bench bench-core var/faces bench-encoder bench-faces bench-search bench-morphs bench-recaptures bench-mrz
+.PHONY: bench-lists bench-fusion bench-desk bench-manifest bench-backup bench-names bench-cluster bench-regional bench-security
+.PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-names soak
+
+help-bench:
+	@grep -hE '^[a-z0-9/-]+:.*##' benchmarks/bench.mk | sed -E 's/:.*## /\t/' | expand -t 18
+
+bench: bench-core bench-faces bench-search bench-morphs bench-recaptures bench-mrz bench-names bench-desk bench-manifest bench-backup bench-lists bench-cluster bench-regional bench-security ## all benchmarks
+
+bench-core: build models demo-faces ## benchmarks/out/core.json and docs/benchmarks/core.md
+	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core
+
+VIGIE_TESTDATA ?= ../shared/data
+LAY_OUT_FACES = rm -rf var/faces && $(GO) run ./benchmarks/cmd/facelayout "$(VIGIE_TESTDATA)/faces" var/faces
+var/faces: ## VIGIE_TESTDATA's photos as var/faces/GROUP/PERSON/PHOTO, which `vigie evaluate faces` and `vigie calibrate` read
+	$(LAY_OUT_FACES)
+
+# The benchmarks of faces take Intel's encoder from VIGIE_TESTDATA if it is there, and never download it.
+INTEL = $(VIGIE_TESTDATA)/models/reid-0095
+bench-encoder: models
+	@if [ -d "$(INTEL)" ]; then $(MAKE) --no-print-directory models-recommended FROM="$(INTEL)"; fi
+
+bench-faces: bench-encoder ## error rates per group on VIGIE_TESTDATA's photos
+	@if [ ! -d "$(VIGIE_TESTDATA)/faces" ]; then echo "*** SKIPPED bench-faces: no photos in $(VIGIE_TESTDATA)/faces; set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	$(LAY_OUT_FACES) && \
+	$(GO) run ./benchmarks/cmd/bench -area faces -faces var/faces $(BENCH)
+
+var/bench/peers: benchmarks/peers/peers.cc | deps
+	@mkdir -p var/bench
+	$(CXX) -std=c++20 -O3 -march=native -fno-signed-zeros -ffinite-math-only -fopenmp -o $@ $< -lfaiss -lopenblas
+
+bench-search: APT += libfaiss-dev libhnswlib-dev
+bench-search: models var/bench/peers ## the exact face search against FAISS, hnswlib and flat scans
+	@rm -rf var/faces; if [ -d "$(VIGIE_TESTDATA)/faces" ]; then $(LAY_OUT_FACES); else echo "*** no photos in $(VIGIE_TESTDATA)/faces: no real templates; set VIGIE_TESTDATA" >&2; fi
+	$(GO) run ./benchmarks/cmd/bench -area search -faces var/faces -peers var/bench/peers -cache var/bench $(BENCH)
+
+bench-morphs: models ## morphs of the consented portraits: what is noticed (APCER, BPCER)
+	@if [ ! -d "$(VIGIE_TESTDATA)/faces/london_frll" ]; then echo "*** SKIPPED bench-morphs: no portraits in $(VIGIE_TESTDATA)/faces/london_frll; set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	$(LAY_OUT_FACES) && \
+	$(GO) run ./benchmarks/cmd/bench -area morphs -portraits "$(VIGIE_TESTDATA)/faces/london_frll" -faces var/faces
+
+bench-recaptures: models ## simulated photos of prints and screens: what cues find (APCER, BPCER)
+	@if [ ! -d "$(VIGIE_TESTDATA)/faces/london_frll" ]; then echo "*** SKIPPED bench-recaptures: no portraits in $(VIGIE_TESTDATA)/faces/london_frll; set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	$(LAY_OUT_FACES) && \
+	$(GO) run ./benchmarks/cmd/bench -area recaptures -portraits "$(VIGIE_TESTDATA)/faces/london_frll" -faces var/faces
+
+bench-mrz: build models demo-faces ## zones read in specimens and in generated camera pictures; the time of a reading
+	$(GO) test -count=1 -timeout 60m -v -run '^TestScanCameraPictures$$/tablet' ./matcher/face -pages 500
+	$(GO) test -count=1 -timeout 60m -v -run '^TestScan' -skip Pictures/tablet ./matcher/face -pages 51
+	$(E2E) -v -run '^TestScanTime$$'
+
+# The releases that users have; bench-desk holds this tree's speed against the last one.
+RELEASE := 53427f55
+var/bench/vigie-0060e6d0 var/bench/vigie-$(RELEASE): var/bench/vigie-%:
+	@rm -rf var/bench/release && mkdir -p var/bench/release
+	git archive $* | tar -x -C var/bench/release
+	cd var/bench/release && CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
+	@rm -rf var/bench/release
+
+bench-lists: ## export and reading of 100,000 rows against 10,000, and the export's memory
+	$(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./benchmarks/listbench
+
+bench-fusion: bench-desk
+bench-desk: build bench-encoder var/bench/vigie-$(RELEASE) ## travellers at a real node: innocents alerted on, listed persons found, time of a search
+	@if [ ! -d "$(VIGIE_TESTDATA)/faces" ] || [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-desk: no photos or names in $(VIGIE_TESTDATA); set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	$(LAY_OUT_FACES) && \
+	$(GO) run ./benchmarks/cmd/bench -area desk -binary bin/vigie -release var/bench/vigie-$(RELEASE) \
+	  -faces var/faces -names "$(VIGIE_TESTDATA)/names" $(BENCH)
+
+bench-manifest: build ## a manifest of 500 travellers against 500 single requests, at 100,000 entries
+	@if [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-manifest: no names in $(VIGIE_TESTDATA); set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	$(GO) run ./benchmarks/cmd/bench -area manifest -binary bin/vigie -names "$(VIGIE_TESTDATA)/names" $(BENCH)
+
+bench-backup: build ## searches while a node of 100,000 entries is backed up
+	@if [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-backup: no names in $(VIGIE_TESTDATA); set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	$(GO) run ./benchmarks/cmd/bench -area backup -binary bin/vigie -names "$(VIGIE_TESTDATA)/names" $(BENCH)
+
+bench-names: ## name search: recall, false alerts, speed at a million names
+	@if [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-names: no labelled names in $(VIGIE_TESTDATA)/names; set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	mkdir -p var/bench && CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -o var/bench/bench-names ./benchmarks/cmd/bench && \
+	var/bench/bench-names -area names -names "$(VIGIE_TESTDATA)/names" $(BENCH)
+
+bench-cluster: ## three real nodes beside bare raft: writes, fail-over, restarts, idle traffic; 12 minutes (root for the last)
+	@mkdir -p var/bench
+	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '$(LDFLAGS)' -o var/bench/vigie-nodlib ./cmd/vigie
+	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -o var/bench/bench-cluster ./benchmarks/cmd/bench
+	var/bench/bench-cluster -area cluster -binary var/bench/vigie-nodlib $(BENCH)
+
+bench-regional: ## three partner countries of real nodes: changes, 30 days of silence at 512 kbit/s, what crosses the border; 9 minutes (root for network namespaces)
+	@mkdir -p var/bench
+	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '$(LDFLAGS)' -o var/bench/vigie-nodlib ./cmd/vigie
+	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -o var/bench/bench-regional ./benchmarks/cmd/bench
+	var/bench/bench-regional -area regional -binary var/bench/vigie-nodlib $(BENCH)
+
+bench-security: build models demo-faces ## stolen disks, falsified audit logs, requests at random, and what recording a search costs; spoilt photos; half an hour
+	@mkdir -p var/bench
+	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -o var/bench/bench-security ./benchmarks/cmd/bench
+	var/bench/bench-security -area security -binary bin/vigie $(BENCH)
+	var/bench/bench-security -area security-requests -binary bin/vigie -within 10m $(BENCH)
+	var/bench/bench-security -area security-images -binary bin/vigie -within 20m $(BENCH)
+
+chaos: build ## break clusters of three and five real nodes 1,264 times under load; benchmarks/out/chaos.json (root; CHAOS="-clusters 1" is shorter)
+	CGO_ENABLED=0 $(GO) build -trimpath -tags 'nodlib plantedbugs' -o var/bench/vigie-planted ./cmd/vigie
+	$(GO) run ./benchmarks/cmd/chaos -binary bin/vigie -planted var/bench/vigie-planted -results docs/benchmarks $(CHAOS)
+
+SEEDS ?= 10000
+SIM := CGO_ENABLED=0 VIGIE_SIM_LOG=var/sim/seeds.jsonl VIGIE_SIM_SEED=$(SEED) VIGIE_SIM_TIMES=$(TIMES) $(GO) test -tags nodlib -count=1 -timeout 0 -v
+sim: ## SEEDS simulated clusters under faults (goes on where it was ended), or one SEED, TIMES times
+	@if [ -n "$(SEED)" ]; then $(SIM) -run '^TestSimulation$$' ./cluster/sim; else VIGIE_SIM_SEEDS=$(SEEDS) $(SIM) -run '^TestLongRing$$' ./cluster/sim; fi
+
+sim-short: ## simulated clusters under faults: 24 cluster-hours
+	$(SIM) -run '^TestSimulation$$' ./cluster/sim
+
+sim-bugs: ## the simulation must find each of ten planted bugs within 2 minutes
+	CGO_ENABLED=0 $(GO) test -tags 'nodlib plantedbugs' -count=1 -timeout 30m -v -run '^(TestPlantedBugs|TestNothingPlantedInANormalBuild)$$' ./cluster/sim
+
+fuzz-search: ## a million face searches against a float64 scan of every template
+	VIGIE_FUZZ_SEARCHES=1000000 $(GO) test -count=1 -timeout 60m -v -run '^TestExactMillion$$' ./index/face
+
+calibrate-names: ## what names and dates of birth are worth, fitted to VIGIE_TESTDATA's names
+	CGO_ENABLED=0 $(GO) run -tags nodlib ./cmd/vigie calibrate names "$(VIGIE_TESTDATA)/names" --out matcher/score/calibration.json
+
+soak: models demo-faces ## two hours: 100,000 photos through the face engine, watching its memory
+	$(GO) test -count=1 -timeout 30m ./matcher/face/dlib -photos 100
+	$(GO) test -count=1 -timeout 240m -v -run '^TestSoak$$' ./matcher/face -soak 100000
