@@ -23,8 +23,6 @@ func goals(r *Report) []benchmarks.Goal {
 		g.flat("calibrated 1M at FPIR 1 %", 1, 14),
 		g.flat("calibrated 1M top 10", 1, 8),
 		g.against("raw 1M tau 0.6, many at once", 1, 5, gemmName, togetherName(goalClients)),
-		g.kernel("raw 1M tau 0.45"),
-		g.kernel("raw 1M tau 0.6"),
 		g.against("raw 1M tau 0.6", 1, 2, faissName, oursName+" portable"),
 		g.differences(),
 	}
@@ -41,11 +39,6 @@ func (j judge) flat(name string, threads int, want float64) benchmarks.Goal {
 func (j judge) against(name string, threads int, want float64, slow, fast string) benchmarks.Goal {
 	g := benchmarks.Goal{What: fmt.Sprintf("%s, %d thread%s: %s over %s", name, threads, plural(threads), slow, fast), Want: want, Unit: "x"}
 	return g.JudgeBoth(j.worst(name, threads, slow, fast, math.Min))
-}
-
-func (j judge) kernel(name string) benchmarks.Goal {
-	g := benchmarks.Goal{What: name + ", 1 thread: AVX2 over AVX-512 VNNI", Want: 1.3, AtMost: true, Unit: "x"}
-	return g.JudgeBoth(j.worst(name, 1, oursName+" avx2", oursName, math.Max))
 }
 
 // worst gives the ratio of two contenders' times by least and by median passes,

@@ -192,9 +192,6 @@ func TestGoalsTakeTheWorseKindAndMissNothing(t *testing.T) {
 	if g := by["raw 1M tau 0.45, 1 thread: flat over gallery"]; g.Reached || *g.Value != 20 || *g.Best != 20 {
 		t.Errorf("the worse kind is x20 and misses x25: %+v", g)
 	}
-	if g := by["raw 1M tau 0.45, 1 thread: AVX2 over AVX-512 VNNI"]; !g.Reached || *g.Value != 1.2 {
-		t.Errorf("AVX2 takes x1.2 at worst: %+v", g)
-	}
 	if g := by["raw 1M tau 0.6, 1 thread: flat over gallery"]; g.Reached || g.Value != nil {
 		t.Errorf("half a measurement is none: %+v", g)
 	}

@@ -51,11 +51,11 @@ func (p *Probe) Reset(b *Basis, q []float32, k *kernel.Set) {
 	var t portion
 	for part := range shifts {
 		finer, bytes := p.finer(part), kernel.InBytes(part, b.planes)
-		if k.Narrow() && part == 0 {
+		if part == 0 {
 			finer = min(finer, b.biasShift) // so that 16 bits hold the sums of several queries
 		}
 		p.round(part, finer, math.MaxInt8)
-		if k.Narrow() && bytes {
+		if bytes {
 			finer = p.lighten(part, finer)
 		}
 		shifts[part] = maxShift - finer

@@ -111,7 +111,7 @@ func (t *taker) level1(from, n, turn int) found {
 		return t.deep(from, n, turn)
 	}
 	w := t.wanted(turn)
-	w.N = t.c.k.Scan(t.c.first[from/Lanes*kernel.FirstBlock:], n, w.Weights, w.Thr, w.Hints, uint32(from), w.IDs, w.Sums)
+	w.N = t.c.k.Scan(t.c.first[from/Lanes*kernel.FirstBlock:], n, w.Weights, w.Thr, 0, uint32(from), w.IDs, w.Sums)
 	return t.sift(&w, from, n, turn)
 }
 
@@ -121,13 +121,12 @@ func (t *taker) both() bool { return t.s.left > 0 && t.c.b.planes == 2 }
 // wanted is what a scan of the first plane needs to know.
 func (t *taker) wanted(turn int) kernel.Wanted {
 	s := t.s
-	return kernel.Wanted{Weights: &s.p.weights, Thr: s.thr1[0], Over: s.over, Hints: s.hints(), IDs: s.ids[turn][:], Sums: s.sums[turn][:]}
+	return kernel.Wanted{Weights: &s.p.weights, Thr: s.thr1[0], Over: s.over, IDs: s.ids[turn][:], Sums: s.sums[turn][:]}
 }
 
 // sift takes over what passed the first plane, or turns to both when that is much.
 func (t *taker) sift(w *kernel.Wanted, from, n, turn int) found {
 	c, s, ids := t.c, t.s, w.IDs[:w.N]
-	s.many = kernel.After(w.N, n)
 	if c.b.planes == 1 {
 		s.stats.Rows += uint64(n)
 		c.k.PrefetchFirst(c.rows, 1, ids)
@@ -150,8 +149,7 @@ func (t *taker) deep(from, n, turn int) found {
 	s.left -= n
 	ids, sums := s.ids[turn][:], s.sums[turn][:]
 	first, second := c.first[from/Lanes*kernel.FirstBlock:], c.second[from/Lanes*kernel.SecondBlock:]
-	passed := c.k.ScanBoth(first, second, n, &s.p.weights, s.thr1[1], s.hints(), uint32(from), ids, sums)
-	s.many = kernel.After(passed, n)
+	passed := c.k.ScanBoth(first, second, n, &s.p.weights, s.thr1[1], 0, uint32(from), ids, sums)
 	s.stats.Rows += uint64(n)
 	s.stats.Both += uint64(n)
 	c.k.PrefetchFirst(c.rows, c.b.planes, ids[:passed])

@@ -17,7 +17,7 @@ const chunkRows = 16384
 // Scratch for each.
 type Scratch struct {
 	// Cached says that all codes which are scanned, of other segments too, are few enough
-	// to stay in a cache (see Fits). It makes a difference in time only.
+	// to stay in a cache (see Fits). No kernel uses it.
 	Cached bool
 
 	ids     [2][chunkRows + 2*Lanes]uint32 // of two chunks by turns
@@ -28,10 +28,9 @@ type Scratch struct {
 	thr1    [kernel.MaxPlanes]int32 // for one plane, and for two
 	over    uint32                  // how far above the first any sum of a row is, at most; 0 if that is much
 	thr2    int32
-	every   bool         // nothing can be pruned
-	many    kernel.Hints // from how many rows passed level 1 last
-	left    int          // of that many rows both planes are read at once
-	patient int          // how many the next time
+	every   bool // nothing can be pruned
+	left    int  // of that many rows both planes are read at once
+	patient int  // how many the next time
 	stats   Stats
 	rooms   *kernel.Rooms // made for the first ScanAll
 }
@@ -65,14 +64,6 @@ func (s *Scratch) ResetStats() { s.stats = Stats{} }
 // sequential ones of level 1, and those of single rows.
 func (t Stats) Bytes(planes int) (scanned, fetched uint64) {
 	return t.Rows*firstBytes + t.Both*secondBytes, t.Deepened*secondBytes + t.Level1*uint64(kernel.RowSize(planes))
-}
-
-// hints are those for the next scan of level 1.
-func (s *Scratch) hints() kernel.Hints {
-	if s.Cached {
-		return s.many | kernel.Cached
-	}
-	return s.many
 }
 
 // set works out the thresholds unless they are those of the last call.

@@ -3,76 +3,44 @@ package kernel
 import "golang.org/x/sys/cpu"
 
 func supported() []kind {
-	var kinds []kind
-	x := &cpu.X86
-	if x.HasAVX512F && x.HasAVX512BW && x.HasAVX512VL && x.HasAVX512DQ && x.HasAVX512VNNI && x.HasBMI2 && x.HasPOPCNT {
-		kinds = append(kinds, avx512vnni)
+	if x := &cpu.X86; x.HasAVX2 && x.HasBMI1 && x.HasBMI2 && x.HasPOPCNT {
+		return []kind{avx2}
 	}
-	if x.HasAVX2 && x.HasBMI1 && x.HasBMI2 && x.HasPOPCNT {
-		kinds = append(kinds, avx2)
-	}
-	return kinds
+	return nil
 }
 
-// hasPack says that the processor packs 16-bit words; those of 2019 and before with
-// VNNI don't.
-func hasPack() bool { return cpu.X86.HasAVX512VBMI2 }
-
-func (s *Set) scan(first []byte, lanes int, w *Weights, thr int32, hints Hints, base uint32, out []uint32, sums []int32) int {
+func (s *Set) scan(first []byte, lanes int, w *Weights, thr int32, base uint32, out []uint32, sums []int32) int {
 	blocks := (lanes + Lanes - 1) / Lanes
-	switch s.kind {
-	case avx512vnni:
-		if hints&Many != 0 && s.packs {
-			return packVNNI(&first[0], blocks, w, thr, base, hints, &out[0], &sums[0])
-		}
-		return scanVNNI(&first[0], blocks, w, thr, base, hints, &out[0], &sums[0])
-	case avx2:
+	if s.kind == avx2 {
 		var q spread
 		q.set(w, thr)
 		return scanAVX2(&first[0], blocks, &q, base, &out[0], &sums[0])
-	default:
-		return scanPortable(first, nil, lanes, w, thr, base, out, sums)
 	}
+	return scanPortable(first, nil, lanes, w, thr, base, out, sums)
 }
 
-func (s *Set) scanBoth(first, second []byte, lanes int, w *Weights, thr int32, hints Hints, base uint32, out []uint32, sums []int32) int {
+func (s *Set) scanBoth(first, second []byte, lanes int, w *Weights, thr int32, base uint32, out []uint32, sums []int32) int {
 	blocks := (lanes + Lanes - 1) / Lanes
-	switch s.kind {
-	case avx512vnni:
-		if hints&Many != 0 && s.packs {
-			return packBothVNNI(&first[0], &second[0], blocks, w, thr, base, hints, &out[0], &sums[0])
-		}
-		return scanBothVNNI(&first[0], &second[0], blocks, w, thr, base, hints, &out[0], &sums[0])
-	case avx2:
+	if s.kind == avx2 {
 		var q spread
 		q.set(w, thr)
 		return scanBothAVX2(&first[0], &second[0], blocks, &q, base, &out[0], &sums[0])
-	default:
-		return scanPortable(first, second, lanes, w, thr, base, out, sums)
 	}
+	return scanPortable(first, second, lanes, w, thr, base, out, sums)
 }
 
 func (s *Set) deepen(second []byte, w *Weights, thr int32, ids []uint32, sums []int32) int {
-	switch s.kind {
-	case avx512vnni:
-		return deepenVNNI(&second[0], w, thr, &ids[0], &sums[0], len(ids))
-	case avx2:
+	if s.kind == avx2 {
 		return deepenAVX2(&second[0], w, thr, &ids[0], &sums[0], len(ids))
-	default:
-		return deepenPortable(second, w, thr, ids, sums)
 	}
+	return deepenPortable(second, w, thr, ids, sums)
 }
 
 func (s *Set) refine(rows []byte, t *Targets, thr int32, ids []uint32, sums []int32) int {
-	size := RowSize(t.planes)
-	switch s.kind {
-	case avx512vnni:
-		return refineVNNI(&rows[0], size, t, thr, &ids[0], &sums[0], len(ids))
-	case avx2:
+	if s.kind == avx2 {
 		return refineFours(rows, t, thr, ids, sums)
-	default:
-		return refinePortable(rows, t, thr, ids, sums)
 	}
+	return refinePortable(rows, t, thr, ids, sums)
 }
 
 // refineFours has refineAVX2 read whole fours.
@@ -135,15 +103,13 @@ func (s *Set) prefetchLanes(second []byte, ids []uint32) {
 	}
 }
 
-// scanAll needs AVX2 or packs. Runs are short, so that their sums stay in the first-level
+// scanAll needs AVX2. Runs are short, so that their sums stay in the first-level
 // cache.
 func (s *Set) scanAll(first []byte, blocks int, base uint32, all []Wanted, rows []byte, r *Rooms) {
 	n := len(all)
 	for i, q := range all {
 		r.wanted[i] = wanted{w: *q.Weights, thr: q.Thr, ids: &q.IDs[0], sums: &q.Sums[0]}
-		if s.kind == avx2 {
-			r.narrows[i].set(q.Weights, q.Thr)
-		}
+		r.narrows[i].set(q.Weights, q.Thr)
 	}
 	const run = runRows / Lanes
 	near, shift := &first[0], 0 // in the cache
@@ -153,16 +119,11 @@ func (s *Set) scanAll(first []byte, blocks int, base uint32, all []Wanted, rows 
 	clear(r.wishes[:])
 	for from := 0; from < blocks; from += run {
 		codes, at, now := &first[from*FirstBlock], base+uint32(from*Lanes), min(run, blocks-from)
-		if s.kind == avx2 {
-			for i := range all {
-				clear(r.narrows[i].sets[now:])
-			}
-			sumAllAVX2(codes, now, &r.narrows[0], n, &r.wishes[0], near)
-			takeAllAVX2(&r.wanted[0], n, &r.narrows[0], at, &r.wishes[0], shift)
-		} else {
-			sumAllVNNI(codes, now, &r.wanted[0], n, &r.rooms[0], &r.wishes[0], near)
-			takeAllVNNI(&r.wanted[0], n, &r.rooms[0], at, &r.wishes[0], shift)
+		for i := range all {
+			clear(r.narrows[i].sets[now:])
 		}
+		sumAllAVX2(codes, now, &r.narrows[0], n, &r.wishes[0], near)
+		takeAllAVX2(&r.wanted[0], n, &r.narrows[0], at, &r.wishes[0], shift)
 		if len(rows) > 0 {
 			near = &rows[int(at)*RowSize(1)]
 		}

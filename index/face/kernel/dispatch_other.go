@@ -4,19 +4,17 @@ package kernel
 
 func supported() []kind { return nil }
 
-func hasPack() bool { return false }
-
-func (s *Set) scan(first []byte, lanes int, w *Weights, thr int32, _ Hints, base uint32, out []uint32, sums []int32) int {
+func (s *Set) scan(first []byte, lanes int, w *Weights, thr int32, base uint32, out []uint32, sums []int32) int {
 	return scanPortable(first, nil, lanes, w, thr, base, out, sums)
 }
 
-func (s *Set) scanBoth(first, second []byte, lanes int, w *Weights, thr int32, _ Hints, base uint32, out []uint32, sums []int32) int {
+func (s *Set) scanBoth(first, second []byte, lanes int, w *Weights, thr int32, base uint32, out []uint32, sums []int32) int {
 	return scanPortable(first, second, lanes, w, thr, base, out, sums)
 }
 
-// scanAll is for Sets that pack.
+// scanAll needs AVX2.
 func (s *Set) scanAll([]byte, int, uint32, []Wanted, []byte, *Rooms) {
-	panic("kernel: no Set packs here")
+	panic("kernel: this processor has no scan for several queries")
 }
 
 func (s *Set) deepen(second []byte, w *Weights, thr int32, ids []uint32, sums []int32) int {

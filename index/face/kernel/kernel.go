@@ -50,27 +50,21 @@ type kind uint8
 const (
 	portable kind = iota
 	avx2
-	avx512vnni
 )
 
 // A Set is one implementation of the kernels. Sets differ in speed only. A Set
 // comes from Best, ByName or Available; the zero Set is the portable one. It is
 // safe for concurrent use.
 type Set struct {
-	kind  kind
-	packs bool // avx512vnni: the processor packs 16-bit words too (VBMI2)
+	kind kind
 }
 
-// Name returns "avx512vnni", "avx2" or "portable".
+// Name returns "avx2" or "portable".
 func (s *Set) Name() string {
-	switch s.kind {
-	case avx512vnni:
-		return "avx512vnni"
-	case avx2:
+	if s.kind == avx2 {
 		return "avx2"
-	default:
-		return "portable"
 	}
+	return "portable"
 }
 
 // Available returns the Sets that this CPU can run, the fastest first. The last
@@ -78,7 +72,7 @@ func (s *Set) Name() string {
 func Available() []*Set {
 	var sets []*Set
 	for _, k := range supported() {
-		sets = append(sets, &Set{kind: k, packs: k == avx512vnni && hasPack()})
+		sets = append(sets, &Set{kind: k})
 	}
 	return append(sets, &Set{kind: portable})
 }
@@ -87,8 +81,11 @@ func Available() []*Set {
 func Best() *Set { return Available()[0] }
 
 // ByName returns the Set of that name. If this CPU does not have it, the error
-// names those it has.
+// names those it has. "avx512vnni", which configurations may still say, is another name for "avx2".
 func ByName(name string) (*Set, error) {
+	if name == "avx512vnni" {
+		name = "avx2"
+	}
 	var have []string
 	for _, s := range Available() {
 		if s.Name() == name {

@@ -13,15 +13,11 @@ import (
 	"vigie/internal/racetest"
 )
 
-// eachSet runs f once for every Set of this CPU, and for the one that it would have
-// without VBMI2.
+// eachSet runs f once for every Set of this CPU.
 func eachSet(t *testing.T, f func(t *testing.T, s *Set)) {
 	t.Helper()
 	for _, s := range Available() {
 		t.Run(s.Name(), func(t *testing.T) { f(t, s) })
-		if s.packs {
-			t.Run(s.Name()+" without VBMI2", func(t *testing.T) { f(t, &Set{kind: s.kind}) })
-		}
 	}
 }
 
@@ -43,7 +39,6 @@ func TestScanMatchesModel(t *testing.T) {
 		for planes := 1; planes <= MaxPlanes; planes++ {
 			for _, x := range corners() {
 				blocks := 1 + r.IntN(9)
-				x.heavy = !s.Narrow()
 				g := newGallery(r, planes, blocks, x)
 				lanes := []int{blocks * Lanes, r.IntN(blocks*Lanes + 1), r.IntN(blocks*Lanes + 1), blocks*Lanes - 31}[r.IntN(4)]
 				for _, d := range []int64{0, 1, -1, 500, -500, math.MaxInt32, math.MinInt32} {
@@ -105,7 +100,7 @@ func TestRefineMatchesModel(t *testing.T) {
 	eachSet(t, func(t *testing.T, s *Set) {
 		r := rand.New(rand.NewPCG(3, 4))
 		for round := range 400 {
-			x := extremes{code: -1, heavy: !s.Narrow()}
+			x := extremes{code: -1}
 			if round%4 == 0 {
 				x.code = []int{0, 0xff, 0x0f, 0xf0}[round/4%4]
 				x.weight = []int8{127, -128, 0, -127, 1}[round/16%5]
@@ -225,7 +220,7 @@ func TestHeavyWeights(t *testing.T) {
 				func() { s.ScanBoth(first, second, Lanes, w, 0, 0, 0, out, sums) },
 				func() { s.Deepen(second, w, 0, []uint32{0}, sums) },
 			} {
-				if got, want := panics(f), s.Narrow() && 1+i/2 >= c.planes; got != want {
+				if got, want := panics(f), 1+i/2 >= c.planes; got != want {
 					t.Errorf("%s, call %d, weights %v: refused %t", s.Name(), i, c.all, got)
 				}
 			}

@@ -1,14 +1,12 @@
 package kernel
 
-// Hints tell a scan what to expect. They make a difference in time only.
+// Hints describe what a scan may expect. No Set uses them; they remain for the programs that pass them.
 type Hints uint32
 
 const (
-	// Many lanes will pass: a scan with AVX-512 writes what it finds without a look whether
-	// there is something.
+	// Many says that many lanes will pass.
 	Many Hints = 1 << iota
-	// Cached says that the planes are likely to lie in a cache: AVX-512 doesn't ask for
-	// them ahead.
+	// Cached says that the planes are likely to lie in a cache.
 	Cached
 )
 
@@ -32,7 +30,7 @@ func After(passed, lanes int) Hints {
 // The plane starts at a block and holds whole blocks. The bytes of lanes from lanes
 // on may be anything, and may be written meanwhile. out and sums need room for
 // lanes+32 values; what they hold after the result is undefined.
-func (s *Set) Scan(first []byte, lanes int, w *Weights, thr int32, hints Hints, base uint32, out []uint32, sums []int32) int {
+func (s *Set) Scan(first []byte, lanes int, w *Weights, thr int32, _ Hints, base uint32, out []uint32, sums []int32) int {
 	s.check(w, 1)
 	blocks := blocksOf(lanes, base, out, sums)
 	if len(first) < blocks*FirstBlock {
@@ -41,12 +39,12 @@ func (s *Set) Scan(first []byte, lanes int, w *Weights, thr int32, hints Hints, 
 	if blocks == 0 {
 		return 0
 	}
-	return published(s.scan(first, lanes, w, thr, hints, base, out, sums), lanes, base, out)
+	return published(s.scan(first, lanes, w, thr, base, out, sums), lanes, base, out)
 }
 
 // ScanBoth is Scan for two planes: the second plane's bias and the sums of parts 2
 // and 3 are added.
-func (s *Set) ScanBoth(first, second []byte, lanes int, w *Weights, thr int32, hints Hints, base uint32, out []uint32, sums []int32) int {
+func (s *Set) ScanBoth(first, second []byte, lanes int, w *Weights, thr int32, _ Hints, base uint32, out []uint32, sums []int32) int {
 	s.check(w, 2)
 	blocks := blocksOf(lanes, base, out, sums)
 	if len(first) < blocks*FirstBlock || len(second) < blocks*SecondBlock {
@@ -55,7 +53,7 @@ func (s *Set) ScanBoth(first, second []byte, lanes int, w *Weights, thr int32, h
 	if blocks == 0 {
 		return 0
 	}
-	return published(s.scanBoth(first, second, lanes, w, thr, hints, base, out, sums), lanes, base, out)
+	return published(s.scanBoth(first, second, lanes, w, thr, base, out, sums), lanes, base, out)
 }
 
 func blocksOf(lanes int, base uint32, out []uint32, sums []int32) (blocks int) {

@@ -1,22 +1,7 @@
 package kernel
 
 // The scans: they write the ids and the sums of the lanes of whole blocks, at
-// least one, that reach the threshold. AVX-512 writes 16 of each for every half of a
-// block, unless Many is hinted only of blocks with a survivor; AVX2 two for every block.
-
-//go:noescape
-func scanVNNI(first *byte, blocks int, w *Weights, thr int32, base uint32, hints Hints, out *uint32, sums *int32) int
-
-//go:noescape
-func scanBothVNNI(first, second *byte, blocks int, w *Weights, thr int32, base uint32, hints Hints, out *uint32, sums *int32) int
-
-// The same for many survivors, which they first gather on the stack. They need VBMI2.
-
-//go:noescape
-func packVNNI(first *byte, blocks int, w *Weights, thr int32, base uint32, hints Hints, out *uint32, sums *int32) int
-
-//go:noescape
-func packBothVNNI(first, second *byte, blocks int, w *Weights, thr int32, base uint32, hints Hints, out *uint32, sums *int32) int
+// least one, that reach the threshold. They write two of each for every block, survivors or not.
 
 //go:noescape
 func scanAVX2(first *byte, blocks int, q *spread, base uint32, out *uint32, sums *int32) int
@@ -27,13 +12,7 @@ func scanBothAVX2(first, second *byte, blocks int, q *spread, base uint32, out *
 // The tests of single rows: n is at least 1.
 
 //go:noescape
-func deepenVNNI(second *byte, w *Weights, thr int32, ids *uint32, sums *int32, n int) int
-
-//go:noescape
 func deepenAVX2(second *byte, w *Weights, thr int32, ids *uint32, sums *int32, n int) int
-
-//go:noescape
-func refineVNNI(rows *byte, size int, t *Targets, thr int32, ids *uint32, sums *int32, n int) int
 
 // refineAVX2 reads four ids and sums for every four of n or fewer.
 //
@@ -70,13 +49,7 @@ func prefetchVectors(vectors *float32, stride int, ids *uint32, n int)
 // These sum up a run of blocks, at least one, for each of n >= 1 queries, and ask for
 // what lies at near + each of blocks·n wishes. Then the others add the lanes that reach a
 // query's threshold to its ids and sums, and lane<<shift to the wishes; they write up to
-// seven of each beyond. Those for VNNI need VBMI2.
-
-//go:noescape
-func sumAllVNNI(first *byte, blocks int, wanted *wanted, n int, rooms *room, wishes *uint32, near *byte)
-
-//go:noescape
-func takeAllVNNI(wanted *wanted, n int, rooms *room, base uint32, wishes *uint32, shift int)
+// seven of each beyond.
 
 //go:noescape
 func sumAllAVX2(first *byte, blocks int, narrows *narrow, n int, wishes *uint32, near *byte)

@@ -31,15 +31,9 @@ type wanted struct {
 	n    int
 }
 
-// A room holds what a run leaves for one query: the sums of all lanes, 4 bytes each; in a
-// cache line, how many reach the threshold; and their numbers and those of a block more, 2
-// bytes each.
-type room [4*runRows + 64 + 2*(runRows+Lanes)]byte
-
 // Rooms is space that ScanAll works in. The zero value is ready; it must not be shared.
 type Rooms struct {
-	narrows [Together]narrow // for AVX2, in whole cache lines
-	rooms   [Together]room
+	narrows [Together]narrow // in whole cache lines
 	wanted  [Together]wanted
 	// wishes are the places of rows of level 2 that the next run asks for, seen from
 	// the first row of the run before. The last 16 are a margin.
@@ -80,11 +74,11 @@ func (s *Set) ScanAll(first []byte, lanes int, base uint32, all []Wanted, rows [
 	var some [Together]Wanted
 	var whose [Together]*Wanted
 	for i := range all {
-		if q := &all[i]; len(all) > 1 && (s.packs || s.kind == avx2 && q.narrow()) {
+		if q := &all[i]; len(all) > 1 && s.kind == avx2 && q.narrow() {
 			some[n], whose[n] = *q, q
 			n++
 		} else {
-			q.N = s.scan(first, lanes, q.Weights, q.Thr, q.Hints, base, q.IDs, q.Sums)
+			q.N = s.scan(first, lanes, q.Weights, q.Thr, base, q.IDs, q.Sums)
 		}
 	}
 	if n > 0 {

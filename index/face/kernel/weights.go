@@ -61,10 +61,10 @@ func (w *Weights) Set(all *[Dims]int8, whole *[Parts]uint32, bias uint32) {
 // MaxLoad is the largest Load whose products with bytes fit int16.
 const MaxLoad = 128
 
-// Narrow says that the Set sums products up in 16 bits. Its scans take no weights of bytes
+// Narrow says that the Set sums products up in 16 bits, as all do. Its scans take no weights of bytes
 // whose Load is above MaxLoad, and its ScanAll is quick for queries whose nibbles are
 // shifted no less than the biases.
-func (s *Set) Narrow() bool { return s.kind != avx512vnni }
+func (s *Set) Narrow() bool { return true }
 
 // Load is the largest sum of the sizes of a part's weights that have one sign and whose
 // products a Narrow Set may add up: those for the first two bytes of all groups, for the
@@ -81,7 +81,7 @@ func Load(weights []int8) int {
 
 // check panics unless the Set can scan so many planes with the weights.
 func (s *Set) check(w *Weights, planes int) {
-	if s.Narrow() && (w.heavy[0] || w.heavy[planes-1]) {
+	if w.heavy[0] || w.heavy[planes-1] {
 		panic("kernel: the weights of bytes are too heavy")
 	}
 }

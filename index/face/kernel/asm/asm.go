@@ -5,7 +5,6 @@ import (
 
 	"github.com/mmcloughlin/avo/attr"
 	"github.com/mmcloughlin/avo/build"
-	"github.com/mmcloughlin/avo/ir"
 	"github.com/mmcloughlin/avo/operand"
 	"github.com/mmcloughlin/avo/reg"
 )
@@ -63,26 +62,6 @@ func (a *asm) int32Const(v uint32) reg.GPVirtual {
 	return r
 }
 
-// dpbusd adds to acc the products of four unsigned codes and four signed
-// weights.
-func (a *asm) dpbusd(weights, codes operand.Op, acc reg.Register) {
-	a.vnni("VPDPBUSD", weights, codes, acc)
-}
-
-// dpwssd adds to acc the products of pairs of int16.
-func (a *asm) dpwssd(x, y operand.Op, acc reg.Register) { a.vnni("VPDPWSSD", x, y, acc) }
-
-// vnni writes an instruction that the library does not know yet.
-func (a *asm) vnni(opcode string, x, y operand.Op, acc reg.Register) {
-	a.Instruction(&ir.Instruction{
-		Opcode:   opcode,
-		Operands: []operand.Op{x, y, acc},
-		Inputs:   []operand.Op{x, y, acc},
-		Outputs:  []operand.Op{acc},
-		ISA:      []string{"AVX512F", "AVX512_VNNI"},
-	})
-}
-
 // data32 writes a read-only table of 32-bit numbers.
 func (a *asm) data32(name string, v []uint32) operand.Mem {
 	m := a.StaticGlobal(name)
@@ -127,9 +106,3 @@ func weightsAt(plane, group int) (low, high int) {
 	low = planeWeights[plane] + 4*group
 	return low, low + 4*planeGroups[plane]
 }
-
-const (
-	scanSignature     = "func(first *byte, blocks int, w *byte, thr int32, base, hints uint32, out *uint32, sums *int32) int"
-	scanBothSignature = "func(first, second *byte, blocks int, w *byte, thr int32, base, hints uint32, out *uint32, sums *int32) int"
-	deepenSignature   = "func(second *byte, w *byte, thr int32, ids *uint32, sums *int32, n int) int"
-)

@@ -6,16 +6,13 @@ import (
 )
 
 func distances(a *asm) {
-	measurer{asm: a, v: z, width: avx512Width}.write("distancesVNNI")
-	measurer{asm: a, v: y, width: avx2Width}.write("distancesAVX2")
+	measurer{asm: a}.write("distancesAVX2")
 }
 
 // A measurer writes one function that takes rows one after the other. While it
 // sums a line of a row it asks for the same line of the row `ahead` places later.
 type measurer struct {
 	*asm
-	v                   func(int) reg.Register
-	width               int
 	q, row, later, left reg.GPVirtual
 }
 
@@ -78,17 +75,13 @@ func (m measurer) write(name string) {
 
 // lines adds the squares of the differences of n lines and moves on.
 func (m measurer) lines(n int) {
-	for at := 0; at < n*line; at += m.width {
+	for at := 0; at < n*line; at += avx2Width {
 		if at%line == 0 {
 			m.ask(mem(m.later, at))
 		}
-		sum, t := m.v(at/m.width%sums), m.v(4+at/m.width%8)
+		sum, t := y(at/avx2Width%sums), y(4+at/avx2Width%8)
 		m.VMOVUPS(mem(m.row, at), t)
 		m.VSUBPS(mem(m.q, at), t, t)
-		if m.width == avx512Width {
-			m.VFMADD231PS(t, t, sum)
-			continue
-		}
 		m.VMULPS(t, t, t)
 		m.VADDPS(t, sum, sum)
 	}
@@ -99,12 +92,8 @@ func (m measurer) lines(n int) {
 
 // fold adds the sums and leaves the total in register 0.
 func (m measurer) fold() {
-	m.VADDPS(m.v(1), m.v(0), m.v(0))
-	m.VADDPS(m.v(3), m.v(2), m.v(2))
-	m.VADDPS(m.v(2), m.v(0), m.v(0))
-	if m.width == avx512Width {
-		m.VEXTRACTF64X4(imm(1), z(0), y(1))
-		m.VADDPS(y(1), y(0), y(0))
-	}
+	m.VADDPS(y(1), y(0), y(0))
+	m.VADDPS(y(3), y(2), y(2))
+	m.VADDPS(y(2), y(0), y(0))
 	m.foldEight(0, 1)
 }

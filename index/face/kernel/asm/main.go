@@ -47,7 +47,6 @@ func generate() ([]file, error) {
 		pkg, name string
 		write     func(a *asm)
 	}{
-		{"kernel", "scan_avx512_amd64.s", scansAVX512},
 		{"kernel", "scan_avx2_amd64.s", scansAVX2},
 		{"kernel", "refine_amd64.s", refines},
 		{"kernel", "rotate_amd64.s", rotates},

@@ -29,7 +29,6 @@ const (
 )
 
 func refines(a *asm) {
-	a.refineVNNI()
 	a.refineAVX2()
 	a.prefetchRows()
 	a.prefetchLanes()
