@@ -42,7 +42,7 @@ func (k *Keeper) Forget(ctx context.Context, index uint64) error {
 	if err := k.Gallery.Forget(ctx, index); err != nil {
 		return err
 	}
-	k.note(1) // the files are older than what was dropped
+	k.writes.Add(1) // the files are older than what was dropped
 	return k.Save(ctx)
 }
 
@@ -51,7 +51,7 @@ func (k *Keeper) Renew(ctx context.Context) error {
 	k.mu.Lock()
 	clear(k.files)
 	k.mu.Unlock()
-	k.note(1)
+	k.writes.Add(1)
 	return k.Save(ctx)
 }
 

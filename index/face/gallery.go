@@ -90,14 +90,12 @@ type Gallery struct {
 	space    Space
 	kernel   *kernel.Set
 	parallel int
-	foretell int // the least number of rows for which searches are foretold
 	log      *slog.Logger
 
 	view   atomic.Pointer[view]
 	queue  queue
 	pools  pools
 	counts counts
-	trends [len(lookShares)]trend // for each look
 
 	mu      sync.Mutex // guards what follows; no search takes it
 	w       *store
@@ -113,7 +111,7 @@ func New(space Space, o Options) *Gallery {
 	o = o.withDefaults()
 	space = divide(space, o.Elsewhere)
 	g := &Gallery{
-		space: space, kernel: o.Kernel, parallel: o.Parallel, foretell: defaultForetell, log: o.Logger,
+		space: space, kernel: o.Kernel, parallel: o.Parallel, log: o.Logger,
 		queue: queue{free: runtime.GOMAXPROCS(0), most: o.MaxWaiting},
 		w:     newStore(space, o.Kernel, o.History, defaultSizes()),
 	}

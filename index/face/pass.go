@@ -84,7 +84,6 @@ func (p *pass) prepare(backward bool) bool {
 		default:
 			j.stamp, j.room = stamp, min(j.k, p.view.rows)+1
 			j.bound.Store(math.Float64bits(j.low))
-			j.guess.Store(noGuess)
 			left = true
 		}
 	}
@@ -132,9 +131,6 @@ func (p *pass) step(workers []*worker, alone bool) bool {
 		return false
 	}
 	left, c := false, &p.chunks[i]
-	for _, w := range workers {
-		w.at = i
-	}
 	p.together(workers, c)
 	for _, w := range workers {
 		if w.idle() {
@@ -142,7 +138,6 @@ func (p *pass) step(workers []*worker, alone bool) bool {
 		}
 		if w.err = w.job.ended(); w.err == nil {
 			w.err = w.look(c)
-			w.foretell(p, c.to-c.from)
 		}
 		if w.err != nil && alone {
 			w.job.end(w.err)
@@ -167,7 +162,7 @@ func (p *pass) together(workers []*worker, c *chunk) {
 		if w.idle() || w.loose {
 			continue
 		}
-		if limit := w.limit(); !math.IsInf(limit, 1) {
+		if limit := reach(w.bound()); !math.IsInf(limit, 1) {
 			by[len(asks)] = w
 			w.before = w.scratch.Stats().Level1
 			asks = append(asks, codes.Ask{Probe: w.job.probes[c.probe], Limit: limit, Scratch: &w.scratch, Out: w.out[:0]})
@@ -251,9 +246,6 @@ func (p *pass) runTwo(j *job) {
 		for _, h := range other.top.heap {
 			mine.top.offer(h)
 		}
-		for i, d := range other.within {
-			mine.within[i] = min(mine.within[i], d)
-		}
 	}
 	p.g.release(other)
 	p.conclude(mine)
@@ -261,7 +253,6 @@ func (p *pass) runTwo(j *job) {
 
 // conclude gives a job its answer.
 func (p *pass) conclude(w *worker) {
-	w.again(p)
 	j := w.job
 	if w.err == nil && !j.over {
 		j.found, j.more = w.top.best(j.k)

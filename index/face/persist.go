@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/index/face/file"
+	"vigie/index/internal/writebehind"
 	"vigie/watchlist"
 )
 
@@ -18,9 +19,8 @@ const (
 	defaultEvery = 10 * time.Second
 	defaultAfter = 50_000
 	leastAfter   = 512
-	// pauseSaves lies between two writes, retrySaves after one that failed.
+	// pauseSaves lies between two writes.
 	pauseSaves = time.Second
-	retrySaves = time.Minute
 	// pacePart is how long a write rests after each MiB.
 	pacePart = 4 * time.Millisecond
 	// closeTime bounds the last write.
@@ -53,13 +53,9 @@ type Keeper struct {
 	every time.Duration
 	log   *slog.Logger
 
-	pending atomic.Int64 // changes that no manifest covers
-	wake    chan struct{}
-	done    chan struct{}
-	begin   sync.Once
-	end     sync.Once
-	work    sync.WaitGroup
-	counts  keptCounts
+	writes     *writebehind.Scheduler
+	begin, end sync.Once
+	counts     keptCounts
 
 	// flight guards the two fields below: who needs mu soon, and how to end the
 	// write that holds it.
@@ -107,8 +103,8 @@ func Keep(g *Gallery, d *file.Dir, o KeepOptions) *Keeper {
 	}
 	return &Keeper{
 		Gallery: g, dir: d, every: o.Every, log: o.Logger,
-		tag:  file.Tag{Model: g.space.Model(), Calibration: o.Calibration, Projection: projectionDigest(g.space)},
-		wake: make(chan struct{}, 1), done: make(chan struct{}), files: map[uint32]kept{},
+		tag:    file.Tag{Model: g.space.Model(), Calibration: o.Calibration, Projection: projectionDigest(g.space)},
+		writes: writebehind.New(), files: map[uint32]kept{},
 	}
 }
 
@@ -123,7 +119,7 @@ func (k *Keeper) Apply(changes []watchlist.Change, index uint64) error {
 	if err := k.Gallery.Apply(changes, index); err != nil {
 		return err
 	}
-	k.note(len(changes))
+	k.writes.Add(len(changes))
 	return nil
 }
 
@@ -156,7 +152,7 @@ func (k *Keeper) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint6
 		return err
 	}
 	k.ready = k.registry != ""
-	k.note(1)
+	k.writes.Add(1)
 	return nil
 }
 
@@ -165,11 +161,11 @@ func (k *Keeper) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint6
 // next start.
 func (k *Keeper) Close() error {
 	k.end.Do(func() {
-		close(k.done)
-		k.take()
-		k.dir.Pace(0)
-		k.mu.Unlock()
-		k.work.Wait()
+		k.writes.Stop(func() {
+			k.take()
+			k.dir.Pace(0)
+			k.mu.Unlock()
+		})
 		ctx, cancel := context.WithTimeout(context.Background(), closeTime)
 		defer cancel()
 		_ = k.Save(ctx) // it logs

@@ -55,7 +55,7 @@ func benchFiles(b *testing.B, s *shelf, rows int) {
 	k.Gallery.w = w
 	k.publish()
 	k.registry, k.ready = "r1", true
-	k.pending.Store(1)
+	k.writes.Add(1)
 	save(b, k)
 	drop(b, k)
 }

@@ -63,8 +63,7 @@ func (k *Keeper) Recall(registry string) {
 	defer k.mu.Unlock()
 	k.begin.Do(func() {
 		k.dir.Pace(pacePart)
-		k.work.Add(1)
-		go k.run()
+		k.writes.Start(k.every, pauseSaves, k.enough, k.Save)
 	})
 	if registry == k.registry {
 		return

@@ -75,7 +75,7 @@ func (l *lives) change(t *testing.T) {
 	}
 	before := maps.Clone(l.entries)
 	l.step(t)
-	l.k.note(1)
+	l.k.writes.Add(1)
 	for id, e := range l.entries {
 		if before[id] != e {
 			l.touched[id] = l.g.Applied()

@@ -8,18 +8,6 @@ import (
 	"time"
 )
 
-// note counts changes and wakes the writer.
-func (k *Keeper) note(n int) {
-	if n == 0 {
-		return
-	}
-	k.pending.Add(int64(n))
-	select {
-	case k.wake <- struct{}{}:
-	default:
-	}
-}
-
 // take locks mu, before long: it ends a write under way.
 func (k *Keeper) take() {
 	k.flight.Lock()
@@ -34,42 +22,9 @@ func (k *Keeper) take() {
 	k.flight.Unlock()
 }
 
-// run writes the files in the background until Close.
-func (k *Keeper) run() {
-	defer k.work.Done()
-	var due <-chan time.Time // nil while nothing is unwritten
-	for {
-		select {
-		case <-k.done:
-			return
-		case <-k.wake:
-			if due == nil {
-				due = time.After(k.every)
-			}
-			if k.pending.Load() < k.enough() {
-				continue
-			}
-		case <-due:
-		}
-		due = nil
-		pause := pauseSaves
-		if err := k.Save(context.Background()); err != nil {
-			pause = retrySaves
-		}
-		select {
-		case <-k.done:
-			return
-		case <-time.After(pause):
-		}
-		if k.pending.Load() > 0 {
-			k.note(1)
-		}
-	}
-}
-
 // enough is how many changes are written without further wait.
-func (k *Keeper) enough() int64 {
-	return int64(min(defaultAfter, max(leastAfter, k.Size()/4)))
+func (k *Keeper) enough() int {
+	return min(defaultAfter, max(leastAfter, k.Size()/4))
 }
 
 // Save writes what is not written yet, now; nothing when there is nothing, or
@@ -78,7 +33,7 @@ func (k *Keeper) enough() int64 {
 func (k *Keeper) Save(ctx context.Context) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	n := k.pending.Load()
+	n := k.writes.Pending()
 	if n == 0 || !k.ready {
 		return nil
 	}
@@ -98,7 +53,7 @@ func (k *Keeper) Save(ctx context.Context) error {
 	k.counts.bytes.Add(uint64(written))
 	switch {
 	case err == nil:
-		k.pending.Add(-n)
+		k.writes.Done(n)
 		k.counts.saves.Add(1)
 		if k.failing {
 			k.log.Info("the gallery is written to its files again")

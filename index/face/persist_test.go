@@ -60,7 +60,7 @@ func (s *shelf) open(t testing.TB, registry string) *Keeper {
 // drop ends a keeper as a killed process does: nothing more is written.
 func drop(t testing.TB, k *Keeper) {
 	t.Helper()
-	k.pending.Store(0)
+	k.writes.Done(k.writes.Pending())
 	if err := k.Close(); err != nil {
 		t.Error(err)
 	}
@@ -245,7 +245,7 @@ func TestKeeperFollowsTheRegistry(t *testing.T) {
 	// A restored snapshot: the gallery goes on answering until it is rebuilt, and
 	// writes nothing that mixes the two.
 	k.Recall("r3")
-	k.note(1)
+	k.writes.Add(1)
 	save(t, k)
 	if k.Size() != 40 || len(s.names(t)) != 0 || k.KeptStats().Applied != 0 {
 		t.Errorf("between two registries: %d templates, files %v", k.Size(), s.names(t))
@@ -270,7 +270,7 @@ func TestKeeperFailedRebuild(t *testing.T) {
 	if !errors.Is(err, boom) {
 		t.Fatal(err)
 	}
-	k.note(1)
+	k.writes.Add(1)
 	save(t, k)
 	drop(t, k)
 	if k = s.open(t, "r1"); k.Applied() != 0 {

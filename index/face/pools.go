@@ -1,8 +1,6 @@
 package face
 
 import (
-	"math"
-	"slices"
 	"sync"
 
 	"vigie/index/face/codes"
@@ -30,13 +28,7 @@ func (p *pass) worker(j *job) *worker {
 		w = &worker{kernel: g.kernel}
 	}
 	w.job, w.err, w.exact, w.met, w.loose, w.scanned = j, nil, 0, 0, false, false
-	w.seen, w.early = 0, [len(lookShares)]early{}
-	w.within = slices.Grow(w.within[:0], len(p.chunks))[:len(p.chunks)]
-	for i := range w.within {
-		w.within[i] = math.Inf(1)
-	}
 	w.scratch.ResetStats()
-	w.scratch.Cached = codes.Fits(p.view.rows)
 	w.top.reset(j.room)
 	return w
 }

@@ -104,9 +104,6 @@ type job struct {
 	// bound holds the bits of a score that at least room identities reach, or low:
 	// rows below it can't matter to anybody. All its workers raise it.
 	bound atomic.Uint64
-	// guess holds the bits of a distance that the search is foretold to end within,
-	// noGuess at first. Rows beyond are put off.
-	guess atomic.Uint64
 
 	found []watchlist.FaceMatch
 	more  bool
@@ -116,15 +113,6 @@ type job struct {
 }
 
 func (j *job) limit() float64 { return math.Float64frombits(j.bound.Load()) }
-
-// noGuess are the bits of +Inf.
-const noGuess = 0x7ff << 52
-
-// within is the distance beyond which rows are put off; +Inf for none.
-func (j *job) within() float64 { return math.Float64frombits(j.guess.Load()) }
-
-// putOff sets it.
-func (j *job) putOff(d float64) { j.guess.Store(math.Float64bits(d)) }
 
 // raise lifts the bound to at least b.
 func (j *job) raise(b float64) {

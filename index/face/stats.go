@@ -4,9 +4,9 @@ import "sync/atomic"
 
 // counts are the gallery's counters since it was made.
 type counts struct {
-	searches, passes, batched, rejected, again atomic.Uint64
-	level1, level2, measured, exact            atomic.Uint64
-	merges                                     atomic.Uint64
+	searches, passes, batched, rejected atomic.Uint64
+	level1, level2, measured, exact     atomic.Uint64
+	merges                              atomic.Uint64
 }
 
 // Stats is what a gallery holds and has done, for metrics. Counters count from
@@ -28,8 +28,7 @@ type Stats struct {
 	// Waiting is how many queries wait for a pass now.
 	Waiting int
 	// Searches counts queries; Passes scans; Batched queries that shared a scan;
-	// Rejected those refused because too many waited; Again those that went through
-	// the codes a second time, since more lay within reach than was foretold.
+	// Rejected those refused because too many waited. Again is always 0: no search scans twice.
 	Searches, Passes, Batched, Rejected, Again uint64
 	// Level1 and Level2 count rows that passed these tests, Measured those whose
 	// float32 distance was taken, Exact those scored.
@@ -48,7 +47,7 @@ func (g *Gallery) Stats() Stats {
 	c := &g.counts
 	s := Stats{
 		Rows: v.rows, Live: v.live, Templates: v.photos, Skipped: v.skipped, Waiting: g.queue.length(),
-		Searches: c.searches.Load(), Passes: c.passes.Load(), Batched: c.batched.Load(), Rejected: c.rejected.Load(), Again: c.again.Load(),
+		Searches: c.searches.Load(), Passes: c.passes.Load(), Batched: c.batched.Load(), Rejected: c.rejected.Load(),
 		Level1: c.level1.Load(), Level2: c.level2.Load(), Measured: c.measured.Load(), Exact: c.exact.Load(), Merges: c.merges.Load(),
 		Applied: v.applied, Oldest: v.oldest,
 	}

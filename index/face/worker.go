@@ -40,12 +40,8 @@ type worker struct {
 	loose   bool   // codes let too many rows pass
 	exact   uint64 // rows scored
 	met     uint64 // rows measured
-	seen    int    // rows looked at
-	early   [len(lookShares)]early
-	at      int       // the chunk that is looked at
-	within  []float64 // for each chunk, the distance beyond which rows were put off
-	before  uint64    // what level 1 had let pass before the scan of this chunk
-	scanned bool      // together with other workers
+	before  uint64 // what level 1 had let pass before the scan of this chunk
+	scanned bool   // together with other workers
 	err     error
 }
 
@@ -96,7 +92,7 @@ func (w *worker) chunk(c *chunk) {
 // than they saved, and returns where to go on.
 func (w *worker) coded(c *chunk, from, to int) int {
 	if !w.scanned {
-		limit := w.limit()
+		limit := reach(w.bound())
 		if math.IsInf(limit, 1) {
 			w.loose = true
 			return from
@@ -109,13 +105,6 @@ func (w *worker) coded(c *chunk, from, to int) int {
 	w.loose = refineCost*float64(passed)+scatterCost*float64(len(w.out)) > float64(to-from)
 	w.bestFirst(c.part)
 	return to
-}
-
-// limit is a distance beyond which rows of the present chunk don't matter, or are put off.
-func (w *worker) limit() float64 {
-	within := w.job.within()
-	w.within[w.at] = min(w.within[w.at], within)
-	return min(reach(w.bound()), within)
 }
 
 // bound is a score below which nothing matters any more.

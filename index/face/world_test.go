@@ -247,7 +247,6 @@ func (w *world) check(t testing.TB) {
 	t.Helper()
 	q, filter := w.query()
 	w.g.parallel = w.rng.IntN(2) << 30
-	w.mislead()
 	w.compare(t, q, filter)
 }
 
@@ -265,14 +264,6 @@ func (w *world) compare(t testing.TB, q watchlist.FaceQuery, filter func(watchli
 	}
 }
 
-// mislead has searches foretold, mostly wrongly, or not at all.
-func (w *world) mislead() {
-	w.g.foretell = w.rng.IntN(2) << 30
-	for i := range w.g.trends {
-		w.g.trends[i].set(w.rng.Float64() / 2)
-	}
-}
-
 // burst searches with many goroutines at once, of which few may scan, and holds
 // every answer to the definition.
 func (w *world) burst(t testing.TB, n int) {
@@ -282,7 +273,6 @@ func (w *world) burst(t testing.TB, n int) {
 	w.g.queue.free = 1 + w.rng.IntN(2)
 	given := w.g.queue.free
 	w.g.parallel = w.rng.IntN(2) << 30
-	w.mislead()
 	for range n {
 		q, filter := w.query()
 		wg.Go(func() { w.compare(t, q, filter) })

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"vigie/index/face/file"
+	"vigie/index/internal/writebehind"
 	"vigie/watchlist"
 )
 
@@ -22,11 +23,10 @@ const (
 	// of the names, are written without further wait.
 	defaultEvery = 5 * time.Minute
 	leastAfter   = 20_000
-	// pauseSaves lies between two writes, retrySaves after one that failed.
+	// pauseSaves lies between two writes.
 	pauseSaves = 10 * time.Second
 	// afterRebuild is how long a node that got its list has the processor for other things.
 	afterRebuild = 3 * time.Second
-	retrySaves   = time.Minute
 	// closeTime bounds the last write.
 	closeTime = 20 * time.Second
 )
@@ -55,13 +55,9 @@ type Keeper struct {
 	every time.Duration
 	log   *slog.Logger
 
-	pending atomic.Int64 // changes that the file does not have
-	wake    chan struct{}
-	done    chan struct{}
-	begin   sync.Once
-	end     sync.Once
-	work    sync.WaitGroup
-	counts  struct{ saves, failures, bytes, applied atomic.Uint64 }
+	writes *writebehind.Scheduler
+	end    sync.Once
+	counts struct{ saves, failures, bytes, applied atomic.Uint64 }
 
 	mu       sync.Mutex // held by who reads or writes the file
 	registry string
@@ -87,7 +83,7 @@ func Keep(x *Index, d *file.Dir, o KeepOptions) *Keeper {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
-	return &Keeper{Index: x, dir: d, every: o.Every, log: o.Logger, wake: make(chan struct{}, 1), done: make(chan struct{})}
+	return &Keeper{Index: x, dir: d, every: o.Every, log: o.Logger, writes: writebehind.New()}
 }
 
 // KeptStats returns the counters.
@@ -103,7 +99,7 @@ func (k *Keeper) KeptStats() KeptStats {
 func (k *Keeper) Recall(registry string) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.begin.Do(func() { k.work.Go(k.run) })
+	k.writes.Start(k.every, min(pauseSaves, k.every), k.enough, k.Save)
 	if registry == k.registry {
 		return
 	}
@@ -166,7 +162,7 @@ func (k *Keeper) Apply(changes []watchlist.Change, index uint64) error {
 	if err := k.Index.Apply(changes, index); err != nil {
 		return err
 	}
-	k.note(len(changes))
+	k.writes.Add(len(changes))
 	return nil
 }
 
@@ -184,59 +180,15 @@ func (k *Keeper) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint6
 		return err
 	}
 	k.ready = k.registry != ""
-	k.pending.Add(1)
+	k.writes.Add(1)
 	if k.Size() > 0 { // a new node's list is still to come
-		time.AfterFunc(afterRebuild, func() { k.note(k.enough()) })
+		time.AfterFunc(afterRebuild, func() { k.writes.Add(k.enough()) })
 	}
 	return nil
 }
 
-// note counts changes and wakes the writer.
-func (k *Keeper) note(n int) {
-	if n == 0 {
-		return
-	}
-	k.pending.Add(int64(n))
-	select {
-	case k.wake <- struct{}{}:
-	default:
-	}
-}
-
 // enough is how many changes are written without further wait.
 func (k *Keeper) enough() int { return max(leastAfter, k.Size()/8) }
-
-// run writes the file in the background until Close.
-func (k *Keeper) run() {
-	var due <-chan time.Time // nil while nothing is unwritten
-	for {
-		select {
-		case <-k.done:
-			return
-		case <-k.wake:
-			if due == nil {
-				due = time.After(k.every)
-			}
-			if k.pending.Load() < int64(k.enough()) {
-				continue
-			}
-		case <-due:
-		}
-		due = nil
-		pause := min(pauseSaves, k.every)
-		if err := k.Save(context.Background()); err != nil {
-			pause = retrySaves
-		}
-		select {
-		case <-k.done:
-			return
-		case <-time.After(pause):
-		}
-		if k.pending.Load() > 0 {
-			k.note(1)
-		}
-	}
-}
 
 // Save writes what is not written yet, now; nothing when there is nothing, or before
 // the index holds a registry's state. An error means that the file is that of an
@@ -244,7 +196,7 @@ func (k *Keeper) run() {
 func (k *Keeper) Save(ctx context.Context) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	n := k.pending.Load()
+	n := k.writes.Pending()
 	if n == 0 || !k.ready {
 		return nil
 	}
@@ -261,7 +213,7 @@ func (k *Keeper) Save(ctx context.Context) error {
 		k.failing = true
 		return fmt.Errorf("name index: write the file: %w", err)
 	}
-	k.pending.Add(-n)
+	k.writes.Done(n)
 	k.failing = false
 	k.counts.saves.Add(1)
 	k.counts.bytes.Add(uint64(len(plain)))
@@ -272,7 +224,7 @@ func (k *Keeper) Save(ctx context.Context) error {
 
 // Renew writes the file anew, as it is sealed now.
 func (k *Keeper) Renew(ctx context.Context) error {
-	k.note(1)
+	k.writes.Add(1)
 	return k.Save(ctx)
 }
 
@@ -280,8 +232,7 @@ func (k *Keeper) Renew(ctx context.Context) error {
 // index. It never fails: what could not be written is caught up at the next start.
 func (k *Keeper) Close() error {
 	k.end.Do(func() {
-		close(k.done)
-		k.work.Wait()
+		k.writes.Stop(func() {})
 		ctx, cancel := context.WithTimeout(context.Background(), closeTime)
 		defer cancel()
 		_ = k.Save(ctx) // it logs

@@ -84,7 +84,7 @@ func sampleGallery(m sampler, prefix string, st face.Stats, kernel string) {
 	m.counter(prefix+"passes_total", "Passes over the codes.", float64(st.Passes))
 	m.counter(prefix+"coalesced_total", "Searches that shared a pass.", float64(st.Batched))
 	m.counter(prefix+"rejected_total", "Searches refused because too many waited.", float64(st.Rejected))
-	m.counter(prefix+"again_total", "Searches that went through the codes a second time.", float64(st.Again))
+	m.counter(prefix+"again_total", "Always 0: no search goes through the codes a second time.", float64(st.Again))
 	m.counter(prefix+"merges_total", "Segments made of others.", float64(st.Merges))
 	m.counter(prefix+"measured_total", "Rows whose float32 distance was taken.", float64(st.Measured))
 	m.counter(prefix+"exact_total", "Rows scored exactly.", float64(st.Exact))
