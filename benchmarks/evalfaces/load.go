@@ -1,6 +1,7 @@
 package evalfaces
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -10,6 +11,8 @@ import (
 	"path/filepath"
 	"runtime"
 	"sync"
+
+	"golang.org/x/sync/errgroup"
 
 	"vigie/models/calibrate"
 	"vigie/watchlist"
@@ -139,30 +142,13 @@ func (o Options) workers() int {
 // inParallel does n jobs with some workers, in order of their numbers, until one
 // fails or ctx ends; it returns the first failure.
 func inParallel(ctx context.Context, workers, n int, job func(ctx context.Context, i int) error) error {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	next := make(chan int)
-	var wg sync.WaitGroup
-	for range workers {
-		wg.Go(func() {
-			for i := range next {
-				if err := job(ctx, i); err != nil {
-					cancel(err)
-				}
-			}
-		})
+	group, running := errgroup.WithContext(ctx)
+	group.SetLimit(workers)
+	for i := 0; i < n && running.Err() == nil; i++ {
+		group.Go(func() error { return job(running, i) })
 	}
-feed:
-	for i := range n {
-		select {
-		case next <- i:
-		case <-ctx.Done():
-			break feed
-		}
-	}
-	close(next)
-	wg.Wait()
-	return context.Cause(ctx)
+	err := group.Wait()
+	return cmp.Or(context.Cause(ctx), err)
 }
 
 // maxPhotoBytes is more than the gate lets pass.

@@ -27,13 +27,12 @@ func main() {
 
 func run(ctx context.Context) error {
 	binary := flag.String("binary", "bin/vigie", "the program to measure")
-	area := flag.String("area", "core", "what to measure: core, faces, search, morphs, recaptures, names, desk, manifest, backup, fusion, "+
+	area := flag.String("area", "core", "what to measure: core, faces, search, morphs, recaptures, names, desk, manifest, backup, "+
 		"cluster, regional, security, security-requests, security-images")
-	dir := flag.String("faces", "", "for -area faces, search, morphs, recaptures, desk and fusion: DIR/<group>/<person>/<photo>.jpg")
+	dir := flag.String("faces", "", "for -area faces, search, morphs, recaptures and desk: DIR/<group>/<person>/<photo>.jpg")
 	portraits := flag.String("portraits", "", "for -area morphs and recaptures: the folder of consented portraits")
-	labelled := flag.String("names", "", "for -area names, desk, manifest and fusion: the folder of labelled names")
-	templates := flag.String("templates", "", "for -area faces and desk: a private folder that keeps templates between runs; "+
-		"for -area fusion: the folder that vigie evaluate faces --keep-cache left")
+	labelled := flag.String("names", "", "for -area names, desk and manifest: the folder of labelled names")
+	templates := flag.String("templates", "", "for -area faces and desk: a private folder that keeps templates between runs")
 	list := flag.String("list", "", "for -area names-large and names-start: the list, a name a line")
 	peers := flag.String("peers", "", "for -area search: the program of benchmarks/peers; \"\" leaves FAISS and hnswlib out")
 	cache := flag.String("cache", "var/bench", "for -area search: where hnswlib's graphs are kept")
@@ -61,9 +60,7 @@ func run(ctx context.Context) error {
 		return measureRecaptures(ctx, *portraits, *dir, *models, *out, *results)
 	case "names":
 		return measureNames(ctx, nameFlags{data: *labelled, only: *only, out: *out, results: *results, quick: *quick})
-	case "fusion":
-		return measureFusion(ctx, photos, *labelled, *quick)
-	case "desk":
+	case "desk", "fusion":
 		return measureDesk(ctx, deskFlags{photos, *binary, *release, *labelled, *seed, *quick})
 	case "manifest":
 		return measureManifest(ctx, deskFlags{photos, *binary, *release, *labelled, *seed, *quick})

@@ -6,33 +6,8 @@ import (
 	"log/slog"
 
 	"vigie/benchmarks/evalfaces"
-	"vigie/benchmarks/fusion"
 	"vigie/matcher/face"
-	"vigie/models"
 )
-
-// loadTemplates gives the templates of the test photos. With a cache of templates
-// (vigie evaluate faces --keep-cache) it needs no face engine.
-func loadTemplates(ctx context.Context, f faceFlags) (*evalfaces.Set, error) {
-	if f.templates == "" {
-		engine, err := face.NewEngine(face.Options{ModelDir: f.models, Queue: 1000, Logger: slog.New(slog.DiscardHandler)})
-		if err != nil {
-			return nil, fmt.Errorf("start the face engine: %w", err)
-		}
-		defer func() { _ = engine.Close() }()
-		return evalfaces.Load(ctx, f.photos, engine, evalfaces.Options{})
-	}
-	cal, err := models.DefaultCalibration()
-	if err != nil {
-		return nil, fmt.Errorf("read the calibration: %w", err)
-	}
-	cache, err := evalfaces.OpenCache(f.templates, cal.Model())
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = cache.Close(true) }()
-	return evalfaces.Load(ctx, f.photos, fusion.CachedEngine(cal.Model()), evalfaces.Options{Cache: cache})
-}
 
 // encodeWithInstalled gives the templates of the test photos by dlib and, if it is installed, the recommended encoder.
 func encodeWithInstalled(ctx context.Context, f faceFlags) (*evalfaces.Set, error) {

@@ -25,11 +25,7 @@ func Write(dir string, r *evalfaces.Report, on benchmarks.Machine) error {
 	files := map[string][]byte{"report.json": text.Bytes()}
 	var shown []figure
 	for _, f := range figures(r) {
-		svg, err := f.draw()
-		if err != nil {
-			return fmt.Errorf("draw %s: %w", f.file, err)
-		}
-		if svg != nil {
+		if svg := f.SVG(); svg != nil {
 			files[f.file], shown = svg, append(shown, f)
 		}
 	}
@@ -61,7 +57,7 @@ func markdown(r *evalfaces.Report, on benchmarks.Machine, shown []figure) string
 		b.WriteString("## Plots\n\n")
 	}
 	for _, f := range shown {
-		fmt.Fprintf(&b, "![%s](%s)\n\n%s\n\n", f.title, f.file, f.caption)
+		fmt.Fprintf(&b, "![%s](%s)\n\n%s\n\n", f.Title, f.file, f.caption)
 	}
 	b.WriteString("## Tables\n\n")
 	b.WriteString(r.Markdown())

@@ -44,8 +44,8 @@ func TestPicturesOfOddGroups(t *testing.T) {
 	}
 	for _, f := range figures(r) {
 		drawn := 0
-		for _, l := range f.lines {
-			drawn += min(len(l.points), 1)
+		for _, l := range f.Lines {
+			drawn += min(len(l.Points), 1)
 		}
 		if f.file == "cmc.svg" && drawn != len(names) {
 			t.Errorf("%d lines for %d groups", drawn, len(names))
