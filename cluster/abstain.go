@@ -113,7 +113,7 @@ func (t vetoed) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAddres
 	}
 	p, err := t.Transport.AppendEntriesPipeline(id, target)
 	if err != nil {
-		return nil, err //nolint:wrapcheck // raft compares it
+		return nil, err // raft compares it
 	}
 	return vetoedPipeline{p, t.veto}, nil
 }

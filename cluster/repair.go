@@ -41,7 +41,7 @@ func (g gate) Accept() (net.Conn, error) {
 	for {
 		c, err := g.StreamLayer.Accept()
 		if err != nil || !g.shut.Load() {
-			return c, err //nolint:wrapcheck // raft's own
+			return c, err // raft's own
 		}
 		_ = c.Close() // nothing was read or written
 	}

@@ -90,7 +90,7 @@ func Serve(dir, id string, in io.Reader, out io.Writer) (err error) {
 			return fmt.Errorf("answer a request: %w", err)
 		}
 	}
-	return lines.Err() //nolint:wrapcheck // nothing to add
+	return lines.Err() // nothing to add
 }
 
 type node struct {
@@ -193,10 +193,10 @@ func (*nothing) Apply(*raft.Log) any { return nil }
 func (n *nothing) Snapshot() (raft.FSMSnapshot, error) { return n, nil }
 
 // Restore implements raft.FSM.
-func (*nothing) Restore(r io.ReadCloser) error { return r.Close() } //nolint:wrapcheck // nothing to add
+func (*nothing) Restore(r io.ReadCloser) error { return r.Close() } // nothing to add
 
 // Persist implements raft.FSMSnapshot.
-func (*nothing) Persist(s raft.SnapshotSink) error { return s.Close() } //nolint:wrapcheck // nothing to add
+func (*nothing) Persist(s raft.SnapshotSink) error { return s.Close() } // nothing to add
 
 // Release implements raft.FSMSnapshot.
 func (*nothing) Release() {}

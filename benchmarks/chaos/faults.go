@@ -143,7 +143,7 @@ func ballast(path string) error {
 		}
 		err = nil
 	}
-	return f.Close() //nolint:wrapcheck // nothing to add
+	return f.Close() // nothing to add
 }
 
 // bitFlip kills a node, flips a bit of its raft log and starts it. It must come to agree
@@ -179,7 +179,7 @@ func bitFlip(ctx context.Context, r *run, node int) error {
 	r.res.FlipsRepaired++
 	ctx, cancel := context.WithTimeout(ctx, settleTime)
 	defer cancel()
-	return r.c.Repaired(ctx, node) //nolint:wrapcheck // it says which
+	return r.c.Repaired(ctx, node) // it says which
 }
 
 // setAside counts how often a node has told its log of damage that it sets aside.
@@ -240,7 +240,7 @@ func (r *run) searches(ctx context.Context, node int) error {
 		}
 		if !r.c.Running(node) {
 			r.res.Died++
-			return r.c.Restart(ctx, node) //nolint:wrapcheck // it says which
+			return r.c.Restart(ctx, node) // it says which
 		}
 		if nerr := harness.Sleep(ctx, 50*time.Millisecond); nerr != nil {
 			return fmt.Errorf("%s answers no searches (%d): %w", r.c.Name(node), status, errors.Join(err, nerr))

@@ -121,7 +121,7 @@ func parseScript(r io.Reader, each func(stack []string)) error {
 		stack = append(stack, name)
 	}
 	flush()
-	return sc.Err() //nolint:wrapcheck // nothing to add
+	return sc.Err() // nothing to add
 }
 
 // profileClients write while perf listens.

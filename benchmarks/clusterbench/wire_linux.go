@@ -203,5 +203,5 @@ func (w *wire) counts() (map[int]traffic, error) {
 func (w *wire) close() error {
 	close(w.quit)
 	w.wg.Wait()
-	return unix.Close(w.fd) //nolint:wrapcheck // nothing to add
+	return unix.Close(w.fd) // nothing to add
 }

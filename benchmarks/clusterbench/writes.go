@@ -210,7 +210,7 @@ func (b *bench) hammer(ctx context.Context, node, clients int, list [][]byte, du
 	if len(joined) == 0 {
 		return nil, 0, fmt.Errorf("no write went through: %v", last.Load())
 	}
-	return joined, int(failed.Load()), ctx.Err() //nolint:wrapcheck // nothing to add
+	return joined, int(failed.Load()), ctx.Err() // nothing to add
 }
 
 // bare writes to bare raft.

@@ -23,7 +23,7 @@ func (l *Log) newFiler() *filer {
 func (f *filer) Create(info types.SegmentInfo) (types.SegmentWriter, error) {
 	w, err := f.Filer.Create(info)
 	if err != nil {
-		return nil, err //nolint:wrapcheck // raft-wal says what it was doing
+		return nil, err // raft-wal says what it was doing
 	}
 	return &writer{SegmentWriter: w, file: f.last}, nil
 }
@@ -32,7 +32,7 @@ func (f *filer) Create(info types.SegmentInfo) (types.SegmentWriter, error) {
 func (f *filer) RecoverTail(info types.SegmentInfo) (types.SegmentWriter, error) {
 	w, err := f.Filer.RecoverTail(info)
 	if err != nil {
-		return nil, err //nolint:wrapcheck // raft-wal looks for os.ErrNotExist
+		return nil, err // raft-wal looks for os.ErrNotExist
 	}
 	return &writer{SegmentWriter: w, file: f.last}, nil
 }
@@ -55,7 +55,7 @@ func (w *writer) ForceSeal() (index uint64, err error) {
 	}
 	index, err = w.SegmentWriter.ForceSeal()
 	w.failed = err != nil
-	return index, err //nolint:wrapcheck // as above
+	return index, err // as above
 }
 
 // batch is what one write was to bring to the disk.

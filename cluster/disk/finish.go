@@ -18,7 +18,7 @@ const frameHeader = 8
 func (l *Log) finishFile(meta types.MetaStore, filer *filer) error {
 	st, err := meta.Load(l.dir)
 	if err != nil || len(st.Segments) == 0 {
-		return err //nolint:wrapcheck // open says what it was doing
+		return err // open says what it was doing
 	}
 	tail := &st.Segments[len(st.Segments)-1]
 	if !tail.SealTime.IsZero() {
@@ -26,12 +26,12 @@ func (l *Log) finishFile(meta types.MetaStore, filer *filer) error {
 	}
 	w, err := filer.RecoverTail(*tail)
 	if err != nil {
-		return nil //nolint:nilerr // raft-wal meets the same, and makes a file that is not there yet
+		return nil // raft-wal meets the same, and makes a file that is not there yet
 	}
 	defer w.Close() // nothing was written
 	full, index, err := w.Sealed()
 	if err != nil || !full {
-		return err //nolint:wrapcheck // as above
+		return err // as above
 	}
 	now, end := time.Now(), *tail
 	end.SealTime, end.MaxIndex, end.IndexStart = now, w.LastIndex(), index
@@ -46,7 +46,7 @@ func (l *Log) finishFile(meta types.MetaStore, filer *filer) error {
 		ID: st.NextSegmentID, BaseIndex: end.MaxIndex + 1, MinIndex: end.MaxIndex + 1, SizeLimit: uint32(l.size), Codec: end.Codec, CreateTime: now,
 	})
 	st.NextSegmentID++
-	return meta.CommitState(st) //nolint:wrapcheck // as above
+	return meta.CommitState(st) // as above
 }
 
 // sameEntries reports whether a file, read by its index, holds the entries that w found in it.

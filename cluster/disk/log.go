@@ -297,7 +297,7 @@ func (l *Log) GetLog(index uint64, out *raft.Log) error {
 	if errors.Is(err, ErrCorrupt) {
 		l.m.Damage(PartLog, "the raft log is damaged; a snapshot takes its place, or the other nodes' state at the next start. Check the disk")
 	}
-	return err //nolint:wrapcheck // raft compares with ErrLogNotFound
+	return err // raft compares with ErrLogNotFound
 }
 
 // PartLog is the part that a Log tells its Monitor of when an entry is damaged.

@@ -13,7 +13,7 @@ import (
 func CheckRoom(dir string) error {
 	size, free, err := space(dir)
 	if err != nil {
-		return nil //nolint:nilerr // The writes themselves will tell.
+		return nil // The writes themselves will tell.
 	}
 	var limits Limits
 	limits.fill(size)

@@ -65,7 +65,7 @@ func (v files) Delete(dir, name string) error {
 	end := v.m.Begin(false)
 	err := v.VFS.Delete(dir, name)
 	end(err)
-	return err //nolint:wrapcheck // raft-wal looks at it
+	return err // raft-wal looks at it
 }
 
 // rewriteTail is how much of the end of the log is written again at a start: the
@@ -76,7 +76,7 @@ const rewriteTail = 8 << 20
 func (v files) OpenWriter(dir, name string) (types.WritableFile, error) {
 	f, err := v.VFS.OpenWriter(dir, name)
 	if err != nil {
-		return nil, err //nolint:wrapcheck // raft-wal looks for os.ErrNotExist
+		return nil, err // raft-wal looks for os.ErrNotExist
 	}
 	out := &file{WritableFile: f, m: v.m}
 	if err := out.rewrite(); err != nil {
@@ -141,7 +141,7 @@ func (f *file) write(p []byte, off int64) (int, error) {
 	n, err := f.WritableFile.WriteAt(p, off)
 	end(err)
 	f.failed = f.failed || err != nil
-	return n, err //nolint:wrapcheck // raft-wal looks for io.EOF
+	return n, err // raft-wal looks for io.EOF
 }
 
 // Sync implements types.WritableFile.

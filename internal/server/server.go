@@ -83,7 +83,7 @@ func Run(ctx context.Context, conf *config.Config, version string, log *slog.Log
 	for {
 		s := &server{conf: conf, version: version, log: log, metrics: prometheus.NewRegistry()}
 		err := s.run(ctx)
-		if !errors.Is(err, cluster.ErrSetAside) && err != errRebuild { //nolint:errorlint // A failed stop ends the node.
+		if !errors.Is(err, cluster.ErrSetAside) && err != errRebuild { // A failed stop ends the node.
 			return err
 		}
 		if ctx.Err() != nil {

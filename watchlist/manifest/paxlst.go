@@ -139,7 +139,7 @@ func (r *paxlstReader) beginMessage(unh *segment) error {
 	r.message = &message{segments: 1}
 	part, err := strconv.Atoi(unh.value(4, 0))
 	if err != nil {
-		return nil //nolint:nilerr // A message without a part number is a whole list.
+		return nil // A message without a part number is a whole list.
 	}
 	reference, mark := unh.value(3, 0), unh.value(4, 1)
 	list := r.lists[reference]

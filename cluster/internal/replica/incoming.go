@@ -132,11 +132,11 @@ func (s *SnapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 		if err == nil {
 			meta.ConfigurationIndex = configurationIndex(meta.ConfigurationIndex, meta.Index)
 		}
-		return meta, r, err //nolint:wrapcheck // raft says what it was doing
+		return meta, r, err // raft says what it was doing
 	}
 	list, err := s.List()
 	if err != nil {
-		return nil, nil, err //nolint:wrapcheck // as above
+		return nil, nil, err // as above
 	}
 	for _, meta := range list {
 		if meta.ID != id {

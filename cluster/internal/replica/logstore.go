@@ -62,7 +62,7 @@ func checkSendable(req *raft.AppendEntriesRequest) error {
 func (l *LogStore) GetLog(index uint64, out *raft.Log) error {
 	b := l.base.Load()
 	if b == nil || b.Index != index || index < 2 {
-		return l.LogCache.GetLog(index, out) //nolint:wrapcheck // raft compares it
+		return l.LogCache.GetLog(index, out) // raft compares it
 	}
 	if l.resetting.Load() {
 		*out = *placeholder(index, 0) // term 0 conflicts with every entry
@@ -80,7 +80,7 @@ func (l *LogStore) DeleteRange(from, to uint64) error {
 	if b := l.base.Load(); l.resetting.Load() && b.Index == from {
 		return nil // the log is already empty
 	}
-	return l.LogCache.DeleteRange(from, to) //nolint:wrapcheck // raft's own
+	return l.LogCache.DeleteRange(from, to) // raft's own
 }
 
 // StoreLog implements raft.LogStore.
@@ -91,7 +91,7 @@ func (l *LogStore) StoreLogs(e []*raft.Log) error {
 	if b := l.base.Load(); l.resetting.Load() && len(e) == 1 && e[0].Index == b.Index {
 		return nil // the snapshot already holds the entry
 	}
-	return l.LogCache.StoreLogs(e) //nolint:wrapcheck // raft's own
+	return l.LogCache.StoreLogs(e) // raft's own
 }
 
 // holds reports whether this node has everything up to a committed entry. Two logs that agree on an entry agree on all

@@ -75,7 +75,7 @@ func (w observedFSM) Snapshot() (raft.FSMSnapshot, error) {
 	begin := time.Now()
 	s, err := w.FSM.Snapshot()
 	if err != nil {
-		return nil, err //nolint:wrapcheck // it says what
+		return nil, err // it says what
 	}
 	w.observer.Frozen(time.Since(begin))
 	return observedSnapshot{s, w, w.Applied()}, nil
@@ -86,7 +86,7 @@ func (w observedFSM) Restore(rc io.ReadCloser) error {
 	begin := time.Now()
 	if err := w.FSM.Restore(rc); err != nil {
 		w.log.Error("a snapshot could not be restored", "event", "restore_failed", "error", err)
-		return err //nolint:wrapcheck // it says what
+		return err // it says what
 	}
 	w.observer.Restored()
 	w.log.Info("a snapshot was restored", "event", "restore", "index", w.Applied(),
@@ -110,7 +110,7 @@ func (s observedSnapshot) Persist(sink raft.SnapshotSink) error {
 	s.of.observer.Persisted(s.index, counted.bytes, took, err)
 	if err != nil {
 		s.of.log.Error("a snapshot could not be written", "event", "snapshot_failed", "index", s.index, "error", err)
-		return err //nolint:wrapcheck // it says what
+		return err // it says what
 	}
 	s.of.log.Info("a snapshot was written", "event", "snapshot", "index", s.index, "bytes", counted.bytes,
 		"took", took.Round(time.Millisecond).String())
@@ -127,5 +127,5 @@ type countedSink struct {
 func (c *countedSink) Write(b []byte) (int, error) {
 	n, err := c.SnapshotSink.Write(b)
 	c.bytes += int64(n)
-	return n, err //nolint:wrapcheck // io.Writer's own
+	return n, err // io.Writer's own
 }

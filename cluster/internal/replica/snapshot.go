@@ -29,7 +29,7 @@ func (r *Replica) TakeSnapshot(ctx context.Context) error {
 func (r *Replica) VerifySnapshot(ctx context.Context) (err error) {
 	list, err := r.Snapshots.List()
 	if err != nil || len(list) == 0 {
-		return err //nolint:wrapcheck // raft says what it was doing
+		return err // raft says what it was doing
 	}
 	_, rc, err := r.Snapshots.Open(list[0].ID)
 	if err != nil {

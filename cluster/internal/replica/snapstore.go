@@ -55,7 +55,7 @@ func openSnapshots(rc Config, logger hclog.Logger) (*SnapshotStore, error) {
 func (s *SnapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	list, err := s.FileSnapshotStore.List()
 	if err != nil {
-		return nil, err //nolint:wrapcheck // raft says what it was doing
+		return nil, err // raft says what it was doing
 	}
 	for _, m := range list {
 		m.ConfigurationIndex = configurationIndex(m.ConfigurationIndex, m.Index)
@@ -168,7 +168,7 @@ func (s *snapshotSink) Write(b []byte) (int, error) {
 			return 0, fmt.Errorf("%w: a snapshot needs more than is free", watchlist.ErrDiskFull)
 		}
 	}
-	return s.SnapshotSink.Write(b) //nolint:wrapcheck // io.Writer's own
+	return s.SnapshotSink.Write(b) // io.Writer's own
 }
 
 // Close implements raft.SnapshotSink.

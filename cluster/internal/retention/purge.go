@@ -143,7 +143,7 @@ func (s *Service) CompactLog(ctx context.Context, erased uint64) error {
 	}
 	list, err := s.Replica.Snapshots.List()
 	if err != nil || len(list) == 0 || list[0].Index < erased { // nothing newer was written
-		return err //nolint:wrapcheck // raft says what it was doing
+		return err // raft says what it was doing
 	}
 	for _, old := range list[1:] {
 		if err := s.Replica.Snapshots.Remove(old.ID); err != nil {

@@ -47,7 +47,7 @@ func findGalleries(root string) []string {
 	isFile := func(e fs.DirEntry) bool { return !e.IsDir() }
 	_ = filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
 		if err != nil || !d.IsDir() {
-			return nil //nolint:nilerr // a folder that can't be read holds no gallery to check
+			return nil // a folder that can't be read holds no gallery to check
 		}
 		if list, err := os.ReadDir(path); err == nil && slices.ContainsFunc(list, isFile) {
 			out = append(out, path)

@@ -123,7 +123,7 @@ func listModules(info *debug.BuildInfo) []cyclonedx.Component {
 func listLibraries(maps string) ([]cyclonedx.Component, error) {
 	b, err := os.ReadFile(maps)
 	if err != nil {
-		return nil, nil //nolint:nilerr // not Linux
+		return nil, nil // not Linux
 	}
 	var files []string
 	for lines := bufio.NewScanner(bytes.NewReader(b)); lines.Scan(); {
