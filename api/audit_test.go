@@ -258,7 +258,7 @@ func TestAnswerThatBreaksOff(t *testing.T) {
 	r := newRig(t)
 	func() {
 		defer func() {
-			if v := recover(); v != http.ErrAbortHandler { //nolint:errorlint // net/http compares it so
+			if v := recover(); v != http.ErrAbortHandler {
 				t.Errorf("the connection goes on: %v", v)
 			}
 		}()

@@ -103,7 +103,7 @@ func (s *service) tell(ctx context.Context, w http.ResponseWriter, found []watch
 		}
 	}
 	if _, err := w.Write(out); err != nil {
-		return nil //nolint:nilerr // the client went away, as clients do
+		return nil // the client went away, as clients do
 	}
 	_ = http.NewResponseController(w).Flush() // as above
 	return nil

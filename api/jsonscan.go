@@ -2,163 +2,62 @@ package api
 
 import (
 	"bytes"
-	"encoding/json"
+	"errors"
+	"io"
 	"regexp"
-	"strconv"
 	"unicode/utf8"
+
+	"github.com/go-json-experiment/json/jsontext"
 )
 
-// plainKey is what a name of the contract looks like. Another key is the
-// client's text and is not repeated.
+// plainKey matches a member name that could be one of the contract's. Any other name is the client's text, which no answer repeats.
 var plainKey = regexp.MustCompile(`^[a-z_]{1,40}$`)
 
-// checkObject refuses what isn't one JSON object in UTF-8 with nothing after it,
-// nesting deeper than maxDepth, more than limit list items and members, and an
-// object that names a member twice, before a decoder recurses into it. It leaves
-// the rest of the syntax to the decoder.
+// checkObject refuses a text before a decoder builds values from it: one that is not a single JSON object in UTF-8, is nested
+// deeper than maxDepth, has more than limit list items and members, or names a member twice.
 func checkObject(b []byte, limit int) error {
-	if !utf8.Valid(b) {
+	// An escaped half of a surrogate pair passes, as it does in the decoders that follow.
+	d := jsontext.NewDecoder(bytes.NewBuffer(b), jsontext.AllowInvalidUTF8(true))
+	if !utf8.Valid(b) || d.PeekKind() != '{' {
 		return fail("malformed_json")
 	}
-	s := scanner{}
-	values, closed := 0, false
-	for i := 0; i < len(b); i++ {
-		ch := b[i]
-		if ch == ' ' || ch == '\t' || ch == '\n' || ch == '\r' {
-			continue
-		}
-		if closed || s.depth == 0 && ch != '{' {
+	for values := 0; values == 0 || d.StackDepth() > 0; {
+		parent, read := d.StackIndex(d.StackDepth())
+		token, err := d.ReadToken()
+		if syntax, ok := errors.AsType[*jsontext.SyntacticError](err); ok && syntax.Err == jsontext.ErrDuplicateName {
+			return failField("duplicate_key", trimPointer(d, syntax.JSONPointer), "duplicate_key", "an object names each member once")
+		} else if err != nil {
 			return fail("malformed_json")
 		}
-		switch ch {
-		case '"':
-			end := endOfString(b, i)
-			s.text(b[i : end+1])
-			i = end
-		case '{', '[':
-			if s.depth == maxDepth {
-				return fail("too_deep")
-			}
-			s.open(ch == '{')
+		// A list or object counts for its first item. An object has two tokens for each member.
+		kind := token.Kind()
+		if kind == '{' || kind == '[' {
 			values++
-		case ',':
-			s.next()
-			values++
-		case '}', ']':
-			s.depth--
-			closed = s.depth == 0
 		}
-		if values > limit {
+		if kind != '}' && kind != ']' && read > 0 && (parent == '[' || read%2 == 0) {
+			values++
+		}
+		if d.StackDepth() > maxDepth {
+			return fail("too_deep")
+		} else if values > limit {
 			return fail("too_many_values")
 		}
 	}
-	if !closed {
+	if _, err := d.ReadToken(); err != io.EOF {
 		return fail("malformed_json")
 	}
-	return s.duplicate()
+	return nil
 }
 
-// endOfString gives the index of the quote that ends the string beginning at i,
-// or the last index.
-func endOfString(b []byte, i int) int {
-	for i++; i < len(b); i++ {
-		n := bytes.IndexAny(b[i:], `"\`)
-		if n < 0 {
+// trimPointer cuts a pointer to the decoder's position before the first member name that does not match plainKey.
+func trimPointer(d *jsontext.Decoder, pointer jsontext.Pointer) (trimmed string) {
+	depth := 0
+	for token := range pointer.Tokens() {
+		depth++
+		if kind, _ := d.StackIndex(depth); kind == '{' && !plainKey.MatchString(token) {
 			break
 		}
-		if i += n; b[i] == '"' {
-			return i
-		}
-		i++
+		trimmed += "/" + token
 	}
-	return len(b) - 1
-}
-
-// scanner follows the nesting of a JSON text and finds keys that come twice in
-// an object: decoders take the last one, other readers the first.
-type scanner struct {
-	levels [maxDepth]level
-	depth  int
-	found  *apiError
-}
-
-// level is one object or list that is open.
-type level struct {
-	object bool
-	// named tells that the key of the member has come, key is it and item the
-	// number of the item in a list.
-	named bool
-	key   string
-	item  int
-	seen  map[string]bool
-}
-
-// reused is how many keys a level's table may have had to be cleared for the
-// next object instead of made anew: clearing costs as much as it once held.
-const reused = 64
-
-func (s *scanner) open(object bool) {
-	l := &s.levels[s.depth]
-	seen := l.seen
-	if len(seen) > reused {
-		seen = nil
-	}
-	clear(seen)
-	*l = level{object: object, seen: seen}
-	s.depth++
-}
-
-// next is a comma.
-func (s *scanner) next() {
-	l := &s.levels[s.depth-1]
-	l.named = false
-	l.item++
-}
-
-// text is a string with its quotes: a key if the object waits for one.
-func (s *scanner) text(quoted []byte) {
-	l := &s.levels[s.depth-1]
-	if !l.object || l.named || s.found != nil {
-		return
-	}
-	l.named = true
-	if bytes.IndexByte(quoted, '\\') < 0 {
-		l.key = string(bytes.Trim(quoted, `"`))
-	} else if json.Unmarshal(quoted, &l.key) != nil {
-		return // the decoder will refuse it too
-	}
-	if l.seen[l.key] {
-		s.found = failField("duplicate_key", s.pointer(), "duplicate_key", "an object names each member once")
-		return
-	}
-	if l.seen == nil {
-		l.seen = make(map[string]bool)
-	}
-	l.seen[l.key] = true
-}
-
-// pointer leads to the present value, or to the last place on the way that can
-// be told in names like the contract's.
-func (s *scanner) pointer() string {
-	var p string
-	for i := range s.depth {
-		l := &s.levels[i]
-		switch {
-		case !l.object:
-			p += "/" + strconv.Itoa(l.item)
-		case plainKey.MatchString(l.key):
-			p += "/" + l.key
-		default:
-			return p
-		}
-	}
-	return p
-}
-
-// duplicate gives the first key that came twice.
-func (s *scanner) duplicate() error {
-	if s.found == nil {
-		return nil
-	}
-	return s.found
+	return trimmed
 }

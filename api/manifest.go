@@ -69,7 +69,7 @@ func (s *service) streamManifest(ctx context.Context, w http.ResponseWriter, run
 		// Each part gets the time that a whole answer has. A writer without deadlines needs none.
 		_ = control.SetWriteDeadline(time.Now().Add(s.opt.AnswerTimeout))
 		if _, err := fmt.Fprintf(w, "event: part\ndata: %s\n\n", b); err != nil || control.Flush() != nil || run.done() {
-			return nil //nolint:nilerr // The client has gone, or has everything.
+			return nil // The client has gone, or has everything.
 		}
 		part.Travellers = run.screenPart(ctx)
 		evenOut(ctx, callOf(ctx))

@@ -53,7 +53,7 @@ func (s *Server) isolate(c *call, next echo.HandlerFunc, ec echo.Context) (err e
 		if r == nil {
 			return
 		}
-		if r == http.ErrAbortHandler { //nolint:errorlint // net/http compares it so
+		if r == http.ErrAbortHandler {
 			panic(r)
 		}
 		// The value may hold personal data: only the runtime's own errors are

@@ -33,7 +33,7 @@ type serializer struct{ echo.DefaultJSONSerializer }
 func (s serializer) Deserialize(ec echo.Context, into any) error {
 	b, ok := ec.Request().Body.(*textBody)
 	if !ok {
-		return s.DefaultJSONSerializer.Deserialize(ec, into) //nolint:wrapcheck // an error of echo's own
+		return s.DefaultJSONSerializer.Deserialize(ec, into)
 	}
 	if err := json.Unmarshal(b.text, into, fast); err != nil {
 		// Its text may quote the body.
@@ -48,7 +48,7 @@ var fast = json.WithUnmarshalers(json.UnmarshalFromFunc(readFloats))
 func readFloats(d *jsontext.Decoder, into *[]float32) error {
 	raw, err := d.ReadValue()
 	if err != nil {
-		return err //nolint:wrapcheck // dropped by Deserialize
+		return err
 	}
 	if raw.Kind() != jsontext.KindBeginArray {
 		return errors.ErrUnsupported // null
@@ -62,7 +62,7 @@ func readFloats(d *jsontext.Decoder, into *[]float32) error {
 		// Without a copy: nothing keeps it but an error, which is dropped.
 		v, err := strconv.ParseFloat(unsafe.String(unsafe.SliceData(one), len(one)), 32)
 		if err != nil {
-			return err //nolint:wrapcheck // dropped by Deserialize
+			return err
 		}
 		out = append(out, float32(v))
 	}

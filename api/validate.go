@@ -168,7 +168,7 @@ func collect(e *apiError, err error, parameter string) {
 	}
 	// The concrete types are looked at one by one: errors.As would jump over a
 	// list to its first element.
-	switch x := err.(type) { //nolint:errorlint // see above
+	switch x := err.(type) {
 	case openapi3.MultiError:
 		for _, one := range x {
 			collect(e, one, parameter)

@@ -23,7 +23,7 @@ type Package struct {
 // Packages lists what is built into the pages, by name; none when there is only the notice.
 func Packages() ([]Package, error) {
 	if _, err := pages.Open("pages/app/index.html"); err != nil {
-		return nil, nil //nolint:nilerr // built without npm
+		return nil, nil // built without npm
 	}
 	return locked(lock)
 }

@@ -26,7 +26,7 @@ func run(from, to string) error {
 	if b, err = requests(b); err != nil {
 		return err
 	}
-	return os.WriteFile(to, b, 0o644) //nolint:wrapcheck // nothing to add
+	return os.WriteFile(to, b, 0o644)
 }
 
 type object = map[string]any
@@ -124,7 +124,7 @@ func refer(doc object, v any, used map[string]bool) {
 func lines(v any, depth int) ([]byte, error) {
 	x, ok := v.(object)
 	if !ok || depth == 0 {
-		return json.Marshal(v) //nolint:wrapcheck // nothing to add
+		return json.Marshal(v)
 	}
 	var b bytes.Buffer
 	b.WriteString("{")
