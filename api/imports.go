@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,20 +17,104 @@ import (
 // envelope, the label and the result.
 const room = command.MaxEncoded - 4<<10
 
+// itemOverhead is what an item of a batch takes in a command besides its own encoding, in bytes.
+const itemOverhead = 16
+
 // maxAudited is how many entries the event of an undone batch names: an event
 // that is too large would not be written at all. The events of the import name
 // the others.
 const maxAudited = 4096
 
-// item is one line of an import on its way into the log.
-type item struct {
-	line int
-	// named tells that the line came with an id.
+// batchItem is one line of an import. T is the command that writes one entry or one reported document.
+type batchItem[T any] struct {
+	// result is the outcome of the line. Until the line is written, it is what a dry run answers.
+	result gen.ImportResult
+	put    T
+	// size is what put takes in a command, and 0 if there is nothing to write.
+	size int
+	// named is true if the line came with an id.
 	named bool
-	put   command.EntryPut
-	size  int
-	// warnings are about what the line gives.
-	warnings []gen.Warning
+}
+
+// entryItem is one line of an import of entries.
+type entryItem = batchItem[command.EntryPut]
+
+// compareWriteOrder sorts the lines that write nothing first, then those without an id, then those with one. See proposeLines.
+func compareWriteOrder[T any](a, b *batchItem[T]) int {
+	rank := func(it *batchItem[T]) int {
+		if it.size > 0 && it.named {
+			return 2
+		}
+		return min(it.size, 1)
+	}
+	return rank(a) - rank(b)
+}
+
+// prepareItems prepares every line of a request. A fault of one line rejects that line, and any other error the request.
+func prepareItems[T any](count int, prepare func(i int) (batchItem[T], error)) ([]*batchItem[T], error) {
+	items := make([]*batchItem[T], count)
+	for i := range items {
+		it, err := prepare(i)
+		if err != nil && !lineFault(err) {
+			return nil, err
+		} else if err != nil {
+			it = batchItem[T]{result: rejection(it.result.Line, err)}
+		}
+		items[i] = &it
+	}
+	return items, nil
+}
+
+// writeItems proposes items in commands that fit the log, and sets the result of each. It returns the raft index of the
+// last command, or 0 if there was none.
+func writeItems[T any](
+	ctx context.Context, s *service, idem idempotent, items []*batchItem[T], makeCommand func(puts []T) command.Body,
+) (index int64, _ error) {
+	c := callOf(ctx)
+	items = slices.DeleteFunc(slices.SortedStableFunc(slices.Values(items), compareWriteOrder), func(it *batchItem[T]) bool {
+		return it.size == 0
+	})
+	for n := 0; len(items) > 0; n++ {
+		puts, ids := takeChunk(items)
+		body := makeCommand(puts)
+		r, err := s.proposeLines(ctx, idem.part(n), body, ids)
+		if b, ok := body.(command.EntryBatch); ok && slices.ContainsFunc(b.Items, func(p command.EntryPut) bool { return p.TermsOnly }) {
+			err = explainTermsWait(err)
+		}
+		if err != nil {
+			return 0, err
+		}
+		if len(r.Items) != len(puts) {
+			return 0, errors.New("a batch's result has another length than the batch")
+		}
+		for i, one := range r.Items {
+			c.names(one.Twin)
+			result := &items[i].result
+			if one.Code != command.OK {
+				*result = rejection(result.Line, refusal(one))
+				continue
+			}
+			// A replay names the record that the first try made.
+			result.Id, result.Revision = cmp.Or(string(one.Report), string(one.Entry)), int64(one.Revision)
+			c.auditSubject(watchlist.EntryID(result.Id), body.Kind() == command.KindReportPut)
+		}
+		index, items = int64(r.Index), items[len(puts):]
+	}
+	return index, nil
+}
+
+// takeChunk returns the first writes that fit one command, at least one, and their ids if the lines came with ids.
+func takeChunk[T any](items []*batchItem[T]) (puts []T, ids []string) {
+	size := 0
+	for i, it := range items {
+		if size += it.size; i > 0 && (size > room || it.named != items[0].named) {
+			break
+		}
+		if puts = append(puts, it.put); it.named {
+			ids = append(ids, it.result.Id)
+		}
+	}
+	return puts, ids
 }
 
 // ImportEntries writes the lines of one request of a batch.
@@ -44,34 +129,32 @@ func (s *service) ImportEntries(ctx context.Context, req gen.ImportEntriesReques
 		return nil, err
 	}
 	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Batch, Body: req.Body}, once: new([]byte)}
-	report := gen.ImportReport{Batch: req.Batch, DryRun: req.Params.DryRun, Results: []gen.ImportResult{}}
-	for _, r := range c.rejected {
-		report.Results = append(report.Results, rejection(r.line, r.err))
-	}
-	items := make([]item, 0, len(req.Body.Lines))
-	var named []item // they come last, see proposeLines
-	for i := range req.Body.Lines {
-		line := &req.Body.Lines[i]
-		it, done, err := s.prepare(ctx, line, i, origin, idem, req.Params.DryRun)
-		switch {
-		case err != nil && !lineFault(err):
-			return nil, err
-		case err != nil:
-			report.Results = append(report.Results, rejection(line.Line, err))
-		case done != nil:
-			report.Results = append(report.Results, *done)
-		case it.named:
-			named = append(named, it)
-		default:
-			items = append(items, it)
-		}
-	}
-	if err := s.writeItems(ctx, req, idem, append(items, named...), &report); err != nil {
+	items, err := prepareItems(len(req.Body.Lines), func(i int) (entryItem, error) {
+		it, err := s.prepare(ctx, &req.Body.Lines[i], i, origin, idem, req.Params.DryRun)
+		it.result.Line = req.Body.Lines[i].Line
+		return it, err
+	})
+	if err != nil {
 		return nil, err
 	}
+	report := gen.ImportReport{Batch: req.Batch, DryRun: req.Params.DryRun}
+	slices.SortStableFunc(items, compareWriteOrder)
+	if !report.DryRun {
+		if report.Index, err = writeItems(ctx, s, idem, items, makeEntryBatch(req.Batch, req.Body.Label)); err != nil {
+			return nil, err
+		}
+	}
+	report.Results = list(c.rejected, func(r rejectedLine) gen.ImportResult { return rejection(r.line, r.err) })
+	addResults(&report, items)
 	slices.SortStableFunc(report.Results, func(a, b gen.ImportResult) int { return a.Line - b.Line })
-	count(&report)
 	return gen.ImportEntries200JSONResponse(report), nil
+}
+
+// makeEntryBatch returns the function that puts writes of entries into one command of a batch.
+func makeEntryBatch(batch, label string) func([]command.EntryPut) command.Body {
+	return func(puts []command.EntryPut) command.Body {
+		return command.EntryBatch{Batch: watchlist.BatchID(batch), Label: label, Items: puts}
+	}
 }
 
 // imports says in the audit event which batch is imported. One that is only checked writes
@@ -94,7 +177,11 @@ func rejection(line int, err error) gen.ImportResult {
 	return gen.ImportResult{Line: line, Outcome: gen.ImportResultOutcomeRejected, Code: e.code, Errors: e.fields}
 }
 
-func count(r *gen.ImportReport) {
+// addResults appends the results of items to a report, and counts the report's outcomes.
+func addResults[T any](r *gen.ImportReport, items []*batchItem[T]) {
+	for _, it := range items {
+		r.Results = append(r.Results, it.result)
+	}
 	for _, x := range r.Results {
 		switch x.Outcome {
 		case gen.ImportResultOutcomeCreated:
@@ -110,33 +197,26 @@ func count(r *gen.ImportReport) {
 }
 
 // prepare makes one line's write, or its result when there is nothing to write.
-func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, origin watchlist.Origin, idem idempotent, dry bool) (item, *gen.ImportResult, error) {
-	id := watchlist.EntryID(line.Id)
-	if id == "" {
-		u, err := s.opt.NewID()
-		if err != nil {
-			return item{}, nil, fmt.Errorf("draw an id: %w", err)
-		}
-		id = watchlist.NewEntryID(origin.Country, u)
-	}
-	if id.Origin() != origin.Country {
-		return item{}, nil, &apiError{code: "foreign_origin", fields: []gen.FieldProblem{{Pointer: "/id", Code: "foreign_origin", Detail: "the id must begin with this cluster's country"}}}
+func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, origin watchlist.Origin, idem idempotent, dry bool) (it entryItem, _ error) {
+	id, err := s.resolveID(line.Id, origin)
+	if err != nil {
+		return it, err
 	}
 	put := command.EntryPut{Op: command.OpCreate}
 	var old *watchlist.Entry
-	err := watchlist.ErrNotFound
+	err = watchlist.ErrNotFound
 	if line.Id != "" { // the id was not drawn just now
 		old, err = s.deps.Entries.Entry(id)
 	}
 	switch {
 	case err == nil && old.Origin != origin:
-		return item{}, nil, s.ours(callOf(ctx), old.Origin)
+		return it, s.ours(callOf(ctx), old.Origin)
 	case err == nil && old.Status == watchlist.StatusWithdrawn: // not "unchanged": nobody is found by it
-		return item{}, nil, fail("bad_transition")
+		return it, fail("bad_transition")
 	case err == nil:
 		put.Op, put.IfRevision = command.OpReplace, old.Revision
 	case !errors.Is(err, watchlist.ErrNotFound):
-		return item{}, nil, err
+		return it, err
 	}
 	e := &watchlist.Entry{ID: id, Origin: origin, Status: watchlist.StatusActive}
 	isExported := line.Revision > 0
@@ -153,7 +233,7 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 		}
 	}
 	if err := checkTexts("/source", &line.Source, old); err != nil {
-		return item{}, nil, err
+		return it, err
 	}
 	if line.Source.Id != "" || isExported {
 		e.Source = watchlist.Source{Format: string(line.Source.Format), List: line.Source.List, ID: line.Source.Id}
@@ -167,35 +247,34 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 		keep = nil
 	}
 	if err := s.fill(ctx, e, &line.Entry, part, keep); err != nil {
-		return item{}, nil, err
+		return it, err
 	}
 	if old != nil && same(old, e) {
-		return item{}, &gen.ImportResult{Line: line.Line, Outcome: gen.ImportResultOutcomeUnchanged, Id: string(id), Revision: int64(old.Revision)}, nil
+		return entryItem{result: unchangedResult(string(id), old.Revision)}, nil
 	}
 	if err := refuseStaleLine(line, old); err != nil {
-		return item{}, nil, err
+		return it, err
 	}
 	if dry {
 		if err := s.findDuplicate(callOf(ctx), e, old); err != nil {
-			return item{}, nil, err
+			return it, err
 		}
 	}
 	put.Entry, put.Assessment = *e, assessed(e, old, &line.Entry)
 	put.Entry.Extensions, put.Entry.Creation = nil, nil // the state machine keeps them
 	size, err := measurePut(&put, old)
 	if err != nil {
-		return item{}, nil, err
+		return it, err
 	}
-	it := item{line: line.Line, named: line.Id != "", put: put, size: size}
+	it = entryItem{result: previewResult(string(id), put.IfRevision), put: put, size: size, named: line.Id != ""}
 	if len(line.Entry.Faces) > 0 {
-		it.warnings = s.warnOfFaces(e)
+		it.result.Warnings = s.warnOfFaces(e)
 	}
-	it.warnings = append(it.warnings, warnOfWords(e, old)...)
-	it.warnings = append(it.warnings, s.warnOfIndistinct(e)...)
+	it.result.Warnings = slices.Concat(it.result.Warnings, warnOfWords(e, old), s.warnOfIndistinct(e))
 	if dry && old == nil { // a search for each line would hold up the import itself
-		it.warnings = append(it.warnings, s.warnOfPerson(ctx, e)...)
+		it.result.Warnings = append(it.result.Warnings, s.warnOfPerson(ctx, e)...)
 	}
-	return it, nil, nil
+	return it, nil
 }
 
 // same compares two versions of an entry by what an import can set; faces by
@@ -211,53 +290,6 @@ func same(a, b *watchlist.Entry) bool {
 	}
 	x, y := inputOf(a), inputOf(b)
 	return reflect.DeepEqual(x, y) && a.Source == b.Source
-}
-
-// writeItems proposes the items in commands that fit the log.
-func (s *service) writeItems(ctx context.Context, req gen.ImportEntriesRequestObject, idem idempotent, items []item, report *gen.ImportReport) error {
-	c := callOf(ctx)
-	if req.Params.DryRun {
-		for _, it := range items {
-			report.Results = append(report.Results, written(it, it.put.Entry.ID, it.put.IfRevision+1))
-		}
-		return nil
-	}
-	for n := 0; len(items) > 0; n++ {
-		k, size := 0, 0
-		for k < len(items) && items[k].named == items[0].named && (k == 0 || size+items[k].size <= room) {
-			size += items[k].size
-			k++
-		}
-		chunk := items[:k]
-		items = items[k:]
-		body := command.EntryBatch{Batch: watchlist.BatchID(req.Batch), Label: req.Body.Label, Items: make([]command.EntryPut, 0, k)}
-		var ids []string
-		for _, it := range chunk {
-			body.Items = append(body.Items, it.put)
-			if it.named {
-				ids = append(ids, string(it.put.Entry.ID))
-			}
-		}
-		r, err := s.proposeLines(ctx, idem.part(n), body, ids)
-		if slices.ContainsFunc(body.Items, func(p command.EntryPut) bool { return p.TermsOnly }) {
-			err = explainTermsWait(err)
-		}
-		if err != nil {
-			return err
-		}
-		if len(r.Items) != len(chunk) {
-			return &apiError{code: "internal", cause: errors.New("a batch's result has another length than the batch")}
-		}
-		report.Index = int64(r.Index)
-		for i, one := range r.Items {
-			c.names(one.Twin)
-			report.Results = append(report.Results, batchResult(chunk[i], one))
-			if one.Code == command.OK {
-				c.event.Entries = append(c.event.Entries, one.Entry)
-			}
-		}
-	}
-	return nil
 }
 
 // proposeLines proposes one command of an import. ids are those that its lines came with,
@@ -276,36 +308,30 @@ func (s *service) proposeLines(ctx context.Context, idem idempotent, body comman
 	return s.propose(ctx, idem, body)
 }
 
-func batchResult(it item, r command.Result) gen.ImportResult {
-	if r.Code != command.OK {
-		return rejection(it.line, refusal(r))
+// previewResult returns the result of a write over a record at a revision, which is 0 for a new record.
+func previewResult(id string, revision uint64) gen.ImportResult {
+	if revision == 0 {
+		return gen.ImportResult{Outcome: gen.ImportResultOutcomeCreated, Id: id, Revision: 1}
 	}
-	return written(it, r.Entry, r.Revision)
+	return gen.ImportResult{Outcome: gen.ImportResultOutcomeReplaced, Id: id, Revision: int64(revision) + 1}
 }
 
-func written(it item, id watchlist.EntryID, revision uint64) gen.ImportResult {
-	out := gen.ImportResult{Line: it.line, Outcome: gen.ImportResultOutcomeCreated, Id: string(id), Revision: int64(revision), Warnings: it.warnings}
-	if it.put.Op == command.OpReplace {
-		out.Outcome = gen.ImportResultOutcomeReplaced
-	}
-	return out
+func unchangedResult(id string, revision uint64) gen.ImportResult {
+	return gen.ImportResult{Outcome: gen.ImportResultOutcomeUnchanged, Id: id, Revision: int64(revision)}
 }
 
 // UndoImport takes a batch back.
 func (s *service) UndoImport(ctx context.Context, req gen.UndoImportRequestObject) (gen.UndoImportResponseObject, error) {
-	c := callOf(ctx)
-	c.event.Reason, c.event.Subject = req.Body.Reason, req.Batch
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Batch, Body: req.Body}}
-	out, err := s.undoBatch(ctx, idem, req.Batch, command.BatchUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason})
-	if err != nil {
-		return nil, err
-	}
-	return gen.UndoImport200JSONResponse(out), nil
+	undo := command.BatchUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason}
+	callOf(ctx).event.Reason = undo.Reason
+	out, err := s.undoBatch(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Batch, Body: req.Body}}, req.Batch, undo)
+	return gen.UndoImport200JSONResponse(out), err
 }
 
 // undoBatch proposes the undoing of a batch of entries or of reports until nothing of it is left.
 func (s *service) undoBatch(ctx context.Context, idem idempotent, batch string, undo command.Body) (gen.UndoReport, error) {
 	c := callOf(ctx)
+	c.event.Subject = batch
 	out := gen.UndoReport{Batch: batch}
 	for n := 0; ; n++ {
 		r, err := s.propose(ctx, idem.part(n), undo)
@@ -347,5 +373,17 @@ func measurePut(put *command.EntryPut, old *watchlist.Entry) (int, error) {
 	if len(b) > room {
 		return 0, watchlist.ErrTooLarge
 	}
-	return len(b) + 16, nil
+	return len(b) + itemOverhead, nil
+}
+
+// resolveID returns the id that a line came with, or draws one if it is "". It refuses an id of another country.
+func (s *service) resolveID(given string, origin watchlist.Origin) (watchlist.EntryID, error) {
+	if given == "" {
+		id, err := s.opt.NewID()
+		return watchlist.NewEntryID(origin.Country, id), err
+	}
+	if watchlist.EntryID(given).Origin() != origin.Country {
+		return "", failField("foreign_origin", "/id", "foreign_origin", "the id must begin with this cluster's country")
+	}
+	return watchlist.EntryID(given), nil
 }

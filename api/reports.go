@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"reflect"
 	"strings"
 
@@ -129,22 +128,13 @@ func (s *service) CreateReport(ctx context.Context, req gen.CreateReportRequestO
 }
 
 // newReport begins a report of the service that whoever asks works for; id "" draws one.
-func (s *service) newReport(c *call, id watchlist.ReportID) (*watchlist.ReportedDocument, error) {
+func (s *service) newReport(c *call, given string) (*watchlist.ReportedDocument, error) {
 	origin, err := s.owner(c)
 	if err != nil {
 		return nil, err
 	}
-	if id == "" {
-		u, err := s.opt.NewID()
-		if err != nil {
-			return nil, fmt.Errorf("draw an id: %w", err)
-		}
-		id = watchlist.ReportID(watchlist.NewEntryID(origin.Country, u))
-	}
-	if id.Origin() != origin.Country {
-		return nil, failField("foreign_origin", "/id", "foreign_origin", "the id must begin with this cluster's country")
-	}
-	return &watchlist.ReportedDocument{ID: id, Origin: origin}, nil
+	id, err := s.resolveID(given, origin)
+	return &watchlist.ReportedDocument{ID: watchlist.ReportID(id), Origin: origin}, err
 }
 
 // putReport proposes one report and words the answer.
@@ -240,131 +230,59 @@ func (s *service) ImportReports(ctx context.Context, req gen.ImportReportsReques
 	if err := s.catchUp(ctx); err != nil && !req.Params.DryRun {
 		return nil, err
 	}
+	items, err := prepareItems(len(req.Body.Lines), func(i int) (batchItem[command.ReportItem], error) {
+		it, err := s.prepareReport(callOf(ctx), &req.Body.Lines[i])
+		it.result.Line = req.Body.Lines[i].Line
+		return it, err
+	})
 	report := gen.ImportReport{Batch: req.Batch, DryRun: req.Params.DryRun}
-	results := make([]gen.ImportResult, len(req.Body.Lines))
-	var items, named []command.ReportItem // named came with an id, see proposeLines
-	var at, namedAt []int
-	for i := range req.Body.Lines {
-		line := &req.Body.Lines[i]
-		it, unchanged, err := s.prepareReport(callOf(ctx), line)
-		switch {
-		case err != nil && !lineFault(err):
-			return nil, err
-		case err != nil:
-			results[i] = rejection(line.Line, err)
-		case unchanged:
-			results[i] = gen.ImportResult{Line: line.Line, Outcome: gen.ImportResultOutcomeUnchanged, Id: string(it.Report.ID), Revision: int64(it.IfRevision)}
-		default:
-			results[i] = reportWritten(line.Line, it, it.IfRevision+1)
-			if line.Id == "" {
-				items, at = append(items, it), append(at, i)
-			} else {
-				named, namedAt = append(named, it), append(namedAt, i)
-			}
-		}
-	}
-	items, at = append(items, named...), append(at, namedAt...)
-	if !req.Params.DryRun {
+	if err == nil && !report.DryRun {
 		idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Batch, Body: req.Body}}
-		if err := s.writeReports(ctx, req, idem, items, at, results, &report); err != nil {
-			return nil, err
-		}
+		report.Index, err = writeItems(ctx, s, idem, items, func(puts []command.ReportItem) command.Body {
+			return command.ReportPut{Batch: watchlist.BatchID(req.Batch), Label: req.Body.Label, Items: puts}
+		})
 	}
-	report.Results = results
-	count(&report)
-	return gen.ImportReports200JSONResponse(report), nil
+	addResults(&report, items)
+	return gen.ImportReports200JSONResponse(report), err
 }
 
-// prepareReport makes the write of one line; unchanged tells that there is none.
-func (s *service) prepareReport(c *call, line *gen.ReportImportLine) (it command.ReportItem, unchanged bool, err error) {
-	r, err := s.newReport(c, watchlist.ReportID(line.Id))
+// prepareReport makes the write of one line, or only its result if there is nothing to write.
+func (s *service) prepareReport(c *call, line *gen.ReportImportLine) (it batchItem[command.ReportItem], _ error) {
+	r, err := s.newReport(c, line.Id)
 	if err != nil {
-		return it, false, err
+		return it, err
 	}
-	it.Op = command.OpCreate
+	it.put.Op = command.OpCreate
 	old, err := s.deps.Reports.Report(r.ID)
 	switch {
 	case err == nil && old.Origin != r.Origin:
-		return it, false, s.ours(c, old.Origin)
+		return it, s.ours(c, old.Origin)
 	case err == nil && old.Withdrawn:
-		return it, false, fail("bad_transition")
+		return it, fail("bad_transition")
 	case err == nil:
-		it.Op, it.IfRevision, r = command.OpReplace, old.Revision, old.Clone()
+		it.put.Op, it.put.IfRevision, r = command.OpReplace, old.Revision, old.Clone()
 	case !errors.Is(err, watchlist.ErrNotFound):
-		return it, false, err
+		return it, err
 	}
 	if err := applyReport(r, &line.Report); err != nil {
-		return it, false, err
+		return it, err
 	}
-	it.Report = *r
-	return it, old != nil && reflect.DeepEqual(old.Clone(), r.Clone()), nil
-}
-
-// writeReports proposes the items in commands that fit the log, and notes what
-// became of each at its place in results.
-func (s *service) writeReports(ctx context.Context, req gen.ImportReportsRequestObject, idem idempotent, items []command.ReportItem, at []int, results []gen.ImportResult, report *gen.ImportReport) error {
-	c := callOf(ctx)
-	for n := 0; len(items) > 0; n++ {
-		k, size := 0, 0
-		var ids []string
-		for k < len(items) {
-			id := req.Body.Lines[at[k]].Id
-			if k > 0 && (id == "") != (ids == nil) {
-				break
-			}
-			b, err := command.Marshal(items[k])
-			if err != nil {
-				return fmt.Errorf("measure a report: %w", err)
-			}
-			if size += len(b) + 16; k > 0 && size > room {
-				break
-			}
-			if id != "" {
-				ids = append(ids, id)
-			}
-			k++
-		}
-		r, err := s.proposeLines(ctx, idem.part(n), command.ReportPut{Batch: watchlist.BatchID(req.Batch), Label: req.Body.Label, Items: items[:k]}, ids)
-		if err != nil {
-			return err
-		}
-		if len(r.Items) != k {
-			return &apiError{code: "internal", cause: errors.New("a batch's result has another length than the batch")}
-		}
-		report.Index = int64(r.Index)
-		for i, one := range r.Items {
-			line := results[at[i]].Line
-			if one.Code != command.OK {
-				results[at[i]] = rejection(line, refusal(one))
-				continue
-			}
-			items[i].Report.ID = one.Report // a replay names what the first try made
-			results[at[i]] = reportWritten(line, items[i], one.Revision)
-			c.event.Reports = append(c.event.Reports, one.Report)
-		}
-		items, at = items[k:], at[k:]
+	if old != nil && reflect.DeepEqual(old.Clone(), r.Clone()) {
+		it.result = unchangedResult(string(r.ID), old.Revision)
+		return it, nil
 	}
-	return nil
-}
-
-func reportWritten(line int, it command.ReportItem, revision uint64) gen.ImportResult {
-	out := gen.ImportResult{Line: line, Outcome: gen.ImportResultOutcomeCreated, Id: string(it.Report.ID), Revision: int64(revision)}
-	if it.Op == command.OpReplace {
-		out.Outcome = gen.ImportResultOutcomeReplaced
-	}
-	return out
+	it.put.Report = *r
+	b, err := command.Marshal(it.put)
+	it.result, it.size, it.named = previewResult(string(r.ID), it.put.IfRevision), len(b)+itemOverhead, line.Id != ""
+	return it, err
 }
 
 // UndoReports takes a batch of reported documents back.
 func (s *service) UndoReports(ctx context.Context, req gen.UndoReportsRequestObject) (gen.UndoReportsResponseObject, error) {
-	c := callOf(ctx)
-	c.event.Reason, c.event.Subject = req.Body.Reason, req.Batch
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Batch, Body: req.Body}}
-	out, err := s.undoBatch(ctx, idem, req.Batch, command.ReportUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason})
-	if err != nil {
-		return nil, err
-	}
-	return gen.UndoReports200JSONResponse(out), nil
+	undo := command.ReportUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason}
+	callOf(ctx).event.Reason = undo.Reason
+	out, err := s.undoBatch(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Batch, Body: req.Body}}, req.Batch, undo)
+	return gen.UndoReports200JSONResponse(out), err
 }
 
 // ReportReader reads this node's copy of the reported documents. Reports are

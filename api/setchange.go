@@ -30,7 +30,7 @@ func (s *service) ChangeEntries(ctx context.Context, req gen.ChangeEntriesReques
 		return nil, err
 	}
 	out := gen.SetChangeReport{Results: make([]gen.SetChangeResult, len(page)), Next: string(next)}
-	var items []item
+	var items []*entryItem
 	for i, old := range page {
 		put := command.EntryPut{Op: command.OpReplace, IfRevision: old.Revision, Entry: *applySetChange(old, in), Reason: in.Reason}
 		result := &out.Results[i]
@@ -44,15 +44,15 @@ func (s *service) ChangeEntries(ctx context.Context, req gen.ChangeEntriesReques
 			setOutcome(result, rejection(0, err))
 			continue
 		}
-		items = append(items, item{line: i, named: true, put: put, size: size})
+		items = append(items, &entryItem{result: gen.ImportResult{Line: i, Id: string(old.ID)}, put: put, size: size, named: true})
 	}
-	var written gen.ImportReport
-	write := gen.ImportEntriesRequestObject{Batch: req.Batch, Params: gen.ImportEntriesParams{DryRun: dry}, Body: &gen.ImportRequest{}}
-	if err := s.writeItems(ctx, write, idempotent{once: new([]byte)}, items, &written); err != nil {
-		return nil, err
+	if !dry {
+		if _, err := writeItems(ctx, s, idempotent{}, items, makeEntryBatch(req.Batch, "")); err != nil {
+			return nil, err
+		}
 	}
-	for _, r := range written.Results {
-		setOutcome(&out.Results[r.Line], r)
+	for _, it := range items {
+		setOutcome(&out.Results[it.result.Line], it.result)
 	}
 	return gen.ChangeEntries200JSONResponse(out), nil
 }
