@@ -1,9 +1,9 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"net/http"
 	"strconv"
 	"strings"
@@ -37,12 +37,9 @@ func (s *service) GiveVerdict(ctx context.Context, req gen.GiveVerdictRequestObj
 	if err != nil {
 		return nil, err
 	}
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Body: in}}
+	idem := idempotentFor(req.Params.IdempotencyKey, "", in)
 	out, err := s.verdict(ctx, e, verdictInput{in.Verdict, in.Grounds, in.Note}, idem)
-	if err != nil {
-		return nil, err
-	}
-	return gen.GiveVerdict200JSONResponse(out), nil
+	return gen.GiveVerdict200JSONResponse(out), err
 }
 
 // DecideAdjudication records the verdict of somebody of the second line.
@@ -52,12 +49,9 @@ func (s *service) DecideAdjudication(ctx context.Context, req gen.DecideAdjudica
 	if err != nil {
 		return nil, err
 	}
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Adjudication, Body: in}}
+	idem := idempotentFor(req.Params.IdempotencyKey, req.Adjudication, in)
 	out, err := s.verdict(ctx, a.Encounter, verdictInput{in.Verdict, in.Grounds, in.Note}, idem)
-	if err != nil {
-		return nil, err
-	}
-	return gen.DecideAdjudication200JSONResponse(out), nil
+	return gen.DecideAdjudication200JSONResponse(out), err
 }
 
 // adjudication gives a record to decide on, also one that was written elsewhere a moment
@@ -108,7 +102,7 @@ func (s *service) verdict(ctx context.Context, e watchlist.Encounter, in verdict
 		By: c.who.ID, Role: c.who.Role, Post: s.postOf(c), At: s.opt.Now().UnixMilli(),
 	}
 	if step.ID, err = s.id(c, i, "verdict"); err != nil {
-		return out, fmt.Errorf("draw an id: %w", err)
+		return out, err
 	}
 	f := watchlist.Finding{Encounter: e, Step: &step}
 	if v := f.Validate(); len(v) > 0 {
@@ -193,9 +187,8 @@ func (s *service) GetAdjudication(ctx context.Context, req gen.GetAdjudicationRe
 func (s *service) ListAdjudications(ctx context.Context, req gen.ListAdjudicationsRequestObject) (gen.ListAdjudicationsResponseObject, error) {
 	c, p := callOf(ctx), req.Params
 	q := watchlist.AdjudicationQuery{
-		Newest: p.Since == "", Status: watchlist.Verdict(p.Status), Entry: watchlist.EntryID(p.EntryId), Limit: p.Limit,
+		Newest: p.Since == "", Status: watchlist.Verdict(p.Status), Entry: watchlist.EntryID(p.EntryId), Limit: cmp.Or(p.Limit, defaultPage),
 	}
-	def(&q.Limit, defaultPage)
 	from := p.Since
 	if q.Newest {
 		q.From, from = watchlist.AdjudicationPlace{Index: ^uint64(0)}, p.Before
@@ -285,16 +278,13 @@ func placeIn(text string) (p watchlist.AdjudicationPlace, ok bool) {
 
 func adjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 	e := &a.Encounter
-	out := gen.Adjudication{
+	return gen.Adjudication{
 		Id: string(a.ID), EntryId: string(e.Entry), Revision: int64(e.Revision), Action: gen.Action(a.Action), Status: gen.Verdict(a.Status), Awaits: a.Awaits,
 		Discreet: e.Discreet, QueryId: string(e.Query), Band: gen.CandidateBand(e.Band), CarriedBy: list(e.CarriedBy, kindOut),
 		SearchedAt: millis(e.At), SearchedBy: e.By, Node: string(e.Node), Post: e.Post, OpenedAt: millis(a.OpenedAt), ChangedAt: millis(a.ChangedAt),
 		KeepUntil: millis(a.KeepUntil()), Steps: list(a.Steps, stepOut), Place: placeOut(a.Index, a.Place),
+		DecidedAt: timeOut(a.DecidedAt),
 	}
-	if a.DecidedAt != 0 {
-		out.DecidedAt = millis(a.DecidedAt)
-	}
-	return out
 }
 
 func stepOut(v watchlist.VerdictStep) gen.VerdictStep {

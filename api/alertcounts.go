@@ -57,15 +57,15 @@ func (t *AlertTally) Add(e *watchlist.Entry, f watchlist.AlertForecast) {
 	t.LastChange = max(t.LastChange, e.UpdatedAt)
 }
 
-func (t AlertTally) addTo(sum *gen.AlertTally) {
+func addTally(sum *gen.AlertTally, t AlertTally) {
 	sum.Always += t.Always
 	sum.AfterQuestion += t.AfterQuestion
 	sum.WithDocument += t.WithDocument
 	sum.Never += t.Never
 }
 
-// sum adds up the groups that a reader may know of. It returns the zero value before the first count, which an answer leaves out.
-func (c AlertCensus) sum(own watchlist.Country, reader sight) (out gen.AlertCounts) {
+// sumCensus adds up the groups that a reader may know of. It returns the zero value before the first count, which an answer leaves out.
+func sumCensus(c AlertCensus, own watchlist.Country, reader sight) (out gen.AlertCounts) {
 	if c.At == 0 {
 		return out
 	}
@@ -74,14 +74,14 @@ func (c AlertCensus) sum(own watchlist.Country, reader sight) (out gen.AlertCoun
 		switch {
 		case !reader.seesAllOf(group.Owner):
 		case group.Owner.Country != own:
-			t.addTo(&out.Partners)
+			addTally(&out.Partners, t)
 		case group.Public:
-			t.addTo(&out.PublicLists)
+			addTally(&out.PublicLists, t)
 		default:
-			t.addTo(&out.Own)
+			addTally(&out.Own, t)
 			out.Displaced, out.LastChange = out.Displaced+t.Displaced, max(out.LastChange, t.LastChange)
 			if group.Unchanged {
-				t.addTo(&out.Unchanged)
+				addTally(&out.Unchanged, t)
 			}
 		}
 	}
@@ -119,5 +119,5 @@ func (s *service) CountAlerts(ctx context.Context, req gen.CountAlertsRequestObj
 			return nil, err
 		}
 	}
-	return gen.CountAlerts200JSONResponse(census.sum(own.Country, v)), nil
+	return gen.CountAlerts200JSONResponse(sumCensus(census, own.Country, v)), nil
 }

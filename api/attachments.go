@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"slices"
+	"strconv"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -79,7 +80,7 @@ func (s *service) makeAttachable(ctx context.Context, photos []watchlist.Travell
 		switch asAPIError(err).code {
 		case watchlist.FaceEngineAbsent, watchlist.FaceUnsupported, watchlist.FaceCorrupt:
 		default:
-			return at(err, "/traveller/photos/"+itoa(i)+"/image")
+			return at(err, "/traveller/photos/"+strconv.Itoa(i)+"/image")
 		}
 	}
 	return nil

@@ -20,16 +20,16 @@ const auditPatience = 10 * time.Second
 // seal is the innermost middleware: it runs after the handler and before its
 // answer is written. The event goes first.
 func (s *Server) seal(next gen.StrictHandlerFunc, _ string) gen.StrictHandlerFunc {
-	return func(ctx echo.Context, request any) (any, error) {
+	return func(ctx echo.Context, in any) (any, error) {
 		c := callOf(ctx.Request().Context())
-		if err := checkRequestTexts(c.op.id, request); err != nil {
+		if err := checkRequestTexts(c.op.id, in); err != nil {
 			return nil, err
 		}
 		if err := s.settle(ctx.Request().Context(), c.op); err != nil {
 			return nil, err
 		}
 		c.ran = true
-		response, err := next(ctx, request)
+		response, err := next(ctx, in)
 		if err != nil {
 			return nil, err
 		}

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"slices"
@@ -27,16 +28,14 @@ func (s *service) ListAudit(_ context.Context, req gen.ListAuditRequestObject) (
 		}
 		from = last + 1
 	}
-	limit := req.Params.Limit
-	def(&limit, defaultPage)
+	limit := cmp.Or(req.Params.Limit, defaultPage)
 	events, err := s.deps.AuditReader.Read(from, limit)
 	if err != nil {
 		return nil, err
 	}
 	out := gen.ListAudit200JSONResponse{Items: list(events, auditOut)}
 	if len(events) == limit {
-		cur.After = strconv.FormatUint(events[len(events)-1].Seq, 10)
-		out.Next = cur.String()
+		out.Next = cur.next(strconv.FormatUint(events[len(events)-1].Seq, 10))
 	}
 	return out, nil
 }
@@ -63,7 +62,7 @@ func (s *service) newestAudit(after string, limit int, about watchlist.EntryID) 
 		}
 		next = min(next, n)
 	}
-	def(&limit, defaultPage)
+	limit = cmp.Or(limit, defaultPage)
 	out := gen.ListAudit200JSONResponse{Items: []gen.AuditEvent{}}
 	stop := next - min(next, auditReach)
 	for next > 1 && next > stop && len(out.Items) < limit {
@@ -91,8 +90,7 @@ func (s *service) newestAudit(after string, limit int, about watchlist.EntryID) 
 		}
 	}
 	if next > 1 {
-		cur.After = strconv.FormatUint(next, 10)
-		out.Next = cur.String()
+		out.Next = cur.next(strconv.FormatUint(next, 10))
 	}
 	return out, nil
 }
@@ -108,9 +106,7 @@ func (s *service) VerifyAudit(context.Context, gen.VerifyAuditRequestObject) (ge
 		return nil, err
 	}
 	out := gen.VerifyAudit200JSONResponse{Intact: p.Damage == "", Events: int64(p.Events), Head: p.Head, Remembered: int64(p.Remembered), Damage: p.Damage}
-	if p.LastTime != 0 {
-		out.LastAt = millis(p.LastTime)
-	}
+	out.LastAt = timeOut(p.LastTime)
 	return out, nil
 }
 

@@ -75,8 +75,8 @@ func (s *Server) isInQueue(id watchlist.EntryID) (bool, error) {
 	return slices.ContainsFunc(reports, func(r watchlist.HitReport) bool { return r.Entry == id }), err
 }
 
-// budgetedMatcher holds the searches of people to their budgets. A border check is refused only
-// for its faces, and only to an account that seems to be working out a listed person's face.
+// budgetedMatcher holds the searches of people to their budgets. A border check is refused only for its faces, and only to an
+// account that seems to be working out a listed person's face.
 type budgetedMatcher struct {
 	Matcher
 	server *Server
@@ -101,7 +101,7 @@ func (m budgetedMatcher) Match(ctx context.Context, p watchlist.Probe) (*watchli
 func (s *service) LiftStop(ctx context.Context, req gen.LiftStopRequestObject) (gen.LiftStopResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Subject, c.event.Reason, c.event.Changes = req.User, req.Body.Reason, []string{"stop_lifted"}
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.User, Body: req.Body}}
+	idem := idempotentFor(req.Params.IdempotencyKey, req.User, req.Body)
 	r, err := s.propose(ctx, idem, command.StopLift{User: watchlist.UserID(req.User)})
 	if asAPIErrorIs(err, "same_person") {
 		const detail = "Nobody lifts their own stop, nor does a key that they made: ask another administrator."

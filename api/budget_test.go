@@ -2,6 +2,7 @@ package api
 
 import (
 	"net/http"
+	"strconv"
 	"testing"
 
 	"vigie/api/gen"
@@ -18,7 +19,7 @@ func TestStoppedAccountKeepsItsDeskWork(t *testing.T) {
 	const supervisor = watchlist.RoleSupervisor
 	listed := r.enrolled()
 	for i, role := range []watchlist.Role{officer, supervisor, auditor, admin} {
-		r.tokens[role] = r.account("0192f0c1-4444-7abc-8def-0123456789a"+itoa(i), role) // API keys are never stopped
+		r.tokens[role] = r.account("0192f0c1-4444-7abc-8def-0123456789a"+strconv.Itoa(i), role) // API keys are never stopped
 	}
 	match := func(role watchlist.Role, change map[string]any) ask {
 		return ask{method: "POST", path: "/v1/match", role: role, body: probeInput(change)}

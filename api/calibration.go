@@ -60,7 +60,7 @@ func (s *service) AdoptCalibration(ctx context.Context, req gen.AdoptCalibration
 	if errs := d.Validate(); len(errs) > 0 {
 		return nil, errs
 	}
-	st := s.deps.Calibrations.Status().about(then.Model)
+	st := statusForModel(s.deps.Calibrations.Status(), then.Model)
 	c.event.Subject = then.Version
 	c.event.Changes = []string{"calibration=" + string(in.Previous) + "->" + then.Version}
 	out := gen.CalibrationChange{DryRun: in.DryRun, Templates: st.Templates, Now: calibrationOut(st.Report), Then: calibrationOut(then)}
@@ -122,7 +122,7 @@ func (s *service) recordShipped(ctx context.Context, idem idempotent, previous s
 
 // adopt brings a file to a majority of the voters and proposes its decision.
 func (s *service) adopt(ctx context.Context, idem idempotent, file []byte, put command.CalibrationPut) (command.Result, error) {
-	wctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.opt.WritePatience)
+	wctx, cancel := s.writeContext(ctx)
 	defer cancel()
 	var err error
 	if put.File, err = s.deps.Blobs.Put(wctx, file); err != nil {
@@ -216,9 +216,8 @@ type CalibrationStatus struct {
 	Second *CalibrationStatus
 }
 
-// about gives the status of the calibration that one for templates of a model would
-// take the place of.
-func (st CalibrationStatus) about(model string) CalibrationStatus {
+// statusForModel returns the status of the calibration that one for the templates of a model would replace.
+func statusForModel(st CalibrationStatus, model string) CalibrationStatus {
 	if st.Second != nil && st.Second.Report.Model == model {
 		return *st.Second
 	}

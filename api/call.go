@@ -59,6 +59,16 @@ type callKey struct{}
 // callOf returns the call of a request's context; it panics outside a request.
 func callOf(ctx context.Context) *call { return ctx.Value(callKey{}).(*call) }
 
+// withCall returns a context that carries a call.
+func withCall(ctx context.Context, c *call) context.Context {
+	return context.WithValue(ctx, callKey{}, c)
+}
+
+// fork returns a call by the same caller with an audit event of its own, for one of several searches of a request.
+func (c *call) fork(event watchlist.AuditEvent) *call {
+	return &call{trace: c.trace, arrived: c.arrived, op: c.op, who: c.who, ip: c.ip, headers: map[string]string{}, event: event}
+}
+
 func newCall(op *operation, ip string) *call {
 	var b [8]byte
 	// crypto/rand.Read never fails since Go 1.24.
@@ -92,15 +102,6 @@ func partnerAges(list []watchlist.PartnerAge) string {
 	return strings.Join(out, ", ")
 }
 
-// secondThreshold says in the audit event what a second encoder's scores had to
-// reach; p is nil without one.
-func (c *call) secondThreshold(p *watchlist.OperatingPoint) {
-	if p != nil {
-		c.event.SecondThreshold = finite(p.Threshold)
-	}
-}
-
-// written says on the answer what a write gave, and in the audit event too.
 // names notes an entry of which a warning or a refusal tells whoever writes another one.
 func (c *call) names(id watchlist.EntryID) {
 	if id != "" && len(c.event.Named) < maxAudited && !slices.Contains(c.event.Named, id) {
@@ -116,3 +117,11 @@ func (c *call) written(index uint64, replayed bool) {
 }
 
 func etag(revision uint64) string { return `"` + strconv.FormatUint(revision, 10) + `"` }
+
+// operationID names the operation in logs and metrics.
+func (c *call) operationID() string {
+	if c.op == nil {
+		return "none"
+	}
+	return c.op.id
+}

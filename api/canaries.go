@@ -27,7 +27,7 @@ func (s *service) MarkCanary(ctx context.Context, req gen.MarkCanaryRequestObjec
 	c, in := callOf(ctx), req.Body
 	// The event does not name the entry as one: who reads the log would learn of it.
 	c.event.Subject, c.event.Reason = "canary", in.Reason
-	i := idempotent{key: req.Params.IdempotencyKey, request: target{Body: in}}
+	i := idempotentFor(req.Params.IdempotencyKey, "", in)
 	r, err := s.propose(ctx, i, command.CanaryPut{Canary: watchlist.Canary{Entry: watchlist.EntryID(in.EntryId), Reason: in.Reason}, Drop: in.Drop})
 	if err != nil {
 		return nil, err

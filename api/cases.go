@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"iter"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -83,7 +83,7 @@ func (s *service) addStep(ctx context.Context, id string, key string, requests b
 	if strings.HasPrefix(id, "D") != requests {
 		return out, watchlist.ErrNotFound
 	}
-	i := idempotent{key: key, request: target{Entry: id, Body: in}}
+	i := idempotentFor(key, id, in)
 	step := watchlist.CaseStep{Act: watchlist.CaseAct(in.Act), Text: in.Text, Reply: watchlist.CaseReply(in.Reply)}
 	if !in.Due.IsZero() {
 		step.Due = in.Due.UnixMilli()
@@ -107,7 +107,7 @@ func (s *service) ListIncidents(ctx context.Context, req gen.ListIncidentsReques
 // OpenIncident records an incident; its clock began when it was noticed.
 func (s *service) OpenIncident(ctx context.Context, req gen.OpenIncidentRequestObject) (gen.OpenIncidentResponseObject, error) {
 	in := req.Body
-	i := idempotent{key: req.Params.IdempotencyKey, request: target{Body: in}}
+	i := idempotentFor(req.Params.IdempotencyKey, "", in)
 	out, err := s.openCase(ctx, i, watchlist.Case{Kind: watchlist.CaseIncident, Title: in.Title, KnownAt: in.KnownAt.UnixMilli()}, in.Text)
 	return gen.OpenIncident200JSONResponse(out), err
 }
@@ -134,7 +134,7 @@ func (s *service) OpenSubjectRequest(ctx context.Context, req gen.OpenSubjectReq
 		Birth: birthIn(p.Birth.Date, p.Birth.To, strings.TrimSpace(p.Birth.Place), "/claimant/birth", &errs),
 	}
 	for i, d := range p.Documents {
-		countryIn(d.Issuer, "/claimant/documents/"+itoa(i)+"/issuer", &errs)
+		countryIn(d.Issuer, "/claimant/documents/"+strconv.Itoa(i)+"/issuer", &errs)
 		who.Documents = append(who.Documents, probeDocument(d))
 	}
 	if len(errs) > 0 {
@@ -144,7 +144,7 @@ func (s *service) OpenSubjectRequest(ctx context.Context, req gen.OpenSubjectReq
 	if c.Due = c.KnownAt + watchlist.RequestTerm; !in.Due.IsZero() {
 		c.Due = in.Due.UnixMilli()
 	}
-	out, err := s.openCase(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Body: in}}, c, "received")
+	out, err := s.openCase(ctx, idempotentFor(req.Params.IdempotencyKey, "", in), c, "received")
 	return gen.OpenSubjectRequest200JSONResponse(out), err
 }
 
@@ -157,27 +157,6 @@ func (s *service) AddSubjectRequestStep(ctx context.Context, req gen.AddSubjectR
 // subjectLimit is how many entries come up at most for whoever asks what is held of them: as
 // many as the step names that records it.
 const subjectLimit = watchlist.MaxNames
-
-// unsearched gives the entries that no search for a traveller finds: drafts, suspended ones,
-// and those that have ended and are not erased yet.
-func (s *service) unsearched() iter.Seq2[*watchlist.Entry, error] {
-	now := s.opt.Now().UnixMilli()
-	return func(yield func(*watchlist.Entry, error) bool) {
-		for after, more := watchlist.EntryID(""), true; more; more = after != "" {
-			list, next, err := s.deps.Entries.Entries(after, defaultPage, func(e *watchlist.Entry) bool { return !e.Matchable(now) })
-			if err != nil {
-				yield(nil, err)
-				return
-			}
-			for _, e := range list {
-				if !yield(e, nil) {
-					return
-				}
-			}
-			after = next
-		}
-	}
-}
 
 // SearchForSubject looks for what is held of whoever asks, by their own data: also in entries
 // that match no traveller.
@@ -197,7 +176,10 @@ func (s *service) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 	if k.Claimant == nil {
 		return nil, watchlist.ErrNotFound
 	}
-	p := &watchlist.Probe{Names: k.Claimant.Names, Birth: k.Claimant.Birth, Documents: k.Claimant.Documents, Purpose: c.event.Purpose, Reason: c.event.Reason, Limit: subjectLimit, Besides: s.unsearched()}
+	// Drafts, suspended entries and those that have ended match no traveller, but are held all the same.
+	now := s.opt.Now().UnixMilli()
+	unsearched := walkEntries(ctx, s.deps.Entries, func(e *watchlist.Entry) bool { return !e.Matchable(now) })
+	p := &watchlist.Probe{Names: k.Claimant.Names, Birth: k.Claimant.Birth, Documents: k.Claimant.Documents, Purpose: c.event.Purpose, Reason: c.event.Reason, Limit: subjectLimit, Besides: unsearched}
 	if p.Photos, _, err = s.samples(req.Body.Photos, nil); err != nil {
 		return nil, err
 	}
@@ -222,11 +204,7 @@ func (s *service) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 	if _, err := s.propose(ctx, idempotent{}, command.CaseAdd{ID: k.ID, Step: step}); err != nil {
 		return nil, err
 	}
-	limited := v.narrow(c, lead.Candidates)
-	s.narrowCues(v, lead.Cues)
-	v.narrowReports(lead.Documents)
-	out := leadOut(lead, false, s.opt.Now())
-	putLimits(out.Candidates, limited)
+	out := s.limitLead(c, v, lead, false)
 	return gen.SearchForSubject200JSONResponse(out), nil
 }
 
@@ -249,10 +227,7 @@ func caseOut(c *watchlist.Case, now int64) gen.Case {
 			}),
 		}
 		if !p.Birth.From.IsZero() {
-			out.Claimant.Birth = gen.ProbeBirth{Date: p.Birth.From.String()}
-			if !p.Birth.To.IsZero() {
-				out.Claimant.Birth.To = p.Birth.To.String()
-			}
+			out.Claimant.Birth = gen.ProbeBirth{Date: p.Birth.From.String(), To: p.Birth.To.String()}
 		}
 		out.Claimant.Birth.Place = p.Birth.Place
 	}

@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"errors"
+	"strconv"
 	"strings"
 
 	"vigie/api/gen"
@@ -72,7 +73,7 @@ func (s *service) readDocument(in *gen.MatchRequest, p *watchlist.Probe) (*gen.M
 	case lines != nil && len(in.Mrz.Lines) > 0:
 		return nil, failField("invalid_request", "/chip/dg1", "not_here", "a search takes one zone: send mrz or chip.dg1")
 	case portrait != nil && len(p.Photos) >= maxPhotos:
-		return nil, failField("invalid_request", "/chip/dg2", "too_many", "at most "+itoa(maxPhotos)+" photos, the chip's among them")
+		return nil, failField("invalid_request", "/chip/dg2", "too_many", "at most "+strconv.Itoa(maxPhotos)+" photos, the chip's among them")
 	case portrait != nil:
 		p.Photos = append(p.Photos, watchlist.Photo{Bytes: portrait, Source: watchlist.SourceDocument})
 	}
@@ -92,7 +93,7 @@ func pointAtChip(err error, in *gen.MatchRequest) error {
 	if len(in.Chip.Dg2) == 0 {
 		return err
 	}
-	return repoint(err, "/photos/"+itoa(len(in.Photos)), "/chip/dg2")
+	return repoint(err, "/photos/"+strconv.Itoa(len(in.Photos)), "/chip/dg2")
 }
 
 // repoint replaces the pointers of a problem that begin with a prefix.

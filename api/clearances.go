@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"crypto/rand"
+	"strconv"
 	"strings"
 
 	"vigie/api/gen"
@@ -26,9 +27,9 @@ func (s *service) ClearTraveller(ctx context.Context, req gen.ClearTravellerRequ
 	for i, n := range in.Documents {
 		n = numberIn(n)
 		before := len(errs)
-		watchlist.CheckDocument(watchlist.Document{Type: "other", Number: n}, "/documents/"+itoa(i), &errs)
+		watchlist.CheckDocument(watchlist.Document{Type: "other", Number: n}, "/documents/"+strconv.Itoa(i), &errs)
 		if len(errs) == before && !docnum.Identifies(docnum.Normalise(n)) {
-			errs = append(errs, watchlist.FieldError{Pointer: "/documents/" + itoa(i), Code: "malformed", Detail: "too short or too common to be one document's alone: others would be taken for this traveller"})
+			errs = append(errs, watchlist.FieldError{Pointer: "/documents/" + strconv.Itoa(i), Code: "malformed", Detail: "too short or too common to be one document's alone: others would be taken for this traveller"})
 		}
 		x.Marks = append(x.Marks, watchlist.MarkDocument(salt, x.Entry, n))
 	}
@@ -38,13 +39,13 @@ func (s *service) ClearTraveller(ctx context.Context, req gen.ClearTravellerRequ
 		}
 		return nil, errs
 	}
-	c.event.Changes = []string{"until=" + in.Until.UTC().Format("2006-01-02"), "documents=" + itoa(len(in.Documents))}
+	c.event.Changes = []string{"until=" + in.Until.UTC().Format("2006-01-02"), "documents=" + strconv.Itoa(len(in.Documents))}
 	if in.MisusedIdentity {
 		c.event.Changes = append(c.event.Changes, "misused_identity")
 	}
 	same := *in
 	same.Documents = nil
-	out, err := s.clear(ctx, req.Adjudication, idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Adjudication, Body: same}}, x)
+	out, err := s.clear(ctx, req.Adjudication, idempotentFor(req.Params.IdempotencyKey, req.Adjudication, same), x)
 	return gen.ClearTraveller200JSONResponse(out), err
 }
 
@@ -56,7 +57,7 @@ func (s *service) WithdrawClearance(ctx context.Context, req gen.WithdrawClearan
 		return nil, err
 	}
 	c.event.Changes = []string{"withdrawn"}
-	i := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Adjudication, Body: in}}
+	i := idempotentFor(req.Params.IdempotencyKey, req.Adjudication, in)
 	out, err := s.clear(ctx, req.Adjudication, i, watchlist.Clearance{Adjudication: a.ID, Reason: strings.TrimSpace(in.Reason)})
 	return gen.WithdrawClearance200JSONResponse(out), err
 }

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -34,7 +35,7 @@ func (s *service) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		if err != nil {
 			return nil, err
 		}
-		alerts = s.deps.AlertCounts.Latest().sum(origin.Country, v)
+		alerts = sumCensus(s.deps.AlertCounts.Latest(), origin.Country, v)
 	}
 	stamp := s.deps.Consistency.Stamp()
 	callOf(ctx).stamp(stamp)
@@ -49,7 +50,7 @@ func (s *service) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		},
 		State: st.State, Leader: string(st.Leader), Term: int64(st.Term),
 		CommitIndex: int64(st.Committed), AppliedIndex: int64(st.Applied), Version: st.Version,
-		Origin: gen.Origin{Country: string(origin.Country), Authority: origin.Authority},
+		Origin: originOut(origin),
 		Stamp:  stampOut(stamp), Members: list(st.Members, memberOut), Gallery: galleryOut(st.Gallery),
 		SecondEncoder: secondOut(st.Second, s.deps.StoredPhotos.Reencoding()),
 		Text:          textOut(st.Text), Divergence: st.Divergence, Clock: st.Clock, Disk: diskOut(st.Disk),
@@ -84,8 +85,7 @@ func deadlinesOut(d Deadlines) gen.Deadlines {
 }
 
 func quorumOut(q *Quorum) gen.Quorum {
-	id := func(n watchlist.NodeID) string { return string(n) }
-	return gen.Quorum{Voters: q.Voters, Answering: q.Answering, Needed: q.Needed, Silent: optional(q.Silent, id), Dead: optional(q.Dead, id), Advice: q.Advice}
+	return gen.Quorum{Voters: q.Voters, Answering: q.Answering, Needed: q.Needed, Silent: castAll[string](q.Silent), Dead: castAll[string](q.Dead), Advice: q.Advice}
 }
 
 func diskOut(d DiskStatus) gen.Disk {
@@ -168,9 +168,8 @@ func memberOut(m MemberStatus) gen.Member {
 // CreateJoinToken makes a token that admits one node.
 func (s *service) CreateJoinToken(ctx context.Context, req gen.CreateJoinTokenRequestObject) (gen.CreateJoinTokenResponseObject, error) {
 	callOf(ctx).event.Changes = []string{"role=" + string(req.Body.Role)}
-	ttl := time.Duration(req.Body.TtlSeconds) * time.Second
-	def(&ttl, defaultTokenLife)
-	wctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.opt.WritePatience)
+	ttl := cmp.Or(time.Duration(req.Body.TtlSeconds)*time.Second, defaultTokenLife)
+	wctx, cancel := s.writeContext(ctx)
 	defer cancel()
 	token, err := s.deps.ClusterAdmin.NewToken(wctx, watchlist.NodeRole(req.Body.Role), ttl)
 	if err != nil {
@@ -185,23 +184,17 @@ func (s *service) RemoveMember(ctx context.Context, req gen.RemoveMemberRequestO
 	if !s.voterBeside(watchlist.NodeID(req.Member)) {
 		return nil, fail("no_other_voter")
 	}
-	wctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.opt.WritePatience)
+	wctx, cancel := s.writeContext(ctx)
 	defer cancel()
-	if err := s.deps.ClusterAdmin.Remove(wctx, watchlist.NodeID(req.Member)); err != nil {
-		return nil, err
-	}
-	return gen.RemoveMember204Response{}, nil
+	return gen.RemoveMember204Response{}, s.deps.ClusterAdmin.Remove(wctx, watchlist.NodeID(req.Member))
 }
 
 // PromoteMember makes a nonvoter a voter.
 func (s *service) PromoteMember(ctx context.Context, req gen.PromoteMemberRequestObject) (gen.PromoteMemberResponseObject, error) {
 	callOf(ctx).event.Subject = req.Member
-	wctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.opt.WritePatience)
+	wctx, cancel := s.writeContext(ctx)
 	defer cancel()
-	if err := s.deps.ClusterAdmin.Promote(wctx, watchlist.NodeID(req.Member)); err != nil {
-		return nil, err
-	}
-	return gen.PromoteMember204Response{}, nil
+	return gen.PromoteMember204Response{}, s.deps.ClusterAdmin.Promote(wctx, watchlist.NodeID(req.Member))
 }
 
 // TransferLeadership hands leadership to another node.
@@ -210,7 +203,7 @@ func (s *service) TransferLeadership(ctx context.Context, req gen.TransferLeader
 	if leader := s.deps.Cluster.Status().Leader; leader != "" && !s.voterBeside(leader) {
 		return nil, fail("no_other_voter")
 	}
-	wctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.opt.WritePatience)
+	wctx, cancel := s.writeContext(ctx)
 	defer cancel()
 	err := s.deps.ClusterAdmin.TransferLeadership(wctx, watchlist.NodeID(req.Params.To))
 	if asAPIErrorIs(err, "no_leader") && s.deps.Cluster.Status().Leader != "" {
@@ -256,10 +249,8 @@ func faceSearchOut(f watchlist.FaceSearch) gen.FaceSearch {
 func (s *service) SwitchFaceSearch(ctx context.Context, req gen.SwitchFaceSearchRequestObject) (gen.SwitchFaceSearchResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Reason, c.event.Changes = req.Body.Reason, []string{"face_search=" + strconv.FormatBool(req.Body.On)}
-	if _, err := s.propose(ctx, idempotent{}, command.FaceSearchPut{Off: !req.Body.On, Reason: req.Body.Reason}); err != nil {
-		return nil, err
-	}
-	return gen.SwitchFaceSearch204Response{}, nil
+	_, err := s.propose(ctx, idempotent{}, command.FaceSearchPut{Off: !req.Body.On, Reason: req.Body.Reason})
+	return gen.SwitchFaceSearch204Response{}, err
 }
 
 // ClusterInfo tells about the cluster from this node's own knowledge; it never

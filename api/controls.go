@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -110,7 +111,7 @@ func findUnusualTexts(v reflect.Value) (found []unusualText) {
 			return nil // Photos and templates are long, and no texts.
 		}
 		for i := range v.Len() {
-			descend(v.Index(i), func() string { return itoa(i) })
+			descend(v.Index(i), func() string { return strconv.Itoa(i) })
 		}
 	case reflect.Map:
 		for key, value := range v.Seq2() {

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"strconv"
 	"strings"
 	"time"
 
@@ -94,14 +95,10 @@ func measuredOut(m watchlist.FaceMeasure) gen.FaceMeasure {
 
 // faceOut converts a face of an entry; reviewBy is the entry's.
 func faceOut(f watchlist.Face, reviewBy int64) gen.Face {
-	out := gen.Face{Id: f.ID, Model: f.Model, Quality: qualityOut(f.Quality), HasPhoto: f.Photo != ""}
-	if f.AddedAt != 0 {
-		out.AddedAt = millis(f.AddedAt)
+	return gen.Face{
+		Id: f.ID, Model: f.Model, Quality: qualityOut(f.Quality), HasPhoto: f.Photo != "",
+		AddedAt: timeOut(f.AddedAt), ReplaceBy: timeOut(f.ReplaceBy(reviewBy)),
 	}
-	if by := f.ReplaceBy(reviewBy); by != 0 {
-		out.ReplaceBy = millis(by)
-	}
-	return out
 }
 
 func stampOut(s watchlist.ListStamp) gen.Stamp {
@@ -186,20 +183,20 @@ func applyInput(e *watchlist.Entry, in *gen.EntryInput) error {
 	e.Names = optional(in.Names, nameIn)
 	e.Births = nil
 	for i, b := range in.Births {
-		e.Births = append(e.Births, birthIn(b.Date, b.To, b.Place, "/births/"+itoa(i), &errs))
+		e.Births = append(e.Births, birthIn(b.Date, b.To, b.Place, "/births/"+strconv.Itoa(i), &errs))
 	}
 	e.Sex = watchlist.Sex(in.Sex)
 	e.Nationalities = countriesIn(in.Nationalities, "/nationalities", &errs)
 	e.Documents = nil
 	for i, d := range in.Documents {
-		e.Documents = append(e.Documents, documentIn(d, "/documents/"+itoa(i), &errs))
+		e.Documents = append(e.Documents, documentIn(d, "/documents/"+strconv.Itoa(i), &errs))
 	}
 	e.Facts, e.Assessments = in.Facts, in.Assessments
 	e.LegalBasis, e.Offence, e.CaseReference = in.LegalBasis, in.Offence, in.CaseReference
 	e.Issued, e.ReviewBy, e.ExpiresAt = in.Issued.UnixMilli(), in.ReviewBy.UnixMilli(), in.ExpiresAt.UnixMilli()
 	for i, b := range e.Births {
 		if b.From.Year > in.Issued.UTC().Year() {
-			errs = append(errs, watchlist.FieldError{Pointer: "/births/" + itoa(i) + "/date", Code: "out_of_range", Detail: "the date of birth must not lie after the date of issue"})
+			errs = append(errs, watchlist.FieldError{Pointer: "/births/" + strconv.Itoa(i) + "/date", Code: "out_of_range", Detail: "the date of birth must not lie after the date of issue"})
 		}
 	}
 	e.ReleasableTo = countriesIn(in.ReleasableTo, "/releasable_to", &errs)
@@ -249,7 +246,7 @@ func countryIn(code, pointer string, errs *watchlist.ValidationError) watchlist.
 func countriesIn(in []gen.Country, pointer string, errs *watchlist.ValidationError) []watchlist.Country {
 	var out []watchlist.Country
 	for i, c := range in {
-		out = append(out, countryIn(c, pointer+"/"+itoa(i), errs))
+		out = append(out, countryIn(c, pointer+"/"+strconv.Itoa(i), errs))
 	}
 	return out
 }

@@ -3,6 +3,8 @@ package api
 import (
 	"errors"
 	"fmt"
+	"reflect"
+	"slices"
 
 	"vigie/api/auth"
 )
@@ -63,54 +65,15 @@ type Deps struct {
 	Pages PageReader
 }
 
+// check names every required dependency that is nil.
 func (d *Deps) check() error {
-	missing := func(name string) error { return fmt.Errorf("dependency %s is missing", name) }
 	var errs []error
-	for _, c := range []struct {
-		name string
-		nil  bool
-	}{
-		{"Writer", d.Writer == nil},
-		{"Entries", d.Entries == nil},
-		{"Reports", d.Reports == nil},
-		{"Accounts", d.Accounts == nil},
-		{"AccountList", d.AccountList == nil},
-		{"Passkeys", d.Passkeys == nil},
-		{"Matcher", d.Matcher == nil},
-		{"Enroller", d.Enroller == nil},
-		{"Faces", d.Faces == nil},
-		{"Blobs", d.Blobs == nil},
-		{"Provisional", d.Provisional == nil},
-		{"Eraser", d.Eraser == nil},
-		{"Auditor", d.Auditor == nil},
-		{"AuditReader", d.AuditReader == nil},
-		{"Consistency", d.Consistency == nil},
-		{"Names", d.Names == nil},
-		{"Texts", d.Texts == nil},
-		{"Cluster", d.Cluster == nil},
-		{"ClusterAdmin", d.ClusterAdmin == nil},
-		{"Rotation", d.Rotation == nil},
-		{"StoredPhotos", d.StoredPhotos == nil},
-		{"Calibrations", d.Calibrations == nil},
-		{"Families", d.Families == nil},
-		{"Feeds", d.Feeds == nil},
-		{"Partners", d.Partners == nil},
-		{"PartnerKeys", d.PartnerKeys == nil},
-		{"Losses", d.Losses == nil},
-		{"EdgePosts", d.EdgePosts == nil},
-		{"Adjudications", d.Adjudications == nil},
-		{"SearchRules", d.SearchRules == nil},
-		{"Statistics", d.Statistics == nil},
-		{"Evidence", d.Evidence == nil},
-		{"Cases", d.Cases == nil},
-		{"Webhooks", d.Webhooks == nil},
-		{"Services", d.Services == nil},
-		{"Disclosures", d.Disclosures == nil},
-		{"Referrals", d.Referrals == nil},
-	} {
-		if c.nil {
-			errs = append(errs, missing(c.name))
+	for field, value := range reflect.ValueOf(*d).Fields() {
+		if value.IsNil() && !slices.Contains(optionalDeps, field.Name) {
+			errs = append(errs, fmt.Errorf("dependency %s is missing", field.Name))
 		}
 	}
 	return errors.Join(errs...)
 }
+
+var optionalDeps = []string{"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages"}

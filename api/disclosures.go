@@ -96,7 +96,7 @@ func (s *service) disclosed(e *watchlist.Entry, seen sharing.Groups) ([]gen.Disc
 		x := p.Entry.Clone()
 		x.Origin, x.Status, x.Category, x.Action, x.Caveats, x.Specimen = e.Origin, e.Status, e.Category, e.Action, e.Caveats, e.Specimen
 		x.Issued, x.ReviewBy, x.Warnings, x.Contact = e.Issued, e.ReviewBy, e.Warnings, e.Contact
-		out = append(out, gen.DisclosedPart{Group: groupWords()[p.Group], Revision: int64(x.Revision), ReceivedAt: millis(p.At), Entry: entryOut(x, s.opt.Now())})
+		out = append(out, gen.DisclosedPart{Group: groupWords[p.Group], Revision: int64(x.Revision), ReceivedAt: millis(p.At), Entry: entryOut(x, s.opt.Now())})
 	}
 	return out, nil
 }

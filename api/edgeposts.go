@@ -86,17 +86,15 @@ func (s *service) InviteEdgePost(ctx context.Context, req gen.InviteEdgePostRequ
 // RemoveEdgePost removes an edge post.
 func (s *service) RemoveEdgePost(ctx context.Context, req gen.RemoveEdgePostRequestObject) (gen.RemoveEdgePostResponseObject, error) {
 	callOf(ctx).event.Subject = "edge-post:" + req.Post
-	if _, err := s.propose(ctx, idempotent{}, command.EdgePostDrop{Name: req.Post}); err != nil {
-		return nil, err
-	}
-	return gen.RemoveEdgePost204Response{}, nil
+	_, err := s.propose(ctx, idempotent{}, command.EdgePostDrop{Name: req.Post})
+	return gen.RemoveEdgePost204Response{}, err
 }
 
 // MoveHome tells an edge post where its home is reached from here on.
 func (s *service) MoveHome(ctx context.Context, req gen.MoveHomeRequestObject) (gen.MoveHomeResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Subject, c.event.Changes = "home", []string{"addresses=" + strings.Join(req.Body.Addresses, ",")}
-	wctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.opt.WritePatience)
+	wctx, cancel := s.writeContext(ctx)
 	defer cancel()
 	r, err := s.deps.EdgePosts.MoveHome(wctx, c.who.ID, req.Body.Addresses)
 	if errors.Is(err, watchlist.ErrNotFound) {

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
@@ -8,6 +9,7 @@ import (
 	"encoding/json"
 	"errors"
 	"strconv"
+	"strings"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -24,9 +26,12 @@ type cursor struct {
 	Filters string `json:"f"`
 }
 
-func (c cursor) String() string {
-	// A struct of strings always encodes.
-	b, _ := json.Marshal(c)
+// next returns the cursor of the page that follows a position, or "" if the position is "", which ends a list.
+func (c cursor) next(after string) string {
+	if c.After = after; after == "" {
+		return ""
+	}
+	b, _ := json.Marshal(c) // A struct of strings always encodes.
 	return base64.RawURLEncoding.EncodeToString(b)
 }
 
@@ -55,7 +60,7 @@ func filterHash(filters []string) string {
 // ListEntries lists entries page by page.
 func (s *service) ListEntries(ctx context.Context, req gen.ListEntriesRequestObject) (gen.ListEntriesResponseObject, error) {
 	p := req.Params
-	filters := []string{"entries", string(p.Status), string(p.Category), itoa(p.EndingWithin), itoa(p.ReviewWithin)}
+	filters := []string{"entries", string(p.Status), string(p.Category), strconv.Itoa(p.EndingWithin), strconv.Itoa(p.ReviewWithin)}
 	if p.Indistinct {
 		filters = append(filters, codeIndistinct)
 	}
@@ -72,8 +77,7 @@ func (s *service) ListEntries(ctx context.Context, req gen.ListEntriesRequestObj
 	if err := s.freshen(ctx, p.Consistency != gen.ListEntriesParamsConsistencyLocal, p.MinIndex); err != nil {
 		return nil, err
 	}
-	limit := p.Limit
-	def(&limit, defaultPage)
+	limit := cmp.Or(p.Limit, defaultPage)
 	v, err := s.sight(callOf(ctx))
 	if err != nil {
 		return nil, err
@@ -86,16 +90,13 @@ func (s *service) ListEntries(ctx context.Context, req gen.ListEntriesRequestObj
 		return nil, err
 	}
 	filter := listFilter{p.Status, p.Category, p.EndingWithin, p.ReviewWithin}
-	keep = newForecasts(s.Server, v).narrow(keep, p.Indistinct, p.Displaced)
+	keep = newForecasts(s.deps.Forecasts, v, s.opt.Now()).narrow(keep, p.Indistinct, p.Displaced)
 	found, next, err := s.readPage(watchlist.EntryID(cur.After), limit, filter, keep)
 	if err != nil {
 		return nil, err
 	}
 	out := gen.ListEntries200JSONResponse{Items: s.listed(ctx, v, found)}
-	if next != "" {
-		cur.After = string(next)
-		out.Next = cur.String()
-	}
+	out.Next = cur.next(string(next))
 	return out, nil
 }
 
@@ -126,7 +127,7 @@ func (s *service) keepsDue(c *call, keep func(*watchlist.Entry) bool, ending, re
 
 // listed words entries for a list and names them in the audit event.
 func (s *service) listed(ctx context.Context, v sight, found []*watchlist.Entry) []gen.EntrySummary {
-	c, now, forecasts := callOf(ctx), s.opt.Now(), newForecasts(s.Server, v)
+	c, now, forecasts := callOf(ctx), s.opt.Now(), newForecasts(s.deps.Forecasts, v, s.opt.Now())
 	out := make([]gen.EntrySummary, len(found))
 	for i, e := range found {
 		part, limited := v.part(c, e)
@@ -160,8 +161,7 @@ func (s *service) SearchEntries(ctx context.Context, req gen.SearchEntriesReques
 	if err != nil {
 		return nil, err
 	}
-	limit, keep := in.Limit, v.keeps(s.keeps(in.Status, in.Category), sharing.Identity)
-	def(&limit, defaultPage)
+	limit, keep := cmp.Or(in.Limit, defaultPage), v.keeps(s.keeps(in.Status, in.Category), sharing.Identity)
 	table := s.deps.Families.Table()
 	found, err := s.searchNames(ctx, in.Q, limit, keep)
 	if now := s.deps.Families.Table(); err == nil && now != table {
@@ -187,15 +187,15 @@ func (s *service) searchNames(ctx context.Context, q string, limit int, keep fun
 	}
 	seen := make(map[watchlist.EntryID]bool, len(hits))
 	var found []*watchlist.Entry
-	for _, h := range hits {
+	for _, hit := range hits {
 		if len(found) == limit {
 			break
 		}
-		if seen[h.Entry] {
+		if seen[hit.Entry] {
 			continue
 		}
-		seen[h.Entry] = true
-		e, err := s.deps.Entries.Entry(h.Entry)
+		seen[hit.Entry] = true
+		e, err := s.deps.Entries.Entry(hit.Entry)
 		if errors.Is(err, watchlist.ErrNotFound) {
 			continue
 		} else if err != nil {
@@ -219,17 +219,14 @@ func (s *service) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.sight(c)
-	if err == nil {
-		err = v.demand(c, e, sharing.Core)
-	}
+	v, err := s.requireVisible(c, e, sharing.Core)
 	if err != nil {
 		return nil, err
 	}
 	part, limited := v.part(c, e)
 	c.headers["ETag"] = etag(e.Revision)
 	out := entryOut(part, s.opt.Now())
-	f := newForecasts(s.Server, v).of(e)
+	f := newForecasts(s.deps.Forecasts, v, s.opt.Now()).of(e)
 	out.Limited, out.Alerts, out.Displaced, out.ToAdd = limited, gen.AlertCondition(f.When), f.Displaced, optional(f.ToAdd, settleOut)
 	if out.Disclosed, err = s.disclosed(e, v.of(e)); err != nil {
 		return nil, err
@@ -237,19 +234,24 @@ func (s *service) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (
 	return gen.GetEntry200JSONResponse(out), nil
 }
 
-// parseIfMatch reads one strong entity tag; 0 means that none was sent.
-func parseIfMatch(s string) (uint64, error) {
-	if s == "" {
-		return 0, nil
-	}
-	if len(s) < 3 || s[0] != '"' || s[len(s)-1] != '"' {
+// beginChange catches up with the leader before a change of a record. It returns the revision in If-Match, or 0 if there is none.
+func beginChange(ctx context.Context, s *service, ifMatch string, required bool) (uint64, error) {
+	want, err := strconv.ParseUint(strings.Trim(ifMatch, `"`), 10, 64)
+	switch {
+	case ifMatch == "" && required:
+		return 0, fail("precondition_required")
+	case ifMatch != "" && (err != nil || want == 0 || ifMatch != `"`+strings.Trim(ifMatch, `"`)+`"`):
 		return 0, fail("if_match_invalid")
 	}
-	n, err := strconv.ParseUint(s[1:len(s)-1], 10, 64)
-	if err != nil || n == 0 {
-		return 0, fail("if_match_invalid")
+	return want, s.catchUp(ctx)
+}
+
+// pickRevision returns the revision that a change starts from. A replay may find a later one, which the state machine judges.
+func pickRevision(stored, want uint64, replayable bool) (uint64, error) {
+	if want != 0 && want != stored && !replayable {
+		return 0, &apiError{code: "revision_conflict", revision: stored}
 	}
-	return n, nil
+	return cmp.Or(want, stored), nil
 }
 
 // EntryReader reads this node's copy of the registry. Entries are shared: they

@@ -47,10 +47,7 @@ func differences(before, after *watchlist.Entry) ([]difference, error) {
 }
 
 func fieldsOf(e *watchlist.Entry) (map[string]json.RawMessage, error) {
-	faces := make([]string, len(e.Faces))
-	for i, f := range e.Faces {
-		faces[i] = f.ID
-	}
+	faces := list(e.Faces, func(f watchlist.Face) string { return f.ID })
 	b, err := json.Marshal(struct {
 		gen.EntryInput
 		Faces    []string               `json:"faces,omitempty"`
@@ -90,16 +87,12 @@ func (s *service) ListEntryChanges(ctx context.Context, req gen.ListEntryChanges
 	if err := s.freshen(ctx, p.Consistency != gen.ListEntryChangesParamsConsistencyLocal, p.MinIndex); err != nil {
 		return nil, err
 	}
-	limit := p.Limit
-	def(&limit, defaultPage)
+	limit := cmp.Or(p.Limit, defaultPage)
 	now, err := s.deps.Entries.Entry(id)
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.sight(callOf(ctx))
-	if err == nil {
-		err = v.demand(callOf(ctx), now, sharing.All) // changes are of any field
-	}
+	v, err := s.requireVisible(callOf(ctx), now, sharing.All) // changes are of any field
 	if err != nil {
 		return nil, err
 	}
@@ -119,8 +112,7 @@ func (s *service) ListEntryChanges(ctx context.Context, req gen.ListEntryChanges
 	for _, c := range slices.Backward(all) {
 		mine := c.Revision < below && seen(now) && seen(c.Before)
 		if mine && len(out.Items) == limit {
-			cur.After = strconv.FormatInt(out.Items[limit-1].Revision, 10)
-			out.Next = cur.String()
+			out.Next = cur.next(strconv.FormatInt(out.Items[limit-1].Revision, 10))
 			break
 		}
 		if mine {

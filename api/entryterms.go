@@ -21,7 +21,7 @@ func (s *service) putTerms(ctx context.Context, idem idempotent, p command.Entry
 		return w, err
 	}
 	w, err = s.put(ctx, idem, p.KeepTermsOnly())
-	if awaitsUpgrade(err) && p.Op == command.OpWithdraw {
+	if asAPIErrorIs(err, "upgrade_unfinished") && p.Op == command.OpWithdraw {
 		w, err = s.withdrawAbridged(ctx, idem, p)
 	}
 	return w, explainTermsWait(err)
@@ -49,11 +49,9 @@ func (s *service) withdrawAbridged(ctx context.Context, idem idempotent, p comma
 	return gen.EntryWritten{}, watchlist.ErrUpgrading
 }
 
-func awaitsUpgrade(err error) bool { return err != nil && asAPIError(err).code == "upgrade_unfinished" }
-
 // explainTermsWait gives the refusal of a change of terms during an upgrade its remedy, and returns other errors as they are.
 func explainTermsWait(err error) error {
-	if awaitsUpgrade(err) {
+	if asAPIErrorIs(err, "upgrade_unfinished") {
 		return &apiError{code: "upgrade_unfinished", detail: termsWait, cause: err}
 	}
 	return err

@@ -5,8 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-
-	"github.com/oapi-codegen/runtime"
+	"strconv"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -23,7 +22,7 @@ func (s *service) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObj
 	}
 	id, err := s.opt.NewID()
 	if err != nil {
-		return nil, fmt.Errorf("draw an id: %w", err)
+		return nil, err
 	}
 	c.event.Reason = req.Body.Reason
 	e := &watchlist.Entry{ID: watchlist.NewEntryID(origin.Country, id), Origin: origin, Status: watchlist.StatusActive}
@@ -58,7 +57,7 @@ func (s *service) fill(ctx context.Context, e *watchlist.Entry, in *gen.EntryInp
 		return err
 	}
 	for i := range in.Faces {
-		f, err := s.makeFace(ctx, &in.Faces[i], idem, itoa(i), "/faces/"+itoa(i), e.Faces, keep)
+		f, err := s.makeFace(ctx, &in.Faces[i], idem, strconv.Itoa(i), "/faces/"+strconv.Itoa(i), e.Faces, keep)
 		if err != nil {
 			return err
 		}
@@ -92,14 +91,8 @@ func (s *service) put(ctx context.Context, idem idempotent, p command.EntryPut) 
 func (s *service) current(ctx context.Context, id, ifMatch string, required, replayable bool) (*watchlist.Entry, error) {
 	c := callOf(ctx)
 	c.event.Entries = []watchlist.EntryID{watchlist.EntryID(id)}
-	want, err := parseIfMatch(ifMatch)
+	want, err := beginChange(ctx, s, ifMatch, required)
 	if err != nil {
-		return nil, err
-	}
-	if want == 0 && required {
-		return nil, fail("precondition_required")
-	}
-	if err := s.catchUp(ctx); err != nil {
 		return nil, err
 	}
 	e, err := s.deps.Entries.Entry(watchlist.EntryID(id))
@@ -110,11 +103,8 @@ func (s *service) current(ctx context.Context, id, ifMatch string, required, rep
 		return nil, err
 	}
 	e = e.Clone()
-	if want != 0 {
-		if e.Revision != want && !replayable {
-			return nil, &apiError{code: "revision_conflict", revision: e.Revision}
-		}
-		e.Revision = want
+	if e.Revision, err = pickRevision(e.Revision, want, replayable); err != nil {
+		return nil, err
 	}
 	return e, nil
 }
@@ -136,10 +126,7 @@ func (s *service) ReplaceEntry(ctx context.Context, req gen.ReplaceEntryRequestO
 		return nil, err
 	}
 	w, err := s.change(ctx, idem, command.OpReplace, e, req.Body)
-	if err != nil {
-		return nil, err
-	}
-	return gen.ReplaceEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, nil
+	return gen.ReplaceEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 }
 
 // change writes an input over an entry and proposes it.
@@ -192,10 +179,7 @@ func (s *service) UpdateEntry(ctx context.Context, req gen.UpdateEntryRequestObj
 		return nil, err
 	}
 	w, err := s.change(ctx, idem, command.OpPatch, e, in)
-	if err != nil {
-		return nil, err
-	}
-	return gen.UpdateEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, nil
+	return gen.UpdateEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 }
 
 // patched merges a patch into the editable part of an entry and checks the
@@ -209,19 +193,17 @@ func (s *service) patched(e *watchlist.Entry, patch map[string]any) (*gen.EntryI
 	if err != nil {
 		return nil, fmt.Errorf("encode an entry to patch: %w", err)
 	}
-	value, err := decodeObject(b, maxValues)
-	if err != nil {
-		return nil, err
-	}
-	merged := mergePatch(value, patch)
-	if err := s.valid.value("EntryInput", merged, ""); err != nil {
-		return nil, err
-	}
 	var in gen.EntryInput
-	if err := runtime.BindJSONValue(merged, &in); err != nil {
-		return nil, fail("invalid_request")
+	return &in, s.valid.bindPatch("EntryInput", b, patch, &in)
+}
+
+// bindPatch merges a patch into a JSON object, checks the result against a schema of the contract and decodes it into dst.
+func (v *validator) bindPatch(schema string, object []byte, patch map[string]any, dst any) error {
+	value, err := decodeObject(object, maxValues)
+	if err != nil {
+		return err
 	}
-	return &in, nil
+	return v.bind(schema, mergePatch(value, patch), "", dst)
 }
 
 // mergePatch is RFC 7396 §2. Neither argument is used afterwards.
@@ -262,10 +244,7 @@ func (s *service) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryReques
 		if again(err, req.Params.IfMatch, try) {
 			continue
 		}
-		if err != nil {
-			return nil, err
-		}
-		return gen.WithdrawEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, nil
+		return gen.WithdrawEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 	}
 }
 

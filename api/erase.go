@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -48,12 +49,12 @@ func (s *service) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestO
 			out.Erased++
 			continue
 		}
-		why := asAPIError(refusal(it)).code
-		detail := problemKinds[why].title
+		why := asAPIError(refusal(it))
+		detail := why.title()
 		if it.Code == command.BadTransition {
 			detail = "It still counts: withdraw it first."
 		}
-		out.Refused = append(out.Refused, gen.ErasureRefusal{Record: string(it.Entry) + string(it.Report), Code: why, Detail: detail})
+		out.Refused = append(out.Refused, gen.ErasureRefusal{Record: string(it.Entry) + string(it.Report), Code: why.code, Detail: detail})
 	}
 	return out, nil
 }
@@ -64,8 +65,7 @@ func (s *service) ListErasures(ctx context.Context, req gen.ListErasuresRequestO
 	if err != nil {
 		return nil, err
 	}
-	limit := req.Params.Limit
-	def(&limit, defaultPage)
+	limit := cmp.Or(req.Params.Limit, defaultPage)
 	list, next, err := s.deps.Eraser.Erasures(cur.After, limit)
 	if err != nil {
 		return nil, err
@@ -86,10 +86,7 @@ func (s *service) ListErasures(ctx context.Context, req gen.ListErasuresRequestO
 		slices.Sort(x.TracesOn)
 		out.Items = append(out.Items, x)
 	}
-	if next != "" {
-		cur.After = next
-		out.Next = cur.String()
-	}
+	out.Next = cur.next(next)
 	return out, nil
 }
 

@@ -42,7 +42,7 @@ func (s *service) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 		if err := v.demand(c, e, sharing.All); err != nil { // the file has the entry as it stood
 			return nil, err
 		}
-	} else if v.rules != nil && c.who.Authority != "" {
+	} else if !v.seesAll() && c.who.Authority != "" {
 		return nil, err // whose it was is erased with it
 	}
 	c.event.Query, c.event.Entries = a.Encounter.Query, []watchlist.EntryID{a.Encounter.Entry}

@@ -19,8 +19,8 @@ import (
 	"vigie/watchlist/exportfile"
 )
 
-// exportPage is how many entries an export holds in memory at once.
-const exportPage = 256
+// walkPage is how many entries walkEntries holds in memory at once.
+const walkPage = 256
 
 // ExportList announces an export, and returns an answer that streams it. The audit event is written in between, as for
 // every operation. The event has the filters and the count but names no entry, so an export does not count as browsing.
@@ -41,7 +41,7 @@ func (s *service) ExportList(ctx context.Context, req gen.ExportListRequestObjec
 	if err != nil {
 		return nil, err
 	}
-	entries, count := s.walkEntries(ctx, keep), 0
+	entries, count := walkEntries(ctx, s.deps.Entries, keep), 0
 	for _, err := range entries {
 		if count++; err != nil {
 			return nil, err
@@ -109,16 +109,16 @@ func (s *service) keepExported(c *call, in *gen.ListExport) (func(*watchlist.Ent
 		keep, err = s.keepImported(c, keep, string(in.Source))
 	}
 	now := s.opt.Now().UnixMilli()
-	return newForecasts(s.Server, sight{}).narrow(func(e *watchlist.Entry) bool {
+	return newForecasts(s.deps.Forecasts, sight{}, s.opt.Now()).narrow(func(e *watchlist.Entry) bool {
 		return e.Origin == origin && (in.Status != "" || !e.Ended(now)) && keep(e)
 	}, in.Indistinct, in.Displaced), err
 }
 
 // walkEntries yields the entries that keep accepts. It reads them page by page, so a slow reader holds no transaction open.
-func (s *service) walkEntries(ctx context.Context, keep func(*watchlist.Entry) bool) iter.Seq2[*watchlist.Entry, error] {
+func walkEntries(ctx context.Context, entries EntryReader, keep func(*watchlist.Entry) bool) iter.Seq2[*watchlist.Entry, error] {
 	return func(yield func(*watchlist.Entry, error) bool) {
 		for after, more := watchlist.EntryID(""), true; more; more = after != "" {
-			page, next, err := s.deps.Entries.Entries(after, exportPage, keep)
+			page, next, err := entries.Entries(after, walkPage, keep)
 			if err == nil {
 				err = ctx.Err()
 			}

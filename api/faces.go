@@ -5,9 +5,9 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
-	"fmt"
 	"math"
 	"slices"
+	"strconv"
 	"time"
 
 	"vigie/api/auth"
@@ -26,7 +26,7 @@ type keeper func(ctx context.Context, photo []byte) (watchlist.BlobID, error)
 func (s *service) makeFace(ctx context.Context, in *gen.FaceInput, idem idempotent, what, pointer string, others []watchlist.Face, keep keeper) (watchlist.Face, error) {
 	id, err := s.id(callOf(ctx), idem, "face "+what)
 	if err != nil {
-		return watchlist.Face{}, fmt.Errorf("draw an id: %w", err)
+		return watchlist.Face{}, err
 	}
 	f := watchlist.Face{ID: id}
 	if len(in.Photo.Image) == 0 {
@@ -38,8 +38,8 @@ func (s *service) makeFace(ctx context.Context, in *gen.FaceInput, idem idempote
 		return f, enrolled(others, &f, pointer+"/template")
 	}
 	pointer += "/photo"
-	if int64(len(in.Photo.Image)) > s.opt.MaxPhotoBytes {
-		return f, failField(watchlist.FaceImageTooLarge, pointer+"/image", "too_long", "at most "+itoa(int(s.opt.MaxPhotoBytes))+" bytes")
+	if err := s.checkPhotoSize(in.Photo.Image, pointer+"/image"); err != nil {
+		return f, err
 	}
 	sample, kept, err := s.deps.Enroller.Enrol(ctx, watchlist.Photo{Bytes: in.Photo.Image, Face: boxIn(in.Photo.Face)})
 	if err != nil {
@@ -112,7 +112,7 @@ func (s *service) AddFace(ctx context.Context, req gen.AddFaceRequestObject) (ge
 	case before.Status == watchlist.StatusWithdrawn:
 		return nil, fail("bad_transition")
 	case len(before.Faces) >= watchlist.MaxFaces:
-		return nil, failField("invalid", "/faces", "too_many", "at most "+itoa(watchlist.MaxFaces)+" items")
+		return nil, failField("invalid", "/faces", "too_many", "at most "+strconv.Itoa(watchlist.MaxFaces)+" items")
 	}
 	others := before.Faces
 	if idem.key != "" {
@@ -191,10 +191,7 @@ func (s *service) RemoveFace(ctx context.Context, req gen.RemoveFaceRequestObjec
 	if err != nil && i < 0 && asAPIError(err).code == "revision_conflict" {
 		return nil, watchlist.ErrNotFound
 	}
-	if err != nil {
-		return nil, err
-	}
-	return gen.RemoveFace200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, nil
+	return gen.RemoveFace200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 }
 
 func faceIndex(e *watchlist.Entry, id string) int {
@@ -228,18 +225,11 @@ func (s *service) GetFacePhoto(ctx context.Context, req gen.GetFacePhotoRequestO
 	if err := s.freshen(ctx, req.Params.Consistency != gen.GetFacePhotoParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	e, err := s.deps.Entries.Entry(watchlist.EntryID(req.Entry))
-	if errors.Is(err, watchlist.ErrNotFound) {
-		e, err = s.provisional(req.Entry)
-	}
+	e, err := s.findEntry(watchlist.EntryID(req.Entry))
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.sight(c)
-	if err == nil {
-		err = v.demand(c, e, sharing.Photo)
-	}
-	if err != nil {
+	if _, err := s.requireVisible(c, e, sharing.Photo); err != nil {
 		return nil, err
 	}
 	i := faceIndex(e, req.Face)

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -53,16 +54,14 @@ func (s *service) ListFamilyChanges(ctx context.Context, req gen.ListFamilyChang
 	if err != nil {
 		return nil, err
 	}
-	limit := p.Limit
-	def(&limit, defaultPage)
+	limit := cmp.Or(p.Limit, defaultPage)
 	out := gen.ListFamilyChanges200JSONResponse{Items: []gen.FamilyChange{}}
 	for _, c := range slices.Backward(changes) {
 		if c.Number >= before || p.Status != "" && c.Status != watchlist.FamilyStatus(p.Status) {
 			continue
 		}
 		if len(out.Items) == limit {
-			cur.After = strconv.FormatInt(out.Items[limit-1].Number, 10)
-			out.Next = cur.String()
+			out.Next = cur.next(strconv.FormatInt(out.Items[limit-1].Number, 10))
 			break
 		}
 		out.Items = append(out.Items, familyChangeOut(&c))
@@ -121,7 +120,7 @@ func (s *service) ProposeFamilyChange(ctx context.Context, req gen.ProposeFamily
 	if err != nil {
 		return nil, err
 	}
-	c.event.Changes = []string{"kind=" + string(change.Kind), "spellings=" + itoa(len(change.Spellings))}
+	c.event.Changes = []string{"kind=" + string(change.Kind), "spellings=" + strconv.Itoa(len(change.Spellings))}
 	out := gen.FamilyProposal{DryRun: in.DryRun}
 	if out.Preview, err = s.previewFamilies(ctx, changes, &change); err != nil {
 		return nil, err
@@ -133,7 +132,7 @@ func (s *service) ProposeFamilyChange(ctx context.Context, req gen.ProposeFamily
 	if err := sharedConflict(table, &change); err != nil {
 		return nil, err
 	}
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Body: in}}
+	idem := idempotentFor(req.Params.IdempotencyKey, "", in)
 	r, err := s.propose(ctx, idem, command.FamilyPropose{Change: change, IfVersion: watchlist.FamilyVersion(changes)})
 	if err != nil {
 		return nil, familyRefused(err)
@@ -164,7 +163,7 @@ func (s *service) ReviewFamilyChange(ctx context.Context, req gen.ReviewFamilyCh
 			return nil, err
 		}
 	}
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: strconv.FormatInt(req.Change, 10), Body: in}}
+	idem := idempotentFor(req.Params.IdempotencyKey, strconv.FormatInt(req.Change, 10), in)
 	r, err := s.propose(ctx, idem, command.FamilyReview{Number: uint64(req.Change), Accept: in.Accept, Reason: in.Reason, IfVersion: uint64(in.Revision)})
 	if err != nil {
 		return nil, familyRefused(err)
@@ -221,7 +220,7 @@ func sharedConflict(table *names.Table, c *watchlist.FamilyChange) error {
 			continue
 		}
 		errs = append(errs, gen.FieldProblem{
-			Pointer: "/spellings/" + itoa(sh.Place), Code: "in_other_family",
+			Pointer: "/spellings/" + strconv.Itoa(sh.Place), Code: "in_other_family",
 			Detail: "belongs already to " + strings.Join(list(sh.Families, familyID), ", "),
 		})
 	}

@@ -45,9 +45,7 @@ func familyChangeOut(c *watchlist.FamilyChange) gen.FamilyChange {
 		Reason: c.Reason, ReviewedBy: c.ReviewedBy, ReviewedIndex: int64(c.ReviewedIndex),
 		Revision: int64(c.Version), WithdrawnBy: int64(c.WithdrawnBy),
 	}
-	if c.ReviewedAt != 0 {
-		out.ReviewedAt = millis(c.ReviewedAt)
-	}
+	out.ReviewedAt = timeOut(c.ReviewedAt)
 	switch {
 	case c.Kind == watchlist.FamilyWithdraw:
 		out.Change = int64(c.Change)
@@ -129,7 +127,7 @@ func findFamily(name string, table *names.Table, c *watchlist.FamilyChange, add 
 // checkSpellings refuses spellings that the table can't use or has already.
 func checkSpellings(table *names.Table, c *watchlist.FamilyChange, add func(pointer, code, detail string)) {
 	for i, sp := range c.Spellings {
-		pointer := "/spellings/" + itoa(i)
+		pointer := "/spellings/" + strconv.Itoa(i)
 		if err := names.CheckSpelling(sp); err != nil {
 			add(pointer, "not_a_word", err.Error())
 			continue
@@ -143,7 +141,7 @@ func checkSpellings(table *names.Table, c *watchlist.FamilyChange, add func(poin
 	}
 	for _, sh := range table.Shares(c) {
 		if sh.Joins {
-			add("/spellings/"+itoa(sh.Place), "already_listed", "the family has this spelling already")
+			add("/spellings/"+strconv.Itoa(sh.Place), "already_listed", "the family has this spelling already")
 		}
 	}
 }

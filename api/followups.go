@@ -21,7 +21,7 @@ func (s *service) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 	}
 	c.event.Query = a.Encounter.Query
 	c.auditSubject(a.Encounter.Entry, s.isAboutDocument(&a))
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Adjudication, Body: req.Body}}
+	idem := idempotentFor(req.Params.IdempotencyKey, req.Adjudication, req.Body)
 	r, err := s.propose(ctx, idem, command.FollowUpAdd{Adjudication: a.ID, Measure: watchlist.Measure(req.Body.Measure)})
 	if asAPIErrorIs(err, "bad_transition") {
 		return nil, &apiError{code: "not_confirmed", detail: "Only a confirmed hit records what followed: decide first."}

@@ -121,7 +121,7 @@ func (s *Server) admitted(ec echo.Context, c *call) error {
 
 // hasList reports whether the node has a state to answer from. Once it has, it keeps one.
 func (s *Server) hasList() bool {
-	if !s.listed.Load() && s.auth.Applied() > 0 {
+	if !s.listed.Load() && s.deps.Consistency.Stamp().AppliedIndex > 0 {
 		s.listed.Store(true)
 	}
 	return s.listed.Load()

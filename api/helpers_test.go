@@ -187,11 +187,11 @@ func (r *rig) problem(code string, a ask) gen.Problem {
 	r.Helper()
 	rec := r.do(a)
 	p := decode[gen.Problem](r, rec)
-	k := problemKinds[code]
+	k := fail(code)
 	if p.Code != code {
 		r.Fatalf("%s %s: %d %q, want %q: %s", a.method, a.path, rec.Code, p.Code, code, rec.Body)
 	}
-	if rec.Code != k.status || p.Status != k.status || p.Type != "urn:vigie:problem:"+code || p.Title != k.title || p.TraceId == "" ||
+	if rec.Code != k.status() || p.Status != k.status() || p.Type != "urn:vigie:problem:"+code || p.Title != k.title() || p.TraceId == "" ||
 		p.TraceId != rec.Header().Get("X-Trace-Id") || rec.Header().Get("Content-Type") != mediaProblem {
 		r.Fatalf("%s %s: not a whole problem: %d %v %s", a.method, a.path, rec.Code, rec.Header(), rec.Body)
 	}

@@ -3,7 +3,6 @@ package api
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"vigie/api/gen"
@@ -29,21 +28,11 @@ func (s *service) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 	if err != nil {
 		return nil, err
 	}
-	unseen := func(id watchlist.EntryID) bool {
-		if v.rules == nil {
-			return false
-		}
-		e, err := s.deps.Entries.Entry(id)
-		if errors.Is(err, watchlist.ErrNotFound) {
-			return id.Origin() == own.Country && s.keptLeft(v)
-		}
-		return err != nil || v.of(e) == 0
-	}
-	all = slices.DeleteFunc(all, func(h watchlist.HitReport) bool {
-		if req.Params.EntryId != "" && req.Params.EntryId != string(h.Entry) {
+	all = slices.DeleteFunc(all, func(hit watchlist.HitReport) bool {
+		if req.Params.EntryId != "" && req.Params.EntryId != string(hit.Entry) {
 			return true
 		}
-		return unseen(h.Entry) || h.Acknowledges != "" || req.Params.Waiting && h.AnsweredAt > 0
+		return s.hidesEntry(v, hit.Entry, own.Country) || hit.Acknowledges != "" || req.Params.Waiting && hit.AnsweredAt > 0
 	})
 	slices.SortStableFunc(all, func(a, b watchlist.HitReport) int {
 		if waits := a.AnsweredAt == 0; waits != (b.AnsweredAt == 0) {
@@ -53,28 +42,25 @@ func (s *service) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 		}
 		return cmp.Compare(b.CreatedAt, a.CreatedAt)
 	})
-	limit := req.Params.Limit
-	def(&limit, defaultPage)
+	limit := cmp.Or(req.Params.Limit, defaultPage)
 	out := gen.HitReportList{Items: []gen.HitReport{}, Truncated: len(all) > limit}
 	c, now := callOf(ctx), s.opt.Now().UnixMilli()
-	for _, h := range all[:min(len(all), limit)] {
-		c.event.Entries = append(c.event.Entries, h.Entry)
-		out.Items = append(out.Items, hitReportOut(h, own.Country, now))
+	for _, hit := range all[:min(len(all), limit)] {
+		c.event.Entries = append(c.event.Entries, hit.Entry)
+		out.Items = append(out.Items, hitReportOut(hit, own.Country, now))
 	}
 	return gen.ListHitReports200JSONResponse(out), nil
 }
 
-func hitReportOut(h watchlist.HitReport, own watchlist.Country, now int64) gen.HitReport {
+func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) gen.HitReport {
 	out := gen.HitReport{
-		Id: string(h.ID), Direction: gen.HitReportDirectionReceived, Partner: string(h.ID.Origin()), EntryId: string(h.Entry), Verdict: gen.Verdict(h.Verdict),
-		Post: h.Post, At: millis(h.At), Officer: h.Officer, CreatedAt: millis(h.CreatedAt), Due: millis(h.Due()), Late: h.AnsweredAt == 0 && now > h.Due(), AnsweredBy: h.AnsweredBy,
+		Id: string(hit.ID), Direction: gen.HitReportDirectionReceived, Partner: string(hit.ID.Origin()), EntryId: string(hit.Entry), Verdict: gen.Verdict(hit.Verdict),
+		Post: hit.Post, At: millis(hit.At), Officer: hit.Officer, CreatedAt: millis(hit.CreatedAt), Due: millis(hit.Due()), Late: hit.AnsweredAt == 0 && now > hit.Due(), AnsweredBy: hit.AnsweredBy,
 	}
-	if h.ID.Origin() == own {
-		out.Direction, out.Partner = gen.HitReportDirectionSent, string(h.To)
+	if hit.ID.Origin() == own {
+		out.Direction, out.Partner = gen.HitReportDirectionSent, string(hit.To)
 	}
-	if h.AnsweredAt > 0 {
-		out.AnsweredAt = millis(h.AnsweredAt)
-	}
+	out.AnsweredAt = timeOut(hit.AnsweredAt)
 	return out
 }
 
@@ -85,7 +71,7 @@ func (s *service) AcknowledgeHitReport(ctx context.Context, req gen.AcknowledgeH
 	if c.who.Machine {
 		return nil, verdictFail("people_only")
 	}
-	i := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Adjudication}}
+	i := idempotentFor(req.Params.IdempotencyKey, req.Adjudication, nil)
 	r, err := s.propose(ctx, i, command.Acknowledge{Report: watchlist.AdjudicationID(req.Adjudication)})
 	if err != nil {
 		return nil, err

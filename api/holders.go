@@ -37,11 +37,7 @@ func (s *service) ListEntryHolders(ctx context.Context, req gen.ListEntryHolders
 	e, err := s.deps.Entries.Entry(id)
 	switch {
 	case err == nil:
-		v, err := s.sight(c)
-		if err == nil {
-			err = v.demand(c, e, sharing.Core)
-		}
-		if err != nil {
+		if _, err := s.requireVisible(c, e, sharing.Core); err != nil {
 			return nil, err
 		}
 	case !errors.Is(err, watchlist.ErrNotFound) || len(all) == 0:
@@ -58,8 +54,6 @@ func holderOut(h EntryHolder) gen.EntryHolder {
 			out.State = gen.EntryHolderStateDeleted
 		}
 	}
-	if h.SignedAt > 0 {
-		out.SignedAt = millis(h.SignedAt)
-	}
+	out.SignedAt = timeOut(h.SignedAt)
 	return out
 }

@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"time"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -27,7 +26,7 @@ func (s *service) EntryImpact(ctx context.Context, req gen.EntryImpactRequestObj
 		if err := v.demand(c, e, sharing.All); err != nil {
 			return nil, err
 		}
-		forecast = newForecasts(s.Server, v).of(e)
+		forecast = newForecasts(s.deps.Forecasts, v, s.opt.Now()).of(e)
 	}
 	q := watchlist.ImpactQuery{
 		Entry: watchlist.EntryID(req.Entry), Travellers: in.TravellersPerDay,
@@ -38,8 +37,7 @@ func (s *service) EntryImpact(ctx context.Context, req gen.EntryImpactRequestObj
 		return nil, err
 	}
 	c.stamp(out.Stamp)
-	c.event.Query, c.event.Models, c.event.Threshold = out.Query, out.Models, finite(out.Point.Threshold)
-	c.secondThreshold(out.SecondPoint)
+	auditSearch(c, out.Query, out.Models, out.Point, out.SecondPoint)
 	for _, x := range out.Alike {
 		c.event.Entries = append(c.event.Entries, x.Entry.ID)
 	}
@@ -85,9 +83,7 @@ func populationOut(p *watchlist.PopulationImpact, travellers float64) gen.Popula
 		State: gen.PopulationImpactState(p.State), Detail: populationDetails[p.State], Digest: p.Digest, Model: p.Model, Basis: p.Basis,
 		Groups: list(p.Groups, func(g watchlist.GroupImpact) gen.GroupImpact { return groupOut(g, travellers) }),
 	}
-	if p.CreatedAt != 0 {
-		out.CreatedAt = time.UnixMilli(p.CreatedAt).UTC()
-	}
+	out.CreatedAt = timeOut(p.CreatedAt)
 	if p.State == watchlist.PopulationReplayed {
 		out.All = groupOut(p.All, travellers)
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strconv"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -77,7 +78,7 @@ func writeItems[T any](
 	for n := 0; len(items) > 0; n++ {
 		puts, ids := takeChunk(items)
 		body := makeCommand(puts)
-		r, err := s.proposeLines(ctx, idem.part(n), body, ids)
+		r, err := proposeLines(ctx, s, idem.part(n), body, ids)
 		if b, ok := body.(command.EntryBatch); ok && slices.ContainsFunc(b.Items, func(p command.EntryPut) bool { return p.TermsOnly }) {
 			err = explainTermsWait(err)
 		}
@@ -168,7 +169,7 @@ func (c *call) imports(batch string, dry bool) {
 
 // lineFault tells an error that is one line's own from one of the node's.
 func lineFault(err error) bool {
-	status := problemKinds[asAPIError(err).code].status
+	status := asAPIError(err).status()
 	return status >= 400 && status < 500 && status != 499
 }
 
@@ -198,7 +199,7 @@ func addResults[T any](r *gen.ImportReport, items []*batchItem[T]) {
 
 // prepare makes one line's write, or its result when there is nothing to write.
 func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, origin watchlist.Origin, idem idempotent, dry bool) (it entryItem, _ error) {
-	id, err := s.resolveID(line.Id, origin)
+	id, err := resolveID(s, line.Id, origin)
 	if err != nil {
 		return it, err
 	}
@@ -240,7 +241,7 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 	}
 	part := idem
 	if part.key != "" {
-		part.key += "/" + itoa(n)
+		part.key += "/" + strconv.Itoa(n)
 	}
 	keep := s.deps.Blobs.Put
 	if dry {
@@ -297,7 +298,7 @@ func same(a, b *watchlist.Entry) bool {
 // the same commands whenever the request is sent again. Of the others, those that a
 // broken-off try has written are unchanged by then, and the rest moves up: what the try
 // left under the key is no answer to them, so they go under a key of their own.
-func (s *service) proposeLines(ctx context.Context, idem idempotent, body command.Body, ids []string) (command.Result, error) {
+func proposeLines(ctx context.Context, s *service, idem idempotent, body command.Body, ids []string) (command.Result, error) {
 	r, err := s.propose(ctx, idem, body)
 	if err != nil || !r.Replayed || len(ids) == 0 || slices.EqualFunc(r.Items, ids, func(one command.Result, id string) bool {
 		return string(one.Entry) == id || string(one.Report) == id
@@ -324,12 +325,12 @@ func unchangedResult(id string, revision uint64) gen.ImportResult {
 func (s *service) UndoImport(ctx context.Context, req gen.UndoImportRequestObject) (gen.UndoImportResponseObject, error) {
 	undo := command.BatchUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason}
 	callOf(ctx).event.Reason = undo.Reason
-	out, err := s.undoBatch(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Batch, Body: req.Body}}, req.Batch, undo)
+	out, err := undoBatch(ctx, s, idempotentFor(req.Params.IdempotencyKey, req.Batch, req.Body), req.Batch, undo)
 	return gen.UndoImport200JSONResponse(out), err
 }
 
 // undoBatch proposes the undoing of a batch of entries or of reports until nothing of it is left.
-func (s *service) undoBatch(ctx context.Context, idem idempotent, batch string, undo command.Body) (gen.UndoReport, error) {
+func undoBatch(ctx context.Context, s *service, idem idempotent, batch string, undo command.Body) (gen.UndoReport, error) {
 	c := callOf(ctx)
 	c.event.Subject = batch
 	out := gen.UndoReport{Batch: batch}
@@ -352,7 +353,7 @@ func (s *service) undoBatch(ctx context.Context, idem idempotent, batch string, 
 				c.event.Reports = append(c.event.Reports, one.Report)
 			}
 		}
-		c.event.Changes = []string{"undone=" + itoa(out.Undone), "kept=" + itoa(out.Kept)}
+		c.event.Changes = []string{"undone=" + strconv.Itoa(out.Undone), "kept=" + strconv.Itoa(out.Kept)}
 		if !r.More {
 			return out, nil
 		}
@@ -377,7 +378,7 @@ func measurePut(put *command.EntryPut, old *watchlist.Entry) (int, error) {
 }
 
 // resolveID returns the id that a line came with, or draws one if it is "". It refuses an id of another country.
-func (s *service) resolveID(given string, origin watchlist.Origin) (watchlist.EntryID, error) {
+func resolveID(s *service, given string, origin watchlist.Origin) (watchlist.EntryID, error) {
 	if given == "" {
 		id, err := s.opt.NewID()
 		return watchlist.NewEntryID(origin.Country, id), err

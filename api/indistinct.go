@@ -3,6 +3,7 @@ package api
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -31,10 +32,10 @@ type forecasts struct {
 	now      int64
 }
 
-func newForecasts(s *Server, reader sight) forecasts {
-	f := forecasts{reader: reader, now: s.opt.Now().UnixMilli()}
-	if s.deps.Forecasts != nil {
-		f.forecast = s.deps.Forecasts.ForecastAlerts()
+func newForecasts(forecaster AlertForecaster, reader sight, now time.Time) forecasts {
+	f := forecasts{reader: reader, now: now.UnixMilli()}
+	if forecaster != nil {
+		f.forecast = forecaster.ForecastAlerts()
 	}
 	return f
 }

@@ -2,6 +2,7 @@ package api
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"io"
 	"regexp"
@@ -16,8 +17,16 @@ var plainKey = regexp.MustCompile(`^[a-z_]{1,40}$`)
 // checkObject refuses a text before a decoder builds values from it: one that is not a single JSON object in UTF-8, is nested
 // deeper than maxDepth, has more than limit list items and members, or names a member twice.
 func checkObject(b []byte, limit int) error {
+	err := scanObject(b, limit, false)
+	if asAPIErrorIs(err, "duplicate_key") { // The decoder stops there, but every other fault takes precedence.
+		return cmp.Or(scanObject(b, limit, true), err)
+	}
+	return err
+}
+
+func scanObject(b []byte, limit int, allowDuplicates bool) error {
 	// An escaped half of a surrogate pair passes, as it does in the decoders that follow.
-	d := jsontext.NewDecoder(bytes.NewBuffer(b), jsontext.AllowInvalidUTF8(true))
+	d := jsontext.NewDecoder(bytes.NewBuffer(b), jsontext.AllowInvalidUTF8(true), jsontext.AllowDuplicateNames(allowDuplicates))
 	if !utf8.Valid(b) || d.PeekKind() != '{' {
 		return fail("malformed_json")
 	}

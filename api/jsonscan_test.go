@@ -1,6 +1,7 @@
 package api
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -56,7 +57,7 @@ func TestManyKeysAreScannedInLinearTime(t *testing.T) {
 	var big strings.Builder
 	big.WriteString(`{"a":[{`)
 	for i := range 200_000 {
-		big.WriteString(`"k` + itoa(i) + `":0,`)
+		big.WriteString(`"k` + strconv.Itoa(i) + `":0,`)
 	}
 	big.WriteString(`"x":0},` + strings.Repeat(`{"a":0},`, 150_000) + `{}]}`)
 	start := time.Now()

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -24,12 +25,8 @@ func (s *service) ListKeys(ctx context.Context, req gen.ListKeysRequestObject) (
 		return nil, err
 	}
 	keys = slices.Clone(keys)
-	slices.SortStableFunc(keys, func(a, b watchlist.APIKey) int { return int(min(max(b.CreatedAt-a.CreatedAt, -1), 1)) })
-	out := gen.ListKeys200JSONResponse{Items: make([]gen.APIKey, len(keys))}
-	for i := range keys {
-		out.Items[i] = keyOut(&keys[i])
-	}
-	return out, nil
+	slices.SortStableFunc(keys, func(a, b watchlist.APIKey) int { return cmp.Compare(b.CreatedAt, a.CreatedAt) })
+	return gen.ListKeys200JSONResponse{Items: list(keys, func(k watchlist.APIKey) gen.APIKey { return keyOut(&k) })}, nil
 }
 
 // CreateKey creates an API key and shows its secret, once.
@@ -111,12 +108,9 @@ func (s *service) RevokeKey(ctx context.Context, req gen.RevokeKeyRequestObject)
 }
 
 func keyOut(k *watchlist.APIKey) gen.APIKey {
-	out := gen.APIKey{
+	return gen.APIKey{
 		Id: string(k.ID), Label: k.Label, Role: gen.Role(k.Role), Post: k.Post, Authority: k.Authority,
 		CreatedAt: millis(k.CreatedAt), Revoked: k.Revoked, MadeBy: k.By, Templates: k.Templates,
+		ExpiresAt: timeOut(k.ExpiresAt),
 	}
-	if k.ExpiresAt != 0 {
-		out.ExpiresAt = millis(k.ExpiresAt)
-	}
-	return out
 }

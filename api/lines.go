@@ -6,6 +6,7 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"strconv"
 	"strings"
 
 	"github.com/labstack/echo/v4"
@@ -69,7 +70,7 @@ func (v *validator) lines(request map[string]any) (any, []rejectedLine, error) {
 		n, numbered := lineNumber(one)
 		if !numbered || !within(e, "/entry") {
 			for j := range e.fields {
-				e.fields[j].Pointer = "/lines/" + itoa(i) + e.fields[j].Pointer
+				e.fields[j].Pointer = "/lines/" + strconv.Itoa(i) + e.fields[j].Pointer
 			}
 			return nil, nil, e
 		}
@@ -115,5 +116,5 @@ func within(e *apiError, pointer string) bool {
 			return false
 		}
 	}
-	return len(e.fields) > 0 && problemKinds[e.code].status == http.StatusBadRequest
+	return len(e.fields) > 0 && e.status() == http.StatusBadRequest
 }

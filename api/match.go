@@ -26,8 +26,8 @@ func (s *service) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 	c := callOf(ctx)
 	in := req.JSONBody
 	if req.MultipartBody != nil {
-		var err error
-		if in, err = s.matchForm(req.MultipartBody); err != nil {
+		in = new(gen.MatchRequest)
+		if err := s.probeForm(req.MultipartBody, "MatchRequest", in, &in.Photos); err != nil {
 			return nil, err
 		}
 	}
@@ -91,11 +91,7 @@ func (s *service) searchProbe(ctx context.Context, p *watchlist.Probe, needsName
 	if p.FirstLine || p.Hidden != nil {
 		s.hide(c, lead)
 	}
-	limited := v.narrow(c, lead.Candidates)
-	s.narrowCues(v, lead.Cues)
-	v.narrowReports(lead.Documents)
-	out := leadOut(lead, p.Explain, s.opt.Now())
-	putLimits(out.Candidates, limited)
+	out := s.limitLead(c, v, lead, p.Explain)
 	if p.FirstLine {
 		inWords(&out)
 	}
@@ -141,8 +137,7 @@ func (s *service) inSlot(ctx context.Context, search func() error) error {
 // audited says in the audit event what the lead saw and showed.
 func (s *service) audited(c *call, l *watchlist.Lead) {
 	c.stamp(l.Stamp)
-	c.event.Query, c.event.Models, c.event.Threshold = l.Query, l.Models, finite(l.OperatingPoint.Threshold)
-	c.secondThreshold(l.SecondPoint)
+	auditSearch(c, l.Query, l.Models, l.OperatingPoint, l.SecondPoint)
 	c.event.Suppressed, c.event.LeadOutcome, c.event.Decision = l.Suppressed, l.Outcome, l.Decision
 	for _, x := range l.Candidates {
 		c.event.Entries = append(c.event.Entries, x.Entry.ID)
@@ -169,9 +164,9 @@ func (s *service) probe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzResult,
 	p.Parents = parentsIn(in.Parents)
 	countryIn(in.Nationality, "/nationality", &errs)
 	for i, d := range in.Documents {
-		countryIn(d.Issuer, "/documents/"+itoa(i)+"/issuer", &errs)
+		countryIn(d.Issuer, "/documents/"+strconv.Itoa(i)+"/issuer", &errs)
 		document := probeDocument(d)
-		document.Expiry = dateIn(d.Expiry, "/documents/"+itoa(i)+"/expiry", &errs)
+		document.Expiry = dateIn(d.Expiry, "/documents/"+strconv.Itoa(i)+"/expiry", &errs)
 		p.Documents = append(p.Documents, document)
 	}
 	if len(errs) > 0 {
@@ -204,15 +199,15 @@ func (s *service) samples(photos []gen.PhotoInput, templates []gen.TemplateInput
 		samples  []watchlist.FaceSample
 	)
 	for i, t := range templates {
-		sample, err := s.template(t, "/templates/"+itoa(i))
+		sample, err := s.template(t, "/templates/"+strconv.Itoa(i))
 		if err != nil {
 			return nil, nil, err
 		}
 		samples = append(samples, sample)
 	}
 	for i, ph := range photos {
-		if int64(len(ph.Image)) > s.opt.MaxPhotoBytes {
-			return nil, nil, failField(watchlist.FaceImageTooLarge, "/photos/"+itoa(i)+"/image", "too_long", "at most "+strconv.FormatInt(s.opt.MaxPhotoBytes, 10)+" bytes")
+		if err := s.checkPhotoSize(ph.Image, "/photos/"+strconv.Itoa(i)+"/image"); err != nil {
+			return nil, nil, err
 		}
 		pictures = append(pictures, watchlist.Photo{Bytes: ph.Image, Face: boxIn(ph.Face), Source: watchlist.PhotoSource(ph.Source)})
 	}
@@ -228,7 +223,7 @@ func probeName(n gen.ProbeName) watchlist.Name {
 
 func probeDocument(d gen.ProbeDocument) watchlist.Document {
 	out := watchlist.Document{Type: string(d.Type), Number: docnum.Shorten(numberIn(d.Number), maxNumber), Issuer: watchlist.Country(d.Issuer)}
-	def(&out.Type, "other")
+	out.Type = cmp.Or(out.Type, "other")
 	return out
 }
 
@@ -311,4 +306,12 @@ type Matcher interface {
 	// Impact says what an entry does to the list. It also fails with
 	// watchlist.ErrNotFound.
 	Impact(ctx context.Context, q watchlist.ImpactQuery) (*watchlist.Impact, error)
+}
+
+// auditSearch adds a search's id, models and thresholds to the audit event. second is nil without a second encoder.
+func auditSearch(c *call, id watchlist.QueryID, models map[string]string, first watchlist.OperatingPoint, second *watchlist.OperatingPoint) {
+	c.event.Query, c.event.Models, c.event.Threshold = id, models, finite(first.Threshold)
+	if second != nil {
+		c.event.SecondThreshold = finite(second.Threshold)
+	}
 }

@@ -3,6 +3,7 @@ package api
 import (
 	"errors"
 	"fmt"
+	"strconv"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -59,15 +60,11 @@ func newMetrics(reg prometheus.Registerer) (*metrics, error) {
 
 // begin counts a request in; the returned function counts it out.
 func (m *metrics) begin(c *call) func(status int) {
-	operation := "none"
-	if c.op != nil {
-		operation = c.op.id
-	}
 	m.inFlight.Inc()
 	return func(status int) {
 		m.inFlight.Dec()
-		m.requests.WithLabelValues(operation, statusLabel(status)).Inc()
-		m.seconds.WithLabelValues(operation).Observe(time.Since(c.arrived).Seconds())
+		m.requests.WithLabelValues(c.operationID(), strconv.Itoa(status)).Inc()
+		m.seconds.WithLabelValues(c.operationID()).Observe(time.Since(c.arrived).Seconds())
 	}
 }
 

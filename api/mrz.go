@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -63,7 +64,7 @@ func (s *service) readNames(in []gen.ProbeName, p *watchlist.Probe) (zones []mrz
 			p.Names = append(p.Names, probeName(n))
 			continue
 		}
-		pointer := "/names/" + itoa(i) + []string{"/surname", "/given", "/full"}[field]
+		pointer := "/names/" + strconv.Itoa(i) + []string{"/surname", "/given", "/full"}[field]
 		d, ok := mrz.ParseName(nameFields(n), s.opt.Now().Year())
 		if !ok {
 			return nil, zoneInNameError("mrz_malformed", pointer, mrz.CodeInName)

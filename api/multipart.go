@@ -3,13 +3,13 @@ package api
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
 	"mime"
 	"mime/multipart"
 	"net/http"
 	"slices"
-
-	"github.com/oapi-codegen/runtime"
+	"strconv"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -64,12 +64,12 @@ func (s *service) jsonPart(p *multipart.Part, schema, base string, dst any) erro
 	if err != nil {
 		return err
 	}
-	value, err := s.valid.json(schema, b, base)
+	value, err := decodeObject(b, maxValues)
 	if err != nil {
-		return err
+		return below(err, base)
 	}
-	if err := runtime.BindJSONValue(value, dst); err != nil {
-		return fail("invalid_request")
+	if err := s.valid.bind(schema, value, base, dst); err != nil {
+		return err
 	}
 	return checkTexts(base, dst, nil)
 }
@@ -88,7 +88,7 @@ func (s *service) photoPart(p *multipart.Part, pointer string) ([]byte, error) {
 		return nil, failField(watchlist.FaceUnsupported, pointer, watchlist.FaceUnsupported,
 			"JPEG, PNG, WebP, HEIC, AVIF, JPEG 2000, TIFF, BMP, GIF or PDF")
 	}
-	b, err := part(p, s.opt.MaxPhotoBytes, failField(watchlist.FaceImageTooLarge, pointer, "too_long", "at most "+itoa(int(s.opt.MaxPhotoBytes))+" bytes"))
+	b, err := part(p, s.opt.MaxPhotoBytes, s.photoTooLarge(pointer))
 	if err != nil {
 		return nil, err
 	}
@@ -96,18 +96,6 @@ func (s *service) photoPart(p *multipart.Part, pointer string) ([]byte, error) {
 		return nil, failField(watchlist.FaceCorrupt, pointer, "required", "the photo is empty")
 	}
 	return b, nil
-}
-
-// matchForm reads a match as a form.
-func (s *service) matchForm(r *multipart.Reader) (*gen.MatchRequest, error) {
-	in := new(gen.MatchRequest)
-	return in, s.probeForm(r, "MatchRequest", in, &in.Photos)
-}
-
-// replayForm reads a replay as a form.
-func (s *service) replayForm(r *multipart.Reader) (*gen.ReplayRequest, error) {
-	in := new(gen.ReplayRequest)
-	return in, s.probeForm(r, "ReplayRequest", in, &in.Photos)
 }
 
 // photoNames are the names of a form's photo parts, with what they say of them.
@@ -134,7 +122,7 @@ func (s *service) probeForm(r *multipart.Reader, schema string, dst any, photos 
 			}
 		case n > 0 && n <= maxPhotos && isPhoto:
 			var b []byte
-			b, err = s.photoPart(p, "/photos/"+itoa(n-1))
+			b, err = s.photoPart(p, "/photos/"+strconv.Itoa(n-1))
 			*photos = append(*photos, gen.PhotoInput{Image: b, Source: source})
 		default:
 			err = fail("malformed_form")
@@ -181,4 +169,16 @@ func (s *service) faceForm(r *multipart.Reader) (*gen.FaceInput, error) {
 		return nil, fail("malformed_form")
 	}
 	return &in, nil
+}
+
+// checkPhotoSize refuses a photo that is larger than this node takes. pointer is the photo's place in the request.
+func (s *service) checkPhotoSize(photo []byte, pointer string) error {
+	if int64(len(photo)) > s.opt.MaxPhotoBytes {
+		return s.photoTooLarge(pointer)
+	}
+	return nil
+}
+
+func (s *service) photoTooLarge(pointer string) error {
+	return failField(watchlist.FaceImageTooLarge, pointer, "too_long", fmt.Sprintf("at most %d bytes", s.opt.MaxPhotoBytes))
 }

@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"runtime"
 	"runtime/debug"
-	"strconv"
 	"time"
 
 	"github.com/labstack/echo/v4"
@@ -27,7 +26,7 @@ func (s *Server) observe(next echo.HandlerFunc) echo.HandlerFunc {
 	return func(ec echo.Context) error {
 		op := s.ops[routeKey(ec.Request().Method, ec.Path())]
 		c := newCall(op, auth.AddressGroup(ec.RealIP()))
-		ctx := context.WithValue(ec.Request().Context(), callKey{}, c)
+		ctx := withCall(ec.Request().Context(), c)
 		ec.SetRequest(ec.Request().WithContext(ctx))
 		secureHeaders(ec.Response().Header(), c.trace)
 		body := ec.Request().Body
@@ -38,7 +37,7 @@ func (s *Server) observe(next echo.HandlerFunc) echo.HandlerFunc {
 			done(status)
 			s.access(ctx, c, ec.Request().Method, status)
 		}()
-		if err := s.isolate(c, next, ec); err != nil {
+		if err := s.isolate(c, func() error { return next(ec) }); err != nil {
 			s.answer(ctx, c, ec, err)
 			drain(ec, body)
 		}
@@ -46,8 +45,8 @@ func (s *Server) observe(next echo.HandlerFunc) echo.HandlerFunc {
 	}
 }
 
-// isolate runs the handler; a panic becomes an error and the node goes on.
-func (s *Server) isolate(c *call, next echo.HandlerFunc, ec echo.Context) (err error) {
+// isolate calls run and turns a panic into errPanic, so that the node goes on.
+func (s *Server) isolate(c *call, run func() error) (err error) {
 	defer func() {
 		r := recover()
 		if r == nil {
@@ -66,7 +65,7 @@ func (s *Server) isolate(c *call, next echo.HandlerFunc, ec echo.Context) (err e
 		s.opt.Logger.Error("panic in a request", slog.String("trace", c.trace), slog.String("panic", what), slog.String("stack", string(debug.Stack())))
 		err = errPanic
 	}()
-	return next(ec)
+	return run()
 }
 
 // answer writes the problem of err, after its audit event.
@@ -76,7 +75,7 @@ func (s *Server) answer(ctx context.Context, c *call, ec echo.Context, err error
 		e = asAPIError(aerr)
 	}
 	c.outcome = e.code
-	if problemKinds[e.code].status >= 500 && e.cause != nil && !errors.Is(e.cause, errPanic) {
+	if e.status() >= 500 && e.cause != nil && !errors.Is(e.cause, errPanic) {
 		s.opt.Logger.ErrorContext(ctx, "request failed", slog.String("trace", c.trace), slog.String("code", e.code), slog.Any("error", e.cause))
 	}
 	if ec.Response().Committed {
@@ -115,12 +114,8 @@ func drain(ec echo.Context, body io.Reader) {
 }
 
 func (s *Server) access(ctx context.Context, c *call, method string, status int) {
-	operation := "none"
-	if c.op != nil {
-		operation = c.op.id
-	}
 	s.opt.Logger.LogAttrs(ctx, slog.LevelInfo, "request",
-		slog.String("operation", operation), slog.String("method", knownMethod(method)), slog.Int("status", status),
+		slog.String("operation", c.operationID()), slog.String("method", knownMethod(method)), slog.Int("status", status),
 		slog.String("outcome", c.outcome), slog.Float64("ms", float64(time.Since(c.arrived).Microseconds())/1000),
 		slog.String("principal", c.who.ID), slog.String("trace", c.trace))
 }
@@ -143,6 +138,3 @@ func secureHeaders(h http.Header, trace string) {
 	h.Set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'")
 	h.Set("Strict-Transport-Security", "max-age=31536000")
 }
-
-// statusLabel keeps the label small.
-func statusLabel(status int) string { return strconv.Itoa(status) }

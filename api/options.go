@@ -3,6 +3,7 @@ package api
 import (
 	"crypto/rand"
 	"crypto/tls"
+	"fmt"
 	"log/slog"
 	"runtime"
 	"time"
@@ -172,5 +173,8 @@ func (o Options) withDefaults() Options {
 
 func newUUID() (string, error) {
 	id, err := uuid.NewV7()
-	return id.String(), err
+	if err != nil {
+		return "", fmt.Errorf("draw an id: %w", err)
+	}
+	return id.String(), nil
 }

@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -127,7 +128,7 @@ func TestPhotoSizesInTheContract(t *testing.T) {
 			if err := extension(op, caps[i], &n); err != nil {
 				t.Fatal(err)
 			}
-			if !strings.Contains(text, caps[i+1]) || caps[i+1] != "" && !strings.Contains(caps[i+1], itoa(int(n>>20))+" MiB") {
+			if !strings.Contains(text, caps[i+1]) || caps[i+1] != "" && !strings.Contains(caps[i+1], strconv.Itoa(int(n>>20))+" MiB") {
 				t.Errorf("%s: %s is %d, the text doesn't say so", path, caps[i], n)
 			}
 		}

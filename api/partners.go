@@ -2,10 +2,12 @@ package api
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"io"
 	"slices"
+	"strconv"
 	"time"
 
 	"vigie/api/gen"
@@ -119,9 +121,7 @@ func (s *service) GetCountry(ctx context.Context, req gen.GetCountryRequestObjec
 		b := st.Border
 		out.Name, out.Addresses, out.CountryKeys, out.Threshold = b.Name, b.Addresses, b.CountryKeys, b.Threshold
 		out.FeedKeys = list(b.Signers, func(k watchlist.FeedSigner) string { return k.Verifier })
-		if st.Until > 0 {
-			out.CertifiedUntil = millis(st.Until)
-		}
+		out.CertifiedUntil = timeOut(st.Until)
 		out.Epoch, out.Serial, out.Request, out.Card, out.Fingerprint = int64(b.Epoch), int64(b.Serial), st.Request, st.Card, st.Fingerprint
 	}
 	return out, nil
@@ -136,20 +136,20 @@ func (s *service) SetUpCountry(ctx context.Context, req gen.SetUpCountryRequestO
 	}
 	threshold := in.Threshold
 	if len(in.CountryKeys) > 0 {
-		def(&threshold, 1)
+		threshold = cmp.Or(threshold, 1)
 	}
 	body, err := s.deps.PartnerKeys.SetUp(watchlist.Border{Name: in.Name, Addresses: in.Addresses, CountryKeys: in.CountryKeys, Threshold: threshold}, in.NewKey)
 	if err != nil {
 		return nil, err
 	}
-	r, err := s.propose(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Body: in}}, body)
+	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, "", in), body)
 	return gen.SetUpCountry200JSONResponse(writtenOut(r)), err
 }
 
 // CertifyCountry puts a certificate of the offline keys in force.
 func (s *service) CertifyCountry(ctx context.Context, req gen.CertifyCountryRequestObject) (gen.CertifyCountryResponseObject, error) {
 	callOf(ctx).event.Subject = "country-certificate"
-	r, err := s.propose(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Body: req.Body}}, command.BorderCertify{Certificate: []byte(req.Body.Certificate)})
+	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, "", req.Body), command.BorderCertify{Certificate: []byte(req.Body.Certificate)})
 	return gen.CertifyCountry200JSONResponse(writtenOut(r)), err
 }
 
@@ -157,7 +157,7 @@ func (s *service) CertifyCountry(ctx context.Context, req gen.CertifyCountryRequ
 func (s *service) OpenEpoch(ctx context.Context, req gen.OpenEpochRequestObject) (gen.OpenEpochResponseObject, error) {
 	c, in := callOf(ctx), req.Body
 	c.event.Subject, c.event.Reason = "country", in.Reason
-	r, err := s.propose(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Body: in}}, command.BorderEpoch{IfEpoch: uint64(in.Epoch)})
+	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, "", in), command.BorderEpoch{IfEpoch: uint64(in.Epoch)})
 	return gen.OpenEpoch200JSONResponse(writtenOut(r)), err
 }
 
@@ -224,9 +224,7 @@ func (s *service) partnerOut(p PartnerStatus) gen.Partner {
 	if f := p.Sending; f != nil && f.Loss != nil {
 		l := f.Loss
 		out.Sending.Loss = gen.FeedLoss{Epoch: int64(l.Epoch), Asked: l.At > 0, Returned: int64(l.Returned), Ended: int64(l.Ended), Unclear: int64(l.Unclear), Newer: int64(l.Newer), Photos: int64(l.Photos), Left: int64(l.Left)}
-		if l.At > 0 {
-			out.Sending.Loss.At = millis(l.At)
-		}
+		out.Sending.Loss.At = timeOut(l.At)
 	}
 	return out
 }
@@ -245,16 +243,16 @@ func (s *service) AddPartner(ctx context.Context, req gen.AddPartnerRequestObjec
 	c.event.Subject = "partner:" + string(body.Card.Country)
 	c.event.Changes = []string{"card=" + in.Fingerprint}
 	if in.QuotaMb > 0 {
-		c.event.Changes = append(c.event.Changes, "quota_mb="+itoa(in.QuotaMb))
+		c.event.Changes = append(c.event.Changes, "quota_mb="+strconv.Itoa(in.QuotaMb))
 	}
-	r, err := s.propose(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Body: in}}, body)
+	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, "", in), body)
 	return gen.AddPartner200JSONResponse(writtenOut(r)), err
 }
 
 // RemovePartner ends the pairing with a country.
 func (s *service) RemovePartner(ctx context.Context, req gen.RemovePartnerRequestObject) (gen.RemovePartnerResponseObject, error) {
 	callOf(ctx).event.Subject = "partner:" + req.Country
-	r, err := s.propose(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Country}}, command.PartnerDrop{Country: watchlist.Country(req.Country)})
+	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, req.Country, nil), command.PartnerDrop{Country: watchlist.Country(req.Country)})
 	if err != nil {
 		return nil, err
 	}
@@ -271,7 +269,7 @@ func (s *service) RotatePartner(ctx context.Context, req gen.RotatePartnerReques
 	if err != nil {
 		return nil, err
 	}
-	r, err := s.propose(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Country}}, body)
+	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, req.Country, nil), body)
 	return gen.RotatePartner200JSONResponse(writtenOut(r)), err
 }
 
@@ -281,22 +279,17 @@ func (s *service) SetPartnerBodyVersion(
 	ctx context.Context, req gen.SetPartnerBodyVersionRequestObject,
 ) (gen.SetPartnerBodyVersionResponseObject, error) {
 	c := callOf(ctx)
-	c.event.Subject, c.event.Changes = "partner:"+req.Country, []string{"body_version=" + itoa(req.Body.Version)}
+	c.event.Subject, c.event.Changes = "partner:"+req.Country, []string{"body_version=" + strconv.Itoa(req.Body.Version)}
 	if err := s.catchUp(ctx); err != nil {
 		return nil, err
 	}
-	all, err := s.deps.Partners.Partners()
-	if err != nil {
-		return nil, err
+	p, err := s.partner(req.Country)
+	if err != nil || p.Sending == nil {
+		return nil, cmp.Or(err, watchlist.ErrNotFound)
 	}
-	for _, p := range all {
-		if string(p.Card.Country) == req.Country && p.Sending != nil {
-			idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Country, Body: req.Body}}
-			r, err := s.propose(ctx, idem, command.FeedBodies{Feed: p.Sending.Feed, Version: uint8(req.Body.Version)})
-			return gen.SetPartnerBodyVersion200JSONResponse(writtenOut(r)), err
-		}
-	}
-	return nil, watchlist.ErrNotFound
+	idem := idempotentFor(req.Params.IdempotencyKey, req.Country, req.Body)
+	r, err := s.propose(ctx, idem, command.FeedBodies{Feed: p.Sending.Feed, Version: uint8(req.Body.Version)})
+	return gen.SetPartnerBodyVersion200JSONResponse(writtenOut(r)), err
 }
 
 // ExportPartnerFeed gives a partner's feed as a file, while it is written.

@@ -199,10 +199,7 @@ func (s *service) RemoveMyPasskey(ctx context.Context, req gen.RemoveMyPasskeyRe
 	if c.who.Machine {
 		return nil, fail("people_only")
 	}
-	if err := s.dropPasskey(ctx, watchlist.UserID(c.who.ID), req.Passkey); err != nil {
-		return nil, err
-	}
-	return gen.RemoveMyPasskey204Response{}, nil
+	return gen.RemoveMyPasskey204Response{}, s.dropPasskey(ctx, watchlist.UserID(c.who.ID), req.Passkey)
 }
 
 // ListUserPasskeys shows an administrator the passkeys of an account.
@@ -261,20 +258,12 @@ func passkeyHandle(id []byte) string {
 	return hex.EncodeToString(h[:8])
 }
 
-func passkeysOut(list []watchlist.Passkey) gen.PasskeyList {
-	out := gen.PasskeyList{Items: make([]gen.Passkey, len(list))}
-	for i := range list {
-		out.Items[i] = passkeyOut(&list[i])
-	}
-	return out
+func passkeysOut(keys []watchlist.Passkey) gen.PasskeyList {
+	return gen.PasskeyList{Items: list(keys, func(k watchlist.Passkey) gen.Passkey { return passkeyOut(&k) })}
 }
 
 func passkeyOut(k *watchlist.Passkey) gen.Passkey {
-	out := gen.Passkey{Id: passkeyHandle(k.ID), Name: k.Name, Synced: k.Synced, CreatedAt: millis(k.CreatedAt)}
-	if k.UsedAt != 0 {
-		out.UsedAt = millis(k.UsedAt)
-	}
-	return out
+	return gen.Passkey{Id: passkeyHandle(k.ID), Name: k.Name, Synced: k.Synced, CreatedAt: millis(k.CreatedAt), UsedAt: timeOut(k.UsedAt)}
 }
 
 // PasskeyReader reads this node's copy of the passkeys.

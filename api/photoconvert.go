@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"strconv"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -27,7 +28,7 @@ func (s *service) ConvertPhoto(ctx context.Context, req gen.ConvertPhotoRequestO
 // convertPhoto has the photo process make an upright JPEG without metadata.
 func (s *service) convertPhoto(ctx context.Context, photo []byte) (converted []byte, err error) {
 	if int64(len(photo)) > s.opt.MaxPhotoBytes {
-		detail := "The file has more than " + itoa(int(s.opt.MaxPhotoBytes)) + " bytes: send a smaller photo."
+		detail := "The file has more than " + strconv.Itoa(int(s.opt.MaxPhotoBytes)) + " bytes: send a smaller photo."
 		return nil, &watchlist.FaceError{Code: watchlist.FaceImageTooLarge, Detail: detail}
 	}
 	err = s.usePageReader(ctx, func(pages PageReader) (err error) {

@@ -226,6 +226,12 @@ type apiError struct {
 // Error implements error.
 func (e *apiError) Error() string { return "problem " + e.code }
 
+// status returns the HTTP status of the answer.
+func (e *apiError) status() int { return problemKinds[e.code].status }
+
+// title returns the short description of the problem's code.
+func (e *apiError) title() string { return problemKinds[e.code].title }
+
 // Unwrap gives the cause.
 func (e *apiError) Unwrap() error { return e.cause }
 

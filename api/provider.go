@@ -153,8 +153,6 @@ func (s *service) EndProviderSessions(ctx context.Context, req gen.EndProviderSe
 		return nil, fail(s.providerFault(ctx, err))
 	}
 	c.event.Kind, c.event.Subject = kind, string(id)
-	if _, err := s.propose(ctx, idempotent{}, command.SessionDrop{User: id}); err != nil {
-		return nil, err
-	}
-	return gen.EndProviderSessions204Response{}, nil
+	_, err = s.propose(ctx, idempotent{}, command.SessionDrop{User: id})
+	return gen.EndProviderSessions204Response{}, err
 }

@@ -60,7 +60,7 @@ func (s *service) CreateProvisional(ctx context.Context, req gen.CreateProvision
 	idem := idempotent{key: req.Params.IdempotencyKey, request: req.Body}
 	u, err := s.id(c, idem, "entry")
 	if err != nil {
-		return nil, fmt.Errorf("draw an id: %w", err)
+		return nil, err
 	}
 	now := s.opt.Now().UnixMilli()
 	e := &watchlist.Entry{ID: watchlist.NewEntryID(origin.Country, u), Origin: origin, Status: watchlist.StatusActive, CreatedAt: now, UpdatedAt: now}
@@ -146,10 +146,7 @@ func (s *service) DiscardProvisional(ctx context.Context, req gen.DiscardProvisi
 	}) {
 		return nil, &apiError{code: "forbidden", detail: "Somebody else is looked out for by it: whoever wrote it drops it, or an administrator."}
 	}
-	if err := s.deps.Provisional.Remove(watchlist.EntryID(req.Entry)); err != nil {
-		return nil, err
-	}
-	return gen.DiscardProvisional204Response{}, nil
+	return gen.DiscardProvisional204Response{}, s.deps.Provisional.Remove(watchlist.EntryID(req.Entry))
 }
 
 // Provisional are the entries that this node took while it had no quorum.

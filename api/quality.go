@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -30,11 +31,10 @@ func (s *service) JudgePhoto(ctx context.Context, req gen.JudgePhotoRequestObjec
 			return nil, err
 		}
 	}
-	if int64(len(in.Photo.Image)) > s.opt.MaxPhotoBytes {
-		return nil, failField(watchlist.FaceImageTooLarge, "/photo/image", "too_long", "at most "+itoa(int(s.opt.MaxPhotoBytes))+" bytes")
+	if err := s.checkPhotoSize(in.Photo.Image, "/photo/image"); err != nil {
+		return nil, err
 	}
-	out := gen.PhotoVerdict{Accepted: true, Code: "ok", Use: req.Params.Use}
-	def(&out.Use, gen.PhotoUse("probe"))
+	out := gen.PhotoVerdict{Accepted: true, Code: "ok", Use: cmp.Or(req.Params.Use, "probe")}
 	var sample watchlist.FaceSample
 	err := s.inSlot(ctx, func() (err error) {
 		sample, err = s.deps.Enroller.Judge(ctx, watchlist.Photo{Bytes: in.Photo.Image, Face: boxIn(in.Photo.Face)}, out.Use == "reference")

@@ -50,14 +50,11 @@ func heldOut(h *command.ReceivedHeld) gen.PartnerHeld {
 	if h == nil {
 		return gen.PartnerHeld{}
 	}
-	out := gen.PartnerHeld{
+	return gen.PartnerHeld{
 		Feed: h.Feed, Epoch: int64(h.Epoch), Size: int64(h.Size), Root: hex.EncodeToString(h.Root), State: hex.EncodeToString(h.State),
 		Entries: int64(h.Entries), Reports: int64(h.Reports), Left: int64(h.Left),
+		VerifiedAt: timeOut(h.VerifiedAt),
 	}
-	if h.VerifiedAt != 0 {
-		out.VerifiedAt = millis(h.VerifiedAt)
-	}
-	return out
 }
 
 // ours refuses a change of a record that another country or service owns: only its origin
@@ -81,25 +78,13 @@ func partnerAgeOut(a watchlist.PartnerAge) gen.PartnerAge {
 }
 
 func partnerListOut(l watchlist.PartnerList) gen.PartnerList {
-	out := gen.PartnerList{
+	return gen.PartnerList{
 		Origin: string(l.Origin), AgeMs: l.AgeMillis, Late: l.Late, Quarantine: l.Quarantine, QuarantineDetail: l.QuarantineDetail,
 		LastQuarantine: l.LastQuarantine, Feed: l.Feed, Entries: int64(l.Entries), Reports: int64(l.Reports), Bytes: int64(l.Bytes),
 		Epoch: int64(l.Epoch), Size: int64(l.Size), Behind: int64(l.Behind), Deleting: int64(l.Deleting), History: l.History,
 		Unusable: int64(l.Unusable), UnusableReason: l.UnusableReason, UnusableRecord: l.UnusableRecord,
+		SplitView: l.SplitView, SplitWith: string(l.SplitWith), SameAs: castAll[string](l.SameAs),
+		QuarantinedAt: timeOut(l.QuarantinedAt), VerifiedAt: timeOut(l.VerifiedAt),
+		WitnessedAt: timeOut(l.WitnessedAt), HeardAt: timeOut(l.HeardAt),
 	}
-	if l.QuarantinedAt != 0 {
-		out.QuarantinedAt = millis(l.QuarantinedAt)
-	}
-	if l.VerifiedAt != 0 {
-		out.VerifiedAt = millis(l.VerifiedAt)
-	}
-	out.SplitView, out.SplitWith = l.SplitView, string(l.SplitWith)
-	out.SameAs = optional(l.SameAs, func(c watchlist.Country) string { return string(c) })
-	if l.WitnessedAt != 0 {
-		out.WitnessedAt = millis(l.WitnessedAt)
-	}
-	if l.HeardAt != 0 {
-		out.HeardAt = millis(l.HeardAt)
-	}
-	return out
 }

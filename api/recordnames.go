@@ -1,6 +1,8 @@
 package api
 
 import (
+	"errors"
+
 	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -22,7 +24,8 @@ func (s *service) discloseRecord(c *call, v sight, a watchlist.Adjudication) gen
 	case isDocument:
 		out.Document.ReportId = out.EntryId
 	case auth.Allowed(c.who.Principal, auth.EntriesRead):
-		out.EntryName = visibleName(v, s.findEntry(a.Encounter.Entry))
+		e, _ := s.findEntry(a.Encounter.Entry) // A record is shown without its name rather than not at all.
+		out.EntryName = visibleName(v, e)
 	}
 	out.SearchedByLogin = s.findLogin(a.Encounter.By)
 	for i := range out.Steps {
@@ -69,14 +72,13 @@ func (s *service) describeDocument(id watchlist.EntryID) gen.ReferredDocument {
 	}
 }
 
-// findEntry returns an entry of the list or a provisional one, or nil. A record is shown without its name rather than not
-// at all.
-func (s *service) findEntry(id watchlist.EntryID) *watchlist.Entry {
+// findEntry returns an entry of the list or a provisional one. It fails with watchlist.ErrNotFound if there is neither.
+func (s *service) findEntry(id watchlist.EntryID) (*watchlist.Entry, error) {
 	e, err := s.deps.Entries.Entry(id)
-	if err != nil {
-		e, _ = s.provisional(string(id))
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return s.provisional(string(id))
 	}
-	return e
+	return e, err
 }
 
 // visibleName returns the first name of an entry, or "" if e is nil or the reader's service may not see its names.

@@ -15,8 +15,8 @@ func (s *service) ReplaySearch(ctx context.Context, req gen.ReplaySearchRequestO
 	c := callOf(ctx)
 	in := req.JSONBody
 	if req.MultipartBody != nil {
-		var err error
-		if in, err = s.replayForm(req.MultipartBody); err != nil {
+		in = new(gen.ReplayRequest)
+		if err := s.probeForm(req.MultipartBody, "ReplayRequest", in, &in.Photos); err != nil {
 			return nil, err
 		}
 	}
@@ -41,8 +41,7 @@ func (s *service) ReplaySearch(ctx context.Context, req gen.ReplaySearchRequestO
 		return nil, err
 	}
 	c.stamp(out.Stamp)
-	c.event.Query, c.event.Models, c.event.Threshold = out.Query, out.Models, finite(out.Point.Threshold)
-	c.secondThreshold(out.SecondPoint)
+	auditSearch(c, out.Query, out.Models, out.Point, out.SecondPoint)
 	for _, x := range out.Candidates {
 		c.event.Entries = append(c.event.Entries, x.Entry)
 	}

@@ -15,7 +15,7 @@ import (
 // reportOut words a reported document at a time.
 func reportOut(r *watchlist.ReportedDocument, now int64) gen.Report {
 	return gen.Report{
-		Id: string(r.ID), Origin: gen.Origin{Country: string(r.Origin.Country), Authority: r.Origin.Authority}, Revision: int64(r.Revision),
+		Id: string(r.ID), Origin: originOut(r.Origin), Revision: int64(r.Revision),
 		Counts: r.Counts(now), Type: gen.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer),
 		Status: gen.ReportStatus(r.Status), Reported: r.Reported.String(), Expiry: r.Expiry.String(), Reference: r.Reference,
 		KeepUntil: millis(r.KeepUntil), ReleasableTo: castAll[gen.Country](r.ReleasableTo), Specimen: r.Specimen,
@@ -63,8 +63,7 @@ func (s *service) ListReports(ctx context.Context, req gen.ListReportsRequestObj
 	if err := s.freshen(ctx, p.Consistency != gen.ListReportsParamsConsistencyLocal, p.MinIndex); err != nil {
 		return nil, err
 	}
-	limit := p.Limit
-	def(&limit, defaultPage)
+	limit := cmp.Or(p.Limit, defaultPage)
 	v, err := s.sight(c)
 	if err != nil {
 		return nil, err
@@ -80,10 +79,7 @@ func (s *service) ListReports(ctx context.Context, req gen.ListReportsRequestObj
 		c.event.Reports = append(c.event.Reports, r.ID)
 		return reportOut(r, now)
 	})}
-	if next != "" {
-		cur.After = string(next)
-		out.Next = cur.String()
-	}
+	out.Next = cur.next(string(next))
 	return out, nil
 }
 
@@ -133,7 +129,7 @@ func (s *service) newReport(c *call, given string) (*watchlist.ReportedDocument,
 	if err != nil {
 		return nil, err
 	}
-	id, err := s.resolveID(given, origin)
+	id, err := resolveID(s, given, origin)
 	return &watchlist.ReportedDocument{ID: watchlist.ReportID(id), Origin: origin}, err
 }
 
@@ -155,14 +151,8 @@ func (s *service) putReport(ctx context.Context, idem idempotent, it command.Rep
 // entries.
 func (s *service) currentReport(ctx context.Context, id, ifMatch string, required, replayable bool) (*watchlist.ReportedDocument, error) {
 	callOf(ctx).event.Reports = []watchlist.ReportID{watchlist.ReportID(id)}
-	want, err := parseIfMatch(ifMatch)
+	want, err := beginChange(ctx, s, ifMatch, required)
 	if err != nil {
-		return nil, err
-	}
-	if want == 0 && required {
-		return nil, fail("precondition_required")
-	}
-	if err := s.catchUp(ctx); err != nil {
 		return nil, err
 	}
 	r, err := s.deps.Reports.Report(watchlist.ReportID(id))
@@ -173,11 +163,8 @@ func (s *service) currentReport(ctx context.Context, id, ifMatch string, require
 		return nil, err
 	}
 	r = r.Clone()
-	if want != 0 {
-		if r.Revision != want && !replayable {
-			return nil, &apiError{code: "revision_conflict", revision: r.Revision}
-		}
-		r.Revision = want
+	if r.Revision, err = pickRevision(r.Revision, want, replayable); err != nil {
+		return nil, err
 	}
 	if r.Withdrawn && !replayable {
 		return nil, fail("bad_transition")
@@ -197,10 +184,7 @@ func (s *service) ReplaceReport(ctx context.Context, req gen.ReplaceReportReques
 		return nil, err
 	}
 	w, err := s.putReport(ctx, idem, command.ReportItem{Op: command.OpReplace, Report: *r, IfRevision: r.Revision})
-	if err != nil {
-		return nil, err
-	}
-	return gen.ReplaceReport200JSONResponse{ReportWrittenJSONResponse: gen.ReportWrittenJSONResponse(w)}, nil
+	return gen.ReplaceReport200JSONResponse{ReportWrittenJSONResponse: gen.ReportWrittenJSONResponse(w)}, err
 }
 
 // WithdrawReport ends a report.
@@ -217,10 +201,7 @@ func (s *service) WithdrawReport(ctx context.Context, req gen.WithdrawReportRequ
 		if again(err, req.Params.IfMatch, try) {
 			continue
 		}
-		if err != nil {
-			return nil, err
-		}
-		return gen.WithdrawReport200JSONResponse{ReportWrittenJSONResponse: gen.ReportWrittenJSONResponse(w)}, nil
+		return gen.WithdrawReport200JSONResponse{ReportWrittenJSONResponse: gen.ReportWrittenJSONResponse(w)}, err
 	}
 }
 
@@ -237,7 +218,7 @@ func (s *service) ImportReports(ctx context.Context, req gen.ImportReportsReques
 	})
 	report := gen.ImportReport{Batch: req.Batch, DryRun: req.Params.DryRun}
 	if err == nil && !report.DryRun {
-		idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Batch, Body: req.Body}}
+		idem := idempotentFor(req.Params.IdempotencyKey, req.Batch, req.Body)
 		report.Index, err = writeItems(ctx, s, idem, items, func(puts []command.ReportItem) command.Body {
 			return command.ReportPut{Batch: watchlist.BatchID(req.Batch), Label: req.Body.Label, Items: puts}
 		})
@@ -281,7 +262,7 @@ func (s *service) prepareReport(c *call, line *gen.ReportImportLine) (it batchIt
 func (s *service) UndoReports(ctx context.Context, req gen.UndoReportsRequestObject) (gen.UndoReportsResponseObject, error) {
 	undo := command.ReportUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason}
 	callOf(ctx).event.Reason = undo.Reason
-	out, err := s.undoBatch(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Batch, Body: req.Body}}, req.Batch, undo)
+	out, err := undoBatch(ctx, s, idempotentFor(req.Params.IdempotencyKey, req.Batch, req.Body), req.Batch, undo)
 	return gen.UndoReports200JSONResponse(out), err
 }
 

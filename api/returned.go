@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 
 	"vigie/api/gen"
@@ -33,8 +34,7 @@ func (s *service) ListReturned(ctx context.Context, req gen.ListReturnedRequestO
 	if err != nil {
 		return nil, err
 	}
-	limit := req.Params.Limit
-	def(&limit, defaultPage)
+	limit := cmp.Or(req.Params.Limit, defaultPage)
 	all, next, err := s.deps.Losses.Returned(cur.After, limit)
 	if err != nil {
 		return nil, err
@@ -49,9 +49,6 @@ func (s *service) ListReturned(ctx context.Context, req gen.ListReturnedRequestO
 		}
 		return x
 	})}
-	if next != "" {
-		cur.After = next
-		out.Next = cur.String()
-	}
+	out.Next = cur.next(next)
 	return out, nil
 }

@@ -70,7 +70,7 @@ func (s *service) RotateDataKey(ctx context.Context, req gen.RotateDataKeyReques
 	if what.Key != string(gen.KeyRotationKeyAuthority) && (what.Finish || len(what.Absent) > 0) || what.Finish && len(what.Absent) > 0 {
 		return nil, failField("invalid", "/key", "not_allowed", "finish and without are for the authority, and one at a time")
 	}
-	wctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.opt.WritePatience)
+	wctx, cancel := s.writeContext(ctx)
 	defer cancel()
 	err := s.deps.Rotation.Rotate(wctx, what)
 	if errors.Is(err, watchlist.ErrNotFound) {
@@ -98,11 +98,7 @@ func (s *service) dataKeys() (out gen.DataKeys, err error) {
 	}
 	known := s.nodeNames()
 	names := func(ids []watchlist.NodeID) []string {
-		list := []string{}
-		for _, id := range ids {
-			list = append(list, known[id])
-		}
-		return list
+		return list(ids, func(id watchlist.NodeID) string { return known[id] })
 	}
 	out.Node.Resealing, out.Node.Done, out.Node.Problem = st.Resealing, st.Done, st.Problem
 	out.Cluster.Retiring, out.Cluster.WaitsFor = st.Retiring, names(st.WaitsFor)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"mime/multipart"
+	"strconv"
 	"strings"
 	"time"
 
@@ -60,10 +61,7 @@ func (s *service) readScanRequest(req gen.ScanMrzRequestObject) (picture []byte,
 		picture, err = s.pictureForm(req.MultipartBody)
 		return picture, "/photo", err
 	}
-	if int64(len(req.JSONBody.Image)) > s.opt.MaxPhotoBytes {
-		err = failField(watchlist.FaceImageTooLarge, "/image", "too_long", "at most "+itoa(int(s.opt.MaxPhotoBytes))+" bytes")
-	}
-	return req.JSONBody.Image, "/image", err
+	return req.JSONBody.Image, "/image", s.checkPhotoSize(req.JSONBody.Image, "/image")
 }
 
 // pictureForm reads a form that has a photo part and nothing else.
@@ -124,7 +122,7 @@ func (s *service) addOtherReadings(readings [][]string, p *watchlist.Probe, resu
 	for i, lines := range readings {
 		d, err := mrz.ParseAt(lines, s.opt.Now().Year())
 		if err != nil {
-			return failField("mrz_malformed", "/mrz/other_readings/"+itoa(i), mrz.CodeFormat, "send whole zones, as scanMrz gives them")
+			return failField("mrz_malformed", "/mrz/other_readings/"+strconv.Itoa(i), mrz.CodeFormat, "send whole zones, as scanMrz gives them")
 		}
 		d.ProbeAsOtherReading(p)
 	}

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/labstack/echo/v4"
+	"golang.org/x/sync/errgroup"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -63,17 +63,26 @@ func (r *screening) refusal() error {
 func (r *screening) screenPart(ctx context.Context) []gen.ManifestTraveller {
 	searches := make([]travellerSearch, min(partSize, len(r.persons)-r.next))
 	// One search per core leaves most of the node's search slots to the desks.
-	runInParallel(len(searches), runtime.GOMAXPROCS(0), func(i int) { searches[i] = r.search(ctx, &r.persons[r.next+i]) })
+	var searchers errgroup.Group
+	searchers.SetLimit(runtime.GOMAXPROCS(0))
+	for i := range searches {
+		searchers.Go(func() error { searches[i] = r.search(ctx, &r.persons[r.next+i]); return nil })
+	}
+	_ = searchers.Wait() // Each search keeps its own error.
 	// Events that are appended at the same time share a sync of the audit log.
-	runInParallel(len(searches), len(searches), func(i int) { r.audit(ctx, &searches[i]) })
+	var auditors sync.WaitGroup
+	for i := range searches {
+		auditors.Go(func() { r.audit(ctx, &searches[i]) })
+	}
+	auditors.Wait()
 
-	request := callOf(ctx)
+	c := callOf(ctx)
 	out := make([]gen.ManifestTraveller, len(searches))
 	for i, search := range searches {
 		out[i] = travellerOut(search.person, r.next+i+1, search.lead)
 		if search.lead != nil {
 			r.screened++
-			request.even = request.even || search.call.even
+			c.even = c.even || search.call.even
 		}
 		if search.err != nil {
 			warning := gen.ManifestWarning{Code: search.err.code, Advice: cmp.Or(search.err.advice, searchFailed)}
@@ -97,29 +106,21 @@ func (r *screening) search(ctx context.Context, p *manifest.Person) travellerSea
 	if failure := r.failure.Load(); failure != nil {
 		return travellerSearch{person: p, err: failure}
 	}
-	out := travellerSearch{person: p, call: r.newCall(callOf(ctx))}
+	out := travellerSearch{person: p, call: callOf(ctx).fork(watchlist.AuditEvent{
+		Kind: watchlist.AuditSearch, Operation: "match", Subject: r.id,
+		Purpose: watchlist.Purpose(r.request.Purpose), Reason: r.request.Reason,
+	})}
 	// This goroutine is outside the middleware that catches the panics of requests.
-	err := r.service.isolate(out.call, func(echo.Context) (err error) {
-		out.lead, err = r.match(context.WithValue(ctx, callKey{}, out.call), p)
+	err := r.service.isolate(out.call, func() (err error) {
+		out.lead, err = r.match(withCall(ctx, out.call), p)
 		return err
-	}, nil)
+	})
 	if err != nil {
 		if out.err = asAPIError(err); !concernsOnePerson(err) {
 			r.stop(ctx, out.err)
 		}
 	}
 	return out
-}
-
-// newCall returns the call for one traveller of a request.
-func (r *screening) newCall(request *call) *call {
-	return &call{
-		trace: request.trace, arrived: request.arrived, op: request.op, who: request.who, ip: request.ip, headers: map[string]string{},
-		event: watchlist.AuditEvent{
-			Kind: watchlist.AuditSearch, Operation: "match", Subject: r.id,
-			Purpose: watchlist.Purpose(r.request.Purpose), Reason: r.request.Reason,
-		},
-	}
 }
 
 // match searches for a person. A name that the matcher can't compare is left out, so that the documents are still searched.
@@ -160,7 +161,7 @@ func (r *screening) audit(ctx context.Context, search *travellerSearch) {
 
 // stop ends the searches. It logs a fault of the node, because an answer that has begun is not logged as failed.
 func (r *screening) stop(ctx context.Context, e *apiError) {
-	if r.failure.CompareAndSwap(nil, e) && problemKinds[e.code].status >= 500 && e.cause != nil {
+	if r.failure.CompareAndSwap(nil, e) && e.status() >= 500 && e.cause != nil {
 		r.service.opt.Logger.ErrorContext(ctx, "the screening of a manifest stopped",
 			slog.String("trace", callOf(ctx).trace), slog.String("code", e.code), slog.Any("error", e.cause))
 	}
@@ -177,18 +178,4 @@ func pointsInto(err error, parts ...string) bool {
 	return slices.ContainsFunc(fields, func(f watchlist.FieldError) bool {
 		return slices.ContainsFunc(parts, func(part string) bool { return strings.HasPrefix(f.Pointer, part) })
 	})
-}
-
-// runInParallel calls work for 0 to count-1 on at most workers goroutines, and returns when all calls have returned.
-func runInParallel(count, workers int, work func(i int)) {
-	var next atomic.Int64
-	var group sync.WaitGroup
-	for range min(count, workers) {
-		group.Go(func() {
-			for i := int(next.Add(1)) - 1; i < count; i = int(next.Add(1)) - 1 {
-				work(i)
-			}
-		})
-	}
-	group.Wait()
 }

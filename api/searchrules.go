@@ -32,14 +32,11 @@ func (s *service) GetSearchRules(context.Context, gen.GetSearchRulesRequestObjec
 }
 
 func ruleChangeOut(c watchlist.RuleChange) gen.RuleChange {
-	out := gen.RuleChange{
+	return gen.RuleChange{
 		Number: int64(c.Number), TargetFpir: c.Rules.TargetFPIR, MinorsFpir: c.Rules.MinorsFPIR, Reason: c.Reason,
 		ProposedBy: c.ProposedBy, ProposedAt: millis(c.ProposedAt), Status: gen.FamilyChangeStatus(c.Status), ReviewedBy: c.ReviewedBy, Review: c.Review,
+		ReviewedAt: timeOut(c.ReviewedAt),
 	}
-	if c.ReviewedAt != 0 {
-		out.ReviewedAt = millis(c.ReviewedAt)
-	}
-	return out
 }
 
 // ProposeSearchRules proposes others.

@@ -23,11 +23,7 @@ import (
 	"vigie/api/gen"
 )
 
-const (
-	minTLS = tls.VersionTLS13
-	// formRoom is what a form may hold besides one photo of the largest size.
-	formRoom = 1 << 20
-)
+const minTLS = tls.VersionTLS13
 
 // Server serves the REST interface and the console. It is safe for concurrent
 // use.
@@ -98,10 +94,7 @@ func New(deps Deps, options Options) (*Server, error) {
 		return nil, fmt.Errorf("the API contract is incomplete: %w", err)
 	}
 	for _, op := range ops {
-		if op.maxMultipart > 0 {
-			// A node that is set to larger photos takes one at a time of them.
-			op.maxMultipart = max(op.maxMultipart, opt.MaxPhotoBytes+formRoom)
-		}
+		op.fitPhoto(opt.MaxPhotoBytes)
 	}
 	hasher, err := auth.NewHasher(opt.Passwords, opt.PasswordSlots)
 	if err != nil {

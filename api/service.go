@@ -23,8 +23,6 @@ type service struct{ *Server }
 
 var _ gen.StrictServerInterface = (*service)(nil)
 
-func itoa(i int) string { return strconv.Itoa(i) }
-
 // idempotent is what a write's idempotency needs.
 type idempotent struct {
 	// key is the client's, "" for none.
@@ -61,7 +59,7 @@ func (i idempotent) hash(operation string) ([]byte, error) {
 // part derives the idempotency of one of several commands of a request.
 func (i idempotent) part(n int) idempotent {
 	if i.key != "" && n > 0 {
-		i.key += "#" + itoa(n)
+		i.key += "#" + strconv.Itoa(n)
 	}
 	return i
 }
@@ -82,10 +80,10 @@ func (s *service) id(c *call, i idempotent, what string) (string, error) {
 func (s *service) keyID(c *call, i idempotent) (string, error) {
 	id, err := s.id(c, i, "key")
 	if err != nil {
-		return "", fmt.Errorf("draw an id: %w", err)
+		return "", err
 	}
-	h := sha256.Sum256([]byte(id))
-	return hex.EncodeToString(h[:8]), nil
+	sum := sha256.Sum256([]byte(id))
+	return hex.EncodeToString(sum[:8]), nil
 }
 
 // propose replicates one command and tells call what it gave. A client that
@@ -142,31 +140,22 @@ func (s *service) freshen(ctx context.Context, leader bool, minIndex int64) erro
 	defer cancel()
 	if minIndex > 0 {
 		if err := s.deps.Consistency.WaitIndex(rctx, uint64(minIndex)); err != nil {
-			return behind(ctx, err)
+			return explainTimeout(ctx, err, "index_not_reached")
 		}
 	}
 	if leader {
 		if err := s.deps.Consistency.Linearizable(rctx); err != nil {
-			return leaderless(ctx, err)
+			return explainTimeout(ctx, err, "no_leader")
 		}
 	}
 	callOf(ctx).stamp(s.deps.Consistency.Stamp())
 	return nil
 }
 
-// behind tells a wait for an index that took too long from one that the client
-// gave up.
-func behind(ctx context.Context, err error) error {
+// explainTimeout turns the error of a wait that took too long into a problem. A wait that the client gave up keeps its error.
+func explainTimeout(ctx context.Context, err error, code string) error {
 	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
-		return &apiError{code: "index_not_reached", cause: err}
-	}
-	return err
-}
-
-// leaderless says that no quorum answered in time.
-func leaderless(ctx context.Context, err error) error {
-	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
-		return &apiError{code: "no_leader", cause: err}
+		return &apiError{code: code, cause: err}
 	}
 	return err
 }
@@ -176,17 +165,14 @@ func leaderless(ctx context.Context, err error) error {
 func (s *service) catchUp(ctx context.Context) error {
 	rctx, cancel := context.WithTimeout(ctx, s.opt.ReadPatience)
 	defer cancel()
-	if err := s.deps.Consistency.Linearizable(rctx); err != nil {
-		return leaderless(ctx, err)
-	}
-	return nil
+	return explainTimeout(ctx, s.deps.Consistency.Linearizable(rctx), "no_leader")
 }
 
 // reach waits until this node has applied an index that it wrote itself.
 func (s *service) reach(ctx context.Context, index uint64) error {
 	rctx, cancel := context.WithTimeout(ctx, s.opt.ReadPatience)
 	defer cancel()
-	return behind(ctx, s.deps.Consistency.WaitIndex(rctx, index))
+	return explainTimeout(ctx, s.deps.Consistency.WaitIndex(rctx, index), "index_not_reached")
 }
 
 func millis(ms int64) time.Time { return time.UnixMilli(ms).UTC() }
@@ -209,4 +195,14 @@ type Consistency interface {
 	Linearizable(ctx context.Context) error
 	// Stamp is cheap and never blocks.
 	Stamp() watchlist.ListStamp
+}
+
+// writeContext returns the context of a write. It has its own timeout and outlasts the client, because the outcome is audited.
+func (s *service) writeContext(ctx context.Context) (context.Context, context.CancelFunc) {
+	return context.WithTimeout(context.WithoutCancel(ctx), s.opt.WritePatience)
+}
+
+// idempotentFor returns the idempotency of a request with a body about the record with an id. Either may be absent.
+func idempotentFor(key, id string, body any) idempotent {
+	return idempotent{key: key, request: target{Entry: id, Body: body}}
 }

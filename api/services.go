@@ -179,10 +179,7 @@ func (s *service) discreet(v sight, a *watchlist.Adjudication) bool {
 	if v.rules == nil || !a.Encounter.Discreet && a.Action != watchlist.ActionDiscreetCheck {
 		return false
 	}
-	e, err := s.deps.Entries.Entry(a.Encounter.Entry)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		e, err = s.provisional(string(a.Encounter.Entry))
-	}
+	e, err := s.findEntry(a.Encounter.Entry)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return s.keptLeft(v)
 	}
@@ -246,3 +243,37 @@ func whyBetween(c sharing.Code) string {
 	}
 	return whyShared(c)
 }
+
+// requireVisible returns the caller's visibility, and refuses to go on if the caller sees less of an entry than the groups g.
+func (s *service) requireVisible(c *call, e *watchlist.Entry, g sharing.Groups) (sight, error) {
+	v, err := s.sight(c)
+	if err != nil {
+		return v, err
+	}
+	return v, v.demand(c, e, g)
+}
+
+// limitLead converts a lead without what the caller's service may not see.
+func (s *service) limitLead(c *call, v sight, lead *watchlist.Lead, explain bool) gen.Lead {
+	limited := v.narrow(c, lead.Candidates)
+	s.narrowCues(v, lead.Cues)
+	v.narrowReports(lead.Documents)
+	out := leadOut(lead, explain, s.opt.Now())
+	putLimits(out.Candidates, limited)
+	return out
+}
+
+// hidesEntry reports whether the reader sees nothing of an entry, which may have been erased. own is this cluster's country.
+func (s *service) hidesEntry(v sight, id watchlist.EntryID, own watchlist.Country) bool {
+	if v.rules == nil {
+		return false
+	}
+	e, err := s.deps.Entries.Entry(id)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return id.Origin() == own && s.keptLeft(v)
+	}
+	return err != nil || v.of(e) == 0
+}
+
+// seesAll reports whether no rules stand between the services.
+func (v sight) seesAll() bool { return v.rules == nil }

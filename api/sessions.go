@@ -45,10 +45,7 @@ func (s *service) CreateSession(ctx context.Context, req gen.CreateSessionReques
 	s.loginLimit.Reset(from)
 	s.places.add(from, s.opt.Now())
 	out, err := s.begin(ctx, u)
-	if err != nil {
-		return nil, err
-	}
-	return gen.CreateSession201JSONResponse(out), nil
+	return gen.CreateSession201JSONResponse(out), err
 }
 
 // mayTry counts an attempt to sign in, by address and, where it is by a login ("" for none),
@@ -196,10 +193,7 @@ func (s *service) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 	if err != nil {
 		return nil, err
 	}
-	perms := []string{}
-	for _, p := range auth.Granted(who.Principal) {
-		perms = append(perms, string(p))
-	}
+	perms := list(auth.Granted(who.Principal), cast[string, auth.Permission])
 	service, err := s.owner(callOf(ctx))
 	if err != nil {
 		return nil, err
@@ -245,10 +239,7 @@ func (s *service) ChangeMyPassword(ctx context.Context, req gen.ChangeMyPassword
 		return nil, err
 	}
 	s.loginLimit.Reset(limitKey)
-	if err := s.putPassword(ctx, &u, hash); err != nil {
-		return nil, err
-	}
-	return gen.ChangeMyPassword204Response{}, nil
+	return gen.ChangeMyPassword204Response{}, s.putPassword(ctx, &u, hash)
 }
 
 // putPassword stores the new hash in the account as it is now, not as it was

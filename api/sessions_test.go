@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"net/http"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -113,7 +114,7 @@ func TestAccountIsLimited(t *testing.T) {
 	r.person("binta", officer)
 	from := func(host int, who, password string) ask {
 		a := login(who, password)
-		a.remote = "192.0.2." + itoa(host) + ":1"
+		a.remote = "192.0.2." + strconv.Itoa(host) + ":1"
 		return a
 	}
 	r.want(201, from(1, "awa", goodPassword))
@@ -164,7 +165,7 @@ func TestSignInIsLimited(t *testing.T) {
 	r.want(200, ask{method: "GET", path: "/v1/me", role: officer}) // good credentials aren't counted
 
 	for i := range addrBurst + 1 {
-		a := login("user"+itoa(i), "wrong password 1")
+		a := login("user"+strconv.Itoa(i), "wrong password 1")
 		a.remote = "192.0.2.200:1"
 		if rec := r.do(a); i < addrBurst && rec.Code == 429 || i == addrBurst && rec.Code != 429 {
 			t.Fatalf("try %d from one address: %d", i, rec.Code)

@@ -10,30 +10,26 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// groupWords pairs the API's words with the groups.
-func groupWords() map[sharing.Groups]gen.FieldGroup {
-	return map[sharing.Groups]gen.FieldGroup{
-		sharing.Core: gen.FieldGroupCore, sharing.Identity: gen.FieldGroupIdentity, sharing.Templates: gen.FieldGroupTemplates,
-		sharing.Documents: gen.FieldGroupDocuments, sharing.Photo: gen.FieldGroupPhoto, sharing.Case: gen.FieldGroupCase,
-	}
+// groupWords has the contract's word for each group of fields. It is only read.
+var groupWords = map[sharing.Groups]gen.FieldGroup{
+	sharing.Core: gen.FieldGroupCore, sharing.Identity: gen.FieldGroupIdentity, sharing.Templates: gen.FieldGroupTemplates,
+	sharing.Documents: gen.FieldGroupDocuments, sharing.Photo: gen.FieldGroupPhoto, sharing.Case: gen.FieldGroupCase,
 }
 
 func groupsOut(g sharing.Groups) []gen.FieldGroup {
 	var out []gen.FieldGroup
 	for _, one := range sharing.Each() {
 		if g.Has(one) {
-			out = append(out, groupWords()[one])
+			out = append(out, groupWords[one])
 		}
 	}
 	return out
 }
 
 func groupsIn(in []gen.FieldGroup) (g sharing.Groups) {
-	for one, word := range groupWords() {
-		for _, w := range in {
-			if w == word {
-				g |= one
-			}
+	for one, word := range groupWords {
+		if slices.Contains(in, word) {
+			g |= one
 		}
 	}
 	return g
@@ -63,9 +59,7 @@ func (s *service) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicy
 			out.Grants = append(out.Grants, gen.SharingGrant{Partner: string(g.To.Country), Categories: categories, Groups: groups, Reports: g.Reports})
 		}
 	}
-	if p.At > 0 {
-		out.DecidedAt = millis(p.At)
-	}
+	out.DecidedAt = timeOut(p.At)
 	return out, nil
 }
 
@@ -91,7 +85,7 @@ func (s *service) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicy
 		}
 		p.Caveats = append(p.Caveats, rule)
 	}
-	r, err := s.propose(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Body: in}}, command.SharingPut{Policy: p, IfVersion: uint64(in.Revision)})
+	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, "", in), command.SharingPut{Policy: p, IfVersion: uint64(in.Revision)})
 	return gen.SetSharingPolicy200JSONResponse(writtenOut(r)), err
 }
 
@@ -140,7 +134,7 @@ func (s *service) PreviewPartnerEntry(ctx context.Context, req gen.PreviewPartne
 func previewOut(v sharing.View, p *sharing.Policy, why func(sharing.Code) string) gen.PartnerPreview {
 	out := gen.PartnerPreview{Shown: v.Shared(), Code: string(v.Code), Detail: why(v.Code)}
 	for _, l := range v.Lines {
-		line := gen.PreviewGroup{Group: groupWords()[l.Group], Shown: l.Shown, Code: string(l.Code), Detail: why(l.Code)}
+		line := gen.PreviewGroup{Group: groupWords[l.Group], Shown: l.Shown, Code: string(l.Code), Detail: why(l.Code)}
 		if l.Code == sharing.CodeCaveat && l.Rule >= 0 {
 			line.Detail = "the caveat " + p.Caveats[l.Rule].Caveat + " withholds it"
 		}

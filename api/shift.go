@@ -66,7 +66,7 @@ func (s *service) referralOut(v sight, r watchlist.Referral) gen.Referral {
 	}
 	if r.Document = r.Document || s.isReport(r.Entry); r.Document {
 		out.Document = s.describeDocument(r.Entry)
-	} else if e := s.findEntry(r.Entry); e != nil && !e.Ended(s.opt.Now().UnixMilli()) {
+	} else if e, err := s.findEntry(r.Entry); err == nil && !e.Ended(s.opt.Now().UnixMilli()) {
 		out.EntryName = visibleName(v, e)
 	}
 	out.Advice = nextStepOut(r)

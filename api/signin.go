@@ -62,7 +62,7 @@ func (s *service) begin(ctx context.Context, u *newcomer) (gen.Session, error) {
 	c.event.Changes = append(c.event.Changes, u.ways()...)
 	if !u.offline {
 		r, err := s.propose(ctx, u.once(session), u.command(session))
-		if conflicted(err) {
+		if asAPIErrorIs(err, "revision_conflict") {
 			// The account was changed since it was looked at: it may have another password, or
 			// be disabled.
 			if u.User, u.offline, err = s.stillGood(ctx, &u.User); err == nil && !u.offline {

@@ -55,7 +55,7 @@ func (s *service) linkImported(ctx context.Context, read *listfile.List) ([]gen.
 		return nil, err
 	}
 	var earlier []listfile.Imported
-	for e, err := range s.walkEntries(ctx, keep) {
+	for e, err := range walkEntries(ctx, s.deps.Entries, keep) {
 		if err != nil {
 			return nil, err
 		}

@@ -77,6 +77,16 @@ func (o *operation) weight(length int64, form bool) int64 {
 	return min(length, limit)
 }
 
+// formRoom is what a form may hold besides one photo of the largest size.
+const formRoom = 1 << 20
+
+// fitPhoto raises the limit of the operation's form, if it has one, so that one photo of a size fits.
+func (o *operation) fitPhoto(size int64) {
+	if o.maxMultipart > 0 {
+		o.maxMultipart = max(o.maxMultipart, size+formRoom)
+	}
+}
+
 // routeKey is "METHOD path" with echo's parameter syntax.
 func routeKey(method, path string) string { return method + " " + path }
 
@@ -156,7 +166,7 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*operation,
 	if err := extension(op, "x-audit", &kind); err != nil {
 		return nil, err
 	}
-	if !slices.Contains(auditKinds(), watchlist.AuditKind(kind)) && kind != "none" {
+	if !slices.Contains(auditKinds, watchlist.AuditKind(kind)) && kind != "none" {
 		return nil, errors.New("x-audit is missing or unknown")
 	}
 	if kind != "none" {
@@ -194,11 +204,10 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*operation,
 	return o, nil
 }
 
-func auditKinds() []watchlist.AuditKind {
-	return []watchlist.AuditKind{
-		watchlist.AuditSearch, watchlist.AuditRead, watchlist.AuditWrite, watchlist.AuditLogin,
-		watchlist.AuditLogout, watchlist.AuditPolicy, watchlist.AuditExport, watchlist.AuditCluster,
-	}
+// auditKinds are the kinds of event that an operation may declare. It is only read.
+var auditKinds = []watchlist.AuditKind{
+	watchlist.AuditSearch, watchlist.AuditRead, watchlist.AuditWrite, watchlist.AuditLogin,
+	watchlist.AuditLogout, watchlist.AuditPolicy, watchlist.AuditExport, watchlist.AuditCluster,
 }
 
 // extension reads an x- field into dst; an absent one leaves dst alone.

@@ -55,9 +55,7 @@ func (s *service) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 		row := gen.CountedNode{Id: string(n.ID), Name: cmp.Or(n.Post, names[n.ID]), Complete: n.Complete, EdgePost: n.Post != ""}
 		if !n.Complete {
 			out.Complete = false
-			if n.Until > 0 {
-				row.CountedUntil = millis(n.Until)
-			}
+			row.CountedUntil = timeOut(n.Until)
 		}
 		out.Nodes = append(out.Nodes, row)
 	}

@@ -2,7 +2,7 @@ package api
 
 import (
 	"context"
-	"fmt"
+	"strconv"
 	"time"
 
 	"vigie/api/gen"
@@ -81,11 +81,8 @@ func (s *service) CheckFaces(ctx context.Context, req gen.CheckFacesRequestObjec
 			break
 		}
 	}
-	if next != "" {
-		cur.After = string(next)
-		out.Next = cur.String()
-	}
-	c.event.Changes = []string{"photos=" + itoa(out.Checked), "findings=" + itoa(len(out.Items))}
+	out.Next = cur.next(string(next))
+	c.event.Changes = []string{"photos=" + strconv.Itoa(out.Checked), "findings=" + strconv.Itoa(len(out.Items))}
 	return gen.CheckFaces200JSONResponse(out), nil
 }
 
@@ -177,7 +174,7 @@ func (s *service) makeUprightFace(ctx context.Context, old watchlist.Face) (face
 	sample := found.Sample
 	face = watchlist.Face{Template: watchlist.EncodeTemplate(sample.Template), Model: sample.Model, Quality: sample.Quality}
 	if face.ID, err = s.id(callOf(ctx), idempotent{}, "face"); err != nil {
-		return face, fmt.Errorf("draw an id: %w", err)
+		return face, err
 	}
 	face.Photo, err = s.deps.Blobs.Put(ctx, found.Upright)
 	return face, err

@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"slices"
+	"strconv"
 	"testing"
 
 	"vigie/api/gen"
@@ -71,7 +72,7 @@ func TestCheckFacesGoesOn(t *testing.T) {
 	r := newRig(t)
 	entry, _ := r.enrolWithProblem(watchlist.PhotoMissing)
 	for i := range checkEntries {
-		id := watchlist.EntryID("MLI-" + itoa(i))
+		id := watchlist.EntryID("MLI-" + strconv.Itoa(i))
 		r.w.entries[id] = &watchlist.Entry{ID: id}
 	}
 	first := decode[gen.FaceCheck](t, r.want(200, ask{method: "GET", path: "/v1/faces/check", role: admin}))

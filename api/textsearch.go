@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -39,8 +40,7 @@ func (s *service) searchText(ctx context.Context, req gen.SearchEntriesRequestOb
 	if err != nil {
 		return nil, err
 	}
-	limit := in.Limit
-	def(&limit, defaultPage)
+	limit := cmp.Or(in.Limit, defaultPage)
 	// A word that is found, or is not, would tell what is in a field that is not shown.
 	found, fields, more, err := s.textHits(res, limit, v.keeps(s.keeps(in.Status, in.Category), sharing.All))
 	if err != nil {

@@ -12,6 +12,8 @@ import (
 
 	"golang.org/x/image/draw"
 
+	"golang.org/x/sync/errgroup"
+
 	"vigie/api/gen"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -39,7 +41,12 @@ func (s *service) ListThumbnails(ctx context.Context, req gen.ListThumbnailsRequ
 	defer cancel()
 	images := make([][]byte, len(entries))
 	// Half of the cores stay free for searches.
-	runInParallel(len(entries), max(1, runtime.GOMAXPROCS(0)/2), func(i int) { images[i] = s.readThumbnail(ctx, firstPhoto(entries[i])) })
+	var readers errgroup.Group
+	readers.SetLimit(max(1, runtime.GOMAXPROCS(0)/2))
+	for i, e := range entries {
+		readers.Go(func() error { images[i] = s.readThumbnail(ctx, firstPhoto(e)); return nil })
+	}
+	_ = readers.Wait() // A photo that can't be read is left out.
 	out := gen.ListThumbnails200JSONResponse{Items: []gen.Thumbnail{}}
 	for i, e := range entries {
 		if images[i] != nil {

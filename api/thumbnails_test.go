@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"image"
 	"image/jpeg"
+	"strconv"
 	"testing"
 
 	"vigie/api/gen"
@@ -25,7 +26,7 @@ func TestThumbnailsOfOwnEntriesInOneEvent(t *testing.T) {
 		{Origin: watchlist.Origin{Country: testOwner}, Faces: []watchlist.Face{{Photo: "away"}}},
 		{Origin: watchlist.Origin{Country: testOwner}},
 	} {
-		e.ID = watchlist.EntryID("SEN-0192f0c1-3333-7abc-8def-0123456789a" + itoa(i))
+		e.ID = watchlist.EntryID("SEN-0192f0c1-3333-7abc-8def-0123456789a" + strconv.Itoa(i))
 		r.w.entries[e.ID], ids = &e, append(ids, string(e.ID))
 	}
 	rec := r.want(200, ask{method: "POST", path: "/v1/entries/thumbnails", role: admin, body: gen.ThumbnailRequest{Entries: ids}})

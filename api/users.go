@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -53,7 +52,7 @@ func (s *service) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 	idem := idempotent{key: req.Params.IdempotencyKey, request: in}
 	id, err := s.id(c, idem, "user")
 	if err != nil {
-		return nil, fmt.Errorf("draw an id: %w", err)
+		return nil, err
 	}
 	c.event.Subject, c.event.Changes = id, []string{"role=" + string(in.Role)}
 	service, err := s.serviceOf(in.Authority)
@@ -170,7 +169,7 @@ func (s *service) changeUser(ctx context.Context, idem idempotent, id watchlist.
 		}
 		r, err := s.propose(ctx, idem.part(try), command.UserPut{User: u})
 		switch {
-		case conflicted(err) && try < maxChangeTries:
+		case asAPIErrorIs(err, "revision_conflict") && try < maxChangeTries:
 			continue
 		case err != nil:
 			return none, r, err
@@ -185,9 +184,6 @@ func (s *service) changeUser(ctx context.Context, idem idempotent, id watchlist.
 		return u, r, s.storedUser(ctx, r, &u)
 	}
 }
-
-// conflicted reports whether somebody else has changed the record since it was read.
-func conflicted(err error) bool { return err != nil && asAPIError(err).code == "revision_conflict" }
 
 // resetPassword hashes the new password of a patch, if there is one, and takes
 // it out of the patch. It comes before the account is read for the change, since

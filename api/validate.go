@@ -16,6 +16,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3filter"
 	"github.com/labstack/echo/v4"
 	oapimw "github.com/oapi-codegen/echo-middleware"
+	"github.com/oapi-codegen/runtime"
 
 	"vigie/api/gen"
 )
@@ -108,14 +109,15 @@ func (s *Server) validate(next echo.HandlerFunc) echo.HandlerFunc {
 	}
 }
 
-// json decodes b and checks it against a schema of the contract. base is put
-// before the pointers of what is wrong.
-func (v *validator) json(schema string, b []byte, base string) (any, error) {
-	value, err := decodeObject(b, maxValues)
-	if err != nil {
-		return nil, below(err, base)
+// bind checks a decoded value against a schema of the contract and stores it in dst. base is put before the pointers of faults.
+func (v *validator) bind(schema string, value any, base string, dst any) error {
+	if err := v.value(schema, value, base); err != nil {
+		return err
 	}
-	return value, v.value(schema, value, base)
+	if runtime.BindJSONValue(value, dst) != nil {
+		return fail("invalid_request")
+	}
+	return nil
 }
 
 // below puts base before the pointers of a problem.
@@ -229,7 +231,7 @@ func rule(x *openapi3.SchemaError) (code, detail string) {
 	case "required":
 		return "required", "this field is required"
 	case "properties":
-		return "unknown_field", "an unknown field; allowed here: " + known(propertyNames(x.Schema))
+		return "unknown_field", "an unknown field; allowed here: " + known(slices.Sorted(maps.Keys(x.Schema.Properties)))
 	case "enum":
 		return "unknown_value", "allowed here: " + known(enumValues(x.Schema))
 	case "type", "nullable":
@@ -245,11 +247,6 @@ func rule(x *openapi3.SchemaError) (code, detail string) {
 		return "out_of_range", describeRange(x.Schema)
 	}
 	return "invalid", "not as the contract says"
-}
-
-func propertyNames(s *openapi3.Schema) []string {
-	names := slices.Sorted(maps.Keys(s.Properties))
-	return names
 }
 
 // enumValues lists the values that the contract allows; null is told as null.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 
 	"vigie/api/gen"
 	"vigie/watchlist"
@@ -47,7 +48,7 @@ func (s *service) warnUnlike(faces []watchlist.Face, about func(place int) bool,
 
 // warnOfFaces are the warnings about an entry whose faces a request gives.
 func (s *service) warnOfFaces(e *watchlist.Entry) []gen.Warning {
-	return s.warnUnlike(e.Faces, func(int) bool { return true }, func(i int) string { return "/faces/" + itoa(i) })
+	return s.warnUnlike(e.Faces, func(int) bool { return true }, func(i int) string { return "/faces/" + strconv.Itoa(i) })
 }
 
 // warnOfNew are the warnings about a face that is added to others.
@@ -67,10 +68,10 @@ func warnOfWords(e, before *watchlist.Entry) (out []gen.Warning) {
 		before = &watchlist.Entry{}
 	}
 	look := func(pointer, text string) {
-		for _, h := range sensitive.Find(text) {
+		for _, hit := range sensitive.Find(text) {
 			out = append(out, gen.Warning{
 				Pointer: pointer, Code: codeWords,
-				Detail: fmt.Sprintf("%q may speak of the person's %s: leave that out, unless the law allows it and the case needs it", h.Words, h.Kind),
+				Detail: fmt.Sprintf("%q may speak of the person's %s: leave that out, unless the law allows it and the case needs it", hit.Words, hit.Kind),
 			})
 		}
 	}
@@ -88,14 +89,14 @@ func warnOfWords(e, before *watchlist.Entry) (out []gen.Warning) {
 	for i, n := range e.Names {
 		if sheet.Misread(n.Full) && !slices.Contains(before.Names, n) {
 			out = append(out, gen.Warning{
-				Pointer: "/names/" + itoa(i) + "/full", Code: codeLetters,
+				Pointer: "/names/" + strconv.Itoa(i) + "/full", Code: codeLetters,
 				Detail: "a program has changed letters of this name by a wrong encoding: write it as its source has it",
 			})
 		}
 	}
 	for i, c := range e.Caveats {
 		if !slices.Contains(before.Caveats, c) {
-			look("/caveats/"+itoa(i), c)
+			look("/caveats/"+strconv.Itoa(i), c)
 		}
 	}
 	return out
@@ -114,11 +115,11 @@ func (s *service) warnOfPerson(ctx context.Context, e *watchlist.Entry) (out []g
 		return nil
 	}
 	now := s.opt.Now().UnixMilli()
-	for _, h := range hits {
-		if h.Entry == e.ID {
+	for _, hit := range hits {
+		if hit.Entry == e.ID {
 			continue
 		}
-		o, err := s.deps.Entries.Entry(h.Entry)
+		o, err := s.deps.Entries.Entry(hit.Entry)
 		if err != nil || o.Origin != e.Origin || o.Ended(now) || e.DistinctFrom(o) || !slices.ContainsFunc(o.Births, func(b watchlist.Birth) bool {
 			return full(b) && slices.ContainsFunc(e.Births, func(x watchlist.Birth) bool { return full(x) && x.From == b.From })
 		}) {

@@ -26,9 +26,7 @@ func (s *service) ListWebhooks(ctx context.Context, req gen.ListWebhooksRequestO
 				return gen.WebhookMessage{Id: m.ID(), AdjudicationId: string(m.Record), ChangedAt: millis(m.ChangedAt), Fault: m.Fault}
 			}))
 		}
-		if w.TakenAt > 0 {
-			out.NotedAt = millis(w.TakenAt)
-		}
+		out.NotedAt = timeOut(w.TakenAt)
 		return out
 	})}, err
 }
@@ -101,19 +99,15 @@ func (s *service) findWebhook(name string) (*watchlist.Webhook, error) {
 // ClearWebhook gives up the messages that were set aside for a receiver.
 func (s *service) ClearWebhook(ctx context.Context, req gen.ClearWebhookRequestObject) (gen.ClearWebhookResponseObject, error) {
 	callOf(ctx).event.Subject = "webhook:" + req.Webhook
-	if _, err := s.propose(ctx, idempotent{}, command.WebhookClear{Name: req.Webhook}); err != nil {
-		return nil, err
-	}
-	return gen.ClearWebhook204Response{}, nil
+	_, err := s.propose(ctx, idempotent{}, command.WebhookClear{Name: req.Webhook})
+	return gen.ClearWebhook204Response{}, err
 }
 
 // RemoveWebhook has a system outside told no more.
 func (s *service) RemoveWebhook(ctx context.Context, req gen.RemoveWebhookRequestObject) (gen.RemoveWebhookResponseObject, error) {
 	callOf(ctx).event.Subject = "webhook:" + req.Webhook
-	if _, err := s.propose(ctx, idempotent{}, command.WebhookDrop{Name: req.Webhook}); err != nil {
-		return nil, err
-	}
-	return gen.RemoveWebhook204Response{}, nil
+	_, err := s.propose(ctx, idempotent{}, command.WebhookDrop{Name: req.Webhook})
+	return gen.RemoveWebhook204Response{}, err
 }
 
 // TestWebhook sends a message from this node.
