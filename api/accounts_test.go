@@ -147,7 +147,7 @@ func TestKeys(t *testing.T) {
 	// replace the old credential.
 	delete(r.w.idem, "0000000000000003|kiosk-001")
 	k := r.w.keys[tok.ID]
-	k.CreatedAt -= idemLife.Milliseconds() + 1
+	k.CreatedAt -= idempotencyLife.Milliseconds() + 1
 	r.w.keys[tok.ID] = k
 	r.problem("exists", a)
 }

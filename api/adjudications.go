@@ -15,12 +15,12 @@ import (
 )
 
 const (
-	// verdictPatience is how long an officer waits for the cluster to take a verdict,
+	// verdictTimeout is how long an officer waits for the cluster to take a verdict,
 	// before it is kept here.
-	verdictPatience = 3 * time.Second
-	// newsEvery bounds how often, and how seldom, a list that is waited for is read.
-	newsEvery = 500 * time.Millisecond
-	newsPause = 50 * time.Millisecond
+	verdictTimeout = 3 * time.Second
+	// pollInterval bounds how often, and how seldom, a list that is waited for is read.
+	pollInterval = 500 * time.Millisecond
+	pollPause    = 50 * time.Millisecond
 )
 
 // verdictInput is what both operations that take a verdict have in common.
@@ -33,57 +33,55 @@ type verdictInput struct {
 // GiveVerdict records what whoever saw a lead found out about one of its candidates.
 func (s *service) GiveVerdict(ctx context.Context, req gen.GiveVerdictRequestObject) (gen.GiveVerdictResponseObject, error) {
 	in := req.Body
-	e, err := s.openReceipt(in.Receipt, watchlist.EntryID(in.EntryId))
+	e, err := s.open(in.Receipt, watchlist.EntryID(in.EntryId))
 	if err != nil {
 		return nil, err
 	}
-	idem := idempotentFor(req.Params.IdempotencyKey, "", in)
-	out, err := s.verdict(ctx, e, verdictInput{in.Verdict, in.Grounds, in.Note}, idem)
+	idem := newIdempotency(req.Params.IdempotencyKey, "", in)
+	out, err := s.recordVerdict(ctx, e, verdictInput{in.Verdict, in.Grounds, in.Note}, idem)
 	return gen.GiveVerdict200JSONResponse(out), err
 }
 
 // DecideAdjudication records the verdict of somebody of the second line.
 func (s *service) DecideAdjudication(ctx context.Context, req gen.DecideAdjudicationRequestObject) (gen.DecideAdjudicationResponseObject, error) {
 	in := req.Body
-	a, err := s.adjudication(ctx, req.Adjudication)
+	a, err := s.findLatest(ctx, req.Adjudication)
 	if err != nil {
 		return nil, err
 	}
-	idem := idempotentFor(req.Params.IdempotencyKey, req.Adjudication, in)
-	out, err := s.verdict(ctx, a.Encounter, verdictInput{in.Verdict, in.Grounds, in.Note}, idem)
+	idem := newIdempotency(req.Params.IdempotencyKey, req.Adjudication, in)
+	out, err := s.recordVerdict(ctx, a.Encounter, verdictInput{in.Verdict, in.Grounds, in.Note}, idem)
 	return gen.DecideAdjudication200JSONResponse(out), err
 }
 
-// adjudication gives a record to decide on, also one that was written elsewhere a moment
-// ago.
-func (s *service) adjudication(ctx context.Context, id string) (watchlist.Adjudication, error) {
-	a, err := s.judged(ctx, id)
+// findLatest is like Find, but also finds a record that was written at another node a moment ago.
+func (s *service) findLatest(ctx context.Context, id string) (watchlist.Adjudication, error) {
+	a, err := s.find(ctx, id)
 	if !errors.Is(err, watchlist.ErrNotFound) {
 		return a, err
 	}
 	if err := s.catchUp(ctx); err != nil {
 		return a, err
 	}
-	return s.judged(ctx, id)
+	return s.find(ctx, id)
 }
 
-// judged reads a record; a discreet alert of another service is as if there were none.
-func (s *service) judged(ctx context.Context, id string) (watchlist.Adjudication, error) {
+// find reads a record. A discreet alert of another service is not found.
+func (s *service) find(ctx context.Context, id string) (watchlist.Adjudication, error) {
 	a, err := s.deps.Adjudications.Adjudication(watchlist.AdjudicationID(id))
 	if err != nil {
 		return a, err
 	}
-	v, err := s.sight(callOf(ctx))
-	if err == nil && s.discreet(v, &a) {
+	v, err := s.visibilityOf(callOf(ctx))
+	if err == nil && s.hidesRecord(v, &a) {
 		return watchlist.Adjudication{}, watchlist.ErrNotFound
 	}
 	return a, err
 }
 
-// verdict replicates a verdict. When the cluster can't take it, the audit event of the
-// request carries it: that is on this disk before the answer leaves, and is sent on as
-// soon as there is a leader.
-func (s *service) verdict(ctx context.Context, e watchlist.Encounter, in verdictInput, i idempotent) (out gen.VerdictTaken, err error) {
+// recordVerdict replicates a verdict. A verdict that can't be replicated is stored in the audit event, and the outbox retries it
+// from there.
+func (s *service) recordVerdict(ctx context.Context, e watchlist.Encounter, in verdictInput, i idempotency) (out gen.VerdictTaken, err error) {
 	c := callOf(ctx)
 	own, err := s.deps.Cluster.Origin()
 	if err != nil {
@@ -92,16 +90,16 @@ func (s *service) verdict(ctx context.Context, e watchlist.Encounter, in verdict
 	id := watchlist.NewAdjudicationID(own.Country, e.Query, e.Entry)
 	isDocument := s.isReport(e.Entry)
 	c.event.Query, c.event.Subject = e.Query, "adjudication:"+string(id)
-	c.auditSubject(e.Entry, isDocument)
+	c.recordSubject(e.Entry, isDocument)
 	c.event.Changes = []string{"verdict=" + string(in.verdict)}
-	if c.who.Machine {
-		return out, verdictFail("people_only")
+	if c.caller.Machine {
+		return out, failWithAdvice("people_only")
 	}
 	step := watchlist.VerdictStep{
 		Verdict: watchlist.Verdict(in.verdict), Grounds: castAll[watchlist.Ground](in.grounds), Note: strings.TrimSpace(in.note),
-		By: c.who.ID, Role: c.who.Role, Post: s.postOf(c), At: s.opt.Now().UnixMilli(),
+		By: c.caller.ID, Role: c.caller.Role, Post: s.postOf(c), At: s.opt.Now().UnixMilli(),
 	}
-	if step.ID, err = s.id(c, i, "verdict"); err != nil {
+	if step.ID, err = s.deriveID(c, i, "verdict"); err != nil {
 		return out, err
 	}
 	f := watchlist.Finding{Encounter: e, Step: &step}
@@ -109,7 +107,7 @@ func (s *service) verdict(ctx context.Context, e watchlist.Encounter, in verdict
 		return out, v
 	}
 	out.Id = string(id)
-	r, err := s.proposeWithin(ctx, verdictPatience, i, command.Adjudicate{Findings: []watchlist.Finding{f}})
+	r, err := s.proposeWithin(ctx, verdictTimeout, i, command.Adjudicate{Findings: []watchlist.Finding{f}})
 	switch {
 	case err == nil:
 		out.Status, out.Awaits, out.Index, out.Replayed = gen.Verdict(r.Status), r.Awaits, int64(r.Index), r.Replayed
@@ -118,8 +116,8 @@ func (s *service) verdict(ctx context.Context, e watchlist.Encounter, in verdict
 			out.AttachToken = s.issueAttachToken(c, id, &e)
 		}
 		return out, nil
-	case !keepable(err):
-		return out, verdictRefused(err)
+	case !isRetryable(err):
+		return out, explainVerdictRefusal(err)
 	}
 	step.Kept = true
 	c.event.Findings = []watchlist.Finding{f}
@@ -131,9 +129,8 @@ func (s *service) verdict(ctx context.Context, e watchlist.Encounter, in verdict
 	return out, nil
 }
 
-// keepable reports whether a write may succeed later from this very node, or at the home of
-// this edge post.
-func keepable(err error) bool {
+// isRetryable reports whether a failed write may succeed later, from this node or at the home of this edge post.
+func isRetryable(err error) bool {
 	code := asAPIError(err).code
 	if code == "at_home" {
 		return true
@@ -142,8 +139,8 @@ func keepable(err error) bool {
 	return (status == http.StatusServiceUnavailable || status == http.StatusInsufficientStorage) && code != "node_diverged"
 }
 
-// verdictFail is a refusal with what to do in three languages.
-func verdictFail(code string) *apiError {
+// failWithAdvice returns the refusal of a verdict or a similar decision, with advice in three languages.
+func failWithAdvice(code string) *apiError {
 	e := fail(code)
 	if a, ok := watchlist.VerdictAdvice(code); ok {
 		e.advice = adviceOut(a)
@@ -154,36 +151,35 @@ func verdictFail(code string) *apiError {
 	return e
 }
 
-func verdictRefused(err error) error {
+func explainVerdictRefusal(err error) error {
 	var refused *apiError
 	if errors.As(err, &refused) && (refused.code == "people_only" || refused.code == "same_person" || refused.code == "bad_transition") {
-		return verdictFail(refused.code)
+		return failWithAdvice(refused.code)
 	}
 	return err
 }
 
 // GetAdjudication reads one record.
 func (s *service) GetAdjudication(ctx context.Context, req gen.GetAdjudicationRequestObject) (gen.GetAdjudicationResponseObject, error) {
-	if err := s.freshen(ctx, false, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, false, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	a, err := s.judged(ctx, req.Adjudication)
+	a, err := s.find(ctx, req.Adjudication)
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.sight(callOf(ctx))
+	v, err := s.visibilityOf(callOf(ctx))
 	if err != nil {
 		return nil, err
 	}
-	out := s.discloseRecord(callOf(ctx), v, a)
-	if out.Clearance, err = s.clearanceOf(&a); err != nil {
+	out := s.disclose(callOf(ctx), v, a)
+	if out.Clearance, err = s.findClearance(&a); err != nil {
 		return nil, err
 	}
 	return gen.GetAdjudication200JSONResponse(out), nil
 }
 
-// ListAdjudications lists records, the newest change first; with since, those that have
-// changed from there on, and waits for some.
+// ListAdjudications lists records, the newest change first. With since it lists the later changes, and can wait for some.
 func (s *service) ListAdjudications(ctx context.Context, req gen.ListAdjudicationsRequestObject) (gen.ListAdjudicationsResponseObject, error) {
 	c, p := callOf(ctx), req.Params
 	q := watchlist.AdjudicationQuery{
@@ -199,21 +195,21 @@ func (s *service) ListAdjudications(ctx context.Context, req gen.ListAdjudicatio
 			return nil, fail("cursor_invalid")
 		}
 	}
-	if err := s.freshen(ctx, false, p.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, false, p.MinIndex); err != nil {
 		return nil, err
 	}
-	v, err := s.sight(c)
+	v, err := s.visibilityOf(c)
 	if err != nil {
 		return nil, err
 	}
-	found, err := s.news(ctx, v, q, time.Duration(p.Wait)*time.Second)
+	found, err := s.awaitRecords(ctx, v, q, time.Duration(p.Wait)*time.Second)
 	if err != nil {
 		return nil, err
 	}
-	c.stamp(s.deps.Consistency.Stamp())
+	c.setStamp(s.deps.Consistency.Stamp())
 	out := gen.AdjudicationList{Items: []gen.Adjudication{}, Next: p.Since}
 	for _, a := range found {
-		out.Items = append(out.Items, s.discloseRecord(c, v, a))
+		out.Items = append(out.Items, s.disclose(c, v, a))
 	}
 	if n := len(found); n > 0 && (!q.Newest || n == q.Limit) {
 		out.Next = placeOut(found[n-1].Index, found[n-1].Place)
@@ -224,32 +220,32 @@ func (s *service) ListAdjudications(ctx context.Context, req gen.ListAdjudicatio
 	return gen.ListAdjudications200JSONResponse(out), nil
 }
 
-// news reads a list, again and again until there is something on it or the time is up.
-func (s *service) news(ctx context.Context, v sight, q watchlist.AdjudicationQuery, wait time.Duration) ([]watchlist.Adjudication, error) {
+// awaitRecords reads a list of records repeatedly, until it is not empty or the wait is over.
+func (s *service) awaitRecords(ctx context.Context, v visibility, q watchlist.AdjudicationQuery, wait time.Duration) ([]watchlist.Adjudication, error) {
 	for until := time.Now().Add(wait); ; {
 		seen := s.deps.Consistency.Stamp().AppliedIndex
-		found, err := s.shown(v, q)
+		found, err := s.readVisibleRecords(v, q)
 		left := time.Until(until)
 		if err != nil || len(found) > 0 || left <= 0 || s.stopping.Load() || ctx.Err() != nil {
 			return found, err
 		}
-		wctx, cancel := context.WithTimeout(ctx, min(left, newsEvery))
+		wctx, cancel := context.WithTimeout(ctx, min(left, pollInterval))
 		_ = s.deps.Consistency.WaitIndex(wctx, seen+1) // looking for nothing does no harm
 		cancel()
-		time.Sleep(min(left, newsPause))
+		time.Sleep(min(left, pollPause))
 	}
 }
 
-// shown reads the records that the reader may learn of. It looks on for those that fill a
-// page: a short one, or a place that others have moved, would tell of a discreet alert.
-func (s *service) shown(v sight, q watchlist.AdjudicationQuery) (out []watchlist.Adjudication, err error) {
+// readVisibleRecords reads the records that the reader may learn of. It reads on until the page is full, because a short page would
+// reveal a discreet alert.
+func (s *service) readVisibleRecords(v visibility, q watchlist.AdjudicationQuery) (out []watchlist.Adjudication, err error) {
 	for {
 		page, err := s.deps.Adjudications.Adjudications(q)
 		if err != nil {
 			return nil, err
 		}
 		for i := range page {
-			if s.discreet(v, &page[i]) {
+			if s.hidesRecord(v, &page[i]) {
 				continue
 			}
 			if out = append(out, page[i]); len(out) == q.Limit {
@@ -264,11 +260,12 @@ func (s *service) shown(v sight, q watchlist.AdjudicationQuery) (out []watchlist
 	}
 }
 
-// placeOut and placeIn write and read a place in the order of changes.
+// placeOut writes a position in the order in which adjudications changed.
 func placeOut(index uint64, place uint32) string {
 	return strconv.FormatUint(index, 10) + "." + strconv.FormatUint(uint64(place), 10)
 }
 
+// placeIn reads a position that PlaceOut wrote.
 func placeIn(text string) (p watchlist.AdjudicationPlace, ok bool) {
 	index, place, found := strings.Cut(text, ".")
 	i, ierr := strconv.ParseUint(index, 10, 64)
@@ -276,21 +273,22 @@ func placeIn(text string) (p watchlist.AdjudicationPlace, ok bool) {
 	return watchlist.AdjudicationPlace{Index: i, Place: uint32(n)}, found && ierr == nil && nerr == nil
 }
 
+// adjudicationOut converts the record of a lead's verdicts, without names.
 func adjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 	e := &a.Encounter
 	return gen.Adjudication{
 		Id: string(a.ID), EntryId: string(e.Entry), Revision: int64(e.Revision), Action: gen.Action(a.Action), Status: gen.Verdict(a.Status), Awaits: a.Awaits,
-		Discreet: e.Discreet, QueryId: string(e.Query), Band: gen.CandidateBand(e.Band), CarriedBy: list(e.CarriedBy, kindOut),
-		SearchedAt: millis(e.At), SearchedBy: e.By, Node: string(e.Node), Post: e.Post, OpenedAt: millis(a.OpenedAt), ChangedAt: millis(a.ChangedAt),
-		KeepUntil: millis(a.KeepUntil()), Steps: list(a.Steps, stepOut), Place: placeOut(a.Index, a.Place),
-		DecidedAt: timeOut(a.DecidedAt),
+		Discreet: e.Discreet, QueryId: string(e.Query), Band: gen.CandidateBand(e.Band), CarriedBy: mapAll(e.CarriedBy, kindOut),
+		SearchedAt: timeAt(e.At), SearchedBy: e.By, Node: string(e.Node), Post: e.Post, OpenedAt: timeAt(a.OpenedAt), ChangedAt: timeAt(a.ChangedAt),
+		KeepUntil: timeAt(a.KeepUntil()), Steps: mapAll(a.Steps, stepOut), Place: placeOut(a.Index, a.Place),
+		DecidedAt: optionalTime(a.DecidedAt),
 	}
 }
 
 func stepOut(v watchlist.VerdictStep) gen.VerdictStep {
 	return gen.VerdictStep{
 		Verdict: gen.Verdict(v.Verdict), Grounds: castAll[gen.Ground](v.Grounds), Note: v.Note, By: v.By, Role: gen.Role(v.Role), Post: v.Post,
-		At: millis(v.At), Kept: v.Kept, Late: v.Late,
+		At: timeAt(v.At), Kept: v.Kept, Late: v.Late,
 	}
 }
 

@@ -233,7 +233,7 @@ func TestDiscreetAlertShowsNothing(t *testing.T) {
 			t.Errorf("%d findings of nothing", n)
 		}
 		again, same, time := search(true)
-		if d := cmp.Diff(body, again); d != "" || headers != same || took != time || took < evenStep {
+		if d := cmp.Diff(body, again); d != "" || headers != same || took != time || took < latencyStep {
 			t.Errorf("the answer tells: %s\n%s\n%s\n%v and %v", d, headers, same, took, time)
 		}
 		f := r.lastEvent().Findings

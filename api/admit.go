@@ -38,13 +38,13 @@ func (s *Server) admit(next echo.HandlerFunc) echo.HandlerFunc {
 		if op == nil {
 			return next(ec)
 		}
-		if !acceptable(r.Header.Values("Accept"), op.produces) {
+		if !isAcceptable(r.Header.Values("Accept"), op.produces) {
 			return fail("not_acceptable")
 		}
 		if op.id == opFinishProvider {
 			keepKnownQuery(r, op)
 		}
-		if err := knownQuery(r, op); err != nil {
+		if err := checkQuery(r, op); err != nil {
 			return err
 		}
 		if len(op.consumes) == 0 {
@@ -52,23 +52,23 @@ func (s *Server) admit(next echo.HandlerFunc) echo.HandlerFunc {
 			r.ContentLength = 0
 			return next(ec)
 		}
-		media, err := s.mediaOf(r, op)
+		media, err := s.normaliseMedia(r, op)
 		if err != nil {
 			return err
 		}
 		// One that alone is above the limit passes when it is alone.
-		if weight := min(op.weight(r.ContentLength, media == multipartForm), s.opt.MaxUploadBytes); weight > 0 {
-			by := callOf(r.Context()).who.ID
-			if !s.shares.take(by, weight, s.opt.MaxUploadBytes/uploadShare) {
+		if weight := min(op.weighBody(r.ContentLength, media == mediaMultipart), s.opt.MaxUploadBytes); weight > 0 {
+			by := callOf(r.Context()).caller.ID
+			if !s.quotas.reserve(by, weight, s.opt.MaxUploadBytes/uploadShare) {
 				return fail("overloaded")
 			}
-			defer s.shares.give(by, weight)
+			defer s.quotas.release(by, weight)
 			if !s.uploads.TryAcquire(weight) {
 				return fail("overloaded")
 			}
 			defer s.uploads.Release(weight)
 		}
-		if media == multipartForm {
+		if media == mediaMultipart {
 			r.Body = http.MaxBytesReader(ec.Response().Writer, r.Body, op.maxMultipart)
 			return next(ec)
 		}
@@ -77,12 +77,12 @@ func (s *Server) admit(next echo.HandlerFunc) echo.HandlerFunc {
 			return err
 		}
 		c := callOf(r.Context())
-		if media == urlForm { // the contract's validator reads it
+		if media == mediaURLForm { // the contract's validator reads it
 			r.Body, r.ContentLength = io.NopCloser(bytes.NewReader(body)), int64(len(body))
 			return next(ec)
 		}
-		c.fits = media == mediaJSON && op.body != nil && op.body.Accepts(body, op.maxValues)
-		if !c.fits {
+		c.accepted = media == mediaJSON && op.body != nil && op.body.Accepts(body, op.maxValues)
+		if !c.accepted {
 			if err := checkObject(body, op.maxValues); err != nil {
 				return err
 			}
@@ -93,9 +93,8 @@ func (s *Server) admit(next echo.HandlerFunc) echo.HandlerFunc {
 	}
 }
 
-// mediaOf gives the body's media type in the contract's spelling, and leaves it
-// so in the header.
-func (s *Server) mediaOf(r *http.Request, op *operation) (string, error) {
+// normaliseMedia returns the body's media type in the contract's spelling, and writes that spelling to the header.
+func (s *Server) normaliseMedia(r *http.Request, op *operation) (string, error) {
 	if enc := r.Header.Get("Content-Encoding"); enc != "" && !strings.EqualFold(enc, "identity") {
 		return "", fail("unsupported_encoding")
 	}
@@ -106,7 +105,7 @@ func (s *Server) mediaOf(r *http.Request, op *operation) (string, error) {
 	if cs, ok := params["charset"]; ok && !strings.EqualFold(cs, "utf-8") {
 		return "", fail("unsupported_media_type")
 	}
-	if media == multipartForm {
+	if media == mediaMultipart {
 		if params["boundary"] == "" {
 			return "", fail("malformed_form")
 		}
@@ -126,7 +125,7 @@ func readBody(w http.ResponseWriter, r *http.Request, limit int64) ([]byte, erro
 		buf.Grow(int(r.ContentLength) + bytes.MinRead)
 	}
 	if _, err := buf.ReadFrom(http.MaxBytesReader(w, r.Body, limit)); err != nil {
-		return nil, bodyError(err)
+		return nil, convertBodyError(err)
 	}
 	if buf.Len() == 0 {
 		return nil, fail("body_missing")
@@ -134,8 +133,8 @@ func readBody(w http.ResponseWriter, r *http.Request, limit int64) ([]byte, erro
 	return buf.Bytes(), nil
 }
 
-// bodyError tells the ways in which reading a body fails.
-func bodyError(err error) error {
+// convertBodyError distinguishes the ways in which reading a body fails.
+func convertBodyError(err error) error {
 	var tooLarge *http.MaxBytesError
 	var ne net.Error
 	switch {
@@ -148,9 +147,9 @@ func bodyError(err error) error {
 	return fail("client_gone")
 }
 
-// knownQuery refuses query parameters that the operation doesn't have: a
+// checkQuery refuses query parameters that the operation doesn't have: a
 // misspelt filter must not silently list everything.
-func knownQuery(r *http.Request, op *operation) error {
+func checkQuery(r *http.Request, op *operation) error {
 	// Query drops what it can't read, and a filter with it.
 	query, err := url.ParseQuery(r.URL.RawQuery)
 	if err != nil {
@@ -158,7 +157,7 @@ func knownQuery(r *http.Request, op *operation) error {
 	}
 	for name, values := range query {
 		if !slices.Contains(op.query, name) {
-			return &apiError{code: "invalid_request", fields: []gen.FieldProblem{{Parameter: "query", Code: "unknown_parameter", Detail: "this operation knows: " + known(op.query)}}}
+			return &apiError{code: "invalid_request", fields: []gen.FieldProblem{{Parameter: "query", Code: "unknown_parameter", Detail: "this operation knows: " + joinNames(op.query)}}}
 		}
 		if len(values) > 1 {
 			return &apiError{code: "invalid_request", fields: []gen.FieldProblem{{Parameter: name, Code: "repeated", Detail: "give it once"}}}
@@ -167,16 +166,15 @@ func knownQuery(r *http.Request, op *operation) error {
 	return nil
 }
 
-func known(names []string) string {
+func joinNames(names []string) string {
 	if len(names) == 0 {
 		return "none"
 	}
 	return strings.Join(names, ", ")
 }
 
-// acceptable tells whether Accept allows one of the answer's media types.
-// Weights are not weighed: one type is offered.
-func acceptable(accept, produces []string) bool {
+// isAcceptable reports whether Accept allows one of the answer's media types. Weights are ignored, because one type is offered.
+func isAcceptable(accept, produces []string) bool {
 	if len(accept) == 0 || len(produces) == 0 {
 		return true
 	}

@@ -65,11 +65,11 @@ func addTally(sum *gen.AlertTally, t AlertTally) {
 }
 
 // sumCensus adds up the groups that a reader may know of. It returns the zero value before the first count, which an answer leaves out.
-func sumCensus(c AlertCensus, own watchlist.Country, reader sight) (out gen.AlertCounts) {
+func sumCensus(c AlertCensus, own watchlist.Country, reader visibility) (out gen.AlertCounts) {
 	if c.At == 0 {
 		return out
 	}
-	out.CountedAt = millis(c.At)
+	out.CountedAt = timeAt(c.At)
 	for group, t := range c.Groups {
 		switch {
 		case !reader.seesAllOf(group.Owner):
@@ -90,26 +90,26 @@ func sumCensus(c AlertCensus, own watchlist.Country, reader sight) (out gen.Aler
 
 // seesAllOf reports whether the rules show the reader every active entry of an owner in full, whatever its category and caveats.
 // The answer depends on the rules alone, so it tells nothing about the entries that the owner has.
-func (v sight) seesAllOf(owner watchlist.Origin) bool {
+func (v visibility) seesAllOf(owner watchlist.Origin) bool {
 	if v.rules == nil {
 		return true
 	}
 	// An entry without a category fits only the grants that hold for every category.
 	e := watchlist.Entry{Origin: owner, Status: watchlist.StatusActive}
-	e.Caveats = list(v.rules.Caveats, func(r sharing.CaveatRule) string { return r.Caveat })
-	return v.of(&e).Has(sharing.All)
+	e.Caveats = mapAll(v.rules.Caveats, func(r sharing.CaveatRule) string { return r.Caveat })
+	return v.groupsOf(&e).Has(sharing.All)
 }
 
 // CountAlerts counts the active entries by when they alert, now.
 func (s *service) CountAlerts(ctx context.Context, req gen.CountAlertsRequestObject) (gen.CountAlertsResponseObject, error) {
-	if err := s.freshen(ctx, req.Params.Consistency != gen.CountAlertsParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.CountAlertsParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	own, err := s.deps.Cluster.Origin()
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.sight(callOf(ctx))
+	v, err := s.visibilityOf(callOf(ctx))
 	if err != nil {
 		return nil, err
 	}

@@ -21,9 +21,9 @@ func (s *service) DecideAlertOverride(
 ) (gen.DecideAlertOverrideResponseObject, error) {
 	c, in := callOf(ctx), req.Body
 	c.event.Reason, c.event.Changes = in.Reason, []string{"alert_override=" + string(in.Step)}
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: in}}
+	idem := idempotency{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: in}}
 	withdraws := in.Step == gen.AlertOverrideInputStepWithdraw
-	e, err := s.current(ctx, req.Entry, req.Params.IfMatch, !withdraws, idem.key != "")
+	e, err := s.loadEntry(ctx, req.Entry, req.Params.IfMatch, !withdraws, idem.key != "")
 	if err != nil {
 		return nil, err
 	}
@@ -38,7 +38,7 @@ func (s *service) DecideAlertOverride(
 	if err != nil {
 		return nil, explainOverrideRefusal(err)
 	}
-	c.headers["ETag"] = etag(r.Revision)
+	c.headers["ETag"] = formatETag(r.Revision)
 	out := gen.EntryWrittenJSONResponse{Id: req.Entry, Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
 	return gen.DecideAlertOverride200JSONResponse{EntryWrittenJSONResponse: out}, nil
 }
@@ -48,7 +48,7 @@ func (s *service) DecideAlertOverride(
 func (s *service) estimateNameAlerts(ctx context.Context, id watchlist.EntryID, reason string) (float64, error) {
 	var impact *watchlist.Impact
 	q := watchlist.ImpactQuery{Entry: id, Purpose: watchlist.PurposeInvestigation, Reason: reason}
-	if err := s.inSlot(ctx, func() (err error) { impact, err = s.deps.Matcher.Impact(ctx, q); return err }); err != nil {
+	if err := s.runInSlot(ctx, func() (err error) { impact, err = s.deps.Matcher.Impact(ctx, q); return err }); err != nil {
 		return 0, err
 	}
 	return finite(impact.NameAlerts), nil
@@ -70,15 +70,15 @@ func explainOverrideRefusal(err error) error {
 	return e
 }
 
-// overrideOut is the zero value, which answers leave out, for an entry without an override.
+// overrideOut converts an entry's alert override. It returns the zero value, which answers leave out, if there is none.
 func overrideOut(e *watchlist.Entry) gen.AlertOverride {
 	o := e.AlertOverride
 	if o == nil {
 		return gen.AlertOverride{}
 	}
 	out := gen.AlertOverride{
-		State: gen.AlertOverrideStateProposed, Reason: o.Reason, ProposedBy: o.ProposedBy, ProposedAt: timeOut(o.ProposedAt),
-		ApprovedBy: o.ApprovedBy, ApprovedAt: timeOut(o.ApprovedAt), NameAlertsPerDay: o.NameAlerts,
+		State: gen.AlertOverrideStateProposed, Reason: o.Reason, ProposedBy: o.ProposedBy, ProposedAt: optionalTime(o.ProposedAt),
+		ApprovedBy: o.ApprovedBy, ApprovedAt: optionalTime(o.ApprovedAt), NameAlertsPerDay: o.NameAlerts,
 	}
 	if e.AlertsAnyway() {
 		out.State = gen.AlertOverrideStateApproved

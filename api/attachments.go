@@ -24,18 +24,18 @@ type Referrals interface {
 	Referrals(ctx context.Context, q watchlist.ReferralQuery) (list []watchlist.Referral, current bool, err error)
 }
 
-// attachMarks returns the marks that prove that an account referred a record, that of a new token first. The text can't
-// be taken for a receipt, which is a CBOR array.
-func (s *service) attachMarks(id watchlist.AdjudicationID, account string) ([][]byte, error) {
-	return s.receiptMarks([]byte("vigie/attach/1\n" + string(id) + "\n" + account))
+// signReferral returns the MACs that prove that an account referred a record, the newest key's first. The signed text can't be
+// taken for a receipt, which is a CBOR array.
+func (s *service) signReferral(id watchlist.AdjudicationID, account string) ([][]byte, error) {
+	return s.sign([]byte("vigie/attach/1\n" + string(id) + "\n" + account))
 }
 
 // issueAttachToken returns the token that lets the account that searched attach the traveller to a record, and "" for
 // anybody else. The record may not be on this node yet, so the token is the only proof of a referral. A token that can't
 // be made must not fail the verdict.
 func (s *service) issueAttachToken(c *call, id watchlist.AdjudicationID, e *watchlist.Encounter) string {
-	marks, err := s.attachMarks(id, c.who.ID)
-	if err != nil || e.By != c.who.ID {
+	marks, err := s.signReferral(id, c.caller.ID)
+	if err != nil || e.By != c.caller.ID {
 		return ""
 	}
 	return base64.RawURLEncoding.EncodeToString(marks[0])
@@ -45,7 +45,7 @@ func (s *service) issueAttachToken(c *call, id watchlist.AdjudicationID, e *watc
 func (s *service) AttachTraveller(ctx context.Context, req gen.AttachTravellerRequestObject) (gen.AttachTravellerResponseObject, error) {
 	c, id := callOf(ctx), watchlist.AdjudicationID(req.Adjudication)
 	c.event.Subject = "adjudication:" + req.Adjudication
-	marks, err := s.attachMarks(id, c.who.ID)
+	marks, err := s.signReferral(id, c.caller.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func (s *service) AttachTraveller(ctx context.Context, req gen.AttachTravellerRe
 	if err := s.makeAttachable(ctx, traveller.Photos); err != nil {
 		return nil, err
 	}
-	err = s.deps.Referrals.Attach(&watchlist.Attachment{Record: id, By: c.who.ID, At: s.opt.Now().UnixMilli(), Traveller: traveller})
+	err = s.deps.Referrals.Attach(&watchlist.Attachment{Record: id, By: c.caller.ID, At: s.opt.Now().UnixMilli(), Traveller: traveller})
 	if errors.Is(err, watchlist.ErrReferralClosed) {
 		const detail = "The referral is decided, is older than 72 hours, or its entry was erased. Nothing of the traveller was kept."
 		return nil, &apiError{code: "bad_transition", detail: detail}
@@ -72,7 +72,7 @@ func (s *service) makeAttachable(ctx context.Context, photos []watchlist.Travell
 		if p.Attachable() {
 			continue
 		}
-		converted, err := s.convertPhoto(ctx, p.Image)
+		converted, err := s.convertToJPEG(ctx, p.Image)
 		if err == nil {
 			photos[i].Image = converted
 			continue
@@ -80,7 +80,7 @@ func (s *service) makeAttachable(ctx context.Context, photos []watchlist.Travell
 		switch asAPIError(err).code {
 		case watchlist.FaceEngineAbsent, watchlist.FaceUnsupported, watchlist.FaceCorrupt:
 		default:
-			return at(err, "/traveller/photos/"+strconv.Itoa(i)+"/image")
+			return pointAtPhoto(err, "/traveller/photos/"+strconv.Itoa(i)+"/image")
 		}
 	}
 	return nil
@@ -90,14 +90,14 @@ func (s *service) makeAttachable(ctx context.Context, photos []watchlist.Travell
 func (s *service) GetAttachment(ctx context.Context, req gen.GetAttachmentRequestObject) (gen.GetAttachmentResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Subject = "adjudication:" + req.Adjudication
-	if c.who.Machine {
+	if c.caller.Machine {
 		return nil, &apiError{code: "people_only", detail: "Only a person of the second line sees a traveller: sign in with an account."}
 	}
-	record, err := s.judged(ctx, req.Adjudication)
+	record, err := s.find(ctx, req.Adjudication)
 	if err != nil {
 		return nil, err
 	}
-	c.auditSubject(record.Encounter.Entry, s.isAboutDocument(&record))
+	c.recordSubject(record.Encounter.Entry, s.isAboutDocument(&record))
 	a, state, err := s.deps.Referrals.Attachment(ctx, &record)
 	if err != nil {
 		return nil, err
@@ -105,7 +105,7 @@ func (s *service) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 	c.event.Query, c.event.Changes = record.Encounter.Query, []string{"attachment=" + string(state)}
 	out := gen.GetAttachment200JSONResponse{State: gen.AttachmentState(state)}
 	if a != nil {
-		out.KeepUntil, out.Traveller = millis(record.AttachmentUntil()), attachedTravellerOut(&a.Traveller)
+		out.KeepUntil, out.Traveller = timeAt(record.AttachmentUntil()), attachedTravellerOut(&a.Traveller)
 	}
 	return out, nil
 }
@@ -114,10 +114,10 @@ func attachedTravellerIn(in *gen.Traveller) watchlist.Traveller {
 	return watchlist.Traveller{
 		Names: in.Names, Birth: in.Birth, BirthPlace: in.BirthPlace, Sex: watchlist.Sex(in.Sex),
 		Nationality: watchlist.Country(in.Nationality), Parents: parentsIn(in.Parents),
-		Documents: optional(in.Documents, func(d gen.TravellerDocument) watchlist.TravellerDocument {
+		Documents: mapOrNil(in.Documents, func(d gen.TravellerDocument) watchlist.TravellerDocument {
 			return watchlist.TravellerDocument{Number: d.Number, Issuer: watchlist.Country(d.Issuer)}
 		}),
-		Photos: optional(in.Photos, func(p gen.TravellerPhoto) watchlist.TravellerPhoto {
+		Photos: mapOrNil(in.Photos, func(p gen.TravellerPhoto) watchlist.TravellerPhoto {
 			if p.OfDocument {
 				return watchlist.TravellerPhoto{Image: p.Image, Source: watchlist.SourceDocument}
 			}
@@ -130,10 +130,10 @@ func attachedTravellerOut(t *watchlist.Traveller) gen.Traveller {
 	return gen.Traveller{
 		Names: t.Names, Birth: t.Birth, BirthPlace: t.BirthPlace, Sex: gen.Sex(t.Sex),
 		Nationality: string(t.Nationality), Parents: parentsOut(t.Parents),
-		Documents: optional(t.Documents, func(d watchlist.TravellerDocument) gen.TravellerDocument {
+		Documents: mapOrNil(t.Documents, func(d watchlist.TravellerDocument) gen.TravellerDocument {
 			return gen.TravellerDocument{Number: d.Number, Issuer: string(d.Issuer)}
 		}),
-		Photos: optional(t.Photos, func(p watchlist.TravellerPhoto) gen.TravellerPhoto {
+		Photos: mapOrNil(t.Photos, func(p watchlist.TravellerPhoto) gen.TravellerPhoto {
 			return gen.TravellerPhoto{Image: p.Image, OfDocument: p.Source == watchlist.SourceDocument}
 		}),
 	}

@@ -14,21 +14,20 @@ import (
 	"vigie/watchlist"
 )
 
-// auditPatience bounds the append of one event; a slower disk counts as absent.
-const auditPatience = 10 * time.Second
+// auditTimeout bounds the append of one event; a slower disk counts as absent.
+const auditTimeout = 10 * time.Second
 
-// seal is the innermost middleware: it runs after the handler and before its
-// answer is written. The event goes first.
-func (s *Server) seal(next gen.StrictHandlerFunc, _ string) gen.StrictHandlerFunc {
+// auditAnswer is the innermost middleware. It runs the handler and appends the audit event before the answer is written.
+func (s *Server) auditAnswer(next gen.StrictHandlerFunc, _ string) gen.StrictHandlerFunc {
 	return func(ctx echo.Context, in any) (any, error) {
 		c := callOf(ctx.Request().Context())
 		if err := checkRequestTexts(c.op.id, in); err != nil {
 			return nil, err
 		}
-		if err := s.settle(ctx.Request().Context(), c.op); err != nil {
+		if err := s.flushBacklog(ctx.Request().Context(), c.op); err != nil {
 			return nil, err
 		}
-		c.ran = true
+		c.handled = true
 		response, err := next(ctx, in)
 		if err != nil {
 			return nil, err
@@ -36,7 +35,7 @@ func (s *Server) seal(next gen.StrictHandlerFunc, _ string) gen.StrictHandlerFun
 		if err := s.record(ctx.Request().Context(), c, "ok"); err != nil {
 			return nil, err
 		}
-		evenOut(ctx.Request().Context(), c)
+		padLatency(ctx.Request().Context(), c)
 		for k, v := range c.headers {
 			ctx.Response().Header().Set(k, v)
 		}
@@ -44,8 +43,8 @@ func (s *Server) seal(next gen.StrictHandlerFunc, _ string) gen.StrictHandlerFun
 	}
 }
 
-// record appends the call's audit event once. A client that has gone away
-// doesn't stop it. The error is a problem audit_unavailable.
+// record appends the call's audit event, once. A client that has gone away does not stop it. The error is the problem
+// audit_unavailable.
 func (s *Server) record(ctx context.Context, c *call, outcome string) error {
 	if c.recorded || c.event.Kind == "" {
 		return nil
@@ -58,32 +57,31 @@ func (s *Server) record(ctx context.Context, c *call, outcome string) error {
 		}
 	}
 	if e.Principal == "" {
-		e.Principal, e.Role, e.Post = c.who.ID, c.who.Role, c.who.Post
+		e.Principal, e.Role, e.Post = c.caller.ID, c.caller.Role, c.caller.Post
 	}
-	e.Authority = c.who.Authority
+	e.Authority = c.caller.Authority
 	e.Principal = cmp.Or(e.Principal, "unknown")
 	e.Post = cmp.Or(e.Post, s.opt.Post)
-	actx, cancel := context.WithTimeout(context.WithoutCancel(ctx), auditPatience)
+	actx, cancel := context.WithTimeout(context.WithoutCancel(ctx), auditTimeout)
 	defer cancel()
 	if _, err := s.deps.Auditor.Append(actx, e); err != nil {
-		if c.ran && changes(c.op) {
-			s.owed.add(e)
+		if c.handled && changesState(c.op) {
+			s.pending.add(e)
 			c.recorded = true
 		}
-		return s.unaudited(err)
+		return s.failAudit(err)
 	}
 	c.recorded = true
 	return nil
 }
 
-func (s *Server) unaudited(err error) error {
+func (s *Server) failAudit(err error) error {
 	s.metrics.auditFailures.Inc()
 	return &apiError{code: "audit_unavailable", cause: fmt.Errorf("append the audit event: %w", err)}
 }
 
-// changes tells whether an operation may have changed something by the time that
-// its event can't be written.
-func changes(op *operation) bool {
+// changesState reports whether an operation may already have changed something when its audit event can't be written.
+func changesState(op *operation) bool {
 	switch op.audit {
 	case watchlist.AuditWrite, watchlist.AuditPolicy, watchlist.AuditCluster, watchlist.AuditLogin, watchlist.AuditLogout:
 		return true
@@ -91,41 +89,39 @@ func changes(op *operation) bool {
 	return false
 }
 
-// debts are the events of changes that were made while the audit log could not
-// be written. They live in memory, and nothing more is changed until they are
-// written: a broken log hides at most the changes under way when it broke.
-type debts struct {
+// backlog holds, in memory, the events of changes that were made while the audit log could not be written. Nothing more is changed
+// until they are written, so a broken log hides at most the changes that were under way when it broke.
+type backlog struct {
 	mu     sync.Mutex
 	events []watchlist.AuditEvent // guarded by mu
 }
 
-func (d *debts) add(e watchlist.AuditEvent) {
+func (d *backlog) add(e watchlist.AuditEvent) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.events = append(d.events, e)
 }
 
-// settle writes the events that are owed before another change is made; the
-// problem is audit_unavailable while it can't.
-func (s *Server) settle(ctx context.Context, op *operation) error {
-	if !changes(op) {
+// flushBacklog writes the pending events before another change is made. It fails with audit_unavailable while it can't.
+func (s *Server) flushBacklog(ctx context.Context, op *operation) error {
+	if !changesState(op) {
 		return nil
 	}
-	s.owed.mu.Lock()
-	defer s.owed.mu.Unlock()
-	actx, cancel := context.WithTimeout(context.WithoutCancel(ctx), auditPatience)
+	s.pending.mu.Lock()
+	defer s.pending.mu.Unlock()
+	actx, cancel := context.WithTimeout(context.WithoutCancel(ctx), auditTimeout)
 	defer cancel()
-	for len(s.owed.events) > 0 {
-		if _, err := s.deps.Auditor.Append(actx, s.owed.events[0]); err != nil {
-			return s.unaudited(err)
+	for len(s.pending.events) > 0 {
+		if _, err := s.deps.Auditor.Append(actx, s.pending.events[0]); err != nil {
+			return s.failAudit(err)
 		}
-		s.owed.events = s.owed.events[1:]
+		s.pending.events = s.pending.events[1:]
 	}
 	return nil
 }
 
-// denied turns the call's event into one of a refused request.
-func (c *call) denied() {
+// recordDenial replaces the audit event by that of a refused request.
+func (c *call) recordDenial() {
 	c.event = watchlist.AuditEvent{Kind: watchlist.AuditDenied, Operation: c.op.id}
 }
 

@@ -73,7 +73,7 @@ func TestAuditGoesFirst(t *testing.T) {
 			t.Errorf("%s discloses without audit", c.op)
 		}
 		r.w.auditErr = nil
-		r.s.owed.events = nil // TestBrokenAuditStopsChanges has them
+		r.s.pending.events = nil // TestBrokenAuditStopsChanges has them
 	}
 	if !strings.Contains(r.log.String(), "append the audit event") {
 		t.Error("the operator isn't told")

@@ -14,7 +14,7 @@ import (
 // ListAudit reads this node's audit log, oldest first unless the newest are asked for.
 func (s *service) ListAudit(_ context.Context, req gen.ListAuditRequestObject) (gen.ListAuditResponseObject, error) {
 	if req.Params.Newest || req.Params.Entry != "" {
-		return s.newestAudit(req.Params.Cursor, req.Params.Limit, watchlist.EntryID(req.Params.Entry))
+		return s.listNewestEvents(req.Params.Cursor, req.Params.Limit, watchlist.EntryID(req.Params.Entry))
 	}
 	cur, err := parseCursor(req.Params.Cursor, "audit")
 	if err != nil {
@@ -33,7 +33,7 @@ func (s *service) ListAudit(_ context.Context, req gen.ListAuditRequestObject) (
 	if err != nil {
 		return nil, err
 	}
-	out := gen.ListAudit200JSONResponse{Items: list(events, auditOut)}
+	out := gen.ListAudit200JSONResponse{Items: mapAll(events, auditOut)}
 	if len(events) == limit {
 		out.Next = cur.next(strconv.FormatUint(events[len(events)-1].Seq, 10))
 	}
@@ -47,9 +47,9 @@ const (
 	auditReach  = 50 * auditStride
 )
 
-// newestAudit gives a page that ends with the last event, or before the cursor's; with an
-// entry, of events about it alone.
-func (s *service) newestAudit(after string, limit int, about watchlist.EntryID) (gen.ListAuditResponseObject, error) {
+// listNewestEvents returns a page that ends with the last event, or before the cursor. With an entry it returns only events about
+// that entry.
+func (s *service) listNewestEvents(after string, limit int, about watchlist.EntryID) (gen.ListAuditResponseObject, error) {
 	cur, err := parseCursor(after, "audit", "newest", string(about))
 	if err != nil {
 		return nil, err
@@ -106,20 +106,20 @@ func (s *service) VerifyAudit(context.Context, gen.VerifyAuditRequestObject) (ge
 		return nil, err
 	}
 	out := gen.VerifyAudit200JSONResponse{Intact: p.Damage == "", Events: int64(p.Events), Head: p.Head, Remembered: int64(p.Remembered), Damage: p.Damage}
-	out.LastAt = timeOut(p.LastTime)
+	out.LastAt = optionalTime(p.LastTime)
 	return out, nil
 }
 
 func auditOut(e watchlist.AuditEvent) gen.AuditEvent {
 	out := gen.AuditEvent{
-		Seq: int64(e.Seq), Prev: hex.EncodeToString(e.Prev), Time: millis(e.Time), Kind: gen.AuditEventKind(e.Kind),
+		Seq: int64(e.Seq), Prev: hex.EncodeToString(e.Prev), Time: timeAt(e.Time), Kind: gen.AuditEventKind(e.Kind),
 		Operation: e.Operation, Principal: e.Principal, Role: string(e.Role), Post: e.Post,
 		Purpose: string(e.Purpose), Reason: e.Reason, Outcome: e.Outcome, Query: string(e.Query),
 		Entries: castAll[string](e.Entries), Evidence: castAll[string](e.Evidence),
 		Index: int64(e.Index), StateHash: e.StateHash, Threshold: e.Threshold, SecondThreshold: e.SecondThreshold,
 		LeadOutcome: gen.LeadOutcome(e.LeadOutcome), Decision: leadDecisionOut(e.Decision),
 		Recipient: e.Recipient, Subject: e.Subject, Changes: e.Changes, Reports: castAll[string](e.Reports), Suppressed: castAll[string](e.Suppressed),
-		Authority: e.Authority, Limited: optional(e.Limited, func(l watchlist.Limited) gen.LimitedView {
+		Authority: e.Authority, Limited: mapOrNil(e.Limited, func(l watchlist.Limited) gen.LimitedView {
 			return gen.LimitedView{EntryId: string(l.Entry), Groups: l.Groups}
 		}),
 	}

@@ -28,23 +28,22 @@ var (
 	}
 )
 
-// isStopped reports whether an account's browsing is stopped at this node. That of an
-// administrator never is.
+// isStopped reports whether an account's browsing is stopped at this node. An administrator's never is.
 func (s *Server) isStopped(account string, role watchlist.Role) bool {
 	return role != watchlist.RoleAdministrator && s.opt.Spent(account)
 }
 
-// checkBudget refuses a search, read or export of a person whose browsing is stopped, unless it
+// checkRequest refuses a search, read or export of a person whose browsing is stopped, unless it
 // is work on a traveller. The purpose of a match is not known yet: budgetedMatcher judges it.
-func (s *Server) checkBudget(ec echo.Context, c *call) error {
+func (s *Server) checkRequest(ec echo.Context, c *call) error {
 	discloses := c.op.audit == watchlist.AuditSearch || c.op.audit == watchlist.AuditRead || c.op.audit == watchlist.AuditExport
-	if !discloses || c.op.id == "match" || c.op.id == "matchManifest" || c.who.Machine || !s.isStopped(c.who.ID, c.who.Role) {
+	if !discloses || c.op.id == "match" || c.op.id == "matchManifest" || c.caller.Machine || !s.isStopped(c.caller.ID, c.caller.Role) {
 		return nil
 	}
 	if work, err := s.isDeskWork(ec, c); err != nil || work {
 		return err
 	}
-	c.denied()
+	c.recordDenial()
 	return &apiError{code: "budget_spent", advice: browsingStopped}
 }
 
@@ -54,9 +53,9 @@ func (s *Server) isDeskWork(ec echo.Context, c *call) (bool, error) {
 	switch {
 	case c.op.id == "readMrz" || c.op.id == "scanMrz" || c.op.id == "readChip", c.op.id == "listMyReferrals" || c.op.id == "getMyShift":
 		return true, nil
-	case c.op.id == "getFacePhoto" && s.holdsReceipt(c, ec.QueryParam("receipt"), entry):
+	case c.op.id == "getFacePhoto" && s.showedEntry(c, ec.QueryParam("receipt"), entry):
 		return true, nil
-	case c.who.Role != watchlist.RoleSupervisor:
+	case c.caller.Role != watchlist.RoleSupervisor:
 		return false, nil
 	case c.op.id == "getEntry" || c.op.id == "getFacePhoto":
 		return s.isInQueue(entry)
@@ -86,12 +85,12 @@ type budgetedMatcher struct {
 func (m budgetedMatcher) Match(ctx context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
 	c := callOf(ctx)
 	switch {
-	case c.who.Machine || !m.server.isStopped(c.who.ID, c.who.Role):
+	case c.caller.Machine || !m.server.isStopped(c.caller.ID, c.caller.Role):
 	case p.Purpose != watchlist.PurposeBorderCheck:
-		c.denied()
+		c.recordDenial()
 		return nil, &apiError{code: "budget_spent", advice: browsingStopped}
-	case len(p.Photos)+len(p.Templates) > 0 && m.server.opt.FacesSpent(c.who.ID):
-		c.denied()
+	case len(p.Photos)+len(p.Templates) > 0 && m.server.opt.FacesSpent(c.caller.ID):
+		c.recordDenial()
 		return nil, &apiError{code: "budget_spent", advice: facesStopped}
 	}
 	return m.Matcher.Match(ctx, p)
@@ -101,9 +100,9 @@ func (m budgetedMatcher) Match(ctx context.Context, p watchlist.Probe) (*watchli
 func (s *service) LiftStop(ctx context.Context, req gen.LiftStopRequestObject) (gen.LiftStopResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Subject, c.event.Reason, c.event.Changes = req.User, req.Body.Reason, []string{"stop_lifted"}
-	idem := idempotentFor(req.Params.IdempotencyKey, req.User, req.Body)
+	idem := newIdempotency(req.Params.IdempotencyKey, req.User, req.Body)
 	r, err := s.propose(ctx, idem, command.StopLift{User: watchlist.UserID(req.User)})
-	if asAPIErrorIs(err, "same_person") {
+	if hasCode(err, "same_person") {
 		const detail = "Nobody lifts their own stop, nor does a key that they made: ask another administrator."
 		return nil, &apiError{code: "self_change", detail: detail}
 	}

@@ -23,12 +23,12 @@ const shippedReason = "in force until now, as shipped with the release"
 // what.
 func (s *service) GetCalibration(ctx context.Context, _ gen.GetCalibrationRequestObject) (gen.GetCalibrationResponseObject, error) {
 	stamp := s.deps.Consistency.Stamp()
-	callOf(ctx).stamp(stamp)
+	callOf(ctx).setStamp(stamp)
 	st := s.deps.Calibrations.Status()
 	out := gen.Calibration{
 		Version: st.InForce, Recorded: len(st.History) > 0, Used: st.Used, State: gen.CalibrationState(st.State), Shipped: st.Shipped,
-		Report: calibrationOut(st.Report), History: list(st.All, decisionOut), Second: secondCalibrationOut(st.Second),
-		Nodes: list(s.deps.Cluster.Status().Members, func(m MemberStatus) gen.CalibrationNode {
+		Report: calibrationOut(st.Report), History: mapAll(st.All, decisionOut), Second: secondCalibrationOut(st.Second),
+		Nodes: mapAll(s.deps.Cluster.Status().Members, func(m MemberStatus) gen.CalibrationNode {
 			return gen.CalibrationNode{Id: string(m.ID), Name: m.Name, Calibration: m.Calibration, Current: m.Calibration == st.InForce}
 		}),
 	}
@@ -64,14 +64,14 @@ func (s *service) AdoptCalibration(ctx context.Context, req gen.AdoptCalibration
 	c.event.Subject = then.Version
 	c.event.Changes = []string{"calibration=" + string(in.Previous) + "->" + then.Version}
 	out := gen.CalibrationChange{DryRun: in.DryRun, Templates: st.Templates, Now: calibrationOut(st.Report), Then: calibrationOut(then)}
-	idem := idempotent{key: req.Params.IdempotencyKey, request: calibrationTarget{sum, string(in.Previous), in.Reason}}
+	idem := idempotency{key: req.Params.IdempotencyKey, request: calibrationTarget{sum, string(in.Previous), in.Reason}}
 	if in.DryRun {
 		c.event.Changes = append(c.event.Changes, "dry_run")
-		return gen.AdoptCalibration200JSONResponse(out), s.wouldAdopt(st, string(in.Previous), then.Version)
+		return gen.AdoptCalibration200JSONResponse(out), s.checkAdoption(st, string(in.Previous), then.Version)
 	}
 	ifVersion := string(in.Previous)
 	if len(st.History) == 0 {
-		if err := s.wouldAdopt(st, ifVersion, then.Version); err != nil {
+		if err := s.checkAdoption(st, ifVersion, then.Version); err != nil {
 			return nil, err
 		}
 		if then.Model == st.Report.Model && watchlist.IsComposite(then.Model) {
@@ -80,7 +80,7 @@ func (s *service) AdoptCalibration(ctx context.Context, req gen.AdoptCalibration
 			return nil, err
 		}
 	}
-	r, err := s.adopt(ctx, idem, in.File, command.CalibrationPut{Version: then.Version, Model: then.Model, IfVersion: ifVersion, Reason: in.Reason})
+	r, err := s.proposeAdoption(ctx, idem, in.File, command.CalibrationPut{Version: then.Version, Model: then.Model, IfVersion: ifVersion, Reason: in.Reason})
 	if err != nil {
 		return nil, err
 	}
@@ -94,34 +94,34 @@ type calibrationTarget struct {
 	Previous, Reason string
 }
 
-// wouldAdopt says whether a decision would be taken now.
-func (s *service) wouldAdopt(st CalibrationStatus, previous, version string) error {
+// checkAdoption returns the refusal that a decision would get now, or nil.
+func (s *service) checkAdoption(st CalibrationStatus, previous, version string) error {
 	switch {
 	case st.InForce != previous:
 		return fail("calibration_conflict")
 	case st.InForce == version:
-		return alreadyInForce()
+		return failAlreadyInForce()
 	}
 	return nil
 }
 
-func alreadyInForce() *apiError {
+func failAlreadyInForce() *apiError {
 	return &apiError{code: "exists", detail: "That calibration is in force already."}
 }
 
-// recordShipped makes what was in force without a decision the first one, so that
-// the history is whole and searches made under it can be replayed.
-func (s *service) recordShipped(ctx context.Context, idem idempotent, previous string) error {
+// recordShipped records the calibration that was in force without a decision as the first decision, so that searches made under it
+// can be replayed.
+func (s *service) recordShipped(ctx context.Context, idem idempotency, previous string) error {
 	file, shipped := s.deps.Calibrations.Shipped()
 	if shipped.Version != previous {
 		return fail("calibration_conflict")
 	}
-	_, err := s.adopt(ctx, idem.part(1), file, command.CalibrationPut{Version: shipped.Version, Model: shipped.Model, Reason: shippedReason, Shipped: true})
+	_, err := s.proposeAdoption(ctx, idem.forPart(1), file, command.CalibrationPut{Version: shipped.Version, Model: shipped.Model, Reason: shippedReason, Shipped: true})
 	return err
 }
 
-// adopt brings a file to a majority of the voters and proposes its decision.
-func (s *service) adopt(ctx context.Context, idem idempotent, file []byte, put command.CalibrationPut) (command.Result, error) {
+// proposeAdoption brings a file to a majority of the voters and proposes the decision on it.
+func (s *service) proposeAdoption(ctx context.Context, idem idempotency, file []byte, put command.CalibrationPut) (command.Result, error) {
 	wctx, cancel := s.writeContext(ctx)
 	defer cancel()
 	var err error
@@ -134,7 +134,7 @@ func (s *service) adopt(ctx context.Context, idem idempotent, file []byte, put c
 		case "revision_conflict":
 			return r, fail("calibration_conflict")
 		case "exists":
-			return r, alreadyInForce()
+			return r, failAlreadyInForce()
 		}
 	}
 	return r, err
@@ -158,26 +158,26 @@ func secondCalibrationOut(st *CalibrationStatus) gen.SecondCalibration {
 func decisionOut(d watchlist.CalibrationDecision) gen.CalibrationDecision {
 	return gen.CalibrationDecision{
 		Number: int64(d.Number), Version: d.Version, Model: d.Model, File: string(d.File), Previous: d.Previous,
-		By: d.By, At: millis(d.At), Index: int64(d.Index), Reason: d.Reason, Shipped: d.Shipped,
+		By: d.By, At: timeAt(d.At), Index: int64(d.Index), Reason: d.Reason, Shipped: d.Shipped,
 	}
 }
 
 func calibrationOut(r CalibrationReport) gen.CalibrationReport {
 	return gen.CalibrationReport{
 		Version: r.Version, Model: r.Model, Cohort: r.Point.Cohort, OperatingPoint: pointOut(r.Point),
-		Groups: list(r.Groups, func(g CalibrationGroup) gen.CalibrationGroup {
+		Groups: mapAll(r.Groups, func(g CalibrationGroup) gen.CalibrationGroup {
 			return gen.CalibrationGroup{Name: g.Name, Weight: finite(g.Weight), Persons: g.Persons, Photos: g.Photos, MatedPairs: g.MatedPairs, ImpostorPairs: g.ImpostorPairs}
 		}),
-		Folds: list(r.Folds, func(f CalibrationFold) gen.CalibrationFold {
+		Folds: mapAll(r.Folds, func(f CalibrationFold) gen.CalibrationFold {
 			return gen.CalibrationFold{
 				Fold: f.Fold, Group: f.Group, Persons: f.Persons, MatedPairs: f.MatedPairs, ImpostorPairs: f.ImpostorPairs,
 				FnmrAtFmr1e3: finite(f.FNMR1e3), FnmrAtFmr1e4: finite(f.FNMR1e4), SharedFmr: finite(f.SharedFMR), SharedFnmr: finite(f.SharedFNMR),
 			}
 		}),
-		Det: list(r.DET, func(c DETCurve) gen.DetCurve {
+		Det: mapAll(r.DET, func(c DETCurve) gen.DetCurve {
 			return gen.DetCurve{
 				Group: c.Group, Persons: c.Persons, MatedPairs: c.MatedPairs, ImpostorPairs: c.ImpostorPairs,
-				Points: list(c.Points, func(p [2]float64) gen.DetPoint { return gen.DetPoint{Fmr: finite(p[0]), Fnmr: finite(p[1])} }),
+				Points: mapAll(c.Points, func(p [2]float64) gen.DetPoint { return gen.DetPoint{Fmr: finite(p[0]), Fnmr: finite(p[1])} }),
 			}
 		}),
 	}

@@ -14,10 +14,10 @@ import (
 	"vigie/watchlist/command"
 )
 
-// cases lists those of one sort, the ones whose clock runs first, then by deadline.
-func (s *service) cases(ctx context.Context, requests bool, minIndex int64) (gen.CaseList, error) {
+// listCases lists incidents or subject requests. Those with a running deadline come first, the earliest on top.
+func (s *service) listCases(ctx context.Context, requests bool, minIndex int64) (gen.CaseList, error) {
 	out := gen.CaseList{Items: []gen.Case{}}
-	if err := s.freshen(ctx, false, minIndex); err != nil {
+	if err := s.prepareRead(ctx, false, minIndex); err != nil {
 		return out, err
 	}
 	all, err := s.deps.Cases.Cases()
@@ -34,12 +34,12 @@ func (s *service) cases(ctx context.Context, requests bool, minIndex int64) (gen
 		return cmp.Compare(b.KnownAt, a.KnownAt)
 	})
 	now := s.opt.Now().UnixMilli()
-	out.Items = list(all, func(c watchlist.Case) gen.Case { return caseOut(&c, now) })
+	out.Items = mapAll(all, func(c watchlist.Case) gen.Case { return caseOut(&c, now) })
 	return out, nil
 }
 
-// runningIncidents are those that the data protection authority must be told of.
-func (s *service) runningIncidents() ([]gen.RunningCase, error) {
+// listRunningIncidents returns the incidents of which the data protection authority must still be notified.
+func (s *service) listRunningIncidents() ([]gen.RunningCase, error) {
 	all, err := s.deps.Cases.Cases()
 	if err != nil {
 		return nil, err
@@ -48,20 +48,20 @@ func (s *service) runningIncidents() ([]gen.RunningCase, error) {
 	var out []gen.RunningCase
 	for _, c := range all {
 		if !c.Kind.Request() && c.MetAt == 0 && c.ClosedAt == 0 {
-			out = append(out, gen.RunningCase{Id: string(c.ID), Title: c.Title, Due: millis(c.Due), Late: c.Late(now)})
+			out = append(out, gen.RunningCase{Id: string(c.ID), Title: c.Title, Due: timeAt(c.Due), Late: c.Late(now)})
 		}
 	}
 	return out, nil
 }
 
 // openCase begins a case with a first note.
-func (s *service) openCase(ctx context.Context, i idempotent, in watchlist.Case, text string) (out gen.CaseWritten, err error) {
+func (s *service) openCase(ctx context.Context, i idempotency, in watchlist.Case, text string) (out gen.CaseWritten, err error) {
 	c := callOf(ctx)
-	if c.who.Machine {
-		return out, verdictFail("people_only")
+	if c.caller.Machine {
+		return out, failWithAdvice("people_only")
 	}
 	step := watchlist.CaseStep{Act: watchlist.CaseNote, Text: text}
-	if step.ID, err = s.id(c, i, "case"); err != nil {
+	if step.ID, err = s.deriveID(c, i, "case"); err != nil {
 		return out, err
 	}
 	in.Steps = []watchlist.CaseStep{step}
@@ -73,22 +73,22 @@ func (s *service) openCase(ctx context.Context, i idempotent, in watchlist.Case,
 	return gen.CaseWritten{Id: string(r.Case), Index: int64(r.Index), Replayed: r.Replayed}, nil
 }
 
-// addStep adds what was done about a case of one sort.
+// addStep adds a step to an incident or to a subject request.
 func (s *service) addStep(ctx context.Context, id string, key string, requests bool, in *gen.CaseStepInput) (out gen.CaseWritten, err error) {
 	c := callOf(ctx)
 	c.event.Subject, c.event.Changes = "case:"+id, []string{"act=" + string(in.Act)}
-	if c.who.Machine {
-		return out, verdictFail("people_only")
+	if c.caller.Machine {
+		return out, failWithAdvice("people_only")
 	}
 	if strings.HasPrefix(id, "D") != requests {
 		return out, watchlist.ErrNotFound
 	}
-	i := idempotentFor(key, id, in)
+	i := newIdempotency(key, id, in)
 	step := watchlist.CaseStep{Act: watchlist.CaseAct(in.Act), Text: in.Text, Reply: watchlist.CaseReply(in.Reply)}
 	if !in.Due.IsZero() {
 		step.Due = in.Due.UnixMilli()
 	}
-	if step.ID, err = s.id(c, i, "step"); err != nil {
+	if step.ID, err = s.deriveID(c, i, "step"); err != nil {
 		return out, err
 	}
 	r, err := s.propose(ctx, i, command.CaseAdd{ID: watchlist.CaseID(id), Step: step})
@@ -100,14 +100,14 @@ func (s *service) addStep(ctx context.Context, id string, key string, requests b
 
 // ListIncidents lists incidents.
 func (s *service) ListIncidents(ctx context.Context, req gen.ListIncidentsRequestObject) (gen.ListIncidentsResponseObject, error) {
-	out, err := s.cases(ctx, false, req.Params.MinIndex)
+	out, err := s.listCases(ctx, false, req.Params.MinIndex)
 	return gen.ListIncidents200JSONResponse(out), err
 }
 
 // OpenIncident records an incident; its clock began when it was noticed.
 func (s *service) OpenIncident(ctx context.Context, req gen.OpenIncidentRequestObject) (gen.OpenIncidentResponseObject, error) {
 	in := req.Body
-	i := idempotentFor(req.Params.IdempotencyKey, "", in)
+	i := newIdempotency(req.Params.IdempotencyKey, "", in)
 	out, err := s.openCase(ctx, i, watchlist.Case{Kind: watchlist.CaseIncident, Title: in.Title, KnownAt: in.KnownAt.UnixMilli()}, in.Text)
 	return gen.OpenIncident200JSONResponse(out), err
 }
@@ -120,7 +120,7 @@ func (s *service) AddIncidentStep(ctx context.Context, req gen.AddIncidentStepRe
 
 // ListSubjectRequests lists what people asked about their own data.
 func (s *service) ListSubjectRequests(ctx context.Context, req gen.ListSubjectRequestsRequestObject) (gen.ListSubjectRequestsResponseObject, error) {
-	out, err := s.cases(ctx, true, req.Params.MinIndex)
+	out, err := s.listCases(ctx, true, req.Params.MinIndex)
 	return gen.ListSubjectRequests200JSONResponse(out), err
 }
 
@@ -130,12 +130,12 @@ func (s *service) OpenSubjectRequest(ctx context.Context, req gen.OpenSubjectReq
 	var errs watchlist.ValidationError
 	p := in.Claimant
 	who := &watchlist.Claimant{
-		Names: list(p.Names, probeName), Contact: p.Contact, Proof: p.Proof,
+		Names: mapAll(p.Names, probeNameIn), Contact: p.Contact, Proof: p.Proof,
 		Birth: birthIn(p.Birth.Date, p.Birth.To, strings.TrimSpace(p.Birth.Place), "/claimant/birth", &errs),
 	}
 	for i, d := range p.Documents {
 		countryIn(d.Issuer, "/claimant/documents/"+strconv.Itoa(i)+"/issuer", &errs)
-		who.Documents = append(who.Documents, probeDocument(d))
+		who.Documents = append(who.Documents, probeDocumentIn(d))
 	}
 	if len(errs) > 0 {
 		return nil, errs
@@ -144,7 +144,7 @@ func (s *service) OpenSubjectRequest(ctx context.Context, req gen.OpenSubjectReq
 	if c.Due = c.KnownAt + watchlist.RequestTerm; !in.Due.IsZero() {
 		c.Due = in.Due.UnixMilli()
 	}
-	out, err := s.openCase(ctx, idempotentFor(req.Params.IdempotencyKey, "", in), c, "received")
+	out, err := s.openCase(ctx, newIdempotency(req.Params.IdempotencyKey, "", in), c, "received")
 	return gen.OpenSubjectRequest200JSONResponse(out), err
 }
 
@@ -154,17 +154,16 @@ func (s *service) AddSubjectRequestStep(ctx context.Context, req gen.AddSubjectR
 	return gen.AddSubjectRequestStep200JSONResponse(out), err
 }
 
-// subjectLimit is how many entries come up at most for whoever asks what is held of them: as
-// many as the step names that records it.
+// subjectLimit is how many entries a search for a claimant returns at most: as many as a step of a case can name.
 const subjectLimit = watchlist.MaxNames
 
-// SearchForSubject looks for what is held of whoever asks, by their own data: also in entries
-// that match no traveller.
+// SearchForSubject searches for what is held about a claimant, by the claimant's own data. It also finds entries that match no
+// traveller.
 func (s *service) SearchForSubject(ctx context.Context, req gen.SearchForSubjectRequestObject) (gen.SearchForSubjectResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Subject, c.event.Purpose, c.event.Reason = "case:"+req.Case, watchlist.PurposeInvestigation, "request "+req.Case+" of a person about their own data"
-	if c.who.Machine {
-		return nil, verdictFail("people_only")
+	if c.caller.Machine {
+		return nil, failWithAdvice("people_only")
 	}
 	if err := s.catchUp(ctx); err != nil {
 		return nil, err
@@ -180,28 +179,28 @@ func (s *service) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 	now := s.opt.Now().UnixMilli()
 	unsearched := walkEntries(ctx, s.deps.Entries, func(e *watchlist.Entry) bool { return !e.Matchable(now) })
 	p := &watchlist.Probe{Names: k.Claimant.Names, Birth: k.Claimant.Birth, Documents: k.Claimant.Documents, Purpose: c.event.Purpose, Reason: c.event.Reason, Limit: subjectLimit, Besides: unsearched}
-	if p.Photos, _, err = s.samples(req.Body.Photos, nil); err != nil {
+	if p.Photos, _, err = s.convertFaces(req.Body.Photos, nil); err != nil {
 		return nil, err
 	}
-	c.event.Evidence = evidenceKinds(p)
-	v, err := s.sight(c)
+	c.event.Evidence = listEvidenceKinds(p)
+	v, err := s.visibilityOf(c)
 	if err != nil {
 		return nil, err
 	}
-	p.Hidden = v.hides()
+	p.Hidden = v.hiddenEntries()
 	var lead *watchlist.Lead
-	if err := s.inSlot(ctx, func() (err error) { lead, err = s.deps.Matcher.Match(ctx, *p); return err }); err != nil {
-		return nil, faceError(err, len(p.Photos), 0)
+	if err := s.runInSlot(ctx, func() (err error) { lead, err = s.deps.Matcher.Match(ctx, *p); return err }); err != nil {
+		return nil, convertFaceError(err, len(p.Photos), 0)
 	}
-	s.audited(c, lead)
+	s.auditLead(c, lead)
 	if p.Hidden != nil {
-		s.hide(c, lead)
+		s.withhold(c, lead)
 	}
 	step := watchlist.CaseStep{Act: watchlist.CaseSearched, Text: "by their own data", Entries: c.event.Entries[:min(len(c.event.Entries), subjectLimit)]}
 	if step.ID, err = s.opt.NewID(); err != nil {
 		return nil, err
 	}
-	if _, err := s.propose(ctx, idempotent{}, command.CaseAdd{ID: k.ID, Step: step}); err != nil {
+	if _, err := s.propose(ctx, idempotency{}, command.CaseAdd{ID: k.ID, Step: step}); err != nil {
 		return nil, err
 	}
 	out := s.limitLead(c, v, lead, false)
@@ -210,19 +209,19 @@ func (s *service) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 
 func caseOut(c *watchlist.Case, now int64) gen.Case {
 	out := gen.Case{
-		Id: string(c.ID), Kind: gen.CaseKind(c.Kind), Title: c.Title, KnownAt: millis(c.KnownAt), Due: millis(c.Due), Late: c.Late(now), Open: c.ClosedAt == 0, Watch: c.Watch,
-		Steps: list(c.Steps, func(x watchlist.CaseStep) gen.CaseStep {
-			return gen.CaseStep{Act: gen.CaseAct(x.Act), Text: x.Text, By: x.By, At: millis(x.At), Reply: gen.CaseReply(x.Reply), Due: timeOut(x.Due), Entries: castAll[string](x.Entries)}
+		Id: string(c.ID), Kind: gen.CaseKind(c.Kind), Title: c.Title, KnownAt: timeAt(c.KnownAt), Due: timeAt(c.Due), Late: c.Late(now), Open: c.ClosedAt == 0, Watch: c.Watch,
+		Steps: mapAll(c.Steps, func(x watchlist.CaseStep) gen.CaseStep {
+			return gen.CaseStep{Act: gen.CaseAct(x.Act), Text: x.Text, By: x.By, At: timeAt(x.At), Reply: gen.CaseReply(x.Reply), Due: optionalTime(x.Due), Entries: castAll[string](x.Entries)}
 		}),
-		MetAt: timeOut(c.MetAt), ClosedAt: timeOut(c.ClosedAt),
+		MetAt: optionalTime(c.MetAt), ClosedAt: optionalTime(c.ClosedAt),
 	}
 	if p := c.Claimant; p != nil {
 		out.Claimant = gen.Claimant{
-			Names: list(p.Names, func(n watchlist.Name) gen.ProbeName {
+			Names: mapAll(p.Names, func(n watchlist.Name) gen.ProbeName {
 				return gen.ProbeName{Full: n.Full, Surname: n.Surname, Given: n.Given, Script: gen.Script(n.Script)}
 			}),
 			Contact: p.Contact, Proof: p.Proof,
-			Documents: optional(p.Documents, func(d watchlist.Document) gen.ProbeDocument {
+			Documents: mapOrNil(p.Documents, func(d watchlist.Document) gen.ProbeDocument {
 				return gen.ProbeDocument{Type: gen.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer)}
 			}),
 		}
@@ -234,12 +233,12 @@ func caseOut(c *watchlist.Case, now int64) gen.Case {
 	return out
 }
 
-// timeOut is the zero time for 0, which answers leave out.
-func timeOut(ms int64) time.Time {
+// optionalTime converts Unix milliseconds to a time in UTC, and 0 to the zero time, which answers leave out.
+func optionalTime(ms int64) time.Time {
 	if ms == 0 {
 		return time.Time{}
 	}
-	return millis(ms)
+	return timeAt(ms)
 }
 
 // CaseReader reads this node's copy of what has a deadline by law.

@@ -21,13 +21,13 @@ func (s *service) ReadChip(ctx context.Context, req gen.ReadChipRequestObject) (
 	if err != nil {
 		return nil, err
 	}
-	out := gen.ChipReading{Lines: lines, Chip: chipNotice()}
+	out := gen.ChipReading{Lines: lines, Chip: makeChipNotice()}
 	if lines != nil {
 		d, err := mrz.ParseAt(lines, s.opt.Now().Year())
 		if err != nil {
-			return nil, repoint(zoneError(err, ""), "/lines", "/dg1")
+			return nil, replacePointers(convertMRZError(err, ""), "/lines", "/dg1")
 		}
-		out.Result = *zoneOut(&d, "", s.opt.Now())
+		out.Result = *mrzOut(&d, "", s.opt.Now())
 	}
 	if portrait != nil {
 		err = s.usePageReader(ctx, func(pages PageReader) (err error) {
@@ -35,7 +35,7 @@ func (s *service) ReadChip(ctx context.Context, req gen.ReadChipRequestObject) (
 			return err
 		})
 		if err != nil {
-			return nil, at(err, "/dg2")
+			return nil, pointAtPhoto(err, "/dg2")
 		}
 	}
 	return gen.ReadChip200JSONResponse(out), nil
@@ -43,8 +43,8 @@ func (s *service) ReadChip(ctx context.Context, req gen.ReadChipRequestObject) (
 
 func hasChip(in gen.ChipInput) bool { return len(in.Dg1)+len(in.Dg2) > 0 }
 
-func chipNotice() gen.ChipNotice {
-	return gen.ChipNotice{SignatureVerified: false, Advice: zoneAdvice(mrz.AdviceChipUnverified)}
+func makeChipNotice() gen.ChipNotice {
+	return gen.ChipNotice{SignatureVerified: false, Advice: adviseOnMRZ(mrz.AdviceChipUnverified)}
 }
 
 // readDataGroups returns the lines of DG1 and the image of DG2, each nil if its file is absent.
@@ -78,13 +78,13 @@ func (s *service) readDocument(in *gen.MatchRequest, p *watchlist.Probe) (*gen.M
 		p.Photos = append(p.Photos, watchlist.Photo{Bytes: portrait, Source: watchlist.SourceDocument})
 	}
 	if lines == nil {
-		return s.readZone(&in.Mrz, p)
+		return s.readMRZ(&in.Mrz, p)
 	}
-	zone, err := s.readZone(&gen.MrzInput{Lines: lines, AcceptErrors: in.Chip.AcceptErrors}, p)
+	zone, err := s.readMRZ(&gen.MrzInput{Lines: lines, AcceptErrors: in.Chip.AcceptErrors}, p)
 	if err != nil {
-		return nil, repoint(err, "/mrz/lines", "/chip/dg1")
+		return nil, replacePointers(err, "/mrz/lines", "/chip/dg1")
 	}
-	zone.Advice = append(zone.Advice, gen.MrzAdvice{Code: mrz.AdviceChipUnverified, Advice: zoneAdvice(mrz.AdviceChipUnverified)})
+	zone.Advice = append(zone.Advice, gen.MrzAdvice{Code: mrz.AdviceChipUnverified, Advice: adviseOnMRZ(mrz.AdviceChipUnverified)})
 	return zone, nil
 }
 
@@ -93,11 +93,11 @@ func pointAtChip(err error, in *gen.MatchRequest) error {
 	if len(in.Chip.Dg2) == 0 {
 		return err
 	}
-	return repoint(err, "/photos/"+strconv.Itoa(len(in.Photos)), "/chip/dg2")
+	return replacePointers(err, "/photos/"+strconv.Itoa(len(in.Photos)), "/chip/dg2")
 }
 
-// repoint replaces the pointers of a problem that begin with a prefix.
-func repoint(err error, prefix, pointer string) error {
+// replacePointers replaces the pointers of a problem that begin with a prefix.
+func replacePointers(err error, prefix, pointer string) error {
 	if problem, ok := errors.AsType[*apiError](err); ok {
 		for i := range problem.fields {
 			if strings.HasPrefix(problem.fields[i].Pointer, prefix) {

@@ -16,7 +16,7 @@ import (
 // their documents end here: neither log, audit nor idempotency record gets them.
 func (s *service) ClearTraveller(ctx context.Context, req gen.ClearTravellerRequestObject) (gen.ClearTravellerResponseObject, error) {
 	c, in := callOf(ctx), req.Body
-	a, err := s.clearing(ctx, c, req.Adjudication, in.Reason)
+	a, err := s.beginClearance(ctx, c, req.Adjudication, in.Reason)
 	if err != nil {
 		return nil, err
 	}
@@ -45,32 +45,32 @@ func (s *service) ClearTraveller(ctx context.Context, req gen.ClearTravellerRequ
 	}
 	same := *in
 	same.Documents = nil
-	out, err := s.clear(ctx, req.Adjudication, idempotentFor(req.Params.IdempotencyKey, req.Adjudication, same), x)
+	out, err := s.putClearance(ctx, req.Adjudication, newIdempotency(req.Params.IdempotencyKey, req.Adjudication, same), x)
 	return gen.ClearTraveller200JSONResponse(out), err
 }
 
 // WithdrawClearance forgets the traveller again.
 func (s *service) WithdrawClearance(ctx context.Context, req gen.WithdrawClearanceRequestObject) (gen.WithdrawClearanceResponseObject, error) {
 	c, in := callOf(ctx), req.Body
-	a, err := s.clearing(ctx, c, req.Adjudication, in.Reason)
+	a, err := s.beginClearance(ctx, c, req.Adjudication, in.Reason)
 	if err != nil {
 		return nil, err
 	}
 	c.event.Changes = []string{"withdrawn"}
-	i := idempotentFor(req.Params.IdempotencyKey, req.Adjudication, in)
-	out, err := s.clear(ctx, req.Adjudication, i, watchlist.Clearance{Adjudication: a.ID, Reason: strings.TrimSpace(in.Reason)})
+	i := newIdempotency(req.Params.IdempotencyKey, req.Adjudication, in)
+	out, err := s.putClearance(ctx, req.Adjudication, i, watchlist.Clearance{Adjudication: a.ID, Reason: strings.TrimSpace(in.Reason)})
 	return gen.WithdrawClearance200JSONResponse(out), err
 }
 
-// clearing begins a decision on a record.
-func (s *service) clearing(ctx context.Context, c *call, id, reason string) (watchlist.Adjudication, error) {
+// beginClearance returns the record that a clearance is about, and refuses API keys and records on documents.
+func (s *service) beginClearance(ctx context.Context, c *call, id, reason string) (watchlist.Adjudication, error) {
 	c.event.Reason, c.event.Subject = reason, "adjudication:"+id
-	if c.who.Machine {
-		return watchlist.Adjudication{}, verdictFail("people_only")
+	if c.caller.Machine {
+		return watchlist.Adjudication{}, failWithAdvice("people_only")
 	}
-	a, err := s.adjudication(ctx, id)
+	a, err := s.findLatest(ctx, id)
 	if err == nil && s.isAboutDocument(&a) {
-		return a, &apiError{code: "bad_transition", detail: aboutDocument}
+		return a, &apiError{code: "bad_transition", detail: aboutDocumentDetail}
 	}
 	if err == nil {
 		c.event.Entries = []watchlist.EntryID{a.Encounter.Entry}
@@ -78,7 +78,7 @@ func (s *service) clearing(ctx context.Context, c *call, id, reason string) (wat
 	return a, err
 }
 
-func (s *service) clear(ctx context.Context, id string, i idempotent, x watchlist.Clearance) (gen.ClearanceWritten, error) {
+func (s *service) putClearance(ctx context.Context, id string, i idempotency, x watchlist.Clearance) (gen.ClearanceWritten, error) {
 	r, err := s.propose(ctx, i, command.Clear{Clearance: x})
 	if err != nil {
 		if e := asAPIError(err); e.code == "bad_transition" {
@@ -93,10 +93,10 @@ func clearedOut(c *watchlist.Clearance) gen.Cleared {
 	if c == nil {
 		return gen.Cleared{}
 	}
-	return gen.Cleared{At: millis(c.At), Until: millis(c.Until), MisusedIdentity: c.Misused, Advice: adviceOut(c.Notice())}
+	return gen.Cleared{At: timeAt(c.At), Until: timeAt(c.Until), MisusedIdentity: c.Misused, Advice: adviceOut(c.Notice())}
 }
 
-// clearedLineOut is clearedOut for a lead that does not show the entry.
+// clearedLineOut is like clearedOut, for a lead that does not show the entry.
 func clearedLineOut(c *watchlist.Clearance) gen.Cleared {
 	out := clearedOut(c)
 	if c != nil {
@@ -105,12 +105,12 @@ func clearedLineOut(c *watchlist.Clearance) gen.Cleared {
 	return out
 }
 
-// clearanceOf gives that of a record, the zero value for none.
-func (s *service) clearanceOf(a *watchlist.Adjudication) (gen.Clearance, error) {
+// findClearance returns the clearance of a record, or the zero value.
+func (s *service) findClearance(a *watchlist.Adjudication) (gen.Clearance, error) {
 	all, err := s.deps.Adjudications.Clearances(a.Encounter.Entry)
 	for _, c := range all {
 		if c.Adjudication == a.ID {
-			return gen.Clearance{At: millis(c.At), Until: millis(c.Until), By: c.By, Reason: c.Reason, MisusedIdentity: c.Misused, Documents: len(c.Marks)}, nil
+			return gen.Clearance{At: timeAt(c.At), Until: timeAt(c.Until), By: c.By, Reason: c.Reason, MisusedIdentity: c.Misused, Documents: len(c.Marks)}, nil
 		}
 	}
 	return gen.Clearance{}, err

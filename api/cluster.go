@@ -21,26 +21,26 @@ func (s *service) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 	if err != nil {
 		return nil, err
 	}
-	running, err := s.runningIncidents()
+	running, err := s.listRunningIncidents()
 	if err != nil {
 		return nil, err
 	}
-	exports, err := s.listRecentExports(callOf(ctx).who.Principal)
+	exports, err := s.listRecentExports(callOf(ctx).caller.Principal)
 	if err != nil {
 		return nil, err
 	}
 	var alerts gen.AlertCounts
-	if c := callOf(ctx); s.deps.AlertCounts != nil && auth.Allowed(c.who.Principal, auth.EntriesRead) {
-		v, err := s.sight(c)
+	if c := callOf(ctx); s.deps.AlertCounts != nil && auth.Allowed(c.caller.Principal, auth.EntriesRead) {
+		v, err := s.visibilityOf(c)
 		if err != nil {
 			return nil, err
 		}
 		alerts = sumCensus(s.deps.AlertCounts.Latest(), origin.Country, v)
 	}
 	stamp := s.deps.Consistency.Stamp()
-	callOf(ctx).stamp(stamp)
+	callOf(ctx).setStamp(stamp)
 	st := s.deps.Cluster.Status()
-	if !auth.Allowed(callOf(ctx).who.Principal, auth.WebhooksManage) {
+	if !auth.Allowed(callOf(ctx).caller.Principal, auth.WebhooksManage) {
 		st.Webhooks = WebhookFaults{} // A count that moves could tell of a discreet alert.
 	}
 	return gen.GetCluster200JSONResponse{
@@ -51,23 +51,23 @@ func (s *service) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		State: st.State, Leader: string(st.Leader), Term: int64(st.Term),
 		CommitIndex: int64(st.Committed), AppliedIndex: int64(st.Applied), Version: st.Version,
 		Origin: originOut(origin),
-		Stamp:  stampOut(stamp), Members: list(st.Members, memberOut), Gallery: galleryOut(st.Gallery),
+		Stamp:  stampOut(stamp), Members: mapAll(st.Members, memberOut), Gallery: galleryOut(st.Gallery),
 		SecondEncoder: secondOut(st.Second, s.deps.StoredPhotos.Reencoding()),
 		Text:          textOut(st.Text), Divergence: st.Divergence, Clock: st.Clock, Disk: diskOut(st.Disk),
 		Replication: replicationOut(&st.Replication),
-		Partners:    optional(st.Partners, partnerListOut), Incidents: running, Exports: exports, Alerts: alerts,
+		Partners:    mapOrNil(st.Partners, partnerListOut), Incidents: running, Exports: exports, Alerts: alerts,
 		Settings: gen.Settings{
 			TargetFpir: st.Settings.TargetFPIR, EndedS: int64(st.Settings.Ended.Seconds()), TracesS: int64(st.Settings.Traces.Seconds()), SessionS: int64(s.opt.SessionLife.Seconds()),
 			AuditS: int64(st.Settings.Audit.Seconds()), Unrecorded: st.Settings.Unrecorded,
 		},
 		Quorum: quorumOut(&st.Quorum), Reader: st.Reader, FaceSearch: faceSearchOut(st.FaceSearch), Home: homeOut(st.Home),
-		Deadlines: deadlinesOut(st.Deadlines), LastBackup: convertBackup(st.LastBackup, s.opt.Now()), KeyFilesWarning: st.KeyFilesWarning,
+		Deadlines: deadlinesOut(st.Deadlines), LastBackup: backupOut(st.LastBackup, s.opt.Now()), KeyFilesWarning: st.KeyFilesWarning,
 		WebhooksSetAside: st.Webhooks.SetAside, WebhooksDisabled: st.Webhooks.Disabled, WebhooksFailing: st.Webhooks.Failing,
 	}, nil
 }
 
-// convertBackup returns the zero value for no backup, which the answer leaves out.
-func convertBackup(b *LastBackup, now time.Time) gen.LastBackup {
+// backupOut returns the zero value for no backup, which the answer leaves out.
+func backupOut(b *LastBackup, now time.Time) gen.LastBackup {
 	if b == nil {
 		return gen.LastBackup{}
 	}
@@ -80,7 +80,7 @@ func deadlinesOut(d Deadlines) gen.Deadlines {
 		return gen.Deadlines{}
 	}
 	return gen.Deadlines{
-		Ending: d.Ending, EndingSoon: d.Soon, ReviewDue: d.Reviews, ReviewDueSoon: d.ReviewsSoon, ReviewOverdue: d.Overdue, Extended: d.Extended, Extensions: d.Extensions, CountedAt: millis(d.At),
+		Ending: d.Ending, EndingSoon: d.Soon, ReviewDue: d.Reviews, ReviewDueSoon: d.ReviewsSoon, ReviewOverdue: d.Overdue, Extended: d.Extended, Extensions: d.Extensions, CountedAt: timeAt(d.At),
 	}
 }
 
@@ -175,13 +175,13 @@ func (s *service) CreateJoinToken(ctx context.Context, req gen.CreateJoinTokenRe
 	if err != nil {
 		return nil, err
 	}
-	return gen.CreateJoinToken201JSONResponse{Token: token, Role: req.Body.Role, ExpiresAt: millis(s.opt.Now().Add(ttl).UnixMilli())}, nil
+	return gen.CreateJoinToken201JSONResponse{Token: token, Role: req.Body.Role, ExpiresAt: timeAt(s.opt.Now().Add(ttl).UnixMilli())}, nil
 }
 
 // RemoveMember takes a node out of the cluster.
 func (s *service) RemoveMember(ctx context.Context, req gen.RemoveMemberRequestObject) (gen.RemoveMemberResponseObject, error) {
 	callOf(ctx).event.Subject = req.Member
-	if !s.voterBeside(watchlist.NodeID(req.Member)) {
+	if !s.hasOtherVoter(watchlist.NodeID(req.Member)) {
 		return nil, fail("no_other_voter")
 	}
 	wctx, cancel := s.writeContext(ctx)
@@ -200,13 +200,13 @@ func (s *service) PromoteMember(ctx context.Context, req gen.PromoteMemberReques
 // TransferLeadership hands leadership to another node.
 func (s *service) TransferLeadership(ctx context.Context, req gen.TransferLeadershipRequestObject) (gen.TransferLeadershipResponseObject, error) {
 	callOf(ctx).event.Subject = req.Params.To
-	if leader := s.deps.Cluster.Status().Leader; leader != "" && !s.voterBeside(leader) {
+	if leader := s.deps.Cluster.Status().Leader; leader != "" && !s.hasOtherVoter(leader) {
 		return nil, fail("no_other_voter")
 	}
 	wctx, cancel := s.writeContext(ctx)
 	defer cancel()
 	err := s.deps.ClusterAdmin.TransferLeadership(wctx, watchlist.NodeID(req.Params.To))
-	if asAPIErrorIs(err, "no_leader") && s.deps.Cluster.Status().Leader != "" {
+	if hasCode(err, "no_leader") && s.deps.Cluster.Status().Leader != "" {
 		return nil, &apiError{code: "leader_stays", cause: err}
 	} else if err != nil {
 		return nil, err
@@ -214,8 +214,8 @@ func (s *service) TransferLeadership(ctx context.Context, req gen.TransferLeader
 	return gen.TransferLeadership204Response{}, nil
 }
 
-// voterBeside tells whether the cluster has a voter other than id.
-func (s *service) voterBeside(id watchlist.NodeID) bool {
+// hasOtherVoter reports whether the cluster has a voter other than id.
+func (s *service) hasOtherVoter(id watchlist.NodeID) bool {
 	return slices.ContainsFunc(s.deps.Cluster.Status().Members, func(m MemberStatus) bool {
 		return m.Role == watchlist.NodeVoter && m.ID != id
 	})
@@ -242,14 +242,14 @@ func faceSearchOut(f watchlist.FaceSearch) gen.FaceSearch {
 	if f.By == "" {
 		return gen.FaceSearch{}
 	}
-	return gen.FaceSearch{On: !f.Off, Since: millis(f.At), By: f.By, Reason: f.Reason}
+	return gen.FaceSearch{On: !f.Off, Since: timeAt(f.At), By: f.By, Reason: f.Reason}
 }
 
 // SwitchFaceSearch stops or allows face search on all nodes.
 func (s *service) SwitchFaceSearch(ctx context.Context, req gen.SwitchFaceSearchRequestObject) (gen.SwitchFaceSearchResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Reason, c.event.Changes = req.Body.Reason, []string{"face_search=" + strconv.FormatBool(req.Body.On)}
-	_, err := s.propose(ctx, idempotent{}, command.FaceSearchPut{Off: !req.Body.On, Reason: req.Body.Reason})
+	_, err := s.propose(ctx, idempotency{}, command.FaceSearchPut{Off: !req.Body.On, Reason: req.Body.Reason})
 	return gen.SwitchFaceSearch204Response{}, err
 }
 

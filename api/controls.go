@@ -51,8 +51,8 @@ func checkRequestTexts(operation string, request any) error {
 	return problem
 }
 
-// checkTexts refuses control characters in a part of a request. A text that stored has too passes, so that a record which an
-// older release took with such characters can still be changed. stored may be nil.
+// checkTexts refuses control characters in a part of a request, whose pointer is base. A text that stored also has passes, so that
+// a record which an older release took with such characters can still be changed. stored may be nil.
 func checkTexts(base string, input, stored any) error {
 	var errs watchlist.ValidationError
 	for _, t := range findUnusualTexts(reflect.ValueOf(input)) {

@@ -73,7 +73,7 @@ func TestStoredControlCharactersBlockNoChange(t *testing.T) {
 	id := r.enrolled()
 	r.w.entries[watchlist.EntryID(id)].Facts = stored
 	change := func(method, kind string, revision uint64, body any) ask {
-		header := map[string]string{"If-Match": etag(revision)}
+		header := map[string]string{"If-Match": formatETag(revision)}
 		return ask{method: method, path: "/v1/entries/" + id, role: role, kind: kind, body: body, header: header}
 	}
 	r.want(http.StatusOK, change("PATCH", mediaPatch, 1, `{"status":"suspended"}`))

@@ -14,8 +14,8 @@ import (
 // The conversions list every field one by one: a field added to the domain
 // doesn't reach the wire by accident.
 
-// list converts a slice, and gives an empty one instead of nil.
-func list[A, B any](in []A, f func(A) B) []B {
+// mapAll converts every element of a slice. It returns an empty slice for nil, so that JSON has [].
+func mapAll[A, B any](in []A, f func(A) B) []B {
 	out := make([]B, len(in))
 	for i := range in {
 		out[i] = f(in[i])
@@ -23,17 +23,19 @@ func list[A, B any](in []A, f func(A) B) []B {
 	return out
 }
 
-// optional is list, but nil when there is nothing.
-func optional[A, B any](in []A, f func(A) B) []B {
+// mapOrNil converts every element of a slice. It returns nil for an empty slice, so that answers leave the field out.
+func mapOrNil[A, B any](in []A, f func(A) B) []B {
 	if len(in) == 0 {
 		return nil
 	}
-	return list(in, f)
+	return mapAll(in, f)
 }
 
+// cast converts between string types.
 func cast[B, A ~string](a A) B { return B(string(a)) }
 
-func castAll[B, A ~string](in []A) []B { return optional(in, cast[B, A]) }
+// castAll converts a slice between string types. It returns nil for an empty slice.
+func castAll[B, A ~string](in []A) []B { return mapOrNil(in, cast[B, A]) }
 
 func nameOut(n watchlist.Name) gen.Name {
 	return gen.Name{Kind: gen.NameKind(n.Kind), Script: gen.Script(n.Script), Full: n.Full, Surname: n.Surname, Given: n.Given}
@@ -46,6 +48,7 @@ func nameIn(n gen.Name) watchlist.Name {
 	}
 }
 
+// birthOut converts a date and place of birth.
 func birthOut(b watchlist.Birth) gen.Birth {
 	return gen.Birth{Date: b.From.String(), To: b.To.String(), Place: b.Place}
 }
@@ -57,13 +60,15 @@ func documentOut(d watchlist.Document) gen.Document {
 	}
 }
 
+// boxOut converts the box around a face.
 func boxOut(b watchlist.Box) gen.Box {
 	return gen.Box{Left: b.Left, Top: b.Top, Right: b.Right, Bottom: b.Bottom}
 }
 
-func boxes(in []watchlist.Box) []gen.Box { return optional(in, boxOut) }
+// boxesOut converts the boxes around faces.
+func boxesOut(in []watchlist.Box) []gen.Box { return mapOrNil(in, boxOut) }
 
-// boxIn gives nil for the zero box, which nobody can mean.
+// boxIn converts the box that a client picked. It returns nil for the zero box.
 func boxIn(b gen.Box) *watchlist.Box {
 	if b == (gen.Box{}) {
 		return nil
@@ -71,11 +76,12 @@ func boxIn(b gen.Box) *watchlist.Box {
 	return &watchlist.Box{Left: b.Left, Top: b.Top, Right: b.Right, Bottom: b.Bottom}
 }
 
+// qualityOut converts the measured quality of a face, with advice.
 func qualityOut(q watchlist.FaceQuality) gen.FaceQuality {
 	out := gen.FaceQuality{
 		InterEyePx: finite(q.InterEye), Sharpness: finite(q.Sharpness), Dark: finite(q.Dark), Bright: finite(q.Bright),
 		Flags: q.Flags, Measures: q.Measures,
-		Components: optional(q.Components, func(c watchlist.QualityComponent) gen.QualityComponent {
+		Components: mapOrNil(q.Components, func(c watchlist.QualityComponent) gen.QualityComponent {
 			return gen.QualityComponent{Name: c.Name, Value: finite(c.Value), Score: c.Score}
 		}),
 	}
@@ -85,47 +91,52 @@ func qualityOut(q watchlist.FaceQuality) gen.FaceQuality {
 	return out
 }
 
+// adviceOut converts advice in three languages.
 func adviceOut(a watchlist.Advice) gen.Advice {
 	return gen.Advice{Fr: a.French, En: a.English, Pt: a.Portuguese}
 }
 
+// measuredOut converts the measure for which a photo was refused.
 func measuredOut(m watchlist.FaceMeasure) gen.FaceMeasure {
 	return gen.FaceMeasure{Component: m.Component, Value: finite(m.Value), Limit: finite(m.Limit)}
 }
 
-// faceOut converts a face of an entry; reviewBy is the entry's.
+// faceOut converts a face of an entry whose review is due at reviewBy.
 func faceOut(f watchlist.Face, reviewBy int64) gen.Face {
 	return gen.Face{
 		Id: f.ID, Model: f.Model, Quality: qualityOut(f.Quality), HasPhoto: f.Photo != "",
-		AddedAt: timeOut(f.AddedAt), ReplaceBy: timeOut(f.ReplaceBy(reviewBy)),
+		AddedAt: optionalTime(f.AddedAt), ReplaceBy: optionalTime(f.ReplaceBy(reviewBy)),
 	}
 }
 
+// stampOut converts the stamp that says which state of the list an answer saw.
 func stampOut(s watchlist.ListStamp) gen.Stamp {
 	return gen.Stamp{
 		Node: string(s.Node), AppliedIndex: int64(s.AppliedIndex), StateHash: s.StateHash,
 		AgeMs: s.AgeMillis, Connected: s.Connected, Diverged: s.Diverged, Entries: s.Entries,
-		Partners: optional(s.Partners, partnerAgeOut), Provisional: s.Provisional,
+		Partners: mapOrNil(s.Partners, partnerAgeOut), Provisional: s.Provisional,
 	}
 }
 
+// originOut converts the owner of a record.
 func originOut(o watchlist.Origin) gen.Origin {
 	return gen.Origin{Country: string(o.Country), Authority: o.Authority}
 }
 
+// entryOut converts a whole entry, with the status that it has at now.
 func entryOut(e *watchlist.Entry, now time.Time) gen.Entry {
 	return gen.Entry{
 		Id: string(e.ID), Origin: originOut(e.Origin),
 		Category: gen.Category(e.Category), Action: gen.Action(e.Action),
 		Status: gen.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
-		Names: list(e.Names, nameOut), Births: optional(e.Births, birthOut), Sex: gen.Sex(e.Sex),
-		Nationalities: castAll[gen.Country](e.Nationalities), Documents: optional(e.Documents, documentOut),
-		Faces: list(e.Faces, func(f watchlist.Face) gen.Face { return faceOut(f, e.ReviewBy) }), Facts: e.Facts, Assessments: e.Assessments,
+		Names: mapAll(e.Names, nameOut), Births: mapOrNil(e.Births, birthOut), Sex: gen.Sex(e.Sex),
+		Nationalities: castAll[gen.Country](e.Nationalities), Documents: mapOrNil(e.Documents, documentOut),
+		Faces: mapAll(e.Faces, func(f watchlist.Face) gen.Face { return faceOut(f, e.ReviewBy) }), Facts: e.Facts, Assessments: e.Assessments,
 		LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
-		Issued: millis(e.Issued), ReviewBy: millis(e.ReviewBy), ExpiresAt: millis(e.ExpiresAt),
+		Issued: timeAt(e.Issued), ReviewBy: timeAt(e.ReviewBy), ExpiresAt: timeAt(e.ExpiresAt),
 		ReleasableTo: castAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
-		CreatedAt: millis(e.CreatedAt), UpdatedAt: millis(e.UpdatedAt), WithdrawnReason: e.WithdrawnReason,
-		DistinctFrom: optional(e.Distinct, distinctionOut), Extensions: optional(e.Extensions, extensionOut), AlertOverride: overrideOut(e),
+		CreatedAt: timeAt(e.CreatedAt), UpdatedAt: timeAt(e.UpdatedAt), WithdrawnReason: e.WithdrawnReason,
+		DistinctFrom: mapOrNil(e.Distinct, distinctionOut), Extensions: mapOrNil(e.Extensions, extensionOut), AlertOverride: overrideOut(e),
 		Parents: parentsOut(e.Parents), Warnings: castAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
 		Source: sourceOut(e.Source),
 	}
@@ -140,30 +151,31 @@ func distinctionIn(d gen.Distinction) watchlist.Distinction {
 }
 
 func extensionOut(x watchlist.Extension) gen.Extension {
-	return gen.Extension{At: millis(x.At), By: x.By, ReviewBy: millis(x.ReviewBy), ExpiresAt: millis(x.ExpiresAt), Assessment: x.Assessment}
+	return gen.Extension{At: timeAt(x.At), By: x.By, ReviewBy: timeAt(x.ReviewBy), ExpiresAt: timeAt(x.ExpiresAt), Assessment: x.Assessment}
 }
 
+// summaryOut converts what a list shows of an entry.
 func summaryOut(e *watchlist.Entry, now time.Time) gen.EntrySummary {
 	return gen.EntrySummary{
 		Id: string(e.ID), Origin: originOut(e.Origin), Category: gen.Category(e.Category), Action: gen.Action(e.Action),
 		Status: gen.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
-		Names: list(e.Names, nameOut), Births: optional(e.Births, birthOut), Faces: len(e.Faces), Specimen: e.Specimen,
-		ReviewBy: millis(e.ReviewBy), ExpiresAt: millis(e.ExpiresAt), UpdatedAt: millis(e.UpdatedAt),
+		Names: mapAll(e.Names, nameOut), Births: mapOrNil(e.Births, birthOut), Faces: len(e.Faces), Specimen: e.Specimen,
+		ReviewBy: timeAt(e.ReviewBy), ExpiresAt: timeAt(e.ExpiresAt), UpdatedAt: timeAt(e.UpdatedAt),
 		Extensions: len(e.Extensions),
 	}
 }
 
-// inputOf gives the part of an entry that a client edits, for a merge patch.
-func inputOf(e *watchlist.Entry) gen.EntryInput {
+// editableOut converts the part of an entry that a client can edit.
+func editableOut(e *watchlist.Entry) gen.EntryInput {
 	return gen.EntryInput{
 		Category: gen.Category(e.Category), Action: gen.Action(e.Action), Status: gen.EntryInputStatus(e.Status),
-		Names: optional(e.Names, nameOut), Births: optional(e.Births, birthOut), Sex: gen.Sex(e.Sex),
-		Nationalities: castAll[gen.Country](e.Nationalities), Documents: optional(e.Documents, documentOut),
+		Names: mapOrNil(e.Names, nameOut), Births: mapOrNil(e.Births, birthOut), Sex: gen.Sex(e.Sex),
+		Nationalities: castAll[gen.Country](e.Nationalities), Documents: mapOrNil(e.Documents, documentOut),
 		Facts: e.Facts, Assessments: e.Assessments,
 		LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
-		Issued: millis(e.Issued), ReviewBy: millis(e.ReviewBy), ExpiresAt: millis(e.ExpiresAt),
+		Issued: timeAt(e.Issued), ReviewBy: timeAt(e.ReviewBy), ExpiresAt: timeAt(e.ExpiresAt),
 		ReleasableTo: castAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
-		DistinctFrom: optional(e.Distinct, distinctionOut),
+		DistinctFrom: mapOrNil(e.Distinct, distinctionOut),
 		Parents:      parentsOut(e.Parents), Warnings: castAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
 	}
 }
@@ -180,7 +192,7 @@ func applyInput(e *watchlist.Entry, in *gen.EntryInput) error {
 	if in.Status != "" {
 		e.Status = watchlist.Status(in.Status)
 	}
-	e.Names = optional(in.Names, nameIn)
+	e.Names = mapOrNil(in.Names, nameIn)
 	e.Births = nil
 	for i, b := range in.Births {
 		e.Births = append(e.Births, birthIn(b.Date, b.To, b.Place, "/births/"+strconv.Itoa(i), &errs))
@@ -204,21 +216,24 @@ func applyInput(e *watchlist.Entry, in *gen.EntryInput) error {
 	e.Specimen = in.Specimen
 	e.Parents = parentsIn(in.Parents)
 	e.Warnings, e.Contact = castAll[watchlist.SafetyWarning](in.Warnings), strings.TrimSpace(in.Contact)
-	e.Distinct = optional(in.DistinctFrom, distinctionIn)
+	e.Distinct = mapOrNil(in.DistinctFrom, distinctionIn)
 	if len(errs) > 0 {
 		return errs
 	}
 	return nil
 }
 
+// parentsOut converts the names of a person's parents.
 func parentsOut(p watchlist.Parents) gen.Parents {
 	return gen.Parents{Father: p.Father, Mother: p.Mother}
 }
 
+// parentsIn converts and trims the names of a person's parents.
 func parentsIn(p gen.Parents) watchlist.Parents {
 	return watchlist.Parents{Father: strings.TrimSpace(p.Father), Mother: strings.TrimSpace(p.Mother)}
 }
 
+// birthIn converts a date, or range of dates, and a place of birth. It adds faults under pointer to errs.
 func birthIn(date, to, place, pointer string, errs *watchlist.ValidationError) watchlist.Birth {
 	return watchlist.Birth{From: dateIn(date, pointer+"/date", errs), To: dateIn(to, pointer+"/to", errs), Place: place}
 }
@@ -230,11 +245,11 @@ func documentIn(d gen.Document, pointer string, errs *watchlist.ValidationError)
 	}
 }
 
-// numberIn gives a document number as it is kept.
+// numberIn returns a document number as it is stored.
 func numberIn(s string) string { return docnum.Digits(strings.TrimSpace(s)) }
 
-// countryIn refuses a code that no state or organisation has: it would count as
-// another country than any.
+// countryIn converts a country's code. It adds a fault to errs for a code that no state or organisation has, which would differ
+// from every country.
 func countryIn(code, pointer string, errs *watchlist.ValidationError) watchlist.Country {
 	c := watchlist.Country(code)
 	if c != "" && !country.Assigned(c) {
@@ -243,6 +258,7 @@ func countryIn(code, pointer string, errs *watchlist.ValidationError) watchlist.
 	return c
 }
 
+// countriesIn is CountryIn for a list.
 func countriesIn(in []gen.Country, pointer string, errs *watchlist.ValidationError) []watchlist.Country {
 	var out []watchlist.Country
 	for i, c := range in {
@@ -251,6 +267,7 @@ func countriesIn(in []gen.Country, pointer string, errs *watchlist.ValidationErr
 	return out
 }
 
+// dateIn converts a date that may lack day and month. It adds a fault to errs if the calendar has no such date.
 func dateIn(s, pointer string, errs *watchlist.ValidationError) watchlist.PartialDate {
 	d, err := watchlist.ParsePartialDate(s)
 	if err != nil {

@@ -45,10 +45,10 @@ type DisclosedPart struct {
 func (s *service) ListDisclosures(ctx context.Context, req gen.ListDisclosuresRequestObject) (gen.ListDisclosuresResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Subject = "partner:" + req.Country
-	if err := s.freshen(ctx, req.Params.Consistency != gen.ListDisclosuresParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.ListDisclosuresParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	if _, err := s.partner(req.Country); err != nil {
+	if _, err := s.findPartner(req.Country); err != nil {
 		return nil, err
 	}
 	all, err := s.deps.Disclosures.Disclosures()
@@ -61,7 +61,7 @@ func (s *service) ListDisclosures(ctx context.Context, req gen.ListDisclosuresRe
 			continue
 		}
 		c.event.Entries = append(c.event.Entries, d.Entry)
-		out.Items = append(out.Items, gen.PartnerDisclosure{EntryId: string(d.Entry), Groups: groupsOut(d.Groups), Reason: d.Reason, DecidedBy: d.By, DecidedAt: millis(d.At)})
+		out.Items = append(out.Items, gen.PartnerDisclosure{EntryId: string(d.Entry), Groups: groupsOut(d.Groups), Reason: d.Reason, DecidedBy: d.By, DecidedAt: timeAt(d.At)})
 	}
 	return out, nil
 }
@@ -75,15 +75,14 @@ func (s *service) DisclosePartnerEntry(ctx context.Context, req gen.DisclosePart
 		change = "end=" + g.String()
 	}
 	c.event.Entries, c.event.Reason, c.event.Recipient, c.event.Changes = []watchlist.EntryID{watchlist.EntryID(req.Entry)}, in.Reason, req.Country, []string{change}
-	r, err := s.propose(ctx, idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, Face: req.Country, Body: in}}, command.Disclose{
+	r, err := s.propose(ctx, idempotency{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, Face: req.Country, Body: in}}, command.Disclose{
 		To: watchlist.Country(req.Country), Entry: watchlist.EntryID(req.Entry), Groups: g, Reason: strings.TrimSpace(in.Reason), End: in.End,
 	})
 	return gen.DisclosePartnerEntry200JSONResponse(writtenOut(r)), err
 }
 
-// disclosed words what the owner of a partner's entry has disclosed, as far as the reader may
-// see such fields.
-func (s *service) disclosed(e *watchlist.Entry, seen sharing.Groups) ([]gen.DisclosedPart, error) {
+// listDisclosed converts what the owner of a partner's entry has disclosed, as far as the reader may see those fields.
+func (s *service) listDisclosed(e *watchlist.Entry, seen sharing.Groups) ([]gen.DisclosedPart, error) {
 	parts, err := s.deps.Disclosures.Disclosed(e.ID)
 	if err != nil {
 		return nil, err
@@ -96,17 +95,17 @@ func (s *service) disclosed(e *watchlist.Entry, seen sharing.Groups) ([]gen.Disc
 		x := p.Entry.Clone()
 		x.Origin, x.Status, x.Category, x.Action, x.Caveats, x.Specimen = e.Origin, e.Status, e.Category, e.Action, e.Caveats, e.Specimen
 		x.Issued, x.ReviewBy, x.Warnings, x.Contact = e.Issued, e.ReviewBy, e.Warnings, e.Contact
-		out = append(out, gen.DisclosedPart{Group: groupWords[p.Group], Revision: int64(x.Revision), ReceivedAt: millis(p.At), Entry: entryOut(x, s.opt.Now())})
+		out = append(out, gen.DisclosedPart{Group: groupWords[p.Group], Revision: int64(x.Revision), ReceivedAt: timeAt(p.At), Entry: entryOut(x, s.opt.Now())})
 	}
 	return out, nil
 }
 
-// disclosedFace looks for a face that a copy has no photo of among those that its owner has
-// disclosed. Without one it gives e and i back.
-func (s *service) disclosedFace(e *watchlist.Entry, i int, face string) (*watchlist.Entry, int, error) {
+// findDisclosedFace looks for a face among those that the owner of a partner's entry has disclosed. It returns e and i if there is
+// none.
+func (s *service) findDisclosedFace(e *watchlist.Entry, i int, face string) (*watchlist.Entry, int, error) {
 	parts, err := s.deps.Disclosures.Disclosed(e.ID)
 	for _, p := range parts {
-		if at := faceIndex(p.Entry, face); p.Group == sharing.Photo && at >= 0 {
+		if at := indexFace(p.Entry, face); p.Group == sharing.Photo && at >= 0 {
 			return p.Entry, at, nil
 		}
 	}

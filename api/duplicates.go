@@ -29,8 +29,8 @@ func (s *service) findDuplicate(c *call, e, old *watchlist.Entry) error {
 				!slices.ContainsFunc(other.Documents, d.Same) {
 				continue
 			}
-			c.names(id)
-			return refusal(command.Result{Code: command.Duplicate, Fields: watchlist.ValidationError{{
+			c.recordDisclosed(id)
+			return convertRefusal(command.Result{Code: command.Duplicate, Fields: watchlist.ValidationError{{
 				Pointer: fmt.Sprintf("/documents/%d/number", i), Code: "duplicate",
 				Detail: fmt.Sprintf("entry %s of the same owner has this document: change that one, "+
 					"or say in distinct_from why they are two people", id),

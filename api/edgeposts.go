@@ -42,25 +42,25 @@ type HomeStatus struct {
 
 // ListEdgePosts lists the edge posts.
 func (s *service) ListEdgePosts(ctx context.Context, req gen.ListEdgePostsRequestObject) (gen.ListEdgePostsResponseObject, error) {
-	if err := s.freshen(ctx, req.Params.Consistency != gen.ListEdgePostsParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.ListEdgePostsParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	all, err := s.deps.EdgePosts.EdgePosts()
-	return gen.ListEdgePosts200JSONResponse{Items: list(all, edgePostOut)}, err
+	return gen.ListEdgePosts200JSONResponse{Items: mapAll(all, edgePostOut)}, err
 }
 
 func edgePostOut(p EdgePostStatus) gen.EdgePost {
 	out := gen.EdgePost{
-		Name: p.Name, State: gen.EdgePostStateInvited, AddedBy: p.AddedBy, AddedAt: millis(p.AddedAt),
+		Name: p.Name, State: gen.EdgePostStateInvited, AddedBy: p.AddedBy, AddedAt: timeAt(p.AddedAt),
 		Records: int64(p.Records), Size: int64(p.Size), VerifiedSize: int64(p.Verified), AskedAt: p.Asked,
 	}
 	if p.JoinedAt > 0 {
-		out.State, out.JoinedAt = gen.EdgePostStateJoined, millis(p.JoinedAt)
+		out.State, out.JoinedAt = gen.EdgePostStateJoined, timeAt(p.JoinedAt)
 	} else {
-		out.InvitationEndsAt = millis(p.EndsAt)
+		out.InvitationEndsAt = timeAt(p.EndsAt)
 	}
 	if p.RemovedAt > 0 {
-		out.State, out.RemovedAt = gen.EdgePostStateRemoved, millis(p.RemovedAt)
+		out.State, out.RemovedAt = gen.EdgePostStateRemoved, timeAt(p.RemovedAt)
 	}
 	return out
 }
@@ -76,36 +76,36 @@ func (s *service) InviteEdgePost(ctx context.Context, req gen.InviteEdgePostRequ
 	if err != nil {
 		return nil, err
 	}
-	r, err := s.propose(ctx, idempotent{}, put)
+	r, err := s.propose(ctx, idempotency{}, put)
 	if err != nil {
 		return nil, err
 	}
-	return gen.InviteEdgePost201JSONResponse{Name: in.Name, Invitation: invitation, EndsAt: millis(put.Post.EndsAt), Index: int64(r.Index)}, nil
+	return gen.InviteEdgePost201JSONResponse{Name: in.Name, Invitation: invitation, EndsAt: timeAt(put.Post.EndsAt), Index: int64(r.Index)}, nil
 }
 
 // RemoveEdgePost removes an edge post.
 func (s *service) RemoveEdgePost(ctx context.Context, req gen.RemoveEdgePostRequestObject) (gen.RemoveEdgePostResponseObject, error) {
 	callOf(ctx).event.Subject = "edge-post:" + req.Post
-	_, err := s.propose(ctx, idempotent{}, command.EdgePostDrop{Name: req.Post})
+	_, err := s.propose(ctx, idempotency{}, command.EdgePostDrop{Name: req.Post})
 	return gen.RemoveEdgePost204Response{}, err
 }
 
-// MoveHome tells an edge post where its home is reached from here on.
+// MoveHome gives an edge post new addresses of its home.
 func (s *service) MoveHome(ctx context.Context, req gen.MoveHomeRequestObject) (gen.MoveHomeResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Subject, c.event.Changes = "home", []string{"addresses=" + strings.Join(req.Body.Addresses, ",")}
 	wctx, cancel := s.writeContext(ctx)
 	defer cancel()
-	r, err := s.deps.EdgePosts.MoveHome(wctx, c.who.ID, req.Body.Addresses)
+	r, err := s.deps.EdgePosts.MoveHome(wctx, c.caller.ID, req.Body.Addresses)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return nil, &apiError{code: "no_edge_post", cause: err}
 	} else if err != nil {
 		return nil, err
 	}
 	if r.Code != command.OK {
-		return nil, refusal(r)
+		return nil, convertRefusal(r)
 	}
-	c.written(r.Index, r.Replayed)
+	c.recordWrite(r.Index, r.Replayed)
 	return gen.MoveHome204Response{}, nil
 }
 

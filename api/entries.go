@@ -16,9 +16,10 @@ import (
 	"vigie/watchlist/sharing"
 )
 
+// defaultPage is the number of items on a page unless the request says otherwise.
 const defaultPage = 100
 
-// cursor is where a list goes on. It is opaque to clients, not secret.
+// cursor is the position at which a list continues. It is opaque to clients, but not secret.
 type cursor struct {
 	Version int    `json:"v"`
 	After   string `json:"a"`
@@ -35,9 +36,9 @@ func (c cursor) next(after string) string {
 	return base64.RawURLEncoding.EncodeToString(b)
 }
 
-// parseCursor reads a cursor for a list with these filters; "" begins anew.
+// parseCursor reads the cursor of a list with the given filters. "" is the start of the list.
 func parseCursor(s string, filters ...string) (cursor, error) {
-	want := cursor{Version: 1, Filters: filterHash(filters)}
+	want := cursor{Version: 1, Filters: hashStrings(filters)}
 	if s == "" {
 		return want, nil
 	}
@@ -49,7 +50,8 @@ func parseCursor(s string, filters ...string) (cursor, error) {
 	return c, nil
 }
 
-func filterHash(filters []string) string {
+// hashStrings returns a short digest of a list of strings.
+func hashStrings(filters []string) string {
 	h := sha256.New()
 	for _, f := range filters {
 		h.Write([]byte(f + "\x00"))
@@ -74,34 +76,34 @@ func (s *service) ListEntries(ctx context.Context, req gen.ListEntriesRequestObj
 	if err != nil {
 		return nil, err
 	}
-	if err := s.freshen(ctx, p.Consistency != gen.ListEntriesParamsConsistencyLocal, p.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, p.Consistency != gen.ListEntriesParamsConsistencyLocal, p.MinIndex); err != nil {
 		return nil, err
 	}
 	limit := cmp.Or(p.Limit, defaultPage)
-	v, err := s.sight(callOf(ctx))
+	v, err := s.visibilityOf(callOf(ctx))
 	if err != nil {
 		return nil, err
 	}
-	keep, err := s.keepsDue(callOf(ctx), v.keeps(s.keeps(p.Status, p.Category), sharing.Core), p.EndingWithin, p.ReviewWithin)
+	keep, err := s.filterByDueDate(callOf(ctx), v.narrowFilter(s.filterByKind(p.Status, p.Category), sharing.Core), p.EndingWithin, p.ReviewWithin)
 	if err != nil {
 		return nil, err
 	}
-	if keep, err = s.keepImported(callOf(ctx), keep, string(p.Source)); err != nil {
+	if keep, err = s.filterBySource(callOf(ctx), keep, string(p.Source)); err != nil {
 		return nil, err
 	}
 	filter := listFilter{p.Status, p.Category, p.EndingWithin, p.ReviewWithin}
-	keep = newForecasts(s.deps.Forecasts, v, s.opt.Now()).narrow(keep, p.Indistinct, p.Displaced)
+	keep = newForecasts(s.deps.Forecasts, v, s.opt.Now()).narrowFilter(keep, p.Indistinct, p.Displaced)
 	found, next, err := s.readPage(watchlist.EntryID(cur.After), limit, filter, keep)
 	if err != nil {
 		return nil, err
 	}
-	out := gen.ListEntries200JSONResponse{Items: s.listed(ctx, v, found)}
+	out := gen.ListEntries200JSONResponse{Items: s.summarise(ctx, v, found)}
 	out.Next = cur.next(string(next))
 	return out, nil
 }
 
-// keeps is the filter of a list; "" lets everything through.
-func (s *service) keeps(status gen.EntryStatus, category gen.Category) func(*watchlist.Entry) bool {
+// filterByKind returns a filter by status and category. "" lets everything through.
+func (s *service) filterByKind(status gen.EntryStatus, category gen.Category) func(*watchlist.Entry) bool {
 	now := s.opt.Now().UnixMilli()
 	return func(e *watchlist.Entry) bool {
 		return (status == "" || e.EffectiveStatus(now) == watchlist.Status(status)) &&
@@ -109,9 +111,8 @@ func (s *service) keeps(status gen.EntryStatus, category gen.Category) func(*wat
 	}
 }
 
-// keepsDue narrows a filter down to the reader's own entries whose end or review comes within
-// so many days; 0 stands for no such bound.
-func (s *service) keepsDue(c *call, keep func(*watchlist.Entry) bool, ending, review int) (func(*watchlist.Entry) bool, error) {
+// filterByDueDate narrows a filter to the reader's own entries whose end or review is due within so many days. 0 is no bound.
+func (s *service) filterByDueDate(c *call, keep func(*watchlist.Entry) bool, ending, review int) (func(*watchlist.Entry) bool, error) {
 	if ending+review == 0 {
 		return keep, nil
 	}
@@ -125,15 +126,15 @@ func (s *service) keepsDue(c *call, keep func(*watchlist.Entry) bool, ending, re
 	}, nil
 }
 
-// listed words entries for a list and names them in the audit event.
-func (s *service) listed(ctx context.Context, v sight, found []*watchlist.Entry) []gen.EntrySummary {
+// summarise converts entries for a list and names them in the audit event.
+func (s *service) summarise(ctx context.Context, v visibility, found []*watchlist.Entry) []gen.EntrySummary {
 	c, now, forecasts := callOf(ctx), s.opt.Now(), newForecasts(s.deps.Forecasts, v, s.opt.Now())
 	out := make([]gen.EntrySummary, len(found))
 	for i, e := range found {
-		part, limited := v.part(c, e)
+		part, limited := v.limitEntry(c, e)
 		out[i] = summaryOut(part, now)
 		out[i].Limited, out[i].Source = limited, sourceOut(part.Source)
-		f := forecasts.of(e)
+		f := forecasts.forEntry(e)
 		out[i].Alerts, out[i].Indistinct, out[i].Displaced = gen.AlertCondition(f.When), len(f.ToAdd) > 0, f.Displaced
 		c.event.Entries = append(c.event.Entries, e.ID)
 	}
@@ -154,14 +155,14 @@ func (s *service) SearchEntries(ctx context.Context, req gen.SearchEntriesReques
 		return s.searchText(ctx, req)
 	}
 	c.event.Evidence = []watchlist.EvidenceKind{watchlist.EvidenceName}
-	if err := s.freshen(ctx, req.Params.Consistency != gen.SearchEntriesParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.SearchEntriesParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	v, err := s.sight(c)
+	v, err := s.visibilityOf(c)
 	if err != nil {
 		return nil, err
 	}
-	limit, keep := cmp.Or(in.Limit, defaultPage), v.keeps(s.keeps(in.Status, in.Category), sharing.Identity)
+	limit, keep := cmp.Or(in.Limit, defaultPage), v.narrowFilter(s.filterByKind(in.Status, in.Category), sharing.Identity)
 	table := s.deps.Families.Table()
 	found, err := s.searchNames(ctx, in.Q, limit, keep)
 	if now := s.deps.Families.Table(); err == nil && now != table {
@@ -173,7 +174,7 @@ func (s *service) SearchEntries(ctx context.Context, req gen.SearchEntriesReques
 		return nil, err
 	}
 	c.event.Models = map[string]string{"names": table.Version()}
-	return gen.SearchEntries200JSONResponse{Items: s.listed(ctx, v, found), Names: table.Version()}, nil
+	return gen.SearchEntries200JSONResponse{Items: s.summarise(ctx, v, found), Names: table.Version()}, nil
 }
 
 // maxNameHits is how many entries a name search looks at before filtering.
@@ -212,7 +213,7 @@ func (s *service) searchNames(ctx context.Context, q string, limit int, keep fun
 func (s *service) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (gen.GetEntryResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Entries = []watchlist.EntryID{watchlist.EntryID(req.Entry)}
-	if err := s.freshen(ctx, req.Params.Consistency != gen.GetEntryParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.GetEntryParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	e, err := s.deps.Entries.Entry(watchlist.EntryID(req.Entry))
@@ -223,12 +224,12 @@ func (s *service) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (
 	if err != nil {
 		return nil, err
 	}
-	part, limited := v.part(c, e)
-	c.headers["ETag"] = etag(e.Revision)
+	part, limited := v.limitEntry(c, e)
+	c.headers["ETag"] = formatETag(e.Revision)
 	out := entryOut(part, s.opt.Now())
-	f := newForecasts(s.deps.Forecasts, v, s.opt.Now()).of(e)
-	out.Limited, out.Alerts, out.Displaced, out.ToAdd = limited, gen.AlertCondition(f.When), f.Displaced, optional(f.ToAdd, settleOut)
-	if out.Disclosed, err = s.disclosed(e, v.of(e)); err != nil {
+	f := newForecasts(s.deps.Forecasts, v, s.opt.Now()).forEntry(e)
+	out.Limited, out.Alerts, out.Displaced, out.ToAdd = limited, gen.AlertCondition(f.When), f.Displaced, mapOrNil(f.ToAdd, settleOut)
+	if out.Disclosed, err = s.listDisclosed(e, v.groupsOf(e)); err != nil {
 		return nil, err
 	}
 	return gen.GetEntry200JSONResponse(out), nil

@@ -22,13 +22,13 @@ type difference struct {
 	before, after json.RawMessage
 }
 
-// differences compares two versions of an entry, field by field in the order of names.
-func differences(before, after *watchlist.Entry) ([]difference, error) {
-	was, err := fieldsOf(before)
+// diffEntries compares two versions of an entry, field by field in the order of names.
+func diffEntries(before, after *watchlist.Entry) ([]difference, error) {
+	was, err := encodeFields(before)
 	if err != nil {
 		return nil, err
 	}
-	is, err := fieldsOf(after)
+	is, err := encodeFields(after)
 	if err != nil {
 		return nil, err
 	}
@@ -46,13 +46,13 @@ func differences(before, after *watchlist.Entry) ([]difference, error) {
 	return out, nil
 }
 
-func fieldsOf(e *watchlist.Entry) (map[string]json.RawMessage, error) {
-	faces := list(e.Faces, func(f watchlist.Face) string { return f.ID })
+func encodeFields(e *watchlist.Entry) (map[string]json.RawMessage, error) {
+	faces := mapAll(e.Faces, func(f watchlist.Face) string { return f.ID })
 	b, err := json.Marshal(struct {
 		gen.EntryInput
 		Faces    []string               `json:"faces,omitempty"`
 		Override gen.AlertOverrideState `json:"alert_override,omitempty"`
-	}{inputOf(e), faces, overrideOut(e).State})
+	}{editableOut(e), faces, overrideOut(e).State})
 	out := map[string]json.RawMessage{}
 	if err == nil {
 		err = json.Unmarshal(b, &out)
@@ -63,10 +63,10 @@ func fieldsOf(e *watchlist.Entry) (map[string]json.RawMessage, error) {
 	return out, nil
 }
 
-// changed names the fields in which two versions of an entry differ, for the audit log: of
-// values only the status, which says nothing of the person.
-func changed(before, after *watchlist.Entry) ([]string, error) {
-	all, err := differences(before, after)
+// listChangedFields names the fields in which two versions of an entry differ, for the audit log. The only value that it gives is
+// the status, which says nothing of the person.
+func listChangedFields(before, after *watchlist.Entry) ([]string, error) {
+	all, err := diffEntries(before, after)
 	out := make([]string, len(all))
 	for i, d := range all {
 		if out[i] = d.field; d.field == "status" {
@@ -84,7 +84,7 @@ func (s *service) ListEntryChanges(ctx context.Context, req gen.ListEntryChanges
 	if err != nil {
 		return nil, err
 	}
-	if err := s.freshen(ctx, p.Consistency != gen.ListEntryChangesParamsConsistencyLocal, p.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, p.Consistency != gen.ListEntryChangesParamsConsistencyLocal, p.MinIndex); err != nil {
 		return nil, err
 	}
 	limit := cmp.Or(p.Limit, defaultPage)
@@ -108,7 +108,7 @@ func (s *service) ListEntryChanges(ctx context.Context, req gen.ListEntryChanges
 	}
 	out := gen.ListEntryChanges200JSONResponse{Items: []gen.EntryChange{}}
 	// An earlier version may have been withheld, as a draft is.
-	seen := func(e *watchlist.Entry) bool { return e == nil || v.of(e).Has(sharing.All) }
+	seen := func(e *watchlist.Entry) bool { return e == nil || v.groupsOf(e).Has(sharing.All) }
 	for _, c := range slices.Backward(all) {
 		mine := c.Revision < below && seen(now) && seen(c.Before)
 		if mine && len(out.Items) == limit {
@@ -127,7 +127,7 @@ func (s *service) ListEntryChanges(ctx context.Context, req gen.ListEntryChanges
 	return out, nil
 }
 
-// changeOut words a change; after is the entry as the change left it.
+// changeOut converts a change. after is the entry as the change left it.
 func changeOut(c *watchlist.EntryChange, after *watchlist.Entry) (gen.EntryChange, error) {
 	out := gen.EntryChange{
 		Revision: int64(c.Revision), Operation: gen.EntryChangeOperation(c.Op), At: time.UnixMilli(c.At).UTC(),
@@ -136,7 +136,7 @@ func changeOut(c *watchlist.EntryChange, after *watchlist.Entry) (gen.EntryChang
 	if c.Before == nil {
 		return out, nil
 	}
-	all, err := differences(c.Before, after)
+	all, err := diffEntries(c.Before, after)
 	if err != nil {
 		return out, err
 	}

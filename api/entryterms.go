@@ -9,19 +9,19 @@ import (
 	"vigie/watchlist/command"
 )
 
-// termsWait is the answer to a change of terms that some member could not read yet.
-const termsWait = "The entry is too large for this change until every node runs the new release. Shorten one of its texts in " +
+// termsNeedUpgrade is the answer to a change of terms that some member could not read yet.
+const termsNeedUpgrade = "The entry is too large for this change until every node runs the new release. Shorten one of its texts in " +
 	"the same change, or ask the operator to update the nodes that 'vigie cluster members' names."
 
 // putTerms proposes a change that touches only the terms of an entry. The whole entry goes first, because older members
 // read nothing else; if it leaves no room for the change, the terms go alone.
-func (s *service) putTerms(ctx context.Context, idem idempotent, p command.EntryPut) (gen.EntryWritten, error) {
-	w, err := s.put(ctx, idem, p)
+func (s *service) putTerms(ctx context.Context, idem idempotency, p command.EntryPut) (gen.EntryWritten, error) {
+	w, err := s.putEntry(ctx, idem, p)
 	if !errors.Is(err, watchlist.ErrTooLarge) {
 		return w, err
 	}
-	w, err = s.put(ctx, idem, p.KeepTermsOnly())
-	if asAPIErrorIs(err, "upgrade_unfinished") && p.Op == command.OpWithdraw {
+	w, err = s.putEntry(ctx, idem, p.KeepTermsOnly())
+	if hasCode(err, "upgrade_unfinished") && p.Op == command.OpWithdraw {
 		w, err = s.withdrawAbridged(ctx, idem, p)
 	}
 	return w, explainTermsWait(err)
@@ -29,7 +29,7 @@ func (s *service) putTerms(ctx context.Context, idem idempotent, p command.Entry
 
 // withdrawAbridged withdraws a large entry while some member runs an older release: nobody must stay wanted until an upgrade
 // ends. It makes room by leaving out one part after another. The entry's history keeps the version before.
-func (s *service) withdrawAbridged(ctx context.Context, idem idempotent, p command.EntryPut) (gen.EntryWritten, error) {
+func (s *service) withdrawAbridged(ctx context.Context, idem idempotency, p command.EntryPut) (gen.EntryWritten, error) {
 	e := &p.Entry
 	for _, leaveOut := range []func(){
 		func() { e.Assessments = "" },
@@ -38,7 +38,7 @@ func (s *service) withdrawAbridged(ctx context.Context, idem idempotent, p comma
 		func() { e.Caveats, e.Distinct, e.Births = nil, nil, nil },
 	} {
 		leaveOut()
-		if w, err := s.put(ctx, idem, p); !errors.Is(err, watchlist.ErrTooLarge) {
+		if w, err := s.putEntry(ctx, idem, p); !errors.Is(err, watchlist.ErrTooLarge) {
 			w.Warnings = []gen.Warning{{
 				Pointer: "/reason", Code: "entry_abridged",
 				Detail: "to make room for the reason while a node runs an older release, some texts are now only in the entry's history",
@@ -51,8 +51,8 @@ func (s *service) withdrawAbridged(ctx context.Context, idem idempotent, p comma
 
 // explainTermsWait gives the refusal of a change of terms during an upgrade its remedy, and returns other errors as they are.
 func explainTermsWait(err error) error {
-	if asAPIErrorIs(err, "upgrade_unfinished") {
-		return &apiError{code: "upgrade_unfinished", detail: termsWait, cause: err}
+	if hasCode(err, "upgrade_unfinished") {
+		return &apiError{code: "upgrade_unfinished", detail: termsNeedUpgrade, cause: err}
 	}
 	return err
 }
@@ -64,6 +64,6 @@ func differsInTermsOnly(e, before *watchlist.Entry) bool {
 	}
 	// An input is normalised on its way in, so the stored entry takes the same way.
 	was := before.WithTerms(e)
-	in := inputOf(was)
-	return applyInput(was, &in) == nil && same(was, e)
+	in := editableOut(was)
+	return applyInput(was, &in) == nil && isSameEntry(was, e)
 }

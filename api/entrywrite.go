@@ -15,7 +15,7 @@ import (
 // CreateEntry enrols a person.
 func (s *service) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObject) (gen.CreateEntryResponseObject, error) {
 	c := callOf(ctx)
-	idem := idempotent{key: req.Params.IdempotencyKey, request: req.Body}
+	idem := idempotency{key: req.Params.IdempotencyKey, request: req.Body}
 	origin, err := s.owner(c)
 	if err != nil {
 		return nil, err
@@ -26,11 +26,11 @@ func (s *service) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObj
 	}
 	c.event.Reason = req.Body.Reason
 	e := &watchlist.Entry{ID: watchlist.NewEntryID(origin.Country, id), Origin: origin, Status: watchlist.StatusActive}
-	if err := s.fill(ctx, e, req.Body, idem, s.deps.Blobs.Put); err != nil {
+	if err := s.fillEntry(ctx, e, req.Body, idem, s.deps.Blobs.Put); err != nil {
 		return nil, err
 	}
 	likely := s.warnOfPerson(ctx, e)
-	w, err := s.put(ctx, idem, command.EntryPut{Op: command.OpCreate, Entry: *e, Reason: req.Body.Reason})
+	w, err := s.putEntry(ctx, idem, command.EntryPut{Op: command.OpCreate, Entry: *e, Reason: req.Body.Reason})
 	if err != nil {
 		return nil, err
 	}
@@ -42,9 +42,8 @@ func (s *service) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObj
 	return gen.CreateEntry201JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, nil
 }
 
-// fill writes a whole input over a new entry, makes its faces, and validates the
-// result. keep is as for makeFace.
-func (s *service) fill(ctx context.Context, e *watchlist.Entry, in *gen.EntryInput, idem idempotent, keep keeper) error {
+// fillEntry writes an input over an entry, makes its faces and validates the result. keep stores the photos, and may be nil.
+func (s *service) fillEntry(ctx context.Context, e *watchlist.Entry, in *gen.EntryInput, idem idempotency, keep photoStore) error {
 	if err := applyInput(e, in); err != nil {
 		return err
 	}
@@ -66,13 +65,13 @@ func (s *service) fill(ctx context.Context, e *watchlist.Entry, in *gen.EntryInp
 	return e.ValidateFaces()
 }
 
-// put proposes an EntryPut and words the answer.
-func (s *service) put(ctx context.Context, idem idempotent, p command.EntryPut) (gen.EntryWritten, error) {
+// putEntry proposes an EntryPut and converts the result.
+func (s *service) putEntry(ctx context.Context, idem idempotency, p command.EntryPut) (gen.EntryWritten, error) {
 	c := callOf(ctx)
 	c.event.Entries = []watchlist.EntryID{p.Entry.ID}
 	p.Entry.Extensions, p.Entry.Creation, p.Entry.AlertOverride = nil, nil, nil // the state machine keeps them
 	r, err := s.propose(ctx, idem, p)
-	c.names(r.Twin)
+	c.recordDisclosed(r.Twin)
 	if err != nil {
 		return gen.EntryWritten{}, err
 	}
@@ -81,14 +80,13 @@ func (s *service) put(ctx context.Context, idem idempotent, p command.EntryPut) 
 	} else {
 		r.Entry = p.Entry.ID
 	}
-	c.headers["ETag"] = etag(r.Revision)
+	c.headers["ETag"] = formatETag(r.Revision)
 	return gen.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}, nil
 }
 
-// current reads the entry that a change starts from, at the revision that
-// If-Match names. Without If-Match: 428 when it is required, else the newest. A
-// replay may find a later revision: the state machine has the last word then.
-func (s *service) current(ctx context.Context, id, ifMatch string, required, replayable bool) (*watchlist.Entry, error) {
+// loadEntry returns a copy of the entry that a change starts from, at the revision in If-Match. Without If-Match it returns the
+// newest, or 428 if the header is required.
+func (s *service) loadEntry(ctx context.Context, id, ifMatch string, required, replayable bool) (*watchlist.Entry, error) {
 	c := callOf(ctx)
 	c.event.Entries = []watchlist.EntryID{watchlist.EntryID(id)}
 	want, err := beginChange(ctx, s, ifMatch, required)
@@ -97,7 +95,7 @@ func (s *service) current(ctx context.Context, id, ifMatch string, required, rep
 	}
 	e, err := s.deps.Entries.Entry(watchlist.EntryID(id))
 	if err == nil {
-		err = s.ours(c, e.Origin)
+		err = s.checkOwner(c, e.Origin)
 	}
 	if err != nil {
 		return nil, err
@@ -109,7 +107,7 @@ func (s *service) current(ctx context.Context, id, ifMatch string, required, rep
 	return e, nil
 }
 
-// target is what the idempotency of a change of an entry remembers.
+// target is what the idempotency of a change remembers. Its JSON is hashed into the replicated state, so its fields never change.
 type target struct {
 	Entry, Face, IfMatch string
 	Body                 any
@@ -117,20 +115,20 @@ type target struct {
 
 // ReplaceEntry replaces all but the faces.
 func (s *service) ReplaceEntry(ctx context.Context, req gen.ReplaceEntryRequestObject) (gen.ReplaceEntryResponseObject, error) {
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: req.Body}}
+	idem := idempotency{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: req.Body}}
 	if len(req.Body.Faces) > 0 {
 		return nil, failField("invalid", "/faces", "not_here", "faces have their own operations")
 	}
-	e, err := s.current(ctx, req.Entry, req.Params.IfMatch, true, idem.key != "")
+	e, err := s.loadEntry(ctx, req.Entry, req.Params.IfMatch, true, idem.key != "")
 	if err != nil {
 		return nil, err
 	}
-	w, err := s.change(ctx, idem, command.OpReplace, e, req.Body)
+	w, err := s.changeEntry(ctx, idem, command.OpReplace, e, req.Body)
 	return gen.ReplaceEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 }
 
-// change writes an input over an entry and proposes it.
-func (s *service) change(ctx context.Context, idem idempotent, op command.Op, e *watchlist.Entry, in *gen.EntryInput) (gen.EntryWritten, error) {
+// changeEntry writes an input over an entry and proposes it.
+func (s *service) changeEntry(ctx context.Context, idem idempotency, op command.Op, e *watchlist.Entry, in *gen.EntryInput) (gen.EntryWritten, error) {
 	revision, before := e.Revision, *e
 	err := applyInput(e, in)
 	if err != nil {
@@ -142,22 +140,21 @@ func (s *service) change(ctx context.Context, idem idempotent, op command.Op, e 
 	e.InheritOverride(&before) // as the state machine will, for the audit event and the warning
 	event := &callOf(ctx).event
 	event.Reason = in.Reason
-	if event.Changes, err = changed(&before, e); err != nil {
+	if event.Changes, err = listChangedFields(&before, e); err != nil {
 		return gen.EntryWritten{}, err
 	}
-	put := s.put
+	put := s.putEntry
 	if differsInTermsOnly(e, &before) {
 		put = s.putTerms
 	}
-	p := command.EntryPut{Op: op, Entry: *e, IfRevision: revision, Assessment: assessed(e, &before, in), Reason: in.Reason}
+	p := command.EntryPut{Op: op, Entry: *e, IfRevision: revision, Assessment: pickAssessment(e, &before, in), Reason: in.Reason}
 	w, err := put(ctx, idem, p)
 	w.Warnings = slices.Concat(warnOfWords(e, &before), s.warnOfIndistinct(e), warnOfEndedOverride(e, &before))
 	return w, err
 }
 
-// assessed gives the assessment of an input that an extension rests on, "" when the entry
-// is not extended.
-func assessed(e, before *watchlist.Entry, in *gen.EntryInput) string {
+// pickAssessment returns the input's assessment if the change extends the entry, and "" otherwise.
+func pickAssessment(e, before *watchlist.Entry, in *gen.EntryInput) string {
 	if !e.Extends(before) {
 		return ""
 	}
@@ -166,26 +163,26 @@ func assessed(e, before *watchlist.Entry, in *gen.EntryInput) string {
 
 // UpdateEntry applies a JSON merge patch.
 func (s *service) UpdateEntry(ctx context.Context, req gen.UpdateEntryRequestObject) (gen.UpdateEntryResponseObject, error) {
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: req.Body}}
-	e, err := s.current(ctx, req.Entry, req.Params.IfMatch, true, idem.key != "")
+	idem := idempotency{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: req.Body}}
+	e, err := s.loadEntry(ctx, req.Entry, req.Params.IfMatch, true, idem.key != "")
 	if err != nil {
 		return nil, err
 	}
 	if e.Status == watchlist.StatusWithdrawn && idem.key == "" {
 		return nil, fail("bad_transition")
 	}
-	in, err := s.patched(e, *req.Body)
+	in, err := s.applyPatch(e, *req.Body)
 	if err != nil {
 		return nil, err
 	}
-	w, err := s.change(ctx, idem, command.OpPatch, e, in)
+	w, err := s.changeEntry(ctx, idem, command.OpPatch, e, in)
 	return gen.UpdateEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 }
 
-// patched merges a patch into the editable part of an entry and checks the
+// applyPatch merges a patch into the editable part of an entry and checks the
 // result against the contract.
-func (s *service) patched(e *watchlist.Entry, patch map[string]any) (*gen.EntryInput, error) {
-	now := inputOf(e)
+func (s *service) applyPatch(e *watchlist.Entry, patch map[string]any) (*gen.EntryInput, error) {
+	now := editableOut(e)
 	if e.Status == watchlist.StatusWithdrawn {
 		now.Status = ""
 	}
@@ -194,7 +191,7 @@ func (s *service) patched(e *watchlist.Entry, patch map[string]any) (*gen.EntryI
 		return nil, fmt.Errorf("encode an entry to patch: %w", err)
 	}
 	var in gen.EntryInput
-	return &in, s.valid.bindPatch("EntryInput", b, patch, &in)
+	return &in, s.validator.bindPatch("EntryInput", b, patch, &in)
 }
 
 // bindPatch merges a patch into a JSON object, checks the result against a schema of the contract and decodes it into dst.
@@ -229,9 +226,9 @@ func mergePatch(target, patch any) any {
 // WithdrawEntry ends an entry.
 func (s *service) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryRequestObject) (gen.WithdrawEntryResponseObject, error) {
 	c := callOf(ctx)
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: req.Body}}
+	idem := idempotency{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: req.Body}}
 	for try := 0; ; try++ {
-		e, err := s.current(ctx, req.Entry, req.Params.IfMatch, false, idem.key != "")
+		e, err := s.loadEntry(ctx, req.Entry, req.Params.IfMatch, false, idem.key != "")
 		if err != nil {
 			return nil, err
 		}
@@ -240,17 +237,16 @@ func (s *service) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryReques
 		}
 		e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, req.Body.Reason
 		c.event.Reason = req.Body.Reason
-		w, err := s.putTerms(ctx, idem.part(try), command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision})
-		if again(err, req.Params.IfMatch, try) {
+		w, err := s.putTerms(ctx, idem.forPart(try), command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision})
+		if shouldRetry(err, req.Params.IfMatch, try) {
 			continue
 		}
 		return gen.WithdrawEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 	}
 }
 
-// again tells whether a change without If-Match lost a race that it may try once
-// more, as the next part of the request: under its key the cluster remembers the
-// refusal.
-func again(err error, ifMatch string, try int) bool {
+// shouldRetry reports whether a change without If-Match lost a race and may try again. The next try needs the next part of the
+// idempotency, because the cluster remembers the refusal.
+func shouldRetry(err error, ifMatch string, try int) bool {
 	return err != nil && ifMatch == "" && try < 3 && asAPIError(err).code == "revision_conflict"
 }

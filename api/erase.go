@@ -23,7 +23,7 @@ func (s *service) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestO
 			// Nothing ended long ago where all is kept; taken as a time, 0 would be everything.
 			return nil, failField("invalid", "/ended", "conflict", "this node keeps what has ended for ever (retention.ended: 0s): name the records")
 		}
-		n, err := s.deps.Eraser.EraseEnded(ctx, c.who.ID, in.Reason)
+		n, err := s.deps.Eraser.EraseEnded(ctx, c.caller.ID, in.Reason)
 		return gen.EraseRecords200JSONResponse{Erased: n, Refused: []gen.ErasureRefusal{}}, err
 	}
 	body := command.Erase{Reason: in.Reason}
@@ -39,7 +39,7 @@ func (s *service) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestO
 			return nil, err
 		}
 	}
-	r, err := s.propose(ctx, idempotent{}, body)
+	r, err := s.propose(ctx, idempotency{}, body)
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +49,7 @@ func (s *service) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestO
 			out.Erased++
 			continue
 		}
-		why := asAPIError(refusal(it))
+		why := asAPIError(convertRefusal(it))
 		detail := why.title()
 		if it.Code == command.BadTransition {
 			detail = "It still counts: withdraw it first."
@@ -70,11 +70,11 @@ func (s *service) ListErasures(ctx context.Context, req gen.ListErasuresRequestO
 	if err != nil {
 		return nil, err
 	}
-	callOf(ctx).stamp(s.deps.Consistency.Stamp())
+	callOf(ctx).setStamp(s.deps.Consistency.Stamp())
 	members := s.deps.Cluster.Status().Members
 	out := gen.ListErasures200JSONResponse{Items: []gen.Erasure{}}
 	for _, e := range list {
-		x := gen.Erasure{Record: e.Record, Kind: gen.ErasureKindEntry, ErasedAt: millis(e.At), ErasedBy: e.By, Reason: e.Reason, Index: int64(e.Index), Revision: int64(e.Revision), TracesOn: []string{}}
+		x := gen.Erasure{Record: e.Record, Kind: gen.ErasureKindEntry, ErasedAt: timeAt(e.At), ErasedBy: e.By, Reason: e.Reason, Index: int64(e.Index), Revision: int64(e.Revision), TracesOn: []string{}}
 		if e.Report {
 			x.Kind = gen.ErasureKindReport
 		}

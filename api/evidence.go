@@ -17,50 +17,50 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// ExportDossier gives the file on a hit to somebody who hands it to an authority.
+// ExportDossier returns the signed dossier of a hit, for an authority.
 func (s *service) ExportDossier(ctx context.Context, req gen.ExportDossierRequestObject) (gen.ExportDossierResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Subject, c.event.Reason, c.event.Recipient = "adjudication:"+req.Adjudication, req.Body.Reason, req.Body.Recipient
-	if c.who.Machine {
+	if c.caller.Machine {
 		return nil, &apiError{code: "people_only", detail: "Whoever gives a file to an authority answers for it: sign in with an account."}
 	}
-	a, err := s.adjudication(ctx, req.Adjudication)
+	a, err := s.findLatest(ctx, req.Adjudication)
 	if err != nil {
 		return nil, err
 	}
 	if s.isAboutDocument(&a) {
-		return nil, &apiError{code: "bad_transition", detail: aboutDocument}
+		return nil, &apiError{code: "bad_transition", detail: aboutDocumentDetail}
 	}
 	if a.Status != watchlist.VerdictConfirmed && !req.Body.Unconfirmed {
 		return nil, fail("not_confirmed")
 	}
-	v, err := s.sight(c)
+	v, err := s.visibilityOf(c)
 	if err != nil {
 		return nil, err
 	}
 	if e, err := s.deps.Entries.Entry(a.Encounter.Entry); err == nil {
-		if err := v.demand(c, e, sharing.All); err != nil { // the file has the entry as it stood
+		if err := v.require(c, e, sharing.All); err != nil { // the file has the entry as it stood
 			return nil, err
 		}
-	} else if !v.seesAll() && c.who.Authority != "" {
+	} else if !v.seesAll() && c.caller.Authority != "" {
 		return nil, err // whose it was is erased with it
 	}
 	c.event.Query, c.event.Entries = a.Encounter.Query, []watchlist.EntryID{a.Encounter.Entry}
-	file, err := s.deps.Evidence.Dossier(ctx, Disclosure{Record: a, By: c.who.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason})
+	file, err := s.deps.Evidence.Dossier(ctx, Disclosure{Record: a, By: c.caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason})
 	if err != nil {
 		return nil, err
 	}
 	return gen.ExportDossier200ApplicationoctetStreamResponse{Body: bytes.NewReader(file), ContentLength: int64(len(file))}, nil
 }
 
-// maxJournal is the longest time that one file tells of.
+// maxJournal is the longest period that one file covers.
 const maxJournal = 92 * 24 * time.Hour
 
-// ExportAudit gives what was done in a time to somebody who hands it to an authority.
+// ExportAudit returns the signed audit events of a period, for an authority.
 func (s *service) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObject) (gen.ExportAuditResponseObject, error) {
 	c, in := callOf(ctx), req.Body
 	c.event.Reason, c.event.Recipient = in.Reason, in.Recipient
-	if c.who.Machine {
+	if c.caller.Machine {
 		return nil, &apiError{code: "people_only", detail: "Whoever gives a file to an authority answers for it: sign in with an account."}
 	}
 	now := s.opt.Now()
@@ -73,9 +73,9 @@ func (s *service) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObj
 	case span > maxJournal:
 		return nil, failField("invalid", "/since", "out_of_range", "one file tells of 92 days at most: ask for several")
 	}
-	d := JournalDisclosure{From: in.Since, Until: in.Until, Entry: watchlist.EntryID(in.EntryId), Account: in.Account, Post: in.Post, By: c.who.ID, Recipient: in.Recipient, Reason: in.Reason}
+	d := JournalDisclosure{From: in.Since, Until: in.Until, Entry: watchlist.EntryID(in.EntryId), Account: in.Account, Post: in.Post, By: c.caller.ID, Recipient: in.Recipient, Reason: in.Reason}
 	var err error
-	if d.Account, err = s.whose(in.Account); err != nil {
+	if d.Account, err = s.resolveAccount(in.Account); err != nil {
 		return nil, err
 	}
 	if err := s.checkPost(in.Post); err != nil {
@@ -96,10 +96,9 @@ func (s *service) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObj
 // key, a partner country.
 var actorID = regexp.MustCompile(`^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{16}|partner:[A-Z]{1,3})$`)
 
-// whose gives the id of the account that a journal is about, "" for any. What is no login is
-// refused unless it is an id, perhaps of somebody who is deleted by now: of a login that was
-// typed wrongly a court would read, signed, that nobody did anything.
-func (s *service) whose(account string) (string, error) {
+// resolveAccount returns the id of the account that a journal is about, or "" for any. An id passes, because its account may be
+// deleted by now. An unknown login is refused: for a mistyped login, a court would get a signed statement that nobody did anything.
+func (s *service) resolveAccount(account string) (string, error) {
 	if account == "" {
 		return "", nil
 	}
@@ -119,8 +118,8 @@ func (s *service) whose(account string) (string, error) {
 	return "", failField("invalid", "/account", "unknown_value", "no account has this login; of one that is deleted, give the id that the audit log has")
 }
 
-// checkPost refuses a post that is written otherwise than in the accounts that work there, for
-// the same reason. One that nobody has now may be in the log.
+// checkPost refuses a post that differs only in spelling from one that accounts have, for the same reason as resolveAccount. A post
+// that nobody has now passes, because it may be in the log.
 func (s *service) checkPost(post string) error {
 	if post == "" || post == s.opt.Post {
 		return nil

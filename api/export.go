@@ -34,10 +34,10 @@ func (s *service) ExportList(ctx context.Context, req gen.ExportListRequestObjec
 	if err != nil {
 		return nil, err
 	}
-	if err := s.freshen(ctx, true, 0); err != nil {
+	if err := s.prepareRead(ctx, true, 0); err != nil {
 		return nil, err
 	}
-	keep, err := s.keepExported(c, in)
+	keep, err := s.filterForExport(c, in)
 	if err != nil {
 		return nil, err
 	}
@@ -98,18 +98,18 @@ func parseRecipients(keys []string) (recipients []age.Recipient, _ error) {
 	return recipients, nil
 }
 
-// keepExported returns the filter of an export. Withdrawn and expired entries pass only when their status is asked for.
-func (s *service) keepExported(c *call, in *gen.ListExport) (func(*watchlist.Entry) bool, error) {
+// filterForExport returns the filter of an export. Withdrawn and expired entries pass only when their status is asked for.
+func (s *service) filterForExport(c *call, in *gen.ListExport) (func(*watchlist.Entry) bool, error) {
 	origin, err := s.owner(c)
 	if err != nil {
 		return nil, err
 	}
-	keep, err := s.keepsDue(c, s.keeps(in.Status, in.Category), in.EndingWithin, in.ReviewWithin)
+	keep, err := s.filterByDueDate(c, s.filterByKind(in.Status, in.Category), in.EndingWithin, in.ReviewWithin)
 	if err == nil {
-		keep, err = s.keepImported(c, keep, string(in.Source))
+		keep, err = s.filterBySource(c, keep, string(in.Source))
 	}
 	now := s.opt.Now().UnixMilli()
-	return newForecasts(s.deps.Forecasts, sight{}, s.opt.Now()).narrow(func(e *watchlist.Entry) bool {
+	return newForecasts(s.deps.Forecasts, visibility{}, s.opt.Now()).narrowFilter(func(e *watchlist.Entry) bool {
 		return e.Origin == origin && (in.Status != "" || !e.Ended(now)) && keep(e)
 	}, in.Indistinct, in.Displaced), err
 }

@@ -17,8 +17,8 @@ func (s *service) announceExport(ctx context.Context, in *gen.ListExport, entrie
 	if err != nil {
 		return err
 	}
-	who := callOf(ctx).who
-	_, err = s.propose(ctx, idempotent{}, command.CaseOpen{Case: watchlist.Case{
+	who := callOf(ctx).caller
+	_, err = s.propose(ctx, idempotency{}, command.CaseOpen{Case: watchlist.Case{
 		ID: watchlist.CaseID("E-" + id), Kind: watchlist.CaseExport,
 		Export: &watchlist.ExportNotice{
 			By: cmp.Or(who.Name, who.ID), Authority: who.Authority, Reason: in.Reason, Format: string(in.Format), Entries: entries,
@@ -39,7 +39,7 @@ func (s *service) listRecentExports(who watchlist.Principal) (out []gen.ExportNo
 	for _, c := range all {
 		if n := c.Export; n != nil && c.KeepUntil() > s.opt.Now().UnixMilli() && (seesAll || n.Authority == who.Authority) {
 			out = append(out, gen.ExportNotice{
-				At: millis(c.KnownAt), By: n.By, Authority: n.Authority, Reason: n.Reason, Format: n.Format, Entries: n.Entries,
+				At: timeAt(c.KnownAt), By: n.By, Authority: n.Authority, Reason: n.Reason, Format: n.Format, Entries: n.Entries,
 				Photos: n.Photos, Encrypted: n.Encrypted,
 			})
 		}

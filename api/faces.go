@@ -17,48 +17,47 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// keeper stores a photo and names it.
-type keeper func(ctx context.Context, photo []byte) (watchlist.BlobID, error)
+// photoStore stores a photo and returns its id.
+type photoStore func(ctx context.Context, photo []byte) (watchlist.BlobID, error)
 
-// makeFace turns a photo or a template into a face of an entry; pointer is where
-// it stands in the request, what makes its id. It must not be one of the others.
-// keep stores the photo, nil keeps none.
-func (s *service) makeFace(ctx context.Context, in *gen.FaceInput, idem idempotent, what, pointer string, others []watchlist.Face, keep keeper) (watchlist.Face, error) {
-	id, err := s.id(callOf(ctx), idem, "face "+what)
+// makeFace turns a photo or a template into a face that differs from the others. pointer is its place in the request, and what
+// distinguishes its id. keep stores the photo, and may be nil.
+func (s *service) makeFace(ctx context.Context, in *gen.FaceInput, idem idempotency, what, pointer string, others []watchlist.Face, keep photoStore) (watchlist.Face, error) {
+	id, err := s.deriveID(callOf(ctx), idem, "face "+what)
 	if err != nil {
 		return watchlist.Face{}, err
 	}
 	f := watchlist.Face{ID: id}
 	if len(in.Photo.Image) == 0 {
-		t, err := s.template(in.Template, pointer+"/template")
+		t, err := s.convertTemplate(in.Template, pointer+"/template")
 		if err != nil {
 			return f, err
 		}
 		f.Template, f.Model = watchlist.EncodeTemplate(t.Template), t.Model
-		return f, enrolled(others, &f, pointer+"/template")
+		return f, refuseDuplicateFace(others, &f, pointer+"/template")
 	}
 	pointer += "/photo"
-	if err := s.checkPhotoSize(in.Photo.Image, pointer+"/image"); err != nil {
+	if err := s.checkSize(in.Photo.Image, pointer+"/image"); err != nil {
 		return f, err
 	}
 	sample, kept, err := s.deps.Enroller.Enrol(ctx, watchlist.Photo{Bytes: in.Photo.Image, Face: boxIn(in.Photo.Face)})
 	if err != nil {
-		return f, at(err, pointer)
+		return f, pointAtPhoto(err, pointer)
 	}
 	f.Template, f.Model, f.Quality = watchlist.EncodeTemplate(sample.Template), sample.Model, sample.Quality
 	// A photo that is refused is not kept.
-	if err := enrolled(others, &f, pointer); err != nil || keep == nil {
+	if err := refuseDuplicateFace(others, &f, pointer); err != nil || keep == nil {
 		return f, err
 	}
 	if f.Photo, err = keep(ctx, kept); err != nil {
 		return f, err
 	}
-	return f, enrolled(others, &f, pointer)
+	return f, refuseDuplicateFace(others, &f, pointer)
 }
 
-// enrolled refuses a face whose photo or template is one of the others': the same
-// picture twice adds no evidence, but counts as two.
-func enrolled(others []watchlist.Face, f *watchlist.Face, pointer string) error {
+// refuseDuplicateFace refuses a face whose photo or template is among the others. The same picture adds no evidence, but would
+// count twice.
+func refuseDuplicateFace(others []watchlist.Face, f *watchlist.Face, pointer string) error {
 	for i := range others {
 		o := &others[i]
 		if o.Photo != "" && o.Photo == f.Photo || o.Model == f.Model && bytes.Equal(o.Template, f.Template) {
@@ -68,8 +67,8 @@ func enrolled(others []watchlist.Face, f *watchlist.Face, pointer string) error 
 	return nil
 }
 
-// template checks a template that a machine computed.
-func (s *service) template(in gen.TemplateInput, pointer string) (watchlist.FaceSample, error) {
+// convertTemplate checks and converts a template that a client computed.
+func (s *service) convertTemplate(in gen.TemplateInput, pointer string) (watchlist.FaceSample, error) {
 	if err := watchlist.CheckTemplate(in.Values); err != nil {
 		return watchlist.FaceSample{}, failField(watchlist.FaceBadTemplate, pointer+"/values", watchlist.FaceBadTemplate, watchlist.TemplateDims+" finite values, not all zero")
 	}
@@ -79,8 +78,8 @@ func (s *service) template(in gen.TemplateInput, pointer string) (watchlist.Face
 	return watchlist.FaceSample{Template: in.Values, Model: in.Model}, nil
 }
 
-// at names the place of a photo in the error about it.
-func at(err error, pointer string) error {
+// pointAtPhoto adds a photo's place in the request to a face error, and returns other errors unchanged.
+func pointAtPhoto(err error, pointer string) error {
 	if _, ok := errors.AsType[*watchlist.FaceError](err); !ok {
 		return err
 	}
@@ -95,16 +94,16 @@ func (s *service) AddFace(ctx context.Context, req gen.AddFaceRequestObject) (ge
 	in := req.JSONBody
 	if req.MultipartBody != nil {
 		var err error
-		if in, err = s.faceForm(req.MultipartBody); err != nil {
+		if in, err = s.readFaceForm(req.MultipartBody); err != nil {
 			return nil, err
 		}
 	}
 	// The photo is remembered by its hash.
 	photo := sha256.Sum256(in.Photo.Image)
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: []any{photo, in.Photo.Face, in.Template}}}
+	idem := idempotency{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: []any{photo, in.Photo.Face, in.Template}}}
 	// What can be told without the photo is told before it costs anything, and
 	// before it is kept.
-	before, err := s.current(ctx, req.Entry, req.Params.IfMatch, false, idem.key != "")
+	before, err := s.loadEntry(ctx, req.Entry, req.Params.IfMatch, false, idem.key != "")
 	switch {
 	case err != nil:
 		return nil, err
@@ -123,8 +122,8 @@ func (s *service) AddFace(ctx context.Context, req gen.AddFaceRequestObject) (ge
 		return nil, err
 	}
 	for try := 0; ; try++ {
-		w, err := s.putFace(ctx, &req, idem.part(try), face)
-		if again(err, req.Params.IfMatch, try) {
+		w, err := s.putFace(ctx, &req, idem.forPart(try), face)
+		if shouldRetry(err, req.Params.IfMatch, try) {
 			continue
 		}
 		if err != nil {
@@ -132,14 +131,14 @@ func (s *service) AddFace(ctx context.Context, req gen.AddFaceRequestObject) (ge
 		}
 		c.headers["Location"] = "/v1/entries/" + req.Entry + "/faces/" + face.ID
 		return gen.AddFace201JSONResponse{
-			Id: w.Id, Revision: w.Revision, Index: w.Index, Replayed: w.Replayed, Face: faceOut(face, 0), Warnings: s.warnOfNew(before.Faces, face),
+			Id: w.Id, Revision: w.Revision, Index: w.Index, Replayed: w.Replayed, Face: faceOut(face, 0), Warnings: s.warnOfAddedFace(before.Faces, face),
 		}, nil
 	}
 }
 
 // putFace writes a new face into the entry as it is now.
-func (s *service) putFace(ctx context.Context, req *gen.AddFaceRequestObject, idem idempotent, face watchlist.Face) (gen.EntryWritten, error) {
-	e, err := s.current(ctx, req.Entry, req.Params.IfMatch, false, idem.key != "")
+func (s *service) putFace(ctx context.Context, req *gen.AddFaceRequestObject, idem idempotency, face watchlist.Face) (gen.EntryWritten, error) {
+	e, err := s.loadEntry(ctx, req.Entry, req.Params.IfMatch, false, idem.key != "")
 	if err != nil {
 		return gen.EntryWritten{}, err
 	}
@@ -147,7 +146,7 @@ func (s *service) putFace(ctx context.Context, req *gen.AddFaceRequestObject, id
 	if face.Photo == "" {
 		pointer = "/template"
 	}
-	twice, revision := enrolled(e.Faces, &face, pointer), e.Revision
+	twice, revision := refuseDuplicateFace(e.Faces, &face, pointer), e.Revision
 	e.Faces = append(e.Faces, face)
 	err = errors.Join(twice, e.Validate())
 	switch {
@@ -158,7 +157,7 @@ func (s *service) putFace(ctx context.Context, req *gen.AddFaceRequestObject, id
 		// state machine knows: at this revision it either replays or refuses.
 		revision = math.MaxUint64
 	}
-	w, err := s.put(ctx, idem, command.EntryPut{Op: command.OpFaceAdd, Entry: *e, IfRevision: revision})
+	w, err := s.putEntry(ctx, idem, command.EntryPut{Op: command.OpFaceAdd, Entry: *e, IfRevision: revision})
 	if err != nil && twice != nil && asAPIError(err).code == "revision_conflict" {
 		return w, twice
 	}
@@ -167,12 +166,12 @@ func (s *service) putFace(ctx context.Context, req *gen.AddFaceRequestObject, id
 
 // RemoveFace removes a face.
 func (s *service) RemoveFace(ctx context.Context, req gen.RemoveFaceRequestObject) (gen.RemoveFaceResponseObject, error) {
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, Face: req.Face, IfMatch: req.Params.IfMatch}}
-	e, err := s.current(ctx, req.Entry, req.Params.IfMatch, true, idem.key != "")
+	idem := idempotency{key: req.Params.IdempotencyKey, request: target{Entry: req.Entry, Face: req.Face, IfMatch: req.Params.IfMatch}}
+	e, err := s.loadEntry(ctx, req.Entry, req.Params.IfMatch, true, idem.key != "")
 	if err != nil {
 		return nil, err
 	}
-	i := faceIndex(e, req.Face)
+	i := indexFace(e, req.Face)
 	revision := e.Revision
 	switch {
 	case i >= 0:
@@ -187,42 +186,41 @@ func (s *service) RemoveFace(ctx context.Context, req gen.RemoveFaceRequestObjec
 		// state machine knows: at this revision it either replays or refuses.
 		revision = math.MaxUint64
 	}
-	w, err := s.put(ctx, idem, command.EntryPut{Op: command.OpFaceRemove, Entry: *e, IfRevision: revision})
+	w, err := s.putEntry(ctx, idem, command.EntryPut{Op: command.OpFaceRemove, Entry: *e, IfRevision: revision})
 	if err != nil && i < 0 && asAPIError(err).code == "revision_conflict" {
 		return nil, watchlist.ErrNotFound
 	}
 	return gen.RemoveFace200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 }
 
-func faceIndex(e *watchlist.Entry, id string) int {
+func indexFace(e *watchlist.Entry, id string) int {
 	return slices.IndexFunc(e.Faces, func(f watchlist.Face) bool { return f.ID == id })
 }
 
-// comparing is for how long after a search its officer may look at the candidates' photos.
-const comparing = 15 * time.Minute
+// compareWindow is how long after a search its officer may look at the candidates' photos.
+const compareWindow = 15 * time.Minute
 
-// mayCompare reports whether somebody may see an entry's photos: whoever reads entries, and an
-// officer who has the entry on the receipt of their own lead, so that a person compares the
-// faces. A discreet alert is on no receipt, and is refused as any other entry.
-func (s *service) mayCompare(c *call, receipt string, entry watchlist.EntryID) bool {
-	return auth.Allowed(c.who.Principal, auth.PhotosRead) || s.holdsReceipt(c, receipt, entry)
+// maySeePhotos reports whether the caller may see an entry's photos: whoever reads entries may, and so may an officer whose own
+// lead showed the entry. A discreet alert is on no receipt, so it is refused like any other entry.
+func (s *service) maySeePhotos(c *call, receipt string, entry watchlist.EntryID) bool {
+	return auth.Allowed(c.caller.Principal, auth.PhotosRead) || s.showedEntry(c, receipt, entry)
 }
 
-// holdsReceipt reports whether the caller is a person whom a lead showed the entry a short while ago.
-func (s *Server) holdsReceipt(c *call, receipt string, entry watchlist.EntryID) bool {
-	e, err := s.openReceipt(receipt, entry)
-	return err == nil && !c.who.Machine && e.By == c.who.ID && s.opt.Now().UnixMilli()-e.At <= comparing.Milliseconds()
+// showedEntry reports whether a receipt proves that a lead showed the entry to the caller, a person, a short while ago.
+func (s *Server) showedEntry(c *call, receipt string, entry watchlist.EntryID) bool {
+	e, err := s.open(receipt, entry)
+	return err == nil && !c.caller.Machine && e.By == c.caller.ID && s.opt.Now().UnixMilli()-e.At <= compareWindow.Milliseconds()
 }
 
 // GetFacePhoto reads an enrolled photo.
 func (s *service) GetFacePhoto(ctx context.Context, req gen.GetFacePhotoRequestObject) (gen.GetFacePhotoResponseObject, error) {
 	c := callOf(ctx)
-	if !s.mayCompare(c, req.Params.Receipt, watchlist.EntryID(req.Entry)) {
-		c.denied()
+	if !s.maySeePhotos(c, req.Params.Receipt, watchlist.EntryID(req.Entry)) {
+		c.recordDenial()
 		return nil, fail("forbidden")
 	}
 	c.event.Entries = []watchlist.EntryID{watchlist.EntryID(req.Entry)}
-	if err := s.freshen(ctx, req.Params.Consistency != gen.GetFacePhotoParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.GetFacePhotoParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	e, err := s.findEntry(watchlist.EntryID(req.Entry))
@@ -232,9 +230,9 @@ func (s *service) GetFacePhoto(ctx context.Context, req gen.GetFacePhotoRequestO
 	if _, err := s.requireVisible(c, e, sharing.Photo); err != nil {
 		return nil, err
 	}
-	i := faceIndex(e, req.Face)
+	i := indexFace(e, req.Face)
 	if i < 0 || e.Faces[i].Photo == "" {
-		if e, i, err = s.disclosedFace(e, i, req.Face); err != nil {
+		if e, i, err = s.findDisclosedFace(e, i, req.Face); err != nil {
 			return nil, err
 		}
 	}

@@ -48,7 +48,7 @@ func TestFaces(t *testing.T) {
 		t.Error("an entry shows its templates")
 	}
 	r.want(200, ask{method: "DELETE", path: path + "/" + w.Face.Id, role: admin, header: map[string]string{"If-Match": `"4"`}})
-	if e = r.w.entries[watchlist.EntryID(id)]; len(e.Faces) != 2 || faceIndex(e, w.Face.Id) >= 0 {
+	if e = r.w.entries[watchlist.EntryID(id)]; len(e.Faces) != 2 || indexFace(e, w.Face.Id) >= 0 {
 		t.Error("the face is still there")
 	}
 	r.problem("not_found", ask{method: "DELETE", path: path + "/" + w.Face.Id, role: admin, header: map[string]string{"If-Match": `"5"`}})
@@ -267,6 +267,6 @@ func TestOfficerComparesFaces(t *testing.T) {
 	r.problem("forbidden", ask{method: "GET", path: photo + receipt, token: moussa})
 	r.problem("forbidden", ask{method: "GET", path: photo + receipt, role: officer})
 	r.problem("forbidden", ask{method: "GET", path: hidden + receipt, token: awa})
-	now = now.Add(comparing + time.Second)
+	now = now.Add(compareWindow + time.Second)
 	r.problem("forbidden", ask{method: "GET", path: photo + receipt, token: awa})
 }

@@ -17,7 +17,7 @@ import (
 // ListNameFamilies shows the table in force on this node.
 func (s *service) ListNameFamilies(ctx context.Context, req gen.ListNameFamiliesRequestObject) (gen.ListNameFamiliesResponseObject, error) {
 	p := req.Params
-	if err := s.freshen(ctx, p.Consistency != gen.ListNameFamiliesParamsConsistencyLocal, p.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, p.Consistency != gen.ListNameFamiliesParamsConsistencyLocal, p.MinIndex); err != nil {
 		return nil, err
 	}
 	changes, err := s.deps.Families.FamilyChanges()
@@ -30,7 +30,7 @@ func (s *service) ListNameFamilies(ctx context.Context, req gen.ListNameFamilies
 		found = table.FamiliesOf(p.Spelling)
 	}
 	return gen.ListNameFamilies200JSONResponse{
-		Version: table.Version(), Revision: int64(watchlist.FamilyVersion(changes)), Items: list(found, familyOut),
+		Version: table.Version(), Revision: int64(watchlist.FamilyVersion(changes)), Items: mapAll(found, familyOut),
 	}, nil
 }
 
@@ -47,7 +47,7 @@ func (s *service) ListFamilyChanges(ctx context.Context, req gen.ListFamilyChang
 			return nil, fail("cursor_invalid")
 		}
 	}
-	if err := s.freshen(ctx, p.Consistency != gen.ListFamilyChangesParamsConsistencyLocal, p.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, p.Consistency != gen.ListFamilyChangesParamsConsistencyLocal, p.MinIndex); err != nil {
 		return nil, err
 	}
 	changes, err := s.deps.Families.FamilyChanges()
@@ -71,10 +71,10 @@ func (s *service) ListFamilyChanges(ctx context.Context, req gen.ListFamilyChang
 
 // GetFamilyChange reads one change, with what it would do while it waits.
 func (s *service) GetFamilyChange(ctx context.Context, req gen.GetFamilyChangeRequestObject) (gen.GetFamilyChangeResponseObject, error) {
-	if err := s.freshen(ctx, req.Params.Consistency != gen.GetFamilyChangeParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.GetFamilyChangeParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	changes, c, err := s.familyChange(req.Change)
+	changes, c, err := s.findFamilyChange(req.Change)
 	if err != nil {
 		return nil, err
 	}
@@ -89,8 +89,8 @@ func (s *service) GetFamilyChange(ctx context.Context, req gen.GetFamilyChangeRe
 	return gen.GetFamilyChange200JSONResponse(out), nil
 }
 
-// familyChange gives the changes and the one of a number.
-func (s *service) familyChange(number int64) ([]watchlist.FamilyChange, watchlist.FamilyChange, error) {
+// findFamilyChange returns all changes and the one with a number.
+func (s *service) findFamilyChange(number int64) ([]watchlist.FamilyChange, watchlist.FamilyChange, error) {
 	changes, err := s.deps.Families.FamilyChanges()
 	if err != nil {
 		return nil, watchlist.FamilyChange{}, err
@@ -105,10 +105,10 @@ func (s *service) familyChange(number int64) ([]watchlist.FamilyChange, watchlis
 func (s *service) ProposeFamilyChange(ctx context.Context, req gen.ProposeFamilyChangeRequestObject) (gen.ProposeFamilyChangeResponseObject, error) {
 	c, in := callOf(ctx), req.Body
 	c.event.Reason = in.Justification
-	if c.who.Machine && !in.DryRun {
-		return nil, familyFail("people_only")
+	if c.caller.Machine && !in.DryRun {
+		return nil, failFamily("people_only")
 	}
-	if err := s.freshen(ctx, true, 0); err != nil {
+	if err := s.prepareRead(ctx, true, 0); err != nil {
 		return nil, err
 	}
 	changes, err := s.deps.Families.FamilyChanges()
@@ -129,13 +129,13 @@ func (s *service) ProposeFamilyChange(ctx context.Context, req gen.ProposeFamily
 		c.event.Changes = append(c.event.Changes, "dry_run")
 		return gen.ProposeFamilyChange200JSONResponse(out), nil
 	}
-	if err := sharedConflict(table, &change); err != nil {
+	if err := checkSharedSpellings(table, &change); err != nil {
 		return nil, err
 	}
-	idem := idempotentFor(req.Params.IdempotencyKey, "", in)
+	idem := newIdempotency(req.Params.IdempotencyKey, "", in)
 	r, err := s.propose(ctx, idem, command.FamilyPropose{Change: change, IfVersion: watchlist.FamilyVersion(changes)})
 	if err != nil {
-		return nil, familyRefused(err)
+		return nil, explainFamilyRefusal(err)
 	}
 	c.event.Subject = "family-change:" + strconv.FormatUint(r.Change, 10)
 	out.Number, out.Index, out.Replayed = int64(r.Change), int64(r.Index), r.Replayed
@@ -146,27 +146,27 @@ func (s *service) ProposeFamilyChange(ctx context.Context, req gen.ProposeFamily
 func (s *service) ReviewFamilyChange(ctx context.Context, req gen.ReviewFamilyChangeRequestObject) (gen.ReviewFamilyChangeResponseObject, error) {
 	c, in := callOf(ctx), req.Body
 	c.event.Reason, c.event.Subject = in.Reason, "family-change:"+strconv.FormatInt(req.Change, 10)
-	if c.who.Machine {
-		return nil, familyFail("people_only")
+	if c.caller.Machine {
+		return nil, failFamily("people_only")
 	}
 	if err := s.catchUp(ctx); err != nil {
 		return nil, err
 	}
-	changes, change, err := s.familyChange(req.Change)
+	changes, change, err := s.findFamilyChange(req.Change)
 	if err != nil {
 		return nil, err
 	}
 	table := names.InForce(changes)
-	if in.Accept && change.Status == watchlist.FamilyProposed && change.ProposedBy != c.who.ID {
+	if in.Accept && change.Status == watchlist.FamilyProposed && change.ProposedBy != c.caller.ID {
 		// Another change may have taken a spelling meanwhile.
-		if err := sharedConflict(table, &change); err != nil {
+		if err := checkSharedSpellings(table, &change); err != nil {
 			return nil, err
 		}
 	}
-	idem := idempotentFor(req.Params.IdempotencyKey, strconv.FormatInt(req.Change, 10), in)
+	idem := newIdempotency(req.Params.IdempotencyKey, strconv.FormatInt(req.Change, 10), in)
 	r, err := s.propose(ctx, idem, command.FamilyReview{Number: uint64(req.Change), Accept: in.Accept, Reason: in.Reason, IfVersion: uint64(in.Revision)})
 	if err != nil {
-		return nil, familyRefused(err)
+		return nil, explainFamilyRefusal(err)
 	}
 	out := gen.FamilyReviewed{
 		Number: req.Change, Status: gen.FamilyChangeStatus(watchlist.FamilyRefused), Version: names.VersionOf(r.Revision), Revision: int64(r.Revision),
@@ -180,8 +180,8 @@ func (s *service) ReviewFamilyChange(ctx context.Context, req gen.ReviewFamilyCh
 	return gen.ReviewFamilyChange200JSONResponse(out), nil
 }
 
-// familyFail is a refusal with what to do in three languages.
-func familyFail(code string) *apiError {
+// failFamily returns a refusal with advice in three languages.
+func failFamily(code string) *apiError {
 	e := fail(code)
 	if a, ok := watchlist.FamilyAdvice(code); ok {
 		e.advice = adviceOut(a)
@@ -192,17 +192,17 @@ func familyFail(code string) *apiError {
 	return e
 }
 
-// familyRefused words a refusal of the state machine.
-func familyRefused(err error) error {
+// explainFamilyRefusal explains a refusal of the state machine.
+func explainFamilyRefusal(err error) error {
 	var refused *apiError
 	if !errors.As(err, &refused) {
 		return err
 	}
 	switch refused.code {
 	case "people_only", "same_person":
-		return familyFail(refused.code)
+		return failFamily(refused.code)
 	case "revision_conflict":
-		e := familyFail("families_conflict")
+		e := failFamily("families_conflict")
 		e.revision = refused.revision
 		return e
 	case "bad_transition":
@@ -211,9 +211,9 @@ func familyRefused(err error) error {
 	return refused
 }
 
-// sharedConflict refuses a change whose spellings belong to other families, unless
+// checkSharedSpellings refuses a change whose spellings belong to other families, unless
 // it says that this is meant.
-func sharedConflict(table *names.Table, c *watchlist.FamilyChange) error {
+func checkSharedSpellings(table *names.Table, c *watchlist.FamilyChange) error {
 	var errs []gen.FieldProblem
 	for _, sh := range table.Shares(c) {
 		if len(sh.Families) == 0 || c.AllowShared {
@@ -221,18 +221,18 @@ func sharedConflict(table *names.Table, c *watchlist.FamilyChange) error {
 		}
 		errs = append(errs, gen.FieldProblem{
 			Pointer: "/spellings/" + strconv.Itoa(sh.Place), Code: "in_other_family",
-			Detail: "belongs already to " + strings.Join(list(sh.Families, familyID), ", "),
+			Detail: "belongs already to " + strings.Join(mapAll(sh.Families, familyID), ", "),
 		})
 	}
 	if len(errs) == 0 {
 		return nil
 	}
-	e := familyFail("family_conflict")
+	e := failFamily("family_conflict")
 	e.fields = errs
 	return e
 }
 
-// previewFamilies says what a change would do here.
+// previewFamilies says what a change would do to this node's list.
 func (s *service) previewFamilies(ctx context.Context, changes []watchlist.FamilyChange, c *watchlist.FamilyChange) (gen.FamilyPreview, error) {
 	now, then := names.InForce(changes), names.With(changes, *c)
 	made := c // the change whose spellings come or go
@@ -255,14 +255,14 @@ func (s *service) previewFamilies(ctx context.Context, changes []watchlist.Famil
 	out.Version, out.Revision, out.Then = now.Version(), int64(watchlist.FamilyVersion(changes)), then.Version()
 	out.Entries, out.Bearers, out.Linked, out.Nearer, out.Parted = impact.Entries, impact.Bearers, impact.Linked, impact.Nearer, impact.Parted
 	out.Notice = adviceOut(impact.Notice())
-	out.Spellings = list(impact.Spellings, func(b watchlist.SpellingBearers) gen.SpellingBearers {
+	out.Spellings = mapAll(impact.Spellings, func(b watchlist.SpellingBearers) gen.SpellingBearers {
 		return gen.SpellingBearers{Spelling: b.Spelling, Entries: b.Entries, New: slices.Contains(made.Spellings, b.Spelling)}
 	})
 	out.Shared = []gen.SharedSpelling{}
 	if c.Kind != watchlist.FamilyWithdraw {
 		for _, sh := range now.Shares(c) {
 			if len(sh.Families) > 0 {
-				out.Shared = append(out.Shared, gen.SharedSpelling{Spelling: c.Spellings[sh.Place], Families: list(sh.Families, familyID)})
+				out.Shared = append(out.Shared, gen.SharedSpelling{Spelling: c.Spellings[sh.Place], Families: mapAll(sh.Families, familyID)})
 			}
 		}
 	}

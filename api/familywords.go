@@ -41,11 +41,11 @@ func familyChangeOut(c *watchlist.FamilyChange) gen.FamilyChange {
 		Number: int64(c.Number), Kind: gen.FamilyChangeKind(c.Kind), Part: c.Part, Spellings: c.Spellings, PerMillion: int(c.PerMillion),
 		AllowShared: c.AllowShared, Source: c.Source, Justification: c.Justification,
 		Status: gen.FamilyChangeStatus(c.Status), InForce: c.InForce(),
-		ProposedBy: c.ProposedBy, ProposedAt: millis(c.ProposedAt), ProposedIndex: int64(c.ProposedIndex),
+		ProposedBy: c.ProposedBy, ProposedAt: timeAt(c.ProposedAt), ProposedIndex: int64(c.ProposedIndex),
 		Reason: c.Reason, ReviewedBy: c.ReviewedBy, ReviewedIndex: int64(c.ReviewedIndex),
 		Revision: int64(c.Version), WithdrawnBy: int64(c.WithdrawnBy),
 	}
-	out.ReviewedAt = timeOut(c.ReviewedAt)
+	out.ReviewedAt = optionalTime(c.ReviewedAt)
 	switch {
 	case c.Kind == watchlist.FamilyWithdraw:
 		out.Change = int64(c.Change)
@@ -115,7 +115,7 @@ func findFamily(name string, table *names.Table, c *watchlist.FamilyChange, add 
 	case len(found) == 0:
 		add("/family", "unknown_value", "no family has that id or spelling")
 	case len(found) > 1:
-		add("/family", "ambiguous", "several families have that spelling, name one by its id: "+strings.Join(list(found, familyID), ", "))
+		add("/family", "ambiguous", "several families have that spelling, name one by its id: "+strings.Join(mapAll(found, familyID), ", "))
 	case c.Part != "" && c.Part != found[0].Kind:
 		add("/part", "conflict", "that family is of the other kind")
 	default:

@@ -13,17 +13,18 @@ import (
 	"vigie/watchlist"
 )
 
-// pulse is how often a stream without news says that it is still there: a link that died
-// without a word is noticed by its silence.
-const pulse = 15 * time.Second
+// keepAliveInterval is how often a stream without changes sends an event, so that the client notices a dead link.
+const keepAliveInterval = 15 * time.Second
 
-// streamed writes an answer piece by piece.
-type streamed func(w http.ResponseWriter) error
+// adjudicationStream writes an answer piece by piece.
+type adjudicationStream func(w http.ResponseWriter) error
 
 // VisitFollowAdjudicationsResponse implements gen.FollowAdjudicationsResponseObject.
-func (f streamed) VisitFollowAdjudicationsResponse(w http.ResponseWriter) error { return f(w) }
+func (f adjudicationStream) VisitFollowAdjudicationsResponse(w http.ResponseWriter) error {
+	return f(w)
+}
 
-// FollowAdjudications tells of changes as they happen, from a place on.
+// FollowAdjudications streams the changes of records from a position on.
 func (s *service) FollowAdjudications(ctx context.Context, req gen.FollowAdjudicationsRequestObject) (gen.FollowAdjudicationsResponseObject, error) {
 	c, from := callOf(ctx), req.Params.Since
 	if last := req.Params.LastEventID; last != "" {
@@ -44,21 +45,20 @@ func (s *service) FollowAdjudications(ctx context.Context, req gen.FollowAdjudic
 			return nil, fail("cursor_invalid")
 		}
 	}
-	c.stamp(s.deps.Consistency.Stamp())
+	c.setStamp(s.deps.Consistency.Stamp())
 	c.event.Kind = "" // nothing is disclosed yet; each part has an event of its own
-	return streamed(func(w http.ResponseWriter) error { return s.follow(ctx, w, q) }), nil
+	return adjudicationStream(func(w http.ResponseWriter) error { return s.streamChanges(ctx, w, q) }), nil
 }
 
-// follow writes what changes behind a place until the stream's time is up, the node stops
-// or the client goes.
-func (s *service) follow(ctx context.Context, w http.ResponseWriter, q watchlist.AdjudicationQuery) error {
+// streamChanges writes the changes after a position until the stream's time is up, the node stops or the client leaves.
+func (s *service) streamChanges(ctx context.Context, w http.ResponseWriter, q watchlist.AdjudicationQuery) error {
 	w.Header().Set("Content-Type", mediaEvents)
 	w.Header().Set(gzhttp.HeaderNoCompression, "1") // it would hold events back
 	w.WriteHeader(http.StatusOK)
 	until := time.Now().Add(s.opt.StreamLife)
 	var found []watchlist.Adjudication
 	for {
-		if err := s.tell(ctx, w, found); err != nil {
+		if err := s.writeEvents(ctx, w, found); err != nil {
 			return err
 		}
 		if n := len(found); n > 0 {
@@ -68,31 +68,30 @@ func (s *service) follow(ctx context.Context, w http.ResponseWriter, q watchlist
 		if left <= 0 || s.stopping.Load() || ctx.Err() != nil {
 			return nil
 		}
-		v, err := s.sight(callOf(ctx))
+		v, err := s.visibilityOf(callOf(ctx))
 		if err != nil {
 			return err
 		}
-		if found, err = s.news(ctx, v, q, min(left, pulse)); err != nil {
+		if found, err = s.awaitRecords(ctx, v, q, min(left, keepAliveInterval)); err != nil {
 			return err
 		}
 	}
 }
 
-// tell writes records as events, after the audit event that they were disclosed; without
-// any, that the stream goes on.
-func (s *service) tell(ctx context.Context, w http.ResponseWriter, found []watchlist.Adjudication) error {
+// writeEvents audits the disclosure of records and then writes them as events. Without records it writes a keep-alive event.
+func (s *service) writeEvents(ctx context.Context, w http.ResponseWriter, found []watchlist.Adjudication) error {
 	out := []byte("event: still\ndata: {}\n\n")
 	if len(found) > 0 {
 		c, now := callOf(ctx), s.deps.Consistency.Stamp()
 		c.event.Index, c.event.StateHash = now.AppliedIndex, now.StateHash
 		c.event.Kind, c.event.Entries, c.event.Reports, c.recorded = c.op.audit, nil, nil, false
-		v, err := s.sight(c)
+		v, err := s.visibilityOf(c)
 		if err != nil {
 			return err
 		}
 		out = nil
 		for _, a := range found {
-			b, err := json.Marshal(s.discloseRecord(c, v, a))
+			b, err := json.Marshal(s.disclose(c, v, a))
 			if err != nil {
 				return fmt.Errorf("encode a record: %w", err)
 			}

@@ -12,6 +12,7 @@ import (
 	"vigie/api/auth"
 )
 
+// sessionCookie is the name of the cookie that holds a session token.
 const sessionCookie = "vigie_session"
 
 // deniedBurst and deniedEvery bound the failed credentials per address: beyond
@@ -23,8 +24,8 @@ const (
 	deniedKeys  = 10000
 )
 
-// guard finds out who makes the request and whether they may: default deny.
-func (s *Server) guard(next echo.HandlerFunc) echo.HandlerFunc {
+// authorise is the middleware that identifies the caller and checks their permission. The default is to deny.
+func (s *Server) authorise(next echo.HandlerFunc) echo.HandlerFunc {
 	return func(ec echo.Context) error {
 		c := callOf(ec.Request().Context())
 		if c.op == nil {
@@ -32,7 +33,7 @@ func (s *Server) guard(next echo.HandlerFunc) echo.HandlerFunc {
 			// own 404 and 405.
 			return next(ec)
 		}
-		if err := s.admitted(ec, c); err != nil {
+		if err := s.checkCaller(ec, c); err != nil {
 			e := asAPIError(err)
 			s.metrics.denied.WithLabelValues(e.code).Inc()
 			return e
@@ -41,11 +42,11 @@ func (s *Server) guard(next echo.HandlerFunc) echo.HandlerFunc {
 	}
 }
 
-func (s *Server) admitted(ec echo.Context, c *call) error {
-	if c.op.permission == auth.Public || c.op.permission == auth.MetricsRead && fromLoopback(ec.Request()) {
+func (s *Server) checkCaller(ec echo.Context, c *call) error {
+	if c.op.permission == auth.Public || c.op.permission == auth.MetricsRead && isFromLoopback(ec.Request()) {
 		return nil
 	}
-	credential, cookie := credentialOf(ec.Request())
+	credential, cookie := readCredential(ec.Request())
 	if credential == "" {
 		// Nobody tried anything: no event.
 		c.event.Kind = ""
@@ -67,14 +68,14 @@ func (s *Server) admitted(ec echo.Context, c *call) error {
 		}
 		return ok
 	}
-	who, err := s.auth.Authenticate(ec.Request().Context(), credential, s.opt.Now(), try)
+	who, err := s.authenticator.Authenticate(ec.Request().Context(), credential, s.opt.Now(), try)
 	switch {
 	case errors.Is(err, auth.ErrUnauthenticated):
 		if !try() {
 			c.event.Kind = ""
 			return &apiError{code: "too_many_attempts", retry: wait}
 		}
-		c.denied()
+		c.recordDenial()
 		return fail("unauthenticated")
 	case errors.Is(err, auth.ErrBehind):
 		c.event.Kind = "" // whoever has just signed in is not refused, and asks again
@@ -82,44 +83,44 @@ func (s *Server) admitted(ec echo.Context, c *call) error {
 	case err != nil:
 		return err
 	}
-	s.tellEnded(ec.Request().Context())
-	if who.Local && !s.adopt(ec.Request().Context(), who.TokenHash) {
-		c.denied()
+	s.dropEnded(ec.Request().Context())
+	if who.Local && !s.handOver(ec.Request().Context(), who.TokenHash) {
+		c.recordDenial()
 		return fail("unauthenticated")
 	}
-	c.who = who
+	c.caller = who
 	if cookie {
 		// A page that is opened by its address is not the console's: it would show the
 		// list beside a locked screen.
 		typed := ec.Request().Header.Get("Sec-Fetch-Mode") == "navigate"
 		if err := s.origin.Check(ec.Request()); err != nil || typed {
-			c.denied()
+			c.recordDenial()
 			return fail("cross_origin")
 		}
 	}
 	if !auth.Allowed(who.Principal, c.op.permission) {
-		c.denied()
+		c.recordDenial()
 		return fail("forbidden")
 	}
 	if who.MustChange && c.op.permission != auth.Own {
-		c.denied()
+		c.recordDenial()
 		return fail("password_change_required")
 	}
 	if c.op.permission == auth.Own {
 		return nil
 	}
-	if err := s.checkBudget(ec, c); err != nil {
+	if err := s.checkRequest(ec, c); err != nil {
 		return err
 	}
-	owes, err := s.owesPasskey(&who)
+	owes, err := s.needsPasskey(&who)
 	if err == nil && owes {
-		c.denied()
+		c.recordDenial()
 		err = fail("passkey_due")
 	}
 	return err
 }
 
-// hasList reports whether the node has a state to answer from. Once it has, it keeps one.
+// hasList reports whether the node has a state to answer from. A node never loses that state.
 func (s *Server) hasList() bool {
 	if !s.listed.Load() && s.deps.Consistency.Stamp().AppliedIndex > 0 {
 		s.listed.Store(true)
@@ -127,9 +128,9 @@ func (s *Server) hasList() bool {
 	return s.listed.Load()
 }
 
-// credentialOf gives the session token or API key of a request, and whether it
-// came as a cookie. An Authorization header wins over a cookie.
-func credentialOf(r *http.Request) (credential string, cookie bool) {
+// readCredential returns the session token or API key of a request, and whether it came as a cookie. An Authorization header wins
+// over a cookie.
+func readCredential(r *http.Request) (credential string, cookie bool) {
 	if h := r.Header.Get("Authorization"); h != "" {
 		scheme, token, _ := strings.Cut(h, " ")
 		if !strings.EqualFold(scheme, "Bearer") || strings.TrimSpace(token) == "" {
@@ -143,8 +144,8 @@ func credentialOf(r *http.Request) (credential string, cookie bool) {
 	return "", false
 }
 
-// fromLoopback tells a request of this machine that came through no proxy.
-func fromLoopback(r *http.Request) bool {
+// isFromLoopback reports whether a request comes from this machine and through no proxy.
+func isFromLoopback(r *http.Request) bool {
 	for _, h := range []string{"Forwarded", "X-Forwarded-For", "X-Real-Ip", "Via"} {
 		if r.Header.Get(h) != "" {
 			return false

@@ -17,15 +17,15 @@ const (
 	placeKept = 30 * 24 * time.Hour
 )
 
-// places remembers from where people have signed in at this node, since it was started. It is
+// knownPlaces remembers from where people have signed in at this node, since it was started. It is
 // safe for concurrent use.
-type places struct {
+type knownPlaces struct {
 	mu sync.Mutex
 	m  map[string]time.Time // guarded by mu
 }
 
-// add notes a sign-in. When there are more than loginKeys, old ones are forgotten, and else any.
-func (p *places) add(key string, now time.Time) {
+// add notes a sign-in. Beyond loginKeys places it forgets the old ones, and then arbitrary ones.
+func (p *knownPlaces) add(key string, now time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if len(p.m) >= loginKeys {
@@ -43,7 +43,7 @@ func (p *places) add(key string, now time.Time) {
 	p.m[key] = now
 }
 
-func (p *places) has(key string, now time.Time) bool {
+func (p *knownPlaces) has(key string, now time.Time) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	at, ok := p.m[key]

@@ -153,7 +153,7 @@ func (r *rig) conforms(req *http.Request, rec *httptest.ResponseRecorder) {
 	r.Helper()
 	if r.routes == nil {
 		var err error
-		if r.routes, err = gorillamux.NewRouter(r.s.valid.doc); err != nil {
+		if r.routes, err = gorillamux.NewRouter(r.s.validator.doc); err != nil {
 			r.Fatal(err)
 		}
 	}

@@ -10,10 +10,9 @@ import (
 	"vigie/watchlist/command"
 )
 
-// ListHitReports lists what partners were told of encounters with their entries, and
-// what they told of encounters with ours; those that wait longest for an answer first.
+// ListHitReports lists the hits reported to and by partners. Those that have waited longest for an answer come first.
 func (s *service) ListHitReports(ctx context.Context, req gen.ListHitReportsRequestObject) (gen.ListHitReportsResponseObject, error) {
-	if err := s.freshen(ctx, false, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, false, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	own, err := s.deps.Cluster.Origin()
@@ -24,7 +23,7 @@ func (s *service) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.sight(callOf(ctx))
+	v, err := s.visibilityOf(callOf(ctx))
 	if err != nil {
 		return nil, err
 	}
@@ -55,12 +54,12 @@ func (s *service) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) gen.HitReport {
 	out := gen.HitReport{
 		Id: string(hit.ID), Direction: gen.HitReportDirectionReceived, Partner: string(hit.ID.Origin()), EntryId: string(hit.Entry), Verdict: gen.Verdict(hit.Verdict),
-		Post: hit.Post, At: millis(hit.At), Officer: hit.Officer, CreatedAt: millis(hit.CreatedAt), Due: millis(hit.Due()), Late: hit.AnsweredAt == 0 && now > hit.Due(), AnsweredBy: hit.AnsweredBy,
+		Post: hit.Post, At: timeAt(hit.At), Officer: hit.Officer, CreatedAt: timeAt(hit.CreatedAt), Due: timeAt(hit.Due()), Late: hit.AnsweredAt == 0 && now > hit.Due(), AnsweredBy: hit.AnsweredBy,
 	}
 	if hit.ID.Origin() == own {
 		out.Direction, out.Partner = gen.HitReportDirectionSent, string(hit.To)
 	}
-	out.AnsweredAt = timeOut(hit.AnsweredAt)
+	out.AnsweredAt = optionalTime(hit.AnsweredAt)
 	return out
 }
 
@@ -68,10 +67,10 @@ func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) gen
 func (s *service) AcknowledgeHitReport(ctx context.Context, req gen.AcknowledgeHitReportRequestObject) (gen.AcknowledgeHitReportResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Subject = "hit-report:" + req.Adjudication
-	if c.who.Machine {
-		return nil, verdictFail("people_only")
+	if c.caller.Machine {
+		return nil, failWithAdvice("people_only")
 	}
-	i := idempotentFor(req.Params.IdempotencyKey, req.Adjudication, nil)
+	i := newIdempotency(req.Params.IdempotencyKey, req.Adjudication, nil)
 	r, err := s.propose(ctx, i, command.Acknowledge{Report: watchlist.AdjudicationID(req.Adjudication)})
 	if err != nil {
 		return nil, err

@@ -27,7 +27,7 @@ type EntryHolder struct {
 func (s *service) ListEntryHolders(ctx context.Context, req gen.ListEntryHoldersRequestObject) (gen.ListEntryHoldersResponseObject, error) {
 	c, id := callOf(ctx), watchlist.EntryID(req.Entry)
 	c.event.Entries = []watchlist.EntryID{id}
-	if err := s.freshen(ctx, req.Params.Consistency != gen.ListEntryHoldersParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.ListEntryHoldersParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	all, err := s.deps.Disclosures.Holders(id)
@@ -43,17 +43,17 @@ func (s *service) ListEntryHolders(ctx context.Context, req gen.ListEntryHolders
 	case !errors.Is(err, watchlist.ErrNotFound) || len(all) == 0:
 		return nil, err // an erased entry that partners may still hold is still asked for
 	}
-	return gen.ListEntryHolders200JSONResponse{Items: list(all, holderOut)}, nil
+	return gen.ListEntryHolders200JSONResponse{Items: mapAll(all, holderOut)}, nil
 }
 
 func holderOut(h EntryHolder) gen.EntryHolder {
-	out := gen.EntryHolder{Partner: string(h.Partner), State: gen.EntryHolderStateMayHold, Revision: int64(h.Revision), ToldAt: millis(h.ToldAt)}
+	out := gen.EntryHolder{Partner: string(h.Partner), State: gen.EntryHolderStateMayHold, Revision: int64(h.Revision), ToldAt: timeAt(h.ToldAt)}
 	if h.Confirmed {
 		out.State = gen.EntryHolderStateHolds
 		if h.Gone {
 			out.State = gen.EntryHolderStateDeleted
 		}
 	}
-	out.SignedAt = timeOut(h.SignedAt)
+	out.SignedAt = optionalTime(h.SignedAt)
 	return out
 }

@@ -31,7 +31,7 @@ func TestManyValuesAreRefusedCheaply(t *testing.T) {
 	lines := `{"lines":[` + strings.Repeat("0,", 1<<20) + `0]}`
 	r.problem("too_many_values", ask{method: "POST", path: "/v1/imports/b/entries", role: admin, body: lines})
 	r.problem("too_many_values", ask{
-		method: "POST", path: "/v1/match", role: officer, kind: multipartForm + "; boundary=b",
+		method: "POST", path: "/v1/match", role: officer, kind: mediaMultipart + "; boundary=b",
 		body: "--b\r\nContent-Disposition: form-data; name=\"probe\"\r\nContent-Type: application/json\r\n\r\n" +
 			`{"names":[` + strings.Repeat("0,", 100<<10) + "0]}\r\n--b--\r\n",
 	})

@@ -14,56 +14,56 @@ func (s *service) EntryImpact(ctx context.Context, req gen.EntryImpactRequestObj
 	c, in := callOf(ctx), req.Body
 	c.event.Purpose, c.event.Reason, c.event.Subject = watchlist.Purpose(in.Purpose), in.Reason, req.Entry
 	c.event.Entries = []watchlist.EntryID{watchlist.EntryID(req.Entry)}
-	if err := s.freshen(ctx, true, 0); err != nil {
+	if err := s.prepareRead(ctx, true, 0); err != nil {
 		return nil, err
 	}
-	v, err := s.sight(c)
+	v, err := s.visibilityOf(c)
 	if err != nil {
 		return nil, err
 	}
 	var forecast watchlist.AlertForecast
 	if e, err := s.deps.Entries.Entry(watchlist.EntryID(req.Entry)); err == nil {
-		if err := v.demand(c, e, sharing.All); err != nil {
+		if err := v.require(c, e, sharing.All); err != nil {
 			return nil, err
 		}
-		forecast = newForecasts(s.deps.Forecasts, v, s.opt.Now()).of(e)
+		forecast = newForecasts(s.deps.Forecasts, v, s.opt.Now()).forEntry(e)
 	}
 	q := watchlist.ImpactQuery{
 		Entry: watchlist.EntryID(req.Entry), Travellers: in.TravellersPerDay,
-		Purpose: watchlist.Purpose(in.Purpose), Reason: in.Reason, Hidden: v.hides(),
+		Purpose: watchlist.Purpose(in.Purpose), Reason: in.Reason, Hidden: v.hiddenEntries(),
 	}
 	var out *watchlist.Impact
-	if err := s.inSlot(ctx, func() (err error) { out, err = s.deps.Matcher.Impact(ctx, q); return err }); err != nil {
+	if err := s.runInSlot(ctx, func() (err error) { out, err = s.deps.Matcher.Impact(ctx, q); return err }); err != nil {
 		return nil, err
 	}
-	c.stamp(out.Stamp)
+	c.setStamp(out.Stamp)
 	auditSearch(c, out.Query, out.Models, out.Point, out.SecondPoint)
 	for _, x := range out.Alike {
 		c.event.Entries = append(c.event.Entries, x.Entry.ID)
 	}
-	limited := v.narrow(c, out.Alike)
+	limited := v.limitCandidates(c, out.Alike)
 	answer := s.impactOut(out)
 	if forecast.When != "" { // The matcher's ToAdd may rest on a slightly older list, and must not contradict the condition.
 		answer.Alerts, answer.Displaced = gen.AlertCondition(forecast.When), forecast.Displaced
-		answer.Indistinct, answer.ToAdd = len(forecast.ToAdd) > 0, optional(forecast.ToAdd, settleOut)
+		answer.Indistinct, answer.ToAdd = len(forecast.ToAdd) > 0, mapOrNil(forecast.ToAdd, settleOut)
 	}
-	putLimits(answer.Alike, limited)
+	applyLimits(answer.Alike, limited)
 	return gen.EntryImpact200JSONResponse(answer), nil
 }
 
 func (s *service) impactOut(i *watchlist.Impact) gen.Impact {
 	now := s.opt.Now()
 	return gen.Impact{
-		QueryId: string(i.Query), Notice: notice, EntryId: string(i.Entry), Revision: int64(i.Revision), Status: gen.EntryStatus(i.Status),
-		Faces: list(i.Faces, func(f watchlist.FaceImpact) gen.FaceImpact {
+		QueryId: string(i.Query), Notice: leadNotice, EntryId: string(i.Entry), Revision: int64(i.Revision), Status: gen.EntryStatus(i.Status),
+		Faces: mapAll(i.Faces, func(f watchlist.FaceImpact) gen.FaceImpact {
 			return gen.FaceImpact{FaceId: f.Face, Comparable: f.Comparable, Fmr: finite(f.FMR), TypicalFmr: finite(f.Typical)}
 		}),
 		OperatingPoint: pointOut(i.Point), SecondOperatingPoint: secondPointOut(i.SecondPoint),
 		TravellersPerDay: finite(i.Travellers), AlertsPerDay: finite(i.Alerts), TypicalAlertsPerDay: finite(i.TypicalAlerts),
-		Indistinct: len(i.ToAdd) > 0, ToAdd: optional(i.ToAdd, settleOut), NameAlertsPerDay: finite(i.NameAlerts),
+		Indistinct: len(i.ToAdd) > 0, ToAdd: mapOrNil(i.ToAdd, settleOut), NameAlertsPerDay: finite(i.NameAlerts),
 		Population: populationOut(&i.Population, i.Travellers),
-		Alike:      list(i.Alike, func(c watchlist.Candidate) gen.Candidate { return candidateOut(c, false, now) }),
-		Duplicates: list(i.Duplicates(), func(id watchlist.EntryID) gen.EntryId { return gen.EntryId(id) }),
+		Alike:      mapAll(i.Alike, func(c watchlist.Candidate) gen.Candidate { return candidateOut(c, false, now) }),
+		Duplicates: mapAll(i.Duplicates(), func(id watchlist.EntryID) gen.EntryId { return gen.EntryId(id) }),
 		Stamp:      stampOut(i.Stamp), Models: modelsOut(i.Models), Truncated: i.Truncated,
 	}
 }
@@ -81,9 +81,9 @@ var populationDetails = map[watchlist.PopulationState]string{
 func populationOut(p *watchlist.PopulationImpact, travellers float64) gen.PopulationImpact {
 	out := gen.PopulationImpact{
 		State: gen.PopulationImpactState(p.State), Detail: populationDetails[p.State], Digest: p.Digest, Model: p.Model, Basis: p.Basis,
-		Groups: list(p.Groups, func(g watchlist.GroupImpact) gen.GroupImpact { return groupOut(g, travellers) }),
+		Groups: mapAll(p.Groups, func(g watchlist.GroupImpact) gen.GroupImpact { return groupOut(g, travellers) }),
 	}
-	out.CreatedAt = timeOut(p.CreatedAt)
+	out.CreatedAt = optionalTime(p.CreatedAt)
 	if p.State == watchlist.PopulationReplayed {
 		out.All = groupOut(p.All, travellers)
 	}

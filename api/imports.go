@@ -14,16 +14,13 @@ import (
 	"vigie/watchlist/command"
 )
 
-// room is how much of a command the items of a batch may fill: the rest is the
-// envelope, the label and the result.
-const room = command.MaxEncoded - 4<<10
+// batchRoom is how many bytes of a command the items of a batch may fill. The rest is for envelope, label and result.
+const batchRoom = command.MaxEncoded - 4<<10
 
 // itemOverhead is what an item of a batch takes in a command besides its own encoding, in bytes.
 const itemOverhead = 16
 
-// maxAudited is how many entries the event of an undone batch names: an event
-// that is too large would not be written at all. The events of the import name
-// the others.
+// maxAudited is how many records one audit event names at most, because an event that is too large would not be written at all.
 const maxAudited = 4096
 
 // batchItem is one line of an import. T is the command that writes one entry or one reported document.
@@ -56,10 +53,10 @@ func prepareItems[T any](count int, prepare func(i int) (batchItem[T], error)) (
 	items := make([]*batchItem[T], count)
 	for i := range items {
 		it, err := prepare(i)
-		if err != nil && !lineFault(err) {
+		if err != nil && !isLineFault(err) {
 			return nil, err
 		} else if err != nil {
-			it = batchItem[T]{result: rejection(it.result.Line, err)}
+			it = batchItem[T]{result: rejectLine(it.result.Line, err)}
 		}
 		items[i] = &it
 	}
@@ -69,7 +66,7 @@ func prepareItems[T any](count int, prepare func(i int) (batchItem[T], error)) (
 // writeItems proposes items in commands that fit the log, and sets the result of each. It returns the raft index of the
 // last command, or 0 if there was none.
 func writeItems[T any](
-	ctx context.Context, s *service, idem idempotent, items []*batchItem[T], makeCommand func(puts []T) command.Body,
+	ctx context.Context, s *service, idem idempotency, items []*batchItem[T], makeCommand func(puts []T) command.Body,
 ) (index int64, _ error) {
 	c := callOf(ctx)
 	items = slices.DeleteFunc(slices.SortedStableFunc(slices.Values(items), compareWriteOrder), func(it *batchItem[T]) bool {
@@ -78,7 +75,7 @@ func writeItems[T any](
 	for n := 0; len(items) > 0; n++ {
 		puts, ids := takeChunk(items)
 		body := makeCommand(puts)
-		r, err := proposeLines(ctx, s, idem.part(n), body, ids)
+		r, err := proposeLines(ctx, s, idem.forPart(n), body, ids)
 		if b, ok := body.(command.EntryBatch); ok && slices.ContainsFunc(b.Items, func(p command.EntryPut) bool { return p.TermsOnly }) {
 			err = explainTermsWait(err)
 		}
@@ -89,15 +86,15 @@ func writeItems[T any](
 			return 0, errors.New("a batch's result has another length than the batch")
 		}
 		for i, one := range r.Items {
-			c.names(one.Twin)
+			c.recordDisclosed(one.Twin)
 			result := &items[i].result
 			if one.Code != command.OK {
-				*result = rejection(result.Line, refusal(one))
+				*result = rejectLine(result.Line, convertRefusal(one))
 				continue
 			}
 			// A replay names the record that the first try made.
 			result.Id, result.Revision = cmp.Or(string(one.Report), string(one.Entry)), int64(one.Revision)
-			c.auditSubject(watchlist.EntryID(result.Id), body.Kind() == command.KindReportPut)
+			c.recordSubject(watchlist.EntryID(result.Id), body.Kind() == command.KindReportPut)
 		}
 		index, items = int64(r.Index), items[len(puts):]
 	}
@@ -108,7 +105,7 @@ func writeItems[T any](
 func takeChunk[T any](items []*batchItem[T]) (puts []T, ids []string) {
 	size := 0
 	for i, it := range items {
-		if size += it.size; i > 0 && (size > room || it.named != items[0].named) {
+		if size += it.size; i > 0 && (size > batchRoom || it.named != items[0].named) {
 			break
 		}
 		if puts = append(puts, it.put); it.named {
@@ -121,7 +118,7 @@ func takeChunk[T any](items []*batchItem[T]) (puts []T, ids []string) {
 // ImportEntries writes the lines of one request of a batch.
 func (s *service) ImportEntries(ctx context.Context, req gen.ImportEntriesRequestObject) (gen.ImportEntriesResponseObject, error) {
 	c := callOf(ctx)
-	c.imports(req.Batch, req.Params.DryRun)
+	c.recordBatch(req.Batch, req.Params.DryRun)
 	if err := s.catchUp(ctx); err != nil && !req.Params.DryRun {
 		return nil, err
 	}
@@ -129,9 +126,9 @@ func (s *service) ImportEntries(ctx context.Context, req gen.ImportEntriesReques
 	if err != nil {
 		return nil, err
 	}
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Batch, Body: req.Body}, once: new([]byte)}
+	idem := idempotency{key: req.Params.IdempotencyKey, request: target{Entry: req.Batch, Body: req.Body}, cachedHash: new([]byte)}
 	items, err := prepareItems(len(req.Body.Lines), func(i int) (entryItem, error) {
-		it, err := s.prepare(ctx, &req.Body.Lines[i], i, origin, idem, req.Params.DryRun)
+		it, err := s.prepareEntry(ctx, &req.Body.Lines[i], i, origin, idem, req.Params.DryRun)
 		it.result.Line = req.Body.Lines[i].Line
 		return it, err
 	})
@@ -145,7 +142,7 @@ func (s *service) ImportEntries(ctx context.Context, req gen.ImportEntriesReques
 			return nil, err
 		}
 	}
-	report.Results = list(c.rejected, func(r rejectedLine) gen.ImportResult { return rejection(r.line, r.err) })
+	report.Results = mapAll(c.rejectedLines, func(r rejectedLine) gen.ImportResult { return rejectLine(r.line, r.err) })
 	addResults(&report, items)
 	slices.SortStableFunc(report.Results, func(a, b gen.ImportResult) int { return a.Line - b.Line })
 	return gen.ImportEntries200JSONResponse(report), nil
@@ -158,22 +155,21 @@ func makeEntryBatch(batch, label string) func([]command.EntryPut) command.Body {
 	}
 }
 
-// imports says in the audit event which batch is imported. One that is only checked writes
-// nothing, but the event names the entries that its lines are like.
-func (c *call) imports(batch string, dry bool) {
+// recordBatch names the imported batch in the audit event, and notes a dry run.
+func (c *call) recordBatch(batch string, dry bool) {
 	c.event.Subject = batch
 	if dry {
 		c.event.Changes = []string{"dry_run"}
 	}
 }
 
-// lineFault tells an error that is one line's own from one of the node's.
-func lineFault(err error) bool {
+// isLineFault reports whether an error is the fault of one line, and not of the node.
+func isLineFault(err error) bool {
 	status := asAPIError(err).status()
 	return status >= 400 && status < 500 && status != 499
 }
 
-func rejection(line int, err error) gen.ImportResult {
+func rejectLine(line int, err error) gen.ImportResult {
 	e := asAPIError(err)
 	return gen.ImportResult{Line: line, Outcome: gen.ImportResultOutcomeRejected, Code: e.code, Errors: e.fields}
 }
@@ -197,8 +193,8 @@ func addResults[T any](r *gen.ImportReport, items []*batchItem[T]) {
 	}
 }
 
-// prepare makes one line's write, or its result when there is nothing to write.
-func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, origin watchlist.Origin, idem idempotent, dry bool) (it entryItem, _ error) {
+// prepareEntry makes the write of one line, or only its result if there is nothing to write.
+func (s *service) prepareEntry(ctx context.Context, line *gen.ImportLine, n int, origin watchlist.Origin, idem idempotency, dry bool) (it entryItem, _ error) {
 	id, err := resolveID(s, line.Id, origin)
 	if err != nil {
 		return it, err
@@ -211,7 +207,7 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 	}
 	switch {
 	case err == nil && old.Origin != origin:
-		return it, s.ours(callOf(ctx), old.Origin)
+		return it, s.checkOwner(callOf(ctx), old.Origin)
 	case err == nil && old.Status == watchlist.StatusWithdrawn: // not "unchanged": nobody is found by it
 		return it, fail("bad_transition")
 	case err == nil:
@@ -247,10 +243,10 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 	if dry {
 		keep = nil
 	}
-	if err := s.fill(ctx, e, &line.Entry, part, keep); err != nil {
+	if err := s.fillEntry(ctx, e, &line.Entry, part, keep); err != nil {
 		return it, err
 	}
-	if old != nil && same(old, e) {
+	if old != nil && isSameEntry(old, e) {
 		return entryItem{result: unchangedResult(string(id), old.Revision)}, nil
 	}
 	if err := refuseStaleLine(line, old); err != nil {
@@ -261,7 +257,7 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 			return it, err
 		}
 	}
-	put.Entry, put.Assessment = *e, assessed(e, old, &line.Entry)
+	put.Entry, put.Assessment = *e, pickAssessment(e, old, &line.Entry)
 	put.Entry.Extensions, put.Entry.Creation = nil, nil // the state machine keeps them
 	size, err := measurePut(&put, old)
 	if err != nil {
@@ -278,9 +274,9 @@ func (s *service) prepare(ctx context.Context, line *gen.ImportLine, n int, orig
 	return it, nil
 }
 
-// same compares two versions of an entry by what an import can set; faces by
-// template and photo, since their ids are drawn anew.
-func same(a, b *watchlist.Entry) bool {
+// isSameEntry compares two versions of an entry by what an import can set. Faces are compared by template and photo, because their
+// ids are drawn anew.
+func isSameEntry(a, b *watchlist.Entry) bool {
 	if len(a.Faces) != len(b.Faces) {
 		return false
 	}
@@ -289,23 +285,22 @@ func same(a, b *watchlist.Entry) bool {
 			return false
 		}
 	}
-	x, y := inputOf(a), inputOf(b)
+	x, y := editableOut(a), editableOut(b)
 	return reflect.DeepEqual(x, y) && a.Source == b.Source
 }
 
-// proposeLines proposes one command of an import. ids are those that its lines came with,
-// none for lines without; the two never share a command. Lines without an id are cut into
-// the same commands whenever the request is sent again. Of the others, those that a
-// broken-off try has written are unchanged by then, and the rest moves up: what the try
-// left under the key is no answer to them, so they go under a key of their own.
-func proposeLines(ctx context.Context, s *service, idem idempotent, body command.Body, ids []string) (command.Result, error) {
+// proposeLines proposes one command of an import. ids are the ids that its lines came with, and lines with and without ids never
+// share a command. Lines without ids fall into the same commands on every try. Lines with ids do not, because those that an
+// interrupted try wrote are unchanged by now. If the replayed result is about other ids, the command is proposed again under a key
+// of its own.
+func proposeLines(ctx context.Context, s *service, idem idempotency, body command.Body, ids []string) (command.Result, error) {
 	r, err := s.propose(ctx, idem, body)
 	if err != nil || !r.Replayed || len(ids) == 0 || slices.EqualFunc(r.Items, ids, func(one command.Result, id string) bool {
 		return string(one.Entry) == id || string(one.Report) == id
 	}) {
 		return r, err
 	}
-	idem.key += "#" + filterHash(ids)
+	idem.key += "#" + hashStrings(ids)
 	return s.propose(ctx, idem, body)
 }
 
@@ -325,17 +320,17 @@ func unchangedResult(id string, revision uint64) gen.ImportResult {
 func (s *service) UndoImport(ctx context.Context, req gen.UndoImportRequestObject) (gen.UndoImportResponseObject, error) {
 	undo := command.BatchUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason}
 	callOf(ctx).event.Reason = undo.Reason
-	out, err := undoBatch(ctx, s, idempotentFor(req.Params.IdempotencyKey, req.Batch, req.Body), req.Batch, undo)
+	out, err := undoBatch(ctx, s, newIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body), req.Batch, undo)
 	return gen.UndoImport200JSONResponse(out), err
 }
 
 // undoBatch proposes the undoing of a batch of entries or of reports until nothing of it is left.
-func undoBatch(ctx context.Context, s *service, idem idempotent, batch string, undo command.Body) (gen.UndoReport, error) {
+func undoBatch(ctx context.Context, s *service, idem idempotency, batch string, undo command.Body) (gen.UndoReport, error) {
 	c := callOf(ctx)
 	c.event.Subject = batch
 	out := gen.UndoReport{Batch: batch}
 	for n := 0; ; n++ {
-		r, err := s.propose(ctx, idem.part(n), undo)
+		r, err := s.propose(ctx, idem.forPart(n), undo)
 		if err != nil {
 			return out, err
 		}
@@ -364,14 +359,14 @@ func undoBatch(ctx context.Context, s *service, idem idempotent, batch string, u
 // write to its terms if nothing else differs from old, the stored entry or nil.
 func measurePut(put *command.EntryPut, old *watchlist.Entry) (int, error) {
 	b, err := command.Marshal(put)
-	if len(b) > room && differsInTermsOnly(&put.Entry, old) {
+	if len(b) > batchRoom && differsInTermsOnly(&put.Entry, old) {
 		*put = put.KeepTermsOnly()
 		b, err = command.Marshal(put)
 	}
 	if err != nil {
 		return 0, fmt.Errorf("measure an entry: %w", err)
 	}
-	if len(b) > room {
+	if len(b) > batchRoom {
 		return 0, watchlist.ErrTooLarge
 	}
 	return len(b) + itemOverhead, nil

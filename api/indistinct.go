@@ -25,14 +25,15 @@ type AlertForecaster interface {
 	ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForecast
 }
 
-// forecasts tells one reader when entries alert. It serves one request.
+// forecasts says when entries alert, as far as one reader may know. It serves one request.
 type forecasts struct {
 	forecast func(*watchlist.Entry) watchlist.AlertForecast
-	reader   sight
+	reader   visibility
 	now      int64
 }
 
-func newForecasts(forecaster AlertForecaster, reader sight, now time.Time) forecasts {
+// newForecasts returns the forecasts for a reader. forecaster may be nil.
+func newForecasts(forecaster AlertForecaster, reader visibility, now time.Time) forecasts {
 	f := forecasts{reader: reader, now: now.UnixMilli()}
 	if forecaster != nil {
 		f.forecast = forecaster.ForecastAlerts()
@@ -40,17 +41,17 @@ func newForecasts(forecaster AlertForecaster, reader sight, now time.Time) forec
 	return f
 }
 
-// of returns the zero value for an entry that has ended, and for one that the reader sees in part: the condition would tell
+// forEntry returns the zero value for an entry that has ended, and for one that the reader sees in part: the condition would tell
 // whether the entry has a date of birth, a photo or a document.
-func (f forecasts) of(e *watchlist.Entry) watchlist.AlertForecast {
-	if f.forecast == nil || e.Ended(f.now) || !f.reader.of(e).Has(sharing.All) {
+func (f forecasts) forEntry(e *watchlist.Entry) watchlist.AlertForecast {
+	if f.forecast == nil || e.Ended(f.now) || !f.reader.groupsOf(e).Has(sharing.All) {
 		return watchlist.AlertForecast{}
 	}
 	return f.forecast(e)
 }
 
-// narrow limits a filter to the entries that are indistinct, displaced or both, as far as each is asked for.
-func (f forecasts) narrow(keep func(*watchlist.Entry) bool, indistinct, displaced bool) func(*watchlist.Entry) bool {
+// narrowFilter limits a filter to the entries that are indistinct, displaced or both, as far as each is asked for.
+func (f forecasts) narrowFilter(keep func(*watchlist.Entry) bool, indistinct, displaced bool) func(*watchlist.Entry) bool {
 	if !indistinct && !displaced {
 		return keep
 	}
@@ -58,13 +59,13 @@ func (f forecasts) narrow(keep func(*watchlist.Entry) bool, indistinct, displace
 		if !keep(e) {
 			return false
 		}
-		forecast := f.of(e)
+		forecast := f.forEntry(e)
 		return (!indistinct || len(forecast.ToAdd) > 0) && (!displaced || forecast.Displaced)
 	}
 }
 
-// additions words the codes of ToAdd for a warning. It is only read.
-var additions = map[string]string{
+// additionWords has the words for the codes of ToAdd. It is only read.
+var additionWords = map[string]string{
 	watchlist.SettleBirthOfListed:   "the full date of birth",
 	watchlist.SettlePhotoOfListed:   "a photo",
 	watchlist.SettleParentsOfListed: "the parents' names",
@@ -75,7 +76,7 @@ func (s *service) warnOfIndistinct(e *watchlist.Entry) []gen.Warning {
 	if s.deps.Distinctness == nil || e.Ended(s.opt.Now().UnixMilli()) || e.AlertsAnyway() {
 		return nil
 	}
-	words := list(s.deps.Distinctness.ToAdd(e), func(m watchlist.Settle) string { return additions[m.Code] })
+	words := mapAll(s.deps.Distinctness.ToAdd(e), func(m watchlist.Settle) string { return additionWords[m.Code] })
 	if words = slices.DeleteFunc(words, func(w string) bool { return w == "" }); len(words) == 0 {
 		return nil
 	}

@@ -18,7 +18,7 @@ var plainKey = regexp.MustCompile(`^[a-z_]{1,40}$`)
 // deeper than maxDepth, has more than limit list items and members, or names a member twice.
 func checkObject(b []byte, limit int) error {
 	err := scanObject(b, limit, false)
-	if asAPIErrorIs(err, "duplicate_key") { // The decoder stops there, but every other fault takes precedence.
+	if hasCode(err, "duplicate_key") { // The decoder stops there, but every other fault takes precedence.
 		return cmp.Or(scanObject(b, limit, true), err)
 	}
 	return err

@@ -12,12 +12,12 @@ import (
 	"vigie/watchlist/command"
 )
 
-// idemLife is how long the state machine remembers an idempotency key.
-const idemLife = 24 * time.Hour
+// idempotencyLife is how long the state machine remembers an idempotency key.
+const idempotencyLife = 24 * time.Hour
 
 // ListKeys lists the API keys, the newest first.
 func (s *service) ListKeys(ctx context.Context, req gen.ListKeysRequestObject) (gen.ListKeysResponseObject, error) {
-	if err := s.freshen(ctx, req.Params.Consistency != gen.ListKeysParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.ListKeysParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	keys, err := s.deps.AccountList.APIKeys()
@@ -26,14 +26,14 @@ func (s *service) ListKeys(ctx context.Context, req gen.ListKeysRequestObject) (
 	}
 	keys = slices.Clone(keys)
 	slices.SortStableFunc(keys, func(a, b watchlist.APIKey) int { return cmp.Compare(b.CreatedAt, a.CreatedAt) })
-	return gen.ListKeys200JSONResponse{Items: list(keys, func(k watchlist.APIKey) gen.APIKey { return keyOut(&k) })}, nil
+	return gen.ListKeys200JSONResponse{Items: mapAll(keys, func(k watchlist.APIKey) gen.APIKey { return keyOut(&k) })}, nil
 }
 
 // CreateKey creates an API key and shows its secret, once.
 func (s *service) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject) (gen.CreateKeyResponseObject, error) {
 	c := callOf(ctx)
-	idem := idempotent{key: req.Params.IdempotencyKey, request: req.Body}
-	id, err := s.keyID(c, idem)
+	idem := idempotency{key: req.Params.IdempotencyKey, request: req.Body}
+	id, err := s.deriveKeyID(c, idem)
 	if err != nil {
 		return nil, err
 	}
@@ -41,7 +41,7 @@ func (s *service) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 	if req.Body.Templates {
 		c.event.Changes = append(c.event.Changes, "templates")
 	}
-	if old, err := s.deps.Accounts.APIKey(watchlist.KeyID(id)); err == nil && s.opt.Now().UnixMilli()-old.CreatedAt > idemLife.Milliseconds() {
+	if old, err := s.deps.Accounts.APIKey(watchlist.KeyID(id)); err == nil && s.opt.Now().UnixMilli()-old.CreatedAt > idempotencyLife.Milliseconds() {
 		// The idempotency key is long forgotten: it must not replace that key.
 		return nil, fail("exists")
 	}
@@ -49,7 +49,7 @@ func (s *service) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 	if err != nil {
 		return nil, err
 	}
-	service, err := s.serviceOf(req.Body.Authority)
+	service, err := s.normaliseService(req.Body.Authority)
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +75,7 @@ func (s *service) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 	out := gen.CreateKey201JSONResponse{Key: keyOut(&k), Index: int64(r.Index), Secret: token.String()}
 	if r.Replayed {
 		// The first answer's secret is gone: only its hash was kept.
-		if err := s.reach(ctx, r.Index); err != nil {
+		if err := s.waitIndex(ctx, r.Index); err != nil {
 			return nil, err
 		}
 		stored, err := s.deps.Accounts.APIKey(k.ID)
@@ -100,7 +100,7 @@ func (s *service) RevokeKey(ctx context.Context, req gen.RevokeKeyRequestObject)
 	}
 	if !k.Revoked {
 		k.Revoked = true
-		if _, err := s.propose(ctx, idempotent{}, command.APIKeyPut{Key: k}); err != nil {
+		if _, err := s.propose(ctx, idempotency{}, command.APIKeyPut{Key: k}); err != nil {
 			return nil, err
 		}
 	}
@@ -110,7 +110,7 @@ func (s *service) RevokeKey(ctx context.Context, req gen.RevokeKeyRequestObject)
 func keyOut(k *watchlist.APIKey) gen.APIKey {
 	return gen.APIKey{
 		Id: string(k.ID), Label: k.Label, Role: gen.Role(k.Role), Post: k.Post, Authority: k.Authority,
-		CreatedAt: millis(k.CreatedAt), Revoked: k.Revoked, MadeBy: k.By, Templates: k.Templates,
-		ExpiresAt: timeOut(k.ExpiresAt),
+		CreatedAt: timeAt(k.CreatedAt), Revoked: k.Revoked, MadeBy: k.By, Templates: k.Templates,
+		ExpiresAt: optionalTime(k.ExpiresAt),
 	}
 }

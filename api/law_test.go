@@ -46,7 +46,7 @@ func TestL2EveryCallIsOneEvent(t *testing.T) {
 		a := ask{method: method, path: samplePath.Replace(path), role: admin}
 		if len(op.consumes) > 0 {
 			a.body, a.kind = "{}", op.consumes[0]
-			if a.kind == multipartForm {
+			if a.kind == mediaMultipart {
 				a.kind = mediaJSON
 			}
 		}

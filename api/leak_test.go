@@ -61,7 +61,7 @@ func TestNothingSentIsRepeated(t *testing.T) {
 			}
 			for _, kind := range kinds {
 				a := ask{method: method, path: samplePath.Replace(path), role: admin, body: b, kind: kind, header: map[string]string{"If-Match": `"1"`, "Accept": "*/*"}}
-				if kind == multipartForm {
+				if kind == mediaMultipart {
 					a.kind += "; boundary=PLANTED-DIALLO"
 				}
 				rec := r.do(a)

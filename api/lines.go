@@ -12,7 +12,7 @@ import (
 	"github.com/labstack/echo/v4"
 )
 
-// rejectedLine is a line of an import whose entry doesn't fit the contract.
+// rejectedLine is a line of an import whose entry does not fit the contract.
 type rejectedLine struct {
 	line int
 	err  *apiError
@@ -35,25 +35,24 @@ func (s *Server) validateLines(next echo.HandlerFunc) echo.HandlerFunc {
 		r := ec.Request()
 		raw, err := io.ReadAll(r.Body)
 		if err != nil {
-			return bodyError(err)
+			return convertBodyError(err)
 		}
 		value, err := decodeObject(raw, callOf(r.Context()).op.maxValues)
 		if err != nil {
 			return err
 		}
-		good, rejected, err := s.valid.lines(value.(map[string]any))
+		good, rejected, err := s.validator.splitLines(value.(map[string]any))
 		if err != nil {
 			return err
 		}
-		callOf(r.Context()).rejected = rejected
+		callOf(r.Context()).rejectedLines = rejected
 		r.Body = checkedBody{ReadCloser: io.NopCloser(bytes.NewReader(raw)), value: good}
 		return next(ec)
 	}
 }
 
-// lines splits an ImportRequest into what can be bound and the lines that
-// can't.
-func (v *validator) lines(request map[string]any) (any, []rejectedLine, error) {
+// splitLines splits an ImportRequest into the part that can be bound and the lines that can't.
+func (v *validator) splitLines(request map[string]any) (any, []rejectedLine, error) {
 	list, ok := request["lines"].([]any)
 	if _, given := request["lines"]; given && (!ok || len(list) == 0 || len(list) > 256) {
 		return nil, nil, failField("invalid_request", "/lines", "out_of_range", "a list of 1 to 256 lines")
@@ -61,14 +60,14 @@ func (v *validator) lines(request map[string]any) (any, []rejectedLine, error) {
 	good := make([]any, 0, len(list))
 	var rejected []rejectedLine
 	for i, one := range list {
-		err := v.value("ImportLine", one, "")
+		err := v.checkValue("ImportLine", one, "")
 		if err == nil {
 			good = append(good, one)
 			continue
 		}
 		e := asAPIError(err)
-		n, numbered := lineNumber(one)
-		if !numbered || !within(e, "/entry") {
+		n, numbered := readLineNumber(one)
+		if !numbered || !liesUnder(e, "/entry") {
 			for j := range e.fields {
 				e.fields[j].Pointer = "/lines/" + strconv.Itoa(i) + e.fields[j].Pointer
 			}
@@ -85,7 +84,7 @@ func (v *validator) lines(request map[string]any) (any, []rejectedLine, error) {
 		if len(good) > 0 {
 			shell["lines"] = good[:1] // all of them are checked
 		}
-		if err := v.value("ImportRequest", shell, ""); err != nil {
+		if err := v.checkValue("ImportRequest", shell, ""); err != nil {
 			return nil, nil, err
 		}
 		if len(good) > 0 {
@@ -96,7 +95,7 @@ func (v *validator) lines(request map[string]any) (any, []rejectedLine, error) {
 	return map[string]any{"lines": []any{}}, rejected, nil
 }
 
-func lineNumber(line any) (int, bool) {
+func readLineNumber(line any) (int, bool) {
 	m, ok := line.(map[string]any)
 	if !ok {
 		return 0, false
@@ -109,8 +108,8 @@ func lineNumber(line any) (int, bool) {
 	return int(i), err == nil && i > 0 && i < 1<<40
 }
 
-// within tells whether every field problem lies under a pointer.
-func within(e *apiError, pointer string) bool {
+// liesUnder reports whether every field problem lies under a pointer.
+func liesUnder(e *apiError, pointer string) bool {
 	for _, f := range e.fields {
 		if !strings.HasPrefix(f.Pointer, pointer) {
 			return false

@@ -41,8 +41,8 @@ func (s *service) ReadList(ctx context.Context, req gen.ReadListRequestObject) (
 		Gone: gone, Unchosen: read.Unchosen,
 		Format: read.Format, Encoding: read.Encoding, Separator: read.Separator, Sheets: read.Sheets, Missing: read.Missing,
 		Count:  read.Lines,
-		Fields: castAll[string](kind.Fields()), Columns: list(read.Columns, listColumnOut),
-		Problems: list(read.Problems, listProblemOut), Warnings: list(read.Warnings, listProblemOut), Skipped: list(read.Skipped,
+		Fields: castAll[string](kind.Fields()), Columns: mapAll(read.Columns, listColumnOut),
+		Problems: mapAll(read.Problems, listProblemOut), Warnings: mapAll(read.Warnings, listProblemOut), Skipped: mapAll(read.Skipped,
 			listProblemOut),
 		Lines: []gen.ListLine{},
 	}
@@ -53,11 +53,11 @@ func (s *service) ReadList(ctx context.Context, req gen.ReadListRequestObject) (
 	case read.Question != nil:
 		out.Question = listProblemOut(*read.Question)
 	case len(in.Rejected) > 0:
-		out.RejectedRows, err = read.RejectedRows(list(in.Rejected, func(p gen.ListProblem) listfile.Problem {
+		out.RejectedRows, err = read.RejectedRows(mapAll(in.Rejected, func(p gen.ListProblem) listfile.Problem {
 			return listfile.Problem{Line: p.Line, Field: p.Field, Detail: p.Detail}
 		}))
 	default:
-		out.Lines = append(list(read.Records, entryLineOut), list(read.Reports, reportLineOut)...)
+		out.Lines = append(mapAll(read.Records, entryLineOut), mapAll(read.Reports, reportLineOut)...)
 	}
 	return gen.ReadList200JSONResponse(out), err
 }
@@ -93,7 +93,7 @@ func listColumnOut(c roster.Column) gen.ListColumn {
 
 func entryLineOut(r *listfile.Record) gen.ListLine {
 	line := gen.ListLine{
-		Line: r.Line, Id: string(r.Entry.ID), Source: sourceOut(r.Entry.Source), Entry: inputOf(&r.Entry),
+		Line: r.Line, Id: string(r.Entry.ID), Source: sourceOut(r.Entry.Source), Entry: editableOut(&r.Entry),
 		PhotoFiles: r.Photos, Revision: int64(r.Entry.Revision),
 	}
 	line.Entry.ExtensionAssessment = r.Assessment
@@ -108,7 +108,7 @@ func reportLineOut(report *listfile.Report) gen.ListLine {
 	return gen.ListLine{Line: report.Line, Report: gen.ReportInput{
 		Type: gen.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer),
 		Status:   gen.ReportStatus(r.Status),
-		Reported: r.Reported.String(), Expiry: r.Expiry.String(), Reference: r.Reference, KeepUntil: millis(r.KeepUntil),
+		Reported: r.Reported.String(), Expiry: r.Expiry.String(), Reference: r.Reference, KeepUntil: timeAt(r.KeepUntil),
 		ReleasableTo: castAll[gen.Country](r.ReleasableTo), Specimen: r.Specimen,
 	}}
 }

@@ -31,7 +31,7 @@ func (s *service) readPage(
 	if s.deps.Listing == nil || f == (listFilter{}) {
 		return s.deps.Entries.Entries(after, limit, keep)
 	}
-	hasKind, now := s.keeps(f.status, f.category), s.opt.Now().UnixMilli()
+	hasKind, now := s.filterByKind(f.status, f.category), s.opt.Now().UnixMilli()
 	mayPass := func(e *watchlist.Entry) bool {
 		return hasKind(e) && (f.ending == 0 || e.EndsWithin(f.ending, now)) && (f.review == 0 || e.ReviewWithin(f.review, now))
 	}

@@ -19,10 +19,10 @@ func (s *service) MatchManifest(ctx context.Context, req gen.MatchManifestReques
 	c.event.Purpose, c.event.Reason = watchlist.Purpose(in.Purpose), in.Reason
 	m, err := manifest.Read(in.File, manifest.Options{Today: s.opt.Now(), DateOrder: string(in.DateOrder)})
 	if err != nil {
-		return nil, manifestProblem(err)
+		return nil, convertManifestError(err)
 	}
 	if in.MinIndex > 0 {
-		if err := s.reach(ctx, uint64(in.MinIndex)); err != nil {
+		if err := s.waitIndex(ctx, uint64(in.MinIndex)); err != nil {
 			return nil, err
 		}
 	}
@@ -31,13 +31,13 @@ func (s *service) MatchManifest(ctx context.Context, req gen.MatchManifestReques
 		return nil, err
 	}
 	stamp := s.deps.Consistency.Stamp()
-	c.stamp(stamp)
+	c.setStamp(stamp)
 	out := manifestOut(m, "manifest-"+id, stamp)
 	run := &screening{service: s, id: out.Id, request: in, persons: m.Persons}
 
 	// The first part is searched before the answer begins, so that a caller who may not search gets a plain refusal.
 	out.Travellers = run.screenPart(ctx)
-	if err := run.refusal(); err != nil {
+	if err := run.earlyFailure(); err != nil {
 		return nil, err
 	}
 	c.event.Kind = "" // Each traveller has an event, so the request needs none.
@@ -72,12 +72,12 @@ func (s *service) streamManifest(ctx context.Context, w http.ResponseWriter, run
 			return nil // The client has gone, or has everything.
 		}
 		part.Travellers = run.screenPart(ctx)
-		evenOut(ctx, callOf(ctx))
+		padLatency(ctx, callOf(ctx))
 	}
 }
 
-// manifestProblem converts the reason why a file is refused.
-func manifestProblem(err error) error {
+// convertManifestError converts the reason why a file is refused.
+func convertManifestError(err error) error {
 	refused, ok := errors.AsType[*manifest.Error](err)
 	if !ok {
 		return err
@@ -97,11 +97,11 @@ func manifestOut(m *manifest.Manifest, id string, stamp watchlist.ListStamp) gen
 		Format:    gen.ManifestResultFormat(m.Format),
 		Transport: m.Transport,
 		Persons:   len(m.Persons),
-		Notice:    notice,
-		Columns: optional(m.Columns, func(c manifest.Column) gen.ManifestColumn {
+		Notice:    leadNotice,
+		Columns: mapOrNil(m.Columns, func(c manifest.Column) gen.ManifestColumn {
 			return gen.ManifestColumn{Header: c.Header, Field: c.Field}
 		}),
-		Warnings: list(m.Warnings, manifestWarningOut),
+		Warnings: mapAll(m.Warnings, manifestWarningOut),
 		Stamp:    stampOut(stamp),
 	}
 }
@@ -120,7 +120,7 @@ func travellerOut(p *manifest.Person, position int, lead *gen.Lead) gen.Manifest
 		Person:     manifestPersonOut(p),
 		Outcome:    gen.ManifestTravellerOutcomeNotScreened,
 		Candidates: []gen.Candidate{},
-		Warnings:   list(p.Warnings, manifestWarningOut),
+		Warnings:   mapAll(p.Warnings, manifestWarningOut),
 	}
 	if lead != nil {
 		out.Outcome, out.QueryId, out.Receipt = gen.ManifestTravellerOutcome(lead.Outcome), lead.QueryId, lead.Receipt
@@ -139,7 +139,7 @@ func manifestPersonOut(p *manifest.Person) gen.ManifestPerson {
 		Birth:       gen.ProbeBirth{Date: p.Birth.From.String(), To: p.Birth.To.String(), Place: p.Birth.Place},
 		Sex:         gen.Sex(p.Sex),
 		Nationality: string(p.Nationality),
-		Documents: optional(p.Documents, func(d watchlist.Document) gen.ProbeDocument {
+		Documents: mapOrNil(p.Documents, func(d watchlist.Document) gen.ProbeDocument {
 			return gen.ProbeDocument{Type: gen.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer), Expiry: d.Expiry.String()}
 		}),
 	}

@@ -34,8 +34,8 @@ func askManifest(role watchlist.Role, file []byte, change ...func(*gen.ManifestR
 }
 
 func listOutcomes(m gen.ManifestResult) string {
-	return strings.Join(list(m.Travellers, func(t gen.ManifestTraveller) string {
-		return strings.Join(append([]string{string(t.Outcome)}, list(t.Warnings, func(w gen.ManifestWarning) string { return w.Code })...), "+")
+	return strings.Join(mapAll(m.Travellers, func(t gen.ManifestTraveller) string {
+		return strings.Join(append([]string{string(t.Outcome)}, mapAll(t.Warnings, func(w gen.ManifestWarning) string { return w.Code })...), "+")
 	}), " ")
 }
 
@@ -68,7 +68,7 @@ func TestManifestSearchesEachTravellerAsMatchDoes(t *testing.T) {
 		t.Errorf("an officer is told too much: %+v, %+v", wanted, discreet)
 	}
 	entry := watchlist.EntryID(wanted.Candidates[0].EntryId)
-	if e, err := r.s.openReceipt(wanted.Receipt, entry); err != nil || string(e.Query) != wanted.QueryId {
+	if e, err := r.s.open(wanted.Receipt, entry); err != nil || string(e.Query) != wanted.QueryId {
 		t.Errorf("the receipt gives %+v, %v", e, err)
 	}
 

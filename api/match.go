@@ -13,12 +13,11 @@ import (
 	"vigie/watchlist/docnum"
 )
 
-const (
-	defaultLimit = 10
-	// maxNumber is the longest document number that is searched. A probe may send more, for the
-	// labels and remarks around it.
-	maxNumber = 40
-)
+// defaultLimit is how many candidates a lead has at most unless the request says otherwise.
+const defaultLimit = 10
+
+// maxNumber is the longest document number that is searched. A probe may send more, for the labels and remarks around it.
+const maxNumber = 40
 
 // Match answers a probe with a lead. The probe lives in this call alone: nothing
 // of it is logged, counted or audited but which kinds of evidence it held.
@@ -27,36 +26,36 @@ func (s *service) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 	in := req.JSONBody
 	if req.MultipartBody != nil {
 		in = new(gen.MatchRequest)
-		if err := s.probeForm(req.MultipartBody, "MatchRequest", in, &in.Photos); err != nil {
+		if err := s.readProbeForm(req.MultipartBody, "MatchRequest", in, &in.Photos); err != nil {
 			return nil, err
 		}
 	}
 	c.event.Purpose, c.event.Reason = watchlist.Purpose(in.Purpose), in.Reason
-	p, zone, err := s.probe(in)
+	p, zone, err := s.buildProbe(in)
 	if err != nil {
 		return nil, err
 	}
-	c.event.Evidence = evidenceKinds(p)
-	if c.who.Role == watchlist.RoleOfficer && len(in.Templates) > 0 && !c.who.Templates {
+	c.event.Evidence = listEvidenceKinds(p)
+	if c.caller.Role == watchlist.RoleOfficer && len(in.Templates) > 0 && !c.caller.Templates {
 		e := failField("forbidden", "/templates", "not_allowed", "send photos, or have an administrator make a key with templates")
 		e.detail = "Whoever chooses templates can work out a listed person's: it takes an API key that was made for it."
 		return nil, e
 	}
 	if in.MinIndex > 0 {
-		if err := s.reach(ctx, uint64(in.MinIndex)); err != nil {
+		if err := s.waitIndex(ctx, uint64(in.MinIndex)); err != nil {
 			return nil, err
 		}
 	}
 	// A name was sent and none is searched if the name field held only the data line of a zone.
 	out, err := s.searchProbe(ctx, p, len(in.Names) > 0 && len(p.Names) == 0)
 	if err != nil {
-		return nil, matchError(err, in)
+		return nil, convertMatchError(err, in)
 	}
 	if zone != nil {
 		out.Mrz = *zone
 	}
 	if hasChip(in.Chip) {
-		out.Chip = chipNotice()
+		out.Chip = makeChipNotice()
 	}
 	return gen.Match200JSONResponse(*out), nil
 }
@@ -66,14 +65,14 @@ func (s *service) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 // asked for the traveller's name unless the rest of the probe is enough to refer.
 func (s *service) searchProbe(ctx context.Context, p *watchlist.Probe, needsName bool) (*gen.Lead, error) {
 	c := callOf(ctx)
-	v, err := s.sight(c)
+	v, err := s.visibilityOf(c)
 	if err != nil {
 		return nil, err
 	}
-	p.FirstLine, p.Hidden = c.who.Role == watchlist.RoleOfficer, v.hides()
-	p.Program = c.who.Machine
+	p.FirstLine, p.Hidden = c.caller.Role == watchlist.RoleOfficer, v.hiddenEntries()
+	p.Program = c.caller.Machine
 	var lead *watchlist.Lead
-	if err := s.inSlot(ctx, func() (err error) { lead, err = s.deps.Matcher.Match(ctx, *p); return err }); err != nil {
+	if err := s.runInSlot(ctx, func() (err error) { lead, err = s.deps.Matcher.Match(ctx, *p); return err }); err != nil {
 		return nil, err
 	}
 	if lead.Query == "" {
@@ -86,16 +85,16 @@ func (s *service) searchProbe(ctx context.Context, p *watchlist.Probe, needsName
 	if needsName {
 		askForName(lead)
 	}
-	s.audited(c, lead)
-	s.metrics.lead(lead)
+	s.auditLead(c, lead)
+	s.metrics.observeLead(lead)
 	if p.FirstLine || p.Hidden != nil {
-		s.hide(c, lead)
+		s.withhold(c, lead)
 	}
 	out := s.limitLead(c, v, lead, p.Explain)
 	if p.FirstLine {
-		inWords(&out)
+		removeFigures(&out)
 	}
-	if out.Receipt, err = s.issueReceipt(c, lead); err != nil {
+	if out.Receipt, err = s.issue(c, lead); err != nil {
 		return nil, err
 	}
 	return &out, nil
@@ -109,13 +108,12 @@ func askForName(lead *watchlist.Lead) {
 	}
 }
 
-// busy is what a search is told that found no slot, or no place in the gallery's
-// queue.
-const busy = "More searches are waiting than this node takes. Nothing was searched: send it again in a moment."
+// busyDetail is the answer to a search that found no slot, or no place in the gallery's queue.
+const busyDetail = "More searches are waiting than this node takes. Nothing was searched: send it again in a moment."
 
-// inSlot waits for one of the slots and runs a search in it, whatever its number
-// of photos. A search that can't have its turn is counted and told so.
-func (s *service) inSlot(ctx context.Context, search func() error) error {
+// runInSlot waits for a free slot and runs a search in it, whatever its number of photos. A search that can't have its turn is
+// counted and refused.
+func (s *service) runInSlot(ctx context.Context, search func() error) error {
 	sctx, cancel := context.WithTimeout(ctx, s.opt.MatchPatience)
 	defer cancel()
 	if err := s.matches.Acquire(sctx, 1); err != nil {
@@ -123,20 +121,20 @@ func (s *service) inSlot(ctx context.Context, search func() error) error {
 			return ctx.Err()
 		}
 		s.metrics.refused.WithLabelValues(queueSlots).Inc()
-		return &apiError{code: "overloaded", detail: busy}
+		return &apiError{code: "overloaded", detail: busyDetail}
 	}
 	defer s.matches.Release(1)
 	err := search()
 	if errors.Is(err, watchlist.ErrOverloaded) {
 		s.metrics.refused.WithLabelValues(queueGallery).Inc()
-		return &apiError{code: "overloaded", detail: busy}
+		return &apiError{code: "overloaded", detail: busyDetail}
 	}
 	return err
 }
 
-// audited says in the audit event what the lead saw and showed.
-func (s *service) audited(c *call, l *watchlist.Lead) {
-	c.stamp(l.Stamp)
+// auditLead adds to the audit event which list a lead saw and what it showed.
+func (s *service) auditLead(c *call, l *watchlist.Lead) {
+	c.setStamp(l.Stamp)
 	auditSearch(c, l.Query, l.Models, l.OperatingPoint, l.SecondPoint)
 	c.event.Suppressed, c.event.LeadOutcome, c.event.Decision = l.Suppressed, l.Outcome, l.Decision
 	for _, x := range l.Candidates {
@@ -152,8 +150,8 @@ func (s *service) audited(c *call, l *watchlist.Lead) {
 	}
 }
 
-// probe converts a request; zone is what its MRZ lines say.
-func (s *service) probe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzResult, error) {
+// buildProbe converts a request. It also returns what the request's MRZ says, or nil.
+func (s *service) buildProbe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzResult, error) {
 	p := &watchlist.Probe{
 		Sex: watchlist.Sex(in.Sex), Nationality: watchlist.Country(in.Nationality),
 		Purpose: watchlist.Purpose(in.Purpose), Reason: in.Reason, Limit: in.Limit, Explain: in.Explain,
@@ -165,7 +163,7 @@ func (s *service) probe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzResult,
 	countryIn(in.Nationality, "/nationality", &errs)
 	for i, d := range in.Documents {
 		countryIn(d.Issuer, "/documents/"+strconv.Itoa(i)+"/issuer", &errs)
-		document := probeDocument(d)
+		document := probeDocumentIn(d)
 		document.Expiry = dateIn(d.Expiry, "/documents/"+strconv.Itoa(i)+"/expiry", &errs)
 		p.Documents = append(p.Documents, document)
 	}
@@ -173,7 +171,7 @@ func (s *service) probe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzResult,
 		return nil, nil, errs
 	}
 	var err error
-	if p.Photos, p.Templates, err = s.samples(in.Photos, in.Templates); err != nil {
+	if p.Photos, p.Templates, err = s.convertFaces(in.Photos, in.Templates); err != nil {
 		return nil, nil, err
 	}
 	inNames, err := s.readNames(in.Names, p)
@@ -186,27 +184,27 @@ func (s *service) probe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzResult,
 	}
 	for _, d := range inNames {
 		if d.Probe(p); zone == nil && d.Format != "" {
-			zone = zoneOut(&d, "/mrz", s.opt.Now())
+			zone = mrzOut(&d, "/mrz", s.opt.Now())
 		}
 	}
 	return p, zone, nil
 }
 
-// samples converts the faces of a probe.
-func (s *service) samples(photos []gen.PhotoInput, templates []gen.TemplateInput) ([]watchlist.Photo, []watchlist.FaceSample, error) {
+// convertFaces checks and converts the photos and templates of a probe.
+func (s *service) convertFaces(photos []gen.PhotoInput, templates []gen.TemplateInput) ([]watchlist.Photo, []watchlist.FaceSample, error) {
 	var (
 		pictures []watchlist.Photo
 		samples  []watchlist.FaceSample
 	)
 	for i, t := range templates {
-		sample, err := s.template(t, "/templates/"+strconv.Itoa(i))
+		sample, err := s.convertTemplate(t, "/templates/"+strconv.Itoa(i))
 		if err != nil {
 			return nil, nil, err
 		}
 		samples = append(samples, sample)
 	}
 	for i, ph := range photos {
-		if err := s.checkPhotoSize(ph.Image, "/photos/"+strconv.Itoa(i)+"/image"); err != nil {
+		if err := s.checkSize(ph.Image, "/photos/"+strconv.Itoa(i)+"/image"); err != nil {
 			return nil, nil, err
 		}
 		pictures = append(pictures, watchlist.Photo{Bytes: ph.Image, Face: boxIn(ph.Face), Source: watchlist.PhotoSource(ph.Source)})
@@ -214,20 +212,22 @@ func (s *service) samples(photos []gen.PhotoInput, templates []gen.TemplateInput
 	return pictures, samples, nil
 }
 
-func probeName(n gen.ProbeName) watchlist.Name {
+// probeNameIn converts a name of a traveller or claimant.
+func probeNameIn(n gen.ProbeName) watchlist.Name {
 	return watchlist.Name{
 		Kind: watchlist.NamePrimary, Script: watchlist.Script(n.Script),
 		Full: strings.TrimSpace(n.Full), Surname: strings.TrimSpace(n.Surname), Given: strings.TrimSpace(n.Given),
 	}
 }
 
-func probeDocument(d gen.ProbeDocument) watchlist.Document {
+// probeDocumentIn converts a document of a traveller or claimant, without its expiry.
+func probeDocumentIn(d gen.ProbeDocument) watchlist.Document {
 	out := watchlist.Document{Type: string(d.Type), Number: docnum.Shorten(numberIn(d.Number), maxNumber), Issuer: watchlist.Country(d.Issuer)}
 	out.Type = cmp.Or(out.Type, "other")
 	return out
 }
 
-func evidenceKinds(p *watchlist.Probe) []watchlist.EvidenceKind {
+func listEvidenceKinds(p *watchlist.Probe) []watchlist.EvidenceKind {
 	var out []watchlist.EvidenceKind
 	for _, k := range []struct {
 		kind watchlist.EvidenceKind
@@ -249,14 +249,14 @@ func evidenceKinds(p *watchlist.Probe) []watchlist.EvidenceKind {
 	return out
 }
 
-// pointed is an error that knows which part of the probe it is about.
-type pointed interface{ JSONPointer() string }
+// pointedError is an error that knows which part of the probe it is about.
+type pointedError interface{ JSONPointer() string }
 
-// matchError points the matcher's errors into the request as it was sent: a
-// name or document that came from MRZ lines is not in its lists.
-func matchError(err error, in *gen.MatchRequest) error {
+// convertMatchError points the matcher's errors at the request as it was sent, whose lists lack the names and documents that came
+// from an MRZ.
+func convertMatchError(err error, in *gen.MatchRequest) error {
 	if _, ok := errors.AsType[*watchlist.FaceError](err); ok {
-		return pointAtChip(faceError(err, len(in.Photos), len(in.Templates)), in)
+		return pointAtChip(convertFaceError(err, len(in.Photos), len(in.Templates)), in)
 	}
 	var list watchlist.ValidationError
 	if !errors.As(err, &list) {
@@ -264,27 +264,26 @@ func matchError(err error, in *gen.MatchRequest) error {
 	}
 	moved := make(watchlist.ValidationError, len(list))
 	for i, f := range list {
-		f.Pointer = fromZone(f.Pointer, "/names/", len(in.Names))
-		f.Pointer = fromZone(f.Pointer, "/documents/", len(in.Documents))
+		f.Pointer = redirectToMRZ(f.Pointer, "/names/", len(in.Names))
+		f.Pointer = redirectToMRZ(f.Pointer, "/documents/", len(in.Documents))
 		moved[i] = f
 	}
 	return moved
 }
 
-// faceError points a face error at the photo that it is about, of so many photos
-// and templates.
-func faceError(err error, photos, templates int) error {
-	var where pointed
+// convertFaceError points a face error at its photo, in a probe with the given numbers of photos and templates.
+func convertFaceError(err error, photos, templates int) error {
+	var where pointedError
 	switch {
 	case errors.As(err, &where):
-		return at(err, where.JSONPointer())
+		return pointAtPhoto(err, where.JSONPointer())
 	case photos == 1 && templates == 0:
-		return at(err, "/photos/0")
+		return pointAtPhoto(err, "/photos/0")
 	}
 	return err
 }
 
-func fromZone(pointer, prefix string, sent int) string {
+func redirectToMRZ(pointer, prefix string, sent int) string {
 	rest, ok := strings.CutPrefix(pointer, prefix)
 	if !ok {
 		return pointer

@@ -111,7 +111,7 @@ func TestRoleMatrix(t *testing.T) {
 		a := ask{method: method, path: samplePath.Replace(path)}
 		if len(op.consumes) > 0 {
 			a.body, a.kind = "{}", op.consumes[0]
-			if a.kind == multipartForm {
+			if a.kind == mediaMultipart {
 				a.kind = mediaJSON
 			}
 		}

@@ -11,8 +11,8 @@ import (
 	"vigie/watchlist"
 )
 
-// metrics are the counters of the API. Labels are operations, status codes,
-// problem codes and stages: never a person, an entry or an address.
+// metrics are the API's counters. Their labels are operations, status codes, problem codes and stages, and never a person, an entry
+// or an address.
 type metrics struct {
 	requests      *prometheus.CounterVec
 	seconds       *prometheus.HistogramVec
@@ -32,6 +32,7 @@ const (
 	queueGallery = "gallery"
 )
 
+// newMetrics registers the API's counters.
 func newMetrics(reg prometheus.Registerer) (*metrics, error) {
 	m := &metrics{
 		requests:      prometheus.NewCounterVec(prometheus.CounterOpts{Name: "vigie_http_requests_total", Help: "Requests by operation and status."}, []string{"operation", "status"}),
@@ -58,8 +59,8 @@ func newMetrics(reg prometheus.Registerer) (*metrics, error) {
 	return m, nil
 }
 
-// begin counts a request in; the returned function counts it out.
-func (m *metrics) begin(c *call) func(status int) {
+// beginRequest counts a request as in flight. The returned function counts it as answered.
+func (m *metrics) beginRequest(c *call) func(status int) {
 	m.inFlight.Inc()
 	return func(status int) {
 		m.inFlight.Dec()
@@ -68,8 +69,8 @@ func (m *metrics) begin(c *call) func(status int) {
 	}
 }
 
-// lead counts what a match found and how long its stages took.
-func (m *metrics) lead(l *watchlist.Lead) {
+// observeLead counts a lead's candidates and the time of its stages.
+func (m *metrics) observeLead(l *watchlist.Lead) {
 	m.candidates.Observe(float64(len(l.Candidates)))
 	for _, s := range l.Stages {
 		m.stages.WithLabelValues(s.Stage).Observe(float64(s.Micros) / 1e6)

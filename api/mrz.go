@@ -20,39 +20,39 @@ func (s *service) ReadMrz(_ context.Context, req gen.ReadMrzRequestObject) (gen.
 	year := now.Year()
 	d, err := mrz.ParseAt(req.Body.Lines, year)
 	if err != nil {
-		return nil, zoneError(err, "")
+		return nil, convertMRZError(err, "")
 	}
 	proposals, err := mrz.Propose(req.Body.Lines, year)
 	if err != nil {
-		return nil, zoneError(err, "")
+		return nil, convertMRZError(err, "")
 	}
 	return gen.ReadMrz200JSONResponse{
-		Result: *zoneOut(&d, "", now), Consistent: len(d.Wrong())+len(d.Warnings) == 0,
-		Proposals: list(proposals, func(p mrz.Proposal) gen.MrzProposal {
+		Result: *mrzOut(&d, "", now), Consistent: len(d.Wrong())+len(d.Warnings) == 0,
+		Proposals: mapAll(proposals, func(p mrz.Proposal) gen.MrzProposal {
 			return gen.MrzProposal{Lines: p.Lines, Repairs: repairsOut(p.Repairs, "")}
 		}),
 	}, nil
 }
 
-// readZone reads MRZ lines, adds what they say to the probe (what was given
-// apart stays), and words it for the answer. Nil lines give nil.
-func (s *service) readZone(in *gen.MrzInput, p *watchlist.Probe) (*gen.MrzResult, error) {
+// readMRZ adds what MRZ lines say to the probe, whose other fields stay, and returns it for the answer. It returns nil without
+// lines.
+func (s *service) readMRZ(in *gen.MrzInput, p *watchlist.Probe) (*gen.MrzResult, error) {
 	if len(in.Lines) == 0 {
 		return nil, nil
 	}
 	d, err := mrz.ParseAt(in.Lines, s.opt.Now().Year())
 	if err != nil {
-		return nil, zoneError(err, "/mrz")
+		return nil, convertMRZError(err, "/mrz")
 	}
 	if wrong := d.Wrong(); len(wrong) > 0 && !in.AcceptErrors {
-		e := &apiError{code: "mrz_check_digit", advice: zoneAdvice(mrz.AdviceCheck), mrz: &gen.MrzResult{Format: string(d.Format), Checks: checksOut(d.Checks, "/mrz")}}
+		e := &apiError{code: "mrz_check_digit", advice: adviseOnMRZ(mrz.AdviceCheck), mrz: &gen.MrzResult{Format: string(d.Format), Checks: checksOut(d.Checks, "/mrz")}}
 		for _, w := range wrong {
-			e.fields = append(e.fields, gen.FieldProblem{Pointer: linePointer(w.Pointer, "/mrz"), Code: "wrong_check_digit", Detail: w.Field, Advice: zoneAdvice(w.Field)})
+			e.fields = append(e.fields, gen.FieldProblem{Pointer: convertLinePointer(w.Pointer, "/mrz"), Code: "wrong_check_digit", Detail: w.Field, Advice: adviseOnMRZ(w.Field)})
 		}
 		return nil, e
 	}
 	d.Probe(p)
-	result := zoneOut(&d, "/mrz", s.opt.Now())
+	result := mrzOut(&d, "/mrz", s.opt.Now())
 	return result, s.addOtherReadings(in.OtherReadings, p, result)
 }
 
@@ -61,24 +61,24 @@ func (s *service) readNames(in []gen.ProbeName, p *watchlist.Probe) (zones []mrz
 	for i, n := range in {
 		field := slices.IndexFunc([]string{n.Surname, n.Given, n.Full}, mrz.InName)
 		if field < 0 {
-			p.Names = append(p.Names, probeName(n))
+			p.Names = append(p.Names, probeNameIn(n))
 			continue
 		}
 		pointer := "/names/" + strconv.Itoa(i) + []string{"/surname", "/given", "/full"}[field]
-		d, ok := mrz.ParseName(nameFields(n), s.opt.Now().Year())
+		d, ok := mrz.ParseName(splitNameFields(n), s.opt.Now().Year())
 		if !ok {
-			return nil, zoneInNameError("mrz_malformed", pointer, mrz.CodeInName)
+			return nil, failMRZInName("mrz_malformed", pointer, mrz.CodeInName)
 		}
 		if wrong := d.Wrong(); len(wrong) > 0 {
-			return nil, zoneInNameError("mrz_check_digit", pointer, wrong[0].Field)
+			return nil, failMRZInName("mrz_check_digit", pointer, wrong[0].Field)
 		}
 		zones = append(zones, d)
 	}
 	return zones, nil
 }
 
-// nameFields returns the texts of a name, each once: clients make the full name of the surname and the given names.
-func nameFields(n gen.ProbeName) []string {
+// splitNameFields returns the texts of a name, each once: clients make the full name of the surname and the given names.
+func splitNameFields(n gen.ProbeName) []string {
 	fields := []string{strings.TrimSpace(n.Surname), strings.TrimSpace(n.Given)}
 	rest := n.Full
 	for _, part := range fields {
@@ -93,11 +93,11 @@ func nameFields(n gen.ProbeName) []string {
 	return append(fields, strings.Trim(rest, ", "))
 }
 
-// zoneInNameError refuses a zone in a name field. cause is mrz.CodeInName, or the field whose check digit is wrong.
-func zoneInNameError(code, pointer, cause string) error {
-	e := &apiError{code: code, advice: zoneAdvice(mrz.CodeInName)}
+// failMRZInName refuses a zone in a name field. cause is mrz.CodeInName, or the field whose check digit is wrong.
+func failMRZInName(code, pointer, cause string) error {
+	e := &apiError{code: code, advice: adviseOnMRZ(mrz.CodeInName)}
 	e.detail = "A name holds a machine-readable zone that can't be read. Nothing was searched."
-	problem := gen.FieldProblem{Pointer: pointer, Code: cause, Detail: e.advice.En, Advice: zoneAdvice(cause)}
+	problem := gen.FieldProblem{Pointer: pointer, Code: cause, Detail: e.advice.En, Advice: adviseOnMRZ(cause)}
 	if cause != mrz.CodeInName {
 		problem.Code, problem.Detail = "wrong_check_digit", cause
 	}
@@ -105,30 +105,29 @@ func zoneInNameError(code, pointer, cause string) error {
 	return e
 }
 
-// zoneError words the refusal of lines that are no zone. under is the pointer of
-// the object that holds the lines.
-func zoneError(err error, under string) error {
+// convertMRZError explains why lines are no MRZ. under is the pointer of the object that holds the lines.
+func convertMRZError(err error, under string) error {
 	var bad watchlist.ValidationError
 	if !errors.As(err, &bad) {
 		return err
 	}
-	e := &apiError{code: "mrz_malformed", fields: fieldProblems(bad), advice: zoneAdvice(mrz.CodeFormat)}
+	e := &apiError{code: "mrz_malformed", fields: convertFields(bad), advice: adviseOnMRZ(mrz.CodeFormat)}
 	for i := range e.fields {
-		e.fields[i].Pointer = linePointer(e.fields[i].Pointer, under)
-		e.fields[i].Advice = zoneAdvice(e.fields[i].Code)
+		e.fields[i].Pointer = convertLinePointer(e.fields[i].Pointer, under)
+		e.fields[i].Advice = adviseOnMRZ(e.fields[i].Code)
 	}
 	return e
 }
 
-// zoneAdvice gives what to do in three languages, all empty when there is nothing.
-func zoneAdvice(code string) gen.Advice {
+// adviseOnMRZ returns the advice for a code in three languages, or the zero value.
+func adviseOnMRZ(code string) gen.Advice {
 	a, _ := mrz.Advice(code)
 	return adviceOut(a)
 }
 
-// linePointer turns the parser's "/mrz/1" into the request's "/lines/1" under
+// convertLinePointer turns the parser's "/mrz/1" into the request's "/lines/1" under
 // the object that holds the lines.
-func linePointer(p, under string) string {
+func convertLinePointer(p, under string) string {
 	if rest, ok := strings.CutPrefix(p, "/mrz"); ok {
 		return under + "/lines" + rest
 	}
@@ -136,22 +135,22 @@ func linePointer(p, under string) string {
 }
 
 func checksOut(in []mrz.Check, under string) []gen.MrzCheck {
-	return list(in, func(c mrz.Check) gen.MrzCheck {
+	return mapAll(in, func(c mrz.Check) gen.MrzCheck {
 		out := gen.MrzCheck{Field: c.Field, Status: gen.MrzCheckStatus(c.Status), Position: c.Position}
 		if c.Pointer != "" {
-			out.Pointer = linePointer(c.Pointer, under)
+			out.Pointer = convertLinePointer(c.Pointer, under)
 		}
 		return out
 	})
 }
 
 func repairsOut(in []mrz.Repair, under string) []gen.MrzRepair {
-	return optional(in, func(r mrz.Repair) gen.MrzRepair {
-		return gen.MrzRepair{Field: r.Field, Pointer: linePointer(r.Pointer, under), Position: r.Position, From: r.From, To: r.To, Sole: r.Sole}
+	return mapOrNil(in, func(r mrz.Repair) gen.MrzRepair {
+		return gen.MrzRepair{Field: r.Field, Pointer: convertLinePointer(r.Pointer, under), Position: r.Position, From: r.From, To: r.To, Sole: r.Sole}
 	})
 }
 
-func zoneOut(d *mrz.Document, under string, now time.Time) *gen.MrzResult {
+func mrzOut(d *mrz.Document, under string, now time.Time) *gen.MrzResult {
 	out := &gen.MrzResult{
 		Format: string(d.Format), DocumentCode: d.Code, Issuer: string(d.Issuer), IssuerPrinted: d.IssuerPrinted, Number: d.Number,
 		Surname: d.Surname, Given: d.Given, LikelySurname: d.LikelySurname, LikelyGiven: d.LikelyGiven,

@@ -18,16 +18,16 @@ import (
 const (
 	// maxFormJSON caps a JSON part.
 	maxFormJSON = 256 << 10
-	maxPhotos   = 4
+	// maxPhotos is how many photos one probe may have.
+	maxPhotos = 4
 )
 
-// part reads one part of a form whole, up to limit bytes; beyond it tooLarge is
-// the error.
-func part(p *multipart.Part, limit int64, tooLarge error) ([]byte, error) {
+// readPart reads one part of a form. It returns tooLarge if the part has more than limit bytes.
+func readPart(p *multipart.Part, limit int64, tooLarge error) ([]byte, error) {
 	var buf bytes.Buffer
 	n, err := buf.ReadFrom(io.LimitReader(p, limit+1))
 	if err != nil {
-		return nil, formError(err)
+		return nil, convertFormError(err)
 	}
 	if n > limit {
 		return nil, tooLarge
@@ -35,40 +35,40 @@ func part(p *multipart.Part, limit int64, tooLarge error) ([]byte, error) {
 	return buf.Bytes(), nil
 }
 
-// formError tells a broken form from a body that is too large or too slow.
-func formError(err error) error {
+// convertFormError distinguishes a broken form from a body that is too large or too slow.
+func convertFormError(err error) error {
 	var tooLarge *http.MaxBytesError
-	if e := bodyError(err); errors.As(err, &tooLarge) || asAPIError(e).code == "request_timeout" {
+	if e := convertBodyError(err); errors.As(err, &tooLarge) || asAPIError(e).code == "request_timeout" {
 		return e
 	}
 	return fail("malformed_form")
 }
 
-// formPart gives the next part and its name; io.EOF at the end.
-func formPart(r *multipart.Reader) (*multipart.Part, string, error) {
+// nextPart returns the next part and its name, or io.EOF at the end.
+func nextPart(r *multipart.Reader) (*multipart.Part, string, error) {
 	p, err := r.NextRawPart()
 	if errors.Is(err, io.EOF) {
 		return nil, "", io.EOF
 	} else if err != nil {
-		return nil, "", formError(err)
+		return nil, "", convertFormError(err)
 	}
 	return p, p.FormName(), nil
 }
 
-// jsonPart reads, checks and binds a JSON part.
-func (s *service) jsonPart(p *multipart.Part, schema, base string, dst any) error {
+// readJSONPart reads, checks and binds a JSON part.
+func (s *service) readJSONPart(p *multipart.Part, schema, base string, dst any) error {
 	if media, _, err := mime.ParseMediaType(p.Header.Get("Content-Type")); err != nil || media != mediaJSON {
 		return fail("unsupported_media_type")
 	}
-	b, err := part(p, maxFormJSON, fail("body_too_large"))
+	b, err := readPart(p, maxFormJSON, fail("body_too_large"))
 	if err != nil {
 		return err
 	}
 	value, err := decodeObject(b, maxValues)
 	if err != nil {
-		return below(err, base)
+		return prefixPointers(err, base)
 	}
-	if err := s.valid.bind(schema, value, base, dst); err != nil {
+	if err := s.validator.bind(schema, value, base, dst); err != nil {
 		return err
 	}
 	return checkTexts(base, dst, nil)
@@ -80,15 +80,15 @@ var photoMedia = []string{
 	"application/pdf", "application/octet-stream",
 }
 
-// photoPart reads a photo; the media type that the client claims is checked, the
+// readPhotoPart reads a photo; the media type that the client claims is checked, the
 // content by the face engine.
-func (s *service) photoPart(p *multipart.Part, pointer string) ([]byte, error) {
+func (s *service) readPhotoPart(p *multipart.Part, pointer string) ([]byte, error) {
 	media, _, err := mime.ParseMediaType(p.Header.Get("Content-Type"))
 	if err != nil || !slices.Contains(photoMedia, media) {
 		return nil, failField(watchlist.FaceUnsupported, pointer, watchlist.FaceUnsupported,
 			"JPEG, PNG, WebP, HEIC, AVIF, JPEG 2000, TIFF, BMP, GIF or PDF")
 	}
-	b, err := part(p, s.opt.MaxPhotoBytes, s.photoTooLarge(pointer))
+	b, err := readPart(p, s.opt.MaxPhotoBytes, s.failTooLarge(pointer))
 	if err != nil {
 		return nil, err
 	}
@@ -103,11 +103,11 @@ var photoNames = map[string]gen.PhotoInputSource{
 	"photo": "", "live_photo": gen.PhotoInputSourceLive, "document_photo": gen.PhotoInputSourceDocument,
 }
 
-// probeForm reads a form: a probe part of a schema of the contract into dst, then
-// photos into dst's own list of them.
-func (s *service) probeForm(r *multipart.Reader, schema string, dst any, photos *[]gen.PhotoInput) error {
+// readProbeForm reads a form with a probe part, which must fit a schema of the contract, into dst. It appends the photo parts to
+// photos, which is dst's list.
+func (s *service) readProbeForm(r *multipart.Reader, schema string, dst any, photos *[]gen.PhotoInput) error {
 	for n := 0; ; n++ {
-		p, name, err := formPart(r)
+		p, name, err := nextPart(r)
 		if errors.Is(err, io.EOF) {
 			break
 		} else if err != nil {
@@ -116,13 +116,13 @@ func (s *service) probeForm(r *multipart.Reader, schema string, dst any, photos 
 		source, isPhoto := photoNames[name]
 		switch {
 		case n == 0 && name == "probe":
-			err = s.jsonPart(p, schema, "", dst)
+			err = s.readJSONPart(p, schema, "", dst)
 			if err == nil && len(*photos) > 0 {
 				err = failField("invalid_request", "/photos", "not_here", "a form has photos as parts")
 			}
 		case n > 0 && n <= maxPhotos && isPhoto:
 			var b []byte
-			b, err = s.photoPart(p, "/photos/"+strconv.Itoa(n-1))
+			b, err = s.readPhotoPart(p, "/photos/"+strconv.Itoa(n-1))
 			*photos = append(*photos, gen.PhotoInput{Image: b, Source: source})
 		default:
 			err = fail("malformed_form")
@@ -137,13 +137,12 @@ func (s *service) probeForm(r *multipart.Reader, schema string, dst any, photos 
 	return nil
 }
 
-// faceForm reads a face as a form: a photo part and, at will, a face part with
-// its box.
-func (s *service) faceForm(r *multipart.Reader) (*gen.FaceInput, error) {
+// readFaceForm reads a form with a photo part and an optional face part, which holds the face's box.
+func (s *service) readFaceForm(r *multipart.Reader) (*gen.FaceInput, error) {
 	var in gen.FaceInput
 	seen := map[string]bool{}
 	for {
-		p, name, err := formPart(r)
+		p, name, err := nextPart(r)
 		if errors.Is(err, io.EOF) {
 			break
 		} else if err != nil {
@@ -155,9 +154,9 @@ func (s *service) faceForm(r *multipart.Reader) (*gen.FaceInput, error) {
 		seen[name] = true
 		switch name {
 		case "photo":
-			in.Photo.Image, err = s.photoPart(p, "/photo")
+			in.Photo.Image, err = s.readPhotoPart(p, "/photo")
 		case "face":
-			err = s.jsonPart(p, "Box", "/face", &in.Photo.Face)
+			err = s.readJSONPart(p, "Box", "/face", &in.Photo.Face)
 		default:
 			err = fail("malformed_form")
 		}
@@ -171,14 +170,14 @@ func (s *service) faceForm(r *multipart.Reader) (*gen.FaceInput, error) {
 	return &in, nil
 }
 
-// checkPhotoSize refuses a photo that is larger than this node takes. pointer is the photo's place in the request.
-func (s *service) checkPhotoSize(photo []byte, pointer string) error {
+// checkSize refuses a photo that is larger than this node takes. pointer is the photo's place in the request.
+func (s *service) checkSize(photo []byte, pointer string) error {
 	if int64(len(photo)) > s.opt.MaxPhotoBytes {
-		return s.photoTooLarge(pointer)
+		return s.failTooLarge(pointer)
 	}
 	return nil
 }
 
-func (s *service) photoTooLarge(pointer string) error {
+func (s *service) failTooLarge(pointer string) error {
 	return failField(watchlist.FaceImageTooLarge, pointer, "too_long", fmt.Sprintf("at most %d bytes", s.opt.MaxPhotoBytes))
 }

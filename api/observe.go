@@ -16,7 +16,7 @@ import (
 	"vigie/api/auth"
 )
 
-// errPanic marks a handler that panicked.
+// errPanic is the error of a handler that panicked.
 var errPanic = errors.New("panic")
 
 // observe is the outermost middleware: it gives the request its trace id, turns
@@ -28,25 +28,25 @@ func (s *Server) observe(next echo.HandlerFunc) echo.HandlerFunc {
 		c := newCall(op, auth.AddressGroup(ec.RealIP()))
 		ctx := withCall(ec.Request().Context(), c)
 		ec.SetRequest(ec.Request().WithContext(ctx))
-		secureHeaders(ec.Response().Header(), c.trace)
+		setSecurityHeaders(ec.Response().Header(), c.trace)
 		body := ec.Request().Body
 
-		done := s.metrics.begin(c)
+		done := s.metrics.beginRequest(c)
 		defer func() { // also when the answer breaks off
 			status := ec.Response().Status
 			done(status)
-			s.access(ctx, c, ec.Request().Method, status)
+			s.logRequest(ctx, c, ec.Request().Method, status)
 		}()
-		if err := s.isolate(c, func() error { return next(ec) }); err != nil {
-			s.answer(ctx, c, ec, err)
-			drain(ec, body)
+		if err := s.catchPanic(c, func() error { return next(ec) }); err != nil {
+			s.answerError(ctx, c, ec, err)
+			drainBody(ec, body)
 		}
 		return nil
 	}
 }
 
-// isolate calls run and turns a panic into errPanic, so that the node goes on.
-func (s *Server) isolate(c *call, run func() error) (err error) {
+// catchPanic calls run and turns a panic into errPanic, so that the node goes on.
+func (s *Server) catchPanic(c *call, run func() error) (err error) {
 	defer func() {
 		r := recover()
 		if r == nil {
@@ -68,8 +68,8 @@ func (s *Server) isolate(c *call, run func() error) (err error) {
 	return run()
 }
 
-// answer writes the problem of err, after its audit event.
-func (s *Server) answer(ctx context.Context, c *call, ec echo.Context, err error) {
+// answerError appends the audit event of a failed request and then writes its problem.
+func (s *Server) answerError(ctx context.Context, c *call, ec echo.Context, err error) {
 	e := asAPIError(err)
 	if aerr := s.record(ctx, c, e.code); aerr != nil {
 		e = asAPIError(aerr)
@@ -92,36 +92,35 @@ func (s *Server) answer(ctx context.Context, c *call, ec echo.Context, err error
 	}
 }
 
-// drainBytes and drainPatience bound what is read of a refused body.
+// drainBytes and drainTimeout bound what is read of a refused body.
 const (
-	drainBytes    = 16 << 20
-	drainPatience = 500 * time.Millisecond
+	drainBytes   = 16 << 20
+	drainTimeout = 500 * time.Millisecond
 )
 
-// drain sends the answer to a refused request and lets the client see it before
-// the stream is reset, which discards what it has not read yet: curl, while it
-// is still sending, loses the answer otherwise. net/http does so over HTTP/1.
-func drain(ec echo.Context, body io.Reader) {
+// drainBody sends the answer to a refused HTTP/2 request and reads on for a moment. Resetting the stream at once would discard what
+// the client has not read, and curl would lose the answer. net/http does the same for HTTP/1.
+func drainBody(ec echo.Context, body io.Reader) {
 	if ec.Request().ProtoMajor != 2 || body == http.NoBody {
 		return
 	}
 	rc := http.NewResponseController(ec.Response())
-	if rc.Flush() != nil || rc.SetReadDeadline(time.Now().Add(drainPatience)) != nil {
+	if rc.Flush() != nil || rc.SetReadDeadline(time.Now().Add(drainTimeout)) != nil {
 		return
 	}
 	// It ends when the client stops sending.
 	_, _ = io.Copy(io.Discard, io.LimitReader(body, drainBytes))
 }
 
-func (s *Server) access(ctx context.Context, c *call, method string, status int) {
+func (s *Server) logRequest(ctx context.Context, c *call, method string, status int) {
 	s.opt.Logger.LogAttrs(ctx, slog.LevelInfo, "request",
-		slog.String("operation", c.operationID()), slog.String("method", knownMethod(method)), slog.Int("status", status),
+		slog.String("operation", c.operationID()), slog.String("method", sanitiseMethod(method)), slog.Int("status", status),
 		slog.String("outcome", c.outcome), slog.Float64("ms", float64(time.Since(c.arrived).Microseconds())/1000),
-		slog.String("principal", c.who.ID), slog.String("trace", c.trace))
+		slog.String("principal", c.caller.ID), slog.String("trace", c.trace))
 }
 
-// knownMethod keeps made-up methods out of the log.
-func knownMethod(m string) string {
+// sanitiseMethod keeps made-up methods out of the log.
+func sanitiseMethod(m string) string {
 	switch m {
 	case http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete, http.MethodOptions:
 		return m
@@ -129,7 +128,7 @@ func knownMethod(m string) string {
 	return "other"
 }
 
-func secureHeaders(h http.Header, trace string) {
+func setSecurityHeaders(h http.Header, trace string) {
 	h.Set("X-Trace-Id", trace)
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("X-Frame-Options", "DENY")

@@ -24,17 +24,17 @@ type ObstacleFinder interface {
 
 // describePartners returns partners with their obstacles. The partners are examined at the same time.
 func (s *service) describePartners(ctx context.Context, all ...PartnerStatus) ([]gen.Partner, error) {
-	out := list(all, s.partnerOut)
+	out := mapAll(all, s.partnerOut)
 	finder, ok := s.deps.Partners.(ObstacleFinder)
 	if !ok {
 		return out, nil
 	}
 	var searches errgroup.Group
 	for i, p := range all {
-		held, _ := s.received(p.Card.Country)
+		held, _ := s.findReceivedList(p.Card.Country)
 		searches.Go(func() error {
 			found, err := finder.Obstacles(ctx, p, held)
-			out[i].Obstacles = optional(found, obstacleOut)
+			out[i].Obstacles = mapOrNil(found, obstacleOut)
 			return err
 		})
 	}

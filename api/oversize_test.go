@@ -125,7 +125,7 @@ func TestPhotoSizesInTheContract(t *testing.T) {
 		}
 		for i := 0; i < len(caps); i += 2 {
 			var n int64
-			if err := extension(op, caps[i], &n); err != nil {
+			if err := readExtension(op, caps[i], &n); err != nil {
 				t.Fatal(err)
 			}
 			if !strings.Contains(text, caps[i+1]) || caps[i+1] != "" && !strings.Contains(caps[i+1], strconv.Itoa(int(n>>20))+" MiB") {

@@ -107,9 +107,9 @@ type FeedLoss struct {
 	Left uint64
 }
 
-// GetCountry tells what this country is to its partners.
+// GetCountry returns this country's federation identity.
 func (s *service) GetCountry(ctx context.Context, req gen.GetCountryRequestObject) (gen.GetCountryResponseObject, error) {
-	if err := s.freshen(ctx, req.Params.Consistency != gen.GetCountryParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.GetCountryParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	st, err := s.deps.Partners.Country()
@@ -120,8 +120,8 @@ func (s *service) GetCountry(ctx context.Context, req gen.GetCountryRequestObjec
 	if st.SetUp {
 		b := st.Border
 		out.Name, out.Addresses, out.CountryKeys, out.Threshold = b.Name, b.Addresses, b.CountryKeys, b.Threshold
-		out.FeedKeys = list(b.Signers, func(k watchlist.FeedSigner) string { return k.Verifier })
-		out.CertifiedUntil = timeOut(st.Until)
+		out.FeedKeys = mapAll(b.Signers, func(k watchlist.FeedSigner) string { return k.Verifier })
+		out.CertifiedUntil = optionalTime(st.Until)
 		out.Epoch, out.Serial, out.Request, out.Card, out.Fingerprint = int64(b.Epoch), int64(b.Serial), st.Request, st.Card, st.Fingerprint
 	}
 	return out, nil
@@ -142,14 +142,14 @@ func (s *service) SetUpCountry(ctx context.Context, req gen.SetUpCountryRequestO
 	if err != nil {
 		return nil, err
 	}
-	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, "", in), body)
+	r, err := s.propose(ctx, newIdempotency(req.Params.IdempotencyKey, "", in), body)
 	return gen.SetUpCountry200JSONResponse(writtenOut(r)), err
 }
 
 // CertifyCountry puts a certificate of the offline keys in force.
 func (s *service) CertifyCountry(ctx context.Context, req gen.CertifyCountryRequestObject) (gen.CertifyCountryResponseObject, error) {
 	callOf(ctx).event.Subject = "country-certificate"
-	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, "", req.Body), command.BorderCertify{Certificate: []byte(req.Body.Certificate)})
+	r, err := s.propose(ctx, newIdempotency(req.Params.IdempotencyKey, "", req.Body), command.BorderCertify{Certificate: []byte(req.Body.Certificate)})
 	return gen.CertifyCountry200JSONResponse(writtenOut(r)), err
 }
 
@@ -157,17 +157,18 @@ func (s *service) CertifyCountry(ctx context.Context, req gen.CertifyCountryRequ
 func (s *service) OpenEpoch(ctx context.Context, req gen.OpenEpochRequestObject) (gen.OpenEpochResponseObject, error) {
 	c, in := callOf(ctx), req.Body
 	c.event.Subject, c.event.Reason = "country", in.Reason
-	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, "", in), command.BorderEpoch{IfEpoch: uint64(in.Epoch)})
+	r, err := s.propose(ctx, newIdempotency(req.Params.IdempotencyKey, "", in), command.BorderEpoch{IfEpoch: uint64(in.Epoch)})
 	return gen.OpenEpoch200JSONResponse(writtenOut(r)), err
 }
 
+// writtenOut converts the result of a write that has no record to show.
 func writtenOut(r command.Result) gen.Written {
 	return gen.Written{Index: int64(r.Index), Replayed: r.Replayed}
 }
 
 // ListPartners lists the partner countries.
 func (s *service) ListPartners(ctx context.Context, req gen.ListPartnersRequestObject) (gen.ListPartnersResponseObject, error) {
-	if err := s.freshen(ctx, req.Params.Consistency != gen.ListPartnersParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.ListPartnersParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	all, err := s.deps.Partners.Partners()
@@ -180,10 +181,10 @@ func (s *service) ListPartners(ctx context.Context, req gen.ListPartnersRequestO
 
 // GetPartner tells about one partner country.
 func (s *service) GetPartner(ctx context.Context, req gen.GetPartnerRequestObject) (gen.GetPartnerResponseObject, error) {
-	if err := s.freshen(ctx, req.Params.Consistency != gen.GetPartnerParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.GetPartnerParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	p, err := s.partner(req.Country)
+	p, err := s.findPartner(req.Country)
 	if err != nil {
 		return nil, err
 	}
@@ -191,7 +192,7 @@ func (s *service) GetPartner(ctx context.Context, req gen.GetPartnerRequestObjec
 	return gen.GetPartner200JSONResponse(items[0]), err
 }
 
-func (s *service) partner(c gen.Country) (PartnerStatus, error) {
+func (s *service) findPartner(c gen.Country) (PartnerStatus, error) {
 	all, err := s.deps.Partners.Partners()
 	if err != nil {
 		return PartnerStatus{}, err
@@ -206,25 +207,25 @@ func (s *service) partner(c gen.Country) (PartnerStatus, error) {
 func (s *service) partnerOut(p PartnerStatus) gen.Partner {
 	out := gen.Partner{
 		Country: string(p.Card.Country), Name: p.Card.Name, Addresses: p.Card.Addresses, Fingerprint: p.Fingerprint, Follow: p.Follow,
-		AddedBy: p.AddedBy, AddedAt: millis(p.AddedAt), UpdatedAt: millis(p.UpdatedAt), QuotaMb: int(p.Quota() >> 20),
+		AddedBy: p.AddedBy, AddedAt: timeAt(p.AddedAt), UpdatedAt: timeAt(p.UpdatedAt), QuotaMb: int(p.Quota() >> 20),
 	}
-	if l, ok := s.received(p.Card.Country); ok {
+	if l, ok := s.findReceivedList(p.Card.Country); ok {
 		out.Receiving = partnerListOut(l)
 	}
 	if f := p.Sending; f != nil {
 		out.Sending = gen.PartnerSending{
 			Feed: f.Feed, Epoch: int64(f.Epoch), Size: int64(f.Size), Records: int64(f.Records), Policy: int64(f.Policy), KeyGeneration: int64(f.KeyNo),
-			IssuedAt: millis(f.Issued), KeyedAt: millis(f.Keyed), Unfinished: f.Unfinished, Certified: f.Certified, VerifiedSize: int64(f.Verified), AskedAt: f.Asked, Ahead: f.Ahead, AnotherHistory: f.Another, History: f.History,
+			IssuedAt: timeAt(f.Issued), KeyedAt: timeAt(f.Keyed), Unfinished: f.Unfinished, Certified: f.Certified, VerifiedSize: int64(f.Verified), AskedAt: f.Asked, Ahead: f.Ahead, AnotherHistory: f.Another, History: f.History,
 			BodyVersion: int(f.BodyVersion),
 		}
 	}
 	if f := p.Sending; f != nil && f.CosignedAt > 0 {
-		out.Sending.CosignedSize, out.Sending.CosignedAt = int64(f.Cosigned), millis(f.CosignedAt)
+		out.Sending.CosignedSize, out.Sending.CosignedAt = int64(f.Cosigned), timeAt(f.CosignedAt)
 	}
 	if f := p.Sending; f != nil && f.Loss != nil {
 		l := f.Loss
 		out.Sending.Loss = gen.FeedLoss{Epoch: int64(l.Epoch), Asked: l.At > 0, Returned: int64(l.Returned), Ended: int64(l.Ended), Unclear: int64(l.Unclear), Newer: int64(l.Newer), Photos: int64(l.Photos), Left: int64(l.Left)}
-		out.Sending.Loss.At = timeOut(l.At)
+		out.Sending.Loss.At = optionalTime(l.At)
 	}
 	return out
 }
@@ -245,14 +246,14 @@ func (s *service) AddPartner(ctx context.Context, req gen.AddPartnerRequestObjec
 	if in.QuotaMb > 0 {
 		c.event.Changes = append(c.event.Changes, "quota_mb="+strconv.Itoa(in.QuotaMb))
 	}
-	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, "", in), body)
+	r, err := s.propose(ctx, newIdempotency(req.Params.IdempotencyKey, "", in), body)
 	return gen.AddPartner200JSONResponse(writtenOut(r)), err
 }
 
 // RemovePartner ends the pairing with a country.
 func (s *service) RemovePartner(ctx context.Context, req gen.RemovePartnerRequestObject) (gen.RemovePartnerResponseObject, error) {
 	callOf(ctx).event.Subject = "partner:" + req.Country
-	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, req.Country, nil), command.PartnerDrop{Country: watchlist.Country(req.Country)})
+	r, err := s.propose(ctx, newIdempotency(req.Params.IdempotencyKey, req.Country, nil), command.PartnerDrop{Country: watchlist.Country(req.Country)})
 	if err != nil {
 		return nil, err
 	}
@@ -269,7 +270,7 @@ func (s *service) RotatePartner(ctx context.Context, req gen.RotatePartnerReques
 	if err != nil {
 		return nil, err
 	}
-	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, req.Country, nil), body)
+	r, err := s.propose(ctx, newIdempotency(req.Params.IdempotencyKey, req.Country, nil), body)
 	return gen.RotatePartner200JSONResponse(writtenOut(r)), err
 }
 
@@ -283,11 +284,11 @@ func (s *service) SetPartnerBodyVersion(
 	if err := s.catchUp(ctx); err != nil {
 		return nil, err
 	}
-	p, err := s.partner(req.Country)
+	p, err := s.findPartner(req.Country)
 	if err != nil || p.Sending == nil {
 		return nil, cmp.Or(err, watchlist.ErrNotFound)
 	}
-	idem := idempotentFor(req.Params.IdempotencyKey, req.Country, req.Body)
+	idem := newIdempotency(req.Params.IdempotencyKey, req.Country, req.Body)
 	r, err := s.propose(ctx, idem, command.FeedBodies{Feed: p.Sending.Feed, Version: uint8(req.Body.Version)})
 	return gen.SetPartnerBodyVersion200JSONResponse(writtenOut(r)), err
 }

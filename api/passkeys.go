@@ -36,10 +36,10 @@ func (s *service) CreatePasskeySession(ctx context.Context, req gen.CreatePasske
 	if s.passkeys == nil {
 		return nil, fail("passkeys_off")
 	}
-	if err := s.mayTry(ctx, ""); err != nil {
+	if err := s.countAttempt(ctx, ""); err != nil {
 		return nil, err
 	}
-	out, err := s.enterByPasskey(ctx, req.Body)
+	out, err := s.signInByPasskey(ctx, req.Body)
 	if err != nil {
 		s.metrics.logins.WithLabelValues("refused").Inc()
 		return nil, err
@@ -47,9 +47,9 @@ func (s *service) CreatePasskeySession(ctx context.Context, req gen.CreatePasske
 	return gen.CreatePasskeySession201JSONResponse(out), nil
 }
 
-func (s *service) enterByPasskey(ctx context.Context, proof *gen.PasskeyProof) (gen.Session, error) {
+func (s *service) signInByPasskey(ctx context.Context, proof *gen.PasskeyProof) (gen.Session, error) {
 	c := callOf(ctx)
-	in, err := proofOf(proof)
+	in, err := decodeProof(proof)
 	if err != nil {
 		return gen.Session{}, err
 	}
@@ -59,25 +59,25 @@ func (s *service) enterByPasskey(ctx context.Context, proof *gen.PasskeyProof) (
 	} else if err != nil {
 		return gen.Session{}, err
 	}
-	c.who.Principal = watchlist.Principal{ID: string(u.ID), Name: u.Login, Role: u.Role, Post: u.Post, Authority: u.Authority}
+	c.caller.Principal = watchlist.Principal{ID: string(u.ID), Name: u.Login, Role: u.Role, Post: u.Post, Authority: u.Authority}
 	got, err := s.checkPasskey(ctx, &in)
 	if err != nil {
 		return gen.Session{}, err
 	}
-	now, offline, err := s.stillGood(ctx, &u)
+	now, offline, err := s.recheckAccount(ctx, &u)
 	if err != nil {
 		return gen.Session{}, err
 	}
 	if now.Provider != "" && s.opt.Now().UnixMilli()-now.ProvedAt > s.opt.SignIn.Trust.Milliseconds() {
 		return gen.Session{}, fail("provider_due")
 	}
-	if now.Provider == "" && s.needsBoth(now.Role) {
+	if now.Provider == "" && s.needsTwoFactors(now.Role) {
 		return gen.Session{}, fail("password_required")
 	}
-	return s.begin(ctx, &newcomer{User: now, passkey: &got, offline: offline})
+	return s.startSession(ctx, &signedInUser{User: now, passkey: &got, offline: offline})
 }
 
-// checkPasskey holds a proof against the passkeys of the account that it claims to be of.
+// checkPasskey checks a proof against the passkeys of the account that it names.
 func (s *service) checkPasskey(ctx context.Context, in *auth.PasskeyProof) (auth.Proved, error) {
 	list, err := s.deps.Passkeys.Passkeys(in.User())
 	if err != nil {
@@ -85,21 +85,21 @@ func (s *service) checkPasskey(ctx context.Context, in *auth.PasskeyProof) (auth
 	}
 	got, err := s.passkeys.Check(in, list)
 	if errors.Is(err, auth.ErrPasskey) {
-		s.refusedPasskey(ctx)
+		s.logRefusedPasskey(ctx)
 		return got, fail("invalid_credentials")
 	}
 	return got, err
 }
 
-// refusedPasskey notes a refusal without its cause, which quotes what was sent.
-func (s *service) refusedPasskey(ctx context.Context) {
+// logRefusedPasskey logs a refusal without its cause, which would quote what was sent.
+func (s *service) logRefusedPasskey(ctx context.Context) {
 	s.opt.Logger.InfoContext(ctx, "a passkey was refused; is this node's address among sign_in.origins?", slog.String("trace", callOf(ctx).trace))
 }
 
-// proofOf reads the contract's form.
-func proofOf(p *gen.PasskeyProof) (out auth.PasskeyProof, err error) {
+// decodeProof decodes the fields of a passkey's proof.
+func decodeProof(p *gen.PasskeyProof) (out auth.PasskeyProof, err error) {
 	out.Ticket = p.Ticket
-	return out, bytesOf([]binary{
+	return out, decodeFields([]base64Field{
 		{"/id", p.Id, &out.ID},
 		{"/client_data", p.ClientData, &out.ClientData},
 		{"/authenticator_data", p.AuthenticatorData, &out.AuthenticatorData},
@@ -108,13 +108,13 @@ func proofOf(p *gen.PasskeyProof) (out auth.PasskeyProof, err error) {
 	})
 }
 
-// binary is a field that holds bytes as base64url.
-type binary struct {
+// base64Field is a field that holds bytes as base64url.
+type base64Field struct {
 	pointer, text string
 	into          *[]byte
 }
 
-func bytesOf(fields []binary) error {
+func decodeFields(fields []base64Field) error {
 	for _, f := range fields {
 		b, err := base64.RawURLEncoding.Strict().DecodeString(f.text)
 		if err != nil {
@@ -128,10 +128,10 @@ func bytesOf(fields []binary) error {
 // ListMyPasskeys shows a person their own passkeys.
 func (s *service) ListMyPasskeys(ctx context.Context, _ gen.ListMyPasskeysRequestObject) (gen.ListMyPasskeysResponseObject, error) {
 	c := callOf(ctx)
-	if c.who.Machine {
+	if c.caller.Machine {
 		return nil, fail("people_only")
 	}
-	list, err := s.deps.Passkeys.Passkeys(watchlist.UserID(c.who.ID))
+	list, err := s.deps.Passkeys.Passkeys(watchlist.UserID(c.caller.ID))
 	if err != nil {
 		return nil, err
 	}
@@ -141,13 +141,13 @@ func (s *service) ListMyPasskeys(ctx context.Context, _ gen.ListMyPasskeysReques
 // BeginMyPasskey offers a person who has just proved to be there one passkey more.
 func (s *service) BeginMyPasskey(ctx context.Context, req gen.BeginMyPasskeyRequestObject) (gen.BeginMyPasskeyResponseObject, error) {
 	c := callOf(ctx)
-	if c.who.Machine {
+	if c.caller.Machine {
 		return nil, fail("people_only")
 	}
 	if s.passkeys == nil {
 		return nil, fail("passkeys_off")
 	}
-	u, err := s.askPassword(ctx, req.Body.Password)
+	u, err := s.confirmByPassword(ctx, req.Body.Password)
 	if err != nil {
 		return nil, err
 	}
@@ -168,26 +168,26 @@ func (s *service) BeginMyPasskey(ctx context.Context, req gen.BeginMyPasskeyRequ
 // AddMyPasskey stores what a person's authenticator has made.
 func (s *service) AddMyPasskey(ctx context.Context, req gen.AddMyPasskeyRequestObject) (gen.AddMyPasskeyResponseObject, error) {
 	c := callOf(ctx)
-	if c.who.Machine {
+	if c.caller.Machine {
 		return nil, fail("people_only")
 	}
 	if s.passkeys == nil {
 		return nil, fail("passkeys_off")
 	}
 	in := auth.PasskeyAnswer{Ticket: req.Body.Ticket, Transports: req.Body.Transports}
-	if err := bytesOf([]binary{{"/id", req.Body.Id, &in.ID}, {"/client_data", req.Body.ClientData, &in.ClientData}, {"/attestation", req.Body.Attestation, &in.Attestation}}); err != nil {
+	if err := decodeFields([]base64Field{{"/id", req.Body.Id, &in.ID}, {"/client_data", req.Body.ClientData, &in.ClientData}, {"/attestation", req.Body.Attestation, &in.Attestation}}); err != nil {
 		return nil, err
 	}
-	k, err := s.passkeys.Finish(&in, watchlist.UserID(c.who.ID))
+	k, err := s.passkeys.Finish(&in, watchlist.UserID(c.caller.ID))
 	if errors.Is(err, auth.ErrPasskey) {
-		s.refusedPasskey(ctx)
+		s.logRefusedPasskey(ctx)
 		return nil, failField("invalid", "/attestation", "refused", "the answer does not fit the challenge; begin again")
 	} else if err != nil {
 		return nil, err
 	}
 	k.Name, k.CreatedAt = strings.TrimSpace(req.Body.Name), s.opt.Now().UnixMilli()
-	c.event.Subject, c.event.Changes = c.who.ID, []string{"passkey+" + passkeyHandle(k.ID)}
-	if _, err := s.propose(ctx, idempotent{}, command.PasskeyPut{User: watchlist.UserID(c.who.ID), Passkey: k}); err != nil {
+	c.event.Subject, c.event.Changes = c.caller.ID, []string{"passkey+" + passkeyHandle(k.ID)}
+	if _, err := s.propose(ctx, idempotency{}, command.PasskeyPut{User: watchlist.UserID(c.caller.ID), Passkey: k}); err != nil {
 		return nil, err
 	}
 	return gen.AddMyPasskey201JSONResponse(passkeyOut(&k)), nil
@@ -196,16 +196,16 @@ func (s *service) AddMyPasskey(ctx context.Context, req gen.AddMyPasskeyRequestO
 // RemoveMyPasskey removes one of a person's own passkeys.
 func (s *service) RemoveMyPasskey(ctx context.Context, req gen.RemoveMyPasskeyRequestObject) (gen.RemoveMyPasskeyResponseObject, error) {
 	c := callOf(ctx)
-	if c.who.Machine {
+	if c.caller.Machine {
 		return nil, fail("people_only")
 	}
-	return gen.RemoveMyPasskey204Response{}, s.dropPasskey(ctx, watchlist.UserID(c.who.ID), req.Passkey)
+	return gen.RemoveMyPasskey204Response{}, s.dropPasskey(ctx, watchlist.UserID(c.caller.ID), req.Passkey)
 }
 
 // ListUserPasskeys shows an administrator the passkeys of an account.
 func (s *service) ListUserPasskeys(ctx context.Context, req gen.ListUserPasskeysRequestObject) (gen.ListUserPasskeysResponseObject, error) {
 	callOf(ctx).event.Subject = req.User
-	if err := s.freshen(ctx, true, 0); err != nil {
+	if err := s.prepareRead(ctx, true, 0); err != nil {
 		return nil, err
 	}
 	if _, err := s.deps.Accounts.User(watchlist.UserID(req.User)); err != nil {
@@ -221,11 +221,11 @@ func (s *service) ListUserPasskeys(ctx context.Context, req gen.ListUserPasskeys
 // RemoveUserPasskey removes a passkey that was lost, with all that it may have opened.
 func (s *service) RemoveUserPasskey(ctx context.Context, req gen.RemoveUserPasskeyRequestObject) (gen.RemoveUserPasskeyResponseObject, error) {
 	dropped := s.dropPasskey(ctx, watchlist.UserID(req.User), req.Passkey)
-	if dropped != nil && !asAPIErrorIs(dropped, "not_found") {
+	if dropped != nil && !hasCode(dropped, "not_found") {
 		return nil, dropped
 	}
 	// Also when the passkey is gone: an earlier request may have come no further than that.
-	if _, err := s.propose(ctx, idempotent{}, command.SessionDrop{User: watchlist.UserID(req.User)}); err != nil {
+	if _, err := s.propose(ctx, idempotency{}, command.SessionDrop{User: watchlist.UserID(req.User)}); err != nil {
 		return nil, err
 	}
 	if dropped != nil {
@@ -248,22 +248,22 @@ func (s *service) dropPasskey(ctx context.Context, user watchlist.UserID, handle
 	if i < 0 {
 		return fail("not_found")
 	}
-	_, err = s.propose(ctx, idempotent{}, command.PasskeyDrop{User: user, ID: list[i].ID})
+	_, err = s.propose(ctx, idempotency{}, command.PasskeyDrop{User: user, ID: list[i].ID})
 	return err
 }
 
-// passkeyHandle names a passkey for people: its own id may have 1023 bytes.
+// passkeyHandle returns a short name for a passkey, whose own id may have 1023 bytes.
 func passkeyHandle(id []byte) string {
 	h := sha256.Sum256(id)
 	return hex.EncodeToString(h[:8])
 }
 
 func passkeysOut(keys []watchlist.Passkey) gen.PasskeyList {
-	return gen.PasskeyList{Items: list(keys, func(k watchlist.Passkey) gen.Passkey { return passkeyOut(&k) })}
+	return gen.PasskeyList{Items: mapAll(keys, func(k watchlist.Passkey) gen.Passkey { return passkeyOut(&k) })}
 }
 
 func passkeyOut(k *watchlist.Passkey) gen.Passkey {
-	return gen.Passkey{Id: passkeyHandle(k.ID), Name: k.Name, Synced: k.Synced, CreatedAt: millis(k.CreatedAt), UsedAt: timeOut(k.UsedAt)}
+	return gen.Passkey{Id: passkeyHandle(k.ID), Name: k.Name, Synced: k.Synced, CreatedAt: timeAt(k.CreatedAt), UsedAt: optionalTime(k.UsedAt)}
 }
 
 // PasskeyReader reads this node's copy of the passkeys.

@@ -15,18 +15,18 @@ func (s *service) ConvertPhoto(ctx context.Context, req gen.ConvertPhotoRequestO
 	pointer := "/photo"
 	if req.MultipartBody == nil {
 		photo, pointer = req.JSONBody.Image, "/image"
-	} else if photo, err = s.pictureForm(req.MultipartBody); err != nil {
+	} else if photo, err = s.readPictureForm(req.MultipartBody); err != nil {
 		return nil, err
 	}
-	converted, err := s.convertPhoto(ctx, photo)
+	converted, err := s.convertToJPEG(ctx, photo)
 	if err != nil {
-		return nil, at(err, pointer)
+		return nil, pointAtPhoto(err, pointer)
 	}
 	return gen.ConvertPhoto200JSONResponse{Image: converted}, nil
 }
 
-// convertPhoto has the photo process make an upright JPEG without metadata.
-func (s *service) convertPhoto(ctx context.Context, photo []byte) (converted []byte, err error) {
+// convertToJPEG has the photo process make an upright JPEG without metadata.
+func (s *service) convertToJPEG(ctx context.Context, photo []byte) (converted []byte, err error) {
 	if int64(len(photo)) > s.opt.MaxPhotoBytes {
 		detail := "The file has more than " + strconv.Itoa(int(s.opt.MaxPhotoBytes)) + " bytes: send a smaller photo."
 		return nil, &watchlist.FaceError{Code: watchlist.FaceImageTooLarge, Detail: detail}

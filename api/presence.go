@@ -10,72 +10,71 @@ import (
 	"vigie/watchlist"
 )
 
-// freshSession is how old a session may be that stands for a password.
+// freshSession is the age up to which a session counts as a password.
 const freshSession = 10 * time.Minute
 
 // ConfirmPresence checks the password or a passkey of whoever has the session, by this
 // node's own copy of the accounts: a screen can be unlocked while the link is down.
 func (s *service) ConfirmPresence(ctx context.Context, req gen.ConfirmPresenceRequestObject) (gen.ConfirmPresenceResponseObject, error) {
 	c := callOf(ctx)
-	if c.who.Machine {
+	if c.caller.Machine {
 		return nil, fail("people_only")
 	}
 	if req.Body.Passkey.Ticket != "" {
-		if err := s.presentByPasskey(ctx, &req.Body.Passkey); err != nil {
+		if err := s.confirmByPasskey(ctx, &req.Body.Passkey); err != nil {
 			return nil, err
 		}
-	} else if _, provider := s.providerSessionAge(&c.who); provider {
+	} else if _, provider := s.providerSessionAge(&c.caller); provider {
 		return nil, &apiError{code: "sign_in_again", detail: "This account has no password here. Use a passkey or the identity provider."}
-	} else if _, err := s.askPassword(ctx, req.Body.Password); err != nil {
+	} else if _, err := s.confirmByPassword(ctx, req.Body.Password); err != nil {
 		return nil, err
 	}
 	return gen.ConfirmPresence204Response{}, nil
 }
 
-func (s *service) presentByPasskey(ctx context.Context, proof *gen.PasskeyProof) error {
+func (s *service) confirmByPasskey(ctx context.Context, proof *gen.PasskeyProof) error {
 	if s.passkeys == nil {
 		return fail("passkeys_off")
 	}
-	if err := s.mayTry(ctx, ""); err != nil {
+	if err := s.countAttempt(ctx, ""); err != nil {
 		return err
 	}
-	in, err := proofOf(proof)
+	in, err := decodeProof(proof)
 	if err != nil {
 		return err
 	}
-	if string(in.User()) != callOf(ctx).who.ID {
+	if string(in.User()) != callOf(ctx).caller.ID {
 		return fail("invalid_credentials")
 	}
 	got, err := s.checkPasskey(ctx, &in)
-	if now := s.opt.Now(); err == nil && !s.answered.First(got.Challenge, now.Add(auth.ChallengeLife), now) {
+	if now := s.opt.Now(); err == nil && !s.usedChallenges.First(got.Challenge, now.Add(auth.ChallengeLife), now) {
 		err = fail("invalid_credentials")
 	}
 	return err
 }
 
-// askPassword checks the password of whoever has the session, by this node's own copy of
-// the accounts. One that comes from an identity provider has none: its session must be
-// younger than freshSession.
-func (s *service) askPassword(ctx context.Context, password string) (watchlist.User, error) {
+// confirmByPassword checks the caller's password against this node's copy of the accounts. An account from the identity provider
+// has no password, so its session must be younger than freshSession.
+func (s *service) confirmByPassword(ctx context.Context, password string) (watchlist.User, error) {
 	c := callOf(ctx)
-	limitKey := c.who.ID + "\n" + c.ip
+	limitKey := c.caller.ID + "\n" + c.ip
 	if ok, wait := s.loginLimit.Allow(limitKey, s.opt.Now()); !ok {
 		c.event.Kind = "" // as with signing in
 		return watchlist.User{}, &apiError{code: "too_many_attempts", retry: wait}
 	}
-	u, err := s.deps.Accounts.User(watchlist.UserID(c.who.ID))
+	u, err := s.deps.Accounts.User(watchlist.UserID(c.caller.ID))
 	if err != nil {
 		return u, err
 	}
 	if u.Provider != "" {
-		if age, _ := s.providerSessionAge(&c.who); age == 0 || age > freshSession {
+		if age, _ := s.providerSessionAge(&c.caller); age == 0 || age > freshSession {
 			return u, fail("sign_in_again")
 		}
 		return u, nil
 	}
-	hctx, cancel := context.WithTimeout(ctx, hashPatience)
+	hctx, cancel := context.WithTimeout(ctx, hashTimeout)
 	defer cancel()
-	if err := s.known.Verify(hctx, u.PasswordHash, password); errors.Is(err, auth.ErrPassword) {
+	if err := s.unlockHasher.Verify(hctx, u.PasswordHash, password); errors.Is(err, auth.ErrPassword) {
 		return u, fail("invalid_credentials")
 	} else if err != nil {
 		return u, err

@@ -16,8 +16,8 @@ import (
 	"vigie/watchlist/command"
 )
 
-// kind is the fixed part of a problem.
-type kind struct {
+// problemKind is the part of a problem that depends on its code alone.
+type problemKind struct {
 	status int
 	title  string
 	detail string
@@ -25,9 +25,8 @@ type kind struct {
 	retry time.Duration
 }
 
-// problemKinds is the one table of problems: code -> status and words. It is only
-// read. Codes are never reused for something else.
-var problemKinds = map[string]kind{
+// problemKinds maps each problem code to its status and words. It is only read. A code is never reused for something else.
+var problemKinds = map[string]problemKind{
 	"invalid_request": {400, "Invalid request", "One or more fields don't fit the contract at /openapi.json.", 0},
 	"malformed_json":  {400, "Malformed JSON", "The body is not one valid JSON value in UTF-8.", 0},
 	"malformed_form":  {400, "Malformed multipart body", "The parts or their order are not as the contract says.", 0},
@@ -205,8 +204,7 @@ var outcomes = map[command.Code]string{
 	command.AtHome:            "at_home",
 }
 
-// apiError is an error with its place in the table. It never holds a value that
-// a client sent; cause is for the log of internal errors only.
+// apiError is an error with a problem code. It never holds a value that a client sent. Its cause goes to the log only.
 type apiError struct {
 	code     string
 	detail   string
@@ -235,25 +233,28 @@ func (e *apiError) title() string { return problemKinds[e.code].title }
 // Unwrap gives the cause.
 func (e *apiError) Unwrap() error { return e.cause }
 
-// asAPIErrorIs tells whether an error has a code.
-func asAPIErrorIs(err error, code string) bool { return err != nil && asAPIError(err).code == code }
+// hasCode reports whether err is answered with a problem code.
+func hasCode(err error, code string) bool { return err != nil && asAPIError(err).code == code }
 
+// fail returns the error of a problem code.
 func fail(code string) *apiError { return &apiError{code: code} }
 
+// failField returns the error of a problem code with one faulty field. rule and detail say what is wrong at pointer.
 func failField(code, pointer, rule, detail string) *apiError {
 	return &apiError{code: code, fields: []gen.FieldProblem{{Pointer: pointer, Code: rule, Detail: detail}}}
 }
 
-// refusal is the error of a result that is not OK.
-func refusal(r command.Result) error {
+// convertRefusal returns the error for a command that the state machine refused.
+func convertRefusal(r command.Result) error {
 	code, ok := outcomes[r.Code]
 	if !ok {
 		return &apiError{code: "internal", cause: errors.New("unknown outcome of a command")}
 	}
-	return &apiError{code: code, fields: fieldProblems(r.Fields), revision: r.Revision}
+	return &apiError{code: code, fields: convertFields(r.Fields), revision: r.Revision}
 }
 
-func fieldProblems(v watchlist.ValidationError) []gen.FieldProblem {
+// convertFields converts the faulty fields of a domain error.
+func convertFields(v watchlist.ValidationError) []gen.FieldProblem {
 	out := make([]gen.FieldProblem, len(v))
 	for i, f := range v {
 		out[i] = gen.FieldProblem{Pointer: f.Pointer, Code: f.Code, Detail: f.Detail}
@@ -261,8 +262,7 @@ func fieldProblems(v watchlist.ValidationError) []gen.FieldProblem {
 	return out
 }
 
-// asAPIError finds the place of any error in the table; what isn't known is
-// internal.
+// asAPIError finds the problem code of any error. An unknown error is internal.
 func asAPIError(err error) *apiError {
 	var (
 		own   *apiError
@@ -280,22 +280,22 @@ func asAPIError(err error) *apiError {
 		return own
 	case errors.As(err, &face):
 		if _, ok := problemKinds[face.Code]; ok {
-			return &apiError{code: face.Code, detail: face.Detail, boxes: boxes(face.Boxes), measured: face.Measure, cause: face.Err}
+			return &apiError{code: face.Code, detail: face.Detail, boxes: boxesOut(face.Boxes), measured: face.Measure, cause: face.Err}
 		}
 	case errors.As(err, &list):
-		return &apiError{code: "invalid", fields: fieldProblems(list)}
+		return &apiError{code: "invalid", fields: convertFields(list)}
 	case errors.As(err, &field):
-		return &apiError{code: "invalid", fields: fieldProblems(watchlist.ValidationError{field})}
+		return &apiError{code: "invalid", fields: convertFields(watchlist.ValidationError{field})}
 	case errors.As(err, &past):
-		return historyError(past)
+		return convertHistoryError(past)
 	case errors.As(err, &calib):
-		return calibrationError(calib)
+		return convertCalibrationError(calib)
 	case errors.As(err, &feed):
 		return &apiError{code: "feed_refused", detail: feed.Text(), fields: []gen.FieldProblem{{Pointer: "/file", Code: feed.Reason, Detail: feed.Text()}}}
 	case errors.As(err, &tooBg):
 		return fail("body_too_large")
 	case errors.As(err, &he):
-		return fromEcho(he)
+		return convertEchoError(he)
 	}
 	for _, s := range sentinels {
 		if errors.Is(err, s.err) {
@@ -305,9 +305,8 @@ func asAPIError(err error) *apiError {
 	return &apiError{code: "internal", cause: err}
 }
 
-// historyError tells an index that the node has forgotten from one that it has
-// not reached.
-func historyError(e *watchlist.HistoryError) *apiError {
+// convertHistoryError distinguishes an index that the node has forgotten from one that it has not reached.
+func convertHistoryError(e *watchlist.HistoryError) *apiError {
 	code, what := "history_gone", "This node has forgotten that state of its list."
 	if e.AsOf > e.Newest {
 		code, what = "index_not_reached", "This node has not applied that index yet."
@@ -315,18 +314,17 @@ func historyError(e *watchlist.HistoryError) *apiError {
 	return &apiError{code: code, history: e, detail: what + " It can answer as of index " + strconv.FormatUint(e.Oldest, 10) + " to " + strconv.FormatUint(e.Newest, 10) + "."}
 }
 
-// calibrationError names a version of the cluster's history; one that was sent is
-// not repeated.
-func calibrationError(e *watchlist.CalibrationError) *apiError {
+// convertCalibrationError names a version only if the cluster once had it in force, because other versions are the client's text.
+func convertCalibrationError(e *watchlist.CalibrationError) *apiError {
 	if !e.Known {
 		return failField("invalid", "/calibration", "unknown_value", "no calibration of this version was ever in force")
 	}
 	return &apiError{code: "calibration_gone", detail: "This node holds no gallery of calibration " + e.Version + ", which that search was made under; ask the node that its audit event is from."}
 }
 
-// fromEcho translates the framework's errors; their messages may hold input and
+// convertEchoError translates the framework's errors; their messages may hold input and
 // are dropped.
-func fromEcho(he *echo.HTTPError) *apiError {
+func convertEchoError(he *echo.HTTPError) *apiError {
 	switch he.Code {
 	case http.StatusNotFound:
 		return fail("unknown_route")
@@ -342,8 +340,8 @@ func fromEcho(he *echo.HTTPError) *apiError {
 	return &apiError{code: "internal", cause: errors.New("framework error " + strconv.Itoa(he.Code))}
 }
 
-// problem builds the body of the answer.
-func (e *apiError) problem(trace string) gen.Problem {
+// buildProblem builds the body of the answer.
+func (e *apiError) buildProblem(trace string) gen.Problem {
 	k := problemKinds[e.code]
 	p := gen.Problem{
 		Type: "urn:vigie:problem:" + e.code, Title: k.title, Status: k.status, Code: e.code,
@@ -390,5 +388,5 @@ func (e *apiError) write(w http.ResponseWriter, major int, trace string) error {
 	}
 	w.Header().Set("Content-Type", mediaProblem)
 	w.WriteHeader(k.status)
-	return json.NewEncoder(w).Encode(e.problem(trace))
+	return json.NewEncoder(w).Encode(e.buildProblem(trace))
 }

@@ -79,7 +79,7 @@ func TestEveryOutcomeHasItsProblem(t *testing.T) {
 		command.ForeignOrigin: {"foreign_origin", 403}, command.AtHome: {"at_home", 403}, command.BadTransition: {"bad_transition", 409}, command.Expired: {"expired", 403},
 		"never_seen": {"internal", 500},
 	} {
-		e := asAPIError(refusal(command.Result{Code: code, Revision: 4, Fields: watchlist.ValidationError{{Pointer: "/x"}}}))
+		e := asAPIError(convertRefusal(command.Result{Code: code, Revision: 4, Fields: watchlist.ValidationError{{Pointer: "/x"}}}))
 		if e.code != want.code || problemKinds[e.code].status != want.status {
 			t.Errorf("%s: %s %d, want %s %d", code, e.code, problemKinds[e.code].status, want.code, want.status)
 		}

@@ -14,8 +14,8 @@ import (
 	"vigie/watchlist/command"
 )
 
-// providerCookie holds the ticket of a person who is at the provider's page. It comes along
-// when the provider sends them back, which the session's own cookie would not.
+// providerCookie holds the ticket of a person who is at the provider's page. Unlike the session cookie, it is sent when the
+// provider redirects back.
 const providerCookie = "vigie_provider"
 
 // StartProviderSession sends a person to the identity provider's page.
@@ -24,12 +24,12 @@ func (s *service) StartProviderSession(ctx context.Context, _ gen.StartProviderS
 	if s.provider == nil {
 		return nil, fail("provider_off")
 	}
-	if err := s.mayTry(ctx, ""); err != nil {
+	if err := s.countAttempt(ctx, ""); err != nil {
 		return nil, err
 	}
 	address, ticket, err := s.provider.Begin(ctx)
 	if err != nil {
-		c.headers["Location"] = "/?provider=" + s.providerFault(ctx, err)
+		c.headers["Location"] = "/?provider=" + s.logProviderFault(ctx, err)
 		return gen.StartProviderSession303Response{}, nil
 	}
 	c.headers["Location"] = address
@@ -40,9 +40,9 @@ func (s *service) StartProviderSession(ctx context.Context, _ gen.StartProviderS
 	return gen.StartProviderSession303Response{}, nil
 }
 
-// providerFault gives the code of what went wrong with the provider, and notes the cause:
-// claims are named in it, not their values.
-func (s *service) providerFault(ctx context.Context, err error) string {
+// logProviderFault logs why a sign-in by the provider failed, and returns the problem code. The log names claims, but not their
+// values.
+func (s *service) logProviderFault(ctx context.Context, err error) string {
 	code := asAPIError(err).code
 	switch {
 	case errors.Is(err, auth.ErrProviderDown):
@@ -53,7 +53,7 @@ func (s *service) providerFault(ctx context.Context, err error) string {
 		code = "provider_refused"
 	}
 	s.opt.Logger.WarnContext(ctx, "a sign-in by the identity provider failed", slog.String("trace", callOf(ctx).trace),
-		slog.String("code", code), slog.String("error", neutralise(err.Error())))
+		slog.String("code", code), slog.String("error", neutraliseText(err.Error())))
 	return code
 }
 
@@ -64,15 +64,15 @@ func (s *service) FinishProviderSession(ctx context.Context, req gen.FinishProvi
 	if s.provider == nil {
 		return nil, fail("provider_off")
 	}
-	if err := s.mayTry(ctx, ""); err != nil {
+	if err := s.countAttempt(ctx, ""); err != nil {
 		return nil, err
 	}
-	err := s.enterByProvider(ctx, req.Params)
+	err := s.signInByProvider(ctx, req.Params)
 	if err == nil {
 		c.headers["Location"] = "/?provider=in"
 		return gen.FinishProviderSession303Response{}, nil
 	}
-	code := s.providerFault(ctx, err)
+	code := s.logProviderFault(ctx, err)
 	s.metrics.logins.WithLabelValues("refused").Inc()
 	if err := s.record(ctx, c, code); err != nil {
 		return nil, err
@@ -81,7 +81,7 @@ func (s *service) FinishProviderSession(ctx context.Context, req gen.FinishProvi
 	return gen.FinishProviderSession303Response{}, nil
 }
 
-func (s *service) enterByProvider(ctx context.Context, p gen.FinishProviderSessionParams) error {
+func (s *service) signInByProvider(ctx context.Context, p gen.FinishProviderSessionParams) error {
 	c := callOf(ctx)
 	if p.Code == "" || p.Error != "" { // the person gave up, or the provider refused them
 		return fmt.Errorf("%w: it says %s: %s", auth.ErrProviderRefused, cmp.Or(p.Error, "nothing"), p.ErrorDescription)
@@ -90,21 +90,21 @@ func (s *service) enterByProvider(ctx context.Context, p gen.FinishProviderSessi
 	if err != nil {
 		return err
 	}
-	c.who.Principal = watchlist.Principal{ID: string(told.ID), Name: told.Login, Role: told.Role, Post: told.Post, Authority: told.Authority}
-	if now := s.opt.Now(); !s.answered.First("provider:"+p.State, now.Add(auth.ProviderLife), now) {
+	c.caller.Principal = watchlist.Principal{ID: string(told.ID), Name: told.Login, Role: told.Role, Post: told.Post, Authority: told.Authority}
+	if now := s.opt.Now(); !s.usedChallenges.First("provider:"+p.State, now.Add(auth.ProviderLife), now) {
 		return auth.ErrProviderRefused
 	}
-	u, err := s.adoptPerson(ctx, &told)
+	u, err := s.syncProviderAccount(ctx, &told)
 	if err != nil {
 		return err
 	}
-	_, err = s.begin(ctx, &newcomer{User: u, provider: true})
+	_, err = s.startSession(ctx, &signedInUser{User: u, provider: true})
 	return err
 }
 
-// adoptPerson makes the account of a person whom the provider vouches for, or brings it up to
-// what the provider says of them now. One that was closed here stays closed.
-func (s *service) adoptPerson(ctx context.Context, told *watchlist.User) (watchlist.User, error) {
+// syncProviderAccount creates or updates the account of a person whom the provider vouches for. An account that was disabled here
+// stays disabled.
+func (s *service) syncProviderAccount(ctx context.Context, told *watchlist.User) (watchlist.User, error) {
 	if err := s.catchUp(ctx); err != nil {
 		return *told, err
 	}
@@ -115,13 +115,13 @@ func (s *service) adoptPerson(ctx context.Context, told *watchlist.User) (watchl
 		}
 	}
 	if errors.Is(err, watchlist.ErrNotFound) {
-		r, err := s.propose(ctx, idempotent{}, command.UserPut{User: *told, Create: true})
+		r, err := s.propose(ctx, idempotency{}, command.UserPut{User: *told, Create: true})
 		told.Revision = r.Revision
 		return *told, err
 	} else if err != nil {
 		return *told, err
 	}
-	u, _, err := s.changeUser(ctx, idempotent{}, told.ID, func(u *watchlist.User) error {
+	u, _, err := s.changeUser(ctx, idempotency{}, told.ID, func(u *watchlist.User) error {
 		if u.Disabled {
 			return fail("invalid_credentials")
 		}
@@ -131,9 +131,8 @@ func (s *service) adoptPerson(ctx context.Context, told *watchlist.User) (watchl
 	return u, err
 }
 
-// EndProviderSessions ends the sessions of a person whom the provider has signed out, or
-// whose account was closed there. One that signs everybody out says so of each person at once,
-// and not again: only what is not its word counts as a try.
+// EndProviderSessions ends the sessions of a person whom the provider has signed out or closed. A provider may send many such
+// notices at once and never again, so only forged ones count against the limit.
 func (s *service) EndProviderSessions(ctx context.Context, req gen.EndProviderSessionsRequestObject) (gen.EndProviderSessionsResponseObject, error) {
 	c := callOf(ctx)
 	if s.provider == nil {
@@ -150,9 +149,9 @@ func (s *service) EndProviderSessions(ctx context.Context, req gen.EndProviderSe
 	id, err := s.provider.Ended(ctx, req.Body.LogoutToken)
 	if err != nil {
 		s.forgedLimit.Allow(c.ip, s.opt.Now())
-		return nil, fail(s.providerFault(ctx, err))
+		return nil, fail(s.logProviderFault(ctx, err))
 	}
 	c.event.Kind, c.event.Subject = kind, string(id)
-	_, err = s.propose(ctx, idempotent{}, command.SessionDrop{User: id})
+	_, err = s.propose(ctx, idempotency{}, command.SessionDrop{User: id})
 	return gen.EndProviderSessions204Response{}, err
 }

@@ -153,7 +153,7 @@ func TestProviderAccountsEnd(t *testing.T) {
 	d := v.enrolDevice(token, watchlist.UserID(id))
 
 	end := func(logout string) ask {
-		return ask{method: "POST", path: "/v1/sessions/provider/logout", kind: urlForm, body: url.Values{"logout_token": {logout}}.Encode()}
+		return ask{method: "POST", path: "/v1/sessions/provider/logout", kind: mediaURLForm, body: url.Values{"logout_token": {logout}}.Encode()}
 	}
 	v.problem("provider_refused", end("x"))
 	v.want(204, end(v.p.Logout("another")))
@@ -192,7 +192,7 @@ func TestProviderSignsEverybodyOut(t *testing.T) {
 	v.p.Be(claims(nil))
 	token, _ := v.enter(v.back())
 	end := func(logout string) ask {
-		return ask{method: "POST", path: "/v1/sessions/provider/logout", kind: urlForm, body: url.Values{"logout_token": {logout}}.Encode()}
+		return ask{method: "POST", path: "/v1/sessions/provider/logout", kind: mediaURLForm, body: url.Values{"logout_token": {logout}}.Encode()}
 	}
 	for range addrBurst {
 		v.want(204, end(v.p.Logout("another")))

@@ -28,14 +28,15 @@ func keepKnownQuery(r *http.Request, op *operation) {
 			kept[name] = values
 		}
 		if strings.HasPrefix(name, "error") && kept.Has(name) {
-			kept.Set(name, neutralise(values[0]))
+			kept.Set(name, neutraliseText(values[0]))
 		}
 	}
 	r.URL.RawQuery = kept.Encode()
 }
 
-// neutralise makes a provider's words fit for the log: one line of bounded length, without control or invisible characters.
-func neutralise(words string) string {
+// neutraliseText makes an identity provider's words fit for the log: one line of bounded length, without control or invisible
+// characters.
+func neutraliseText(words string) string {
 	runes := []rune(words)
 	if len(runes) > maxProviderWords {
 		runes = append(runes[:maxProviderWords-1], '…')

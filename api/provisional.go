@@ -14,30 +14,30 @@ import (
 // ListProvisional lists the entries that this node took while it had no quorum.
 func (s *service) ListProvisional(ctx context.Context, _ gen.ListProvisionalRequestObject) (gen.ListProvisionalResponseObject, error) {
 	c := callOf(ctx)
-	c.stamp(s.deps.Consistency.Stamp())
-	v, err := s.sight(c)
+	c.setStamp(s.deps.Consistency.Stamp())
+	v, err := s.visibilityOf(c)
 	if err != nil {
 		return nil, err
 	}
 	now := s.opt.Now()
 	out := gen.ListProvisional200JSONResponse{Items: []gen.ProvisionalEntry{}}
 	for _, p := range s.deps.Provisional.All() {
-		if v.of(p.Entry) == 0 {
+		if v.groupsOf(p.Entry) == 0 {
 			continue
 		}
-		part, limited := v.part(c, p.Entry)
+		part, limited := v.limitEntry(c, p.Entry)
 		entry := entryOut(part, now)
 		entry.Limited = limited
 		out.Items = append(out.Items, gen.ProvisionalEntry{
-			Entry: entry, WrittenBy: p.By, WrittenAt: millis(p.WrittenAt), EndsAt: millis(p.EndsAt), Matches: p.Matchable(now.UnixMilli()),
+			Entry: entry, WrittenBy: p.By, WrittenAt: timeAt(p.WrittenAt), EndsAt: timeAt(p.EndsAt), Matches: p.Matchable(now.UnixMilli()),
 		})
 		c.event.Entries = append(c.event.Entries, p.Entry.ID)
 	}
 	return out, nil
 }
 
-// provisional finds the entry of that id among them.
-func (s *service) provisional(id string) (*watchlist.Entry, error) {
+// findProvisional returns the provisional entry with an id, or watchlist.ErrNotFound.
+func (s *service) findProvisional(id string) (*watchlist.Entry, error) {
 	for _, p := range s.deps.Provisional.All() {
 		if string(p.Entry.ID) == id {
 			return p.Entry, nil
@@ -57,23 +57,23 @@ func (s *service) CreateProvisional(ctx context.Context, req gen.CreateProvision
 	if err != nil {
 		return nil, err
 	}
-	idem := idempotent{key: req.Params.IdempotencyKey, request: req.Body}
-	u, err := s.id(c, idem, "entry")
+	idem := idempotency{key: req.Params.IdempotencyKey, request: req.Body}
+	u, err := s.deriveID(c, idem, "entry")
 	if err != nil {
 		return nil, err
 	}
 	now := s.opt.Now().UnixMilli()
 	e := &watchlist.Entry{ID: watchlist.NewEntryID(origin.Country, u), Origin: origin, Status: watchlist.StatusActive, CreatedAt: now, UpdatedAt: now}
 	c.event.Entries = []watchlist.EntryID{e.ID}
-	if err := s.fill(ctx, e, req.Body, idem, s.deps.Provisional.KeepPhoto); err != nil {
+	if err := s.fillEntry(ctx, e, req.Body, idem, s.deps.Provisional.KeepPhoto); err != nil {
 		return nil, err
 	}
-	p := watchlist.ProvisionalEntry{Entry: e, By: c.who.ID, WrittenAt: now, EndsAt: min(now+watchlist.ProvisionalLife.Milliseconds(), e.ExpiresAt)}
+	p := watchlist.ProvisionalEntry{Entry: e, By: c.caller.ID, WrittenAt: now, EndsAt: min(now+watchlist.ProvisionalLife.Milliseconds(), e.ExpiresAt)}
 	if err := s.deps.Provisional.Add(p); err != nil {
 		return nil, err
 	}
 	return gen.CreateProvisional201JSONResponse{
-		Entry: entryOut(e, s.opt.Now()), WrittenBy: p.By, WrittenAt: millis(p.WrittenAt), EndsAt: millis(p.EndsAt), Matches: p.Matchable(now),
+		Entry: entryOut(e, s.opt.Now()), WrittenBy: p.By, WrittenAt: timeAt(p.WrittenAt), EndsAt: timeAt(p.EndsAt), Matches: p.Matchable(now),
 	}, nil
 }
 
@@ -82,7 +82,7 @@ func (s *service) CreateProvisional(ctx context.Context, req gen.CreateProvision
 func (s *service) AcceptProvisional(ctx context.Context, req gen.AcceptProvisionalRequestObject) (gen.AcceptProvisionalResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Entries = []watchlist.EntryID{watchlist.EntryID(req.Entry)}
-	held, err := s.provisional(req.Entry)
+	held, err := s.findProvisional(req.Entry)
 	if err != nil {
 		return nil, err
 	}
@@ -91,7 +91,7 @@ func (s *service) AcceptProvisional(ctx context.Context, req gen.AcceptProvision
 		return nil, err
 	}
 	if there, err := s.deps.Entries.Entry(held.ID); err == nil {
-		c.headers["ETag"] = etag(there.Revision)
+		c.headers["ETag"] = formatETag(there.Revision)
 		out := gen.EntryWritten{Id: req.Entry, Revision: int64(there.Revision), Index: int64(s.deps.Consistency.Stamp().AppliedIndex), Replayed: true}
 		return gen.AcceptProvisional201JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(out)}, s.deps.Provisional.Remove(held.ID)
 	} else if !errors.Is(err, watchlist.ErrNotFound) {
@@ -103,14 +103,14 @@ func (s *service) AcceptProvisional(ctx context.Context, req gen.AcceptProvision
 		return nil, err
 	}
 	for _, f := range e.Faces {
-		if err := s.spread(ctx, f.Photo); err != nil {
+		if err := s.replicatePhoto(ctx, f.Photo); err != nil {
 			return nil, err
 		}
 	}
 	// The key is for this request alone: a refusal may be mended, and the id lets no second
 	// entry come to be.
 	key := fmt.Sprintf("provisional %s %d", req.Entry, s.deps.Consistency.Stamp().AppliedIndex)
-	w, err := s.put(ctx, idempotent{key: key, request: req.Entry}, command.EntryPut{Op: command.OpCreate, Entry: *e})
+	w, err := s.putEntry(ctx, idempotency{key: key, request: req.Entry}, command.EntryPut{Op: command.OpCreate, Entry: *e})
 	if err != nil {
 		return nil, err
 	}
@@ -119,8 +119,8 @@ func (s *service) AcceptProvisional(ctx context.Context, req gen.AcceptProvision
 	return gen.AcceptProvisional201JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, s.deps.Provisional.Remove(held.ID)
 }
 
-// spread brings a photo that only this node has to a majority; "" is none.
-func (s *service) spread(ctx context.Context, photo watchlist.BlobID) error {
+// replicatePhoto copies a photo that only this node has to a majority. It does nothing for "".
+func (s *service) replicatePhoto(ctx context.Context, photo watchlist.BlobID) error {
 	if photo == "" {
 		return nil
 	}
@@ -136,13 +136,13 @@ func (s *service) spread(ctx context.Context, photo watchlist.BlobID) error {
 func (s *service) DiscardProvisional(ctx context.Context, req gen.DiscardProvisionalRequestObject) (gen.DiscardProvisionalResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Entries, c.event.Reason = []watchlist.EntryID{watchlist.EntryID(req.Entry)}, req.Body.Reason
-	if e, err := s.provisional(req.Entry); err == nil {
-		if err := s.ours(c, e.Origin); err != nil {
+	if e, err := s.findProvisional(req.Entry); err == nil {
+		if err := s.checkOwner(c, e.Origin); err != nil {
 			return nil, err
 		}
 	}
-	if c.who.Role != watchlist.RoleAdministrator && slices.ContainsFunc(s.deps.Provisional.All(), func(p watchlist.ProvisionalEntry) bool {
-		return string(p.Entry.ID) == req.Entry && p.By != c.who.ID
+	if c.caller.Role != watchlist.RoleAdministrator && slices.ContainsFunc(s.deps.Provisional.All(), func(p watchlist.ProvisionalEntry) bool {
+		return string(p.Entry.ID) == req.Entry && p.By != c.caller.ID
 	}) {
 		return nil, &apiError{code: "forbidden", detail: "Somebody else is looked out for by it: whoever wrote it drops it, or an administrator."}
 	}

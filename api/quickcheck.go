@@ -35,15 +35,15 @@ func (s serializer) Deserialize(ec echo.Context, into any) error {
 	if !ok {
 		return s.DefaultJSONSerializer.Deserialize(ec, into)
 	}
-	if err := json.Unmarshal(b.text, into, fast); err != nil {
+	if err := json.Unmarshal(b.text, into, floatOptions); err != nil {
 		// Its text may quote the body.
 		return errors.New("a checked body does not fit its type")
 	}
 	return nil
 }
 
-// fast reads the values of templates by themselves: they are most of an import.
-var fast = json.WithUnmarshalers(json.UnmarshalFromFunc(readFloats))
+// floatOptions decode the values of templates without reflection, because they are most of an import.
+var floatOptions = json.WithUnmarshalers(json.UnmarshalFromFunc(readFloats))
 
 func readFloats(d *jsontext.Decoder, into *[]float32) error {
 	raw, err := d.ReadValue()
@@ -70,9 +70,8 @@ func readFloats(d *jsontext.Decoder, into *[]float32) error {
 	return nil
 }
 
-// paramsFit tells that the parameters surely are as the contract says. Query
-// parameters are left to the full validator.
-func paramsFit(ec echo.Context, op *operation) bool {
+// acceptsParams reports whether the parameters surely fit the contract. Query parameters are left to the full validator.
+func acceptsParams(ec echo.Context, op *operation) bool {
 	r := ec.Request()
 	if r.URL.RawQuery != "" {
 		return false
@@ -84,7 +83,7 @@ func paramsFit(ec echo.Context, op *operation) bool {
 			values = r.Header.Values(p.name)
 		case "path":
 			values = []string{ec.Param(p.name)}
-			if strings.ContainsFunc(values[0], func(c rune) bool { return !unreserved(c) }) {
+			if strings.ContainsFunc(values[0], func(c rune) bool { return !isUnreserved(c) }) {
 				return false
 			}
 		case "cookie":
@@ -100,7 +99,7 @@ func paramsFit(ec echo.Context, op *operation) bool {
 	return true
 }
 
-// unreserved tells a character that is written as itself everywhere in an address.
-func unreserved(c rune) bool {
+// isUnreserved reports whether a character is written as itself everywhere in a URL.
+func isUnreserved(c rune) bool {
 	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '-' || c == '_' || c == '.'
 }

@@ -11,9 +11,8 @@ import (
 	"vigie/watchlist/command"
 )
 
-// receipt is what a lead gives its reader to report on its candidates with, at any node
-// and after any restart: leads are stored nowhere. Only members of the cluster can make
-// one, and it holds nothing of the probe.
+// receipt lets the reader of a lead give verdicts on its candidates, at any node and after any restart, although leads are not
+// stored. Only members of the cluster can make a receipt, and it holds nothing of the probe.
 type receipt struct {
 	_     struct{} `cbor:",toarray"`
 	Query watchlist.QueryID
@@ -21,10 +20,10 @@ type receipt struct {
 	Node  watchlist.NodeID
 	Post  string
 	By    string
-	Shown []shown
+	Shown []receiptItem
 }
 
-type shown struct {
+type receiptItem struct {
 	_         struct{} `cbor:",toarray"`
 	Entry     watchlist.EntryID
 	Revision  uint64
@@ -32,18 +31,17 @@ type shown struct {
 	CarriedBy []watchlist.EvidenceKind
 }
 
-// encounter is what is recorded of a candidate.
-func (r *receipt) encounter(c shown) watchlist.Encounter {
+// makeEncounter returns what is recorded of a candidate.
+func (r *receipt) makeEncounter(c receiptItem) watchlist.Encounter {
 	return watchlist.Encounter{
 		Query: r.Query, Entry: c.Entry, Revision: c.Revision, Band: c.Band, CarriedBy: c.CarriedBy,
 		At: r.At, Node: r.Node, Post: r.Post, By: r.By,
 	}
 }
 
-// shownOf gives what a record keeps of a candidate. It names the place of birth as the birth and
-// the parents as the name: members and homes of an older release refuse a record with other kinds
-// of evidence, and the verdict or discreet alert would be lost.
-func shownOf(c watchlist.Candidate) shown {
+// makeCandidateItem returns what a record keeps of a candidate. It counts the place of birth as birth and the parents as name,
+// because members and homes of an older release refuse other kinds of evidence, and the verdict or discreet alert would be lost.
+func makeCandidateItem(c watchlist.Candidate) receiptItem {
 	var kinds []watchlist.EvidenceKind
 	for _, kind := range c.CarriedBy {
 		switch kind {
@@ -56,21 +54,21 @@ func shownOf(c watchlist.Candidate) shown {
 			kinds = append(kinds, kind)
 		}
 	}
-	return shown{Entry: c.Entry.ID, Revision: c.Entry.Revision, Band: c.Band, CarriedBy: kinds}
+	return receiptItem{Entry: c.Entry.ID, Revision: c.Entry.Revision, Band: c.Band, CarriedBy: kinds}
 }
 
-// receiptOf begins the receipt of a lead that a request is answered with.
-func (s *service) receiptOf(c *call, l *watchlist.Lead) *receipt {
-	return &receipt{Query: l.Query, At: s.opt.Now().UnixMilli(), Node: l.Stamp.Node, Post: s.postOf(c), By: c.who.ID}
+// newReceipt returns the receipt of a lead, still without items.
+func (s *service) newReceipt(c *call, l *watchlist.Lead) *receipt {
+	return &receipt{Query: l.Query, At: s.opt.Now().UnixMilli(), Node: l.Stamp.Node, Post: s.postOf(c), By: c.caller.ID}
 }
 
-// issueReceipt seals the receipt of a lead's candidates and reported documents. It returns "" if the lead has neither.
-func (s *service) issueReceipt(c *call, l *watchlist.Lead) (string, error) {
-	r := s.receiptOf(c, l)
-	r.Shown = list(l.Candidates, shownOf)
+// issue seals the receipt of a lead's candidates and reported documents. It returns "" if the lead has neither.
+func (s *service) issue(c *call, l *watchlist.Lead) (string, error) {
+	r := s.newReceipt(c, l)
+	r.Shown = mapAll(l.Candidates, makeCandidateItem)
 	for _, f := range l.Documents {
 		if f.Kind != watchlist.ReportNear { // A near number only asks to be read again.
-			r.Shown = append(r.Shown, shownOfDocument(f))
+			r.Shown = append(r.Shown, makeDocumentItem(f))
 		}
 	}
 	if len(r.Shown) == 0 {
@@ -79,21 +77,21 @@ func (s *service) issueReceipt(c *call, l *watchlist.Lead) (string, error) {
 	return s.sealReceipt(r)
 }
 
-// shownOfDocument gives what a record keeps of a reported document. The report's id stands in for the entry's.
-func shownOfDocument(f watchlist.DocumentFinding) shown {
+// makeDocumentItem returns what a record keeps of a reported document. The report's id takes the place of the entry's.
+func makeDocumentItem(f watchlist.DocumentFinding) receiptItem {
 	band := watchlist.BandStrong
 	if f.Kind == watchlist.ReportConfusable || f.OtherType || f.IssuerUnknown {
 		band = watchlist.BandPossible
 	}
-	return shown{
+	return receiptItem{
 		Entry: watchlist.EntryID(f.Report.ID), Revision: f.Report.Revision, Band: band,
 		CarriedBy: []watchlist.EvidenceKind{watchlist.EvidenceDocument},
 	}
 }
 
-// postOf is where whoever makes a request works.
+// postOf returns the post at which the caller works.
 func (s *service) postOf(c *call) string {
-	return cmp.Or(c.who.Post, s.opt.Post)
+	return cmp.Or(c.caller.Post, s.opt.Post)
 }
 
 func (s *service) sealReceipt(r *receipt) (string, error) {
@@ -101,20 +99,20 @@ func (s *service) sealReceipt(r *receipt) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	marks, err := s.receiptMarks(b)
+	marks, err := s.sign(b)
 	if err != nil {
 		return "", err
 	}
 	return base64.RawURLEncoding.EncodeToString(append(marks[0], b...)), nil
 }
 
-// openReceipt gives what a receipt says of one entry; the error has a pointer.
-func (s *Server) openReceipt(text string, entry watchlist.EntryID) (watchlist.Encounter, error) {
+// open checks a receipt and returns what it says of one entry. The error points at the faulty field.
+func (s *Server) open(text string, entry watchlist.EntryID) (watchlist.Encounter, error) {
 	var r receipt
 	var marks [][]byte
 	b, err := base64.RawURLEncoding.DecodeString(text)
 	if err == nil && len(b) >= sha256.Size {
-		if marks, err = s.receiptMarks(b[sha256.Size:]); err != nil {
+		if marks, err = s.sign(b[sha256.Size:]); err != nil {
 			return watchlist.Encounter{}, err
 		}
 	}
@@ -123,14 +121,14 @@ func (s *Server) openReceipt(text string, entry watchlist.EntryID) (watchlist.En
 	}
 	for _, c := range r.Shown {
 		if c.Entry == entry {
-			return r.encounter(c), nil
+			return r.makeEncounter(c), nil
 		}
 	}
 	return watchlist.Encounter{}, failField("invalid", "/entry_id", "not_in_lead", "no candidate or reported document of that lead")
 }
 
-// receiptMarks gives the marks that a receipt may have, that of a new one first.
-func (s *Server) receiptMarks(b []byte) (out [][]byte, err error) {
+// sign returns the MACs of b under all keys that count. The first is under the newest key.
+func (s *Server) sign(b []byte) (out [][]byte, err error) {
 	keys, err := s.opt.ReceiptKeys()
 	for _, key := range keys {
 		m := hmac.New(sha256.New, key)

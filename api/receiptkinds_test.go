@@ -15,7 +15,7 @@ func TestRecordOfACandidateCarriedByParents(t *testing.T) {
 		CarriedBy: []watchlist.EvidenceKind{watchlist.EvidenceParents, watchlist.EvidenceBirthPlace, watchlist.EvidenceName},
 	}
 	r := receipt{Query: "q1", At: 1, Node: "n1", By: "u1"}
-	f := watchlist.Finding{Encounter: r.encounter(shownOf(c))}
+	f := watchlist.Finding{Encounter: r.makeEncounter(makeCandidateItem(c))}
 	f.Encounter.Discreet = true
 	if faults := f.Validate(); len(faults) > 0 {
 		t.Errorf("the finding is refused: %v", faults)

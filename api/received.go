@@ -20,23 +20,23 @@ type PartnerFeeds interface {
 	PartnerLists() []watchlist.PartnerList
 }
 
-// ImportPartnerFile takes over what a courier brought.
+// ImportPartnerFile imports a file of a partner's feed that a courier brought.
 func (s *service) ImportPartnerFile(ctx context.Context, req gen.ImportPartnerFileRequestObject) (gen.ImportPartnerFileResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Subject = "partner:" + req.Country
 	origin := watchlist.Country(req.Country)
-	if err := s.deps.Feeds.ImportFeed(ctx, origin, c.who.ID, req.Body.File); err != nil {
+	if err := s.deps.Feeds.ImportFeed(ctx, origin, c.caller.ID, req.Body.File); err != nil {
 		return nil, err
 	}
-	l, ok := s.received(origin)
+	l, ok := s.findReceivedList(origin)
 	if !ok {
 		return nil, fail("not_found")
 	}
 	return gen.ImportPartnerFile200JSONResponse(partnerListOut(l)), nil
 }
 
-// received gives what is held of a partner's list.
-func (s *service) received(origin watchlist.Country) (l watchlist.PartnerList, ok bool) {
+// findReceivedList returns the state of the list that is received from a partner.
+func (s *service) findReceivedList(origin watchlist.Country) (l watchlist.PartnerList, ok bool) {
 	all := s.deps.Feeds.PartnerLists()
 	i := slices.IndexFunc(all, func(l watchlist.PartnerList) bool { return l.Origin == origin })
 	if i < 0 {
@@ -45,7 +45,7 @@ func (s *service) received(origin watchlist.Country) (l watchlist.PartnerList, o
 	return all[i], true
 }
 
-// heldOut is the zero value when nothing was held: the answer leaves it out.
+// heldOut returns the zero value, which answers leave out, if nothing was held.
 func heldOut(h *command.ReceivedHeld) gen.PartnerHeld {
 	if h == nil {
 		return gen.PartnerHeld{}
@@ -53,13 +53,12 @@ func heldOut(h *command.ReceivedHeld) gen.PartnerHeld {
 	return gen.PartnerHeld{
 		Feed: h.Feed, Epoch: int64(h.Epoch), Size: int64(h.Size), Root: hex.EncodeToString(h.Root), State: hex.EncodeToString(h.State),
 		Entries: int64(h.Entries), Reports: int64(h.Reports), Left: int64(h.Left),
-		VerifiedAt: timeOut(h.VerifiedAt),
+		VerifiedAt: optionalTime(h.VerifiedAt),
 	}
 }
 
-// ours refuses a change of a record that another country or service owns: only its origin
-// changes it.
-func (s *service) ours(c *call, o watchlist.Origin) error {
+// checkOwner refuses a change of a record that another country or service owns.
+func (s *service) checkOwner(c *call, o watchlist.Origin) error {
 	own, err := s.owner(c)
 	if err != nil {
 		return err
@@ -77,6 +76,7 @@ func partnerAgeOut(a watchlist.PartnerAge) gen.PartnerAge {
 	return gen.PartnerAge{Origin: string(a.Origin), AgeMs: a.AgeMillis, Late: a.Late, Quarantine: a.Quarantine, Unusable: int64(a.Unusable)}
 }
 
+// partnerListOut converts the state of a list that is received from a partner.
 func partnerListOut(l watchlist.PartnerList) gen.PartnerList {
 	return gen.PartnerList{
 		Origin: string(l.Origin), AgeMs: l.AgeMillis, Late: l.Late, Quarantine: l.Quarantine, QuarantineDetail: l.QuarantineDetail,
@@ -84,7 +84,7 @@ func partnerListOut(l watchlist.PartnerList) gen.PartnerList {
 		Epoch: int64(l.Epoch), Size: int64(l.Size), Behind: int64(l.Behind), Deleting: int64(l.Deleting), History: l.History,
 		Unusable: int64(l.Unusable), UnusableReason: l.UnusableReason, UnusableRecord: l.UnusableRecord,
 		SplitView: l.SplitView, SplitWith: string(l.SplitWith), SameAs: castAll[string](l.SameAs),
-		QuarantinedAt: timeOut(l.QuarantinedAt), VerifiedAt: timeOut(l.VerifiedAt),
-		WitnessedAt: timeOut(l.WitnessedAt), HeardAt: timeOut(l.HeardAt),
+		QuarantinedAt: optionalTime(l.QuarantinedAt), VerifiedAt: optionalTime(l.VerifiedAt),
+		WitnessedAt: optionalTime(l.WitnessedAt), HeardAt: optionalTime(l.HeardAt),
 	}
 }

@@ -11,19 +11,19 @@ import (
 
 // An adjudication holds ids alone. This file adds the names that people need to tell one record from another.
 
-// aboutDocument is the refusal of what can be done only for a record on an entry.
-const aboutDocument = "The record is about a reported document, not a listed person: choose a record on an entry."
+// aboutDocumentDetail explains the refusal of an action that needs a record on an entry.
+const aboutDocumentDetail = "The record is about a reported document, not a listed person: choose a record on an entry."
 
-// discloseRecord converts a record for a reader, with the names that the reader may see, and notes it in the audit event.
-func (s *service) discloseRecord(c *call, v sight, a watchlist.Adjudication) gen.Adjudication {
+// disclose converts a record for a reader, with the names that the reader may see, and notes it in the audit event.
+func (s *service) disclose(c *call, v visibility, a watchlist.Adjudication) gen.Adjudication {
 	out, isDocument := adjudicationOut(a), s.isAboutDocument(&a)
-	c.auditSubject(a.Encounter.Entry, isDocument)
+	c.recordSubject(a.Encounter.Entry, isDocument)
 	switch {
-	case isDocument && auth.Allowed(c.who.Principal, auth.DocumentsRead):
+	case isDocument && auth.Allowed(c.caller.Principal, auth.DocumentsRead):
 		out.Document = s.describeDocument(a.Encounter.Entry)
 	case isDocument:
 		out.Document.ReportId = out.EntryId
-	case auth.Allowed(c.who.Principal, auth.EntriesRead):
+	case auth.Allowed(c.caller.Principal, auth.EntriesRead):
 		e, _ := s.findEntry(a.Encounter.Entry) // A record is shown without its name rather than not at all.
 		out.EntryName = visibleName(v, e)
 	}
@@ -33,14 +33,14 @@ func (s *service) discloseRecord(c *call, v sight, a watchlist.Adjudication) gen
 	}
 	for _, f := range a.FollowUps {
 		out.FollowUps = append(out.FollowUps, gen.FollowUp{
-			Measure: gen.Measure(f.Measure), By: f.By, ByLogin: s.findLogin(f.By), At: millis(f.At),
+			Measure: gen.Measure(f.Measure), By: f.By, ByLogin: s.findLogin(f.By), At: timeAt(f.At),
 		})
 	}
 	return out
 }
 
-// auditSubject adds the entry or reported document that a record is about to the audit event.
-func (c *call) auditSubject(id watchlist.EntryID, isDocument bool) {
+// recordSubject adds an entry or a reported document to the audit event.
+func (c *call) recordSubject(id watchlist.EntryID, isDocument bool) {
 	if isDocument {
 		c.event.Reports = append(c.event.Reports, watchlist.ReportID(id))
 	} else {
@@ -76,14 +76,14 @@ func (s *service) describeDocument(id watchlist.EntryID) gen.ReferredDocument {
 func (s *service) findEntry(id watchlist.EntryID) (*watchlist.Entry, error) {
 	e, err := s.deps.Entries.Entry(id)
 	if errors.Is(err, watchlist.ErrNotFound) {
-		return s.provisional(string(id))
+		return s.findProvisional(string(id))
 	}
 	return e, err
 }
 
 // visibleName returns the first name of an entry, or "" if e is nil or the reader's service may not see its names.
-func visibleName(v sight, e *watchlist.Entry) string {
-	if e == nil || len(e.Names) == 0 || !v.of(e).Has(sharing.Identity) {
+func visibleName(v visibility, e *watchlist.Entry) string {
+	if e == nil || len(e.Names) == 0 || !v.groupsOf(e).Has(sharing.Identity) {
 		return ""
 	}
 	return e.Names[0].Full

@@ -16,7 +16,7 @@ func (s *service) ReplaySearch(ctx context.Context, req gen.ReplaySearchRequestO
 	in := req.JSONBody
 	if req.MultipartBody != nil {
 		in = new(gen.ReplayRequest)
-		if err := s.probeForm(req.MultipartBody, "ReplayRequest", in, &in.Photos); err != nil {
+		if err := s.readProbeForm(req.MultipartBody, "ReplayRequest", in, &in.Photos); err != nil {
 			return nil, err
 		}
 	}
@@ -27,33 +27,33 @@ func (s *service) ReplaySearch(ctx context.Context, req gen.ReplaySearchRequestO
 		Purpose: watchlist.Purpose(in.Purpose), Reason: in.Reason,
 	}
 	var err error
-	if q.Photos, q.Templates, err = s.samples(in.Photos, in.Templates); err != nil {
+	if q.Photos, q.Templates, err = s.convertFaces(in.Photos, in.Templates); err != nil {
 		return nil, err
 	}
 	if len(q.Photos)+len(q.Templates) > 0 {
 		c.event.Evidence = []watchlist.EvidenceKind{watchlist.EvidenceFace}
 	}
 	var out *watchlist.Replay
-	if err := s.inSlot(ctx, func() (err error) { out, err = s.deps.Matcher.Replay(ctx, q); return err }); err != nil {
+	if err := s.runInSlot(ctx, func() (err error) { out, err = s.deps.Matcher.Replay(ctx, q); return err }); err != nil {
 		if _, ok := errors.AsType[*watchlist.FaceError](err); ok {
-			return nil, faceError(err, len(in.Photos), len(in.Templates))
+			return nil, convertFaceError(err, len(in.Photos), len(in.Templates))
 		}
 		return nil, err
 	}
-	c.stamp(out.Stamp)
+	c.setStamp(out.Stamp)
 	auditSearch(c, out.Query, out.Models, out.Point, out.SecondPoint)
 	for _, x := range out.Candidates {
 		c.event.Entries = append(c.event.Entries, x.Entry)
 	}
 	answer := replayOut(out)
-	if answer.NameFamilies, err = s.familyDrift(out.AsOf); err != nil {
+	if answer.NameFamilies, err = s.describeFamilyDrift(out.AsOf); err != nil {
 		return nil, err
 	}
 	return gen.ReplaySearch200JSONResponse(answer), nil
 }
 
-// familyDrift says how the table of spelling families stands to that of an index.
-func (s *service) familyDrift(asOf uint64) (gen.FamilyDrift, error) {
+// describeFamilyDrift compares the table of spelling families with the one that was in force at an index.
+func (s *service) describeFamilyDrift(asOf uint64) (gen.FamilyDrift, error) {
 	changes, err := s.deps.Families.FamilyChanges()
 	if err != nil {
 		return gen.FamilyDrift{}, err
@@ -64,8 +64,8 @@ func (s *service) familyDrift(asOf uint64) (gen.FamilyDrift, error) {
 
 func replayOut(r *watchlist.Replay) gen.Replay {
 	return gen.Replay{
-		QueryId: string(r.Query), Notice: notice, AsOfIndex: int64(r.AsOf), OldestIndex: int64(r.Oldest),
-		Candidates: list(r.Candidates, func(c watchlist.ReplayCandidate) gen.ReplayCandidate {
+		QueryId: string(r.Query), Notice: leadNotice, AsOfIndex: int64(r.AsOf), OldestIndex: int64(r.Oldest),
+		Candidates: mapAll(r.Candidates, func(c watchlist.ReplayCandidate) gen.ReplayCandidate {
 			return gen.ReplayCandidate{
 				Rank: c.Rank, EntryId: string(c.Entry), FaceId: c.Face, OtherFaceIds: c.Others.List(), Score: finite(c.Score), Llr: finite(c.LLR),
 				Encoder: c.Encoder, Status: gen.ReplayCandidateStatus(c.Status),
@@ -75,6 +75,6 @@ func replayOut(r *watchlist.Replay) gen.Replay {
 		LowQualityThreshold: finite(r.Point.LowQualityThreshold), Frames: r.Frames,
 		Fmr: finite(r.Point.FMR), TargetFpir: finite(r.Point.TargetFPIR), GallerySize: r.Point.GallerySize,
 		Calibration: r.Point.Calibration, Cohort: r.Point.Cohort, SecondOperatingPoint: secondPointOut(r.SecondPoint), Stamp: stampOut(r.Stamp), Models: modelsOut(r.Models),
-		Stages: list(r.Stages, stageOut), Faces: list(r.Faces, probeFaceOut), Truncated: r.Truncated,
+		Stages: mapAll(r.Stages, stageOut), Faces: mapAll(r.Faces, probeFaceOut), Truncated: r.Truncated,
 	}
 }

@@ -12,14 +12,14 @@ import (
 	"vigie/watchlist/command"
 )
 
-// reportOut words a reported document at a time.
+// reportOut converts a reported document as it stands at now.
 func reportOut(r *watchlist.ReportedDocument, now int64) gen.Report {
 	return gen.Report{
 		Id: string(r.ID), Origin: originOut(r.Origin), Revision: int64(r.Revision),
 		Counts: r.Counts(now), Type: gen.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer),
 		Status: gen.ReportStatus(r.Status), Reported: r.Reported.String(), Expiry: r.Expiry.String(), Reference: r.Reference,
-		KeepUntil: millis(r.KeepUntil), ReleasableTo: castAll[gen.Country](r.ReleasableTo), Specimen: r.Specimen,
-		Withdrawn: r.Withdrawn, WithdrawnReason: r.WithdrawnReason, CreatedAt: millis(r.CreatedAt), UpdatedAt: millis(r.UpdatedAt),
+		KeepUntil: timeAt(r.KeepUntil), ReleasableTo: castAll[gen.Country](r.ReleasableTo), Specimen: r.Specimen,
+		Withdrawn: r.Withdrawn, WithdrawnReason: r.WithdrawnReason, CreatedAt: timeAt(r.CreatedAt), UpdatedAt: timeAt(r.UpdatedAt),
 	}
 }
 
@@ -43,7 +43,7 @@ func applyReport(r *watchlist.ReportedDocument, in *gen.ReportInput) error {
 	return r.Validate()
 }
 
-// findingOut words what a lead says of a document.
+// findingOut converts what a lead says of a reported document.
 func findingOut(f watchlist.DocumentFinding) gen.DocumentFinding {
 	r := f.Report
 	return gen.DocumentFinding{
@@ -60,22 +60,22 @@ func (s *service) ListReports(ctx context.Context, req gen.ListReportsRequestObj
 	if err != nil {
 		return nil, err
 	}
-	if err := s.freshen(ctx, p.Consistency != gen.ListReportsParamsConsistencyLocal, p.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, p.Consistency != gen.ListReportsParamsConsistencyLocal, p.MinIndex); err != nil {
 		return nil, err
 	}
 	limit := cmp.Or(p.Limit, defaultPage)
-	v, err := s.sight(c)
+	v, err := s.visibilityOf(c)
 	if err != nil {
 		return nil, err
 	}
 	found, next, err := s.deps.Reports.Reports(watchlist.ReportID(cur.After), limit, func(r *watchlist.ReportedDocument) bool {
-		return v.report(r) && (p.Status == "" || r.Status == watchlist.ReportStatus(p.Status)) && (p.Issuer == "" || r.Issuer == watchlist.Country(p.Issuer))
+		return v.seesReport(r) && (p.Status == "" || r.Status == watchlist.ReportStatus(p.Status)) && (p.Issuer == "" || r.Issuer == watchlist.Country(p.Issuer))
 	})
 	if err != nil {
 		return nil, err
 	}
 	now := s.opt.Now().UnixMilli()
-	out := gen.ListReports200JSONResponse{Items: list(found, func(r *watchlist.ReportedDocument) gen.Report {
+	out := gen.ListReports200JSONResponse{Items: mapAll(found, func(r *watchlist.ReportedDocument) gen.Report {
 		c.event.Reports = append(c.event.Reports, r.ID)
 		return reportOut(r, now)
 	})}
@@ -87,21 +87,21 @@ func (s *service) ListReports(ctx context.Context, req gen.ListReportsRequestObj
 func (s *service) GetReport(ctx context.Context, req gen.GetReportRequestObject) (gen.GetReportResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Reports = []watchlist.ReportID{watchlist.ReportID(req.Report)}
-	if err := s.freshen(ctx, req.Params.Consistency != gen.GetReportParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.GetReportParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	r, err := s.deps.Reports.Report(watchlist.ReportID(req.Report))
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.sight(c)
+	v, err := s.visibilityOf(c)
 	if err != nil {
 		return nil, err
 	}
-	if !v.report(r) {
-		return nil, notShared(r.Origin)
+	if !v.seesReport(r) {
+		return nil, failNotShared(r.Origin)
 	}
-	c.headers["ETag"] = etag(r.Revision)
+	c.headers["ETag"] = formatETag(r.Revision)
 	return gen.GetReport200JSONResponse(reportOut(r, s.opt.Now().UnixMilli())), nil
 }
 
@@ -115,7 +115,7 @@ func (s *service) CreateReport(ctx context.Context, req gen.CreateReportRequestO
 	if err := applyReport(r, req.Body); err != nil {
 		return nil, err
 	}
-	w, err := s.putReport(ctx, idempotent{key: req.Params.IdempotencyKey, request: req.Body}, command.ReportItem{Op: command.OpCreate, Report: *r})
+	w, err := s.putReport(ctx, idempotency{key: req.Params.IdempotencyKey, request: req.Body}, command.ReportItem{Op: command.OpCreate, Report: *r})
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +123,7 @@ func (s *service) CreateReport(ctx context.Context, req gen.CreateReportRequestO
 	return gen.CreateReport201JSONResponse{ReportWrittenJSONResponse: gen.ReportWrittenJSONResponse(w)}, nil
 }
 
-// newReport begins a report of the service that whoever asks works for; id "" draws one.
+// newReport returns an empty report of the caller's service. It draws an id unless one is given.
 func (s *service) newReport(c *call, given string) (*watchlist.ReportedDocument, error) {
 	origin, err := s.owner(c)
 	if err != nil {
@@ -133,8 +133,8 @@ func (s *service) newReport(c *call, given string) (*watchlist.ReportedDocument,
 	return &watchlist.ReportedDocument{ID: watchlist.ReportID(id), Origin: origin}, err
 }
 
-// putReport proposes one report and words the answer.
-func (s *service) putReport(ctx context.Context, idem idempotent, it command.ReportItem) (gen.ReportWritten, error) {
+// putReport proposes one report and converts the result.
+func (s *service) putReport(ctx context.Context, idem idempotency, it command.ReportItem) (gen.ReportWritten, error) {
 	c := callOf(ctx)
 	c.event.Reports = []watchlist.ReportID{it.Report.ID}
 	r, err := s.propose(ctx, idem, command.ReportPut{Items: []command.ReportItem{it}})
@@ -143,13 +143,12 @@ func (s *service) putReport(ctx context.Context, idem idempotent, it command.Rep
 	}
 	r.Report = cmp.Or(r.Report, it.Report.ID)
 	c.event.Reports = []watchlist.ReportID{r.Report}
-	c.headers["ETag"] = etag(r.Revision)
+	c.headers["ETag"] = formatETag(r.Revision)
 	return gen.ReportWritten{Id: string(r.Report), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}, nil
 }
 
-// currentReport reads the report that a change starts from, as current does for
-// entries.
-func (s *service) currentReport(ctx context.Context, id, ifMatch string, required, replayable bool) (*watchlist.ReportedDocument, error) {
+// loadReport returns a copy of the report that a change starts from, at the revision in If-Match.
+func (s *service) loadReport(ctx context.Context, id, ifMatch string, required, replayable bool) (*watchlist.ReportedDocument, error) {
 	callOf(ctx).event.Reports = []watchlist.ReportID{watchlist.ReportID(id)}
 	want, err := beginChange(ctx, s, ifMatch, required)
 	if err != nil {
@@ -157,7 +156,7 @@ func (s *service) currentReport(ctx context.Context, id, ifMatch string, require
 	}
 	r, err := s.deps.Reports.Report(watchlist.ReportID(id))
 	if err == nil {
-		err = s.ours(callOf(ctx), r.Origin)
+		err = s.checkOwner(callOf(ctx), r.Origin)
 	}
 	if err != nil {
 		return nil, err
@@ -174,8 +173,8 @@ func (s *service) currentReport(ctx context.Context, id, ifMatch string, require
 
 // ReplaceReport replaces what a client sets of a report.
 func (s *service) ReplaceReport(ctx context.Context, req gen.ReplaceReportRequestObject) (gen.ReplaceReportResponseObject, error) {
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Report, IfMatch: req.Params.IfMatch, Body: req.Body}}
-	r, err := s.currentReport(ctx, req.Report, req.Params.IfMatch, true, idem.key != "")
+	idem := idempotency{key: req.Params.IdempotencyKey, request: target{Entry: req.Report, IfMatch: req.Params.IfMatch, Body: req.Body}}
+	r, err := s.loadReport(ctx, req.Report, req.Params.IfMatch, true, idem.key != "")
 	if err != nil {
 		return nil, err
 	}
@@ -190,15 +189,15 @@ func (s *service) ReplaceReport(ctx context.Context, req gen.ReplaceReportReques
 // WithdrawReport ends a report.
 func (s *service) WithdrawReport(ctx context.Context, req gen.WithdrawReportRequestObject) (gen.WithdrawReportResponseObject, error) {
 	callOf(ctx).event.Reason = req.Body.Reason
-	idem := idempotent{key: req.Params.IdempotencyKey, request: target{Entry: req.Report, IfMatch: req.Params.IfMatch, Body: req.Body}}
+	idem := idempotency{key: req.Params.IdempotencyKey, request: target{Entry: req.Report, IfMatch: req.Params.IfMatch, Body: req.Body}}
 	for try := 0; ; try++ {
-		r, err := s.currentReport(ctx, req.Report, req.Params.IfMatch, false, idem.key != "")
+		r, err := s.loadReport(ctx, req.Report, req.Params.IfMatch, false, idem.key != "")
 		if err != nil {
 			return nil, err
 		}
 		r.Withdrawn, r.WithdrawnReason = true, req.Body.Reason
-		w, err := s.putReport(ctx, idem.part(try), command.ReportItem{Op: command.OpWithdraw, Report: *r, IfRevision: r.Revision})
-		if again(err, req.Params.IfMatch, try) {
+		w, err := s.putReport(ctx, idem.forPart(try), command.ReportItem{Op: command.OpWithdraw, Report: *r, IfRevision: r.Revision})
+		if shouldRetry(err, req.Params.IfMatch, try) {
 			continue
 		}
 		return gen.WithdrawReport200JSONResponse{ReportWrittenJSONResponse: gen.ReportWrittenJSONResponse(w)}, err
@@ -207,7 +206,7 @@ func (s *service) WithdrawReport(ctx context.Context, req gen.WithdrawReportRequ
 
 // ImportReports writes the lines of one request of a batch.
 func (s *service) ImportReports(ctx context.Context, req gen.ImportReportsRequestObject) (gen.ImportReportsResponseObject, error) {
-	callOf(ctx).imports(req.Batch, req.Params.DryRun)
+	callOf(ctx).recordBatch(req.Batch, req.Params.DryRun)
 	if err := s.catchUp(ctx); err != nil && !req.Params.DryRun {
 		return nil, err
 	}
@@ -218,7 +217,7 @@ func (s *service) ImportReports(ctx context.Context, req gen.ImportReportsReques
 	})
 	report := gen.ImportReport{Batch: req.Batch, DryRun: req.Params.DryRun}
 	if err == nil && !report.DryRun {
-		idem := idempotentFor(req.Params.IdempotencyKey, req.Batch, req.Body)
+		idem := newIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body)
 		report.Index, err = writeItems(ctx, s, idem, items, func(puts []command.ReportItem) command.Body {
 			return command.ReportPut{Batch: watchlist.BatchID(req.Batch), Label: req.Body.Label, Items: puts}
 		})
@@ -237,7 +236,7 @@ func (s *service) prepareReport(c *call, line *gen.ReportImportLine) (it batchIt
 	old, err := s.deps.Reports.Report(r.ID)
 	switch {
 	case err == nil && old.Origin != r.Origin:
-		return it, s.ours(c, old.Origin)
+		return it, s.checkOwner(c, old.Origin)
 	case err == nil && old.Withdrawn:
 		return it, fail("bad_transition")
 	case err == nil:
@@ -262,7 +261,7 @@ func (s *service) prepareReport(c *call, line *gen.ReportImportLine) (it batchIt
 func (s *service) UndoReports(ctx context.Context, req gen.UndoReportsRequestObject) (gen.UndoReportsResponseObject, error) {
 	undo := command.ReportUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason}
 	callOf(ctx).event.Reason = undo.Reason
-	out, err := undoBatch(ctx, s, idempotentFor(req.Params.IdempotencyKey, req.Batch, req.Body), req.Batch, undo)
+	out, err := undoBatch(ctx, s, newIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body), req.Batch, undo)
 	return gen.UndoReports200JSONResponse(out), err
 }
 

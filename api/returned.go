@@ -28,7 +28,7 @@ type ReturnedRecord struct {
 	At         int64
 }
 
-// ListReturned lists what partners and posts gave back after a loss.
+// ListReturned lists the records that partners and edge posts backfilled after a loss.
 func (s *service) ListReturned(ctx context.Context, req gen.ListReturnedRequestObject) (gen.ListReturnedResponseObject, error) {
 	cur, err := parseCursor(req.Params.Cursor, "returned")
 	if err != nil {
@@ -39,9 +39,9 @@ func (s *service) ListReturned(ctx context.Context, req gen.ListReturnedRequestO
 	if err != nil {
 		return nil, err
 	}
-	callOf(ctx).stamp(s.deps.Consistency.Stamp())
-	out := gen.ListReturned200JSONResponse{Items: list(all, func(r ReturnedRecord) gen.ReturnedRecord {
-		x := gen.ReturnedRecord{Record: r.ID, Kind: gen.ReturnedRecordKindEntry, Revision: int64(r.Revision), OffList: r.Groups == 0, Missing: []gen.FieldGroup{}, LostPhotos: r.LostPhotos, From: r.From, At: millis(r.At)}
+	callOf(ctx).setStamp(s.deps.Consistency.Stamp())
+	out := gen.ListReturned200JSONResponse{Items: mapAll(all, func(r ReturnedRecord) gen.ReturnedRecord {
+		x := gen.ReturnedRecord{Record: r.ID, Kind: gen.ReturnedRecordKindEntry, Revision: int64(r.Revision), OffList: r.Groups == 0, Missing: []gen.FieldGroup{}, LostPhotos: r.LostPhotos, From: r.From, At: timeAt(r.At)}
 		if r.Report {
 			x.Kind = gen.ReturnedRecordKindReport
 		} else if !x.OffList {

@@ -47,7 +47,7 @@ type KeyChange struct {
 
 // GetDataKeys tells how the keys stand.
 func (s *service) GetDataKeys(context.Context, gen.GetDataKeysRequestObject) (gen.GetDataKeysResponseObject, error) {
-	out, err := s.dataKeys()
+	out, err := s.describeKeys()
 	return gen.GetDataKeys200JSONResponse(out), err
 }
 
@@ -59,7 +59,7 @@ func (s *service) RotateDataKey(ctx context.Context, req gen.RotateDataKeyReques
 	if what.Finish {
 		c.event.Changes = append(c.event.Changes, "finish")
 	}
-	names := s.nodeNames()
+	names := s.mapNodeNames()
 	for _, id := range req.Body.Without {
 		if _, ok := names[watchlist.NodeID(id)]; !ok {
 			return nil, failField("invalid", "/without", "not_found", "not the id of a member")
@@ -79,11 +79,11 @@ func (s *service) RotateDataKey(ctx context.Context, req gen.RotateDataKeyReques
 	if err != nil {
 		return nil, err
 	}
-	out, err := s.dataKeys()
+	out, err := s.describeKeys()
 	return gen.RotateDataKey202JSONResponse(out), err
 }
 
-func (s *service) nodeNames() map[watchlist.NodeID]string {
+func (s *service) mapNodeNames() map[watchlist.NodeID]string {
 	names := map[watchlist.NodeID]string{}
 	for _, m := range s.deps.Cluster.Status().Members {
 		names[m.ID] = m.Name
@@ -91,20 +91,20 @@ func (s *service) nodeNames() map[watchlist.NodeID]string {
 	return names
 }
 
-func (s *service) dataKeys() (out gen.DataKeys, err error) {
+func (s *service) describeKeys() (out gen.DataKeys, err error) {
 	st, err := s.deps.Rotation.Keys()
 	if err != nil {
 		return out, err
 	}
-	known := s.nodeNames()
+	known := s.mapNodeNames()
 	names := func(ids []watchlist.NodeID) []string {
-		return list(ids, func(id watchlist.NodeID) string { return known[id] })
+		return mapAll(ids, func(id watchlist.NodeID) string { return known[id] })
 	}
 	out.Node.Resealing, out.Node.Done, out.Node.Problem = st.Resealing, st.Done, st.Problem
 	out.Cluster.Retiring, out.Cluster.WaitsFor = st.Retiring, names(st.WaitsFor)
 	out.Tls.Replacing, out.Tls.WaitsFor = st.Renaming, names(st.Unaware)
 	a := &out.Authority
-	a.Step, a.WaitsFor, a.Absent = authorityStep(&st), names(st.Behind), names(st.Absent)
+	a.Step, a.WaitsFor, a.Absent = authorityStepOut(&st), names(st.Behind), names(st.Absent)
 	var text bytes.Buffer
 	for _, cert := range st.Authorities {
 		if err := pem.Encode(&text, &pem.Block{Type: "CERTIFICATE", Bytes: cert.Raw}); err != nil {
@@ -118,7 +118,7 @@ func (s *service) dataKeys() (out gen.DataKeys, err error) {
 	return out, nil
 }
 
-func authorityStep(st *KeyStatus) gen.DataKeysAuthorityStep {
+func authorityStepOut(st *KeyStatus) gen.DataKeysAuthorityStep {
 	switch {
 	case len(st.Authorities) < 2:
 		return gen.DataKeysAuthorityStepSettled

@@ -34,15 +34,15 @@ func (s *service) ScanMrz(ctx context.Context, req gen.ScanMrzRequestObject) (ge
 		return err
 	})
 	if err != nil {
-		err = at(err, pointer)
+		err = pointAtPhoto(err, pointer)
 		if problem, ok := errors.AsType[*apiError](err); ok && problem.code == mrz.CodeNotFound {
-			problem.advice = zoneAdvice(mrz.CodeNotFound)
+			problem.advice = adviseOnMRZ(mrz.CodeNotFound)
 		}
 		return nil, err
 	}
 	out, err := DescribeScan(scan, s.opt.Now())
 	if err != nil {
-		return nil, zoneError(err, "")
+		return nil, convertMRZError(err, "")
 	}
 	return gen.ScanMrz200JSONResponse(out), nil
 }
@@ -52,23 +52,23 @@ func (s *service) usePageReader(ctx context.Context, read func(PageReader) error
 	if s.deps.Pages == nil {
 		return fail(watchlist.FaceEngineAbsent)
 	}
-	return s.inSlot(ctx, func() error { return read(s.deps.Pages) })
+	return s.runInSlot(ctx, func() error { return read(s.deps.Pages) })
 }
 
 // readScanRequest returns the picture of a request, and its JSON pointer.
 func (s *service) readScanRequest(req gen.ScanMrzRequestObject) (picture []byte, pointer string, err error) {
 	if req.MultipartBody != nil {
-		picture, err = s.pictureForm(req.MultipartBody)
+		picture, err = s.readPictureForm(req.MultipartBody)
 		return picture, "/photo", err
 	}
-	return req.JSONBody.Image, "/image", s.checkPhotoSize(req.JSONBody.Image, "/image")
+	return req.JSONBody.Image, "/image", s.checkSize(req.JSONBody.Image, "/image")
 }
 
-// pictureForm reads a form that has a photo part and nothing else.
-func (s *service) pictureForm(r *multipart.Reader) ([]byte, error) {
+// readPictureForm reads a form that has a photo part and nothing else.
+func (s *service) readPictureForm(r *multipart.Reader) ([]byte, error) {
 	var picture []byte
 	for {
-		p, name, err := formPart(r)
+		p, name, err := nextPart(r)
 		switch {
 		case errors.Is(err, io.EOF) && picture != nil:
 			return picture, nil
@@ -77,7 +77,7 @@ func (s *service) pictureForm(r *multipart.Reader) ([]byte, error) {
 		case name != "photo" || picture != nil:
 			return nil, failField("malformed_form", "/photo", "required", "send one part, named photo")
 		}
-		if picture, err = s.photoPart(p, "/photo"); err != nil {
+		if picture, err = s.readPhotoPart(p, "/photo"); err != nil {
 			return nil, err
 		}
 	}
@@ -92,11 +92,11 @@ func DescribeScan(scan mrz.Scan, now time.Time) (gen.MrzScan, error) {
 	}
 	out := gen.MrzScan{
 		Lines:         scan.Lines,
-		Result:        *zoneOut(&d, "", now),
+		Result:        *mrzOut(&d, "", now),
 		Warnings:      []string{},
 		OtherReadings: append([][]string{}, scan.OtherReadings...),
 		Portrait:      scan.Portrait,
-		Doubts: list(scan.Doubts, func(doubt mrz.Doubt) gen.MrzDoubt {
+		Doubts: mapAll(scan.Doubts, func(doubt mrz.Doubt) gen.MrzDoubt {
 			read := scan.Lines[doubt.Line][doubt.Position : doubt.Position+1]
 			return gen.MrzDoubt{Line: doubt.Line, Position: doubt.Position, Read: read, Others: strings.Split(doubt.Others, "")}
 		}),
@@ -114,7 +114,7 @@ func DescribeScan(scan mrz.Scan, now time.Time) (gen.MrzScan, error) {
 
 func addWarning(result *gen.MrzResult, code string) {
 	result.Warnings = append(result.Warnings, code)
-	result.Advice = append(result.Advice, gen.MrzAdvice{Code: code, Advice: zoneAdvice(code)})
+	result.Advice = append(result.Advice, gen.MrzAdvice{Code: code, Advice: adviseOnMRZ(code)})
 }
 
 // addOtherReadings adds the names and numbers of a zone's other readings to the probe, and warns of them in the result.

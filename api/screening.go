@@ -51,8 +51,8 @@ type travellerSearch struct {
 
 func (r *screening) done() bool { return r.next == len(r.persons) }
 
-// refusal returns the failure if it came before anybody was screened.
-func (r *screening) refusal() error {
+// earlyFailure returns the failure if it came before anybody was screened.
+func (r *screening) earlyFailure() error {
 	if failure := r.failure.Load(); failure != nil && r.screened == 0 {
 		return failure
 	}
@@ -82,7 +82,7 @@ func (r *screening) screenPart(ctx context.Context) []gen.ManifestTraveller {
 		out[i] = travellerOut(search.person, r.next+i+1, search.lead)
 		if search.lead != nil {
 			r.screened++
-			c.even = c.even || search.call.even
+			c.padLatency = c.padLatency || search.call.padLatency
 		}
 		if search.err != nil {
 			warning := gen.ManifestWarning{Code: search.err.code, Advice: cmp.Or(search.err.advice, searchFailed)}
@@ -111,7 +111,7 @@ func (r *screening) search(ctx context.Context, p *manifest.Person) travellerSea
 		Purpose: watchlist.Purpose(r.request.Purpose), Reason: r.request.Reason,
 	})}
 	// This goroutine is outside the middleware that catches the panics of requests.
-	err := r.service.isolate(out.call, func() (err error) {
+	err := r.service.catchPanic(out.call, func() (err error) {
 		out.lead, err = r.match(withCall(ctx, out.call), p)
 		return err
 	})
@@ -131,7 +131,7 @@ func (r *screening) match(ctx context.Context, p *manifest.Person) (*gen.Lead, e
 		Limit: cmp.Or(r.request.Limit, defaultLimit), Explain: r.request.Explain,
 	}
 	event := &callOf(ctx).event
-	event.Evidence = evidenceKinds(probe)
+	event.Evidence = listEvidenceKinds(probe)
 	lead, err := r.service.searchProbe(ctx, probe, false)
 	if !pointsInto(err, "/names") {
 		return lead, err
@@ -140,7 +140,7 @@ func (r *screening) match(ctx context.Context, p *manifest.Person) (*gen.Lead, e
 		return nil, err
 	}
 	probe.Names = nil
-	event.Evidence = evidenceKinds(probe)
+	event.Evidence = listEvidenceKinds(probe)
 	return r.service.searchProbe(ctx, probe, false)
 }
 

@@ -25,7 +25,7 @@ func (s *service) GetSearchRules(context.Context, gen.GetSearchRulesRequestObjec
 	now := watchlist.RulesInForce(changes)
 	out := gen.GetSearchRules200JSONResponse{
 		TargetFpir: now.TargetFPIR, MinorsFpir: now.MinorsFPIR, FloorFpir: watchlist.FloorTargetFPIR,
-		NodeFpir: now.Target(s.opt.TargetFPIR), NodeSetting: s.opt.TargetFPIR, History: list(changes, ruleChangeOut),
+		NodeFpir: now.Target(s.opt.TargetFPIR), NodeSetting: s.opt.TargetFPIR, History: mapAll(changes, ruleChangeOut),
 	}
 	slices.Reverse(out.History)
 	return out, nil
@@ -34,21 +34,21 @@ func (s *service) GetSearchRules(context.Context, gen.GetSearchRulesRequestObjec
 func ruleChangeOut(c watchlist.RuleChange) gen.RuleChange {
 	return gen.RuleChange{
 		Number: int64(c.Number), TargetFpir: c.Rules.TargetFPIR, MinorsFpir: c.Rules.MinorsFPIR, Reason: c.Reason,
-		ProposedBy: c.ProposedBy, ProposedAt: millis(c.ProposedAt), Status: gen.FamilyChangeStatus(c.Status), ReviewedBy: c.ReviewedBy, Review: c.Review,
-		ReviewedAt: timeOut(c.ReviewedAt),
+		ProposedBy: c.ProposedBy, ProposedAt: timeAt(c.ProposedAt), Status: gen.FamilyChangeStatus(c.Status), ReviewedBy: c.ReviewedBy, Review: c.Review,
+		ReviewedAt: optionalTime(c.ReviewedAt),
 	}
 }
 
-// ProposeSearchRules proposes others.
+// ProposeSearchRules proposes other search rules.
 func (s *service) ProposeSearchRules(ctx context.Context, req gen.ProposeSearchRulesRequestObject) (gen.ProposeSearchRulesResponseObject, error) {
 	c, in := callOf(ctx), req.Body
 	number := func(x float64) string { return strconv.FormatFloat(x, 'g', -1, 64) }
 	c.event.Reason, c.event.Changes = in.Reason, []string{"target_fpir=" + number(in.TargetFpir), "minors_fpir=" + number(in.MinorsFpir)}
-	r, err := s.propose(ctx, idempotent{}, command.RulesPropose{Rules: watchlist.SearchRules{TargetFPIR: in.TargetFpir, MinorsFPIR: in.MinorsFpir}, Reason: in.Reason})
+	r, err := s.propose(ctx, idempotency{}, command.RulesPropose{Rules: watchlist.SearchRules{TargetFPIR: in.TargetFpir, MinorsFPIR: in.MinorsFpir}, Reason: in.Reason})
 	if err != nil {
-		return nil, rulesRefused(err)
+		return nil, explainRulesRefusal(err)
 	}
-	change, err := s.ruleChange(ctx, r)
+	change, err := s.readRuleChange(ctx, r)
 	return gen.ProposeSearchRules200JSONResponse(change), err
 }
 
@@ -56,16 +56,16 @@ func (s *service) ProposeSearchRules(ctx context.Context, req gen.ProposeSearchR
 func (s *service) ReviewSearchRules(ctx context.Context, req gen.ReviewSearchRulesRequestObject) (gen.ReviewSearchRulesResponseObject, error) {
 	c, in := callOf(ctx), req.Body
 	c.event.Reason, c.event.Changes = in.Reason, []string{"accept=" + strconv.FormatBool(in.Accept)}
-	r, err := s.propose(ctx, idempotent{}, command.RulesReview{Number: uint64(req.Change), Accept: in.Accept, Reason: in.Reason})
+	r, err := s.propose(ctx, idempotency{}, command.RulesReview{Number: uint64(req.Change), Accept: in.Accept, Reason: in.Reason})
 	if err != nil {
-		return nil, rulesRefused(err)
+		return nil, explainRulesRefusal(err)
 	}
-	change, err := s.ruleChange(ctx, r)
+	change, err := s.readRuleChange(ctx, r)
 	return gen.ReviewSearchRules200JSONResponse(change), err
 }
 
-// ruleChange gives a decision as it is after a command.
-func (s *service) ruleChange(ctx context.Context, r command.Result) (gen.RuleChange, error) {
+// readRuleChange returns a decision as it is after a command.
+func (s *service) readRuleChange(ctx context.Context, r command.Result) (gen.RuleChange, error) {
 	callOf(ctx).event.Subject = "search-rules:" + strconv.FormatUint(r.Change, 10)
 	if err := s.deps.Consistency.WaitIndex(ctx, r.Index); err != nil {
 		return gen.RuleChange{}, err
@@ -80,8 +80,8 @@ func (s *service) ruleChange(ctx context.Context, r command.Result) (gen.RuleCha
 	return ruleChangeOut(changes[r.Change-1]), nil
 }
 
-// rulesRefused words a refusal of the state machine.
-func rulesRefused(err error) error {
+// explainRulesRefusal explains a refusal of the state machine.
+func explainRulesRefusal(err error) error {
 	e := asAPIError(err)
 	switch e.code {
 	case "exists":

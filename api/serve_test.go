@@ -33,14 +33,14 @@ import (
 // TestOneAccountLeavesRoom: whoever sends large bodies slowly keeps nobody else's photos
 // out.
 func TestOneAccountLeavesRoom(t *testing.T) {
-	var s shares
-	if !s.take("a", 30, 20) {
+	var s uploadQuotas
+	if !s.reserve("a", 30, 20) {
 		t.Error("a large one alone is refused")
 	}
-	if s.take("a", 1, 20) || !s.take("b", 10, 20) || !s.take("b", 10, 20) || s.take("b", 1, 20) {
+	if s.reserve("a", 1, 20) || !s.reserve("b", 10, 20) || !s.reserve("b", 10, 20) || s.reserve("b", 1, 20) {
 		t.Error("an account's share is not bounded")
 	}
-	if s.give("a", 30); !s.take("a", 1, 20) || len(s.m) != 2 {
+	if s.release("a", 30); !s.reserve("a", 1, 20) || len(s.m) != 2 {
 		t.Errorf("not given back: %v", s.m)
 	}
 }
@@ -335,11 +335,11 @@ func TestBodyWeights(t *testing.T) {
 		{1 << 40, false, 8 << 20},
 		{1 << 40, true, 24 << 20},
 	} {
-		if got := o.weight(c.length, c.form); got != c.want {
+		if got := o.weighBody(c.length, c.form); got != c.want {
 			t.Errorf("%d, form %v: %d, want %d", c.length, c.form, got, c.want)
 		}
 	}
-	if got := (&operation{maxBody: 4096}).weight(-1, false); got != 0 {
+	if got := (&operation{maxBody: 4096}).weighBody(-1, false); got != 0 {
 		t.Errorf("an operation with small bodies only counts %d", got)
 	}
 }

@@ -28,47 +28,47 @@ const minTLS = tls.VersionTLS13
 // Server serves the REST interface and the console. It is safe for concurrent
 // use.
 type Server struct {
-	deps    Deps
-	opt     Options
-	ops     map[string]*operation
-	valid   *validator
-	metrics *metrics
+	deps      Deps
+	opt       Options
+	ops       map[string]*operation
+	validator *validator
+	metrics   *metrics
 
-	auth   *auth.Authenticator
-	listed atomic.Bool // see hasList
+	authenticator *auth.Authenticator
+	listed        atomic.Bool // see hasList
 	// searched is set once a search is known to have been counted.
 	searched atomic.Bool
 	hasher   *auth.Hasher
-	// known checks the passwords of people who are signed in: strangers at the sign-in
+	// unlockHasher checks the passwords of people who are signed in: strangers at the sign-in
 	// must not keep a locked screen locked.
-	known       *auth.Hasher
-	origin      *http.CrossOriginProtection
-	loginLimit  *auth.Limiter
-	addrLimit   *auth.Limiter
-	deniedLimit *auth.Limiter
-	guessLimit  *auth.Limiter
+	unlockHasher *auth.Hasher
+	origin       *http.CrossOriginProtection
+	loginLimit   *auth.Limiter
+	addrLimit    *auth.Limiter
+	deniedLimit  *auth.Limiter
+	guessLimit   *auth.Limiter
 	// forgedLimit bounds what comes as an identity provider's word and is not.
-	forgedLimit *auth.Limiter
-	places      places
+	forgedLimit  *auth.Limiter
+	signInPlaces knownPlaces
 	// passkeys is nil where none are configured.
 	passkeys *auth.Passkeys
 	// provider is nil where none is configured.
-	provider *auth.Provider
-	answered auth.Once
-	// adopting is held while the cluster is told of a session of this node; untaken is when it
+	provider       *auth.Provider
+	usedChallenges auth.Once
+	// mu is held while the cluster is told of a session of this node; untaken is when it
 	// last did not take one.
-	adopting sync.Mutex
-	untaken  time.Time // guarded by adopting
+	mu       sync.Mutex
+	failedAt time.Time // guarded by adopting
 
-	owed debts
+	pending backlog
 	// verifying is held while the whole audit log is read.
 	verifying sync.Mutex
-	// accounts is held by whoever changes an account.
-	accounts *semaphore.Weighted
+	// changing is held by whoever changes an account.
+	changing *semaphore.Weighted
 	matches  *semaphore.Weighted
 	// uploads counts the bytes of the bodies in flight.
 	uploads *semaphore.Weighted
-	shares  shares
+	quotas  uploadQuotas
 
 	handler  http.Handler
 	http     *http.Server
@@ -89,7 +89,7 @@ func New(deps Deps, options Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	ops, err := operations(doc)
+	ops, err := readOperations(doc)
 	if err != nil {
 		return nil, fmt.Errorf("the API contract is incomplete: %w", err)
 	}
@@ -109,8 +109,8 @@ func New(deps Deps, options Options) (*Server, error) {
 		return nil, err
 	}
 	s := &Server{
-		deps: deps, opt: opt, ops: ops, valid: newValidator(doc), metrics: m, hasher: hasher, known: own,
-		auth: &auth.Authenticator{
+		deps: deps, opt: opt, ops: ops, validator: newValidator(doc), metrics: m, hasher: hasher, unlockHasher: own,
+		authenticator: &auth.Authenticator{
 			Accounts: deps.Accounts, Wait: deps.Consistency.WaitIndex, Patience: opt.ReadPatience,
 			Applied: func() uint64 { return deps.Consistency.Stamp().AppliedIndex },
 		},
@@ -120,7 +120,7 @@ func New(deps Deps, options Options) (*Server, error) {
 		guessLimit:  auth.NewLimiter(guessEvery, guessBurst, guessKeys),
 		deniedLimit: auth.NewLimiter(deniedEvery, deniedBurst, deniedKeys),
 		forgedLimit: auth.NewLimiter(deniedEvery, deniedBurst, deniedKeys),
-		accounts:    semaphore.NewWeighted(1),
+		changing:    semaphore.NewWeighted(1),
 		matches:     semaphore.NewWeighted(int64(opt.MaxMatches)),
 		uploads:     semaphore.NewWeighted(opt.MaxUploadBytes),
 	}
@@ -153,8 +153,8 @@ func (s *Server) router(openapi http.HandlerFunc) *echo.Echo {
 		// observe answers every error; nothing gets here but a broken connection.
 		s.opt.Logger.Debug("unanswered error", slog.String("type", fmt.Sprintf("%T", err)), slog.Bool("committed", ec.Response().Committed))
 	}
-	e.Use(s.observe, s.guard, s.admit, s.validate)
-	gen.RegisterHandlers(e, gen.NewStrictHandler(&service{Server: s}, []gen.StrictMiddlewareFunc{s.seal}))
+	e.Use(s.observe, s.authorise, s.admit, s.validate)
+	gen.RegisterHandlers(e, gen.NewStrictHandler(&service{Server: s}, []gen.StrictMiddlewareFunc{s.auditAnswer}))
 	e.GET("/metrics", echo.WrapHandler(promhttp.HandlerFor(s.opt.Registry, promhttp.HandlerOpts{})))
 	e.GET("/openapi.json", echo.WrapHandler(openapi))
 	pages := echo.WrapHandler(console.Handler())

@@ -23,24 +23,24 @@ type service struct{ *Server }
 
 var _ gen.StrictServerInterface = (*service)(nil)
 
-// idempotent is what a write's idempotency needs.
-type idempotent struct {
+// idempotency identifies a write, so that the cluster applies it once however often it is sent.
+type idempotency struct {
 	// key is the client's, "" for none.
 	key string
 	// request is what must be the same when the key is used again; it holds no
 	// secret.
 	request any
 	// once, when not nil, keeps the hash for the other commands of the request.
-	once *[]byte
+	cachedHash *[]byte
 }
 
-// hash is the SHA-256 of operation and request, nil without a key.
-func (i idempotent) hash(operation string) ([]byte, error) {
+// computeHash returns the SHA-256 of operation and request, or nil without a key.
+func (i idempotency) computeHash(operation string) ([]byte, error) {
 	if i.key == "" {
 		return nil, nil
 	}
-	if i.once != nil && *i.once != nil {
-		return *i.once, nil
+	if i.cachedHash != nil && *i.cachedHash != nil {
+		return *i.cachedHash, nil
 	}
 	b, err := json.Marshal(i.request)
 	if err != nil {
@@ -50,35 +50,35 @@ func (i idempotent) hash(operation string) ([]byte, error) {
 	h.Write([]byte(operation + "\n"))
 	h.Write(b)
 	sum := h.Sum(nil)
-	if i.once != nil {
-		*i.once = sum
+	if i.cachedHash != nil {
+		*i.cachedHash = sum
 	}
 	return sum, nil
 }
 
-// part derives the idempotency of one of several commands of a request.
-func (i idempotent) part(n int) idempotent {
+// forPart derives the idempotency of the nth command of a request.
+func (i idempotency) forPart(n int) idempotency {
 	if i.key != "" && n > 0 {
 		i.key += "#" + strconv.Itoa(n)
 	}
 	return i
 }
 
-// namespace scopes derived ids.
-var namespace = uuid.MustParse("6d1f2f0e-5f0e-4b0e-9d38-8c9f3d0f5a11")
+// idNamespace scopes the ids that are derived from idempotency keys.
+var idNamespace = uuid.MustParse("6d1f2f0e-5f0e-4b0e-9d38-8c9f3d0f5a11")
 
-// id gives a new UUID; with an idempotency key the same one at each try, so that
-// a replayed answer names the record that the first try made.
-func (s *service) id(c *call, i idempotent, what string) (string, error) {
+// deriveID returns a new UUID. With an idempotency key every try gets the same id, so that a replayed answer names the record that
+// the first try made.
+func (s *service) deriveID(c *call, i idempotency, what string) (string, error) {
 	if i.key == "" {
 		return s.opt.NewID()
 	}
-	return uuid.NewSHA1(namespace, []byte(c.who.ID+"\n"+c.op.id+"\n"+i.key+"\n"+what)).String(), nil
+	return uuid.NewSHA1(idNamespace, []byte(c.caller.ID+"\n"+c.op.id+"\n"+i.key+"\n"+what)).String(), nil
 }
 
-// keyID is 16 hexadecimal digits, derived like id.
-func (s *service) keyID(c *call, i idempotent) (string, error) {
-	id, err := s.id(c, i, "key")
+// deriveKeyID returns the id of a new API key: 16 hexadecimal digits, which are the same for every try of a request.
+func (s *service) deriveKeyID(c *call, i idempotency) (string, error) {
+	id, err := s.deriveID(c, i, "key")
 	if err != nil {
 		return "", err
 	}
@@ -86,20 +86,18 @@ func (s *service) keyID(c *call, i idempotent) (string, error) {
 	return hex.EncodeToString(sum[:8]), nil
 }
 
-// propose replicates one command and tells call what it gave. A client that
-// goes away doesn't stop it: the outcome is audited. A result that is not OK is
-// an error. When it returns, this node has applied the command, so that the next
-// request on it sees what was written; a node that lags more than ownWrites
-// answers all the same, since the write is committed.
-func (s *service) propose(ctx context.Context, i idempotent, body command.Body) (command.Result, error) {
+// propose replicates one command and records its index in the call. A refusal of the state machine is an error. A client that goes
+// away does not stop the write. On return this node has applied the command, so that the next request sees it, unless the node lags
+// by more than ownWriteTimeout.
+func (s *service) propose(ctx context.Context, i idempotency, body command.Body) (command.Result, error) {
 	return s.proposeWithin(ctx, s.opt.WritePatience, i, body)
 }
 
-// proposeWithin is propose with another patience.
-func (s *service) proposeWithin(ctx context.Context, patience time.Duration, i idempotent, body command.Body) (command.Result, error) {
+// proposeWithin is like Propose, with another timeout.
+func (s *service) proposeWithin(ctx context.Context, patience time.Duration, i idempotency, body command.Body) (command.Result, error) {
 	c := callOf(ctx)
-	e := command.New(c.who.ID, body)
-	hash, err := i.hash(c.op.id)
+	e := command.New(c.caller.ID, body)
+	hash, err := i.computeHash(c.op.id)
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -112,14 +110,14 @@ func (s *service) proposeWithin(ctx context.Context, patience time.Duration, i i
 		return r, &apiError{code: "outcome_unknown", cause: err}
 	case errors.Is(err, watchlist.ErrUpgrading) && e.MinReader == command.DetailsReader &&
 		(body.Kind() == command.KindEntryPut || body.Kind() == command.KindEntryBatch):
-		return r, &apiError{code: "upgrade_unfinished", detail: detailsWait, cause: err}
+		return r, &apiError{code: "upgrade_unfinished", detail: detailsNeedUpgrade, cause: err}
 	case err != nil:
 		return r, err
 	case r.Code != command.OK:
-		return r, refusal(r)
+		return r, convertRefusal(r)
 	}
-	c.written(r.Index, r.Replayed)
-	awaited, stop := context.WithTimeout(wctx, ownWrites)
+	c.recordWrite(r.Index, r.Replayed)
+	awaited, stop := context.WithTimeout(wctx, ownWriteTimeout)
 	defer stop()
 	if err := s.deps.Consistency.WaitIndex(awaited, r.Index); err != nil {
 		s.opt.Logger.Warn("this node lags behind its own write", "index", r.Index, "error", err)
@@ -127,15 +125,15 @@ func (s *service) proposeWithin(ctx context.Context, patience time.Duration, i i
 	return r, nil
 }
 
-// detailsWait is the answer to an entry that some member could not read yet.
-const detailsWait = "An entry can have parents, warnings and contact once every node runs the new release. " +
+// detailsNeedUpgrade is the answer to an entry that some member could not read yet.
+const detailsNeedUpgrade = "An entry can have parents, warnings and contact once every node runs the new release. " +
 	"Leave them out for now, or ask the operator to update the nodes that 'vigie cluster members' names."
 
-// ownWrites bounds the wait for a write to come back from the leader.
-const ownWrites = time.Second
+// ownWriteTimeout bounds the wait for a write to come back from the leader.
+const ownWriteTimeout = time.Second
 
-// freshen makes this node as fresh as a read asks for, and stamps the answer.
-func (s *service) freshen(ctx context.Context, leader bool, minIndex int64) error {
+// prepareRead waits until this node has applied minIndex and, with leader, all that is committed. It then stamps the answer.
+func (s *service) prepareRead(ctx context.Context, leader bool, minIndex int64) error {
 	rctx, cancel := context.WithTimeout(ctx, s.opt.ReadPatience)
 	defer cancel()
 	if minIndex > 0 {
@@ -148,7 +146,7 @@ func (s *service) freshen(ctx context.Context, leader bool, minIndex int64) erro
 			return explainTimeout(ctx, err, "no_leader")
 		}
 	}
-	callOf(ctx).stamp(s.deps.Consistency.Stamp())
+	callOf(ctx).setStamp(s.deps.Consistency.Stamp())
 	return nil
 }
 
@@ -160,22 +158,22 @@ func explainTimeout(ctx context.Context, err error, code string) error {
 	return err
 }
 
-// catchUp makes this node as fresh as the leader before a change that starts
-// from a local read.
+// catchUp waits until this node has applied all that is committed, so that a change can start from a local read.
 func (s *service) catchUp(ctx context.Context) error {
 	rctx, cancel := context.WithTimeout(ctx, s.opt.ReadPatience)
 	defer cancel()
 	return explainTimeout(ctx, s.deps.Consistency.Linearizable(rctx), "no_leader")
 }
 
-// reach waits until this node has applied an index that it wrote itself.
-func (s *service) reach(ctx context.Context, index uint64) error {
+// waitIndex waits until this node has applied a raft index.
+func (s *service) waitIndex(ctx context.Context, index uint64) error {
 	rctx, cancel := context.WithTimeout(ctx, s.opt.ReadPatience)
 	defer cancel()
 	return explainTimeout(ctx, s.deps.Consistency.WaitIndex(rctx, index), "index_not_reached")
 }
 
-func millis(ms int64) time.Time { return time.UnixMilli(ms).UTC() }
+// timeAt converts Unix milliseconds to a time in UTC.
+func timeAt(ms int64) time.Time { return time.UnixMilli(ms).UTC() }
 
 // Writer replicates commands.
 type Writer interface {
@@ -202,7 +200,7 @@ func (s *service) writeContext(ctx context.Context) (context.Context, context.Ca
 	return context.WithTimeout(context.WithoutCancel(ctx), s.opt.WritePatience)
 }
 
-// idempotentFor returns the idempotency of a request with a body about the record with an id. Either may be absent.
-func idempotentFor(key, id string, body any) idempotent {
-	return idempotent{key: key, request: target{Entry: id, Body: body}}
+// newIdempotency returns the idempotency of a request with a body about the record with an id. Either may be absent.
+func newIdempotency(key, id string, body any) idempotency {
+	return idempotency{key: key, request: target{Entry: id, Body: body}}
 }

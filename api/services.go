@@ -16,16 +16,15 @@ type Services interface {
 	Between() *sharing.Policy
 }
 
-// owner is whose records whoever makes a request writes.
+// owner returns the country and service that own the records which the caller writes.
 func (s *service) owner(c *call) (watchlist.Origin, error) {
 	o, err := s.deps.Cluster.Origin()
-	o.Authority = cmp.Or(c.who.Authority, o.Authority)
+	o.Authority = cmp.Or(c.caller.Authority, o.Authority)
 	return o, err
 }
 
-// serviceOf words the service that an account is created for: that which runs the cluster
-// has no name in accounts.
-func (s *service) serviceOf(name string) (string, error) {
+// normaliseService returns a service's name as accounts store it, which is "" for the service that runs the cluster.
+func (s *service) normaliseService(name string) (string, error) {
 	own, err := s.deps.Cluster.Origin()
 	if sharing.SameService(name, own.Authority) {
 		name = ""
@@ -33,49 +32,50 @@ func (s *service) serviceOf(name string) (string, error) {
 	return name, err
 }
 
-// sight is what whoever makes a request may see of the list. The zero value sees all.
-type sight struct {
+// visibility is what one caller may see of the list. The zero value sees everything.
+type visibility struct {
 	rules *sharing.Policy
 	to    sharing.Recipient
 }
 
-func (s *service) sight(c *call) (sight, error) {
+// visibilityOf returns what the caller's service may see.
+func (s *service) visibilityOf(c *call) (visibility, error) {
 	rules := s.deps.Services.Between()
 	if rules == nil {
-		return sight{}, nil
+		return visibility{}, nil
 	}
 	own, err := s.owner(c)
-	return sight{rules, sharing.Recipient{Kind: sharing.Authority, Country: own.Country, Authority: own.Authority}}, err
+	return visibility{rules, sharing.Recipient{Kind: sharing.Authority, Country: own.Country, Authority: own.Authority}}, err
 }
 
-// of gives the groups of an entry that are seen, 0 for nothing.
-func (v sight) of(e *watchlist.Entry) sharing.Groups {
+// groupsOf returns the field groups of an entry that are visible, or 0 for none.
+func (v visibility) groupsOf(e *watchlist.Entry) sharing.Groups {
 	if v.rules == nil {
 		return sharing.All
 	}
 	return sharing.Decide(v.rules, v.to, e).Groups
 }
 
-// keeps narrows a filter down to entries of which so much is seen.
-func (v sight) keeps(keep func(*watchlist.Entry) bool, least sharing.Groups) func(*watchlist.Entry) bool {
+// narrowFilter narrows a filter to the entries of which at least the given groups are visible.
+func (v visibility) narrowFilter(keep func(*watchlist.Entry) bool, least sharing.Groups) func(*watchlist.Entry) bool {
 	if v.rules == nil {
 		return keep
 	}
-	return func(e *watchlist.Entry) bool { return keep(e) && v.of(e).Has(least) }
+	return func(e *watchlist.Entry) bool { return keep(e) && v.groupsOf(e).Has(least) }
 }
 
-// report tells whether a reported document is seen.
-func (v sight) report(r *watchlist.ReportedDocument) bool {
+// seesReport reports whether a reported document is visible.
+func (v visibility) seesReport(r *watchlist.ReportedDocument) bool {
 	return v.rules == nil || sharing.DecideReport(v.rules, v.to, r).Shared()
 }
 
-// part gives what is seen of an entry, and says so in the audit event.
-func (v sight) part(c *call, e *watchlist.Entry) (*watchlist.Entry, gen.Limited) {
-	return limit(c, e, v.of(e))
+// limitEntry returns the visible part of an entry, and notes in the audit event if that is not all.
+func (v visibility) limitEntry(c *call, e *watchlist.Entry) (*watchlist.Entry, gen.Limited) {
+	return limitToGroups(c, e, v.groupsOf(e))
 }
 
-// limit is part for groups that are known.
-func limit(c *call, e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, gen.Limited) {
+// limitToGroups removes the fields that the caller's service may not see.
+func limitToGroups(c *call, e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, gen.Limited) {
 	if g.Has(sharing.All) {
 		return e, gen.Limited{}
 	}
@@ -83,43 +83,44 @@ func limit(c *call, e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, gen
 	return sharing.Part(e, g), gen.Limited{Groups: groupsOut(g), Notice: adviceOut(watchlist.CallOwner(e.Origin))}
 }
 
-// demand refuses to go on with an entry of which less is seen than g.
-func (v sight) demand(c *call, e *watchlist.Entry, g sharing.Groups) error {
-	if seen := v.of(e); !seen.Has(g) {
+// require refuses an entry unless the groups g are visible.
+func (v visibility) require(c *call, e *watchlist.Entry, g sharing.Groups) error {
+	if seen := v.groupsOf(e); !seen.Has(g) {
 		c.event.Limited = append(c.event.Limited, watchlist.Limited{Entry: e.ID, Groups: "none"})
-		return notShared(e.Origin)
+		return failNotShared(e.Origin)
 	}
 	return nil
 }
 
-func notShared(o watchlist.Origin) error {
+// failNotShared returns the refusal to show a record of another service.
+func failNotShared(o watchlist.Origin) error {
 	return &apiError{code: "not_shared", advice: adviceOut(watchlist.CallOwner(o)), detail: "It belongs to " + o.Authority + ", and the rules between the services show yours less than that: call them."}
 }
 
-// hides names the entries that a search must not show: those to be checked discreetly, of
-// which the owner shows the reader's service nothing. The second line of others is told.
-func (v sight) hides() func(*watchlist.Entry) bool {
+// hiddenEntries returns the test for entries that a search must not show: those that ask for a discreet check and of which the
+// caller's service sees nothing. It returns nil if there are no rules.
+func (v visibility) hiddenEntries() func(*watchlist.Entry) bool {
 	if v.rules == nil {
 		return nil
 	}
-	return func(e *watchlist.Entry) bool { return e.Action == watchlist.ActionDiscreetCheck && v.of(e) == 0 }
+	return func(e *watchlist.Entry) bool { return e.Action == watchlist.ActionDiscreetCheck && v.groupsOf(e) == 0 }
 }
 
-// narrow takes out of a lead what the reader's service must not see, and says of each
-// candidate what that is. None is left out: whom to call is in every one.
-func (v sight) narrow(c *call, l []watchlist.Candidate) []gen.Limited {
+// limitCandidates removes from candidates what is not visible, and returns the limits of each. No candidate is left out, because
+// each says whom to call.
+func (v visibility) limitCandidates(c *call, l []watchlist.Candidate) []gen.Limited {
 	out := make([]gen.Limited, len(l))
 	for i := range l {
 		x := &l[i]
-		g := v.of(x.Entry) | sharing.Core
-		if x.Entry, out[i] = limit(c, x.Entry, g); g.Has(sharing.All) {
+		g := v.groupsOf(x.Entry) | sharing.Core
+		if x.Entry, out[i] = limitToGroups(c, x.Entry, g); g.Has(sharing.All) {
 			continue
 		}
 		if !g.Has(sharing.Photo) {
 			x.Entry.Faces = nil // who asks for one would be refused
 		}
 		for j := range x.Evidence {
-			if ev := &x.Evidence[j]; !g.Has(groupOf(ev.Kind)) {
+			if ev := &x.Evidence[j]; !g.Has(groupOfEvidence(ev.Kind)) {
 				ev.Params, ev.Pairs = nil, nil // words of the entry, or what kind they are of
 			}
 		}
@@ -127,42 +128,41 @@ func (v sight) narrow(c *call, l []watchlist.Candidate) []gen.Limited {
 	return out
 }
 
-// putLimits says of candidates what narrow gave. Of an entry that is seen in part, figures
-// would tell the rest, as they would tell the first line: see inWords.
-func putLimits(l []gen.Candidate, limited []gen.Limited) {
+// applyLimits adds the result of LimitCandidates to converted candidates. It removes the figures of an entry that is visible in
+// part, because they would reveal the rest.
+func applyLimits(l []gen.Candidate, limited []gen.Limited) {
 	for i := range l {
 		if l[i].Limited = limited[i]; len(limited[i].Groups) > 0 {
-			withoutFigures(&l[i])
+			removeCandidateFigures(&l[i])
 		}
 	}
 }
 
-// narrowCues takes the figures out of cues about entries that are seen in part, or not found any
-// more: such an entry need not be among the candidates.
-func (s *service) narrowCues(v sight, l []watchlist.Cue) {
+// limitCues removes the score from cues about entries that are visible in part or are gone. Such an entry need not be among the
+// candidates.
+func (s *service) limitCues(v visibility, l []watchlist.Cue) {
 	for i := range l {
 		if v.rules == nil || l[i].Entry == "" {
 			continue
 		}
-		if e, err := s.deps.Entries.Entry(l[i].Entry); err != nil || !v.of(e).Has(sharing.All) {
+		if e, err := s.deps.Entries.Entry(l[i].Entry); err != nil || !v.groupsOf(e).Has(sharing.All) {
 			l[i].Score = 0
 		}
 	}
 }
 
-// narrowReports narrows what a lead says of documents: the case that one is reported in stays
-// with its owner.
-func (v sight) narrowReports(l []watchlist.DocumentFinding) {
+// limitReports removes the case reference from reported documents that are not visible.
+func (v visibility) limitReports(l []watchlist.DocumentFinding) {
 	for i := range l {
-		if r := l[i].Report; !v.report(r) {
+		if r := l[i].Report; !v.seesReport(r) {
 			r = r.Clone()
 			r.Reference, l[i].Report = "", r
 		}
 	}
 }
 
-// groupOf gives the group of fields that a line of evidence speaks of.
-func groupOf(k watchlist.EvidenceKind) sharing.Groups {
+// groupOfEvidence returns the field group that a kind of evidence is about.
+func groupOfEvidence(k watchlist.EvidenceKind) sharing.Groups {
 	switch k {
 	case watchlist.EvidenceFace:
 		return sharing.Photo
@@ -172,29 +172,27 @@ func groupOf(k watchlist.EvidenceKind) sharing.Groups {
 	return sharing.Identity
 }
 
-// discreet tells whether a record is about an alert that the reader's service must not
-// learn of. A minor whom the first line was not shown is no such alert: the second line of
-// whatever service is there looks after them.
-func (s *service) discreet(v sight, a *watchlist.Adjudication) bool {
+// hidesRecord reports whether a record is about a discreet alert that the reader's service must not learn of. A minor who was
+// withheld from the first line is no such alert, because the second line of any service looks after minors.
+func (s *service) hidesRecord(v visibility, a *watchlist.Adjudication) bool {
 	if v.rules == nil || !a.Encounter.Discreet && a.Action != watchlist.ActionDiscreetCheck {
 		return false
 	}
 	e, err := s.findEntry(a.Encounter.Entry)
 	if errors.Is(err, watchlist.ErrNotFound) {
-		return s.keptLeft(v)
+		return s.hidesErased(v)
 	}
-	return err != nil || v.of(e) == 0 && !withheldForAge(a, e)
+	return err != nil || v.groupsOf(e) == 0 && !isWithheldForAge(a, e)
 }
 
-// withheldForAge tells whether the first line was not shown a candidate because it is a minor,
-// and neither then nor now for a discreet check.
-func withheldForAge(a *watchlist.Adjudication, e *watchlist.Entry) bool {
+// isWithheldForAge reports whether a candidate was withheld from the first line only for being a minor.
+func isWithheldForAge(a *watchlist.Adjudication, e *watchlist.Entry) bool {
 	return a.Action != watchlist.ActionDiscreetCheck && e.Action != watchlist.ActionDiscreetCheck && e.Minor(a.Encounter.At)
 }
 
-// keptLeft tells whether the reader's service must not see what is left of an entry that was
-// erased. Whose it was is erased with it: the service that erases sees it.
-func (s *service) keptLeft(v sight) bool {
+// hidesErased reports whether the reader's service must not see what remains of an erased entry. The owner is erased with the
+// entry, so only the service that runs the cluster sees the remains.
+func (s *service) hidesErased(v visibility) bool {
 	own, err := s.deps.Cluster.Origin()
 	return err != nil || !sharing.SameService(v.to.Authority, own.Authority)
 }
@@ -202,7 +200,7 @@ func (s *service) keptLeft(v sight) bool {
 // PreviewServiceEntry tells what a service of this country sees of an entry.
 func (s *service) PreviewServiceEntry(ctx context.Context, req gen.PreviewServiceEntryRequestObject) (gen.PreviewServiceEntryResponseObject, error) {
 	callOf(ctx).event.Subject = req.Entry
-	if err := s.freshen(ctx, req.Params.Consistency != gen.PreviewServiceEntryParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.PreviewServiceEntryParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	e, err := s.deps.Entries.Entry(watchlist.EntryID(req.Entry))
@@ -214,19 +212,19 @@ func (s *service) PreviewServiceEntry(ctx context.Context, req gen.PreviewServic
 		return nil, err
 	}
 	v := sharing.Decide(&p.Policy, sharing.Recipient{Kind: sharing.Authority, Country: p.Owner, Authority: req.Service}, e)
-	mine, err := s.sight(callOf(ctx))
+	mine, err := s.visibilityOf(callOf(ctx))
 	if err != nil {
 		return nil, err
 	}
-	out := previewOut(v, &p.Policy, whyBetween)
-	if g := v.Groups & mine.of(e); g != 0 {
+	out := previewOut(v, &p.Policy, explainServiceRule)
+	if g := v.Groups & mine.groupsOf(e); g != 0 {
 		out.Entry = entryOut(sharing.Part(e, g), s.opt.Now())
 	}
 	return gen.PreviewServiceEntry200JSONResponse(out), nil
 }
 
-// whyBetween is whyShared between services.
-func whyBetween(c sharing.Code) string {
+// explainServiceRule explains a code of the inter-service policy.
+func explainServiceRule(c sharing.Code) string {
 	switch c {
 	case sharing.CodeOwner:
 		return "it is the service's own"
@@ -241,39 +239,39 @@ func whyBetween(c sharing.Code) string {
 	case sharing.CodeNothingLeft:
 		return "the rules between the two services show nothing of it; in a lead the core is seen all the same"
 	}
-	return whyShared(c)
+	return explainSharing(c)
 }
 
 // requireVisible returns the caller's visibility, and refuses to go on if the caller sees less of an entry than the groups g.
-func (s *service) requireVisible(c *call, e *watchlist.Entry, g sharing.Groups) (sight, error) {
-	v, err := s.sight(c)
+func (s *service) requireVisible(c *call, e *watchlist.Entry, g sharing.Groups) (visibility, error) {
+	v, err := s.visibilityOf(c)
 	if err != nil {
 		return v, err
 	}
-	return v, v.demand(c, e, g)
+	return v, v.require(c, e, g)
 }
 
 // limitLead converts a lead without what the caller's service may not see.
-func (s *service) limitLead(c *call, v sight, lead *watchlist.Lead, explain bool) gen.Lead {
-	limited := v.narrow(c, lead.Candidates)
-	s.narrowCues(v, lead.Cues)
-	v.narrowReports(lead.Documents)
+func (s *service) limitLead(c *call, v visibility, lead *watchlist.Lead, explain bool) gen.Lead {
+	limited := v.limitCandidates(c, lead.Candidates)
+	s.limitCues(v, lead.Cues)
+	v.limitReports(lead.Documents)
 	out := leadOut(lead, explain, s.opt.Now())
-	putLimits(out.Candidates, limited)
+	applyLimits(out.Candidates, limited)
 	return out
 }
 
 // hidesEntry reports whether the reader sees nothing of an entry, which may have been erased. own is this cluster's country.
-func (s *service) hidesEntry(v sight, id watchlist.EntryID, own watchlist.Country) bool {
+func (s *service) hidesEntry(v visibility, id watchlist.EntryID, own watchlist.Country) bool {
 	if v.rules == nil {
 		return false
 	}
 	e, err := s.deps.Entries.Entry(id)
 	if errors.Is(err, watchlist.ErrNotFound) {
-		return id.Origin() == own && s.keptLeft(v)
+		return id.Origin() == own && s.hidesErased(v)
 	}
-	return err != nil || v.of(e) == 0
+	return err != nil || v.groupsOf(e) == 0
 }
 
 // seesAll reports whether no rules stand between the services.
-func (v sight) seesAll() bool { return v.rules == nil }
+func (v visibility) seesAll() bool { return v.rules == nil }

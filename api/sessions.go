@@ -20,8 +20,8 @@ const (
 	loginKeys  = 10000
 	addrBurst  = 40
 	addrEvery  = 2 * time.Second
-	// hashPatience bounds the wait for a slot to check a password.
-	hashPatience = 3 * time.Second
+	// hashTimeout bounds the wait for a slot to check a password.
+	hashTimeout = 3 * time.Second
 )
 
 // CreateSession signs a person in.
@@ -30,12 +30,12 @@ func (s *service) CreateSession(ctx context.Context, req gen.CreateSessionReques
 	if err != nil {
 		return nil, err
 	}
-	if err := s.mayTry(ctx, login); err != nil {
+	if err := s.countAttempt(ctx, login); err != nil {
 		return nil, err
 	}
 	u, err := s.checkLogin(ctx, login, req.Body.Password)
 	if err == nil {
-		err = s.secondFactor(ctx, u, &req.Body.Passkey)
+		err = s.checkSecondFactor(ctx, u, &req.Body.Passkey)
 	}
 	if err != nil {
 		s.metrics.logins.WithLabelValues("refused").Inc()
@@ -43,14 +43,14 @@ func (s *service) CreateSession(ctx context.Context, req gen.CreateSessionReques
 	}
 	from := login + "\n" + callOf(ctx).ip
 	s.loginLimit.Reset(from)
-	s.places.add(from, s.opt.Now())
-	out, err := s.begin(ctx, u)
+	s.signInPlaces.add(from, s.opt.Now())
+	out, err := s.startSession(ctx, u)
 	return gen.CreateSession201JSONResponse(out), err
 }
 
-// mayTry counts an attempt to sign in, by address and, where it is by a login ("" for none),
-// by login and address, and by login.
-func (s *service) mayTry(ctx context.Context, login string) error {
+// countAttempt counts an attempt to sign in, and refuses it beyond the limits per address, per login and address, and per login.
+// login is "" if the attempt has none.
+func (s *service) countAttempt(ctx context.Context, login string) error {
 	c, now := callOf(ctx), s.opt.Now()
 	if !s.hasList() {
 		c.event.Kind = "" // as in guard
@@ -61,7 +61,7 @@ func (s *service) mayTry(ctx context.Context, login string) error {
 		limit *auth.Limiter
 		key   string
 		none  bool
-	}{{s.addrLimit, c.ip, false}, {s.loginLimit, from, login == ""}, {s.guessLimit, login, login == "" || s.places.has(from, now)}} {
+	}{{s.addrLimit, c.ip, false}, {s.loginLimit, from, login == ""}, {s.guessLimit, login, login == "" || s.signInPlaces.has(from, now)}} {
 		if l.none {
 			continue
 		}
@@ -74,11 +74,11 @@ func (s *service) mayTry(ctx context.Context, login string) error {
 	return nil
 }
 
-// checkLogin finds the account of a login and checks its password. Whether the
-// login is unknown, the password wrong or the account disabled is not told.
-func (s *service) checkLogin(ctx context.Context, login, password string) (*newcomer, error) {
+// checkLogin finds the account of a login and checks its password. The error does not reveal whether the login is unknown, the
+// password wrong or the account disabled.
+func (s *service) checkLogin(ctx context.Context, login, password string) (*signedInUser, error) {
 	u, err := s.checkPassword(ctx, login, password)
-	if asAPIErrorIs(err, "invalid_credentials") && s.deps.Consistency.Stamp().Connected && s.catchUp(ctx) == nil {
+	if hasCode(err, "invalid_credentials") && s.deps.Consistency.Stamp().Connected && s.catchUp(ctx) == nil {
 		// The account may have been made, or its password changed, at another node a moment ago.
 		if now, rerr := s.deps.Accounts.UserByLogin(login); rerr == nil && now.PasswordHash != u.PasswordHash {
 			u, err = s.checkPassword(ctx, login, password)
@@ -87,21 +87,20 @@ func (s *service) checkLogin(ctx context.Context, login, password string) (*newc
 	if err != nil {
 		return nil, err
 	}
-	now, offline, err := s.stillGood(ctx, &u)
-	return &newcomer{User: now, password: true, offline: offline}, err
+	now, offline, err := s.recheckAccount(ctx, &u)
+	return &signedInUser{User: now, password: true, offline: offline}, err
 }
 
-// checkPassword checks a password against the account as this node knows it, which it
-// gives also when the password is wrong.
+// checkPassword checks a password against this node's copy of the account. It returns the account also if the password is wrong.
 func (s *service) checkPassword(ctx context.Context, login, password string) (watchlist.User, error) {
 	u, err := s.deps.Accounts.UserByLogin(login)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return u, err
 	}
 	if err == nil {
-		callOf(ctx).who.Principal = watchlist.Principal{ID: string(u.ID), Name: u.Login, Role: u.Role, Post: u.Post}
+		callOf(ctx).caller.Principal = watchlist.Principal{ID: string(u.ID), Name: u.Login, Role: u.Role, Post: u.Post}
 	}
-	hctx, cancel := context.WithTimeout(ctx, hashPatience)
+	hctx, cancel := context.WithTimeout(ctx, hashTimeout)
 	defer cancel()
 	err = s.hasher.Verify(hctx, u.PasswordHash, password)
 	if errors.Is(err, auth.ErrPassword) {
@@ -110,10 +109,10 @@ func (s *service) checkPassword(ctx context.Context, login, password string) (wa
 	return u, err
 }
 
-// secondFactor asks an account for a passkey beside its password where its role needs
-// both. One that has none yet gets in to add one.
-func (s *service) secondFactor(ctx context.Context, u *newcomer, proof *gen.PasskeyProof) error {
-	if !s.needsBoth(u.Role) {
+// checkSecondFactor demands a passkey beside the password if the account's role needs both. An account without a passkey gets in,
+// to add one.
+func (s *service) checkSecondFactor(ctx context.Context, u *signedInUser, proof *gen.PasskeyProof) error {
+	if !s.needsTwoFactors(u.Role) {
 		return nil
 	}
 	if proof.Ticket == "" {
@@ -123,7 +122,7 @@ func (s *service) secondFactor(ctx context.Context, u *newcomer, proof *gen.Pass
 		}
 		return err
 	}
-	in, err := proofOf(proof)
+	in, err := decodeProof(proof)
 	if err != nil {
 		return err
 	}
@@ -135,14 +134,13 @@ func (s *service) secondFactor(ctx context.Context, u *newcomer, proof *gen.Pass
 	return err
 }
 
-// stillGood gives the account as the leader has it now. A password that was
-// changed elsewhere, or an account that was disabled, opens no session on a node
-// that lags behind. At one that is cut off, what it knows may have to do.
-func (s *service) stillGood(ctx context.Context, u *watchlist.User) (now watchlist.User, offline bool, err error) {
+// recheckAccount returns the account as the leader has it now, so that a node which lags opens no session after a change of
+// password or for a disabled account. offline is true if the node is cut off and may rely on its own copy.
+func (s *service) recheckAccount(ctx context.Context, u *watchlist.User) (now watchlist.User, offline bool, err error) {
 	if u.Disabled {
 		return now, false, fail("invalid_credentials")
 	}
-	if err := s.catchUp(ctx); asAPIErrorIs(err, "no_leader") && s.offline() {
+	if err := s.catchUp(ctx); hasCode(err, "no_leader") && s.allowsOffline() {
 		return *u, true, nil
 	} else if err != nil {
 		return now, false, err
@@ -157,7 +155,7 @@ func (s *service) stillGood(ctx context.Context, u *watchlist.User) (now watchli
 	return now, false, nil
 }
 
-func cookie(value string, ends time.Time) *http.Cookie {
+func makeSessionCookie(value string, ends time.Time) *http.Cookie {
 	return &http.Cookie{
 		Name: sessionCookie, Value: value, Path: "/", Expires: ends,
 		Secure: true, HttpOnly: true, SameSite: http.SameSiteStrictMode,
@@ -167,16 +165,16 @@ func cookie(value string, ends time.Time) *http.Cookie {
 // EndSession signs out.
 func (s *service) EndSession(ctx context.Context, _ gen.EndSessionRequestObject) (gen.EndSessionResponseObject, error) {
 	c := callOf(ctx)
-	if c.who.Machine {
+	if c.caller.Machine {
 		return nil, fail("people_only")
 	}
-	if !s.auth.Local.Drop(c.who.TokenHash) {
-		_, err := s.propose(ctx, idempotent{}, command.SessionDrop{TokenHash: c.who.TokenHash})
-		if err != nil && asAPIError(err).code != "not_found" && !s.endedHere(c, err) {
+	if !s.authenticator.Local.Drop(c.caller.TokenHash) {
+		_, err := s.propose(ctx, idempotency{}, command.SessionDrop{TokenHash: c.caller.TokenHash})
+		if err != nil && asAPIError(err).code != "not_found" && !s.endLocally(c, err) {
 			return nil, err
 		}
 	}
-	gone := cookie("", time.Unix(0, 0))
+	gone := makeSessionCookie("", time.Unix(0, 0))
 	gone.MaxAge = -1
 	c.headers["Set-Cookie"] = gone.String()
 	return gen.EndSession204Response{}, nil
@@ -184,16 +182,16 @@ func (s *service) EndSession(ctx context.Context, _ gen.EndSessionRequestObject)
 
 // GetMe tells who makes the request and how fresh the list is.
 func (s *service) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetMeResponseObject, error) {
-	who := callOf(ctx).who
+	who := callOf(ctx).caller
 	kind := gen.MeKindUser
 	if who.Machine {
 		kind = gen.MeKindKey
 	}
-	owes, err := s.owesPasskey(&who)
+	owes, err := s.needsPasskey(&who)
 	if err != nil {
 		return nil, err
 	}
-	perms := list(auth.Granted(who.Principal), cast[string, auth.Permission])
+	perms := mapAll(auth.Granted(who.Principal), cast[string, auth.Permission])
 	service, err := s.owner(callOf(ctx))
 	if err != nil {
 		return nil, err
@@ -210,23 +208,23 @@ func (s *service) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 // ChangeMyPassword sets one's own password and ends all one's sessions.
 func (s *service) ChangeMyPassword(ctx context.Context, req gen.ChangeMyPasswordRequestObject) (gen.ChangeMyPasswordResponseObject, error) {
 	c := callOf(ctx)
-	if c.who.Machine {
+	if c.caller.Machine {
 		return nil, fail("people_only")
 	}
-	limitKey := c.who.ID + "\n" + c.ip
+	limitKey := c.caller.ID + "\n" + c.ip
 	if ok, wait := s.loginLimit.Allow(limitKey, s.opt.Now()); !ok {
 		return nil, &apiError{code: "too_many_attempts", retry: wait}
 	}
 	if err := s.catchUp(ctx); err != nil {
 		return nil, err
 	}
-	u, err := s.deps.Accounts.User(watchlist.UserID(c.who.ID))
+	u, err := s.deps.Accounts.User(watchlist.UserID(c.caller.ID))
 	if err != nil {
 		return nil, err
 	}
-	hctx, cancel := context.WithTimeout(ctx, hashPatience)
+	hctx, cancel := context.WithTimeout(ctx, hashTimeout)
 	defer cancel()
-	if err := s.known.Verify(hctx, u.PasswordHash, req.Body.Old); errors.Is(err, auth.ErrPassword) {
+	if err := s.unlockHasher.Verify(hctx, u.PasswordHash, req.Body.Old); errors.Is(err, auth.ErrPassword) {
 		return nil, failField("invalid", "/old", "wrong_password", "the old password is wrong")
 	} else if err != nil {
 		return nil, err
@@ -234,7 +232,7 @@ func (s *service) ChangeMyPassword(ctx context.Context, req gen.ChangeMyPassword
 	if req.Body.New == req.Body.Old {
 		return nil, failField("invalid", "/new", "unchanged", "the new password must differ from the old one")
 	}
-	hash, err := s.newPassword(ctx, req.Body.New, u.Login, "/new")
+	hash, err := s.hashNewPassword(ctx, req.Body.New, u.Login, "/new")
 	if err != nil {
 		return nil, err
 	}
@@ -242,11 +240,10 @@ func (s *service) ChangeMyPassword(ctx context.Context, req gen.ChangeMyPassword
 	return gen.ChangeMyPassword204Response{}, s.putPassword(ctx, &u, hash)
 }
 
-// putPassword stores the new hash in the account as it is now, not as it was
-// before the long hashing: what an administrator did meanwhile stays. checked is
-// the account whose old password was checked.
+// putPassword stores a new hash in the account as it is now, so that what an administrator changed during the hashing stays.
+// checked is the account whose old password was checked.
 func (s *service) putPassword(ctx context.Context, checked *watchlist.User, hash string) error {
-	_, _, err := s.changeUser(ctx, idempotent{}, checked.ID, func(u *watchlist.User) error {
+	_, _, err := s.changeUser(ctx, idempotency{}, checked.ID, func(u *watchlist.User) error {
 		switch {
 		case u.Disabled:
 			return fail("unauthenticated")
@@ -259,12 +256,12 @@ func (s *service) putPassword(ctx context.Context, checked *watchlist.User, hash
 	return err
 }
 
-// newPassword checks and hashes a password for a login.
-func (s *service) newPassword(ctx context.Context, password, login, pointer string) (string, error) {
+// hashNewPassword checks and hashes a password for a login.
+func (s *service) hashNewPassword(ctx context.Context, password, login, pointer string) (string, error) {
 	if err := auth.CheckNewPassword(password, login, pointer); err != nil {
 		return "", err
 	}
-	hctx, cancel := context.WithTimeout(ctx, hashPatience)
+	hctx, cancel := context.WithTimeout(ctx, hashTimeout)
 	defer cancel()
 	return s.hasher.Hash(hctx, password)
 }

@@ -366,7 +366,7 @@ func TestPasswordMustChange(t *testing.T) {
 func TestForgedSessionsAreLimitedBeforeTheWait(t *testing.T) {
 	r := newRig(t)
 	waits := 0
-	r.s.auth.Wait = func(context.Context, uint64) error { waits++; return context.DeadlineExceeded }
+	r.s.authenticator.Wait = func(context.Context, uint64) error { waits++; return context.DeadlineExceeded }
 	forged := func(ahead uint64) ask {
 		tok, err := auth.NewSessionToken()
 		if err != nil {

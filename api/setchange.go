@@ -17,7 +17,7 @@ const setChangePage = 256
 // does, so that the batch can be undone. A request that is sent again finds its entries unchanged.
 func (s *service) ChangeEntries(ctx context.Context, req gen.ChangeEntriesRequestObject) (gen.ChangeEntriesResponseObject, error) {
 	c, in, dry := callOf(ctx), req.Body, req.Params.DryRun
-	c.imports(req.Batch, dry)
+	c.recordBatch(req.Batch, dry)
 	c.event.Reason = in.Reason
 	if err := checkSetChange(in); err != nil {
 		return nil, err
@@ -41,13 +41,13 @@ func (s *service) ChangeEntries(ctx context.Context, req gen.ChangeEntriesReques
 		}
 		size, err := completePut(&put, old, in.ExtensionAssessment)
 		if err != nil {
-			setOutcome(result, rejection(0, err))
+			setOutcome(result, rejectLine(0, err))
 			continue
 		}
 		items = append(items, &entryItem{result: gen.ImportResult{Line: i, Id: string(old.ID)}, put: put, size: size, named: true})
 	}
 	if !dry {
-		if _, err := writeItems(ctx, s, idempotent{}, items, makeEntryBatch(req.Batch, "")); err != nil {
+		if _, err := writeItems(ctx, s, idempotency{}, items, makeEntryBatch(req.Batch, "")); err != nil {
 			return nil, err
 		}
 	}
@@ -75,7 +75,7 @@ func (s *service) findSet(c *call, in *gen.SetChange) ([]*watchlist.Entry, watch
 		return nil, "", err
 	}
 	f, now := &in.Filter, s.opt.Now().UnixMilli()
-	keep, err := s.keepsDue(c, s.keeps(f.Status, f.Category), f.EndingWithin, f.ReviewWithin)
+	keep, err := s.filterByDueDate(c, s.filterByKind(f.Status, f.Category), f.EndingWithin, f.ReviewWithin)
 	if err != nil {
 		return nil, "", err
 	}
@@ -125,5 +125,5 @@ func setOutcome(result *gen.SetChangeResult, written gen.ImportResult) {
 }
 
 func setFieldsOut(e *watchlist.Entry) gen.SetFields {
-	return gen.SetFields{ReleasableTo: append([]gen.Country{}, castAll[gen.Country](e.ReleasableTo)...), ReviewBy: millis(e.ReviewBy)}
+	return gen.SetFields{ReleasableTo: append([]gen.Country{}, castAll[gen.Country](e.ReleasableTo)...), ReviewBy: timeAt(e.ReviewBy)}
 }

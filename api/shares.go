@@ -2,19 +2,17 @@ package api
 
 import "sync"
 
-// uploadShare is the part of the room for uploads that one account may take: one in so
-// many.
+// uploadShare limits uploads: one account may take 1/uploadShare of the room for them.
 const uploadShare = 4
 
-// shares counts what each account has of something that all share. The zero value is
-// ready; it is safe for concurrent use.
-type shares struct {
+// uploadQuotas counts the bytes that each account has in flight. The zero value is ready, and it is safe for concurrent use.
+type uploadQuotas struct {
 	mu sync.Mutex
 	m  map[string]int64 // guarded by mu
 }
 
-// take adds n to what an account has, unless it has something and would get above most.
-func (s *shares) take(by string, n, most int64) bool {
+// reserve adds n bytes to an account's count, unless the account has some in flight and would exceed most.
+func (s *uploadQuotas) reserve(by string, n, most int64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if has := s.m[by]; has > 0 && has+n > most {
@@ -27,7 +25,7 @@ func (s *shares) take(by string, n, most int64) bool {
 	return true
 }
 
-func (s *shares) give(by string, n int64) {
+func (s *uploadQuotas) release(by string, n int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.m[by] -= n; s.m[by] == 0 {

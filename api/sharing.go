@@ -16,6 +16,7 @@ var groupWords = map[sharing.Groups]gen.FieldGroup{
 	sharing.Documents: gen.FieldGroupDocuments, sharing.Photo: gen.FieldGroupPhoto, sharing.Case: gen.FieldGroupCase,
 }
 
+// groupsOut converts a set of field groups.
 func groupsOut(g sharing.Groups) []gen.FieldGroup {
 	var out []gen.FieldGroup
 	for _, one := range sharing.Each() {
@@ -26,6 +27,7 @@ func groupsOut(g sharing.Groups) []gen.FieldGroup {
 	return out
 }
 
+// groupsIn converts a list of field groups to a set.
 func groupsIn(in []gen.FieldGroup) (g sharing.Groups) {
 	for one, word := range groupWords {
 		if slices.Contains(in, word) {
@@ -37,7 +39,7 @@ func groupsIn(in []gen.FieldGroup) (g sharing.Groups) {
 
 // GetSharingPolicy shows what is shared with whom.
 func (s *service) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicyRequestObject) (gen.GetSharingPolicyResponseObject, error) {
-	if err := s.freshen(ctx, req.Params.Consistency != gen.GetSharingPolicyParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.GetSharingPolicyParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	p, err := s.deps.Partners.Sharing(uint64(req.Params.Revision))
@@ -47,7 +49,7 @@ func (s *service) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicy
 	out := gen.GetSharingPolicy200JSONResponse{
 		Revision: int64(p.Version), DecidedBy: p.By,
 		Grants: []gen.SharingGrant{},
-		Caveats: list(p.Caveats, func(c sharing.CaveatRule) gen.SharingCaveat {
+		Caveats: mapAll(p.Caveats, func(c sharing.CaveatRule) gen.SharingCaveat {
 			return gen.SharingCaveat{Caveat: c.Caveat, Withhold: groupsOut(c.Withhold), Services: slices.Contains(c.Kinds, sharing.Authority)}
 		}),
 	}
@@ -59,7 +61,7 @@ func (s *service) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicy
 			out.Grants = append(out.Grants, gen.SharingGrant{Partner: string(g.To.Country), Categories: categories, Groups: groups, Reports: g.Reports})
 		}
 	}
-	out.DecidedAt = timeOut(p.At)
+	out.DecidedAt = optionalTime(p.At)
 	return out, nil
 }
 
@@ -85,7 +87,7 @@ func (s *service) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicy
 		}
 		p.Caveats = append(p.Caveats, rule)
 	}
-	r, err := s.propose(ctx, idempotentFor(req.Params.IdempotencyKey, "", in), command.SharingPut{Policy: p, IfVersion: uint64(in.Revision)})
+	r, err := s.propose(ctx, newIdempotency(req.Params.IdempotencyKey, "", in), command.SharingPut{Policy: p, IfVersion: uint64(in.Revision)})
 	return gen.SetSharingPolicy200JSONResponse(writtenOut(r)), err
 }
 
@@ -93,10 +95,10 @@ func (s *service) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicy
 func (s *service) PreviewPartnerEntry(ctx context.Context, req gen.PreviewPartnerEntryRequestObject) (gen.PreviewPartnerEntryResponseObject, error) {
 	c := callOf(ctx)
 	c.event.Subject, c.event.Entries = req.Entry, []watchlist.EntryID{watchlist.EntryID(req.Entry)}
-	if err := s.freshen(ctx, req.Params.Consistency != gen.PreviewPartnerEntryParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.PreviewPartnerEntryParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	if _, err := s.partner(req.Country); err != nil {
+	if _, err := s.findPartner(req.Country); err != nil {
 		return nil, err
 	}
 	e, err := s.deps.Entries.Entry(watchlist.EntryID(req.Entry))
@@ -115,12 +117,12 @@ func (s *service) PreviewPartnerEntry(ctx context.Context, req gen.PreviewPartne
 			v.Lines[i].Shown, v.Lines[i].Code = false, sharing.CodeRecord
 		}
 	}
-	out := previewOut(v, &p.Policy, whyShared)
-	mine, err := s.sight(c)
+	out := previewOut(v, &p.Policy, explainSharing)
+	mine, err := s.visibilityOf(c)
 	if err != nil {
 		return nil, err
 	}
-	if g := v.Groups & mine.of(e); g != 0 {
+	if g := v.Groups & mine.groupsOf(e); g != 0 {
 		c, err := s.deps.PartnerKeys.Copy(e, g)
 		if err != nil {
 			return nil, err
@@ -130,7 +132,7 @@ func (s *service) PreviewPartnerEntry(ctx context.Context, req gen.PreviewPartne
 	return gen.PreviewPartnerEntry200JSONResponse(out), nil
 }
 
-// previewOut words what a recipient sees, but for the entry.
+// previewOut converts what a recipient would see, without the entry itself.
 func previewOut(v sharing.View, p *sharing.Policy, why func(sharing.Code) string) gen.PartnerPreview {
 	out := gen.PartnerPreview{Shown: v.Shared(), Code: string(v.Code), Detail: why(v.Code)}
 	for _, l := range v.Lines {
@@ -146,8 +148,8 @@ func previewOut(v sharing.View, p *sharing.Policy, why func(sharing.Code) string
 // codeEnded stands for an entry whose end has come; the policy does not look at time.
 const codeEnded sharing.Code = "expired"
 
-// whyShared words a code of the sharing policy.
-func whyShared(c sharing.Code) string {
+// explainSharing explains a code of the sharing policy.
+func explainSharing(c sharing.Code) string {
 	switch c {
 	case codeEnded:
 		return "its end date has passed"

@@ -23,18 +23,18 @@ func (s *service) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRe
 	waiting, cancel := s.untilStopping(ctx)
 	defer cancel()
 	found, current, err := s.deps.Referrals.Referrals(waiting, watchlist.ReferralQuery{
-		By: c.who.ID, Within: time.Duration(cmp.Or(p.Hours, shiftHours)) * time.Hour,
+		By: c.caller.ID, Within: time.Duration(cmp.Or(p.Hours, shiftHours)) * time.Hour,
 		Seen: p.Seen, Wait: time.Duration(p.Wait) * time.Second,
 	})
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.sight(c)
+	v, err := s.visibilityOf(c)
 	if err != nil {
 		return nil, err
 	}
 	out := gen.ListMyReferrals200JSONResponse{
-		Items:   list(found, func(r watchlist.Referral) gen.Referral { return s.referralOut(v, r) }),
+		Items:   mapAll(found, func(r watchlist.Referral) gen.Referral { return s.referralOut(v, r) }),
 		Version: watchlist.ReferralsVersion(found), Current: current,
 	}
 	if p.Wait > 0 && out.Version == p.Seen {
@@ -52,17 +52,17 @@ func (s *Server) untilStopping(ctx context.Context) (context.Context, context.Ca
 		for ctx.Err() == nil && !s.stopping.Load() {
 			select {
 			case <-ctx.Done():
-			case <-time.After(newsEvery):
+			case <-time.After(pollInterval):
 			}
 		}
 	}()
 	return ctx, cancel
 }
 
-func (s *service) referralOut(v sight, r watchlist.Referral) gen.Referral {
+func (s *service) referralOut(v visibility, r watchlist.Referral) gen.Referral {
 	out := gen.Referral{
 		Id: string(r.ID), EntryId: string(r.Entry), Status: gen.Verdict(r.Status), Awaits: r.Awaits, Measure: gen.Measure(r.Measure),
-		SearchedAt: millis(r.SearchedAt), ChangedAt: millis(r.ChangedAt),
+		SearchedAt: timeAt(r.SearchedAt), ChangedAt: timeAt(r.ChangedAt),
 	}
 	if r.Document = r.Document || s.isReport(r.Entry); r.Document {
 		out.Document = s.describeDocument(r.Entry)
@@ -73,7 +73,7 @@ func (s *service) referralOut(v sight, r watchlist.Referral) gen.Referral {
 	return out
 }
 
-// nextStepOut says what to do about a record that stands so.
+// nextStepOut returns the advice on what to do next about a referral.
 func nextStepOut(r watchlist.Referral) gen.Advice {
 	if r.Document {
 		return adviceOut(watchlist.DocumentNextStep(r.Status, r.Awaits))
@@ -83,9 +83,9 @@ func nextStepOut(r watchlist.Referral) gen.Advice {
 
 // GetMyShift counts an account's searches in this node's audit log, from the newest event backwards.
 func (s *service) GetMyShift(ctx context.Context, req gen.GetMyShiftRequestObject) (gen.GetMyShiftResponseObject, error) {
-	account := callOf(ctx).who.ID
+	account := callOf(ctx).caller.ID
 	since := s.opt.Now().Add(-time.Duration(cmp.Or(req.Params.Hours, shiftHours)) * time.Hour).UnixMilli()
-	out := gen.GetMyShift200JSONResponse{Since: millis(since)}
+	out := gen.GetMyShift200JSONResponse{Since: timeAt(since)}
 	for last := s.deps.AuditReader.Count(); last > 0 && ctx.Err() == nil; {
 		first := last - min(last, shiftPage) + 1
 		events, err := s.deps.AuditReader.Read(first, int(last-first+1))

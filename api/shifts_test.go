@@ -46,7 +46,7 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 
 		r.w.writeErr, r.w.leaderErr, r.w.cutOff = nil, nil, false
 		for range 2 { // one with each request
-			now = now.Add(untakenPause)
+			now = now.Add(handoverPause)
 			r.want(200, me(late))
 		}
 		token, _ := auth.ParseSessionToken(late.Token)
@@ -85,7 +85,7 @@ func TestUntakenSessionHoldsNobodyUp(t *testing.T) {
 	if len(r.w.sessions) != 0 {
 		t.Error("it was asked at once")
 	}
-	now = now.Add(untakenPause)
+	now = now.Add(handoverPause)
 	r.want(200, me)
 	if len(r.w.sessions) != 1 {
 		t.Error("the session was not taken over")

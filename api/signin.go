@@ -37,8 +37,8 @@ func (s *service) GetSignIn(context.Context, gen.GetSignInRequestObject) (gen.Ge
 	return out, nil
 }
 
-// newcomer is an account whose person has just proved to be who they say.
-type newcomer struct {
+// signedInUser is an account whose person has just proved their identity.
+type signedInUser struct {
 	watchlist.User
 	// passkey is what they proved it with, beside their password or in its place.
 	passkey *auth.Proved
@@ -49,8 +49,8 @@ type newcomer struct {
 	offline bool
 }
 
-// begin starts a session. At a node that is cut off it holds there alone.
-func (s *service) begin(ctx context.Context, u *newcomer) (gen.Session, error) {
+// startSession starts a session. At a node that is cut off, the session is valid at that node only.
+func (s *service) startSession(ctx context.Context, u *signedInUser) (gen.Session, error) {
 	c := callOf(ctx)
 	token, err := auth.NewSessionToken()
 	if err != nil {
@@ -59,21 +59,21 @@ func (s *service) begin(ctx context.Context, u *newcomer) (gen.Session, error) {
 	now := s.opt.Now()
 	ends := now.Add(s.opt.SessionLife)
 	session := watchlist.Session{TokenHash: token.Hash(), User: u.ID, CreatedAt: now.UnixMilli(), ExpiresAt: ends.UnixMilli()}
-	c.event.Changes = append(c.event.Changes, u.ways()...)
+	c.event.Changes = append(c.event.Changes, u.describeMethods()...)
 	if !u.offline {
-		r, err := s.propose(ctx, u.once(session), u.command(session))
-		if asAPIErrorIs(err, "revision_conflict") {
+		r, err := s.propose(ctx, u.makeIdempotency(session), u.makeCommand(session))
+		if hasCode(err, "revision_conflict") {
 			// The account was changed since it was looked at: it may have another password, or
 			// be disabled.
-			if u.User, u.offline, err = s.stillGood(ctx, &u.User); err == nil && !u.offline {
-				r, err = s.propose(ctx, u.once(session).part(1), u.command(session))
+			if u.User, u.offline, err = s.recheckAccount(ctx, &u.User); err == nil && !u.offline {
+				r, err = s.propose(ctx, u.makeIdempotency(session).forPart(1), u.makeCommand(session))
 			}
 		}
 		switch {
 		case err == nil && !u.offline:
 			token.Index = r.Index
 		case err == nil:
-		case asAPIErrorIs(err, "no_leader") && s.offline(), asAPIErrorIs(err, "disk_full"):
+		case hasCode(err, "no_leader") && s.allowsOffline(), hasCode(err, "disk_full"):
 			u.offline = true // nothing was written
 		case u.passkey != nil && slices.Contains([]string{"exists", "idempotency_mismatch", "not_found"}, asAPIError(err).code):
 			// A copy of the authenticator, an answer that was heard on the way, or a passkey
@@ -85,18 +85,18 @@ func (s *service) begin(ctx context.Context, u *newcomer) (gen.Session, error) {
 		}
 	}
 	if u.offline {
-		if err := s.beginLocal(u, session, now); err != nil {
+		if err := s.startLocalSession(u, session, now); err != nil {
 			return gen.Session{}, err
 		}
 		c.event.Changes = append(c.event.Changes, "offline")
 	}
-	c.headers["Set-Cookie"] = cookie(token.String(), ends).String()
+	c.headers["Set-Cookie"] = makeSessionCookie(token.String(), ends).String()
 	s.metrics.logins.WithLabelValues("ok").Inc()
-	return gen.Session{Token: token.String(), ExpiresAt: millis(ends.UnixMilli()), User: userOut(&u.User)}, nil
+	return gen.Session{Token: token.String(), ExpiresAt: timeAt(ends.UnixMilli()), User: userOut(&u.User)}, nil
 }
 
-// ways says in the audit event how somebody signed in.
-func (u *newcomer) ways() []string {
+// describeMethods lists for the audit event how the person signed in.
+func (u *signedInUser) describeMethods() []string {
 	var out []string
 	if u.password {
 		out = append(out, "way=password")
@@ -110,85 +110,82 @@ func (u *newcomer) ways() []string {
 	return out
 }
 
-func (u *newcomer) command(s watchlist.Session) command.Body {
+func (u *signedInUser) makeCommand(s watchlist.Session) command.Body {
 	if u.passkey == nil {
 		return command.SessionPut{Session: s, Account: u.Revision}
 	}
 	return command.PasskeyUse{ID: u.passkey.Passkey.ID, Counter: u.passkey.Passkey.Counter, Session: s, Account: u.Revision}
 }
 
-// once has the cluster take the answer to a challenge one time only: the same key with
-// another session is refused.
-func (u *newcomer) once(s watchlist.Session) idempotent {
+// makeIdempotency makes the cluster accept the answer to a challenge only once: the same key with another session is refused.
+func (u *signedInUser) makeIdempotency(s watchlist.Session) idempotency {
 	if u.passkey == nil {
-		return idempotent{}
+		return idempotency{}
 	}
-	return idempotent{key: "passkey:" + u.passkey.Challenge, request: s.TokenHash}
+	return idempotency{key: "passkey:" + u.passkey.Challenge, request: s.TokenHash}
 }
 
-// offline tells whether people may sign in although the node is cut off.
-func (s *Server) offline() bool {
+// allowsOffline reports whether people may sign in although the node is cut off.
+func (s *Server) allowsOffline() bool {
 	limit := s.opt.SignIn.Offline
 	return limit > 0 && s.deps.Consistency.Stamp().AgeMillis <= limit.Milliseconds()
 }
 
-// endedHere ends a session at this node when the cluster could not be told, and tells whether
-// it did: where others may sign in meanwhile, a tablet must not wait for whoever had it before.
-func (s *service) endedHere(c *call, untold error) bool {
-	if !keepable(untold) || !s.offline() && !asAPIErrorIs(untold, "disk_full") {
+// endLocally ends a session at this node after the cluster could not be told, and reports whether it did. The next user of a tablet
+// must not have to wait for the link.
+func (s *service) endLocally(c *call, untold error) bool {
+	if !isRetryable(untold) || !s.allowsOffline() && !hasCode(untold, "disk_full") {
 		return false
 	}
-	session, err := s.deps.Accounts.Session(c.who.TokenHash)
-	if err != nil || !s.auth.Local.Put(auth.LocalSession{Session: session, Ended: true}, s.opt.Now()) {
+	session, err := s.deps.Accounts.Session(c.caller.TokenHash)
+	if err != nil || !s.authenticator.Local.Put(auth.LocalSession{Session: session, Ended: true}, s.opt.Now()) {
 		return false
 	}
 	c.event.Changes = append(c.event.Changes, "offline")
 	return true
 }
 
-// beginLocal starts a session that holds at this node alone.
-func (s *service) beginLocal(u *newcomer, session watchlist.Session, now time.Time) error {
+// startLocalSession starts a session that is valid at this node only.
+func (s *service) startLocalSession(u *signedInUser, session watchlist.Session, now time.Time) error {
 	l := auth.LocalSession{Session: session}
 	if u.password {
 		l.PasswordHash = u.PasswordHash
 	}
 	if u.passkey != nil {
-		if !s.answered.First(u.passkey.Challenge, now.Add(auth.ChallengeLife), now) {
+		if !s.usedChallenges.First(u.passkey.Challenge, now.Add(auth.ChallengeLife), now) {
 			return fail("invalid_credentials")
 		}
 		l.Passkey = u.passkey.Passkey
 	}
-	if !s.auth.Local.Put(l, now) {
+	if !s.authenticator.Local.Put(l, now) {
 		return watchlist.ErrOverloaded
 	}
 	return nil
 }
 
-// untakenPause is how long the cluster is not told of sessions after it did not take one: each
-// try holds up somebody's request.
-const untakenPause = 15 * time.Second
+// handoverPause is how long no session is handed over after the cluster failed to take one, because each try delays somebody's
+// request.
+const handoverPause = 15 * time.Second
 
-// telling begins to tell the cluster of a session, if this is the time for it. The caller
-// unlocks adopting when it is true.
-func (s *Server) telling() bool {
-	if !s.deps.Consistency.Stamp().Connected || !s.adopting.TryLock() {
+// tryLock takes mu if the cluster can be told of a session now, and reports whether it did.
+func (s *Server) tryLock() bool {
+	if !s.deps.Consistency.Stamp().Connected || !s.mu.TryLock() {
 		return false
 	}
-	if s.opt.Now().Sub(s.untaken).Abs() < untakenPause {
-		s.adopting.Unlock()
+	if s.opt.Now().Sub(s.failedAt).Abs() < handoverPause {
+		s.mu.Unlock()
 		return false
 	}
 	return true
 }
 
-// tellEnded has the cluster drop a session that was ended here while it could not be told: one
-// with each request.
-func (s *Server) tellEnded(ctx context.Context) {
-	l, ok := s.auth.Local.Ended()
-	if !ok || !s.telling() {
+// dropEnded has the cluster drop one session that was ended here while the node was cut off.
+func (s *Server) dropEnded(ctx context.Context) {
+	l, ok := s.authenticator.Local.Ended()
+	if !ok || !s.tryLock() {
 		return
 	}
-	defer s.adopting.Unlock()
+	defer s.mu.Unlock()
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.opt.ReadPatience)
 	defer cancel()
 	r, err := s.deps.Writer.Propose(ctx, command.New(string(l.User), command.SessionDrop{TokenHash: l.TokenHash}))
@@ -196,26 +193,26 @@ func (s *Server) tellEnded(ctx context.Context) {
 		err = s.deps.Consistency.WaitIndex(ctx, r.Index) // until then it would hold here again
 	}
 	if err != nil {
-		s.untaken = s.opt.Now()
+		s.failedAt = s.opt.Now()
 		return
 	}
-	s.auth.Local.Drop(l.TokenHash)
+	s.authenticator.Local.Drop(l.TokenHash)
 }
 
-// adopt hands a session that this node opened by itself to the cluster, once that can take it
-// and if what it rests on still holds. It tells whether the session goes on.
-func (s *Server) adopt(ctx context.Context, hash string) bool {
-	if !s.telling() {
+// handOver gives the cluster a session that this node opened by itself, if the cluster is reachable and the account and its
+// credentials are unchanged. It reports whether the session is still valid.
+func (s *Server) handOver(ctx context.Context, hash string) bool {
+	if !s.tryLock() {
 		return true // not yet
 	}
-	defer s.adopting.Unlock()
-	l, ok := s.auth.Local.Get(hash)
+	defer s.mu.Unlock()
+	l, ok := s.authenticator.Local.Get(hash)
 	if !ok {
 		_, err := s.deps.Accounts.Session(hash)
 		return err == nil // handed over by now, or refused
 	}
 	later := func() bool {
-		s.untaken = s.opt.Now()
+		s.failedAt = s.opt.Now()
 		return true // it is tried again with a later request
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.opt.ReadPatience)
@@ -224,12 +221,12 @@ func (s *Server) adopt(ctx context.Context, hash string) bool {
 		return later()
 	}
 	if _, err := s.deps.Accounts.Session(hash); err == nil {
-		s.auth.Local.Drop(hash) // an earlier try came further than its answer
+		s.authenticator.Local.Drop(hash) // an earlier try came further than its answer
 		return true
 	}
 	u, err := s.deps.Accounts.User(l.User)
 	if errors.Is(err, watchlist.ErrNotFound) || err == nil && (u.Disabled || l.PasswordHash != "" && l.PasswordHash != u.PasswordHash) {
-		s.auth.Local.Drop(hash)
+		s.authenticator.Local.Drop(hash)
 		return false
 	}
 	if err != nil {
@@ -243,18 +240,18 @@ func (s *Server) adopt(ctx context.Context, hash string) bool {
 	if err != nil || r.Code == command.OK && s.deps.Consistency.WaitIndex(ctx, r.Index) != nil {
 		return later()
 	}
-	s.auth.Local.Drop(hash)
+	s.authenticator.Local.Drop(hash)
 	return r.Code == command.OK
 }
 
-// needsBoth tells whether an account signs in with its password and a passkey.
-func (s *Server) needsBoth(role watchlist.Role) bool {
+// needsTwoFactors reports whether a role signs in with a password and a passkey.
+func (s *Server) needsTwoFactors(role watchlist.Role) bool {
 	return s.passkeys != nil && slices.Contains(s.opt.SignIn.Both, role)
 }
 
-// owesPasskey tells whether an account must add a passkey before anything else.
-func (s *Server) owesPasskey(who *auth.Identity) (bool, error) {
-	if who.Machine || !s.needsBoth(who.Role) {
+// needsPasskey reports whether an account must add a passkey before anything else.
+func (s *Server) needsPasskey(who *auth.Identity) (bool, error) {
+	if who.Machine || !s.needsTwoFactors(who.Role) {
 		return false, nil
 	}
 	u, err := s.deps.Accounts.User(watchlist.UserID(who.ID))

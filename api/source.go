@@ -9,6 +9,7 @@ import (
 	"vigie/watchlist/listfile"
 )
 
+// sourceOut converts the list from which an entry was imported.
 func sourceOut(s watchlist.Source) gen.EntrySource {
 	return gen.EntrySource{Format: gen.EntrySourceFormat(s.Format), List: s.List, Id: s.ID}
 }
@@ -16,7 +17,7 @@ func sourceOut(s watchlist.Source) gen.EntrySource {
 // updateIdentity returns a stored entry with what a newer file of its source says about the person. The rest is what
 // administrators decided, and stays.
 func updateIdentity(old *watchlist.Entry, newer *gen.EntryInput) gen.EntryInput {
-	in := inputOf(old)
+	in := editableOut(old)
 	in.Names, in.Births, in.Nationalities, in.Documents = newer.Names, newer.Births, newer.Nationalities, newer.Documents
 	in.Sex, in.Parents, in.Facts = cmp.Or(newer.Sex, in.Sex), cmp.Or(newer.Parents, in.Parents), cmp.Or(newer.Facts, in.Facts)
 	if old.Status == watchlist.StatusDraft && newer.Status == gen.EntryInputStatus(watchlist.StatusActive) {
@@ -28,9 +29,9 @@ func updateIdentity(old *watchlist.Entry, newer *gen.EntryInput) gen.EntryInput 
 	return in
 }
 
-// keepImported narrows a filter down to the caller's own entries that came from a format and are not withdrawn. An empty
+// filterBySource narrows a filter down to the caller's own entries that came from a format and are not withdrawn. An empty
 // format leaves it as it is.
-func (s *service) keepImported(c *call, keep func(*watchlist.Entry) bool, format string) (func(*watchlist.Entry) bool, error) {
+func (s *service) filterBySource(c *call, keep func(*watchlist.Entry) bool, format string) (func(*watchlist.Entry) bool, error) {
 	if format == "" {
 		return keep, nil
 	}
@@ -50,7 +51,7 @@ func (s *service) linkImported(ctx context.Context, read *listfile.List) ([]gen.
 		return nil, err
 	}
 	c := callOf(ctx)
-	keep, err := s.keepImported(c, func(*watchlist.Entry) bool { return true }, read.SourceFormat())
+	keep, err := s.filterBySource(c, func(*watchlist.Entry) bool { return true }, read.SourceFormat())
 	if err != nil {
 		return nil, err
 	}
@@ -61,7 +62,7 @@ func (s *service) linkImported(ctx context.Context, read *listfile.List) ([]gen.
 		}
 		earlier = append(earlier, listfile.Imported{Entry: e.ID, Source: e.Source})
 	}
-	return list(read.Link(earlier), func(e listfile.Imported) gen.GoneEntry {
+	return mapAll(read.Link(earlier), func(e listfile.Imported) gen.GoneEntry {
 		if len(c.event.Entries) < maxAudited {
 			c.event.Entries = append(c.event.Entries, e.Entry)
 		}

@@ -29,7 +29,7 @@ var (
 	requests []byte
 )
 
-// operation is what the contract says of one operation.
+// operation is what the contract declares for one operation.
 type operation struct {
 	id         string
 	permission auth.Permission
@@ -60,10 +60,9 @@ type parameter struct {
 // uploads in flight.
 const smallBody = 64 << 10
 
-// weight is what a body counts for among the uploads in flight: its declared
-// length, or the most that the operation takes when it declares none (-1); 0 for
-// a small one.
-func (o *operation) weight(length int64, form bool) int64 {
+// weighBody returns what a body counts for among the uploads in flight: its declared length, the operation's limit if it declares
+// none (-1), or 0 if it is small.
+func (o *operation) weighBody(length int64, form bool) int64 {
 	limit := o.maxBody
 	if form {
 		limit = o.maxMultipart
@@ -87,7 +86,7 @@ func (o *operation) fitPhoto(size int64) {
 	}
 }
 
-// routeKey is "METHOD path" with echo's parameter syntax.
+// routeKey returns "METHOD path", the key of an operation. path has echo's syntax for parameters.
 func routeKey(method, path string) string { return method + " " + path }
 
 var pathParam = regexp.MustCompile(`\{([a-z_]+)\}`)
@@ -131,10 +130,9 @@ func loadContract(text []byte) (*openapi3.T, error) {
 	return doc, nil
 }
 
-// operations reads what every operation declares. It fails when one has no
-// operationId, no known permission or no known audit kind, or takes a body
-// without a cap: default deny begins at start-up.
-func operations(doc *openapi3.T) (map[string]*operation, error) {
+// readOperations reads what every operation declares, by route key. It fails if an operation has no operationId, no known
+// permission or no known audit kind, or takes a body without a size limit.
+func readOperations(doc *openapi3.T) (map[string]*operation, error) {
 	ops := make(map[string]*operation)
 	var errs []error
 	for path, item := range doc.Paths.Map() {
@@ -156,14 +154,14 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*operation,
 		return nil, errors.New("no operationId")
 	}
 	var perm, kind string
-	if err := extension(op, "x-permission", &perm); err != nil {
+	if err := readExtension(op, "x-permission", &perm); err != nil {
 		return nil, err
 	}
 	o.permission = auth.Permission(perm)
 	if !o.permission.Known() {
 		return nil, errors.New("x-permission is missing or unknown")
 	}
-	if err := extension(op, "x-audit", &kind); err != nil {
+	if err := readExtension(op, "x-audit", &kind); err != nil {
 		return nil, err
 	}
 	if !slices.Contains(auditKinds, watchlist.AuditKind(kind)) && kind != "none" {
@@ -172,7 +170,7 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*operation,
 	if kind != "none" {
 		o.audit = watchlist.AuditKind(kind)
 	}
-	if err := errors.Join(extension(op, "x-max-body", &o.maxBody), extension(op, "x-max-multipart", &o.maxMultipart), extension(op, "x-max-values", &o.maxValues)); err != nil {
+	if err := errors.Join(readExtension(op, "x-max-body", &o.maxBody), readExtension(op, "x-max-multipart", &o.maxMultipart), readExtension(op, "x-max-values", &o.maxValues)); err != nil {
 		return nil, err
 	}
 	if op.RequestBody != nil {
@@ -181,7 +179,7 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*operation,
 			if ct == mediaJSON {
 				o.body = quick.Compile(op.RequestBody.Value.Content[ct].Schema)
 			}
-			if ct == multipartForm && o.maxMultipart <= 0 || ct != multipartForm && o.maxBody <= 0 {
+			if ct == mediaMultipart && o.maxMultipart <= 0 || ct != mediaMultipart && o.maxBody <= 0 {
 				return nil, errors.New("a body without x-max-body")
 			}
 		}
@@ -210,8 +208,8 @@ var auditKinds = []watchlist.AuditKind{
 	watchlist.AuditLogout, watchlist.AuditPolicy, watchlist.AuditExport, watchlist.AuditCluster,
 }
 
-// extension reads an x- field into dst; an absent one leaves dst alone.
-func extension(op *openapi3.Operation, name string, dst any) error {
+// readExtension reads an x- field into dst; an absent one leaves dst alone.
+func readExtension(op *openapi3.Operation, name string, dst any) error {
 	v, ok := op.Extensions[name]
 	if !ok {
 		return nil
@@ -226,7 +224,7 @@ func extension(op *openapi3.Operation, name string, dst any) error {
 	return nil
 }
 
-// checkRoutes fails unless routes and operations are the same.
+// checkRoutes fails unless the served routes are exactly the contract's operations.
 func checkRoutes(ops map[string]*operation, routes []string) error {
 	var errs []error
 	for k := range ops {

@@ -42,7 +42,7 @@ func TestEveryOperationIsDescribed(t *testing.T) {
 			}
 			if op.RequestBody != nil {
 				for ct, c := range op.RequestBody.Value.Content {
-					if c.Example == nil && ct != multipartForm {
+					if c.Example == nil && ct != mediaMultipart {
 						t.Errorf("%s: request %s has no example", where, ct)
 					}
 				}
@@ -181,11 +181,11 @@ func TestDefaultDenyAtStart(t *testing.T) {
 	} {
 		doc := contractDoc(t)
 		spoil(doc.Paths.Find("/v1/match").Post)
-		if _, err := operations(doc); err == nil || !strings.Contains(err.Error(), "/v1/match") {
+		if _, err := readOperations(doc); err == nil || !strings.Contains(err.Error(), "/v1/match") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	ops, err := operations(contractDoc(t))
+	ops, err := readOperations(contractDoc(t))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,8 +18,8 @@ const countPage = 1000
 func (s *service) GetStatistics(ctx context.Context, req gen.GetStatisticsRequestObject) (gen.GetStatisticsResponseObject, error) {
 	c, exact := callOf(ctx), req.Params.Exact
 	// Exact counts cover every service, so they are for those who can read the whole audit log anyway.
-	if exact && (c.who.Role != watchlist.RoleAdministrator || c.who.Authority != "") {
-		c.denied()
+	if exact && (c.caller.Role != watchlist.RoleAdministrator || c.caller.Authority != "") {
+		c.recordDenial()
 		const detail = "Exact counts are for administrators of the service that runs the cluster. Ask without exact."
 		return nil, &apiError{code: "forbidden", detail: detail}
 	}
@@ -35,8 +35,8 @@ func (s *service) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 	if err != nil {
 		return nil, err
 	}
-	c.stamp(s.deps.Consistency.Stamp())
-	sums, err := s.tallies(searches, since[:digits], digits)
+	c.setStamp(s.deps.Consistency.Stamp())
+	sums, err := s.sumTallies(searches, since[:digits], digits)
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +55,7 @@ func (s *service) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 		row := gen.CountedNode{Id: string(n.ID), Name: cmp.Or(n.Post, names[n.ID]), Complete: n.Complete, EdgePost: n.Post != ""}
 		if !n.Complete {
 			out.Complete = false
-			row.CountedUntil = timeOut(n.Until)
+			row.CountedUntil = optionalTime(n.Until)
 		}
 		out.Nodes = append(out.Nodes, row)
 	}
@@ -66,9 +66,9 @@ func (s *service) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 // allPosts stands for a sum over all posts; no post is called so.
 const allPosts = "\x7f"
 
-// tallies adds up what the searches and the verdicts since a period came to, per period
-// and post and over all posts. digits of a month name its period.
-func (s *service) tallies(searches []watchlist.Tally, since string, digits int) ([]watchlist.Tally, error) {
+// sumTallies adds up searches and verdicts from the period since on, per period and post and over all posts. The first digits
+// characters of a month name its period.
+func (s *service) sumTallies(searches []watchlist.Tally, since string, digits int) ([]watchlist.Tally, error) {
 	type place struct{ period, post string }
 	sums := map[place]*watchlist.Tally{}
 	add := func(t watchlist.Tally) {

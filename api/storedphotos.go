@@ -41,6 +41,7 @@ func (s *service) RequestReencoding(
 	return gen.RequestReencoding202JSONResponse(reencodingOut(s.deps.StoredPhotos.Reencoding())), nil
 }
 
+// reencodingOut converts the progress of re-encoding the stored photos.
 func reencodingOut(r watchlist.Reencoding) gen.Reencoding {
 	return gen.Reencoding{
 		State: gen.ReencodingState(r.State), Total: r.Total(), Done: r.Done, Pending: r.Pending,
@@ -62,7 +63,7 @@ func (s *service) CheckFaces(ctx context.Context, req gen.CheckFacesRequestObjec
 	if err != nil {
 		return nil, err
 	}
-	if err := s.freshen(ctx, true, 0); err != nil {
+	if err := s.prepareRead(ctx, true, 0); err != nil {
 		return nil, err
 	}
 	entries, next, err := s.deps.Entries.Entries(watchlist.EntryID(cur.After), checkEntries, nil)
@@ -128,8 +129,8 @@ func (s *service) RepairFace(ctx context.Context, req gen.RepairFaceRequestObjec
 		}
 		e.Faces[i] = face
 		put := command.EntryPut{Op: command.OpPatch, Entry: *e, IfRevision: e.Revision, Reason: req.Body.Reason}
-		w, err := s.put(ctx, idempotent{}, put)
-		if again(err, "", try) {
+		w, err := s.putEntry(ctx, idempotency{}, put)
+		if shouldRetry(err, "", try) {
 			continue
 		}
 		if err != nil {
@@ -141,14 +142,14 @@ func (s *service) RepairFace(ctx context.Context, req gen.RepairFaceRequestObjec
 
 // findFace returns the entry of a repair as it is now, and the place of the face in it.
 func (s *service) findFace(ctx context.Context, req *gen.RepairFaceRequestObject) (*watchlist.Entry, int, error) {
-	e, err := s.current(ctx, req.Entry, "", false, false)
+	e, err := s.loadEntry(ctx, req.Entry, "", false, false)
 	if err != nil {
 		return nil, 0, err
 	}
 	if e.Status == watchlist.StatusWithdrawn {
 		return nil, 0, fail("bad_transition")
 	}
-	i := faceIndex(e, req.Face)
+	i := indexFace(e, req.Face)
 	if i < 0 {
 		return nil, 0, watchlist.ErrNotFound
 	}
@@ -173,7 +174,7 @@ func (s *service) makeUprightFace(ctx context.Context, old watchlist.Face) (face
 	}
 	sample := found.Sample
 	face = watchlist.Face{Template: watchlist.EncodeTemplate(sample.Template), Model: sample.Model, Quality: sample.Quality}
-	if face.ID, err = s.id(callOf(ctx), idempotent{}, "face"); err != nil {
+	if face.ID, err = s.deriveID(callOf(ctx), idempotency{}, "face"); err != nil {
 		return face, err
 	}
 	face.Photo, err = s.deps.Blobs.Put(ctx, found.Upright)

@@ -18,7 +18,7 @@ const maxTextHits = 2000
 // missing from the answer would be taken for one that is not listed.
 func (s *service) searchText(ctx context.Context, req gen.SearchEntriesRequestObject) (gen.SearchEntriesResponseObject, error) {
 	in, local := req.Body, req.Params.Consistency == gen.SearchEntriesParamsConsistencyLocal
-	if err := s.freshen(ctx, !local, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, !local, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	upTo := max(uint64(max(req.Params.MinIndex, 0)), s.deps.Consistency.Stamp().AppliedIndex)
@@ -31,38 +31,38 @@ func (s *service) searchText(ctx context.Context, req gen.SearchEntriesRequestOb
 		return nil, err
 	}
 	res, err := s.deps.Texts.Search(ctx, watchlist.TextQuery{
-		Text: in.Text, Status: storedStatus(in.Status), Category: watchlist.Category(in.Category), K: maxTextHits,
+		Text: in.Text, Status: toStoredStatus(in.Status), Category: watchlist.Category(in.Category), K: maxTextHits,
 	})
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.sight(callOf(ctx))
+	v, err := s.visibilityOf(callOf(ctx))
 	if err != nil {
 		return nil, err
 	}
 	limit := cmp.Or(in.Limit, defaultPage)
 	// A word that is found, or is not, would tell what is in a field that is not shown.
-	found, fields, more, err := s.textHits(res, limit, v.keeps(s.keeps(in.Status, in.Category), sharing.All))
+	found, fields, more, err := s.readTextHits(res, limit, v.narrowFilter(s.filterByKind(in.Status, in.Category), sharing.All))
 	if err != nil {
 		return nil, err
 	}
-	out := gen.SearchEntries200JSONResponse{Items: s.listed(ctx, v, found), TextIndex: int64(res.Index), Truncated: more}
+	out := gen.SearchEntries200JSONResponse{Items: s.summarise(ctx, v, found), TextIndex: int64(res.Index), Truncated: more}
 	for i := range out.Items {
 		out.Items[i].Matched = fields[i]
 	}
 	return out, nil
 }
 
-// storedStatus is the status that entries of an effective status are stored with.
-func storedStatus(s gen.EntryStatus) watchlist.Status {
+// toStoredStatus is the status that entries of an effective status are stored with.
+func toStoredStatus(s gen.EntryStatus) watchlist.Status {
 	if watchlist.Status(s) == watchlist.StatusExpired {
 		return watchlist.StatusActive
 	}
 	return watchlist.Status(s)
 }
 
-// textHits reads the entries that were found, and says whether there are more.
-func (s *service) textHits(res watchlist.TextResult, limit int, keep func(*watchlist.Entry) bool) (found []*watchlist.Entry, fields [][]string, more bool, err error) {
+// readTextHits reads the entries that were found, and says whether there are more.
+func (s *service) readTextHits(res watchlist.TextResult, limit int, keep func(*watchlist.Entry) bool) (found []*watchlist.Entry, fields [][]string, more bool, err error) {
 	more = res.Total > len(res.Matches)
 	for _, m := range res.Matches {
 		e, err := s.deps.Entries.Entry(m.Entry)

@@ -32,7 +32,7 @@ const (
 // photo raises an alert if the entry is a decoy, and a page of the list must not.
 func (s *service) ListThumbnails(ctx context.Context, req gen.ListThumbnailsRequestObject) (gen.ListThumbnailsResponseObject, error) {
 	c := callOf(ctx)
-	c.stamp(s.deps.Consistency.Stamp())
+	c.setStamp(s.deps.Consistency.Stamp())
 	entries, err := s.findOwnPortraits(c, req.Body.Entries)
 	if err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ func (s *service) ListThumbnails(ctx context.Context, req gen.ListThumbnailsRequ
 
 // findOwnPortraits returns those of the entries that belong to this country and have a photo that the caller may see.
 func (s *service) findOwnPortraits(c *call, ids []gen.EntryId) ([]*watchlist.Entry, error) {
-	v, err := s.sight(c)
+	v, err := s.visibilityOf(c)
 	if err != nil {
 		return nil, err
 	}
@@ -74,7 +74,7 @@ func (s *service) findOwnPortraits(c *call, ids []gen.EntryId) ([]*watchlist.Ent
 		case errors.Is(err, watchlist.ErrNotFound):
 		case err != nil:
 			return nil, err
-		case e.Origin.Country == own.Country && v.of(e).Has(sharing.Photo) && firstPhoto(e) != "":
+		case e.Origin.Country == own.Country && v.groupsOf(e).Has(sharing.Photo) && firstPhoto(e) != "":
 			found = append(found, e)
 		}
 	}

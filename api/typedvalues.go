@@ -11,7 +11,7 @@ import (
 // ReadValues reads the texts of a form as an import would.
 func (s *service) ReadValues(_ context.Context, req gen.ReadValuesRequestObject) (gen.ReadValuesResponseObject, error) {
 	dates := cell.Dates{Order: cell.Order(req.Body.DateOrder), Today: s.opt.Now()}
-	return gen.ReadValues200JSONResponse{Values: list(req.Body.Values, func(v gen.TypedValue) gen.ValueReading {
+	return gen.ReadValues200JSONResponse{Values: mapAll(req.Body.Values, func(v gen.TypedValue) gen.ValueReading {
 		out, err := readValue(v, dates)
 		if err != nil {
 			return gen.ValueReading{Problem: gen.FieldProblem{Code: err.Code, Detail: err.Detail}}

@@ -14,7 +14,7 @@ import (
 
 // ListUsers lists the accounts by login.
 func (s *service) ListUsers(ctx context.Context, req gen.ListUsersRequestObject) (gen.ListUsersResponseObject, error) {
-	if err := s.freshen(ctx, req.Params.Consistency != gen.ListUsersParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, req.Params.Consistency != gen.ListUsersParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	users, err := s.deps.AccountList.Users()
@@ -42,20 +42,20 @@ func (s *service) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 	if in.Post, err = parsePost(in.Post); err != nil {
 		return nil, err
 	}
-	hash, err := s.newPassword(ctx, in.Password, in.Login, "/password")
+	hash, err := s.hashNewPassword(ctx, in.Password, in.Login, "/password")
 	if err != nil {
 		return nil, err
 	}
 	// The request is remembered without the password: a fast hash of one must
 	// not lie in the replicated state.
 	in.Password = ""
-	idem := idempotent{key: req.Params.IdempotencyKey, request: in}
-	id, err := s.id(c, idem, "user")
+	idem := idempotency{key: req.Params.IdempotencyKey, request: in}
+	id, err := s.deriveID(c, idem, "user")
 	if err != nil {
 		return nil, err
 	}
 	c.event.Subject, c.event.Changes = id, []string{"role=" + string(in.Role)}
-	service, err := s.serviceOf(in.Authority)
+	service, err := s.normaliseService(in.Authority)
 	if err != nil {
 		return nil, err
 	}
@@ -76,19 +76,19 @@ func (s *service) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 	if err != nil {
 		return nil, err
 	}
-	if err := s.storedUser(ctx, r, &u); err != nil {
+	if err := s.loadReplayedUser(ctx, r, &u); err != nil {
 		return nil, err
 	}
 	c.headers["Location"] = "/v1/users/" + string(u.ID)
 	return gen.CreateUser201JSONResponse{User: userOut(&u), Index: int64(r.Index)}, nil
 }
 
-// storedUser replaces u by what is stored when an idempotency key answered.
-func (s *service) storedUser(ctx context.Context, r command.Result, u *watchlist.User) error {
+// loadReplayedUser replaces u by the stored account if the write was a replay.
+func (s *service) loadReplayedUser(ctx context.Context, r command.Result, u *watchlist.User) error {
 	if !r.Replayed {
 		return nil
 	}
-	if err := s.reach(ctx, r.Index); err != nil {
+	if err := s.waitIndex(ctx, r.Index); err != nil {
 		return err
 	}
 	stored, err := s.deps.Accounts.User(u.ID)
@@ -103,8 +103,8 @@ func (s *service) storedUser(ctx context.Context, r command.Result, u *watchlist
 func (s *service) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObject) (gen.UpdateUserResponseObject, error) {
 	c := callOf(ctx)
 	in := *req.Body
-	c.event.Subject, c.event.Changes = req.User, userChanges(&in)
-	if in.Password != "" && req.User == c.who.ID {
+	c.event.Subject, c.event.Changes = req.User, describeUserPatch(&in)
+	if in.Password != "" && req.User == c.caller.ID {
 		// A session left open would otherwise be enough to take the account over.
 		e := failField("self_change", "/password", "self_change", "PUT /v1/me/password asks for the old one too")
 		e.detail = "Change your own password with PUT /v1/me/password."
@@ -114,7 +114,7 @@ func (s *service) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 	if err != nil {
 		return nil, err
 	}
-	idem := idempotent{key: req.Params.IdempotencyKey, request: struct {
+	idem := idempotency{key: req.Params.IdempotencyKey, request: struct {
 		User  string
 		Patch gen.UserPatch
 	}{req.User, in}}
@@ -130,10 +130,10 @@ func (s *service) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 				return err
 			}
 		}
-		if u.Authority, err = s.serviceOf(u.Authority); err != nil {
+		if u.Authority, err = s.normaliseService(u.Authority); err != nil {
 			return err
 		}
-		return s.mayUpdate(c, &before, u)
+		return s.checkUpdate(c, &before, u)
 	})
 	if err != nil {
 		return nil, err
@@ -145,10 +145,9 @@ func (s *service) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 // one was faster.
 const maxChangeTries = 5
 
-// changeUser changes an account, starting from it as it is at the leader. When somebody
-// changes it at the same time at another node, the cluster refuses the later one, which
-// starts again from what the other has left.
-func (s *service) changeUser(ctx context.Context, idem idempotent, id watchlist.UserID, change func(*watchlist.User) error) (watchlist.User, command.Result, error) {
+// changeUser changes an account, starting from the leader's version. If another node changes the account at the same time, the
+// cluster refuses the later change, which then starts again.
+func (s *service) changeUser(ctx context.Context, idem idempotency, id watchlist.UserID, change func(*watchlist.User) error) (watchlist.User, command.Result, error) {
 	none := watchlist.User{}
 	unlock, err := s.lockAccounts(ctx)
 	if err != nil {
@@ -167,21 +166,21 @@ func (s *service) changeUser(ctx context.Context, idem idempotent, id watchlist.
 		if err := change(&u); err != nil {
 			return none, command.Result{}, err
 		}
-		r, err := s.propose(ctx, idem.part(try), command.UserPut{User: u})
+		r, err := s.propose(ctx, idem.forPart(try), command.UserPut{User: u})
 		switch {
-		case asAPIErrorIs(err, "revision_conflict") && try < maxChangeTries:
+		case hasCode(err, "revision_conflict") && try < maxChangeTries:
 			continue
 		case err != nil:
 			return none, r, err
 		}
 		if r.Revision == 0 && (u.Disabled || u.PasswordHash != before.PasswordHash) {
 			// A node of an earlier release is still there: the sessions don't end by themselves.
-			if _, err := s.propose(ctx, idem.part(maxChangeTries+1), command.SessionDrop{User: id}); err != nil {
+			if _, err := s.propose(ctx, idem.forPart(maxChangeTries+1), command.SessionDrop{User: id}); err != nil {
 				return none, r, err
 			}
 		}
 		u.Revision = r.Revision
-		return u, r, s.storedUser(ctx, r, &u)
+		return u, r, s.loadReplayedUser(ctx, r, &u)
 	}
 }
 
@@ -199,16 +198,15 @@ func (s *service) resetPassword(ctx context.Context, id watchlist.UserID, in *ge
 	if err != nil {
 		return "", err
 	}
-	hash, err = s.newPassword(ctx, in.Password, u.Login, "/password")
+	hash, err = s.hashNewPassword(ctx, in.Password, u.Login, "/password")
 	in.Password = "changed"
 	return hash, err
 }
 
-// mayUpdate refuses to change one's own role or service, to disable oneself, and to take
-// away the last administrator who can sign in: keys expire, and nobody could
-// make another.
-func (s *service) mayUpdate(c *call, before, after *watchlist.User) error {
-	if string(after.ID) == c.who.ID && (after.Disabled || after.Role != before.Role || after.Authority != before.Authority) {
+// checkUpdate refuses to change the caller's own role or service, to disable the caller, and to remove the last administrator who
+// can sign in.
+func (s *service) checkUpdate(c *call, before, after *watchlist.User) error {
+	if string(after.ID) == c.caller.ID && (after.Disabled || after.Role != before.Role || after.Authority != before.Authority) {
 		return fail("self_change")
 	}
 	if !before.Administers() || after.Administers() {
@@ -224,19 +222,18 @@ func (s *service) mayUpdate(c *call, before, after *watchlist.User) error {
 	return nil
 }
 
-// lockAccounts lets one change of an account at a time start from a read on this
-// node. Call unlock at its end.
+// lockAccounts serialises the changes of accounts that start from a read on this node.
 func (s *service) lockAccounts(ctx context.Context) (unlock func(), err error) {
 	wctx, cancel := context.WithTimeout(ctx, s.opt.WritePatience)
 	defer cancel()
-	if err := s.accounts.Acquire(wctx, 1); err != nil {
+	if err := s.changing.Acquire(wctx, 1); err != nil {
 		return nil, watchlist.ErrOverloaded
 	}
-	return func() { s.accounts.Release(1) }, nil
+	return func() { s.changing.Release(1) }, nil
 }
 
-// userChanges words a patch for the audit log.
-func userChanges(in *gen.UserPatch) []string {
+// describeUserPatch describes a patch for the audit log.
+func describeUserPatch(in *gen.UserPatch) []string {
 	var out []string
 	if in.Role != "" {
 		out = append(out, "role="+string(in.Role))
@@ -251,7 +248,7 @@ func userChanges(in *gen.UserPatch) []string {
 		out = append(out, "post")
 	}
 	if in.Authority != nil {
-		out = append(out, "authority="+patchedText(in.Authority))
+		out = append(out, "authority="+decodePatchText(in.Authority))
 	}
 	if in.MustChange != nil {
 		out = append(out, "must_change="+strconv.FormatBool(*in.MustChange))
@@ -269,10 +266,10 @@ func patchUser(u *watchlist.User, in *gen.UserPatch, hash string) {
 		u.Role = watchlist.Role(in.Role)
 	}
 	if in.Post != nil {
-		u.Post = patchedText(in.Post)
+		u.Post = decodePatchText(in.Post)
 	}
 	if in.Authority != nil {
-		u.Authority = patchedText(in.Authority)
+		u.Authority = decodePatchText(in.Authority)
 	}
 	if in.Disabled != nil {
 		u.Disabled = *in.Disabled
@@ -282,8 +279,8 @@ func patchUser(u *watchlist.User, in *gen.UserPatch, hash string) {
 	}
 }
 
-// patchedText is the text that a merge patch gives a field: none for null (RFC 7396).
-func patchedText(value json.RawMessage) (text string) {
+// decodePatchText returns the text that a merge patch gives a field, which is "" for null (RFC 7396).
+func decodePatchText(value json.RawMessage) (text string) {
 	_ = json.Unmarshal(value, &text) // the contract has been checked: a string or null
 	return text
 }
@@ -291,8 +288,8 @@ func patchedText(value json.RawMessage) (text string) {
 func userOut(u *watchlist.User) gen.User {
 	return gen.User{
 		Id: string(u.ID), Login: u.Login, Role: gen.Role(u.Role), Post: u.Post, Authority: u.Authority,
-		Disabled: u.Disabled, MustChange: u.MustChange, Provider: u.Provider, CreatedAt: millis(u.CreatedAt),
-		StopLiftedAt: timeOut(u.StopLiftedAt),
+		Disabled: u.Disabled, MustChange: u.MustChange, Provider: u.Provider, CreatedAt: timeAt(u.CreatedAt),
+		StopLiftedAt: optionalTime(u.StopLiftedAt),
 	}
 }
 

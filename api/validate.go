@@ -24,14 +24,14 @@ import (
 // maxFieldProblems caps the list of one answer.
 const maxFieldProblems = 20
 
-// validator checks requests against the contract and words what is wrong
-// without the values: only pointers made of names from the contract, and rules.
+// validator checks requests against the contract. Its errors name rules and the contract's fields, and never repeat a value.
 type validator struct {
 	doc *openapi3.T
 	// whole checks parameters and body, params the parameters alone.
 	whole, params echo.MiddlewareFunc
 }
 
+// newValidator returns the validator of a contract.
 func newValidator(doc *openapi3.T) *validator {
 	options := func(excludeBody bool) *oapimw.Options {
 		return &oapimw.Options{
@@ -44,7 +44,7 @@ func newValidator(doc *openapi3.T) *validator {
 				SchemaValidationOptions: schemaOptions(),
 			},
 			ErrorHandler: func(_ echo.Context, he *echo.HTTPError) error {
-				return invalidRequest(he.Internal)
+				return convertValidatorError(he.Internal)
 			},
 			MultiErrorHandler: func(me openapi3.MultiError) *echo.HTTPError {
 				return &echo.HTTPError{Code: http.StatusBadRequest, Internal: me}
@@ -89,20 +89,20 @@ func checkBase64(s string) error {
 	return nil
 }
 
-// validate is the middleware.
+// validate is the middleware that checks parameters and body against the contract.
 func (s *Server) validate(next echo.HandlerFunc) echo.HandlerFunc {
-	whole, params := s.valid.whole(next), s.valid.params(next)
-	lines := s.valid.params(s.validateLines(next))
+	whole, params := s.validator.whole(next), s.validator.params(next)
+	lines := s.validator.params(s.validateLines(next))
 	return func(ec echo.Context) error {
 		c := callOf(ec.Request().Context())
 		switch {
-		case c.op == nil, c.fits && paramsFit(ec, c.op):
+		case c.op == nil, c.accepted && acceptsParams(ec, c.op):
 			return next(ec)
-		case c.fits:
+		case c.accepted:
 			return params(ec)
 		case c.op.id == "importEntries":
 			return lines(ec)
-		case strings.HasPrefix(ec.Request().Header.Get("Content-Type"), multipartForm) && c.op.maxMultipart > 0:
+		case strings.HasPrefix(ec.Request().Header.Get("Content-Type"), mediaMultipart) && c.op.maxMultipart > 0:
 			return params(ec)
 		}
 		return whole(ec)
@@ -111,7 +111,7 @@ func (s *Server) validate(next echo.HandlerFunc) echo.HandlerFunc {
 
 // bind checks a decoded value against a schema of the contract and stores it in dst. base is put before the pointers of faults.
 func (v *validator) bind(schema string, value any, base string, dst any) error {
-	if err := v.value(schema, value, base); err != nil {
+	if err := v.checkValue(schema, value, base); err != nil {
 		return err
 	}
 	if runtime.BindJSONValue(value, dst) != nil {
@@ -120,8 +120,8 @@ func (v *validator) bind(schema string, value any, base string, dst any) error {
 	return nil
 }
 
-// below puts base before the pointers of a problem.
-func below(err error, base string) error {
+// prefixPointers puts base before the pointers of a problem.
+func prefixPointers(err error, base string) error {
 	e := asAPIError(err)
 	for i := range e.fields {
 		e.fields[i].Pointer = base + e.fields[i].Pointer
@@ -129,13 +129,13 @@ func below(err error, base string) error {
 	return e
 }
 
-// value checks a decoded value against a schema of the contract.
-func (v *validator) value(schema string, value any, base string) error {
+// checkValue checks a decoded value against a schema of the contract.
+func (v *validator) checkValue(schema string, value any, base string) error {
 	err := v.doc.Components.Schemas[schema].Value.VisitJSON(value, schemaOptions()...)
 	if err == nil {
 		return nil
 	}
-	return below(invalidRequest(err), base)
+	return prefixPointers(convertValidatorError(err), base)
 }
 
 // decodeObject decodes one JSON object of at most limit values; numbers stay as
@@ -153,18 +153,17 @@ func decodeObject(b []byte, limit int) (any, error) {
 	return value, nil
 }
 
-// invalidRequest words the validator's errors. What it can't read becomes a
-// plain 400 without details.
-func invalidRequest(err error) *apiError {
+// convertValidatorError converts the validator's errors. An unknown one becomes a plain 400 without details.
+func convertValidatorError(err error) *apiError {
 	e := fail("invalid_request")
-	collect(e, err, "")
+	collectProblems(e, err, "")
 	if len(e.fields) > maxFieldProblems {
 		e.fields = e.fields[:maxFieldProblems]
 	}
 	return e
 }
 
-func collect(e *apiError, err error, parameter string) {
+func collectProblems(e *apiError, err error, parameter string) {
 	if err == nil || len(e.fields) > maxFieldProblems {
 		return
 	}
@@ -173,20 +172,20 @@ func collect(e *apiError, err error, parameter string) {
 	switch x := err.(type) {
 	case openapi3.MultiError:
 		for _, one := range x {
-			collect(e, one, parameter)
+			collectProblems(e, one, parameter)
 		}
 	case *openapi3filter.RequestError:
-		requestProblem(e, x)
+		addRequestProblem(e, x)
 	case *openapi3.SchemaError:
-		e.fields = append(e.fields, schemaProblem(x, parameter))
+		e.fields = append(e.fields, convertSchemaError(x, parameter))
 	default:
 		if inner := errors.Unwrap(err); inner != nil {
-			collect(e, inner, parameter)
+			collectProblems(e, inner, parameter)
 		}
 	}
 }
 
-func requestProblem(e *apiError, x *openapi3filter.RequestError) {
+func addRequestProblem(e *apiError, x *openapi3filter.RequestError) {
 	var parse *openapi3filter.ParseError
 	switch {
 	case x.Parameter != nil && errors.Is(x.Err, openapi3filter.ErrInvalidRequired):
@@ -194,46 +193,46 @@ func requestProblem(e *apiError, x *openapi3filter.RequestError) {
 	case x.Parameter != nil && (errors.As(x.Err, &parse) || errors.Is(x.Err, openapi3filter.ErrInvalidEmptyValue)):
 		e.fields = append(e.fields, gen.FieldProblem{Parameter: x.Parameter.Name, Code: "malformed", Detail: "not a value of this parameter's type"})
 	case x.Parameter != nil:
-		collect(e, x.Err, x.Parameter.Name)
+		collectProblems(e, x.Err, x.Parameter.Name)
 	case errors.Is(x.Err, openapi3filter.ErrInvalidRequired):
 		e.code = "body_missing"
 	case errors.As(x.Err, &parse):
 		e.code = "malformed_json"
 	default:
-		collect(e, x.Err, "")
+		collectProblems(e, x.Err, "")
 	}
 }
 
-// unsupported is the checker's text about a field that the contract doesn't
+// unsupportedProperty is the checker's text about a field that the contract doesn't
 // have, if the field is named like one of the contract's.
-var unsupported = regexp.MustCompile(`^property "([a-z_]{1,40})" is unsupported$`)
+var unsupportedProperty = regexp.MustCompile(`^property "([a-z_]{1,40})" is unsupported$`)
 
-// schemaProblem names the field by the contract's own names and the rule. An
+// convertSchemaError names the field by the contract's own names and the rule. An
 // unknown field that isn't named like one of the contract's is told by the
 // object that holds it, since its name may be anything; the body itself has the
 // pointer "".
-func schemaProblem(x *openapi3.SchemaError, parameter string) gen.FieldProblem {
+func convertSchemaError(x *openapi3.SchemaError, parameter string) gen.FieldProblem {
 	f := gen.FieldProblem{Parameter: parameter}
 	if path := x.JSONPointer(); parameter == "" {
 		for _, p := range path {
 			f.Pointer += "/" + strings.NewReplacer("~", "~0", "/", "~1").Replace(p)
 		}
 	}
-	if m := unsupported.FindStringSubmatch(x.Reason); m != nil && x.SchemaField == "properties" {
+	if m := unsupportedProperty.FindStringSubmatch(x.Reason); m != nil && x.SchemaField == "properties" {
 		f.Pointer += "/" + m[1]
 	}
-	f.Code, f.Detail = rule(x)
+	f.Code, f.Detail = describeRule(x)
 	return f
 }
 
-func rule(x *openapi3.SchemaError) (code, detail string) {
+func describeRule(x *openapi3.SchemaError) (code, detail string) {
 	switch x.SchemaField {
 	case "required":
 		return "required", "this field is required"
 	case "properties":
-		return "unknown_field", "an unknown field; allowed here: " + known(slices.Sorted(maps.Keys(x.Schema.Properties)))
+		return "unknown_field", "an unknown field; allowed here: " + joinNames(slices.Sorted(maps.Keys(x.Schema.Properties)))
 	case "enum":
-		return "unknown_value", "allowed here: " + known(enumValues(x.Schema))
+		return "unknown_value", "allowed here: " + joinNames(enumValues(x.Schema))
 	case "type", "nullable":
 		return "wrong_type", "the JSON type must be " + strings.Join(x.Schema.Type.Slice(), " or ")
 	case "format", "pattern":

@@ -28,10 +28,9 @@ const (
 // codeFaceUnlike is the warning that a photo does not look like the entry's others.
 const codeFaceUnlike = "face_unlike_others"
 
-// warnUnlike makes a warning of each of an entry's faces that looks like none of
-// the others, if about is true of its place; pointer names it in the request. The
-// photo may be somebody else's, or very old; it is compared by itself.
-func (s *service) warnUnlike(faces []watchlist.Face, about func(place int) bool, pointer func(place int) string) (out []gen.Warning) {
+// warnOfUnlikeFaces warns of each face that looks like none of the others, among those whose place about accepts. pointer gives a
+// face's place in the request.
+func (s *service) warnOfUnlikeFaces(faces []watchlist.Face, about func(place int) bool, pointer func(place int) string) (out []gen.Warning) {
 	if len(faces) < 2 {
 		return nil
 	}
@@ -46,23 +45,22 @@ func (s *service) warnUnlike(faces []watchlist.Face, about func(place int) bool,
 	return out
 }
 
-// warnOfFaces are the warnings about an entry whose faces a request gives.
+// warnOfFaces returns the warnings about an entry whose faces a request gives.
 func (s *service) warnOfFaces(e *watchlist.Entry) []gen.Warning {
-	return s.warnUnlike(e.Faces, func(int) bool { return true }, func(i int) string { return "/faces/" + strconv.Itoa(i) })
+	return s.warnOfUnlikeFaces(e.Faces, func(int) bool { return true }, func(i int) string { return "/faces/" + strconv.Itoa(i) })
 }
 
-// warnOfNew are the warnings about a face that is added to others.
-func (s *service) warnOfNew(others []watchlist.Face, face watchlist.Face) []gen.Warning {
+// warnOfAddedFace returns the warnings about a face that is added to others.
+func (s *service) warnOfAddedFace(others []watchlist.Face, face watchlist.Face) []gen.Warning {
 	faces := slices.DeleteFunc(slices.Clone(others), func(f watchlist.Face) bool { return f.ID == face.ID })
 	pointer := "/photo"
 	if face.Photo == "" {
 		pointer = "/template"
 	}
-	return s.warnUnlike(append(faces, face), func(i int) bool { return i == len(faces) }, func(int) string { return pointer })
+	return s.warnOfUnlikeFaces(append(faces, face), func(i int) bool { return i == len(faces) }, func(int) string { return pointer })
 }
 
-// warnOfWords are the warnings about what is written in an entry and was not in the version
-// before, if there is one.
+// warnOfWords returns the warnings about the texts of an entry that differ from the version before, which may be nil.
 func warnOfWords(e, before *watchlist.Entry) (out []gen.Warning) {
 	if before == nil {
 		before = &watchlist.Entry{}
@@ -102,9 +100,8 @@ func warnOfWords(e, before *watchlist.Entry) (out []gen.Warning) {
 	return out
 }
 
-// warnOfPerson names the entries of the same owner that are likely to be about the person of
-// a new one: a name that is nearly the same, and the same date of birth. Faces are compared
-// by the entry-impact test. It is advice: when names can't be searched, there is none.
+// warnOfPerson warns of the owner's entries with nearly the same name and the same date of birth as a new entry. It is only advice,
+// so it returns nothing if names can't be searched.
 func (s *service) warnOfPerson(ctx context.Context, e *watchlist.Entry) (out []gen.Warning) {
 	full := func(b watchlist.Birth) bool { return b.From.Day != 0 && b.To.IsZero() }
 	if len(e.Names) == 0 || !slices.ContainsFunc(e.Births, full) {
@@ -125,7 +122,7 @@ func (s *service) warnOfPerson(ctx context.Context, e *watchlist.Entry) (out []g
 		}) {
 			continue
 		}
-		callOf(ctx).names(o.ID)
+		callOf(ctx).recordDisclosed(o.ID)
 		out = append(out, gen.Warning{
 			Pointer: "/names/0/full", Code: codeLikely,
 			Detail: fmt.Sprintf("entry %s has a name like this and the same date of birth: if that is the same person, withdraw one of the two", o.ID),

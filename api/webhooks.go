@@ -12,27 +12,26 @@ import (
 	"vigie/watchlist/command"
 )
 
-// ListWebhooks lists the systems outside that are told of the second line's records.
+// ListWebhooks lists the outside systems that are notified of the second line's records.
 func (s *service) ListWebhooks(ctx context.Context, req gen.ListWebhooksRequestObject) (gen.ListWebhooksResponseObject, error) {
-	if err := s.freshen(ctx, false, req.Params.MinIndex); err != nil {
+	if err := s.prepareRead(ctx, false, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	all, err := s.deps.Webhooks.Webhooks()
-	return gen.ListWebhooks200JSONResponse{Items: list(all, func(w watchlist.Webhook) gen.Webhook {
-		out := gen.Webhook{Name: w.Name, Url: w.URL, By: w.By, At: millis(w.At), Fault: w.Fault, Disabled: w.Disabled(), GivenUp: w.GivenUp}
+	return gen.ListWebhooks200JSONResponse{Items: mapAll(all, func(w watchlist.Webhook) gen.Webhook {
+		out := gen.Webhook{Name: w.Name, Url: w.URL, By: w.By, At: timeAt(w.At), Fault: w.Fault, Disabled: w.Disabled(), GivenUp: w.GivenUp}
 		out.FormerSecretUntil = formerSecretUntil(&w)
 		if len(w.SetAside) > 0 {
-			out.SetAside = new(list(w.SetAside, func(m watchlist.WebhookMessage) gen.WebhookMessage {
-				return gen.WebhookMessage{Id: m.ID(), AdjudicationId: string(m.Record), ChangedAt: millis(m.ChangedAt), Fault: m.Fault}
+			out.SetAside = new(mapAll(w.SetAside, func(m watchlist.WebhookMessage) gen.WebhookMessage {
+				return gen.WebhookMessage{Id: m.ID(), AdjudicationId: string(m.Record), ChangedAt: timeAt(m.ChangedAt), Fault: m.Fault}
 			}))
 		}
-		out.NotedAt = timeOut(w.TakenAt)
+		out.NotedAt = optionalTime(w.TakenAt)
 		return out
 	})}, err
 }
 
-// SetWebhook has a system outside told of the second line's records. Each time it draws
-// another secret.
+// SetWebhook creates or replaces a webhook, with a new secret.
 func (s *service) SetWebhook(ctx context.Context, req gen.SetWebhookRequestObject) (gen.SetWebhookResponseObject, error) {
 	callOf(ctx).event.Subject = "webhook:" + req.Webhook
 	w := watchlist.Webhook{Name: req.Webhook, URL: req.Body.Url, Certificates: req.Body.Certificates}
@@ -63,7 +62,7 @@ func (s *service) RotateWebhookSecret(
 func (s *service) putWebhook(ctx context.Context, w watchlist.Webhook) (gen.WebhookWritten, error) {
 	w.Secret = make([]byte, watchlist.WebhookSecretSize)
 	_, _ = rand.Read(w.Secret) // never fails
-	r, err := s.propose(ctx, idempotent{}, command.WebhookPut{Webhook: w})
+	r, err := s.propose(ctx, idempotency{}, command.WebhookPut{Webhook: w})
 	if err != nil {
 		return gen.WebhookWritten{}, err
 	}
@@ -78,7 +77,7 @@ func (s *service) putWebhook(ctx context.Context, w watchlist.Webhook) (gen.Webh
 // formerSecretUntil returns when the last replaced secret stops signing, or the zero time if there is none.
 func formerSecretUntil(w *watchlist.Webhook) (until time.Time) {
 	if n := len(w.FormerSecrets); n > 0 {
-		until = millis(w.FormerSecrets[n-1].Until)
+		until = timeAt(w.FormerSecrets[n-1].Until)
 	}
 	return until
 }
@@ -96,21 +95,21 @@ func (s *service) findWebhook(name string) (*watchlist.Webhook, error) {
 	return nil, fail("not_found")
 }
 
-// ClearWebhook gives up the messages that were set aside for a receiver.
+// ClearWebhook gives up the messages that are in quarantine for a receiver.
 func (s *service) ClearWebhook(ctx context.Context, req gen.ClearWebhookRequestObject) (gen.ClearWebhookResponseObject, error) {
 	callOf(ctx).event.Subject = "webhook:" + req.Webhook
-	_, err := s.propose(ctx, idempotent{}, command.WebhookClear{Name: req.Webhook})
+	_, err := s.propose(ctx, idempotency{}, command.WebhookClear{Name: req.Webhook})
 	return gen.ClearWebhook204Response{}, err
 }
 
-// RemoveWebhook has a system outside told no more.
+// RemoveWebhook removes a webhook.
 func (s *service) RemoveWebhook(ctx context.Context, req gen.RemoveWebhookRequestObject) (gen.RemoveWebhookResponseObject, error) {
 	callOf(ctx).event.Subject = "webhook:" + req.Webhook
-	_, err := s.propose(ctx, idempotent{}, command.WebhookDrop{Name: req.Webhook})
+	_, err := s.propose(ctx, idempotency{}, command.WebhookDrop{Name: req.Webhook})
 	return gen.RemoveWebhook204Response{}, err
 }
 
-// TestWebhook sends a message from this node.
+// TestWebhook sends a test message from this node.
 func (s *service) TestWebhook(ctx context.Context, req gen.TestWebhookRequestObject) (gen.TestWebhookResponseObject, error) {
 	callOf(ctx).event.Subject = "webhook:" + req.Webhook
 	if err := s.catchUp(ctx); err != nil {
