@@ -16,11 +16,11 @@ var allowedChange = regexp.MustCompile(`^- \./(` +
 
 var (
 	changedType = regexp.MustCompile(`: changed from (.*) to (.*)$`)
-	movedPrefix = regexp.MustCompile(`vigie/cluster/internal/\w+\.`)
+	movedPrefix = regexp.MustCompile(`vigie/(api|cluster)/internal/\w+\.`)
 )
 
 // onlyMoved reports whether apidiff's line is about a type that moved and left an alias of the same name, which apidiff
-// takes for another type. TestAliasedTypesKeepTheirMembers in cluster checks the members of those types.
+// takes for another type. TestAliasedTypesKeepTheirMembers in api and in cluster checks the members of those types.
 func onlyMoved(line string) bool {
 	m := changedType.FindStringSubmatch(movedPrefix.ReplaceAllString(line, ""))
 	return m != nil && m[1] == m[2]

@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -33,6 +34,18 @@ var arrows = map[string][]string{
 	"cmd":        {"internal"},
 	"benchmarks": {"watchlist", "models", "index", "matcher", "cluster", "api"},
 }
+
+// apiArrows lists, per package of api/internal, the others that it may import. No area imports another area.
+var apiArrows = map[string][]string{
+	"backend":  {},
+	"wire":     {},
+	"request":  {"backend", "wire"},
+	"access":   {"backend", "wire", "request"},
+	"accounts": apiShared, "search": apiShared, "list": apiShared, "hits": apiShared,
+	"policy": apiShared, "partners": apiShared, "oversight": apiShared, "nodes": apiShared,
+}
+
+var apiShared = []string{"backend", "wire", "request", "access"}
 
 // soleImporters says which folders alone may import a package, and why.
 var soleImporters = []struct {
@@ -153,6 +166,7 @@ func TestImportArrows(t *testing.T) {
 			p := strings.Trim(im.Path.Value, `"`)
 			if !s.test {
 				checkArrow(t, s, p)
+				checkAPIArrow(t, s, p)
 				checkPure(t, s, p)
 			}
 			for _, r := range soleImporters {
@@ -192,6 +206,23 @@ func checkArrow(t *testing.T, s source, p string) {
 	if !known {
 		t.Errorf("%s lies in a folder without arrows", s.file)
 	} else if from != to && !slices.Contains(allowed, to) {
+		t.Errorf("%s imports %s: the arrow %s -> %s is not drawn", s.file, p, from, to)
+	}
+}
+
+func checkAPIArrow(t *testing.T, s source, p string) {
+	t.Helper()
+	from, inside := strings.CutPrefix(s.dir, "api/internal/")
+	to, isPart := strings.CutPrefix(p, module+"/api/internal/")
+	switch allowed, known := apiArrows[from]; {
+	case !inside && isPart && s.dir != "api":
+		t.Errorf("%s imports %s, which only the root of api may", s.file, p)
+	case !inside:
+	case !known:
+		t.Errorf("%s lies in a package without arrows", s.file)
+	case p == module+"/api":
+		t.Errorf("%s imports %s: the parts of the API never see the Server", s.file, p)
+	case isPart && !slices.Contains(allowed, to):
 		t.Errorf("%s imports %s: the arrow %s -> %s is not drawn", s.file, p, from, to)
 	}
 }
@@ -345,6 +376,31 @@ func TestMainAndNodeStaySmall(t *testing.T) {
 	}
 	if clusterFiles > 55 {
 		t.Errorf("the root of cluster has %d files outside tests, 55 are allowed", clusterFiles)
+	}
+}
+
+// TestAPITypesStaySmall: a type with more methods has more than one job.
+func TestAPITypesStaySmall(t *testing.T) {
+	_, all := sources(t)
+	methods := map[string]int{}
+	for _, s := range all {
+		if s.gen || s.test || !under(s.dir, "api") {
+			continue
+		}
+		for _, d := range s.ast.Decls {
+			if f, ok := d.(*ast.FuncDecl); ok && f.Recv != nil {
+				name, _, _ := strings.Cut(strings.TrimPrefix(types.ExprString(f.Recv.List[0].Type), "*"), "[")
+				methods[s.dir+"."+name]++
+			}
+		}
+	}
+	if methods["api.Server"] == 0 {
+		t.Fatal("the methods of api.Server were not found")
+	}
+	for typ, n := range methods {
+		if n > 70 {
+			t.Errorf("%s has %d methods, 70 are allowed", typ, n)
+		}
 	}
 }
 

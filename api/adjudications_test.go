@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -233,7 +234,7 @@ func TestDiscreetAlertShowsNothing(t *testing.T) {
 			t.Errorf("%d findings of nothing", n)
 		}
 		again, same, time := search(true)
-		if d := cmp.Diff(body, again); d != "" || headers != same || took != time || took < latencyStep {
+		if d := cmp.Diff(body, again); d != "" || headers != same || took != time || took < request.LatencyStep {
 			t.Errorf("the answer tells: %s\n%s\n%s\n%v and %v", d, headers, same, took, time)
 		}
 		f := r.lastEvent().Findings

@@ -49,7 +49,8 @@ func TestAlertCountsFollowTheReadersRights(t *testing.T) {
 		{Owner: customs, Public: true}:            {Always: 7, LastChange: 40},
 		{Owner: watchlist.Origin{Country: "GMB"}}: {Never: 5, LastChange: 50},
 	}}}
-	r.s.deps.AlertCounts = counts
+	r.deps.AlertCounts = counts
+	r.restart()
 	count := func(token string) gen.AlertCounts {
 		return decode[gen.AlertCounts](t, r.want(200, ask{path: "/v1/alert-counts?unchanged_since=20", token: token}))
 	}
@@ -76,7 +77,8 @@ func TestAlertCountsFollowTheReadersRights(t *testing.T) {
 // An entry's condition tells whether it has a date of birth, a photo or a document.
 func TestConditionOnlyForWhoSeesTheWholeEntry(t *testing.T) {
 	r := newRig(t)
-	r.s.deps.Forecasts = neverAlerts{}
+	r.deps.Forecasts = neverAlerts{}
+	r.restart()
 	e := keptEntry(r.w, "b", watchlist.ActionArrest)
 	r.limitCustoms()
 	for service, told := range map[string]bool{"CENTIF": true, "Douanes": false} {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -43,12 +44,12 @@ func TestAuditGoesFirst(t *testing.T) {
 		{"searchEntries", watchlist.AuditSearch, ask{method: "POST", path: "/v1/entries/search", role: admin, body: searchInput()}},
 		{"searchEntries", watchlist.AuditDenied, ask{method: "POST", path: "/v1/entries/search", role: officer, body: searchInput()}},
 		{"createEntry", watchlist.AuditWrite, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput()}},
-		{"updateEntry", watchlist.AuditWrite, ask{method: "PATCH", path: "/v1/entries/" + id, role: admin, kind: mediaPatch, body: `{"specimen":true}`, header: map[string]string{"If-Match": `"1"`}}},
+		{"updateEntry", watchlist.AuditWrite, ask{method: "PATCH", path: "/v1/entries/" + id, role: admin, kind: request.MediaPatch, body: `{"specimen":true}`, header: map[string]string{"If-Match": `"1"`}}},
 		{"withdrawEntry", watchlist.AuditWrite, ask{method: "POST", path: "/v1/entries/" + id + "/withdraw", role: admin, body: `{"reason":"lifted"}`}},
 		{"importEntries", watchlist.AuditWrite, importAsk("entries", line(1))},
 		{"createSession", watchlist.AuditLogin, login("awa", goodPassword)},
 		{"createSession", watchlist.AuditLogin, login("awa", "wrong password 1")},
-		{"updateUser", watchlist.AuditPolicy, ask{method: "PATCH", path: "/v1/users/" + string(u), role: admin, kind: mediaPatch, body: `{"post":"x"}`}},
+		{"updateUser", watchlist.AuditPolicy, ask{method: "PATCH", path: "/v1/users/" + string(u), role: admin, kind: request.MediaPatch, body: `{"post":"x"}`}},
 		{"listUsers", watchlist.AuditPolicy, ask{method: "GET", path: "/v1/users", role: admin}},
 		{"createJoinToken", watchlist.AuditCluster, ask{method: "POST", path: "/v1/cluster/tokens", role: admin, body: `{"role":"voter"}`}},
 		{"transferLeadership", watchlist.AuditCluster, ask{method: "POST", path: "/v1/cluster/transfer", role: admin}},
@@ -73,7 +74,7 @@ func TestAuditGoesFirst(t *testing.T) {
 			t.Errorf("%s discloses without audit", c.op)
 		}
 		r.w.auditErr = nil
-		r.s.pending.events = nil // TestBrokenAuditStopsChanges has them
+		r.restart() // Drop the backlog, which TestBrokenAuditStopsChanges is about.
 	}
 	if !strings.Contains(r.log.String(), "append the audit event") {
 		t.Error("the operator isn't told")
@@ -150,7 +151,7 @@ func TestEntryHistory(t *testing.T) {
 	r := newRig(t)
 	id := r.enrolled()
 	patch := func(revision, body string) {
-		r.want(200, ask{method: "PATCH", path: "/v1/entries/" + id, role: admin, kind: mediaPatch, body: body, header: map[string]string{"If-Match": revision}})
+		r.want(200, ask{method: "PATCH", path: "/v1/entries/" + id, role: admin, kind: request.MediaPatch, body: body, header: map[string]string{"If-Match": revision}})
 	}
 	patch(`"1"`, `{"offence":"fraud","status":"suspended","reason":"review of the case"}`)
 	for range 3 {
@@ -282,7 +283,7 @@ func TestNewNodeShutsNobodyOut(t *testing.T) {
 	known := ask{method: "GET", path: "/v1/entries", role: admin}
 	r.w.index = 0
 	before := r.eventCount()
-	for range deniedBurst + 1 {
+	for range request.DeniedBurst + 1 {
 		r.problem("not_ready", stranger)
 		r.problem("not_ready", signIn)
 		r.problem("not_ready", known) // its list would look empty

@@ -7,6 +7,8 @@ import (
 	"net/http/httptest"
 	"slices"
 	"testing"
+
+	"vigie/api/internal/request"
 )
 
 // BenchmarkMatchOverhead is what the API adds to a match, per photo size and
@@ -22,10 +24,10 @@ func BenchmarkMatchOverhead(b *testing.B) {
 			body["photos"] = []any{map[string]any{"image": base64.StdEncoding.EncodeToString(photo)}}
 		}
 		b.Run("json/"+size.name, func(b *testing.B) {
-			benchMatch(b, mediaJSON, []byte(jsonText(b, body)))
+			benchMatch(b, request.MediaJSON, []byte(jsonText(b, body)))
 		})
 		if size.bytes > 0 {
-			kind, form := formBody(b, filePart{"probe", mediaJSON, jsonText(b, probeInput())}, filePart{"photo", mediaJPEG, string(photo)})
+			kind, form := formBody(b, filePart{"probe", request.MediaJSON, jsonText(b, probeInput())}, filePart{"photo", request.MediaJPEG, string(photo)})
 			b.Run("form/"+size.name, func(b *testing.B) { benchMatch(b, kind, form) })
 		}
 	}

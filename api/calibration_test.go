@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/policy"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -147,7 +148,7 @@ func TestAdoptCalibration(t *testing.T) {
 		"short reason":     {adoptBody("v3", "v2", "because", false), 400, "invalid_request", `"/reason"`},
 		"no reason":        {map[string]any{"file": "djM=", "previous": "v2"}, 400, "invalid_request", "reason"},
 		"no previous":      {map[string]any{"file": "djM=", "reason": why}, 400, "invalid_request", "previous"},
-		"too large a file": {adoptBody("v"+strings.Repeat("x", maxCalibrationFile), "v2", why, false), 422, "invalid", `"too_large"`},
+		"too large a file": {adoptBody("v"+strings.Repeat("x", policy.MaxCalibrationFile), "v2", why, false), 422, "invalid", `"too_large"`},
 	} {
 		code, _, text := adopt("", c.body)
 		if code != c.status || !strings.Contains(text, `"code":"`+c.code+`"`) || !strings.Contains(text, c.has) {

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -35,7 +36,7 @@ func TestEntryLife(t *testing.T) {
 	}
 
 	rec = r.want(200, ask{
-		method: "PATCH", path: path, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": `"1"`},
+		method: "PATCH", path: path, role: admin, kind: request.MediaPatch, header: map[string]string{"If-Match": `"1"`},
 		body: `{"status":"suspended","sex":null,"caveats":["armed"],"births":null}`,
 	})
 	if rec.Header().Get("ETag") != `"2"` {
@@ -58,7 +59,7 @@ func TestEntryLife(t *testing.T) {
 		t.Errorf("withdrawn %+v", e)
 	}
 	r.problem("bad_transition", ask{method: "POST", path: path + "/withdraw", role: admin, body: map[string]string{"reason": "again"}})
-	r.problem("bad_transition", ask{method: "PATCH", path: path, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": `"4"`}, body: `{"offence":"x"}`})
+	r.problem("bad_transition", ask{method: "PATCH", path: path, role: admin, kind: request.MediaPatch, header: map[string]string{"If-Match": `"4"`}, body: `{"offence":"x"}`})
 	r.problem("bad_transition", ask{method: "PUT", path: path, role: admin, header: map[string]string{"If-Match": `"4"`}, body: in})
 
 	var kinds []command.Op
@@ -95,7 +96,7 @@ func TestPreconditions(t *testing.T) {
 	path := "/v1/entries/" + id
 	for _, a := range []ask{
 		{method: "PUT", path: path, body: entryInput()},
-		{method: "PATCH", path: path, body: `{"offence":"x"}`, kind: mediaPatch},
+		{method: "PATCH", path: path, body: `{"offence":"x"}`, kind: request.MediaPatch},
 		{method: "DELETE", path: path + "/faces/0192f0c1-4444-7abc-8def-0123456789ab"},
 	} {
 		a.role = admin
@@ -264,7 +265,7 @@ func TestIdempotency(t *testing.T) {
 		r.problem("invalid_request", ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(), header: map[string]string{"Idempotency-Key": bad}})
 	}
 	// A change that is replayed answers as it did, though the entry has moved on.
-	patch := ask{method: "PATCH", path: "/v1/entries/" + first.Id, role: admin, kind: mediaPatch, body: `{"offence":"x"}`, header: map[string]string{"If-Match": `"1"`, "Idempotency-Key": "patch-0001"}}
+	patch := ask{method: "PATCH", path: "/v1/entries/" + first.Id, role: admin, kind: request.MediaPatch, body: `{"offence":"x"}`, header: map[string]string{"If-Match": `"1"`, "Idempotency-Key": "patch-0001"}}
 	one := decode[gen.EntryWritten](t, r.want(200, patch))
 	two := decode[gen.EntryWritten](t, r.want(200, patch))
 	if !two.Replayed || one.Revision != two.Revision {
@@ -283,34 +284,6 @@ func reordered(t *testing.T, m map[string]any) string {
 	b := jsonText(t, m)
 	i := strings.Index(b, `,"`)
 	return "{" + strings.TrimSuffix(b[i+1:], "}") + "," + b[1:i] + "}"
-}
-
-func TestMergePatchTable(t *testing.T) {
-	// The examples of RFC 7396 appendix A that are objects.
-	for _, c := range []struct{ target, patch, want string }{
-		{`{"a":"b"}`, `{"a":"c"}`, `{"a":"c"}`},
-		{`{"a":"b"}`, `{"b":"c"}`, `{"a":"b","b":"c"}`},
-		{`{"a":"b"}`, `{"a":null}`, `{}`},
-		{`{"a":"b","b":"c"}`, `{"a":null}`, `{"b":"c"}`},
-		{`{"a":["b"]}`, `{"a":"c"}`, `{"a":"c"}`},
-		{`{"a":"c"}`, `{"a":["b"]}`, `{"a":["b"]}`},
-		{`{"a":{"b":"c"}}`, `{"a":{"b":"d","c":null}}`, `{"a":{"b":"d"}}`},
-		{`{"a":[{"b":"c"}]}`, `{"a":[1]}`, `{"a":[1]}`},
-		{`{"e":null}`, `{"a":1}`, `{"a":1,"e":null}`},
-		{`{}`, `{"a":{"bb":{"ccc":null}}}`, `{"a":{"bb":{}}}`},
-	} {
-		a, err := decodeObject([]byte(c.target), maxValues)
-		if err != nil {
-			t.Fatal(err)
-		}
-		b, err := decodeObject([]byte(c.patch), maxValues)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := jsonText(t, mergePatch(a, b)); got != c.want {
-			t.Errorf("%s + %s = %s, want %s", c.target, c.patch, got, c.want)
-		}
-	}
 }
 
 // TestBirthAfterIssue: a year of two digits that became one to come is refused, since the

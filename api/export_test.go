@@ -106,7 +106,8 @@ func (slowBlobs) Get(context.Context, watchlist.BlobID) ([]byte, error) {
 
 func TestExportOutlastsTheDeadlineOfAnAnswer(t *testing.T) {
 	r := newRig(t)
-	r.s.deps.Blobs = slowBlobs{r.s.deps.Blobs}
+	r.deps.Blobs = slowBlobs{r.deps.Blobs}
+	r.restart()
 	r.w.entries[watchlist.EntryID(r.enrolled())].Faces = []watchlist.Face{{Photo: "a"}, {Photo: "b"}}
 	node := httptest.NewUnstartedServer(r.s.Handler())
 	node.Config.WriteTimeout = 20 * time.Millisecond

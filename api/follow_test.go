@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -28,7 +29,7 @@ func TestFollow(t *testing.T) {
 			t.Fatal(err)
 		}
 		req.Header.Set("Authorization", "Bearer "+binta)
-		req.Header.Set("Accept", mediaEvents)
+		req.Header.Set("Accept", request.MediaEvents)
 		if last != "" {
 			req.Header.Set("Last-Event-ID", last)
 		}
@@ -36,7 +37,7 @@ func TestFollow(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if kind := rsp.Header.Get("Content-Type"); rsp.StatusCode != 200 || kind != mediaEvents {
+		if kind := rsp.Header.Get("Content-Type"); rsp.StatusCode != 200 || kind != request.MediaEvents {
 			t.Fatalf("%d %s", rsp.StatusCode, kind)
 		}
 		lines := bufio.NewScanner(rsp.Body)

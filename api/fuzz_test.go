@@ -1,79 +1,17 @@
 package api
 
 import (
-	"bytes"
-	"encoding/json"
 	"io"
 	"log/slog"
 	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
-	"unicode/utf8"
 
 	"vigie/api/auth"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
-
-// FuzzCheckObject: what the scanner lets through and the decoder accepts is one
-// object; what it refuses as malformed, the decoder refuses too.
-func FuzzCheckObject(f *testing.F) {
-	for _, s := range []string{`{}`, ` {"a":[1,{"b":"\"}"}]} `, `[]`, `{} {}`, `{"a":"\\"}`, `{"a":"`, `{"a":"\`, `}{`, `{"a":"x"}}`, `{"a":1,"\u0061":{}}`, `{"a":{"a":["a","a"]},"b":"a"}`, "{\"a\":\"\xff\"}", `"{"`} {
-		f.Add([]byte(s))
-	}
-	f.Fuzz(func(t *testing.T, b []byte) {
-		err := checkObject(b, maxValues)
-		var m map[string]any
-		valid := json.Unmarshal(b, &m) == nil && m != nil && utf8.Valid(b)
-		if err != nil && valid && !slices.Contains([]string{"too_deep", "too_many_values", "duplicate_key"}, asAPIError(err).code) {
-			t.Errorf("refused %q", b)
-		}
-		if dup := repeats(b); valid && dup != (err != nil && asAPIError(err).code == "duplicate_key") && (err == nil || asAPIError(err).code == "duplicate_key") {
-			t.Errorf("a key comes twice: %v, but %v: %q", dup, err, b)
-		}
-		if err == nil && json.Valid(b) && !valid {
-			t.Errorf("accepted %q", b)
-		}
-	})
-}
-
-// repeats tells by the decoder's own tokens whether an object of a valid text
-// names a member twice.
-func repeats(b []byte) bool {
-	d := json.NewDecoder(bytes.NewReader(b))
-	type frame struct {
-		seen map[string]bool
-		key  bool
-	}
-	var open []frame
-	for {
-		tok, err := d.Token()
-		if err != nil {
-			return false
-		}
-		if delim, ok := tok.(json.Delim); ok && (delim == '}' || delim == ']') {
-			open = open[:len(open)-1]
-			continue
-		}
-		if n := len(open) - 1; n >= 0 && open[n].seen != nil {
-			if open[n].key = !open[n].key; open[n].key {
-				name := tok.(string)
-				if open[n].seen[name] {
-					return true
-				}
-				open[n].seen[name] = true
-				continue
-			}
-		}
-		if delim, ok := tok.(json.Delim); ok {
-			f := frame{}
-			if delim == '{' {
-				f.seen = map[string]bool{}
-			}
-			open = append(open, f)
-		}
-	}
-}
 
 // FuzzRequests sends fuzzed bodies, ids and parameters to every operation: no
 // answer is a 5xx (but for 503), whoever asks.
@@ -84,11 +22,11 @@ func FuzzRequests(f *testing.F) {
 		f.Fatal(err)
 	}
 	var keys []string
-	for k := range s.ops {
+	for k := range s.pipeline.Operations {
 		keys = append(keys, k)
 	}
 	slices.Sort(keys)
-	kinds := []string{mediaJSON, mediaPatch, "multipart/form-data; boundary=x", "text/plain"}
+	kinds := []string{request.MediaJSON, request.MediaPatch, "multipart/form-data; boundary=x", "text/plain"}
 	admin, err := auth.NewAPIKeyToken("00000000000000aa")
 	if err != nil {
 		f.Fatal(err)

@@ -21,6 +21,7 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -32,6 +33,15 @@ var cheap = auth.Params{Memory: 64, Time: 1, Threads: 1}
 
 // sharedContract is parsed once for all rigs; parsing takes longer than most tests.
 var sharedContract = sync.OnceValue(ReadContract)
+
+// sharedRoutes finds the operation of a request in sharedContract.
+var sharedRoutes = sync.OnceValues(func() (routers.Router, error) {
+	doc, err := sharedContract().wait()
+	if err != nil {
+		return nil, err
+	}
+	return gorillamux.NewRouter(doc)
+})
 
 // syncBuffer is a log that may be read while it is written.
 type syncBuffer struct {
@@ -56,9 +66,9 @@ type rig struct {
 	testing.TB
 	w      *world
 	s      *Server
+	deps   Deps
 	log    *syncBuffer
 	tokens map[watchlist.Role]string
-	routes routers.Router
 }
 
 func newRig(t testing.TB, change ...func(*Options)) *rig {
@@ -72,7 +82,8 @@ func newRig(t testing.TB, change ...func(*Options)) *rig {
 	for _, f := range change {
 		f(&opt)
 	}
-	s, err := New(r.w.deps(), opt)
+	r.deps = r.w.deps()
+	s, err := New(r.deps, opt)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,6 +97,24 @@ func newRig(t testing.TB, change ...func(*Options)) *rig {
 		r.w.keys[tok.ID] = watchlist.APIKey{ID: tok.ID, SecretHash: tok.Hash(), Role: role, Label: string(role)}
 	}
 	return r
+}
+
+// restart replaces the server by a new one with the same options, over r.deps.
+func (r *rig) restart() {
+	r.Helper()
+	var err error
+	if r.s, err = New(r.deps, r.s.optWithout()); err != nil {
+		r.Fatal(err)
+	}
+}
+
+func (r *rig) newHasher() *auth.Hasher {
+	r.Helper()
+	h, err := auth.NewHasher(cheap, 1)
+	if err != nil {
+		r.Fatal(err)
+	}
+	return h
 }
 
 // ask is one request; the zero value of a field leaves it out.
@@ -127,7 +156,7 @@ func (r *rig) request(a ask) *http.Request {
 		req.Header.Set("Authorization", "Bearer "+a.token)
 	}
 	if a.body != nil {
-		req.Header.Set("Content-Type", mediaJSON)
+		req.Header.Set("Content-Type", request.MediaJSON)
 	}
 	if a.kind != "" {
 		req.Header.Set("Content-Type", a.kind)
@@ -151,13 +180,11 @@ func (r *rig) do(a ask) *httptest.ResponseRecorder {
 // conforms checks an answer against the contract, if its address is in it.
 func (r *rig) conforms(req *http.Request, rec *httptest.ResponseRecorder) {
 	r.Helper()
-	if r.routes == nil {
-		var err error
-		if r.routes, err = gorillamux.NewRouter(r.s.validator.doc); err != nil {
-			r.Fatal(err)
-		}
+	routes, err := sharedRoutes()
+	if err != nil {
+		r.Fatal(err)
 	}
-	route, params, err := r.routes.FindRoute(req)
+	route, params, err := routes.FindRoute(req)
 	if err != nil {
 		return
 	}
@@ -187,12 +214,12 @@ func (r *rig) problem(code string, a ask) gen.Problem {
 	r.Helper()
 	rec := r.do(a)
 	p := decode[gen.Problem](r, rec)
-	k := fail(code)
+	k := request.Fail(code)
 	if p.Code != code {
 		r.Fatalf("%s %s: %d %q, want %q: %s", a.method, a.path, rec.Code, p.Code, code, rec.Body)
 	}
-	if rec.Code != k.status() || p.Status != k.status() || p.Type != "urn:vigie:problem:"+code || p.Title != k.title() || p.TraceId == "" ||
-		p.TraceId != rec.Header().Get("X-Trace-Id") || rec.Header().Get("Content-Type") != mediaProblem {
+	if rec.Code != k.Status() || p.Status != k.Status() || p.Type != "urn:vigie:problem:"+code || p.Title != k.Title() || p.TraceId == "" ||
+		p.TraceId != rec.Header().Get("X-Trace-Id") || rec.Header().Get("Content-Type") != request.MediaProblem {
 		r.Fatalf("%s %s: not a whole problem: %d %v %s", a.method, a.path, rec.Code, rec.Header(), rec.Body)
 	}
 	return p

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -31,19 +32,10 @@ func TestManyValuesAreRefusedCheaply(t *testing.T) {
 	lines := `{"lines":[` + strings.Repeat("0,", 1<<20) + `0]}`
 	r.problem("too_many_values", ask{method: "POST", path: "/v1/imports/b/entries", role: admin, body: lines})
 	r.problem("too_many_values", ask{
-		method: "POST", path: "/v1/match", role: officer, kind: mediaMultipart + "; boundary=b",
+		method: "POST", path: "/v1/match", role: officer, kind: request.MediaMultipart + "; boundary=b",
 		body: "--b\r\nContent-Disposition: form-data; name=\"probe\"\r\nContent-Type: application/json\r\n\r\n" +
 			`{"names":[` + strings.Repeat("0,", 100<<10) + "0]}\r\n--b--\r\n",
 	})
-}
-
-// TestLargestInputsAreNotTooManyValues: what the contract allows passes.
-func TestLargestInputsAreNotTooManyValues(t *testing.T) {
-	template := `{"template":{"model":"m","values":[` + strings.Repeat("0.123456,", 511) + `1]}}`
-	faces := `{"faces":[` + strings.Repeat(template+",", 9) + template + `]}`
-	if err := checkObject([]byte(faces), maxValues); err != nil {
-		t.Error(err)
-	}
 }
 
 func TestBrokenQueryIsRefused(t *testing.T) {
@@ -109,7 +101,8 @@ func TestPasswordChangeKeepsWhatAnAdministratorDid(t *testing.T) {
 			r.person("other", admin)
 			tok := r.signedIn("awa")
 			calls := 0
-			r.s.deps.Consistency = onLeaderRead{r.w, &calls, 2, func() { r.edit(id, c.change) }}
+			r.deps.Consistency = onLeaderRead{r.w, &calls, 2, func() { r.edit(id, c.change) }}
+			r.restart()
 			rec := r.do(ask{method: "PUT", path: "/v1/me/password", token: tok, body: map[string]string{"old": goodPassword, "new": "another long secret"}})
 			want := r.w.users[id]
 			c.change(&want)
@@ -130,8 +123,9 @@ func TestUserUpdateKeepsAnotherOne(t *testing.T) {
 	id := r.person("awa", admin)
 	r.person("other", admin)
 	calls := 0
-	r.s.deps.Consistency = onLeaderRead{r.w, &calls, 2, func() { r.edit(id, func(u *watchlist.User) { u.Disabled = true }) }}
-	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: mediaPatch, body: `{"password":"another long secret"}`})
+	r.deps.Consistency = onLeaderRead{r.w, &calls, 2, func() { r.edit(id, func(u *watchlist.User) { u.Disabled = true }) }}
+	r.restart()
+	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: request.MediaPatch, body: `{"password":"another long secret"}`})
 	if u := r.w.users[id]; !u.Disabled {
 		t.Errorf("enabled again: %+v", u)
 	}
@@ -166,7 +160,8 @@ func TestAccountChangeAtAnotherNode(t *testing.T) {
 		id := r.person("awa", admin)
 		tok := r.signedIn("awa")
 		race := func() { r.edit(id, c.change) }
-		r.s.deps.Writer = overtaken{r.w, &race}
+		r.deps.Writer = overtaken{r.w, &race}
+		r.restart()
 		r.want(c.want, ask{method: "PUT", path: "/v1/me/password", token: tok, body: map[string]string{"old": goodPassword, "new": "another long secret"}})
 		want, got := r.w.users[id], r.w.users[id]
 		if c.change(&want); got.Role != want.Role || got.Disabled != want.Disabled || got.Post != want.Post {
@@ -177,7 +172,8 @@ func TestAccountChangeAtAnotherNode(t *testing.T) {
 	r := newRig(t)
 	id := r.person("awa", officer)
 	race := func() { r.edit(id, func(u *watchlist.User) { u.PasswordHash = "other" }) }
-	r.s.deps.Writer = overtaken{r.w, &race}
+	r.deps.Writer = overtaken{r.w, &race}
+	r.restart()
 	r.problem("invalid_credentials", login("awa", goodPassword))
 	race = func() { r.edit(id, func(u *watchlist.User) { u.Post = "rosso" }) }
 	r.edit(id, func(u *watchlist.User) { u.PasswordHash = r.hashed(goodPassword) })
@@ -194,7 +190,8 @@ func TestSignInWithAnOldPassword(t *testing.T) {
 		r := newRig(t)
 		id := r.person("awa", officer)
 		calls := 0
-		r.s.deps.Consistency = onLeaderRead{r.w, &calls, 1, func() { r.edit(id, change) }}
+		r.deps.Consistency = onLeaderRead{r.w, &calls, 1, func() { r.edit(id, change) }}
+		r.restart()
 		r.problem("invalid_credentials", login("awa", goodPassword))
 		if len(r.w.sessions) != 0 {
 			t.Errorf("%s: a session was made", name)
@@ -208,7 +205,7 @@ func TestLastAdministratorStays(t *testing.T) {
 	r.person("gone", admin, func(u *watchlist.User) { u.Disabled = true })
 	r.person("awa", officer)
 	patch := func(body string) ask {
-		return ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: mediaPatch, body: body}
+		return ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: request.MediaPatch, body: body}
 	}
 	// By a key: nobody could sign in to administer once the keys have expired.
 	r.problem("last_administrator", patch(`{"disabled":true}`))
@@ -232,7 +229,7 @@ func TestAuditNamesTheSubject(t *testing.T) {
 			t.Errorf("%s: subject %q, changes %q", e.Operation, e.Subject, e.Changes)
 		}
 	}
-	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: mediaPatch, body: `{"role":"administrator","password":"another long secret","disabled":true,"must_change":false,"post":"x"}`})
+	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: request.MediaPatch, body: `{"role":"administrator","password":"another long secret","disabled":true,"must_change":false,"post":"x"}`})
 	check(string(id), "role=administrator", "disabled=true", "password", "post", "must_change=false")
 	rec := r.want(201, ask{method: "POST", path: "/v1/users", role: admin, body: map[string]any{"login": "eva", "password": goodPassword, "role": "auditor"}})
 	check(strings.TrimPrefix(rec.Header().Get("Location"), "/v1/users/"), "role=auditor")
@@ -283,11 +280,11 @@ func TestBrokenAuditStopsChanges(t *testing.T) {
 func TestUndoneBatchFitsItsEvent(t *testing.T) {
 	r := newRig(t)
 	id := watchlist.EntryID(r.enrolled())
-	for range maxAudited + 10 {
+	for range request.MaxAudited + 10 {
 		r.w.batches["big"] = append(r.w.batches["big"], id)
 	}
 	r.want(200, ask{method: "POST", path: "/v1/imports/big/undo", role: admin, body: map[string]string{"reason": "wrong file"}})
-	if e := r.lastEvent(); len(e.Entries) != maxAudited || e.Subject != "big" || e.Changes[0] != "undone=4106" {
+	if e := r.lastEvent(); len(e.Entries) != request.MaxAudited || e.Subject != "big" || e.Changes[0] != "undone=4106" {
 		t.Errorf("%d entries, subject %q, %q", len(e.Entries), e.Subject, e.Changes)
 	}
 }

@@ -1,10 +1,10 @@
 package api
 
 import (
-	"strconv"
 	"strings"
 	"testing"
-	"time"
+
+	"vigie/api/internal/request"
 )
 
 // TestDuplicateKeys: of two members with one name a reader before this one may
@@ -27,20 +27,12 @@ func TestDuplicateKeys(t *testing.T) {
 			t.Errorf("%s: %+v, want %q", body, p.Errors, pointer)
 		}
 	}
-	for _, body := range []string{
-		`{"a":"a","b":{"a":"a"},"c":[{"a":1},{"a":1}],"A":"a","a\"":1,"a\\":2,"a ":3}`,
-		`{"a":["a","a",{"b":"b"},"b"],"b":"a"}`,
-	} {
-		if err := checkObject([]byte(body), maxValues); err != nil {
-			t.Errorf("%s: %v", body, err)
-		}
-	}
-	kind, form := formBody(t, filePart{"photo", mediaJPEG, "x"}, filePart{"face", mediaJSON, `{"left":1,"left":1,"top":2,"right":3,"bottom":4}`})
+	kind, form := formBody(t, filePart{"photo", request.MediaJPEG, "x"}, filePart{"face", request.MediaJSON, `{"left":1,"left":1,"top":2,"right":3,"bottom":4}`})
 	p := r.problem("duplicate_key", ask{method: "POST", path: "/v1/entries/" + r.enrolled() + "/faces", role: admin, kind: kind, body: form})
 	if p.Errors[0].Pointer != "/face/left" {
 		t.Errorf("%+v", p.Errors)
 	}
-	patch := ask{method: "PATCH", path: "/v1/users/0192f0c1-4444-7abc-8def-0123456789ab", role: admin, kind: mediaPatch, body: `{"role":"officer","role":"administrator"}`}
+	patch := ask{method: "PATCH", path: "/v1/users/0192f0c1-4444-7abc-8def-0123456789ab", role: admin, kind: request.MediaPatch, body: `{"role":"officer","role":"administrator"}`}
 	if p := r.problem("duplicate_key", patch); p.Errors[0].Pointer != "/role" {
 		t.Errorf("%+v", p.Errors)
 	}
@@ -48,24 +40,6 @@ func TestDuplicateKeys(t *testing.T) {
 	imported.body = `{"lines":[{"line":1,"entry":{}},{"line":2,"entry":{"sex":"M","sex":"F"}}]}`
 	if p := r.problem("duplicate_key", imported); p.Errors[0].Pointer != "/lines/1/entry/sex" {
 		t.Errorf("%+v", p.Errors)
-	}
-}
-
-// TestManyKeysAreScannedInLinearTime: a table of keys that once was large isn't
-// cleared again and again for small objects.
-func TestManyKeysAreScannedInLinearTime(t *testing.T) {
-	var big strings.Builder
-	big.WriteString(`{"a":[{`)
-	for i := range 200_000 {
-		big.WriteString(`"k` + strconv.Itoa(i) + `":0,`)
-	}
-	big.WriteString(`"x":0},` + strings.Repeat(`{"a":0},`, 150_000) + `{}]}`)
-	start := time.Now()
-	if err := checkObject([]byte(big.String()), 1<<20); err != nil {
-		t.Fatal(err)
-	}
-	if took := time.Since(start); took > time.Minute {
-		t.Errorf("took %v", took)
 	}
 }
 

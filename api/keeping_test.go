@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -50,7 +51,7 @@ func TestL14EndingEntries(t *testing.T) {
 
 	patch := func(revision, body string) command.EntryPut {
 		t.Helper()
-		r.want(200, ask{method: "PATCH", path: "/v1/entries/" + soon, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": `"` + revision + `"`}, body: body})
+		r.want(200, ask{method: "PATCH", path: "/v1/entries/" + soon, role: admin, kind: request.MediaPatch, header: map[string]string{"If-Match": `"` + revision + `"`}, body: body})
 		return r.w.log[len(r.w.log)-1].Body.(command.EntryPut)
 	}
 	listed := r.w.entries[watchlist.EntryID(soon)]
@@ -82,7 +83,7 @@ func TestL17WordsAreFlagged(t *testing.T) {
 		t.Error(got)
 	}
 	w = decode[gen.EntryWritten](t, r.want(200, ask{
-		method: "PATCH", path: "/v1/entries/" + w.Id, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": `"1"`}, body: `{"assessments":"musulman pratiquant"}`,
+		method: "PATCH", path: "/v1/entries/" + w.Id, role: admin, kind: request.MediaPatch, header: map[string]string{"If-Match": `"1"`}, body: `{"assessments":"musulman pratiquant"}`,
 	}))
 	if got := codes(w.Warnings); got != "sensitive_words /assessments" {
 		t.Error(got)
@@ -94,11 +95,11 @@ func TestNamesThatAWrongEncodingChanged(t *testing.T) {
 	r := newRig(t)
 	names := []any{map[string]any{"kind": "primary", "full": "Fodé KANTÉ"}, map[string]any{"kind": "alias", "full": "FodÃ©"}, map[string]any{"kind": "alias", "full": "Fod\ufffd"}}
 	w := decode[gen.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{"names": names})}))
-	if len(w.Warnings) != 2 || w.Warnings[0].Code != codeLetters || w.Warnings[0].Pointer != "/names/1/full" || w.Warnings[1].Pointer != "/names/2/full" {
+	if len(w.Warnings) != 2 || w.Warnings[0].Code != "letters_changed" || w.Warnings[0].Pointer != "/names/1/full" || w.Warnings[1].Pointer != "/names/2/full" {
 		t.Errorf("%+v", w.Warnings)
 	}
 	w = decode[gen.EntryWritten](t, r.want(200, ask{
-		method: "PATCH", path: "/v1/entries/" + w.Id, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": `"1"`}, body: `{"offence":"fraud"}`,
+		method: "PATCH", path: "/v1/entries/" + w.Id, role: admin, kind: request.MediaPatch, header: map[string]string{"If-Match": `"1"`}, body: `{"offence":"fraud"}`,
 	}))
 	if len(w.Warnings) != 0 {
 		t.Errorf("told again: %+v", w.Warnings)
@@ -117,7 +118,7 @@ func TestL27LikelyDuplicate(t *testing.T) {
 		t.Errorf("%+v", w)
 	}
 	// However many others of other dates of birth bear the name.
-	for i := range 2 * defaultPage {
+	for i := range 2 * request.DefaultPage {
 		e := *r.w.entries[watchlist.EntryID(first)]
 		e.ID, e.Births = watchlist.NewEntryID(e.Origin.Country, fmt.Sprintf("00000000-0000-7000-8000-%012d", i)), []watchlist.Birth{{From: watchlist.PartialDate{Year: 1960, Month: 2, Day: 3}}}
 		r.w.entries[e.ID] = &e

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -38,27 +39,27 @@ func TestL1SearchNeedsPurposeAndReason(t *testing.T) {
 // event, whoever may call it and however it ends.
 func TestL2EveryCallIsOneEvent(t *testing.T) {
 	r := newRig(t)
-	for key, op := range r.s.ops {
-		if op.audit == "" || op.permission == "public" || op.id == "followAdjudications" { // one for each time that it tells something: TestFollow
+	for key, op := range r.s.pipeline.Operations {
+		if op.Audit == "" || op.Permission == "public" || op.ID == "followAdjudications" { // one for each time that it tells something: TestFollow
 			continue
 		}
 		method, path, _ := strings.Cut(key, " ")
 		a := ask{method: method, path: samplePath.Replace(path), role: admin}
-		if len(op.consumes) > 0 {
-			a.body, a.kind = "{}", op.consumes[0]
-			if a.kind == mediaMultipart {
-				a.kind = mediaJSON
+		if len(op.Consumes) > 0 {
+			a.body, a.kind = "{}", op.Consumes[0]
+			if a.kind == request.MediaMultipart {
+				a.kind = request.MediaJSON
 			}
 		}
 		before := r.eventCount()
 		rec := r.do(a)
 		if n := r.eventCount() - before; n != 1 {
-			t.Errorf("%s: %d events for the answer %d", op.id, n, rec.Code)
+			t.Errorf("%s: %d events for the answer %d", op.ID, n, rec.Code)
 			continue
 		}
 		e := r.lastEvent()
-		if e.Operation != op.id || e.Principal == "" || e.Role != admin || e.Outcome == "" || (e.Outcome == "ok") != (rec.Code < 300) {
-			t.Errorf("%s, answered %d: %+v", op.id, rec.Code, e)
+		if e.Operation != op.ID || e.Principal == "" || e.Role != admin || e.Outcome == "" || (e.Outcome == "ok") != (rec.Code < 300) {
+			t.Errorf("%s, answered %d: %+v", op.ID, rec.Code, e)
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -52,22 +53,22 @@ func TestNothingSentIsRepeated(t *testing.T) {
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 		return nil, &watchlist.FaceError{Code: watchlist.FaceNone, Detail: "no face"}
 	}
-	for key, op := range r.s.ops {
+	for key, op := range r.s.pipeline.Operations {
 		method, path, _ := strings.Cut(key, " ")
 		for i, b := range bodies {
-			kinds := op.consumes
+			kinds := op.Consumes
 			if len(kinds) == 0 {
-				kinds = []string{mediaJSON}
+				kinds = []string{request.MediaJSON}
 			}
 			for _, kind := range kinds {
 				a := ask{method: method, path: samplePath.Replace(path), role: admin, body: b, kind: kind, header: map[string]string{"If-Match": `"1"`, "Accept": "*/*"}}
-				if kind == mediaMultipart {
+				if kind == request.MediaMultipart {
 					a.kind += "; boundary=PLANTED-DIALLO"
 				}
 				rec := r.do(a)
-				leaks(t, fmt.Sprintf("%s with body %d", op.id, i), rec.Body.String()+fmt.Sprint(rec.Header()))
+				leaks(t, fmt.Sprintf("%s with body %d", op.ID, i), rec.Body.String()+fmt.Sprint(rec.Header()))
 				if rec.Code >= 500 && rec.Code != 503 {
-					t.Errorf("%s with body %d: %d %s", op.id, i, rec.Code, rec.Body)
+					t.Errorf("%s with body %d: %d %s", op.ID, i, rec.Code, rec.Body)
 				}
 			}
 		}
@@ -125,7 +126,7 @@ func TestValidatorTextHoldsNoValues(t *testing.T) {
 	err := schema.VisitJSON(map[string]any{
 		"names": []any{map[string]any{"full": 7, "script": "PLANTED-DIALLO"}}, "purpose": "ZZ9PLANT",
 		"templates": []any{map[string]any{"values": values, "model": "ZZ9PLANT"}},
-	}, schemaOptions()...)
+	}, request.SchemaOptions()...)
 	if err == nil {
 		t.Fatal("accepted")
 	}

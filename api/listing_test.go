@@ -46,8 +46,9 @@ func TestFilteredListReadsOnlyItsEntries(t *testing.T) {
 		}
 	}
 	slices.Sort(want)
-	reader := &countingReader{EntryReader: r.s.deps.Entries}
-	r.s.deps.Entries, r.s.deps.Listing = reader, finderFake{r.w}
+	reader := &countingReader{EntryReader: r.deps.Entries}
+	r.deps.Entries, r.deps.Listing = reader, finderFake{r.w}
+	r.restart()
 	var got []string
 	for cursor, more := "", true; more; {
 		page := decode[gen.EntryList](t, r.want(200, ask{method: "GET", path: "/v1/entries?status=draft&limit=2" + cursor, role: admin}))

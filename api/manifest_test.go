@@ -9,6 +9,9 @@ import (
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/access"
+	"vigie/api/internal/search"
+	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/manifest"
 )
@@ -34,8 +37,8 @@ func askManifest(role watchlist.Role, file []byte, change ...func(*gen.ManifestR
 }
 
 func listOutcomes(m gen.ManifestResult) string {
-	return strings.Join(mapAll(m.Travellers, func(t gen.ManifestTraveller) string {
-		return strings.Join(append([]string{string(t.Outcome)}, mapAll(t.Warnings, func(w gen.ManifestWarning) string { return w.Code })...), "+")
+	return strings.Join(wire.Map(m.Travellers, func(t gen.ManifestTraveller) string {
+		return strings.Join(append([]string{string(t.Outcome)}, wire.Map(t.Warnings, func(w gen.ManifestWarning) string { return w.Code })...), "+")
 	}), " ")
 }
 
@@ -68,7 +71,7 @@ func TestManifestSearchesEachTravellerAsMatchDoes(t *testing.T) {
 		t.Errorf("an officer is told too much: %+v, %+v", wanted, discreet)
 	}
 	entry := watchlist.EntryID(wanted.Candidates[0].EntryId)
-	if e, err := r.s.open(wanted.Receipt, entry); err != nil || string(e.Query) != wanted.QueryId {
+	if e, err := (&access.Receipts{Keys: r.s.opt.ReceiptKeys}).Open(wanted.Receipt, entry); err != nil || string(e.Query) != wanted.QueryId {
 		t.Errorf("the receipt gives %+v, %v", e, err)
 	}
 
@@ -88,7 +91,7 @@ func TestManifestSearchesEachTravellerAsMatchDoes(t *testing.T) {
 
 func TestManifestComesInParts(t *testing.T) {
 	r := newRig(t)
-	const count = 2*partSize + 1
+	const count = 2*search.PartSize + 1
 	rec := newRecorder()
 	r.s.Handler().ServeHTTP(rec, r.request(askManifest(officer, paxlst(crowd(count)...), func(in *gen.ManifestRequest) { in.Stream = true })))
 	parts, position := 0, 0
@@ -116,19 +119,19 @@ func TestManifestComesInParts(t *testing.T) {
 func TestManifestWithholdsWhatIsNotAudited(t *testing.T) {
 	r := newRig(t)
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
-	const audited = partSize + 7
+	const audited = search.PartSize + 7
 	r.w.onAudit = func(watchlist.AuditEvent) {
 		if len(r.w.events) == audited {
 			r.w.auditErr = errors.New("the disk is gone")
 		}
 	}
-	m := decode[gen.ManifestResult](t, r.want(200, askManifest(officer, paxlst(crowd(3*partSize)...))))
+	m := decode[gen.ManifestResult](t, r.want(200, askManifest(officer, paxlst(crowd(3*search.PartSize)...))))
 	shown := 0
 	for _, traveller := range m.Travellers {
 		shown += len(traveller.Candidates)
 	}
 	withheld := strings.Count(listOutcomes(m), "not_screened+audit_unavailable")
-	if shown != audited || withheld != 3*partSize-audited || len(r.w.probes) != 2*partSize {
+	if shown != audited || withheld != 3*search.PartSize-audited || len(r.w.probes) != 2*search.PartSize {
 		t.Errorf("%d shown, %d withheld, %d searched", shown, withheld, len(r.w.probes))
 	}
 	r.problem("audit_unavailable", askManifest(officer, paxlst(crowd(2)...)))

@@ -17,6 +17,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/api/internal/search"
 	"vigie/watchlist"
 )
 
@@ -168,7 +170,7 @@ func TestMatchDefaults(t *testing.T) {
 	r := newRig(t)
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return &watchlist.Lead{}, nil }
 	lead := decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()}))
-	if r.w.probes[0].Limit != defaultLimit || lead.QueryId == "" || string(r.lastEvent().Query) != lead.QueryId || lead.Candidates == nil {
+	if r.w.probes[0].Limit != search.DefaultLimit || lead.QueryId == "" || string(r.lastEvent().Query) != lead.QueryId || lead.Candidates == nil {
 		t.Errorf("limit %d, lead %+v", r.w.probes[0].Limit, lead)
 	}
 }
@@ -197,14 +199,14 @@ func formBody(t testing.TB, parts ...filePart) (string, []byte) {
 
 func TestMatchForm(t *testing.T) {
 	r := newRig(t)
-	probe := filePart{"probe", mediaJSON, jsonText(t, probeInput())}
-	photo := filePart{"photo", mediaJPEG, "jpeg bytes"}
+	probe := filePart{"probe", request.MediaJSON, jsonText(t, probeInput())}
+	photo := filePart{"photo", request.MediaJPEG, "jpeg bytes"}
 	send := func(parts ...filePart) ask {
 		kind, body := formBody(t, parts...)
 		return ask{method: "POST", path: "/v1/match", role: officer, kind: kind, body: body}
 	}
 	r.want(200, send(probe, photo, filePart{"photo", "image/webp", "second"}))
-	r.want(200, send(probe, filePart{"live_photo", mediaJPEG, "a"}, filePart{"document_photo", mediaJPEG, "b"}))
+	r.want(200, send(probe, filePart{"live_photo", request.MediaJPEG, "a"}, filePart{"document_photo", request.MediaJPEG, "b"}))
 	if p := r.w.probes[len(r.w.probes)-1].Photos; p[0].Source != watchlist.SourceLive || p[1].Source != watchlist.SourceDocument {
 		t.Errorf("sources %q and %q", p[0].Source, p[1].Source)
 	}
@@ -212,7 +214,7 @@ func TestMatchForm(t *testing.T) {
 	if len(p.Photos) != 2 || string(p.Photos[1].Bytes) != "second" || p.Names[0].Full != "Mamadu Djallo" || p.Reason != "lane 3" {
 		t.Errorf("probe %+v", p)
 	}
-	big := filePart{"photo", mediaJPEG, strings.Repeat("x", 30<<20+1)}
+	big := filePart{"photo", request.MediaJPEG, strings.Repeat("x", 30<<20+1)}
 	for _, c := range []struct {
 		name, code string
 		a          ask
@@ -220,18 +222,18 @@ func TestMatchForm(t *testing.T) {
 		{"photo before the probe", "malformed_form", send(photo, probe)},
 		{"two probes", "malformed_form", send(probe, probe, photo)},
 		{"five photos", "malformed_form", send(probe, photo, photo, photo, photo, photo)},
-		{"another part", "malformed_form", send(probe, photo, filePart{"extra", mediaJPEG, "x"})},
+		{"another part", "malformed_form", send(probe, photo, filePart{"extra", request.MediaJPEG, "x"})},
 		{"no photo", "malformed_form", send(probe)},
 		{"nothing", "malformed_form", ask{method: "POST", path: "/v1/match", role: officer, kind: "multipart/form-data; boundary=x", body: "--x--"}},
 		{"cut off", "malformed_form", ask{method: "POST", path: "/v1/match", role: officer, kind: "multipart/form-data; boundary=x", body: "--x\r\nContent-Disposition: form-data; name=probe\r\nContent-Type: application/json\r\n\r\n{"}},
-		{"probe that is no JSON", "malformed_json", send(filePart{"probe", mediaJSON, "{"}, photo)},
+		{"probe that is no JSON", "malformed_json", send(filePart{"probe", request.MediaJSON, "{"}, photo)},
 		{"probe as text", "unsupported_media_type", send(filePart{"probe", "text/plain", "{}"}, photo)},
-		{"probe without purpose", "invalid_request", send(filePart{"probe", mediaJSON, `{"reason":"abc"}`}, photo)},
-		{"probe with photos", "invalid_request", send(filePart{"probe", mediaJSON, `{"reason":"abc","purpose":"test","photos":[{"image":"AAAA"}]}`}, photo)},
+		{"probe without purpose", "invalid_request", send(filePart{"probe", request.MediaJSON, `{"reason":"abc"}`}, photo)},
+		{"probe with photos", "invalid_request", send(filePart{"probe", request.MediaJSON, `{"reason":"abc","purpose":"test","photos":[{"image":"AAAA"}]}`}, photo)},
 		{"photo as video", "image_unsupported", send(probe, filePart{"photo", "video/mp4", "x"})},
-		{"empty photo", "image_corrupt", send(probe, filePart{"photo", mediaJPEG, ""})},
+		{"empty photo", "image_corrupt", send(probe, filePart{"photo", request.MediaJPEG, ""})},
 		{"photo over 30 MiB", "image_too_large", send(probe, big)},
-		{"form over 32 MiB", "body_too_large", send(probe, filePart{"photo", mediaJPEG, strings.Repeat("x", 11<<20)}, filePart{"photo", mediaJPEG, strings.Repeat("x", 11<<20)}, filePart{"photo", mediaJPEG, strings.Repeat("x", 11<<20)})},
+		{"form over 32 MiB", "body_too_large", send(probe, filePart{"photo", request.MediaJPEG, strings.Repeat("x", 11<<20)}, filePart{"photo", request.MediaJPEG, strings.Repeat("x", 11<<20)}, filePart{"photo", request.MediaJPEG, strings.Repeat("x", 11<<20)})},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := r.problem(c.code, c.a)
@@ -299,7 +301,8 @@ func TestMatchMRZ(t *testing.T) {
 type probeErr struct{ error }
 
 func (probeErr) JSONPointer() string { return "/photos/1" }
-func (e probeErr) Unwrap() error     { return e.error }
+
+func (e probeErr) Unwrap() error { return e.error }
 
 func TestFaceErrorsNameThePhoto(t *testing.T) {
 	r := newRig(t)

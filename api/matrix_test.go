@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"vigie/api/auth"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -101,22 +102,22 @@ func TestRoleMatrix(t *testing.T) {
 	if d := len(auth.Roles()) - len(everyone); d != 0 {
 		t.Fatalf("the matrix lacks %d roles", d)
 	}
-	for key, op := range r.s.ops {
-		allowed, listed := matrix[op.id]
+	for key, op := range r.s.pipeline.Operations {
+		allowed, listed := matrix[op.ID]
 		if !listed {
-			t.Errorf("%s is not in the matrix", op.id)
+			t.Errorf("%s is not in the matrix", op.ID)
 			continue
 		}
 		method, path, _ := strings.Cut(key, " ")
 		a := ask{method: method, path: samplePath.Replace(path)}
-		if len(op.consumes) > 0 {
-			a.body, a.kind = "{}", op.consumes[0]
-			if a.kind == mediaMultipart {
-				a.kind = mediaJSON
+		if len(op.Consumes) > 0 {
+			a.body, a.kind = "{}", op.Consumes[0]
+			if a.kind == request.MediaMultipart {
+				a.kind = request.MediaJSON
 			}
 		}
 		for _, role := range append(slices.Clone(everyone), "") {
-			t.Run(fmt.Sprintf("%s/%s", op.id, role), func(t *testing.T) {
+			t.Run(fmt.Sprintf("%s/%s", op.ID, role), func(t *testing.T) {
 				tryRole(t, r, a, role, allowed)
 			})
 		}

@@ -100,28 +100,6 @@ type Options struct {
 	StopGrace time.Duration
 }
 
-// SignIn says how people sign in beside with a login and a password.
-type SignIn struct {
-	// Domain is the relying party's id of passkeys, "" for none: a host name that is that of
-	// every node, or a domain that holds them all. Origins are the addresses of the pages at
-	// which they may be used.
-	Domain  string
-	Origins []string
-	// Name is shown by authenticators beside the account.
-	Name string
-	// Provider is an identity provider, nil for none; ProviderName is what people call it.
-	// Trust is how long after the provider last vouched for a person their passkeys still
-	// open the account.
-	Provider     *auth.ProviderConfig
-	ProviderName string
-	Trust        time.Duration
-	// Both lists the roles that need their password and a passkey.
-	Both []watchlist.Role
-	// Offline is how old the list of accounts may be while people still sign in at a node
-	// that is cut off; 0: nobody does.
-	Offline time.Duration
-}
-
 func def[T comparable](v *T, d T) {
 	var zero T
 	if *v == zero {

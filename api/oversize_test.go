@@ -18,6 +18,7 @@ import (
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 )
 
 // unsized hides a body's length, so that it is sent without one.
@@ -41,7 +42,7 @@ func TestOversizeBodyGetsItsProblem(t *testing.T) {
 				t.Fatal(err)
 			}
 			req.Header.Set("Authorization", "Bearer "+r.tokens[officer])
-			req.Header.Set("Content-Type", mediaJSON)
+			req.Header.Set("Content-Type", request.MediaJSON)
 			res, err := tr.RoundTrip(req)
 			if err != nil {
 				t.Fatalf("HTTP/%d %s: %v", major, name, err)
@@ -93,7 +94,7 @@ func TestOversizeBodyFromCurl(t *testing.T) {
 	for _, version := range []string{"--http1.1", "--http2"} {
 		for _, how := range [][]string{{"--data-binary", "@" + file}, {"-X", "POST", "-T", "-"}} {
 			for range 3 { // it was a race
-				args := append([]string{"-sS", version, "--cacert", pem, "-H", "Authorization: Bearer " + r.tokens[officer], "-H", "Content-Type: " + mediaJSON, "-H", "Expect:"}, how...)
+				args := append([]string{"-sS", version, "--cacert", pem, "-H", "Authorization: Bearer " + r.tokens[officer], "-H", "Content-Type: " + request.MediaJSON, "-H", "Expect:"}, how...)
 				cmd := exec.CommandContext(t.Context(), curl, append(args, "https://"+r.addr+"/v1/match")...)
 				in, err := os.Open(file)
 				if err != nil {
@@ -124,10 +125,7 @@ func TestPhotoSizesInTheContract(t *testing.T) {
 			t.Errorf("%s doesn't say how large a photo may be", path)
 		}
 		for i := 0; i < len(caps); i += 2 {
-			var n int64
-			if err := readExtension(op, caps[i], &n); err != nil {
-				t.Fatal(err)
-			}
+			n := int64(op.Extensions[caps[i]].(float64))
 			if !strings.Contains(text, caps[i+1]) || caps[i+1] != "" && !strings.Contains(caps[i+1], strconv.Itoa(int(n>>20))+" MiB") {
 				t.Errorf("%s: %s is %d, the text doesn't say so", path, caps[i], n)
 			}
@@ -136,14 +134,14 @@ func TestPhotoSizesInTheContract(t *testing.T) {
 	r := newRig(t)
 	photo := strings.Repeat("x", 30<<20)
 	send := func(last int) ask {
-		kind, body := formBody(t, filePart{"probe", mediaJSON, `{"purpose":"test","reason":"sizes"}`}, filePart{"photo", mediaJPEG, photo}, filePart{"photo", mediaJPEG, photo[:last]})
+		kind, body := formBody(t, filePart{"probe", request.MediaJSON, `{"purpose":"test","reason":"sizes"}`}, filePart{"photo", request.MediaJPEG, photo}, filePart{"photo", request.MediaJPEG, photo[:last]})
 		return ask{method: "POST", path: "/v1/match", role: officer, kind: kind, body: body}
 	}
 	r.want(200, send(2<<20-2048))
 	r.problem("body_too_large", send(2<<20))
 	id := r.enrolled()
 	r.want(201, ask{method: "POST", path: "/v1/entries/" + id + "/faces", role: admin, body: map[string]any{"photo": map[string]any{"image": []byte(photo)}}})
-	kind, body := formBody(t, filePart{"photo", mediaJPEG, "y" + photo[1:]})
+	kind, body := formBody(t, filePart{"photo", request.MediaJPEG, "y" + photo[1:]})
 	r.want(201, ask{method: "POST", path: "/v1/entries/" + id + "/faces", role: admin, kind: kind, body: body})
 	r.problem("image_too_large", ask{method: "POST", path: "/v1/entries/" + id + "/faces", role: admin, body: map[string]any{"photo": map[string]any{"image": []byte(photo + "x")}}})
 }

@@ -2,6 +2,8 @@ package api
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -307,6 +309,6 @@ func TestRemovingAPasskeyTwice(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.want(200, ask{method: "GET", path: "/v1/me", token: lost.Token})
-	r.problem("not_found", ask{method: "DELETE", path: "/v1/users/" + string(id) + "/passkeys/" + passkeyHandle(d.ID), role: admin})
+	r.problem("not_found", ask{method: "DELETE", path: "/v1/users/" + string(id) + "/passkeys/" + fmt.Sprintf("%.8x", sha256.Sum256(d.ID)), role: admin})
 	r.problem("unauthenticated", ask{method: "GET", path: "/v1/me", token: lost.Token})
 }

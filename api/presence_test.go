@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/accounts"
 	"vigie/watchlist"
 )
 
@@ -22,7 +23,7 @@ func TestPresence(t *testing.T) {
 	if e := r.lastEvent(); e.Kind != watchlist.AuditLogin || e.Outcome != "ok" {
 		t.Errorf("event %+v", e)
 	}
-	for range loginBurst {
+	for range accounts.LoginBurst {
 		r.problem("invalid_credentials", try("wrong password 1"))
 	}
 	r.problem("too_many_attempts", try(goodPassword))

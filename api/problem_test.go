@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/api/internal/request"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // TestEveryErrorHasItsProblem drives each domain error through a real request.
@@ -66,39 +66,6 @@ func TestEveryErrorHasItsProblem(t *testing.T) {
 				t.Errorf("a failed search made the event %+v", e)
 			}
 		})
-	}
-}
-
-func TestEveryOutcomeHasItsProblem(t *testing.T) {
-	for code, want := range map[command.Code]struct {
-		code   string
-		status int
-	}{
-		command.NotFound: {"not_found", 404}, command.Conflict: {"revision_conflict", 412}, command.Exists: {"exists", 409},
-		command.IdemMismatch: {"idempotency_mismatch", 422}, command.Invalid: {"invalid", 422},
-		command.ForeignOrigin: {"foreign_origin", 403}, command.AtHome: {"at_home", 403}, command.BadTransition: {"bad_transition", 409}, command.Expired: {"expired", 403},
-		"never_seen": {"internal", 500},
-	} {
-		e := asAPIError(convertRefusal(command.Result{Code: code, Revision: 4, Fields: watchlist.ValidationError{{Pointer: "/x"}}}))
-		if e.code != want.code || problemKinds[e.code].status != want.status {
-			t.Errorf("%s: %s %d, want %s %d", code, e.code, problemKinds[e.code].status, want.code, want.status)
-		}
-	}
-}
-
-func TestProblemTableIsWhole(t *testing.T) {
-	for code, k := range problemKinds {
-		if k.status < 400 || k.status > 599 || k.title == "" {
-			t.Errorf("%s: %+v", code, k)
-		}
-		if k.status == 503 && k.retry == 0 && code != watchlist.FaceEngineAbsent || k.status == 429 && k.retry == 0 {
-			t.Errorf("%s: %d without Retry-After", code, k.status)
-		}
-	}
-	for _, s := range sentinels {
-		if _, ok := problemKinds[s.code]; !ok {
-			t.Errorf("%v has no problem", s.err)
-		}
 	}
 }
 
@@ -214,7 +181,7 @@ func TestFieldProblems(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := r.problem(c.code, ask{method: "POST", path: "/v1/match", role: watchlist.RoleOfficer, body: probeInput(c.change)})
-			if len(p.Errors) > maxFieldProblems {
+			if len(p.Errors) > request.MaxFieldProblems {
 				t.Errorf("%d field problems", len(p.Errors))
 			}
 			for _, f := range p.Errors {

@@ -12,6 +12,8 @@ import (
 	"vigie/api/auth"
 	"vigie/api/auth/providertest"
 	"vigie/api/gen"
+	"vigie/api/internal/accounts"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -79,7 +81,7 @@ func (v visitor) enter(a ask) (token, told string) {
 	res := rec.Result()
 	defer res.Body.Close()
 	for _, c := range res.Cookies() {
-		if c.Name == sessionCookie {
+		if c.Name == request.SessionCookie {
 			token = c.Value
 		}
 	}
@@ -116,7 +118,7 @@ func TestProviderSignIn(t *testing.T) {
 		t.Errorf("another's ticket: %s", told)
 	}
 	v.problem("invalid_credentials", login("awa.diop", goodPassword))
-	v.problem("of_provider", ask{method: "PATCH", path: "/v1/users/" + me.Id, role: admin, kind: mediaPatch, body: map[string]string{"role": "administrator"}})
+	v.problem("of_provider", ask{method: "PATCH", path: "/v1/users/" + me.Id, role: admin, kind: request.MediaPatch, body: map[string]string{"role": "administrator"}})
 
 	v.p.Be(claims(map[string]any{"realm_access": map[string]any{"roles": []any{"vigie-officer", "vigie-chief"}}, "service": "police"}))
 	if _, told := v.enter(v.back()); told != "in" || v.w.users[u.ID].Role != watchlist.RoleSupervisor || v.w.users[u.ID].Authority != "" {
@@ -153,7 +155,7 @@ func TestProviderAccountsEnd(t *testing.T) {
 	d := v.enrolDevice(token, watchlist.UserID(id))
 
 	end := func(logout string) ask {
-		return ask{method: "POST", path: "/v1/sessions/provider/logout", kind: mediaURLForm, body: url.Values{"logout_token": {logout}}.Encode()}
+		return ask{method: "POST", path: "/v1/sessions/provider/logout", kind: request.MediaURLForm, body: url.Values{"logout_token": {logout}}.Encode()}
 	}
 	v.problem("provider_refused", end("x"))
 	v.want(204, end(v.p.Logout("another")))
@@ -192,14 +194,14 @@ func TestProviderSignsEverybodyOut(t *testing.T) {
 	v.p.Be(claims(nil))
 	token, _ := v.enter(v.back())
 	end := func(logout string) ask {
-		return ask{method: "POST", path: "/v1/sessions/provider/logout", kind: mediaURLForm, body: url.Values{"logout_token": {logout}}.Encode()}
+		return ask{method: "POST", path: "/v1/sessions/provider/logout", kind: request.MediaURLForm, body: url.Values{"logout_token": {logout}}.Encode()}
 	}
-	for range addrBurst {
+	for range accounts.AddrBurst {
 		v.want(204, end(v.p.Logout("another")))
 	}
 	v.want(204, end(v.p.Logout("7")))
 	v.problem("unauthenticated", ask{method: "GET", path: "/v1/me", token: token})
-	for range deniedBurst {
+	for range request.DeniedBurst {
 		v.problem("provider_refused", end("x"))
 	}
 	v.problem("too_many_attempts", end("x"))
@@ -237,7 +239,7 @@ func TestProviderReturn(t *testing.T) {
 	}
 	log := v.log.String()
 	if !strings.Contains(log, "access_denied: AADSTS65004;declined  forged [2J ") ||
-		strings.Contains(log, strings.Repeat("x", maxProviderWords)) {
+		strings.Contains(log, strings.Repeat("x", request.MaxProviderWords)) {
 		t.Errorf("the log has: %s", log)
 	}
 	wrong := v.back()
@@ -250,7 +252,7 @@ func TestProviderReturn(t *testing.T) {
 		t.Errorf("two codes: %s", told)
 	}
 	told := ""
-	for range addrBurst {
+	for range accounts.AddrBurst {
 		_, told = v.enter(ask{path: back + "error=access_denied", header: page})
 	}
 	if told != "too_many_attempts" {
@@ -296,7 +298,7 @@ func TestLoginSpellings(t *testing.T) {
 		t.Errorf("renamed at the provider to a look-alike: %s", told)
 	}
 	move := func(post string) ask {
-		return ask{method: "PATCH", path: "/v1/users/" + u.Id, role: admin, kind: mediaPatch, body: map[string]string{"post": post}}
+		return ask{method: "PATCH", path: "/v1/users/" + u.Id, role: admin, kind: request.MediaPatch, body: map[string]string{"post": post}}
 	}
 	v.problem("invalid_request", move("<b>"))
 	if got := decode[gen.UserWritten](t, v.want(200, move("N’Djamena"))).User.Post; got != "N'Djamena" {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -12,7 +13,7 @@ func TestJudgePhoto(t *testing.T) {
 	r := newRig(t)
 	const path = "/v1/faces/quality"
 	send := func(query string) ask {
-		kind, body := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"}, filePart{"face", mediaJSON, `{"left":1,"top":2,"right":3,"bottom":4}`})
+		kind, body := formBody(t, filePart{"photo", request.MediaJPEG, "jpeg bytes"}, filePart{"face", request.MediaJSON, `{"left":1,"top":2,"right":3,"bottom":4}`})
 		return ask{method: "POST", path: path + query, role: officer, kind: kind, body: body}
 	}
 	quality := watchlist.FaceQuality{

@@ -26,24 +26,9 @@ import (
 	"go.uber.org/goleak"
 
 	"vigie/api/client"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
-
-// testTLS makes a self-signed certificate for 127.0.0.1.
-// TestOneAccountLeavesRoom: whoever sends large bodies slowly keeps nobody else's photos
-// out.
-func TestOneAccountLeavesRoom(t *testing.T) {
-	var s uploadQuotas
-	if !s.reserve("a", 30, 20) {
-		t.Error("a large one alone is refused")
-	}
-	if s.reserve("a", 1, 20) || !s.reserve("b", 10, 20) || !s.reserve("b", 10, 20) || s.reserve("b", 1, 20) {
-		t.Error("an account's share is not bounded")
-	}
-	if s.release("a", 30); !s.reserve("a", 1, 20) || len(s.m) != 2 {
-		t.Errorf("not given back: %v", s.m)
-	}
-}
 
 func testTLS(t *testing.T) (*tls.Config, []byte) {
 	t.Helper()
@@ -136,7 +121,7 @@ func TestShutdownFinishesMatches(t *testing.T) {
 		t.Fatalf("stopped with a match in flight: %v", err)
 	default:
 	}
-	if !r.s.stopping.Load() {
+	if !r.s.pipeline.Stopping.Load() {
 		t.Error("still ready")
 	}
 	close(release)
@@ -197,7 +182,7 @@ func TestSlowClients(t *testing.T) {
 	}
 	defer slowHeader.Close()
 	fmt.Fprint(slowHeader, "POST /v1/match HTTP/1.1\r\nHost: x\r\n")
-	for _, kind := range []string{mediaJSON, "multipart/form-data; boundary=x"} {
+	for _, kind := range []string{request.MediaJSON, "multipart/form-data; boundary=x"} {
 		conn, err := net.Dial("tcp", r.addr)
 		if err != nil {
 			t.Fatal(err)
@@ -244,9 +229,9 @@ func TestHugeHeader(t *testing.T) {
 // TestUploadsAreBounded: bodies that declare more at once than is kept in memory
 // are sent away before they are read.
 func TestUploadsAreBounded(t *testing.T) {
-	r := newRig(t, func(o *Options) { o.MaxUploadBytes = 8<<20 + smallBody })
+	r := newRig(t, func(o *Options) { o.MaxUploadBytes = 8<<20 + request.SmallBody })
 	pr, pw := io.Pipe()
-	first := r.request(ask{method: "POST", path: "/v1/match", role: officer, kind: mediaJSON})
+	first := r.request(ask{method: "POST", path: "/v1/match", role: officer, kind: request.MediaJSON})
 	reading := make(chan struct{})
 	first.Body = io.NopCloser(io.TeeReader(pr, signal(reading)))
 	first.ContentLength = -1
@@ -260,7 +245,7 @@ func TestUploadsAreBounded(t *testing.T) {
 		t.Fatal(err)
 	}
 	<-reading
-	r.problem("overloaded", ask{method: "POST", path: "/v1/match", role: officer, body: probeInput(map[string]any{"reason": strings.Repeat("x", smallBody)})})
+	r.problem("overloaded", ask{method: "POST", path: "/v1/match", role: officer, body: probeInput(map[string]any{"reason": strings.Repeat("x", request.SmallBody)})})
 	r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()}) // small ones need no slot
 	if _, err := pw.Write([]byte(`"reason":"slow","names":[{"full":"A"}]}`)); err != nil {
 		t.Fatal(err)
@@ -317,31 +302,6 @@ func TestUploadsCountBytes(t *testing.T) {
 	send(photo(awa, 3<<20))
 	r.problem("overloaded", photo(omar, 300<<10))
 	passed()
-}
-
-func TestBodyWeights(t *testing.T) {
-	o := &operation{maxBody: 8 << 20, maxMultipart: 24 << 20}
-	for _, c := range []struct {
-		length int64
-		form   bool
-		want   int64
-	}{
-		{0, false, 0},
-		{smallBody, false, 0},
-		{smallBody + 1, false, smallBody + 1},
-		{-1, false, 8 << 20},
-		{-1, true, 24 << 20},
-		{10 << 20, true, 10 << 20},
-		{1 << 40, false, 8 << 20},
-		{1 << 40, true, 24 << 20},
-	} {
-		if got := o.weighBody(c.length, c.form); got != c.want {
-			t.Errorf("%d, form %v: %d, want %d", c.length, c.form, got, c.want)
-		}
-	}
-	if got := (&operation{maxBody: 4096}).weighBody(-1, false); got != 0 {
-		t.Errorf("an operation with small bodies only counts %d", got)
-	}
 }
 
 // signal closes ch at the first write.

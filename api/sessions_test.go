@@ -10,6 +10,8 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/accounts"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -18,7 +20,7 @@ const goodPassword = "correct horse battery"
 // hashed gives the hash of a password.
 func (r *rig) hashed(password string) string {
 	r.Helper()
-	h, err := r.s.hasher.Hash(context.Background(), password)
+	h, err := r.newHasher().Hash(context.Background(), password)
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -118,7 +120,7 @@ func TestAccountIsLimited(t *testing.T) {
 		return a
 	}
 	r.want(201, from(1, "awa", goodPassword))
-	for i := range guessBurst - 1 {
+	for i := range accounts.GuessBurst - 1 {
 		r.problem("invalid_credentials", from(100+i, "awa", "wrong password 1"))
 	}
 	if rec := r.want(429, from(200, "awa", goodPassword)); rec.Header().Get("Retry-After") != "600" {
@@ -126,10 +128,10 @@ func TestAccountIsLimited(t *testing.T) {
 	}
 	r.want(201, from(1, "awa", goodPassword))
 	r.want(201, from(200, "binta", goodPassword)) // another account
-	now = now.Add(guessEvery)
+	now = now.Add(accounts.GuessEvery)
 	r.want(201, from(200, "awa", goodPassword))
-	now = now.Add(placeKept + time.Minute)
-	for i := range guessBurst {
+	now = now.Add(accounts.PlaceKept + time.Minute)
+	for i := range accounts.GuessBurst {
 		r.problem("invalid_credentials", from(100+i, "awa", "wrong password 1"))
 	}
 	r.want(429, from(1, "awa", goodPassword)) // that was long ago
@@ -139,7 +141,7 @@ func TestSignInIsLimited(t *testing.T) {
 	now := testNow
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	r.person("awa", officer)
-	for range loginBurst {
+	for range accounts.LoginBurst {
 		r.problem("invalid_credentials", login("awa", "wrong password 1"))
 	}
 	before := r.eventCount()
@@ -150,11 +152,11 @@ func TestSignInIsLimited(t *testing.T) {
 	other := login("awa", goodPassword)
 	other.remote = "192.0.2.99:1"
 	r.want(201, other) // another address is another limit
-	now = now.Add(loginEvery)
+	now = now.Add(accounts.LoginEvery)
 	r.want(201, login("awa", goodPassword))
 	r.want(201, login("awa", goodPassword)) // a success gives the allowance back
 
-	for range deniedBurst {
+	for range request.DeniedBurst {
 		r.problem("unauthenticated", ask{method: "GET", path: "/v1/me", token: "vk_0000000000000001_" + strings.Repeat("A", 43)})
 	}
 	before = r.eventCount()
@@ -164,10 +166,10 @@ func TestSignInIsLimited(t *testing.T) {
 	}
 	r.want(200, ask{method: "GET", path: "/v1/me", role: officer}) // good credentials aren't counted
 
-	for i := range addrBurst + 1 {
+	for i := range accounts.AddrBurst + 1 {
 		a := login("user"+strconv.Itoa(i), "wrong password 1")
 		a.remote = "192.0.2.200:1"
-		if rec := r.do(a); i < addrBurst && rec.Code == 429 || i == addrBurst && rec.Code != 429 {
+		if rec := r.do(a); i < accounts.AddrBurst && rec.Code == 429 || i == accounts.AddrBurst && rec.Code != 429 {
 			t.Fatalf("try %d from one address: %d", i, rec.Code)
 		}
 	}
@@ -292,7 +294,8 @@ func TestPasswordOfAnotherNode(t *testing.T) {
 	id := r.person("awa", officer)
 	const next = "another long secret"
 	calls := 0
-	r.s.deps.Consistency = onLeaderRead{r.w, &calls, 1, func() { r.edit(id, func(u *watchlist.User) { u.PasswordHash = r.hashed(next) }) }}
+	r.deps.Consistency = onLeaderRead{r.w, &calls, 1, func() { r.edit(id, func(u *watchlist.User) { u.PasswordHash = r.hashed(next) }) }}
+	r.restart()
 	r.want(201, login("awa", next))
 	r.problem("invalid_credentials", login("awa", goodPassword))
 }
@@ -301,7 +304,7 @@ func TestCookieNeedsItsOwnOrigin(t *testing.T) {
 	r := newRig(t)
 	r.person("awa", admin)
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
-	write := ask{method: "POST", path: "/v1/entries", body: entryInput(), header: map[string]string{"Cookie": sessionCookie + "=" + s.Token}}
+	write := ask{method: "POST", path: "/v1/entries", body: entryInput(), header: map[string]string{"Cookie": request.SessionCookie + "=" + s.Token}}
 	r.want(201, write)
 	for _, h := range []map[string]string{{"Sec-Fetch-Site": "cross-site"}, {"Origin": "https://elsewhere.example"}} {
 		for k, v := range h {
@@ -315,7 +318,7 @@ func TestCookieNeedsItsOwnOrigin(t *testing.T) {
 			delete(write.header, k)
 		}
 	}
-	read := ask{method: "GET", path: "/v1/me", header: map[string]string{"Cookie": sessionCookie + "=" + s.Token, "Sec-Fetch-Mode": "navigate"}}
+	read := ask{method: "GET", path: "/v1/me", header: map[string]string{"Cookie": request.SessionCookie + "=" + s.Token, "Sec-Fetch-Mode": "navigate"}}
 	r.problem("cross_origin", read) // typed into the address bar of a locked screen
 	read.header["Sec-Fetch-Mode"] = "cors"
 	r.want(200, read)
@@ -353,7 +356,7 @@ func TestPasswordMustChange(t *testing.T) {
 		t.Errorf("event %+v", e)
 	}
 	r.problem("unauthenticated", ask{method: "GET", path: "/v1/me", token: s.Token})
-	if u := r.w.users[id]; u.MustChange || r.s.hasher.Verify(context.Background(), u.PasswordHash, "another long secret") != nil {
+	if u := r.w.users[id]; u.MustChange || r.newHasher().Verify(context.Background(), u.PasswordHash, "another long secret") != nil {
 		t.Errorf("account %+v", u)
 	}
 	r.problem("invalid_credentials", login("awa", goodPassword))
@@ -366,7 +369,7 @@ func TestPasswordMustChange(t *testing.T) {
 func TestForgedSessionsAreLimitedBeforeTheWait(t *testing.T) {
 	r := newRig(t)
 	waits := 0
-	r.s.authenticator.Wait = func(context.Context, uint64) error { waits++; return context.DeadlineExceeded }
+	r.s.pipeline.Guard.Authenticator.Wait = func(context.Context, uint64) error { waits++; return context.DeadlineExceeded }
 	forged := func(ahead uint64) ask {
 		tok, err := auth.NewSessionToken()
 		if err != nil {
@@ -379,13 +382,13 @@ func TestForgedSessionsAreLimitedBeforeTheWait(t *testing.T) {
 	if waits != 0 {
 		t.Error("waits for an index that is far off")
 	}
-	for range deniedBurst - 1 {
+	for range request.DeniedBurst - 1 {
 		r.problem("index_not_reached", forged(1))
 	}
 	for range 3 {
 		r.problem("too_many_attempts", forged(1))
 	}
-	if waits != deniedBurst-1 {
+	if waits != request.DeniedBurst-1 {
 		t.Errorf("%d waits", waits)
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/accounts"
 	"vigie/watchlist"
 )
 
@@ -46,7 +47,7 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 
 		r.w.writeErr, r.w.leaderErr, r.w.cutOff = nil, nil, false
 		for range 2 { // one with each request
-			now = now.Add(handoverPause)
+			now = now.Add(accounts.HandoverPause)
 			r.want(200, me(late))
 		}
 		token, _ := auth.ParseSessionToken(late.Token)
@@ -85,7 +86,7 @@ func TestUntakenSessionHoldsNobodyUp(t *testing.T) {
 	if len(r.w.sessions) != 0 {
 		t.Error("it was asked at once")
 	}
-	now = now.Add(handoverPause)
+	now = now.Add(accounts.HandoverPause)
 	r.want(200, me)
 	if len(r.w.sessions) != 1 {
 		t.Error("the session was not taken over")

@@ -10,6 +10,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 
 	"vigie/api/auth"
+	"vigie/api/internal/request"
 )
 
 func contractDoc(t *testing.T) *openapi3.T {
@@ -42,7 +43,7 @@ func TestEveryOperationIsDescribed(t *testing.T) {
 			}
 			if op.RequestBody != nil {
 				for ct, c := range op.RequestBody.Value.Content {
-					if c.Example == nil && ct != mediaMultipart {
+					if c.Example == nil && ct != request.MediaMultipart {
 						t.Errorf("%s: request %s has no example", where, ct)
 					}
 				}
@@ -60,7 +61,7 @@ func checkResponses(t *testing.T, where string, op *openapi3.Operation) {
 	var ok, client, server int
 	public := op.Extensions["x-permission"] == string(auth.Public)
 	for status, ref := range op.Responses.Map() {
-		problem := ref.Value.Content.Get(mediaProblem)
+		problem := ref.Value.Content.Get(request.MediaProblem)
 		switch status[0] {
 		case '2', '3': // a browser is sent elsewhere
 			ok++
@@ -181,11 +182,11 @@ func TestDefaultDenyAtStart(t *testing.T) {
 	} {
 		doc := contractDoc(t)
 		spoil(doc.Paths.Find("/v1/match").Post)
-		if _, err := readOperations(doc); err == nil || !strings.Contains(err.Error(), "/v1/match") {
+		if _, err := request.ReadOperations(doc); err == nil || !strings.Contains(err.Error(), "/v1/match") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	ops, err := readOperations(contractDoc(t))
+	ops, err := request.ReadOperations(contractDoc(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -195,7 +196,7 @@ func TestDefaultDenyAtStart(t *testing.T) {
 			routes = append(routes, k)
 		}
 	}
-	err = checkRoutes(ops, routes)
+	err = request.CheckRoutes(ops, routes)
 	if err == nil || !strings.Contains(err.Error(), "POST /v1/match is not served") || !strings.Contains(err.Error(), "/v1/extra is not in the contract") {
 		t.Errorf("routes: %v", err)
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/oversight"
 	"vigie/watchlist"
 )
 
@@ -32,7 +33,7 @@ func TestL29StatisticsNameNobody(t *testing.T) {
 			{Month: "2025-11", Post: "Kidira", Searches: 500},
 		},
 	}
-	for i := range countPage + 1 { // more than one page of records
+	for i := range oversight.CountPage + 1 { // more than one page of records
 		r.w.judged.list = append(r.w.judged.list, watchlist.Adjudication{
 			ID: watchlist.AdjudicationID(strings.Repeat("x", i)), Status: watchlist.VerdictNotSamePerson, Index: uint64(i + 1),
 			Encounter: watchlist.Encounter{At: testNow.UnixMilli(), Post: "Rosso", By: "planted-officer", Entry: "SEN-planted"}, DecidedAt: testNow.UnixMilli() + 90_000,

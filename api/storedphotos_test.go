@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/list"
 	"vigie/watchlist"
 )
 
@@ -71,7 +72,7 @@ func TestCheckFaces(t *testing.T) {
 func TestCheckFacesGoesOn(t *testing.T) {
 	r := newRig(t)
 	entry, _ := r.enrolWithProblem(watchlist.PhotoMissing)
-	for i := range checkEntries {
+	for i := range list.CheckEntries {
 		id := watchlist.EntryID("MLI-" + strconv.Itoa(i))
 		r.w.entries[id] = &watchlist.Entry{ID: id}
 	}

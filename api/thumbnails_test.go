@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/list"
 	"vigie/watchlist"
 )
 
@@ -34,7 +35,7 @@ func TestThumbnailsOfOwnEntriesInOneEvent(t *testing.T) {
 	if len(items) != 1 || items[0].EntryId != ids[1] {
 		t.Fatalf("%+v", items)
 	}
-	if size, err := jpeg.DecodeConfig(bytes.NewReader(items[0].Image)); err != nil || size.Width != 72 || size.Height != thumbnailSide {
+	if size, err := jpeg.DecodeConfig(bytes.NewReader(items[0].Image)); err != nil || size.Width != 72 || size.Height != list.ThumbnailSide {
 		t.Errorf("%+v, %v", size, err)
 	}
 	if e := r.lastEvent(); r.eventCount() != 1 || e.Kind != watchlist.AuditRead || len(e.Entries) != 1 || string(e.Entries[0]) != ids[1] {

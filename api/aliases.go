@@ -1,0 +1,105 @@
+package api
+
+import (
+	"time"
+
+	"vigie/api/gen"
+	"vigie/api/internal/accounts"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/search"
+	"vigie/watchlist/mrz"
+)
+
+// SignIn says how people sign in, besides with a login and a password.
+type SignIn = accounts.SignIn
+
+// The interfaces of Deps and the values that they exchange. "go doc vigie/api/internal/backend" describes each.
+type (
+	AccountLister      = backend.AccountLister
+	AdjudicationReader = backend.AdjudicationReader
+	AlertCensus        = backend.AlertCensus
+	AlertCounter       = backend.AlertCounter
+	AlertForecaster    = backend.AlertForecaster
+	AlertGroup         = backend.AlertGroup
+	AlertTally         = backend.AlertTally
+	AuditProof         = backend.AuditProof
+	AuditReader        = backend.AuditReader
+	Auditor            = backend.Auditor
+	Blobs              = backend.Blobs
+	CalibrationFold    = backend.CalibrationFold
+	CalibrationGroup   = backend.CalibrationGroup
+	CalibrationReport  = backend.CalibrationReport
+	CalibrationStatus  = backend.CalibrationStatus
+	Calibrations       = backend.Calibrations
+	CaseReader         = backend.CaseReader
+	ClusterAdmin       = backend.ClusterAdmin
+	ClusterInfo        = backend.ClusterInfo
+	ClusterStatus      = backend.ClusterStatus
+	Consistency        = backend.Consistency
+	CountedNode        = backend.CountedNode
+	CountryStatus      = backend.CountryStatus
+	DETCurve           = backend.DETCurve
+	Deadlines          = backend.Deadlines
+	DisclosedPart      = backend.DisclosedPart
+	Disclosure         = backend.Disclosure
+	Disclosures        = backend.Disclosures
+	DiskStatus         = backend.DiskStatus
+	Distinctness       = backend.Distinctness
+	DocumentHolders    = backend.DocumentHolders
+	EdgePostStatus     = backend.EdgePostStatus
+	EdgePosts          = backend.EdgePosts
+	Enroller           = backend.Enroller
+	EntryFinder        = backend.EntryFinder
+	EntryHolder        = backend.EntryHolder
+	EntryReader        = backend.EntryReader
+	Eraser             = backend.Eraser
+	Evidence           = backend.Evidence
+	FaceComparer       = backend.FaceComparer
+	FeedLoss           = backend.FeedLoss
+	GalleryFiles       = backend.GalleryFiles
+	GalleryStatus      = backend.GalleryStatus
+	HomeStatus         = backend.HomeStatus
+	JournalDisclosure  = backend.JournalDisclosure
+	KeyChange          = backend.KeyChange
+	KeyStatus          = backend.KeyStatus
+	LastBackup         = backend.LastBackup
+	Losses             = backend.Losses
+	Matcher            = backend.Matcher
+	MemberStatus       = backend.MemberStatus
+	NameFamilies       = backend.NameFamilies
+	NameSearcher       = backend.NameSearcher
+	ObstacleFinder     = backend.ObstacleFinder
+	PageReader         = backend.PageReader
+	PartnerDisclosure  = backend.PartnerDisclosure
+	PartnerFeeds       = backend.PartnerFeeds
+	PartnerKeys        = backend.PartnerKeys
+	PartnerObstacle    = backend.PartnerObstacle
+	PartnerSending     = backend.PartnerSending
+	PartnerStatus      = backend.PartnerStatus
+	Partners           = backend.Partners
+	PasskeyReader      = backend.PasskeyReader
+	Provisional        = backend.Provisional
+	Quorum             = backend.Quorum
+	Referrals          = backend.Referrals
+	Replication        = backend.Replication
+	ReportReader       = backend.ReportReader
+	ReturnedRecord     = backend.ReturnedRecord
+	Rotation           = backend.Rotation
+	RuleReader         = backend.RuleReader
+	SecondEncoder      = backend.SecondEncoder
+	Services           = backend.Services
+	Settings           = backend.Settings
+	SharingDecision    = backend.SharingDecision
+	Statistician       = backend.Statistician
+	StoredPhotos       = backend.StoredPhotos
+	TextSearcher       = backend.TextSearcher
+	TextStatus         = backend.TextStatus
+	WebhookFaults      = backend.WebhookFaults
+	Webhooks           = backend.Webhooks
+	Writer             = backend.Writer
+)
+
+// DescribeScan converts the reading of a picture as the operation scanMrz answers it. It fails as mrz.ParseAt does.
+func DescribeScan(scan mrz.Scan, now time.Time) (gen.MrzScan, error) {
+	return search.DescribeScan(scan, now)
+}

@@ -1,0 +1,122 @@
+package api
+
+import (
+	"golang.org/x/sync/semaphore"
+
+	"vigie/api/auth"
+	"vigie/api/internal/access"
+	"vigie/api/internal/accounts"
+	"vigie/api/internal/hits"
+	"vigie/api/internal/list"
+	"vigie/api/internal/nodes"
+	"vigie/api/internal/oversight"
+	"vigie/api/internal/partners"
+	"vigie/api/internal/policy"
+	"vigie/api/internal/request"
+	"vigie/api/internal/search"
+)
+
+// Embedded fields need distinct names.
+type (
+	accountsHandler  = accounts.Handler
+	searchHandler    = search.Handler
+	hitsHandler      = hits.Handler
+	policyHandler    = policy.Handler
+	partnersHandler  = partners.Handler
+	oversightHandler = oversight.Handler
+	nodesHandler     = nodes.Handler
+)
+
+// handlers implements gen.StrictServerInterface through the handlers of all areas.
+type handlers struct {
+	*accountsHandler
+	*searchHandler
+	*list.Reader
+	*list.Editor
+	*list.Importer
+	*list.Documents
+	*hitsHandler
+	*policyHandler
+	*partnersHandler
+	*oversightHandler
+	*nodesHandler
+}
+
+// connect gives the middleware and each handler the dependencies that they need.
+func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipeline, *handlers, error) {
+	metrics, err := request.NewMetrics(opt.Registry)
+	if err != nil {
+		return nil, nil, err
+	}
+	env := &request.Env{
+		Writer: d.Writer, Consistency: d.Consistency, Logger: opt.Logger, Metrics: metrics, Now: opt.Now, NewID: opt.NewID, Post: opt.Post,
+		ReadTimeout: opt.ReadPatience, WriteTimeout: opt.WritePatience, AnswerTimeout: opt.AnswerTimeout,
+	}
+	audit := &request.Recorder{Env: env, Auditor: d.Auditor}
+	photos := &request.Photos{Validator: validator, Enroller: d.Enroller, MaxPhotoBytes: opt.MaxPhotoBytes}
+	slots := &request.Slots{Metrics: metrics, Free: semaphore.NewWeighted(int64(opt.MaxMatches)), Timeout: opt.MatchPatience}
+	filter := &access.Filter{Env: env, Services: d.Services, Cluster: d.Cluster, Entries: d.Entries, Provisional: d.Provisional}
+	records := &access.Records{Env: env, Access: filter, Adjudications: d.Adjudications, Reports: d.Reports, Accounts: d.Accounts}
+	receipts := &access.Receipts{Env: env, Keys: opt.ReceiptKeys}
+	budget := &access.Budget{Receipts: receipts, Adjudications: d.Adjudications, Spent: opt.Spent, FacesSpent: opt.FacesSpent}
+	authenticator := &auth.Authenticator{
+		Accounts: d.Accounts, Wait: d.Consistency.WaitIndex, Patience: opt.ReadPatience,
+		Applied: func() uint64 { return d.Consistency.Stamp().AppliedIndex },
+	}
+
+	h := new(handlers)
+	if h.accountsHandler, err = accounts.New(accounts.Config{
+		Env: env, Access: filter, Budget: budget, Audit: audit, Authenticator: authenticator, Accounts: d.Accounts,
+		AccountList: d.AccountList, Passkeys: d.Passkeys, Cluster: d.Cluster, SignIn: opt.SignIn, SessionLife: opt.SessionLife,
+		Purpose: opt.Purpose, Reason: opt.Reason, ReceiptKeys: opt.ReceiptKeys, Passwords: opt.Passwords, PasswordSlots: opt.PasswordSlots,
+	}); err != nil {
+		return nil, nil, err
+	}
+	h.searchHandler = &search.Handler{
+		Env: env, Access: filter, Receipts: receipts, Audit: audit, Photos: photos, Slots: slots, Matcher: budget.LimitMatcher(d.Matcher),
+		Enroller: d.Enroller, Entries: d.Entries, Families: d.Families, Cases: d.Cases, Pages: d.Pages, Forecasts: d.Forecasts,
+	}
+	h.Reader = &list.Reader{
+		Env: env, Access: filter, Receipts: receipts, Entries: d.Entries, Listing: d.Listing, Names: d.Names, Texts: d.Texts,
+		Families: d.Families, Forecasts: d.Forecasts, Blobs: d.Blobs, Disclosures: d.Disclosures, Cluster: d.Cluster,
+	}
+	h.Editor = &list.Editor{
+		Env: env, Access: filter, Photos: photos, Slots: slots, Validator: validator, Entries: d.Entries, Reports: d.Reports,
+		Provisional: d.Provisional, Eraser: d.Eraser, Names: d.Names, Matcher: d.Matcher, Distinctness: d.Distinctness,
+		Enroller: d.Enroller, Faces: d.Faces, Blobs: d.Blobs, StoredPhotos: d.StoredPhotos, Cluster: d.Cluster,
+	}
+	h.Importer = &list.Importer{
+		Env: env, Access: filter, Reader: h.Reader, Editor: h.Editor, Entries: d.Entries, Blobs: d.Blobs, Holders: d.Holders,
+	}
+	h.Documents = &list.Documents{Env: env, Access: filter, Reports: d.Reports}
+	h.hitsHandler = &hits.Handler{
+		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: audit, Adjudications: d.Adjudications,
+		Referrals: d.Referrals, Webhooks: d.Webhooks, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
+		ConvertToJPEG: h.searchHandler.ConvertToJPEG,
+	}
+	h.policyHandler = &policy.Handler{
+		Env: env, Calibrations: d.Calibrations, Families: d.Families, SearchRules: d.SearchRules, Blobs: d.Blobs, Cluster: d.Cluster,
+		TargetFPIR: opt.TargetFPIR,
+	}
+	h.partnersHandler = &partners.Handler{
+		Env: env, Access: filter, Partners: d.Partners, PartnerKeys: d.PartnerKeys, Feeds: d.Feeds, Disclosures: d.Disclosures,
+		Losses: d.Losses, EdgePosts: d.EdgePosts, Entries: d.Entries, Adjudications: d.Adjudications, Cluster: d.Cluster,
+	}
+	h.oversightHandler = &oversight.Handler{
+		Env: env, Access: filter, Records: records, AuditReader: d.AuditReader, Evidence: d.Evidence, Cases: d.Cases,
+		Statistics: d.Statistics, Adjudications: d.Adjudications, Entries: d.Entries, Accounts: d.Accounts, AccountList: d.AccountList,
+		Cluster: d.Cluster,
+	}
+	h.nodesHandler = &nodes.Handler{
+		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
+		StoredPhotos: d.StoredPhotos, AlertCounts: d.AlertCounts, Cases: d.Cases, Entries: d.Entries, AccountList: d.AccountList,
+		Statistics: d.Statistics, SessionLife: opt.SessionLife,
+	}
+
+	handover := &accounts.Handover{Env: env, Authenticator: authenticator, Accounts: d.Accounts}
+	guard := &request.Guard{
+		Env: env, Authenticator: authenticator, Failures: request.NewFailureLimiter(),
+		SyncSession: handover.SyncSession, CheckBudget: budget.CheckRequest, NeedsPasskey: h.accountsHandler.NeedsPasskey,
+	}
+	return &request.Pipeline{Env: env, Audit: audit, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
+}

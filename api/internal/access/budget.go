@@ -1,0 +1,109 @@
+package access
+
+import (
+	"context"
+	"math"
+	"slices"
+
+	"github.com/labstack/echo/v4"
+
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/watchlist"
+)
+
+// Budget refuses the reads and searches of people who have browsed too much in a day. Border checks and the queue go on.
+type Budget struct {
+	Receipts      *Receipts
+	Adjudications backend.AdjudicationReader
+	// Spent and FacesSpent are those of api.Options.
+	Spent, FacesSpent func(account string) bool
+}
+
+var (
+	browsingStopped = gen.Advice{
+		Fr: "Ce compte a consulté bien plus que le travail d’une journée : sa consultation de la liste est arrêtée. " +
+			"Les contrôles frontaliers et la file de deuxième ligne continuent. Un administrateur peut lever l’arrêt.",
+		En: "This account has looked up far more than a day’s work: its browsing of the list is stopped. " +
+			"Border checks and the second line’s queue go on. An administrator can lift the stop.",
+		Pt: "Esta conta consultou muito mais do que o trabalho de um dia: a sua consulta da lista está parada. " +
+			"Os controlos de fronteira e a fila da segunda linha continuam. Um administrador pode levantar a paragem.",
+	}
+	facesStopped = gen.Advice{
+		Fr: "Les photos de ce compte ont fait sortir la même fiche des centaines de fois. Contrôlez sans photo, et voyez l’administrateur.",
+		En: "This account’s photos have brought up the same entry hundreds of times. Check without a photo, and see the administrator.",
+		Pt: "As fotos desta conta fizeram sair a mesma ficha centenas de vezes. Controle sem foto e fale com o administrador.",
+	}
+)
+
+// IsStopped reports whether an account's browsing is stopped at this node. An administrator's never is.
+func (b *Budget) IsStopped(account string, role watchlist.Role) bool {
+	return role != watchlist.RoleAdministrator && b.Spent(account)
+}
+
+// CheckRequest refuses a search, read or export of a person whose browsing is stopped, unless it
+// is work on a traveller. The purpose of a match is not known yet: budgetedMatcher judges it.
+func (b *Budget) CheckRequest(ec echo.Context, c *request.Call) error {
+	discloses := c.Operation.Audit == watchlist.AuditSearch || c.Operation.Audit == watchlist.AuditRead || c.Operation.Audit == watchlist.AuditExport
+	if !discloses || c.Operation.ID == "match" || c.Operation.ID == "matchManifest" || c.Caller.Machine || !b.IsStopped(c.Caller.ID, c.Caller.Role) {
+		return nil
+	}
+	if work, err := b.isDeskWork(ec, c); err != nil || work {
+		return err
+	}
+	c.RecordDenial()
+	return &request.Error{Code: "budget_spent", Advice: browsingStopped}
+}
+
+// isDeskWork reports whether a read belongs to a border check or to a supervisor's queue.
+func (b *Budget) isDeskWork(ec echo.Context, c *request.Call) (bool, error) {
+	entry := watchlist.EntryID(ec.Param("entry"))
+	switch {
+	case c.Operation.ID == "readMrz" || c.Operation.ID == "scanMrz" || c.Operation.ID == "readChip", c.Operation.ID == "listMyReferrals" || c.Operation.ID == "getMyShift":
+		return true, nil
+	case c.Operation.ID == "getFacePhoto" && b.Receipts.ShowedEntry(c, ec.QueryParam("receipt"), entry):
+		return true, nil
+	case c.Caller.Role != watchlist.RoleSupervisor:
+		return false, nil
+	case c.Operation.ID == "getEntry" || c.Operation.ID == "getFacePhoto":
+		return b.isInQueue(entry)
+	}
+	return watchlist.ReadsQueue(c.Operation.ID), nil
+}
+
+// isInQueue reports whether an entry came up for a traveller who was referred, here or abroad.
+// It reads all such records, and so is asked about stopped accounts alone.
+func (b *Budget) isInQueue(id watchlist.EntryID) (bool, error) {
+	records, err := b.Adjudications.Adjudications(watchlist.AdjudicationQuery{Limit: math.MaxInt})
+	if err != nil || slices.ContainsFunc(records, func(a watchlist.Adjudication) bool { return a.Encounter.Entry == id }) {
+		return err == nil, err
+	}
+	reports, err := b.Adjudications.HitReports()
+	return slices.ContainsFunc(reports, func(r watchlist.HitReport) bool { return r.Entry == id }), err
+}
+
+// budgetedMatcher holds the searches of people to their budgets. A border check is refused only for its faces, and only to an
+// account that seems to be working out a listed person's face.
+type budgetedMatcher struct {
+	backend.Matcher
+	budget *Budget
+}
+
+// LimitMatcher returns a matcher that refuses the searches of accounts whose browsing is stopped.
+func (b *Budget) LimitMatcher(m backend.Matcher) backend.Matcher { return budgetedMatcher{m, b} }
+
+// Match implements Matcher.
+func (m budgetedMatcher) Match(ctx context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
+	c := request.CallOf(ctx)
+	switch {
+	case c.Caller.Machine || !m.budget.IsStopped(c.Caller.ID, c.Caller.Role):
+	case p.Purpose != watchlist.PurposeBorderCheck:
+		c.RecordDenial()
+		return nil, &request.Error{Code: "budget_spent", Advice: browsingStopped}
+	case len(p.Photos)+len(p.Templates) > 0 && m.budget.FacesSpent(c.Caller.ID):
+		c.RecordDenial()
+		return nil, &request.Error{Code: "budget_spent", Advice: facesStopped}
+	}
+	return m.Matcher.Match(ctx, p)
+}

@@ -1,0 +1,164 @@
+package access
+
+import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"slices"
+	"time"
+
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// Receipts issues and checks the receipts of leads.
+type Receipts struct {
+	*request.Env
+	// Keys returns the cluster's keys for receipts, the newest first.
+	Keys func() ([][]byte, error)
+}
+
+// receipt lets the reader of a lead give verdicts on its candidates, at any node and after any restart, although leads are not
+// stored. Only members of the cluster can make a receipt, and it holds nothing of the probe.
+type receipt struct {
+	_     struct{} `cbor:",toarray"`
+	Query watchlist.QueryID
+	At    int64
+	Node  watchlist.NodeID
+	Post  string
+	By    string
+	Shown []receiptItem
+}
+
+type receiptItem struct {
+	_         struct{} `cbor:",toarray"`
+	Entry     watchlist.EntryID
+	Revision  uint64
+	Band      watchlist.Band
+	CarriedBy []watchlist.EvidenceKind
+}
+
+// makeEncounter returns what is recorded of a candidate.
+func (r *receipt) makeEncounter(c receiptItem) watchlist.Encounter {
+	return watchlist.Encounter{
+		Query: r.Query, Entry: c.Entry, Revision: c.Revision, Band: c.Band, CarriedBy: c.CarriedBy,
+		At: r.At, Node: r.Node, Post: r.Post, By: r.By,
+	}
+}
+
+// makeCandidateItem returns what a record keeps of a candidate. It counts the place of birth as birth and the parents as name,
+// because members and homes of an older release refuse other kinds of evidence, and the verdict or discreet alert would be lost.
+func makeCandidateItem(c watchlist.Candidate) receiptItem {
+	var kinds []watchlist.EvidenceKind
+	for _, kind := range c.CarriedBy {
+		switch kind {
+		case watchlist.EvidenceBirthPlace:
+			kind = watchlist.EvidenceBirth
+		case watchlist.EvidenceParents:
+			kind = watchlist.EvidenceName
+		}
+		if !slices.Contains(kinds, kind) {
+			kinds = append(kinds, kind)
+		}
+	}
+	return receiptItem{Entry: c.Entry.ID, Revision: c.Entry.Revision, Band: c.Band, CarriedBy: kinds}
+}
+
+// newReceipt returns the receipt of a lead, still without items.
+func (rc *Receipts) newReceipt(c *request.Call, l *watchlist.Lead) *receipt {
+	return &receipt{Query: l.Query, At: rc.Now().UnixMilli(), Node: l.Stamp.Node, Post: rc.PostOf(c), By: c.Caller.ID}
+}
+
+// Issue seals the receipt of a lead's candidates and reported documents. It returns "" if the lead has neither.
+func (rc *Receipts) Issue(c *request.Call, l *watchlist.Lead) (string, error) {
+	r := rc.newReceipt(c, l)
+	r.Shown = wire.Map(l.Candidates, makeCandidateItem)
+	for _, f := range l.Documents {
+		if f.Kind != watchlist.ReportNear { // A near number only asks to be read again.
+			r.Shown = append(r.Shown, makeDocumentItem(f))
+		}
+	}
+	if len(r.Shown) == 0 {
+		return "", nil
+	}
+	return rc.sealReceipt(r)
+}
+
+// makeDocumentItem returns what a record keeps of a reported document. The report's id takes the place of the entry's.
+func makeDocumentItem(f watchlist.DocumentFinding) receiptItem {
+	band := watchlist.BandStrong
+	if f.Kind == watchlist.ReportConfusable || f.OtherType || f.IssuerUnknown {
+		band = watchlist.BandPossible
+	}
+	return receiptItem{
+		Entry: watchlist.EntryID(f.Report.ID), Revision: f.Report.Revision, Band: band,
+		CarriedBy: []watchlist.EvidenceKind{watchlist.EvidenceDocument},
+	}
+}
+
+func (rc *Receipts) sealReceipt(r *receipt) (string, error) {
+	b, err := command.Marshal(r)
+	if err != nil {
+		return "", err
+	}
+	marks, err := rc.Sign(b)
+	if err != nil {
+		return "", err
+	}
+	return base64.RawURLEncoding.EncodeToString(append(marks[0], b...)), nil
+}
+
+// Open checks a receipt and returns what it says of one entry. The error points at the faulty field.
+func (rc *Receipts) Open(text string, entry watchlist.EntryID) (watchlist.Encounter, error) {
+	var r receipt
+	var marks [][]byte
+	b, err := base64.RawURLEncoding.DecodeString(text)
+	if err == nil && len(b) >= sha256.Size {
+		if marks, err = rc.Sign(b[sha256.Size:]); err != nil {
+			return watchlist.Encounter{}, err
+		}
+	}
+	if !slices.ContainsFunc(marks, func(m []byte) bool { return hmac.Equal(b[:sha256.Size], m) }) || command.Unmarshal(b[sha256.Size:], &r) != nil {
+		return watchlist.Encounter{}, request.FailField("invalid", "/receipt", "not_genuine", "not the receipt of a lead of this cluster")
+	}
+	for _, c := range r.Shown {
+		if c.Entry == entry {
+			return r.makeEncounter(c), nil
+		}
+	}
+	return watchlist.Encounter{}, request.FailField("invalid", "/entry_id", "not_in_lead", "no candidate or reported document of that lead")
+}
+
+// Sign returns the MACs of b under all keys that count. The first is under the newest key.
+func (rc *Receipts) Sign(b []byte) (out [][]byte, err error) {
+	keys, err := rc.Keys()
+	for _, key := range keys {
+		m := hmac.New(sha256.New, key)
+		m.Write(b)
+		out = append(out, m.Sum(nil))
+	}
+	return out, err
+}
+
+// Withhold moves the candidates that the caller must not learn of from a lead into the audit event, from which the second line is
+// notified.
+func (rc *Receipts) Withhold(c *request.Call, l *watchlist.Lead) {
+	r := rc.newReceipt(c, l)
+	for _, x := range l.Withheld {
+		e := r.makeEncounter(makeCandidateItem(x))
+		e.Discreet = true
+		c.Event.Findings = append(c.Event.Findings, watchlist.Finding{Encounter: e})
+	}
+	l.Withheld, l.Stages, c.PadLatency = nil, nil, true
+}
+
+// CompareWindow is how long after a search its officer may look at the candidates' photos.
+const CompareWindow = 15 * time.Minute
+
+// ShowedEntry reports whether a receipt proves that a lead showed the entry to the caller, a person, a short while ago.
+func (rc *Receipts) ShowedEntry(c *request.Call, receipt string, entry watchlist.EntryID) bool {
+	e, err := rc.Open(receipt, entry)
+	return err == nil && !c.Caller.Machine && e.By == c.Caller.ID && rc.Now().UnixMilli()-e.At <= CompareWindow.Milliseconds()
+}

@@ -1,0 +1,117 @@
+package access
+
+import (
+	"context"
+	"errors"
+
+	"vigie/api/auth"
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/sharing"
+)
+
+// Records reads adjudications as far as the caller may know of them. An adjudication holds only ids, so Records adds the names.
+type Records struct {
+	*request.Env
+	Access        *Filter
+	Adjudications backend.AdjudicationReader
+	Reports       backend.ReportReader
+	Accounts      auth.Accounts
+}
+
+// AboutDocumentDetail explains the refusal of an action that needs a record on an entry.
+const AboutDocumentDetail = "The record is about a reported document, not a listed person: choose a record on an entry."
+
+// Disclose converts a record for a reader, with the names that the reader may see, and notes it in the audit event.
+func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudication) gen.Adjudication {
+	out, isDocument := wire.AdjudicationOut(a), rs.IsAboutDocument(&a)
+	c.RecordSubject(a.Encounter.Entry, isDocument)
+	switch {
+	case isDocument && auth.Allowed(c.Caller.Principal, auth.DocumentsRead):
+		out.Document = rs.DescribeDocument(a.Encounter.Entry)
+	case isDocument:
+		out.Document.ReportId = out.EntryId
+	case auth.Allowed(c.Caller.Principal, auth.EntriesRead):
+		e, _ := rs.Access.FindEntry(a.Encounter.Entry) // A record is shown without its name rather than not at all.
+		out.EntryName = VisibleName(v, e)
+	}
+	out.SearchedByLogin = rs.findLogin(a.Encounter.By)
+	for i := range out.Steps {
+		out.Steps[i].ByLogin = rs.findLogin(out.Steps[i].By)
+	}
+	for _, f := range a.FollowUps {
+		out.FollowUps = append(out.FollowUps, gen.FollowUp{
+			Measure: gen.Measure(f.Measure), By: f.By, ByLogin: rs.findLogin(f.By), At: wire.TimeAt(f.At),
+		})
+	}
+	return out
+}
+
+// IsReport reports whether an id is that of a reported document.
+func (rs *Records) IsReport(id watchlist.EntryID) bool {
+	_, err := rs.Reports.Report(watchlist.ReportID(id))
+	return err == nil
+}
+
+// IsAboutDocument reports whether a record is about a reported document. A record that was opened while some member ran
+// an earlier release does not say so itself, and has no action.
+func (rs *Records) IsAboutDocument(a *watchlist.Adjudication) bool {
+	return a.Document || a.Action == "" && rs.IsReport(a.Encounter.Entry)
+}
+
+// DescribeDocument gives what every lead shows of a reported document, or only the id once the report is gone.
+func (rs *Records) DescribeDocument(id watchlist.EntryID) gen.ReferredDocument {
+	r, err := rs.Reports.Report(watchlist.ReportID(id))
+	if err != nil {
+		return gen.ReferredDocument{ReportId: string(id), Withdrawn: true}
+	}
+	return gen.ReferredDocument{
+		ReportId: string(id), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer), Status: gen.ReportStatus(r.Status),
+		Withdrawn: !r.Counts(rs.Now().UnixMilli()),
+	}
+}
+
+// VisibleName returns the first name of an entry, or "" if e is nil or the reader's service may not see its names.
+func VisibleName(v Visibility, e *watchlist.Entry) string {
+	if e == nil || len(e.Names) == 0 || !v.GroupsOf(e).Has(sharing.Identity) {
+		return ""
+	}
+	return e.Names[0].Full
+}
+
+// findLogin returns the login of an account of this cluster, or "".
+func (rs *Records) findLogin(account string) string {
+	u, err := rs.Accounts.User(watchlist.UserID(account))
+	if err != nil {
+		return ""
+	}
+	return u.Login
+}
+
+// FindLatest is like Find, but also finds a record that was written at another node a moment ago.
+func (rs *Records) FindLatest(ctx context.Context, id string) (watchlist.Adjudication, error) {
+	a, err := rs.Find(ctx, id)
+	if !errors.Is(err, watchlist.ErrNotFound) {
+		return a, err
+	}
+	if err := rs.CatchUp(ctx); err != nil {
+		return a, err
+	}
+	return rs.Find(ctx, id)
+}
+
+// Find reads a record. A discreet alert of another service is not found.
+func (rs *Records) Find(ctx context.Context, id string) (watchlist.Adjudication, error) {
+	a, err := rs.Adjudications.Adjudication(watchlist.AdjudicationID(id))
+	if err != nil {
+		return a, err
+	}
+	v, err := rs.Access.VisibilityOf(request.CallOf(ctx))
+	if err == nil && rs.Access.HidesRecord(v, &a) {
+		return watchlist.Adjudication{}, watchlist.ErrNotFound
+	}
+	return a, err
+}

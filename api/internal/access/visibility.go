@@ -1,0 +1,335 @@
+package access
+
+import (
+	"cmp"
+	"errors"
+	"time"
+
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/sharing"
+)
+
+// Filter applies the inter-service policy: it knows who owns a record and which service may see what of it.
+type Filter struct {
+	*request.Env
+	Services    backend.Services
+	Cluster     backend.ClusterInfo
+	Entries     backend.EntryReader
+	Provisional backend.Provisional
+}
+
+// Owner returns the country and service that own the records which the caller writes.
+func (fl *Filter) Owner(c *request.Call) (watchlist.Origin, error) {
+	o, err := fl.Cluster.Origin()
+	o.Authority = cmp.Or(c.Caller.Authority, o.Authority)
+	return o, err
+}
+
+// Visibility is what one caller may see of the list. The zero value sees everything.
+type Visibility struct {
+	rules *sharing.Policy
+	to    sharing.Recipient
+}
+
+// VisibilityOf returns what the caller's service may see.
+func (fl *Filter) VisibilityOf(c *request.Call) (Visibility, error) {
+	rules := fl.Services.Between()
+	if rules == nil {
+		return Visibility{}, nil
+	}
+	own, err := fl.Owner(c)
+	return Visibility{rules, sharing.Recipient{Kind: sharing.Authority, Country: own.Country, Authority: own.Authority}}, err
+}
+
+// GroupsOf returns the field groups of an entry that are visible, or 0 for none.
+func (v Visibility) GroupsOf(e *watchlist.Entry) sharing.Groups {
+	if v.rules == nil {
+		return sharing.All
+	}
+	return sharing.Decide(v.rules, v.to, e).Groups
+}
+
+// NarrowFilter narrows a filter to the entries of which at least the given groups are visible.
+func (v Visibility) NarrowFilter(keep func(*watchlist.Entry) bool, least sharing.Groups) func(*watchlist.Entry) bool {
+	if v.rules == nil {
+		return keep
+	}
+	return func(e *watchlist.Entry) bool { return keep(e) && v.GroupsOf(e).Has(least) }
+}
+
+// SeesReport reports whether a reported document is visible.
+func (v Visibility) SeesReport(r *watchlist.ReportedDocument) bool {
+	return v.rules == nil || sharing.DecideReport(v.rules, v.to, r).Shared()
+}
+
+// LimitEntry returns the visible part of an entry, and notes in the audit event if that is not all.
+func (v Visibility) LimitEntry(c *request.Call, e *watchlist.Entry) (*watchlist.Entry, gen.Limited) {
+	return limitToGroups(c, e, v.GroupsOf(e))
+}
+
+// limitToGroups removes the fields that the caller's service may not see.
+func limitToGroups(c *request.Call, e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, gen.Limited) {
+	if g.Has(sharing.All) {
+		return e, gen.Limited{}
+	}
+	c.Event.Limited = append(c.Event.Limited, watchlist.Limited{Entry: e.ID, Groups: g.String()})
+	return sharing.Part(e, g), gen.Limited{Groups: wire.GroupsOut(g), Notice: wire.AdviceOut(watchlist.CallOwner(e.Origin))}
+}
+
+// Require refuses an entry unless the groups g are visible.
+func (v Visibility) Require(c *request.Call, e *watchlist.Entry, g sharing.Groups) error {
+	if seen := v.GroupsOf(e); !seen.Has(g) {
+		c.Event.Limited = append(c.Event.Limited, watchlist.Limited{Entry: e.ID, Groups: "none"})
+		return FailNotShared(e.Origin)
+	}
+	return nil
+}
+
+// FailNotShared returns the refusal to show a record of another service.
+func FailNotShared(o watchlist.Origin) error {
+	return &request.Error{Code: "not_shared", Advice: wire.AdviceOut(watchlist.CallOwner(o)), Detail: "It belongs to " + o.Authority + ", and the rules between the services show yours less than that: call them."}
+}
+
+// HiddenEntries returns the test for entries that a search must not show: those that ask for a discreet check and of which the
+// caller's service sees nothing. It returns nil if there are no rules.
+func (v Visibility) HiddenEntries() func(*watchlist.Entry) bool {
+	if v.rules == nil {
+		return nil
+	}
+	return func(e *watchlist.Entry) bool { return e.Action == watchlist.ActionDiscreetCheck && v.GroupsOf(e) == 0 }
+}
+
+// LimitCandidates removes from candidates what is not visible, and returns the limits of each. No candidate is left out, because
+// each says whom to call.
+func (v Visibility) LimitCandidates(c *request.Call, l []watchlist.Candidate) []gen.Limited {
+	out := make([]gen.Limited, len(l))
+	for i := range l {
+		x := &l[i]
+		g := v.GroupsOf(x.Entry) | sharing.Core
+		if x.Entry, out[i] = limitToGroups(c, x.Entry, g); g.Has(sharing.All) {
+			continue
+		}
+		if !g.Has(sharing.Photo) {
+			x.Entry.Faces = nil // who asks for one would be refused
+		}
+		for j := range x.Evidence {
+			if ev := &x.Evidence[j]; !g.Has(groupOfEvidence(ev.Kind)) {
+				ev.Params, ev.Pairs = nil, nil // words of the entry, or what kind they are of
+			}
+		}
+	}
+	return out
+}
+
+// ApplyLimits adds the result of LimitCandidates to converted candidates. It removes the figures of an entry that is visible in
+// part, because they would reveal the rest.
+func ApplyLimits(l []gen.Candidate, limited []gen.Limited) {
+	for i := range l {
+		if l[i].Limited = limited[i]; len(limited[i].Groups) > 0 {
+			removeCandidateFigures(&l[i])
+		}
+	}
+}
+
+// limitCues removes the score from cues about entries that are visible in part or are gone. Such an entry need not be among the
+// candidates.
+func (fl *Filter) limitCues(v Visibility, l []watchlist.Cue) {
+	for i := range l {
+		if v.rules == nil || l[i].Entry == "" {
+			continue
+		}
+		if e, err := fl.Entries.Entry(l[i].Entry); err != nil || !v.GroupsOf(e).Has(sharing.All) {
+			l[i].Score = 0
+		}
+	}
+}
+
+// limitReports removes the case reference from reported documents that are not visible.
+func (v Visibility) limitReports(l []watchlist.DocumentFinding) {
+	for i := range l {
+		if r := l[i].Report; !v.SeesReport(r) {
+			r = r.Clone()
+			r.Reference, l[i].Report = "", r
+		}
+	}
+}
+
+// groupOfEvidence returns the field group that a kind of evidence is about.
+func groupOfEvidence(k watchlist.EvidenceKind) sharing.Groups {
+	switch k {
+	case watchlist.EvidenceFace:
+		return sharing.Photo
+	case watchlist.EvidenceDocument:
+		return sharing.Documents
+	}
+	return sharing.Identity
+}
+
+// HidesRecord reports whether a record is about a discreet alert that the reader's service must not learn of. A minor who was
+// withheld from the first line is no such alert, because the second line of any service looks after minors.
+func (fl *Filter) HidesRecord(v Visibility, a *watchlist.Adjudication) bool {
+	if v.rules == nil || !a.Encounter.Discreet && a.Action != watchlist.ActionDiscreetCheck {
+		return false
+	}
+	e, err := fl.FindEntry(a.Encounter.Entry)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return fl.hidesErased(v)
+	}
+	return err != nil || v.GroupsOf(e) == 0 && !isWithheldForAge(a, e)
+}
+
+// isWithheldForAge reports whether a candidate was withheld from the first line only for being a minor.
+func isWithheldForAge(a *watchlist.Adjudication, e *watchlist.Entry) bool {
+	return a.Action != watchlist.ActionDiscreetCheck && e.Action != watchlist.ActionDiscreetCheck && e.Minor(a.Encounter.At)
+}
+
+// hidesErased reports whether the reader's service must not see what remains of an erased entry. The owner is erased with the
+// entry, so only the service that runs the cluster sees the remains.
+func (fl *Filter) hidesErased(v Visibility) bool {
+	own, err := fl.Cluster.Origin()
+	return err != nil || !sharing.SameService(v.to.Authority, own.Authority)
+}
+
+// RequireVisible returns the caller's visibility, and refuses to go on if the caller sees less of an entry than the groups g.
+func (fl *Filter) RequireVisible(c *request.Call, e *watchlist.Entry, g sharing.Groups) (Visibility, error) {
+	v, err := fl.VisibilityOf(c)
+	if err != nil {
+		return v, err
+	}
+	return v, v.Require(c, e, g)
+}
+
+// LimitLead converts a lead without what the caller's service may not see.
+func (fl *Filter) LimitLead(c *request.Call, v Visibility, lead *watchlist.Lead, explain bool) gen.Lead {
+	limited := v.LimitCandidates(c, lead.Candidates)
+	fl.limitCues(v, lead.Cues)
+	v.limitReports(lead.Documents)
+	out := wire.LeadOut(lead, explain, fl.Now())
+	ApplyLimits(out.Candidates, limited)
+	return out
+}
+
+// HidesEntry reports whether the reader sees nothing of an entry, which may have been erased. own is this cluster's country.
+func (fl *Filter) HidesEntry(v Visibility, id watchlist.EntryID, own watchlist.Country) bool {
+	if v.rules == nil {
+		return false
+	}
+	e, err := fl.Entries.Entry(id)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return id.Origin() == own && fl.hidesErased(v)
+	}
+	return err != nil || v.GroupsOf(e) == 0
+}
+
+// SeesAll reports whether no rules stand between the services.
+func (v Visibility) SeesAll() bool { return v.rules == nil }
+
+// FindEntry returns an entry of the list or a provisional one. It fails with watchlist.ErrNotFound if there is neither.
+func (fl *Filter) FindEntry(id watchlist.EntryID) (*watchlist.Entry, error) {
+	e, err := fl.Entries.Entry(id)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return fl.FindProvisional(string(id))
+	}
+	return e, err
+}
+
+// RemoveFigures removes every figure from a lead that reveals more than its words. A face's score is linear in the listed person's
+// template, so enough scores for chosen probes give the template away. So do the ratios and sums that follow from the score.
+func RemoveFigures(l *gen.Lead) {
+	for i := range l.Cues {
+		l.Cues[i].Score = 0
+	}
+	for i := range l.Candidates {
+		removeCandidateFigures(&l.Candidates[i])
+	}
+}
+
+func removeCandidateFigures(c *gen.Candidate) {
+	c.Prior, c.LogOdds = 0, 0
+	for j := range c.Evidence {
+		c.Evidence[j].Score, c.Evidence[j].Llr = 0, 0
+	}
+	for j := range c.Adjustments {
+		c.Adjustments[j].Llr = 0
+	}
+}
+
+// forecasts says when entries alert, as far as one reader may know. It serves one request.
+type forecasts struct {
+	forecast func(*watchlist.Entry) watchlist.AlertForecast
+	reader   Visibility
+	now      int64
+}
+
+// NewForecasts returns the forecasts for a reader. forecaster may be nil.
+func NewForecasts(forecaster backend.AlertForecaster, reader Visibility, now time.Time) forecasts {
+	f := forecasts{reader: reader, now: now.UnixMilli()}
+	if forecaster != nil {
+		f.forecast = forecaster.ForecastAlerts()
+	}
+	return f
+}
+
+// ForEntry returns the zero value for an entry that has ended, and for one that the reader sees in part: the condition would tell
+// whether the entry has a date of birth, a photo or a document.
+func (f forecasts) ForEntry(e *watchlist.Entry) watchlist.AlertForecast {
+	if f.forecast == nil || e.Ended(f.now) || !f.reader.GroupsOf(e).Has(sharing.All) {
+		return watchlist.AlertForecast{}
+	}
+	return f.forecast(e)
+}
+
+// NarrowFilter limits a filter to the entries that are indistinct, displaced or both, as far as each is asked for.
+func (f forecasts) NarrowFilter(keep func(*watchlist.Entry) bool, indistinct, displaced bool) func(*watchlist.Entry) bool {
+	if !indistinct && !displaced {
+		return keep
+	}
+	return func(e *watchlist.Entry) bool {
+		if !keep(e) {
+			return false
+		}
+		forecast := f.ForEntry(e)
+		return (!indistinct || len(forecast.ToAdd) > 0) && (!displaced || forecast.Displaced)
+	}
+}
+
+// FindProvisional returns the provisional entry with an id, or watchlist.ErrNotFound.
+func (fl *Filter) FindProvisional(id string) (*watchlist.Entry, error) {
+	for _, p := range fl.Provisional.All() {
+		if string(p.Entry.ID) == id {
+			return p.Entry, nil
+		}
+	}
+	return nil, watchlist.ErrNotFound
+}
+
+// CheckOwner refuses a change of a record that another country or service owns.
+func (fl *Filter) CheckOwner(c *request.Call, o watchlist.Origin) error {
+	own, err := fl.Owner(c)
+	if err != nil {
+		return err
+	}
+	if o.Country != own.Country {
+		return &request.Error{Code: "foreign_origin", Detail: "This is a read-only copy of an entry of " + string(o.Country) + ": only that country changes it."}
+	}
+	if o != own {
+		return &request.Error{Code: "foreign_origin", Detail: "It belongs to " + o.Authority + ": only that service changes it."}
+	}
+	return nil
+}
+
+// SeesAllOf reports whether the rules show the reader every active entry of an owner in full, whatever its category and caveats.
+// The answer depends on the rules alone, so it tells nothing about the entries that the owner has.
+func (v Visibility) SeesAllOf(owner watchlist.Origin) bool {
+	if v.rules == nil {
+		return true
+	}
+	// An entry without a category fits only the grants that hold for every category.
+	e := watchlist.Entry{Origin: owner, Status: watchlist.StatusActive}
+	e.Caveats = wire.Map(v.rules.Caveats, func(r sharing.CaveatRule) string { return r.Caveat })
+	return v.GroupsOf(&e).Has(sharing.All)
+}

@@ -1,0 +1,356 @@
+package backend
+
+import (
+	"context"
+	"crypto/x509"
+	"time"
+
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// Writer replicates commands.
+type Writer interface {
+	// Propose sends a command through the leader and returns what applying it
+	// gave, once it is on a quorum's disks. Errors: watchlist.ErrNoLeader,
+	// ErrTooLarge, ErrOutcomeUnknown, ErrOverloaded, ErrDiskFull. Safe for
+	// concurrent use.
+	Propose(ctx context.Context, e command.Envelope) (command.Result, error)
+}
+
+// Consistency tells how fresh this node is.
+type Consistency interface {
+	// WaitIndex returns once the node has applied the index.
+	WaitIndex(ctx context.Context, index uint64) error
+	// Linearizable returns once the node has applied all that was committed
+	// when it was called; watchlist.ErrNoLeader when it can't know.
+	Linearizable(ctx context.Context) error
+	// Stamp is cheap and never blocks.
+	Stamp() watchlist.ListStamp
+}
+
+// Auditor makes an event durable before it returns its number.
+type Auditor interface {
+	Append(ctx context.Context, e watchlist.AuditEvent) (uint64, error)
+}
+
+// ClusterInfo tells about the cluster from this node's own knowledge; it never
+// blocks on the network.
+type ClusterInfo interface {
+	Status() ClusterStatus
+	// Origin is the owner of the entries written here.
+	Origin() (watchlist.Origin, error)
+}
+
+// ClusterAdmin changes the membership.
+type ClusterAdmin interface {
+	NewToken(ctx context.Context, role watchlist.NodeRole, ttl time.Duration) (string, error)
+	Remove(ctx context.Context, id watchlist.NodeID) error
+	// Promote makes a nonvoter a voter.
+	Promote(ctx context.Context, id watchlist.NodeID) error
+	// TransferLeadership makes the voter to the leader, or any for "".
+	TransferLeadership(ctx context.Context, to watchlist.NodeID) error
+}
+
+// ClusterStatus is the cluster as one node sees it.
+type ClusterStatus struct {
+	Node watchlist.Member
+	// State is "leader", "follower", "candidate" or "stopped".
+	State string
+	// Leader is "" when there is none.
+	Leader                   watchlist.NodeID
+	Term, Committed, Applied uint64
+	Members                  []MemberStatus
+	Quorum                   Quorum
+	// Reader is the version of replicated commands that may be written.
+	Reader int
+	// Clock says what is wrong with the clock of the node that is asked, "" for nothing.
+	Clock string
+	// Divergence says which states of nodes differ and what to do, "" for none.
+	Divergence string
+	// Gallery is the face index of the node that is asked.
+	Gallery GalleryStatus
+	// Second is its second encoder, nil without one.
+	Second *SecondEncoder
+	// Text is its text index.
+	Text TextStatus
+	// Disk is the disk of the node that is asked.
+	Disk DiskStatus
+	// Replication is how replication does on it.
+	Replication Replication
+	// Partners are the lists received of partner countries.
+	Partners []watchlist.PartnerList
+	// Home is the cluster that this edge post follows, nil for none.
+	Home *HomeStatus
+	// FaceSearch is the switch for face search.
+	FaceSearch watchlist.FaceSearch
+	// Deadlines counts the entries that their owner has to look at; At is 0 before the
+	// first count.
+	Deadlines Deadlines
+	// Version is the program's version.
+	Version string
+	// Settings is what the node's configuration means for people.
+	Settings Settings
+	// LastBackup is the node's last verified backup, nil for none.
+	LastBackup *LastBackup
+	// KeyFilesWarning says why a thief could read the node's disk, "" if nothing is known.
+	KeyFilesWarning string
+	// Webhooks counts what the receivers of webhooks have not taken.
+	Webhooks WebhookFaults
+}
+
+// LastBackup is a backup that a trial restore has proved.
+type LastBackup struct {
+	Taken time.Time
+	// Index is the raft index of its state.
+	Index uint64
+}
+
+// WebhookFaults counts the messages that were refused and set aside, the webhooks whose receiver is gone, and those whose
+// next message is being retried.
+type WebhookFaults struct{ SetAside, Disabled, Failing int }
+
+// Deadlines also counts the reviews that fall due within watchlist.FirstNoticeDays, and within
+// LastNoticeDays; those that are overdue are not among them.
+type Deadlines struct {
+	watchlist.Deadlines
+	Reviews, ReviewsSoon int
+}
+
+// Quorum is how many voters the cluster can still lose.
+type Quorum struct {
+	// Voters count for the quorum, Answering of them answer, Needed must.
+	Voters, Answering, Needed int
+	// Silent are the voters that do not answer, Dead those that have not for a day.
+	Silent, Dead []watchlist.NodeID
+	// Advice says what endangers the quorum and what to do, "" for nothing.
+	Advice string
+}
+
+// Settings says how a node is configured, as far as it concerns people.
+type Settings struct {
+	// TargetFPIR is the share of searches for people who are not listed that may show a
+	// face, of 1.
+	TargetFPIR float64
+	// Ended is how long after its end a record is erased, 0 for never, and Traces how much
+	// longer logs and snapshots may hold it.
+	Ended, Traces time.Duration
+	// Audit is how long audit events are kept.
+	Audit time.Duration
+	// Unrecorded tells that searches go on while the audit log can't be written.
+	Unrecorded bool
+}
+
+// SecondEncoder is a node's second face encoder.
+type SecondEncoder struct {
+	// Recipe is the id of its recipe, Model names its templates; Licence and Use are
+	// the recipe's.
+	Recipe, Model, Licence, Use string
+	// Calibration is what its scores are worth, Cohort on whom that was measured;
+	// InForce is the version in force.
+	Calibration, InForce, Cohort string
+	// Gallery holds the templates of both encoders.
+	Gallery GalleryStatus
+}
+
+// GalleryStatus is the state of a node's face index.
+type GalleryStatus struct {
+	// Kernel names the search kernel in use, Model the encoder whose templates
+	// are compared.
+	Kernel, Model string
+	// Templates counts those that can be found, Rows all in memory, those of the
+	// history among them, Skipped those of active entries that can't be found,
+	// Segments the parts that a search reads.
+	Templates, Rows, Skipped, Segments int
+	// HotBytes is the memory that a search reads besides the templates.
+	HotBytes int64
+	// Oldest to Applied are the raft indexes that a replay can ask for.
+	Oldest, Applied uint64
+	// Files is nil when nothing is kept on disk.
+	Files *GalleryFiles
+}
+
+// TextStatus is the state of a node's text index.
+type TextStatus struct {
+	// Ready tells that searches are answered, Building that all entries are being
+	// read: Done of Total.
+	Ready, Building bool
+	Done, Total     int
+	// Entries can be found, as of raft index Applied, which is Lag behind the list.
+	Entries      int
+	Applied, Lag uint64
+	// Failures counts how often it was built anew because something failed.
+	Failures uint64
+}
+
+// GalleryFiles tells of the files of a face index.
+type GalleryFiles struct {
+	// Index is the raft index that they are as of, 0 before the first ones are
+	// whole.
+	Index uint64
+	// Saves and Failures count writes since the start, Bytes what was written.
+	Saves, Failures, Bytes uint64
+}
+
+// MemberStatus is one node and, where this node can know it, how far behind it
+// is.
+type MemberStatus struct {
+	watchlist.Member
+	// Voting tells that the node counts for the quorum now.
+	Voting bool
+	// Known tells that Reachable, Lag and LastContact mean something.
+	Known     bool
+	Reachable bool
+	// Lag counts log entries behind the leader.
+	Lag         uint64
+	LastContact time.Duration
+	// ListAge is the age of its list when it last answered, and how long it has been
+	// silent since; below 0 for never heard.
+	ListAge time.Duration
+	// Calibration is what the node compares with, "" when it did not say.
+	Calibration string
+	// Diverged: its state differs from that of the node asked at the same raft
+	// index; of the node asked, from the majority's.
+	Diverged bool
+	// Disk is the state of its disk, "" when it did not say.
+	Disk string
+	// Version is the release that it runs, Reader the newest version of replicated
+	// commands that it reads; "" and 0 when it did not say.
+	Version string
+	Reader  int
+	// Fetched is how much of the whole state it has fetched, in percent, 0 when it
+	// fetches none.
+	Fetched int
+	// Provisional is how many provisional entries wait there for a person.
+	Provisional int
+	// Horizon: what was erased by this raft index had left the node.
+	Horizon uint64
+}
+
+// DiskStatus is the disk under a node's data folder.
+type DiskStatus struct {
+	// State is "healthy", "slow", "full", "failing", "hung" or "corrupt"; Problem
+	// says what is wrong, "" for nothing.
+	State, Problem string
+	Since          time.Time
+	// Free, Size and Reserve are bytes.
+	Free, Size, Reserve int64
+	// Sync is the slowest of the last syncs.
+	Sync   time.Duration
+	Errors uint64
+}
+
+// Replication is how replication does on a node, counted since it started.
+type Replication struct {
+	// Elections counts the candidacies of the node, Won those that it won,
+	// LeaderChanges the leaders that it came to know. LeaderSince is zero while it
+	// knows none; Leaderless is how long that was, in all.
+	Elections, Won, LeaderChanges uint64
+	LeaderSince                   time.Time
+	Leaderless                    time.Duration
+	// Commits counts writes as the leader, Applied log entries, Lag those committed
+	// and not applied yet. The quantiles are of the last writes and batches.
+	Commits, Applied, Lag                    uint64
+	CommitP50, CommitP99, ApplyP50, ApplyP99 time.Duration
+	// Snapshots were written, SnapshotFailures not, SnapshotsReceived came from
+	// others. The other four tell of the last one written; SnapshotAt is zero for
+	// none.
+	Snapshots, SnapshotFailures, SnapshotsReceived uint64
+	SnapshotIndex                                  uint64
+	SnapshotAt                                     time.Time
+	SnapshotTook                                   time.Duration
+	SnapshotBytes                                  int64
+	// BlobsWanted is how many photos and files are still to be fetched.
+	BlobsWanted                     int
+	BlobsFetched, BlobFetchFailures uint64
+}
+
+// AlertCounter counts the active entries by when they alert.
+type AlertCounter interface {
+	// Latest answers quickly: with the present counts of a short list, and the last counts of a long one.
+	Latest() AlertCensus
+	// Count reads the whole list now. Entries last written at or before unchangedSince, in Unix milliseconds, count as Unchanged.
+	Count(ctx context.Context, unchangedSince int64) (AlertCensus, error)
+}
+
+// AlertCensus is one count of the active entries. It is only read once it is complete.
+type AlertCensus struct {
+	// At is when the count began, in Unix milliseconds, and 0 before the first count.
+	At     int64
+	Groups map[AlertGroup]AlertTally
+}
+
+// AlertGroup is what the entries of one tally have in common. Canaries are no group: a count that left them out would give them away.
+type AlertGroup struct {
+	Owner watchlist.Origin
+	// Public entries were imported from another service's list. Discreet entries ask for a discreet check.
+	Public, Discreet, Unchanged bool
+}
+
+// AlertTally counts entries by their condition.
+type AlertTally struct {
+	Always, AfterQuestion, WithDocument, Never int
+	// Displaced counts those of them that partners' entries and public lists have moved to a worse condition.
+	Displaced int
+	// LastChange is when one of them was last written, in Unix milliseconds.
+	LastChange int64
+}
+
+// Add counts one entry.
+func (t *AlertTally) Add(e *watchlist.Entry, f watchlist.AlertForecast) {
+	switch f.When {
+	case watchlist.AlertsAlways:
+		t.Always++
+	case watchlist.AlertsAfterQuestion:
+		t.AfterQuestion++
+	case watchlist.AlertsWithDocument:
+		t.WithDocument++
+	case watchlist.AlertsNever:
+		t.Never++
+	}
+	if f.Displaced {
+		t.Displaced++
+	}
+	t.LastChange = max(t.LastChange, e.UpdatedAt)
+}
+
+// KeyStatus says how the keys of a node and the cluster's authority stand.
+type KeyStatus struct {
+	// Resealing: the node key was replaced, and old data is being sealed anew; Done counts
+	// what was looked at, Problem says why it does not go on.
+	Resealing bool
+	Done      int
+	Problem   string
+	// Retiring: the cluster key was replaced, and WaitsFor names the members that still need
+	// the earlier one.
+	Retiring bool
+	WaitsFor []watchlist.NodeID
+	// Renaming: the node's TLS key is being replaced, and Unaware names the members that
+	// don't know the next one.
+	Renaming bool
+	Unaware  []watchlist.NodeID
+
+	// Authorities are the certificate in force and the one that takes its place, if one does:
+	// Issued tells that all accept it, Behind names who holds up the step, Absent who is not
+	// waited for.
+	Authorities    []*x509.Certificate
+	Issued         bool
+	Behind, Absent []watchlist.NodeID
+}
+
+// KeyChange is one step of replacing a key.
+type KeyChange struct {
+	// Key is "node", "cluster", "tls" or "authority".
+	Key string
+	// Finish ends the authority before, Absent are members not to wait for.
+	Finish bool
+	Absent []watchlist.NodeID
+}
+
+// Rotation replaces keys and the certificate authority.
+type Rotation interface {
+	Keys() (KeyStatus, error)
+	// Rotate fails with watchlist.ErrRotating while an earlier step is not done, and with
+	// watchlist.ErrNotFound when there is nothing to finish.
+	Rotate(ctx context.Context, what KeyChange) error
+}

@@ -1,0 +1,219 @@
+package backend
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+	"vigie/watchlist/sharing"
+)
+
+// Partners tells what partner countries are told. Its methods read this node's copy.
+type Partners interface {
+	Country() (CountryStatus, error)
+	// Partners lists them by country.
+	Partners() ([]PartnerStatus, error)
+	// Sharing is the policy in force, or an earlier one by its version; without any, the
+	// empty policy of this country. It fails with watchlist.ErrNotFound for a version
+	// that there was not.
+	Sharing(version uint64) (SharingDecision, error)
+	// Export writes a partner's feed as a file. What fails before the first byte is
+	// watchlist.ErrNotFound for a country without a feed, or a FieldError. lost is how many
+	// steps of its own feed the partner has left after a loss, 0 for none.
+	Export(c watchlist.Country, from, lost uint64, w io.Writer) error
+}
+
+// PartnerKeys draws the secrets that go into commands, and reads cards.
+type PartnerKeys interface {
+	// SetUp completes what an administrator said of the country; newKey draws another
+	// online key.
+	SetUp(said watchlist.Border, newKey bool) (command.BorderPut, error)
+	// Pair reads a card whose fingerprint was read out. Errors are ValidationErrors.
+	Pair(card, fingerprint string, follow, replace bool) (command.PartnerPut, error)
+	// Rekey fails with watchlist.ErrNotFound for a country without a feed.
+	Rekey(c watchlist.Country) (command.FeedRekey, error)
+	// Copy is what a partner that may see these groups gets of an entry.
+	Copy(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error)
+}
+
+// CountryStatus is what this country is to its partners.
+type CountryStatus struct {
+	Country watchlist.Country
+	SetUp   bool
+	// Border holds no secrets here.
+	Border    watchlist.Border
+	Certified bool
+	// Until is when the certificate ends, Unix milliseconds, 0 when it is not good now.
+	Until int64
+	// Request is the text of the next certificate, Card the country's card.
+	Request, Card, Fingerprint string
+}
+
+// SharingDecision is a sharing policy, who put it in force, and when.
+type SharingDecision struct {
+	sharing.Policy
+	By string
+	At int64
+}
+
+// PartnerStatus is a partner and where the feed to it stands.
+type PartnerStatus struct {
+	watchlist.Partner
+	Fingerprint string
+	Sending     *PartnerSending
+}
+
+// PartnerSending is where the feed to a partner stands. Issued and Keyed are stamped
+// times.
+type PartnerSending struct {
+	Feed                                string
+	Epoch, Size, Records, Policy, KeyNo uint64
+	Issued, Keyed                       int64
+	Unfinished, Certified               bool
+	// BodyVersion is the version of the bodies that the feed is published in.
+	BodyVersion uint8
+	// History stands for all steps, to be compared with the partner's by voice.
+	History string
+	// Asked is when the partner last asked this node, zero for never; it had then
+	// verified the first Verified steps.
+	Asked    time.Time
+	Verified uint64
+	// Ahead: these are more than this cluster has, in the same epoch. Another: they are
+	// other steps than this cluster's.
+	Ahead, Another bool
+	// Cosigned is up to which step the partner has signed too, CosignedAt when, 0 for never.
+	Cosigned   uint64
+	CosignedAt int64
+	// Loss is nil unless the end of the feed was lost.
+	Loss *FeedLoss
+}
+
+// FeedLoss says what became of the end of a feed that this cluster lost.
+type FeedLoss struct {
+	Epoch uint64
+	// At is when the recipient handed in what it holds, Unix milliseconds, 0 before.
+	At int64
+	// Returned, Ended, Unclear and Newer are as in the contract.
+	Returned, Ended, Unclear, Newer, Photos uint64
+	// Left is how many steps were left.
+	Left uint64
+}
+
+// PartnerObstacle is one reason why nothing reaches a partner, or nothing comes from it. The contract lists the codes.
+type PartnerObstacle struct {
+	// Receiving is true if the obstacle is to the partner's list coming here.
+	Receiving            bool
+	Code, Detail, Remedy string
+}
+
+// ObstacleFinder says why nothing flows. Deps.Partners may implement it.
+type ObstacleFinder interface {
+	// Obstacles may read the whole list and ask the partner, for a few seconds. held is zero if nothing was received.
+	Obstacles(ctx context.Context, p PartnerStatus, held watchlist.PartnerList) ([]PartnerObstacle, error)
+}
+
+// PartnerFeeds is what this cluster receives of partner countries.
+type PartnerFeeds interface {
+	// ImportFeed takes over a file of a partner's feed, or a part of one. It fails with
+	// a *watchlist.FeedError for what does not hold, and with watchlist.ErrNotFound for
+	// a country that is no partner.
+	ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error
+	// PartnerLists reads memory.
+	PartnerLists() []watchlist.PartnerList
+}
+
+// Disclosures tells what is shown of single entries beyond the sharing policies. Its methods
+// read this node's copy.
+type Disclosures interface {
+	// Disclosures lists what partners are shown of ours, oldest decision first.
+	Disclosures() ([]PartnerDisclosure, error)
+	// Disclosed gives what its owner has disclosed of a partner's entry, none for others.
+	Disclosed(e watchlist.EntryID) ([]DisclosedPart, error)
+	// Holders gives the present partners that were shown an entry of ours, also one that was
+	// erased.
+	Holders(e watchlist.EntryID) ([]EntryHolder, error)
+}
+
+// PartnerDisclosure is a decision to show a partner more of one entry.
+type PartnerDisclosure struct {
+	To         watchlist.Country
+	Entry      watchlist.EntryID
+	Groups     sharing.Groups
+	By, Reason string
+	// At is a stamped time, Unix milliseconds.
+	At int64
+}
+
+// DisclosedPart is one group of fields of a partner's entry, as a revision had it.
+type DisclosedPart struct {
+	Group sharing.Groups
+	// Entry has that group alone.
+	Entry *watchlist.Entry
+	// At is when it came, Unix milliseconds.
+	At int64
+}
+
+// EntryHolder is what a partner country was told last of an entry. Times are Unix
+// milliseconds.
+type EntryHolder struct {
+	Partner  watchlist.Country
+	Revision uint64
+	// Gone: it was told to delete its copy, at ToldAt.
+	Gone   bool
+	ToldAt int64
+	// Confirmed: it has done what it was told, by its own word. SignedAt is when its signature
+	// under that arrived, 0 before.
+	Confirmed bool
+	SignedAt  int64
+}
+
+// EdgePosts tells about the own posts that follow the signed feed, and draws the secrets
+// that invite one. Its methods read this node's copy.
+type EdgePosts interface {
+	EdgePosts() ([]EdgePostStatus, error)
+	// Invite gives the command that invites a post, and the word that its machine joins
+	// with: a credential.
+	Invite(name string, addresses []string) (put command.EdgePostPut, invitation string, err error)
+	// MoveHome has this cluster, an edge post, ask its home at other addresses. The error wraps
+	// watchlist.ErrNotFound where it is none.
+	MoveHome(ctx context.Context, actor string, addresses []string) (command.Result, error)
+}
+
+// EdgePostStatus is an edge post and where the feed to it stands.
+type EdgePostStatus struct {
+	watchlist.EdgePost
+	// Records are shown to it, Size counts the steps of the feed. Asked is when it last
+	// asked this node, zero for never; it had then verified the first Verified steps.
+	Records, Size, Verified uint64
+	Asked                   time.Time
+}
+
+// HomeStatus is the cluster that an edge post follows.
+type HomeStatus struct {
+	Post      string
+	Addresses []string
+	// Linked tells whether it answered the last time that it was asked.
+	Linked, Removed bool
+}
+
+// Losses tells which records came back after a loss.
+type Losses interface {
+	// Returned gives at most limit records that nobody has changed since, after the given
+	// id, and the id to go on after, "" at the end.
+	Returned(after string, limit int) (list []ReturnedRecord, next string, err error)
+}
+
+// ReturnedRecord is an entry or a reported document that partners or posts gave back.
+type ReturnedRecord struct {
+	ID       string
+	Report   bool
+	Revision uint64
+	// Groups are those that came back; none: it is off the list.
+	Groups sharing.Groups
+	// LostPhotos counts the photos that nobody had to give back.
+	LostPhotos int
+	From       []string
+	At         int64
+}

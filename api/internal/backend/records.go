@@ -1,0 +1,133 @@
+package backend
+
+import (
+	"context"
+	"time"
+
+	"vigie/watchlist"
+	"vigie/watchlist/sharing"
+)
+
+// Services tells what stands between the services of this country, which share one list.
+type Services interface {
+	// Between gives the rules, nil for none. It reads memory; the caller changes nothing.
+	Between() *sharing.Policy
+}
+
+// PasskeyReader reads this node's copy of the passkeys.
+type PasskeyReader interface {
+	// Passkeys lists those of an account, oldest first; there may be none.
+	Passkeys(user watchlist.UserID) ([]watchlist.Passkey, error)
+}
+
+// AccountLister lists this node's copy of the accounts.
+type AccountLister interface {
+	Users() ([]watchlist.User, error)
+	APIKeys() ([]watchlist.APIKey, error)
+}
+
+// AdjudicationReader reads this node's copy of what people made of candidates.
+type AdjudicationReader interface {
+	// Adjudication returns watchlist.ErrNotFound for an unknown id.
+	Adjudication(id watchlist.AdjudicationID) (watchlist.Adjudication, error)
+	Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudication, error)
+	// Clearances lists the travellers known to be others than the person of an entry.
+	Clearances(entry watchlist.EntryID) ([]watchlist.Clearance, error)
+	// HitReports lists those to partners and from them, with acknowledgments.
+	HitReports() ([]watchlist.HitReport, error)
+}
+
+// Referrals keeps the attachments of referrals, and tells accounts what became of their own referrals.
+type Referrals interface {
+	// Attach stores an attachment on this node. Errors: watchlist.ValidationError, watchlist.ErrReferralClosed,
+	// ErrUpgrading, ErrOverloaded, ErrDiskFull.
+	Attach(a *watchlist.Attachment) error
+	// Attachment returns the attachment of a record from whichever node holds it, or nil and the reason why not.
+	Attachment(ctx context.Context, record *watchlist.Adjudication) (*watchlist.Attachment, watchlist.AttachmentState, error)
+	// Referrals answers as soon as the list differs from the one seen, or when the wait or ctx ends. current is false
+	// while the link is down.
+	Referrals(ctx context.Context, q watchlist.ReferralQuery) (list []watchlist.Referral, current bool, err error)
+}
+
+// Webhooks knows the systems outside that are told of the second line's records.
+type Webhooks interface {
+	Webhooks() ([]watchlist.Webhook, error)
+	// TestWebhook sends a message. fault is why it was not taken, "" when it was.
+	TestWebhook(ctx context.Context, w *watchlist.Webhook) (fault string, err error)
+}
+
+// AuditReader is the audit log of this node.
+type AuditReader interface {
+	// Read gives at most limit events from number from on (counted from 1).
+	Read(from uint64, limit int) ([]watchlist.AuditEvent, error)
+	// Count is the number of the last event, 0 for none.
+	Count() uint64
+	// Verify reads the whole log. Damage is no error.
+	Verify() (AuditProof, error)
+}
+
+// AuditProof is what a look at the whole audit log found.
+type AuditProof struct {
+	// Events is how many were sound, from the first on.
+	Events uint64
+	// LastTime is when the last one happened, Unix milliseconds; Head its chain hash,
+	// hexadecimal. Both are zero in a damaged log.
+	LastTime int64
+	Head     string
+	// Remembered is how many of them the other nodes remember as they are here.
+	Remembered uint64
+	// Damage says what is wrong after them, "" for nothing. It holds no event's content.
+	Damage string
+}
+
+// Evidence makes signed archives for an authority. It asks the other nodes, and names those
+// that can't be asked.
+type Evidence interface {
+	// Dossier is the file on a hit.
+	Dossier(ctx context.Context, d Disclosure) ([]byte, error)
+	// Journal is what was done in a time, by the audit logs of all nodes.
+	Journal(ctx context.Context, d JournalDisclosure) ([]byte, error)
+}
+
+// JournalDisclosure says what is disclosed of the audit logs: From is included and Until is
+// not; Entry, Account (an id) and Post narrow it down, "" is any.
+type JournalDisclosure struct {
+	From, Until           time.Time
+	Entry                 watchlist.EntryID
+	Account, Post         string
+	By, Recipient, Reason string
+}
+
+// Disclosure says what is disclosed, by whom, to whom and why.
+type Disclosure struct {
+	Record                watchlist.Adjudication
+	By, Recipient, Reason string
+}
+
+// CaseReader reads this node's copy of what has a deadline by law.
+type CaseReader interface {
+	// Case returns watchlist.ErrNotFound for an unknown id.
+	Case(id watchlist.CaseID) (watchlist.Case, error)
+	Cases() ([]watchlist.Case, error)
+	// Canaries lists the entries that nobody has business with.
+	Canaries() ([]watchlist.Canary, error)
+}
+
+// Statistician counts what the nodes' audit logs hold.
+type Statistician interface {
+	// Searches gives the counts per month and post up to now, of every node that can be
+	// reached, among them those of verdicts whose records are deleted. A month and post may
+	// come several times.
+	Searches(ctx context.Context) ([]watchlist.Tally, []CountedNode, error)
+}
+
+// CountedNode says how far a node's searches are counted.
+type CountedNode struct {
+	ID watchlist.NodeID
+	// Complete tells that they all are; Until, Unix milliseconds, is meant if not: 0 for
+	// none.
+	Complete bool
+	Until    int64
+	// Post names an edge post, "" for members: its searches are counted there alone.
+	Post string
+}

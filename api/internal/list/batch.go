@@ -1,0 +1,212 @@
+package list
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// batchRoom is how many bytes of a command the items of a batch may fill. The rest is for envelope, label and result.
+const batchRoom = command.MaxEncoded - 4<<10
+
+// itemOverhead is what an item of a batch takes in a command besides its own encoding, in bytes.
+const itemOverhead = 16
+
+// batchItem is one line of an import. T is the command that writes one entry or one reported document.
+type batchItem[T any] struct {
+	// result is the outcome of the line. Until the line is written, it is what a dry run answers.
+	result gen.ImportResult
+	put    T
+	// size is what put takes in a command, and 0 if there is nothing to write.
+	size int
+	// named is true if the line came with an id.
+	named bool
+}
+
+// entryItem is one line of an import of entries.
+type entryItem = batchItem[command.EntryPut]
+
+// compareWriteOrder sorts the lines that write nothing first, then those without an id, then those with one. See proposeLines.
+func compareWriteOrder[T any](a, b *batchItem[T]) int {
+	rank := func(it *batchItem[T]) int {
+		if it.size > 0 && it.named {
+			return 2
+		}
+		return min(it.size, 1)
+	}
+	return rank(a) - rank(b)
+}
+
+// prepareItems prepares every line of a request. A fault of one line rejects that line, and any other error the request.
+func prepareItems[T any](count int, prepare func(i int) (batchItem[T], error)) ([]*batchItem[T], error) {
+	items := make([]*batchItem[T], count)
+	for i := range items {
+		it, err := prepare(i)
+		if err != nil && !isLineFault(err) {
+			return nil, err
+		} else if err != nil {
+			it = batchItem[T]{result: rejectLine(it.result.Line, err)}
+		}
+		items[i] = &it
+	}
+	return items, nil
+}
+
+// writeItems proposes items in commands that fit the log, and sets the result of each. It returns the raft index of the
+// last command, or 0 if there was none.
+func writeItems[T any](
+	ctx context.Context, env *request.Env, idem request.Idempotency, items []*batchItem[T], makeCommand func(puts []T) command.Body,
+) (index int64, _ error) {
+	c := request.CallOf(ctx)
+	items = slices.DeleteFunc(slices.SortedStableFunc(slices.Values(items), compareWriteOrder), func(it *batchItem[T]) bool {
+		return it.size == 0
+	})
+	for n := 0; len(items) > 0; n++ {
+		puts, ids := takeChunk(items)
+		body := makeCommand(puts)
+		r, err := proposeLines(ctx, env, idem.ForPart(n), body, ids)
+		if b, ok := body.(command.EntryBatch); ok && slices.ContainsFunc(b.Items, func(p command.EntryPut) bool { return p.TermsOnly }) {
+			err = explainTermsWait(err)
+		}
+		if err != nil {
+			return 0, err
+		}
+		if len(r.Items) != len(puts) {
+			return 0, errors.New("a batch's result has another length than the batch")
+		}
+		for i, one := range r.Items {
+			c.RecordDisclosed(one.Twin)
+			result := &items[i].result
+			if one.Code != command.OK {
+				*result = rejectLine(result.Line, request.ConvertRefusal(one))
+				continue
+			}
+			// A replay names the record that the first try made.
+			result.Id, result.Revision = cmp.Or(string(one.Report), string(one.Entry)), int64(one.Revision)
+			c.RecordSubject(watchlist.EntryID(result.Id), body.Kind() == command.KindReportPut)
+		}
+		index, items = int64(r.Index), items[len(puts):]
+	}
+	return index, nil
+}
+
+// takeChunk returns the first writes that fit one command, at least one, and their ids if the lines came with ids.
+func takeChunk[T any](items []*batchItem[T]) (puts []T, ids []string) {
+	size := 0
+	for i, it := range items {
+		if size += it.size; i > 0 && (size > batchRoom || it.named != items[0].named) {
+			break
+		}
+		if puts = append(puts, it.put); it.named {
+			ids = append(ids, it.result.Id)
+		}
+	}
+	return puts, ids
+}
+
+// isLineFault reports whether an error is the fault of one line, and not of the node.
+func isLineFault(err error) bool {
+	status := request.AsError(err).Status()
+	return status >= 400 && status < 500 && status != 499
+}
+
+func rejectLine(line int, err error) gen.ImportResult {
+	e := request.AsError(err)
+	return gen.ImportResult{Line: line, Outcome: gen.ImportResultOutcomeRejected, Code: e.Code, Errors: e.Fields}
+}
+
+// addResults appends the results of items to a report, and counts the report's outcomes.
+func addResults[T any](r *gen.ImportReport, items []*batchItem[T]) {
+	for _, it := range items {
+		r.Results = append(r.Results, it.result)
+	}
+	for _, x := range r.Results {
+		switch x.Outcome {
+		case gen.ImportResultOutcomeCreated:
+			r.Created++
+		case gen.ImportResultOutcomeReplaced:
+			r.Replaced++
+		case gen.ImportResultOutcomeUnchanged:
+			r.Unchanged++
+		case gen.ImportResultOutcomeRejected:
+			r.Rejected++
+		}
+	}
+}
+
+// proposeLines proposes one command of an import. ids are the ids that its lines came with, and lines with and without ids never
+// share a command. Lines without ids fall into the same commands on every try. Lines with ids do not, because those that an
+// interrupted try wrote are unchanged by now. If the replayed result is about other ids, the command is proposed again under a key
+// of its own.
+func proposeLines(ctx context.Context, env *request.Env, idem request.Idempotency, body command.Body, ids []string) (command.Result, error) {
+	r, err := env.Propose(ctx, idem, body)
+	if err != nil || !r.Replayed || len(ids) == 0 || slices.EqualFunc(r.Items, ids, func(one command.Result, id string) bool {
+		return string(one.Entry) == id || string(one.Report) == id
+	}) {
+		return r, err
+	}
+	idem.Key += "#" + request.HashStrings(ids)
+	return env.Propose(ctx, idem, body)
+}
+
+// previewResult returns the result of a write over a record at a revision, which is 0 for a new record.
+func previewResult(id string, revision uint64) gen.ImportResult {
+	if revision == 0 {
+		return gen.ImportResult{Outcome: gen.ImportResultOutcomeCreated, Id: id, Revision: 1}
+	}
+	return gen.ImportResult{Outcome: gen.ImportResultOutcomeReplaced, Id: id, Revision: int64(revision) + 1}
+}
+
+func unchangedResult(id string, revision uint64) gen.ImportResult {
+	return gen.ImportResult{Outcome: gen.ImportResultOutcomeUnchanged, Id: id, Revision: int64(revision)}
+}
+
+// undoBatch proposes the undoing of a batch of entries or of reports until nothing of it is left.
+func undoBatch(ctx context.Context, env *request.Env, idem request.Idempotency, batch string, undo command.Body) (gen.UndoReport, error) {
+	c := request.CallOf(ctx)
+	c.Event.Subject = batch
+	out := gen.UndoReport{Batch: batch}
+	for n := 0; ; n++ {
+		r, err := env.Propose(ctx, idem.ForPart(n), undo)
+		if err != nil {
+			return out, err
+		}
+		out.Index, out.Replayed = int64(r.Index), r.Replayed
+		for _, one := range r.Items {
+			if one.Code != command.OK {
+				out.Kept++
+				continue
+			}
+			out.Undone++
+			switch kind := undo.Kind(); {
+			case kind == command.KindBatchUndo && len(c.Event.Entries) < request.MaxAudited:
+				c.Event.Entries = append(c.Event.Entries, one.Entry)
+			case kind == command.KindReportUndo && len(c.Event.Reports) < request.MaxAudited:
+				c.Event.Reports = append(c.Event.Reports, one.Report)
+			}
+		}
+		c.Event.Changes = []string{"undone=" + strconv.Itoa(out.Undone), "kept=" + strconv.Itoa(out.Kept)}
+		if !r.More {
+			return out, nil
+		}
+	}
+}
+
+// resolveID returns the id that a line came with, or draws one if it is "". It refuses an id of another country.
+func resolveID(env *request.Env, given string, origin watchlist.Origin) (watchlist.EntryID, error) {
+	if given == "" {
+		id, err := env.NewID()
+		return watchlist.NewEntryID(origin.Country, id), err
+	}
+	if watchlist.EntryID(given).Origin() != origin.Country {
+		return "", request.FailField("foreign_origin", "/id", "foreign_origin", "the id must begin with this cluster's country")
+	}
+	return watchlist.EntryID(given), nil
+}

@@ -1,0 +1,385 @@
+package list
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"vigie/api/gen"
+	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// Editor creates, changes and erases entries and their faces. Distinctness may be nil.
+type Editor struct {
+	*request.Env
+	Access       *access.Filter
+	Photos       *request.Photos
+	Slots        *request.Slots
+	Validator    *request.Validator
+	Entries      backend.EntryReader
+	Reports      backend.ReportReader
+	Provisional  backend.Provisional
+	Eraser       backend.Eraser
+	Names        backend.NameSearcher
+	Matcher      backend.Matcher
+	Distinctness backend.Distinctness
+	Enroller     backend.Enroller
+	Faces        backend.FaceComparer
+	Blobs        backend.Blobs
+	StoredPhotos backend.StoredPhotos
+	Cluster      backend.ClusterInfo
+}
+
+// CreateEntry enrols a person.
+func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObject) (gen.CreateEntryResponseObject, error) {
+	c := request.CallOf(ctx)
+	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: req.Body}
+	origin, err := h.Access.Owner(c)
+	if err != nil {
+		return nil, err
+	}
+	id, err := h.NewID()
+	if err != nil {
+		return nil, err
+	}
+	c.Event.Reason = req.Body.Reason
+	e := &watchlist.Entry{ID: watchlist.NewEntryID(origin.Country, id), Origin: origin, Status: watchlist.StatusActive}
+	if err := h.fillEntry(ctx, e, req.Body, idem, h.Blobs.Put); err != nil {
+		return nil, err
+	}
+	likely := h.warnOfPerson(ctx, e)
+	w, err := h.putEntry(ctx, idem, command.EntryPut{Op: command.OpCreate, Entry: *e, Reason: req.Body.Reason})
+	if err != nil {
+		return nil, err
+	}
+	c.Headers["Location"] = "/v1/entries/" + w.Id
+	if w.Replayed {
+		likely = nil // the entry itself is among them
+	}
+	w.Warnings = slices.Concat(h.warnOfFaces(e), warnOfWords(e, nil), likely, h.warnOfIndistinct(e))
+	return gen.CreateEntry201JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, nil
+}
+
+// fillEntry writes an input over an entry, makes its faces and validates the result. keep stores the photos, and may be nil.
+func (h *Editor) fillEntry(ctx context.Context, e *watchlist.Entry, in *gen.EntryInput, idem request.Idempotency, keep photoStore) error {
+	if err := applyInput(e, in); err != nil {
+		return err
+	}
+	// What needs no face engine is checked first: photos cost most.
+	probe := *e
+	if len(probe.Names)+len(probe.Documents) == 0 && len(in.Faces) > 0 {
+		probe.Documents = []watchlist.Document{{Type: "other", Number: "0"}}
+	}
+	if err := probe.Validate(); err != nil {
+		return err
+	}
+	for i := range in.Faces {
+		f, err := h.makeFace(ctx, &in.Faces[i], idem, strconv.Itoa(i), "/faces/"+strconv.Itoa(i), e.Faces, keep)
+		if err != nil {
+			return err
+		}
+		e.Faces = append(e.Faces, f)
+	}
+	return e.ValidateFaces()
+}
+
+// putEntry proposes an EntryPut and converts the result.
+func (h *Editor) putEntry(ctx context.Context, idem request.Idempotency, p command.EntryPut) (gen.EntryWritten, error) {
+	c := request.CallOf(ctx)
+	c.Event.Entries = []watchlist.EntryID{p.Entry.ID}
+	p.Entry.Extensions, p.Entry.Creation, p.Entry.AlertOverride = nil, nil, nil // the state machine keeps them
+	r, err := h.Propose(ctx, idem, p)
+	c.RecordDisclosed(r.Twin)
+	if err != nil {
+		return gen.EntryWritten{}, err
+	}
+	if r.Entry != "" {
+		c.Event.Entries = []watchlist.EntryID{r.Entry}
+	} else {
+		r.Entry = p.Entry.ID
+	}
+	c.Headers["ETag"] = request.FormatETag(r.Revision)
+	return gen.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}, nil
+}
+
+// loadEntry returns a copy of the entry that a change starts from, at the revision in If-Match. Without If-Match it returns the
+// newest, or 428 if the header is required.
+func (h *Editor) loadEntry(ctx context.Context, id, ifMatch string, required, replayable bool) (*watchlist.Entry, error) {
+	c := request.CallOf(ctx)
+	c.Event.Entries = []watchlist.EntryID{watchlist.EntryID(id)}
+	want, err := beginChange(ctx, h.Env, ifMatch, required)
+	if err != nil {
+		return nil, err
+	}
+	e, err := h.Entries.Entry(watchlist.EntryID(id))
+	if err == nil {
+		err = h.Access.CheckOwner(c, e.Origin)
+	}
+	if err != nil {
+		return nil, err
+	}
+	e = e.Clone()
+	if e.Revision, err = pickRevision(e.Revision, want, replayable); err != nil {
+		return nil, err
+	}
+	return e, nil
+}
+
+// ReplaceEntry replaces all but the faces.
+func (h *Editor) ReplaceEntry(ctx context.Context, req gen.ReplaceEntryRequestObject) (gen.ReplaceEntryResponseObject, error) {
+	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: req.Body}}
+	if len(req.Body.Faces) > 0 {
+		return nil, request.FailField("invalid", "/faces", "not_here", "faces have their own operations")
+	}
+	e, err := h.loadEntry(ctx, req.Entry, req.Params.IfMatch, true, idem.Key != "")
+	if err != nil {
+		return nil, err
+	}
+	w, err := h.changeEntry(ctx, idem, command.OpReplace, e, req.Body)
+	return gen.ReplaceEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
+}
+
+// changeEntry writes an input over an entry and proposes it.
+func (h *Editor) changeEntry(ctx context.Context, idem request.Idempotency, op command.Op, e *watchlist.Entry, in *gen.EntryInput) (gen.EntryWritten, error) {
+	revision, before := e.Revision, *e
+	err := applyInput(e, in)
+	if err != nil {
+		return gen.EntryWritten{}, err
+	}
+	if err := e.Validate(); err != nil {
+		return gen.EntryWritten{}, err
+	}
+	e.InheritOverride(&before) // as the state machine will, for the audit event and the warning
+	event := &request.CallOf(ctx).Event
+	event.Reason = in.Reason
+	if event.Changes, err = listChangedFields(&before, e); err != nil {
+		return gen.EntryWritten{}, err
+	}
+	put := h.putEntry
+	if differsInTermsOnly(e, &before) {
+		put = h.putTerms
+	}
+	p := command.EntryPut{Op: op, Entry: *e, IfRevision: revision, Assessment: pickAssessment(e, &before, in), Reason: in.Reason}
+	w, err := put(ctx, idem, p)
+	w.Warnings = slices.Concat(warnOfWords(e, &before), h.warnOfIndistinct(e), warnOfEndedOverride(e, &before))
+	return w, err
+}
+
+// pickAssessment returns the input's assessment if the change extends the entry, and "" otherwise.
+func pickAssessment(e, before *watchlist.Entry, in *gen.EntryInput) string {
+	if !e.Extends(before) {
+		return ""
+	}
+	return in.ExtensionAssessment
+}
+
+// UpdateEntry applies a JSON merge patch.
+func (h *Editor) UpdateEntry(ctx context.Context, req gen.UpdateEntryRequestObject) (gen.UpdateEntryResponseObject, error) {
+	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: req.Body}}
+	e, err := h.loadEntry(ctx, req.Entry, req.Params.IfMatch, true, idem.Key != "")
+	if err != nil {
+		return nil, err
+	}
+	if e.Status == watchlist.StatusWithdrawn && idem.Key == "" {
+		return nil, request.Fail("bad_transition")
+	}
+	in, err := h.applyPatch(e, *req.Body)
+	if err != nil {
+		return nil, err
+	}
+	w, err := h.changeEntry(ctx, idem, command.OpPatch, e, in)
+	return gen.UpdateEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
+}
+
+// applyPatch merges a patch into the editable part of an entry and checks the
+// result against the contract.
+func (h *Editor) applyPatch(e *watchlist.Entry, patch map[string]any) (*gen.EntryInput, error) {
+	now := wire.EditableOut(e)
+	if e.Status == watchlist.StatusWithdrawn {
+		now.Status = ""
+	}
+	b, err := json.Marshal(now)
+	if err != nil {
+		return nil, fmt.Errorf("encode an entry to patch: %w", err)
+	}
+	var in gen.EntryInput
+	return &in, h.Validator.BindPatch("EntryInput", b, patch, &in)
+}
+
+// WithdrawEntry ends an entry.
+func (h *Editor) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryRequestObject) (gen.WithdrawEntryResponseObject, error) {
+	c := request.CallOf(ctx)
+	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: req.Body}}
+	for try := 0; ; try++ {
+		e, err := h.loadEntry(ctx, req.Entry, req.Params.IfMatch, false, idem.Key != "")
+		if err != nil {
+			return nil, err
+		}
+		if e.Status == watchlist.StatusWithdrawn && idem.Key == "" {
+			return nil, request.Fail("bad_transition")
+		}
+		e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, req.Body.Reason
+		c.Event.Reason = req.Body.Reason
+		w, err := h.putTerms(ctx, idem.ForPart(try), command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision})
+		if shouldRetry(err, req.Params.IfMatch, try) {
+			continue
+		}
+		return gen.WithdrawEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
+	}
+}
+
+// shouldRetry reports whether a change without If-Match lost a race and may try again. The next try needs the next part of the
+// idempotency, because the cluster remembers the refusal.
+func shouldRetry(err error, ifMatch string, try int) bool {
+	return err != nil && ifMatch == "" && try < 3 && request.AsError(err).Code == "revision_conflict"
+}
+
+// termsNeedUpgrade is the answer to a change of terms that some member could not read yet.
+const termsNeedUpgrade = "The entry is too large for this change until every node runs the new release. Shorten one of its texts in " +
+	"the same change, or ask the operator to update the nodes that 'vigie cluster members' names."
+
+// putTerms proposes a change that touches only the terms of an entry. The whole entry goes first, because older members
+// read nothing else; if it leaves no room for the change, the terms go alone.
+func (h *Editor) putTerms(ctx context.Context, idem request.Idempotency, p command.EntryPut) (gen.EntryWritten, error) {
+	w, err := h.putEntry(ctx, idem, p)
+	if !errors.Is(err, watchlist.ErrTooLarge) {
+		return w, err
+	}
+	w, err = h.putEntry(ctx, idem, p.KeepTermsOnly())
+	if request.HasCode(err, "upgrade_unfinished") && p.Op == command.OpWithdraw {
+		w, err = h.withdrawAbridged(ctx, idem, p)
+	}
+	return w, explainTermsWait(err)
+}
+
+// withdrawAbridged withdraws a large entry while some member runs an older release: nobody must stay wanted until an upgrade
+// ends. It makes room by leaving out one part after another. The entry's history keeps the version before.
+func (h *Editor) withdrawAbridged(ctx context.Context, idem request.Idempotency, p command.EntryPut) (gen.EntryWritten, error) {
+	e := &p.Entry
+	for _, leaveOut := range []func(){
+		func() { e.Assessments = "" },
+		func() { e.Facts = "" },
+		func() { e.Names = e.Names[:min(len(e.Names), 1)] },
+		func() { e.Caveats, e.Distinct, e.Births = nil, nil, nil },
+	} {
+		leaveOut()
+		if w, err := h.putEntry(ctx, idem, p); !errors.Is(err, watchlist.ErrTooLarge) {
+			w.Warnings = []gen.Warning{{
+				Pointer: "/reason", Code: "entry_abridged",
+				Detail: "to make room for the reason while a node runs an older release, some texts are now only in the entry's history",
+			}}
+			return w, err
+		}
+	}
+	return gen.EntryWritten{}, watchlist.ErrUpgrading
+}
+
+// explainTermsWait gives the refusal of a change of terms during an upgrade its remedy, and returns other errors as they are.
+func explainTermsWait(err error) error {
+	if request.HasCode(err, "upgrade_unfinished") {
+		return &request.Error{Code: "upgrade_unfinished", Detail: termsNeedUpgrade, Cause: err}
+	}
+	return err
+}
+
+// differsInTermsOnly reports whether a version of an entry says the same of person and case as the one before, nil for none.
+func differsInTermsOnly(e, before *watchlist.Entry) bool {
+	if before == nil {
+		return false
+	}
+	// An input is normalised on its way in, so the stored entry takes the same way.
+	was := before.WithTerms(e)
+	in := wire.EditableOut(was)
+	return applyInput(was, &in) == nil && isSameEntry(was, e)
+}
+
+func nameIn(n gen.Name) watchlist.Name {
+	return watchlist.Name{
+		Kind: watchlist.NameKind(n.Kind), Script: watchlist.Script(n.Script),
+		Full: strings.TrimSpace(n.Full), Surname: strings.TrimSpace(n.Surname), Given: strings.TrimSpace(n.Given),
+	}
+}
+
+func distinctionIn(d gen.Distinction) watchlist.Distinction {
+	return watchlist.Distinction{Entry: watchlist.EntryID(d.Entry), Reason: d.Reason}
+}
+
+// applyInput writes a client's fields over e, and leaves id, origin, faces and
+// stamps alone. It returns a watchlist.ValidationError for dates that aren't in
+// the calendar and for new control characters; the other rules are Entry.Validate's.
+func applyInput(e *watchlist.Entry, in *gen.EntryInput) error {
+	if err := request.CheckTexts("", in, e); err != nil {
+		return err
+	}
+	var errs watchlist.ValidationError
+	e.Category, e.Action = watchlist.Category(in.Category), watchlist.Action(in.Action)
+	if in.Status != "" {
+		e.Status = watchlist.Status(in.Status)
+	}
+	e.Names = wire.MapOrNil(in.Names, nameIn)
+	e.Births = nil
+	for i, b := range in.Births {
+		e.Births = append(e.Births, wire.BirthIn(b.Date, b.To, b.Place, "/births/"+strconv.Itoa(i), &errs))
+	}
+	e.Sex = watchlist.Sex(in.Sex)
+	e.Nationalities = wire.CountriesIn(in.Nationalities, "/nationalities", &errs)
+	e.Documents = nil
+	for i, d := range in.Documents {
+		e.Documents = append(e.Documents, documentIn(d, "/documents/"+strconv.Itoa(i), &errs))
+	}
+	e.Facts, e.Assessments = in.Facts, in.Assessments
+	e.LegalBasis, e.Offence, e.CaseReference = in.LegalBasis, in.Offence, in.CaseReference
+	e.Issued, e.ReviewBy, e.ExpiresAt = in.Issued.UnixMilli(), in.ReviewBy.UnixMilli(), in.ExpiresAt.UnixMilli()
+	for i, b := range e.Births {
+		if b.From.Year > in.Issued.UTC().Year() {
+			errs = append(errs, watchlist.FieldError{Pointer: "/births/" + strconv.Itoa(i) + "/date", Code: "out_of_range", Detail: "the date of birth must not lie after the date of issue"})
+		}
+	}
+	e.ReleasableTo = wire.CountriesIn(in.ReleasableTo, "/releasable_to", &errs)
+	e.Caveats = append([]string(nil), in.Caveats...)
+	e.Specimen = in.Specimen
+	e.Parents = wire.ParentsIn(in.Parents)
+	e.Warnings, e.Contact = wire.CastAll[watchlist.SafetyWarning](in.Warnings), strings.TrimSpace(in.Contact)
+	e.Distinct = wire.MapOrNil(in.DistinctFrom, distinctionIn)
+	if len(errs) > 0 {
+		return errs
+	}
+	return nil
+}
+
+func documentIn(d gen.Document, pointer string, errs *watchlist.ValidationError) watchlist.Document {
+	return watchlist.Document{
+		Type: string(d.Type), Number: wire.NumberIn(d.Number), Issuer: wire.CountryIn(d.Issuer, pointer+"/issuer", errs),
+		Expiry: wire.DateIn(d.Expiry, pointer+"/expiry", errs), Status: watchlist.DocumentStatus(d.Status),
+	}
+}
+
+// beginChange catches up with the leader before a change of a record. It returns the revision in If-Match, or 0 if there is none.
+func beginChange(ctx context.Context, env *request.Env, ifMatch string, required bool) (uint64, error) {
+	want, err := strconv.ParseUint(strings.Trim(ifMatch, `"`), 10, 64)
+	switch {
+	case ifMatch == "" && required:
+		return 0, request.Fail("precondition_required")
+	case ifMatch != "" && (err != nil || want == 0 || ifMatch != `"`+strings.Trim(ifMatch, `"`)+`"`):
+		return 0, request.Fail("if_match_invalid")
+	}
+	return want, env.CatchUp(ctx)
+}
+
+// pickRevision returns the revision that a change starts from. A replay may find a later one, which the state machine judges.
+func pickRevision(stored, want uint64, replayable bool) (uint64, error) {
+	if want != 0 && want != stored && !replayable {
+		return 0, &request.Error{Code: "revision_conflict", Revision: stored}
+	}
+	return cmp.Or(want, stored), nil
+}

@@ -1,0 +1,201 @@
+package list
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/cell"
+	"vigie/watchlist/listfile"
+	"vigie/watchlist/roster"
+	"vigie/watchlist/sheet"
+)
+
+const (
+	// maxListBytes is the size of the largest list that a node reads. The CLI reads larger ones itself.
+	maxListBytes = 32 << 20
+	// reportYears is how long a report counts when its list does not say.
+	reportYears = 10
+)
+
+// ReadList reads an uploaded list and returns its lines, without writing anything.
+func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) (gen.ReadListResponseObject, error) {
+	in := req.Body
+	kind, read, err := readList(in, h.Now())
+	var problem listfile.Problem
+	switch {
+	case errors.As(err, new(sheet.TooLargeError)):
+		return nil, request.FailField("list_too_large", "/file", "too_long", err.Error())
+	case errors.As(err, &problem):
+		return nil, request.FailField("list_unreadable", "/file", cmp.Or(problem.Code, "file_unreadable"), problem.Error())
+	case err != nil:
+		return nil, err
+	}
+	gone, err := h.linkImported(ctx, read)
+	if err != nil {
+		return nil, err
+	}
+	out := gen.ListReading{
+		Gone: gone, Unchosen: read.Unchosen,
+		Format: read.Format, Encoding: read.Encoding, Separator: read.Separator, Sheets: read.Sheets, Missing: read.Missing,
+		Count:  read.Lines,
+		Fields: wire.CastAll[string](kind.Fields()), Columns: wire.Map(read.Columns, listColumnOut),
+		Problems: wire.Map(read.Problems, listProblemOut), Warnings: wire.Map(read.Warnings, listProblemOut), Skipped: wire.Map(read.Skipped,
+			listProblemOut),
+		Lines: []gen.ListLine{},
+	}
+	for i, p := range read.Problems {
+		out.Problems[i].Cell = read.FindUnknownWord(p)
+	}
+	switch {
+	case read.Question != nil:
+		out.Question = listProblemOut(*read.Question)
+	case len(in.Rejected) > 0:
+		out.RejectedRows, err = read.RejectedRows(wire.Map(in.Rejected, func(p gen.ListProblem) listfile.Problem {
+			return listfile.Problem{Line: p.Line, Field: p.Field, Detail: p.Detail}
+		}))
+	default:
+		out.Lines = append(wire.Map(read.Records, entryLineOut), wire.Map(read.Reports, reportLineOut)...)
+	}
+	return gen.ReadList200JSONResponse(out), err
+}
+
+func readList(in *gen.ListRequest, now time.Time) (roster.Kind, *listfile.List, error) {
+	if len(in.File) > maxListBytes {
+		return 0, nil, sheet.TooLargeError{Detail: "the file has more than 32 MiB: split it, or use 'vigie import file'"}
+	}
+	opt := listfile.Options{Set: in.Set, Only: in.Only, All: in.All}
+	opt.Today, opt.Sheet, opt.Order, opt.Values = now, in.Sheet, cell.Order(in.DateOrder), in.Values
+	opt.Columns = map[string]roster.Field{}
+	for column, field := range in.Columns {
+		opt.Columns[column] = roster.Field(field)
+	}
+	if len(in.PhotoFiles) > 0 {
+		opt.Photos = listfile.NewPhotoIndex(in.PhotoFiles)
+	}
+	if in.Kind == "documents" {
+		read, err := listfile.ReadReports(in.File, opt, now.UTC().AddDate(reportYears, 0, 0).Truncate(24*time.Hour))
+		return roster.Documents, read, err
+	}
+	read, err := listfile.ReadEntries(in.File, opt)
+	return roster.Entries, read, err
+}
+
+func listProblemOut(p listfile.Problem) gen.ListProblem {
+	return gen.ListProblem{Line: p.Line, Field: p.Field, Code: p.Code, Detail: p.Detail}
+}
+
+func listColumnOut(c roster.Column) gen.ListColumn {
+	return gen.ListColumn{Column: c.Index, Header: c.Name(), Field: string(c.Field), DateOrder: string(c.Order), DateOrderBy: c.OrderBy}
+}
+
+func entryLineOut(r *listfile.Record) gen.ListLine {
+	line := gen.ListLine{
+		Line: r.Line, Id: string(r.Entry.ID), Source: wire.SourceOut(r.Entry.Source), Entry: wire.EditableOut(&r.Entry),
+		PhotoFiles: r.Photos, Revision: int64(r.Entry.Revision),
+	}
+	line.Entry.ExtensionAssessment = r.Assessment
+	for _, picture := range r.Pictures {
+		line.Entry.Faces = append(line.Entry.Faces, gen.FaceInput{Photo: gen.PhotoInput{Image: picture}})
+	}
+	return line
+}
+
+func reportLineOut(report *listfile.Report) gen.ListLine {
+	r := &report.Document
+	return gen.ListLine{Line: report.Line, Report: gen.ReportInput{
+		Type: gen.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer),
+		Status:   gen.ReportStatus(r.Status),
+		Reported: r.Reported.String(), Expiry: r.Expiry.String(), Reference: r.Reference, KeepUntil: wire.TimeAt(r.KeepUntil),
+		ReleasableTo: wire.CastAll[gen.Country](r.ReleasableTo), Specimen: r.Specimen,
+	}}
+}
+
+// ReadValues reads the texts of a form as an import would.
+func (h *Importer) ReadValues(_ context.Context, req gen.ReadValuesRequestObject) (gen.ReadValuesResponseObject, error) {
+	dates := cell.Dates{Order: cell.Order(req.Body.DateOrder), Today: h.Now()}
+	return gen.ReadValues200JSONResponse{Values: wire.Map(req.Body.Values, func(v gen.TypedValue) gen.ValueReading {
+		out, err := readValue(v, dates)
+		if err != nil {
+			return gen.ValueReading{Problem: gen.FieldProblem{Code: err.Code, Detail: err.Detail}}
+		}
+		return out
+	})}, nil
+}
+
+func readValue(v gen.TypedValue, dates cell.Dates) (gen.ValueReading, *cell.Error) {
+	switch text := strings.TrimSpace(v.Text); v.Kind {
+	case "birth":
+		b, err := dates.ReadOneBirth(text)
+		return gen.ValueReading{Birth: wire.BirthOut(b)}, err
+	case "countries":
+		if code, err := cell.CountryCode(text); err == nil && code != "" {
+			return gen.ValueReading{Countries: []gen.Country{string(code)}}, nil
+		}
+		countries, err := cell.Countries(text)
+		return gen.ValueReading{Countries: wire.CastAll[gen.Country](countries)}, err
+	case "document_number":
+		documents, err := cell.Documents(text)
+		if len(documents) > 1 {
+			return gen.ValueReading{}, &cell.Error{Code: "number_several", Detail: "two document numbers stand in one field: " +
+				"give each its own"}
+		} else if len(documents) == 0 {
+			return gen.ValueReading{}, err
+		}
+		return gen.ValueReading{DocumentNumber: documents[0].Number, DocumentType: gen.DocumentType(documents[0].Type)}, nil
+	default:
+		dates.Future = v.Kind == "future_date"
+		d, err := dates.Read(text)
+		return gen.ValueReading{Date: d.String()}, err
+	}
+}
+
+// updateIdentity returns a stored entry with what a newer file of its source says about the person. The rest is what
+// administrators decided, and stays.
+func updateIdentity(old *watchlist.Entry, newer *gen.EntryInput) gen.EntryInput {
+	in := wire.EditableOut(old)
+	in.Names, in.Births, in.Nationalities, in.Documents = newer.Names, newer.Births, newer.Nationalities, newer.Documents
+	in.Sex, in.Parents, in.Facts = cmp.Or(newer.Sex, in.Sex), cmp.Or(newer.Parents, in.Parents), cmp.Or(newer.Facts, in.Facts)
+	if old.Status == watchlist.StatusDraft && newer.Status == gen.EntryInputStatus(watchlist.StatusActive) {
+		in.Status = newer.Status
+	}
+	if len(old.Faces) == 0 {
+		in.Faces = newer.Faces
+	}
+	return in
+}
+
+// linkImported connects a list from another service with the entries that its earlier files made, and returns those whose
+// persons it no longer has.
+func (h *Importer) linkImported(ctx context.Context, read *listfile.List) ([]gen.GoneEntry, error) {
+	if read.SourceFormat() == "" || read.Question != nil {
+		return nil, nil
+	}
+	if err := h.CatchUp(ctx); err != nil {
+		return nil, err
+	}
+	c := request.CallOf(ctx)
+	keep, err := h.Reader.filterBySource(c, func(*watchlist.Entry) bool { return true }, read.SourceFormat())
+	if err != nil {
+		return nil, err
+	}
+	var earlier []listfile.Imported
+	for e, err := range request.WalkEntries(ctx, h.Entries, keep) {
+		if err != nil {
+			return nil, err
+		}
+		earlier = append(earlier, listfile.Imported{Entry: e.ID, Source: e.Source})
+	}
+	return wire.Map(read.Link(earlier), func(e listfile.Imported) gen.GoneEntry {
+		if len(c.Event.Entries) < request.MaxAudited {
+			c.Event.Entries = append(c.Event.Entries, e.Entry)
+		}
+		return gen.GoneEntry{EntryId: string(e.Entry), Source: wire.SourceOut(e.Source)}
+	}), nil
+}

@@ -1,0 +1,222 @@
+package list
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// ListProvisional lists the entries that this node took while it had no quorum.
+func (h *Editor) ListProvisional(ctx context.Context, _ gen.ListProvisionalRequestObject) (gen.ListProvisionalResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.SetStamp(h.Consistency.Stamp())
+	v, err := h.Access.VisibilityOf(c)
+	if err != nil {
+		return nil, err
+	}
+	now := h.Now()
+	out := gen.ListProvisional200JSONResponse{Items: []gen.ProvisionalEntry{}}
+	for _, p := range h.Provisional.All() {
+		if v.GroupsOf(p.Entry) == 0 {
+			continue
+		}
+		part, limited := v.LimitEntry(c, p.Entry)
+		entry := wire.EntryOut(part, now)
+		entry.Limited = limited
+		out.Items = append(out.Items, gen.ProvisionalEntry{
+			Entry: entry, WrittenBy: p.By, WrittenAt: wire.TimeAt(p.WrittenAt), EndsAt: wire.TimeAt(p.EndsAt), Matches: p.Matchable(now.UnixMilli()),
+		})
+		c.Event.Entries = append(c.Event.Entries, p.Entry.ID)
+	}
+	return out, nil
+}
+
+// CreateProvisional takes an entry on this node alone, while it can't be written to
+// the list.
+func (h *Editor) CreateProvisional(ctx context.Context, req gen.CreateProvisionalRequestObject) (gen.CreateProvisionalResponseObject, error) {
+	c := request.CallOf(ctx)
+	if h.Consistency.Stamp().Connected {
+		return nil, request.Fail("still_connected")
+	}
+	origin, err := h.Access.Owner(c)
+	if err != nil {
+		return nil, err
+	}
+	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: req.Body}
+	u, err := h.DeriveID(c, idem, "entry")
+	if err != nil {
+		return nil, err
+	}
+	now := h.Now().UnixMilli()
+	e := &watchlist.Entry{ID: watchlist.NewEntryID(origin.Country, u), Origin: origin, Status: watchlist.StatusActive, CreatedAt: now, UpdatedAt: now}
+	c.Event.Entries = []watchlist.EntryID{e.ID}
+	if err := h.fillEntry(ctx, e, req.Body, idem, h.Provisional.KeepPhoto); err != nil {
+		return nil, err
+	}
+	p := watchlist.ProvisionalEntry{Entry: e, By: c.Caller.ID, WrittenAt: now, EndsAt: min(now+watchlist.ProvisionalLife.Milliseconds(), e.ExpiresAt)}
+	if err := h.Provisional.Add(p); err != nil {
+		return nil, err
+	}
+	return gen.CreateProvisional201JSONResponse{
+		Entry: wire.EntryOut(e, h.Now()), WrittenBy: p.By, WrittenAt: wire.TimeAt(p.WrittenAt), EndsAt: wire.TimeAt(p.EndsAt), Matches: p.Matchable(now),
+	}, nil
+}
+
+// AcceptProvisional writes a provisional entry into the list, under the same id, and
+// drops it here.
+func (h *Editor) AcceptProvisional(ctx context.Context, req gen.AcceptProvisionalRequestObject) (gen.AcceptProvisionalResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.Event.Entries = []watchlist.EntryID{watchlist.EntryID(req.Entry)}
+	held, err := h.Access.FindProvisional(req.Entry)
+	if err != nil {
+		return nil, err
+	}
+	// An earlier try may have come as far as the list.
+	if err := h.CatchUp(ctx); err != nil {
+		return nil, err
+	}
+	if there, err := h.Entries.Entry(held.ID); err == nil {
+		c.Headers["ETag"] = request.FormatETag(there.Revision)
+		out := gen.EntryWritten{Id: req.Entry, Revision: int64(there.Revision), Index: int64(h.Consistency.Stamp().AppliedIndex), Replayed: true}
+		return gen.AcceptProvisional201JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(out)}, h.Provisional.Remove(held.ID)
+	} else if !errors.Is(err, watchlist.ErrNotFound) {
+		return nil, err
+	}
+	e := held.Clone()
+	e.CreatedAt, e.UpdatedAt = 0, 0 // the leader's
+	if err := e.Validate(); err != nil {
+		return nil, err
+	}
+	for _, f := range e.Faces {
+		if err := h.replicatePhoto(ctx, f.Photo); err != nil {
+			return nil, err
+		}
+	}
+	// The key is for this request alone: a refusal may be mended, and the id lets no second
+	// entry come to be.
+	key := fmt.Sprintf("provisional %s %d", req.Entry, h.Consistency.Stamp().AppliedIndex)
+	w, err := h.putEntry(ctx, request.Idempotency{Key: key, Request: req.Entry}, command.EntryPut{Op: command.OpCreate, Entry: *e})
+	if err != nil {
+		return nil, err
+	}
+	w.Warnings = slices.Concat(h.warnOfFaces(e), warnOfWords(e, nil), h.warnOfIndistinct(e))
+	c.Headers["Location"] = "/v1/entries/" + w.Id
+	return gen.AcceptProvisional201JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, h.Provisional.Remove(held.ID)
+}
+
+// replicatePhoto copies a photo that only this node has to a majority. It does nothing for "".
+func (h *Editor) replicatePhoto(ctx context.Context, photo watchlist.BlobID) error {
+	if photo == "" {
+		return nil
+	}
+	b, err := h.Blobs.Get(ctx, photo)
+	if err != nil {
+		return fmt.Errorf("read the photo of a provisional entry: %w", err)
+	}
+	_, err = h.Blobs.Put(ctx, b)
+	return err
+}
+
+// DiscardProvisional drops a provisional entry.
+func (h *Editor) DiscardProvisional(ctx context.Context, req gen.DiscardProvisionalRequestObject) (gen.DiscardProvisionalResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.Event.Entries, c.Event.Reason = []watchlist.EntryID{watchlist.EntryID(req.Entry)}, req.Body.Reason
+	if e, err := h.Access.FindProvisional(req.Entry); err == nil {
+		if err := h.Access.CheckOwner(c, e.Origin); err != nil {
+			return nil, err
+		}
+	}
+	if c.Caller.Role != watchlist.RoleAdministrator && slices.ContainsFunc(h.Provisional.All(), func(p watchlist.ProvisionalEntry) bool {
+		return string(p.Entry.ID) == req.Entry && p.By != c.Caller.ID
+	}) {
+		return nil, &request.Error{Code: "forbidden", Detail: "Somebody else is looked out for by it: whoever wrote it drops it, or an administrator."}
+	}
+	return gen.DiscardProvisional204Response{}, h.Provisional.Remove(watchlist.EntryID(req.Entry))
+}
+
+// EraseRecords deletes records that have ended.
+func (h *Editor) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestObject) (gen.EraseRecordsResponseObject, error) {
+	c, in := request.CallOf(ctx), req.Body
+	c.Event.Reason = in.Reason
+	if in.Ended == (len(in.Records) > 0) {
+		return nil, request.FailField("invalid", "/records", "conflict", "give records, or ended, and not both")
+	}
+	if in.Ended {
+		if h.Cluster.Status().Settings.Ended == 0 {
+			// Nothing ended long ago where all is kept; taken as a time, 0 would be everything.
+			return nil, request.FailField("invalid", "/ended", "conflict", "this node keeps what has ended for ever (retention.ended: 0s): name the records")
+		}
+		n, err := h.Eraser.EraseEnded(ctx, c.Caller.ID, in.Reason)
+		return gen.EraseRecords200JSONResponse{Erased: n, Refused: []gen.ErasureRefusal{}}, err
+	}
+	body := command.Erase{Reason: in.Reason}
+	for _, id := range in.Records {
+		switch _, err := h.Reports.Report(watchlist.ReportID(id)); {
+		case err == nil:
+			body.Reports = append(body.Reports, watchlist.ReportID(id))
+			c.Event.Reports = append(c.Event.Reports, watchlist.ReportID(id))
+		case errors.Is(err, watchlist.ErrNotFound):
+			body.Entries = append(body.Entries, watchlist.EntryID(id))
+			c.Event.Entries = append(c.Event.Entries, watchlist.EntryID(id))
+		default:
+			return nil, err
+		}
+	}
+	r, err := h.Propose(ctx, request.Idempotency{}, body)
+	if err != nil {
+		return nil, err
+	}
+	out := gen.EraseRecords200JSONResponse{Refused: []gen.ErasureRefusal{}}
+	for _, it := range r.Items {
+		if it.Code == command.OK {
+			out.Erased++
+			continue
+		}
+		why := request.AsError(request.ConvertRefusal(it))
+		detail := why.Title()
+		if it.Code == command.BadTransition {
+			detail = "It still counts: withdraw it first."
+		}
+		out.Refused = append(out.Refused, gen.ErasureRefusal{Record: string(it.Entry) + string(it.Report), Code: why.Code, Detail: detail})
+	}
+	return out, nil
+}
+
+// ListErasures lists what was erased, and which nodes may still hold traces.
+func (h *Editor) ListErasures(ctx context.Context, req gen.ListErasuresRequestObject) (gen.ListErasuresResponseObject, error) {
+	cur, err := request.ParseCursor(req.Params.Cursor, "erasures")
+	if err != nil {
+		return nil, err
+	}
+	limit := cmp.Or(req.Params.Limit, request.DefaultPage)
+	list, next, err := h.Eraser.Erasures(cur.After, limit)
+	if err != nil {
+		return nil, err
+	}
+	request.CallOf(ctx).SetStamp(h.Consistency.Stamp())
+	members := h.Cluster.Status().Members
+	out := gen.ListErasures200JSONResponse{Items: []gen.Erasure{}}
+	for _, e := range list {
+		x := gen.Erasure{Record: e.Record, Kind: gen.ErasureKindEntry, ErasedAt: wire.TimeAt(e.At), ErasedBy: e.By, Reason: e.Reason, Index: int64(e.Index), Revision: int64(e.Revision), TracesOn: []string{}}
+		if e.Report {
+			x.Kind = gen.ErasureKindReport
+		}
+		for _, m := range members {
+			if m.Horizon < e.Index {
+				x.TracesOn = append(x.TracesOn, m.Name)
+			}
+		}
+		slices.Sort(x.TracesOn)
+		out.Items = append(out.Items, x)
+	}
+	out.Next = cur.Next(next)
+	return out, nil
+}

@@ -1,0 +1,347 @@
+package nodes
+
+import (
+	"context"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"vigie/api/auth"
+	"vigie/api/gen"
+	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+)
+
+// Handler serves the status and the administration of the cluster. AlertCounts may be nil.
+type Handler struct {
+	*request.Env
+	Access       *access.Filter
+	Cluster      backend.ClusterInfo
+	ClusterAdmin backend.ClusterAdmin
+	Rotation     backend.Rotation
+	Calibrations backend.Calibrations
+	StoredPhotos backend.StoredPhotos
+	AlertCounts  backend.AlertCounter
+	Cases        backend.CaseReader
+	Entries      backend.EntryReader
+	AccountList  backend.AccountLister
+	Statistics   backend.Statistician
+	SessionLife  time.Duration
+
+	searched atomic.Bool // see hasSearched
+}
+
+// GetCluster tells the state of the cluster as this node sees it.
+func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject) (gen.GetClusterResponseObject, error) {
+	origin, err := h.Cluster.Origin()
+	if err != nil {
+		return nil, err
+	}
+	running, err := h.listRunningIncidents()
+	if err != nil {
+		return nil, err
+	}
+	exports, err := h.listRecentExports(request.CallOf(ctx).Caller.Principal)
+	if err != nil {
+		return nil, err
+	}
+	var alerts gen.AlertCounts
+	if c := request.CallOf(ctx); h.AlertCounts != nil && auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+		v, err := h.Access.VisibilityOf(c)
+		if err != nil {
+			return nil, err
+		}
+		alerts = sumCensus(h.AlertCounts.Latest(), origin.Country, v)
+	}
+	stamp := h.Consistency.Stamp()
+	request.CallOf(ctx).SetStamp(stamp)
+	st := h.Cluster.Status()
+	if !auth.Allowed(request.CallOf(ctx).Caller.Principal, auth.WebhooksManage) {
+		st.Webhooks = backend.WebhookFaults{} // A count that moves could tell of a discreet alert.
+	}
+	return gen.GetCluster200JSONResponse{
+		Node: gen.Node{
+			Id: string(st.Node.ID), Name: st.Node.Name, Role: gen.NodeRole(st.Node.Role),
+			ClusterAddr: st.Node.ClusterAddr, ApiAddr: st.Node.APIAddr,
+		},
+		State: st.State, Leader: string(st.Leader), Term: int64(st.Term),
+		CommitIndex: int64(st.Committed), AppliedIndex: int64(st.Applied), Version: st.Version,
+		Origin: wire.OriginOut(origin),
+		Stamp:  wire.StampOut(stamp), Members: wire.Map(st.Members, memberOut), Gallery: galleryOut(st.Gallery),
+		SecondEncoder: secondOut(st.Second, h.StoredPhotos.Reencoding()),
+		Text:          textOut(st.Text), Divergence: st.Divergence, Clock: st.Clock, Disk: diskOut(st.Disk),
+		Replication: replicationOut(&st.Replication),
+		Partners:    wire.MapOrNil(st.Partners, wire.PartnerListOut), Incidents: running, Exports: exports, Alerts: alerts,
+		Settings: gen.Settings{
+			TargetFpir: st.Settings.TargetFPIR, EndedS: int64(st.Settings.Ended.Seconds()), TracesS: int64(st.Settings.Traces.Seconds()), SessionS: int64(h.SessionLife.Seconds()),
+			AuditS: int64(st.Settings.Audit.Seconds()), Unrecorded: st.Settings.Unrecorded,
+		},
+		Quorum: quorumOut(&st.Quorum), Reader: st.Reader, FaceSearch: faceSearchOut(st.FaceSearch), Home: homeOut(st.Home),
+		Deadlines: deadlinesOut(st.Deadlines), LastBackup: backupOut(st.LastBackup, h.Now()), KeyFilesWarning: st.KeyFilesWarning,
+		WebhooksSetAside: st.Webhooks.SetAside, WebhooksDisabled: st.Webhooks.Disabled, WebhooksFailing: st.Webhooks.Failing,
+	}, nil
+}
+
+// backupOut returns the zero value for no backup, which the answer leaves out.
+func backupOut(b *backend.LastBackup, now time.Time) gen.LastBackup {
+	if b == nil {
+		return gen.LastBackup{}
+	}
+	return gen.LastBackup{TakenAt: b.Taken.UTC(), AgeS: int64(now.Sub(b.Taken).Abs().Seconds()), Index: int64(b.Index)}
+}
+
+// deadlinesOut is the zero value before the first count: the answer leaves it out.
+func deadlinesOut(d backend.Deadlines) gen.Deadlines {
+	if d.At == 0 {
+		return gen.Deadlines{}
+	}
+	return gen.Deadlines{
+		Ending: d.Ending, EndingSoon: d.Soon, ReviewDue: d.Reviews, ReviewDueSoon: d.ReviewsSoon, ReviewOverdue: d.Overdue, Extended: d.Extended, Extensions: d.Extensions, CountedAt: wire.TimeAt(d.At),
+	}
+}
+
+func quorumOut(q *backend.Quorum) gen.Quorum {
+	return gen.Quorum{Voters: q.Voters, Answering: q.Answering, Needed: q.Needed, Silent: wire.CastAll[string](q.Silent), Dead: wire.CastAll[string](q.Dead), Advice: q.Advice}
+}
+
+func diskOut(d backend.DiskStatus) gen.Disk {
+	return gen.Disk{
+		State: gen.DiskState(d.State), Problem: d.Problem, Since: d.Since.UTC(), FreeBytes: d.Free, SizeBytes: d.Size,
+		ReserveBytes: d.Reserve, SyncMs: float32(d.Sync.Seconds() * 1000), Errors: int64(d.Errors),
+	}
+}
+
+func replicationOut(r *backend.Replication) gen.Replication {
+	ms := func(d time.Duration) float32 { return float32(d.Seconds() * 1000) }
+	out := gen.Replication{
+		Elections: int64(r.Elections), ElectionsWon: int64(r.Won), LeaderChanges: int64(r.LeaderChanges), LeaderlessMs: r.Leaderless.Milliseconds(),
+		Commits: int64(r.Commits), CommitP50Ms: ms(r.CommitP50), CommitP99Ms: ms(r.CommitP99),
+		Applied: int64(r.Applied), ApplyP50Ms: ms(r.ApplyP50), ApplyP99Ms: ms(r.ApplyP99), ApplyLag: int64(r.Lag),
+		Snapshots: int64(r.Snapshots), SnapshotFailures: int64(r.SnapshotFailures), SnapshotsReceived: int64(r.SnapshotsReceived),
+		BlobsWanted: int64(r.BlobsWanted), BlobsFetched: int64(r.BlobsFetched), BlobFetchFailures: int64(r.BlobFetchFailures),
+	}
+	if !r.LeaderSince.IsZero() {
+		out.LeaderSince = r.LeaderSince.UTC()
+	}
+	if !r.SnapshotAt.IsZero() {
+		out.LastSnapshot = gen.Snapshot{Index: int64(r.SnapshotIndex), At: r.SnapshotAt.UTC(), TookMs: r.SnapshotTook.Milliseconds(), Bytes: r.SnapshotBytes}
+	}
+	return out
+}
+
+func secondOut(e *backend.SecondEncoder, progress watchlist.Reencoding) gen.SecondEncoder {
+	if e == nil {
+		return gen.SecondEncoder{}
+	}
+	return gen.SecondEncoder{
+		Recipe: e.Recipe, Model: e.Model, Licence: e.Licence, Use: gen.SecondEncoderUse(e.Use),
+		Calibration: e.Calibration, CalibrationInForce: e.InForce, Cohort: e.Cohort, Gallery: galleryOut(e.Gallery),
+		Reencoding: wire.ReencodingOut(progress),
+	}
+}
+
+func galleryOut(g backend.GalleryStatus) gen.Gallery {
+	out := gen.Gallery{
+		Kernel: g.Kernel, Model: g.Model, Templates: g.Templates, Rows: g.Rows, Skipped: g.Skipped, Segments: g.Segments,
+		HotBytes: g.HotBytes, AppliedIndex: int64(g.Applied), OldestIndex: int64(g.Oldest),
+	}
+	if f := g.Files; f != nil {
+		out.Files = gen.GalleryFiles{Index: int64(f.Index), Saves: int64(f.Saves), Failures: int64(f.Failures), WrittenBytes: int64(f.Bytes)}
+	}
+	return out
+}
+
+func textOut(t backend.TextStatus) gen.TextIndex {
+	state := gen.TextIndexStateBuilding
+	switch {
+	case t.Ready && t.Building:
+		state = gen.TextIndexStateRefreshing
+	case t.Ready:
+		state = gen.TextIndexStateReady
+	}
+	return gen.TextIndex{
+		State: state, Entries: t.Entries, AppliedIndex: int64(t.Applied), Lag: int64(t.Lag),
+		Done: t.Done, Total: t.Total, Failures: int64(t.Failures),
+	}
+}
+
+func memberOut(m backend.MemberStatus) gen.Member {
+	out := gen.Member{
+		Id: string(m.ID), Name: m.Name, Role: gen.NodeRole(m.Role), Voting: m.Voting, ClusterAddr: m.ClusterAddr, ApiAddr: m.APIAddr,
+		Calibration: m.Calibration, Diverged: m.Diverged, Disk: gen.DiskState(m.Disk), Version: m.Version, Reader: m.Reader, FetchedPercent: m.Fetched, Provisional: m.Provisional,
+	}
+	if m.Known {
+		reachable, lag, contact := m.Reachable, int64(m.Lag), m.LastContact.Milliseconds()
+		out.Reachable, out.Lag, out.LastContactMs = &reachable, &lag, &contact
+		if m.ListAge >= 0 {
+			age := m.ListAge.Milliseconds()
+			out.ListAgeMs = &age
+		}
+	}
+	return out
+}
+
+// GetLive answers as long as the process serves.
+func (h *Handler) GetLive(context.Context, gen.GetLiveRequestObject) (gen.GetLiveResponseObject, error) {
+	return gen.GetLive200JSONResponse{Status: gen.HealthStatusLive}, nil
+}
+
+// GetReady answers 200 while this node can match.
+func (h *Handler) GetReady(context.Context, gen.GetReadyRequestObject) (gen.GetReadyResponseObject, error) {
+	stamp := h.Consistency.Stamp()
+	if h.Stopping.Load() || stamp.AppliedIndex == 0 {
+		return nil, request.Fail("not_ready")
+	}
+	cal := h.Calibrations.Status()
+	current := cal.Used == cal.InForce
+	return gen.GetReady200JSONResponse{Status: gen.HealthStatusReady, Connected: &stamp.Connected, Calibration: cal.Used, CalibrationCurrent: &current}, nil
+}
+
+// faceSearchOut is the zero value until somebody has decided: the answer leaves it out.
+func faceSearchOut(f watchlist.FaceSearch) gen.FaceSearch {
+	if f.By == "" {
+		return gen.FaceSearch{}
+	}
+	return gen.FaceSearch{On: !f.Off, Since: wire.TimeAt(f.At), By: f.By, Reason: f.Reason}
+}
+
+// firstEntries is how many entries are read to find an active one. A longer list is not a new cluster's.
+const firstEntries = 200
+
+// GetFirstSteps tells which of the first day's steps are done. Nothing is stored for it: the answer follows from the
+// accounts, the list and the counts of searches.
+func (h *Handler) GetFirstSteps(ctx context.Context, _ gen.GetFirstStepsRequestObject) (gen.GetFirstStepsResponseObject, error) {
+	users, err := h.AccountList.Users()
+	if err != nil {
+		return nil, err
+	}
+	enabled := 0
+	for i := range users {
+		if !users[i].Disabled {
+			enabled++
+		}
+	}
+	entries, next, err := h.Entries.Entries("", firstEntries, nil)
+	if err != nil {
+		return nil, err
+	}
+	now := h.Now().UnixMilli()
+	isActive := func(e *watchlist.Entry) bool { return e.EffectiveStatus(now) == watchlist.StatusActive }
+	out := gen.GetFirstSteps200JSONResponse{Accounts: enabled > 1, List: next != "" || slices.ContainsFunc(entries, isActive)}
+	if out.List {
+		out.Search, err = h.hasSearched(ctx)
+	}
+	return out, err
+}
+
+// hasSearched reports whether any node has answered a search. Counting asks all nodes, so a yes is remembered.
+func (h *Handler) hasSearched(ctx context.Context) (bool, error) {
+	if h.searched.Load() {
+		return true, nil
+	}
+	tallies, _, err := h.Statistics.Searches(ctx)
+	if slices.ContainsFunc(tallies, func(t watchlist.Tally) bool { return t.Searches > 0 }) {
+		h.searched.Store(true)
+	}
+	return h.searched.Load(), err
+}
+
+func addTally(sum *gen.AlertTally, t backend.AlertTally) {
+	sum.Always += t.Always
+	sum.AfterQuestion += t.AfterQuestion
+	sum.WithDocument += t.WithDocument
+	sum.Never += t.Never
+}
+
+// sumCensus adds up the groups that a reader may know of. It returns the zero value before the first count, which an answer leaves out.
+func sumCensus(c backend.AlertCensus, own watchlist.Country, reader access.Visibility) (out gen.AlertCounts) {
+	if c.At == 0 {
+		return out
+	}
+	out.CountedAt = wire.TimeAt(c.At)
+	for group, t := range c.Groups {
+		switch {
+		case !reader.SeesAllOf(group.Owner):
+		case group.Owner.Country != own:
+			addTally(&out.Partners, t)
+		case group.Public:
+			addTally(&out.PublicLists, t)
+		default:
+			addTally(&out.Own, t)
+			out.Displaced, out.LastChange = out.Displaced+t.Displaced, max(out.LastChange, t.LastChange)
+			if group.Unchanged {
+				addTally(&out.Unchanged, t)
+			}
+		}
+	}
+	return out
+}
+
+// CountAlerts counts the active entries by when they alert, now.
+func (h *Handler) CountAlerts(ctx context.Context, req gen.CountAlertsRequestObject) (gen.CountAlertsResponseObject, error) {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.CountAlertsParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+		return nil, err
+	}
+	own, err := h.Cluster.Origin()
+	if err != nil {
+		return nil, err
+	}
+	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
+	if err != nil {
+		return nil, err
+	}
+	census := backend.AlertCensus{At: h.Now().UnixMilli()}
+	if h.AlertCounts != nil {
+		if census, err = h.AlertCounts.Count(ctx, req.Params.UnchangedSince); err != nil {
+			return nil, err
+		}
+	}
+	return gen.CountAlerts200JSONResponse(sumCensus(census, own.Country, v)), nil
+}
+
+// listRecentExports returns the announced exports, newest first. Who oversees the cluster sees all of them, and an
+// administrator of another service sees those of that service.
+func (h *Handler) listRecentExports(who watchlist.Principal) (out []gen.ExportNotice, _ error) {
+	seesAll := auth.Allowed(who, auth.IncidentsRead)
+	if !seesAll && !auth.Allowed(who, auth.EntriesExport) {
+		return nil, nil
+	}
+	all, err := h.Cases.Cases()
+	for _, c := range all {
+		if n := c.Export; n != nil && c.KeepUntil() > h.Now().UnixMilli() && (seesAll || n.Authority == who.Authority) {
+			out = append(out, gen.ExportNotice{
+				At: wire.TimeAt(c.KnownAt), By: n.By, Authority: n.Authority, Reason: n.Reason, Format: n.Format, Entries: n.Entries,
+				Photos: n.Photos, Encrypted: n.Encrypted,
+			})
+		}
+	}
+	slices.SortStableFunc(out, func(a, b gen.ExportNotice) int { return b.At.Compare(a.At) })
+	return out, err
+}
+
+// homeOut is the zero value where this cluster is no edge post: the answer leaves it out.
+func homeOut(h *backend.HomeStatus) gen.Home {
+	if h == nil {
+		return gen.Home{}
+	}
+	return gen.Home{Post: h.Post, Addresses: h.Addresses, Linked: h.Linked, Removed: h.Removed}
+}
+
+// listRunningIncidents returns the incidents of which the data protection authority must still be notified.
+func (h *Handler) listRunningIncidents() ([]gen.RunningCase, error) {
+	all, err := h.Cases.Cases()
+	if err != nil {
+		return nil, err
+	}
+	now := h.Now().UnixMilli()
+	var out []gen.RunningCase
+	for _, c := range all {
+		if !c.Kind.Request() && c.MetAt == 0 && c.ClosedAt == 0 {
+			out = append(out, gen.RunningCase{Id: string(c.ID), Title: c.Title, Due: wire.TimeAt(c.Due), Late: c.Late(now)})
+		}
+	}
+	return out, nil
+}

@@ -1,0 +1,299 @@
+package oversight
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/hex"
+	"errors"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"vigie/api/auth"
+	"vigie/api/gen"
+	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/sharing"
+)
+
+// Handler serves the audit log, evidence, cases and statistics.
+type Handler struct {
+	*request.Env
+	Access        *access.Filter
+	Records       *access.Records
+	AuditReader   backend.AuditReader
+	Evidence      backend.Evidence
+	Cases         backend.CaseReader
+	Statistics    backend.Statistician
+	Adjudications backend.AdjudicationReader
+	Entries       backend.EntryReader
+	Accounts      auth.Accounts
+	AccountList   backend.AccountLister
+	Cluster       backend.ClusterInfo
+
+	verifying sync.Mutex // held while the whole audit log is read
+}
+
+// ListAudit reads this node's audit log, oldest first unless the newest are asked for.
+func (h *Handler) ListAudit(_ context.Context, req gen.ListAuditRequestObject) (gen.ListAuditResponseObject, error) {
+	if req.Params.Newest || req.Params.Entry != "" {
+		return h.listNewestEvents(req.Params.Cursor, req.Params.Limit, watchlist.EntryID(req.Params.Entry))
+	}
+	cur, err := request.ParseCursor(req.Params.Cursor, "audit")
+	if err != nil {
+		return nil, err
+	}
+	from := uint64(1)
+	if cur.After != "" {
+		last, err := strconv.ParseUint(cur.After, 10, 64)
+		if err != nil {
+			return nil, request.Fail("cursor_invalid")
+		}
+		from = last + 1
+	}
+	limit := cmp.Or(req.Params.Limit, request.DefaultPage)
+	events, err := h.AuditReader.Read(from, limit)
+	if err != nil {
+		return nil, err
+	}
+	out := gen.ListAudit200JSONResponse{Items: wire.Map(events, auditOut)}
+	if len(events) == limit {
+		out.Next = cur.Next(strconv.FormatUint(events[len(events)-1].Seq, 10))
+	}
+	return out, nil
+}
+
+const (
+	// auditStride is how many events are read at once on the way back, auditReach how
+	// many for one page when those about one entry are looked for.
+	auditStride = 1000
+	auditReach  = 50 * auditStride
+)
+
+// listNewestEvents returns a page that ends with the last event, or before the cursor. With an entry it returns only events about
+// that entry.
+func (h *Handler) listNewestEvents(after string, limit int, about watchlist.EntryID) (gen.ListAuditResponseObject, error) {
+	cur, err := request.ParseCursor(after, "audit", "newest", string(about))
+	if err != nil {
+		return nil, err
+	}
+	next := h.AuditReader.Count() + 1 // the event before it comes next
+	if cur.After != "" {
+		n, err := strconv.ParseUint(cur.After, 10, 64)
+		if err != nil || n == 0 {
+			return nil, request.Fail("cursor_invalid")
+		}
+		next = min(next, n)
+	}
+	limit = cmp.Or(limit, request.DefaultPage)
+	out := gen.ListAudit200JSONResponse{Items: []gen.AuditEvent{}}
+	stop := next - min(next, auditReach)
+	for next > 1 && next > stop && len(out.Items) < limit {
+		stride := limit
+		if about != "" {
+			stride = auditStride
+		}
+		from := next - min(next-1, uint64(stride))
+		events, err := h.AuditReader.Read(from, int(next-from))
+		if err != nil {
+			return nil, err
+		}
+		// What was dropped for its age is passed over: then nothing comes before.
+		events = slices.DeleteFunc(events, func(e watchlist.AuditEvent) bool { return e.Seq >= next })
+		begins := len(events) == 0 || events[0].Seq != from
+		for len(events) > 0 && len(out.Items) < limit {
+			e := events[len(events)-1]
+			events, next = events[:len(events)-1], e.Seq
+			if about == "" || slices.Contains(e.Entries, about) {
+				out.Items = append(out.Items, auditOut(e))
+			}
+		}
+		if begins && len(events) == 0 {
+			next = 1
+		}
+	}
+	if next > 1 {
+		out.Next = cur.Next(strconv.FormatUint(next, 10))
+	}
+	return out, nil
+}
+
+// VerifyAudit checks the whole audit log of this node.
+func (h *Handler) VerifyAudit(context.Context, gen.VerifyAuditRequestObject) (gen.VerifyAuditResponseObject, error) {
+	if !h.verifying.TryLock() {
+		return nil, request.Fail("overloaded")
+	}
+	defer h.verifying.Unlock()
+	p, err := h.AuditReader.Verify()
+	if err != nil {
+		return nil, err
+	}
+	out := gen.VerifyAudit200JSONResponse{Intact: p.Damage == "", Events: int64(p.Events), Head: p.Head, Remembered: int64(p.Remembered), Damage: p.Damage}
+	out.LastAt = wire.OptionalTime(p.LastTime)
+	return out, nil
+}
+
+func auditOut(e watchlist.AuditEvent) gen.AuditEvent {
+	out := gen.AuditEvent{
+		Seq: int64(e.Seq), Prev: hex.EncodeToString(e.Prev), Time: wire.TimeAt(e.Time), Kind: gen.AuditEventKind(e.Kind),
+		Operation: e.Operation, Principal: e.Principal, Role: string(e.Role), Post: e.Post,
+		Purpose: string(e.Purpose), Reason: e.Reason, Outcome: e.Outcome, Query: string(e.Query),
+		Entries: wire.CastAll[string](e.Entries), Evidence: wire.CastAll[string](e.Evidence),
+		Index: int64(e.Index), StateHash: e.StateHash, Threshold: e.Threshold, SecondThreshold: e.SecondThreshold,
+		LeadOutcome: gen.LeadOutcome(e.LeadOutcome), Decision: wire.LeadDecisionOut(e.Decision),
+		Recipient: e.Recipient, Subject: e.Subject, Changes: e.Changes, Reports: wire.CastAll[string](e.Reports), Suppressed: wire.CastAll[string](e.Suppressed),
+		Authority: e.Authority, Limited: wire.MapOrNil(e.Limited, func(l watchlist.Limited) gen.LimitedView {
+			return gen.LimitedView{EntryId: string(l.Entry), Groups: l.Groups}
+		}),
+	}
+	for _, f := range e.Findings {
+		if f.Step == nil {
+			out.Withheld = append(out.Withheld, string(f.Encounter.Entry))
+		} else {
+			out.Kept = true
+		}
+	}
+	if len(e.Models) > 0 {
+		out.Models = gen.StringMap(e.Models)
+	}
+	return out
+}
+
+// ExportDossier returns the signed dossier of a hit, for an authority.
+func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierRequestObject) (gen.ExportDossierResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.Event.Subject, c.Event.Reason, c.Event.Recipient = "adjudication:"+req.Adjudication, req.Body.Reason, req.Body.Recipient
+	if c.Caller.Machine {
+		return nil, &request.Error{Code: "people_only", Detail: "Whoever gives a file to an authority answers for it: sign in with an account."}
+	}
+	a, err := h.Records.FindLatest(ctx, req.Adjudication)
+	if err != nil {
+		return nil, err
+	}
+	if h.Records.IsAboutDocument(&a) {
+		return nil, &request.Error{Code: "bad_transition", Detail: access.AboutDocumentDetail}
+	}
+	if a.Status != watchlist.VerdictConfirmed && !req.Body.Unconfirmed {
+		return nil, request.Fail("not_confirmed")
+	}
+	v, err := h.Access.VisibilityOf(c)
+	if err != nil {
+		return nil, err
+	}
+	if e, err := h.Entries.Entry(a.Encounter.Entry); err == nil {
+		if err := v.Require(c, e, sharing.All); err != nil { // the file has the entry as it stood
+			return nil, err
+		}
+	} else if !v.SeesAll() && c.Caller.Authority != "" {
+		return nil, err // whose it was is erased with it
+	}
+	c.Event.Query, c.Event.Entries = a.Encounter.Query, []watchlist.EntryID{a.Encounter.Entry}
+	file, err := h.Evidence.Dossier(ctx, backend.Disclosure{Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason})
+	if err != nil {
+		return nil, err
+	}
+	return gen.ExportDossier200ApplicationoctetStreamResponse{Body: bytes.NewReader(file), ContentLength: int64(len(file))}, nil
+}
+
+// maxJournal is the longest period that one file covers.
+const maxJournal = 92 * 24 * time.Hour
+
+// ExportAudit returns the signed audit events of a period, for an authority.
+func (h *Handler) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObject) (gen.ExportAuditResponseObject, error) {
+	c, in := request.CallOf(ctx), req.Body
+	c.Event.Reason, c.Event.Recipient = in.Reason, in.Recipient
+	if c.Caller.Machine {
+		return nil, &request.Error{Code: "people_only", Detail: "Whoever gives a file to an authority answers for it: sign in with an account."}
+	}
+	now := h.Now()
+	if in.Until.IsZero() || in.Until.After(now) {
+		in.Until = now
+	}
+	switch span := in.Until.Sub(in.Since); {
+	case span <= 0:
+		return nil, request.FailField("invalid", "/since", "out_of_range", "it must lie before until, and before now")
+	case span > maxJournal:
+		return nil, request.FailField("invalid", "/since", "out_of_range", "one file tells of 92 days at most: ask for several")
+	}
+	d := backend.JournalDisclosure{From: in.Since, Until: in.Until, Entry: watchlist.EntryID(in.EntryId), Account: in.Account, Post: in.Post, By: c.Caller.ID, Recipient: in.Recipient, Reason: in.Reason}
+	var err error
+	if d.Account, err = h.resolveAccount(in.Account); err != nil {
+		return nil, err
+	}
+	if err := h.checkPost(in.Post); err != nil {
+		return nil, err
+	}
+	if d.Entry != "" {
+		c.Event.Entries = []watchlist.EntryID{d.Entry}
+	}
+	c.Event.Subject, c.Event.Changes = d.Account, []string{"since=" + in.Since.UTC().Format(time.RFC3339), "until=" + in.Until.UTC().Format(time.RFC3339)}
+	file, err := h.Evidence.Journal(ctx, d)
+	if err != nil {
+		return nil, err
+	}
+	return gen.ExportAudit200ApplicationoctetStreamResponse{Body: bytes.NewReader(file), ContentLength: int64(len(file))}, nil
+}
+
+// actorID is the form of what the audit log calls whoever acted: an account or a node, an API
+// key, a partner country.
+var actorID = regexp.MustCompile(`^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{16}|partner:[A-Z]{1,3})$`)
+
+// resolveAccount returns the id of the account that a journal is about, or "" for any. An id passes, because its account may be
+// deleted by now. An unknown login is refused: for a mistyped login, a court would get a signed statement that nobody did anything.
+func (h *Handler) resolveAccount(account string) (string, error) {
+	if account == "" {
+		return "", nil
+	}
+	login, err := auth.ParseLogin(account)
+	if err != nil || account != strings.ToLower(account) {
+		login = account // Only the forms of accents and apostrophes are forgiven.
+	}
+	u, err := h.Accounts.UserByLogin(login)
+	switch {
+	case err == nil:
+		return string(u.ID), nil
+	case !errors.Is(err, watchlist.ErrNotFound):
+		return "", err
+	case actorID.MatchString(account):
+		return account, nil
+	}
+	return "", request.FailField("invalid", "/account", "unknown_value", "no account has this login; of one that is deleted, give the id that the audit log has")
+}
+
+// checkPost refuses a post that differs only in spelling from one that accounts have, for the same reason as resolveAccount. A post
+// that nobody has now passes, because it may be in the log.
+func (h *Handler) checkPost(post string) error {
+	if post == "" || post == h.Post {
+		return nil
+	}
+	users, err := h.AccountList.Users()
+	if err != nil {
+		return err
+	}
+	keys, err := h.AccountList.APIKeys()
+	if err != nil {
+		return err
+	}
+	known := []string{h.Post}
+	for i := range users {
+		known = append(known, users[i].Post)
+	}
+	for i := range keys {
+		known = append(known, keys[i].Post)
+	}
+	if slices.Contains(known, post) {
+		return nil
+	}
+	stored, _ := auth.ParsePost(post) // The post of a node's configuration may be any text.
+	if i := slices.IndexFunc(known, func(x string) bool { return strings.EqualFold(x, cmp.Or(stored, post)) }); i >= 0 {
+		return request.FailField("invalid", "/post", "unknown_value", "the post is written "+strconv.Quote(known[i]))
+	}
+	return nil
+}

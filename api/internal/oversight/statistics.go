@@ -1,0 +1,137 @@
+package oversight
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+)
+
+// CountPage is how many records of verdicts are read at a time.
+const CountPage = 1000
+
+// GetStatistics sums over all nodes. The numbers are rounded so that they give nobody away, unless an administrator asks for
+// exact ones.
+func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsRequestObject) (gen.GetStatisticsResponseObject, error) {
+	c, exact := request.CallOf(ctx), req.Params.Exact
+	// Exact counts cover every service, so they are for those who can read the whole audit log anyway.
+	if exact && (c.Caller.Role != watchlist.RoleAdministrator || c.Caller.Authority != "") {
+		c.RecordDenial()
+		const detail = "Exact counts are for administrators of the service that runs the cluster. Ask without exact."
+		return nil, &request.Error{Code: "forbidden", Detail: detail}
+	}
+	now := h.Now().UTC()
+	since, digits := req.Params.Since, len("2006-01")
+	if since == "" {
+		since = time.Date(now.Year(), now.Month()-11, 1, 0, 0, 0, 0, time.UTC).Format("2006-01")
+	}
+	if req.Params.Period == gen.GetStatisticsParamsPeriodYear {
+		digits = len("2006")
+	}
+	searches, counted, err := h.Statistics.Searches(ctx)
+	if err != nil {
+		return nil, err
+	}
+	c.SetStamp(h.Consistency.Stamp())
+	sums, err := h.sumTallies(searches, since[:digits], digits)
+	if err != nil {
+		return nil, err
+	}
+	out := gen.Statistics{RoundedTo: watchlist.CountStep, Complete: true, Rows: []gen.StatisticsRow{}, Nodes: []gen.CountedNode{}}
+	if exact {
+		out.RoundedTo, c.Event.Changes = 1, []string{"exact"}
+	}
+	for _, t := range sums {
+		out.Rows = append(out.Rows, rowOut(&t, now, exact))
+	}
+	names := map[watchlist.NodeID]string{}
+	for _, m := range h.Cluster.Status().Members {
+		names[m.ID] = m.Name
+	}
+	for _, n := range counted {
+		row := gen.CountedNode{Id: string(n.ID), Name: cmp.Or(n.Post, names[n.ID]), Complete: n.Complete, EdgePost: n.Post != ""}
+		if !n.Complete {
+			out.Complete = false
+			row.CountedUntil = wire.OptionalTime(n.Until)
+		}
+		out.Nodes = append(out.Nodes, row)
+	}
+	slices.SortFunc(out.Nodes, func(a, b gen.CountedNode) int { return cmp.Compare(a.Name, b.Name) })
+	return gen.GetStatistics200JSONResponse(out), nil
+}
+
+// allPosts stands for a sum over all posts; no post is called so.
+const allPosts = "\x7f"
+
+// sumTallies adds up searches and verdicts from the period since on, per period and post and over all posts. The first digits
+// characters of a month name its period.
+func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits int) ([]watchlist.Tally, error) {
+	type place struct{ period, post string }
+	sums := map[place]*watchlist.Tally{}
+	add := func(t watchlist.Tally) {
+		period := t.Month[:min(digits, len(t.Month))]
+		if period < since {
+			return
+		}
+		for _, post := range []string{t.Post, allPosts} {
+			at := place{period, post}
+			if sums[at] == nil {
+				sums[at] = &watchlist.Tally{Month: period, Post: post}
+			}
+			sums[at].Add(t)
+		}
+	}
+	for _, t := range searches {
+		add(t)
+	}
+	seen := map[watchlist.AdjudicationID]bool{} // one that changes meanwhile comes again
+	for q := (watchlist.AdjudicationQuery{Limit: CountPage}); ; {
+		list, err := h.Adjudications.Adjudications(q)
+		if err != nil {
+			return nil, err
+		}
+		for i := range list {
+			if a := &list[i]; !seen[a.ID] {
+				seen[a.ID] = true
+				if t, ok := watchlist.TallyVerdict(a); ok {
+					add(t)
+				}
+			}
+		}
+		if len(list) < CountPage {
+			break
+		}
+		last := &list[len(list)-1]
+		q.From = watchlist.AdjudicationPlace{Index: last.Index, Place: last.Place}
+	}
+	out := make([]watchlist.Tally, 0, len(sums))
+	for _, t := range sums {
+		out = append(out, *t)
+	}
+	slices.SortFunc(out, func(a, b watchlist.Tally) int {
+		return cmp.Or(cmp.Compare(a.Month, b.Month), cmp.Compare(a.Post, b.Post))
+	})
+	return out, nil
+}
+
+func rowOut(t *watchlist.Tally, now time.Time, exact bool) gen.StatisticsRow {
+	round, within := func(n uint64) int64 { return int64(watchlist.RoundCount(n)) }, t.DecidedWithin
+	if exact {
+		round, within = func(n uint64) int64 { return int64(n) }, t.DecisionTime
+	}
+	out := gen.StatisticsRow{
+		Period: t.Month, Post: t.Post, Running: t.Month == now.Format("2006-01")[:len(t.Month)],
+		Searches: round(t.Searches), Leads: round(t.Leads), Possible: round(t.Possible),
+		Confirmed: round(t.Confirmed), NotSamePerson: round(t.NotSamePerson), Inconclusive: round(t.Inconclusive),
+		HalfWithinS: int(within(0.5).Seconds()), NineTenthsWithinS: int(within(0.9).Seconds()),
+	}
+	if t.Post == allPosts {
+		out.Post, out.AllPosts = "", true
+	}
+	return out
+}

@@ -1,0 +1,110 @@
+package partners
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+	"vigie/watchlist/sharing"
+)
+
+// ListEdgePosts lists the edge posts.
+func (h *Handler) ListEdgePosts(ctx context.Context, req gen.ListEdgePostsRequestObject) (gen.ListEdgePostsResponseObject, error) {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.ListEdgePostsParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+		return nil, err
+	}
+	all, err := h.EdgePosts.EdgePosts()
+	return gen.ListEdgePosts200JSONResponse{Items: wire.Map(all, edgePostOut)}, err
+}
+
+func edgePostOut(p backend.EdgePostStatus) gen.EdgePost {
+	out := gen.EdgePost{
+		Name: p.Name, State: gen.EdgePostStateInvited, AddedBy: p.AddedBy, AddedAt: wire.TimeAt(p.AddedAt),
+		Records: int64(p.Records), Size: int64(p.Size), VerifiedSize: int64(p.Verified), AskedAt: p.Asked,
+	}
+	if p.JoinedAt > 0 {
+		out.State, out.JoinedAt = gen.EdgePostStateJoined, wire.TimeAt(p.JoinedAt)
+	} else {
+		out.InvitationEndsAt = wire.TimeAt(p.EndsAt)
+	}
+	if p.RemovedAt > 0 {
+		out.State, out.RemovedAt = gen.EdgePostStateRemoved, wire.TimeAt(p.RemovedAt)
+	}
+	return out
+}
+
+// InviteEdgePost invites a post on a poor link.
+func (h *Handler) InviteEdgePost(ctx context.Context, req gen.InviteEdgePostRequestObject) (gen.InviteEdgePostResponseObject, error) {
+	in := req.Body
+	request.CallOf(ctx).Event.Subject = "edge-post:" + in.Name
+	if err := h.CatchUp(ctx); err != nil {
+		return nil, err
+	}
+	put, invitation, err := h.EdgePosts.Invite(in.Name, in.Addresses)
+	if err != nil {
+		return nil, err
+	}
+	r, err := h.Propose(ctx, request.Idempotency{}, put)
+	if err != nil {
+		return nil, err
+	}
+	return gen.InviteEdgePost201JSONResponse{Name: in.Name, Invitation: invitation, EndsAt: wire.TimeAt(put.Post.EndsAt), Index: int64(r.Index)}, nil
+}
+
+// RemoveEdgePost removes an edge post.
+func (h *Handler) RemoveEdgePost(ctx context.Context, req gen.RemoveEdgePostRequestObject) (gen.RemoveEdgePostResponseObject, error) {
+	request.CallOf(ctx).Event.Subject = "edge-post:" + req.Post
+	_, err := h.Propose(ctx, request.Idempotency{}, command.EdgePostDrop{Name: req.Post})
+	return gen.RemoveEdgePost204Response{}, err
+}
+
+// MoveHome gives an edge post new addresses of its home.
+func (h *Handler) MoveHome(ctx context.Context, req gen.MoveHomeRequestObject) (gen.MoveHomeResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.Event.Subject, c.Event.Changes = "home", []string{"addresses=" + strings.Join(req.Body.Addresses, ",")}
+	wctx, cancel := h.WriteContext(ctx)
+	defer cancel()
+	r, err := h.EdgePosts.MoveHome(wctx, c.Caller.ID, req.Body.Addresses)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return nil, &request.Error{Code: "no_edge_post", Cause: err}
+	} else if err != nil {
+		return nil, err
+	}
+	if r.Code != command.OK {
+		return nil, request.ConvertRefusal(r)
+	}
+	c.RecordWrite(r.Index, r.Replayed)
+	return gen.MoveHome204Response{}, nil
+}
+
+// ListReturned lists the records that partners and edge posts backfilled after a loss.
+func (h *Handler) ListReturned(ctx context.Context, req gen.ListReturnedRequestObject) (gen.ListReturnedResponseObject, error) {
+	cur, err := request.ParseCursor(req.Params.Cursor, "returned")
+	if err != nil {
+		return nil, err
+	}
+	limit := cmp.Or(req.Params.Limit, request.DefaultPage)
+	all, next, err := h.Losses.Returned(cur.After, limit)
+	if err != nil {
+		return nil, err
+	}
+	request.CallOf(ctx).SetStamp(h.Consistency.Stamp())
+	out := gen.ListReturned200JSONResponse{Items: wire.Map(all, func(r backend.ReturnedRecord) gen.ReturnedRecord {
+		x := gen.ReturnedRecord{Record: r.ID, Kind: gen.ReturnedRecordKindEntry, Revision: int64(r.Revision), OffList: r.Groups == 0, Missing: []gen.FieldGroup{}, LostPhotos: r.LostPhotos, From: r.From, At: wire.TimeAt(r.At)}
+		if r.Report {
+			x.Kind = gen.ReturnedRecordKindReport
+		} else if !x.OffList {
+			x.Missing = append(x.Missing, wire.GroupsOut(sharing.All&^r.Groups)...)
+		}
+		return x
+	})}
+	out.Next = cur.Next(next)
+	return out, nil
+}

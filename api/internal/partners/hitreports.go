@@ -1,0 +1,82 @@
+package partners
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// ListHitReports lists the hits reported to and by partners. Those that have waited longest for an answer come first.
+func (h *Handler) ListHitReports(ctx context.Context, req gen.ListHitReportsRequestObject) (gen.ListHitReportsResponseObject, error) {
+	if err := h.PrepareRead(ctx, false, req.Params.MinIndex); err != nil {
+		return nil, err
+	}
+	own, err := h.Cluster.Origin()
+	if err != nil {
+		return nil, err
+	}
+	all, err := h.Adjudications.HitReports()
+	if err != nil {
+		return nil, err
+	}
+	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
+	if err != nil {
+		return nil, err
+	}
+	all = slices.DeleteFunc(all, func(hit watchlist.HitReport) bool {
+		if req.Params.EntryId != "" && req.Params.EntryId != string(hit.Entry) {
+			return true
+		}
+		return h.Access.HidesEntry(v, hit.Entry, own.Country) || hit.Acknowledges != "" || req.Params.Waiting && hit.AnsweredAt > 0
+	})
+	slices.SortStableFunc(all, func(a, b watchlist.HitReport) int {
+		if waits := a.AnsweredAt == 0; waits != (b.AnsweredAt == 0) {
+			return map[bool]int{true: -1, false: 1}[waits]
+		} else if waits {
+			return cmp.Compare(a.CreatedAt, b.CreatedAt)
+		}
+		return cmp.Compare(b.CreatedAt, a.CreatedAt)
+	})
+	limit := cmp.Or(req.Params.Limit, request.DefaultPage)
+	out := gen.HitReportList{Items: []gen.HitReport{}, Truncated: len(all) > limit}
+	c, now := request.CallOf(ctx), h.Now().UnixMilli()
+	for _, hit := range all[:min(len(all), limit)] {
+		c.Event.Entries = append(c.Event.Entries, hit.Entry)
+		out.Items = append(out.Items, hitReportOut(hit, own.Country, now))
+	}
+	return gen.ListHitReports200JSONResponse(out), nil
+}
+
+func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) gen.HitReport {
+	out := gen.HitReport{
+		Id: string(hit.ID), Direction: gen.HitReportDirectionReceived, Partner: string(hit.ID.Origin()), EntryId: string(hit.Entry), Verdict: gen.Verdict(hit.Verdict),
+		Post: hit.Post, At: wire.TimeAt(hit.At), Officer: hit.Officer, CreatedAt: wire.TimeAt(hit.CreatedAt), Due: wire.TimeAt(hit.Due()), Late: hit.AnsweredAt == 0 && now > hit.Due(), AnsweredBy: hit.AnsweredBy,
+	}
+	if hit.ID.Origin() == own {
+		out.Direction, out.Partner = gen.HitReportDirectionSent, string(hit.To)
+	}
+	out.AnsweredAt = wire.OptionalTime(hit.AnsweredAt)
+	return out
+}
+
+// AcknowledgeHitReport tells the partner that its report was read.
+func (h *Handler) AcknowledgeHitReport(ctx context.Context, req gen.AcknowledgeHitReportRequestObject) (gen.AcknowledgeHitReportResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.Event.Subject = "hit-report:" + req.Adjudication
+	if c.Caller.Machine {
+		return nil, request.FailWithAdvice("people_only")
+	}
+	i := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, nil)
+	r, err := h.Propose(ctx, i, command.Acknowledge{Report: watchlist.AdjudicationID(req.Adjudication)})
+	if err != nil {
+		return nil, err
+	}
+	c.Event.Entries = []watchlist.EntryID{r.Entry}
+	return gen.AcknowledgeHitReport200JSONResponse{Id: req.Adjudication, Index: int64(r.Index), Replayed: r.Replayed}, nil
+}

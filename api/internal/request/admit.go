@@ -1,0 +1,227 @@
+package request
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"mime"
+	"net"
+	"net/http"
+	"net/url"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/labstack/echo/v4"
+
+	"vigie/api/gen"
+)
+
+const (
+	// maxDepth is how deeply JSON may be nested; the contract needs 8.
+	maxDepth = 32
+	// MaxValues is how many list items and members a JSON body may hold, where
+	// the contract's x-max-values doesn't say otherwise: ten faces with 512
+	// values each and all the rest of an entry fit. A decoded value takes some
+	// hundred bytes and one refused by the checker several hundred, so that the
+	// size of the body alone bounds no memory.
+	MaxValues = 8192
+)
+
+// admit checks what can be checked before a body is understood: media types,
+// query parameters, size, depth. A JSON body is read here, once; a multipart one
+// is left to its handler, behind the same cap.
+func (pl *Pipeline) admit(next echo.HandlerFunc) echo.HandlerFunc {
+	return func(ec echo.Context) error {
+		r := ec.Request()
+		op := CallOf(r.Context()).Operation
+		if op == nil {
+			return next(ec)
+		}
+		if !isAcceptable(r.Header.Values("Accept"), op.produces) {
+			return Fail("not_acceptable")
+		}
+		if op.ID == opFinishProvider {
+			keepKnownQuery(r, op)
+		}
+		if err := checkQuery(r, op); err != nil {
+			return err
+		}
+		if len(op.Consumes) == 0 {
+			r.Body = http.NoBody
+			r.ContentLength = 0
+			return next(ec)
+		}
+		media, err := pl.normaliseMedia(r, op)
+		if err != nil {
+			return err
+		}
+		// One that alone is above the limit passes when it is alone.
+		if weight := min(op.weighBody(r.ContentLength, media == MediaMultipart), pl.MaxUploadBytes); weight > 0 {
+			by := CallOf(r.Context()).Caller.ID
+			if !pl.quotas.reserve(by, weight, pl.MaxUploadBytes/uploadShare) {
+				return Fail("overloaded")
+			}
+			defer pl.quotas.release(by, weight)
+			if !pl.uploads.TryAcquire(weight) {
+				return Fail("overloaded")
+			}
+			defer pl.uploads.Release(weight)
+		}
+		if media == MediaMultipart {
+			r.Body = http.MaxBytesReader(ec.Response().Writer, r.Body, op.MaxMultipart)
+			return next(ec)
+		}
+		body, err := readBody(ec.Response().Writer, r, op.MaxBody)
+		if err != nil {
+			return err
+		}
+		c := CallOf(r.Context())
+		if media == MediaURLForm { // the contract's validator reads it
+			r.Body, r.ContentLength = io.NopCloser(bytes.NewReader(body)), int64(len(body))
+			return next(ec)
+		}
+		c.accepted = media == MediaJSON && op.body != nil && op.body.Accepts(body, op.maxValues)
+		if !c.accepted {
+			if err := checkObject(body, op.maxValues); err != nil {
+				return err
+			}
+		}
+		r.Body = &textBody{Reader: bytes.NewReader(body), text: body}
+		r.ContentLength = int64(len(body))
+		return next(ec)
+	}
+}
+
+// normaliseMedia returns the body's media type in the contract's spelling, and writes that spelling to the header.
+func (pl *Pipeline) normaliseMedia(r *http.Request, op *Operation) (string, error) {
+	if enc := r.Header.Get("Content-Encoding"); enc != "" && !strings.EqualFold(enc, "identity") {
+		return "", Fail("unsupported_encoding")
+	}
+	media, params, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
+	if err != nil || !slices.Contains(op.Consumes, media) {
+		return "", Fail("unsupported_media_type")
+	}
+	if cs, ok := params["charset"]; ok && !strings.EqualFold(cs, "utf-8") {
+		return "", Fail("unsupported_media_type")
+	}
+	if media == MediaMultipart {
+		if params["boundary"] == "" {
+			return "", Fail("malformed_form")
+		}
+		r.Header.Set("Content-Type", mime.FormatMediaType(media, map[string]string{"boundary": params["boundary"]}))
+		return media, nil
+	}
+	r.Header.Set("Content-Type", media)
+	return media, nil
+}
+
+func readBody(w http.ResponseWriter, r *http.Request, limit int64) ([]byte, error) {
+	if r.ContentLength > limit {
+		return nil, Fail("body_too_large")
+	}
+	var buf bytes.Buffer
+	if r.ContentLength > 0 {
+		buf.Grow(int(r.ContentLength) + bytes.MinRead)
+	}
+	if _, err := buf.ReadFrom(http.MaxBytesReader(w, r.Body, limit)); err != nil {
+		return nil, convertBodyError(err)
+	}
+	if buf.Len() == 0 {
+		return nil, Fail("body_missing")
+	}
+	return buf.Bytes(), nil
+}
+
+// convertBodyError distinguishes the ways in which reading a body fails.
+func convertBodyError(err error) error {
+	var tooLarge *http.MaxBytesError
+	var ne net.Error
+	switch {
+	case errors.As(err, &tooLarge):
+		return Fail("body_too_large")
+	case errors.Is(err, os.ErrDeadlineExceeded), errors.As(err, &ne) && ne.Timeout():
+		return Fail("request_timeout")
+	}
+	// The client broke off, or sent less than it announced.
+	return Fail("client_gone")
+}
+
+// checkQuery refuses query parameters that the operation doesn't have: a
+// misspelt filter must not silently list everything.
+func checkQuery(r *http.Request, op *Operation) error {
+	// Query drops what it can't read, and a filter with it.
+	query, err := url.ParseQuery(r.URL.RawQuery)
+	if err != nil {
+		return &Error{Code: "invalid_request", Fields: []gen.FieldProblem{{Parameter: "query", Code: "malformed", Detail: "not percent-encoded name=value pairs between &"}}}
+	}
+	for name, values := range query {
+		if !slices.Contains(op.query, name) {
+			return &Error{Code: "invalid_request", Fields: []gen.FieldProblem{{Parameter: "query", Code: "unknown_parameter", Detail: "this operation knows: " + joinNames(op.query)}}}
+		}
+		if len(values) > 1 {
+			return &Error{Code: "invalid_request", Fields: []gen.FieldProblem{{Parameter: name, Code: "repeated", Detail: "give it once"}}}
+		}
+	}
+	return nil
+}
+
+func joinNames(names []string) string {
+	if len(names) == 0 {
+		return "none"
+	}
+	return strings.Join(names, ", ")
+}
+
+// isAcceptable reports whether Accept allows one of the answer's media types. Weights are ignored, because one type is offered.
+func isAcceptable(accept, produces []string) bool {
+	if len(accept) == 0 || len(produces) == 0 {
+		return true
+	}
+	for _, part := range strings.Split(strings.Join(accept, ","), ",") {
+		media, _, _ := strings.Cut(part, ";")
+		media = strings.ToLower(strings.TrimSpace(media))
+		if media == "*/*" {
+			return true
+		}
+		for _, p := range produces {
+			group, _, _ := strings.Cut(p, "/")
+			if media == p && p != MediaProblem || media == group+"/*" && p != MediaProblem {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// uploadShare limits uploads: one account may take 1/uploadShare of the room for them.
+const uploadShare = 4
+
+// uploadQuotas counts the bytes that each account has in flight. The zero value is ready, and it is safe for concurrent use.
+type uploadQuotas struct {
+	mu sync.Mutex
+	m  map[string]int64 // guarded by mu
+}
+
+// reserve adds n bytes to an account's count, unless the account has some in flight and would exceed most.
+func (s *uploadQuotas) reserve(by string, n, most int64) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if has := s.m[by]; has > 0 && has+n > most {
+		return false
+	}
+	if s.m == nil {
+		s.m = map[string]int64{}
+	}
+	s.m[by] += n
+	return true
+}
+
+func (s *uploadQuotas) release(by string, n int64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.m[by] -= n; s.m[by] == 0 {
+		delete(s.m, by)
+	}
+}

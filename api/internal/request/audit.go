@@ -1,0 +1,105 @@
+package request
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"vigie/api/internal/backend"
+	"vigie/watchlist"
+)
+
+// Recorder appends the audit events of requests.
+type Recorder struct {
+	*Env
+	Auditor backend.Auditor
+	pending backlog
+}
+
+// auditTimeout bounds the append of one event; a slower disk counts as absent.
+const auditTimeout = 10 * time.Second
+
+// Record appends the call's audit event, once. A client that has gone away does not stop it. The error is the problem
+// audit_unavailable.
+func (rec *Recorder) Record(ctx context.Context, c *Call, outcome string) error {
+	if c.Recorded || c.Event.Kind == "" {
+		return nil
+	}
+	e := c.Event
+	e.Outcome = outcome
+	for _, id := range e.Named {
+		if !slices.Contains(e.Entries, id) {
+			e.Entries = append(slices.Clip(e.Entries), id)
+		}
+	}
+	if e.Principal == "" {
+		e.Principal, e.Role, e.Post = c.Caller.ID, c.Caller.Role, c.Caller.Post
+	}
+	e.Authority = c.Caller.Authority
+	e.Principal = cmp.Or(e.Principal, "unknown")
+	e.Post = cmp.Or(e.Post, rec.Post)
+	actx, cancel := context.WithTimeout(context.WithoutCancel(ctx), auditTimeout)
+	defer cancel()
+	if _, err := rec.Auditor.Append(actx, e); err != nil {
+		if c.handled && changesState(c.Operation) {
+			rec.pending.add(e)
+			c.Recorded = true
+		}
+		return rec.failAudit(err)
+	}
+	c.Recorded = true
+	return nil
+}
+
+func (rec *Recorder) failAudit(err error) error {
+	rec.Metrics.auditFailures.Inc()
+	return &Error{Code: "audit_unavailable", Cause: fmt.Errorf("append the audit event: %w", err)}
+}
+
+// changesState reports whether an operation may already have changed something when its audit event can't be written.
+func changesState(op *Operation) bool {
+	switch op.Audit {
+	case watchlist.AuditWrite, watchlist.AuditPolicy, watchlist.AuditCluster, watchlist.AuditLogin, watchlist.AuditLogout:
+		return true
+	}
+	return false
+}
+
+// backlog holds, in memory, the events of changes that were made while the audit log could not be written. Nothing more is changed
+// until they are written, so a broken log hides at most the changes that were under way when it broke.
+type backlog struct {
+	mu     sync.Mutex
+	events []watchlist.AuditEvent // guarded by mu
+}
+
+func (d *backlog) add(e watchlist.AuditEvent) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.events = append(d.events, e)
+}
+
+// flushBacklog writes the pending events before another change is made. It fails with audit_unavailable while it can't.
+func (rec *Recorder) flushBacklog(ctx context.Context, op *Operation) error {
+	if !changesState(op) {
+		return nil
+	}
+	rec.pending.mu.Lock()
+	defer rec.pending.mu.Unlock()
+	actx, cancel := context.WithTimeout(context.WithoutCancel(ctx), auditTimeout)
+	defer cancel()
+	for len(rec.pending.events) > 0 {
+		if _, err := rec.Auditor.Append(actx, rec.pending.events[0]); err != nil {
+			return rec.failAudit(err)
+		}
+		rec.pending.events = rec.pending.events[1:]
+	}
+	return nil
+}
+
+// RecordDenial replaces the audit event by that of a refused request.
+func (c *Call) RecordDenial() {
+	c.Event = watchlist.AuditEvent{Kind: watchlist.AuditDenied, Operation: c.Operation.ID}
+}

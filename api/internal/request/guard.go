@@ -1,0 +1,171 @@
+package request
+
+import (
+	"context"
+	"errors"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/labstack/echo/v4"
+
+	"vigie/api/auth"
+)
+
+// Guard identifies callers and checks their permissions.
+type Guard struct {
+	*Env
+	Authenticator *auth.Authenticator
+	// Failures limits the failed credentials per address; see NewFailureLimiter.
+	Failures *auth.Limiter
+	// SyncSession reconciles the sessions that began or ended while the node was cut off, and reports whether the caller's is valid.
+	SyncSession func(ctx context.Context, who *auth.Identity) bool
+	// CheckBudget refuses a request of an account whose browsing is stopped.
+	CheckBudget func(ec echo.Context, c *Call) error
+	// NeedsPasskey reports whether an account must add a passkey before anything else.
+	NeedsPasskey func(who *auth.Identity) (bool, error)
+
+	origin http.CrossOriginProtection
+}
+
+// SessionCookie is the name of the cookie that holds a session token.
+const SessionCookie = "vigie_session"
+
+// DeniedBurst and DeniedEvery bound the failed credentials per address: beyond
+// them the answer is 429, without an audit event, so that a stranger can't fill
+// the audit log.
+const (
+	DeniedBurst = 20
+	DeniedEvery = 3 * time.Second
+	deniedKeys  = 10000
+)
+
+// NewFailureLimiter returns a limiter of failed credentials per address.
+func NewFailureLimiter() *auth.Limiter { return auth.NewLimiter(DeniedEvery, DeniedBurst, deniedKeys) }
+
+// authorise is the middleware that identifies the caller and checks their permission. The default is to deny.
+func (g *Guard) authorise(next echo.HandlerFunc) echo.HandlerFunc {
+	return func(ec echo.Context) error {
+		c := CallOf(ec.Request().Context())
+		if c.Operation == nil {
+			// Outside the contract are only the console's pages and the router's
+			// own 404 and 405.
+			return next(ec)
+		}
+		if err := g.checkCaller(ec, c); err != nil {
+			e := AsError(err)
+			g.Metrics.denied.WithLabelValues(e.Code).Inc()
+			return e
+		}
+		return next(ec)
+	}
+}
+
+func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
+	if c.Operation.Permission == auth.Public || c.Operation.Permission == auth.MetricsRead && isFromLoopback(ec.Request()) {
+		return nil
+	}
+	credential, cookie := readCredential(ec.Request())
+	if credential == "" {
+		// Nobody tried anything: no event.
+		c.Event.Kind = ""
+		return Fail("unauthenticated")
+	}
+	if !g.HasList() {
+		// A new node knows nobody yet: that is no failed try, and no reason to shut the
+		// client out once it does. Nor is a list that is not here an empty one.
+		c.Event.Kind = ""
+		return Fail("not_ready")
+	}
+	// One try is taken at most: before the wait for a session that may not exist,
+	// else when the credential has failed.
+	tried, ok, wait := false, true, time.Duration(0)
+	try := func() bool {
+		if !tried {
+			tried = true
+			ok, wait = g.Failures.Allow(c.IP, g.Now())
+		}
+		return ok
+	}
+	who, err := g.Authenticator.Authenticate(ec.Request().Context(), credential, g.Now(), try)
+	switch {
+	case errors.Is(err, auth.ErrUnauthenticated):
+		if !try() {
+			c.Event.Kind = ""
+			return &Error{Code: "too_many_attempts", Retry: wait}
+		}
+		c.RecordDenial()
+		return Fail("unauthenticated")
+	case errors.Is(err, auth.ErrBehind):
+		c.Event.Kind = "" // whoever has just signed in is not refused, and asks again
+		return &Error{Code: "index_not_reached", Cause: err}
+	case err != nil:
+		return err
+	}
+	if !g.SyncSession(ec.Request().Context(), &who) {
+		c.RecordDenial()
+		return Fail("unauthenticated")
+	}
+	c.Caller = who
+	if cookie {
+		// A page that is opened by its address is not the console's: it would show the
+		// list beside a locked screen.
+		typed := ec.Request().Header.Get("Sec-Fetch-Mode") == "navigate"
+		if err := g.origin.Check(ec.Request()); err != nil || typed {
+			c.RecordDenial()
+			return Fail("cross_origin")
+		}
+	}
+	if !auth.Allowed(who.Principal, c.Operation.Permission) {
+		c.RecordDenial()
+		return Fail("forbidden")
+	}
+	if who.MustChange && c.Operation.Permission != auth.Own {
+		c.RecordDenial()
+		return Fail("password_change_required")
+	}
+	if c.Operation.Permission == auth.Own {
+		return nil
+	}
+	if err := g.CheckBudget(ec, c); err != nil {
+		return err
+	}
+	owes, err := g.NeedsPasskey(&who)
+	if err == nil && owes {
+		c.RecordDenial()
+		err = Fail("passkey_due")
+	}
+	return err
+}
+
+// readCredential returns the session token or API key of a request, and whether it came as a cookie. An Authorization header wins
+// over a cookie.
+func readCredential(r *http.Request) (credential string, cookie bool) {
+	if h := r.Header.Get("Authorization"); h != "" {
+		scheme, token, _ := strings.Cut(h, " ")
+		if !strings.EqualFold(scheme, "Bearer") || strings.TrimSpace(token) == "" {
+			return "-", false
+		}
+		return strings.TrimSpace(token), false
+	}
+	if k, err := r.Cookie(SessionCookie); err == nil && k.Value != "" {
+		return k.Value, true
+	}
+	return "", false
+}
+
+// isFromLoopback reports whether a request comes from this machine and through no proxy.
+func isFromLoopback(r *http.Request) bool {
+	for _, h := range []string{"Forwarded", "X-Forwarded-For", "X-Real-Ip", "Via"} {
+		if r.Header.Get(h) != "" {
+			return false
+		}
+	}
+	host, _, err := net.SplitHostPort(r.RemoteAddr)
+	if err != nil {
+		return false
+	}
+	ip := net.ParseIP(host)
+	return ip != nil && ip.IsLoopback()
+}

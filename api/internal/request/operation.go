@@ -1,0 +1,187 @@
+package request
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"github.com/getkin/kin-openapi/openapi3"
+
+	"vigie/api/auth"
+	"vigie/api/quick"
+	"vigie/watchlist"
+)
+
+// Operation is what the contract declares for one operation.
+type Operation struct {
+	ID         string
+	Permission auth.Permission
+	// Audit is the kind of event, "" for none.
+	Audit watchlist.AuditKind
+	// MaxBody and MaxMultipart cap the body in bytes; 0: no body is taken.
+	MaxBody, MaxMultipart int64
+	// MaxValues caps the list items and members of a JSON body.
+	maxValues int
+	// Consumes lists the request's media types, produces the answer's.
+	Consumes, produces []string
+	// query lists the query parameters that it knows.
+	query []string
+	// body is the schema of its JSON body, if any, and params are its parameters, both
+	// for the quick check.
+	body   *quick.Schema
+	params []parameter
+}
+
+// parameter is one parameter of an operation.
+type parameter struct {
+	in, name string
+	required bool
+	schema   *quick.Schema
+}
+
+// SmallBody is the declared size up to which a body isn't counted among the
+// uploads in flight.
+const SmallBody = 64 << 10
+
+// weighBody returns what a body counts for among the uploads in flight: its declared length, the operation's limit if it declares
+// none (-1), or 0 if it is small.
+func (o *Operation) weighBody(length int64, form bool) int64 {
+	limit := o.MaxBody
+	if form {
+		limit = o.MaxMultipart
+	}
+	if length < 0 {
+		length = limit
+	}
+	if length <= SmallBody {
+		return 0
+	}
+	return min(length, limit)
+}
+
+// formRoom is what a form may hold besides one photo of the largest size.
+const formRoom = 1 << 20
+
+// FitPhoto raises the limit of the operation's form, if it has one, so that one photo of a size fits.
+func (o *Operation) FitPhoto(size int64) {
+	if o.MaxMultipart > 0 {
+		o.MaxMultipart = max(o.MaxMultipart, size+formRoom)
+	}
+}
+
+// RouteKey returns "METHOD path", the key of an operation. path has echo's syntax for parameters.
+func RouteKey(method, path string) string { return method + " " + path }
+
+var pathParam = regexp.MustCompile(`\{([a-z_]+)\}`)
+
+// ReadOperations reads what every operation declares, by route key. It fails if an operation has no operationId, no known
+// permission or no known audit kind, or takes a body without a size limit.
+func ReadOperations(doc *openapi3.T) (map[string]*Operation, error) {
+	ops := make(map[string]*Operation)
+	var errs []error
+	for path, item := range doc.Paths.Map() {
+		for method, op := range item.Operations() {
+			o, err := readOperation(item, op)
+			if err != nil {
+				errs = append(errs, fmt.Errorf("%s %s: %w", method, path, err))
+				continue
+			}
+			ops[RouteKey(method, pathParam.ReplaceAllString(path, ":$1"))] = o
+		}
+	}
+	return ops, errors.Join(errs...)
+}
+
+func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*Operation, error) {
+	o := &Operation{ID: op.OperationID, maxValues: MaxValues}
+	if o.ID == "" {
+		return nil, errors.New("no operationId")
+	}
+	var perm, kind string
+	if err := readExtension(op, "x-permission", &perm); err != nil {
+		return nil, err
+	}
+	o.Permission = auth.Permission(perm)
+	if !o.Permission.Known() {
+		return nil, errors.New("x-permission is missing or unknown")
+	}
+	if err := readExtension(op, "x-audit", &kind); err != nil {
+		return nil, err
+	}
+	if !slices.Contains(auditKinds, watchlist.AuditKind(kind)) && kind != "none" {
+		return nil, errors.New("x-audit is missing or unknown")
+	}
+	if kind != "none" {
+		o.Audit = watchlist.AuditKind(kind)
+	}
+	if err := errors.Join(readExtension(op, "x-max-body", &o.MaxBody), readExtension(op, "x-max-multipart", &o.MaxMultipart), readExtension(op, "x-max-values", &o.maxValues)); err != nil {
+		return nil, err
+	}
+	if op.RequestBody != nil {
+		for ct := range op.RequestBody.Value.Content {
+			o.Consumes = append(o.Consumes, ct)
+			if ct == MediaJSON {
+				o.body = quick.Compile(op.RequestBody.Value.Content[ct].Schema)
+			}
+			if ct == MediaMultipart && o.MaxMultipart <= 0 || ct != MediaMultipart && o.MaxBody <= 0 {
+				return nil, errors.New("a body without x-max-body")
+			}
+		}
+	}
+	for _, r := range op.Responses.Map() {
+		for ct := range r.Value.Content {
+			if !slices.Contains(o.produces, ct) {
+				o.produces = append(o.produces, ct)
+			}
+		}
+	}
+	for _, list := range []openapi3.Parameters{item.Parameters, op.Parameters} {
+		for _, p := range list {
+			if p.Value.In == openapi3.ParameterInQuery {
+				o.query = append(o.query, p.Value.Name)
+			}
+			o.params = append(o.params, parameter{in: p.Value.In, name: p.Value.Name, required: p.Value.Required, schema: quick.Compile(p.Value.Schema)})
+		}
+	}
+	return o, nil
+}
+
+// auditKinds are the kinds of event that an operation may declare. It is only read.
+var auditKinds = []watchlist.AuditKind{
+	watchlist.AuditSearch, watchlist.AuditRead, watchlist.AuditWrite, watchlist.AuditLogin,
+	watchlist.AuditLogout, watchlist.AuditPolicy, watchlist.AuditExport, watchlist.AuditCluster,
+}
+
+// readExtension reads an x- field into dst; an absent one leaves dst alone.
+func readExtension(op *openapi3.Operation, name string, dst any) error {
+	v, ok := op.Extensions[name]
+	if !ok {
+		return nil
+	}
+	b, err := json.Marshal(v)
+	if err == nil {
+		err = json.Unmarshal(b, dst)
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	return nil
+}
+
+// CheckRoutes fails unless the served routes are exactly the contract's operations.
+func CheckRoutes(ops map[string]*Operation, routes []string) error {
+	var errs []error
+	for k := range ops {
+		if !slices.Contains(routes, k) {
+			errs = append(errs, fmt.Errorf("operation %s is not served", k))
+		}
+	}
+	for _, r := range routes {
+		if ops[r] == nil {
+			errs = append(errs, fmt.Errorf("route %s is not in the contract", r))
+		}
+	}
+	return errors.Join(errs...)
+}

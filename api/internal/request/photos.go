@@ -1,0 +1,244 @@
+package request
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"mime"
+	"mime/multipart"
+	"net/http"
+	"slices"
+	"strconv"
+
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+)
+
+// Photos reads and checks the photos and templates of requests, in JSON and in forms.
+type Photos struct {
+	Validator     *Validator
+	Enroller      backend.Enroller
+	MaxPhotoBytes int64
+}
+
+const (
+	// maxFormJSON caps a JSON part.
+	maxFormJSON = 256 << 10
+	// MaxPhotos is how many photos one probe may have.
+	MaxPhotos = 4
+)
+
+// readPart reads one part of a form. It returns tooLarge if the part has more than limit bytes.
+func readPart(p *multipart.Part, limit int64, tooLarge error) ([]byte, error) {
+	var buf bytes.Buffer
+	n, err := buf.ReadFrom(io.LimitReader(p, limit+1))
+	if err != nil {
+		return nil, convertFormError(err)
+	}
+	if n > limit {
+		return nil, tooLarge
+	}
+	return buf.Bytes(), nil
+}
+
+// convertFormError distinguishes a broken form from a body that is too large or too slow.
+func convertFormError(err error) error {
+	var tooLarge *http.MaxBytesError
+	if e := convertBodyError(err); errors.As(err, &tooLarge) || AsError(e).Code == "request_timeout" {
+		return e
+	}
+	return Fail("malformed_form")
+}
+
+// nextPart returns the next part and its name, or io.EOF at the end.
+func nextPart(r *multipart.Reader) (*multipart.Part, string, error) {
+	p, err := r.NextRawPart()
+	if errors.Is(err, io.EOF) {
+		return nil, "", io.EOF
+	} else if err != nil {
+		return nil, "", convertFormError(err)
+	}
+	return p, p.FormName(), nil
+}
+
+// readJSONPart reads, checks and binds a JSON part.
+func (ps *Photos) readJSONPart(p *multipart.Part, schema, base string, dst any) error {
+	if media, _, err := mime.ParseMediaType(p.Header.Get("Content-Type")); err != nil || media != MediaJSON {
+		return Fail("unsupported_media_type")
+	}
+	b, err := readPart(p, maxFormJSON, Fail("body_too_large"))
+	if err != nil {
+		return err
+	}
+	value, err := decodeObject(b, MaxValues)
+	if err != nil {
+		return prefixPointers(err, base)
+	}
+	if err := ps.Validator.bind(schema, value, base, dst); err != nil {
+		return err
+	}
+	return CheckTexts(base, dst, nil)
+}
+
+// photoMedia are the media types that a photo's part may claim.
+var photoMedia = []string{
+	MediaJPEG, "image/png", "image/webp", "image/jp2", "image/tiff", "image/bmp", "image/gif", "image/heic", "image/heif", "image/avif",
+	"application/pdf", "application/octet-stream",
+}
+
+// readPhotoPart reads a photo; the media type that the client claims is checked, the
+// content by the face engine.
+func (ps *Photos) readPhotoPart(p *multipart.Part, pointer string) ([]byte, error) {
+	media, _, err := mime.ParseMediaType(p.Header.Get("Content-Type"))
+	if err != nil || !slices.Contains(photoMedia, media) {
+		return nil, FailField(watchlist.FaceUnsupported, pointer, watchlist.FaceUnsupported,
+			"JPEG, PNG, WebP, HEIC, AVIF, JPEG 2000, TIFF, BMP, GIF or PDF")
+	}
+	b, err := readPart(p, ps.MaxPhotoBytes, ps.failTooLarge(pointer))
+	if err != nil {
+		return nil, err
+	}
+	if len(b) == 0 {
+		return nil, FailField(watchlist.FaceCorrupt, pointer, "required", "the photo is empty")
+	}
+	return b, nil
+}
+
+// photoNames are the names of a form's photo parts, with what they say of them.
+var photoNames = map[string]gen.PhotoInputSource{
+	"photo": "", "live_photo": gen.PhotoInputSourceLive, "document_photo": gen.PhotoInputSourceDocument,
+}
+
+// ReadProbeForm reads a form with a probe part, which must fit a schema of the contract, into dst. It appends the photo parts to
+// photos, which is dst's list.
+func (ps *Photos) ReadProbeForm(r *multipart.Reader, schema string, dst any, photos *[]gen.PhotoInput) error {
+	for n := 0; ; n++ {
+		p, name, err := nextPart(r)
+		if errors.Is(err, io.EOF) {
+			break
+		} else if err != nil {
+			return err
+		}
+		source, isPhoto := photoNames[name]
+		switch {
+		case n == 0 && name == "probe":
+			err = ps.readJSONPart(p, schema, "", dst)
+			if err == nil && len(*photos) > 0 {
+				err = FailField("invalid_request", "/photos", "not_here", "a form has photos as parts")
+			}
+		case n > 0 && n <= MaxPhotos && isPhoto:
+			var b []byte
+			b, err = ps.readPhotoPart(p, "/photos/"+strconv.Itoa(n-1))
+			*photos = append(*photos, gen.PhotoInput{Image: b, Source: source})
+		default:
+			err = Fail("malformed_form")
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if len(*photos) == 0 {
+		return Fail("malformed_form")
+	}
+	return nil
+}
+
+// ReadFaceForm reads a form with a photo part and an optional face part, which holds the face's box.
+func (ps *Photos) ReadFaceForm(r *multipart.Reader) (*gen.FaceInput, error) {
+	var in gen.FaceInput
+	seen := map[string]bool{}
+	for {
+		p, name, err := nextPart(r)
+		if errors.Is(err, io.EOF) {
+			break
+		} else if err != nil {
+			return nil, err
+		}
+		if seen[name] {
+			return nil, Fail("malformed_form")
+		}
+		seen[name] = true
+		switch name {
+		case "photo":
+			in.Photo.Image, err = ps.readPhotoPart(p, "/photo")
+		case "face":
+			err = ps.readJSONPart(p, "Box", "/face", &in.Photo.Face)
+		default:
+			err = Fail("malformed_form")
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	if !seen["photo"] {
+		return nil, Fail("malformed_form")
+	}
+	return &in, nil
+}
+
+// CheckSize refuses a photo that is larger than this node takes. pointer is the photo's place in the request.
+func (ps *Photos) CheckSize(photo []byte, pointer string) error {
+	if int64(len(photo)) > ps.MaxPhotoBytes {
+		return ps.failTooLarge(pointer)
+	}
+	return nil
+}
+
+func (ps *Photos) failTooLarge(pointer string) error {
+	return FailField(watchlist.FaceImageTooLarge, pointer, "too_long", fmt.Sprintf("at most %d bytes", ps.MaxPhotoBytes))
+}
+
+// ConvertFaces checks and converts the photos and templates of a probe.
+func (ps *Photos) ConvertFaces(photos []gen.PhotoInput, templates []gen.TemplateInput) ([]watchlist.Photo, []watchlist.FaceSample, error) {
+	var (
+		pictures []watchlist.Photo
+		samples  []watchlist.FaceSample
+	)
+	for i, t := range templates {
+		sample, err := ps.ConvertTemplate(t, "/templates/"+strconv.Itoa(i))
+		if err != nil {
+			return nil, nil, err
+		}
+		samples = append(samples, sample)
+	}
+	for i, ph := range photos {
+		if err := ps.CheckSize(ph.Image, "/photos/"+strconv.Itoa(i)+"/image"); err != nil {
+			return nil, nil, err
+		}
+		pictures = append(pictures, watchlist.Photo{Bytes: ph.Image, Face: wire.BoxIn(ph.Face), Source: watchlist.PhotoSource(ph.Source)})
+	}
+	return pictures, samples, nil
+}
+
+// ReadPictureForm reads a form that has a photo part and nothing else.
+func (ps *Photos) ReadPictureForm(r *multipart.Reader) ([]byte, error) {
+	var picture []byte
+	for {
+		p, name, err := nextPart(r)
+		switch {
+		case errors.Is(err, io.EOF) && picture != nil:
+			return picture, nil
+		case err != nil && !errors.Is(err, io.EOF):
+			return nil, err
+		case name != "photo" || picture != nil:
+			return nil, FailField("malformed_form", "/photo", "required", "send one part, named photo")
+		}
+		if picture, err = ps.readPhotoPart(p, "/photo"); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// ConvertTemplate checks and converts a template that a client computed.
+func (ps *Photos) ConvertTemplate(in gen.TemplateInput, pointer string) (watchlist.FaceSample, error) {
+	if err := watchlist.CheckTemplate(in.Values); err != nil {
+		return watchlist.FaceSample{}, FailField(watchlist.FaceBadTemplate, pointer+"/values", watchlist.FaceBadTemplate, watchlist.TemplateDims+" finite values, not all zero")
+	}
+	if m := ps.Enroller.Model(); m != "" && m != in.Model {
+		return watchlist.FaceSample{}, FailField(watchlist.FaceModelMismatch, pointer+"/model", watchlist.FaceModelMismatch, "this node compares templates of "+m)
+	}
+	return watchlist.FaceSample{Template: in.Values, Model: in.Model}, nil
+}

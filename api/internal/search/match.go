@@ -1,0 +1,314 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"vigie/api/gen"
+	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// Handler serves searches and the reading of documents. Pages and Forecasts may be nil.
+type Handler struct {
+	*request.Env
+	Access    *access.Filter
+	Receipts  *access.Receipts
+	Audit     *request.Recorder
+	Photos    *request.Photos
+	Slots     *request.Slots
+	Matcher   backend.Matcher
+	Enroller  backend.Enroller
+	Entries   backend.EntryReader
+	Families  backend.NameFamilies
+	Cases     backend.CaseReader
+	Pages     backend.PageReader
+	Forecasts backend.AlertForecaster
+}
+
+// DefaultLimit is how many candidates a lead has at most unless the request says otherwise.
+const DefaultLimit = 10
+
+// Match answers a probe with a lead. The probe lives in this call alone: nothing
+// of it is logged, counted or audited but which kinds of evidence it held.
+func (h *Handler) Match(ctx context.Context, req gen.MatchRequestObject) (gen.MatchResponseObject, error) {
+	c := request.CallOf(ctx)
+	in := req.JSONBody
+	if req.MultipartBody != nil {
+		in = new(gen.MatchRequest)
+		if err := h.Photos.ReadProbeForm(req.MultipartBody, "MatchRequest", in, &in.Photos); err != nil {
+			return nil, err
+		}
+	}
+	c.Event.Purpose, c.Event.Reason = watchlist.Purpose(in.Purpose), in.Reason
+	p, zone, err := h.buildProbe(in)
+	if err != nil {
+		return nil, err
+	}
+	c.Event.Evidence = listEvidenceKinds(p)
+	if c.Caller.Role == watchlist.RoleOfficer && len(in.Templates) > 0 && !c.Caller.Templates {
+		e := request.FailField("forbidden", "/templates", "not_allowed", "send photos, or have an administrator make a key with templates")
+		e.Detail = "Whoever chooses templates can work out a listed person's: it takes an API key that was made for it."
+		return nil, e
+	}
+	if in.MinIndex > 0 {
+		if err := h.WaitIndex(ctx, uint64(in.MinIndex)); err != nil {
+			return nil, err
+		}
+	}
+	// A name was sent and none is searched if the name field held only the data line of a zone.
+	out, err := h.searchProbe(ctx, p, len(in.Names) > 0 && len(p.Names) == 0)
+	if err != nil {
+		return nil, convertMatchError(err, in)
+	}
+	if zone != nil {
+		out.Mrz = *zone
+	}
+	if hasChip(in.Chip) {
+		out.Chip = makeChipNotice()
+	}
+	return gen.Match200JSONResponse(*out), nil
+}
+
+// searchProbe searches for one traveller and returns the lead as the caller may see it, with its receipt. It fills in the
+// audit event of the call in ctx, which must be recorded before the lead leaves the node. With needsName, the caller is
+// asked for the traveller's name unless the rest of the probe is enough to refer.
+func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, needsName bool) (*gen.Lead, error) {
+	c := request.CallOf(ctx)
+	v, err := h.Access.VisibilityOf(c)
+	if err != nil {
+		return nil, err
+	}
+	p.FirstLine, p.Hidden = c.Caller.Role == watchlist.RoleOfficer, v.HiddenEntries()
+	p.Program = c.Caller.Machine
+	var lead *watchlist.Lead
+	if err := h.Slots.Run(ctx, func() (err error) { lead, err = h.Matcher.Match(ctx, *p); return err }); err != nil {
+		return nil, err
+	}
+	if lead.Query == "" {
+		id, err := h.NewID()
+		if err != nil {
+			return nil, err
+		}
+		lead.Query = watchlist.QueryID(id)
+	}
+	if needsName {
+		askForName(lead)
+	}
+	h.auditLead(c, lead)
+	h.Metrics.ObserveLead(lead)
+	if p.FirstLine || p.Hidden != nil {
+		h.Receipts.Withhold(c, lead)
+	}
+	out := h.Access.LimitLead(c, v, lead, p.Explain)
+	if p.FirstLine {
+		access.RemoveFigures(&out)
+	}
+	if out.Receipt, err = h.Receipts.Issue(c, lead); err != nil {
+		return nil, err
+	}
+	return &out, nil
+}
+
+// askForName turns the outcome none into a request for the traveller's name.
+func askForName(lead *watchlist.Lead) {
+	if cmp.Or(lead.Outcome, watchlist.OutcomeNone) == watchlist.OutcomeNone {
+		advice, _ := watchlist.SettleAdvice(watchlist.SettleNameOfTraveller)
+		lead.Outcome, lead.AskFor = watchlist.OutcomeNeedMore, []watchlist.Settle{{Code: watchlist.SettleNameOfTraveller, Advice: advice}}
+	}
+}
+
+// auditLead adds to the audit event which list a lead saw and what it showed.
+func (h *Handler) auditLead(c *request.Call, l *watchlist.Lead) {
+	c.SetStamp(l.Stamp)
+	auditSearch(c, l.Query, l.Models, l.OperatingPoint, l.SecondPoint)
+	c.Event.Suppressed, c.Event.LeadOutcome, c.Event.Decision = l.Suppressed, l.Outcome, l.Decision
+	for _, x := range l.Candidates {
+		c.Event.Entries = append(c.Event.Entries, x.Entry.ID)
+	}
+	for _, x := range l.Documents {
+		c.Event.Reports = append(c.Event.Reports, x.Report.ID)
+	}
+	for _, x := range l.Cues {
+		if x.Entry != "" && !slices.Contains(c.Event.Entries, x.Entry) {
+			c.Event.Entries = append(c.Event.Entries, x.Entry)
+		}
+	}
+}
+
+// buildProbe converts a request. It also returns what the request's MRZ says, or nil.
+func (h *Handler) buildProbe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzResult, error) {
+	p := &watchlist.Probe{
+		Sex: watchlist.Sex(in.Sex), Nationality: watchlist.Country(in.Nationality),
+		Purpose: watchlist.Purpose(in.Purpose), Reason: in.Reason, Limit: in.Limit, Explain: in.Explain,
+	}
+	p.Limit = cmp.Or(p.Limit, DefaultLimit)
+	var errs watchlist.ValidationError
+	p.Birth = wire.BirthIn(in.Birth.Date, in.Birth.To, strings.TrimSpace(in.Birth.Place), "/birth", &errs)
+	p.Parents = wire.ParentsIn(in.Parents)
+	wire.CountryIn(in.Nationality, "/nationality", &errs)
+	for i, d := range in.Documents {
+		wire.CountryIn(d.Issuer, "/documents/"+strconv.Itoa(i)+"/issuer", &errs)
+		document := wire.ProbeDocumentIn(d)
+		document.Expiry = wire.DateIn(d.Expiry, "/documents/"+strconv.Itoa(i)+"/expiry", &errs)
+		p.Documents = append(p.Documents, document)
+	}
+	if len(errs) > 0 {
+		return nil, nil, errs
+	}
+	var err error
+	if p.Photos, p.Templates, err = h.Photos.ConvertFaces(in.Photos, in.Templates); err != nil {
+		return nil, nil, err
+	}
+	inNames, err := h.readNames(in.Names, p)
+	if err != nil {
+		return nil, nil, err
+	}
+	zone, err := h.readDocument(in, p)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, d := range inNames {
+		if d.Probe(p); zone == nil && d.Format != "" {
+			zone = mrzOut(&d, "/mrz", h.Now())
+		}
+	}
+	return p, zone, nil
+}
+
+func listEvidenceKinds(p *watchlist.Probe) []watchlist.EvidenceKind {
+	var out []watchlist.EvidenceKind
+	for _, k := range []struct {
+		kind watchlist.EvidenceKind
+		has  bool
+	}{
+		{watchlist.EvidenceFace, len(p.Photos)+len(p.Templates) > 0},
+		{watchlist.EvidenceName, len(p.Names) > 0},
+		{watchlist.EvidenceBirth, !p.Birth.From.IsZero()},
+		{watchlist.EvidenceSex, p.Sex != watchlist.SexUnknown},
+		{watchlist.EvidenceNationality, p.Nationality != ""},
+		{watchlist.EvidenceDocument, len(p.Documents) > 0},
+		{watchlist.EvidenceParents, p.Parents != watchlist.Parents{}},
+		{watchlist.EvidenceBirthPlace, p.Birth.Place != ""},
+	} {
+		if k.has {
+			out = append(out, k.kind)
+		}
+	}
+	return out
+}
+
+// pointedError is an error that knows which part of the probe it is about.
+type pointedError interface{ JSONPointer() string }
+
+// convertMatchError points the matcher's errors at the request as it was sent, whose lists lack the names and documents that came
+// from an MRZ.
+func convertMatchError(err error, in *gen.MatchRequest) error {
+	if _, ok := errors.AsType[*watchlist.FaceError](err); ok {
+		return pointAtChip(convertFaceError(err, len(in.Photos), len(in.Templates)), in)
+	}
+	var list watchlist.ValidationError
+	if !errors.As(err, &list) {
+		return err
+	}
+	moved := make(watchlist.ValidationError, len(list))
+	for i, f := range list {
+		f.Pointer = redirectToMRZ(f.Pointer, "/names/", len(in.Names))
+		f.Pointer = redirectToMRZ(f.Pointer, "/documents/", len(in.Documents))
+		moved[i] = f
+	}
+	return moved
+}
+
+// convertFaceError points a face error at its photo, in a probe with the given numbers of photos and templates.
+func convertFaceError(err error, photos, templates int) error {
+	var where pointedError
+	switch {
+	case errors.As(err, &where):
+		return request.PointAtPhoto(err, where.JSONPointer())
+	case photos == 1 && templates == 0:
+		return request.PointAtPhoto(err, "/photos/0")
+	}
+	return err
+}
+
+func redirectToMRZ(pointer, prefix string, sent int) string {
+	rest, ok := strings.CutPrefix(pointer, prefix)
+	if !ok {
+		return pointer
+	}
+	number, _, _ := strings.Cut(rest, "/")
+	if n, err := strconv.Atoi(number); err == nil && n >= sent {
+		return "/mrz/lines"
+	}
+	return pointer
+}
+
+// auditSearch adds a search's id, models and thresholds to the audit event. second is nil without a second encoder.
+func auditSearch(c *request.Call, id watchlist.QueryID, models map[string]string, first watchlist.OperatingPoint, second *watchlist.OperatingPoint) {
+	c.Event.Query, c.Event.Models, c.Event.Threshold = id, models, wire.Finite(first.Threshold)
+	if second != nil {
+		c.Event.SecondThreshold = wire.Finite(second.Threshold)
+	}
+}
+
+// subjectLimit is how many entries a search for a claimant returns at most: as many as a step of a case can name.
+const subjectLimit = watchlist.MaxNames
+
+// SearchForSubject searches for what is held about a claimant, by the claimant's own data. It also finds entries that match no
+// traveller.
+func (h *Handler) SearchForSubject(ctx context.Context, req gen.SearchForSubjectRequestObject) (gen.SearchForSubjectResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.Event.Subject, c.Event.Purpose, c.Event.Reason = "case:"+req.Case, watchlist.PurposeInvestigation, "request "+req.Case+" of a person about their own data"
+	if c.Caller.Machine {
+		return nil, request.FailWithAdvice("people_only")
+	}
+	if err := h.CatchUp(ctx); err != nil {
+		return nil, err
+	}
+	k, err := h.Cases.Case(watchlist.CaseID(req.Case))
+	if err != nil {
+		return nil, err
+	}
+	if k.Claimant == nil {
+		return nil, watchlist.ErrNotFound
+	}
+	// Drafts, suspended entries and those that have ended match no traveller, but are held all the same.
+	now := h.Now().UnixMilli()
+	unsearched := request.WalkEntries(ctx, h.Entries, func(e *watchlist.Entry) bool { return !e.Matchable(now) })
+	p := &watchlist.Probe{Names: k.Claimant.Names, Birth: k.Claimant.Birth, Documents: k.Claimant.Documents, Purpose: c.Event.Purpose, Reason: c.Event.Reason, Limit: subjectLimit, Besides: unsearched}
+	if p.Photos, _, err = h.Photos.ConvertFaces(req.Body.Photos, nil); err != nil {
+		return nil, err
+	}
+	c.Event.Evidence = listEvidenceKinds(p)
+	v, err := h.Access.VisibilityOf(c)
+	if err != nil {
+		return nil, err
+	}
+	p.Hidden = v.HiddenEntries()
+	var lead *watchlist.Lead
+	if err := h.Slots.Run(ctx, func() (err error) { lead, err = h.Matcher.Match(ctx, *p); return err }); err != nil {
+		return nil, convertFaceError(err, len(p.Photos), 0)
+	}
+	h.auditLead(c, lead)
+	if p.Hidden != nil {
+		h.Receipts.Withhold(c, lead)
+	}
+	step := watchlist.CaseStep{Act: watchlist.CaseSearched, Text: "by their own data", Entries: c.Event.Entries[:min(len(c.Event.Entries), subjectLimit)]}
+	if step.ID, err = h.NewID(); err != nil {
+		return nil, err
+	}
+	if _, err := h.Propose(ctx, request.Idempotency{}, command.CaseAdd{ID: k.ID, Step: step}); err != nil {
+		return nil, err
+	}
+	out := h.Access.LimitLead(c, v, lead, false)
+	return gen.SearchForSubject200JSONResponse(out), nil
+}

@@ -1,0 +1,191 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/mrz"
+)
+
+// ScanMrz reads the zone in a picture. The picture and the reading live in this call alone.
+func (h *Handler) ScanMrz(ctx context.Context, req gen.ScanMrzRequestObject) (gen.ScanMrzResponseObject, error) {
+	picture, pointer, err := h.readScanRequest(req)
+	if err != nil {
+		return nil, err
+	}
+	var scan mrz.Scan
+	err = h.usePageReader(ctx, func(pages backend.PageReader) (err error) {
+		scan, err = pages.ScanPage(ctx, picture)
+		return err
+	})
+	if err != nil {
+		err = request.PointAtPhoto(err, pointer)
+		if problem, ok := errors.AsType[*request.Error](err); ok && problem.Code == mrz.CodeNotFound {
+			problem.Advice = adviseOnMRZ(mrz.CodeNotFound)
+		}
+		return nil, err
+	}
+	out, err := DescribeScan(scan, h.Now())
+	if err != nil {
+		return nil, convertMRZError(err, "")
+	}
+	return gen.ScanMrz200JSONResponse(out), nil
+}
+
+// usePageReader runs read in a search's slot, so that pictures cannot push searches aside.
+func (h *Handler) usePageReader(ctx context.Context, read func(backend.PageReader) error) error {
+	if h.Pages == nil {
+		return request.Fail(watchlist.FaceEngineAbsent)
+	}
+	return h.Slots.Run(ctx, func() error { return read(h.Pages) })
+}
+
+// readScanRequest returns the picture of a request, and its JSON pointer.
+func (h *Handler) readScanRequest(req gen.ScanMrzRequestObject) (picture []byte, pointer string, err error) {
+	if req.MultipartBody != nil {
+		picture, err = h.Photos.ReadPictureForm(req.MultipartBody)
+		return picture, "/photo", err
+	}
+	return req.JSONBody.Image, "/image", h.Photos.CheckSize(req.JSONBody.Image, "/image")
+}
+
+// DescribeScan words the reading of a picture as the operation scanMrz answers it. The command
+// line uses it when it reads a picture without a node. It fails as mrz.ParseAt does.
+func DescribeScan(scan mrz.Scan, now time.Time) (gen.MrzScan, error) {
+	d, err := mrz.ParseAt(scan.Lines, now.Year())
+	if err != nil {
+		return gen.MrzScan{}, err
+	}
+	out := gen.MrzScan{
+		Lines:         scan.Lines,
+		Result:        *mrzOut(&d, "", now),
+		Warnings:      []string{},
+		OtherReadings: append([][]string{}, scan.OtherReadings...),
+		Portrait:      scan.Portrait,
+		Doubts: wire.Map(scan.Doubts, func(doubt mrz.Doubt) gen.MrzDoubt {
+			read := scan.Lines[doubt.Line][doubt.Position : doubt.Position+1]
+			return gen.MrzDoubt{Line: doubt.Line, Position: doubt.Position, Read: read, Others: strings.Split(doubt.Others, "")}
+		}),
+	}
+	if len(scan.Doubts) > 0 {
+		addWarning(&out.Result, mrz.WarningDoubtful)
+	}
+	out.Warnings = append(out.Warnings, out.Result.Warnings...)
+	for _, wrong := range d.Wrong() {
+		out.Warnings = append(out.Warnings, wrong.Field)
+	}
+	out.Consistent = len(out.Warnings) == 0
+	return out, nil
+}
+
+func addWarning(result *gen.MrzResult, code string) {
+	result.Warnings = append(result.Warnings, code)
+	result.Advice = append(result.Advice, gen.MrzAdvice{Code: code, Advice: adviseOnMRZ(code)})
+}
+
+// addOtherReadings adds the names and numbers of a zone's other readings to the probe, and warns of them in the result.
+func (h *Handler) addOtherReadings(readings [][]string, p *watchlist.Probe, result *gen.MrzResult) error {
+	for i, lines := range readings {
+		d, err := mrz.ParseAt(lines, h.Now().Year())
+		if err != nil {
+			return request.FailField("mrz_malformed", "/mrz/other_readings/"+strconv.Itoa(i), mrz.CodeFormat, "send whole zones, as scanMrz gives them")
+		}
+		d.ProbeAsOtherReading(p)
+	}
+	if len(readings) > 0 {
+		addWarning(result, mrz.WarningDoubtful)
+	}
+	return nil
+}
+
+// verdictCodes are the refusals that judge what a photo shows, so that a better photo helps. Any other refusal is a fault of the
+// request.
+var verdictCodes = []string{
+	watchlist.FaceNone, watchlist.FaceMultiple, watchlist.FaceTooSmall, watchlist.FaceTooBlurred,
+	watchlist.FaceOverexposed, watchlist.FaceTurnedAway,
+}
+
+// JudgePhoto says whether a photo would be accepted and what to fix. Nothing of the photo is kept. It takes a search's slot, so
+// that previews can't crowd out searches.
+func (h *Handler) JudgePhoto(ctx context.Context, req gen.JudgePhotoRequestObject) (gen.JudgePhotoResponseObject, error) {
+	in := new(gen.FaceInput)
+	if req.JSONBody != nil {
+		in.Photo = req.JSONBody.Photo
+	}
+	if req.MultipartBody != nil {
+		var err error
+		if in, err = h.Photos.ReadFaceForm(req.MultipartBody); err != nil {
+			return nil, err
+		}
+	}
+	if err := h.Photos.CheckSize(in.Photo.Image, "/photo/image"); err != nil {
+		return nil, err
+	}
+	out := gen.PhotoVerdict{Accepted: true, Code: "ok", Use: cmp.Or(req.Params.Use, "probe")}
+	var sample watchlist.FaceSample
+	err := h.Slots.Run(ctx, func() (err error) {
+		sample, err = h.Enroller.Judge(ctx, watchlist.Photo{Bytes: in.Photo.Image, Face: wire.BoxIn(in.Photo.Face)}, out.Use == "reference")
+		return err
+	})
+	var refused *watchlist.FaceError
+	switch {
+	case errors.As(err, &refused) && slices.Contains(verdictCodes, refused.Code):
+		out.Accepted, out.Code, out.Detail = false, refused.Code, refused.Detail
+		out.Boxes = wire.BoxesOut(refused.Boxes)
+		if a, ok := watchlist.PhotoAdvice(refused.Code); ok {
+			out.Advice = wire.AdviceOut(a)
+		}
+		if refused.Measure != nil {
+			out.Measured = wire.MeasuredOut(*refused.Measure)
+		}
+	case err != nil:
+		return nil, request.PointAtPhoto(err, "/photo")
+	}
+	if sample.Box != (watchlist.Box{}) {
+		out.Box, out.Quality = wire.BoxOut(sample.Box), wire.QualityOut(sample.Quality)
+	}
+	if a, ok := sample.Quality.Advice(); ok && out.Accepted {
+		out.Advice = wire.AdviceOut(a)
+	}
+	return gen.JudgePhoto200JSONResponse(out), nil
+}
+
+// ConvertPhoto gives a photo of any accepted format as a small JPEG. Both live in this call alone.
+func (h *Handler) ConvertPhoto(ctx context.Context, req gen.ConvertPhotoRequestObject) (gen.ConvertPhotoResponseObject, error) {
+	var photo []byte
+	var err error
+	pointer := "/photo"
+	if req.MultipartBody == nil {
+		photo, pointer = req.JSONBody.Image, "/image"
+	} else if photo, err = h.Photos.ReadPictureForm(req.MultipartBody); err != nil {
+		return nil, err
+	}
+	converted, err := h.ConvertToJPEG(ctx, photo)
+	if err != nil {
+		return nil, request.PointAtPhoto(err, pointer)
+	}
+	return gen.ConvertPhoto200JSONResponse{Image: converted}, nil
+}
+
+// ConvertToJPEG has the photo process make an upright JPEG without metadata.
+func (h *Handler) ConvertToJPEG(ctx context.Context, photo []byte) (converted []byte, err error) {
+	if int64(len(photo)) > h.Photos.MaxPhotoBytes {
+		detail := "The file has more than " + strconv.Itoa(int(h.Photos.MaxPhotoBytes)) + " bytes: send a smaller photo."
+		return nil, &watchlist.FaceError{Code: watchlist.FaceImageTooLarge, Detail: detail}
+	}
+	err = h.usePageReader(ctx, func(pages backend.PageReader) (err error) {
+		converted, err = pages.ConvertToJPEG(ctx, photo)
+		return err
+	})
+	return converted, err
+}

@@ -1,0 +1,324 @@
+package wire
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"vigie/api/gen"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+	"vigie/watchlist/country"
+	"vigie/watchlist/docnum"
+	"vigie/watchlist/sharing"
+)
+
+// Map converts every element of a slice. It returns an empty slice for nil, so that JSON has [].
+func Map[A, B any](in []A, f func(A) B) []B {
+	out := make([]B, len(in))
+	for i := range in {
+		out[i] = f(in[i])
+	}
+	return out
+}
+
+// MapOrNil converts every element of a slice. It returns nil for an empty slice, so that answers leave the field out.
+func MapOrNil[A, B any](in []A, f func(A) B) []B {
+	if len(in) == 0 {
+		return nil
+	}
+	return Map(in, f)
+}
+
+// Cast converts between string types.
+func Cast[B, A ~string](a A) B { return B(string(a)) }
+
+// CastAll converts a slice between string types. It returns nil for an empty slice.
+func CastAll[B, A ~string](in []A) []B { return MapOrNil(in, Cast[B, A]) }
+
+func nameOut(n watchlist.Name) gen.Name {
+	return gen.Name{Kind: gen.NameKind(n.Kind), Script: gen.Script(n.Script), Full: n.Full, Surname: n.Surname, Given: n.Given}
+}
+
+// BirthOut converts a date and place of birth.
+func BirthOut(b watchlist.Birth) gen.Birth {
+	return gen.Birth{Date: b.From.String(), To: b.To.String(), Place: b.Place}
+}
+
+func documentOut(d watchlist.Document) gen.Document {
+	return gen.Document{
+		Type: gen.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer),
+		Expiry: d.Expiry.String(), Status: gen.DocumentStatus(d.Status),
+	}
+}
+
+// BoxOut converts the box around a face.
+func BoxOut(b watchlist.Box) gen.Box {
+	return gen.Box{Left: b.Left, Top: b.Top, Right: b.Right, Bottom: b.Bottom}
+}
+
+// BoxesOut converts the boxes around faces.
+func BoxesOut(in []watchlist.Box) []gen.Box { return MapOrNil(in, BoxOut) }
+
+// BoxIn converts the box that a client picked. It returns nil for the zero box.
+func BoxIn(b gen.Box) *watchlist.Box {
+	if b == (gen.Box{}) {
+		return nil
+	}
+	return &watchlist.Box{Left: b.Left, Top: b.Top, Right: b.Right, Bottom: b.Bottom}
+}
+
+// QualityOut converts the measured quality of a face, with advice.
+func QualityOut(q watchlist.FaceQuality) gen.FaceQuality {
+	out := gen.FaceQuality{
+		InterEyePx: Finite(q.InterEye), Sharpness: Finite(q.Sharpness), Dark: Finite(q.Dark), Bright: Finite(q.Bright),
+		Flags: q.Flags, Measures: q.Measures,
+		Components: MapOrNil(q.Components, func(c watchlist.QualityComponent) gen.QualityComponent {
+			return gen.QualityComponent{Name: c.Name, Value: Finite(c.Value), Score: c.Score}
+		}),
+	}
+	if a, ok := q.Advice(); ok {
+		out.Advice = AdviceOut(a)
+	}
+	return out
+}
+
+// AdviceOut converts advice in three languages.
+func AdviceOut(a watchlist.Advice) gen.Advice {
+	return gen.Advice{Fr: a.French, En: a.English, Pt: a.Portuguese}
+}
+
+// MeasuredOut converts the measure for which a photo was refused.
+func MeasuredOut(m watchlist.FaceMeasure) gen.FaceMeasure {
+	return gen.FaceMeasure{Component: m.Component, Value: Finite(m.Value), Limit: Finite(m.Limit)}
+}
+
+// FaceOut converts a face of an entry whose review is due at reviewBy.
+func FaceOut(f watchlist.Face, reviewBy int64) gen.Face {
+	return gen.Face{
+		Id: f.ID, Model: f.Model, Quality: QualityOut(f.Quality), HasPhoto: f.Photo != "",
+		AddedAt: OptionalTime(f.AddedAt), ReplaceBy: OptionalTime(f.ReplaceBy(reviewBy)),
+	}
+}
+
+// StampOut converts the stamp that says which state of the list an answer saw.
+func StampOut(s watchlist.ListStamp) gen.Stamp {
+	return gen.Stamp{
+		Node: string(s.Node), AppliedIndex: int64(s.AppliedIndex), StateHash: s.StateHash,
+		AgeMs: s.AgeMillis, Connected: s.Connected, Diverged: s.Diverged, Entries: s.Entries,
+		Partners: MapOrNil(s.Partners, partnerAgeOut), Provisional: s.Provisional,
+	}
+}
+
+// OriginOut converts the owner of a record.
+func OriginOut(o watchlist.Origin) gen.Origin {
+	return gen.Origin{Country: string(o.Country), Authority: o.Authority}
+}
+
+// EntryOut converts a whole entry, with the status that it has at now.
+func EntryOut(e *watchlist.Entry, now time.Time) gen.Entry {
+	return gen.Entry{
+		Id: string(e.ID), Origin: OriginOut(e.Origin),
+		Category: gen.Category(e.Category), Action: gen.Action(e.Action),
+		Status: gen.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
+		Names: Map(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Sex: gen.Sex(e.Sex),
+		Nationalities: CastAll[gen.Country](e.Nationalities), Documents: MapOrNil(e.Documents, documentOut),
+		Faces: Map(e.Faces, func(f watchlist.Face) gen.Face { return FaceOut(f, e.ReviewBy) }), Facts: e.Facts, Assessments: e.Assessments,
+		LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
+		Issued: TimeAt(e.Issued), ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt),
+		ReleasableTo: CastAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
+		CreatedAt: TimeAt(e.CreatedAt), UpdatedAt: TimeAt(e.UpdatedAt), WithdrawnReason: e.WithdrawnReason,
+		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Extensions: MapOrNil(e.Extensions, extensionOut), AlertOverride: OverrideOut(e),
+		Parents: ParentsOut(e.Parents), Warnings: CastAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
+		Source: SourceOut(e.Source),
+	}
+}
+
+func distinctionOut(d watchlist.Distinction) gen.Distinction {
+	return gen.Distinction{Entry: string(d.Entry), Reason: d.Reason}
+}
+
+func extensionOut(x watchlist.Extension) gen.Extension {
+	return gen.Extension{At: TimeAt(x.At), By: x.By, ReviewBy: TimeAt(x.ReviewBy), ExpiresAt: TimeAt(x.ExpiresAt), Assessment: x.Assessment}
+}
+
+// SummaryOut converts what a list shows of an entry.
+func SummaryOut(e *watchlist.Entry, now time.Time) gen.EntrySummary {
+	return gen.EntrySummary{
+		Id: string(e.ID), Origin: OriginOut(e.Origin), Category: gen.Category(e.Category), Action: gen.Action(e.Action),
+		Status: gen.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
+		Names: Map(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Faces: len(e.Faces), Specimen: e.Specimen,
+		ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt), UpdatedAt: TimeAt(e.UpdatedAt),
+		Extensions: len(e.Extensions),
+	}
+}
+
+// EditableOut converts the part of an entry that a client can edit.
+func EditableOut(e *watchlist.Entry) gen.EntryInput {
+	return gen.EntryInput{
+		Category: gen.Category(e.Category), Action: gen.Action(e.Action), Status: gen.EntryInputStatus(e.Status),
+		Names: MapOrNil(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Sex: gen.Sex(e.Sex),
+		Nationalities: CastAll[gen.Country](e.Nationalities), Documents: MapOrNil(e.Documents, documentOut),
+		Facts: e.Facts, Assessments: e.Assessments,
+		LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
+		Issued: TimeAt(e.Issued), ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt),
+		ReleasableTo: CastAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
+		DistinctFrom: MapOrNil(e.Distinct, distinctionOut),
+		Parents:      ParentsOut(e.Parents), Warnings: CastAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
+	}
+}
+
+// ParentsOut converts the names of a person's parents.
+func ParentsOut(p watchlist.Parents) gen.Parents {
+	return gen.Parents{Father: p.Father, Mother: p.Mother}
+}
+
+// ParentsIn converts and trims the names of a person's parents.
+func ParentsIn(p gen.Parents) watchlist.Parents {
+	return watchlist.Parents{Father: strings.TrimSpace(p.Father), Mother: strings.TrimSpace(p.Mother)}
+}
+
+// BirthIn converts a date, or range of dates, and a place of birth. It adds faults under pointer to errs.
+func BirthIn(date, to, place, pointer string, errs *watchlist.ValidationError) watchlist.Birth {
+	return watchlist.Birth{From: DateIn(date, pointer+"/date", errs), To: DateIn(to, pointer+"/to", errs), Place: place}
+}
+
+// NumberIn returns a document number as it is stored.
+func NumberIn(s string) string { return docnum.Digits(strings.TrimSpace(s)) }
+
+// CountryIn converts a country's code. It adds a fault to errs for a code that no state or organisation has, which would differ
+// from every country.
+func CountryIn(code, pointer string, errs *watchlist.ValidationError) watchlist.Country {
+	c := watchlist.Country(code)
+	if c != "" && !country.Assigned(c) {
+		*errs = append(*errs, watchlist.FieldError{Pointer: pointer, Code: "unknown_country", Detail: "neither ISO 3166-1 nor ICAO Doc 9303 has this code"})
+	}
+	return c
+}
+
+// CountriesIn is CountryIn for a list.
+func CountriesIn(in []gen.Country, pointer string, errs *watchlist.ValidationError) []watchlist.Country {
+	var out []watchlist.Country
+	for i, c := range in {
+		out = append(out, CountryIn(c, pointer+"/"+strconv.Itoa(i), errs))
+	}
+	return out
+}
+
+// DateIn converts a date that may lack day and month. It adds a fault to errs if the calendar has no such date.
+func DateIn(s, pointer string, errs *watchlist.ValidationError) watchlist.PartialDate {
+	d, err := watchlist.ParsePartialDate(s)
+	if err != nil {
+		*errs = append(*errs, watchlist.FieldError{Pointer: pointer, Code: "malformed", Detail: "no such date in the calendar, or outside 1850 to 2150"})
+	}
+	return d
+}
+
+// TimeAt converts Unix milliseconds to a time in UTC.
+func TimeAt(ms int64) time.Time { return time.UnixMilli(ms).UTC() }
+
+// maxNumber is the longest document number that is searched. A probe may send more, for the labels and remarks around it.
+const maxNumber = 40
+
+// ProbeNameIn converts a name of a traveller or claimant.
+func ProbeNameIn(n gen.ProbeName) watchlist.Name {
+	return watchlist.Name{
+		Kind: watchlist.NamePrimary, Script: watchlist.Script(n.Script),
+		Full: strings.TrimSpace(n.Full), Surname: strings.TrimSpace(n.Surname), Given: strings.TrimSpace(n.Given),
+	}
+}
+
+// ProbeDocumentIn converts a document of a traveller or claimant, without its expiry.
+func ProbeDocumentIn(d gen.ProbeDocument) watchlist.Document {
+	out := watchlist.Document{Type: string(d.Type), Number: docnum.Shorten(NumberIn(d.Number), maxNumber), Issuer: watchlist.Country(d.Issuer)}
+	out.Type = cmp.Or(out.Type, "other")
+	return out
+}
+
+// ReencodingOut converts the progress of re-encoding the stored photos.
+func ReencodingOut(r watchlist.Reencoding) gen.Reencoding {
+	return gen.Reencoding{
+		State: gen.ReencodingState(r.State), Total: r.Total(), Done: r.Done, Pending: r.Pending,
+		NoPhoto: r.NoPhoto, Missing: r.Missing, Failed: r.Failed, OtherEncoder: r.OtherEncoder,
+	}
+}
+
+// OverrideOut converts an entry's alert override. It returns the zero value, which answers leave out, if there is none.
+func OverrideOut(e *watchlist.Entry) gen.AlertOverride {
+	o := e.AlertOverride
+	if o == nil {
+		return gen.AlertOverride{}
+	}
+	out := gen.AlertOverride{
+		State: gen.AlertOverrideStateProposed, Reason: o.Reason, ProposedBy: o.ProposedBy, ProposedAt: OptionalTime(o.ProposedAt),
+		ApprovedBy: o.ApprovedBy, ApprovedAt: OptionalTime(o.ApprovedAt), NameAlertsPerDay: o.NameAlerts,
+	}
+	if e.AlertsAnyway() {
+		out.State = gen.AlertOverrideStateApproved
+	}
+	return out
+}
+
+// SourceOut converts the list from which an entry was imported.
+func SourceOut(s watchlist.Source) gen.EntrySource {
+	return gen.EntrySource{Format: gen.EntrySourceFormat(s.Format), List: s.List, Id: s.ID}
+}
+
+// WrittenOut converts the result of a write that has no record to show.
+func WrittenOut(r command.Result) gen.Written {
+	return gen.Written{Index: int64(r.Index), Replayed: r.Replayed}
+}
+
+func partnerAgeOut(a watchlist.PartnerAge) gen.PartnerAge {
+	return gen.PartnerAge{Origin: string(a.Origin), AgeMs: a.AgeMillis, Late: a.Late, Quarantine: a.Quarantine, Unusable: int64(a.Unusable)}
+}
+
+// PartnerListOut converts the state of a list that is received from a partner.
+func PartnerListOut(l watchlist.PartnerList) gen.PartnerList {
+	return gen.PartnerList{
+		Origin: string(l.Origin), AgeMs: l.AgeMillis, Late: l.Late, Quarantine: l.Quarantine, QuarantineDetail: l.QuarantineDetail,
+		LastQuarantine: l.LastQuarantine, Feed: l.Feed, Entries: int64(l.Entries), Reports: int64(l.Reports), Bytes: int64(l.Bytes),
+		Epoch: int64(l.Epoch), Size: int64(l.Size), Behind: int64(l.Behind), Deleting: int64(l.Deleting), History: l.History,
+		Unusable: int64(l.Unusable), UnusableReason: l.UnusableReason, UnusableRecord: l.UnusableRecord,
+		SplitView: l.SplitView, SplitWith: string(l.SplitWith), SameAs: CastAll[string](l.SameAs),
+		QuarantinedAt: OptionalTime(l.QuarantinedAt), VerifiedAt: OptionalTime(l.VerifiedAt),
+		WitnessedAt: OptionalTime(l.WitnessedAt), HeardAt: OptionalTime(l.HeardAt),
+	}
+}
+
+// GroupWords has the contract's word for each group of fields. It is only read.
+var GroupWords = map[sharing.Groups]gen.FieldGroup{
+	sharing.Core: gen.FieldGroupCore, sharing.Identity: gen.FieldGroupIdentity, sharing.Templates: gen.FieldGroupTemplates,
+	sharing.Documents: gen.FieldGroupDocuments, sharing.Photo: gen.FieldGroupPhoto, sharing.Case: gen.FieldGroupCase,
+}
+
+// GroupsOut converts a set of field groups.
+func GroupsOut(g sharing.Groups) []gen.FieldGroup {
+	var out []gen.FieldGroup
+	for _, one := range sharing.Each() {
+		if g.Has(one) {
+			out = append(out, GroupWords[one])
+		}
+	}
+	return out
+}
+
+// GroupsIn converts a list of field groups to a set.
+func GroupsIn(in []gen.FieldGroup) (g sharing.Groups) {
+	for one, word := range GroupWords {
+		if slices.Contains(in, word) {
+			g |= one
+		}
+	}
+	return g
+}
+
+// OptionalTime converts Unix milliseconds to a time in UTC, and 0 to the zero time, which answers leave out.
+func OptionalTime(ms int64) time.Time {
+	if ms == 0 {
+		return time.Time{}
+	}
+	return TimeAt(ms)
+}

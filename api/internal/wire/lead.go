@@ -1,0 +1,213 @@
+package wire
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"strconv"
+	"strings"
+	"time"
+
+	"vigie/api/gen"
+	"vigie/watchlist"
+)
+
+// LeadNotice stands in every lead, as the law demands (L6 in PRIVACY.md).
+const LeadNotice = "A lead is not an identification. A person decides."
+
+// maxFinite replaces an infinite log ratio, because JSON has no infinity.
+const maxFinite = 1e9
+
+// Finite makes a number fit for JSON.
+func Finite(x float64) float64 {
+	if math.IsNaN(x) {
+		return 0
+	}
+	return min(max(x, -maxFinite), maxFinite)
+}
+
+// LeadOut converts a lead. With explain, the evidence on names includes the compared words.
+func LeadOut(l *watchlist.Lead, explain bool, now time.Time) gen.Lead {
+	return gen.Lead{
+		QueryId: string(l.Query), Notice: LeadNotice,
+		Outcome: gen.LeadOutcome(cmp.Or(l.Outcome, watchlist.OutcomeNone)), Decision: LeadDecisionOut(l.Decision),
+		AskFor: MapOrNil(l.AskFor, SettleOut), Cleared: clearedLineOut(l.Cleared),
+		Candidates:     Map(l.Candidates, func(c watchlist.Candidate) gen.Candidate { return CandidateOut(c, explain, now) }),
+		Cues:           Map(l.Cues, cueOut),
+		Documents:      MapOrNil(l.Documents, findingOut),
+		OperatingPoint: PointOut(l.OperatingPoint), SecondOperatingPoint: SecondPointOut(l.SecondPoint),
+		Stamp: StampOut(l.Stamp), Models: ModelsOut(l.Models),
+		Stages: Map(l.Stages, StageOut), Faces: Map(l.Faces, ProbeFaceOut),
+		Truncated: l.Truncated,
+	}
+}
+
+// LeadDecisionOut converts the thresholds by which a lead was decided.
+func LeadDecisionOut(d watchlist.LeadDecision) gen.LeadDecision {
+	return gen.LeadDecision{
+		TargetFpir: Finite(d.TargetFPIR), Threshold: Finite(d.Threshold), FaceThreshold: Finite(d.FaceThreshold), RuledOut: d.RuledOut,
+	}
+}
+
+func cueOut(c watchlist.Cue) gen.Cue {
+	return gen.Cue{Code: c.Code, Reason: c.Reason, Score: Finite(c.Score), EntryId: gen.EntryId(c.Entry)}
+}
+
+// PointOut converts an operating point.
+func PointOut(p watchlist.OperatingPoint) gen.OperatingPoint {
+	return gen.OperatingPoint{
+		TargetFpir: Finite(p.TargetFPIR), GallerySize: p.GallerySize,
+		Fmr: Finite(p.FMR), Threshold: Finite(p.Threshold), LowQualityThreshold: Finite(p.LowQualityThreshold), Calibration: p.Calibration, Cohort: p.Cohort,
+	}
+}
+
+// SecondPointOut converts the second encoder's operating point. It returns the zero value, which answers leave out, for nil.
+func SecondPointOut(p *watchlist.OperatingPoint) gen.SecondPoint {
+	if p == nil {
+		return gen.SecondPoint{}
+	}
+	return PointOut(*p)
+}
+
+// ModelsOut converts the versions of the models that a search used.
+func ModelsOut(m map[string]string) gen.StringMap {
+	out := gen.StringMap{}
+	maps.Copy(out, m)
+	return out
+}
+
+// StageOut converts the time of one stage of a search.
+func StageOut(s watchlist.StageTime) gen.Stage { return gen.Stage{Stage: s.Stage, Us: s.Micros} }
+
+// ProbeFaceOut converts a face that was found in a probe.
+func ProbeFaceOut(f watchlist.FaceSample) gen.ProbeFace {
+	return gen.ProbeFace{Box: BoxOut(f.Box), Model: f.Model, Quality: QualityOut(f.Quality)}
+}
+
+// CandidateOut converts a candidate with its evidence.
+func CandidateOut(c watchlist.Candidate, explain bool, now time.Time) gen.Candidate {
+	e := c.Entry
+	return gen.Candidate{
+		Rank: c.Rank, EntryId: string(e.ID), Provisional: c.Provisional, Origin: OriginOut(e.Origin), Revision: int64(e.Revision),
+		Status: gen.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Category: gen.Category(e.Category),
+		Action: gen.Action(e.Action), Caveats: e.Caveats, Specimen: e.Specimen,
+		Parents: ParentsOut(e.Parents), Warnings: CastAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
+		Names: Map(e.Names, nameOut), Births: Map(e.Births, BirthOut),
+		Faces:    Map(e.Faces, func(f watchlist.Face) string { return f.ID }),
+		Evidence: Map(c.Evidence, func(v watchlist.Evidence) gen.Evidence { return evidenceOut(v, explain) }),
+		Prior:    Finite(c.Prior), LogOdds: Finite(c.LogOdds), Band: gen.CandidateBand(c.Band), Threshold: thresholdOut(c),
+		Adjustments: Map(c.Adjustments, adjustmentOut),
+		CarriedBy:   Map(c.CarriedBy, kindOut), ContradictedBy: Map(c.ContradictedBy, kindOut),
+		WouldSettle: Map(c.Settles, SettleOut), Cleared: clearedOut(c.Cleared), Links: linksOut(c.Links),
+	}
+}
+
+func thresholdOut(c watchlist.Candidate) gen.CandidateThreshold {
+	if c.AboveThreshold {
+		return gen.CandidateThresholdAbove
+	}
+	return gen.CandidateThresholdBelow
+}
+
+// linksOut returns the zero value, which answers leave out, for nil.
+func linksOut(l *watchlist.Links) gen.Links {
+	if l == nil {
+		return gen.Links{}
+	}
+	return gen.Links{Entries: CastAll[string](l.Entries), First: string(l.First), Action: gen.Action(l.Action), Notice: AdviceOut(l.Notice())}
+}
+
+func adjustmentOut(a watchlist.Adjustment) gen.Adjustment {
+	return gen.Adjustment{Code: a.Code, Llr: Finite(a.LLR), Reason: a.Reason}
+}
+
+func kindOut(k watchlist.EvidenceKind) gen.EvidenceKind { return gen.EvidenceKind(k) }
+
+// SettleOut converts a question that would settle a lead.
+func SettleOut(s watchlist.Settle) gen.Settle {
+	return gen.Settle{Code: gen.SettleCode(s.Code), Advice: AdviceOut(s.Advice)}
+}
+
+// undecided is the log10 likelihood ratio up to which evidence speaks neither for nor against.
+const undecided = 0.3
+
+func sideOut(llr float64) gen.EvidenceSide {
+	switch {
+	case llr > undecided:
+		return gen.EvidenceSideFor
+	case llr < -undecided:
+		return gen.EvidenceSideAgainst
+	}
+	return gen.EvidenceSideUndecided
+}
+
+func evidenceOut(v watchlist.Evidence, explain bool) gen.Evidence {
+	out := gen.Evidence{Kind: gen.EvidenceKind(v.Kind), Side: sideOut(v.LLR), Score: Finite(v.Score), Llr: Finite(v.LLR), Code: v.Code, Reason: v.Reason}
+	if len(v.Params) > 0 {
+		out.Params = gen.StringMap(v.Params)
+	}
+	if explain {
+		out.Pairs = MapOrNil(v.Pairs, func(p watchlist.TokenPair) gen.TokenPair {
+			return gen.TokenPair{Probe: p.Probe, Entry: p.Entry, Rule: p.Rule, Score: Finite(p.Score), Frequency: Finite(p.Frequency), Llr: Finite(p.LLR)}
+		})
+	}
+	return out
+}
+
+// findingOut converts what a lead says of a reported document.
+func findingOut(f watchlist.DocumentFinding) gen.DocumentFinding {
+	r := f.Report
+	return gen.DocumentFinding{
+		Document: f.Document, Kind: gen.DocumentFindingKind(f.Kind), ReportId: string(r.ID), Origin: OriginOut(r.Origin), Status: gen.ReportStatus(r.Status),
+		Type: gen.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer), Reported: r.Reported.String(),
+		Reference: r.Reference, OtherType: f.OtherType, IssuerUnknown: f.IssuerUnknown, Specimen: r.Specimen, Notice: AdviceOut(f.Notice()),
+	}
+}
+
+// PlaceOut writes a position in the order in which adjudications changed.
+func PlaceOut(index uint64, place uint32) string {
+	return strconv.FormatUint(index, 10) + "." + strconv.FormatUint(uint64(place), 10)
+}
+
+// PlaceIn reads a position that PlaceOut wrote.
+func PlaceIn(text string) (p watchlist.AdjudicationPlace, ok bool) {
+	index, place, found := strings.Cut(text, ".")
+	i, ierr := strconv.ParseUint(index, 10, 64)
+	n, nerr := strconv.ParseUint(place, 10, 32)
+	return watchlist.AdjudicationPlace{Index: i, Place: uint32(n)}, found && ierr == nil && nerr == nil
+}
+
+// AdjudicationOut converts the record of a lead's verdicts, without names.
+func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
+	e := &a.Encounter
+	return gen.Adjudication{
+		Id: string(a.ID), EntryId: string(e.Entry), Revision: int64(e.Revision), Action: gen.Action(a.Action), Status: gen.Verdict(a.Status), Awaits: a.Awaits,
+		Discreet: e.Discreet, QueryId: string(e.Query), Band: gen.CandidateBand(e.Band), CarriedBy: Map(e.CarriedBy, kindOut),
+		SearchedAt: TimeAt(e.At), SearchedBy: e.By, Node: string(e.Node), Post: e.Post, OpenedAt: TimeAt(a.OpenedAt), ChangedAt: TimeAt(a.ChangedAt),
+		KeepUntil: TimeAt(a.KeepUntil()), Steps: Map(a.Steps, stepOut), Place: PlaceOut(a.Index, a.Place),
+		DecidedAt: OptionalTime(a.DecidedAt),
+	}
+}
+
+func stepOut(v watchlist.VerdictStep) gen.VerdictStep {
+	return gen.VerdictStep{
+		Verdict: gen.Verdict(v.Verdict), Grounds: CastAll[gen.Ground](v.Grounds), Note: v.Note, By: v.By, Role: gen.Role(v.Role), Post: v.Post,
+		At: TimeAt(v.At), Kept: v.Kept, Late: v.Late,
+	}
+}
+
+func clearedOut(c *watchlist.Clearance) gen.Cleared {
+	if c == nil {
+		return gen.Cleared{}
+	}
+	return gen.Cleared{At: TimeAt(c.At), Until: TimeAt(c.Until), MisusedIdentity: c.Misused, Advice: AdviceOut(c.Notice())}
+}
+
+// clearedLineOut is like clearedOut, for a lead that does not show the entry.
+func clearedLineOut(c *watchlist.Clearance) gen.Cleared {
+	out := clearedOut(c)
+	if c != nil {
+		out.Advice = AdviceOut(c.Line())
+	}
+	return out
+}
