@@ -8,7 +8,6 @@ import (
 	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/accounts"
-	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -27,7 +26,7 @@ func TestUsers(t *testing.T) {
 	r.problem("exists", create)
 	path := "/v1/users/" + w.User.Id
 	patch := func(body string) ask {
-		return ask{method: "PATCH", path: path, role: admin, kind: request.MediaPatch, body: body}
+		return ask{method: "PATCH", path: path, role: admin, kind: mediaPatch, body: body}
 	}
 	got := decode[gen.UserWritten](t, r.want(200, patch(`{"role":"supervisor","post":null,"must_change":false}`)))
 	if got.User.Role != "supervisor" || got.User.MustChange || got.User.Post != "" {
@@ -48,7 +47,7 @@ func TestUsers(t *testing.T) {
 	r.want(200, patch(`{"disabled":false}`))
 	r.want(201, login("awa", "another long secret"))
 	r.problem("invalid_request", patch(`{}`))
-	r.problem("not_found", ask{method: "PATCH", path: "/v1/users/0192f0c1-4444-7abc-8def-0123456789ab", role: admin, kind: request.MediaPatch, body: `{"disabled":true}`})
+	r.problem("not_found", ask{method: "PATCH", path: "/v1/users/0192f0c1-4444-7abc-8def-0123456789ab", role: admin, kind: mediaPatch, body: `{"disabled":true}`})
 	list := decode[gen.UserList](t, r.want(200, ask{method: "GET", path: "/v1/users", role: admin}))
 	if len(list.Items) != 1 || strings.Contains(r.do(ask{method: "GET", path: "/v1/users", role: admin}).Body.String(), "argon2") {
 		t.Errorf("list %+v", list)
@@ -63,9 +62,9 @@ func TestNobodyDemotesThemselves(t *testing.T) {
 	id := r.person("boss", admin)
 	s := decode[gen.Session](t, r.want(201, login("boss", goodPassword)))
 	for _, body := range []string{`{"role":"officer"}`, `{"disabled":true}`} {
-		r.problem("self_change", ask{method: "PATCH", path: "/v1/users/" + string(id), token: s.Token, kind: request.MediaPatch, body: body})
+		r.problem("self_change", ask{method: "PATCH", path: "/v1/users/" + string(id), token: s.Token, kind: mediaPatch, body: body})
 	}
-	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(id), token: s.Token, kind: request.MediaPatch, body: `{"post":"dakar"}`})
+	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(id), token: s.Token, kind: mediaPatch, body: `{"post":"dakar"}`})
 }
 
 // TestOwnPasswordNeedsTheOldOne: whoever finds a session open can't take the
@@ -76,7 +75,7 @@ func TestOwnPasswordNeedsTheOldOne(t *testing.T) {
 	other := r.person("second", admin)
 	s := decode[gen.Session](t, r.want(201, login("boss", goodPassword)))
 	patch := func(id watchlist.UserID) ask {
-		return ask{method: "PATCH", path: "/v1/users/" + string(id), token: s.Token, kind: request.MediaPatch, body: `{"password":"another long secret","post":"x"}`}
+		return ask{method: "PATCH", path: "/v1/users/" + string(id), token: s.Token, kind: mediaPatch, body: `{"password":"another long secret","post":"x"}`}
 	}
 	before := r.w.users[id]
 	p := r.problem("self_change", patch(id))

@@ -97,3 +97,10 @@ func TestConditionOnlyForWhoSeesTheWholeEntry(t *testing.T) {
 		}
 	}
 }
+
+func TestAlertCountsAreUnknownWithoutACounter(t *testing.T) {
+	r := newRig(t)
+	r.deps.AlertCounts = nil
+	r.restart()
+	r.problem("no_alert_counts", ask{path: "/v1/alert-counts", role: admin})
+}

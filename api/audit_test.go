@@ -44,12 +44,12 @@ func TestAuditGoesFirst(t *testing.T) {
 		{"searchEntries", watchlist.AuditSearch, ask{method: "POST", path: "/v1/entries/search", role: admin, body: searchInput()}},
 		{"searchEntries", watchlist.AuditDenied, ask{method: "POST", path: "/v1/entries/search", role: officer, body: searchInput()}},
 		{"createEntry", watchlist.AuditWrite, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput()}},
-		{"updateEntry", watchlist.AuditWrite, ask{method: "PATCH", path: "/v1/entries/" + id, role: admin, kind: request.MediaPatch, body: `{"specimen":true}`, header: map[string]string{"If-Match": `"1"`}}},
+		{"updateEntry", watchlist.AuditWrite, ask{method: "PATCH", path: "/v1/entries/" + id, role: admin, kind: mediaPatch, body: `{"specimen":true}`, header: map[string]string{"If-Match": `"1"`}}},
 		{"withdrawEntry", watchlist.AuditWrite, ask{method: "POST", path: "/v1/entries/" + id + "/withdraw", role: admin, body: `{"reason":"lifted"}`}},
 		{"importEntries", watchlist.AuditWrite, importAsk("entries", line(1))},
 		{"createSession", watchlist.AuditLogin, login("awa", goodPassword)},
 		{"createSession", watchlist.AuditLogin, login("awa", "wrong password 1")},
-		{"updateUser", watchlist.AuditPolicy, ask{method: "PATCH", path: "/v1/users/" + string(u), role: admin, kind: request.MediaPatch, body: `{"post":"x"}`}},
+		{"updateUser", watchlist.AuditPolicy, ask{method: "PATCH", path: "/v1/users/" + string(u), role: admin, kind: mediaPatch, body: `{"post":"x"}`}},
 		{"listUsers", watchlist.AuditPolicy, ask{method: "GET", path: "/v1/users", role: admin}},
 		{"createJoinToken", watchlist.AuditCluster, ask{method: "POST", path: "/v1/cluster/tokens", role: admin, body: `{"role":"voter"}`}},
 		{"transferLeadership", watchlist.AuditCluster, ask{method: "POST", path: "/v1/cluster/transfer", role: admin}},
@@ -151,7 +151,7 @@ func TestEntryHistory(t *testing.T) {
 	r := newRig(t)
 	id := r.enrolled()
 	patch := func(revision, body string) {
-		r.want(200, ask{method: "PATCH", path: "/v1/entries/" + id, role: admin, kind: request.MediaPatch, body: body, header: map[string]string{"If-Match": revision}})
+		r.want(200, ask{method: "PATCH", path: "/v1/entries/" + id, role: admin, kind: mediaPatch, body: body, header: map[string]string{"If-Match": revision}})
 	}
 	patch(`"1"`, `{"offence":"fraud","status":"suspended","reason":"review of the case"}`)
 	for range 3 {

@@ -22,7 +22,7 @@ func TestControlCharactersAreRefused(t *testing.T) {
 			jsonText(t, probeInput(object{"reason": text}))+"\r\n--x--")
 		form.kind = "multipart/form-data; boundary=x"
 		patch := ask{
-			method: "PATCH", path: "/v1/entries/" + id, role: role, kind: request.MediaPatch, body: object{"reason": text, "status": "suspended"},
+			method: "PATCH", path: "/v1/entries/" + id, role: role, kind: mediaPatch, body: object{"reason": text, "status": "suspended"},
 			header: map[string]string{"If-Match": `"1"`},
 		}
 		for _, tc := range []struct {
@@ -77,7 +77,7 @@ func TestStoredControlCharactersBlockNoChange(t *testing.T) {
 		header := map[string]string{"If-Match": request.FormatETag(revision)}
 		return ask{method: method, path: "/v1/entries/" + id, role: role, kind: kind, body: body, header: header}
 	}
-	r.want(http.StatusOK, change("PATCH", request.MediaPatch, 1, `{"status":"suspended"}`))
+	r.want(http.StatusOK, change("PATCH", mediaPatch, 1, `{"status":"suspended"}`))
 	r.want(http.StatusOK, change("PUT", request.MediaJSON, 2, entryInput(map[string]any{"facts": stored, "offence": "another"})))
 	r.problem("invalid", change("PUT", request.MediaJSON, 3, entryInput(map[string]any{"facts": stored + ", and more"})))
 	r.want(http.StatusOK, ask{method: "POST", path: "/v1/entries/" + id + "/withdraw", role: role, body: `{"reason":"levé"}`})

@@ -57,7 +57,7 @@ type Deps struct {
 	Distinctness Distinctness
 	// Forecasts may be nil; then no entry says when it alerts.
 	Forecasts AlertForecaster
-	// AlertCounts may be nil; then the status has no counts, and a request for them counts no entry.
+	// AlertCounts may be nil; then the status has no counts, and a request for them is refused.
 	AlertCounts AlertCounter
 	// Listing may be nil; then a filtered list reads every entry.
 	Listing EntryFinder

@@ -8,7 +8,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/api/gen"
-	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -36,7 +35,7 @@ func TestEntryLife(t *testing.T) {
 	}
 
 	rec = r.want(200, ask{
-		method: "PATCH", path: path, role: admin, kind: request.MediaPatch, header: map[string]string{"If-Match": `"1"`},
+		method: "PATCH", path: path, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": `"1"`},
 		body: `{"status":"suspended","sex":null,"caveats":["armed"],"births":null}`,
 	})
 	if rec.Header().Get("ETag") != `"2"` {
@@ -59,7 +58,7 @@ func TestEntryLife(t *testing.T) {
 		t.Errorf("withdrawn %+v", e)
 	}
 	r.problem("bad_transition", ask{method: "POST", path: path + "/withdraw", role: admin, body: map[string]string{"reason": "again"}})
-	r.problem("bad_transition", ask{method: "PATCH", path: path, role: admin, kind: request.MediaPatch, header: map[string]string{"If-Match": `"4"`}, body: `{"offence":"x"}`})
+	r.problem("bad_transition", ask{method: "PATCH", path: path, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": `"4"`}, body: `{"offence":"x"}`})
 	r.problem("bad_transition", ask{method: "PUT", path: path, role: admin, header: map[string]string{"If-Match": `"4"`}, body: in})
 
 	var kinds []command.Op
@@ -96,7 +95,7 @@ func TestPreconditions(t *testing.T) {
 	path := "/v1/entries/" + id
 	for _, a := range []ask{
 		{method: "PUT", path: path, body: entryInput()},
-		{method: "PATCH", path: path, body: `{"offence":"x"}`, kind: request.MediaPatch},
+		{method: "PATCH", path: path, body: `{"offence":"x"}`, kind: mediaPatch},
 		{method: "DELETE", path: path + "/faces/0192f0c1-4444-7abc-8def-0123456789ab"},
 	} {
 		a.role = admin
@@ -265,7 +264,7 @@ func TestIdempotency(t *testing.T) {
 		r.problem("invalid_request", ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(), header: map[string]string{"Idempotency-Key": bad}})
 	}
 	// A change that is replayed answers as it did, though the entry has moved on.
-	patch := ask{method: "PATCH", path: "/v1/entries/" + first.Id, role: admin, kind: request.MediaPatch, body: `{"offence":"x"}`, header: map[string]string{"If-Match": `"1"`, "Idempotency-Key": "patch-0001"}}
+	patch := ask{method: "PATCH", path: "/v1/entries/" + first.Id, role: admin, kind: mediaPatch, body: `{"offence":"x"}`, header: map[string]string{"If-Match": `"1"`, "Idempotency-Key": "patch-0001"}}
 	one := decode[gen.EntryWritten](t, r.want(200, patch))
 	two := decode[gen.EntryWritten](t, r.want(200, patch))
 	if !two.Replayed || one.Revision != two.Revision {

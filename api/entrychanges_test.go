@@ -7,7 +7,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/api/gen"
-	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -18,7 +17,7 @@ func TestEntryChanges(t *testing.T) {
 	path := "/v1/entries/" + r.enrolled()
 	patch := func(match, body string) {
 		t.Helper()
-		r.want(200, ask{method: "PATCH", path: path, role: admin, kind: request.MediaPatch, header: map[string]string{"If-Match": match}, body: body})
+		r.want(200, ask{method: "PATCH", path: path, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": match}, body: body})
 	}
 	patch(`"1"`, `{"offence":"document fraud","caveats":["armed"],"reason":"the court's letter"}`)
 	patch(`"2"`, `{"caveats":null,"births":[{"date":"1985"}]}`)

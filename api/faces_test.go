@@ -19,14 +19,14 @@ func TestFaces(t *testing.T) {
 	r := newRig(t)
 	id := r.enrolled()
 	path := "/v1/entries/" + id + "/faces"
-	kind, body := formBody(t, filePart{"photo", request.MediaJPEG, "jpeg bytes"}, filePart{"face", request.MediaJSON, `{"left":1,"top":2,"right":3,"bottom":4}`})
+	kind, body := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"}, filePart{"face", request.MediaJSON, `{"left":1,"top":2,"right":3,"bottom":4}`})
 	rec := r.want(201, ask{method: "POST", path: path, role: admin, kind: kind, body: body, header: map[string]string{"If-Match": `"1"`}})
 	w := decode[gen.FaceWritten](t, rec)
 	if w.Revision != 2 || !w.Face.HasPhoto || w.Face.Model != testModel || rec.Header().Get("ETag") != `"2"` || rec.Header().Get("Location") != path+"/"+w.Face.Id {
 		t.Errorf("added %+v", w)
 	}
 	photo := r.want(200, ask{method: "GET", path: path + "/" + w.Face.Id + "/photo", role: watchlist.RoleSupervisor})
-	if photo.Body.String() != "kept:jpeg bytes" || photo.Header().Get("Content-Type") != request.MediaJPEG {
+	if photo.Body.String() != "kept:jpeg bytes" || photo.Header().Get("Content-Type") != mediaJPEG {
 		t.Errorf("photo %q %v", photo.Body, photo.Header())
 	}
 	if e := r.lastEvent(); e.Kind != watchlist.AuditRead || e.Operation != "getFacePhoto" || len(e.Entries) != 1 || string(e.Entries[0]) != id {
@@ -65,7 +65,7 @@ func TestFacesRefused(t *testing.T) {
 		kind, body := formBody(t, parts...)
 		return ask{method: "POST", path: path, role: admin, kind: kind, body: body}
 	}
-	photo := filePart{"photo", request.MediaJPEG, "x"}
+	photo := filePart{"photo", mediaJPEG, "x"}
 	r.problem("malformed_form", send(photo, photo))
 	r.problem("malformed_form", send(filePart{"face", request.MediaJSON, `{"left":1,"top":2,"right":3,"bottom":4}`}))
 	r.problem("malformed_form", send(filePart{"other", request.MediaJSON, `{}`}))
@@ -123,15 +123,15 @@ func TestFaceReplay(t *testing.T) {
 	r := newRig(t)
 	id := r.enrolled()
 	path := "/v1/entries/" + id + "/faces"
-	kind1, body1 := formBody(t, filePart{"photo", request.MediaJPEG, "jpeg bytes"})
-	kind2, body2 := formBody(t, filePart{"photo", request.MediaJPEG, "jpeg bytes"}) // another boundary
+	kind1, body1 := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"})
+	kind2, body2 := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"}) // another boundary
 	key := map[string]string{"Idempotency-Key": "face-0001"}
 	one := decode[gen.FaceWritten](t, r.want(201, ask{method: "POST", path: path, role: admin, kind: kind1, body: body1, header: key}))
 	two := decode[gen.FaceWritten](t, r.want(201, ask{method: "POST", path: path, role: admin, kind: kind2, body: body2, header: key}))
 	if !two.Replayed || two.Face.Id != one.Face.Id || len(r.w.entries[watchlist.EntryID(id)].Faces) != 1 {
 		t.Errorf("%+v, then %+v", one, two)
 	}
-	kind3, body3 := formBody(t, filePart{"photo", request.MediaJPEG, "other bytes"})
+	kind3, body3 := formBody(t, filePart{"photo", mediaJPEG, "other bytes"})
 	r.problem("idempotency_mismatch", ask{method: "POST", path: path, role: admin, kind: kind3, body: body3, header: key})
 	del := ask{method: "DELETE", path: path + "/" + one.Face.Id, role: admin, header: map[string]string{"Idempotency-Key": "face-0002", "If-Match": `"2"`}}
 	r.want(200, del)
@@ -247,7 +247,7 @@ func TestOfficerComparesFaces(t *testing.T) {
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	id, other := r.enrolled(), r.enrolled()
 	face := func(id string) string {
-		kind, body := formBody(t, filePart{"photo", request.MediaJPEG, "jpeg bytes"})
+		kind, body := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"})
 		w := decode[gen.FaceWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries/" + id + "/faces", role: admin, kind: kind, body: body, header: map[string]string{"If-Match": `"1"`}}))
 		return "/v1/entries/" + id + "/faces/" + w.Face.Id + "/photo?receipt="
 	}

@@ -26,7 +26,7 @@ func FuzzRequests(f *testing.F) {
 		keys = append(keys, k)
 	}
 	slices.Sort(keys)
-	kinds := []string{request.MediaJSON, request.MediaPatch, "multipart/form-data; boundary=x", "text/plain"}
+	kinds := []string{request.MediaJSON, mediaPatch, "multipart/form-data; boundary=x", "text/plain"}
 	admin, err := auth.NewAPIKeyToken("00000000000000aa")
 	if err != nil {
 		f.Fatal(err)

@@ -26,6 +26,11 @@ import (
 	"vigie/watchlist/command"
 )
 
+const (
+	mediaPatch = "application/merge-patch+json"
+	mediaJPEG  = "image/jpeg"
+)
+
 var testNow = time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)
 
 // cheap keeps password hashing fast in tests.
@@ -187,6 +192,9 @@ func (r *rig) conforms(req *http.Request, rec *httptest.ResponseRecorder) {
 	route, params, err := routes.FindRoute(req)
 	if err != nil {
 		return
+	}
+	if (rec.Code == 422 || rec.Code == 429) && route.Operation.Responses.Status(rec.Code) == nil {
+		r.Errorf("%s does not declare %d, so generated clients have no type for it", route.Operation.OperationID, rec.Code)
 	}
 	err = openapi3filter.ValidateResponse(context.Background(), &openapi3filter.ResponseValidationInput{
 		RequestValidationInput: &openapi3filter.RequestValidationInput{Request: req, PathParams: params, Route: route},

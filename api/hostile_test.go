@@ -125,7 +125,7 @@ func TestUserUpdateKeepsAnotherOne(t *testing.T) {
 	calls := 0
 	r.deps.Consistency = onLeaderRead{r.w, &calls, 2, func() { r.edit(id, func(u *watchlist.User) { u.Disabled = true }) }}
 	r.restart()
-	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: request.MediaPatch, body: `{"password":"another long secret"}`})
+	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: mediaPatch, body: `{"password":"another long secret"}`})
 	if u := r.w.users[id]; !u.Disabled {
 		t.Errorf("enabled again: %+v", u)
 	}
@@ -205,7 +205,7 @@ func TestLastAdministratorStays(t *testing.T) {
 	r.person("gone", admin, func(u *watchlist.User) { u.Disabled = true })
 	r.person("awa", officer)
 	patch := func(body string) ask {
-		return ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: request.MediaPatch, body: body}
+		return ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: mediaPatch, body: body}
 	}
 	// By a key: nobody could sign in to administer once the keys have expired.
 	r.problem("last_administrator", patch(`{"disabled":true}`))
@@ -229,7 +229,7 @@ func TestAuditNamesTheSubject(t *testing.T) {
 			t.Errorf("%s: subject %q, changes %q", e.Operation, e.Subject, e.Changes)
 		}
 	}
-	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: request.MediaPatch, body: `{"role":"administrator","password":"another long secret","disabled":true,"must_change":false,"post":"x"}`})
+	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: mediaPatch, body: `{"role":"administrator","password":"another long secret","disabled":true,"must_change":false,"post":"x"}`})
 	check(string(id), "role=administrator", "disabled=true", "password", "post", "must_change=false")
 	rec := r.want(201, ask{method: "POST", path: "/v1/users", role: admin, body: map[string]any{"login": "eva", "password": goodPassword, "role": "auditor"}})
 	check(strings.TrimPrefix(rec.Header().Get("Location"), "/v1/users/"), "role=auditor")

@@ -27,12 +27,12 @@ func TestDuplicateKeys(t *testing.T) {
 			t.Errorf("%s: %+v, want %q", body, p.Errors, pointer)
 		}
 	}
-	kind, form := formBody(t, filePart{"photo", request.MediaJPEG, "x"}, filePart{"face", request.MediaJSON, `{"left":1,"left":1,"top":2,"right":3,"bottom":4}`})
+	kind, form := formBody(t, filePart{"photo", mediaJPEG, "x"}, filePart{"face", request.MediaJSON, `{"left":1,"left":1,"top":2,"right":3,"bottom":4}`})
 	p := r.problem("duplicate_key", ask{method: "POST", path: "/v1/entries/" + r.enrolled() + "/faces", role: admin, kind: kind, body: form})
 	if p.Errors[0].Pointer != "/face/left" {
 		t.Errorf("%+v", p.Errors)
 	}
-	patch := ask{method: "PATCH", path: "/v1/users/0192f0c1-4444-7abc-8def-0123456789ab", role: admin, kind: request.MediaPatch, body: `{"role":"officer","role":"administrator"}`}
+	patch := ask{method: "PATCH", path: "/v1/users/0192f0c1-4444-7abc-8def-0123456789ab", role: admin, kind: mediaPatch, body: `{"role":"officer","role":"administrator"}`}
 	if p := r.problem("duplicate_key", patch); p.Errors[0].Pointer != "/role" {
 		t.Errorf("%+v", p.Errors)
 	}

@@ -51,7 +51,7 @@ func TestL14EndingEntries(t *testing.T) {
 
 	patch := func(revision, body string) command.EntryPut {
 		t.Helper()
-		r.want(200, ask{method: "PATCH", path: "/v1/entries/" + soon, role: admin, kind: request.MediaPatch, header: map[string]string{"If-Match": `"` + revision + `"`}, body: body})
+		r.want(200, ask{method: "PATCH", path: "/v1/entries/" + soon, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": `"` + revision + `"`}, body: body})
 		return r.w.log[len(r.w.log)-1].Body.(command.EntryPut)
 	}
 	listed := r.w.entries[watchlist.EntryID(soon)]
@@ -83,7 +83,7 @@ func TestL17WordsAreFlagged(t *testing.T) {
 		t.Error(got)
 	}
 	w = decode[gen.EntryWritten](t, r.want(200, ask{
-		method: "PATCH", path: "/v1/entries/" + w.Id, role: admin, kind: request.MediaPatch, header: map[string]string{"If-Match": `"1"`}, body: `{"assessments":"musulman pratiquant"}`,
+		method: "PATCH", path: "/v1/entries/" + w.Id, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": `"1"`}, body: `{"assessments":"musulman pratiquant"}`,
 	}))
 	if got := codes(w.Warnings); got != "sensitive_words /assessments" {
 		t.Error(got)
@@ -99,7 +99,7 @@ func TestNamesThatAWrongEncodingChanged(t *testing.T) {
 		t.Errorf("%+v", w.Warnings)
 	}
 	w = decode[gen.EntryWritten](t, r.want(200, ask{
-		method: "PATCH", path: "/v1/entries/" + w.Id, role: admin, kind: request.MediaPatch, header: map[string]string{"If-Match": `"1"`}, body: `{"offence":"fraud"}`,
+		method: "PATCH", path: "/v1/entries/" + w.Id, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": `"1"`}, body: `{"offence":"fraud"}`,
 	}))
 	if len(w.Warnings) != 0 {
 		t.Errorf("told again: %+v", w.Warnings)

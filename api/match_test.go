@@ -200,13 +200,13 @@ func formBody(t testing.TB, parts ...filePart) (string, []byte) {
 func TestMatchForm(t *testing.T) {
 	r := newRig(t)
 	probe := filePart{"probe", request.MediaJSON, jsonText(t, probeInput())}
-	photo := filePart{"photo", request.MediaJPEG, "jpeg bytes"}
+	photo := filePart{"photo", mediaJPEG, "jpeg bytes"}
 	send := func(parts ...filePart) ask {
 		kind, body := formBody(t, parts...)
 		return ask{method: "POST", path: "/v1/match", role: officer, kind: kind, body: body}
 	}
 	r.want(200, send(probe, photo, filePart{"photo", "image/webp", "second"}))
-	r.want(200, send(probe, filePart{"live_photo", request.MediaJPEG, "a"}, filePart{"document_photo", request.MediaJPEG, "b"}))
+	r.want(200, send(probe, filePart{"live_photo", mediaJPEG, "a"}, filePart{"document_photo", mediaJPEG, "b"}))
 	if p := r.w.probes[len(r.w.probes)-1].Photos; p[0].Source != watchlist.SourceLive || p[1].Source != watchlist.SourceDocument {
 		t.Errorf("sources %q and %q", p[0].Source, p[1].Source)
 	}
@@ -214,7 +214,7 @@ func TestMatchForm(t *testing.T) {
 	if len(p.Photos) != 2 || string(p.Photos[1].Bytes) != "second" || p.Names[0].Full != "Mamadu Djallo" || p.Reason != "lane 3" {
 		t.Errorf("probe %+v", p)
 	}
-	big := filePart{"photo", request.MediaJPEG, strings.Repeat("x", 30<<20+1)}
+	big := filePart{"photo", mediaJPEG, strings.Repeat("x", 30<<20+1)}
 	for _, c := range []struct {
 		name, code string
 		a          ask
@@ -222,7 +222,7 @@ func TestMatchForm(t *testing.T) {
 		{"photo before the probe", "malformed_form", send(photo, probe)},
 		{"two probes", "malformed_form", send(probe, probe, photo)},
 		{"five photos", "malformed_form", send(probe, photo, photo, photo, photo, photo)},
-		{"another part", "malformed_form", send(probe, photo, filePart{"extra", request.MediaJPEG, "x"})},
+		{"another part", "malformed_form", send(probe, photo, filePart{"extra", mediaJPEG, "x"})},
 		{"no photo", "malformed_form", send(probe)},
 		{"nothing", "malformed_form", ask{method: "POST", path: "/v1/match", role: officer, kind: "multipart/form-data; boundary=x", body: "--x--"}},
 		{"cut off", "malformed_form", ask{method: "POST", path: "/v1/match", role: officer, kind: "multipart/form-data; boundary=x", body: "--x\r\nContent-Disposition: form-data; name=probe\r\nContent-Type: application/json\r\n\r\n{"}},
@@ -230,10 +230,9 @@ func TestMatchForm(t *testing.T) {
 		{"probe as text", "unsupported_media_type", send(filePart{"probe", "text/plain", "{}"}, photo)},
 		{"probe without purpose", "invalid_request", send(filePart{"probe", request.MediaJSON, `{"reason":"abc"}`}, photo)},
 		{"probe with photos", "invalid_request", send(filePart{"probe", request.MediaJSON, `{"reason":"abc","purpose":"test","photos":[{"image":"AAAA"}]}`}, photo)},
-		{"photo as video", "image_unsupported", send(probe, filePart{"photo", "video/mp4", "x"})},
-		{"empty photo", "image_corrupt", send(probe, filePart{"photo", request.MediaJPEG, ""})},
+		{"empty photo", "image_corrupt", send(probe, filePart{"photo", mediaJPEG, ""})},
 		{"photo over 30 MiB", "image_too_large", send(probe, big)},
-		{"form over 32 MiB", "body_too_large", send(probe, filePart{"photo", request.MediaJPEG, strings.Repeat("x", 11<<20)}, filePart{"photo", request.MediaJPEG, strings.Repeat("x", 11<<20)}, filePart{"photo", request.MediaJPEG, strings.Repeat("x", 11<<20)})},
+		{"form over 32 MiB", "body_too_large", send(probe, filePart{"photo", mediaJPEG, strings.Repeat("x", 11<<20)}, filePart{"photo", mediaJPEG, strings.Repeat("x", 11<<20)}, filePart{"photo", mediaJPEG, strings.Repeat("x", 11<<20)})},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := r.problem(c.code, c.a)
@@ -379,4 +378,25 @@ func TestMatchLimit(t *testing.T) {
 	}
 	r.w.match = nil
 	r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()})
+}
+
+// TestPhotoPartsAreJudgedByTheirBytes: generated clients often send a file without a content type, or with a wrong one.
+func TestPhotoPartsAreJudgedByTheirBytes(t *testing.T) {
+	r := newRig(t)
+	r.w.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
+		if string(p.Photos[0].Bytes) != "a photo" {
+			return nil, &watchlist.FaceError{Code: watchlist.FaceUnsupported}
+		}
+		return sampleLead(r.w), nil
+	}
+	send := func(media, content string) ask {
+		kind, body := formBody(t, filePart{"probe", request.MediaJSON, jsonText(t, probeInput())}, filePart{"photo", media, content})
+		return ask{method: "POST", path: "/v1/match", role: officer, kind: kind, body: body}
+	}
+	for _, media := range []string{"", "video/mp4", mediaJPEG} {
+		r.want(200, send(media, "a photo"))
+		if p := r.problem("image_unsupported", send(media, "a video")); p.Errors[0].Pointer != "/photos/0" {
+			t.Errorf("%q: %+v", media, p.Errors)
+		}
+	}
 }

@@ -134,14 +134,14 @@ func TestPhotoSizesInTheContract(t *testing.T) {
 	r := newRig(t)
 	photo := strings.Repeat("x", 30<<20)
 	send := func(last int) ask {
-		kind, body := formBody(t, filePart{"probe", request.MediaJSON, `{"purpose":"test","reason":"sizes"}`}, filePart{"photo", request.MediaJPEG, photo}, filePart{"photo", request.MediaJPEG, photo[:last]})
+		kind, body := formBody(t, filePart{"probe", request.MediaJSON, `{"purpose":"test","reason":"sizes"}`}, filePart{"photo", mediaJPEG, photo}, filePart{"photo", mediaJPEG, photo[:last]})
 		return ask{method: "POST", path: "/v1/match", role: officer, kind: kind, body: body}
 	}
 	r.want(200, send(2<<20-2048))
 	r.problem("body_too_large", send(2<<20))
 	id := r.enrolled()
 	r.want(201, ask{method: "POST", path: "/v1/entries/" + id + "/faces", role: admin, body: map[string]any{"photo": map[string]any{"image": []byte(photo)}}})
-	kind, body := formBody(t, filePart{"photo", request.MediaJPEG, "y" + photo[1:]})
+	kind, body := formBody(t, filePart{"photo", mediaJPEG, "y" + photo[1:]})
 	r.want(201, ask{method: "POST", path: "/v1/entries/" + id + "/faces", role: admin, kind: kind, body: body})
 	r.problem("image_too_large", ask{method: "POST", path: "/v1/entries/" + id + "/faces", role: admin, body: map[string]any{"photo": map[string]any{"image": []byte(photo + "x")}}})
 }

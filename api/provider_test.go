@@ -118,7 +118,7 @@ func TestProviderSignIn(t *testing.T) {
 		t.Errorf("another's ticket: %s", told)
 	}
 	v.problem("invalid_credentials", login("awa.diop", goodPassword))
-	v.problem("of_provider", ask{method: "PATCH", path: "/v1/users/" + me.Id, role: admin, kind: request.MediaPatch, body: map[string]string{"role": "administrator"}})
+	v.problem("of_provider", ask{method: "PATCH", path: "/v1/users/" + me.Id, role: admin, kind: mediaPatch, body: map[string]string{"role": "administrator"}})
 
 	v.p.Be(claims(map[string]any{"realm_access": map[string]any{"roles": []any{"vigie-officer", "vigie-chief"}}, "service": "police"}))
 	if _, told := v.enter(v.back()); told != "in" || v.w.users[u.ID].Role != watchlist.RoleSupervisor || v.w.users[u.ID].Authority != "" {
@@ -298,7 +298,7 @@ func TestLoginSpellings(t *testing.T) {
 		t.Errorf("renamed at the provider to a look-alike: %s", told)
 	}
 	move := func(post string) ask {
-		return ask{method: "PATCH", path: "/v1/users/" + u.Id, role: admin, kind: request.MediaPatch, body: map[string]string{"post": post}}
+		return ask{method: "PATCH", path: "/v1/users/" + u.Id, role: admin, kind: mediaPatch, body: map[string]string{"post": post}}
 	}
 	v.problem("invalid_request", move("<b>"))
 	if got := decode[gen.UserWritten](t, v.want(200, move("N’Djamena"))).User.Post; got != "N'Djamena" {

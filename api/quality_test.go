@@ -13,7 +13,7 @@ func TestJudgePhoto(t *testing.T) {
 	r := newRig(t)
 	const path = "/v1/faces/quality"
 	send := func(query string) ask {
-		kind, body := formBody(t, filePart{"photo", request.MediaJPEG, "jpeg bytes"}, filePart{"face", request.MediaJSON, `{"left":1,"top":2,"right":3,"bottom":4}`})
+		kind, body := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"}, filePart{"face", request.MediaJSON, `{"left":1,"top":2,"right":3,"bottom":4}`})
 		return ask{method: "POST", path: path + query, role: officer, kind: kind, body: body}
 	}
 	quality := watchlist.FaceQuality{

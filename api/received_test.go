@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"vigie/api/gen"
-	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -57,7 +56,7 @@ func TestPartnerEntriesAreReadOnly(t *testing.T) {
 	match := map[string]string{"If-Match": `"1"`}
 	for _, a := range []ask{
 		{method: "PUT", path: path, body: entryInput(), header: match},
-		{method: "PATCH", path: path, body: `{"offence":"x"}`, kind: request.MediaPatch, header: match},
+		{method: "PATCH", path: path, body: `{"offence":"x"}`, kind: mediaPatch, header: match},
 		{method: "POST", path: path + "/withdraw", body: `{"reason":"not ours"}`},
 	} {
 		a.role = admin

@@ -96,12 +96,12 @@ func TestReplay(t *testing.T) {
 func TestReplayForm(t *testing.T) {
 	r := newRig(t)
 	probe := replayAsk(auditor, map[string]any{"templates": nil}).body
-	kind, body := formBody(t, filePart{"probe", request.MediaJSON, jsonText(t, probe)}, filePart{"photo", request.MediaJPEG, "one"}, filePart{"photo", "image/png", "two"})
+	kind, body := formBody(t, filePart{"probe", request.MediaJSON, jsonText(t, probe)}, filePart{"photo", mediaJPEG, "one"}, filePart{"photo", "image/png", "two"})
 	r.want(http.StatusOK, ask{method: "POST", path: "/v1/audit/replays", role: auditor, kind: kind, body: body})
 	if q := r.w.replays[0]; len(q.Photos) != 2 || string(q.Photos[1].Bytes) != "two" || q.AsOf != 7 {
 		t.Errorf("query %+v", q)
 	}
-	kind, body = formBody(t, filePart{"probe", request.MediaJSON, `{"purpose":"test","reason":"abc"}`}, filePart{"photo", request.MediaJPEG, "one"})
+	kind, body = formBody(t, filePart{"probe", request.MediaJSON, `{"purpose":"test","reason":"abc"}`}, filePart{"photo", mediaJPEG, "one"})
 	p := r.problem("invalid_request", ask{method: "POST", path: "/v1/audit/replays", role: auditor, kind: kind, body: body})
 	if len(p.Errors) != 1 || p.Errors[0].Pointer != "/as_of_index" {
 		t.Errorf("errors %+v", p.Errors)

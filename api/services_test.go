@@ -8,7 +8,6 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
-	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -249,7 +248,7 @@ func TestServicesKeepTheirOwnEntries(t *testing.T) {
 	if u.Authority != "Douanes" || r.lastEvent().Changes[1] != "authority=Douanes" {
 		t.Errorf("%+v", u)
 	}
-	patch := ask{method: "PATCH", path: "/v1/users/" + u.Id, role: admin, kind: request.MediaPatch, body: map[string]any{"authority": " direction NATIONALE"}}
+	patch := ask{method: "PATCH", path: "/v1/users/" + u.Id, role: admin, kind: mediaPatch, body: map[string]any{"authority": " direction NATIONALE"}}
 	r.problem("invalid_request", patch)
 	patch.body = map[string]any{"authority": "direction NATIONALE"}
 	if u = decode[gen.UserWritten](t, r.want(200, patch)).User; u.Authority != "" {

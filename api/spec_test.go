@@ -86,6 +86,9 @@ func checkResponses(t *testing.T, where string, op *openapi3.Operation) {
 	if op.Responses.Default() == nil || !public && (op.Responses.Value("401") == nil || op.Responses.Value("403") == nil) {
 		t.Errorf("%s: default, 401 or 403 is missing", where)
 	}
+	if !public && op.Responses.Value("429") == nil || op.RequestBody != nil && op.Responses.Value("422") == nil {
+		t.Errorf("%s: 429 for wrong tokens or 422 for control characters is missing", where)
+	}
 	if op.RequestBody != nil && (op.Responses.Value("413") == nil || op.Responses.Value("415") == nil || op.Responses.Value("400") == nil) {
 		t.Errorf("%s takes a body and has no 400, 413 or 415", where)
 	}

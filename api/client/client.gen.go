@@ -8772,7 +8772,7 @@ type ClientInterface interface {
 	//
 	// Counts now, which reads every entry; `alerts` in `GET /v1/cluster` is the last count and answers at once.
 	// To see what a change does to the entries that were listed before it, count first, and count again with
-	// `unchanged_since` set to the first answer's `last_change`.
+	// `unchanged_since` set to the first answer's `last_change`. 409 `no_alert_counts` on a node that does not count.
 	//
 	// Corresponds with GET /v1/alert-counts (the `CountAlerts` operationId).
 	CountAlerts(ctx context.Context, params *CountAlertsParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -10085,7 +10085,8 @@ type ClientInterface interface {
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
 	// which comes first, and one to four `photo` parts of at most 30 MiB each
 	// and 32 MiB together with the rest of the form. A part named `live_photo`
-	// or `document_photo` also says what was photographed. As JSON the body takes at
+	// or `document_photo` also says what was photographed. A photo's format is read from its bytes,
+	// so its part needs neither a file name nor a content type. As JSON the body takes at
 	// most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 	//
 	// To an officer, candidates whose entries ask for a discreet check are not shown:
@@ -10128,7 +10129,8 @@ type ClientInterface interface {
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
 	// which comes first, and one to four `photo` parts of at most 30 MiB each
 	// and 32 MiB together with the rest of the form. A part named `live_photo`
-	// or `document_photo` also says what was photographed. As JSON the body takes at
+	// or `document_photo` also says what was photographed. A photo's format is read from its bytes,
+	// so its part needs neither a file name nor a content type. As JSON the body takes at
 	// most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 	//
 	// To an officer, candidates whose entries ask for a discreet check are not shown:
@@ -11690,7 +11692,7 @@ func (c *Raw) DecideAdjudication(ctx context.Context, adjudication AdjudicationI
 //
 // Counts now, which reads every entry; `alerts` in `GET /v1/cluster` is the last count and answers at once.
 // To see what a change does to the entries that were listed before it, count first, and count again with
-// `unchanged_since` set to the first answer's `last_change`.
+// `unchanged_since` set to the first answer's `last_change`. 409 `no_alert_counts` on a node that does not count.
 //
 // Corresponds with GET /v1/alert-counts (the `CountAlerts` operationId).
 func (c *Raw) CountAlerts(ctx context.Context, params *CountAlertsParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -14083,7 +14085,8 @@ func (c *Raw) RevokeKey(ctx context.Context, key KeyId, reqEditors ...RequestEdi
 // As multipart: one `probe` part (JSON, the same object without `photos`),
 // which comes first, and one to four `photo` parts of at most 30 MiB each
 // and 32 MiB together with the rest of the form. A part named `live_photo`
-// or `document_photo` also says what was photographed. As JSON the body takes at
+// or `document_photo` also says what was photographed. A photo's format is read from its bytes,
+// so its part needs neither a file name nor a content type. As JSON the body takes at
 // most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 //
 // To an officer, candidates whose entries ask for a discreet check are not shown:
@@ -14136,7 +14139,8 @@ func (c *Raw) MatchWithBody(ctx context.Context, contentType string, body io.Rea
 // As multipart: one `probe` part (JSON, the same object without `photos`),
 // which comes first, and one to four `photo` parts of at most 30 MiB each
 // and 32 MiB together with the rest of the form. A part named `live_photo`
-// or `document_photo` also says what was photographed. As JSON the body takes at
+// or `document_photo` also says what was photographed. A photo's format is read from its bytes,
+// so its part needs neither a file name nor a content type. As JSON the body takes at
 // most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 //
 // To an officer, candidates whose entries ask for a discreet check are not shown:
@@ -24243,7 +24247,7 @@ type ClientWithResponsesInterface interface {
 	//
 	// Counts now, which reads every entry; `alerts` in `GET /v1/cluster` is the last count and answers at once.
 	// To see what a change does to the entries that were listed before it, count first, and count again with
-	// `unchanged_since` set to the first answer's `last_change`.
+	// `unchanged_since` set to the first answer's `last_change`. 409 `no_alert_counts` on a node that does not count.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -25616,7 +25620,8 @@ type ClientWithResponsesInterface interface {
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
 	// which comes first, and one to four `photo` parts of at most 30 MiB each
 	// and 32 MiB together with the rest of the form. A part named `live_photo`
-	// or `document_photo` also says what was photographed. As JSON the body takes at
+	// or `document_photo` also says what was photographed. A photo's format is read from its bytes,
+	// so its part needs neither a file name nor a content type. As JSON the body takes at
 	// most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 	//
 	// To an officer, candidates whose entries ask for a discreet check are not shown:
@@ -25659,7 +25664,8 @@ type ClientWithResponsesInterface interface {
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
 	// which comes first, and one to four `photo` parts of at most 30 MiB each
 	// and 32 MiB together with the rest of the form. A part named `live_photo`
-	// or `document_photo` also says what was photographed. As JSON the body takes at
+	// or `document_photo` also says what was photographed. A photo's format is read from its bytes,
+	// so its part needs neither a file name nor a content type. As JSON the body takes at
 	// most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 	//
 	// To an officer, candidates whose entries ask for a discreet check are not shown:
@@ -33187,7 +33193,7 @@ func (c *ClientWithResponses) DecideAdjudicationWithResponse(ctx context.Context
 //
 // Counts now, which reads every entry; `alerts` in `GET /v1/cluster` is the last count and answers at once.
 // To see what a change does to the entries that were listed before it, count first, and count again with
-// `unchanged_since` set to the first answer's `last_change`.
+// `unchanged_since` set to the first answer's `last_change`. 409 `no_alert_counts` on a node that does not count.
 //
 // Returns a wrapper object for the known response body format(s).
 //
@@ -35208,7 +35214,8 @@ func (c *ClientWithResponses) RevokeKeyWithResponse(ctx context.Context, key Key
 // As multipart: one `probe` part (JSON, the same object without `photos`),
 // which comes first, and one to four `photo` parts of at most 30 MiB each
 // and 32 MiB together with the rest of the form. A part named `live_photo`
-// or `document_photo` also says what was photographed. As JSON the body takes at
+// or `document_photo` also says what was photographed. A photo's format is read from its bytes,
+// so its part needs neither a file name nor a content type. As JSON the body takes at
 // most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 //
 // To an officer, candidates whose entries ask for a discreet check are not shown:
@@ -35257,7 +35264,8 @@ func (c *ClientWithResponses) MatchWithBodyWithResponse(ctx context.Context, con
 // As multipart: one `probe` part (JSON, the same object without `photos`),
 // which comes first, and one to four `photo` parts of at most 30 MiB each
 // and 32 MiB together with the rest of the form. A part named `live_photo`
-// or `document_photo` also says what was photographed. As JSON the body takes at
+// or `document_photo` also says what was photographed. A photo's format is read from its bytes,
+// so its part needs neither a file name nor a content type. As JSON the body takes at
 // most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 //
 // To an officer, candidates whose entries ask for a discreet check are not shown:

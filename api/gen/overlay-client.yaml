@@ -21,6 +21,13 @@ actions:
   - {target: "$.paths.*.*.responses['default']", remove: true}
   - {target: "$.paths.*.*.responses.*.headers", remove: true}
   - {target: "$.components.responses.*.headers", remove: true}
+  # These are for other generators, and would change released Go signatures.
+  - {target: "$.components.parameters.AcceptEncoding", remove: true}
+  - {target: "$.paths['/v1/match'].post.parameters", remove: true}
+  - {target: "$.paths['/v1/mrz/scan'].post.parameters", remove: true}
+  - {target: "$.paths['/v1/photos/convert'].post.parameters", remove: true}
+  - {target: "$.paths['/v1/audit/replays'].post.parameters", remove: true}
+  - {target: "$.paths['/v1/entries/{entry}/faces/{face}/photo'].get.responses['200'].content['application/octet-stream']", remove: true}
   # A threshold of 0 and an absent one differ.
   - {target: "$.components.schemas.ReplayRequest.properties.min_score", update: {x-go-type-skip-optional-pointer: false}}
   - {target: "$.components.schemas.ReplayRequest.properties.second_min_score", update: {x-go-type-skip-optional-pointer: false}}

@@ -21,6 +21,13 @@ actions:
   - {target: "$.paths.*.*.responses['default']", remove: true}
   - {target: "$.paths.*.*.responses.*.headers", remove: true}
   - {target: "$.components.responses.*.headers", remove: true}
+  # These are for other generators, and would change released Go signatures.
+  - {target: "$.components.parameters.AcceptEncoding", remove: true}
+  - {target: "$.paths['/v1/match'].post.parameters", remove: true}
+  - {target: "$.paths['/v1/mrz/scan'].post.parameters", remove: true}
+  - {target: "$.paths['/v1/photos/convert'].post.parameters", remove: true}
+  - {target: "$.paths['/v1/audit/replays'].post.parameters", remove: true}
+  - {target: "$.paths['/v1/entries/{entry}/faces/{face}/photo'].get.responses['200'].content['application/octet-stream']", remove: true}
   # A false and an absent flag differ here.
   - {target: "$.components.schemas.UserCreate.properties.must_change", update: {x-go-type-skip-optional-pointer: false}}
   - {target: "$.components.schemas.UserPatch.properties.must_change", update: {x-go-type-skip-optional-pointer: false}}

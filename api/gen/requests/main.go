@@ -29,6 +29,8 @@ func run(from, to string) error {
 	return os.WriteFile(to, b, 0o644)
 }
 
+const acceptEncoding = "#/components/parameters/AcceptEncoding"
+
 type object = map[string]any
 
 // requests gives the contract without texts for people, without what answers look like
@@ -48,6 +50,9 @@ func requests(contract []byte) ([]byte, error) {
 	for _, path := range doc["paths"].(object) {
 		for _, op := range path.(object) {
 			if op, ok := op.(object); ok {
+				if list, ok := op["parameters"].([]any); ok { // HTTP's own header is not the validator's business.
+					op["parameters"] = slices.DeleteFunc(list, func(p any) bool { return p.(object)["$ref"] == acceptEncoding })
+				}
 				for _, r := range op["responses"].(object) {
 					withoutContent(r)
 				}

@@ -282,6 +282,9 @@ func sumCensus(c backend.AlertCensus, own watchlist.Country, reader access.Visib
 
 // CountAlerts counts the active entries by when they alert, now.
 func (h *Handler) CountAlerts(ctx context.Context, req gen.CountAlertsRequestObject) (gen.CountAlertsResponseObject, error) {
+	if h.AlertCounts == nil {
+		return nil, request.Fail("no_alert_counts")
+	}
 	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.CountAlertsParamsConsistencyLocal, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
@@ -293,13 +296,8 @@ func (h *Handler) CountAlerts(ctx context.Context, req gen.CountAlertsRequestObj
 	if err != nil {
 		return nil, err
 	}
-	census := backend.AlertCensus{At: h.Now().UnixMilli()}
-	if h.AlertCounts != nil {
-		if census, err = h.AlertCounts.Count(ctx, req.Params.UnchangedSince); err != nil {
-			return nil, err
-		}
-	}
-	return gen.CountAlerts200JSONResponse(sumCensus(census, own.Country, v)), nil
+	census, err := h.AlertCounts.Count(ctx, req.Params.UnchangedSince)
+	return gen.CountAlerts200JSONResponse(sumCensus(census, own.Country, v)), err
 }
 
 // listRecentExports returns the announced exports, newest first. Who oversees the cluster sees all of them, and an

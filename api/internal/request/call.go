@@ -18,8 +18,6 @@ import (
 const (
 	MediaJSON      = "application/json"
 	MediaProblem   = "application/problem+json"
-	MediaPatch     = "application/merge-patch+json"
-	MediaJPEG      = "image/jpeg"
 	MediaMultipart = "multipart/form-data"
 	MediaEvents    = "text/event-stream"
 	MediaURLForm   = "application/x-www-form-urlencoded"

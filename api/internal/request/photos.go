@@ -8,7 +8,6 @@ import (
 	"mime"
 	"mime/multipart"
 	"net/http"
-	"slices"
 	"strconv"
 
 	"vigie/api/gen"
@@ -83,20 +82,8 @@ func (ps *Photos) readJSONPart(p *multipart.Part, schema, base string, dst any) 
 	return CheckTexts(base, dst, nil)
 }
 
-// photoMedia are the media types that a photo's part may claim.
-var photoMedia = []string{
-	MediaJPEG, "image/png", "image/webp", "image/jp2", "image/tiff", "image/bmp", "image/gif", "image/heic", "image/heif", "image/avif",
-	"application/pdf", "application/octet-stream",
-}
-
-// readPhotoPart reads a photo; the media type that the client claims is checked, the
-// content by the face engine.
+// readPhotoPart reads a photo. The part's media type is ignored, because the face engine finds the format in the bytes.
 func (ps *Photos) readPhotoPart(p *multipart.Part, pointer string) ([]byte, error) {
-	media, _, err := mime.ParseMediaType(p.Header.Get("Content-Type"))
-	if err != nil || !slices.Contains(photoMedia, media) {
-		return nil, FailField(watchlist.FaceUnsupported, pointer, watchlist.FaceUnsupported,
-			"JPEG, PNG, WebP, HEIC, AVIF, JPEG 2000, TIFF, BMP, GIF or PDF")
-	}
 	b, err := readPart(p, ps.MaxPhotoBytes, ps.failTooLarge(pointer))
 	if err != nil {
 		return nil, err
