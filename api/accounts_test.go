@@ -12,6 +12,7 @@ import (
 )
 
 func TestUsers(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	create := ask{method: "POST", path: "/v1/users", role: admin, body: map[string]any{"login": "awa", "password": goodPassword, "role": "officer", "post": "rosso"}}
 	rec := r.want(201, create)
@@ -58,6 +59,7 @@ func TestUsers(t *testing.T) {
 }
 
 func TestNobodyDemotesThemselves(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("boss", admin)
 	s := decode[gen.Session](t, r.want(201, login("boss", goodPassword)))
@@ -70,6 +72,7 @@ func TestNobodyDemotesThemselves(t *testing.T) {
 // TestOwnPasswordNeedsTheOldOne: whoever finds a session open can't take the
 // account over with it.
 func TestOwnPasswordNeedsTheOldOne(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("boss", admin)
 	other := r.person("second", admin)
@@ -92,6 +95,7 @@ func TestOwnPasswordNeedsTheOldOne(t *testing.T) {
 // TestUserReplay: the replayed answer is the first one, and no fast hash of the
 // password lies in the log.
 func TestUserReplay(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	a := ask{
 		method: "POST", path: "/v1/users", role: admin, header: map[string]string{"Idempotency-Key": "user-0001"},
@@ -115,6 +119,7 @@ func TestUserReplay(t *testing.T) {
 }
 
 func TestKeys(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	a := ask{
 		method: "POST", path: "/v1/keys", role: admin, header: map[string]string{"Idempotency-Key": "kiosk-001"},

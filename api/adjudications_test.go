@@ -131,6 +131,7 @@ func verdictOn(lead *gen.Lead, verdict string, change ...func(map[string]any)) m
 // TestVerdicts: an officer reports on a lead, another person of the second line
 // confirms, and whoever did not see the lead can report on nothing.
 func TestVerdicts(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.Post = "Rosso" })
 	awa, binta := r.account("awa", officer), r.account("binta", watchlist.RoleSupervisor)
 	lead := r.leadFor(awa)
@@ -176,6 +177,7 @@ func TestVerdicts(t *testing.T) {
 // TestVerdictIsKept: a verdict that the cluster can't take is in the audit event, which
 // is durable before the answer; when that can't be, the client is told to try again.
 func TestVerdictIsKept(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	awa := r.account("awa", officer)
 	lead := r.leadFor(awa)
@@ -208,6 +210,7 @@ func TestVerdictIsKept(t *testing.T) {
 // watched is what everybody else gives, to the byte and to the moment; the event names
 // the entry. The second line sees the candidate.
 func TestDiscreetAlertShowsNothing(t *testing.T) {
+	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
 		watched := sampleLead(r.w).Candidates
@@ -255,6 +258,11 @@ func askAs(a ask, role watchlist.Role) ask { a.role = role; return a }
 
 // TestNews: whoever waits gets what changes, in order, and nothing twice.
 func TestNews(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, testNews)
+}
+
+func testNews(t *testing.T) {
 	r := newRig(t)
 	awa, binta := r.account("awa", officer), r.account("binta", watchlist.RoleSupervisor)
 	lead := r.leadFor(awa)
@@ -292,6 +300,7 @@ func TestNews(t *testing.T) {
 // TestClearTraveller: the numbers of an innocent traveller's documents go nowhere but
 // into the hashes, and the next lead says that they were ruled out.
 func TestClearTraveller(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	awa, binta := r.account("awa", officer), r.account("binta", watchlist.RoleSupervisor)
 	lead := r.leadFor(awa)
@@ -337,6 +346,7 @@ func TestClearTraveller(t *testing.T) {
 // TestHitReports: what waits longest comes first, and says whether it is late;
 // acknowledgments are no reports.
 func TestHitReports(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	now, entry := testNow.UnixMilli(), watchlist.EntryID("SEN-0192f0c1-3333-7abc-8def-0123456789ab")
 	id := func(c string, n int) watchlist.AdjudicationID {

@@ -41,6 +41,7 @@ func (r *rig) limitCustoms() {
 }
 
 func TestAlertCountsFollowTheReadersRights(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	centif, customs := watchlist.Origin{Country: testOwner, Authority: "CENTIF"}, watchlist.Origin{Country: testOwner, Authority: "Douanes"}
 	counts := &fixedCounts{census: AlertCensus{At: testNow.UnixMilli(), Groups: map[AlertGroup]AlertTally{
@@ -76,6 +77,7 @@ func TestAlertCountsFollowTheReadersRights(t *testing.T) {
 
 // An entry's condition tells whether it has a date of birth, a photo or a document.
 func TestConditionOnlyForWhoSeesTheWholeEntry(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.deps.Forecasts = neverAlerts{}
 	r.restart()
@@ -99,6 +101,7 @@ func TestConditionOnlyForWhoSeesTheWholeEntry(t *testing.T) {
 }
 
 func TestAlertCountsAreUnknownWithoutACounter(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.deps.AlertCounts = nil
 	r.restart()

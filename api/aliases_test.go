@@ -58,6 +58,7 @@ func collectMembers(typ reflect.Type, lines map[string]bool) {
 // that those types had before are listed in a file. A struct may gain members. An interface may not, because programs
 // implement it.
 func TestAliasedTypesKeepTheirMembers(t *testing.T) {
+	t.Parallel()
 	have := map[string]bool{}
 	collectMembers(reflect.TypeFor[func(api.Deps, api.SignIn, api.ObstacleFinder)](), have)
 	released, err := os.ReadFile("testdata/members.txt")

@@ -35,6 +35,7 @@ func (j *judgedFake) Referrals(context.Context, watchlist.ReferralQuery) ([]watc
 // TestOnlyAReferralTakesAnAttachment: nobody stores a traveller without having searched and referred them, only people of
 // the second line see them, and no command, audit event or log holds anything of them.
 func TestOnlyAReferralTakesAnAttachment(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	searcher, colleague, second := r.account("one", officer), r.account("two", officer), r.account("three", watchlist.RoleSupervisor)
 	lead := r.leadFor(searcher)
@@ -76,6 +77,7 @@ func TestOnlyAReferralTakesAnAttachment(t *testing.T) {
 
 // TestQueueNamesEntryAndOfficer: the second line reads names in its queue; an auditor, who may read no entry, gets none.
 func TestQueueNamesEntryAndOfficer(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.account("one", officer)
 	id := watchlist.EntryID(r.enrolled())
@@ -98,6 +100,7 @@ func TestQueueNamesEntryAndOfficer(t *testing.T) {
 
 // TestShiftCountsOwnSearches: the count reaches across pages of the audit log, and ends where the shift began.
 func TestShiftCountsOwnSearches(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	token := r.account("one", officer)
 	add := func(n int, by string, hoursAgo int64, outcome watchlist.LeadOutcome) {

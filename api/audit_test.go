@@ -27,6 +27,7 @@ func (w *watchWriter) Write(p []byte) (int, error) { w.sent = true; return w.Res
 // appended before the first byte of the answer, exactly once; if it can't be,
 // nothing is disclosed.
 func TestAuditGoesFirst(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	u := r.person("awa", officer)
@@ -82,6 +83,7 @@ func TestAuditGoesFirst(t *testing.T) {
 }
 
 func TestUnauditedOperationsNeedNoAudit(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.auditErr = errFake
 	for _, path := range []string{"/health/live", "/health/ready", "/openapi.json", "/"} {
@@ -93,6 +95,7 @@ func TestUnauditedOperationsNeedNoAudit(t *testing.T) {
 }
 
 func TestReadAudit(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for range 5 {
 		r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()})
@@ -126,6 +129,7 @@ func TestReadAudit(t *testing.T) {
 }
 
 func TestReadAuditBackwards(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for range 5 {
 		r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()})
@@ -148,6 +152,7 @@ func TestReadAuditBackwards(t *testing.T) {
 }
 
 func TestEntryHistory(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	patch := func(revision, body string) {
@@ -166,6 +171,7 @@ func TestEntryHistory(t *testing.T) {
 }
 
 func TestVerifyAudit(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()})
 	see := func() gen.AuditVerification {
@@ -181,6 +187,7 @@ func TestVerifyAudit(t *testing.T) {
 }
 
 func TestCluster(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	st := decode[gen.ClusterStatus](t, r.want(200, ask{method: "GET", path: "/v1/cluster", role: watchlist.RoleNode}))
 	if st.State != "leader" || st.Origin.Country != "SEN" || *st.Members[0].Reachable != true || st.Members[1].Lag != nil || st.Clock != "it is 3h0m0s off" {
@@ -211,6 +218,7 @@ func TestCluster(t *testing.T) {
 }
 
 func TestServicePages(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	rec := r.want(200, ask{method: "GET", path: "/openapi.json"})
 	if !strings.Contains(rec.Body.String(), `"x-permission"`) {
@@ -256,6 +264,7 @@ func (gone) Write([]byte) (int, error) { return 0, io.ErrClosedPipe }
 
 // TestAnswerThatBreaksOff: it is in the log, and no longer counts as being served.
 func TestAnswerThatBreaksOff(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	func() {
 		defer func() {
@@ -276,6 +285,7 @@ func TestAnswerThatBreaksOff(t *testing.T) {
 // A node that has no list yet knows no accounts. Whoever asks it meanwhile has not tried
 // a wrong credential, and is let in as soon as it has one.
 func TestNewNodeShutsNobodyOut(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	index := r.w.index
 	stranger := ask{method: "GET", path: "/v1/me", token: "vk_0000000000000001_" + strings.Repeat("A", 43)}
@@ -298,6 +308,7 @@ func TestNewNodeShutsNobodyOut(t *testing.T) {
 }
 
 func TestHeadersOfEveryAnswer(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for _, a := range []ask{{method: "GET", path: "/health/live"}, {method: "GET", path: "/v1/me"}, {method: "GET", path: "/v9"}, {method: "GET", path: "/v1/cluster", role: admin}} {
 		h := r.do(a).Header()

@@ -27,7 +27,8 @@ func BenchmarkMatchOverhead(b *testing.B) {
 			benchMatch(b, request.MediaJSON, []byte(jsonText(b, body)))
 		})
 		if size.bytes > 0 {
-			kind, form := formBody(b, filePart{"probe", request.MediaJSON, jsonText(b, probeInput())}, filePart{"photo", mediaJPEG, string(photo)})
+			kind, form := formBody(b, filePart{"probe", request.MediaJSON, jsonText(b, probeInput())},
+				filePart{"photo", mediaJPEG, string(photo)})
 			b.Run("form/"+size.name, func(b *testing.B) { benchMatch(b, kind, form) })
 		}
 	}

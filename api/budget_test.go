@@ -12,6 +12,7 @@ import (
 // TestStoppedAccountKeepsItsDeskWork: an account whose browsing is stopped checks travellers and
 // works off its queue, and does nothing else that shows the list.
 func TestStoppedAccountKeepsItsDeskWork(t *testing.T) {
+	t.Parallel()
 	facesSpent := false
 	r := newRig(t, func(o *Options) {
 		o.Spent, o.FacesSpent = func(string) bool { return true }, func(string) bool { return facesSpent }

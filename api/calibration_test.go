@@ -103,6 +103,7 @@ func adoptBody(file, previous, reason string, dry bool) gen.CalibrationAdopt {
 const why = "measured on more people"
 
 func TestAdoptCalibration(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	adopt := func(key string, body any) (int, gen.CalibrationChange, string) {
 		t.Helper()
@@ -140,15 +141,17 @@ func TestAdoptCalibration(t *testing.T) {
 		status    int
 		code, has string
 	}{
-		"stale":            {adoptBody("v3", "v1", why, false), 412, "calibration_conflict", ""},
-		"stale, dry":       {adoptBody("v3", "v1", why, true), 412, "calibration_conflict", ""},
-		"in force":         {adoptBody("v2", "v2", why, false), 409, "exists", "in force"},
-		"in force, dry":    {adoptBody("v2", "v2", why, true), 409, "exists", "in force"},
-		"no calibration":   {adoptBody("x", "v2", why, false), 422, "invalid", `"/file"`},
-		"short reason":     {adoptBody("v3", "v2", "because", false), 400, "invalid_request", `"/reason"`},
-		"no reason":        {map[string]any{"file": "djM=", "previous": "v2"}, 400, "invalid_request", "reason"},
-		"no previous":      {map[string]any{"file": "djM=", "reason": why}, 400, "invalid_request", "previous"},
-		"too large a file": {adoptBody("v"+strings.Repeat("x", policy.MaxCalibrationFile), "v2", why, false), 422, "invalid", `"too_large"`},
+		"stale":          {adoptBody("v3", "v1", why, false), 412, "calibration_conflict", ""},
+		"stale, dry":     {adoptBody("v3", "v1", why, true), 412, "calibration_conflict", ""},
+		"in force":       {adoptBody("v2", "v2", why, false), 409, "exists", "in force"},
+		"in force, dry":  {adoptBody("v2", "v2", why, true), 409, "exists", "in force"},
+		"no calibration": {adoptBody("x", "v2", why, false), 422, "invalid", `"/file"`},
+		"short reason":   {adoptBody("v3", "v2", "because", false), 400, "invalid_request", `"/reason"`},
+		"no reason":      {map[string]any{"file": "djM=", "previous": "v2"}, 400, "invalid_request", "reason"},
+		"no previous":    {map[string]any{"file": "djM=", "reason": why}, 400, "invalid_request", "previous"},
+		"too large a file": {
+			adoptBody("v"+strings.Repeat("x", policy.MaxCalibrationFile), "v2", why, false), 422, "invalid", `"too_large"`,
+		},
 	} {
 		code, _, text := adopt("", c.body)
 		if code != c.status || !strings.Contains(text, `"code":"`+c.code+`"`) || !strings.Contains(text, c.has) {
@@ -164,6 +167,7 @@ func TestAdoptCalibration(t *testing.T) {
 // TestRefusedCalibrationLeavesNothing: a decision that is refused records nothing
 // and keeps no file, not even what was in force before the first one.
 func TestRefusedCalibrationLeavesNothing(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for name, c := range map[string]struct {
 		body      gen.CalibrationAdopt
@@ -186,6 +190,7 @@ func TestRefusedCalibrationLeavesNothing(t *testing.T) {
 }
 
 func TestGetCalibration(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	get := func() (out gen.Calibration) {
 		t.Helper()
@@ -223,6 +228,7 @@ func TestGetCalibration(t *testing.T) {
 // TestReplayNamesTheCalibration: a replay passes the version on, and one that
 // can't be had is refused by name.
 func TestReplayNamesTheCalibration(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.replay = func(q watchlist.ReplayQuery) (*watchlist.Replay, error) {
 		return nil, &watchlist.CalibrationError{Version: q.Calibration, Known: q.Calibration == "v1"}
@@ -246,6 +252,7 @@ func TestReplayNamesTheCalibration(t *testing.T) {
 // node's configuration names, which is no decision, and a node without the second
 // encoder speaks of none.
 func TestAdoptForTwoEncoders(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	show := func() (out gen.Calibration) {
 		t.Helper()

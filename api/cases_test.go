@@ -104,6 +104,7 @@ func requestInput() map[string]any {
 // TestL30IncidentsShowTheirClock: while the authority has not been told, everybody who looks
 // at the cluster sees by when it must be.
 func TestL30IncidentsShowTheirClock(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	boss := r.account("boss", admin)
 	r.problem("people_only", ask{method: "POST", path: "/v1/incidents", role: admin, body: incidentInput()})
@@ -132,6 +133,7 @@ func TestL30IncidentsShowTheirClock(t *testing.T) {
 // TestL22SubjectRequests: a request has its deadline, is searched by the person's own data,
 // and what they said of themselves is in no log and no audit event.
 func TestL22SubjectRequests(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	boss := r.account("boss", admin)
 	r.problem("forbidden", ask{method: "GET", path: "/v1/subject-requests", role: watchlist.RoleAuditor})
@@ -175,6 +177,7 @@ func TestL22SubjectRequests(t *testing.T) {
 
 // TestL25CanariesAreSecret: who reads entries does not learn which are made up to catch them.
 func TestL25CanariesAreSecret(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	r.want(200, ask{method: "POST", path: "/v1/canaries", role: watchlist.RoleAuditor, body: map[string]any{"entry_id": id, "reason": "made up"}})

@@ -12,6 +12,7 @@ import (
 )
 
 func TestControlCharactersAreRefused(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	const role = watchlist.RoleAdministrator
 	id := r.enrolled()
@@ -59,6 +60,7 @@ func TestControlCharactersAreRefused(t *testing.T) {
 }
 
 func TestOrdinaryTextsPass(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	names := []any{map[string]any{"kind": "primary", "full": "\u200fعبد\u200cالله\u200d \u061cديالو\u200e"}}
 	r.enrolled(map[string]any{"names": names, "facts": "Passengers: 12\n3\tboats", "reason": "first\r\nsecond"})
@@ -69,6 +71,7 @@ func TestOrdinaryTextsPass(t *testing.T) {
 }
 
 func TestStoredControlCharactersBlockNoChange(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	const role, stored = watchlist.RoleAdministrator, "as the release \u202etook it"
 	id := r.enrolled()

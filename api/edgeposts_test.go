@@ -40,6 +40,7 @@ func (f *partnersFake) MoveHome(_ context.Context, _ string, addresses []string)
 // TestMoveHome: an edge post is told where its home is reached, and any other cluster says
 // that it is none.
 func TestMoveHome(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	put := func(address string) ask {
 		return ask{method: "PUT", path: "/v1/cluster/home", role: admin, body: `{"addresses":["` + address + `"]}`}
@@ -55,6 +56,7 @@ func TestMoveHome(t *testing.T) {
 // TestEdgePosts: a post is invited with one word, which neither the audit log nor the list
 // repeats, and removed by name.
 func TestEdgePosts(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	const path = "/v1/edge-posts"
 	in := decode[gen.EdgePostInvitation](t, r.want(http.StatusCreated, ask{method: "POST", path: path, role: admin, body: `{"name":"kidira","addresses":["sn.example:8445"]}`}))

@@ -15,6 +15,7 @@ import (
 const admin = watchlist.RoleAdministrator
 
 func TestEntryLife(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	rec := r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput()})
 	w := decode[gen.EntryWritten](t, rec)
@@ -75,6 +76,7 @@ func TestEntryLife(t *testing.T) {
 // TestNumbersInOtherDigits: a document's number is typed as it is printed, also in Arabic or
 // Persian digits, and kept in others.
 func TestNumbersInOtherDigits(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	w := decode[gen.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{
 		"documents": []any{map[string]any{"type": "passport", "number": "٠١٢٣٤٥٦٧"}},
@@ -90,6 +92,7 @@ func TestNumbersInOtherDigits(t *testing.T) {
 }
 
 func TestPreconditions(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	path := "/v1/entries/" + id
@@ -126,6 +129,7 @@ func TestPreconditions(t *testing.T) {
 }
 
 func TestUnknownEntry(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	path := "/v1/entries/SEN-0192f0c1-3333-7abc-8def-0123456789ab"
 	r.problem("not_found", ask{method: "GET", path: path, role: admin})
@@ -138,6 +142,7 @@ func TestUnknownEntry(t *testing.T) {
 }
 
 func TestListPages(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	want := map[string]bool{}
 	for i := range 7 {
@@ -193,6 +198,7 @@ func TestListPages(t *testing.T) {
 }
 
 func TestConsistency(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	path := "/v1/entries/" + id
@@ -208,6 +214,7 @@ func TestConsistency(t *testing.T) {
 }
 
 func TestEntryRules(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for _, c := range []struct {
 		name    string
@@ -245,6 +252,7 @@ func TestEntryRules(t *testing.T) {
 }
 
 func TestIdempotency(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	key := map[string]string{"Idempotency-Key": "enrol-0001"}
 	a := ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(), header: key}
@@ -288,6 +296,7 @@ func reordered(t *testing.T, m map[string]any) string {
 // TestBirthAfterIssue: a year of two digits that became one to come is refused, since the
 // person would pass for a minor.
 func TestBirthAfterIssue(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	in := entryInput()
 	in["births"] = []any{map[string]any{"date": "1958-05-17"}, map[string]any{"date": "2058-05-17"}}

@@ -13,6 +13,7 @@ import (
 // TestEntryChanges: whoever keeps the list reads who changed what, from what to what, page by
 // page; nobody else does, and no value gets into the audit log.
 func TestEntryChanges(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	path := "/v1/entries/" + r.enrolled()
 	patch := func(match, body string) {

@@ -39,6 +39,7 @@ func (w *world) erase(c command.Erase) command.Result {
 }
 
 func TestErase(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	erase := func(body any) ask { return ask{method: "POST", path: "/v1/erasures", role: admin, body: body} }

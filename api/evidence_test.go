@@ -26,6 +26,7 @@ func (f *evidenceFake) Dossier(_ context.Context, d Disclosure) ([]byte, error) 
 // TestL2DisclosureNamesItsRecipient: what leaves for an authority is audited with whom it
 // went to and why, before it leaves.
 func TestL2DisclosureNamesItsRecipient(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	const id = "SEN-0192f0c1-6666-8abc-8def-0123456789ab"
 	r.w.judged.list = []watchlist.Adjudication{{ID: id, Status: watchlist.VerdictConfirmed, Encounter: watchlist.Encounter{Entry: "SEN-0192f0c1-3333-7abc-8def-0123456789ab", Query: "q1"}}}
@@ -57,6 +58,7 @@ func TestL2DisclosureNamesItsRecipient(t *testing.T) {
 // TestL2AuditExport: who saw and did what is given to an authority by a person, for a time that
 // makes sense, and the disclosure is recorded before it leaves.
 func TestL2AuditExport(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	const path, entry = "/v1/audit/exports", "SEN-0192f0c1-3333-7abc-8def-0123456789ab"
 	day := testNow.UTC().AddDate(0, 0, -20).Truncate(24 * time.Hour)
@@ -96,6 +98,7 @@ func TestL2AuditExport(t *testing.T) {
 // TestNoJournalOfNobody: a login or a post that was typed wrongly gives no signed file which says
 // that nothing was done. Whoever is deleted by now is asked about by id.
 func TestNoJournalOfNobody(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.person("awa", watchlist.RoleAuditor)
 	token := r.signedIn("awa")

@@ -23,6 +23,7 @@ func askExport(options map[string]any) ask {
 }
 
 func TestExportHoldsOwnEntriesThatFitTheFilters(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	ids := map[string]string{}
 	for i, name := range []string{"active", "draft", "withdrawn", "expired", "partner", "service"} {
@@ -65,6 +66,7 @@ func TestExportHoldsOwnEntriesThatFitTheFilters(t *testing.T) {
 }
 
 func TestExportIsAuditedAndAnnouncedFirst(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	r.want(200, askExport(map[string]any{"status": "active"}))
@@ -83,6 +85,7 @@ func TestExportIsAuditedAndAnnouncedFirst(t *testing.T) {
 }
 
 func TestExportThatFailsBreaksTheConnection(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.blobs["here"] = make([]byte, 1<<20)
 	r.w.entries[watchlist.EntryID(r.enrolled())].Faces = []watchlist.Face{{Photo: "here"}, {Photo: "lost"}}
@@ -131,6 +134,7 @@ func downloadWithPhotos(r *rig, node *httptest.Server) (status int, size int64, 
 }
 
 func TestExportedLineReplacesOnlyItsOwnRevision(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	for _, step := range []struct{ action, want string }{

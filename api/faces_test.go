@@ -16,10 +16,12 @@ import (
 )
 
 func TestFaces(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	path := "/v1/entries/" + id + "/faces"
-	kind, body := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"}, filePart{"face", request.MediaJSON, `{"left":1,"top":2,"right":3,"bottom":4}`})
+	kind, body := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"},
+		filePart{"face", request.MediaJSON, `{"left":1,"top":2,"right":3,"bottom":4}`})
 	rec := r.want(201, ask{method: "POST", path: path, role: admin, kind: kind, body: body, header: map[string]string{"If-Match": `"1"`}})
 	w := decode[gen.FaceWritten](t, rec)
 	if w.Revision != 2 || !w.Face.HasPhoto || w.Face.Model != testModel || rec.Header().Get("ETag") != `"2"` || rec.Header().Get("Location") != path+"/"+w.Face.Id {
@@ -51,13 +53,15 @@ func TestFaces(t *testing.T) {
 		t.Error("an entry shows its templates")
 	}
 	r.want(200, ask{method: "DELETE", path: path + "/" + w.Face.Id, role: admin, header: map[string]string{"If-Match": `"4"`}})
-	if e = r.w.entries[watchlist.EntryID(id)]; len(e.Faces) != 2 || slices.ContainsFunc(e.Faces, func(f watchlist.Face) bool { return f.ID == w.Face.Id }) {
+	if e = r.w.entries[watchlist.EntryID(id)]; len(e.Faces) != 2 ||
+		slices.ContainsFunc(e.Faces, func(f watchlist.Face) bool { return f.ID == w.Face.Id }) {
 		t.Error("the face is still there")
 	}
 	r.problem("not_found", ask{method: "DELETE", path: path + "/" + w.Face.Id, role: admin, header: map[string]string{"If-Match": `"5"`}})
 }
 
 func TestFacesRefused(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	path := "/v1/entries/" + id + "/faces"
@@ -69,7 +73,8 @@ func TestFacesRefused(t *testing.T) {
 	r.problem("malformed_form", send(photo, photo))
 	r.problem("malformed_form", send(filePart{"face", request.MediaJSON, `{"left":1,"top":2,"right":3,"bottom":4}`}))
 	r.problem("malformed_form", send(filePart{"other", request.MediaJSON, `{}`}))
-	if p := r.problem("invalid_request", send(photo, filePart{"face", request.MediaJSON, `{"left":1}`})); p.Errors[0].Pointer == "" || !strings.HasPrefix(p.Errors[0].Pointer, "/face/") {
+	if p := r.problem("invalid_request", send(photo, filePart{"face", request.MediaJSON, `{"left":1}`})); p.Errors[0].Pointer == "" ||
+		!strings.HasPrefix(p.Errors[0].Pointer, "/face/") {
 		t.Errorf("errors %+v", p.Errors)
 	}
 	both := map[string]any{"photo": map[string]any{"image": "AAAA"}, "template": map[string]any{"model": testModel, "values": ramp(128)}}
@@ -98,6 +103,7 @@ func TestFacesRefused(t *testing.T) {
 func (a ask) with(body any) ask { a.body = body; return a }
 
 func TestEntryWithFaces(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled(map[string]any{"names": []any{}, "documents": []any{}, "faces": []any{
 		map[string]any{"photo": map[string]any{"image": "AAAA"}}, map[string]any{"template": map[string]any{"model": testModel, "values": ramp(128)}},
@@ -120,6 +126,7 @@ func TestEntryWithFaces(t *testing.T) {
 }
 
 func TestFaceReplay(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	path := "/v1/entries/" + id + "/faces"
@@ -143,6 +150,7 @@ func TestFaceReplay(t *testing.T) {
 // TestRaceWithoutIfMatch: a change without If-Match that loses a race is tried
 // again on the newer revision.
 func TestRaceWithoutIfMatch(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct {
 		op, key string
 		status  int
@@ -184,6 +192,7 @@ func TestRaceWithoutIfMatch(t *testing.T) {
 // TestSameFaceTwice: a photo or a template that the entry has adds nothing and is
 // refused; a replay of what added it is not.
 func TestSameFaceTwice(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	path := "/v1/entries/" + id + "/faces"
@@ -229,6 +238,7 @@ func TestSameFaceTwice(t *testing.T) {
 // TestPhotoOnTooFewNodes: a photo that can't be brought to a majority is no
 // fault of the node: the caller is told to send it again, and no entry changes.
 func TestPhotoOnTooFewNodes(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	r.w.putErr = fmt.Errorf("%w: %w", watchlist.ErrNotReplicated, context.DeadlineExceeded)
@@ -243,6 +253,7 @@ func TestPhotoOnTooFewNodes(t *testing.T) {
 // TestOfficerComparesFaces: an officer sees the photos of the candidates of their own lead, for
 // as long as the traveller stands there, and no others.
 func TestOfficerComparesFaces(t *testing.T) {
+	t.Parallel()
 	now := testNow
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	id, other := r.enrolled(), r.enrolled()

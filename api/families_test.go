@@ -119,6 +119,7 @@ func familyInput(change func(map[string]any)) map[string]any {
 }
 
 func TestFamilyLifecycle(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	awa, binta := r.account("awa", admin), r.account("binta", admin)
 	dry := decode[gen.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, role: admin, body: familyInput(func(m map[string]any) { m["dry_run"] = true })}))
@@ -162,6 +163,7 @@ func TestFamilyLifecycle(t *testing.T) {
 // TestFamilyHistoryPages: withdrawing is a proposal like any other, and the history
 // comes page by page.
 func TestFamilyHistoryPages(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	awa, binta := r.account("awa", admin), r.account("binta", admin)
 	for i := range 3 {
@@ -207,6 +209,7 @@ func TestFamilyHistoryPages(t *testing.T) {
 }
 
 func TestFamilyProposalsRefused(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	awa := r.account("awa", admin)
 	for name, c := range map[string]struct {
@@ -256,6 +259,7 @@ func TestFamilyProposalsRefused(t *testing.T) {
 // TestFamilyConflict: a spelling of another family is refused with that family's
 // name, unless it is meant; the review looks again.
 func TestFamilyConflict(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	awa, binta := r.account("awa", admin), r.account("binta", admin)
 	shared := func(m map[string]any) { m["family"], m["spellings"] = "Diop", []string{"Djoppe", "Jalloh"} }
@@ -280,6 +284,7 @@ func TestFamilyConflict(t *testing.T) {
 // TestAnswersNameTheTable: a search by name and its event say which table was used,
 // and a replay says when it was another.
 func TestAnswersNameTheTable(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	find := func() gen.EntryList {
 		return decode[gen.EntryList](t, r.want(200, ask{method: "POST", path: "/v1/entries/search", role: admin, body: searchInput()}))

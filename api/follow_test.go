@@ -17,6 +17,7 @@ import (
 // TestFollow: changes are told as they happen, each audited, and whoever comes again with
 // the last event's id misses nothing and gets nothing twice.
 func TestFollow(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.StreamLife = time.Minute })
 	awa, binta := r.account("awa", officer), r.account("binta", watchlist.RoleSupervisor)
 	lead := r.leadFor(awa)

@@ -39,9 +39,9 @@ var cheap = auth.Params{Memory: 64, Time: 1, Threads: 1}
 // sharedContract is parsed once for all rigs; parsing takes longer than most tests.
 var sharedContract = sync.OnceValue(ReadContract)
 
-// sharedRoutes finds the operation of a request in sharedContract.
+// sharedRoutes finds the operation of a request in the contract.
 var sharedRoutes = sync.OnceValues(func() (routers.Router, error) {
-	doc, err := sharedContract().wait()
+	doc, err := loadContract(requests)
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 // TestEntryHolders: what a partner has not confirmed it may still hold, also when the entry is
 // erased here; a service that is shown nothing of an entry is not told who is.
 func TestEntryHolders(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	e, erased := keptEntry(r.w, "b", watchlist.ActionArrest), watchlist.EntryID("SEN-0192f0c1-3333-7abc-8def-0123456789ac")
 	r.w.partners.holders = map[watchlist.EntryID][]EntryHolder{

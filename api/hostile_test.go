@@ -39,6 +39,7 @@ func TestManyValuesAreRefusedCheaply(t *testing.T) {
 }
 
 func TestBrokenQueryIsRefused(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	// net/url drops what it can't read: the filter would silently be none.
 	for _, q := range []string{"status=draft;category=smuggler", "status=%zz", "a;b"} {
@@ -53,6 +54,7 @@ func TestBrokenQueryIsRefused(t *testing.T) {
 }
 
 func TestOnlyTLS13(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.TLS = &tls.Config{MinVersion: tls.VersionTLS12} })
 	if got := r.s.http.TLSConfig.MinVersion; got != tls.VersionTLS13 {
 		t.Errorf("version %x is accepted", got)
@@ -86,6 +88,7 @@ func (r *rig) edit(id watchlist.UserID, f func(*watchlist.User)) {
 // TestPasswordChangeKeepsWhatAnAdministratorDid: somebody who is disabled or
 // demoted while the new password is hashed must not come back.
 func TestPasswordChangeKeepsWhatAnAdministratorDid(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		change func(*watchlist.User)
 		code   string
@@ -119,6 +122,7 @@ func TestPasswordChangeKeepsWhatAnAdministratorDid(t *testing.T) {
 
 // TestUserUpdateKeepsAnotherOne: two changes of an account at once both count.
 func TestUserUpdateKeepsAnotherOne(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("awa", admin)
 	r.person("other", admin)
@@ -148,6 +152,7 @@ func (w overtaken) Propose(ctx context.Context, e command.Envelope) (command.Res
 // TestAccountChangeAtAnotherNode: what another node did between the read and the write
 // stays, and a sign-in by a password that was changed meanwhile opens nothing.
 func TestAccountChangeAtAnotherNode(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		change func(*watchlist.User)
 		want   int
@@ -183,6 +188,7 @@ func TestAccountChangeAtAnotherNode(t *testing.T) {
 // TestSignInWithAnOldPassword: a node that lags behind must not open a session
 // with a password that was changed elsewhere.
 func TestSignInWithAnOldPassword(t *testing.T) {
+	t.Parallel()
 	for name, change := range map[string]func(*watchlist.User){
 		"changed":  func(u *watchlist.User) { u.PasswordHash = "other" },
 		"disabled": func(u *watchlist.User) { u.Disabled = true },
@@ -200,6 +206,7 @@ func TestSignInWithAnOldPassword(t *testing.T) {
 }
 
 func TestLastAdministratorStays(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("boss", admin)
 	r.person("gone", admin, func(u *watchlist.User) { u.Disabled = true })
@@ -219,6 +226,7 @@ func TestLastAdministratorStays(t *testing.T) {
 // TestAuditNamesTheSubject: an account event tells whose account, and what of it
 // was changed.
 func TestAuditNamesTheSubject(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("awa", officer)
 	r.person("boss", admin)
@@ -250,6 +258,7 @@ func TestAuditNamesTheSubject(t *testing.T) {
 // TestBrokenAuditStopsChanges: a change whose event could not be written is
 // written down later, and nothing else is changed before.
 func TestBrokenAuditStopsChanges(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	write := func(name string) ask {
 		return ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{"case_reference": name})}
@@ -278,6 +287,7 @@ func TestBrokenAuditStopsChanges(t *testing.T) {
 // TestUndoneBatchFitsItsEvent: an event above the audit log's limit of 1 MiB
 // would not be written, after the undoing.
 func TestUndoneBatchFitsItsEvent(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := watchlist.EntryID(r.enrolled())
 	for range request.MaxAudited + 10 {
@@ -292,6 +302,7 @@ func TestUndoneBatchFitsItsEvent(t *testing.T) {
 // TestRefusedPhotoIsNotKept: a photo that can't become part of the entry is not
 // stored before that is said.
 func TestRefusedPhotoIsNotKept(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	photo := map[string]any{"photo": map[string]any{"image": []byte("a photo")}}
 	id := r.enrolled()

@@ -10,6 +10,7 @@ import (
 )
 
 func TestEntryImpact(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	const id, other = "SEN-0192f0c1-3333-7abc-8def-0123456789ab", "SEN-0192f0c1-3333-7abc-8def-0123456789ac"
 	listed := func(id watchlist.EntryID) *watchlist.Entry {

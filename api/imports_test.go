@@ -20,6 +20,7 @@ func line(n int, change ...map[string]any) map[string]any {
 }
 
 func TestImport(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	known := "SEN-0192f0c1-3333-7abc-8def-0123456789ab"
 	with := func(l map[string]any, id string) map[string]any { l["id"] = id; return l }
@@ -72,6 +73,7 @@ func TestImport(t *testing.T) {
 // TestImportOfWithdrawn: a line whose entry was withdrawn, as by an undo, is refused, and
 // neither "unchanged" nor good for a check: nobody would be found by it.
 func TestImportOfWithdrawn(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	l := line(2)
 	l["id"] = "SEN-0192f0c1-3333-7abc-8def-0123456789ab"
@@ -87,6 +89,7 @@ func TestImportOfWithdrawn(t *testing.T) {
 }
 
 func TestImportDryRun(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.leaderErr = watchlist.ErrNoLeader
 	photo := map[string]any{"faces": []any{map[string]any{"photo": map[string]any{"image": "AAAA"}}}}
@@ -106,6 +109,7 @@ func TestImportDryRun(t *testing.T) {
 // TestImportFitsTheLog: many large lines go into several commands, each below
 // the limit, and a replay gives the same ids.
 func TestImportFitsTheLog(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	var lines []any
 	for i := range 40 {
@@ -136,6 +140,7 @@ func TestImportFitsTheLog(t *testing.T) {
 // TestImportBrokenOff: a request of which a part was written is sent again under its key.
 // Each line that is told to be written is there, and none twice.
 func TestImportBrokenOff(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	var entries, reports []any
 	for i := range 40 {
@@ -177,6 +182,7 @@ func TestImportBrokenOff(t *testing.T) {
 }
 
 func TestImportRequests(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	many := make([]any, 257)
 	for i := range many {

@@ -10,6 +10,7 @@ import (
 // TestDuplicateKeys: of two members with one name a reader before this one may
 // have checked the first, while the decoder takes the last.
 func TestDuplicateKeys(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for body, pointer := range map[string]string{
 		`{"purpose":"test","reason":"abc","purpose":"investigation"}`:             "/purpose",
@@ -27,7 +28,8 @@ func TestDuplicateKeys(t *testing.T) {
 			t.Errorf("%s: %+v, want %q", body, p.Errors, pointer)
 		}
 	}
-	kind, form := formBody(t, filePart{"photo", mediaJPEG, "x"}, filePart{"face", request.MediaJSON, `{"left":1,"left":1,"top":2,"right":3,"bottom":4}`})
+	kind, form := formBody(t, filePart{"photo", mediaJPEG, "x"},
+		filePart{"face", request.MediaJSON, `{"left":1,"left":1,"top":2,"right":3,"bottom":4}`})
 	p := r.problem("duplicate_key", ask{method: "POST", path: "/v1/entries/" + r.enrolled() + "/faces", role: admin, kind: kind, body: form})
 	if p.Errors[0].Pointer != "/face/left" {
 		t.Errorf("%+v", p.Errors)
@@ -46,6 +48,7 @@ func TestDuplicateKeys(t *testing.T) {
 // TestUnknownValueListsTheOthers: whoever misspells a value is told the ones that
 // exist, in bodies and in addresses.
 func TestUnknownValueListsTheOthers(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	p := r.problem("invalid_request", ask{method: "POST", path: "/v1/match", role: officer, body: probeInput(map[string]any{"purpose": "curiosity", "sex": "W"})})
 	var got []string

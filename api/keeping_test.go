@@ -16,6 +16,7 @@ import (
 // TestL14EndingEntries: owners find what ends soon or is to be reviewed, and an assessment
 // goes along with a change that needs one, and with no other.
 func TestL14EndingEntries(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	in := func(days int) string {
 		return testNow.Add(time.Duration(days) * 24 * time.Hour).UTC().Format(time.RFC3339)
@@ -68,6 +69,7 @@ func TestL14EndingEntries(t *testing.T) {
 
 // TestL17WordsAreFlagged: what is written is flagged, not refused, and only where it is new.
 func TestL17WordsAreFlagged(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	codes := func(w []gen.Warning) string {
 		var out []string
@@ -92,10 +94,12 @@ func TestL17WordsAreFlagged(t *testing.T) {
 
 // TestNamesThatAWrongEncodingChanged: they are written, and said to be wrong, once.
 func TestNamesThatAWrongEncodingChanged(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	names := []any{map[string]any{"kind": "primary", "full": "Fodé KANTÉ"}, map[string]any{"kind": "alias", "full": "FodÃ©"}, map[string]any{"kind": "alias", "full": "Fod\ufffd"}}
 	w := decode[gen.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{"names": names})}))
-	if len(w.Warnings) != 2 || w.Warnings[0].Code != "letters_changed" || w.Warnings[0].Pointer != "/names/1/full" || w.Warnings[1].Pointer != "/names/2/full" {
+	if len(w.Warnings) != 2 || w.Warnings[0].Code != "letters_changed" || w.Warnings[0].Pointer != "/names/1/full" ||
+		w.Warnings[1].Pointer != "/names/2/full" {
 		t.Errorf("%+v", w.Warnings)
 	}
 	w = decode[gen.EntryWritten](t, r.want(200, ask{
@@ -109,6 +113,7 @@ func TestNamesThatAWrongEncodingChanged(t *testing.T) {
 // TestL27LikelyDuplicate: a new entry's answer names the one that has the same name and date
 // of birth, and not one that is known to be about somebody else.
 func TestL27LikelyDuplicate(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	first := r.enrolled()
 	create := func(change map[string]any) []gen.Warning {

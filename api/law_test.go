@@ -16,6 +16,7 @@ import (
 
 // TestL1SearchNeedsPurposeAndReason: nobody is searched for without saying why.
 func TestL1SearchNeedsPurposeAndReason(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for _, path := range []string{"/v1/match", "/v1/entries/search"} {
 		for _, missing := range []string{"purpose", "reason"} {
@@ -38,9 +39,11 @@ func TestL1SearchNeedsPurposeAndReason(t *testing.T) {
 // TestL2EveryCallIsOneEvent: each operation that the contract wants audited makes one
 // event, whoever may call it and however it ends.
 func TestL2EveryCallIsOneEvent(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for key, op := range r.s.pipeline.Operations {
-		if op.Audit == "" || op.Permission == "public" || op.ID == "followAdjudications" { // one for each time that it tells something: TestFollow
+		// one for each time that it tells something: TestFollow
+		if op.Audit == "" || op.Permission == "public" || op.ID == "followAdjudications" {
 			continue
 		}
 		method, path, _ := strings.Cut(key, " ")
@@ -67,6 +70,7 @@ func TestL2EveryCallIsOneEvent(t *testing.T) {
 // TestL4SearchEventSaysWhatItSaw: list, models and threshold of every search can be told
 // later, and so can who asked, and what was shown.
 func TestL4SearchEventSaysWhatItSaw(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
 	r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()})
@@ -79,6 +83,7 @@ func TestL4SearchEventSaysWhatItSaw(t *testing.T) {
 // TestL12EntryNeedsItsGrounds: no record without its legal basis, offence and dates; the
 // owner is the cluster's.
 func TestL12EntryNeedsItsGrounds(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for _, missing := range []string{"legal_basis", "offence", "case_reference", "issued", "review_by", "expires_at", "category", "action"} {
 		in := entryInput()
@@ -99,6 +104,7 @@ func TestL12EntryNeedsItsGrounds(t *testing.T) {
 // TestL15FactsAndAssessmentsAreApart: what is established and what somebody thinks have
 // fields of their own, and neither is in a lead.
 func TestL15FactsAndAssessmentsAreApart(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled(map[string]any{"facts": "Convicted in 2024.", "assessments": "May be armed."})
 	rec := r.want(200, ask{method: "GET", path: "/v1/entries/" + id, role: admin})

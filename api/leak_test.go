@@ -29,6 +29,7 @@ func leaks(t *testing.T, what, text string) {
 // TestNothingSentIsRepeated sends planted values through every gate and looks
 // for them everywhere.
 func TestNothingSentIsRepeated(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	values := strings.Repeat("987654321.125,", 128) + "987654321.125"
 	bodies := []string{
@@ -103,6 +104,7 @@ func spoilPath(t *testing.T, r *rig, method, path string) {
 // TestLeakDetectorWorks: a good answer does repeat what it must, so the search
 // above finds what is there.
 func TestLeakDetectorWorks(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled(map[string]any{"names": []any{map[string]any{"kind": "primary", "full": "PLANTED-DIALLO"}}})
 	rec := r.want(200, ask{method: "GET", path: "/v1/entries/" + id, role: admin})
@@ -118,6 +120,7 @@ func TestLeakDetectorWorks(t *testing.T) {
 // TestValidatorTextHoldsNoValues: the checker's own error text, which nothing
 // shows, holds no values either: the second line of defence.
 func TestValidatorTextHoldsNoValues(t *testing.T) {
+	t.Parallel()
 	schema := contractDoc(t).Components.Schemas["MatchRequest"].Value
 	values := make([]any, 130)
 	for i := range values {

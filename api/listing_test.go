@@ -36,6 +36,7 @@ func (c *countingReader) Entries(after watchlist.EntryID, limit int, keep func(*
 }
 
 func TestFilteredListReadsOnlyItsEntries(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	var want []string
 	for i := range 12 {

@@ -38,11 +38,13 @@ func askManifest(role watchlist.Role, file []byte, change ...func(*gen.ManifestR
 
 func listOutcomes(m gen.ManifestResult) string {
 	return strings.Join(wire.Map(m.Travellers, func(t gen.ManifestTraveller) string {
-		return strings.Join(append([]string{string(t.Outcome)}, wire.Map(t.Warnings, func(w gen.ManifestWarning) string { return w.Code })...), "+")
+		return strings.Join(append([]string{string(t.Outcome)},
+			wire.Map(t.Warnings, func(w gen.ManifestWarning) string { return w.Code })...), "+")
 	}), " ")
 }
 
 func TestManifestSearchesEachTravellerAsMatchDoes(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
 		lead := sampleLead(r.w)
@@ -71,7 +73,8 @@ func TestManifestSearchesEachTravellerAsMatchDoes(t *testing.T) {
 		t.Errorf("an officer is told too much: %+v, %+v", wanted, discreet)
 	}
 	entry := watchlist.EntryID(wanted.Candidates[0].EntryId)
-	if e, err := (&access.Receipts{Keys: r.s.opt.ReceiptKeys}).Open(wanted.Receipt, entry); err != nil || string(e.Query) != wanted.QueryId {
+	if e, err := (&access.Receipts{Keys: r.s.opt.ReceiptKeys}).Open(wanted.Receipt, entry); err != nil ||
+		string(e.Query) != wanted.QueryId {
 		t.Errorf("the receipt gives %+v, %v", e, err)
 	}
 
@@ -90,6 +93,7 @@ func TestManifestSearchesEachTravellerAsMatchDoes(t *testing.T) {
 }
 
 func TestManifestComesInParts(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	const count = 2*search.PartSize + 1
 	rec := newRecorder()
@@ -117,6 +121,7 @@ func TestManifestComesInParts(t *testing.T) {
 }
 
 func TestManifestWithholdsWhatIsNotAudited(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
 	const audited = search.PartSize + 7
@@ -138,6 +143,7 @@ func TestManifestWithholdsWhatIsNotAudited(t *testing.T) {
 }
 
 func TestStoppedAccountScreensManifestsAsBorderChecksOnly(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.Spent = func(string) bool { return true } })
 	r.tokens[officer] = r.account("0192f0c1-4444-7abc-8def-0123456789a0", officer)
 	file := paxlst(crowd(3)...)
@@ -151,6 +157,7 @@ func TestStoppedAccountScreensManifestsAsBorderChecksOnly(t *testing.T) {
 }
 
 func TestRefusedManifestSearchesNobody(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for code, file := range map[string][]byte{
 		"manifest_too_large":  paxlst(crowd(manifest.MaxPersons + 1)...),

@@ -52,6 +52,7 @@ func sampleLead(w *world) *watchlist.Lead {
 }
 
 func TestMatch(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.Post = "rosso" })
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
 	r.allowTemplates()
@@ -115,6 +116,7 @@ func (r *rig) allowTemplates() {
 // face of a listed person. So the first line gets no figure of a comparison, and chooses no
 // template unless its machine's key was made for that; the second line gets both.
 func TestFirstLineGetsWords(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	planted := []float64{0.6312774893, 4.7180339887, -6.3247718216, 0.1415926535, 0.5772156649}
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
@@ -150,6 +152,7 @@ func TestFirstLineGetsWords(t *testing.T) {
 // TestMatchSaysHowItCameAbout: prior, lines and adjustments, which side each kind
 // is on, and what would settle it.
 func TestMatchSaysHowItCameAbout(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
 	lead := decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: watchlist.RoleSupervisor, body: probeInput()}))
@@ -167,10 +170,12 @@ func TestMatchSaysHowItCameAbout(t *testing.T) {
 }
 
 func TestMatchDefaults(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return &watchlist.Lead{}, nil }
 	lead := decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()}))
-	if r.w.probes[0].Limit != search.DefaultLimit || lead.QueryId == "" || string(r.lastEvent().Query) != lead.QueryId || lead.Candidates == nil {
+	if r.w.probes[0].Limit != search.DefaultLimit || lead.QueryId == "" || string(r.lastEvent().Query) != lead.QueryId ||
+		lead.Candidates == nil {
 		t.Errorf("limit %d, lead %+v", r.w.probes[0].Limit, lead)
 	}
 }
@@ -198,6 +203,7 @@ func formBody(t testing.TB, parts ...filePart) (string, []byte) {
 }
 
 func TestMatchForm(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	probe := filePart{"probe", request.MediaJSON, jsonText(t, probeInput())}
 	photo := filePart{"photo", mediaJPEG, "jpeg bytes"}
@@ -229,7 +235,10 @@ func TestMatchForm(t *testing.T) {
 		{"probe that is no JSON", "malformed_json", send(filePart{"probe", request.MediaJSON, "{"}, photo)},
 		{"probe as text", "unsupported_media_type", send(filePart{"probe", "text/plain", "{}"}, photo)},
 		{"probe without purpose", "invalid_request", send(filePart{"probe", request.MediaJSON, `{"reason":"abc"}`}, photo)},
-		{"probe with photos", "invalid_request", send(filePart{"probe", request.MediaJSON, `{"reason":"abc","purpose":"test","photos":[{"image":"AAAA"}]}`}, photo)},
+		{
+			"probe with photos", "invalid_request",
+			send(filePart{"probe", request.MediaJSON, `{"reason":"abc","purpose":"test","photos":[{"image":"AAAA"}]}`}, photo),
+		},
 		{"empty photo", "image_corrupt", send(probe, filePart{"photo", mediaJPEG, ""})},
 		{"photo over 30 MiB", "image_too_large", send(probe, big)},
 		{"form over 32 MiB", "body_too_large", send(probe, filePart{"photo", mediaJPEG, strings.Repeat("x", 11<<20)}, filePart{"photo", mediaJPEG, strings.Repeat("x", 11<<20)}, filePart{"photo", mediaJPEG, strings.Repeat("x", 11<<20)})},
@@ -247,6 +256,7 @@ func TestMatchForm(t *testing.T) {
 var utopia = []string{"P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<", "L898902C36UTO7408122F1204159ZE184226B<<<<<10"}
 
 func TestMatchMRZ(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	send := func(mrz map[string]any, change map[string]any) ask {
 		b := map[string]any{"purpose": "test", "reason": "mrz", "mrz": mrz}
@@ -304,6 +314,7 @@ func (probeErr) JSONPointer() string { return "/photos/1" }
 func (e probeErr) Unwrap() error { return e.error }
 
 func TestFaceErrorsNameThePhoto(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	face := &watchlist.FaceError{Code: watchlist.FaceNone}
 	photo := map[string]any{"image": "AAAA"}
@@ -328,6 +339,7 @@ func TestFaceErrorsNameThePhoto(t *testing.T) {
 }
 
 func TestTemplateOfAnotherModel(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	p := r.problem("model_mismatch", ask{method: "POST", path: "/v1/match", role: watchlist.RoleSupervisor, body: probeInput(map[string]any{
 		"templates": []any{map[string]any{"model": "other", "values": ramp(128)}},
@@ -343,6 +355,7 @@ func TestTemplateOfAnotherModel(t *testing.T) {
 // TestMatchLimit: when all slots are taken, one more waits, then is told to come
 // back; the others are not disturbed.
 func TestMatchLimit(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.MaxMatches, o.MatchPatience = 2, 300*time.Millisecond })
 	started, release := make(chan struct{}, 2), make(chan struct{})
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
@@ -382,6 +395,7 @@ func TestMatchLimit(t *testing.T) {
 
 // TestPhotoPartsAreJudgedByTheirBytes: generated clients often send a file without a content type, or with a wrong one.
 func TestPhotoPartsAreJudgedByTheirBytes(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
 		if string(p.Photos[0].Bytes) != "a photo" {

@@ -98,6 +98,7 @@ var samplePath = strings.NewReplacer(
 )
 
 func TestRoleMatrix(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	if d := len(auth.Roles()) - len(everyone); d != 0 {
 		t.Fatalf("the matrix lacks %d roles", d)
@@ -155,6 +156,7 @@ func tryRole(t *testing.T, r *rig, a ask, role watchlist.Role, allowed []watchli
 }
 
 func TestPermissionsOfUnknownRoles(t *testing.T) {
+	t.Parallel()
 	own := watchlist.Principal{Role: admin}
 	for _, role := range []watchlist.Role{"", "king", "Administrator"} {
 		for _, p := range append(auth.Granted(own), auth.Own, "", "entries.peek") {

@@ -13,6 +13,7 @@ import (
 // TestReadMrz: the officer's flow: lines with misread characters are read and
 // other readings proposed, and nothing of them is logged or audited.
 func TestReadMrz(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	read := func(lines ...string) ask {
 		return ask{method: "POST", path: "/v1/mrz", role: watchlist.RoleOfficer, body: map[string]any{"lines": lines}}
@@ -55,6 +56,7 @@ func TestReadMrz(t *testing.T) {
 // TestManyReadings: the readings of a bad zone and the names of a request fit one
 // probe together.
 func TestManyReadings(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	var given []any
 	for range 5 {
@@ -72,6 +74,7 @@ func TestManyReadings(t *testing.T) {
 // TestUnknownCountries: a code that nobody has is refused with its pointer, in a
 // probe and in an entry.
 func TestUnknownCountries(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	pr := r.problem("invalid", ask{method: "POST", path: "/v1/match", role: watchlist.RoleOfficer, body: map[string]any{
 		"purpose": "test", "reason": "codes", "nationality": "QQQ", "names": []any{map[string]any{"full": "Awa"}},
@@ -101,6 +104,7 @@ func TestUnknownCountries(t *testing.T) {
 // TestExpiredZone checks that a reading and a lead both say that a document has expired, and
 // that a zone in one string is read like its lines.
 func TestExpiredZone(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for expiry, want := range map[string]bool{"120415": true, "600415": false, "<<<<<<": false} {
 		lines, err := mrz.Compose(mrz.TD3, mrz.Fields{

@@ -20,6 +20,7 @@ func findNobody(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 }
 
 func TestZoneInANameFieldIsSearchedAsAZone(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.match = findNobody
 	zone := utopia[0] + "\r\n" + utopia[1]
@@ -44,6 +45,7 @@ func TestZoneInANameFieldIsSearchedAsAZone(t *testing.T) {
 }
 
 func TestDataLineAloneAsksForTheName(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.match = findNobody
 	lead := decode[gen.Lead](t, r.want(200, askNames(gen.ProbeName{Full: utopia[1]})))
@@ -53,6 +55,7 @@ func TestDataLineAloneAsksForTheName(t *testing.T) {
 }
 
 func TestUnreadableZoneInANameIsRefused(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for code, text := range map[string]string{
 		"mrz_malformed":   utopia[0] + utopia[1][:20],

@@ -18,7 +18,7 @@ import (
 // Options tune the server. The zero value is usable: every field that is zero
 // takes the default named at it.
 type Options struct {
-	// Contract is what ReadContract began, for this server alone; default: New reads it.
+	// Contract is what ReadContract began; default: New reads it.
 	Contract *Contract
 	// TLS is the server's certificate and settings; nil serves plain HTTP, for
 	// tests and for loopback only. Versions below TLS 1.3 are refused.

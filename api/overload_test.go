@@ -115,6 +115,7 @@ func fullNode(t *testing.T) (*rig, stuck) {
 // every core searches and nobody may wait is told to come again, at once, and
 // those who search are not disturbed.
 func TestGalleryQueueIsFull(t *testing.T) {
+	t.Parallel()
 	r, reg := fullNode(t)
 	body := map[string]any{"templates": []any{map[string]any{"model": testModel, "values": ramp(128)}}, "purpose": "border_check", "reason": "lane 3"}
 	match := ask{method: "POST", path: "/v1/match", role: watchlist.RoleSupervisor, body: body}

@@ -94,7 +94,10 @@ func TestOversizeBodyFromCurl(t *testing.T) {
 	for _, version := range []string{"--http1.1", "--http2"} {
 		for _, how := range [][]string{{"--data-binary", "@" + file}, {"-X", "POST", "-T", "-"}} {
 			for range 3 { // it was a race
-				args := append([]string{"-sS", version, "--cacert", pem, "-H", "Authorization: Bearer " + r.tokens[officer], "-H", "Content-Type: " + request.MediaJSON, "-H", "Expect:"}, how...)
+				args := append([]string{
+					"-sS", version, "--cacert", pem, "-H", "Authorization: Bearer " + r.tokens[officer],
+					"-H", "Content-Type: " + request.MediaJSON, "-H", "Expect:",
+				}, how...)
 				cmd := exec.CommandContext(t.Context(), curl, append(args, "https://"+r.addr+"/v1/match")...)
 				in, err := os.Open(file)
 				if err != nil {
@@ -114,6 +117,7 @@ func TestOversizeBodyFromCurl(t *testing.T) {
 // TestPhotoSizesInTheContract: what the text promises is what the caps let
 // through.
 func TestPhotoSizesInTheContract(t *testing.T) {
+	t.Parallel()
 	doc := contractDoc(t)
 	for path, caps := range map[string][]string{
 		"/v1/match":                 {"x-max-multipart", "32 MiB together", "x-max-body", "at most 8 MiB"},
@@ -134,7 +138,8 @@ func TestPhotoSizesInTheContract(t *testing.T) {
 	r := newRig(t)
 	photo := strings.Repeat("x", 30<<20)
 	send := func(last int) ask {
-		kind, body := formBody(t, filePart{"probe", request.MediaJSON, `{"purpose":"test","reason":"sizes"}`}, filePart{"photo", mediaJPEG, photo}, filePart{"photo", mediaJPEG, photo[:last]})
+		kind, body := formBody(t, filePart{"probe", request.MediaJSON, `{"purpose":"test","reason":"sizes"}`},
+			filePart{"photo", mediaJPEG, photo}, filePart{"photo", mediaJPEG, photo[:last]})
 		return ask{method: "POST", path: "/v1/match", role: officer, kind: kind, body: body}
 	}
 	r.want(200, send(2<<20-2048))

@@ -93,6 +93,7 @@ func (f *partnersFake) Returned(after string, limit int) ([]ReturnedRecord, stri
 
 // TestReturned: groups that did not come back are named, page after page.
 func TestReturned(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	page := decode[gen.ReturnedList](t, r.want(200, ask{path: "/v1/country/returned?limit=1", role: admin}))
 	if x := page.Items[0]; x.Record != "SEN-1" || len(x.Missing) != 1 || x.Missing[0] != gen.FieldGroupCase || x.LostPhotos != 2 || x.OffList || page.Next == "" {
@@ -105,6 +106,7 @@ func TestReturned(t *testing.T) {
 }
 
 func TestPartnerOperations(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	if body := r.want(200, ask{path: "/v1/country", role: admin}).Body.String(); strings.Contains(body, "plantedsecret") || !strings.Contains(body, "public") {
 		t.Errorf("the country: %s", body)
@@ -135,6 +137,7 @@ func TestPartnerOperations(t *testing.T) {
 
 // TestExportStopsWithItsClient: an export that would never end fails at a write once the client has hung up.
 func TestExportStopsWithItsClient(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	stopped := make(chan struct{})
 	r.w.partners.write = func(w io.Writer) (err error) {
@@ -165,6 +168,7 @@ func TestExportStopsWithItsClient(t *testing.T) {
 
 // TestSharingPolicyOperations: what is set is what is shown, and the preview says why.
 func TestSharingPolicyOperations(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	in := map[string]any{
 		"revision": 0, "grants": []any{map[string]any{"partner": "MLI", "groups": []string{"identity"}, "categories": []string{"smuggler"}, "reports": true}},
@@ -224,6 +228,7 @@ func (f *partnersFake) Disclosed(watchlist.EntryID) ([]DisclosedPart, error) { r
 // TestDisclosures: the decision to show a partner more of an entry names it, the groups and
 // the reason; what a partner disclosed stands beside its entry.
 func TestDisclosures(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	path := "/v1/partners/MLI/entries/" + id + "/disclosure"

@@ -113,6 +113,7 @@ func byPasskey(p gen.PasskeyProof) ask {
 
 // TestPasskeySignIn: a passkey opens its own account, at any node, once per answer.
 func TestPasskeySignIn(t *testing.T) {
+	t.Parallel()
 	now := testNow
 	r := newRig(t, withPasskeys, func(o *Options) { o.Now = func() time.Time { return now } })
 	id := r.person("awa", officer)
@@ -172,6 +173,7 @@ func TestPasskeySignIn(t *testing.T) {
 // TestPasskeysAreManaged: people see and remove their own, administrators lost ones, which
 // ends what these have opened.
 func TestPasskeysAreManaged(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, withPasskeys)
 	id := r.person("awa", officer)
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
@@ -205,6 +207,7 @@ func TestPasskeysAreManaged(t *testing.T) {
 // TestBothFactors: where a role needs both, neither a password nor a passkey is enough, and
 // who has no passkey yet can do nothing but add one.
 func TestBothFactors(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, withPasskeys, func(o *Options) { o.SignIn.Both = []watchlist.Role{admin} })
 	id := r.person("awa", admin)
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
@@ -235,6 +238,7 @@ func TestBothFactors(t *testing.T) {
 
 // TestPresenceByPasskey: a locked screen opens by a passkey of its own account.
 func TestPresenceByPasskey(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, withPasskeys)
 	awa, binta := r.person("awa", officer), r.person("binta", officer)
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
@@ -254,6 +258,7 @@ func TestPresenceByPasskey(t *testing.T) {
 // long as is configured. The cluster takes the session over when the link is back, unless
 // what it rests on does not hold any more.
 func TestCutOffSignIn(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, withPasskeys, func(o *Options) { o.SignIn.Offline = 72 * time.Hour })
 	id, gone := r.person("awa", officer), r.person("binta", officer)
 	d := r.enrolDevice(decode[gen.Session](t, r.want(201, login("awa", goodPassword))).Token, id)
@@ -301,6 +306,7 @@ func TestCutOffSignIn(t *testing.T) {
 // TestRemovingAPasskeyTwice: what a lost passkey has opened ends also when the first request
 // came no further than the passkey itself.
 func TestRemovingAPasskeyTwice(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, withPasskeys)
 	id := r.person("awa", officer)
 	d := r.enrolDevice(decode[gen.Session](t, r.want(201, login("awa", goodPassword))).Token, id)
@@ -309,6 +315,7 @@ func TestRemovingAPasskeyTwice(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.want(200, ask{method: "GET", path: "/v1/me", token: lost.Token})
-	r.problem("not_found", ask{method: "DELETE", path: "/v1/users/" + string(id) + "/passkeys/" + fmt.Sprintf("%.8x", sha256.Sum256(d.ID)), role: admin})
+	r.problem("not_found",
+		ask{method: "DELETE", path: "/v1/users/" + string(id) + "/passkeys/" + fmt.Sprintf("%.8x", sha256.Sum256(d.ID)), role: admin})
 	r.problem("unauthenticated", ask{method: "GET", path: "/v1/me", token: lost.Token})
 }

@@ -11,6 +11,7 @@ import (
 // TestPresence: a locked screen opens with the password of its own account, also at a
 // post that is cut off, and guessing is limited.
 func TestPresence(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.person("awa", officer)
 	r.person("binta", officer)

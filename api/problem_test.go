@@ -16,6 +16,7 @@ import (
 
 // TestEveryErrorHasItsProblem drives each domain error through a real request.
 func TestEveryErrorHasItsProblem(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	match := ask{method: "POST", path: "/v1/match", role: watchlist.RoleOfficer}
 	for _, c := range []struct {
@@ -72,6 +73,7 @@ func TestEveryErrorHasItsProblem(t *testing.T) {
 // TestSlowWrites: a write that ran out of time may have happened, unless the
 // node knows that no leader took it.
 func TestSlowWrites(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for _, c := range []struct {
 		err  error
@@ -88,6 +90,7 @@ func TestSlowWrites(t *testing.T) {
 }
 
 func TestRetryAfter(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.writeErr = watchlist.ErrNoLeader
 	rec := r.want(503, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput()})
@@ -98,6 +101,7 @@ func TestRetryAfter(t *testing.T) {
 
 // TestRequestsThatDontFit: each way of missing the contract has its own 4xx.
 func TestRequestsThatDontFit(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	officer := func(a ask) ask { a.role = watchlist.RoleOfficer; return a }
 	post := func(body any) ask { return officer(ask{method: "POST", path: "/v1/match", body: body}) }
@@ -146,6 +150,7 @@ func TestRequestsThatDontFit(t *testing.T) {
 }
 
 func TestFieldProblems(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	many := make([]any, 700)
 	for i := range many {
@@ -210,6 +215,7 @@ func TestFieldProblems(t *testing.T) {
 }
 
 func TestPanicStaysInItsRequest(t *testing.T) {
+	t.Parallel()
 	const planted = "PLANTED-OUMOU-SANGARE"
 	r := newRig(t)
 	for _, v := range []any{planted, errors.New(planted), func() any { var m map[string]int; return m }()} {

@@ -91,6 +91,7 @@ func (v visitor) enter(a ask) (token, told string) {
 // TestProviderSignIn: a person whom the provider knows gets an account of the role, post and
 // service that the claims are mapped to, and no other; it follows the provider.
 func TestProviderSignIn(t *testing.T) {
+	t.Parallel()
 	v := newVisitor(t)
 	v.p.Be(claims(nil))
 	a := v.back()
@@ -147,6 +148,7 @@ func TestProviderSignIn(t *testing.T) {
 // TestProviderAccountsEnd: a session ends with the account, here or at the provider. While
 // the provider can't be reached, a passkey opens the account for as long as it is trusted.
 func TestProviderAccountsEnd(t *testing.T) {
+	t.Parallel()
 	v := newVisitor(t)
 	v.p.Be(claims(nil))
 	token, _ := v.enter(v.back())
@@ -155,7 +157,10 @@ func TestProviderAccountsEnd(t *testing.T) {
 	d := v.enrolDevice(token, watchlist.UserID(id))
 
 	end := func(logout string) ask {
-		return ask{method: "POST", path: "/v1/sessions/provider/logout", kind: request.MediaURLForm, body: url.Values{"logout_token": {logout}}.Encode()}
+		return ask{
+			method: "POST", path: "/v1/sessions/provider/logout", kind: request.MediaURLForm,
+			body: url.Values{"logout_token": {logout}}.Encode(),
+		}
 	}
 	v.problem("provider_refused", end("x"))
 	v.want(204, end(v.p.Logout("another")))
@@ -190,11 +195,15 @@ func TestProviderAccountsEnd(t *testing.T) {
 // TestProviderSignsEverybodyOut: each person whom the provider signs out is signed out here, however
 // many there are, and whoever else shares its address. What is not its word is soon not looked at.
 func TestProviderSignsEverybodyOut(t *testing.T) {
+	t.Parallel()
 	v := newVisitor(t)
 	v.p.Be(claims(nil))
 	token, _ := v.enter(v.back())
 	end := func(logout string) ask {
-		return ask{method: "POST", path: "/v1/sessions/provider/logout", kind: request.MediaURLForm, body: url.Values{"logout_token": {logout}}.Encode()}
+		return ask{
+			method: "POST", path: "/v1/sessions/provider/logout", kind: request.MediaURLForm,
+			body: url.Values{"logout_token": {logout}}.Encode(),
+		}
 	}
 	for range accounts.AddrBurst {
 		v.want(204, end(v.p.Logout("another")))
@@ -209,6 +218,7 @@ func TestProviderSignsEverybodyOut(t *testing.T) {
 
 // TestProviderAccountHasNoPassword: no text unlocks the screen of such an account, however new its session is.
 func TestProviderAccountHasNoPassword(t *testing.T) {
+	t.Parallel()
 	v := newVisitor(t)
 	v.p.Be(claims(nil))
 	token, _ := v.enter(v.back())
@@ -224,6 +234,7 @@ func TestProviderAccountHasNoPassword(t *testing.T) {
 
 // TestProviderReturn: whatever a provider adds to the way back, a browser gets the console, and the log gets the cause.
 func TestProviderReturn(t *testing.T) {
+	t.Parallel()
 	v := newVisitor(t)
 	v.p.Be(claims(nil))
 	extra := v.back()
@@ -262,6 +273,7 @@ func TestProviderReturn(t *testing.T) {
 
 // TestLoginSpellings: all spellings of a login are one account, and no second account looks like it.
 func TestLoginSpellings(t *testing.T) {
+	t.Parallel()
 	v := newVisitor(t)
 	for _, typed := range []string{"M.N’Diaye@police.sn", "m.n'diaye@police.sn"} {
 		v.p.Be(claims(map[string]any{"preferred_username": typed, "post": "N’Djamena"}))

@@ -40,6 +40,7 @@ func (f *provisionalFake) KeepPhoto(_ context.Context, photo []byte) (watchlist.
 }
 
 func TestProvisional(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	add := ask{method: "POST", path: "/v1/provisional", role: watchlist.RoleSupervisor, body: entryInput()}
 	r.problem("still_connected", add)
@@ -81,6 +82,7 @@ func TestProvisional(t *testing.T) {
 }
 
 func TestProvisionalDiscard(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.cutOff = true
 	made := decode[gen.ProvisionalEntry](t, r.want(201, ask{method: "POST", path: "/v1/provisional", role: admin, body: entryInput()}))

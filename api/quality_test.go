@@ -10,10 +10,12 @@ import (
 )
 
 func TestJudgePhoto(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	const path = "/v1/faces/quality"
 	send := func(query string) ask {
-		kind, body := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"}, filePart{"face", request.MediaJSON, `{"left":1,"top":2,"right":3,"bottom":4}`})
+		kind, body := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"},
+			filePart{"face", request.MediaJSON, `{"left":1,"top":2,"right":3,"bottom":4}`})
 		return ask{method: "POST", path: path + query, role: officer, kind: kind, body: body}
 	}
 	quality := watchlist.FaceQuality{
@@ -64,6 +66,7 @@ func TestJudgePhoto(t *testing.T) {
 }
 
 func TestRefusalCarriesAdviceAndMeasure(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	r.w.enrol = func(watchlist.Photo) (watchlist.FaceSample, []byte, error) {

@@ -27,6 +27,7 @@ func (f feedsFake) PartnerLists() []watchlist.PartnerList {
 
 // TestPartnerFile: a courier's file is taken over, or refused with its reason.
 func TestPartnerFile(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	post := func(country, file string) ask {
 		return ask{method: "POST", path: "/v1/partners/" + country + "/files", role: admin, body: gen.PartnerFile{File: []byte(file)}}
@@ -43,6 +44,7 @@ func TestPartnerFile(t *testing.T) {
 // TestPartnerEntriesAreReadOnly: what another country owns can be read here, and
 // nothing changes it, whatever else is wrong with the request.
 func TestPartnerEntriesAreReadOnly(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := watchlist.EntryID("MLI-0192f0c1-3333-7abc-8def-0123456789ab")
 	r.w.entries[id] = &watchlist.Entry{

@@ -36,6 +36,7 @@ func replayAsk(role watchlist.Role, change ...map[string]any) ask {
 }
 
 func TestReplay(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.Post = "rosso" })
 	// A score whose bits a shorter number would lose.
 	score := math.Nextafter(0.7, 1)
@@ -94,9 +95,11 @@ func TestReplay(t *testing.T) {
 }
 
 func TestReplayForm(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	probe := replayAsk(auditor, map[string]any{"templates": nil}).body
-	kind, body := formBody(t, filePart{"probe", request.MediaJSON, jsonText(t, probe)}, filePart{"photo", mediaJPEG, "one"}, filePart{"photo", "image/png", "two"})
+	kind, body := formBody(t, filePart{"probe", request.MediaJSON, jsonText(t, probe)},
+		filePart{"photo", mediaJPEG, "one"}, filePart{"photo", "image/png", "two"})
 	r.want(http.StatusOK, ask{method: "POST", path: "/v1/audit/replays", role: auditor, kind: kind, body: body})
 	if q := r.w.replays[0]; len(q.Photos) != 2 || string(q.Photos[1].Bytes) != "two" || q.AsOf != 7 {
 		t.Errorf("query %+v", q)
@@ -111,6 +114,7 @@ func TestReplayForm(t *testing.T) {
 // TestReplayRefusals: whoever may not look at audits may not replay, and what is
 // refused is audited with what was asked for.
 func TestReplayRefusals(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for _, role := range []watchlist.Role{officer, watchlist.RoleSupervisor, watchlist.RolePartner, watchlist.RoleNode} {
 		r.problem("forbidden", replayAsk(role))
@@ -163,6 +167,7 @@ func TestReplayRefusals(t *testing.T) {
 // TestFullQueue: a search that the gallery has no room for is no empty answer. It
 // is refused in plain words, to be sent again, audited and counted.
 func TestFullQueue(t *testing.T) {
+	t.Parallel()
 	full := fmt.Errorf("face search: %w", watchlist.ErrOverloaded)
 	r := newRig(t)
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return nil, full }
@@ -196,6 +201,7 @@ func TestFullQueue(t *testing.T) {
 }
 
 func TestClusterShowsTheGallery(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	got := decode[gen.ClusterStatus](t, r.want(http.StatusOK, ask{method: "GET", path: "/v1/cluster", role: auditor})).Gallery
 	want := gen.Gallery{

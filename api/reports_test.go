@@ -101,6 +101,7 @@ func reportInput(change ...map[string]any) map[string]any {
 }
 
 func TestReportLifecycle(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	w := decode[gen.ReportWritten](t, r.want(201, ask{method: "POST", path: "/v1/documents", role: admin, body: reportInput(), header: map[string]string{"Idempotency-Key": "report-key-1"}}))
 	if e := r.lastEvent(); e.Kind != watchlist.AuditWrite || !slices.Equal(e.Reports, []watchlist.ReportID{watchlist.ReportID(w.Id)}) || len(e.Entries) != 0 {
@@ -141,6 +142,7 @@ func TestReportLifecycle(t *testing.T) {
 }
 
 func TestReportRefusals(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for _, c := range []struct {
 		change map[string]any
@@ -166,6 +168,7 @@ func TestReportRefusals(t *testing.T) {
 }
 
 func TestReportImport(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := "SEN-0192f0c1-5555-7abc-8def-0123456789ab"
 	send := func(query string, lines ...any) gen.ImportReport {
@@ -211,6 +214,7 @@ func TestReportImport(t *testing.T) {
 // TestFindingNamesNoPerson: the words about a document say that they are not about
 // its bearer, in three languages, and the event names the report.
 func TestFindingNamesNoPerson(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	report := &watchlist.ReportedDocument{ID: "SEN-0192f0c1-5555-7abc-8def-0123456789ab", Type: "passport", Number: "A00123456", Issuer: "SEN", Status: watchlist.ReportStolen, Reference: "PV 12", Reported: watchlist.PartialDate{Year: 2026}}
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {

@@ -12,6 +12,7 @@ import (
 // TestSearchNeedsAPurpose: whoever looks for a person by name says what for and
 // why (L1), and the audit log has it as a search, without the name.
 func TestSearchNeedsAPurpose(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for i, status := range []string{"active", "active", "suspended"} {
 		r.enrolled(map[string]any{"status": status, "names": []any{map[string]any{"kind": "primary", "full": "Person " + strings.Repeat("a", 5+i)}}})
@@ -66,6 +67,7 @@ func TestSearchNeedsAPurpose(t *testing.T) {
 
 // TestNoSearchInTheAddress: a name in an address ends up in the logs of proxies.
 func TestNoSearchInTheAddress(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	p := r.problem("invalid_request", ask{method: "GET", path: "/v1/entries?q=diallo", role: admin})
 	if p.Errors[0].Code != "unknown_parameter" {
@@ -79,6 +81,7 @@ func TestNoSearchInTheAddress(t *testing.T) {
 // TestTextSearch: what is written is searched in entries of every status, the audit
 // log has it as a search without the words, and the answer says what it saw.
 func TestTextSearch(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for _, status := range []string{"active", "draft", "suspended"} {
 		r.enrolled(map[string]any{"status": status, "facts": "zzfaux passeport"})

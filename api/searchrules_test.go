@@ -33,6 +33,7 @@ func (f *rulesFake) review(r command.RulesReview) command.Result {
 }
 
 func TestL11SearchRules(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	get := func() gen.SearchRules {
 		return decode[gen.SearchRules](t, r.want(200, ask{method: "GET", path: "/v1/search-rules", role: watchlist.RoleAuditor}))

@@ -16,6 +16,7 @@ import (
 // a second encoder state its operating point, and those of others don't mention
 // one.
 func TestSecondEncoderInAnswers(t *testing.T) {
+	t.Parallel()
 	const entry = "SEN-0192f0c1-3333-7abc-8def-0123456789ab"
 	point := &watchlist.OperatingPoint{TargetFPIR: 0.01, GallerySize: 50, FMR: 0.0002, Threshold: 0.3, LowQualityThreshold: 0.35, Calibration: "v2", Cohort: "d"}
 	want := gen.OperatingPoint{TargetFpir: 0.01, GallerySize: 50, Fmr: 0.0002, Threshold: 0.3, LowQualityThreshold: 0.35, Calibration: "v2", Cohort: "d"}

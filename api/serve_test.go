@@ -135,6 +135,7 @@ func TestShutdownFinishesMatches(t *testing.T) {
 }
 
 func TestShutdownIsBounded(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -175,6 +176,7 @@ func TestShutdownIsBounded(t *testing.T) {
 // TestSlowClients: senders that dribble are cut off with 408 or silence, and
 // don't disturb the others.
 func TestSlowClients(t *testing.T) {
+	t.Parallel()
 	r := serve(t, func(o *Options) { o.HeaderTimeout, o.BodyTimeout = 2*time.Second, 2*time.Second })
 	slowHeader, err := net.Dial("tcp", r.addr)
 	if err != nil {
@@ -229,6 +231,7 @@ func TestHugeHeader(t *testing.T) {
 // TestUploadsAreBounded: bodies that declare more at once than is kept in memory
 // are sent away before they are read.
 func TestUploadsAreBounded(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.MaxUploadBytes = 8<<20 + request.SmallBody })
 	pr, pw := io.Pipe()
 	first := r.request(ask{method: "POST", path: "/v1/match", role: officer, kind: request.MediaJSON})
@@ -245,7 +248,10 @@ func TestUploadsAreBounded(t *testing.T) {
 		t.Fatal(err)
 	}
 	<-reading
-	r.problem("overloaded", ask{method: "POST", path: "/v1/match", role: officer, body: probeInput(map[string]any{"reason": strings.Repeat("x", request.SmallBody)})})
+	r.problem("overloaded", ask{
+		method: "POST", path: "/v1/match", role: officer,
+		body: probeInput(map[string]any{"reason": strings.Repeat("x", request.SmallBody)}),
+	})
 	r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()}) // small ones need no slot
 	if _, err := pw.Write([]byte(`"reason":"slow","names":[{"full":"A"}]}`)); err != nil {
 		t.Fatal(err)
@@ -260,6 +266,7 @@ func TestUploadsAreBounded(t *testing.T) {
 // TestUploadsCountBytes: the limit is on bytes, not on how many send them, and a
 // body that is over it alone passes alone.
 func TestUploadsCountBytes(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.MaxUploadBytes = 1 << 20 })
 	entered, release := make(chan struct{}), make(chan struct{})
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
@@ -318,6 +325,7 @@ func (s *signaller) Write(p []byte) (int, error) {
 }
 
 func TestCompression(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for range 30 {
 		r.enrolled()
@@ -343,6 +351,7 @@ func TestCompression(t *testing.T) {
 // TestBusyServer hammers the server from several sides; under -race it finds
 // unguarded state.
 func TestBusyServer(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	asks := []ask{

@@ -28,8 +28,8 @@ type Server struct {
 	http     *http.Server
 }
 
-// New builds a server. It fails when a dependency is missing or when an
-// operation of the contract has no known permission, audit kind or route.
+// New builds a server. It fails when a dependency is missing or when an operation of the contract has no known permission, audit
+// kind or route.
 func New(deps Deps, options Options) (*Server, error) {
 	if err := deps.check(); err != nil {
 		return nil, err
@@ -38,25 +38,18 @@ func New(deps Deps, options Options) (*Server, error) {
 	if opt.Contract == nil {
 		opt.Contract = ReadContract()
 	}
-	doc, err := opt.Contract.wait()
+	rules, err := opt.Contract.wait()
 	if err != nil {
 		return nil, err
 	}
-	ops, err := request.ReadOperations(doc)
-	if err != nil {
-		return nil, fmt.Errorf("the API contract is incomplete: %w", err)
-	}
-	for _, op := range ops {
-		op.FitPhoto(opt.MaxPhotoBytes)
-	}
-	pipeline, handlers, err := connect(&deps, &opt, request.NewValidator(doc))
+	pipeline, handlers, err := connect(&deps, &opt, rules.validator)
 	if err != nil {
 		return nil, err
 	}
-	pipeline.Operations = ops
+	pipeline.Operations = request.FitPhoto(rules.operations, opt.MaxPhotoBytes)
 	s := &Server{opt: opt, pipeline: pipeline}
 	e := s.newRouter(handlers)
-	if err := request.CheckRoutes(ops, listRoutes(e)); err != nil {
+	if err := request.CheckRoutes(rules.operations, listRoutes(e)); err != nil {
 		return nil, err
 	}
 	compress, err := gzhttp.NewWrapper(gzhttp.MinSize(1024), gzhttp.EnableZstd(true), gzhttp.PreferZstd(true))
@@ -68,8 +61,7 @@ func New(deps Deps, options Options) (*Server, error) {
 	return s, nil
 }
 
-// newRouter builds the echo instance: the contract's routes behind all middleware,
-// and the console.
+// newRouter builds the echo instance: the contract's routes behind all middleware, and the console.
 func (s *Server) newRouter(h *handlers) *echo.Echo {
 	e := echo.New()
 	e.HideBanner, e.HidePort = true, true
@@ -81,7 +73,7 @@ func (s *Server) newRouter(h *handlers) *echo.Echo {
 	}
 	s.pipeline.Install(e, h)
 	e.GET("/metrics", echo.WrapHandler(promhttp.HandlerFor(s.opt.Registry, promhttp.HandlerOpts{})))
-	e.GET("/openapi.json", echo.WrapHandler(contractHandler()))
+	e.GET("/openapi.json", s.opt.Contract.serve)
 	pages := echo.WrapHandler(console.Handler())
 	for _, p := range console.Paths() {
 		e.GET(p, pages)
@@ -116,12 +108,11 @@ func (s *Server) httpServer() *http.Server {
 	return h
 }
 
-// Handler gives the whole HTTP handler, for tests and for embedding.
+// Handler returns the whole HTTP handler, for tests and for embedding.
 func (s *Server) Handler() http.Handler { return s.handler }
 
-// Serve accepts connections on ln until Shutdown is called or ctx ends; it then
-// finishes the requests in flight, for at most Options.StopGrace, and returns
-// nil. It closes ln. It may be called once.
+// Serve accepts connections on ln until Shutdown is called or ctx ends; it then finishes the requests in flight, for at most
+// Options.StopGrace, and returns nil. It closes ln. It may be called once.
 func (s *Server) Serve(ctx context.Context, ln net.Listener) error {
 	failed := make(chan error, 1)
 	go func() {
@@ -146,8 +137,8 @@ func (s *Server) Serve(ctx context.Context, ln net.Listener) error {
 	return err
 }
 
-// Shutdown turns new connections away (readiness goes first), lets requests in
-// flight finish until ctx ends, and then breaks what is left.
+// Shutdown turns new connections away (readiness goes first), lets requests in flight finish until ctx ends, and then breaks what is
+// left.
 func (s *Server) Shutdown(ctx context.Context) error {
 	s.pipeline.Stopping.Store(true)
 	if err := s.http.Shutdown(ctx); err != nil {

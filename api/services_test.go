@@ -44,6 +44,7 @@ func keptEntry(w *world, n string, action watchlist.Action) *watchlist.Entry {
 // officer learns all the same that the traveller is a lead and whom to call, and the audit
 // log says what was shown.
 func TestServicesSeeTheirPart(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	e := keptEntry(r.w, "b", watchlist.ActionArrest)
 	r.w.blobs["ab"] = []byte("jpeg")
@@ -116,6 +117,7 @@ func TestServicesSeeTheirPart(t *testing.T) {
 // TestDiscreetAmongServices: of an alert that its owner keeps from a service, nobody there
 // learns, of whatever role, and the owner is told.
 func TestDiscreetAmongServices(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	e := keptEntry(r.w, "b", watchlist.ActionDiscreetCheck)
 	r.w.partners.policy = sharing.Policy{Format: sharing.Format, Owner: testOwner, Grants: []sharing.Grant{{To: sharing.Recipient{Kind: sharing.Authority, Authority: "Douanes"}}}}
@@ -159,6 +161,7 @@ func TestDiscreetAmongServices(t *testing.T) {
 // service hears, also where the owner shows that service nothing: the child stands before it. A
 // child who is to be checked discreetly stays with the owner.
 func TestMinorsAmongServices(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	e := keptEntry(r.w, "b", watchlist.ActionLocate)
 	e.Births = []watchlist.Birth{{From: watchlist.PartialDate{Year: testNow.Year() - 8}}}
@@ -190,6 +193,7 @@ func TestMinorsAmongServices(t *testing.T) {
 // their owner keeps from a service, is not told in a cue either: scores give a template away.
 // Nor does a service learn what became abroad of an entry, once that is erased.
 func TestServicesLearnNoFigures(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	e := keptEntry(r.w, "b", watchlist.ActionArrest)
 	r.w.partners.policy = sharing.Policy{Format: sharing.Format, Owner: testOwner, Grants: []sharing.Grant{{To: sharing.Recipient{Kind: sharing.Authority, Authority: "Douanes"}, Groups: sharing.Core}}}
@@ -221,6 +225,7 @@ func TestServicesLearnNoFigures(t *testing.T) {
 // TestServicesKeepTheirOwnEntries: an entry belongs to the service of whoever writes it, and
 // no other changes it; the cluster's own service says who works for which.
 func TestServicesKeepTheirOwnEntries(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	customs := r.of("Douanes", admin)
 	theirs := decode[gen.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", token: customs, body: entryInput()})).Id
@@ -261,6 +266,7 @@ func TestServicesKeepTheirOwnEntries(t *testing.T) {
 
 // TestServiceRules: rules are set, shown and previewed beside the grants to partners.
 func TestServiceRules(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	in := map[string]any{
 		"revision": 0, "grants": []any{map[string]any{"partner": "MLI", "groups": []string{"identity"}}}, "caveats": []any{map[string]any{"caveat": "sealed", "withhold": []string{"case"}, "services": true}},

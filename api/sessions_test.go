@@ -48,6 +48,7 @@ func login(name, password string) ask {
 }
 
 func TestSignIn(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("awa", officer)
 	rec := r.want(201, login("awa", goodPassword))
@@ -84,6 +85,7 @@ func TestSignIn(t *testing.T) {
 }
 
 func TestSignInRefused(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("awa", officer)
 	r.person("off", officer, func(u *watchlist.User) { u.Disabled = true })
@@ -110,6 +112,7 @@ func TestSignInRefused(t *testing.T) {
 // TestAccountIsLimited: whoever guesses at one account's password from ever new addresses is
 // stopped, and its owner is not, where they have signed in before.
 func TestAccountIsLimited(t *testing.T) {
+	t.Parallel()
 	now := testNow
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	r.person("awa", officer)
@@ -138,6 +141,7 @@ func TestAccountIsLimited(t *testing.T) {
 }
 
 func TestSignInIsLimited(t *testing.T) {
+	t.Parallel()
 	now := testNow
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	r.person("awa", officer)
@@ -176,6 +180,7 @@ func TestSignInIsLimited(t *testing.T) {
 }
 
 func TestCredentialsThatDontHold(t *testing.T) {
+	t.Parallel()
 	now := testNow
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	id := r.person("awa", officer)
@@ -223,13 +228,14 @@ func TestCredentialsThatDontHold(t *testing.T) {
 // TestSessionOfAnotherNode: a node that hasn't received the session yet waits
 // for its index instead of refusing it.
 func TestSessionOfAnotherNode(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.ReadPatience = 5 * time.Second })
 	r.person("awa", officer)
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
 	behind := &lagging{world: r.w, catchUp: make(chan struct{})}
 	d := r.w.deps()
 	d.Accounts, d.Consistency = behind, behind
-	srv, err := New(d, Options{Now: r.s.opt.Now, Passwords: cheap, ReadPatience: 5 * time.Second})
+	srv, err := New(d, Options{Contract: sharedContract(), Now: r.s.opt.Now, Passwords: cheap, ReadPatience: 5 * time.Second})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -264,13 +270,14 @@ func (l *lagging) Stamp() watchlist.ListStamp {
 // TestSessionThatIsNotHereYet: a node that does not get so far in time says that it is
 // behind. Whoever has just signed in is not signed out by it.
 func TestSessionThatIsNotHereYet(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.person("awa", officer)
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
 	behind := &slow{lagging{world: r.w}}
 	d := r.w.deps()
 	d.Accounts, d.Consistency = behind, behind
-	srv, err := New(d, Options{Now: r.s.opt.Now, Passwords: cheap})
+	srv, err := New(d, Options{Contract: sharedContract(), Now: r.s.opt.Now, Passwords: cheap})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -290,6 +297,7 @@ func (*slow) WaitIndex(context.Context, uint64) error { return context.DeadlineE
 // TestPasswordOfAnotherNode: a password that was changed at another node a moment ago opens
 // a session here, although this node has not heard of it.
 func TestPasswordOfAnotherNode(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("awa", officer)
 	const next = "another long secret"
@@ -301,10 +309,13 @@ func TestPasswordOfAnotherNode(t *testing.T) {
 }
 
 func TestCookieNeedsItsOwnOrigin(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.person("awa", admin)
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
-	write := ask{method: "POST", path: "/v1/entries", body: entryInput(), header: map[string]string{"Cookie": request.SessionCookie + "=" + s.Token}}
+	write := ask{
+		method: "POST", path: "/v1/entries", body: entryInput(), header: map[string]string{"Cookie": request.SessionCookie + "=" + s.Token},
+	}
 	r.want(201, write)
 	for _, h := range []map[string]string{{"Sec-Fetch-Site": "cross-site"}, {"Origin": "https://elsewhere.example"}} {
 		for k, v := range h {
@@ -318,7 +329,10 @@ func TestCookieNeedsItsOwnOrigin(t *testing.T) {
 			delete(write.header, k)
 		}
 	}
-	read := ask{method: "GET", path: "/v1/me", header: map[string]string{"Cookie": request.SessionCookie + "=" + s.Token, "Sec-Fetch-Mode": "navigate"}}
+	read := ask{
+		method: "GET", path: "/v1/me",
+		header: map[string]string{"Cookie": request.SessionCookie + "=" + s.Token, "Sec-Fetch-Mode": "navigate"},
+	}
 	r.problem("cross_origin", read) // typed into the address bar of a locked screen
 	read.header["Sec-Fetch-Mode"] = "cors"
 	r.want(200, read)
@@ -329,6 +343,7 @@ func TestCookieNeedsItsOwnOrigin(t *testing.T) {
 }
 
 func TestPasswordMustChange(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("awa", officer, func(u *watchlist.User) { u.MustChange = true })
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
@@ -367,6 +382,7 @@ func TestPasswordMustChange(t *testing.T) {
 // TestForgedSessionsAreLimitedBeforeTheWait: each made-up token that could be
 // waited for costs a try first.
 func TestForgedSessionsAreLimitedBeforeTheWait(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	waits := 0
 	r.s.pipeline.Guard.Authenticator.Wait = func(context.Context, uint64) error { waits++; return context.DeadlineExceeded }

@@ -16,6 +16,7 @@ import (
 // or no disk has room, whoever leaves is signed out at that node, and whoever comes signs in
 // there. The cluster is told of both once it takes them.
 func TestShiftsChangeWithoutTheCluster(t *testing.T) {
+	t.Parallel()
 	for _, why := range []error{watchlist.ErrNoLeader, watchlist.ErrDiskFull} {
 		now, cut := testNow, errors.Is(why, watchlist.ErrNoLeader)
 		r := newRig(t, func(o *Options) {
@@ -63,6 +64,7 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 // TestSignOutWaitsWhereNobodySignsIn: at a post that is cut off and lets nobody in, the session
 // of whoever works there goes on.
 func TestSignOutWaitsWhereNobodySignsIn(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.person("awa", officer)
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
@@ -74,6 +76,7 @@ func TestSignOutWaitsWhereNobodySignsIn(t *testing.T) {
 // TestUntakenSessionHoldsNobodyUp: a cluster that does not take a session is not asked again with
 // every request of its officer, who would wait each time.
 func TestUntakenSessionHoldsNobodyUp(t *testing.T) {
+	t.Parallel()
 	now := testNow
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	r.person("awa", officer)

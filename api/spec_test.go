@@ -2,9 +2,11 @@ package api
 
 import (
 	"context"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/getkin/kin-openapi/openapi3"
@@ -13,9 +15,18 @@ import (
 	"vigie/api/internal/request"
 )
 
+// wholeContract is parsed and checked once. Tests only read it.
+var wholeContract = sync.OnceValues(func() (*openapi3.T, error) {
+	doc, err := loadContract(contract)
+	if err != nil {
+		return nil, err
+	}
+	return doc, doc.Validate(context.Background(), openapi3.EnableExamplesValidation())
+})
+
 func contractDoc(t *testing.T) *openapi3.T {
 	t.Helper()
-	doc, err := loadContract(contract)
+	doc, err := wholeContract()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -23,12 +34,14 @@ func contractDoc(t *testing.T) *openapi3.T {
 }
 
 func TestContractIsValidWithItsExamples(t *testing.T) {
-	if err := contractDoc(t).Validate(context.Background(), openapi3.EnableExamplesValidation()); err != nil {
+	t.Parallel()
+	if _, err := wholeContract(); err != nil {
 		t.Fatal(err)
 	}
 }
 
 func TestEveryOperationIsDescribed(t *testing.T) {
+	t.Parallel()
 	doc := contractDoc(t)
 	seen := map[string]bool{}
 	for path, item := range doc.Paths.Map() {
@@ -97,6 +110,7 @@ func checkResponses(t *testing.T, where string, op *openapi3.Operation) {
 // TestObjectsAreClosed: additionalProperties is false everywhere, but for maps
 // of codes to words.
 func TestObjectsAreClosed(t *testing.T) {
+	t.Parallel()
 	doc := contractDoc(t)
 	open := []string{"StringMap", "ListSettings"}
 	for name, ref := range doc.Components.Schemas {
@@ -144,6 +158,7 @@ func walkSchema(where string, ref *openapi3.SchemaRef, f func(string, *openapi3.
 // TestL6L9LeadHasNoVerdict: no field of a lead says yes, no, or how sure to
 // be (L6, L9).
 func TestL6L9LeadHasNoVerdict(t *testing.T) {
+	t.Parallel()
 	doc := contractDoc(t)
 	bad := regexp.MustCompile(`(?i)percent|probab|confiden|similarity|is_match|matched|identified|verdict|certain`)
 	for _, name := range []string{"Lead", "Candidate", "Evidence", "OperatingPoint"} {
@@ -159,6 +174,7 @@ func TestL6L9LeadHasNoVerdict(t *testing.T) {
 }
 
 func TestL16L17NoFieldForWhoSomebodyIs(t *testing.T) {
+	t.Parallel()
 	bad := regexp.MustCompile(`(?i)ethnic|tribe|(^|_)race|religio|politic|health|hiv|union`)
 	for name, ref := range contractDoc(t).Components.Schemas {
 		walkSchema(name, ref, func(where string, s *openapi3.Schema) {
@@ -174,6 +190,7 @@ func TestL16L17NoFieldForWhoSomebodyIs(t *testing.T) {
 // TestDefaultDenyAtStart: an operation that doesn't say what it needs stops the
 // server from starting.
 func TestDefaultDenyAtStart(t *testing.T) {
+	t.Parallel()
 	for name, spoil := range map[string]func(*openapi3.Operation){
 		"no permission":      func(o *openapi3.Operation) { delete(o.Extensions, "x-permission") },
 		"unknown permission": func(o *openapi3.Operation) { o.Extensions["x-permission"] = "entries.peek" },
@@ -183,8 +200,10 @@ func TestDefaultDenyAtStart(t *testing.T) {
 		"no form cap":        func(o *openapi3.Operation) { delete(o.Extensions, "x-max-multipart") },
 		"no id":              func(o *openapi3.Operation) { o.OperationID = "" },
 	} {
-		doc := contractDoc(t)
-		spoil(doc.Paths.Find("/v1/match").Post)
+		op := *contractDoc(t).Paths.Find("/v1/match").Post
+		op.Extensions = maps.Clone(op.Extensions)
+		spoil(&op)
+		doc := &openapi3.T{Paths: openapi3.NewPaths(openapi3.WithPath("/v1/match", &openapi3.PathItem{Post: &op}))}
 		if _, err := request.ReadOperations(doc); err == nil || !strings.Contains(err.Error(), "/v1/match") {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -206,6 +225,7 @@ func TestDefaultDenyAtStart(t *testing.T) {
 }
 
 func TestNewChecksDependencies(t *testing.T) {
+	t.Parallel()
 	d := newWorld().deps()
 	d.Auditor, d.Names = nil, nil
 	_, err := New(d, Options{Passwords: cheap})

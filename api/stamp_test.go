@@ -31,6 +31,7 @@ func (h hasty) Stamp() watchlist.ListStamp {
 // with the traveller's own face that is written between the list stamp of a match
 // and its search is in neither the lead nor a replay as of its stamp.
 func TestReplayFindsWhatTheMatchFound(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	gallery := face.New(plain{}, face.Options{})
 	t.Cleanup(func() { _ = gallery.Close() }) // never fails

@@ -23,6 +23,7 @@ func (f *countedFake) Searches(context.Context) ([]watchlist.Tally, []CountedNod
 // TestL29StatisticsNameNobody: sums per post and period, those of deleted records among
 // them, with what is missing, and without a number by which a person could be told.
 func TestL29StatisticsNameNobody(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.counted = countedFake{
 		nodes: []CountedNode{{ID: "a", Complete: true}, {ID: "b", Until: testNow.UnixMilli()}, {ID: "SEN/post/x", Post: "kidira"}},
@@ -68,6 +69,7 @@ func TestL29StatisticsNameNobody(t *testing.T) {
 }
 
 func TestExactStatisticsAreForAdministrators(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.counted.tallies = []watchlist.Tally{{Month: "2026-11", Post: "Rosso", Searches: 41, Leads: 2}}
 	r.w.judged.list = []watchlist.Adjudication{{

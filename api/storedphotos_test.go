@@ -49,6 +49,7 @@ func askRepair(entry, face string) ask {
 }
 
 func TestCheckFaces(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	entry, face := r.enrolWithProblem(watchlist.PhotoUpsideDown)
 	r.enrolWithProblem("")
@@ -70,6 +71,7 @@ func TestCheckFaces(t *testing.T) {
 
 // TestCheckFacesGoesOn: a page without a photo does not end the check.
 func TestCheckFacesGoesOn(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	entry, _ := r.enrolWithProblem(watchlist.PhotoMissing)
 	for i := range list.CheckEntries {
@@ -84,6 +86,7 @@ func TestCheckFacesGoesOn(t *testing.T) {
 }
 
 func TestRepairFace(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	entry, face := r.enrolWithProblem(watchlist.PhotoUpsideDown)
 	id := watchlist.EntryID(entry)
@@ -113,6 +116,7 @@ func TestRepairFace(t *testing.T) {
 }
 
 func TestRequestReencoding(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	request := ask{method: "POST", path: "/v1/faces/reencoding", role: admin, body: map[string]any{"reason": "a new encoder"}}
 	r.problem("no_second_encoder", request)

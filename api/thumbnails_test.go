@@ -13,6 +13,7 @@ import (
 )
 
 func TestThumbnailsOfOwnEntriesInOneEvent(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	var photo bytes.Buffer
 	if err := jpeg.Encode(&photo, image.NewGray(image.Rect(0, 0, 300, 400)), nil); err != nil {
@@ -35,7 +36,8 @@ func TestThumbnailsOfOwnEntriesInOneEvent(t *testing.T) {
 	if len(items) != 1 || items[0].EntryId != ids[1] {
 		t.Fatalf("%+v", items)
 	}
-	if size, err := jpeg.DecodeConfig(bytes.NewReader(items[0].Image)); err != nil || size.Width != 72 || size.Height != list.ThumbnailSide {
+	if size, err := jpeg.DecodeConfig(bytes.NewReader(items[0].Image)); err != nil || size.Width != 72 ||
+		size.Height != list.ThumbnailSide {
 		t.Errorf("%+v, %v", size, err)
 	}
 	if e := r.lastEvent(); r.eventCount() != 1 || e.Kind != watchlist.AuditRead || len(e.Entries) != 1 || string(e.Entries[0]) != ids[1] {

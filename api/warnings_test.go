@@ -11,6 +11,7 @@ import (
 // warns of it: of a new one alone when a face is added, of all when an entry is
 // made or imported.
 func TestWarningsAboutUnlikeFaces(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	path := "/v1/entries/" + id + "/faces"

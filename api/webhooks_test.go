@@ -63,6 +63,7 @@ func (f *hooksFake) TestWebhook(context.Context, *watchlist.Webhook) (string, er
 
 // TestWebhooks: the secret is shown once, and drawn anew each time.
 func TestWebhooks(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	const path = "/v1/webhooks/command-room"
 	set := ask{method: "PUT", path: path, role: admin, body: map[string]any{"url": "https://alerts.example/vigie?key=planted"}}

@@ -13,6 +13,7 @@ import (
 var cheap = Params{Memory: 64, Time: 1, Threads: 1}
 
 func TestHasher(t *testing.T) {
+	t.Parallel()
 	ctx := context.Background()
 	h, err := NewHasher(Params{Memory: 256, Time: 2, Threads: 2}, 1)
 	if err != nil {
@@ -52,6 +53,7 @@ func TestHasher(t *testing.T) {
 }
 
 func TestHasherIsBounded(t *testing.T) {
+	t.Parallel()
 	h, err := NewHasher(cheap, 1)
 	if err != nil {
 		t.Fatal(err)
@@ -75,6 +77,7 @@ func TestHasherIsBounded(t *testing.T) {
 }
 
 func TestNewPasswordRules(t *testing.T) {
+	t.Parallel()
 	for password, code := range map[string]string{
 		"elevenchars": "too_short", "ééééééééééé": "too_short", "my LOGIN is here": "contains_login",
 		"zzzzzzzzzzzzzzz": "too_simple", strings.Repeat("ab", 600): "too_long", "a good long one": "",
@@ -88,6 +91,7 @@ func TestNewPasswordRules(t *testing.T) {
 }
 
 func TestTokens(t *testing.T) {
+	t.Parallel()
 	a, err := NewSessionToken()
 	if err != nil {
 		t.Fatal(err)
@@ -122,6 +126,7 @@ func TestTokens(t *testing.T) {
 }
 
 func TestLimiter(t *testing.T) {
+	t.Parallel()
 	now := time.Unix(1000, 0)
 	l := NewLimiter(10*time.Second, 2, 3)
 	try := func(key string, want bool) time.Duration {
@@ -154,6 +159,7 @@ func TestLimiter(t *testing.T) {
 }
 
 func TestAddressGroup(t *testing.T) {
+	t.Parallel()
 	for in, want := range map[string]string{
 		"10.1.2.3": "10.1.2.3", "::ffff:10.1.2.3": "::ffff:10.1.2.3", "2001:db8:1:2:3:4:5:6": "2001:db8:1:2::/64", "fe80::1%eth0": "fe80::/64", "": "",
 	} {
@@ -164,6 +170,7 @@ func TestAddressGroup(t *testing.T) {
 }
 
 func TestEveryPermissionIsSomebodys(t *testing.T) {
+	t.Parallel()
 	for _, p := range []Permission{MatchRun, EntriesRead, EntriesWrite, PhotosRead, ImportsWrite, AccountsManage, ClusterRead, ClusterManage, AuditRead, MetricsRead} {
 		if !p.Known() || !Allowed(watchlist.Principal{Role: watchlist.RoleAdministrator}, p) {
 			t.Errorf("%s is nobody's", p)
@@ -183,6 +190,7 @@ func TestEveryPermissionIsSomebodys(t *testing.T) {
 // TestOtherServicesDontRunTheCluster: an administrator of another service keeps its entries,
 // and nothing that concerns all.
 func TestOtherServicesDontRunTheCluster(t *testing.T) {
+	t.Parallel()
 	own, customs := watchlist.Principal{Role: watchlist.RoleAdministrator}, watchlist.Principal{Role: watchlist.RoleAdministrator, Authority: "Douanes"}
 	for _, p := range []Permission{AccountsManage, ClusterManage, AuditRead, AuditReplay, CalibrationDecide, FamiliesDecide, IncidentsManage, RequestsManage, CanariesManage} {
 		if !Allowed(own, p) || Allowed(customs, p) {

@@ -30,6 +30,7 @@ func (n *nobody) User(id watchlist.UserID) (watchlist.User, error) {
 // TestForgedIndexIsNotAwaited: only an index that the cluster may reach within a
 // moment is waited for, briefly, and only by whom the limiter lets.
 func TestForgedIndexIsNotAwaited(t *testing.T) {
+	t.Parallel()
 	const applied = 100
 	now := time.UnixMilli(1000)
 	for _, c := range []struct {

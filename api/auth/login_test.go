@@ -6,6 +6,7 @@ import (
 )
 
 func TestParseLogin(t *testing.T) {
+	t.Parallel()
 	for typed, want := range map[string]string{
 		"m.n'diaye@police.sn": "m.n'diaye@police.sn", "M.N’Diaye@Police.SN": "m.n'diaye@police.sn", "n\u02bcdour": "n'dour",
 		"aïssatou.ba": "aïssatou.ba", "ai\u0308ssatou.ba": "aïssatou.ba", "AÏSSATOU.BA": "aïssatou.ba",
@@ -29,6 +30,7 @@ func TestParseLogin(t *testing.T) {
 }
 
 func TestParsePost(t *testing.T) {
+	t.Parallel()
 	for typed, want := range map[string]string{
 		"": "", "N'Djamena": "N'Djamena", "N’Djame\u0301na": "N'Djaména", "Kidira/Diboli (pont)": "Kidira/Diboli (pont)", "Ɓundu": "Ɓundu",
 	} {

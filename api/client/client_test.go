@@ -43,6 +43,7 @@ func refuse(w http.ResponseWriter, status int, code string) {
 }
 
 func TestAnswer(t *testing.T) {
+	t.Parallel()
 	c, _ := node(t, func(_ int, w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Authorization") != "Bearer vk_x" || r.URL.RawQuery != "" {
 			t.Errorf("request %v ?%s", r.Header, r.URL.RawQuery)
@@ -56,6 +57,7 @@ func TestAnswer(t *testing.T) {
 }
 
 func TestProblemIsAnError(t *testing.T) {
+	t.Parallel()
 	c, n := node(t, func(_ int, w http.ResponseWriter, _ *http.Request) { refuse(w, 422, "invalid") })
 	_, err := Answer[Entry](c.GetEntry(context.Background(), "x", &GetEntryParams{}))
 	var e *Error
@@ -69,6 +71,7 @@ func TestProblemIsAnError(t *testing.T) {
 }
 
 func TestRetries(t *testing.T) {
+	t.Parallel()
 	busyTwice := func(n int, w http.ResponseWriter, r *http.Request) {
 		b, _ := io.ReadAll(r.Body)
 		if r.Method == http.MethodPost && !strings.Contains(string(b), `"reason":"abc"`) {
@@ -127,6 +130,7 @@ func TestRetries(t *testing.T) {
 // TestOnlyTheOwnCA: a node with another authority is refused, and so is a
 // redirect.
 func TestOnlyTheOwnCA(t *testing.T) {
+	t.Parallel()
 	srv := httptest.NewTLSServer(http.NotFoundHandler())
 	defer srv.Close()
 	c, err := New(Config{Server: srv.URL, Retries: -1})
@@ -149,6 +153,7 @@ func TestOnlyTheOwnCA(t *testing.T) {
 }
 
 func TestForms(t *testing.T) {
+	t.Parallel()
 	c, _ := node(t, func(n int, w http.ResponseWriter, r *http.Request) {
 		_, params, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
 		if err != nil {
@@ -182,6 +187,7 @@ func TestForms(t *testing.T) {
 
 // TestErrorsHoldNoQuery: what was asked for stays out of logs.
 func TestErrorsHoldNoQuery(t *testing.T) {
+	t.Parallel()
 	c, err := New(Config{Server: "https://127.0.0.1:1", Retries: -1})
 	if err != nil {
 		t.Fatal(err)
@@ -195,6 +201,7 @@ func TestErrorsHoldNoQuery(t *testing.T) {
 // TestSearchesAreRepeated: a search changes nothing, so a busy node is asked
 // again, with the same body.
 func TestSearchesAreRepeated(t *testing.T) {
+	t.Parallel()
 	var bodies []string
 	c, _ := node(t, func(n int, w http.ResponseWriter, r *http.Request) {
 		b, _ := io.ReadAll(r.Body)

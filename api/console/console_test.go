@@ -15,6 +15,7 @@ func get(path string) *httptest.ResponseRecorder {
 }
 
 func TestPages(t *testing.T) {
+	t.Parallel()
 	for _, p := range Paths() {
 		rec := get(p)
 		kind := rec.Header().Get("Content-Type")
@@ -64,6 +65,7 @@ func checkPage(t *testing.T, name, page string) {
 
 // TestNotice: without a build the notice is at /, with one the console.
 func TestNotice(t *testing.T) {
+	t.Parallel()
 	built := fstest.MapFS{}
 	for name, body := range map[string]string{"notice.html": "notice", "notice.css": "style", "app/index.html": "console", "app/assets/a-1.js": "1"} {
 		built["pages/"+name] = &fstest.MapFile{Data: []byte(body)}

@@ -6,6 +6,7 @@ import (
 )
 
 func TestLocked(t *testing.T) {
+	t.Parallel()
 	list, err := locked(lock)
 	if err != nil {
 		t.Fatal(err)

@@ -101,6 +101,7 @@ func twice(b []byte) bool {
 // TestNeverMoreThanTheContract changes good texts at random: what is still accepted
 // must pass the full check.
 func TestNeverMoreThanTheContract(t *testing.T) {
+	t.Parallel()
 	racetest.SkipIfShort(t)
 	doc := contract(t)
 	pieces := strings.Fields(`" { } [ ] , : \ \u 0 00 -1 1e9 1e39 1001 -1000.5 0.1.2 null true "x" "" "active" "draft" "names" "full" "issued" {"a":1} [] , ] "2026-02-30T00:00:00Z" "2026-01-01T00:00:00+01:00" é 9999999999999999 "SEN" "\ud800"`)
@@ -150,6 +151,7 @@ func FuzzAgainstContract(f *testing.F) {
 }
 
 func TestRefusesToTell(t *testing.T) {
+	t.Parallel()
 	doc := contract(t)
 	s := quick.Compile(doc.Components.Schemas["EntryInput"])
 	text := good()["EntryInput"]
@@ -168,6 +170,7 @@ func TestRefusesToTell(t *testing.T) {
 
 // TestBoundsToTheLastDigit: a number past its bound by less than a float32 can tell.
 func TestBoundsToTheLastDigit(t *testing.T) {
+	t.Parallel()
 	s := quick.Compile(openapi3.NewFloat64Schema().WithMin(-1).WithMax(1).NewRef())
 	for text, want := range map[string]bool{"1": true, "-1.0": true, "0.999999999": true, "1.00000001": false, "-1.00000001": false, "1e39": false} {
 		if got := s.Accepts([]byte(text), values); got != want {

@@ -7,6 +7,7 @@ import (
 )
 
 func TestRequestsAreTheContracts(t *testing.T) {
+	t.Parallel()
 	contract, err := os.ReadFile("../../openapi.yaml")
 	if err != nil {
 		t.Fatal(err)

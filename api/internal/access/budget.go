@@ -42,11 +42,13 @@ func (b *Budget) IsStopped(account string, role watchlist.Role) bool {
 	return role != watchlist.RoleAdministrator && b.Spent(account)
 }
 
-// CheckRequest refuses a search, read or export of a person whose browsing is stopped, unless it
-// is work on a traveller. The purpose of a match is not known yet: budgetedMatcher judges it.
+// CheckRequest refuses a search, read or export of a person whose browsing is stopped, unless it is work on a traveller. The purpose
+// of a match is not known yet: budgetedMatcher judges it.
 func (b *Budget) CheckRequest(ec echo.Context, c *request.Call) error {
-	discloses := c.Operation.Audit == watchlist.AuditSearch || c.Operation.Audit == watchlist.AuditRead || c.Operation.Audit == watchlist.AuditExport
-	if !discloses || c.Operation.ID == "match" || c.Operation.ID == "matchManifest" || c.Caller.Machine || !b.IsStopped(c.Caller.ID, c.Caller.Role) {
+	discloses := c.Operation.Audit == watchlist.AuditSearch || c.Operation.Audit == watchlist.AuditRead ||
+		c.Operation.Audit == watchlist.AuditExport
+	if !discloses || c.Operation.ID == "match" || c.Operation.ID == "matchManifest" || c.Caller.Machine ||
+		!b.IsStopped(c.Caller.ID, c.Caller.Role) {
 		return nil
 	}
 	if work, err := b.isDeskWork(ec, c); err != nil || work {
@@ -60,7 +62,7 @@ func (b *Budget) CheckRequest(ec echo.Context, c *request.Call) error {
 func (b *Budget) isDeskWork(ec echo.Context, c *request.Call) (bool, error) {
 	entry := watchlist.EntryID(ec.Param("entry"))
 	switch {
-	case c.Operation.ID == "readMrz" || c.Operation.ID == "scanMrz" || c.Operation.ID == "readChip", c.Operation.ID == "listMyReferrals" || c.Operation.ID == "getMyShift":
+	case slices.Contains([]string{"readMrz", "scanMrz", "readChip", "listMyReferrals", "getMyShift"}, c.Operation.ID):
 		return true, nil
 	case c.Operation.ID == "getFacePhoto" && b.Receipts.ShowedEntry(c, ec.QueryParam("receipt"), entry):
 		return true, nil
@@ -72,8 +74,8 @@ func (b *Budget) isDeskWork(ec echo.Context, c *request.Call) (bool, error) {
 	return watchlist.ReadsQueue(c.Operation.ID), nil
 }
 
-// isInQueue reports whether an entry came up for a traveller who was referred, here or abroad.
-// It reads all such records, and so is asked about stopped accounts alone.
+// isInQueue reports whether an entry came up for a traveller who was referred, here or abroad. It reads all such records, and so is
+// asked about stopped accounts alone.
 func (b *Budget) isInQueue(id watchlist.EntryID) (bool, error) {
 	records, err := b.Adjudications.Adjudications(watchlist.AdjudicationQuery{Limit: math.MaxInt})
 	if err != nil || slices.ContainsFunc(records, func(a watchlist.Adjudication) bool { return a.Encounter.Entry == id }) {

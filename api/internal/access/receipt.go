@@ -120,7 +120,8 @@ func (rc *Receipts) Open(text string, entry watchlist.EntryID) (watchlist.Encoun
 			return watchlist.Encounter{}, err
 		}
 	}
-	if !slices.ContainsFunc(marks, func(m []byte) bool { return hmac.Equal(b[:sha256.Size], m) }) || command.Unmarshal(b[sha256.Size:], &r) != nil {
+	if !slices.ContainsFunc(marks, func(m []byte) bool { return hmac.Equal(b[:sha256.Size], m) }) ||
+		command.Unmarshal(b[sha256.Size:], &r) != nil {
 		return watchlist.Encounter{}, request.FailField("invalid", "/receipt", "not_genuine", "not the receipt of a lead of this cluster")
 	}
 	for _, c := range r.Shown {

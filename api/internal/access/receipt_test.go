@@ -10,6 +10,7 @@ import (
 // TestRecordOfACandidateCarriedByParents: a candidate that parents and place of birth speak for
 // makes a finding that the state machine takes.
 func TestRecordOfACandidateCarriedByParents(t *testing.T) {
+	t.Parallel()
 	c := watchlist.Candidate{
 		Entry: &watchlist.Entry{ID: "SEN-0192f0c1-3333-7abc-8def-0123456789ab", Revision: 1}, Band: watchlist.BandStrong,
 		CarriedBy: []watchlist.EvidenceKind{watchlist.EvidenceParents, watchlist.EvidenceBirthPlace, watchlist.EvidenceName},

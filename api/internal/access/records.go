@@ -62,7 +62,7 @@ func (rs *Records) IsAboutDocument(a *watchlist.Adjudication) bool {
 	return a.Document || a.Action == "" && rs.IsReport(a.Encounter.Entry)
 }
 
-// DescribeDocument gives what every lead shows of a reported document, or only the id once the report is gone.
+// DescribeDocument returns what every lead shows of a reported document, or only the id once the report is gone.
 func (rs *Records) DescribeDocument(id watchlist.EntryID) gen.ReferredDocument {
 	r, err := rs.Reports.Report(watchlist.ReportID(id))
 	if err != nil {

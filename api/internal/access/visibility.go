@@ -2,6 +2,7 @@ package access
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"time"
 
@@ -91,7 +92,10 @@ func (v Visibility) Require(c *request.Call, e *watchlist.Entry, g sharing.Group
 
 // FailNotShared returns the refusal to show a record of another service.
 func FailNotShared(o watchlist.Origin) error {
-	return &request.Error{Code: "not_shared", Advice: wire.AdviceOut(watchlist.CallOwner(o)), Detail: "It belongs to " + o.Authority + ", and the rules between the services show yours less than that: call them."}
+	return &request.Error{
+		Code: "not_shared", Advice: wire.AdviceOut(watchlist.CallOwner(o)),
+		Detail: "It belongs to " + o.Authority + ", and the rules between the services show yours less than that: call them.",
+	}
 }
 
 // HiddenEntries returns the test for entries that a search must not show: those that ask for a discreet check and of which the
@@ -192,6 +196,14 @@ func isWithheldForAge(a *watchlist.Adjudication, e *watchlist.Entry) bool {
 func (fl *Filter) hidesErased(v Visibility) bool {
 	own, err := fl.Cluster.Origin()
 	return err != nil || !sharing.SameService(v.to.Authority, own.Authority)
+}
+
+// BeginRead calls PrepareRead, and then returns what the caller's service may see.
+func (fl *Filter) BeginRead(ctx context.Context, leader bool, minIndex int64) (Visibility, error) {
+	if err := fl.PrepareRead(ctx, leader, minIndex); err != nil {
+		return Visibility{}, err
+	}
+	return fl.VisibilityOf(request.CallOf(ctx))
 }
 
 // RequireVisible returns the caller's visibility, and refuses to go on if the caller sees less of an entry than the groups g.
@@ -314,10 +326,11 @@ func (fl *Filter) CheckOwner(c *request.Call, o watchlist.Origin) error {
 		return err
 	}
 	if o.Country != own.Country {
-		return &request.Error{Code: "foreign_origin", Detail: "This is a read-only copy of an entry of " + string(o.Country) + ": only that country changes it."}
+		return request.FailDetail("foreign_origin",
+			"This is a read-only copy of an entry of "+string(o.Country)+": only that country changes it.")
 	}
 	if o != own {
-		return &request.Error{Code: "foreign_origin", Detail: "It belongs to " + o.Authority + ": only that service changes it."}
+		return request.FailDetail("foreign_origin", "It belongs to "+o.Authority+": only that service changes it.")
 	}
 	return nil
 }

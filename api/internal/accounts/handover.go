@@ -64,7 +64,7 @@ func (h *Handover) dropEnded(ctx context.Context) {
 	h.Authenticator.Local.Drop(l.TokenHash)
 }
 
-// handOver gives the cluster a session that this node opened by itself, if the cluster is reachable and the account and its
+// handOver returns the cluster a session that this node opened by itself, if the cluster is reachable and the account and its
 // credentials are unchanged. It reports whether the session is still valid.
 func (h *Handover) handOver(ctx context.Context, hash string) bool {
 	if !h.tryLock() {

@@ -21,7 +21,7 @@ const IdempotencyLife = 24 * time.Hour
 
 // ListKeys lists the API keys, the newest first.
 func (h *Handler) ListKeys(ctx context.Context, req gen.ListKeysRequestObject) (gen.ListKeysResponseObject, error) {
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.ListKeysParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	keys, err := h.AccountList.APIKeys()
@@ -45,7 +45,8 @@ func (h *Handler) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 	if req.Body.Templates {
 		c.Event.Changes = append(c.Event.Changes, "templates")
 	}
-	if old, err := h.Accounts.APIKey(watchlist.KeyID(id)); err == nil && h.Now().UnixMilli()-old.CreatedAt > IdempotencyLife.Milliseconds() {
+	if old, err := h.Accounts.APIKey(watchlist.KeyID(id)); err == nil &&
+		h.Now().UnixMilli()-old.CreatedAt > IdempotencyLife.Milliseconds() {
 		// The idempotency key is long forgotten: it must not replace that key.
 		return nil, request.Fail("exists")
 	}

@@ -19,7 +19,9 @@ import (
 )
 
 // CreatePasskeyChallenge begins a sign-in with a passkey.
-func (h *Handler) CreatePasskeyChallenge(ctx context.Context, _ gen.CreatePasskeyChallengeRequestObject) (gen.CreatePasskeyChallengeResponseObject, error) {
+func (h *Handler) CreatePasskeyChallenge(
+	ctx context.Context, _ gen.CreatePasskeyChallengeRequestObject,
+) (gen.CreatePasskeyChallengeResponseObject, error) {
 	if h.passkeys == nil {
 		return nil, request.Fail("passkeys_off")
 	}
@@ -34,7 +36,9 @@ func (h *Handler) CreatePasskeyChallenge(ctx context.Context, _ gen.CreatePasske
 }
 
 // CreatePasskeySession signs a person in by their passkey.
-func (h *Handler) CreatePasskeySession(ctx context.Context, req gen.CreatePasskeySessionRequestObject) (gen.CreatePasskeySessionResponseObject, error) {
+func (h *Handler) CreatePasskeySession(
+	ctx context.Context, req gen.CreatePasskeySessionRequestObject,
+) (gen.CreatePasskeySessionResponseObject, error) {
 	if h.passkeys == nil {
 		return nil, request.Fail("passkeys_off")
 	}
@@ -95,7 +99,8 @@ func (h *Handler) checkPasskey(ctx context.Context, in *auth.PasskeyProof) (auth
 
 // logRefusedPasskey logs a refusal without its cause, which would quote what was sent.
 func (h *Handler) logRefusedPasskey(ctx context.Context) {
-	h.Logger.InfoContext(ctx, "a passkey was refused; is this node's address among sign_in.origins?", slog.String("trace", request.CallOf(ctx).Trace))
+	h.Logger.InfoContext(ctx, "a passkey was refused; is this node's address among sign_in.origins?",
+		slog.String("trace", request.CallOf(ctx).Trace))
 }
 
 // decodeProof decodes the fields of a passkey's proof.
@@ -177,7 +182,11 @@ func (h *Handler) AddMyPasskey(ctx context.Context, req gen.AddMyPasskeyRequestO
 		return nil, request.Fail("passkeys_off")
 	}
 	in := auth.PasskeyAnswer{Ticket: req.Body.Ticket, Transports: req.Body.Transports}
-	if err := decodeFields([]base64Field{{"/id", req.Body.Id, &in.ID}, {"/client_data", req.Body.ClientData, &in.ClientData}, {"/attestation", req.Body.Attestation, &in.Attestation}}); err != nil {
+	if err := decodeFields([]base64Field{
+		{"/id", req.Body.Id, &in.ID},
+		{"/client_data", req.Body.ClientData, &in.ClientData},
+		{"/attestation", req.Body.Attestation, &in.Attestation},
+	}); err != nil {
 		return nil, err
 	}
 	k, err := h.passkeys.Finish(&in, watchlist.UserID(c.Caller.ID))
@@ -221,7 +230,9 @@ func (h *Handler) ListUserPasskeys(ctx context.Context, req gen.ListUserPasskeys
 }
 
 // RemoveUserPasskey removes a passkey that was lost, with all that it may have opened.
-func (h *Handler) RemoveUserPasskey(ctx context.Context, req gen.RemoveUserPasskeyRequestObject) (gen.RemoveUserPasskeyResponseObject, error) {
+func (h *Handler) RemoveUserPasskey(
+	ctx context.Context, req gen.RemoveUserPasskeyRequestObject,
+) (gen.RemoveUserPasskeyResponseObject, error) {
 	dropped := h.dropPasskey(ctx, watchlist.UserID(req.User), req.Passkey)
 	if dropped != nil && !request.HasCode(dropped, "not_found") {
 		return nil, dropped
@@ -265,5 +276,7 @@ func passkeysOut(keys []watchlist.Passkey) gen.PasskeyList {
 }
 
 func passkeyOut(k *watchlist.Passkey) gen.Passkey {
-	return gen.Passkey{Id: passkeyHandle(k.ID), Name: k.Name, Synced: k.Synced, CreatedAt: wire.TimeAt(k.CreatedAt), UsedAt: wire.OptionalTime(k.UsedAt)}
+	return gen.Passkey{
+		Id: passkeyHandle(k.ID), Name: k.Name, Synced: k.Synced, CreatedAt: wire.TimeAt(k.CreatedAt), UsedAt: wire.OptionalTime(k.UsedAt),
+	}
 }

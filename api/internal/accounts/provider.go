@@ -20,7 +20,9 @@ import (
 const providerCookie = "vigie_provider"
 
 // StartProviderSession sends a person to the identity provider's page.
-func (h *Handler) StartProviderSession(ctx context.Context, _ gen.StartProviderSessionRequestObject) (gen.StartProviderSessionResponseObject, error) {
+func (h *Handler) StartProviderSession(
+	ctx context.Context, _ gen.StartProviderSessionRequestObject,
+) (gen.StartProviderSessionResponseObject, error) {
 	c := request.CallOf(ctx)
 	if h.provider == nil {
 		return nil, request.Fail("provider_off")
@@ -58,9 +60,11 @@ func (h *Handler) logProviderFault(ctx context.Context, err error) string {
 	return code
 }
 
-// FinishProviderSession takes a person back from the provider. Whatever happens, they see the
-// console: a problem is a word in its address.
-func (h *Handler) FinishProviderSession(ctx context.Context, req gen.FinishProviderSessionRequestObject) (gen.FinishProviderSessionResponseObject, error) {
+// FinishProviderSession takes a person back from the provider. Whatever happens, they see the console: a problem is a word in its
+// address.
+func (h *Handler) FinishProviderSession(
+	ctx context.Context, req gen.FinishProviderSessionRequestObject,
+) (gen.FinishProviderSessionResponseObject, error) {
 	c := request.CallOf(ctx)
 	if h.provider == nil {
 		return nil, request.Fail("provider_off")
@@ -91,7 +95,9 @@ func (h *Handler) signInByProvider(ctx context.Context, p gen.FinishProviderSess
 	if err != nil {
 		return err
 	}
-	c.Caller.Principal = watchlist.Principal{ID: string(told.ID), Name: told.Login, Role: told.Role, Post: told.Post, Authority: told.Authority}
+	c.Caller.Principal = watchlist.Principal{
+		ID: string(told.ID), Name: told.Login, Role: told.Role, Post: told.Post, Authority: told.Authority,
+	}
 	if now := h.Now(); !h.usedChallenges.First("provider:"+p.State, now.Add(auth.ProviderLife), now) {
 		return auth.ErrProviderRefused
 	}
@@ -134,7 +140,9 @@ func (h *Handler) syncProviderAccount(ctx context.Context, told *watchlist.User)
 
 // EndProviderSessions ends the sessions of a person whom the provider has signed out or closed. A provider may send many such
 // notices at once and never again, so only forged ones count against the limit.
-func (h *Handler) EndProviderSessions(ctx context.Context, req gen.EndProviderSessionsRequestObject) (gen.EndProviderSessionsResponseObject, error) {
+func (h *Handler) EndProviderSessions(
+	ctx context.Context, req gen.EndProviderSessionsRequestObject,
+) (gen.EndProviderSessionsResponseObject, error) {
 	c := request.CallOf(ctx)
 	if h.provider == nil {
 		return nil, request.Fail("provider_off")

@@ -16,8 +16,8 @@ import (
 	"vigie/watchlist/command"
 )
 
-// The limits on sign-in: per login and address, and per address alone, which is
-// wider since a post shares one. That per login alone is in guesses.go.
+// The limits on sign-in: per login and address, and per address alone, which is wider since a post shares one. That per login alone
+// is in guesses.go.
 const (
 	LoginBurst = 5
 	LoginEvery = 12 * time.Second
@@ -184,7 +184,7 @@ func (h *Handler) EndSession(ctx context.Context, _ gen.EndSessionRequestObject)
 	return gen.EndSession204Response{}, nil
 }
 
-// GetMe tells who makes the request and how fresh the list is.
+// GetMe returns the caller's identity and permissions, and the age of the list.
 func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetMeResponseObject, error) {
 	who := request.CallOf(ctx).Caller
 	kind := gen.MeKindUser
@@ -204,7 +204,8 @@ func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 	return gen.GetMe200JSONResponse{
 		Country: gen.Country(service.Country),
 		Id:      who.ID, Name: who.Name, Kind: kind, Role: gen.Role(who.Role), Post: who.Post, Authority: service.Authority,
-		MustChange: who.MustChange, MustEnrol: owes, NodeName: h.Cluster.Status().Node.Name, Permissions: perms, Stamp: wire.StampOut(h.Consistency.Stamp()),
+		MustChange: who.MustChange, MustEnrol: owes, NodeName: h.Cluster.Status().Node.Name,
+		Permissions: perms, Stamp: wire.StampOut(h.Consistency.Stamp()),
 		UsualPurpose: gen.Purpose(h.Purpose), UsualReason: h.Reason, Provider: provider, SessionAgeMs: age.Milliseconds(),
 	}, nil
 }
@@ -271,18 +272,15 @@ func (h *Handler) hashNewPassword(ctx context.Context, password, login, pointer 
 }
 
 const (
-	// GuessBurst and GuessEvery bound the tries at one account's password from all addresses
-	// together, but for those from which its owner has signed in: whoever guesses from many
-	// machines has 164 tries on the first day, and does not shut the owner out.
-	GuessBurst = 20
-	GuessEvery = 10 * time.Minute
-	guessKeys  = 100_000
+	// GuessBurst and GuessEvery limit the tries at one account's password from all addresses together, except those from which its
+	// owner has signed in. An attacker with many machines gets 164 tries on the first day, and can't lock the owner out.
+	GuessBurst, GuessEvery = 20, 10 * time.Minute
+	guessKeys              = 100_000
 	// PlaceKept is how long after a sign-in an address is taken for the owner's.
 	PlaceKept = 30 * 24 * time.Hour
 )
 
-// knownPlaces remembers from where people have signed in at this node, since it was started. It is
-// safe for concurrent use.
+// knownPlaces remembers from where people have signed in at this node, since it was started. It is safe for concurrent use.
 type knownPlaces struct {
 	mu sync.Mutex
 	m  map[string]time.Time // guarded by mu

@@ -80,7 +80,7 @@ func New(c Config) (h *Handler, err error) {
 	return h, err
 }
 
-// GetSignIn tells the sign-in page what to offer.
+// GetSignIn returns the ways of signing in that the sign-in page offers.
 func (h *Handler) GetSignIn(context.Context, gen.GetSignInRequestObject) (gen.GetSignInResponseObject, error) {
 	out := gen.GetSignIn200JSONResponse{Passkeys: h.passkeys != nil}
 	if h.provider != nil {
@@ -96,8 +96,7 @@ type signedInUser struct {
 	passkey *auth.Proved
 	// password was asked for, or the provider has vouched for them.
 	password, provider bool
-	// offline: the session holds at this node alone, which is cut off, or whose cluster has no
-	// room for it.
+	// offline: the session holds at this node alone, which is cut off, or whose cluster has no room for it.
 	offline bool
 }
 
@@ -115,8 +114,7 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Sessio
 	if !u.offline {
 		r, err := h.Propose(ctx, u.makeIdempotency(session), u.makeCommand(session))
 		if request.HasCode(err, "revision_conflict") {
-			// The account was changed since it was looked at: it may have another password, or
-			// be disabled.
+			// The account was changed since it was looked at: it may have another password, or be disabled.
 			if u.User, u.offline, err = h.recheckAccount(ctx, &u.User); err == nil && !u.offline {
 				r, err = h.Propose(ctx, u.makeIdempotency(session).ForPart(1), u.makeCommand(session))
 			}
@@ -128,8 +126,7 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Sessio
 		case request.HasCode(err, "no_leader") && h.allowsOffline(), request.HasCode(err, "disk_full"):
 			u.offline = true // nothing was written
 		case u.passkey != nil && slices.Contains([]string{"exists", "idempotency_mismatch", "not_found"}, request.AsError(err).Code):
-			// A copy of the authenticator, an answer that was heard on the way, or a passkey
-			// that was just removed.
+			// A copy of the authenticator, an answer that was heard on the way, or a passkey that was just removed.
 			c.Event.Changes = append(c.Event.Changes, "refused="+request.AsError(err).Code)
 			return gen.Session{}, request.Fail("invalid_credentials")
 		default:
@@ -239,8 +236,8 @@ func (h *Handler) NeedsPasskey(who *auth.Identity) (bool, error) {
 // freshSession is the age up to which a session counts as a password.
 const freshSession = 10 * time.Minute
 
-// ConfirmPresence checks the password or a passkey of whoever has the session, by this
-// node's own copy of the accounts: a screen can be unlocked while the link is down.
+// ConfirmPresence checks the caller's password or passkey against this node's copy of the accounts, so that a screen can be unlocked
+// while the link is down.
 func (h *Handler) ConfirmPresence(ctx context.Context, req gen.ConfirmPresenceRequestObject) (gen.ConfirmPresenceResponseObject, error) {
 	c := request.CallOf(ctx)
 	if c.Caller.Machine {
@@ -251,7 +248,7 @@ func (h *Handler) ConfirmPresence(ctx context.Context, req gen.ConfirmPresenceRe
 			return nil, err
 		}
 	} else if _, provider := h.providerSessionAge(&c.Caller); provider {
-		return nil, &request.Error{Code: "sign_in_again", Detail: "This account has no password here. Use a passkey or the identity provider."}
+		return nil, request.FailDetail("sign_in_again", "This account has no password here. Use a passkey or the identity provider.")
 	} else if _, err := h.confirmByPassword(ctx, req.Body.Password); err != nil {
 		return nil, err
 	}
@@ -309,8 +306,8 @@ func (h *Handler) confirmByPassword(ctx context.Context, password string) (watch
 	return u, nil
 }
 
-// providerSessionAge reports whether the caller's account comes from the identity provider, and if so
-// how long ago the session began. The age is 0 only if the session is not in the registry.
+// providerSessionAge reports whether the caller's account comes from the identity provider, and if so how long ago the session
+// began. The age is 0 only if the session is not in the registry.
 func (h *Handler) providerSessionAge(who *auth.Identity) (age time.Duration, provider bool) {
 	if u, err := h.Accounts.User(watchlist.UserID(who.ID)); who.Machine || err != nil || u.Provider == "" {
 		return 0, false
@@ -323,22 +320,19 @@ func (h *Handler) providerSessionAge(who *auth.Identity) (age time.Duration, pro
 
 // SignIn says how people sign in beside with a login and a password.
 type SignIn struct {
-	// Domain is the relying party's id of passkeys, "" for none: a host name that is that of
-	// every node, or a domain that holds them all. Origins are the addresses of the pages at
-	// which they may be used.
+	// Domain is the relying party's id of passkeys, "" for none: a host name that is that of every node, or a domain that holds them
+	// all. Origins are the addresses of the pages at which they may be used.
 	Domain  string
 	Origins []string
 	// Name is shown by authenticators beside the account.
 	Name string
-	// Provider is an identity provider, nil for none; ProviderName is what people call it.
-	// Trust is how long after the provider last vouched for a person their passkeys still
-	// open the account.
+	// Provider is an identity provider, nil for none; ProviderName is what people call it. Trust is how long after the provider last
+	// vouched for a person their passkeys still open the account.
 	Provider     *auth.ProviderConfig
 	ProviderName string
 	Trust        time.Duration
 	// Both lists the roles that need their password and a passkey.
 	Both []watchlist.Role
-	// Offline is how old the list of accounts may be while people still sign in at a node
-	// that is cut off; 0: nobody does.
+	// Offline is how old the list of accounts may be while people still sign in at a node that is cut off; 0: nobody does.
 	Offline time.Duration
 }

@@ -18,7 +18,7 @@ import (
 
 // ListUsers lists the accounts by login.
 func (h *Handler) ListUsers(ctx context.Context, req gen.ListUsersRequestObject) (gen.ListUsersResponseObject, error) {
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.ListUsersParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	users, err := h.AccountList.Users()
@@ -50,8 +50,7 @@ func (h *Handler) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 	if err != nil {
 		return nil, err
 	}
-	// The request is remembered without the password: a fast hash of one must
-	// not lie in the replicated state.
+	// The request is remembered without the password: a fast hash of one must not lie in the replicated state.
 	in.Password = ""
 	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: in}
 	id, err := h.DeriveID(c, idem, "user")
@@ -145,13 +144,14 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 	return gen.UpdateUser200JSONResponse{User: userOut(&u), Index: int64(r.Index)}, nil
 }
 
-// maxChangeTries bounds how often a change of an account starts again because another
-// one was faster.
+// maxChangeTries bounds how often a change of an account starts again because another one was faster.
 const maxChangeTries = 5
 
 // changeUser changes an account, starting from the leader's version. If another node changes the account at the same time, the
 // cluster refuses the later change, which then starts again.
-func (h *Handler) changeUser(ctx context.Context, idem request.Idempotency, id watchlist.UserID, change func(*watchlist.User) error) (watchlist.User, command.Result, error) {
+func (h *Handler) changeUser(
+	ctx context.Context, idem request.Idempotency, id watchlist.UserID, change func(*watchlist.User) error,
+) (watchlist.User, command.Result, error) {
 	none := watchlist.User{}
 	unlock, err := h.lockAccounts(ctx)
 	if err != nil {
@@ -188,9 +188,8 @@ func (h *Handler) changeUser(ctx context.Context, idem request.Idempotency, id w
 	}
 }
 
-// resetPassword hashes the new password of a patch, if there is one, and takes
-// it out of the patch. It comes before the account is read for the change, since
-// it takes long.
+// resetPassword hashes the new password of a patch, if there is one, and takes it out of the patch. It comes before the account is
+// read for the change, since it takes long.
 func (h *Handler) resetPassword(ctx context.Context, id watchlist.UserID, in *gen.UserPatch) (hash string, err error) {
 	if in.Password == "" {
 		return "", nil
@@ -260,8 +259,7 @@ func describeUserPatch(in *gen.UserPatch) []string {
 	return out
 }
 
-// patchUser changes u; hash is that of the new password, "" for none. Unless the
-// patch says otherwise, the password works once.
+// patchUser changes u; hash is that of the new password, "" for none. Unless the patch says otherwise, the password works once.
 func patchUser(u *watchlist.User, in *gen.UserPatch, hash string) {
 	if hash != "" {
 		u.PasswordHash, u.MustChange = hash, true
@@ -325,7 +323,8 @@ func (h *Handler) refuseLookAlike(u *watchlist.User) error {
 	if slices.ContainsFunc(users, func(x watchlist.User) bool {
 		return x.ID != u.ID && x.Login != u.Login && auth.LookAlike(x.Login, u.Login)
 	}) {
-		return request.FailField("exists", "/login", "look_alike", "another account has this login but for accents: add an initial or a digit")
+		return request.FailField("exists", "/login", "look_alike",
+			"another account has this login but for accents: add an initial or a digit")
 	}
 	return nil
 }
@@ -347,7 +346,7 @@ func (h *Handler) LiftStop(ctx context.Context, req gen.LiftStopRequestObject) (
 	r, err := h.Propose(ctx, idem, command.StopLift{User: watchlist.UserID(req.User)})
 	if request.HasCode(err, "same_person") {
 		const detail = "Nobody lifts their own stop, nor does a key that they made: ask another administrator."
-		return nil, &request.Error{Code: "self_change", Detail: detail}
+		return nil, request.FailDetail("self_change", detail)
 	}
 	return gen.LiftStop200JSONResponse(wire.WrittenOut(r)), err
 }

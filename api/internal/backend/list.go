@@ -6,14 +6,12 @@ import (
 	"vigie/watchlist"
 )
 
-// EntryReader reads this node's copy of the registry. Entries are shared: they
-// are not changed.
+// EntryReader reads this node's copy of the registry. Entries are shared: they are not changed.
 type EntryReader interface {
 	// Entry returns watchlist.ErrNotFound for an unknown id.
 	Entry(id watchlist.EntryID) (*watchlist.Entry, error)
-	// Entries returns at most limit entries after the given id, in the order of
-	// ids, that keep accepts (nil: all), and the id to go on after, "" at the
-	// end.
+	// Entries returns at most limit entries after the given id, in the order of ids, that keep accepts (nil: all), and the id to go
+	// on after, "" at the end.
 	Entries(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) ([]*watchlist.Entry, watchlist.EntryID, error)
 	// EntryChanges lists what its owner changed of an entry, the first change first.
 	EntryChanges(id watchlist.EntryID) ([]watchlist.EntryChange, error)
@@ -22,8 +20,8 @@ type EntryReader interface {
 // NameSearcher finds entries by name.
 type NameSearcher interface {
 	Search(ctx context.Context, q watchlist.NameQuery) ([]watchlist.NameMatch, error)
-	// Alike lists the entries with a name that scores least or more beside one of the
-	// given ones; cut tells that there were too many to list all.
+	// Alike lists the entries with a name that scores at least least against one of the given names. cut is true if there were too
+	// many to list.
 	Alike(ctx context.Context, list []watchlist.Name, least float64) (found []watchlist.NameMatch, cut bool, err error)
 }
 
@@ -34,8 +32,8 @@ type EntryFinder interface {
 	Find(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) []watchlist.EntryID
 }
 
-// TextSearcher finds entries of any status by what is written in them. Both methods
-// fail with watchlist.ErrTextBuilding while the index can't answer.
+// TextSearcher finds entries of any status by what is written in them. Both methods fail with watchlist.ErrTextBuilding while the
+// index can't answer.
 type TextSearcher interface {
 	// Wait returns once searches include a raft index.
 	Wait(ctx context.Context, index uint64) error
@@ -43,14 +41,12 @@ type TextSearcher interface {
 	Search(ctx context.Context, q watchlist.TextQuery) (watchlist.TextResult, error)
 }
 
-// Enroller makes a face sample out of a photo for enrolment, and gives the
-// photo to keep (JPEG, upright, without metadata). It also judges photos without
-// making anything of them. Errors are *watchlist.FaceError.
+// Enroller makes a face sample out of a photo for enrolment, and gives the photo to keep (JPEG, upright, without metadata). It also
+// judges photos without making anything of them. Errors are *watchlist.FaceError.
 type Enroller interface {
 	Enrol(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []byte, error)
-	// Judge says whether Enrol, or Extract for a probe, would take the photo. The
-	// sample has no template; it holds what was measured also when the photo is
-	// refused.
+	// Judge says whether Enrol, or Extract for a probe, would take the photo. The sample has no template; it holds what was measured
+	// also when the photo is refused.
 	Judge(ctx context.Context, p watchlist.Photo, reference bool) (watchlist.FaceSample, error)
 	// Model names the templates that this node makes, and takes in place of photos.
 	Model() string
@@ -58,14 +54,12 @@ type Enroller interface {
 
 // Blobs keeps photos by hash.
 type Blobs interface {
-	// Put returns once a majority has the photo, or the calibration file. It
-	// fails with watchlist.ErrNotReplicated when too few nodes can be reached.
+	// Put returns once a majority has the photo, or the calibration file. It fails with watchlist.ErrNotReplicated when too few
+	// nodes can be reached.
 	Put(ctx context.Context, photo []byte) (watchlist.BlobID, error)
-	// Get reads it here or from a peer; watchlist.ErrNotFound when nobody has
-	// it.
+	// Get reads it here or from a peer; watchlist.ErrNotFound when nobody has it.
 	Get(ctx context.Context, id watchlist.BlobID) ([]byte, error)
-	// Photo is Get for a photo of an entry, which may be a partner country's: then it is
-	// asked for there too.
+	// Photo is Get for a photo of an entry, which may be a partner country's: then it is asked for there too.
 	Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error)
 }
 
@@ -79,8 +73,7 @@ type StoredPhotos interface {
 	RequestReencoding()
 }
 
-// FaceComparer holds an entry's faces against each other. It is safe for
-// concurrent use.
+// FaceComparer holds an entry's faces against each other. It is safe for concurrent use.
 type FaceComparer interface {
 	// Apart lists the places of faces that look like none of the others.
 	Apart(faces []watchlist.Face) []int
@@ -114,12 +107,11 @@ type Provisional interface {
 type Eraser interface {
 	// EraseEnded erases all records whose end lies back as far as they are kept.
 	EraseEnded(ctx context.Context, actor, reason string) (int, error)
-	// Erasures gives the notes of what was erased, page by page.
+	// Erasures returns the notes of what was erased, page by page.
 	Erasures(after string, limit int) (list []watchlist.Erasure, next string, err error)
 }
 
-// ReportReader reads this node's copy of the reported documents. Reports are
-// shared: they are not changed.
+// ReportReader reads this node's copy of the reported documents. Reports are shared: they are not changed.
 type ReportReader interface {
 	// Report returns watchlist.ErrNotFound for an unknown id.
 	Report(id watchlist.ReportID) (*watchlist.ReportedDocument, error)

@@ -11,19 +11,17 @@ import (
 
 // Writer replicates commands.
 type Writer interface {
-	// Propose sends a command through the leader and returns what applying it
-	// gave, once it is on a quorum's disks. Errors: watchlist.ErrNoLeader,
-	// ErrTooLarge, ErrOutcomeUnknown, ErrOverloaded, ErrDiskFull. Safe for
-	// concurrent use.
+	// Propose sends a command through the leader and returns what applying it gave, once it is on a quorum's disks. Errors:
+	// watchlist.ErrNoLeader, ErrTooLarge, ErrOutcomeUnknown, ErrOverloaded, ErrDiskFull. Safe for concurrent use.
 	Propose(ctx context.Context, e command.Envelope) (command.Result, error)
 }
 
-// Consistency tells how fresh this node is.
+// Consistency reports how current this node is, and waits for it to catch up.
 type Consistency interface {
 	// WaitIndex returns once the node has applied the index.
 	WaitIndex(ctx context.Context, index uint64) error
-	// Linearizable returns once the node has applied all that was committed
-	// when it was called; watchlist.ErrNoLeader when it can't know.
+	// Linearizable returns once the node has applied all that was committed when it was called; watchlist.ErrNoLeader when it can't
+	// know.
 	Linearizable(ctx context.Context) error
 	// Stamp is cheap and never blocks.
 	Stamp() watchlist.ListStamp
@@ -34,8 +32,7 @@ type Auditor interface {
 	Append(ctx context.Context, e watchlist.AuditEvent) (uint64, error)
 }
 
-// ClusterInfo tells about the cluster from this node's own knowledge; it never
-// blocks on the network.
+// ClusterInfo describes the cluster from this node's own knowledge. It never waits for the network.
 type ClusterInfo interface {
 	Status() ClusterStatus
 	// Origin is the owner of the entries written here.
@@ -84,8 +81,7 @@ type ClusterStatus struct {
 	Home *HomeStatus
 	// FaceSearch is the switch for face search.
 	FaceSearch watchlist.FaceSearch
-	// Deadlines counts the entries that their owner has to look at; At is 0 before the
-	// first count.
+	// Deadlines counts the entries that their owner has to look at; At is 0 before the first count.
 	Deadlines Deadlines
 	// Version is the program's version.
 	Version string
@@ -106,12 +102,12 @@ type LastBackup struct {
 	Index uint64
 }
 
-// WebhookFaults counts the messages that were refused and set aside, the webhooks whose receiver is gone, and those whose
-// next message is being retried.
+// WebhookFaults counts the refused messages in quarantine, the webhooks whose receiver is gone, and those whose next message is
+// being retried.
 type WebhookFaults struct{ SetAside, Disabled, Failing int }
 
-// Deadlines also counts the reviews that fall due within watchlist.FirstNoticeDays, and within
-// LastNoticeDays; those that are overdue are not among them.
+// Deadlines also counts the reviews that fall due within watchlist.FirstNoticeDays, and within LastNoticeDays; those that are
+// overdue are not among them.
 type Deadlines struct {
 	watchlist.Deadlines
 	Reviews, ReviewsSoon int
@@ -129,25 +125,21 @@ type Quorum struct {
 
 // Settings says how a node is configured, as far as it concerns people.
 type Settings struct {
-	// TargetFPIR is the share of searches for people who are not listed that may show a
-	// face, of 1.
+	// TargetFPIR is the share of searches for people who are not listed that may show a face, of 1.
 	TargetFPIR float64
-	// Ended is how long after its end a record is erased, 0 for never, and Traces how much
-	// longer logs and snapshots may hold it.
+	// Ended is how long after its end a record is erased, 0 for never, and Traces how much longer logs and snapshots may hold it.
 	Ended, Traces time.Duration
 	// Audit is how long audit events are kept.
 	Audit time.Duration
-	// Unrecorded tells that searches go on while the audit log can't be written.
+	// Unrecorded is true if searches go on while the audit log can't be written.
 	Unrecorded bool
 }
 
 // SecondEncoder is a node's second face encoder.
 type SecondEncoder struct {
-	// Recipe is the id of its recipe, Model names its templates; Licence and Use are
-	// the recipe's.
+	// Recipe is the id of its recipe, Model names its templates; Licence and Use are the recipe's.
 	Recipe, Model, Licence, Use string
-	// Calibration is what its scores are worth, Cohort on whom that was measured;
-	// InForce is the version in force.
+	// Calibration is what its scores are worth, Cohort on whom that was measured; InForce is the version in force.
 	Calibration, InForce, Cohort string
 	// Gallery holds the templates of both encoders.
 	Gallery GalleryStatus
@@ -155,12 +147,10 @@ type SecondEncoder struct {
 
 // GalleryStatus is the state of a node's face index.
 type GalleryStatus struct {
-	// Kernel names the search kernel in use, Model the encoder whose templates
-	// are compared.
+	// Kernel names the search kernel in use, Model the encoder whose templates are compared.
 	Kernel, Model string
-	// Templates counts those that can be found, Rows all in memory, those of the
-	// history among them, Skipped those of active entries that can't be found,
-	// Segments the parts that a search reads.
+	// Templates counts those that can be found, Rows all in memory, those of the history among them, Skipped those of active entries
+	// that can't be found, Segments the parts that a search reads.
 	Templates, Rows, Skipped, Segments int
 	// HotBytes is the memory that a search reads besides the templates.
 	HotBytes int64
@@ -172,8 +162,7 @@ type GalleryStatus struct {
 
 // TextStatus is the state of a node's text index.
 type TextStatus struct {
-	// Ready tells that searches are answered, Building that all entries are being
-	// read: Done of Total.
+	// Ready is true if searches are answered. Building is true while all entries are read, Done of Total so far.
 	Ready, Building bool
 	Done, Total     int
 	// Entries can be found, as of raft index Applied, which is Lag behind the list.
@@ -183,43 +172,38 @@ type TextStatus struct {
 	Failures uint64
 }
 
-// GalleryFiles tells of the files of a face index.
+// GalleryFiles describes the files of a face index.
 type GalleryFiles struct {
-	// Index is the raft index that they are as of, 0 before the first ones are
-	// whole.
+	// Index is the raft index that they are as of, 0 before the first ones are whole.
 	Index uint64
 	// Saves and Failures count writes since the start, Bytes what was written.
 	Saves, Failures, Bytes uint64
 }
 
-// MemberStatus is one node and, where this node can know it, how far behind it
-// is.
+// MemberStatus is one node and, where this node can know it, how far behind it is.
 type MemberStatus struct {
 	watchlist.Member
-	// Voting tells that the node counts for the quorum now.
+	// Voting is true if the node counts for the quorum now.
 	Voting bool
-	// Known tells that Reachable, Lag and LastContact mean something.
+	// Known is true if Reachable, Lag and LastContact mean something.
 	Known     bool
 	Reachable bool
 	// Lag counts log entries behind the leader.
 	Lag         uint64
 	LastContact time.Duration
-	// ListAge is the age of its list when it last answered, and how long it has been
-	// silent since; below 0 for never heard.
+	// ListAge is the age of its list when it last answered, and how long it has been silent since; below 0 for never heard.
 	ListAge time.Duration
 	// Calibration is what the node compares with, "" when it did not say.
 	Calibration string
-	// Diverged: its state differs from that of the node asked at the same raft
-	// index; of the node asked, from the majority's.
+	// Diverged: its state differs from that of the node asked at the same raft index; of the node asked, from the majority's.
 	Diverged bool
 	// Disk is the state of its disk, "" when it did not say.
 	Disk string
-	// Version is the release that it runs, Reader the newest version of replicated
-	// commands that it reads; "" and 0 when it did not say.
+	// Version is the release that it runs, Reader the newest version of replicated commands that it reads; "" and 0 when it did not
+	// say.
 	Version string
 	Reader  int
-	// Fetched is how much of the whole state it has fetched, in percent, 0 when it
-	// fetches none.
+	// Fetched is how much of the whole state it has fetched, in percent, 0 when it fetches none.
 	Fetched int
 	// Provisional is how many provisional entries wait there for a person.
 	Provisional int
@@ -229,8 +213,7 @@ type MemberStatus struct {
 
 // DiskStatus is the disk under a node's data folder.
 type DiskStatus struct {
-	// State is "healthy", "slow", "full", "failing", "hung" or "corrupt"; Problem
-	// says what is wrong, "" for nothing.
+	// State is "healthy", "slow", "full", "failing", "hung" or "corrupt"; Problem says what is wrong, "" for nothing.
 	State, Problem string
 	Since          time.Time
 	// Free, Size and Reserve are bytes.
@@ -242,19 +225,17 @@ type DiskStatus struct {
 
 // Replication is how replication does on a node, counted since it started.
 type Replication struct {
-	// Elections counts the candidacies of the node, Won those that it won,
-	// LeaderChanges the leaders that it came to know. LeaderSince is zero while it
-	// knows none; Leaderless is how long that was, in all.
+	// Elections counts the candidacies of the node, Won those that it won, LeaderChanges the leaders that it came to know.
+	// LeaderSince is zero while it knows none; Leaderless is how long that was, in all.
 	Elections, Won, LeaderChanges uint64
 	LeaderSince                   time.Time
 	Leaderless                    time.Duration
-	// Commits counts writes as the leader, Applied log entries, Lag those committed
-	// and not applied yet. The quantiles are of the last writes and batches.
+	// Commits counts writes as the leader, Applied log entries, Lag those committed and not applied yet. The quantiles are of the
+	// last writes and batches.
 	Commits, Applied, Lag                    uint64
 	CommitP50, CommitP99, ApplyP50, ApplyP99 time.Duration
-	// Snapshots were written, SnapshotFailures not, SnapshotsReceived came from
-	// others. The other four tell of the last one written; SnapshotAt is zero for
-	// none.
+	// Snapshots counts those written, SnapshotFailures those that failed, and SnapshotsReceived those from other nodes. The other
+	// four fields describe the last one written. SnapshotAt is zero if there is none.
 	Snapshots, SnapshotFailures, SnapshotsReceived uint64
 	SnapshotIndex                                  uint64
 	SnapshotAt                                     time.Time
@@ -316,23 +297,20 @@ func (t *AlertTally) Add(e *watchlist.Entry, f watchlist.AlertForecast) {
 
 // KeyStatus says how the keys of a node and the cluster's authority stand.
 type KeyStatus struct {
-	// Resealing: the node key was replaced, and old data is being sealed anew; Done counts
-	// what was looked at, Problem says why it does not go on.
+	// Resealing: the node key was replaced, and old data is being sealed anew; Done counts what was looked at, Problem says why it
+	// does not go on.
 	Resealing bool
 	Done      int
 	Problem   string
-	// Retiring: the cluster key was replaced, and WaitsFor names the members that still need
-	// the earlier one.
+	// Retiring: the cluster key was replaced, and WaitsFor names the members that still need the earlier one.
 	Retiring bool
 	WaitsFor []watchlist.NodeID
-	// Renaming: the node's TLS key is being replaced, and Unaware names the members that
-	// don't know the next one.
+	// Renaming: the node's TLS key is being replaced, and Unaware names the members that don't know the next one.
 	Renaming bool
 	Unaware  []watchlist.NodeID
 
-	// Authorities are the certificate in force and the one that takes its place, if one does:
-	// Issued tells that all accept it, Behind names who holds up the step, Absent who is not
-	// waited for.
+	// Authorities are the certificate in force and its successor, if any. Issued is true once all members accept the successor.
+	// Behind names the members that hold up the step, and Absent those that are not waited for.
 	Authorities    []*x509.Certificate
 	Issued         bool
 	Behind, Absent []watchlist.NodeID
@@ -350,7 +328,7 @@ type KeyChange struct {
 // Rotation replaces keys and the certificate authority.
 type Rotation interface {
 	Keys() (KeyStatus, error)
-	// Rotate fails with watchlist.ErrRotating while an earlier step is not done, and with
-	// watchlist.ErrNotFound when there is nothing to finish.
+	// Rotate fails with watchlist.ErrRotating while an earlier step is not done, and with watchlist.ErrNotFound when there is
+	// nothing to finish.
 	Rotate(ctx context.Context, what KeyChange) error
 }

@@ -10,25 +10,22 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// Partners tells what partner countries are told. Its methods read this node's copy.
+// Partners describes what is shared with partner countries. Its methods read this node's copy.
 type Partners interface {
 	Country() (CountryStatus, error)
 	// Partners lists them by country.
 	Partners() ([]PartnerStatus, error)
-	// Sharing is the policy in force, or an earlier one by its version; without any, the
-	// empty policy of this country. It fails with watchlist.ErrNotFound for a version
-	// that there was not.
+	// Sharing is the policy in force, or an earlier one by its version; without any, the empty policy of this country. It fails with
+	// watchlist.ErrNotFound for a version that there was not.
 	Sharing(version uint64) (SharingDecision, error)
-	// Export writes a partner's feed as a file. What fails before the first byte is
-	// watchlist.ErrNotFound for a country without a feed, or a FieldError. lost is how many
-	// steps of its own feed the partner has left after a loss, 0 for none.
+	// Export writes a partner's feed as a file. What fails before the first byte is watchlist.ErrNotFound for a country without a
+	// feed, or a FieldError. lost is how many steps of its own feed the partner has left after a loss, 0 for none.
 	Export(c watchlist.Country, from, lost uint64, w io.Writer) error
 }
 
 // PartnerKeys draws the secrets that go into commands, and reads cards.
 type PartnerKeys interface {
-	// SetUp completes what an administrator said of the country; newKey draws another
-	// online key.
+	// SetUp completes what an administrator said of the country; newKey draws another online key.
 	SetUp(said watchlist.Border, newKey bool) (command.BorderPut, error)
 	// Pair reads a card whose fingerprint was read out. Errors are ValidationErrors.
 	Pair(card, fingerprint string, follow, replace bool) (command.PartnerPut, error)
@@ -65,8 +62,7 @@ type PartnerStatus struct {
 	Sending     *PartnerSending
 }
 
-// PartnerSending is where the feed to a partner stands. Issued and Keyed are stamped
-// times.
+// PartnerSending is where the feed to a partner stands. Issued and Keyed are stamped times.
 type PartnerSending struct {
 	Feed                                string
 	Epoch, Size, Records, Policy, KeyNo uint64
@@ -76,12 +72,10 @@ type PartnerSending struct {
 	BodyVersion uint8
 	// History stands for all steps, to be compared with the partner's by voice.
 	History string
-	// Asked is when the partner last asked this node, zero for never; it had then
-	// verified the first Verified steps.
+	// Asked is when the partner last asked this node, zero for never; it had then verified the first Verified steps.
 	Asked    time.Time
 	Verified uint64
-	// Ahead: these are more than this cluster has, in the same epoch. Another: they are
-	// other steps than this cluster's.
+	// Ahead: these are more than this cluster has, in the same epoch. Another: they are other steps than this cluster's.
 	Ahead, Another bool
 	// Cosigned is up to which step the partner has signed too, CosignedAt when, 0 for never.
 	Cosigned   uint64
@@ -93,7 +87,7 @@ type PartnerSending struct {
 // FeedLoss says what became of the end of a feed that this cluster lost.
 type FeedLoss struct {
 	Epoch uint64
-	// At is when the recipient handed in what it holds, Unix milliseconds, 0 before.
+	// At is when the recipient backfilled what it holds, in Unix milliseconds, or 0.
 	At int64
 	// Returned, Ended, Unclear and Newer are as in the contract.
 	Returned, Ended, Unclear, Newer, Photos uint64
@@ -116,23 +110,20 @@ type ObstacleFinder interface {
 
 // PartnerFeeds is what this cluster receives of partner countries.
 type PartnerFeeds interface {
-	// ImportFeed takes over a file of a partner's feed, or a part of one. It fails with
-	// a *watchlist.FeedError for what does not hold, and with watchlist.ErrNotFound for
-	// a country that is no partner.
+	// ImportFeed takes over a file of a partner's feed, or a part of one. It fails with a *watchlist.FeedError for what does not
+	// hold, and with watchlist.ErrNotFound for a country that is no partner.
 	ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error
 	// PartnerLists reads memory.
 	PartnerLists() []watchlist.PartnerList
 }
 
-// Disclosures tells what is shown of single entries beyond the sharing policies. Its methods
-// read this node's copy.
+// Disclosures lists what is shown of single entries beyond the sharing policies. Its methods read this node's copy.
 type Disclosures interface {
 	// Disclosures lists what partners are shown of ours, oldest decision first.
 	Disclosures() ([]PartnerDisclosure, error)
-	// Disclosed gives what its owner has disclosed of a partner's entry, none for others.
+	// Disclosed returns what its owner has disclosed of a partner's entry, none for others.
 	Disclosed(e watchlist.EntryID) ([]DisclosedPart, error)
-	// Holders gives the present partners that were shown an entry of ours, also one that was
-	// erased.
+	// Holders returns the present partners that were shown an entry of ours, also one that was erased.
 	Holders(e watchlist.EntryID) ([]EntryHolder, error)
 }
 
@@ -155,37 +146,33 @@ type DisclosedPart struct {
 	At int64
 }
 
-// EntryHolder is what a partner country was told last of an entry. Times are Unix
-// milliseconds.
+// EntryHolder is what a partner country was told last of an entry. Times are Unix milliseconds.
 type EntryHolder struct {
 	Partner  watchlist.Country
 	Revision uint64
 	// Gone: it was told to delete its copy, at ToldAt.
 	Gone   bool
 	ToldAt int64
-	// Confirmed: it has done what it was told, by its own word. SignedAt is when its signature
-	// under that arrived, 0 before.
+	// Confirmed is true if the partner says that it has complied. SignedAt is when its signature on that arrived, or 0.
 	Confirmed bool
 	SignedAt  int64
 }
 
-// EdgePosts tells about the own posts that follow the signed feed, and draws the secrets
-// that invite one. Its methods read this node's copy.
+// EdgePosts lists and invites the posts that follow this cluster's signed feed. Its methods read this node's copy.
 type EdgePosts interface {
 	EdgePosts() ([]EdgePostStatus, error)
-	// Invite gives the command that invites a post, and the word that its machine joins
-	// with: a credential.
+	// Invite returns the command that invites a post, and the secret invitation with which its machine joins.
 	Invite(name string, addresses []string) (put command.EdgePostPut, invitation string, err error)
-	// MoveHome has this cluster, an edge post, ask its home at other addresses. The error wraps
-	// watchlist.ErrNotFound where it is none.
+	// MoveHome has this cluster, an edge post, ask its home at other addresses. The error wraps watchlist.ErrNotFound where it is
+	// none.
 	MoveHome(ctx context.Context, actor string, addresses []string) (command.Result, error)
 }
 
 // EdgePostStatus is an edge post and where the feed to it stands.
 type EdgePostStatus struct {
 	watchlist.EdgePost
-	// Records are shown to it, Size counts the steps of the feed. Asked is when it last
-	// asked this node, zero for never; it had then verified the first Verified steps.
+	// Records are shown to it, Size counts the steps of the feed. Asked is when it last asked this node, zero for never; it had then
+	// verified the first Verified steps.
 	Records, Size, Verified uint64
 	Asked                   time.Time
 }
@@ -194,14 +181,14 @@ type EdgePostStatus struct {
 type HomeStatus struct {
 	Post      string
 	Addresses []string
-	// Linked tells whether it answered the last time that it was asked.
+	// Linked is true if the home answered the last request.
 	Linked, Removed bool
 }
 
-// Losses tells which records came back after a loss.
+// Losses lists the records that were backfilled after a loss.
 type Losses interface {
-	// Returned gives at most limit records that nobody has changed since, after the given
-	// id, and the id to go on after, "" at the end.
+	// Returned returns at most limit records that nobody has changed since, after the given id, and the id to go on after, "" at the
+	// end.
 	Returned(after string, limit int) (list []ReturnedRecord, next string, err error)
 }
 

@@ -8,9 +8,9 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// Services tells what stands between the services of this country, which share one list.
+// Services supplies the inter-service policy of this country, whose services share one list.
 type Services interface {
-	// Between gives the rules, nil for none. It reads memory; the caller changes nothing.
+	// Between returns the rules, nil for none. It reads memory; the caller changes nothing.
 	Between() *sharing.Policy
 }
 
@@ -58,7 +58,7 @@ type Webhooks interface {
 
 // AuditReader is the audit log of this node.
 type AuditReader interface {
-	// Read gives at most limit events from number from on (counted from 1).
+	// Read returns at most limit events from number from on (counted from 1).
 	Read(from uint64, limit int) ([]watchlist.AuditEvent, error)
 	// Count is the number of the last event, 0 for none.
 	Count() uint64
@@ -70,8 +70,7 @@ type AuditReader interface {
 type AuditProof struct {
 	// Events is how many were sound, from the first on.
 	Events uint64
-	// LastTime is when the last one happened, Unix milliseconds; Head its chain hash,
-	// hexadecimal. Both are zero in a damaged log.
+	// LastTime is when the last one happened, Unix milliseconds; Head its chain hash, hexadecimal. Both are zero in a damaged log.
 	LastTime int64
 	Head     string
 	// Remembered is how many of them the other nodes remember as they are here.
@@ -80,8 +79,7 @@ type AuditProof struct {
 	Damage string
 }
 
-// Evidence makes signed archives for an authority. It asks the other nodes, and names those
-// that can't be asked.
+// Evidence makes signed archives for an authority. It asks the other nodes, and names those that can't be asked.
 type Evidence interface {
 	// Dossier is the file on a hit.
 	Dossier(ctx context.Context, d Disclosure) ([]byte, error)
@@ -89,8 +87,8 @@ type Evidence interface {
 	Journal(ctx context.Context, d JournalDisclosure) ([]byte, error)
 }
 
-// JournalDisclosure says what is disclosed of the audit logs: From is included and Until is
-// not; Entry, Account (an id) and Post narrow it down, "" is any.
+// JournalDisclosure says what is disclosed of the audit logs: From is included and Until is not; Entry, Account (an id) and Post
+// narrow it down, "" is any.
 type JournalDisclosure struct {
 	From, Until           time.Time
 	Entry                 watchlist.EntryID
@@ -115,17 +113,15 @@ type CaseReader interface {
 
 // Statistician counts what the nodes' audit logs hold.
 type Statistician interface {
-	// Searches gives the counts per month and post up to now, of every node that can be
-	// reached, among them those of verdicts whose records are deleted. A month and post may
-	// come several times.
+	// Searches returns the counts per month and post up to now, of every node that can be reached, among them those of verdicts
+	// whose records are deleted. A month and post may come several times.
 	Searches(ctx context.Context) ([]watchlist.Tally, []CountedNode, error)
 }
 
 // CountedNode says how far a node's searches are counted.
 type CountedNode struct {
 	ID watchlist.NodeID
-	// Complete tells that they all are; Until, Unix milliseconds, is meant if not: 0 for
-	// none.
+	// Complete is true if all searches are counted. Otherwise they are counted up to Until, in Unix milliseconds, or 0 for none.
 	Complete bool
 	Until    int64
 	// Post names an edge post, "" for members: its searches are counted there alone.

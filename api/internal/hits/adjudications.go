@@ -37,8 +37,7 @@ type Handler struct {
 }
 
 const (
-	// verdictTimeout is how long an officer waits for the cluster to take a verdict,
-	// before it is kept here.
+	// verdictTimeout is how long an officer waits for the cluster to take a verdict, before it is kept here.
 	verdictTimeout = 3 * time.Second
 	// pollInterval bounds how often, and how seldom, a list that is waited for is read.
 	pollInterval = 500 * time.Millisecond
@@ -52,7 +51,7 @@ type verdictInput struct {
 	note    string
 }
 
-// GiveVerdict records what whoever saw a lead found out about one of its candidates.
+// GiveVerdict records the verdict of a lead's reader on one of its candidates.
 func (h *Handler) GiveVerdict(ctx context.Context, req gen.GiveVerdictRequestObject) (gen.GiveVerdictResponseObject, error) {
 	in := req.Body
 	e, err := h.Receipts.Open(in.Receipt, watchlist.EntryID(in.EntryId))
@@ -65,7 +64,9 @@ func (h *Handler) GiveVerdict(ctx context.Context, req gen.GiveVerdictRequestObj
 }
 
 // DecideAdjudication records the verdict of somebody of the second line.
-func (h *Handler) DecideAdjudication(ctx context.Context, req gen.DecideAdjudicationRequestObject) (gen.DecideAdjudicationResponseObject, error) {
+func (h *Handler) DecideAdjudication(
+	ctx context.Context, req gen.DecideAdjudicationRequestObject,
+) (gen.DecideAdjudicationResponseObject, error) {
 	in := req.Body
 	a, err := h.Records.FindLatest(ctx, req.Adjudication)
 	if err != nil {
@@ -78,7 +79,9 @@ func (h *Handler) DecideAdjudication(ctx context.Context, req gen.DecideAdjudica
 
 // recordVerdict replicates a verdict. A verdict that can't be replicated is stored in the audit event, and the outbox retries it
 // from there.
-func (h *Handler) recordVerdict(ctx context.Context, e watchlist.Encounter, in verdictInput, i request.Idempotency) (out gen.VerdictTaken, err error) {
+func (h *Handler) recordVerdict(
+	ctx context.Context, e watchlist.Encounter, in verdictInput, i request.Idempotency,
+) (out gen.VerdictTaken, err error) {
 	c := request.CallOf(ctx)
 	own, err := h.Cluster.Origin()
 	if err != nil {
@@ -155,10 +158,13 @@ func (h *Handler) GetAdjudication(ctx context.Context, req gen.GetAdjudicationRe
 }
 
 // ListAdjudications lists records, the newest change first. With since it lists the later changes, and can wait for some.
-func (h *Handler) ListAdjudications(ctx context.Context, req gen.ListAdjudicationsRequestObject) (gen.ListAdjudicationsResponseObject, error) {
+func (h *Handler) ListAdjudications(
+	ctx context.Context, req gen.ListAdjudicationsRequestObject,
+) (gen.ListAdjudicationsResponseObject, error) {
 	c, p := request.CallOf(ctx), req.Params
 	q := watchlist.AdjudicationQuery{
-		Newest: p.Since == "", Status: watchlist.Verdict(p.Status), Entry: watchlist.EntryID(p.EntryId), Limit: cmp.Or(p.Limit, request.DefaultPage),
+		Newest: p.Since == "", Status: watchlist.Verdict(p.Status),
+		Entry: watchlist.EntryID(p.EntryId), Limit: cmp.Or(p.Limit, request.DefaultPage),
 	}
 	from := p.Since
 	if q.Newest {
@@ -170,10 +176,7 @@ func (h *Handler) ListAdjudications(ctx context.Context, req gen.ListAdjudicatio
 			return nil, request.Fail("cursor_invalid")
 		}
 	}
-	if err := h.PrepareRead(ctx, false, p.MinIndex); err != nil {
-		return nil, err
-	}
-	v, err := h.Access.VisibilityOf(c)
+	v, err := h.Access.BeginRead(ctx, false, p.MinIndex)
 	if err != nil {
 		return nil, err
 	}
@@ -196,7 +199,9 @@ func (h *Handler) ListAdjudications(ctx context.Context, req gen.ListAdjudicatio
 }
 
 // awaitRecords reads a list of records repeatedly, until it is not empty or the wait is over.
-func (h *Handler) awaitRecords(ctx context.Context, v access.Visibility, q watchlist.AdjudicationQuery, wait time.Duration) ([]watchlist.Adjudication, error) {
+func (h *Handler) awaitRecords(
+	ctx context.Context, v access.Visibility, q watchlist.AdjudicationQuery, wait time.Duration,
+) ([]watchlist.Adjudication, error) {
 	for until := time.Now().Add(wait); ; {
 		seen := h.Consistency.Stamp().AppliedIndex
 		found, err := h.readVisibleRecords(v, q)
@@ -251,13 +256,13 @@ func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, req.Body)
 	r, err := h.Propose(ctx, idem, command.FollowUpAdd{Adjudication: a.ID, Measure: watchlist.Measure(req.Body.Measure)})
 	if request.HasCode(err, "bad_transition") {
-		return nil, &request.Error{Code: "not_confirmed", Detail: "Only a confirmed hit records what followed: decide first."}
+		return nil, request.FailDetail("not_confirmed", "Only a confirmed hit records what followed: decide first.")
 	}
 	return gen.AddFollowUp200JSONResponse{Id: req.Adjudication, Index: int64(r.Index), Replayed: r.Replayed}, err
 }
 
-// ClearTraveller remembers the traveller of a record as another person. The numbers of
-// their documents end here: neither log, audit nor idempotency record gets them.
+// ClearTraveller remembers the traveller of a record as another person. The numbers of their documents end here: neither log, audit
+// nor idempotency record gets them.
 func (h *Handler) ClearTraveller(ctx context.Context, req gen.ClearTravellerRequestObject) (gen.ClearTravellerResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	a, err := h.beginClearance(ctx, c, req.Adjudication, in.Reason)
@@ -266,14 +271,20 @@ func (h *Handler) ClearTraveller(ctx context.Context, req gen.ClearTravellerRequ
 	}
 	salt := make([]byte, watchlist.ClearanceSalt)
 	_, _ = rand.Read(salt) // never fails since Go 1.24
-	x := watchlist.Clearance{Adjudication: a.ID, Entry: a.Encounter.Entry, Salt: salt, Misused: in.MisusedIdentity, Reason: strings.TrimSpace(in.Reason), Until: in.Until.UnixMilli()}
+	x := watchlist.Clearance{
+		Adjudication: a.ID, Entry: a.Encounter.Entry, Salt: salt, Misused: in.MisusedIdentity,
+		Reason: strings.TrimSpace(in.Reason), Until: in.Until.UnixMilli(),
+	}
 	var errs watchlist.ValidationError
 	for i, n := range in.Documents {
 		n = wire.NumberIn(n)
 		before := len(errs)
 		watchlist.CheckDocument(watchlist.Document{Type: "other", Number: n}, "/documents/"+strconv.Itoa(i), &errs)
 		if len(errs) == before && !docnum.Identifies(docnum.Normalise(n)) {
-			errs = append(errs, watchlist.FieldError{Pointer: "/documents/" + strconv.Itoa(i), Code: "malformed", Detail: "too short or too common to be one document's alone: others would be taken for this traveller"})
+			errs = append(errs, watchlist.FieldError{
+				Pointer: "/documents/" + strconv.Itoa(i), Code: "malformed",
+				Detail: "too short or too common to be one document's alone: others would be taken for this traveller",
+			})
 		}
 		x.Marks = append(x.Marks, watchlist.MarkDocument(salt, x.Entry, n))
 	}
@@ -294,7 +305,9 @@ func (h *Handler) ClearTraveller(ctx context.Context, req gen.ClearTravellerRequ
 }
 
 // WithdrawClearance forgets the traveller again.
-func (h *Handler) WithdrawClearance(ctx context.Context, req gen.WithdrawClearanceRequestObject) (gen.WithdrawClearanceResponseObject, error) {
+func (h *Handler) WithdrawClearance(
+	ctx context.Context, req gen.WithdrawClearanceRequestObject,
+) (gen.WithdrawClearanceResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	a, err := h.beginClearance(ctx, c, req.Adjudication, in.Reason)
 	if err != nil {
@@ -314,7 +327,7 @@ func (h *Handler) beginClearance(ctx context.Context, c *request.Call, id, reaso
 	}
 	a, err := h.Records.FindLatest(ctx, id)
 	if err == nil && h.Records.IsAboutDocument(&a) {
-		return a, &request.Error{Code: "bad_transition", Detail: access.AboutDocumentDetail}
+		return a, request.FailDetail("bad_transition", access.AboutDocumentDetail)
 	}
 	if err == nil {
 		c.Event.Entries = []watchlist.EntryID{a.Encounter.Entry}
@@ -338,7 +351,10 @@ func (h *Handler) findClearance(a *watchlist.Adjudication) (gen.Clearance, error
 	all, err := h.Adjudications.Clearances(a.Encounter.Entry)
 	for _, c := range all {
 		if c.Adjudication == a.ID {
-			return gen.Clearance{At: wire.TimeAt(c.At), Until: wire.TimeAt(c.Until), By: c.By, Reason: c.Reason, MisusedIdentity: c.Misused, Documents: len(c.Marks)}, nil
+			return gen.Clearance{
+				At: wire.TimeAt(c.At), Until: wire.TimeAt(c.Until), By: c.By,
+				Reason: c.Reason, MisusedIdentity: c.Misused, Documents: len(c.Marks),
+			}, nil
 		}
 	}
 	return gen.Clearance{}, err

@@ -27,14 +27,18 @@ func (f adjudicationStream) VisitFollowAdjudicationsResponse(w http.ResponseWrit
 }
 
 // FollowAdjudications streams the changes of records from a position on.
-func (h *Handler) FollowAdjudications(ctx context.Context, req gen.FollowAdjudicationsRequestObject) (gen.FollowAdjudicationsResponseObject, error) {
+func (h *Handler) FollowAdjudications(
+	ctx context.Context, req gen.FollowAdjudicationsRequestObject,
+) (gen.FollowAdjudicationsResponseObject, error) {
 	c, from := request.CallOf(ctx), req.Params.Since
 	if last := req.Params.LastEventID; last != "" {
 		from = last
 	}
 	q := watchlist.AdjudicationQuery{Limit: request.DefaultPage}
 	if from == "" {
-		newest, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{Newest: true, From: watchlist.AdjudicationPlace{Index: ^uint64(0)}, Limit: 1})
+		newest, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{
+			Newest: true, From: watchlist.AdjudicationPlace{Index: ^uint64(0)}, Limit: 1,
+		})
 		if err != nil {
 			return nil, err
 		}

@@ -53,7 +53,7 @@ func (h *Handler) AttachTraveller(ctx context.Context, req gen.AttachTravellerRe
 	err = h.Referrals.Attach(&watchlist.Attachment{Record: id, By: c.Caller.ID, At: h.Now().UnixMilli(), Traveller: traveller})
 	if errors.Is(err, watchlist.ErrReferralClosed) {
 		const detail = "The referral is decided, is older than 72 hours, or its entry was erased. Nothing of the traveller was kept."
-		return nil, &request.Error{Code: "bad_transition", Detail: detail}
+		return nil, request.FailDetail("bad_transition", detail)
 	}
 	return gen.AttachTraveller204Response{}, err
 }
@@ -84,7 +84,7 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 	c := request.CallOf(ctx)
 	c.Event.Subject = "adjudication:" + req.Adjudication
 	if c.Caller.Machine {
-		return nil, &request.Error{Code: "people_only", Detail: "Only a person of the second line sees a traveller: sign in with an account."}
+		return nil, request.FailDetail("people_only", "Only a person of the second line sees a traveller: sign in with an account.")
 	}
 	record, err := h.Records.Find(ctx, req.Adjudication)
 	if err != nil {
@@ -139,7 +139,7 @@ const (
 	ShiftPage = 2000
 )
 
-// ListMyReferrals tells an account what became of its own leads, and can wait for that to change.
+// ListMyReferrals lists what became of the caller's own leads, and can wait for a change.
 func (h *Handler) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRequestObject) (gen.ListMyReferralsResponseObject, error) {
 	c, p := request.CallOf(ctx), req.Params
 	waiting, cancel := h.untilStopping(ctx)

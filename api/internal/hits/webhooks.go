@@ -21,7 +21,9 @@ func (h *Handler) ListWebhooks(ctx context.Context, req gen.ListWebhooksRequestO
 	}
 	all, err := h.Webhooks.Webhooks()
 	return gen.ListWebhooks200JSONResponse{Items: wire.Map(all, func(w watchlist.Webhook) gen.Webhook {
-		out := gen.Webhook{Name: w.Name, Url: w.URL, By: w.By, At: wire.TimeAt(w.At), Fault: w.Fault, Disabled: w.Disabled(), GivenUp: w.GivenUp}
+		out := gen.Webhook{
+			Name: w.Name, Url: w.URL, By: w.By, At: wire.TimeAt(w.At), Fault: w.Fault, Disabled: w.Disabled(), GivenUp: w.GivenUp,
+		}
 		out.FormerSecretUntil = formerSecretUntil(&w)
 		if len(w.SetAside) > 0 {
 			out.SetAside = new(wire.Map(w.SetAside, func(m watchlist.WebhookMessage) gen.WebhookMessage {
@@ -97,7 +99,7 @@ func (h *Handler) findWebhook(name string) (*watchlist.Webhook, error) {
 	return nil, request.Fail("not_found")
 }
 
-// ClearWebhook gives up the messages that are in quarantine for a receiver.
+// ClearWebhook returns up the messages that are in quarantine for a receiver.
 func (h *Handler) ClearWebhook(ctx context.Context, req gen.ClearWebhookRequestObject) (gen.ClearWebhookResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = "webhook:" + req.Webhook
 	_, err := h.Propose(ctx, request.Idempotency{}, command.WebhookClear{Name: req.Webhook})

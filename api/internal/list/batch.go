@@ -145,7 +145,9 @@ func addResults[T any](r *gen.ImportReport, items []*batchItem[T]) {
 // share a command. Lines without ids fall into the same commands on every try. Lines with ids do not, because those that an
 // interrupted try wrote are unchanged by now. If the replayed result is about other ids, the command is proposed again under a key
 // of its own.
-func proposeLines(ctx context.Context, env *request.Env, idem request.Idempotency, body command.Body, ids []string) (command.Result, error) {
+func proposeLines(
+	ctx context.Context, env *request.Env, idem request.Idempotency, body command.Body, ids []string,
+) (command.Result, error) {
 	r, err := env.Propose(ctx, idem, body)
 	if err != nil || !r.Replayed || len(ids) == 0 || slices.EqualFunc(r.Items, ids, func(one command.Result, id string) bool {
 		return string(one.Entry) == id || string(one.Report) == id

@@ -30,12 +30,12 @@ func reportOut(r *watchlist.ReportedDocument, now int64) gen.Report {
 		Counts: r.Counts(now), Type: gen.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer),
 		Status: gen.ReportStatus(r.Status), Reported: r.Reported.String(), Expiry: r.Expiry.String(), Reference: r.Reference,
 		KeepUntil: wire.TimeAt(r.KeepUntil), ReleasableTo: wire.CastAll[gen.Country](r.ReleasableTo), Specimen: r.Specimen,
-		Withdrawn: r.Withdrawn, WithdrawnReason: r.WithdrawnReason, CreatedAt: wire.TimeAt(r.CreatedAt), UpdatedAt: wire.TimeAt(r.UpdatedAt),
+		Withdrawn: r.Withdrawn, WithdrawnReason: r.WithdrawnReason,
+		CreatedAt: wire.TimeAt(r.CreatedAt), UpdatedAt: wire.TimeAt(r.UpdatedAt),
 	}
 }
 
-// applyReport writes a client's fields over r and leaves id, origin, stamps and
-// withdrawal alone. The result is validated.
+// applyReport writes a client's fields over r and leaves id, origin, stamps and withdrawal alone. The result is validated.
 func applyReport(r *watchlist.ReportedDocument, in *gen.ReportInput) error {
 	if err := request.CheckTexts("", in, r); err != nil {
 		return err
@@ -61,16 +61,14 @@ func (h *Documents) ListReports(ctx context.Context, req gen.ListReportsRequestO
 	if err != nil {
 		return nil, err
 	}
-	if err := h.PrepareRead(ctx, p.Consistency != gen.ListReportsParamsConsistencyLocal, p.MinIndex); err != nil {
-		return nil, err
-	}
-	limit := cmp.Or(p.Limit, request.DefaultPage)
-	v, err := h.Access.VisibilityOf(c)
+	v, err := h.Access.BeginRead(ctx, p.Consistency != request.LocalRead, p.MinIndex)
 	if err != nil {
 		return nil, err
 	}
+	limit := cmp.Or(p.Limit, request.DefaultPage)
 	found, next, err := h.Reports.Reports(watchlist.ReportID(cur.After), limit, func(r *watchlist.ReportedDocument) bool {
-		return v.SeesReport(r) && (p.Status == "" || r.Status == watchlist.ReportStatus(p.Status)) && (p.Issuer == "" || r.Issuer == watchlist.Country(p.Issuer))
+		return v.SeesReport(r) && (p.Status == "" || r.Status == watchlist.ReportStatus(p.Status)) &&
+			(p.Issuer == "" || r.Issuer == watchlist.Country(p.Issuer))
 	})
 	if err != nil {
 		return nil, err
@@ -88,7 +86,7 @@ func (h *Documents) ListReports(ctx context.Context, req gen.ListReportsRequestO
 func (h *Documents) GetReport(ctx context.Context, req gen.GetReportRequestObject) (gen.GetReportResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Reports = []watchlist.ReportID{watchlist.ReportID(req.Report)}
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.GetReportParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	r, err := h.Reports.Report(watchlist.ReportID(req.Report))
@@ -116,7 +114,8 @@ func (h *Documents) CreateReport(ctx context.Context, req gen.CreateReportReques
 	if err := applyReport(r, req.Body); err != nil {
 		return nil, err
 	}
-	w, err := h.putReport(ctx, request.Idempotency{Key: req.Params.IdempotencyKey, Request: req.Body}, command.ReportItem{Op: command.OpCreate, Report: *r})
+	w, err := h.putReport(ctx, request.Idempotency{Key: req.Params.IdempotencyKey, Request: req.Body},
+		command.ReportItem{Op: command.OpCreate, Report: *r})
 	if err != nil {
 		return nil, err
 	}
@@ -174,7 +173,7 @@ func (h *Documents) loadReport(ctx context.Context, id, ifMatch string, required
 
 // ReplaceReport replaces what a client sets of a report.
 func (h *Documents) ReplaceReport(ctx context.Context, req gen.ReplaceReportRequestObject) (gen.ReplaceReportResponseObject, error) {
-	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Report, IfMatch: req.Params.IfMatch, Body: req.Body}}
+	idem := newConditionalIdempotency(req.Params.IdempotencyKey, req.Report, req.Params.IfMatch, req.Body)
 	r, err := h.loadReport(ctx, req.Report, req.Params.IfMatch, true, idem.Key != "")
 	if err != nil {
 		return nil, err
@@ -190,7 +189,7 @@ func (h *Documents) ReplaceReport(ctx context.Context, req gen.ReplaceReportRequ
 // WithdrawReport ends a report.
 func (h *Documents) WithdrawReport(ctx context.Context, req gen.WithdrawReportRequestObject) (gen.WithdrawReportResponseObject, error) {
 	request.CallOf(ctx).Event.Reason = req.Body.Reason
-	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Report, IfMatch: req.Params.IfMatch, Body: req.Body}}
+	idem := newConditionalIdempotency(req.Params.IdempotencyKey, req.Report, req.Params.IfMatch, req.Body)
 	for try := 0; ; try++ {
 		r, err := h.loadReport(ctx, req.Report, req.Params.IfMatch, false, idem.Key != "")
 		if err != nil {

@@ -48,15 +48,13 @@ func (h *Reader) ListEntries(ctx context.Context, req gen.ListEntriesRequestObje
 	if err != nil {
 		return nil, err
 	}
-	if err := h.PrepareRead(ctx, p.Consistency != gen.ListEntriesParamsConsistencyLocal, p.MinIndex); err != nil {
-		return nil, err
-	}
-	limit := cmp.Or(p.Limit, request.DefaultPage)
-	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
+	v, err := h.Access.BeginRead(ctx, p.Consistency != request.LocalRead, p.MinIndex)
 	if err != nil {
 		return nil, err
 	}
-	keep, err := h.filterByDueDate(request.CallOf(ctx), v.NarrowFilter(h.filterByKind(p.Status, p.Category), sharing.Core), p.EndingWithin, p.ReviewWithin)
+	limit := cmp.Or(p.Limit, request.DefaultPage)
+	keep, err := h.filterByDueDate(request.CallOf(ctx),
+		v.NarrowFilter(h.filterByKind(p.Status, p.Category), sharing.Core), p.EndingWithin, p.ReviewWithin)
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +82,9 @@ func (h *Reader) filterByKind(status gen.EntryStatus, category gen.Category) fun
 }
 
 // filterByDueDate narrows a filter to the reader's own entries whose end or review is due within so many days. 0 is no bound.
-func (h *Reader) filterByDueDate(c *request.Call, keep func(*watchlist.Entry) bool, ending, review int) (func(*watchlist.Entry) bool, error) {
+func (h *Reader) filterByDueDate(
+	c *request.Call, keep func(*watchlist.Entry) bool, ending, review int,
+) (func(*watchlist.Entry) bool, error) {
 	if ending+review == 0 {
 		return keep, nil
 	}
@@ -113,8 +113,8 @@ func (h *Reader) summarise(ctx context.Context, v access.Visibility, found []*wa
 	return out
 }
 
-// SearchEntries finds entries by name or by text. What is searched for is neither
-// logged nor audited; who, why and what was found is.
+// SearchEntries finds entries by name or by text. What is searched for is neither logged nor audited; who, why and what was found
+// is.
 func (h *Reader) SearchEntries(ctx context.Context, req gen.SearchEntriesRequestObject) (gen.SearchEntriesResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Purpose, c.Event.Reason = watchlist.Purpose(in.Purpose), in.Reason
@@ -127,10 +127,7 @@ func (h *Reader) SearchEntries(ctx context.Context, req gen.SearchEntriesRequest
 		return h.searchText(ctx, req)
 	}
 	c.Event.Evidence = []watchlist.EvidenceKind{watchlist.EvidenceName}
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.SearchEntriesParamsConsistencyLocal, req.Params.MinIndex); err != nil {
-		return nil, err
-	}
-	v, err := h.Access.VisibilityOf(c)
+	v, err := h.Access.BeginRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex)
 	if err != nil {
 		return nil, err
 	}
@@ -185,7 +182,7 @@ func (h *Reader) searchNames(ctx context.Context, q string, limit int, keep func
 func (h *Reader) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (gen.GetEntryResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Entries = []watchlist.EntryID{watchlist.EntryID(req.Entry)}
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.GetEntryParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	e, err := h.Entries.Entry(watchlist.EntryID(req.Entry))
@@ -200,7 +197,8 @@ func (h *Reader) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (g
 	c.Headers["ETag"] = request.FormatETag(e.Revision)
 	out := wire.EntryOut(part, h.Now())
 	f := access.NewForecasts(h.Forecasts, v, h.Now()).ForEntry(e)
-	out.Limited, out.Alerts, out.Displaced, out.ToAdd = limited, gen.AlertCondition(f.When), f.Displaced, wire.MapOrNil(f.ToAdd, wire.SettleOut)
+	out.Limited, out.Alerts, out.Displaced = limited, gen.AlertCondition(f.When), f.Displaced
+	out.ToAdd = wire.MapOrNil(f.ToAdd, wire.SettleOut)
 	if out.Disclosed, err = h.listDisclosed(e, v.GroupsOf(e)); err != nil {
 		return nil, err
 	}
@@ -248,14 +246,14 @@ func (h *Reader) readPage(
 	}
 }
 
-// maxTextHits is how many entries a text search looks at before those are left out
-// that have expired, or have not, since the index does not know the time.
+// maxTextHits is how many entries a text search looks at before those are left out that have expired, or have not, since the index
+// does not know the time.
 const maxTextHits = 2000
 
 // searchText finds entries by text. It waits until the index has all of this node's list, because an entry that is
 // missing from the answer would be taken for one that is not listed.
 func (h *Reader) searchText(ctx context.Context, req gen.SearchEntriesRequestObject) (gen.SearchEntriesResponseObject, error) {
-	in, local := req.Body, req.Params.Consistency == gen.SearchEntriesParamsConsistencyLocal
+	in, local := req.Body, req.Params.Consistency == request.LocalRead
 	if err := h.PrepareRead(ctx, !local, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
@@ -300,7 +298,9 @@ func toStoredStatus(s gen.EntryStatus) watchlist.Status {
 }
 
 // readTextHits reads the entries that were found, and says whether there are more.
-func (h *Reader) readTextHits(res watchlist.TextResult, limit int, keep func(*watchlist.Entry) bool) (found []*watchlist.Entry, fields [][]string, more bool, err error) {
+func (h *Reader) readTextHits(
+	res watchlist.TextResult, limit int, keep func(*watchlist.Entry) bool,
+) (found []*watchlist.Entry, fields [][]string, more bool, err error) {
 	more = res.Total > len(res.Matches)
 	for _, m := range res.Matches {
 		e, err := h.Entries.Entry(m.Entry)
@@ -346,7 +346,9 @@ func (h *Reader) listDisclosed(e *watchlist.Entry, seen sharing.Groups) ([]gen.D
 		x := p.Entry.Clone()
 		x.Origin, x.Status, x.Category, x.Action, x.Caveats, x.Specimen = e.Origin, e.Status, e.Category, e.Action, e.Caveats, e.Specimen
 		x.Issued, x.ReviewBy, x.Warnings, x.Contact = e.Issued, e.ReviewBy, e.Warnings, e.Contact
-		out = append(out, gen.DisclosedPart{Group: wire.GroupWords[p.Group], Revision: int64(x.Revision), ReceivedAt: wire.TimeAt(p.At), Entry: wire.EntryOut(x, h.Now())})
+		out = append(out, gen.DisclosedPart{
+			Group: wire.GroupWords[p.Group], Revision: int64(x.Revision), ReceivedAt: wire.TimeAt(p.At), Entry: wire.EntryOut(x, h.Now()),
+		})
 	}
 	return out, nil
 }

@@ -17,8 +17,8 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// difference is a field of gen.EntryInput, "faces" or "alert_override", in which two versions of
-// an entry differ; a value is nil where there is none.
+// difference is a field of gen.EntryInput, "faces" or "alert_override", in which two versions of an entry differ; a value is nil
+// where there is none.
 type difference struct {
 	field         string
 	before, after json.RawMessage
@@ -86,7 +86,7 @@ func (h *Reader) ListEntryChanges(ctx context.Context, req gen.ListEntryChangesR
 	if err != nil {
 		return nil, err
 	}
-	if err := h.PrepareRead(ctx, p.Consistency != gen.ListEntryChangesParamsConsistencyLocal, p.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, p.Consistency != request.LocalRead, p.MinIndex); err != nil {
 		return nil, err
 	}
 	limit := cmp.Or(p.Limit, request.DefaultPage)

@@ -137,7 +137,7 @@ func (h *Editor) loadEntry(ctx context.Context, id, ifMatch string, required, re
 
 // ReplaceEntry replaces all but the faces.
 func (h *Editor) ReplaceEntry(ctx context.Context, req gen.ReplaceEntryRequestObject) (gen.ReplaceEntryResponseObject, error) {
-	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: req.Body}}
+	idem := newConditionalIdempotency(req.Params.IdempotencyKey, req.Entry, req.Params.IfMatch, req.Body)
 	if len(req.Body.Faces) > 0 {
 		return nil, request.FailField("invalid", "/faces", "not_here", "faces have their own operations")
 	}
@@ -150,7 +150,9 @@ func (h *Editor) ReplaceEntry(ctx context.Context, req gen.ReplaceEntryRequestOb
 }
 
 // changeEntry writes an input over an entry and proposes it.
-func (h *Editor) changeEntry(ctx context.Context, idem request.Idempotency, op command.Op, e *watchlist.Entry, in *gen.EntryInput) (gen.EntryWritten, error) {
+func (h *Editor) changeEntry(
+	ctx context.Context, idem request.Idempotency, op command.Op, e *watchlist.Entry, in *gen.EntryInput,
+) (gen.EntryWritten, error) {
 	revision, before := e.Revision, *e
 	err := applyInput(e, in)
 	if err != nil {
@@ -185,7 +187,7 @@ func pickAssessment(e, before *watchlist.Entry, in *gen.EntryInput) string {
 
 // UpdateEntry applies a JSON merge patch.
 func (h *Editor) UpdateEntry(ctx context.Context, req gen.UpdateEntryRequestObject) (gen.UpdateEntryResponseObject, error) {
-	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: req.Body}}
+	idem := newConditionalIdempotency(req.Params.IdempotencyKey, req.Entry, req.Params.IfMatch, req.Body)
 	e, err := h.loadEntry(ctx, req.Entry, req.Params.IfMatch, true, idem.Key != "")
 	if err != nil {
 		return nil, err
@@ -201,8 +203,7 @@ func (h *Editor) UpdateEntry(ctx context.Context, req gen.UpdateEntryRequestObje
 	return gen.UpdateEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 }
 
-// applyPatch merges a patch into the editable part of an entry and checks the
-// result against the contract.
+// applyPatch merges a patch into the editable part of an entry and checks the result against the contract.
 func (h *Editor) applyPatch(e *watchlist.Entry, patch map[string]any) (*gen.EntryInput, error) {
 	now := wire.EditableOut(e)
 	if e.Status == watchlist.StatusWithdrawn {
@@ -219,7 +220,7 @@ func (h *Editor) applyPatch(e *watchlist.Entry, patch map[string]any) (*gen.Entr
 // WithdrawEntry ends an entry.
 func (h *Editor) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryRequestObject) (gen.WithdrawEntryResponseObject, error) {
 	c := request.CallOf(ctx)
-	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: req.Body}}
+	idem := newConditionalIdempotency(req.Params.IdempotencyKey, req.Entry, req.Params.IfMatch, req.Body)
 	for try := 0; ; try++ {
 		e, err := h.loadEntry(ctx, req.Entry, req.Params.IfMatch, false, idem.Key != "")
 		if err != nil {
@@ -284,7 +285,7 @@ func (h *Editor) withdrawAbridged(ctx context.Context, idem request.Idempotency,
 	return gen.EntryWritten{}, watchlist.ErrUpgrading
 }
 
-// explainTermsWait gives the refusal of a change of terms during an upgrade its remedy, and returns other errors as they are.
+// explainTermsWait returns the refusal of a change of terms during an upgrade its remedy, and returns other errors as they are.
 func explainTermsWait(err error) error {
 	if request.HasCode(err, "upgrade_unfinished") {
 		return &request.Error{Code: "upgrade_unfinished", Detail: termsNeedUpgrade, Cause: err}
@@ -314,9 +315,8 @@ func distinctionIn(d gen.Distinction) watchlist.Distinction {
 	return watchlist.Distinction{Entry: watchlist.EntryID(d.Entry), Reason: d.Reason}
 }
 
-// applyInput writes a client's fields over e, and leaves id, origin, faces and
-// stamps alone. It returns a watchlist.ValidationError for dates that aren't in
-// the calendar and for new control characters; the other rules are Entry.Validate's.
+// applyInput writes a client's fields over e, and leaves id, origin, faces and stamps alone. It returns a watchlist.ValidationError
+// for dates that aren't in the calendar and for new control characters; the other rules are Entry.Validate's.
 func applyInput(e *watchlist.Entry, in *gen.EntryInput) error {
 	if err := request.CheckTexts("", in, e); err != nil {
 		return err
@@ -342,7 +342,10 @@ func applyInput(e *watchlist.Entry, in *gen.EntryInput) error {
 	e.Issued, e.ReviewBy, e.ExpiresAt = in.Issued.UnixMilli(), in.ReviewBy.UnixMilli(), in.ExpiresAt.UnixMilli()
 	for i, b := range e.Births {
 		if b.From.Year > in.Issued.UTC().Year() {
-			errs = append(errs, watchlist.FieldError{Pointer: "/births/" + strconv.Itoa(i) + "/date", Code: "out_of_range", Detail: "the date of birth must not lie after the date of issue"})
+			errs = append(errs, watchlist.FieldError{
+				Pointer: "/births/" + strconv.Itoa(i) + "/date", Code: "out_of_range",
+				Detail: "the date of birth must not lie after the date of issue",
+			})
 		}
 	}
 	e.ReleasableTo = wire.CountriesIn(in.ReleasableTo, "/releasable_to", &errs)
@@ -382,4 +385,9 @@ func pickRevision(stored, want uint64, replayable bool) (uint64, error) {
 		return 0, &request.Error{Code: "revision_conflict", Revision: stored}
 	}
 	return cmp.Or(want, stored), nil
+}
+
+// newConditionalIdempotency is like request.NewIdempotency, for a change that may have an If-Match header.
+func newConditionalIdempotency(key, id, ifMatch string, body any) request.Idempotency {
+	return request.Idempotency{Key: key, Request: request.Target{Entry: id, IfMatch: ifMatch, Body: body}}
 }

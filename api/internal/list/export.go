@@ -49,7 +49,8 @@ func (h *Reader) ExportList(ctx context.Context, req gen.ExportListRequestObject
 		}
 	}
 	if count == 0 {
-		return nil, request.FailField("invalid", "/status", "nothing_to_export", "none of your service's entries fits the filters: widen them")
+		return nil, request.FailField("invalid", "/status", "nothing_to_export",
+			"none of your service's entries fits the filters: widen them")
 	}
 	c.Event.Changes = append(c.Event.Changes, "entries="+strconv.Itoa(count))
 	if err := h.announceExport(ctx, in, count); err != nil {
@@ -145,7 +146,7 @@ type exportStream func(http.ResponseWriter) error
 // VisitExportListResponse implements gen.ExportListResponseObject.
 func (write exportStream) VisitExportListResponse(w http.ResponseWriter) error { return write(w) }
 
-// deadlineWriter gives each write its own deadline, because a long list on a slow link outlasts that of a whole answer.
+// deadlineWriter returns each write its own deadline, because a long list on a slow link outlasts that of a whole answer.
 type deadlineWriter struct {
 	response http.ResponseWriter
 	timeout  time.Duration

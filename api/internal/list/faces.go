@@ -22,7 +22,9 @@ type photoStore func(ctx context.Context, photo []byte) (watchlist.BlobID, error
 
 // makeFace turns a photo or a template into a face that differs from the others. pointer is its place in the request, and what
 // distinguishes its id. keep stores the photo, and may be nil.
-func (h *Editor) makeFace(ctx context.Context, in *gen.FaceInput, idem request.Idempotency, what, pointer string, others []watchlist.Face, keep photoStore) (watchlist.Face, error) {
+func (h *Editor) makeFace(
+	ctx context.Context, in *gen.FaceInput, idem request.Idempotency, what, pointer string, others []watchlist.Face, keep photoStore,
+) (watchlist.Face, error) {
 	id, err := h.DeriveID(request.CallOf(ctx), idem, "face "+what)
 	if err != nil {
 		return watchlist.Face{}, err
@@ -79,9 +81,8 @@ func (h *Editor) AddFace(ctx context.Context, req gen.AddFaceRequestObject) (gen
 	}
 	// The photo is remembered by its hash.
 	photo := sha256.Sum256(in.Photo.Image)
-	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: []any{photo, in.Photo.Face, in.Template}}}
-	// What can be told without the photo is told before it costs anything, and
-	// before it is kept.
+	idem := newConditionalIdempotency(req.Params.IdempotencyKey, req.Entry, req.Params.IfMatch, []any{photo, in.Photo.Face, in.Template})
+	// What can be told without the photo is told before it costs anything, and before it is kept.
 	before, err := h.loadEntry(ctx, req.Entry, req.Params.IfMatch, false, idem.Key != "")
 	switch {
 	case err != nil:
@@ -110,13 +111,16 @@ func (h *Editor) AddFace(ctx context.Context, req gen.AddFaceRequestObject) (gen
 		}
 		c.Headers["Location"] = "/v1/entries/" + req.Entry + "/faces/" + face.ID
 		return gen.AddFace201JSONResponse{
-			Id: w.Id, Revision: w.Revision, Index: w.Index, Replayed: w.Replayed, Face: wire.FaceOut(face, 0), Warnings: h.warnOfAddedFace(before.Faces, face),
+			Id: w.Id, Revision: w.Revision, Index: w.Index, Replayed: w.Replayed,
+			Face: wire.FaceOut(face, 0), Warnings: h.warnOfAddedFace(before.Faces, face),
 		}, nil
 	}
 }
 
 // putFace writes a new face into the entry as it is now.
-func (h *Editor) putFace(ctx context.Context, req *gen.AddFaceRequestObject, idem request.Idempotency, face watchlist.Face) (gen.EntryWritten, error) {
+func (h *Editor) putFace(
+	ctx context.Context, req *gen.AddFaceRequestObject, idem request.Idempotency, face watchlist.Face,
+) (gen.EntryWritten, error) {
 	e, err := h.loadEntry(ctx, req.Entry, req.Params.IfMatch, false, idem.Key != "")
 	if err != nil {
 		return gen.EntryWritten{}, err
@@ -132,8 +136,8 @@ func (h *Editor) putFace(ctx context.Context, req *gen.AddFaceRequestObject, ide
 	case err != nil && idem.Key == "":
 		return gen.EntryWritten{}, err
 	case twice != nil:
-		// The face may be there because this request added it before. Only the
-		// state machine knows: at this revision it either replays or refuses.
+		// The face may be there because this request added it before. Only the state machine knows: at this revision it either
+		// replays or refuses.
 		revision = math.MaxUint64
 	}
 	w, err := h.putEntry(ctx, idem, command.EntryPut{Op: command.OpFaceAdd, Entry: *e, IfRevision: revision})
@@ -145,7 +149,9 @@ func (h *Editor) putFace(ctx context.Context, req *gen.AddFaceRequestObject, ide
 
 // RemoveFace removes a face.
 func (h *Editor) RemoveFace(ctx context.Context, req gen.RemoveFaceRequestObject) (gen.RemoveFaceResponseObject, error) {
-	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Entry, Face: req.Face, IfMatch: req.Params.IfMatch}}
+	idem := request.Idempotency{
+		Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Entry, Face: req.Face, IfMatch: req.Params.IfMatch},
+	}
 	e, err := h.loadEntry(ctx, req.Entry, req.Params.IfMatch, true, idem.Key != "")
 	if err != nil {
 		return nil, err
@@ -161,8 +167,8 @@ func (h *Editor) RemoveFace(ctx context.Context, req gen.RemoveFaceRequestObject
 	case idem.Key == "":
 		return nil, watchlist.ErrNotFound
 	default:
-		// The face may be gone because this request removed it before. Only the
-		// state machine knows: at this revision it either replays or refuses.
+		// The face may be gone because this request removed it before. Only the state machine knows: at this revision it either
+		// replays or refuses.
 		revision = math.MaxUint64
 	}
 	w, err := h.putEntry(ctx, idem, command.EntryPut{Op: command.OpFaceRemove, Entry: *e, IfRevision: revision})
@@ -176,8 +182,8 @@ func indexFace(e *watchlist.Entry, id string) int {
 	return slices.IndexFunc(e.Faces, func(f watchlist.Face) bool { return f.ID == id })
 }
 
+// A page of the check of stored photos ends after checkTime or CheckEntries entries, whichever comes first.
 const (
-	// A page of the check of stored photos ends after checkTime or CheckEntries entries, whichever comes first.
 	checkTime    = 5 * time.Second
 	CheckEntries = 1000
 )
@@ -316,7 +322,7 @@ func (h *Editor) makeUprightFace(ctx context.Context, old watchlist.Face) (face 
 	case found.Problem == watchlist.PhotoMissing:
 		return face, request.Fail("photo_not_here")
 	case found.Problem == "":
-		return face, &request.Error{Code: "not_repairable", Detail: "The photo is upright, and gives its template: there is nothing to repair."}
+		return face, request.FailDetail("not_repairable", "The photo is upright, and gives its template: there is nothing to repair.")
 	case found.Problem != watchlist.PhotoUpsideDown:
 		return face, request.Fail("not_repairable")
 	}

@@ -43,7 +43,9 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 	if err != nil {
 		return nil, err
 	}
-	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Batch, Body: req.Body}, CachedHash: new([]byte)}
+	idem := request.Idempotency{
+		Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Batch, Body: req.Body}, CachedHash: new([]byte),
+	}
 	items, err := prepareItems(len(req.Body.Lines), func(i int) (entryItem, error) {
 		it, err := h.prepareEntry(ctx, &req.Body.Lines[i], i, origin, idem, req.Params.DryRun)
 		it.result.Line = req.Body.Lines[i].Line
@@ -73,7 +75,9 @@ func makeEntryBatch(batch, label string) func([]command.EntryPut) command.Body {
 }
 
 // prepareEntry makes the write of one line, or only its result if there is nothing to write.
-func (h *Importer) prepareEntry(ctx context.Context, line *gen.ImportLine, n int, origin watchlist.Origin, idem request.Idempotency, dry bool) (it entryItem, _ error) {
+func (h *Importer) prepareEntry(
+	ctx context.Context, line *gen.ImportLine, n int, origin watchlist.Origin, idem request.Idempotency, dry bool,
+) (it entryItem, _ error) {
 	id, err := resolveID(h.Env, line.Id, origin)
 	if err != nil {
 		return it, err
@@ -290,7 +294,8 @@ func checkSetChange(in *gen.SetChange) error {
 		return errs
 	}
 	if !in.ClearReleasableTo && len(in.AddReleasableTo)+len(in.RemoveReleasableTo) == 0 && in.ReviewBy.IsZero() {
-		return request.FailField("invalid", "/review_by", "required", "nothing would change: give countries to add or remove, or a review date")
+		return request.FailField("invalid", "/review_by", "required",
+			"nothing would change: give countries to add or remove, or a review date")
 	}
 	return nil
 }
@@ -352,5 +357,7 @@ func setOutcome(result *gen.SetChangeResult, written gen.ImportResult) {
 }
 
 func setFieldsOut(e *watchlist.Entry) gen.SetFields {
-	return gen.SetFields{ReleasableTo: append([]gen.Country{}, wire.CastAll[gen.Country](e.ReleasableTo)...), ReviewBy: wire.TimeAt(e.ReviewBy)}
+	return gen.SetFields{
+		ReleasableTo: append([]gen.Country{}, wire.CastAll[gen.Country](e.ReleasableTo)...), ReviewBy: wire.TimeAt(e.ReviewBy),
+	}
 }

@@ -46,9 +46,8 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 		Format: read.Format, Encoding: read.Encoding, Separator: read.Separator, Sheets: read.Sheets, Missing: read.Missing,
 		Count:  read.Lines,
 		Fields: wire.CastAll[string](kind.Fields()), Columns: wire.Map(read.Columns, listColumnOut),
-		Problems: wire.Map(read.Problems, listProblemOut), Warnings: wire.Map(read.Warnings, listProblemOut), Skipped: wire.Map(read.Skipped,
-			listProblemOut),
-		Lines: []gen.ListLine{},
+		Problems: wire.Map(read.Problems, listProblemOut), Warnings: wire.Map(read.Warnings, listProblemOut),
+		Skipped: wire.Map(read.Skipped, listProblemOut), Lines: []gen.ListLine{},
 	}
 	for i, p := range read.Problems {
 		out.Problems[i].Cell = read.FindUnknownWord(p)

@@ -143,7 +143,7 @@ func (h *Reader) GetFacePhoto(ctx context.Context, req gen.GetFacePhotoRequestOb
 		return nil, request.Fail("forbidden")
 	}
 	c.Event.Entries = []watchlist.EntryID{watchlist.EntryID(req.Entry)}
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.GetFacePhotoParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	e, err := h.Access.FindEntry(watchlist.EntryID(req.Entry))

@@ -32,16 +32,18 @@ func (h *Editor) ListProvisional(ctx context.Context, _ gen.ListProvisionalReque
 		entry := wire.EntryOut(part, now)
 		entry.Limited = limited
 		out.Items = append(out.Items, gen.ProvisionalEntry{
-			Entry: entry, WrittenBy: p.By, WrittenAt: wire.TimeAt(p.WrittenAt), EndsAt: wire.TimeAt(p.EndsAt), Matches: p.Matchable(now.UnixMilli()),
+			Entry: entry, WrittenBy: p.By, WrittenAt: wire.TimeAt(p.WrittenAt),
+			EndsAt: wire.TimeAt(p.EndsAt), Matches: p.Matchable(now.UnixMilli()),
 		})
 		c.Event.Entries = append(c.Event.Entries, p.Entry.ID)
 	}
 	return out, nil
 }
 
-// CreateProvisional takes an entry on this node alone, while it can't be written to
-// the list.
-func (h *Editor) CreateProvisional(ctx context.Context, req gen.CreateProvisionalRequestObject) (gen.CreateProvisionalResponseObject, error) {
+// CreateProvisional takes an entry on this node alone, while it can't be written to the list.
+func (h *Editor) CreateProvisional(
+	ctx context.Context, req gen.CreateProvisionalRequestObject,
+) (gen.CreateProvisionalResponseObject, error) {
 	c := request.CallOf(ctx)
 	if h.Consistency.Stamp().Connected {
 		return nil, request.Fail("still_connected")
@@ -56,23 +58,29 @@ func (h *Editor) CreateProvisional(ctx context.Context, req gen.CreateProvisiona
 		return nil, err
 	}
 	now := h.Now().UnixMilli()
-	e := &watchlist.Entry{ID: watchlist.NewEntryID(origin.Country, u), Origin: origin, Status: watchlist.StatusActive, CreatedAt: now, UpdatedAt: now}
+	e := &watchlist.Entry{
+		ID: watchlist.NewEntryID(origin.Country, u), Origin: origin, Status: watchlist.StatusActive, CreatedAt: now, UpdatedAt: now,
+	}
 	c.Event.Entries = []watchlist.EntryID{e.ID}
 	if err := h.fillEntry(ctx, e, req.Body, idem, h.Provisional.KeepPhoto); err != nil {
 		return nil, err
 	}
-	p := watchlist.ProvisionalEntry{Entry: e, By: c.Caller.ID, WrittenAt: now, EndsAt: min(now+watchlist.ProvisionalLife.Milliseconds(), e.ExpiresAt)}
+	p := watchlist.ProvisionalEntry{
+		Entry: e, By: c.Caller.ID, WrittenAt: now, EndsAt: min(now+watchlist.ProvisionalLife.Milliseconds(), e.ExpiresAt),
+	}
 	if err := h.Provisional.Add(p); err != nil {
 		return nil, err
 	}
 	return gen.CreateProvisional201JSONResponse{
-		Entry: wire.EntryOut(e, h.Now()), WrittenBy: p.By, WrittenAt: wire.TimeAt(p.WrittenAt), EndsAt: wire.TimeAt(p.EndsAt), Matches: p.Matchable(now),
+		Entry: wire.EntryOut(e, h.Now()), WrittenBy: p.By, WrittenAt: wire.TimeAt(p.WrittenAt),
+		EndsAt: wire.TimeAt(p.EndsAt), Matches: p.Matchable(now),
 	}, nil
 }
 
-// AcceptProvisional writes a provisional entry into the list, under the same id, and
-// drops it here.
-func (h *Editor) AcceptProvisional(ctx context.Context, req gen.AcceptProvisionalRequestObject) (gen.AcceptProvisionalResponseObject, error) {
+// AcceptProvisional writes a provisional entry into the list, under the same id, and drops it here.
+func (h *Editor) AcceptProvisional(
+	ctx context.Context, req gen.AcceptProvisionalRequestObject,
+) (gen.AcceptProvisionalResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Entries = []watchlist.EntryID{watchlist.EntryID(req.Entry)}
 	held, err := h.Access.FindProvisional(req.Entry)
@@ -85,8 +93,12 @@ func (h *Editor) AcceptProvisional(ctx context.Context, req gen.AcceptProvisiona
 	}
 	if there, err := h.Entries.Entry(held.ID); err == nil {
 		c.Headers["ETag"] = request.FormatETag(there.Revision)
-		out := gen.EntryWritten{Id: req.Entry, Revision: int64(there.Revision), Index: int64(h.Consistency.Stamp().AppliedIndex), Replayed: true}
-		return gen.AcceptProvisional201JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(out)}, h.Provisional.Remove(held.ID)
+		out := gen.EntryWritten{
+			Id: req.Entry, Revision: int64(there.Revision), Index: int64(h.Consistency.Stamp().AppliedIndex), Replayed: true,
+		}
+		return gen.AcceptProvisional201JSONResponse{
+			EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(out),
+		}, h.Provisional.Remove(held.ID)
 	} else if !errors.Is(err, watchlist.ErrNotFound) {
 		return nil, err
 	}
@@ -100,8 +112,7 @@ func (h *Editor) AcceptProvisional(ctx context.Context, req gen.AcceptProvisiona
 			return nil, err
 		}
 	}
-	// The key is for this request alone: a refusal may be mended, and the id lets no second
-	// entry come to be.
+	// The key is for this request alone: a refusal may be mended, and the id lets no second entry come to be.
 	key := fmt.Sprintf("provisional %s %d", req.Entry, h.Consistency.Stamp().AppliedIndex)
 	w, err := h.putEntry(ctx, request.Idempotency{Key: key, Request: req.Entry}, command.EntryPut{Op: command.OpCreate, Entry: *e})
 	if err != nil {
@@ -126,7 +137,9 @@ func (h *Editor) replicatePhoto(ctx context.Context, photo watchlist.BlobID) err
 }
 
 // DiscardProvisional drops a provisional entry.
-func (h *Editor) DiscardProvisional(ctx context.Context, req gen.DiscardProvisionalRequestObject) (gen.DiscardProvisionalResponseObject, error) {
+func (h *Editor) DiscardProvisional(
+	ctx context.Context, req gen.DiscardProvisionalRequestObject,
+) (gen.DiscardProvisionalResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Entries, c.Event.Reason = []watchlist.EntryID{watchlist.EntryID(req.Entry)}, req.Body.Reason
 	if e, err := h.Access.FindProvisional(req.Entry); err == nil {
@@ -137,7 +150,8 @@ func (h *Editor) DiscardProvisional(ctx context.Context, req gen.DiscardProvisio
 	if c.Caller.Role != watchlist.RoleAdministrator && slices.ContainsFunc(h.Provisional.All(), func(p watchlist.ProvisionalEntry) bool {
 		return string(p.Entry.ID) == req.Entry && p.By != c.Caller.ID
 	}) {
-		return nil, &request.Error{Code: "forbidden", Detail: "Somebody else is looked out for by it: whoever wrote it drops it, or an administrator."}
+		return nil, request.FailDetail("forbidden",
+			"Somebody else is looked out for by it: whoever wrote it drops it, or an administrator.")
 	}
 	return gen.DiscardProvisional204Response{}, h.Provisional.Remove(watchlist.EntryID(req.Entry))
 }
@@ -152,7 +166,8 @@ func (h *Editor) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestOb
 	if in.Ended {
 		if h.Cluster.Status().Settings.Ended == 0 {
 			// Nothing ended long ago where all is kept; taken as a time, 0 would be everything.
-			return nil, request.FailField("invalid", "/ended", "conflict", "this node keeps what has ended for ever (retention.ended: 0s): name the records")
+			return nil, request.FailField("invalid", "/ended", "conflict",
+				"this node keeps what has ended for ever (retention.ended: 0s): name the records")
 		}
 		n, err := h.Eraser.EraseEnded(ctx, c.Caller.ID, in.Reason)
 		return gen.EraseRecords200JSONResponse{Erased: n, Refused: []gen.ErasureRefusal{}}, err
@@ -205,7 +220,10 @@ func (h *Editor) ListErasures(ctx context.Context, req gen.ListErasuresRequestOb
 	members := h.Cluster.Status().Members
 	out := gen.ListErasures200JSONResponse{Items: []gen.Erasure{}}
 	for _, e := range list {
-		x := gen.Erasure{Record: e.Record, Kind: gen.ErasureKindEntry, ErasedAt: wire.TimeAt(e.At), ErasedBy: e.By, Reason: e.Reason, Index: int64(e.Index), Revision: int64(e.Revision), TracesOn: []string{}}
+		x := gen.Erasure{
+			Record: e.Record, Kind: gen.ErasureKindEntry, ErasedAt: wire.TimeAt(e.At), ErasedBy: e.By,
+			Reason: e.Reason, Index: int64(e.Index), Revision: int64(e.Revision), TracesOn: []string{},
+		}
 		if e.Report {
 			x.Kind = gen.ErasureKindReport
 		}

@@ -17,15 +17,13 @@ import (
 )
 
 const (
-	// codeWords is the warning that a text speaks of somebody's ethnicity, religion,
-	// politics or health.
+	// codeWords is the warning that a text speaks of somebody's ethnicity, religion, politics or health.
 	codeWords = "sensitive_words"
 	// codeLetters is the warning that a name's letters were changed on the way here.
 	codeLetters = "letters_changed"
 	// codeLikely is the warning that the person may be on the list already.
 	codeLikely = "likely_duplicate"
-	// likelyName is how alike two names are, 0 to 1, that make a person likely to be
-	// the same beside the same date of birth.
+	// likelyName is how alike two names are, 0 to 1, that make a person likely to be the same beside the same date of birth.
 	likelyName = 0.9
 )
 
@@ -42,7 +40,8 @@ func (h *Editor) warnOfUnlikeFaces(faces []watchlist.Face, about func(place int)
 		if about(i) {
 			out = append(out, gen.Warning{
 				Pointer: pointer(i), Code: codeFaceUnlike,
-				Detail: "this photo does not look like the entry's others: make sure that it shows the same person; it is compared by itself",
+				Detail: "this photo does not look like the entry's others: " +
+					"make sure that it shows the same person; it is compared by itself",
 			})
 		}
 	}
@@ -73,7 +72,8 @@ func warnOfWords(e, before *watchlist.Entry) (out []gen.Warning) {
 		for _, hit := range sensitive.Find(text) {
 			out = append(out, gen.Warning{
 				Pointer: pointer, Code: codeWords,
-				Detail: fmt.Sprintf("%q may speak of the person's %s: leave that out, unless the law allows it and the case needs it", hit.Words, hit.Kind),
+				Detail: fmt.Sprintf("%q may speak of the person's %s: leave that out, unless the law allows it and the case needs it",
+					hit.Words, hit.Kind),
 			})
 		}
 	}
@@ -115,21 +115,23 @@ func (h *Editor) warnOfPerson(ctx context.Context, e *watchlist.Entry) (out []ge
 	if err != nil {
 		return nil
 	}
+	shared := func(b watchlist.Birth) bool {
+		return full(b) && slices.ContainsFunc(e.Births, func(x watchlist.Birth) bool { return full(x) && x.From == b.From })
+	}
 	now := h.Now().UnixMilli()
 	for _, hit := range hits {
 		if hit.Entry == e.ID {
 			continue
 		}
 		o, err := h.Entries.Entry(hit.Entry)
-		if err != nil || o.Origin != e.Origin || o.Ended(now) || e.DistinctFrom(o) || !slices.ContainsFunc(o.Births, func(b watchlist.Birth) bool {
-			return full(b) && slices.ContainsFunc(e.Births, func(x watchlist.Birth) bool { return full(x) && x.From == b.From })
-		}) {
+		if err != nil || o.Origin != e.Origin || o.Ended(now) || e.DistinctFrom(o) || !slices.ContainsFunc(o.Births, shared) {
 			continue
 		}
 		request.CallOf(ctx).RecordDisclosed(o.ID)
 		out = append(out, gen.Warning{
 			Pointer: "/names/0/full", Code: codeLikely,
-			Detail: fmt.Sprintf("entry %s has a name like this and the same date of birth: if that is the same person, withdraw one of the two", o.ID),
+			Detail: fmt.Sprintf("entry %s has a name like this and the same date of birth: "+
+				"if that is the same person, withdraw one of the two", o.ID),
 		})
 	}
 	return out
@@ -177,7 +179,7 @@ func (h *Editor) DecideAlertOverride(
 ) (gen.DecideAlertOverrideResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Reason, c.Event.Changes = in.Reason, []string{"alert_override=" + string(in.Step)}
-	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Entry, IfMatch: req.Params.IfMatch, Body: in}}
+	idem := newConditionalIdempotency(req.Params.IdempotencyKey, req.Entry, req.Params.IfMatch, in)
 	withdraws := in.Step == gen.AlertOverrideInputStepWithdraw
 	e, err := h.loadEntry(ctx, req.Entry, req.Params.IfMatch, !withdraws, idem.Key != "")
 	if err != nil {
@@ -192,15 +194,15 @@ func (h *Editor) DecideAlertOverride(
 	}
 	r, err := h.Propose(ctx, idem, put)
 	if err != nil {
-		return nil, explainOverrideRefusal(err)
+		return nil, request.Explain(err, overrideRefusals)
 	}
 	c.Headers["ETag"] = request.FormatETag(r.Revision)
 	out := gen.EntryWrittenJSONResponse{Id: req.Entry, Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
 	return gen.DecideAlertOverride200JSONResponse{EntryWrittenJSONResponse: out}, nil
 }
 
-// estimateNameAlerts gives the false alerts a day that an override of the entry is expected to
-// raise, at the traffic that the node is configured with.
+// estimateNameAlerts returns the false alerts a day that an override of the entry is expected to raise, at the traffic that the node
+// is configured with.
 func (h *Editor) estimateNameAlerts(ctx context.Context, id watchlist.EntryID, reason string) (float64, error) {
 	var impact *watchlist.Impact
 	q := watchlist.ImpactQuery{Entry: id, Purpose: watchlist.PurposeInvestigation, Reason: reason}
@@ -210,23 +212,15 @@ func (h *Editor) estimateNameAlerts(ctx context.Context, id watchlist.EntryID, r
 	return wire.Finite(impact.NameAlerts), nil
 }
 
-// explainOverrideRefusal words a refusal of the state machine.
-func explainOverrideRefusal(err error) error {
-	e := request.AsError(err)
-	switch e.Code {
-	case "exists":
-		e.Detail = "The entry alerts anyway already, or a proposal waits: approve or withdraw that first."
-	case "people_only":
-		e.Detail = "Administrators decide in person that an entry alerts anyway: sign in with an account."
-	case "same_person":
-		e.Detail = "Whoever proposed that the entry alerts anyway can't approve it: ask another administrator."
-	case "bad_transition":
-		e.Detail = "The entry is withdrawn, or nothing is proposed for it. A change of its names ends a proposal: propose it again."
-	}
-	return e
+// overrideRefusals explains the refusals of the state machine, by code. It is only read.
+var overrideRefusals = map[string]string{
+	"exists":         "The entry alerts anyway already, or a proposal waits: approve or withdraw that first.",
+	"people_only":    "Administrators decide in person that an entry alerts anyway: sign in with an account.",
+	"same_person":    "Whoever proposed that the entry alerts anyway can't approve it: ask another administrator.",
+	"bad_transition": "The entry is withdrawn, or nothing is proposed for it. A change of its names ends a proposal: propose it again.",
 }
 
-// warnOfEndedOverride tells whoever changes an entry that the change ends its override.
+// warnOfEndedOverride warns that a change ends the entry's alert override.
 func warnOfEndedOverride(e, before *watchlist.Entry) []gen.Warning {
 	if before.AlertOverride == nil || e.AlertOverride != nil {
 		return nil

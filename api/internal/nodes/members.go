@@ -19,7 +19,7 @@ import (
 	"vigie/watchlist/command"
 )
 
-// GetDataKeys tells how the keys stand.
+// GetDataKeys returns the state of the keys and their rotation.
 func (h *Handler) GetDataKeys(context.Context, gen.GetDataKeysRequestObject) (gen.GetDataKeysResponseObject, error) {
 	out, err := h.describeKeys()
 	return gen.GetDataKeys200JSONResponse(out), err
@@ -139,7 +139,9 @@ func (h *Handler) PromoteMember(ctx context.Context, req gen.PromoteMemberReques
 }
 
 // TransferLeadership hands leadership to another node.
-func (h *Handler) TransferLeadership(ctx context.Context, req gen.TransferLeadershipRequestObject) (gen.TransferLeadershipResponseObject, error) {
+func (h *Handler) TransferLeadership(
+	ctx context.Context, req gen.TransferLeadershipRequestObject,
+) (gen.TransferLeadershipResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = req.Params.To
 	if leader := h.Cluster.Status().Leader; leader != "" && !h.hasOtherVoter(leader) {
 		return nil, request.Fail("no_other_voter")

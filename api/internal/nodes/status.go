@@ -34,7 +34,7 @@ type Handler struct {
 	searched atomic.Bool // see hasSearched
 }
 
-// GetCluster tells the state of the cluster as this node sees it.
+// GetCluster returns the state of the cluster as this node sees it.
 func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject) (gen.GetClusterResponseObject, error) {
 	origin, err := h.Cluster.Origin()
 	if err != nil {
@@ -76,7 +76,8 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		Replication: replicationOut(&st.Replication),
 		Partners:    wire.MapOrNil(st.Partners, wire.PartnerListOut), Incidents: running, Exports: exports, Alerts: alerts,
 		Settings: gen.Settings{
-			TargetFpir: st.Settings.TargetFPIR, EndedS: int64(st.Settings.Ended.Seconds()), TracesS: int64(st.Settings.Traces.Seconds()), SessionS: int64(h.SessionLife.Seconds()),
+			TargetFpir: st.Settings.TargetFPIR, EndedS: int64(st.Settings.Ended.Seconds()),
+			TracesS: int64(st.Settings.Traces.Seconds()), SessionS: int64(h.SessionLife.Seconds()),
 			AuditS: int64(st.Settings.Audit.Seconds()), Unrecorded: st.Settings.Unrecorded,
 		},
 		Quorum: quorumOut(&st.Quorum), Reader: st.Reader, FaceSearch: faceSearchOut(st.FaceSearch), Home: homeOut(st.Home),
@@ -93,18 +94,22 @@ func backupOut(b *backend.LastBackup, now time.Time) gen.LastBackup {
 	return gen.LastBackup{TakenAt: b.Taken.UTC(), AgeS: int64(now.Sub(b.Taken).Abs().Seconds()), Index: int64(b.Index)}
 }
 
-// deadlinesOut is the zero value before the first count: the answer leaves it out.
+// deadlinesOut returns the zero value, which answers leave out, before the first count.
 func deadlinesOut(d backend.Deadlines) gen.Deadlines {
 	if d.At == 0 {
 		return gen.Deadlines{}
 	}
 	return gen.Deadlines{
-		Ending: d.Ending, EndingSoon: d.Soon, ReviewDue: d.Reviews, ReviewDueSoon: d.ReviewsSoon, ReviewOverdue: d.Overdue, Extended: d.Extended, Extensions: d.Extensions, CountedAt: wire.TimeAt(d.At),
+		Ending: d.Ending, EndingSoon: d.Soon, ReviewDue: d.Reviews, ReviewDueSoon: d.ReviewsSoon,
+		ReviewOverdue: d.Overdue, Extended: d.Extended, Extensions: d.Extensions, CountedAt: wire.TimeAt(d.At),
 	}
 }
 
 func quorumOut(q *backend.Quorum) gen.Quorum {
-	return gen.Quorum{Voters: q.Voters, Answering: q.Answering, Needed: q.Needed, Silent: wire.CastAll[string](q.Silent), Dead: wire.CastAll[string](q.Dead), Advice: q.Advice}
+	return gen.Quorum{
+		Voters: q.Voters, Answering: q.Answering, Needed: q.Needed,
+		Silent: wire.CastAll[string](q.Silent), Dead: wire.CastAll[string](q.Dead), Advice: q.Advice,
+	}
 }
 
 func diskOut(d backend.DiskStatus) gen.Disk {
@@ -117,7 +122,8 @@ func diskOut(d backend.DiskStatus) gen.Disk {
 func replicationOut(r *backend.Replication) gen.Replication {
 	ms := func(d time.Duration) float32 { return float32(d.Seconds() * 1000) }
 	out := gen.Replication{
-		Elections: int64(r.Elections), ElectionsWon: int64(r.Won), LeaderChanges: int64(r.LeaderChanges), LeaderlessMs: r.Leaderless.Milliseconds(),
+		Elections: int64(r.Elections), ElectionsWon: int64(r.Won),
+		LeaderChanges: int64(r.LeaderChanges), LeaderlessMs: r.Leaderless.Milliseconds(),
 		Commits: int64(r.Commits), CommitP50Ms: ms(r.CommitP50), CommitP99Ms: ms(r.CommitP99),
 		Applied: int64(r.Applied), ApplyP50Ms: ms(r.ApplyP50), ApplyP99Ms: ms(r.ApplyP99), ApplyLag: int64(r.Lag),
 		Snapshots: int64(r.Snapshots), SnapshotFailures: int64(r.SnapshotFailures), SnapshotsReceived: int64(r.SnapshotsReceived),
@@ -127,7 +133,9 @@ func replicationOut(r *backend.Replication) gen.Replication {
 		out.LeaderSince = r.LeaderSince.UTC()
 	}
 	if !r.SnapshotAt.IsZero() {
-		out.LastSnapshot = gen.Snapshot{Index: int64(r.SnapshotIndex), At: r.SnapshotAt.UTC(), TookMs: r.SnapshotTook.Milliseconds(), Bytes: r.SnapshotBytes}
+		out.LastSnapshot = gen.Snapshot{
+			Index: int64(r.SnapshotIndex), At: r.SnapshotAt.UTC(), TookMs: r.SnapshotTook.Milliseconds(), Bytes: r.SnapshotBytes,
+		}
 	}
 	return out
 }
@@ -149,7 +157,9 @@ func galleryOut(g backend.GalleryStatus) gen.Gallery {
 		HotBytes: g.HotBytes, AppliedIndex: int64(g.Applied), OldestIndex: int64(g.Oldest),
 	}
 	if f := g.Files; f != nil {
-		out.Files = gen.GalleryFiles{Index: int64(f.Index), Saves: int64(f.Saves), Failures: int64(f.Failures), WrittenBytes: int64(f.Bytes)}
+		out.Files = gen.GalleryFiles{
+			Index: int64(f.Index), Saves: int64(f.Saves), Failures: int64(f.Failures), WrittenBytes: int64(f.Bytes),
+		}
 	}
 	return out
 }
@@ -171,7 +181,8 @@ func textOut(t backend.TextStatus) gen.TextIndex {
 func memberOut(m backend.MemberStatus) gen.Member {
 	out := gen.Member{
 		Id: string(m.ID), Name: m.Name, Role: gen.NodeRole(m.Role), Voting: m.Voting, ClusterAddr: m.ClusterAddr, ApiAddr: m.APIAddr,
-		Calibration: m.Calibration, Diverged: m.Diverged, Disk: gen.DiskState(m.Disk), Version: m.Version, Reader: m.Reader, FetchedPercent: m.Fetched, Provisional: m.Provisional,
+		Calibration: m.Calibration, Diverged: m.Diverged, Disk: gen.DiskState(m.Disk),
+		Version: m.Version, Reader: m.Reader, FetchedPercent: m.Fetched, Provisional: m.Provisional,
 	}
 	if m.Known {
 		reachable, lag, contact := m.Reachable, int64(m.Lag), m.LastContact.Milliseconds()
@@ -197,10 +208,12 @@ func (h *Handler) GetReady(context.Context, gen.GetReadyRequestObject) (gen.GetR
 	}
 	cal := h.Calibrations.Status()
 	current := cal.Used == cal.InForce
-	return gen.GetReady200JSONResponse{Status: gen.HealthStatusReady, Connected: &stamp.Connected, Calibration: cal.Used, CalibrationCurrent: &current}, nil
+	return gen.GetReady200JSONResponse{
+		Status: gen.HealthStatusReady, Connected: &stamp.Connected, Calibration: cal.Used, CalibrationCurrent: &current,
+	}, nil
 }
 
-// faceSearchOut is the zero value until somebody has decided: the answer leaves it out.
+// faceSearchOut returns the zero value, which answers leave out, until somebody has decided.
 func faceSearchOut(f watchlist.FaceSearch) gen.FaceSearch {
 	if f.By == "" {
 		return gen.FaceSearch{}
@@ -211,8 +224,8 @@ func faceSearchOut(f watchlist.FaceSearch) gen.FaceSearch {
 // firstEntries is how many entries are read to find an active one. A longer list is not a new cluster's.
 const firstEntries = 200
 
-// GetFirstSteps tells which of the first day's steps are done. Nothing is stored for it: the answer follows from the
-// accounts, the list and the counts of searches.
+// GetFirstSteps returns which of the first day's steps are done. Nothing is stored for it: the answer follows from the accounts, the
+// list and the counts of searches.
 func (h *Handler) GetFirstSteps(ctx context.Context, _ gen.GetFirstStepsRequestObject) (gen.GetFirstStepsResponseObject, error) {
 	users, err := h.AccountList.Users()
 	if err != nil {
@@ -285,7 +298,7 @@ func (h *Handler) CountAlerts(ctx context.Context, req gen.CountAlertsRequestObj
 	if h.AlertCounts == nil {
 		return nil, request.Fail("no_alert_counts")
 	}
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.CountAlertsParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	own, err := h.Cluster.Origin()
@@ -320,7 +333,7 @@ func (h *Handler) listRecentExports(who watchlist.Principal) (out []gen.ExportNo
 	return out, err
 }
 
-// homeOut is the zero value where this cluster is no edge post: the answer leaves it out.
+// homeOut returns the zero value, which answers leave out, where this cluster is no edge post.
 func homeOut(h *backend.HomeStatus) gen.Home {
 	if h == nil {
 		return gen.Home{}

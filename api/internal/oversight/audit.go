@@ -71,8 +71,8 @@ func (h *Handler) ListAudit(_ context.Context, req gen.ListAuditRequestObject) (
 }
 
 const (
-	// auditStride is how many events are read at once on the way back, auditReach how
-	// many for one page when those about one entry are looked for.
+	// auditStride is how many events are read at once on the way back, auditReach how many for one page when those about one entry
+	// are looked for.
 	auditStride = 1000
 	auditReach  = 50 * auditStride
 )
@@ -135,7 +135,9 @@ func (h *Handler) VerifyAudit(context.Context, gen.VerifyAuditRequestObject) (ge
 	if err != nil {
 		return nil, err
 	}
-	out := gen.VerifyAudit200JSONResponse{Intact: p.Damage == "", Events: int64(p.Events), Head: p.Head, Remembered: int64(p.Remembered), Damage: p.Damage}
+	out := gen.VerifyAudit200JSONResponse{
+		Intact: p.Damage == "", Events: int64(p.Events), Head: p.Head, Remembered: int64(p.Remembered), Damage: p.Damage,
+	}
 	out.LastAt = wire.OptionalTime(p.LastTime)
 	return out, nil
 }
@@ -148,7 +150,8 @@ func auditOut(e watchlist.AuditEvent) gen.AuditEvent {
 		Entries: wire.CastAll[string](e.Entries), Evidence: wire.CastAll[string](e.Evidence),
 		Index: int64(e.Index), StateHash: e.StateHash, Threshold: e.Threshold, SecondThreshold: e.SecondThreshold,
 		LeadOutcome: gen.LeadOutcome(e.LeadOutcome), Decision: wire.LeadDecisionOut(e.Decision),
-		Recipient: e.Recipient, Subject: e.Subject, Changes: e.Changes, Reports: wire.CastAll[string](e.Reports), Suppressed: wire.CastAll[string](e.Suppressed),
+		Recipient: e.Recipient, Subject: e.Subject, Changes: e.Changes,
+		Reports: wire.CastAll[string](e.Reports), Suppressed: wire.CastAll[string](e.Suppressed),
 		Authority: e.Authority, Limited: wire.MapOrNil(e.Limited, func(l watchlist.Limited) gen.LimitedView {
 			return gen.LimitedView{EntryId: string(l.Entry), Groups: l.Groups}
 		}),
@@ -166,19 +169,21 @@ func auditOut(e watchlist.AuditEvent) gen.AuditEvent {
 	return out
 }
 
+const personalExportDetail = "Whoever gives a file to an authority answers for it: sign in with an account."
+
 // ExportDossier returns the signed dossier of a hit, for an authority.
 func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierRequestObject) (gen.ExportDossierResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject, c.Event.Reason, c.Event.Recipient = "adjudication:"+req.Adjudication, req.Body.Reason, req.Body.Recipient
 	if c.Caller.Machine {
-		return nil, &request.Error{Code: "people_only", Detail: "Whoever gives a file to an authority answers for it: sign in with an account."}
+		return nil, request.FailDetail("people_only", personalExportDetail)
 	}
 	a, err := h.Records.FindLatest(ctx, req.Adjudication)
 	if err != nil {
 		return nil, err
 	}
 	if h.Records.IsAboutDocument(&a) {
-		return nil, &request.Error{Code: "bad_transition", Detail: access.AboutDocumentDetail}
+		return nil, request.FailDetail("bad_transition", access.AboutDocumentDetail)
 	}
 	if a.Status != watchlist.VerdictConfirmed && !req.Body.Unconfirmed {
 		return nil, request.Fail("not_confirmed")
@@ -195,7 +200,8 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 		return nil, err // whose it was is erased with it
 	}
 	c.Event.Query, c.Event.Entries = a.Encounter.Query, []watchlist.EntryID{a.Encounter.Entry}
-	file, err := h.Evidence.Dossier(ctx, backend.Disclosure{Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason})
+	file, err := h.Evidence.Dossier(ctx,
+		backend.Disclosure{Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason})
 	if err != nil {
 		return nil, err
 	}
@@ -210,7 +216,7 @@ func (h *Handler) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObj
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Reason, c.Event.Recipient = in.Reason, in.Recipient
 	if c.Caller.Machine {
-		return nil, &request.Error{Code: "people_only", Detail: "Whoever gives a file to an authority answers for it: sign in with an account."}
+		return nil, request.FailDetail("people_only", personalExportDetail)
 	}
 	now := h.Now()
 	if in.Until.IsZero() || in.Until.After(now) {
@@ -222,7 +228,10 @@ func (h *Handler) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObj
 	case span > maxJournal:
 		return nil, request.FailField("invalid", "/since", "out_of_range", "one file tells of 92 days at most: ask for several")
 	}
-	d := backend.JournalDisclosure{From: in.Since, Until: in.Until, Entry: watchlist.EntryID(in.EntryId), Account: in.Account, Post: in.Post, By: c.Caller.ID, Recipient: in.Recipient, Reason: in.Reason}
+	d := backend.JournalDisclosure{
+		From: in.Since, Until: in.Until, Entry: watchlist.EntryID(in.EntryId), Account: in.Account,
+		Post: in.Post, By: c.Caller.ID, Recipient: in.Recipient, Reason: in.Reason,
+	}
 	var err error
 	if d.Account, err = h.resolveAccount(in.Account); err != nil {
 		return nil, err
@@ -233,7 +242,8 @@ func (h *Handler) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObj
 	if d.Entry != "" {
 		c.Event.Entries = []watchlist.EntryID{d.Entry}
 	}
-	c.Event.Subject, c.Event.Changes = d.Account, []string{"since=" + in.Since.UTC().Format(time.RFC3339), "until=" + in.Until.UTC().Format(time.RFC3339)}
+	c.Event.Subject = d.Account
+	c.Event.Changes = []string{"since=" + in.Since.UTC().Format(time.RFC3339), "until=" + in.Until.UTC().Format(time.RFC3339)}
 	file, err := h.Evidence.Journal(ctx, d)
 	if err != nil {
 		return nil, err
@@ -241,8 +251,7 @@ func (h *Handler) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObj
 	return gen.ExportAudit200ApplicationoctetStreamResponse{Body: bytes.NewReader(file), ContentLength: int64(len(file))}, nil
 }
 
-// actorID is the form of what the audit log calls whoever acted: an account or a node, an API
-// key, a partner country.
+// actorID matches the ids of actors in the audit log: an account or a node, an API key, or a partner country.
 var actorID = regexp.MustCompile(`^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{16}|partner:[A-Z]{1,3})$`)
 
 // resolveAccount returns the id of the account that a journal is about, or "" for any. An id passes, because its account may be
@@ -264,7 +273,8 @@ func (h *Handler) resolveAccount(account string) (string, error) {
 	case actorID.MatchString(account):
 		return account, nil
 	}
-	return "", request.FailField("invalid", "/account", "unknown_value", "no account has this login; of one that is deleted, give the id that the audit log has")
+	return "", request.FailField("invalid", "/account", "unknown_value",
+		"no account has this login; of one that is deleted, give the id that the audit log has")
 }
 
 // checkPost refuses a post that differs only in spelling from one that accounts have, for the same reason as resolveAccount. A post

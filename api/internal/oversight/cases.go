@@ -59,7 +59,9 @@ func (h *Handler) openCase(ctx context.Context, i request.Idempotency, in watchl
 }
 
 // addStep adds a step to an incident or to a subject request.
-func (h *Handler) addStep(ctx context.Context, id string, key string, requests bool, in *gen.CaseStepInput) (out gen.CaseWritten, err error) {
+func (h *Handler) addStep(
+	ctx context.Context, id string, key string, requests bool, in *gen.CaseStepInput,
+) (out gen.CaseWritten, err error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject, c.Event.Changes = "case:"+id, []string{"act=" + string(in.Act)}
 	if c.Caller.Machine {
@@ -104,13 +106,17 @@ func (h *Handler) AddIncidentStep(ctx context.Context, req gen.AddIncidentStepRe
 }
 
 // ListSubjectRequests lists what people asked about their own data.
-func (h *Handler) ListSubjectRequests(ctx context.Context, req gen.ListSubjectRequestsRequestObject) (gen.ListSubjectRequestsResponseObject, error) {
+func (h *Handler) ListSubjectRequests(
+	ctx context.Context, req gen.ListSubjectRequestsRequestObject,
+) (gen.ListSubjectRequestsResponseObject, error) {
 	out, err := h.listCases(ctx, true, req.Params.MinIndex)
 	return gen.ListSubjectRequests200JSONResponse(out), err
 }
 
 // OpenSubjectRequest records a request of a person about their own data.
-func (h *Handler) OpenSubjectRequest(ctx context.Context, req gen.OpenSubjectRequestRequestObject) (gen.OpenSubjectRequestResponseObject, error) {
+func (h *Handler) OpenSubjectRequest(
+	ctx context.Context, req gen.OpenSubjectRequestRequestObject,
+) (gen.OpenSubjectRequestResponseObject, error) {
 	in := req.Body
 	var errs watchlist.ValidationError
 	p := in.Claimant
@@ -134,16 +140,22 @@ func (h *Handler) OpenSubjectRequest(ctx context.Context, req gen.OpenSubjectReq
 }
 
 // AddSubjectRequestStep records what was done about a request.
-func (h *Handler) AddSubjectRequestStep(ctx context.Context, req gen.AddSubjectRequestStepRequestObject) (gen.AddSubjectRequestStepResponseObject, error) {
+func (h *Handler) AddSubjectRequestStep(
+	ctx context.Context, req gen.AddSubjectRequestStepRequestObject,
+) (gen.AddSubjectRequestStepResponseObject, error) {
 	out, err := h.addStep(ctx, req.Case, req.Params.IdempotencyKey, true, req.Body)
 	return gen.AddSubjectRequestStep200JSONResponse(out), err
 }
 
 func caseOut(c *watchlist.Case, now int64) gen.Case {
 	out := gen.Case{
-		Id: string(c.ID), Kind: gen.CaseKind(c.Kind), Title: c.Title, KnownAt: wire.TimeAt(c.KnownAt), Due: wire.TimeAt(c.Due), Late: c.Late(now), Open: c.ClosedAt == 0, Watch: c.Watch,
+		Id: string(c.ID), Kind: gen.CaseKind(c.Kind), Title: c.Title, KnownAt: wire.TimeAt(c.KnownAt),
+		Due: wire.TimeAt(c.Due), Late: c.Late(now), Open: c.ClosedAt == 0, Watch: c.Watch,
 		Steps: wire.Map(c.Steps, func(x watchlist.CaseStep) gen.CaseStep {
-			return gen.CaseStep{Act: gen.CaseAct(x.Act), Text: x.Text, By: x.By, At: wire.TimeAt(x.At), Reply: gen.CaseReply(x.Reply), Due: wire.OptionalTime(x.Due), Entries: wire.CastAll[string](x.Entries)}
+			return gen.CaseStep{
+				Act: gen.CaseAct(x.Act), Text: x.Text, By: x.By, At: wire.TimeAt(x.At), Reply: gen.CaseReply(x.Reply),
+				Due: wire.OptionalTime(x.Due), Entries: wire.CastAll[string](x.Entries),
+			}
 		}),
 		MetAt: wire.OptionalTime(c.MetAt), ClosedAt: wire.OptionalTime(c.ClosedAt),
 	}
@@ -171,12 +183,9 @@ func (h *Handler) ListCanaries(ctx context.Context, req gen.ListCanariesRequestO
 		return nil, err
 	}
 	all, err := h.Cases.Canaries()
-	if err != nil {
-		return nil, err
-	}
 	return gen.ListCanaries200JSONResponse{Items: wire.Map(all, func(c watchlist.Canary) gen.Canary {
 		return gen.Canary{EntryId: string(c.Entry), Reason: c.Reason, By: c.By, At: wire.TimeAt(c.At)}
-	})}, nil
+	})}, err
 }
 
 // MarkCanary marks an entry as a decoy, or removes the mark.
@@ -185,9 +194,7 @@ func (h *Handler) MarkCanary(ctx context.Context, req gen.MarkCanaryRequestObjec
 	// The event does not name the entry as one: who reads the log would learn of it.
 	c.Event.Subject, c.Event.Reason = "canary", in.Reason
 	i := request.NewIdempotency(req.Params.IdempotencyKey, "", in)
-	r, err := h.Propose(ctx, i, command.CanaryPut{Canary: watchlist.Canary{Entry: watchlist.EntryID(in.EntryId), Reason: in.Reason}, Drop: in.Drop})
-	if err != nil {
-		return nil, err
-	}
-	return gen.MarkCanary200JSONResponse{Id: in.EntryId, Index: int64(r.Index), Replayed: r.Replayed}, nil
+	canary := watchlist.Canary{Entry: watchlist.EntryID(in.EntryId), Reason: in.Reason}
+	r, err := h.Propose(ctx, i, command.CanaryPut{Canary: canary, Drop: in.Drop})
+	return gen.MarkCanary200JSONResponse{Id: in.EntryId, Index: int64(r.Index), Replayed: r.Replayed}, err
 }

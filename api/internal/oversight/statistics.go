@@ -23,7 +23,7 @@ func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 	if exact && (c.Caller.Role != watchlist.RoleAdministrator || c.Caller.Authority != "") {
 		c.RecordDenial()
 		const detail = "Exact counts are for administrators of the service that runs the cluster. Ask without exact."
-		return nil, &request.Error{Code: "forbidden", Detail: detail}
+		return nil, request.FailDetail("forbidden", detail)
 	}
 	now := h.Now().UTC()
 	since, digits := req.Params.Since, len("2006-01")

@@ -17,7 +17,7 @@ import (
 
 // ListEdgePosts lists the edge posts.
 func (h *Handler) ListEdgePosts(ctx context.Context, req gen.ListEdgePostsRequestObject) (gen.ListEdgePostsResponseObject, error) {
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.ListEdgePostsParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	all, err := h.EdgePosts.EdgePosts()
@@ -52,10 +52,9 @@ func (h *Handler) InviteEdgePost(ctx context.Context, req gen.InviteEdgePostRequ
 		return nil, err
 	}
 	r, err := h.Propose(ctx, request.Idempotency{}, put)
-	if err != nil {
-		return nil, err
-	}
-	return gen.InviteEdgePost201JSONResponse{Name: in.Name, Invitation: invitation, EndsAt: wire.TimeAt(put.Post.EndsAt), Index: int64(r.Index)}, nil
+	return gen.InviteEdgePost201JSONResponse{
+		Name: in.Name, Invitation: invitation, EndsAt: wire.TimeAt(put.Post.EndsAt), Index: int64(r.Index),
+	}, err
 }
 
 // RemoveEdgePost removes an edge post.
@@ -65,7 +64,7 @@ func (h *Handler) RemoveEdgePost(ctx context.Context, req gen.RemoveEdgePostRequ
 	return gen.RemoveEdgePost204Response{}, err
 }
 
-// MoveHome gives an edge post new addresses of its home.
+// MoveHome returns an edge post new addresses of its home.
 func (h *Handler) MoveHome(ctx context.Context, req gen.MoveHomeRequestObject) (gen.MoveHomeResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject, c.Event.Changes = "home", []string{"addresses=" + strings.Join(req.Body.Addresses, ",")}
@@ -97,7 +96,10 @@ func (h *Handler) ListReturned(ctx context.Context, req gen.ListReturnedRequestO
 	}
 	request.CallOf(ctx).SetStamp(h.Consistency.Stamp())
 	out := gen.ListReturned200JSONResponse{Items: wire.Map(all, func(r backend.ReturnedRecord) gen.ReturnedRecord {
-		x := gen.ReturnedRecord{Record: r.ID, Kind: gen.ReturnedRecordKindEntry, Revision: int64(r.Revision), OffList: r.Groups == 0, Missing: []gen.FieldGroup{}, LostPhotos: r.LostPhotos, From: r.From, At: wire.TimeAt(r.At)}
+		x := gen.ReturnedRecord{
+			Record: r.ID, Kind: gen.ReturnedRecordKindEntry, Revision: int64(r.Revision), OffList: r.Groups == 0,
+			Missing: []gen.FieldGroup{}, LostPhotos: r.LostPhotos, From: r.From, At: wire.TimeAt(r.At),
+		}
 		if r.Report {
 			x.Kind = gen.ReturnedRecordKindReport
 		} else if !x.OffList {

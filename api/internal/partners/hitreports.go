@@ -55,8 +55,10 @@ func (h *Handler) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 
 func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) gen.HitReport {
 	out := gen.HitReport{
-		Id: string(hit.ID), Direction: gen.HitReportDirectionReceived, Partner: string(hit.ID.Origin()), EntryId: string(hit.Entry), Verdict: gen.Verdict(hit.Verdict),
-		Post: hit.Post, At: wire.TimeAt(hit.At), Officer: hit.Officer, CreatedAt: wire.TimeAt(hit.CreatedAt), Due: wire.TimeAt(hit.Due()), Late: hit.AnsweredAt == 0 && now > hit.Due(), AnsweredBy: hit.AnsweredBy,
+		Id: string(hit.ID), Direction: gen.HitReportDirectionReceived,
+		Partner: string(hit.ID.Origin()), EntryId: string(hit.Entry), Verdict: gen.Verdict(hit.Verdict),
+		Post: hit.Post, At: wire.TimeAt(hit.At), Officer: hit.Officer, CreatedAt: wire.TimeAt(hit.CreatedAt),
+		Due: wire.TimeAt(hit.Due()), Late: hit.AnsweredAt == 0 && now > hit.Due(), AnsweredBy: hit.AnsweredBy,
 	}
 	if hit.ID.Origin() == own {
 		out.Direction, out.Partner = gen.HitReportDirectionSent, string(hit.To)
@@ -66,7 +68,9 @@ func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) gen
 }
 
 // AcknowledgeHitReport tells the partner that its report was read.
-func (h *Handler) AcknowledgeHitReport(ctx context.Context, req gen.AcknowledgeHitReportRequestObject) (gen.AcknowledgeHitReportResponseObject, error) {
+func (h *Handler) AcknowledgeHitReport(
+	ctx context.Context, req gen.AcknowledgeHitReportRequestObject,
+) (gen.AcknowledgeHitReportResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject = "hit-report:" + req.Adjudication
 	if c.Caller.Machine {

@@ -38,7 +38,7 @@ type Handler struct {
 
 // GetCountry returns this country's federation identity.
 func (h *Handler) GetCountry(ctx context.Context, req gen.GetCountryRequestObject) (gen.GetCountryResponseObject, error) {
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.GetCountryParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	st, err := h.Partners.Country()
@@ -67,7 +67,9 @@ func (h *Handler) SetUpCountry(ctx context.Context, req gen.SetUpCountryRequestO
 	if len(in.CountryKeys) > 0 {
 		threshold = cmp.Or(threshold, 1)
 	}
-	body, err := h.PartnerKeys.SetUp(watchlist.Border{Name: in.Name, Addresses: in.Addresses, CountryKeys: in.CountryKeys, Threshold: threshold}, in.NewKey)
+	body, err := h.PartnerKeys.SetUp(watchlist.Border{
+		Name: in.Name, Addresses: in.Addresses, CountryKeys: in.CountryKeys, Threshold: threshold,
+	}, in.NewKey)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +80,8 @@ func (h *Handler) SetUpCountry(ctx context.Context, req gen.SetUpCountryRequestO
 // CertifyCountry puts a certificate of the offline keys in force.
 func (h *Handler) CertifyCountry(ctx context.Context, req gen.CertifyCountryRequestObject) (gen.CertifyCountryResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = "country-certificate"
-	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", req.Body), command.BorderCertify{Certificate: []byte(req.Body.Certificate)})
+	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", req.Body),
+		command.BorderCertify{Certificate: []byte(req.Body.Certificate)})
 	return gen.CertifyCountry200JSONResponse(wire.WrittenOut(r)), err
 }
 
@@ -92,7 +95,7 @@ func (h *Handler) OpenEpoch(ctx context.Context, req gen.OpenEpochRequestObject)
 
 // ListPartners lists the partner countries.
 func (h *Handler) ListPartners(ctx context.Context, req gen.ListPartnersRequestObject) (gen.ListPartnersResponseObject, error) {
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.ListPartnersParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	all, err := h.Partners.Partners()
@@ -103,9 +106,9 @@ func (h *Handler) ListPartners(ctx context.Context, req gen.ListPartnersRequestO
 	return gen.ListPartners200JSONResponse{Items: items}, err
 }
 
-// GetPartner tells about one partner country.
+// GetPartner returns one partner country.
 func (h *Handler) GetPartner(ctx context.Context, req gen.GetPartnerRequestObject) (gen.GetPartnerResponseObject, error) {
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.GetPartnerParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	p, err := h.findPartner(req.Country)
@@ -138,8 +141,10 @@ func (h *Handler) partnerOut(p backend.PartnerStatus) gen.Partner {
 	}
 	if f := p.Sending; f != nil {
 		out.Sending = gen.PartnerSending{
-			Feed: f.Feed, Epoch: int64(f.Epoch), Size: int64(f.Size), Records: int64(f.Records), Policy: int64(f.Policy), KeyGeneration: int64(f.KeyNo),
-			IssuedAt: wire.TimeAt(f.Issued), KeyedAt: wire.TimeAt(f.Keyed), Unfinished: f.Unfinished, Certified: f.Certified, VerifiedSize: int64(f.Verified), AskedAt: f.Asked, Ahead: f.Ahead, AnotherHistory: f.Another, History: f.History,
+			Feed: f.Feed, Epoch: int64(f.Epoch), Size: int64(f.Size),
+			Records: int64(f.Records), Policy: int64(f.Policy), KeyGeneration: int64(f.KeyNo),
+			IssuedAt: wire.TimeAt(f.Issued), KeyedAt: wire.TimeAt(f.Keyed), Unfinished: f.Unfinished, Certified: f.Certified,
+			VerifiedSize: int64(f.Verified), AskedAt: f.Asked, Ahead: f.Ahead, AnotherHistory: f.Another, History: f.History,
 			BodyVersion: int(f.BodyVersion),
 		}
 	}
@@ -148,7 +153,10 @@ func (h *Handler) partnerOut(p backend.PartnerStatus) gen.Partner {
 	}
 	if f := p.Sending; f != nil && f.Loss != nil {
 		l := f.Loss
-		out.Sending.Loss = gen.FeedLoss{Epoch: int64(l.Epoch), Asked: l.At > 0, Returned: int64(l.Returned), Ended: int64(l.Ended), Unclear: int64(l.Unclear), Newer: int64(l.Newer), Photos: int64(l.Photos), Left: int64(l.Left)}
+		out.Sending.Loss = gen.FeedLoss{
+			Epoch: int64(l.Epoch), Asked: l.At > 0, Returned: int64(l.Returned), Ended: int64(l.Ended),
+			Unclear: int64(l.Unclear), Newer: int64(l.Newer), Photos: int64(l.Photos), Left: int64(l.Left),
+		}
 		out.Sending.Loss.At = wire.OptionalTime(l.At)
 	}
 	return out
@@ -177,11 +185,9 @@ func (h *Handler) AddPartner(ctx context.Context, req gen.AddPartnerRequestObjec
 // RemovePartner ends the pairing with a country.
 func (h *Handler) RemovePartner(ctx context.Context, req gen.RemovePartnerRequestObject) (gen.RemovePartnerResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = "partner:" + req.Country
-	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, req.Country, nil), command.PartnerDrop{Country: watchlist.Country(req.Country)})
-	if err != nil {
-		return nil, err
-	}
-	return gen.RemovePartner200JSONResponse{Index: int64(r.Index), Replayed: r.Replayed, Held: heldOut(r.Held)}, nil
+	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, req.Country, nil),
+		command.PartnerDrop{Country: watchlist.Country(req.Country)})
+	return gen.RemovePartner200JSONResponse{Index: int64(r.Index), Replayed: r.Replayed, Held: heldOut(r.Held)}, err
 }
 
 // RotatePartner draws new secrets for the feed to a partner.
@@ -198,8 +204,7 @@ func (h *Handler) RotatePartner(ctx context.Context, req gen.RotatePartnerReques
 	return gen.RotatePartner200JSONResponse(wire.WrittenOut(r)), err
 }
 
-// SetPartnerBodyVersion records which version of the bodies a partner reads, for a partner that
-// has no link to say so itself.
+// SetPartnerBodyVersion records which version of the bodies a partner reads, for a partner that has no link to say so itself.
 func (h *Handler) SetPartnerBodyVersion(
 	ctx context.Context, req gen.SetPartnerBodyVersionRequestObject,
 ) (gen.SetPartnerBodyVersionResponseObject, error) {
@@ -217,8 +222,10 @@ func (h *Handler) SetPartnerBodyVersion(
 	return gen.SetPartnerBodyVersion200JSONResponse(wire.WrittenOut(r)), err
 }
 
-// ExportPartnerFeed gives a partner's feed as a file, while it is written.
-func (h *Handler) ExportPartnerFeed(ctx context.Context, req gen.ExportPartnerFeedRequestObject) (gen.ExportPartnerFeedResponseObject, error) {
+// ExportPartnerFeed returns a partner's feed as a file, while it is written.
+func (h *Handler) ExportPartnerFeed(
+	ctx context.Context, req gen.ExportPartnerFeedRequestObject,
+) (gen.ExportPartnerFeedResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = "partner:" + req.Country
 	r, w := io.Pipe()
 	stop := context.AfterFunc(ctx, func() { _ = r.CloseWithError(ctx.Err()) }) // always nil
@@ -265,7 +272,9 @@ func obstacleOut(o backend.PartnerObstacle) gen.PartnerObstacle {
 }
 
 // ImportPartnerFile imports a file of a partner's feed that a courier brought.
-func (h *Handler) ImportPartnerFile(ctx context.Context, req gen.ImportPartnerFileRequestObject) (gen.ImportPartnerFileResponseObject, error) {
+func (h *Handler) ImportPartnerFile(
+	ctx context.Context, req gen.ImportPartnerFileRequestObject,
+) (gen.ImportPartnerFileResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject = "partner:" + req.Country
 	origin := watchlist.Country(req.Country)

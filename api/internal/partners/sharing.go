@@ -17,7 +17,7 @@ import (
 
 // GetSharingPolicy shows what is shared with whom.
 func (h *Handler) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicyRequestObject) (gen.GetSharingPolicyResponseObject, error) {
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.GetSharingPolicyParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	p, err := h.Partners.Sharing(uint64(req.Params.Revision))
@@ -28,15 +28,19 @@ func (h *Handler) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicy
 		Revision: int64(p.Version), DecidedBy: p.By,
 		Grants: []gen.SharingGrant{},
 		Caveats: wire.Map(p.Caveats, func(c sharing.CaveatRule) gen.SharingCaveat {
-			return gen.SharingCaveat{Caveat: c.Caveat, Withhold: wire.GroupsOut(c.Withhold), Services: slices.Contains(c.Kinds, sharing.Authority)}
+			return gen.SharingCaveat{
+				Caveat: c.Caveat, Withhold: wire.GroupsOut(c.Withhold), Services: slices.Contains(c.Kinds, sharing.Authority),
+			}
 		}),
 	}
 	for _, g := range p.Grants {
 		categories, groups := wire.CastAll[gen.Category](g.Categories), wire.GroupsOut(g.Groups)
 		if g.To.Kind == sharing.Authority {
-			out.Services = append(out.Services, gen.ServiceRule{Service: g.To.Authority, Of: g.Of, Categories: categories, Groups: groups, Reports: g.Reports})
+			out.Services = append(out.Services,
+				gen.ServiceRule{Service: g.To.Authority, Of: g.Of, Categories: categories, Groups: groups, Reports: g.Reports})
 		} else {
-			out.Grants = append(out.Grants, gen.SharingGrant{Partner: string(g.To.Country), Categories: categories, Groups: groups, Reports: g.Reports})
+			out.Grants = append(out.Grants,
+				gen.SharingGrant{Partner: string(g.To.Country), Categories: categories, Groups: groups, Reports: g.Reports})
 		}
 	}
 	out.DecidedAt = wire.OptionalTime(p.At)
@@ -50,12 +54,14 @@ func (h *Handler) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicy
 	var p sharing.Policy
 	for _, g := range in.Grants {
 		p.Grants = append(p.Grants, sharing.Grant{
-			To: sharing.Recipient{Kind: sharing.Partner, Country: watchlist.Country(g.Partner)}, Categories: wire.CastAll[watchlist.Category](g.Categories), Groups: wire.GroupsIn(g.Groups), Reports: g.Reports,
+			To:         sharing.Recipient{Kind: sharing.Partner, Country: watchlist.Country(g.Partner)},
+			Categories: wire.CastAll[watchlist.Category](g.Categories), Groups: wire.GroupsIn(g.Groups), Reports: g.Reports,
 		})
 	}
 	for _, g := range in.Services {
 		p.Grants = append(p.Grants, sharing.Grant{
-			To: sharing.Recipient{Kind: sharing.Authority, Authority: g.Service}, Of: g.Of, Categories: wire.CastAll[watchlist.Category](g.Categories), Groups: wire.GroupsIn(g.Groups), Reports: g.Reports,
+			To: sharing.Recipient{Kind: sharing.Authority, Authority: g.Service}, Of: g.Of,
+			Categories: wire.CastAll[watchlist.Category](g.Categories), Groups: wire.GroupsIn(g.Groups), Reports: g.Reports,
 		})
 	}
 	for _, c := range in.Caveats {
@@ -65,15 +71,18 @@ func (h *Handler) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicy
 		}
 		p.Caveats = append(p.Caveats, rule)
 	}
-	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", in), command.SharingPut{Policy: p, IfVersion: uint64(in.Revision)})
+	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", in),
+		command.SharingPut{Policy: p, IfVersion: uint64(in.Revision)})
 	return gen.SetSharingPolicy200JSONResponse(wire.WrittenOut(r)), err
 }
 
-// PreviewPartnerEntry tells what a partner would see of an entry.
-func (h *Handler) PreviewPartnerEntry(ctx context.Context, req gen.PreviewPartnerEntryRequestObject) (gen.PreviewPartnerEntryResponseObject, error) {
+// PreviewPartnerEntry returns what a partner would see of an entry.
+func (h *Handler) PreviewPartnerEntry(
+	ctx context.Context, req gen.PreviewPartnerEntryRequestObject,
+) (gen.PreviewPartnerEntryResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject, c.Event.Entries = req.Entry, []watchlist.EntryID{watchlist.EntryID(req.Entry)}
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.PreviewPartnerEntryParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	if _, err := h.findPartner(req.Country); err != nil {
@@ -163,7 +172,7 @@ func explainSharing(c sharing.Code) string {
 func (h *Handler) ListDisclosures(ctx context.Context, req gen.ListDisclosuresRequestObject) (gen.ListDisclosuresResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject = "partner:" + req.Country
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.ListDisclosuresParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	if _, err := h.findPartner(req.Country); err != nil {
@@ -179,31 +188,39 @@ func (h *Handler) ListDisclosures(ctx context.Context, req gen.ListDisclosuresRe
 			continue
 		}
 		c.Event.Entries = append(c.Event.Entries, d.Entry)
-		out.Items = append(out.Items, gen.PartnerDisclosure{EntryId: string(d.Entry), Groups: wire.GroupsOut(d.Groups), Reason: d.Reason, DecidedBy: d.By, DecidedAt: wire.TimeAt(d.At)})
+		out.Items = append(out.Items, gen.PartnerDisclosure{
+			EntryId: string(d.Entry), Groups: wire.GroupsOut(d.Groups), Reason: d.Reason, DecidedBy: d.By, DecidedAt: wire.TimeAt(d.At),
+		})
 	}
 	return out, nil
 }
 
 // DisclosePartnerEntry shows a partner more of one entry, or ends that.
-func (h *Handler) DisclosePartnerEntry(ctx context.Context, req gen.DisclosePartnerEntryRequestObject) (gen.DisclosePartnerEntryResponseObject, error) {
+func (h *Handler) DisclosePartnerEntry(
+	ctx context.Context, req gen.DisclosePartnerEntryRequestObject,
+) (gen.DisclosePartnerEntryResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	g := wire.GroupsIn(in.Groups)
 	change := "disclose=" + g.String()
 	if in.End {
 		change = "end=" + g.String()
 	}
-	c.Event.Entries, c.Event.Reason, c.Event.Recipient, c.Event.Changes = []watchlist.EntryID{watchlist.EntryID(req.Entry)}, in.Reason, req.Country, []string{change}
-	r, err := h.Propose(ctx, request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Entry, Face: req.Country, Body: in}}, command.Disclose{
-		To: watchlist.Country(req.Country), Entry: watchlist.EntryID(req.Entry), Groups: g, Reason: strings.TrimSpace(in.Reason), End: in.End,
+	c.Event.Entries, c.Event.Reason, c.Event.Recipient = []watchlist.EntryID{watchlist.EntryID(req.Entry)}, in.Reason, req.Country
+	c.Event.Changes = []string{change}
+	// The hashed request has no field for a country, and must not gain one.
+	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Entry, Face: req.Country, Body: in}}
+	r, err := h.Propose(ctx, idem, command.Disclose{
+		To: watchlist.Country(req.Country), Entry: watchlist.EntryID(req.Entry),
+		Groups: g, Reason: strings.TrimSpace(in.Reason), End: in.End,
 	})
 	return gen.DisclosePartnerEntry200JSONResponse(wire.WrittenOut(r)), err
 }
 
-// ListEntryHolders tells which partners still hold an entry.
+// ListEntryHolders lists the partners that still hold an entry.
 func (h *Handler) ListEntryHolders(ctx context.Context, req gen.ListEntryHoldersRequestObject) (gen.ListEntryHoldersResponseObject, error) {
 	c, id := request.CallOf(ctx), watchlist.EntryID(req.Entry)
 	c.Event.Entries = []watchlist.EntryID{id}
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.ListEntryHoldersParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	all, err := h.Disclosures.Holders(id)
@@ -223,7 +240,9 @@ func (h *Handler) ListEntryHolders(ctx context.Context, req gen.ListEntryHolders
 }
 
 func holderOut(h backend.EntryHolder) gen.EntryHolder {
-	out := gen.EntryHolder{Partner: string(h.Partner), State: gen.EntryHolderStateMayHold, Revision: int64(h.Revision), ToldAt: wire.TimeAt(h.ToldAt)}
+	out := gen.EntryHolder{
+		Partner: string(h.Partner), State: gen.EntryHolderStateMayHold, Revision: int64(h.Revision), ToldAt: wire.TimeAt(h.ToldAt),
+	}
 	if h.Confirmed {
 		out.State = gen.EntryHolderStateHolds
 		if h.Gone {
@@ -234,10 +253,12 @@ func holderOut(h backend.EntryHolder) gen.EntryHolder {
 	return out
 }
 
-// PreviewServiceEntry tells what a service of this country sees of an entry.
-func (h *Handler) PreviewServiceEntry(ctx context.Context, req gen.PreviewServiceEntryRequestObject) (gen.PreviewServiceEntryResponseObject, error) {
+// PreviewServiceEntry returns what a service of this country sees of an entry.
+func (h *Handler) PreviewServiceEntry(
+	ctx context.Context, req gen.PreviewServiceEntryRequestObject,
+) (gen.PreviewServiceEntryResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = req.Entry
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.PreviewServiceEntryParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	e, err := h.Entries.Entry(watchlist.EntryID(req.Entry))

@@ -30,12 +30,11 @@ type Handler struct {
 // MaxCalibrationFile is what a blob takes, in bytes.
 const MaxCalibrationFile = 4 << 20
 
-// shippedReason is the reason of the decision that records what a cluster of an
-// earlier release had in force before its first decision.
+// shippedReason is the reason of the decision that records what a cluster of an earlier release had in force before its first
+// decision.
 const shippedReason = "in force until now, as shipped with the release"
 
-// GetCalibration tells what is in force, what this node uses, and who decided
-// what.
+// GetCalibration returns the calibration in force, the one that this node uses, and all decisions.
 func (h *Handler) GetCalibration(ctx context.Context, _ gen.GetCalibrationRequestObject) (gen.GetCalibrationResponseObject, error) {
 	stamp := h.Consistency.Stamp()
 	request.CallOf(ctx).SetStamp(stamp)
@@ -54,8 +53,8 @@ func (h *Handler) GetCalibration(ctx context.Context, _ gen.GetCalibrationReques
 	return gen.GetCalibration200JSONResponse(out), nil
 }
 
-// AdoptCalibration decides on another calibration: it checks the file, brings it
-// to a majority of the voters, and then proposes the decision.
+// AdoptCalibration decides on another calibration: it checks the file, brings it to a majority of the voters, and then proposes the
+// decision.
 func (h *Handler) AdoptCalibration(ctx context.Context, req gen.AdoptCalibrationRequestObject) (gen.AdoptCalibrationResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Reason = in.Reason
@@ -71,7 +70,9 @@ func (h *Handler) AdoptCalibration(ctx context.Context, req gen.AdoptCalibration
 	}
 	sum := sha256.Sum256(in.File)
 	// What the log would refuse is refused before anything is kept.
-	d := watchlist.CalibrationDecision{Version: then.Version, Model: then.Model, File: watchlist.BlobID(hex.EncodeToString(sum[:])), Reason: in.Reason}
+	d := watchlist.CalibrationDecision{
+		Version: then.Version, Model: then.Model, File: watchlist.BlobID(hex.EncodeToString(sum[:])), Reason: in.Reason,
+	}
 	if errs := d.Validate(); len(errs) > 0 {
 		return nil, errs
 	}
@@ -95,7 +96,8 @@ func (h *Handler) AdoptCalibration(ctx context.Context, req gen.AdoptCalibration
 			return nil, err
 		}
 	}
-	r, err := h.proposeAdoption(ctx, idem, in.File, command.CalibrationPut{Version: then.Version, Model: then.Model, IfVersion: ifVersion, Reason: in.Reason})
+	r, err := h.proposeAdoption(ctx, idem, in.File,
+		command.CalibrationPut{Version: then.Version, Model: then.Model, IfVersion: ifVersion, Reason: in.Reason})
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +123,7 @@ func (h *Handler) checkAdoption(st backend.CalibrationStatus, previous, version 
 }
 
 func failAlreadyInForce() *request.Error {
-	return &request.Error{Code: "exists", Detail: "That calibration is in force already."}
+	return request.FailDetail("exists", "That calibration is in force already.")
 }
 
 // recordShipped records the calibration that was in force without a decision as the first decision, so that searches made under it
@@ -131,12 +133,15 @@ func (h *Handler) recordShipped(ctx context.Context, idem request.Idempotency, p
 	if shipped.Version != previous {
 		return request.Fail("calibration_conflict")
 	}
-	_, err := h.proposeAdoption(ctx, idem.ForPart(1), file, command.CalibrationPut{Version: shipped.Version, Model: shipped.Model, Reason: shippedReason, Shipped: true})
+	_, err := h.proposeAdoption(ctx, idem.ForPart(1), file,
+		command.CalibrationPut{Version: shipped.Version, Model: shipped.Model, Reason: shippedReason, Shipped: true})
 	return err
 }
 
 // proposeAdoption brings a file to a majority of the voters and proposes the decision on it.
-func (h *Handler) proposeAdoption(ctx context.Context, idem request.Idempotency, file []byte, put command.CalibrationPut) (command.Result, error) {
+func (h *Handler) proposeAdoption(
+	ctx context.Context, idem request.Idempotency, file []byte, put command.CalibrationPut,
+) (command.Result, error) {
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
 	var err error
@@ -161,7 +166,8 @@ func secondCalibrationOut(st *backend.CalibrationStatus) gen.SecondCalibration {
 		return gen.SecondCalibration{}
 	}
 	out := gen.SecondCalibration{
-		Version: st.InForce, Recorded: len(st.History) > 0, Used: st.Used, State: gen.SecondCalibrationState(st.State), Configured: st.Shipped,
+		Version: st.InForce, Recorded: len(st.History) > 0, Used: st.Used,
+		State: gen.SecondCalibrationState(st.State), Configured: st.Shipped,
 		Report: calibrationOut(st.Report),
 	}
 	if st.State == "changing" {
@@ -181,18 +187,24 @@ func calibrationOut(r backend.CalibrationReport) gen.CalibrationReport {
 	return gen.CalibrationReport{
 		Version: r.Version, Model: r.Model, Cohort: r.Point.Cohort, OperatingPoint: wire.PointOut(r.Point),
 		Groups: wire.Map(r.Groups, func(g backend.CalibrationGroup) gen.CalibrationGroup {
-			return gen.CalibrationGroup{Name: g.Name, Weight: wire.Finite(g.Weight), Persons: g.Persons, Photos: g.Photos, MatedPairs: g.MatedPairs, ImpostorPairs: g.ImpostorPairs}
+			return gen.CalibrationGroup{
+				Name: g.Name, Weight: wire.Finite(g.Weight), Persons: g.Persons,
+				Photos: g.Photos, MatedPairs: g.MatedPairs, ImpostorPairs: g.ImpostorPairs,
+			}
 		}),
 		Folds: wire.Map(r.Folds, func(f backend.CalibrationFold) gen.CalibrationFold {
 			return gen.CalibrationFold{
 				Fold: f.Fold, Group: f.Group, Persons: f.Persons, MatedPairs: f.MatedPairs, ImpostorPairs: f.ImpostorPairs,
-				FnmrAtFmr1e3: wire.Finite(f.FNMR1e3), FnmrAtFmr1e4: wire.Finite(f.FNMR1e4), SharedFmr: wire.Finite(f.SharedFMR), SharedFnmr: wire.Finite(f.SharedFNMR),
+				FnmrAtFmr1e3: wire.Finite(f.FNMR1e3), FnmrAtFmr1e4: wire.Finite(f.FNMR1e4),
+				SharedFmr: wire.Finite(f.SharedFMR), SharedFnmr: wire.Finite(f.SharedFNMR),
 			}
 		}),
 		Det: wire.Map(r.DET, func(c backend.DETCurve) gen.DetCurve {
 			return gen.DetCurve{
 				Group: c.Group, Persons: c.Persons, MatedPairs: c.MatedPairs, ImpostorPairs: c.ImpostorPairs,
-				Points: wire.Map(c.Points, func(p [2]float64) gen.DetPoint { return gen.DetPoint{Fmr: wire.Finite(p[0]), Fnmr: wire.Finite(p[1])} }),
+				Points: wire.Map(c.Points, func(p [2]float64) gen.DetPoint {
+					return gen.DetPoint{Fmr: wire.Finite(p[0]), Fnmr: wire.Finite(p[1])}
+				}),
 			}
 		}),
 	}
@@ -206,7 +218,7 @@ func statusForModel(st backend.CalibrationStatus, model string) backend.Calibrat
 	return st
 }
 
-// GetSearchRules tells what is in force, and every decision, the newest first.
+// GetSearchRules returns what is in force, and every decision, the newest first.
 func (h *Handler) GetSearchRules(context.Context, gen.GetSearchRulesRequestObject) (gen.GetSearchRulesResponseObject, error) {
 	changes, err := h.SearchRules.RuleChanges()
 	if err != nil {
@@ -224,31 +236,37 @@ func (h *Handler) GetSearchRules(context.Context, gen.GetSearchRulesRequestObjec
 func ruleChangeOut(c watchlist.RuleChange) gen.RuleChange {
 	return gen.RuleChange{
 		Number: int64(c.Number), TargetFpir: c.Rules.TargetFPIR, MinorsFpir: c.Rules.MinorsFPIR, Reason: c.Reason,
-		ProposedBy: c.ProposedBy, ProposedAt: wire.TimeAt(c.ProposedAt), Status: gen.FamilyChangeStatus(c.Status), ReviewedBy: c.ReviewedBy, Review: c.Review,
+		ProposedBy: c.ProposedBy, ProposedAt: wire.TimeAt(c.ProposedAt),
+		Status: gen.FamilyChangeStatus(c.Status), ReviewedBy: c.ReviewedBy, Review: c.Review,
 		ReviewedAt: wire.OptionalTime(c.ReviewedAt),
 	}
 }
 
 // ProposeSearchRules proposes other search rules.
-func (h *Handler) ProposeSearchRules(ctx context.Context, req gen.ProposeSearchRulesRequestObject) (gen.ProposeSearchRulesResponseObject, error) {
+func (h *Handler) ProposeSearchRules(
+	ctx context.Context, req gen.ProposeSearchRulesRequestObject,
+) (gen.ProposeSearchRulesResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	number := func(x float64) string { return strconv.FormatFloat(x, 'g', -1, 64) }
 	c.Event.Reason, c.Event.Changes = in.Reason, []string{"target_fpir=" + number(in.TargetFpir), "minors_fpir=" + number(in.MinorsFpir)}
-	r, err := h.Propose(ctx, request.Idempotency{}, command.RulesPropose{Rules: watchlist.SearchRules{TargetFPIR: in.TargetFpir, MinorsFPIR: in.MinorsFpir}, Reason: in.Reason})
+	r, err := h.Propose(ctx, request.Idempotency{},
+		command.RulesPropose{Rules: watchlist.SearchRules{TargetFPIR: in.TargetFpir, MinorsFPIR: in.MinorsFpir}, Reason: in.Reason})
 	if err != nil {
-		return nil, explainRulesRefusal(err)
+		return nil, request.Explain(err, rulesRefusals)
 	}
 	change, err := h.readRuleChange(ctx, r)
 	return gen.ProposeSearchRules200JSONResponse(change), err
 }
 
 // ReviewSearchRules decides on a proposal.
-func (h *Handler) ReviewSearchRules(ctx context.Context, req gen.ReviewSearchRulesRequestObject) (gen.ReviewSearchRulesResponseObject, error) {
+func (h *Handler) ReviewSearchRules(
+	ctx context.Context, req gen.ReviewSearchRulesRequestObject,
+) (gen.ReviewSearchRulesResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Reason, c.Event.Changes = in.Reason, []string{"accept=" + strconv.FormatBool(in.Accept)}
 	r, err := h.Propose(ctx, request.Idempotency{}, command.RulesReview{Number: uint64(req.Change), Accept: in.Accept, Reason: in.Reason})
 	if err != nil {
-		return nil, explainRulesRefusal(err)
+		return nil, request.Explain(err, rulesRefusals)
 	}
 	change, err := h.readRuleChange(ctx, r)
 	return gen.ReviewSearchRules200JSONResponse(change), err
@@ -270,16 +288,9 @@ func (h *Handler) readRuleChange(ctx context.Context, r command.Result) (gen.Rul
 	return ruleChangeOut(changes[r.Change-1]), nil
 }
 
-// explainRulesRefusal explains a refusal of the state machine.
-func explainRulesRefusal(err error) error {
-	e := request.AsError(err)
-	switch e.Code {
-	case "exists":
-		e.Detail = "These rules are in force already, or another proposal waits: decide on that first."
-	case "people_only":
-		e.Detail = "Search rules are proposed and decided by administrators in person: sign in with an account."
-	case "bad_transition":
-		e.Detail = "It was decided on already."
-	}
-	return e
+// rulesRefusals explains the refusals of the state machine, by code. It is only read.
+var rulesRefusals = map[string]string{
+	"exists":         "These rules are in force already, or another proposal waits: decide on that first.",
+	"people_only":    "Search rules are proposed and decided by administrators in person: sign in with an account.",
+	"bad_transition": "It was decided on already.",
 }

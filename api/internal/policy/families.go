@@ -19,7 +19,7 @@ import (
 // ListNameFamilies shows the table in force on this node.
 func (h *Handler) ListNameFamilies(ctx context.Context, req gen.ListNameFamiliesRequestObject) (gen.ListNameFamiliesResponseObject, error) {
 	p := req.Params
-	if err := h.PrepareRead(ctx, p.Consistency != gen.ListNameFamiliesParamsConsistencyLocal, p.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, p.Consistency != request.LocalRead, p.MinIndex); err != nil {
 		return nil, err
 	}
 	changes, err := h.Families.FamilyChanges()
@@ -37,7 +37,9 @@ func (h *Handler) ListNameFamilies(ctx context.Context, req gen.ListNameFamilies
 }
 
 // ListFamilyChanges lists the changes, the newest first.
-func (h *Handler) ListFamilyChanges(ctx context.Context, req gen.ListFamilyChangesRequestObject) (gen.ListFamilyChangesResponseObject, error) {
+func (h *Handler) ListFamilyChanges(
+	ctx context.Context, req gen.ListFamilyChangesRequestObject,
+) (gen.ListFamilyChangesResponseObject, error) {
 	p := req.Params
 	cur, err := request.ParseCursor(p.Cursor, "families", string(p.Status))
 	if err != nil {
@@ -49,7 +51,7 @@ func (h *Handler) ListFamilyChanges(ctx context.Context, req gen.ListFamilyChang
 			return nil, request.Fail("cursor_invalid")
 		}
 	}
-	if err := h.PrepareRead(ctx, p.Consistency != gen.ListFamilyChangesParamsConsistencyLocal, p.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, p.Consistency != request.LocalRead, p.MinIndex); err != nil {
 		return nil, err
 	}
 	changes, err := h.Families.FamilyChanges()
@@ -73,7 +75,7 @@ func (h *Handler) ListFamilyChanges(ctx context.Context, req gen.ListFamilyChang
 
 // GetFamilyChange reads one change, with what it would do while it waits.
 func (h *Handler) GetFamilyChange(ctx context.Context, req gen.GetFamilyChangeRequestObject) (gen.GetFamilyChangeResponseObject, error) {
-	if err := h.PrepareRead(ctx, req.Params.Consistency != gen.GetFamilyChangeParamsConsistencyLocal, req.Params.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	changes, c, err := h.findFamilyChange(req.Change)
@@ -104,7 +106,9 @@ func (h *Handler) findFamilyChange(number int64) ([]watchlist.FamilyChange, watc
 }
 
 // ProposeFamilyChange checks a change against the table in force and proposes it.
-func (h *Handler) ProposeFamilyChange(ctx context.Context, req gen.ProposeFamilyChangeRequestObject) (gen.ProposeFamilyChangeResponseObject, error) {
+func (h *Handler) ProposeFamilyChange(
+	ctx context.Context, req gen.ProposeFamilyChangeRequestObject,
+) (gen.ProposeFamilyChangeResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Reason = in.Justification
 	if c.Caller.Machine && !in.DryRun {
@@ -145,7 +149,9 @@ func (h *Handler) ProposeFamilyChange(ctx context.Context, req gen.ProposeFamily
 }
 
 // ReviewFamilyChange decides on a proposed change.
-func (h *Handler) ReviewFamilyChange(ctx context.Context, req gen.ReviewFamilyChangeRequestObject) (gen.ReviewFamilyChangeResponseObject, error) {
+func (h *Handler) ReviewFamilyChange(
+	ctx context.Context, req gen.ReviewFamilyChangeRequestObject,
+) (gen.ReviewFamilyChangeResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Reason, c.Event.Subject = in.Reason, "family-change:"+strconv.FormatInt(req.Change, 10)
 	if c.Caller.Machine {
@@ -166,12 +172,14 @@ func (h *Handler) ReviewFamilyChange(ctx context.Context, req gen.ReviewFamilyCh
 		}
 	}
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, strconv.FormatInt(req.Change, 10), in)
-	r, err := h.Propose(ctx, idem, command.FamilyReview{Number: uint64(req.Change), Accept: in.Accept, Reason: in.Reason, IfVersion: uint64(in.Revision)})
+	r, err := h.Propose(ctx, idem,
+		command.FamilyReview{Number: uint64(req.Change), Accept: in.Accept, Reason: in.Reason, IfVersion: uint64(in.Revision)})
 	if err != nil {
 		return nil, explainFamilyRefusal(err)
 	}
 	out := gen.FamilyReviewed{
-		Number: req.Change, Status: gen.FamilyChangeStatus(watchlist.FamilyRefused), Version: names.VersionOf(r.Revision), Revision: int64(r.Revision),
+		Number: req.Change, Status: gen.FamilyChangeStatus(watchlist.FamilyRefused),
+		Version: names.VersionOf(r.Revision), Revision: int64(r.Revision),
 		Index: int64(r.Index), Replayed: r.Replayed,
 	}
 	c.Event.Changes = []string{"refused"}
@@ -213,8 +221,7 @@ func explainFamilyRefusal(err error) error {
 	return refused
 }
 
-// checkSharedSpellings refuses a change whose spellings belong to other families, unless
-// it says that this is meant.
+// checkSharedSpellings refuses a change whose spellings belong to other families, unless it says that this is meant.
 func checkSharedSpellings(table *names.Table, c *watchlist.FamilyChange) error {
 	var errs []gen.FieldProblem
 	for _, sh := range table.Shares(c) {
@@ -235,7 +242,9 @@ func checkSharedSpellings(table *names.Table, c *watchlist.FamilyChange) error {
 }
 
 // previewFamilies says what a change would do to this node's list.
-func (h *Handler) previewFamilies(ctx context.Context, changes []watchlist.FamilyChange, c *watchlist.FamilyChange) (gen.FamilyPreview, error) {
+func (h *Handler) previewFamilies(
+	ctx context.Context, changes []watchlist.FamilyChange, c *watchlist.FamilyChange,
+) (gen.FamilyPreview, error) {
 	now, then := names.InForce(changes), names.With(changes, *c)
 	made := c // the change whose spellings come or go
 	if c.Kind == watchlist.FamilyWithdraw {
@@ -255,7 +264,8 @@ func (h *Handler) previewFamilies(ctx context.Context, changes []watchlist.Famil
 		return out, err
 	}
 	out.Version, out.Revision, out.Then = now.Version(), int64(watchlist.FamilyVersion(changes)), then.Version()
-	out.Entries, out.Bearers, out.Linked, out.Nearer, out.Parted = impact.Entries, impact.Bearers, impact.Linked, impact.Nearer, impact.Parted
+	out.Entries, out.Bearers, out.Linked, out.Nearer = impact.Entries, impact.Bearers, impact.Linked, impact.Nearer
+	out.Parted = impact.Parted
 	out.Notice = wire.AdviceOut(impact.Notice())
 	out.Spellings = wire.Map(impact.Spellings, func(b watchlist.SpellingBearers) gen.SpellingBearers {
 		return gen.SpellingBearers{Spelling: b.Spelling, Entries: b.Entries, New: slices.Contains(made.Spellings, b.Spelling)}
@@ -264,7 +274,8 @@ func (h *Handler) previewFamilies(ctx context.Context, changes []watchlist.Famil
 	if c.Kind != watchlist.FamilyWithdraw {
 		for _, sh := range now.Shares(c) {
 			if len(sh.Families) > 0 {
-				out.Shared = append(out.Shared, gen.SharedSpelling{Spelling: c.Spellings[sh.Place], Families: wire.Map(sh.Families, familyID)})
+				out.Shared = append(out.Shared,
+					gen.SharedSpelling{Spelling: c.Spellings[sh.Place], Families: wire.Map(sh.Families, familyID)})
 			}
 		}
 	}
@@ -274,8 +285,7 @@ func (h *Handler) previewFamilies(ctx context.Context, changes []watchlist.Famil
 // changePrefix begins the id of a family that a change added.
 const changePrefix = "change/"
 
-// familyID names a family: by part and first spelling when it is of the release,
-// else by the change that added it.
+// familyID names a family: by part and first spelling when it is of the release, else by the change that added it.
 func familyID(f *names.Family) string {
 	first, change := f.Reference()
 	if change != 0 {
@@ -319,8 +329,7 @@ func familyChangeOut(c *watchlist.FamilyChange) gen.FamilyChange {
 	return out
 }
 
-// familyChangeIn makes the change that a client asks for, checked against the table
-// in force.
+// familyChangeIn makes the change that a client asks for, checked against the table in force.
 func familyChangeIn(in *gen.FamilyChangeInput, table *names.Table, changes []watchlist.FamilyChange) (watchlist.FamilyChange, error) {
 	c := watchlist.FamilyChange{
 		Kind: watchlist.FamilyChangeKind(in.Kind), Part: string(in.Part), PerMillion: uint32(in.PerMillion), AllowShared: in.AllowShared,
@@ -377,7 +386,8 @@ func findFamily(name string, table *names.Table, c *watchlist.FamilyChange, add 
 	case len(found) == 0:
 		add("/family", "unknown_value", "no family has that id or spelling")
 	case len(found) > 1:
-		add("/family", "ambiguous", "several families have that spelling, name one by its id: "+strings.Join(wire.Map(found, familyID), ", "))
+		add("/family", "ambiguous",
+			"several families have that spelling, name one by its id: "+strings.Join(wire.Map(found, familyID), ", "))
 	case c.Part != "" && c.Part != found[0].Kind:
 		add("/part", "conflict", "that family is of the other kind")
 	default:

@@ -21,17 +21,14 @@ import (
 const (
 	// maxDepth is how deeply JSON may be nested; the contract needs 8.
 	maxDepth = 32
-	// MaxValues is how many list items and members a JSON body may hold, where
-	// the contract's x-max-values doesn't say otherwise: ten faces with 512
-	// values each and all the rest of an entry fit. A decoded value takes some
-	// hundred bytes and one refused by the checker several hundred, so that the
-	// size of the body alone bounds no memory.
+	// MaxValues is how many list items and members a JSON body may hold, where the contract's x-max-values doesn't say otherwise:
+	// ten faces with 512 values each and all the rest of an entry fit. A decoded value takes some hundred bytes and one refused by
+	// the checker several hundred, so that the size of the body alone bounds no memory.
 	MaxValues = 8192
 )
 
-// admit checks what can be checked before a body is understood: media types,
-// query parameters, size, depth. A JSON body is read here, once; a multipart one
-// is left to its handler, behind the same cap.
+// admit checks what can be checked before a body is understood: media types, query parameters, size, depth. A JSON body is read
+// here, once; a multipart one is left to its handler, behind the same cap.
 func (pl *Pipeline) admit(next echo.HandlerFunc) echo.HandlerFunc {
 	return func(ec echo.Context) error {
 		r := ec.Request()
@@ -57,7 +54,7 @@ func (pl *Pipeline) admit(next echo.HandlerFunc) echo.HandlerFunc {
 		if err != nil {
 			return err
 		}
-		// One that alone is above the limit passes when it is alone.
+		// A body above the limit passes if no other is in flight.
 		if weight := min(op.weighBody(r.ContentLength, media == MediaMultipart), pl.MaxUploadBytes); weight > 0 {
 			by := CallOf(r.Context()).Caller.ID
 			if !pl.quotas.reserve(by, weight, pl.MaxUploadBytes/uploadShare) {
@@ -148,23 +145,26 @@ func convertBodyError(err error) error {
 	return Fail("client_gone")
 }
 
-// checkQuery refuses query parameters that the operation doesn't have: a
-// misspelt filter must not silently list everything.
+// checkQuery refuses query parameters that the operation doesn't have: a misspelt filter must not silently list everything.
 func checkQuery(r *http.Request, op *Operation) error {
 	// Query drops what it can't read, and a filter with it.
 	query, err := url.ParseQuery(r.URL.RawQuery)
 	if err != nil {
-		return &Error{Code: "invalid_request", Fields: []gen.FieldProblem{{Parameter: "query", Code: "malformed", Detail: "not percent-encoded name=value pairs between &"}}}
+		return failParameter("query", "malformed", "not percent-encoded name=value pairs between &")
 	}
 	for name, values := range query {
 		if !slices.Contains(op.query, name) {
-			return &Error{Code: "invalid_request", Fields: []gen.FieldProblem{{Parameter: "query", Code: "unknown_parameter", Detail: "this operation knows: " + joinNames(op.query)}}}
+			return failParameter("query", "unknown_parameter", "this operation knows: "+joinNames(op.query))
 		}
 		if len(values) > 1 {
-			return &Error{Code: "invalid_request", Fields: []gen.FieldProblem{{Parameter: name, Code: "repeated", Detail: "give it once"}}}
+			return failParameter(name, "repeated", "give it once")
 		}
 	}
 	return nil
+}
+
+func failParameter(name, rule, detail string) error {
+	return &Error{Code: "invalid_request", Fields: []gen.FieldProblem{{Parameter: name, Code: rule, Detail: detail}}}
 }
 
 func joinNames(names []string) string {

@@ -6,6 +6,7 @@ import "testing"
 // TestOneAccountLeavesRoom: whoever sends large bodies slowly keeps nobody else's photos
 // out.
 func TestOneAccountLeavesRoom(t *testing.T) {
+	t.Parallel()
 	var s uploadQuotas
 	if !s.reserve("a", 30, 20) {
 		t.Error("a large one alone is refused")
@@ -19,6 +20,7 @@ func TestOneAccountLeavesRoom(t *testing.T) {
 }
 
 func TestBodyWeights(t *testing.T) {
+	t.Parallel()
 	o := &Operation{MaxBody: 8 << 20, MaxMultipart: 24 << 20}
 	for _, c := range []struct {
 		length int64

@@ -26,9 +26,9 @@ const (
 // Call is the state of one request. Only the request's goroutine uses it.
 type Call struct {
 	Trace string
-	// arrived is by the machine's own clock. even holds the answer back until its time
-	// tells nothing.
-	arrived    time.Time
+	// arrived is read from the machine's own clock, not from Env.Now.
+	arrived time.Time
+	// PadLatency delays the answer, so that its time reveals nothing.
 	PadLatency bool
 	// Operation is nil for an address outside the contract.
 	Operation *Operation
@@ -36,13 +36,12 @@ type Call struct {
 	Caller auth.Identity
 	// IP is the peer's address, for limits only.
 	IP string
-	// Event is the audit event as far as it is known; the handler fills in what
-	// it alone knows.
+	// Event is the audit event as far as it is known; the handler fills in what it alone knows.
 	Event    watchlist.AuditEvent
 	Recorded bool
-	// accepted tells that the quick check has found the body to be as the contract says.
+	// accepted is true if the fast-path validator has accepted the body.
 	accepted bool
-	// handled tells that the handler was called.
+	// handled is true if the handler was called.
 	handled bool
 	// Headers are set on a successful answer.
 	Headers map[string]string
@@ -64,7 +63,9 @@ func WithCall(ctx context.Context, c *Call) context.Context {
 
 // Fork returns a call by the same caller with an audit event of its own, for one of several searches of a request.
 func (c *Call) Fork(event watchlist.AuditEvent) *Call {
-	return &Call{Trace: c.Trace, arrived: c.arrived, Operation: c.Operation, Caller: c.Caller, IP: c.IP, Headers: map[string]string{}, Event: event}
+	return &Call{
+		Trace: c.Trace, arrived: c.arrived, Operation: c.Operation, Caller: c.Caller, IP: c.IP, Headers: map[string]string{}, Event: event,
+	}
 }
 
 func newCall(op *Operation, ip string) *Call {

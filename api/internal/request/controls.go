@@ -70,7 +70,7 @@ func CheckTexts(base string, input, stored any) error {
 	return errs
 }
 
-// describeControl gives cause and remedy for a text that its field must not hold, and "" for any other.
+// describeControl returns cause and remedy for a text that its field must not hold, and "" for any other.
 func describeControl(pointer, text string) string {
 	switch control, place := plaintext.Find(text); {
 	case rawFields.MatchString(pointer):

@@ -43,8 +43,7 @@ type Env struct {
 type Idempotency struct {
 	// Key is the client's, "" for none.
 	Key string
-	// Request is what must be the same when the key is used again; it holds no
-	// secret.
+	// Request is what must be the same when the key is used again; it holds no secret.
 	Request any
 	// once, when not nil, keeps the hash for the other commands of the request.
 	CachedHash *[]byte
@@ -138,6 +137,9 @@ const detailsNeedUpgrade = "An entry can have parents, warnings and contact once
 // ownWriteTimeout bounds the wait for a write to come back from the leader.
 const ownWriteTimeout = time.Second
 
+// LocalRead is the value of the parameter consistency that lets a read skip the leader.
+const LocalRead = "local"
+
 // PrepareRead waits until this node has applied minIndex and, with leader, all that is committed. It then stamps the answer.
 func (env *Env) PrepareRead(ctx context.Context, leader bool, minIndex int64) error {
 	rctx, cancel := context.WithTimeout(ctx, env.ReadTimeout)
@@ -209,14 +211,14 @@ func (env *Env) CatchPanic(c *Call, run func() error) (err error) {
 		if r == http.ErrAbortHandler {
 			panic(r)
 		}
-		// The value may hold personal data: only the runtime's own errors are
-		// shown, of others the type.
+		// The value may hold personal data: only the runtime's own errors are shown, of others the type.
 		what := fmt.Sprintf("value of type %T", r)
 		if re, ok := r.(runtime.Error); ok {
 			what = re.Error()
 		}
 		env.Metrics.panics.Inc()
-		env.Logger.Error("panic in a request", slog.String("trace", c.Trace), slog.String("panic", what), slog.String("stack", string(debug.Stack())))
+		env.Logger.Error("panic in a request", slog.String("trace", c.Trace),
+			slog.String("panic", what), slog.String("stack", string(debug.Stack())))
 		err = ErrPanic
 	}()
 	return run()

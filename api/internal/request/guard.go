@@ -32,9 +32,8 @@ type Guard struct {
 // SessionCookie is the name of the cookie that holds a session token.
 const SessionCookie = "vigie_session"
 
-// DeniedBurst and DeniedEvery bound the failed credentials per address: beyond
-// them the answer is 429, without an audit event, so that a stranger can't fill
-// the audit log.
+// DeniedBurst and DeniedEvery limit the failed credentials per address. Beyond them the answer is 429 without an audit event, so
+// that an outsider can't fill the audit log.
 const (
 	DeniedBurst = 20
 	DeniedEvery = 3 * time.Second
@@ -49,8 +48,7 @@ func (g *Guard) authorise(next echo.HandlerFunc) echo.HandlerFunc {
 	return func(ec echo.Context) error {
 		c := CallOf(ec.Request().Context())
 		if c.Operation == nil {
-			// Outside the contract are only the console's pages and the router's
-			// own 404 and 405.
+			// Outside the contract are only the console's pages and the router's own 404 and 405.
 			return next(ec)
 		}
 		if err := g.checkCaller(ec, c); err != nil {
@@ -73,13 +71,12 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 		return Fail("unauthenticated")
 	}
 	if !g.HasList() {
-		// A new node knows nobody yet: that is no failed try, and no reason to shut the
-		// client out once it does. Nor is a list that is not here an empty one.
+		// A new node knows nobody yet: that is no failed try, and no reason to shut the client out once it does. Nor is a list that
+		// is not here an empty one.
 		c.Event.Kind = ""
 		return Fail("not_ready")
 	}
-	// One try is taken at most: before the wait for a session that may not exist,
-	// else when the credential has failed.
+	// One try is taken at most: before the wait for a session that may not exist, else when the credential has failed.
 	tried, ok, wait := false, true, time.Duration(0)
 	try := func() bool {
 		if !tried {
@@ -109,8 +106,7 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 	}
 	c.Caller = who
 	if cookie {
-		// A page that is opened by its address is not the console's: it would show the
-		// list beside a locked screen.
+		// A page that is opened by its address is not the console's: it would show the list beside a locked screen.
 		typed := ec.Request().Header.Get("Sec-Fetch-Mode") == "navigate"
 		if err := g.origin.Check(ec.Request()); err != nil || typed {
 			c.RecordDenial()

@@ -12,6 +12,7 @@ import (
 )
 
 func TestMergePatchTable(t *testing.T) {
+	t.Parallel()
 	// The examples of RFC 7396 appendix A that are objects.
 	for _, c := range []struct{ target, patch, want string }{
 		{`{"a":"b"}`, `{"a":"c"}`, `{"a":"c"}`},
@@ -42,7 +43,10 @@ func TestMergePatchTable(t *testing.T) {
 // FuzzCheckObject: what the scanner lets through and the decoder accepts is one
 // object; what it refuses as malformed, the decoder refuses too.
 func FuzzCheckObject(f *testing.F) {
-	for _, s := range []string{`{}`, ` {"a":[1,{"b":"\"}"}]} `, `[]`, `{} {}`, `{"a":"\\"}`, `{"a":"`, `{"a":"\`, `}{`, `{"a":"x"}}`, `{"a":1,"\u0061":{}}`, `{"a":{"a":["a","a"]},"b":"a"}`, "{\"a\":\"\xff\"}", `"{"`} {
+	for _, s := range []string{
+		`{}`, ` {"a":[1,{"b":"\"}"}]} `, `[]`, `{} {}`, `{"a":"\\"}`, `{"a":"`, `{"a":"\`, `}{`,
+		`{"a":"x"}}`, `{"a":1,"\u0061":{}}`, `{"a":{"a":["a","a"]},"b":"a"}`, "{\"a\":\"\xff\"}", `"{"`,
+	} {
 		f.Add([]byte(s))
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
@@ -52,7 +56,8 @@ func FuzzCheckObject(f *testing.F) {
 		if err != nil && valid && !slices.Contains([]string{"too_deep", "too_many_values", "duplicate_key"}, AsError(err).Code) {
 			t.Errorf("refused %q", b)
 		}
-		if dup := repeats(b); valid && dup != (err != nil && AsError(err).Code == "duplicate_key") && (err == nil || AsError(err).Code == "duplicate_key") {
+		if dup := repeats(b); valid && dup != (err != nil && AsError(err).Code == "duplicate_key") &&
+			(err == nil || AsError(err).Code == "duplicate_key") {
 			t.Errorf("a key comes twice: %v, but %v: %q", dup, err, b)
 		}
 		if err == nil && json.Valid(b) && !valid {
@@ -101,6 +106,7 @@ func repeats(b []byte) bool {
 
 // TestLargestInputsAreNotTooManyValues: what the contract allows passes.
 func TestLargestInputsAreNotTooManyValues(t *testing.T) {
+	t.Parallel()
 	template := `{"template":{"model":"m","values":[` + strings.Repeat("0.123456,", 511) + `1]}}`
 	faces := `{"faces":[` + strings.Repeat(template+",", 9) + template + `]}`
 	if err := checkObject([]byte(faces), MaxValues); err != nil {
@@ -111,6 +117,7 @@ func TestLargestInputsAreNotTooManyValues(t *testing.T) {
 // TestManyKeysAreScannedInLinearTime: a table of keys that once was large isn't
 // cleared again and again for small objects.
 func TestManyKeysAreScannedInLinearTime(t *testing.T) {
+	t.Parallel()
 	var big strings.Builder
 	big.WriteString(`{"a":[{`)
 	for i := range 200_000 {
@@ -127,6 +134,7 @@ func TestManyKeysAreScannedInLinearTime(t *testing.T) {
 }
 
 func TestEqualKeysOfOtherObjectsPass(t *testing.T) {
+	t.Parallel()
 	for _, body := range []string{
 		`{"a":"a","b":{"a":"a"},"c":[{"a":1},{"a":1}],"A":"a","a\"":1,"a\\":2,"a ":3}`,
 		`{"a":["a","a",{"b":"b"},"b"],"b":"a"}`,

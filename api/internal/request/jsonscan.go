@@ -76,9 +76,8 @@ func trimPointer(d *jsontext.Decoder, pointer jsontext.Pointer) (trimmed string)
 	return trimmed
 }
 
-// Most requests fit the contract. The quick check (package quick) finds that out from
-// the body's bytes, and they are decoded once, into the type of the operation. Only
-// what it can't tell of goes through the full validator, which says what is wrong.
+// Most requests fit the contract. The fast-path validator (package quick) sees that from the bytes of the body, which is then
+// decoded only once. The other requests go through the full validator, which says what is wrong.
 
 // textBody is a JSON body that was read.
 type textBody struct {
@@ -89,8 +88,8 @@ type textBody struct {
 // Close does nothing.
 func (*textBody) Close() error { return nil }
 
-// serializer decodes bodies that the quick check has accepted: their members are
-// named exactly as in the contract, each once.
+// serializer decodes bodies that the fast-path validator has accepted: their members are named exactly as in the contract, each
+// once.
 type serializer struct{ echo.DefaultJSONSerializer }
 
 // Deserialize decodes a request's body.

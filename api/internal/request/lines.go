@@ -18,18 +18,16 @@ type RejectedLine struct {
 	Err  *Error
 }
 
-// checkedBody is a body that was decoded and checked already; the generated
-// binding takes the value from it.
+// checkedBody is a body that was decoded and checked already; the generated binding takes the value from it.
 type checkedBody struct {
 	io.ReadCloser
 	value any
 }
 
-// ValidatedValue gives the decoded value.
+// ValidatedValue returns the decoded value.
 func (b checkedBody) ValidatedValue() any { return b.value }
 
-// validateLines checks an import line by line: a bad entry rejects its line
-// alone, anything else the request.
+// validateLines checks an import line by line: a bad entry rejects its line alone, anything else the request.
 func (pl *Pipeline) validateLines(next echo.HandlerFunc) echo.HandlerFunc {
 	return func(ec echo.Context) error {
 		r := ec.Request()

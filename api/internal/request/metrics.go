@@ -37,22 +37,40 @@ const (
 // NewMetrics registers the API's counters.
 func NewMetrics(reg prometheus.Registerer) (*Metrics, error) {
 	m := &Metrics{
-		requests:      prometheus.NewCounterVec(prometheus.CounterOpts{Name: "vigie_http_requests_total", Help: "Requests by operation and status."}, []string{"operation", "status"}),
-		seconds:       prometheus.NewHistogramVec(prometheus.HistogramOpts{Name: "vigie_http_request_seconds", Help: "Time from header to answer.", Buckets: prometheus.ExponentialBuckets(0.001, 2, 16)}, []string{"operation"}),
-		inFlight:      prometheus.NewGauge(prometheus.GaugeOpts{Name: "vigie_http_requests_in_flight", Help: "Requests being served."}),
-		stages:        prometheus.NewHistogramVec(prometheus.HistogramOpts{Name: "vigie_match_stage_seconds", Help: "Time of one stage of a match.", Buckets: prometheus.ExponentialBuckets(0.0001, 2, 18)}, []string{"stage"}),
-		candidates:    prometheus.NewHistogram(prometheus.HistogramOpts{Name: "vigie_match_candidates", Help: "Candidates per lead.", Buckets: []float64{0, 1, 2, 5, 10, 20, 50}}),
-		refused:       prometheus.NewCounterVec(prometheus.CounterOpts{Name: "vigie_searches_refused_total", Help: "Matches and replays refused because the node was busy: no slot in time, or the gallery's queue was full."}, []string{"queue"}),
-		Logins:        prometheus.NewCounterVec(prometheus.CounterOpts{Name: "vigie_logins_total", Help: "Sign-ins by outcome."}, []string{"outcome"}),
-		denied:        prometheus.NewCounterVec(prometheus.CounterOpts{Name: "vigie_http_denied_total", Help: "Requests refused by the guard, by problem."}, []string{"code"}),
-		auditFailures: prometheus.NewCounter(prometheus.CounterOpts{Name: "vigie_audit_failures_total", Help: "Answers withheld because the audit log could not be written."}),
-		panics:        prometheus.NewCounter(prometheus.CounterOpts{Name: "vigie_http_panics_total", Help: "Requests that panicked."}),
+		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "vigie_http_requests_total", Help: "Requests by operation and status.",
+		}, []string{"operation", "status"}),
+		seconds: prometheus.NewHistogramVec(prometheus.HistogramOpts{
+			Name: "vigie_http_request_seconds", Help: "Time from header to answer.", Buckets: prometheus.ExponentialBuckets(0.001, 2, 16),
+		}, []string{"operation"}),
+		inFlight: prometheus.NewGauge(prometheus.GaugeOpts{Name: "vigie_http_requests_in_flight", Help: "Requests being served."}),
+		stages: prometheus.NewHistogramVec(prometheus.HistogramOpts{
+			Name: "vigie_match_stage_seconds", Help: "Time of one stage of a match.", Buckets: prometheus.ExponentialBuckets(0.0001, 2, 18),
+		}, []string{"stage"}),
+		candidates: prometheus.NewHistogram(prometheus.HistogramOpts{
+			Name: "vigie_match_candidates", Help: "Candidates per lead.", Buckets: []float64{0, 1, 2, 5, 10, 20, 50},
+		}),
+		refused: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "vigie_searches_refused_total",
+			Help: "Matches and replays refused because the node was busy: no slot in time, or the gallery's queue was full.",
+		}, []string{"queue"}),
+		Logins: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "vigie_logins_total", Help: "Sign-ins by outcome."},
+			[]string{"outcome"}),
+		denied: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "vigie_http_denied_total", Help: "Requests refused by the guard, by problem.",
+		}, []string{"code"}),
+		auditFailures: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "vigie_audit_failures_total", Help: "Answers withheld because the audit log could not be written.",
+		}),
+		panics: prometheus.NewCounter(prometheus.CounterOpts{Name: "vigie_http_panics_total", Help: "Requests that panicked."}),
 	}
 	for _, queue := range []string{queueSlots, queueGallery} {
 		m.refused.WithLabelValues(queue) // from 0, so that the first one is seen as an increase
 	}
 	var errs []error
-	for _, c := range []prometheus.Collector{m.requests, m.seconds, m.inFlight, m.stages, m.candidates, m.refused, m.Logins, m.denied, m.auditFailures, m.panics} {
+	for _, c := range []prometheus.Collector{
+		m.requests, m.seconds, m.inFlight, m.stages, m.candidates, m.refused, m.Logins, m.denied, m.auditFailures, m.panics,
+	} {
 		errs = append(errs, reg.Register(c))
 	}
 	if err := errors.Join(errs...); err != nil {
@@ -100,13 +118,13 @@ func (s *Slots) Run(ctx context.Context, search func() error) error {
 			return ctx.Err()
 		}
 		s.Metrics.refused.WithLabelValues(queueSlots).Inc()
-		return &Error{Code: "overloaded", Detail: busyDetail}
+		return FailDetail("overloaded", busyDetail)
 	}
 	defer s.Free.Release(1)
 	err := search()
 	if errors.Is(err, watchlist.ErrOverloaded) {
 		s.Metrics.refused.WithLabelValues(queueGallery).Inc()
-		return &Error{Code: "overloaded", Detail: busyDetail}
+		return FailDetail("overloaded", busyDetail)
 	}
 	return err
 }

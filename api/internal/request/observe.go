@@ -42,9 +42,8 @@ func (pl *Pipeline) Install(e *echo.Echo, handlers gen.StrictServerInterface) {
 	gen.RegisterHandlers(e, gen.NewStrictHandler(handlers, []gen.StrictMiddlewareFunc{pl.auditAnswer}))
 }
 
-// observe is the outermost middleware: it gives the request its trace id, turns
-// errors and panics into problems, counts, and writes the one log line, which
-// holds no personal data.
+// observe is the outermost middleware: it gives the request its trace id, turns errors and panics into problems, counts, and writes
+// the one log line, which holds no personal data.
 func (pl *Pipeline) observe(next echo.HandlerFunc) echo.HandlerFunc {
 	return func(ec echo.Context) error {
 		op := pl.Operations[RouteKey(ec.Request().Method, ec.Path())]
@@ -76,7 +75,8 @@ func (pl *Pipeline) answerError(ctx context.Context, c *Call, ec echo.Context, e
 	}
 	c.outcome = e.Code
 	if e.Status() >= 500 && e.Cause != nil && !errors.Is(e.Cause, ErrPanic) {
-		pl.Logger.ErrorContext(ctx, "request failed", slog.String("trace", c.Trace), slog.String("code", e.Code), slog.Any("error", e.Cause))
+		pl.Logger.ErrorContext(ctx, "request failed", slog.String("trace", c.Trace),
+			slog.String("code", e.Code), slog.Any("error", e.Cause))
 	}
 	if ec.Response().Committed {
 		// The answer has begun: breaking the connection is the only honest sign.

@@ -28,8 +28,7 @@ type Operation struct {
 	Consumes, produces []string
 	// query lists the query parameters that it knows.
 	query []string
-	// body is the schema of its JSON body, if any, and params are its parameters, both
-	// for the quick check.
+	// body is the schema of its JSON body, if any, and params are its parameters, both for the fast-path validator.
 	body   *quick.Schema
 	params []parameter
 }
@@ -41,8 +40,7 @@ type parameter struct {
 	schema   *quick.Schema
 }
 
-// SmallBody is the declared size up to which a body isn't counted among the
-// uploads in flight.
+// SmallBody is the declared size up to which a body isn't counted among the uploads in flight.
 const SmallBody = 64 << 10
 
 // weighBody returns what a body counts for among the uploads in flight: its declared length, the operation's limit if it declares
@@ -64,11 +62,17 @@ func (o *Operation) weighBody(length int64, form bool) int64 {
 // formRoom is what a form may hold besides one photo of the largest size.
 const formRoom = 1 << 20
 
-// FitPhoto raises the limit of the operation's form, if it has one, so that one photo of a size fits.
-func (o *Operation) FitPhoto(size int64) {
-	if o.MaxMultipart > 0 {
-		o.MaxMultipart = max(o.MaxMultipart, size+formRoom)
+// FitPhoto returns copies of operations whose forms have room for one photo of a size.
+func FitPhoto(ops map[string]*Operation, size int64) map[string]*Operation {
+	fitted := make(map[string]*Operation, len(ops))
+	for key, shared := range ops {
+		op := *shared
+		if op.MaxMultipart > 0 {
+			op.MaxMultipart = max(op.MaxMultipart, size+formRoom)
+		}
+		fitted[key] = &op
 	}
+	return fitted
 }
 
 // RouteKey returns "METHOD path", the key of an operation. path has echo's syntax for parameters.
@@ -116,7 +120,8 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*Operation,
 	if kind != "none" {
 		o.Audit = watchlist.AuditKind(kind)
 	}
-	if err := errors.Join(readExtension(op, "x-max-body", &o.MaxBody), readExtension(op, "x-max-multipart", &o.MaxMultipart), readExtension(op, "x-max-values", &o.maxValues)); err != nil {
+	if err := errors.Join(readExtension(op, "x-max-body", &o.MaxBody),
+		readExtension(op, "x-max-multipart", &o.MaxMultipart), readExtension(op, "x-max-values", &o.maxValues)); err != nil {
 		return nil, err
 	}
 	if op.RequestBody != nil {
@@ -142,7 +147,8 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*Operation,
 			if p.Value.In == openapi3.ParameterInQuery {
 				o.query = append(o.query, p.Value.Name)
 			}
-			o.params = append(o.params, parameter{in: p.Value.In, name: p.Value.Name, required: p.Value.Required, schema: quick.Compile(p.Value.Schema)})
+			o.params = append(o.params,
+				parameter{in: p.Value.In, name: p.Value.Name, required: p.Value.Required, schema: quick.Compile(p.Value.Schema)})
 		}
 	}
 	return o, nil

@@ -222,10 +222,12 @@ func (ps *Photos) ReadPictureForm(r *multipart.Reader) ([]byte, error) {
 // ConvertTemplate checks and converts a template that a client computed.
 func (ps *Photos) ConvertTemplate(in gen.TemplateInput, pointer string) (watchlist.FaceSample, error) {
 	if err := watchlist.CheckTemplate(in.Values); err != nil {
-		return watchlist.FaceSample{}, FailField(watchlist.FaceBadTemplate, pointer+"/values", watchlist.FaceBadTemplate, watchlist.TemplateDims+" finite values, not all zero")
+		return watchlist.FaceSample{}, FailField(watchlist.FaceBadTemplate, pointer+"/values",
+			watchlist.FaceBadTemplate, watchlist.TemplateDims+" finite values, not all zero")
 	}
 	if m := ps.Enroller.Model(); m != "" && m != in.Model {
-		return watchlist.FaceSample{}, FailField(watchlist.FaceModelMismatch, pointer+"/model", watchlist.FaceModelMismatch, "this node compares templates of "+m)
+		return watchlist.FaceSample{}, FailField(watchlist.FaceModelMismatch,
+			pointer+"/model", watchlist.FaceModelMismatch, "this node compares templates of "+m)
 	}
 	return watchlist.FaceSample{Template: in.Values, Model: in.Model}, nil
 }

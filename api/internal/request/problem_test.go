@@ -8,13 +8,15 @@ import (
 )
 
 func TestEveryOutcomeHasItsProblem(t *testing.T) {
+	t.Parallel()
 	for code, want := range map[command.Code]struct {
 		code   string
 		status int
 	}{
 		command.NotFound: {"not_found", 404}, command.Conflict: {"revision_conflict", 412}, command.Exists: {"exists", 409},
 		command.IdemMismatch: {"idempotency_mismatch", 422}, command.Invalid: {"invalid", 422},
-		command.ForeignOrigin: {"foreign_origin", 403}, command.AtHome: {"at_home", 403}, command.BadTransition: {"bad_transition", 409}, command.Expired: {"expired", 403},
+		command.ForeignOrigin: {"foreign_origin", 403}, command.AtHome: {"at_home", 403},
+		command.BadTransition: {"bad_transition", 409}, command.Expired: {"expired", 403},
 		"never_seen": {"internal", 500},
 	} {
 		e := AsError(ConvertRefusal(command.Result{Code: code, Revision: 4, Fields: watchlist.ValidationError{{Pointer: "/x"}}}))
@@ -25,6 +27,7 @@ func TestEveryOutcomeHasItsProblem(t *testing.T) {
 }
 
 func TestProblemTableIsWhole(t *testing.T) {
+	t.Parallel()
 	for code, k := range problemKinds {
 		if k.status < 400 || k.status > 599 || k.title == "" {
 			t.Errorf("%s: %+v", code, k)

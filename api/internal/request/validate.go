@@ -66,8 +66,7 @@ func SchemaOptions() []openapi3.SchemaValidationOption {
 		openapi3.MultiErrors(),
 		openapi3.VisitAsRequest(),
 		openapi3.WithStringFormatValidators(map[string]openapi3.StringFormatValidator{
-			// The built-in one is a regular expression, slow on a photo; the
-			// decoder checks the rest.
+			// The built-in one is a regular expression, slow on a photo; the decoder checks the rest.
 			"byte": openapi3.NewCallbackValidator(checkBase64),
 		}),
 	}
@@ -139,8 +138,7 @@ func (v *Validator) checkValue(schema string, value any, base string) error {
 	return prefixPointers(convertValidatorError(err), base)
 }
 
-// decodeObject decodes one JSON object of at most limit values; numbers stay as
-// they were written.
+// decodeObject decodes one JSON object of at most limit values; numbers stay as they were written.
 func decodeObject(b []byte, limit int) (any, error) {
 	if err := checkObject(b, limit); err != nil {
 		return nil, err
@@ -168,8 +166,7 @@ func collectProblems(e *Error, err error, parameter string) {
 	if err == nil || len(e.Fields) > MaxFieldProblems {
 		return
 	}
-	// The concrete types are looked at one by one: errors.As would jump over a
-	// list to its first element.
+	// The concrete types are looked at one by one: errors.As would jump over a list to its first element.
 	switch x := err.(type) {
 	case openapi3.MultiError:
 		for _, one := range x {
@@ -192,7 +189,8 @@ func addRequestProblem(e *Error, x *openapi3filter.RequestError) {
 	case x.Parameter != nil && errors.Is(x.Err, openapi3filter.ErrInvalidRequired):
 		e.Fields = append(e.Fields, gen.FieldProblem{Parameter: x.Parameter.Name, Code: "required", Detail: "this parameter is required"})
 	case x.Parameter != nil && (errors.As(x.Err, &parse) || errors.Is(x.Err, openapi3filter.ErrInvalidEmptyValue)):
-		e.Fields = append(e.Fields, gen.FieldProblem{Parameter: x.Parameter.Name, Code: "malformed", Detail: "not a value of this parameter's type"})
+		e.Fields = append(e.Fields,
+			gen.FieldProblem{Parameter: x.Parameter.Name, Code: "malformed", Detail: "not a value of this parameter's type"})
 	case x.Parameter != nil:
 		collectProblems(e, x.Err, x.Parameter.Name)
 	case errors.Is(x.Err, openapi3filter.ErrInvalidRequired):
@@ -204,14 +202,12 @@ func addRequestProblem(e *Error, x *openapi3filter.RequestError) {
 	}
 }
 
-// unsupportedProperty is the checker's text about a field that the contract doesn't
-// have, if the field is named like one of the contract's.
+// unsupportedProperty is the checker's text about a field that the contract doesn't have, if the field is named like one of the
+// contract's.
 var unsupportedProperty = regexp.MustCompile(`^property "([a-z_]{1,40})" is unsupported$`)
 
-// convertSchemaError names the field by the contract's own names and the rule. An
-// unknown field that isn't named like one of the contract's is told by the
-// object that holds it, since its name may be anything; the body itself has the
-// pointer "".
+// convertSchemaError names the field by the contract's own names and the rule. An unknown field that isn't named like one of the
+// contract's is told by the object that holds it, since its name may be anything; the body itself has the pointer "".
 func convertSchemaError(x *openapi3.SchemaError, parameter string) gen.FieldProblem {
 	f := gen.FieldProblem{Parameter: parameter}
 	if path := x.JSONPointer(); parameter == "" {
@@ -289,7 +285,7 @@ func describeForm(s *openapi3.Schema) string {
 	return "write a text that matches " + s.Pattern
 }
 
-// describeSize words a limit on the length of a text, a list or an object; rule is the contract's keyword.
+// describeSize explains a limit on the length of a text, a list or an object. rule is the contract's keyword.
 func describeSize(bound, rule string, limit uint64) string {
 	unit := map[string]string{"Length": "characters", "Items": "items", "Properties": "fields"}[rule[len("min"):]]
 	return fmt.Sprintf("give %s %d %s", bound, limit, unit)

@@ -13,16 +13,12 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// EntryImpact says what an entry does to the list. The audit event is a search's,
-// with the entry as its subject.
+// EntryImpact says what an entry does to the list. The audit event is a search's, with the entry as its subject.
 func (h *Handler) EntryImpact(ctx context.Context, req gen.EntryImpactRequestObject) (gen.EntryImpactResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Purpose, c.Event.Reason, c.Event.Subject = watchlist.Purpose(in.Purpose), in.Reason, req.Entry
 	c.Event.Entries = []watchlist.EntryID{watchlist.EntryID(req.Entry)}
-	if err := h.PrepareRead(ctx, true, 0); err != nil {
-		return nil, err
-	}
-	v, err := h.Access.VisibilityOf(c)
+	v, err := h.Access.BeginRead(ctx, true, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -59,7 +55,8 @@ func (h *Handler) EntryImpact(ctx context.Context, req gen.EntryImpactRequestObj
 func (h *Handler) impactOut(i *watchlist.Impact) gen.Impact {
 	now := h.Now()
 	return gen.Impact{
-		QueryId: string(i.Query), Notice: wire.LeadNotice, EntryId: string(i.Entry), Revision: int64(i.Revision), Status: gen.EntryStatus(i.Status),
+		QueryId: string(i.Query), Notice: wire.LeadNotice, EntryId: string(i.Entry),
+		Revision: int64(i.Revision), Status: gen.EntryStatus(i.Status),
 		Faces: wire.Map(i.Faces, func(f watchlist.FaceImpact) gen.FaceImpact {
 			return gen.FaceImpact{FaceId: f.Face, Comparable: f.Comparable, Fmr: wire.Finite(f.FMR), TypicalFmr: wire.Finite(f.Typical)}
 		}),
@@ -75,11 +72,15 @@ func (h *Handler) impactOut(i *watchlist.Impact) gen.Impact {
 
 // populationDetails say what a state means and what to do.
 var populationDetails = map[watchlist.PopulationState]string{
-	watchlist.PopulationNone:       "This node holds no population, so nothing is measured: 'vigie population build' makes one of people who agree, and match.population names it.",
+	watchlist.PopulationNone: "This node holds no population, so nothing is measured: " +
+		"'vigie population build' makes one of people who agree, and match.population names it.",
 	watchlist.PopulationUnreadable: "The population that this node should hold can't be used: see its log, or 'vigie doctor'.",
-	watchlist.PopulationOtherModel: "The population's templates are another model's and are not compared: build it anew from the photos, with --recipe for a node that has a second encoder.",
-	watchlist.PopulationNoFace:     "No search shows the entry by its faces: it has none that can be compared, or is about a minor whom the search rules leave out.",
-	watchlist.PopulationReplayed:   "Counts are of the people held, each once, however many photos; a group says nothing of travellers unlike it.",
+	watchlist.PopulationOtherModel: "The population's templates are another model's and are not compared: " +
+		"build it anew from the photos, with --recipe for a node that has a second encoder.",
+	watchlist.PopulationNoFace: "No search shows the entry by its faces: it has none that can be compared, " +
+		"or is about a minor whom the search rules leave out.",
+	watchlist.PopulationReplayed: "Counts are of the people held, each once, " +
+		"however many photos; a group says nothing of travellers unlike it.",
 }
 
 // populationOut shows what the population says, at a traffic.
@@ -99,12 +100,13 @@ func groupOut(g watchlist.GroupImpact, travellers float64) gen.GroupImpact {
 	return gen.GroupImpact{
 		Name: g.Name, Persons: g.Persons, Photos: g.Photos, Shown: g.Shown, MayBeThisPerson: g.MayBe,
 		Rate: g.Rate, RateLow: g.Low, RateHigh: g.High,
-		AlertsPerDay: wire.Finite(g.Rate * travellers), AlertsPerDayLow: wire.Finite(g.Low * travellers), AlertsPerDayHigh: wire.Finite(g.High * travellers),
+		AlertsPerDay: wire.Finite(g.Rate * travellers), AlertsPerDayLow: wire.Finite(g.Low * travellers),
+		AlertsPerDayHigh: wire.Finite(g.High * travellers),
 	}
 }
 
-// ReplaySearch searches the faces of an earlier list again. The audit event is a
-// search's, and its subject is the index that was asked for.
+// ReplaySearch searches the faces of an earlier list again. The audit event is a search's, and its subject is the index that was
+// asked for.
 func (h *Handler) ReplaySearch(ctx context.Context, req gen.ReplaySearchRequestObject) (gen.ReplaySearchResponseObject, error) {
 	c := request.CallOf(ctx)
 	in := req.JSONBody
@@ -117,7 +119,8 @@ func (h *Handler) ReplaySearch(ctx context.Context, req gen.ReplaySearchRequestO
 	c.Event.Purpose, c.Event.Reason = watchlist.Purpose(in.Purpose), in.Reason
 	c.Event.Subject = "index:" + strconv.FormatInt(in.AsOfIndex, 10)
 	q := watchlist.ReplayQuery{
-		AsOf: uint64(in.AsOfIndex), MinScore: in.MinScore, SecondMinScore: in.SecondMinScore, FMR: in.Fmr, Limit: in.MaxCandidates, Calibration: string(in.Calibration),
+		AsOf: uint64(in.AsOfIndex), MinScore: in.MinScore, SecondMinScore: in.SecondMinScore,
+		FMR: in.Fmr, Limit: in.MaxCandidates, Calibration: string(in.Calibration),
 		Purpose: watchlist.Purpose(in.Purpose), Reason: in.Reason,
 	}
 	var err error
@@ -161,14 +164,16 @@ func replayOut(r *watchlist.Replay) gen.Replay {
 		QueryId: string(r.Query), Notice: wire.LeadNotice, AsOfIndex: int64(r.AsOf), OldestIndex: int64(r.Oldest),
 		Candidates: wire.Map(r.Candidates, func(c watchlist.ReplayCandidate) gen.ReplayCandidate {
 			return gen.ReplayCandidate{
-				Rank: c.Rank, EntryId: string(c.Entry), FaceId: c.Face, OtherFaceIds: c.Others.List(), Score: wire.Finite(c.Score), Llr: wire.Finite(c.LLR),
+				Rank: c.Rank, EntryId: string(c.Entry), FaceId: c.Face, OtherFaceIds: c.Others.List(),
+				Score: wire.Finite(c.Score), Llr: wire.Finite(c.LLR),
 				Encoder: c.Encoder, Status: gen.ReplayCandidateStatus(c.Status),
 			}
 		}),
 		Threshold: wire.Finite(r.Point.Threshold), ThresholdSource: gen.ReplayThresholdSource(r.Source),
 		LowQualityThreshold: wire.Finite(r.Point.LowQualityThreshold), Frames: r.Frames,
 		Fmr: wire.Finite(r.Point.FMR), TargetFpir: wire.Finite(r.Point.TargetFPIR), GallerySize: r.Point.GallerySize,
-		Calibration: r.Point.Calibration, Cohort: r.Point.Cohort, SecondOperatingPoint: wire.SecondPointOut(r.SecondPoint), Stamp: wire.StampOut(r.Stamp), Models: wire.ModelsOut(r.Models),
+		Calibration: r.Point.Calibration, Cohort: r.Point.Cohort, SecondOperatingPoint: wire.SecondPointOut(r.SecondPoint),
+		Stamp: wire.StampOut(r.Stamp), Models: wire.ModelsOut(r.Models),
 		Stages: wire.Map(r.Stages, wire.StageOut), Faces: wire.Map(r.Faces, wire.ProbeFaceOut), Truncated: r.Truncated,
 	}
 }

@@ -37,8 +37,8 @@ type Handler struct {
 // DefaultLimit is how many candidates a lead has at most unless the request says otherwise.
 const DefaultLimit = 10
 
-// Match answers a probe with a lead. The probe lives in this call alone: nothing
-// of it is logged, counted or audited but which kinds of evidence it held.
+// Match answers a probe with a lead. The probe lives in this call alone: nothing of it is logged, counted or audited but which kinds
+// of evidence it held.
 func (h *Handler) Match(ctx context.Context, req gen.MatchRequestObject) (gen.MatchResponseObject, error) {
 	c := request.CallOf(ctx)
 	in := req.JSONBody
@@ -64,7 +64,7 @@ func (h *Handler) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 			return nil, err
 		}
 	}
-	// A name was sent and none is searched if the name field held only the data line of a zone.
+	// A name was sent and none is searched if the name field held only the data line of an MRZ.
 	out, err := h.searchProbe(ctx, p, len(in.Names) > 0 && len(p.Names) == 0)
 	if err != nil {
 		return nil, convertMatchError(err, in)
@@ -253,7 +253,9 @@ func redirectToMRZ(pointer, prefix string, sent int) string {
 }
 
 // auditSearch adds a search's id, models and thresholds to the audit event. second is nil without a second encoder.
-func auditSearch(c *request.Call, id watchlist.QueryID, models map[string]string, first watchlist.OperatingPoint, second *watchlist.OperatingPoint) {
+func auditSearch(
+	c *request.Call, id watchlist.QueryID, models map[string]string, first watchlist.OperatingPoint, second *watchlist.OperatingPoint,
+) {
 	c.Event.Query, c.Event.Models, c.Event.Threshold = id, models, wire.Finite(first.Threshold)
 	if second != nil {
 		c.Event.SecondThreshold = wire.Finite(second.Threshold)
@@ -267,7 +269,8 @@ const subjectLimit = watchlist.MaxNames
 // traveller.
 func (h *Handler) SearchForSubject(ctx context.Context, req gen.SearchForSubjectRequestObject) (gen.SearchForSubjectResponseObject, error) {
 	c := request.CallOf(ctx)
-	c.Event.Subject, c.Event.Purpose, c.Event.Reason = "case:"+req.Case, watchlist.PurposeInvestigation, "request "+req.Case+" of a person about their own data"
+	c.Event.Subject, c.Event.Purpose = "case:"+req.Case, watchlist.PurposeInvestigation
+	c.Event.Reason = "request " + req.Case + " of a person about their own data"
 	if c.Caller.Machine {
 		return nil, request.FailWithAdvice("people_only")
 	}
@@ -284,7 +287,10 @@ func (h *Handler) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 	// Drafts, suspended entries and those that have ended match no traveller, but are held all the same.
 	now := h.Now().UnixMilli()
 	unsearched := request.WalkEntries(ctx, h.Entries, func(e *watchlist.Entry) bool { return !e.Matchable(now) })
-	p := &watchlist.Probe{Names: k.Claimant.Names, Birth: k.Claimant.Birth, Documents: k.Claimant.Documents, Purpose: c.Event.Purpose, Reason: c.Event.Reason, Limit: subjectLimit, Besides: unsearched}
+	p := &watchlist.Probe{
+		Names: k.Claimant.Names, Birth: k.Claimant.Birth, Documents: k.Claimant.Documents,
+		Purpose: c.Event.Purpose, Reason: c.Event.Reason, Limit: subjectLimit, Besides: unsearched,
+	}
 	if p.Photos, _, err = h.Photos.ConvertFaces(req.Body.Photos, nil); err != nil {
 		return nil, err
 	}
@@ -302,7 +308,9 @@ func (h *Handler) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 	if p.Hidden != nil {
 		h.Receipts.Withhold(c, lead)
 	}
-	step := watchlist.CaseStep{Act: watchlist.CaseSearched, Text: "by their own data", Entries: c.Event.Entries[:min(len(c.Event.Entries), subjectLimit)]}
+	step := watchlist.CaseStep{
+		Act: watchlist.CaseSearched, Text: "by their own data", Entries: c.Event.Entries[:min(len(c.Event.Entries), subjectLimit)],
+	}
 	if step.ID, err = h.NewID(); err != nil {
 		return nil, err
 	}

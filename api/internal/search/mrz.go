@@ -17,8 +17,7 @@ import (
 	"vigie/watchlist/mrz"
 )
 
-// ReadMrz reads a zone and proposes other readings. Nothing of it is logged or
-// audited but that it was asked for.
+// ReadMrz reads an MRZ and proposes other readings. Nothing of it is logged or audited but that it was asked for.
 func (h *Handler) ReadMrz(_ context.Context, req gen.ReadMrzRequestObject) (gen.ReadMrzResponseObject, error) {
 	now := h.Now()
 	year := now.Year()
@@ -49,9 +48,14 @@ func (h *Handler) readMRZ(in *gen.MrzInput, p *watchlist.Probe) (*gen.MrzResult,
 		return nil, convertMRZError(err, "/mrz")
 	}
 	if wrong := d.Wrong(); len(wrong) > 0 && !in.AcceptErrors {
-		e := &request.Error{Code: "mrz_check_digit", Advice: adviseOnMRZ(mrz.AdviceCheck), MRZ: &gen.MrzResult{Format: string(d.Format), Checks: checksOut(d.Checks, "/mrz")}}
+		e := &request.Error{
+			Code: "mrz_check_digit", Advice: adviseOnMRZ(mrz.AdviceCheck),
+			MRZ: &gen.MrzResult{Format: string(d.Format), Checks: checksOut(d.Checks, "/mrz")},
+		}
 		for _, w := range wrong {
-			e.Fields = append(e.Fields, gen.FieldProblem{Pointer: convertLinePointer(w.Pointer, "/mrz"), Code: "wrong_check_digit", Detail: w.Field, Advice: adviseOnMRZ(w.Field)})
+			e.Fields = append(e.Fields, gen.FieldProblem{
+				Pointer: convertLinePointer(w.Pointer, "/mrz"), Code: "wrong_check_digit", Detail: w.Field, Advice: adviseOnMRZ(w.Field),
+			})
 		}
 		return nil, e
 	}
@@ -60,7 +64,7 @@ func (h *Handler) readMRZ(in *gen.MrzInput, p *watchlist.Probe) (*gen.MrzResult,
 	return result, h.addOtherReadings(in.OtherReadings, p, result)
 }
 
-// readNames adds the ordinary names of a request to the probe, and returns the zones that stand in the place of the others.
+// readNames adds the ordinary names of a request to the probe, and returns the MRZs that stand in the place of the others.
 func (h *Handler) readNames(in []gen.ProbeName, p *watchlist.Probe) (zones []mrz.Document, _ error) {
 	for i, n := range in {
 		field := slices.IndexFunc([]string{n.Surname, n.Given, n.Full}, mrz.InName)
@@ -97,7 +101,7 @@ func splitNameFields(n gen.ProbeName) []string {
 	return append(fields, strings.Trim(rest, ", "))
 }
 
-// failMRZInName refuses a zone in a name field. cause is mrz.CodeInName, or the field whose check digit is wrong.
+// failMRZInName refuses an MRZ in a name field. cause is mrz.CodeInName, or the field whose check digit is wrong.
 func failMRZInName(code, pointer, cause string) error {
 	e := &request.Error{Code: code, Advice: adviseOnMRZ(mrz.CodeInName)}
 	e.Detail = "A name holds a machine-readable zone that can't be read. Nothing was searched."
@@ -129,8 +133,7 @@ func adviseOnMRZ(code string) gen.Advice {
 	return wire.AdviceOut(a)
 }
 
-// convertLinePointer turns the parser's "/mrz/1" into the request's "/lines/1" under
-// the object that holds the lines.
+// convertLinePointer turns the parser's "/mrz/1" into the request's "/lines/1" under the object that holds the lines.
 func convertLinePointer(p, under string) string {
 	if rest, ok := strings.CutPrefix(p, "/mrz"); ok {
 		return under + "/lines" + rest
@@ -150,7 +153,9 @@ func checksOut(in []mrz.Check, under string) []gen.MrzCheck {
 
 func repairsOut(in []mrz.Repair, under string) []gen.MrzRepair {
 	return wire.MapOrNil(in, func(r mrz.Repair) gen.MrzRepair {
-		return gen.MrzRepair{Field: r.Field, Pointer: convertLinePointer(r.Pointer, under), Position: r.Position, From: r.From, To: r.To, Sole: r.Sole}
+		return gen.MrzRepair{
+			Field: r.Field, Pointer: convertLinePointer(r.Pointer, under), Position: r.Position, From: r.From, To: r.To, Sole: r.Sole,
+		}
 	})
 }
 
@@ -179,7 +184,7 @@ func mrzOut(d *mrz.Document, under string, now time.Time) *gen.MrzResult {
 	return out
 }
 
-// ReadChip gives the zone and the portrait in a chip's files. Both live in this call alone.
+// ReadChip returns the MRZ and the portrait in a chip's files. Both live in this call alone.
 func (h *Handler) ReadChip(ctx context.Context, req gen.ReadChipRequestObject) (gen.ReadChipResponseObject, error) {
 	if !hasChip(*req.Body) {
 		return nil, request.FailField("invalid_request", "/dg1", "required", "send dg1, dg2 or both")
@@ -214,8 +219,8 @@ func makeChipNotice() gen.ChipNotice {
 	return gen.ChipNotice{SignatureVerified: false, Advice: adviseOnMRZ(mrz.AdviceChipUnverified)}
 }
 
-// readDataGroups returns the lines of DG1 and the image of DG2, each nil if its file is absent.
-// under is the pointer of the object that holds the files.
+// readDataGroups returns the lines of DG1 and the image of DG2, each nil if its file is absent. under is the pointer of the object
+// that holds the files.
 func readDataGroups(in gen.ChipInput, under string) (lines []string, portrait []byte, err error) {
 	if len(in.Dg1) > 0 {
 		if lines, err = chip.ReadDG1(in.Dg1); err != nil {
@@ -230,8 +235,7 @@ func readDataGroups(in gen.ChipInput, under string) (lines []string, portrait []
 	return lines, portrait, nil
 }
 
-// readDocument adds the zone and the chip of a request to the probe, and words the zone for the
-// answer. It returns nil if there is no zone.
+// readDocument adds the MRZ and the chip of a request to the probe, and returns the MRZ for the answer, or nil.
 func (h *Handler) readDocument(in *gen.MatchRequest, p *watchlist.Probe) (*gen.MrzResult, error) {
 	lines, portrait, err := readDataGroups(in.Chip, "/chip")
 	switch {
@@ -240,7 +244,8 @@ func (h *Handler) readDocument(in *gen.MatchRequest, p *watchlist.Probe) (*gen.M
 	case lines != nil && len(in.Mrz.Lines) > 0:
 		return nil, request.FailField("invalid_request", "/chip/dg1", "not_here", "a search takes one zone: send mrz or chip.dg1")
 	case portrait != nil && len(p.Photos) >= request.MaxPhotos:
-		return nil, request.FailField("invalid_request", "/chip/dg2", "too_many", "at most "+strconv.Itoa(request.MaxPhotos)+" photos, the chip's among them")
+		return nil, request.FailField("invalid_request", "/chip/dg2", "too_many",
+			"at most "+strconv.Itoa(request.MaxPhotos)+" photos, the chip's among them")
 	case portrait != nil:
 		p.Photos = append(p.Photos, watchlist.Photo{Bytes: portrait, Source: watchlist.SourceDocument})
 	}

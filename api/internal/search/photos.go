@@ -17,7 +17,7 @@ import (
 	"vigie/watchlist/mrz"
 )
 
-// ScanMrz reads the zone in a picture. The picture and the reading live in this call alone.
+// ScanMrz reads the MRZ in a picture. The picture and the reading live in this call alone.
 func (h *Handler) ScanMrz(ctx context.Context, req gen.ScanMrzRequestObject) (gen.ScanMrzResponseObject, error) {
 	picture, pointer, err := h.readScanRequest(req)
 	if err != nil {
@@ -59,8 +59,7 @@ func (h *Handler) readScanRequest(req gen.ScanMrzRequestObject) (picture []byte,
 	return req.JSONBody.Image, "/image", h.Photos.CheckSize(req.JSONBody.Image, "/image")
 }
 
-// DescribeScan words the reading of a picture as the operation scanMrz answers it. The command
-// line uses it when it reads a picture without a node. It fails as mrz.ParseAt does.
+// DescribeScan converts the reading of a picture as the operation scanMrz answers it. It fails as mrz.ParseAt does.
 func DescribeScan(scan mrz.Scan, now time.Time) (gen.MrzScan, error) {
 	d, err := mrz.ParseAt(scan.Lines, now.Year())
 	if err != nil {
@@ -93,12 +92,13 @@ func addWarning(result *gen.MrzResult, code string) {
 	result.Advice = append(result.Advice, gen.MrzAdvice{Code: code, Advice: adviseOnMRZ(code)})
 }
 
-// addOtherReadings adds the names and numbers of a zone's other readings to the probe, and warns of them in the result.
+// addOtherReadings adds the names and numbers of an MRZ's other readings to the probe, and warns of them in the result.
 func (h *Handler) addOtherReadings(readings [][]string, p *watchlist.Probe, result *gen.MrzResult) error {
 	for i, lines := range readings {
 		d, err := mrz.ParseAt(lines, h.Now().Year())
 		if err != nil {
-			return request.FailField("mrz_malformed", "/mrz/other_readings/"+strconv.Itoa(i), mrz.CodeFormat, "send whole zones, as scanMrz gives them")
+			return request.FailField("mrz_malformed", "/mrz/other_readings/"+strconv.Itoa(i),
+				mrz.CodeFormat, "send whole zones, as scanMrz gives them")
 		}
 		d.ProbeAsOtherReading(p)
 	}
@@ -160,7 +160,7 @@ func (h *Handler) JudgePhoto(ctx context.Context, req gen.JudgePhotoRequestObjec
 	return gen.JudgePhoto200JSONResponse(out), nil
 }
 
-// ConvertPhoto gives a photo of any accepted format as a small JPEG. Both live in this call alone.
+// ConvertPhoto returns a photo of any accepted format as a small JPEG. Both live in this call alone.
 func (h *Handler) ConvertPhoto(ctx context.Context, req gen.ConvertPhotoRequestObject) (gen.ConvertPhotoResponseObject, error) {
 	var photo []byte
 	var err error

@@ -193,7 +193,8 @@ func NumberIn(s string) string { return docnum.Digits(strings.TrimSpace(s)) }
 func CountryIn(code, pointer string, errs *watchlist.ValidationError) watchlist.Country {
 	c := watchlist.Country(code)
 	if c != "" && !country.Assigned(c) {
-		*errs = append(*errs, watchlist.FieldError{Pointer: pointer, Code: "unknown_country", Detail: "neither ISO 3166-1 nor ICAO Doc 9303 has this code"})
+		*errs = append(*errs,
+			watchlist.FieldError{Pointer: pointer, Code: "unknown_country", Detail: "neither ISO 3166-1 nor ICAO Doc 9303 has this code"})
 	}
 	return c
 }
@@ -211,7 +212,8 @@ func CountriesIn(in []gen.Country, pointer string, errs *watchlist.ValidationErr
 func DateIn(s, pointer string, errs *watchlist.ValidationError) watchlist.PartialDate {
 	d, err := watchlist.ParsePartialDate(s)
 	if err != nil {
-		*errs = append(*errs, watchlist.FieldError{Pointer: pointer, Code: "malformed", Detail: "no such date in the calendar, or outside 1850 to 2150"})
+		*errs = append(*errs,
+			watchlist.FieldError{Pointer: pointer, Code: "malformed", Detail: "no such date in the calendar, or outside 1850 to 2150"})
 	}
 	return d
 }
@@ -232,7 +234,9 @@ func ProbeNameIn(n gen.ProbeName) watchlist.Name {
 
 // ProbeDocumentIn converts a document of a traveller or claimant, without its expiry.
 func ProbeDocumentIn(d gen.ProbeDocument) watchlist.Document {
-	out := watchlist.Document{Type: string(d.Type), Number: docnum.Shorten(NumberIn(d.Number), maxNumber), Issuer: watchlist.Country(d.Issuer)}
+	out := watchlist.Document{
+		Type: string(d.Type), Number: docnum.Shorten(NumberIn(d.Number), maxNumber), Issuer: watchlist.Country(d.Issuer),
+	}
 	out.Type = cmp.Or(out.Type, "other")
 	return out
 }

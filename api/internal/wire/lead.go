@@ -57,7 +57,8 @@ func cueOut(c watchlist.Cue) gen.Cue {
 func PointOut(p watchlist.OperatingPoint) gen.OperatingPoint {
 	return gen.OperatingPoint{
 		TargetFpir: Finite(p.TargetFPIR), GallerySize: p.GallerySize,
-		Fmr: Finite(p.FMR), Threshold: Finite(p.Threshold), LowQualityThreshold: Finite(p.LowQualityThreshold), Calibration: p.Calibration, Cohort: p.Cohort,
+		Fmr: Finite(p.FMR), Threshold: Finite(p.Threshold),
+		LowQualityThreshold: Finite(p.LowQualityThreshold), Calibration: p.Calibration, Cohort: p.Cohort,
 	}
 }
 
@@ -114,7 +115,9 @@ func linksOut(l *watchlist.Links) gen.Links {
 	if l == nil {
 		return gen.Links{}
 	}
-	return gen.Links{Entries: CastAll[string](l.Entries), First: string(l.First), Action: gen.Action(l.Action), Notice: AdviceOut(l.Notice())}
+	return gen.Links{
+		Entries: CastAll[string](l.Entries), First: string(l.First), Action: gen.Action(l.Action), Notice: AdviceOut(l.Notice()),
+	}
 }
 
 func adjustmentOut(a watchlist.Adjustment) gen.Adjustment {
@@ -142,13 +145,17 @@ func sideOut(llr float64) gen.EvidenceSide {
 }
 
 func evidenceOut(v watchlist.Evidence, explain bool) gen.Evidence {
-	out := gen.Evidence{Kind: gen.EvidenceKind(v.Kind), Side: sideOut(v.LLR), Score: Finite(v.Score), Llr: Finite(v.LLR), Code: v.Code, Reason: v.Reason}
+	out := gen.Evidence{
+		Kind: gen.EvidenceKind(v.Kind), Side: sideOut(v.LLR), Score: Finite(v.Score), Llr: Finite(v.LLR), Code: v.Code, Reason: v.Reason,
+	}
 	if len(v.Params) > 0 {
 		out.Params = gen.StringMap(v.Params)
 	}
 	if explain {
 		out.Pairs = MapOrNil(v.Pairs, func(p watchlist.TokenPair) gen.TokenPair {
-			return gen.TokenPair{Probe: p.Probe, Entry: p.Entry, Rule: p.Rule, Score: Finite(p.Score), Frequency: Finite(p.Frequency), Llr: Finite(p.LLR)}
+			return gen.TokenPair{
+				Probe: p.Probe, Entry: p.Entry, Rule: p.Rule, Score: Finite(p.Score), Frequency: Finite(p.Frequency), Llr: Finite(p.LLR),
+			}
 		})
 	}
 	return out
@@ -158,7 +165,8 @@ func evidenceOut(v watchlist.Evidence, explain bool) gen.Evidence {
 func findingOut(f watchlist.DocumentFinding) gen.DocumentFinding {
 	r := f.Report
 	return gen.DocumentFinding{
-		Document: f.Document, Kind: gen.DocumentFindingKind(f.Kind), ReportId: string(r.ID), Origin: OriginOut(r.Origin), Status: gen.ReportStatus(r.Status),
+		Document: f.Document, Kind: gen.DocumentFindingKind(f.Kind), ReportId: string(r.ID),
+		Origin: OriginOut(r.Origin), Status: gen.ReportStatus(r.Status),
 		Type: gen.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer), Reported: r.Reported.String(),
 		Reference: r.Reference, OtherType: f.OtherType, IssuerUnknown: f.IssuerUnknown, Specimen: r.Specimen, Notice: AdviceOut(f.Notice()),
 	}
@@ -181,9 +189,11 @@ func PlaceIn(text string) (p watchlist.AdjudicationPlace, ok bool) {
 func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 	e := &a.Encounter
 	return gen.Adjudication{
-		Id: string(a.ID), EntryId: string(e.Entry), Revision: int64(e.Revision), Action: gen.Action(a.Action), Status: gen.Verdict(a.Status), Awaits: a.Awaits,
+		Id: string(a.ID), EntryId: string(e.Entry), Revision: int64(e.Revision),
+		Action: gen.Action(a.Action), Status: gen.Verdict(a.Status), Awaits: a.Awaits,
 		Discreet: e.Discreet, QueryId: string(e.Query), Band: gen.CandidateBand(e.Band), CarriedBy: Map(e.CarriedBy, kindOut),
-		SearchedAt: TimeAt(e.At), SearchedBy: e.By, Node: string(e.Node), Post: e.Post, OpenedAt: TimeAt(a.OpenedAt), ChangedAt: TimeAt(a.ChangedAt),
+		SearchedAt: TimeAt(e.At), SearchedBy: e.By, Node: string(e.Node),
+		Post: e.Post, OpenedAt: TimeAt(a.OpenedAt), ChangedAt: TimeAt(a.ChangedAt),
 		KeepUntil: TimeAt(a.KeepUntil()), Steps: Map(a.Steps, stepOut), Place: PlaceOut(a.Index, a.Place),
 		DecidedAt: OptionalTime(a.DecidedAt),
 	}
@@ -191,7 +201,8 @@ func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 
 func stepOut(v watchlist.VerdictStep) gen.VerdictStep {
 	return gen.VerdictStep{
-		Verdict: gen.Verdict(v.Verdict), Grounds: CastAll[gen.Ground](v.Grounds), Note: v.Note, By: v.By, Role: gen.Role(v.Role), Post: v.Post,
+		Verdict: gen.Verdict(v.Verdict), Grounds: CastAll[gen.Ground](v.Grounds),
+		Note: v.Note, By: v.By, Role: gen.Role(v.Role), Post: v.Post,
 		At: TimeAt(v.At), Kept: v.Kept, Late: v.Late,
 	}
 }
