@@ -7,10 +7,12 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/accounts"
 	"vigie/watchlist"
 )
 
 func TestUsers(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	create := ask{method: "POST", path: "/v1/users", role: admin, body: map[string]any{"login": "awa", "password": goodPassword, "role": "officer", "post": "rosso"}}
 	rec := r.want(201, create)
@@ -57,6 +59,7 @@ func TestUsers(t *testing.T) {
 }
 
 func TestNobodyDemotesThemselves(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("boss", admin)
 	s := decode[gen.Session](t, r.want(201, login("boss", goodPassword)))
@@ -69,6 +72,7 @@ func TestNobodyDemotesThemselves(t *testing.T) {
 // TestOwnPasswordNeedsTheOldOne: whoever finds a session open can't take the
 // account over with it.
 func TestOwnPasswordNeedsTheOldOne(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("boss", admin)
 	other := r.person("second", admin)
@@ -91,6 +95,7 @@ func TestOwnPasswordNeedsTheOldOne(t *testing.T) {
 // TestUserReplay: the replayed answer is the first one, and no fast hash of the
 // password lies in the log.
 func TestUserReplay(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	a := ask{
 		method: "POST", path: "/v1/users", role: admin, header: map[string]string{"Idempotency-Key": "user-0001"},
@@ -114,6 +119,7 @@ func TestUserReplay(t *testing.T) {
 }
 
 func TestKeys(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	a := ask{
 		method: "POST", path: "/v1/keys", role: admin, header: map[string]string{"Idempotency-Key": "kiosk-001"},
@@ -147,7 +153,7 @@ func TestKeys(t *testing.T) {
 	// replace the old credential.
 	delete(r.w.idem, "0000000000000003|kiosk-001")
 	k := r.w.keys[tok.ID]
-	k.CreatedAt -= idemLife.Milliseconds() + 1
+	k.CreatedAt -= accounts.IdempotencyLife.Milliseconds() + 1
 	r.w.keys[tok.ID] = k
 	r.problem("exists", a)
 }

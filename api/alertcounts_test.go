@@ -41,6 +41,7 @@ func (r *rig) limitCustoms() {
 }
 
 func TestAlertCountsFollowTheReadersRights(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	centif, customs := watchlist.Origin{Country: testOwner, Authority: "CENTIF"}, watchlist.Origin{Country: testOwner, Authority: "Douanes"}
 	counts := &fixedCounts{census: AlertCensus{At: testNow.UnixMilli(), Groups: map[AlertGroup]AlertTally{
@@ -49,7 +50,8 @@ func TestAlertCountsFollowTheReadersRights(t *testing.T) {
 		{Owner: customs, Public: true}:            {Always: 7, LastChange: 40},
 		{Owner: watchlist.Origin{Country: "GMB"}}: {Never: 5, LastChange: 50},
 	}}}
-	r.s.deps.AlertCounts = counts
+	r.deps.AlertCounts = counts
+	r.restart()
 	count := func(token string) gen.AlertCounts {
 		return decode[gen.AlertCounts](t, r.want(200, ask{path: "/v1/alert-counts?unchanged_since=20", token: token}))
 	}
@@ -75,8 +77,10 @@ func TestAlertCountsFollowTheReadersRights(t *testing.T) {
 
 // An entry's condition tells whether it has a date of birth, a photo or a document.
 func TestConditionOnlyForWhoSeesTheWholeEntry(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
-	r.s.deps.Forecasts = neverAlerts{}
+	r.deps.Forecasts = neverAlerts{}
+	r.restart()
 	e := keptEntry(r.w, "b", watchlist.ActionArrest)
 	r.limitCustoms()
 	for service, told := range map[string]bool{"CENTIF": true, "Douanes": false} {
@@ -94,4 +98,12 @@ func TestConditionOnlyForWhoSeesTheWholeEntry(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestAlertCountsAreUnknownWithoutACounter(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.deps.AlertCounts = nil
+	r.restart()
+	r.problem("no_alert_counts", ask{path: "/v1/alert-counts", role: admin})
 }

@@ -2,6 +2,7 @@ package api
 
 import (
 	"net/http"
+	"strconv"
 	"testing"
 
 	"vigie/api/gen"
@@ -11,6 +12,7 @@ import (
 // TestStoppedAccountKeepsItsDeskWork: an account whose browsing is stopped checks travellers and
 // works off its queue, and does nothing else that shows the list.
 func TestStoppedAccountKeepsItsDeskWork(t *testing.T) {
+	t.Parallel()
 	facesSpent := false
 	r := newRig(t, func(o *Options) {
 		o.Spent, o.FacesSpent = func(string) bool { return true }, func(string) bool { return facesSpent }
@@ -18,7 +20,7 @@ func TestStoppedAccountKeepsItsDeskWork(t *testing.T) {
 	const supervisor = watchlist.RoleSupervisor
 	listed := r.enrolled()
 	for i, role := range []watchlist.Role{officer, supervisor, auditor, admin} {
-		r.tokens[role] = r.account("0192f0c1-4444-7abc-8def-0123456789a"+itoa(i), role) // API keys are never stopped
+		r.tokens[role] = r.account("0192f0c1-4444-7abc-8def-0123456789a"+strconv.Itoa(i), role) // API keys are never stopped
 	}
 	match := func(role watchlist.Role, change map[string]any) ask {
 		return ask{method: "POST", path: "/v1/match", role: role, body: probeInput(change)}

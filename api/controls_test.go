@@ -7,10 +7,12 @@ import (
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
 func TestControlCharactersAreRefused(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	const role = watchlist.RoleAdministrator
 	id := r.enrolled()
@@ -58,6 +60,7 @@ func TestControlCharactersAreRefused(t *testing.T) {
 }
 
 func TestOrdinaryTextsPass(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	names := []any{map[string]any{"kind": "primary", "full": "\u200fعبد\u200cالله\u200d \u061cديالو\u200e"}}
 	r.enrolled(map[string]any{"names": names, "facts": "Passengers: 12\n3\tboats", "reason": "first\r\nsecond"})
@@ -68,16 +71,17 @@ func TestOrdinaryTextsPass(t *testing.T) {
 }
 
 func TestStoredControlCharactersBlockNoChange(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	const role, stored = watchlist.RoleAdministrator, "as the release \u202etook it"
 	id := r.enrolled()
 	r.w.entries[watchlist.EntryID(id)].Facts = stored
 	change := func(method, kind string, revision uint64, body any) ask {
-		header := map[string]string{"If-Match": etag(revision)}
+		header := map[string]string{"If-Match": request.FormatETag(revision)}
 		return ask{method: method, path: "/v1/entries/" + id, role: role, kind: kind, body: body, header: header}
 	}
 	r.want(http.StatusOK, change("PATCH", mediaPatch, 1, `{"status":"suspended"}`))
-	r.want(http.StatusOK, change("PUT", mediaJSON, 2, entryInput(map[string]any{"facts": stored, "offence": "another"})))
-	r.problem("invalid", change("PUT", mediaJSON, 3, entryInput(map[string]any{"facts": stored + ", and more"})))
+	r.want(http.StatusOK, change("PUT", request.MediaJSON, 2, entryInput(map[string]any{"facts": stored, "offence": "another"})))
+	r.problem("invalid", change("PUT", request.MediaJSON, 3, entryInput(map[string]any{"facts": stored + ", and more"})))
 	r.want(http.StatusOK, ask{method: "POST", path: "/v1/entries/" + id + "/withdraw", role: role, body: `{"reason":"levé"}`})
 }

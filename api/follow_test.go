@@ -10,12 +10,14 @@ import (
 	"time"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
 // TestFollow: changes are told as they happen, each audited, and whoever comes again with
 // the last event's id misses nothing and gets nothing twice.
 func TestFollow(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.StreamLife = time.Minute })
 	awa, binta := r.account("awa", officer), r.account("binta", watchlist.RoleSupervisor)
 	lead := r.leadFor(awa)
@@ -28,7 +30,7 @@ func TestFollow(t *testing.T) {
 			t.Fatal(err)
 		}
 		req.Header.Set("Authorization", "Bearer "+binta)
-		req.Header.Set("Accept", mediaEvents)
+		req.Header.Set("Accept", request.MediaEvents)
 		if last != "" {
 			req.Header.Set("Last-Event-ID", last)
 		}
@@ -36,7 +38,7 @@ func TestFollow(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if kind := rsp.Header.Get("Content-Type"); rsp.StatusCode != 200 || kind != mediaEvents {
+		if kind := rsp.Header.Get("Content-Type"); rsp.StatusCode != 200 || kind != request.MediaEvents {
 			t.Fatalf("%d %s", rsp.StatusCode, kind)
 		}
 		lines := bufio.NewScanner(rsp.Body)

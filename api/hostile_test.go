@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -31,22 +32,14 @@ func TestManyValuesAreRefusedCheaply(t *testing.T) {
 	lines := `{"lines":[` + strings.Repeat("0,", 1<<20) + `0]}`
 	r.problem("too_many_values", ask{method: "POST", path: "/v1/imports/b/entries", role: admin, body: lines})
 	r.problem("too_many_values", ask{
-		method: "POST", path: "/v1/match", role: officer, kind: multipartForm + "; boundary=b",
+		method: "POST", path: "/v1/match", role: officer, kind: request.MediaMultipart + "; boundary=b",
 		body: "--b\r\nContent-Disposition: form-data; name=\"probe\"\r\nContent-Type: application/json\r\n\r\n" +
 			`{"names":[` + strings.Repeat("0,", 100<<10) + "0]}\r\n--b--\r\n",
 	})
 }
 
-// TestLargestInputsAreNotTooManyValues: what the contract allows passes.
-func TestLargestInputsAreNotTooManyValues(t *testing.T) {
-	template := `{"template":{"model":"m","values":[` + strings.Repeat("0.123456,", 511) + `1]}}`
-	faces := `{"faces":[` + strings.Repeat(template+",", 9) + template + `]}`
-	if err := checkObject([]byte(faces), maxValues); err != nil {
-		t.Error(err)
-	}
-}
-
 func TestBrokenQueryIsRefused(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	// net/url drops what it can't read: the filter would silently be none.
 	for _, q := range []string{"status=draft;category=smuggler", "status=%zz", "a;b"} {
@@ -61,6 +54,7 @@ func TestBrokenQueryIsRefused(t *testing.T) {
 }
 
 func TestOnlyTLS13(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.TLS = &tls.Config{MinVersion: tls.VersionTLS12} })
 	if got := r.s.http.TLSConfig.MinVersion; got != tls.VersionTLS13 {
 		t.Errorf("version %x is accepted", got)
@@ -94,6 +88,7 @@ func (r *rig) edit(id watchlist.UserID, f func(*watchlist.User)) {
 // TestPasswordChangeKeepsWhatAnAdministratorDid: somebody who is disabled or
 // demoted while the new password is hashed must not come back.
 func TestPasswordChangeKeepsWhatAnAdministratorDid(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		change func(*watchlist.User)
 		code   string
@@ -109,7 +104,8 @@ func TestPasswordChangeKeepsWhatAnAdministratorDid(t *testing.T) {
 			r.person("other", admin)
 			tok := r.signedIn("awa")
 			calls := 0
-			r.s.deps.Consistency = onLeaderRead{r.w, &calls, 2, func() { r.edit(id, c.change) }}
+			r.deps.Consistency = onLeaderRead{r.w, &calls, 2, func() { r.edit(id, c.change) }}
+			r.restart()
 			rec := r.do(ask{method: "PUT", path: "/v1/me/password", token: tok, body: map[string]string{"old": goodPassword, "new": "another long secret"}})
 			want := r.w.users[id]
 			c.change(&want)
@@ -126,11 +122,13 @@ func TestPasswordChangeKeepsWhatAnAdministratorDid(t *testing.T) {
 
 // TestUserUpdateKeepsAnotherOne: two changes of an account at once both count.
 func TestUserUpdateKeepsAnotherOne(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("awa", admin)
 	r.person("other", admin)
 	calls := 0
-	r.s.deps.Consistency = onLeaderRead{r.w, &calls, 2, func() { r.edit(id, func(u *watchlist.User) { u.Disabled = true }) }}
+	r.deps.Consistency = onLeaderRead{r.w, &calls, 2, func() { r.edit(id, func(u *watchlist.User) { u.Disabled = true }) }}
+	r.restart()
 	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: mediaPatch, body: `{"password":"another long secret"}`})
 	if u := r.w.users[id]; !u.Disabled {
 		t.Errorf("enabled again: %+v", u)
@@ -154,6 +152,7 @@ func (w overtaken) Propose(ctx context.Context, e command.Envelope) (command.Res
 // TestAccountChangeAtAnotherNode: what another node did between the read and the write
 // stays, and a sign-in by a password that was changed meanwhile opens nothing.
 func TestAccountChangeAtAnotherNode(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		change func(*watchlist.User)
 		want   int
@@ -166,7 +165,8 @@ func TestAccountChangeAtAnotherNode(t *testing.T) {
 		id := r.person("awa", admin)
 		tok := r.signedIn("awa")
 		race := func() { r.edit(id, c.change) }
-		r.s.deps.Writer = overtaken{r.w, &race}
+		r.deps.Writer = overtaken{r.w, &race}
+		r.restart()
 		r.want(c.want, ask{method: "PUT", path: "/v1/me/password", token: tok, body: map[string]string{"old": goodPassword, "new": "another long secret"}})
 		want, got := r.w.users[id], r.w.users[id]
 		if c.change(&want); got.Role != want.Role || got.Disabled != want.Disabled || got.Post != want.Post {
@@ -177,7 +177,8 @@ func TestAccountChangeAtAnotherNode(t *testing.T) {
 	r := newRig(t)
 	id := r.person("awa", officer)
 	race := func() { r.edit(id, func(u *watchlist.User) { u.PasswordHash = "other" }) }
-	r.s.deps.Writer = overtaken{r.w, &race}
+	r.deps.Writer = overtaken{r.w, &race}
+	r.restart()
 	r.problem("invalid_credentials", login("awa", goodPassword))
 	race = func() { r.edit(id, func(u *watchlist.User) { u.Post = "rosso" }) }
 	r.edit(id, func(u *watchlist.User) { u.PasswordHash = r.hashed(goodPassword) })
@@ -187,6 +188,7 @@ func TestAccountChangeAtAnotherNode(t *testing.T) {
 // TestSignInWithAnOldPassword: a node that lags behind must not open a session
 // with a password that was changed elsewhere.
 func TestSignInWithAnOldPassword(t *testing.T) {
+	t.Parallel()
 	for name, change := range map[string]func(*watchlist.User){
 		"changed":  func(u *watchlist.User) { u.PasswordHash = "other" },
 		"disabled": func(u *watchlist.User) { u.Disabled = true },
@@ -194,7 +196,8 @@ func TestSignInWithAnOldPassword(t *testing.T) {
 		r := newRig(t)
 		id := r.person("awa", officer)
 		calls := 0
-		r.s.deps.Consistency = onLeaderRead{r.w, &calls, 1, func() { r.edit(id, change) }}
+		r.deps.Consistency = onLeaderRead{r.w, &calls, 1, func() { r.edit(id, change) }}
+		r.restart()
 		r.problem("invalid_credentials", login("awa", goodPassword))
 		if len(r.w.sessions) != 0 {
 			t.Errorf("%s: a session was made", name)
@@ -203,6 +206,7 @@ func TestSignInWithAnOldPassword(t *testing.T) {
 }
 
 func TestLastAdministratorStays(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("boss", admin)
 	r.person("gone", admin, func(u *watchlist.User) { u.Disabled = true })
@@ -222,6 +226,7 @@ func TestLastAdministratorStays(t *testing.T) {
 // TestAuditNamesTheSubject: an account event tells whose account, and what of it
 // was changed.
 func TestAuditNamesTheSubject(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("awa", officer)
 	r.person("boss", admin)
@@ -253,6 +258,7 @@ func TestAuditNamesTheSubject(t *testing.T) {
 // TestBrokenAuditStopsChanges: a change whose event could not be written is
 // written down later, and nothing else is changed before.
 func TestBrokenAuditStopsChanges(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	write := func(name string) ask {
 		return ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{"case_reference": name})}
@@ -281,13 +287,14 @@ func TestBrokenAuditStopsChanges(t *testing.T) {
 // TestUndoneBatchFitsItsEvent: an event above the audit log's limit of 1 MiB
 // would not be written, after the undoing.
 func TestUndoneBatchFitsItsEvent(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := watchlist.EntryID(r.enrolled())
-	for range maxAudited + 10 {
+	for range request.MaxAudited + 10 {
 		r.w.batches["big"] = append(r.w.batches["big"], id)
 	}
 	r.want(200, ask{method: "POST", path: "/v1/imports/big/undo", role: admin, body: map[string]string{"reason": "wrong file"}})
-	if e := r.lastEvent(); len(e.Entries) != maxAudited || e.Subject != "big" || e.Changes[0] != "undone=4106" {
+	if e := r.lastEvent(); len(e.Entries) != request.MaxAudited || e.Subject != "big" || e.Changes[0] != "undone=4106" {
 		t.Errorf("%d entries, subject %q, %q", len(e.Entries), e.Subject, e.Changes)
 	}
 }
@@ -295,6 +302,7 @@ func TestUndoneBatchFitsItsEvent(t *testing.T) {
 // TestRefusedPhotoIsNotKept: a photo that can't become part of the entry is not
 // stored before that is said.
 func TestRefusedPhotoIsNotKept(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	photo := map[string]any{"photo": map[string]any{"image": []byte("a photo")}}
 	id := r.enrolled()

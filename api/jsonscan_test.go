@@ -3,12 +3,14 @@ package api
 import (
 	"strings"
 	"testing"
-	"time"
+
+	"vigie/api/internal/request"
 )
 
 // TestDuplicateKeys: of two members with one name a reader before this one may
 // have checked the first, while the decoder takes the last.
 func TestDuplicateKeys(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for body, pointer := range map[string]string{
 		`{"purpose":"test","reason":"abc","purpose":"investigation"}`:             "/purpose",
@@ -26,15 +28,8 @@ func TestDuplicateKeys(t *testing.T) {
 			t.Errorf("%s: %+v, want %q", body, p.Errors, pointer)
 		}
 	}
-	for _, body := range []string{
-		`{"a":"a","b":{"a":"a"},"c":[{"a":1},{"a":1}],"A":"a","a\"":1,"a\\":2,"a ":3}`,
-		`{"a":["a","a",{"b":"b"},"b"],"b":"a"}`,
-	} {
-		if err := checkObject([]byte(body), maxValues); err != nil {
-			t.Errorf("%s: %v", body, err)
-		}
-	}
-	kind, form := formBody(t, filePart{"photo", mediaJPEG, "x"}, filePart{"face", mediaJSON, `{"left":1,"left":1,"top":2,"right":3,"bottom":4}`})
+	kind, form := formBody(t, filePart{"photo", mediaJPEG, "x"},
+		filePart{"face", request.MediaJSON, `{"left":1,"left":1,"top":2,"right":3,"bottom":4}`})
 	p := r.problem("duplicate_key", ask{method: "POST", path: "/v1/entries/" + r.enrolled() + "/faces", role: admin, kind: kind, body: form})
 	if p.Errors[0].Pointer != "/face/left" {
 		t.Errorf("%+v", p.Errors)
@@ -50,27 +45,10 @@ func TestDuplicateKeys(t *testing.T) {
 	}
 }
 
-// TestManyKeysAreScannedInLinearTime: a table of keys that once was large isn't
-// cleared again and again for small objects.
-func TestManyKeysAreScannedInLinearTime(t *testing.T) {
-	var big strings.Builder
-	big.WriteString(`{"a":[{`)
-	for i := range 200_000 {
-		big.WriteString(`"k` + itoa(i) + `":0,`)
-	}
-	big.WriteString(`"x":0},` + strings.Repeat(`{"a":0},`, 150_000) + `{}]}`)
-	start := time.Now()
-	if err := checkObject([]byte(big.String()), 1<<20); err != nil {
-		t.Fatal(err)
-	}
-	if took := time.Since(start); took > time.Minute {
-		t.Errorf("took %v", took)
-	}
-}
-
 // TestUnknownValueListsTheOthers: whoever misspells a value is told the ones that
 // exist, in bodies and in addresses.
 func TestUnknownValueListsTheOthers(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	p := r.problem("invalid_request", ask{method: "POST", path: "/v1/match", role: officer, body: probeInput(map[string]any{"purpose": "curiosity", "sex": "W"})})
 	var got []string

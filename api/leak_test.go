@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -28,6 +29,7 @@ func leaks(t *testing.T, what, text string) {
 // TestNothingSentIsRepeated sends planted values through every gate and looks
 // for them everywhere.
 func TestNothingSentIsRepeated(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	values := strings.Repeat("987654321.125,", 128) + "987654321.125"
 	bodies := []string{
@@ -52,22 +54,22 @@ func TestNothingSentIsRepeated(t *testing.T) {
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 		return nil, &watchlist.FaceError{Code: watchlist.FaceNone, Detail: "no face"}
 	}
-	for key, op := range r.s.ops {
+	for key, op := range r.s.pipeline.Operations {
 		method, path, _ := strings.Cut(key, " ")
 		for i, b := range bodies {
-			kinds := op.consumes
+			kinds := op.Consumes
 			if len(kinds) == 0 {
-				kinds = []string{mediaJSON}
+				kinds = []string{request.MediaJSON}
 			}
 			for _, kind := range kinds {
 				a := ask{method: method, path: samplePath.Replace(path), role: admin, body: b, kind: kind, header: map[string]string{"If-Match": `"1"`, "Accept": "*/*"}}
-				if kind == multipartForm {
+				if kind == request.MediaMultipart {
 					a.kind += "; boundary=PLANTED-DIALLO"
 				}
 				rec := r.do(a)
-				leaks(t, fmt.Sprintf("%s with body %d", op.id, i), rec.Body.String()+fmt.Sprint(rec.Header()))
+				leaks(t, fmt.Sprintf("%s with body %d", op.ID, i), rec.Body.String()+fmt.Sprint(rec.Header()))
 				if rec.Code >= 500 && rec.Code != 503 {
-					t.Errorf("%s with body %d: %d %s", op.id, i, rec.Code, rec.Body)
+					t.Errorf("%s with body %d: %d %s", op.ID, i, rec.Code, rec.Body)
 				}
 			}
 		}
@@ -102,6 +104,7 @@ func spoilPath(t *testing.T, r *rig, method, path string) {
 // TestLeakDetectorWorks: a good answer does repeat what it must, so the search
 // above finds what is there.
 func TestLeakDetectorWorks(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled(map[string]any{"names": []any{map[string]any{"kind": "primary", "full": "PLANTED-DIALLO"}}})
 	rec := r.want(200, ask{method: "GET", path: "/v1/entries/" + id, role: admin})
@@ -117,6 +120,7 @@ func TestLeakDetectorWorks(t *testing.T) {
 // TestValidatorTextHoldsNoValues: the checker's own error text, which nothing
 // shows, holds no values either: the second line of defence.
 func TestValidatorTextHoldsNoValues(t *testing.T) {
+	t.Parallel()
 	schema := contractDoc(t).Components.Schemas["MatchRequest"].Value
 	values := make([]any, 130)
 	for i := range values {
@@ -125,7 +129,7 @@ func TestValidatorTextHoldsNoValues(t *testing.T) {
 	err := schema.VisitJSON(map[string]any{
 		"names": []any{map[string]any{"full": 7, "script": "PLANTED-DIALLO"}}, "purpose": "ZZ9PLANT",
 		"templates": []any{map[string]any{"values": values, "model": "ZZ9PLANT"}},
-	}, schemaOptions()...)
+	}, request.SchemaOptions()...)
 	if err == nil {
 		t.Fatal("accepted")
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"vigie/api/auth"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -97,26 +98,27 @@ var samplePath = strings.NewReplacer(
 )
 
 func TestRoleMatrix(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	if d := len(auth.Roles()) - len(everyone); d != 0 {
 		t.Fatalf("the matrix lacks %d roles", d)
 	}
-	for key, op := range r.s.ops {
-		allowed, listed := matrix[op.id]
+	for key, op := range r.s.pipeline.Operations {
+		allowed, listed := matrix[op.ID]
 		if !listed {
-			t.Errorf("%s is not in the matrix", op.id)
+			t.Errorf("%s is not in the matrix", op.ID)
 			continue
 		}
 		method, path, _ := strings.Cut(key, " ")
 		a := ask{method: method, path: samplePath.Replace(path)}
-		if len(op.consumes) > 0 {
-			a.body, a.kind = "{}", op.consumes[0]
-			if a.kind == multipartForm {
-				a.kind = mediaJSON
+		if len(op.Consumes) > 0 {
+			a.body, a.kind = "{}", op.Consumes[0]
+			if a.kind == request.MediaMultipart {
+				a.kind = request.MediaJSON
 			}
 		}
 		for _, role := range append(slices.Clone(everyone), "") {
-			t.Run(fmt.Sprintf("%s/%s", op.id, role), func(t *testing.T) {
+			t.Run(fmt.Sprintf("%s/%s", op.ID, role), func(t *testing.T) {
 				tryRole(t, r, a, role, allowed)
 			})
 		}
@@ -154,6 +156,7 @@ func tryRole(t *testing.T, r *rig, a ask, role watchlist.Role, allowed []watchli
 }
 
 func TestPermissionsOfUnknownRoles(t *testing.T) {
+	t.Parallel()
 	own := watchlist.Principal{Role: admin}
 	for _, role := range []watchlist.Role{"", "king", "Administrator"} {
 		for _, p := range append(auth.Granted(own), auth.Own, "", "entries.peek") {

@@ -3,6 +3,7 @@ package api
 import (
 	"crypto/rand"
 	"crypto/tls"
+	"fmt"
 	"log/slog"
 	"runtime"
 	"time"
@@ -17,7 +18,7 @@ import (
 // Options tune the server. The zero value is usable: every field that is zero
 // takes the default named at it.
 type Options struct {
-	// Contract is what ReadContract began, for this server alone; default: New reads it.
+	// Contract is what ReadContract began; default: New reads it.
 	Contract *Contract
 	// TLS is the server's certificate and settings; nil serves plain HTTP, for
 	// tests and for loopback only. Versions below TLS 1.3 are refused.
@@ -99,28 +100,6 @@ type Options struct {
 	StopGrace time.Duration
 }
 
-// SignIn says how people sign in beside with a login and a password.
-type SignIn struct {
-	// Domain is the relying party's id of passkeys, "" for none: a host name that is that of
-	// every node, or a domain that holds them all. Origins are the addresses of the pages at
-	// which they may be used.
-	Domain  string
-	Origins []string
-	// Name is shown by authenticators beside the account.
-	Name string
-	// Provider is an identity provider, nil for none; ProviderName is what people call it.
-	// Trust is how long after the provider last vouched for a person their passkeys still
-	// open the account.
-	Provider     *auth.ProviderConfig
-	ProviderName string
-	Trust        time.Duration
-	// Both lists the roles that need their password and a passkey.
-	Both []watchlist.Role
-	// Offline is how old the list of accounts may be while people still sign in at a node
-	// that is cut off; 0: nobody does.
-	Offline time.Duration
-}
-
 func def[T comparable](v *T, d T) {
 	var zero T
 	if *v == zero {
@@ -172,5 +151,8 @@ func (o Options) withDefaults() Options {
 
 func newUUID() (string, error) {
 	id, err := uuid.NewV7()
-	return id.String(), err
+	if err != nil {
+		return "", fmt.Errorf("draw an id: %w", err)
+	}
+	return id.String(), nil
 }

@@ -13,10 +13,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 )
 
 // unsized hides a body's length, so that it is sent without one.
@@ -40,7 +42,7 @@ func TestOversizeBodyGetsItsProblem(t *testing.T) {
 				t.Fatal(err)
 			}
 			req.Header.Set("Authorization", "Bearer "+r.tokens[officer])
-			req.Header.Set("Content-Type", mediaJSON)
+			req.Header.Set("Content-Type", request.MediaJSON)
 			res, err := tr.RoundTrip(req)
 			if err != nil {
 				t.Fatalf("HTTP/%d %s: %v", major, name, err)
@@ -92,7 +94,10 @@ func TestOversizeBodyFromCurl(t *testing.T) {
 	for _, version := range []string{"--http1.1", "--http2"} {
 		for _, how := range [][]string{{"--data-binary", "@" + file}, {"-X", "POST", "-T", "-"}} {
 			for range 3 { // it was a race
-				args := append([]string{"-sS", version, "--cacert", pem, "-H", "Authorization: Bearer " + r.tokens[officer], "-H", "Content-Type: " + mediaJSON, "-H", "Expect:"}, how...)
+				args := append([]string{
+					"-sS", version, "--cacert", pem, "-H", "Authorization: Bearer " + r.tokens[officer],
+					"-H", "Content-Type: " + request.MediaJSON, "-H", "Expect:",
+				}, how...)
 				cmd := exec.CommandContext(t.Context(), curl, append(args, "https://"+r.addr+"/v1/match")...)
 				in, err := os.Open(file)
 				if err != nil {
@@ -112,6 +117,7 @@ func TestOversizeBodyFromCurl(t *testing.T) {
 // TestPhotoSizesInTheContract: what the text promises is what the caps let
 // through.
 func TestPhotoSizesInTheContract(t *testing.T) {
+	t.Parallel()
 	doc := contractDoc(t)
 	for path, caps := range map[string][]string{
 		"/v1/match":                 {"x-max-multipart", "32 MiB together", "x-max-body", "at most 8 MiB"},
@@ -123,11 +129,8 @@ func TestPhotoSizesInTheContract(t *testing.T) {
 			t.Errorf("%s doesn't say how large a photo may be", path)
 		}
 		for i := 0; i < len(caps); i += 2 {
-			var n int64
-			if err := extension(op, caps[i], &n); err != nil {
-				t.Fatal(err)
-			}
-			if !strings.Contains(text, caps[i+1]) || caps[i+1] != "" && !strings.Contains(caps[i+1], itoa(int(n>>20))+" MiB") {
+			n := int64(op.Extensions[caps[i]].(float64))
+			if !strings.Contains(text, caps[i+1]) || caps[i+1] != "" && !strings.Contains(caps[i+1], strconv.Itoa(int(n>>20))+" MiB") {
 				t.Errorf("%s: %s is %d, the text doesn't say so", path, caps[i], n)
 			}
 		}
@@ -135,7 +138,8 @@ func TestPhotoSizesInTheContract(t *testing.T) {
 	r := newRig(t)
 	photo := strings.Repeat("x", 30<<20)
 	send := func(last int) ask {
-		kind, body := formBody(t, filePart{"probe", mediaJSON, `{"purpose":"test","reason":"sizes"}`}, filePart{"photo", mediaJPEG, photo}, filePart{"photo", mediaJPEG, photo[:last]})
+		kind, body := formBody(t, filePart{"probe", request.MediaJSON, `{"purpose":"test","reason":"sizes"}`},
+			filePart{"photo", mediaJPEG, photo}, filePart{"photo", mediaJPEG, photo[:last]})
 		return ask{method: "POST", path: "/v1/match", role: officer, kind: kind, body: body}
 	}
 	r.want(200, send(2<<20-2048))

@@ -4,12 +4,14 @@ import (
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/accounts"
 	"vigie/watchlist"
 )
 
 // TestPresence: a locked screen opens with the password of its own account, also at a
 // post that is cut off, and guessing is limited.
 func TestPresence(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.person("awa", officer)
 	r.person("binta", officer)
@@ -22,7 +24,7 @@ func TestPresence(t *testing.T) {
 	if e := r.lastEvent(); e.Kind != watchlist.AuditLogin || e.Outcome != "ok" {
 		t.Errorf("event %+v", e)
 	}
-	for range loginBurst {
+	for range accounts.LoginBurst {
 		r.problem("invalid_credentials", try("wrong password 1"))
 	}
 	r.problem("too_many_attempts", try(goodPassword))

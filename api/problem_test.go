@@ -10,12 +10,13 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/api/internal/request"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // TestEveryErrorHasItsProblem drives each domain error through a real request.
 func TestEveryErrorHasItsProblem(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	match := ask{method: "POST", path: "/v1/match", role: watchlist.RoleOfficer}
 	for _, c := range []struct {
@@ -69,42 +70,10 @@ func TestEveryErrorHasItsProblem(t *testing.T) {
 	}
 }
 
-func TestEveryOutcomeHasItsProblem(t *testing.T) {
-	for code, want := range map[command.Code]struct {
-		code   string
-		status int
-	}{
-		command.NotFound: {"not_found", 404}, command.Conflict: {"revision_conflict", 412}, command.Exists: {"exists", 409},
-		command.IdemMismatch: {"idempotency_mismatch", 422}, command.Invalid: {"invalid", 422},
-		command.ForeignOrigin: {"foreign_origin", 403}, command.AtHome: {"at_home", 403}, command.BadTransition: {"bad_transition", 409}, command.Expired: {"expired", 403},
-		"never_seen": {"internal", 500},
-	} {
-		e := asAPIError(refusal(command.Result{Code: code, Revision: 4, Fields: watchlist.ValidationError{{Pointer: "/x"}}}))
-		if e.code != want.code || problemKinds[e.code].status != want.status {
-			t.Errorf("%s: %s %d, want %s %d", code, e.code, problemKinds[e.code].status, want.code, want.status)
-		}
-	}
-}
-
-func TestProblemTableIsWhole(t *testing.T) {
-	for code, k := range problemKinds {
-		if k.status < 400 || k.status > 599 || k.title == "" {
-			t.Errorf("%s: %+v", code, k)
-		}
-		if k.status == 503 && k.retry == 0 && code != watchlist.FaceEngineAbsent || k.status == 429 && k.retry == 0 {
-			t.Errorf("%s: %d without Retry-After", code, k.status)
-		}
-	}
-	for _, s := range sentinels {
-		if _, ok := problemKinds[s.code]; !ok {
-			t.Errorf("%v has no problem", s.err)
-		}
-	}
-}
-
 // TestSlowWrites: a write that ran out of time may have happened, unless the
 // node knows that no leader took it.
 func TestSlowWrites(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for _, c := range []struct {
 		err  error
@@ -121,6 +90,7 @@ func TestSlowWrites(t *testing.T) {
 }
 
 func TestRetryAfter(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.writeErr = watchlist.ErrNoLeader
 	rec := r.want(503, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput()})
@@ -131,6 +101,7 @@ func TestRetryAfter(t *testing.T) {
 
 // TestRequestsThatDontFit: each way of missing the contract has its own 4xx.
 func TestRequestsThatDontFit(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	officer := func(a ask) ask { a.role = watchlist.RoleOfficer; return a }
 	post := func(body any) ask { return officer(ask{method: "POST", path: "/v1/match", body: body}) }
@@ -179,6 +150,7 @@ func TestRequestsThatDontFit(t *testing.T) {
 }
 
 func TestFieldProblems(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	many := make([]any, 700)
 	for i := range many {
@@ -214,7 +186,7 @@ func TestFieldProblems(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := r.problem(c.code, ask{method: "POST", path: "/v1/match", role: watchlist.RoleOfficer, body: probeInput(c.change)})
-			if len(p.Errors) > maxFieldProblems {
+			if len(p.Errors) > request.MaxFieldProblems {
 				t.Errorf("%d field problems", len(p.Errors))
 			}
 			for _, f := range p.Errors {
@@ -243,6 +215,7 @@ func TestFieldProblems(t *testing.T) {
 }
 
 func TestPanicStaysInItsRequest(t *testing.T) {
+	t.Parallel()
 	const planted = "PLANTED-OUMOU-SANGARE"
 	r := newRig(t)
 	for _, v := range []any{planted, errors.New(planted), func() any { var m map[string]int; return m }()} {

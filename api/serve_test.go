@@ -26,24 +26,9 @@ import (
 	"go.uber.org/goleak"
 
 	"vigie/api/client"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
-
-// testTLS makes a self-signed certificate for 127.0.0.1.
-// TestOneAccountLeavesRoom: whoever sends large bodies slowly keeps nobody else's photos
-// out.
-func TestOneAccountLeavesRoom(t *testing.T) {
-	var s shares
-	if !s.take("a", 30, 20) {
-		t.Error("a large one alone is refused")
-	}
-	if s.take("a", 1, 20) || !s.take("b", 10, 20) || !s.take("b", 10, 20) || s.take("b", 1, 20) {
-		t.Error("an account's share is not bounded")
-	}
-	if s.give("a", 30); !s.take("a", 1, 20) || len(s.m) != 2 {
-		t.Errorf("not given back: %v", s.m)
-	}
-}
 
 func testTLS(t *testing.T) (*tls.Config, []byte) {
 	t.Helper()
@@ -136,7 +121,7 @@ func TestShutdownFinishesMatches(t *testing.T) {
 		t.Fatalf("stopped with a match in flight: %v", err)
 	default:
 	}
-	if !r.s.stopping.Load() {
+	if !r.s.pipeline.Stopping.Load() {
 		t.Error("still ready")
 	}
 	close(release)
@@ -150,6 +135,7 @@ func TestShutdownFinishesMatches(t *testing.T) {
 }
 
 func TestShutdownIsBounded(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -190,6 +176,7 @@ func TestShutdownIsBounded(t *testing.T) {
 // TestSlowClients: senders that dribble are cut off with 408 or silence, and
 // don't disturb the others.
 func TestSlowClients(t *testing.T) {
+	t.Parallel()
 	r := serve(t, func(o *Options) { o.HeaderTimeout, o.BodyTimeout = 2*time.Second, 2*time.Second })
 	slowHeader, err := net.Dial("tcp", r.addr)
 	if err != nil {
@@ -197,7 +184,7 @@ func TestSlowClients(t *testing.T) {
 	}
 	defer slowHeader.Close()
 	fmt.Fprint(slowHeader, "POST /v1/match HTTP/1.1\r\nHost: x\r\n")
-	for _, kind := range []string{mediaJSON, "multipart/form-data; boundary=x"} {
+	for _, kind := range []string{request.MediaJSON, "multipart/form-data; boundary=x"} {
 		conn, err := net.Dial("tcp", r.addr)
 		if err != nil {
 			t.Fatal(err)
@@ -244,9 +231,10 @@ func TestHugeHeader(t *testing.T) {
 // TestUploadsAreBounded: bodies that declare more at once than is kept in memory
 // are sent away before they are read.
 func TestUploadsAreBounded(t *testing.T) {
-	r := newRig(t, func(o *Options) { o.MaxUploadBytes = 8<<20 + smallBody })
+	t.Parallel()
+	r := newRig(t, func(o *Options) { o.MaxUploadBytes = 8<<20 + request.SmallBody })
 	pr, pw := io.Pipe()
-	first := r.request(ask{method: "POST", path: "/v1/match", role: officer, kind: mediaJSON})
+	first := r.request(ask{method: "POST", path: "/v1/match", role: officer, kind: request.MediaJSON})
 	reading := make(chan struct{})
 	first.Body = io.NopCloser(io.TeeReader(pr, signal(reading)))
 	first.ContentLength = -1
@@ -260,7 +248,10 @@ func TestUploadsAreBounded(t *testing.T) {
 		t.Fatal(err)
 	}
 	<-reading
-	r.problem("overloaded", ask{method: "POST", path: "/v1/match", role: officer, body: probeInput(map[string]any{"reason": strings.Repeat("x", smallBody)})})
+	r.problem("overloaded", ask{
+		method: "POST", path: "/v1/match", role: officer,
+		body: probeInput(map[string]any{"reason": strings.Repeat("x", request.SmallBody)}),
+	})
 	r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()}) // small ones need no slot
 	if _, err := pw.Write([]byte(`"reason":"slow","names":[{"full":"A"}]}`)); err != nil {
 		t.Fatal(err)
@@ -275,6 +266,7 @@ func TestUploadsAreBounded(t *testing.T) {
 // TestUploadsCountBytes: the limit is on bytes, not on how many send them, and a
 // body that is over it alone passes alone.
 func TestUploadsCountBytes(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.MaxUploadBytes = 1 << 20 })
 	entered, release := make(chan struct{}), make(chan struct{})
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
@@ -319,31 +311,6 @@ func TestUploadsCountBytes(t *testing.T) {
 	passed()
 }
 
-func TestBodyWeights(t *testing.T) {
-	o := &operation{maxBody: 8 << 20, maxMultipart: 24 << 20}
-	for _, c := range []struct {
-		length int64
-		form   bool
-		want   int64
-	}{
-		{0, false, 0},
-		{smallBody, false, 0},
-		{smallBody + 1, false, smallBody + 1},
-		{-1, false, 8 << 20},
-		{-1, true, 24 << 20},
-		{10 << 20, true, 10 << 20},
-		{1 << 40, false, 8 << 20},
-		{1 << 40, true, 24 << 20},
-	} {
-		if got := o.weight(c.length, c.form); got != c.want {
-			t.Errorf("%d, form %v: %d, want %d", c.length, c.form, got, c.want)
-		}
-	}
-	if got := (&operation{maxBody: 4096}).weight(-1, false); got != 0 {
-		t.Errorf("an operation with small bodies only counts %d", got)
-	}
-}
-
 // signal closes ch at the first write.
 func signal(ch chan struct{}) io.Writer { return &signaller{ch: ch} }
 
@@ -358,6 +325,7 @@ func (s *signaller) Write(p []byte) (int, error) {
 }
 
 func TestCompression(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	for range 30 {
 		r.enrolled()
@@ -383,6 +351,7 @@ func TestCompression(t *testing.T) {
 // TestBusyServer hammers the server from several sides; under -race it finds
 // unguarded state.
 func TestBusyServer(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
 	asks := []ask{

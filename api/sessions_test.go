@@ -3,12 +3,15 @@ package api
 import (
 	"context"
 	"net/http"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/accounts"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
@@ -17,7 +20,7 @@ const goodPassword = "correct horse battery"
 // hashed gives the hash of a password.
 func (r *rig) hashed(password string) string {
 	r.Helper()
-	h, err := r.s.hasher.Hash(context.Background(), password)
+	h, err := r.newHasher().Hash(context.Background(), password)
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -45,6 +48,7 @@ func login(name, password string) ask {
 }
 
 func TestSignIn(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("awa", officer)
 	rec := r.want(201, login("awa", goodPassword))
@@ -81,6 +85,7 @@ func TestSignIn(t *testing.T) {
 }
 
 func TestSignInRefused(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("awa", officer)
 	r.person("off", officer, func(u *watchlist.User) { u.Disabled = true })
@@ -107,17 +112,18 @@ func TestSignInRefused(t *testing.T) {
 // TestAccountIsLimited: whoever guesses at one account's password from ever new addresses is
 // stopped, and its owner is not, where they have signed in before.
 func TestAccountIsLimited(t *testing.T) {
+	t.Parallel()
 	now := testNow
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	r.person("awa", officer)
 	r.person("binta", officer)
 	from := func(host int, who, password string) ask {
 		a := login(who, password)
-		a.remote = "192.0.2." + itoa(host) + ":1"
+		a.remote = "192.0.2." + strconv.Itoa(host) + ":1"
 		return a
 	}
 	r.want(201, from(1, "awa", goodPassword))
-	for i := range guessBurst - 1 {
+	for i := range accounts.GuessBurst - 1 {
 		r.problem("invalid_credentials", from(100+i, "awa", "wrong password 1"))
 	}
 	if rec := r.want(429, from(200, "awa", goodPassword)); rec.Header().Get("Retry-After") != "600" {
@@ -125,20 +131,21 @@ func TestAccountIsLimited(t *testing.T) {
 	}
 	r.want(201, from(1, "awa", goodPassword))
 	r.want(201, from(200, "binta", goodPassword)) // another account
-	now = now.Add(guessEvery)
+	now = now.Add(accounts.GuessEvery)
 	r.want(201, from(200, "awa", goodPassword))
-	now = now.Add(placeKept + time.Minute)
-	for i := range guessBurst {
+	now = now.Add(accounts.PlaceKept + time.Minute)
+	for i := range accounts.GuessBurst {
 		r.problem("invalid_credentials", from(100+i, "awa", "wrong password 1"))
 	}
 	r.want(429, from(1, "awa", goodPassword)) // that was long ago
 }
 
 func TestSignInIsLimited(t *testing.T) {
+	t.Parallel()
 	now := testNow
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	r.person("awa", officer)
-	for range loginBurst {
+	for range accounts.LoginBurst {
 		r.problem("invalid_credentials", login("awa", "wrong password 1"))
 	}
 	before := r.eventCount()
@@ -149,11 +156,11 @@ func TestSignInIsLimited(t *testing.T) {
 	other := login("awa", goodPassword)
 	other.remote = "192.0.2.99:1"
 	r.want(201, other) // another address is another limit
-	now = now.Add(loginEvery)
+	now = now.Add(accounts.LoginEvery)
 	r.want(201, login("awa", goodPassword))
 	r.want(201, login("awa", goodPassword)) // a success gives the allowance back
 
-	for range deniedBurst {
+	for range request.DeniedBurst {
 		r.problem("unauthenticated", ask{method: "GET", path: "/v1/me", token: "vk_0000000000000001_" + strings.Repeat("A", 43)})
 	}
 	before = r.eventCount()
@@ -163,16 +170,17 @@ func TestSignInIsLimited(t *testing.T) {
 	}
 	r.want(200, ask{method: "GET", path: "/v1/me", role: officer}) // good credentials aren't counted
 
-	for i := range addrBurst + 1 {
-		a := login("user"+itoa(i), "wrong password 1")
+	for i := range accounts.AddrBurst + 1 {
+		a := login("user"+strconv.Itoa(i), "wrong password 1")
 		a.remote = "192.0.2.200:1"
-		if rec := r.do(a); i < addrBurst && rec.Code == 429 || i == addrBurst && rec.Code != 429 {
+		if rec := r.do(a); i < accounts.AddrBurst && rec.Code == 429 || i == accounts.AddrBurst && rec.Code != 429 {
 			t.Fatalf("try %d from one address: %d", i, rec.Code)
 		}
 	}
 }
 
 func TestCredentialsThatDontHold(t *testing.T) {
+	t.Parallel()
 	now := testNow
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	id := r.person("awa", officer)
@@ -220,13 +228,14 @@ func TestCredentialsThatDontHold(t *testing.T) {
 // TestSessionOfAnotherNode: a node that hasn't received the session yet waits
 // for its index instead of refusing it.
 func TestSessionOfAnotherNode(t *testing.T) {
+	t.Parallel()
 	r := newRig(t, func(o *Options) { o.ReadPatience = 5 * time.Second })
 	r.person("awa", officer)
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
 	behind := &lagging{world: r.w, catchUp: make(chan struct{})}
 	d := r.w.deps()
 	d.Accounts, d.Consistency = behind, behind
-	srv, err := New(d, Options{Now: r.s.opt.Now, Passwords: cheap, ReadPatience: 5 * time.Second})
+	srv, err := New(d, Options{Contract: sharedContract(), Now: r.s.opt.Now, Passwords: cheap, ReadPatience: 5 * time.Second})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -261,13 +270,14 @@ func (l *lagging) Stamp() watchlist.ListStamp {
 // TestSessionThatIsNotHereYet: a node that does not get so far in time says that it is
 // behind. Whoever has just signed in is not signed out by it.
 func TestSessionThatIsNotHereYet(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.person("awa", officer)
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
 	behind := &slow{lagging{world: r.w}}
 	d := r.w.deps()
 	d.Accounts, d.Consistency = behind, behind
-	srv, err := New(d, Options{Now: r.s.opt.Now, Passwords: cheap})
+	srv, err := New(d, Options{Contract: sharedContract(), Now: r.s.opt.Now, Passwords: cheap})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -287,20 +297,25 @@ func (*slow) WaitIndex(context.Context, uint64) error { return context.DeadlineE
 // TestPasswordOfAnotherNode: a password that was changed at another node a moment ago opens
 // a session here, although this node has not heard of it.
 func TestPasswordOfAnotherNode(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("awa", officer)
 	const next = "another long secret"
 	calls := 0
-	r.s.deps.Consistency = onLeaderRead{r.w, &calls, 1, func() { r.edit(id, func(u *watchlist.User) { u.PasswordHash = r.hashed(next) }) }}
+	r.deps.Consistency = onLeaderRead{r.w, &calls, 1, func() { r.edit(id, func(u *watchlist.User) { u.PasswordHash = r.hashed(next) }) }}
+	r.restart()
 	r.want(201, login("awa", next))
 	r.problem("invalid_credentials", login("awa", goodPassword))
 }
 
 func TestCookieNeedsItsOwnOrigin(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.person("awa", admin)
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
-	write := ask{method: "POST", path: "/v1/entries", body: entryInput(), header: map[string]string{"Cookie": sessionCookie + "=" + s.Token}}
+	write := ask{
+		method: "POST", path: "/v1/entries", body: entryInput(), header: map[string]string{"Cookie": request.SessionCookie + "=" + s.Token},
+	}
 	r.want(201, write)
 	for _, h := range []map[string]string{{"Sec-Fetch-Site": "cross-site"}, {"Origin": "https://elsewhere.example"}} {
 		for k, v := range h {
@@ -314,7 +329,10 @@ func TestCookieNeedsItsOwnOrigin(t *testing.T) {
 			delete(write.header, k)
 		}
 	}
-	read := ask{method: "GET", path: "/v1/me", header: map[string]string{"Cookie": sessionCookie + "=" + s.Token, "Sec-Fetch-Mode": "navigate"}}
+	read := ask{
+		method: "GET", path: "/v1/me",
+		header: map[string]string{"Cookie": request.SessionCookie + "=" + s.Token, "Sec-Fetch-Mode": "navigate"},
+	}
 	r.problem("cross_origin", read) // typed into the address bar of a locked screen
 	read.header["Sec-Fetch-Mode"] = "cors"
 	r.want(200, read)
@@ -325,6 +343,7 @@ func TestCookieNeedsItsOwnOrigin(t *testing.T) {
 }
 
 func TestPasswordMustChange(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	id := r.person("awa", officer, func(u *watchlist.User) { u.MustChange = true })
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
@@ -352,7 +371,7 @@ func TestPasswordMustChange(t *testing.T) {
 		t.Errorf("event %+v", e)
 	}
 	r.problem("unauthenticated", ask{method: "GET", path: "/v1/me", token: s.Token})
-	if u := r.w.users[id]; u.MustChange || r.s.hasher.Verify(context.Background(), u.PasswordHash, "another long secret") != nil {
+	if u := r.w.users[id]; u.MustChange || r.newHasher().Verify(context.Background(), u.PasswordHash, "another long secret") != nil {
 		t.Errorf("account %+v", u)
 	}
 	r.problem("invalid_credentials", login("awa", goodPassword))
@@ -363,9 +382,10 @@ func TestPasswordMustChange(t *testing.T) {
 // TestForgedSessionsAreLimitedBeforeTheWait: each made-up token that could be
 // waited for costs a try first.
 func TestForgedSessionsAreLimitedBeforeTheWait(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	waits := 0
-	r.s.auth.Wait = func(context.Context, uint64) error { waits++; return context.DeadlineExceeded }
+	r.s.pipeline.Guard.Authenticator.Wait = func(context.Context, uint64) error { waits++; return context.DeadlineExceeded }
 	forged := func(ahead uint64) ask {
 		tok, err := auth.NewSessionToken()
 		if err != nil {
@@ -378,13 +398,13 @@ func TestForgedSessionsAreLimitedBeforeTheWait(t *testing.T) {
 	if waits != 0 {
 		t.Error("waits for an index that is far off")
 	}
-	for range deniedBurst - 1 {
+	for range request.DeniedBurst - 1 {
 		r.problem("index_not_reached", forged(1))
 	}
 	for range 3 {
 		r.problem("too_many_attempts", forged(1))
 	}
-	if waits != deniedBurst-1 {
+	if waits != request.DeniedBurst-1 {
 		t.Errorf("%d waits", waits)
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/accounts"
 	"vigie/watchlist"
 )
 
@@ -15,6 +16,7 @@ import (
 // or no disk has room, whoever leaves is signed out at that node, and whoever comes signs in
 // there. The cluster is told of both once it takes them.
 func TestShiftsChangeWithoutTheCluster(t *testing.T) {
+	t.Parallel()
 	for _, why := range []error{watchlist.ErrNoLeader, watchlist.ErrDiskFull} {
 		now, cut := testNow, errors.Is(why, watchlist.ErrNoLeader)
 		r := newRig(t, func(o *Options) {
@@ -46,7 +48,7 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 
 		r.w.writeErr, r.w.leaderErr, r.w.cutOff = nil, nil, false
 		for range 2 { // one with each request
-			now = now.Add(untakenPause)
+			now = now.Add(accounts.HandoverPause)
 			r.want(200, me(late))
 		}
 		token, _ := auth.ParseSessionToken(late.Token)
@@ -62,6 +64,7 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 // TestSignOutWaitsWhereNobodySignsIn: at a post that is cut off and lets nobody in, the session
 // of whoever works there goes on.
 func TestSignOutWaitsWhereNobodySignsIn(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.person("awa", officer)
 	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
@@ -73,6 +76,7 @@ func TestSignOutWaitsWhereNobodySignsIn(t *testing.T) {
 // TestUntakenSessionHoldsNobodyUp: a cluster that does not take a session is not asked again with
 // every request of its officer, who would wait each time.
 func TestUntakenSessionHoldsNobodyUp(t *testing.T) {
+	t.Parallel()
 	now := testNow
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	r.person("awa", officer)
@@ -85,7 +89,7 @@ func TestUntakenSessionHoldsNobodyUp(t *testing.T) {
 	if len(r.w.sessions) != 0 {
 		t.Error("it was asked at once")
 	}
-	now = now.Add(untakenPause)
+	now = now.Add(accounts.HandoverPause)
 	r.want(200, me)
 	if len(r.w.sessions) != 1 {
 		t.Error("the session was not taken over")

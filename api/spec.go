@@ -1,27 +1,23 @@
 package api
 
 import (
-	_ "embed" // the contract
+	_ "embed"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"net/http"
-	"regexp"
-	"slices"
 	"sync"
 
 	"github.com/getkin/kin-openapi/openapi3"
+	"github.com/labstack/echo/v4"
 
-	"vigie/api/auth"
-	"vigie/api/quick"
-	"vigie/watchlist"
+	"vigie/api/internal/request"
 )
 
 //go:generate sh -c "cd gen && go tool -modfile=../../tools/go.mod oapi-codegen -config server.yaml ../openapi.yaml"
 //go:generate sh -c "cd gen && go tool -modfile=../../tools/go.mod oapi-codegen -config client.yaml ../openapi.yaml"
 //go:generate go run -C gen/requests .
 
-// contract is for whoever asks for it, requests the part that requests are checked against.
+// contract is the whole contract, which is served. requests is the part that requests are checked against.
 var (
 	//go:embed openapi.yaml
 	contract []byte
@@ -29,75 +25,29 @@ var (
 	requests []byte
 )
 
-// operation is what the contract says of one operation.
-type operation struct {
-	id         string
-	permission auth.Permission
-	// audit is the kind of event, "" for none.
-	audit watchlist.AuditKind
-	// maxBody and maxMultipart cap the body in bytes; 0: no body is taken.
-	maxBody, maxMultipart int64
-	// maxValues caps the list items and members of a JSON body.
-	maxValues int
-	// consumes lists the request's media types, produces the answer's.
-	consumes, produces []string
-	// query lists the query parameters that it knows.
-	query []string
-	// body is the schema of its JSON body, if any, and params are its parameters, both
-	// for the quick check.
-	body   *quick.Schema
-	params []parameter
-}
-
-// parameter is one parameter of an operation.
-type parameter struct {
-	in, name string
-	required bool
-	schema   *quick.Schema
-}
-
-// smallBody is the declared size up to which a body isn't counted among the
-// uploads in flight.
-const smallBody = 64 << 10
-
-// weight is what a body counts for among the uploads in flight: its declared
-// length, or the most that the operation takes when it declares none (-1); 0 for
-// a small one.
-func (o *operation) weight(length int64, form bool) int64 {
-	limit := o.maxBody
-	if form {
-		limit = o.maxMultipart
-	}
-	if length < 0 {
-		length = limit
-	}
-	if length <= smallBody {
-		return 0
-	}
-	return min(length, limit)
-}
-
-// routeKey is "METHOD path" with echo's parameter syntax.
-func routeKey(method, path string) string { return method + " " + path }
-
-var pathParam = regexp.MustCompile(`\{([a-z_]+)\}`)
-
-// Contract is the API's contract on its way from its text. Servers may share one.
+// Contract is the API's contract, parsed in the background. Servers may share one.
 type Contract struct {
-	wait func() (*openapi3.T, error)
+	wait func() (*requestRules, error)
+	// encode returns the whole contract as JSON. The first client who asks for that waits for it.
+	encode func() ([]byte, error)
 }
 
-// ReadContract begins to read the contract, as far as requests are concerned, which a
-// program need not wait for before it calls New.
+// requestRules is what requests are checked against. It is only read.
+type requestRules struct {
+	operations map[string]*request.Operation
+	validator  *request.Validator
+}
+
+// ReadContract begins to read the contract, as far as requests are concerned, which a program need not wait for before it calls New.
 func ReadContract() *Contract {
-	c := &Contract{sync.OnceValues(loadRequests)}
+	c := &Contract{wait: sync.OnceValues(loadRequests), encode: sync.OnceValues(encodeContract)}
 	go c.wait()
 	return c
 }
 
-// loadRequests parses the contract of requests and removes its security requirements: the guard
-// checks them, and the validator would read whole bodies for their sake.
-func loadRequests() (*openapi3.T, error) {
+// loadRequests parses the contract of requests and removes its security requirements: the guard checks them, and the validator would
+// read whole bodies for their sake.
+func loadRequests() (*requestRules, error) {
 	doc, err := loadContract(requests)
 	if err != nil {
 		return nil, err
@@ -108,11 +58,14 @@ func loadRequests() (*openapi3.T, error) {
 			op.Security = nil
 		}
 	}
-	return doc, nil
+	ops, err := request.ReadOperations(doc)
+	if err != nil {
+		return nil, fmt.Errorf("the API contract is incomplete: %w", err)
+	}
+	return &requestRules{ops, request.NewValidator(doc)}, nil
 }
 
-// loadContract parses a contract. Tests alone check that it is a sound one: that takes as
-// long as a third of the reading.
+// loadContract parses a contract. Tests alone check that it is a sound one: that takes as long as a third of the reading.
 func loadContract(text []byte) (*openapi3.T, error) {
 	doc, err := openapi3.NewLoader().LoadFromData(text)
 	if err != nil {
@@ -121,135 +74,20 @@ func loadContract(text []byte) (*openapi3.T, error) {
 	return doc, nil
 }
 
-// operations reads what every operation declares. It fails when one has no
-// operationId, no known permission or no known audit kind, or takes a body
-// without a cap: default deny begins at start-up.
-func operations(doc *openapi3.T) (map[string]*operation, error) {
-	ops := make(map[string]*operation)
-	var errs []error
-	for path, item := range doc.Paths.Map() {
-		for method, op := range item.Operations() {
-			o, err := readOperation(item, op)
-			if err != nil {
-				errs = append(errs, fmt.Errorf("%s %s: %w", method, path, err))
-				continue
-			}
-			ops[routeKey(method, pathParam.ReplaceAllString(path, ":$1"))] = o
-		}
-	}
-	return ops, errors.Join(errs...)
-}
-
-func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*operation, error) {
-	o := &operation{id: op.OperationID, maxValues: maxValues}
-	if o.id == "" {
-		return nil, errors.New("no operationId")
-	}
-	var perm, kind string
-	if err := extension(op, "x-permission", &perm); err != nil {
-		return nil, err
-	}
-	o.permission = auth.Permission(perm)
-	if !o.permission.Known() {
-		return nil, errors.New("x-permission is missing or unknown")
-	}
-	if err := extension(op, "x-audit", &kind); err != nil {
-		return nil, err
-	}
-	if !slices.Contains(auditKinds(), watchlist.AuditKind(kind)) && kind != "none" {
-		return nil, errors.New("x-audit is missing or unknown")
-	}
-	if kind != "none" {
-		o.audit = watchlist.AuditKind(kind)
-	}
-	if err := errors.Join(extension(op, "x-max-body", &o.maxBody), extension(op, "x-max-multipart", &o.maxMultipart), extension(op, "x-max-values", &o.maxValues)); err != nil {
-		return nil, err
-	}
-	if op.RequestBody != nil {
-		for ct := range op.RequestBody.Value.Content {
-			o.consumes = append(o.consumes, ct)
-			if ct == mediaJSON {
-				o.body = quick.Compile(op.RequestBody.Value.Content[ct].Schema)
-			}
-			if ct == multipartForm && o.maxMultipart <= 0 || ct != multipartForm && o.maxBody <= 0 {
-				return nil, errors.New("a body without x-max-body")
-			}
-		}
-	}
-	for _, r := range op.Responses.Map() {
-		for ct := range r.Value.Content {
-			if !slices.Contains(o.produces, ct) {
-				o.produces = append(o.produces, ct)
-			}
-		}
-	}
-	for _, list := range []openapi3.Parameters{item.Parameters, op.Parameters} {
-		for _, p := range list {
-			if p.Value.In == openapi3.ParameterInQuery {
-				o.query = append(o.query, p.Value.Name)
-			}
-			o.params = append(o.params, parameter{in: p.Value.In, name: p.Value.Name, required: p.Value.Required, schema: quick.Compile(p.Value.Schema)})
-		}
-	}
-	return o, nil
-}
-
-func auditKinds() []watchlist.AuditKind {
-	return []watchlist.AuditKind{
-		watchlist.AuditSearch, watchlist.AuditRead, watchlist.AuditWrite, watchlist.AuditLogin,
-		watchlist.AuditLogout, watchlist.AuditPolicy, watchlist.AuditExport, watchlist.AuditCluster,
-	}
-}
-
-// extension reads an x- field into dst; an absent one leaves dst alone.
-func extension(op *openapi3.Operation, name string, dst any) error {
-	v, ok := op.Extensions[name]
-	if !ok {
-		return nil
-	}
-	b, err := json.Marshal(v)
-	if err == nil {
-		err = json.Unmarshal(b, dst)
-	}
+func encodeContract() ([]byte, error) {
+	doc, err := loadContract(contract)
 	if err != nil {
-		return fmt.Errorf("%s: %w", name, err)
+		return nil, err
 	}
+	return json.Marshal(doc)
+}
+
+// serve answers with the whole contract.
+func (c *Contract) serve(ec echo.Context) error {
+	b, err := c.encode()
+	if err != nil {
+		return err
+	}
+	_ = ec.Blob(http.StatusOK, request.MediaJSON, b) // A client that went away can't be told.
 	return nil
-}
-
-// checkRoutes fails unless routes and operations are the same.
-func checkRoutes(ops map[string]*operation, routes []string) error {
-	var errs []error
-	for k := range ops {
-		if !slices.Contains(routes, k) {
-			errs = append(errs, fmt.Errorf("operation %s is not served", k))
-		}
-	}
-	for _, r := range routes {
-		if ops[r] == nil {
-			errs = append(errs, fmt.Errorf("route %s is not in the contract", r))
-		}
-	}
-	return errors.Join(errs...)
-}
-
-// contractHandler serves the whole contract as JSON, which the first who asks waits for.
-func contractHandler() http.HandlerFunc {
-	encoded := sync.OnceValues(func() ([]byte, error) {
-		doc, err := loadContract(contract)
-		if err != nil {
-			return nil, err
-		}
-		return json.Marshal(doc)
-	})
-	return func(w http.ResponseWriter, _ *http.Request) {
-		b, err := encoded()
-		if err != nil { // tests would have told
-			http.Error(w, "the contract can't be read", http.StatusInternalServerError)
-			return
-		}
-		w.Header().Set("Content-Type", mediaJSON)
-		// A client that went away can't be told.
-		_, _ = w.Write(b)
-	}
 }

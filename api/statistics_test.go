@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/oversight"
 	"vigie/watchlist"
 )
 
@@ -22,6 +23,7 @@ func (f *countedFake) Searches(context.Context) ([]watchlist.Tally, []CountedNod
 // TestL29StatisticsNameNobody: sums per post and period, those of deleted records among
 // them, with what is missing, and without a number by which a person could be told.
 func TestL29StatisticsNameNobody(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.counted = countedFake{
 		nodes: []CountedNode{{ID: "a", Complete: true}, {ID: "b", Until: testNow.UnixMilli()}, {ID: "SEN/post/x", Post: "kidira"}},
@@ -32,7 +34,7 @@ func TestL29StatisticsNameNobody(t *testing.T) {
 			{Month: "2025-11", Post: "Kidira", Searches: 500},
 		},
 	}
-	for i := range countPage + 1 { // more than one page of records
+	for i := range oversight.CountPage + 1 { // more than one page of records
 		r.w.judged.list = append(r.w.judged.list, watchlist.Adjudication{
 			ID: watchlist.AdjudicationID(strings.Repeat("x", i)), Status: watchlist.VerdictNotSamePerson, Index: uint64(i + 1),
 			Encounter: watchlist.Encounter{At: testNow.UnixMilli(), Post: "Rosso", By: "planted-officer", Entry: "SEN-planted"}, DecidedAt: testNow.UnixMilli() + 90_000,
@@ -67,6 +69,7 @@ func TestL29StatisticsNameNobody(t *testing.T) {
 }
 
 func TestExactStatisticsAreForAdministrators(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	r.w.counted.tallies = []watchlist.Tally{{Month: "2026-11", Post: "Rosso", Searches: 41, Leads: 2}}
 	r.w.judged.list = []watchlist.Adjudication{{

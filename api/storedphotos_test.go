@@ -3,9 +3,11 @@ package api
 import (
 	"context"
 	"slices"
+	"strconv"
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/list"
 	"vigie/watchlist"
 )
 
@@ -47,6 +49,7 @@ func askRepair(entry, face string) ask {
 }
 
 func TestCheckFaces(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	entry, face := r.enrolWithProblem(watchlist.PhotoUpsideDown)
 	r.enrolWithProblem("")
@@ -68,10 +71,11 @@ func TestCheckFaces(t *testing.T) {
 
 // TestCheckFacesGoesOn: a page without a photo does not end the check.
 func TestCheckFacesGoesOn(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	entry, _ := r.enrolWithProblem(watchlist.PhotoMissing)
-	for i := range checkEntries {
-		id := watchlist.EntryID("MLI-" + itoa(i))
+	for i := range list.CheckEntries {
+		id := watchlist.EntryID("MLI-" + strconv.Itoa(i))
 		r.w.entries[id] = &watchlist.Entry{ID: id}
 	}
 	first := decode[gen.FaceCheck](t, r.want(200, ask{method: "GET", path: "/v1/faces/check", role: admin}))
@@ -82,6 +86,7 @@ func TestCheckFacesGoesOn(t *testing.T) {
 }
 
 func TestRepairFace(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	entry, face := r.enrolWithProblem(watchlist.PhotoUpsideDown)
 	id := watchlist.EntryID(entry)
@@ -111,6 +116,7 @@ func TestRepairFace(t *testing.T) {
 }
 
 func TestRequestReencoding(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	request := ask{method: "POST", path: "/v1/faces/reencoding", role: admin, body: map[string]any{"reason": "a new encoder"}}
 	r.problem("no_second_encoder", request)

@@ -4,13 +4,16 @@ import (
 	"bytes"
 	"image"
 	"image/jpeg"
+	"strconv"
 	"testing"
 
 	"vigie/api/gen"
+	"vigie/api/internal/list"
 	"vigie/watchlist"
 )
 
 func TestThumbnailsOfOwnEntriesInOneEvent(t *testing.T) {
+	t.Parallel()
 	r := newRig(t)
 	var photo bytes.Buffer
 	if err := jpeg.Encode(&photo, image.NewGray(image.Rect(0, 0, 300, 400)), nil); err != nil {
@@ -25,7 +28,7 @@ func TestThumbnailsOfOwnEntriesInOneEvent(t *testing.T) {
 		{Origin: watchlist.Origin{Country: testOwner}, Faces: []watchlist.Face{{Photo: "away"}}},
 		{Origin: watchlist.Origin{Country: testOwner}},
 	} {
-		e.ID = watchlist.EntryID("SEN-0192f0c1-3333-7abc-8def-0123456789a" + itoa(i))
+		e.ID = watchlist.EntryID("SEN-0192f0c1-3333-7abc-8def-0123456789a" + strconv.Itoa(i))
 		r.w.entries[e.ID], ids = &e, append(ids, string(e.ID))
 	}
 	rec := r.want(200, ask{method: "POST", path: "/v1/entries/thumbnails", role: admin, body: gen.ThumbnailRequest{Entries: ids}})
@@ -33,7 +36,8 @@ func TestThumbnailsOfOwnEntriesInOneEvent(t *testing.T) {
 	if len(items) != 1 || items[0].EntryId != ids[1] {
 		t.Fatalf("%+v", items)
 	}
-	if size, err := jpeg.DecodeConfig(bytes.NewReader(items[0].Image)); err != nil || size.Width != 72 || size.Height != thumbnailSide {
+	if size, err := jpeg.DecodeConfig(bytes.NewReader(items[0].Image)); err != nil || size.Width != 72 ||
+		size.Height != list.ThumbnailSide {
 		t.Errorf("%+v, %v", size, err)
 	}
 	if e := r.lastEvent(); r.eventCount() != 1 || e.Kind != watchlist.AuditRead || len(e.Entries) != 1 || string(e.Entries[0]) != ids[1] {

@@ -26,8 +26,10 @@ func run(from, to string) error {
 	if b, err = requests(b); err != nil {
 		return err
 	}
-	return os.WriteFile(to, b, 0o644) //nolint:wrapcheck // nothing to add
+	return os.WriteFile(to, b, 0o644)
 }
+
+const acceptEncoding = "#/components/parameters/AcceptEncoding"
 
 type object = map[string]any
 
@@ -48,6 +50,9 @@ func requests(contract []byte) ([]byte, error) {
 	for _, path := range doc["paths"].(object) {
 		for _, op := range path.(object) {
 			if op, ok := op.(object); ok {
+				if list, ok := op["parameters"].([]any); ok { // HTTP's own header is not the validator's business.
+					op["parameters"] = slices.DeleteFunc(list, func(p any) bool { return p.(object)["$ref"] == acceptEncoding })
+				}
 				for _, r := range op["responses"].(object) {
 					withoutContent(r)
 				}
@@ -124,7 +129,7 @@ func refer(doc object, v any, used map[string]bool) {
 func lines(v any, depth int) ([]byte, error) {
 	x, ok := v.(object)
 	if !ok || depth == 0 {
-		return json.Marshal(v) //nolint:wrapcheck // nothing to add
+		return json.Marshal(v)
 	}
 	var b bytes.Buffer
 	b.WriteString("{")
