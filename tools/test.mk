@@ -4,21 +4,52 @@ FUZZ ?= .
 # Property tests draw the same cases in every run; at 0, as in test-long, they draw new ones.
 export RAPID_SEED ?= 2026
 
-.PHONY: test test-long lint test-unit test-race test-race-cluster test-race-search test-e2e test-console test-nodlib test-once
-.PHONY: test-cgo test-asm e2e record-release e2e-calibrate test-fuzz fuzz test-arm64
+# These four lists divide the short tests between `make test` and `make test-slow`. Each quick stage and its slow stage
+# take opposite sides of one list, so every test runs in one of them. To move a test, add or remove its name here.
+# Unit tests that are slow, without "Test". Those of the benchmark drivers are slow too.
+SLOW_UNIT := AgainstPlainScan CodesGiveWay DetailsAfterALoss FitIsDeterministic FitPadded ForgottenTree LongScans LostEndComesBack \
+  MarginRaisesThresholds PullWhileBehind ScanCameraPictures SmallFaceIsCutFromTheFinestPixels
+# Packages that `make test` runs under the race detector, and only so.
+QUICK_RACE := ./cluster ./cluster/audit ./cluster/internal/... ./cluster/transport
+# End-to-end tests that are quick, without "Test".
+QUICK_E2E := AlertRulesAndDashboard DemoOnce E2E E2EDesk E2EEntryFields E2EExport E2EFirstDay E2EGoldenLeads E2EManifest E2EPartners \
+  E2EQuestions E2EReferral E2EScan E2ESignIn ReleasedData ReleasedSurface SurfaceBreaksAreFound Unit
+# The console's test files that are quick, without ".test.js". The longest comes first.
+QUICK_CONSOLE := desk referral start reach words
 
+RACE := ./cluster/... ./index/... ./api/...
+# pattern turns names into an argument of -run or -skip; packages lists the packages of $(1) that are not in $(2).
+pattern = '^Test($(subst $() ,|,$(strip $(1))))$$'
+packages = $(filter-out $(shell $(GO) list -e $(2)),$(shell $(GO) list -e $(1)))
+console-files = $(patsubst %,$(WEB)/test/%.test.js,$(1))
+# lint has vetted the code. Many tests wait for nodes and leave the cores idle, so several run at a time even on two cores.
+SHORT = $(GO) test -short -vet=off -p 3 -parallel 4 -timeout 30m
+SHORT_E2E = $(E2E) -short -vet=off -timeout 30m
+BROWSER_TEST = node --test --test-concurrency=3
 # The stages run one after another, also under -j: the race detector beside real processes starves their timeouts.
-test: ## what CI runs: test-unit, test-race, test-e2e
-	@$(MAKE) --no-print-directory -j1 test-unit test-race test-e2e
+STAGES = $(MAKE) --no-print-directory -j1
+
+.PHONY: test test-slow test-long lint lint-go lint-console test-unit test-race test-race-cluster test-race-search test-e2e test-console
+.PHONY: quick-unit quick-race quick-e2e quick-console slow-unit slow-race slow-e2e slow-console screenshots
+.PHONY: test-nodlib test-once test-cgo test-asm e2e record-release e2e-calibrate test-fuzz fuzz test-arm64
+
+test: deps $(CONSOLE) ## lint and the quick suite: unit tests, the race detector, the main journeys
+	@$(MAKE) --no-print-directory -j2 lint build models demo-faces mrz-oracle
+	@$(STAGES) quick-unit quick-race quick-e2e quick-console
+
+test-slow: ## the short tests that `make test` leaves out; CI runs both
+	@$(STAGES) slow-unit slow-race slow-e2e slow-console
 
 test-long: RAPID_SEED = 0
 test-long: test-asm test-fuzz build models demo-faces mrz-oracle ## before a release: every test, also those that -short skips or shortens
 	$(GO) test -timeout 60m ./...
 	$(GO) test -race -timeout 90m ./cluster/...
 	$(E2E) -timeout 60m
-	@$(MAKE) --no-print-directory -j1 test-nodlib sim-short test-console test-install test-deb
+	@$(MAKE) --no-print-directory -j1 test-nodlib sim-short test-console test-install test-deb test-debian
 
-lint: deps $(CONSOLE) ## gofumpt, vet and staticcheck; ESLint and the type checker for the console
+lint: lint-go lint-console ## gofumpt, vet and staticcheck; ESLint and the type checker for the console
+
+lint-go: deps $(CONSOLE)
 	@out="$$($(TOOL) gofumpt -l $$(git ls-files '*.go' | grep -v '\.gen\.go$$'))"; if [ -n "$$out" ]; then echo "not gofumpt-ed:" $$out; exit 1; fi
 	@# vet and staticcheck read cgo files where the build cache first saw them, and that checkout may be gone.
 	@out="$$($(GO) vet -tags e2e ./... 2>&1)" && exit 0; if ! grep -q 'raw cgo file' <<<"$$out"; then echo "$$out"; exit 1; fi; \
@@ -28,58 +59,92 @@ lint: deps $(CONSOLE) ## gofumpt, vet and staticcheck; ESLint and the type check
 	@out="$$($(TOOL) staticcheck -tags e2e ./... 2>&1)" && exit 0; if ! grep -q 'raw cgo file' <<<"$$out"; then echo "$$out"; exit 1; fi; \
 	echo "*** staticcheck SKIPS the cgo files, which another checkout compiled; after 'go clean -cache' it reads them" >&2; \
 	$(TOOL) staticcheck -tags nodlib,e2e $$($(GO) list ./... | grep -v '/face/\(dlib\|onnx\|jp2\|heif\|pdf\|rows\)') ./cmd/vigie/e2e
+
+lint-console: $(CONSOLE)
 	cd $(WEB) && npm run --silent lint && npm run --silent check
 
-# test-race runs every short test of these packages, so test-unit leaves them out.
-RACE_ONLY := ^vigie/(api|cluster|cluster/(internal/.*|audit|backup|feedpull|feedserve|fsck|transfer|transport))$$
-# Many packages wait for nodes and leave the cores idle, so several run at a time even on two cores.
-test-unit: lint models demo-faces mrz-oracle test-asm ## lint, and the packages' tests with -short
-	$(GO) test -short -p 3 -timeout 30m $$($(GO) list ./... | grep -vE '$(RACE_ONLY)')
+quick-unit: deps $(CONSOLE) models demo-faces mrz-oracle test-asm
+	@$(SHORT) -skip $(call pattern,$(SLOW_UNIT)) $(call packages,./...,./benchmarks/... $(QUICK_RACE))
 
-# The roots of cluster and api take longest and mostly wait, so they start first and the other packages run beside them.
-test-race: ## cluster, index and api with -short, under the race detector
-test-race: RACE = ./cluster ./api ./cluster/... ./index/... ./api/...
+# Only the folders that hold a slow test are linked again.
+slow-unit: deps $(CONSOLE) models demo-faces mrz-oracle
+	$(SHORT) ./benchmarks/...
+	$(SHORT) -run $(call pattern,$(SLOW_UNIT)) \
+	  $(sort $(dir $(shell grep -rlw --include='*_test.go' --exclude-dir=node_modules $(SLOW_UNIT:%=-e Test%) .)))
+
+quick-race: deps
+	$(SHORT) -race $(QUICK_RACE)
+
+slow-race: deps $(CONSOLE) models demo-faces
+	@$(SHORT) -race $(call packages,$(RACE),$(QUICK_RACE))
+
+quick-e2e: build models demo-faces
+	$(SHORT_E2E) -run $(call pattern,$(QUICK_E2E))
+
+slow-e2e: build models demo-faces
+	$(SHORT_E2E) -skip $(call pattern,$(QUICK_E2E))
+
+quick-console slow-console test-console screenshots: APT += chromium-headless-shell
+quick-console: build models demo-faces
+	$(BROWSER_TEST) $(call console-files,$(QUICK_CONSOLE))
+
+slow-console: build models demo-faces
+	$(BROWSER_TEST) $(filter-out $(call console-files,$(QUICK_CONSOLE)),$(wildcard $(call console-files,*)))
+
+test-unit: ## lint, and the short unit tests of both suites
+	@$(STAGES) lint quick-unit slow-unit
+	$(SHORT) $(QUICK_RACE)
+
 test-race-cluster: RACE = ./cluster/...
 test-race-search: RACE = ./index/... ./api/...
 test-race test-race-cluster test-race-search:
-	$(GO) test -short -race -p 3 -timeout 30m $(RACE)
+	$(SHORT) -race $(RACE)
 
-test-e2e: build models demo-faces ## the built program with -short: real nodes, then the console
-	$(E2E) -short -timeout 30m
-	@$(MAKE) --no-print-directory test-console
+test-e2e:
+	@$(STAGES) quick-e2e slow-e2e test-console
 
-test-console: APT += chromium
-test-console: build models demo-faces ## the console in Debian's Chromium against real nodes; pictures in var/console
-	node --test --test-concurrency=3 $(WEB)/test/*.test.js
+test-console: build models demo-faces ## the console in Chromium against real nodes; VIGIE_SHOTS=FOLDER keeps screenshots
+	$(BROWSER_TEST) $(call console-files,*)
 
-test-nodlib: ## each package's tests without cgo and the face engine
+# Makes the pictures under docs/ again. All screenshots stay in var/console, with faces blurred.
+screenshots: build models demo-faces
+	VIGIE_SHOTS=$(CURDIR)/var/console $(BROWSER_TEST) $(call console-files,admin desk line)
+	for name in accuracy console second-line; do cp var/console/docs-$$name.jpg docs/$$name.jpg || exit 1; done
+
+# Each package's tests without cgo and the face engine.
+test-nodlib:
 	CGO_ENABLED=0 $(GO) test -short -p 4 -timeout 45m -tags nodlib ./...
 
 test-once: test-nodlib
 test-cgo: test-unit e2e
 
-test-asm: ## the assembly of the face search is what its generator makes
+# The assembly of the face search must be what its generator makes.
+test-asm:
 	$(GO) test -C index/face/kernel/asm .
 
 e2e: build models demo-faces ## every test that drives the running binary; RUN=PATTERN for some
 	$(E2E) -v -timeout 60m -run '$(RUN)'
 
-record-release: build models demo-faces ## pin what this commit offers and stores, in testdata/releases; for the commit of a release
+# Pins what this commit offers and stores in testdata/releases. Run it on the commit of a release.
+record-release: build models demo-faces
 	$(E2E) -run '^TestRecordRelease$$' -record $(VERSION)
 	GOFLAGS=-tags=nodlib $(GO) tool -modfile=tools/apidiff/go.mod apidiff -m -w testdata/releases/$(VERSION)/go-api.zip vigie
 
-e2e-calibrate: build models demo-faces ## a calibration fitted from VIGIE_TESTDATA's photos and adopted: minutes
+# Fits a calibration from VIGIE_TESTDATA's photos and adopts it, which takes minutes.
+e2e-calibrate: build models demo-faces
 	VIGIE_CALIBRATE=1 $(E2E) -v -timeout 30m -run '^TestCalibrateFromPhotos$$'
 
-test-fuzz: ## what reads a partner country's bytes, with a few thousand made-up ones each
+# Gives a few thousand made-up inputs to each reader of a partner country's bytes.
+test-fuzz:
 	@$(MAKE) --no-print-directory fuzz FUZZ=./cluster/feed FUZZTIME=5000x
 
-fuzz: ## every fuzz target for FUZZTIME each, FUZZ=./FOLDER for some
+# Runs every fuzz target for FUZZTIME, or those under FUZZ=./FOLDER.
+fuzz:
 	@set -e; grep -rlE '^func Fuzz' --include='*_test.go' $(FUZZ) | while read -r f; do \
 	  d=$$(dirname $$f); for t in $$(grep -oE '^func Fuzz[A-Za-z0-9_]+' $$f | awk '{print $$2}'); do \
 	    echo "== $$d $$t"; $(GO) test -run '^$$' -fuzz "^$$t$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 1x $$d; done; done
 
-# The emulator ignores advice about pages, which one test looks for.
+# Runs the face index's portable kernels for arm64. The emulator ignores advice about pages, which one test looks for.
 test-arm64: APT += qemu-user
-test-arm64: deps ## the face index built for arm64, under an emulator: the portable kernels
+test-arm64: deps
 	CGO_ENABLED=0 GOARCH=arm64 $(GO) test -tags nodlib -exec qemu-aarch64 -timeout 45m -skip PopulateBringsInThePages ./index/face/...
