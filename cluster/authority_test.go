@@ -15,6 +15,7 @@ import (
 // key nor a certificate of the old authority opens anything.
 func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
 	skipIfShort(t)
+	t.Parallel()
 	c := newCluster(t, 3, nil)
 	leader := c.leader()
 	leader.mustPut(1)
@@ -123,6 +124,7 @@ func (c *testCluster) replaced() {
 // TestAwayHalfway: a node that knows both authorities and has a certificate of the one that was
 // ended while it was away comes back by itself.
 func TestAwayHalfway(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, nil)
 	leader := c.leader()
 	_, others := c.split()
@@ -149,6 +151,7 @@ func TestAwayHalfway(t *testing.T) {
 
 // TestAuthorityThatHasEnded: no member, whatever it tells, brings it back.
 func TestAuthorityThatHasEnded(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader().node
 	old := n.id.Authorities().Setup
@@ -168,6 +171,7 @@ func TestAuthorityThatHasEnded(t *testing.T) {
 // TestCertificateOfANodeBehind: it stays the next authority's, since the others may have ended
 // the one in force by now.
 func TestCertificateOfANodeBehind(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader().node
 	if err := n.RotateAuthority(ctxFor(t), nil); err != nil {

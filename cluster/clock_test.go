@@ -109,6 +109,7 @@ func TestLeaderWithWrongClockGivesWay(t *testing.T) {
 // right.
 func TestLoneClockJump(t *testing.T) {
 	skipIfShort(t)
+	t.Parallel()
 	var skew atomic.Int64
 	c := newCluster(t, 1, func(cfg *Config) {
 		cfg.Now = func() time.Time { return time.Now().Add(time.Duration(skew.Load())) }
@@ -126,6 +127,7 @@ func TestLoneClockJump(t *testing.T) {
 
 // TestProvisionalByADeadClock: what a node takes while its clock says 1970 matches there.
 func TestProvisionalByADeadClock(t *testing.T) {
+	t.Parallel()
 	var skew atomic.Int64
 	c := newCluster(t, 1, func(cfg *Config) {
 		cfg.Now = func() time.Time { return time.Now().Add(time.Duration(skew.Load())) }

@@ -11,6 +11,7 @@ import (
 )
 
 func TestThreeNodes(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, nil)
 	t.Run("writes on every node", func(t *testing.T) {
 		for i, n := range c.nodes {
@@ -76,6 +77,7 @@ func TestThreeNodes(t *testing.T) {
 }
 
 func TestLeaderStops(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.leader().mustPut(1)
 	old := c.leader()
@@ -239,6 +241,7 @@ func TestFiveNodesLoseTwo(t *testing.T) {
 }
 
 func TestLateJoinerGetsSnapshot(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, func(cfg *Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs, cfg.SnapshotInterval = 20, 5, 20*time.Millisecond
 	})
@@ -265,6 +268,7 @@ func TestLateJoinerGetsSnapshot(t *testing.T) {
 }
 
 func TestTooLarge(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	e := testEntry(1)
 	e.Facts = string(make([]byte, 70<<10))

@@ -26,6 +26,7 @@ func photo(seed byte, n int) []byte {
 }
 
 func TestBlobsReachAllNodes(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, nil)
 	want := photo(1, 700_000)
 	id, err := c.followers()[0].node.Blobs().Put(ctxFor(t), want)
@@ -51,6 +52,7 @@ func TestBlobsReachAllNodes(t *testing.T) {
 // TestExhibitPhotosReachNewNodes: the photo that a hit rests on gets to a node that joins after
 // the entry has another one, and to one that lost it.
 func TestExhibitPhotosReachNewNodes(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, func(cfg *Config) { cfg.EraseEvery = 50 * time.Millisecond })
 	n := c.leader().node
 	do := func(b command.Body) {
@@ -84,6 +86,7 @@ func TestExhibitPhotosReachNewNodes(t *testing.T) {
 }
 
 func TestBlobPutNeedsMajority(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, nil)
 	f := c.followers()
 	f[0].stop()
@@ -101,6 +104,7 @@ func TestBlobPutNeedsMajority(t *testing.T) {
 // TestNothingInClearOnDisk plants a name, a document number, a template, a photo
 // and an audit line, and looks for them in every file but the keys.
 func TestNothingInClearOnDisk(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 2, func(cfg *Config) { cfg.SnapshotThreshold, cfg.TrailingLogs = 8, 4 })
 	lead := c.leader()
 	n := lead.node
@@ -161,6 +165,7 @@ func TestNothingInClearOnDisk(t *testing.T) {
 }
 
 func TestAuditSurvivesRestart(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.nodes[0]
 	for range 5 {
@@ -184,6 +189,7 @@ func TestAuditSurvivesRestart(t *testing.T) {
 }
 
 func TestMetrics(t *testing.T) {
+	t.Parallel()
 	reg := prometheus.NewPedanticRegistry()
 	c := newCluster(t, 1, func(cfg *Config) { cfg.Registerer = reg })
 	c.leader().mustPut(1)

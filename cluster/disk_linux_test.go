@@ -15,6 +15,7 @@ import (
 // leave the outcome open, reads go on, and writes work again once there is room,
 // without a restart.
 func TestDiskFull(t *testing.T) {
+	t.Parallel()
 	c := onSmallDisk(t)
 	n := c.nodes[0]
 	n.mustPut(1)

@@ -85,6 +85,7 @@ func TestProvedDamage(t *testing.T) {
 // TestWrongStateGoesToNobody: a node that joins gets no state from one that is known to be
 // wrong: both would outvote the right one.
 func TestWrongStateGoesToNobody(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.write(1)
 	lead, f := c.split()

@@ -17,6 +17,7 @@ import (
 // neither log nor snapshots of any node hold it, also of one with a dead clock battery, and all of
 // them start again.
 func TestErasedRecordsLeaveTheDisks(t *testing.T) {
+	t.Parallel()
 	const behind = 40
 	c := newCluster(t, 3, func(cfg *Config) {
 		if filepath.Base(cfg.DataDir) == "2" {
@@ -74,6 +75,7 @@ func TestErasedRecordsLeaveTheDisks(t *testing.T) {
 // TestRemovedPostForgets: an edge post that its home has removed rids its disk of the list,
 // although nobody tells it any more how old that is.
 func TestRemovedPostForgets(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, func(cfg *Config) { cfg.EraseEvery = 50 * time.Millisecond })
 	n := c.leader().node
 	origin := n.id.Setup.Origin.Country
@@ -98,6 +100,7 @@ func TestRemovedPostForgets(t *testing.T) {
 // TestGonePhotosAreNotAskedFor: a photo that was replaced before this node had it is on no
 // other either.
 func TestGonePhotosAreNotAskedFor(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, func(cfg *Config) { cfg.EraseEvery = 50 * time.Millisecond })
 	n := c.leader().node
 	n.Blobs().Want(blob.Name([]byte("replaced")))
@@ -106,6 +109,7 @@ func TestGonePhotosAreNotAskedFor(t *testing.T) {
 
 // TestManyEndedWaitForAPerson: a wrong clock or date must not empty the list overnight.
 func TestManyEndedWaitForAPerson(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, func(cfg *Config) { cfg.Retention = time.Nanosecond })
 	n := c.leader().node
 	batch := command.EntryBatch{Batch: "b"}
@@ -131,6 +135,7 @@ func TestManyEndedWaitForAPerson(t *testing.T) {
 // TestLogIsShortenedForAMoment: whoever drops traces of erased records, and of earlier cluster keys,
 // at the same time leaves followers as many log entries as before.
 func TestLogIsShortenedForAMoment(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader()
 	for i := range 10 {

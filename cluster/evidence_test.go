@@ -19,6 +19,7 @@ import (
 // read since, without the others that it found, and a log that was set aside or changed is
 // named.
 func TestEvidenceTellsWhatItLacks(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader()
 	q := EvidenceQuery{Query: "q1", Record: "SEN-r1", Entry: "SEN-1", From: 1}
@@ -88,6 +89,7 @@ func TestEvidenceTellsWhatItLacks(t *testing.T) {
 // TestStatisticsWriteNothing: searches are counted up to now without a record that stays for
 // years, and once, also after a checkpoint has come.
 func TestStatisticsWriteNothing(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader().node
 	searches := func() (sum uint64) {
@@ -127,6 +129,7 @@ func TestStatisticsWriteNothing(t *testing.T) {
 // TestEvidenceOfAWrongClock: a search is found although the clock of its node was a month ahead
 // then and has been set right since.
 func TestEvidenceOfAWrongClock(t *testing.T) {
+	t.Parallel()
 	var nodes atomic.Int32
 	ahead := make([]atomic.Int64, 3)
 	c := newCluster(t, 3, func(cfg *Config) {

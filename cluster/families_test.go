@@ -14,6 +14,7 @@ import (
 // a spelling that administrators have added, and so after a restart; it has never
 // seen the commands that added it.
 func TestFamiliesBySnapshot(t *testing.T) {
+	t.Parallel()
 	found := map[*testNode]*name.Index{}
 	c := newClusterWith(t, 1, func(cfg *Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs, cfg.SnapshotInterval = 20, 5, 20*time.Millisecond

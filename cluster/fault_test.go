@@ -76,6 +76,7 @@ func TestStampedTimeNeverFalls(t *testing.T) {
 }
 
 func TestBackgroundPanicIsSurvived(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.nodes[0].node
 	if n.survive(t.Context(), "test", func(context.Context) { panic("boom") }) {

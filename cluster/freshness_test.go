@@ -135,6 +135,7 @@ func TestAgeFollowsConfirmations(t *testing.T) {
 // TestResumedLeaderShowsItsAge: a leader that was suspended believes for a moment
 // that it leads; its list must not look current.
 func TestResumedLeaderShowsItsAge(t *testing.T) {
+	t.Parallel()
 	var next atomic.Int64
 	slept := make([]atomic.Int64, 3)
 	c := newCluster(t, 3, func(cfg *Config) {
@@ -161,6 +162,7 @@ func TestResumedLeaderShowsItsAge(t *testing.T) {
 // TestSlowAnswerIsOld: the leader's answer counts from the question, however
 // long it was under way.
 func TestSlowAnswerIsOld(t *testing.T) {
+	t.Parallel()
 	var slept atomic.Int64
 	c := newCluster(t, 1, nil)
 	leader := c.leader().node

@@ -11,6 +11,7 @@ import (
 // entry of the log, each command with an outcome of its own; one client alone does not
 // wait for others.
 func TestWritesShareEntries(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, nil)
 	n := c.leader()
 	n.mustPut(0)

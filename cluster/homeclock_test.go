@@ -17,6 +17,7 @@ import (
 // TestPostWithAClockAhead: an edge post whose clock was set months ahead, while it runs or while it
 // was off, stamps nothing by it: what its home's list seeks until then would be gone there for good.
 func TestPostWithAClockAhead(t *testing.T) {
+	t.Parallel()
 	home := newCluster(t, 1, nil).leader()
 	place := postOf(t, home)
 	var ahead atomic.Int64

@@ -12,6 +12,7 @@ import (
 // TestJournalSaysWhoSawAnEntry: whoever found, read or was kept from an entry is told of, and
 // nobody else's entries; all that was looked at comes along, and a removed node's log is named.
 func TestJournalSaysWhoSawAnEntry(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader().node
 	for _, ev := range []watchlist.AuditEvent{

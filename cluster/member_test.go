@@ -29,6 +29,7 @@ import (
 )
 
 func TestNonvoter(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	edge := c.join(watchlist.NodeNonvoter)
 	res := edge.mustPut(1) // forwarded
@@ -154,6 +155,7 @@ func TestRemoveKeepsQuorum(t *testing.T) {
 }
 
 func TestTokens(t *testing.T) {
+	t.Parallel()
 	var skip atomic.Int64 // the cluster's clock runs ahead by this
 	c := newCluster(t, 1, func(cfg *Config) {
 		cfg.Now = func() time.Time { return time.Now().Add(time.Duration(skip.Load())) }
@@ -222,6 +224,7 @@ func text(t *testing.T, tok pki.Token) string {
 // TestLostAnswerToAJoin: a new node that asks again, since no answer came, is the same member; to
 // anybody else its token is used.
 func TestLostAnswerToAJoin(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader().node
 	tok, err := pki.ParseToken(c.token(watchlist.NodeVoter))
@@ -306,6 +309,7 @@ func TestJoinOverABreakingLink(t *testing.T) {
 }
 
 func TestFailedJoinLeavesNothing(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	good := c.token(watchlist.NodeVoter)
 	tok, err := pki.ParseToken(good)
@@ -423,6 +427,7 @@ func connect(addr, proto string, cert tls.Certificate) error {
 }
 
 func TestInitRefusals(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "d")
 	bad := command.New("t", command.UserPut{})
 	if _, err := Init(ctxFor(t), InitConfig{DataDir: dir, Origin: testOrigin, Commands: []command.Envelope{bad}}); err == nil {
@@ -449,6 +454,7 @@ func TestInitRefusals(t *testing.T) {
 }
 
 func TestTwoProcessesOnOneFolder(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	_, err := Open(context.Background(), Config{DataDir: c.nodes[0].dir, ClusterListen: "127.0.0.1:0"}, nil)
 	if !errors.Is(err, ErrInUse) {
@@ -458,6 +464,7 @@ func TestTwoProcessesOnOneFolder(t *testing.T) {
 }
 
 func TestKeysOnAnotherMedium(t *testing.T) {
+	t.Parallel()
 	dir, stick := filepath.Join(t.TempDir(), "d"), t.TempDir()
 	ic := InitConfig{
 		DataDir: dir, Origin: testOrigin,
@@ -548,6 +555,7 @@ func TestEndOfTheAuthorityIsTold(t *testing.T) {
 }
 
 func TestAPICertificate(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	cert, ca, err := c.nodes[0].node.APICertificate([]string{"localhost", "127.0.0.1"})
 	if err != nil {
@@ -563,6 +571,7 @@ func TestAPICertificate(t *testing.T) {
 
 // TestJoinSparesTheToken: a key file that is in the way costs no token.
 func TestJoinSparesTheToken(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	jc := JoinConfig{Token: c.token(watchlist.NodeNonvoter), DataDir: filepath.Join(c.dir, "new"), NodeKeyFile: filepath.Join(c.dir, "node.key")}
 	if err := os.WriteFile(jc.NodeKeyFile, nil, 0o600); err != nil {

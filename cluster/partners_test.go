@@ -9,6 +9,7 @@ import (
 // TestPartnerClock: a cluster of one node judges a partner's dates by its own clock, as it
 // stamps its own records by it; a clock that contradicts the last record judges nothing.
 func TestPartnerClock(t *testing.T) {
+	t.Parallel()
 	var off atomic.Int64
 	c := newCluster(t, 1, func(cfg *Config) { cfg.Now = func() time.Time { return time.Now().Add(time.Duration(off.Load())) } })
 	n := feeds{c.leader().node}

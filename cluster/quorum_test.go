@@ -48,6 +48,7 @@ func TestQuorumAdvice(t *testing.T) {
 
 // TestPromote makes a nonvoter a voter, whose vote then counts.
 func TestPromote(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 2, nil)
 	edge := c.join(watchlist.NodeNonvoter)
 	c.leader().mustPut(1)

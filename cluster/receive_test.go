@@ -40,6 +40,7 @@ func (n *testNode) putAll(from, to int) {
 // TestJoinFetchesState: a new node has the state before raft sends it anything, through a
 // link that is cut again and again.
 func TestJoinFetchesState(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	c.nodes[0].putAll(0, 400)
 	var cuts atomic.Int64
@@ -94,6 +95,7 @@ func (c *shortConn) Read(b []byte) (int, error) {
 // TestRestartWhileFetching: a node on a slow link that is stopped in the middle goes on where
 // it was.
 func TestRestartWhileFetching(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	c.nodes[0].putAll(0, 1200)
 	whole := c.join(watchlist.NodeNonvoter)
@@ -145,6 +147,7 @@ func (c *countedConn) Read(b []byte) (int, error) {
 // TestLaggingNodeFetchesState: a node that was away for longer than the leader's log
 // reaches back fetches the state, and gets the rest from the log.
 func TestLaggingNodeFetchesState(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	c.nodes[0].putAll(0, 10)
 	n := c.join(watchlist.NodeNonvoter)
@@ -173,6 +176,7 @@ func TestLaggingNodeFetchesState(t *testing.T) {
 // TestLaggingNodeCatchesUpWithIdleLeader: it needs no further write, though the leader's
 // snapshot ends behind the last command.
 func TestLaggingNodeCatchesUpWithIdleLeader(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, func(cfg *Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs = 1<<20, 2
 		cfg.Seams.Log = func(l seam.Log) seam.Log { return compactedLog{l} }
@@ -203,6 +207,7 @@ func TestLaggingNodeCatchesUpWithIdleLeader(t *testing.T) {
 // TestNodesThatFetchedLead: members that got their state from another one can do without that
 // one: each of them may be all that is left of the log.
 func TestNodesThatFetchedLead(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, func(cfg *Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs = 1<<20, 2
 		cfg.Seams.Log = func(l seam.Log) seam.Log { return compactedLog{l} }
@@ -235,6 +240,7 @@ func TestNodesThatFetchedLead(t *testing.T) {
 // TestTransferWithFormerRelease: nodes of a release that knows no transfer give and get
 // the state as before.
 func TestTransferWithFormerRelease(t *testing.T) {
+	t.Parallel()
 	former := true
 	c := newCluster(t, 1, func(cfg *Config) { cfg.noTransfer = former })
 	c.nodes[0].putAll(0, 100)

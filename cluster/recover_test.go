@@ -39,6 +39,7 @@ func (n *testNode) refuses(what string, want error) {
 // write under way that the leader could not commit. The leader carries on with it,
 // and with the members that are left.
 func TestRecover(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 4, nil)
 	edge := c.join(watchlist.NodeNonvoter)
 	for i := range 20 {
@@ -223,6 +224,7 @@ func TestRecoverKnowsWhomToAsk(t *testing.T) {
 // if nothing of it was done.
 func TestRecoverInterrupted(t *testing.T) {
 	skipIfShort(t)
+	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.leader().mustPut(1)
 	if res, err := c.leader().do("tester", testBorder(t)); err != nil || res.Code != command.OK {

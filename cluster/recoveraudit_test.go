@@ -16,6 +16,7 @@ import (
 // TestRecoverNeedsTheAuditLog: a recovery that could not be noted does not begin, and
 // leaves a node that still starts once its log is set aside.
 func TestRecoverNeedsTheAuditLog(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.leader().mustPut(1)
 	c.sameState()
@@ -54,6 +55,7 @@ func TestRecoverNeedsTheAuditLog(t *testing.T) {
 // TestRecoverDropsWhatASnapshotReplaced: a node that stopped between receiving a
 // snapshot and emptying its log must not commit the entries that it contradicts.
 func TestRecoverDropsWhatASnapshotReplaced(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.leader().mustPut(1)
 	c.sameState()

@@ -12,6 +12,7 @@ import (
 // TestStartWithoutRoomToRestore: a node that got a whole state, and had no room to make a
 // registry of it, starts with the list that it has, and takes the state over once there is room.
 func TestStartWithoutRoomToRestore(t *testing.T) {
+	t.Parallel()
 	c := onSmallDisk(t)
 	n := c.nodes[0]
 	n.putAll(0, 5)
@@ -48,6 +49,7 @@ func TestStartWithoutRoomToRestore(t *testing.T) {
 
 // TestCertificateIsDueOnAFullDisk: a node that can't renew its certificate starts all the same.
 func TestCertificateIsDueOnAFullDisk(t *testing.T) {
+	t.Parallel()
 	c := onSmallDisk(t)
 	n := c.nodes[0]
 	n.mustPut(0)

@@ -103,6 +103,7 @@ func (l *lockedBuffer) String() string {
 // TestCountsOfACluster writes, takes snapshots and moves leadership; metrics,
 // status and events tell of it.
 func TestCountsOfACluster(t *testing.T) {
+	t.Parallel()
 	var log lockedBuffer
 	var mu sync.Mutex
 	regs := map[string]*prometheus.Registry{} // by data folder
@@ -202,6 +203,7 @@ func samples(t *testing.T, reg *prometheus.Registry) map[string]float64 {
 
 // TestEveryMetricIsDescribed: the collector sends what it describes, all of it.
 func TestEveryMetricIsDescribed(t *testing.T) {
+	t.Parallel()
 	reg := prometheus.NewPedanticRegistry()
 	newCluster(t, 1, func(cfg *Config) { cfg.Registerer = reg })
 	got := map[string]bool{}

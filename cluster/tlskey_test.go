@@ -12,6 +12,7 @@ import (
 // TestTLSKeyOnAFullDisk: a key whose file could not be written when it came into use is still
 // there after the next one has been begun and the node has crashed.
 func TestTLSKeyOnAFullDisk(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader()
 	file := n.node.dir.IdentityFile(datadir.KeyFile)

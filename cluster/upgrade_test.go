@@ -11,6 +11,7 @@ import (
 // TestNewerCommandsWait: what needs a later reader than all members had is refused
 // before it is sent, and a registry that needs a later one is not opened.
 func TestNewerCommandsWait(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader()
 	env := command.New("tester", command.EntryPut{Op: command.OpCreate, Entry: testEntry(1)})
