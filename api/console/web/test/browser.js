@@ -3,16 +3,18 @@
 import assert from 'node:assert/strict'
 import { createHash, X509Certificate } from 'node:crypto'
 import { once } from 'node:events'
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { connect } from 'node:tls'
 import { chromium } from 'playwright-core'
 import { patience } from './cluster.js'
 
 const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
-export const shots = resolve(import.meta.dirname, '../../../../var/console')
-export const program = process.env.CHROMIUM ?? '/usr/bin/chromium'
+/** The folder for screenshots. Without VIGIE_SHOTS none is taken. */
+const shots = process.env.VIGIE_SHOTS
+/** The headless shell renders as the whole browser does, and spares each page the cost of a window. */
+export const program = process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell'
 export const sizes = { phone: { width: 390, height: 844 }, tablet: { width: 800, height: 1280 }, desktop: { width: 1280, height: 800 } }
 
 /** The keys in the chain of certificates of a node, as the browser wants those that it is to trust. */
@@ -32,7 +34,6 @@ export async function browse(photo, dir, url) {
   const film = join(dir, 'camera.mjpeg')
   const frame = await readFile(photo)
   await writeFile(film, Buffer.concat(Array(4).fill(frame)))
-  await mkdir(shots, { recursive: true })
   return chromium.launch({
     executablePath: program,
     args: ['--no-sandbox', ...(url ? [`--ignore-certificate-errors-spki-list=${await keys(url)}`] : []), '--disable-gpu', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync',
@@ -80,14 +81,18 @@ export async function tablet(browser, url, { clock, first, ...options } = {}) {
 /** Fails on any rule of WCAG 2.2 AA that axe can check, and on small touch targets. */
 export async function accessible(page, where) {
   // As a function of the driver's own world: the page's policy allows no inline script.
-  await page.evaluate(axe)
+  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe)
   // A card that is still being faded in has too little contrast for a moment.
   await page.evaluate(() => Promise.allSettled(document.getAnimations().filter((a) => a.effect.getComputedTiming().endTime < Infinity).map((a) => a.finished)))
   // What a bar covers can be scrolled out from beneath it.
   const stick = (position) => page.evaluate((p) => document.querySelectorAll('.bar, .go, .pinned').forEach((e) => (e.style.position = p)), position)
   await stick('static')
-  const found = await page.evaluate(() =>
-    globalThis.axe.run(document, { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] }).then((r) => r.violations.map((v) => `${v.id}: ${v.nodes.map((n) => n.target + ' ' + n.failureSummary).join('; ')}`)))
+  const found = await page.evaluate(async () => {
+    // Every rule runs; resultTypes only spares axe describing the elements that pass.
+    const runOnly = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
+    const { violations } = await globalThis.axe.run(document, { runOnly, resultTypes: ['violations'] })
+    return violations.map((v) => `${v.id}: ${v.nodes.map((n) => n.target + ' ' + n.failureSummary).join('; ')}`)
+  })
   await stick('')
   assert.deepEqual(found, [], where)
   const small = await page.evaluate(() => [...document.querySelectorAll('button, a[href], input:not(.unseen), select, textarea, summary, .button')]
@@ -108,8 +113,34 @@ export async function fits(page, where) {
   await page.setViewportSize(before)
 }
 
-/** A picture of the page for people to look at. */
-export async function shot(page, name, options = {}) {
+/**
+ * Blurs every photo, thumbnail and camera preview, and returns a function that undoes it. The portraits show real people,
+ * whom no screenshot may present as suspects. The radius grows with the picture, so that an enlarged face is hidden as well.
+ */
+async function blurFaces(page) {
+  const undo = await page.evaluateHandle(() => {
+    // The page's policy allows no inline style, but it allows a constructed sheet. The sheet covers pictures that come late.
+    const pictures = 'img:not([src$=".svg"]), video, canvas'
+    const sheet = new CSSStyleSheet()
+    sheet.replaceSync(`${pictures} { filter: blur(40px); clip-path: inset(0) }`)
+    document.adoptedStyleSheets = [sheet]
+    const blurs = [...document.querySelectorAll(pictures)].filter((picture) => picture.clientHeight > 0).map((picture) => {
+      const radius = Math.max(6, picture.clientWidth / 12, picture.clientHeight / 12)
+      return picture.animate({ filter: `blur(${radius}px)` }, { fill: 'forwards' })
+    })
+    return () => {
+      document.adoptedStyleSheets = []
+      for (const blur of blurs) blur.cancel()
+    }
+  })
+  return () => undo.evaluate((run) => run())
+}
+
+/** Saves a screenshot of the page, or of options.element, with all faces blurred. It does nothing without VIGIE_SHOTS. */
+export async function shot(page, name, { element = page, ...options } = {}) {
+  if (!shots) return
   if (options.fullPage) await page.evaluate(() => scrollTo(0, 0)) // the bar sticks to the window
-  await page.screenshot({ path: join(shots, `${name}.${options.type === 'jpeg' ? 'jpg' : 'png'}`), ...options })
+  const unblur = await blurFaces(page)
+  await element.screenshot({ path: join(shots, `${name}.${options.type === 'jpeg' ? 'jpg' : 'png'}`), ...options })
+  await unblur()
 }

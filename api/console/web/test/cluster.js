@@ -1,9 +1,10 @@
-// A real cluster for the tests: two nodes on loopback, made by the commands that an
+// A real cluster for the tests: nodes on loopback, made by the commands that an
 // operator uses. All of it is below one temporary folder.
 import { execFile, spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
 import { mkdtemp, open, rm, writeFile } from 'node:fs/promises'
-import { createServer } from 'node:net'
+import { connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
@@ -34,16 +35,33 @@ async function freePort() {
   }
 }
 
+/** Throws unless the address takes connections. That is far cheaper to poll than a command. */
+async function checkListening(address) {
+  const [host, port] = address.split(':')
+  const link = connect({ host, port })
+  await once(link, 'connect')
+  link.destroy()
+}
+
 /** Nodes, accounts and entries. Close ends every process that was started. */
 export class Cluster {
   nodes = []
 
-  /** Senegal: two nodes, of which the first compares faces. */
+  /** Senegal with one node, which compares faces. */
   static start() {
     return Cluster.make('SEN', async (c) => {
       await c.add('rosso-1', ['init'], [`faces.engine=${faces}`, `faces.models_dir=${join(root, 'var/models')}`, 'faces.workers=1', 'node.post=Rosso', 'node.reason=Contrôle au bac'])
-      const { token } = await c.vigie('token', 'create', '--role', 'voter')
-      await c.add('dakar-1', ['join', '--token', token], ['faces.engine=off'])
+    })
+  }
+
+  /** Adds a second voter without a face engine, unless there is one. The first node is cut off while this one is stopped. */
+  async ensureSecondNode() {
+    if (this.nodes.length > 1) return
+    const { token } = await this.vigie('token', 'create', '--role', 'voter')
+    await this.add('dakar-1', ['join', '--token', token], ['faces.engine=off'])
+    await this.waitFor(1, async () => {
+      const { members } = await this.vigie('status', '--server', this.url(1))
+      if (members.filter((m) => m.voting).length < 2) throw new Error('it does not vote')
     })
   }
 
@@ -97,10 +115,17 @@ export class Cluster {
     node.ended = new Promise((ok) => node.process.once('exit', ok))
     process.once('exit', () => node.process.kill('SIGKILL')) // whatever ended the tests
     await log.close()
+    await this.waitFor(i, () => checkListening(node.api))
+    await this.waitFor(i, () => this.vigie('status', '--server', this.url(i)))
+  }
+
+  /** Repeats a check of node i until it no longer throws. */
+  async waitFor(i, check) {
+    const node = this.nodes[i]
     const late = Date.now() + patience
     for (;;) {
       try {
-        await this.vigie('status', '--server', this.url(i))
+        await check()
         return
       } catch (e) {
         if (Date.now() > late || node.process.exitCode !== null) throw new Error(`${node.name} is not ready: ${e.stderr ?? e}`)

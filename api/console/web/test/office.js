@@ -3,9 +3,11 @@ import assert from 'node:assert/strict'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { accessible, shot, shots, sizes } from './browser.js'
+import { accessible, shot, sizes } from './browser.js'
 import { Cluster, portraits } from './cluster.js'
 import { fr, held, password, seated, until, world } from './world.js'
+
+await world.cluster.ensureSecondNode()
 
 /** An administrator at a laptop, on one of the screens. */
 export async function admin(at, options = {}) {
@@ -617,7 +619,7 @@ test('spellings are one name when a second administrator agrees; figures say how
   await page.getByRole('navigation').getByRole('link', { name: 'Chiffres' }).click()
   await page.getByText(/^Mesuré sur/).waitFor()
   await pictures(page, 'figures')
-  await page.locator('figure').last().screenshot({ path: join(shots, 'readme-accuracy.jpg'), type: 'jpeg', quality: 70 })
+  await shot(page, 'docs-accuracy', { element: page.locator('figure').last(), type: 'jpeg', quality: 70 })
   assert.deepEqual(wrong, [])
   await context.close()
 

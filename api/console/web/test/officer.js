@@ -7,6 +7,8 @@ import { portraits } from './cluster.js'
 import { enterZone, scan } from './wedge.js'
 import { en, enter, fr, held, password, pt, seated, world } from './world.js'
 
+await world.cluster.ensureSecondNode()
+
 /** Opens or closes all that a result folds away. */
 const unfold = (page, open = true) => page.locator('.lead details').evaluateAll((all, open) => all.forEach((d) => (d.open = open)), open)
 
@@ -54,7 +56,7 @@ for (const [locale, login, words] of [['fr-SN', 'awa.diop', fr], ['en-GM', 'ebri
     await fits(page, 'lead')
     if (locale === 'en-GM') {
       await page.setViewportSize({ width: 1180, height: 1000 })
-      await shot(page, 'readme', { type: 'jpeg', quality: 62 })
+      await shot(page, 'docs-console', { type: 'jpeg', quality: 62 })
     }
     assert.deepEqual(wrong, [])
     await context.close()

@@ -6,6 +6,8 @@ import { portraits } from './cluster.js'
 import { makeZone, passports, scan } from './wedge.js'
 import { enter, fr, password, seated, wanted, world } from './world.js'
 
+await world.cluster.ensureSecondNode()
+
 /** Takes from the browser what Chrome 106, the last one for Android 6, does not have. */
 function imitateOldChrome() {
   delete AbortSignal.any

@@ -7,6 +7,8 @@ import { Cluster, portraits } from './cluster.js'
 import { enterZone } from './wedge.js'
 import { enter, fr, seated, until, wanted, world } from './world.js'
 
+await world.cluster.ensureSecondNode()
+
 const lines = 'P<UTOWXOHALT<<ZERBINETTA<<<<<<<<<<<<<<<<<<<<\nL898902C36UTO7408122F1204159ZE184226B<<<<<10'
 const desktop = { viewport: sizes.desktop, hasTouch: false }
 
@@ -90,7 +92,7 @@ test('an officer and the second line make a hit together; one person alone does 
   await fits(page, 'record')
   await shot(page, 'record-desktop', { fullPage: true })
   await page.setViewportSize({ width: 1180, height: 760 })
-  await shot(page, 'readme-second', { type: 'jpeg', quality: 62 })
+  await shot(page, 'docs-second-line', { type: 'jpeg', quality: 62 })
   await page.keyboard.press('Enter')
   await page.getByText('Confirmé. Faites ce que la fiche demande').waitFor()
   await page.locator('.steps li').nth(1).waitFor()

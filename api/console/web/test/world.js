@@ -68,10 +68,35 @@ export async function enter(page, login, words = fr, role = 'officer', at = clus
   passwords[login] = password
 }
 
-/** A tablet on which somebody is signed in, in French; at: another cluster than the usual one. */
-export async function seated(login, { role, at = cluster, ...options } = {}) {
-  const t = await tablet(browser, at.url(), options)
-  await enter(t.page, login, fr, role, at)
+/**
+ * Gives a page that is not yet open a session of its own through the API. A shared storageState would not do:
+ * tests end their sessions, and the mark of an unlocked tab lies in sessionStorage.
+ */
+async function signInByAPI(page, login, url) {
+  const answer = await page.request.post(`${url}/v1/sessions`, { data: { login, password }, headers: { Origin: url } })
+  if (answer.status() === 503) return false
+  if (!answer.ok()) throw new Error(`${login} can't sign in: ${await answer.text()}`)
+  await page.addInitScript((id) => {
+    if (window.name || window !== top) return
+    window.name = 'seated' // The name outlives a reload, which must find the marks as the console left them.
+    sessionStorage.setItem('open', id)
+    sessionStorage.setItem('touched', String(Date.now()))
+  }, (await answer.json()).user.id)
+  return true
+}
+
+/** A tablet on which somebody is signed in, in French; at: another cluster than the usual one. Only a first sign-in uses the form. */
+export async function seated(login, { role, at = cluster, first, ...options } = {}) {
+  const known = passwords[login] === password
+  const t = await tablet(browser, at.url(), {
+    ...options,
+    async first(page) {
+      if (known) await until(() => signInByAPI(page, login, at.url()), 'the nodes have no leader')
+      await first?.(page)
+    },
+  })
+  if (known) await t.page.getByRole('heading', { name: fr.form }).waitFor()
+  else await enter(t.page, login, fr, role, at)
   return t
 }
 
