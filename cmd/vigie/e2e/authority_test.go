@@ -72,6 +72,7 @@ func busy(t *testing.T, c *clustertest.Cluster, nodes int, run string) (done fun
 // while officers search and an administrator writes: no request fails, who holds it up is
 // named, the old authority opens nothing afterwards, and a node that was away comes back.
 func TestE2ERotateAuthority(t *testing.T) {
+	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 3})
 	boss := newCLI(t, c)
 	late := newCLI(t, c)
