@@ -10,12 +10,12 @@ export RAPID_SEED ?= 2026
 SLOW_UNIT := AgainstPlainScan CodesGiveWay DetailsAfterALoss FitIsDeterministic FitPadded ForgottenTree LongScans LostEndComesBack \
   MarginRaisesThresholds PullWhileBehind ScanCameraPictures SmallFaceIsCutFromTheFinestPixels
 # Packages that `make test` runs under the race detector, and only so.
-QUICK_RACE := ./cluster ./cluster/audit ./cluster/internal/... ./cluster/transport
+QUICK_RACE := ./cluster/audit ./cluster/feedserve ./cluster/internal/... ./cluster/transport
 # End-to-end tests that are quick, without "Test".
-QUICK_E2E := AlertRulesAndDashboard DemoOnce E2E E2EDesk E2EEntryFields E2EExport E2EFirstDay E2EGoldenLeads E2EManifest E2EPartners \
-  E2EQuestions E2EReferral E2EScan E2ESignIn ReleasedData ReleasedSurface SurfaceBreaksAreFound Unit
+QUICK_E2E := AlertRulesAndDashboard DemoOnce E2E E2EDesk E2EEntryFields E2EFirstDay E2EGoldenLeads E2EPartners E2EQuestions \
+  ReleasedData ReleasedSurface SurfaceBreaksAreFound Unit
 # The console's test files that are quick, without ".test.js". The longest comes first.
-QUICK_CONSOLE := desk referral start reach words
+QUICK_CONSOLE := desk start reach words
 
 RACE := ./cluster/... ./index/... ./api/...
 # pattern turns names into an argument of -run or -skip; packages lists the packages of $(1) that are not in $(2).
@@ -72,8 +72,10 @@ slow-unit: deps $(CONSOLE) models demo-faces mrz-oracle
 	$(SHORT) -run $(call pattern,$(SLOW_UNIT)) \
 	  $(sort $(dir $(shell grep -rlw --include='*_test.go' --exclude-dir=node_modules $(SLOW_UNIT:%=-e Test%) .)))
 
+# The second line is a sample of concurrent tests from packages that slow-race runs whole.
 quick-race: deps
 	$(SHORT) -race $(QUICK_RACE)
+	$(SHORT) -race -run $(call pattern,ThreeNodes WritesShareEntries IdempotentWriteSurvivesFailover Concurrent) ./cluster ./index/text
 
 slow-race: deps $(CONSOLE) models demo-faces
 	@$(SHORT) -race $(call packages,$(RACE),$(QUICK_RACE))

@@ -1,6 +1,4 @@
-// The officer's screens.
+// The officer's way from the sign-in to a lead.
 import { runInBrowser } from './suite.js'
 
-await runInBrowser(
-  './officer.js', './zone.js', './reader.js', './inserted.js', './losses.js', './result.js', './papers.js', './questions.js',
-)
+await runInBrowser('./officer.js')

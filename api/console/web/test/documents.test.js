@@ -1,0 +1,4 @@
+// The officer's work with documents, readers, results and questions.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./zone.js', './reader.js', './inserted.js', './losses.js', './result.js', './papers.js', './questions.js')
