@@ -10,24 +10,41 @@ import (
 	"vigie/watchlist/frozen"
 )
 
-// entryBatch writes the items of an import; each stands alone.
+// entryBatch writes the entries of an import, and records for its undo which of them it created.
 func (s *step) entryBatch(c *command.EntryBatch) (command.Result, error) {
-	if c.Batch == "" || len(c.Batch) > watchlist.MaxShort || !utf8.ValidString(string(c.Batch)) {
+	planted.Order(c.Items)
+	out, err := writeBatch(s, "", c.Batch, c.Label, c.Items, s.entryPut)
+	var created []watchlist.EntryID
+	for _, r := range out.Items {
+		if r.Code == command.OK && r.Revision == 1 {
+			created = append(created, r.Entry)
+		}
+	}
+	if err != nil || len(created) == 0 || s.reader < command.CreationsReader {
+		return out, err
+	}
+	return out, s.tx.PutUndo(c.Batch, registry.Undo{Entry: created[0], Created: created})
+}
+
+// writeBatch writes the items of an import with put, and counts the results in the batch, which is stored under
+// prefix+id. A refused item does not affect the others.
+func writeBatch[T any](
+	s *step, prefix, id watchlist.BatchID, label string, items []T, put func(*T, *watchlist.Batch) (command.Result, error),
+) (command.Result, error) {
+	if id == "" || len(id) > watchlist.MaxShort || !utf8.ValidString(string(id)) {
 		return invalid("/batch", "required", "a batch has an id of at most 200 bytes")
 	}
-	if utf8.RuneCountInString(c.Label) > watchlist.MaxShort {
+	if utf8.RuneCountInString(label) > watchlist.MaxShort {
 		return invalid("/label", "too_long", "at most 200 characters")
 	}
-	b, code, err := s.openBatch(c.Batch, c.Label)
+	b, code, err := s.openBatch(prefix+id, label)
 	if err != nil || code != command.OK {
 		return command.Result{Code: code}, err
 	}
-	out := command.Result{Code: command.OK, Items: make([]command.Result, 0, len(c.Items))}
+	out := command.Result{Code: command.OK, Items: make([]command.Result, 0, len(items))}
 	room := maxBatchFields
-	var created []watchlist.EntryID
-	planted.Order(c.Items)
-	for i := range c.Items {
-		r, err := s.entryPut(&c.Items[i], &b)
+	for i := range items {
+		r, err := put(&items[i], &b)
 		if err != nil {
 			return command.Result{}, err
 		}
@@ -36,7 +53,6 @@ func (s *step) entryBatch(c *command.EntryBatch) (command.Result, error) {
 			b.Refused++
 		case r.Revision == 1:
 			b.Created++
-			created = append(created, r.Entry)
 		default:
 			b.Changed++
 		}
@@ -44,12 +60,35 @@ func (s *step) entryBatch(c *command.EntryBatch) (command.Result, error) {
 		room -= len(r.Fields)
 		out.Items = append(out.Items, r)
 	}
-	if len(created) > 0 && s.reader >= command.CreationsReader {
-		if err := s.tx.PutUndo(b.ID, registry.Undo{Entry: created[0], Created: created}); err != nil {
-			return command.Result{}, err
+	b.UpdatedAt, b.UndoUntil = s.now, s.now+UndoWindow
+	return out, s.tx.PutBatch(b)
+}
+
+// undoBatch checks that the sender may undo a batch, calls undo, and stores the batch with the count of what was undone.
+func (s *step) undoBatch(id watchlist.BatchID, reason string, undo func() (command.Result, error)) (command.Result, error) {
+	if frozen.TrimSpace(reason) == "" || utf8.RuneCountInString(reason) > watchlist.MaxText {
+		return invalid("/reason", "required", "undoing a batch needs a reason of at most 4000 characters")
+	}
+	b, err := s.tx.Batch(id)
+	found, err := exists(err)
+	if err != nil {
+		return command.Result{}, err
+	}
+	if !found || s.now >= b.UndoUntil {
+		return refused(command.NotFound)
+	}
+	if theirs, err := s.foreignBatch(b); err != nil || theirs {
+		return command.Result{Code: command.ForeignOrigin}, err
+	}
+	out, err := undo()
+	if err != nil {
+		return command.Result{}, err
+	}
+	for i := range out.Items {
+		if out.Items[i].Index = s.index; out.Items[i].Code == command.OK {
+			b.Undone++
 		}
 	}
-	b.UpdatedAt, b.UndoUntil = s.now, s.now+UndoWindow
 	return out, s.tx.PutBatch(b)
 }
 
@@ -73,22 +112,12 @@ func (s *step) openBatch(id watchlist.BatchID, label string) (watchlist.Batch, c
 	return b, command.OK, nil
 }
 
-// batchUndo takes up to maxUndo entries of a batch back, in the order of its records.
 func (s *step) batchUndo(c *command.BatchUndo) (command.Result, error) {
-	if frozen.TrimSpace(c.Reason) == "" || utf8.RuneCountInString(c.Reason) > watchlist.MaxText {
-		return invalid("/reason", "required", "undoing a batch needs a reason of at most 4000 characters")
-	}
-	b, err := s.tx.Batch(c.Batch)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if !found || s.now >= b.UndoUntil {
-		return refused(command.NotFound)
-	}
-	if theirs, err := s.foreignBatch(b); err != nil || theirs {
-		return command.Result{Code: command.ForeignOrigin}, err
-	}
+	return s.undoBatch(c.Batch, c.Reason, func() (command.Result, error) { return s.undoEntries(c) })
+}
+
+// undoEntries takes up to maxUndo entries of a batch back, in the order of its records.
+func (s *step) undoEntries(c *command.BatchUndo) (command.Result, error) {
 	list, err := s.tx.Undos(c.Batch, maxUndo+1)
 	if err != nil {
 		return command.Result{}, err
@@ -112,17 +141,13 @@ func (s *step) batchUndo(c *command.BatchUndo) (command.Result, error) {
 			if r.Code == command.NotFound && len(u.Created) > 0 {
 				continue // erased since, and its id stays in the list
 			}
-			if r.Code == command.OK {
-				b.Undone++
-			}
-			r.Index = s.index
 			out.Items = append(out.Items, r)
 		}
 		if err := s.tx.DropUndo(c.Batch, u); err != nil {
 			return command.Result{}, err
 		}
 	}
-	return out, s.tx.PutBatch(b)
+	return out, nil
 }
 
 // single gives what a record says of each entry. Of a list it leaves out those that have a

@@ -3,12 +3,10 @@ package fsm
 import (
 	"errors"
 	"iter"
-	"unicode/utf8"
 
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
-	"vigie/watchlist/frozen"
 )
 
 // Reported is an Index that also follows the reported documents.
@@ -45,38 +43,9 @@ func (s *step) reportPut(c *command.ReportPut) (command.Result, error) {
 		}
 		return s.putReport(&c.Items[0], "")
 	}
-	if len(c.Batch) > watchlist.MaxShort || !utf8.ValidString(string(c.Batch)) {
-		return invalid("/batch", "required", "a batch has an id of at most 200 bytes")
-	}
-	if utf8.RuneCountInString(c.Label) > watchlist.MaxShort {
-		return invalid("/label", "too_long", "at most 200 characters")
-	}
-	id := reportBatches + c.Batch
-	b, code, err := s.openBatch(id, c.Label)
-	if err != nil || code != command.OK {
-		return command.Result{Code: code}, err
-	}
-	out := command.Result{Code: command.OK, Items: make([]command.Result, 0, len(c.Items))}
-	room := maxBatchFields
-	for i := range c.Items {
-		r, err := s.putReport(&c.Items[i], id)
-		if err != nil {
-			return command.Result{}, err
-		}
-		switch {
-		case r.Code != command.OK:
-			b.Refused++
-		case r.Revision == 1:
-			b.Created++
-		default:
-			b.Changed++
-		}
-		r.Index, r.Fields = s.index, r.Fields[:min(len(r.Fields), room)]
-		room -= len(r.Fields)
-		out.Items = append(out.Items, r)
-	}
-	b.UpdatedAt, b.UndoUntil = s.now, s.now+UndoWindow
-	return out, s.tx.PutBatch(b)
+	return writeBatch(s, reportBatches, c.Batch, c.Label, c.Items, func(p *command.ReportItem, b *watchlist.Batch) (command.Result, error) {
+		return s.putReport(p, b.ID)
+	})
 }
 
 // putReport writes one report, or says why not. In a batch it also records what
@@ -167,43 +136,29 @@ func (s *step) noteReportUndo(batch watchlist.BatchID, r, old *watchlist.Reporte
 	return s.tx.PutReportUndo(batch, u)
 }
 
-// reportUndo takes up to maxUndo reports of a batch back, in the order of ids.
 func (s *step) reportUndo(c *command.ReportUndo) (command.Result, error) {
-	if frozen.TrimSpace(c.Reason) == "" || utf8.RuneCountInString(c.Reason) > watchlist.MaxText {
-		return invalid("/reason", "required", "undoing a batch needs a reason of at most 4000 characters")
-	}
 	id := reportBatches + c.Batch
-	b, err := s.tx.Batch(id)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if !found || s.now >= b.UndoUntil {
-		return refused(command.NotFound)
-	}
-	if theirs, err := s.foreignBatch(b); err != nil || theirs {
-		return command.Result{Code: command.ForeignOrigin}, err
-	}
+	return s.undoBatch(id, c.Reason, func() (command.Result, error) { return s.undoReports(id, c.Reason) })
+}
+
+// undoReports takes up to maxUndo reports of a batch back, in the order of ids.
+func (s *step) undoReports(id watchlist.BatchID, reason string) (command.Result, error) {
 	list, err := s.tx.ReportUndos(id, maxUndo+1)
 	if err != nil {
 		return command.Result{}, err
 	}
 	out := command.Result{Code: command.OK, More: len(list) > maxUndo}
 	for _, u := range list[:min(len(list), maxUndo)] {
-		r, err := s.undoReport(u, c.Reason)
+		r, err := s.undoReport(u, reason)
 		if err != nil {
 			return command.Result{}, err
 		}
-		if r.Code == command.OK {
-			b.Undone++
-		}
-		r.Index = s.index
 		out.Items = append(out.Items, r)
 		if err := s.tx.DropReportUndo(id, u.Report); err != nil {
 			return command.Result{}, err
 		}
 	}
-	return out, s.tx.PutBatch(b)
+	return out, nil
 }
 
 // undoReport puts the earlier version of a report back, or withdraws one that the
