@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"io"
+	"net/http"
 	"path/filepath"
 	"time"
 
@@ -160,15 +161,8 @@ func (d *documentImport) countResults(out *client.ImportReport) {
 	d.report.Replaced += out.Replaced
 	d.report.Unchanged += out.Unchanged
 	for _, r := range out.Results {
-		if r.Outcome != "rejected" {
-			continue
-		}
-		if len(r.Errors) == 0 {
-			d.report.Problems = append(d.report.Problems, listfile.Problem{Line: r.Line, Detail: "refused by the node: " + r.Code})
-		}
-		for _, e := range r.Errors {
-			d.report.Problems = append(d.report.Problems,
-				listfile.Problem{Line: r.Line, Field: e.Pointer, Detail: fmt.Sprintf("refused by the node: %s %s", e.Code, e.Detail)})
+		if r.Outcome == "rejected" {
+			d.report.Problems = append(d.report.Problems, explainRefusal(r.Line, "", r.Code, r.Errors)...)
 		}
 	}
 }
@@ -216,29 +210,10 @@ func (d *documentImport) print(stopped error) error {
 }
 
 func documentUndoCmd(env *cli.Env) *cobra.Command {
-	reason := ""
-	cmd := &cobra.Command{
-		Use: "undo BATCH", Short: "Withdraw the reports that a batch created and put back those it changed",
-		Args:    cli.ExactArgs(1, "the id of a batch"),
-		Example: "  vigie document undo documents-1a2b3c4d5e6f --reason 'wrong file'",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if reason == "" {
-				return cli.Usagef("undoing a batch needs --reason; it is kept with the reports")
-			}
-			c := env.Client()
-			r, err := cli.Answer[client.UndoReport](c.UndoReports(cmd.Context(), args[0],
-				&client.UndoReportsParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
-			if err != nil {
-				return err
-			}
-			return env.Emit(r, func(w io.Writer) {
-				cli.Row(w, "batch", r.Batch)
-				cli.Row(w, "undone", r.Undone)
-				cli.Row(w, "left alone, changed since", r.Kept)
-				cli.Row(w, "import it again", "the same command with --batch NAME")
-			})
-		},
-	}
-	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
+	cmd := newUndoCmd(env, "reports", "--batch NAME", func(ctx context.Context, batch string, in client.ReasonInput) (*http.Response, error) {
+		return env.Client().UndoReports(ctx, batch, &client.UndoReportsParams{IdempotencyKey: cli.IdempotencyKey()}, in)
+	})
+	cmd.Short = "Withdraw the reports that a batch created and put back those it changed"
+	cmd.Example = "  vigie document undo documents-1a2b3c4d5e6f --reason 'wrong file'"
 	return cmd
 }

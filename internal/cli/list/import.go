@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -105,18 +106,28 @@ func importMappingCmd(env *cli.Env) *cobra.Command {
 }
 
 func importUndoCmd(env *cli.Env) *cobra.Command {
+	cmd := newUndoCmd(env, "entries", "--restart", func(ctx context.Context, batch string, in client.ReasonInput) (*http.Response, error) {
+		return env.Client().UndoImport(ctx, batch, &client.UndoImportParams{IdempotencyKey: cli.IdempotencyKey()}, in)
+	})
+	cmd.Short = "Withdraw what a batch created and put back what it changed"
+	cmd.Example = "  vigie import undo import-20261123-1a2b3c4d --reason 'wrong file'"
+	env.AddLinkFlags(cmd)
+	return cmd
+}
+
+// undoRequest asks a node to undo a batch. Each run needs a new idempotency key, because a batch may grow after an undo.
+type undoRequest func(ctx context.Context, batch string, in client.ReasonInput) (*http.Response, error)
+
+// newUndoCmd returns the command that undoes a batch of records. againFlag is the flag that imports the same file anew.
+func newUndoCmd(env *cli.Env, records, againFlag string, undo undoRequest) *cobra.Command {
 	reason := ""
 	cmd := &cobra.Command{
-		Use: "undo BATCH", Short: "Withdraw what a batch created and put back what it changed", Args: cli.ExactArgs(1, "the id of a batch"),
-		Example: "  vigie import undo import-20261123-1a2b3c4d --reason 'wrong file'",
+		Use: "undo BATCH", Args: cli.ExactArgs(1, "the id of a batch"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if reason == "" {
-				return cli.Usagef("undoing a batch needs --reason; it is kept with the entries")
+				return cli.Usagef("undoing a batch needs --reason; it is kept with the %s", records)
 			}
-			c := env.Client()
-			// Each run has a new key, because a batch may grow after an undo.
-			r, err := cli.Answer[client.UndoReport](c.UndoImport(cmd.Context(), args[0],
-				&client.UndoImportParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
+			r, err := cli.Answer[client.UndoReport](undo(cmd.Context(), args[0], client.ReasonInput{Reason: reason}))
 			if err != nil {
 				return err
 			}
@@ -124,12 +135,11 @@ func importUndoCmd(env *cli.Env) *cobra.Command {
 				cli.Row(w, "batch", r.Batch)
 				cli.Row(w, "undone", r.Undone)
 				cli.Row(w, "left alone, changed since", r.Kept)
-				cli.Row(w, "import it again", "the same command with --restart")
+				cli.Row(w, "import it again", "the same command with "+againFlag)
 			})
 		},
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
-	env.AddLinkFlags(cmd)
 	return cmd
 }
 

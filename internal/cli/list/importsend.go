@@ -265,7 +265,11 @@ func (s *sender) recordWarnings(line int, field string, warnings []client.Warnin
 }
 
 func (s *sender) recordRefusal(line int, field, code string, errs []client.FieldProblem) {
-	var problems []listfile.Problem
+	s.updateReport(func(r *importReport) { r.Problems = append(r.Problems, explainRefusal(line, field, code, errs)...) })
+}
+
+// explainRefusal returns the problems of a line that the node refused. field, if set, replaces the node's pointers.
+func explainRefusal(line int, field, code string, errs []client.FieldProblem) (problems []listfile.Problem) {
 	if len(errs) == 0 {
 		problems = append(problems, listfile.Problem{Line: line, Field: field, Code: code, Detail: "refused by the node: " + code})
 	}
@@ -277,7 +281,7 @@ func (s *sender) recordRefusal(line int, field, code string, errs []client.Field
 		problems = append(problems,
 			listfile.Problem{Line: line, Field: where, Code: e.Code, Detail: fmt.Sprintf("refused by the node: %s %s", e.Code, e.Detail)})
 	}
-	s.updateReport(func(r *importReport) { r.Problems = append(r.Problems, problems...) })
+	return problems
 }
 
 // deriveEntryID returns the id of a line's entry: a version 7 UUID whose time is the batch's day and whose other bits
