@@ -226,7 +226,10 @@ func (s *scene) codesOf(k *kernel.Set) *Codes {
 
 func TestScanLosesNothing(t *testing.T) {
 	racetest.SkipIfShort(t)
-	seed := uint64(time.Now().UnixNano())
+	seed := uint64(2026)
+	if !testing.Short() {
+		seed = uint64(time.Now().UnixNano())
+	}
 	t.Logf("seed %d", seed)
 	scenes := 150
 	if testing.Short() {
