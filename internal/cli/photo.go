@@ -15,6 +15,7 @@ import (
 	"vigie/matcher/face"
 	"vigie/matcher/face/heif"
 	"vigie/matcher/face/jp2"
+	"vigie/matcher/face/rows"
 	"vigie/watchlist"
 )
 
@@ -118,6 +119,9 @@ func longSide(photo []byte) int {
 	}
 	if h, err := jp2.ReadHeader(photo); err == nil {
 		return max(h.Width, h.Height)
+	}
+	if size, _, err := rows.MeasureTIFF(photo); err == nil && face.NeedsSandbox(photo) {
+		return max(size.X, size.Y)
 	}
 	c, _, err := image.DecodeConfig(bytes.NewReader(photo))
 	if err != nil {

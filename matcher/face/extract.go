@@ -129,6 +129,9 @@ func (j *job) run(ctx context.Context, p watchlist.Photo) (err error) {
 		return err
 	}
 	defer release()
+	if j.head, err = j.engine.chooseFacePage(ctx, worker, j.head, p.Bytes); err != nil {
+		return err
+	}
 	if j.source, err = open(ctx, j.head, p.Bytes); err != nil {
 		return refuseSource(ctx, err)
 	}

@@ -12,9 +12,9 @@ import (
 	"image/png"
 
 	"golang.org/x/image/bmp"
-	"golang.org/x/image/tiff"
 	"golang.org/x/image/webp"
 
+	"vigie/matcher/face/dlib"
 	"vigie/matcher/face/heif"
 	"vigie/matcher/face/jp2"
 	"vigie/matcher/face/pdf"
@@ -59,6 +59,9 @@ type header struct {
 	components int
 	// reducing says that decodeReducing reads the file.
 	reducing bool
+	// pages has the sizes of a PDF's pages with pictures, until choosePage has set page to the one that is read.
+	pages []image.Point
+	page  int
 }
 
 func (h header) long() int { return max(h.width, h.height) }
@@ -102,7 +105,8 @@ func (g gate) check(b []byte) (header, error) {
 		return header{}, decodeError(err)
 	}
 	cfg := p.Config
-	if err := g.checkSize(cfg); err != nil {
+	// choosePage may pass over a first page that holds a mere strip, such as a letterhead.
+	if err := g.checkSize(cfg); err != nil && len(p.pages) < 2 {
 		return header{}, err
 	}
 	if p.pixels > g.maxPixels {
@@ -117,7 +121,7 @@ func (g gate) check(b []byte) (header, error) {
 	}
 	return header{
 		format: f, width: cfg.Width, height: cfg.Height,
-		orientation: p.orientation, components: components(cfg.ColorModel), reducing: p.reducing,
+		orientation: p.orientation, components: components(cfg.ColorModel), reducing: p.reducing, pages: p.pages,
 	}, nil
 }
 
@@ -236,8 +240,6 @@ func decodeConfig(f format, b []byte) (cfg image.Config, err error) {
 		return bmp.DecodeConfig(r)
 	case formatGIF:
 		return gif.DecodeConfig(r)
-	case formatTIFF:
-		return tiff.DecodeConfig(r)
 	case formatJP2:
 		head, err := jp2.ReadHeader(b)
 		return image.Config{ColorModel: color.YCbCrModel, Width: head.Width, Height: head.Height}, err
@@ -259,8 +261,8 @@ func decodeError(err error) error {
 	}
 	var j jpeg.UnsupportedError
 	var p png.UnsupportedError
-	if errors.As(err, &j) || errors.As(err, &p) || errors.As(err, new(tiff.UnsupportedError)) || errors.Is(err, bmp.ErrUnsupported) ||
-		errors.Is(err, jp2.ErrUnsupported) || errors.Is(err, jp2.ErrAbsent) {
+	if errors.As(err, &j) || errors.As(err, &p) || errors.Is(err, bmp.ErrUnsupported) ||
+		errors.Is(err, jp2.ErrUnsupported) || errors.Is(err, jp2.ErrAbsent) || errors.Is(err, dlib.ErrAbsent) {
 		return errRare(err)
 	}
 	return errCorrupt(err)

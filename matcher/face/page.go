@@ -32,7 +32,7 @@ func (e *Engine) ScanPage(ctx context.Context, picture []byte) (scan mrz.Scan, e
 		return scan, err
 	}
 	defer release()
-	p, err := readPage(ctx, head, picture)
+	p, err := readChosenPage(ctx, head, picture)
 	if err != nil {
 		return scan, err
 	}
@@ -49,7 +49,7 @@ func ScanZone(ctx context.Context, picture []byte) (scan mrz.Scan, err error) {
 	if err != nil {
 		return scan, err
 	}
-	p, err := readPage(ctx, head, picture)
+	p, err := readChosenPage(ctx, head, picture)
 	if err != nil {
 		return scan, err
 	}
@@ -57,18 +57,22 @@ func ScanZone(ctx context.Context, picture []byte) (scan mrz.Scan, err error) {
 }
 
 // ConvertToJPEG returns a photo as a browser can show it: an upright JPEG of at most 1280 px
-// without metadata. It refuses a file as Extract does, but does not look for a face.
+// without metadata. It refuses a file as Extract does, but looks for a face only to choose among the pages of a PDF.
 func (e *Engine) ConvertToJPEG(ctx context.Context, photo []byte) (converted []byte, err error) {
 	defer recoverAsCorrupt(&err)
-	if _, err := e.gate.check(photo); err != nil {
+	head, err := e.gate.check(photo)
+	if err != nil {
 		return nil, err
 	}
-	_, release, err := e.slot(ctx)
+	worker, release, err := e.slot(ctx)
 	if err != nil {
 		return nil, err
 	}
 	defer release()
-	return Shrink(ctx, photo, keptSize)
+	if head, err = e.chooseFacePage(ctx, worker, head, photo); err != nil {
+		return nil, err
+	}
+	return shrinkChecked(ctx, head, photo, keptSize)
 }
 
 // recoverAsCorrupt turns a panic into the refusal of the picture. It names only the type of the

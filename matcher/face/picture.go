@@ -13,7 +13,6 @@ import (
 	"io"
 
 	"golang.org/x/image/bmp"
-	"golang.org/x/image/tiff"
 	"golang.org/x/image/webp"
 
 	"vigie/matcher/face/jp2"
@@ -42,7 +41,7 @@ type picture struct{ y, cb, cr plane }
 func (p picture) long() int { return max(p.y.w, p.y.h) }
 
 // decode decodes the whole file to a picture in stored position. The picture may
-// be smaller than the header says if h.reducing is set. Except for JPEG 2000 and PDF,
+// be smaller than the header says if h.reducing is set. Except for JPEG 2000,
 // decoding stops when ctx ends.
 func decode(ctx context.Context, h header, b []byte) (p picture, err error) {
 	defer recoverAs(&err)
@@ -64,8 +63,6 @@ func decode(ctx context.Context, h header, b []byte) (p picture, err error) {
 		img, err = bmp.Decode(r)
 	case formatGIF:
 		img, err = gif.Decode(r)
-	case formatTIFF:
-		img, err = tiff.Decode(r)
 	case formatJP2:
 		img, err = jp2.Decode(b)
 	default:

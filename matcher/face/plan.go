@@ -27,6 +27,8 @@ type plan struct {
 	orientation int
 	// reducing says that decodeReducing reads the file.
 	reducing bool
+	// pages has the sizes of a PDF's pages with pictures.
+	pages []image.Point
 }
 
 // planDecoding reads a file's header and chooses its decoder. It plans for a build without the C libraries if inGo is set.
@@ -42,7 +44,7 @@ func planDecoding(f format, b []byte, inGo bool) (p plan, err error) {
 		return p, err
 	case f == formatPDF:
 		return planPDF(b)
-	case f == formatTIFF && !inGo:
+	case f == formatTIFF:
 		size, memory, err := rows.MeasureTIFF(b)
 		p = planCanvas(size, memory)
 		p.orientation = orientation(f, b)
@@ -86,8 +88,7 @@ func planPDF(b []byte) (plan, error) {
 		h.Memory += frameOf(h.JPEG).countCoefficientBytes(cfg)
 	}
 	p := planCanvas(h.Size, 0)
-	// The canvas is filled when poppler's decoders have ended.
-	p.pixels, p.memory = h.Pixels, max(h.Memory, 2*p.memory)
+	p.pixels, p.memory, p.pages = h.Pixels, h.Memory, h.Pages
 	return p, nil
 }
 
@@ -104,13 +105,16 @@ func countHalvings(width, height int) (n int) {
 	return n
 }
 
-// decodeReducing decodes a file with a C library that may give a smaller picture than the header says.
+// decodeReducing decodes a file with a decoder that may give a smaller picture than the header says.
 func decodeReducing(ctx context.Context, h header, b []byte) (image.Image, error) {
 	switch size := image.Pt(h.width, h.height); h.format {
 	case formatHEIF:
 		return heif.Decode(ctx, b)
 	case formatPDF:
-		return pdf.Decode(b)
+		if len(h.pages) > 1 {
+			return nil, pdf.ErrSeveralPages
+		}
+		return pdf.DecodePage(ctx, b, h.page)
 	case formatTIFF:
 		return rows.DecodeTIFF(ctx, b)
 	case formatJP2:

@@ -7,7 +7,7 @@ import (
 	"vigie/watchlist"
 )
 
-// NeedsSandbox reports whether a file is a HEIC, AVIF, PDF, TIFF or JPEG 2000. Large C libraries read these, so a program
+// NeedsSandbox reports whether a file is a HEIC, AVIF, PDF, TIFF or JPEG 2000. Large decoders read these, so a program
 // that is not confined leaves them to a node.
 func NeedsSandbox(b []byte) bool {
 	f, _ := sniff(b)
@@ -27,6 +27,11 @@ func Shrink(ctx context.Context, b []byte, long int) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	return shrinkChecked(ctx, head, b, long)
+}
+
+// shrinkChecked is Shrink for a file that has passed the gate.
+func shrinkChecked(ctx context.Context, head header, b []byte, long int) ([]byte, error) {
 	src, err := open(ctx, head, b)
 	var p picture
 	if err == nil {

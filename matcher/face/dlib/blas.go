@@ -3,7 +3,8 @@
 package dlib
 
 /*
-#cgo LDFLAGS: -ldl
+// go-face links with -lcblas, which Debian 13 lacks. The file libcblas.so in this folder sends the linker to OpenBLAS.
+#cgo LDFLAGS: -ldl -L${SRCDIR}
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <malloc.h>

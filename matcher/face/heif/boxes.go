@@ -1,7 +1,6 @@
 package heif
 
 import (
-	"bytes"
 	"encoding/binary"
 	"iter"
 )
@@ -38,12 +37,6 @@ func findBox(b []byte, kind string) []byte {
 		}
 	}
 	return nil
-}
-
-// writeBox returns a box whose content is the parts.
-func writeBox(kind string, parts ...[]byte) []byte {
-	content := bytes.Join(parts, nil)
-	return append(append(binary.BigEndian.AppendUint32(nil, uint32(8+len(content))), kind...), content...)
 }
 
 // fields reads the fields of a box in turn. Past the end it gives zeros and sets short.

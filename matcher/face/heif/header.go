@@ -133,7 +133,7 @@ func readLayer(it *item, fileBytes int) (layer, error) {
 	return l, nil
 }
 
-// estimateMemory returns the peak of Decode. The factors are measured, with libheif 1.15, libde265 1.0 and dav1d 1.0.
+// estimateMemory returns the peak of Decode. A codec holds about twice the frame that it decodes.
 func (h *Header) estimateMemory() int64 {
 	tile := h.colour.tiles[0]
 	deep, subsampled := true, false
@@ -142,27 +142,18 @@ func (h *Header) estimateMemory() int64 {
 	} else if c := tile.findProperty("av1C"); len(c) > 2 { // AV1 Codec ISO Media File Format Binding, 2.3.3
 		deep, subsampled = c[2]&0x40 != 0, c[2]&0x0c == 0x0c
 	}
-	// These are bytes a pixel: of the tile in red, green and blue, of the codec's frame, and while the codec works.
-	decoded := 3.0
+	frame := 3.0 // This and working are bytes a pixel.
 	if deep {
-		decoded *= 2
+		frame *= 2
 	}
-	frame := decoded
 	if subsampled {
 		frame /= 2
 	}
-	working := 3 * frame
-	if tile.kind == "av01" {
-		working = 4*frame + 1
-	}
+	working := 2 * frame
 	if h.alpha.tiles != nil {
-		working, decoded = working+decoded, 2*decoded
+		working *= 2
 	}
-	pixels, canvas := float64(h.colour.tileSize.X*h.colour.tileSize.Y), rows.CanvasBytes(h.Size.X, h.Size.Y)
-	if len(h.colour.tiles) > 1 {
-		return int64(working*pixels) + canvas
-	}
-	return max(int64(working*pixels), int64(decoded*pixels)+canvas)
+	return int64(working*float64(h.colour.tileSize.X*h.colour.tileSize.Y)) + rows.CanvasBytes(h.Size.X, h.Size.Y)
 }
 
 // These give, for each EXIF orientation, the one that results from a quarter turn anticlockwise, from swapping left and

@@ -1,7 +1,6 @@
 package heif
 
 import (
-	"bytes"
 	"errors"
 	"image"
 	"os"
@@ -24,7 +23,7 @@ func TestOrientationTables(t *testing.T) {
 	}
 }
 
-// FuzzReadHeader checks that the tiles of whatever is accepted cover the picture, and that their own files hold their bytes.
+// FuzzReadHeader checks that the tiles of whatever is accepted cover the picture.
 func FuzzReadHeader(f *testing.F) {
 	paths, _ := filepath.Glob("../testdata/formats/*.[ha][ev]i[cf]")
 	if len(paths) == 0 {
@@ -48,11 +47,6 @@ func FuzzReadHeader(f *testing.F) {
 		shown := image.Rectangle{Max: h.Size}.Add(h.corner)
 		if err != nil || shown.Empty() || !shown.In(covered) || h.Orientation < 1 || h.Orientation > 8 || h.Memory <= 0 {
 			t.Fatalf("%v in %v, orientation %d, memory %d, %v", shown, covered, h.Orientation, h.Memory, err)
-		}
-		last := len(l.tiles) - 1
-		tile, err := ReadHeader(l.writeTile(last))
-		if err != nil || tile.Size != l.tileSize || !bytes.Equal(tile.colour.owner.extents[0], bytes.Join(l.tiles[last].extents, nil)) {
-			t.Fatalf("the last tile's file: %v, %v", tile.Size, err)
 		}
 	})
 }

@@ -1,9 +1,7 @@
-// Package pdf draws the scanned page of a PDF with poppler.
+// Package pdf draws the scanned pages of a PDF. Call ReadHeader, judge the pixels and the memory, then call DecodePage.
 //
-// The page is drawn as a viewer would, so strips, layers, masks and rotation come out right, but without its text: fonts
-// are no part of a scan. The drawing covers the page's pictures, at their own resolution. A file in which several pages
-// have pictures is refused, since any choice might be the wrong person.
-//
-// poppler is C++ that reads untrusted bytes, so a node runs it only in the sandboxed photo process. A build without cgo,
-// or with the tag nodlib, reads no PDF. Errors are those of package rows.
+// pdfcpu reads the file's objects and decrypts them. This package follows a page's operators to learn where its pictures
+// lie, and draws them as a viewer would, so strips, layers, masks and rotation come out right. Text and line drawings are
+// left out: they are no part of a scan. The drawing covers the page's pictures, at their own resolution. A page with a
+// picture that can't be drawn faithfully, such as one in JBIG2, is refused. Errors are those of package rows.
 package pdf

@@ -5,19 +5,41 @@ import (
 	"image"
 )
 
-// Header describes the scanned page.
+// Header describes the pages that hold pictures.
 type Header struct {
-	// Size is that of the drawing, at most 9 megapixels: an A4 page at 300 dpi.
-	Size image.Point
-	// Pixels counts those of all pictures on the page.
+	// Pages has the size of each such page's drawing, at most 9 megapixels: an A4 page at 300 dpi. Size is the first.
+	Pages []image.Point
+	Size  image.Point
+	// Pixels counts those of all pictures in the file.
 	Pixels int
-	// Memory estimates what Decode takes beside its Canvas, in bytes, if no JPEG on the page is progressive.
+	// Memory estimates what decoding one page takes, in bytes, if no JPEG on the page is progressive.
 	Memory int64
-	// JPEG is the beginning of the page's largest JPEG, whose header tells what it takes, or empty.
+	// JPEG is the file's largest JPEG, whose header tells what it takes, or empty.
 	JPEG []byte
 }
 
 // Detect reports whether a file begins as a PDF does. Some programs write a few bytes before the signature.
 func Detect(file []byte) bool {
 	return bytes.Contains(file[:min(len(file), 1024)], []byte("%PDF-"))
+}
+
+// ReadHeader finds the pages that hold pictures, without decoding a picture. It refuses a file that needs a password.
+func ReadHeader(file []byte) (h Header, err error) {
+	pages, err := findPages(file)
+	if err != nil {
+		return h, err
+	}
+	largest := 0
+	for _, p := range pages {
+		h.Pages, h.Memory = append(h.Pages, p.size), max(h.Memory, p.memory)
+		for _, drawn := range p.pictures {
+			for _, s := range drawn.listLayers() {
+				if h.Pixels += s.countPixels(); s.filter == "DCTDecode" && s.countPixels() > largest {
+					h.JPEG, largest = s.stream.Raw, s.countPixels()
+				}
+			}
+		}
+	}
+	h.Size = h.Pages[0]
+	return h, nil
 }

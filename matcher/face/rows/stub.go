@@ -15,9 +15,3 @@ func DecodePNG(context.Context, []byte, image.Point) (*image.YCbCr, error) { ret
 
 // DecodeJPEG fails with ErrAbsent.
 func DecodeJPEG(context.Context, []byte, image.Point) (*image.YCbCr, error) { return nil, ErrAbsent }
-
-// DecodeTIFF fails with ErrAbsent.
-func DecodeTIFF(context.Context, []byte) (*image.YCbCr, error) { return nil, ErrAbsent }
-
-// MeasureTIFF fails with ErrAbsent.
-func MeasureTIFF([]byte) (size image.Point, memory int64, err error) { return size, 0, ErrAbsent }
