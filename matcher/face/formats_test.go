@@ -115,7 +115,7 @@ func TestRefusedFormats(t *testing.T) {
 	files := listCards(t, "refused/*")
 	for name, why := range map[string]string{
 		"password.pdf": "needs a password", "two-scans.pdf": "Several pages", "text.pdf": "holds no picture",
-		"51-pages.pdf": "more than 50 pages", "two-pages.tif": "several pages",
+		"51-pages.pdf": "more than 50 pages", "two-pages.tif": "several pages", "jbig2.pdf": "JBIG2", "lab.tif": "rare kind",
 	} {
 		if _, err := Shrink(t.Context(), files[name], 256); code(err) != watchlist.FaceUnsupported || !strings.Contains(err.Error(), why) {
 			t.Errorf("%s: %v", name, err)
@@ -128,7 +128,24 @@ func TestRefusedFormats(t *testing.T) {
 	}
 }
 
-// The limits of the C decoders are judged by the header, before a pixel is decoded.
+// Of several scanned pages the one with a face is read, and two with faces are refused.
+func TestPagesOfPDF(t *testing.T) {
+	e, file := engine(t), listCards(t, "pages/*")["one-face.pdf"]
+	got, err := extract(t, e, file)
+	if want, _ := extract(t, e, listCards(t, "dct.pdf")["dct.pdf"]); err != nil || got.Box != want.Box || distance(got.Template, want.Template) > 0 {
+		t.Errorf("box %v, want %v: %v", got.Box, want.Box, err)
+	}
+	shown, err := e.ConvertToJPEG(t.Context(), file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	checkCard(t, "", shown)
+	if _, err := extract(t, e, listCards(t, "refused/*")["two-scans.pdf"]); err == nil || !strings.Contains(err.Error(), "Several pages") {
+		t.Errorf("two faces: %v", err)
+	}
+}
+
+// The limits of the decoders are judged by the header, before a pixel is decoded.
 func TestLimitsOfFormats(t *testing.T) {
 	cards := listCards(t, "*.*")
 	heic := func(width, height uint32) []byte {

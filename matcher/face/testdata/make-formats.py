@@ -4,7 +4,7 @@ libtiff-tools, libopenjp2-tools, libjpeg-turbo-progs and qpdf.
 
 Each file shows the same card when a viewer displays it: the drawn face, 3 wide to 4 high, with a red, a green, a blue and
 a yellow corner in reading order. Files in large/ are gzipped, and those in refused/ must not be read."""
-import gzip, io, os, struct, subprocess, sys, tempfile, zlib
+import base64, gzip, io, os, struct, subprocess, sys, tempfile, zlib
 from PIL import Image, ImageDraw
 
 FACE = Image.open(sys.argv[1] if len(sys.argv) > 1 else 'specimen-lossless.webp').convert('RGB')
@@ -129,8 +129,8 @@ def picture(im, kind):
     return f'/Subtype/Image/Width {im.width}/Height {im.height}/Filter/{kind}Decode/ColorSpace{colours}', data
 
 
-def pdf(*pages, kind='DCT', strips=1, rotate=0, margin=0):
-    """A page is a picture, or None for one of text."""
+def pdf(*pages, kind='DCT', strips=1, rotate=0, margin=0, custom=None):
+    """A page is a picture, or None for one of text. custom adds objects, and gives a page's entries, names and drawing."""
     objects, kids = [b'<</Type/Catalog/Pages 2 0 R>>', b''], []
     def add(entries, data=None):
         stream = f'<<{entries}/Length {len(data or "")}>>stream\n'.encode() + (data or b'') + b'\nendstream'
@@ -138,13 +138,14 @@ def pdf(*pages, kind='DCT', strips=1, rotate=0, margin=0):
         return f'{len(objects)} 0 R'
     for im in pages:
         (width, height), names, drawing = im.size if im else (600, 800), '', 'BT /F 12 Tf 9 9 Td (Specimen) Tj ET '
-        for i in range(strips if im else 0):
+        for i in range(strips if im and not custom else 0):
             top, bottom = height * i // strips, height * (i + 1) // strips
             names += f'/I{i} ' + add(*picture(im.crop((0, top, width, bottom)), kind))
             place = [width, 0, 0, bottom - top, margin, margin + height - bottom]
             drawing += f'q {" ".join(f"{v * .24:.2f}" for v in place)} cm /I{i} Do Q '
+        entries, names, drawing = custom(add) if custom else ('', names, drawing)
         size = f'{(width + 2 * margin) * .24:.2f} {(height + 2 * margin) * .24:.2f}'
-        kids.append(add(f'/Type/Page/Parent 2 0 R/MediaBox[0 0 {size}]/Rotate {rotate}/Contents {add("", drawing.encode())}'
+        kids.append(add(f'/Type/Page/Parent 2 0 R/MediaBox[0 0 {size}]/Rotate {rotate}{entries}/Contents {add("", drawing.encode("latin1"))}'
                         f'/Resources<</XObject<<{names}>>/Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>'))
     objects[1] = f'<</Type/Pages/Count {len(kids)}/Kids[{" ".join(kids)}]>>'.encode()
     file, table = b'%PDF-1.5\n', f'xref\n0 {len(objects) + 1}\n0000000000 65535 f \n'
@@ -187,6 +188,38 @@ write('rotate-90.pdf', pdf(left, rotate=90, margin=900))
 write('rotate-180.pdf', pdf(c.transpose(T.ROTATE_180), rotate=180))
 write('second-page.pdf', pdf(None, c, None))
 write('restricted.pdf', run('qpdf --object-streams=generate --encrypt "" owner 256 --print=none -- {} {}', pdf(c), 'pdf', 'pdf'))
+whole, image = 'q 92.16 0 0 122.88 0 0 cm %s Q ', '/Subtype/Image/Width 384/Height 512'
+raw = lambda im, entries: (f'{image}/Filter/FlateDecode{entries}', zlib.compress(im.tobytes()))
+grey, few, black = '/BitsPerComponent 8/ColorSpace/DeviceGray', c.quantize(16, dither=0), Image.new('RGB', c.size)
+indexed = f'/BitsPerComponent 8/ColorSpace[/Indexed/DeviceRGB 16<{bytes(few.getpalette()[:48]).hex()}000000>]'
+keyed, opacity = Image.frombytes('L', c.size, few.tobytes()), see_through(c).getchannel('A')
+keyed.paste(16, opacity.point(lambda v: 255 - v))
+idat = (lambda file: file[file.index(b'IDAT') + 4:-16])(encode(c, 'PNG', optimize=True))
+form = lambda add: add(f'/Subtype/Form/BBox[0 0 1 1]/Matrix[0 -1 1 0 0 1]/Resources<</XObject<</J {add(*picture(left, "DCT"))}>>>>', b'/J Do')
+one = lambda make: lambda add: ('', '/I ' + make(add), whole % '/I Do')
+for name, custom in {
+    'predictor': one(lambda add: add(f'{image}/Filter/FlateDecode/DecodeParms<</Predictor 15/Colors 3/Columns 384>>'
+                                     f'/BitsPerComponent 8/ColorSpace[/ICCBased {add("/N 3", b" ")}]', idat)),
+    'cmyk': one(lambda add: add(f'{image}/Filter/DCTDecode/BitsPerComponent 8/ColorSpace/DeviceCMYK/Decode[1 0 1 0 1 0 1 0]',
+                                encode(c.convert('CMYK'), 'JPEG'))),
+    'soft-alpha': one(lambda add: add(*(lambda d, data: (f'{d}/SMask {add(*raw(opacity, grey))}', data))(*picture(c, 'DCT')))),
+    'keyed-alpha': one(lambda add: add(*raw(keyed, indexed + '/Mask[16 16]'))),
+    'stencil-alpha': lambda add: ('', f'/I {add(*picture(c, "DCT"))}/M {add(*raw(opacity.convert("1"), "/ImageMask true"))}',
+                                  whole % '/I Do 1 g /M Do'),
+    'clipped-form': lambda add: ('', f'/F {form(add)}/B {add(*picture(black, "Flate"))}',
+                                 '% a (comment\nBT [(/B Do \\) Q)] TJ ET ' + whole % '/F Do 2 2 1 1 re W n /B Do'),
+    'annotation': lambda add: (f'/Annots[<</Subtype/Stamp/Rect[0 0 92.16 122.88]/AP<</N {form(add)}>>>>]', '', ' '),
+    'inline': lambda add: ('', '', whole % f'BI /W 384/H 512/BPC 8/CS/RGB/F[/A85/DCT] ID {base64.a85encode(encode(c, "JPEG")).decode()}~> EI'),
+}.items():
+    write(f'{name}.pdf', pdf(c, custom=custom))
+write('refused/jbig2.pdf', pdf(c, custom=one(lambda add: add(f'{image}/Filter/JBIG2Decode/ImageMask true', b' '))))
+write('pages/one-face.pdf', pdf(black.resize((600, 40)), None, c, c.crop((0, 0, 384, 90))))
+write('planes-lzw.tif', tiff(c, '-B -c lzw:2 -p separate -r 100'))
+write('palette-runs.tif', encode(few, 'TIFF', compression='packbits'))
+write('cmyk-zstd.tif', tiff(c.convert('CMYK'), '-c zstd'))
+write('rgb-jpeg-tiles.tif', tiff(c, '-c jpeg:r -t'))
+write('grey-fax.tif', tiff(c.convert('L').point(lambda v: 255 * (v > 160)).convert('1'), '-c g4 -f lsb2msb'))
+write('refused/lab.tif', encode(Image.new('LAB', (64, 64)), 'TIFF', compression='tiff_adobe_deflate'))
 write('jpeg.tif', tiff(c, '-c jpeg -r 64'))
 write('tiles-alpha.tif', tiff(see_through(c), '-c zip -t'))
 write('turned.tif', encode(left, 'TIFF', compression='tiff_adobe_deflate', tiffinfo={274: 6}))
