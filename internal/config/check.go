@@ -53,7 +53,7 @@ func (c *Config) check() []finding {
 		add(s.LibrarySHA256 != "" && !digestRE.MatchString(s.LibrarySHA256), "faces.second.library_sha256",
 			"give 64 small hexadecimal digits, or nothing for the known build")
 	}
-	add(c.Faces.Engine != "on" && c.Faces.Engine != "off", "faces.engine", "use on or off")
+	add(!slices.Contains([]string{"on", "go-face", "off"}, c.Faces.Engine), "faces.engine", "use on, go-face or off")
 	add(c.Faces.Workers < 0 || c.Faces.Workers > 64, "faces.workers", "use 0 (one per core) to 64")
 	add(c.Faces.MaxQueue < 1 || c.Faces.MaxQueue > 10000, "faces.max_queue", "use 1 to 10000")
 	add(c.Faces.MaxBytes < 64<<10 || c.Faces.MaxBytes > 64<<20, "faces.max_bytes", "use 65536 (64 KiB) to 67108864 (64 MiB)")

@@ -121,9 +121,8 @@ type Link struct {
 
 // Faces tunes the face engine.
 type Faces struct {
-	// Engine is on (default) or off. Off needs no models; photos are then
-	// refused with face_engine_absent, while templates, names and documents
-	// match as before.
+	// Engine is on (the fast path, default), go-face or off. Off needs no models; photos are then refused with
+	// face_engine_absent, while templates, names and documents match as before.
 	Engine string `yaml:"engine"`
 	// ModelsDir holds the three dlib files; default "": $VIGIE_MODELS,
 	// ./var/models, /var/lib/vigie/models, ../share/vigie/models from the program, /usr/share/vigie/models, in turn.

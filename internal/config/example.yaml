@@ -126,8 +126,9 @@ link:
   moved: {}
 
 faces:
-  # on or off. Off needs no models: photos are refused with face_engine_absent,
-  # everything else works.
+  # on, go-face or off. On is the fast path; go-face has that library detect and
+  # encode with the same models, more slowly. Off needs no models: photos are
+  # refused with face_engine_absent, everything else works.
   engine: "on"
   # Folder of the dlib models. Empty: $VIGIE_MODELS, ./var/models,
   # /var/lib/vigie/models, ../share/vigie/models from the program,

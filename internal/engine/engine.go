@@ -60,6 +60,7 @@ func open(c config.Faces, model string, second *Second, log *slog.Logger) (Engin
 	}
 	opt := face.Options{
 		ModelDir: dir, Workers: workers, Queue: c.MaxQueue, MaxBytes: c.MaxBytes, MaxPixels: c.MaxPixels, Logger: log,
+		GoFace: c.Engine == "go-face",
 	}
 	if second != nil {
 		opt.Second = &second.Options
@@ -79,7 +80,7 @@ func open(c config.Faces, model string, second *Second, log *slog.Logger) (Engin
 	if warning != "" {
 		log.Warn("the face engine is not what it should be; see 'vigie doctor'", "warning", warning, "forward_pass", forward.String())
 	} else {
-		log.Info("the face engine is ready", "workers", workers, "forward_pass", forward.String(), "model", e.Model())
+		log.Info("the face engine is ready", "engine", c.Engine, "workers", workers, "forward_pass", forward.String(), "model", e.Model())
 	}
 	return e, nil
 }

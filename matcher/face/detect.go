@@ -2,6 +2,16 @@ package face
 
 import "vigie/matcher/face/dlib"
 
+// detect finds faces in the way that the engine is set up for.
+func (j *job) detect(worker encoder, p dlib.Pixels, foregroundOnly bool) ([]dlib.Detection, error) {
+	if j.engine.goFace != nil {
+		return j.engine.detectWithGoFace(worker, p)
+	} else if foregroundOnly {
+		return j.engine.detectCoarseToFine(worker, p)
+	}
+	return j.engine.detect(worker, p)
+}
+
 // detect finds all faces of a picture, the surest first.
 func (e *Engine) detect(worker encoder, p dlib.Pixels) ([]dlib.Detection, error) {
 	return e.detectFrom(worker, p, 0)

@@ -1,10 +1,7 @@
-// Package face turns a photo into a face sample: a gate that is cheap to say no,
-// decoding to upright pixels at the size needed, detection, alignment and encoding
-// by face/dlib, and a quality measure. Every refusal is a *watchlist.FaceError
-// that says in one sentence what to do. DESIGN.md has the stages and what a
-// template depends on.
+// Package face turns a photo into a face sample. Make an Engine with NewEngine, then call Extract for a probe or Enrol for a
+// photo that an entry keeps. Every refusal is a *watchlist.FaceError that says in one sentence what to do. DESIGN.md has the
+// stages and what a template depends on.
 //
-// Photos come from strangers. Their bytes are judged by header first and decoded
-// with bounded memory: JPEGs by libjpeg behind the checks of face/dlib, all else
-// by Go code. A panic of a decoder is an answer, not an end.
+// Photos come from strangers. A file is judged by its header first, and then decoded with bounded memory, by a C library or
+// by Go code. A node therefore runs the engine in the sandbox of package apart. A decoder's panic becomes a refusal.
 package face

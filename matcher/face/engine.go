@@ -42,12 +42,14 @@ type Options struct {
 	// One more is refused with face_engine_overloaded.
 	Queue int
 	// MaxBytes caps a photo's file, default 30 MiB; MaxPixels its picture,
-	// default 40 million, of which a 16-bit picture counts double.
+	// default 110 million, of which a 16-bit picture counts double.
 	MaxBytes  int64
 	MaxPixels int
 	// Second adds a second encoder: templates are composite then, the dlib
 	// template and the second encoder's after it. nil for none.
 	Second *onnx.Options
+	// GoFace has go-face detect and encode, in place of the fast path.
+	GoFace bool
 	Logger *slog.Logger
 }
 
@@ -60,6 +62,7 @@ type Engine struct {
 	room    int64 // workers plus queue
 	inside  atomic.Int64
 	second  *second // nil without a second encoder
+	goFace *dlib.Reference // nil on the fast path
 	closing chan struct{}
 	once    sync.Once
 }
@@ -99,6 +102,11 @@ func NewEngine(o Options) (*Engine, error) {
 		return nil, fmt.Errorf("face engine: %w", err)
 	}
 	e.fill(pool)
+	if o.GoFace {
+		if e.goFace, err = dlib.OpenReference(o.ModelDir); err != nil {
+			return nil, errors.Join(fmt.Errorf("face engine: %w", err), e.Close())
+		}
+	}
 	return e, nil
 }
 
@@ -225,6 +233,9 @@ func (e *Engine) Close() error {
 		}
 		if e.second != nil {
 			e.second.close()
+		}
+		if e.goFace != nil {
+			e.goFace.Close()
 		}
 	})
 	return nil

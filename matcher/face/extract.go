@@ -235,6 +235,9 @@ func (j *job) encode(ctx context.Context, worker encoder, fine view, box image.R
 
 // embed makes the templates that the job is for.
 func (j *job) embed(worker encoder, face *aligned) error {
+	if j.engine.goFace != nil {
+		return j.embedWithGoFace(face)
+	}
 	var found encodings
 	which := probeCrops
 	if j.template == asReference {

@@ -76,11 +76,7 @@ func (j *job) search(ctx context.Context, worker encoder) (found []dlib.Detectio
 	seen = fine
 	seen.rgb = fine.scaled(searchSize, false)
 	j.lap(StageDecode)
-	detect := j.engine.detect
-	if j.foregroundOnly {
-		detect = j.engine.detectCoarseToFine
-	}
-	found, err = detect(worker, seen.Pixels)
+	found, err = j.detect(worker, seen.Pixels, j.foregroundOnly)
 	j.lap(StageDetect)
 	found = largestFirst(found)
 	if err != nil || len(found) > 0 && (found[0].Box.Dx() >= surelyAll || seen.long() >= j.head.long()) {
@@ -111,7 +107,7 @@ func (j *job) searchAgain(ctx context.Context, worker encoder, seen, fine view) 
 		fine = seen
 	}
 	j.lap(StageDecode)
-	found, err = j.engine.detect(worker, seen.Pixels)
+	found, err = j.detect(worker, seen.Pixels, false)
 	j.lap(StageDetect)
 	return largestFirst(found), seen, fine, err
 }

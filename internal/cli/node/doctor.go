@@ -194,8 +194,8 @@ func (d *doctor) checkCPU() {
 	}
 }
 
-// checkModels verifies and loads the model files, and times one forward pass through the encoder. The check keeps
-// the name "blas", which scripts may look for.
+// checkModels verifies and loads the model files, compares the fast path with go-face, and times one forward pass. The
+// last check keeps the name "blas", which scripts may look for.
 func (d *doctor) checkModels(c *config.Config) {
 	if c.Faces.Engine == "off" {
 		d.warn("faces", "set faces.engine to \"on\" to match photos", "the face engine is turned off")
@@ -223,6 +223,11 @@ func (d *doctor) checkModels(c *config.Config) {
 		return
 	}
 	defer e.Close()
+	if err := dlib.CheckReference(dir); err != nil {
+		d.fail("go-face", "set faces.engine to \"go-face\", and build Vigie again on this machine", "%v", err)
+	} else {
+		d.ok("go-face", "the fast path gives go-face's landmarks and encoding of a drawn face; faces.engine is %s", c.Faces.Engine)
+	}
 	forward, warning := e.SelfTest()
 	if warning != "" {
 		d.warn("blas", "see the text; photos are still matched, but slowly", "%s", warning)

@@ -8,9 +8,7 @@ import (
 	goface "github.com/Kagami/go-face"
 )
 
-// Reference is go-face, the engine of record: on the same pixels a Recognizer
-// gives the same boxes, landmarks and template bits. It serves tests, `doctor`
-// and benchmarks; photos are worked on by Recognizers.
+// Reference is go-face, against which a Recognizer is checked. Its methods may be called concurrently, except Close.
 type Reference struct{ rec *goface.Recognizer }
 
 // OpenReference loads go-face with the models of dir.

@@ -10,6 +10,7 @@ import (
 	"image"
 	"image/jpeg"
 	"math"
+	"slices"
 	"time"
 )
 
@@ -94,8 +95,8 @@ func CheckReference(dir string) error {
 	if err != nil {
 		return err
 	}
-	if len(want) != 1 || !SameEncoding(want[0].Template, got) {
-		return errors.New("the face engine and go-face give different templates of the specimen")
+	if len(want) != 1 || !SameEncoding(want[0].Template, got) || !slices.Equal(want[0].Points, a.Points[:]) {
+		return errors.New("the fast path and go-face give different landmarks or encodings of the specimen")
 	}
 	return nil
 }
