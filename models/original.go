@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"time"
 
 	"vigie/internal/durable"
 	"vigie/models/openvino"
@@ -60,13 +61,18 @@ func FolderSource(dir string) Source {
 
 // WebSource downloads the files from the folder at an address, until ctx ends.
 func WebSource(ctx context.Context, folder *url.URL) Source {
+	const answerTimeout = 15 * time.Second
+	ctx, cancel := context.WithCancelCause(ctx)
 	return func(name string) (io.ReadCloser, string, error) {
 		address := folder.JoinPath(name)
 		request, err := http.NewRequestWithContext(ctx, http.MethodGet, address.String(), nil)
 		if err != nil {
 			return nil, "", err
 		}
+		// Where a firewall drops packets, no answer ever begins, and the wait for one is cut short.
+		timer := time.AfterFunc(answerTimeout, func() { cancel(fmt.Errorf("no answer within %s", answerTimeout)) })
 		response, err := http.DefaultClient.Do(request)
+		timer.Stop()
 		if err != nil {
 			return nil, "", err
 		}

@@ -1,8 +1,9 @@
 # The Debian package: make deb
 name: vigie
-arch: amd64
+arch: ${ARCH}
 platform: linux
 version: ${VERSION}
+version_schema: none
 section: net
 priority: optional
 maintainer: Vigie maintainers <root@localhost>
@@ -10,17 +11,17 @@ description: |
   replicated watchlist for border posts
   Compares travellers with a list of wanted smugglers and traffickers, by face,
   name and document, and answers with ranked, explained leads. A person decides.
-# The source is under Apache-2.0, but the program links poppler.
-license: GPL-3.0-only
-depends: [adduser, libdlib19.1, libopenblas0 | libblas3, liblapack3, libjpeg62-turbo, libopenjp2-7, libheif1, libpng16-16, libtiff6, libpoppler126]
-# systemd reaches a TPM through the two libtss2 packages.
-recommends: [ca-certificates, libtss2-esys-3.0.2-0, libtss2-rc0]
+license: Apache-2.0
+depends: [adduser, "${LIBRARIES}"]
+# OpenBLAS speeds go-face up. systemd reaches a TPM through the two libtss2 packages.
+recommends: [libopenblas0, ca-certificates, libtss2-esys-3.0.2-0, libtss2-rc0]
 contents:
   - {src: bin/vigie, dst: /usr/bin/vigie, file_info: {mode: 0755}}
   - {src: packaging/vigie-run, dst: /usr/sbin/vigie-run, file_info: {mode: 0755}}
   # make deb lays these two out as make install does.
   - {src: var/deb/usr/share/vigie, dst: /usr/share/vigie, type: tree}
   - {src: var/deb/usr/share/doc/vigie, dst: /usr/share/doc/vigie, type: tree}
+  - {src: LICENSE, dst: /usr/share/doc/vigie/copyright, file_info: {mode: 0644}}
   - {src: bin/vigie.cdx.json, dst: /usr/share/doc/vigie/vigie.cdx.json, file_info: {mode: 0644}}
   - {src: packaging/vigie.service, dst: /lib/systemd/system/vigie.service, file_info: {mode: 0644}}
   - {src: packaging/vigie-backup.service, dst: /lib/systemd/system/vigie-backup.service, file_info: {mode: 0644}}

@@ -87,5 +87,5 @@ func rootCommand(env *cli.Env) *cobra.Command {
 	return root
 }
 
-// version is set by the linker: -ldflags '-X main.version=…'. If it is empty, the module's version is shown.
-var version string
+// version is the release that this tree leads to. The Makefile reads it here, and has the linker replace it with what git says.
+var version = "v1.0.0"

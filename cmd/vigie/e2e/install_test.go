@@ -86,7 +86,7 @@ func TestInstallFromClone(t *testing.T) {
 	dir, elsewhere := t.TempDir(), t.TempDir()
 	clone, prefix := filepath.Join(dir, "clone"), filepath.Join(dir, "stage/opt/a b")
 	runOutside(t, dir, "git", "clone", "--quiet", url, clone)
-	runOutside(t, clone, "make", "install", "DESTDIR="+filepath.Join(dir, "stage"), "PREFIX=/opt/a b")
+	runOutside(t, clone, "make", "install", "DOWNLOAD=no", "DESTDIR="+filepath.Join(dir, "stage"), "PREFIX=/opt/a b")
 	if err := os.RemoveAll(clone); err != nil {
 		t.Fatal(err)
 	}

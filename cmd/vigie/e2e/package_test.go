@@ -132,6 +132,12 @@ func TestPackage(t *testing.T) {
 	if out, err := exec.Command("dpkg-deb", "--extract", deb, unpacked).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
+	fields, architecture := runOutside(t, dir, "dpkg-deb", "--field", deb), runOutside(t, dir, "dpkg", "--print-architecture")
+	for _, want := range []string{"Architecture: " + architecture, "libdlib", "libdav1d", "libc6 (>= "} {
+		if !strings.Contains(fields, want) {
+			t.Errorf("no %q in\n%s", want, fields)
+		}
+	}
 	checkManual(t, filepath.Join(unpacked, "usr"))
 	checkNotices(t, filepath.Join(unpacked, "usr"))
 	script := strings.NewReplacer("PORT1", freePort(t), "PORT2", freePort(t)).Replace(installed)
