@@ -42,7 +42,7 @@ PREFIX ?= /usr/local
 # The program finds share/vigie from its own path, so the installed tree may be moved.
 ROOT = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))
 DOC = $(ROOT)/share/doc/vigie
-install: check-prefix build install-data try-recommended ## program, models, demo portraits and manual, under PREFIX (/usr/local) and DESTDIR
+install: check-prefix build install-data try-recommended ## program, models, portraits and manual, under PREFIX (/usr/local) and DESTDIR
 	install -D -m 0755 bin/vigie "$(ROOT)/bin/vigie"
 	find $(ENCODERS) -name '*.onnx' -exec install -m 0644 -t "$(ROOT)/share/vigie/models" {} +
 
@@ -77,7 +77,8 @@ test-install:
 
 # Between releases the commit's time follows the number, so that apt takes a later build for an upgrade.
 NUMBER = $(firstword $(subst -, ,$(subst +, ,$(VERSION))))
-DEB_VERSION = $(NUMBER:v%=%)$(if $(filter-out $(NUMBER),$(VERSION)),+$(shell TZ=UTC git log -1 --format=%cd.%h --date=format-local:%Y%m%d%H%M))
+STAMP = $(shell TZ=UTC git log -1 --format=%cd.%h --date=format-local:%Y%m%d%H%M)
+DEB_VERSION = $(NUMBER:v%=%)$(if $(filter-out $(NUMBER),$(VERSION)),+$(STAMP))
 deb: APT += dpkg-dev
 deb: release ## bin/vigie_VERSION_ARCH.deb: what install puts in place, and the systemd units
 	@rm -rf bin/*.deb var/deb
@@ -117,7 +118,8 @@ OS_RELEASE = /etc/os-release
 deps: ## the C++ libraries of the face engine, from Debian or Ubuntu
 	@if ! grep -qsE '^ID(_LIKE)?=.*(debian|ubuntu)' $(OS_RELEASE); then \
 	  echo "*** This is neither Debian nor Ubuntu. Going on; the build needs what they call: $(APT)" >&2; exit 0; fi; \
-	missing=""; for p in $(APT); do dpkg-query -W -f='$${Status}' $$p 2>/dev/null | grep -q 'install ok installed' || missing="$$missing $$p"; done; \
+	missing=""; for p in $(APT); do \
+	  dpkg-query -W -f='$${Status}' $$p 2>/dev/null | grep -q 'install ok installed' || missing="$$missing $$p"; done; \
 	if [ -z "$$missing" ]; then exit 0; fi; \
 	if [ "$$(id -u)" != 0 ]; then echo "Missing packages. As root: apt-get update && apt-get install -y --no-install-recommends$$missing" >&2; exit 1; fi; \
 	echo "installing:$$missing"; \

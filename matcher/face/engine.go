@@ -61,8 +61,8 @@ type Engine struct {
 	count   int
 	room    int64 // workers plus queue
 	inside  atomic.Int64
-	second  *second // nil without a second encoder
-	goFace *dlib.Reference // nil on the fast path
+	second  *second         // nil without a second encoder
+	goFace  *dlib.Reference // nil on the fast path
 	closing chan struct{}
 	once    sync.Once
 }

@@ -132,7 +132,8 @@ func TestRefusedFormats(t *testing.T) {
 func TestPagesOfPDF(t *testing.T) {
 	e, file := engine(t), listCards(t, "pages/*")["one-face.pdf"]
 	got, err := extract(t, e, file)
-	if want, _ := extract(t, e, listCards(t, "dct.pdf")["dct.pdf"]); err != nil || got.Box != want.Box || distance(got.Template, want.Template) > 0 {
+	want, _ := extract(t, e, listCards(t, "dct.pdf")["dct.pdf"])
+	if err != nil || got.Box != want.Box || distance(got.Template, want.Template) > 0 {
 		t.Errorf("box %v, want %v: %v", got.Box, want.Box, err)
 	}
 	shown, err := e.ConvertToJPEG(t.Context(), file)

@@ -25,7 +25,7 @@ func choosePage(head header, sought string, shows func(header) (bool, error)) (h
 			chosen = append(chosen, n)
 		}
 		if len(chosen) > 1 {
-			return head, refuse(watchlist.FaceUnsupported, nil, "Several pages of the PDF show %s: send the page that is meant alone.", sought)
+			return head, refuse(watchlist.FaceUnsupported, nil, "Several pages of the PDF show %s: send the right page alone.", sought)
 		}
 	}
 	return head.turnTo(append(chosen, 0)[0]), nil

@@ -50,7 +50,9 @@ func TestE2EEveryFormat(t *testing.T) {
 	others, _ := filepath.Glob(cards + "../specimen*")
 	for _, file := range slices.Concat(files, others, []string{cards + "pages/one-face.pdf"}) {
 		if strings.Contains(file, "fax") { // Black and white leave too little of the face.
-			call(t, c, 0, "POST", "/v1/photos/convert", mustJSON(t, client.PhotoFile{Image: readFile(t, file)})).decode(t, new(client.PhotoFile))
+			var photo client.PhotoFile
+			call(t, c, 0, "POST", "/v1/photos/convert", mustJSON(t, client.PhotoFile{Image: readFile(t, file)})).decode(t, &photo)
+			checkShown(t, file, photo.Image)
 			continue
 		}
 		v.has(v.ok(append([]string{"match", "photo", "--json", file}, forTest...)...), id)
@@ -127,7 +129,8 @@ func TestVersionFollowsTag(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	runOutside(t, repoRoot, "cp", "--parents", "Makefile", "tools/test.mk", "benchmarks/bench.mk", "cmd/vigie/root.go", dir)
-	const commit, number, later = "git -c user.name=t -c user.email=t@localhost commit -q --allow-empty -m t", `\d+\.\d+\.\d+`, `\+\d{12}\.\w+`
+	const commit = "git -c user.name=t -c user.email=t@localhost commit -q --allow-empty -m t"
+	const number, later = `\d+\.\d+\.\d+`, `\+\d{12}\.\w+`
 	for _, step := range [][2]string{
 		{"true", "v" + number + " " + number},
 		{"git init -q && " + commit, "v" + number + `\+\w+ ` + number + later},
@@ -152,7 +155,8 @@ cp /etc/hosts "$root/etc"
 mkdir -p "$root/src" var/debian-cache
 { git ls-files; ls -d api/console/pages/app var/npm var/demo-faces var/models/*.dat var/models/lib*; } | tar -cT - | tar -xC "$root/src"
 bind() { mkdir -p "$root$2"; mount --bind "$1" "$root$2"; }
-bind /dev /dev; bind "$(go env GOROOT)" /usr/local/go; bind "$(go env GOMODCACHE)" /root/go/pkg/mod; bind var/debian-cache /root/.cache/go-build
+bind /dev /dev; bind "$(go env GOROOT)" /usr/local/go; bind "$(go env GOMODCACHE)" /root/go/pkg/mod
+bind var/debian-cache /root/.cache/go-build
 mount -t proc none "$root/proc"
 exec chroot "$root" env -i HOME=/root PATH=/usr/local/go/bin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin GOPROXY=off bash -c "$INSIDE"`
 

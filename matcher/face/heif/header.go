@@ -133,7 +133,7 @@ func readLayer(it *item, fileBytes int) (layer, error) {
 	return l, nil
 }
 
-// estimateMemory returns the peak of Decode. A codec holds about twice the frame that it decodes.
+// estimateMemory returns the peak of Decode. It allows a codec twice the frame that it decodes.
 func (h *Header) estimateMemory() int64 {
 	tile := h.colour.tiles[0]
 	deep, subsampled := true, false

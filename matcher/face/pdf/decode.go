@@ -134,7 +134,9 @@ func (m matrix) then(n matrix) matrix {
 	return matrix{m[0]*n[0] + m[1]*n[2], m[0]*n[1] + m[1]*n[3], m[2]*n[0] + m[3]*n[2], m[2]*n[1] + m[3]*n[3], e, f}
 }
 
-func (m matrix) mapPoint(x, y float64) (float64, float64) { return m[0]*x + m[2]*y + m[4], m[1]*x + m[3]*y + m[5] }
+func (m matrix) mapPoint(x, y float64) (float64, float64) {
+	return m[0]*x + m[2]*y + m[4], m[1]*x + m[3]*y + m[5]
+}
 
 // area returns the area to which m maps a unit square.
 func (m matrix) area() float64 { return math.Abs(m[0]*m[3] - m[1]*m[2]) }

@@ -149,7 +149,8 @@ func (s *survey) readPage(n int) error {
 	}
 	upright := []matrix{{1, 0, 0, -1}, {0, 1, 1, 0}, {-1, 0, 0, 1}, {0, -1, -1, 0}}[inherited.Rotate/90&3]
 	paper := cmp.Or(inherited.CropBox, inherited.MediaBox, types.RectForDim(612, 792))
-	g := state{place: upright, visible: upright.mapBox(box{paper.LL.X, paper.LL.Y, paper.UR.X, paper.UR.Y}), fill: color.RGBA{A: 255}, opacity: 1}
+	visible := upright.mapBox(box{paper.LL.X, paper.LL.Y, paper.UR.X, paper.UR.Y})
+	g := state{place: upright, visible: visible, fill: color.RGBA{A: 255}, opacity: 1}
 	contents := s.getArray(page, "Contents")
 	if one, ok := s.get(page, "Contents").(types.StreamDict); ok {
 		contents = types.Array{one}

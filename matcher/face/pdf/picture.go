@@ -90,7 +90,9 @@ func (s *survey) readSamples(stream types.StreamDict, resources types.Object) (*
 	for key, value := range stream.Dict {
 		d[spellName(types.Name(key))] = value
 	}
-	getSize := func(fallback float64, o types.Object, key string) int { return int(min(s.getNumber(fallback, o, key), maxSide)) }
+	getSize := func(fallback float64, o types.Object, key string) int {
+		return int(min(s.getNumber(fallback, o, key), maxSide))
+	}
 	p := &samples{stream: types.StreamDict{Dict: d, Raw: stream.Raw}}
 	p.Width, p.Height, p.Bits = getSize(0, d, "Width"), getSize(0, d, "Height"), getSize(8, d, "BitsPerComponent")
 	filters, allOptions := s.getArray(d, "Filter"), s.getArray(d, "DecodeParms")
@@ -120,7 +122,8 @@ func (s *survey) readSamples(stream types.StreamDict, resources types.Object) (*
 	}
 	p.Inverted = p.Inverted != (len(ranges) > 0 && ranges[0] > 0)
 	readable := p.Valid()
-	switch predictor, isSet := getSize(1, options, "Predictor"), func(key string) bool { return s.get(options, key) == types.Boolean(true) }; p.filter {
+	isSet := func(key string) bool { return s.get(options, key) == types.Boolean(true) }
+	switch predictor := getSize(1, options, "Predictor"); p.filter {
 	case "FlateDecode", "LZWDecode":
 		p.Differences, p.Filtered, p.lateLZW = predictor == 2, predictor >= 10, getSize(1, options, "EarlyChange") == 0
 		bitsOfPixel := getSize(1, options, "Colors") * getSize(8, options, "BitsPerComponent")
@@ -170,7 +173,8 @@ func (s *survey) readColours(l *raster.Layout, space, resources types.Object, de
 		base.Channels, base.Width = base.Colours, min(len(table)/max(base.Colours, 1), 256)
 		if err == nil && base.Valid() && base.Width > 0 {
 			// The table is in memory and holds one whole row, so reading it can't fail.
-			_ = base.ReadRows(context.Background(), []io.Reader{bytes.NewReader(table)}, func(_ int, rgb []byte) { l.Colours, l.Palette = 1, rgb })
+			keep := func(_ int, rgb []byte) { l.Colours, l.Palette = 1, rgb }
+			_ = base.ReadRows(context.Background(), []io.Reader{bytes.NewReader(table)}, keep)
 		}
 	default:
 		l.Colours = map[string]int{"DeviceGray": 1, "CalGray": 1, "DeviceRGB": 3, "CalRGB": 3, "DeviceCMYK": 4}[family]

@@ -99,7 +99,8 @@ func openTIFF(file []byte) (page *tiffPage, err error) {
 		for e := range slices.Chunk(file[at+2:end], 12) {
 			t.entries[int(order.Uint16(e))] = e
 		}
-		isPage, hasPage := t.readNumber(tagSubfile, 0, 0)&previewOrMask == 0, page != nil && page.readNumber(tagSubfile, 0, 0)&previewOrMask == 0
+		isPage := t.readNumber(tagSubfile, 0, 0)&previewOrMask == 0
+		hasPage := page != nil && page.readNumber(tagSubfile, 0, 0)&previewOrMask == 0
 		if n == maxDirectories || isPage && hasPage {
 			return nil, errTIFFPages
 		} else if isPage || page == nil {

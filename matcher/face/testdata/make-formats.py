@@ -145,7 +145,8 @@ def pdf(*pages, kind='DCT', strips=1, rotate=0, margin=0, custom=None):
             drawing += f'q {" ".join(f"{v * .24:.2f}" for v in place)} cm /I{i} Do Q '
         entries, names, drawing = custom(add) if custom else ('', names, drawing)
         size = f'{(width + 2 * margin) * .24:.2f} {(height + 2 * margin) * .24:.2f}'
-        kids.append(add(f'/Type/Page/Parent 2 0 R/MediaBox[0 0 {size}]/Rotate {rotate}{entries}/Contents {add("", drawing.encode("latin1"))}'
+        kids.append(add(f'/Type/Page/Parent 2 0 R/MediaBox[0 0 {size}]/Rotate {rotate}{entries}'
+                        f'/Contents {add("", drawing.encode("latin1"))}'
                         f'/Resources<</XObject<<{names}>>/Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>'))
     objects[1] = f'<</Type/Pages/Count {len(kids)}/Kids[{" ".join(kids)}]>>'.encode()
     file, table = b'%PDF-1.5\n', f'xref\n0 {len(objects) + 1}\n0000000000 65535 f \n'
@@ -195,7 +196,8 @@ indexed = f'/BitsPerComponent 8/ColorSpace[/Indexed/DeviceRGB 16<{bytes(few.getp
 keyed, opacity = Image.frombytes('L', c.size, few.tobytes()), see_through(c).getchannel('A')
 keyed.paste(16, opacity.point(lambda v: 255 - v))
 idat = (lambda file: file[file.index(b'IDAT') + 4:-16])(encode(c, 'PNG', optimize=True))
-form = lambda add: add(f'/Subtype/Form/BBox[0 0 1 1]/Matrix[0 -1 1 0 0 1]/Resources<</XObject<</J {add(*picture(left, "DCT"))}>>>>', b'/J Do')
+form = lambda add: add(f'/Subtype/Form/BBox[0 0 1 1]/Matrix[0 -1 1 0 0 1]/Resources<</XObject<</J {add(*picture(left, "DCT"))}>>>>',
+                       b'/J Do')
 one = lambda make: lambda add: ('', '/I ' + make(add), whole % '/I Do')
 for name, custom in {
     'predictor': one(lambda add: add(f'{image}/Filter/FlateDecode/DecodeParms<</Predictor 15/Colors 3/Columns 384>>'
@@ -209,7 +211,8 @@ for name, custom in {
     'clipped-form': lambda add: ('', f'/F {form(add)}/B {add(*picture(black, "Flate"))}',
                                  '% a (comment\nBT [(/B Do \\) Q)] TJ ET ' + whole % '/F Do 2 2 1 1 re W n /B Do'),
     'annotation': lambda add: (f'/Annots[<</Subtype/Stamp/Rect[0 0 92.16 122.88]/AP<</N {form(add)}>>>>]', '', ' '),
-    'inline': lambda add: ('', '', whole % f'BI /W 384/H 512/BPC 8/CS/RGB/F[/A85/DCT] ID {base64.a85encode(encode(c, "JPEG")).decode()}~> EI'),
+    'inline': lambda add: ('', '', whole % f'BI /W 384/H 512/BPC 8/CS/RGB/F[/A85/DCT] ID '
+                                           f'{base64.a85encode(encode(c, "JPEG")).decode()}~> EI'),
 }.items():
     write(f'{name}.pdf', pdf(c, custom=custom))
 write('refused/jbig2.pdf', pdf(c, custom=one(lambda add: add(f'{image}/Filter/JBIG2Decode/ImageMask true', b' '))))
