@@ -129,6 +129,9 @@ func (j *job) run(ctx context.Context, p watchlist.Photo) (err error) {
 		return err
 	}
 	defer release()
+	if j.head, err = j.engine.chooseFacePage(ctx, worker, j.head, p.Bytes); err != nil {
+		return err
+	}
 	if j.source, err = open(ctx, j.head, p.Bytes); err != nil {
 		return refuseSource(ctx, err)
 	}
@@ -232,6 +235,9 @@ func (j *job) encode(ctx context.Context, worker encoder, fine view, box image.R
 
 // embed makes the templates that the job is for.
 func (j *job) embed(worker encoder, face *aligned) error {
+	if j.engine.goFace != nil {
+		return j.embedWithGoFace(face)
+	}
 	var found encodings
 	which := probeCrops
 	if j.template == asReference {
