@@ -103,6 +103,10 @@ func (d *demo) enrol(ctx context.Context) error {
 	}
 	if len(d.portraits) > 0 {
 		d.say("   %d of %d portraits enrolled: template in the log, photo beside it", len(kept), len(d.portraits))
+		if d.flags.faces == "" {
+			d.say("   The portraits are stock photos from Themesberg's Volt dashboard (MIT), under made-up names.\n" +
+				"   The people shown have nothing to do with this list or with any other.")
+		}
 		d.expect(len(kept) > 0, "no portrait could be enrolled")
 	}
 	d.portraits = kept
