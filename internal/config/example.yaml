@@ -180,7 +180,7 @@ match:
   # that `vigie entry impact` counts instead of estimating. Empty: none.
   population: ""
   # The code that scans the faces: auto (the fastest that this CPU can run),
-  # avx512vnni, avx2 or portable. The answers are the same, bit for bit.
+  # avx2 (also called avx512vnni) or portable. The answers are the same, bit for bit.
   kernel: auto
   # Face searches that may wait while all cores search; beyond it the answer is
   # 503, to be sent again.

@@ -275,7 +275,7 @@ func (d *doctor) checkKernel(name string) {
 		d.warn("kernel", "set match.kernel to \"auto\", unless the slower one is wanted", "faces are searched with %s, this CPU can run %s",
 			k.Name(), best)
 	case best == "portable":
-		d.warn("kernel", "a machine with AVX2 or AVX-512 VNNI searches several times faster",
+		d.warn("kernel", "a machine with AVX2 searches several times faster",
 			"faces are searched with portable, the only one that this CPU can run")
 	default:
 		d.ok("kernel", "faces are searched with %s; this CPU can run %s", best, engine.KernelNames())
