@@ -35,7 +35,10 @@ func framePictures(pictures []placed) page {
 	)
 	all, largest, scale, decoding := pictures[0].visible, 0.0, 0.0, int64(0)
 	for _, p := range pictures {
-		all, largest = all.include(p.visible.left, p.visible.top).include(p.visible.right, p.visible.bottom), max(largest, p.visible.area())
+		all = all.include(p.visible.left, p.visible.top).include(p.visible.right, p.visible.bottom)
+		if len(p.listLayers()) > 0 {
+			largest = max(largest, p.visible.area())
+		}
 	}
 	for _, p := range pictures {
 		memory := int64(0)

@@ -206,6 +206,7 @@ func (s *survey) readContent(streams types.Array, resources types.Object, g stat
 		content.WriteString(string(stream.Content) + "\n")
 	}
 	var saved []state
+	previous, isRectangle := "", false // isRectangle says that the path is one rectangle and nothing else
 	for rest, path := content.String(), noBox; rest != "" && err == nil; {
 		operator, operands := s.readOperation(&rest)
 		v, name := s.getNumbers(operands), ""
@@ -223,6 +224,7 @@ func (s *survey) readContent(streams types.Array, resources types.Object, g stat
 		case operator == "cm" && len(v) == 6:
 			g.place = matrix(v).then(g.place)
 		case operator == "re" && len(v) == 4:
+			isRectangle = path == noBox
 			v = []float64{v[0], v[1], v[0] + v[2], v[1], v[0], v[1] + v[3], v[0] + v[2], v[1] + v[3]}
 			fallthrough
 		case strings.Contains(" m l c v y ", " "+operator+" "):
@@ -232,6 +234,9 @@ func (s *survey) readContent(streams types.Array, resources types.Object, g stat
 		case operator == "W" || operator == "W*":
 			g.visible = g.visible.intersect(path)
 		case strings.Contains(" n f F f* s S b b* B B* ", " "+operator+" "):
+			if isRectangle && previous == "re" && !strings.ContainsAny(operator, "nsS") {
+				s.noteCover(path, g)
+			}
 			path = noBox
 		case strings.Contains(" g rg k sc scn ", " "+operator+" "):
 			g.fill = makeColour(v)
@@ -242,8 +247,23 @@ func (s *survey) readContent(streams types.Array, resources types.Object, g stat
 		case operator == "ID":
 			err = s.noteInline(operands, &rest, resources, g)
 		}
+		previous = operator
 	}
 	return err
+}
+
+// noteCover notes a filled rectangle that lies over earlier pictures, since people hide a photo that way. A highlighter's
+// rectangle is blended with the page and hides nothing.
+func (s *survey) noteCover(rectangle box, g state) {
+	all := noBox
+	for _, p := range s.pictures {
+		all = all.include(p.visible.left, p.visible.top).include(p.visible.right, p.visible.bottom)
+	}
+	s.words += len(s.pictures)
+	if g.visible = g.visible.intersect(rectangle).intersect(all); g.visible.area() > 0 && !g.blended && !g.softMasked {
+		s.pictures = append(s.pictures, placed{state: g})
+		s.words += int(maxWords / 20 * g.visible.area() / all.area()) // Covering everything 20 times ends the reading.
+	}
 }
 
 func (s *survey) applySettings(g *state, settings types.Object) {
