@@ -14,7 +14,7 @@ import (
 type Set struct {
 	// First compares dlib's templates and answers searches.
 	First *Manager
-	// Second holds the photos that both encoders have seen (ADR 0010). It is nil without a second encoder.
+	// Second holds the photos that both encoders have seen (ADR 0012). It is nil without a second encoder.
 	Second *Manager
 }
 

@@ -38,8 +38,6 @@ type Targets struct {
 	sizes  [halfRow]uint8
 	flip   [halfRow]uint8
 	middle [4]int32
-	// masks are what AVX-512 leaves of the first bytes: low nibbles, and whole codes.
-	masks [words]uint32
 }
 
 // maxShift is how far sums of parts are shifted up at most.
@@ -72,8 +70,8 @@ func (t *Targets) Set(planes int, w *[Dims]int8, shifts *[Parts]uint32, bias uin
 	}
 	for i := range words {
 		low, high := t.shiftLow[i], t.shiftHigh[i]
-		if t.masks[i] = 0x0f0f0f0f; 4*i >= dims/2 {
-			low, high, t.masks[i] = t.shiftFirst[i], t.shiftFirst[i]+4, 0xffffffff
+		if 4*i >= dims/2 {
+			low, high = t.shiftFirst[i], t.shiftFirst[i]+4
 		}
 		for k, shift := range [...]uint32{low, high, t.shiftLast[i]} {
 			t.times[k][i] = 0x1_0001 << shift

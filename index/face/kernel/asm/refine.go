@@ -9,15 +9,12 @@ const (
 	lowWeights   = 0
 	highWeights  = 32
 	firstWeights = 64
-	lastWeights  = 96
-	shiftsAt     = 128 // of words: low, high, first, last
 	shiftRowBias = 256
 	factor       = 260
 	timesAt      = 272 // for AVX2, as what follows
 	sizesAt      = timesAt + 3*halfRow
 	flipAt       = sizesAt + halfRow
 	middleAt     = flipAt + halfRow
-	masksAt      = middleAt + 16
 )
 
 const (

@@ -215,7 +215,7 @@ func (s *summer) store() {
 	}
 }
 
-// takeAllAVX2 is takeAllVNNI for what sumAllAVX2 leaves. Of 64 lanes it takes two
+// takeAllAVX2 appends the lanes that sumAllAVX2 marked to the survivors of each query. Of 64 lanes it takes two
 // whether so many reach the threshold or not, and goes on when there are more.
 func (a *asm) takeAllAVX2() {
 	a.function("takeAllAVX2", "func(wanted *byte, n int, narrows *byte, base uint32, wishes *uint32, shift int)")
