@@ -61,73 +61,42 @@ func (g Goal) reaches(v float64) bool {
 	return g.AtMost && v <= g.Want || !g.AtMost && v >= g.Want
 }
 
-// GoalTable is the goals as Markdown. Columns that no goal fills are left out.
+// GoalTable lists the measured values as Markdown, to three significant digits. Columns that no goal fills are left out.
+// Bounds and verdicts are in the JSON only.
 func GoalTable(goals []Goal) string {
-	reached := 0
-	best, interval, rests := false, false, false
-	for _, g := range goals {
-		if g.Reached {
-			reached++
-		}
-		best, interval, rests = best || g.Best != nil, interval || g.Interval != nil, rests || g.Rests != ""
-	}
+	intervals := slices.ContainsFunc(goals, func(g Goal) bool { return g.Interval != nil })
+	counts := slices.ContainsFunc(goals, func(g Goal) bool { return g.Rests != "" })
 	var b strings.Builder
-	row := func(what, want, bestPass, value, within, verdict, on string) {
-		cells := []string{what, want}
-		if best {
-			cells = append(cells, bestPass)
+	row := func(figure, value, interval, restsOn string) {
+		cells := []string{figure, value}
+		if intervals {
+			cells = append(cells, interval)
 		}
-		cells = append(cells, value)
-		if interval {
-			cells = append(cells, within)
-		}
-		cells = append(cells, verdict)
-		if rests {
-			cells = append(cells, on)
+		if counts {
+			cells = append(cells, restsOn)
 		}
 		fmt.Fprintf(&b, "| %s |\n", strings.Join(cells, " | "))
 	}
-	fmt.Fprintf(&b, "**%d of %d goals reached**", reached, len(goals))
-	measured := "measured"
-	if best {
-		b.WriteString(" (judged by the median pass)")
-		measured = "median pass"
-	}
-	b.WriteString(":\n\n")
-	row("goal", "want", "best pass", measured, "95 % interval", "reached", "rests on")
-	row("---", "---", "---", "---", "---", "---", "---")
+	row("figure", "measured", "95 % interval", "rests on")
+	row("---", "---", "---", "---")
 	for _, g := range goals {
-		sign, verdict := "≥", "yes"
-		if g.AtMost {
-			sign = "≤"
+		value, interval := "not measured", ""
+		if g.Value != nil {
+			value = g.formatValue(*g.Value)
 		}
-		if !g.Reached {
-			verdict = "**no**"
+		if g.Interval != nil {
+			interval = g.formatValue(g.Interval[0]) + " to " + g.formatValue(g.Interval[1])
 		}
-		row(g.What, sign+" "+g.number(g.Want, "%.10g"), g.measured(g.Best), g.measured(g.Value), g.within(), verdict, g.Rests)
+		row(g.What, value, interval, g.Rests)
 	}
 	return b.String()
 }
 
-// number writes a value in the goal's unit.
-func (g Goal) number(v float64, format string) string {
+// formatValue writes a value in the goal's unit.
+func (g Goal) formatValue(v float64) string {
 	if g.Unit == Share {
 		v *= 100
 	}
-	v, _ = strconv.ParseFloat(fmt.Sprintf(format, v), 64) // rounded, then written without an exponent
+	v, _ = strconv.ParseFloat(fmt.Sprintf("%.3g", v), 64) // rounded, then written without an exponent
 	return strings.TrimSpace(strconv.FormatFloat(v, 'f', -1, 64) + " " + g.Unit)
-}
-
-func (g Goal) measured(v *float64) string {
-	if v == nil {
-		return "not measured"
-	}
-	return g.number(*v, "%.3g")
-}
-
-func (g Goal) within() string {
-	if g.Interval == nil {
-		return ""
-	}
-	return g.number(g.Interval[0], "%.3g") + " to " + g.number(g.Interval[1], "%.3g")
 }

@@ -1,9 +1,6 @@
 package benchmarks
 
-import (
-	"strings"
-	"testing"
-)
+import "testing"
 
 func TestJudge(t *testing.T) {
 	for _, c := range []struct {
@@ -31,22 +28,20 @@ func TestGoalTable(t *testing.T) {
 	share := Goal{What: "FNMR", Want: 0.07, AtMost: true, Unit: Share, Interval: &[2]float64{0.05, 0.0812}, Rests: "300 pairs"}.Judge(0.0643)
 	for _, c := range []struct {
 		goals []Goal
-		want  []string
+		want  string
 	}{
 		{
 			[]Goal{{What: "p50", Want: 60, AtMost: true, Unit: "ms"}, Goal{What: "scaling", Want: 1.7, Unit: "x"}.Judge(1.82, 1.9, 1.6)},
-			[]string{"**1 of 2 goals reached** (judged by the median pass)", "| goal | want | best pass | median pass | reached |\n| --- |", "| p50 | ≤ 60 ms | not measured | not measured | **no** |", "| scaling | ≥ 1.7 x | 1.9 x | 1.82 x | yes |"},
+			"| figure | measured |\n| --- | --- |\n| p50 | not measured |\n| scaling | 1.82 x |\n",
 		},
 		{
 			[]Goal{share, Goal{What: "ratio", Want: 2, AtMost: true}.Judge(2.5)},
-			[]string{"**1 of 2 goals reached**:\n", "| goal | want | measured | 95 % interval | reached | rests on |", "| FNMR | ≤ 7 % | 6.43 % | 5 % to 8.12 % | yes | 300 pairs |", "| ratio | ≤ 2 | 2.5 |  | **no** |  |"},
+			"| figure | measured | 95 % interval | rests on |\n| --- | --- | --- | --- |\n" +
+				"| FNMR | 6.43 % | 5 % to 8.12 % | 300 pairs |\n| ratio | 2.5 |  |  |\n",
 		},
 	} {
-		got := GoalTable(c.goals)
-		for _, want := range c.want {
-			if !strings.Contains(got, want) {
-				t.Errorf("the table lacks %q:\n%s", want, got)
-			}
+		if got := GoalTable(c.goals); got != c.want {
+			t.Errorf("the table is\n%s\ninstead of\n%s", got, c.want)
 		}
 	}
 }

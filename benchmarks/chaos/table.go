@@ -15,7 +15,7 @@ var ErrRights = errors.New("chaos needs Linux and the right to mount")
 func (r *Result) Table() string {
 	var b strings.Builder
 	line := func(name, format string, args ...any) {
-		fmt.Fprintf(&b, "| %-34s | %s |\n", name, fmt.Sprintf(format, args...))
+		fmt.Fprintf(&b, "| %s | %s |\n", name, fmt.Sprintf(format, args...))
 	}
 	line("seed", "%d", r.Seed)
 	for _, n := range slices.Sorted(maps.Keys(r.Clusters)) {
@@ -24,16 +24,13 @@ func (r *Result) Table() string {
 	if r.Unfinished > 0 {
 		line("NOT FINISHED", "%d", r.Unfinished)
 	}
-	line("rounds", "%d", r.Runs)
-	for _, k := range slices.Sorted(maps.Keys(r.Kinds)) {
-		line("  "+k, "%d", r.Kinds[k])
-	}
+	line("faults", "%s", formatTotal(r.Runs, r.Kinds))
 	line("writes acknowledged", "%d", r.Acked)
 	line("of them lost, over all nodes", "%d", r.AckedLost)
 	line("held twice or under another id", "%d", r.Violations)
 	line("state hashes that differed", "%d", r.HashMismatches)
 	line("searches answered", "%d", r.Searches)
-	line("not answered by a living node", "%d %v", r.MatchUnavailable, r.Unavailable)
+	line("not answered by a living node", "%s", formatTotal(r.MatchUnavailable, r.Unavailable))
 	line("answers without a stamp", "%d", r.Unstamped)
 	line("flipped bits repaired from peers", "%d", r.FlipsRepaired)
 	line("flipped bits without effect", "%d", r.FlipsHarmless)
@@ -45,4 +42,13 @@ func (r *Result) Table() string {
 		line("SKIPPED", "%s", s)
 	}
 	return b.String()
+}
+
+// formatTotal writes a count, followed by its parts if it has any.
+func formatTotal(total int, parts map[string]int) string {
+	text, separator := fmt.Sprint(total), ":"
+	for _, name := range slices.Sorted(maps.Keys(parts)) {
+		text, separator = fmt.Sprintf("%s%s %s %d", text, separator, name, parts[name]), ","
+	}
+	return text
 }

@@ -1,6 +1,7 @@
 package clusterbench
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,7 +13,8 @@ import (
 func (r *Report) Markdown() string {
 	var b strings.Builder
 	b.WriteString(r.Machine.Heading("Results", "make bench-cluster"))
-	b.WriteString(benchmarks.GoalTable(r.Goals))
+	// The tables below have the other figures.
+	b.WriteString(benchmarks.GoalTable(slices.DeleteFunc(slices.Clone(r.Goals), func(g benchmarks.Goal) bool { return g.Unit != "s" })))
 	for _, s := range r.Skipped {
 		fmt.Fprintf(&b, "\n**SKIPPED** %s\n", s)
 	}
@@ -20,7 +22,7 @@ func (r *Report) Markdown() string {
 	r.faultTable(&b)
 	r.writeImport(&b)
 	r.idleTable(&b)
-	b.WriteString(benchmarks.Details)
+	b.WriteString(benchmarks.Details + benchmarks.GoalTable(r.Goals))
 	r.writeStarts(&b)
 	if len(r.Profile) > 0 {
 		b.WriteString("\nWhere the processor time of a node goes while 64 clients write to the leader (entries with templates), sampled by perf, kernel included. A stack counts where the first of the rules of `benchmarks/clusterbench/profile.go` finds a function of it, so that syncs and TLS count as such wherever they are called from. Left, allocation counts apart, as it does with garbage collection; right, with whoever allocates:\n")
@@ -40,37 +42,24 @@ func (r *Report) writeTable(b *strings.Builder) {
 	if len(r.Writes) == 0 {
 		return
 	}
-	fmt.Fprintf(b, "\n### Writes\n\nOne row per pass; a write takes %d bytes in the raft log.\n\n", r.PayloadBytes)
-	b.WriteString("| clients | template | writes/s | p50 | p99 | failed | CPU µs a write | bare raft writes/s | p50 | p99 | CPU µs a write | ratio |\n|---|---|---|---|---|---|---|---|---|---|---|---|\n")
-	passes := slices.Clone(r.Writes)
-	slices.SortStableFunc(passes, func(x, y WritePass) int {
-		if x.Face != y.Face {
-			if x.Face {
-				return -1
-			}
-			return 1
+	fmt.Fprintf(b, "\n### Writes\n\nEach row is the pass with the median rate. A write takes %d bytes in the raft log.\n\n", r.PayloadBytes)
+	b.WriteString("| clients | template | writes/s | p50 | p99 | CPU µs a write | bare raft writes/s | ratio | failed in all passes |\n" +
+		"|---|---|---|---|---|---|---|---|---|\n")
+	for _, l := range loads {
+		passes := slices.DeleteFunc(slices.Clone(r.Writes), func(w WritePass) bool { return w.Clients != l.clients || w.Face != l.face })
+		if len(passes) == 0 {
+			continue
 		}
-		return x.Clients - y.Clients
-	})
-	for _, w := range passes {
-		face := "yes"
-		if !w.Face {
-			face = "no"
+		slices.SortFunc(passes, func(x, y WritePass) int { return cmp.Compare(y.PerSecond, x.PerSecond) })
+		w, face, failed := passes[len(passes)/2], "no", 0
+		if l.face {
+			face = "yes"
 		}
-		fmt.Fprintf(b, "| %d | %s | %.0f | %.1f | %.1f | %d | %s / %s | %.0f | %.1f | %.1f | %s / %s | %.2f |\n", w.Clients, face,
-			w.PerSecond, w.Latency.P50, w.Latency.P99, w.Failed, w.Cost.Leader, w.Cost.Follower,
-			w.Bare.PerSecond, w.Bare.Latency.P50, w.Bare.Latency.P99, w.Bare.Cost.Leader, w.Bare.Cost.Follower, w.Ratio)
-	}
-	var client float64
-	n := 0
-	for _, w := range r.Writes {
-		if w.Clients == 64 && w.Face {
-			client += w.Cost.Client.User + w.Cost.Client.System
-			n++
+		for _, p := range passes {
+			failed += p.Failed
 		}
-	}
-	if n > 0 {
-		fmt.Fprintf(b, "\nThe clients themselves took %.0f µs of CPU a write at 64 clients.\n", client/float64(n))
+		fmt.Fprintf(b, "| %d | %s | %.0f | %.1f | %.1f | %s / %s | %.0f | %.2f | %d |\n", w.Clients, face,
+			w.PerSecond, w.Latency.P50, w.Latency.P99, w.Cost.Leader, w.Cost.Follower, w.Bare.PerSecond, w.Ratio, failed)
 	}
 }
 
@@ -89,7 +78,7 @@ func (r *Report) faultTable(b *strings.Builder) {
 		fmt.Fprintf(b, "| %s | %d | %.0f | %.0f | %.0f | %d | %d | %s |\n", what, g.Runs, g.Gap.P50, g.Gap.P99, g.Gap.Max, g.Acked, g.Lost+g.Wrong, extra)
 	}
 	if r.Kills != nil || r.Transfers != nil {
-		b.WriteString("\n### Failover\n\n| fault | runs | p50 | p99 | max | acknowledged | lost or wrong | |\n" +
+		b.WriteString("\n### Failover\n\n| fault | runs | write gap p50 | p99 | max | acknowledged | lost or wrong | |\n" +
 			"|---|---|---|---|---|---|---|---|\n")
 		row("kill -9 of the leader", r.Kills)
 		row("planned transfer", r.Transfers)
@@ -129,9 +118,9 @@ func (r *Report) idleTable(b *strings.Builder) {
 		return
 	}
 	fmt.Fprintf(b, "\n### Idle traffic\n\nMeasured over %.0f s (an edge post over 300 s) and extrapolated:\n\n"+
-		"| profile | node | packets | bytes/h | GB in 30 days | CPU s/h, user + system |\n|---|---|---|---|---|---|\n", r.Idle[0].Seconds)
+		"| profile | node | GB in 30 days | CPU s/h |\n|---|---|---|---|\n", r.Idle[0].Seconds)
 	for _, t := range r.Idle {
-		fmt.Fprintf(b, "| %s | %s | %d | %.0f | %.3f | %.0f + %.0f |\n", t.Profile, t.Node, t.Packets, t.PerHour, t.GBPerMonth, t.CPUPerHour.User, t.CPUPerHour.System)
+		fmt.Fprintf(b, "| %s | %s | %.3f | %s |\n", t.Profile, t.Node, t.GBPerMonth, t.CPUPerHour)
 	}
 	if r.EdgeChange > 0 {
 		fmt.Fprintf(b, "\nOne change of the list (an entry with a template) costs the link of an edge post %.0f bytes.\n", r.EdgeChange)

@@ -29,7 +29,9 @@ func TestGoals(t *testing.T) {
 		t.Errorf("goals reached: %s instead of %s", got, want)
 	}
 	r.Goals = goals(r)
-	if text := r.Markdown(); !strings.Contains(text, "4 of 8 goals") || !strings.Contains(text, "| small | 40.0 | 120.0 |") {
-		t.Errorf("the report lacks goals or passes:\n%s", text)
+	page, details, _ := strings.Cut(r.Markdown(), benchmarks.Details)
+	if !strings.Contains(page, "over one | 1.8 x |") || strings.Contains(page, " ms |") ||
+		!strings.Contains(details, "| small | 40.0 | 120.0 |") {
+		t.Errorf("the report lacks ratios or passes, or repeats a time:\n%s%s", page, details)
 	}
 }

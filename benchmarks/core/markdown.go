@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"vigie/benchmarks"
@@ -14,22 +13,19 @@ import (
 func (r *Report) Markdown() string {
 	var b strings.Builder
 	b.WriteString(r.Machine.Heading("Results", "make bench-core"))
-	b.WriteString("| query | entries | gallery | p50 | p99 | node p50 | node p99 | stages p50 | rank 1 |\n")
-	b.WriteString("|---|---|---|---|---|---|---|---|---|\n")
+	b.WriteString("| query | entries | p50 | p99 | node p50 | node p99 | rank 1 |\n|---|---|---|---|---|---|---|\n")
+	stages := ""
 	for _, q := range slices.Concat(r.Names, r.Photos) {
 		found := ""
 		if q.Found > 0 {
 			found = fmt.Sprintf("%.2f", q.Found)
 		}
-		gallery := "–" // no face was searched
-		if q.Gallery > 0 {
-			gallery = strconv.Itoa(q.Gallery)
-		}
-		fmt.Fprintf(&b, "| %s | %d | %s | %.1f | %.1f | %.1f | %.1f | %s | %s |\n", q.What, q.Entries, gallery,
-			q.Latency.P50, q.Latency.P99, q.Node.P50, q.Node.P99, stageText(q.Stages), found)
+		fmt.Fprintf(&b, "| %s | %d | %.1f | %.1f | %.1f | %.1f | %s |\n", q.What, q.Entries,
+			q.Latency.P50, q.Latency.P99, q.Node.P50, q.Node.P99, found)
+		stages += fmt.Sprintf("- %s, %d entries, %d faces: %s\n", q.What, q.Entries, q.Gallery, stageText(q.Stages))
 	}
 	r.photoTables(&b)
-	b.WriteString(benchmarks.Details)
+	b.WriteString(benchmarks.Details + "Stages, p50:\n\n" + stages + "\n")
 	b.WriteString("| picture, pass by pass | p50 | p99 | go-face p50 | ratio |\n|---|---|---|---|---|\n")
 	for _, p := range r.PhotoPasses {
 		fmt.Fprintf(&b, "| %s | %.1f | %.1f | %.1f | %.2f |\n", p.What, p.Latency.P50, p.Latency.P99, p.GoFace.P50, p.Ratio)
@@ -50,17 +46,18 @@ func (r *Report) Markdown() string {
 	return b.String()
 }
 
-// photoTables gives the goals of the photo path and its throughput.
+// photoTables gives the ratios, memory and throughput of the photo path. Its times are in the table of queries.
 func (r *Report) photoTables(b *strings.Builder) {
 	if len(r.PhotoPasses) == 0 {
 		return
 	}
-	b.WriteString("\n" + benchmarks.GoalTable(r.Goals))
-	b.WriteString("\nPortraits per second, two clients:")
+	others := slices.DeleteFunc(slices.Clone(r.Goals), func(g benchmarks.Goal) bool { return g.Unit == "ms" })
+	b.WriteString("\n" + benchmarks.GoalTable(others))
+	var rates []string
 	for _, rate := range r.Rates {
-		fmt.Fprintf(b, " %.1f on one core, %.1f on two (%.2f x);", rate.OneCore, rate.TwoCores, rate.Ratio)
+		rates = append(rates, fmt.Sprintf("%.1f / %.1f", rate.OneCore, rate.TwoCores))
 	}
-	fmt.Fprintf(b, " memory with an empty list: %.0f MB.\n", r.WorkersMB)
+	fmt.Fprintf(b, "\nPortraits per second from two clients, on one core / on two, in each pass: %s.\n", strings.Join(rates, ", "))
 }
 
 func stageText(s map[string]float64) string {

@@ -136,7 +136,13 @@ func (r *ManifestReport) Goals() []benchmarks.Goal {
 			}
 		}
 		name := fmt.Sprintf("%d travellers against %d entries, manifest over single requests, %s", r.Travellers, r.Entries, role)
-		goals = append(goals, benchmarks.Goal{What: name, Want: 0.5, AtMost: true, Unit: "x"}.Judge(ratios...))
+		g := benchmarks.Goal{What: name, Want: 0.5, AtMost: true, Unit: "x"}.Judge(ratios...)
+		for _, p := range r.Passes {
+			if p.Role == role && p.ratio() == *g.Value {
+				g.Rests = fmt.Sprintf("%d ms against %d ms, the median of %d passes", p.Manifest.Milliseconds(), p.Singles.Milliseconds(), len(ratios))
+			}
+		}
+		goals = append(goals, g)
 	}
 	return goals
 }

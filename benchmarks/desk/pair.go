@@ -55,4 +55,4 @@ func (r *PairReport) Goals() []benchmarks.Goal {
 }
 
 // Markdown gives the tables.
-func (r *PairReport) Markdown() string { return r.tables() }
+func (r *PairReport) Markdown() string { return r.tables(false) }

@@ -156,8 +156,8 @@ func (r *Report) judge(g benchmarks.Goal, keep func(Row) bool, pick func(Row) (C
 	return g
 }
 
-// tables gives the counts of all rows.
-func (r *Report) tables() string {
+// tables gives the counts of all rows. Without byPapers it leaves out the table that does not depend on the face encoder.
+func (r *Report) tables(byPapers bool) string {
 	var b strings.Builder
 	table := func(headings []string, cells func(Row) []string) {
 		fmt.Fprintf(&b, "\n| names | entries | %s |\n|%s\n", strings.Join(headings, " | "), strings.Repeat("---|", 2+len(headings)))
@@ -172,24 +172,24 @@ func (r *Report) tables() string {
 	table([]string{"innocents asked", "referred in the end", "referred, with a photo from the start"}, func(row Row) []string {
 		return []string{each(row.Asked), each(row.Innocent), row.InnocentWithPhoto.cell(r.persons(row.StrangerFaces))}
 	})
-	table([]string{"found: entry has a name and a full date", "a year", "a photo", "parents", "at most a passport"}, func(row Row) []string {
-		return []string{each(row.FullDate), each(row.Year), byFace(row.ByPhoto), each(row.ByParents), each(row.NoBirth)}
-	})
-	table([]string{"found with a photo from the start", "under false papers", "entries flagged, %", "passed unflagged", "hidden"},
-		func(row Row) []string {
-			flagged := fmt.Sprintf("%.1f", 100*row.Flagged.rate())
-			return []string{byFace(row.Photo), byFace(row.FalsePapers), flagged, plain(row.PassedUnflagged), plain(row.Hidden)}
+	if byPapers {
+		table([]string{"found: entry has a name and a full date", "a year", "parents", "at most a passport"}, func(row Row) []string {
+			return []string{each(row.FullDate), each(row.Year), each(row.ByParents), each(row.NoBirth)}
 		})
+	}
+	table([]string{
+		"found: entry has a name and a photo", "with a photo from the start", "under false papers",
+		"entries flagged, %", "passed unflagged", "hidden",
+	}, func(row Row) []string {
+		flagged := fmt.Sprintf("%.1f", 100*row.Flagged.rate())
+		return []string{byFace(row.ByPhoto), byFace(row.Photo), byFace(row.FalsePapers), flagged, plain(row.PassedUnflagged), plain(row.Hidden)}
+	})
 	return b.String()
 }
 
 // Markdown gives the tables and the time of a search.
 func (r *Report) Markdown() string {
-	var b strings.Builder
-	b.WriteString(r.tables())
 	s := r.Speed
-	fmt.Fprintf(&b, "\nA search by papers among %d entries takes %.1f ms (p50) and %.1f ms (p99); ", s.Entries, s.Now.P50, s.Now.P99)
-	fmt.Fprintf(&b, "the earlier release takes %.1f and %.1f ms. ", s.Release.P50, s.Release.P99)
-	fmt.Fprintf(&b, "Each got the same %d searches, by turns, with a supervisor's key. Seed %d, %d rounds.\n", s.Now.Count, r.Seed, 4*r.Splits)
-	return b.String()
+	return r.tables(true) + fmt.Sprintf("\nA supervisor's search by papers among %d entries takes %.1f ms (p50) and %.1f ms (p99), "+
+		"over %d searches. Seed %d, %d rounds.\n", s.Entries, s.Now.P50, s.Now.P99, s.Now.Count, r.Seed, 4*r.Splits)
 }

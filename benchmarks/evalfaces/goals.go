@@ -44,7 +44,7 @@ func (g *Growth) goals() []benchmarks.Goal {
 	for _, target := range growthTargets {
 		goal := benchmarks.Goal{What: fmt.Sprintf("measured FPIR off its target of %g %%, furthest of all sizes", 100*target), Want: GrowthBand, AtMost: true, Unit: benchmarks.Share}
 		if g != nil {
-			off, within, allowed, rows := 0.0, 0, 0, 0
+			off, rows := 0.0, 0
 			var worst GrowthRow
 			for _, r := range g.Rows {
 				if r.Target != target {
@@ -54,15 +54,9 @@ func (g *Growth) goals() []benchmarks.Goal {
 				if d := math.Abs(r.FPIR/r.Target - 1); d >= off {
 					off, worst = d, r
 				}
-				if r.Holds {
-					within++
-				}
-				if r.Allows {
-					allowed++
-				}
 			}
 			goal.Value = &off
-			goal.Rests = fmt.Sprintf("%d sizes from 100 to 10000, %d within 20 %%, %d where the interval allows it; furthest at %d persons, where %d real probes match", rows, within, allowed, worst.Gallery, worst.Probes)
+			goal.Rests = fmt.Sprintf("%d sizes; at %d persons, %d real probes match", rows, worst.Gallery, worst.Probes)
 		}
 		out = append(out, goal)
 	}

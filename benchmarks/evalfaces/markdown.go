@@ -35,12 +35,14 @@ func (r *Report) Markdown() string {
 	return b.String() + "\n"
 }
 
-// Summary gives the error rates alone: those at the top of Markdown, and the searches of their first variant.
+// Summary gives the error rates alone: those at the top of Markdown, and the searches that differ in their first variant.
 func (r *Report) Summary() string {
 	text := fmt.Sprintf("Model `%s`, calibration `%s`.\n\n**%s**\n\n%s", r.Model, r.Calibration, r.Basis.Text(), r.markdown())
 	for _, v := range r.Variants[:min(1, len(r.Variants))] {
 		_, searches, _ := strings.Cut(v.markdown(), "\n\n")
-		text += fmt.Sprintf("\n**%s**\n\n%s", v.Basis.Text(), searches)
+		rows := slices.Collect(strings.Lines(searches))
+		differing := slices.DeleteFunc(rows[2:], func(row string) bool { return strings.Contains(text, row) })
+		text += fmt.Sprintf("\n**%s**\n\n%s", v.Basis.Text(), rows[0]+rows[1]+strings.Join(differing, ""))
 	}
 	return text
 }

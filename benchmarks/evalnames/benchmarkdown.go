@@ -34,41 +34,33 @@ func (b *Bench) Markdown() string {
 	return s.String()
 }
 
-// writeRecalls writes the table of recalls. The summary leaves out times, and the subsets of zones other than the weakest.
+// writeRecalls writes the table of recalls. The summary leaves out candidates, times, and all subsets of zones but the weakest.
 func (b *Bench) writeRecalls(s *strings.Builder, detailed bool) {
-	s.WriteString("| set | searches | persons or families | recall at 1 | at 10 | candidates at 200 | at the threshold |")
-	if detailed {
-		s.WriteString(" p50 ms | p99 ms |\n|---|---")
-	} else {
+	row := func(summary, details string) {
+		if s.WriteString(summary); detailed {
+			s.WriteString(details)
+		}
 		s.WriteString("\n")
 	}
-	s.WriteString("|---|---|---|---|---|---|---|\n")
+	row("| set | searches | persons or families | recall at 1 | at 10 | at the threshold |", " candidates at 200 | p50 ms | p99 ms |")
+	row("|---|---|---|---|---|---|", "---|---|---|")
 	for _, r := range b.Recalls {
-		if !detailed && strings.Contains(r.Set, ": ") && !strings.Contains(r.Set, "Arabic") {
-			continue
+		if detailed || !strings.Contains(r.Set, ": ") || strings.Contains(r.Set, "Arabic") {
+			row(fmt.Sprintf("| %s | %d | %d | %s | %s | %s |", r.Set, r.Queries, r.Clusters, r.At1, r.At10, r.Reached),
+				fmt.Sprintf(" %s | %.2f | %.2f |", r.At200, r.Latency.P50, r.Latency.P99))
 		}
-		fmt.Fprintf(s, "| %s | %d | %d | %s | %s | %s | %s |", r.Set, r.Queries, r.Clusters, r.At1, r.At10, r.At200, r.Reached)
-		if detailed {
-			fmt.Fprintf(s, " %.2f | %.2f |", r.Latency.P50, r.Latency.P99)
-		}
-		s.WriteString("\n")
 	}
 }
 
 // String is the share with its interval.
 func (i Interval) String() string { return fmt.Sprintf("%.4g (%.3g–%.3g)", i.Value, i.Low, i.High) }
 
-// Markdown is the measurement as a table.
+// Markdown describes the measurement.
 func (r *Large) Markdown() string {
-	var s strings.Builder
-	fmt.Fprintf(&s, "%d names, one entry each, given names and surnames as often as the region bears them, in a process of its own: from the index's sealed file (%.0f MiB) to the first answer %.1f s, from the list without it %.1f s, %d MiB in RAM (%d at most, while a second index was built), %.0f queries a second with one client per core, an update seen after at most %.1f ms. Equal answers after a rebuild in another order, and from the file: %t.\n\n",
-		r.Names, r.FileMiB, r.StartSeconds, r.BuildSeconds, r.RSSMiB, r.RSSPeakMiB, r.QPS, r.UpdateMillis, r.Same)
-	fmt.Fprintf(&s, "| searches, one client, best of %d passes | count | p50 ms | p95 ms | p99 ms | max ms |\n|---|---|---|---|---|---|\n", passes)
-	for _, set := range slices.Sorted(maps.Keys(r.Sets)) {
-		l := r.Sets[set]
-		fmt.Fprintf(&s, "| %s | %d | %.2f | %.2f | %.2f | %.2f |\n", set, l.Count, l.P50, l.P95, l.P99, l.Max)
-	}
 	l := r.Latency
-	fmt.Fprintf(&s, "| all | %d | %.2f | %.2f | %.2f | %.2f |\n", l.Count, l.P50, l.P95, l.P99, l.Max)
-	return s.String()
+	return fmt.Sprintf("Among %d names with the region's frequencies, a search takes %.2f ms (p50) and %.2f ms (p99) in the best of %d "+
+		"passes of %d. One client per core gets %.0f answers a second, and an update is seen within %.1f ms. The index takes %d MiB of "+
+		"RAM (%d during a rebuild). It first answers after %.1f s from its file of %.0f MiB, or %.1f s without. "+
+		"Equal answers after a rebuild and from the file: %t.\n",
+		r.Names, l.P50, l.P99, passes, l.Count, r.QPS, r.UpdateMillis, r.RSSMiB, r.RSSPeakMiB, r.StartSeconds, r.FileMiB, r.BuildSeconds, r.Same)
 }

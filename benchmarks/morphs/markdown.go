@@ -14,7 +14,7 @@ func (r *Report) Markdown() string {
 	line("%d persons of the consented London set (studio, one sitting; %d refused by the face engine), %d morphs of look-alikes of "+
 		"one sex and group (%d refused), model `%s`, calibration `%s`.",
 		r.Persons, r.Refused, r.Morphs, r.Undetected, r.Model, r.Calibration)
-	line("\nShare of morphs that match the live photos of both contributors (MMPMR): %s at FMR 1e-3, %s at 1e-4. Comparing faces alone does not stop a morph.",
+	line("\nShare of morphs that match the live photos of both contributors (MMPMR): %s at FMR 1e-3, %s at 1e-4.",
 		percent(r.Both["1e-3"]), percent(r.Both["1e-4"]))
 	line("\nScore between document and live photo, quantiles 5 / 50 / 95 %%, and rates where the limit is set on all bona fide documents of this set, and at the product's limit (score %.3f), below which it says that the document does not look like its bearer:\n", r.Groups["all"].Product.Limit)
 	line("| group | persons | attacks | bona fide | morphs | APCER at BPCER 1 %% | at 10 %% | BPCER, product | APCER, product |")
@@ -33,7 +33,7 @@ func (r *Report) Markdown() string {
 	if len(r.Aged) == 0 {
 		return b.String()
 	}
-	line("\nBona fide photos of one person taken at other times, often years apart, called doubtful by the same limits. This is why the product sets no limit that finds morphs by the document alone: it would doubt most honest travellers with an old photo.\n")
+	line("\nBona fide photos of one person taken at other times, often years apart, called doubtful by the same limits.\n")
 	line("| group | pairs | score | BPCER at this set's 1 %% limit | at its 10 %% limit | at the product's |")
 	line("|---|---|---|---|---|---|")
 	for _, name := range sorted(r.Aged) {

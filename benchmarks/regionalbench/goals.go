@@ -35,8 +35,7 @@ func goals(r *Report) []benchmarks.Goal {
 func (r *Report) Markdown() string {
 	var b strings.Builder
 	b.WriteString(r.Machine.Heading("Results", "make bench-regional"))
-	b.WriteString(benchmarks.GoalTable(r.Goals))
-	fmt.Fprintf(&b, "\nLinks: %s. Propagation, polled every %v:\n\n| change | count | p50 ms | p95 | p99 | most |\n"+
+	fmt.Fprintf(&b, "Links: %s. Propagation, polled every %v:\n\n| change | count | p50 ms | p95 | p99 | most |\n"+
 		"|---|---|---|---|---|---|\n", r.Ground, look)
 	for _, x := range []struct {
 		what string

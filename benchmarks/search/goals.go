@@ -91,7 +91,9 @@ func (j judge) writing() []benchmarks.Goal {
 	p99 := benchmarks.Goal{What: "p99 of queries while 5,000 inserts/s are applied, over alone", Want: 1.3, AtMost: true, Unit: "x"}
 	if l := j.r.Load; l != nil {
 		p99 = p99.Judge(l.Ratios...)
-		p99.Reached = p99.Reached && l.PerSecond >= 0.98*insertRate
+		if l.PerSecond < 0.98*insertRate {
+			p99.Reached, p99.Rests = false, fmt.Sprintf("**only %.0f inserts/s were applied**", l.PerSecond)
+		}
 	}
 	insert := benchmarks.Goal{What: "insert into the index, per entry and core", Want: 1, AtMost: true, Unit: "µs"}
 	for _, i := range j.r.Inserts {
@@ -108,7 +110,9 @@ func (j judge) writing() []benchmarks.Goal {
 	start := benchmarks.Goal{What: "a million templates ready from their files", Want: 1.5, AtMost: true, Unit: "s"}
 	if l := j.r.Reload; l != nil && l.N == 1_000_000 {
 		start = start.JudgeBoth(&l.Load, &l.LoadMedian)
-		start.Reached = start.Reached && l.Differences == 0
+		if l.Differences != 0 {
+			start.Reached, start.Rests = false, fmt.Sprintf("**%d answers differ**", l.Differences)
+		}
 	}
 	return []benchmarks.Goal{p99, insert, hot, start}
 }

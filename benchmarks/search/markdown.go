@@ -28,10 +28,11 @@ func (r *Report) Markdown() string {
 	var b strings.Builder
 	b.WriteString(r.Machine.Heading("Results", "make bench-search"))
 	b.WriteString(benchmarks.GoalTable(r.Goals))
-	b.WriteString("\nMedian microseconds per mated query on one core:\n\n| comparison | contender | median |\n|---|---|---|\n")
+	b.WriteString("\nMedian microseconds per mated query on one core:\n\n| comparison | gallery | flat |\n|---|---|---|\n")
 	for _, row := range r.Rows {
-		if row.Kind == "hit" && row.Threads == 1 && (row.Contender == "gallery" || row.Contender == "flat") {
-			fmt.Fprintf(&b, "| %s | %s | %.1f |\n", row.Name, row.Contender, row.MedianUS)
+		flat := judge{r}.row(row.Name, 1, "hit", flatName)
+		if flat != nil && row.Kind == "hit" && row.Threads == 1 && row.Contender == oursName {
+			fmt.Fprintf(&b, "| %s | %.1f | %.1f |\n", row.Name, row.MedianUS, flat.MedianUS)
 		}
 	}
 	b.WriteString(benchmarks.Details)

@@ -243,7 +243,7 @@ func TestStepsOnSmallGalleries(t *testing.T) {
 		t.Errorf("the report can't be written: %v", err)
 	}
 	text := b.report.Markdown()
-	for _, want := range []string{"goals reached", "calibrated 1k top 10", "| exact |", "Inserting"} {
+	for _, want := range []string{"| figure | measured |", "calibrated 1k top 10", "| exact |", "Inserting"} {
 		if !bytes.Contains([]byte(text), []byte(want)) {
 			t.Errorf("the section lacks %q", want)
 		}

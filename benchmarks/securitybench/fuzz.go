@@ -111,7 +111,13 @@ func (b *bench) fuzz(ctx context.Context, dir string, r *FuzzReport) (err error)
 		return err
 	}
 	// The requests replace the cluster's authority too: its certificate is not what is tried here.
-	blind := &http.Transport{TLSClientConfig: &tls.Config{MinVersion: tls.VersionTLS13, InsecureSkipVerify: true}, MaxIdleConnsPerHost: fuzzers}
+	blind := &http.Transport{
+		TLSClientConfig:     &tls.Config{MinVersion: tls.VersionTLS13, InsecureSkipVerify: true},
+		MaxIdleConnsPerHost: fuzzers,
+		// The pool also keeps spare connections that never carried a request, and the node closes those after its header timeout of 5 s.
+		// A POST that is sent on one at that moment fails with EOF and is not retried, so the client drops them first.
+		IdleConnTimeout: time.Second,
+	}
 	defer blind.CloseIdleConnections()
 	f := &fuzzer{c: c, http: &http.Client{Timeout: time.Minute, Transport: blind}, ops: operations(doc), r: r, asked: map[string]int{}, busy: map[string]int{}, spent: map[string]time.Duration{}, make: &maker{
 		marks: []string{p.surname, p.number, strings.ToLower(p.number)}, patterns: map[string]*regexp.Regexp{},
@@ -278,9 +284,11 @@ func (f *FuzzReport) goals() []benchmarks.Goal {
 	}
 	return []benchmarks.Goal{
 		benchmarks.Goal{What: "requests sent at random", Want: 100_000, Rests: fmt.Sprintf("%d operations, each asked %d times or more", f.Operations, f.Least)}.Judge(float64(f.Strangers + f.Holders)),
-		none("the same: answers with 5xx but a declared 503, none at all, panics, ends of the node", "all of them", f.Holders > 0 && f.Strangers > 0, len(f.Failures)+f.Panics+ended),
-		none("the same: a stranger was served what is not public", fmt.Sprintf("%d requests without a valid credential", f.Strangers), f.Strangers > 0, len(f.Served)),
-		none("the same: planted values in answers to strangers, in the log or in files", "all of them", f.Strangers > 0, len(f.Leaks)),
+		none("5xx other than a declared 503, missing answers, panics, ends of the node", "all requests",
+			f.Holders > 0 && f.Strangers > 0, len(f.Failures)+f.Panics+ended),
+		none("answers that gave a stranger what is not public", fmt.Sprintf("%d requests without a valid credential", f.Strangers),
+			f.Strangers > 0, len(f.Served)),
+		none("planted values in answers to strangers, in the log or in files", "all requests", f.Strangers > 0, len(f.Leaks)),
 	}
 }
 
@@ -296,7 +304,7 @@ func (f *FuzzReport) Markdown() string {
 	b.WriteString("\n")
 	for _, list := range [][]string{f.Failures, f.Served, f.Leaks} {
 		for _, x := range list[:min(len(list), 20)] {
-			fmt.Fprintf(&b, "\n- %s", x)
+			fmt.Fprintf(&b, "\n- %s\n", x)
 		}
 	}
 	return b.String()

@@ -45,15 +45,6 @@ func (r *Report) Markdown() string {
 	fmt.Fprintf(&b, "\n%d nodes were killed. %s With the keys of one node, the same search found %d of %d stored values, and %d of "+
 		"travellers.\n",
 		d.Nodes, photos, d.ClearFound, d.Stored, d.ClearProbes)
-	fmt.Fprintf(&b, "\nAudit events shared %d syncs:\n\n| | at once | | p50 ms | p95 | p99 | most |\n|---|---|---|---|---|---|---|\n",
-		a.Sync.Count)
-	for _, x := range []struct {
-		writers int
-		what    string
-		l       benchmarks.Latency
-	}{{a.Writers, "events, in all", a.Append}, {a.Writers, "events, beyond the sync", a.Beyond}, {a.Writers, "syncs", a.Sync}, {1, "events, beyond the sync, with pauses", a.Alone}} {
-		fmt.Fprintf(&b, "| %d | %d | %s | %.2f | %.2f | %.2f | %.1f |\n", x.l.Count, x.writers, x.what, x.l.P50, x.l.P95, x.l.P99, x.l.Max)
-	}
 	if len(a.Missed)+len(d.EntryFound)+len(d.ProbeFound) > 0 {
 		b.WriteString("\nNot noticed, or found:\n\n")
 		for _, list := range [][]string{a.Missed, d.EntryFound, d.ProbeFound} {
@@ -61,6 +52,21 @@ func (r *Report) Markdown() string {
 				fmt.Fprintf(&b, "- %s\n", x)
 			}
 		}
+	}
+	b.WriteString(benchmarks.Details)
+	fmt.Fprintf(&b, "Audit events shared %d syncs:\n\n| | at once | | p50 ms | p95 | p99 | most |\n|---|---|---|---|---|---|---|\n",
+		a.Sync.Count)
+	for _, x := range []struct {
+		writers int
+		what    string
+		l       benchmarks.Latency
+	}{
+		{a.Writers, "events, in all", a.Append},
+		{a.Writers, "events, beyond the sync", a.Beyond},
+		{a.Writers, "syncs", a.Sync},
+		{1, "events, beyond the sync, with pauses", a.Alone},
+	} {
+		fmt.Fprintf(&b, "| %d | %d | %s | %.2f | %.2f | %.2f | %.1f |\n", x.l.Count, x.writers, x.what, x.l.P50, x.l.P95, x.l.P99, x.l.Max)
 	}
 	return b.String()
 }

@@ -187,9 +187,9 @@ func (r *ImageReport) goals() []benchmarks.Goal {
 func (r *ImageReport) Markdown() string {
 	var b strings.Builder
 	b.WriteString(r.Machine.Heading("Corrupted photos", "make bench-security"))
-	b.WriteString(benchmarks.GoalTable(r.Goals))
-	fmt.Fprintf(&b, "\nAnswers by status: %s. The face worker ended %d times.\n\n| another user's searches | count | p50 ms | p95 "+
-		"| p99 | most |\n|---|---|---|---|---|---|\n", counts(r.Status), r.Workers)
+	b.WriteString(benchmarks.GoalTable(r.Goals[min(1, len(r.Goals)):])) // The second row has the exact number of photos.
+	fmt.Fprintf(&b, "\nAnswers by status: %s. The face worker ended %d times.\n", counts(r.Status), r.Workers)
+	b.WriteString(benchmarks.Details + "| another user's searches | count | p50 ms | p95 | p99 | most |\n|---|---|---|---|---|---|\n")
 	for _, x := range []struct {
 		what string
 		l    benchmarks.Latency

@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
+	"strings"
 	"time"
 
 	"vigie/benchmarks"
@@ -108,7 +110,9 @@ func (f faceFlags) measure(ctx context.Context, machine benchmarks.Machine, engi
 	if err := card.Write(filepath.Join(f.out, name), report, machine); err != nil {
 		return fmt.Errorf("write the model card: %w", err)
 	}
-	text := machine.Heading(title, "make bench-faces") + benchmarks.GoalTable(measured.Goals) + "\n" + report.Summary() +
+	// The summary has the other figures.
+	growth := slices.DeleteFunc(slices.Clone(measured.Goals), func(g benchmarks.Goal) bool { return !strings.Contains(g.What, "its target") })
+	text := machine.Heading(title, "make bench-faces") + report.Summary() + "\n" + benchmarks.GoalTable(growth) +
 		benchmarks.Details + "The calibration's own person-disjoint test:\n\n" + evalfaces.FoldsMarkdown(cal.Data())
 	fmt.Println(text)
 	return record(f.out, f.results, name, measured, text)

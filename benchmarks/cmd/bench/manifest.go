@@ -24,7 +24,7 @@ func measureManifest(ctx context.Context, f deskFlags) error {
 	if err != nil {
 		return err
 	}
-	text := machine.Heading("Results", "make bench-manifest") + benchmarks.GoalTable(report.Goals()) + "\n" + report.Markdown()
+	text := machine.Heading("Results", "make bench-manifest") + benchmarks.GoalTable(report.Goals()) + benchmarks.Details + report.Markdown()
 	fmt.Println(text)
 	if f.quick {
 		return nil

@@ -60,11 +60,11 @@ func measureNames(ctx context.Context, f nameFlags) error {
 		return err
 	}
 	goals := evalnames.BenchGoals(report, large)
-	text := machine.Heading("Results", "make bench-names") + benchmarks.GoalTable(goals)
+	text := machine.Heading("Results", "make bench-names")
 	if large != nil {
-		text += "\n" + large.Markdown()
+		text += large.Markdown() + "\n"
 	}
-	text += "\n" + report.Markdown()
+	text += report.Markdown() + "\n" + benchmarks.GoalTable(goals)
 	fmt.Println(text)
 	if f.only != "" {
 		return nil
