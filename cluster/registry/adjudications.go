@@ -49,11 +49,7 @@ func (s *Store) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudi
 			if past := string(k) > string(at); past == q.Newest || string(k) == string(at) {
 				continue // the place itself was seen before
 			}
-			r, err := v.open(bucketAdjudications, k, sealed)
-			if err != nil {
-				return nil, err
-			}
-			a, err := decodeAs[watchlist.Adjudication](bucketAdjudications, r)
+			a, err := openAs[watchlist.Adjudication](v, bucketAdjudications, k, sealed)
 			if err != nil {
 				return nil, err
 			}
@@ -75,11 +71,7 @@ func (s *Store) Undecided(id watchlist.EntryID) (bool, error) {
 		if !v.has(bucketExhibits, []byte(string(id)+"/")) {
 			return false, nil
 		}
-		for r, err := range v.scan(bucketAdjudications, nil) {
-			if err != nil {
-				return false, err
-			}
-			a, err := decodeAs[watchlist.Adjudication](bucketAdjudications, r)
+		for a, err := range scanAs[watchlist.Adjudication](v, bucketAdjudications, nil, nil) {
 			if err != nil || a.Encounter.Entry == id && a.Status == watchlist.VerdictPossible {
 				return err == nil, err
 			}
@@ -139,28 +131,4 @@ func (t *Tx) PutSentOn(node watchlist.NodeID, seq uint64) error {
 type sentOn struct {
 	Node watchlist.NodeID `cbor:"1,keyasint"`
 	Seq  uint64           `cbor:"2,keyasint"`
-}
-
-// decodeAdjudications is inspector.decode for the buckets about adjudications.
-func decodeAdjudications(b bucket, r Record) (key []byte, err error) {
-	switch b.name {
-	case bucketAdjudications.name:
-		x, err := decodeAs[watchlist.Adjudication](b, r)
-		return adjudicationKey(x.Index, x.Place), err
-	case bucketAdjudicationIDs.name:
-		if len(r.Value) != 12 {
-			err = errors.New("malformed value")
-		}
-		return r.Key, err
-	case bucketSentOn.name:
-		x, err := decodeAs[sentOn](b, r)
-		return []byte(x.Node), err
-	case bucketHitReports.name:
-		x, err := decodeAs[watchlist.HitReport](b, r)
-		return []byte(x.ID), err
-	case bucketClearances.name:
-		x, err := decodeAs[watchlist.Clearance](b, r)
-		return ClearanceKey(x.Entry, x.Adjudication), err
-	}
-	return nil, errUnknownBucket
 }

@@ -14,11 +14,7 @@ const aheadRun = 256
 // next ones are opened on all cores.
 func (s *Store) EachAhead() iter.Seq2[*watchlist.Entry, error] {
 	return s.ahead(func(v *View, key, sealed []byte) (*watchlist.Entry, error) {
-		r, err := v.open(bucketEntries, key, sealed)
-		if err != nil {
-			return nil, err
-		}
-		e, err := decodeAs[watchlist.Entry](bucketEntries, r)
+		e, err := openAs[watchlist.Entry](v, bucketEntries, key, sealed)
 		return &e, err
 	})
 }
@@ -26,16 +22,10 @@ func (s *Store) EachAhead() iter.Seq2[*watchlist.Entry, error] {
 // ahead iterates over all entries of one moment, in the order of ids, as open makes them.
 // It stops after an error.
 func (s *Store) ahead(open func(v *View, key, sealed []byte) (*watchlist.Entry, error)) iter.Seq2[*watchlist.Entry, error] {
-	return func(yield func(*watchlist.Entry, error) bool) {
-		v, err := s.begin()
-		if err != nil {
-			yield(nil, err)
-			return
-		}
-		defer func() { _ = v.Close() }() // as in Each
+	return iterate(s, func(v *View) iter.Seq2[*watchlist.Entry, error] {
 		go readAhead(v.path)
-		each(v, bucketEntries, open)(yield)
-	}
+		return each(v, bucketEntries, open)
+	})
 }
 
 // scanAhead is scan from the beginning, for whom somebody waits.

@@ -115,28 +115,3 @@ func (v *View) has(b bucket, prefix []byte) bool {
 
 // DropExhibit deletes an exhibit by the key of its queue line.
 func (t *Tx) DropExhibit(key []byte) error { return t.drop(bucketExhibits, key) }
-
-// decodeCases is inspector.decode for the buckets of this file and of checkpoints.
-func decodeCases(b bucket, r Record) (key []byte, err error) {
-	switch b.name {
-	case bucketCheckpoints.name:
-		x, err := decodeAs[watchlist.AuditCheckpoint](b, r)
-		return checkpointKey(x.Node, x.Number), err
-	case bucketTallies.name:
-		x, err := decodeAs[watchlist.Tally](b, r)
-		return tallyKey(x.Month, x.Post), err
-	case bucketCases.name:
-		x, err := decodeAs[watchlist.Case](b, r)
-		return []byte(x.ID), err
-	case bucketCanaries.name:
-		x, err := decodeAs[watchlist.Canary](b, r)
-		return []byte(x.Entry), err
-	case bucketWebhooks.name:
-		x, err := decodeAs[watchlist.Webhook](b, r)
-		return []byte(x.Name), err
-	case bucketExhibits.name:
-		x, err := decodeAs[watchlist.Exhibit](b, r)
-		return ExhibitKey(x.ID, x.Revision), err
-	}
-	return nil, errUnknownBucket
-}

@@ -36,11 +36,7 @@ func (v *View) LastCheckpoint(node watchlist.NodeID) (watchlist.AuditCheckpoint,
 	if k == nil {
 		return watchlist.AuditCheckpoint{}, none
 	}
-	r, err := v.open(bucketCheckpoints, k, sealed)
-	if err != nil {
-		return watchlist.AuditCheckpoint{}, err
-	}
-	p, err := decodeAs[watchlist.AuditCheckpoint](bucketCheckpoints, r)
+	p, err := openAs[watchlist.AuditCheckpoint](v, bucketCheckpoints, k, sealed)
 	if err == nil && p.Node != node {
 		return watchlist.AuditCheckpoint{}, none
 	}

@@ -9,27 +9,16 @@ import (
 // Erasures gives at most limit erasures after the given record id, in the order of
 // ids, and the id to go on after, "" at the end.
 func (s *Store) Erasures(after string, limit int) (list []watchlist.Erasure, next string, err error) {
-	_, err = read(s, func(v *View) (struct{}, error) {
-		for r, err := range v.scan(bucketErasures, []byte(after)) {
-			if err != nil {
-				return struct{}{}, err
-			}
-			if string(r.Key) == after {
-				continue
-			}
-			if len(list) == limit {
-				next = list[limit-1].Record
-				return struct{}{}, nil
-			}
-			e, err := decodeAs[watchlist.Erasure](bucketErasures, r)
-			if err != nil {
-				return struct{}{}, err
-			}
-			list = append(list, e)
+	for e, err := range scanAfter[watchlist.Erasure](s, bucketErasures, after) {
+		if err != nil {
+			return nil, "", err
 		}
-		return struct{}{}, nil
-	})
-	return list, next, err
+		if len(list) == limit {
+			return list, list[limit-1].Record, nil
+		}
+		list = append(list, *e)
+	}
+	return list, "", nil
 }
 
 // Erased reports whether a record with that id was erased.

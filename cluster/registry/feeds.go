@@ -140,20 +140,7 @@ func (t *Tx) PutFeedLeaf(f *Feed, seq uint64, k feed.Kept) error {
 // FeedLeaves iterates over the leaves from one on, in their order.
 // It stops after an error.
 func (v *View) FeedLeaves(f *Feed, from uint64) iter.Seq2[feed.Kept, error] {
-	return func(yield func(feed.Kept, error) bool) {
-		for r, err := range v.scan(bucketFeedLeaves, f.leafKey(from)) {
-			var k feed.Kept
-			if err == nil {
-				if !bytes.HasPrefix(r.Key, f.key()) {
-					return
-				}
-				k, err = decodeAs[feed.Kept](bucketFeedLeaves, r)
-			}
-			if !yield(k, err) || err != nil {
-				return
-			}
-		}
-	}
+	return scanAs[feed.Kept](v, bucketFeedLeaves, f.key(), f.leafKey(from))
 }
 
 // TrimFeed deletes up to limit leaves and notes of a feed, and tells how many there
@@ -195,38 +182,6 @@ func (v *View) FeedRecord(f *Feed, record string) (seq uint64, ok bool, err erro
 // PutFeedRecord notes the last leaf of a record.
 func (t *Tx) PutFeedRecord(f *Feed, record string, seq uint64) error {
 	return t.put(bucketFeedRecords, f.recordKey(record), binary.BigEndian.AppendUint64(nil, seq))
-}
-
-// decodeFeeds is inspector.decode for the buckets about partners.
-func decodeFeeds(b bucket, r Record) (key []byte, err error) {
-	switch b.name {
-	case bucketBorder.name:
-		_, err = decodeAs[watchlist.Border](b, r)
-		return keyBorder, err
-	case bucketSharing.name:
-		x, err := decodeAs[SharingDecision](b, r)
-		return binary.BigEndian.AppendUint64(nil, x.Policy.Version), err
-	case bucketPartners.name:
-		x, err := decodeAs[watchlist.Partner](b, r)
-		return []byte(x.Card.Country), err
-	case bucketFeeds.name:
-		x, err := decodeAs[Feed](b, r)
-		return x.key(), err
-	case bucketFeedLeaves.name:
-		if _, err = decodeAs[feed.Kept](b, r); err == nil && len(r.Key) != 16 {
-			err = errors.New("malformed key")
-		}
-		return r.Key, err
-	case bucketFeedTrims.name:
-		x, err := decodeAs[FeedTrim](b, r)
-		return (&Feed{ID: x.Feed}).key(), err
-	case bucketFeedRecords.name:
-		if len(r.Value) != 8 || len(r.Key) < 9 {
-			err = errors.New("malformed record")
-		}
-		return r.Key, err
-	}
-	return nil, errUnknownBucket
 }
 
 // Walked is one record of a walk: an entry, a reported document or a report on an

@@ -1,7 +1,6 @@
 package registry
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/binary"
 	"errors"
@@ -20,6 +19,25 @@ func read[T any](s *Store, fn func(*View) (T, error)) (out T, err error) {
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
 	return fn(v)
+}
+
+// iterate runs an iterator over a view that is closed afterwards.
+func iterate[T any](s *Store, over func(*View) iter.Seq2[*T, error]) iter.Seq2[*T, error] {
+	return func(yield func(*T, error) bool) {
+		v, err := s.begin()
+		if err != nil {
+			yield(nil, err)
+			return
+		}
+		// Closing a view that only read can't lose anything.
+		defer func() { _ = v.Close() }()
+		over(v)(yield)
+	}
+}
+
+// scanAfter iterates over the records of one moment whose ids come after the given one.
+func scanAfter[T any, ID ~string](s *Store, b bucket, after ID) iter.Seq2[*T, error] {
+	return iterate(s, func(v *View) iter.Seq2[*T, error] { return scanAs[*T](v, b, nil, keyAfter(after)) })
 }
 
 // Position gives the last applied raft index, its term, and the state hash in
@@ -54,33 +72,14 @@ func (s *Store) Entry(id watchlist.EntryID) (*watchlist.Entry, error) {
 // order of ids, leaving out those that keep refuses (nil keeps all). The second
 // result is the place to go on from, "" at the end.
 func (s *Store) Entries(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) (list []*watchlist.Entry, next watchlist.EntryID, err error) {
-	v, err := s.begin()
-	if err != nil {
-		return nil, "", err
-	}
-	defer func() { err = errors.Join(err, v.Close()) }()
-	c := v.tx.Bucket([]byte(bucketEntries.name)).Cursor()
-	k, sealed := c.Seek([]byte(after))
-	if k != nil && string(k) == string(after) {
-		k, sealed = c.Next()
-	}
-	for ; k != nil; k, sealed = c.Next() {
-		if len(list) >= limit {
-			if len(list) == 0 {
-				return nil, after, nil
-			}
-			return list, list[len(list)-1].ID, nil
-		}
-		r, err := v.open(bucketEntries, k, sealed)
-		if err != nil {
+	for e, err := range scanAfter[watchlist.Entry](s, bucketEntries, after) {
+		switch {
+		case len(list) >= limit:
+			return list, after, nil
+		case err != nil:
 			return nil, "", err
-		}
-		e, err := decodeAs[watchlist.Entry](bucketEntries, r)
-		if err != nil {
-			return nil, "", err
-		}
-		if keep == nil || keep(&e) {
-			list = append(list, &e)
+		case keep == nil || keep(e):
+			list, after = append(list, e), e.ID
 		}
 	}
 	return list, "", nil
@@ -88,42 +87,12 @@ func (s *Store) Entries(after watchlist.EntryID, limit int, keep func(*watchlist
 
 // Each iterates over all entries of one moment, in the order of ids. It stops
 // after an error.
-func (s *Store) Each() iter.Seq2[*watchlist.Entry, error] {
-	return func(yield func(*watchlist.Entry, error) bool) {
-		v, err := s.begin()
-		if err != nil {
-			yield(nil, err)
-			return
-		}
-		// Closing a view that only read can't lose anything.
-		defer func() { _ = v.Close() }()
-		for e, err := range v.Each() {
-			if !yield(e, err) {
-				return
-			}
-		}
-	}
-}
+func (s *Store) Each() iter.Seq2[*watchlist.Entry, error] { return iterate(s, (*View).Each) }
 
 // Each iterates over the entries of the view, in the order of ids. It stops
 // after an error.
 func (v *View) Each() iter.Seq2[*watchlist.Entry, error] {
-	return func(yield func(*watchlist.Entry, error) bool) {
-		for r, err := range v.scan(bucketEntries, nil) {
-			if err != nil {
-				yield(nil, err)
-				return
-			}
-			e, err := decodeAs[watchlist.Entry](bucketEntries, r)
-			if err != nil {
-				yield(nil, err)
-				return
-			}
-			if !yield(&e, nil) {
-				return
-			}
-		}
-	}
+	return scanAs[*watchlist.Entry](v, bucketEntries, nil, nil)
 }
 
 // Entry gives one entry, or watchlist.ErrNotFound.
@@ -329,17 +298,14 @@ func (v *View) Undos(batch watchlist.BatchID, limit int) ([]Undo, error) {
 	return readUndos[Undo](v, bucketUndo, batch, limit)
 }
 
-// readUndos gives up to limit of a batch's records in a bucket that exists.
+// readUndos gives up to limit of a batch's records in a bucket.
 func readUndos[T any](v *View, b bucket, batch watchlist.BatchID, limit int) ([]T, error) {
 	var out []T
 	prefix := v.g.hide(b.name, []byte(batch))[:undoPrefix]
-	c := v.tx.Bucket([]byte(b.name)).Cursor()
-	for k, sealed := c.Seek(prefix); k != nil && bytes.HasPrefix(k, prefix) && len(out) < limit; k, sealed = c.Next() {
-		r, err := v.open(b, k, sealed)
-		if err != nil {
-			return nil, err
+	for u, err := range scanAs[T](v, b, prefix, prefix) {
+		if len(out) >= limit {
+			break
 		}
-		u, err := decodeAs[T](b, r)
 		if err != nil {
 			return nil, err
 		}

@@ -9,11 +9,7 @@ import (
 // they came up.
 func (s *Store) ExhibitPhotos(own watchlist.Country) ([]watchlist.BlobID, error) {
 	return read(s, func(v *View) (out []watchlist.BlobID, err error) {
-		for r, err := range v.scan(bucketExhibits, nil) {
-			if err != nil {
-				return nil, err
-			}
-			x, err := decodeAs[watchlist.Exhibit](bucketExhibits, r)
+		for x, err := range scanAs[watchlist.Exhibit](v, bucketExhibits, nil, nil) {
 			if err != nil {
 				return nil, err
 			}

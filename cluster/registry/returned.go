@@ -47,31 +47,21 @@ func (s *Store) AllReturned() ([]Returned, error) {
 // ReturnedAfter gives at most limit of those that nobody has changed since, after the given
 // id, in the order of ids, and the id to go on after, "" at the end.
 func (s *Store) ReturnedAfter(after string, limit int) (list []Returned, next string, err error) {
-	_, err = read(s, func(v *View) (struct{}, error) {
-		for r, err := range v.scan(bucketReturned, []byte(after)) {
-			if err != nil || string(r.Key) == after {
-				if err != nil {
-					return struct{}{}, err
-				}
-				continue
-			}
-			x, err := decodeAs[Returned](bucketReturned, r)
-			if err == nil && len(list) == limit {
-				next = string(list[limit-1].Entry)
-				return struct{}{}, nil
-			}
-			fresh := false
-			if err == nil {
-				fresh, err = v.unchanged(&x)
-			}
+	next, err = read(s, func(v *View) (string, error) {
+		for x, err := range scanAs[Returned](v, bucketReturned, nil, keyAfter(after)) {
 			if err != nil {
-				return struct{}{}, err
+				return "", err
 			}
-			if fresh {
+			if len(list) == limit {
+				return string(list[limit-1].Entry), nil
+			}
+			if fresh, err := v.unchanged(&x); err != nil {
+				return "", err
+			} else if fresh {
 				list = append(list, x)
 			}
 		}
-		return struct{}{}, nil
+		return "", nil
 	})
 	return list, next, err
 }

@@ -171,17 +171,39 @@ func decodeAs[T any](b bucket, r Record) (T, error) {
 func allAs[T any](v *View, b bucket) ([]T, error) { return allWithPrefix[T](v, b, nil) }
 
 // allWithPrefix reads and decodes the records whose keys begin with a prefix.
-func allWithPrefix[T any](v *View, b bucket, prefix []byte) ([]T, error) {
-	var out []T
-	for r, err := range v.scanPrefix(b, prefix) {
-		if err != nil {
-			return nil, err
-		}
-		x, err := decodeAs[T](b, r)
+func allWithPrefix[T any](v *View, b bucket, prefix []byte) (out []T, err error) {
+	for x, err := range scanAs[T](v, b, prefix, prefix) {
 		if err != nil {
 			return nil, err
 		}
 		out = append(out, x)
 	}
 	return out, nil
+}
+
+// scanAs is scanWithin with each record decoded.
+func scanAs[T any](v *View, b bucket, prefix, from []byte) iter.Seq2[T, error] {
+	return func(yield func(T, error) bool) {
+		for r, err := range v.scanWithin(b, prefix, from) {
+			var x T
+			if err == nil {
+				x, err = decodeAs[T](b, r)
+			}
+			if !yield(x, err) || err != nil {
+				return
+			}
+		}
+	}
+}
+
+// keyAfter returns the smallest key that sorts after an id.
+func keyAfter[ID ~string](id ID) []byte { return append([]byte(id), 0) }
+
+// openAs opens and decodes the value under a cursor.
+func openAs[T any](v *View, b bucket, fileKey, sealed []byte) (x T, err error) {
+	r, err := v.open(b, fileKey, sealed)
+	if err != nil {
+		return x, err
+	}
+	return decodeAs[T](b, r)
 }
