@@ -10,7 +10,8 @@ VERSION := $(or $(shell git describe --tags --match 'v[0-9]*' --dirty 2>/dev/nul
 LDFLAGS := -X main.version=$(VERSION)
 TOOL := $(GO) tool -modfile=tools/go.mod
 # Debian and Ubuntu have the same names for these packages.
-APT := libdlib-dev libopenblas-dev liblapack-dev libjpeg-dev libopenjp2-7-dev libpng-dev libde265-dev libdav1d-dev pkg-config g++
+APT := libdlib-dev libopenblas-dev liblapack-dev libjpeg-dev libopenjp2-7-dev libpng-dev libde265-dev libdav1d-dev pkg-config g++ \
+  libpoppler-cpp-dev libtiff-dev libseccomp-dev
 MODELS := var/models/dlib_face_recognition_resnet_model_v1.dat var/models/shape_predictor_5_face_landmarks.dat var/models/mmod_human_face_detector.dat
 RUNTIME := var/models/libonnxruntime.so.1
 FACES := $(foreach n,1 2 3 4 5 6,var/demo-faces/profile-picture-$(n).jpg)
@@ -25,14 +26,17 @@ E2E = VIGIE_BINARY=$(CURDIR)/bin/vigie $(GO) test ./cmd/vigie/e2e -tags e2e -cou
 help: ## list the targets; help-bench lists the benchmarks
 	@grep -hE '^[a-z0-9/-]+:.*##' Makefile tools/test.mk | sed -E 's/:.*## /\t/' | expand -t 20
 
-build: deps console ## bin/vigie
-	@mkdir -p bin
+build: deps console bin/vigie-decode ## bin/vigie, and bin/vigie-decode, which reads PDF and TIFF for it
 	$(GO) build -trimpath -ldflags '$(LDFLAGS)' -o bin/vigie ./cmd/vigie
 
 # release: bin/vigie for every x86-64 processor with AVX2 (x86-64-v3)
-release: deps console
-	@mkdir -p bin
+release: deps console bin/vigie-decode
 	CXX=$(CURDIR)/matcher/face/dlib/cxx-v3 $(GO) build -trimpath -ldflags '$(LDFLAGS)' -o bin/vigie ./cmd/vigie
+
+bin/vigie-decode: $(wildcard cmd/vigie-decode/*) | deps
+	@mkdir -p bin
+	$(CXX) -std=c++17 -O2 -Wall -fstack-protector-strong -o $@ $(filter %.cc,$^) \
+	  $$(pkg-config --cflags --libs poppler-cpp libtiff-4 libseccomp)
 
 # sbom: bin/vigie.cdx.json: what bin/vigie is made of (CycloneDX)
 sbom: build
@@ -43,7 +47,7 @@ PREFIX ?= /usr/local
 ROOT = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))
 DOC = $(ROOT)/share/doc/vigie
 install: check-prefix build install-data try-recommended ## program, models, portraits and manual, under PREFIX (/usr/local) and DESTDIR
-	install -D -m 0755 bin/vigie "$(ROOT)/bin/vigie"
+	install -D -m 0755 -t "$(ROOT)/bin" bin/vigie bin/vigie-decode
 	find $(ENCODERS) -name '*.onnx' -exec install -m 0644 -t "$(ROOT)/share/vigie/models" {} +
 
 # FROM=DIR or URL=ADDRESS names another source of the second encoder's files; DOWNLOAD=no leaves the network alone.
@@ -64,6 +68,7 @@ install-data: $(MODELS) $(RUNTIME) $(FACES) install-manual
 	install -D -m 0644 -t "$(ROOT)/share/vigie/models" $(MODELS) $(RUNTIME)
 	install -D -m 0644 -t "$(ROOT)/share/vigie/demo-faces" $(FACES)
 	install -m 0644 packaging/*.copyright "$(DOC)"
+	install -D -m 0644 -t "$(DOC)/vigie-decode" cmd/vigie-decode/*
 
 # The pages keep their places in the tree, so that their links and pictures work.
 MANUAL = $(wildcard *.md */*.md */*/DESIGN.md */*/*/DESIGN.md) LICENSE api/openapi.yaml $(shell find docs -type f)
@@ -86,7 +91,7 @@ deb: release ## bin/vigie_VERSION_ARCH.deb: what install puts in place, and the 
 	bin/vigie version --sbom >bin/vigie.cdx.json
 	@# dpkg-shlibdeps names the packages of the libraries that this build links. It insists on a control file.
 	@mkdir var/deb/debian && : >var/deb/debian/control
-	cd var/deb && dpkg-shlibdeps -Tdepends ../../bin/vigie 2>log || { cat log >&2; exit 1; }
+	cd var/deb && dpkg-shlibdeps -Tdepends ../../bin/vigie ../../bin/vigie-decode 2>log || { cat log >&2; exit 1; }
 	VERSION='$(DEB_VERSION)' ARCH=$$(dpkg --print-architecture) LIBRARIES="$$(sed 's/^shlibs:Depends=//' var/deb/depends)" \
 	  $(GO) tool -modfile=tools/deb/go.mod nfpm package -f packaging/nfpm.yaml -p deb -t bin/
 

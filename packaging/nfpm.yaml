@@ -11,12 +11,14 @@ description: |
   replicated watchlist for border posts
   Compares travellers with a list of wanted smugglers and traffickers, by face,
   name and document, and answers with ranked, explained leads. A person decides.
-license: Apache-2.0
+# The GPL covers the built vigie-decode alone.
+license: Apache-2.0 AND GPL-3.0-only
 depends: [adduser, "${LIBRARIES}"]
 # OpenBLAS speeds go-face up. systemd reaches a TPM through the two libtss2 packages.
 recommends: [libopenblas0, ca-certificates, libtss2-esys-3.0.2-0, libtss2-rc0]
 contents:
   - {src: bin/vigie, dst: /usr/bin/vigie, file_info: {mode: 0755}}
+  - {src: bin/vigie-decode, dst: /usr/bin/vigie-decode, file_info: {mode: 0755}}
   - {src: packaging/vigie-run, dst: /usr/sbin/vigie-run, file_info: {mode: 0755}}
   # make deb lays these two out as make install does.
   - {src: var/deb/usr/share/vigie, dst: /usr/share/vigie, type: tree}

@@ -63,11 +63,11 @@ lint-go: deps $(CONSOLE)
 lint-console: $(CONSOLE)
 	cd $(WEB) && npm run --silent lint && npm run --silent check
 
-quick-unit: deps $(CONSOLE) models demo-faces mrz-oracle test-asm
+quick-unit: deps bin/vigie-decode $(CONSOLE) models demo-faces mrz-oracle test-asm
 	@$(SHORT) -skip $(call pattern,$(SLOW_UNIT)) $(call packages,./...,./benchmarks/... $(QUICK_RACE))
 
 # Only the folders that hold a slow test are linked again.
-slow-unit: deps $(CONSOLE) models demo-faces mrz-oracle
+slow-unit: deps bin/vigie-decode $(CONSOLE) models demo-faces mrz-oracle
 	$(SHORT) ./benchmarks/...
 	$(SHORT) -run $(call pattern,$(SLOW_UNIT)) \
 	  $(sort $(dir $(shell grep -rlw --include='*_test.go' --exclude-dir=node_modules $(SLOW_UNIT:%=-e Test%) .)))

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"vigie/matcher/face/dlib"
+	"vigie/matcher/face/internal/decoder"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
 )
@@ -80,6 +81,9 @@ func NewEngine(o Options) (*Engine, error) {
 	if !dlib.Available() {
 		e.log.Warn("this build has no face engine: photos are refused")
 		return e, nil
+	}
+	if _, err := decoder.Find(); err != nil {
+		e.log.Warn("vigie-decode is neither beside this program nor on PATH: PDF and TIFF files are refused; 'make install' adds it")
 	}
 	if problems := models.Verify(o.ModelDir); len(problems) > 0 {
 		errs := make([]error, len(problems))

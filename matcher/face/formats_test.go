@@ -53,6 +53,13 @@ func checkCard(t *testing.T, name string, file []byte) {
 		{6, 6}: {220, 30, 30, 255}, {185, 6}: {30, 180, 30, 255}, {6, 249}: {30, 30, 220, 255}, {185, 249}: {230, 220, 40, 255},
 		{30, 6}: {200, 200, 200, 255}, {161, 249}: {200, 200, 200, 255}, {6, 128}: {200, 200, 200, 255},
 	}
+	if name == "cmyk.pdf" { // A viewer shows inks as they print. These are the colours that pdftoppm gives.
+		paper := color.RGBA{199, 187, 183, 255}
+		want = map[image.Point]color.RGBA{
+			{6, 6}: {212, 52, 49, 255}, {185, 6}: {43, 138, 83, 255}, {6, 249}: {64, 60, 142, 255}, {185, 249}: {228, 207, 47, 255},
+			{30, 6}: paper, {161, 249}: paper, {6, 128}: paper,
+		}
+	}
 	if strings.Contains(name, "alpha") {
 		want[image.Pt(6, 128)] = color.RGBA{255, 255, 255, 255}
 	}
@@ -115,7 +122,7 @@ func TestRefusedFormats(t *testing.T) {
 	files := listCards(t, "refused/*")
 	for name, why := range map[string]string{
 		"password.pdf": "needs a password", "two-scans.pdf": "Several pages", "text.pdf": "holds no picture",
-		"51-pages.pdf": "more than 50 pages", "two-pages.tif": "several pages", "jbig2.pdf": "JBIG2", "lab.tif": "rare kind",
+		"51-pages.pdf": "more than 50 pages", "two-pages.tif": "several pages", "float.tif": "rare kind",
 	} {
 		if _, err := Shrink(t.Context(), files[name], 256); code(err) != watchlist.FaceUnsupported || !strings.Contains(err.Error(), why) {
 			t.Errorf("%s: %v", name, err)
@@ -123,8 +130,21 @@ func TestRefusedFormats(t *testing.T) {
 	}
 	flate := listCards(t, "flate.pdf")["flate.pdf"]
 	copy(flate[bytes.Index(flate, []byte("stream\n"))+9:], bytes.Repeat([]byte{0xff}, 40))
-	if _, err := Shrink(t.Context(), flate, 256); code(err) != watchlist.FaceCorrupt {
-		t.Errorf("a PDF whose picture is damaged: %v", err)
+	for name, file := range map[string][]byte{"Flate": flate, "JBIG2": files["jbig2.pdf"], "JPEG": files["half-jpeg.pdf"]} {
+		if _, err := Shrink(t.Context(), file, 256); code(err) != watchlist.FaceCorrupt {
+			t.Errorf("a PDF whose picture in %s is damaged: %v", name, err)
+		}
+	}
+}
+
+func TestMissingDecoderIsNamed(t *testing.T) {
+	cards := listCards(t, "*.*")
+	t.Setenv("PATH", t.TempDir())
+	for _, name := range []string{"dct.pdf", "jpeg.tif"} {
+		_, err := Shrink(t.Context(), cards[name], 256)
+		if code(err) != watchlist.FaceUnsupported || !strings.Contains(err.Error(), "need the program vigie-decode") {
+			t.Errorf("%s: %v", name, err)
+		}
 	}
 }
 

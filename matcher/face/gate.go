@@ -12,10 +12,11 @@ import (
 	"image/png"
 
 	"golang.org/x/image/bmp"
+	"golang.org/x/image/tiff"
 	"golang.org/x/image/webp"
 
-	"vigie/matcher/face/dlib"
 	"vigie/matcher/face/heif"
+	"vigie/matcher/face/internal/decoder"
 	"vigie/matcher/face/jp2"
 	"vigie/matcher/face/pdf"
 	"vigie/matcher/face/rows"
@@ -75,7 +76,7 @@ func (h header) upright() (width, height int) {
 }
 
 // gate judges a file by its first bytes and its header: size, kind, dimensions,
-// memory to decode it, animation, number of scans. It costs microseconds, for a PDF
+// memory to decode it, animation, number of scans. It costs microseconds, for a PDF or TIFF
 // milliseconds, and takes no slot.
 type gate struct {
 	maxBytes  int64
@@ -240,6 +241,8 @@ func decodeConfig(f format, b []byte) (cfg image.Config, err error) {
 		return bmp.DecodeConfig(r)
 	case formatGIF:
 		return gif.DecodeConfig(r)
+	case formatTIFF:
+		return tiff.DecodeConfig(r)
 	case formatJP2:
 		head, err := jp2.ReadHeader(b)
 		return image.Config{ColorModel: color.YCbCrModel, Width: head.Width, Height: head.Height}, err
@@ -256,13 +259,19 @@ func decodeError(err error) error {
 	if why, ok := errors.AsType[rows.UnsupportedError](err); ok {
 		return refuse(watchlist.FaceUnsupported, nil, "%s", why)
 	}
-	if errors.Is(err, rows.ErrAbsent) {
+	switch {
+	case errors.Is(err, decoder.ErrMissing):
+		return refuse(watchlist.FaceUnsupported, err, "PDF and TIFF need the program vigie-decode, which is missing or does not start: "+
+			"send a JPEG, or have it installed beside vigie (make install) and the node restarted.")
+	case errors.Is(err, decoder.ErrOverLimit):
+		return refuse(watchlist.FaceImageTooLarge, err, "Decoding this file takes too much memory or time: send it smaller, or as a JPEG.")
+	case errors.Is(err, rows.ErrAbsent):
 		return errUnsupported("This build of Vigie reads no HEIC, AVIF or PDF")
 	}
 	var j jpeg.UnsupportedError
 	var p png.UnsupportedError
-	if errors.As(err, &j) || errors.As(err, &p) || errors.Is(err, bmp.ErrUnsupported) ||
-		errors.Is(err, jp2.ErrUnsupported) || errors.Is(err, jp2.ErrAbsent) || errors.Is(err, dlib.ErrAbsent) {
+	if errors.As(err, &j) || errors.As(err, &p) || errors.As(err, new(tiff.UnsupportedError)) || errors.Is(err, bmp.ErrUnsupported) ||
+		errors.Is(err, jp2.ErrUnsupported) || errors.Is(err, jp2.ErrAbsent) {
 		return errRare(err)
 	}
 	return errCorrupt(err)

@@ -20,6 +20,13 @@ import (
 
 const modelDir = "../../var/models"
 
+// TestMain puts bin on PATH, where `make bin/vigie-decode` leaves the decoder.
+func TestMain(m *testing.M) {
+	bin, _ := filepath.Abs("../../bin")
+	os.Setenv("PATH", bin+":"+os.Getenv("PATH"))
+	m.Run()
+}
+
 var shared = sync.OnceValues(func() (*Engine, error) {
 	return NewEngine(Options{ModelDir: modelDir, Workers: 2})
 })

@@ -37,6 +37,8 @@ func decodeBytes(f format, cfg image.Config, b []byte) int64 {
 	switch f {
 	case formatJPEG:
 		perPixel = frameOf(b).bytesPerPixel()
+	case formatTIFF:
+		perPixel = 2*pngBytesPerPixel(cfg.ColorModel) + 1 // a strip may be as large as the picture
 	case formatPNG, formatBMP, formatGIF:
 		perPixel = pngBytesPerPixel(cfg.ColorModel)
 	case formatJP2:

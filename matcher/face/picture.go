@@ -13,6 +13,7 @@ import (
 	"io"
 
 	"golang.org/x/image/bmp"
+	"golang.org/x/image/tiff"
 	"golang.org/x/image/webp"
 
 	"vigie/matcher/face/jp2"
@@ -63,6 +64,8 @@ func decode(ctx context.Context, h header, b []byte) (p picture, err error) {
 		img, err = bmp.Decode(r)
 	case formatGIF:
 		img, err = gif.Decode(r)
+	case formatTIFF:
+		img, err = tiff.Decode(r)
 	case formatJP2:
 		img, err = jp2.Decode(b)
 	default:

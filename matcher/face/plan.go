@@ -44,7 +44,7 @@ func planDecoding(f format, b []byte, inGo bool) (p plan, err error) {
 		return p, err
 	case f == formatPDF:
 		return planPDF(b)
-	case f == formatTIFF:
+	case f == formatTIFF && !inGo:
 		size, memory, err := rows.MeasureTIFF(b)
 		p = planCanvas(size, memory)
 		p.orientation = orientation(f, b)

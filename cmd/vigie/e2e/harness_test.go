@@ -28,6 +28,9 @@ import (
 )
 
 func TestMain(m *testing.M) {
+	// A program that is built here finds vigie-decode on PATH.
+	bin, _ := filepath.Abs(repoRoot + "/bin")
+	os.Setenv("PATH", os.Getenv("PATH")+":"+bin)
 	m.Run()
 	if builtIn != "" {
 		os.RemoveAll(builtIn)

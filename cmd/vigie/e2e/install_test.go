@@ -54,7 +54,9 @@ func checkManual(t *testing.T, prefix string) {
 // checkNotices checks that the licences of other people's files are installed with them.
 func checkNotices(t *testing.T, prefix string) {
 	t.Helper()
-	for name, owner := range map[string]string{"demo-faces.copyright": "Themesberg", "onnxruntime.copyright": "Microsoft"} {
+	for name, owner := range map[string]string{
+		"demo-faces.copyright": "Themesberg", "onnxruntime.copyright": "Microsoft", "vigie-decode.copyright": "poppler",
+	} {
 		if !strings.Contains(string(readFile(t, filepath.Join(prefix, "share/doc/vigie", name))), owner) {
 			t.Errorf("%s does not name %s", name, owner)
 		}

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
+	"syscall"
 	"testing"
 
 	"vigie/api/client"
@@ -57,6 +58,19 @@ func TestE2EEveryFormat(t *testing.T) {
 		}
 		v.has(v.ok(append([]string{"match", "photo", "--json", file}, forTest...)...), id)
 	}
+}
+
+// TestE2EDecoderIsReplaced ends the vigie-decode of a node, which reads the next PDF all the same.
+func TestE2EDecoderIsReplaced(t *testing.T) {
+	t.Parallel()
+	models, _ := needFaces(t)
+	c := startNodes(t, clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models, Set: map[string]string{"faces.workers": "1"}})
+	v, id := newCLI(t, c), enrolHolder(t, c, "OOA158826", readFile(t, cards+"lzma.tif"))
+	worker, _ := faceWorker(t, c.PID(0))
+	decoder, status := faceWorker(t, worker)
+	v.has(status, "vigie-decode")
+	must(t, syscall.Kill(decoder, syscall.SIGKILL))
+	v.has(v.ok(append([]string{"match", "photo", "--json", cards + "compact-alpha.pdf"}, forTest...)...), id)
 }
 
 // TestE2EGoFace changes a node from the fast path to go-face and back. Each finds the face that the other enrolled.

@@ -9,6 +9,8 @@ import (
 	"github.com/elastic/go-seccomp-bpf"
 	"github.com/elastic/go-seccomp-bpf/arch"
 	"golang.org/x/sys/unix"
+
+	"vigie/matcher/face/internal/decoder"
 )
 
 // needed are the system calls of a process that computes, allocates and speaks over
@@ -31,8 +33,10 @@ const roomPerWorker = 1 << 30
 
 // Confine gives up every right that the engine does not need once its models are
 // loaded, for good and for all threads: files, network, other programs and processes.
-// It bounds memory and forbids core dumps, which would hold faces.
+// It bounds memory and forbids core dumps, which would hold faces. It first starts
+// the programs that decode PDF and TIFF, which confine themselves.
 func Confine(workers int) error {
+	decoder.Reserve(workers)
 	if err := unix.Setrlimit(unix.RLIMIT_CORE, &unix.Rlimit{}); err != nil {
 		return fmt.Errorf("forbidding core dumps: %w", err)
 	}

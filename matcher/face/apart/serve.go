@@ -7,6 +7,7 @@ import (
 	"os"
 	"sync"
 
+	"vigie/matcher/face/internal/decoder"
 	"vigie/watchlist"
 )
 
@@ -75,7 +76,11 @@ func (l line) serve(w Worker, limit int64) error {
 		if err != nil {
 			return err
 		}
-		if err := send(l.out, do(w, &req)); err != nil {
+		out := do(w, &req)
+		if decoder.Lost() { // Hanging up has the node start a new worker, and try the photo there.
+			return l.out.Close()
+		}
+		if err := send(l.out, out); err != nil {
 			return err
 		}
 	}

@@ -2,13 +2,12 @@ package pdf
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"image"
 	"math"
 
-	"golang.org/x/image/draw"
-	"golang.org/x/image/math/f64"
-
+	"vigie/matcher/face/internal/decoder"
 	"vigie/matcher/face/rows"
 )
 
@@ -17,42 +16,40 @@ const ErrSeveralPages = rows.UnsupportedError("Several pages of the PDF hold pic
 
 // page is a page with pictures, and the part of it that is drawn.
 type page struct {
-	pictures []placed
-	// toPixels maps points of the upright page to the drawing, which has that size and takes that memory.
-	toPixels matrix
-	size     image.Point
-	memory   int64
+	pictures []picture
+	// request asks for the drawing, which has that size and takes that memory.
+	request decoder.Request
+	size    image.Point
+	memory  int64
 }
 
 // framePictures chooses the part that holds all pictures, at the finest resolution of those that are more than a logo.
-func framePictures(pictures []placed) page {
+func framePictures(index int, pictures []picture) page {
 	const (
 		maxPixels, maxSide = 9e6, 12000
 		// The drawing is made smaller, down to minPixels, where it would not fit in maxMemory beside a picture's decoder.
 		minPixels, maxMemory = 2e6, 155e6
-		// A pixel is held as RGBA while the page is drawn, and then as YCbCr.
-		pixelBytes = 4 + 3
+		// poppler holds a pixel twice: on the page, and in the picture that it lays there.
+		pixelBytes = 2 * 3
 	)
 	all, largest, scale, decoding := pictures[0].visible, 0.0, 0.0, int64(0)
 	for _, p := range pictures {
 		all = all.include(p.visible.left, p.visible.top).include(p.visible.right, p.visible.bottom)
-		if len(p.listLayers()) > 0 {
-			largest = max(largest, p.visible.area())
-		}
+		largest, decoding = max(largest, p.visible.area()), max(decoding, p.memory)
 	}
 	for _, p := range pictures {
-		memory := int64(0)
-		for _, s := range p.listLayers() {
-			if memory += s.estimateMemory(); 20*p.visible.area() >= largest {
-				scale = max(scale, math.Sqrt(float64(s.countPixels())/p.place.area()))
-			}
+		if 20*p.visible.area() >= largest {
+			scale = max(scale, math.Sqrt(float64(p.pixels)/p.place.area()))
 		}
-		decoding = max(decoding, memory)
 	}
 	pixels, width, height := min(max((maxMemory-float64(decoding))/pixelBytes, minPixels), maxPixels), all.right-all.left, all.bottom-all.top
 	scale = min(scale, math.Sqrt(pixels/all.area()), maxSide/max(width, height))
 	size := image.Pt(max(1, int(math.Round(width*scale))), max(1, int(math.Round(height*scale))))
-	return page{pictures, matrix{scale, 0, 0, scale, -all.left * scale, -all.top * scale}, size, decoding + int64(pixelBytes*size.X*size.Y)}
+	request := decoder.Request{
+		Task: decoder.DrawPDF, RowBytes: 3 * int64(size.X), Rows: int64(size.Y),
+		Page: int64(index), Left: int64(math.Round(all.left * scale)), Top: int64(math.Round(all.top * scale)), DPI: 72 * scale,
+	}
+	return page{pictures, request, size, decoding + int64(pixelBytes*size.X*size.Y)}
 }
 
 // Decode is DecodePage for a file in which one page holds pictures. It refuses any other with ErrSeveralPages.
@@ -71,61 +68,14 @@ func DecodePage(ctx context.Context, file []byte, n int) (*image.YCbCr, error) {
 	} else if n < 0 || n >= len(pages) {
 		return nil, fmt.Errorf("the PDF has %d pages with pictures, and none with the index %d", len(pages), n)
 	}
-	p := pages[n]
-	paper := image.NewRGBA(image.Rectangle{Max: p.size})
-	draw.Draw(paper, paper.Rect, image.White, image.Point{}, draw.Src)
-	for _, picture := range p.pictures {
-		if err := picture.drawOn(ctx, paper, p.toPixels); err != nil {
-			return nil, fmt.Errorf("%w: a picture of a PDF: %w", rows.ErrCorrupt, err)
-		}
-	}
-	canvas, rgb := rows.NewCanvas(p.size.X, p.size.Y), make([]byte, 3*p.size.X)
-	for y := range p.size.Y {
-		for x := range p.size.X {
-			*(*[3]byte)(rgb[3*x:]) = [3]byte(paper.Pix[y*paper.Stride+4*x:])
-		}
-		canvas.Put(0, y, 1, rgb)
+	canvas := rows.NewCanvas(pages[n].size.X, pages[n].size.Y)
+	err = decoder.Run(ctx, pages[n].request, file, func(y int, rgb []byte) { canvas.Put(0, y, 1, rgb) })
+	if errors.Is(err, decoder.ErrMissing) {
+		return nil, fmt.Errorf("%w: %w", rows.ErrAbsent, err)
+	} else if err != nil {
+		return nil, fmt.Errorf("%w: %w", rows.ErrCorrupt, err)
 	}
 	return canvas.Finish(), nil
-}
-
-// drawOn decodes the picture and its mask, and lays them over the paper a band of rows at a time.
-func (p placed) drawOn(ctx context.Context, paper *image.RGBA, toPixels matrix) error {
-	const bandRows = 64
-	var layers [2]image.Image
-	for i, s := range []*samples{p.colours, p.mask} {
-		if s == nil {
-			continue
-		}
-		var err error
-		if layers[i], err = s.decode(ctx); err != nil {
-			return err
-		}
-	}
-	v, round := toPixels.mapBox(p.visible), func(v float64) int { return int(math.Round(v)) }
-	part := image.Rect(round(v.left), round(v.top), round(v.right), round(v.bottom)).Intersect(paper.Rect)
-	for top := part.Min.Y; top < part.Max.Y && ctx.Err() == nil; top += bandRows {
-		band := image.Rect(part.Min.X, top, part.Max.X, min(top+bandRows, part.Max.Y))
-		scaled := [2]*image.RGBA{image.NewRGBA(band), image.NewRGBA(band)}
-		for i, m := range layers {
-			if m == nil {
-				draw.Draw(scaled[i], band, []*image.Uniform{image.NewUniform(p.fill), image.White}[i], image.Point{}, draw.Src)
-				continue
-			}
-			size := m.Bounds().Size()
-			t := matrix{1 / float64(size.X), 0, 0, -1 / float64(size.Y), 0, 1}.then(p.place).then(toPixels)
-			var scaler draw.Transformer = draw.ApproxBiLinear
-			if t.area() < 0.5 { // The slower scaler averages all pixels that fall on one.
-				scaler = draw.BiLinear
-			}
-			scaler.Transform(scaled[i], f64.Aff3{t[0], t[2], t[4], t[1], t[3], t[5]}, m, m.Bounds(), draw.Src, nil)
-		}
-		for i := 0; i < len(scaled[0].Pix) && (p.mask != nil || p.opacity < 1); i++ {
-			scaled[0].Pix[i] = uint8(float64(scaled[0].Pix[i]) * float64(scaled[1].Pix[i&^3]) / 255 * p.opacity)
-		}
-		draw.Draw(paper, band, scaled[0], band.Min, draw.Over)
-	}
-	return context.Cause(ctx)
 }
 
 // matrix maps (x, y) to (ax + cy + e, bx + dy + f), with a to f in the order of ISO 32000, 8.3.3.

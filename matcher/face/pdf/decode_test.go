@@ -1,11 +1,22 @@
+//go:build cgo && !nodlib
+
 package pdf
 
 import (
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
+
+// TestMain puts bin on PATH, where `make bin/vigie-decode` leaves the decoder.
+func TestMain(m *testing.M) {
+	bin, _ := filepath.Abs("../../../bin")
+	os.Setenv("PATH", bin+":"+os.Getenv("PATH"))
+	m.Run()
+}
 
 // makePDF returns a page of 100 by 100 points with the given content.
 func makePDF(content string) []byte {
@@ -33,6 +44,8 @@ func TestAFilledRectangleHidesAPicture(t *testing.T) {
 	}{
 		"over the picture":  {picture + "0 g 25 25 50 50 re f", black},
 		"under the picture": {"0 g 25 25 50 50 re f\n" + picture, grey},
+		"a triangle":        {picture + "20 20 m 80 20 l 50 90 l f", black},
+		"a pen's stroke":    {picture + "30 w 25 50 m 40 55 60 45 75 50 c S", black},
 		"an outline":        {picture + "25 25 50 50 re S", grey},
 		"a frame":           {picture + "20 20 60 60 re 25 25 50 50 re f*", grey},
 	} {

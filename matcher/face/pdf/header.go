@@ -33,10 +33,8 @@ func ReadHeader(file []byte) (h Header, err error) {
 	for _, p := range pages {
 		h.Pages, h.Memory = append(h.Pages, p.size), max(h.Memory, p.memory)
 		for _, drawn := range p.pictures {
-			for _, s := range drawn.listLayers() {
-				if h.Pixels += s.countPixels(); s.filter == "DCTDecode" && s.countPixels() > largest {
-					h.JPEG, largest = s.stream.Raw, s.countPixels()
-				}
+			if h.Pixels += drawn.pixels; drawn.jpeg != nil && drawn.pixels > largest {
+				h.JPEG, largest = drawn.jpeg, drawn.pixels
 			}
 		}
 	}

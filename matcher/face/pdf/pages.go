@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"image/color"
 	"regexp"
 	"strconv"
 	"strings"
@@ -24,11 +23,8 @@ const (
 	maxContentBytes, maxWords                   = 32 << 20, 1_000_000
 )
 
-const (
-	errComplex = rows.UnsupportedError("The PDF has more than 50 pages, more than 10 with pictures, " +
-		"or far more drawing than a scan: send the page with the photo alone.")
-	errRare = rows.UnsupportedError("The PDF draws a picture in a rare way: send the page or the photo as a JPEG.")
-)
+const errComplex = rows.UnsupportedError("The PDF has more than 50 pages, more than 10 with pictures, " +
+	"or far more drawing than a scan: send the page with the photo alone.")
 
 // errDamaged takes the place of pdfcpu's errors, which may quote the file.
 var errDamaged = fmt.Errorf("%w: the objects of a PDF", rows.ErrCorrupt)
@@ -37,19 +33,17 @@ var errDamaged = fmt.Errorf("%w: the objects of a PDF", rows.ErrCorrupt)
 type survey struct {
 	objects *model.XRefTable
 	// pictures are those of the page in hand; the counts are those of the whole file.
-	pictures                  []placed
+	pictures                  []picture
 	seen, contentBytes, words int
 }
 
 // state is the part of the graphics state (ISO 32000, 8.4) that bears on pictures.
 type state struct {
-	// place maps to points of the upright page, with y downwards.
+	// place maps to points of the upright page, from its top left corner.
 	place   matrix
 	visible box
-	fill    color.RGBA
-	opacity float64
-	// blended and softMasked are ways of painting that are refused.
-	blended, softMasked bool
+	// pattern fills shapes, if a pattern is the colour.
+	pattern types.Object
 }
 
 // findPages returns the pages that hold pictures, at least one.
@@ -76,17 +70,14 @@ func findPages(file []byte) (pages []page, err error) {
 		if err := s.readPage(n); err != nil {
 			return nil, err
 		} else if len(s.pictures) > 0 {
-			pages, s.pictures = append(pages, framePictures(s.pictures)), nil
+			pages, s.pictures = append(pages, framePictures(n-1, s.pictures)), nil
 		}
 	}
-	catalog, _ := read.Catalog()
-	switch layers := s.get(catalog, "OCProperties", "D"); {
+	switch {
 	case len(pages) == 0:
 		return nil, rows.UnsupportedError("The PDF holds no picture: send a scanned page or a photo.")
 	case len(pages) > maxScans:
 		return nil, errComplex
-	case len(s.getArray(layers, "OFF")) > 0 || s.get(layers, "BaseState") == types.Name("OFF"):
-		return nil, rows.UnsupportedError("The PDF has hidden layers: send the page or the photo as a JPEG.")
 	}
 	return pages, nil
 }
@@ -148,9 +139,11 @@ func (s *survey) readPage(n int) error {
 		return errDamaged
 	}
 	upright := []matrix{{1, 0, 0, -1}, {0, 1, 1, 0}, {-1, 0, 0, 1}, {0, -1, -1, 0}}[inherited.Rotate/90&3]
-	paper := cmp.Or(inherited.CropBox, inherited.MediaBox, types.RectForDim(612, 792))
-	visible := upright.mapBox(box{paper.LL.X, paper.LL.Y, paper.UR.X, paper.UR.Y})
-	g := state{place: upright, visible: visible, fill: color.RGBA{A: 255}, opacity: 1}
+	media := cmp.Or(inherited.MediaBox, types.RectForDim(612, 792))
+	turn := func(r *types.Rectangle) box { return upright.mapBox(box{r.LL.X, r.LL.Y, r.UR.X, r.UR.Y}) }
+	paper := turn(media).intersect(turn(cmp.Or(inherited.CropBox, media)))
+	upright[4], upright[5] = -paper.left, -paper.top
+	g := state{place: upright, visible: box{0, 0, paper.right - paper.left, paper.bottom - paper.top}}
 	contents := s.getArray(page, "Contents")
 	if one, ok := s.get(page, "Contents").(types.StreamDict); ok {
 		contents = types.Array{one}
@@ -181,7 +174,7 @@ func (s *survey) readObject(o, resources types.Object, g state, depth int) error
 	case !ok:
 		return errDamaged
 	case s.get(o, "Subtype") == types.Name("Image"):
-		return s.notePicture(stream, resources, g)
+		return s.notePicture(stream, g)
 	case depth == maxNesting:
 		return errComplex
 	}
@@ -206,7 +199,7 @@ func (s *survey) readContent(streams types.Array, resources types.Object, g stat
 		content.WriteString(string(stream.Content) + "\n")
 	}
 	var saved []state
-	previous, isRectangle := "", false // isRectangle says that the path is one rectangle and nothing else
+	previous, base := "", g.place
 	for rest, path := content.String(), noBox; rest != "" && err == nil; {
 		operator, operands := s.readOperation(&rest)
 		v, name := s.getNumbers(operands), ""
@@ -224,7 +217,6 @@ func (s *survey) readContent(streams types.Array, resources types.Object, g stat
 		case operator == "cm" && len(v) == 6:
 			g.place = matrix(v).then(g.place)
 		case operator == "re" && len(v) == 4:
-			isRectangle = path == noBox
 			v = []float64{v[0], v[1], v[0] + v[2], v[1], v[0], v[1] + v[3], v[0] + v[2], v[1] + v[3]}
 			fallthrough
 		case strings.Contains(" m l c v y ", " "+operator+" "):
@@ -234,60 +226,48 @@ func (s *survey) readContent(streams types.Array, resources types.Object, g stat
 		case operator == "W" || operator == "W*":
 			g.visible = g.visible.intersect(path)
 		case strings.Contains(" n f F f* s S b b* B B* ", " "+operator+" "):
-			if isRectangle && previous == "re" && !strings.ContainsAny(operator, "nsS") {
-				s.noteCover(path, g)
+			fills, shape := !strings.ContainsAny(operator, "nsS"), g.visible.intersect(path)
+			if _, tiled := g.pattern.(types.StreamDict); fills && tiled {
+				err = s.readPattern(g.pattern, base, shape, depth)
+			} else if fills && previous == "re" {
+				s.countCover(shape)
 			}
 			path = noBox
 		case strings.Contains(" g rg k sc scn ", " "+operator+" "):
-			g.fill = makeColour(v)
-		case operator == "gs":
-			s.applySettings(&g, s.get(resources, "ExtGState", name))
+			g.pattern = s.get(resources, "Pattern", name)
 		case operator == "Do":
 			err = s.readObject(s.get(resources, "XObject", name), resources, g, depth)
 		case operator == "ID":
-			err = s.noteInline(operands, &rest, resources, g)
+			err = s.noteInline(operands, &rest, g)
 		}
 		previous = operator
 	}
 	return err
 }
 
-// noteCover notes a filled rectangle that lies over earlier pictures, since people hide a photo that way. A highlighter's
-// rectangle is blended with the page and hides nothing.
-func (s *survey) noteCover(rectangle box, g state) {
+// readPattern notes the pictures of a pattern's tile (ISO 32000, 8.7.3), as if each filled the shape.
+func (s *survey) readPattern(pattern types.Object, base matrix, shape box, depth int) error {
+	if !(shape.area() > 1e-9) {
+		return nil
+	}
+	first := len(s.pictures)
+	err := s.readObject(pattern, nil, state{place: base, visible: box{-1e9, -1e9, 1e9, 1e9}}, depth)
+	for i := first; i < len(s.pictures); i++ {
+		s.pictures[i].visible = shape
+	}
+	return err
+}
+
+// countCover counts the work of filling a rectangle over earlier pictures. Covering them all 20 times ends the reading.
+func (s *survey) countCover(rectangle box) {
 	all := noBox
 	for _, p := range s.pictures {
 		all = all.include(p.visible.left, p.visible.top).include(p.visible.right, p.visible.bottom)
 	}
 	s.words += len(s.pictures)
-	if g.visible = g.visible.intersect(rectangle).intersect(all); g.visible.area() > 0 && !g.blended && !g.softMasked {
-		s.pictures = append(s.pictures, placed{state: g})
-		s.words += int(maxWords / 20 * g.visible.area() / all.area()) // Covering everything 20 times ends the reading.
+	if covered := rectangle.intersect(all).area(); covered > 0 {
+		s.words += int(maxWords / 20 * covered / all.area())
 	}
-}
-
-func (s *survey) applySettings(g *state, settings types.Object) {
-	g.opacity = min(max(s.getNumber(g.opacity, settings, "ca"), 0), 1)
-	if mode := s.get(settings, "BM"); mode != nil {
-		g.blended = mode != types.Name("Normal") && mode != types.Name("Compatible")
-	}
-	if mask := s.get(settings, "SMask"); mask != nil {
-		g.softMasked = mask != types.Name("None")
-	}
-}
-
-// makeColour returns the colour of one, three or four levels from 0 to 1: grey, RGB or CMYK.
-func makeColour(levels []float64) color.RGBA {
-	var b [4]uint8
-	for i, v := range levels[:min(len(levels), 4)] {
-		b[i] = uint8(255 * min(max(v, 0), 1))
-	}
-	if len(levels) == 4 {
-		b[0], b[1], b[2] = color.CMYKToRGB(b[0], b[1], b[2], b[3])
-	} else if len(levels) != 3 {
-		b[1], b[2] = b[0], b[0]
-	}
-	return color.RGBA{b[0], b[1], b[2], 255}
 }
 
 // readOperation takes the next operator and its operands off the content. The operator is empty at the end.
@@ -323,7 +303,7 @@ func (s *survey) readOperation(rest *string) (operator string, operands types.Ar
 var inlineEnd = regexp.MustCompile(`EI(\s[\s!-~]{8}|\s[\s!-~]*$)`)
 
 // noteInline notes a picture whose data follow in the content (ISO 32000, 8.9.7), and takes them off it.
-func (s *survey) noteInline(operands types.Array, rest *string, resources types.Object, g state) error {
+func (s *survey) noteInline(operands types.Array, rest *string, g state) error {
 	end := inlineEnd.FindStringIndex(*rest)
 	if end == nil || end[0] == 0 {
 		return errDamaged
@@ -333,5 +313,5 @@ func (s *survey) noteInline(operands types.Array, rest *string, resources types.
 		key, _ := operands[0].(types.Name)
 		stream.Dict[string(key)] = operands[1]
 	}
-	return s.notePicture(stream, resources, g)
+	return s.notePicture(stream, g)
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Writes the files of formats/. Run it in this folder, with Debian's python3-pil, libheif-examples, libavif-bin,
-libtiff-tools, libopenjp2-tools, libjpeg-turbo-progs and qpdf.
+libtiff-tools, libopenjp2-tools, libjpeg-turbo-progs, qpdf and jbig2 (Debian 13).
 
 Each file shows the same card when a viewer displays it: the drawn face, 3 wide to 4 high, with a red, a green, a blue and
 a yellow corner in reading order. Files in large/ are gzipped, and those in refused/ must not be read."""
@@ -129,9 +129,9 @@ def picture(im, kind):
     return f'/Subtype/Image/Width {im.width}/Height {im.height}/Filter/{kind}Decode/ColorSpace{colours}', data
 
 
-def pdf(*pages, kind='DCT', strips=1, rotate=0, margin=0, custom=None):
+def pdf(*pages, kind='DCT', strips=1, rotate=0, margin=0, custom=None, catalog='', resources=''):
     """A page is a picture, or None for one of text. custom adds objects, and gives a page's entries, names and drawing."""
-    objects, kids = [b'<</Type/Catalog/Pages 2 0 R>>', b''], []
+    objects, kids = [f'<</Type/Catalog/Pages 2 0 R{catalog}>>'.encode(), b''], []
     def add(entries, data=None):
         stream = f'<<{entries}/Length {len(data or "")}>>stream\n'.encode() + (data or b'') + b'\nendstream'
         objects.append(stream if data else f'<<{entries}>>'.encode())
@@ -147,7 +147,7 @@ def pdf(*pages, kind='DCT', strips=1, rotate=0, margin=0, custom=None):
         size = f'{(width + 2 * margin) * .24:.2f} {(height + 2 * margin) * .24:.2f}'
         kids.append(add(f'/Type/Page/Parent 2 0 R/MediaBox[0 0 {size}]/Rotate {rotate}{entries}'
                         f'/Contents {add("", drawing.encode("latin1"))}'
-                        f'/Resources<</XObject<<{names}>>/Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>'))
+                        f'/Resources<<{resources}/XObject<<{names}>>/Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>'))
     objects[1] = f'<</Type/Pages/Count {len(kids)}/Kids[{" ".join(kids)}]>>'.encode()
     file, table = b'%PDF-1.5\n', f'xref\n0 {len(objects) + 1}\n0000000000 65535 f \n'
     for i, o in enumerate(objects):
@@ -160,8 +160,17 @@ def jp2(im):
     return run('opj_compress -q 42 -i {} -o {}', encode(im, 'PPM'), 'ppm', 'jp2')
 
 
-def tiff(im, options):
-    return run(f'tiffcp {options} {{}} {{}}', encode(im, 'TIFF'), 'tif', 'tif')
+def jbig2(add, im, entries):
+    """Adds a picture that jbig2enc has coded with a dictionary of symbols, as scanners do."""
+    im.save(f'{TEMP.name}/in.png')
+    subprocess.run(['jbig2', '-s', '-p', '-b', f'{TEMP.name}/out', f'{TEMP.name}/in.png'], check=True)
+    symbols, page = (open(f'{TEMP.name}/out.{part}', 'rb').read() for part in ('sym', '0000'))
+    return add(f'/Subtype/Image/Width {im.width}/Height {im.height}/Filter/JBIG2Decode'
+               f'/DecodeParms<</JBIG2Globals {add("", symbols)}>>{entries}', page)
+
+
+def tiff(im, options, **tags):
+    return run(f'tiffcp {options} {{}} {{}}', encode(im, 'TIFF', **tags), 'tif', 'tif')
 
 
 c = card()
@@ -215,14 +224,49 @@ for name, custom in {
                                            f'{base64.a85encode(encode(c, "JPEG")).decode()}~> EI'),
 }.items():
     write(f'{name}.pdf', pdf(c, custom=custom))
+bilevel, one_bit = c.convert('L').point(lambda v: 255 * (v > 160)).convert('1'), '/BitsPerComponent 1/ColorSpace/DeviceGray'
+lab = c.convert('LAB')
+fax, dct = tiff(bilevel, '-c g3:2d -r 512'), lambda add: add(*picture(c, 'DCT'))
+tags, white = Image.open(io.BytesIO(fax)).tag_v2, Image.new('RGB', (96, 128), 'white')
+extend = lambda add, im, entries: add(picture(im, 'DCT')[0] + entries, picture(im, 'DCT')[1])
+for name, custom in {
+    'grey-fax-jbig2': one(lambda add: jbig2(add, bilevel, one_bit)),
+    'grey-fax-2d': one(lambda add: add(f'{image}{one_bit}/Filter/CCITTFaxDecode/DecodeParms<</K 4/Columns 384/BlackIs1 true>>',
+                                       fax[tags[273][0]:][:tags[279][0]])),
+    # A scanner's compact mode: a background, and a coarse foreground through a mask in JBIG2.
+    'compact-alpha': lambda add: (
+        '', f'/I {dct(add)}/F ' + extend(add, white, '/Mask ' + jbig2(add, opacity.convert('1'), '/ImageMask true')), whole % '/I Do /F Do'),
+    'lab': one(lambda add: add(*raw(Image.merge('RGB', lab.split()),
+                                    '/BitsPerComponent 8/ColorSpace[/Lab<</WhitePoint[.9642 1 .8249]/Range[-128 127 -128 127]>>]'))),
+    'inks': one(lambda add: add(*raw(c, '/BitsPerComponent 8/ColorSpace[/DeviceN[/A/B/C]/DeviceRGB %s]'
+                                     % add('/FunctionType 4/Domain[0 1 0 1 0 1]/Range[0 1 0 1 0 1]', b'{ }')))),
+}.items():
+    write(f'{name}.pdf', pdf(c, custom=custom))
+write('blend.pdf', pdf(c, resources='/ExtGState<</G<</BM/Multiply>>>>',
+                       custom=lambda add: ('', f'/I {dct(add)}/W {extend(add, white, "")}', whole % '/I Do /G gs /W Do')))
+write('hidden-layer.pdf', pdf(c, catalog='/OCProperties<</OCGs[3 0 R]/D<</OFF[3 0 R]>>>>', custom=lambda add: (
+    '', f'/B {extend(add, black, "/OC " + add("/Type/OCG/Name(a)"))}/I {dct(add)}', whole % '/I Do /B Do')))
+write('pattern.pdf', pdf(c, resources='/Pattern<</P 4 0 R>>', custom=lambda add: ('', '/P ' + add(
+    f'/PatternType 1/PaintType 1/TilingType 1/BBox[0 0 93 123]/XStep 93/YStep 123/Resources<</XObject<</I {dct(add)}>>>>',
+    (whole % '/I Do').encode()), '/Pattern cs /P scn 0 0 92.16 122.88 re f')))
+write('crop-270.pdf', pdf(right, rotate=270, margin=300, custom=lambda add: (
+    '/CropBox[20 50 999 200]', '/I ' + extend(add, right, ''), '122.88 0 0 92.16 72 72 cm /I Do')))
 write('refused/jbig2.pdf', pdf(c, custom=one(lambda add: add(f'{image}/Filter/JBIG2Decode/ImageMask true', b' '))))
+write('refused/half-jpeg.pdf', pdf(c, custom=one(lambda add: add(picture(c, 'DCT')[0], encode(c, 'JPEG')[:4000]))))
 write('pages/one-face.pdf', pdf(black.resize((600, 40)), None, c, c.crop((0, 0, 384, 90))))
 write('planes-lzw.tif', tiff(c, '-B -c lzw:2 -p separate -r 100'))
 write('palette-runs.tif', encode(few, 'TIFF', compression='packbits'))
 write('cmyk-zstd.tif', tiff(c.convert('CMYK'), '-c zstd'))
 write('rgb-jpeg-tiles.tif', tiff(c, '-c jpeg:r -t'))
 write('grey-fax.tif', tiff(c.convert('L').point(lambda v: 255 * (v > 160)).convert('1'), '-c g4 -f lsb2msb'))
-write('refused/lab.tif', encode(Image.new('LAB', (64, 64)), 'TIFF', compression='tiff_adobe_deflate'))
+write('grey-fax-2d.tif', fax)
+write('grey-fax-jbig.tif', tiff(bilevel, '-c jbig -r 512'))
+for coding in 'lzma', 'webp', 'lerc':
+    write(f'{coding}.tif', tiff(c, f'-c {coding} -r 512'))
+write('ycbcr.tif', encode(c.convert('YCbCr'), 'TIFF', compression='tiff_adobe_deflate'))
+grey_lab = Image.merge('LAB', [c.convert('L').convert('RGB').convert('LAB').getchannel(0), *[Image.new('L', c.size, 128)] * 2])
+write('grey-lab.tif', tiff(grey_lab, '-c zip', tiffinfo={318: (.3127, .329)}))  # The white point is that of sRGB.
+write('refused/float.tif', encode(Image.new('F', (64, 64)), 'TIFF', compression='tiff_adobe_deflate'))
 write('jpeg.tif', tiff(c, '-c jpeg -r 64'))
 write('tiles-alpha.tif', tiff(see_through(c), '-c zip -t'))
 write('turned.tif', encode(left, 'TIFF', compression='tiff_adobe_deflate', tiffinfo={274: 6}))
