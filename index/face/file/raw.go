@@ -2,7 +2,6 @@ package file
 
 import (
 	"encoding/binary"
-	"math"
 	"unsafe"
 )
 
@@ -29,20 +28,7 @@ func decode[T value](v []T, b []byte) {
 
 // reorder is decode for any machine.
 func reorder[T value](v []T, b []byte) {
-	switch d := any(v).(type) {
-	case []float32:
-		for i := range d {
-			d[i] = math.Float32frombits(binary.LittleEndian.Uint32(b[4*i:]))
-		}
-	case []uint32:
-		for i := range d {
-			d[i] = binary.LittleEndian.Uint32(b[4*i:])
-		}
-	case []uint64:
-		for i := range d {
-			d[i] = binary.LittleEndian.Uint64(b[8*i:])
-		}
-	}
+	_, _ = binary.Decode(b, binary.LittleEndian, v) // Callers pass enough bytes.
 }
 
 // encodeValues hands the values to w.

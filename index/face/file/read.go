@@ -1,13 +1,15 @@
 package file
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"runtime"
-	"sync"
 	"sync/atomic"
+
+	"golang.org/x/sync/errgroup"
 )
 
 // partReader opens the parts of one file. Its methods are safe for concurrent
@@ -97,7 +99,7 @@ func (d *Dir) ReadSegment(tag Tag, ref Ref, alloc func(n int) []float32) (s *Seg
 	}
 	in := newIntake(h, alloc)
 	in.take(0, first)
-	if err := r.rest(in); err != nil {
+	if err := r.readParts(1, in.take); err != nil {
 		return nil, err
 	}
 	if r.frame.digest(r.seals) != ref.Digest {
@@ -106,35 +108,25 @@ func (d *Dir) ReadSegment(tag Tag, ref Ref, alloc func(n int) []float32) (s *Seg
 	return in.seg, in.seg.check()
 }
 
-// rest reads all parts but the first, on all cores.
-func (r *partReader) rest(in *intake) error {
-	var (
-		wg   sync.WaitGroup
-		next atomic.Int64
-		fail atomic.Pointer[error]
-	)
-	for range min(runtime.GOMAXPROCS(0), r.frame.parts()-1) {
-		wg.Go(func() {
+// readParts reads the parts from first on, on all cores, and gives take each with its offset. It stops at an error.
+func (r *partReader) readParts(first int, take func(at uint64, plain []byte)) error {
+	var taken atomic.Int64
+	next := func() int { return first + int(taken.Add(1)) - 1 }
+	group, ctx := errgroup.WithContext(context.Background())
+	for range min(runtime.GOMAXPROCS(0), r.frame.parts()-first) {
+		group.Go(func() error {
 			buf := r.buffer()
-			for fail.Load() == nil {
-				i := int(next.Add(1))
-				if i >= r.frame.parts() {
-					return
-				}
+			for i := next(); i < r.frame.parts() && ctx.Err() == nil; i = next() {
 				plain, err := r.part(i, buf)
 				if err != nil {
-					fail.CompareAndSwap(nil, &err)
-					return
+					return err
 				}
-				in.take(uint64(i)*partLen, plain)
+				take(uint64(i)*partLen, plain)
 			}
+			return nil
 		})
 	}
-	wg.Wait()
-	if err := fail.Load(); err != nil {
-		return *err
-	}
-	return nil
+	return group.Wait()
 }
 
 // intake puts the plain bytes of a segment where they belong. Parts may come in

@@ -4,9 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
-	"sync"
-	"sync/atomic"
 )
 
 // WriteWhole puts plain into the folder as one sealed file of that name, at once or
@@ -33,29 +30,8 @@ func (d *Dir) ReadWhole(name string, tag [32]byte) (plain []byte, err error) {
 	}
 	defer func() { err = errors.Join(err, r.Close()) }()
 	plain = make([]byte, r.frame.plain)
-	var next atomic.Int64
-	var fail atomic.Pointer[error]
-	var wg sync.WaitGroup
-	for range min(runtime.GOMAXPROCS(0), r.frame.parts()) {
-		wg.Go(func() {
-			buf := r.buffer()
-			for fail.Load() == nil {
-				i := int(next.Add(1)) - 1
-				if i >= r.frame.parts() {
-					return
-				}
-				p, err := r.part(i, buf)
-				if err != nil {
-					fail.CompareAndSwap(nil, &err)
-					return
-				}
-				copy(plain[i*partLen:], p)
-			}
-		})
-	}
-	wg.Wait()
-	if err := fail.Load(); err != nil {
-		return nil, fmt.Errorf("%s: %w", name, *err)
+	if err := r.readParts(0, func(at uint64, part []byte) { copy(plain[at:], part) }); err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	return plain, nil
 }

@@ -75,14 +75,6 @@ func (a *asm) data32(name string, v []uint32) operand.Mem {
 // same fills a vector of AVX2.
 func same(v uint32) []uint32 { return []uint32{v, v, v, v, v, v, v, v} }
 
-func ascending(n int) []uint32 {
-	v := make([]uint32, n)
-	for i := range v {
-		v[i] = uint32(i)
-	}
-	return v
-}
-
 // The layout of kernel.Weights.
 const (
 	shiftsOf  = 64 // of the parts
