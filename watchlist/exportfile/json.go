@@ -8,6 +8,8 @@ import (
 	"iter"
 	"maps"
 	"slices"
+
+	"vigie/watchlist/internal/field"
 )
 
 // DetectJSON returns JSONLines or FollowTheMoney if a text begins with an exported line, and "" otherwise.
@@ -16,7 +18,7 @@ func DetectJSON(text []byte) Format {
 	switch err := json.NewDecoder(bytes.NewReader(text)).Decode(&first); {
 	case err != nil:
 		return ""
-	case first[idColumn] != nil:
+	case first[field.ID] != nil:
 		return JSONLines
 	case first["vigie"] != nil:
 		return FollowTheMoney

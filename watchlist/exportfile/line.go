@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"vigie/watchlist"
+	"vigie/watchlist/internal/field"
 )
 
 // Line is one entry of an export. Its JSON form is a line of the format JSONLines.
@@ -49,11 +50,23 @@ type Line struct {
 
 // newLine returns the line of an entry, with the status that it has at now.
 func newLine(e *watchlist.Entry, now time.Time) *Line {
+	l := toLine(&field.Record{Entry: *e})
+	l.Status = e.EffectiveStatus(now.UnixMilli())
+	l.Issued, l.ReviewBy, l.ExpiresAt = formatInstant(e.Issued), formatInstant(e.ReviewBy), formatInstant(e.ExpiresAt)
+	return l
+}
+
+func (l *Line) toRecord() *field.Record {
+	return &field.Record{Entry: l.Entry(), IssuedText: l.Issued, ReviewByText: l.ReviewBy, ExpiresAtText: l.ExpiresAt, Photos: l.Photos}
+}
+
+func toLine(e *field.Record) *Line {
 	return &Line{
-		ID: e.ID, Revision: e.Revision, Status: e.EffectiveStatus(now.UnixMilli()), Category: e.Category, Action: e.Action,
+		ID: e.ID, Revision: e.Revision, Status: e.Status, Category: e.Category, Action: e.Action,
 		Names: e.Names, Births: e.Births, Sex: e.Sex, Nationalities: e.Nationalities, Parents: e.Parents, Documents: e.Documents,
 		LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
-		Issued: formatInstant(e.Issued), ReviewBy: formatInstant(e.ReviewBy), ExpiresAt: formatInstant(e.ExpiresAt),
+		Issued: e.IssuedText, ReviewBy: e.ReviewByText, ExpiresAt: e.ExpiresAtText,
+		ExtensionAssessment: e.ExtensionAssessment, Photos: e.Photos,
 		Facts: e.Facts, Assessments: e.Assessments, Warnings: e.Warnings, Contact: e.Contact, Caveats: e.Caveats,
 		ReleasableTo: e.ReleasableTo, Specimen: e.Specimen, Distinct: e.Distinct, Source: e.Source, WithdrawnReason: e.WithdrawnReason,
 	}

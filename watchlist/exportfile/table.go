@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/watchlist/internal/field"
 	"vigie/watchlist/sheet"
 )
 
@@ -21,37 +22,38 @@ type Table struct {
 	// Titles are the rows above the headers, and Body those below.
 	Titles, Body []sheet.Row
 
-	columns []column
+	columns []field.Field
 }
 
 // ReadTable finds the export in a sheet. It returns nil and no error for any other sheet, and a *FieldError if a column
 // is missing or stands twice.
 func ReadTable(s *sheet.Sheet) (*Table, error) {
+	namesHeader := field.Exported(false)[0].Header()
 	at := slices.IndexFunc(s.Rows[:min(len(s.Rows), maxTitles+1)], func(row sheet.Row) bool {
-		return slices.Contains(row.Cells, idColumn) || slices.Contains(row.Cells, namesColumn().header())
+		return slices.Contains(row.Cells, field.ID) || slices.Contains(row.Cells, namesHeader)
 	})
 	if at < 0 {
 		return nil, nil
 	}
 	headers := s.Rows[at].Cells
 	t := &Table{Sheet: s, Headers: headers, Titles: s.Rows[:at], Body: s.Rows[at+1:]}
-	t.Fields, t.columns = make([]string, len(headers)), make([]column, len(headers))
-	for _, c := range listColumns(true) {
-		names := func(header string) bool { return header == c.name || header == c.header() }
+	t.Fields, t.columns = make([]string, len(headers)), make([]field.Field, len(headers))
+	for _, c := range field.Exported(true) {
+		names := func(header string) bool { return header == c.Key || header == c.Header() }
 		switch i := slices.IndexFunc(headers, names); {
 		case i >= 0 && slices.ContainsFunc(headers[i+1:], names):
-			return nil, &FieldError{c.name, errors.New("two columns have this header: delete or rename one")}
+			return nil, &FieldError{c.Key, errors.New("two columns have this header: delete or rename one")}
 		case i >= 0:
-			t.Fields[i], t.columns[i] = c.name, c
-		case !slices.Contains([]string{idColumn, revisionColumn, assessmentColumn, photosColumn}, c.name):
-			return nil, &FieldError{c.name, errors.New("the export has lost this column, so every entry would lose the field: put it back")}
+			t.Fields[i], t.columns[i] = c.Key, c
+		case !slices.Contains([]string{field.ID, field.Revision, field.Assessment, field.Photos}, c.Key):
+			return nil, &FieldError{c.Key, errors.New("the export has lost this column, so every entry would lose the field: put it back")}
 		}
 	}
 	return t, nil
 }
 
 // HasPhotos reports whether the table has a column of photos.
-func (t *Table) HasPhotos() bool { return slices.Contains(t.Fields, photosColumn) }
+func (t *Table) HasPhotos() bool { return slices.Contains(t.Fields, field.Photos) }
 
 // Rows yields the rows below the headers.
 func (t *Table) Rows() iter.Seq[Row] {
@@ -76,14 +78,14 @@ func (t *Table) parseRow(row sheet.Row) (*Line, *FieldError) {
 	if t.Sheet.IsText() && len(row.Cells) < width {
 		return nil, &FieldError{Cause: errors.New("the row has fewer cells than there are headers, so it is cut off: export the list again")}
 	}
-	line := new(Line)
+	record := new(field.Record)
 	for i, text := range row.Cells[:min(len(row.Cells), width)] {
 		if t.Fields[i] == "" {
 			continue
 		}
-		if err := t.columns[i].parse(line, unguardFormula(strings.ReplaceAll(text, "\r\n", "\n"))); err != nil {
+		if err := t.columns[i].Restore(record, field.UnguardFormula(strings.ReplaceAll(text, "\r\n", "\n"))); err != nil {
 			return nil, &FieldError{t.Fields[i], err}
 		}
 	}
-	return line, nil
+	return toLine(record), nil
 }

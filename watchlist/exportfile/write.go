@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/watchlist"
+	"vigie/watchlist/internal/field"
 	"vigie/watchlist/plaintext"
 	"vigie/watchlist/sheet"
 )
@@ -79,7 +80,7 @@ type lineWriter struct {
 func newLineWriter(w io.Writer, opt Options) (lineWriter, error) {
 	encoder := plaintext.NewJSONEncoder(w)
 	doNothing := func() error { return nil }
-	columns := listColumns(opt.ReadPhoto != nil)
+	columns := field.Exported(opt.ReadPhoto != nil)
 	switch opt.Format {
 	case JSONLines:
 		return lineWriter{func(l *Line) error { return encoder.Encode(l) }, doNothing}, nil
@@ -97,7 +98,7 @@ func newLineWriter(w io.Writer, opt Options) (lineWriter, error) {
 	return lineWriter{}, fmt.Errorf("format: use one of %v", Formats())
 }
 
-func newCSVWriter(w io.Writer, columns []column) (lineWriter, error) {
+func newCSVWriter(w io.Writer, columns []field.Field) (lineWriter, error) {
 	// Excel reads a file as UTF-8 only after a byte order mark.
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
 		return lineWriter{}, err
@@ -107,7 +108,7 @@ func newCSVWriter(w io.Writer, columns []column) (lineWriter, error) {
 		write: func(l *Line) error {
 			cells := formatRow(columns, l)
 			for i := range cells {
-				cells[i] = guardFormula(cells[i])
+				cells[i] = field.GuardFormula(cells[i])
 			}
 			return table.Write(cells)
 		},
@@ -116,4 +117,19 @@ func newCSVWriter(w io.Writer, columns []column) (lineWriter, error) {
 			return table.Error()
 		},
 	}, table.Write(listHeaders(columns))
+}
+
+func listHeaders(columns []field.Field) (headers []string) {
+	for _, c := range columns {
+		headers = append(headers, c.Header())
+	}
+	return headers
+}
+
+func formatRow(columns []field.Field, l *Line) []string {
+	cells, record := make([]string, len(columns)), l.toRecord()
+	for i, c := range columns {
+		cells[i] = c.Format(record)
+	}
+	return cells
 }

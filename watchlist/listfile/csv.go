@@ -112,7 +112,7 @@ func CSV(b []byte, m *Mapping, today time.Time) iter.Seq2[*Record, error] {
 			return
 		}
 		rows := readRows(t)
-		if last := len(rows) - 1; last > 0 && roster.IsFooter(rows[last].cells) {
+		if last := len(rows) - 1; last > 0 && roster.IsFooter(rows[last].Cells) {
 			rows = rows[:last]
 		}
 		for _, s := range m.sources() {
@@ -123,36 +123,28 @@ func CSV(b []byte, m *Mapping, today time.Time) iter.Seq2[*Record, error] {
 		}
 		for _, r := range rows {
 			var rec *Record
-			if r.err == nil {
-				rec, r.err = m.readRecord(r, columns, today)
+			if r.Err == nil {
+				rec, r.Err = m.readRow(r, columns, today)
 			}
-			if !yield(rec, r.err) {
+			if !yield(rec, r.Err) {
 				return
 			}
 		}
 	}
 }
 
-// row is a row of a table, or the Problems that it has.
-type row struct {
-	line     int
-	cells    []string
-	pictures [][]byte
-	err      error
-}
-
-func readRows(t *sheet.Table) []row {
-	var rows []row
+// readRows returns the rows of a table. The Err of a row is its Problems.
+func readRows(t *sheet.Table) []sheet.Row {
+	var rows []sheet.Row
 	for {
 		line, cells, err := t.Next()
 		if errors.Is(err, io.EOF) {
 			return rows
 		}
-		var bad sheet.Error
-		if errors.As(err, &bad) {
+		if bad, ok := errors.AsType[sheet.Error](err); ok {
 			err = Problems{fromSheet(bad)}
 		}
-		rows = append(rows, row{line, cells, t.Pictures(line), err})
+		rows = append(rows, sheet.Row{Line: line, Cells: cells, Pictures: t.Pictures(line), Err: err})
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/field"
 	"vigie/watchlist/roster"
 )
 
@@ -67,8 +68,8 @@ func readEntryDefaults(opt *Options) (*entryDefaults, error) {
 		return nil, err
 	}
 	d := &entryDefaults{issuer: v.readIssuer(), today: opt.Today.UTC().Truncate(24 * time.Hour)}
-	v.readCase(&d.Entry)
-	d.Nationalities = v.readCountries(roster.Nationality)
+	d.Entry = v.readCase()
+	d.Nationalities = v.cells(roster.Nationality).ReadCountries()
 	if d.ExpiresAt > 0 && d.ExpiresAt <= opt.Today.UnixMilli() {
 		v.addProblem("expires_at", &cell.Error{Code: "date_passed", Detail: "this day has passed, so no entry could match: " +
 			"give a day to come"})
@@ -114,7 +115,7 @@ func readReportDefaults(opt *Options) (*reportDefaults, error) {
 	}
 	d := &reportDefaults{}
 	v.readReport(&d.ReportedDocument)
-	if d.Type, d.Issuer = readTerm(v, roster.DocumentType, cell.DocumentTypes), v.readIssuer(); len(v.found) > 0 {
+	if d.Type, d.Issuer = field.ReadTerm(v.cells(roster.DocumentType), cell.DocumentTypes), v.readIssuer(); len(v.found) > 0 {
 		return nil, v.found[0]
 	}
 	return d, nil

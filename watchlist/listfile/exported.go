@@ -10,6 +10,7 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/exportfile"
+	"vigie/watchlist/internal/field"
 	"vigie/watchlist/sheet"
 )
 
@@ -151,7 +152,7 @@ func makeExportedRecord(row exportfile.Row, opt *Options) (*Record, *Problem) {
 		if !t.IsZero() {
 			*date.into = t.UnixMilli()
 		} else if line.ID != "" {
-			return nil, &Problem{Field: date.field, Code: errFullDate.Code, Detail: errFullDate.Detail}
+			return nil, &Problem{Field: date.field, Code: field.ErrFullDate.Code, Detail: field.ErrFullDate.Detail}
 		}
 	}
 	return r, nil

@@ -97,8 +97,7 @@ func JSONLines(b []byte, today time.Time) iter.Seq2[*Record, error] {
 func readJSONLines[R any](b []byte, read func(line int, b []byte) (*R, error)) iter.Seq2[*R, error] {
 	return func(yield func(*R, error) bool) {
 		text, err := sheet.Text(b)
-		var bad sheet.Error
-		if errors.As(err, &bad) {
+		if bad, ok := errors.AsType[sheet.Error](err); ok {
 			yield(nil, fromSheet(bad))
 			return
 		}
@@ -137,16 +136,11 @@ func readJSONRecord(line int, b []byte, dates cell.Dates) (*Record, error) {
 
 func decodeJSONRecord(line int, b []byte) (*Record, error) {
 	var in jsonEntry
-	dec := json.NewDecoder(bytes.NewReader(b))
-	dec.DisallowUnknownFields()
-	if b = bytes.TrimSpace(b); b[0] != '{' && json.Valid(b) {
+	if b := bytes.TrimSpace(b); b[0] != '{' && json.Valid(b) {
 		return nil, Problems{{Line: line, Detail: "one JSON object a line is expected"}}
 	}
-	if err := dec.Decode(&in); err != nil {
-		return nil, Problems{jsonProblem(line, err)}
-	}
-	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
-		return nil, Problems{{Line: line, Detail: "one JSON object a line is expected"}}
+	if err := decodeLine(line, b, &in); err != nil {
+		return nil, err
 	}
 	rec := &Record{Line: line, Photos: in.Photos, Assessment: in.Assessment, Entry: watchlist.Entry{
 		Category: in.Category, Action: in.Action, Status: in.Status, Names: in.Names, Births: in.Births, Sex: in.Sex,
@@ -156,6 +150,19 @@ func decodeJSONRecord(line int, b []byte) (*Record, error) {
 		Specimen: in.Specimen, Distinct: in.Distinct, Parents: in.Parents, Warnings: in.Warnings, Contact: in.Contact,
 	}}
 	return rec, nil
+}
+
+// decodeLine decodes a line of one JSON object, and refuses unknown fields. The error is Problems.
+func decodeLine(line int, b []byte, into any) error {
+	dec := json.NewDecoder(bytes.NewReader(b))
+	dec.DisallowUnknownFields()
+	if err := dec.Decode(into); err != nil {
+		return Problems{jsonProblem(line, err)}
+	}
+	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
+		return Problems{{Line: line, Detail: "one JSON object a line is expected"}}
+	}
+	return nil
 }
 
 // jsonKind names a Go kind as JSON does.

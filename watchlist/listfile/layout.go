@@ -43,17 +43,19 @@ func applyLayout(text, layout string, dates cell.Dates) string {
 	return t.Format("2006")
 }
 
-// explainDate gives the error of an ambiguous date the remedy that a mapping has for it.
-func explainDate(err *cell.Error) *cell.Error {
-	if err != cell.ErrDateAmbiguous {
-		return err
+// explainDates gives the problems of ambiguous dates the remedy that a mapping has for them.
+func explainDates(problems Problems) Problems {
+	for i, p := range problems {
+		if p.Detail == cell.ErrDateAmbiguous.Detail {
+			problems[i].Detail = "day and month can be read either way: give the column its format, such as 02/01/2006"
+		}
 	}
-	return &cell.Error{Code: err.Code, Detail: "day and month can be read either way: give the column its format, such as 02/01/2006"}
+	return problems
 }
 
 // checkDayMonthOrder refuses a column whose dates have day and month the other way round than the layout says. All its
 // dates are then wrong, including those like 03/04/1984 that look right.
-func checkDayMonthOrder(t *sheet.Table, rows []row, column, layout string, today time.Time) error {
+func checkDayMonthOrder(t *sheet.Table, rows []sheet.Row, column, layout string, today time.Time) error {
 	at, _ := t.Column(column)
 	dates := cell.Dates{Order: OrderOf(layout), Today: today}
 	if at < 0 || dates.Order == cell.UnknownOrder {
@@ -64,13 +66,13 @@ func checkDayMonthOrder(t *sheet.Table, rows []row, column, layout string, today
 		opposite.Order = cell.MonthFirst
 	}
 	against, line := 0, 0
-	for _, r := range slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return r.err != nil }) {
-		if _, err := opposite.Read(r.cells[at]); err == cell.ErrDateOrder {
+	for _, r := range slices.DeleteFunc(slices.Clone(rows), func(r sheet.Row) bool { return r.Err != nil }) {
+		if _, err := opposite.Read(r.Cells[at]); err == cell.ErrDateOrder {
 			against--
 		}
-		if _, err := dates.Read(r.cells[at]); err == cell.ErrDateOrder {
+		if _, err := dates.Read(r.Cells[at]); err == cell.ErrDateOrder {
 			if against++; line == 0 {
-				line = r.line
+				line = r.Line
 			}
 		}
 	}

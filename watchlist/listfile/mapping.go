@@ -196,20 +196,9 @@ func (m *Mapping) check() error {
 			return errors.New(" a name needs full, or surname and given")
 		}
 	}
-	for _, f := range []struct {
-		key string
-		s   *Source
-	}{
-		{"category", &m.Category},
-		{"action", &m.Action},
-		{"legal_basis", &m.LegalBasis},
-		{"offence", &m.Offence},
-		{"case_reference", &m.CaseReference},
-		{"issued", &m.Issued},
-		{"expires_at", &m.ExpiresAt},
-	} {
-		if !f.s.isSet() {
-			return fmt.Errorf(" %s: map a column or give {value: …}", f.key)
+	for _, f := range requiredFields {
+		if !m.compile()[f].isSet() {
+			return fmt.Errorf(" %s: map a column or give {value: …}", f)
 		}
 	}
 	if m.Issued.PlusDays != 0 {

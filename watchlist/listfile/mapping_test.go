@@ -259,6 +259,28 @@ func TestLastDayCounts(t *testing.T) {
 	}
 }
 
+// TestMappedValuesStayAsTheyAre: the table reader neither drops nor cuts what a mapping has settled.
+func TestMappedValuesStayAsTheyAre(t *testing.T) {
+	m := mapping(t, `
+category: {value: smuggler}
+action: {value: locate}
+legal_basis: {value: inconnu}
+offence: {value: x}
+case_reference: {value: A-1}
+issued: {value: "2026-02-03T10:00:00Z"}
+expires_at: {plus_days: 400}
+caveats: {value: "one\ncaveat"}
+documents: [{number: NUMBER, type: TYPE}]`)
+	recs, bad := collect(t, CSV([]byte("NUMBER,TYPE\nCNI 1234567890,zzz\nA0123456,zzz\nA0123457,\n"), m, now))
+	if !strings.HasPrefix(bad, "line 3: TYPE: this is not known as a type") || !strings.Contains(bad, "line 4: /documents/0/type") {
+		t.Fatalf("problems: %s", bad)
+	}
+	if e := recs[0].Entry; e.LegalBasis != "inconnu" || len(e.Caveats) != 1 || e.Documents[0].Type != "identity_card" ||
+		e.Issued != time.Date(2026, 2, 3, 0, 0, 0, 0, time.UTC).UnixMilli() {
+		t.Errorf("%+v", e)
+	}
+}
+
 func FuzzCSV(f *testing.F) {
 	f.Add([]byte(header + "A-1;Arrestation;x;03/02/2026;N;P;;17/05/1984;;h;;;;\n"))
 	m, err := ParseMapping("m.yaml", []byte(ExampleMapping))

@@ -1,6 +1,7 @@
 package listfile
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -100,9 +101,7 @@ func (r *Record) keepBirthPlace(place string) {
 // deriveFields sets the fields that follow from others.
 func (r *Record) deriveFields() {
 	e := &r.Entry
-	if e.Status == "" {
-		e.Status = watchlist.StatusActive
-	}
+	e.Status = cmp.Or(e.Status, watchlist.StatusActive)
 	for i := range e.Names {
 		n := &e.Names[i]
 		if n.Kind == "" {
@@ -111,16 +110,12 @@ func (r *Record) deriveFields() {
 				n.Kind = watchlist.NamePrimary
 			}
 		}
-		if n.Full == "" {
-			n.Full = strings.TrimSpace(n.Given + " " + n.Surname)
-		}
+		n.Full = cmp.Or(n.Full, strings.TrimSpace(n.Given+" "+n.Surname))
 	}
 	for i := range e.Documents {
 		e.Documents[i].Number = docnum.Digits(e.Documents[i].Number)
 	}
-	if e.ReviewBy == 0 {
-		e.ReviewBy = e.ExpiresAt
-	}
+	e.ReviewBy = cmp.Or(e.ReviewBy, e.ExpiresAt)
 }
 
 // findImplausible lists values that are well-formed but can't be meant.

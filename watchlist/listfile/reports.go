@@ -1,10 +1,8 @@
 package listfile
 
 import (
-	"bytes"
-	"encoding/json"
+	"cmp"
 	"errors"
-	"io"
 	"iter"
 	"strings"
 	"time"
@@ -49,9 +47,7 @@ func (j *jsonReport) report(line int) *Report {
 // one that is over already is refused, since it would never count.
 func (r *Report) Check(now, keepUntil time.Time) []Problem {
 	d := &r.Document
-	if d.KeepUntil == 0 {
-		d.KeepUntil = keepUntil.UnixMilli()
-	}
+	d.KeepUntil = cmp.Or(d.KeepUntil, keepUntil.UnixMilli())
 	whole := *d
 	whole.Origin = watchlist.Origin{Country: "XXX", Authority: "import"}
 	whole.ID = watchlist.ReportID(watchlist.NewEntryID("XXX", placeholder))
@@ -83,13 +79,8 @@ func ReportsJSONLines(b []byte) iter.Seq2[*Report, error] {
 
 func parseJSONReport(line int, b []byte) (*Report, error) {
 	var in jsonReport
-	dec := json.NewDecoder(bytes.NewReader(b))
-	dec.DisallowUnknownFields()
-	if err := dec.Decode(&in); err != nil {
-		return nil, Problems{jsonProblem(line, err)}
-	}
-	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
-		return nil, Problems{{Line: line, Detail: "one JSON object a line is expected"}}
+	if err := decodeLine(line, b, &in); err != nil {
+		return nil, err
 	}
 	return in.report(line), nil
 }

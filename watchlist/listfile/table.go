@@ -6,7 +6,6 @@ import (
 	"regexp"
 	"slices"
 
-	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/roster"
 )
@@ -26,6 +25,11 @@ var (
 		"or write active"}
 )
 
+// requiredFields are those that every entry has.
+var requiredFields = []roster.Field{
+	roster.Category, roster.Action, roster.LegalBasis, roster.Offence, roster.CaseReference, roster.Issued, roster.ExpiresAt,
+}
+
 // readEntryRows makes a record of each row of the table, or sets the Question.
 func (l *List) readEntryRows(opt *Options) iter.Seq2[*Record, error] {
 	unused := map[roster.Field]bool{
@@ -34,11 +38,8 @@ func (l *List) readEntryRows(opt *Options) iter.Seq2[*Record, error] {
 		roster.Status:   dropUnknownTerms(l, roster.Status, cell.Statuses, opt),
 	}
 	var lacking []string
-	for _, f := range []roster.Field{
-		roster.Category, roster.Action, roster.LegalBasis, roster.Offence, roster.CaseReference,
-		roster.ExpiresAt,
-	} {
-		if !l.hasColumn(f) {
+	for _, f := range requiredFields {
+		if f != roster.Issued && !l.hasColumn(f) { // the day of issue is today unless the list says it
 			lacking = append(lacking, string(f))
 		}
 	}
@@ -92,15 +93,10 @@ func (l *List) readEntryRow(row *roster.Row, unused map[roster.Field]bool) (*Rec
 		}
 		return row.Texts(field)
 	}
-	r := &Record{Line: row.Line, Pictures: row.Pictures, Entry: watchlist.Entry{
-		Names: row.Names, Births: row.Births, Sex: row.Sex, Nationalities: row.Nationalities, Documents: row.Documents,
-		Parents: row.Parents,
-	}}
-	v.readCase(&r.Entry)
+	r := v.readRecord(row)
 	if len(v.found) > 0 {
 		return nil, v.found
 	}
-	r.keepBirthPlace(row.BirthPlace)
 	for _, text := range row.Texts(roster.Photo) {
 		// Beside an embedded picture, the cell often says just "oui".
 		if len(row.Pictures) == 0 && !saysWhetherPhoto.MatchString(cell.Fold(text.Value)) {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/field"
 )
 
 // NormaliseJSON rewrites the dates, countries and sex of an entry in JSON, or of a part of one, from what people type into
@@ -26,7 +27,7 @@ func NormaliseJSON(text []byte, dates cell.Dates) ([]byte, error) {
 			dates.Future = key != "issued"
 			t, err := ReadInstant(s, dates, key == "expires_at")
 			if err == nil && t.IsZero() {
-				err = errFullDate
+				err = field.ErrFullDate
 			}
 			return t.Format(time.RFC3339Nano), err
 		})

@@ -3,6 +3,8 @@ package roster
 import (
 	"slices"
 	"strings"
+
+	"vigie/watchlist/internal/field"
 )
 
 // Field says what a column holds.
@@ -80,10 +82,7 @@ var (
 	// fieldsOf lists the fields that each kind of table may have.
 	fieldsOf = map[Kind][]Field{
 		Travellers: personFields,
-		Entries: slices.Concat(personFields, []Field{
-			Father, Mother, Parents, Photo, Category, Action, Status, LegalBasis, Offence, CaseReference, Issued, ReviewBy, ExpiresAt,
-			ReleasableTo, Facts, Assessments, Caveats, Warnings, Contact, Specimen,
-		}),
+		Entries:    slices.Concat(personFields, []Field{Father, Mother, Parents, Photo}, listCaseFields()),
 		Documents: slices.Concat(numberFields, []Field{
 			DocumentType, DocumentIssuer, DocumentExpiry, Status, NumberTo, Reported, CaseReference, KeepUntil, ReleasableTo, Specimen,
 		}),
@@ -112,4 +111,11 @@ func joinFields(fields []Field) string {
 		names[i] = string(f)
 	}
 	return strings.Join(names, ", ")
+}
+
+func listCaseFields() (fields []Field) {
+	for _, f := range field.Case {
+		fields = append(fields, Field(f.Key))
+	}
+	return fields
 }

@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/field"
 )
 
 // languages are in the order of headerWords.
@@ -81,7 +83,11 @@ type vocabulary struct {
 
 var loadVocabulary = sync.OnceValue(func() vocabulary {
 	v := vocabulary{headers: map[string]meaning{}, documents: indexPhrases(documentWords), attributes: map[Field]map[string]uint8{}}
-	for field, list := range headerWords {
+	words := maps.Clone(headerWords)
+	for _, f := range field.Case {
+		words[Field(f.Key)] = f.Headers
+	}
+	for field, list := range words {
 		for key, language := range indexPhrases(list) {
 			v.headers[key] = meaning{field: field, language: language}
 		}

@@ -1,7 +1,7 @@
 package roster
 
-// headerWords lists the headers of each field in French, English and Portuguese, separated by bars; the lists are
-// model-written. Headers are compared by headerKey, so word order, plurals, articles and "n°" against "numéro" do not matter.
+// headerWords lists the headers of the fields that field.Case lacks, in the form of field.Field.Headers. Headers are compared by
+// headerKey, so word order, plurals, articles and "n°" against "numéro" do not matter.
 var headerWords = map[Field]string{
 	FullName: `nom et prénom, nom complet, identité, nom du passager, passager, voyageur, personne recherchée, nom de la personne,
 		prénom et nom de famille, intéressé, mis en cause, suspect, individu |
@@ -40,33 +40,6 @@ var headerWords = map[Field]string{
 	Photo: `photo, photographie, fichier photo, nom de la photo, image, portrait, photo d'identité |
 		photo, photograph, picture, image, photo file, image file, mugshot | foto, fotografia, imagem`,
 
-	Category: `catégorie, rôle, qualité | category, role | categoria`,
-	Action: `mesure, consigne, conduite à tenir, cat, action, mesure à prendre, mesure demandée, action demandée |
-		action, measure, action required, action to take, action to be taken, requested action | medida, ação, acção, medida a tomar`,
-	Status: `statut, état, situation | status, state | estado, situação, estatuto`,
-	LegalBasis: `base légale, base juridique, fondement juridique, fondement légal, mandat, n° mandat, mandat d'arrêt, référence du mandat |
-		legal basis, warrant, warrant no, arrest warrant | base legal, fundamento legal, mandado, n° do mandado, mandado de captura`,
-	Offence: `motif, infraction, délit, motif de recherche, motif de la recherche, chef d'accusation, chef d'inculpation, qualification,
-		nature de l'infraction, recherché pour | offence, offense, charge, crime, reason, wanted for | motivo, crime, infração,
-		infracção, delito`,
-	CaseReference: `dossier, n° dossier, référence, réf, n° réf, n° de référence, affaire, n° affaire, référence du dossier, réf dossier,
-		n° pv, pv, procès-verbal, n° de procédure, n° fiche, référence pv |
-		case, case no, case reference, case ref, case id, case file, reference, ref, ref no, reference no, file no, file ref, report no |
-		processo, n° do processo, referência, n° do auto`,
-	Issued: `date du mandat, date de l'avis, date d'inscription, date de signalement, date de diffusion, inscrit le, recherché depuis |
-		issued, warrant date, date listed, listed on, listing date, wanted since | data do mandado, data de inscrição`,
-	ReviewBy: `réexamen, date de réexamen, date de révision, à revoir le | review by, review date, review | revisão, data de revisão`,
-	ExpiresAt: `fin du signalement, date de fin, échéance, date d'échéance, fin de la mesure, fin de recherche |
-		expires at, end date, listed until | data de fim, fim da medida, prazo`,
-	ReleasableTo: `communicable à, diffusable à, partagé avec | releasable to, shared with | partilhável com, comunicável a`,
-	Facts:        `faits, résumé des faits, faits reprochés | facts, summary of facts | factos, fatos`,
-	Assessments:  `appréciation, évaluation | assessment | avaliação, apreciação`,
-	Caveats:      `restriction, mise en garde | caveat, handling | ressalva, restrição`,
-	Warnings:     `danger, dangerosité, avertissement | warning, safety warning, danger, caution | perigo, aviso, perigosidade`,
-	// A column "Contact" often holds the wanted person's own number.
-	Contact: `service à contacter, service à appeler, à contacter, à prévenir, qui appeler | whom to call | serviço a contactar,
-		a quem ligar`,
-	Specimen: `spécimen | specimen | espécime`,
 	NumberTo: `dernier n°, n° de fin, n° fin, jusqu'au n°, au n° | number to, last no | último n°, n° final`,
 	Reported: `date de déclaration, déclaré le, date de la perte, date du vol, date de perte ou vol, signalé le |
 		reported, date reported, reported on, report date, date of loss, date of theft | data da declaração, data da participação,

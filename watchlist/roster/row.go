@@ -9,6 +9,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/field"
 	"vigie/watchlist/sheet"
 )
 
@@ -36,6 +37,8 @@ type Row struct {
 	Warnings []Problem
 
 	table *table
+	// mapped stands in for Cells in a row of ReadMapped.
+	mapped []Text
 }
 
 // Headers returns the headers above Cells.
@@ -48,17 +51,24 @@ func (r *Row) Headers() []string {
 }
 
 // Text is the unread text of a cell.
-type Text struct {
-	Value, Column string
-	// Dates reads it if it is a date.
-	Dates cell.Dates
+type Text = field.Text
+
+// ReadMapped reads a row whose columns a mapping has assigned: texts[i] holds fields[i]. A document's attributes describe all
+// of the row's numbers. Names are left to the caller, since a mapping says their kind and script.
+func ReadMapped(line int, fields []Field, texts []Text) Row {
+	r := Row{Line: line, mapped: texts, table: &table{}}
+	for i, f := range fields {
+		r.table.columns = append(r.table.columns, Column{Index: i + 1, Header: texts[i].Column, Field: f, owner: -1})
+	}
+	r.readDetails()
+	return r
 }
 
 // Texts returns the cells of a field that are not empty, from left to right.
 func (r *Row) Texts(field Field) (texts []Text) {
 	for i := range r.table.columns {
 		if c := &r.table.columns[i]; c.Field == field {
-			if text := r.readText(c); !cell.Empty(text.Value) {
+			if text := r.readText(c); text.Mapped || !cell.Empty(text.Value) {
 				texts = append(texts, text)
 			}
 		}
@@ -68,6 +78,9 @@ func (r *Row) Texts(field Field) (texts []Text) {
 
 // readText returns a column's cell after the options' replacements.
 func (r *Row) readText(c *Column) Text {
+	if r.mapped != nil {
+		return r.mapped[c.Index-1]
+	}
 	t := r.table
 	text := Text{Column: c.Name(), Dates: cell.Dates{Order: c.Order, Today: t.opt.Today}}
 	text.Dates.Future = c.Field != Birth && c.Field != Issued && c.Field != Reported
@@ -125,6 +138,15 @@ func (t *table) readRow(raw sheet.Row) Row {
 		}
 	}
 	r.readNames()
+	r.readDetails()
+	if len(r.Names)+len(r.Documents)+len(r.Problems) == 0 && (t.opt.Kind != Entries || len(r.Pictures)+len(r.Texts(Photo)) == 0) {
+		r.addProblem("", errNobody)
+	}
+	return r
+}
+
+// readDetails reads what identifies a person beside the names.
+func (r *Row) readDetails() {
 	r.readBirths()
 	r.readSex()
 	r.readParents()
@@ -137,15 +159,11 @@ func (t *table) readRow(raw sheet.Row) Row {
 			}
 		}
 	}
-	for i := range t.columns {
-		if slices.Contains(numberFields, t.columns[i].Field) {
+	for i := range r.table.columns {
+		if slices.Contains(numberFields, r.table.columns[i].Field) {
 			r.readDocuments(i)
 		}
 	}
-	if len(r.Names)+len(r.Documents)+len(r.Problems) == 0 && (t.opt.Kind != Entries || len(r.Pictures)+len(r.Texts(Photo)) == 0) {
-		r.addProblem("", errNobody)
-	}
-	return r
 }
 
 func (r *Row) readNames() {
@@ -200,7 +218,7 @@ func (r *Row) readBirths() {
 		for _, b := range births {
 			b.Place = cmp.Or(b.Place, r.BirthPlace)
 			// A column with the year alone repeats the column with the date.
-			if !slices.ContainsFunc(r.Births, func(have watchlist.Birth) bool {
+			if text.Mapped || !slices.ContainsFunc(r.Births, func(have watchlist.Birth) bool {
 				return have == b || b.To.IsZero() && b.From == watchlist.PartialDate{Year: have.From.Year}
 			}) {
 				r.Births = append(r.Births, b)
@@ -258,15 +276,18 @@ func (r *Row) readDocuments(index int) {
 	if field := t.columns[index].Field; field != DocumentNumber {
 		common.Type = string(field)
 	}
+	// A mapping's column of types may say anything beside numbers that name their own.
+	skipsType := numbers.Mapped && !slices.ContainsFunc(documents, func(d watchlist.Document) bool { return d.Type == "" })
 	for i := range t.columns {
-		if c := &t.columns[i]; c.owner == index && slices.Contains(attributeFields, c.Field) {
+		c := &t.columns[i]
+		if (c.owner == index || c.owner < 0) && slices.Contains(attributeFields, c.Field) && (c.Field != DocumentType || !skipsType) {
 			r.readAttribute(c, &common)
 		}
 	}
 	for _, d := range documents {
 		d.Type, d.Issuer = cmp.Or(d.Type, common.Type), cmp.Or(d.Issuer, common.Issuer)
 		d.Expiry, d.Status = common.Expiry, common.Status
-		if d.Type == "" && t.opt.Kind != Documents {
+		if d.Type == "" && !numbers.Mapped && t.opt.Kind != Documents {
 			d.Type = "other"
 		}
 		r.Documents = append(r.Documents, d)

@@ -162,25 +162,25 @@ func (b *budget) addRow(s *Sheet, row Row) error {
 // Fit returns rows as those of a table whose headers fill width cells. A workbook's rows are padded to that width. A
 // text's row of another width gets an Err, since its cells may have shifted.
 func (s *Sheet) Fit(rows []Row, width int) []Row {
-	rows = slices.Clone(rows)
+	given := rows
+	rows = slices.Clone(given)
 	if s.separator == 0 {
 		for i := range rows {
 			rows[i].Cells = append(rows[i].Cells, make([]string, max(0, width-len(rows[i].Cells)))...)
 		}
 		return rows
 	}
-	t := &Table{Heads: make([]string, width), comma: s.separator, rest: make([]record, len(rows))}
+	t := &Table{Heads: make([]string, width), comma: s.separator, rest: rows}
 	for i, row := range rows {
 		// Separators after the last cell shift nothing, unless the row has more of them than its neighbours.
-		if len(row.Cells) > width && len(row.Cells) == len(rows[0].Cells) && len(row.Cells) == len(rows[len(rows)-1].Cells) &&
+		if len(row.Cells) > width && len(row.Cells) == len(given[0].Cells) && len(row.Cells) == len(given[len(given)-1].Cells) &&
 			len(rows) > 1 && strings.Join(row.Cells[width:], "") == "" {
-			row.Cells = row.Cells[:width]
+			rows[i].Cells = row.Cells[:width]
 		}
-		t.rest[i] = record{row.Line, row.Cells, row.Err}
 	}
 	t.fill()
 	for i, r := range t.rest {
-		if rows[i].Cells = r.cells; r.err == nil {
+		if r.Err == nil {
 			rows[i].Err = t.misfit(r)
 		}
 	}
@@ -191,17 +191,11 @@ func (s *Sheet) Fit(rows []Row, width int) []Row {
 func (s *Sheet) Open(wanted ...string) (t *Table, lacks []string) {
 	for i, row := range s.Rows[:min(titles, len(s.Rows))] {
 		this := &Table{Heads: row.Cells, Line: row.Line, comma: s.separator, sheet: s, read: true, fitted: true}
-		without := slices.DeleteFunc(slices.Clone(wanted), func(w string) bool {
-			at, _ := this.Column(w)
-			return at >= 0
-		})
-		if t == nil || len(without) < len(lacks) {
+		if without := this.findLacking(wanted); t == nil || len(without) < len(lacks) {
 			t, lacks = this, without
 		}
 		if len(lacks) == 0 {
-			for _, r := range s.Fit(s.Rows[i+1:], len(row.Cells)) {
-				t.rest = append(t.rest, record{r.Line, r.Cells, r.Err})
-			}
+			t.rest = s.Fit(s.Rows[i+1:], len(row.Cells))
 			break
 		}
 	}

@@ -26,7 +26,7 @@ type Table struct {
 	sheet  *Sheet // nil for a text
 	read   bool   // rest holds all rows that Next has not given yet
 	fitted bool   // the rows in rest were checked against the headers
-	rest   []record
+	rest   []Row
 }
 
 // Open finds the headers of a table: the first row that names all wanted columns. comma
@@ -49,11 +49,7 @@ func Open(text []byte, comma rune, wanted ...string) (t *Table, lacks []string) 
 			}
 			line, _ := rows.FieldPos(0)
 			this := &Table{Heads: cells, Line: line, rows: rows, comma: c}
-			without := slices.DeleteFunc(slices.Clone(wanted), func(w string) bool {
-				at, _ := this.Column(w)
-				return at >= 0
-			})
-			if t == nil || len(without) < len(lacks) {
+			if without := this.findLacking(wanted); t == nil || len(without) < len(lacks) {
 				t, lacks = this, without
 			}
 			if len(lacks) == 0 {
@@ -62,6 +58,14 @@ func Open(text []byte, comma rune, wanted ...string) (t *Table, lacks []string) 
 		}
 	}
 	return t, lacks
+}
+
+// findLacking returns the wanted headers that the table does not have.
+func (t *Table) findLacking(wanted []string) []string {
+	return slices.DeleteFunc(slices.Clone(wanted), func(w string) bool {
+		at, _ := t.Column(w)
+		return at >= 0
+	})
 }
 
 // Headless reads a table without headers; what separates its cells is what the first row
@@ -136,20 +140,13 @@ func (t *Table) Next() (line int, cells []string, err error) {
 	}
 	r := t.rest[0]
 	t.rest = t.rest[1:]
-	if r.err == nil && t.Heads != nil && !t.fitted {
-		r.err = t.misfit(r)
+	if r.Err == nil && t.Heads != nil && !t.fitted {
+		r.Err = t.misfit(r)
 	}
-	if r.err != nil {
-		return 0, nil, r.err
+	if r.Err != nil {
+		return 0, nil, r.Err
 	}
-	return r.line, r.cells, nil
-}
-
-// record is a row as it stands in the file.
-type record struct {
-	line  int
-	cells []string
-	err   error
+	return r.Line, r.Cells, nil
 }
 
 // load reads all rows that hold anything.
@@ -162,10 +159,10 @@ func (t *Table) load() {
 			t.fill()
 			return
 		case err != nil:
-			t.rest = append(t.rest, record{err: broken(err)})
+			t.rest = append(t.rest, Row{Err: broken(err)})
 		case !tidy(cells):
 			line, _ := t.rows.FieldPos(0)
-			t.rest = append(t.rest, record{line: line, cells: cells})
+			t.rest = append(t.rest, Row{Line: line, Cells: cells})
 		}
 	}
 }
@@ -179,15 +176,15 @@ const block = 12
 func (t *Table) fill() {
 	width := len(t.Heads)
 	for from := 0; from < len(t.rest); {
-		to, n := from+1, len(t.rest[from].cells)
-		for to < len(t.rest) && len(t.rest[to].cells) == n {
+		to, n := from+1, len(t.rest[from].Cells)
+		for to < len(t.rest) && len(t.rest[to].Cells) == n {
 			to++
 		}
 		last := to == len(t.rest) && to-from > 1 && 2*n != width+1
 		if n < width && 2*n > width && (to-from >= block || last) {
 			for i := range t.rest[from:to] {
 				r := &t.rest[from+i]
-				r.cells = append(r.cells, make([]string, width-n)...)
+				r.Cells = append(r.Cells, make([]string, width-n)...)
 			}
 		}
 		from = to
@@ -195,17 +192,17 @@ func (t *Table) fill() {
 }
 
 // misfit says why a row does not fit the headers, nil when it does.
-func (t *Table) misfit(r record) error {
+func (t *Table) misfit(r Row) error {
 	width := len(t.Heads)
 	switch {
-	case len(r.cells) > width:
-		return Error{Line: r.line, Detail: fmt.Sprintf("%d columns, and the headers have %d: "+
-			"a text that holds a %q stands in quotation marks", len(r.cells), width, t.comma)}
-	case len(r.cells) < width:
-		return Error{Line: r.line, Detail: fmt.Sprintf("%d columns, and the headers have %d: "+
-			"a text with a line break stands in quotation marks", len(r.cells), width)}
-	case swallowed(r.cells, t.comma):
-		return Error{Line: r.line, Detail: "a quotation mark seems not to be closed: the lines after it were read as one cell"}
+	case len(r.Cells) > width:
+		return Error{Line: r.Line, Detail: fmt.Sprintf("%d columns, and the headers have %d: "+
+			"a text that holds a %q stands in quotation marks", len(r.Cells), width, t.comma)}
+	case len(r.Cells) < width:
+		return Error{Line: r.Line, Detail: fmt.Sprintf("%d columns, and the headers have %d: "+
+			"a text with a line break stands in quotation marks", len(r.Cells), width)}
+	case swallowed(r.Cells, t.comma):
+		return Error{Line: r.Line, Detail: "a quotation mark seems not to be closed: the lines after it were read as one cell"}
 	}
 	return nil
 }

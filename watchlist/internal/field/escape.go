@@ -1,4 +1,4 @@
-package exportfile
+package field
 
 import (
 	"fmt"
@@ -59,16 +59,16 @@ func unescapeText(text string) string {
 
 func beginsFormula(text string) bool { return text != "" && strings.IndexByte("=+-@", text[0]) >= 0 }
 
-// guardFormula puts an apostrophe before a CSV cell that a spreadsheet would run as a formula.
-func guardFormula(cell string) string {
+// GuardFormula puts an apostrophe before a CSV cell that a spreadsheet would run as a formula.
+func GuardFormula(cell string) string {
 	if beginsFormula(cell) {
 		return "'" + cell
 	}
 	return cell
 }
 
-// unguardFormula undoes guardFormula.
-func unguardFormula(cell string) string {
+// UnguardFormula undoes GuardFormula.
+func UnguardFormula(cell string) string {
 	if rest, guarded := strings.CutPrefix(cell, "'"); guarded && beginsFormula(rest) {
 		return rest
 	}

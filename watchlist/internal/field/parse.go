@@ -1,0 +1,157 @@
+package field
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"vigie/watchlist"
+	"vigie/watchlist/cell"
+	"vigie/watchlist/sheet"
+)
+
+// Text is the unread text of a cell.
+type Text struct {
+	Value, Column string
+	// Dates reads it if it is a date.
+	Dates cell.Dates
+	// Mapped tells that a mapping has cut and translated the cell. The text is then one value, and never a word for "nothing".
+	Mapped bool
+}
+
+// Cells are the texts that a row has for one field.
+type Cells struct {
+	Texts []Text
+	// Refuse records the error of a column's cell, unless the error is nil.
+	Refuse func(column string, err *cell.Error)
+}
+
+// ReadText returns the cells of a field, joined where there are several.
+func (c Cells) ReadText() string {
+	var parts []string
+	for _, text := range c.Texts {
+		if !text.Mapped {
+			text.Value = strings.ReplaceAll(text.Value, "\r", "")
+		}
+		parts = append(parts, text.Value)
+	}
+	return strings.Join(parts, " / ")
+}
+
+// ReadTerm returns the first term that the cells name.
+func ReadTerm[T ~string](c Cells, terms cell.Terms[T]) (value T) {
+	for _, text := range c.Texts {
+		var err *cell.Error
+		if value, err = terms.Read(text.Value); err == nil {
+			return value
+		}
+		c.Refuse(text.Column, err)
+	}
+	return value
+}
+
+// ReadDate returns the date in the first cell.
+func (c Cells) ReadDate() (d watchlist.PartialDate) {
+	for _, text := range c.Texts {
+		d, err := text.Dates.Read(text.Value)
+		c.Refuse(text.Column, err)
+		return d
+	}
+	return d
+}
+
+// ErrFullDate refuses a date without its day.
+var ErrFullDate = &cell.Error{Code: "date_partial", Detail: "a full date is needed: write it like 2029-12-31"}
+
+// ReadInstant returns Unix milliseconds, or 0 for an empty field.
+func (c Cells) ReadInstant(end bool) int64 {
+	for _, text := range c.Texts {
+		t, err := ReadInstant(text, end)
+		if c.Refuse(text.Column, err); !t.IsZero() {
+			return t.UnixMilli()
+		}
+	}
+	return 0
+}
+
+// ReadCountries returns the countries of all cells.
+func (c Cells) ReadCountries() (all []watchlist.Country) {
+	for _, text := range c.Texts {
+		countries, err := cell.Countries(text.Value)
+		c.Refuse(text.Column, err)
+		all = append(all, countries...)
+	}
+	return all
+}
+
+// ReadBool reads yes or no in the first cell; without a cell it is false.
+func (c Cells) ReadBool() bool {
+	if len(c.Texts) == 0 {
+		return false
+	}
+	yes, ok := sheet.Yes(c.Texts[0].Value)
+	if !ok {
+		c.Refuse(c.Texts[0].Column, &cell.Error{Code: "yes_or_no", Detail: "use true or false"})
+	}
+	return yes
+}
+
+// ReadInstant reads a day, or outside a mapping an RFC 3339 instant. With end, a day gives its last second.
+func ReadInstant(text Text, end bool) (time.Time, *cell.Error) {
+	if t, err := time.Parse(time.RFC3339, text.Value); err == nil && !text.Mapped {
+		return t, nil
+	}
+	d, err := text.Dates.Read(text.Value)
+	switch {
+	case err != nil || d.IsZero():
+		return time.Time{}, err
+	case d.Day == 0:
+		return time.Time{}, ErrFullDate
+	}
+	t := time.Date(d.Year, time.Month(d.Month), d.Day, 0, 0, 0, 0, time.UTC)
+	if end {
+		return t.AddDate(0, 0, 1).Add(-time.Second), nil
+	}
+	return t, nil
+}
+
+func parseReleasableTo(r *Record, c Cells) { r.ReleasableTo = c.ReadCountries() }
+
+func parseSpecimen(r *Record, c Cells) { r.Specimen = c.ReadBool() }
+
+func parseCaveats(r *Record, c Cells) {
+	for _, text := range c.Texts {
+		if text.Mapped {
+			r.Caveats = append(r.Caveats, text.Value)
+			continue
+		}
+		for line := range strings.Lines(text.Value) {
+			if line = strings.TrimSpace(line); line != "" {
+				r.Caveats = append(r.Caveats, line)
+			}
+		}
+	}
+}
+
+var errWarning = &cell.Error{
+	Detail: "a warning is armed, violent or escape_risk: translate other words by the mapping's values, and part several by split",
+}
+
+func parseWarnings(r *Record, c Cells) {
+	for _, text := range c.Texts {
+		if yes, ok := sheet.Yes(text.Value); ok && !yes {
+			continue
+		}
+		for _, word := range cell.Split(strings.NewReplacer(" et ", ",", " and ", ",", " e ", ",", "/", ",").Replace(text.Value)) {
+			switch w, err := cell.SafetyWarnings.Read(word); {
+			case text.Mapped && !strings.EqualFold(word, string(w)):
+				c.Refuse(text.Column, errWarning)
+			case err != nil:
+				// A danger in other words still has to reach the officer.
+				r.Caveats = append(r.Caveats, text.Column+": "+word)
+			case !slices.Contains(r.Warnings, w):
+				r.Warnings = append(r.Warnings, w)
+			}
+		}
+	}
+}
