@@ -86,14 +86,11 @@ func (h *Documents) ListReports(ctx context.Context, req gen.ListReportsRequestO
 func (h *Documents) GetReport(ctx context.Context, req gen.GetReportRequestObject) (gen.GetReportResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Reports = []watchlist.ReportID{watchlist.ReportID(req.Report)}
-	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
-		return nil, err
-	}
-	r, err := h.Reports.Report(watchlist.ReportID(req.Report))
+	v, err := h.Access.BeginRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex)
 	if err != nil {
 		return nil, err
 	}
-	v, err := h.Access.VisibilityOf(c)
+	r, err := h.Reports.Report(watchlist.ReportID(req.Report))
 	if err != nil {
 		return nil, err
 	}

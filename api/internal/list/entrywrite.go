@@ -103,11 +103,8 @@ func (h *Editor) putEntry(ctx context.Context, idem request.Idempotency, p comma
 	if err != nil {
 		return gen.EntryWritten{}, err
 	}
-	if r.Entry != "" {
-		c.Event.Entries = []watchlist.EntryID{r.Entry}
-	} else {
-		r.Entry = p.Entry.ID
-	}
+	r.Entry = cmp.Or(r.Entry, p.Entry.ID)
+	c.Event.Entries = []watchlist.EntryID{r.Entry}
 	c.Headers["ETag"] = request.FormatETag(r.Revision)
 	return gen.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}, nil
 }

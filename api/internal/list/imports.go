@@ -160,16 +160,9 @@ func (h *Importer) prepareEntry(
 // isSameEntry compares two versions of an entry by what an import can set. Faces are compared by template and photo, because their
 // ids are drawn anew.
 func isSameEntry(a, b *watchlist.Entry) bool {
-	if len(a.Faces) != len(b.Faces) {
-		return false
-	}
-	for i := range a.Faces {
-		if !slices.Equal(a.Faces[i].Template, b.Faces[i].Template) || a.Faces[i].Photo != b.Faces[i].Photo {
-			return false
-		}
-	}
+	isSameFace := func(a, b watchlist.Face) bool { return slices.Equal(a.Template, b.Template) && a.Photo == b.Photo }
 	x, y := wire.EditableOut(a), wire.EditableOut(b)
-	return reflect.DeepEqual(x, y) && a.Source == b.Source
+	return slices.EqualFunc(a.Faces, b.Faces, isSameFace) && reflect.DeepEqual(x, y) && a.Source == b.Source
 }
 
 // UndoImport takes a batch back.
