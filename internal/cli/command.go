@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -8,7 +9,13 @@ import (
 
 	"github.com/google/uuid"
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"vigie/watchlist/plaintext"
 )
+
+// RunFunc is the work of a command.
+type RunFunc = func(cmd *cobra.Command, args []string) error
 
 // Group returns a command that only holds subcommands.
 func Group(use, short, long string, subs ...*cobra.Command) *cobra.Command {
@@ -69,4 +76,62 @@ func ExactArgs(n int, need string) cobra.PositionalArgs { return Args(cobra.Exac
 // CompleteFlag offers words as the shell's completions for a flag of cmd.
 func CompleteFlag(cmd *cobra.Command, flag string, words []string) {
 	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
+}
+
+// CheckFlags refuses an unknown language, and control characters in any flag: some texts, such as the name of a new
+// cluster's authority, are stored without passing the API.
+func (env *Env) CheckFlags(cmd *cobra.Command, _ []string) (err error) {
+	cmd.Flags().Visit(func(f *pflag.Flag) {
+		text := f.Value.String()
+		if list, ok := f.Value.(pflag.SliceValue); ok {
+			text = strings.Join(list.GetSlice(), ",")
+		}
+		if control, place := plaintext.Find(text); place > 0 && err == nil {
+			err = Usagef("--%s: character %d is the invisible control character %U: remove it, or type the text anew",
+				f.Name, place, control)
+		}
+	})
+	if err != nil || env.lang == "" {
+		return err
+	}
+	return OneOf("--lang", env.lang, languages)
+}
+
+// addCheck has cmd run a check of its flags before its work, after the checks that were added earlier.
+func addCheck(cmd *cobra.Command, check func() error) {
+	earlier := cmd.PreRunE
+	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
+		if earlier == nil {
+			return check()
+		}
+		return cmp.Or(earlier(cmd, args), check())
+	}
+}
+
+// RequireFlags makes cmd end with a usage error if one of the named text flags is empty.
+func RequireFlags(cmd *cobra.Command, complaint string, flags ...string) {
+	addCheck(cmd, func() error {
+		if slices.ContainsFunc(flags, func(flag string) bool { return cmd.Flag(flag).Value.String() == "" }) {
+			return Usagef("%s", complaint)
+		}
+		return nil
+	})
+}
+
+// RestrictFlag makes cmd refuse any other value of a flag than words, and offers the words as completions.
+func RestrictFlag(cmd *cobra.Command, flag string, words []string) {
+	CompleteFlag(cmd, flag, words)
+	addCheck(cmd, func() error { return OneOf("--"+flag, cmd.Flag(flag).Value.String(), words) })
+}
+
+// AddReasonFlag adds the required flag --reason. complaint is the usage error without it.
+func AddReasonFlag(cmd *cobra.Command, reason *string, complaint string) {
+	cmd.Flags().StringVar(reason, "reason", "", "why (required)")
+	RequireFlags(cmd, complaint, "reason")
+}
+
+// AddPageFlags adds --limit and --cursor to a listing. most begins the help of --limit.
+func AddPageFlags(cmd *cobra.Command, limit *int, cursor *string, most string) {
+	cmd.Flags().IntVar(limit, "limit", 100, most+" to show, 1 to 500")
+	cmd.Flags().StringVar(cursor, "cursor", "", "go on where the last page ended")
 }

@@ -44,6 +44,14 @@ func (e *exitError) Unwrap() error { return e.err }
 // ErrSilent ends the program with ExitFailure and no message. Return it when the output already shows the failure.
 var ErrSilent = errors.New("failed")
 
+// FailIf returns ErrSilent if the output has shown a failure. Any other error of the command, err, goes first.
+func FailIf(failed bool, err error) error {
+	if err == nil && failed {
+		return ErrSilent
+	}
+	return err
+}
+
 // masterHint says how a command gets the master key that seals the key files.
 const masterHint = "systemd gives it to the service, by LoadCredentialEncrypted= in its unit.\n" +
 	"For a command, as root: vigie-run COMMAND …, or without the package\n" +
@@ -64,17 +72,14 @@ func (env *Env) Exit(cmd *cobra.Command, err error) int {
 		text, _ = describeFailure(l, err)
 	}
 	env.Note("vigie: %s", text)
-	var usage *usageError
-	var problems config.Problems
 	switch {
-	case errors.As(err, &usage):
+	case errors.As(err, new(*usageError)):
 		env.Note("%s", l.Text("See '%s --help'.", cmd.CommandPath()))
 		return ExitUsage
-	case errors.As(err, &problems):
+	case errors.As(err, new(config.Problems)):
 		return ExitUsage
 	}
-	var exit *exitError
-	if errors.As(err, &exit) {
+	if exit, ok := errors.AsType[*exitError](err); ok {
 		return exit.code
 	}
 	return ExitFailure

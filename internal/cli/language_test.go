@@ -86,6 +86,7 @@ func TestEveryPrintedTextIsTranslated(t *testing.T) {
 	// translated says how many of a method's first arguments it translates.
 	translated := map[string]int{
 		"Text": 1, "Word": 1, "Tell": 1, "Rowf": 1, "Field": 1, "writeDetail": 1, "Fieldf": 2, "formatIf": 2, "Head": 99,
+		"OptionalField": 1,
 	}
 	word := regexp.MustCompile(`[a-zA-Z]`)
 	inspectSources(t, func(n ast.Node) {

@@ -42,17 +42,13 @@ func (p *Printer) writeLead(lead *client.Lead) {
 	}
 	p.WriteNotice(lead.Notice)
 	Row(p, p.StampLine(lead.Stamp))
-	for _, line := range p.PartnerAgeLines(lead.Stamp.Partners) {
-		Row(p, line)
-	}
+	Lines(p, p.PartnerAgeLines(lead.Stamp.Partners)...)
 	if d := lead.Decision; lead.Outcome != "" {
 		face := p.formatIf(d.FaceThreshold != 0, ", or a face from %.3f", d.FaceThreshold)
 		p.Rowf("Threshold: LLR %+.2f%s, for FPIR %g; %d ruled out", d.Threshold, face, d.TargetFpir, d.RuledOut)
 	}
 	if lead.OperatingPoint.GallerySize > 0 {
-		for _, line := range p.OperatingPointLines(lead.OperatingPoint, lead.SecondOperatingPoint, lead.Models["encoder_second"]) {
-			Row(p, line)
-		}
+		Lines(p, p.OperatingPointLines(lead.OperatingPoint, lead.SecondOperatingPoint, lead.Models["encoder_second"])...)
 	}
 	if len(lead.Stages) > 0 { // Officers get no timings.
 		Row(p, p.StageLine(lead.Stages))
@@ -97,9 +93,7 @@ func (p *Printer) writeOutcome(lead *client.Lead) {
 	case lead.Outcome == client.LeadOutcomeNone || len(lead.Candidates) == 0:
 		p.Rowf("No candidate at this operating point. That does not mean that the person is not wanted.")
 	}
-	if line := p.Advice(lead.Cleared.Advice); line != "" {
-		Row(p, line)
-	}
+	Lines(p, p.Advice(lead.Cleared.Advice))
 }
 
 // OperatingPointLines states the face score thresholds of dlib and, if there is one, of the second encoder.

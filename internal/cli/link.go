@@ -40,38 +40,33 @@ type Link struct {
 	ClusterID string `json:"cluster_id,omitempty"`
 }
 
-// AddLinkFlags adds the flags that say how to reach a node to each command and its subcommands.
-func (env *Env) AddLinkFlags(cmds ...*cobra.Command) {
-	for _, c := range cmds {
-		f := c.PersistentFlags()
-		f.StringVar(&env.link.server, "server", "", "a node's address, https://HOST:PORT ($VIGIE_SERVER)")
-		f.StringVar(&env.link.ca, "ca", "", "file with the cluster's CA certificate ($VIGIE_CA)")
-		f.StringVar(&env.link.key, "key", "", "API key; better given as $VIGIE_KEY, which other users can't see")
-		f.StringVar(&env.link.token, "token", "", "session token ($VIGIE_TOKEN)")
-		f.StringVar(&env.ContextFile, "context", "", "file written by init, demo or login ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
-		f.DurationVar(&env.link.timeout, "timeout", 60*time.Second, "how long to wait for an answer")
-		_ = c.MarkPersistentFlagFilename("ca")
-		_ = c.MarkPersistentFlagFilename("context", "json")
-	}
+// WithLinkFlags adds the flags that say how to reach a node to a command and its subcommands, and returns the command.
+func (env *Env) WithLinkFlags(c *cobra.Command) *cobra.Command {
+	f := c.PersistentFlags()
+	f.StringVar(&env.link.server, "server", "", "a node's address, https://HOST:PORT ($VIGIE_SERVER)")
+	f.StringVar(&env.link.ca, "ca", "", "file with the cluster's CA certificate ($VIGIE_CA)")
+	f.StringVar(&env.link.key, "key", "", "API key; better given as $VIGIE_KEY, which other users can't see")
+	f.StringVar(&env.link.token, "token", "", "session token ($VIGIE_TOKEN)")
+	f.StringVar(&env.ContextFile, "context", "", "file written by init, demo or login ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
+	f.DurationVar(&env.link.timeout, "timeout", 60*time.Second, "how long to wait for an answer")
+	_ = c.MarkPersistentFlagFilename("ca")
+	_ = c.MarkPersistentFlagFilename("context", "json")
+	return c
+}
+
+// NodeGroup is Group for commands that all talk to a node.
+func (env *Env) NodeGroup(use, short, long string, subs ...*cobra.Command) *cobra.Command {
+	return env.WithLinkFlags(Group(use, short, long, subs...))
 }
 
 // ContextPath returns the path of the context file, which need not exist yet.
 func (env *Env) ContextPath() string {
-	if env.ContextFile != "" {
-		return env.ContextFile
-	}
-	if f := env.Getenv("VIGIE_CONTEXT"); f != "" {
-		return f
-	}
-	return env.DefaultContextPath()
+	return cmp.Or(env.ContextFile, env.Getenv("VIGIE_CONTEXT"), env.DefaultContextPath())
 }
 
 // DefaultContextPath returns the context file that commands use if neither a flag nor the environment names one.
 func (env *Env) DefaultContextPath() string {
-	dir := env.Getenv("XDG_CONFIG_HOME")
-	if dir == "" {
-		dir = filepath.Join(env.Getenv("HOME"), ".config")
-	}
+	dir := cmp.Or(env.Getenv("XDG_CONFIG_HOME"), filepath.Join(env.Getenv("HOME"), ".config"))
 	return filepath.Join(dir, "vigie", "context.json")
 }
 
@@ -128,23 +123,12 @@ func (env *Env) ResolveLink() (Link, error) {
 	if err != nil {
 		return f, err
 	}
-	pick := func(dst *string, flag, variable string) {
-		if flag != "" {
-			*dst = flag
-		} else if v := env.Getenv(variable); v != "" {
-			*dst = v
-		}
+	f.Server = cmp.Or(env.link.server, env.Getenv("VIGIE_SERVER"), f.Server)
+	if key := cmp.Or(env.link.key, env.Getenv("VIGIE_KEY"), f.Key); key != f.Key {
+		f.Key, f.Token = key, "" // A key given now replaces the stored session.
 	}
-	file := ""
-	pick(&f.Server, env.link.server, "VIGIE_SERVER")
-	pick(&file, env.link.ca, "VIGIE_CA")
-	hadKey := f.Key
-	pick(&f.Key, env.link.key, "VIGIE_KEY")
-	if f.Key != hadKey {
-		f.Token = "" // A key given now replaces the stored session.
-	}
-	pick(&f.Token, env.link.token, "VIGIE_TOKEN")
-	if file != "" {
+	f.Token = cmp.Or(env.link.token, env.Getenv("VIGIE_TOKEN"), f.Token)
+	if file := cmp.Or(env.link.ca, env.Getenv("VIGIE_CA")); file != "" {
 		pem, err := os.ReadFile(file)
 		if err != nil {
 			return f, fmt.Errorf("read the CA certificate: %w", err)
@@ -175,10 +159,7 @@ func (env *Env) Dial() (*client.Client, error) {
 
 // NewClient returns an API client for a link. retries has the meaning that it has in client.Config.
 func NewClient(f Link, timeout time.Duration, retries int) (*client.Client, error) {
-	secret := f.Key
-	if f.Token != "" {
-		secret = f.Token
-	}
+	secret := cmp.Or(f.Token, f.Key)
 	return client.New(client.Config{Server: f.Server, CA: []byte(f.CA), Credential: secret, Timeout: timeout, Retries: retries})
 }
 
@@ -276,17 +257,15 @@ func withProblemHint(pe *ProblemError) error {
 }
 
 func connectError(err error) error {
-	var unknown x509.UnknownAuthorityError
-	var op *net.OpError
 	switch {
 	case errors.Is(err, context.Canceled):
 		return errors.New("interrupted")
-	case errors.As(err, &unknown):
+	case errors.As(err, new(x509.UnknownAuthorityError)):
 		return hint.Wrap(err, "The node's certificate is not signed by the CA that was given: check --ca, or that this is the right node. "+
 			"If the cluster's authority was replaced, an administrator has its certificate: vigie cluster keys --out ca.pem")
 	case errors.Is(err, context.DeadlineExceeded) || os.IsTimeout(err):
 		return hint.Wrap(err, "No answer in time. Is the address right? 'vigie doctor' on that machine says what is wrong.")
-	case errors.As(err, &op):
+	case errors.As(err, new(*net.OpError)):
 		return hint.Wrap(err, "Is the node running? On its machine: systemctl status vigie, or 'vigie doctor'.")
 	}
 	return err
@@ -294,27 +273,25 @@ func connectError(err error) error {
 
 // ProblemCode returns the code of the ProblemError in err's chain, or "" if there is none.
 func ProblemCode(err error) string {
-	var pe *ProblemError
-	if errors.As(err, &pe) {
+	if pe, ok := errors.AsType[*ProblemError](err); ok {
 		return pe.Code
 	}
 	return ""
 }
 
-// Retry calls f again, for up to 30 s, while the node has no leader, is overloaded or does not know the outcome. The
-// request must carry an idempotency key or fixed ids, so that it can't take effect twice.
-func Retry(ctx context.Context, f func() error) error {
+// Retry is Answer for a request that is sent again, for up to 30 s, while the node has no leader, is overloaded or does not know
+// the outcome. The request must carry an idempotency key or fixed ids, so that it can't take effect twice.
+func Retry[T any](ctx context.Context, send func() (*http.Response, error)) (*T, error) {
 	wait := 100 * time.Millisecond
 	for deadline := time.Now().Add(30 * time.Second); ; {
-		err := f()
-		var pe *ProblemError
-		if err == nil || !errors.As(err, &pe) || pe.Status != 503 && pe.Status != 429 || pe.Code == "face_engine_absent" ||
-			time.Now().After(deadline) {
-			return err
+		out, err := Answer[T](send())
+		pe, refused := errors.AsType[*ProblemError](err)
+		if !refused || pe.Status != 503 && pe.Status != 429 || pe.Code == "face_engine_absent" || time.Now().After(deadline) {
+			return out, err
 		}
 		select {
 		case <-ctx.Done():
-			return errors.New("interrupted")
+			return nil, errors.New("interrupted")
 		case <-time.After(wait):
 			wait = min(2*wait, 2*time.Second)
 		}

@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -81,7 +83,7 @@ func nextPage(cmd *cobra.Command, flag, place string) string {
 	}
 	cmd.Flags().Visit(func(f *pflag.Flag) {
 		switch value := f.Value.String(); {
-		case f.Name == flag || f.Name == "key" || f.Name == "token": // Credentials, from AddLinkFlags.
+		case f.Name == flag || f.Name == "key" || f.Name == "token": // Credentials, from WithLinkFlags.
 		case f.NoOptDefVal == value:
 			words = append(words, "--"+f.Name)
 		case f.NoOptDefVal != "":
@@ -117,12 +119,7 @@ func IsTerminal(w io.Writer) bool {
 }
 
 // Dash returns s, or "-" for an empty cell.
-func Dash(s string) string {
-	if s == "" {
-		return "-"
-	}
-	return s
-}
+func Dash(s string) string { return cmp.Or(s, "-") }
 
 // FormatMillis is FormatTime for Unix milliseconds. It returns "-" for 0.
 func FormatMillis(ms int64) string {
@@ -140,11 +137,11 @@ func FormatDate(t time.Time) string {
 	return t.UTC().Format(time.DateOnly)
 }
 
+var plainWord = regexp.MustCompile(`^[\w/.:=@%+,-]+$`)
+
 // ShellQuote quotes a word for a POSIX shell if the word needs quoting.
 func ShellQuote(s string) string {
-	if s != "" && strings.IndexFunc(s, func(r rune) bool {
-		return !(r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune("/._-:=@%+,", r))
-	}) < 0 {
+	if plainWord.MatchString(s) {
 		return s
 	}
 	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
@@ -181,16 +178,7 @@ func (l Language) formatAge(ms int64) string {
 }
 
 // Join joins words with commas.
-func Join[T ~string](kinds []T) string {
-	words := make([]string, len(kinds))
-	for i, k := range kinds {
-		words[i] = string(k)
-	}
-	return strings.Join(words, ", ")
-}
-
-// NumberRange formats a document number, or a range of numbers if to is not empty.
-func NumberRange(from, to string) string { return English.NumberRange(from, to) }
+func Join[T ~string](words []T) string { return Words(English, words) }
 
 // Progress returns a progress bar on standard error. The bar is silent under --json and if that is no terminal.
 func (env *Env) Progress(n int, what string) *progressbar.ProgressBar {
@@ -208,6 +196,29 @@ func Rowf(w io.Writer, format string, args ...any) { Row(w, fmt.Sprintf(format, 
 // Fieldf writes a row of a label and a formatted value.
 func Fieldf(w io.Writer, label, format string, args ...any) {
 	Row(w, label, fmt.Sprintf(format, args...))
+}
+
+// OptionalField writes a row of a label and a value, unless the value is empty.
+func OptionalField(w io.Writer, label, value string) {
+	if value != "" {
+		Row(w, label, value)
+	}
+}
+
+// FieldEach writes a row with the label for each value.
+func FieldEach(w io.Writer, label string, values []string) {
+	for _, value := range values {
+		Row(w, label, value)
+	}
+}
+
+// Lines writes each line that is not empty as a row.
+func Lines(w io.Writer, lines ...string) {
+	for _, line := range lines {
+		if line != "" {
+			Row(w, line)
+		}
+	}
 }
 
 // MoreRow ends a page of a list with the command that prints the next page. It writes nothing if next is empty.

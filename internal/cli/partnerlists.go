@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -46,9 +47,6 @@ func (l Language) describeListAge(p client.PartnerAge) string {
 	}
 }
 
-// PartnerAgeLines is Language.PartnerAgeLines for a command that prints English.
-func PartnerAgeLines(partners []client.PartnerAge) []string { return English.PartnerAgeLines(partners) }
-
 // PartnerAgeLines says how old the list of each partner country is.
 func (l Language) PartnerAgeLines(partners []client.PartnerAge) []string {
 	out := make([]string, len(partners))
@@ -93,7 +91,7 @@ func PartnerListLines(partners []client.PartnerList, own string) []string {
 		}
 		if p.Unusable > 0 {
 			text += fmt.Sprintf("; %d records can't be found here, the last one %s: %s",
-				p.Unusable, p.UnusableRecord, explainUnusable(p.UnusableReason))
+				p.Unusable, p.UnusableRecord, cmp.Or(unusableAdvice[p.UnusableReason], p.UnusableReason))
 		}
 		if p.Deleting > 0 {
 			text = fmt.Sprintf("%s was removed: %d records are still to be deleted", who, p.Deleting)
@@ -103,17 +101,10 @@ func PartnerListLines(partners []client.PartnerList, own string) []string {
 	return out
 }
 
-// explainUnusable says why a partner's record can't be searched here, and what to do.
-func explainUnusable(reason string) string {
-	switch reason {
-	case "invalid_record":
-		return "it breaks the rules for records; tell the partner, and compare releases"
-	case "foreign_document":
-		return "it reports a document that another country has issued; only the issuer can"
-	case "long_run":
-		return "it reports more than 10,000 documents at once"
-	case "no_room":
-		return "the partner's quota is full; 'vigie partner add CARD --replace --quota-mb' gives more"
-	}
-	return reason
+// unusableAdvice says why a partner's record can't be searched here, and what to do. It is only read.
+var unusableAdvice = map[string]string{
+	"invalid_record":   "it breaks the rules for records; tell the partner, and compare releases",
+	"foreign_document": "it reports a document that another country has issued; only the issuer can",
+	"long_run":         "it reports more than 10,000 documents at once",
+	"no_room":          "the partner's quota is full; 'vigie partner add CARD --replace --quota-mb' gives more",
 }

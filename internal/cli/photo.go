@@ -57,10 +57,8 @@ func ShrinkPhoto(ctx context.Context, c *client.Client, photo []byte, long int) 
 	if !face.NeedsSandbox(photo) {
 		return face.Shrink(ctx, photo, long)
 	}
-	var converted *client.PhotoFile
-	err := Retry(ctx, func() (err error) {
-		converted, err = Answer[client.PhotoFile](c.ConvertPhotoFile(ctx, photo))
-		return err
+	converted, err := Retry[client.PhotoFile](ctx, func() (*http.Response, error) {
+		return c.ConvertPhotoFile(ctx, photo)
 	})
 	refusals := []int{http.StatusRequestEntityTooLarge, http.StatusUnsupportedMediaType, http.StatusUnprocessableEntity}
 	if problem, ok := errors.AsType[*ProblemError](err); ok && slices.Contains(refusals, problem.Status) {

@@ -26,6 +26,9 @@ func (p *Printer) Field(label string, values ...any) {
 	Row(p, append([]any{p.Word(label)}, values...)...)
 }
 
+// OptionalField is Field for a value that is left out when it is empty.
+func (p *Printer) OptionalField(label, value string) { OptionalField(p, p.Word(label), value) }
+
 // Fieldf writes a row of a label and a formatted value.
 func (p *Printer) Fieldf(label, format string, args ...any) { p.Field(label, p.Text(format, args...)) }
 

@@ -75,14 +75,11 @@ func OpenJournal(path string, h Header) (*Journal, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	if j.file, err = os.OpenFile(path, os.O_WRONLY, 0o600); err != nil {
+	if j.file, err = os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0o600); err != nil {
 		return nil, err
 	}
 	// A line that was cut off by a crash is cut off here too.
 	if err := j.file.Truncate(keep); err != nil {
-		return nil, errors.Join(err, j.file.Close())
-	}
-	if _, err := j.file.Seek(keep, 0); err != nil {
 		return nil, errors.Join(err, j.file.Close())
 	}
 	return j, nil
@@ -168,14 +165,9 @@ func (j *Journal) Record(s Step) error {
 	return j.append(s)
 }
 
-// Key returns the idempotency key of a step: the same for every run of the batch.
+// Key returns the idempotency key of a step: the same for every run of the batch. photo is 0 for the entry.
 func (j *Journal) Key(line, photo int) string {
-	return Key(j.header.Batch, line, photo)
-}
-
-// Key returns the idempotency key of a step of a batch; photo is 0 for the entry.
-func Key(batch watchlist.BatchID, line, photo int) string {
-	s := sha256.Sum256(fmt.Appendf(nil, "vigie import/%s/%d/%d", batch, line, photo))
+	s := sha256.Sum256(fmt.Appendf(nil, "vigie import/%s/%d/%d", j.header.Batch, line, photo))
 	return "import-" + hex.EncodeToString(s[:16])
 }
 

@@ -47,10 +47,8 @@ gone for good.`,
 			if err != nil {
 				return err
 			}
-			if err := cli.Check(c.TransferLeadership(cmd.Context(), params)); err != nil {
-				return err
-			}
-			return env.Say("%s", text)
+			err = cli.Check(c.TransferLeadership(cmd.Context(), params))
+			return env.Confirm(err, "%s", text)
 		},
 	}
 	remove := &cobra.Command{
@@ -64,10 +62,8 @@ folder, as another node.`,
 			if err != nil {
 				return err
 			}
-			if err := cli.Check(c.RemoveMember(cmd.Context(), id)); err != nil {
-				return err
-			}
-			return env.Say("%s is out of the cluster. Stop it, and keep its disk: its audit log is nowhere else.", args[0])
+			err = cli.Check(c.RemoveMember(cmd.Context(), id))
+			return env.Confirm(err, "%s is out of the cluster. Stop it, and keep its disk: its audit log is nowhere else.", args[0])
 		},
 	}
 	promote := &cobra.Command{
@@ -80,17 +76,14 @@ no way back but 'remove'.`,
 			if err != nil {
 				return err
 			}
-			if err := cli.Check(c.PromoteMember(cmd.Context(), id)); err != nil {
-				return err
-			}
-			return env.Say("%s votes as soon as it holds the list; 'vigie cluster members' shows it.", args[0])
+			err = cli.Check(c.PromoteMember(cmd.Context(), id))
+			return env.Confirm(err, "%s votes as soon as it holds the list; 'vigie cluster members' shows it.", args[0])
 		},
 	}
 	cmd := cli.Group("cluster", "List the nodes, remove or promote one, hand leadership over", "", members, transfer, remove,
 		promote, faceSearchCmd(env), edgePostCmd(env), keysCmd(env), rotateCmd(env))
 	cmd.Aliases = []string{"node"}
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.WithLinkFlags(cmd)
 }
 
 // findMember returns a client and the id of the one node that has the given name or id.
@@ -125,7 +118,7 @@ func writeMembers(w io.Writer, st *client.ClusterStatus) {
 		}
 		cli.Row(w, m.Name, m.Id, role, m.Voting, answers, listAge(&m), cli.Dash(m.Version), m.ApiAddr)
 	}
-	writeLines(w, upgradeLine(st))
+	cli.Lines(w, upgradeLine(st))
 	q := st.Quorum
 	fmt.Fprintf(w, "%d voters, %d answer, writes need %d.\n", q.Voters, q.Answering, q.Needed)
 	if q.Advice != "" {
@@ -147,11 +140,8 @@ that left photos out says so. A node that is cut off hears of it when it is back
 			if reason == "" {
 				return cli.Usagef("--reason is required")
 			}
-			c := env.Client()
-			if err := cli.Check(c.SwitchFaceSearch(cmd.Context(), client.FaceSearchInput{On: args[0] == "on", Reason: reason})); err != nil {
-				return err
-			}
-			return env.Say("Face search is %s on every node that is connected.", args[0])
+			err := cli.Check(env.Client().SwitchFaceSearch(cmd.Context(), client.FaceSearchInput{On: args[0] == "on", Reason: reason}))
+			return env.Confirm(err, "Face search is %s on every node that is connected.", args[0])
 		},
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
@@ -195,8 +185,7 @@ so the new node can't be fooled into another cluster. Treat it as a password.`,
 	create.Flags().StringVar(&role, "role", role, "voter or nonvoter")
 	create.Flags().DurationVar(&ttl, "ttl", ttl, "how long the token works, 1m to 24h")
 	cli.CompleteFlag(create, "role", []string{"voter", "nonvoter"})
-	env.AddLinkFlags(create)
-	return cli.Group("token", "Admit new nodes", "", create)
+	return cli.Group("token", "Admit new nodes", "", env.WithLinkFlags(create))
 }
 
 // retentionFlags returns the flags of 'vigie join' that give a new node the same retention periods as the node that

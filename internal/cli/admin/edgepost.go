@@ -43,14 +43,11 @@ joined, and the earlier word is worth nothing.`,
 				return cli.Usagef("give --address, HOST:PORT of listen.partners on a node that the post can reach")
 			}
 			in.Name = args[0]
-			out, err := cli.Answer[client.EdgePostInvitation](env.Client().InviteEdgePost(cmd.Context(), in))
-			if cli.ProblemCode(err) == "exists" {
-				err = hint.Wrap(err, "%s has joined already. To set it up anew: 'vigie cluster post remove %s' first.", in.Name, in.Name)
+			reply := cli.Receive[client.EdgePostInvitation](env.Client().InviteEdgePost(cmd.Context(), in))
+			if err := reply.Err; cli.ProblemCode(err) == "exists" {
+				return hint.Wrap(err, "%s has joined already. To set it up anew: 'vigie cluster post remove %s' first.", in.Name, in.Name)
 			}
-			if err != nil {
-				return err
-			}
-			return env.Emit(out, func(w io.Writer) {
+			return reply.Emit(env, func(w io.Writer, out *client.EdgePostInvitation) {
 				cli.Row(w, "invited", out.Name, "until "+cli.FormatTime(out.EndsAt))
 				cli.Row(w, "on its machine", "vigie join --feed "+out.Invitation)
 			})
@@ -66,11 +63,8 @@ func edgePostListCmd(env *cli.Env) *cobra.Command {
 		Use: "list", Short: "Show how far each post has got", Args: cli.NoArgs,
 		Long: "A post that has the whole list asks every minute. ASKED is what the node that\nanswers here knows: a post asks one node.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			list, err := cli.Answer[client.EdgePostList](env.Client().ListEdgePosts(cmd.Context(), &client.ListEdgePostsParams{}))
-			if err != nil {
-				return err
-			}
-			return env.Emit(list, func(w io.Writer) {
+			reply := cli.Receive[client.EdgePostList](env.Client().ListEdgePosts(cmd.Context(), &client.ListEdgePostsParams{}))
+			return reply.Emit(env, func(w io.Writer, list *client.EdgePostList) {
 				cli.Row(w, "POST", "STATE", "RECORDS", "STEPS BEHIND", "ASKED")
 				for _, x := range list.Items {
 					behind, asked := "-", "-"
@@ -91,10 +85,8 @@ func edgePostRemoveCmd(env *cli.Env) *cobra.Command {
 days later: wait for a post that is cut off before its machine is set up anew. Of one that was stolen and never asks again, only the
 seal of its disk protects the list.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.Check(env.Client().RemoveEdgePost(cmd.Context(), args[0])); err != nil {
-				return err
-			}
-			return env.Say("%s gets nothing more. It deletes its list when it asks next.", args[0])
+			err := cli.Check(env.Client().RemoveEdgePost(cmd.Context(), args[0]))
+			return env.Confirm(err, "%s gets nothing more. It deletes its list when it asks next.", args[0])
 		},
 	}
 }
@@ -108,10 +100,8 @@ cluster can take its place. Run it at the post; 'vigie status' then shows whethe
 answers.`,
 		Example: "  vigie cluster post home sn1.example:8445 sn2.example:8445",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.Check(env.Client().MoveHome(cmd.Context(), client.HomeInput{Addresses: args})); err != nil {
-				return err
-			}
-			return env.Say("This post asks its home at %s now; 'vigie status' shows whether it answers.", strings.Join(args, ", "))
+			err := cli.Check(env.Client().MoveHome(cmd.Context(), client.HomeInput{Addresses: args}))
+			return env.Confirm(err, "This post asks its home at %s now; 'vigie status' shows whether it answers.", strings.Join(args, ", "))
 		},
 	}
 }

@@ -12,9 +12,8 @@ import (
 
 // KeyCmd returns the command 'vigie key'.
 func KeyCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("key", "Create, list and revoke the API keys of machines", "", keyCreateCmd(env), keyListCmd(env), keyRevokeCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.NodeGroup("key", "Create, list and revoke the API keys of machines", "",
+		keyCreateCmd(env), keyListCmd(env), keyRevokeCmd(env))
 }
 
 func keyCreateCmd(env *cli.Env) *cobra.Command {
@@ -26,9 +25,6 @@ func keyCreateCmd(env *cli.Env) *cobra.Command {
 		Example: "  vigie key create 'kiosk rosso' --role officer --post rosso --days 365",
 		Args:    cli.ExactArgs(1, "a label"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.OneOf("--role", role, roles); err != nil {
-				return err
-			}
 			if days < 0 {
 				return cli.Usagef("--days: use 0 for a key without an end, or more")
 			}
@@ -56,12 +52,12 @@ func keyCreateCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&role, "role", "officer", "officer, supervisor, administrator, partner or auditor")
-	cli.CompleteFlag(cmd, "role", roles)
 	cmd.Flags().StringVar(&post, "post", "", "border post of the machine")
 	cmd.Flags().BoolVar(&templates, "templates", false,
 		"let an officer's machine search by face templates that it computes itself: a gate with an encoder of its own")
 	cmd.Flags().StringVar(&service, "service", "", "another service of the country that the machine works for")
 	cmd.Flags().IntVar(&days, "days", 365, "days until the key ends, 0 for never")
+	cli.RestrictFlag(cmd, "role", roles)
 	return cmd
 }
 
@@ -69,11 +65,8 @@ func keyListCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Short: "List the keys, without their secrets", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			list, err := cli.Answer[client.KeyList](env.Client().ListKeys(cmd.Context(), &client.ListKeysParams{}))
-			if err != nil {
-				return err
-			}
-			return env.Emit(list, func(w io.Writer) {
+			reply := cli.Receive[client.KeyList](env.Client().ListKeys(cmd.Context(), &client.ListKeysParams{}))
+			return reply.Emit(env, func(w io.Writer, list *client.KeyList) {
 				cli.Row(w, "ID", "LABEL", "ROLE", "POST", "CREATED", "ENDS", "REVOKED", "MADE BY")
 				for _, k := range list.Items {
 					cli.Row(w, k.Id, k.Label, k.Role, cli.Dash(k.Post), cli.FormatDate(k.CreatedAt), cli.FormatDate(k.ExpiresAt),
@@ -88,10 +81,8 @@ func keyRevokeCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "revoke ID", Short: "Revoke a key", Args: cli.ExactArgs(1, "the id of a key"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.Check(env.Client().RevokeKey(cmd.Context(), args[0])); err != nil {
-				return err
-			}
-			return env.Say("Key %s is revoked.", args[0])
+			err := cli.Check(env.Client().RevokeKey(cmd.Context(), args[0]))
+			return env.Confirm(err, "Key %s is revoked.", args[0])
 		},
 	}
 }

@@ -40,8 +40,7 @@ way. 'vigie login --out' ends the session; an API key in that file counts again 
 		},
 	}
 	cmd.Flags().BoolVar(&logout, "out", false, "end the session")
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.WithLinkFlags(cmd)
 }
 
 func runLogin(ctx context.Context, env *cli.Env, f cli.Link, login string) error {
@@ -79,10 +78,8 @@ func runLogin(ctx context.Context, env *cli.Env, f cli.Link, login string) error
 		return err
 	}
 	f.Key = kept.Key // Keep the API key: it was shown once and can't be recovered.
-	if err := cli.WriteContext(env.ContextPath(), f); err != nil {
-		return err
-	}
-	return env.Say("Signed in as %s (%s) until %s.", s.User.Login, s.User.Role, cli.FormatTime(s.ExpiresAt))
+	err = cli.WriteContext(env.ContextPath(), f)
+	return env.Confirm(err, "Signed in as %s (%s) until %s.", s.User.Login, s.User.Role, cli.FormatTime(s.ExpiresAt))
 }
 
 func createSession(ctx context.Context, env *cli.Env, f cli.Link, login, password string) (*client.Session, error) {
@@ -105,10 +102,8 @@ func runLogout(ctx context.Context, env *cli.Env, f cli.Link) error {
 		return err
 	}
 	f.Token = ""
-	if err := cli.WriteContext(env.ContextPath(), f); err != nil {
-		return err
-	}
-	return env.Say("Signed out.")
+	err = cli.WriteContext(env.ContextPath(), f)
+	return env.Confirm(err, "Signed out.")
 }
 
 // readSecret asks for a secret without echo on a terminal, and otherwise reads one line of standard input.

@@ -77,13 +77,11 @@ func writeKeys(w io.Writer, st *client.DataKeys) {
 		tls = "being replaced; the next one is used once all members know it"
 	}
 	cli.Row(w, "node key", node)
-	if st.Node.Problem != "" {
-		cli.Row(w, "problem", st.Node.Problem)
-	}
+	cli.OptionalField(w, "problem", st.Node.Problem)
 	cli.Row(w, "cluster key", all)
-	writeWaitsFor(w, st.Cluster.WaitsFor)
+	cli.FieldEach(w, "  waits for", st.Cluster.WaitsFor)
 	cli.Row(w, "TLS key", tls)
-	writeWaitsFor(w, st.Tls.WaitsFor)
+	cli.FieldEach(w, "  waits for", st.Tls.WaitsFor)
 	cli.Row(w, "authority", map[client.DataKeysAuthorityStep]string{
 		client.DataKeysAuthorityStepSettled:    "one",
 		client.DataKeysAuthorityStepAccepting:  "being replaced, step 1 of 3: members accept the next one",
@@ -91,25 +89,13 @@ func writeKeys(w io.Writer, st *client.DataKeys) {
 		client.DataKeysAuthorityStepReady: "being replaced, step 3 of 3: " +
 			"give clients the certificates ('vigie cluster keys --out ca.pem'), then 'vigie cluster rotate authority --finish'",
 	}[st.Authority.Step])
-	for rest := []byte(st.Authority.Certificates); ; {
-		var block *pem.Block
-		if block, rest = pem.Decode(rest); block == nil {
-			break
-		}
+	for block, rest := pem.Decode([]byte(st.Authority.Certificates)); block != nil; block, rest = pem.Decode(rest) {
 		if cert, err := x509.ParseCertificate(block.Bytes); err == nil {
 			cli.Row(w, "  SHA-256", command.AuthorityName(cert.Raw), "until "+cert.NotAfter.Format(time.DateOnly))
 		}
 	}
-	writeWaitsFor(w, st.Authority.WaitsFor)
-	for _, name := range st.Authority.Absent {
-		cli.Row(w, "  goes on without", name)
-	}
-}
-
-func writeWaitsFor(w io.Writer, names []string) {
-	for _, name := range names {
-		cli.Row(w, "  waits for", name)
-	}
+	cli.FieldEach(w, "  waits for", st.Authority.WaitsFor)
+	cli.FieldEach(w, "  goes on without", st.Authority.Absent)
 }
 
 const rotateLong = `node: the key of what the asked node stores. cluster: the key of what all nodes share;
@@ -174,10 +160,8 @@ func rotateCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := env.UpdateCA(st.Authority.Certificates); err != nil {
-				return err
-			}
-			return env.Say("%s", rotationMessage(args[0], finish))
+			err = env.UpdateCA(st.Authority.Certificates)
+			return env.Confirm(err, "%s", rotationMessage(args[0], finish))
 		},
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")

@@ -40,17 +40,16 @@ func StatusCmd(env *cli.Env) *cobra.Command {
 			}{st, me}, func(w io.Writer) {
 				if st != nil {
 					WriteStatus(w, st)
-					writeLines(w, authorityLine(keys, time.Now()))
+					cli.Lines(w, authorityLine(keys, time.Now()))
 				} else {
 					fmt.Fprintln(w, cli.StampLine(me.Stamp))
-					writeLines(w, cli.PartnerAgeLines(me.Stamp.Partners)...)
+					cli.Lines(w, cli.English.PartnerAgeLines(me.Stamp.Partners)...)
 				}
 				cli.Rowf(w, "You: %s (%s, %s)", me.Name, me.Kind, me.Role)
 			})
 		},
 	}
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.WithLinkFlags(cmd)
 }
 
 // WriteStatus writes the report of 'vigie status': a table of the nodes, then a line for each component and each
@@ -81,17 +80,17 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 		cli.Row(w, m.Name, role, cli.Dash(state), m.ApiAddr, m.ClusterAddr, lag, listAge(&m),
 			reach, cli.Dash(string(m.Disk)), cli.Dash(m.Calibration))
 	}
-	writeLines(w, cli.StampLine(st.Stamp), homeLine(st.Home), galleryLine(st.Gallery), diskLine(st.Disk))
-	writeLines(w, replicationLines(&st.Replication, time.Now())...)
-	writeLines(w, cli.PartnerListLines(st.Partners, st.Origin.Country)...)
-	writeLines(w, secondEncoderLines(st.SecondEncoder)...)
-	writeLines(w, textLine(st.Text), describeBackup(st.LastBackup), describeWebhooks(st))
+	cli.Lines(w, cli.StampLine(st.Stamp), homeLine(st.Home), galleryLine(st.Gallery), diskLine(st.Disk))
+	cli.Lines(w, replicationLines(&st.Replication, time.Now())...)
+	cli.Lines(w, cli.PartnerListLines(st.Partners, st.Origin.Country)...)
+	cli.Lines(w, secondEncoderLines(st.SecondEncoder)...)
+	cli.Lines(w, textLine(st.Text), describeBackup(st.LastBackup), describeWebhooks(st))
 	if st.KeyFilesWarning != "" {
 		cli.Rowf(w, "KEYS: %s.", st.KeyFilesWarning)
 	}
 	cli.Rowf(w, "Origin: %s, %s. Term %d, committed index %d, version %s.",
 		st.Origin.Country, st.Origin.Authority, st.Term, st.CommitIndex, st.Version)
-	writeLines(w, mixedCalibrationsLine(st.Members))
+	cli.Lines(w, mixedCalibrationsLine(st.Members))
 	if st.Divergence != "" {
 		cli.Rowf(w, "THE NODES' STATES DIFFER: %s.", st.Divergence)
 	}
@@ -101,12 +100,12 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	if f := st.FaceSearch; f.Reason != "" && !f.On {
 		cli.Rowf(w, "FACE SEARCH IS OFF since %s: %s. 'vigie cluster face-search on' ends that.", cli.FormatTime(f.Since), f.Reason)
 	}
-	writeLines(w, incidentLines(st.Incidents, time.Now())...)
-	writeLines(w, describeExports(st.Exports)...)
-	writeLines(w, deadlinesLine(&st.Deadlines))
-	writeLines(w, cli.AlertLines(&st.Alerts)...)
-	writeLines(w, provisionalLines(st.Members)...)
-	writeLines(w, upgradeLine(st))
+	cli.Lines(w, incidentLines(st.Incidents, time.Now())...)
+	cli.Lines(w, describeExports(st.Exports)...)
+	cli.Lines(w, deadlinesLine(&st.Deadlines))
+	cli.Lines(w, cli.AlertLines(&st.Alerts)...)
+	cli.Lines(w, provisionalLines(st.Members)...)
+	cli.Lines(w, upgradeLine(st))
 	if st.Quorum.Advice != "" {
 		cli.Rowf(w, "Quorum: %s.", st.Quorum.Advice)
 	}
@@ -116,15 +115,6 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 			text += " If that is lost for good: 'vigie recover --help'."
 		}
 		fmt.Fprintln(w, text)
-	}
-}
-
-// writeLines writes each line that is not empty.
-func writeLines(w io.Writer, lines ...string) {
-	for _, line := range lines {
-		if line != "" {
-			cli.Row(w, line)
-		}
 	}
 }
 

@@ -21,10 +21,8 @@ var roles = []string{"officer", "supervisor", "administrator", "partner", "audit
 
 // UserCmd returns the command 'vigie user'.
 func UserCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("user", "Add, list, renew and disable the accounts of people", "",
+	return env.NodeGroup("user", "Add, list, renew and disable the accounts of people", "",
 		userAddCmd(env), userListCmd(env), userDisableCmd(env), userRenewCmd(env), userLiftStopCmd(env), passkeyCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
 }
 
 func userAddCmd(env *cli.Env) *cobra.Command {
@@ -39,15 +37,11 @@ the cluster: what an administrator of it writes belongs to that service, and
 		Example: "  vigie user add a.diop --role officer --post rosso\n  vigie user add d.fall --role supervisor --service Douanes",
 		Args:    cli.ExactArgs(1, "a login"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.OneOf("--role", role, roles); err != nil {
-				return err
-			}
-			c := env.Client()
 			password, err := cli.OneTimePassword()
 			if err != nil {
 				return err
 			}
-			u, err := cli.Answer[client.UserWritten](c.CreateUser(cmd.Context(),
+			u, err := cli.Answer[client.UserWritten](env.Client().CreateUser(cmd.Context(),
 				&client.CreateUserParams{IdempotencyKey: cli.IdempotencyKey()}, client.UserCreate{
 					Login: args[0], Password: password, Role: client.Role(role), Post: post, Authority: service, MustChange: true,
 				}))
@@ -60,17 +54,15 @@ the cluster: what an administrator of it writes belongs to that service, and
 			}{u, password}, func(w io.Writer) {
 				cli.Row(w, "login", u.User.Login)
 				cli.Row(w, "role", u.User.Role)
-				if u.User.Authority != "" {
-					cli.Row(w, "service", u.User.Authority)
-				}
+				cli.OptionalField(w, "service", u.User.Authority)
 				cli.Row(w, "one-time password", password)
 			})
 		},
 	}
 	cmd.Flags().StringVar(&role, "role", "officer", "officer, supervisor, administrator, partner or auditor")
-	cli.CompleteFlag(cmd, "role", roles)
 	cmd.Flags().StringVar(&post, "post", "", "border post of the officer")
 	cmd.Flags().StringVar(&service, "service", "", "another service of the country that the person works for")
+	cli.RestrictFlag(cmd, "role", roles)
 	return cmd
 }
 
@@ -78,11 +70,8 @@ func userListCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Short: "List the accounts", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			list, err := cli.Answer[client.UserList](env.Client().ListUsers(cmd.Context(), &client.ListUsersParams{}))
-			if err != nil {
-				return err
-			}
-			return env.Emit(list, func(w io.Writer) {
+			reply := cli.Receive[client.UserList](env.Client().ListUsers(cmd.Context(), &client.ListUsersParams{}))
+			return reply.Emit(env, func(w io.Writer, list *client.UserList) {
 				cli.Row(w, "LOGIN", "ROLE", "SERVICE", "POST", "DISABLED", "CREATED", "ID")
 				for _, u := range list.Items {
 					cli.Row(w, u.Login, u.Role, cli.Dash(u.Authority), cli.Dash(u.Post), u.Disabled, cli.FormatDate(u.CreatedAt), u.Id)
@@ -100,17 +89,11 @@ func userListCmd(env *cli.Env) *cobra.Command {
 func userDisableCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "disable LOGIN", Short: "Disable an account and end its sessions", Args: cli.ExactArgs(1, "a login"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, u, err := findUser(cmd.Context(), env, args[0])
-			if err != nil {
-				return err
-			}
-			if _, err := cli.Answer[client.UserWritten](c.UpdateUserWithApplicationMergePatchPlusJSONBody(cmd.Context(), u.Id,
-				&client.UpdateUserParams{IdempotencyKey: cli.IdempotencyKey()}, client.UserPatch{Disabled: true})); err != nil {
-				return err
-			}
-			return env.Say("%s can't sign in any more.", args[0])
-		},
+		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, args []string) error {
+			err := cli.Check(c.UpdateUserWithApplicationMergePatchPlusJSONBody(ctx, u.Id,
+				&client.UpdateUserParams{IdempotencyKey: cli.IdempotencyKey()}, client.UserPatch{Disabled: true}))
+			return env.Confirm(err, "%s can't sign in any more.", args[0])
+		}),
 	}
 }
 
@@ -125,22 +108,14 @@ func userLiftStopCmd(env *cli.Env) *cobra.Command {
 After this no node counts what the account did until now; its limits stay as they are. Nobody
 lifts their own stop. The incident stays open: see 'vigie incident list'.`,
 		Example: "  vigie user lift-stop a.diop --reason 'reviewed the list at my request'",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if in.Reason == "" {
-				return cli.Usagef("give --reason: it is kept in the audit log")
-			}
-			c, u, err := findUser(cmd.Context(), env, args[0])
-			if err != nil {
-				return err
-			}
+		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, args []string) error {
 			params := &client.LiftStopParams{IdempotencyKey: cli.IdempotencyKey()}
-			if _, err := cli.Answer[client.Written](c.LiftStop(cmd.Context(), u.Id, params, in)); err != nil {
-				return err
-			}
-			return env.Say("%s can go on: what the account did until now counts towards no limit.", args[0])
-		},
+			err := cli.Check(c.LiftStop(ctx, u.Id, params, in))
+			return env.Confirm(err, "%s can go on: what the account did until now counts towards no limit.", args[0])
+		}),
 	}
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why the account may go on (required)")
+	cli.RequireFlags(cmd, "give --reason: it is kept in the audit log", "reason")
 	return cmd
 }
 
@@ -158,11 +133,7 @@ func userRenewCmd(env *cli.Env) *cobra.Command {
 was signed in there: on every node that the change reaches, that session is over and the old
 password opens nothing. A passkey of the device is removed with 'vigie user passkey remove'.
 A disabled account is opened again.`,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, u, err := findUser(cmd.Context(), env, args[0])
-			if err != nil {
-				return err
-			}
+		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
 			password, err := cli.OneTimePassword()
 			if err != nil {
 				return err
@@ -171,7 +142,7 @@ A disabled account is opened again.`,
 			if err != nil {
 				return fmt.Errorf("encode the change: %w", err)
 			}
-			done, err := cli.Answer[client.UserWritten](c.UpdateUserWithBody(cmd.Context(),
+			done, err := cli.Answer[client.UserWritten](c.UpdateUserWithBody(ctx,
 				u.Id, &client.UpdateUserParams{IdempotencyKey: cli.IdempotencyKey()}, "application/merge-patch+json", bytes.NewReader(body)))
 			if err != nil {
 				return err
@@ -183,24 +154,26 @@ A disabled account is opened again.`,
 				cli.Row(w, "login", done.User.Login)
 				cli.Row(w, "one-time password", password)
 			})
-		},
+		}),
 	}
 }
 
-// findUser returns a client and the account with the given login.
-func findUser(ctx context.Context, env *cli.Env, login string) (*client.Client, *client.User, error) {
-	c := env.Client()
-	list, err := cli.Answer[client.UserList](c.ListUsers(ctx, &client.ListUsersParams{}))
-	if err != nil {
-		return nil, nil, err
-	}
-	stored, _ := auth.ParseLogin(login) // An earlier 'vigie init' took logins that are refused now.
-	for i := range list.Items {
-		if list.Items[i].Login == cmp.Or(stored, login) {
-			return c, &list.Items[i], nil
+// runForUser makes the work of a command whose first argument is a login: it finds the account, and passes it to run.
+func runForUser(env *cli.Env, run func(context.Context, *client.Client, *client.User, []string) error) cli.RunFunc {
+	return func(cmd *cobra.Command, args []string) error {
+		c, login := env.Client(), args[0]
+		list, err := cli.Answer[client.UserList](c.ListUsers(cmd.Context(), &client.ListUsersParams{}))
+		if err != nil {
+			return err
 		}
+		stored, _ := auth.ParseLogin(login) // An earlier 'vigie init' took logins that are refused now.
+		for i := range list.Items {
+			if list.Items[i].Login == cmp.Or(stored, login) {
+				return run(cmd.Context(), c, &list.Items[i], args)
+			}
+		}
+		return hint.Wrap(fmt.Errorf("there is no account %q", login), "'vigie user list' shows them.")
 	}
-	return nil, nil, hint.Wrap(fmt.Errorf("there is no account %q", login), "'vigie user list' shows them.")
 }
 
 func passkeyCmd(env *cli.Env) *cobra.Command {
@@ -211,22 +184,15 @@ func passkeyCmd(env *cli.Env) *cobra.Command {
 func passkeyListCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "list LOGIN", Short: "List the passkeys of an account", Args: cli.ExactArgs(1, "a login"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, u, err := findUser(cmd.Context(), env, args[0])
-			if err != nil {
-				return err
-			}
-			list, err := cli.Answer[client.PasskeyList](c.ListUserPasskeys(cmd.Context(), u.Id))
-			if err != nil {
-				return err
-			}
-			return env.Emit(list, func(w io.Writer) {
+		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
+			reply := cli.Receive[client.PasskeyList](c.ListUserPasskeys(ctx, u.Id))
+			return reply.Emit(env, func(w io.Writer, list *client.PasskeyList) {
 				cli.Row(w, "ID", "NAME", "SYNCED", "CREATED", "LAST USED")
 				for _, k := range list.Items {
 					cli.Row(w, k.Id, k.Name, k.Synced, cli.FormatDate(k.CreatedAt), cli.FormatDate(k.UsedAt))
 				}
 			})
-		},
+		}),
 	}
 }
 
@@ -235,15 +201,9 @@ func passkeyRemoveCmd(env *cli.Env) *cobra.Command {
 		Use: "remove LOGIN ID", Short: "Remove a lost passkey, and end all sessions of its account",
 		Example: "  vigie user passkey remove a.diop 3f2a9c0011223344",
 		Args:    cli.ExactArgs(2, "a login and the id of a passkey"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, u, err := findUser(cmd.Context(), env, args[0])
-			if err != nil {
-				return err
-			}
-			if err := cli.Check(c.RemoveUserPasskey(cmd.Context(), u.Id, args[1])); err != nil {
-				return err
-			}
-			return env.Say("The passkey opens nothing any more, and %s has to sign in again.", args[0])
-		},
+		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, args []string) error {
+			err := cli.Check(c.RemoveUserPasskey(ctx, u.Id, args[1]))
+			return env.Confirm(err, "The passkey opens nothing any more, and %s has to sign in again.", args[0])
+		}),
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -176,11 +177,9 @@ func (d *demo) loadList(ctx context.Context) error {
 			line++
 			req.Lines = append(req.Lines, client.ImportLine{Line: line, Entry: importer.EntryInput(&chunk[i])})
 		}
-		var r *client.ImportReport
-		err := cli.Retry(ctx, func() (err error) {
-			r, err = cli.Answer[client.ImportReport](d.admin[0].ImportEntries(ctx, "demo",
-				&client.ImportEntriesParams{IdempotencyKey: fmt.Sprintf("demo-list-%d", line)}, req))
-			return err
+		r, err := cli.Retry[client.ImportReport](ctx, func() (*http.Response, error) {
+			return d.admin[0].ImportEntries(ctx, "demo",
+				&client.ImportEntriesParams{IdempotencyKey: fmt.Sprintf("demo-list-%d", line)}, req)
 		})
 		if err != nil {
 			return fmt.Errorf("load the list: %w", err)

@@ -118,13 +118,7 @@ func (d *demo) searchPhoto(ctx context.Context) error {
 	if len(d.portraits) == 0 {
 		return nil
 	}
-	pt := d.portraits[0]
-	for _, other := range d.portraits {
-		if other.second != nil {
-			pt = other
-			break
-		}
-	}
+	pt := d.portraits[max(0, slices.IndexFunc(d.portraits, func(p portrait) bool { return p.second != nil }))]
 	probe := pt.second
 	d.title("A photo, on %s", d.cluster.Name(0))
 	if probe == nil {

@@ -90,8 +90,7 @@ func (d *demo) writeUntilDone(ctx context.Context, nodes []int, in client.EntryI
 		if err == nil {
 			return w, try, nil
 		}
-		var pe *cli.ProblemError
-		if errors.As(err, &pe) && pe.Status != 503 {
+		if pe, ok := errors.AsType[*cli.ProblemError](err); ok && pe.Status != 503 {
 			return nil, try, fmt.Errorf("write after the failover: %w", err)
 		}
 		last = err

@@ -50,9 +50,6 @@ run has succeeded, unless you say --keep-cache.`,
 		Example: `  vigie calibrate faces/ --out calibration.json
   vigie calibrate faces/ --recipe sface-2021dec --recipe-dir /usr/share/vigie/models --out both.json`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if f.out == "" {
-				return cli.Usagef("say where the calibration goes: --out FILE")
-			}
 			if err := f.cache.check(); err != nil {
 				return err
 			}
@@ -67,6 +64,7 @@ run has succeeded, unless you say --keep-cache.`,
 	f.cache.add(flags)
 	f.second.add(flags)
 	cmd.AddCommand(calibrateNamesCmd(env))
+	cli.RequireFlags(cmd, "say where the calibration goes: --out FILE", "out")
 	return cmd
 }
 
@@ -166,8 +164,7 @@ func checkWritable(path string) error {
 	}
 	f, err := os.CreateTemp(filepath.Dir(path), ".vigie-*")
 	if err != nil {
-		var of *os.PathError
-		if errors.As(err, &of) {
+		if of, ok := errors.AsType[*os.PathError](err); ok {
 			err = of.Err
 		}
 		return fmt.Errorf("can't write in the folder %s: %w", filepath.Dir(path), err)
@@ -190,9 +187,6 @@ It is tested on people and surname families that the fit did not see: the bins o
 posterior, and the expected calibration error.`,
 		Example: "  vigie calibrate names ../shared/data/names --out matcher/score/calibration.json",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if out == "" {
-				return cli.Usagef("say where the calibration goes: --out FILE")
-			}
 			c, err := fitnames.Fit(cmd.Context(), args[0], fitnames.Options{Progress: func(step string) { env.Note("%s", step) }})
 			if err != nil {
 				return err
@@ -213,6 +207,7 @@ posterior, and the expected calibration error.`,
 		},
 	}
 	cmd.Flags().StringVar(&out, "out", "", "file to write (required)")
+	cli.RequireFlags(cmd, "say where the calibration goes: --out FILE", "out")
 	return cmd
 }
 

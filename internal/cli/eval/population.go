@@ -1,11 +1,11 @@
 package eval
 
 import (
-	"bytes"
 	"fmt"
 	"io"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -81,9 +81,6 @@ alone).`,
 		Example: "  vigie population build volunteers/ --out /var/lib/vigie/population --basis 'written consent, " +
 			"staff of Dakar airport, May 2026'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if out == "" || basis == "" {
-				return cli.Usagef("say where the file goes and by which right these people are held: --out FILE --basis TEXT")
-			}
 			if err := population.CheckBasis(basis); err != nil {
 				return cli.Usagef("--basis: %w", err)
 			}
@@ -111,6 +108,7 @@ alone).`,
 	fl.StringVar(&modelsDir, "models", "", "folder of the models (default: where serve would find them)")
 	second.add(fl)
 	env.AddConfigFlag(cmd)
+	cli.RequireFlags(cmd, "say where the file goes and by which right these people are held: --out FILE --basis TEXT", "out", "basis")
 	return cmd
 }
 
@@ -211,14 +209,11 @@ func emitPopulation(env *cli.Env, file string, about watchlist.Population, group
 
 // formatRefusals lists codes with their counts.
 func formatRefusals(by map[string]int) string {
-	var b bytes.Buffer
-	for i, code := range slices.Sorted(maps.Keys(by)) {
-		if i > 0 {
-			b.WriteString(", ")
-		}
-		fmt.Fprintf(&b, "%d %s", by[code], code)
+	var parts []string
+	for _, code := range slices.Sorted(maps.Keys(by)) {
+		parts = append(parts, fmt.Sprintf("%d %s", by[code], code))
 	}
-	return cli.Dash(b.String())
+	return cli.Dash(strings.Join(parts, ", "))
 }
 
 // loadClusterKey loads the cluster key that the configuration names.

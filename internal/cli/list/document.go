@@ -19,14 +19,12 @@ const keepYears = 10
 
 // DocumentCmd returns the command 'vigie document'.
 func DocumentCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("document", "Report lost, stolen, revoked and forged documents",
+	return env.NodeGroup("document", "Report lost, stolen, revoked and forged documents",
 		`Keeps the list of documents that are not to be accepted as they stand, apart from
 the list of wanted persons: a report has no field for a person. A match says of each
 document of a traveller whether it is reported. That is a finding about the document
 and not about the person, who may be the one from whom it was stolen.`,
 		documentAddCmd(env), documentListCmd(env), documentShowCmd(env), documentRemoveCmd(env), documentImportCmd(env), documentUndoCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
 }
 
 func documentAddCmd(env *cli.Env) *cobra.Command {
@@ -37,15 +35,6 @@ func documentAddCmd(env *cli.Env) *cobra.Command {
 		Example: "  vigie document add A00123456 --issuer SEN --status stolen --reported 2026-03-01 --reference 'PV 12/2026'\n" +
 			"  vigie document add A0050000 --to A0050999 --issuer SEN --status stolen_blank --reported 2026-03 --reference 'PV 13/2026'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if in.Issuer == "" || status == "" || in.Reported == "" || in.Reference == "" {
-				return cli.Usagef("a report needs --issuer, --status, --reported and --reference")
-			}
-			if err := cli.OneOf("--status", status, documentStatuses); err != nil {
-				return err
-			}
-			if err := cli.OneOf("--type", kind, cli.DocumentTypes); err != nil {
-				return err
-			}
 			typed := env.Typed()
 			in.Issuer, in.Reported = typed.Country("--issuer", in.Issuer), typed.Date("--reported", in.Reported, false)
 			in.Expiry = typed.Date("--expiry", in.Expiry, true)
@@ -57,13 +46,9 @@ func documentAddCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			in.Number, in.Type, in.Status, in.KeepUntil = args[0], client.DocumentType(kind), client.ReportStatus(status), until
-			c := env.Client()
-			w, err := cli.Answer[client.ReportWritten](c.CreateReport(cmd.Context(),
-				&client.CreateReportParams{IdempotencyKey: cli.IdempotencyKey()}, in))
-			if err != nil {
-				return err
-			}
-			return printReportWritten(env, w)
+			params := &client.CreateReportParams{IdempotencyKey: cli.IdempotencyKey()}
+			reply := cli.Receive[client.ReportWritten](env.Client().CreateReport(cmd.Context(), params, in))
+			return reply.Emit(env, writeReportWritten)
 		},
 	}
 	f := cmd.Flags()
@@ -78,8 +63,9 @@ func documentAddCmd(env *cli.Env) *cobra.Command {
 	f.StringSliceVar(&releasable, "releasable-to", nil,
 		"countries that may get it, if the sharing policy grants them reports")
 	f.BoolVar(&in.Specimen, "specimen", false, "mark demonstration data")
-	cli.CompleteFlag(cmd, "status", documentStatuses)
-	cli.CompleteFlag(cmd, "type", cli.DocumentTypes)
+	cli.RequireFlags(cmd, "a report needs --issuer, --status, --reported and --reference", "issuer", "status", "reported", "reference")
+	cli.RestrictFlag(cmd, "status", documentStatuses)
+	cli.RestrictFlag(cmd, "type", cli.DocumentTypes)
 	return cmd
 }
 
@@ -96,42 +82,35 @@ func parseKeepUntil(typed *cli.Typed, text string) (time.Time, error) {
 	return t, typed.Err
 }
 
-func printReportWritten(env *cli.Env, r *client.ReportWritten) error {
-	return env.Emit(r, func(w io.Writer) {
-		cli.Row(w, "report", r.Id)
-		cli.Row(w, "revision", r.Revision)
-		cli.Row(w, "index", r.Index)
-	})
+func writeReportWritten(w io.Writer, r *client.ReportWritten) {
+	cli.Row(w, "report", r.Id)
+	cli.Row(w, "revision", r.Revision)
+	cli.Row(w, "index", r.Index)
 }
 
 func documentListCmd(env *cli.Env) *cobra.Command {
-	status, issuer, cursor, limit := "", "", "", 100
+	params := &client.ListReportsParams{}
 	cmd := &cobra.Command{
 		Use: "list", Short: "List reported documents", Args: cli.NoArgs,
 		Long:    "In the order of their ids. To look a number up, use 'vigie match document'.",
 		Example: "  vigie document list --status stolen_blank --issuer SEN",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c := env.Client()
-			list, err := cli.Answer[client.ReportList](c.ListReports(cmd.Context(),
-				&client.ListReportsParams{Status: client.ReportStatus(status), Issuer: strings.ToUpper(issuer), Limit: limit, Cursor: cursor}))
-			if err != nil {
-				return err
-			}
-			return env.Emit(list, func(w io.Writer) {
+			params.Issuer = strings.ToUpper(params.Issuer)
+			reply := cli.Receive[client.ReportList](env.Client().ListReports(cmd.Context(), params))
+			return reply.Emit(env, func(w io.Writer, list *client.ReportList) {
 				cli.Row(w, "REPORT", "TYPE", "NUMBER", "ISSUER", "STATUS", "REPORTED", "COUNTS", "ENDS")
 				for _, r := range list.Items {
-					cli.Row(w, r.Id, r.Type, cli.NumberRange(r.Number, r.NumberTo), r.Issuer, r.Status, r.Reported, formatYesNo(r.Counts),
-						cli.FormatDate(r.KeepUntil))
+					cli.Row(w, r.Id, r.Type, cli.English.NumberRange(r.Number, r.NumberTo), r.Issuer, r.Status, r.Reported,
+						formatYesNo(r.Counts), cli.FormatDate(r.KeepUntil))
 				}
 				cli.MoreRow(w, cmd, "cursor", list.Next)
 			})
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&status, "status", "", strings.Join(documentStatuses, ", "))
-	f.StringVar(&issuer, "issuer", "", "only documents of this issuer")
-	f.IntVar(&limit, "limit", limit, "most reports to show, 1 to 500")
-	f.StringVar(&cursor, "cursor", "", "go on where the last page ended")
+	f.StringVar((*string)(&params.Status), "status", "", strings.Join(documentStatuses, ", "))
+	f.StringVar(&params.Issuer, "issuer", "", "only documents of this issuer")
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most reports")
 	return cmd
 }
 
@@ -146,14 +125,11 @@ func documentShowCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "show ID", Short: "Show a reported document", Args: cli.ExactArgs(1, "the id of a report"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			r, err := cli.Answer[client.Report](env.Client().GetReport(cmd.Context(), args[0], &client.GetReportParams{}))
-			if err != nil {
-				return err
-			}
-			return env.Emit(r, func(w io.Writer) {
+			reply := cli.Receive[client.Report](env.Client().GetReport(cmd.Context(), args[0], &client.GetReportParams{}))
+			return reply.Emit(env, func(w io.Writer, r *client.Report) {
 				cli.Row(w, "report", r.Id)
 				cli.Row(w, "owner", r.Origin.Country+", "+r.Origin.Authority)
-				cli.Fieldf(w, "document", "%s %s %s", r.Issuer, r.Type, cli.NumberRange(r.Number, r.NumberTo))
+				cli.Fieldf(w, "document", "%s %s %s", r.Issuer, r.Type, cli.English.NumberRange(r.Number, r.NumberTo))
 				cli.Fieldf(w, "status", "%s, reported %s", r.Status, r.Reported)
 				cli.Row(w, "reference", r.Reference)
 				cli.Row(w, "expiry of the document", cli.Dash(r.Expiry))
@@ -177,18 +153,11 @@ func documentRemoveCmd(env *cli.Env) *cobra.Command {
 		Long:    "The report stays on record with the reason and who gave it, and no search finds it any more.",
 		Example: "  vigie document remove SEN-0192… --reason 'found again by its holder'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if reason == "" {
-				return cli.Usagef("withdrawing a report needs --reason; it is kept with the report")
-			}
-			c := env.Client()
-			w, err := cli.Answer[client.ReportWritten](c.WithdrawReport(cmd.Context(), args[0],
+			reply := cli.Receive[client.ReportWritten](env.Client().WithdrawReport(cmd.Context(), args[0],
 				&client.WithdrawReportParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
-			if err != nil {
-				return err
-			}
-			return printReportWritten(env, w)
+			return reply.Emit(env, writeReportWritten)
 		},
 	}
-	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
+	cli.AddReasonFlag(cmd, &reason, "withdrawing a report needs --reason; it is kept with the report")
 	return cmd
 }

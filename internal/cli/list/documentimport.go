@@ -1,6 +1,7 @@
 package list
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"fmt"
@@ -9,7 +10,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/google/uuid"
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
@@ -93,12 +93,8 @@ func (d *documentImport) open(path string) (*listfile.List, error) {
 		return nil, err
 	}
 	d.path = path
-	if d.label == "" {
-		d.label = filepath.Base(path)
-	}
-	if d.batch == "" {
-		d.batch = fmt.Sprintf("documents-%.6x", sha256.Sum256(append(b, cell.Fold(opt.Sheet)...)))
-	}
+	d.label = cmp.Or(d.label, filepath.Base(path))
+	d.batch = cmp.Or(d.batch, fmt.Sprintf("documents-%.6x", sha256.Sum256(append(b, cell.Fold(opt.Sheet)...))))
 	list, err := listfile.ReadReports(b, opt, d.keepUntil)
 	return list, explainReading(path, list, err)
 }
@@ -114,10 +110,7 @@ func (d *documentImport) run(ctx context.Context, list *listfile.List) (err erro
 	if err == nil {
 		err = r.Reading.saveRejected(list, r.Problems, d.path, &d.read, d.dryRun)
 	}
-	if perr := d.print(err); perr != nil {
-		return perr
-	}
-	return explainImport(err, r.Batch != "", r.Problems)
+	return cmp.Or(d.print(err), explainImport(err, r.Batch != "", r.Problems))
 }
 
 // write sends the lines. A report's id is derived from batch and line, so a line whose answer was lost is found
@@ -129,34 +122,19 @@ func (d *documentImport) write(ctx context.Context, good []*listfile.Report) err
 		return err
 	}
 	d.report.Batch = d.batch
-	bar := d.env.Progress(len(good), "import")
-	defer func() { _ = bar.Finish() }()
-	for len(good) > 0 {
-		n := min(len(good), reportsPerRequest)
-		req := client.ReportImportRequest{Label: d.label}
-		for _, rec := range good[:n] {
-			req.Lines = append(req.Lines,
-				client.ReportImportLine{
-					Line: rec.Line, Id: d.deriveReportID(st.Origin.Country, rec.Line),
-					Report: toReportInput(&rec.Document),
-				})
-		}
-		var out *client.ImportReport
-		err := cli.Retry(ctx, func() (err error) {
-			out, err = cli.Answer[client.ImportReport](c.ImportReports(ctx, d.batch, &client.ImportReportsParams{}, req))
-			return err
-		})
-		if err != nil {
-			return err
-		}
-		d.countResults(out)
-		_ = bar.Add(n)
-		good = good[n:]
-	}
-	return nil
+	return batchLoop[client.ReportImportLine]{
+		maxLines: reportsPerRequest, parallel: 1, record: d.countResults,
+		load: func(_ context.Context, i int) (*client.ReportImportLine, int, error) {
+			id := formatID(st.Origin.Country, sha256.Sum256(fmt.Appendf(nil, "vigie report/%s/%d", d.batch, good[i].Line)))
+			return &client.ReportImportLine{Line: good[i].Line, Id: id, Report: toReportInput(&good[i].Document)}, 0, nil
+		},
+		post: func(ctx context.Context, lines []client.ReportImportLine) (*http.Response, error) {
+			return c.ImportReports(ctx, d.batch, &client.ImportReportsParams{}, client.ReportImportRequest{Label: d.label, Lines: lines})
+		},
+	}.run(ctx, d.env, len(good))
 }
 
-func (d *documentImport) countResults(out *client.ImportReport) {
+func (d *documentImport) countResults(_ []client.ReportImportLine, out *client.ImportReport) (again []client.ReportImportLine, _ error) {
 	d.report.Created += out.Created
 	d.report.Replaced += out.Replaced
 	d.report.Unchanged += out.Unchanged
@@ -165,14 +143,7 @@ func (d *documentImport) countResults(out *client.ImportReport) {
 			d.report.Problems = append(d.report.Problems, explainRefusal(r.Line, "", r.Code, r.Errors)...)
 		}
 	}
-}
-
-// deriveReportID returns the id of a line's report: a UUID in the form of version 7, derived from batch and line.
-func (d *documentImport) deriveReportID(origin string, line int) string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "vigie report/%s/%d", d.batch, line))
-	u := uuid.UUID(sum[:16])
-	u[6], u[8] = u[6]&0x0f|0x70, u[8]&0x3f|0x80
-	return string(watchlist.NewEntryID(watchlist.Country(origin), u.String()))
+	return nil, nil
 }
 
 // toReportInput converts a report into the form that the API accepts.

@@ -22,14 +22,12 @@ import (
 
 // EntryCmd returns the command 'vigie entry'.
 func EntryCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("entry", "Add, read, change and withdraw entries", "",
+	return env.NodeGroup("entry", "Add, read, change and withdraw entries", "",
 		entryAddCmd(env), entryGetCmd(env), entryImpactCmd(env), alertAnywayCmd(env), entryListCmd(env), entryEditCmd(env),
 		entryExtendCmd(env),
 		entryEditManyCmd(env),
 		entryWithdrawCmd(env), entryHistoryCmd(env), entryHoldersCmd(env), entryEraseCmd(env), faceAddCmd(env),
 		faceRemoveCmd(env), entryExampleCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
 }
 
 // formatETag quotes a revision for the If-Match header.
@@ -85,10 +83,6 @@ func readJSON(env *cli.Env, path string, into any) error {
 	if b, err = listfile.NormaliseJSON(b, env.Typed().Dates); err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	return decodeStrictJSON(b, into)
-}
-
-func decodeStrictJSON(b []byte, into any) error {
 	dec := json.NewDecoder(bytes.NewReader(b))
 	dec.DisallowUnknownFields()
 	if err := dec.Decode(into); err != nil {
@@ -101,6 +95,14 @@ func decodeStrictJSON(b []byte, into any) error {
 		return errors.New("the JSON does not fit: more text follows the object; give one object")
 	}
 	return nil
+}
+
+// readEntry reads the files of a new entry.
+func readEntry(env *cli.Env, path string, photoPaths []string) (in client.EntryInput, photos [][]byte, err error) {
+	if err = readJSON(env, path, &in); err == nil {
+		photos, err = cli.ReadPhotos(photoPaths)
+	}
+	return in, photos, err
 }
 
 func entryAddCmd(env *cli.Env) *cobra.Command {
@@ -117,11 +119,7 @@ whom to call, are shown to the officer with a lead.`,
 			"e.json",
 		Args: cli.ExactArgs(1, "a JSON file, or -"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			var in client.EntryInput
-			if err := readJSON(env, args[0], &in); err != nil {
-				return err
-			}
-			files, err := cli.ReadPhotos(photos)
+			in, files, err := readEntry(env, args[0], photos)
 			if err != nil {
 				return err
 			}
@@ -132,7 +130,8 @@ whom to call, are shown to the officer with a lead.`,
 				return err
 			}
 			for i, b := range files {
-				f, err := sendFace(cmd.Context(), c, w.Id, b, cli.IdempotencyKey())
+				params := &client.AddFaceParams{IdempotencyKey: cli.IdempotencyKey()}
+				f, err := cli.Answer[client.FaceWritten](c.AddPhoto(cmd.Context(), w.Id, params, b))
 				if err != nil {
 					return hint.Wrap(fmt.Errorf("entry %s is written, but %s was refused: %w", w.Id, photos[i], err),
 						"Add another photo: vigie entry face-add %s FILE", w.Id)
@@ -142,7 +141,7 @@ whom to call, are shown to the officer with a lead.`,
 					w.Warnings = append(w.Warnings, client.Warning{Pointer: photos[i], Code: x.Code, Detail: x.Detail})
 				}
 			}
-			if err := printWritten(env, w); err != nil || env.JSON || in.Status != "draft" {
+			if err := env.Print(w, func(p *cli.Printer) { writeWritten(p, w) }); err != nil || env.JSON || in.Status != "draft" {
 				return err
 			}
 			if err := printImpact(cmd.Context(), env, c, w.Id,
@@ -158,13 +157,11 @@ whom to call, are shown to the officer with a lead.`,
 	return cmd
 }
 
-func printWritten(env *cli.Env, e *client.EntryWritten) error {
-	return env.Print(e, func(w *cli.Printer) {
-		w.Field("entry", e.Id)
-		w.Field("revision", e.Revision)
-		w.Field("index", e.Index)
-		writeWarnings(w, e.Warnings)
-	})
+func writeWritten(w *cli.Printer, e *client.EntryWritten) {
+	w.Field("entry", e.Id)
+	w.Field("revision", e.Revision)
+	w.Field("index", e.Index)
+	writeWarnings(w, e.Warnings)
 }
 
 func entryGetCmd(env *cli.Env) *cobra.Command {
@@ -172,17 +169,13 @@ func entryGetCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "get ID", Aliases: []string{"show"}, Short: "Show an entry", Args: cli.ExactArgs(1, "the id of an entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c := env.Client()
 			params := &client.GetEntryParams{}
 			if local {
 				params.Consistency = "local"
 			}
-			res, err := c.GetEntry(cmd.Context(), args[0], params)
-			e, err := cli.Answer[client.Entry](res, err)
-			if err != nil {
-				return err
-			}
-			return env.Print(e, func(w *cli.Printer) {
+			res, err := env.Client().GetEntry(cmd.Context(), args[0], params)
+			reply := cli.Receive[client.Entry](res, err)
+			return reply.Print(env, func(w *cli.Printer, e *client.Entry) {
 				writeEntry(w, e)
 				if age, ok := parsePartnerAge(res.Header, e.Origin.Country); ok {
 					w.Fieldf("copy", "of %s's list, %s old", e.Origin.Country, w.Duration(age))
@@ -197,9 +190,7 @@ func entryGetCmd(env *cli.Env) *cobra.Command {
 func writeEntry(w *cli.Printer, e *client.Entry) {
 	w.Field("entry", e.Id)
 	w.Fieldf("status", "%s, revision %d", w.Word(e.Status), e.Revision)
-	if e.WithdrawnReason != "" {
-		w.Field("withdrawn because", e.WithdrawnReason)
-	}
+	w.OptionalField("withdrawn because", e.WithdrawnReason)
 	w.Field("owner", e.Origin.Country+", "+e.Origin.Authority)
 	if len(e.Limited.Groups) > 0 {
 		w.Field("shown here", cli.Words(w.Language, e.Limited.Groups)+". "+w.Advice(e.Limited.Notice))
@@ -208,12 +199,8 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	if len(e.Warnings) > 0 {
 		w.Field("WARNING", cli.Words(w.Language, e.Warnings))
 	}
-	if e.Contact != "" {
-		w.Field("whom to call", e.Contact)
-	}
-	for _, caveat := range e.Caveats {
-		w.Field("caveat", caveat)
-	}
+	w.OptionalField("whom to call", e.Contact)
+	cli.FieldEach(w, w.Word("caveat"), e.Caveats)
 	if o := e.AlertOverride; o.State != "" {
 		w.Fieldf("alerts anyway", "%s: %s", w.Word(o.State), o.Reason)
 	}
@@ -224,12 +211,8 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	for _, b := range e.Births {
 		w.Field("born", strings.TrimSpace(b.Date+" "+b.To+" "+b.Place))
 	}
-	if e.Parents.Father != "" {
-		w.Field("father", e.Parents.Father)
-	}
-	if e.Parents.Mother != "" {
-		w.Field("mother", e.Parents.Mother)
-	}
+	w.OptionalField("father", e.Parents.Father)
+	w.OptionalField("mother", e.Parents.Mother)
 	w.Field("sex, nationality", cli.Dash(string(e.Sex))+" "+strings.Join(e.Nationalities, " "))
 	for _, d := range e.Documents {
 		w.Field(string(d.Type), strings.TrimSpace(fmt.Sprintf("%s %s %s %s", d.Issuer, d.Number, w.Word(d.Status), d.Expiry)))
@@ -254,12 +237,8 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	for _, d := range e.DistinctFrom {
 		w.Field("not the person of", d.Entry+": "+d.Reason)
 	}
-	if e.Facts != "" {
-		w.Field("facts", e.Facts)
-	}
-	if e.Assessments != "" {
-		w.Field("assessments", e.Assessments)
-	}
+	w.OptionalField("facts", e.Facts)
+	w.OptionalField("assessments", e.Assessments)
 	writeDisclosed(w, e.Disclosed)
 	if e.Specimen {
 		w.Fieldf("SPECIMEN", "demonstration data")
@@ -293,19 +272,12 @@ func entryWithdrawCmd(env *cli.Env) *cobra.Command {
 		Use: "withdraw ID", Short: "Withdraw an entry: it stops matching at once, for good", Args: cli.ExactArgs(1, "the id of an entry"),
 		Example: "  vigie entry withdraw SEN-0192… --reason 'warrant lifted by the court'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if reason == "" {
-				return cli.Usagef("a withdrawal needs --reason; it is kept with the entry")
-			}
-			c := env.Client()
-			w, err := cli.Answer[client.EntryWritten](c.WithdrawEntry(cmd.Context(), args[0],
+			reply := cli.Receive[client.EntryWritten](env.Client().WithdrawEntry(cmd.Context(), args[0],
 				&client.WithdrawEntryParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
-			if err != nil {
-				return err
-			}
-			return printWritten(env, w)
+			return reply.Print(env, writeWritten)
 		},
 	}
-	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
+	cli.AddReasonFlag(cmd, &reason, "a withdrawal needs --reason; it is kept with the entry")
 	return cmd
 }
 
@@ -326,19 +298,13 @@ func writeDisclosed(w *cli.Printer, list []client.DisclosedPart) {
 		for _, f := range e.Faces {
 			w.Field("  photo", f.Id)
 		}
-		for _, l := range [][2]string{
-			{"father", e.Parents.Father},
-			{"mother", e.Parents.Mother},
-			{"offence", e.Offence},
-			{"case", e.CaseReference},
-			{"legal basis", e.LegalBasis},
-			{"facts", e.Facts},
-			{"assessments", e.Assessments},
-		} {
-			if l[1] != "" {
-				w.Field("  "+l[0], l[1])
-			}
-		}
+		w.OptionalField("  father", e.Parents.Father)
+		w.OptionalField("  mother", e.Parents.Mother)
+		w.OptionalField("  offence", e.Offence)
+		w.OptionalField("  case", e.CaseReference)
+		w.OptionalField("  legal basis", e.LegalBasis)
+		w.OptionalField("  facts", e.Facts)
+		w.OptionalField("  assessments", e.Assessments)
 	}
 }
 

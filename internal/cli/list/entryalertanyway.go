@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"context"
 	"errors"
-	"fmt"
 	"strings"
 	"unicode/utf8"
 
@@ -55,13 +54,10 @@ func overrideStepCmd(env *cli.Env, step client.AlertOverrideInputStep, short, do
 				if !sure && !confirmStep(env, step) {
 					return hint.Wrap(errors.New("nothing was changed"), "Answer yes, or give --yes, once you have seen the false alerts.")
 				}
-				params.IfMatch = fmt.Sprintf(`"%d"`, revision)
+				params.IfMatch = formatETag(revision)
 			}
-			written, err := cli.Answer[client.EntryWritten](c.DecideAlertOverride(cmd.Context(), args[0], params, in))
-			if err != nil {
-				return err
-			}
-			return env.Print(written, func(w *cli.Printer) { w.Rowf(done, written.Id) })
+			reply := cli.Receive[client.EntryWritten](c.DecideAlertOverride(cmd.Context(), args[0], params, in))
+			return reply.Print(env, func(w *cli.Printer, written *client.EntryWritten) { w.Rowf(done, written.Id) })
 		},
 	}
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why (required)")

@@ -2,6 +2,7 @@ package list
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -57,13 +58,9 @@ func patchEntry(ctx context.Context, env *cli.Env, c *client.Client, e *client.E
 	if err != nil {
 		return err
 	}
-	w, err := cli.Answer[client.EntryWritten](c.UpdateEntryWithBody(ctx,
-		e.Id, &client.UpdateEntryParams{IfMatch: formatETag(e.Revision), IdempotencyKey: cli.IdempotencyKey()},
-		"application/merge-patch+json", bytes.NewReader(b)))
-	if err != nil {
-		return err
-	}
-	return printWritten(env, w)
+	params := &client.UpdateEntryParams{IfMatch: formatETag(e.Revision), IdempotencyKey: cli.IdempotencyKey()}
+	reply := cli.Receive[client.EntryWritten](c.UpdateEntryWithBody(ctx, e.Id, params, "application/merge-patch+json", bytes.NewReader(b)))
+	return reply.Print(env, writeWritten)
 }
 
 // buildPatch returns the merge patch that the flags, or the user's editor, ask for.
@@ -103,10 +100,7 @@ func buildPatch(ctx context.Context, env *cli.Env, e *client.Entry, set []string
 
 // buildPatchInEditor lets the user edit the entry and returns the changes as a merge patch.
 func buildPatchInEditor(ctx context.Context, env *cli.Env, e *client.Entry) ([]byte, error) {
-	editor := env.Getenv("VISUAL")
-	if editor == "" {
-		editor = env.Getenv("EDITOR")
-	}
+	editor := cmp.Or(env.Getenv("VISUAL"), env.Getenv("EDITOR"))
 	if editor == "" {
 		return nil, cli.Usagef("set $EDITOR, or say the change: --set FIELD=VALUE")
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"net/http"
 	"strings"
 	"time"
 
@@ -49,15 +50,10 @@ would change. 'vigie import undo BATCH' takes the change back.`,
 			if err != nil && len(report.Results) == 0 {
 				return err
 			}
-			if err := env.Print(report, report.write); err != nil {
-				return err
-			}
 			if err != nil {
-				return hint.Wrap(err, "What is changed stays changed. Run the same command again for the rest.")
-			} else if report.Rejected > 0 {
-				return cli.ErrSilent
+				err = hint.Wrap(err, "What is changed stays changed. Run the same command again for the rest.")
 			}
-			return nil
+			return cli.FailIf(report.Rejected > 0, cmp.Or(env.Print(report, report.write), err))
 		},
 	}
 	f := cmd.Flags()
@@ -82,10 +78,8 @@ func (r *setReport) change(ctx context.Context, c *client.Client, in client.SetC
 	batch := fmt.Sprintf("change-%s-%s", time.Now().UTC().Format("20060102"), uuid.NewString()[:8])
 	r.Results = []client.SetChangeResult{}
 	for {
-		var page *client.SetChangeReport
-		err := cli.Retry(ctx, func() (err error) {
-			page, err = cli.Answer[client.SetChangeReport](c.ChangeEntries(ctx, batch, &client.ChangeEntriesParams{DryRun: r.DryRun}, in))
-			return err
+		page, err := cli.Retry[client.SetChangeReport](ctx, func() (*http.Response, error) {
+			return c.ChangeEntries(ctx, batch, &client.ChangeEntriesParams{DryRun: r.DryRun}, in)
 		})
 		if err != nil {
 			return err

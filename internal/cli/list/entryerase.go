@@ -22,14 +22,10 @@ why. 'vigie audit erasures' shows which nodes still hold traces in log and histo
 			"  vigie entry erase --ended --reason 'the import of 2023 ran out'",
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			switch {
-			case reason == "":
-				return cli.Usagef("--reason is required; it is kept for good")
-			case ended == (len(args) > 0):
+			if ended == (len(args) > 0) {
 				return cli.Usagef("give ids, or --ended for all that ended long ago")
 			}
-			c := env.Client()
-			out, err := cli.Answer[client.ErasureReport](c.EraseRecords(cmd.Context(),
+			out, err := cli.Answer[client.ErasureReport](env.Client().EraseRecords(cmd.Context(),
 				client.ErasureInput{Records: args, Ended: ended, Reason: reason}))
 			if err != nil {
 				return err
@@ -46,7 +42,7 @@ why. 'vigie audit erasures' shows which nodes still hold traces in log and histo
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
+	cli.AddReasonFlag(cmd, &reason, "--reason is required; it is kept for good")
 	cmd.Flags().BoolVar(&ended, "ended", false, "all records whose end lies retention.ended back; none where that is 0s")
 	return cmd
 }

@@ -1,8 +1,6 @@
 package list
 
 import (
-	"context"
-
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
@@ -24,18 +22,12 @@ func faceAddCmd(env *cli.Env) *cobra.Command {
 					return err
 				}
 			}
-			c := env.Client()
-			f, err := cli.Answer[client.FaceWritten](c.AddFace(cmd.Context(), args[0], &client.AddFaceParams{IdempotencyKey: cli.IdempotencyKey()},
-				client.FaceInput{Photo: photo}))
-			if err != nil {
-				return err
-			}
-			return env.Print(f, func(w *cli.Printer) {
+			params := &client.AddFaceParams{IdempotencyKey: cli.IdempotencyKey()}
+			reply := cli.Receive[client.FaceWritten](env.Client().AddFace(cmd.Context(), args[0], params, client.FaceInput{Photo: photo}))
+			return reply.Print(env, func(w *cli.Printer, f *client.FaceWritten) {
 				w.Field("face", f.Face.Id)
 				w.Fieldf("quality", "eyes %.0f px apart %s", f.Face.Quality.InterEyePx, cli.Words(w.Language, f.Face.Quality.Flags))
-				if advice := w.Advice(f.Face.Quality.Advice); advice != "" {
-					w.Field("advice", advice)
-				}
+				w.OptionalField("advice", w.Advice(f.Face.Quality.Advice))
 				w.Field("revision", f.Revision)
 				writeWarnings(w, f.Warnings)
 			})
@@ -55,19 +47,11 @@ func faceRemoveCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			w, err := cli.Answer[client.EntryWritten](c.RemoveFace(cmd.Context(), e.Id, args[1],
-				&client.RemoveFaceParams{IfMatch: formatETag(e.Revision), IdempotencyKey: cli.IdempotencyKey()}))
-			if err != nil {
-				return err
-			}
-			return printWritten(env, w)
+			params := &client.RemoveFaceParams{IfMatch: formatETag(e.Revision), IdempotencyKey: cli.IdempotencyKey()}
+			reply := cli.Receive[client.EntryWritten](c.RemoveFace(cmd.Context(), e.Id, args[1], params))
+			return reply.Print(env, writeWritten)
 		},
 	}
-}
-
-// sendFace adds a photo to an entry.
-func sendFace(ctx context.Context, c *client.Client, entry string, photo []byte, key string) (*client.FaceWritten, error) {
-	return cli.Answer[client.FaceWritten](c.AddPhoto(ctx, entry, &client.AddFaceParams{IdempotencyKey: key}, photo))
 }
 
 // writeWarnings prints the warnings about a write that succeeded.

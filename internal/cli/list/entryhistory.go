@@ -1,6 +1,7 @@
 package list
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -14,7 +15,7 @@ import (
 )
 
 func entryHistoryCmd(env *cli.Env) *cobra.Command {
-	params := client.ListEntryChangesParams{Limit: 100}
+	params := client.ListEntryChangesParams{}
 	cmd := &cobra.Command{
 		Use: "history ID", Short: "Show who changed an entry, when, why, and from what to what",
 		Long: `The newest change first. Values are kept as long as the entry is, and erased with it;
@@ -34,11 +35,7 @@ the audit log has who looked ('vigie audit list').`,
 			return env.Print(list, func(w *cli.Printer) {
 				w.Head("REVISION", "TIME", "BY", "WHAT", "BEFORE", "AFTER", "REASON")
 				for _, x := range list.Items {
-					by, ok := who[x.By]
-					if !ok {
-						by = fmt.Sprintf("%.13s", x.By)
-					}
-					head := []any{x.Revision, cli.FormatTime(x.At), by}
+					head := []any{x.Revision, cli.FormatTime(x.At), cmp.Or(who[x.By], fmt.Sprintf("%.13s", x.By))}
 					if len(x.Fields) == 0 {
 						cli.Row(w, append(head, w.Word(x.Operation), "-", "-", cli.Dash(x.Reason))...)
 					}
@@ -55,8 +52,7 @@ the audit log has who looked ('vigie audit list').`,
 			})
 		},
 	}
-	cmd.Flags().IntVar(&params.Limit, "limit", params.Limit, "most changes to show, 1 to 500")
-	cmd.Flags().StringVar(&params.Cursor, "cursor", "", "go on where the last page ended")
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most changes")
 	return cmd
 }
 

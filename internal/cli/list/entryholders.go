@@ -18,12 +18,9 @@ Who has confirmed the deletion is left out some months later. A country whose pa
 ended is not listed either, and may keep what it had.`,
 		Example: "  vigie entry holders SEN-0192f0c1-3333-7abc-8def-0123456789ab",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c := env.Client()
-			list, err := cli.Answer[client.EntryHolderList](c.ListEntryHolders(cmd.Context(), args[0], &client.ListEntryHoldersParams{}))
-			if err != nil {
-				return err
-			}
-			return env.Print(list, func(w *cli.Printer) {
+			params := &client.ListEntryHoldersParams{}
+			reply := cli.Receive[client.EntryHolderList](env.Client().ListEntryHolders(cmd.Context(), args[0], params))
+			return reply.Print(env, func(w *cli.Printer, list *client.EntryHolderList) {
 				if len(list.Items) == 0 {
 					w.Rowf("No present partner holds it.")
 					return

@@ -36,12 +36,6 @@ a search.`,
 		Example: "  vigie entry impact SEN-0192f0c1-3333-7abc-8def-0123456789ab --reason 'before activating DKR-2026-0012'\n" +
 			"  vigie entry impact ID --reason 'list review' --travellers 8000 --json",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if req.Reason == "" {
-				return cli.Usagef("give --reason: it is kept in the audit log")
-			}
-			if err := cli.OneOf("--purpose", purpose, cli.Purposes); err != nil {
-				return err
-			}
 			if cmd.Flags().Changed("travellers") && !(req.TravellersPerDay >= 1 && req.TravellersPerDay <= 1e9) {
 				return cli.Usagef("--travellers: use 1 to 1000000000")
 			}
@@ -53,16 +47,13 @@ a search.`,
 	fl.StringVar(&req.Reason, "reason", "", "why the entry is looked at (required)")
 	fl.StringVar(&purpose, "purpose", "investigation", "border_check, second_line_check, investigation or test")
 	fl.Float64Var(&req.TravellersPerDay, "travellers", 0, "searches a day at all posts together; default: as the node is configured")
-	cli.CompleteFlag(cmd, "purpose", cli.Purposes)
+	cli.RequireFlags(cmd, "give --reason: it is kept in the audit log", "reason")
+	cli.RestrictFlag(cmd, "purpose", cli.Purposes)
 	return cmd
 }
 
 func printImpact(ctx context.Context, env *cli.Env, c *client.Client, id string, req client.ImpactRequest) error {
-	out, err := cli.Answer[client.Impact](c.EntryImpact(ctx, id, req))
-	if err != nil {
-		return err
-	}
-	return env.Print(out, func(w *cli.Printer) { writeImpact(w, out) })
+	return cli.Receive[client.Impact](c.EntryImpact(ctx, id, req)).Print(env, writeImpact)
 }
 
 // writeImpact prints the expected alerts, then the similar entries.
@@ -87,9 +78,7 @@ func writeImpact(w *cli.Printer, i *client.Impact) {
 	if len(i.Faces) == 0 {
 		w.Fieldf("face", "none: this entry is found by name and document alone")
 	}
-	for _, line := range w.OperatingPointLines(i.OperatingPoint, i.SecondOperatingPoint, i.Models["encoder_second"]) {
-		cli.Row(w, "", line)
-	}
+	cli.FieldEach(w, "", w.OperatingPointLines(i.OperatingPoint, i.SecondOperatingPoint, i.Models["encoder_second"]))
 	w.Field("rests on", describeCohort(w.Language, i.OperatingPoint.Cohort))
 	if o := i.SecondOperatingPoint; o.Calibration != "" {
 		w.Fieldf("", "second encoder: %s", describeCohort(w.Language, o.Cohort))

@@ -41,8 +41,7 @@ and punctuation, and with a wrong letter or two unless they have digits:
 			if err := f.check(); err != nil {
 				return err
 			}
-			c := env.Client()
-			list, err := f.fetch(cmd.Context(), c)
+			list, err := f.fetch(cmd.Context(), env.Client())
 			if err != nil {
 				return err
 			}
@@ -56,12 +55,11 @@ and punctuation, and with a wrong letter or two unless they have digits:
 	fl.StringVar(&f.reason, "reason", "", "why this person is searched now (required with --name and --text)")
 	fl.StringVar(&f.status, "status", "", "draft, active, suspended, withdrawn or expired")
 	fl.StringVar(&f.category, "category", "", "smuggler, trafficker, document_fraud or facilitator")
-	fl.IntVar(&f.limit, "limit", 100, "most entries to show, 1 to 500")
+	cli.AddPageFlags(cmd, &f.limit, &f.cursor, "most entries")
 	fl.IntVar(&f.ending, "ending-within", 0, "only your own that end within so many days: look at them 122 and 15 days ahead")
 	fl.IntVar(&f.review, "review-within", 0, "only your own that must be reviewed within so many days, or should have been")
 	fl.BoolVar(&f.indistinct, "indistinct", false, "only those whose person could pass with a new passport and no question")
 	fl.BoolVar(&f.displaced, "displaced", false, "only your own that would alert more readily without partners' entries and public lists")
-	fl.StringVar(&f.cursor, "cursor", "", "go on where the last page ended")
 	cli.CompleteFlag(cmd, "purpose", cli.Purposes)
 	return cmd
 }

@@ -42,12 +42,6 @@ them back. With --photos the file is a ZIP archive of the list and its photos.
 		Example: "  vigie export --format xlsx --to list.xlsx --reason 'yearly review'\n" +
 			"  vigie export --format jsonl --photos --encrypt age1… --to list.zip.age --reason 'move to the new cluster'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if in.Format == "" || file == "" || in.Reason == "" {
-				return cli.Usagef("say how to write it, where and why: --format jsonl|csv|xlsx|ftm --to FILE --reason TEXT")
-			}
-			if err := cli.OneOf("--format", string(in.Format), exportFormats); err != nil {
-				return err
-			}
 			if _, err := cli.ParseRecipients("encrypt", in.EncryptTo); err != nil {
 				return err
 			}
@@ -71,9 +65,10 @@ them back. With --photos the file is a ZIP archive of the list and its photos.
 	fl.IntVar(&in.ReviewWithin, "review-within", 0, "only those that must be reviewed within so many days, or should have been")
 	fl.BoolVar(&in.Indistinct, "indistinct", false, "only those whose person could pass with a new passport and no question")
 	fl.BoolVar(&in.Displaced, "displaced", false, "only those that would alert more readily without partners' entries and public lists")
-	cli.CompleteFlag(cmd, "format", exportFormats)
-	env.AddLinkFlags(cmd)
-	return cmd
+	cli.RequireFlags(cmd, "say how to write it, where and why: --format jsonl|csv|xlsx|ftm --to FILE --reason TEXT",
+		"format", "to", "reason")
+	cli.RestrictFlag(cmd, "format", exportFormats)
+	return env.WithLinkFlags(cmd)
 }
 
 // saveExport asks for the export once the file is known to be writable. The file gets its name only when it is whole.

@@ -143,9 +143,6 @@ func facesRepairCmd(env *cli.Env) *cobra.Command {
 		Use: "repair ID FACE", Short: "Turn one photo upright that was enrolled upside down",
 		Args: cli.ExactArgs(2, "the ids of an entry and of a face, as 'vigie faces check' lists them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if reason == "" {
-				return cli.Usagef("--reason is required: it is kept in the entry's history")
-			}
 			f, err := repairFace(cmd.Context(), env.Client(), args[0], args[1], reason)
 			if err != nil {
 				return err
@@ -157,6 +154,7 @@ func facesRepairCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why")
+	cli.RequireFlags(cmd, "--reason is required: it is kept in the entry's history", "reason")
 	return cmd
 }
 

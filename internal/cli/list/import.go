@@ -1,6 +1,7 @@
 package list
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -91,8 +92,7 @@ func importFormatCmd(env *cli.Env, kind, short string) *cobra.Command {
 		_ = cmd.MarkFlagFilename("mapping", "yaml", "yml")
 	}
 	f.add(cmd, "check everything and write nothing; photos are checked by the node, if one can be reached")
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.WithLinkFlags(cmd)
 }
 
 func importMappingCmd(env *cli.Env) *cobra.Command {
@@ -111,8 +111,7 @@ func importUndoCmd(env *cli.Env) *cobra.Command {
 	})
 	cmd.Short = "Withdraw what a batch created and put back what it changed"
 	cmd.Example = "  vigie import undo import-20261123-1a2b3c4d --reason 'wrong file'"
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.WithLinkFlags(cmd)
 }
 
 // undoRequest asks a node to undo a batch. Each run needs a new idempotency key, because a batch may grow after an undo.
@@ -127,11 +126,8 @@ func newUndoCmd(env *cli.Env, records, againFlag string, undo undoRequest) *cobr
 			if reason == "" {
 				return cli.Usagef("undoing a batch needs --reason; it is kept with the %s", records)
 			}
-			r, err := cli.Answer[client.UndoReport](undo(cmd.Context(), args[0], client.ReasonInput{Reason: reason}))
-			if err != nil {
-				return err
-			}
-			return env.Emit(r, func(w io.Writer) {
+			reply := cli.Receive[client.UndoReport](undo(cmd.Context(), args[0], client.ReasonInput{Reason: reason}))
+			return reply.Emit(env, func(w io.Writer, r *client.UndoReport) {
 				cli.Row(w, "batch", r.Batch)
 				cli.Row(w, "undone", r.Undone)
 				cli.Row(w, "left alone, changed since", r.Kept)
@@ -236,10 +232,7 @@ func (im *importRun) run(ctx context.Context, good []*listfile.Record) (err erro
 	if im.saveRejected != nil && err == nil {
 		err = im.saveRejected()
 	}
-	if perr := im.print(err); perr != nil {
-		return perr
-	}
-	return explainImport(err, im.report.Batch != "", im.report.Problems)
+	return cmp.Or(im.print(err), explainImport(err, im.report.Batch != "", im.report.Problems))
 }
 
 // explainImport returns the error that an import of entries or documents ends with. begun tells that a batch was started.

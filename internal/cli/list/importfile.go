@@ -180,8 +180,7 @@ Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and 
 	cmd.Flags().StringVar(&f.identity, "identity", "", "file of the private key, for an export that is encrypted")
 	cmd.MarkFlagsMutuallyExclusive("only", "all")
 	f.add(cmd, "check everything, also on the node, and write nothing")
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.WithLinkFlags(cmd)
 }
 
 // linkImported connects a list from another service with the entries that its earlier files made, and returns those whose

@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"slices"
-	"strconv"
 	"strings"
 
 	"vigie/api/client"
@@ -79,8 +79,7 @@ func (s *sender) dropPhotos(pc pendingLine, r client.ImportResult) (less pending
 	less.photos = nil
 	for i, ph := range pc.photos {
 		about := slices.DeleteFunc(slices.Clone(r.Errors), func(e client.FieldProblem) bool {
-			at, isFace := parseFacePointer(e.Pointer)
-			return !isFace || at != i
+			return !strings.HasPrefix(e.Pointer+"/", fmt.Sprintf("/faces/%d/", i))
 		})
 		if len(about) == 0 {
 			less.photos = append(less.photos, ph)
@@ -93,17 +92,6 @@ func (s *sender) dropPhotos(pc pendingLine, r client.ImportResult) (less pending
 		}
 	}
 	return less, dropped, nil
-}
-
-// parseFacePointer returns the index i of a JSON pointer /faces/i or /faces/i/….
-func parseFacePointer(ptr string) (i int, ok bool) {
-	rest, ok := strings.CutPrefix(ptr, "/faces/")
-	if !ok {
-		return 0, false
-	}
-	first, _, _ := strings.Cut(rest, "/")
-	i, err := strconv.Atoi(first)
-	return i, err == nil
 }
 
 // refusePhoto records in report and journal that a photo is left out. The entry is still written.
@@ -148,10 +136,8 @@ func (s *sender) addPhoto(ctx context.Context, rec *listfile.Record, n int, entr
 	if err != nil {
 		return err
 	}
-	var f *client.FaceWritten
-	err = cli.Retry(ctx, func() (err error) {
-		f, err = sendFace(ctx, s.c, string(entry), b, s.journal.Key(rec.Line, n))
-		return err
+	f, err := cli.Retry[client.FaceWritten](ctx, func() (*http.Response, error) {
+		return s.c.AddPhoto(ctx, string(entry), &client.AddFaceParams{IdempotencyKey: s.journal.Key(rec.Line, n)}, b)
 	})
 	var pe *cli.ProblemError
 	switch {

@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -106,11 +107,8 @@ func (r *reading) writeRemedies(w io.Writer, problems []listfile.Problem) {
 	if r == nil {
 		return
 	}
-	for _, p := range problems {
-		if p.Code == cell.CodeCountryAmbiguous {
-			cli.Row(w, "Say what an ambiguous country means for all lines with --value, such as --value NIG=NER.")
-			break
-		}
+	if slices.ContainsFunc(problems, func(p listfile.Problem) bool { return p.Code == cell.CodeCountryAmbiguous }) {
+		cli.Row(w, "Say what an ambiguous country means for all lines with --value, such as --value NIG=NER.")
 	}
 	if r.Updated+r.Unchanged > 0 && r.IsExport {
 		cli.Rowf(w, "Of the entries that were on the list already, %d have changed and %d have not.", r.Updated, r.Unchanged)

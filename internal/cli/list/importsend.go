@@ -1,18 +1,16 @@
 package list
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"net/http"
 	"path/filepath"
 	"sync"
 	"time"
-
-	"github.com/google/uuid"
-	"github.com/schollz/progressbar/v3"
-	"golang.org/x/sync/errgroup"
 
 	"vigie/api/client"
 	"vigie/internal/cli"
@@ -36,7 +34,6 @@ type sender struct {
 	c       *client.Client
 	journal *importer.Journal
 	origin  string
-	bar     *progressbar.ProgressBar
 
 	mu sync.Mutex // guards im.report while requests are on their way
 }
@@ -67,9 +64,11 @@ func (im *importRun) write(ctx context.Context, good []*listfile.Record) (err er
 		compare := im.env.WatchAlerts(ctx)
 		defer func() { im.report.Alerts = compare() }()
 	}
-	s := &sender{im: im, c: c, journal: j, origin: st.Origin.Country, bar: im.env.Progress(len(good), "import")}
-	defer func() { _ = s.bar.Finish() }()
-	return s.sendAll(ctx, good)
+	s := &sender{im: im, c: c, journal: j, origin: st.Origin.Country}
+	return batchLoop[pendingLine]{
+		maxLines: cli.ImportChunkLines, parallel: parallelRequests, post: s.post, record: s.recordResults,
+		load: func(ctx context.Context, i int) (*pendingLine, int, error) { return s.loadUnsent(ctx, good[i]) },
+	}.run(ctx, im.env, len(good))
 }
 
 // pendingLine is a line to be sent: the record and its photos.
@@ -79,105 +78,46 @@ type pendingLine struct {
 	size   int // bytes of the photos
 }
 
-// sendAll sends the lines that are not done yet, a few requests at once.
-func (s *sender) sendAll(ctx context.Context, good []*listfile.Record) error {
-	g, ctx := errgroup.WithContext(ctx)
-	g.SetLimit(parallelRequests)
-	err := s.fillRequests(ctx, good, func(open []pendingLine) {
-		g.Go(func() error {
-			err := s.send(ctx, open)
-			_ = s.bar.Add(len(open))
-			return err
-		})
-	})
-	// A request's error comes first: it is why the other requests were interrupted.
-	if failed := g.Wait(); failed != nil {
-		return failed
+// loadUnsent returns a line and the bytes of its photos, or nil if an earlier run has left nothing of it to send.
+func (s *sender) loadUnsent(ctx context.Context, rec *listfile.Record) (*pendingLine, int, error) {
+	if step, done := s.journal.Done(rec.Line, 0); done {
+		s.updateReport(func(r *importReport) { r.Skipped++ })
+		if again, err := s.retryPhotos(ctx, rec, step); !again {
+			return nil, 0, err
+		}
 	}
-	return err
+	pc, err := s.loadLine(ctx, rec)
+	return &pc, pc.size, err
 }
 
-// fillRequests groups lines into requests and passes each to send, until ctx ends.
-func (s *sender) fillRequests(ctx context.Context, good []*listfile.Record, send func([]pendingLine)) error {
-	var open []pendingLine
-	size := 0
-	flush := func() {
-		if len(open) > 0 {
-			send(open)
-		}
-		open, size = nil, 0
-	}
-	for _, rec := range good {
-		if ctx.Err() != nil {
-			return errors.New("interrupted")
-		}
-		step, done := s.journal.Done(rec.Line, 0)
-		if done {
-			s.updateReport(func(r *importReport) { r.Skipped++ })
-			again, err := s.retryPhotos(ctx, rec, step)
-			if err != nil {
-				return err
-			}
-			if !again {
-				_ = s.bar.Add(1)
-				continue
-			}
-		}
-		pc, err := s.loadLine(ctx, rec)
-		if err != nil {
-			return err
-		}
-		if len(open) == cli.ImportChunkLines || size+pc.size > chunkPhotos {
-			flush()
-		}
-		open, size = append(open, pc), size+pc.size
-	}
-	flush()
-	return nil
-}
-
-// send writes parcels until each is written or refused. A line of which the
-// node refuses a photo goes again without that photo: the entry counts.
+// post sends lines in one request.
 //
 // Each entry has an id that follows from batch and line: a line that was written
 // although its answer got lost is found "unchanged", and never makes a second
 // entry. (An idempotency key for the request would be wrong here: what is left of
 // a chunk differs from run to run.) Photos go along with their line and not after
 // it, since an undo leaves entries alone that were changed after the batch.
-func (s *sender) send(ctx context.Context, open []pendingLine) error {
-	for len(open) > 0 {
-		req := client.ImportRequest{Label: s.im.label()}
-		for _, pc := range open {
-			line := client.ImportLine{Line: pc.rec.Line, Id: s.deriveEntryID(pc.rec.Line), Entry: importer.EntryInput(&pc.rec.Entry)}
-			source := pc.rec.Entry.Source
-			line.Source = client.EntrySource{Format: client.EntrySourceFormat(source.Format), List: source.List, Id: source.ID}
-			// An export from another country brings new entries, since an id names its owner.
-			if id := pc.rec.Entry.ID; id != "" && string(id.Origin()) == s.origin {
-				line.Id, line.Revision = string(id), int64(pc.rec.Entry.Revision)
-			}
-			line.Entry.ExtensionAssessment = pc.rec.Assessment
-			for _, ph := range pc.photos {
-				line.Entry.Faces = append(line.Entry.Faces, client.FaceInput{Photo: client.PhotoInput{Image: ph.bytes}})
-			}
-			req.Lines = append(req.Lines, line)
+func (s *sender) post(ctx context.Context, open []pendingLine) (*http.Response, error) {
+	req := client.ImportRequest{Label: cmp.Or(s.im.flags.label, filepath.Base(s.im.path))}
+	for _, pc := range open {
+		line := client.ImportLine{Line: pc.rec.Line, Id: s.deriveEntryID(pc.rec.Line), Entry: importer.EntryInput(&pc.rec.Entry)}
+		source := pc.rec.Entry.Source
+		line.Source = client.EntrySource{Format: client.EntrySourceFormat(source.Format), List: source.List, Id: source.ID}
+		// An export from another country brings new entries, since an id names its owner.
+		if id := pc.rec.Entry.ID; id != "" && string(id.Origin()) == s.origin {
+			line.Id, line.Revision = string(id), int64(pc.rec.Entry.Revision)
 		}
-		var report *client.ImportReport
-		params := &client.ImportEntriesParams{DryRun: s.im.flags.dryRun}
-		err := cli.Retry(ctx, func() (err error) {
-			report, err = cli.Answer[client.ImportReport](s.c.ImportEntries(ctx, string(s.journal.Batch()), params, req))
-			return err
-		})
-		if err != nil {
-			return err
+		line.Entry.ExtensionAssessment = pc.rec.Assessment
+		for _, ph := range pc.photos {
+			line.Entry.Faces = append(line.Entry.Faces, client.FaceInput{Photo: client.PhotoInput{Image: ph.bytes}})
 		}
-		if open, err = s.recordResults(open, report); err != nil {
-			return err
-		}
+		req.Lines = append(req.Lines, line)
 	}
-	return nil
+	return s.c.ImportEntries(ctx, string(s.journal.Batch()), &client.ImportEntriesParams{DryRun: s.im.flags.dryRun}, req)
 }
 
-// recordResults records the result of each line and returns the lines to send again.
+// recordResults records the result of each line and returns the lines to send again. A line of which the node refuses a photo
+// goes again without that photo: the entry counts.
 func (s *sender) recordResults(sent []pendingLine, report *client.ImportReport) (again []pendingLine, err error) {
 	results := map[int]client.ImportResult{}
 	for _, r := range report.Results {
@@ -216,10 +156,7 @@ func (s *sender) recordResults(sent []pendingLine, report *client.ImportReport) 
 
 // recordWritten records that a line and its photos are on the list.
 func (s *sender) recordWritten(pc pendingLine, r client.ImportResult) error {
-	id := watchlist.EntryID(r.Id)
-	if id == "" {
-		id = watchlist.EntryID(s.deriveEntryID(pc.rec.Line))
-	}
+	id := watchlist.EntryID(cmp.Or(r.Id, s.deriveEntryID(pc.rec.Line)))
 	if pc.rec.Entry.ID != "" && r.Outcome != "created" {
 		s.updateReport(func(report *importReport) { report.Reading.countUpdate(r.Outcome == "replaced") })
 	}
@@ -254,10 +191,7 @@ func isPhotoOnly(r *listfile.Record) bool {
 // recordWarnings records the node's warnings about a line or photo that it wrote.
 func (s *sender) recordWarnings(line int, field string, warnings []client.Warning) {
 	for _, x := range warnings {
-		where := field
-		if where == "" {
-			where = x.Pointer
-		}
+		where := cmp.Or(field, x.Pointer)
 		s.updateReport(func(r *importReport) {
 			r.Warnings = append(r.Warnings, listfile.Problem{Line: line, Field: where, Code: x.Code, Detail: x.Detail})
 		})
@@ -274,10 +208,7 @@ func explainRefusal(line int, field, code string, errs []client.FieldProblem) (p
 		problems = append(problems, listfile.Problem{Line: line, Field: field, Code: code, Detail: "refused by the node: " + code})
 	}
 	for _, e := range errs {
-		where := field
-		if where == "" {
-			where = e.Pointer
-		}
+		where := cmp.Or(field, e.Pointer)
 		problems = append(problems,
 			listfile.Problem{Line: line, Field: where, Code: e.Code, Detail: fmt.Sprintf("refused by the node: %s %s", e.Code, e.Detail)})
 	}
@@ -288,25 +219,12 @@ func explainRefusal(line int, field, code string, errs []client.FieldProblem) (p
 // are derived from batch and line. A line thus has the same id in every run.
 func (s *sender) deriveEntryID(line int) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "vigie entry/%s/%d", s.journal.Batch(), line))
-	var u uuid.UUID
-	copy(u[:], sum[:])
 	var ms uint64
 	if batch := string(s.journal.Batch()); len(batch) > 15 {
 		if t, err := time.Parse("20060102", batch[7:15]); err == nil {
 			ms = uint64(t.UnixMilli())
 		}
 	}
-	var stamp [8]byte
-	binary.BigEndian.PutUint64(stamp[:], ms<<16)
-	copy(u[:6], stamp[:6])
-	u[6] = u[6]&0x0f | 0x70
-	u[8] = u[8]&0x3f | 0x80
-	return string(watchlist.NewEntryID(watchlist.Country(s.origin), u.String()))
-}
-
-func (im *importRun) label() string {
-	if im.flags.label != "" {
-		return im.flags.label
-	}
-	return filepath.Base(im.path)
+	copy(sum[:6], binary.BigEndian.AppendUint64(nil, ms<<16))
+	return formatID(s.origin, sum)
 }

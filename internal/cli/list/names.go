@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -16,10 +17,8 @@ import (
 
 // NamesCmd returns the command 'vigie names'.
 func NamesCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("names", "Show or change how names are compared, for the whole cluster",
+	return env.NodeGroup("names", "Show or change how names are compared, for the whole cluster",
 		`What the cluster knows of the region's names beside the rules of the program.`, namesFamilyCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
 }
 
 func namesFamilyCmd(env *cli.Env) *cobra.Command {
@@ -46,13 +45,7 @@ func familyListCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			if added {
-				kept := t.Items[:0]
-				for _, f := range t.Items {
-					if wasExtended(f) {
-						kept = append(kept, f)
-					}
-				}
-				t.Items = kept
+				t.Items = slices.DeleteFunc(t.Items, func(f client.NameFamily) bool { return !wasExtended(f) })
 			}
 			return env.Emit(t, func(w io.Writer) {
 				cli.Row(w, "FAMILY", "PART", "SOURCE", "SPELLINGS")
@@ -74,12 +67,7 @@ func fetchFamilies(ctx context.Context, env *cli.Env, spelling string) (*client.
 
 // wasExtended reports whether a change added anything to a family.
 func wasExtended(f client.NameFamily) bool {
-	for _, s := range f.Spellings {
-		if s.Change != 0 {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(f.Spellings, func(s client.FamilySpelling) bool { return s.Change != 0 })
 }
 
 func formatSpellings(f client.NameFamily) string {
@@ -125,12 +113,7 @@ entries of the node that is asked. Look at that before you accept it:
 			if err != nil {
 				return err
 			}
-			found := []client.NameFamily{}
-			for _, f := range t.Items {
-				if spelling != "" || f.Id == args[0] {
-					found = append(found, f)
-				}
-			}
+			found := slices.DeleteFunc(t.Items, func(f client.NameFamily) bool { return spelling == "" && f.Id != args[0] })
 			if len(found) == 0 {
 				return hint.Wrap(fmt.Errorf("no family has that id or spelling in table %s", t.Version), "'vigie names family list' shows all of them.")
 			}
@@ -150,11 +133,8 @@ entries of the node that is asked. Look at that before you accept it:
 }
 
 func showFamilyChange(ctx context.Context, env *cli.Env, number int64) error {
-	d, err := cli.Answer[client.FamilyChangeDetail](env.Client().GetFamilyChange(ctx, number, &client.GetFamilyChangeParams{}))
-	if err != nil {
-		return err
-	}
-	return env.Emit(d, func(w io.Writer) {
+	reply := cli.Receive[client.FamilyChangeDetail](env.Client().GetFamilyChange(ctx, number, &client.GetFamilyChangeParams{}))
+	return reply.Emit(env, func(w io.Writer, d *client.FamilyChangeDetail) {
 		writeFamilyChange(w, &d.Change)
 		if d.Change.Status == "proposed" {
 			writeFamilyPreview(w, &d.Preview)

@@ -43,9 +43,6 @@ Nothing changes before another administrator has accepted the proposal.`,
 			"so on both sides of the border' --dry-run\n  vigie names family propose Tendeng Tendengue --part surname --per-million 300 --source " +
 			"'partner service, letter 12/2026' --justification 'two spellings in the passports of one family'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if in.Source == "" || in.Justification == "" {
-				return cli.Usagef("a proposal needs --source and --justification, at least 10 characters each; both are kept for good")
-			}
 			in.Spellings = args
 			switch {
 			case in.Family != "":
@@ -53,12 +50,10 @@ Nothing changes before another administrator has accepted the proposal.`,
 			case part == "":
 				return cli.Usagef("say what a new family is, --part surname or given; or which family the spellings join, --family")
 			}
-			if part != "" {
-				if err := cli.OneOf("--part", part, familyParts); err != nil {
-					return err
-				}
-				in.Part = client.FamilyPart(part)
+			if err := cli.OneOf("--part", part, familyParts); err != nil && part != "" {
+				return err
 			}
+			in.Part = client.FamilyPart(part)
 			return proposeFamily(cmd.Context(), env, in)
 		},
 	}
@@ -68,16 +63,18 @@ Nothing changes before another administrator has accepted the proposal.`,
 	f.IntVar(&in.PerMillion, "per-million", 0,
 		"how many of a million names hold one of a new family's spellings; without it the name counts as rare, and weighs more than a common one")
 	f.BoolVar(&in.AllowShared, "allow-shared", false, "spellings may belong to another family too")
-	addJustificationFlags(cmd, &in)
+	addJustificationFlags(cmd, &in, "proposal")
 	cli.CompleteFlag(cmd, "part", familyParts)
 	return cmd
 }
 
 // addJustificationFlags adds the flags that every proposal has.
-func addJustificationFlags(cmd *cobra.Command, in *client.FamilyChangeInput) {
+func addJustificationFlags(cmd *cobra.Command, in *client.FamilyChangeInput, what string) {
 	cmd.Flags().StringVar(&in.Source, "source", "", "where it is attested (required)")
 	cmd.Flags().StringVar(&in.Justification, "justification", "", "why (required)")
 	cmd.Flags().BoolVar(&in.DryRun, "dry-run", false, "only show what would change")
+	cli.RequireFlags(cmd, "a "+what+" needs --source and --justification, at least 10 characters each; both are kept for good",
+		"source", "justification")
 }
 
 func familyWithdrawCmd(env *cli.Env) *cobra.Command {
@@ -89,9 +86,6 @@ is a proposal like any other: another administrator decides. To take back a prop
 your own that waits, refuse it: 'vigie names family review NUMBER --refuse'.`,
 		Example: "  vigie names family withdraw 3 --source 'partner service, letter 15/2026' --justification 'two families after all'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if in.Source == "" || in.Justification == "" {
-				return cli.Usagef("a withdrawal needs --source and --justification, at least 10 characters each; both are kept for good")
-			}
 			n, err := parseChange(args[0])
 			if err != nil {
 				return err
@@ -100,18 +94,14 @@ your own that waits, refuse it: 'vigie names family review NUMBER --refuse'.`,
 			return proposeFamily(cmd.Context(), env, in)
 		},
 	}
-	addJustificationFlags(cmd, &in)
+	addJustificationFlags(cmd, &in, "withdrawal")
 	return cmd
 }
 
 func proposeFamily(ctx context.Context, env *cli.Env, in client.FamilyChangeInput) error {
-	c := env.Client()
-	out, err := cli.Answer[client.FamilyProposal](c.ProposeFamilyChange(ctx,
-		&client.ProposeFamilyChangeParams{IdempotencyKey: cli.IdempotencyKey()}, in))
-	if err != nil {
-		return err
-	}
-	return env.Emit(out, func(w io.Writer) {
+	params := &client.ProposeFamilyChangeParams{IdempotencyKey: cli.IdempotencyKey()}
+	reply := cli.Receive[client.FamilyProposal](env.Client().ProposeFamilyChange(ctx, params, in))
+	return reply.Emit(env, func(w io.Writer, out *client.FamilyProposal) {
 		if out.DryRun {
 			cli.Row(w, "Dry run: nothing was proposed.")
 		} else {
@@ -167,12 +157,9 @@ func reviewFamily(ctx context.Context, env *cli.Env, n int64, in client.FamilyRe
 		}
 		in.Revision = d.Preview.Revision
 	}
-	out, err := cli.Answer[client.FamilyReviewed](c.ReviewFamilyChange(ctx,
-		n, &client.ReviewFamilyChangeParams{IdempotencyKey: cli.IdempotencyKey()}, in))
-	if err != nil {
-		return err
-	}
-	return env.Emit(out, func(w io.Writer) {
+	params := &client.ReviewFamilyChangeParams{IdempotencyKey: cli.IdempotencyKey()}
+	reply := cli.Receive[client.FamilyReviewed](c.ReviewFamilyChange(ctx, n, params, in))
+	return reply.Emit(env, func(w io.Writer, out *client.FamilyReviewed) {
 		cli.Row(w, "change", out.Number)
 		cli.Row(w, "status", out.Status)
 		cli.Row(w, "table", out.Version)
@@ -181,24 +168,17 @@ func reviewFamily(ctx context.Context, env *cli.Env, n int64, in client.FamilyRe
 }
 
 func familyHistoryCmd(env *cli.Env) *cobra.Command {
-	status, cursor, limit := "", "", 100
+	params := &client.ListFamilyChangesParams{}
 	cmd := &cobra.Command{
 		Use: "history", Short: "List every change that was proposed, the newest first", Args: cli.NoArgs,
 		Long:    "Who proposed it, who decided, and the table's revision from then on. Nothing is ever removed.",
 		Example: "  vigie names family history --status proposed",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if status != "" {
-				if err := cli.OneOf("--status", status, familyStatuses); err != nil {
-					return err
-				}
-			}
-			c := env.Client()
-			list, err := cli.Answer[client.FamilyChangeList](c.ListFamilyChanges(cmd.Context(),
-				&client.ListFamilyChangesParams{Status: client.FamilyChangeStatus(status), Limit: limit, Cursor: cursor}))
-			if err != nil {
+			if err := cli.OneOf("--status", string(params.Status), familyStatuses); err != nil && params.Status != "" {
 				return err
 			}
-			return env.Emit(list, func(w io.Writer) {
+			reply := cli.Receive[client.FamilyChangeList](env.Client().ListFamilyChanges(cmd.Context(), params))
+			return reply.Emit(env, func(w io.Writer, list *client.FamilyChangeList) {
 				cli.Row(w, "NUMBER", "KIND", "WHAT", "STATUS", "REVISION", "PROPOSED", "BY", "REVIEWED BY", "REASON")
 				for _, x := range list.Items {
 					cli.Row(w, x.Number, x.Kind, describeChange(&x), formatChangeStatus(&x), x.Revision, cli.FormatTime(x.ProposedAt),
@@ -208,10 +188,8 @@ func familyHistoryCmd(env *cli.Env) *cobra.Command {
 			})
 		},
 	}
-	f := cmd.Flags()
-	f.StringVar(&status, "status", "", strings.Join(familyStatuses, ", "))
-	f.IntVar(&limit, "limit", limit, "most changes to show, 1 to 500")
-	f.StringVar(&cursor, "cursor", "", "go on where the last page ended")
+	cmd.Flags().StringVar((*string)(&params.Status), "status", "", strings.Join(familyStatuses, ", "))
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most changes")
 	return cmd
 }
 

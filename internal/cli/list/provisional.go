@@ -20,10 +20,8 @@ An edge post writes none into a list: that is its home's. Have the entry added t
 
 // ProvisionalCmd returns the command 'vigie provisional'.
 func ProvisionalCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("provisional", "Look out for somebody on a node that is cut off", provisionalLong,
+	return env.NodeGroup("provisional", "Look out for somebody on a node that is cut off", provisionalLong,
 		provisionalAddCmd(env), provisionalListCmd(env), provisionalAcceptCmd(env), provisionalDiscardCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
 }
 
 func provisionalAddCmd(env *cli.Env) *cobra.Command {
@@ -33,11 +31,7 @@ func provisionalAddCmd(env *cli.Env) *cobra.Command {
 		Example: "  vigie entry example > e.json   # then edit it\n  vigie provisional add e.json --photo front.jpg",
 		Args:    cli.ExactArgs(1, "a JSON file, or -"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			var in client.EntryInput
-			if err := readJSON(env, args[0], &in); err != nil {
-				return err
-			}
-			files, err := cli.ReadPhotos(photos)
+			in, files, err := readEntry(env, args[0], photos)
 			if err != nil {
 				return err
 			}
@@ -48,12 +42,9 @@ func provisionalAddCmd(env *cli.Env) *cobra.Command {
 				in.Faces = append(in.Faces, client.FaceInput{Photo: client.PhotoInput{Image: b}})
 			}
 			c := env.Client()
-			e, err := cli.Answer[client.ProvisionalEntry](c.CreateProvisional(cmd.Context(),
-				&client.CreateProvisionalParams{IdempotencyKey: cli.IdempotencyKey()}, in))
-			if err != nil {
-				return err
-			}
-			return env.Print(e, func(w *cli.Printer) {
+			params := &client.CreateProvisionalParams{IdempotencyKey: cli.IdempotencyKey()}
+			reply := cli.Receive[client.ProvisionalEntry](c.CreateProvisional(cmd.Context(), params, in))
+			return reply.Print(env, func(w *cli.Printer, e *client.ProvisionalEntry) {
 				w.Field("entry", e.Entry.Id)
 				w.Fieldf("matches", "on this node alone, until %s", cli.FormatTime(e.EndsAt))
 				w.Field("next", describeNextStep(cmd.Context(), w.Language, c, e.Entry.Id))
@@ -79,11 +70,8 @@ func provisionalListCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Short: "Show what waits on this node for a decision", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			list, err := cli.Answer[client.ProvisionalList](env.Client().ListProvisional(cmd.Context()))
-			if err != nil {
-				return err
-			}
-			return env.Print(list, func(w *cli.Printer) {
+			reply := cli.Receive[client.ProvisionalList](env.Client().ListProvisional(cmd.Context()))
+			return reply.Print(env, func(w *cli.Printer, list *client.ProvisionalList) {
 				w.Head("ENTRY", "NAME", "WRITTEN", "MATCHES")
 				for _, e := range list.Items {
 					name, state := "-", w.Text("no longer")
@@ -104,14 +92,11 @@ func provisionalAcceptCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "accept ID", Short: "Write a provisional entry into the list of all nodes", Args: cli.ExactArgs(1, "the id of a provisional entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			w, err := cli.Answer[client.EntryWritten](env.Client().AcceptProvisional(cmd.Context(), args[0]))
-			if cli.ProblemCode(err) == "at_home" {
+			reply := cli.Receive[client.EntryWritten](env.Client().AcceptProvisional(cmd.Context(), args[0]))
+			if err := reply.Err; cli.ProblemCode(err) == "at_home" {
 				return hint.Wrap(err, "Add it there: 'vigie entry add'. Then drop it here: 'vigie provisional discard %s --reason TEXT'.", args[0])
 			}
-			if err != nil {
-				return err
-			}
-			return printWritten(env, w)
+			return reply.Print(env, writeWritten)
 		},
 	}
 }
@@ -121,15 +106,12 @@ func provisionalDiscardCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "discard ID", Short: "Drop a provisional entry: it stops matching at once", Args: cli.ExactArgs(1, "the id of a provisional entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if reason == "" {
-				return cli.Usagef("--reason is required; it is kept in the audit log")
-			}
 			if err := cli.Check(env.Client().DiscardProvisional(cmd.Context(), args[0], client.ReasonInput{Reason: reason})); err != nil {
 				return err
 			}
 			return env.Print(map[string]string{"discarded": args[0]}, func(w *cli.Printer) { w.Field("discarded", args[0]) })
 		},
 	}
-	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
+	cli.AddReasonFlag(cmd, &reason, "--reason is required; it is kept in the audit log")
 	return cmd
 }

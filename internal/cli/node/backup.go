@@ -189,8 +189,7 @@ func isNoRoom(err error) bool {
 
 func openBackup(r io.Reader, keys []agefile.Identity) (*backup.Archive, error) {
 	a, err := backup.Open(r, keys...)
-	var none *agefile.NoIdentityMatchError
-	if errors.As(err, &none) {
+	if _, ok := errors.AsType[*agefile.NoIdentityMatchError](err); ok {
 		return nil, hint.Wrap(err, "The backup was made for other keys than those in the file of --identity.")
 	}
 	return a, err
@@ -212,12 +211,8 @@ func emitBackup(env *cli.Env, rep backupReport) error {
 		if rep.Lacks > 0 {
 			cli.Row(w, "INCOMPLETE", fmt.Sprintf("%d photos or files that the list refers to are not in it", rep.Lacks), "enrol the photos again")
 		}
-		for _, record := range rep.LackedBy {
-			cli.Row(w, "lacks one of", record)
-		}
-		for _, file := range rep.Deleted {
-			cli.Row(w, "deleted", file)
-		}
+		cli.FieldEach(w, "lacks one of", rep.LackedBy)
+		cli.FieldEach(w, "deleted", rep.Deleted)
 	})
 }
 
@@ -229,9 +224,6 @@ func backupKeyCmd(env *cli.Env) *cobra.Command {
 Make it on a machine that is not a node, and keep two copies of the file in safes: without
 it no backup can be read, and with it every one can.`,
 		RunE: func(*cobra.Command, []string) error {
-			if out == "" {
-				return cli.Usagef("--out is required")
-			}
 			k, err := agefile.GenerateX25519Identity()
 			if err != nil {
 				return fmt.Errorf("draw a key: %w", err)
@@ -254,6 +246,7 @@ it no backup can be read, and with it every one can.`,
 		},
 	}
 	cmd.Flags().StringVar(&out, "out", "", "file to write; it must not exist")
+	cli.RequireFlags(cmd, "--out is required", "out")
 	return cmd
 }
 

@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -65,29 +66,19 @@ beside a running node. Exit code 1 when a check failed.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			d := &doctor{env: env}
 			d.run(cmd.Context())
-			failed := false
-			for _, f := range d.found {
-				failed = failed || f.Result == "fail"
-			}
-			if err := env.Emit(d.found, func(w io.Writer) {
+			err := env.Emit(d.found, func(w io.Writer) {
 				for _, f := range d.found {
 					cli.Row(w, f.Result, f.Check, f.Detail)
 					if f.Do != "" {
 						cli.Row(w, "", "", "-> "+f.Do)
 					}
 				}
-			}); err != nil {
-				return err
-			}
-			if failed {
-				return cli.ErrSilent
-			}
-			return nil
+			})
+			return cli.FailIf(slices.ContainsFunc(d.found, func(f finding) bool { return f.Result == "fail" }), err)
 		},
 	}
 	env.AddConfigFlag(cmd)
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.WithLinkFlags(cmd)
 }
 
 func (d *doctor) run(ctx context.Context) {

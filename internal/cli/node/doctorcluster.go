@@ -179,22 +179,13 @@ func (d *doctor) checkRetention(ctx context.Context, conf *config.Config, m *cli
 	}
 }
 
-// diskAdvice says what to do about a disk in the given state.
-func diskAdvice(s client.DiskState) string {
-	switch s {
-	case client.DiskStateSlow:
-		return "find out what else uses the disk; an SD card that has become slow is to be replaced"
-	case client.DiskStateFull:
-		return "make room: writes go on by themselves once there is some, no restart is needed"
-	case client.DiskStateFailing:
-		return "look at dmesg and replace the disk; the others hold the list too"
-	case client.DiskStateHung:
-		return "look at dmesg and at the disk's cables or network; another node leads meanwhile"
-	case client.DiskStateCorrupt:
-		return "do what the node's log and 'vigie status' say"
-	default:
-		return ""
-	}
+// diskAdvice says what to do about a disk in each state. It is only read.
+var diskAdvice = map[client.DiskState]string{
+	client.DiskStateSlow:    "find out what else uses the disk; an SD card that has become slow is to be replaced",
+	client.DiskStateFull:    "make room: writes go on by themselves once there is some, no restart is needed",
+	client.DiskStateFailing: "look at dmesg and replace the disk; the others hold the list too",
+	client.DiskStateHung:    "look at dmesg and at the disk's cables or network; another node leads meanwhile",
+	client.DiskStateCorrupt: "do what the node's log and 'vigie status' say",
 }
 
 // checkDisks reports the disk health of all nodes.
@@ -206,13 +197,13 @@ func (d *doctor) checkDisks(st *client.ClusterStatus) {
 	case client.DiskStateHealthy:
 		d.ok("disks", "%s: healthy, slowest sync %.1f ms", st.Node.Name, own.SyncMs)
 	case client.DiskStateSlow:
-		d.warn("disks", diskAdvice(own.State), "%s: %s: %s", st.Node.Name, own.State, own.Problem)
+		d.warn("disks", diskAdvice[own.State], "%s: %s: %s", st.Node.Name, own.State, own.Problem)
 	default:
-		d.fail("disks", diskAdvice(own.State), "%s: %s: %s", st.Node.Name, own.State, own.Problem)
+		d.fail("disks", diskAdvice[own.State], "%s: %s: %s", st.Node.Name, own.State, own.Problem)
 	}
 	for _, m := range st.Members {
 		if m.Id != st.Node.Id && m.Disk != "" && m.Disk != client.DiskStateHealthy {
-			d.warn("disks", diskAdvice(m.Disk), "%s: %s; 'vigie status --server' there tells more", m.Name, m.Disk)
+			d.warn("disks", diskAdvice[m.Disk], "%s: %s; 'vigie status --server' there tells more", m.Name, m.Disk)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -73,12 +74,8 @@ func applyFsckConfig(env *cli.Env, opt *fsck.Options) error {
 		return err
 	}
 	opt.Dir = c.Node.DataDir
-	if opt.NodeKeyFile == "" {
-		opt.NodeKeyFile = c.Node.NodeKeyFile
-	}
-	if opt.ClusterKeyFile == "" {
-		opt.ClusterKeyFile = c.Node.ClusterKeyFile
-	}
+	opt.NodeKeyFile = cmp.Or(opt.NodeKeyFile, c.Node.NodeKeyFile)
+	opt.ClusterKeyFile = cmp.Or(opt.ClusterKeyFile, c.Node.ClusterKeyFile)
 	path := c.Path()
 	opt.Before = func(rep *fsck.Report) {
 		if st, err := os.Stat(path); err == nil && st.Mode().Perm()&0o022 != 0 {
@@ -97,13 +94,7 @@ func runFsck(ctx context.Context, env *cli.Env, opt fsck.Options) error {
 	case err != nil:
 		return cli.WithExitCode(err, exitNotChecked)
 	}
-	if err := env.Emit(rep, func(w io.Writer) { writeFsckReport(w, rep) }); err != nil {
-		return err
-	}
-	if !rep.Clean {
-		return cli.ErrSilent
-	}
-	return nil
+	return cli.FailIf(!rep.Clean, env.Emit(rep, func(w io.Writer) { writeFsckReport(w, rep) }))
 }
 
 // fsckProgress returns a function that prints the progress of a long check on standard error, every five seconds.

@@ -64,15 +64,13 @@ func RestoreCmd(env *cli.Env) *cobra.Command {
 	cmd.Flags().StringVar(&reason, "reason", "", "why, for the audit log (required)")
 	cmd.Flags().StringVar(&env.ContextFile, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if reason == "" {
-			return cli.Usagef("--reason is required: it goes into the audit log")
-		}
 		out, err := runRestore(cmd.Context(), env, args[0], identity, reason, flags)
 		if out == nil {
 			return err
 		}
 		return errors.Join(env.Emit(out, func(w io.Writer) { writeRestore(w, out) }), err)
 	}
+	cli.RequireFlags(cmd, "--reason is required: it goes into the audit log", "reason")
 	return cmd
 }
 

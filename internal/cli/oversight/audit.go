@@ -43,11 +43,8 @@ line, for another system. 'vigie audit export' asks all nodes.`,
 			if lines {
 				return printAuditLines(cmd.Context(), env, c, params)
 			}
-			page, err := cli.Answer[client.AuditPage](c.ListAudit(cmd.Context(), params))
-			if err != nil {
-				return err
-			}
-			return env.Emit(page, func(w io.Writer) {
+			reply := cli.Receive[client.AuditPage](c.ListAudit(cmd.Context(), params))
+			return reply.Emit(env, func(w io.Writer, page *client.AuditPage) {
 				cli.Row(w, "SEQ", "TIME", "KIND", "OPERATION", "WHO", "ROLE", "PURPOSE", "OUTCOME", "INDEX", "THRESHOLD", "VERSIONS", "ENTRIES")
 				for _, e := range page.Items {
 					cli.Row(w, e.Seq, cli.FormatTime(e.Time), e.Kind, e.Operation, fmt.Sprintf("%.13s", e.Principal), cli.Dash(e.Role),
@@ -60,11 +57,9 @@ line, for another system. 'vigie audit export' asks all nodes.`,
 	}
 	cmd.Flags().BoolVar(&params.Newest, "newest", false, "the newest first (default: the oldest)")
 	cmd.Flags().StringVar(&params.Entry, "entry", "", "only events about this entry, the newest first")
-	cmd.Flags().IntVar(&params.Limit, "limit", 100, "most events to show, 1 to 500")
-	cmd.Flags().StringVar(&params.Cursor, "cursor", "", "go on where the last page ended")
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most events")
 	cmd.Flags().BoolVar(&lines, "lines", false, "print every event to the end, as JSON lines")
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.WithLinkFlags(cmd)
 }
 
 // printAuditLines prints all pages of the log, one event per line.

@@ -103,11 +103,9 @@ func verifyDossier(env *cli.Env, file, ca, identity, open string) error {
 func writeJournalScope(w io.Writer, j *dossier.Journal) {
 	q := &j.Asked
 	cli.Fieldf(w, "journal", "%s to %s", cli.FormatTime(time.UnixMilli(q.From)), cli.FormatTime(time.UnixMilli(q.Until)))
-	for _, x := range [][2]string{{"entry", string(q.Entry)}, {"account", j.Accounts[q.Account]}, {"post", q.Post}} {
-		if x[1] != "" {
-			cli.Row(w, x[0], x[1])
-		}
-	}
+	cli.OptionalField(w, "entry", string(q.Entry))
+	cli.OptionalField(w, "account", j.Accounts[q.Account])
+	cli.OptionalField(w, "post", q.Post)
 	for _, p := range j.Parts() {
 		read := "nothing of that time"
 		if p.Last > 0 {

@@ -28,9 +28,6 @@ Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
     --to journal.zip --recipient 'Tribunal de Dakar, 3e cabinet' --reason 'requisition 112/2026'
   vigie audit export --post rosso --since 2026-03-03T14:00 --until 2026-03-03T16:00 …`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if file == "" || since == "" || in.Recipient == "" || in.Reason == "" {
-				return cli.Usagef("say since when, where to write it, who gets it and why: --since DAY --to FILE --recipient OFFICE --reason TEXT")
-			}
 			var err error
 			if in.Since, err = parseTimeFlag("--since", since, in.Since); err != nil {
 				return err
@@ -46,10 +43,7 @@ Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
 				return err
 			}
 			n, err := cli.SaveBody(file, body)
-			if err != nil {
-				return err
-			}
-			return env.Say("%s: %d bytes for %s. Hand it over whole; 'vigie audit verify %s' checks it and says what is missing.",
+			return env.Confirm(err, "%s: %d bytes for %s. Hand it over whole; 'vigie audit verify %s' checks it and says what is missing.",
 				file, n, in.Recipient, file)
 		},
 	}
@@ -63,6 +57,7 @@ Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
 	f.StringVar(&in.Recipient, "recipient", "", "who gets it: the office, not a person (required)")
 	f.StringVar(&in.Reason, "reason", "", "why, such as the number of the requisition (required)")
 	_ = cmd.MarkFlagFilename("to", "zip")
-	env.AddLinkFlags(cmd)
-	return cmd
+	cli.RequireFlags(cmd, "say since when, where to write it, who gets it and why: --since DAY --to FILE --recipient OFFICE --reason TEXT",
+		"to", "since", "recipient", "reason")
+	return env.WithLinkFlags(cmd)
 }

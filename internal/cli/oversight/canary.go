@@ -25,11 +25,8 @@ opened ('vigie incident list'). Without ENTRY the marked ones are listed.`,
 				return err
 			}
 			if len(args) == 0 {
-				list, err := cli.Answer[client.CanaryList](c.ListCanaries(cmd.Context(), &client.ListCanariesParams{}))
-				if err != nil {
-					return err
-				}
-				return env.Emit(list, func(w io.Writer) {
+				reply := cli.Receive[client.CanaryList](c.ListCanaries(cmd.Context(), &client.ListCanariesParams{}))
+				return reply.Emit(env, func(w io.Writer, list *client.CanaryList) {
 					cli.Row(w, "ENTRY", "SINCE", "BY", "REASON")
 					for _, x := range list.Items {
 						cli.Row(w, x.EntryId, cli.FormatTime(x.At), x.By, x.Reason)
@@ -39,12 +36,9 @@ opened ('vigie incident list'). Without ENTRY the marked ones are listed.`,
 			if in.EntryId = args[0]; in.Reason == "" {
 				return cli.Usagef("say why: --reason TEXT")
 			}
-			out, err := cli.Answer[client.CaseWritten](c.MarkCanary(cmd.Context(),
-				&client.MarkCanaryParams{IdempotencyKey: cli.IdempotencyKey()}, in))
-			if err != nil {
-				return err
-			}
-			return env.Emit(out, func(w io.Writer) {
+			params := &client.MarkCanaryParams{IdempotencyKey: cli.IdempotencyKey()}
+			reply := cli.Receive[client.CaseWritten](c.MarkCanary(cmd.Context(), params, in))
+			return reply.Emit(env, func(w io.Writer, out *client.CaseWritten) {
 				if in.Drop {
 					cli.Row(w, out.Id, "is an entry like others again")
 					return
@@ -55,6 +49,5 @@ opened ('vigie incident list'). Without ENTRY the marked ones are listed.`,
 	}
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why (required)")
 	cmd.Flags().BoolVar(&in.Drop, "drop", false, "watch it no more")
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.WithLinkFlags(cmd)
 }

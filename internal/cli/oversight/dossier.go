@@ -19,10 +19,8 @@ import (
 
 // DossierCmd returns the command 'vigie dossier'.
 func DossierCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("dossier", "Write what an authority asks for about this installation",
+	return env.NodeGroup("dossier", "Write what an authority asks for about this installation",
 		"The file on one hit, for a court, is 'vigie hit export'.", dossierPrivacyCmd(env), dossierPublicCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
 }
 
 func dossierPrivacyCmd(env *cli.Env) *cobra.Command {
@@ -79,15 +77,7 @@ func fetchPrivacyFacts(ctx context.Context, env *cli.Env, out *dossier.Privacy) 
 	if err != nil {
 		return err
 	}
-	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
-	if err != nil {
-		return err
-	}
-	calib, err := cli.Answer[client.Calibration](c.GetCalibration(ctx))
-	if err != nil {
-		return err
-	}
-	numbers, err := cli.Answer[client.Statistics](c.GetStatistics(ctx, &client.GetStatisticsParams{}))
+	st, calib, numbers, err := fetchFigures(ctx, c, &client.GetStatisticsParams{})
 	if err != nil {
 		return err
 	}
@@ -121,6 +111,19 @@ func fetchPrivacyFacts(ctx context.Context, env *cli.Env, out *dossier.Privacy) 
 		return err
 	}
 	return fetchPartnerFacts(ctx, c, out)
+}
+
+// fetchFigures asks a node for what both pages state.
+func fetchFigures(
+	ctx context.Context, c *client.Client, params *client.GetStatisticsParams,
+) (st *client.ClusterStatus, calib *client.Calibration, numbers *client.Statistics, err error) {
+	if st, err = cli.Answer[client.ClusterStatus](c.GetCluster(ctx)); err == nil {
+		calib, err = cli.Answer[client.Calibration](c.GetCalibration(ctx))
+	}
+	if err == nil {
+		numbers, err = cli.Answer[client.Statistics](c.GetStatistics(ctx, params))
+	}
+	return st, calib, numbers, err
 }
 
 func toCalibrationFacts(c *client.Calibration) dossier.Calibration {

@@ -69,16 +69,7 @@ are rounded as in 'vigie statistics'. --json prints the facts instead.`,
 
 // fetchPublicFacts asks a node for everything that the public page states.
 func fetchPublicFacts(ctx context.Context, env *cli.Env, params *client.GetStatisticsParams) (*dossier.Public, error) {
-	c := env.Client()
-	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
-	if err != nil {
-		return nil, err
-	}
-	calib, err := cli.Answer[client.Calibration](c.GetCalibration(ctx))
-	if err != nil {
-		return nil, err
-	}
-	numbers, err := cli.Answer[client.Statistics](c.GetStatistics(ctx, params))
+	st, calib, numbers, err := fetchFigures(ctx, env.Client(), params)
 	if err != nil {
 		return nil, err
 	}

@@ -18,13 +18,11 @@ var incidentActs = []string{"note", "measure", "notified", "harmless", "subjects
 
 // IncidentCmd returns the command 'vigie incident'.
 func IncidentCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("incident", "Record that data was seen, changed or lost by whom it must not, with its 72-hour clock",
+	return env.NodeGroup("incident", "Record that data was seen, changed or lost by whom it must not, with its 72-hour clock",
 		`From when somebody noticed there are 72 hours to tell the data protection authority, or to
 record why nobody is at risk. 'vigie status' shows the clock until then. Nodes open an
 incident by themselves for an account that looks through the list.`,
 		incidentOpenCmd(env), incidentListCmd(env), incidentShowCmd(env), incidentAddCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
 }
 
 func incidentOpenCmd(env *cli.Env) *cobra.Command {
@@ -44,13 +42,9 @@ func incidentOpenCmd(env *cli.Env) *cobra.Command {
 			if in.KnownAt, err = parseTimeFlag("--known", known, time.Now()); err != nil {
 				return err
 			}
-			c := env.Client()
-			out, err := cli.Answer[client.CaseWritten](c.OpenIncident(cmd.Context(),
-				&client.OpenIncidentParams{IdempotencyKey: cli.IdempotencyKey()}, in))
-			if err != nil {
-				return err
-			}
-			return env.Emit(out, func(w io.Writer) {
+			params := &client.OpenIncidentParams{IdempotencyKey: cli.IdempotencyKey()}
+			reply := cli.Receive[client.CaseWritten](env.Client().OpenIncident(cmd.Context(), params, in))
+			return reply.Emit(env, func(w io.Writer, out *client.CaseWritten) {
 				cli.Rowf(w, "%s: tell the data protection authority by %s, then 'vigie incident add %s notified TEXT'.",
 					out.Id, cli.FormatTime(in.KnownAt.Add(72*time.Hour)), out.Id)
 			})
@@ -78,26 +72,21 @@ func incidentListCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Short: "List incidents, those whose clock runs first", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			list, err := cli.Answer[client.CaseList](env.Client().ListIncidents(cmd.Context(), &client.ListIncidentsParams{}))
-			if err != nil {
-				return err
-			}
-			return printCases(env, list)
+			reply := cli.Receive[client.CaseList](env.Client().ListIncidents(cmd.Context(), &client.ListIncidentsParams{}))
+			return reply.Emit(env, writeCases)
 		},
 	}
 }
 
-func printCases(env *cli.Env, list *client.CaseList) error {
-	return env.Emit(list, func(w io.Writer) {
-		cli.Row(w, "ID", "BEGAN", "CLOCK", "WHAT", "LAST")
-		for _, c := range list.Items {
-			last := ""
-			if n := len(c.Steps); n > 0 {
-				last = string(c.Steps[n-1].Act)
-			}
-			cli.Row(w, c.Id, cli.FormatTime(c.KnownAt), describeDeadline(&c), c.Title, cli.Dash(last))
+func writeCases(w io.Writer, list *client.CaseList) {
+	cli.Row(w, "ID", "BEGAN", "CLOCK", "WHAT", "LAST")
+	for _, c := range list.Items {
+		last := ""
+		if n := len(c.Steps); n > 0 {
+			last = string(c.Steps[n-1].Act)
 		}
-	})
+		cli.Row(w, c.Id, cli.FormatTime(c.KnownAt), describeDeadline(&c), c.Title, cli.Dash(last))
+	}
 }
 
 // describeDeadline says in a table cell whether a case has met its deadline.
@@ -118,42 +107,41 @@ func incidentShowCmd(env *cli.Env) *cobra.Command {
 		Use: "show ID", Short: "Show an incident with all that was done about it",
 		Args: cli.ExactArgs(1, "the id of an incident; 'vigie incident list' shows them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return showCase(env, args[0])(cli.Answer[client.CaseList](env.Client().ListIncidents(cmd.Context(), &client.ListIncidentsParams{})))
+			list := cli.Receive[client.CaseList](env.Client().ListIncidents(cmd.Context(), &client.ListIncidentsParams{}))
+			return showCase(env, args[0], list)
 		},
 	}
 }
 
 // showCase shows one case of a list.
-func showCase(env *cli.Env, id string) func(*client.CaseList, error) error {
-	return func(list *client.CaseList, err error) error {
-		if err != nil {
-			return err
-		}
-		i := slices.IndexFunc(list.Items, func(c client.Case) bool { return c.Id == id })
-		if i < 0 {
-			return fmt.Errorf("there is no %s", cli.Printable(id))
-		}
-		c := &list.Items[i]
-		return env.Emit(c, func(w io.Writer) {
-			cli.Row(w, "what", c.Title)
-			cli.Row(w, "began", cli.FormatTime(c.KnownAt))
-			cli.Row(w, "clock", describeDeadline(c))
-			if q := &c.Claimant; len(q.Names) > 0 {
-				cli.Fieldf(w, "who asks", "%s, %s; %s", q.Names[0].Full, cli.Dash(q.Birth.Date), q.Proof)
-				cli.Row(w, "answer to", q.Contact)
-			}
-			for _, s := range c.Steps {
-				act := string(s.Act)
-				if s.Reply != "" {
-					act += ", " + string(s.Reply)
-				}
-				cli.Row(w, cli.FormatTime(s.At), fmt.Sprintf("%s: %s (%s)", act, s.Text, s.By))
-				if len(s.Entries) > 0 {
-					cli.Row(w, "", "came up: "+strings.Join(s.Entries, " "))
-				}
-			}
-		})
+func showCase(env *cli.Env, id string, list cli.Reply[client.CaseList]) error {
+	if list.Err != nil {
+		return list.Err
 	}
+	i := slices.IndexFunc(list.Value.Items, func(c client.Case) bool { return c.Id == id })
+	if i < 0 {
+		return fmt.Errorf("there is no %s", cli.Printable(id))
+	}
+	c := &list.Value.Items[i]
+	return env.Emit(c, func(w io.Writer) {
+		cli.Row(w, "what", c.Title)
+		cli.Row(w, "began", cli.FormatTime(c.KnownAt))
+		cli.Row(w, "clock", describeDeadline(c))
+		if q := &c.Claimant; len(q.Names) > 0 {
+			cli.Fieldf(w, "who asks", "%s, %s; %s", q.Names[0].Full, cli.Dash(q.Birth.Date), q.Proof)
+			cli.Row(w, "answer to", q.Contact)
+		}
+		for _, s := range c.Steps {
+			act := string(s.Act)
+			if s.Reply != "" {
+				act += ", " + string(s.Reply)
+			}
+			cli.Row(w, cli.FormatTime(s.At), fmt.Sprintf("%s: %s (%s)", act, s.Text, s.By))
+			if len(s.Entries) > 0 {
+				cli.Row(w, "", "came up: "+strings.Join(s.Entries, " "))
+			}
+		}
+	})
 }
 
 func incidentAddCmd(env *cli.Env) *cobra.Command {
@@ -174,13 +162,9 @@ that it can be closed.`,
 			if err := cli.OneOf("ACT", args[1], incidentActs); err != nil {
 				return err
 			}
-			c := env.Client()
-			out, err := cli.Answer[client.CaseWritten](c.AddIncidentStep(cmd.Context(), args[0],
+			reply := cli.Receive[client.CaseWritten](env.Client().AddIncidentStep(cmd.Context(), args[0],
 				&client.AddIncidentStepParams{IdempotencyKey: cli.IdempotencyKey()}, client.CaseStepInput{Act: client.CaseAct(args[1]), Text: args[2]}))
-			if err != nil {
-				return err
-			}
-			return env.Emit(out, func(w io.Writer) { cli.Row(w, out.Id, "recorded") })
+			return reply.Emit(env, func(w io.Writer, out *client.CaseWritten) { cli.Row(w, out.Id, "recorded") })
 		},
 	}
 }

@@ -1,7 +1,6 @@
 package oversight
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -44,7 +43,10 @@ replay, and each replay is audited with purpose and reason.`,
 			if err != nil {
 				return err
 			}
-			return runReplay(cmd.Context(), env, req, photos)
+			if len(photos) == 0 {
+				return cli.Receive[client.Replay](env.Client().ReplaySearch(cmd.Context(), req)).Emit(env, writeReplay)
+			}
+			return cli.Receive[client.Replay](env.Client().ReplayPhotos(cmd.Context(), req, photos...)).Emit(env, writeReplay)
 		},
 	}
 	fl := cmd.Flags()
@@ -62,8 +64,7 @@ replay, and each replay is audited with purpose and reason.`,
 	fl.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required)")
 	fl.StringVar(&f.reason, "reason", "", "why the search is looked at again (required)")
 	cli.CompleteFlag(cmd, "purpose", cli.Purposes)
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.WithLinkFlags(cmd)
 }
 
 // buildRequest reads the flags and files of a replay.
@@ -124,23 +125,6 @@ func readTemplate(path string) (t client.TemplateInput, err error) {
 		return t, fmt.Errorf(`%s holds no template: want {"model": "…", "values": […]}`, path)
 	}
 	return t, nil
-}
-
-func runReplay(ctx context.Context, env *cli.Env, req client.ReplayRequest, photos [][]byte) error {
-	c, err := env.Dial()
-	if err != nil {
-		return err
-	}
-	var out *client.Replay
-	if len(photos) == 0 {
-		out, err = cli.Answer[client.Replay](c.ReplaySearch(ctx, req))
-	} else {
-		out, err = cli.Answer[client.Replay](c.ReplayPhotos(ctx, req, photos...))
-	}
-	if err != nil {
-		return err
-	}
-	return env.Emit(out, func(w io.Writer) { writeReplay(w, out) })
 }
 
 // writeReplay prints the ranked entries, then the threshold and versions that the answer rests on.

@@ -1,6 +1,7 @@
 package oversight
 
 import (
+	"cmp"
 	"io"
 	"os"
 	"time"
@@ -15,7 +16,7 @@ import (
 
 // RequestCmd returns the command 'vigie request'.
 func RequestCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("request", "Keep what people ask about their own data, search for it, and answer in time",
+	return env.NodeGroup("request", "Keep what people ask about their own data, search for it, and answer in time",
 		`Whoever asks what is held of them, or to have it put right or erased, must have an answer by
 a deadline. Record the request, search by their own data, put right what is wrong, answer.
 
@@ -23,8 +24,6 @@ The restricted answer says the same to everybody, whether they are listed or not
 answer that nothing is held would tell all others that they are wanted.`,
 		requestOpenCmd(env), requestListCmd(env), requestShowCmd(env), requestSearchCmd(env), requestExtendCmd(env),
 		requestAnswerCmd(env), requestCloseCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
 }
 
 func requestOpenCmd(env *cli.Env) *cobra.Command {
@@ -58,13 +57,11 @@ func requestOpenCmd(env *cli.Env) *cobra.Command {
 			if in.Claimant.Birth = typed.Birth("--birth", birth); typed.Err != nil {
 				return typed.Err
 			}
-			c := env.Client()
-			out, err := cli.Answer[client.CaseWritten](c.OpenSubjectRequest(cmd.Context(),
-				&client.OpenSubjectRequestParams{IdempotencyKey: cli.IdempotencyKey()}, in))
-			if err != nil {
-				return err
-			}
-			return env.Emit(out, func(w io.Writer) { cli.Row(w, out.Id+" is recorded. Next: 'vigie request search "+out.Id+"'.") })
+			params := &client.OpenSubjectRequestParams{IdempotencyKey: cli.IdempotencyKey()}
+			reply := cli.Receive[client.CaseWritten](env.Client().OpenSubjectRequest(cmd.Context(), params, in))
+			return reply.Emit(env, func(w io.Writer, out *client.CaseWritten) {
+				cli.Row(w, out.Id+" is recorded. Next: 'vigie request search "+out.Id+"'.")
+			})
 		},
 	}
 	f := cmd.Flags()
@@ -84,11 +81,8 @@ func requestListCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Short: "List requests, those whose clock runs first", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			list, err := cli.Answer[client.CaseList](env.Client().ListSubjectRequests(cmd.Context(), &client.ListSubjectRequestsParams{}))
-			if err != nil {
-				return err
-			}
-			return printCases(env, list)
+			reply := cli.Receive[client.CaseList](env.Client().ListSubjectRequests(cmd.Context(), &client.ListSubjectRequestsParams{}))
+			return reply.Emit(env, writeCases)
 		},
 	}
 }
@@ -98,8 +92,8 @@ func requestShowCmd(env *cli.Env) *cobra.Command {
 		Use: "show ID", Short: "Show a request with all that was done about it",
 		Args: cli.ExactArgs(1, "the id of a request; 'vigie request list' shows them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c := env.Client()
-			return showCase(env, args[0])(cli.Answer[client.CaseList](c.ListSubjectRequests(cmd.Context(), &client.ListSubjectRequestsParams{})))
+			list := cli.Receive[client.CaseList](env.Client().ListSubjectRequests(cmd.Context(), &client.ListSubjectRequestsParams{}))
+			return showCase(env, args[0], list)
 		},
 	}
 }
@@ -136,13 +130,9 @@ decides. Look at an entry with 'vigie entry get', put it right with 'vigie entry
 
 // addToRequest records a step and says so.
 func addToRequest(env *cli.Env, cmd *cobra.Command, id string, in client.CaseStepInput, done string) error {
-	c := env.Client()
-	out, err := cli.Answer[client.CaseWritten](c.AddSubjectRequestStep(cmd.Context(),
-		id, &client.AddSubjectRequestStepParams{IdempotencyKey: cli.IdempotencyKey()}, in))
-	if err != nil {
-		return err
-	}
-	return env.Emit(out, func(w io.Writer) { cli.Row(w, out.Id, done) })
+	params := &client.AddSubjectRequestStepParams{IdempotencyKey: cli.IdempotencyKey()}
+	reply := cli.Receive[client.CaseWritten](env.Client().AddSubjectRequestStep(cmd.Context(), id, params, in))
+	return reply.Emit(env, func(w io.Writer, out *client.CaseWritten) { cli.Row(w, out.Id, done) })
 }
 
 func requestExtendCmd(env *cli.Env) *cobra.Command {
@@ -150,9 +140,6 @@ func requestExtendCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "extend ID", Short: "Put the deadline off, with the reason", Args: cli.ExactArgs(1, "the id of a request"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if until == "" || reason == "" {
-				return cli.Usagef("say until when and why: --until YYYY-MM-DD --reason TEXT; tell the person too")
-			}
 			due, err := parseTimeFlag("--until", until, time.Time{})
 			if err != nil {
 				return err
@@ -163,6 +150,7 @@ func requestExtendCmd(env *cli.Env) *cobra.Command {
 	}
 	cmd.Flags().StringVar(&until, "until", "", "new deadline, 92 days after the request at most (required)")
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
+	cli.RequireFlags(cmd, "say until when and why: --until YYYY-MM-DD --reason TEXT; tell the person too", "until", "reason")
 	return cmd
 }
 
@@ -200,9 +188,7 @@ what --text says; use it when telling harms no investigation, and the owner agre
 				if err := os.WriteFile(file, letter, 0o600); err != nil {
 					return err
 				}
-				if text == "" {
-					text = "the letter that says the same to everybody"
-				}
+				text = cmp.Or(text, "the letter that says the same to everybody")
 				return addToRequest(env, cmd, k.Id, client.CaseStepInput{Act: "answered", Text: text, Reply: client.CaseReply(reply)},
 					"answered; send "+file)
 			}

@@ -27,18 +27,13 @@ What a node that is cut off has answered is added when it is back; the last line
 			if year {
 				params.Period = client.GetStatisticsParamsPeriodYear
 			}
-			st, err := cli.Answer[client.Statistics](env.Client().GetStatistics(cmd.Context(), params))
-			if err != nil {
-				return err
-			}
-			return env.Emit(st, func(w io.Writer) { writeStatistics(w, st) })
+			return cli.Receive[client.Statistics](env.Client().GetStatistics(cmd.Context(), params)).Emit(env, writeStatistics)
 		},
 	}
 	cmd.Flags().StringVar(&params.Since, "since", "", "first month, such as 2026-01 (default: eleven months ago)")
 	cmd.Flags().BoolVar(&year, "by-year", false, "whole years")
 	cmd.Flags().BoolVar(&params.Exact, "exact", false, "do not round (administrators only; not for publication)")
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.WithLinkFlags(cmd)
 }
 
 func writeStatistics(w io.Writer, st *client.Statistics) {

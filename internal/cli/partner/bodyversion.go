@@ -26,12 +26,9 @@ these fields, and does not find that person. The next file brings those entries 
 			if err != nil || version < 1 || version > 2 {
 				return cli.Usagef("the version is 1 (without parents, warnings and contact) or 2 (with them)")
 			}
-			c := env.Client()
 			params, in := &client.SetPartnerBodyVersionParams{IdempotencyKey: cli.IdempotencyKey()}, client.BodyVersionInput{Version: version}
-			if _, err := cli.Answer[client.Written](c.SetPartnerBodyVersion(cmd.Context(), args[0], params, in)); err != nil {
-				return err
-			}
-			return env.Say("the feed to %s has version %d of the bodies", args[0], version)
+			err = cli.Check(env.Client().SetPartnerBodyVersion(cmd.Context(), args[0], params, in))
+			return env.Confirm(err, "the feed to %s has version %d of the bodies", args[0], version)
 		},
 	}
 }

@@ -25,7 +25,9 @@ func CountryCmd(env *cli.Env) *cobra.Command {
 	online := []*cobra.Command{
 		countrySetupCmd(env), countryShowCmd(env), countryRequestCmd(env), countryInstallCmd(env), countryEpochCmd(env), countryReturnedCmd(env),
 	}
-	env.AddLinkFlags(online...)
+	for _, cmd := range online {
+		env.WithLinkFlags(cmd)
+	}
 	return cli.Group("country", "What this country is to its partners: its keys and its certificate",
 		`Partner countries believe this country's offline keys, which never touch a node. They
 sign a certificate that says which online keys may speak for the country:
@@ -60,10 +62,8 @@ that lies in a safe, and a copy in another. With several keys, of which two must
 lost key is no harm.`,
 		Example: "  vigie country key /media/usb/senegal-1.key --name SEN/country/1",
 		RunE: func(_ *cobra.Command, args []string) error {
-			if err := writeCountryKey(args[0], name); err != nil {
-				return err
-			}
-			return env.Say("secret key in %s, public part in %s.pub", args[0], args[0])
+			err := writeCountryKey(args[0], name)
+			return env.Confirm(err, "secret key in %s, public part in %s.pub", args[0], args[0])
 		},
 	}
 	cmd.Flags().StringVar(&name, "name", "country/1", "a name for the key, shown in certificates")
@@ -96,9 +96,6 @@ changes name and addresses, and --new-key draws another online key: have it cert
 next. Changed addresses reach partners with a new card.`,
 		Example: "  vigie country setup --name 'Police nationale, DPAF' --address sn1.example:8445 --country-key senegal-1.key.pub",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if in.Name == "" {
-				return cli.Usagef("give --name, the service as partners shall know it")
-			}
 			for _, f := range keys {
 				b, err := os.ReadFile(f)
 				if err != nil {
@@ -106,12 +103,8 @@ next. Changed addresses reach partners with a new card.`,
 				}
 				in.CountryKeys = append(in.CountryKeys, strings.TrimSpace(string(b)))
 			}
-			c := env.Client()
-			if _, err := cli.Answer[client.Written](c.SetUpCountry(cmd.Context(),
-				&client.SetUpCountryParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
-				return err
-			}
-			return env.Say("set up; next: vigie country request FILE")
+			err := cli.Check(env.Client().SetUpCountry(cmd.Context(), &client.SetUpCountryParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			return env.Confirm(err, "set up; next: vigie country request FILE")
 		},
 	}
 	f := cmd.Flags()
@@ -121,6 +114,7 @@ next. Changed addresses reach partners with a new card.`,
 	f.StringArrayVar(&keys, "country-key", nil, "file with the public part of an offline key; several times for several")
 	f.IntVar(&in.Threshold, "threshold", 1, "how many offline keys sign together")
 	f.BoolVar(&in.NewKey, "new-key", false, "draw another online key")
+	cli.RequireFlags(cmd, "give --name, the service as partners shall know it", "name")
 	return cmd
 }
 
@@ -234,9 +228,6 @@ func countrySignCmd(env *cli.Env) *cobra.Command {
 		Long:    "Shows what is signed and adds the signature to the file. Where several keys must sign, carry the file from one to the next.",
 		Example: "  vigie country sign request.txt --with /media/usb/senegal-1.key",
 		RunE: func(_ *cobra.Command, args []string) error {
-			if with == "" {
-				return cli.Usagef("give --with, the file of the offline key")
-			}
 			b, err := os.ReadFile(args[0])
 			if err != nil {
 				return err
@@ -263,6 +254,7 @@ func countrySignCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&with, "with", "", "file of the offline key (required)")
+	cli.RequireFlags(cmd, "give --with, the file of the offline key", "with")
 	return cmd
 }
 
@@ -318,12 +310,9 @@ func countryInstallCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			c := env.Client()
-			if _, err := cli.Answer[client.Written](c.CertifyCountry(cmd.Context(),
-				&client.CertifyCountryParams{IdempotencyKey: cli.IdempotencyKey()}, client.CountryCertificate{Certificate: string(b)})); err != nil {
-				return err
-			}
-			return env.Say("in force; next: vigie partner card FILE")
+			params := &client.CertifyCountryParams{IdempotencyKey: cli.IdempotencyKey()}
+			err = cli.Check(env.Client().CertifyCountry(cmd.Context(), params, client.CountryCertificate{Certificate: string(b)}))
+			return env.Confirm(err, "in force; next: vigie partner card FILE")
 		},
 	}
 }
@@ -339,22 +328,15 @@ offline key has signed for it: 'vigie country request', 'sign', 'install'. 'vigi
 and 'vigie recover' open a new epoch by themselves.`,
 		Example: "  vigie country new-epoch --reason 'the list was put back by hand after the fire in Tambacounda'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if in.Reason == "" {
-				return cli.Usagef("say why: --reason TEXT, at least 10 characters")
-			}
 			st, err := fetchCountryStatus(env, cmd)
 			if err != nil {
 				return err
 			}
 			in.Epoch = st.Epoch
-			c := env.Client()
-			if _, err := cli.Answer[client.Written](c.OpenEpoch(cmd.Context(),
-				&client.OpenEpochParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
-				return err
-			}
-			return env.Say("epoch %d; next: vigie country request FILE", in.Epoch+1)
+			err = cli.Check(env.Client().OpenEpoch(cmd.Context(), &client.OpenEpochParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			return env.Confirm(err, "epoch %d; next: vigie country request FILE", in.Epoch+1)
 		},
 	}
-	cmd.Flags().StringVar(&in.Reason, "reason", "", "why (required)")
+	cli.AddReasonFlag(cmd, &in.Reason, "say why: --reason TEXT, at least 10 characters")
 	return cmd
 }

@@ -38,14 +38,12 @@ Later versions of the entry are disclosed likewise, until --end. What was told s
 				}
 				in.Groups = append(in.Groups, client.FieldGroup(g))
 			}
-			if _, err := cli.Answer[client.Written](c.DisclosePartnerEntry(cmd.Context(),
-				partner, args[0], &client.DisclosePartnerEntryParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
-				return err
-			}
+			params := &client.DisclosePartnerEntryParams{IdempotencyKey: cli.IdempotencyKey()}
+			err = cli.Check(c.DisclosePartnerEntry(cmd.Context(), partner, args[0], params, in))
 			if end {
-				return env.Say("%s gets %s of later versions no more.", partner, cli.Join(in.Groups))
+				return env.Confirm(err, "%s gets %s of later versions no more.", partner, cli.Join(in.Groups))
 			}
-			return env.Say("%s gets %s of this entry as soon as it asks.", partner, cli.Join(in.Groups))
+			return env.Confirm(err, "%s gets %s of this entry as soon as it asks.", partner, cli.Join(in.Groups))
 		},
 	}
 	f := cmd.Flags()
@@ -60,12 +58,9 @@ func partnerDisclosuresCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "disclosures COUNTRY", Short: "List what a partner is shown of single entries", Args: cli.ExactArgs(1, "a country code"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c := env.Client()
-			l, err := cli.Answer[client.PartnerDisclosureList](c.ListDisclosures(cmd.Context(), args[0], &client.ListDisclosuresParams{}))
-			if err != nil {
-				return err
-			}
-			return env.Emit(l, func(w io.Writer) {
+			params := &client.ListDisclosuresParams{}
+			reply := cli.Receive[client.PartnerDisclosureList](env.Client().ListDisclosures(cmd.Context(), args[0], params))
+			return reply.Emit(env, func(w io.Writer, l *client.PartnerDisclosureList) {
 				cli.Row(w, "ENTRY", "GROUPS", "SINCE", "BY", "REASON")
 				for _, d := range l.Items {
 					cli.Row(w, d.EntryId, cli.Join(d.Groups), cli.FormatDate(d.DecidedAt), d.DecidedBy, d.Reason)

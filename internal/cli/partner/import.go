@@ -51,9 +51,7 @@ the partner for. To send the same file again does no harm.`,
 				Alerts *cli.AlertChange `json:"alerts,omitempty"`
 			}{held, compare()}
 			return env.Emit(out, func(w io.Writer) {
-				for _, line := range cli.PartnerListLines([]client.PartnerList{*held}, "") {
-					fmt.Fprintln(w, line)
-				}
+				fmt.Fprintln(w, cli.PartnerListLines([]client.PartnerList{*held}, "")[0])
 				out.Alerts.Write(w)
 			})
 		},
@@ -67,10 +65,7 @@ func sendFeed(ctx context.Context, env *cli.Env, file io.ReadSeeker) (*client.Pa
 	if err != nil {
 		return nil, err
 	}
-	c, err := env.Dial()
-	if err != nil {
-		return nil, err
-	}
+	c := env.Client()
 	var held *client.PartnerList
 	sent := 0
 	err = splitFeed(file, func(piece []byte) error {

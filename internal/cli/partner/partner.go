@@ -17,7 +17,7 @@ import (
 
 // PartnerCmd returns the command 'vigie partner'.
 func PartnerCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("partner", "Partner countries: pairing, what they are told, files for a courier",
+	return env.NodeGroup("partner", "Partner countries: pairing, what they are told, files for a courier",
 		`Two countries pair by exchanging cards. A card is a file without secrets; its
 fingerprint is read out over a telephone, so that nobody can put another in its place:
 
@@ -32,8 +32,6 @@ an entry's releasable_to allows. 'vigie country' sets a country up with offline 
 			"What each partner is told, and how far it has got"), partnerShowCmd(env),
 		partnerRotateCmd(env), partnerRemoveCmd(env), partnerPolicyCmd(env), partnerPreviewCmd(env), partnerDiscloseCmd(env),
 		partnerDisclosuresCmd(env), partnerExportCmd(env), partnerImportCmd(env), partnerBodyVersionCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
 }
 
 func partnerCardCmd(env *cli.Env) *cobra.Command {
@@ -75,9 +73,6 @@ parents), documents, templates (to search by face), photo, case and reports (rep
 documents), or nothing. Only entries whose releasable_to names the partner leave.`,
 		Example: "  vigie partner add mali.card --fingerprint ABCD-EFGH-IJKL-MNOP-QRST --share identity,documents,templates,reports",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if in.Fingerprint == "" {
-				return cli.Usagef("give --fingerprint, as the partner's people read it out")
-			}
 			grant, err := parseShare(share)
 			if err != nil {
 				return err
@@ -114,6 +109,7 @@ documents), or nothing. Only entries whose releasable_to names the partner leave
 	f.BoolVar(&in.Replace, "replace", false, "the card of a partner that is there already has changed")
 	f.BoolVar(&courier, "courier", false, "don't fetch the partner's list: it comes by file")
 	f.IntVar(&in.QuotaMb, "quota-mb", 0, "the most that the partner's records take here, in MiB (256 unless said otherwise)")
+	cli.RequireFlags(cmd, "give --fingerprint, as the partner's people read it out", "fingerprint")
 	return cmd
 }
 
@@ -187,11 +183,8 @@ func partnerShowCmd(env *cli.Env) *cobra.Command {
 a telephone: at the same step both see the same, or somebody else speaks for one of them.`,
 		Example: "  vigie partner show MLI",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			x, err := cli.Answer[client.Partner](env.Client().GetPartner(cmd.Context(), args[0], &client.GetPartnerParams{}))
-			if err != nil {
-				return err
-			}
-			return env.Emit(x, func(w io.Writer) {
+			reply := cli.Receive[client.Partner](env.Client().GetPartner(cmd.Context(), args[0], &client.GetPartnerParams{}))
+			return reply.Emit(env, func(w io.Writer, x *client.Partner) {
 				f := x.Sending
 				cli.Row(w, "country", x.Country)
 				cli.Row(w, "name", x.Name)
@@ -210,9 +203,7 @@ a telephone: at the same step both see the same, or somebody else speaks for one
 				if !f.CosignedAt.IsZero() {
 					cli.Fieldf(w, "  signed by both", "up to step %d, on %s", f.CosignedSize, cli.FormatTime(f.CosignedAt))
 				}
-				if text := describeLoss(f.Loss, f.Loss != client.FeedLoss{}); text != "" {
-					cli.Row(w, "  loss", text)
-				}
+				cli.OptionalField(w, "  loss", describeLoss(f.Loss, f.Loss != client.FeedLoss{}))
 				if l := x.Receiving; l.Origin != "" {
 					cli.Row(w, "its list here", cli.PartnerListLines([]client.PartnerList{l}, "")[0])
 					cli.Row(w, "  history", cli.Dash(l.History))
@@ -231,12 +222,9 @@ func partnerRotateCmd(env *cli.Env) *cobra.Command {
 			"do it when a medium with a file for the partner was lost.",
 		Example: "  vigie partner rotate MLI",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c := env.Client()
-			if _, err := cli.Answer[client.Written](c.RotatePartner(cmd.Context(), args[0],
-				&client.RotatePartnerParams{IdempotencyKey: cli.IdempotencyKey()})); err != nil {
-				return err
-			}
-			return env.Say("the feed to %s has new secrets", args[0])
+			params := &client.RotatePartnerParams{IdempotencyKey: cli.IdempotencyKey()}
+			err := cli.Check(env.Client().RotatePartner(cmd.Context(), args[0], params))
+			return env.Confirm(err, "the feed to %s has new secrets", args[0])
 		},
 	}
 }
@@ -254,13 +242,9 @@ shows that it has verified all steps.`,
 			if !sure {
 				return cli.Usagef("add --yes: pairing again needs both countries")
 			}
-			c := env.Client()
-			out, err := cli.Answer[client.PartnerRemoved](c.RemovePartner(cmd.Context(),
-				args[0], &client.RemovePartnerParams{IdempotencyKey: cli.IdempotencyKey()}))
-			if err != nil {
-				return err
-			}
-			return env.Emit(out, func(w io.Writer) {
+			params := &client.RemovePartnerParams{IdempotencyKey: cli.IdempotencyKey()}
+			reply := cli.Receive[client.PartnerRemoved](env.Client().RemovePartner(cmd.Context(), args[0], params))
+			return reply.Emit(env, func(w io.Writer, out *client.PartnerRemoved) {
 				cli.Row(w, args[0]+" is no partner any more")
 				writeHeld(w, &out.Held)
 			})
@@ -271,7 +255,7 @@ shows that it has verified all steps.`,
 }
 
 func partnerExportCmd(env *cli.Env) *cobra.Command {
-	from, lost := int64(0), int64(0)
+	params := &client.ExportPartnerFeedParams{}
 	cmd := &cobra.Command{
 		Use: "export COUNTRY FILE", Short: "Write what a partner may see to a file for a courier",
 		Args: cli.ExactArgs(2, "a country code and the file to write"),
@@ -284,19 +268,16 @@ restored from a backup and has no link, --lost-after gives back what this countr
 that list beyond the steps that are left there.`,
 		Example: "  vigie partner export MLI /media/usb/mali.vigie\n  vigie partner export MLI /media/usb/mali.vigie --from 1200",
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			c := env.Client()
-			body, err := cli.Download(c.ExportPartnerFeed(cmd.Context(), args[0], &client.ExportPartnerFeedParams{From: from, LostAfter: lost}))
+			body, err := cli.Download(env.Client().ExportPartnerFeed(cmd.Context(), args[0], params))
 			if err != nil {
 				return err
 			}
 			n, err := cli.SaveBody(args[1], body)
-			if err != nil {
-				return err
-			}
-			return env.Say("%s: %d bytes for %s", args[1], n, args[0])
+			return env.Confirm(err, "%s: %d bytes for %s", args[1], n, args[0])
 		},
 	}
-	cmd.Flags().Int64Var(&from, "from", 0, "how many steps the partner has verified")
-	cmd.Flags().Int64Var(&lost, "lost-after", 0, "how many steps of its own list the partner has left, as its 'vigie partner show' says")
+	cmd.Flags().Int64Var(&params.From, "from", 0, "how many steps the partner has verified")
+	cmd.Flags().Int64Var(&params.LostAfter, "lost-after", 0,
+		"how many steps of its own list the partner has left, as its 'vigie partner show' says")
 	return cmd
 }

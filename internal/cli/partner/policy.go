@@ -51,50 +51,43 @@ are kept from services that may see nothing of them; their owner is told.
 }
 
 func policyShowCmd(env *cli.Env) *cobra.Command {
-	revision := int64(0)
+	params := &client.GetSharingPolicyParams{}
 	cmd := &cobra.Command{
 		Use: "show", Short: "Print the policy in force, as 'set' reads it, or an earlier one", Args: cli.NoArgs,
 		Example: "  vigie partner policy show > policy.yaml\n  vigie partner policy show --revision 3",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c := env.Client()
-			pol, err := cli.Answer[client.SharingPolicy](c.GetSharingPolicy(cmd.Context(), &client.GetSharingPolicyParams{Revision: revision}))
+			pol, err := cli.Answer[client.SharingPolicy](env.Client().GetSharingPolicy(cmd.Context(), params))
 			if err != nil {
 				return err
 			}
 			if env.JSON {
 				return env.EmitJSON(pol)
 			}
-			text, err := formatPolicy(pol)
-			if err != nil {
-				return err
-			}
-			_, err = env.Out.Write(text)
-			return err
+			return writePolicy(env.Out, pol)
 		},
 	}
-	cmd.Flags().Int64Var(&revision, "revision", 0, "an earlier policy, who put it in force and when")
+	cmd.Flags().Int64Var(&params.Revision, "revision", 0, "an earlier policy, who put it in force and when")
 	return cmd
 }
 
-// formatPolicy returns a policy as YAML with the API's field names.
-func formatPolicy(pol *client.SharingPolicy) ([]byte, error) {
+// writePolicy writes a policy as YAML with the API's field names.
+func writePolicy(w io.Writer, pol *client.SharingPolicy) error {
 	b, err := json.Marshal(pol)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	// JSON is YAML: the order of its keys stays.
 	var doc yaml.Node
 	if err := yaml.Unmarshal(b, &doc); err != nil {
-		return nil, err
+		return err
 	}
 	useBlockStyle(&doc)
-	var out bytes.Buffer
-	enc := yaml.NewEncoder(&out)
+	enc := yaml.NewEncoder(w)
 	enc.SetIndent(2)
 	if err := enc.Encode(&doc); err != nil {
-		return nil, err
+		return err
 	}
-	return out.Bytes(), enc.Close()
+	return enc.Close()
 }
 
 // useBlockStyle switches a YAML node from JSON's flow style to block style, except for short lists.
@@ -155,11 +148,8 @@ func policySetCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			c := env.Client()
-			if _, err := cli.Answer[client.Written](c.SetSharingPolicy(cmd.Context(),
-				&client.SetSharingPolicyParams{IdempotencyKey: cli.IdempotencyKey()}, pol)); err != nil {
-				return err
-			}
-			if err := env.Say("policy %d is in force", pol.Revision+1); err != nil {
+			err = cli.Check(c.SetSharingPolicy(cmd.Context(), &client.SetSharingPolicyParams{IdempotencyKey: cli.IdempotencyKey()}, pol))
+			if err := env.Confirm(err, "policy %d is in force", pol.Revision+1); err != nil {
 				return err
 			}
 			return warnOfUnknownServices(cmd.Context(), env, c, pol.Services)
@@ -211,21 +201,14 @@ func partnerPreviewCmd(env *cli.Env) *cobra.Command {
 			if (partner == "") == (service == "") {
 				return cli.Usagef("give --partner, a country code such as MLI, or --service, a service of this country")
 			}
-			c, err := env.Dial()
-			if err != nil {
-				return err
-			}
-			who := partner + service
-			var v *client.PartnerPreview
+			c, ctx, id, who := env.Client(), cmd.Context(), args[0], partner+service
+			var reply cli.Reply[client.PartnerPreview]
 			if partner != "" {
-				v, err = cli.Answer[client.PartnerPreview](c.PreviewPartnerEntry(cmd.Context(), partner, args[0], &client.PreviewPartnerEntryParams{}))
+				reply = cli.Receive[client.PartnerPreview](c.PreviewPartnerEntry(ctx, partner, id, &client.PreviewPartnerEntryParams{}))
 			} else {
-				v, err = cli.Answer[client.PartnerPreview](c.PreviewServiceEntry(cmd.Context(), service, args[0], &client.PreviewServiceEntryParams{}))
+				reply = cli.Receive[client.PartnerPreview](c.PreviewServiceEntry(ctx, service, id, &client.PreviewServiceEntryParams{}))
 			}
-			if err != nil {
-				return err
-			}
-			return env.Emit(v, func(w io.Writer) {
+			return reply.Emit(env, func(w io.Writer, v *client.PartnerPreview) {
 				if !v.Shown {
 					cli.Row(w, who+" sees nothing of it", v.Detail)
 					return

@@ -24,11 +24,8 @@ partner are suspended: withdraw them, or put them in force again. The list has w
 nobody has changed since.`,
 		Example: "  vigie country returned",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			page, err := cli.Answer[client.ReturnedList](env.Client().ListReturned(cmd.Context(), params))
-			if err != nil {
-				return err
-			}
-			return env.Emit(page, func(w io.Writer) {
+			reply := cli.Receive[client.ReturnedList](env.Client().ListReturned(cmd.Context(), params))
+			return reply.Emit(env, func(w io.Writer, page *client.ReturnedList) {
 				cli.Row(w, "RECORD", "REVISION", "FROM", "CAME BACK", "TO DO")
 				for _, r := range page.Items {
 					cli.Row(w, r.Record, r.Revision, strings.Join(r.From, " "), cli.FormatTime(r.At), describeReturned(&r))
@@ -37,8 +34,7 @@ nobody has changed since.`,
 			})
 		},
 	}
-	cmd.Flags().IntVar(&params.Limit, "limit", 100, "most to show, 1 to 500")
-	cmd.Flags().StringVar(&params.Cursor, "cursor", "", "go on where the last page ended")
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most")
 	return cmd
 }
 
@@ -51,11 +47,7 @@ func describeReturned(r *client.ReturnedRecord) string {
 	}
 	var words []string
 	if len(r.Missing) > 0 {
-		groups := make([]string, len(r.Missing))
-		for i, g := range r.Missing {
-			groups[i] = string(g)
-		}
-		words = append(words, "write anew: "+strings.Join(groups, ", "))
+		words = append(words, "write anew: "+cli.Join(r.Missing))
 	}
 	if r.LostPhotos > 0 {
 		words = append(words, fmt.Sprintf("enrol anew: %d photos that nobody has who came", r.LostPhotos))

@@ -16,24 +16,18 @@ import (
 
 // CalibrationCmd returns the command 'vigie calibration'.
 func CalibrationCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("calibration", "Show or change what a face score is worth, for the whole cluster",
+	return env.NodeGroup("calibration", "Show or change what a face score is worth, for the whole cluster",
 		`The calibration turns face scores into evidence and thresholds. The one in force is
 part of the replicated state; putting another in force is a decision with a reason,
 recorded for good. 'vigie calibrate' makes a file.`,
 		calibrationShowCmd(env), calibrationAdoptCmd(env), calibrationHistoryCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
 }
 
 func calibrationShowCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "show", Short: "Show the calibration in force and which node uses it", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			cal, err := cli.Answer[client.Calibration](env.Client().GetCalibration(cmd.Context()))
-			if err != nil {
-				return err
-			}
-			return env.Emit(cal, func(w io.Writer) { writeCalibration(w, cal) })
+			return cli.Receive[client.Calibration](env.Client().GetCalibration(cmd.Context())).Emit(env, writeCalibration)
 		},
 	}
 }
@@ -115,12 +109,9 @@ func adoptCalibration(env *cli.Env, cmd *cobra.Command, in client.CalibrationAdo
 			in.Previous = client.CalibrationVersion(cal.Second.Version)
 		}
 	}
-	out, err := cli.Answer[client.CalibrationChange](c.AdoptCalibration(cmd.Context(),
-		&client.AdoptCalibrationParams{IdempotencyKey: cli.IdempotencyKey()}, in))
-	if err != nil {
-		return err
-	}
-	return env.Emit(out, func(w io.Writer) { writeCalibrationChange(w, out) })
+	params := &client.AdoptCalibrationParams{IdempotencyKey: cli.IdempotencyKey()}
+	reply := cli.Receive[client.CalibrationChange](c.AdoptCalibration(cmd.Context(), params, in))
+	return reply.Emit(env, writeCalibrationChange)
 }
 
 // writeCalibration writes the calibration in force, the calibration that each node uses, and the cohorts that were

@@ -19,7 +19,7 @@ var (
 
 // HitCmd returns the command 'vigie hit'.
 func HitCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("hit", "Say what became of a lead, and follow the second line's queue",
+	return env.NodeGroup("hit", "Say what became of a lead, and follow the second line's queue",
 		`A lead becomes a hit when a person confirms it: two, where the entry asks to hold,
 refuse or search somebody. Every verdict is kept with who, when, where and on what
 ground. A referral can carry the traveller's photo and data, for the second line alone.
@@ -28,8 +28,6 @@ waits here for the second line.`,
 		hitReportCmd(env), hitListCmd(env), hitWatchCmd(env), hitShowCmd(env), hitDecideCmd(env), hitClearCmd(env), hitExportCmd(env),
 		hitTravellerCmd(env), hitFollowUpCmd(env), hitAwaitCmd(env), hitShiftCmd(env),
 		hitReportsCmd(env), hitAcknowledgeCmd(env), cli.InEnglish(hitWebhookCmd(env)))
-	env.AddLinkFlags(cmd)
-	return cmd
 }
 
 // verdictFlags holds the flags that make up a verdict.
@@ -101,7 +99,7 @@ A referral carries what the lead's MRZ says of the traveller, and what --photo,
 			if err != nil {
 				return err
 			}
-			if err := printVerdict(env, out); err != nil {
+			if err := env.Print(out, func(w *cli.Printer) { writeVerdict(w, out) }); err != nil {
 				return err
 			}
 			traveller.attach(cmd.Context(), env, lead, out)
@@ -154,19 +152,17 @@ func readLead(env *cli.Env, file string) (*client.Lead, error) {
 	return &lead, nil
 }
 
-func printVerdict(env *cli.Env, v *client.VerdictTaken) error {
-	return env.Print(v, func(w *cli.Printer) {
-		w.Field("record", v.Id)
-		switch {
-		case v.Kept:
-			w.Fieldf("status", "KEPT AT THIS NODE, which is cut off")
-		case v.Awaits:
-			w.Fieldf("status", "possible, another person must confirm")
-		default:
-			w.Field("status", w.Word(v.Status))
-		}
-		w.Field("next", w.Advice(v.Advice))
-	})
+func writeVerdict(w *cli.Printer, v *client.VerdictTaken) {
+	w.Field("record", v.Id)
+	switch {
+	case v.Kept:
+		w.Fieldf("status", "KEPT AT THIS NODE, which is cut off")
+	case v.Awaits:
+		w.Fieldf("status", "possible, another person must confirm")
+	default:
+		w.Field("status", w.Word(v.Status))
+	}
+	w.Field("next", w.Advice(v.Advice))
 }
 
 func hitDecideCmd(env *cli.Env) *cobra.Command {
@@ -184,13 +180,9 @@ and clear the traveller by the referral's document number, use 'vigie hit clear 
 			if err != nil {
 				return err
 			}
-			c := env.Client()
-			out, err := cli.Answer[client.VerdictTaken](c.DecideAdjudication(cmd.Context(),
-				args[0], &client.DecideAdjudicationParams{IdempotencyKey: cli.IdempotencyKey()}, in))
-			if err != nil {
-				return err
-			}
-			return printVerdict(env, out)
+			params := &client.DecideAdjudicationParams{IdempotencyKey: cli.IdempotencyKey()}
+			reply := cli.Receive[client.VerdictTaken](env.Client().DecideAdjudication(cmd.Context(), args[0], params, in))
+			return reply.Print(env, writeVerdict)
 		},
 	}
 	f.add(cmd)

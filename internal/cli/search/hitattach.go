@@ -2,6 +2,7 @@ package search
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,10 +32,7 @@ func (f *travellerFlags) add(cmd *cobra.Command) {
 
 // readTraveller joins the flags and the lead's MRZ, and reads the photos.
 func (f *travellerFlags) readTraveller(ctx context.Context, c *client.Client, zone *client.MrzResult) (client.Traveller, error) {
-	t := client.Traveller{Birth: zone.Birth.Date, Sex: zone.Sex, Nationality: zone.Nationality}
-	if f.birth != "" {
-		t.Birth = f.birth
-	}
+	t := client.Traveller{Birth: cmp.Or(f.birth, zone.Birth.Date), Sex: zone.Sex, Nationality: zone.Nationality}
 	for _, name := range []string{zone.Surname + " " + zone.Given, f.name} {
 		if name = strings.TrimSpace(name); name != "" {
 			t.Names = append(t.Names, name)
@@ -149,24 +147,16 @@ func writeAttachment(w *cli.Printer, a *client.Attachment, files []string) {
 		return
 	}
 	t := &a.Traveller
-	for _, row := range [][2]string{
-		{"name", strings.Join(t.Names, "; ")},
-		{"born", strings.TrimSpace(t.Birth + " " + t.BirthPlace)},
-		{"sex", string(t.Sex)},
-		{"nationality", t.Nationality},
-		{"father", t.Parents.Father},
-		{"mother", t.Parents.Mother},
-	} {
-		if row[1] != "" {
-			w.Field(row[0], row[1])
-		}
-	}
+	w.OptionalField("name", strings.Join(t.Names, "; "))
+	w.OptionalField("born", strings.TrimSpace(t.Birth+" "+t.BirthPlace))
+	w.OptionalField("sex", string(t.Sex))
+	w.OptionalField("nationality", t.Nationality)
+	w.OptionalField("father", t.Parents.Father)
+	w.OptionalField("mother", t.Parents.Mother)
 	for _, d := range t.Documents {
 		w.Field("document", strings.TrimSpace(d.Number+" "+d.Issuer))
 	}
-	for _, path := range files {
-		w.Field("photo", path)
-	}
+	cli.FieldEach(w, w.Word("photo"), files)
 	if len(files) < len(t.Photos) {
 		w.Fieldf("photos", "%d; --photos DIR writes them", len(t.Photos))
 	}

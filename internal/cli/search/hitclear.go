@@ -74,12 +74,9 @@ against the entry's.`,
 }
 
 func (f *clearFlags) withdrawClearance(ctx context.Context, record string) error {
-	out, err := cli.Answer[client.ClearanceWritten](f.env.Client().WithdrawClearance(ctx, record,
+	reply := cli.Receive[client.ClearanceWritten](f.env.Client().WithdrawClearance(ctx, record,
 		&client.WithdrawClearanceParams{IdempotencyKey: cli.IdempotencyKey()}, client.ClearanceWithdrawal{Reason: f.in.Reason}))
-	if err != nil {
-		return err
-	}
-	return f.env.Print(out, func(w *cli.Printer) { w.Rowf("The traveller is not remembered any more.") })
+	return reply.Print(f.env, func(w *cli.Printer, _ *client.ClearanceWritten) { w.Rowf("The traveller is not remembered any more.") })
 }
 
 func (f *clearFlags) clearTraveller(ctx context.Context, record string) error {

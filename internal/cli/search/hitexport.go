@@ -35,9 +35,6 @@ with 'vigie audit verify FILE --identity KEY-FILE --open dossier.zip'.`,
 			"3e cabinet' --reason 'requisition 112/2026'\n" +
 			"  vigie hit export SEN-0192f0c1-… --to dossier.zip.age --encrypt age1… --recipient 'Tribunal de Dakar' --reason 'requisition 112/2026'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if file == "" || in.Recipient == "" || in.Reason == "" {
-				return cli.Usagef("say where to write it, who gets it and why: --to FILE --recipient OFFICE --reason TEXT")
-			}
 			keys, err := cli.ParseRecipients("encrypt", encrypt)
 			if err != nil {
 				return err
@@ -54,10 +51,7 @@ with 'vigie audit verify FILE --identity KEY-FILE --open dossier.zip'.`,
 				body = encryptedBody{sealed, body}
 			}
 			n, err := cli.SaveBody(file, body)
-			if err != nil {
-				return err
-			}
-			return env.Say("%s", env.Language().Text("%s: %d bytes for %s. Hand it over whole; 'vigie audit verify %s' checks it.",
+			return env.Confirm(err, "%s", env.Language().Text("%s: %d bytes for %s. Hand it over whole; 'vigie audit verify %s' checks it.",
 				file, n, in.Recipient, file))
 		},
 	}
@@ -67,5 +61,7 @@ with 'vigie audit verify FILE --identity KEY-FILE --open dossier.zip'.`,
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, such as the number of the requisition (required)")
 	cmd.Flags().BoolVar(&in.Unconfirmed, "unconfirmed", false, "also for a record that nobody has confirmed: a court looks into a mistake")
 	_ = cmd.MarkFlagFilename("to", "zip")
+	cli.RequireFlags(cmd, "say where to write it, who gets it and why: --to FILE --recipient OFFICE --reason TEXT",
+		"to", "recipient", "reason")
 	return cmd
 }

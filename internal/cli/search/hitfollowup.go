@@ -20,21 +20,13 @@ func hitFollowUpCmd(env *cli.Env) *cobra.Command {
 		Long:    "For the second line. A hit may have several measures, such as an arrest and then a handover.\nNone is ever removed.",
 		Example: "  vigie hit follow-up SEN-0192f0c1-… --measure handed_over",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if measure == "" {
-				return cli.Usagef("say what was done: --measure %s", strings.Join(measures, "|"))
-			}
-			if err := cli.OneOf("--measure", measure, measures); err != nil {
-				return err
-			}
-			out, err := cli.Answer[client.ClearanceWritten](env.Client().AddFollowUp(cmd.Context(), args[0],
+			reply := cli.Receive[client.ClearanceWritten](env.Client().AddFollowUp(cmd.Context(), args[0],
 				&client.AddFollowUpParams{IdempotencyKey: cli.IdempotencyKey()}, client.FollowUpInput{Measure: client.Measure(measure)}))
-			if err != nil {
-				return err
-			}
-			return env.Print(out, func(w *cli.Printer) { w.Rowf("Recorded: %s.", w.Word(measure)) })
+			return reply.Print(env, func(w *cli.Printer, _ *client.ClearanceWritten) { w.Rowf("Recorded: %s.", w.Word(measure)) })
 		},
 	}
 	cmd.Flags().StringVar(&measure, "measure", "", strings.Join(measures, ", ")+" (required)")
-	cli.CompleteFlag(cmd, "measure", measures)
+	cli.RequireFlags(cmd, "say what was done: --measure "+strings.Join(measures, "|"), "measure")
+	cli.RestrictFlag(cmd, "measure", measures)
 	return cmd
 }

@@ -2,7 +2,6 @@ package search
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -26,13 +25,9 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 			} else if err := cli.OneOf("--status", status, verdicts); err != nil {
 				return err
 			}
-			c := env.Client()
-			list, err := cli.Answer[client.AdjudicationList](c.ListAdjudications(cmd.Context(),
-				&client.ListAdjudicationsParams{Status: client.Verdict(status), EntryId: entry, Before: before, Limit: limit}))
-			if err != nil {
-				return err
-			}
-			return env.Print(list, func(w *cli.Printer) {
+			params := &client.ListAdjudicationsParams{Status: client.Verdict(status), EntryId: entry, Before: before, Limit: limit}
+			reply := cli.Receive[client.AdjudicationList](env.Client().ListAdjudications(cmd.Context(), params))
+			return reply.Print(env, func(w *cli.Printer, list *client.AdjudicationList) {
 				w.Head("CHANGED", "STATUS", "ACTION", "POST", "SEARCHED", "BAND", "ENTRY", "RECORD", "OFFICER", "ABOUT")
 				for _, a := range list.Items {
 					writeHitRow(w, &a)
@@ -135,9 +130,8 @@ func printChange(env *cli.Env, a *client.Adjudication) error {
 		return env.EmitJSON(a)
 	}
 	l := env.Language()
-	_, err := fmt.Fprintln(env.Out, cli.Printable(l.Text("%s  %s  %s  %s  entry %s  record %s  %s",
-		cli.FormatTime(a.ChangedAt), hitStatus(l, a), cli.Dash(l.Word(a.Action)), cli.Dash(a.Post), a.EntryId, a.Id, a.Place)))
-	return err
+	return env.Say("%s", l.Text("%s  %s  %s  %s  entry %s  record %s  %s",
+		cli.FormatTime(a.ChangedAt), hitStatus(l, a), cli.Dash(l.Word(a.Action)), cli.Dash(a.Post), a.EntryId, a.Id, a.Place))
 }
 
 func hitShowCmd(env *cli.Env) *cobra.Command {
@@ -145,11 +139,8 @@ func hitShowCmd(env *cli.Env) *cobra.Command {
 		Use: "show RECORD", Short: "Show what people made of a candidate",
 		Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			a, err := cli.Answer[client.Adjudication](env.Client().GetAdjudication(cmd.Context(), args[0], &client.GetAdjudicationParams{}))
-			if err != nil {
-				return err
-			}
-			return env.Print(a, func(w *cli.Printer) { writeHit(w, a) })
+			reply := cli.Receive[client.Adjudication](env.Client().GetAdjudication(cmd.Context(), args[0], &client.GetAdjudicationParams{}))
+			return reply.Print(env, writeHit)
 		},
 	}
 }
@@ -174,9 +165,7 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 		w.Fieldf("verdict", "%s on %s, %s by %s (%s) at %s%s",
 			w.Word(s.Verdict), cli.Dash(cli.Words(w.Language, s.Grounds)), cli.FormatTime(s.At),
 			describeAccount(s.By, s.ByLogin), w.Word(s.Role), cli.Dash(s.Post), how)
-		if s.Note != "" {
-			cli.Row(w, "", s.Note)
-		}
+		cli.OptionalField(w, "", s.Note)
 	}
 	for _, f := range a.FollowUps {
 		w.Fieldf("followed", "%s, recorded %s by %s", w.Word(f.Measure), cli.FormatTime(f.At), describeAccount(f.By, f.ByLogin))
@@ -203,13 +192,9 @@ time, and a pseudonym of the officer, nothing of the traveller. It goes with the
 that partner, also by courier, however long the link is down. The owner acknowledges it
 within 12 hours; after that it is LATE.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c := env.Client()
-			list, err := cli.Answer[client.HitReportList](c.ListHitReports(cmd.Context(),
-				&client.ListHitReportsParams{Waiting: waiting, Limit: 500}))
-			if err != nil {
-				return err
-			}
-			return env.Print(list, func(w *cli.Printer) {
+			params := &client.ListHitReportsParams{Waiting: waiting, Limit: 500}
+			reply := cli.Receive[client.HitReportList](env.Client().ListHitReports(cmd.Context(), params))
+			return reply.Print(env, func(w *cli.Printer, list *client.HitReportList) {
 				w.Head("", "PARTNER", "VERDICT", "ENTRY", "POST", "GIVEN", "OFFICER", "ACKNOWLEDGED", "REPORT")
 				for _, h := range list.Items {
 					answered := w.Text("waits until %s", cli.FormatTime(h.Due))
@@ -237,13 +222,11 @@ func hitAcknowledgeCmd(env *cli.Env) *cobra.Command {
 		Use: "acknowledge REPORT", Short: "Tell a partner that its report on our entry was read",
 		Args: cli.ExactArgs(1, "the id of a report; 'vigie hit reports' shows them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c := env.Client()
-			out, err := cli.Answer[client.ClearanceWritten](c.AcknowledgeHitReport(cmd.Context(),
-				args[0], &client.AcknowledgeHitReportParams{IdempotencyKey: cli.IdempotencyKey()}))
-			if err != nil {
-				return err
-			}
-			return env.Print(out, func(w *cli.Printer) { w.Rowf("Acknowledged; the partner is told with the next step of its feed.") })
+			params := &client.AcknowledgeHitReportParams{IdempotencyKey: cli.IdempotencyKey()}
+			reply := cli.Receive[client.ClearanceWritten](env.Client().AcknowledgeHitReport(cmd.Context(), args[0], params))
+			return reply.Print(env, func(w *cli.Printer, _ *client.ClearanceWritten) {
+				w.Rowf("Acknowledged; the partner is told with the next step of its feed.")
+			})
 		},
 	}
 }

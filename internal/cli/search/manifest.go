@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -115,10 +116,9 @@ func runManifest(cmd *cobra.Command, env *cli.Env, req client.ManifestRequest) e
 		_ = bar.Set(len(sofar.Travellers)) // A bar that can't be drawn is no reason to stop.
 	})
 	if result == nil {
-		_, err := cli.Answer[struct{}](nil, broken) // Answer adds the hint that fits the error.
-		return err
+		return cli.Check(nil, broken) // Check adds the hint that fits the error.
 	}
-	if err := printManifest(env, result); err != nil {
+	if err := env.Print(result, func(w *cli.Printer) { writeManifest(w, result) }); err != nil {
 		return err
 	}
 	if broken != nil {
@@ -142,10 +142,6 @@ func searchFailed(t client.ManifestTraveller) bool {
 	})
 }
 
-func printManifest(env *cli.Env, m *client.ManifestResult) error {
-	return env.Print(m, func(w *cli.Printer) { writeManifest(w, m) })
-}
-
 func writeManifest(w *cli.Printer, m *client.ManifestResult) {
 	writeManifestSummary(w, m)
 	for _, outcome := range outcomeOrder {
@@ -159,9 +155,7 @@ func writeManifest(w *cli.Printer, m *client.ManifestResult) {
 	cli.Row(w)
 	w.WriteNotice(m.Notice)
 	cli.Row(w, w.StampLine(m.Stamp))
-	for _, line := range w.PartnerAgeLines(m.Stamp.Partners) {
-		cli.Row(w, line)
-	}
+	cli.Lines(w, w.PartnerAgeLines(m.Stamp.Partners)...)
 	w.Rowf("Audited as %s", m.Id)
 }
 
@@ -178,9 +172,7 @@ func writeManifestSummary(w *cli.Printer, m *client.ManifestResult) {
 	}
 	var columns []string
 	for _, c := range m.Columns {
-		if c.Field == "" {
-			c.Field = "not used"
-		}
+		c.Field = cmp.Or(c.Field, "not used")
 		columns = append(columns, fmt.Sprintf("%s (%s)", c.Header, w.Word(c.Field)))
 	}
 	if len(columns) > 0 {

@@ -50,8 +50,7 @@ decides. Every search is audited with purpose and reason.`,
 	pf.BoolVar(&f.explain, "explain", false, "show how names were compared, word by word")
 	pf.Int64Var(&f.minIndex, "min-index", 0, "wait until the node has applied this index")
 	cli.CompleteFlag(cmd, "purpose", cli.Purposes)
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.WithLinkFlags(cmd)
 }
 
 func matchPhotoCmd(env *cli.Env, f *probeFlags) *cobra.Command {
@@ -100,29 +99,26 @@ func matchPhotoCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 
 // readPictures reads the photos of a probe, and the document's portrait if there is one.
 func readPictures(files []string, document string) ([]client.Picture, error) {
-	var out []client.Picture
-	for _, f := range files {
-		b, err := cli.ReadPhoto(f)
-		if err != nil {
-			return nil, err
-		}
-		p := client.Picture{Bytes: b}
-		if document != "" {
-			p.Source = client.PhotoInputSourceLive
-		}
-		out = append(out, p)
-	}
 	if document == "" {
-		return out, nil
+		return readPicturesOf("", files...)
+	}
+	live, err := readPicturesOf(client.PhotoInputSourceLive, files...)
+	if err != nil {
+		return nil, err
 	}
 	if len(files) > 3 {
 		return nil, cli.Usagef("four photos at most, that of the document among them")
 	}
-	b, err := cli.ReadPhoto(document)
-	if err != nil {
-		return nil, err
+	portrait, err := readPicturesOf(client.PhotoInputSourceDocument, document)
+	return append(live, portrait...), err
+}
+
+func readPicturesOf(source client.PhotoInputSource, files ...string) (pictures []client.Picture, _ error) {
+	photos, err := cli.ReadPhotos(files)
+	for _, b := range photos {
+		pictures = append(pictures, client.Picture{Source: source, Bytes: b})
 	}
-	return append(out, client.Picture{Source: client.PhotoInputSourceDocument, Bytes: b}), nil
+	return pictures, err
 }
 
 func matchNameCmd(env *cli.Env, f *probeFlags) *cobra.Command {
@@ -151,9 +147,6 @@ func (f *probeFlags) addPhotoFlag(cmd *cobra.Command) {
 
 // matchWithPhotos searches for a traveller's papers together with the photos of --photo.
 func (f *probeFlags) matchWithPhotos(ctx context.Context, req client.MatchRequest) error {
-	if len(f.photos) == 0 {
-		return runMatch(ctx, f.env, req, nil)
-	}
 	photos, err := readLivePhotos(ctx, f.env, f.photos)
 	if err != nil {
 		return err

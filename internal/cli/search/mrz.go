@@ -59,10 +59,8 @@ document.`,
 		Example: "  vigie match document A00123456 --issuer SEN --type passport --purpose border_check --reason 'primary inspection'",
 		Args:    cli.ExactArgs(1, "a document number"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if kind != "" {
-				if err := cli.OneOf("--type", kind, cli.DocumentTypes); err != nil {
-					return err
-				}
+			if err := cli.OneOf("--type", kind, cli.DocumentTypes); err != nil && kind != "" {
+				return err
 			}
 			req, err := f.request()
 			if err != nil {
@@ -126,9 +124,7 @@ func chooseProposal(ctx context.Context, env *cli.Env, lines []string, n int) ([
 
 // MRZCmd returns the command 'vigie mrz'.
 func MRZCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("mrz", "Read the machine readable zone of a document", "", mrzReadCmd(env), mrzScanCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.NodeGroup("mrz", "Read the machine readable zone of a document", "", mrzReadCmd(env), mrzScanCmd(env))
 }
 
 func mrzReadCmd(env *cli.Env) *cobra.Command {
@@ -151,13 +147,7 @@ read right, that does not change the exit code.`,
 			if err != nil {
 				return err
 			}
-			if err := env.Print(r, func(w *cli.Printer) { writeReading(w, r) }); err != nil {
-				return err
-			}
-			if !r.Consistent {
-				return cli.ErrSilent
-			}
-			return nil
+			return cli.FailIf(!r.Consistent, env.Print(r, func(w *cli.Printer) { writeReading(w, r) }))
 		},
 	}
 	return cmd
@@ -171,9 +161,7 @@ func writeReading(w *cli.Printer, r *client.MrzReading) {
 	}
 	w.Field("format", z.Format)
 	w.Field("document", cli.Dash(z.DocumentCode), z.Number, w.Text("issued by %s", cli.Dash(z.IssuerPrinted)))
-	if len(z.OtherNumbers) > 0 {
-		w.Field("other numbers", strings.Join(z.OtherNumbers, ", "))
-	}
+	w.OptionalField("other numbers", strings.Join(z.OtherNumbers, ", "))
 	w.Field("name", strings.TrimSpace(z.Surname+", "+z.Given)+cut)
 	if z.LikelySurname != "" || z.LikelyGiven != "" {
 		w.Field("likely name", z.LikelySurname+", "+z.LikelyGiven)
@@ -193,9 +181,7 @@ func writeReading(w *cli.Printer, r *client.MrzReading) {
 	}
 	for i, p := range r.Proposals {
 		cli.Row(w, w.Text("proposal %d", i+1), describeRepairs(w.Language, p.Repairs))
-		for _, l := range p.Lines {
-			cli.Row(w, "", l)
-		}
+		cli.FieldEach(w, "", p.Lines)
 	}
 }
 

@@ -20,9 +20,7 @@ type photoResult struct {
 
 // PhotoCmd returns the command 'vigie photo'.
 func PhotoCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("photo", "Judge photos before they are used", "", photoCheckCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
+	return env.NodeGroup("photo", "Judge photos before they are used", "", photoCheckCmd(env))
 }
 
 func photoCheckCmd(env *cli.Env) *cobra.Command {
@@ -73,13 +71,7 @@ code is 1 when a photo would be refused.`,
 				all[i] = photoResult{path, *v}
 				refused = refused || !v.Accepted
 			}
-			if err := env.Print(all, func(w *cli.Printer) { writeVerdicts(w, all) }); err != nil {
-				return err
-			}
-			if refused {
-				return cli.ErrSilent
-			}
-			return nil
+			return cli.FailIf(refused, env.Print(all, func(w *cli.Printer) { writeVerdicts(w, all) }))
 		},
 	}
 	f := cmd.Flags()

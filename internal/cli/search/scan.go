@@ -45,13 +45,8 @@ is wrong. 'vigie match scan' reads and searches in one step.`,
 			if err := env.Print(scan, func(w *cli.Printer) { writeScan(w, scan) }); err != nil {
 				return err
 			}
-			if err := savePortrait(portrait, found); err != nil {
-				return err
-			}
-			if slices.ContainsFunc(scan.Result.Checks, func(c client.MrzCheck) bool { return c.Status == "wrong" }) {
-				return cli.ErrSilent
-			}
-			return nil
+			wrong := slices.ContainsFunc(scan.Result.Checks, func(c client.MrzCheck) bool { return c.Status == "wrong" })
+			return cli.FailIf(wrong, savePortrait(portrait, found))
 		},
 	}
 	cmd.Flags().StringVar(&portrait, "portrait", "", "write the page's portrait to this JPEG file")
@@ -201,12 +196,9 @@ func readLivePhotos(ctx context.Context, env *cli.Env, files []string) ([]client
 	if len(files) > 3 {
 		return nil, cli.Usagef("--photo: give three at most, since the document's portrait is the fourth")
 	}
-	photos, err := readPictures(files, "")
+	photos, err := readPicturesOf(client.PhotoInputSourceLive, files...)
 	if err != nil {
 		return nil, err
-	}
-	for i := range photos {
-		photos[i].Source = client.PhotoInputSourceLive
 	}
 	return photos, cli.FitPictures(ctx, env.Client(), photos)
 }

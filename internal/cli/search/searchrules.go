@@ -13,27 +13,21 @@ import (
 
 // SearchRulesCmd returns the command 'vigie search-rules'.
 func SearchRulesCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("search-rules", "Show or change how freely faces may be searched, for the whole cluster",
+	return env.NodeGroup("search-rules", "Show or change how freely faces may be searched, for the whole cluster",
 		`match.target_fpir is each node's own setting: the share of travellers who are on no
 list and may be shown a candidate all the same. The search rules bound it. A higher
 share is a lower threshold, with more innocent people stopped: beyond 0.01 that takes two
 administrators and a reason. So does finding minors by their faces, which is off at first;
 names and documents find them, for the second line alone.`,
 		searchRulesShowCmd(env), searchRulesProposeCmd(env), searchRulesReviewCmd(env))
-	env.AddLinkFlags(cmd)
-	return cmd
 }
 
 func searchRulesShowCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "show", Short: "Show the rules in force and every decision", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c := env.Client()
-			r, err := cli.Answer[client.SearchRules](c.GetSearchRules(cmd.Context()))
-			if err != nil {
-				return err
-			}
-			return env.Emit(r, func(w io.Writer) {
+			reply := cli.Receive[client.SearchRules](env.Client().GetSearchRules(cmd.Context()))
+			return reply.Emit(env, func(w io.Writer, r *client.SearchRules) {
 				cli.Fieldf(w, "target FPIR", "%g at most; this node searches at %g (match.target_fpir %g)", r.TargetFpir, r.NodeFpir, r.NodeSetting)
 				cli.Row(w, "minors", describeMinorsRule(r.MinorsFpir))
 				for _, c := range r.History {
@@ -68,9 +62,6 @@ func searchRulesProposeCmd(env *cli.Env) *cobra.Command {
 		Use: "propose", Short: "Propose other rules; stricter ones hold at once", Args: cli.NoArgs,
 		Example: "  vigie search-rules propose --target-fpir 0.02 --reason 'second look at each traveller during the trial in Rosso'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if in.Reason == "" {
-				return cli.Usagef("give --reason: it is kept for good")
-			}
 			c := env.Client()
 			now, err := cli.Answer[client.SearchRules](c.GetSearchRules(cmd.Context()))
 			if err != nil {
@@ -82,17 +73,14 @@ func searchRulesProposeCmd(env *cli.Env) *cobra.Command {
 			if !cmd.Flags().Changed("minors-fpir") {
 				in.MinorsFpir = now.MinorsFpir
 			}
-			out, err := cli.Answer[client.RuleChange](c.ProposeSearchRules(cmd.Context(), in))
-			if err != nil {
-				return err
-			}
-			return env.Emit(out, func(w io.Writer) { writeRuleChange(w, out) })
+			return cli.Receive[client.RuleChange](c.ProposeSearchRules(cmd.Context(), in)).Emit(env, writeRuleChange)
 		},
 	}
 	cmd.Flags().Float64Var(&in.TargetFpir, "target-fpir", 0, "the highest target FPIR that counts of a node's setting; default: as it is")
 	cmd.Flags().Float64Var(&in.MinorsFpir, "minors-fpir", 0,
 		"that for entries about minors, at most a tenth of it; 0: not by face; default: as it is")
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, 10 characters at least (required)")
+	cli.RequireFlags(cmd, "give --reason: it is kept for good", "reason")
 	return cmd
 }
 
@@ -109,11 +97,7 @@ func searchRulesReviewCmd(env *cli.Env) *cobra.Command {
 			if in.Accept == refuse || in.Reason == "" {
 				return cli.Usagef("give --accept or --refuse, and --reason")
 			}
-			out, err := cli.Answer[client.RuleChange](env.Client().ReviewSearchRules(cmd.Context(), n, in))
-			if err != nil {
-				return err
-			}
-			return env.Emit(out, func(w io.Writer) { writeRuleChange(w, out) })
+			return cli.Receive[client.RuleChange](env.Client().ReviewSearchRules(cmd.Context(), n, in)).Emit(env, writeRuleChange)
 		},
 	}
 	cmd.Flags().BoolVar(&in.Accept, "accept", false, "put them in force")

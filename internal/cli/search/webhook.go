@@ -38,11 +38,8 @@ func webhookSetCmd(env *cli.Env) *cobra.Command {
 				}
 				in.Certificates = string(b)
 			}
-			out, err := cli.Answer[client.WebhookWritten](env.Client().SetWebhook(cmd.Context(), args[0], in))
-			if err != nil {
-				return err
-			}
-			return env.Emit(out, func(w io.Writer) {
+			reply := cli.Receive[client.WebhookWritten](env.Client().SetWebhook(cmd.Context(), args[0], in))
+			return reply.Emit(env, func(w io.Writer, out *client.WebhookWritten) {
 				cli.Row(w, out.Name, "is told from now on; try it: 'vigie hit webhook test "+out.Name+"'")
 				writeWebhookSecret(w, out)
 			})
@@ -85,10 +82,8 @@ func webhookClearCmd(env *cli.Env) *cobra.Command {
 			"again now and then. 'list' names its record. Clear it once the receiver's people know of\n" +
 			"that record: it is not tried again, and the warning ends.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.Check(env.Client().ClearWebhook(cmd.Context(), args[0])); err != nil {
-				return err
-			}
-			return env.Say("Nothing is set aside for %s any more.", args[0])
+			err := cli.Check(env.Client().ClearWebhook(cmd.Context(), args[0]))
+			return env.Confirm(err, "Nothing is set aside for %s any more.", args[0])
 		},
 	}
 }
@@ -119,11 +114,8 @@ func webhookListCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Short: "Show who is told, and who does not take it", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			list, err := cli.Answer[client.WebhookList](env.Client().ListWebhooks(cmd.Context(), &client.ListWebhooksParams{}))
-			if err != nil {
-				return err
-			}
-			return env.Emit(list, func(w io.Writer) {
+			reply := cli.Receive[client.WebhookList](env.Client().ListWebhooks(cmd.Context(), &client.ListWebhooksParams{}))
+			return reply.Emit(env, func(w io.Writer, list *client.WebhookList) {
 				cli.Row(w, "WEBHOOK", "SINCE", "FAULT", "ADDRESS")
 				for _, x := range list.Items {
 					cli.Row(w, x.Name, cli.FormatTime(x.At), cli.Dash(x.Fault), x.Url)
@@ -141,14 +133,11 @@ func webhookTestCmd(env *cli.Env) *cobra.Command {
 		Use: "test NAME", Short: "Send a message of type test", Args: cli.ExactArgs(1, "the name of a webhook"),
 		Long: "From the node that answers this command. Try each node that may lead: it is the leader\nthat sends.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			out, err := cli.Answer[client.WebhookTested](env.Client().TestWebhook(cmd.Context(), args[0]))
-			if err == nil && !out.Taken {
-				err = hint.Wrap(fmt.Errorf("the receiver did not take it: %s", out.Fault), "%s", faultHint(out.Fault))
+			reply := cli.Receive[client.WebhookTested](env.Client().TestWebhook(cmd.Context(), args[0]))
+			if out := reply.Value; reply.Err == nil && !out.Taken {
+				return hint.Wrap(fmt.Errorf("the receiver did not take it: %s", out.Fault), "%s", faultHint(out.Fault))
 			}
-			if err != nil {
-				return err
-			}
-			return env.Emit(out, func(w io.Writer) { cli.Row(w, args[0], "has taken it") })
+			return reply.Emit(env, func(w io.Writer, _ *client.WebhookTested) { cli.Row(w, args[0], "has taken it") })
 		},
 	}
 }
@@ -168,10 +157,8 @@ func webhookRemoveCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "remove NAME", Short: "Tell a system no more", Args: cli.ExactArgs(1, "the name of a webhook"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.Check(env.Client().RemoveWebhook(cmd.Context(), args[0])); err != nil {
-				return err
-			}
-			return env.Say("%s is told nothing more.", args[0])
+			err := cli.Check(env.Client().RemoveWebhook(cmd.Context(), args[0]))
+			return env.Confirm(err, "%s is told nothing more.", args[0])
 		},
 	}
 }
