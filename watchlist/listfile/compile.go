@@ -9,7 +9,6 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/field"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
@@ -58,7 +57,7 @@ func (m *Mapping) readRow(in sheet.Row, positions map[string]int, today time.Tim
 	}
 	for _, b := range m.Births {
 		for _, birth := range r.readColumns(mappedColumns{roster.Birth: &b.Date}).Births {
-			until := field.Cells{Texts: r.readTexts(roster.Birth, &b.To), Refuse: r.addProblem}.ReadDate()
+			until := r.toCells(r.readTexts(roster.Birth, &b.To)).ReadDate()
 			birth.To, birth.Place = cmp.Or(until, birth.To), cmp.Or(birth.Place, r.readOne(&b.Place))
 			row.Births = append(row.Births, birth)
 		}

@@ -28,8 +28,14 @@ func ReadInstant(text string, dates cell.Dates, end bool) (time.Time, *cell.Erro
 	return field.ReadInstant(field.Text{Value: text, Dates: dates}, end)
 }
 
-func (v *values) cells(of roster.Field) field.Cells {
-	return field.Cells{Texts: v.texts(of), Refuse: v.addProblem}
+func (v *values) cells(of roster.Field) field.Cells { return v.toCells(v.texts(of)) }
+
+func (v *values) toCells(texts []roster.Text) field.Cells {
+	c := field.Cells{Refuse: v.addProblem}
+	for _, text := range texts {
+		c.Texts = append(c.Texts, field.Text(text))
+	}
+	return c
 }
 
 // readCase returns an entry with what the texts say about the case.

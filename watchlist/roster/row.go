@@ -50,8 +50,8 @@ func (r *Row) Headers() []string {
 	return headers
 }
 
-// Text is the unread text of a cell.
-type Text = field.Text
+// Text is the unread text of a cell: its Value, its Column, and the Dates that read it if it is a date.
+type Text field.Text
 
 // ReadMapped reads a row whose columns a mapping has assigned: texts[i] holds fields[i]. A document's attributes describe all
 // of the row's numbers. Names are left to the caller, since a mapping says their kind and script.
