@@ -20,8 +20,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/cluster/internal/wait"
-
 	"vigie/watchlist"
 )
 
@@ -257,10 +255,7 @@ func (c *Cluster) Client() *http.Client { return c.client.Load() }
 
 // Running reports whether the process of node i is alive.
 func (c *Cluster) Running(i int) bool {
-	n := c.nodes[i]
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return n.proc != nil && n.proc.running()
+	return c.PID(i) != 0
 }
 
 // PID is the process id of node i, 0 when it does not run.
@@ -398,65 +393,6 @@ func (c *Cluster) Status(ctx context.Context, i int) (Status, error) {
 func (c *Cluster) status(ctx context.Context, i int, limit time.Duration) (s Status, err error) {
 	err = c.get(ctx, c.nodes[i], "/v1/cluster", limit, &s)
 	return s, err
-}
-
-// Leader waits until a running node says that it leads and that it is connected
-// to a quorum, and gives its number.
-func (c *Cluster) Leader(ctx context.Context) (int, error) {
-	tick := time.NewTicker(10 * time.Millisecond)
-	defer tick.Stop()
-	for {
-		for i := range c.nodes {
-			if !c.Running(i) {
-				continue
-			}
-			if s, err := c.status(ctx, i, poll); err == nil && s.State == "leader" && s.Stamp.Connected {
-				return i, nil
-			}
-		}
-		if !wait.Until(ctx, tick.C) {
-			return -1, fmt.Errorf("no leader: %w", ctx.Err())
-		}
-	}
-}
-
-// Converge waits until all running nodes have the same applied index, at least
-// atLeast, and gives their stamps by node. It fails when the state hashes
-// differ at the same index.
-func (c *Cluster) Converge(ctx context.Context, atLeast uint64) (map[int]watchlist.ListStamp, error) {
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for {
-		stamps := map[int]watchlist.ListStamp{}
-		same := true
-		var first watchlist.ListStamp
-		for i := range c.nodes {
-			if !c.Running(i) {
-				continue
-			}
-			s, err := c.status(ctx, i, poll)
-			if err != nil {
-				same = false
-				break
-			}
-			if len(stamps) == 0 {
-				first = s.Stamp
-			}
-			same = same && s.Stamp.AppliedIndex == first.AppliedIndex && s.Stamp.AppliedIndex >= atLeast
-			stamps[i] = s.Stamp
-		}
-		if same && len(stamps) > 0 {
-			for i, s := range stamps {
-				if s.StateHash != first.StateHash {
-					return stamps, fmt.Errorf("%s has another state hash at index %d", c.nodes[i].name, s.AppliedIndex)
-				}
-			}
-			return stamps, nil
-		}
-		if !wait.Until(ctx, tick.C) {
-			return stamps, fmt.Errorf("the nodes did not reach the same index of at least %d: %w", atLeast, ctx.Err())
-		}
-	}
 }
 
 // Close stops all nodes at once, followers and leader together, and waits. It
