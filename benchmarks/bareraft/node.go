@@ -2,14 +2,12 @@ package bareraft
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
-	"slices"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -17,6 +15,7 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 
 	"vigie/benchmarks"
+	"vigie/benchmarks/internal/harness"
 )
 
 // The product's settings of the link profile "lan" (cluster/config.go) and of its
@@ -151,25 +150,11 @@ func (n *node) load(l Load) Result {
 		payload[i] = byte(i * 131)
 	}
 	begin := time.Now()
-	end := begin.Add(time.Duration(l.Millis) * time.Millisecond)
-	var failed atomic.Int64
-	times := make([][]time.Duration, l.Clients)
-	var wg sync.WaitGroup
-	for c := range l.Clients {
-		wg.Go(func() {
-			for t := time.Now(); t.Before(end); t = time.Now() {
-				if err := n.raft.Apply(payload, rpcTimeout).Error(); err != nil {
-					failed.Add(1)
-					continue
-				}
-				times[c] = append(times[c], time.Since(t))
-			}
-		})
-	}
-	wg.Wait()
+	all, failed, _ := harness.TimeCalls(context.Background(), l.Clients, time.Duration(l.Millis)*time.Millisecond, func(_, _ int) error {
+		return n.raft.Apply(payload, rpcTimeout).Error()
+	})
 	took := time.Since(begin).Seconds()
-	all := slices.Concat(times...)
-	return Result{Writes: len(all), Failed: int(failed.Load()), Seconds: took, Latency: benchmarks.Summarise(all)}
+	return Result{Writes: len(all), Failed: failed, Seconds: took, Latency: benchmarks.Summarise(all)}
 }
 
 func (n *node) close() error {

@@ -4,12 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
-	"strings"
 	"time"
-	"unsafe"
 
 	"golang.org/x/sys/unix"
+
+	"vigie/benchmarks/internal/harness"
 )
 
 // smallDisk is a file system of its own for a node.
@@ -32,7 +31,7 @@ func newDisk(path string) (d *smallDisk, why string, err error) {
 		err = os.Truncate(d.image, diskSize)
 	}
 	if err == nil {
-		err = tool("mkfs.ext4", "-q", "-m", "0", "-E", "root_owner=0:0", d.image)
+		err = harness.RunTool("mkfs.ext4", "-q", "-m", "0", "-E", "root_owner=0:0", d.image)
 	}
 	if err == nil {
 		err = d.mount()
@@ -50,14 +49,9 @@ func newDisk(path string) (d *smallDisk, why string, err error) {
 	return &smallDisk{path: path}, why, nil
 }
 
-func tool(name string, args ...string) error {
-	if out, err := exec.Command(name, args...).CombinedOutput(); err != nil {
-		return fmt.Errorf("%s: %w: %s", name, err, strings.TrimSpace(string(out)))
-	}
-	return nil
+func (d *smallDisk) mount() error {
+	return harness.RunTool("mount", "-t", "ext4", "-o", "loop", d.image, d.path)
 }
-
-func (d *smallDisk) mount() error { return tool("mount", "-t", "ext4", "-o", "loop", d.image, d.path) }
 
 // release unmounts the disk, also while something still uses it.
 func (d *smallDisk) release() error {
@@ -80,9 +74,8 @@ func (d *smallDisk) cut() error {
 	if err != nil {
 		return fmt.Errorf("cutting the power: %w", err)
 	}
-	flags := uint32(noLogFlush)
-	if _, _, no := unix.Syscall(unix.SYS_IOCTL, f.Fd(), ioctlShutdown, uintptr(unsafe.Pointer(&flags))); no != 0 {
-		err = fmt.Errorf("cutting the power: %w", no)
+	if err = unix.IoctlSetPointerInt(int(f.Fd()), ioctlShutdown, noLogFlush); err != nil {
+		err = fmt.Errorf("cutting the power: %w", err)
 	}
 	return errors.Join(err, f.Close())
 }

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"vigie/benchmarks/internal/harness"
-
 	"vigie/cluster/disk"
 )
 
@@ -40,7 +39,7 @@ const (
 func faults() []kind {
 	return []kind{
 		{"kill", nothing, 6, kill},
-		{"kill_leader", nothing, 4, killLeader},
+		{"kill_leader", nothing, 4, onLeader(kill)},
 		{"power_cut", ext4, 5, powerCut},
 		{"all_power_cut", ext4, 1, allPower},
 		{"disk_full", nothing, 1, diskFull},
@@ -49,7 +48,7 @@ func faults() []kind {
 		{"sync_error", strace, 0, syncError},
 		{"pause", nothing, 0, pause},
 		{"cut_off", network, 1, cutOff},
-		{"leader_cut_off", network, 1, leaderCutOff},
+		{"leader_cut_off", network, 1, onLeader(cutOff)}, // The leader must not acknowledge anything alone.
 		{"half_a_link", network, 0, halfLink},
 		{"slow_link", network, 0, slowLink},
 	}
@@ -64,12 +63,15 @@ func kill(ctx context.Context, r *run, node int) error {
 	return r.restart(ctx, node)
 }
 
-func killLeader(ctx context.Context, r *run, _ int) error {
-	leader, err := r.leader(ctx)
-	if err != nil {
-		return err
+// onLeader makes a fault strike the leader in place of the drawn node.
+func onLeader(do func(context.Context, *run, int) error) func(context.Context, *run, int) error {
+	return func(ctx context.Context, r *run, _ int) error {
+		leader, err := r.leader(ctx)
+		if err != nil {
+			return err
+		}
+		return do(ctx, r, leader)
 	}
-	return kill(ctx, r, leader)
 }
 
 func (r *run) leader(ctx context.Context) (int, error) {
@@ -93,15 +95,8 @@ func (r *run) restart(ctx context.Context, node int) error {
 
 func diskFull(ctx context.Context, r *run, node int) error { return fill(ctx, r, node) }
 
-func allFull(ctx context.Context, r *run, _ int) error { return fill(ctx, r, r.all()...) }
-
-// all lists the nodes.
-func (r *run) all() []int {
-	list := make([]int, r.opt.Nodes)
-	for i := range list {
-		list[i] = i
-	}
-	return list
+func allFull(ctx context.Context, r *run, _ int) error {
+	return fill(ctx, r, harness.ListNodes(r.c)...)
 }
 
 // fill leaves no space for a while.
@@ -197,13 +192,6 @@ func flip(path string, at int64, b byte) error {
 	return errors.Join(err, f.Close())
 }
 
-func noStrace() string {
-	if _, err := exec.LookPath("strace"); err != nil {
-		return "no strace"
-	}
-	return ""
-}
-
 // syncError has every sync of a node fail for a while. A node may end itself then;
 // it is started again, as a service manager would.
 func syncError(ctx context.Context, r *run, node int) error {
@@ -234,7 +222,7 @@ func (r *run) searches(ctx context.Context, node int) error {
 	ctx, cancel := context.WithTimeout(ctx, settleTime)
 	defer cancel()
 	for {
-		status, _, err := send(ctx, r.c, node, "/v1/match", []byte(`{"purpose":"test","reason":"chaos","names":[{"full":"Specimen Nobody"}]}`), "")
+		status, _, err := harness.Send(ctx, r.c, node, "POST", "/v1/match", []byte(probe), "")
 		if err == nil && status == 200 {
 			return nil
 		}

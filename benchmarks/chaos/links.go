@@ -20,15 +20,6 @@ func cutOff(ctx context.Context, r *run, node int) error {
 	return errors.Join(err, r.net.Mend(node))
 }
 
-// leaderCutOff does so to the leader, which must not acknowledge anything alone.
-func leaderCutOff(ctx context.Context, r *run, _ int) error {
-	leader, err := r.leader(ctx)
-	if err != nil {
-		return err
-	}
-	return cutOff(ctx, r, leader)
-}
-
 // halfLink lets the leader and another node not reach each other, while both reach the
 // rest: the other node must not unseat leader after leader.
 func halfLink(ctx context.Context, r *run, node int) error {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
-	"sync"
 	"time"
 
 	"vigie/benchmarks/internal/harness"
@@ -16,20 +15,14 @@ import (
 func powerCut(ctx context.Context, r *run, node int) error { return r.cut(ctx, node) }
 
 // allPower takes it from all nodes at the same moment, as in one building.
-func allPower(ctx context.Context, r *run, _ int) error { return r.cut(ctx, r.all()...) }
+func allPower(ctx context.Context, r *run, _ int) error { return r.cut(ctx, harness.ListNodes(r.c)...) }
 
 func (r *run) cut(ctx context.Context, list ...int) error {
 	for _, i := range list {
 		r.traffic.down(i)
 	}
-	errs := make([]error, len(list))
 	each := func(do func(i int) error) error {
-		var wg sync.WaitGroup
-		for n, i := range list {
-			wg.Go(func() { errs[n] = do(i) })
-		}
-		wg.Wait()
-		return errors.Join(errs...)
+		return errors.Join(harness.RunEach(len(list), func(n int) error { return do(list[n]) })...)
 	}
 	if err := each(func(i int) error {
 		err := r.disks[i].cut()

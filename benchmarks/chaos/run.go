@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -148,8 +149,8 @@ func Run(ctx context.Context, opt Options) (_ *Result, err error) {
 		return nil, fmt.Errorf("starting the nodes: %w", err)
 	}
 	defer func() { err = errors.Join(err, r.c.Close()) }()
-	if reason := noStrace(); reason != "" {
-		r.skip(&kinds, strace, "failing syncs: "+reason)
+	if _, err := exec.LookPath("strace"); err != nil {
+		r.skip(&kinds, strace, "failing syncs: no strace")
 	}
 	if len(kinds) == 0 {
 		return nil, fmt.Errorf("%w: %v", ErrRights, r.res.Skipped)
@@ -212,9 +213,9 @@ func (r *run) agree(ctx context.Context) error {
 }
 
 func (r *run) finish(ctx context.Context) error {
-	acked := r.traffic.acked()
+	acked := r.traffic.ids // The clients have stopped.
 	r.res.Acked = len(acked)
-	r.res.Searches, r.res.Unstamped, r.res.Unavailable = r.traffic.searches()
+	r.res.Searches, r.res.Unstamped, r.res.Unavailable = r.traffic.answered, r.traffic.unstamped, r.traffic.failed
 	for _, n := range r.res.Unavailable {
 		r.res.MatchUnavailable += n
 	}

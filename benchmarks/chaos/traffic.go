@@ -5,16 +5,17 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"net/url"
 	"sync"
 	"time"
 
 	"vigie/benchmarks/internal/harness"
-
 	"vigie/cluster/clustertest"
 )
 
 const writers = 2
+
+// probe is what the searchers ask.
+const probe = `{"purpose":"test","reason":"chaos","names":[{"full":"Specimen Nobody"}]}`
 
 // traffic is the clients: writers, and a searcher per node.
 type traffic struct {
@@ -111,19 +112,12 @@ func (t *traffic) alive(node int) int {
 
 // write sends one entry until some node acknowledges it.
 func (t *traffic) write(ctx context.Context, node int, ref string) {
-	now := time.Now().UTC()
-	body, err := json.Marshal(map[string]any{
-		"category": "smuggler", "action": "locate", "specimen": true,
-		"names":       []map[string]any{{"kind": "primary", "full": ref}},
-		"legal_basis": "specimen", "offence": "specimen", "case_reference": ref, "issued": now.Format(time.RFC3339),
-		"review_by": now.AddDate(1, 0, 0).Format(time.RFC3339), "expires_at": now.AddDate(3, 0, 0).Format(time.RFC3339),
-	})
-	if err != nil {
-		panic(err) // constant types
-	}
+	e := harness.MakeEntry(ref, nil, "")
+	e["case_reference"] = ref
+	body := harness.EncodeJSON(e)
 	for ; ctx.Err() == nil; node++ {
 		t.gate.RLock()
-		status, answer, err := send(ctx, t.c, node%t.c.Len(), "/v1/entries", body, ref)
+		status, answer, err := harness.Send(ctx, t.c, node%t.c.Len(), "POST", "/v1/entries", body, ref)
 		t.gate.RUnlock()
 		if err == nil && status == http.StatusCreated {
 			var out struct {
@@ -147,7 +141,7 @@ func (t *traffic) search(ctx context.Context, node int) {
 	if before < 0 {
 		return
 	}
-	status, answer, err := send(ctx, t.c, node, "/v1/match", []byte(`{"purpose":"test","reason":"chaos","names":[{"full":"Specimen Nobody"}]}`), "")
+	status, answer, err := harness.Send(ctx, t.c, node, "POST", "/v1/match", []byte(probe), "")
 	if err != nil {
 		_ = harness.Sleep(ctx, halted/10) // until a halt would have been seen
 	}
@@ -185,18 +179,6 @@ func (t *traffic) last() uint64 {
 	return t.index
 }
 
-func (t *traffic) acked() map[string]string {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.ids
-}
-
-func (t *traffic) searches() (answered, unstamped int, failed map[string]int) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.answered, t.unstamped, t.failed
-}
-
 // stamped tells whether a lead says which list it saw, and how old that was.
 func stamped(lead []byte) bool {
 	var l struct {
@@ -210,45 +192,14 @@ func stamped(lead []byte) bool {
 	return json.Unmarshal(lead, &l) == nil && l.Stamp.Node != "" && l.Stamp.Applied > 0 && l.Stamp.Age != nil && l.Stamp.Connected != nil
 }
 
-// send posts JSON to a node with the administrator's key.
-func send(ctx context.Context, c *clustertest.Cluster, node int, path string, body []byte, key string) (int, []byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
-	defer cancel()
-	req := harness.Request{Method: http.MethodPost, URL: c.URL(node) + path, APIKey: c.Admin.Key, IdempotencyKey: key, Body: body}
-	return req.Send(ctx, c.Client())
-}
-
 // list reads all entries of a node's own copy.
 func list(ctx context.Context, c *clustertest.Cluster, node int) ([]entry, error) {
+	items, err := harness.ListEntries(ctx, c, node, "consistency=local&limit=500")
 	var all []entry
-	for cursor := ""; ; {
-		path := c.URL(node) + "/v1/entries?consistency=local&limit=500"
-		if cursor != "" {
-			path += "&cursor=" + url.QueryEscape(cursor)
-		}
-		status, b, err := harness.Request{Method: http.MethodGet, URL: path, APIKey: c.Admin.Key}.Send(ctx, c.Client())
-		if err != nil {
-			return nil, err
-		}
-		var page struct {
-			Items []struct {
-				ID    string `json:"id"`
-				Names []struct {
-					Full string `json:"full"`
-				} `json:"names"`
-			} `json:"items"`
-			Next string `json:"next"`
-		}
-		if err := json.Unmarshal(b, &page); err != nil || status != http.StatusOK {
-			return nil, fmt.Errorf("status %d", status)
-		}
-		for _, e := range page.Items {
-			if len(e.Names) > 0 {
-				all = append(all, entry{e.ID, e.Names[0].Full})
-			}
-		}
-		if cursor = page.Next; cursor == "" {
-			return all, nil
+	for _, e := range items {
+		if len(e.Names) > 0 {
+			all = append(all, entry{e.ID, e.Names[0].Full})
 		}
 	}
+	return all, err
 }

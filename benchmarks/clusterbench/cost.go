@@ -2,6 +2,7 @@ package clusterbench
 
 import (
 	"os"
+	"time"
 
 	"vigie/benchmarks"
 )
@@ -26,47 +27,48 @@ type Cost struct {
 	Client   CPU `json:"client"`
 }
 
-// meter reads processes' times now and later.
-type meter struct {
-	pids   []int // the leader's first
-	before []CPU
-}
+func (c CPU) total() float64 { return c.User + c.System }
 
-// newMeter begins with the leader's process, the others', and this one.
-func newMeter(leader int, others []int) (*meter, error) {
-	m := &meter{pids: append([]int{leader}, others...)}
-	m.pids = append(m.pids, os.Getpid())
-	var err error
-	m.before, err = m.read()
-	return m, err
-}
+func (c CPU) divide(by float64) CPU { return CPU{User: c.User / by, System: c.System / by} }
 
-func (m *meter) read() ([]CPU, error) {
-	out := make([]CPU, len(m.pids))
-	for i, pid := range m.pids {
-		var err error
-		if out[i], err = cpuOf(pid); err != nil {
-			return nil, err
+// measureCPU runs work. It returns the seconds that this took, and the processor time that each process used meanwhile.
+func measureCPU(pids []int, work func() error) (seconds float64, used []CPU, err error) {
+	used = make([]CPU, len(pids))
+	for i, pid := range pids {
+		if used[i], err = cpuOf(pid); err != nil {
+			return 0, nil, err
 		}
 	}
-	return out, nil
+	begin := time.Now()
+	if err := work(); err != nil {
+		return 0, nil, err
+	}
+	seconds = time.Since(begin).Seconds()
+	for i, pid := range pids {
+		now, err := cpuOf(pid)
+		if err != nil {
+			return 0, nil, err
+		}
+		used[i] = CPU{User: now.User - used[i].User, System: now.System - used[i].System}
+	}
+	return seconds, used, nil
 }
 
-// perWrite gives what each of n writes cost since the meter began.
-func (m *meter) perWrite(n int) (Cost, error) {
-	after, err := m.read()
-	if err != nil || n == 0 {
-		return Cost{}, err
+// divideCost gives the cost of one of so many writes. The first of the nodes is the leader.
+func divideCost(client CPU, nodes []CPU, writes int) Cost {
+	millions := float64(writes) / 1e6
+	followers := sumCPU(nodes[1:]).divide(float64(len(nodes) - 1))
+	return Cost{Leader: nodes[0].divide(millions), Follower: followers.divide(millions), Client: client.divide(millions)}
+}
+
+func sumCPU(list []CPU) (sum CPU) {
+	for _, c := range list {
+		sum = CPU{User: sum.User + c.User, System: sum.System + c.System}
 	}
-	per := make([]CPU, len(after))
-	for i := range after {
-		per[i] = CPU{User: (after[i].User - m.before[i].User) * 1e6 / float64(n), System: (after[i].System - m.before[i].System) * 1e6 / float64(n)}
-	}
-	last := len(per) - 1
-	c := Cost{Leader: per[0], Client: per[last]}
-	for _, p := range per[1:last] {
-		c.Follower.User += p.User / float64(last-1)
-		c.Follower.System += p.System / float64(last-1)
-	}
-	return c, nil
+	return sum
+}
+
+// listPIDs returns this process, the leader's, and those of the other nodes.
+func (b *bench) listPIDs(leader int) []int {
+	return append([]int{os.Getpid(), b.c.PID(leader)}, otherPIDs(b.c, leader)...)
 }

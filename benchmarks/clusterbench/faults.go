@@ -9,10 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
-
 	"vigie/benchmarks"
 	"vigie/benchmarks/chaos"
+	"vigie/benchmarks/internal/harness"
 )
 
 // Gaps sums up how long nobody could write: per fault the longest time without an
@@ -42,125 +41,92 @@ const (
 )
 
 // faults kills leaders, moves leadership, and restarts nodes, on one cluster.
-func (b *bench) faults(ctx context.Context) error {
-	if b.Kills > 0 {
-		g, err := b.gaps(ctx, b.Kills, fault{"kill -9 of the leader", "KILL", true, b.kill})
-		if err != nil {
-			return err
-		}
-		b.report.Kills = g
+func (b *bench) faults(ctx context.Context) (err error) {
+	if b.report.Kills, err = b.gaps(ctx, b.Kills, fault{"kill -9 of the leader", "KILL", true}); err != nil {
+		return err
 	}
-	if b.Transfers > 0 {
-		g, err := b.gaps(ctx, b.Transfers, fault{"planned transfer", "MOVE", false, b.transfer})
-		if err != nil {
-			return err
-		}
-		b.report.Transfers = g
+	if b.report.Transfers, err = b.gaps(ctx, b.Transfers, fault{"planned transfer", "MOVE", false}); err != nil || b.Rolls <= 0 {
+		return err
 	}
-	if b.Rolls > 0 {
-		return b.rolling(ctx)
-	}
-	return nil
+	return b.rolling(ctx)
 }
 
 // fault is one kind of fault. The names of entries written meanwhile begin with
-// series. When the leader dies, no client is its own.
+// series. The leader either dies, and then no client is its own, or is asked to hand over.
 type fault struct {
 	what, series string
 	dies         bool
-	// do makes it and says when it was and how long the call took. heal, when not
-	// nil, mends it after the writers have stopped and says how long that took.
-	do func(ctx context.Context, leader int) (at time.Time, call time.Duration, heal func() (time.Duration, error), err error)
 }
 
-// gaps makes a fault a number of times.
-func (b *bench) gaps(ctx context.Context, runs int, f fault) (*Gaps, error) {
+// faultRuns collects the runs of one fault. steps are the times of the leader's restart, or of the request to hand over.
+type faultRuns struct {
+	acked       map[string]string
+	gaps, steps []time.Duration
+}
+
+// gaps makes a fault a number of times. It returns nil for no runs.
+func (b *bench) gaps(ctx context.Context, runs int, f fault) (out *Gaps, err error) {
+	if runs <= 0 {
+		return nil, nil
+	}
 	rnd := rand.New(rand.NewPCG(uint64(runs), 1))
-	out := &Gaps{}
-	acked := map[string]string{}
-	var all, calls, restarts []time.Duration
+	seen := &faultRuns{acked: map[string]string{}}
 	for n := range runs {
 		if n%10 == 0 {
 			b.Progress(fmt.Sprintf("%s, %d of %d", f.what, n+1, runs))
 		}
-		w, took, call, restart, err := b.once(ctx, rnd, f, fmt.Sprintf("%s%04d", f.series, n))
-		if err != nil {
+		if err := b.once(ctx, rnd, f, fmt.Sprintf("%s%04d", f.series, n), seen); err != nil {
 			return nil, fmt.Errorf("%s, run %d: %w", f.what, n+1, err)
 		}
-		maps.Copy(acked, w.acked)
-		all, out.Runs = append(all, took), out.Runs+1
-		if call > 0 {
-			calls = append(calls, call)
-		}
-		if restart > 0 {
-			restarts = append(restarts, restart)
-		}
 	}
-	out.Gap = benchmarks.Summarise(all)
-	for to, list := range map[**benchmarks.Latency][]time.Duration{&out.Call: calls, &out.Restart: restarts} {
-		if len(list) > 0 {
-			l := benchmarks.Summarise(list)
-			*to = &l
-		}
+	out = &Gaps{Runs: runs, Gap: benchmarks.Summarise(seen.gaps), Acked: len(seen.acked)}
+	if f.dies {
+		out.Restart = new(benchmarks.Summarise(seen.steps))
+	} else {
+		out.Call = new(benchmarks.Summarise(seen.steps))
 	}
-	out.Acked = len(acked)
-	var err error
-	out.Lost, out.Wrong, err = chaos.Lost(ctx, b.c, acked)
-	if err != nil {
-		return nil, fmt.Errorf("look for lost writes: %w", err)
-	}
-	return out, nil
+	out.Lost, out.Wrong, err = chaos.Lost(ctx, b.c, seen.acked)
+	return out, err
 }
 
 // once makes one fault while clients of the nodes that go on write, mends it, and
 // waits until all nodes agree.
-func (b *bench) once(ctx context.Context, rnd *rand.Rand, f fault, series string) (w *writers, took, call, restart time.Duration, err error) {
+func (b *bench) once(ctx context.Context, rnd *rand.Rand, f fault, series string, seen *faultRuns) error {
 	ctx, cancel := context.WithTimeout(ctx, settle)
 	defer cancel()
 	leader, err := b.c.Leader(ctx)
 	if err != nil {
-		return nil, 0, 0, 0, err
+		return err
 	}
-	w = startWriters(ctx, b.c, slices.DeleteFunc(all(b.c), func(i int) bool { return f.dies && i == leader }), series)
+	w := startWriters(ctx, b.c, slices.DeleteFunc(harness.ListNodes(b.c), func(i int) bool { return f.dies && i == leader }), series)
 	defer w.stop()
 	begin := time.Now()
 	if err := w.until(ctx, begin); err != nil {
-		return nil, 0, 0, 0, err
+		return err
 	}
 	if err := harness.Sleep(ctx, quiet+time.Duration(rnd.Int64N(int64(quiet/2)))); err != nil {
-		return nil, 0, 0, 0, err
+		return err
 	}
-	at, call, heal, err := f.do(ctx, leader)
-	if err == nil {
-		err = w.until(ctx, time.Now())
+	at := time.Now()
+	if f.dies {
+		b.c.Kill9(leader)
+	} else if err := harness.CallPatiently(ctx, b.c, leader, http.MethodPost, "/v1/cluster/transfer", nil, nil); err != nil {
+		return err
 	}
-	if err != nil {
-		return nil, 0, 0, 0, err
+	step := time.Since(at)
+	if err := w.until(ctx, time.Now()); err != nil {
+		return err
 	}
 	w.stop()
-	if heal != nil {
-		if restart, err = heal(); err != nil {
-			return nil, 0, 0, 0, err
+	if f.dies {
+		begin = time.Now()
+		if err := b.c.Restart(ctx, leader); err != nil {
+			return err
 		}
+		step = time.Since(begin)
 	}
+	maps.Copy(seen.acked, w.acked)
+	seen.gaps, seen.steps = append(seen.gaps, gap(w.spans, at)), append(seen.steps, step)
 	_, err = b.c.Converge(ctx, 1)
-	return w, gap(w.spans, at), call, restart, err
-}
-
-// kill ends the leader's process as a power cut would.
-func (b *bench) kill(ctx context.Context, leader int) (time.Time, time.Duration, func() (time.Duration, error), error) {
-	at := time.Now()
-	b.c.Kill9(leader)
-	return at, 0, func() (time.Duration, error) {
-		begin := time.Now()
-		err := b.c.Restart(ctx, leader)
-		return time.Since(begin), err
-	}, nil
-}
-
-// transfer asks the leader to hand over.
-func (b *bench) transfer(ctx context.Context, leader int) (time.Time, time.Duration, func() (time.Duration, error), error) {
-	at := time.Now()
-	err := must(ctx, b.c, leader, http.MethodPost, "/v1/cluster/transfer", nil, nil)
-	return at, time.Since(at), nil, err
+	return err
 }

@@ -1,15 +1,13 @@
 package clusterbench
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"net"
-	"strconv"
-	"time"
+	"net/netip"
 
 	"vigie/benchmarks/internal/harness"
-
 	"vigie/cluster/clustertest"
 )
 
@@ -37,29 +35,18 @@ type IdleTraffic struct {
 // profiles are the link profiles whose idle clusters are listened to.
 var profiles = []string{"lan", "regional", "satellite"}
 
-// idleCluster is three voters and a nonvoter of one profile.
-type idleCluster struct {
-	profile string
-	c       *clustertest.Cluster
-	leader  int
-	before  []CPU
-}
-
-// idle listens to one idle cluster per profile, all at once.
+// idle listens to one idle cluster per profile, all at once. Each has three voters and a nonvoter.
 func (b *bench) idle(ctx context.Context) (err error) {
-	var list []*idleCluster
-	defer func() {
-		for _, ic := range list {
-			err = errors.Join(err, b.stop(ic.c))
-		}
-	}()
+	var clusters []*clustertest.Cluster
+	var nodes []owner
 	for _, profile := range profiles {
 		b.Progress("idle nodes, link profile " + profile)
-		c, err := b.start(ctx, map[string]string{"link.profile": profile})
-		if err != nil {
-			return err
+		c, startErr := harness.StartCluster(ctx, clustertest.Options{Binary: b.Binary, Set: map[string]string{"link.profile": profile}})
+		if startErr != nil {
+			return startErr
 		}
-		list = append(list, &idleCluster{profile: profile, c: c})
+		defer func() { err = errors.Join(err, harness.RemoveCluster(c)) }()
+		clusters = append(clusters, c)
 		i, err := c.Admit(ctx, "nonvoter")
 		if err != nil {
 			return err
@@ -70,84 +57,67 @@ func (b *bench) idle(ctx context.Context) (err error) {
 		if _, err := c.Converge(ctx, 1); err != nil {
 			return err
 		}
+		for i := range c.Len() {
+			nodes = append(nodes, newOwner(c.PID(i), c.ClusterAddr(i)))
+		}
 	}
 	if err := harness.Sleep(ctx, b.Idle/10); err != nil { // what a new node has to do is over
 		return err
 	}
-	w, err := listen(owners(list))
-	if errors.Is(err, ErrRights) {
-		b.report.Skipped = append(b.report.Skipped, "idle traffic: "+err.Error())
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	return b.hear(ctx, list, w)
+	return b.reportIdle(ctx, clusters, nodes)
 }
 
-// owners gives the process and the port of every node.
-func owners(list []*idleCluster) []owner {
-	var out []owner
-	for _, ic := range list {
-		for _, i := range all(ic.c) {
-			_, port, err := net.SplitHostPort(ic.c.ClusterAddr(i))
-			n, cerr := strconv.Atoi(port)
-			if err != nil || cerr != nil {
-				panic("an address without a port") // clustertest makes them
-			}
-			out = append(out, owner{pid: ic.c.PID(i), port: uint16(n)})
-		}
-	}
-	return out
-}
-
-// hear listens for a while and reports every node.
-func (b *bench) hear(ctx context.Context, list []*idleCluster, w *wire) error {
-	for _, ic := range list {
-		var err error
-		if ic.leader, err = ic.c.Leader(ctx); err != nil {
-			return errors.Join(err, w.close())
-		}
-		for _, i := range all(ic.c) {
-			used, err := cpuOf(ic.c.PID(i))
-			if err != nil {
-				return errors.Join(err, w.close())
-			}
-			ic.before = append(ic.before, used)
+// reportIdle listens for a while and reports every node.
+func (b *bench) reportIdle(ctx context.Context, clusters []*clustertest.Cluster, nodes []owner) (err error) {
+	leaders := make([]int, len(clusters))
+	for k, c := range clusters {
+		if leaders[k], err = c.Leader(ctx); err != nil {
+			return err
 		}
 	}
 	b.Progress(fmt.Sprintf("listening to idle nodes for %v", b.Idle))
-	w.reset()
-	begin := time.Now()
-	err := harness.Sleep(ctx, b.Idle)
-	took := time.Since(begin).Seconds()
-	counts, herr := w.counts()
-	if err := errors.Join(err, herr, w.close()); err != nil {
-		return fmt.Errorf("listen to the wire: %w", err)
+	heard, err := measureTraffic(nodes, func() error { return harness.Sleep(ctx, b.Idle) })
+	if err != nil {
+		return err
 	}
-	for _, ic := range list {
-		if now, err := ic.c.Leader(ctx); err != nil || now != ic.leader {
-			return errors.Join(fmt.Errorf("the leader of the idle cluster %s changed: it wasn't idle", ic.profile), err)
+	for k, c := range clusters {
+		if now, err := c.Leader(ctx); err != nil || now != leaders[k] {
+			return errors.Join(fmt.Errorf("the leader of the idle cluster %s changed: it wasn't idle", profiles[k]), err)
 		}
-		for _, i := range all(ic.c) {
-			used, err := cpuOf(ic.c.PID(i))
-			if err != nil {
-				return err
-			}
-			n := counts[ic.c.PID(i)]
-			t := IdleTraffic{Profile: ic.profile, Node: "voter", Seconds: took, Packets: n.packets, Sent: n.sent, Got: n.got}
-			switch i {
-			case ic.leader:
-				t.Node = "leader"
-			case ic.c.Len() - 1:
-				t.Node = "nonvoter"
-			}
-			hours := took / time.Hour.Seconds()
-			t.PerHour = float64(n.sent+n.got) / hours
-			t.GBPerMonth = t.PerHour * 24 * 30 / 1e9
-			t.CPUPerHour = CPU{User: (used.User - ic.before[i].User) / hours, System: (used.System - ic.before[i].System) / hours}
+		roles := map[int]string{leaders[k]: "leader", c.Len() - 1: "nonvoter"}
+		for i := range c.Len() {
+			t := heard[c.PID(i)]
+			t.Profile, t.Node = profiles[k], cmp.Or(roles[i], "voter")
 			b.report.Idle = append(b.report.Idle, t)
 		}
 	}
 	return nil
+}
+
+// newOwner pairs a process with the port of an address that clustertest has made.
+func newOwner(pid int, addr string) owner { return owner{pid, netip.MustParseAddrPort(addr).Port()} }
+
+// measureTraffic returns, by process id, what the nodes exchange while work runs.
+func measureTraffic(nodes []owner, work func() error) (map[int]IdleTraffic, error) {
+	w, err := listen(nodes)
+	if err != nil {
+		return nil, err
+	}
+	var pids []int
+	for _, o := range nodes {
+		pids = append(pids, o.pid)
+	}
+	seconds, used, err := measureCPU(pids, work)
+	counts, countErr := w.counts()
+	if err := errors.Join(err, countErr, w.close()); err != nil {
+		return nil, fmt.Errorf("listen to the wire: %w", err)
+	}
+	heard, hours := map[int]IdleTraffic{}, seconds/3600
+	for i, pid := range pids {
+		n := counts[pid]
+		t := IdleTraffic{Seconds: seconds, Packets: n.packets, Sent: n.sent, Got: n.got, PerHour: float64(n.sent+n.got) / hours}
+		t.GBPerMonth, t.CPUPerHour = t.PerHour*24*30/1e9, used[i].divide(hours)
+		heard[pid] = t
+	}
+	return heard, nil
 }

@@ -8,12 +8,11 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/url"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
 )
 
@@ -29,26 +28,23 @@ type lean struct {
 
 // newLean connects to a node with the administrator's key.
 func newLean(ctx context.Context, c *clustertest.Cluster, node int) (*lean, error) {
-	u, err := url.Parse(c.URL(node))
-	if err != nil {
-		return nil, fmt.Errorf("read a node's address: %w", err)
-	}
 	trusted, ok := c.Client().Transport.(*http.Transport)
 	if !ok {
 		return nil, errors.New("the cluster's client has another transport than Go's")
 	}
 	d := tls.Dialer{Config: trusted.TLSClientConfig.Clone()}
-	conn, err := d.DialContext(ctx, "tcp", u.Host)
+	conn, err := d.DialContext(ctx, "tcp", c.Addr(node))
 	if err != nil {
 		return nil, fmt.Errorf("connect to %s: %w", c.Name(node), err)
 	}
-	head := "POST /v1/entries HTTP/1.1\r\nHost: " + u.Host + "\r\nContent-Type: application/json\r\nAuthorization: Bearer " + c.Admin.Key + "\r\nContent-Length: "
+	head := "POST /v1/entries HTTP/1.1\r\nHost: " + c.Addr(node) + "\r\nContent-Type: application/json\r\nAuthorization: Bearer " +
+		c.Admin.Key + "\r\nContent-Length: "
 	return &lean{conn: conn.(*tls.Conn), r: bufio.NewReader(conn), head: head}, nil
 }
 
 // create sends an entry and gives the answer's status.
 func (l *lean) create(body []byte) (int, error) {
-	if err := l.conn.SetDeadline(time.Now().Add(patience)); err != nil {
+	if err := l.conn.SetDeadline(time.Now().Add(harness.Timeout)); err != nil {
 		return 0, fmt.Errorf("set a deadline: %w", err)
 	}
 	l.buf = append(l.buf[:0], l.head...)
@@ -83,27 +79,4 @@ func (l *lean) create(body []byte) (int, error) {
 		return 0, fmt.Errorf("read an answer: %w", err)
 	}
 	return status, nil
-}
-
-// leans are connected clients.
-type leans []*lean
-
-func (b *bench) leans(ctx context.Context, node, n int) (leans, error) {
-	var out leans
-	for range n {
-		l, err := newLean(ctx, b.c, node)
-		if err != nil {
-			return nil, errors.Join(err, out.close())
-		}
-		out = append(out, l)
-	}
-	return slices.Clip(out), nil
-}
-
-func (l leans) close() error {
-	var errs []error
-	for _, one := range l {
-		errs = append(errs, one.conn.Close())
-	}
-	return errors.Join(errs...)
 }

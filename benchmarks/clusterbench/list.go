@@ -6,13 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"sync"
-	"sync/atomic"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
-
 	"vigie/benchmarks/gen"
+	"vigie/benchmarks/internal/harness"
 )
 
 // Import is a bulk import: requests of batchLines entries with a name and a
@@ -36,14 +33,14 @@ type Start struct {
 }
 
 const (
-	batchLines = 256
+	batchLines = harness.ImportLines
 	importers  = 4
 )
 
 // target is the entry that a search must find, and what it must have compared.
 type target struct {
 	name    string
-	body    []byte
+	body    json.RawMessage
 	gallery int
 }
 
@@ -91,20 +88,16 @@ func (b *bench) fill(ctx context.Context) (*target, error) {
 		return nil, err
 	}
 	b.Progress(fmt.Sprintf("importing %d entries", b.Entries))
-	m, err := newMeter(b.c.PID(leader), otherPIDs(b.c, leader))
+	took, used, err := measureCPU(b.listPIDs(leader), func() error {
+		return harness.RunQueue(importers, len(requests), func(i int) error {
+			return b.persist(ctx, leader, requests[i], fmt.Sprintf("benchmark-import-%06d", i))
+		})
+	})
 	if err != nil {
 		return nil, err
 	}
-	begin := time.Now()
-	if err := b.send(ctx, leader, requests); err != nil {
-		return nil, err
-	}
-	took := time.Since(begin).Seconds()
-	im := &Import{Entries: b.Entries, Seconds: took, PerSecond: float64(b.Entries) / took}
-	if im.Cost, err = m.perWrite(b.Entries); err != nil {
-		return nil, err
-	}
-	b.report.Import = im
+	cost := divideCost(used[0], used[1:], b.Entries)
+	b.report.Import = &Import{Entries: b.Entries, Seconds: took, PerSecond: float64(b.Entries) / took, Cost: cost}
 	return &target{name: names[b.Entries-1], gallery: b.Entries, body: harness.EncodeJSON(map[string]any{
 		"purpose": "test", "reason": "benchmark", "names": []map[string]any{{"full": names[b.Entries-1]}},
 		"templates": []map[string]any{{"values": templates[b.Entries-1], "model": b.cal.Model()}},
@@ -113,78 +106,28 @@ func (b *bench) fill(ctx context.Context) (*target, error) {
 
 // requests makes the requests of an import: an entry for each name and template.
 func (b *bench) requests(names []string, templates [][]float32) [][]byte {
+	entry := func(i int) map[string]any { return harness.MakeEntry(names[i], templates[i], b.cal.Model()) }
 	var out [][]byte
 	for at := 0; at < len(names); at += batchLines {
-		var lines []map[string]any
-		for i := at; i < min(at+batchLines, len(names)); i++ {
-			lines = append(lines, map[string]any{"line": i + 1, "entry": harness.MakeEntry(names[i], templates[i], b.cal.Model())})
-		}
-		out = append(out, harness.EncodeJSON(map[string]any{"label": "benchmark", "lines": lines}))
+		out = append(out, harness.EncodeImport(at, len(names), entry))
 	}
 	return out
-}
-
-// send has the importers send all requests.
-func (b *bench) send(ctx context.Context, node int, requests [][]byte) error {
-	return b.importEach(ctx, node, "benchmark-import", func(i int) []byte {
-		if i < len(requests) {
-			return requests[i]
-		}
-		return nil
-	})
 }
 
 // importFor has the importers send requests over and over, each time for new entries, and
 // gives how many entries they wrote.
 func (b *bench) importFor(ctx context.Context, node int, requests [][]byte, series string, during time.Duration) (int, error) {
-	end := time.Now().Add(during)
-	var sent atomic.Int64
-	err := b.importEach(ctx, node, series, func(i int) []byte {
-		if time.Now().After(end) {
-			return nil
-		}
-		sent.Add(1)
-		return requests[i%(len(requests)-1)] // the last has fewer lines
+	times, _, err := harness.TimeCalls(ctx, importers, during, func(_, i int) error {
+		return b.persist(ctx, node, requests[i%(len(requests)-1)], fmt.Sprintf("%s-%06d", series, i)) // the last has fewer lines
 	})
-	return int(sent.Load()) * batchLines, err
-}
-
-// importEach has the importers send requests until there is none.
-func (b *bench) importEach(ctx context.Context, node int, series string, request func(i int) []byte) error {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	var next atomic.Int64
-	var wg sync.WaitGroup
-	for range importers {
-		wg.Go(func() {
-			for ctx.Err() == nil {
-				i := int(next.Add(1)) - 1
-				body := request(i)
-				if body == nil {
-					return
-				}
-				var out struct {
-					Rejected int `json:"rejected"`
-				}
-				err := b.persist(ctx, node, body, fmt.Sprintf("%s-%06d", series, i), &out)
-				if err == nil && out.Rejected > 0 {
-					err = fmt.Errorf("%d lines were rejected", out.Rejected)
-				}
-				if err != nil {
-					cancel(err)
-				}
-			}
-		})
-	}
-	wg.Wait()
-	return context.Cause(ctx)
+	return len(times) * batchLines, err
 }
 
 // persist sends one request of the import until a node takes it, under one idempotency
 // key, as the command line does: on a busy machine the leader may change meanwhile.
-func (b *bench) persist(ctx context.Context, node int, body []byte, key string, out any) error {
+func (b *bench) persist(ctx context.Context, node int, body []byte, key string) error {
 	for ; ; node = (node + 1) % b.c.Len() {
-		status, answer, err := send(ctx, b.c, node, http.MethodPost, "/v1/imports/bench/entries", body, key)
+		status, answer, err := harness.Send(ctx, b.c, node, http.MethodPost, "/v1/imports/bench/entries", body, key)
 		switch {
 		case ctx.Err() != nil:
 			return ctx.Err()
@@ -193,7 +136,11 @@ func (b *bench) persist(ctx context.Context, node int, body []byte, key string, 
 		case status != http.StatusOK:
 			return fmt.Errorf("%s: import: %d %.300s", b.c.Name(node), status, answer)
 		default:
-			return json.Unmarshal(answer, out)
+			var out struct{ Rejected int }
+			if err := json.Unmarshal(answer, &out); err != nil || out.Rejected == 0 {
+				return err
+			}
+			return fmt.Errorf("%d lines were rejected", out.Rejected)
 		}
 	}
 }
@@ -226,9 +173,9 @@ func (b *bench) rest(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*settle)
 	defer cancel()
 	question := harness.EncodeJSON(map[string]any{"purpose": "test", "reason": "benchmark", "text": "Derniere"})
-	for _, node := range all(b.c) {
+	for _, node := range harness.ListNodes(b.c) {
 		for {
-			status, answer, err := send(ctx, b.c, node, http.MethodPost, "/v1/entries/search?consistency=local", question, "")
+			status, answer, err := harness.Send(ctx, b.c, node, http.MethodPost, "/v1/entries/search?consistency=local", question, "")
 			if err == nil && status == http.StatusOK {
 				break
 			}
@@ -248,28 +195,16 @@ func (b *bench) rest(ctx context.Context) error {
 // row, two minutes at most: a text index goes on merging after it answers, and after a node
 // was taken out the others seal their records anew.
 func (b *bench) calm(ctx context.Context) error {
-	used := func() (sum float64, err error) {
-		for _, pid := range otherPIDs(b.c, -1) {
-			c, err := cpuOf(pid)
-			if err != nil {
-				return 0, err
-			}
-			sum += c.User + c.System
+	for quiet, end := 0, time.Now().Add(2*time.Minute); quiet < 3 && time.Now().Before(end); quiet++ {
+		_, used, err := measureCPU(otherPIDs(b.c, -1), func() error { return harness.Sleep(ctx, time.Second) })
+		if err != nil {
+			return err
 		}
-		return sum, nil
-	}
-	before, err := used()
-	for quiet, end := 0, time.Now().Add(2*time.Minute); err == nil && quiet < 3 && time.Now().Before(end); quiet++ {
-		if harness.Sleep(ctx, time.Second) != nil {
-			return ctx.Err()
-		}
-		now := 0.0
-		if now, err = used(); now-before > 0.3 {
+		if sumCPU(used).total() > 0.3 {
 			quiet = -1
 		}
-		before = now
 	}
-	return err
+	return nil
 }
 
 // joinOne adds a nonvoter and takes it out again.
@@ -303,12 +238,12 @@ func (b *bench) remove(ctx context.Context, node int) error {
 			Name string `json:"name"`
 		} `json:"members"`
 	}
-	if err := must(ctx, b.c, leader, http.MethodGet, "/v1/cluster", nil, &st); err != nil {
+	if err := harness.CallPatiently(ctx, b.c, leader, http.MethodGet, "/v1/cluster", nil, &st); err != nil {
 		return err
 	}
 	for _, m := range st.Members {
 		if m.Name == b.c.Name(node) {
-			err = must(ctx, b.c, leader, http.MethodDelete, "/v1/cluster/members/"+m.ID, nil, nil)
+			err = harness.CallPatiently(ctx, b.c, leader, http.MethodDelete, "/v1/cluster/members/"+m.ID, nil, nil)
 		}
 	}
 	b.c.Kill9(node)
@@ -352,16 +287,12 @@ func (b *bench) startUntil(ctx context.Context, node int, t *target) (took time.
 // finds asks one node for the target.
 func (b *bench) finds(ctx context.Context, node int, t *target) bool {
 	var lead struct {
-		Candidates []struct {
-			Names []struct {
-				Full string `json:"full"`
-			} `json:"names"`
-		} `json:"candidates"`
-		Point struct {
+		Candidates []harness.ListedEntry
+		Point      struct {
 			Gallery int `json:"gallery_size"`
 		} `json:"operating_point"`
 	}
-	if err := must(ctx, b.c, node, http.MethodPost, "/v1/match", t.body, &lead); err != nil {
+	if err := harness.CallPatiently(ctx, b.c, node, http.MethodPost, "/v1/match", t.body, &lead); err != nil {
 		return false
 	}
 	return lead.Point.Gallery == t.gallery && len(lead.Candidates) > 0 && len(lead.Candidates[0].Names) > 0 && lead.Candidates[0].Names[0].Full == t.name

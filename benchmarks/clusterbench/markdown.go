@@ -146,15 +146,11 @@ func profileTable(b *strings.Builder, list []NodeProfile) {
 		}
 		b.WriteString("\n")
 	}
-	top := list[0].Top
-	b.WriteString("\nMost samples of the leader end in")
-	for i, s := range top[:min(len(top), 8)] {
-		if i > 0 {
-			b.WriteString(",")
-		}
-		fmt.Fprintf(b, " `%s` (%.1f %%)", s.What, s.Percent)
+	var top []string
+	for _, s := range list[0].Top[:min(len(list[0].Top), 8)] {
+		top = append(top, fmt.Sprintf("`%s` (%.1f %%)", s.What, s.Percent))
 	}
-	b.WriteString(".\n")
+	fmt.Fprintf(b, "\nMost samples of the leader end in %s.\n", strings.Join(top, ", "))
 }
 
 // percent is a share as text, "" where there is none.

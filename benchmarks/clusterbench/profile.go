@@ -2,6 +2,7 @@ package clusterbench
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -12,7 +13,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"vigie/benchmarks/gen"
 )
@@ -131,8 +131,7 @@ const profileClients = 64
 // while a list is imported.
 func (b *bench) profile(ctx context.Context) error {
 	if _, err := exec.LookPath("perf"); err != nil {
-		b.report.Skipped = append(b.report.Skipped, "profile: no perf")
-		return nil
+		return errNoPerf
 	}
 	leader, err := b.c.Leader(ctx)
 	if err != nil {
@@ -166,16 +165,12 @@ func (b *bench) profile(ctx context.Context) error {
 }
 
 // sampleBoth samples the leader and then a follower, each under the same load, which gives
-// how many entries it wrote. It gives nothing where perf does not work.
+// how many entries it wrote.
 func (b *bench) sampleBoth(ctx context.Context, leader int, load string, run func(context.Context) (int, error)) ([]NodeProfile, error) {
 	var out []NodeProfile
 	for i, what := range []string{"leader", "follower"} {
 		b.Progress("profile of the " + what + " under " + load)
 		p, err := b.sample(ctx, (leader+i)%b.c.Len(), run)
-		if errors.Is(err, errNoPerf) {
-			b.report.Skipped = append(b.report.Skipped, "profile: "+err.Error())
-			return nil, nil
-		}
 		if err != nil {
 			return nil, err
 		}
@@ -185,7 +180,7 @@ func (b *bench) sampleBoth(ctx context.Context, leader int, load string, run fun
 	return out, nil
 }
 
-// errNoPerf: the kernel does not let perf look.
+// errNoPerf: perf is missing, or the kernel does not let perf look.
 var errNoPerf = errors.New("perf does not work here")
 
 // sample has perf look at one node for WriteTime, under a load that lasts as long.
@@ -199,11 +194,6 @@ func (b *bench) sample(ctx context.Context, node int, run func(context.Context) 
 	pid := b.c.PID(node)
 	// Frame pointers: Go keeps them, and so kernel and user stacks come whole.
 	perf := exec.CommandContext(ctx, "perf", "record", "-F", "499", "--call-graph", "fp", "-o", data, "-p", fmt.Sprint(pid), "--", "sleep", fmt.Sprint(b.WriteTime.Seconds()))
-	before, err := cpuOf(pid)
-	if err != nil {
-		return nil, err
-	}
-	begin := time.Now()
 	done := make(chan error, 1)
 	go func() {
 		out, err := perf.CombinedOutput()
@@ -212,36 +202,30 @@ func (b *bench) sample(ctx context.Context, node int, run func(context.Context) 
 		}
 		done <- err
 	}()
-	written, err := run(ctx)
-	took := time.Since(begin).Seconds()
-	after, cerr := cpuOf(pid)
-	if err := errors.Join(err, cerr, <-done); err != nil {
+	var written int
+	took, used, err := measureCPU([]int{pid}, func() (err error) {
+		written, err = run(ctx)
+		return err
+	})
+	if err := errors.Join(err, <-done); err != nil {
 		return nil, err
 	}
-	p := &NodeProfile{Seconds: took, PerSecond: float64(written) / took}
-	p.Cores = (after.User + after.System - before.User - before.System) / took
+	p := &NodeProfile{Seconds: took, PerSecond: float64(written) / took, Cores: used[0].total() / took}
 	return p, p.read(ctx, data)
 }
 
 // read counts the samples of a file that perf wrote.
 func (p *NodeProfile) read(ctx context.Context, data string) error {
-	cmd := exec.CommandContext(ctx, "perf", "script", "-i", data, "-F", "ip,sym")
-	out, err := cmd.StdoutPipe()
-	if err != nil {
-		return fmt.Errorf("make a pipe: %w", err)
-	}
-	if err := cmd.Start(); err != nil {
-		return fmt.Errorf("start perf script: %w", err)
-	}
+	out, scriptErr := exec.CommandContext(ctx, "perf", "script", "-i", data, "-F", "ip,sym").Output()
 	by, owners, top := map[string]int{}, map[string]int{}, map[string]int{}
 	inOwned := owned()
-	err = parseScript(out, func(stack []string) {
+	err := parseScript(bytes.NewReader(out), func(stack []string) {
 		p.Samples++
 		by[classify(rules, stack)]++
 		owners[classify(inOwned, stack)]++
 		top[stack[0]]++
 	})
-	if err := errors.Join(err, cmd.Wait()); err != nil {
+	if err := errors.Join(err, scriptErr); err != nil {
 		return fmt.Errorf("read what perf wrote: %w", err)
 	}
 	if p.Samples == 0 {

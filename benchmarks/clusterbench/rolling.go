@@ -7,10 +7,9 @@ import (
 	"sync"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
-
 	"vigie/benchmarks"
 	"vigie/benchmarks/chaos"
+	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
 )
 
@@ -39,7 +38,7 @@ const readEvery = 10 * time.Millisecond
 
 // rolling restarts every node under load.
 func (b *bench) rolling(ctx context.Context) error {
-	w := startWriters(ctx, b.c, all(b.c), "ROLL")
+	w := startWriters(ctx, b.c, harness.ListNodes(b.c), "ROLL")
 	defer w.stop()
 	r := startReaders(ctx, b.c)
 	defer r.stop()
@@ -107,7 +106,7 @@ func (r *readers) read(ctx context.Context, own int) {
 	begin := time.Now()
 	body := []byte(`{"purpose":"test","reason":"benchmark","names":[{"full":"Specimen Nobody"}]}`)
 	for k := range r.c.Len() {
-		status, _, err := send(ctx, r.c, (own+k)%r.c.Len(), http.MethodPost, "/v1/match", body, "")
+		status, _, err := harness.Send(ctx, r.c, (own+k)%r.c.Len(), http.MethodPost, "/v1/match", body, "")
 		if ctx.Err() != nil {
 			return
 		}

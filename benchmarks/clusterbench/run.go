@@ -4,11 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 	"time"
 
 	"vigie/benchmarks"
+	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
 	"vigie/models"
 )
@@ -96,7 +96,9 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 		if opt.Only != "" && !strings.Contains(","+opt.Only+",", ","+step.name+",") {
 			continue
 		}
-		if err := step.run(ctx); err != nil {
+		if err := step.run(ctx); errors.Is(err, ErrRights) || errors.Is(err, errNoPerf) {
+			b.report.Skipped = append(b.report.Skipped, step.name+": "+err.Error())
+		} else if err != nil {
 			return nil, fmt.Errorf("%s: %w", step.name, err)
 		}
 	}
@@ -109,45 +111,11 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 // on runs a step on three new nodes.
 func (b *bench) on(step func(context.Context) error) func(context.Context) error {
 	return func(ctx context.Context) (err error) {
-		b.c, err = b.start(ctx, nil)
+		b.c, err = harness.StartCluster(ctx, clustertest.Options{Binary: b.Binary})
 		if err != nil {
 			return err
 		}
-		defer func() { err = errors.Join(err, b.stop(b.c)) }()
+		defer func() { err = errors.Join(err, harness.RemoveCluster(b.c)) }()
 		return step(ctx)
 	}
-}
-
-// start makes a cluster of three in a folder of its own.
-func (b *bench) start(ctx context.Context, set map[string]string) (*clustertest.Cluster, error) {
-	return b.startNodes(ctx, clustertest.Options{Nodes: 3, Set: set})
-}
-
-// startNodes runs the program as a cluster in a new folder.
-func (b *bench) startNodes(ctx context.Context, opt clustertest.Options) (*clustertest.Cluster, error) {
-	dir, err := os.MkdirTemp("", "vigie-cluster-bench-")
-	if err != nil {
-		return nil, fmt.Errorf("make a folder: %w", err)
-	}
-	opt.Binary, opt.Dir = b.Binary, dir
-	c, err := clustertest.Start(ctx, opt)
-	if err != nil {
-		return nil, errors.Join(fmt.Errorf("start the nodes: %w", err), os.RemoveAll(dir))
-	}
-	return c, nil
-}
-
-// stop ends a cluster of start and removes its folder.
-func (b *bench) stop(c *clustertest.Cluster) error {
-	folder := c.Dir(0)[:len(c.Dir(0))-len("/"+c.Name(0))]
-	return errors.Join(c.Close(), os.RemoveAll(folder))
-}
-
-// all are the numbers of the cluster's nodes.
-func all(c *clustertest.Cluster) []int {
-	out := make([]int, c.Len())
-	for i := range out {
-		out[i] = i
-	}
-	return out
 }

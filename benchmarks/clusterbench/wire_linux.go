@@ -1,7 +1,7 @@
 package clusterbench
 
 import (
-	"bufio"
+	"context"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -12,13 +12,15 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"vigie/benchmarks/internal/harness"
 )
 
 // wire counts the TCP packets on the loopback by their two ports.
 type wire struct {
 	fd   int
 	own  []owner
-	quit chan struct{}
+	quit context.CancelFunc
 	wg   sync.WaitGroup
 
 	mu      sync.Mutex
@@ -50,31 +52,20 @@ func listen(own []owner) (*wire, error) {
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("listen to the loopback: %w", err), unix.Close(fd))
 	}
-	w := &wire{fd: fd, own: own, quit: make(chan struct{})}
-	w.reset()
-	w.wg.Go(w.read)
-	w.wg.Go(w.look)
+	ctx, quit := context.WithCancel(context.Background())
+	w := &wire{fd: fd, own: own, quit: quit, packets: map[[2]uint16]traffic{}, ports: map[uint16]int{}}
+	for _, o := range own {
+		w.ports[o.port] = o.pid
+	}
+	w.wg.Go(func() { w.read(ctx) })
+	// This keeps track of which process holds which port.
+	w.wg.Go(func() { w.fail(harness.Poll(ctx, lookEvery, func() (bool, error) { return false, w.sockets() })) })
 	return w, nil
 }
 
-// reset forgets what was counted.
-func (w *wire) reset() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.packets, w.ports = map[[2]uint16]traffic{}, map[uint16]int{}
-	for _, o := range w.own {
-		w.ports[o.port] = o.pid
-	}
-}
-
-func (w *wire) read() {
+func (w *wire) read(ctx context.Context) {
 	buf := make([]byte, 128) // the headers are enough
-	for {
-		select {
-		case <-w.quit:
-			return
-		default:
-		}
+	for ctx.Err() == nil {
 		n, from, err := unix.Recvfrom(w.fd, buf, 0)
 		if err != nil {
 			if errors.Is(err, unix.EAGAIN) || errors.Is(err, unix.EINTR) {
@@ -92,23 +83,6 @@ func (w *wire) read() {
 			t := w.packets[[2]uint16{p.from, p.to}]
 			w.packets[[2]uint16{p.from, p.to}] = traffic{packets: t.packets + 1, sent: t.sent + p.size}
 			w.mu.Unlock()
-		}
-	}
-}
-
-// look keeps track of which process holds which port.
-func (w *wire) look() {
-	tick := time.NewTicker(lookEvery)
-	defer tick.Stop()
-	for {
-		if err := w.sockets(); err != nil {
-			w.fail(err)
-			return
-		}
-		select {
-		case <-tick.C:
-		case <-w.quit:
-			return
 		}
 	}
 }
@@ -145,14 +119,13 @@ func (w *wire) sockets() error {
 
 // socketPorts gives the local port of every TCP socket over IPv4, by inode.
 func socketPorts() (map[string]uint16, error) {
-	f, err := os.Open("/proc/net/tcp")
+	table, err := os.ReadFile("/proc/net/tcp")
 	if err != nil {
 		return nil, fmt.Errorf("list the sockets: %w", err)
 	}
-	defer f.Close()
 	out := map[string]uint16{}
-	for sc := bufio.NewScanner(f); sc.Scan(); {
-		field := strings.Fields(sc.Text())
+	for line := range strings.Lines(string(table)) {
+		field := strings.Fields(line)
 		if len(field) < 10 {
 			continue
 		}
@@ -170,7 +143,7 @@ func (w *wire) fail(err error) {
 	w.err = errors.Join(w.err, err)
 }
 
-// counts gives what each process exchanged since reset. It fails when packets were
+// counts gives what each process exchanged since listen. It fails when packets were
 // dropped or can't be told whose they are.
 func (w *wire) counts() (map[int]traffic, error) {
 	st, err := unix.GetsockoptTpacketStats(w.fd, unix.SOL_PACKET, unix.PACKET_STATISTICS)
@@ -201,7 +174,7 @@ func (w *wire) counts() (map[int]traffic, error) {
 }
 
 func (w *wire) close() error {
-	close(w.quit)
+	w.quit()
 	w.wg.Wait()
 	return unix.Close(w.fd) // nothing to add
 }

@@ -6,6 +6,5 @@ package clusterbench
 type wire struct{}
 
 func listen([]owner) (*wire, error)            { return nil, ErrRights }
-func (*wire) reset()                           {}
 func (*wire) counts() (map[int]traffic, error) { return nil, ErrRights }
 func (*wire) close() error                     { return nil }

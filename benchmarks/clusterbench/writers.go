@@ -5,11 +5,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
 
 	"vigie/benchmarks/internal/harness"
-
 	"vigie/cluster/clustertest"
 )
 
@@ -27,7 +27,6 @@ type writers struct {
 	mu    sync.Mutex
 	acked map[string]string // name to entry id
 	spans [][]span          // by writer
-	heard chan struct{}     // has one token after each acknowledgement
 }
 
 // pause is how long a refused client waits before it asks the next node.
@@ -37,7 +36,7 @@ const pause = 5 * time.Millisecond
 // no other writers use.
 func startWriters(ctx context.Context, c *clustertest.Cluster, nodes []int, series string) *writers {
 	ctx, quit := context.WithCancel(ctx)
-	w := &writers{c: c, quit: quit, acked: map[string]string{}, spans: make([][]span, len(nodes)), heard: make(chan struct{}, 1)}
+	w := &writers{c: c, quit: quit, acked: map[string]string{}, spans: make([][]span, len(nodes))}
 	for i, node := range nodes {
 		w.wg.Go(func() {
 			for n := 0; ctx.Err() == nil; n++ {
@@ -53,7 +52,7 @@ func (w *writers) write(ctx context.Context, i, node int, name string) {
 	body := harness.EncodeJSON(harness.MakeEntry(name, nil, ""))
 	begin := time.Now()
 	for ; ctx.Err() == nil; node = (node + 1) % w.c.Len() {
-		status, answer, err := send(ctx, w.c, node, http.MethodPost, "/v1/entries", body, name)
+		status, answer, err := harness.Send(ctx, w.c, node, http.MethodPost, "/v1/entries", body, name)
 		if err == nil && status == http.StatusCreated {
 			var out struct {
 				ID string `json:"id"`
@@ -63,10 +62,6 @@ func (w *writers) write(ctx context.Context, i, node int, name string) {
 			w.acked[name] = out.ID
 			w.spans[i] = append(w.spans[i], span{begin, time.Now()})
 			w.mu.Unlock()
-			select {
-			case w.heard <- struct{}{}:
-			default:
-			}
 			return
 		}
 		_ = harness.Sleep(ctx, pause) // The loop sees that ctx has ended.
@@ -76,24 +71,15 @@ func (w *writers) write(ctx context.Context, i, node int, name string) {
 // until waits until every writer has had a write acknowledged that it began after
 // an instant.
 func (w *writers) until(ctx context.Context, after time.Time) error {
-	for {
+	err := harness.Poll(ctx, pause, func() (bool, error) {
 		w.mu.Lock()
-		n := 0
-		for _, s := range w.spans {
-			if len(s) > 0 && s[len(s)-1].begin.After(after) {
-				n++
-			}
-		}
-		w.mu.Unlock()
-		if n == len(w.spans) {
-			return nil
-		}
-		select {
-		case <-w.heard:
-		case <-ctx.Done():
-			return fmt.Errorf("%d of %d writers could write: %w", n, len(w.spans), ctx.Err())
-		}
+		defer w.mu.Unlock()
+		return !slices.ContainsFunc(w.spans, func(s []span) bool { return len(s) == 0 || !s[len(s)-1].begin.After(after) }), nil
+	})
+	if err != nil {
+		return fmt.Errorf("not all writers could write: %w", err)
 	}
+	return nil
 }
 
 // stop ends the writers and waits.

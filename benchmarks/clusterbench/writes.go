@@ -1,24 +1,23 @@
 package clusterbench
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net/http"
 	"os"
 	"slices"
-	"sync"
-	"sync/atomic"
 	"time"
-
-	"vigie/benchmarks/internal/harness"
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/bareraft"
 	"vigie/benchmarks/gen"
+	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/fsm"
 	"vigie/cluster/seal"
+	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
@@ -60,10 +59,6 @@ func (b *bench) writes(ctx context.Context) (err error) {
 	if b.report.PayloadBytes, err = b.payload(true); err != nil {
 		return err
 	}
-	plain, err := b.payload(false)
-	if err != nil {
-		return err
-	}
 	dir, err := os.MkdirTemp("", "vigie-bare-raft-")
 	if err != nil {
 		return fmt.Errorf("make a folder: %w", err)
@@ -80,9 +75,9 @@ func (b *bench) writes(ctx context.Context) (err error) {
 				continue
 			}
 			b.Progress(fmt.Sprintf("writes, pass %d of %d: %d clients, template %v", pass+1, b.Passes, l.clients, l.face))
-			size := b.report.PayloadBytes
-			if !l.face {
-				size = plain
+			size, err := b.payload(l.face)
+			if err != nil {
+				return err
 			}
 			w := WritePass{Clients: l.clients, Face: l.face}
 			if w.Rate, err = b.ours(ctx, l, uint64(pass)); err != nil {
@@ -143,20 +138,17 @@ func (b *bench) ours(ctx context.Context, l load, seed uint64) (Rate, error) {
 	if _, _, err := b.hammer(ctx, leader, l.clients, list, b.Warm); err != nil {
 		return Rate{}, err
 	}
-	m, err := newMeter(b.c.PID(leader), otherPIDs(b.c, leader))
+	var times []time.Duration
+	var failed int
+	seconds, used, err := measureCPU(b.listPIDs(leader), func() (err error) {
+		times, failed, err = b.hammer(ctx, leader, l.clients, list, b.WriteTime)
+		return err
+	})
 	if err != nil {
 		return Rate{}, err
 	}
-	begin := time.Now()
-	times, failed, err := b.hammer(ctx, leader, l.clients, list, b.WriteTime)
-	if err != nil {
-		return Rate{}, err
-	}
-	r := Rate{Seconds: time.Since(begin).Seconds(), Failed: failed}
-	r.PerSecond = float64(len(times)) / r.Seconds
-	r.Latency = benchmarks.Summarise(times)
-	r.Cost, err = m.perWrite(len(times))
-	return r, err
+	rate, cost := float64(len(times))/seconds, divideCost(used[0], used[1:], len(times))
+	return Rate{Seconds: seconds, PerSecond: rate, Failed: failed, Latency: benchmarks.Summarise(times), Cost: cost}, nil
 }
 
 // entries makes requests for made-up entries.
@@ -179,38 +171,27 @@ func (b *bench) entries(seed uint64, n int, face bool) ([][]byte, error) {
 // hammer has clients create entries one after the other until the time is over. A
 // write counts when the API has acknowledged it.
 func (b *bench) hammer(ctx context.Context, node, clients int, list [][]byte, during time.Duration) (times []time.Duration, fails int, err error) {
-	conns, err := b.leans(ctx, node, clients)
-	if err != nil {
-		return nil, 0, err
+	conns := make([]*lean, clients)
+	for i := range conns {
+		if conns[i], err = newLean(ctx, b.c, node); err != nil {
+			return nil, 0, err
+		}
+		defer func() { err = errors.Join(err, conns[i].conn.Close()) }()
 	}
-	defer func() { err = errors.Join(err, conns.close()) }()
-	end := time.Now().Add(during)
-	each := make([][]time.Duration, clients)
-	var failed, next atomic.Int64
-	var last atomic.Value
-	var wg sync.WaitGroup
-	for c := range clients {
-		wg.Go(func() {
-			for t := time.Now(); t.Before(end) && ctx.Err() == nil; t = time.Now() {
-				status, err := conns[c].create(list[int(next.Add(1))%len(list)])
-				if err != nil || status != http.StatusCreated {
-					failed.Add(1)
-					last.Store(fmt.Sprintf("%d %v", status, err))
-					if err != nil {
-						return // its connection is of no use any more
-					}
-					continue
-				}
-				each[c] = append(each[c], time.Since(t))
-			}
-		})
+	times, fails, last := harness.TimeCalls(ctx, clients, during, func(client, n int) error {
+		status, err := conns[client].create(list[n%len(list)])
+		if err != nil {
+			return errors.Join(harness.ErrConnectionLost, err)
+		}
+		if status != http.StatusCreated {
+			return fmt.Errorf("status %d", status)
+		}
+		return nil
+	})
+	if len(times) == 0 {
+		return nil, 0, fmt.Errorf("no write went through: %w", last)
 	}
-	wg.Wait()
-	joined := slices.Concat(each...)
-	if len(joined) == 0 {
-		return nil, 0, fmt.Errorf("no write went through: %v", last.Load())
-	}
-	return joined, int(failed.Load()), ctx.Err() // nothing to add
+	return times, fails, ctx.Err()
 }
 
 // bare writes to bare raft.
@@ -218,15 +199,11 @@ func (b *bench) bare(ctx context.Context, c *bareraft.Cluster, clients, size int
 	if _, err := c.Write(ctx, bareraft.Load{Clients: clients, Bytes: size, Millis: b.Warm.Milliseconds()}); err != nil {
 		return Rate{}, fmt.Errorf("bare raft: %w", err)
 	}
-	pids := c.PIDs()
-	before := make([]CPU, len(pids))
-	for i, pid := range pids {
-		var err error
-		if before[i], err = cpuOf(pid); err != nil {
-			return Rate{}, err
-		}
-	}
-	res, err := c.Write(ctx, bareraft.Load{Clients: clients, Bytes: size, Millis: b.WriteTime.Milliseconds()})
+	var res bareraft.Result
+	_, used, err := measureCPU(c.PIDs(), func() (err error) {
+		res, err = c.Write(ctx, bareraft.Load{Clients: clients, Bytes: size, Millis: b.WriteTime.Milliseconds()})
+		return err
+	})
 	if err != nil {
 		return Rate{}, fmt.Errorf("bare raft: %w", err)
 	}
@@ -235,28 +212,36 @@ func (b *bench) bare(ctx context.Context, c *bareraft.Cluster, clients, size int
 	}
 	r := Rate{Seconds: res.Seconds, PerSecond: float64(res.Writes) / res.Seconds, Failed: res.Failed, Latency: res.Latency}
 	// The leader is the one that used most: the clients are in it.
-	for i, pid := range pids {
-		now, err := cpuOf(pid)
-		if err != nil {
-			return Rate{}, err
-		}
-		used := CPU{User: (now.User - before[i].User) * 1e6 / float64(res.Writes), System: (now.System - before[i].System) * 1e6 / float64(res.Writes)}
-		if used.User+used.System > r.Cost.Leader.User+r.Cost.Leader.System {
-			used, r.Cost.Leader = r.Cost.Leader, used
-		}
-		r.Cost.Follower.User += used.User / float64(len(pids)-1)
-		r.Cost.Follower.System += used.System / float64(len(pids)-1)
-	}
+	slices.SortFunc(used, func(x, y CPU) int { return cmp.Compare(y.total(), x.total()) })
+	r.Cost = divideCost(CPU{}, used, res.Writes)
 	return r, nil
 }
 
 // otherPIDs are the processes of the running nodes but one.
 func otherPIDs(c *clustertest.Cluster, but int) []int {
 	var out []int
-	for _, i := range all(c) {
+	for _, i := range harness.ListNodes(c) {
 		if i != but && c.Running(i) {
 			out = append(out, c.PID(i))
 		}
 	}
 	return out
+}
+
+// stored is the entry of harness.MakeEntry as it stands in a command.
+func stored(name string, template []float32, model string) watchlist.Entry {
+	now := time.Now()
+	e := watchlist.Entry{
+		ID:       watchlist.NewEntryID("SEN", "0192f0c1-0000-7000-8000-000000000000"),
+		Origin:   watchlist.Origin{Country: "SEN", Authority: "Clustertest"},
+		Category: watchlist.CategorySmuggler, Action: watchlist.ActionLocate, Status: watchlist.StatusActive, Specimen: true,
+		Names:      []watchlist.Name{{Kind: watchlist.NamePrimary, Full: name}},
+		LegalBasis: "specimen", Offence: "specimen", CaseReference: "BENCH",
+		Issued: now.UnixMilli(), ReviewBy: now.AddDate(harness.ReviewAfter, 0, 0).UnixMilli(),
+		ExpiresAt: now.AddDate(harness.ExpireAfter, 0, 0).UnixMilli(),
+	}
+	if template != nil {
+		e.Faces = []watchlist.Face{{ID: "0192f0c1-0000-7000-8000-000000000000", Template: watchlist.EncodeTemplate(template), Model: model}}
+	}
+	return e
 }

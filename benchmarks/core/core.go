@@ -2,11 +2,12 @@ package core
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"os"
 	"time"
 
 	"vigie/benchmarks"
+	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
 	"vigie/models"
 )
@@ -135,24 +136,16 @@ type bench struct {
 // onFreshCluster runs a phase on new nodes with an empty list. A node alone has
 // two face workers.
 func (b *bench) onFreshCluster(ctx context.Context, nodes int, phase func(context.Context) error) error {
-	dir, err := os.MkdirTemp("", "vigie-bench-")
-	if err != nil {
-		return fmt.Errorf("make a folder: %w", err)
-	}
-	defer os.RemoveAll(dir)
-	b.cluster, err = clustertest.Start(ctx, clustertest.Options{
-		Binary: b.Binary, Dir: dir + "/cluster", Nodes: nodes, Faces: nodes == 1, Workers: 2, ModelsDir: b.ModelsDir,
+	var err error
+	b.cluster, err = harness.StartCluster(ctx, clustertest.Options{
+		Binary: b.Binary, Nodes: nodes, Faces: nodes == 1, Workers: 2, ModelsDir: b.ModelsDir,
 		Set: map[string]string{"faces.second.recipe": b.recipe}, Progress: b.Progress,
 	})
 	if err != nil {
-		return fmt.Errorf("start %d nodes: %w", nodes, err)
+		return err
 	}
 	b.entries = 0
-	err = phase(ctx)
-	if stop := b.cluster.Close(); err == nil && stop != nil {
-		err = fmt.Errorf("stop the nodes: %w", stop)
-	}
-	return err
+	return errors.Join(phase(ctx), harness.RemoveCluster(b.cluster))
 }
 
 // singleWrites measures writes one by one.

@@ -17,6 +17,7 @@ import (
 	"golang.org/x/image/draw"
 
 	"vigie/benchmarks"
+	"vigie/benchmarks/internal/harness"
 	"vigie/matcher/face/dlib"
 	"vigie/models"
 )
@@ -45,13 +46,10 @@ func (b *bench) pictures() ([]photo, error) {
 			return nil, err
 		}
 		p.what += fmt.Sprintf(", %d kB", len(p.file)/1000)
-		p.body, err = json.Marshal(map[string]any{
+		p.body = harness.EncodeJSON(map[string]any{
 			"photos":  []map[string]any{{"image": base64.StdEncoding.EncodeToString(p.file)}},
 			"purpose": "test", "reason": "benchmark", "limit": 10,
 		})
-		if err != nil {
-			return nil, fmt.Errorf("encode a query: %w", err)
-		}
 	}
 	return out, nil
 }
@@ -161,20 +159,27 @@ func (b *bench) compareWithGoFace(ctx context.Context, photos []photo) error {
 	return nil
 }
 
-// photoPass asks Photos times and runs go-face between the queries.
+// photoPass asks the only node Photos times, after five that are not counted, and runs go-face between the queries.
 func (b *bench) photoPass(ctx context.Context, ref *dlib.Reference, p photo, all *Query) error {
-	q, err := b.ask(ctx, p.body, p.perFace, func() (time.Duration, error) {
-		start := time.Now()
-		found, err := ref.Faces(p.file)
-		if err == nil && len(found) != 1 {
-			err = fmt.Errorf("go-face found %d faces", len(found))
+	for range 5 {
+		if _, err := b.match(ctx, 0, p.body, &Query{}); err != nil {
+			return err
 		}
-		return time.Since(start), err
-	}, all)
-	if err != nil {
-		return err
 	}
-	q.What = p.what
+	var theirs []time.Duration
+	for i := range b.Photos {
+		if i%p.perFace == 0 {
+			start := time.Now()
+			if found, err := ref.Faces(p.file); err != nil || len(found) != 1 {
+				return errors.Join(fmt.Errorf("go-face found %d faces", len(found)), err)
+			}
+			theirs = append(theirs, time.Since(start))
+		}
+		if _, err := b.match(ctx, 0, p.body, all); err != nil {
+			return err
+		}
+	}
+	q := PhotoPass{What: p.what, Latency: benchmarks.Summarise(all.took[len(all.took)-b.Photos:]), GoFace: benchmarks.Summarise(theirs)}
 	if q.GoFace.P50 == 0 {
 		return errors.New("go-face was not measured")
 	}

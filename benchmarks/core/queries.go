@@ -3,34 +3,45 @@ package core
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"time"
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/gen"
+	"vigie/benchmarks/internal/harness"
+	"vigie/watchlist"
 )
 
 // names asks for misspelt names of the list, one after the other, on a node
 // that isn't the leader.
 func (b *bench) names(ctx context.Context) error {
-	listed := gen.Names(uint64(b.entries)+7, b.Queries)
-	var bodies []json.RawMessage
-	var want []string
-	for i := range b.Queries {
-		q, err := json.Marshal(map[string]any{
-			"names":   []map[string]any{{"full": gen.Misspell(uint64(i), listed[i])}},
-			"purpose": "test", "reason": "benchmark", "limit": 10,
-		})
-		if err != nil {
-			return fmt.Errorf("encode a query: %w", err)
-		}
-		bodies, want = append(bodies, q), append(want, listed[i])
-	}
-	q, err := b.askNames(ctx, bodies, want)
+	node, err := b.follower(ctx)
 	if err != nil {
 		return err
 	}
-	q.What = "name with one typing mistake"
+	listed := gen.Names(uint64(b.entries)+7, b.Queries)
+	encode := func(i int) json.RawMessage {
+		return harness.EncodeJSON(map[string]any{
+			"names":   []map[string]any{{"full": gen.Misspell(uint64(i), listed[i])}},
+			"purpose": "test", "reason": "benchmark", "limit": 10,
+		})
+	}
+	for i := range min(5, len(listed)) { // These are not counted.
+		if _, err := b.match(ctx, node, encode(i), &Query{}); err != nil {
+			return err
+		}
+	}
+	q, first := Query{What: "name with one typing mistake"}, 0
+	for i, want := range listed {
+		l, err := b.match(ctx, node, encode(i), &q)
+		if err != nil {
+			return err
+		}
+		if len(l.Candidates) > 0 && len(l.Candidates[0].Names) > 0 && l.Candidates[0].Names[0].Full == want {
+			first++
+		}
+	}
+	q.sum()
+	q.Found = float64(first) / float64(len(listed))
 	b.report.Names = append(b.report.Names, q)
 	return nil
 }
@@ -59,75 +70,24 @@ func (q *Query) sum() {
 	}
 }
 
-// follower gives the match operation of a node that isn't the leader, or of the
-// only node.
-func (b *bench) follower(ctx context.Context) (string, error) {
+// follower gives a node that isn't the leader, or the only node.
+func (b *bench) follower(ctx context.Context) (int, error) {
 	leader, err := b.cluster.Leader(ctx)
-	if err != nil {
-		return "", fmt.Errorf("find the leader: %w", err)
-	}
-	return b.cluster.URL((leader+1)%b.cluster.Len()) + "/v1/match", nil
+	return (leader + 1) % b.cluster.Len(), err
 }
 
-// askNames sends name queries one by one, after five that aren't counted, and
-// counts how often the name wanted came first.
-func (b *bench) askNames(ctx context.Context, bodies []json.RawMessage, want []string) (Query, error) {
-	url, err := b.follower(ctx)
-	if err != nil {
-		return Query{}, err
-	}
-	for i := range min(5, len(bodies)) {
-		if err := b.call(ctx, "POST", url, bodies[i], nil); err != nil {
-			return Query{}, err
-		}
-	}
-	first := 0
-	var q Query
-	for i, body := range bodies {
-		var l lead
-		t := time.Now()
-		if err := b.call(ctx, "POST", url, body, &l); err != nil {
-			return Query{}, err
-		}
-		q.record(time.Since(t), &l)
-		if len(l.Candidates) > 0 && len(l.Candidates[0].Names) > 0 && l.Candidates[0].Names[0].Full == want[i] {
-			first++
-		}
-	}
-	q.sum()
-	q.Found = float64(first) / float64(len(want))
-	return q, nil
+// match sends one search and records its times in q.
+func (b *bench) match(ctx context.Context, node int, body json.RawMessage, q *Query) (l lead, err error) {
+	start := time.Now()
+	err = harness.Call(ctx, b.cluster, node, "POST", "/v1/match", body, &l)
+	q.record(time.Since(start), &l)
+	return l, err
 }
 
-// ask sends the same query Photos times, after five that aren't counted, and runs
-// the other contender before every few of them.
-func (b *bench) ask(ctx context.Context, body json.RawMessage, few int, other func() (time.Duration, error), all *Query) (PhotoPass, error) {
-	url, err := b.follower(ctx)
-	if err != nil {
-		return PhotoPass{}, err
-	}
-	for range 5 {
-		if err := b.call(ctx, "POST", url, body, nil); err != nil {
-			return PhotoPass{}, err
-		}
-	}
-	var ours, theirs []time.Duration
-	for i := range b.Photos {
-		if i%few == 0 {
-			took, err := other()
-			if err != nil {
-				return PhotoPass{}, err
-			}
-			theirs = append(theirs, took)
-		}
-		var l lead
-		t := time.Now()
-		if err := b.call(ctx, "POST", url, body, &l); err != nil {
-			return PhotoPass{}, err
-		}
-		took := time.Since(t)
-		ours = append(ours, took)
-		all.record(took, &l)
-	}
-	return PhotoPass{Latency: benchmarks.Summarise(ours), GoFace: benchmarks.Summarise(theirs)}, nil
+// lead is what the benchmark reads of a match answer.
+type lead struct {
+	Candidates     []harness.ListedEntry    `json:"candidates"`
+	OperatingPoint watchlist.OperatingPoint `json:"operating_point"`
+	Stamp          watchlist.ListStamp      `json:"stamp"`
+	Stages         []watchlist.StageTime    `json:"stages"`
 }

@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
-	"sync/atomic"
 	"time"
+
+	"vigie/benchmarks/internal/harness"
 )
 
 // memory asks with every picture, two clients at once, and reads what the node
@@ -55,24 +55,9 @@ func (b *bench) scaling(ctx context.Context, p photo) error {
 
 // atOnce gives the answers per second that two clients get.
 func (b *bench) atOnce(ctx context.Context, p photo, seconds float64) (float64, error) {
-	url, err := b.follower(ctx)
-	if err != nil {
-		return 0, err
-	}
-	var answers atomic.Int64
-	errs := make([]error, 2)
 	start := time.Now()
-	end := start.Add(time.Duration(seconds * float64(time.Second)))
-	var wg sync.WaitGroup
-	for c := range errs {
-		wg.Go(func() {
-			for time.Now().Before(end) && errs[c] == nil {
-				if errs[c] = b.call(ctx, "POST", url, p.body, nil); errs[c] == nil {
-					answers.Add(1)
-				}
-			}
-		})
-	}
-	wg.Wait()
-	return float64(answers.Load()) / time.Since(start).Seconds(), errors.Join(errs...)
+	times, _, err := harness.TimeCalls(ctx, 2, time.Duration(seconds*float64(time.Second)), func(_, _ int) error {
+		return harness.Call(ctx, b.cluster, 0, "POST", "/v1/match", p.body, nil)
+	})
+	return float64(len(times)) / time.Since(start).Seconds(), err
 }

@@ -3,54 +3,26 @@ package core
 import (
 	"context"
 	"fmt"
-	"sync"
 	"time"
-
-	"vigie/benchmarks/internal/harness"
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/gen"
+	"vigie/benchmarks/internal/harness"
 	"vigie/models"
 )
 
 // writes creates entries one by one with a number of clients for WriteSeconds.
 // A write is counted when the API has acknowledged it.
 func (b *bench) writes(ctx context.Context, clients int) error {
-	url, err := b.leaderURL(ctx)
+	leader, err := b.cluster.Leader(ctx)
 	if err != nil {
 		return err
 	}
-	url += "/v1/entries"
 	names := gen.Names(uint64(clients), 20000)
-	end := time.Now().Add(time.Duration(b.WriteSeconds) * time.Second)
-	var mu sync.Mutex
-	var all []time.Duration
-	var failed int
-	var last error
-	var wg sync.WaitGroup
 	start := time.Now()
-	for c := range clients {
-		wg.Go(func() {
-			var mine []time.Duration
-			bad := 0
-			for i := c; time.Now().Before(end) && ctx.Err() == nil; i += clients {
-				t := time.Now()
-				if err := b.call(ctx, "POST", url, harness.MakeEntry(names[i%len(names)], nil, ""), nil); err != nil {
-					bad++
-					mu.Lock()
-					last = err
-					mu.Unlock()
-					continue
-				}
-				mine = append(mine, time.Since(t))
-			}
-			mu.Lock()
-			defer mu.Unlock()
-			all = append(all, mine...)
-			failed += bad
-		})
-	}
-	wg.Wait()
+	all, failed, last := harness.TimeCalls(ctx, clients, time.Duration(b.WriteSeconds)*time.Second, func(_, i int) error {
+		return harness.Call(ctx, b.cluster, leader, "POST", "/v1/entries", harness.MakeEntry(names[i%len(names)], nil, ""), nil)
+	})
 	took := time.Since(start).Seconds()
 	if len(all) == 0 {
 		return fmt.Errorf("no write went through: %w", last)
@@ -79,21 +51,18 @@ func (b *bench) fill(ctx context.Context, size int) error {
 		return err
 	}
 	names := gen.Names(uint64(size)+7, n)
-	leader, err := b.leaderURL(ctx)
+	leader, err := b.cluster.Leader(ctx)
 	if err != nil {
 		return err
 	}
-	url := fmt.Sprintf("%s/v1/imports/bench-%d/entries", leader, size)
+	path := fmt.Sprintf("/v1/imports/bench-%d/entries", size)
 	start := time.Now()
-	for at := 0; at < n; at += 256 {
-		var lines []map[string]any
-		for i := at; i < min(at+256, n); i++ {
-			lines = append(lines, map[string]any{"line": i + 1, "entry": harness.MakeEntry(names[i], draw(), b.model)})
-		}
+	for at := 0; at < n; at += harness.ImportLines {
+		body := harness.EncodeImport(at, n, func(i int) map[string]any { return harness.MakeEntry(names[i], draw(), b.model) })
 		var out struct {
 			Rejected int `json:"rejected"`
 		}
-		if err := b.call(ctx, "POST", url, map[string]any{"label": "benchmark", "lines": lines}, &out); err != nil {
+		if err := harness.Call(ctx, b.cluster, leader, "POST", path, body, &out); err != nil {
 			return err
 		}
 		if out.Rejected > 0 {

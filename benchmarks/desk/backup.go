@@ -161,7 +161,7 @@ func (n *node) backUp(ctx context.Context, binary string, pass *BackupPass) (lis
 	if err != nil {
 		return listState{}, err
 	}
-	file, start := filepath.Join(n.dir, "backup.vigie"), time.Now()
+	file, start := filepath.Join(n.cluster.Dir(0), "backup.vigie"), time.Now()
 	cmd := exec.CommandContext(ctx, binary, "backup", "--json", "--to", file, "--recipient", key.Recipient().String(),
 		"--config", filepath.Join(n.cluster.Dir(0), "vigie.yaml"))
 	cmd.Stderr = os.Stderr

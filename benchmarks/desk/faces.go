@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"vigie/benchmarks/evalfaces"
+	"vigie/benchmarks/internal/harness"
 	"vigie/models/calibrate"
 )
 
@@ -73,10 +74,7 @@ func subjectsOf(set *evalfaces.Set) (out []subject) {
 			if g.Name != group || p.Refused != "" || doubtful[p.Person] {
 				continue
 			}
-			probe := p.Probe
-			if probe == nil {
-				probe = p.Template
-			}
+			probe := harness.ChooseProbe(p.Template, p.Probe)
 			if last := len(out) - 1; last >= 0 && out[last].name == p.Person {
 				out[last].probe, out[last].mated = probe, true
 			} else {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"vigie/benchmarks"
+	"vigie/benchmarks/internal/harness"
 )
 
 // listedEvery says how many travellers of a manifest there are for each listed one.
@@ -103,11 +104,7 @@ func (n *node) timeManifest(ctx context.Context, role string, travellers []paper
 	if fmt.Sprint(together.Travellers) != fmt.Sprint(singles) {
 		return pass, errors.New("the manifest and the single requests gave different outcomes or candidates")
 	}
-	for _, l := range singles {
-		if l.alerts() {
-			pass.Alerts++
-		}
-	}
+	pass.Alerts = harness.Count(singles, lead.alerts)
 	return pass, nil
 }
 

@@ -3,15 +3,11 @@ package desk
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"net/url"
-	"os"
 	"slices"
 	"time"
 
 	"vigie/benchmarks/internal/harness"
-
 	"vigie/cluster/clustertest"
 	"vigie/watchlist"
 )
@@ -24,7 +20,6 @@ type object = map[string]any
 // node is a running cluster of one.
 type node struct {
 	cluster *clustertest.Cluster
-	dir     string
 	faces   encoders
 	// index is that of the last write; searches wait for it.
 	index uint64
@@ -56,20 +51,13 @@ func (l lead) refers(entry string) bool {
 
 // startNode starts a node; settings are configuration values by their dotted paths.
 func startNode(ctx context.Context, binary string, faces encoders, settings map[string]string) (*node, error) {
-	dir, err := os.MkdirTemp("", "vigie-desk-")
-	if err != nil {
-		return nil, err
-	}
-	c, err := clustertest.Start(ctx, clustertest.Options{
-		Binary: binary, Dir: dir + "/cluster", Nodes: 1, Faces: faces.isPair(), ModelsDir: faces.modelsDir, Set: settings,
+	c, err := harness.StartCluster(ctx, clustertest.Options{
+		Binary: binary, Nodes: 1, Faces: faces.isPair(), ModelsDir: faces.modelsDir, Set: settings,
 	})
-	if err != nil {
-		return nil, errors.Join(fmt.Errorf("start %s: %w", binary, err), os.RemoveAll(dir))
-	}
-	return &node{cluster: c, dir: dir, faces: faces}, nil
+	return &node{cluster: c, faces: faces}, err
 }
 
-func (n *node) close() error { return errors.Join(n.cluster.Close(), os.RemoveAll(n.dir)) }
+func (n *node) close() error { return harness.RemoveCluster(n.cluster) }
 
 // call sends one request and decodes the answer. Any status but 2xx is an error.
 func (n *node) call(ctx context.Context, key, method, path string, in, out any) error {
@@ -156,14 +144,8 @@ func (n *node) enrol(ctx context.Context, list []listedPerson) error {
 }
 
 func (n *node) entryOf(p listedPerson) object {
-	now := time.Now().UTC()
-	e := object{
-		"category": "smuggler", "action": "locate", "specimen": true,
-		"legal_basis": "specimen", "offence": "specimen", "case_reference": "DESK",
-		"issued": now, "review_by": now.AddDate(1, 0, 0), "expires_at": now.AddDate(2, 0, 0),
-		"names":         []object{{"kind": "primary", "full": p.name.Recorded()}},
-		"nationalities": []any{p.nationality},
-	}
+	e := harness.MakeEntry(p.name.Recorded(), nil, "")
+	e["nationalities"] = []any{p.nationality}
 	if !p.listedBirth.IsZero() {
 		e["births"] = []object{birthOf(p.listedBirth, p.place, p.hasPlace)}
 	}
@@ -188,23 +170,12 @@ func birthOf(date watchlist.PartialDate, place string, withPlace bool) object {
 
 // listIndistinct gives the ids of the entries that the node flags as indistinct.
 func (n *node) listIndistinct(ctx context.Context) (map[string]bool, error) {
+	items, err := harness.ListEntries(ctx, n.cluster, 0, "indistinct=true&limit=200")
 	flagged := map[string]bool{}
-	for query := (url.Values{"indistinct": {"true"}, "limit": {"200"}}); ; {
-		var page struct {
-			Items []struct{ ID string }
-			Next  string
-		}
-		if err := n.call(ctx, n.cluster.Admin.Key, "GET", "/v1/entries?"+query.Encode(), nil, &page); err != nil {
-			return nil, err
-		}
-		for _, e := range page.Items {
-			flagged[e.ID] = true
-		}
-		if page.Next == "" {
-			return flagged, nil
-		}
-		query.Set("cursor", page.Next)
+	for _, e := range items {
+		flagged[e.ID] = true
 	}
+	return flagged, err
 }
 
 func (p person) documents() []object {

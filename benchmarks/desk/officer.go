@@ -4,8 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"golang.org/x/sync/errgroup"
-
+	"vigie/benchmarks/internal/harness"
 	"vigie/watchlist"
 )
 
@@ -44,18 +43,14 @@ func (v *visit) answer(l lead) error {
 
 // checkAll plays the officers of several desks that share one key. Each searches and answers until the node asks no more.
 func (n *node) checkAll(ctx context.Context, key string, visits []*visit) error {
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(desks)
-	for _, v := range visits {
-		group.Go(func() (err error) {
-			v.first, err = n.search(ctx, key, v.papers)
-			for v.last = v.first; err == nil && v.last.Outcome == "need_more"; {
-				if err = v.answer(v.last); err == nil {
-					v.last, err = n.search(ctx, key, v.papers)
-				}
+	return harness.RunQueue(desks, len(visits), func(i int) (err error) {
+		v := visits[i]
+		v.first, err = n.search(ctx, key, v.papers)
+		for v.last = v.first; err == nil && v.last.Outcome == "need_more"; {
+			if err = v.answer(v.last); err == nil {
+				v.last, err = n.search(ctx, key, v.papers)
 			}
-			return err
-		})
-	}
-	return group.Wait()
+		}
+		return err
+	})
 }

@@ -27,13 +27,10 @@ func measureSpeed(ctx context.Context, o Options, s *stream) (speed Speed, err e
 	}
 	var nodes [2]*node
 	for i, binary := range []string{o.Binary, o.Release} {
-		if nodes[i], err = startNode(ctx, binary, dlibAlone(), nil); err != nil {
+		if nodes[i], err = startWithList(ctx, binary, list); err != nil {
 			return speed, err
 		}
 		defer func() { err = errors.Join(err, nodes[i].close()) }()
-		if err := nodes[i].enrol(ctx, list); err != nil {
-			return speed, err
-		}
 	}
 	var keys [2]string
 	var times [2][]time.Duration

@@ -1,6 +1,7 @@
 package regionalbench
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -8,9 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
-
 	"vigie/benchmarks"
+	"vigie/benchmarks/internal/harness"
 )
 
 // Connected is how soon a change is on every node of both partners, from the moment that
@@ -27,12 +27,9 @@ const (
 	stay = 3 * time.Second
 )
 
-// watcher asks one node again and again for the same probe, and notes from when to when
-// it finds each entry.
+// watcher notes from when to when one node, asked again and again for the same probe,
+// finds each entry.
 type watcher struct {
-	x    *country
-	node int
-
 	mu          sync.Mutex
 	first, gone map[string]time.Time
 	err         error
@@ -50,21 +47,17 @@ func (b *bench) watch(ctx context.Context) (all []*watcher, stop func()) {
 			probe["documents"] = []map[string]any{{"type": "passport", "number": plantedDocument, "issuer": "SEN"}}
 		}
 		for i := range x.c.Len() {
-			w := &watcher{x: x, node: i, first: map[string]time.Time{}, gone: map[string]time.Time{}}
+			w := &watcher{first: map[string]time.Time{}, gone: map[string]time.Time{}}
 			all = append(all, w)
-			wg.Go(func() { w.run(ctx, probe) })
+			wg.Go(func() {
+				for tick := time.Tick(look); harness.Await(ctx, tick) == nil; {
+					found, err := x.finds(ctx, i, probe)
+					w.note(found, err, ctx.Err() != nil)
+				}
+			})
 		}
 	}
 	return all, func() { cancel(); wg.Wait() }
-}
-
-func (w *watcher) run(ctx context.Context, probe map[string]any) {
-	tick := time.NewTicker(look)
-	defer tick.Stop()
-	for harness.Await(ctx, tick.C) == nil {
-		found, err := w.x.finds(ctx, w.node, probe)
-		w.note(found, err, ctx.Err() != nil)
-	}
 }
 
 // finds gives the entries that a node finds with a probe.
@@ -131,33 +124,15 @@ func last(all []*watcher, id string, gone bool) (at time.Time, ok bool, err erro
 func (b *bench) connected(ctx context.Context) error {
 	all, stop := b.watch(ctx)
 	defer stop()
-	var (
-		wg              sync.WaitGroup
-		mu              sync.Mutex
-		added, taken    []time.Duration
-		failed          error
-		tick            = time.NewTicker(b.Every)
-		samples, origin = b.Samples + warm, b.sen
-	)
-	defer tick.Stop()
-	for n := range samples {
-		wg.Go(func() {
-			in, out, err := b.sample(ctx, all, origin)
-			mu.Lock()
-			defer mu.Unlock()
-			if err != nil {
-				failed = err
-			} else if n >= warm {
-				added, taken = append(added, in), append(taken, out)
-			}
-		})
-		if err := harness.Await(ctx, tick.C); err != nil {
-			return err
+	added, taken := make([]time.Duration, warm+b.Samples), make([]time.Duration, warm+b.Samples)
+	errs := harness.RunEach(len(added), func(n int) (err error) {
+		if err = harness.Sleep(ctx, time.Duration(n)*b.Every); err == nil {
+			added[n], taken[n], err = b.sample(ctx, all, b.sen)
 		}
-	}
-	wg.Wait()
-	b.report.Connected = Connected{Additions: benchmarks.Summarise(added), Withdrawals: benchmarks.Summarise(taken)}
-	return failed
+		return err
+	})
+	b.report.Connected = Connected{Additions: benchmarks.Summarise(added[warm:]), Withdrawals: benchmarks.Summarise(taken[warm:])}
+	return cmp.Or(errs...)
 }
 
 // warm is how many samples come first and are not counted: the feeds are just beginning.

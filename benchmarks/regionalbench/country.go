@@ -3,7 +3,6 @@ package regionalbench
 import (
 	"context"
 	"crypto/rand"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -12,10 +11,9 @@ import (
 	"regexp"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
-
 	"golang.org/x/mod/sumdb/note"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
@@ -30,45 +28,40 @@ type country struct {
 	code  watchlist.Country
 	place place
 	c     *clustertest.Cluster
-	dir   string
-	// offline signs the country's certificates.
-	offline, offlineKey string
 }
 
 // found starts a country's nodes, and has its offline key certify them.
 func found(ctx context.Context, binary string, code watchlist.Country, nodes int, p place) (*country, error) {
-	dir, err := os.MkdirTemp("", "vigie-regional-"+string(code)+"-")
-	if err != nil {
-		return nil, fmt.Errorf("make a folder: %w", err)
-	}
-	x := &country{code: code, place: p, dir: dir}
-	x.c, err = clustertest.Start(ctx, clustertest.Options{
-		Binary: binary, Dir: dir, Nodes: nodes, Country: string(code), On: p.on, Set: map[string]string{"listen.partners": p.host + ":0"},
+	c, err := harness.StartCluster(ctx, clustertest.Options{
+		Binary: binary, Nodes: nodes, Country: string(code), On: p.on, Set: map[string]string{"listen.partners": p.host + ":0"},
 	})
 	if err != nil {
-		return nil, errors.Join(fmt.Errorf("start %s: %w", code, err), os.RemoveAll(dir))
+		return nil, fmt.Errorf("%s: %w", code, err)
 	}
-	if x.offline, x.offlineKey, err = note.GenerateKey(rand.Reader, string(code)+"/country/1"); err == nil {
-		err = x.setUp(ctx)
-	}
-	if err != nil {
+	x := &country{code: code, place: p, c: c}
+	if err := x.setUp(ctx); err != nil {
 		return nil, errors.Join(fmt.Errorf("set up %s: %w", code, err), x.close())
 	}
 	return x, nil
 }
 
-func (x *country) close() error { return errors.Join(x.c.Close(), os.RemoveAll(x.dir)) }
+func (x *country) close() error { return harness.RemoveCluster(x.c) }
 
 // setUp draws the keys and has them certified.
 func (x *country) setUp(ctx context.Context) error {
-	if err := x.ask(ctx, 0, http.MethodPut, "/v1/country", map[string]any{"name": "Police of " + string(x.code), "country_keys": []string{x.offlineKey}, "threshold": 1}, nil); err != nil {
+	offline, offlineKey, err := note.GenerateKey(rand.Reader, string(x.code)+"/country/1")
+	if err != nil {
+		return err
+	}
+	settings := map[string]any{"name": "Police of " + string(x.code), "country_keys": []string{offlineKey}, "threshold": 1}
+	if err := x.ask(ctx, 0, http.MethodPut, "/v1/country", settings, nil); err != nil {
 		return err
 	}
 	var st struct{ Request string }
 	if err := x.ask(ctx, 0, http.MethodGet, "/v1/country", nil, &st); err != nil {
 		return err
 	}
-	signer, err := note.NewSigner(x.offline)
+	signer, err := note.NewSigner(offline)
 	if err != nil {
 		return fmt.Errorf("read the offline key: %w", err)
 	}
@@ -136,11 +129,7 @@ func (x *country) border() (b watchlist.Border, err error) {
 	if err != nil {
 		return b, fmt.Errorf("copy a registry: %w", err)
 	}
-	dir, err := os.MkdirTemp(x.dir, "copy-")
-	if err != nil {
-		return b, fmt.Errorf("make a folder: %w", err)
-	}
-	path := filepath.Join(dir, "registry.db")
+	path := filepath.Join(x.c.Dir(0), "registry-copy.db")
 	if err := os.WriteFile(path, file, 0o600); err != nil {
 		return b, fmt.Errorf("copy a registry: %w", err)
 	}
@@ -154,37 +143,5 @@ func (x *country) border() (b watchlist.Border, err error) {
 
 // ask sends a request that has to succeed, again while there is no leader.
 func (x *country) ask(ctx context.Context, node int, method, path string, in, out any) error {
-	ctx, cancel := context.WithTimeout(ctx, settle)
-	defer cancel()
-	var body []byte
-	if in != nil {
-		var err error
-		if body, err = json.Marshal(in); err != nil {
-			return fmt.Errorf("encode a request: %w", err)
-		}
-	}
-	key := rand.Text()
-	for {
-		status, answer, err := x.once(ctx, node, method, path, key, body)
-		switch {
-		case ctx.Err() != nil:
-			return fmt.Errorf("%s %s: %w, last: %w", method, path, ctx.Err(), err)
-		case err != nil || status == http.StatusServiceUnavailable:
-			time.Sleep(50 * time.Millisecond)
-		case status/100 != 2:
-			return fmt.Errorf("%s %s: %d %.300s", method, path, status, answer)
-		case out == nil:
-			return nil
-		default:
-			return json.Unmarshal(answer, out)
-		}
-	}
-}
-
-func (x *country) once(ctx context.Context, node int, method, path, key string, body []byte) (int, []byte, error) {
-	req := harness.Request{Method: method, URL: x.c.URL(node) + path, APIKey: x.c.Admin.Key, Body: body}
-	if method != http.MethodGet && path != "/v1/match" {
-		req.IdempotencyKey = key
-	}
-	return req.Send(ctx, x.c.Client())
+	return harness.CallPatiently(ctx, x.c, node, method, path, in, out)
 }

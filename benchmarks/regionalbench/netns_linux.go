@@ -8,9 +8,10 @@ import (
 	"os/exec"
 	"runtime"
 	"strconv"
-	"strings"
 
 	"golang.org/x/sys/unix"
+
+	"vigie/benchmarks/internal/harness"
 )
 
 // namespaces is the ground of network namespaces with cables between them.
@@ -44,12 +45,7 @@ func (g *namespaces) String() string {
 }
 
 // run runs a command of iproute2.
-func run(args ...string) error {
-	if out, err := exec.Command(args[0], args[1:]...).CombinedOutput(); err != nil {
-		return fmt.Errorf("%s: %w: %s", strings.Join(args, " "), err, strings.TrimSpace(string(out)))
-	}
-	return nil
-}
+var run = harness.RunTool
 
 func address(n int) string { return "10.77.0." + strconv.Itoa(n) }
 

@@ -1,10 +1,9 @@
 package regionalbench
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
-	"io"
 	"net"
 	"sync"
 	"sync/atomic"
@@ -76,7 +75,7 @@ func (l *loopback) link(_, _ int, addresses []string) (link, []string, error) {
 	l.relays = append(l.relays, r)
 	var out []string
 	for _, to := range addresses {
-		here, err := r.listen(to)
+		here, err := r.listen(place{host: "127.0.0.1"}, to, r.throttle)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -98,11 +97,7 @@ type relay struct {
 	ways  [2]atomic.Pointer[rate.Limiter]
 	count atomic.Int64
 
-	mu        sync.Mutex
-	down      bool
-	open      map[net.Conn]bool
-	listeners []net.Listener
-	wg        sync.WaitGroup
+	proxy
 }
 
 // most is what is passed on at once.
@@ -115,102 +110,22 @@ func (r *relay) slow(kbit int) error {
 	return nil
 }
 
-func (r *relay) cut(down bool) error {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.down = down; down {
-		for c := range r.open {
-			_ = c.Close() // that is what a cut does
-		}
-	}
-	return nil
-}
-
 func (r *relay) bytes() (int64, error) { return r.count.Load(), nil }
 
-func (r *relay) listen(to string) (string, error) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return "", fmt.Errorf("listen for a partner: %w", err)
-	}
-	r.listeners = append(r.listeners, l)
-	r.wg.Go(func() {
-		for {
-			conn, err := l.Accept()
-			if err != nil {
-				return
-			}
-			r.wg.Go(func() { r.serve(conn, to) })
-		}
-	})
-	return l.Addr().String(), nil
+// throttle counts and slows what is read from both ends of a connection.
+func (r *relay) throttle(near, far net.Conn) (net.Conn, net.Conn) {
+	return &throttled{near, r, 0}, &throttled{far, r, 1}
 }
 
-func (r *relay) serve(conn net.Conn, to string) {
-	defer conn.Close()
-	up, err := (&net.Dialer{}).DialContext(context.Background(), "tcp", to)
-	if err != nil {
-		return
-	}
-	defer up.Close()
-	defer r.release(conn, up)
-	if !r.hold(conn, up) {
-		return
-	}
-	done := make(chan struct{}, 2)
-	pass := func(way int, to io.Writer, from io.Reader) {
-		defer func() { done <- struct{}{} }()
-		buf := make([]byte, most)
-		for {
-			n, err := from.Read(buf)
-			if n > 0 {
-				r.count.Add(int64(n))
-				if r.ways[way].Load().WaitN(context.Background(), n) != nil {
-					return
-				}
-				if _, werr := to.Write(buf[:n]); werr != nil {
-					return
-				}
-			}
-			if err != nil {
-				return
-			}
-		}
-	}
-	go pass(0, up, conn)
-	go pass(1, conn, up)
-	<-done
-	_, _ = conn.Close(), up.Close()
-	<-done
+// throttled is a connection that is read at the rate of one of a relay's two ways.
+type throttled struct {
+	net.Conn
+	relay *relay
+	way   int
 }
 
-// hold notes connections that a cut breaks; false while the link is cut.
-func (r *relay) hold(conns ...net.Conn) bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.open == nil {
-		r.open = map[net.Conn]bool{}
-	}
-	for _, c := range conns {
-		r.open[c] = true
-	}
-	return !r.down
-}
-
-func (r *relay) release(conns ...net.Conn) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	for _, c := range conns {
-		delete(r.open, c)
-	}
-}
-
-func (r *relay) close() error {
-	var errs []error
-	for _, l := range r.listeners {
-		errs = append(errs, l.Close())
-	}
-	errs = append(errs, r.cut(true))
-	r.wg.Wait()
-	return errors.Join(errs...)
+func (t *throttled) Read(b []byte) (int, error) {
+	n, err := t.Conn.Read(b[:min(len(b), most)])
+	t.relay.count.Add(int64(n))
+	return n, cmp.Or(t.relay.ways[t.way].Load().WaitN(context.Background(), n), err)
 }

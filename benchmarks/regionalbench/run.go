@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"vigie/benchmarks"
+	"vigie/benchmarks/internal/harness"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -93,18 +94,12 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 	}
 	begin := time.Now()
 	b := &bench{Options: opt, cal: cal, taps: map[*country]*tap{}, report: &Report{Machine: benchmarks.ThisMachine(begin), Nodes: opt.Nodes}}
-	g, err := newGround()
-	if errors.Is(err, errRights) || opt.Loopback {
-		if err != nil {
+	var g ground = &loopback{}
+	if !opt.Loopback {
+		if g, err = newGround(); err != nil {
 			opt.Progress(strings.ReplaceAll(err.Error(), "\n", "; "))
+			g = &loopback{}
 		}
-		if g != nil {
-			err = g.close()
-		}
-		g = &loopback{}
-	}
-	if err != nil {
-		return nil, err
 	}
 	defer func() { err = errors.Join(err, g.close()) }()
 	b.report.Ground = g.String()
@@ -160,15 +155,9 @@ func (b *bench) found(ctx context.Context, g ground) error {
 	if err := errors.Join(errs...); err != nil {
 		return err
 	}
-	grant := func(to watchlist.Country, groups []string, categories ...watchlist.Category) map[string]any {
-		g := map[string]any{"partner": to, "groups": groups}
-		if len(categories) > 0 {
-			g["categories"] = categories
-		}
-		return g
-	}
-	policy := map[string]any{"revision": 0, "caveats": []any{}, "grants": []any{
-		grant("MLI", []string{"identity", "templates"}), grant("GMB", []string{"documents"}, shared),
+	policy := map[string]any{"revision": 0, "caveats": []any{}, "grants": []map[string]any{
+		{"partner": "MLI", "groups": []string{"identity", "templates"}},
+		{"partner": "GMB", "groups": []string{"documents"}, "categories": []watchlist.Category{shared}},
 	}}
 	if err := b.sen.ask(ctx, 0, http.MethodPut, "/v1/sharing-policy", policy, nil); err != nil {
 		return err
@@ -199,21 +188,14 @@ func (b *bench) found(ctx context.Context, g ground) error {
 
 // entry is a made-up entry as the API takes it, with something planted in each group.
 func (b *bench) entry(category watchlist.Category, name string, template []float32) map[string]any {
-	now, number := time.Now().UTC(), plantedDocument
+	number := plantedDocument
 	if category == rest { // there are many, and no two people have one document
 		number = fmt.Sprintf("%s%07d", number, b.made.Add(1))
 	}
-	e := map[string]any{
-		"category": category, "action": "locate", "specimen": true, "releasable_to": []string{"MLI", "GMB"},
-		"names":       []map[string]any{{"kind": "primary", "full": name}},
-		"documents":   []map[string]any{{"type": "passport", "number": number, "issuer": "SEN"}},
-		"facts":       plantedFacts,
-		"legal_basis": "specimen", "offence": "specimen", "case_reference": plantedCase,
-		"issued": now.Format(time.RFC3339), "review_by": now.AddDate(1, 0, 0).Format(time.RFC3339), "expires_at": now.AddDate(3, 0, 0).Format(time.RFC3339),
-	}
-	if template != nil {
-		e["faces"] = []map[string]any{{"template": map[string]any{"values": template, "model": b.cal.Model()}}}
-	}
+	e := harness.MakeEntry(name, template, b.cal.Model())
+	e["category"], e["releasable_to"] = category, []string{"MLI", "GMB"}
+	e["facts"], e["case_reference"] = plantedFacts, plantedCase
+	e["documents"] = []map[string]any{{"type": "passport", "number": number, "issuer": "SEN"}}
 	return e
 }
 

@@ -3,14 +3,14 @@ package regionalbench
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"sync"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
-
 	"vigie/benchmarks/gen"
+	"vigie/benchmarks/internal/harness"
 )
 
 // Silence is what happens when the link comes back after a long time, seen on every node
@@ -29,8 +29,7 @@ type Silence struct {
 }
 
 const (
-	batchLines = 256
-	importers  = 4
+	importers = 4
 	// outage is how long one cut of the link lasts.
 	outage = 2 * time.Second
 	// marker is the name of an entry that is withdrawn in the silence.
@@ -61,10 +60,8 @@ func (b *bench) silence(ctx context.Context) error {
 		return err
 	}
 	written := time.Now()
-	select {
-	case <-lost:
-	case <-ctx.Done():
-		return ctx.Err()
+	if err := harness.Await(ctx, lost); err != nil {
+		return err
 	}
 	before, err := b.way.bytes()
 	if err != nil {
@@ -171,46 +168,24 @@ func (b *bench) write(ctx context.Context, batch string, n int) error {
 	if batch == "retired" {
 		names[0] = marker
 	}
-	var requests []map[string]any
-	for at := 0; at < n; at += batchLines {
-		var lines []map[string]any
-		for i := at; i < min(at+batchLines, n); i++ {
-			lines = append(lines, map[string]any{"line": i + 1, "entry": b.entry(rest, names[i], append([]float32(nil), draw.Draw()...))})
+	var requests []json.RawMessage
+	for at := 0; at < n; at += harness.ImportLines {
+		requests = append(requests, harness.EncodeImport(at, n, func(i int) map[string]any { return b.entry(rest, names[i], draw.Draw()) }))
+	}
+	return harness.RunQueue(importers, len(requests), func(i int) error {
+		var out struct {
+			Rejected int
+			Results  []harness.ListedEntry
 		}
-		requests = append(requests, map[string]any{"label": "benchmark", "lines": lines})
-	}
-	work := make(chan map[string]any, len(requests))
-	for _, r := range requests {
-		work <- r
-	}
-	close(work)
-	var wg sync.WaitGroup
-	errs := make([]error, importers)
-	for i := range importers {
-		wg.Go(func() {
-			for r := range work {
-				var out struct {
-					Rejected int
-					Results  []struct {
-						Line int
-						ID   string
-					}
-				}
-				if errs[i] = b.sen.ask(ctx, 0, http.MethodPost, "/v1/imports/"+batch+"/entries", r, &out); errs[i] == nil && out.Rejected > 0 {
-					errs[i] = fmt.Errorf("%d lines were rejected", out.Rejected)
-				}
-				if errs[i] != nil {
-					return
-				}
-				if batch == "retired" && out.Results[0].Line == 1 {
-					b.marker = out.Results[0].ID
-				}
-			}
-		})
-	}
-	wg.Wait()
-	if err := cmp.Or(errs...); err != nil {
-		return fmt.Errorf("import: %w", err)
-	}
-	return nil
+		if err := b.sen.ask(ctx, 0, http.MethodPost, "/v1/imports/"+batch+"/entries", requests[i], &out); err != nil {
+			return err
+		}
+		if out.Rejected > 0 {
+			return fmt.Errorf("import: %d lines were rejected", out.Rejected)
+		}
+		if batch == "retired" && i == 0 {
+			b.marker = out.Results[0].ID
+		}
+		return nil
+	})
 }

@@ -2,10 +2,8 @@ package regionalbench
 
 import (
 	"bytes"
-	"context"
 	"crypto/tls"
 	"errors"
-	"fmt"
 	"io"
 	"net"
 	"sync"
@@ -17,14 +15,10 @@ import (
 // tap stands before one country's nodes, holds the keys of both ends, and writes down what
 // passes: as it lies on the link, and as it is inside TLS.
 type tap struct {
-	mu sync.Mutex
+	proxy
 	// sealed is every byte of the link, plain the requests and answers of each connection.
 	sealed lockedBuffer
 	plain  []*dialogue
-	open   map[net.Conn]bool
-
-	listeners []net.Listener
-	wg        sync.WaitGroup
 }
 
 // dialogue is what two ends said to each other on one connection.
@@ -65,96 +59,40 @@ func newTap(from *country, partner watchlist.Border) (t *tap, addresses []string
 	if err != nil {
 		return nil, nil, err
 	}
-	t = &tap{open: map[net.Conn]bool{}}
+	t = &tap{}
 	server := &tls.Config{MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{shown}, ClientAuth: tls.RequireAnyClientCert}
 	client := &tls.Config{MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{asking}, InsecureSkipVerify: true} // it is the neighbour's own node
-	for _, node := range nodes {
-		var l net.Listener
-		from.place.do(func() { l, err = net.Listen("tcp", from.place.host+":0") })
-		if err != nil {
-			return nil, nil, errors.Join(fmt.Errorf("listen for a partner: %w", err), t.close())
-		}
-		t.listeners, addresses = append(t.listeners, l), append(addresses, l.Addr().String())
-		t.wg.Go(func() {
-			for {
-				conn, err := l.Accept()
-				if err != nil {
-					return
-				}
-				t.wg.Go(func() { t.serve(conn, from.place, node, server, client) })
-			}
-		})
-	}
-	return t, addresses, nil
-}
-
-// serve passes on what is said on one connection, until either end is done.
-func (t *tap) serve(conn net.Conn, p place, node string, server, client *tls.Config) {
-	defer t.hold(conn)()
-	var up net.Conn
-	var err error
-	p.do(func() { up, err = (&net.Dialer{}).DialContext(context.Background(), "tcp", node) })
-	if err != nil {
-		return // the node is down: the partner tries another
-	}
-	defer t.hold(up)()
-	d := &dialogue{}
-	t.mu.Lock()
-	t.plain = append(t.plain, d)
-	t.mu.Unlock()
-	here, there := tls.Server(&heard{conn, &t.sealed}, server), tls.Client(up, client)
-	done := make(chan struct{}, 2)
-	pass := func(to, from net.Conn, note io.Writer) {
-		_, _ = io.Copy(io.MultiWriter(note, to), from) // an end is no fault
-		done <- struct{}{}
-	}
-	go pass(there, here, &d.asked)
-	go pass(here, there, &d.answered)
-	<-done
-	_, _ = conn.Close(), up.Close()
-	<-done
-}
-
-// hold keeps a connection to be closed with the tap.
-func (t *tap) hold(c net.Conn) (release func()) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.open[c] = true
-	return func() {
-		_ = c.Close()
+	record := func(near, far net.Conn) (net.Conn, net.Conn) {
+		d := &dialogue{}
 		t.mu.Lock()
 		defer t.mu.Unlock()
-		delete(t.open, c)
+		t.plain = append(t.plain, d)
+		inside := tls.Server(&heard{near, &t.sealed, &t.sealed}, server)
+		return &heard{inside, &d.asked, &d.answered}, tls.Client(far, client)
 	}
-}
-
-func (t *tap) close() error {
-	var errs []error
-	for _, l := range t.listeners {
-		errs = append(errs, l.Close())
+	for _, node := range nodes {
+		addr, err := t.listen(from.place, node, record)
+		if err != nil {
+			return nil, nil, errors.Join(err, t.close())
+		}
+		addresses = append(addresses, addr)
 	}
-	t.mu.Lock()
-	for c := range t.open {
-		_ = c.Close() // ends what still waits on it
-	}
-	t.mu.Unlock()
-	t.wg.Wait()
-	return errors.Join(errs...)
+	return t, addresses, nil
 }
 
 // heard writes down what passes a connection.
 type heard struct {
 	net.Conn
-	note io.Writer
+	read, written io.Writer
 }
 
 func (h *heard) Read(b []byte) (int, error) {
 	n, err := h.Conn.Read(b)
-	_, _ = h.note.Write(b[:n]) // memory
+	_, _ = h.read.Write(b[:n]) // memory
 	return n, err
 }
 
 func (h *heard) Write(b []byte) (int, error) {
-	_, _ = h.note.Write(b) // memory
+	_, _ = h.written.Write(b) // memory
 	return h.Conn.Write(b)
 }

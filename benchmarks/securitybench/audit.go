@@ -8,11 +8,11 @@ import (
 	"path/filepath"
 	"slices"
 	"sort"
-	"sync"
 	"sync/atomic"
 	"time"
 
 	"vigie/benchmarks"
+	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/audit"
 	"vigie/cluster/audit/tamper"
 	"vigie/cluster/seal"
@@ -131,22 +131,19 @@ func (b *bench) write(ctx context.Context, dir string, key *seal.Key, writers, e
 		return all, sync1, beyond, fmt.Errorf("open a log: %w", err)
 	}
 	disk.log = l
-	waits, errs := make([][]wait, writers), make([]error, writers)
+	waits := make([][]wait, writers)
 	end := time.Now().Add(b.Within)
 	var next atomic.Int64
-	var wg sync.WaitGroup
-	for w := range writers {
-		wg.Go(func() {
-			for next.Add(1) <= int64(events) && time.Now().Before(end) && errs[w] == nil {
-				one := wait{begin: time.Since(disk.since)}
-				one.seq, errs[w] = l.Append(ctx, search())
-				one.end = time.Since(disk.since)
-				waits[w] = append(waits[w], one)
-				time.Sleep(pause)
-			}
-		})
-	}
-	wg.Wait()
+	errs := harness.RunEach(writers, func(w int) (err error) {
+		for next.Add(1) <= int64(events) && time.Now().Before(end) && err == nil {
+			one := wait{begin: time.Since(disk.since)}
+			one.seq, err = l.Append(ctx, search())
+			one.end = time.Since(disk.since)
+			waits[w] = append(waits[w], one)
+			time.Sleep(pause)
+		}
+		return err
+	})
 	if err := errors.Join(append(errs, l.Close())...); err != nil {
 		return all, sync1, beyond, fmt.Errorf("write a log: %w", err)
 	}

@@ -14,6 +14,7 @@ import (
 
 	"filippo.io/age"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/backup"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
@@ -93,36 +94,28 @@ func (b *bench) disk(ctx context.Context, dir string) (err error) {
 // plant writes entries and searches probes until enough are acknowledged, and kills all
 // nodes while that goes on.
 func (b *bench) plant(ctx context.Context, c *clustertest.Cluster) (*loot, error) {
-	cal, err := models.DefaultCalibration()
-	if err != nil {
-		return nil, fmt.Errorf("read the calibration: %w", err)
-	}
 	ctx, stop := context.WithTimeout(ctx, plantingEnds)
 	defer stop()
 	l := &loot{entries: map[string][]byte{}, probes: map[string][]byte{}, stored: map[string][]byte{}}
-	enough := make(chan struct{})
-	var once sync.Once
 	var wg sync.WaitGroup
 	for w := range 4 * c.Len() {
 		wg.Go(func() {
 			for n := w; ctx.Err() == nil; n += 4 * c.Len() {
-				if err := b.plantOne(ctx, c, l, n, cal.Model()); err != nil && ctx.Err() == nil {
+				if err := b.plantOne(ctx, c, l, n, models.DlibModel); err != nil && ctx.Err() == nil {
 					l.mu.Lock()
 					l.failed = err
 					l.mu.Unlock()
 					time.Sleep(20 * time.Millisecond)
 				}
-				l.mu.Lock()
-				if l.acked >= b.Entries && l.answered >= b.Entries {
-					once.Do(func() { close(enough) })
-				}
-				l.mu.Unlock()
 			}
 		})
 	}
-	select {
-	case <-enough:
-	case <-ctx.Done():
+	err := harness.Poll(ctx, 5*time.Millisecond, func() (bool, error) {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		return l.acked >= b.Entries && l.answered >= b.Entries, nil
+	})
+	if err != nil {
 		wg.Wait()
 		return nil, fmt.Errorf("only %d entries and %d probes were planted in time: %w", l.acked, l.answered, errors.Join(ctx.Err(), l.failed))
 	}
@@ -212,12 +205,7 @@ func storedPhoto(ctx context.Context, c *clustertest.Cluster, node int, id, who 
 // inClear starts the nodes again, so that one has everything that was acknowledged, stops
 // them, opens that one with its keys, and repeats the search there.
 func (b *bench) inClear(ctx context.Context, c *clustertest.Cluster, l *loot, dir string) error {
-	errs := make([]error, c.Len())
-	var wg sync.WaitGroup
-	for i := range c.Len() {
-		wg.Go(func() { errs[i] = c.Restart(ctx, i) })
-	}
-	wg.Wait()
+	errs := harness.RunEach(c.Len(), func(i int) error { return c.Restart(ctx, i) })
 	if err := errors.Join(errs...); err != nil {
 		return fmt.Errorf("start after the power cut: %w", err)
 	}

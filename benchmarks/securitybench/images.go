@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"vigie/benchmarks"
+	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
 )
 
@@ -92,10 +93,10 @@ func (b *bench) beside(ctx context.Context, c *clustertest.Cluster, pictures [][
 	for range attackers {
 		senders.Go(func() {
 			for next.Add(1) <= int64(count) && time.Now().Before(end) && ctx.Err() == nil {
-				var refused *refusal
+				var refused *harness.Refusal
 				code, err := 200, ask(ctx, c, 0, "POST", "/v1/match", photoProbe(change(pick(pictures))), nil)
 				if errors.As(err, &refused) {
-					code = refused.status
+					code = refused.Status
 				} else if err != nil {
 					code = 0
 				}

@@ -9,10 +9,8 @@ import (
 	"image/jpeg"
 	"math/rand/v2"
 	"strings"
-	"time"
 
 	"vigie/benchmarks/internal/harness"
-
 	"vigie/watchlist"
 )
 
@@ -83,18 +81,12 @@ func addPhoto(out map[string][]byte, what string, photo []byte) {
 
 // entry is the person as an entry; model names the encoder of the template.
 func (p person) entry(model string) map[string]any {
-	now := time.Now().UTC()
-	faces := []map[string]any{{"template": map[string]any{"values": p.template, "model": model}}}
+	e := harness.MakeEntry("Specimen "+p.surname, p.template, model)
+	e["documents"] = []map[string]any{{"type": "passport", "number": p.number, "issuer": "SEN"}}
 	if p.photo != nil {
-		faces = append(faces, map[string]any{"photo": map[string]any{"image": p.photo}})
+		e["faces"] = append(e["faces"].([]map[string]any), map[string]any{"photo": map[string]any{"image": p.photo}})
 	}
-	return map[string]any{
-		"category": "smuggler", "action": "locate", "specimen": true, "faces": faces,
-		"names":       []map[string]any{{"kind": "primary", "full": "Specimen " + p.surname}},
-		"documents":   []map[string]any{{"type": "passport", "number": p.number, "issuer": "SEN"}},
-		"legal_basis": "specimen", "offence": "specimen", "case_reference": "BENCH", "issued": now.Format(time.RFC3339),
-		"review_by": now.AddDate(1, 0, 0).Format(time.RFC3339), "expires_at": now.AddDate(3, 0, 0).Format(time.RFC3339),
-	}
+	return e
 }
 
 // probe is the person as a traveller who is searched.

@@ -5,7 +5,6 @@ import (
 	"compress/gzip"
 	"crypto/sha256"
 	"encoding/csv"
-	"encoding/hex"
 	"fmt"
 	"io"
 	"iter"
@@ -16,20 +15,30 @@ import (
 	"vigie/watchlist"
 )
 
-// ReadCSV gives the rows of a file, less its header if it has one, and the file's SHA-256 in hexadecimal.
-// A file that ends in .gz is unpacked.
+// ReadFile gives the content of a file, unpacked if its name ends in .gz, and the file's SHA-256 in hexadecimal.
+func ReadFile(path string) (content []byte, hash string, err error) {
+	content, err = os.ReadFile(path)
+	hash = fmt.Sprintf("%x", sha256.Sum256(content))
+	if err != nil || !strings.HasSuffix(path, ".gz") {
+		return content, hash, err
+	}
+	in, err := gzip.NewReader(bytes.NewReader(content))
+	if err == nil {
+		content, err = io.ReadAll(in)
+	}
+	if err != nil {
+		return nil, "", fmt.Errorf("unpack %s: %w", path, err)
+	}
+	return content, hash, nil
+}
+
+// ReadCSV is ReadFile for the rows of a table, less its header if it has one.
 func ReadCSV(path string, header bool) (rows [][]string, hash string, err error) {
-	b, err := os.ReadFile(path)
+	b, hash, err := ReadFile(path)
 	if err != nil {
 		return nil, "", err
 	}
-	var in io.Reader = bytes.NewReader(b)
-	if strings.HasSuffix(path, ".gz") {
-		if in, err = gzip.NewReader(in); err != nil {
-			return nil, "", fmt.Errorf("unpack %s: %w", path, err)
-		}
-	}
-	r := csv.NewReader(in)
+	r := csv.NewReader(bytes.NewReader(b))
 	r.FieldsPerRecord, r.LazyQuotes = -1, true
 	if rows, err = r.ReadAll(); err != nil {
 		return nil, "", fmt.Errorf("%s: %w", path, err)
@@ -37,8 +46,7 @@ func ReadCSV(path string, header bool) (rows [][]string, hash string, err error)
 	if header && len(rows) > 0 {
 		rows = rows[1:]
 	}
-	sum := sha256.Sum256(b)
-	return rows, hex.EncodeToString(sum[:]), nil
+	return rows, hash, nil
 }
 
 // YieldEntries gives a list in the form from which an index is rebuilt.

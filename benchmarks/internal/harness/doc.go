@@ -1,2 +1,3 @@
-// Package harness holds what several benchmarks need: requests to a node, waiting, work on all cores and reading of data.
+// Package harness holds what several benchmarks need: temporary clusters, requests to a node, waiting, concurrent work,
+// reading of data and small computations.
 package harness

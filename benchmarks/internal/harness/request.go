@@ -71,7 +71,7 @@ func MakeEntry(name string, template []float32, model string) map[string]any {
 }
 
 // Call sends in as JSON, unless it is nil, and decodes the answer into out, unless that is nil.
-// A json.RawMessage is sent as it is. Any status but 2xx is an error with the first bytes of the answer.
+// A json.RawMessage is sent as it is. A *[]byte receives the answer as it is. Any status but 2xx is a *Refusal.
 func (r Request) Call(ctx context.Context, client *http.Client, in, out any) (err error) {
 	if raw, ok := in.(json.RawMessage); ok {
 		r.Body = raw
@@ -81,13 +81,34 @@ func (r Request) Call(ctx context.Context, client *http.Client, in, out any) (er
 		}
 	}
 	status, answer, err := r.Send(ctx, client)
-	switch {
+	switch raw, isRaw := out.(*[]byte); {
 	case err != nil:
 		return err
 	case status/100 != 2:
-		return fmt.Errorf("%s %s: %d: %.400s", r.Method, r.URL, status, answer)
+		return &Refusal{fmt.Errorf("%s %s: %d: %.400s", r.Method, r.URL, status, answer), status}
+	case isRaw:
+		*raw = answer
+		return nil
 	case out == nil:
 		return nil
 	}
 	return json.Unmarshal(answer, out)
+}
+
+// Refusal is an answer whose status is not 2xx.
+type Refusal struct {
+	error
+	Status int
+}
+
+// ImportLines is the number of entries in one request of an import.
+const ImportLines = 256
+
+// EncodeImport returns the request of an import of n entries that begins at the entry first.
+func EncodeImport(first, n int, entry func(i int) map[string]any) json.RawMessage {
+	var lines []map[string]any
+	for i := first; i < min(first+ImportLines, n); i++ {
+		lines = append(lines, map[string]any{"line": i + 1, "entry": entry(i)})
+	}
+	return EncodeJSON(map[string]any{"label": "benchmark", "lines": lines})
 }
