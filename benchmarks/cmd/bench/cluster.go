@@ -4,10 +4,11 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"path/filepath"
 	"time"
 
 	"vigie/benchmarks/clusterbench"
+	"vigie/benchmarks/core"
+	"vigie/benchmarks/regionalbench"
 )
 
 // bareNode is the area that runs one node of bare raft, with a folder and an id as
@@ -15,35 +16,64 @@ import (
 const bareNode = "bare-raft-node"
 
 // measureCluster measures a cluster of real processes.
-func measureCluster(ctx context.Context, binary, only string, clients int, quick bool, out, results string) error {
-	path, err := filepath.Abs(binary)
-	if err != nil {
-		return fmt.Errorf("find the program: %w", err)
-	}
+func measureCluster(ctx context.Context, f flags) error {
 	self, err := os.Executable()
 	if err != nil {
 		return fmt.Errorf("find this program: %w", err)
 	}
 	opt := clusterbench.Options{
-		Binary: path, Bare: func(dir, id string) []string { return []string{self, "-area", bareNode, dir, id} },
+		Binary: f.binary, Bare: func(dir, id string) []string { return []string{self, "-area", bareNode, dir, id} },
 		Passes: 3, WriteTime: 4 * time.Second, Warm: time.Second, Entries: 100_000, Restarts: 3, Joins: 9,
-		Kills: 100, Transfers: 30, Rolls: 3, Idle: 2 * time.Minute, Only: only, Clients: clients,
-		Progress: func(s string) { fmt.Fprintln(os.Stderr, time.Now().Format(time.TimeOnly), s) },
+		Kills: 100, Transfers: 30, Rolls: 3, Idle: 2 * time.Minute, Only: f.only, Clients: f.clients,
+		Progress: printProgress,
 	}
-	if quick {
+	if f.quick {
 		opt.Passes, opt.WriteTime, opt.Warm, opt.Entries, opt.Restarts, opt.Joins = 1, time.Second, 200*time.Millisecond, 3000, 1, 1
 		opt.Kills, opt.Transfers, opt.Rolls, opt.Idle = 5, 5, 1, 5*time.Second
 	}
-	if clients != 0 {
+	if f.clients != 0 {
 		opt.Passes = 1
 	}
 	report, err := clusterbench.Run(ctx, opt)
 	if err != nil {
 		return fmt.Errorf("measure the cluster: %w", err)
 	}
-	fmt.Println(report.Markdown())
-	if quick || only != "" || clients != 0 {
-		return nil
+	return f.publish("cluster", report, report.Markdown(), !f.quick && f.only == "" && f.clients == 0)
+}
+
+// measureRegional measures three countries of real processes.
+func measureRegional(ctx context.Context, f flags) error {
+	opt := regionalbench.Options{
+		Binary: f.binary, Nodes: 3, Samples: 120, Every: 500 * time.Millisecond, Entries: 10_000, Changes: 30_000, Withdrawn: 3000,
+		Lost: 75 * time.Second, Kbit: 512, Cuts: 10, Loopback: f.loopback,
+		Progress: printProgress,
 	}
-	return record(out, results, "cluster", report, report.Markdown())
+	if f.quick {
+		opt.Nodes, opt.Samples, opt.Entries, opt.Changes, opt.Withdrawn, opt.Lost, opt.Cuts = 1, 5, 600, 900, 100, 2*time.Second, 1
+	}
+	report, err := regionalbench.Run(ctx, opt)
+	if err != nil {
+		return fmt.Errorf("measure partner countries: %w", err)
+	}
+	return f.publish("regional", report, report.Markdown(), !f.quick)
+}
+
+// measureCore measures writes and queries through running nodes.
+func measureCore(ctx context.Context, f flags) (err error) {
+	opt := core.Options{
+		Binary: f.binary, ModelsDir: f.models, WriteSeconds: 8, Queries: 1000, Photos: 100, Passes: 3, RateSeconds: 5,
+		ListSizes: []int{10_000, 100_000}, GallerySizes: []int{10_000, 100_000, 1_000_000}, Progress: printProgress,
+	}
+	if f.quick {
+		opt.WriteSeconds, opt.Queries, opt.Photos, opt.Passes, opt.RateSeconds = 1, 20, 3, 1, 0.5
+		opt.ListSizes, opt.GallerySizes = []int{2000}, []int{2000}
+	}
+	if opt.Portrait, err = f.readPortrait(); err != nil {
+		return err
+	}
+	report, err := core.Run(ctx, opt)
+	if err != nil {
+		return err
+	}
+	return f.publish("core", report, report.Markdown(), true)
 }

@@ -9,7 +9,6 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"time"
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/evalfaces"
@@ -24,13 +23,10 @@ import (
 // others, a minute on two cores.
 const degradedPersons = 29
 
-// faceFlags say what is measured and where it goes.
-type faceFlags struct{ photos, models, templates, only, out, results string }
-
 // measureFaces evaluates dlib alone on a folder of labelled photos, and with the
 // recommended encoder beside it where `make models-recommended` has installed that. Then
 // each photo goes through both encoders once, and dlib alone is dlib's part of that.
-func measureFaces(ctx context.Context, f faceFlags) error {
+func measureFaces(ctx context.Context, f flags) error {
 	second, err := f.second()
 	if err != nil {
 		return err
@@ -40,25 +36,24 @@ func measureFaces(ctx context.Context, f faceFlags) error {
 		return fmt.Errorf("start the face engine: %w", err)
 	}
 	defer func() { _ = engine.Close() }()
-	machine := benchmarks.ThisMachine(time.Now()) // The first result changes its page, and the tree would count as dirty.
 	once := newOnce(engine)
 	var dlib evalfaces.Engine = once
 	if second != nil {
 		dlib = dlibOf{once}
 	}
 	if f.only != "second" {
-		if err := f.measure(ctx, machine, dlib, "faces", "dlib alone"); err != nil {
+		if err := f.measure(ctx, dlib, "faces", "dlib alone"); err != nil {
 			return err
 		}
 	}
 	if second == nil {
 		return nil
 	}
-	return f.measure(ctx, machine, once, "faces-second", "dlib and "+models.RecommendedRecipe+", as recommended")
+	return f.measure(ctx, once, "faces-second", "dlib and "+models.RecommendedRecipe+", as recommended")
 }
 
 // second says how to run the recommended second encoder; nil if it is not installed.
-func (f faceFlags) second() (*onnx.Options, error) {
+func (f flags) second() (*onnx.Options, error) {
 	if f.only == "dlib" {
 		return nil, nil
 	}
@@ -76,7 +71,7 @@ func (f faceFlags) second() (*onnx.Options, error) {
 
 // measure evaluates an engine with its built-in calibration and puts the
 // calibration's own person-disjoint table beside the result.
-func (f faceFlags) measure(ctx context.Context, machine benchmarks.Machine, engine evalfaces.Engine, name, title string) error {
+func (f flags) measure(ctx context.Context, engine evalfaces.Engine, name, title string) error {
 	cal, err := models.BuiltinCalibration(engine.Model())
 	if err != nil {
 		return fmt.Errorf("read the calibration: %w", err)
@@ -92,30 +87,30 @@ func (f faceFlags) measure(ctx context.Context, machine benchmarks.Machine, engi
 		}
 		defer func() { _ = o.Cache.Close(true) }()
 	}
-	report, err := evalfaces.Run(ctx, f.photos, engine, cal, o)
+	report, err := evalfaces.Run(ctx, f.faces, engine, cal, o)
 	if err != nil {
 		return fmt.Errorf("evaluate the faces: %w", err)
 	}
 	if _, part := engine.(dlibOf); part {
 		report.Notes = append(report.Notes, "The photos went through both encoders once: these are dlib's values of that, and the stage times are without the other's.")
 	}
-	if busy(machine) {
-		report.Notes = append(report.Notes, "The machine was busy (load before "+machine.LoadAvg+"): the stage times are too long. The error rates do not depend on it.")
+	if busy(f.machine) {
+		report.Notes = append(report.Notes, "The machine was busy (load before "+f.machine.LoadAvg+
+			"): the stage times are too long. The error rates do not depend on it.")
 	}
 	measured := struct {
 		*evalfaces.Report
 		Goals   []benchmarks.Goal  `json:"goals"`
 		Machine benchmarks.Machine `json:"machine"`
-	}{report, evalfaces.Goals(report), machine}
-	if err := card.Write(filepath.Join(f.out, name), report, machine); err != nil {
+	}{report, evalfaces.Goals(report), f.machine}
+	if err := card.Write(filepath.Join(f.out, name), report, f.machine); err != nil {
 		return fmt.Errorf("write the model card: %w", err)
 	}
 	// The summary has the other figures.
 	growth := slices.DeleteFunc(slices.Clone(measured.Goals), func(g benchmarks.Goal) bool { return !strings.Contains(g.What, "its target") })
-	text := machine.Heading(title, "make bench-faces") + report.Summary() + "\n" + benchmarks.GoalTable(growth) +
+	text := f.machine.Heading(title, "make bench-faces") + report.Summary() + "\n" + benchmarks.GoalTable(growth) +
 		benchmarks.Details + "The calibration's own person-disjoint test:\n\n" + evalfaces.FoldsMarkdown(cal.Data())
-	fmt.Println(text)
-	return record(f.out, f.results, name, measured, text)
+	return f.publish(name, measured, text, true)
 }
 
 // busy tells whether more ran on the machine than it has cores for.
@@ -123,4 +118,25 @@ func busy(m benchmarks.Machine) bool {
 	var load float64
 	n, err := fmt.Sscan(m.LoadAvg, &load)
 	return err == nil && n == 1 && load > float64(m.Cores)
+}
+
+// encodeWithInstalled gives the templates of the test photos by dlib and, if it is installed, the recommended encoder.
+func encodeWithInstalled(ctx context.Context, f flags) (*evalfaces.Set, error) {
+	second, err := f.second()
+	if err != nil {
+		return nil, err
+	}
+	engine, err := face.NewEngine(face.Options{ModelDir: f.models, Second: second, Queue: 1000, Logger: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		return nil, fmt.Errorf("start the face engine: %w", err)
+	}
+	defer func() { _ = engine.Close() }()
+	var o evalfaces.Options
+	if f.templates != "" {
+		if o.Cache, err = evalfaces.OpenCache(f.templates, engine.Model()); err != nil {
+			return nil, err
+		}
+		defer func() { _ = o.Cache.Close(true) }()
+	}
+	return evalfaces.Load(ctx, f.faces, engine, o)
 }

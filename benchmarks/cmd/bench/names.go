@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -10,17 +9,10 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/evalnames"
 )
-
-// nameFlags say where the labelled names are and how much is measured.
-type nameFlags struct {
-	data, only, out, results string
-	quick                    bool
-}
 
 const (
 	nameSeed    = 2026
@@ -31,12 +23,11 @@ const (
 // measureNames measures the accuracy of the name search on the labelled names,
 // and its speed on a million generated ones in a process of its own. With only
 // "accuracy" or "speed" it prints that part and writes nothing.
-func measureNames(ctx context.Context, f nameFlags) error {
-	if f.data == "" {
+func measureNames(ctx context.Context, f flags) error {
+	if f.names == "" {
 		return errors.New("give the labelled names with -names DIR (make bench-names does)")
 	}
-	machine := benchmarks.ThisMachine(time.Now())
-	data := evalnames.OpenData(f.data)
+	data := evalnames.OpenData(f.names)
 	var large *evalnames.Large
 	var err error
 	if f.only != "accuracy" {
@@ -50,7 +41,7 @@ func measureNames(ctx context.Context, f nameFlags) error {
 	}
 	o := evalnames.BenchOptions{
 		Data: data, Seed: nameSeed, ListSize: 110_000, Targets: 10_000, PerOrthography: 2000, Typos: 2000, Strangers: 10_000,
-		Progress: func(s string) { fmt.Fprintln(os.Stderr, s) },
+		Progress: printProgress,
 	}
 	if f.quick {
 		o.ListSize, o.Targets, o.PerOrthography, o.Typos, o.Strangers = 5000, 1000, 100, 100, 500
@@ -60,32 +51,28 @@ func measureNames(ctx context.Context, f nameFlags) error {
 		return err
 	}
 	goals := evalnames.BenchGoals(report, large)
-	text := machine.Heading("Results", "make bench-names")
+	text := f.machine.Heading("Results", "make bench-names")
 	if large != nil {
 		text += large.Markdown() + "\n"
 	}
 	text += report.Markdown() + "\n" + benchmarks.GoalTable(goals)
-	fmt.Println(text)
-	if f.only != "" {
-		return nil
-	}
-	return record(f.out, f.results, "names", struct {
+	return f.publish("names", struct {
 		*evalnames.Bench
 		Large   *evalnames.Large   `json:"large"`
 		Goals   []benchmarks.Goal  `json:"goals"`
 		Machine benchmarks.Machine `json:"machine"`
-	}{report, large, goals, machine}, text)
+	}{report, large, goals, f.machine}, text, f.only == "")
 }
 
 // measureLarge writes the list to a folder of its own and runs this program again
 // to measure it, so that the memory is that of the name index alone.
-func measureLarge(ctx context.Context, f nameFlags) (*evalnames.Large, error) {
+func measureLarge(ctx context.Context, f flags) (*evalnames.Large, error) {
 	dir, err := os.MkdirTemp("", "vigie-names-")
 	if err != nil {
 		return nil, fmt.Errorf("make a folder for the list: %w", err)
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
-	counts, err := evalnames.OpenData(f.data).Counts()
+	counts, err := evalnames.OpenData(f.names).Counts()
 	if err != nil {
 		return nil, err
 	}
@@ -99,14 +86,14 @@ func measureLarge(ctx context.Context, f nameFlags) (*evalnames.Large, error) {
 	}
 	fmt.Fprintf(os.Stderr, "%d names in a process of their own\n", n)
 	var r evalnames.Large
-	if err := measureApart(ctx, f.data, list, "names-large", &r); err != nil {
+	if err := measureApart(ctx, f.names, list, "names-large", &r); err != nil {
 		return nil, err
 	}
 	// Other programs run on the machine as well: the least of some starts is told. The
 	// file is in the page cache, as after a restart of the program alone.
 	for i := range 3 {
 		var s evalnames.Start
-		if err := measureApart(ctx, f.data, list, "names-start", &s); err != nil {
+		if err := measureApart(ctx, f.names, list, "names-start", &s); err != nil {
 			return nil, err
 		}
 		if i == 0 || s.Seconds < r.StartSeconds {
@@ -123,31 +110,31 @@ func measureApart(ctx context.Context, data, list, area string, into any) error 
 	if err != nil {
 		return fmt.Errorf("find this program: %w", err)
 	}
-	var out bytes.Buffer
 	cmd := exec.CommandContext(ctx, self, "-area", area, "-names", data, "-list", list)
-	cmd.Stdout, cmd.Stderr = &out, os.Stderr
-	if err := cmd.Run(); err != nil {
+	cmd.Stderr = os.Stderr
+	out, err := cmd.Output()
+	if err != nil {
 		return fmt.Errorf("measure the large list: %w", err)
 	}
-	if err := json.Unmarshal(out.Bytes(), into); err != nil {
+	if err := json.Unmarshal(out, into); err != nil {
 		return fmt.Errorf("read the large list's result: %w", err)
 	}
 	return nil
 }
 
-// measureLargeHere is the process that measureLarge starts; with start it is the one
+// measureLargeHere is the process that measureLarge starts; as names-start it is the one
 // that opens the index's file, which the other left beside the list.
-func measureLargeHere(ctx context.Context, data, list string, start bool) error {
-	if strings.TrimSpace(list) == "" {
+func measureLargeHere(ctx context.Context, f flags) error {
+	if strings.TrimSpace(f.list) == "" {
 		return errors.New("give the list with -list FILE")
 	}
-	counts, err := evalnames.OpenData(data).Counts()
+	counts, err := evalnames.OpenData(f.names).Counts()
 	if err != nil {
 		return err
 	}
-	o := evalnames.LargeOptions{List: list, Keep: filepath.Dir(list), Counts: counts, Seed: nameSeed, Queries: largeSearch}
+	o := evalnames.LargeOptions{List: f.list, Keep: filepath.Dir(f.list), Counts: counts, Seed: nameSeed, Queries: largeSearch}
 	var r any
-	if start {
+	if f.area == "names-start" {
 		r, err = evalnames.RunStart(ctx, o)
 	} else {
 		r, err = evalnames.RunLarge(ctx, o)

@@ -5,29 +5,18 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"log/slog"
 	"os"
-	"runtime"
 
-	"vigie/benchmarks/evalfaces"
 	"vigie/benchmarks/search"
-	"vigie/matcher/face"
 	"vigie/models/calibrate"
 )
 
-// searchFlags are the flags of -area search.
-type searchFlags struct {
-	faces, models, peers, cache string
-	only                        string
-	big, quick                  bool
-}
-
 // measureSearch measures the exact face search.
-func measureSearch(ctx context.Context, f searchFlags, out, results string) error {
+func measureSearch(ctx context.Context, f flags) error {
 	opt := search.Options{
 		Peers: f.peers, Cache: f.cache, Passes: 9, Queries: 50, Batch: 256,
 		Small: 10_000, Medium: 100_000, Large: 1_000_000, LoadSeconds: 3, Only: f.only,
-		Progress: func(s string) { fmt.Fprintln(os.Stderr, s) },
+		Progress: printProgress,
 	}
 	if f.big {
 		opt.Big = 10_000_000
@@ -44,17 +33,12 @@ func measureSearch(ctx context.Context, f searchFlags, out, results string) erro
 	if err != nil {
 		return fmt.Errorf("measure the search: %w", err)
 	}
-	if f.only != "" {
-		fmt.Println(report.Markdown())
-		return nil
-	}
-	fmt.Println(report.Markdown())
-	return record(out, results, "search", report, report.Markdown())
+	return f.publish("search", report, report.Markdown(), f.only == "")
 }
 
 // realTemplates extracts the photos of VIGIE_TESTDATA with the product's engine;
 // nothing of it is written to disk. Without photos it says so and gives none.
-func realTemplates(ctx context.Context, f searchFlags, progress func(string)) ([]calibrate.Group, error) {
+func realTemplates(ctx context.Context, f flags, progress func(string)) ([]calibrate.Group, error) {
 	if f.faces == "" {
 		progress("*** no photos given: no real templates")
 		return nil, nil
@@ -63,13 +47,8 @@ func realTemplates(ctx context.Context, f searchFlags, progress func(string)) ([
 		progress("*** no photos in " + f.faces + ": no real templates")
 		return nil, nil
 	}
-	engine, err := face.NewEngine(face.Options{ModelDir: f.models, Workers: runtime.NumCPU(), Logger: slog.New(slog.DiscardHandler)})
-	if err != nil {
-		return nil, fmt.Errorf("start the face engine: %w", err)
-	}
-	defer func() { _ = engine.Close() }()
 	progress("       extracting the templates of the real photos")
-	set, err := evalfaces.Load(ctx, f.faces, engine, evalfaces.Options{})
+	set, err := encodeWithInstalled(ctx, flags{faces: f.faces, models: f.models, only: "dlib"})
 	if err != nil {
 		return nil, fmt.Errorf("extract the real templates: %w", err)
 	}

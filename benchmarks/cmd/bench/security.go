@@ -2,75 +2,54 @@ package main
 
 import (
 	"bytes"
-	"compress/gzip"
 	"context"
 	"errors"
 	"fmt"
 	"image"
 	"image/jpeg"
 	"image/png"
-	"io"
-	"os"
 	"path/filepath"
 	"slices"
-	"time"
 
 	"golang.org/x/image/bmp"
 	"golang.org/x/image/draw"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/benchmarks/securitybench"
 )
 
-// securityFlags are the flags of -area security.
-type securityFlags struct {
-	binary, models, portrait, out, results string
-	within                                 time.Duration
-	// requests asks for requests at random alone.
-	quick, requests bool
-}
-
 // measureSecurity attacks real processes and their files.
-func measureSecurity(ctx context.Context, f securityFlags) error {
-	binary, err := filepath.Abs(f.binary)
-	if err != nil {
-		return fmt.Errorf("find the program: %w", err)
-	}
+func measureSecurity(ctx context.Context, f flags) (err error) {
 	opt := securitybench.Options{
-		Binary: binary, Nodes: 3, Entries: 200, Events: 1_000_000, Writers: 64, Requests: 100_000, Within: f.within,
-		Progress: func(s string) { fmt.Fprintln(os.Stderr, time.Now().Format(time.TimeOnly), s) },
+		Binary: f.binary, Nodes: 3, Entries: 200, Events: 1_000_000, Writers: 64, Requests: 100_000, Within: f.within,
+		Progress: printProgress,
 	}
+	photos := 50_000
 	if f.quick {
-		opt.Nodes, opt.Entries, opt.Events, opt.Requests = 1, 20, 5000, 2000
+		opt.Nodes, opt.Entries, opt.Events, opt.Requests, photos = 1, 20, 5000, 2000, 100
 	}
-	if f.requests {
-		report, err := securitybench.RunRequests(ctx, opt)
-		if err != nil {
-			return fmt.Errorf("measure security: %w", err)
-		}
-		return f.write("security-requests", report, report.Markdown())
-	}
-	if f.models != "" {
-		if opt.ModelsDir, err = filepath.Abs(f.models); err != nil {
-			return fmt.Errorf("find the models: %w", err)
-		}
-		if opt.Portrait, err = os.ReadFile(f.portrait); err != nil {
-			return fmt.Errorf("read the portrait (make demo-faces): %w", err)
+	if f.area != "security-requests" {
+		opt.ModelsDir = f.models
+		if opt.Portrait, err = f.readPortrait(); err != nil {
+			return err
 		}
 	}
-	report, err := securitybench.Run(ctx, opt)
+	var report interface{ Markdown() string }
+	switch f.area {
+	case "security-requests":
+		report, err = securitybench.RunRequests(ctx, opt)
+	case "security-images": // It needs a program with the face engine.
+		var pictures [][]byte
+		if pictures, err = picturesOf(opt.Portrait); err == nil {
+			report, err = securitybench.RunImages(ctx, opt, pictures, photos)
+		}
+	default:
+		report, err = securitybench.Run(ctx, opt)
+	}
 	if err != nil {
 		return fmt.Errorf("measure security: %w", err)
 	}
-	return f.write("security", report, report.Markdown())
-}
-
-// write prints a report and, unless the run was a quick one, keeps it.
-func (f securityFlags) write(area string, report any, text string) error {
-	fmt.Println(text)
-	if f.quick {
-		return nil
-	}
-	return record(f.out, f.results, area, report, text)
+	return f.publish(f.area, report, report.Markdown(), !f.quick)
 }
 
 // specimens are the patterns of pictures of a drawn face, from the root of the repository: JPEG and WebP, and then HEIC,
@@ -80,35 +59,6 @@ var specimens = []string{"matcher/face/testdata/specimen*", "matcher/face/testda
 // largeSpecimens are gzipped pictures for the decoders that read only large files.
 var largeSpecimens = []string{
 	"matcher/face/testdata/formats/large/50mp-progressive.jpg.gz", "matcher/face/testdata/formats/large/50mp.png.gz",
-}
-
-// measureSpoilt sends photos that were made to break the decoder; it needs a program with
-// the face engine.
-func measureSpoilt(ctx context.Context, f securityFlags) error {
-	binary, err := filepath.Abs(f.binary)
-	if err != nil {
-		return fmt.Errorf("find the program: %w", err)
-	}
-	opt := securitybench.Options{Binary: binary, Within: f.within, Progress: func(s string) { fmt.Fprintln(os.Stderr, time.Now().Format(time.TimeOnly), s) }}
-	if opt.ModelsDir, err = filepath.Abs(f.models); err != nil {
-		return fmt.Errorf("find the models: %w", err)
-	}
-	if opt.Portrait, err = os.ReadFile(f.portrait); err != nil {
-		return fmt.Errorf("read the portrait (make demo-faces): %w", err)
-	}
-	pictures, err := picturesOf(opt.Portrait)
-	if err != nil {
-		return err
-	}
-	count := 50_000
-	if f.quick {
-		count = 100
-	}
-	report, err := securitybench.RunImages(ctx, opt, pictures, count)
-	if err != nil {
-		return fmt.Errorf("measure security: %w", err)
-	}
-	return f.write("security-images", report, report.Markdown())
 }
 
 // smallSide is how wide most pictures are, pixels: what decodes them is tried more often a
@@ -139,7 +89,7 @@ func picturesOf(portrait []byte) ([][]byte, error) {
 			return nil, fmt.Errorf("no pictures %s: run this in the repository's root", pattern)
 		}
 		for _, f := range files {
-			p, err := readSpecimen(f)
+			p, _, err := harness.ReadFile(f)
 			if err != nil {
 				return nil, fmt.Errorf("read a picture: %w", err)
 			}
@@ -147,17 +97,4 @@ func picturesOf(portrait []byte) ([][]byte, error) {
 		}
 	}
 	return out, nil
-}
-
-// readSpecimen reads a file, and unpacks it if it is gzipped.
-func readSpecimen(path string) ([]byte, error) {
-	b, err := os.ReadFile(path)
-	if err != nil || filepath.Ext(path) != ".gz" {
-		return b, err
-	}
-	r, err := gzip.NewReader(bytes.NewReader(b))
-	if err != nil {
-		return nil, err
-	}
-	return io.ReadAll(r)
 }

@@ -1,0 +1,71 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+
+	"vigie/benchmarks/morphs"
+	"vigie/benchmarks/recaptures"
+	"vigie/matcher"
+	"vigie/matcher/face"
+	"vigie/matcher/face/dlib"
+	"vigie/models"
+)
+
+// measureMorphs makes morphs of the consented portraits and measures how many
+// are noticed.
+func measureMorphs(ctx context.Context, f flags) error {
+	if f.portraits == "" {
+		return errors.New("give the portraits with -portraits DIR (make bench-morphs does)")
+	}
+	cal, err := models.DefaultCalibration()
+	if err != nil {
+		return fmt.Errorf("read the calibration: %w", err)
+	}
+	engine, err := face.NewEngine(face.Options{ModelDir: f.models, Logger: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		return fmt.Errorf("start the face engine: %w", err)
+	}
+	defer func() { _ = engine.Close() }()
+	finder, err := dlib.Open(f.models)
+	if err != nil {
+		return fmt.Errorf("start the face engine: %w", err)
+	}
+	defer finder.Close()
+	report, err := morphs.Run(ctx, engine, finder, cal, morphs.Options{
+		Portraits: f.portraits, Aged: f.faces, LLR: matcher.DocumentUnlike,
+		Progress: printProgress,
+	})
+	if err != nil {
+		return err
+	}
+	text := f.machine.Heading("Results", "make bench-morphs") + report.Markdown()
+	return f.publish("morphs", report, text, true)
+}
+
+// recapturePersons bounds the real photos of a group.
+const recapturePersons = 400
+
+// measureRecaptures simulates photos of prints and screens and measures what cues
+// find of them.
+func measureRecaptures(ctx context.Context, f flags) error {
+	if f.portraits == "" || f.faces == "" {
+		return errors.New("give -portraits DIR and -faces DIR (make bench-recaptures does)")
+	}
+	finder, err := dlib.Open(f.models)
+	if err != nil {
+		return fmt.Errorf("start the face engine: %w", err)
+	}
+	defer finder.Close()
+	report, err := recaptures.Run(ctx, finder, recaptures.Options{
+		Portraits: f.portraits, Faces: f.faces, PerGroup: recapturePersons,
+		Progress: printProgress,
+	})
+	if err != nil {
+		return err
+	}
+	text := f.machine.Heading("Results", "make bench-recaptures") + report.Markdown()
+	return f.publish("recaptures", report, text, true)
+}
