@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -75,23 +76,21 @@ func FoldsMarkdown(d models.CalibrationData) string {
 		fmt.Fprintf(&b, "| %s | %s | %d | %d | %d | %s | %s | %s | %s | %s |\n", f.Fold, f.Group, f.Persons, f.MatedPairs, f.ImpostorPairs,
 			percent(&f.FNMR1e3), percent(&f.FNMR1e4), percent(&f.RawFNMR1e3), percent(&f.SharedFMR), percent(&f.SharedFNMR))
 	}
-	var order []string
-	sums := map[string]models.FoldResult{}
-	var all []models.FoldResult
+	var halves, all []models.FoldResult
 	for _, f := range d.Folds {
 		if f.Fold == models.FoldAll {
 			all = append(all, f)
 			continue
 		}
 		row(f)
-		s, seen := sums[f.Group]
-		if !seen {
-			order = append(order, f.Group)
-		}
-		sums[f.Group] = joined(s, f)
+		halves = append(halves, f)
 	}
-	for _, name := range order {
-		row(sums[name])
+	for _, group := range harness.GroupBy(halves, func(f models.FoldResult) string { return f.Group }) {
+		var sum models.FoldResult
+		for _, f := range group {
+			sum = joined(sum, f)
+		}
+		row(sum)
 	}
 	for _, f := range all {
 		row(f)

@@ -13,6 +13,7 @@ import (
 	_ "golang.org/x/image/webp"
 
 	"vigie/benchmarks/evalfaces/degrade"
+	"vigie/benchmarks/internal/harness"
 	"vigie/matcher/face"
 	"vigie/models"
 )
@@ -185,7 +186,7 @@ func (t *outcomes) add(p probe, r PhotoResult, references []reference, c *models
 		return fmt.Errorf("group %q: %w", p.group, err)
 	}
 	for _, ref := range references {
-		match := cosine(v, ref.vector) > limit
+		match := harness.Dot(v, ref.vector) > limit
 		switch {
 		case ref.person == p.person:
 			if !match {

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/models/calibrate"
 	"vigie/watchlist"
 )
@@ -62,12 +63,7 @@ func discard(t *calibrate.Table, photos []PhotoResult, threshold float64) map[st
 		slices.SortStableFunc(list, func(x, y comparison) int { return cmp.Compare(x.quality, y.quality) })
 		for k := range int(math.Round(discardMost/discardStep)) + 1 {
 			gone := int(math.Round(float64(k) * discardStep * float64(len(list))))
-			missed := 0
-			for _, c := range list[gone:] {
-				if c.score <= threshold {
-					missed++
-				}
-			}
+			missed := harness.Count(list[gone:], func(c comparison) bool { return c.score <= threshold })
 			out[m.name] = append(out[m.name], DiscardPoint{float64(gone) / float64(len(list)), float64(missed) / float64(len(list)-gone)})
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/models"
 )
 
@@ -113,7 +114,7 @@ func (s *Set) alike(ctx context.Context, photos []PhotoResult, c *models.Calibra
 			return nil
 		}
 		for j, other := range vectors[:i] {
-			if other == nil || cosine(vectors[i], other) <= samePicture {
+			if other == nil || harness.Dot(vectors[i], other) <= samePicture {
 				continue
 			}
 			if pair := [2]string{photos[i].Person, photos[j].Person}; pair[0] != pair[1] && !s.Excluded[pair] && !s.Faults[pair] {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -159,16 +160,7 @@ type nonMatedSearch struct {
 
 func searchAll(t *calibrate.Table, excluded calibrate.Pairs) found {
 	var out found
-	var gallery, probes []int
-	enrolled := map[string]bool{}
-	for i, p := range t.Persons {
-		if enrolled[p] {
-			probes = append(probes, i)
-		} else {
-			enrolled[p] = true
-			gallery = append(gallery, i)
-		}
-	}
+	gallery, probes := splitPhotos(t)
 	out.gallery = len(gallery)
 	for _, x := range gallery {
 		// Who may be everybody else, or is alone, can find nobody: that is no search.
@@ -200,27 +192,15 @@ func against(t *calibrate.Table, probe int, gallery []int, excluded calibrate.Pa
 			best = max(best, s)
 		}
 	}
-	for _, s := range others {
-		if s >= mate {
-			better++
-		}
-	}
-	return best, mate, better
+	return best, mate, harness.Count(others, func(s float64) bool { return s >= mate })
 }
 
 // searches fills the figures of identification.
 func (m *Metrics) searches(f found, c *models.Calibration) {
 	s := f.scores()
 	m.Curves.Identification, m.Curves.CMC = f.identification()
-	first, five := 0, 0
-	for _, x := range f.mated {
-		if x.better == 0 {
-			first++
-		}
-		if x.better < 5 {
-			five++
-		}
-	}
+	first := harness.Count(f.mated, func(x matedSearch) bool { return x.better == 0 })
+	five := harness.Count(f.mated, func(x matedSearch) bool { return x.better < 5 })
 	m.GallerySize, m.MatedSearches, m.NonMatedSearches = f.gallery, len(s.Mated), len(s.Impostor)
 	if n := float64(len(s.Mated)); n > 0 {
 		m.Rank1, m.Top5 = figure(float64(first)/n), figure(float64(five)/n)
@@ -250,3 +230,17 @@ func figure(v float64) *float64 {
 
 // pointKey writes a point as a key of the JSON.
 func pointKey(v float64) string { return strconv.FormatFloat(v, 'g', -1, 64) }
+
+// splitPhotos returns the first photo of every person, and all other photos.
+func splitPhotos(t *calibrate.Table) (gallery, probes []int) {
+	enrolled := map[string]bool{}
+	for i, p := range t.Persons {
+		if enrolled[p] {
+			probes = append(probes, i)
+		} else {
+			enrolled[p] = true
+			gallery = append(gallery, i)
+		}
+	}
+	return gallery, probes
+}

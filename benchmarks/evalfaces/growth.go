@@ -2,7 +2,9 @@ package evalfaces
 
 import (
 	"math"
+	"slices"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -111,14 +113,7 @@ func (t trial) growth(c *models.Calibration) *Growth {
 type strangers [][]float64
 
 func newStrangers(t *calibrate.Table, excluded calibrate.Pairs) strangers {
-	var photos []int
-	seen := map[string]bool{}
-	for i, p := range t.Persons {
-		if !seen[p] {
-			seen[p] = true
-			photos = append(photos, i)
-		}
-	}
+	photos, _ := splitPhotos(t)
 	s := make(strangers, len(photos))
 	for a, i := range photos {
 		s[a] = make([]float64, len(photos))
@@ -155,14 +150,8 @@ func (s strangers) row(c *models.Calibration, target float64, size int) GrowthRo
 		r.Synthetic = size - s.n() + 1
 		r.FPIR, each = s.extended(threshold, size)
 	}
-	for _, row := range s {
-		for _, v := range row {
-			if v >= threshold {
-				r.Probes++
-				break
-			}
-		}
-	}
+	matches := func(v float64) bool { return v >= threshold }
+	r.Probes = harness.Count(s, func(row []float64) bool { return slices.ContainsFunc(row, matches) })
 	within := func(v float64) bool { return math.Abs(v/target-1) <= GrowthBand }
 	r.Holds, r.Allows = within(r.FPIR), within(r.FPIR)
 	if r.FPIR > 0 {
@@ -194,15 +183,8 @@ func (s strangers) real(threshold float64, size int) (fpir float64, each []float
 	type chances struct{ all, lessMatch, lessOther float64 }
 	probes := make([]chances, n)
 	for i, row := range s {
-		k, m := 0, 0
-		for _, v := range row {
-			if !math.IsNaN(v) {
-				m++
-				if v >= threshold {
-					k++
-				}
-			}
-		}
+		k := harness.Count(row, func(v float64) bool { return v >= threshold })
+		m := len(row) - harness.Count(row, math.IsNaN)
 		probes[i] = chances{holds(k, m, size), holds(max(k-1, 0), m-1, size), holds(k, m-1, size)}
 		fpir += probes[i].all / float64(n)
 	}

@@ -56,14 +56,7 @@ func (x sums) estimate(u float64) lookAlikes {
 // level is the score that a share growthShare of the comparisons exceeds; NaN without
 // any.
 func (s strangers) level() float64 {
-	var all []float64
-	for _, row := range s {
-		for _, v := range row {
-			if !math.IsNaN(v) {
-				all = append(all, v)
-			}
-		}
-	}
+	all := slices.DeleteFunc(slices.Concat(s...), math.IsNaN)
 	if len(all) == 0 {
 		return math.NaN()
 	}

@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"context"
 	"image"
+	"image/draw"
 	"math"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/matcher/face"
 	"vigie/watchlist"
 )
@@ -37,11 +39,7 @@ func newFacePatch(ctx context.Context, engine Engine, f photoFile) (*facePatch, 
 		return nil, nil
 	}
 	gray := image.NewGray(img.Bounds())
-	for y := range gray.Rect.Dy() {
-		for x := range gray.Rect.Dx() {
-			gray.Set(x, y, img.At(x, y))
-		}
-	}
+	draw.Draw(gray, gray.Rect, img, gray.Rect.Min, draw.Src)
 	box := sample.Box
 	return &facePatch{gray, float64(box.Left+box.Right) / 2, float64(box.Top+box.Bottom) / 2, float64(box.Right - box.Left)}, nil
 }
@@ -74,13 +72,8 @@ func (p *facePatch) sample(out []float64, dx, dy, scale float64) {
 // at is the grey value between the four nearest pixels; those beyond the edge are as
 // the edge.
 func (p *facePatch) at(x, y float64) float64 {
-	size := p.gray.Rect.Size()
-	x, y = min(max(x, 0), float64(size.X-1)), min(max(y, 0), float64(size.Y-1))
-	x0, y0 := int(x), int(y)
-	x1, y1 := min(x0+1, size.X-1), min(y0+1, size.Y-1)
-	fx, fy := x-float64(x0), y-float64(y0)
-	v := func(x, y int) float64 { return float64(p.gray.Pix[y*p.gray.Stride+x]) }
-	return (v(x0, y0)*(1-fx)+v(x1, y0)*fx)*(1-fy) + (v(x0, y1)*(1-fx)+v(x1, y1)*fx)*fy
+	g := p.gray
+	return harness.Interpolate(x, y, g.Rect.Dx(), g.Rect.Dy(), func(x, y int) uint8 { return g.Pix[y*g.Stride+x] })
 }
 
 // likeness is the correlation of two faces' pixels when b is laid on a as well as it

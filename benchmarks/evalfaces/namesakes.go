@@ -1,10 +1,12 @@
 package evalfaces
 
 import (
+	"slices"
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/models/calibrate"
 )
 
@@ -14,14 +16,9 @@ import (
 // separate gives persons whose name stands in several groups a label of their own in
 // each, with the group in front.
 func separate(files []photoFile) {
-	first, several := map[string]string{}, map[string]bool{}
-	for _, f := range files {
-		name := norm.NFC.String(f.person)
-		if group, seen := first[name]; !seen {
-			first[name] = f.group
-		} else if group != f.group {
-			several[name] = true
-		}
+	several := map[string]bool{}
+	for _, same := range harness.GroupBy(files, func(f photoFile) string { return norm.NFC.String(f.person) }) {
+		several[norm.NFC.String(same[0].person)] = slices.ContainsFunc(same, func(f photoFile) bool { return f.group != same[0].group })
 	}
 	for i := range files {
 		if f := &files[i]; several[norm.NFC.String(f.person)] {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/matcher/face"
 	"vigie/models"
 	"vigie/models/calibrate"
@@ -151,27 +152,11 @@ func projected(g calibrate.Group, c *models.Calibration) (*calibrate.Table, erro
 	references, probes := make([][]float32, len(g.Samples)), make([][]float32, len(g.Samples))
 	for i, s := range g.Samples {
 		var err error
-		if references[i], err = c.Project(s.Template); err != nil {
+		if references[i], probes[i], err = harness.ProjectBoth(c.Project, s.Template, s.Probe); err != nil {
 			return nil, err
 		}
-		probes[i] = references[i]
-		if s.Probe != nil {
-			if probes[i], err = c.Project(s.Probe); err != nil {
-				return nil, err
-			}
-		}
 	}
-	return g.Compare(func(i, j int) float64 { return cosine(probes[i], references[j]) }), nil
-}
-
-// cosine is the ComparisonScore of two projected templates.
-func cosine(a, b []float32) float64 {
-	b = b[:len(a)]
-	var s float64
-	for i, v := range a {
-		s += float64(v) * float64(b[i])
-	}
-	return s
+	return g.Compare(func(i, j int) float64 { return harness.Dot(probes[i], references[j]) }), nil
 }
 
 // notes says what holds for every set of figures.
@@ -191,11 +176,7 @@ func notes(set *Set, part []GroupSet) []string {
 	photos, with, taken := 0, 0, 0
 	for i, g := range set.Groups {
 		photos, taken = photos+len(g.Photos), taken+len(part[i].Photos)
-		for _, p := range g.Photos {
-			if p.Template != nil {
-				with++
-			}
-		}
+		with += harness.Count(g.Photos, func(p PhotoResult) bool { return p.Template != nil })
 	}
 	if taken < with {
 		out = append(out, fmt.Sprintf("%d of %d photos with a template were compared (at most %d of a group and %d in all, persons taken whole, those with several photos first); all %d count for FTE.", taken, with, maxGroup, maxPool, photos))

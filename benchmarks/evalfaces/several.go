@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/index/face"
 	"vigie/models/calibrate"
 )
@@ -140,21 +141,12 @@ func (t *scoreList) fmr(threshold float64) float64 {
 
 // fnmr is the share of mated attempts at or below a threshold, NaN without any.
 func (t *scoreList) fnmr(threshold float64) float64 {
-	missed := 0
-	for _, a := range t.mated {
-		if a.score <= threshold {
-			missed++
-		}
-	}
+	missed := harness.Count(t.mated, func(a attempt) bool { return a.score <= threshold })
 	return float64(missed) / float64(len(t.mated))
 }
 
 func (t *scoreList) persons() int {
-	seen := map[int]bool{}
-	for _, a := range t.mated {
-		seen[a.person] = true
-	}
-	return len(seen)
+	return len(harness.GroupBy(t.mated, func(a attempt) int { return a.person }))
 }
 
 // combined scores a probe against photos that form references under a limit: the
@@ -167,7 +159,7 @@ func combined(probe []float32, photos [][]float32, limit float64) float64 {
 			members[i] = photos[at]
 		}
 		if m := face.Mean(members); m != nil {
-			best = max(best, cosine(probe, m))
+			best = max(best, harness.Dot(probe, m))
 		}
 	}
 	return best

@@ -3,6 +3,7 @@ package evalfaces
 import (
 	"slices"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/index/face"
 	"vigie/models/calibrate"
 	"vigie/watchlist"
@@ -108,14 +109,8 @@ func (g *gathering) subjects(s *calibrate.FoldSpace, at int) (out []subject, err
 		}
 		var x shot
 		x.low = g.flagged[at][i]
-		if x.reference, err = s.Project(sample.Template); err != nil {
+		if x.reference, x.probe, err = harness.ProjectBoth(s.Project, sample.Template, sample.Probe); err != nil {
 			return nil, err
-		}
-		x.probe = x.reference
-		if sample.Probe != nil {
-			if x.probe, err = s.Project(sample.Probe); err != nil {
-				return nil, err
-			}
 		}
 		if len(out) == 0 || out[len(out)-1].name != sample.Person {
 			out = append(out, subject{name: sample.Person, id: g.id(at, sample.Person), fold: fold})
@@ -130,7 +125,7 @@ func (g *gathering) subjects(s *calibrate.FoldSpace, at int) (out []subject, err
 func distinct(shots ...shot) bool {
 	for i := range shots {
 		for k := range i {
-			if cosine(shots[i].reference, shots[k].reference) > samePicture {
+			if harness.Dot(shots[i].reference, shots[k].reference) > samePicture {
 				return false
 			}
 		}
@@ -145,9 +140,9 @@ func (g *gathering) mated(at int, p *subject) {
 			if a == c || !distinct(probe, x) {
 				continue
 			}
-			g.addQuality(at, x, cosine(probe.probe, x.reference), true, p.id)
+			g.addQuality(at, x, harness.Dot(probe.probe, x.reference), true, p.id)
 			if a < c {
-				g.matedPairs = append(g.matedPairs, cosine(x.reference, probe.reference))
+				g.matedPairs = append(g.matedPairs, harness.Dot(x.reference, probe.reference))
 			}
 			for b := a + 1; b < len(p.shots); b++ {
 				if y := p.shots[b]; b != c && distinct(probe, x, y) {
@@ -163,22 +158,22 @@ func (g *gathering) mated(at int, p *subject) {
 // frames.
 func (g *gathering) addPair(person int, third, x, y shot) {
 	add := func(t *scoreList, score float64) { t.mated = append(t.mated, attempt{score, person}) }
-	u, v := cosine(third.probe, x.reference), cosine(third.probe, y.reference)
+	u, v := harness.Dot(third.probe, x.reference), harness.Dot(third.probe, y.reference)
 	add(&g.one, u)
 	add(&g.one, v)
 	add(&g.maximum, max(u, v))
 	add(&g.scores, (u+v)/2)
 	two := [][]float32{x.reference, y.reference}
-	add(&g.vectors, cosine(third.probe, face.Mean(two)))
+	add(&g.vectors, harness.Dot(third.probe, face.Mean(two)))
 	for i, limit := range agreements {
 		add(&g.limits[i].two, combined(third.probe, two, limit))
 	}
-	u, v = cosine(x.probe, third.reference), cosine(y.probe, third.reference)
+	u, v = harness.Dot(x.probe, third.reference), harness.Dot(y.probe, third.reference)
 	add(&g.halves, u)
 	add(&g.halves, v)
 	add(&g.frameMaximum, max(u, v))
 	add(&g.frameScores, (u+v)/2)
-	add(&g.frameVector, cosine(face.Mean([][]float32{x.probe, y.probe}), third.reference))
+	add(&g.frameVector, harness.Dot(face.Mean([][]float32{x.probe, y.probe}), third.reference))
 }
 
 // matedBoth adds two frames, the probe c and a later photo, against a and b.
@@ -189,6 +184,6 @@ func (g *gathering) matedBoth(p *subject, c, a, b int) {
 		}
 		frames := face.Mean([][]float32{p.shots[c].probe, p.shots[d].probe})
 		references := face.Mean([][]float32{p.shots[a].reference, p.shots[b].reference})
-		g.both.mated = append(g.both.mated, attempt{cosine(frames, references), p.id})
+		g.both.mated = append(g.both.mated, attempt{harness.Dot(frames, references), p.id})
 	}
 }

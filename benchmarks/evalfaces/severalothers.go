@@ -1,16 +1,19 @@
 package evalfaces
 
-import "vigie/index/face"
+import (
+	"vigie/benchmarks/internal/harness"
+	"vigie/index/face"
+)
 
 // impostors compares the photos of two persons: p is enrolled, q searched.
 func (g *gathering) impostors(at int, p, q *subject, anchor bool) {
 	for _, x := range p.shots {
 		for _, probe := range q.shots {
-			s := cosine(probe.probe, x.reference)
+			s := harness.Dot(probe.probe, x.reference)
 			g.addQuality(at, x, s, false, p.id)
 			if anchor {
 				g.one.impostor = append(g.one.impostor, s)
-				g.strangerPairs = append(g.strangerPairs, cosine(probe.reference, x.reference))
+				g.strangerPairs = append(g.strangerPairs, harness.Dot(probe.reference, x.reference))
 			}
 		}
 	}
@@ -20,7 +23,7 @@ func (g *gathering) impostors(at int, p, q *subject, anchor bool) {
 	pairs(q, func(c, d shot) {
 		mean := face.Mean([][]float32{c.probe, d.probe})
 		for _, x := range p.shots {
-			u, v, m := cosine(c.probe, x.reference), cosine(d.probe, x.reference), cosine(mean, x.reference)
+			u, v, m := harness.Dot(c.probe, x.reference), harness.Dot(d.probe, x.reference), harness.Dot(mean, x.reference)
 			g.raised[at][1].add(q.id, u, v, m)
 			if anchor {
 				add(&g.frameMaximum, max(u, v))
@@ -34,9 +37,9 @@ func (g *gathering) impostors(at int, p, q *subject, anchor bool) {
 // againstTwo searches a person's photos among two enrolled ones of another.
 func (g *gathering) againstTwo(at, person int, x, y shot, q *subject, anchor bool) {
 	mean := face.Mean([][]float32{x.reference, y.reference})
-	agree := cosine(x.reference, y.reference)
+	agree := harness.Dot(x.reference, y.reference)
 	for _, probe := range q.shots {
-		u, v, m := cosine(probe.probe, x.reference), cosine(probe.probe, y.reference), cosine(probe.probe, mean)
+		u, v, m := harness.Dot(probe.probe, x.reference), harness.Dot(probe.probe, y.reference), harness.Dot(probe.probe, mean)
 		g.raised[at][0].add(person, u, v, m)
 		if !anchor {
 			continue
@@ -54,7 +57,7 @@ func (g *gathering) againstTwo(at, person int, x, y shot, q *subject, anchor boo
 	}
 	if anchor {
 		pairs(q, func(c, d shot) {
-			add(&g.both, cosine(face.Mean([][]float32{c.probe, d.probe}), mean))
+			add(&g.both, harness.Dot(face.Mean([][]float32{c.probe, d.probe}), mean))
 		})
 	}
 }

@@ -1,10 +1,5 @@
 package evalfaces
 
-import (
-	"math/rand/v2"
-	"slices"
-)
-
 // Raised holds the false match rate of the mean of two photos against that of the
 // same photos one by one, against the same strangers.
 type Raised struct {
@@ -67,26 +62,14 @@ func (r *raise) at(threshold float64) Raised {
 		return above
 	}
 	one, mean := count(r.one), count(r.mean)
-	var persons []int
 	var ones, means float64
 	for p := range one {
-		persons = append(persons, p)
-		ones, means = ones+one[p]/2, means+mean[p]
-	}
-	slices.Sort(persons)
-	random := rand.New(rand.NewPCG(19795, 3))
-	e := estimates{}
-	for range replicates {
-		var a, b float64
-		for range persons {
-			p := persons[random.IntN(len(persons))]
-			a, b = a+mean[p], b+one[p]/2
-		}
-		e.add("ratio", a/b)
+		one[p] /= 2 // Each comparison has two single photos.
+		ones, means = ones+one[p], means+mean[p]
 	}
 	n := float64(len(r.mean))
 	return Raised{
-		Persons: len(persons), Comparisons: len(r.mean),
-		One: figure(ones / n), Mean: figure(means / n), Ratio: figure(means / ones), Interval: e.interval("ratio"),
+		Persons: len(one), Comparisons: len(r.mean),
+		One: figure(ones / n), Mean: figure(means / n), Ratio: figure(means / ones), Interval: bootstrapRatio(mean, one, 3),
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/matcher"
 )
 
@@ -103,33 +104,29 @@ func (t *scoreList) interval(threshold float64) *Interval {
 			missed[a.person]++
 		}
 	}
-	persons := slices.Collect(maps.Keys(all))
-	if len(persons) == 0 {
-		return nil
-	}
-	slices.Sort(persons)
-	random := rand.New(rand.NewPCG(19795, 2))
+	return bootstrapRatio(missed, all, 2)
+}
+
+// bootstrapRatio gives the interval of the ratio of two sums over drawings of the persons of divisor.
+func bootstrapRatio(dividend, divisor map[int]float64, stream uint64) *Interval {
+	persons := slices.Sorted(maps.Keys(divisor))
+	random := rand.New(rand.NewPCG(19795, stream))
 	e := estimates{}
 	for range replicates {
 		var n, m float64
 		for range persons {
 			p := persons[random.IntN(len(persons))]
-			n, m = n+all[p], m+missed[p]
+			n, m = n+divisor[p], m+dividend[p]
 		}
-		e.add("fnmr", m/n)
+		e.add("ratio", m/n)
 	}
-	return e.interval("fnmr")
+	return e.interval("ratio")
 }
 
 func (g *gathering) limit(score float64, t *limitScores, at map[string]float64) Limit {
 	t.two.sort()
 	share := func(list []float64, joined bool) *float64 {
-		n := 0
-		for _, s := range list {
-			if (s >= score) == joined {
-				n++
-			}
-		}
+		n := harness.Count(list, func(s float64) bool { return (s >= score) == joined })
 		return figure(float64(n) / float64(len(list)))
 	}
 	shown := score

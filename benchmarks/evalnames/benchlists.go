@@ -1,12 +1,12 @@
 package evalnames
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strconv"
 
 	"vigie/benchmarks/internal/harness"
-
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -22,16 +22,10 @@ const (
 // aliasSets leaves aliases out: a list holds primary names alone and is asked
 // for by alias.
 func (b *bench) aliasSets(ctx context.Context) error {
-	ofac, err := b.Data.ofac()
-	if err != nil {
-		return err
-	}
-	good, err := b.Data.un("Good")
-	if err != nil {
-		return err
-	}
-	low, err := b.Data.un("Low")
-	if err != nil {
+	ofac, ofacErr := b.Data.ofac()
+	good, goodErr := b.Data.un("Good")
+	low, lowErr := b.Data.un("Low")
+	if err := cmp.Or(ofacErr, goodErr, lowErr); err != nil {
 		return err
 	}
 	for _, s := range []struct {
@@ -103,7 +97,7 @@ const strangersPerMated = 4
 // alertSet searches a list of all OFAC rows and of the persons of the positives
 // for those persons and for strangers.
 func (b *bench) alertSet(ctx context.Context) error {
-	rows, err := b.Data.ofacRows()
+	entries, err := b.Data.ofacRows()
 	if err != nil {
 		return err
 	}
@@ -114,10 +108,6 @@ func (b *bench) alertSet(ctx context.Context) error {
 	strangers, err := b.Data.column("yente/negatives_global.csv.gz", 0, false)
 	if err != nil {
 		return err
-	}
-	var entries []*watchlist.Entry
-	for i, n := range rows {
-		entries = append(entries, entry("o"+strconv.Itoa(i), n))
 	}
 	x, err := indexed(names.NewToken, entries)
 	if err != nil {

@@ -1,14 +1,15 @@
 package evalnames
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"path/filepath"
 	"strings"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
@@ -67,15 +68,9 @@ func (b *bench) falseLinks(context.Context) error {
 		for _, y := range list[i+1:] {
 			s, _ := names.Similarity(x, y)
 			b.Links.Pairs++
-			if x.SharesSkeleton(y) {
-				key++
-			}
-			if s >= linkedScore {
-				scored++
-			}
-			if x.SharesSkeleton(y) || s >= linkedScore {
-				either++
-			}
+			key += bit(x.SharesSkeleton(y))
+			scored += bit(s >= linkedScore)
+			either += bit(x.SharesSkeleton(y) || s >= linkedScore)
 		}
 	}
 	b.Links.Families, b.Links.ByKey, b.Links.ByScore = len(list), share(key, b.Links.Pairs), share(scored, b.Links.Pairs)
@@ -98,15 +93,12 @@ const folds = 5
 
 func (b *bench) pairSet(context.Context) error {
 	const file = "nomenklatura/name_bench_cases.csv"
-	if _, err := b.Data.rows(file, false); err != nil { // for its hash
-		return err
-	}
-	f, err := os.Open(filepath.Join(b.Data.dir, file))
+	content, hash, err := harness.ReadFile(filepath.Join(b.Data.dir, file))
 	if err != nil {
-		return fmt.Errorf("open the pairs: %w", err)
+		return fmt.Errorf("read the pairs: %w", err)
 	}
-	defer f.Close()
-	list, err := readPairs(f)
+	b.Data.Hashes[file] = hash
+	list, err := readPairs(bytes.NewReader(content))
 	if err != nil {
 		return err
 	}
@@ -188,13 +180,9 @@ var strange = []struct{ what, name string }{
 }
 
 func (b *bench) strangeSet(ctx context.Context) error {
-	rows, err := b.Data.ofacRows()
+	entries, err := b.Data.ofacRows()
 	if err != nil {
 		return err
-	}
-	var entries []*watchlist.Entry
-	for i, n := range rows {
-		entries = append(entries, entry(fmt.Sprint(i), n))
 	}
 	x, err := indexed(names.NewToken, entries)
 	if err != nil {

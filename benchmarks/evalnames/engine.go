@@ -131,12 +131,7 @@ func (e *Engine) decode(body []byte) (out []Found, err error) {
 			ID    string  `json:"sourceID"`
 			Match float64 `json:"match"`
 		} `json:"entities"`
-		Responses map[string]struct {
-			Results []struct {
-				ID    string  `json:"id"`
-				Score float64 `json:"score"`
-			} `json:"results"`
-		} `json:"responses"`
+		Responses map[string]struct{ Results []Found } `json:"responses"`
 	}
 	if err := json.Unmarshal(body, &answer); err != nil {
 		return nil, fmt.Errorf("the answer of %s is not what its interface says: %w", e.Name, err)
@@ -149,10 +144,7 @@ func (e *Engine) decode(body []byte) (out []Found, err error) {
 		if !ok {
 			return nil, fmt.Errorf("the answer of %s lacks the query", e.Name)
 		}
-		out = nil
-		for _, x := range q.Results {
-			out = append(out, Found{x.ID, x.Score})
-		}
+		out = q.Results
 	}
 	return out[:min(len(out), candidates)], nil
 }

@@ -2,6 +2,7 @@ package evalnames
 
 import (
 	"math/rand/v2"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -20,8 +21,14 @@ func (d *Data) ofac() ([]listed, error) {
 	return group(rows, 0, 1, 3, nil), err
 }
 
-// ofacRows gives the names of all rows of the OFAC list, people, firms and ships.
-func (d *Data) ofacRows() ([]string, error) { return d.column("ofac/sdn_bench.csv.gz", 1, true) }
+// ofacRows gives an entry for each row of the OFAC list: people, firms and ships.
+func (d *Data) ofacRows() (entries []*watchlist.Entry, err error) {
+	rows, err := d.column("ofac/sdn_bench.csv.gz", 1, true)
+	for i, n := range rows {
+		entries = append(entries, entry("o"+strconv.Itoa(i), n))
+	}
+	return entries, err
+}
 
 // un gives the individuals of the UN list with their aliases of a quality, Good
 // or Low.

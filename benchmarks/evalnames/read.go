@@ -184,27 +184,18 @@ func readPairs(r io.Reader) ([]pair, error) {
 	if len(lacks) > 0 {
 		return nil, fmt.Errorf("pairs: the header has no column %s", lacks[0])
 	}
-	col := make([]int, len(wanted))
-	for i, w := range wanted {
-		col[i], _ = t.Column(w)
-	}
 	schema, _ := t.Column("schema")
 	var list []pair
-	for {
-		line, rec, err := t.Next()
-		if errors.Is(err, io.EOF) {
-			return list, nil
+	err = eachRow("pairs", append(wanted, "schema"), t, func(f []string) error {
+		if schema >= 0 && f[3] != "Person" {
+			return nil
 		}
-		if err != nil {
-			return nil, at("pairs", err)
-		}
-		if schema >= 0 && rec[schema] != "Person" {
-			continue
-		}
-		match, ok := sheet.Yes(rec[col[2]])
+		match, ok := sheet.Yes(f[2])
 		if !ok {
-			return nil, fmt.Errorf("pairs line %d: is_match is neither true nor false", line)
+			return errors.New("is_match is neither true nor false")
 		}
-		list = append(list, pair{a: rec[col[0]], b: rec[col[1]], match: match})
-	}
+		list = append(list, pair{a: f[0], b: f[1], match: match})
+		return nil
+	})
+	return list, err
 }

@@ -7,12 +7,9 @@ import (
 	"io"
 	"runtime"
 	"slices"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"vigie/benchmarks/internal/harness"
-
 	"vigie/index/name"
 	"vigie/matcher"
 	"vigie/matcher/score"
@@ -109,15 +106,12 @@ func runQueries(ctx context.Context, o Options, r *Report) error {
 	if o.RulesOnly {
 		token = names.NewTokenByRules
 	}
-	x, err := name.NewWith(token)
+	start := time.Now()
+	x, err := indexed(token, entries)
 	if err != nil {
 		return err
 	}
 	defer x.Close()
-	start := time.Now()
-	if err := x.Rebuild(harness.YieldEntries(entries), 1); err != nil {
-		return err
-	}
 	r.BuildMillis = millis(time.Since(start))
 	r.Targets, r.Queries = len(entries), len(queries)
 	if err := measure(ctx, ours(x), queries, r, o.Progress); err != nil {
@@ -175,22 +169,12 @@ func measure(ctx context.Context, find finder, queries []query, r *Report, progr
 // curve gives the error rates at each hundredth of the score.
 func curve(list []outcome) []CurvePoint {
 	out := make([]CurvePoint, 101)
-	mated, apart := 0, 0
-	for _, o := range list {
-		mated += bit(o.id != "")
-		apart += bit(o.id == "")
-	}
+	mated := harness.Count(list, func(o outcome) bool { return o.id != "" })
 	for i := range out {
 		t := float64(i) / 100
-		missed, alerts := 0, 0
-		for _, o := range list {
-			if o.id != "" {
-				missed += bit(o.rank < 0 || o.score < t)
-			} else {
-				alerts += bit(o.found && o.top >= t)
-			}
-		}
-		out[i] = CurvePoint{t, share(missed, mated), share(alerts, apart)}
+		missed := harness.Count(list, func(o outcome) bool { return o.id != "" && (o.rank < 0 || o.score < t) })
+		alerts := harness.Count(list, func(o outcome) bool { return o.id == "" && o.found && o.top >= t })
+		out[i] = CurvePoint{t, share(missed, mated), share(alerts, len(list)-mated)}
 	}
 	return out
 }
@@ -200,28 +184,13 @@ func throughput(ctx context.Context, x *name.Index, queries []query, r *Report) 
 	if len(queries) == 0 {
 		return nil
 	}
-	var next atomic.Int64
-	var wg sync.WaitGroup
-	errs := make([]error, runtime.GOMAXPROCS(0))
 	start := time.Now()
-	for w := range errs {
-		wg.Go(func() {
-			for {
-				i := int(next.Add(1)) - 1
-				if i >= len(queries) {
-					return
-				}
-				q := watchlist.NameQuery{Names: []watchlist.Name{{Full: queries[i].name}}, K: candidates}
-				if _, err := x.Search(ctx, q); err != nil {
-					errs[w] = err
-					return
-				}
-			}
-		})
-	}
-	wg.Wait()
+	err := harness.RunQueue(runtime.GOMAXPROCS(0), len(queries), func(i int) error {
+		_, err := answer(ctx, x, queries[i].name)
+		return err
+	})
 	r.QPS = float64(len(queries)) / time.Since(start).Seconds()
-	return errors.Join(errs...)
+	return err
 }
 
 func share(a, b int) float64 { return float64(a) / float64(max(b, 1)) }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"vigie/benchmarks/evalfaces"
+	"vigie/benchmarks/internal/harness"
 	"vigie/models"
 	"vigie/models/calibrate"
 	"vigie/watchlist"
@@ -51,14 +52,8 @@ func mates(photos []evalfaces.PhotoResult, excluded calibrate.Pairs, c *models.C
 			continue
 		}
 		var err error
-		if all[i].reference, err = c.Project(p.Template); err != nil {
+		if all[i].reference, all[i].probe, err = harness.ProjectBoth(c.Project, p.Template, p.Probe); err != nil {
 			return nil, err
-		}
-		all[i].probe = all[i].reference
-		if p.Probe != nil {
-			if all[i].probe, err = c.Project(p.Probe); err != nil {
-				return nil, err
-			}
 		}
 	}
 	var out []comparison
@@ -71,9 +66,9 @@ func mates(photos []evalfaces.PhotoResult, excluded calibrate.Pairs, c *models.C
 			case i == j || a.probe == nil || b.reference == nil:
 			case who == other:
 				out = append(out, comparison{probe: i, person: who})
-				mated = append(mated, dot(a.probe, b.reference))
+				mated = append(mated, harness.Dot(a.probe, b.reference))
 			case !excluded[[2]string{who, other}]:
-				s.Impostor = append(s.Impostor, dot(a.probe, b.reference))
+				s.Impostor = append(s.Impostor, harness.Dot(a.probe, b.reference))
 			}
 		}
 	}
@@ -83,14 +78,6 @@ func mates(photos []evalfaces.PhotoResult, excluded calibrate.Pairs, c *models.C
 		out[i].missed = math.IsNaN(threshold) || v <= threshold
 	}
 	return out, nil
-}
-
-func dot(a, b []float32) float64 {
-	sum := 0.0
-	for i, v := range a {
-		sum += float64(v) * float64(b[i])
-	}
-	return sum
 }
 
 // discards gives the group's Discard by each component that could tell a probe that
@@ -131,20 +118,9 @@ func discard(group, score string, photos []evalfaces.PhotoResult, list []compari
 	for _, i := range order[:d.LeftOut] {
 		gone[i] = true
 	}
-	var missed, left, missedLeft int
-	for _, c := range list {
-		if c.missed {
-			missed++
-		}
-		if gone[c.probe] {
-			continue
-		}
-		left++
-		if c.missed {
-			missedLeft++
-		}
-	}
-	d.Before, d.After = share(missed, len(list)), share(missedLeft, left)
+	missed := func(c comparison) bool { return c.missed }
+	left := slices.DeleteFunc(slices.Clone(list), func(c comparison) bool { return gone[c.probe] })
+	d.Before, d.After = share(harness.Count(list, missed), len(list)), share(harness.Count(left, missed), len(left))
 	if d.Before.Rate > 0 {
 		d.Cut = 1 - d.After.Rate/d.Before.Rate
 	}

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"vigie/benchmarks/internal/harness"
-
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
@@ -75,33 +74,11 @@ func readData(dir string, strangers int) (*data, error) {
 		return nil, err
 	}
 	d.region = drawRegion(region)
-	for _, in := range []struct {
-		file              string
-		id, name, alias   int
-		quality, accepted string
-		dst               *[]person
-	}{
-		{"ofac/ofac_individual_alias_pairs.csv", 0, 1, 3, "", "", &d.ofac},
-		{"un/un_individual_alias_pairs.csv", 0, 1, 3, "2", "Good", &d.un},
-	} {
-		rows, err := r.rows(in.file, true)
-		if err != nil {
-			return nil, err
-		}
-		at := map[string]int{}
-		for _, row := range rows {
-			if len(row) <= in.alias || in.quality != "" && row[2] != in.accepted {
-				continue
-			}
-			i, ok := at[row[in.id]]
-			if !ok {
-				i = len(*in.dst)
-				at[row[in.id]] = i
-				*in.dst = append(*in.dst, person{fold: foldOf(row[in.id]), names: []watchlist.Name{full(row[in.name])}})
-			}
-			p := &(*in.dst)[i]
-			p.names = append(p.names, full(row[in.alias]))
-		}
+	if d.ofac, err = r.readAliases("ofac/ofac_individual_alias_pairs.csv", ""); err != nil {
+		return nil, err
+	}
+	if d.un, err = r.readAliases("un/un_individual_alias_pairs.csv", "Good"); err != nil {
+		return nil, err
 	}
 	bench, err := r.rows("nomenklatura/name_bench_cases.csv", true)
 	if err != nil {
@@ -171,4 +148,18 @@ func readList(r *reader) ([]listed, error) {
 		out = append(out, l)
 	}
 	return out, nil
+}
+
+// readAliases reads rows of id, name, quality and alias. With a quality, it keeps only the aliases that have it.
+func (r *reader) readAliases(file, quality string) (people []person, err error) {
+	rows, err := r.rows(file, true)
+	rows = slices.DeleteFunc(rows, func(row []string) bool { return len(row) < 4 || quality != "" && row[2] != quality })
+	for _, own := range harness.GroupBy(rows, func(row []string) string { return row[0] }) {
+		p := person{fold: foldOf(own[0][0]), names: []watchlist.Name{full(own[0][1])}}
+		for _, row := range own {
+			p.names = append(p.names, full(row[3]))
+		}
+		people = append(people, p)
+	}
+	return people, err
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"vigie/benchmarks/gen"
+	"vigie/benchmarks/internal/harness"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
@@ -166,12 +167,7 @@ func families(counts, variants [][]string, kind string) []family {
 		out[add(c[0])].count += n
 		total += n
 	}
-	unlisted := 0
-	for _, f := range out {
-		if f.count == 0 {
-			unlisted++
-		}
-	}
+	unlisted := harness.Count(out, func(f family) bool { return f.count == 0 })
 	// Counts in units that leave the unlisted a whole number each.
 	each := max(1, int(unlistedShare*float64(total)*100/(1-unlistedShare)/float64(max(1, unlisted))))
 	for i := range out {

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"vigie/benchmarks/evalfaces"
+	"vigie/benchmarks/internal/harness"
 	"vigie/watchlist"
 )
 
@@ -52,10 +53,7 @@ func identities(set *evalfaces.Set) []identity {
 				at[p.Person] = i
 				out = append(out, identity{})
 			}
-			probe := p.Probe
-			if probe == nil {
-				probe = p.Template
-			}
+			probe := harness.ChooseProbe(p.Template, p.Probe)
 			out[i].references, out[i].probes = append(out[i].references, p.Template), append(out[i].probes, probe)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"vigie/benchmarks/evalfaces"
+	"vigie/benchmarks/internal/harness"
 	"vigie/matcher/score"
 	"vigie/models"
 	"vigie/watchlist"
@@ -172,20 +173,13 @@ func (rep *Report) count(results []result) {
 func (rep *Report) rates(results []result) {
 	value := fnirs(results)
 	r := rand.New(rand.NewPCG(rep.Seed, 4))
-	byPerson := map[int][]result{}
-	var order []int
-	for _, x := range results {
-		if byPerson[x.who] == nil {
-			order = append(order, x.who)
-		}
-		byPerson[x.who] = append(byPerson[x.who], x)
-	}
+	byPerson := harness.GroupBy(results, func(x result) int { return x.who })
 	var samples [kinds][]float64
 	var ratios []float64
 	for range replicates {
 		var sample []result
-		for range order {
-			sample = append(sample, byPerson[order[r.IntN(len(order))]]...)
+		for range byPerson {
+			sample = append(sample, byPerson[r.IntN(len(byPerson))]...)
 		}
 		v := fnirs(sample)
 		for k := range v {
@@ -221,7 +215,6 @@ func (t table) ratio() float64 {
 func fnirs(results []result) (out table) {
 	for k := range out {
 		var strangers []float64
-		mated, missed, known := 0, 0, 0
 		for _, r := range results {
 			if !r.mated {
 				strangers = append(strangers, r.value[k])
@@ -232,18 +225,9 @@ func fnirs(results []result) (out table) {
 		if n := int(fpir * float64(len(strangers))); n < len(strangers) {
 			t = strangers[n]
 		}
-		for _, r := range results {
-			if !r.mated {
-				continue
-			}
-			mated++
-			if !(r.value[k] > t) {
-				missed++
-			}
-			if !math.IsInf(r.value[k], -1) {
-				known++
-			}
-		}
+		mated := len(results) - len(strangers)
+		missed := mated - harness.Count(results, func(r result) bool { return r.mated && r.value[k] > t })
+		known := harness.Count(results, func(r result) bool { return r.mated && !math.IsInf(r.value[k], -1) })
 		// JSON has no infinity.
 		out[k] = rate{float64(missed) / float64(max(1, mated)), max(t, -1e9), float64(known) / float64(max(1, mated))}
 	}

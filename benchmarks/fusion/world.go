@@ -8,7 +8,6 @@ import (
 	"math"
 
 	"vigie/benchmarks/internal/harness"
-
 	"vigie/index/document"
 	"vigie/index/face"
 	"vigie/index/name"
@@ -41,15 +40,6 @@ func (w *world) Stamp() watchlist.ListStamp {
 	return watchlist.ListStamp{Node: "bench", AppliedIndex: 1, Entries: len(w.list), Connected: true}
 }
 
-// noPhotos is the encoder of probes that bring templates.
-type noPhotos string
-
-func (e noPhotos) Model() string { return string(e) }
-
-func (noPhotos) Extract(context.Context, watchlist.Photo) (watchlist.FaceSample, []watchlist.StageTime, error) {
-	return watchlist.FaceSample{}, nil, &watchlist.FaceError{Code: watchlist.FaceEngineAbsent}
-}
-
 func newWorld(list []*watchlist.Entry, cal *models.Calibration) (*world, error) {
 	w := &world{list: list, byID: map[watchlist.EntryID]*watchlist.Entry{}, gallery: face.New(cal, face.Options{}), documents: document.New()}
 	for _, e := range list {
@@ -65,7 +55,7 @@ func newWorld(list []*watchlist.Entry, cal *models.Calibration) (*world, error) 
 		}
 	}
 	w.matcher, err = matcher.New(matcher.Config{
-		Gallery: w.gallery, Names: w.names, Documents: w.documents, Entries: w, Encoder: noPhotos(cal.Model()),
+		Gallery: w.gallery, Names: w.names, Documents: w.documents, Entries: w, Encoder: CachedEngine(cal.Model()),
 		Calibration: cal, Strangers: cal, Stamper: w, Oldest: w.gallery.Oldest, Clock: func() int64 { return 1 },
 		NewQueryID: func() watchlist.QueryID { return "bench" }, BaseRate: baseRate, TargetFPIR: targetFPIR,
 		Logger: slog.New(slog.DiscardHandler),
@@ -95,22 +85,13 @@ type result struct {
 // search asks for all travellers, on all cores.
 func (w *world) search(ctx context.Context, travellers []traveller) ([]result, error) {
 	out := make([]result, len(travellers))
-	share := 0.0
-	for _, t := range travellers {
-		if t.mate != "" {
-			share++
-		}
-	}
-	share /= float64(len(travellers))
+	share := float64(harness.Count(travellers, func(t traveller) bool { return t.mate != "" })) / float64(len(travellers))
 	prior := math.Log10(share / (1 - share) / float64(len(w.list)))
 	err := harness.RunOnAllCores(len(travellers), func(i int) (err error) {
 		out[i], err = w.one(ctx, &travellers[i], prior)
 		return err
 	})
-	if err != nil {
-		return nil, err
-	}
-	return out, nil
+	return out, err
 }
 
 func (w *world) one(ctx context.Context, t *traveller, prior float64) (result, error) {

@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/mat"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -100,28 +101,21 @@ func newMoments(dim int) moments {
 
 func (m *moments) add(g calibrate.Group) error {
 	dim := len(m.mean)
-	photos := map[string][][]float32{}
-	var order []string
 	for _, s := range g.Samples {
 		if len(s.Template) != dim {
 			return fmt.Errorf("fit a population: templates of %d and %d values", dim, len(s.Template))
 		}
-		if photos[s.Person] == nil {
-			order = append(order, s.Person)
-		}
-		photos[s.Person] = append(photos[s.Person], s.Template)
 	}
-	for _, who := range order {
-		list := photos[who]
+	for _, list := range harness.GroupBy(g.Samples, func(s calibrate.Sample) string { return s.Person }) {
 		centre := mat.NewVecDense(dim, nil)
 		for _, t := range list {
-			for i, v := range t {
+			for i, v := range t.Template {
 				centre.SetVec(i, centre.AtVec(i)+float64(v)/float64(len(list)))
 			}
 		}
 		for _, t := range list {
 			d := mat.NewVecDense(dim, nil)
-			for i, v := range t {
+			for i, v := range t.Template {
 				d.SetVec(i, float64(v)-centre.AtVec(i))
 			}
 			m.within.SymRankOne(m.within, 1, d)

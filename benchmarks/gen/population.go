@@ -5,10 +5,11 @@ import (
 	"math"
 	"math/rand/v2"
 	"runtime"
-	"sync"
 
 	"gonum.org/v1/gonum/blas"
 	"gonum.org/v1/gonum/blas/blas32"
+
+	"vigie/benchmarks/internal/harness"
 )
 
 // crowdBlock is how many people one random stream makes: a person depends only
@@ -59,20 +60,16 @@ func (c *Crowd) Enrol(first, per int, out []float32) error {
 	}
 	people := len(out) / row / per
 	blocks := (people + crowdBlock - 1) / crowdBlock
-	var wg sync.WaitGroup
 	workers := min(runtime.GOMAXPROCS(0), blocks)
-	for w := range workers {
-		wg.Go(func() {
-			d := newDrawer(c)
-			for b := w; b < blocks; b += workers {
-				from, to := b*crowdBlock, min((b+1)*crowdBlock, people)
-				d.people(first/crowdBlock + b)
-				d.photos(0, to-from, per, out[from*per*row:to*per*row])
-			}
-		})
-	}
-	wg.Wait()
-	return nil
+	return harness.RunOnAllCores(workers, func(w int) error {
+		d := newDrawer(c)
+		for b := w; b < blocks; b += workers {
+			from, to := b*crowdBlock, min((b+1)*crowdBlock, people)
+			d.people(first/crowdBlock + b)
+			d.photos(0, to-from, per, out[from*per*row:to*per*row])
+		}
+		return nil
+	})
 }
 
 // Another gives one more photo of each of the people, in their order: one that

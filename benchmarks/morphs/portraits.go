@@ -3,7 +3,6 @@ package morphs
 import (
 	"bytes"
 	"context"
-	"encoding/csv"
 	"errors"
 	"fmt"
 	"image"
@@ -11,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -39,18 +39,13 @@ type portrait struct {
 // readPortraits reads the London set: london_info.csv and
 // img_675/{neutral,smiling}_front__<id>_*.jpg.
 func (r *run) readPortraits(ctx context.Context, dir string) ([]portrait, error) {
-	f, err := os.Open(filepath.Join(dir, "london_info.csv"))
-	if err != nil {
-		return nil, fmt.Errorf("read the list of portraits: %w", err)
-	}
-	defer f.Close()
-	rows, err := csv.NewReader(f).ReadAll()
+	rows, _, err := harness.ReadCSV(filepath.Join(dir, "london_info.csv"), true)
 	if err != nil {
 		return nil, fmt.Errorf("read the list of portraits: %w", err)
 	}
 	var out []portrait
-	for i, row := range rows {
-		if i == 0 || len(row) < 4 {
+	for _, row := range rows {
+		if len(row) < 4 {
 			continue
 		}
 		p := portrait{sex: row[2], group: row[3]}
@@ -158,7 +153,7 @@ func partners(list []portrait) (pairs [][2]int) {
 	for i, p := range list {
 		best, score := -1, -2.0
 		for j, q := range list {
-			if s := cosine(p.document, q.document); i != j && p.sex == q.sex && p.group == q.group && s > score {
+			if s := harness.Dot(p.document, q.document); i != j && p.sex == q.sex && p.group == q.group && s > score {
 				best, score = j, s
 			}
 		}
@@ -169,12 +164,4 @@ func partners(list []portrait) (pairs [][2]int) {
 		}
 	}
 	return pairs
-}
-
-// cosine of two unit vectors.
-func cosine(a, b []float32) (s float64) {
-	for i, v := range a {
-		s += float64(v) * float64(b[i])
-	}
-	return s
 }

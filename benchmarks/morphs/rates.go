@@ -1,6 +1,10 @@
 package morphs
 
-import "slices"
+import (
+	"slices"
+
+	"vigie/benchmarks/internal/harness"
+)
 
 // Rates says how one limit of the score between document and live photo fares:
 // documents below it are called doubtful.
@@ -30,12 +34,7 @@ func at(limit float64, bonaFide, attacks []float64) Rates {
 
 // below is the share of scores under a limit, 0 of none.
 func below(scores []float64, limit float64) float64 {
-	n := 0
-	for _, s := range scores {
-		if s < limit {
-			n++
-		}
-	}
+	n := harness.Count(scores, func(s float64) bool { return s < limit })
 	return float64(n) / float64(max(len(scores), 1))
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/mat"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/matcher/face/dlib"
 )
 
@@ -154,13 +155,8 @@ func blend(a, b dlib.Pixels, pa, pb []point, share float64) (dlib.Pixels, error)
 // sample reads a picture between its pixels; beyond its edge it goes on as the
 // edge is.
 func sample(p dlib.Pixels, at point) (v [3]float64) {
-	x, y := min(max(at.x, 0), float64(p.W-1)), min(max(at.y, 0), float64(p.H-1))
-	x0, y0 := int(x), int(y)
-	x1, y1 := min(x0+1, p.W-1), min(y0+1, p.H-1)
-	fx, fy := x-float64(x0), y-float64(y0)
 	for c := range v {
-		get := func(x, y int) float64 { return float64(p.Pix[3*(y*p.W+x)+c]) }
-		v[c] = (1-fy)*((1-fx)*get(x0, y0)+fx*get(x1, y0)) + fy*((1-fx)*get(x0, y1)+fx*get(x1, y1))
+		v[c] = harness.Interpolate(at.x, at.y, p.W, p.H, func(x, y int) uint8 { return p.Pix[3*(y*p.W+x)+c] })
 	}
 	return v
 }

@@ -16,6 +16,7 @@ import (
 
 	"gonum.org/v1/gonum/mat"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/matcher/face/dlib"
 )
 
@@ -308,12 +309,7 @@ func limitAt(scores []float64, share float64) float64 {
 
 // above is the share of scores over a limit.
 func above(scores []float64, limit float64) float64 {
-	n := 0
-	for _, s := range scores {
-		if s > limit {
-			n++
-		}
-	}
+	n := harness.Count(scores, func(s float64) bool { return s > limit })
 	return float64(n) / float64(max(len(scores), 1))
 }
 

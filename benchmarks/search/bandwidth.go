@@ -2,7 +2,6 @@ package search
 
 import (
 	"context"
-	"math"
 	"runtime"
 	"slices"
 	"sync"
@@ -61,12 +60,4 @@ func (b *bench) bandwidth(context.Context) error {
 		}
 	}
 	return nil
-}
-
-// least gives the smallest value, NaN of none.
-func least(values []float64) float64 {
-	if len(values) == 0 {
-		return math.NaN()
-	}
-	return slices.Min(values)
 }

@@ -3,7 +3,6 @@ package search
 import (
 	"context"
 	"fmt"
-	"runtime"
 )
 
 // targetFPIR is the product's share of non-mated searches that may return
@@ -32,17 +31,12 @@ func (b *bench) calibratedLarge(ctx context.Context) error {
 // calibratedAt compares on drawn templates at the product's own threshold and
 // for the plain ten nearest.
 func (b *bench) calibratedAt(ctx context.Context, n int, kernels []string, then func(*data, *truth, *galleries, float64) error) error {
-	d, err := draw(b.cal, "calibrated", b.fitted, 13, n, b.Queries)
-	if err != nil {
-		return err
-	}
-	defer runtime.KeepAlive(d)
-	t := bruteForce(d)
-	all, err := d.buildAll(true, kernels...)
+	d, all, err := drawGalleries(b.cal, "calibrated", b.fitted, 13, n, b.Queries, true, kernels...)
 	if err != nil {
 		return err
 	}
 	defer all.close()
+	t := bruteForce(d)
 	_, score := b.cal.OperatingPoint(targetFPIR, n)
 	tau := distanceAt(score)
 	for _, c := range []comparison{

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"vigie/benchmarks/internal/harness"
 	"vigie/index/face"
 	"vigie/watchlist"
 )
@@ -30,11 +31,10 @@ func (c *comparison) row(contender string) Row {
 
 // recallDone completes a row with the recall of the last pass, whose rows found
 // holds. A contender that keeps to tau need not find what lies beyond.
-func (c *comparison) recallDone(found *[][]int64) func(*Row) error {
-	return func(r *Row) error {
+func (c *comparison) recallDone(found *[][]int64) func(*Row) {
+	return func(r *Row) {
 		at, first := c.truth.recall(c.kind, c.k, *found)
 		r.Recall, r.RecallAt1 = &at, &first
-		return nil
 	}
 }
 
@@ -47,31 +47,28 @@ func (c *comparison) low() float64 {
 }
 
 // ours is the gallery as a contender, through its public Search. Every answer
-// of every counted pass is compared with the brute force.
-func (c *comparison) ours(g *face.Gallery, label, kernel string) side {
+// of every counted pass is compared with the brute force. Each client has one query under way at a time.
+func (c *comparison) ours(g *face.Gallery, label, kernel string, clients int) side {
 	s := side{row: c.row(label)}
 	s.row.Kernel = kernel
-	bad := 0
+	bad := new(int)
+	s.row.Differences = bad
 	s.pass = func(ctx context.Context, from, to int) (time.Duration, error) {
 		qs := c.data.queries[c.kind].templates[from:to]
 		got := make([]answer, len(qs))
-		q := watchlist.FaceQuery{Model: c.data.space.Model(), K: c.k, MinScore: c.low()}
+		model, low := c.data.space.Model(), c.low()
 		start := time.Now()
-		for i, t := range qs {
-			q.Template = t
-			var err error
-			if got[i].matches, got[i].more, err = g.Search(ctx, q, nil); err != nil {
-				return 0, fmt.Errorf("search: %w", err)
-			}
-		}
+		err := harness.RunQueue(clients, len(qs), func(i int) (err error) {
+			got[i].matches, got[i].more, err = g.Search(ctx, watchlist.FaceQuery{Template: qs[i], Model: model, K: c.k, MinScore: low}, nil)
+			return err
+		})
 		took := time.Since(start)
+		if err != nil {
+			return 0, fmt.Errorf("search: %w", err)
+		}
 		n, err := c.truth.differences(c.kind, c.k, c.low(), got)
-		bad += n
+		*bad += n
 		return took, err
-	}
-	s.done = func(r *Row) error {
-		r.Differences = &bad
-		return nil
 	}
 	return s
 }

@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"time"
 
+	"vigie/benchmarks/gen"
 	"vigie/index/face"
 	"vigie/index/face/kernel"
 )
@@ -59,6 +60,7 @@ func settle(g *face.Gallery) {
 // galleries holds galleries of the same entries: on one thread one for each
 // kernel, the best first, and one on two threads.
 type galleries struct {
+	data    *data // It stays mapped while the galleries are in use.
 	kernels []string
 	one     []*face.Gallery
 	two     *face.Gallery
@@ -70,7 +72,7 @@ type galleries struct {
 // buildAll builds a gallery on one thread for each of the kernels and, when two
 // is set and the machine has two cores, one on two threads.
 func (d *data) buildAll(two bool, kernels ...string) (*galleries, error) {
-	all := &galleries{}
+	all := &galleries{data: d}
 	for i, k := range kernels {
 		before := resident()
 		g, err := d.build(k, 1)
@@ -115,7 +117,7 @@ func (a *galleries) on(threads int) *face.Gallery {
 // sides gives the best gallery and the flat scan, and on one thread the
 // galleries of the other kernels.
 func (a *galleries) sides(c *comparison) []side {
-	sides := []side{c.ours(a.on(c.threads), oursName, a.kernels[0]), c.flatSide()}
+	sides := []side{c.ours(a.on(c.threads), oursName, a.kernels[0], 1), c.flatSide()}
 	if c.threads == 2 {
 		one := *c
 		one.threads = 1
@@ -125,8 +127,20 @@ func (a *galleries) sides(c *comparison) []side {
 	}
 	if c.threads == 1 {
 		for i, k := range a.kernels[1:] {
-			sides = append(sides, c.ours(a.one[i+1], oursName+" "+k, k))
+			sides = append(sides, c.ours(a.one[i+1], oursName+" "+k, k, 1))
 		}
 	}
 	return sides
+}
+
+// drawGalleries draws templates as draw does, and builds their galleries as buildAll does.
+func drawGalleries(space face.Space, label string, p *gen.Population, seed uint64, n, ask int, two bool, kernels ...string) (
+	*data, *galleries, error,
+) {
+	d, err := draw(space, label, p, seed, n, ask)
+	if err != nil {
+		return nil, nil, err
+	}
+	all, err := d.buildAll(two, kernels...)
+	return d, all, err
 }

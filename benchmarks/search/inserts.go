@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"runtime"
+	"slices"
 	"time"
 
 	"vigie/benchmarks"
@@ -84,7 +85,7 @@ func applyCost(ctx context.Context, d *data, g *face.Gallery, what string, from,
 		means = append(means, micros(time.Since(start))/float64(each))
 		out.Entries += each
 	}
-	out.Mean, out.Median = least(means), median(means)
+	out.Mean, out.Median = slices.Min(means), median(means)
 	for i := range 100 { // visible at once, each
 		n := from + insertRounds*each + i
 		e := newcomer(d, n, photos[insertRounds*each+i])
@@ -168,7 +169,7 @@ func appendCost(d *data) (Insert, error) {
 		means = append(means, micros(time.Since(start))/float64(n))
 		out.Entries += n
 	}
-	out.Mean, out.Median = least(means), median(means)
+	out.Mean, out.Median = slices.Min(means), median(means)
 	return out, nil
 }
 

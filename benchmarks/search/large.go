@@ -3,7 +3,6 @@ package search
 import (
 	"context"
 	"fmt"
-	"runtime"
 )
 
 // oursName is the gallery on the kernels that this CPU runs best.
@@ -13,17 +12,12 @@ const oursName = "gallery"
 // kernel, FAISS, eight queries at a time, what inserting costs and what the
 // length of the coded prefix does.
 func (b *bench) rawLarge(ctx context.Context) error {
-	d, err := draw(rawSpace{rawModel}, "raw", b.diverse, 12, b.Large, max(b.Queries, b.Batch))
-	if err != nil {
-		return err
-	}
-	defer runtime.KeepAlive(d)
-	t := bruteForce(d)
-	all, err := d.buildAll(true, kernels()...)
+	d, all, err := drawGalleries(rawSpace{rawModel}, "raw", b.diverse, 12, b.Large, max(b.Queries, b.Batch), true, kernels()...)
 	if err != nil {
 		return err
 	}
 	defer all.close()
+	t := bruteForce(d)
 	if b.peers != nil {
 		if err := b.peers.load(d); err != nil {
 			return err

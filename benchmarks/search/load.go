@@ -60,10 +60,7 @@ func (b *bench) underLoad(ctx context.Context, d *data, g *face.Gallery) error {
 		})
 		took, err = l.ask(ctx)
 		wg.Wait()
-		if err == nil {
-			err = fail
-		}
-		if err != nil {
+		if err := cmp.Or(err, fail); err != nil {
 			return err
 		}
 		under = append(under, took...)
@@ -99,10 +96,8 @@ func (l *load) ask(ctx context.Context) ([]time.Duration, error) {
 		})
 	})
 	wg.Wait()
-	for _, err := range append(fails, err) {
-		if err != nil {
-			return nil, fmt.Errorf("search at a fixed rate: %w", err)
-		}
+	if err := cmp.Or(append(fails, err)...); err != nil {
+		return nil, fmt.Errorf("search at a fixed rate: %w", err)
 	}
 	return took, nil
 }

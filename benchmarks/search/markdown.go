@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"vigie/benchmarks"
+	"vigie/benchmarks/internal/harness"
 )
 
 // line is a row in one line, for the progress.
@@ -85,22 +86,16 @@ func (r *Report) noise() (worst, typical float64) {
 
 // rowTables writes a table per space.
 func (r *Report) rowTables(b *strings.Builder) {
-	var spaces []string
-	bySpace := map[string][]Row{}
-	for _, row := range r.Rows {
-		if bySpace[row.Space] == nil {
-			spaces = append(spaces, row.Space)
-		}
-		bySpace[row.Space] = append(bySpace[row.Space], row)
-	}
-	for _, s := range spaces {
-		queries := bySpace[s][0].Queries
-		for _, row := range bySpace[s] {
+	for _, rows := range harness.GroupBy(r.Rows, func(row Row) string { return row.Space }) {
+		s := rows[0].Space
+		queries := rows[0].Queries
+		for _, row := range rows {
 			queries = min(queries, row.Queries)
 		}
-		fmt.Fprintf(b, "\n%s space, microseconds per query, least and median of %d passes of %d queries or more:\n\n", strings.ToUpper(s[:1])+s[1:], bySpace[s][0].Passes, queries)
+		fmt.Fprintf(b, "\n%s space, microseconds per query, least and median of %d passes of %d queries or more:\n\n",
+			strings.ToUpper(s[:1])+s[1:], rows[0].Passes, queries)
 		b.WriteString("| comparison | queries | threads | contender | least | median | x flat, least | x flat, median | recall at 10 / 1 |\n|---|---|---|---|---|---|---|---|---|\n")
-		for _, row := range bySpace[s] {
+		for _, row := range rows {
 			who := row.Contender
 			if row.Kernel != "" {
 				who += " (" + row.Kernel + ")"

@@ -6,6 +6,7 @@ import (
 	"runtime"
 
 	"vigie/benchmarks/gen"
+	"vigie/benchmarks/internal/harness"
 	"vigie/index/face"
 	"vigie/models/calibrate"
 )
@@ -44,11 +45,9 @@ func (b *bench) real(ctx context.Context) error {
 			{name: fmt.Sprintf("%s, real templates, tau %.3g", s.label, tau), tau: &tau},
 			{name: s.label + ", real templates, top 10"},
 		} {
-			c.data, c.truth, c.k, c.threads = d, t, 10, 1
-			for _, c.kind = range kinds {
-				if err := b.compare(ctx, &c, queries, all.sides(&c)...); err != nil {
-					return err
-				}
+			c.data, c.truth, c.k, c.queries = d, t, 10, queries
+			if err := b.each(ctx, c, []int{1}, all.sides); err != nil {
+				return err
 			}
 		}
 	}
@@ -63,22 +62,13 @@ func realData(space face.Space, label string, groups []calibrate.Group) (*data, 
 	var hit, miss [][]float32
 	person := 0
 	for _, g := range groups {
-		photos := map[string][]calibrate.Sample{}
-		var order []string
-		for _, s := range g.Samples {
-			if photos[s.Person] == nil {
-				order = append(order, s.Person)
-			}
-			photos[s.Person] = append(photos[s.Person], s)
-		}
-		for i, who := range order {
-			list := photos[who]
+		for i, list := range harness.GroupBy(g.Samples, func(s calibrate.Sample) string { return s.Person }) {
 			if i%10 == 0 {
-				miss = append(miss, probeOf(list[0]))
+				miss = append(miss, harness.ChooseProbe(list[0].Template, list[0].Probe))
 				continue
 			}
 			if len(list) > 1 {
-				hit, list = append(hit, probeOf(list[0])), list[1:]
+				hit, list = append(hit, harness.ChooseProbe(list[0].Template, list[0].Probe)), list[1:]
 			}
 			for _, s := range list {
 				d.owner = append(d.owner, int32(person))
@@ -99,26 +89,14 @@ func realData(space face.Space, label string, groups []calibrate.Group) (*data, 
 	return d, queries, d.projectAll()
 }
 
-// probeOf is what a search makes of a photo.
-func probeOf(s calibrate.Sample) []float32 {
-	if s.Probe == nil {
-		return s.Template
-	}
-	return s.Probe
-}
-
 // wideModel is the model of the made-up templates of 512 values.
 const wideModel = "bench/raw-512"
 
 // wide searches templates of 512 values from a random covariance whose variance
 // falls over the dimensions as that of a face encoder does.
 func (b *bench) wide(ctx context.Context) error {
-	d, err := draw(rawSpace{wideModel}, "raw 512-D", gen.RandomPopulation(512, 21), 22, b.Medium, b.Queries)
-	if err != nil {
-		return err
-	}
-	defer runtime.KeepAlive(d)
-	all, err := d.buildAll(false, bestKernel())
+	people := gen.RandomPopulation(512, 21)
+	d, all, err := drawGalleries(rawSpace{wideModel}, "raw 512-D", people, 22, b.Medium, b.Queries, false, bestKernel())
 	if err != nil {
 		return err
 	}
@@ -141,12 +119,7 @@ func (b *bench) big(ctx context.Context) error {
 		b.note(fmt.Sprintf("the big gallery of %s was left out: %d MiB of memory are free", count(b.Big), free))
 		return nil
 	}
-	d, err := draw(rawSpace{rawModel}, "raw", b.diverse, 14, b.Big, b.Queries)
-	if err != nil {
-		return err
-	}
-	defer runtime.KeepAlive(d)
-	all, err := d.buildAll(false, bestKernel())
+	d, all, err := drawGalleries(rawSpace{rawModel}, "raw", b.diverse, 14, b.Big, b.Queries, false, bestKernel())
 	if err != nil {
 		return err
 	}

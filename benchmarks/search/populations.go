@@ -2,7 +2,6 @@ package search
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"math/rand/v2"
 
@@ -22,24 +21,24 @@ const (
 
 // populations fits what the galleries are drawn from and says how it lies.
 func (b *bench) populations(context.Context) error {
-	from := ""
-	fitted, err := error(nil), error(nil)
+	var from string
+	var err error
 	if len(b.Groups) > 0 {
 		people := 0
 		for _, g := range b.Groups {
 			people += len(g.Samples)
 		}
 		from = fmt.Sprintf("fitted to %d real templates of VIGIE_TESTDATA", people)
-		b.fitted, fitted = gen.FitPopulation(b.Groups)
+		b.fitted, err = gen.FitPopulation(b.Groups)
 	} else {
 		from = fmt.Sprintf("the calibration's cohort, %.0f %% of its variance within persons (an assumption)", 100*cohortWithin)
 		b.note("no real templates: the galleries are drawn from the calibration's cohort")
-		b.fitted, fitted = gen.CohortPopulation(b.cal, cohortWithin)
+		b.fitted, err = gen.CohortPopulation(b.cal, cohortWithin)
 	}
-	if fitted == nil {
+	if err == nil {
 		b.diverse, err = b.fitted.Diverse(7, diverseDistance, diverseFMR)
 	}
-	if err := errors.Join(fitted, err); err != nil {
+	if err != nil {
 		return err
 	}
 	for _, p := range []struct {

@@ -3,6 +3,7 @@ package search
 import (
 	"fmt"
 	"runtime"
+	"slices"
 	"time"
 
 	"vigie/index/face/codes"
@@ -99,7 +100,7 @@ func (b *bench) prefix(p *Prefix, c *codes.Codes, t *truth, tau float64) {
 			times = append(times, micros(took)/float64(len(qs)))
 		}
 	}
-	p.MinUS, p.MedianUS = least(times), median(times)
+	p.MinUS, p.MedianUS = slices.Min(times), median(times)
 	st := s.Stats()
 	rows := float64(mark.Rows() * len(qs))
 	scanned, _ := st.Bytes(basis.Planes())

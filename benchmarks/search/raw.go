@@ -3,7 +3,6 @@ package search
 import (
 	"context"
 	"fmt"
-	"runtime"
 )
 
 // rawModel is the model of the templates in the raw space.
@@ -13,23 +12,18 @@ const rawModel = "bench/raw-128"
 var recalls = []float64{0.94, 0.98}
 
 func (b *bench) rawSmall(ctx context.Context) error {
-	return b.rawAt(ctx, b.Small, []float64{0.6}, nil)
+	return b.rawAt(ctx, b.Small, 0.6, nil)
 }
 
 // rawMedium adds hnswlib, tuned to its two recalls.
 func (b *bench) rawMedium(ctx context.Context) error {
-	return b.rawAt(ctx, b.Medium, []float64{0.5}, b.graph)
+	return b.rawAt(ctx, b.Medium, 0.5, b.graph)
 }
 
 // rawAt compares the gallery with the flat scan on drawn templates; more adds
 // contenders on one thread.
-func (b *bench) rawAt(ctx context.Context, n int, taus []float64, more func(context.Context, *truth) (func(*comparison) []side, error)) error {
-	d, err := draw(rawSpace{rawModel}, "raw", b.diverse, 11, n, max(b.Queries, b.Batch))
-	if err != nil {
-		return err
-	}
-	defer runtime.KeepAlive(d)
-	all, err := d.buildAll(true, bestKernel())
+func (b *bench) rawAt(ctx context.Context, n int, tau float64, more func(context.Context, *truth) (func(*comparison) []side, error)) error {
+	d, all, err := drawGalleries(rawSpace{rawModel}, "raw", b.diverse, 11, n, max(b.Queries, b.Batch), true, bestKernel())
 	if err != nil {
 		return err
 	}
@@ -41,23 +35,17 @@ func (b *bench) rawAt(ctx context.Context, n int, taus []float64, more func(cont
 			return err
 		}
 	}
-	for _, tau := range taus {
-		c := comparison{name: fmt.Sprintf("raw %s tau %g", count(n), tau), data: d, truth: t, k: 10, tau: &tau}
-		// 50 queries take the gallery 3 ms here; as the contender that follows the peers'
-		// process it took up to 2 ms more.
-		c.queries = b.Batch
-		err := b.each(ctx, c, []int{1, 2}, func(c *comparison) []side {
-			sides := all.sides(c)
-			if c.threads == 1 {
-				sides = append(sides, extra(c)...)
-			}
-			return sides
-		})
-		if err != nil {
-			return err
+	c := comparison{name: fmt.Sprintf("raw %s tau %g", count(n), tau), data: d, truth: t, k: 10, tau: &tau}
+	// 50 queries take the gallery 3 ms here; as the contender that follows the peers'
+	// process it took up to 2 ms more.
+	c.queries = b.Batch
+	return b.each(ctx, c, []int{1, 2}, func(c *comparison) []side {
+		sides := all.sides(c)
+		if c.threads == 1 {
+			sides = append(sides, extra(c)...)
 		}
-	}
-	return nil
+		return sides
+	})
 }
 
 // graph builds or loads hnswlib's graph and finds the least ef for each recall.

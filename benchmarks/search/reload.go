@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"vigie/cluster/seal"
@@ -86,7 +87,7 @@ func (b *bench) reload(ctx context.Context, d *data, t *truth, tau float64) erro
 			return fmt.Errorf("load the files: %w", err)
 		}
 	}
-	r.Load, r.LoadMedian = least(times), median(times)
+	r.Load, r.LoadMedian = slices.Min(times), median(times)
 	b.report.Reload = &r
 	b.Progress(fmt.Sprintf("        %+v", r))
 	return nil
@@ -95,19 +96,12 @@ func (b *bench) reload(ctx context.Context, d *data, t *truth, tau float64) erro
 // check holds the loaded gallery's answers against the brute force.
 func (r *Reload) check(ctx context.Context, k *face.Keeper, t *truth, tau float64) error {
 	for _, kind := range kinds {
-		var got []answer
-		for _, q := range t.d.queries[kind].templates {
-			m, more, err := k.Search(ctx, watchlist.FaceQuery{Template: q, Model: t.d.space.Model(), K: 10, MinScore: scoreAt(tau)}, nil)
-			if err != nil {
-				return fmt.Errorf("search: %w", err)
-			}
-			got = append(got, answer{m, more})
-		}
-		n, err := t.differences(kind, 10, scoreAt(tau), got)
-		if err != nil {
+		c := comparison{data: t.d, truth: t, kind: kind, k: 10, tau: &tau}
+		s := c.ours(k.Gallery, oursName, bestKernel(), 1)
+		if _, err := s.pass(ctx, 0, len(t.d.queries[kind].templates)); err != nil {
 			return err
 		}
-		r.Differences += n
+		r.Differences += *s.row.Differences
 	}
 	return nil
 }

@@ -57,7 +57,7 @@ type side struct {
 	// pass runs the queries from to to and returns how long they took together.
 	pass func(ctx context.Context, from, to int) (time.Duration, error)
 	// done completes the row after the last pass; it may be nil.
-	done func(*Row) error
+	done func(*Row)
 }
 
 // contest lets the sides take turns: one pass each that isn't counted, of a few
@@ -88,9 +88,7 @@ func contest(ctx context.Context, passes, queries, threads int, sides []side) ([
 		r.Threads, r.Passes, r.Queries = threads, passes, queries
 		r.MinUS, r.MedianUS = slices.Min(took[i]), median(took[i])
 		if s.done != nil {
-			if err := s.done(&r); err != nil {
-				return nil, fmt.Errorf("%s: %s: %w", r.Name, r.Contender, err)
-			}
+			s.done(&r)
 		}
 		rows[i] = r
 	}

@@ -144,19 +144,6 @@ func (b *bench) note(text string) {
 	b.Progress("*** " + text)
 }
 
-// compare runs a contest and adds its rows to the report.
-func (b *bench) compare(ctx context.Context, c *comparison, queries int, sides ...side) error {
-	rows, err := contest(ctx, b.Passes, queries, c.threads, sides)
-	if err != nil {
-		return err
-	}
-	b.report.Rows = append(b.report.Rows, rows...)
-	for _, r := range rows {
-		b.Progress("        " + r.line())
-	}
-	return nil
-}
-
 // each runs a comparison for both kinds of queries and for each number of
 // threads that the machine has.
 func (b *bench) each(ctx context.Context, c comparison, threads []int, sides func(*comparison) []side) error {
@@ -166,8 +153,13 @@ func (b *bench) each(ctx context.Context, c comparison, threads []int, sides fun
 		}
 		for _, c.kind = range kinds {
 			one := c
-			if err := b.compare(ctx, &one, cmp.Or(c.queries, b.Queries), sides(&one)...); err != nil {
+			rows, err := contest(ctx, b.Passes, cmp.Or(c.queries, b.Queries), c.threads, sides(&one))
+			if err != nil {
 				return err
+			}
+			b.report.Rows = append(b.report.Rows, rows...)
+			for _, r := range rows {
+				b.Progress("        " + r.line())
 			}
 		}
 	}

@@ -69,22 +69,14 @@ func rank(d *data, q, near []float32) []ranked {
 
 // cut gives a squared distance in float32 that the n nearest rows cannot exceed:
 // the n-th smallest, and a margin above the rounding of 512 summands.
-func cut(near []float32, n int) float32 {
-	worst := make([]float32, 0, n+1) // falling
-	for _, v := range near {
-		if len(worst) == n && v >= worst[0] {
-			continue
-		}
-		at, _ := slices.BinarySearchFunc(worst, v, func(a, b float32) int { return cmp.Compare(b, a) })
-		worst = slices.Insert(worst, at, v)
-		if len(worst) > n {
-			worst = slices.Delete(worst, 0, 1)
+func cut(distances []float32, n int) float32 {
+	best := nearest{k: n}
+	for _, v := range distances {
+		if v < best.limit(math.MaxFloat32) {
+			best.offer(near{d2: v})
 		}
 	}
-	if len(worst) < n {
-		return math.MaxFloat32
-	}
-	return worst[0]*(1+2e-4) + 1e-30
+	return best.limit(math.MaxFloat32)*(1+2e-4) + 1e-30
 }
 
 // exactScore is the gallery's score by definition.

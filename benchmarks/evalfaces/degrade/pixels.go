@@ -6,6 +6,8 @@ import (
 	"math/rand/v2"
 
 	"golang.org/x/image/draw"
+
+	"vigie/benchmarks/internal/harness"
 )
 
 // blur is a Gaussian blur of some standard deviation in pixels, by rows and then by
@@ -116,20 +118,8 @@ func sample(dst []uint8, p *image.RGBA, x, y float64, grey uint8) {
 		dst[0], dst[1], dst[2], dst[3] = grey, grey, grey, 255
 		return
 	}
-	left, top := min(int(x), max(w-2, 0)), min(int(y), max(h-2, 0))
-	fx, fy := x-float64(left), y-float64(top)
-	i := p.PixOffset(left, top)
-	right, below := 4, p.Stride
-	if w < 2 {
-		right = 0
-	}
-	if h < 2 {
-		below = 0
-	}
 	for c := range 3 {
-		upper := (1-fx)*float64(p.Pix[i+c]) + fx*float64(p.Pix[i+right+c])
-		lower := (1-fx)*float64(p.Pix[i+below+c]) + fx*float64(p.Pix[i+below+right+c])
-		dst[c] = level((1-fy)*upper + fy*lower)
+		dst[c] = level(harness.Interpolate(x, y, w, h, func(x, y int) uint8 { return p.Pix[p.PixOffset(x, y)+c] }))
 	}
 	dst[3] = 255
 }
