@@ -57,8 +57,9 @@ func (c *Cluster) Converge(ctx context.Context, atLeast uint64) (map[int]watchli
 			if !c.Running(i) {
 				continue
 			}
-			s, err := c.status(ctx, i, poll)
-			if err != nil {
+			// /v1/cluster has the stamp too, but counts the alerts first, and the index may move on meanwhile.
+			var s struct{ Stamp watchlist.ListStamp }
+			if err := c.get(ctx, c.nodes[i], "/v1/me", poll, &s); err != nil {
 				same = false
 				break
 			}
