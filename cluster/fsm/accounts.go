@@ -55,13 +55,11 @@ func (s *step) userPut(u watchlist.User, create bool) (command.Result, error) {
 	if v := checkUser(u); len(v) > 0 {
 		return command.Result{Code: command.Invalid, Fields: v}, nil
 	}
-	old, err := s.tx.User(u.ID)
-	found, err := exists(err)
+	old, found, err := optional(s.tx.User(u.ID))
 	if err != nil {
 		return command.Result{}, err
 	}
-	owner, err := s.tx.LoginOwner(u.Login)
-	taken, err := exists(err)
+	owner, taken, err := optional(s.tx.LoginOwner(u.Login))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -152,15 +150,10 @@ func (s *step) sessionPut(n watchlist.Session) (command.Result, error) {
 		return refused(command.Expired)
 	}
 	u, err := s.tx.User(n.User)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
+	if err != nil || u.Disabled {
+		return refuseMissing(err)
 	}
-	if !found || u.Disabled {
-		return refused(command.NotFound)
-	}
-	old, err := s.tx.Session(n.TokenHash)
-	found, err = exists(err)
+	old, found, err := optional(s.tx.Session(n.TokenHash))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -184,13 +177,8 @@ func (s *step) sessionDrop(c command.SessionDrop) (command.Result, error) {
 		}
 		return command.Result{Code: command.OK}, s.dropSessions(c.User)
 	}
-	_, err := s.tx.Session(c.TokenHash)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if !found {
-		return refused(command.NotFound)
+	if _, err := s.tx.Session(c.TokenHash); err != nil {
+		return refuseMissing(err)
 	}
 	return command.Result{Code: command.OK}, s.tx.DropSession(c.TokenHash)
 }

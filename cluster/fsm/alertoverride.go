@@ -8,12 +8,8 @@ import (
 // alertOverridePut takes one step of an entry's alert override, as a change of the entry.
 func (s *step) alertOverridePut(c *command.AlertOverridePut) (command.Result, error) {
 	old, err := s.tx.Entry(c.Entry)
-	found, err := exists(err)
 	if err != nil {
-		return command.Result{}, err
-	}
-	if !found {
-		return refused(command.NotFound)
+		return refuseMissing(err)
 	}
 	if v := watchlist.CheckFamilyReason(c.Reason); len(v) > 0 {
 		return command.Result{Code: command.Invalid, Fields: v}, nil

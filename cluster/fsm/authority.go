@@ -12,12 +12,8 @@ import (
 // alone that was pinned beside it before.
 func (s *step) memberKeys(c *command.MemberKeys) (command.Result, error) {
 	m, err := s.tx.Member(c.ID)
-	found, err := exists(err)
 	if err != nil {
-		return command.Result{}, err
-	}
-	if !found {
-		return refused(command.NotFound)
+		return refuseMissing(err)
 	}
 	if !m.Pinned(c.SPKI) {
 		return refused(command.Conflict)
@@ -38,8 +34,8 @@ func (s *step) authorityPut(c *command.AuthorityPut) (command.Result, error) {
 		return invalid("/cert", "required", "an authority has a certificate and a key")
 	}
 	setup, err := s.tx.Cluster()
-	if found, err := exists(err); err != nil || !found {
-		return command.Result{Code: command.NotFound}, err
+	if err != nil {
+		return refuseMissing(err)
 	}
 	begins := len(setup.NextCert) == 0
 	if begins && !bytes.Equal(setup.CAKey, c.Beside) || !begins && !bytes.Equal(setup.NextCert, c.Cert) || bytes.Equal(setup.CACert, c.Cert) {
@@ -55,8 +51,8 @@ func (s *step) authorityPut(c *command.AuthorityPut) (command.Result, error) {
 // authorityDrop has the second authority take the place of the first.
 func (s *step) authorityDrop(c *command.AuthorityDrop) (command.Result, error) {
 	setup, err := s.tx.Cluster()
-	if found, err := exists(err); err != nil || !found {
-		return command.Result{Code: command.NotFound}, err
+	if err != nil {
+		return refuseMissing(err)
 	}
 	members, err := s.tx.Members()
 	if err != nil {

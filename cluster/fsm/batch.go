@@ -154,15 +154,9 @@ func (s *step) run() (command.Result, error) {
 
 // replay answers from an idempotency key that is still remembered.
 func (s *step) replay() (command.Result, bool, error) {
-	old, err := s.tx.Idem(s.env.Actor, s.env.IdemKey)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return command.Result{}, false, nil
-	}
-	if err != nil {
+	old, found, err := optional(s.tx.Idem(s.env.Actor, s.env.IdemKey))
+	if !found || s.now >= old.At+IdemWindow {
 		return command.Result{}, false, err
-	}
-	if s.now >= old.At+IdemWindow {
-		return command.Result{}, false, nil
 	}
 	if !bytes.Equal(old.Hash, s.env.IdemHash) {
 		return command.Result{Index: s.index, Code: command.IdemMismatch}, true, nil
@@ -202,4 +196,19 @@ func exists(err error) (bool, error) {
 		return false, nil
 	}
 	return err == nil, err
+}
+
+// optional takes the results of a lookup whose record may be absent.
+func optional[T any](record T, err error) (T, bool, error) {
+	found, err := exists(err)
+	return record, found, err
+}
+
+// refuseMissing answers NotFound for a record that is absent or no longer counts. err is that of its lookup;
+// any other failure than watchlist.ErrNotFound stays an error.
+func refuseMissing(err error) (command.Result, error) {
+	if _, err := exists(err); err != nil {
+		return command.Result{}, err
+	}
+	return refused(command.NotFound)
 }

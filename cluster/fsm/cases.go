@@ -6,13 +6,6 @@ import (
 	"vigie/watchlist/command"
 )
 
-// administers reports whether the actor is the account of an administrator.
-func (s *step) administers() (bool, error) {
-	u, err := s.tx.User(watchlist.UserID(s.env.Actor))
-	known, err := exists(err)
-	return known && !u.Disabled && u.Role == watchlist.RoleAdministrator, err
-}
-
 // caseOpen begins a case. A node may open one for what it noticed; all others are a
 // person's. What is noticed again while the clock of such a case runs is added to it;
 // afterwards it is a new one.
@@ -21,7 +14,7 @@ func (s *step) caseOpen(c *watchlist.Case) (command.Result, error) {
 		return s.noteExport(c)
 	}
 	if c.Watch == "" {
-		if ok, err := s.administers(); err != nil || !ok {
+		if ok, err := s.administrator(); err != nil || !ok {
 			return command.Result{Code: command.PeopleOnly}, err
 		}
 	}
@@ -97,13 +90,12 @@ func (s *step) noticedAgain(c *watchlist.Case, all []watchlist.Case) (command.Re
 
 // caseAdd adds what a person did about a case.
 func (s *step) caseAdd(a *command.CaseAdd) (command.Result, error) {
-	if ok, err := s.administers(); err != nil || !ok {
+	if ok, err := s.administrator(); err != nil || !ok {
 		return command.Result{Code: command.PeopleOnly}, err
 	}
 	c, err := s.tx.Case(a.ID)
-	found, err := exists(err)
-	if err != nil || !found {
-		return command.Result{Code: command.NotFound}, err
+	if err != nil {
+		return refuseMissing(err)
 	}
 	if c.Knows(a.Step.ID) {
 		return command.Result{Code: command.OK, Case: c.ID, Replayed: true}, nil
@@ -160,8 +152,7 @@ func (s *step) expireCase(id watchlist.CaseID) error {
 // canaryPut marks an entry of this country as one that nobody has business with, or no more.
 func (s *step) canaryPut(c *command.CanaryPut) (command.Result, error) {
 	x := c.Canary
-	e, err := s.tx.Entry(x.Entry)
-	found, err := exists(err)
+	e, found, err := optional(s.tx.Entry(x.Entry))
 	switch {
 	case err != nil:
 		return command.Result{}, err

@@ -14,8 +14,7 @@ import (
 // with the oldest event that the node has.
 func (s *step) checkpoint(c *command.Checkpoint) (command.Result, error) {
 	p := c.Checkpoint
-	last, err := s.tx.LastCheckpoint(p.Node)
-	found, err := exists(err)
+	last, found, err := optional(s.tx.LastCheckpoint(p.Node))
 	switch {
 	case err != nil:
 		return command.Result{}, err

@@ -10,13 +10,11 @@ import (
 
 // clear remembers the traveller of an adjudication as another person, or forgets them.
 func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
-	a, err := s.tx.Adjudication(c.Adjudication)
-	found, err := exists(err)
+	a, found, err := optional(s.tx.Adjudication(c.Adjudication))
 	if err != nil {
 		return command.Result{}, err
 	}
-	u, err := s.tx.User(watchlist.UserID(s.env.Actor))
-	known, err := exists(err)
+	u, known, err := optional(s.tx.User(watchlist.UserID(s.env.Actor)))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -65,8 +63,7 @@ func (s *step) unclear(a *watchlist.Adjudication) error {
 
 // expireClearance deletes a clearance whose time is over.
 func (s *step) expireClearance(key []byte) error {
-	c, err := s.tx.ClearanceAt(key)
-	found, err := exists(err)
+	c, found, err := optional(s.tx.ClearanceAt(key))
 	if err != nil || !found || c.Until > s.now {
 		return err // a longer one has a line of its own
 	}

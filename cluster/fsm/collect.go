@@ -70,8 +70,7 @@ func (s *step) expire(d registry.Due) (later int64, done bool, err error) {
 }
 
 func (s *step) expireIdem(key []byte) (int64, bool, error) {
-	r, err := s.tx.IdemAt(key)
-	found, err := exists(err)
+	r, found, err := optional(s.tx.IdemAt(key))
 	// A key that was used again after its window has a line of its own.
 	if err != nil || !found || r.At+IdemWindow > s.now {
 		return 0, true, err
@@ -80,8 +79,7 @@ func (s *step) expireIdem(key []byte) (int64, bool, error) {
 }
 
 func (s *step) expireSession(hash string) (int64, bool, error) {
-	r, err := s.tx.Session(hash)
-	found, err := exists(err)
+	r, found, err := optional(s.tx.Session(hash))
 	if err != nil || !found || r.ExpiresAt > s.now {
 		return r.ExpiresAt, true, err
 	}
@@ -89,8 +87,7 @@ func (s *step) expireSession(hash string) (int64, bool, error) {
 }
 
 func (s *step) expireToken(hash []byte) (int64, bool, error) {
-	r, err := s.tx.Token(hash)
-	found, err := exists(err)
+	r, found, err := optional(s.tx.Token(hash))
 	if err != nil || !found || r.ExpiresAt > s.now {
 		return r.ExpiresAt, true, err
 	}
@@ -99,8 +96,7 @@ func (s *step) expireToken(hash []byte) (int64, bool, error) {
 
 // expireBatch forgets the earlier versions that a batch kept, then the batch.
 func (s *step) expireBatch(id watchlist.BatchID) (int64, bool, error) {
-	b, err := s.tx.Batch(id)
-	found, err := exists(err)
+	b, found, err := optional(s.tx.Batch(id))
 	if err != nil || !found || b.UndoUntil > s.now {
 		return b.UndoUntil, true, err
 	}

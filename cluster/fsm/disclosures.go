@@ -14,12 +14,9 @@ import (
 func (s *step) disclose(c *command.Disclose) (command.Result, error) {
 	at := slices.IndexFunc(s.feeds, func(f *outFeed) bool { return f.Country == c.To && f.ID.Post() == "" && !f.Ended && f.publisher != nil })
 	e, err := s.tx.Entry(c.Entry)
-	found, err := exists(err)
 	switch {
-	case err != nil:
-		return command.Result{}, err
-	case at < 0 || !found:
-		return refused(command.NotFound)
+	case err != nil || at < 0:
+		return refuseMissing(err)
 	case c.Groups == 0 || !c.Groups.Valid() || c.Groups.Has(sharing.Core):
 		return invalid("/groups", "unknown_value", "one or more groups beside the core")
 	case c.Reason == "" || s.exceedsShort(c.Reason):
@@ -28,8 +25,7 @@ func (s *step) disclose(c *command.Disclose) (command.Result, error) {
 	if theirs, err := s.foreign(e.Origin); err != nil || theirs || e.Origin.Country != s.setup.origin.Country {
 		return command.Result{Code: command.ForeignOrigin}, err
 	}
-	d, err := s.tx.Disclosure(c.To, c.Entry)
-	there, err := exists(err)
+	d, there, err := optional(s.tx.Disclosure(c.To, c.Entry))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -78,12 +74,8 @@ func (s *step) discloseAgain(f *outFeed, entry string, last feed.Type) error {
 // the record that is held.
 func (s *step) receivedDisclosures(c *command.ReceivedDisclosures) (command.Result, error) {
 	kept, err := s.tx.Received(c.Origin)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if !found || kept.Removed != nil || kept.Feed != c.Feed {
-		return refused(command.NotFound)
+	if err != nil || kept.Removed != nil || kept.Feed != c.Feed {
+		return refuseMissing(err)
 	}
 	in, err := feed.ParseDisclosures(c.List)
 	if err != nil {

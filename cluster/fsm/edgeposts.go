@@ -67,8 +67,7 @@ func (s *step) edgePostPut(c *command.EdgePostPut) (command.Result, error) {
 	if there >= watchlist.MaxEdgePosts {
 		return invalid("/name", "too_many", "at most 64 edge posts")
 	}
-	_, err = s.tx.EdgeBorder()
-	found, err := exists(err)
+	_, found, err := optional(s.tx.EdgeBorder())
 	switch {
 	case err != nil:
 		return command.Result{}, err
@@ -89,12 +88,9 @@ func (s *step) edgePostPut(c *command.EdgePostPut) (command.Result, error) {
 // edgePostJoin uses an invitation and begins the feed to the post.
 func (s *step) edgePostJoin(c *command.EdgePostJoin) (command.Result, error) {
 	p, err := s.tx.EdgePost(c.Name)
-	found, err := exists(err)
 	switch {
-	case err != nil:
-		return command.Result{}, err
-	case !found || p.RemovedAt > 0 || p.JoinedAt > 0 || p.SPKI != c.Invited:
-		return refused(command.NotFound)
+	case err != nil || p.RemovedAt > 0 || p.JoinedAt > 0 || p.SPKI != c.Invited:
+		return refuseMissing(err)
 	case s.now >= p.EndsAt:
 		return refused(command.Expired)
 	case c.Keys.Feed != p.Feed || c.Keys.Epoch != 1 || c.Keys.Generation != 1 || !soundKeys(&c.Keys) || len(c.SPKI) != 2*sha256.Size || len(c.Recipient) == 0 || len(c.Recipient) > feed.MaxWrapped:
@@ -111,12 +107,8 @@ func (s *step) edgePostJoin(c *command.EdgePostJoin) (command.Result, error) {
 // edgePostDrop removes an edge post. Its record stays, so that it can be told.
 func (s *step) edgePostDrop(name string) (command.Result, error) {
 	p, err := s.tx.EdgePost(name)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if !found || p.RemovedAt > 0 {
-		return refused(command.NotFound)
+	if err != nil || p.RemovedAt > 0 {
+		return refuseMissing(err)
 	}
 	s.endFeeds(func(f *outFeed) bool { return string(f.ID) == p.Feed })
 	p.RemovedAt, p.Recipient = s.now, nil
@@ -126,8 +118,7 @@ func (s *step) edgePostDrop(name string) (command.Result, error) {
 // homePut makes this cluster an edge post, or notes what became of that.
 func (s *step) homePut(c *command.HomePut) (command.Result, error) {
 	h, own := c.Home, s.setup.origin.Country
-	old, err := s.tx.Home()
-	found, err := exists(err)
+	old, found, err := optional(s.tx.Home())
 	if err != nil {
 		return command.Result{}, err
 	}

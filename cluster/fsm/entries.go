@@ -14,13 +14,9 @@ import (
 // entryPut writes one entry, or says why not. In a batch, nil for none, it also records what
 // the entry was before.
 func (s *step) entryPut(p *command.EntryPut, batch *watchlist.Batch) (command.Result, error) {
-	old, err := s.tx.Entry(p.Entry.ID)
-	found, err := exists(err)
+	old, found, err := optional(s.tx.Entry(p.Entry.ID))
 	if err != nil {
 		return command.Result{}, err
-	}
-	if !found {
-		old = nil
 	}
 	if p.TermsOnly && found {
 		whole := *p
@@ -186,8 +182,7 @@ func (s *step) noteUndo(batch *watchlist.Batch, e, old *watchlist.Entry) error {
 	}
 	u := registry.Undo{Entry: e.ID, Prior: old, Revision: e.Revision}
 	if old != nil {
-		before, err := s.tx.Undo(batch.ID, e.ID)
-		found, err := exists(err)
+		before, found, err := optional(s.tx.Undo(batch.ID, e.ID))
 		if err != nil {
 			return err
 		}

@@ -43,8 +43,7 @@ func (s *step) erase(c *command.Erase) (command.Result, error) {
 }
 
 func (s *step) eraseEntry(id watchlist.EntryID, reason string) (command.Result, error) {
-	e, err := s.tx.Entry(id)
-	found, err := exists(err)
+	e, found, err := optional(s.tx.Entry(id))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -66,8 +65,7 @@ func (s *step) eraseEntry(id watchlist.EntryID, reason string) (command.Result, 
 }
 
 func (s *step) eraseReport(id watchlist.ReportID, reason string) (command.Result, error) {
-	d, err := s.tx.Report(id)
-	found, err := exists(err)
+	d, found, err := optional(s.tx.Report(id))
 	if err != nil {
 		return command.Result{}, err
 	}

@@ -33,8 +33,7 @@ func (f *FSM) tellFamilies() error {
 
 // administrator reports whether the actor is the account of an administrator.
 func (s *step) administrator() (bool, error) {
-	u, err := s.tx.User(watchlist.UserID(s.env.Actor))
-	found, err := exists(err)
+	u, found, err := optional(s.tx.User(watchlist.UserID(s.env.Actor)))
 	return found && !u.Disabled && u.Role == watchlist.RoleAdministrator, err
 }
 

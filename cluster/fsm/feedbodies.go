@@ -1,8 +1,6 @@
 package fsm
 
 import (
-	"slices"
-
 	"vigie/cluster/feed"
 	"vigie/watchlist/command"
 )
@@ -10,14 +8,13 @@ import (
 // feedBodies changes the version of the bodies that a feed is published in. The walk that
 // follows gives a new leaf, at the same revision, to each entry whose bodies differ.
 func (s *step) feedBodies(c command.FeedBodies) (command.Result, error) {
-	i := slices.IndexFunc(s.feeds, func(f *outFeed) bool { return string(f.ID) == c.Feed && !f.Ended })
-	if i < 0 {
+	f := s.findFeed(c.Feed)
+	if f == nil {
 		return refused(command.NotFound)
 	}
 	if c.Version != feed.BodiesV1 && c.Version != feed.BodiesV2 {
 		return invalid("/version", "unknown_value", "the version of the bodies is 1 or 2")
 	}
-	f := s.feeds[i]
 	if c.Version == f.BodyVersion() {
 		return command.Result{Code: command.OK}, nil
 	}

@@ -2,7 +2,6 @@ package fsm
 
 import (
 	"math/bits"
-	"slices"
 
 	"vigie/cluster/feed"
 	"vigie/watchlist/command"
@@ -11,11 +10,11 @@ import (
 // feedTrim notes where a feed stands, and a quarter of a year later forgets what came before,
 // if the recipient has it by then: proofs need but the frontier. FeedTick deletes it.
 func (s *step) feedTrim(c *command.FeedTrim) (command.Result, error) {
-	i := slices.IndexFunc(s.feeds, func(f *outFeed) bool { return string(f.ID) == c.Feed && !f.Ended })
-	if i < 0 {
+	out := s.findFeed(c.Feed)
+	if out == nil {
 		return refused(command.NotFound)
 	}
-	f := &s.feeds[i].Feed
+	f := &out.Feed
 	t, err := s.tx.FeedTrim(f)
 	if err != nil {
 		return command.Result{}, err

@@ -6,18 +6,19 @@ import (
 	"hash/maphash"
 	"iter"
 	"log/slog"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
+
+	"github.com/hashicorp/raft"
 
 	"vigie/cluster/planted"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
-
-	"github.com/hashicorp/raft"
 )
 
 // diskFullWait is how long a node waits before it tries again to apply commands
@@ -193,20 +194,14 @@ func (f *FSM) applyPart(logs []*raft.Log) []any {
 
 // wait pauses for d or until Close.
 func (f *FSM) wait(d time.Duration) {
-	t := time.NewTimer(d)
-	defer t.Stop()
 	select {
-	case <-t.C:
+	case <-time.After(d):
 	case <-f.closed:
 	}
 }
 
 func closedAnswers(n int) []any {
-	out := make([]any, n)
-	for i := range out {
-		out[i] = ErrClosed
-	}
-	return out
+	return slices.Repeat([]any{ErrClosed}, n)
 }
 
 func (f *FSM) isClosed() bool {

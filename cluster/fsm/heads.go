@@ -64,12 +64,8 @@ func (s *step) logHeads() error {
 // headsSeen notes what a partner shows to all.
 func (s *step) headsSeen(c *command.HeadsSeen) (command.Result, error) {
 	kept, err := s.tx.Received(c.Origin)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if !found || kept.Removed != nil || kept.Feed == "" {
-		return refused(command.NotFound)
+	if err != nil || kept.Removed != nil || kept.Feed == "" {
+		return refuseMissing(err)
 	}
 	h := registry.ReceivedHeads{}
 	if kept.Heads != nil {
@@ -117,11 +113,10 @@ func newerHeads(r feed.Ratchet, kept registry.ReceivedHeads, c *command.HeadsSee
 
 // feedCosigned notes how far the recipient of a feed has verified it.
 func (s *step) feedCosigned(c *command.FeedCosigned) (command.Result, error) {
-	i := slices.IndexFunc(s.feeds, func(f *outFeed) bool { return string(f.ID) == c.Feed && !f.Ended })
-	if i < 0 {
+	f := s.findFeed(c.Feed)
+	if f == nil {
 		return refused(command.NotFound)
 	}
-	f := s.feeds[i]
 	f.Cosigned, f.changed = &registry.Cosigned{Size: c.Size, Note: c.Note, At: s.now}, true
 	return command.Result{Code: command.OK}, nil
 }

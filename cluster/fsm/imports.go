@@ -70,12 +70,8 @@ func (s *step) undoBatch(id watchlist.BatchID, reason string, undo func() (comma
 		return invalid("/reason", "required", "undoing a batch needs a reason of at most 4000 characters")
 	}
 	b, err := s.tx.Batch(id)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if !found || s.now >= b.UndoUntil {
-		return refused(command.NotFound)
+	if err != nil || s.now >= b.UndoUntil {
+		return refuseMissing(err)
 	}
 	if theirs, err := s.foreignBatch(b); err != nil || theirs {
 		return command.Result{Code: command.ForeignOrigin}, err
@@ -97,8 +93,7 @@ func (s *step) openBatch(id watchlist.BatchID, label string) (watchlist.Batch, c
 	if !s.setup.done {
 		return watchlist.Batch{}, command.ForeignOrigin, nil
 	}
-	b, err := s.tx.Batch(id)
-	found, err := exists(err)
+	b, found, err := optional(s.tx.Batch(id))
 	if err != nil {
 		return b, "", err
 	}
@@ -158,8 +153,7 @@ func (s *step) single(u registry.Undo, batch watchlist.BatchID) ([]registry.Undo
 	}
 	out := make([]registry.Undo, 0, len(u.Created))
 	for _, id := range u.Created {
-		_, err := s.tx.Undo(batch, id)
-		again, err := exists(err)
+		_, again, err := optional(s.tx.Undo(batch, id))
 		if err != nil {
 			return nil, err
 		}
@@ -175,8 +169,7 @@ func (s *step) single(u registry.Undo, batch watchlist.BatchID) ([]registry.Undo
 // withdrawn one: partners have acted on the withdrawal. So does one whose earlier
 // version has a document that another entry of the same owner has by now.
 func (s *step) undoOne(u registry.Undo, c *command.BatchUndo) (command.Result, error) {
-	now, err := s.tx.Entry(u.Entry)
-	found, err := exists(err)
+	now, found, err := optional(s.tx.Entry(u.Entry))
 	if err != nil {
 		return command.Result{}, err
 	}

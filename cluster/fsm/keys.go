@@ -17,8 +17,7 @@ func (s *step) apiKeyPut(k watchlist.APIKey) (command.Result, error) {
 	case !knownRole(k.Role):
 		return invalid("/role", "unknown_value", "not one of the allowed values")
 	}
-	old, err := s.tx.APIKey(k.ID)
-	found, err := exists(err)
+	old, found, err := optional(s.tx.APIKey(k.ID))
 	if err != nil {
 		return command.Result{}, err
 	}

@@ -38,8 +38,7 @@ func (s *step) memberPut(m watchlist.Member) (command.Result, error) {
 	if v := checkMember(m, ""); len(v) > 0 {
 		return command.Result{Code: command.Invalid, Fields: v}, nil
 	}
-	old, err := s.tx.Member(m.ID)
-	found, err := exists(err)
+	old, found, err := optional(s.tx.Member(m.ID))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -63,13 +62,8 @@ func (s *step) putMember(m, old watchlist.Member, found bool) (command.Result, e
 }
 
 func (s *step) memberDrop(id watchlist.NodeID) (command.Result, error) {
-	_, err := s.tx.Member(id)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if !found {
-		return refused(command.NotFound)
+	if _, err := s.tx.Member(id); err != nil {
+		return refuseMissing(err)
 	}
 	return command.Result{Code: command.OK}, s.tx.DropMember(id)
 }
@@ -102,8 +96,7 @@ func (s *step) tokenPut(t command.TokenPut) (command.Result, error) {
 	case t.ExpiresAt <= s.now:
 		return refused(command.Expired)
 	}
-	_, err := s.tx.Token(t.Hash)
-	found, err := exists(err)
+	_, found, err := optional(s.tx.Token(t.Hash))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -120,13 +113,9 @@ func (s *step) tokenPut(t command.TokenPut) (command.Result, error) {
 // can't be used to take over the id of a member with another key.
 func (s *step) tokenBurn(c command.TokenBurn) (command.Result, error) {
 	t, err := s.tx.Token(c.Hash)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
 	switch {
-	case !found:
-		return refused(command.NotFound)
+	case err != nil:
+		return refuseMissing(err)
 	case s.now >= t.ExpiresAt:
 		return refused(command.Expired)
 	}
@@ -136,8 +125,7 @@ func (s *step) tokenBurn(c command.TokenBurn) (command.Result, error) {
 	if c.Member.Role != t.Role {
 		return invalid("/member/role", "not_allowed", "the token is for another role")
 	}
-	old, err := s.tx.Member(c.Member.ID)
-	found, err = exists(err)
+	old, found, err := optional(s.tx.Member(c.Member.ID))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -173,8 +161,8 @@ func (s *step) keySwitch(c *command.KeySwitch) (command.Result, error) {
 		return invalid("/ca_key", "required", "this field is required")
 	}
 	setup, err := s.tx.Cluster()
-	if found, err := exists(err); err != nil || !found {
-		return command.Result{Code: command.NotFound}, err
+	if err != nil {
+		return refuseMissing(err)
 	}
 	members, err := s.tx.Members()
 	if err != nil {

@@ -27,8 +27,7 @@ func (s *step) borderPut(c *command.BorderPut) (command.Result, error) {
 	case !watchlist.ValidAddresses(b.Addresses):
 		return invalid("/addresses", "malformed", "at most 8 addresses of the form HOST:PORT")
 	}
-	old, err := s.tx.Border()
-	found, err := exists(err)
+	old, found, err := optional(s.tx.Border())
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -100,12 +99,8 @@ const noSPKI = "0000000000000000000000000000000000000000000000000000000000000000
 // revoked by it and forgotten here.
 func (s *step) borderCertify(c *command.BorderCertify) (command.Result, error) {
 	b, err := s.tx.Border()
-	found, err := exists(err)
 	if err != nil {
-		return command.Result{}, err
-	}
-	if !found {
-		return refused(command.NotFound)
+		return refuseMissing(err)
 	}
 	cert, err := feed.OpenCertificate(c.Certificate, s.setup.origin.Country, feed.Country{Threshold: b.Threshold, Keys: b.CountryKeys})
 	if err != nil {
@@ -131,8 +126,7 @@ func (s *step) borderCertify(c *command.BorderCertify) (command.Result, error) {
 // borderEpoch opens another epoch of all feeds. They publish again once they have new
 // keys, and are served once the offline keys have certified the epoch.
 func (s *step) borderEpoch(c command.BorderEpoch) (command.Result, error) {
-	b, err := s.tx.Border()
-	found, err := exists(err)
+	b, found, err := optional(s.tx.Border())
 	if !found && err == nil {
 		// Without partners there may be edge posts, whose feeds count by themselves.
 		for _, f := range s.feeds {
@@ -212,8 +206,7 @@ func (s *step) partnerPut(c *command.PartnerPut) (command.Result, error) {
 	if busy, err := s.purging(c.Card.Country); err != nil || busy {
 		return command.Result{Code: command.Conflict}, err
 	}
-	old, err := s.tx.Partner(c.Card.Country)
-	found, err := exists(err)
+	old, found, err := optional(s.tx.Partner(c.Card.Country))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -257,12 +250,9 @@ func (s *step) partnerKeys(c *command.PartnerPut, old watchlist.Partner) (comman
 
 func (s *step) beginFeed(c *command.PartnerPut) (command.Result, error) {
 	b, err := s.tx.Border()
-	found, err := exists(err)
 	switch {
 	case err != nil:
-		return command.Result{}, err
-	case !found:
-		return refused(command.NotFound)
+		return refuseMissing(err)
 	case c.Keys == nil || c.Keys.Epoch != b.Epoch || c.Keys.Generation != 1 || !soundKeys(c.Keys):
 		return invalid("/keys", "malformed", "a feed begins with keys of the first generation")
 	}
@@ -287,11 +277,10 @@ func soundKeys(k *command.FeedKeys) bool {
 
 // feedRekey puts the next secrets of a feed in force.
 func (s *step) feedRekey(k *command.FeedKeys) (command.Result, error) {
-	i := slices.IndexFunc(s.feeds, func(f *outFeed) bool { return string(f.ID) == k.Feed && !f.Ended })
-	if i < 0 {
+	f := s.findFeed(k.Feed)
+	if f == nil {
 		return refused(command.NotFound)
 	}
-	f := s.feeds[i]
 	switch {
 	case k.Epoch != f.Epoch || k.Generation != f.Keys.Generation+1:
 		return command.Result{Code: command.Conflict, Revision: uint64(f.Keys.Generation)}, nil
@@ -314,13 +303,8 @@ func (s *step) feedRekey(k *command.FeedKeys) (command.Result, error) {
 // deleted by the FeedTicks that follow. What came from the partner is deleted, a long
 // list by ReceivedPurges that follow; the result says what it was.
 func (s *step) partnerDrop(c watchlist.Country) (command.Result, error) {
-	_, err := s.tx.Partner(c)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if !found {
-		return refused(command.NotFound)
+	if _, err := s.tx.Partner(c); err != nil {
+		return refuseMissing(err)
 	}
 	s.endFeeds(func(f *outFeed) bool { return f.Country == c })
 	if err := s.dropDisclosures(c); err != nil {

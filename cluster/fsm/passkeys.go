@@ -34,12 +34,8 @@ func (s *step) passkeyPut(c *command.PasskeyPut) (command.Result, error) {
 		return command.Result{Code: command.Invalid, Fields: v}, nil
 	}
 	u, err := s.tx.User(c.User)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if !found || u.Disabled {
-		return refused(command.NotFound)
+	if err != nil || u.Disabled {
+		return refuseMissing(err)
 	}
 	list, err := s.tx.Passkeys(c.User)
 	if err != nil {

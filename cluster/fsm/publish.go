@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"vigie/cluster/feed"
@@ -283,4 +284,12 @@ func (s *step) recordOf(key string) (r record, found bool, err error) {
 	}
 	found, err = exists(err)
 	return r, found, err
+}
+
+// findFeed returns the feed of that id, or nil if there is none or it has ended.
+func (p publishing) findFeed(id string) *outFeed {
+	if i := slices.IndexFunc(p.feeds, func(f *outFeed) bool { return string(f.ID) == id && !f.Ended }); i >= 0 {
+		return p.feeds[i]
+	}
+	return nil
 }

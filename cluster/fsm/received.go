@@ -26,8 +26,7 @@ func (f *FSM) readReceived() error {
 		return fmt.Errorf("the lists of partners: %w", err)
 	}
 	f.lists.Store(&list)
-	h, err := f.reg.Home()
-	found, err := exists(err)
+	h, found, err := optional(f.reg.Home())
 	if err != nil {
 		return fmt.Errorf("the home of this post: %w", err)
 	}
@@ -54,13 +53,9 @@ func (f *FSM) Received() []registry.Received {
 
 // receivedParts takes over parts of a partner's feed, all of them or none.
 func (s *step) receivedParts(c *command.ReceivedParts) (command.Result, error) {
-	pins, err := s.pins(c.Origin)
-	found, err := exists(err)
+	pins, err := received.PinsOf(&s.tx.View, c.Origin)
 	if err != nil {
-		return command.Result{}, err
-	}
-	if !found {
-		return refused(command.NotFound)
+		return refuseMissing(err)
 	}
 	t, err := received.Begin(s.tx, pins, c.Feed, feed.Clock{Now: s.now, Trusted: c.ClockTrusted})
 	if err == nil {
@@ -76,11 +71,6 @@ func (s *step) receivedParts(c *command.ReceivedParts) (command.Result, error) {
 		return command.Result{}, err
 	}
 	return command.Result{Code: command.OK, More: t.More}, t.Write(s.tx)
-}
-
-// pins gives what a partner's feed is checked with, or watchlist.ErrNotFound.
-func (s *step) pins(origin watchlist.Country) (received.Pins, error) {
-	return received.PinsOf(&s.tx.View, origin)
 }
 
 // writeCopies stores and deletes the copies of a partner's records, and tells the
@@ -175,8 +165,7 @@ func (s *step) expireReceived(key []byte) (later int64, done bool, err error) {
 	if s.setup.home {
 		origin = s.setup.origin.Country // all that a post holds came from there
 	}
-	kept, err := s.tx.Received(origin)
-	found, err := exists(err)
+	kept, found, err := optional(s.tx.Received(origin))
 	if err != nil || !found || kept.Removed != nil || kept.Feed == "" {
 		return 0, true, err // without a feed, the line is of an earlier pairing
 	}
@@ -200,12 +189,8 @@ func (s *step) expireReceived(key []byte) (later int64, done bool, err error) {
 // receivedPiece stages a piece of a part that is too long for one command.
 func (s *step) receivedPiece(c *command.ReceivedPiece) (command.Result, error) {
 	kept, err := s.tx.Received(c.Origin)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if !found || kept.Removed != nil {
-		return refused(command.NotFound)
+	if err != nil || kept.Removed != nil {
+		return refuseMissing(err)
 	}
 	now := &kept.Staged
 	if c.Offset == 0 {
@@ -230,17 +215,12 @@ func (s *step) receivedPiece(c *command.ReceivedPiece) (command.Result, error) {
 // accepted yet.
 func (s *step) receivedMark(c *command.ReceivedMark) (command.Result, error) {
 	kept, err := s.tx.Received(c.Origin)
-	found, err := exists(err)
-	if err == nil && !found {
+	if errors.Is(err, watchlist.ErrNotFound) {
 		_, err = s.tx.Partner(c.Origin)
-		found, err = exists(err)
 		kept.Origin = c.Origin
 	}
-	if err != nil {
-		return command.Result{}, err
-	}
-	if !found || kept.Removed != nil {
-		return refused(command.NotFound)
+	if err != nil || kept.Removed != nil {
+		return refuseMissing(err)
 	}
 	if len(c.Reason) > watchlist.MaxShort || len(c.Detail) > watchlist.MaxShort {
 		return invalid("/reason", "too_long", "at most 200 bytes")
@@ -259,12 +239,8 @@ func (s *step) receivedMark(c *command.ReceivedMark) (command.Result, error) {
 // receivedPurge deletes more of the list of a partner that was removed.
 func (s *step) receivedPurge(c *command.ReceivedPurge) (command.Result, error) {
 	kept, err := s.tx.Received(c.Origin)
-	found, err := exists(err)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if !found || kept.Removed == nil {
-		return refused(command.NotFound)
+	if err != nil || kept.Removed == nil {
+		return refuseMissing(err)
 	}
 	held, err := s.purge(kept)
 	return command.Result{Code: command.OK, Held: held, More: err == nil && held.Left > 0}, err
@@ -273,8 +249,7 @@ func (s *step) receivedPurge(c *command.ReceivedPurge) (command.Result, error) {
 // dropReceived begins to delete what came from a partner that is being removed. It
 // says what was held, nil for nothing.
 func (s *step) dropReceived(origin watchlist.Country) (*command.ReceivedHeld, error) {
-	kept, err := s.tx.Received(origin)
-	found, err := exists(err)
+	kept, found, err := optional(s.tx.Received(origin))
 	if err != nil || !found {
 		return nil, err
 	}
@@ -292,8 +267,7 @@ func (s *step) dropReceived(origin watchlist.Country) (*command.ReceivedHeld, er
 
 // purging reports whether a removed partner's list is still being deleted.
 func (s *step) purging(origin watchlist.Country) (bool, error) {
-	kept, err := s.tx.Received(origin)
-	found, err := exists(err)
+	kept, found, err := optional(s.tx.Received(origin))
 	return found && kept.Removed != nil, err
 }
 

@@ -28,8 +28,7 @@ func (s *step) reencode(c *command.Reencode) (command.Result, error) {
 // reencodeEntry changes the templates of the entry as it is now, and nothing else of it. The revision stays, so that an
 // edit that was begun before, and the undoing of an import, still apply.
 func (s *step) reencodeEntry(model string, item command.ReencodeEntry) (command.Code, error) {
-	old, err := s.tx.Entry(item.Entry)
-	found, err := exists(err)
+	old, found, err := optional(s.tx.Entry(item.Entry))
 	switch {
 	case err != nil || !found:
 		return command.NotFound, err

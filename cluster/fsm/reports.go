@@ -51,13 +51,9 @@ func (s *step) reportPut(c *command.ReportPut) (command.Result, error) {
 // putReport writes one report, or says why not. In a batch it also records what
 // the report was before.
 func (s *step) putReport(p *command.ReportItem, batch watchlist.BatchID) (command.Result, error) {
-	old, err := s.tx.Report(p.Report.ID)
-	found, err := exists(err)
+	old, _, err := optional(s.tx.Report(p.Report.ID))
 	if err != nil {
 		return command.Result{}, err
-	}
-	if !found {
-		old = nil
 	}
 	code := s.refuseReport(p, old)
 	if theirs, err := s.foreign(p.Report.Origin); err != nil {
@@ -125,8 +121,7 @@ func (s *step) writeReport(r *watchlist.ReportedDocument) error {
 // batch keeps the first one's record, unless somebody else wrote in between.
 func (s *step) noteReportUndo(batch watchlist.BatchID, r, old *watchlist.ReportedDocument) error {
 	u := registry.ReportUndo{Report: r.ID, Prior: old, Revision: r.Revision}
-	before, err := s.tx.ReportUndo(batch, r.ID)
-	found, err := exists(err)
+	before, found, err := optional(s.tx.ReportUndo(batch, r.ID))
 	if err != nil {
 		return err
 	}
@@ -164,8 +159,7 @@ func (s *step) undoReports(id watchlist.BatchID, reason string) (command.Result,
 // undoReport puts the earlier version of a report back, or withdraws one that the
 // batch created. One that was changed since stays, and so does a withdrawn one.
 func (s *step) undoReport(u registry.ReportUndo, reason string) (command.Result, error) {
-	now, err := s.tx.Report(u.Report)
-	found, err := exists(err)
+	now, found, err := optional(s.tx.Report(u.Report))
 	if err != nil {
 		return command.Result{}, err
 	}

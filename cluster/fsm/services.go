@@ -52,8 +52,7 @@ func (s *step) readSender(actor string) (sender, error) {
 	if known, err := exists(err); known || err != nil {
 		return sender{u.Authority, known}, err
 	}
-	k, err := s.tx.APIKey(watchlist.KeyID(actor))
-	known, err := exists(err)
+	k, known, err := optional(s.tx.APIKey(watchlist.KeyID(actor)))
 	return sender{k.Authority, known}, err
 }
 

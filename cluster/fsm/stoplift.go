@@ -9,12 +9,8 @@ import (
 // revision stays, so that neither a sign-in nor a change that is under way fails for it.
 func (s *step) stopLift(id watchlist.UserID) (command.Result, error) {
 	u, err := s.tx.User(id)
-	found, err := exists(err)
 	if err != nil {
-		return command.Result{}, err
-	}
-	if !found {
-		return refused(command.NotFound)
+		return refuseMissing(err)
 	}
 	key, err := s.tx.APIKey(watchlist.KeyID(s.env.Actor))
 	if _, err := exists(err); err != nil {

@@ -29,11 +29,10 @@ func (s *step) feedsLost() (command.Result, error) {
 // those of entries, reports and ended records, in this order: Exists for what is here
 // already, Conflict for what was changed here since the loss.
 func (s *step) takeBack(c *command.TakeBack) (command.Result, error) {
-	i := slices.IndexFunc(s.feeds, func(f *outFeed) bool { return string(f.ID) == c.Feed && !f.Ended })
-	if i < 0 || s.feeds[i].Lost == nil {
+	f := s.findFeed(c.Feed)
+	if f == nil || f.Lost == nil {
 		return refused(command.NotFound)
 	}
-	f := s.feeds[i]
 	lost := *f.Lost
 	out := command.Result{Code: command.OK}
 	note := func(r command.Result, err error, count *uint64) error {
@@ -82,12 +81,11 @@ func (s *step) takeBack(c *command.TakeBack) (command.Result, error) {
 func (s *step) entryBack(f *outFeed, b *command.ReturnedEntry, photos bool) (command.Result, error) {
 	id := b.Entry.ID
 	r := command.Result{Code: command.OK, Entry: id, Revision: b.Entry.Revision}
-	old, err := s.tx.Entry(id)
-	found, err := exists(err)
+	old, found, err := optional(s.tx.Entry(id))
 	if err != nil {
 		return r, err
 	}
-	mark, marked, err := s.mark(id)
+	mark, marked, err := optional(s.tx.Returned(id))
 	if err != nil {
 		return r, err
 	}
@@ -130,13 +128,6 @@ func (s *step) entryBack(f *outFeed, b *command.ReturnedEntry, photos bool) (com
 		return r, err
 	}
 	return r, s.putMark(f, mark)
-}
-
-// mark gives what recipients told of a record since the loss.
-func (s *step) mark(id watchlist.EntryID) (registry.Returned, bool, error) {
-	m, err := s.tx.Returned(id)
-	marked, err := exists(err)
-	return m, marked, err
 }
 
 func (s *step) putMark(f *outFeed, m registry.Returned) error {
@@ -230,11 +221,10 @@ func lacking(e *watchlist.Entry, got []watchlist.Face, known []registry.LackedPh
 // photosBack gives entries that came back their photos. Items of the result are Exists for a
 // photo that is not missing, or no more.
 func (s *step) photosBack(c *command.PhotosBack) (command.Result, error) {
-	i := slices.IndexFunc(s.feeds, func(f *outFeed) bool { return string(f.ID) == c.Feed && !f.Ended })
-	if i < 0 || s.feeds[i].Lost == nil {
+	f := s.findFeed(c.Feed)
+	if f == nil || f.Lost == nil {
 		return refused(command.NotFound)
 	}
-	f := s.feeds[i]
 	lost := *f.Lost
 	out := command.Result{Code: command.OK}
 	for _, p := range c.Photos {
@@ -253,7 +243,7 @@ func (s *step) photosBack(c *command.PhotosBack) (command.Result, error) {
 
 func (s *step) photoBack(p command.PhotoBack) (command.Result, error) {
 	r := command.Result{Code: command.Exists, Entry: p.Entry}
-	mark, marked, err := s.mark(p.Entry)
+	mark, marked, err := optional(s.tx.Returned(p.Entry))
 	if err != nil || !marked {
 		return r, err
 	}
@@ -286,12 +276,11 @@ func (s *step) photoBack(p command.PhotoBack) (command.Result, error) {
 // reportBack takes a reported document back.
 func (s *step) reportBack(f *outFeed, b *watchlist.ReportedDocument) (command.Result, error) {
 	r := command.Result{Code: command.OK, Report: b.ID, Revision: b.Revision}
-	old, err := s.tx.Report(b.ID)
-	found, err := exists(err)
+	old, found, err := optional(s.tx.Report(b.ID))
 	if err != nil {
 		return r, err
 	}
-	mark, marked, err := s.mark(watchlist.EntryID(b.ID))
+	mark, marked, err := optional(s.tx.Returned(watchlist.EntryID(b.ID)))
 	switch {
 	case err != nil:
 		return r, err
@@ -338,12 +327,11 @@ func (s *step) endedBack(f *outFeed, id watchlist.EntryID) (command.Result, erro
 		return s.reportEnded(f, watchlist.ReportID(id), last.Leaf.Revision)
 	}
 	r := command.Result{Code: command.OK, Entry: id}
-	e, err := s.tx.Entry(id)
-	found, err := exists(err)
+	e, found, err := optional(s.tx.Entry(id))
 	if err != nil {
 		return r, err
 	}
-	mark, marked, err := s.mark(id)
+	mark, marked, err := optional(s.tx.Returned(id))
 	switch {
 	case err != nil:
 		return r, err
@@ -365,8 +353,7 @@ func (s *step) endedBack(f *outFeed, id watchlist.EntryID) (command.Result, erro
 
 func (s *step) reportEnded(f *outFeed, id watchlist.ReportID, revision uint64) (command.Result, error) {
 	r := command.Result{Code: command.OK, Report: id}
-	d, err := s.tx.Report(id)
-	found, err := exists(err)
+	d, found, err := optional(s.tx.Report(id))
 	switch {
 	case err != nil:
 		return r, err
@@ -388,8 +375,7 @@ func (s *step) reportEnded(f *outFeed, id watchlist.ReportID, revision uint64) (
 
 // hitBack takes a report to the owner of an entry back, or an acknowledgment.
 func (s *step) hitBack(f *outFeed, h *watchlist.HitReport) error {
-	old, err := s.tx.HitReport(h.ID)
-	found, err := exists(err)
+	old, found, err := optional(s.tx.HitReport(h.ID))
 	if err != nil || found && old.Revision >= h.Revision || h.ID.Origin() != s.setup.origin.Country || f.Country == "" {
 		return err
 	}

@@ -55,8 +55,8 @@ func (s *step) webhookClear(name string) (command.Result, error) {
 		return command.Result{Code: command.PeopleOnly}, err
 	}
 	w, err := s.tx.Webhook(name)
-	if found, err := exists(err); err != nil || !found {
-		return command.Result{Code: command.NotFound}, err
+	if err != nil {
+		return refuseMissing(err)
 	}
 	w.SetAside, w.GivenUp = nil, 0
 	return command.Result{Code: command.OK}, s.tx.PutWebhook(w)
@@ -80,9 +80,8 @@ func (s *step) webhookDrop(name string) (command.Result, error) {
 	if admin, err := s.administrator(); err != nil || !admin {
 		return command.Result{Code: command.PeopleOnly}, err
 	}
-	_, err := s.tx.Webhook(name)
-	if found, err := exists(err); err != nil || !found {
-		return command.Result{Code: command.NotFound}, err
+	if _, err := s.tx.Webhook(name); err != nil {
+		return refuseMissing(err)
 	}
 	return command.Result{Code: command.OK}, s.tx.DropWebhook(name)
 }
@@ -91,8 +90,7 @@ func (s *step) webhookDrop(name string) (command.Result, error) {
 // than was noted since: that changes nothing.
 func (s *step) webhooksTaken(list []command.WebhookTaken) (command.Result, error) {
 	for _, x := range list {
-		w, err := s.tx.Webhook(x.Name)
-		found, err := exists(err)
+		w, found, err := optional(s.tx.Webhook(x.Name))
 		if err != nil {
 			return command.Result{}, err
 		}
