@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 	"io"
+	"slices"
 	"sync"
 	"time"
 
@@ -142,13 +143,8 @@ func (p vetoedPipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raf
 // healthier reports whether another voter answers and says that its disk is
 // healthy, by its last answer.
 func (n *Node) healthier() bool {
-	for _, s := range n.servers() {
-		if s.Suffrage != raft.Voter || s.ID == raft.ServerID(n.id.Node) {
-			continue
-		}
-		if p := n.progress.get(watchlist.NodeID(s.ID)); p.ok && p.healthy() {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(withoutNode(n.voters(), n.id.Node), func(id watchlist.NodeID) bool {
+		p := n.progress.get(id)
+		return p.ok && p.healthy()
+	})
 }

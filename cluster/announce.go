@@ -13,6 +13,7 @@ import (
 
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
+	"vigie/cluster/internal/wait"
 	"vigie/cluster/transport"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -35,10 +36,7 @@ func (n *Node) ownAnnouncement() announcement {
 
 // askAnnounce asks for an announcement soon; it never blocks.
 func (n *Node) askAnnounce() {
-	select {
-	case n.announce <- struct{}{}:
-	default:
-	}
+	wait.Wake(n.announce)
 }
 
 // announceLoop announces this node at start, until the leader has taken it, and

@@ -7,10 +7,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/hashicorp/raft"
-
+	"vigie/cluster/internal/wait"
 	"vigie/cluster/internal/wallclock"
-	"vigie/watchlist"
 )
 
 // processStart is where uptime counts from when there is no boot clock.
@@ -138,11 +136,8 @@ func clockMedian(own, last int64, others []int64) (int64, bool) {
 func (n *Node) peerClocks() []int64 {
 	var out []int64
 	now := n.cfg.uptime()
-	for _, s := range n.servers() {
-		if s.Suffrage != raft.Voter || s.ID == raft.ServerID(n.id.Node) {
-			continue
-		}
-		p := n.progress.get(watchlist.NodeID(s.ID))
+	for _, id := range withoutNode(n.voters(), n.id.Node) {
+		p := n.progress.get(id)
 		if age := now - p.up; p.Clock != 0 && age < 10*n.timing.poll {
 			out = append(out, p.Clock+age.Milliseconds())
 		}
@@ -155,20 +150,12 @@ func (n *Node) peerClocks() []int64 {
 // does so before the first stamp of its term.
 func (n *Node) learnClocks(ctx context.Context) {
 	n.askHome(ctx)
-	voters := 0
-	for _, s := range n.servers() {
-		if s.Suffrage == raft.Voter {
-			voters++
-		}
-	}
+	voters := len(n.voters())
 	enough := func() bool { return len(n.peerClocks()) >= voters/2 }
 	if enough() {
 		return
 	}
-	select {
-	case n.pollNow <- struct{}{}:
-	default:
-	}
+	wait.Wake(n.pollNow)
 	ctx, cancel := context.WithTimeout(ctx, n.askTimeout())
 	defer cancel()
 	_ = n.until(ctx, enough) // stamp decides with what is known

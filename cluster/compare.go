@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/hashicorp/raft"
-
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
@@ -34,12 +32,7 @@ func (n *Node) stamp(last int64) (int64, error) {
 // compareStates judges what the members said of their states, tells the operator, and
 // as a leader with a wrong state gives way to a voter with a right one.
 func (n *Node) compareStates(ctx context.Context) {
-	var voters []watchlist.NodeID
-	for _, s := range n.servers() {
-		if s.Suffrage == raft.Voter {
-			voters = append(voters, watchlist.NodeID(s.ID))
-		}
-	}
+	voters := n.voters()
 	var peers []watchlist.NodeID
 	for _, m := range n.book.others() {
 		peers = append(peers, m.ID)

@@ -4,14 +4,14 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
-
-	"vigie/cluster/internal/wait"
 
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/internal/rpc"
+	"vigie/cluster/internal/wait"
 	"vigie/cluster/planted"
 	"vigie/watchlist"
 )
@@ -145,30 +145,21 @@ func (n *Node) proveTerm(ctx context.Context, term uint64) error {
 	if planted.Alive(planted.NoTermCheck) {
 		return nil
 	}
-	voters, votes := 0, 0
-	var peers []raft.ServerID
-	for _, s := range n.servers() {
-		if s.Suffrage != raft.Voter {
-			continue
-		}
-		voters++
-		if s.ID != raft.ServerID(n.id.Node) {
-			peers = append(peers, s.ID)
-		} else if n.rep.Raft.CurrentTerm() <= term {
-			votes++
-		}
+	voters, votes := n.voters(), 0
+	if slices.Contains(voters, n.id.Node) && n.rep.Raft.CurrentTerm() <= term {
+		votes++
 	}
-	need := voters/2 + 1
+	peers, need := withoutNode(voters, n.id.Node), len(voters)/2+1
 	answers := make(chan bool, len(peers))
 	asked := 0
 	for _, id := range peers {
-		if n.askTerm(ctx, id, term, answers) {
+		if n.askTerm(ctx, raft.ServerID(id), term, answers) {
 			asked++
 		}
 	}
 	for ; votes < need; asked-- {
 		if votes+asked < need {
-			return fmt.Errorf("%w: only %d of %d voters confirm the term", watchlist.ErrNoLeader, votes, voters)
+			return fmt.Errorf("%w: only %d of %d voters confirm the term", watchlist.ErrNoLeader, votes, len(voters))
 		}
 		select {
 		case ok := <-answers:

@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/hashicorp/raft"
-
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/upstream"
 	"vigie/watchlist"
@@ -73,19 +71,10 @@ type blobPeers struct{ n *Node }
 // Replicas implements blob.Peers: the other voters, and how many of them make a
 // majority together with this node.
 func (p blobPeers) Replicas() (peers []watchlist.NodeID, need int) {
-	voters, self := 0, 0
-	for _, s := range p.n.servers() {
-		if s.Suffrage != raft.Voter {
-			continue
-		}
-		voters++
-		if s.ID == raft.ServerID(p.n.id.Node) {
-			self = 1
-			continue
-		}
-		peers = append(peers, watchlist.NodeID(s.ID))
-	}
-	return peers, voters/2 + 1 - self
+	voters := p.n.voters()
+	peers = withoutNode(voters, p.n.id.Node)
+	self := len(voters) - len(peers)
+	return peers, len(voters)/2 + 1 - self
 }
 
 // Sources implements blob.Peers: nodes that answer first, the leader last, since

@@ -47,10 +47,7 @@ func (n *Node) diskLoop(ctx context.Context) {
 	for wait.Until(ctx, tick.C) {
 		state := n.disk.State()
 		if state == disk.Corrupt && was != state {
-			select {
-			case n.scrubNow <- struct{}{}:
-			default: // it is asked for already
-			}
+			wait.Wake(n.scrubNow) // unless it is asked for already
 		}
 		was = state
 		if state == disk.Healthy || !n.leads() || !n.hasOtherVoter() || time.Since(tried) < handEvery {

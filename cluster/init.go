@@ -100,23 +100,23 @@ func storeCalibration(ctx context.Context, dir datadir.Layout, cfg *Config, id *
 
 // firstCommands runs raft alone, without a network, for as long as it takes to
 // apply the first commands.
-func firstCommands(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, ic InitConfig) (err error) {
+func firstCommands(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, ic InitConfig) error {
 	boot := replica.OnlyVoter(id)
-	rep, p, err := aloneReplica(ctx, dir, cfg, id, &boot)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, rep.Stop()) }()
 	first := []command.Envelope{
 		command.New(actorNode, id.Setup),
-		command.New(actorNode, command.MemberPut{Member: watchlist.Member{
-			ID: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.Cert),
-			ClusterAddr: ic.ClusterAdvertise, APIAddr: ic.APIAdvertise,
-		}}),
+		firstMember(id, ic),
 		// Nobody who runs an older release is there yet.
 		command.New(actorNode, command.ReaderPut{Version: command.Reader}),
 	}
-	return applyAll(ctx, p, append(first, ic.Commands...))
+	return applyAlone(ctx, dir, cfg, id, &boot, append(first, ic.Commands...))
+}
+
+// firstMember returns the command that records the only member of a new cluster.
+func firstMember(id *datadir.Identity, ic InitConfig) command.Envelope {
+	return command.New(actorNode, command.MemberPut{Member: watchlist.Member{
+		ID: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.Cert),
+		ClusterAddr: ic.ClusterAdvertise, APIAddr: ic.APIAdvertise,
+	}})
 }
 
 // aloneReplica starts the replica of the only voter without a network and waits until
@@ -144,8 +144,15 @@ func aloneReplica(
 	return rep, replica.NewProposer(rep, id.ClusterKey, newClockGuard(cfg, func() []int64 { return nil }).stamp), nil
 }
 
-// applyAll proposes commands that must all be accepted.
-func applyAll(ctx context.Context, p *replica.Proposer, envs []command.Envelope) error {
+// applyAlone runs raft with this node alone, as aloneReplica does, and applies the commands in turn. A refusal is an error.
+func applyAlone(
+	ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, boot *raft.Configuration, envs []command.Envelope,
+) (err error) {
+	rep, p, err := aloneReplica(ctx, dir, cfg, id, boot)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, rep.Stop()) }()
 	for i, env := range envs {
 		res, err := p.Apply(ctx, env, nil)
 		if err != nil {

@@ -134,14 +134,11 @@ func (n *Node) Remove(ctx context.Context, id watchlist.NodeID) error {
 // quorumWithout checks that enough voters answer to go on without one.
 func (n *Node) quorumWithout(ctx context.Context, id watchlist.NodeID) error {
 	voters, alive := 0, 0
-	for _, s := range n.servers() {
-		if s.Suffrage != raft.Voter || s.ID == raft.ServerID(id) {
-			continue
-		}
+	for _, voter := range withoutNode(n.voters(), id) {
 		voters++
-		if s.ID == raft.ServerID(n.id.Node) {
+		if voter == n.id.Node {
 			alive++
-		} else if _, err := n.askProgress(ctx, watchlist.NodeID(s.ID)); err == nil {
+		} else if _, err := n.askProgress(ctx, voter); err == nil {
 			alive++
 		}
 	}
@@ -171,7 +168,7 @@ func (n *Node) TransferLeadership(ctx context.Context, to watchlist.NodeID) erro
 		return watchlist.ErrNoLeader
 	case first == to:
 		return nil
-	case to != "" && !slices.ContainsFunc(n.servers(), func(s raft.Server) bool { return s.ID == raft.ServerID(to) && s.Suffrage == raft.Voter }):
+	case to != "" && !slices.Contains(n.voters(), to):
 		return fmt.Errorf("transferring leadership: a voter of that id: %w", watchlist.ErrNotFound)
 	}
 	for old := first; ; {
@@ -243,4 +240,19 @@ func (n *Node) loadRoster() error {
 		}
 	}
 	return nil
+}
+
+// voters returns the voters of raft's latest configuration.
+func (n *Node) voters() (ids []watchlist.NodeID) {
+	for _, s := range n.servers() {
+		if s.Suffrage == raft.Voter {
+			ids = append(ids, watchlist.NodeID(s.ID))
+		}
+	}
+	return ids
+}
+
+// withoutNode returns a copy of ids that lacks one node.
+func withoutNode(ids []watchlist.NodeID, node watchlist.NodeID) []watchlist.NodeID {
+	return slices.DeleteFunc(slices.Clone(ids), func(id watchlist.NodeID) bool { return id == node })
 }

@@ -2,9 +2,9 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
-	"github.com/hashicorp/raft"
 	"github.com/prometheus/client_golang/prometheus"
 
 	"vigie/watchlist"
@@ -13,97 +13,37 @@ import (
 // collector reads the node's state when it is scraped, and what telemetry counted
 // in between. Labels are outcomes and members of the cluster: there are as many
 // values as nodes, and none is about a person.
-type collector struct {
-	n     *Node
-	descs map[string]*prometheus.Desc
-	// counters, members and partners are as descs: of what only grows, one of each
-	// member, and one of each partner country.
-	counters, members, partners map[string]*prometheus.Desc
-	proposals                   *prometheus.Desc
+type collector struct{ n *Node }
+
+// scrape is the node's state at one scrape: its status, and the figures that the status lacks.
+type scrape struct {
+	Status
+	contact                       float64       // seconds since the leader was heard
+	certificate                   time.Duration // until the certificate ends
+	voters, provisional, diverged int
+	refused, failed               uint64 // of partners' feeds
 }
 
-// metricHelp names the metrics and what they say.
-var metricHelp = map[string]string{
-	"leader":               "1 if this node leads, else 0.",
-	"connected":            "1 if this node sees a leader with a quorum, else 0.",
-	"term":                 "Raft term.",
-	"commit_index":         "Last raft index known to be committed.",
-	"applied_index":        "Last raft index in the registry and every derived index.",
-	"last_log_index":       "Last raft index in this node's log.",
-	"list_age_seconds":     "Time since this node last knew that its list was current.",
-	"last_contact_seconds": "Time since the leader was last heard; 0 on the leader, -1 for never.",
-	"members":              "Members of the cluster, this node included.",
-	"voters":               "Members that count for the quorum.",
-	"quorum_spare":         "How many more voters may fail before writes stop, as this node sees it; below 0 they have.",
-	"entries":              "Watchlist entries in the registry.",
-	"audit_events":         "Events in this node's audit log.",
-	"provisional_entries":  "Entries that this node took without a quorum, and nobody has decided on yet.",
-	"blobs_wanted":         "Photos that this node has not fetched yet.",
-	"clock_offset_seconds": "How far this node's clock lies off the median of the voters' clocks.",
-	"clock_trusted":        "1 if nothing is known against this node's clock, else 0.",
-	"diverged":             "1 if this node's state differs from the majority's, else 0.",
-	"members_diverged":     "Members whose state differs from this node's at the same raft index.",
-	"certificate_seconds":  "Time until this node's certificate ends, or the cluster's authority before that.",
-	"disk_state":           "The disk: 0 healthy, 1 slow, 2 full, 3 failing, 4 hung, 5 corrupt.",
-	"disk_free_bytes":      "What is free on the disk of the data folder.",
-	"disk_reserve_bytes":   "What the reserve file holds back; 0 once a full disk released it.",
-	"disk_sync_seconds":    "The slowest of the last eight syncs.",
-	"disk_pending_seconds": "How long the oldest write has been out.",
-	"disk_errors":          "Writes that failed since the start.",
-	"apply_lag_entries":    "Committed entries that this node has not applied yet.",
-	"snapshot_index":       "Raft index of the last snapshot that this node wrote since it started, 0 for none.",
-	"snapshot_bytes":       "Size of that snapshot.",
-	"snapshot_seconds":     "How long it was written.",
-	"partners_late":        "Partner countries that promised a newer list by now.",
-	"partners_quarantined": "Partner countries of which nothing newer is taken, for a reason that the status tells.",
-	"partners_unusable":    "Partner countries with records that can't be found here, for a reason that the status tells.",
-	"partners_split_view":  "Partner countries that show different histories to their partners, or take back what they have shown.",
+// sampler receives the samples of one scrape. Labels are given as pairs of name and value.
+type sampler func(kind prometheus.ValueType, name string, value float64, help string, labels []string)
+
+func (out sampler) gauge(name string, value float64, help string, labels ...string) {
+	out(prometheus.GaugeValue, name, value, help, labels)
 }
 
-// counterHelp is metricHelp of what only grows while the node runs.
-var counterHelp = map[string]string{
-	"elections_total":           "Elections that this node stood for.",
-	"elections_won_total":       "Elections that this node won.",
-	"leader_changes_total":      "Leaders that this node came to know.",
-	"leaderless_seconds_total":  "Time for which this node knew no leader.",
-	"heartbeats_failed_total":   "Members that stopped to answer this node's heartbeats as the leader.",
-	"applied_entries_total":     "Log entries that raft handed to this node's state machine.",
-	"snapshots_total":           "Snapshots that this node wrote.",
-	"snapshot_failures_total":   "Snapshots that this node could not write.",
-	"repairs_total":             "Raft logs and registries that were damaged and are replaced, since the node last started.",
-	"restores_total":            "Snapshots that this node took over from another.",
-	"blobs_fetched_total":       "Photos and other files that this node fetched from others.",
-	"blob_fetch_failures_total": "Tries to fetch a photo or file that failed.",
-	"blob_fetched_bytes_total":  "What was fetched.",
-	"feed_refusals_total":       "Parts of partners' feeds that this node refused as the leader.",
-	"feed_failures_total":       "Tries to reach a partner that failed.",
+func (out sampler) counter(name string, value float64, help string, labels ...string) {
+	out(prometheus.CounterValue, name, value, help, labels)
 }
 
-// memberHelp is metricHelp of what this node knows of every member, itself
-// included.
-var memberHelp = map[string]string{
-	"member_reachable":        "1 if the member answered this node's last question, else 0.",
-	"member_lag_entries":      "Entries that the member had not applied when it last answered.",
-	"member_list_age_seconds": "Age of the member's list when it last answered, and for how long it has been silent; -1 for never heard.",
-}
-
-// partnerHelp is metricHelp of the list that is held of each partner country.
-var partnerHelp = map[string]string{
-	"partner_list_age_seconds": "Time since the partner signed the list that is held; 100 years before the first whole one.",
-	"partner_entries":          "Copies of the partner's entries that can be found.",
-	"partner_behind_steps":     "Steps of the feed that the partner has announced and that are not here yet.",
-	"partner_quarantined":      "1 if nothing newer is taken from the partner, else 0.",
-	"partner_unusable":         "Records that the partner shows and that can't be found here.",
-	"partner_split_view":       "1 if the partner shows different histories to its partners, or takes back what it has shown, else 0.",
-}
-
-// describe makes descriptions of the cluster's metrics.
-func describe(help map[string]string, labels ...string) map[string]*prometheus.Desc {
-	out := make(map[string]*prometheus.Desc, len(help))
-	for name, text := range help {
-		out[name] = prometheus.NewDesc(prometheus.BuildFQName("vigie", "cluster", name), text, labels, nil)
+// newSampler returns a sampler that passes each sample to send as one of the cluster's metrics.
+func newSampler(send func(prometheus.Metric)) sampler {
+	return func(kind prometheus.ValueType, name string, value float64, help string, labels []string) {
+		var names, values []string
+		for pair := range slices.Chunk(labels, 2) {
+			names, values = append(names, pair[0]), append(values, pair[1])
+		}
+		send(prometheus.MustNewConstMetric(prometheus.NewDesc("vigie_cluster_"+name, help, names, nil), kind, value, values...))
 	}
-	return out
 }
 
 // register adds the node's metrics to the configured registerer.
@@ -111,10 +51,7 @@ func (n *Node) register() error {
 	if n.cfg.Registerer == nil {
 		return nil
 	}
-	c := &collector{
-		n: n, descs: describe(metricHelp), counters: describe(counterHelp), members: describe(memberHelp, "node", "name"), partners: describe(partnerHelp, "origin"),
-		proposals: prometheus.NewDesc("vigie_cluster_proposals_total", "Writes proposed on this node as the leader, by how they ended.", []string{"outcome"}, nil),
-	}
+	c := &collector{n}
 	if err := n.cfg.Registerer.Register(c); err != nil {
 		return fmt.Errorf("registering the cluster's metrics: %w", err)
 	}
@@ -124,12 +61,9 @@ func (n *Node) register() error {
 
 // Describe implements prometheus.Collector.
 func (c *collector) Describe(ch chan<- *prometheus.Desc) {
-	for _, list := range []map[string]*prometheus.Desc{c.descs, c.counters, c.members, c.partners} {
-		for _, d := range list {
-			ch <- d
-		}
-	}
-	ch <- c.proposals
+	// With one member and one partner, a blank scrape has a sample of every metric.
+	blank := scrape{Status: Status{Members: make([]MemberStatus, 1), Partners: make([]watchlist.PartnerList, 1)}}
+	blank.sample(newSampler(func(m prometheus.Metric) { ch <- m.Desc() }), c.n.tel)
 	for _, h := range c.n.tel.histograms() {
 		h.Describe(ch)
 	}
@@ -138,134 +72,130 @@ func (c *collector) Describe(ch chan<- *prometheus.Desc) {
 // Collect implements prometheus.Collector.
 func (c *collector) Collect(ch chan<- prometheus.Metric) {
 	n := c.n
-	s := n.Status()
-	c.collectCounted(ch, &s)
-	late, quarantined, unusable := c.collectPartners(ch, s.Partners)
-	split := 0
-	for i := range s.Partners {
-		if s.Partners[i].SplitView != "" {
-			split++
-		}
-	}
-	contact := -1.0
+	s := scrape{Status: n.Status(), contact: -1, voters: len(n.voters())}
+	s.provisional, s.diverged = len(n.provisional.All()), len(n.states.now().others)
+	s.certificate = time.UnixMilli(s.CertificateEnds).Sub(n.cfg.Now())
+	s.refused, s.failed = n.upstream.Puller().Counts()
 	if s.State == "leader" {
-		contact = 0
+		s.contact = 0
 	} else if last := n.rep.Raft.LastContact(); !last.IsZero() {
-		contact = time.Since(last).Seconds()
+		s.contact = time.Since(last).Seconds()
 	}
-	voters := 0
-	for _, srv := range n.servers() {
-		if srv.Suffrage == raft.Voter {
-			voters++
-		}
-	}
-	for name, v := range map[string]float64{
-		"leader":               truth(s.State == "leader"),
-		"connected":            truth(s.Stamp.Connected),
-		"term":                 float64(s.Term),
-		"commit_index":         float64(s.CommitIndex),
-		"applied_index":        float64(s.Stamp.AppliedIndex),
-		"last_log_index":       float64(s.LastIndex),
-		"list_age_seconds":     float64(s.Stamp.AgeMillis) / 1000,
-		"last_contact_seconds": contact,
-		"members":              float64(len(s.Members)),
-		"voters":               float64(voters),
-		"quorum_spare":         float64(s.Quorum.Spare()),
-		"entries":              float64(s.Stamp.Entries),
-		"audit_events":         float64(s.AuditEvents),
-		"blobs_wanted":         float64(s.BlobsWanted),
-		"provisional_entries":  float64(len(n.provisional.All())),
-		"clock_offset_seconds": float64(s.ClockOffsetMillis) / 1000,
-		"clock_trusted":        truth(s.ClockProblem == ""),
-		"diverged":             truth(s.Stamp.Diverged),
-		"members_diverged":     float64(len(n.states.now().others)),
-		"disk_state":           float64(s.Disk.State),
-		"disk_free_bytes":      float64(s.Disk.Free),
-		"disk_reserve_bytes":   float64(s.Disk.Reserve),
-		"disk_sync_seconds":    s.Disk.Worst.Seconds(),
-		"disk_pending_seconds": s.Disk.Pending.Seconds(),
-		"disk_errors":          float64(s.Disk.Errors),
-		"apply_lag_entries":    float64(s.Replication.Lag),
-		"snapshot_index":       float64(s.Replication.Last.Index),
-		"snapshot_bytes":       float64(s.Replication.Last.Bytes),
-		"snapshot_seconds":     s.Replication.Last.Took.Seconds(),
-		"certificate_seconds":  time.UnixMilli(s.CertificateEnds).Sub(n.cfg.Now()).Seconds(),
-		"partners_late":        float64(late),
-		"partners_quarantined": float64(quarantined),
-		"partners_unusable":    float64(unusable),
-		"partners_split_view":  float64(split),
-	} {
-		ch <- prometheus.MustNewConstMetric(c.descs[name], prometheus.GaugeValue, v)
+	s.sample(newSampler(func(m prometheus.Metric) { ch <- m }), n.tel)
+	for _, h := range n.tel.histograms() {
+		h.Collect(ch)
 	}
 }
 
-// collectCounted sends the counters, the members and the histograms.
-func (c *collector) collectCounted(ch chan<- prometheus.Metric, s *Status) {
+// sample sends every metric but the histograms, each with its name and what it says.
+func (s *scrape) sample(out sampler, t *telemetry) {
+	out.gauge("leader", truth(s.State == "leader"), "1 if this node leads, else 0.")
+	out.gauge("connected", truth(s.Stamp.Connected), "1 if this node sees a leader with a quorum, else 0.")
+	out.gauge("term", float64(s.Term), "Raft term.")
+	out.gauge("commit_index", float64(s.CommitIndex), "Last raft index known to be committed.")
+	out.gauge("applied_index", float64(s.Stamp.AppliedIndex), "Last raft index in the registry and every derived index.")
+	out.gauge("last_log_index", float64(s.LastIndex), "Last raft index in this node's log.")
+	out.gauge("list_age_seconds", float64(s.Stamp.AgeMillis)/1000, "Time since this node last knew that its list was current.")
+	out.gauge("last_contact_seconds", s.contact, "Time since the leader was last heard; 0 on the leader, -1 for never.")
+	out.gauge("members", float64(len(s.Members)), "Members of the cluster, this node included.")
+	out.gauge("voters", float64(s.voters), "Members that count for the quorum.")
+	out.gauge("quorum_spare", float64(s.Quorum.Spare()),
+		"How many more voters may fail before writes stop, as this node sees it; below 0 they have.")
+	out.gauge("entries", float64(s.Stamp.Entries), "Watchlist entries in the registry.")
+	out.gauge("audit_events", float64(s.AuditEvents), "Events in this node's audit log.")
+	out.gauge("provisional_entries", float64(s.provisional),
+		"Entries that this node took without a quorum, and nobody has decided on yet.")
+	out.gauge("blobs_wanted", float64(s.BlobsWanted), "Photos that this node has not fetched yet.")
+	out.gauge("clock_offset_seconds", float64(s.ClockOffsetMillis)/1000,
+		"How far this node's clock lies off the median of the voters' clocks.")
+	out.gauge("clock_trusted", truth(s.ClockProblem == ""), "1 if nothing is known against this node's clock, else 0.")
+	out.gauge("diverged", truth(s.Stamp.Diverged), "1 if this node's state differs from the majority's, else 0.")
+	out.gauge("members_diverged", float64(s.diverged), "Members whose state differs from this node's at the same raft index.")
+	out.gauge("certificate_seconds", s.certificate.Seconds(),
+		"Time until this node's certificate ends, or the cluster's authority before that.")
+	out.gauge("disk_state", float64(s.Disk.State), "The disk: 0 healthy, 1 slow, 2 full, 3 failing, 4 hung, 5 corrupt.")
+	out.gauge("disk_free_bytes", float64(s.Disk.Free), "What is free on the disk of the data folder.")
+	out.gauge("disk_reserve_bytes", float64(s.Disk.Reserve), "What the reserve file holds back; 0 once a full disk released it.")
+	out.gauge("disk_sync_seconds", s.Disk.Worst.Seconds(), "The slowest of the last eight syncs.")
+	out.gauge("disk_pending_seconds", s.Disk.Pending.Seconds(), "How long the oldest write has been out.")
+	out.gauge("disk_errors", float64(s.Disk.Errors), "Writes that failed since the start.")
+	out.gauge("apply_lag_entries", float64(s.Replication.Lag), "Committed entries that this node has not applied yet.")
+	out.gauge("snapshot_index", float64(s.Replication.Last.Index),
+		"Raft index of the last snapshot that this node wrote since it started, 0 for none.")
+	out.gauge("snapshot_bytes", float64(s.Replication.Last.Bytes), "Size of that snapshot.")
+	out.gauge("snapshot_seconds", s.Replication.Last.Took.Seconds(), "How long it was written.")
+	s.sampleCounters(out, t)
+	s.sampleMembers(out)
+	s.samplePartners(out)
+}
+
+// sampleCounters sends what only grows while the node runs.
+func (s *scrape) sampleCounters(out sampler, t *telemetry) {
 	r := &s.Replication
-	refused, failed := c.n.upstream.Puller().Counts()
-	for name, v := range map[string]float64{
-		"elections_total":           float64(r.Elections),
-		"elections_won_total":       float64(r.Won),
-		"leader_changes_total":      float64(r.LeaderChanges),
-		"leaderless_seconds_total":  r.Leaderless.Seconds(),
-		"heartbeats_failed_total":   float64(c.n.tel.heartbeats.Load()),
-		"applied_entries_total":     float64(r.Applied),
-		"snapshots_total":           float64(r.Snapshots),
-		"snapshot_failures_total":   float64(r.NotWritten),
-		"restores_total":            float64(r.Restored),
-		"repairs_total":             float64(c.n.tel.repairs.Load()),
-		"blobs_fetched_total":       float64(r.Fetched),
-		"blob_fetch_failures_total": float64(r.FetchFailures),
-		"blob_fetched_bytes_total":  float64(r.FetchedBytes),
-		"feed_refusals_total":       float64(refused),
-		"feed_failures_total":       float64(failed),
-	} {
-		ch <- prometheus.MustNewConstMetric(c.counters[name], prometheus.CounterValue, v)
+	out.counter("elections_total", float64(r.Elections), "Elections that this node stood for.")
+	out.counter("elections_won_total", float64(r.Won), "Elections that this node won.")
+	out.counter("leader_changes_total", float64(r.LeaderChanges), "Leaders that this node came to know.")
+	out.counter("leaderless_seconds_total", r.Leaderless.Seconds(), "Time for which this node knew no leader.")
+	out.counter("heartbeats_failed_total", float64(t.heartbeats.Load()),
+		"Members that stopped to answer this node's heartbeats as the leader.")
+	out.counter("applied_entries_total", float64(r.Applied), "Log entries that raft handed to this node's state machine.")
+	out.counter("snapshots_total", float64(r.Snapshots), "Snapshots that this node wrote.")
+	out.counter("snapshot_failures_total", float64(r.NotWritten), "Snapshots that this node could not write.")
+	out.counter("repairs_total", float64(t.repairs.Load()),
+		"Raft logs and registries that were damaged and are replaced, since the node last started.")
+	out.counter("restores_total", float64(r.Restored), "Snapshots that this node took over from another.")
+	out.counter("blobs_fetched_total", float64(r.Fetched), "Photos and other files that this node fetched from others.")
+	out.counter("blob_fetch_failures_total", float64(r.FetchFailures), "Tries to fetch a photo or file that failed.")
+	out.counter("blob_fetched_bytes_total", float64(r.FetchedBytes), "What was fetched.")
+	out.counter("feed_refusals_total", float64(s.refused), "Parts of partners' feeds that this node refused as the leader.")
+	out.counter("feed_failures_total", float64(s.failed), "Tries to reach a partner that failed.")
+	for outcome, n := range t.proposals {
+		out.counter("proposals_total", float64(n.Load()),
+			"Writes proposed on this node as the leader, by how they ended.", "outcome", outcome)
 	}
+}
+
+// sampleMembers sends what this node knows of every member, itself included.
+func (s *scrape) sampleMembers(out sampler) {
 	for _, m := range s.Members {
 		age := -1.0
 		if m.ListAge >= 0 {
 			age = m.ListAge.Seconds()
 		}
-		for name, v := range map[string]float64{
-			"member_reachable": truth(m.Reachable), "member_lag_entries": float64(m.Lag), "member_list_age_seconds": age,
-		} {
-			ch <- prometheus.MustNewConstMetric(c.members[name], prometheus.GaugeValue, v, string(m.ID), m.Name)
-		}
-	}
-	for outcome, n := range c.n.tel.proposals {
-		ch <- prometheus.MustNewConstMetric(c.proposals, prometheus.CounterValue, float64(n.Load()), outcome)
-	}
-	for _, h := range c.n.tel.histograms() {
-		h.Collect(ch)
+		member := []string{"node", string(m.ID), "name", m.Name}
+		out.gauge("member_reachable", truth(m.Reachable), "1 if the member answered this node's last question, else 0.", member...)
+		out.gauge("member_lag_entries", float64(m.Lag), "Entries that the member had not applied when it last answered.", member...)
+		out.gauge("member_list_age_seconds", age,
+			"Age of the member's list when it last answered, and for how long it has been silent; -1 for never heard.", member...)
 	}
 }
 
-// collectPartners sends what is held of partners, and counts those that are late, those
-// in quarantine, and those with records that can't be used.
-func (c *collector) collectPartners(ch chan<- prometheus.Metric, list []watchlist.PartnerList) (late, quarantined, unusable int) {
-	for _, p := range list {
-		if p.Late {
-			late++
-		}
-		if p.Quarantine != "" {
-			quarantined++
-		}
-		if p.Unusable > 0 {
-			unusable++
-		}
-		for name, v := range map[string]float64{
-			"partner_list_age_seconds": float64(p.AgeMillis) / 1000,
-			"partner_entries":          float64(p.Entries),
-			"partner_behind_steps":     float64(p.Behind),
-			"partner_quarantined":      truth(p.Quarantine != ""),
-			"partner_unusable":         float64(p.Unusable),
-			"partner_split_view":       truth(p.SplitView != ""),
-		} {
-			ch <- prometheus.MustNewConstMetric(c.partners[name], prometheus.GaugeValue, v, string(p.Origin))
-		}
+// samplePartners sends the state of the list that is held of each partner country, and counts those with a problem.
+func (s *scrape) samplePartners(out sampler) {
+	var late, quarantined, unusable, split float64
+	for _, p := range s.Partners {
+		late += truth(p.Late)
+		quarantined += truth(p.Quarantine != "")
+		unusable += truth(p.Unusable > 0)
+		split += truth(p.SplitView != "")
+		origin := []string{"origin", string(p.Origin)}
+		out.gauge("partner_list_age_seconds", float64(p.AgeMillis)/1000,
+			"Time since the partner signed the list that is held; 100 years before the first whole one.", origin...)
+		out.gauge("partner_entries", float64(p.Entries), "Copies of the partner's entries that can be found.", origin...)
+		out.gauge("partner_behind_steps", float64(p.Behind),
+			"Steps of the feed that the partner has announced and that are not here yet.", origin...)
+		out.gauge("partner_quarantined", truth(p.Quarantine != ""), "1 if nothing newer is taken from the partner, else 0.", origin...)
+		out.gauge("partner_unusable", float64(p.Unusable), "Records that the partner shows and that can't be found here.", origin...)
+		out.gauge("partner_split_view", truth(p.SplitView != ""),
+			"1 if the partner shows different histories to its partners, or takes back what it has shown, else 0.", origin...)
 	}
-	return late, quarantined, unusable
+	out.gauge("partners_late", late, "Partner countries that promised a newer list by now.")
+	out.gauge("partners_quarantined", quarantined,
+		"Partner countries of which nothing newer is taken, for a reason that the status tells.")
+	out.gauge("partners_unusable", unusable,
+		"Partner countries with records that can't be found here, for a reason that the status tells.")
+	out.gauge("partners_split_view", split,
+		"Partner countries that show different histories to their partners, or take back what they have shown.")
 }
 
 func truth(b bool) float64 {

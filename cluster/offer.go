@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/internal/rpc"
+	"vigie/cluster/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -32,10 +33,7 @@ func (n *Node) serveOffer(_ context.Context, o stateOffer) (offerReply, error) {
 		return offerReply{have}, nil
 	}
 	n.least.Store(o.Index)
-	select {
-	case n.offered <- struct{}{}:
-	default: // it is at it
-	}
+	wait.Wake(n.offered) // unless it is at it
 	return offerReply{}, nil
 }
 

@@ -10,7 +10,6 @@ import (
 	"strconv"
 	"time"
 
-	"vigie/cluster/audit"
 	"vigie/cluster/blob"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/replica"
@@ -83,7 +82,7 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 		return RestoreResult{}, err
 	}
 	out := RestoreResult{InitResult: InitResult{Cluster: id.Cluster, Node: id.Node, AuthorityHash: pki.SPKI(id.Authorities().Current)}}
-	oldKey := datadir.AuditBeforeKeyFile(cfg.NodeKeyFile)
+	oldKey := seal.AuditBeforeFile(cfg.NodeKeyFile)
 	err = datadir.Build(datadir.Layout(cfg.DataDir), cfg.NodeKeyFile, cfg.ClusterKeyFile, id, func(tmp datadir.Layout) error {
 		if err := datadir.CheckUnused(oldKey); err != nil {
 			return err
@@ -97,7 +96,8 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 		if err != nil {
 			return err
 		}
-		if err := restoreCommands(ctx, tmp, &cfg, id, rc.Init); err != nil {
+		first := append([]command.Envelope{firstMember(id, rc.Init)}, rc.Init.Commands...)
+		if err := applyAlone(ctx, tmp, &cfg, id, nil, first); err != nil {
 			return err
 		}
 		if key != nil {
@@ -177,23 +177,9 @@ func restoreFiles(tmp datadir.Layout, id *datadir.Identity, src RestoreSource, l
 	return key, err
 }
 
-// restoreCommands runs raft alone and makes this node the first member.
-func restoreCommands(ctx context.Context, tmp datadir.Layout, cfg *Config, id *datadir.Identity, ic InitConfig) (err error) {
-	rep, p, err := aloneReplica(ctx, tmp, cfg, id, nil)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, rep.Stop()) }()
-	first := command.New(actorNode, command.MemberPut{Member: watchlist.Member{
-		ID: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.Cert),
-		ClusterAddr: ic.ClusterAdvertise, APIAddr: ic.APIAdvertise,
-	}})
-	return applyAll(ctx, p, append([]command.Envelope{first}, ic.Commands...))
-}
-
 // auditRestore begins the new audit log.
 func auditRestore(ctx context.Context, tmp datadir.Layout, cfg *Config, id *datadir.Identity, rc RestoreConfig, st registry.State) (err error) {
-	log, err := audit.Open(tmp.Audit(), audit.Options{Sealer: id.NodeKey, Node: id.Node, Logger: cfg.Logger, Now: cfg.Now})
+	log, err := openAudit(tmp, cfg, id)
 	if err != nil {
 		return err
 	}

@@ -6,15 +6,13 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
-	"vigie/cluster/internal/wait"
-
-	"github.com/hashicorp/raft"
-
 	"vigie/cluster/disk"
 	"vigie/cluster/internal/rpc"
+	"vigie/cluster/internal/wait"
 	"vigie/cluster/internal/wallclock"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -252,7 +250,7 @@ func (n *Node) Status() Status {
 	n.id.Mu.RUnlock()
 	s := Status{
 		ID: n.id.Node, Name: n.id.Name, Role: n.id.Role, Cluster: n.id.Cluster,
-		State: stateName(n.rep.Raft.State()), Leader: n.leader(), Term: n.rep.Raft.CurrentTerm(),
+		State: strings.ToLower(n.rep.Raft.State().String()), Leader: n.leader(), Term: n.rep.Raft.CurrentTerm(),
 		CommitIndex: n.rep.Raft.CommitIndex(), LastIndex: n.rep.Raft.LastIndex(),
 		Stamp: n.Stamp(), AuditEvents: n.audit.Count(), BlobsWanted: n.blobs.Wanted(),
 		CertificateEnds: ends, Disk: n.disk.Status(), Partners: n.PartnerLists(),
@@ -261,16 +259,13 @@ func (n *Node) Status() Status {
 	s.ClockOffsetMillis, s.ClockProblem = n.clockStatus()
 	v := n.states.now()
 	s.Divergence = v.text()
-	voting := make(map[raft.ServerID]bool)
-	for _, srv := range n.servers() {
-		voting[srv.ID] = srv.Suffrage == raft.Voter
-	}
+	voters := n.voters()
 	list, err := n.book.members()
 	if err != nil {
 		n.log.Warn("the member list could not be read", "error", err)
 	}
 	for _, m := range list.Members {
-		ms := n.memberStatus(m, voting[raft.ServerID(m.ID)], s.CommitIndex)
+		ms := n.memberStatus(m, slices.Contains(voters, m.ID), s.CommitIndex)
 		ms.Diverged = m.ID == n.id.Node && v.self || slices.Contains(v.others, m.ID)
 		s.Members = append(s.Members, ms)
 		if m.ID == n.id.Node {
@@ -346,23 +341,7 @@ func (n *Node) lag(applied, commit uint64) uint64 {
 			commit = last
 		}
 	}
-	if applied >= commit {
-		return 0
-	}
-	return commit - applied
-}
-
-func stateName(s raft.RaftState) string {
-	switch s {
-	case raft.Leader:
-		return "leader"
-	case raft.Follower:
-		return "follower"
-	case raft.Candidate:
-		return "candidate"
-	default:
-		return "shutdown"
-	}
+	return commit - min(applied, commit)
 }
 
 // housekeeping does what must be done now and then: the leader keeps the raft

@@ -212,11 +212,8 @@ func TestEveryMetricIsDescribed(t *testing.T) {
 		got[strings.TrimPrefix(strings.TrimSuffix(name, "_count"), "vigie_cluster_")] = true
 	}
 	want := map[string]bool{"proposals_total": true}
-	for _, list := range []map[string]string{metricHelp, counterHelp, memberHelp} {
-		for name, help := range list {
-			want[name] = help != ""
-		}
-	}
+	blank := scrape{Status: Status{Members: make([]MemberStatus, 1)}}
+	blank.sample(func(_ prometheus.ValueType, name string, _ float64, help string, _ []string) { want[name] = help != "" }, newTelemetry())
 	for name, help := range durationHelp {
 		want[name+"_seconds"] = help != ""
 	}

@@ -110,9 +110,7 @@ func (l *Log) Drop(before int64, owed func(watchlist.AuditEvent) bool) (first ui
 	}
 	l.mu.Lock()
 	l.start = next
-	for len(l.firsts) > 0 && l.firsts[0] < next.First {
-		l.firsts = l.firsts[1:]
-	}
+	l.firsts = kept(l.firsts, next)
 	l.mu.Unlock()
 	return next.First, dropBefore(l.dir, next.First)
 }

@@ -68,21 +68,14 @@ type segmentHeader struct {
 }
 
 var (
-	encMode = mustEnc()
-	decMode = mustDec()
+	encMode = must(cbor.CoreDetEncOptions().UserBufferEncMode())
+	decMode = must(cbor.DecOptions{
+		DupMapKey: cbor.DupMapKeyEnforcedAPF, MaxNestedLevels: 8, IndefLength: cbor.IndefLengthForbidden,
+	}.DecMode())
 	castTab = crc32.MakeTable(crc32.Castagnoli)
 )
 
-func mustEnc() cbor.UserBufferEncMode {
-	m, err := cbor.CoreDetEncOptions().UserBufferEncMode()
-	if err != nil {
-		panic(err) // constant options
-	}
-	return m
-}
-
-func mustDec() cbor.DecMode {
-	m, err := cbor.DecOptions{DupMapKey: cbor.DupMapKeyEnforcedAPF, MaxNestedLevels: 8, IndefLength: cbor.IndefLengthForbidden}.DecMode()
+func must[T any](m T, err error) T {
 	if err != nil {
 		panic(err) // constant options
 	}

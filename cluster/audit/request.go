@@ -28,15 +28,7 @@ type place struct {
 }
 
 // nowhere is an empty place, without the head of the map that it begins.
-var nowhere = mustEncode(place{})[1:]
-
-func mustEncode(v any) []byte {
-	b, err := encMode.Marshal(v)
-	if err != nil {
-		panic(err) // constant values
-	}
-	return b
-}
+var nowhere = must(encMode.Marshal(place{}))[1:]
 
 // request gives one that was used before, or a new one.
 func (l *Log) request(ev watchlist.AuditEvent) (*request, error) {

@@ -137,10 +137,7 @@ func (l *Log) resealHead(ctx context.Context, current func([]byte) bool) error {
 			l.gate.RUnlock()
 			return ErrClosed
 		}
-		select {
-		case l.headWake <- struct{}{}:
-		default:
-		}
+		wait.Wake(l.headWake)
 		l.gate.RUnlock()
 		if wait.Sleep(ctx, headEvery) != nil {
 			return ctx.Err()

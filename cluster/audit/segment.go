@@ -72,7 +72,7 @@ func (l *Log) openTail(firsts []uint64, h head) error {
 			return l.begin(1)
 		}
 		first := firsts[len(firsts)-1]
-		res, size, err := l.readLast(first)
+		res, size, err := verifySegment(l.dir, first, nil, l.opt.Sealer, nil)
 		if err != nil {
 			return err
 		}
@@ -91,20 +91,6 @@ func (l *Log) openTail(firsts []uint64, h head) error {
 		}
 		firsts = firsts[:len(firsts)-1]
 	}
-}
-
-func (l *Log) readLast(first uint64) (scanResult, int64, error) {
-	f, err := os.Open(segmentPath(l.dir, first))
-	if err != nil {
-		return scanResult{}, 0, fmt.Errorf("opening an audit segment: %w", err)
-	}
-	defer f.Close()
-	info, err := f.Stat()
-	if err != nil {
-		return scanResult{}, 0, fmt.Errorf("reading an audit segment: %w", err)
-	}
-	res, err := readSegment(f, first, info.Size(), nil, l.opt.Sealer, nil)
-	return res, info.Size(), err
 }
 
 // adopt takes a scanned segment over as the tail.

@@ -6,8 +6,8 @@ import (
 	"io"
 	"os"
 	"runtime"
-	"sync"
-	"sync/atomic"
+
+	"golang.org/x/sync/errgroup"
 
 	"vigie/watchlist"
 )
@@ -125,17 +125,16 @@ func readAll(dir string, firsts []uint64, o Opener) reader {
 		err  error
 	}
 	parts := make([]part, len(firsts))
-	var next atomic.Int64
-	var wg sync.WaitGroup
-	for range min(runtime.GOMAXPROCS(0), len(firsts)) {
-		wg.Go(func() {
-			for i := int(next.Add(1)) - 1; i < len(firsts); i = int(next.Add(1)) - 1 {
-				p := &parts[i]
-				p.res, p.size, p.err = verifySegment(dir, firsts[i], nil, o, nil)
-			}
+	var readers errgroup.Group
+	readers.SetLimit(runtime.GOMAXPROCS(0))
+	for i, first := range firsts {
+		readers.Go(func() error {
+			p := &parts[i]
+			p.res, p.size, p.err = verifySegment(dir, first, nil, o, nil)
+			return nil
 		})
 	}
-	wg.Wait()
+	_ = readers.Wait() // each part keeps its own error
 	return func(i int, at position) (scanResult, int64, error) {
 		p := parts[i]
 		if p.err == nil && p.res.header.First != 0 && !p.res.header.follows(at) {

@@ -7,6 +7,7 @@ import (
 	"syscall"
 	"time"
 
+	"vigie/cluster/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -81,10 +82,7 @@ func (l *Log) commit(batch []*request) {
 		batch[i] = nil // once answered it may be another's
 		r.done <- seqs[i]
 	}
-	select {
-	case l.headWake <- struct{}{}:
-	default:
-	}
+	wait.Wake(l.headWake)
 }
 
 // filled reports whether the last segment holds an event: another one can't begin before.

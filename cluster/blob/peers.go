@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -224,10 +225,7 @@ func (s *Store) Want(ids ...watchlist.BlobID) {
 		}
 	}
 	s.mu.Unlock()
-	select {
-	case s.wake <- struct{}{}:
-	default:
-	}
+	wait.Wake(s.wake)
 }
 
 // Missing lists the blobs that wait to be fetched.
@@ -339,9 +337,7 @@ func (s *Store) fetchRound(life context.Context) (missing, fetched int) {
 			}
 			fetched++
 		}
-		s.mu.Lock()
-		delete(s.wanted, id)
-		s.mu.Unlock()
+		s.Forgo(id)
 	}
 	return missing, fetched
 }

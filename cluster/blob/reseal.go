@@ -58,14 +58,6 @@ func (s *Store) reseal(id watchlist.BlobID, current func([]byte) bool) (bool, er
 		s.opt.Logger.Error("blob store: a damaged blob can't be sealed anew", "blob", string(id))
 		return false, nil
 	}
-	if sealed, err = s.opt.Sealer.Seal(plain, []byte(id)); err != nil {
-		return false, fmt.Errorf("sealing a blob: %w", err)
-	}
-	end := s.opt.Disk.Begin(true)
-	err = s.writeDurable(id, sealed)
-	end(err)
-	if err != nil {
-		return false, fmt.Errorf("storing blob %s: %w", id, diskError(err))
-	}
-	return true, nil
+	err = s.writeSealed(id, plain)
+	return err == nil, err
 }

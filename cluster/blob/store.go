@@ -218,6 +218,15 @@ func (s *Store) Accept(id watchlist.BlobID, plain []byte) error {
 	if err := s.opt.Disk.Room(); err != nil {
 		return fmt.Errorf("storing blob %s: %w", id, err)
 	}
+	if err := s.writeSealed(id, plain); err != nil {
+		return err
+	}
+	s.Forgo(id)
+	return nil
+}
+
+// writeSealed seals a blob and puts it on the disk.
+func (s *Store) writeSealed(id watchlist.BlobID, plain []byte) error {
 	sealed, err := s.opt.Sealer.Seal(plain, []byte(id))
 	if err != nil {
 		return fmt.Errorf("sealing a blob: %w", err)
@@ -228,9 +237,6 @@ func (s *Store) Accept(id watchlist.BlobID, plain []byte) error {
 	if err != nil {
 		return fmt.Errorf("storing blob %s: %w", id, diskError(err))
 	}
-	s.mu.Lock()
-	delete(s.wanted, id)
-	s.mu.Unlock()
 	return nil
 }
 

@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/cluster/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -179,10 +180,7 @@ func (m *Monitor) Room() error {
 	if m == nil || !m.full.Load() {
 		return nil
 	}
-	select {
-	case m.kick <- struct{}{}: // there may be room again
-	default:
-	}
+	wait.Wake(m.kick) // there may be room again
 	s := m.Status()
 	return fmt.Errorf("%w: %d MiB free of %d MiB", watchlist.ErrDiskFull, s.Free>>20, s.Size>>20)
 }

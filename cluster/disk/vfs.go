@@ -80,7 +80,7 @@ func (v files) OpenWriter(dir, name string) (types.WritableFile, error) {
 	}
 	out := &file{WritableFile: f, m: v.m}
 	if err := out.rewrite(); err != nil {
-		return nil, fmt.Errorf("making the end of the log durable: %w", joinClose(err, f))
+		return nil, fmt.Errorf("making the end of the log durable: %w", errors.Join(err, f.Close()))
 	}
 	v.opened(out)
 	return out, nil
@@ -211,5 +211,3 @@ func (f *file) clear(s span) error {
 	}
 	return nil
 }
-
-func joinClose(err error, c types.WritableFile) error { return errors.Join(err, c.Close()) }

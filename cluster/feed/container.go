@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"hash"
 	"io"
+	"slices"
 )
 
 // A container is one file that holds what the network would give, for a courier. It is
@@ -166,9 +167,5 @@ func SplitHashes(b []byte) ([][]byte, error) {
 	if len(b)%sha256.Size != 0 || len(b) > 130*sha256.Size {
 		return nil, reject(Malformed, "list of hashes")
 	}
-	out := make([][]byte, 0, len(b)/sha256.Size)
-	for i := 0; i < len(b); i += sha256.Size {
-		out = append(out, b[i:i+sha256.Size:i+sha256.Size])
-	}
-	return out, nil
+	return slices.AppendSeq(make([][]byte, 0, len(b)/sha256.Size), slices.Chunk(b, sha256.Size)), nil
 }

@@ -275,6 +275,5 @@ func (f *follower) take(ctx context.Context, id feed.ID, parts []command.Receive
 			at = i + 1
 		}
 	}
-	with := append(append(append([]command.ReceivedPart{}, parts[:at]...), part(feed.PartKey, a.body, nil)), parts[at:]...)
-	return f.in.take(ctx, id, with)
+	return f.in.take(ctx, id, slices.Insert(slices.Clone(parts), at, part(feed.PartKey, a.body, nil)))
 }

@@ -116,9 +116,7 @@ func (p *Puller) Run(ctx context.Context, turn func() bool) {
 			p.purge(ctx)
 		}
 		p.match(ctx, all, want)
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
+		if !wait.Until(ctx, tick.C) {
 			return
 		}
 	}

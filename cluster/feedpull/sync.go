@@ -68,10 +68,7 @@ func (s *sync) revocations(ctx context.Context) (err error) {
 // withdrawals takes over what the partner has taken back, and nothing else.
 func (s *sync) withdrawals(ctx context.Context, first []command.ReceivedPart) error {
 	if s.told != [2]uint64{s.h.Epoch, s.h.Size} {
-		if err := s.take(ctx, s.id, first); err != nil {
-			return err
-		}
-		if err := s.revocations(ctx); err != nil {
+		if err := s.takeHead(ctx, first); err != nil {
 			return err
 		}
 	}
@@ -97,13 +94,10 @@ func (s *sync) leaves(ctx context.Context, first []command.ReceivedPart) error {
 	at := s.r.Size
 	// A long frame is staged, which takes a feed of which something was accepted.
 	if at == 0 || s.h.Size > at+feed.FrameLeaves {
-		if err := s.take(ctx, s.id, first); err != nil {
+		if err := s.takeHead(ctx, first); err != nil {
 			return err
 		}
 		first = nil
-		if err := s.revocations(ctx); err != nil {
-			return err
-		}
 	}
 	var ahead chan frame
 	for n := 0; at < s.h.Size; n++ {
@@ -159,10 +153,7 @@ func (s *sync) frame(ctx context.Context, at uint64) frame {
 
 // state takes the state of the checkpoint over by bucket.
 func (s *sync) state(ctx context.Context, first []command.ReceivedPart) error {
-	if err := s.take(ctx, s.id, first); err != nil {
-		return err
-	}
-	if err := s.revocations(ctx); err != nil {
+	if err := s.takeHead(ctx, first); err != nil {
 		return err
 	}
 	a, err := s.get(ctx, maxSmall, "state/frontier?epoch=%d&size=%d", s.h.Epoch, s.h.Size)
@@ -364,4 +355,12 @@ func (s *sync) refill(ctx context.Context) error {
 		s.filled, s.full, s.fillAt = k.r.Epoch, k.Bytes, time.Time{}
 	}
 	return err
+}
+
+// takeHead takes over the first parts, which hold the checkpoint, and then the revocations up to it.
+func (s *sync) takeHead(ctx context.Context, first []command.ReceivedPart) error {
+	if err := s.take(ctx, s.id, first); err != nil {
+		return err
+	}
+	return s.revocations(ctx)
 }

@@ -35,16 +35,10 @@ func remains(_ *request, n *moment) (answer, error) {
 }
 
 // serveHandIn takes what a recipient holds beyond what is left here.
-func (s *Server) serveHandIn(w http.ResponseWriter, req *http.Request) {
-	g, in := s.admit(w, req, true)
-	if in == nil {
-		return
-	}
-	defer in.leave()
+func (s *Server) serveHandIn(w http.ResponseWriter, req *http.Request, g guest, _ *held) error {
 	b, err := io.ReadAll(http.MaxBytesReader(w, req.Body, feed.MaxHandIn))
 	if err != nil {
-		s.refuse(w, g.to, errBadRequest)
-		return
+		return errBadRequest
 	}
 	h, err := feed.DecodeHandIn(b)
 	if err == nil {
@@ -54,12 +48,12 @@ func (s *Server) serveHandIn(w http.ResponseWriter, req *http.Request) {
 		err = errBadRequest
 	}
 	if err != nil {
-		s.refuse(w, g.to, err)
-		return
+		return err
 	}
 	if _, err := w.Write(b); err != nil {
 		s.cfg.Logger.Debug("a recipient got no answer", "partner", g.to, "error", err)
 	}
+	return nil
 }
 
 // handedIn takes over what a recipient hands in, and gives the photos to ask it for. What does

@@ -85,12 +85,12 @@ func (s *Server) handler() http.Handler {
 	mux.HandleFunc("GET /feed/1/checkpoint", s.serveCheckpoint)
 	mux.HandleFunc("GET /feed/1/orders", s.serveOrders)
 	mux.HandleFunc("GET /feed/1/files/{file}", s.serveFile)
-	mux.HandleFunc("GET /feed/1/photos/{entry}/{photo}", s.servePhoto)
-	mux.HandleFunc("POST /feed/1/photos/{entry}/{photo}", s.servePhotoBack)
+	mux.HandleFunc("GET /feed/1/photos/{entry}/{photo}", s.admitted(false, s.servePhoto))
+	mux.HandleFunc("POST /feed/1/photos/{entry}/{photo}", s.admitted(true, s.servePhotoBack))
 	mux.HandleFunc("POST /feed/1/join", s.serveJoin)
 	mux.HandleFunc("POST /feed/1/findings", s.serveFindings)
-	mux.HandleFunc("POST /feed/1/held", s.serveHandIn)
-	mux.HandleFunc("POST /feed/1/witness", s.serveWitness)
+	mux.HandleFunc("POST /feed/1/held", s.admitted(true, s.serveHandIn))
+	mux.HandleFunc("POST /feed/1/witness", s.admitted(false, s.serveWitness))
 	if s.cfg.Attach != nil && s.cfg.Referrals != nil {
 		mux.HandleFunc("POST /feed/1/attachment", s.serveAttachment)
 		mux.HandleFunc("POST /feed/1/referrals", s.serveReferrals)
@@ -436,4 +436,18 @@ func parseBuckets(s string) ([]int, error) {
 		}
 	}
 	return out, nil
+}
+
+// admitted runs handle for a recipient that admit lets in, and answers its error as a refusal.
+func (s *Server) admitted(posts bool, handle func(http.ResponseWriter, *http.Request, guest, *held) error) http.HandlerFunc {
+	return func(w http.ResponseWriter, req *http.Request) {
+		g, in := s.admit(w, req, posts)
+		if in == nil {
+			return
+		}
+		defer in.leave()
+		if err := handle(w, req, g, in); err != nil {
+			s.refuse(w, g.to, err)
+		}
+	}
 }

@@ -14,38 +14,29 @@ import (
 
 // servePhoto gives a partner a piece of a photo behind the size of the whole, if the entry
 // that it names is shown to it with its photos now. Of any other photo not a byte is read.
-func (s *Server) servePhoto(w http.ResponseWriter, req *http.Request) {
-	g, in := s.admit(w, req, false)
-	if in == nil {
-		return
-	}
-	defer in.leave()
+func (s *Server) servePhoto(w http.ResponseWriter, req *http.Request, g guest, in *held) error {
 	if !in.told.Allow() {
-		s.refuse(w, g.to, errUnfinished)
-		return
+		return errUnfinished
 	}
 	e, id := watchlist.EntryID(req.PathValue("entry")), watchlist.BlobID(req.PathValue("photo"))
 	offset, err := strconv.Atoi(req.URL.Query().Get("offset"))
 	if err != nil || offset < 0 || !e.Valid() || !id.Valid() {
-		s.refuse(w, g.to, errBadRequest)
-		return
+		return errBadRequest
 	}
 	if err := s.at(g.to, func(n *moment) error { return n.showsPhoto(e, id) }); err != nil {
-		s.refuse(w, g.to, err)
-		return
+		return err
 	}
 	piece, size, err := s.cfg.File(id, offset)
 	if err != nil {
-		s.refuse(w, g.to, errNoFile) // another node may have it
-		return
+		return errNoFile // another node may have it
 	}
 	if s.cfg.Disclosed != nil {
 		if err := s.cfg.Disclosed(req.Context(), watchlist.Country(g.to), "photos/"+string(e)); err != nil {
-			s.refuse(w, g.to, err)
-			return
+			return err
 		}
 	}
 	s.send(w, req, answer{body: append(binary.BigEndian.AppendUint32(nil, uint32(size)), piece[:min(len(piece), feed.PhotoPiece)]...)})
+	return nil
 }
 
 // showsPhoto fails with errNoFile unless the recipient may see that photo of an entry: its

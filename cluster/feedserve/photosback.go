@@ -118,21 +118,16 @@ func (p *incoming) drop() {
 // servePhotoBack takes a piece of a photo that a record lost, and tells how many bytes are
 // here (4 bytes, big-endian). With the last one the photo is kept like any other, and its
 // entry has it again.
-func (s *Server) servePhotoBack(w http.ResponseWriter, req *http.Request) {
-	g, h := s.admit(w, req, true)
-	if h == nil {
-		return
-	}
-	defer h.leave()
+func (s *Server) servePhotoBack(w http.ResponseWriter, req *http.Request, g guest, h *held) error {
 	h.rest.Reset(mirrorLife) // else what has come of a long one is dropped
 	have, err := s.photoBack(req, g.to, h)
 	if err != nil {
-		s.refuse(w, g.to, err)
-		return
+		return err
 	}
 	if _, err := w.Write(binary.BigEndian.AppendUint32(nil, uint32(have))); err != nil {
 		s.cfg.Logger.Debug("a recipient got no answer", "partner", g.to, "error", err)
 	}
+	return nil
 }
 
 func (s *Server) photoBack(req *http.Request, to string, h *held) (have int, err error) {
@@ -150,10 +145,7 @@ func (s *Server) photoBack(req *http.Request, to string, h *held) (have int, err
 	if err != nil {
 		return 0, err
 	}
-	wanted := false
-	for _, l := range lacks {
-		wanted = wanted || l.Photo == id
-	}
+	wanted := slices.ContainsFunc(lacks, func(l registry.LackedPhoto) bool { return l.Photo == id })
 	named := !wanted && s.misses(to, e, id) // the entry was not lost, its photo was
 	if !wanted && !named || s.cfg.Keep == nil {
 		return 0, errNoFile // it was signed with no such photo, or has it again

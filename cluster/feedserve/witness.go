@@ -22,21 +22,14 @@ const (
 
 // serveWitness tells a partner what this country shows to all, and takes its signature under
 // what it has verified.
-func (s *Server) serveWitness(w http.ResponseWriter, req *http.Request) {
-	g, in := s.admit(w, req, false)
-	if in == nil {
-		return
-	}
-	defer in.leave()
+func (s *Server) serveWitness(w http.ResponseWriter, req *http.Request, g guest, _ *held) error {
 	b, err := io.ReadAll(http.MaxBytesReader(w, req.Body, maxQuestion))
 	if err != nil {
-		s.refuse(w, g.to, errBadRequest)
-		return
+		return errBadRequest
 	}
 	q, err := feed.DecodeWitnessRequest(b)
 	if err != nil {
-		s.refuse(w, g.to, errBadRequest)
-		return
+		return errBadRequest
 	}
 	var out []byte
 	var signed *command.FeedCosigned
@@ -55,12 +48,12 @@ func (s *Server) serveWitness(w http.ResponseWriter, req *http.Request) {
 		}
 	}
 	if err != nil {
-		s.refuse(w, g.to, err)
-		return
+		return err
 	}
 	if _, err := w.Write(out); err != nil {
 		s.cfg.Logger.Debug("a partner got no answer", "partner", g.to, "error", err)
 	}
+	return nil
 }
 
 // witness answers a partner. Until the log has this feed there is nothing to say.

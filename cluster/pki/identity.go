@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -70,7 +71,7 @@ func KeySPKI(pub *ecdsa.PublicKey) (string, error) {
 func Verify(leaf, authority *x509.Certificate, cluster string, usage x509.ExtKeyUsage, now time.Time) (Identity, error) {
 	roots := x509.NewCertPool()
 	roots.AddCert(authority)
-	at := latest(now, leaf.NotBefore, authority.NotBefore)
+	at := slices.MaxFunc([]time.Time{now, leaf.NotBefore, authority.NotBefore}, time.Time.Compare)
 	if _, err := leaf.Verify(x509.VerifyOptions{Roots: roots, CurrentTime: at, KeyUsages: []x509.ExtKeyUsage{usage}}); err != nil {
 		return Identity{}, fmt.Errorf("the certificate is not of this cluster's authority: %w", err)
 	}
@@ -82,15 +83,6 @@ func Verify(leaf, authority *x509.Certificate, cluster string, usage x509.ExtKey
 		return Identity{}, errors.New("the certificate is of another cluster")
 	}
 	return id, nil
-}
-
-func latest(t time.Time, others ...time.Time) time.Time {
-	for _, o := range others {
-		if o.After(t) {
-			t = o
-		}
-	}
-	return t
 }
 
 // NewRequest makes a certificate request that proves possession of key. It

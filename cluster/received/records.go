@@ -1,17 +1,18 @@
 package received
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/google/uuid"
+
 	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
-
-	"github.com/google/uuid"
 )
 
 // load gives the records of a bucket as they are now. The caller may change them in
@@ -277,12 +278,7 @@ func storedChunk(s Store, origin watchlist.Country, n int) ([]byte, error) {
 	if err != nil || len(b) == registry.ReceivedChunk {
 		return b, err
 	}
-	empty := feed.BucketHash(nil)
-	out := make([]byte, 0, registry.ReceivedChunk)
-	for range perChunk {
-		out = append(out, empty...)
-	}
-	return out, nil
+	return bytes.Repeat(feed.BucketHash(nil), perChunk), nil
 }
 
 // Table is the table of bucket hashes of what is held of a partner.

@@ -62,11 +62,7 @@ func (v *View) ExhibitAt(key []byte) (watchlist.Exhibit, error) {
 // the entry is changed. key, for the expiry queue, is nil when nothing had to be written.
 func (t *Tx) KeepExhibit(id watchlist.EntryID, revision uint64, until int64) (key []byte, err error) {
 	key = ExhibitKey(id, revision)
-	r, found, err := t.get(bucketExhibits, key)
-	x := watchlist.Exhibit{ID: id, Revision: revision}
-	if found {
-		x, err = decodeAs[watchlist.Exhibit](bucketExhibits, r)
-	}
+	x, err := getOr(&t.View, bucketExhibits, key, watchlist.Exhibit{ID: id, Revision: revision})
 	if err != nil || x.Until >= until {
 		return nil, err
 	}

@@ -112,10 +112,7 @@ func (s *Store) CountedUpTo(nodes []watchlist.NodeID) (sums []watchlist.Tally, n
 // AddTally adds counts to those of their month and post.
 func (t *Tx) AddTally(n watchlist.Tally) error {
 	key := tallyKey(n.Month, n.Post)
-	sum, err := getAs[watchlist.Tally](&t.View, bucketTallies, key)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		sum, err = watchlist.Tally{Month: n.Month, Post: n.Post}, nil
-	}
+	sum, err := getOr(&t.View, bucketTallies, key, watchlist.Tally{Month: n.Month, Post: n.Post})
 	if err != nil {
 		return err
 	}

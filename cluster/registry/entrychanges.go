@@ -33,12 +33,3 @@ func (s *Store) EntryChanges(id watchlist.EntryID) ([]watchlist.EntryChange, err
 func (t *Tx) PutEntryChange(c watchlist.EntryChange) error {
 	return t.putAs(bucketEntryChanges, ExhibitKey(c.Entry, c.Revision), c)
 }
-
-// dropRevisions deletes what a bucket keeps of the revisions of an entry.
-func (t *Tx) dropRevisions(b bucket, id watchlist.EntryID) error {
-	prefix := []byte(string(id) + "/")
-	if !t.has(b, prefix) {
-		return nil
-	}
-	return t.dropWithPrefix(b, prefix)
-}

@@ -3,11 +3,9 @@ package registry
 import (
 	"bytes"
 	"encoding/binary"
-	"errors"
 	"iter"
 
 	"vigie/cluster/feed"
-	"vigie/watchlist"
 )
 
 // FeedTrim says what of a feed is forgotten: of its first Size leaves there are those that
@@ -37,11 +35,7 @@ func (t *FeedTrim) Due(f *Feed, now int64, size uint64) bool {
 
 // FeedTrim gives what of a feed is forgotten; nothing, as long as no such note was made.
 func (v *View) FeedTrim(f *Feed) (FeedTrim, error) {
-	t, err := getAs[FeedTrim](v, bucketFeedTrims, f.key())
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return FeedTrim{Feed: f.ID}, nil
-	}
-	return t, err
+	return getOr(v, bucketFeedTrims, f.key(), FeedTrim{Feed: f.ID})
 }
 
 // PutFeedTrim notes what of a feed is forgotten.

@@ -1,10 +1,6 @@
 package registry
 
-import (
-	"errors"
-
-	"vigie/watchlist"
-)
+import "vigie/watchlist"
 
 // keyring is the record of an account's passkeys.
 type keyring struct {
@@ -19,10 +15,7 @@ func (s *Store) Passkeys(user watchlist.UserID) ([]watchlist.Passkey, error) {
 
 // Passkeys lists the passkeys of an account, oldest first; there may be none.
 func (v *View) Passkeys(user watchlist.UserID) ([]watchlist.Passkey, error) {
-	k, err := getAs[keyring](v, bucketPasskeys, []byte(user))
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return nil, nil
-	}
+	k, err := getOr(v, bucketPasskeys, []byte(user), keyring{})
 	return k.List, err
 }
 

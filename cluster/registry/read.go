@@ -239,13 +239,9 @@ func (v *View) Cluster() (command.ClusterSetup, error) {
 
 // FaceSearch gives the switch for face search: on, unless somebody has decided.
 func (s *Store) FaceSearch() (watchlist.FaceSearch, error) {
-	f, err := read(s, func(v *View) (watchlist.FaceSearch, error) {
-		return getAs[watchlist.FaceSearch](v, bucketCluster, keyFaces)
+	return read(s, func(v *View) (watchlist.FaceSearch, error) {
+		return getOr(v, bucketCluster, keyFaces, watchlist.FaceSearch{})
 	})
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return f, nil
-	}
-	return f, err
 }
 
 // Calibrations lists the calibration decisions, oldest first; the last one is in

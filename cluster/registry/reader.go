@@ -1,21 +1,11 @@
 package registry
 
-import (
-	"errors"
-
-	"vigie/watchlist"
-)
-
 // Reader is the reader version that commands of the cluster may need, 1 at first.
 func (s *Store) Reader() (uint16, error) { return read(s, (*View).Reader) }
 
 // Reader is the reader version that commands of the cluster may need.
 func (v *View) Reader() (uint16, error) {
-	n, err := getAs[uint16](v, bucketCluster, keyReader)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return 1, nil
-	}
-	return n, err
+	return getOr[uint16](v, bucketCluster, keyReader, 1)
 }
 
 // PutReader stores the reader version that commands may need.

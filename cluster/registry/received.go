@@ -112,11 +112,7 @@ func (s *Store) ReceivedAll() ([]Received, error) { return read(s, (*View).Recei
 // ReceivedBucket gives the live records of one bucket of a feed, in the order of
 // their ids.
 func (v *View) ReceivedBucket(origin watchlist.Country, bucket int) ([]ReceivedRecord, error) {
-	r, ok, err := v.get(bucketReceivedRecords, receivedKey(origin, bucket))
-	if err != nil || !ok {
-		return nil, err
-	}
-	return decodeAs[[]ReceivedRecord](bucketReceivedRecords, r)
+	return getOr[[]ReceivedRecord](v, bucketReceivedRecords, receivedKey(origin, bucket), nil)
 }
 
 // ReceivedNext gives the first bucket of a feed that has records; ok is false when
@@ -215,7 +211,9 @@ func (t *Tx) DropReceivedLeaf(kind feed.Kind, id string) error {
 
 // DropEntry removes an entry, with what is kept of its earlier versions; there may be none.
 func (t *Tx) DropEntry(id watchlist.EntryID) error {
-	if err := errors.Join(t.dropRevisions(bucketExhibits, id), t.dropRevisions(bucketEntryChanges, id), t.DropReturned(id)); err != nil {
+	prefix := []byte(string(id) + "/") // of the records about each of its revisions
+	err := errors.Join(t.dropWithPrefix(bucketExhibits, prefix), t.dropWithPrefix(bucketEntryChanges, prefix), t.DropReturned(id))
+	if err != nil {
 		return err
 	}
 	if err := t.dropAny(bucketEntries, []byte(id)); err != nil {

@@ -16,10 +16,7 @@ type Sum [4]uint64
 
 // Add takes the record in.
 func (s *Sum) Add(r Record) {
-	d, carry := r.digest(), uint64(0)
-	for i := range s {
-		s[i], carry = bits.Add64(s[i], d[i], carry)
-	}
+	s.Join(r.digest())
 }
 
 // Sub takes the record out.

@@ -338,12 +338,9 @@ func (t *Tx) NextDue(now int64) (Due, bool, error) {
 	if d.At > now {
 		return Due{}, false, nil
 	}
-	r, err := t.open(bucketExpiry, k, sealed)
-	if err != nil {
-		return Due{}, false, err
-	}
 	at := d
-	if d, err = decodeAs[Due](bucketExpiry, r); err != nil {
+	d, err := openAs[Due](&t.View, bucketExpiry, k, sealed)
+	if err != nil {
 		return Due{}, false, err
 	}
 	d.At, d.Index, d.Seq = at.At, at.Index, at.Seq

@@ -5,9 +5,11 @@ import (
 	"errors"
 	"iter"
 
-	"vigie/watchlist/command"
-
 	bolt "go.etcd.io/bbolt"
+
+	"vigie/cluster/internal/wait"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // View is the registry at one moment: what it shows does not change while
@@ -106,10 +108,7 @@ func (v *View) scanWithin(b bucket, prefix, from []byte) iter.Seq2[Record, error
 func (v *View) open(b bucket, fileKey, sealed []byte) (Record, error) {
 	plain, err := v.g.sealer.Open(sealed, associated(b.name, fileKey))
 	if err != nil {
-		select {
-		case v.doubts <- struct{}{}:
-		default: // one is enough
-		}
+		wait.Wake(v.doubts) // one is enough
 		return Record{}, corrupt(b, err)
 	}
 	if !b.hidden {
@@ -157,6 +156,15 @@ func getAs[T any](v *View, b bucket, key []byte) (T, error) {
 		return out, notFound(b)
 	}
 	return decodeAs[T](b, r)
+}
+
+// getOr is getAs for a record that may be absent, in which case it returns fallback.
+func getOr[T any](v *View, b bucket, key []byte, fallback T) (T, error) {
+	out, err := getAs[T](v, b, key)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return fallback, nil
+	}
+	return out, err
 }
 
 func decodeAs[T any](b bucket, r Record) (T, error) {

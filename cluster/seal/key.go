@@ -66,7 +66,7 @@ func fromHandle(h *keyset.Handle) (*Key, error) {
 	if err != nil {
 		return nil, fmt.Errorf("use keyset: %w", err)
 	}
-	prefix, err := prefixOf(h)
+	prefix, err := prefixOf(a)
 	if err != nil {
 		return nil, err
 	}

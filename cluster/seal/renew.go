@@ -9,6 +9,7 @@ import (
 
 	"github.com/tink-crypto/tink-go/v2/aead"
 	"github.com/tink-crypto/tink-go/v2/keyset"
+	"github.com/tink-crypto/tink-go/v2/tink"
 )
 
 // prefixLen is how many bytes of a sealed value name its key (Tink wire format).
@@ -70,11 +71,7 @@ func (k *Key) Current(sealed []byte) bool {
 }
 
 // prefixOf gives the beginning of what a keyset seals.
-func prefixOf(h *keyset.Handle) ([]byte, error) {
-	a, err := aead.New(h)
-	if err != nil {
-		return nil, fmt.Errorf("use keyset: %w", err)
-	}
+func prefixOf(a tink.AEAD) ([]byte, error) {
 	b, err := a.Encrypt(nil, nil)
 	if err != nil || len(b) < prefixLen {
 		return nil, errors.Join(errors.New("use keyset: it seals nothing"), err)

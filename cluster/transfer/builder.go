@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"sync"
 
+	"vigie/cluster/internal/wait"
 	"vigie/cluster/registry"
 	"vigie/cluster/snapshot"
 )
@@ -115,15 +116,7 @@ func (b *builder) take(name Name, c chunk) {
 	}
 	b.fresh[name] = c
 	b.mu.Unlock()
-	b.signal()
-}
-
-// signal has run look again.
-func (b *builder) signal() {
-	select {
-	case b.came <- struct{}{}:
-	default:
-	}
+	wait.Wake(b.came)
 }
 
 // chunk gives a chunk, and false while it has not come.

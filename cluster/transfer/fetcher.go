@@ -421,7 +421,7 @@ func (t *transfer) keep(name Name, packed []byte) error {
 		return fmt.Errorf("a chunk: %w", ErrWrong)
 	}
 	t.build.take(name, chunk{opened.Records, frame})
-	defer t.build.signal()
+	defer wait.Wake(t.build.came)
 	t.done.Add(1)
 	if t.opt.Fast {
 		t.store.note(name)

@@ -22,31 +22,27 @@ func (t *Transport) Raft() raft.StreamLayer { return t.raft }
 
 // streamLayer implements raft.StreamLayer on vigie-raft/1.
 type streamLayer struct {
-	t     *Transport
-	conns chan net.Conn
-	done  chan struct{}
-	once  sync.Once
+	*chanListener // of the connections that peers have dialled; its address is the node's id
+	t             *Transport
 
 	mu  sync.Mutex
 	out map[*dialledConn]struct{}
 }
 
 func newStreamLayer(t *Transport) *streamLayer {
-	return &streamLayer{t: t, conns: make(chan net.Conn), done: make(chan struct{}), out: make(map[*dialledConn]struct{})}
+	return &streamLayer{chanListener: newChanListener(nodeAddr(t.cfg.Self)), t: t, out: make(map[*dialledConn]struct{})}
 }
 
 // deliver hands an accepted connection to raft, or closes it after stop.
 func (s *streamLayer) deliver(c net.Conn) {
-	select {
-	case s.conns <- c:
-	case <-s.done:
+	if !s.chanListener.deliver(c) {
 		s.t.drop(c, "raft has stopped")
 	}
 }
 
 // stop ends Accept and closes the connections that raft dialled.
 func (s *streamLayer) stop() {
-	s.once.Do(func() { close(s.done) })
+	s.chanListener.stop()
 	s.mu.Lock()
 	open := slices.Collect(maps.Keys(s.out))
 	s.mu.Unlock()
@@ -55,24 +51,11 @@ func (s *streamLayer) stop() {
 	}
 }
 
-// Accept implements net.Listener.
-func (s *streamLayer) Accept() (net.Conn, error) {
-	select {
-	case c := <-s.conns:
-		return c, nil
-	case <-s.done:
-		return nil, net.ErrClosed
-	}
-}
-
 // Close implements net.Listener.
 func (s *streamLayer) Close() error {
 	s.stop()
 	return nil
 }
-
-// Addr implements net.Listener: the node's own raft address.
-func (s *streamLayer) Addr() net.Addr { return nodeAddr(s.t.cfg.Self) }
 
 // Dial implements raft.StreamLayer; address is a node id.
 func (s *streamLayer) Dial(address raft.ServerAddress, timeout time.Duration) (net.Conn, error) {

@@ -29,7 +29,7 @@ func TestInterruptedBuild(t *testing.T) {
 		t.Fatal(err)
 	}
 	// As after a restore, which saves one more.
-	before := datadir.AuditBeforeKeyFile(nodeKey)
+	before := seal.AuditBeforeFile(nodeKey)
 	if id.AuditBeforeKey, err = seal.NewKey(); err != nil {
 		t.Fatal(err)
 	}

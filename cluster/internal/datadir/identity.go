@@ -114,14 +114,9 @@ func NewIdentity(name string, origin watchlist.Origin, now time.Time) (*Identity
 func (id *Identity) keyFiles(nodeKeyFile, clusterKeyFile string) map[string]*seal.Key {
 	out := map[string]*seal.Key{nodeKeyFile: id.NodeKey, clusterKeyFile: id.ClusterKey}
 	if id.AuditBeforeKey != nil {
-		out[AuditBeforeKeyFile(nodeKeyFile)] = id.AuditBeforeKey
+		out[seal.AuditBeforeFile(nodeKeyFile)] = id.AuditBeforeKey
 	}
 	return out
-}
-
-// AuditBeforeKeyFile is the path of Identity.AuditBeforeKey, beside the node key.
-func AuditBeforeKeyFile(nodeKeyFile string) string {
-	return seal.AuditBeforeFile(nodeKeyFile)
 }
 
 // Certificate returns the node's TLS certificate, chained to its issuer. It is safe for concurrent use.

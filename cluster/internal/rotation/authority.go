@@ -252,19 +252,12 @@ func (s *Service) FindAuthority(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	body, err := command.Marshal(authorityRequest{csr})
-	if err != nil {
-		return fmt.Errorf("encoding a request: %w", err)
-	}
 	client, done := s.TLS.PinnedClient()
 	defer done()
 	var errs []error
 	for _, m := range s.Others() {
 		var got AuthorityReply
-		b, err := rpc.RoundTrip(ctx, client, http.MethodPost, m.ID, PathAuthority, body, rpc.MaxReply)
-		if err == nil {
-			err = rpc.Decode(b, &got)
-		}
+		err := rpc.Post(ctx, client, m.ID, PathAuthority, authorityRequest{csr}, &got)
 		if err == nil {
 			err = s.AdoptAuthority(got)
 		}

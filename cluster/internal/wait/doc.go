@@ -1,2 +1,2 @@
-// Package wait lets time pass, unless a context ends first.
+// Package wait lets time pass, unless a context ends first, and wakes goroutines that wait.
 package wait

@@ -22,3 +22,11 @@ func Until(ctx context.Context, c <-chan time.Time) bool {
 		return false
 	}
 }
+
+// Wake signals on c without blocking. With a buffer of one, signals that come before the receiver looks count as one.
+func Wake(c chan<- struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
+	}
+}
