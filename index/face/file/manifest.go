@@ -57,13 +57,7 @@ const maxList = 1 << 28
 // WriteManifest puts m in place of the folder's manifest, at once or not at all.
 // The segments' files must be there.
 func (d *Dir) WriteManifest(ctx context.Context, m *Manifest) error {
-	plain := m.encode()
-	f, err := newFrame(d.sealer, kindManifest, uint64(len(plain)))
-	if err != nil {
-		return err
-	}
-	_, err = d.write(ctx, f, manifestName, func(w *partWriter) error { return w.bytes(plain) })
-	return err
+	return d.writePlain(ctx, manifestName, kindManifest, [32]byte{}, m.encode())
 }
 
 // ReadManifest reads the folder's manifest. It wraps fs.ErrNotExist when there
@@ -124,28 +118,19 @@ func decodeManifest(b []byte) (*Manifest, error) {
 	m.Registry = c.str()
 	m.Applied, m.Oldest = c.u64(), c.u64()
 	m.Stamp, m.LastWho = c.u64(), c.u32()
-	for range c.count() {
+	for n := c.count(); n > 0 && !c.bad; n-- {
 		m.Skipped = append(m.Skipped, Skipped{Entry: c.str(), Count: c.u32()})
-		if c.bad {
-			break
-		}
 	}
-	for range c.count() {
+	for n := c.count(); n > 0 && !c.bad; n-- {
 		var p Part
 		copy(p.ID[:], c.take(idLen))
 		p.Size = int64(c.u64())
 		copy(p.Digest[:], c.take(len(p.Digest)))
 		p.Stamp = c.u64()
-		for range c.count() {
+		for n := c.count(); n > 0 && !c.bad; n-- {
 			p.Deaths = append(p.Deaths, Death{Row: c.u32(), Died: c.u64()})
-			if c.bad {
-				break
-			}
 		}
 		m.Segments = append(m.Segments, p)
-		if c.bad {
-			break
-		}
 	}
 	if c.bad || len(c.b) > 0 {
 		return nil, fmt.Errorf("malformed manifest: %w", ErrCorrupt)

@@ -11,7 +11,12 @@ import (
 // gives the same tag can read it again. On an error, ctx's end among them, the file
 // is what it was.
 func (d *Dir) WriteWhole(ctx context.Context, name string, tag [32]byte, plain []byte) error {
-	f, err := newFrame(d.sealer, kindWhole, uint64(len(plain)))
+	return d.writePlain(ctx, name, kindWhole, tag, plain)
+}
+
+// writePlain writes a file whose content is all in memory.
+func (d *Dir) writePlain(ctx context.Context, name string, kind uint16, tag [32]byte, plain []byte) error {
+	f, err := newFrame(d.sealer, kind, uint64(len(plain)))
 	if err != nil {
 		return err
 	}

@@ -17,8 +17,6 @@ const (
 	wishes = runRows / laneCount
 )
 
-const takeAllSignature = "func(wanted *byte, n int, rooms *byte, base uint32, wishes *uint32, shift int)"
-
 // noWishes fills what is left of the wishes with 0.
 func (a *asm) noWishes(wish, end reg.Register) {
 	a.VPXOR(y(0), y(0), y(0))
