@@ -118,8 +118,10 @@ func longSide(photo []byte) int {
 	if h, err := jp2.ReadHeader(photo); err == nil {
 		return max(h.Width, h.Height)
 	}
-	if size, _, err := rows.MeasureTIFF(photo); err == nil && face.NeedsSandbox(photo) {
-		return max(size.X, size.Y)
+	if face.NeedsSandbox(photo) {
+		if size, _, err := rows.MeasureTIFF(photo); err == nil {
+			return max(size.X, size.Y)
+		}
 	}
 	c, _, err := image.DecodeConfig(bytes.NewReader(photo))
 	if err != nil {
