@@ -186,6 +186,7 @@ func (n *Node) startLoops(life context.Context) {
 	n.background(life, "partners", n.upstream.Run)
 	n.background(life, "erasing", n.retention.Run)
 	n.background(life, "attachments", n.referrals.Run)
+	n.background(life, "ended entries", n.newRecordWatcher().Run)
 	n.background(life, "checkpoints", n.evidence.Run)
 	n.background(life, "node key", n.rotation.RunNodeKey)
 	n.background(life, "cluster key", n.rotation.RunClusterKey)

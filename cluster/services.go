@@ -94,6 +94,10 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 	return nil
 }
 
+func (n *Node) newRecordWatcher() *referral.Watcher {
+	return &referral.Watcher{Log: n.log, Registry: n.rep.Registry, Leads: n.leads, Propose: n.Propose, Now: n.Now}
+}
+
 func (n *Node) wireRotation(control, join *http.ServeMux) {
 	n.rotation = &rotation.Service{
 		Log:            n.log,

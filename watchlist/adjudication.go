@@ -89,13 +89,13 @@ type VerdictStep struct {
 	// post's clock. Unix milliseconds.
 	At int64 `json:"at" cbor:"8,keyasint"`
 	// Kept tells that the post was cut off and sent the verdict on later; Late, that
-	// others had decided by then, so that it changed nothing.
+	// others had decided or the entry had ended by then, so that it changed nothing.
 	Kept bool `json:"kept,omitempty" cbor:"9,keyasint,omitempty"`
 	Late bool `json:"late,omitempty" cbor:"10,keyasint,omitempty"`
 }
 
 // Finding is what is added to the adjudication of a candidate: the encounter, which
-// opens it, and what a person found out. Step is nil for a discreet alert.
+// opens it, and what a person found out. Step is nil for a discreet alert or a skipped lead.
 type Finding struct {
 	Encounter Encounter    `json:"encounter" cbor:"1,keyasint"`
 	Step      *VerdictStep `json:"step,omitempty" cbor:"2,keyasint,omitempty"`
@@ -128,6 +128,10 @@ type Adjudication struct {
 	Document bool `json:"document,omitempty" cbor:"13,keyasint,omitempty"`
 	// FollowUps are what was done after the hit, oldest first. They stay when the record is opened again.
 	FollowUps []FollowUp `json:"follow_ups,omitempty" cbor:"14,keyasint,omitempty"`
+	// Ended says why the entry stopped supporting a measure, and EndedAt when the record learned it. Both are cleared if the
+	// entry is in force again and the second line reopens the record.
+	Ended   Ending `json:"ended,omitempty" cbor:"15,keyasint,omitempty"`
+	EndedAt int64  `json:"ended_at,omitempty" cbor:"16,keyasint,omitempty"`
 }
 
 // AdjudicationPlace is a place in the order of changes: the raft index of a change, and
@@ -150,10 +154,13 @@ type AdjudicationQuery struct {
 	By    string
 	// ChangedSince ends a list with Newest at the first record that changed earlier, in Unix milliseconds.
 	ChangedSince int64
+	// AttentionAt lists only the records that call for attention at that time, in Unix milliseconds; 0 lists all.
+	AttentionAt int64
 }
 
-// Admits reports whether a record has the status, entry and account that the query asks for.
+// Admits reports whether a record is one that the query asks for.
 func (q *AdjudicationQuery) Admits(a *Adjudication) bool {
 	e := &a.Encounter
-	return (q.Status == "" || q.Status == a.Status) && (q.Entry == "" || q.Entry == e.Entry) && (q.By == "" || q.By == e.By)
+	return (q.Status == "" || q.Status == a.Status) && (q.Entry == "" || q.Entry == e.Entry) && (q.By == "" || q.By == e.By) &&
+		(q.AttentionAt == 0 || a.Attention(q.AttentionAt) != "")
 }

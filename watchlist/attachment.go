@@ -96,7 +96,7 @@ func (a *Adjudication) AttachmentUntil() int64 {
 		return !s.Late && (s.Verdict == VerdictNotSamePerson || s.Verdict == VerdictInconclusive)
 	}
 	switch {
-	case slices.ContainsFunc(a.Steps, ends):
+	case slices.ContainsFunc(a.Steps, ends), a.Ended != "" && a.Status != VerdictConfirmed:
 		return 0
 	case a.Status == VerdictConfirmed:
 		return a.KeepUntil()

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -27,18 +28,48 @@ type Referral struct {
 	// SearchedAt and ChangedAt are Unix milliseconds.
 	SearchedAt int64 `cbor:"8,keyasint"`
 	ChangedAt  int64 `cbor:"9,keyasint"`
+	// Details go only to an edge post that asks for them, because an earlier release refuses unknown fields.
+	Details ReferralDetails `cbor:"10,keyasint,omitzero"`
+}
+
+// ReferralDetails is the part of a referral that the homes of an earlier release do not send.
+type ReferralDetails struct {
+	Ended Ending `cbor:"1,keyasint,omitempty"`
+	// Node, Query, Revision and Band are those of the Encounter.
+	Node     NodeID  `cbor:"7,keyasint,omitempty"`
+	Query    QueryID `cbor:"2,keyasint,omitempty"`
+	Revision uint64  `cbor:"3,keyasint,omitempty"`
+	Band     Band    `cbor:"4,keyasint,omitempty"`
+	// Confirmable tells that the record awaits a confirmation, and that the account that searched has given none.
+	Confirmable bool `cbor:"5,keyasint,omitempty"`
+	// Colleague tells that another account of the same post searched.
+	Colleague bool `cbor:"6,keyasint,omitempty"`
 }
 
 // Referral returns what the account that searched may know of the record. ok is false for a discreet alert, of which
-// that account may know nothing.
+// that account may know nothing, and for a lead that it skipped.
 func (a *Adjudication) Referral() (r Referral, ok bool) {
-	if a.Encounter.Discreet {
+	e := &a.Encounter
+	if e.Discreet || a.Skipped() {
 		return Referral{}, false
 	}
-	return Referral{
-		ID: a.ID, Entry: a.Encounter.Entry, Document: a.Document, Status: a.Status, Awaits: a.Awaits, Single: a.Single(),
-		Measure: a.LastMeasure(), SearchedAt: a.Encounter.At, ChangedAt: a.ChangedAt,
-	}, true
+	r = Referral{
+		ID: a.ID, Entry: e.Entry, Document: a.Document, Status: a.Status, Awaits: a.Awaits, Single: a.Single(),
+		Measure: a.LastMeasure(), SearchedAt: e.At, ChangedAt: a.ChangedAt,
+		Details: ReferralDetails{Node: e.Node, Query: e.Query, Revision: e.Revision, Band: e.Band},
+	}
+	r.Details.Confirmable = a.Awaits && !slices.ContainsFunc(a.confirmations(), func(s VerdictStep) bool { return s.By == e.By })
+	r.End(a.Ended)
+	return r, true
+}
+
+// End notes that the referral's entry has ended. Even a hit then reads as inconclusive, so that a program that knows only the
+// status orders no measure.
+func (r *Referral) End(why Ending) {
+	if why != "" && r.Status != VerdictNotSamePerson {
+		r.Status, r.Awaits, r.Single = VerdictInconclusive, false, false
+		r.Details.Ended, r.Details.Confirmable = why, false
+	}
 }
 
 // ReferralQuery asks for the referrals of one account, the last change first.
@@ -50,11 +81,23 @@ type ReferralQuery struct {
 	// The answer is held back for up to Wait while the list's ReferralsVersion is Seen.
 	Seen string        `cbor:"3,keyasint,omitempty"`
 	Wait time.Duration `cbor:"4,keyasint,omitempty"`
+	// Post names the account's post, or EdgePost its edge post. The list then also has the colleagues' referrals whose entry has
+	// ended, since the officer who searched may have gone home.
+	Post     string `cbor:"-"`
+	EdgePost string `cbor:"-"`
+	// Open asks instead for the undecided referrals of the account and its colleagues.
+	Open bool `cbor:"-"`
 }
 
-// ReferralsVersion returns a digest of a list of referrals. It depends on nothing but the list.
+// ReferralsVersion returns a digest of a list of referrals. An edge post and its home must get the same digest whatever their
+// releases, so its text is fixed and leaves out the details.
 func ReferralsVersion(list []Referral) string {
-	sum := sha256.Sum256(fmt.Append(nil, list))
+	items := make([]string, len(list))
+	for i, r := range list {
+		items[i] = fmt.Sprintf("{%s %s %t %s %t %t %s %d %d}",
+			r.ID, r.Entry, r.Document, r.Status, r.Awaits, r.Single, r.Measure, r.SearchedAt, r.ChangedAt)
+	}
+	sum := sha256.Sum256(fmt.Append(nil, items))
 	return hex.EncodeToString(sum[:8])
 }
 

@@ -45,6 +45,10 @@ func (s *Server) serveReferrals(w http.ResponseWriter, req *http.Request) {
 		return
 	}
 	q.By = accountAtPost(g.post.Name, q.By)
+	wantsDetails := req.URL.Query().Get("details") == "true"
+	if wantsDetails {
+		q.EdgePost, q.Open = g.post.Name, req.URL.Query().Get("open") == "true"
+	}
 	waits := s.held(g.to).referralWaits
 	select {
 	case waits <- struct{}{}:
@@ -55,6 +59,11 @@ func (s *Server) serveReferrals(w http.ResponseWriter, req *http.Request) {
 	list, current, err := s.cfg.Referrals(req.Context(), q)
 	if err == nil && !current {
 		err = errUnfinished
+	}
+	if !wantsDetails {
+		for i := range list {
+			list[i].Details = watchlist.ReferralDetails{}
+		}
 	}
 	var b []byte
 	if err == nil {

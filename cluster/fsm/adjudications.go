@@ -63,7 +63,11 @@ func (s *step) finding(f *watchlist.Finding) (command.Result, error) {
 		if s.reader >= command.RoundsReader && step.Kept && a.Overtaken(step.At) {
 			step.Late = true
 		}
-		switch a.Take(step, s.now) {
+		refusal, err := s.takeVerdict(&a, step)
+		if err != nil {
+			return command.Result{}, err
+		}
+		switch refusal {
 		case watchlist.VerdictSamePerson:
 			return refused(command.SamePerson)
 		case watchlist.VerdictDecided:
@@ -157,7 +161,7 @@ func (s *step) signs(v *watchlist.VerdictStep) (command.Code, error) {
 func (s *step) adjudicated(a *watchlist.Adjudication, replayed bool) command.Result {
 	return command.Result{
 		Code: command.OK, Entry: a.Encounter.Entry, Adjudication: a.ID, Status: a.Status, Awaits: a.Awaits, Replayed: replayed,
-		Single: s.guarded() && a.Single(),
+		Single: s.guarded() && a.Single(), Reason: string(a.Ended),
 	}
 }
 

@@ -5,7 +5,8 @@ import (
 	"vigie/watchlist/command"
 )
 
-// followUpAdd records what was done after a hit. Repeating the last measure changes nothing.
+// followUpAdd records what was done after a hit. Repeating the last measure changes nothing. Once the entry has ended, the
+// only measure is the release.
 func (s *step) followUpAdd(c command.FollowUpAdd) (command.Result, error) {
 	u, err := s.tx.User(watchlist.UserID(s.env.Actor))
 	known, err := exists(err)
@@ -14,6 +15,11 @@ func (s *step) followUpAdd(c command.FollowUpAdd) (command.Result, error) {
 	}
 	a, err := s.tx.Adjudication(c.Adjudication)
 	found, err := exists(err)
+	var why watchlist.Ending
+	if found {
+		why, err = s.findEnding(&a)
+		a.End(why, s.now)
+	}
 	switch {
 	case err != nil:
 		return command.Result{}, err
@@ -25,6 +31,8 @@ func (s *step) followUpAdd(c command.FollowUpAdd) (command.Result, error) {
 		return invalid("/measure", "unknown_value", "one of arrested, refused, handed_over and released")
 	case a.Status != watchlist.VerdictConfirmed:
 		return refused(command.BadTransition)
+	case a.Ended != "" && c.Measure != watchlist.MeasureReleased:
+		return command.Result{Code: command.BadTransition, Reason: string(a.Ended)}, nil
 	case a.LastMeasure() == c.Measure:
 		return s.adjudicated(&a, true), nil
 	case len(a.FollowUps) >= watchlist.MaxFollowUps:

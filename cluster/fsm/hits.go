@@ -19,7 +19,7 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	}
 	old, err := s.tx.HitReport(a.ID)
 	found, err := exists(err)
-	if err != nil || found && old.Verdict == a.Status || !found && a.DecidedAt == 0 {
+	if err != nil || found && old.Verdict == a.Status || !found && (a.DecidedAt == 0 || a.Ended != "") {
 		return err
 	}
 	last := a.Steps[len(a.Steps)-1]

@@ -132,3 +132,30 @@ type sentOn struct {
 	Node watchlist.NodeID `cbor:"1,keyasint"`
 	Seq  uint64           `cbor:"2,keyasint"`
 }
+
+// Ending returns why the entry or reported document of a record supports no measure at now, or "".
+func (s *Store) Ending(record watchlist.AdjudicationID, entry watchlist.EntryID, now int64) (watchlist.Ending, error) {
+	return read(s, func(v *View) (watchlist.Ending, error) { return v.Ending(record, entry, now) })
+}
+
+// Ending returns why the entry or reported document of a record supports no measure at now, or "". An own entry that is neither
+// listed nor erased is a provisional one, which only its node can judge.
+func (v *View) Ending(record watchlist.AdjudicationID, entry watchlist.EntryID, now int64) (watchlist.Ending, error) {
+	if e, err := v.Entry(entry); err == nil {
+		return e.Ending(now), nil
+	} else if !errors.Is(err, watchlist.ErrNotFound) {
+		return "", err
+	}
+	if r, err := v.Report(watchlist.ReportID(entry)); err == nil {
+		return r.Ending(now), nil
+	} else if !errors.Is(err, watchlist.ErrNotFound) {
+		return "", err
+	}
+	if entry.Origin() != record.Origin() {
+		return watchlist.EndingRemoved, nil
+	}
+	if _, erased, err := v.get(bucketErasures, []byte(entry)); !erased {
+		return "", err
+	}
+	return watchlist.EndingErased, nil
+}

@@ -27,7 +27,7 @@ const (
 
 // Message is the JSON body that a receiver gets.
 type Message struct {
-	// Type is "test", or "adjudication." followed by the current verdict.
+	// Type is "test", "adjudication.release" once the entry has ended, or else "adjudication." followed by the current verdict.
 	Type string `json:"type"`
 	// Timestamp is when the record changed.
 	Timestamp time.Time `json:"timestamp"`
@@ -43,13 +43,23 @@ type Record struct {
 	// Discreet reports that the officer was not shown the lead.
 	Discreet bool   `json:"discreet"`
 	Post     string `json:"post,omitempty"`
+	// Ended says why the entry supports no measure any more.
+	Ended watchlist.Ending `json:"ended,omitempty"`
+	// Skipped reports that the officer went on without a verdict.
+	Skipped bool `json:"skipped,omitempty"`
 }
 
 // newMessage returns the message about a record, and an id that stays the same however often the message is sent.
 func newMessage(a *watchlist.Adjudication) (id string, m Message) {
+	event := string(a.Status)
+	if a.Ended != "" {
+		event = "release"
+	}
 	return watchlist.WebhookMessage{Record: a.ID, Index: a.Index, Place: a.Place}.ID(), Message{
-		Type: "adjudication." + string(a.Status), Timestamp: time.UnixMilli(a.ChangedAt).UTC(),
-		Data: Record{ID: string(a.ID), Awaits: a.Awaits, Discreet: a.Encounter.Discreet, Post: a.Encounter.Post},
+		Type: "adjudication." + event, Timestamp: time.UnixMilli(a.ChangedAt).UTC(),
+		Data: Record{
+			ID: string(a.ID), Awaits: a.Awaits, Discreet: a.Encounter.Discreet, Post: a.Encounter.Post, Ended: a.Ended, Skipped: a.Skipped(),
+		},
 	}
 }
 

@@ -86,6 +86,8 @@ const (
 	KindWebhookDrop   Kind = 101
 	KindWebhooksTaken Kind = 102
 	KindWebhookClear  Kind = 103
+
+	KindRecheck Kind = 110
 )
 
 // Op says what an EntryPut does, for the audit and for the precondition.

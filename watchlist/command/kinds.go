@@ -45,6 +45,7 @@ var kinds = map[Kind]kindInfo{
 	KindAdjudicate:          {decodeAs[Adjudicate], 2},
 	KindClear:               {decodeAs[Clear], 2},
 	KindAcknowledge:         {decodeAs[Acknowledge], 2},
+	KindRecheck:             {decodeAs[Recheck], EndingsReader},
 	KindFollowUpAdd:         {decodeAs[FollowUpAdd], ReferralsReader},
 	KindReaderPut:           {decodeAs[ReaderPut], 1},
 	KindGroup:               {decodeAs[Group], GroupReader},
@@ -119,6 +120,7 @@ func (FaceSearchPut) Kind() Kind       { return KindFaceSearch }
 func (Adjudicate) Kind() Kind          { return KindAdjudicate }
 func (Clear) Kind() Kind               { return KindClear }
 func (Acknowledge) Kind() Kind         { return KindAcknowledge }
+func (Recheck) Kind() Kind             { return KindRecheck }
 func (FollowUpAdd) Kind() Kind         { return KindFollowUpAdd }
 func (ReaderPut) Kind() Kind           { return KindReaderPut }
 func (Group) Kind() Kind               { return KindGroup }

@@ -65,7 +65,8 @@ type Result struct {
 	// Change is the number of a change to the table of spelling families. Revision is
 	// then the version that the table has, also on Conflict.
 	Change uint64 `cbor:"10,keyasint,omitempty"`
-	// Reason is why a part of a feed was refused (docs/feed-format.md, section 10).
+	// Reason is why a part of a feed was refused (docs/feed-format.md, section 10). For a verdict or a measure it is the
+	// watchlist.Ending of the entry.
 	Reason string `cbor:"14,keyasint,omitempty"`
 	// Adjudication is the record that a finding went to, Status how it stands by now;
 	// Awaits, that another person must confirm.

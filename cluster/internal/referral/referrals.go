@@ -3,6 +3,7 @@ package referral
 import (
 	"context"
 	"math"
+	"strings"
 	"time"
 
 	"vigie/cluster/internal/rpc"
@@ -32,7 +33,7 @@ func (s *Service) Referrals(ctx context.Context, q watchlist.ReferralQuery) (lis
 	since := s.Now().Add(-min(q.Within, maxWithin)).UnixMilli()
 	for {
 		applied := s.Stamp().AppliedIndex
-		list, err := s.listReferrals(q.By, since)
+		list, err := s.listReferrals(&q, since)
 		if err != nil || watchlist.ReferralsVersion(list) != q.Seen || s.WaitIndex(ctx, applied+1) != nil || !rpc.Pause(ctx, rereadPause) {
 			return list, s.Stamp().Connected, err
 		}
@@ -41,12 +42,20 @@ func (s *Service) Referrals(ctx context.Context, q watchlist.ReferralQuery) (lis
 
 // listReferrals reads the referrals of an account that changed since a time. Discreet alerts are left out before the
 // list is cut to its length, so that they can't push anything off it.
-func (s *Service) listReferrals(by string, since int64) (list []watchlist.Referral, err error) {
+func (s *Service) listReferrals(q *watchlist.ReferralQuery, since int64) (list []watchlist.Referral, err error) {
 	records, err := s.Registry.Adjudications(watchlist.AdjudicationQuery{
-		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: since, By: by, Limit: math.MaxInt,
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: since, Limit: math.MaxInt,
 	})
 	for i := range records {
-		if r, ok := records[i].Referral(); ok && len(list) < watchlist.MaxReferrals {
+		r, ok := records[i].Referral()
+		e := &records[i].Encounter
+		if r.Details.Colleague = e.By != q.By; r.Details.Colleague {
+			samePost := q.Post != "" && e.Post == q.Post || q.EdgePost != "" && strings.HasPrefix(e.By, q.EdgePost+"/")
+			// A discreet check that a supervisor's own search found is not marked as withheld.
+			ok = ok && samePost && (q.Open || r.Details.Ended != "") && records[i].Action != watchlist.ActionDiscreetCheck
+			r.Details.Confirmable = false
+		}
+		if ok && (!q.Open || r.Status == watchlist.VerdictPossible) && len(list) < watchlist.MaxReferrals {
 			list = append(list, r)
 		}
 	}

@@ -1,0 +1,97 @@
+package referral
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"vigie/cluster/internal/replica"
+	"vigie/cluster/internal/rpc"
+	"vigie/cluster/registry"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+const (
+	// watchEvery is the pause between two checks. With very many open records it grows to watchRest times as long as a check took.
+	watchEvery = 500 * time.Millisecond
+	watchRest  = 20
+	// watchBatch is how many records are read at once, and how many one command marks.
+	watchBatch = 256
+)
+
+// Watcher marks the records whose entry has ended while somebody may be waiting or held. It polls, because an entry can end in
+// many ways, and by its date without any command. Set every exported field first.
+type Watcher struct {
+	Log      *slog.Logger
+	Registry *registry.Store
+	// Leads reports whether this node is the leader. Propose and Now are those of cluster.Node.
+	Leads   func() bool
+	Propose func(context.Context, command.Envelope) (command.Result, error)
+	Now     func() time.Time
+
+	watched map[watchlist.AdjudicationID]watchlist.Adjudication
+	// read is the last change that watched includes.
+	read watchlist.AdjudicationPlace
+}
+
+// Run checks the records while this node leads, until ctx ends.
+func (w *Watcher) Run(ctx context.Context) {
+	w.watched, w.read = map[watchlist.AdjudicationID]watchlist.Adjudication{}, watchlist.AdjudicationPlace{}
+	for pause := watchEvery; rpc.Pause(ctx, pause); {
+		if !w.Leads() {
+			continue
+		}
+		begin := time.Now()
+		ended, err := w.findEnded()
+		pause = min(max(watchEvery, watchRest*time.Since(begin)), failurePause)
+		if len(ended) > 0 {
+			_, err = w.Propose(ctx, command.New(replica.NodeActor, command.Recheck{Records: ended}))
+		}
+		if err != nil && ctx.Err() == nil {
+			pause = 10 * watchEvery
+			w.Log.Warn("open records could not be checked against their entries; it is tried again", "error", err)
+		}
+	}
+}
+
+// findEnded returns up to watchBatch watched records whose entry has ended.
+func (w *Watcher) findEnded() (ended []watchlist.AdjudicationID, err error) {
+	if level, err := w.Registry.Reader(); err != nil || level < command.EndingsReader {
+		return nil, err
+	}
+	now := w.Now().UnixMilli()
+	if err := w.readChanges(now); err != nil {
+		return nil, err
+	}
+	for id, a := range w.watched {
+		if !a.MayHold(now) || now >= a.KeepUntil() {
+			delete(w.watched, id)
+			continue
+		}
+		why, err := w.Registry.Ending(id, a.Encounter.Entry, now)
+		if err != nil {
+			return nil, err
+		}
+		if why != "" && len(ended) < watchBatch {
+			ended = append(ended, id)
+		}
+	}
+	return ended, nil
+}
+
+// readChanges brings the watched records up to date.
+func (w *Watcher) readChanges(now int64) error {
+	for {
+		page, err := w.Registry.Adjudications(watchlist.AdjudicationQuery{From: w.read, Limit: watchBatch})
+		for _, a := range page {
+			w.read = watchlist.AdjudicationPlace{Index: a.Index, Place: a.Place}
+			if delete(w.watched, a.ID); a.MayHold(now) {
+				w.watched[a.ID] = a
+			}
+		}
+		if len(page) < watchBatch {
+			return err
+		}
+	}
+}

@@ -1,0 +1,22 @@
+package watchlist
+
+// Agreement says how a field of a traveller compares with that of an entry.
+type Agreement string
+
+// The agreements.
+const (
+	AgreementSame      Agreement = "same"
+	AgreementSimilar   Agreement = "similar"
+	AgreementDifferent Agreement = "different"
+	// AgreementUnknown means that one side has no value, or none that can be compared.
+	AgreementUnknown Agreement = "unknown"
+)
+
+// FieldComparison sets one field of a referred traveller beside that of the entry.
+type FieldComparison struct {
+	// Field is name, birth, birth_place, sex, nationality, father, mother or document.
+	Field     string    `json:"field"`
+	Traveller []string  `json:"traveller,omitempty"`
+	Entry     []string  `json:"entry,omitempty"`
+	Agreement Agreement `json:"agreement"`
+}

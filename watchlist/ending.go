@@ -1,0 +1,91 @@
+package watchlist
+
+// Ending says why an entry or a reported document no longer supports a measure. It is "" while it does.
+type Ending string
+
+// The endings.
+const (
+	EndingWithdrawn Ending = "withdrawn"
+	EndingSuspended Ending = "suspended"
+	EndingExpired   Ending = "expired"
+	EndingErased    Ending = "erased"
+	// EndingRemoved means that a copy or a provisional entry has left this list. A feed does not say why.
+	EndingRemoved Ending = "removed"
+)
+
+// WatchHit is how long after its last change a hit's post is told that the entry has ended, in milliseconds.
+const WatchHit int64 = 30 * 24 * 3600 * 1000
+
+// Ending returns why the entry supports no measure at now, in Unix milliseconds.
+func (e *Entry) Ending(now int64) Ending {
+	switch e.EffectiveStatus(now) {
+	case StatusActive:
+		return ""
+	case StatusWithdrawn:
+		return EndingWithdrawn
+	case StatusExpired:
+		return EndingExpired
+	}
+	return EndingSuspended
+}
+
+// Ending returns why the report supports no measure at now, in Unix milliseconds.
+func (r *ReportedDocument) Ending(now int64) Ending {
+	switch {
+	case r.Counts(now):
+		return ""
+	case r.Withdrawn:
+		return EndingWithdrawn
+	}
+	return EndingExpired
+}
+
+// MayHold reports whether somebody may be waiting or held on this record, and has not been told that its entry has ended.
+func (a *Adjudication) MayHold(now int64) bool {
+	left := a.LastMeasure() == MeasureReleased || a.LastMeasure() == MeasureRefused
+	return a.Ended == "" && (a.Status == VerdictPossible || a.Status == VerdictConfirmed && !left && now < a.ChangedAt+WatchHit)
+}
+
+// End notes that the record's entry has ended. An open record closes as inconclusive. A hit stays a hit, since it did happen.
+func (a *Adjudication) End(why Ending, now int64) {
+	if why == "" || a.Ended != "" {
+		return
+	}
+	a.Ended, a.EndedAt = why, now
+	if a.DecidedAt == 0 {
+		a.Status, a.DecidedAt, a.Awaits = VerdictInconclusive, now, false
+	}
+}
+
+// TakeAfterEnd is Take for a record whose entry has ended. The verdict is noted as late, except that the second line can still
+// put on record that it was another person.
+func (a *Adjudication) TakeAfterEnd(s VerdictStep, now int64) VerdictRefusal {
+	if len(a.Steps) >= MaxVerdicts {
+		return VerdictTooMany
+	}
+	s.Late = s.Kept || s.Verdict != VerdictNotSamePerson || !s.Role.SecondLine()
+	if a.Steps = append(a.Steps, s); !s.Late {
+		a.Status, a.DecidedAt = s.Verdict, now
+	}
+	return ""
+}
+
+var endingWords = map[Ending]Advice{
+	EndingWithdrawn: {"Le signalement a été retiré.", "The alert was withdrawn.", "A indicação foi retirada."},
+	EndingSuspended: {"Le signalement a été suspendu.", "The alert was suspended.", "A indicação foi suspensa."},
+	EndingExpired:   {"Le signalement a expiré.", "The alert has expired.", "A indicação expirou."},
+	EndingErased:    {"Le signalement a été effacé.", "The alert was erased.", "A indicação foi apagada."},
+	EndingRemoved:   {"Le signalement n'est plus sur la liste.", "The alert is no longer on the list.", "A indicação já não está na lista."},
+}
+
+// ReleaseAdvice says what to do once an entry or a reported document has ended.
+func ReleaseAdvice(why Ending) Advice {
+	return endingWords[why].and(Advice{
+		"Sauf autre piste ou autre motif légal, relâchez le voyageur et rendez-lui ses documents. " +
+			"S'il a été remis à une autorité, prévenez-la.",
+		"Unless there is another lead or another legal ground, release the traveller and return their documents. " +
+			"If they were handed over, tell that authority.",
+		"Salvo outra pista ou outro fundamento legal, liberte o viajante e devolva-lhe os documentos. " +
+			"Se foi entregue a uma autoridade, avise-a.",
+	})
+}
