@@ -117,6 +117,9 @@ const judgedPath = "/v1/adjudications"
 func (r *rig) leadFor(token string) gen.Lead {
 	r.Helper()
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
+	if e := sampleLead(r.w).Candidates[0].Entry; r.w.entries[e.ID] == nil {
+		r.w.entries[e.ID] = e // A verdict is checked against the list.
+	}
 	return decode[gen.Lead](r, r.want(200, ask{method: "POST", path: "/v1/match", token: token, body: probeInput()}))
 }
 

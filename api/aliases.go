@@ -54,6 +54,8 @@ type (
 	EntryReader        = backend.EntryReader
 	Eraser             = backend.Eraser
 	Evidence           = backend.Evidence
+	Handovers          = backend.Handovers
+	Handover           = backend.Handover
 	FaceComparer       = backend.FaceComparer
 	FeedLoss           = backend.FeedLoss
 	GalleryFiles       = backend.GalleryFiles

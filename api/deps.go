@@ -63,6 +63,8 @@ type Deps struct {
 	Listing EntryFinder
 	// Pages may be nil; then pictures of documents are refused as on a node without a face engine.
 	Pages PageReader
+	// Handovers may be nil; then an attachment has no comparison, and there is no handover page.
+	Handovers Handovers
 }
 
 // check names every required dependency that is nil.
@@ -76,4 +78,4 @@ func (d *Deps) check() error {
 	return errors.Join(errs...)
 }
 
-var optionalDeps = []string{"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages"}
+var optionalDeps = []string{"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers"}

@@ -75,6 +75,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	h.searchHandler = &search.Handler{
 		Env: env, Access: filter, Receipts: receipts, Audit: audit, Photos: photos, Slots: slots, Matcher: budget.LimitMatcher(d.Matcher),
 		Enroller: d.Enroller, Entries: d.Entries, Families: d.Families, Cases: d.Cases, Pages: d.Pages, Forecasts: d.Forecasts,
+		Referrals: d.Referrals,
 	}
 	h.Reader = &list.Reader{
 		Env: env, Access: filter, Receipts: receipts, Entries: d.Entries, Listing: d.Listing, Names: d.Names, Texts: d.Texts,
@@ -92,7 +93,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	h.hitsHandler = &hits.Handler{
 		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: audit, Adjudications: d.Adjudications,
 		Referrals: d.Referrals, Webhooks: d.Webhooks, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
-		ConvertToJPEG: h.searchHandler.ConvertToJPEG,
+		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Handovers: d.Handovers,
 	}
 	h.policyHandler = &policy.Handler{
 		Env: env, Calibrations: d.Calibrations, Families: d.Families, SearchRules: d.SearchRules, Blobs: d.Blobs, Cluster: d.Cluster,

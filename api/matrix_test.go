@@ -64,6 +64,8 @@ var matrix = map[string][]watchlist.Role{
 	"listMyReferrals":    {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
 	"getMyShift":         {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
 	"getAttachment":      {watchlist.RoleSupervisor, admin},
+	"skipLead":           {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
+	"getHandover":        {watchlist.RoleSupervisor, admin},
 	"addFollowUp":        {watchlist.RoleSupervisor, admin},
 	"decideAdjudication": {watchlist.RoleSupervisor, admin},
 	"clearTraveller":     {watchlist.RoleSupervisor, admin}, "withdrawClearance": {watchlist.RoleSupervisor, admin},

@@ -4501,6 +4501,10 @@ paths:
           in: query
           description: Only records that stand so; `possible` is the queue of the second line.
           schema: {$ref: '#/components/schemas/Verdict'}
+        - name: attention
+          in: query
+          description: Only records with `attention` that changed in the last 30 days.
+          schema: {type: boolean}
         - &onEntry
           name: entry_id
           in: query
@@ -4760,7 +4764,8 @@ paths:
       description: |
         For people of the second line, on a record that is `confirmed` (else 409). A hit
         takes up to ten measures, such as an arrest and then a handover. None is ever
-        removed, and repeating the last one changes nothing.
+        removed, and repeating the last one changes nothing. Once the entry has ended, every
+        measure but `released` gets 409 `entry_ended`.
       x-permission: verdicts.decide
       x-audit: write
       x-max-body: 1024
@@ -4789,6 +4794,84 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '408': {$ref: '#/components/responses/Timeout'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/adjudications/{adjudication}/handover:
+    get:
+      operationId: getHandover
+      tags: [adjudications]
+      summary: The page that goes with a person who is handed over
+      description: |
+        One A4 page to print, for people of the second line, on a confirmed hit on a person (else 409).
+        Its digests also stand in the signed file for the court. The page says what it lacks, and if the
+        entry has changed or ended since. The disclosure is audited with its recipient.
+      x-permission: verdicts.decide
+      x-audit: export
+      parameters:
+        - {$ref: '#/components/parameters/AdjudicationId'}
+        - name: recipient
+          in: query
+          required: true
+          description: The office that gets the page.
+          schema: {type: string, minLength: 3, maxLength: 200}
+          example: Parquet
+        - name: language
+          in: query
+          description: The page's language.
+          schema: {type: string, enum: [fr, en, pt], default: fr}
+      responses:
+        '200':
+          description: The page, with its photos embedded.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            text/html:
+              schema: {type: string}
+              example: (a page)
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/skipped-leads:
+    post:
+      operationId: skipLead
+      tags: [adjudications]
+      summary: Say that a lead was left without a verdict
+      description: |
+        Opens a record with `attention: skipped` for each candidate or reported document that has none.
+        It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
+        request changes nothing.
+      x-permission: verdicts.give
+      x-audit: write
+      x-max-body: 32768
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SkipInput'}
+            example: {receipt: 3q2-7w, entry_ids: [SEN-0192f0c1-3333-7abc-8def-0123456789ab]}
+      responses:
+        '204':
+          description: On this node's disk.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/Timeout'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMedia'}
         '422': {$ref: '#/components/responses/Unprocessable'}
@@ -4956,6 +5039,7 @@ paths:
 
         All nodes are asked for their logs; the file names those that are cut off. An entry
         of a partner country is left out: its owner discloses it. Templates never leave.
+        The file on a hit has the referred traveller too, unless an auditor exports it.
         The disclosure is audited with its recipient, and is a person's: an API key gets 403
         `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
       x-permission: evidence.export
@@ -6764,6 +6848,7 @@ components:
         receipt: {type: string, description: 'To say what became of a candidate (`POST /v1/adjudications`), at any node. Absent without a candidate or a reported document.'}
         outcome: {$ref: '#/components/schemas/LeadOutcome'}
         decision: {$ref: '#/components/schemas/LeadDecision'}
+        open_referrals: {type: array, description: 'Those of the last 12 hours on these candidates or documents. An edge post needs its link for them.', items: {$ref: '#/components/schemas/OpenReferral'}}
         ask_for: {type: array, description: 'With `need_more`: what to ask the traveller for, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
         cleared: {$ref: '#/components/schemas/Cleared'}
 
@@ -6821,6 +6906,7 @@ components:
         replayed: {type: boolean}
         advice: {$ref: '#/components/schemas/Advice'}
         attach_token: {type: string, description: 'Lets the account that searched attach the traveller, if the verdict passed the candidate on.'}
+        entry_now: {$ref: '#/components/schemas/EntryNow'}
     Traveller:
       description: What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
       type: object
@@ -6876,6 +6962,7 @@ components:
       properties:
         state: {$ref: '#/components/schemas/AttachmentState'}
         keep_until: {type: string, format: date-time, description: 'It is erased then at the latest, as the record stands now.'}
+        comparison: {type: array, description: 'The traveller beside what the reader may see of the entry now.', items: {$ref: '#/components/schemas/FieldComparison'}}
         traveller: {$ref: '#/components/schemas/Traveller'}
     Measure: {type: string, description: 'What was done after a hit.', enum: [arrested, refused, handed_over, released]}
     FollowUpInput:
@@ -6906,14 +6993,14 @@ components:
         status: {$ref: '#/components/schemas/ReportStatus'}
         withdrawn: {type: boolean, description: 'The report counts no more.'}
     Referral:
-      description: What the account that searched may know of an adjudication.
+      description: What the account that searched may know of an adjudication. Once the entry has ended, even a hit reads `inconclusive`.
       type: object
       additionalProperties: false
       required: [id, entry_id, status, awaits, searched_at, changed_at, advice]
       properties:
         id: {$ref: '#/components/schemas/EntryId'}
         entry_id: {$ref: '#/components/schemas/EntryId'}
-        entry_name: {type: string, description: 'As a lead shows it; absent once the entry has ended.'}
+        entry_name: {type: string, description: 'As a lead shows it; once the entry has ended, only beside the advice to release.'}
         document: {$ref: '#/components/schemas/ReferredDocument'}
         status: {$ref: '#/components/schemas/Verdict'}
         awaits: {type: boolean, description: 'Somebody has confirmed; another person must.'}
@@ -6921,6 +7008,9 @@ components:
         searched_at: {type: string, format: date-time}
         changed_at: {type: string, format: date-time}
         advice: {$ref: '#/components/schemas/Advice'}
+        entry_now: {$ref: '#/components/schemas/EntryNow'}
+        receipt: {type: string, description: 'Present while the record awaits this account''s confirmation. It serves as the lead''s receipt.'}
+        colleague: {type: boolean, description: 'Another account of this post searched, and the entry has ended since.'}
     ReferralList:
       type: object
       additionalProperties: false
@@ -6951,7 +7041,7 @@ components:
         post: {type: string}
         at: {type: string, format: date-time}
         kept: {type: boolean, description: 'It was given at a post that was cut off; `at` is that post''s clock.'}
-        late: {type: boolean, description: 'Others had decided when it arrived; it changed nothing.'}
+        late: {type: boolean, description: 'Others had decided, or the entry had ended, when it arrived; it changed nothing.'}
     Adjudication:
       description: What people made of one candidate of one lead. It holds nothing of the traveller.
       type: object
@@ -6983,6 +7073,72 @@ components:
         searched_by_login: {type: string, description: 'Absent for an API key, an account of an edge post, or one that was deleted.'}
         document: {$ref: '#/components/schemas/ReferredDocument'}
         follow_ups: {type: array, description: 'What was done after the hit, oldest first.', items: {$ref: '#/components/schemas/FollowUp'}}
+        entry_now: {$ref: '#/components/schemas/EntryNow'}
+        attention:
+          type: string
+          enum: [release, skipped, dismissed]
+          description: |
+            Why the second line must look although no referral waits. `release`: the entry ended while
+            somebody was waiting (for an hour) or held (for 72 hours, or until the measure `released`).
+            `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
+            the same verdict to agree, or `possible` to reopen it.
+
+    EntryNow:
+      description: |
+        The entry or reported document of a record, as the answering node has it now. Act on this, not on the
+        lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
+        no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+      type: object
+      x-go-type-skip-optional-pointer: false
+      additionalProperties: false
+      required: [stamp]
+      properties:
+        ended:
+          type: string
+          enum: [withdrawn, suspended, expired, erased, removed]
+          description: '`removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list.'
+        unknown: {type: boolean, description: 'This node does not have the entry, which may be a provisional one at another node.'}
+        advice: {$ref: '#/components/schemas/Advice'}
+        changed: {type: boolean, description: 'The entry has changed since the search.'}
+        changes:
+          type: array
+          description: What changed, if this cluster owns the entry. Officers get the names of the fields that a lead shows, without values.
+          items: {$ref: '#/components/schemas/FieldChange'}
+        action: {$ref: '#/components/schemas/Action'}
+        warnings: {type: array, items: {$ref: '#/components/schemas/SafetyWarning'}}
+        contact: {type: string}
+        faces: {type: array, description: 'The ids of the entry''s faces, if the reader may see photos.', items: {type: string}}
+        stamp: {$ref: '#/components/schemas/Stamp'}
+
+    OpenReferral:
+      description: A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
+      type: object
+      additionalProperties: false
+      required: [id, entry_id, searched_at]
+      properties:
+        id: {$ref: '#/components/schemas/EntryId'}
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        searched_at: {type: string, format: date-time}
+        colleague: {type: boolean, description: 'Another account searched.'}
+
+    SkipInput:
+      type: object
+      additionalProperties: false
+      required: [receipt, entry_ids]
+      properties:
+        receipt: {type: string, minLength: 1, maxLength: 24000}
+        entry_ids: {type: array, minItems: 1, maxItems: 50, items: {$ref: '#/components/schemas/EntryId'}}
+
+    FieldComparison:
+      description: One field of the traveller beside the entry's. A field that neither has is left out.
+      type: object
+      additionalProperties: false
+      required: [field, agreement]
+      properties:
+        field: {type: string, enum: [name, birth, birth_place, sex, nationality, father, mother, document]}
+        traveller: {type: array, items: {type: string}}
+        entry: {type: array, items: {type: string}}
+        agreement: {type: string, enum: [same, similar, different, unknown], description: '`unknown`: one side has nothing to compare.'}
     ClearanceInput:
       type: object
       additionalProperties: false

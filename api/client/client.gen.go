@@ -51,6 +51,27 @@ func (e Action) Valid() bool {
 	}
 }
 
+// Defines values for AdjudicationAttention.
+const (
+	AdjudicationAttentionDismissed AdjudicationAttention = "dismissed"
+	AdjudicationAttentionRelease   AdjudicationAttention = "release"
+	AdjudicationAttentionSkipped   AdjudicationAttention = "skipped"
+)
+
+// Valid indicates whether the value is a known member of the AdjudicationAttention enum.
+func (e AdjudicationAttention) Valid() bool {
+	switch e {
+	case AdjudicationAttentionDismissed:
+		return true
+	case AdjudicationAttentionRelease:
+		return true
+	case AdjudicationAttentionSkipped:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for AlertCondition.
 const (
 	AlertConditionAfterQuestion AlertCondition = "after_question"
@@ -612,6 +633,33 @@ func (e EntryInputStatus) Valid() bool {
 	}
 }
 
+// Defines values for EntryNowEnded.
+const (
+	EntryNowEndedErased    EntryNowEnded = "erased"
+	EntryNowEndedExpired   EntryNowEnded = "expired"
+	EntryNowEndedRemoved   EntryNowEnded = "removed"
+	EntryNowEndedSuspended EntryNowEnded = "suspended"
+	EntryNowEndedWithdrawn EntryNowEnded = "withdrawn"
+)
+
+// Valid indicates whether the value is a known member of the EntryNowEnded enum.
+func (e EntryNowEnded) Valid() bool {
+	switch e {
+	case EntryNowEndedErased:
+		return true
+	case EntryNowEndedExpired:
+		return true
+	case EntryNowEndedRemoved:
+		return true
+	case EntryNowEndedSuspended:
+		return true
+	case EntryNowEndedWithdrawn:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for EntrySourceFormat.
 const (
 	EntrySourceFormatFtm  EntrySourceFormat = "ftm"
@@ -816,6 +864,66 @@ func (e FamilyPart) Valid() bool {
 	case FamilyPartGiven:
 		return true
 	case FamilyPartSurname:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for FieldComparisonAgreement.
+const (
+	FieldComparisonAgreementDifferent FieldComparisonAgreement = "different"
+	FieldComparisonAgreementSame      FieldComparisonAgreement = "same"
+	FieldComparisonAgreementSimilar   FieldComparisonAgreement = "similar"
+	FieldComparisonAgreementUnknown   FieldComparisonAgreement = "unknown"
+)
+
+// Valid indicates whether the value is a known member of the FieldComparisonAgreement enum.
+func (e FieldComparisonAgreement) Valid() bool {
+	switch e {
+	case FieldComparisonAgreementDifferent:
+		return true
+	case FieldComparisonAgreementSame:
+		return true
+	case FieldComparisonAgreementSimilar:
+		return true
+	case FieldComparisonAgreementUnknown:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for FieldComparisonField.
+const (
+	FieldComparisonFieldBirth       FieldComparisonField = "birth"
+	FieldComparisonFieldBirthPlace  FieldComparisonField = "birth_place"
+	FieldComparisonFieldDocument    FieldComparisonField = "document"
+	FieldComparisonFieldFather      FieldComparisonField = "father"
+	FieldComparisonFieldMother      FieldComparisonField = "mother"
+	FieldComparisonFieldName        FieldComparisonField = "name"
+	FieldComparisonFieldNationality FieldComparisonField = "nationality"
+	FieldComparisonFieldSex         FieldComparisonField = "sex"
+)
+
+// Valid indicates whether the value is a known member of the FieldComparisonField enum.
+func (e FieldComparisonField) Valid() bool {
+	switch e {
+	case FieldComparisonFieldBirth:
+		return true
+	case FieldComparisonFieldBirthPlace:
+		return true
+	case FieldComparisonFieldDocument:
+		return true
+	case FieldComparisonFieldFather:
+		return true
+	case FieldComparisonFieldMother:
+		return true
+	case FieldComparisonFieldName:
+		return true
+	case FieldComparisonFieldNationality:
+		return true
+	case FieldComparisonFieldSex:
 		return true
 	default:
 		return false
@@ -1758,6 +1866,27 @@ func (e Consistency) Valid() bool {
 	}
 }
 
+// Defines values for GetHandoverParamsLanguage.
+const (
+	GetHandoverParamsLanguageEn GetHandoverParamsLanguage = "en"
+	GetHandoverParamsLanguageFr GetHandoverParamsLanguage = "fr"
+	GetHandoverParamsLanguagePt GetHandoverParamsLanguage = "pt"
+)
+
+// Valid indicates whether the value is a known member of the GetHandoverParamsLanguage enum.
+func (e GetHandoverParamsLanguage) Valid() bool {
+	switch e {
+	case GetHandoverParamsLanguageEn:
+		return true
+	case GetHandoverParamsLanguageFr:
+		return true
+	case GetHandoverParamsLanguagePt:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for CountAlertsParamsConsistency.
 const (
 	CountAlertsParamsConsistencyLeader CountAlertsParamsConsistency = "leader"
@@ -2219,6 +2348,12 @@ type Action string
 type Adjudication struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
+	// Attention Why the second line must look although no referral waits. `release`: the entry ended while
+	// somebody was waiting (for an hour) or held (for 72 hours, or until the measure `released`).
+	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
+	// the same verdict to agree, or `possible` to reopen it.
+	Attention AdjudicationAttention `json:"attention,omitempty,omitzero"`
+
 	// Awaits Somebody has confirmed; another person must.
 	Awaits    bool           `json:"awaits"`
 	Band      CandidateBand  `json:"band"`
@@ -2238,6 +2373,11 @@ type Adjudication struct {
 
 	// EntryName The entry's first name as it is now, for readers who may see it.
 	EntryName string `json:"entry_name,omitempty,omitzero"`
+
+	// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
+	// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
+	// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+	EntryNow *EntryNow `json:"entry_now,omitempty"`
 
 	// FollowUps What was done after the hit, oldest first.
 	FollowUps []FollowUp `json:"follow_ups,omitempty,omitzero"`
@@ -2267,6 +2407,12 @@ type Adjudication struct {
 	Status Verdict       `json:"status"`
 	Steps  []VerdictStep `json:"steps"`
 }
+
+// AdjudicationAttention Why the second line must look although no referral waits. `release`: the entry ended while
+// somebody was waiting (for an hour) or held (for 72 hours, or until the measure `released`).
+// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
+// the same verdict to agree, or `possible` to reopen it.
+type AdjudicationAttention string
 
 // AdjudicationList defines model for AdjudicationList.
 type AdjudicationList struct {
@@ -2374,6 +2520,9 @@ type AlertTally struct {
 
 // Attachment defines model for Attachment.
 type Attachment struct {
+	// Comparison The traveller beside what the reader may see of the entry now.
+	Comparison []FieldComparison `json:"comparison,omitempty,omitzero"`
+
 	// KeepUntil It is erased then at the latest, as the record stands now.
 	KeepUntil time.Time `json:"keep_until,omitempty,omitzero"`
 
@@ -3619,6 +3768,37 @@ type EntryList struct {
 	Truncated bool `json:"truncated,omitempty,omitzero"`
 }
 
+// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
+// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
+// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+type EntryNow struct {
+	Action Action `json:"action,omitempty,omitzero"`
+
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice,omitempty,omitzero"`
+
+	// Changed The entry has changed since the search.
+	Changed bool `json:"changed,omitempty,omitzero"`
+
+	// Changes What changed, if this cluster owns the entry. Officers get the names of the fields that a lead shows, without values.
+	Changes []FieldChange `json:"changes,omitempty,omitzero"`
+	Contact string        `json:"contact,omitempty,omitzero"`
+
+	// Ended `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list.
+	Ended EntryNowEnded `json:"ended,omitempty,omitzero"`
+
+	// Faces The ids of the entry's faces, if the reader may see photos.
+	Faces []string `json:"faces,omitempty,omitzero"`
+	Stamp Stamp    `json:"stamp"`
+
+	// Unknown This node does not have the entry, which may be a provisional one at another node.
+	Unknown  bool            `json:"unknown,omitempty,omitzero"`
+	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
+}
+
+// EntryNowEnded `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list.
+type EntryNowEnded string
+
 // EntryPatch Any of the fields of `EntryInput` but `faces`; null clears an optional one. The result must be a whole valid `EntryInput`.
 type EntryPatch = map[string]any
 
@@ -4193,6 +4373,21 @@ type FieldChange struct {
 	Field  string      `json:"field"`
 }
 
+// FieldComparison One field of the traveller beside the entry's. A field that neither has is left out.
+type FieldComparison struct {
+	// Agreement `unknown`: one side has nothing to compare.
+	Agreement FieldComparisonAgreement `json:"agreement"`
+	Entry     []string                 `json:"entry,omitempty,omitzero"`
+	Field     FieldComparisonField     `json:"field"`
+	Traveller []string                 `json:"traveller,omitempty,omitzero"`
+}
+
+// FieldComparisonAgreement `unknown`: one side has nothing to compare.
+type FieldComparisonAgreement string
+
+// FieldComparisonField defines model for FieldComparison.Field.
+type FieldComparisonField string
+
 // FieldGroup A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other.
 type FieldGroup string
 
@@ -4612,8 +4807,11 @@ type Lead struct {
 	Models    StringMap         `json:"models"`
 
 	// Mrz What the machine-readable zone says, and which check digits hold. In a problem only `format` and `checks`.
-	Mrz            MrzResult      `json:"mrz,omitempty,omitzero"`
-	Notice         string         `json:"notice"`
+	Mrz    MrzResult `json:"mrz,omitempty,omitzero"`
+	Notice string    `json:"notice"`
+
+	// OpenReferrals Those of the last 12 hours on these candidates or documents. An edge post needs its link for them.
+	OpenReferrals  []OpenReferral `json:"open_referrals,omitempty,omitzero"`
 	OperatingPoint OperatingPoint `json:"operating_point"`
 
 	// Outcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
@@ -5333,6 +5531,15 @@ type Node struct {
 // NodeRole defines model for NodeRole.
 type NodeRole string
 
+// OpenReferral A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
+type OpenReferral struct {
+	// Colleague Another account searched.
+	Colleague  bool      `json:"colleague,omitempty,omitzero"`
+	EntryId    EntryId   `json:"entry_id"`
+	Id         EntryId   `json:"id"`
+	SearchedAt time.Time `json:"searched_at"`
+}
+
 // OperatingPoint defines model for OperatingPoint.
 type OperatingPoint struct {
 	Calibration string `json:"calibration"`
@@ -6027,7 +6234,7 @@ type Reencoding struct {
 // runs an older release (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
 type ReencodingState string
 
-// Referral What the account that searched may know of an adjudication.
+// Referral What the account that searched may know of an adjudication. Once the entry has ended, even a hit reads `inconclusive`.
 type Referral struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice"`
@@ -6036,16 +6243,27 @@ type Referral struct {
 	Awaits    bool      `json:"awaits"`
 	ChangedAt time.Time `json:"changed_at"`
 
+	// Colleague Another account of this post searched, and the entry has ended since.
+	Colleague bool `json:"colleague,omitempty,omitzero"`
+
 	// Document The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
 	Document ReferredDocument `json:"document,omitempty,omitzero"`
 	EntryId  EntryId          `json:"entry_id"`
 
-	// EntryName As a lead shows it; absent once the entry has ended.
-	EntryName string  `json:"entry_name,omitempty,omitzero"`
-	Id        EntryId `json:"id"`
+	// EntryName As a lead shows it; once the entry has ended, only beside the advice to release.
+	EntryName string `json:"entry_name,omitempty,omitzero"`
+
+	// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
+	// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
+	// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+	EntryNow *EntryNow `json:"entry_now,omitempty"`
+	Id       EntryId   `json:"id"`
 
 	// Measure What was done after a hit.
-	Measure    Measure   `json:"measure,omitempty,omitzero"`
+	Measure Measure `json:"measure,omitempty,omitzero"`
+
+	// Receipt Present while the record awaits this account's confirmation. It serves as the lead's receipt.
+	Receipt    string    `json:"receipt,omitempty,omitzero"`
 	SearchedAt time.Time `json:"searched_at"`
 
 	// Status What became of a candidate; a confirmed one is a hit.
@@ -6702,6 +6920,12 @@ type SignInWays struct {
 	Provider string `json:"provider,omitempty,omitzero"`
 }
 
+// SkipInput defines model for SkipInput.
+type SkipInput struct {
+	EntryIds []EntryId `json:"entry_ids"`
+	Receipt  string    `json:"receipt"`
+}
+
 // Snapshot The last snapshot that this node wrote; absent when it wrote none since it started.
 type Snapshot struct {
 	At    time.Time `json:"at"`
@@ -7080,7 +7304,7 @@ type VerdictStep struct {
 	// Kept It was given at a post that was cut off; `at` is that post's clock.
 	Kept bool `json:"kept"`
 
-	// Late Others had decided when it arrived; it changed nothing.
+	// Late Others had decided, or the entry had ended, when it arrived; it changed nothing.
 	Late bool   `json:"late"`
 	Note string `json:"note,omitempty,omitzero"`
 	Post string `json:"post,omitempty,omitzero"`
@@ -7099,9 +7323,14 @@ type VerdictTaken struct {
 	AttachToken string `json:"attach_token,omitempty,omitzero"`
 
 	// Awaits Another person must confirm.
-	Awaits bool    `json:"awaits"`
-	Id     EntryId `json:"id"`
-	Index  int64   `json:"index,omitempty,omitzero"`
+	Awaits bool `json:"awaits"`
+
+	// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
+	// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
+	// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+	EntryNow *EntryNow `json:"entry_now,omitempty"`
+	Id       EntryId   `json:"id"`
+	Index    int64     `json:"index,omitempty,omitzero"`
 
 	// Kept The link is down: this node sends the verdict on later.
 	Kept     bool `json:"kept"`
@@ -7305,6 +7534,9 @@ type ListAdjudicationsParams struct {
 	// Status Only records that stand so; `possible` is the queue of the second line.
 	Status Verdict `form:"status,omitempty" json:"status,omitempty,omitzero"`
 
+	// Attention Only records with `attention` that changed in the last 30 days.
+	Attention bool `form:"attention,omitempty" json:"attention,omitempty,omitzero"`
+
 	// EntryId Only those on this entry.
 	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
 
@@ -7356,6 +7588,18 @@ type AddFollowUpParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
+
+// GetHandoverParams defines parameters for GetHandover.
+type GetHandoverParams struct {
+	// Recipient The office that gets the page.
+	Recipient string `form:"recipient" json:"recipient"`
+
+	// Language The page's language.
+	Language GetHandoverParamsLanguage `form:"language,omitempty" json:"language,omitempty,omitzero"`
+}
+
+// GetHandoverParamsLanguage defines parameters for GetHandover.
+type GetHandoverParamsLanguage string
 
 // DecideAdjudicationParams defines parameters for DecideAdjudication.
 type DecideAdjudicationParams struct {
@@ -8388,6 +8632,9 @@ type EndProviderSessionsFormdataRequestBody EndProviderSessionsFormdataBody
 // SetSharingPolicyJSONRequestBody defines body for SetSharingPolicy for application/json ContentType.
 type SetSharingPolicyJSONRequestBody = SharingPolicy
 
+// SkipLeadJSONRequestBody defines body for SkipLead for application/json ContentType.
+type SkipLeadJSONRequestBody = SkipInput
+
 // OpenSubjectRequestJSONRequestBody defines body for OpenSubjectRequest for application/json ContentType.
 type OpenSubjectRequestJSONRequestBody = SubjectRequestInput
 
@@ -8700,6 +8947,7 @@ type ClientInterface interface {
 	//
 	// All nodes are asked for their logs; the file names those that are cut off. An entry
 	// of a partner country is left out: its owner discloses it. Templates never leave.
+	// The file on a hit has the referred traveller too, unless an auditor exports it.
 	// The disclosure is audited with its recipient, and is a person's: an API key gets 403
 	// `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 	//
@@ -8718,6 +8966,7 @@ type ClientInterface interface {
 	//
 	// All nodes are asked for their logs; the file names those that are cut off. An entry
 	// of a partner country is left out: its owner discloses it. Templates never leave.
+	// The file on a hit has the referred traveller too, unless an auditor exports it.
 	// The disclosure is audited with its recipient, and is a person's: an API key gets 403
 	// `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 	//
@@ -8730,7 +8979,8 @@ type ClientInterface interface {
 	//
 	// For people of the second line, on a record that is `confirmed` (else 409). A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
-	// removed, and repeating the last one changes nothing.
+	// removed, and repeating the last one changes nothing. Once the entry has ended, every
+	// measure but `released` gets 409 `entry_ended`.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -8741,12 +8991,22 @@ type ClientInterface interface {
 	//
 	// For people of the second line, on a record that is `confirmed` (else 409). A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
-	// removed, and repeating the last one changes nothing.
+	// removed, and repeating the last one changes nothing. Once the entry has ended, every
+	// measure but `released` gets 409 `entry_ended`.
 	//
 	// Takes a body of the `application/json` content type.
 	//
 	// Corresponds with POST /v1/adjudications/{adjudication}/follow-ups (the `AddFollowUp` operationId).
 	AddFollowUp(ctx context.Context, adjudication AdjudicationId, params *AddFollowUpParams, body AddFollowUpJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// GetHandover The page that goes with a person who is handed over
+	//
+	// One A4 page to print, for people of the second line, on a confirmed hit on a person (else 409).
+	// Its digests also stand in the signed file for the court. The page says what it lacks, and if the
+	// entry has changed or ended since. The disclosure is audited with its recipient.
+	//
+	// Corresponds with GET /v1/adjudications/{adjudication}/handover (the `GetHandover` operationId).
+	GetHandover(ctx context.Context, adjudication AdjudicationId, params *GetHandoverParams, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// DecideAdjudicationWithBody Decide as the second line
 	//
@@ -10911,6 +11171,28 @@ type ClientInterface interface {
 	// Corresponds with GET /v1/sign-in (the `GetSignIn` operationId).
 	GetSignIn(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// SkipLeadWithBody Say that a lead was left without a verdict
+	//
+	// Opens a record with `attention: skipped` for each candidate or reported document that has none.
+	// It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
+	// request changes nothing.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/skipped-leads (the `SkipLead` operationId).
+	SkipLeadWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// SkipLead Say that a lead was left without a verdict
+	//
+	// Opens a record with `attention: skipped` for each candidate or reported document that has none.
+	// It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
+	// request changes nothing.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/skipped-leads (the `SkipLead` operationId).
+	SkipLead(ctx context.Context, body SkipLeadJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// GetStatistics Searches, leads and verdicts per post and month
 	//
 	// Sums over all nodes, without personal data, fit to be published once a period is
@@ -11560,6 +11842,7 @@ func (c *Raw) WithdrawClearance(ctx context.Context, adjudication AdjudicationId
 //
 // All nodes are asked for their logs; the file names those that are cut off. An entry
 // of a partner country is left out: its owner discloses it. Templates never leave.
+// The file on a hit has the referred traveller too, unless an auditor exports it.
 // The disclosure is audited with its recipient, and is a person's: an API key gets 403
 // `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 //
@@ -11588,6 +11871,7 @@ func (c *Raw) ExportDossierWithBody(ctx context.Context, adjudication Adjudicati
 //
 // All nodes are asked for their logs; the file names those that are cut off. An entry
 // of a partner country is left out: its owner discloses it. Templates never leave.
+// The file on a hit has the referred traveller too, unless an auditor exports it.
 // The disclosure is audited with its recipient, and is a person's: an API key gets 403
 // `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 //
@@ -11610,7 +11894,8 @@ func (c *Raw) ExportDossier(ctx context.Context, adjudication AdjudicationId, bo
 //
 // For people of the second line, on a record that is `confirmed` (else 409). A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
-// removed, and repeating the last one changes nothing.
+// removed, and repeating the last one changes nothing. Once the entry has ended, every
+// measure but `released` gets 409 `entry_ended`.
 //
 // Takes any type of body and a specified content type.
 //
@@ -11631,13 +11916,33 @@ func (c *Raw) AddFollowUpWithBody(ctx context.Context, adjudication Adjudication
 //
 // For people of the second line, on a record that is `confirmed` (else 409). A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
-// removed, and repeating the last one changes nothing.
+// removed, and repeating the last one changes nothing. Once the entry has ended, every
+// measure but `released` gets 409 `entry_ended`.
 //
 // Takes a body of the `application/json` content type.
 //
 // Corresponds with POST /v1/adjudications/{adjudication}/follow-ups (the `AddFollowUp` operationId).
 func (c *Raw) AddFollowUp(ctx context.Context, adjudication AdjudicationId, params *AddFollowUpParams, body AddFollowUpJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewAddFollowUpRequest(c.Server, adjudication, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// GetHandover The page that goes with a person who is handed over
+//
+// One A4 page to print, for people of the second line, on a confirmed hit on a person (else 409).
+// Its digests also stand in the signed file for the court. The page says what it lacks, and if the
+// entry has changed or ended since. The disclosure is audited with its recipient.
+//
+// Corresponds with GET /v1/adjudications/{adjudication}/handover (the `GetHandover` operationId).
+func (c *Raw) GetHandover(ctx context.Context, adjudication AdjudicationId, params *GetHandoverParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewGetHandoverRequest(c.Server, adjudication, params)
 	if err != nil {
 		return nil, err
 	}
@@ -15621,6 +15926,48 @@ func (c *Raw) GetSignIn(ctx context.Context, reqEditors ...RequestEditorFn) (*ht
 	return c.Client.Do(req)
 }
 
+// SkipLeadWithBody Say that a lead was left without a verdict
+//
+// Opens a record with `attention: skipped` for each candidate or reported document that has none.
+// It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
+// request changes nothing.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/skipped-leads (the `SkipLead` operationId).
+func (c *Raw) SkipLeadWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewSkipLeadRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// SkipLead Say that a lead was left without a verdict
+//
+// Opens a record with `attention: skipped` for each candidate or reported document that has none.
+// It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
+// request changes nothing.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/skipped-leads (the `SkipLead` operationId).
+func (c *Raw) SkipLead(ctx context.Context, body SkipLeadJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewSkipLeadRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // GetStatistics Searches, leads and verdicts per post and month
 //
 // Sums over all nodes, without personal data, fit to be published once a period is
@@ -16315,6 +16662,14 @@ func NewListAdjudicationsRequest(server string, params *ListAdjudicationsParams)
 			}
 		}
 
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "attention", params.Attention, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
 		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "entry_id", params.EntryId, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
 			return nil, err
 		} else {
@@ -16837,6 +17192,71 @@ func NewAddFollowUpRequestWithBody(server string, adjudication AdjudicationId, p
 
 		req.Header.Set("Idempotency-Key", headerParam0)
 
+	}
+
+	return req, nil
+}
+
+// NewGetHandoverRequest constructs an http.Request for the GetHandover method
+func NewGetHandoverRequest(server string, adjudication AdjudicationId, params *GetHandoverParams) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "adjudication", adjudication, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/adjudications/%s/handover", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "recipient", params.Recipient, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "language", params.Language, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
 	}
 
 	return req, nil
@@ -23046,6 +23466,46 @@ func NewGetSignInRequest(server string) (*http.Request, error) {
 	return req, nil
 }
 
+// NewSkipLeadRequest calls the generic SkipLead builder with application/json body
+func NewSkipLeadRequest(server string, body SkipLeadJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewSkipLeadRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewSkipLeadRequestWithBody constructs an http.Request for the SkipLead method, with any body, and a specified content type
+func NewSkipLeadRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/skipped-leads")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
 // NewGetStatisticsRequest constructs an http.Request for the GetStatistics method
 func NewGetStatisticsRequest(server string, params *GetStatisticsParams) (*http.Request, error) {
 	var err error
@@ -24175,6 +24635,7 @@ type ClientWithResponsesInterface interface {
 	//
 	// All nodes are asked for their logs; the file names those that are cut off. An entry
 	// of a partner country is left out: its owner discloses it. Templates never leave.
+	// The file on a hit has the referred traveller too, unless an auditor exports it.
 	// The disclosure is audited with its recipient, and is a person's: an API key gets 403
 	// `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 	//
@@ -24193,6 +24654,7 @@ type ClientWithResponsesInterface interface {
 	//
 	// All nodes are asked for their logs; the file names those that are cut off. An entry
 	// of a partner country is left out: its owner discloses it. Templates never leave.
+	// The file on a hit has the referred traveller too, unless an auditor exports it.
 	// The disclosure is audited with its recipient, and is a person's: an API key gets 403
 	// `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 	//
@@ -24205,7 +24667,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// For people of the second line, on a record that is `confirmed` (else 409). A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
-	// removed, and repeating the last one changes nothing.
+	// removed, and repeating the last one changes nothing. Once the entry has ended, every
+	// measure but `released` gets 409 `entry_ended`.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -24216,12 +24679,24 @@ type ClientWithResponsesInterface interface {
 	//
 	// For people of the second line, on a record that is `confirmed` (else 409). A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
-	// removed, and repeating the last one changes nothing.
+	// removed, and repeating the last one changes nothing. Once the entry has ended, every
+	// measure but `released` gets 409 `entry_ended`.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
 	// Corresponds with POST /v1/adjudications/{adjudication}/follow-ups (the `AddFollowUp` operationId).
 	AddFollowUpWithResponse(ctx context.Context, adjudication AdjudicationId, params *AddFollowUpParams, body AddFollowUpJSONRequestBody, reqEditors ...RequestEditorFn) (*AddFollowUpResponse, error)
+
+	// GetHandoverWithResponse The page that goes with a person who is handed over
+	//
+	// One A4 page to print, for people of the second line, on a confirmed hit on a person (else 409).
+	// Its digests also stand in the signed file for the court. The page says what it lacks, and if the
+	// entry has changed or ended since. The disclosure is audited with its recipient.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/adjudications/{adjudication}/handover (the `GetHandover` operationId).
+	GetHandoverWithResponse(ctx context.Context, adjudication AdjudicationId, params *GetHandoverParams, reqEditors ...RequestEditorFn) (*GetHandoverResponse, error)
 
 	// DecideAdjudicationWithBodyWithResponse Decide as the second line
 	//
@@ -26496,6 +26971,28 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with GET /v1/sign-in (the `GetSignIn` operationId).
 	GetSignInWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*GetSignInResponse, error)
 
+	// SkipLeadWithBodyWithResponse Say that a lead was left without a verdict
+	//
+	// Opens a record with `attention: skipped` for each candidate or reported document that has none.
+	// It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
+	// request changes nothing.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/skipped-leads (the `SkipLead` operationId).
+	SkipLeadWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*SkipLeadResponse, error)
+
+	// SkipLeadWithResponse Say that a lead was left without a verdict
+	//
+	// Opens a record with `attention: skipped` for each candidate or reported document that has none.
+	// It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
+	// request changes nothing.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/skipped-leads (the `SkipLead` operationId).
+	SkipLeadWithResponse(ctx context.Context, body SkipLeadJSONRequestBody, reqEditors ...RequestEditorFn) (*SkipLeadResponse, error)
+
 	// GetStatisticsWithResponse Searches, leads and verdicts per post and month
 	//
 	// Sums over all nodes, without personal data, fit to be published once a period is
@@ -27331,6 +27828,40 @@ func (r AddFollowUpResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r AddFollowUpResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type GetHandoverResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+}
+
+// GetBody returns the raw response body bytes
+func (r GetHandoverResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r GetHandoverResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r GetHandoverResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r GetHandoverResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -32042,6 +32573,40 @@ func (r GetSignInResponse) ContentType() string {
 	return ""
 }
 
+type SkipLeadResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+}
+
+// GetBody returns the raw response body bytes
+func (r SkipLeadResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r SkipLeadResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r SkipLeadResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r SkipLeadResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type GetStatisticsResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -33085,6 +33650,7 @@ func (c *ClientWithResponses) WithdrawClearanceWithResponse(ctx context.Context,
 //
 // All nodes are asked for their logs; the file names those that are cut off. An entry
 // of a partner country is left out: its owner discloses it. Templates never leave.
+// The file on a hit has the referred traveller too, unless an auditor exports it.
 // The disclosure is audited with its recipient, and is a person's: an API key gets 403
 // `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 //
@@ -33109,6 +33675,7 @@ func (c *ClientWithResponses) ExportDossierWithBodyWithResponse(ctx context.Cont
 //
 // All nodes are asked for their logs; the file names those that are cut off. An entry
 // of a partner country is left out: its owner discloses it. Templates never leave.
+// The file on a hit has the referred traveller too, unless an auditor exports it.
 // The disclosure is audited with its recipient, and is a person's: an API key gets 403
 // `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 //
@@ -33127,7 +33694,8 @@ func (c *ClientWithResponses) ExportDossierWithResponse(ctx context.Context, adj
 //
 // For people of the second line, on a record that is `confirmed` (else 409). A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
-// removed, and repeating the last one changes nothing.
+// removed, and repeating the last one changes nothing. Once the entry has ended, every
+// measure but `released` gets 409 `entry_ended`.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -33144,7 +33712,8 @@ func (c *ClientWithResponses) AddFollowUpWithBodyWithResponse(ctx context.Contex
 //
 // For people of the second line, on a record that is `confirmed` (else 409). A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
-// removed, and repeating the last one changes nothing.
+// removed, and repeating the last one changes nothing. Once the entry has ended, every
+// measure but `released` gets 409 `entry_ended`.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -33155,6 +33724,23 @@ func (c *ClientWithResponses) AddFollowUpWithResponse(ctx context.Context, adjud
 		return nil, err
 	}
 	return ParseAddFollowUpResponse(rsp)
+}
+
+// GetHandoverWithResponse The page that goes with a person who is handed over
+//
+// One A4 page to print, for people of the second line, on a confirmed hit on a person (else 409).
+// Its digests also stand in the signed file for the court. The page says what it lacks, and if the
+// entry has changed or ended since. The disclosure is audited with its recipient.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/adjudications/{adjudication}/handover (the `GetHandover` operationId).
+func (c *ClientWithResponses) GetHandoverWithResponse(ctx context.Context, adjudication AdjudicationId, params *GetHandoverParams, reqEditors ...RequestEditorFn) (*GetHandoverResponse, error) {
+	rsp, err := c.GetHandover(ctx, adjudication, params, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseGetHandoverResponse(rsp)
 }
 
 // DecideAdjudicationWithBodyWithResponse Decide as the second line
@@ -36516,6 +37102,40 @@ func (c *ClientWithResponses) GetSignInWithResponse(ctx context.Context, reqEdit
 	return ParseGetSignInResponse(rsp)
 }
 
+// SkipLeadWithBodyWithResponse Say that a lead was left without a verdict
+//
+// Opens a record with `attention: skipped` for each candidate or reported document that has none.
+// It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
+// request changes nothing.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/skipped-leads (the `SkipLead` operationId).
+func (c *ClientWithResponses) SkipLeadWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*SkipLeadResponse, error) {
+	rsp, err := c.SkipLeadWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseSkipLeadResponse(rsp)
+}
+
+// SkipLeadWithResponse Say that a lead was left without a verdict
+//
+// Opens a record with `attention: skipped` for each candidate or reported document that has none.
+// It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
+// request changes nothing.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/skipped-leads (the `SkipLead` operationId).
+func (c *ClientWithResponses) SkipLeadWithResponse(ctx context.Context, body SkipLeadJSONRequestBody, reqEditors ...RequestEditorFn) (*SkipLeadResponse, error) {
+	rsp, err := c.SkipLead(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseSkipLeadResponse(rsp)
+}
+
 // GetStatisticsWithResponse Searches, leads and verdicts per post and month
 //
 // Sums over all nodes, without personal data, fit to be published once a period is
@@ -37285,6 +37905,22 @@ func ParseAddFollowUpResponse(rsp *http.Response) (*AddFollowUpResponse, error) 
 		}
 		response.JSON200 = &dest
 
+	}
+
+	return response, nil
+}
+
+// ParseGetHandoverResponse parses an HTTP response from a GetHandoverWithResponse call
+func ParseGetHandoverResponse(rsp *http.Response) (*GetHandoverResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &GetHandoverResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
 	}
 
 	return response, nil
@@ -40166,6 +40802,22 @@ func ParseGetSignInResponse(rsp *http.Response) (*GetSignInResponse, error) {
 		}
 		response.JSON200 = &dest
 
+	}
+
+	return response, nil
+}
+
+// ParseSkipLeadResponse parses an HTTP response from a SkipLeadWithResponse call
+func ParseSkipLeadResponse(rsp *http.Response) (*SkipLeadResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &SkipLeadResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
 	}
 
 	return response, nil

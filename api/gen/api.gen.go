@@ -52,6 +52,27 @@ func (e Action) Valid() bool {
 	}
 }
 
+// Defines values for AdjudicationAttention.
+const (
+	AdjudicationAttentionDismissed AdjudicationAttention = "dismissed"
+	AdjudicationAttentionRelease   AdjudicationAttention = "release"
+	AdjudicationAttentionSkipped   AdjudicationAttention = "skipped"
+)
+
+// Valid indicates whether the value is a known member of the AdjudicationAttention enum.
+func (e AdjudicationAttention) Valid() bool {
+	switch e {
+	case AdjudicationAttentionDismissed:
+		return true
+	case AdjudicationAttentionRelease:
+		return true
+	case AdjudicationAttentionSkipped:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for AlertCondition.
 const (
 	AlertConditionAfterQuestion AlertCondition = "after_question"
@@ -613,6 +634,33 @@ func (e EntryInputStatus) Valid() bool {
 	}
 }
 
+// Defines values for EntryNowEnded.
+const (
+	EntryNowEndedErased    EntryNowEnded = "erased"
+	EntryNowEndedExpired   EntryNowEnded = "expired"
+	EntryNowEndedRemoved   EntryNowEnded = "removed"
+	EntryNowEndedSuspended EntryNowEnded = "suspended"
+	EntryNowEndedWithdrawn EntryNowEnded = "withdrawn"
+)
+
+// Valid indicates whether the value is a known member of the EntryNowEnded enum.
+func (e EntryNowEnded) Valid() bool {
+	switch e {
+	case EntryNowEndedErased:
+		return true
+	case EntryNowEndedExpired:
+		return true
+	case EntryNowEndedRemoved:
+		return true
+	case EntryNowEndedSuspended:
+		return true
+	case EntryNowEndedWithdrawn:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for EntrySourceFormat.
 const (
 	EntrySourceFormatFtm  EntrySourceFormat = "ftm"
@@ -817,6 +865,66 @@ func (e FamilyPart) Valid() bool {
 	case FamilyPartGiven:
 		return true
 	case FamilyPartSurname:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for FieldComparisonAgreement.
+const (
+	FieldComparisonAgreementDifferent FieldComparisonAgreement = "different"
+	FieldComparisonAgreementSame      FieldComparisonAgreement = "same"
+	FieldComparisonAgreementSimilar   FieldComparisonAgreement = "similar"
+	FieldComparisonAgreementUnknown   FieldComparisonAgreement = "unknown"
+)
+
+// Valid indicates whether the value is a known member of the FieldComparisonAgreement enum.
+func (e FieldComparisonAgreement) Valid() bool {
+	switch e {
+	case FieldComparisonAgreementDifferent:
+		return true
+	case FieldComparisonAgreementSame:
+		return true
+	case FieldComparisonAgreementSimilar:
+		return true
+	case FieldComparisonAgreementUnknown:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for FieldComparisonField.
+const (
+	FieldComparisonFieldBirth       FieldComparisonField = "birth"
+	FieldComparisonFieldBirthPlace  FieldComparisonField = "birth_place"
+	FieldComparisonFieldDocument    FieldComparisonField = "document"
+	FieldComparisonFieldFather      FieldComparisonField = "father"
+	FieldComparisonFieldMother      FieldComparisonField = "mother"
+	FieldComparisonFieldName        FieldComparisonField = "name"
+	FieldComparisonFieldNationality FieldComparisonField = "nationality"
+	FieldComparisonFieldSex         FieldComparisonField = "sex"
+)
+
+// Valid indicates whether the value is a known member of the FieldComparisonField enum.
+func (e FieldComparisonField) Valid() bool {
+	switch e {
+	case FieldComparisonFieldBirth:
+		return true
+	case FieldComparisonFieldBirthPlace:
+		return true
+	case FieldComparisonFieldDocument:
+		return true
+	case FieldComparisonFieldFather:
+		return true
+	case FieldComparisonFieldMother:
+		return true
+	case FieldComparisonFieldName:
+		return true
+	case FieldComparisonFieldNationality:
+		return true
+	case FieldComparisonFieldSex:
 		return true
 	default:
 		return false
@@ -1759,6 +1867,27 @@ func (e Consistency) Valid() bool {
 	}
 }
 
+// Defines values for GetHandoverParamsLanguage.
+const (
+	GetHandoverParamsLanguageEn GetHandoverParamsLanguage = "en"
+	GetHandoverParamsLanguageFr GetHandoverParamsLanguage = "fr"
+	GetHandoverParamsLanguagePt GetHandoverParamsLanguage = "pt"
+)
+
+// Valid indicates whether the value is a known member of the GetHandoverParamsLanguage enum.
+func (e GetHandoverParamsLanguage) Valid() bool {
+	switch e {
+	case GetHandoverParamsLanguageEn:
+		return true
+	case GetHandoverParamsLanguageFr:
+		return true
+	case GetHandoverParamsLanguagePt:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for CountAlertsParamsConsistency.
 const (
 	CountAlertsParamsConsistencyLeader CountAlertsParamsConsistency = "leader"
@@ -2220,6 +2349,12 @@ type Action string
 type Adjudication struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
+	// Attention Why the second line must look although no referral waits. `release`: the entry ended while
+	// somebody was waiting (for an hour) or held (for 72 hours, or until the measure `released`).
+	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
+	// the same verdict to agree, or `possible` to reopen it.
+	Attention AdjudicationAttention `json:"attention,omitempty,omitzero"`
+
 	// Awaits Somebody has confirmed; another person must.
 	Awaits    bool           `json:"awaits"`
 	Band      CandidateBand  `json:"band"`
@@ -2239,6 +2374,11 @@ type Adjudication struct {
 
 	// EntryName The entry's first name as it is now, for readers who may see it.
 	EntryName string `json:"entry_name,omitempty,omitzero"`
+
+	// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
+	// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
+	// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+	EntryNow *EntryNow `json:"entry_now,omitempty"`
 
 	// FollowUps What was done after the hit, oldest first.
 	FollowUps []FollowUp `json:"follow_ups,omitempty,omitzero"`
@@ -2268,6 +2408,12 @@ type Adjudication struct {
 	Status Verdict       `json:"status"`
 	Steps  []VerdictStep `json:"steps"`
 }
+
+// AdjudicationAttention Why the second line must look although no referral waits. `release`: the entry ended while
+// somebody was waiting (for an hour) or held (for 72 hours, or until the measure `released`).
+// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
+// the same verdict to agree, or `possible` to reopen it.
+type AdjudicationAttention string
 
 // AdjudicationList defines model for AdjudicationList.
 type AdjudicationList struct {
@@ -2375,6 +2521,9 @@ type AlertTally struct {
 
 // Attachment defines model for Attachment.
 type Attachment struct {
+	// Comparison The traveller beside what the reader may see of the entry now.
+	Comparison []FieldComparison `json:"comparison,omitempty,omitzero"`
+
 	// KeepUntil It is erased then at the latest, as the record stands now.
 	KeepUntil time.Time `json:"keep_until,omitempty,omitzero"`
 
@@ -3620,6 +3769,37 @@ type EntryList struct {
 	Truncated bool `json:"truncated,omitempty,omitzero"`
 }
 
+// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
+// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
+// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+type EntryNow struct {
+	Action Action `json:"action,omitempty,omitzero"`
+
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice,omitempty,omitzero"`
+
+	// Changed The entry has changed since the search.
+	Changed bool `json:"changed,omitempty,omitzero"`
+
+	// Changes What changed, if this cluster owns the entry. Officers get the names of the fields that a lead shows, without values.
+	Changes []FieldChange `json:"changes,omitempty,omitzero"`
+	Contact string        `json:"contact,omitempty,omitzero"`
+
+	// Ended `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list.
+	Ended EntryNowEnded `json:"ended,omitempty,omitzero"`
+
+	// Faces The ids of the entry's faces, if the reader may see photos.
+	Faces []string `json:"faces,omitempty,omitzero"`
+	Stamp Stamp    `json:"stamp"`
+
+	// Unknown This node does not have the entry, which may be a provisional one at another node.
+	Unknown  bool            `json:"unknown,omitempty,omitzero"`
+	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
+}
+
+// EntryNowEnded `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list.
+type EntryNowEnded string
+
 // EntryPatch Any of the fields of `EntryInput` but `faces`; null clears an optional one. The result must be a whole valid `EntryInput`.
 type EntryPatch = map[string]any
 
@@ -4194,6 +4374,21 @@ type FieldChange struct {
 	Field  string      `json:"field"`
 }
 
+// FieldComparison One field of the traveller beside the entry's. A field that neither has is left out.
+type FieldComparison struct {
+	// Agreement `unknown`: one side has nothing to compare.
+	Agreement FieldComparisonAgreement `json:"agreement"`
+	Entry     []string                 `json:"entry,omitempty,omitzero"`
+	Field     FieldComparisonField     `json:"field"`
+	Traveller []string                 `json:"traveller,omitempty,omitzero"`
+}
+
+// FieldComparisonAgreement `unknown`: one side has nothing to compare.
+type FieldComparisonAgreement string
+
+// FieldComparisonField defines model for FieldComparison.Field.
+type FieldComparisonField string
+
 // FieldGroup A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other.
 type FieldGroup string
 
@@ -4613,8 +4808,11 @@ type Lead struct {
 	Models    StringMap         `json:"models"`
 
 	// Mrz What the machine-readable zone says, and which check digits hold. In a problem only `format` and `checks`.
-	Mrz            MrzResult      `json:"mrz,omitempty,omitzero"`
-	Notice         string         `json:"notice"`
+	Mrz    MrzResult `json:"mrz,omitempty,omitzero"`
+	Notice string    `json:"notice"`
+
+	// OpenReferrals Those of the last 12 hours on these candidates or documents. An edge post needs its link for them.
+	OpenReferrals  []OpenReferral `json:"open_referrals,omitempty,omitzero"`
 	OperatingPoint OperatingPoint `json:"operating_point"`
 
 	// Outcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
@@ -5334,6 +5532,15 @@ type Node struct {
 // NodeRole defines model for NodeRole.
 type NodeRole string
 
+// OpenReferral A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
+type OpenReferral struct {
+	// Colleague Another account searched.
+	Colleague  bool      `json:"colleague,omitempty,omitzero"`
+	EntryId    EntryId   `json:"entry_id"`
+	Id         EntryId   `json:"id"`
+	SearchedAt time.Time `json:"searched_at"`
+}
+
 // OperatingPoint defines model for OperatingPoint.
 type OperatingPoint struct {
 	Calibration string `json:"calibration"`
@@ -6028,7 +6235,7 @@ type Reencoding struct {
 // runs an older release (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
 type ReencodingState string
 
-// Referral What the account that searched may know of an adjudication.
+// Referral What the account that searched may know of an adjudication. Once the entry has ended, even a hit reads `inconclusive`.
 type Referral struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice"`
@@ -6037,16 +6244,27 @@ type Referral struct {
 	Awaits    bool      `json:"awaits"`
 	ChangedAt time.Time `json:"changed_at"`
 
+	// Colleague Another account of this post searched, and the entry has ended since.
+	Colleague bool `json:"colleague,omitempty,omitzero"`
+
 	// Document The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
 	Document ReferredDocument `json:"document,omitempty,omitzero"`
 	EntryId  EntryId          `json:"entry_id"`
 
-	// EntryName As a lead shows it; absent once the entry has ended.
-	EntryName string  `json:"entry_name,omitempty,omitzero"`
-	Id        EntryId `json:"id"`
+	// EntryName As a lead shows it; once the entry has ended, only beside the advice to release.
+	EntryName string `json:"entry_name,omitempty,omitzero"`
+
+	// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
+	// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
+	// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+	EntryNow *EntryNow `json:"entry_now,omitempty"`
+	Id       EntryId   `json:"id"`
 
 	// Measure What was done after a hit.
-	Measure    Measure   `json:"measure,omitempty,omitzero"`
+	Measure Measure `json:"measure,omitempty,omitzero"`
+
+	// Receipt Present while the record awaits this account's confirmation. It serves as the lead's receipt.
+	Receipt    string    `json:"receipt,omitempty,omitzero"`
 	SearchedAt time.Time `json:"searched_at"`
 
 	// Status What became of a candidate; a confirmed one is a hit.
@@ -6703,6 +6921,12 @@ type SignInWays struct {
 	Provider string `json:"provider,omitempty,omitzero"`
 }
 
+// SkipInput defines model for SkipInput.
+type SkipInput struct {
+	EntryIds []EntryId `json:"entry_ids"`
+	Receipt  string    `json:"receipt"`
+}
+
 // Snapshot The last snapshot that this node wrote; absent when it wrote none since it started.
 type Snapshot struct {
 	At    time.Time `json:"at"`
@@ -7081,7 +7305,7 @@ type VerdictStep struct {
 	// Kept It was given at a post that was cut off; `at` is that post's clock.
 	Kept bool `json:"kept"`
 
-	// Late Others had decided when it arrived; it changed nothing.
+	// Late Others had decided, or the entry had ended, when it arrived; it changed nothing.
 	Late bool   `json:"late"`
 	Note string `json:"note,omitempty,omitzero"`
 	Post string `json:"post,omitempty,omitzero"`
@@ -7100,9 +7324,14 @@ type VerdictTaken struct {
 	AttachToken string `json:"attach_token,omitempty,omitzero"`
 
 	// Awaits Another person must confirm.
-	Awaits bool    `json:"awaits"`
-	Id     EntryId `json:"id"`
-	Index  int64   `json:"index,omitempty,omitzero"`
+	Awaits bool `json:"awaits"`
+
+	// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
+	// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
+	// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+	EntryNow *EntryNow `json:"entry_now,omitempty"`
+	Id       EntryId   `json:"id"`
+	Index    int64     `json:"index,omitempty,omitzero"`
 
 	// Kept The link is down: this node sends the verdict on later.
 	Kept     bool `json:"kept"`
@@ -7306,6 +7535,9 @@ type ListAdjudicationsParams struct {
 	// Status Only records that stand so; `possible` is the queue of the second line.
 	Status Verdict `form:"status,omitempty" json:"status,omitempty,omitzero"`
 
+	// Attention Only records with `attention` that changed in the last 30 days.
+	Attention bool `form:"attention,omitempty" json:"attention,omitempty,omitzero"`
+
 	// EntryId Only those on this entry.
 	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
 
@@ -7357,6 +7589,18 @@ type AddFollowUpParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
+
+// GetHandoverParams defines parameters for GetHandover.
+type GetHandoverParams struct {
+	// Recipient The office that gets the page.
+	Recipient string `form:"recipient" json:"recipient"`
+
+	// Language The page's language.
+	Language GetHandoverParamsLanguage `form:"language,omitempty" json:"language,omitempty,omitzero"`
+}
+
+// GetHandoverParamsLanguage defines parameters for GetHandover.
+type GetHandoverParamsLanguage string
 
 // DecideAdjudicationParams defines parameters for DecideAdjudication.
 type DecideAdjudicationParams struct {
@@ -8389,6 +8633,9 @@ type EndProviderSessionsFormdataRequestBody EndProviderSessionsFormdataBody
 // SetSharingPolicyJSONRequestBody defines body for SetSharingPolicy for application/json ContentType.
 type SetSharingPolicyJSONRequestBody = SharingPolicy
 
+// SkipLeadJSONRequestBody defines body for SkipLead for application/json ContentType.
+type SkipLeadJSONRequestBody = SkipInput
+
 // OpenSubjectRequestJSONRequestBody defines body for OpenSubjectRequest for application/json ContentType.
 type OpenSubjectRequestJSONRequestBody = SubjectRequestInput
 
@@ -8451,6 +8698,9 @@ type ServerInterface interface {
 	// AddFollowUp Record what followed a hit
 	// (POST /v1/adjudications/{adjudication}/follow-ups)
 	AddFollowUp(ctx echo.Context, adjudication AdjudicationId, params AddFollowUpParams) error
+	// GetHandover The page that goes with a person who is handed over
+	// (GET /v1/adjudications/{adjudication}/handover)
+	GetHandover(ctx echo.Context, adjudication AdjudicationId, params GetHandoverParams) error
 	// DecideAdjudication Decide as the second line
 	// (POST /v1/adjudications/{adjudication}/verdicts)
 	DecideAdjudication(ctx echo.Context, adjudication AdjudicationId, params DecideAdjudicationParams) error
@@ -8805,6 +9055,9 @@ type ServerInterface interface {
 	// GetSignIn How one signs in here
 	// (GET /v1/sign-in)
 	GetSignIn(ctx echo.Context) error
+	// SkipLead Say that a lead was left without a verdict
+	// (POST /v1/skipped-leads)
+	SkipLead(ctx echo.Context) error
 	// GetStatistics Searches, leads and verdicts per post and month
 	// (GET /v1/statistics)
 	GetStatistics(ctx echo.Context, params GetStatisticsParams) error
@@ -8909,6 +9162,13 @@ func (w *ServerInterfaceWrapper) ListAdjudications(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "status", ctx.QueryParams(), &params.Status, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter status: %s", err))
+	}
+
+	// ------------- Optional query parameter "attention" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "attention", ctx.QueryParams(), &params.Attention, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter attention: %s", err))
 	}
 
 	// ------------- Optional query parameter "entry_id" -------------
@@ -9186,6 +9446,38 @@ func (w *ServerInterfaceWrapper) AddFollowUp(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.AddFollowUp(ctx, adjudication, params)
+	return err
+}
+
+// GetHandover converts echo context to params.
+func (w *ServerInterfaceWrapper) GetHandover(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "adjudication" -------------
+	var adjudication AdjudicationId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "adjudication", ctx.Param("adjudication"), &adjudication, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter adjudication: %s", err))
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params GetHandoverParams
+	// ------------- Required query parameter "recipient" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, true, "recipient", ctx.QueryParams(), &params.Recipient, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter recipient: %s", err))
+	}
+
+	// ------------- Optional query parameter "language" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "language", ctx.QueryParams(), &params.Language, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter language: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.GetHandover(ctx, adjudication, params)
 	return err
 }
 
@@ -12145,6 +12437,15 @@ func (w *ServerInterfaceWrapper) GetSignIn(ctx echo.Context) error {
 	return err
 }
 
+// SkipLead converts echo context to params.
+func (w *ServerInterfaceWrapper) SkipLead(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.SkipLead(ctx)
+	return err
+}
+
 // GetStatistics converts echo context to params.
 func (w *ServerInterfaceWrapper) GetStatistics(ctx echo.Context) error {
 	var err error
@@ -12607,6 +12908,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/clearance/withdraw", wrapper.WithdrawClearance, options.OperationMiddlewares["withdrawClearance"]...)
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/dossier", wrapper.ExportDossier, options.OperationMiddlewares["exportDossier"]...)
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/follow-ups", wrapper.AddFollowUp, options.OperationMiddlewares["addFollowUp"]...)
+	router.GET(options.BaseURL+"/v1/adjudications/:adjudication/handover", wrapper.GetHandover, options.OperationMiddlewares["getHandover"]...)
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/verdicts", wrapper.DecideAdjudication, options.OperationMiddlewares["decideAdjudication"]...)
 	router.GET(options.BaseURL+"/v1/adjudications/stream", wrapper.FollowAdjudications, options.OperationMiddlewares["followAdjudications"]...)
 	router.GET(options.BaseURL+"/v1/alert-counts", wrapper.CountAlerts, options.OperationMiddlewares["countAlerts"]...)
@@ -12726,6 +13028,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/sharing-policy", wrapper.GetSharingPolicy, options.OperationMiddlewares["getSharingPolicy"]...)
 	router.PUT(options.BaseURL+"/v1/sharing-policy", wrapper.SetSharingPolicy, options.OperationMiddlewares["setSharingPolicy"]...)
 	router.GET(options.BaseURL+"/v1/sign-in", wrapper.GetSignIn, options.OperationMiddlewares["getSignIn"]...)
+	router.POST(options.BaseURL+"/v1/skipped-leads", wrapper.SkipLead, options.OperationMiddlewares["skipLead"]...)
 	router.GET(options.BaseURL+"/v1/statistics", wrapper.GetStatistics, options.OperationMiddlewares["getStatistics"]...)
 	router.GET(options.BaseURL+"/v1/subject-requests", wrapper.ListSubjectRequests, options.OperationMiddlewares["listSubjectRequests"]...)
 	router.POST(options.BaseURL+"/v1/subject-requests", wrapper.OpenSubjectRequest, options.OperationMiddlewares["openSubjectRequest"]...)
@@ -13081,6 +13384,35 @@ func (response AddFollowUp200JSONResponse) VisitAddFollowUpResponse(w http.Respo
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(200)
 	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetHandoverRequestObject struct {
+	Adjudication AdjudicationId `json:"adjudication"`
+	Params       GetHandoverParams
+}
+
+type GetHandoverResponseObject interface {
+	VisitGetHandoverResponse(w http.ResponseWriter) error
+}
+
+type GetHandover200TexthtmlResponse struct {
+	Body          io.Reader
+	ContentLength int64
+}
+
+func (response GetHandover200TexthtmlResponse) VisitGetHandoverResponse(w http.ResponseWriter) error {
+
+	w.Header().Set("Content-Type", "text/html")
+	if response.ContentLength != 0 {
+		w.Header().Set("Content-Length", fmt.Sprint(response.ContentLength))
+	}
+	w.WriteHeader(200)
+
+	if closer, ok := response.Body.(io.ReadCloser); ok {
+		defer closer.Close()
+	}
+	_, err := io.Copy(w, response.Body)
 	return err
 }
 
@@ -15725,6 +16057,22 @@ func (response GetSignIn200JSONResponse) VisitGetSignInResponse(w http.ResponseW
 	return err
 }
 
+type SkipLeadRequestObject struct {
+	Body *SkipLeadJSONRequestBody
+}
+
+type SkipLeadResponseObject interface {
+	VisitSkipLeadResponse(w http.ResponseWriter) error
+}
+
+type SkipLead204Response struct {
+}
+
+func (response SkipLead204Response) VisitSkipLeadResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
 type GetStatisticsRequestObject struct {
 	Params GetStatisticsParams
 }
@@ -16152,6 +16500,9 @@ type StrictServerInterface interface {
 	// AddFollowUp Record what followed a hit
 	// (POST /v1/adjudications/{adjudication}/follow-ups)
 	AddFollowUp(ctx context.Context, request AddFollowUpRequestObject) (AddFollowUpResponseObject, error)
+	// GetHandover The page that goes with a person who is handed over
+	// (GET /v1/adjudications/{adjudication}/handover)
+	GetHandover(ctx context.Context, request GetHandoverRequestObject) (GetHandoverResponseObject, error)
 	// DecideAdjudication Decide as the second line
 	// (POST /v1/adjudications/{adjudication}/verdicts)
 	DecideAdjudication(ctx context.Context, request DecideAdjudicationRequestObject) (DecideAdjudicationResponseObject, error)
@@ -16506,6 +16857,9 @@ type StrictServerInterface interface {
 	// GetSignIn How one signs in here
 	// (GET /v1/sign-in)
 	GetSignIn(ctx context.Context, request GetSignInRequestObject) (GetSignInResponseObject, error)
+	// SkipLead Say that a lead was left without a verdict
+	// (POST /v1/skipped-leads)
+	SkipLead(ctx context.Context, request SkipLeadRequestObject) (SkipLeadResponseObject, error)
 	// GetStatistics Searches, leads and verdicts per post and month
 	// (GET /v1/statistics)
 	GetStatistics(ctx context.Context, request GetStatisticsRequestObject) (GetStatisticsResponseObject, error)
@@ -17006,6 +17360,32 @@ func (sh *strictHandler) AddFollowUp(ctx echo.Context, adjudication Adjudication
 		return err
 	} else if validResponse, ok := response.(AddFollowUpResponseObject); ok {
 		return validResponse.VisitAddFollowUpResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// GetHandover operation middleware
+func (sh *strictHandler) GetHandover(ctx echo.Context, adjudication AdjudicationId, params GetHandoverParams) error {
+	var request GetHandoverRequestObject
+
+	request.Adjudication = adjudication
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetHandover(ctx.Request().Context(), request.(GetHandoverRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetHandover")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(GetHandoverResponseObject); ok {
+		return validResponse.VisitGetHandoverResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}
@@ -21410,6 +21790,52 @@ func (sh *strictHandler) GetSignIn(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(GetSignInResponseObject); ok {
 		return validResponse.VisitGetSignInResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// SkipLead operation middleware
+func (sh *strictHandler) SkipLead(ctx echo.Context) error {
+	var request SkipLeadRequestObject
+
+	var body SkipLeadJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.SkipLead(ctx.Request().Context(), request.(SkipLeadRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "SkipLead")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(SkipLeadResponseObject); ok {
+		return validResponse.VisitSkipLeadResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

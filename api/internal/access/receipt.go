@@ -86,6 +86,14 @@ func (rc *Receipts) Issue(c *request.Call, l *watchlist.Lead) (string, error) {
 	return rc.sealReceipt(r)
 }
 
+// Reissue seals a new receipt for the caller's own referral, so that the caller can compare and confirm long after the search.
+func (rc *Receipts) Reissue(c *request.Call, r *watchlist.Referral) (string, error) {
+	d := &r.Details
+	again := rc.newReceipt(c, &watchlist.Lead{Query: d.Query, Stamp: watchlist.ListStamp{Node: d.Node}})
+	again.Shown = []receiptItem{{Entry: r.Entry, Revision: d.Revision, Band: d.Band}}
+	return rc.sealReceipt(again)
+}
+
 // makeDocumentItem returns what a record keeps of a reported document. The report's id takes the place of the entry's.
 func makeDocumentItem(f watchlist.DocumentFinding) receiptItem {
 	band := watchlist.BandStrong

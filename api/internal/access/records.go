@@ -29,14 +29,16 @@ const AboutDocumentDetail = "The record is about a reported document, not a list
 func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudication) gen.Adjudication {
 	out, isDocument := wire.AdjudicationOut(a), rs.IsAboutDocument(&a)
 	c.RecordSubject(a.Encounter.Entry, isDocument)
+	listing := rs.FindListing(&a.Encounter, a.Ended)
+	out.EntryNow = rs.DescribeListing(c, v, listing, a.Encounter.Revision)
+	out.Attention = gen.AdjudicationAttention(a.Attention(rs.Now().UnixMilli()))
 	switch {
 	case isDocument && auth.Allowed(c.Caller.Principal, auth.DocumentsRead):
 		out.Document = rs.DescribeDocument(a.Encounter.Entry)
 	case isDocument:
 		out.Document.ReportId = out.EntryId
 	case auth.Allowed(c.Caller.Principal, auth.EntriesRead):
-		e, _ := rs.Access.FindEntry(a.Encounter.Entry) // A record is shown without its name rather than not at all.
-		out.EntryName = VisibleName(v, e)
+		out.EntryName = VisibleName(v, listing.Entry)
 	}
 	out.SearchedByLogin = rs.findLogin(a.Encounter.By)
 	for i := range out.Steps {

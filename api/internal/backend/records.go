@@ -100,6 +100,23 @@ type JournalDisclosure struct {
 type Disclosure struct {
 	Record                watchlist.Adjudication
 	By, Recipient, Reason string
+	// WithTraveller adds the referred traveller, whom only the second line may see.
+	WithTraveller bool
+}
+
+// Handovers prepares a hit for the people who decide on it and for those who take the person over.
+type Handovers interface {
+	// Compare sets a traveller beside an entry, field by field.
+	Compare(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.FieldComparison
+	// MakePage returns the handover page as HTML.
+	MakePage(ctx context.Context, h Handover) ([]byte, error)
+}
+
+// Handover asks for a handover page. Entry is what the caller may see of the entry now, or nil if this node lacks it.
+type Handover struct {
+	Record                  watchlist.Adjudication
+	Entry                   *watchlist.Entry
+	By, Recipient, Language string
 }
 
 // CaseReader reads this node's copy of what has a deadline by law.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
-	"errors"
 	"strconv"
 	"strings"
 	"time"
@@ -31,6 +30,7 @@ type Handler struct {
 	Webhooks      backend.Webhooks
 	AuditReader   backend.AuditReader
 	Cluster       backend.ClusterInfo
+	Handovers     backend.Handovers
 	StreamLife    time.Duration
 	// ConvertToJPEG makes a photo that a browser can show.
 	ConvertToJPEG func(ctx context.Context, photo []byte) ([]byte, error)
@@ -39,103 +39,12 @@ type Handler struct {
 const (
 	// verdictTimeout is how long an officer waits for the cluster to take a verdict, before it is kept here.
 	verdictTimeout = 3 * time.Second
+	// catchUpTimeout is how long a node waits for the leader before it checks an entry.
+	catchUpTimeout = 2 * time.Second
 	// pollInterval bounds how often, and how seldom, a list that is waited for is read.
 	pollInterval = 500 * time.Millisecond
 	pollPause    = 50 * time.Millisecond
 )
-
-// verdictInput is what both operations that take a verdict have in common.
-type verdictInput struct {
-	verdict gen.Verdict
-	grounds []gen.Ground
-	note    string
-}
-
-// GiveVerdict records the verdict of a lead's reader on one of its candidates.
-func (h *Handler) GiveVerdict(ctx context.Context, req gen.GiveVerdictRequestObject) (gen.GiveVerdictResponseObject, error) {
-	in := req.Body
-	e, err := h.Receipts.Open(in.Receipt, watchlist.EntryID(in.EntryId))
-	if err != nil {
-		return nil, err
-	}
-	idem := request.NewIdempotency(req.Params.IdempotencyKey, "", in)
-	out, err := h.recordVerdict(ctx, e, verdictInput{in.Verdict, in.Grounds, in.Note}, idem)
-	return gen.GiveVerdict200JSONResponse(out), err
-}
-
-// DecideAdjudication records the verdict of somebody of the second line.
-func (h *Handler) DecideAdjudication(
-	ctx context.Context, req gen.DecideAdjudicationRequestObject,
-) (gen.DecideAdjudicationResponseObject, error) {
-	in := req.Body
-	a, err := h.Records.FindLatest(ctx, req.Adjudication)
-	if err != nil {
-		return nil, err
-	}
-	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, in)
-	out, err := h.recordVerdict(ctx, a.Encounter, verdictInput{in.Verdict, in.Grounds, in.Note}, idem)
-	return gen.DecideAdjudication200JSONResponse(out), err
-}
-
-// recordVerdict replicates a verdict. A verdict that can't be replicated is stored in the audit event, and the outbox retries it
-// from there.
-func (h *Handler) recordVerdict(
-	ctx context.Context, e watchlist.Encounter, in verdictInput, i request.Idempotency,
-) (out gen.VerdictTaken, err error) {
-	c := request.CallOf(ctx)
-	own, err := h.Cluster.Origin()
-	if err != nil {
-		return out, err
-	}
-	id := watchlist.NewAdjudicationID(own.Country, e.Query, e.Entry)
-	isDocument := h.Records.IsReport(e.Entry)
-	c.Event.Query, c.Event.Subject = e.Query, "adjudication:"+string(id)
-	c.RecordSubject(e.Entry, isDocument)
-	c.Event.Changes = []string{"verdict=" + string(in.verdict)}
-	if c.Caller.Machine {
-		return out, request.FailWithAdvice("people_only")
-	}
-	step := watchlist.VerdictStep{
-		Verdict: watchlist.Verdict(in.verdict), Grounds: wire.CastAll[watchlist.Ground](in.grounds), Note: strings.TrimSpace(in.note),
-		By: c.Caller.ID, Role: c.Caller.Role, Post: h.PostOf(c), At: h.Now().UnixMilli(),
-	}
-	if step.ID, err = h.DeriveID(c, i, "verdict"); err != nil {
-		return out, err
-	}
-	f := watchlist.Finding{Encounter: e, Step: &step}
-	if v := f.Validate(); len(v) > 0 {
-		return out, v
-	}
-	out.Id = string(id)
-	r, err := h.ProposeWithin(ctx, verdictTimeout, i, command.Adjudicate{Findings: []watchlist.Finding{f}})
-	switch {
-	case err == nil:
-		out.Status, out.Awaits, out.Index, out.Replayed = gen.Verdict(r.Status), r.Awaits, int64(r.Index), r.Replayed
-		out.Advice = nextStepOut(watchlist.Referral{Document: isDocument, Status: r.Status, Awaits: r.Awaits, Single: r.Single})
-		if r.Status == watchlist.VerdictPossible {
-			out.AttachToken = h.issueAttachToken(c, id, &e)
-		}
-		return out, nil
-	case !request.IsRetryable(err):
-		return out, explainVerdictRefusal(err)
-	}
-	step.Kept = true
-	c.Event.Findings = []watchlist.Finding{f}
-	out.Kept, out.Status = true, gen.Verdict(watchlist.VerdictPossible)
-	out.Advice = wire.AdviceOut(watchlist.KeptAdvice(step.Verdict, request.AsError(err).Code == "at_home"))
-	if step.Verdict == watchlist.VerdictPossible || step.Verdict == watchlist.VerdictConfirmed {
-		out.AttachToken = h.issueAttachToken(c, id, &e)
-	}
-	return out, nil
-}
-
-func explainVerdictRefusal(err error) error {
-	var refused *request.Error
-	if errors.As(err, &refused) && (refused.Code == "people_only" || refused.Code == "same_person" || refused.Code == "bad_transition") {
-		return request.FailWithAdvice(refused.Code)
-	}
-	return err
-}
 
 // GetAdjudication reads one record.
 func (h *Handler) GetAdjudication(ctx context.Context, req gen.GetAdjudicationRequestObject) (gen.GetAdjudicationResponseObject, error) {
@@ -165,6 +74,10 @@ func (h *Handler) ListAdjudications(
 	q := watchlist.AdjudicationQuery{
 		Newest: p.Since == "", Status: watchlist.Verdict(p.Status),
 		Entry: watchlist.EntryID(p.EntryId), Limit: cmp.Or(p.Limit, request.DefaultPage),
+	}
+	if p.Attention {
+		q.AttentionAt = h.Now().UnixMilli()
+		q.ChangedSince = q.AttentionAt - watchlist.WatchHit
 	}
 	from := p.Since
 	if q.Newest {
@@ -238,27 +151,6 @@ func (h *Handler) readVisibleRecords(v access.Visibility, q watchlist.Adjudicati
 		last := &page[len(page)-1]
 		q.From = watchlist.AdjudicationPlace{Index: last.Index, Place: last.Place}
 	}
-}
-
-// AddFollowUp records what was done after a hit.
-func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObject) (gen.AddFollowUpResponseObject, error) {
-	c := request.CallOf(ctx)
-	c.Event.Subject, c.Event.Changes = "adjudication:"+req.Adjudication, []string{"measure=" + string(req.Body.Measure)}
-	if c.Caller.Machine {
-		return nil, request.FailWithAdvice("people_only")
-	}
-	a, err := h.Records.FindLatest(ctx, req.Adjudication)
-	if err != nil {
-		return nil, err
-	}
-	c.Event.Query = a.Encounter.Query
-	c.RecordSubject(a.Encounter.Entry, h.Records.IsAboutDocument(&a))
-	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, req.Body)
-	r, err := h.Propose(ctx, idem, command.FollowUpAdd{Adjudication: a.ID, Measure: watchlist.Measure(req.Body.Measure)})
-	if request.HasCode(err, "bad_transition") {
-		return nil, request.FailDetail("not_confirmed", "Only a confirmed hit records what followed: decide first.")
-	}
-	return gen.AddFollowUp200JSONResponse{Id: req.Adjudication, Index: int64(r.Index), Replayed: r.Replayed}, err
 }
 
 // ClearTraveller remembers the traveller of a record as another person. The numbers of their documents end here: neither log, audit

@@ -99,8 +99,9 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 	out := gen.GetAttachment200JSONResponse{State: gen.AttachmentState(state)}
 	if a != nil {
 		out.KeepUntil, out.Traveller = wire.TimeAt(record.AttachmentUntil()), attachedTravellerOut(&a.Traveller)
+		out.Comparison, err = h.compareTraveller(c, &a.Traveller, &record)
 	}
-	return out, nil
+	return out, err
 }
 
 func attachedTravellerIn(in *gen.Traveller) watchlist.Traveller {
@@ -145,7 +146,7 @@ func (h *Handler) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRe
 	waiting, cancel := h.untilStopping(ctx)
 	defer cancel()
 	found, current, err := h.Referrals.Referrals(waiting, watchlist.ReferralQuery{
-		By: c.Caller.ID, Within: time.Duration(cmp.Or(p.Hours, shiftHours)) * time.Hour,
+		By: c.Caller.ID, Post: h.ColleaguesPost(c), Within: time.Duration(cmp.Or(p.Hours, shiftHours)) * time.Hour,
 		Seen: p.Seen, Wait: time.Duration(p.Wait) * time.Second,
 	})
 	if err != nil {
@@ -156,8 +157,12 @@ func (h *Handler) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRe
 		return nil, err
 	}
 	out := gen.ListMyReferrals200JSONResponse{
-		Items:   wire.Map(found, func(r watchlist.Referral) gen.Referral { return h.referralOut(v, r) }),
-		Version: watchlist.ReferralsVersion(found), Current: current,
+		Items: make([]gen.Referral, len(found)), Version: watchlist.ReferralsVersion(found), Current: current,
+	}
+	for i, r := range found {
+		if out.Items[i], err = h.referralOut(c, v, r); err != nil {
+			return nil, err
+		}
 	}
 	if p.Wait > 0 && out.Version == p.Seen {
 		c.Event.Kind = "" // Nothing new was disclosed, and the next request waits again.
@@ -181,18 +186,30 @@ func (h *Handler) untilStopping(ctx context.Context) (context.Context, context.C
 	return ctx, cancel
 }
 
-func (h *Handler) referralOut(v access.Visibility, r watchlist.Referral) gen.Referral {
-	out := gen.Referral{
+// referralOut converts a referral. One that may lead to a measure is checked against this node's list first.
+func (h *Handler) referralOut(c *request.Call, v access.Visibility, r watchlist.Referral) (out gen.Referral, err error) {
+	listing := h.Records.FindListing(&watchlist.Encounter{Entry: r.Entry, Node: r.Details.Node}, r.Details.Ended).ForCaller(c)
+	var now *gen.EntryNow
+	if r.Status == watchlist.VerdictPossible || r.Status == watchlist.VerdictConfirmed || r.Details.Ended != "" {
+		r.End(listing.Ended)
+		now = h.Records.DescribeListing(c, v, listing, r.Details.Revision)
+	}
+	out = gen.Referral{
 		Id: string(r.ID), EntryId: string(r.Entry), Status: gen.Verdict(r.Status), Awaits: r.Awaits, Measure: gen.Measure(r.Measure),
-		SearchedAt: wire.TimeAt(r.SearchedAt), ChangedAt: wire.TimeAt(r.ChangedAt),
+		SearchedAt: wire.TimeAt(r.SearchedAt), ChangedAt: wire.TimeAt(r.ChangedAt), EntryNow: now, Colleague: r.Details.Colleague,
 	}
 	if r.Document = r.Document || h.Records.IsReport(r.Entry); r.Document {
 		out.Document = h.Records.DescribeDocument(r.Entry)
-	} else if e, err := h.Access.FindEntry(r.Entry); err == nil && !e.Ended(h.Now().UnixMilli()) {
-		out.EntryName = access.VisibleName(v, e)
+	} else if now != nil || listing.Ended == "" {
+		out.EntryName = access.VisibleName(v, listing.Entry)
 	}
-	out.Advice = nextStepOut(r)
-	return out
+	if out.Advice = nextStepOut(r); now != nil {
+		out.Advice = cmp.Or(now.Advice, out.Advice)
+	}
+	if r.Details.Confirmable {
+		out.Receipt, err = h.Receipts.Reissue(c, &r)
+	}
+	return out, err
 }
 
 // nextStepOut returns the advice on what to do next about a referral.

@@ -1,11 +1,8 @@
 package list
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
-	"fmt"
 	"slices"
 	"strconv"
 	"time"
@@ -17,61 +14,13 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// difference is a field of gen.EntryInput, "faces" or "alert_override", in which two versions of an entry differ; a value is nil
-// where there is none.
-type difference struct {
-	field         string
-	before, after json.RawMessage
-}
-
-// diffEntries compares two versions of an entry, field by field in the order of names.
-func diffEntries(before, after *watchlist.Entry) ([]difference, error) {
-	was, err := encodeFields(before)
-	if err != nil {
-		return nil, err
-	}
-	is, err := encodeFields(after)
-	if err != nil {
-		return nil, err
-	}
-	var out []difference
-	for k, v := range is {
-		if !bytes.Equal(v, was[k]) {
-			out = append(out, difference{field: k, before: was[k], after: v})
-		}
-		delete(was, k)
-	}
-	for k, v := range was {
-		out = append(out, difference{field: k, before: v})
-	}
-	slices.SortFunc(out, func(a, b difference) int { return cmp.Compare(a.field, b.field) })
-	return out, nil
-}
-
-func encodeFields(e *watchlist.Entry) (map[string]json.RawMessage, error) {
-	faces := wire.Map(e.Faces, func(f watchlist.Face) string { return f.ID })
-	b, err := json.Marshal(struct {
-		gen.EntryInput
-		Faces    []string               `json:"faces,omitempty"`
-		Override gen.AlertOverrideState `json:"alert_override,omitempty"`
-	}{wire.EditableOut(e), faces, wire.OverrideOut(e).State})
-	out := map[string]json.RawMessage{}
-	if err == nil {
-		err = json.Unmarshal(b, &out)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("compare two versions of an entry: %w", err)
-	}
-	return out, nil
-}
-
 // listChangedFields names the fields in which two versions of an entry differ, for the audit log. The only value that it gives is
 // the status, which says nothing of the person.
 func listChangedFields(before, after *watchlist.Entry) ([]string, error) {
-	all, err := diffEntries(before, after)
+	all, err := wire.DiffEntries(before, after)
 	out := make([]string, len(all))
 	for i, d := range all {
-		if out[i] = d.field; d.field == "status" {
+		if out[i] = d.Field; d.Field == "status" {
 			out[i] += "=" + string(after.Status)
 		}
 	}
@@ -138,21 +87,7 @@ func changeOut(c *watchlist.EntryChange, after *watchlist.Entry) (gen.EntryChang
 	if c.Before == nil {
 		return out, nil
 	}
-	all, err := diffEntries(c.Before, after)
-	if err != nil {
-		return out, err
-	}
-	for _, d := range all {
-		f := gen.FieldChange{Field: d.field}
-		for raw, to := range map[*json.RawMessage]*any{&d.before: &f.Before, &d.after: &f.After} {
-			if *raw == nil {
-				continue
-			}
-			if err := json.Unmarshal(*raw, to); err != nil {
-				return out, fmt.Errorf("word a change: %w", err)
-			}
-		}
-		out.Fields = append(out.Fields, f)
-	}
-	return out, nil
+	var err error
+	out.Fields, err = wire.DiffEntries(c.Before, after)
+	return out, err
 }

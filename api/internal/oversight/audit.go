@@ -157,7 +157,7 @@ func auditOut(e watchlist.AuditEvent) gen.AuditEvent {
 		}),
 	}
 	for _, f := range e.Findings {
-		if f.Step == nil {
+		if f.Step == nil && f.Encounter.Discreet {
 			out.Withheld = append(out.Withheld, string(f.Encounter.Entry))
 		} else {
 			out.Kept = true
@@ -200,8 +200,10 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 		return nil, err // whose it was is erased with it
 	}
 	c.Event.Query, c.Event.Entries = a.Encounter.Query, []watchlist.EntryID{a.Encounter.Entry}
-	file, err := h.Evidence.Dossier(ctx,
-		backend.Disclosure{Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason})
+	file, err := h.Evidence.Dossier(ctx, backend.Disclosure{
+		Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason,
+		WithTraveller: a.Status == watchlist.VerdictConfirmed && c.Caller.Role.SecondLine(),
+	})
 	if err != nil {
 		return nil, err
 	}

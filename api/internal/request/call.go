@@ -151,3 +151,11 @@ func (c *Call) RecordBatch(batch string, dry bool) {
 		c.Event.Changes = []string{"dry_run"}
 	}
 }
+
+// ColleaguesPost returns the post whose referrals the caller hears of, or "" for an API key.
+func (env *Env) ColleaguesPost(c *Call) string {
+	if c.Caller.Machine {
+		return ""
+	}
+	return env.PostOf(c)
+}

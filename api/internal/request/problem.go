@@ -84,6 +84,7 @@ var problemKinds = map[string]problemKind{
 	"list_too_large":  {413, "The list is too large", "errors names the limit.", 0},
 	"duplicate_face": {409, "Face already enrolled", "The entry has this very photo or template: " +
 		"another photo of the person adds something.", 0},
+	"entry_ended": {409, "The entry has ended", "No measure may rest on it: release the traveller, and record that.", 0},
 	"not_confirmed": {409, "Nobody has confirmed it", "The record is no hit, and the file holds a listed person's data. " +
 		"Ask for it with unconfirmed if a court looks into a mistake.", 0},
 	"bad_transition":    {409, "The lifecycle doesn't allow it", "What is withdrawn stays withdrawn; an entry can't go back to draft.", 0},

@@ -32,6 +32,7 @@ type Handler struct {
 	Cases     backend.CaseReader
 	Pages     backend.PageReader
 	Forecasts backend.AlertForecaster
+	Referrals backend.Referrals
 }
 
 // DefaultLimit is how many candidates a lead has at most unless the request says otherwise.
@@ -75,6 +76,7 @@ func (h *Handler) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 	if hasChip(in.Chip) {
 		out.Chip = makeChipNotice()
 	}
+	out.OpenReferrals = h.findOpenReferrals(ctx, out)
 	return gen.Match200JSONResponse(*out), nil
 }
 

@@ -1,0 +1,76 @@
+package hits
+
+import (
+	"bytes"
+	"context"
+
+	"vigie/api/gen"
+	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+)
+
+// handoverPolicy lets the page have its own styles and embedded photos, and nothing else.
+const handoverPolicy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'none'"
+
+// GetHandover makes the page that goes with a person who is handed over.
+func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObject) (gen.GetHandoverResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.Event.Subject, c.Event.Recipient = "adjudication:"+req.Adjudication, req.Params.Recipient
+	if c.Caller.Machine {
+		return nil, request.FailDetail("people_only", "Only a person of the second line prints a handover: sign in with an account.")
+	}
+	a, err := h.Records.FindLatest(ctx, req.Adjudication)
+	if err != nil {
+		return nil, err
+	}
+	listing := h.checkListing(ctx, &a.Encounter)
+	a, err = h.Records.Find(ctx, req.Adjudication) // The node may have caught up with a verdict or a measure.
+	switch {
+	case err != nil:
+		return nil, err
+	case h.Handovers == nil:
+		return nil, request.FailDetail("not_found", "This server makes no handover pages.")
+	case h.Records.IsAboutDocument(&a):
+		return nil, request.FailDetail("bad_transition", access.AboutDocumentDetail)
+	case a.Status != watchlist.VerdictConfirmed:
+		return nil, request.FailDetail("not_confirmed", "Only a confirmed hit is handed over: decide first.")
+	}
+	c.Event.Query, c.Event.Entries = a.Encounter.Query, []watchlist.EntryID{a.Encounter.Entry}
+	a.End(listing.Ended, h.Now().UnixMilli())
+	entry, err := h.limitEntry(c, listing.Entry)
+	if err != nil {
+		return nil, err
+	}
+	page, err := h.Handovers.MakePage(ctx, backend.Handover{
+		Record: a, Entry: entry, By: c.Caller.ID, Recipient: req.Params.Recipient, Language: string(req.Params.Language),
+	})
+	c.Headers["Content-Security-Policy"] = handoverPolicy
+	return gen.GetHandover200TexthtmlResponse{Body: bytes.NewReader(page), ContentLength: int64(len(page))}, err
+}
+
+// limitEntry returns what the caller's service may see of an entry, which may be nil. As in a lead, the core is always shown.
+func (h *Handler) limitEntry(c *request.Call, e *watchlist.Entry) (*watchlist.Entry, error) {
+	v, err := h.Access.VisibilityOf(c)
+	if err != nil || e == nil {
+		return nil, err
+	}
+	shown := []watchlist.Candidate{{Entry: e}}
+	v.LimitCandidates(c, shown)
+	return shown[0].Entry, nil
+}
+
+// compareTraveller sets a traveller beside the visible part of a record's entry.
+func (h *Handler) compareTraveller(c *request.Call, t *watchlist.Traveller, a *watchlist.Adjudication) ([]gen.FieldComparison, error) {
+	entry, err := h.limitEntry(c, h.Records.FindListing(&a.Encounter, a.Ended).Entry)
+	if entry == nil || h.Handovers == nil {
+		return nil, err
+	}
+	return wire.Map(h.Handovers.Compare(t, entry), func(f watchlist.FieldComparison) gen.FieldComparison {
+		return gen.FieldComparison{
+			Field: gen.FieldComparisonField(f.Field), Traveller: f.Traveller, Entry: f.Entry, Agreement: gen.FieldComparisonAgreement(f.Agreement),
+		}
+	}), nil
+}

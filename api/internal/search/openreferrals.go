@@ -1,0 +1,43 @@
+package search
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+)
+
+const (
+	// openWithin is how far back open referrals are looked for.
+	openWithin = 12 * time.Hour
+	// openTimeout is how long a lead at an edge post waits for the home cluster, which has the records.
+	openTimeout = time.Second
+)
+
+// findOpenReferrals lists the undecided referrals from the caller's post on what a lead shows. The referred travellers are never
+// searched, so the officer decides whether this is the same person. A failure here must not cost the officer the lead.
+func (h *Handler) findOpenReferrals(ctx context.Context, lead *gen.Lead) (out []gen.OpenReferral) {
+	c := request.CallOf(ctx)
+	if lead.Receipt == "" || c.Caller.Machine {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, openTimeout)
+	defer cancel()
+	list, _, err := h.Referrals.Referrals(ctx, watchlist.ReferralQuery{By: c.Caller.ID, Post: h.PostOf(c), Within: openWithin, Open: true})
+	if err != nil {
+		h.Logger.Warn("the open referrals could not be read for a lead", "error", err)
+	}
+	for _, r := range list {
+		id := string(r.Entry)
+		shown := slices.ContainsFunc(lead.Candidates, func(x gen.Candidate) bool { return x.EntryId == id }) ||
+			slices.ContainsFunc(lead.Documents, func(x gen.DocumentFinding) bool { return x.ReportId == id })
+		if shown && r.Status == watchlist.VerdictPossible {
+			out = append(out, gen.OpenReferral{Id: string(r.ID), EntryId: id, SearchedAt: wire.TimeAt(r.SearchedAt), Colleague: r.Details.Colleague})
+		}
+	}
+	return out
+}

@@ -1,0 +1,51 @@
+package wire
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+
+	"vigie/api/gen"
+	"vigie/watchlist"
+)
+
+// DiffEntries compares two versions of an entry, in the order of the fields' names. The fields are those of gen.EntryInput, "faces"
+// and "alert_override".
+func DiffEntries(before, after *watchlist.Entry) ([]gen.FieldChange, error) {
+	was, err := encodeFields(before)
+	if err != nil {
+		return nil, err
+	}
+	is, err := encodeFields(after)
+	if err != nil {
+		return nil, err
+	}
+	either := maps.Clone(was)
+	maps.Copy(either, is)
+	out := []gen.FieldChange{}
+	for _, field := range slices.Sorted(maps.Keys(either)) {
+		if !reflect.DeepEqual(was[field], is[field]) {
+			out = append(out, gen.FieldChange{Field: field, Before: was[field], After: is[field]})
+		}
+	}
+	return out, nil
+}
+
+func encodeFields(e *watchlist.Entry) (map[string]any, error) {
+	faces := Map(e.Faces, func(f watchlist.Face) string { return f.ID })
+	b, err := json.Marshal(struct {
+		gen.EntryInput
+		Faces    []string               `json:"faces,omitempty"`
+		Override gen.AlertOverrideState `json:"alert_override,omitempty"`
+	}{EditableOut(e), faces, OverrideOut(e).State})
+	out := map[string]any{}
+	if err == nil {
+		err = json.Unmarshal(b, &out)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("compare two versions of an entry: %w", err)
+	}
+	return out, nil
+}
