@@ -8,10 +8,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"net/http"
+	"path"
 	"slices"
 	"time"
 
 	"vigie/cluster"
+	"vigie/models"
 	"vigie/watchlist"
 	"vigie/watchlist/plaintext"
 )
@@ -52,6 +55,8 @@ type Disclosed struct {
 type Hit struct {
 	Disclosed
 	Record watchlist.Adjudication `json:"record"`
+	// Stop is zero in the files of earlier releases.
+	Stop Stop `json:"traveller,omitzero"`
 	// Entry is the entry at Record.Encounter.Revision, without templates. It is nil if the entry can't be shown, and
 	// Absent then says why.
 	Entry  *watchlist.Entry `json:"entry,omitempty"`
@@ -80,6 +85,21 @@ type Measured struct {
 	Strangers int     `json:"stranger_pairs"`
 	FNMR      float64 `json:"fnmr"`
 	Mated     int     `json:"mated_pairs"`
+}
+
+// PoolFolds returns one row per group, from the rows of each fold. The test of all pairs has the same people as the two halves,
+// so the halves count only in a calibration without it.
+func PoolFolds(byFold map[string][]Measured) []Measured {
+	var parts []Measured
+	all := byFold[models.FoldAll]
+	for _, fold := range slices.Sorted(maps.Keys(byFold)) {
+		for _, p := range byFold[fold] {
+			if fold == models.FoldAll || !slices.ContainsFunc(all, func(m Measured) bool { return m.Group == p.Group }) {
+				parts = append(parts, p)
+			}
+		}
+	}
+	return Pool(parts)
 }
 
 // Pool merges the folds of each group. Every fold was measured on different people.
@@ -154,6 +174,9 @@ func Pack(h *Hit, files map[string][]byte, authority []byte, s Signer) ([]byte, 
 		all = map[string][]byte{}
 	}
 	all[pageFile] = page
+	for i, p := range h.Stop.Photos {
+		all[fmt.Sprintf("traveller/%d-%s.%s", i+1, p.Source, path.Base(http.DetectContentType(p.Image)))] = p.Image
+	}
 	return h.pack(caseFile, h, all, authority, s)
 }
 

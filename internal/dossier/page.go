@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"embed"
-	"encoding/base64"
 	"fmt"
 	"html/template"
 	"maps"
@@ -37,6 +36,11 @@ type hitView struct {
 	Gaps   []string // Gaps says what is missing from the logs.
 }
 
+// ComparedFaces reports whether the search had a face.
+func (v hitView) ComparedFaces() bool {
+	return v.Search != nil && slices.Contains(v.Search.Evidence, watchlist.EvidenceFace)
+}
+
 // PhotoFile returns the name of a photo within the archive.
 func PhotoFile(id watchlist.BlobID) string { return "photos/" + string(id) + ".jpg" }
 
@@ -55,7 +59,7 @@ func hitPage(h *Hit, files map[string][]byte) ([]byte, error) {
 	}
 	for _, f := range slices.Sorted(maps.Keys(files)) {
 		if strings.HasPrefix(f, "photos/") {
-			v.Photos = append(v.Photos, template.URL("data:image/jpeg;base64,"+base64.StdEncoding.EncodeToString(files[f])))
+			v.Photos = append(v.Photos, embedPhoto(files[f]))
 		}
 	}
 	return render("hit.tmpl", v, h.name)
@@ -108,12 +112,17 @@ func describeGaps(l *cluster.NodeEvidence, node string) (out []string) {
 // render executes a page's template. name maps an account id to the account's name.
 func render(page string, v any, name func(string) string) ([]byte, error) {
 	t, err := template.New(page).Funcs(template.FuncMap{
-		"name":  name,
-		"when":  func(ms int64) string { return formatTime(time.UnixMilli(ms)) },
-		"day":   formatTime,
-		"word":  Word,
-		"rate":  formatRate,
-		"short": func(s any) string { return fmt.Sprintf("%.13s", fmt.Sprint(s)) },
+		"name":    name,
+		"when":    func(ms int64) string { return formatTime(time.UnixMilli(ms)) },
+		"day":     formatTime,
+		"word":    Word,
+		"rate":    formatRate,
+		"photo":   embedPhoto,
+		"shorten": shorten,
+		"values":  joinValues,
+		"born":    func(b watchlist.Birth) string { return joinValues("birth", []string{formatBirth(b)}) },
+		"score":   func(x float64) string { return strings.Replace(fmt.Sprintf("%.2f", x), ".", ",", 1) },
+		"short":   func(s any) string { return fmt.Sprintf("%.13s", fmt.Sprint(s)) },
 	}).ParseFS(pages, page, "style.tmpl")
 	if err != nil {
 		return nil, fmt.Errorf("read the page %s: %w", page, err)
@@ -142,61 +151,4 @@ func formatRate(x float64) string {
 		return fmt.Sprintf("1 sur %.0f", 1/x)
 	}
 	return strings.Replace(fmt.Sprintf("%.1f %%", 100*x), ".", ",", 1)
-}
-
-// words maps the codes in records to French.
-var words = map[string]string{
-	"possible": "possible", "confirmed": "confirmé", "not_same_person": "pas la même personne", "inconclusive": "sans conclusion",
-	"face_compared": "visages comparés par une personne", "document_examined": "document examiné", "interview": "entretien",
-	"fingerprints": "empreintes", "owner_consulted": "propriétaire de la fiche consulté",
-	"weak": "faible", "strong": "forte", "face": "visage", "name": "nom", "birth": "naissance", "sex": "sexe",
-	"nationality": "nationalité", "document": "document",
-	"parents": "parents", "birth_place": "lieu de naissance", "warnings": "mises en garde", "contact": "qui appeler",
-	"armed": "armé", "violent": "violent", "escape_risk": "risque de fuite",
-	"officer": "agent", "supervisor": "deuxième ligne", "administrator": "administrateur", "auditor": "auditeur",
-	"partner": "partenaire", "node": "machine",
-	"smuggler": "passeur", "trafficker": "trafiquant", "document_fraud": "fraude documentaire", "facilitator": "complice",
-	"arrest": "arrêter", "refuse": "refuser l'entrée", "locate": "localiser", "discreet_check": "contrôle discret",
-	"inquiry_check": "contrôle d'investigation", "specific_check": "contrôle spécifique", "seize_document": "saisir le document",
-	"search": "recherche", "read": "consultation", "write": "modification", "export": "communication", "policy": "réglage",
-	"cluster": "exploitation", "alert": "alerte",
-	"us": "États-Unis", "us_black": "États-Unis, personnes noires", "west_african": "Afrique de l'Ouest",
-	"core": "mesure demandée", "identity": "identité", "templates": "gabarits de visage", "documents": "documents", "photo": "photos",
-	"case":         "affaire, faits et appréciations",
-	"border_check": "contrôle frontalier", "second_line_check": "deuxième ligne", "investigation": "enquête", "test": "essai",
-	"passport": "passeport", "identity_card": "carte d'identité", "residence_permit": "titre de séjour",
-	"visa": "visa", "driving_licence": "permis de conduire", "other": "autre document",
-	"match": "comparaison avec la liste", "getEntry": "fiche ouverte", "getFacePhoto": "photo regardée", "listEntries": "liste parcourue",
-	"searchEntries": "liste interrogée",
-	"createEntry":   "fiche créée", "replaceEntry": "fiche remplacée", "updateEntry": "fiche changée", "withdrawEntry": "fiche retirée",
-	"addFace": "photo ajoutée", "removeFace": "photo retirée",
-	"repairFace": "photo remise à l'endroit", "reencodeFaces": "gabarit complété par le second encodeur",
-	"importEntries": "import", "undoImport": "import annulé", "acceptProvisional": "fiche provisoire reprise",
-	"entryImpact": "effet de la fiche mesuré", "previewPartnerEntry": "aperçu pour un partenaire",
-	"giveVerdict": "verdict sur une piste", "decideAdjudication": "verdict sur le dossier", "getAdjudication": "dossier ouvert",
-	"listAdjudications": "dossiers parcourus",
-	"clearTraveller":    "voyageur écarté pour l'avenir", "withdrawClearance": "mise à l'écart retirée",
-	"exportDossier": "dossier communiqué", "exportAudit": "journal communiqué", "replaySearch": "recherche refaite",
-	"searchForSubject": "recherche pour une demande d'accès",
-	"listHitReports":   "rapports parcourus", "acknowledgeHitReport": "rapport accusé", "eraseRecords": "effacement",
-	"markCanary": "fiche-témoin", "watch": "surveillance des accès",
-	"decideAlertOverride": "décision sur l'alerte au nom seul", "alert_override": "alerte au nom seul",
-	"propose": "proposée", "approve": "approuvée", "withdraw": "retirée", "name_alerts_per_day": "fausses alertes attendues par jour",
-	"attachTraveller": "voyageur joint à la piste", "getAttachment": "voyageur de la piste regardé", "addFollowUp": "suite notée",
-	"listMyReferrals": "ses propres pistes parcourues", "getMyShift": "ses propres contrôles comptés",
-	"measure": "suite", "arrested": "arrêté", "refused": "entrée refusée", "handed_over": "remis à une autorité", "released": "relâché",
-	"attachment": "pièce jointe", "present": "présente", "absent": "absente", "unreachable": "injoignable", "erased": "effacée",
-	"liftStop": "arrêt d'un compte levé", "stop_lifted": "arrêt levé",
-	"listThumbnails": "vignette vue dans la liste", "matchManifest": "manifeste refusé",
-	"verdict": "verdict", "until": "jusqu'au", "misused_identity": "identité usurpée", "withdrawn": "retrait", "dry_run": "essai à blanc",
-}
-
-// Word returns the French for a code, or the code itself if it is unknown. A code may have a value, as in
-// "verdict=confirmed".
-func Word(code any) string {
-	s := fmt.Sprint(code)
-	if what, value, ok := strings.Cut(s, "="); ok {
-		return Word(what) + " : " + Word(value)
-	}
-	return cmp.Or(words[s], s)
 }

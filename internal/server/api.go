@@ -73,6 +73,7 @@ func (s *server) apiDeps() api.Deps {
 	deadlines.registerMetrics(s.metrics)
 	alerts := s.newAlertCounter()
 	alerts.registerMetrics(s.metrics)
+	evidence := evidenceAdapter{node, calibrations, s.names.index.Table}
 	return api.Deps{
 		Writer:       node,
 		Consistency:  node,
@@ -106,7 +107,8 @@ func (s *server) apiDeps() api.Deps {
 
 		Auditor:     s.auditor,
 		AuditReader: newAuditAdapter(node),
-		Evidence:    evidenceAdapter{node, calibrations},
+		Evidence:    evidence,
+		Handovers:   handoverAdapter{evidence},
 		Statistics:  statisticsAdapter{node},
 		Blobs:       photoAdapter{node.Blobs(), node},
 		Provisional: provisionalAdapter{node.Provisional(), node.Blobs()},

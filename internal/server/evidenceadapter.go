@@ -13,12 +13,15 @@ import (
 	"vigie/internal/galleries"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/names"
 )
 
 // evidenceAdapter implements api.Evidence: it assembles the signed files for a court.
 type evidenceAdapter struct {
 	node         *cluster.Node
 	calibrations galleries.Reports
+	// spellings returns the table of spelling families in force.
+	spellings func() *names.Table
 }
 
 // Dossier implements api.Evidence.
@@ -35,6 +38,9 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 	}
 	files := map[string][]byte{}
 	if err := a.addEntry(ctx, h, setup.Origin.Country, files); err != nil {
+		return nil, err
+	}
+	if h.Stop, err = a.describeStop(ctx, &h.Record, h.Entry, q.WithTraveller); err != nil {
 		return nil, err
 	}
 	people, version, err := findReferences(h)
@@ -58,6 +64,20 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 	}
 	h.Witnesses = a.node.Witnesses(ctx, h.Checkpoints())
 	return dossier.Pack(h, files, setup.CACert, a.node)
+}
+
+// describeStop fetches the referred traveller if asked to, and sets them beside the entry.
+func (a evidenceAdapter) describeStop(
+	ctx context.Context, record *watchlist.Adjudication, e *watchlist.Entry, withTraveller bool,
+) (dossier.Stop, error) {
+	if !withTraveller {
+		return dossier.NewStop(a.spellings(), record, nil, dossier.TravellerWithheld, e)
+	}
+	attachment, state, err := a.node.Attachment(ctx, record)
+	if err != nil {
+		return dossier.Stop{}, err
+	}
+	return dossier.NewStop(a.spellings(), record, attachment, state, e)
 }
 
 // newDisclosed returns the header that all files for a court share.
@@ -228,13 +248,13 @@ func (a evidenceAdapter) addCalibration(ctx context.Context, h *dossier.Hit, ver
 
 // groupErrorRates returns the error rates that were measured for a calibration, per group of people.
 func groupErrorRates(r api.CalibrationReport) []dossier.Measured {
-	out := make([]dossier.Measured, len(r.Folds))
-	for i, f := range r.Folds {
-		out[i] = dossier.Measured{
+	byFold := map[string][]dossier.Measured{}
+	for _, f := range r.Folds {
+		byFold[f.Fold] = append(byFold[f.Fold], dossier.Measured{
 			Group: f.Group, Persons: f.Persons, FMR: f.SharedFMR, Strangers: f.ImpostorPairs, FNMR: f.SharedFNMR, Mated: f.MatedPairs,
-		}
+		})
 	}
-	return dossier.Pool(out)
+	return dossier.PoolFolds(byFold)
 }
 
 // accountName returns the login or key label for an id, or the id itself if it is unknown.

@@ -1,0 +1,96 @@
+package dossier
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"vigie/watchlist"
+)
+
+// maxHandoverLines is how many confirmations, and how many measures, fit on the handover page.
+const maxHandoverLines = 3
+
+// Handover is the content of the one page that goes with a person who is handed over.
+type Handover struct {
+	// Language is "fr", "en" or "pt".
+	Language          string
+	Origin            watchlist.Origin
+	MadeAt            time.Time
+	MadeBy, Recipient string
+	Record            watchlist.Adjudication
+	Stop              Stop
+	// Entry is the entry as it is now, or nil. PhotoMissing tells that it has a photo which could not be fetched.
+	Entry        *watchlist.Entry
+	EntryPhoto   []byte
+	PhotoMissing bool
+	// Stale tells that the owner may have changed the entry since KnownAt, which is zero if the list's age is unknown.
+	Stale   bool
+	KnownAt time.Time
+}
+
+// Page renders the handover as HTML. name maps an account id to the account's name.
+func (h *Handover) Page(name func(string) string) ([]byte, error) {
+	return render("handover.tmpl", h, name)
+}
+
+func (h *Handover) chooseLanguage(texts [3]string) string {
+	return texts[max(0, slices.Index([]string{"fr", "en", "pt"}, h.Language))]
+}
+
+// Word returns a label or a code in the page's language.
+func (h *Handover) Word(code any) string {
+	return cmp.Or(h.chooseLanguage(handoverWords[fmt.Sprint(code)]), fmt.Sprint(code))
+}
+
+// Release returns the advice for a record whose entry has ended.
+func (h *Handover) Release() string {
+	a := watchlist.ReleaseAdvice(h.Record.Ended)
+	return h.chooseLanguage([3]string{a.French, a.English, a.Portuguese})
+}
+
+// Confirmations returns the last verdicts that made the hit.
+func (h *Handover) Confirmations() []watchlist.VerdictStep { return lastLines(h.listConfirmations()) }
+
+// Measures returns the last measures.
+func (h *Handover) Measures() []watchlist.FollowUp { return lastLines(h.Record.FollowUps) }
+
+// HasMore reports whether a confirmation or a measure did not fit.
+func (h *Handover) HasMore() bool {
+	return max(len(h.listConfirmations()), len(h.Record.FollowUps)) > maxHandoverLines
+}
+
+func (h *Handover) listConfirmations() []watchlist.VerdictStep {
+	return slices.DeleteFunc(slices.Clone(h.Record.Steps[h.Record.Round:]), func(s watchlist.VerdictStep) bool {
+		return s.Late || s.Verdict != watchlist.VerdictConfirmed
+	})
+}
+
+func lastLines[T any](all []T) []T { return all[max(0, len(all)-maxHandoverLines):] }
+
+// shorten puts a text on one line of at most limit characters, and marks the cut.
+func shorten(limit int, text string) string {
+	runes := []rune(strings.Join(strings.Fields(text), " "))
+	if len(runes) > limit {
+		return string(runes[:limit]) + " […]"
+	}
+	return string(runes)
+}
+
+var yearFirst = regexp.MustCompile(`\d{4}(-\d\d){1,2}`)
+
+// joinValues returns the values of a compared field as one text, with dates day first as elsewhere on the pages.
+func joinValues(field string, values []string) string {
+	text := strings.Join(values, " ; ")
+	if field != "birth" {
+		return text
+	}
+	return yearFirst.ReplaceAllStringFunc(text, func(date string) string {
+		parts := strings.Split(date, "-")
+		slices.Reverse(parts)
+		return strings.Join(parts, "/")
+	})
+}

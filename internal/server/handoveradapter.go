@@ -1,0 +1,74 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"vigie/api"
+	"vigie/internal/dossier"
+	"vigie/watchlist"
+)
+
+// handoverPhotoTimeout is how long a handover page waits for the entry's photo, which a partner may have to send first.
+const handoverPhotoTimeout = 10 * time.Second
+
+// handoverAdapter implements api.Handovers.
+type handoverAdapter struct{ evidence evidenceAdapter }
+
+// Compare implements api.Handovers.
+func (a handoverAdapter) Compare(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.FieldComparison {
+	return dossier.Compare(a.evidence.spellings(), t, e)
+}
+
+// MakePage implements api.Handovers.
+func (a handoverAdapter) MakePage(ctx context.Context, q api.Handover) ([]byte, error) {
+	node := a.evidence.node
+	setup, err := node.Registry().Cluster()
+	if err != nil {
+		return nil, err
+	}
+	h := &dossier.Handover{
+		Language: cmp.Or(q.Language, "fr"), Origin: setup.Origin, MadeAt: node.Now(), MadeBy: q.By, Recipient: q.Recipient,
+		Record: q.Record, Entry: q.Entry,
+	}
+	if h.Stop, err = a.evidence.describeStop(ctx, &h.Record, h.Entry, true); err != nil {
+		return nil, err
+	}
+	if h.Entry != nil {
+		a.addEntryPhoto(ctx, h)
+	}
+	noteListAge(h, node.Stamp())
+	return h.Page(a.evidence.accountName)
+}
+
+// addEntryPhoto adds the entry's newest photo that can be had. The page says so if there is one that can't.
+func (a handoverAdapter) addEntryPhoto(ctx context.Context, h *dossier.Handover) {
+	ctx, cancel := context.WithTimeout(ctx, handoverPhotoTimeout)
+	defer cancel()
+	for _, f := range slices.Backward(h.Entry.Faces) {
+		if f.Photo == "" {
+			continue
+		}
+		photo, err := a.evidence.node.Photo(ctx, h.Entry.ID, f.Photo)
+		if h.PhotoMissing = err != nil; err == nil {
+			h.EntryPhoto = photo
+			return
+		}
+	}
+}
+
+// noteListAge marks a page whose entry comes from a list that is cut off from its owner.
+func noteListAge(h *dossier.Handover, stamp watchlist.ListStamp) {
+	age := stamp.AgeMillis
+	h.Stale = !stamp.Connected || stamp.Diverged
+	for _, p := range stamp.Partners {
+		if p.Origin == h.Record.Encounter.Entry.Origin() {
+			age, h.Stale = max(age, p.AgeMillis), h.Stale || p.Late || p.Quarantine != ""
+		}
+	}
+	if known := h.MadeAt.UnixMilli() - age; known > 0 { // An unknown age is given as a hundred years.
+		h.KnownAt = time.UnixMilli(known)
+	}
+}
