@@ -28,6 +28,10 @@ func (p *Printer) writeLead(lead *client.Lead) {
 	for _, c := range lead.Candidates {
 		p.WriteCandidate(c, lead.Stamp.Partners)
 	}
+	for _, r := range lead.OpenReferrals {
+		p.Rowf("Already referred from this post at %s: record %s on entry %s. Refer again only if this is another traveller.",
+			FormatTime(r.SearchedAt), r.Id, r.EntryId)
+	}
 	if lead.Truncated {
 		p.Rowf("More candidates met the operating point: raise --limit to see them.")
 	}

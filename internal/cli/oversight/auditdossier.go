@@ -79,6 +79,8 @@ func verifyDossier(env *cli.Env, file, ca, identity, open string) error {
 		cli.Row(w, "ok", "whole and unchanged since "+cli.FormatTime(h.MadeAt))
 		if v.Hit != nil {
 			cli.Fieldf(w, "record", "%s, %s", v.Hit.Record.ID, v.Hit.Record.Status)
+			cli.OptionalField(w, "digest of the decision", v.Hit.Stop.RecordDigest)
+			cli.OptionalField(w, "digest of the traveller", v.Hit.Stop.TravellerDigest)
 		} else {
 			writeJournalScope(w, v.Journal)
 		}

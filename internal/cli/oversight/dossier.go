@@ -128,12 +128,13 @@ func fetchFigures(
 
 func toCalibrationFacts(c *client.Calibration) dossier.Calibration {
 	out := dossier.Calibration{Version: c.Version, Model: c.Report.Model}
+	byFold := map[string][]dossier.Measured{}
 	for _, f := range c.Report.Folds {
-		out.Groups = append(out.Groups, dossier.Measured{
+		byFold[f.Fold] = append(byFold[f.Fold], dossier.Measured{
 			Group: f.Group, Persons: f.Persons, FMR: f.SharedFmr, Strangers: f.ImpostorPairs, FNMR: f.SharedFnmr, Mated: f.MatedPairs,
 		})
 	}
-	out.Groups = dossier.Pool(out.Groups)
+	out.Groups = dossier.PoolFolds(byFold)
 	for _, d := range c.History {
 		if d.Version == c.Version {
 			out.Decision = &watchlist.CalibrationDecision{Version: d.Version, By: d.By, At: d.At.UnixMilli(), Reason: d.Reason}

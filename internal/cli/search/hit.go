@@ -26,7 +26,8 @@ ground. A referral can carry the traveller's photo and data, for the second line
 Entries that ask for a discreet check are not shown to officers; what was found on them
 waits here for the second line.`,
 		hitReportCmd(env), hitListCmd(env), hitWatchCmd(env), hitShowCmd(env), hitDecideCmd(env), hitClearCmd(env), hitExportCmd(env),
-		hitTravellerCmd(env), hitFollowUpCmd(env), hitAwaitCmd(env), hitShiftCmd(env),
+		hitTravellerCmd(env), hitFollowUpCmd(env), hitAwaitCmd(env), hitShiftCmd(env), hitAnswerCmd(env), hitSkipCmd(env),
+		hitHandoverCmd(env),
 		hitReportsCmd(env), hitAcknowledgeCmd(env), cli.InEnglish(hitWebhookCmd(env)))
 }
 
@@ -115,9 +116,28 @@ A referral carries what the lead's MRZ says of the traveller, and what --photo,
 	return cmd
 }
 
-// pickRanked returns the id of a lead's candidate or, after the candidates, of a reported document.
-func pickRanked(lead *client.Lead, rank int) (string, error) {
-	var ids []string
+func hitSkipCmd(env *cli.Env) *cobra.Command {
+	file := ""
+	cmd := &cobra.Command{
+		Use: "skip --lead FILE", Short: "Tell the second line that a lead was left without a verdict", Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			lead, err := readLead(env, file)
+			if err != nil {
+				return err
+			}
+			body, err := cli.Download(env.Client().SkipLead(cmd.Context(), client.SkipInput{Receipt: lead.Receipt, EntryIds: listRanked(lead)}))
+			if err != nil {
+				return err
+			}
+			return env.Confirm(body.Close(), "%s", env.Language().Text("The second line will see that this lead was skipped."))
+		},
+	}
+	cmd.Flags().StringVar(&file, "lead", "", "file with the lead, - for standard input (required)")
+	return cmd
+}
+
+// listRanked returns the ids of a lead's candidates, followed by those of its reported documents.
+func listRanked(lead *client.Lead) (ids []string) {
 	for _, c := range lead.Candidates {
 		ids = append(ids, c.EntryId)
 	}
@@ -126,6 +146,12 @@ func pickRanked(lead *client.Lead, rank int) (string, error) {
 			ids = append(ids, d.ReportId)
 		}
 	}
+	return ids
+}
+
+// pickRanked returns the id that has a rank in listRanked, counted from 1.
+func pickRanked(lead *client.Lead, rank int) (string, error) {
+	ids := listRanked(lead)
 	if rank < 1 || rank > len(ids) {
 		people := len(lead.Candidates)
 		return "", cli.Usagef("--rank: the lead has %d candidates and %d reported documents", people, len(ids)-people)
@@ -160,9 +186,10 @@ func writeVerdict(w *cli.Printer, v *client.VerdictTaken) {
 	case v.Awaits:
 		w.Fieldf("status", "possible, another person must confirm")
 	default:
-		w.Field("status", w.Word(v.Status))
+		w.Field("status", w.Word(v.Status)+describeEnding(w.Language, v.EntryNow))
 	}
 	w.Field("next", w.Advice(v.Advice))
+	writeEntryNow(w, v.EntryNow)
 }
 
 func hitDecideCmd(env *cli.Env) *cobra.Command {

@@ -161,4 +161,7 @@ func writeAttachment(w *cli.Printer, a *client.Attachment, files []string) {
 		w.Fieldf("photos", "%d; --photos DIR writes them", len(t.Photos))
 	}
 	w.Field("kept until", cli.FormatTime(a.KeepUntil))
+	for _, c := range a.Comparison {
+		w.Fieldf("compared", "%s: %s; the entry has %s", w.Word(c.Field), w.Word(c.Agreement), cli.Dash(strings.Join(c.Entry, "; ")))
+	}
 }

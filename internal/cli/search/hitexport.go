@@ -23,7 +23,7 @@ func hitExportCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "export RECORD", Short: "Write the signed file on a hit for a court",
 		Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list --status confirmed' shows hits"),
-		Long: `One ZIP archive: the entry as it stood when it came up, the verdicts, who saw and did what,
+		Long: `One ZIP archive: the traveller, the entry as it stood, the verdicts, who saw and did what,
 and what the score of a face was worth; dossier.html is to be read. All nodes are asked for
 their audit logs; the file names those that are cut off. Whoever gets it checks it with
 'vigie audit verify FILE', without a network. The disclosure is recorded with its recipient.

@@ -15,17 +15,19 @@ import (
 const watchSeconds = 25
 
 func hitListCmd(env *cli.Env) *cobra.Command {
-	status, before, entry, all, limit := "possible", "", "", false, 100
+	status, before, entry, all, attention, limit := "possible", "", "", false, false, 100
 	cmd := &cobra.Command{
 		Use: "list", Short: "List what waits for the second line, or the hits", Args: cli.NoArgs,
 		Example: "  vigie hit list\n  vigie hit list --status confirmed --entry SEN-0192f0c1-…",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if all {
+			if all || attention {
 				status = ""
 			} else if err := cli.OneOf("--status", status, verdicts); err != nil {
 				return err
 			}
-			params := &client.ListAdjudicationsParams{Status: client.Verdict(status), EntryId: entry, Before: before, Limit: limit}
+			params := &client.ListAdjudicationsParams{
+				Status: client.Verdict(status), EntryId: entry, Attention: attention, Before: before, Limit: limit,
+			}
 			reply := cli.Receive[client.AdjudicationList](env.Client().ListAdjudications(cmd.Context(), params))
 			return reply.Print(env, func(w *cli.Printer, list *client.AdjudicationList) {
 				w.Head("CHANGED", "STATUS", "ACTION", "POST", "SEARCHED", "BAND", "ENTRY", "RECORD", "OFFICER", "ABOUT")
@@ -40,6 +42,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 	f.StringVar(&status, "status", status, strings.Join(verdicts, ", "))
 	f.StringVar(&entry, "entry", "", "only records on this entry, at all posts")
 	f.BoolVar(&all, "all", false, "records of every status")
+	f.BoolVar(&attention, "attention", false, "travellers to release, skipped leads, and strong leads that officers dismissed alone")
 	f.IntVar(&limit, "limit", limit, "most records to show, 1 to 500")
 	f.StringVar(&before, "before", "", "go on where the last page ended")
 	return cmd
@@ -61,7 +64,13 @@ func hitStatus(l cli.Language, a *client.Adjudication) string {
 	if a.Discreet {
 		out += l.Text(", DISCREET")
 	}
-	return out
+	switch a.Attention {
+	case client.AdjudicationAttentionSkipped:
+		out += l.Text(", SKIPPED")
+	case client.AdjudicationAttentionDismissed:
+		out += l.Text(", DISMISSED by an officer alone")
+	}
+	return out + describeEnding(l, a.EntryNow)
 }
 
 // describeStatus words a verdict with what is still needed and what followed.
@@ -148,6 +157,10 @@ func hitShowCmd(env *cli.Env) *cobra.Command {
 func writeHit(w *cli.Printer, a *client.Adjudication) {
 	w.Field("record", a.Id)
 	w.Field("status", hitStatus(w.Language, a))
+	if a.EntryNow != nil {
+		w.OptionalField("next", w.Advice(a.EntryNow.Advice))
+	}
+	writeEntryNow(w, a.EntryNow)
 	w.Field("about", describeSubject(w.Language, a.EntryName, &a.Document))
 	w.Fieldf("entry", "%s, revision %d, action %s", a.EntryId, a.Revision, cli.Dash(w.Word(a.Action)))
 	w.Fieldf("came up", "%s at %s, searched by %s", cli.FormatTime(a.SearchedAt), cli.Dash(a.Post),

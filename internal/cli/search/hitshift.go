@@ -1,6 +1,7 @@
 package search
 
 import (
+	"errors"
 	"slices"
 	"time"
 
@@ -60,7 +61,7 @@ func writeShift(w *cli.Printer, s *shiftOutput) {
 		w.Head("SEARCHED", "STATUS", "ABOUT", "RECORD")
 	}
 	for _, r := range s.Referrals {
-		cli.Row(w, cli.FormatTime(r.SearchedAt), describeStatus(w.Language, r.Status, r.Awaits, r.Measure),
+		cli.Row(w, cli.FormatTime(r.SearchedAt), describeStatus(w.Language, r.Status, r.Awaits, r.Measure)+describeEnding(w.Language, r.EntryNow),
 			describeSubject(w.Language, r.EntryName, &r.Document), r.Id)
 	}
 }
@@ -104,7 +105,38 @@ func hitAwaitCmd(env *cli.Env) *cobra.Command {
 func printAnswer(env *cli.Env, r *client.Referral) error {
 	return env.Print(r, func(w *cli.Printer) {
 		w.Field("record", r.Id)
-		w.Field("status", describeStatus(w.Language, r.Status, r.Awaits, r.Measure))
+		w.Field("status", describeStatus(w.Language, r.Status, r.Awaits, r.Measure)+describeEnding(w.Language, r.EntryNow))
 		w.Field("next", w.Advice(r.Advice))
+		writeEntryNow(w, r.EntryNow)
 	})
+}
+
+func hitAnswerCmd(env *cli.Env) *cobra.Command {
+	f := &verdictFlags{}
+	cmd := &cobra.Command{
+		Use: "answer RECORD", Short: "Give the second verdict that your referral waits for",
+		Args:    cli.ExactArgs(1, "the id of a record; 'vigie hit shift' shows them"),
+		Example: "  vigie hit answer SEN-0192f0c1-… --verdict confirmed --ground face_compared",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			in, err := f.input()
+			if err != nil {
+				return err
+			}
+			c, ctx := env.Client(), cmd.Context()
+			list, err := cli.Answer[client.ReferralList](c.ListMyReferrals(ctx, &client.ListMyReferralsParams{Hours: maxShiftHours}))
+			if err != nil {
+				return err
+			}
+			i := slices.IndexFunc(list.Items, func(r client.Referral) bool { return r.Id == args[0] && r.Receipt != "" })
+			if i < 0 {
+				return errors.New("this node knows of no such record that waits for your verdict: 'vigie hit shift' says how yours stand")
+			}
+			r := &list.Items[i]
+			reply := cli.Receive[client.VerdictTaken](c.GiveVerdict(ctx, &client.GiveVerdictParams{IdempotencyKey: cli.IdempotencyKey()},
+				client.VerdictInput{Receipt: r.Receipt, EntryId: r.EntryId, Verdict: in.Verdict, Grounds: in.Grounds, Note: in.Note}))
+			return reply.Print(env, writeVerdict)
+		},
+	}
+	f.add(cmd)
+	return cmd
 }
