@@ -125,11 +125,8 @@ func hitSkipCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			body, err := cli.Download(env.Client().SkipLead(cmd.Context(), client.SkipInput{Receipt: lead.Receipt, EntryIds: listRanked(lead)}))
-			if err != nil {
-				return err
-			}
-			return env.Confirm(body.Close(), "%s", env.Language().Text("The second line will see that this lead was skipped."))
+			err = cli.Check(env.Client().SkipLead(cmd.Context(), client.SkipInput{Receipt: lead.Receipt, EntryIds: listRanked(lead)}))
+			return env.Confirm(err, "%s", env.Language().Text("The second line will see that this lead was skipped."))
 		},
 	}
 	cmd.Flags().StringVar(&file, "lead", "", "file with the lead, - for standard input (required)")
