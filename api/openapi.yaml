@@ -5039,7 +5039,7 @@ paths:
 
         All nodes are asked for their logs; the file names those that are cut off. An entry
         of a partner country is left out: its owner discloses it. Templates never leave.
-        The file on a hit has the referred traveller too, unless an auditor exports it.
+        The file has the referred traveller too, if the hit is confirmed.
         The disclosure is audited with its recipient, and is a person's: an API key gets 403
         `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
       x-permission: evidence.export

@@ -8947,7 +8947,7 @@ type ClientInterface interface {
 	//
 	// All nodes are asked for their logs; the file names those that are cut off. An entry
 	// of a partner country is left out: its owner discloses it. Templates never leave.
-	// The file on a hit has the referred traveller too, unless an auditor exports it.
+	// The file has the referred traveller too, if the hit is confirmed.
 	// The disclosure is audited with its recipient, and is a person's: an API key gets 403
 	// `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 	//
@@ -8966,7 +8966,7 @@ type ClientInterface interface {
 	//
 	// All nodes are asked for their logs; the file names those that are cut off. An entry
 	// of a partner country is left out: its owner discloses it. Templates never leave.
-	// The file on a hit has the referred traveller too, unless an auditor exports it.
+	// The file has the referred traveller too, if the hit is confirmed.
 	// The disclosure is audited with its recipient, and is a person's: an API key gets 403
 	// `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 	//
@@ -11842,7 +11842,7 @@ func (c *Raw) WithdrawClearance(ctx context.Context, adjudication AdjudicationId
 //
 // All nodes are asked for their logs; the file names those that are cut off. An entry
 // of a partner country is left out: its owner discloses it. Templates never leave.
-// The file on a hit has the referred traveller too, unless an auditor exports it.
+// The file has the referred traveller too, if the hit is confirmed.
 // The disclosure is audited with its recipient, and is a person's: an API key gets 403
 // `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 //
@@ -11871,7 +11871,7 @@ func (c *Raw) ExportDossierWithBody(ctx context.Context, adjudication Adjudicati
 //
 // All nodes are asked for their logs; the file names those that are cut off. An entry
 // of a partner country is left out: its owner discloses it. Templates never leave.
-// The file on a hit has the referred traveller too, unless an auditor exports it.
+// The file has the referred traveller too, if the hit is confirmed.
 // The disclosure is audited with its recipient, and is a person's: an API key gets 403
 // `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 //
@@ -24635,7 +24635,7 @@ type ClientWithResponsesInterface interface {
 	//
 	// All nodes are asked for their logs; the file names those that are cut off. An entry
 	// of a partner country is left out: its owner discloses it. Templates never leave.
-	// The file on a hit has the referred traveller too, unless an auditor exports it.
+	// The file has the referred traveller too, if the hit is confirmed.
 	// The disclosure is audited with its recipient, and is a person's: an API key gets 403
 	// `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 	//
@@ -24654,7 +24654,7 @@ type ClientWithResponsesInterface interface {
 	//
 	// All nodes are asked for their logs; the file names those that are cut off. An entry
 	// of a partner country is left out: its owner discloses it. Templates never leave.
-	// The file on a hit has the referred traveller too, unless an auditor exports it.
+	// The file has the referred traveller too, if the hit is confirmed.
 	// The disclosure is audited with its recipient, and is a person's: an API key gets 403
 	// `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 	//
@@ -33650,7 +33650,7 @@ func (c *ClientWithResponses) WithdrawClearanceWithResponse(ctx context.Context,
 //
 // All nodes are asked for their logs; the file names those that are cut off. An entry
 // of a partner country is left out: its owner discloses it. Templates never leave.
-// The file on a hit has the referred traveller too, unless an auditor exports it.
+// The file has the referred traveller too, if the hit is confirmed.
 // The disclosure is audited with its recipient, and is a person's: an API key gets 403
 // `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 //
@@ -33675,7 +33675,7 @@ func (c *ClientWithResponses) ExportDossierWithBodyWithResponse(ctx context.Cont
 //
 // All nodes are asked for their logs; the file names those that are cut off. An entry
 // of a partner country is left out: its owner discloses it. Templates never leave.
-// The file on a hit has the referred traveller too, unless an auditor exports it.
+// The file has the referred traveller too, if the hit is confirmed.
 // The disclosure is audited with its recipient, and is a person's: an API key gets 403
 // `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
 //

@@ -14,7 +14,7 @@ import (
 	"vigie/watchlist/names"
 )
 
-// TravellerWithheld is the state of a traveller whom the maker of a file may not see, or who was not confirmed as a hit.
+// TravellerWithheld is the state of a traveller who was not confirmed as a hit, and is therefore not disclosed.
 const TravellerWithheld watchlist.AttachmentState = "withheld"
 
 // Stop is what the handover page and the court's file both say of the traveller who was stopped.

@@ -40,7 +40,7 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 	if err := a.addEntry(ctx, h, setup.Origin.Country, files); err != nil {
 		return nil, err
 	}
-	if h.Stop, err = a.describeStop(ctx, &h.Record, h.Entry, q.WithTraveller); err != nil {
+	if h.Stop, err = a.describeStop(ctx, &h.Record, h.Entry); err != nil {
 		return nil, err
 	}
 	people, version, err := findReferences(h)
@@ -66,11 +66,9 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 	return dossier.Pack(h, files, setup.CACert, a.node)
 }
 
-// describeStop fetches the referred traveller if asked to, and sets them beside the entry.
-func (a evidenceAdapter) describeStop(
-	ctx context.Context, record *watchlist.Adjudication, e *watchlist.Entry, withTraveller bool,
-) (dossier.Stop, error) {
-	if !withTraveller {
+// describeStop fetches the traveller of a hit, and sets them beside the entry.
+func (a evidenceAdapter) describeStop(ctx context.Context, record *watchlist.Adjudication, e *watchlist.Entry) (dossier.Stop, error) {
+	if record.Status != watchlist.VerdictConfirmed {
 		return dossier.NewStop(a.spellings(), record, nil, dossier.TravellerWithheld, e)
 	}
 	attachment, state, err := a.node.Attachment(ctx, record)

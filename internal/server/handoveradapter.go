@@ -33,7 +33,7 @@ func (a handoverAdapter) MakePage(ctx context.Context, q api.Handover) ([]byte, 
 		Language: cmp.Or(q.Language, "fr"), Origin: setup.Origin, MadeAt: node.Now(), MadeBy: q.By, Recipient: q.Recipient,
 		Record: q.Record, Entry: q.Entry,
 	}
-	if h.Stop, err = a.evidence.describeStop(ctx, &h.Record, h.Entry, true); err != nil {
+	if h.Stop, err = a.evidence.describeStop(ctx, &h.Record, h.Entry); err != nil {
 		return nil, err
 	}
 	if h.Entry != nil {

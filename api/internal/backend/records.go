@@ -100,8 +100,6 @@ type JournalDisclosure struct {
 type Disclosure struct {
 	Record                watchlist.Adjudication
 	By, Recipient, Reason string
-	// WithTraveller adds the referred traveller, whom only the second line may see.
-	WithTraveller bool
 }
 
 // Handovers prepares a hit for the people who decide on it and for those who take the person over.

@@ -200,10 +200,8 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 		return nil, err // whose it was is erased with it
 	}
 	c.Event.Query, c.Event.Entries = a.Encounter.Query, []watchlist.EntryID{a.Encounter.Entry}
-	file, err := h.Evidence.Dossier(ctx, backend.Disclosure{
-		Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason,
-		WithTraveller: a.Status == watchlist.VerdictConfirmed && c.Caller.Role.SecondLine(),
-	})
+	file, err := h.Evidence.Dossier(ctx,
+		backend.Disclosure{Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason})
 	if err != nil {
 		return nil, err
 	}

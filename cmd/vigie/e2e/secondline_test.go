@@ -235,9 +235,9 @@ func TestE2EHandover(t *testing.T) {
 		t.Fatalf("digests: %q", digests)
 	}
 	d.second.ok("hit", "follow-up", hit, "--measure", "handed_over")
-	export := func(by *cli) (file, page string) {
+	export := func() (file, page string) {
 		file = filepath.Join(t.TempDir(), "dossier.zip")
-		by.ok("hit", "export", hit, "--to", file, "--recipient", "Parquet", "--reason", "requisition 112/2026")
+		admin.ok("hit", "export", hit, "--unconfirmed", "--to", file, "--recipient", "Parquet", "--reason", "requisition 112/2026")
 		archive, err := zip.OpenReader(file)
 		must(t, err)
 		defer archive.Close()
@@ -245,10 +245,11 @@ func TestE2EHandover(t *testing.T) {
 		must(t, err)
 		return file, string(b)
 	}
-	file, page := export(admin)
+	file, page := export()
 	admin.has(admin.ok("audit", "verify", file, "--ca", d.c.Admin.CAFile), digests...)
 	admin.has(page, plantedName, "12/03/1984", "data:image/jpeg", "fiche de remise établie", digests[0])
-	if _, page := export(newAccount(t, d.c, "the.auditor", "auditor", 0)); strings.Contains(page, plantedName) {
-		t.Error("an auditor sees the traveller")
+	d.decide(hit, "possible")
+	if _, page := export(); strings.Contains(page, plantedName) {
+		t.Error("a traveller who is not confirmed is disclosed")
 	}
 }
