@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"vigie/watchlist"
 )
@@ -30,10 +31,28 @@ type Handover struct {
 	// Stale tells that the owner may have changed the entry since KnownAt, which is zero if the list's age is unknown.
 	Stale   bool
 	KnownAt time.Time
+	// FontSize is set by Page, in points.
+	FontSize int
 }
 
-// Page renders the handover as HTML. name maps an account id to the account's name.
+// markup matches all of a page that is not its text.
+var markup = regexp.MustCompile(`(?s)<head>.*</head>|<[^>]*>`)
+
+// Page renders the handover as HTML. name maps an account id to the account's name. The page may run no script, so it is fitted to
+// one sheet by the length of its text. The steps suit DejaVu Sans, a wide font.
 func (h *Handover) Page(name func(string) string) ([]byte, error) {
+	draft, err := render("handover.tmpl", h, name)
+	if err != nil {
+		return nil, err
+	}
+	switch length := utf8.RuneCount(markup.ReplaceAll(draft, nil)); {
+	case length < 1900:
+		h.FontSize = 9
+	case length < 2700:
+		h.FontSize = 8
+	default:
+		h.FontSize = 7
+	}
 	return render("handover.tmpl", h, name)
 }
 

@@ -84,9 +84,9 @@ var handoverWords = map[string][3]string{
 		"A máquina não identifica ninguém: só as pessoas aqui nomeadas decidiram.",
 	},
 	"tie": {
-		"Le dossier signé porte les mêmes empreintes, et en entier les textes abrégés par […].",
-		"The signed file bears the same digests, and has in full the texts shortened by […].",
-		"O processo assinado tem os mesmos resumos, e por inteiro os textos abreviados com […].",
+		"Le dossier signé porte les mêmes empreintes. […] marque un texte abrégé.",
+		"The signed file bears the same digests. […] marks a shortened text.",
+		"O processo assinado tem os mesmos resumos. […] marca um texto abreviado.",
 	},
 	"record":           {"Dossier", "Record", "Caso"},
 	"record_digest":    {"Empreinte de la décision", "Digest of the decision", "Resumo da decisão"},
