@@ -193,6 +193,9 @@ func (h *Handler) referralOut(c *request.Call, v access.Visibility, r watchlist.
 	if r.Status == watchlist.VerdictPossible || r.Status == watchlist.VerdictConfirmed || r.Details.Ended != "" {
 		r.End(listing.Ended)
 		now = h.Records.DescribeListing(c, v, listing, r.Details.Revision)
+		if r.Single && watchlist.Action(now.Action).NeedsTwo() {
+			now.Action = "" // One person's word orders no arrest, even if the entry has come to ask for one.
+		}
 	}
 	out = gen.Referral{
 		Id: string(r.ID), EntryId: string(r.Entry), Status: gen.Verdict(r.Status), Awaits: r.Awaits, Measure: gen.Measure(r.Measure),

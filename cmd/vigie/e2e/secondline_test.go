@@ -138,6 +138,18 @@ func TestE2EEndedEntry(t *testing.T) {
 	d.checkReleased(unanswered, d.report(d.officer, unanswered, "possible").Id, "erased")
 }
 
+func TestE2EOnePersonsHitOrdersNoLaterArrest(t *testing.T) {
+	t.Parallel()
+	d, _, _ := newRosso(t)
+	entry := d.enrols(referredName, watchlist.ActionLocate)
+	hit := d.referName()
+	d.decide(hit, "confirmed")
+	d.patchEntry(entry, `{"action":"arrest"}`)
+	if out := d.officer.ok("hit", "await", hit); strings.Contains(out, "arrest") || !strings.Contains(out, "CHANGED") {
+		t.Error(out)
+	}
+}
+
 func TestE2EEndedEntryAtEdgePost(t *testing.T) {
 	t.Parallel()
 	o := newOutpost(t)
