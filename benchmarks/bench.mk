@@ -1,7 +1,7 @@
 # Benchmarks, chaos and simulation. The Makefile includes this file; `make help-bench` lists its targets.
 .PHONY: help-bench bench bench-core var/faces bench-encoder bench-faces bench-search bench-morphs bench-recaptures bench-mrz
 .PHONY: bench-lists bench-fusion bench-desk bench-manifest bench-backup bench-names bench-cluster bench-regional bench-security
-.PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-names soak
+.PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-names soak bench-thin-link
 
 help-bench:
 	@grep -hE '^[a-z0-9/-]+:.*##' benchmarks/bench.mk | sed -E 's/:.*## /\t/' | expand -t 18
@@ -49,6 +49,11 @@ bench-mrz: build models demo-faces ## zones read in specimens and in generated c
 	$(GO) test -count=1 -timeout 60m -v -run '^TestScanCameraPictures$$/tablet' ./matcher/face -pages 500
 	$(GO) test -count=1 -timeout 60m -v -run '^TestScan' -skip Pictures/tablet ./matcher/face -pages 51
 	$(E2E) -v -run '^TestScanTime$$'
+
+LONDON = $(VIGIE_TESTDATA)/faces/london_frll/img_675
+bench-thin-link: build models demo-faces ## a 4 MB photo through the console at 30 kbit/s: time, and candidates against the unshrunk photo
+	@if [ ! -d "$(LONDON)" ]; then echo "*** SKIPPED bench-thin-link: no portraits in $(LONDON); set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	node $(WEB)/test/thin.bench.js "$(LONDON)"
 
 # The releases that users have; bench-desk holds this tree's speed against the last one.
 RELEASE := 53427f55

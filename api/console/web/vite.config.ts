@@ -1,16 +1,42 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte'
-import { defineConfig } from 'vite'
+import { defineConfig, type Plugin } from 'vite'
+
+/** Moves the stylesheet to its mark in the body. In the head it would keep the page blank until it has arrived. */
+const paintEarly: Plugin = {
+  name: 'paint-early',
+  transformIndexHtml: {
+    order: 'post',
+    handler(html) {
+      const [mark, links] = ['<!-- stylesheet -->', /<link rel="stylesheet"[^>]*>/g]
+      return html.includes(mark) ? html.replace(links, '').replace(mark, html.match(links)?.join('') ?? '') : html
+    },
+  },
+}
+
+/** The modules that start a page. */
+const ungrouped = /\.(html|css)$|\/src\/(docs\/|(main|opened|polyfill)\.ts|App\.svelte|parts\/Current\.svelte)/
 
 // The output is embedded by package console. Everything is a file of its own, since
 // the page's policy allows nothing inline.
 export default defineConfig({
-  plugins: [svelte()],
+  plugins: [svelte(), paintEarly],
   build: {
     outDir: '../pages/app',
     emptyOutDir: true,
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    target: 'es2022',
-    rolldownOptions: { input: ['index.html', 'docs.html'] },
+    target: 'chrome100',
+    rolldownOptions: {
+      input: ['index.html', 'docs.html'],
+      // What the first screen needs compresses better in a few files than in twenty.
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: 'libraries', tags: ['$initial'], test: /node_modules|\/src\/theme\.ts/, priority: 1 },
+            { name: 'desk', tags: ['$initial'], test: (id) => !ungrouped.test(id) },
+          ],
+        },
+      },
+    },
   },
 })

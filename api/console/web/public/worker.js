@@ -20,8 +20,10 @@ async function keep(page) {
 
 /** The page as the node has it now, else as it was kept. */
 async function open(event) {
+  const call = new AbortController()
+  setTimeout(() => call.abort(), patience)
   try {
-    const page = await fetch('/', { cache: 'no-cache', signal: AbortSignal.timeout(patience) })
+    const page = await fetch('/', { cache: 'no-cache', signal: call.signal })
     if (page.ok) event.waitUntil(keep(page.clone()))
     return page
   } catch {

@@ -1,14 +1,19 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import { come } from './api'
   import { desk } from './desk.svelte'
   import Current from './parts/Current.svelte'
+  import LeaveQuestion from './parts/LeaveQuestion.svelte'
   import Navigation from './parts/Navigation.svelte'
+  import Notice from './parts/Notice.svelte'
   import StatusBar from './parts/StatusBar.svelte'
+  import { referrals } from './referrals.svelte'
   import { begin, route } from './route.svelte'
   import Lock from './screens/Lock.svelte'
   import NewPassword from './screens/NewPassword.svelte'
   import SignIn from './screens/SignIn.svelte'
   import { session } from './session.svelte'
+  import { traveller } from './traveller.svelte'
   import { age, t } from './words.svelte'
 
   const where = $derived(session.phase === 'in' && route.screen ? `${t(route.screen.title)} · ` : '')
@@ -16,10 +21,19 @@
     e.preventDefault()
     begin()
   }
-  // What was promised to be sent waits in memory alone.
+  // What was typed, the leads and the unsent verdicts are in memory alone, whichever screen is open.
   function leaving(e: BeforeUnloadEvent) {
-    if (session.unsent) e.preventDefault()
+    if (!session.unsent && traveller.empty && !session.hasUntreatedLead()) return
+    e.preventDefault()
+    e.returnValue = true // Chrome before version 119 asks only then.
   }
+
+  // The other roles learn of decisions and releases in the second line's queue.
+  const officer = $derived(session.me?.role === 'officer' && ['in', 'locked'].includes(session.phase) && session.me.id)
+  $effect(() => {
+    void session.phase // A sign-out that did not go through has stopped the referrals.
+    if (officer) untrack(() => referrals.start())
+  })
 </script>
 
 <svelte:window onbeforeunload={leaving} />
@@ -29,7 +43,9 @@
 {#if session.phase === 'starting'}
   <main class="narrow"><p role="status">{t('app.starting')}</p></main>
 {:else if session.phase === 'out' || (session.phase === 'locked' && session.next)}
-  {#if !session.reachable}<p class="problem" role="status">✕ {t('status.lost', { age: age(session.now - session.heard) })}</p>{/if}
+  {#if !session.reachable}
+    <p class="problem" role="status">✕ {t('status.lost', { age: age(session.now - session.heard) })}. {t('form.meanwhile')}</p>
+  {/if}
   <SignIn />
 {:else if session.phase === 'change'}
   <NewPassword />
@@ -37,9 +53,11 @@
   {#await come(() => import('./passkey/Due.svelte')) then due}<due.default />{/await}
 {:else if session.phase === 'locked'}
   {#if desk.held}<aside class="problem"><p role="status">{t('scan.locked')}</p></aside>{/if}
+  {#if officer}<Notice locked />{/if}
   <Lock />
 {:else}
   <a class="skip" href="#content" onclick={skip}>{t('app.skip')}</a>
+  {#if officer}<Notice />{/if}
   <StatusBar />
   <Navigation />
   {#if session.may('accounts.manage')}
@@ -47,3 +65,4 @@
   {/if}
   <Current />
 {/if}
+{#if session.asksToLeave}<LeaveQuestion />{/if}

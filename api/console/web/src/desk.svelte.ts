@@ -1,5 +1,6 @@
 import { tick } from 'svelte'
 import { readOutcome } from './outcome'
+import type { Photo } from './photo'
 import { answerFields, type Question } from './question'
 import { countForeign } from './reader/layout'
 import { continueLines, isOneLine, shareLine, splitLines } from './reader/lines'
@@ -21,6 +22,8 @@ const isDecided = (form: VerdictForm) => Boolean(form.answer && form.answer.stat
 class Desk {
   /** Whether the traveller's screen is on display. */
   open = false
+  /** Takes a photo if the camera is open and has a good face in it. */
+  captureFace: () => Promise<Photo> | undefined = () => undefined
   /** A reader is typing. */
   reading = $state(false)
   /** The lines of a scan that cannot be searched yet. */
@@ -77,8 +80,11 @@ class Desk {
     }
   }
 
-  /** Takes a reader's lines and searches them. Lines that cannot be searched stay in the form, which says why. */
-  async receiveScan(scanned: string[]) {
+  /**
+   * Takes a reader's lines and searches them. Lines that cannot be searched stay in the form, which says why. Only a scan of this
+   * very moment takes the camera's face along: after one that was held, somebody else may stand there.
+   */
+  async receiveScan(scanned: string[], justScanned = false) {
     const lines = continueLines(zoneLines(traveller.zone), continueLines(this.held ?? [], scanned))
     this.reading = false
     this.held = this.open ? null : lines
@@ -101,6 +107,9 @@ class Desk {
     }
     this.obstacle = countForeign(zone) ? 'garbled' : isOneLine(lines) ? 'partial' : ''
     traveller.takeScan(this.obstacle === 'partial' ? `${zone}\n` : zone)
+    const face = justScanned && !this.obstacle && !traveller.photo && !traveller.coming && this.captureFace()
+    // Without a fresh frame the papers are searched alone, and the result says so.
+    if (face) traveller.take(face).catch(() => {})
     if (!this.obstacle) await this.search()
     await tick()
     const field = document.getElementById('zone')

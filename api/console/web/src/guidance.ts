@@ -18,8 +18,9 @@ export type Guidance = Schemas['Advice'] | null | undefined
 /**
  * Has the node judge small frames of a film, one at a time, and tells what is to be mended
  * whenever that changes. The node searches and keeps nothing. Gives what ends it.
+ * onjudged hears at once whether each frame had a good face, while an instruction stays long enough to be read.
  */
-export function guide(film: HTMLVideoElement, tell: (what: Guidance) => void): () => void {
+export function guide(film: HTMLVideoElement, tell: (what: Guidance) => void, onjudged?: (good: boolean) => void): () => void {
   let over = false
   let call: AbortController | undefined
   let rest = pause
@@ -30,6 +31,7 @@ export function guide(film: HTMLVideoElement, tell: (what: Guidance) => void): (
   let change: ReturnType<typeof setTimeout> | undefined
 
   function say(what: Guidance) {
+    if (!over) onjudged?.(what === null)
     clearTimeout(change)
     if (over || (what === null ? told === null : what?.fr === told?.fr && told !== null)) return
     change = setTimeout(() => {

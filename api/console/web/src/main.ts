@@ -1,4 +1,5 @@
 import './opened'
+import './polyfill'
 import { flushSync, mount } from 'svelte'
 import App from './App.svelte'
 import './app.css'
@@ -21,7 +22,7 @@ listenForReaders({
   expect: () => desk.expectScan(),
   receive(lines) {
     if (!desk.open) location.hash = to('search')
-    void desk.receiveScan(lines)
+    void desk.receiveScan(lines, true)
   },
 })
 const known = session.start()

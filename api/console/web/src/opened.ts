@@ -1,2 +1,2 @@
-/** Tells `public/assets/reopen-1.js` that the scripts are here; imported before all others. */
+/** Tells `public/assets/reopen-2.js` that the scripts are here; imported before all others. */
 document.documentElement.dataset.opened = ''

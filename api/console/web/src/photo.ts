@@ -10,7 +10,29 @@ export const longest = 1280
 export const quality = 0.85
 
 /** A photo as it is sent: upright, small, without the file's metadata. */
-export type Photo = { bytes: Blob; url: string; width: number; height: number; /** What making it took, in milliseconds. */ took: number }
+export type Photo = {
+  bytes: Blob
+  url: string
+  width: number
+  height: number
+  /** What making it took, in milliseconds. */
+  took: number
+  /** A search has shown that a smaller copy does not do for its face. */
+  needsDetail?: boolean
+}
+
+/** What a link of 30 kbit/s carries in 8 seconds. */
+const compactBytes = 30_000
+/** The longest sides that are tried for a compact copy. The node looks for faces at the first. */
+const compactSides = [800, 640, 540, 460]
+const compactQuality = 0.75
+
+/** Gives the largest copy of a JPEG that fits a thin link, or else the smallest one. A JPEG that fits is given as it is. */
+export async function compactPhoto(photo: Blob): Promise<Blob> {
+  let copy = photo
+  for (const side of compactSides) if (copy.size > compactBytes) copy = (await jpeg(photo, side, compactQuality)).bytes
+  return copy
+}
 
 /** Shrinks what a camera or a file gives; throws when it is no picture. */
 export async function shrink(from: Blob | HTMLVideoElement): Promise<Photo> {

@@ -1,7 +1,9 @@
 import { api, come, type Schemas } from './api'
 import { listPassing } from './outcome'
 import type { Photo } from './photo'
-import { referrals } from './referrals.svelte'
+import { session } from './session.svelte'
+import { reportSkip } from './skipped'
+import { readStage, type Standing } from './standing'
 import { VerdictForm } from './verdict.svelte'
 
 /** What a lead was searched with. It is held apart from the form, which may show the next traveller when a referral leaves. */
@@ -19,22 +21,59 @@ const listReports = (lead: Schemas['Lead']) => [...new Set(lead.documents?.filte
 /** Gives the ids of the entries and reports for which a lead asks for a verdict. */
 export const listReferable = (lead: Schemas['Lead']) => [...listPassing(lead).map((c) => c.entry_id), ...listReports(lead)]
 
+/** The forms of the leads that call for a referral, at the desk and in a manifest, each with the function that reports it as skipped. */
+const due = new Map<VerdictForm, () => void>()
+
+/** Goes on past some forms. The supervisor is told of those that called for a referral and got no verdict. */
+export function leaveForms(forms: VerdictForm[]) {
+  for (const form of forms) {
+    const skip = due.get(form)
+    const leave = () => due.delete(form) && !form.treated && skip?.()
+    // A verdict that is on its way may yet be refused.
+    if (form.sending) form.onsettled = leave
+    else leave()
+  }
+}
+
+session.hasUntreatedLead = () => [...due.keys()].some((form) => !form.treated && !form.sending)
+// A verdict that is still on its way may end with the page. If it does arrive, the report changes nothing.
+addEventListener('pagehide', () => due.forEach((skip, form) => form.treated || skip()))
+
+/** Gives the answer that says what to do with a traveller. Nobody is told to go on while anything about the traveller is open. */
+export function chooseAnswer(lead: Schemas['Lead'], verdicts: Record<string, VerdictForm>): Standing | undefined {
+  const forms = Object.values(verdicts)
+  const answers = forms.flatMap((form) => form.answer ?? [])
+  const urgent = answers.find((a) => a.status === 'confirmed') ?? answers.find((a) => a.awaits)
+  const isOpen = forms.some((form) => form.status === 'possible' || form.status === 'confirmed')
+  if (urgent || isOpen || listReferable(lead).some((id) => !verdicts[id]?.status)) return urgent
+  return answers.find((a) => readStage(a) === 'release') ?? answers.find((a) => a.status === 'inconclusive') ?? answers[0]
+}
+
+/** Makes the form for an entry or a report. One that has joined an earlier record gives its verdict with that record's receipt. */
+export function createVerdict(id: string, onDocument: boolean, receipt: string, ontaken?: VerdictForm['ontaken']): VerdictForm {
+  let sent = { key: '', receipt }
+  const form: VerdictForm = new VerdictForm((said, key, signal) => {
+    // Each list brings a new receipt, but a request that is repeated must stay the same.
+    if (key !== sent.key) sent = { key, receipt: form.joined ? (form.record?.receipt ?? sent.receipt) : receipt }
+    const body = { receipt: sent.receipt, entry_id: id, ...said }
+    return api.POST('/v1/adjudications', { params: { header: { 'Idempotency-Key': key } }, body, signal })
+  }, ontaken)
+  form.subject = { entry_id: id, ...(onDocument && { document: { report_id: id } }) }
+  return form
+}
+
 /** Makes the verdict forms of a lead's candidates and reported documents, by the id of the entry or report. */
 export function createVerdicts(lead: Schemas['Lead'], searched: Searched): Record<string, VerdictForm> {
+  const [account, receipt] = [session.me?.id ?? '', lead.receipt ?? '']
+  const referable = lead.outcome === 'refer' && session.may('verdicts.give') ? listReferable(lead) : []
   function create(id: string) {
-    const form: VerdictForm = new VerdictForm(
-      (said, key, signal) => {
-        const body = { receipt: lead.receipt ?? '', entry_id: id, ...said }
-        return api.POST('/v1/adjudications', { params: { header: { 'Idempotency-Key': key } }, body, signal })
-      },
-      (taken) => void refer(form, taken),
-    )
+    const form: VerdictForm = createVerdict(id, listReports(lead).includes(id), receipt, (taken) => void refer(form, taken))
+    if (referable.includes(id)) due.set(form, () => reportSkip(account, { receipt, entry_ids: [id] }))
     return [id, form] as const
   }
-  /** Follows a referral and sends the traveller after it. Nothing here can fail the verdict. */
+  /** Sends the traveller after a referral. Nothing here can fail the verdict. */
   async function refer(form: VerdictForm, { id, attach_token: token }: Schemas['VerdictTaken']) {
-    if (!token) return
-    referrals.awaitDecision(id)
+    if (!token || form.joined) return
     if (form.attachment && form.attachment !== 'failed') return
     form.attachment = 'sending'
     const { sendAttachment } = await come(() => import('./attachment'))

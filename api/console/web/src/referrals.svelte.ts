@@ -1,5 +1,7 @@
+import { acknowledge, isUnacknowledged } from './acknowledged.svelte'
 import { answer, api, Refused, type Schemas, withTimeout } from './api'
 import { session } from './session.svelte'
+import { readStage, stages } from './standing'
 
 /** How long the node holds an answer back, in seconds, and how long the console waits for it, in milliseconds. */
 const wait = 25
@@ -8,47 +10,36 @@ const patience = 40_000
 const pause = 2000
 const cutOffPause = 8000
 
-/** What became of the leads of whoever is signed in. The node is asked only while somebody waits for it. */
+/** What became of the leads of whoever is signed in. Once started, it follows them until the sign-out. */
 class Referrals {
   /** The last change first; undefined until the first answer. */
   items = $state.raw<Schemas['Referral'][]>()
   /** False while decisions may be missing, because a link is down. */
   current = $state(true)
-  /** The records that were decided while the officer looked at something else. */
-  unseen = $state.raw<string[]>([])
-  /** The records that were referred on this device and are not decided yet. */
-  private awaited: string[] = []
-  private watchers = 0
+  /** When the items came, in Unix milliseconds. */
+  heard = $state(0)
+  /** The id of the record whose decision heads the screen, and so needs no notice above it. */
+  displayed = $state('')
+  /** The records that the officer has yet to acknowledge, the most urgent first. */
+  readonly unseen = $derived(
+    (this.items ?? []).filter(isUnacknowledged).sort((a, b) => stages.indexOf(readStage(a)) - stages.indexOf(readStage(b))),
+  )
   private call: AbortController | null = null
 
-  /** Follows a record until it is decided. */
-  awaitDecision(id: string) {
-    if (!this.awaited.includes(id)) this.awaited.push(id)
-    void this.follow()
-  }
-
-  /** Follows all records until the function that it returns is called. */
-  watch() {
-    this.watchers++
-    void this.follow()
-    return () => void this.watchers--
-  }
-
-  markSeen(id: string) {
-    if (this.unseen.includes(id)) this.unseen = this.unseen.filter((other) => other !== id)
-  }
-
-  /** Goes on after the link or the session is back. A request from before may never be answered. */
-  resume() {
+  /** Reads the list afresh, and follows it from then on. */
+  start() {
     this.stop()
     void this.follow()
+  }
+
+  /** Goes on after the link is back. A request from before may never be answered. */
+  resume() {
+    if (this.call) this.start()
   }
 
   wipe() {
     this.stop()
     this.items = undefined
-    this.awaited = []
-    this.unseen = []
   }
 
   private stop() {
@@ -57,17 +48,15 @@ class Referrals {
   }
 
   private async follow() {
-    if (this.call) return
     const call = (this.call = new AbortController())
-    for (let seen = ''; this.call === call && (this.watchers || this.awaited.length); ) {
+    for (let seen = ''; this.call === call; ) {
       const version = await this.ask(seen, call.signal)
       if (!version || version === seen) await new Promise((ok) => setTimeout(ok, version && !this.current ? cutOffPause : pause))
       seen = version
     }
-    if (this.call === call) this.call = null
   }
 
-  /** Takes the list once it differs from the version seen. Returns the new version, or '' if no answer came. */
+  /** Waits for news and takes the list, whose entries can change under one version. Returns the version, or '' if no answer came. */
   private async ask(seen: string, stopped: AbortSignal) {
     if (session.phase !== 'in' && session.phase !== 'locked') return ''
     try {
@@ -86,10 +75,11 @@ class Referrals {
   private take({ items, current }: Schemas['ReferralList']) {
     this.current = current
     // An edge post without its link lists nothing, and what was known stays true.
-    if (current || items.length || !this.items) this.items = items
-    const decided = items.filter((r) => r.status !== 'possible' && this.awaited.includes(r.id)).map((r) => r.id)
-    this.awaited = this.awaited.filter((id) => !decided.includes(id))
-    if (decided.length) this.unseen = [...this.unseen, ...decided]
+    if (!current && !items.length && this.items) return
+    this.items = items
+    this.heard = Date.now()
+    // That a record waits is no news, unless its entry has changed.
+    for (const r of this.unseen) if (readStage(r) === 'possible' && !r.entry_now?.changed && !r.entry_now?.unknown) acknowledge(r)
   }
 }
 

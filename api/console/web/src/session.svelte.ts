@@ -62,6 +62,12 @@ class Session {
   readonly onback = new Set<() => void>()
   /** Called when somebody else sits down, or all is to be forgotten. */
   readonly onwipe = new Set<() => void>()
+  /** Reports whether signing out would leave a lead without a verdict. */
+  hasUntreatedLead = () => false
+  /** Whoever wants to sign out is being asked about such a lead. */
+  asksToLeave = $state(false)
+  /** Sends what needs the session, before the session is ended. */
+  beforeLeaving = async () => {}
 
   /** Begins to watch the screen and the node; done once it is known who is signed in, or that nobody can tell. */
   start(): Promise<void> {
@@ -242,9 +248,12 @@ class Session {
    * a session, since it does not answer or lets nobody in while it is cut off, does so later:
    * the screen stays locked until then.
    */
-  async leave() {
+  async leave(confirmed = false) {
+    this.asksToLeave = !confirmed && this.hasUntreatedLead()
+    if (this.asksToLeave) return
     this.wipe()
     if (this.unsent) return this.lock('leaving')
+    await this.beforeLeaving()
     try {
       await answer(api.DELETE('/v1/sessions/current'))
     } catch (e) {

@@ -1,10 +1,11 @@
-import { answer, api, Refused, type Schemas, Unreachable } from './api'
+import { Refused, type Schemas, Unreachable } from './api'
+import { sendMatch } from './match'
 import { readOutcome } from './outcome'
 import type { DocumentReading } from './page/read'
-import { base64, type Photo } from './photo'
+import type { Photo } from './photo'
 import { answerFields, listQuestions, type Question } from './question'
 import { findZone } from './reader/lines'
-import { createVerdicts, listReferable } from './referral'
+import { createVerdicts, leaveForms, listReferable } from './referral'
 import { session } from './session.svelte'
 import { playOutcome } from './sound'
 import type { VerdictForm } from './verdict.svelte'
@@ -56,6 +57,8 @@ class Traveller {
   lead = $state.raw<Schemas['Lead'] | null>(null)
   /** What the lead took on this tablet, from the photo on, in milliseconds; a person's own time is left out. */
   took = $state(0)
+  /** The bytes of photos in the search that is under way, and when they began to leave. */
+  upload = $state.raw<{ bytes: number; since: number } | null>(null)
   /** What the lead was asked with. */
   asked = $state.raw<Schemas['EvidenceKind'][]>([])
   problem = $state.raw<Refused | null>(null)
@@ -115,7 +118,7 @@ class Traveller {
   /** The verdicts that are still to be given on the candidates who pass the threshold, and on reported documents. */
   get undecided() {
     const ids = this.lead && session.may('verdicts.give') ? listReferable(this.lead) : []
-    return ids.flatMap((id) => this.verdicts[id] ?? []).filter((form) => !form.said && !form.sending)
+    return ids.flatMap((id) => this.verdicts[id] ?? []).filter((form) => !form.treated && !form.sending)
   }
 
   get birth() {
@@ -140,7 +143,10 @@ class Traveller {
   /** Takes a photo once it is made, unless its traveller has gone by then. Rejects when it is no picture. */
   async take(photo: Promise<Photo>) {
     this.coming = photo
-    const made = await photo
+    const made = await photo.catch((e: unknown) => {
+      if (this.coming === photo) this.coming = null
+      throw e
+    })
     if (this.coming !== photo) return URL.revokeObjectURL(made.url)
     this.coming = null
     this.show(made)
@@ -280,6 +286,7 @@ class Traveller {
     this.undoAnswers = []
     this.failedPhotos = 0
     this.asked = []
+    leaveForms(Object.values(this.verdicts))
     this.verdicts = {}
     this.state = 'form'
   }
@@ -318,21 +325,14 @@ class Traveller {
   private async send(body: Schemas['MatchRequest'], signal: AbortSignal): Promise<Schemas['Lead']> {
     const photos = ([[this.photo, this.face, 'live'], [this.portrait, this.portraitFace, 'document']] as const)
       .flatMap(([photo, face, source]) => (photo ? [{ photo, face, source }] : []))
-    if (photos.length && !photos.some(({ face }) => face)) {
-      // As a form the photo needs no base64: a quarter less on a poor link.
-      const form = new FormData()
-      form.append('probe', new Blob([JSON.stringify(body)], { type: 'application/json' }))
-      for (const { photo, source } of photos) form.append(`${source}_photo`, photo.bytes)
-      return answer(api.POST('/v1/match', { body: form as never, bodySerializer: (f) => f as unknown as FormData, signal }))
-    }
-    const encoded = photos.map(async ({ photo, face, source }) => ({ image: await base64(photo), source, ...(face && { face }) }))
-    if (photos.length) body = { ...body, photos: await Promise.all(encoded) }
-    return answer(api.POST('/v1/match', { body, signal }))
+    return sendMatch(body, photos, signal, (bytes) => (this.upload = bytes ? { bytes, since: Date.now() } : null))
   }
 
   /** Searches. usual is the reason that counts when none was typed. */
   async search(usual = this.usual) {
     this.cancel()
+    leaveForms(Object.values(this.verdicts))
+    this.upload = null
     this.usual = usual
     this.problem = null
     this.state = 'sending'
@@ -426,6 +426,7 @@ class Traveller {
 
   /** Back to what was typed. */
   edit() {
+    leaveForms(Object.values(this.verdicts))
     this.state = 'form'
   }
 }

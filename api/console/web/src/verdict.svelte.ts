@@ -1,5 +1,7 @@
+import { acknowledge } from './acknowledged.svelte'
 import type { Answer, Schemas } from './api'
 import { referrals } from './referrals.svelte'
+import { isDismissal, readStage, type Standing } from './standing'
 import { surely } from './surely'
 import { t } from './words.svelte'
 
@@ -34,23 +36,45 @@ export class VerdictForm {
   attachment = $state<'' | 'sending' | 'sent' | 'failed'>('')
   /** The last verdict that was taken. Unlike `taken` it stays while another one is chosen. */
   last = $state.raw<Schemas['VerdictTaken'] | null>(null)
-  /** Whether a verdict of this form has passed its candidate on. */
-  private referred = $state(false)
+  /** What a form of the first line is about. Only such a form follows its record. */
+  subject: Pick<Standing, 'entry_id' | 'document'> | null = null
+  /** The record of an earlier search of this traveller, which the form follows in place of making another. */
+  joined = $state.raw<Schemas['OpenReferral'] | null>(null)
+  /** Called when a verdict has been taken or refused. */
+  onsettled?: () => void
+  /** The referrals as they were known when the last verdict was taken. Its answer is newer than they are. */
+  private outdated = $state.raw<Schemas['Referral'][]>()
 
   constructor(private readonly send: Send, readonly ontaken?: (taken: Schemas['VerdictTaken']) => void) {}
 
-  /** What came of it since this form passed its candidate on: a decision, or a confirmation that needs a second one. */
-  get answer(): Schemas['Referral'] | undefined {
-    const isOpen = this.referred && (this.said === 'possible' || this.said === 'confirmed')
-    const now = isOpen ? referrals.items?.find((r) => r.id === this.last?.id) : undefined
-    return now && (now.status !== 'possible' || (now.awaits && this.said !== 'confirmed')) ? now : undefined
+  /** The latest that the node has said of the form's record and its entry. */
+  get record(): Standing | undefined {
+    const { last, subject } = this
+    if (!subject) return undefined
+    const listed = referrals.items?.find((r) => r.id === (last ?? this.joined)?.id)
+    if (!last || (listed && (listed.entry_now?.ended || (referrals.items !== this.outdated && !last.entry_now?.ended)))) return listed
+    return { ...subject, ...last, awaits: Boolean(last.awaits) }
+  }
+
+  /** What came of the record, unless it is the officer's own dismissal: a decision, a release, or a request to confirm. */
+  get answer(): Standing | undefined {
+    const { record, said } = this
+    if (!record) return undefined
+    if (record.status === 'possible') return record.awaits && (said ? said === 'possible' : record.receipt) ? record : undefined
+    return isDismissal(said) && readStage(record) === said ? undefined : record
+  }
+
+  /** Whether the node has a verdict, or a record of this traveller already. */
+  get treated() {
+    return Boolean(this.said || this.joined)
   }
 
   /** How the record stands as far as this device knows; undefined before a verdict. */
   get status(): Verdict | undefined {
+    if (this.answer) return this.answer.status
     // The node calls every verdict that it keeps possible, but one that rules a candidate out is acted on at once.
     if (this.last?.kept && !this.last.attach_token && this.said) return this.said
-    return this.answer?.status ?? this.last?.status
+    return this.last?.status ?? (this.joined ? 'possible' : undefined)
   }
 
   /** Passing a candidate on needs no ground; any other verdict rests on something. */
@@ -62,7 +86,16 @@ export class VerdictForm {
 
   /** Those of the others on whom nothing was said. */
   get open() {
-    return this.others.filter((o) => !o.taken && !o.sending)
+    return this.others.filter((o) => !o.taken && !o.sending && !o.joined)
+  }
+
+  /** Follows the record after a verdict. What the officer has just said needs no notice. */
+  private followRecord() {
+    this.outdated = referrals.items
+    const { record, status } = this
+    if (!record || !status) return
+    if (!this.answer) acknowledge({ ...record, status })
+    referrals.start()
   }
 
   async give() {
@@ -82,7 +115,7 @@ export class VerdictForm {
     try {
       this.taken = this.last = await surely((key, signal) => this.send(said, key, signal))
       this.said = verdict
-      this.referred ||= Boolean(this.taken.attach_token)
+      this.followRecord()
       this.verdict = this.note = ''
       this.grounds = []
       this.them = false
@@ -91,5 +124,6 @@ export class VerdictForm {
       this.problem = e
     }
     this.sending = false
+    this.onsettled?.()
   }
 }

@@ -1,7 +1,10 @@
 <script lang="ts">
   import Candidate from '../parts/Candidate.svelte'
+  import Decision from '../parts/Decision.svelte'
   import Outcome from '../parts/Outcome.svelte'
   import Verdict from '../parts/Verdict.svelte'
+  import { chooseAnswer } from '../referral'
+  import { addRootClass } from '../rootclass'
   import { to } from '../route.svelte'
   import { advice, colon } from '../words.svelte'
   import Remarks from './Remarks.svelte'
@@ -16,7 +19,9 @@
   const unsaid = $derived(traveller.outcome === 'refer' ? screening.listOpenForms(traveller) : [])
   const sending = $derived(unsaid.some((form) => form.sending))
   const following = $derived(screening.undecided.find((other) => other !== traveller))
+  const answer = $derived(chooseAnswer(asLead(traveller), forms))
   let barHeight = $state(0)
+  $effect(() => (unsaid.length ? addRootClass('asks-verdict') : undefined))
 
   /** Passes every candidate and reported document that has no verdict to the second line. */
   function refer() {
@@ -42,6 +47,8 @@
       </div>
     </div>
     <Requests {traveller} />
+  {:else if answer}
+    <Decision {answer} lead={asLead(traveller)} />
   {:else}
     <Outcome lead={asLead(traveller)} />
   {/if}
@@ -51,7 +58,7 @@
     {@const verdict = isFirst && forms[found.report_id]}
     <div class="finding">
       <strong>{t('finding.title')}{colon()}{found.number}{found.number_to ? `–${found.number_to}` : ''}</strong>
-      <p>{advice(found.notice)}</p>
+      {#if !forms[found.report_id]?.record?.entry_now?.ended}<p>{advice(found.notice)}</p>{/if}
       {#if verdict}<Verdict form={verdict} onDocument />{/if}
     </div>
   {/each}

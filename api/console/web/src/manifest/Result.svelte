@@ -93,7 +93,7 @@
   {@const step = pending}
   <dialog class="question" aria-labelledby="manifest-loss" onclose={() => (pending = null)} {@attach (element) => element.showModal()}>
     <h2 id="manifest-loss">{t('manifest.loss', { n: screening.undecided.length })}</h2>
-    <p>{t('manifest.loss.more')}</p>
+    <p>{t('manifest.loss.more')} {t('loss.skipped')}</p>
     <form method="dialog"><button class="main">{t('loss.back')}</button></form>
     <button type="button" onclick={() => leave(step, true)}>{t('loss.next')}</button>
   </dialog>

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { wordInstruction } from '../instruction'
+  import Action from '../parts/Action.svelte'
   import Warnings from '../parts/Warnings.svelte'
   import { to } from '../route.svelte'
   import { advice, colon } from '../words.svelte'
@@ -13,7 +15,16 @@
   const name = $derived(traveller.person.name || t('lead.nameless'))
   const needsVerdict = $derived(traveller.outcome === 'refer' && Object.keys(screening.getForms(traveller)).length > 0)
   const decided = $derived(!screening.listOpenForms(traveller).length)
+  const forms = $derived(screening.getForms(traveller))
 </script>
+
+{#snippet decision(id: string)}
+  {@const answer = forms[id]?.answer}
+  {#if answer}
+    {@const { heading, text } = wordInstruction(answer)}
+    <p class="action">{heading}. {text}</p>
+  {/if}
+{/snippet}
 
 <li>
   <p class="who">
@@ -35,11 +46,15 @@
   {#if traveller.outcome === 'refer'}
     {#each traveller.candidates as candidate (candidate.entry_id)}
       <p>{t('manifest.lead')}{colon()}<bdi>{candidate.names[0]?.full ?? t(`category.${candidate.category}`)}</bdi></p>
-      <p>{t('card.action')}{colon()}<span class="action">{t(`action.${candidate.action}`)}</span></p>
-      <Warnings {candidate} />
+      {@render decision(candidate.entry_id)}
+      <Action {candidate} record={forms[candidate.entry_id]?.record} />
+      <Warnings {candidate} now={forms[candidate.entry_id]?.record?.entry_now} />
     {/each}
   {/if}
-  {#each traveller.documents ?? [] as found, i (i)}<p class="action">{found.number}{colon()}{advice(found.notice)}</p>{/each}
+  {#each traveller.documents ?? [] as found, i (i)}
+    <p class="action">{found.number}{colon()}{forms[found.report_id]?.answer ? '' : advice(found.notice)}</p>
+    {@render decision(found.report_id)}
+  {/each}
   <Requests {traveller} />
   {#if traveller.outcome === 'none' && traveller.cleared}<p>{advice(traveller.cleared.advice)}</p>{/if}
   <Remarks {traveller} />

@@ -1,5 +1,6 @@
 <script lang="ts">
   import './manifest.css'
+  import { addRootClass } from '../rootclass'
   import Alert from './Alert.svelte'
   import Result from './Result.svelte'
   import { screening } from './screening.svelte'
@@ -11,6 +12,7 @@
   let { id }: { id: string } = $props()
   const chosen = $derived(screening.result?.travellers[Number(id) - 1])
   const open = $derived(chosen && hasPage(chosen) ? chosen : undefined)
+  $effect(() => addRootClass('shows-manifest'))
 </script>
 
 <main id="content" class="manifest" class:desk={open} class:wide={!open}>

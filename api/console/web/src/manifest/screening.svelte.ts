@@ -1,4 +1,5 @@
 import { Refused, type Schemas, Unreachable } from '../api'
+import { leaveForms } from '../referral'
 import { session } from '../session.svelte'
 import type { VerdictForm } from '../verdict.svelte'
 import { encodeFile, streamParts } from './stream'
@@ -90,6 +91,7 @@ class Screening {
   private forgetResult() {
     this.stop()
     this.result = this.problem = null
+    leaveForms(Object.values(this.forms).flatMap((forms) => Object.values(forms)))
     this.forms = {}
   }
 

@@ -22,6 +22,22 @@
   let guidance = $state.raw<Guidance>()
   let gone = false
   let tries = 0
+  let hasGoodFace = false
+  /** How long a running camera may take for its next frame, in milliseconds. */
+  const frameTimeout = 2000
+
+  /** Takes the next frame, if the viewfinder is displayed and has a good face. Rejects if the picture is frozen. */
+  export function captureFace(): Promise<Photo> | undefined {
+    const film = video
+    if (!hasGoodFace || !film?.offsetParent) return undefined
+    return new Promise((resolve, reject) => {
+      const request = film.requestVideoFrameCallback(() => resolve(shrink(film)))
+      setTimeout(() => {
+        film.cancelVideoFrameCallback(request)
+        reject(new Error('no fresh frame'))
+      }, frameTimeout)
+    })
+  }
 
   async function open() {
     stop()
@@ -70,9 +86,10 @@
   // The node has better things to do once the photo is taken.
   $effect(() => {
     if (!video || !ready || shot) return
-    const end = guide(video, (what) => (guidance = what))
+    const end = guide(video, (what) => (guidance = what), (good) => (hasGoodFace = good))
     return () => {
       end()
+      hasGoodFace = false
       guidance = undefined
     }
   })

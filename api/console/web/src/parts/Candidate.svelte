@@ -2,8 +2,9 @@
   import type { Schemas } from '../api'
   import { session } from '../session.svelte'
   import { traveller } from '../traveller.svelte'
-  import { advice, colon, country, date, t, word } from '../words.svelte'
+  import { advice, country, date, t, word } from '../words.svelte'
   import type { VerdictForm } from '../verdict.svelte'
+  import Action from './Action.svelte'
   import Photos from './Photos.svelte'
   import Verdict from './Verdict.svelte'
   import Warnings from './Warnings.svelte'
@@ -47,7 +48,7 @@
     {#if c.provisional}<p class="mark">{t('card.provisional')}</p>{/if}
     <h2 id="c{c.rank}"><bdi lang={rtl[first?.script ?? 'Latn']}>{first?.full ?? t(`category.${c.category}`)}</bdi></h2>
     {#if births.length}<p>{t('card.born', { dates: births.join(' ; ') })}</p>{/if}
-    <Warnings candidate={c} />
+    <Warnings candidate={c} now={verdict?.record?.entry_now} />
   </header>
   {#if c.limited}<p class="caveats"><span aria-hidden="true">▲</span> {advice(c.limited.notice)}</p>{/if}
   {#if c.cleared}<p class="caveats"><span aria-hidden="true">▲</span> {advice(c.cleared.advice)}</p>{/if}
@@ -56,10 +57,7 @@
     {#if (verdict || session.may('photos.read')) && c.faces.length}
       <Photos entry={c.entry_id} {faces} {probe} receipt={session.may('photos.read') ? undefined : (receipt ?? traveller.lead?.receipt)} />
     {/if}
-    <p>
-      {t('card.action')}{colon()}<span class="action">{t(`action.${c.action}`)}</span>
-      <span class="category">({t(`category.${c.category}`)})</span>
-    </p>
+    <Action candidate={c} record={verdict?.record} />
     {#if verdict}<Verdict form={verdict} />{/if}
   </div>
   <details open={!folded}>

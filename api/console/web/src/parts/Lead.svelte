@@ -2,9 +2,9 @@
   import type { Schemas } from '../api'
   import { readOutcome } from '../outcome'
   import { chooseRequest } from '../question'
-  import { listReferable } from '../referral'
+  import { chooseAnswer } from '../referral'
+  import { addRootClass } from '../rootclass'
   import { session } from '../session.svelte'
-  import { playOutcome } from '../sound'
   import { traveller } from '../traveller.svelte'
   import { advice, colon, listed, t, word } from '../words.svelte'
   import Alternatives from './Alternatives.svelte'
@@ -35,21 +35,9 @@
     return [t(lead.faces.length ? 'cue.face_not_compared.one' : 'cue.face_not_compared')]
   }
 
-  /** The second line's answer that says what to do. Nobody is told to go on while anything about the traveller is open. */
-  const answer = $derived.by(() => {
-    const forms = Object.values(traveller.verdicts)
-    const answers = forms.flatMap((form) => form.answer ?? [])
-    const urgent = answers.find((a) => a.status === 'confirmed') ?? answers.find((a) => a.awaits)
-    const isOpen = forms.some((form) => form.status === 'possible' || form.status === 'confirmed')
-    if (urgent || isOpen || listReferable(lead).some((id) => !traveller.verdicts[id]?.status)) return urgent
-    return answers.find((a) => a.status === 'inconclusive') ?? answers[0]
-  })
-  const answered = $derived(answer?.status)
-  $effect(() => {
-    if (!answered) return
-    scrollTo({ top: 0 })
-    playOutcome(answered === 'confirmed' ? 'refer' : 'need_more')
-  })
+  const answer = $derived(chooseAnswer(lead, traveller.verdicts))
+  $effect(() => addRootClass('shows-result'))
+  $effect(() => (traveller.undecided.length ? addRootClass('asks-verdict') : undefined))
 </script>
 
 <section class="lead" aria-labelledby="lead-title" style:--bar-height="{barHeight}px">
@@ -58,7 +46,8 @@
   {#if lead.outcome === 'need_more' && !answer}<Alternatives {lead} />{/if}
   <!-- The cards of further candidates begin below the first screen, and their warnings must not. -->
   {#each lead.candidates.slice(1) as candidate (candidate.entry_id)}
-    {#if candidate.threshold !== 'below'}<Warnings {candidate} label={t('card.rank', { n: candidate.rank }) + colon()} />{/if}
+    {@const now = traveller.verdicts[candidate.entry_id]?.record?.entry_now}
+    {#if candidate.threshold !== 'below'}<Warnings {candidate} {now} label={t('card.rank', { n: candidate.rank }) + colon()} />{/if}
   {/each}
 
   {#each lead.documents ?? [] as found, i (i)}
@@ -69,7 +58,7 @@
         {readOutcome(lead) === 'document' ? '' : t('finding.title') + colon()}{found.number}{found.number_to ? `–${found.number_to}` : ''}
         {#if found.specimen}({t('card.specimen')}){/if}
       </strong>
-      <p>{advice(found.notice)}</p>
+      {#if !traveller.verdicts[found.report_id]?.record?.entry_now?.ended}<p>{advice(found.notice)}</p>{/if}
       {#if verdict}<Verdict form={verdict} onDocument />{/if}
     </div>
   {/each}

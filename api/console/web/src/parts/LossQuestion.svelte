@@ -11,6 +11,7 @@
   let dialog: HTMLDialogElement
   // Only the officer knows whether a scan is the document that was asked for, or the next traveller's.
   const mayBeAnswer = $derived(loss === 'unanswered' && desk.held && traveller.lead && listQuestions(traveller.lead).includes('document'))
+  const skips = $derived(desk.unfinished && traveller.lead?.outcome === 'refer' && traveller.undecided.length)
 
   async function goBack() {
     const chosen = loss === 'verdict'
@@ -24,7 +25,7 @@
 <dialog class="question" aria-labelledby="question-title" aria-describedby="question-more" bind:this={dialog} oncancel={goBack}
   {@attach (element) => element.showModal()}>
   <h2 id="question-title">{t(`loss.${loss}`)}</h2>
-  <p id="question-more">{t(`loss.${loss}.more`)}</p>
+  <p id="question-more">{t(`loss.${loss}.more`)} {skips ? t('loss.skipped') : ''}</p>
   <HeldScan />
   <button type="button" class="main" onclick={goBack}>{t('loss.back')}</button>
   {#if mayBeAnswer}<button type="button" onclick={() => desk.answerWithHeldScan()}>{t('loss.unanswered.same')}</button>{/if}

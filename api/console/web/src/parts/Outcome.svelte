@@ -9,7 +9,7 @@
   let { lead, failedPhotos = 0 }: { lead: Schemas['Lead']; failedPhotos?: number } = $props()
   const outcome = $derived(readOutcome(lead))
   const icons = {
-    none: 'M12 2a10 10 0 1 0 0 20 10 10 0 0 0 0-20M8 12h8',
+    none: 'M3 12h18M14 5l7 7-7 7',
     need_more: 'M3 3h18v15H9l-6 4zM9.500 8.500a2.500 2.500 0 1 1 2.500 2.500v1M12 15v.010',
     refer: 'M12 2 1 21h22zM12 9v5M12 17.500v.010',
     document: 'M5 2h14v20H5zM9 7l6 6M15 7l-6 6M9 18h6',

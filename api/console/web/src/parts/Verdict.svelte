@@ -16,10 +16,7 @@
   const answer = $derived(form.answer)
   const settled = $derived(answer && answer.status !== 'possible')
   // The buttons come back by themselves when the second line has confirmed and needs a second person.
-  const offering = $derived(!settled && (!form.taken || answer?.awaits))
-  $effect(() => {
-    if (form.last && referrals.unseen.length) referrals.markSeen(form.last.id)
-  })
+  const offering = $derived(!settled && (!(form.taken || form.joined) || answer?.awaits))
   let section: HTMLElement
   let result = $state<HTMLElement>()
   let why = $state<HTMLFieldSetElement>()
@@ -65,8 +62,10 @@
   <svelte:element this={second ? 'h3' : 'p'} id="{id}-title" class:unseen={!second}>{t('verdict.title')}</svelte:element>
   {#if answer && settled}
     <div class="taken" tabindex="-1" bind:this={result}>
-      <p class="fine">{t('decision.taken', { verdict: nameVerdict(answer.status, onDocument) })}</p>
-      <p class="action">{advice(answer.advice)}</p>
+      <p class="fine">
+        {answer.entry_now?.ended ? t('now.ended') : t('decision.taken', { verdict: nameVerdict(answer.status, onDocument) })}
+      </p>
+      <p class="action">{answer.measure && !answer.entry_now?.ended ? t(`measure.${answer.measure}`) : advice(answer.advice)}</p>
     </div>
   {:else if form.taken && !offering}
     {@const taken = form.taken}
@@ -87,9 +86,15 @@
         {/if}
       {/if}
     </div>
-    {#if second || taken.status === 'possible'}
+    {#if second || (taken.status === 'possible' && !form.joined)}
       <button type="button" class="quiet" onclick={again}>{t(decided ? 'verdict.reopen' : 'verdict.again')}</button>
     {/if}
+  {:else if form.joined && !offering}
+    <div class="taken" tabindex="-1">
+      <p class="fine"><span aria-hidden="true">✓</span> {t('again.joined')}</p>
+      <p class="hint">{t(form.joined.colleague ? 'again.colleague' : referrals.current ? 'decision.coming' : 'decision.cut')}</p>
+    </div>
+    <button type="button" class="quiet" onclick={() => (form.joined = null)}>{t('again.undo')}</button>
   {:else}
     <div class="offer">
       {#each offered as v (v)}

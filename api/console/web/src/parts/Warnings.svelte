@@ -3,13 +3,15 @@
   import { t } from '../words.svelte'
 
   // What the officer must know before approaching a candidate, and whom to call. The label says which candidate it is.
-  let { candidate, label = '' }: { candidate: Schemas['Candidate']; label?: string } = $props()
-  const warnings = $derived([...(candidate.warnings ?? []).map((w) => t(`card.warning.${w}`)), ...(candidate.caveats ?? [])])
+  // now is the entry as the node has it now, which counts before the lead.
+  let { candidate, now, label = '' }: { candidate?: Schemas['Candidate']; now?: Schemas['EntryNow']; label?: string } = $props()
+  const entry = $derived(now?.action ? now : candidate)
+  const warnings = $derived([...(entry?.warnings ?? []).map((w) => t(`card.warning.${w}`)), ...(candidate?.caveats ?? [])])
 </script>
 
-{#if warnings.length || candidate.contact}
+{#if warnings.length || entry?.contact}
   <div class="warnings">
     {#if warnings.length}<p class="danger">{label}<span aria-hidden="true">▲</span> {warnings.join(' · ')}</p>{/if}
-    {#if candidate.contact}<p>{warnings.length ? '' : label}{t('card.contact', { contact: '' })}<bdi>{candidate.contact}</bdi></p>{/if}
+    {#if entry?.contact}<p>{warnings.length ? '' : label}{t('card.contact', { contact: '' })}<bdi>{entry.contact}</bdi></p>{/if}
   </div>
 {/if}

@@ -21,6 +21,10 @@
   const busy = $derived(traveller.busy)
   /** The camera shows a document. A tablet cannot run it for the face at the same time. */
   let filming = $state(false)
+  let camera = $state<Camera>()
+  desk.captureFace = () => camera?.captureFace()
+  /** Chrome has inert only from version 102. Before that, a form that must take no key is hidden. */
+  const hasInert = 'inert' in HTMLElement.prototype
 
   function search(e?: SubmitEvent) {
     e?.preventDefault()
@@ -48,19 +52,15 @@
     zone?.focus({ preventScroll: true })
     zone?.setSelectionRange(zone.value.length, zone.value.length)
   }
-
-  // Back or reload by mistake would lose what was typed.
-  function leaving(e: BeforeUnloadEvent) {
-    if (!traveller.empty) e.preventDefault()
-  }
 </script>
 
-<svelte:window onkeydown={typed} onbeforeunload={leaving} />
+<svelte:window onkeydown={typed} />
 
 <main id="content" class="desk" class:answered={traveller.state === 'answered'} class:reading={desk.reading}>
   {#if desk.reading}<p class="scanning" role="status">{t('scan.reading')}</p>{/if}
   <!-- A wide screen shows the form beside the result, where one key would put an unfinished result away. -->
-  <form class="probe" onsubmit={search} oninput={noteInput} autocomplete="off" aria-labelledby="form-title" inert={!!desk.unfinished}>
+  <form class="probe" onsubmit={search} oninput={noteInput} autocomplete="off" aria-labelledby="form-title" inert={!!desk.unfinished}
+    style:visibility={desk.unfinished && !hasInert ? 'hidden' : undefined}>
     {#if traveller.answering && traveller.lead}
       <Searched lead={traveller.lead} editable={false} />
       <Answer question={traveller.answering} />
@@ -71,7 +71,7 @@
         {#if traveller.photo}
           <Picture onface={() => search()} />
         {:else if !filming}
-          <Camera taken={(photo) => traveller.take(photo)} />
+          <Camera bind:this={camera} taken={(photo) => traveller.take(photo)} />
         {/if}
       </section>
       <DocumentFields bind:filming />
@@ -84,7 +84,14 @@
     {/if}
     <div class="go">
       {#if traveller.state !== 'answered'}<HeldScan />{/if}
-      {#if traveller.state === 'waiting'}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('form.waiting')}</p>{/if}
+      {#if traveller.state === 'waiting'}
+        <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('form.waiting')} {t('form.meanwhile')}</p>
+      {:else if !session.reachable}
+        <p class="problem">{t('form.meanwhile')}</p>
+      {:else if busy && traveller.upload}
+        {@const seconds = Math.max(0, Math.round((session.now - traveller.upload.since) / 1000))}
+        <label class="upload">{t('form.upload', { size: Math.ceil(traveller.upload.bytes / 1000), seconds })}<progress></progress></label>
+      {/if}
       {#if desk.obstacle && (desk.obstacle !== 'empty' || traveller.empty)}
         <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(`form.${desk.obstacle}`)}</p>
       {/if}

@@ -1,22 +1,26 @@
 <script lang="ts">
+  import { isUnacknowledged } from '../acknowledged.svelte'
   import type { Schemas } from '../api'
-  import { referrals } from '../referrals.svelte'
-  import { nameVerdict } from '../verdict.svelte'
+  import { nameSubject, wordInstruction } from '../instruction'
+  import Acknowledge from '../parts/Acknowledge.svelte'
+  import EntryNow from '../parts/EntryNow.svelte'
+  import Warnings from '../parts/Warnings.svelte'
+  import { to } from '../route.svelte'
   import { advice, moment } from '../words.svelte'
   import { t } from './words'
 
   let { referral: r }: { referral: Schemas['Referral'] } = $props()
-  const isNew = $derived(referrals.unseen.includes(r.id))
-  const subject = $derived(r.document ? `${t('finding.title')} ${r.document.number ?? ''}` : (r.entry_name ?? t('shift.unnamed')))
+  const { heading, text } = $derived(wordInstruction(r))
 </script>
 
 <li class={r.status}>
-  <p>
-    <strong>{nameVerdict(r.status, !!r.document)}{r.measure ? ` · ${t(`measure.${r.measure}`)}` : ''}</strong>
-    {#if isNew}<span class="mark">{t('shift.new')}</span>{/if}
-  </p>
-  <p><bdi>{subject}</bdi> <span class="hint">{moment(r.searched_at)}</span></p>
-  {#if r.awaits || (isNew && !r.measure)}<p>{advice(r.advice)}</p>{/if}
+  <p><strong>{heading}</strong> {#if isUnacknowledged(r)}<span class="mark">{t('shift.new')}</span>{/if}</p>
+  <p><bdi>{nameSubject(r)}</bdi> <span class="hint">{moment(r.searched_at)}</span></p>
+  {#if r.colleague}<p class="hint">{t('notice.colleague')}</p>{/if}
+  <p>{r.awaits && !r.receipt ? advice(r.advice) : text}</p>
+  <Warnings now={r.entry_now} />
+  <EntryNow record={r} />
+  {#if r.receipt}<a class="button" href={to('shift', r.id)}>{t('notice.compare')}</a>{:else}<Acknowledge record={r} />{/if}
 </li>
 
 <style>

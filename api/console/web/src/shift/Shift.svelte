@@ -1,13 +1,16 @@
 <script lang="ts">
-  import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../api'
   import Problem from '../parts/Problem.svelte'
   import { referrals } from '../referrals.svelte'
   import { session } from '../session.svelte'
+  import Confirmation from './Confirmation.svelte'
   import ReferralRow from './ReferralRow.svelte'
   import { t } from './words'
 
   // An officer's last twelve hours: what was checked, and what became of each lead.
+  // id is that of the referral that is open, or empty for the whole shift.
+  let { id }: { id: string } = $props()
+  const open = $derived(referrals.items?.find((r) => r.id === id))
   let shift = $state.raw<Schemas['Shift']>()
   let problem = $state.raw<unknown>(null)
   const waiting = $derived(referrals.items?.filter((r) => r.status === 'possible'))
@@ -29,31 +32,28 @@
   $effect(() => {
     if (session.reachable) void readCounts()
   })
-  onMount(() => {
-    const stop = referrals.watch()
-    return () => {
-      stop()
-      referrals.unseen = []
-    }
-  })
 </script>
 
 <main id="content" class="shift">
-  <h1>{t('nav.shift')} <span class="hint">{t('shift.period')}</span></h1>
-  <Problem of={problem} />
-  <dl>
-    {#each counts as [name, count] (name)}<div><dt>{t(`shift.${name}`)}</dt><dd>{count ?? '–'}</dd></div>{/each}
-  </dl>
-  {#if !referrals.current}<p class="problem" role="status"><span aria-hidden="true">▲</span> {t('decision.cut')}</p>{/if}
-  <div aria-live="polite">
-    {#each [['waiting', waiting], ['decided', decided]] as const as [name, list] (name)}
-      {#if list?.length}
-        <h2>{t(`shift.list.${name}`)}</h2>
-        <ul>{#each list as referral (referral.id)}<ReferralRow {referral} />{/each}</ul>
-      {/if}
-    {/each}
-    {#if referrals.current && referrals.items?.length === 0}<p>{t('shift.none')}</p>{/if}
-  </div>
+  {#if open}
+    {#key open.id}<Confirmation referral={open} />{/key}
+  {:else}
+    <h1>{t('nav.shift')} <span class="hint">{t('shift.period')}</span></h1>
+    <Problem of={problem} />
+    <dl>
+      {#each counts as [name, count] (name)}<div><dt>{t(`shift.${name}`)}</dt><dd>{count ?? '–'}</dd></div>{/each}
+    </dl>
+    {#if !referrals.current}<p class="problem" role="status"><span aria-hidden="true">▲</span> {t('decision.cut')}</p>{/if}
+    <div aria-live="polite">
+      {#each [['waiting', waiting], ['decided', decided]] as const as [name, list] (name)}
+        {#if list?.length}
+          <h2>{t(`shift.list.${name}`)}</h2>
+          <ul>{#each list as referral (referral.id)}<ReferralRow {referral} />{/each}</ul>
+        {/if}
+      {/each}
+      {#if referrals.current && referrals.items?.length === 0}<p>{t('shift.none')}</p>{/if}
+    </div>
+  {/if}
 </main>
 
 <style>

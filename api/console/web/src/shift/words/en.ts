@@ -9,8 +9,9 @@ const en: Words = {
   'shift.list.waiting': 'At the second line',
   'shift.list.decided': 'Decided',
   'shift.none': 'You have given no verdict.',
+  'shift.compare': 'Compare with the traveller who waits at the second line.',
+  'shift.back': 'Back to the desk',
   'shift.new': 'New',
-  'shift.unnamed': 'Entry without a name to show',
 }
 
 export default en

@@ -7,8 +7,9 @@ const fr = {
   'shift.list.waiting': 'En deuxième ligne',
   'shift.list.decided': 'Décidées',
   'shift.none': 'Vous n’avez donné aucun verdict.',
+  'shift.compare': 'Comparez avec le voyageur qui attend en deuxième ligne.',
+  'shift.back': 'Retour au guichet',
   'shift.new': 'Nouveau',
-  'shift.unnamed': 'Fiche sans nom à montrer',
 }
 
 export default fr

@@ -9,8 +9,9 @@ const pt: Words = {
   'shift.list.waiting': 'Na segunda linha',
   'shift.list.decided': 'Decididas',
   'shift.none': 'Não deu nenhum veredicto.',
+  'shift.compare': 'Compare com o viajante que espera na segunda linha.',
+  'shift.back': 'Voltar ao balcão',
   'shift.new': 'Novo',
-  'shift.unnamed': 'Registo sem nome a mostrar',
 }
 
 export default pt

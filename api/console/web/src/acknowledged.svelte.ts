@@ -1,0 +1,43 @@
+import { session } from './session.svelte'
+import { isDismissal, readStage, type Standing } from './standing'
+
+// The device remembers what each officer has acknowledged, so that a reload neither loses a notice nor repeats one.
+// It stores pairs of checksums: one of the account and the record, and one of what was shown.
+type Pair = [record: number, shown: number]
+const storageKey = 'acknowledged'
+const maxPairs = 1000
+
+function loadPairs(): Pair[] {
+  try {
+    return JSON.parse(localStorage.getItem(storageKey) ?? '[]') as Pair[]
+  } catch {
+    return []
+  }
+}
+
+let pairs = $state.raw(loadPairs())
+
+/** Gives the 32-bit FNV-1a hash of some values. */
+const hashValues = (...values: unknown[]) =>
+  [...JSON.stringify(values)].reduce((sum, c) => Math.imul(sum ^ c.charCodeAt(0), 0x01000193), 0x811c9dc5)
+
+function makePair(record: Standing): Pair {
+  const [stage, now] = [readStage(record), record.entry_now]
+  const orders = stage === 'release' || isDismissal(stage) ? [] : [now?.action, now?.warnings, now?.unknown, record.measure === 'released']
+  return [hashValues(session.me?.id, record.id), hashValues(stage, orders)]
+}
+
+/** Notes that the officer knows how a record stands now. */
+export function acknowledge(record: Standing) {
+  const [key, shown] = makePair(record)
+  pairs = [...loadPairs().filter(([other]) => other !== key).slice(1 - maxPairs), [key, shown]]
+  localStorage.setItem(storageKey, JSON.stringify(pairs))
+}
+
+/** Reports whether a record says something that the officer has not acknowledged on this device. */
+export function isUnacknowledged(record: Standing): boolean {
+  const [key, shown] = makePair(record)
+  const known = pairs.find(([other]) => other === key)
+  // A dismissal of which this device never knew may be the officer's own, given on another device.
+  return known ? known[1] !== shown : !isDismissal(readStage(record))
+}

@@ -1,0 +1,19 @@
+<script lang="ts">
+  import type { Schemas } from '../api'
+  import { referrals } from '../referrals.svelte'
+  import { isDismissal, type Standing } from '../standing'
+  import { colon, t } from '../words.svelte'
+  import EntryNow from './EntryNow.svelte'
+
+  // What an entry asks for. The lead's action counts only until the candidate has a record.
+  let { candidate, record }: { candidate: Schemas['Candidate']; record?: Standing } = $props()
+  const action = $derived(record ? !isDismissal(record.status) && !record.measure && record.entry_now?.action : candidate.action)
+</script>
+
+{#if action}
+  <p>
+    {t('card.action')}{colon()}<span class="action">{t(`action.${action}`)}</span>
+    <span class="category">({t(`category.${candidate.category}`)})</span>
+  </p>
+{/if}
+{#if record && record.id !== referrals.displayed}<EntryNow {record} before={candidate} />{/if}

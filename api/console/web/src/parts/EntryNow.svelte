@@ -1,0 +1,36 @@
+<script lang="ts">
+  import type { Schemas } from '../api'
+  import { referrals } from '../referrals.svelte'
+  import { session } from '../session.svelte'
+  import type { Standing } from '../standing'
+  import { advice, age, colon, country, t, word } from '../words.svelte'
+
+  // Says what has changed in a record's entry since the search, and why the node's knowledge of it may be out of date.
+  // before is the entry as the lead showed it. It reveals changes in a partner's entry, which the node does not list.
+  let { record, before }: { record: Standing; before?: Schemas['Candidate'] } = $props()
+
+  function wordChanges(now: Schemas['EntryNow']) {
+    const fields = [
+      before && before.action !== now.action && 'action',
+      before && String(before.warnings ?? []) !== String(now.warnings ?? []) && 'warnings',
+      ...(now.changes ?? []).map((change) => change.field),
+    ]
+    const names = fields.map((field, i) => field && fields.indexOf(field) === i && word('now.field', field, '')).filter(Boolean)
+    return t('now.changed') + (names.length ? colon() + names.join(', ') : '')
+  }
+
+  const lines = $derived.by(() => {
+    const now = record.entry_now
+    if (!now || now.ended) return []
+    const silence = referrals.items?.some((r) => r === record) ? Math.max(0, session.now - referrals.heard) : 0
+    const owner = now.stamp.partners?.find((p) => record.entry_id.startsWith(p.origin) && (p.late || p.quarantine))
+    return [
+      now.unknown && now.advice && advice(now.advice),
+      now.changed && wordChanges(now),
+      !(now.stamp.connected && referrals.current && session.reachable) && t('now.cut', { age: age(now.stamp.age_ms + silence) }),
+      owner && t('now.late', { country: country(owner.origin), age: age(owner.age_ms + silence) }),
+    ].filter(Boolean)
+  })
+</script>
+
+{#each lines as line, i (i)}<p class="problem entry-note"><span aria-hidden="true">▲</span> {line}</p>{/each}

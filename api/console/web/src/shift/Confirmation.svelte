@@ -1,0 +1,41 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import type { Schemas } from '../api'
+  import { nameSubject, wordInstruction } from '../instruction'
+  import Decision from '../parts/Decision.svelte'
+  import Photos from '../parts/Photos.svelte'
+  import Verdict from '../parts/Verdict.svelte'
+  import Warnings from '../parts/Warnings.svelte'
+  import { createVerdict } from '../referral'
+  import { to } from '../route.svelte'
+  import { moment } from '../words.svelte'
+  import { t } from './words'
+
+  // Lets the officer confirm or decline a referral whose lead has left the screen.
+  let { referral }: { referral: Schemas['Referral'] } = $props()
+  const opened = untrack(() => referral)
+  const form = createVerdict(opened.entry_id, !!opened.document, opened.receipt ?? '')
+  form.joined = opened
+  const now = $derived(form.record?.entry_now)
+  // Each list brings a new receipt. The photo keeps the first one, or it would be fetched again each time.
+  let receipt = $state(opened.receipt)
+  $effect(() => {
+    receipt ??= referral.receipt
+  })
+</script>
+
+<p class="action">{t('notice.earlier')} · {moment(referral.searched_at)}</p>
+{#if form.answer}<Decision answer={form.answer} />{:else}<h1>{wordInstruction(form.record ?? referral).heading}</h1>{/if}
+<article class="card">
+  <h2><bdi>{nameSubject(referral)}</bdi></h2>
+  <Warnings {now} />
+  {#if receipt && now?.faces?.length}<Photos entry={referral.entry_id} faces={now.faces} {receipt} />{/if}
+  {#if form.answer?.awaits}<p>{t('shift.compare')}</p>{/if}
+  {#if form.answer || form.taken}<Verdict {form} onDocument={!!referral.document} />{/if}
+</article>
+<a class="button" href={to('search')}>{t('shift.back')}</a>
+
+<style>
+  .card { margin: .5rem 0; padding-block: .3rem; }
+  .card :global(figure) { max-width: max(10rem, 45%); }
+</style>

@@ -1,0 +1,40 @@
+import { answer, api, Refused, type Schemas } from './api'
+import { session } from './session.svelte'
+
+// The outbox of leads that were left without a verdict. A report stays on the device until the node has taken it, so that it
+// outlives the page. It holds the lead's receipt and an entry's id, and nothing of the traveller.
+
+/** How long one try may take, and the pause between tries, in milliseconds. */
+const timeout = 8000
+const pause = 5000
+/** The statuses of refusals that no later try can change. */
+const final = [400, 413, 422]
+const underWay = new Map<string, Promise<void>>()
+
+/** Reports a skipped lead. Only the account that searched can send the report. */
+export function reportSkip(account: string, skip: Schemas['SkipInput']) {
+  localStorage.setItem(`skip:${account}:${crypto.randomUUID()}`, JSON.stringify(skip))
+  // If a change of account is what drops the lead, the session must name the new account first.
+  queueMicrotask(flushSkips)
+}
+
+async function sendSkip(key: string) {
+  try {
+    const body = JSON.parse(localStorage.getItem(key) ?? '{}') as Schemas['SkipInput']
+    await answer(api.POST('/v1/skipped-leads', { body, keepalive: true, signal: AbortSignal.timeout(timeout) }))
+  } catch (e) {
+    if (!(e instanceof Refused && final.includes(e.problem.status))) return
+  }
+  localStorage.removeItem(key)
+}
+
+async function flushSkips() {
+  if (session.phase !== 'in' && session.phase !== 'locked') return
+  for (const key of Object.keys(localStorage)) {
+    if (key.startsWith(`skip:${session.me?.id}:`) && !underWay.has(key)) underWay.set(key, sendSkip(key).finally(() => underWay.delete(key)))
+  }
+  await Promise.all(underWay.values())
+}
+
+setInterval(flushSkips, pause)
+session.beforeLeaving = flushSkips

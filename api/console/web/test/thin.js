@@ -1,0 +1,105 @@
+// What an old tablet with a small screen needs, on a thin link.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { accessible, shot, tablet } from './browser.js'
+import { portraits } from './cluster.js'
+import { makeLargePhoto, recordUploads, searchLargePhoto } from './largephoto.js'
+import { makeZone, openDesk, passports, scan } from './wedge.js'
+import { fr, held, seated, wanted, world } from './world.js'
+
+const viewport = { width: 360, height: 640 }
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+
+async function referAndMeasurePhoto(page) {
+  const [request] = await Promise.all([page.waitForRequest('**/attachment'), page.locator('.lead .go .main').click()])
+  const bytes = [...Buffer.from(request.postDataJSON().traveller.photos[0].image, 'base64')]
+  await page.getByText('Données du voyageur jointes').waitFor()
+  return page.evaluate(async (bytes) => (await createImageBitmap(new Blob([new Uint8Array(bytes)]))).height, bytes)
+}
+
+test('a photo of 4 MB is searched in 31 KB, and one with a small face again in detail', async () => {
+  const { page, context, wrong } = await seated('moussa', { viewport, first: (page) => page.addInitScript(recordUploads) })
+  const listSizes = () => page.evaluate(() => globalThis.uploads.map(({ size }) => size))
+  const original = await makeLargePhoto(page, portraits[2])
+  assert.ok(original >= 4e6, `${original} bytes`)
+  const go = await held(page, '**/v1/match')
+  await searchLargePhoto(page)
+  await page.getByRole('progressbar', { name: /Envoi de la photo \(\d+ ko\)/ }).waitFor()
+  await shot(page, 'thin-upload')
+  go()
+  await page.getByRole('heading', { name: wanted }).waitFor()
+  const sizes = await listSizes()
+  assert.ok(sizes.length === 1 && sizes[0] <= 31_000, `${sizes} bytes`)
+  assert.equal(await referAndMeasurePhoto(page), 800)
+
+  await press(page, 'Voyageur suivant')
+  await makeLargePhoto(page, portraits[2], 0.35)
+  await searchLargePhoto(page)
+  await page.getByRole('heading', { name: wanted }).waitFor()
+  const [compact, detailed] = await listSizes()
+  assert.ok(detailed > compact, `${compact} and ${detailed} bytes`)
+  assert.equal(await referAndMeasurePhoto(page), 1280)
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('a lead shows both faces at 360 x 640, without the functions that Chrome 100 lacks', async () => {
+  const names = [{ kind: 'primary', full: 'Ismaila XORBANE' }]
+  await world.cluster.entry({ names, births: [{ date: '1981-06-09' }], warnings: ['armed'], contact: 'Brigade de Rosso' }, portraits[3])
+  const { page, context, wrong } = await seated('moussa', { viewport, first: (page) => page.addInitScript(() => {
+    delete AbortSignal.timeout
+    delete AbortSignal.any
+    delete HTMLElement.prototype.inert
+    delete Array.prototype.toSorted
+  }) })
+  await page.setInputFiles('input[type=file]', portraits[3])
+  await scan(page, makeZone('XORBANE<<ISMAILA', 'B20481937', { born: '810609' }).join('\n'))
+  await page.waitForFunction(() => [...document.querySelectorAll('.pair img')].filter((i) => i.naturalWidth > 0).length === 2)
+  await accessible(page, 'a lead on a small screen')
+  await shot(page, 'thin-lead')
+  const [photo, ...bars] = await Promise.all(['.frame', '.verdict', '.lead .go'].map((part) => page.locator(part).first().boundingBox()))
+  for (const bar of bars) assert.ok(photo.y + photo.height <= bar.y, `the photos end at ${photo.y + photo.height}, below ${bar.y}`)
+  await referAndMeasurePhoto(page)
+  await press(page, 'Voyageur suivant')
+  await context.setOffline(true)
+  await page.getByText('faites chercher le voyageur par un autre poste').waitFor()
+  await shot(page, 'thin-unreachable')
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('a scan takes the face in the open camera along, but never an earlier or a frozen one', async () => {
+  const { page, context, wrong, searches } = await openDesk()
+  // On a busy machine the console must wait for late guidance.
+  await page.evaluate(() => void (AbortController.prototype.abort = () => {}))
+  await press(page, fr.open)
+  await page.getByText('Bien : prenez la photo.').waitFor()
+  await scan(page, passports.clean)
+  await page.getByRole('heading', { name: 'Mamadou DIALLO' }).waitFor()
+  await scan(page, passports.other)
+  await press(page, 'Continuer quand même')
+  await page.getByRole('heading', { name: 'Aucune piste' }).waitFor()
+  await press(page, 'Voyageur suivant')
+  await page.getByText('Bien : prenez la photo.').waitFor()
+  await page.locator('video').evaluate((film) => film.pause())
+  await scan(page, passports.clean)
+  await page.getByText(/Non comparé.*visage/).waitFor()
+  assert.deepEqual((await searches()).map(({ photos }) => photos), [['live'], [], []])
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('the page paints before any other file is here, and tells a browser that is too old', async () => {
+  let go
+  const { page, context } = await tablet(world.browser, world.url, {
+    async first(page) {
+      await page.addInitScript(() => delete AbortSignal.prototype.throwIfAborted)
+      go = await held(page, '**/*.css')
+    },
+  })
+  await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint').length)
+  go()
+  await page.getByText('Ce navigateur est trop ancien').waitFor()
+  assert.equal(await page.getByLabel(fr.login, { exact: true }).isVisible(), false)
+  await context.close()
+})

@@ -1,0 +1,4 @@
+// Old tablets, small screens and thin links.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./thin.js')
