@@ -23,15 +23,20 @@ export type Photo = {
 
 /** What a link of 30 kbit/s carries in 8 seconds. */
 const compactBytes = 30_000
-/** The longest sides that are tried for a compact copy. The node looks for faces at the first. */
-const compactSides = [800, 640, 540, 460]
-const compactQuality = 0.75
+/** The longest sides and the qualities that are tried for a compact copy. The node looks for faces at 800 pixels. */
+const compactSteps = [[800, 0.85], [800, 0.75], [800, 0.55], [640, 0.6], [520, 0.6]] as const
 
-/** Gives the largest copy of a JPEG that fits a thin link, or else the smallest one. A JPEG that fits is given as it is. */
+/** Gives the best copy of a photo that fits a thin link, or else the smallest one. A photo that fits is given as it is. */
 export async function compactPhoto(photo: Blob): Promise<Blob> {
-  let copy = photo
-  for (const side of compactSides) if (copy.size > compactBytes) copy = (await jpeg(photo, side, compactQuality)).bytes
-  return copy
+  let best = photo
+  for (const [side, quality] of compactSteps) {
+    if (best.size <= compactBytes) break
+    const { bytes } = await encodePicture(photo, side, quality, 'image/webp')
+    // A browser that cannot write WebP gives a PNG, which is no gain.
+    if (bytes.type !== 'image/webp') break
+    best = bytes
+  }
+  return best
 }
 
 /** Shrinks what a camera or a file gives; throws when it is no picture. */
@@ -73,7 +78,9 @@ export function explainUnreadable(e: unknown): string {
 }
 
 /** A picture as JPEG whose longest side has at most so many pixels; throws when it is none. */
-export async function jpeg(from: Blob | HTMLVideoElement, longest: number, quality: number): Promise<Omit<Photo, 'url' | 'took'>> {
+export const jpeg = (from: Blob | HTMLVideoElement, longest: number, quality: number) => encodePicture(from, longest, quality, 'image/jpeg')
+
+async function encodePicture(from: Blob | HTMLVideoElement, longest: number, quality: number, type: string) {
   // A bitmap follows the file's orientation by default. Chrome before version 112 refuses the option that says so.
   const picture = from instanceof Blob ? await createImageBitmap(from) : from
   const [w, h] = picture instanceof HTMLVideoElement ? [picture.videoWidth, picture.videoHeight] : [picture.width, picture.height]
@@ -86,7 +93,7 @@ export async function jpeg(from: Blob | HTMLVideoElement, longest: number, quali
   pen.imageSmoothingQuality = 'high'
   pen.drawImage(picture, 0, 0, canvas.width, canvas.height)
   if (picture instanceof ImageBitmap) picture.close()
-  const bytes = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/jpeg', quality))
+  const bytes = await new Promise<Blob | null>((done) => canvas.toBlob(done, type, quality))
   if (!bytes) throw new Error('no picture')
   return { bytes, width: canvas.width, height: canvas.height }
 }

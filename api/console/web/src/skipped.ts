@@ -31,7 +31,8 @@ async function sendSkip(key: string) {
 async function flushSkips() {
   if (session.phase !== 'in' && session.phase !== 'locked') return
   for (const key of Object.keys(localStorage)) {
-    if (key.startsWith(`skip:${session.me?.id}:`) && !underWay.has(key)) underWay.set(key, sendSkip(key).finally(() => underWay.delete(key)))
+    if (!key.startsWith(`skip:${session.me?.id}:`) || underWay.has(key)) continue
+    underWay.set(key, sendSkip(key).finally(() => underWay.delete(key)))
   }
   await Promise.all(underWay.values())
 }

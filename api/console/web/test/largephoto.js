@@ -16,7 +16,8 @@ export async function makeLargePhoto(page, file, share = 1) {
     pen.drawImage(portrait, (3000 - side) / 2, (4000 - side) / 2, side, side)
     pen.fillStyle = pen.createPattern(tile, 'repeat')
     pen.fillRect(0, 0, 3000, 4000)
-    globalThis.largePhoto = new File([await canvas.convertToBlob({ type: 'image/jpeg', quality: 0.94 })], 'photo.jpg', { type: 'image/jpeg' })
+    const bytes = await canvas.convertToBlob({ type: 'image/jpeg', quality: 0.94 })
+    globalThis.largePhoto = new File([bytes], 'photo.jpg', { type: 'image/jpeg' })
     return globalThis.largePhoto.size
   }, [await readFile(file, 'base64'), share])
 }

@@ -23,7 +23,8 @@ async function openDesk(login) {
 }
 
 async function callAsSupervisor(path, data) {
-  const answer = await supervisor.context.request.fetch(world.url + path, { method: data ? 'POST' : 'GET', data, headers: { Origin: world.url } })
+  const options = { method: data ? 'POST' : 'GET', data, headers: { Origin: world.url } }
+  const answer = await supervisor.context.request.fetch(world.url + path, options)
   assert.ok(answer.ok(), await answer.text())
   return answer.json()
 }

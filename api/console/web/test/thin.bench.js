@@ -21,7 +21,8 @@ function summarise(values) {
 
 const searchUnshrunk = (page) => page.evaluate(async () => {
   const body = new FormData()
-  body.append('probe', new Blob([JSON.stringify({ purpose: 'border_check', reason: 'benchmark', limit: 10 })], { type: 'application/json' }))
+  const probe = { purpose: 'border_check', reason: 'benchmark', limit: 10 }
+  body.append('probe', new Blob([JSON.stringify(probe)], { type: 'application/json' }))
   body.append('live_photo', globalThis.largePhoto)
   const response = await fetch('/v1/match', { method: 'POST', body })
   if (!response.ok) throw new Error(await response.text())

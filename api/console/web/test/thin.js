@@ -1,7 +1,7 @@
 // What an old tablet with a small screen needs, on a thin link.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accessible, shot, tablet } from './browser.js'
+import { accessible, fits, shot, tablet } from './browser.js'
 import { portraits } from './cluster.js'
 import { makeLargePhoto, recordUploads, searchLargePhoto } from './largephoto.js'
 import { makeZone, openDesk, passports, scan } from './wedge.js'
@@ -26,6 +26,7 @@ test('a photo of 4 MB is searched in 31 KB, and one with a small face again in d
   await searchLargePhoto(page)
   await page.getByRole('progressbar', { name: /Envoi de la photo \(\d+ ko\)/ }).waitFor()
   await shot(page, 'thin-upload')
+  await fits(page, 'a photo on its way')
   go()
   await page.getByRole('heading', { name: wanted }).waitFor()
   const sizes = await listSizes()
