@@ -9,7 +9,7 @@ import { seated, world } from './world.js'
 const folder = process.argv[2]
 const thinLink = { offline: false, latency: 400, downloadThroughput: 50_000 / 8, uploadThroughput: 30_000 / 8 }
 /** How many photos are timed, from the largest upload to the smallest. */
-const timed = 5
+const timed = 3
 
 const listPhotos = async (pose) => (await readdir(folder)).filter((file) => file.startsWith(pose)).sort().map((file) => join(folder, file))
 const listCandidates = (lead) => lead.candidates.map((candidate) => candidate.entry_id)

@@ -112,9 +112,12 @@ function recordSearches() {
     const form = await request.clone().formData().catch(() => null)
     const probe = JSON.parse(await (form?.get('probe') ?? request.clone()).text())
     const sources = form ? [...form.keys()].slice(1).map((part) => part.split('_')[0]) : (probe.photos ?? []).map((p) => p.source)
-    globalThis.searches.push({ ...probe, photos: sources })
+    // A compact copy without a usable face is followed by the photo itself. Both get the same change, and count as one search.
+    const lacksFace = globalThis.changes?.[0]?.cues?.some((cue) => cue.code === 'face_not_compared')
+    const isFirstTry = lacksFace && form?.get('live_photo')?.type === 'image/webp'
+    if (!isFirstTry) globalThis.searches.push({ ...probe, photos: sources })
     const response = await fetch(request, ...more)
-    const change = response.ok && globalThis.changes?.shift()
+    const change = response.ok && (isFirstTry ? globalThis.changes[0] : globalThis.changes?.shift())
     return change ? Response.json({ ...(await response.json()), ...change }) : response
   }
 }
