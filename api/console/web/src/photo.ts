@@ -10,7 +10,34 @@ export const longest = 1280
 export const quality = 0.85
 
 /** A photo as it is sent: upright, small, without the file's metadata. */
-export type Photo = { bytes: Blob; url: string; width: number; height: number; /** What making it took, in milliseconds. */ took: number }
+export type Photo = {
+  bytes: Blob
+  url: string
+  width: number
+  height: number
+  /** What making it took, in milliseconds. */
+  took: number
+  /** A search has shown that a smaller copy does not do for its face. */
+  needsDetail?: boolean
+}
+
+/** What a link of 30 kbit/s carries in 8 seconds. */
+const compactBytes = 30_000
+/** The longest sides and the qualities that are tried for a compact copy. The node looks for faces at 800 pixels. */
+const compactSteps = [[800, 0.85], [800, 0.75], [800, 0.55], [640, 0.6], [520, 0.6]] as const
+
+/** Gives the best copy of a photo that fits a thin link, or else the smallest one. A photo that fits is given as it is. */
+export async function compactPhoto(photo: Blob): Promise<Blob> {
+  let best = photo
+  for (const [side, quality] of compactSteps) {
+    if (best.size <= compactBytes) break
+    const { bytes } = await encodePicture(photo, side, quality, 'image/webp')
+    // A browser that cannot write WebP gives a PNG, which is no gain.
+    if (bytes.type !== 'image/webp') break
+    best = bytes
+  }
+  return best
+}
 
 /** Shrinks what a camera or a file gives; throws when it is no picture. */
 export async function shrink(from: Blob | HTMLVideoElement): Promise<Photo> {
@@ -51,7 +78,9 @@ export function explainUnreadable(e: unknown): string {
 }
 
 /** A picture as JPEG whose longest side has at most so many pixels; throws when it is none. */
-export async function jpeg(from: Blob | HTMLVideoElement, longest: number, quality: number): Promise<Omit<Photo, 'url' | 'took'>> {
+export const jpeg = (from: Blob | HTMLVideoElement, longest: number, quality: number) => encodePicture(from, longest, quality, 'image/jpeg')
+
+async function encodePicture(from: Blob | HTMLVideoElement, longest: number, quality: number, type: string) {
   // A bitmap follows the file's orientation by default. Chrome before version 112 refuses the option that says so.
   const picture = from instanceof Blob ? await createImageBitmap(from) : from
   const [w, h] = picture instanceof HTMLVideoElement ? [picture.videoWidth, picture.videoHeight] : [picture.width, picture.height]
@@ -64,7 +93,7 @@ export async function jpeg(from: Blob | HTMLVideoElement, longest: number, quali
   pen.imageSmoothingQuality = 'high'
   pen.drawImage(picture, 0, 0, canvas.width, canvas.height)
   if (picture instanceof ImageBitmap) picture.close()
-  const bytes = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/jpeg', quality))
+  const bytes = await new Promise<Blob | null>((done) => canvas.toBlob(done, type, quality))
   if (!bytes) throw new Error('no picture')
   return { bytes, width: canvas.width, height: canvas.height }
 }
