@@ -14,16 +14,18 @@
   import { day, t } from '../words'
   import { statuses } from './kind'
   import Report from './Report.svelte'
+  import { editing, ReportDraft } from './report.svelte'
 
   type List = Schemas['ReportList']
   let status = $state('')
   let issuer = $state('')
-  let editing = $state.raw<Schemas['Report'] | 'new' | null>(null)
   const form = new Sending()
   const more = new Sending()
   const query = () => ({ limit: 50, ...(status && { status: status as Schemas['ReportStatus'] }), ...(issuer.trim() && { issuer: issuer.trim().toUpperCase() }) })
   const list = new Reading<List>((consistency) => answer(api.GET('/v1/documents', { params: { query: { ...query(), consistency } } })))
   void list.look()
+
+  const edit = (report: Schemas['Report'] | null) => (editing.draft = new ReportDraft(report))
 
   async function further(from: List) {
     const asked = { ...query(), cursor: from.next! }
@@ -35,7 +37,7 @@
 <header class="top">
   <h1>{t('documents.title')}</h1>
   {#if session.may('documents.write')}
-    <div class="does"><a class="button" href={to('documents', 'import')}>{t('import.title')}</a><button type="button" class="main" onclick={() => (editing = 'new')}>{t('report.add')}</button></div>
+    <div class="does"><a class="button" href={to('documents', 'import')}>{t('import.title')}</a><button type="button" class="main" onclick={() => edit(null)}>{t('report.add')}</button></div>
   {/if}
 </header>
 <p>{t('documents.help')}</p>
@@ -57,11 +59,11 @@
         <td>{date(r.reported)}</td>
         <td><bdi>{r.reference}</bdi></td>
         <td>{day(r.keep_until)}</td>
-        <td class="act">{#if session.may('documents.write') && !r.withdrawn}<button type="button" class="quiet" aria-label={t('report.change.of', { number: r.number })} onclick={() => (editing = r)}>{t('entry.edit')}</button>{/if}</td>
+        <td class="act">{#if session.may('documents.write') && !r.withdrawn}<button type="button" class="quiet" aria-label={t('report.change.of', { number: r.number })} onclick={() => edit(r)}>{t('entry.edit')}</button>{/if}</td>
       {/snippet}
     </Table>
     {#if l.next}<button type="button" aria-disabled={more.busy} onclick={() => further(l)}>{t('more')}</button>{/if}
     <Fault of={more.problem} />
   {/snippet}
 </Shown>
-{#if editing}<Report report={editing === 'new' ? null : editing} done={() => list.look()} close={() => (editing = null)} />{/if}
+{#if editing.draft}{#key editing.draft}<Report of={editing.draft} done={() => list.look()} />{/key}{/if}

@@ -1,21 +1,25 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
+  import { onDestroy, untrack } from 'svelte'
+  import { answer, api, Refused, type Schemas } from '../../api'
+  import { country, date } from '../../words.svelte'
   import { listDocumentTypes } from '../choices'
   import Ask from '../parts/Ask.svelte'
+  import Clashes, { type Clash } from '../parts/Clashes.svelte'
   import Input from '../parts/Input.svelte'
-  import { Sending } from '../send.svelte'
-  import { t } from '../words'
+  import { type Choices, mergeEdits } from '../parts/merge'
+  import { day, t } from '../words'
   import { listStatuses } from './kind'
-  import { ReportDraft } from './report.svelte'
+  import { editing, ReportDraft } from './report.svelte'
 
-  /** The report to change, null for a new one. */
-  type Props = { report: Schemas['Report'] | null; done: () => Promise<void>; close: () => void }
-  let { report, done, close }: Props = $props()
-  const sending = new Sending()
-  // The dialog is made anew for each report.
-  const was = (() => report)()
+  let { of, done }: { of: ReportDraft; done: () => Promise<void> } = $props()
+  const draft = untrack(() => of) // The dialog is made anew for each draft.
+  const { sending, stored: was } = draft
   let withdrawing = $state(false)
-  const draft = new ReportDraft(was)
+  /** The fields that somebody else changed too, while the person chooses. */
+  let asking = $state.raw<{ of: Clash[]; choose: (choice: Choices) => void } | null>(null)
+  function close() {
+    if (editing.draft === draft) editing.draft = null
+  }
   const about = () => ({ path: { report: was!.id }, header: { 'If-Match': `"${was!.revision}"` } })
 
   async function save() {
@@ -27,12 +31,51 @@
       const { path, header } = about()
       return answer(api.PUT('/v1/documents/{report}', { params: { path, header: { ...header, 'Idempotency-Key': key } }, body, signal }))
     })
-    if (got) void done()
+    if (got) finish()
+    else if (sending.problem instanceof Refused && sending.problem.problem.code === 'revision_conflict') {
+      const params = { path: about().path }
+      const now = await sending.run(params, (_, signal) => answer(api.GET('/v1/documents/{report}', { params, signal })))
+      if (now) await merge(now, {})
+    }
     return !!got
   }
+
+  // A dialog that has left the screen meanwhile sends no event when it closes.
+  let isShown = true
+  onDestroy(() => (isShown = false))
+  function finish() {
+    void done()
+    if (!isShown) close()
+  }
+
+  /** Sets what was typed on the revision that somebody else made, once each field that both changed has a choice. */
+  async function merge(now: Schemas['Report'], choices: Choices) {
+    if (!(await draft.typed.read(sending, draft.listTyped)) || editing.draft !== draft) return
+    const theirs = new ReportDraft(now).input
+    const { value, clashes } = mergeEdits(new ReportDraft(was).input, draft.input, theirs, choices)
+    if (!clashes.length) return void (editing.draft = new ReportDraft(now, value))
+    const of = clashes.map((field) => {
+      const [[label, own], [, other]] = [describe(draft.input)[field]!, describe(theirs)[field]!]
+      return { field, label, mine: [{ text: own }], theirs: [{ text: other }] }
+    })
+    asking = { of, choose: (choice) => void merge(now, { ...choices, ...choice }) }
+  }
+
+  /** The label and value of each field that this form can change. */
+  const describe = (r: Schemas['ReportInput']): Record<string, [string, string]> => ({
+    type: [t('document.type'), t(`document.${r.type}`)],
+    status: [t('document.state'), t(`report.${r.status}`)],
+    number: [t('document.number'), r.number],
+    number_to: [t('column.number_to'), r.number_to ?? '–'],
+    issuer: [t('document.issuer'), country(r.issuer)],
+    reported: [t('report.reported'), date(r.reported)],
+    keep_until: [t('entry.expires'), r.keep_until ? day(r.keep_until) : '–'],
+    reference: [t('entry.reference'), r.reference],
+  })
+
   async function withdraw(reason: string) {
     const got = await sending.run([was!.id, reason], (key, signal) => answer(api.POST('/v1/documents/{report}/withdraw', { params: { path: about().path, header: { 'Idempotency-Key': key } }, body: { reason }, signal })))
-    if (got) void done()
+    if (got) finish()
     return !!got
   }
 </script>
@@ -40,7 +83,8 @@
 {#if withdrawing}
   <Ask title={t('report.withdraw.title')} go={t('entry.withdraw')} {sending} submit={withdraw} {close} reason={t('reason')} hint={t('reason.hint')}><p>{t('report.withdraw.help')}</p></Ask>
 {:else}
-  <Ask title={was ? t('report.change.of', { number: was.number }) : t('report.add')} go={t('edit.save')} {sending} submit={save} close={() => withdrawing || close()}>
+  <Ask title={was ? t('report.change.of', { number: was.number }) : t('report.add')} go={t('edit.save')} {sending} submit={save}
+    close={() => withdrawing || close()} unsaved={draft.isUnsaved}>
     <div class="grid">
       <Input label={t('document.type')} at="/type" bind:value={draft.type} options={listDocumentTypes()} />
       <Input label={t('document.state')} at="/status" bind:value={draft.status} options={listStatuses()} />
@@ -53,6 +97,8 @@
       <Input label={t('entry.expires')} at="/keep_until" bind:value={draft.keepUntil} maxlength={100} />
       <Input label={t('entry.reference')} at="/reference" bind:value={draft.reference} maxlength={200} hint={t('report.reference.hint')} />
     </div>
+    {#if asking}<Clashes {...asking} />
+    {:else if draft.merged}<p class="problem" role="alert">{t('fault.revision_conflict')} {t('edit.theirs.help')}</p>{/if}
     {#if was}<button type="button" class="quiet" onclick={() => (withdrawing = true)}>{t('report.withdraw')}</button>{/if}
   </Ask>
 {/if}

@@ -1,6 +1,9 @@
 import type { Schemas } from '../../api'
+import { session } from '../../session.svelte'
 import { date } from '../../words.svelte'
 import { ahead, through } from '../entries/draft.svelte'
+import { warnBeforeUnload } from '../parts/unsaved'
+import { Sending } from '../send.svelte'
 import { type TypedField, TypedValues } from '../typed'
 
 type Input = Schemas['ReportInput']
@@ -19,9 +22,24 @@ export class ReportDraft {
   keepUntil = $state('')
   reference = $state('')
   readonly typed = new TypedValues()
+  readonly sending = new Sending()
+  private readonly initial: string
 
-  /** stored is the report to change, or null for a new one. */
-  constructor(private stored: Schemas['Report'] | null) {
+  /** stored is the report to change, or null for a new one. merged holds changes to it that are not saved yet. */
+  constructor(readonly stored: Schemas['Report'] | null, readonly merged?: Input) {
+    this.fill(stored && ({ ...stored, ...merged } as Schemas['Report']))
+    this.initial = this.serialize()
+  }
+
+  get isUnsaved() {
+    return !!this.merged || this.serialize() !== this.initial
+  }
+
+  private serialize() {
+    return JSON.stringify([this.input, this.listTyped()])
+  }
+
+  private fill(stored: Schemas['Report'] | null) {
     const { typed } = this
     const [reported, keepUntil] = [stored?.reported ?? ahead(0), stored?.keep_until.slice(0, 10) ?? ahead(years)]
     this.reported = typed.remember('past_date', date(reported), { date: reported })
@@ -61,3 +79,8 @@ export class ReportDraft {
     }
   }
 }
+
+/** The report that is being typed. It outlasts other screens and the lock, and goes with the person. */
+export const editing = $state<{ draft: ReportDraft | null }>({ draft: null })
+session.onwipe.add(() => (editing.draft = null))
+warnBeforeUnload(() => !!editing.draft?.isUnsaved)

@@ -1,20 +1,24 @@
 <script lang="ts" module>
+  import { warnBeforeUnload } from '../parts/unsaved'
   import { Draft } from './draft.svelte'
 
   type Kept = { draft: Draft; base: import('../../api').Schemas['Entry'] | null }
-  // One draft at a time; it outlasts a locked screen and goes with the person.
+  /** The draft on the screen. */
   let kept = $state.raw<Kept | null>(null)
-  /** The new entry that is typed: it also outlasts that others are changed meanwhile. */
-  let fresh: Kept | null = null
+  /** The drafts by entry, and the new one under ''. They outlast other screens and the lock, and go with the person. */
+  const drafts = new Map<string, Kept>()
+  warnBeforeUnload(() => [...drafts.values()].some(({ draft }) => draft.isUnsaved))
+  function keep(next: Kept) {
+    drafts.set(next.draft.id, (kept = next))
+  }
   /** Forgets a draft and its photos, which the browser else keeps as long as the page. */
   function drop(draft = kept?.draft) {
     for (const p of draft?.portraits ?? []) URL.revokeObjectURL(p.photo.url)
-    if (fresh?.draft === draft) fresh = null
+    if (draft) drafts.delete(draft.id)
     if (kept?.draft === draft) kept = null
   }
   export function wipeDraft() {
-    drop()
-    drop(fresh?.draft)
+    for (const { draft } of drafts.values()) drop(draft)
     warned = {}
   }
   /** What the node found worth a look in an entry that was just written. */
@@ -26,23 +30,27 @@
   import { onMount } from 'svelte'
   import { answer, api, Refused, type Schemas } from '../../api'
   import { session } from '../../session.svelte'
+  import Clashes, { type Clash } from '../parts/Clashes.svelte'
   import Differences from '../parts/Differences.svelte'
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
+  import { type Choices, mergeEdits } from '../parts/merge'
   import { to } from '../../route.svelte'
   import { t } from '../words'
   import Case from './Case.svelte'
   import Person from './Person.svelte'
   import Portraits from './Portraits.svelte'
   import { enrolled } from './portraits'
-  import { type Difference, differences, merged } from './told'
+  import { describeClash, type Difference, differences } from './told'
 
   /** The entry to change; none for a new one. */
   let { id = '' }: { id?: string } = $props()
   let problem = $state.raw<unknown>(null)
   /** What somebody else changed meanwhile. */
   let theirs = $state.raw<Difference[]>([])
+  /** The fields that both changed, while the person chooses. */
+  let asking = $state.raw<{ of: Clash[]; choose: (choice: Choices) => void } | null>(null)
   const draft = $derived(kept?.draft)
 
   onMount(() => {
@@ -51,13 +59,13 @@
     return () => (gone = true)
   })
   async function begin(gone: () => boolean) {
-    if (kept && kept.draft.id === id) return
-    if (kept === fresh) kept = null
-    else drop()
-    if (!id) return void (kept = fresh ??= { draft: new Draft(), base: null })
+    const earlier = drafts.get(id)
+    if (earlier && (!id || earlier.draft.isUnsaved)) return keep(earlier)
+    kept = null
+    if (!id) return keep({ draft: new Draft(), base: null })
     try {
       const base = await answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: id } } }))
-      if (!gone()) kept = { draft: new Draft(base), base } // else another one is typed by now
+      if (!gone()) keep({ draft: new Draft(base), base }) // else another one is typed by now
     } catch (e) {
       problem = e
     }
@@ -92,19 +100,30 @@
   async function meet(draft: Draft, base: Schemas['Entry']) {
     try {
       const now = await answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: id } } }))
-      // The form could be changed while it was sent, and the merge needs all of it read.
-      const conflict = draft.sending.problem
-      if (!(await draft.readTyped()) || kept?.draft !== draft) return
-      theirs = differences(base, now)
-      const input = merged(new Draft(base).input, draft.input, new Draft(now).input)
-      const next = new Draft({ ...input, id, revision: now.revision })
-      next.sending.problem = conflict
-      next.reason = draft.reason
-      next.assessment = draft.assessment
-      kept = { draft: next, base: now }
+      await merge(draft, base, now, {})
     } catch (e) {
       problem = e
     }
+  }
+
+  /** The draft keeps its old revision, and so can't be saved, until each field that both changed has a choice. */
+  async function merge(draft: Draft, base: Schemas['Entry'], now: Schemas['Entry'], choices: Choices) {
+    // The form could be changed while it was sent, and the merge needs all of it read.
+    const conflict = draft.sending.problem
+    if (!(await draft.readTyped()) || kept?.draft !== draft) return
+    const { value, clashes } = mergeEdits(new Draft(base).input, draft.input, new Draft(now).input, choices)
+    if (clashes.length) {
+      const of = clashes.map((field) => describeClash(field, draft.input, now))
+      asking = { of, choose: (choice) => void merge(draft, base, now, { ...choices, ...choice }) }
+      return
+    }
+    asking = null
+    theirs = differences(base, now)
+    const next = new Draft({ ...value, id, revision: now.revision }, true)
+    next.sending.problem = conflict
+    next.reason = draft.reason
+    next.assessment = draft.assessment
+    keep({ draft: next, base: now })
   }
 
   function leave() {
@@ -154,7 +173,8 @@
     {#each draft.distinct as d, i (d.entry)}<Input label={t('twice.why', { id: d.entry })} at="/distinct_from/{i}/reason" bind:value={d.reason} maxlength={300} />{/each}
     {#if longer}<Input label={t('longer.title')} at="/extension_assessment" rows={2} bind:value={draft.assessment} maxlength={500} hint={t('longer.hint')} />{/if}
     {#if id}<Input label={t('edit.reason')} at="/reason" bind:value={draft.reason} maxlength={500} hint={t('reason.hint')} />{/if}
-    {#if theirs.length}
+    {#if asking}<Clashes {...asking} />
+    {:else if theirs.length}
       <section class="panel"><h2>{t('edit.theirs')}</h2><p>{t('edit.theirs.help')}</p><Differences of={theirs} /></section>
     {/if}
   </Form>

@@ -69,10 +69,24 @@ export class Draft {
   sending = new Sending()
   /** What it started from. */
   private readonly from: Source | undefined
+  private readonly initial: string
 
-  constructor(e?: Source) {
-    if (!e) return
+  /** isMerged tells that the source already holds changes that are not saved. */
+  constructor(e?: Source, private readonly isMerged = false) {
     this.from = e
+    if (e) this.fill(e)
+    this.initial = this.serialize()
+  }
+
+  get isUnsaved() {
+    return this.isMerged || this.serialize() !== this.initial
+  }
+
+  private serialize() {
+    return JSON.stringify([this.input, this.listTyped(), this.portraits.length])
+  }
+
+  private fill(e: Source) {
     this.id = e.id
     this.revision = e.revision
     this.names = e.names?.length ? e.names.map(name) : [name()]

@@ -59,11 +59,10 @@ export function differences(before: Said, after: Said): Difference[] {
   return told(after).map((now, i) => ({ ...now, before: old[i]!.lines })).filter((d) => JSON.stringify(d.lines) !== JSON.stringify(d.before))
 }
 
-type Input = Schemas['EntryInput']
-
-/** What a form says of an entry, set on a revision that somebody else made of the same one: a field that the form left as it was is theirs. */
-export function merged(base: Input, mine: Input, theirs: Input): Input {
-  const same = (key: keyof Input) => JSON.stringify(mine[key]) === JSON.stringify(base[key])
-  const keys = Object.keys({ ...base, ...mine, ...theirs }) as (keyof Input)[]
-  return Object.fromEntries(keys.map((key) => [key, same(key) ? theirs[key] : mine[key]])) as Input
+/** Words both values of one field, such as `contact` or `parents.father`. */
+export function describeClash(field: string, mine: Said, theirs: Said) {
+  const [key, parent] = field.split('.') as [keyof Said, ('father' | 'mother')?]
+  const [own, other] = [mine, theirs].map((e) =>
+    told({ [key]: parent ? { [parent]: e.parents?.[parent] } : e[key] } as unknown as Said).find((one) => one.lines.length))
+  return { field, label: (own ?? other)?.label ?? field, mine: own?.lines ?? [], theirs: other?.lines ?? [] }
 }

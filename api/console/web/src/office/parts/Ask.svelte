@@ -3,6 +3,7 @@
   import type { Sending } from '../send.svelte'
   import Form from './Form.svelte'
   import Input from './Input.svelte'
+  import { t } from './words'
 
   type Props = {
     title: string
@@ -14,9 +15,11 @@
     /** The words of the reason that is asked for, if one is. */
     reason?: string
     hint?: string
+    /** Escape and a tablet's Back key ask first. */
+    unsaved?: boolean
     children?: Snippet
   }
-  let { title, go, sending, submit, close, reason, hint, children }: Props = $props()
+  let { title, go, sending, submit, close, reason, hint, unsaved = false, children }: Props = $props()
   let dialog: HTMLDialogElement
   let why = $state('')
 
@@ -25,11 +28,14 @@
     dialog.showModal()
   })
   async function done() {
-    if (await submit(why.trim())) dialog.close()
+    if (await submit(why.trim())) dialog?.close()
+  }
+  function confirmLoss(e: Event) {
+    if (unsaved && e.cancelable && !confirm(t('unsaved.drop'))) e.preventDefault()
   }
 </script>
 
-<dialog bind:this={dialog} onclose={close} aria-labelledby="ask-title" class="office">
+<dialog bind:this={dialog} onclose={close} oncancel={confirmLoss} aria-labelledby="ask-title" class="office">
   <h2 id="ask-title">{title}</h2>
   <Form {sending} {go} submit={done} cancel={() => dialog.close()}>
     {@render children?.()}

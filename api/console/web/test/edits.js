@@ -1,0 +1,87 @@
+// Nothing typed is lost to another tab, another screen or a reload.
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { accessible, fits, shot, sizes } from './browser.js'
+import { seated, world } from './world.js'
+
+const seat = () => seated('fatou.sarr', { role: 'administrator', viewport: sizes.desktop, hasTouch: false })
+const tabs = [await seat(), await seat()]
+const [first, second] = tabs.map((tab) => tab.page)
+after(() => assert.deepEqual(tabs.flatMap((tab) => tab.wrong), []))
+
+const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+const wouldWarn = (page) => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
+const addEntry = async (full) => (await world.cluster.entry({ names: [{ kind: 'primary', full }] })).id
+
+test('two tabs keep father and mother, and are asked about a field that both changed', async () => {
+  const id = await addEntry('Ibrahima Xolvane')
+  for (const [page, parent, name, contact] of [[first, 'Père', 'Sékou', 'Brigade'], [second, 'Mère', 'Awa SY', 'Permanence']]) {
+    await visit(page, `entries/${id}%2Fedit`)
+    await page.getByLabel(parent).fill(name)
+    await page.getByLabel('Qui appeler').fill(contact)
+    await page.getByLabel('Infraction').fill(`Selon la ${contact}`)
+  }
+  await press(first, 'Enregistrer')
+  await first.getByRole('heading', { name: 'Ce que dit la fiche' }).waitFor()
+  await press(second, 'Enregistrer')
+  await second.getByRole('heading', { name: 'les mêmes champs' }).waitFor()
+  await accessible(second, 'clash')
+  await fits(second, 'clash')
+  await shot(second, 'edits-clash', { fullPage: true })
+  await press(second, 'Prendre la sienne Brigade')
+  await press(second, 'Garder la mienne Selon la Permanence')
+  await second.getByRole('heading', { name: 'entre-temps' }).waitFor()
+  assert.ok(await wouldWarn(second))
+  await press(second, 'Enregistrer')
+  await second.getByRole('heading', { name: 'Ce que dit la fiche' }).waitFor()
+  const { parents, contact, offence } = await world.cluster.vigie('entry', 'get', id)
+  assert.deepEqual([parents, contact, offence], [{ father: 'Sékou', mother: 'Awa SY' }, 'Brigade', 'Selon la Permanence'])
+  assert.ok(!(await wouldWarn(second)))
+  await world.cluster.vigie('entry', 'edit', id, '--set', 'parents={"mother":"Awa BA"}')
+  assert.deepEqual((await world.cluster.vigie('entry', 'get', id)).parents, { father: 'Sékou', mother: 'Awa BA' })
+})
+
+test('a half-edited entry outlasts another form, and a reload asks first', async () => {
+  const at = `entries/${await addEntry('Khady Xembrou')}%2Fedit`
+  await visit(first, at)
+  await first.getByLabel('Père').click()
+  assert.ok(!(await wouldWarn(first)))
+  await first.getByLabel('Père').fill('Alpha')
+  await visit(first, 'entries/new')
+  await first.getByRole('heading', { name: 'Nouvelle fiche' }).waitFor()
+  const asked = first.waitForEvent('dialog').then((dialog) => dialog.dismiss())
+  await first.evaluate(() => location.reload())
+  await asked
+  await visit(first, at)
+  await first.getByRole('heading', { name: 'Modifier la fiche' }).waitFor()
+  assert.equal(await first.getByLabel('Père').inputValue(), 'Alpha')
+  await press(first, 'Annuler')
+  assert.ok(!(await wouldWarn(first)))
+})
+
+test('a reported document outlasts Escape and another screen, and merges by field', async () => {
+  await world.cluster.vigie(
+    'document', 'add', 'S61937204', '--issuer', 'UTO', '--status', 'stolen', '--reported', '2026-03-01', '--reference', 'PV 1')
+  for (const [page, reference] of [[first, 'PV 2'], [second, 'PV 3']]) {
+    await visit(page, 'documents')
+    await press(page, 'Modifier le signalement de S61937204')
+    await page.getByLabel('Référence du dossier').fill(reference)
+  }
+  await first.getByRole('dialog').getByLabel('État').selectOption('lost')
+  await press(first, 'Enregistrer')
+  await first.getByRole('cell', { name: 'PV 2' }).waitFor()
+  await second.getByLabel('Signalé le').fill('02/03/2026')
+  await Promise.all([second.waitForEvent('dialog').then((dialog) => dialog.dismiss()), second.keyboard.press('Escape')])
+  await visit(second, 'reports')
+  await second.locator('main.reports').waitFor()
+  assert.ok(await wouldWarn(second))
+  await visit(second, 'documents')
+  await press(second, 'Enregistrer')
+  await press(second, 'Garder la mienne PV 3')
+  await second.getByText('Quelqu’un a changé cela entre-temps').waitFor()
+  await press(second, 'Enregistrer')
+  await second.getByRole('row', { name: /Perdu 02\/03\/2026 PV 3/ }).waitFor()
+  await second.locator('dialog.office').waitFor({ state: 'detached' })
+  assert.ok(!(await wouldWarn(second)))
+})
