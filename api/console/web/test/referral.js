@@ -45,7 +45,7 @@ async function decide(page, verdict, ground) {
   await press(page, 'Enregistrer le verdict')
 }
 
-/** Opens the newest row of the queue that says all of these things. */
+/** Opens the first row of the queue that says all of these things. */
 async function openRow(...texts) {
   const back = office.getByRole('link', { name: 'Toutes les pistes' })
   if (await back.count()) await back.click()

@@ -11,7 +11,9 @@
   // What followed a hit. A measure can't be taken back, so it is chosen first and then saved.
   let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
   const id = $props.id()
-  const measures = ['arrested', 'refused', 'handed_over', 'released'] as const
+  const measures: Schemas['Measure'][] = $derived(
+    record.entry_now?.ended || one.mustLookAgain ? ['released'] : ['arrested', 'refused', 'handed_over', 'released'],
+  )
   let sending = $state(false)
   let problem = $state.raw<unknown>(null)
 
@@ -22,6 +24,10 @@
     problem = null
     const path = { adjudication: one.id }
     try {
+      if (measure !== 'released' && !(await one.recheck())) {
+        problem = one.problem
+        return
+      }
       await surely((key, signal) => api.POST('/v1/adjudications/{adjudication}/follow-ups', {
         params: { path, header: { 'Idempotency-Key': key } }, body: { measure }, signal,
       }))
@@ -29,8 +35,9 @@
       await one.read()
     } catch (e) {
       problem = e
+    } finally {
+      sending = false
     }
-    sending = false
   }
 </script>
 
@@ -52,7 +59,7 @@
         </button>
       {/each}
     </div>
-    {#if one.measure}
+    {#if one.measure && measures.includes(one.measure)}
       <button type="button" class="main" aria-disabled={sending} onclick={save}>{t(sending ? 'verdict.sending' : 'follow.save')}</button>
     {/if}
     <Problem of={problem} />

@@ -2,37 +2,60 @@
   import { onMount } from 'svelte'
   import { to } from '../route.svelte'
   import { session } from '../session.svelte'
+  import { chime } from './chime.svelte'
   import { queue } from './queue.svelte'
   import Record from './Record.svelte'
   import Row from './Row.svelte'
   import './second.css'
+  import type { Group } from './triage'
   import { t } from './words'
 
   let { id }: { id: string } = $props()
+  const refreshEvery = 60_000
 
-  onMount(() => void queue.start())
+  onMount(() => {
+    void queue.refresh()
+    void queue.start()
+    const timer = setInterval(() => document.hidden || queue.refresh(), refreshEvery)
+    return () => clearInterval(timer)
+  })
+  const otherReleases = $derived(queue.list('release').filter((a) => a.id !== id).length)
 </script>
+
+{#snippet rows(group: Group)}
+  {@const records = queue.list(group)}
+  {#if records.length}
+    <h2>{t(`queue.group.${group}`)}</h2>
+    <ul class="rows">
+      {#each records as a (a.id)}<li><Row of={a} open={a.id === id} /></li>{/each}
+    </ul>
+  {/if}
+{/snippet}
 
 <main id="content" class="wide queue" class:opened={id}>
   <section class="list">
-    <h1>{queue.records ? t('queue.waiting', { n: queue.waiting.length }) : t('nav.second')}</h1>
-    <p class="hint" role="status">{t(queue.live && session.reachable ? 'queue.live' : queue.records ? 'queue.lost' : 'app.starting')}</p>
-    <ul class="rows">
-      {#each queue.waiting as a (a.id)}<li><Row of={a} open={a.id === id} /></li>{/each}
-    </ul>
-    {#if queue.decided.length}
-      <h2>{t('queue.decided')}</h2>
-      <ul class="rows">
-        {#each queue.decided as a (a.id)}<li><Row of={a} open={a.id === id} /></li>{/each}
-      </ul>
-    {/if}
+    <h1>{queue.records ? t('queue.waiting', { n: queue.list('waiting').length }) : t('nav.second')}</h1>
+    <div class="liveness">
+      <p class="hint" role="status">{t(queue.live && session.reachable ? 'queue.live' : queue.records ? 'queue.lost' : 'app.starting')}</p>
+      {#if session.may('verdicts.decide')}
+        <label class="check">
+          <input type="checkbox" checked={chime.on} onchange={(e) => chime.choose(e.currentTarget.checked)} /> {t('queue.sound')}
+        </label>
+      {/if}
+    </div>
+    {#if chime.on && chime.blocked}<p class="problem" role="status">{t('queue.sound.blocked')}</p>{/if}
+    <div aria-live="assertive">{@render rows('release')}</div>
+    {@render rows('waiting')}
+    {@render rows('review')}
+    {@render rows('decided')}
   </section>
   {#if id}
     <section class="one">
-      <a class="button back" href={to('second')}><span aria-hidden="true">←</span> {t('record.back')}</a>
+      <a class="button back" href={to('second')}>
+        <span aria-hidden="true">←</span> {t('record.back')}
+        {#if otherReleases}<span class="mark">{t('queue.releases', { n: otherReleases })}</span>{/if}
+      </a>
       {#key id}<Record {id} place={queue.records?.find((a) => a.id === id)?.place} />{/key}
     </section>
-  {:else}
-    <p class="one hint choose">{t('record.choose')}</p>
   {/if}
 </main>

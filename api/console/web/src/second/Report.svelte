@@ -44,7 +44,7 @@
   {:else}
     <span class="warn"><span aria-hidden="true">▲</span> {t('reports.due', { time: moment(r.due) })}</span>
   {/if}
-  {#if entry}<Entry {entry} changed={false} />{/if}
+  {#if entry}<Entry {entry} />{/if}
   <Problem of={problem} />
   <div class="row">
     {#if !entry && session.may('entries.read')}<button type="button" aria-disabled={busy} onclick={show}>{t('reports.entry')}</button>{/if}

@@ -1,29 +1,57 @@
 <script lang="ts">
   import type { Schemas } from '../api'
   import { to } from '../route.svelte'
-  import { colon, listed, moment } from '../words.svelte'
-  import { nameAccount, nameStatus, nameSubject } from './names'
+  import { session } from '../session.svelte'
+  import { age, colon, listed, moment } from '../words.svelte'
+  import { describeListAge, nameAccount, nameStatus, nameSubject } from './names'
+  import RowPhotos from './RowPhotos.svelte'
+  import { findAction, findGroup, findPriority } from './triage'
   import { t } from './words'
 
   let { of: a, open }: { of: Schemas['Adjudication']; open: boolean } = $props()
   const subject = $derived(nameSubject(a))
+  const now = $derived(a.entry_now)
+  const group = $derived(findGroup(a))
+  const waits = $derived(group === 'waiting')
   const task = $derived.by(() => {
-    if (a.status !== 'possible') return nameStatus(a)
+    if (group === 'release') return t('release.title')
+    if (!waits) return nameStatus(a)
     if (a.discreet) return t('queue.discreet.short')
-    return a.action && !a.document ? t('card.action') + colon() + t(`action.${a.action}`) : t('queue.examine')
+    const action = findAction(a)
+    return action && !a.document ? t('card.action') + colon() + t(`action.${action}`) : t('queue.examine')
   })
   const evidence = $derived(a.carried_by.length ? colon() + listed(a.carried_by.map((k) => t(`kind.${k}`))) : '')
+  const marks = $derived([
+    now?.ended && t(`ending.${now.ended}`),
+    a.discreet && t('queue.discreet'),
+    a.attention === 'dismissed' && t('attention.dismissed'),
+    a.status === 'confirmed' && !a.follow_ups?.length && t('follow.missing'),
+    ...(waits ? [a.awaits && t('queue.awaits'), now?.changed && t('queue.changed'), now?.unknown && t('queue.unknown')] : []),
+    ...(waits ? describeListAge(a) : []),
+  ].filter(Boolean))
 </script>
 
-<a class="entry" href={to('second', a.id)} aria-current={open ? 'true' : undefined}>
-  {#if subject}<strong class="subject"><bdi>{subject}</bdi></strong>{/if}
-  <strong>{task}</strong>
-  <span>
+<a class="entry" data-group={group} href={to('second', a.id)} aria-current={open ? 'true' : undefined}>
+  {#if waits}
+    <span class="urgency">
+      <strong data-priority={findPriority(a)}>{t(`priority.${findPriority(a)}`)}</strong>
+      <span>{t(a.discreet ? 'queue.ago' : 'queue.since', { age: age(session.now - Date.parse(a.searched_at)) })}</span>
+    </span>
+  {/if}
+  {#if group !== 'decided' && now?.warnings?.length}
+    <strong class="bad"><span aria-hidden="true">▲</span> {now.warnings.map((w) => t(`card.warning.${w}`)).join(' · ')}</strong>
+  {/if}
+  <span class="gist">
+    {#if waits && session.may('verdicts.decide')}<RowPhotos record={a} />{/if}
+    <span class="words">
+      {#if subject}<strong class="subject"><bdi>{subject}</bdi></strong>{/if}
+      <strong class="task">{task}</strong>
+      {#if group !== 'release'}<span class="hint">{t(`card.band.${a.band}`)}{evidence}</span>{/if}
+    </span>
+  </span>
+  <span class="hint">
     {t('queue.by', { post: a.post || t('status.nopost'), officer: nameAccount(a.searched_by, a.searched_by_login) })},
     {moment(a.searched_at)}
   </span>
-  <span class="hint">{t(`card.band.${a.band}`)}{evidence}</span>
-  {#if a.discreet}<span class="mark"><span aria-hidden="true">▲</span> {t('queue.discreet')}</span>{/if}
-  {#if a.awaits}<span class="mark"><span aria-hidden="true">▲</span> {t('queue.awaits')}</span>{/if}
-  {#if a.status === 'confirmed' && !a.follow_ups?.length}<span class="mark">{t('follow.missing')}</span>{/if}
+  {#each marks as mark (mark)}<span class="mark"><span aria-hidden="true">▲</span> {mark}</span>{/each}
 </a>

@@ -1,54 +1,86 @@
 <script lang="ts">
+  import { onDestroy, untrack } from 'svelte'
+  import type { Schemas } from '../api'
+  import Camera from '../parts/Camera.svelte'
+  import Photos from '../parts/Photos.svelte'
   import Problem from '../parts/Problem.svelte'
-  import { country, date, moment } from '../words.svelte'
-  import type { AttachmentView } from './attachment.svelte'
+  import { session } from '../session.svelte'
+  import { colon, listed, moment } from '../words.svelte'
+  import { AttachmentView } from './attachment.svelte'
+  import { listChecks, listRows } from './comparison'
+  import Comparison from './Comparison.svelte'
+  import type { Opened } from './record.svelte'
+  import { findGroup } from './triage'
   import { t } from './words'
 
-  // What came with a referral. compared is the photo that stands beside the list's, and is not shown twice.
-  let { view, compared, retry }: { view: AttachmentView; compared: string | undefined; retry: () => void } = $props()
-  const id = $props.id()
-  const person = $derived(view.found?.traveller)
-  const join = (parts: (string | undefined)[], by = ', ') => parts.filter(Boolean).join(by)
-  const facts = $derived(person && ([
-    ['zone.birth', join([person.birth && date(person.birth), person.birth_place])],
-    ['zone.nationality', person.nationality && country(person.nationality)],
-    ['zone.number', join(person.documents?.map((d) => join([d.number, d.issuer && country(d.issuer)])) ?? [], ' ; ')],
-    ['papers.sex', person.sex && t(`papers.sex.${person.sex}`)],
-    ['person.father', person.parents?.father],
-    ['person.mother', person.parents?.mother],
-  ] as const).filter(([, value]) => value))
+  // The traveller beside the entry, then the evidence and what would settle the doubt.
+  let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
+  const view = new AttachmentView()
+  // No officer referred a discreet alert or a skipped lead, so neither has an attachment.
+  const hasAttachment = $derived(!record.discreet && record.attention !== 'skipped' && session.may('verdicts.decide'))
+  const faces = $derived(session.may('photos.read') ? (one.entry?.faces.filter((f) => f.has_photo).map((f) => f.id) ?? []) : [])
+  const probe = $derived(one.photo?.url ?? view.photos.find((photo) => !photo.ofDocument)?.url)
+  const otherPhotos = $derived(view.photos.filter((photo) => !faces.length || photo.url !== probe))
+  const rows = $derived(listRows(view.found, one.entry))
+  const waits = $derived(findGroup(record) === 'waiting')
+
+  const read = () => void view.read(record)
+  const version = $derived(hasAttachment && session.reachable && `${record.place} ${one.entry?.revision}`)
+  $effect(() => {
+    if (version) untrack(read)
+  })
+  $effect(() => {
+    const documents = view.found?.traveller?.documents
+    if (documents) untrack(() => one.clearance.propose(documents.map((d) => d.number)))
+  })
+  onDestroy(() => view.close())
 </script>
 
-<section class="traveller" aria-labelledby={id}>
-  <h3 {id}>{t('traveller.title')}</h3>
-  <Problem of={view.problem} />
-  {#if person}
-    <p class="name"><bdi>{person.names?.join(' · ') || t('lead.nameless')}</bdi></p>
-    <dl class="read">
-      {#each facts ?? [] as [label, value] (label)}<div><dt>{t(label)}</dt><dd><bdi>{value}</bdi></dd></div>{/each}
-    </dl>
-    <div class="photos">
-      {#each view.photos.filter((photo) => photo.url !== compared) as photo (photo.url)}
+<section class="traveller" aria-label={t('traveller.title')}>
+  {#if faces.length || otherPhotos.length}
+    <div>
+      {#if faces.length}<Photos entry={record.entry_id} {faces} {probe} />{/if}
+      {#each otherPhotos as photo (photo.url)}
         <figure><img src={photo.url} alt="" /><figcaption>{t(photo.ofDocument ? 'papers.photo' : 'photo.title')}</figcaption></figure>
       {/each}
+      {#if one.photo}
+        <button type="button" class="quiet" onclick={() => one.show(null)}>{t('photo.again')}</button>
+      {:else if faces.length && record.status === 'possible'}
+        <details>
+          <summary>{t('record.compare')}</summary>
+          <p class="hint">{t('record.compare.hint')}</p>
+          <Camera taken={(photo) => one.take(photo)} />
+        </details>
+      {/if}
     </div>
-    {#if view.found?.keep_until}<p class="hint">{t('traveller.until', { time: moment(view.found.keep_until) })}</p>{/if}
-  {:else if view.found && view.found.state !== 'present'}
-    <p role="status">{t(`traveller.${view.found.state}`)}</p>
-  {:else if !view.problem}
-    <p role="status">{t('app.starting')}</p>
   {/if}
-  {#if view.problem || view.found?.state === 'absent' || view.found?.state === 'unreachable'}
-    <button type="button" class="quiet" onclick={retry}>{t('traveller.retry')}</button>
-  {/if}
+  <div>
+    {#if rows.length}<Comparison {rows} />{/if}
+    <Problem of={view.problem} />
+    {#if view.found && view.found.state !== 'present'}
+      <p role="status">{t(`traveller.${view.found.state}`)}</p>
+    {:else if view.found?.keep_until}
+      <p class="hint">{t('traveller.until', { time: moment(view.found.keep_until) })}</p>
+    {:else if hasAttachment && !view.found && !view.problem}
+      <p role="status">{t('app.starting')}</p>
+    {/if}
+    {#if view.problem || view.found?.state === 'absent' || view.found?.state === 'unreachable'}
+      <button type="button" class="quiet" onclick={read}>{t('traveller.retry')}</button>
+    {/if}
+  </div>
 </section>
+<p>
+  <strong>{t(`card.band.${record.band}`)}</strong
+  >{#if record.carried_by.length}{colon()}{listed(record.carried_by.map((k) => t(`kind.${k}`)))}{/if}
+</p>
+{#if waits && one.entry && !record.discreet && one.entry.action !== 'discreet_check'}
+  <h3>{t('card.settle')}</h3>
+  <ul class="doubts">{#each listChecks(rows, faces.length > 0, !!probe) as check (check)}<li>{check}</li>{/each}</ul>
+{/if}
 
 <style>
-  .traveller { margin: .6rem 0; padding: .5rem .8rem; background: var(--back); border-radius: .6rem; }
-  h3 { margin: 0; }
-  .name { margin: 0; font-size: 1.3rem; font-weight: 700; overflow-wrap: anywhere; }
-  .read { display: flex; flex-wrap: wrap; gap: .1rem 1.4rem; }
-  .photos { display: flex; flex-wrap: wrap; gap: .5rem; }
-  figure { margin: 0; font-size: .88rem; }
+  .traveller { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(19rem, 100%), 1fr)); gap: 0 1rem; margin: .6rem 0; }
+  figure { display: inline-block; margin: 0 .5rem 0 0; font-size: .88rem; }
   img { display: block; max-width: 100%; max-height: 14rem; border-radius: .5rem; }
+  details { margin-top: 0; }
 </style>

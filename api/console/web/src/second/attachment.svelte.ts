@@ -7,7 +7,9 @@ const expectedFor = 5 * 60_000
 
 export type AttachedPhoto = { url: string; ofDocument: boolean }
 
-/** The traveller of the record on the screen. It is in memory only as long as that record is shown. */
+export const decodePhoto = (base64: string) => new Blob([Uint8Array.from(atob(base64), (c) => c.charCodeAt(0))], { type: 'image/jpeg' })
+
+/** The traveller of a record. It is in memory only as long as that record is shown, or waits in the queue. */
 export class AttachmentView {
   found = $state.raw<Schemas['Attachment'] | null>(null)
   photos = $state.raw<AttachedPhoto[]>([])
@@ -45,7 +47,7 @@ export class AttachmentView {
     this.problem = null
     this.found = found
     this.photos = (found?.traveller?.photos ?? []).map(({ image, of_document }) => ({
-      url: URL.createObjectURL(new Blob([Uint8Array.from(atob(image), (c) => c.charCodeAt(0))], { type: 'image/jpeg' })),
+      url: URL.createObjectURL(decodePhoto(image)),
       ofDocument: !!of_document,
     }))
   }

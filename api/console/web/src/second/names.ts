@@ -1,5 +1,6 @@
 import type { Schemas } from '../api'
 import { nameVerdict } from '../verdict.svelte'
+import { age, country } from '../words.svelte'
 import { t } from './words'
 
 /** Names an account by its login. Where the node knows none, as for an edge post's, the end of the id tells accounts apart. */
@@ -12,6 +13,18 @@ export function nameSubject({ document, entry_name }: Schemas['Adjudication']): 
 
 /** Says how a record stands, with the last thing that followed a hit. */
 export function nameStatus(record: Schemas['Adjudication']): string {
+  if (record.attention === 'skipped') return t('attention.skipped')
   const last = record.follow_ups?.at(-1)
   return nameVerdict(record.status, !!record.document) + (last ? ` · ${t(`measure.${last.measure}`)}` : '')
+}
+
+/** Says how old the list of a record's entry is, if this node is cut off or the entry's owner is late. */
+export function describeListAge({ entry_now, entry_id }: Schemas['Adjudication']): string[] {
+  if (!entry_now) return []
+  const { connected, age_ms, partners = [] } = entry_now.stamp
+  const late = partners.filter((p) => (p.late || p.quarantine) && entry_id.startsWith(`${p.origin}-`))
+  return [
+    ...(connected ? [] : [t('stale.node', { age: age(age_ms) })]),
+    ...late.map((p) => t('stale.partner', { country: country(p.origin), age: age(p.age_ms) })),
+  ]
 }

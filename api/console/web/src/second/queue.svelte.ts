@@ -1,5 +1,8 @@
 import { answer, api, parseAnswer, Refused, type Schemas, Unreachable } from '../api'
 import { session } from '../session.svelte'
+import { chime } from './chime.svelte'
+import { keepPreviews } from './previews.svelte'
+import { compareUrgency, findGroup, type Group } from './triage'
 
 /** How long a request may take, and the stream be silent, in ms: the node speaks every 15 s. */
 const patience = 40_000
@@ -20,20 +23,27 @@ class Queue {
   private running = false
   private call: AbortController | undefined
 
-  /** Those that wait, the newest first: that traveller may still be at the post. */
-  get waiting() {
-    return (this.records ?? []).filter((a) => a.status === 'possible')
+  /** The records of a group: those that wait by urgency, the others with the newest first. */
+  list(group: Group) {
+    const found = (this.records ?? []).filter((a) => findGroup(a) === group)
+    if (group === 'waiting') return found.sort(compareUrgency)
+    return group === 'decided' ? found.slice(0, 30) : found
   }
 
-  /** The last ones that were decided. */
-  get decided() {
-    return (this.records ?? []).filter((a) => a.status !== 'possible').slice(0, 30)
+  /** Reads the open records again. The stream tells neither that an entry has changed nor that a call for attention is over. */
+  async refresh() {
+    const { run, records: before } = this
+    if (!this.live || !before?.some((a) => findGroup(a) !== 'decided')) return
+    const open = await readOpen().catch(() => null) // The stream reports a lost link.
+    if (!open || run !== this.run) return
+    this.take([...before.filter((a) => a.attention && a.status !== 'possible').map((a) => ({ ...a, attention: undefined })), ...open])
   }
 
   /** Follows the list, also behind a locked screen, until the person leaves. */
   async start() {
     if (this.running) return
     this.running = true
+    if (session.may('verdicts.decide')) chime.prepare()
     const run = this.run
     while (run === this.run) {
       try {
@@ -62,6 +72,7 @@ class Queue {
     this.records = undefined
     this.since = ''
     session.waiting = 0
+    keepPreviews([])
   }
 
   private async step(run: number) {
@@ -73,15 +84,15 @@ class Queue {
   /** Reads the list, or what has changed since it was last read. */
   private async read(run: number, call: AbortController) {
     const late = setTimeout(() => call.abort(), patience)
-    const get = (query: { status?: 'possible'; since?: string; limit: number }) =>
+    const get = (query: { since?: string; limit: number }) =>
       answer(api.GET('/v1/adjudications', { params: { query }, signal: call.signal }))
     try {
       // Without a place to go on from, the newest change comes first: what changes after
       // it is told by the stream.
       const news = await get(this.since ? { since: this.since, limit: 100 } : { limit: 50 })
-      const waiting = this.since ? [] : (await get({ status: 'possible', limit: 500 })).items
+      const open = this.since ? [] : await readOpen(call.signal)
       if (run !== this.run) return
-      this.take([...waiting, ...news.items])
+      this.take([...news.items, ...open])
       this.since = this.since ? (news.next ?? this.since) : (news.items[0]?.place ?? '0.0')
       this.live = true
     } finally {
@@ -121,14 +132,39 @@ class Queue {
   /** Puts records into the order of their changes, the newest first. */
   take(changed: Adjudication[]) {
     const all = new Map((this.records ?? []).map((a) => [a.id, a]))
-    for (const a of changed) if (after(a.place, all.get(a.id)?.place)) all.set(a.id, a)
+    const before = new Map(all)
+    for (const a of changed) if (!after(all.get(a.id)?.place ?? '0.0', a.place)) all.set(a.id, a)
+    if (this.records) announce([...all.values()].filter((a) => !before.has(a.id) || findGroup(before.get(a.id)!) !== findGroup(a)))
     this.records = [...all.values()].sort((a, b) => (after(a.place, b.place) ? -1 : 1))
-    session.waiting = this.waiting.length
+    const waiting = this.list('waiting')
+    session.waiting = waiting.length + this.list('release').length
+    keepPreviews(waiting)
   }
 }
 
+/** Sounds for records that have entered a group. One's own search is silent: the traveller of a discreet check would hear it. */
+function announce(moved: Adjudication[]) {
+  if (moved.some((a) => findGroup(a) === 'release')) chime.play('release')
+  else if (moved.some((a) => findGroup(a) === 'waiting' && a.searched_by !== session.me?.id)) chime.play('waiting')
+}
+
+/** Reads every record that is undecided or calls for attention. */
+async function readOpen(signal?: AbortSignal): Promise<Adjudication[]> {
+  const found: Adjudication[] = []
+  for (const filter of [{ status: 'possible' as const }, { attention: true }]) {
+    let before: string | undefined
+    do {
+      const query = { ...filter, before, limit: 500 }
+      const page: Schemas['AdjudicationList'] = await answer(api.GET('/v1/adjudications', { params: { query }, signal }))
+      found.push(...page.items)
+      before = page.next
+    } while (before)
+  }
+  return found
+}
+
 /** Whether a place in the order of changes comes after another. */
-function after(a: string, b = '0.0') {
+function after(a: string, b: string) {
   const [[index, place], [than, there]] = [a, b].map((p) => p.split('.').map(Number) as [number, number]) as [[number, number], [number, number]]
   return index > than || (index === than && place > there)
 }

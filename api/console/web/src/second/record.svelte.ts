@@ -1,9 +1,13 @@
-import { type Answer, answer, api, type Schemas } from '../api'
+import { type Answer, answer, api, Refused, type Schemas, withTimeout } from '../api'
 import type { Photo } from '../photo'
 import { session } from '../session.svelte'
 import { surely } from '../surely'
 import { VerdictForm } from '../verdict.svelte'
+import { lang } from '../words.svelte'
+import { queue } from './queue.svelte'
 
+/** How long a record and its entry may take to come, in milliseconds. */
+const readTimeout = 20_000
 const day = 24 * 3600 * 1000
 
 /** Days ahead as a date field wants it. */
@@ -52,6 +56,27 @@ const remember = (id: string, body: Schemas['ClearanceInput'], key: string, sign
 const forget = (id: string, body: Schemas['ClearanceWithdrawal'], key: string, signal: AbortSignal) =>
   api.POST('/v1/adjudications/{adjudication}/clearance/withdraw', { params: { path: { adjudication: id }, header: { 'Idempotency-Key': key } }, body, signal })
 
+/** A verdict that is sent only if the entry is still what its author saw. */
+class CheckedVerdict extends VerdictForm {
+  constructor(private readonly one: Opened) {
+    super((body, key, signal) => api.POST('/v1/adjudications/{adjudication}/verdicts', {
+      params: { path: { adjudication: one.id }, header: { 'Idempotency-Key': key } }, body, signal,
+    }), () => void one.read())
+  }
+
+  override async give() {
+    if (this.sending) return
+    if (this.verdict === 'possible' || this.grounds.length) {
+      this.sending = true
+      const holds = await this.one.recheck()
+      this.sending = false
+      this.problem = this.one.problem
+      if (!holds) return
+    }
+    await super.give()
+  }
+}
+
 /** One record of the queue, with what is typed about it. It outlives the lock. */
 export class Opened {
   record = $state.raw<Schemas['Adjudication'] | null>(null)
@@ -62,22 +87,71 @@ export class Opened {
   /** What followed the hit, chosen and not saved yet. */
   measure = $state<Schemas['Measure'] | ''>('')
   clearance = new ClearanceForm()
-  verdict: VerdictForm
+  handover = $state({ recipient: '', language: lang() })
+  verdict: VerdictForm = new CheckedVerdict(this)
+  /** The version of the entry that the person has looked at. */
+  private seen = $state<string>()
+  private reading = Promise.resolve()
 
-  constructor(readonly id: string) {
-    this.verdict = new VerdictForm((body, key, signal) =>
-      api.POST('/v1/adjudications/{adjudication}/verdicts', { params: { path: { adjudication: id }, header: { 'Idempotency-Key': key } }, body, signal }))
+  constructor(readonly id: string) {}
+
+  private get version() {
+    const { action, warnings, changed, unknown } = this.record?.entry_now ?? {}
+    return JSON.stringify([this.entry?.revision, action, warnings, changed, unknown, this.record?.document])
   }
 
-  /** Reads the record, and its entry as it is now: it may have been withdrawn since. */
-  async read() {
-    this.problem = null
+  /** Whether the entry has changed while this record was open. */
+  get mustLookAgain() {
+    return !this.record?.entry_now?.ended && this.seen !== undefined && this.seen !== this.version
+  }
+
+  acknowledge() {
+    this.seen = this.version
+  }
+
+  /** Whether the entry or report counts now. A record stays ended even then, until somebody reopens it. */
+  get isInForce() {
+    return this.record?.document ? !this.record.document.withdrawn : this.entry?.status === 'active'
+  }
+
+  /** Reads the record and its entry as they are now. Readings take turns, so that an old answer never replaces a newer one. */
+  read() {
+    return (this.reading = this.reading.then(() => this.load()))
+  }
+
+  /** Reads again before a verdict or a measure, and reports whether the entry is known to be as the person saw it. */
+  async recheck(): Promise<boolean> {
+    const ended = this.record?.entry_now?.ended
+    await this.read()
+    return !this.problem && !this.mustLookAgain && this.record?.entry_now?.ended === ended
+  }
+
+  private async load() {
+    const wasEnded = this.record?.entry_now?.ended
+    const [signal, reader] = [withTimeout(new AbortController().signal, readTimeout), session.me?.id]
     try {
-      this.record = await answer(api.GET('/v1/adjudications/{adjudication}', { params: { path: { adjudication: this.id } } }))
-      if (session.may('entries.read') && !this.record.document)
-        this.entry = await answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: this.record.entry_id }, query: { consistency: 'local' } } }))
+      const record = await answer(api.GET('/v1/adjudications/{adjudication}', { params: { path: { adjudication: this.id } }, signal }))
+      if (queue.records && session.me?.id === reader) queue.take([record])
+      if (record.entry_now?.ended) this.record = record // A release does not wait for the entry.
+      this.entry = await this.readEntry(record, signal)
+      this.record = record
+      this.problem = null
+      if (this.seen === undefined || wasEnded) this.acknowledge()
     } catch (e) {
       this.problem = e
+    }
+  }
+
+  /** Returns null for an entry that is gone or that the reader may not open. An unchanged entry is read, and audited, once. */
+  private async readEntry({ entry_id, entry_now: now, document }: Schemas['Adjudication'], signal: AbortSignal) {
+    if (document || now?.unknown || !session.may('entries.read')) return null
+    if (this.entry && now && !now.changed && !now.ended) return this.entry
+    try {
+      const params = { path: { entry: entry_id }, query: { consistency: 'local' as const } }
+      return await answer(api.GET('/v1/entries/{entry}', { params, signal }))
+    } catch (e) {
+      if (e instanceof Refused && [403, 404, 410].includes(e.problem.status)) return null
+      throw e
     }
   }
 

@@ -1,0 +1,63 @@
+<script lang="ts">
+  import type { Schemas } from '../api'
+  import { advice } from '../words.svelte'
+  import { describeListAge } from './names'
+  import type { Opened } from './record.svelte'
+  import { mustRelease } from './triage'
+  import { t } from './words'
+
+  // What must be known before anything else: that the entry has ended or changed, its warnings, and whom to call.
+  let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
+  const now = $derived(record.entry_now)
+  const dangers = $derived((now?.warnings ?? one.entry?.warnings ?? []).map((w) => t(`card.warning.${w}`)))
+  const warnings = $derived([...dangers, ...(one.entry?.caveats ?? [])])
+  const contact = $derived(now?.contact ?? one.entry?.contact)
+  const reveal = (element: HTMLElement) => element.scrollIntoView({ block: 'center' })
+</script>
+
+{#snippet changedAction()}
+  {#if record.action && now?.action && record.action !== now.action}
+    <p>{t('changed.action', { before: t(`action.${record.action}`), now: t(`action.${now.action}`) })}</p>
+  {/if}
+  <p>{t('changed.untold')}</p>
+{/snippet}
+
+{#if now?.advice && mustRelease(record)}
+  <div class="release-order" role="alert" {@attach reveal}>
+    <h3>{t('release.title')}</h3>
+    <p>{advice(now.advice)}</p>
+  </div>
+{:else if now?.ended}
+  <p class="problem"><span aria-hidden="true">▲</span> {t(`ending.${now.ended}`)}</p>
+{:else if now?.unknown && now.advice}
+  <p class="problem" role="alert"><span aria-hidden="true">▲</span> {advice(now.advice)}</p>
+{/if}
+{#if warnings.length || contact}
+  <div class="warnings">
+    {#if warnings.length}<p class="danger"><span aria-hidden="true">▲</span> {warnings.join(' · ')}</p>{/if}
+    {#if contact}<p>{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></p>{/if}
+  </div>
+{/if}
+{#if record.discreet}<p class="problem"><span aria-hidden="true">▲</span> {t('record.discreet')}</p>{/if}
+{#each describeListAge(record) as text (text)}
+  <p class="problem"><span aria-hidden="true">▲</span> {text}. {now?.ended ? '' : t('stale.check')}</p>
+{/each}
+{#if now?.changed || one.mustLookAgain}
+  <div class="problem entry-changes">
+    <p><strong><span aria-hidden="true">▲</span> {t('record.changed')}</strong></p>
+    {#if now?.changes?.length}
+      <!-- The words for all fields of an entry are many, and seldom needed here. -->
+      {#await import('./Changes.svelte')}
+        <p>{t('app.starting')}</p>
+      {:then part}
+        <part.default changes={now.changes} />
+      {:catch}
+        {@render changedAction()}
+      {/await}
+    {:else}{@render changedAction()}{/if}
+    {#if one.mustLookAgain}
+      <p role="alert" {@attach reveal}>{t('changed.look')}</p>
+      <button type="button" onclick={() => one.acknowledge()}>{t('changed.seen')}</button>
+    {/if}
+  </div>
+{/if}

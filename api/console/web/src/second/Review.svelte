@@ -1,0 +1,54 @@
+<script lang="ts">
+  import type { Schemas } from '../api'
+  import Problem from '../parts/Problem.svelte'
+  import { grounds, nameVerdict } from '../verdict.svelte'
+  import { listed } from '../words.svelte'
+  import type { Opened } from './record.svelte'
+  import { t } from './words'
+
+  // The few verdicts that are left once an entry has ended, or once officers alone have dismissed a strong lead.
+  let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
+  const form = $derived(one.verdict)
+  const given = $derived(record.steps.filter((step) => step.verdict === record.status && !step.late).at(-1)?.grounds ?? [])
+
+  async function give(verdict: Schemas['Verdict'], on: Schemas['Ground'][]) {
+    if (form.sending) return
+    const shown = form // This component may be gone when the verdict is taken.
+    shown.choose(verdict)
+    shown.grounds = on
+    shown.note = ''
+    await shown.give()
+    if (verdict === 'possible' && !shown.taken?.kept) shown.taken = null
+  }
+</script>
+
+{#snippet reopen()}
+  <button type="button" aria-disabled={form.sending} onclick={() => give('possible', [])}>{t('verdict.reopen')}</button>
+{/snippet}
+
+<div class="review">
+  {#if !record.entry_now?.ended}
+    <p>{t('attention.dismissed.help', { grounds: listed(given.map((g) => t(`ground.${g}`).toLowerCase())) })}</p>
+    <button type="button" aria-disabled={form.sending} onclick={() => give(record.status, given)}>{t('attention.agree')}</button>
+    {@render reopen()}
+  {:else}
+    {#if one.isInForce}<p>{t('release.again')}</p>{@render reopen()}{/if}
+    {#if record.status !== 'not_same_person'}
+      <details>
+        <summary>{t('release.other', { verdict: nameVerdict('not_same_person', !!record.document) })}</summary>
+        <fieldset class="grounds">
+          <legend>{t('verdict.grounds')}</legend>
+          {#each grounds as g (g)}
+            <label class="check"><input type="checkbox" value={g} bind:group={form.grounds} /> {t(`ground.${g}`)}</label>
+          {/each}
+        </fieldset>
+        {#if form.lacking && !form.grounds.length}<p class="wrong" role="alert">{t('verdict.lacking')}</p>{/if}
+        <button type="button" aria-disabled={form.sending} onclick={() => give('not_same_person', form.grounds)}>
+          {t('verdict.give')}
+        </button>
+      </details>
+    {/if}
+  {/if}
+  {#if form.taken?.kept}<p class="mark" role="status">{t('verdict.kept')}</p>{/if}
+  <Problem of={form.problem} />
+</div>

@@ -1,0 +1,4 @@
+// The second line's queue and records, and edits that meet.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./queue.js', './edits.js')
