@@ -50,6 +50,15 @@ export const en = { title: 'Sign in', login: 'Login', password: 'Password', sign
 export const pt = { title: 'Iniciar sessão', login: 'Identificador', password: 'Palavra-passe', signin: 'Entrar', next: 'Nova palavra-passe', again: 'A nova, outra vez', save: 'Guardar', form: 'Viajante',
   open: 'Fotografar', take: 'Tirar a foto', search: 'Procurar', lead: /pistas? a verificar/, notice: /não é uma identificação/ }
 
+/** Waits for the first screen. Whoever starts on Today is taken on to the search form, where most tests begin. */
+async function reachForm(page, words) {
+  const form = page.getByRole('heading', { name: words.form })
+  const today = page.locator('nav a[href="#/today"][aria-current]')
+  await form.or(today).first().waitFor()
+  if (await today.count()) await page.evaluate(() => location.replace('#/search'))
+  await form.waitFor()
+}
+
 /** Signs in. Who is new gets an account, and chooses the password that all have. */
 export async function enter(page, login, words = fr, role = 'officer', at = cluster) {
   const known = passwords[login] === password
@@ -64,7 +73,7 @@ export async function enter(page, login, words = fr, role = 'officer', at = clus
     await page.getByLabel(words.again, { exact: true }).fill(password)
     await page.getByRole('button', { name: words.save }).click()
   }
-  await page.getByRole('heading', { name: words.form }).waitFor()
+  await reachForm(page, words)
   passwords[login] = password
 }
 
@@ -95,7 +104,7 @@ export async function seated(login, { role, at = cluster, first, ...options } = 
       await first?.(page)
     },
   })
-  if (known) await t.page.getByRole('heading', { name: fr.form }).waitFor()
+  if (known) await reachForm(t.page, fr)
   else await enter(t.page, login, fr, role, at)
   return t
 }
