@@ -44,7 +44,7 @@ async function meet(full, fields = {}, photo = undefined) {
   const documents = [{ type: 'passport', number: `K${(serial += 1371113)}`, issuer: 'UTO' }]
   const names = [{ kind: 'primary', full }]
   const { id } = await world.cluster.entry({ names, documents, births: [{ date: '1979-04-23' }], action: 'arrest', ...fields }, photo)
-  const probe = { names, documents, birth: { date: '1979-04-23' }, purpose: 'border_check', reason: 'Contrôle au bac' }
+  const probe = { names: [{ full }], documents, birth: { date: '1979-04-23' }, purpose: 'border_check', reason: 'Contrôle au bac' }
   return { entry_id: id, receipt: (await post('match', probe)).receipt }
 }
 
@@ -173,6 +173,16 @@ test('skipped and dismissed leads stand apart, and one tap agrees or reopens', a
   await button('Rouvrir').click()
   await row('waiting', 'Mirtzaq').waitFor()
   await button('Même personne').waitFor()
+})
+
+test('a release points to another lead of the same search', async () => {
+  const other = await world.cluster.entry({ names: [{ kind: 'primary', full: 'Gontran Hyxpeld' }], births: [{ date: '1979-04-23' }] })
+  const lead = await meet('Gontran Hyxpeld')
+  const sibling = await give({ ...lead, entry_id: other.id })
+  await give(lead)
+  await edit(lead, 'status=suspended')
+  await row('release', 'Une autre piste').click()
+  assert.equal(await record.getByRole('link', { name: 'Une autre piste' }).getAttribute('href'), `#/second/${sibling}`)
 })
 
 test('an unknown entry and a late owner are said in words', async () => {

@@ -47,7 +47,7 @@
 
 <form novalidate aria-labelledby={id} onsubmit={send}>
   <h3 {id}>{t('handover.title')}</h3>
-  <p class="hint">{t('handover.help')}</p>
+  <p class="hint">{t(one.record?.entry_now?.ended ? 'handover.ended' : 'handover.help')}</p>
   <div class="fields">
     <div class="recipient">
       <label for="{id}-to">{t('handover.recipient')}</label>

@@ -1,7 +1,9 @@
 <script lang="ts">
   import type { Schemas } from '../api'
+  import { to } from '../route.svelte'
   import { advice } from '../words.svelte'
   import { describeListAge } from './names'
+  import { queue } from './queue.svelte'
   import type { Opened } from './record.svelte'
   import { mustRelease } from './triage'
   import { t } from './words'
@@ -12,6 +14,7 @@
   const dangers = $derived((now?.warnings ?? one.entry?.warnings ?? []).map((w) => t(`card.warning.${w}`)))
   const warnings = $derived([...dangers, ...(one.entry?.caveats ?? [])])
   const contact = $derived(now?.contact ?? one.entry?.contact)
+  const sibling = $derived(queue.findSibling(record))
   const reveal = (element: HTMLElement) => element.scrollIntoView({ block: 'center' })
 </script>
 
@@ -25,6 +28,7 @@
 {#if now?.advice && mustRelease(record)}
   <div class="release-order" role="alert" {@attach reveal}>
     <h3>{t('release.title')}</h3>
+    {#if sibling}<a class="button" href={to('second', sibling.id)}><span class="warn">▲ {t('decision.sibling')}</span></a>{/if}
     <p>{advice(now.advice)}</p>
   </div>
 {:else if now?.ended}

@@ -7,6 +7,7 @@
   import { session } from '../session.svelte'
   import { nameVerdict } from '../verdict.svelte'
   import { age, moment } from '../words.svelte'
+  import CaseFacts from './CaseFacts.svelte'
   import Clearance from './Clearance.svelte'
   import Entry from './Entry.svelte'
   import FollowUps from './FollowUps.svelte'
@@ -29,6 +30,12 @@
   const mine = (s: Schemas['VerdictStep']) => s.by === session.me?.id
   const who = (s: Schemas['VerdictStep']) => (mine(s) ? t('record.you') : `${t(`record.role.${s.role}`)} ${nameAccount(s.by, s.by_login)}`)
 
+  /** On a phone the record begins at the top, so that the faces are in view with the warnings. */
+  function begin(title: HTMLElement) {
+    title.focus()
+    if (matchMedia('(max-width: 30rem)').matches) title.scrollIntoView()
+  }
+
   // A change of the entry is not in the stream.
   const rereadEvery = 20_000
   onMount(() => {
@@ -44,7 +51,9 @@
 <article class="record" aria-labelledby="record-title">
   <Problem of={one.problem} />
   {#if a}
-    <h2 id="record-title" tabindex="-1" {@attach (title) => title.focus()}>{t('record.title', { post: a.post || t('status.nopost'), time: moment(a.searched_at) })}</h2>
+    <h2 id="record-title" tabindex="-1" {@attach begin}>
+      {t('record.title', { post: a.post || t('status.nopost'), time: moment(a.searched_at) })}
+    </h2>
     <Notices {one} record={a} />
     <p>
       <strong>{a.awaits && !ended ? t('queue.awaits') : nameStatus(a)}</strong>
@@ -57,13 +66,14 @@
     {#if decides && (ended || a.attention === 'dismissed')}<Review {one} record={a} />{/if}
 
     {#if a.document}<ReportedDocument report={a.document} />
-    {:else if one.entry}<Entry entry={one.entry} {ended} caseOnly />
+    {:else if one.entry}<Entry entry={one.entry} {ended} brief />
     {:else}
       {@const action = findAction(a)}
       {#if a.entry_name}<h3 class="name"><bdi>{a.entry_name}</bdi></h3>{/if}
       {#if action}<p class="action">{t(`action.${action}`)}</p>{/if}
     {/if}
     <Traveller {one} record={a} />
+    {#if one.entry}<CaseFacts entry={one.entry} />{/if}
 
     {#if one.mustLookAgain}<p class="problem">{t('changed.above')}</p>{/if}
     {#if decides && !ended && a.attention !== 'dismissed'}

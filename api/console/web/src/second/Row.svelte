@@ -4,6 +4,7 @@
   import { session } from '../session.svelte'
   import { age, colon, listed, moment } from '../words.svelte'
   import { describeListAge, nameAccount, nameStatus, nameSubject } from './names'
+  import { queue } from './queue.svelte'
   import RowPhotos from './RowPhotos.svelte'
   import { findAction, findGroup, findPriority } from './triage'
   import { t } from './words'
@@ -23,6 +24,7 @@
   const evidence = $derived(a.carried_by.length ? colon() + listed(a.carried_by.map((k) => t(`kind.${k}`))) : '')
   const marks = $derived([
     now?.ended && t(`ending.${now.ended}`),
+    group === 'release' && queue.findSibling(a) && t('decision.sibling'),
     a.discreet && t('queue.discreet'),
     a.attention === 'dismissed' && t('attention.dismissed'),
     a.status === 'confirmed' && !a.follow_ups?.length && t('follow.missing'),

@@ -30,6 +30,12 @@ class Queue {
     return group === 'decided' ? found.slice(0, 30) : found
   }
 
+  /** Finds another lead of the same search that still holds: the traveller must not be released before it is seen. */
+  findSibling(record: Adjudication) {
+    const holds = (a: Adjudication) => !a.entry_now?.ended && !a.discreet && (a.status === 'possible' || a.status === 'confirmed')
+    return this.records?.find((a) => a.query_id === record.query_id && a.id !== record.id && holds(a))
+  }
+
   /** Reads the open records again. The stream tells neither that an entry has changed nor that a call for attention is over. */
   async refresh() {
     const { run, records: before } = this

@@ -138,6 +138,7 @@ export class Opened {
       this.problem = null
       if (this.seen === undefined || wasEnded) this.acknowledge()
     } catch (e) {
+      if (e instanceof Refused && e.problem.code === 'unauthenticated') void session.look()
       this.problem = e
     }
   }

@@ -1,0 +1,14 @@
+<script lang="ts">
+  import type { Schemas } from '../api'
+  import { country } from '../words.svelte'
+  import { t } from './words'
+
+  let { entry: e }: { entry: Schemas['Entry'] } = $props()
+</script>
+
+<dl class="read">
+  <div><dt>{t('record.offence')}</dt><dd>{e.offence || t('record.unshared')}</dd></div>
+  <div><dt>{t('record.case')}</dt><dd>{e.case_reference || t('record.unshared')}</dd></div>
+  <div><dt>{t('record.owner')}</dt><dd>{country(e.origin.country)}, {e.origin.authority}</dd></div>
+  {#if e.facts}<div><dt>{t('record.facts')}</dt><dd>{e.facts}</dd></div>{/if}
+</dl>

@@ -1,0 +1,4 @@
+// From a scan to the printed page.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./handover.js')
