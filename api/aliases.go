@@ -55,6 +55,9 @@ type (
 	Eraser             = backend.Eraser
 	Evidence           = backend.Evidence
 	Handovers          = backend.Handovers
+	ActivityCounter    = backend.ActivityCounter
+	NodeActivity       = backend.NodeActivity
+	HourCount          = backend.HourCount
 	Handover           = backend.Handover
 	FaceComparer       = backend.FaceComparer
 	FeedLoss           = backend.FeedLoss

@@ -65,6 +65,8 @@ type Deps struct {
 	Pages PageReader
 	// Handovers may be nil; then an attachment has no comparison, and there is no handover page.
 	Handovers Handovers
+	// Activity may be nil; then the searches of the last 24 hours are unknown.
+	Activity ActivityCounter
 }
 
 // check names every required dependency that is nil.
@@ -78,4 +80,4 @@ func (d *Deps) check() error {
 	return errors.Join(errs...)
 }
 
-var optionalDeps = []string{"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers"}
+var optionalDeps = []string{"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers", "Activity"}

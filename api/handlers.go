@@ -106,7 +106,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	h.oversightHandler = &oversight.Handler{
 		Env: env, Access: filter, Records: records, AuditReader: d.AuditReader, Evidence: d.Evidence, Cases: d.Cases,
 		Statistics: d.Statistics, Adjudications: d.Adjudications, Entries: d.Entries, Accounts: d.Accounts, AccountList: d.AccountList,
-		Cluster: d.Cluster,
+		Cluster: d.Cluster, Activity: d.Activity, EdgePosts: d.EdgePosts,
 	}
 	h.nodesHandler = &nodes.Handler{
 		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,

@@ -84,6 +84,7 @@ var matrix = map[string][]watchlist.Role{
 	"listThumbnails": {watchlist.RoleSupervisor, admin},
 	"getFirstSteps":  {admin},
 
+	"getToday":      {watchlist.RoleSupervisor, admin},
 	"getStatistics": {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor},
 	"getMetrics":    {admin, watchlist.RoleAuditor, watchlist.RoleNode},
 }

@@ -5610,6 +5610,43 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/today:
+    get:
+      operationId: getToday
+      tags: [statistics]
+      summary: Searches, leads, referrals and hits of the last 24 hours, per post and hour
+      description: |
+        Exact counts over all nodes, for the running hour and the 23 before it. They are for supervisors and
+        administrators of the service that runs the cluster, and not for publication. A referral or a hit counts
+        in the hour of its search. Discreet alerts and verdicts on reported documents are not counted.
+
+        It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
+        waited for up to five seconds; `missing` names whatever could not be counted.
+      x-permission: statistics.exact
+      x-audit: read
+      responses:
+        '200':
+          description: The numbers. The example shows only one of the 24 hours.
+          headers: *stampHeaders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Today'}
+              example:
+                since: '2026-11-27T10:00:00Z'
+                counted_at: '2026-11-28T09:12:00Z'
+                all: {searches_complete: false, verdicts_complete: true, total: {referrals: 1, hits: 0}, hours: [{referrals: 1, hits: 0}]}
+                posts:
+                  - {post: kidira, searches_complete: false, verdicts_complete: true, total: {referrals: 1, hits: 0}, hours: [{referrals: 1, hits: 0}]}
+                missing:
+                  - {name: kidira, reason: edge_post, searches: true, verdicts: false, heard_at: '2026-11-28T09:11:30Z'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/statistics:
     get:
       operationId: getStatistics
@@ -5637,7 +5674,7 @@ paths:
           schema: {type: string, enum: [month, year], default: month}
         - name: exact
           in: query
-          description: 'For administrators of the service that runs the cluster: no rounding (`rounded_to` is 1), and times however few the candidates. Not for publication.'
+          description: 'For supervisors and administrators of the service that runs the cluster: no rounding (`rounded_to` is 1), and times however few the candidates. Not for publication.'
           schema: {type: boolean}
       responses:
         '200':
@@ -7525,6 +7562,50 @@ components:
       properties:
         entry_id: {$ref: '#/components/schemas/EntryId'}
         image: {type: string, format: byte, description: 'JPEG.'}
+    Today:
+      type: object
+      additionalProperties: false
+      required: [since, counted_at, all, posts, missing]
+      properties:
+        since: {type: string, format: date-time, description: 'The start of the first hour.'}
+        counted_at: {type: string, format: date-time}
+        all: {$ref: '#/components/schemas/PostActivity'}
+        posts: {type: array, description: 'The posts where anything was counted, and the edge posts.', items: {$ref: '#/components/schemas/PostActivity'}}
+        missing: {type: array, items: {$ref: '#/components/schemas/MissingActivity'}}
+    PostActivity:
+      type: object
+      additionalProperties: false
+      required: [searches_complete, verdicts_complete, total, hours]
+      properties:
+        post: {type: string, description: 'Absent for the sum of all posts, and for searches without a post.'}
+        searches_complete: {type: boolean, description: 'If false, searches and leads are lower bounds.'}
+        verdicts_complete: {type: boolean, description: 'If false, referrals and hits are lower bounds.'}
+        total: {$ref: '#/components/schemas/ActivityCounts'}
+        hours: {type: array, description: 'The 24 hours from `since` on.', items: {$ref: '#/components/schemas/ActivityCounts'}}
+    ActivityCounts:
+      description: A count that is absent is unknown. 0 always means that there was none.
+      type: object
+      additionalProperties: false
+      properties:
+        searches: {type: integer, format: int64, x-go-type-skip-optional-pointer: false, description: 'Probes answered.'}
+        leads: {type: integer, format: int64, x-go-type-skip-optional-pointer: false, description: 'Searches that showed a candidate.'}
+        referrals: {type: integer, format: int64, x-go-type-skip-optional-pointer: false, description: 'Candidates that the account that searched passed on or confirmed; not those that it dismissed or skipped.'}
+        hits: {type: integer, format: int64, x-go-type-skip-optional-pointer: false, description: 'Candidates that stand confirmed.'}
+    MissingActivity:
+      type: object
+      additionalProperties: false
+      required: [name, reason, searches, verdicts]
+      properties:
+        name: {type: string, description: 'A node or an edge post; the id of a node that was removed.'}
+        reason:
+          type: string
+          enum: [unreachable, older_release, log_incomplete, removed, edge_post, cut_off, kept_at_home]
+          description: |
+            `edge_post`: its searches are counted there alone. `cut_off`: the answering node has no leader.
+            `kept_at_home`: the answering node is an edge post, which counts only its own searches.
+        searches: {type: boolean, description: 'Searches and leads may be missing.'}
+        verdicts: {type: boolean, description: 'Referrals and hits may be missing; for an edge post, because it has not called this node for five minutes.'}
+        heard_at: {type: string, format: date-time, description: 'When an edge post last called this node since the node started.'}
     Statistics:
       type: object
       additionalProperties: false

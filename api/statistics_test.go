@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/oversight"
 	"vigie/watchlist"
@@ -14,6 +15,7 @@ import (
 type countedFake struct {
 	nodes   []CountedNode
 	tallies []watchlist.Tally
+	recent  []NodeActivity
 }
 
 func (f *countedFake) Searches(context.Context) ([]watchlist.Tally, []CountedNode, error) {
@@ -68,7 +70,7 @@ func TestL29StatisticsNameNobody(t *testing.T) {
 	r.problem("invalid_request", ask{method: "GET", path: "/v1/statistics?since=2026-13", role: admin})
 }
 
-func TestExactStatisticsAreForAdministrators(t *testing.T) {
+func TestExactStatisticsAreForSupervisorsAndAdministrators(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.w.counted.tallies = []watchlist.Tally{{Month: "2026-11", Post: "Rosso", Searches: 41, Leads: 2}}
@@ -87,7 +89,14 @@ func TestExactStatisticsAreForAdministrators(t *testing.T) {
 	if want = (gen.StatisticsRow{Period: "2026-11", Post: "Rosso", Running: true, Searches: 40}); rounded.Rows[0] != want {
 		t.Errorf("by default: %+v", rounded)
 	}
-	for _, role := range []watchlist.Role{watchlist.RoleSupervisor, watchlist.RoleAuditor} {
-		r.problem("forbidden", ask{method: "GET", path: "/v1/statistics?exact=true", role: role})
+	second := decode[gen.Statistics](t, r.want(200, ask{method: "GET", path: "/v1/statistics?exact=true", role: watchlist.RoleSupervisor}))
+	if second.Rows[0] != exact.Rows[0] {
+		t.Errorf("for a supervisor: %+v", second)
+	}
+	r.problem("forbidden", ask{method: "GET", path: "/v1/statistics?exact=true", role: watchlist.RoleAuditor})
+	for _, role := range everyone {
+		if auth.Allowed(watchlist.Principal{Role: role, Authority: "Douanes"}, auth.StatisticsExact) {
+			t.Errorf("a %s of another service gets exact counts", role)
+		}
 	}
 }

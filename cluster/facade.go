@@ -41,6 +41,8 @@ var (
 // Types whose documentation is with the package that defines them.
 type (
 	Counted         = evidence.Counted
+	NodeActivity    = evidence.NodeActivity
+	HourCount       = evidence.HourCount
 	EvidenceQuery   = evidence.EvidenceQuery
 	JournalQuery    = evidence.JournalQuery
 	NodeEvidence    = evidence.NodeEvidence
@@ -61,6 +63,11 @@ func (n *Node) Searches(ctx context.Context) ([]watchlist.Tally, []Counted, erro
 // CountSearches has every member count its audit log up to now; see [evidence.Service.CountSearches].
 func (n *Node) CountSearches(ctx context.Context, all bool) ([]Counted, error) {
 	return n.evidence.CountSearches(ctx, all)
+}
+
+// CountActivity asks every member for its recent searches by post and hour; see [evidence.Service.CountActivity].
+func (n *Node) CountActivity(ctx context.Context, since int64) ([]NodeActivity, error) {
+	return n.evidence.CountActivity(ctx, since)
 }
 
 // Evidence asks every member for the audit events that concern a hit; see [evidence.Service.Evidence].

@@ -41,6 +41,8 @@ const (
 	VerdictsDecide Permission = "verdicts.decide"
 
 	StatisticsRead Permission = "statistics.read"
+	// StatisticsExact shows counts that are not rounded. They cover every service, so only the one that runs the cluster has it.
+	StatisticsExact Permission = "statistics.exact"
 	// IncidentsRead shows incidents, and IncidentsManage records them; RequestsManage is
 	// for requests of people about their own data.
 	IncidentsRead   Permission = "incidents.read"
@@ -69,12 +71,15 @@ func granted(r watchlist.Role) []Permission {
 	case watchlist.RoleOfficer:
 		return []Permission{MatchRun, VerdictsGive}
 	case watchlist.RoleSupervisor:
-		return []Permission{MatchRun, EntriesRead, ProvisionalWrite, PhotosRead, ClusterRead, CalibrationRead, DocumentsRead, FamiliesRead, VerdictsGive, VerdictsRead, VerdictsDecide, StatisticsRead}
+		return []Permission{
+			MatchRun, EntriesRead, ProvisionalWrite, PhotosRead, ClusterRead, CalibrationRead, DocumentsRead, FamiliesRead,
+			VerdictsGive, VerdictsRead, VerdictsDecide, StatisticsRead, StatisticsExact,
+		}
 	case watchlist.RoleAdministrator:
 		return []Permission{
 			MatchRun, EntriesRead, EntriesWrite, EntriesExport, ProvisionalWrite, PhotosRead, ImportsWrite, AccountsManage,
 			ClusterRead, ClusterManage, AuditRead, AuditReplay, MetricsRead, CalibrationRead, CalibrationDecide,
-			DocumentsRead, DocumentsWrite, FamiliesRead, FamiliesDecide,
+			DocumentsRead, DocumentsWrite, FamiliesRead, FamiliesDecide, StatisticsExact,
 			VerdictsGive, VerdictsRead, VerdictsDecide, StatisticsRead, EvidenceExport, IncidentsRead, IncidentsManage, RequestsManage, CanariesManage, WebhooksManage,
 		}
 	case watchlist.RoleAuditor:

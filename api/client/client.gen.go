@@ -1275,6 +1275,39 @@ func (e Measure) Valid() bool {
 	}
 }
 
+// Defines values for MissingActivityReason.
+const (
+	MissingActivityReasonCutOff        MissingActivityReason = "cut_off"
+	MissingActivityReasonEdgePost      MissingActivityReason = "edge_post"
+	MissingActivityReasonKeptAtHome    MissingActivityReason = "kept_at_home"
+	MissingActivityReasonLogIncomplete MissingActivityReason = "log_incomplete"
+	MissingActivityReasonOlderRelease  MissingActivityReason = "older_release"
+	MissingActivityReasonRemoved       MissingActivityReason = "removed"
+	MissingActivityReasonUnreachable   MissingActivityReason = "unreachable"
+)
+
+// Valid indicates whether the value is a known member of the MissingActivityReason enum.
+func (e MissingActivityReason) Valid() bool {
+	switch e {
+	case MissingActivityReasonCutOff:
+		return true
+	case MissingActivityReasonEdgePost:
+		return true
+	case MissingActivityReasonKeptAtHome:
+		return true
+	case MissingActivityReasonLogIncomplete:
+		return true
+	case MissingActivityReasonOlderRelease:
+		return true
+	case MissingActivityReasonRemoved:
+		return true
+	case MissingActivityReasonUnreachable:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for MrzCheckStatus.
 const (
 	MrzCheckStatusAbsent MrzCheckStatus = "absent"
@@ -2343,6 +2376,21 @@ type APIKey struct {
 
 // Action defines model for Action.
 type Action string
+
+// ActivityCounts A count that is absent is unknown. 0 always means that there was none.
+type ActivityCounts struct {
+	// Hits Candidates that stand confirmed.
+	Hits *int64 `json:"hits,omitempty"`
+
+	// Leads Searches that showed a candidate.
+	Leads *int64 `json:"leads,omitempty"`
+
+	// Referrals Candidates that the account that searched passed on or confirmed; not those that it dismissed or skipped.
+	Referrals *int64 `json:"referrals,omitempty"`
+
+	// Searches Probes answered.
+	Searches *int64 `json:"searches,omitempty"`
+}
 
 // Adjudication What people made of one candidate of one lead. It holds nothing of the traveller.
 type Adjudication struct {
@@ -5304,6 +5352,29 @@ type Member struct {
 	Voting bool `json:"voting"`
 }
 
+// MissingActivity defines model for MissingActivity.
+type MissingActivity struct {
+	// HeardAt When an edge post last called this node since the node started.
+	HeardAt time.Time `json:"heard_at,omitempty,omitzero"`
+
+	// Name A node or an edge post; the id of a node that was removed.
+	Name string `json:"name"`
+
+	// Reason `edge_post`: its searches are counted there alone. `cut_off`: the answering node has no leader.
+	// `kept_at_home`: the answering node is an edge post, which counts only its own searches.
+	Reason MissingActivityReason `json:"reason"`
+
+	// Searches Searches and leads may be missing.
+	Searches bool `json:"searches"`
+
+	// Verdicts Referrals and hits may be missing; for an edge post, because it has not called this node for five minutes.
+	Verdicts bool `json:"verdicts"`
+}
+
+// MissingActivityReason `edge_post`: its searches are counted there alone. `cut_off`: the answering node has no leader.
+// `kept_at_home`: the answering node is an edge post, which counts only its own searches.
+type MissingActivityReason string
+
 // MrzAdvice What to do about a warning (`code`) or about the wrong check digit of a field (`code` is the field).
 type MrzAdvice struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
@@ -6034,6 +6105,24 @@ type PopulationImpact struct {
 // about a minor whom no search shows by face.
 // `replayed`: the counts are measured.
 type PopulationImpactState string
+
+// PostActivity defines model for PostActivity.
+type PostActivity struct {
+	// Hours The 24 hours from `since` on.
+	Hours []ActivityCounts `json:"hours"`
+
+	// Post Absent for the sum of all posts, and for searches without a post.
+	Post string `json:"post,omitempty,omitzero"`
+
+	// SearchesComplete If false, searches and leads are lower bounds.
+	SearchesComplete bool `json:"searches_complete"`
+
+	// Total A count that is absent is unknown. 0 always means that there was none.
+	Total ActivityCounts `json:"total"`
+
+	// VerdictsComplete If false, referrals and hits are lower bounds.
+	VerdictsComplete bool `json:"verdicts_complete"`
+}
 
 // PostName The border post: Latin letters, digits, spaces and `. _ ' - ( ) , /`. It is stored with accents composed and a plain apostrophe.
 type PostName = string
@@ -7092,6 +7181,19 @@ type ThumbnailList struct {
 // ThumbnailRequest defines model for ThumbnailRequest.
 type ThumbnailRequest struct {
 	Entries []EntryId `json:"entries"`
+}
+
+// Today defines model for Today.
+type Today struct {
+	All       PostActivity      `json:"all"`
+	CountedAt time.Time         `json:"counted_at"`
+	Missing   []MissingActivity `json:"missing"`
+
+	// Posts The posts where anything was counted, and the edge posts.
+	Posts []PostActivity `json:"posts"`
+
+	// Since The start of the first hour.
+	Since time.Time `json:"since"`
 }
 
 // Token defines model for Token.
@@ -8346,7 +8448,7 @@ type GetStatisticsParams struct {
 	Since  string                    `form:"since,omitempty" json:"since,omitempty,omitzero"`
 	Period GetStatisticsParamsPeriod `form:"period,omitempty" json:"period,omitempty,omitzero"`
 
-	// Exact For administrators of the service that runs the cluster: no rounding (`rounded_to` is 1), and times however few the candidates. Not for publication.
+	// Exact For supervisors and administrators of the service that runs the cluster: no rounding (`rounded_to` is 1), and times however few the candidates. Not for publication.
 	Exact bool `form:"exact,omitempty" json:"exact,omitempty,omitzero"`
 }
 
@@ -11278,6 +11380,18 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/subject-requests/{case}/steps (the `AddSubjectRequestStep` operationId).
 	AddSubjectRequestStep(ctx context.Context, pCase CaseId, params *AddSubjectRequestStepParams, body AddSubjectRequestStepJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// GetToday Searches, leads, referrals and hits of the last 24 hours, per post and hour
+	//
+	// Exact counts over all nodes, for the running hour and the 23 before it. They are for supervisors and
+	// administrators of the service that runs the cluster, and not for publication. A referral or a hit counts
+	// in the hour of its search. Discreet alerts and verdicts on reported documents are not counted.
+	//
+	// It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
+	// waited for up to five seconds; `missing` names whatever could not be counted.
+	//
+	// Corresponds with GET /v1/today (the `GetToday` operationId).
+	GetToday(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListUsers List the accounts
 	//
@@ -16124,6 +16238,28 @@ func (c *Raw) AddSubjectRequestStepWithBody(ctx context.Context, pCase CaseId, p
 // Corresponds with POST /v1/subject-requests/{case}/steps (the `AddSubjectRequestStep` operationId).
 func (c *Raw) AddSubjectRequestStep(ctx context.Context, pCase CaseId, params *AddSubjectRequestStepParams, body AddSubjectRequestStepJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewAddSubjectRequestStepRequest(c.Server, pCase, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// GetToday Searches, leads, referrals and hits of the last 24 hours, per post and hour
+//
+// Exact counts over all nodes, for the running hour and the 23 before it. They are for supervisors and
+// administrators of the service that runs the cluster, and not for publication. A referral or a hit counts
+// in the hour of its search. Discreet alerts and verdicts on reported documents are not counted.
+//
+// It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
+// waited for up to five seconds; `missing` names whatever could not be counted.
+//
+// Corresponds with GET /v1/today (the `GetToday` operationId).
+func (c *Raw) GetToday(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewGetTodayRequest(c.Server)
 	if err != nil {
 		return nil, err
 	}
@@ -23782,6 +23918,33 @@ func NewAddSubjectRequestStepRequestWithBody(server string, pCase CaseId, params
 	return req, nil
 }
 
+// NewGetTodayRequest constructs an http.Request for the GetToday method
+func NewGetTodayRequest(server string) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/today")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewListUsersRequest constructs an http.Request for the ListUsers method
 func NewListUsersRequest(server string, params *ListUsersParams) (*http.Request, error) {
 	var err error
@@ -27082,6 +27245,20 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/subject-requests/{case}/steps (the `AddSubjectRequestStep` operationId).
 	AddSubjectRequestStepWithResponse(ctx context.Context, pCase CaseId, params *AddSubjectRequestStepParams, body AddSubjectRequestStepJSONRequestBody, reqEditors ...RequestEditorFn) (*AddSubjectRequestStepResponse, error)
+
+	// GetTodayWithResponse Searches, leads, referrals and hits of the last 24 hours, per post and hour
+	//
+	// Exact counts over all nodes, for the running hour and the 23 before it. They are for supervisors and
+	// administrators of the service that runs the cluster, and not for publication. A referral or a hit counts
+	// in the hour of its search. Discreet alerts and verdicts on reported documents are not counted.
+	//
+	// It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
+	// waited for up to five seconds; `missing` names whatever could not be counted.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/today (the `GetToday` operationId).
+	GetTodayWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*GetTodayResponse, error)
 
 	// ListUsersWithResponse List the accounts
 	//
@@ -32812,6 +32989,47 @@ func (r AddSubjectRequestStepResponse) ContentType() string {
 	return ""
 }
 
+type GetTodayResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Today
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r GetTodayResponse) GetJSON200() *Today {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r GetTodayResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r GetTodayResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r GetTodayResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r GetTodayResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ListUsersResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -37274,6 +37492,26 @@ func (c *ClientWithResponses) AddSubjectRequestStepWithResponse(ctx context.Cont
 	return ParseAddSubjectRequestStepResponse(rsp)
 }
 
+// GetTodayWithResponse Searches, leads, referrals and hits of the last 24 hours, per post and hour
+//
+// Exact counts over all nodes, for the running hour and the 23 before it. They are for supervisors and
+// administrators of the service that runs the cluster, and not for publication. A referral or a hit counts
+// in the hour of its search. Discreet alerts and verdicts on reported documents are not counted.
+//
+// It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
+// waited for up to five seconds; `missing` names whatever could not be counted.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/today (the `GetToday` operationId).
+func (c *ClientWithResponses) GetTodayWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*GetTodayResponse, error) {
+	rsp, err := c.GetToday(ctx, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseGetTodayResponse(rsp)
+}
+
 // ListUsersWithResponse List the accounts
 //
 // All accounts of people, by login.
@@ -40943,6 +41181,32 @@ func ParseAddSubjectRequestStepResponse(rsp *http.Response) (*AddSubjectRequestS
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest CaseWritten
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseGetTodayResponse parses an HTTP response from a GetTodayWithResponse call
+func ParseGetTodayResponse(rsp *http.Response) (*GetTodayResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &GetTodayResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Today
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

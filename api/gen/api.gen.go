@@ -1276,6 +1276,39 @@ func (e Measure) Valid() bool {
 	}
 }
 
+// Defines values for MissingActivityReason.
+const (
+	MissingActivityReasonCutOff        MissingActivityReason = "cut_off"
+	MissingActivityReasonEdgePost      MissingActivityReason = "edge_post"
+	MissingActivityReasonKeptAtHome    MissingActivityReason = "kept_at_home"
+	MissingActivityReasonLogIncomplete MissingActivityReason = "log_incomplete"
+	MissingActivityReasonOlderRelease  MissingActivityReason = "older_release"
+	MissingActivityReasonRemoved       MissingActivityReason = "removed"
+	MissingActivityReasonUnreachable   MissingActivityReason = "unreachable"
+)
+
+// Valid indicates whether the value is a known member of the MissingActivityReason enum.
+func (e MissingActivityReason) Valid() bool {
+	switch e {
+	case MissingActivityReasonCutOff:
+		return true
+	case MissingActivityReasonEdgePost:
+		return true
+	case MissingActivityReasonKeptAtHome:
+		return true
+	case MissingActivityReasonLogIncomplete:
+		return true
+	case MissingActivityReasonOlderRelease:
+		return true
+	case MissingActivityReasonRemoved:
+		return true
+	case MissingActivityReasonUnreachable:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for MrzCheckStatus.
 const (
 	MrzCheckStatusAbsent MrzCheckStatus = "absent"
@@ -2344,6 +2377,21 @@ type APIKey struct {
 
 // Action defines model for Action.
 type Action string
+
+// ActivityCounts A count that is absent is unknown. 0 always means that there was none.
+type ActivityCounts struct {
+	// Hits Candidates that stand confirmed.
+	Hits *int64 `json:"hits,omitempty"`
+
+	// Leads Searches that showed a candidate.
+	Leads *int64 `json:"leads,omitempty"`
+
+	// Referrals Candidates that the account that searched passed on or confirmed; not those that it dismissed or skipped.
+	Referrals *int64 `json:"referrals,omitempty"`
+
+	// Searches Probes answered.
+	Searches *int64 `json:"searches,omitempty"`
+}
 
 // Adjudication What people made of one candidate of one lead. It holds nothing of the traveller.
 type Adjudication struct {
@@ -5305,6 +5353,29 @@ type Member struct {
 	Voting bool `json:"voting"`
 }
 
+// MissingActivity defines model for MissingActivity.
+type MissingActivity struct {
+	// HeardAt When an edge post last called this node since the node started.
+	HeardAt time.Time `json:"heard_at,omitempty,omitzero"`
+
+	// Name A node or an edge post; the id of a node that was removed.
+	Name string `json:"name"`
+
+	// Reason `edge_post`: its searches are counted there alone. `cut_off`: the answering node has no leader.
+	// `kept_at_home`: the answering node is an edge post, which counts only its own searches.
+	Reason MissingActivityReason `json:"reason"`
+
+	// Searches Searches and leads may be missing.
+	Searches bool `json:"searches"`
+
+	// Verdicts Referrals and hits may be missing; for an edge post, because it has not called this node for five minutes.
+	Verdicts bool `json:"verdicts"`
+}
+
+// MissingActivityReason `edge_post`: its searches are counted there alone. `cut_off`: the answering node has no leader.
+// `kept_at_home`: the answering node is an edge post, which counts only its own searches.
+type MissingActivityReason string
+
 // MrzAdvice What to do about a warning (`code`) or about the wrong check digit of a field (`code` is the field).
 type MrzAdvice struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
@@ -6035,6 +6106,24 @@ type PopulationImpact struct {
 // about a minor whom no search shows by face.
 // `replayed`: the counts are measured.
 type PopulationImpactState string
+
+// PostActivity defines model for PostActivity.
+type PostActivity struct {
+	// Hours The 24 hours from `since` on.
+	Hours []ActivityCounts `json:"hours"`
+
+	// Post Absent for the sum of all posts, and for searches without a post.
+	Post string `json:"post,omitempty,omitzero"`
+
+	// SearchesComplete If false, searches and leads are lower bounds.
+	SearchesComplete bool `json:"searches_complete"`
+
+	// Total A count that is absent is unknown. 0 always means that there was none.
+	Total ActivityCounts `json:"total"`
+
+	// VerdictsComplete If false, referrals and hits are lower bounds.
+	VerdictsComplete bool `json:"verdicts_complete"`
+}
 
 // PostName The border post: Latin letters, digits, spaces and `. _ ' - ( ) , /`. It is stored with accents composed and a plain apostrophe.
 type PostName = string
@@ -7093,6 +7182,19 @@ type ThumbnailList struct {
 // ThumbnailRequest defines model for ThumbnailRequest.
 type ThumbnailRequest struct {
 	Entries []EntryId `json:"entries"`
+}
+
+// Today defines model for Today.
+type Today struct {
+	All       PostActivity      `json:"all"`
+	CountedAt time.Time         `json:"counted_at"`
+	Missing   []MissingActivity `json:"missing"`
+
+	// Posts The posts where anything was counted, and the edge posts.
+	Posts []PostActivity `json:"posts"`
+
+	// Since The start of the first hour.
+	Since time.Time `json:"since"`
 }
 
 // Token defines model for Token.
@@ -8347,7 +8449,7 @@ type GetStatisticsParams struct {
 	Since  string                    `form:"since,omitempty" json:"since,omitempty,omitzero"`
 	Period GetStatisticsParamsPeriod `form:"period,omitempty" json:"period,omitempty,omitzero"`
 
-	// Exact For administrators of the service that runs the cluster: no rounding (`rounded_to` is 1), and times however few the candidates. Not for publication.
+	// Exact For supervisors and administrators of the service that runs the cluster: no rounding (`rounded_to` is 1), and times however few the candidates. Not for publication.
 	Exact bool `form:"exact,omitempty" json:"exact,omitempty,omitzero"`
 }
 
@@ -9073,6 +9175,9 @@ type ServerInterface interface {
 	// AddSubjectRequestStep Record what was done about a request
 	// (POST /v1/subject-requests/{case}/steps)
 	AddSubjectRequestStep(ctx echo.Context, pCase CaseId, params AddSubjectRequestStepParams) error
+	// GetToday Searches, leads, referrals and hits of the last 24 hours, per post and hour
+	// (GET /v1/today)
+	GetToday(ctx echo.Context) error
 	// ListUsers List the accounts
 	// (GET /v1/users)
 	ListUsers(ctx echo.Context, params ListUsersParams) error
@@ -12577,6 +12682,15 @@ func (w *ServerInterfaceWrapper) AddSubjectRequestStep(ctx echo.Context) error {
 	return err
 }
 
+// GetToday converts echo context to params.
+func (w *ServerInterfaceWrapper) GetToday(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.GetToday(ctx)
+	return err
+}
+
 // ListUsers converts echo context to params.
 func (w *ServerInterfaceWrapper) ListUsers(ctx echo.Context) error {
 	var err error
@@ -13034,6 +13148,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/subject-requests", wrapper.OpenSubjectRequest, options.OperationMiddlewares["openSubjectRequest"]...)
 	router.POST(options.BaseURL+"/v1/subject-requests/:case/search", wrapper.SearchForSubject, options.OperationMiddlewares["searchForSubject"]...)
 	router.POST(options.BaseURL+"/v1/subject-requests/:case/steps", wrapper.AddSubjectRequestStep, options.OperationMiddlewares["addSubjectRequestStep"]...)
+	router.GET(options.BaseURL+"/v1/today", wrapper.GetToday, options.OperationMiddlewares["getToday"]...)
 	router.GET(options.BaseURL+"/v1/users", wrapper.ListUsers, options.OperationMiddlewares["listUsers"]...)
 	router.POST(options.BaseURL+"/v1/users", wrapper.CreateUser, options.OperationMiddlewares["createUser"]...)
 	router.PATCH(options.BaseURL+"/v1/users/:user", wrapper.UpdateUser, options.OperationMiddlewares["updateUser"]...)
@@ -16187,6 +16302,27 @@ func (response AddSubjectRequestStep200JSONResponse) VisitAddSubjectRequestStepR
 	return err
 }
 
+type GetTodayRequestObject struct {
+}
+
+type GetTodayResponseObject interface {
+	VisitGetTodayResponse(w http.ResponseWriter) error
+}
+
+type GetToday200JSONResponse Today
+
+func (response GetToday200JSONResponse) VisitGetTodayResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListUsersRequestObject struct {
 	Params ListUsersParams
 }
@@ -16875,6 +17011,9 @@ type StrictServerInterface interface {
 	// AddSubjectRequestStep Record what was done about a request
 	// (POST /v1/subject-requests/{case}/steps)
 	AddSubjectRequestStep(ctx context.Context, request AddSubjectRequestStepRequestObject) (AddSubjectRequestStepResponseObject, error)
+	// GetToday Searches, leads, referrals and hits of the last 24 hours, per post and hour
+	// (GET /v1/today)
+	GetToday(ctx context.Context, request GetTodayRequestObject) (GetTodayResponseObject, error)
 	// ListUsers List the accounts
 	// (GET /v1/users)
 	ListUsers(ctx context.Context, request ListUsersRequestObject) (ListUsersResponseObject, error)
@@ -22031,6 +22170,29 @@ func (sh *strictHandler) AddSubjectRequestStep(ctx echo.Context, pCase CaseId, p
 		return err
 	} else if validResponse, ok := response.(AddSubjectRequestStepResponseObject); ok {
 		return validResponse.VisitAddSubjectRequestStepResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// GetToday operation middleware
+func (sh *strictHandler) GetToday(ctx echo.Context) error {
+	var request GetTodayRequestObject
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetToday(ctx.Request().Context(), request.(GetTodayRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetToday")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(GetTodayResponseObject); ok {
+		return validResponse.VisitGetTodayResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -71,7 +71,7 @@ func rootCommand(env *cli.Env) *cobra.Command {
 		cli.Translated(list.EntryCmd(env)), cli.Translated(list.ProvisionalCmd(env)),
 		list.DocumentCmd(env), list.ImportCmd(env), list.ExportCmd(env),
 		list.NamesCmd(env), list.FacesCmd(env),
-		oversight.StatisticsCmd(env), oversight.IncidentCmd(env), oversight.RequestCmd(env),
+		oversight.TodayCmd(env), oversight.StatisticsCmd(env), oversight.IncidentCmd(env), oversight.RequestCmd(env),
 		admin.StatusCmd(env), admin.UserCmd(env), admin.KeyCmd(env), admin.LoginCmd(env),
 		partner.CountryCmd(env), partner.PartnerCmd(env),
 	)

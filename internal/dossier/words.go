@@ -95,6 +95,7 @@ var words = map[string]string{
 	"setPartnerBodyVersion": "champs lus par un partenaire indiqués",
 	"listSubjectRequests":   "lecture des demandes de personnes", "openSubjectRequest": "demande d'une personne notée",
 	"addSubjectRequestStep": "suite donnée à une demande", "getStatistics": "lecture des chiffres",
+	"getToday":  "lecture des chiffres du jour",
 	"listAudit": "lecture du journal", "verifyAudit": "vérification du journal", "feed": "envoi à un partenaire",
 	"takeBack": "fiche reprise d'un partenaire", "unrecorded": "recherches permises sans journal",
 	"sealAnew": "journal scellé avec une nouvelle clé", "dropAudit": "vieux événements effacés",

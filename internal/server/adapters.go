@@ -68,7 +68,7 @@ func (a provisionalAdapter) KeepPhoto(_ context.Context, photo []byte) (watchlis
 	return id, a.blobs.Accept(id, photo)
 }
 
-// statisticsAdapter implements api.Statistician.
+// statisticsAdapter implements api.Statistician and api.ActivityCounter.
 type statisticsAdapter struct{ node *cluster.Node }
 
 // Searches implements api.Statistician.
@@ -79,6 +79,19 @@ func (a statisticsAdapter) Searches(ctx context.Context) ([]watchlist.Tally, []a
 		out[i] = api.CountedNode{ID: c.Node, Complete: c.Now, Until: c.Until, Post: c.Post}
 	}
 	return sums, out, err
+}
+
+// CountActivity implements api.ActivityCounter.
+func (a statisticsAdapter) CountActivity(ctx context.Context, since int64) ([]api.NodeActivity, error) {
+	nodes, err := a.node.CountActivity(ctx, since)
+	out := make([]api.NodeActivity, len(nodes))
+	for i, n := range nodes {
+		out[i] = api.NodeActivity{Node: n.Node, Missing: n.Missing}
+		for _, h := range n.Hours {
+			out[i].Hours = append(out[i].Hours, api.HourCount(h))
+		}
+	}
+	return out, err
 }
 
 // webhookAdapter implements api.Webhooks.

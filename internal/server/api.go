@@ -110,6 +110,7 @@ func (s *server) apiDeps() api.Deps {
 		Evidence:    evidence,
 		Handovers:   handoverAdapter{evidence},
 		Statistics:  statisticsAdapter{node},
+		Activity:    statisticsAdapter{node},
 		Blobs:       photoAdapter{node.Blobs(), node},
 		Provisional: provisionalAdapter{node.Provisional(), node.Blobs()},
 		Eraser:      eraseAdapter{node},

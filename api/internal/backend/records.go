@@ -133,6 +133,26 @@ type Statistician interface {
 	Searches(ctx context.Context) ([]watchlist.Tally, []CountedNode, error)
 }
 
+// ActivityCounter counts the recent searches of all members. It is cheap enough to be polled.
+type ActivityCounter interface {
+	// CountActivity counts from the full hour since on, in Unix milliseconds.
+	CountActivity(ctx context.Context, since int64) ([]NodeActivity, error)
+}
+
+// NodeActivity is what one node has answered lately. Missing is "" or a reason of the contract's MissingActivity.
+type NodeActivity struct {
+	Node    watchlist.NodeID
+	Hours   []HourCount
+	Missing string
+}
+
+// HourCount counts the searches of one post in the hour that starts at Hour, in Unix milliseconds.
+type HourCount struct {
+	Hour            int64
+	Post            string
+	Searches, Leads uint64
+}
+
 // CountedNode says how far a node's searches are counted.
 type CountedNode struct {
 	ID watchlist.NodeID

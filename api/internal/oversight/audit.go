@@ -32,6 +32,8 @@ type Handler struct {
 	Evidence      backend.Evidence
 	Cases         backend.CaseReader
 	Statistics    backend.Statistician
+	Activity      backend.ActivityCounter // may be nil
+	EdgePosts     backend.EdgePosts
 	Adjudications backend.AdjudicationReader
 	Entries       backend.EntryReader
 	Accounts      auth.Accounts

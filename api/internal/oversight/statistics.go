@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -15,14 +16,13 @@ import (
 // CountPage is how many records of verdicts are read at a time.
 const CountPage = 1000
 
-// GetStatistics sums over all nodes. The numbers are rounded so that they give nobody away, unless an administrator asks for
+// GetStatistics sums over all nodes. The numbers are rounded so that they give nobody away, unless the caller asks for
 // exact ones.
 func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsRequestObject) (gen.GetStatisticsResponseObject, error) {
 	c, exact := request.CallOf(ctx), req.Params.Exact
-	// Exact counts cover every service, so they are for those who can read the whole audit log anyway.
-	if exact && (c.Caller.Role != watchlist.RoleAdministrator || c.Caller.Authority != "") {
+	if exact && !auth.Allowed(c.Caller.Principal, auth.StatisticsExact) {
 		c.RecordDenial()
-		const detail = "Exact counts are for administrators of the service that runs the cluster. Ask without exact."
+		const detail = "Exact counts are for supervisors and administrators of the service that runs the cluster. Ask without exact."
 		return nil, request.FailDetail("forbidden", detail)
 	}
 	now := h.Now().UTC()

@@ -17,6 +17,7 @@ import (
 
 // The routes of this package on the control plane.
 const (
+	pathActivity   = "/v1/activity"
 	pathCheckpoint = "/v1/checkpoint"
 	pathEvidence   = "/v1/evidence"
 	pathJournal    = "/v1/journal"
@@ -39,6 +40,7 @@ type Service struct {
 	Linearizable func(context.Context) error
 
 	checkpointing sync.Mutex // held by Checkpoint
+	hours         hourCounter
 }
 
 // Register adds the routes on which other members ask about this node's log.
@@ -49,4 +51,7 @@ func (s *Service) Register(control *http.ServeMux) {
 	rpc.Handle(control, pathEvidence, func(_ context.Context, q EvidenceQuery) (NodeEvidence, error) { return s.findEvidence(q) })
 	rpc.Handle(control, pathJournal, func(_ context.Context, q JournalQuery) (NodeEvidence, error) { return s.findJournal(q) })
 	rpc.Handle(control, pathWitness, s.witness)
+	rpc.Handle(control, pathActivity, func(ctx context.Context, since int64) (NodeActivity, error) {
+		return s.countOwnActivity(ctx, since), nil
+	})
 }

@@ -1,6 +1,7 @@
 package oversight
 
 import (
+	"fmt"
 	"io"
 	"time"
 
@@ -16,8 +17,8 @@ func StatisticsCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "statistics", Short: "Count searches, leads and verdicts per post and month", Args: cli.NoArgs,
 		Long: `Sums over all nodes, without personal data. Numbers are rounded to multiples of five, so
-that 0, 1 and 2 are 0; sums are rounded by themselves. Publish a period once it is over.
-With --exact an administrator gets the counts as they are; do not publish those.
+that 2 reads "<3" and 6 "~5"; sums are rounded by themselves. Publish a period once it is over.
+With --exact a supervisor or administrator gets the counts as they are; do not publish those.
 What a node that is cut off has answered is added when it is back; the last lines name it.`,
 		Example: "  vigie statistics --since 2026-01\n  vigie statistics --since 2025-01 --by-year --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -32,13 +33,14 @@ What a node that is cut off has answered is added when it is back; the last line
 	}
 	cmd.Flags().StringVar(&params.Since, "since", "", "first month, such as 2026-01 (default: eleven months ago)")
 	cmd.Flags().BoolVar(&year, "by-year", false, "whole years")
-	cmd.Flags().BoolVar(&params.Exact, "exact", false, "do not round (administrators only; not for publication)")
+	cmd.Flags().BoolVar(&params.Exact, "exact", false, "do not round (supervisors and administrators; not for publication)")
 	return env.WithLinkFlags(cmd)
 }
 
 func writeStatistics(w io.Writer, st *client.Statistics) {
 	cli.Row(w, "PERIOD", "POST", "SEARCHES", "LEADS", "POSSIBLE", "CONFIRMED", "NOT THE SAME", "INCONCLUSIVE",
 		"HALF DECIDED WITHIN", "90 % WITHIN")
+	count := func(n int64) string { return formatRounded(n, st.RoundedTo) }
 	for _, r := range st.Rows {
 		post, period := cli.Dash(r.Post), r.Period
 		if r.AllPosts {
@@ -47,11 +49,11 @@ func writeStatistics(w io.Writer, st *client.Statistics) {
 		if r.Running {
 			period += " (running)"
 		}
-		cli.Row(w, period, post, r.Searches, r.Leads, r.Possible, r.Confirmed, r.NotSamePerson, r.Inconclusive, formatSeconds(r.HalfWithinS),
-			formatSeconds(r.NineTenthsWithinS))
+		cli.Row(w, period, post, count(r.Searches), count(r.Leads), count(r.Possible), count(r.Confirmed), count(r.NotSamePerson),
+			count(r.Inconclusive), formatSeconds(r.HalfWithinS), formatSeconds(r.NineTenthsWithinS))
 	}
 	if st.RoundedTo > 1 {
-		cli.Rowf(w, "Rounded to multiples of %d. An administrator gets exact counts with --exact.", st.RoundedTo)
+		cli.Rowf(w, "Rounded to multiples of %d. Supervisors and administrators get exact counts with --exact.", st.RoundedTo)
 	} else {
 		cli.Row(w, "Exact counts: not for publication.")
 	}
@@ -66,6 +68,17 @@ func writeStatistics(w io.Writer, st *client.Statistics) {
 			cli.Rowf(w, "MISSING: %s could not be asked; its searches are counted until %s.", n.Name, cli.FormatTime(n.CountedUntil))
 		}
 	}
+}
+
+// formatRounded marks a count that was rounded to a multiple of step, so that it cannot pass for an exact one.
+func formatRounded(n int64, step int) string {
+	switch {
+	case step <= 1:
+		return fmt.Sprint(n)
+	case n == 0:
+		return fmt.Sprint("<", (step+1)/2)
+	}
+	return fmt.Sprint("~", n)
 }
 
 // formatSeconds shows a duration that may be missing.

@@ -1,0 +1,198 @@
+package oversight
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"math"
+	"slices"
+	"time"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/watchlist"
+)
+
+const (
+	dayHours = 24
+	// edgeSilence is how long an edge post may be silent before it counts as cut off. A linked post asks every minute.
+	edgeSilence = 5 * time.Minute
+)
+
+// GetToday counts searches, leads, referrals and hits by post and hour, in the running hour and the 23 before it.
+func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (gen.GetTodayResponseObject, error) {
+	now, status := h.Now().UTC(), h.Cluster.Status()
+	day := &dayCounts{since: now.Truncate(time.Hour).Add(-(dayHours - 1) * time.Hour), posts: map[string]*postCounts{}}
+	out := gen.Today{Since: day.since, CountedAt: now, Posts: []gen.PostActivity{}}
+	members := map[watchlist.NodeID]string{}
+	for _, m := range status.Members {
+		members[m.ID] = m.Name
+	}
+	var err error
+	if out.Missing, err = h.addSearches(ctx, day, members); err != nil {
+		return nil, err
+	}
+	stamp := h.Consistency.Stamp()
+	request.CallOf(ctx).SetStamp(stamp)
+	if status.Home != nil {
+		out.Missing = append(out.Missing, gen.MissingActivity{Name: status.Home.Post, Reason: "kept_at_home", Verdicts: true})
+	} else if !stamp.Connected {
+		out.Missing = append(out.Missing, gen.MissingActivity{Name: status.Node.Name, Reason: "cut_off", Verdicts: true})
+	}
+	// An officer of any post can use any member, so what a member lacks may be missing from every post.
+	everywhere := slices.Clone(out.Missing)
+	edges, err := h.listEdgeGaps(day.since)
+	if err != nil {
+		return nil, err
+	}
+	for _, edge := range edges {
+		day.ensurePost(edge.Name).missing = []gen.MissingActivity{edge}
+	}
+	if err := h.addVerdicts(day, members, edges); err != nil {
+		return nil, err
+	}
+	out.Missing = append(out.Missing, edges...)
+	out.All = day.all.convert("", out.Missing)
+	for _, name := range slices.Sorted(maps.Keys(day.posts)) {
+		out.Posts = append(out.Posts, day.posts[name].convert(name, everywhere))
+	}
+	return gen.GetToday200JSONResponse(out), nil
+}
+
+// addSearches adds the members' searches to day, and returns the nodes whose searches are missing.
+func (h *Handler) addSearches(ctx context.Context, day *dayCounts, members map[watchlist.NodeID]string) ([]gen.MissingActivity, error) {
+	if h.Activity == nil {
+		return []gen.MissingActivity{{Name: h.Cluster.Status().Node.Name, Reason: "log_incomplete", Searches: true}}, nil
+	}
+	nodes, err := h.Activity.CountActivity(ctx, day.since.UnixMilli())
+	missing := []gen.MissingActivity{}
+	for _, n := range nodes {
+		for _, c := range n.Hours {
+			day.addCounts(c.Post, c.Hour, activity{searches: c.Searches, leads: c.Leads})
+		}
+		if n.Missing != "" {
+			missing = append(missing, gen.MissingActivity{
+				Name: cmp.Or(members[n.Node], string(n.Node)), Reason: gen.MissingActivityReason(n.Missing),
+				Searches: true, Verdicts: n.Missing == "unreachable", // A node that is cut off holds its verdicts back.
+			})
+		}
+	}
+	return missing, err
+}
+
+// listEdgeGaps names the edge posts. Each keeps its searches to itself, and a silent one may hold verdicts back too.
+func (h *Handler) listEdgeGaps(since time.Time) (gaps []gen.MissingActivity, _ error) {
+	posts, err := h.EdgePosts.EdgePosts()
+	for _, p := range posts {
+		if p.JoinedAt == 0 || p.RemovedAt > 0 && p.RemovedAt < since.UnixMilli() {
+			continue
+		}
+		gap := gen.MissingActivity{
+			Name: p.Name, Reason: "edge_post", Searches: true, Verdicts: h.Now().Sub(p.Asked) > edgeSilence, HeardAt: p.Asked.UTC(),
+		}
+		if p.RemovedAt > 0 {
+			gap.Reason = "removed"
+		}
+		gaps = append(gaps, gap)
+	}
+	return gaps, err
+}
+
+// addVerdicts adds referrals and hits to the hour of their search. It reads only the records that changed within the day.
+func (h *Handler) addVerdicts(day *dayCounts, members map[watchlist.NodeID]string, edges []gen.MissingActivity) error {
+	// One read, because a record that changes between two pages would be missed.
+	records, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: day.since.UnixMilli(), Limit: math.MaxInt32,
+	})
+	for i := range records {
+		a := &records[i]
+		t, counted := watchlist.TallyVerdict(a)
+		if !counted {
+			continue
+		}
+		counts := activity{hits: t.Confirmed}
+		if isReferral(a) {
+			counts.referrals = 1
+		}
+		post := day.addCounts(t.Post, a.Encounter.At, counts)
+		if _, isMember := members[a.Encounter.Node]; post != nil && post.missing == nil && !isMember {
+			post.missing = edges // The officers of an edge post may work under another post's name.
+		}
+	}
+	return err
+}
+
+// isReferral reports whether the account that searched passed the candidate on, rather than dismissing or skipping it.
+func isReferral(a *watchlist.Adjudication) bool {
+	return slices.ContainsFunc(a.Steps, func(s watchlist.VerdictStep) bool {
+		return s.By == a.Encounter.By && (s.Verdict == watchlist.VerdictPossible || s.Verdict == watchlist.VerdictConfirmed)
+	})
+}
+
+type activity struct{ searches, leads, referrals, hits uint64 }
+
+func (a *activity) add(b activity) {
+	*a = activity{a.searches + b.searches, a.leads + b.leads, a.referrals + b.referrals, a.hits + b.hits}
+}
+
+// postCounts holds one post's day, and the edge posts that may know more of it.
+type postCounts struct {
+	hours   [dayHours]activity
+	missing []gen.MissingActivity
+}
+
+// dayCounts holds the day of each post and of all posts together.
+type dayCounts struct {
+	since time.Time
+	posts map[string]*postCounts
+	all   postCounts
+}
+
+func (d *dayCounts) ensurePost(name string) *postCounts {
+	if d.posts[name] == nil {
+		d.posts[name] = &postCounts{}
+	}
+	return d.posts[name]
+}
+
+// addCounts adds what happened at a time in Unix milliseconds. It returns the post, or nil if the time is outside the day.
+func (d *dayCounts) addCounts(name string, at int64, counts activity) *postCounts {
+	after := time.UnixMilli(at).Sub(d.since)
+	if after < 0 || after >= dayHours*time.Hour {
+		return nil
+	}
+	post := d.ensurePost(name)
+	post.hours[after/time.Hour].add(counts)
+	d.all.hours[after/time.Hour].add(counts)
+	return post
+}
+
+// convert returns the post's figures, given what else is missing.
+func (p *postCounts) convert(name string, missing []gen.MissingActivity) gen.PostActivity {
+	out := gen.PostActivity{Post: name, SearchesComplete: true, VerdictsComplete: true}
+	for _, m := range slices.Concat(missing, p.missing) {
+		out.SearchesComplete, out.VerdictsComplete = out.SearchesComplete && !m.Searches, out.VerdictsComplete && !m.Verdicts
+	}
+	figures := func(a activity) gen.ActivityCounts {
+		return gen.ActivityCounts{
+			Searches: omitUnknown(a.searches, out.SearchesComplete), Leads: omitUnknown(a.leads, out.SearchesComplete),
+			Referrals: omitUnknown(a.referrals, out.VerdictsComplete), Hits: omitUnknown(a.hits, out.VerdictsComplete),
+		}
+	}
+	var total activity
+	for _, hour := range p.hours {
+		total.add(hour)
+		out.Hours = append(out.Hours, figures(hour))
+	}
+	out.Total = figures(total)
+	return out
+}
+
+// omitUnknown returns nil for an incomplete count of 0, which says nothing.
+func omitUnknown(n uint64, complete bool) *int64 {
+	if n == 0 && !complete {
+		return nil
+	}
+	count := int64(n)
+	return &count
+}
