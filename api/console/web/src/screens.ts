@@ -3,6 +3,7 @@ import type { Schemas } from './api'
 import { referrals } from './referrals.svelte'
 import Officer from './screens/Officer.svelte'
 import { session } from './session.svelte'
+import type { Section } from './shell/sections'
 import type { Key } from './words.svelte'
 
 /**
@@ -13,6 +14,8 @@ import type { Key } from './words.svelte'
 export type Screen = {
   /** Its address: #/at, or #/at/id for one thing in it. */
   at: string
+  /** Its section of the navigation. */
+  in: Section
   /** Its name in the navigation. */
   title: Key
   /** The permission that it needs. */
@@ -26,25 +29,26 @@ export type Screen = {
   watch?: () => Promise<void>
 }
 
-/** Every screen, in the order of the navigation. One starts at the first that one may use. */
+/** Every screen, in the order that it has in its section. One starts at the first that one may use. */
 export const screens: Screen[] = [
-  { at: 'search', title: 'nav.search', may: 'match.run', load: async () => ({ default: Officer }) },
+  { at: 'today', in: 'today', title: 'nav.today' as Key, may: 'verdicts.decide', load: () => import('./office/today/Today.svelte') },
+  { at: 'search', in: 'border', title: 'nav.search', may: 'match.run', load: async () => ({ default: Officer }) },
   {
-    at: 'shift', title: 'nav.shift', may: 'verdicts.give', role: 'officer', load: () => import('./shift/Shift.svelte'),
+    at: 'shift', in: 'border', title: 'nav.shift', may: 'verdicts.give', role: 'officer', load: () => import('./shift/Shift.svelte'),
     waiting: () => referrals.unseen.length,
   },
   {
-    at: 'second', title: 'nav.second', may: 'verdicts.read', load: () => import('./second/Queue.svelte'),
+    at: 'second', in: 'border', title: 'nav.second', may: 'verdicts.read', load: () => import('./second/Queue.svelte'),
     waiting: () => session.waiting, watch: async () => (await import('./second/queue.svelte')).queue.start(),
   },
-  { at: 'reports', title: 'nav.reports', may: 'verdicts.read', load: () => import('./second/Reports.svelte') },
-  { at: 'manifest', title: 'nav.manifest', may: 'match.run', load: () => import('./manifest/Screen.svelte') },
-  { at: 'entries', title: 'nav.entries', may: 'entries.read', load: () => import('./office/entries/Screen.svelte') },
-  { at: 'documents', title: 'nav.documents', may: 'documents.read', load: () => import('./office/documents/Screen.svelte') },
-  { at: 'partners', title: 'nav.partners', may: 'cluster.manage', load: () => import('./office/partners/Partners.svelte') },
-  { at: 'accounts', title: 'nav.accounts', may: 'accounts.manage', load: () => import('./office/accounts/Accounts.svelte') },
-  { at: 'nodes', title: 'nav.nodes', may: 'cluster.read', load: () => import('./office/cluster/Cluster.svelte') },
-  { at: 'figures', title: 'nav.figures', may: 'calibration.read', load: () => import('./office/figures/Figures.svelte') },
-  { at: 'cases', title: 'nav.cases', may: 'incidents.read', load: () => import('./office/cases/Screen.svelte') },
-  { at: 'log', title: 'nav.log', may: 'audit.read', load: () => import('./office/audit/Screen.svelte') },
+  { at: 'reports', in: 'border', title: 'nav.reports', may: 'verdicts.read', load: () => import('./second/Reports.svelte') },
+  { at: 'manifest', in: 'border', title: 'nav.manifest', may: 'match.run', load: () => import('./manifest/Screen.svelte') },
+  { at: 'entries', in: 'lists', title: 'nav.entries', may: 'entries.read', load: () => import('./office/entries/Screen.svelte') },
+  { at: 'documents', in: 'lists', title: 'nav.documents', may: 'documents.read', load: () => import('./office/documents/Screen.svelte') },
+  { at: 'partners', in: 'lists', title: 'nav.partners', may: 'cluster.manage', load: () => import('./office/partners/Partners.svelte') },
+  { at: 'accounts', in: 'system', title: 'nav.accounts', may: 'accounts.manage', load: () => import('./office/accounts/Accounts.svelte') },
+  { at: 'nodes', in: 'system', title: 'nav.nodes', may: 'cluster.read', load: () => import('./office/cluster/Cluster.svelte') },
+  { at: 'figures', in: 'oversight', title: 'nav.figures', may: 'calibration.read', load: () => import('./office/figures/Figures.svelte') },
+  { at: 'cases', in: 'oversight', title: 'nav.cases', may: 'incidents.read', load: () => import('./office/cases/Screen.svelte') },
+  { at: 'log', in: 'oversight', title: 'nav.log', may: 'audit.read', load: () => import('./office/audit/Screen.svelte') },
 ]

@@ -1,3 +1,7 @@
+// Imported together, the two become one file, which the first paint waits for.
+import './app.css'
+import './shell/shell.css'
+
 export type Theme = 'auto' | 'light' | 'dark'
 
 /** The display chosen on this device; given one, chooses it. */

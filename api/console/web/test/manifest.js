@@ -137,7 +137,7 @@ test('a traveller whose birth stood in an unread column is not screened, and the
 test('an administrator on a tablet sees every screen, photos and actions, day-first dates and exact counts', async () => {
   const { page, context, wrong } = await seated('manifest.bineta', { role: 'administrator', viewport: sizes.tablet })
   const listHidden = () => page.locator('.screens a').evaluateAll((links) => links.filter((link) => {
-    const [box, row] = [link.getBoundingClientRect(), link.parentElement.getBoundingClientRect()]
+    const [box, row] = [link.getBoundingClientRect(), link.closest('nav > div').getBoundingClientRect()]
     return box.left < row.left - 1 || box.right > Math.min(row.right, innerWidth) + 1
   }).map((link) => link.innerText))
   await open(page, 'Fiches')

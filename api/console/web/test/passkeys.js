@@ -101,13 +101,13 @@ test('where both are asked for, a passkey comes first, then the password and it'
   await fill('Nom de l’appareil', 'clé bleue')
   await fill('Votre mot de passe', password)
   await press('Ajouter une clé d’accès')
-  await page.getByRole('heading', { name: 'Voyageur' }).waitFor()
+  await page.getByRole('heading', { name: 'Aujourd’hui' }).waitFor()
   await press('Menu')
   await press('Se déconnecter')
   await fill('Identifiant', 'binta.passe')
   await fill('Mot de passe', password)
   await press('Se connecter')
-  await page.getByRole('heading', { name: 'Voyageur' }).waitFor()
+  await page.getByRole('heading', { name: 'Aujourd’hui' }).waitFor()
 
   // The device is lost: an administrator takes the key away, and the session ends.
   const boss = await device({ viewport: sizes.desktop })

@@ -12,7 +12,7 @@ const missing = [program, binary, portraits[0]].find((file) => !existsSync(file)
 const password = 'une longue phrase de poste'
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 
-async function enterFirstTime(page, login, once) {
+async function enterFirstTime(page, login, once, landing = 'Voyageur') {
   await page.getByRole('button', { name: 'Se connecter', exact: true }).waitFor()
   await page.getByLabel('Identifiant', { exact: true }).fill(login)
   await page.getByLabel('Mot de passe', { exact: true }).fill(once)
@@ -20,7 +20,7 @@ async function enterFirstTime(page, login, once) {
   await page.getByLabel('Nouveau mot de passe', { exact: true }).fill(password)
   await page.getByLabel('Le nouveau, encore une fois', { exact: true }).fill(password)
   await page.getByRole('button', { name: 'Enregistrer' }).click()
-  await page.getByRole('heading', { name: 'Voyageur' }).waitFor()
+  await page.getByRole('heading', { name: landing }).waitFor()
 }
 
 test('the console leads through accounts, a first list and a first search', { skip: missing && `missing ${missing}` }, async (t) => {
@@ -29,7 +29,7 @@ test('the console leads through accounts, a first list and a first search', { sk
   const browser = await browse(portraits[0], cluster.dir)
   t.after(() => browser.close())
   const { page, wrong } = await tablet(browser, cluster.url(), { viewport: sizes.desktop })
-  await enterFirstTime(page, 'admin', cluster.nodes[0].printed.admin_password)
+  await enterFirstTime(page, 'admin', cluster.nodes[0].printed.admin_password, 'Aujourd’hui')
   const steps = page.getByRole('complementary', { name: 'Premiers pas' })
   await steps.waitFor()
   await accessible(page, 'first steps')

@@ -26,7 +26,7 @@
 
 <header class="bar">
   <div class="who">
-    <strong>{me.post || t('status.nopost')}</strong>
+    <strong class="logo">{me.post || t('status.nopost')}</strong>
     <span>{me.name}</span>
     <span class="node">{t('status.node', { name: me.node_name || stamp.node.slice(0, 8) })}</span>
   </div>

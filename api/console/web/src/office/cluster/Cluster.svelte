@@ -13,6 +13,7 @@
   import StoredPhotos from '../stored/StoredPhotos.svelte'
   import { number, size, t } from '../words'
   import FaceSearch from './FaceSearch.svelte'
+  import { maxListAge } from './limits'
   import Map from './Map.svelte'
   import Member from './Member.svelte'
   import Posts from './Posts.svelte'
@@ -29,8 +30,7 @@
     return () => clearInterval(timer)
   })
 
-  const late = 60_000
-  const old = (m: Schemas['Member']) => (m.list_age_ms ?? 0) > late
+  const old = (m: Schemas['Member']) => (m.list_age_ms ?? 0) > maxListAge
   const role = (c: Status, m: Schemas['Member']) => t(m.id === c.leader ? 'node.leader' : m.voting ? 'node.voter' : m.role === 'voter' ? 'node.joining' : 'node.nonvoter')
   const disk = (m: Schemas['Member']) => (m.disk ? t(`disk.${m.disk}`) : '–')
   const facts = (c: Status): [string, string][] => [

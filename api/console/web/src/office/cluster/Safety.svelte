@@ -1,11 +1,10 @@
 <script lang="ts">
   import type { Schemas } from '../../api'
   import { moment } from '../../words.svelte'
+  import { maxBackupAge } from './limits'
   import { t } from './words'
 
   const { status }: { status: Schemas['ClusterStatus'] } = $props()
-  /** Seconds after which a daily backup has failed twice. */
-  const maxBackupAge = 48 * 3600
   const backup = $derived(status.last_backup)
 </script>
 

@@ -18,8 +18,8 @@
   let post = $state('')
   /** How many rules were decided here: the figures below go by them. */
   let decided = $state(0)
-  /** Administrators of the service that runs the cluster see exact counts, unless they ask for the ones that may be published. */
-  const mayBeExact = session.may('accounts.manage')
+  /** Whoever may see exact counts gets them, unless they ask for the ones that may be published. */
+  const mayBeExact = session.may('statistics.exact')
   let rounded = $state(!mayBeExact)
   const numbers = new Reading<Schemas['Statistics']>(() =>
     answer(api.GET('/v1/statistics', { params: { query: { period: period as 'month' | 'year', exact: !rounded || undefined } } })))
@@ -36,6 +36,12 @@
     const decided = r.confirmed + r.not_same_person
     return decided ? t('figures.ofhundred', { n: number(Math.round((100 * r.not_same_person) / decided)) }) : '–'
   }
+  /** Writes a sum of counts. A rounded one is marked, and a rounded 0 is written as the range that it stands for. */
+  function formatCount(s: Schemas['Statistics'], ...counts: number[]) {
+    const sum = counts.reduce((a, b) => a + b)
+    if (s.rounded_to === 1) return number(sum)
+    return sum ? `≈\u00a0${number(sum)}` : `0–${counts.length * Math.floor(s.rounded_to / 2)}`
+  }
   const late = (s: Schemas['Statistics']) => s.nodes.filter((n) => !n.complete)
 </script>
 
@@ -49,20 +55,21 @@
           <Input label={t('account.post')} at="/post" bind:value={post} options={[['', t('figures.posts')], ...posts(s).map((p) => [p, p] as const)]} />
         </div>
         {#if mayBeExact}<label class="check"><input type="checkbox" bind:checked={rounded} /> {t('figures.publish')}</label>{/if}
+        {#if s.rounded_to > 1}<p class="problem">≈ {t('figures.rounded', { n: s.rounded_to })}</p>{/if}
         {#if rows(s).some((r) => r.confirmed + r.not_same_person + r.possible + r.inconclusive > 0)}<Outcomes rows={rows(s)} />{/if}
         <Table label={t('figures.title')} heads={[t('figures.period'), t('figures.searches'), t('figures.leads'), t('figures.confirmed'), t('figures.other'), t('figures.overruled'), t('figures.open')]} rows={rows(s)} key={(r) => r.period} none={t('figures.none')}>
           {#snippet row(r)}
             <th scope="row">{date(r.period)}{#if r.running}<span class="note">{t('figures.running')}</span>{/if}</th>
-            <td>{number(r.searches)}<progress class="bar-of" max={most(s)} value={r.searches} aria-hidden="true"></progress></td>
-            <td>{number(r.leads)}</td>
-            <td>{number(r.confirmed)}</td>
-            <td>{number(r.not_same_person)}</td>
-            <td>{overruled(r)}</td>
-            <td>{number(r.possible + r.inconclusive)}</td>
+            <td>{formatCount(s, r.searches)}<progress class="bar-of" max={most(s)} value={r.searches} aria-hidden="true"></progress></td>
+            <td>{formatCount(s, r.leads)}</td>
+            <td>{formatCount(s, r.confirmed)}</td>
+            <td>{formatCount(s, r.not_same_person)}</td>
+            <td>{s.rounded_to === 1 ? overruled(r) : r.confirmed && r.not_same_person ? `≈ ${overruled(r)}` : '–'}</td>
+            <td>{formatCount(s, r.possible, r.inconclusive)}</td>
           {/snippet}
         </Table>
         <p class="hint">
-          {s.rounded_to > 1 ? t('figures.rounded', { n: s.rounded_to }) : t('figures.exact')}
+          {#if s.rounded_to === 1}{t('figures.exact')}{/if}
           {#if late(s).length}
             {t('figures.late', { nodes: listed(late(s).map((n) => `${n.name} (${n.counted_until ? moment(n.counted_until) : '–'})`)) })}
           {/if}

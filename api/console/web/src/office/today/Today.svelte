@@ -1,0 +1,98 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte'
+  import { api, type Schemas } from '../../api'
+  import { queue } from '../../second/queue.svelte'
+  import { session } from '../../session.svelte'
+  import { t as shell } from '../../shell/words'
+  import { age, moment } from '../../words.svelte'
+  import '../office.css'
+  import Activity from './Activity.svelte'
+  import { checkBackup, checkEntries, checkLinks } from './checks'
+  import Items from './Items.svelte'
+  import Loaded from './Loaded.svelte'
+  import Posts from './Posts.svelte'
+  import { listAttention, listWaiting } from './records'
+  import { makeSource } from './source'
+  import './today.css'
+  import { t } from './words'
+
+  const refreshEvery = 60_000
+  const closed = new AbortController()
+  const mayCount = session.may('statistics.exact')
+  const day = makeSource<Schemas['Today']>((signal) => api.GET('/v1/today', { signal }), closed.signal)
+  const cluster = makeSource<Schemas['ClusterStatus']>((signal) => api.GET('/v1/cluster', { signal }), closed.signal)
+  const attention = makeSource<{ items: Schemas['Adjudication'][] }>(
+    (signal) => api.GET('/v1/adjudications', { params: { query: { attention: true, limit: 500 } }, signal }), closed.signal)
+  const sources = [cluster, attention, ...(mayCount ? [day] : [])]
+  const oldest = $derived(Math.min(...sources.map((source) => source.value?.at ?? Infinity)))
+  let post = $state<string | null>(null)
+
+  function refresh() {
+    if (!document.hidden) for (const source of sources) if (!source.busy) void source.look()
+  }
+  // A verdict changes the figures, and so may a link that comes back.
+  const lastChange = $derived(queue.records?.[0]?.place)
+  $effect(() => {
+    void [lastChange, session.reachable]
+    untrack(() => {
+      void attention.look() // An answer that is under way may lack a release.
+      refresh()
+    })
+  })
+  onMount(() => {
+    const timer = setInterval(refresh, refreshEvery)
+    return () => {
+      clearInterval(timer)
+      closed.abort()
+    }
+  })
+</script>
+
+<svelte:document onvisibilitychange={refresh} />
+
+<main id="content" class="wide office today">
+  <header>
+    <div>
+      <h1>{shell('nav.today')}</h1>
+      <p class="hint">{#if oldest < Infinity}{t('today.age', { at: moment(oldest), age: age(session.now - oldest) })}{/if}</p>
+    </div>
+    <button type="button" aria-disabled={sources.some((source) => source.busy)} onclick={refresh}>{t('today.refresh')}</button>
+  </header>
+  <div class="panels">
+    <section class="panel" aria-labelledby="today-waiting">
+      <h2 id="today-waiting">{t('today.waiting')}</h2>
+      {#if cluster.value?.data.home}
+        <p>{t('today.at_home')}</p>
+      {:else}
+        {#if !queue.live || !session.me?.stamp.connected}<p class="problem">▲ {t('today.waiting.stale')}</p>{/if}
+        {#if queue.records}<Items items={listWaiting(queue.records)} />{/if}
+      {/if}
+    </section>
+    <section class="panel" aria-labelledby="today-attention">
+      <h2 id="today-attention">{t('today.attention')}</h2>
+      {#if cluster.value?.data.home}
+        <p>{t('today.at_home')}</p>
+      {:else}
+        <Loaded source={attention}>{#snippet children(list)}<Items items={listAttention(list.items)} />{/snippet}</Loaded>
+      {/if}
+    </section>
+  </div>
+  <section aria-label={t('today.figures')}>
+    {#if mayCount}
+      <Loaded source={day}>{#snippet children(counts)}<Activity day={counts} bind:post />{/snippet}</Loaded>
+    {:else}
+      <p class="panel">{t('today.figures.hosted')}</p>
+    {/if}
+  </section>
+  <div class="panels">
+    {#each [['links', checkLinks], ['entries', checkEntries], ['backup', checkBackup]] as const as [name, check] (name)}
+      <section class="panel" aria-labelledby="today-{name}">
+        <h2 id="today-{name}">{t(`today.${name}`)}</h2>
+        <Loaded source={cluster}>
+          {#snippet children(status)}<Items items={check(status, day.problem ? undefined : day.value?.data)} />{/snippet}
+        </Loaded>
+      </section>
+    {/each}
+  </div>
+  {#if day.value}<Loaded source={day}>{#snippet children(counts)}<Posts day={counts} {post} />{/snippet}</Loaded>{/if}
+</main>

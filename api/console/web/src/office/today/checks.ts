@@ -1,0 +1,77 @@
+// Turns the cluster's status into what somebody has to do.
+import type { Schemas } from '../../api'
+import { to } from '../../route.svelte'
+import { session } from '../../session.svelte'
+import { age, country, moment } from '../../words.svelte'
+import { maxBackupAge, maxListAge } from '../cluster/limits'
+import type { Item } from './item'
+import { t } from './words'
+
+type Status = Schemas['ClusterStatus']
+
+const reportLink = (level: Item['level'], text: string): Item => ({ level, text, note: t('today.fix.link'), href: to('nodes') })
+
+function checkNodes(status: Status): Item[] {
+  const items = status.members.flatMap(({ id, name, reachable, diverged, list_age_ms: listAge = 0 }) => {
+    if (diverged) return reportLink('bad', t('today.node.diverged', { name }))
+    if (id === status.node.id) {
+      return status.stamp.connected ? [] : reportLink('bad', t('today.node.cut', { name, age: age(status.stamp.age_ms) }))
+    }
+    if (reachable === false) return reportLink('bad', t('today.node.silent', { name }))
+    if (listAge > maxListAge) return reportLink('warn', t('today.list.old', { name, age: age(listAge) }))
+    return reachable ? [] : reportLink('unknown', t('today.node.unknown', { name }))
+  })
+  return items.length ? items : [{ level: 'good', text: t('today.nodes.good', { n: status.members.length }) }]
+}
+
+function checkEdgePosts(day?: Schemas['Today']): Item[] {
+  if (!day) return [{ level: 'unknown', text: t('today.edges.unknown'), note: t('today.fix.admin') }]
+  const posts = day.missing.filter((gap) => gap.reason === 'edge_post')
+  const silent = posts.filter((post) => post.verdicts).map(({ name, heard_at }): Item => ({
+    level: heard_at ? 'warn' : 'unknown',
+    text: heard_at ? t('today.edge.silent', { name, at: moment(heard_at) }) : t('today.node.unknown', { name }),
+    note: t('today.fix.edge'), href: session.may('cluster.manage') ? to('nodes') : undefined,
+  }))
+  return silent.length || !posts.length ? silent : [{ level: 'good', text: t('today.edges.good', { n: posts.length }) }]
+}
+
+function checkPartners({ partners = [] }: Status): Item[] {
+  const remedy = session.may('cluster.manage') ? { note: t('today.fix.partner'), href: to('partners') } : { note: t('today.fix.admin') }
+  const items = partners.flatMap((list): Item[] => {
+    const name = country(list.origin)
+    if (list.quarantine || list.split_view) return [{ level: 'bad', text: t('today.partner.suspect', { name }), ...remedy }]
+    return list.late ? [{ level: 'warn', text: t('today.list.old', { name, age: age(list.age_ms) }), ...remedy }] : []
+  })
+  return items.length || !partners.length ? items : [{ level: 'good', text: t('today.partners.good', { n: partners.length }) }]
+}
+
+/** Names the nodes, edge posts and partners that are cut off or stale. */
+export function checkLinks(status: Status, day?: Schemas['Today']): Item[] {
+  return [checkNodes(status), checkEdgePosts(day), checkPartners(status)].flat()
+}
+
+/** Counts the own entries that are due for review, about to end or unable to alert. */
+export function checkEntries({ deadlines, alerts, home }: Status): Item[] {
+  if (home) return [{ level: 'unknown', text: t('today.at_home') }]
+  const counts = [
+    ['overdue', deadlines?.review_overdue, ''],
+    ['ending', deadlines?.ending_soon, ''],
+    ['never', alerts?.own.never, 'indistinct'],
+    ['document', alerts?.own.with_document, 'indistinct'],
+    ['displaced', alerts?.displaced, 'displaced'],
+  ] as const
+  const note = session.may('entries.write') ? undefined : t('today.fix.admin')
+  const items = counts.flatMap(([kind, n, filter]): Item[] =>
+    n ? [{ level: 'warn', text: t(`today.entries.${kind}`, { n }), note, href: to('entries', filter) }] : [])
+  if (!deadlines || !alerts) return [...items, { level: 'unknown', text: t('today.entries.uncounted') }]
+  const at = moment(Math.min(Date.parse(deadlines.counted_at), Date.parse(alerts.counted_at)))
+  return items.length ? items : [{ level: 'good', text: t('today.entries.good'), note: t('today.entries.counted', { at }) }]
+}
+
+/** Says when this node was last backed up. A node does not know the backups of the others. */
+export function checkBackup({ last_backup: backup, node: { name } }: Status): Item[] {
+  if (!backup) return [{ level: 'warn', text: t('today.backup.none', { name }), note: t('today.fix.backup') }]
+  const text = t('today.backup.last', { name, age: age(backup.age_s * 1000) })
+  if (backup.age_s > maxBackupAge) return [{ level: 'warn', text, note: t('today.fix.backup') }]
+  return [{ level: 'good', text, note: moment(backup.taken_at) }]
+}

@@ -1,0 +1,40 @@
+import type { Schemas } from '../../api'
+import { to } from '../../route.svelte'
+import { nameSubject } from '../../second/names'
+import { session } from '../../session.svelte'
+import { age, moment } from '../../words.svelte'
+import type { Item } from './item'
+import { t } from './words'
+
+type Adjudication = Schemas['Adjudication']
+
+const mostShown = 3
+const namePost = (record: Adjudication) => record.post || t('status.nopost')
+const nameLead = (record: Adjudication) => t('today.lead', { name: nameSubject(record) || '–' })
+
+/** Keeps the first items and every urgent one, and links to the queue for the rest. */
+function shortenList(items: Item[], none: string): Item[] {
+  if (!items.length) return [{ level: 'good', text: none }]
+  const shown = items.filter((item, i) => i < mostShown || item.level === 'bad')
+  const n = items.length - shown.length
+  return n ? [...shown, { level: 'warn', text: t('today.more', { n }), href: to('second') }] : shown
+}
+
+/** Lists the referrals, the longest wait first. Nobody waits on a discreet alert or a skipped lead. */
+export function listWaiting(records: Adjudication[]): Item[] {
+  const waited = (record: Adjudication) => session.now - Date.parse(record.searched_at)
+  const waiting = records.filter((r) => r.status === 'possible' && !r.discreet && r.steps.length).sort((a, b) => waited(b) - waited(a))
+  return shortenList(waiting.map((r) => ({
+    level: 'warn', text: t('today.waiting.since', { post: namePost(r), age: age(waited(r)) }), note: nameLead(r), href: to('second', r.id),
+  })), t('today.waiting.none'))
+}
+
+/** Lists the records that call for attention, those of people to release first. */
+export function listAttention(records: Adjudication[]): Item[] {
+  const reasons = ['release', 'dismissed', 'skipped'] as const
+  const items = reasons.flatMap((why) => records.filter((r) => r.attention === why).map((r): Item => ({
+    level: why === 'release' ? 'bad' : 'warn', text: t(`today.attention.${why}`), href: to('second', r.id),
+    note: `${namePost(r)}, ${moment(r.searched_at)}. ${nameLead(r)}`,
+  })))
+  return shortenList(items, t('today.attention.none'))
+}

@@ -1,0 +1,121 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { accessible, fits, shot, sizes } from './browser.js'
+import { en, fr, pt } from './catalogue.js'
+import { seated, until, wanted, world } from './world.js'
+
+const officer = await seated('jour.agent')
+const { page, wrong } = await seated('jour.chef', { role: 'supervisor', viewport: sizes.desktop })
+const findPanel = (key, on = page) => on.getByRole('region', { name: fr[key], exact: true })
+const open = (name) => page.getByRole('navigation').getByRole('link', { name }).click()
+const refresh = () => page.getByRole('button', { name: 'Actualiser' }).click()
+const readTiles = async () => (await page.locator('.tiles strong').allInnerTexts()).map((text) => text.replace(/\s/g, ''))
+
+async function post(as, path, data) {
+  const answer = await as.request.post(world.url + path, { data, headers: { Origin: world.url } })
+  assert.ok(answer.ok(), await answer.text())
+  return answer.status() === 204 ? null : answer.json()
+}
+async function search(full) {
+  const lead = await post(officer.page, '/v1/match', { names: [{ full }], purpose: 'test', reason: 'browser test' })
+  return { receipt: lead.receipt, entry_id: lead.candidates[0]?.entry_id }
+}
+
+test('a supervisor opens on the day’s exact figures, who waits and what needs attention', async () => {
+  const confirmed = { verdict: 'confirmed', grounds: ['fingerprints'] }
+  for (let hits = 0; hits < 2; hits++) {
+    const { id } = await post(officer.page, '/v1/adjudications', { ...(await search(wanted)), ...confirmed })
+    await post(page, `/v1/adjudications/${id}/verdicts`, confirmed)
+  }
+  const waiting = await post(officer.page, '/v1/adjudications', { ...(await search(wanted)), verdict: 'possible' })
+  const { receipt, entry_id } = await search(wanted)
+  await post(officer.page, '/v1/skipped-leads', { receipt, entry_ids: [entry_id] })
+  await search('Quirinella Wxowatch')
+
+  await page.goto(world.url)
+  await page.getByRole('row', { name: 'Rosso 5 4 3 2' }).waitFor()
+  assert.deepEqual(await readTiles(), ['5', '4', '3', '2'])
+  await findPanel('today.attention').getByRole('link', { name: fr['today.attention.skipped'] }).waitFor()
+  const link = findPanel('today.waiting').getByRole('link')
+  assert.equal(await link.getAttribute('href'), `#/second/${waiting.id}`)
+  assert.match(await link.innerText(), /Rosso, depuis/)
+  await findPanel('today.backup').getByText('vigie backup').waitFor()
+  await accessible(page, 'today')
+  await shot(page, 'today-supervisor', { fullPage: true })
+})
+
+test('two hits read 2 in a supervisor’s figures, and never 0 when rounded', async () => {
+  await open('Chiffres')
+  const confirmed = page.getByRole('region', { name: fr['figures.title'] }).getByRole('cell').nth(2)
+  assert.equal(await confirmed.innerText(), '2')
+  await page.getByLabel(fr['figures.publish']).check()
+  await page.getByText('Chaque nombre est arrondi').waitFor()
+  assert.equal(await confirmed.innerText(), '0–2')
+  await shot(page, 'today-rounded')
+})
+
+test('a part that cannot be loaded says so, and the others stay', async () => {
+  await page.route('**/v1/cluster', (route) => route.abort())
+  await open('Aujourd’hui')
+  await findPanel('today.backup').getByText('Chargement impossible').waitFor()
+  await page.getByRole('row', { name: 'Rosso 5 4 3 2' }).waitFor()
+  await page.route('**/v1/today', (route) => route.abort())
+  await refresh()
+  await findPanel('today.figures').getByText(/Actualisation impossible.*date du \d/).waitFor()
+  await page.unrouteAll()
+})
+
+test('an administrator has five sections and links to the remedies, where a supervisor is told whom to ask', async () => {
+  const { page: admin, context } = await seated('jour.admin', { role: 'administrator', viewport: sizes.desktop })
+  // These states take days to arise, so they are put into the node's answer.
+  const status = await world.cluster.vigie('status')
+  const json = {
+    ...status, partners: [{ origin: 'GMB', late: true, age_ms: 3 * 86_400_000 }],
+    deadlines: { ...status.deadlines, review_overdue: 2 }, alerts: { counted_at: new Date(), own: { never: 1 } },
+  }
+  const headers = { 'Cache-Control': 'no-store' }
+  for (const one of [admin, page]) await one.route('**/v1/cluster', (route) => route.fulfill({ json, headers }))
+  await refresh()
+  await findPanel('today.links').getByText(/Gambie.*3 jours.*administrateur/).waitFor()
+  assert.equal(await findPanel('today.links').getByRole('link').count(), 0)
+  await page.unrouteAll()
+
+  await admin.goto(world.url)
+  const findTarget = (name) => admin.getByRole('link', { name }).getAttribute('href')
+  assert.equal(await findTarget('Gambie'), '#/partners')
+  assert.equal(await findTarget('1 fiche ne peut pas alerter'), '#/entries/indistinct')
+  assert.match(await findTarget('2 fiches à revoir'), /^#\/entries/)
+  assert.equal(await admin.getByRole('navigation').getByRole('group').count(), 5)
+  assert.equal(await officer.page.getByRole('navigation').getByRole('group').count(), 0)
+  const [sidebar, main] = [await admin.getByRole('navigation').boundingBox(), await admin.getByRole('main').boundingBox()]
+  assert.deepEqual([main.x, main.x + main.width], [sidebar.width, sizes.desktop.width])
+  await shot(admin, 'today-admin')
+  for (const [language, words, viewport] of [['English', en, sizes.tablet], ['Português', pt, { width: 360, height: 640 }]]) {
+    await admin.setViewportSize(viewport)
+    for (const name of ['Menu', language, 'Menu']) await admin.getByRole('button', { name }).click()
+    await admin.getByRole('heading', { name: words['nav.today'] }).waitFor()
+    await fits(admin, language)
+    await shot(admin, `today-${viewport.width}`, { fullPage: true })
+  }
+  await admin.getByRole('button', { name: pt['nav.more'], exact: true }).click()
+  await accessible(admin, 'the sections on a phone')
+  await shot(admin, 'today-sections')
+  await context.close()
+})
+
+test('a node that is cut off is named, and what it may hold is not shown as 0', async () => {
+  await world.cluster.ensureSecondNode()
+  await world.cluster.stop(1)
+  await until(async () => {
+    await refresh()
+    return findPanel('today.links').getByRole('link', { name: 'dakar-1 ne répond pas' }).count()
+  }, 'the silent node is not named')
+  await findPanel('today.figures').getByText(/dakar-1.*sans réponse/).waitFor()
+  assert.deepEqual(await readTiles(), ['≥5', '≥4', '≥3', '≥2'])
+  await page.emulateMedia({ colorScheme: 'dark' })
+  await shot(page, 'today-cut-off', { fullPage: true })
+  await page.getByText('Heure par heure').click()
+  assert.deepEqual(await page.getByRole('row').last().getByRole('cell').allInnerTexts(), Array(4).fill('inconnu'))
+  await accessible(page, 'today, cut off')
+  assert.deepEqual(wrong, [])
+})
