@@ -21,23 +21,23 @@
   const mayCount = session.may('statistics.exact')
   const day = makeSource<Schemas['Today']>((signal) => api.GET('/v1/today', { signal }), closed.signal)
   const cluster = makeSource<Schemas['ClusterStatus']>((signal) => api.GET('/v1/cluster', { signal }), closed.signal)
-  const attention = makeSource<{ items: Schemas['Adjudication'][] }>(
-    (signal) => api.GET('/v1/adjudications', { params: { query: { attention: true, limit: 500 } }, signal }), closed.signal)
-  const sources = [cluster, attention, ...(mayCount ? [day] : [])]
+  const sources = mayCount ? [cluster, day] : [cluster]
   const oldest = $derived(Math.min(...sources.map((source) => source.value?.at ?? Infinity)))
+  const live = $derived(queue.live && session.me?.stamp.connected && cluster.value?.data.stamp.connected !== false)
   let post = $state<string | null>(null)
 
-  function refresh() {
+  function readSources() {
     if (!document.hidden) for (const source of sources) if (!source.busy) void source.look()
+  }
+  function refresh() {
+    readSources()
+    if (!document.hidden) void queue.refresh()
   }
   // A verdict changes the figures, and so may a link that comes back.
   const lastChange = $derived(queue.records?.[0]?.place)
   $effect(() => {
     void [lastChange, session.reachable]
-    untrack(() => {
-      void attention.look() // An answer that is under way may lack a release.
-      refresh()
-    })
+    untrack(readSources)
   })
   onMount(() => {
     const timer = setInterval(refresh, refreshEvery)
@@ -59,23 +59,17 @@
     <button type="button" aria-disabled={sources.some((source) => source.busy)} onclick={refresh}>{t('today.refresh')}</button>
   </header>
   <div class="panels">
-    <section class="panel" aria-labelledby="today-waiting">
-      <h2 id="today-waiting">{t('today.waiting')}</h2>
-      {#if cluster.value?.data.home}
-        <p>{t('today.at_home')}</p>
-      {:else}
-        {#if !queue.live || !session.me?.stamp.connected}<p class="problem">▲ {t('today.waiting.stale')}</p>{/if}
-        {#if queue.records}<Items items={listWaiting(queue.records)} />{/if}
-      {/if}
-    </section>
-    <section class="panel" aria-labelledby="today-attention">
-      <h2 id="today-attention">{t('today.attention')}</h2>
-      {#if cluster.value?.data.home}
-        <p>{t('today.at_home')}</p>
-      {:else}
-        <Loaded source={attention}>{#snippet children(list)}<Items items={listAttention(list.items)} />{/snippet}</Loaded>
-      {/if}
-    </section>
+    {#each [['waiting', listWaiting], ['attention', listAttention]] as const as [name, list] (name)}
+      <section class="panel" aria-labelledby="today-{name}">
+        <h2 id="today-{name}">{t(`today.${name}`)}</h2>
+        {#if cluster.value?.data.home}
+          <p>{t('today.at_home')}</p>
+        {:else}
+          {#if !live}<p class="problem">▲ {t('today.waiting.stale')}</p>{/if}
+          {#if queue.records}<Items items={list(queue.records)} />{/if}
+        {/if}
+      </section>
+    {/each}
   </div>
   <section aria-label={t('today.figures')}>
     {#if mayCount}

@@ -8,7 +8,7 @@ export default {
   'today.waiting': 'Who is waiting',
   'today.waiting.none': 'No referral is waiting.',
   'today.waiting.since': '{post}, for {age}',
-  'today.waiting.stale': 'Waiting for the link: referrals may be missing.',
+  'today.waiting.stale': 'Waiting for the link: leads may be missing.',
   'today.lead': 'Lead: {name}',
   'today.more': '{n} more in the queue',
   'today.attention': 'Needs attention',

@@ -8,7 +8,7 @@ export default {
   'today.waiting': 'Qui attend',
   'today.waiting.none': 'Aucun renvoi en attente.',
   'today.waiting.since': '{post}, depuis {age}',
-  'today.waiting.stale': 'En attente de la liaison : des renvois peuvent manquer.',
+  'today.waiting.stale': 'En attente de la liaison : des pistes peuvent manquer.',
   'today.lead': 'Piste : {name}',
   'today.more': '{n, plural, one {# autre} other {# autres}} dans la file',
   'today.attention': 'À examiner',

@@ -8,7 +8,7 @@ export default {
   'today.waiting': 'Quem espera',
   'today.waiting.none': 'Nenhum encaminhamento em espera.',
   'today.waiting.since': '{post}, há {age}',
-  'today.waiting.stale': 'À espera da ligação: podem faltar encaminhamentos.',
+  'today.waiting.stale': 'À espera da ligação: podem faltar pistas.',
   'today.lead': 'Pista: {name}',
   'today.more': 'Mais {n} na fila',
   'today.attention': 'A examinar',
