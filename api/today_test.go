@@ -15,8 +15,8 @@ func (f *countedFake) CountActivity(context.Context, int64) ([]NodeActivity, err
 	return f.recent, nil
 }
 
-func (r *rig) readToday(post string) (gen.Today, gen.PostActivity) {
-	day := decode[gen.Today](r.t, r.want(200, ask{method: "GET", path: "/v1/today", role: watchlist.RoleSupervisor}))
+func (r *rig) readToday(t *testing.T, post string) (gen.Today, gen.PostActivity) {
+	day := decode[gen.Today](t, r.want(200, ask{method: "GET", path: "/v1/today", role: watchlist.RoleSupervisor}))
 	return day, day.Posts[slices.IndexFunc(day.Posts, func(p gen.PostActivity) bool { return p.Post == post })]
 }
 
@@ -50,7 +50,7 @@ func TestTodayCountsOnlyWhatWasReferred(t *testing.T) {
 		change(&a)
 		r.w.judged.list = append(r.w.judged.list, a)
 	}
-	_, post := r.readToday("Diama")
+	_, post := r.readToday(t, "Diama")
 	checkActivity(t, post.Total, `{"hits":1,"leads":0,"referrals":3,"searches":0}`)
 	checkActivity(t, post.Hours[0], `{"hits":0,"leads":0,"referrals":1,"searches":0}`)
 }
@@ -66,14 +66,14 @@ func TestTodayGivesNoZeroForWhatIsMissing(t *testing.T) {
 		r.w.counted.recent = []NodeActivity{
 			{Node: "a", Hours: []HourCount{{Hour: testNow.UnixMilli(), Post: "Diama", Searches: 7}}}, {Node: "b", Missing: reason},
 		}
-		day, post := r.readToday("Diama")
+		day, post := r.readToday(t, "Diama")
 		checkActivity(t, post.Hours[23], want)
 		if post.SearchesComplete != (reason == "") || (day.Missing[0].Name == "b") != (reason != "") {
 			t.Errorf("%q: complete: %v, missing: %+v", reason, post.SearchesComplete, day.Missing)
 		}
 	}
 	r.w.counted.recent = nil
-	day, edge := r.readToday("kidira")
+	day, edge := r.readToday(t, "kidira")
 	checkActivity(t, edge.Total, `{"hits":0,"referrals":0}`)
 	checkActivity(t, day.All.Total, `{}`) // Another edge post has never called.
 }
