@@ -10,7 +10,6 @@ const web = resolve(import.meta.dirname, '..')
 
 const elsewhere = {
   getLive: 'for machines', getReady: 'for machines', getMetrics: 'for machines',
-  getReport: 'the list of reports shows all of each',
   startProviderSession: 'a link of the sign-in page', finishProviderSession: 'where the identity provider leads', endProviderSessions: 'for the identity provider',
   getDataKeys: 'by command, beside a backup', rotateDataKey: 'by command, beside a backup',
   moveHome: 'by command, at the machine of a post that has lost its home',

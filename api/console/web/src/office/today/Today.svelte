@@ -40,6 +40,7 @@
     untrack(readSources)
   })
   onMount(() => {
+    void queue.refresh()
     const timer = setInterval(refresh, refreshEvery)
     return () => {
       clearInterval(timer)

@@ -11,13 +11,15 @@ type Status = Schemas['ClusterStatus']
 
 const reportLink = (level: Item['level'], text: string): Item => ({ level, text, note: t('today.fix.link'), href: to('nodes') })
 
-function checkNodes(status: Status): Item[] {
+function checkNodes(status: Status, day?: Schemas['Today']): Item[] {
   const items = status.members.flatMap(({ id, name, reachable, diverged, list_age_ms: listAge = 0 }) => {
     if (diverged) return reportLink('bad', t('today.node.diverged', { name }))
     if (id === status.node.id) {
       return status.stamp.connected ? [] : reportLink('bad', t('today.node.cut', { name, age: age(status.stamp.age_ms) }))
     }
-    if (reachable === false) return reportLink('bad', t('today.node.silent', { name }))
+    // The status says nothing of a member that this node has never heard, but the count has just tried it.
+    const uncounted = day?.missing.some((gap) => gap.name === name && gap.reason === 'unreachable')
+    if (reachable === false || uncounted) return reportLink('bad', t('today.node.silent', { name }))
     if (listAge > maxListAge) return reportLink('warn', t('today.list.old', { name, age: age(listAge) }))
     return reachable ? [] : reportLink('unknown', t('today.node.unknown', { name }))
   })
@@ -47,7 +49,7 @@ function checkPartners({ partners = [] }: Status): Item[] {
 
 /** Names the nodes, edge posts and partners that are cut off or stale. */
 export function checkLinks(status: Status, day?: Schemas['Today']): Item[] {
-  return [checkNodes(status), checkEdgePosts(day), checkPartners(status)].flat()
+  return [checkNodes(status, day), checkEdgePosts(day), checkPartners(status)].flat()
 }
 
 /** Counts the own entries that are due for review, about to end or unable to alert. */

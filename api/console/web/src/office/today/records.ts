@@ -1,6 +1,7 @@
 import type { Schemas } from '../../api'
 import { to } from '../../route.svelte'
 import { nameSubject } from '../../second/names'
+import { findGroup } from '../../second/triage'
 import { session } from '../../session.svelte'
 import { age, moment } from '../../words.svelte'
 import type { Item } from './item'
@@ -23,16 +24,21 @@ function shortenList(items: Item[], none: string): Item[] {
 /** Lists the referrals, the longest wait first. Nobody waits on a discreet alert or a skipped lead. */
 export function listWaiting(records: Adjudication[]): Item[] {
   const waited = (record: Adjudication) => session.now - Date.parse(record.searched_at)
-  const waiting = records.filter((r) => r.status === 'possible' && !r.discreet && r.steps.length).sort((a, b) => waited(b) - waited(a))
+  const waiting = records.filter((r) => findGroup(r) === 'waiting' && !r.discreet).sort((a, b) => waited(b) - waited(a))
   return shortenList(waiting.map((r) => ({
     level: 'warn', text: t('today.waiting.since', { post: namePost(r), age: age(waited(r)) }), note: nameLead(r), href: to('second', r.id),
   })), t('today.waiting.none'))
 }
 
+function findReason(record: Adjudication) {
+  const group = findGroup(record)
+  return group === 'review' ? record.attention : group
+}
+
 /** Lists the records that call for attention, those of people to release first. */
 export function listAttention(records: Adjudication[]): Item[] {
   const reasons = ['release', 'dismissed', 'skipped'] as const
-  const items = reasons.flatMap((why) => records.filter((r) => r.attention === why).map((r): Item => ({
+  const items = reasons.flatMap((why) => records.filter((r) => findReason(r) === why).map((r): Item => ({
     level: why === 'release' ? 'bad' : 'warn', text: t(`today.attention.${why}`), href: to('second', r.id),
     note: `${namePost(r)}, ${moment(r.searched_at)}. ${nameLead(r)}`,
   })))
