@@ -76,6 +76,7 @@ test('a scan is referred with its traveller, confirmed by two, and followed up',
   await decide(desk, 'Même personne', 'Visage comparé')
   await desk.locator('.decision', { hasText: 'Interpeller' }).waitFor()
   await inspect(desk, '6-confirmed')
+  await press(desk, 'J’ai lu')
 
   await press(office, 'Arrestation')
   assert.equal(await office.getByText('Une autre personne doit confirmer').count(), 0)
@@ -107,6 +108,7 @@ test('a referral stands without its attachment, and an innocent traveller is era
   await office.getByText('ne sont pas conservées').waitFor()
   await desk.locator('.decision', { hasText: /Autre personne[^]*Poursuivez le contrôle normal/ }).waitFor()
   await inspect(desk, '9-ruled-out')
+  await press(desk, 'J’ai lu')
 
   // The number to clear outlives the erased attachment and the lock, but not the visit to the record.
   const numbers = office.getByLabel('Numéros de ses documents')
@@ -144,7 +146,7 @@ test('a stolen passport is referred, and its decision waits in the officer’s s
   await inspect(office, '11-document-record', { fullPage: true })
   await decide(office, 'Autre document', 'Document examiné')
 
-  await press(desk, 'Voyageur suivant') // A phone shows no navigation beside a result.
+  await press(desk, 'Voyageur suivant')
   const tab = desk.getByRole('link', { name: 'Mon service' })
   assert.equal(await tab.locator('.count').innerText(), '1')
   await tab.click()
