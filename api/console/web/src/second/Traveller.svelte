@@ -79,7 +79,7 @@
 {/if}
 
 <style>
-  .traveller { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(17.5rem, 100%), 1fr)); gap: 0 1rem; margin: .6rem 0; }
+  .traveller { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(22rem, 100%), 1fr)); gap: 0 1rem; margin: .6rem 0; }
   figure { display: inline-block; margin: 0 .5rem 0 0; font-size: .88rem; }
   img { display: block; max-width: 100%; max-height: 14rem; border-radius: .5rem; }
   details { margin-top: 0; }
