@@ -5329,6 +5329,9 @@ paths:
             {"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
              "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 
+        Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
+        why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+
         Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
         with the secret in this answer: it is shown once, and setting a webhook again draws
         another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds

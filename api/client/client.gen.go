@@ -11523,6 +11523,9 @@ type ClientInterface interface {
 	//     {"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 	//      "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 	//
+	// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
+	// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+	//
 	// Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 	// with the secret in this answer: it is shown once, and setting a webhook again draws
 	// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
@@ -11545,6 +11548,9 @@ type ClientInterface interface {
 	//
 	//     {"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 	//      "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
+	//
+	// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
+	// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
 	//
 	// Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 	// with the secret in this answer: it is shown once, and setting a webhook again draws
@@ -16530,6 +16536,9 @@ func (c *Raw) RemoveWebhook(ctx context.Context, webhook WebhookName, reqEditors
 //	{"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 //	 "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 //
+// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
+// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+//
 // Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 // with the secret in this answer: it is shown once, and setting a webhook again draws
 // another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
@@ -16562,6 +16571,9 @@ func (c *Raw) SetWebhookWithBody(ctx context.Context, webhook WebhookName, conte
 //
 //	{"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 //	 "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
+//
+// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
+// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
 //
 // Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 // with the secret in this answer: it is shown once, and setting a webhook again draws
@@ -27400,6 +27412,9 @@ type ClientWithResponsesInterface interface {
 	//     {"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 	//      "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 	//
+	// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
+	// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+	//
 	// Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 	// with the secret in this answer: it is shown once, and setting a webhook again draws
 	// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
@@ -27422,6 +27437,9 @@ type ClientWithResponsesInterface interface {
 	//
 	//     {"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 	//      "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
+	//
+	// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
+	// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
 	//
 	// Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 	// with the secret in this answer: it is shown once, and setting a webhook again draws
@@ -37730,6 +37748,9 @@ func (c *ClientWithResponses) RemoveWebhookWithResponse(ctx context.Context, web
 //	{"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 //	 "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 //
+// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
+// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+//
 // Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 // with the secret in this answer: it is shown once, and setting a webhook again draws
 // another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
@@ -37758,6 +37779,9 @@ func (c *ClientWithResponses) SetWebhookWithBodyWithResponse(ctx context.Context
 //
 //	{"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 //	 "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
+//
+// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
+// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
 //
 // Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 // with the secret in this answer: it is shown once, and setting a webhook again draws

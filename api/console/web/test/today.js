@@ -71,7 +71,7 @@ test('an administrator has five sections and links to the remedies, where a supe
   const status = await world.cluster.vigie('status')
   const json = {
     ...status, partners: [{ origin: 'GMB', late: true, age_ms: 3 * 86_400_000 }],
-    deadlines: { ...status.deadlines, review_overdue: 2 }, alerts: { counted_at: new Date(), own: { never: 1 } },
+    deadlines: { ...status.deadlines, review_overdue: 2 }, alerts: { counted_at: new Date(), own: { never: 1, with_document: 0 } },
   }
   const headers = { 'Cache-Control': 'no-store' }
   for (const one of [admin, page]) await one.route('**/v1/cluster', (route) => route.fulfill({ json, headers }))
@@ -84,7 +84,10 @@ test('an administrator has five sections and links to the remedies, where a supe
   const findTarget = (name) => admin.getByRole('link', { name }).getAttribute('href')
   assert.equal(await findTarget('Gambie'), '#/partners')
   assert.equal(await findTarget('1 fiche ne peut pas alerter'), '#/entries/indistinct')
-  assert.match(await findTarget('2 fiches à revoir'), /^#\/entries/)
+  await admin.getByRole('link', { name: '2 fiches à revoir' }).click()
+  assert.equal(await admin.getByLabel(fr['entries.due']).inputValue(), 'review')
+  await admin.goBack()
+  await findPanel('today.links', admin).waitFor()
   assert.equal(await admin.getByRole('navigation').getByRole('group').count(), 5)
   assert.equal(await officer.page.getByRole('navigation').getByRole('group').count(), 0)
   const [sidebar, main] = [await admin.getByRole('navigation').boundingBox(), await admin.getByRole('main').boundingBox()]

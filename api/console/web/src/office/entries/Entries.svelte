@@ -31,8 +31,11 @@
   import { Thumbnails } from './thumbnails.svelte'
 
   /** A link from the counts names the filter with which the list opens. */
-  let { only }: { only?: 'indistinct' | 'displaced' } = $props()
-  untrack(() => only && Object.assign(sought, nothing, { status: 'active', due: only }))
+  let { only }: { only?: 'indistinct' | 'displaced' | 'review' | 'ending' } = $props()
+  untrack(() => {
+    if (only === 'review' || only === 'ending') Object.assign(sought, nothing, { due: only === 'ending' ? '15' : only })
+    else if (only) Object.assign(sought, nothing, { status: 'active', due: only })
+  })
 
   type List = Schemas['EntryList']
   const sending = new Sending()

@@ -56,8 +56,8 @@ export function checkLinks(status: Status, day?: Schemas['Today']): Item[] {
 export function checkEntries({ deadlines, alerts, home }: Status): Item[] {
   if (home) return [{ level: 'unknown', text: t('today.at_home') }]
   const counts = [
-    ['overdue', deadlines?.review_overdue, ''],
-    ['ending', deadlines?.ending_soon, ''],
+    ['overdue', deadlines?.review_overdue, 'review'],
+    ['ending', deadlines?.ending_soon, 'ending'],
     ['never', alerts?.own.never, 'indistinct'],
     ['document', alerts?.own.with_document, 'indistinct'],
     ['displaced', alerts?.displaced, 'displaced'],
