@@ -160,7 +160,8 @@ func readValue(v gen.TypedValue, dates cell.Dates) (gen.ValueReading, *cell.Erro
 func updateIdentity(old *watchlist.Entry, newer *gen.EntryInput) gen.EntryInput {
 	in := wire.EditableOut(old)
 	in.Names, in.Births, in.Nationalities, in.Documents = newer.Names, newer.Births, newer.Nationalities, newer.Documents
-	in.Sex, in.Parents, in.Facts = cmp.Or(newer.Sex, in.Sex), cmp.Or(newer.Parents, in.Parents), cmp.Or(newer.Facts, in.Facts)
+	in.Sex, in.Facts = cmp.Or(newer.Sex, in.Sex), cmp.Or(newer.Facts, in.Facts)
+	in.Parents.Father, in.Parents.Mother = cmp.Or(newer.Parents.Father, in.Parents.Father), cmp.Or(newer.Parents.Mother, in.Parents.Mother)
 	if old.Status == watchlist.StatusDraft && newer.Status == gen.EntryInputStatus(watchlist.StatusActive) {
 		in.Status = newer.Status
 	}
