@@ -7146,6 +7146,7 @@ components:
           items: {$ref: '#/components/schemas/FieldChange'}
         action: {$ref: '#/components/schemas/Action'}
         warnings: {type: array, items: {$ref: '#/components/schemas/SafetyWarning'}}
+        caveats: {type: array, items: {type: string}}
         contact: {type: string}
         faces: {type: array, description: 'The ids of the entry''s faces, if the reader may see photos.', items: {type: string}}
         stamp: {$ref: '#/components/schemas/Stamp'}

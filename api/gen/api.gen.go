@@ -3824,7 +3824,8 @@ type EntryNow struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
 	// Advice One short instruction for whoever takes the photo or reads the document.
-	Advice Advice `json:"advice,omitempty,omitzero"`
+	Advice  Advice   `json:"advice,omitempty,omitzero"`
+	Caveats []string `json:"caveats,omitempty,omitzero"`
 
 	// Changed The entry has changed since the search.
 	Changed bool `json:"changed,omitempty,omitzero"`

@@ -14,7 +14,7 @@ import (
 )
 
 // fieldsOfLead are the fields of an entry of whose changes an officer is told.
-var fieldsOfLead = []string{"action", "births", "category", "contact", "documents", "faces", "names", "parents", "warnings"}
+var fieldsOfLead = []string{"action", "births", "category", "caveats", "contact", "documents", "faces", "names", "parents", "warnings"}
 
 var unknownEntryAdvice = gen.Advice{
 	Fr: "Cette machine n'a pas la fiche et ne peut dire si elle vaut encore. Vérifiez auprès du poste avant toute mesure.",
@@ -86,6 +86,7 @@ func (rs *Records) DescribeListing(c *request.Call, v Visibility, l Listing, sea
 		out.Advice = unknownEntryAdvice
 	case e != nil && auth.Allowed(c.Caller.Principal, auth.VerdictsGive):
 		out.Action, out.Warnings, out.Contact = gen.Action(e.Action), wire.CastAll[gen.SafetyWarning](e.Warnings), e.Contact
+		out.Caveats = e.Caveats
 		if v.GroupsOf(e).Has(sharing.Photo) {
 			out.Faces = wire.MapOrNil(e.Faces, func(f watchlist.Face) string { return f.ID })
 		}

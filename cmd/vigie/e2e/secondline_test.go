@@ -118,8 +118,9 @@ func TestE2EEndedEntry(t *testing.T) {
 	entry := d.enrols(referredName, watchlist.ActionArrest)
 	unanswered, hit := d.match(d.officer, referredName), d.makeHit(d.match(d.officer, referredName))
 	d.second.ok("hit", "follow-up", hit, "--measure", "arrested")
-	d.patchEntry(entry, `{"warnings":["armed"],"facts":"plantedfacts"}`)
+	d.patchEntry(entry, `{"warnings":["armed"],"caveats":["has a dog"],"facts":"plantedfacts"}`)
 	d.second.has(d.second.ok("hit", "show", hit), "CHANGED", "armed", "plantedfacts")
+	d.officer.has(d.officer.ok("hit", "await", hit), "has a dog")
 	if out := d.officer.ok("hit", "shift", "--json"); !strings.Contains(out, "armed") || strings.Contains(out, "facts") {
 		t.Errorf("the officer must learn of the warning, and nothing of the case:\n%s", out)
 	}

@@ -13,6 +13,7 @@ func writeEntryNow(w *cli.Printer, now *client.EntryNow) {
 		return
 	}
 	w.OptionalField("WARNING", cli.Words(w.Language, now.Warnings))
+	cli.FieldEach(w, w.Word("caveat"), now.Caveats)
 	w.OptionalField("whom to call", now.Contact)
 	w.OptionalField("action now", w.Word(now.Action))
 	if now.Changed {

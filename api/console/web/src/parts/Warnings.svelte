@@ -6,7 +6,7 @@
   // now is the entry as the node has it now, which counts before the lead.
   let { candidate, now, label = '' }: { candidate?: Schemas['Candidate']; now?: Schemas['EntryNow']; label?: string } = $props()
   const entry = $derived(now?.action ? now : candidate)
-  const warnings = $derived([...(entry?.warnings ?? []).map((w) => t(`card.warning.${w}`)), ...(candidate?.caveats ?? [])])
+  const warnings = $derived([...(entry?.warnings ?? []).map((w) => t(`card.warning.${w}`)), ...(entry?.caveats ?? [])])
 </script>
 
 {#if warnings.length || entry?.contact}

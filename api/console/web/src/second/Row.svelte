@@ -31,6 +31,7 @@
     ...(waits ? [a.awaits && t('queue.awaits'), now?.changed && t('queue.changed'), now?.unknown && t('queue.unknown')] : []),
     ...(waits ? describeListAge(a) : []),
   ].filter(Boolean))
+  const warnings = $derived([...(now?.warnings ?? []).map((w) => t(`card.warning.${w}`)), ...(now?.caveats ?? [])])
 </script>
 
 <a class="entry" data-group={group} href={to('second', a.id)} aria-current={open ? 'true' : undefined}>
@@ -40,8 +41,8 @@
       <span>{t(a.discreet ? 'queue.ago' : 'queue.since', { age: age(session.now - Date.parse(a.searched_at)) })}</span>
     </span>
   {/if}
-  {#if group !== 'decided' && now?.warnings?.length}
-    <strong class="bad"><span aria-hidden="true">▲</span> {now.warnings.map((w) => t(`card.warning.${w}`)).join(' · ')}</strong>
+  {#if group !== 'decided' && warnings.length}
+    <strong class="bad"><span aria-hidden="true">▲</span> {warnings.join(' · ')}</strong>
   {/if}
   <span class="gist">
     {#if waits && session.may('verdicts.decide')}<RowPhotos record={a} />{/if}
