@@ -107,17 +107,19 @@ export const passports = {
 function recordSearches() {
   const { fetch } = globalThis
   globalThis.searches = []
+  let compact = null
   globalThis.fetch = async (request, ...more) => {
     if (!request.url?.endsWith('/v1/match')) return fetch(request, ...more)
     const form = await request.clone().formData().catch(() => null)
     const probe = JSON.parse(await (form?.get('probe') ?? request.clone()).text())
     const sources = form ? [...form.keys()].slice(1).map((part) => part.split('_')[0]) : (probe.photos ?? []).map((p) => p.source)
-    // A compact copy without a usable face is followed by the photo itself. Both get the same change, and count as one search.
-    const lacksFace = globalThis.changes?.[0]?.cues?.some((cue) => cue.code === 'face_not_compared')
-    const isFirstTry = lacksFace && form?.get('live_photo')?.type === 'image/webp'
-    if (!isFirstTry) globalThis.searches.push({ ...probe, photos: sources })
+    // The photo itself may follow its compact copy. Both get the same change, and count as one search.
+    const type = form?.get('live_photo')?.type
+    const repeated = type === 'image/jpeg' && compact?.probe === JSON.stringify(probe) && compact
+    if (!repeated) globalThis.searches.push({ ...probe, photos: sources })
     const response = await fetch(request, ...more)
-    const change = response.ok && (isFirstTry ? globalThis.changes[0] : globalThis.changes?.shift())
+    const change = response.ok && (repeated?.change || globalThis.changes?.shift())
+    compact = type === 'image/webp' ? { probe: JSON.stringify(probe), change } : null
     return change ? Response.json({ ...(await response.json()), ...change }) : response
   }
 }
