@@ -83,3 +83,9 @@ test('the officer’s screen takes at most 100 KB of scripts and styles, compres
   console.log(`# scripts and styles of the officer's screen: ${(sum / 1000).toFixed(1)} KB compressed, in ${files.size} files and one of words`)
   assert.ok(sum > 30_000 && sum <= 100_000, `${sum} bytes`)
 })
+
+test('the built files use none of the common features that Chrome 100 lacks and the compiler leaves in', async () => {
+  const assets = join(root, 'api/console/pages/app/assets')
+  const newer = /:has\(|\d[dsl]vh|color-mix\(|light-dark\(|@container|\.to(Sorted|Reversed|Spliced)\(|AbortSignal\.any|\.withResolvers\(/
+  for (const file of await readdir(assets)) assert.equal(newer.exec(await readFile(join(assets, file), 'utf8'))?.[0], undefined, file)
+})

@@ -1,4 +1,4 @@
-import { Refused, Unreachable } from '../api'
+import { Refused, Unreachable, withTimeout } from '../api'
 import { session } from '../session.svelte'
 
 const patience = 90_000
@@ -46,7 +46,7 @@ export class Sending {
       for (;;) {
         this.state = 'sending'
         try {
-          const got = await send(this.key, AbortSignal.any([call.signal, AbortSignal.timeout(patience)]))
+          const got = await send(this.key, withTimeout(call.signal, patience))
           this.of = ''
           return call.signal.aborted ? undefined : got
         } catch (e) {

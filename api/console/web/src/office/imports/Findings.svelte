@@ -7,7 +7,7 @@
   let { label, findings }: { label: string; findings: Finding[] } = $props()
   const pageSize = 200
   let limit = $state(pageSize)
-  const rows = $derived(findings.toSorted((a, b) => a.line - b.line).slice(0, limit).map((finding, index) => ({ finding, index })))
+  const rows = $derived([...findings].sort((a, b) => a.line - b.line).slice(0, limit).map((finding, index) => ({ finding, index })))
 </script>
 
 <div class="findings">
