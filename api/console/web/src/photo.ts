@@ -24,7 +24,7 @@ export type Photo = {
 /** What a link of 30 kbit/s carries in 8 seconds. */
 const compactBytes = 30_000
 /** The longest sides and the qualities that are tried for a compact copy. The node looks for faces at 800 pixels. */
-const compactSteps = [[800, 0.85], [800, 0.75], [800, 0.55], [640, 0.6], [520, 0.6]] as const
+const compactSteps = [[800, 0.95], [800, 0.9], [800, 0.85], [800, 0.75], [800, 0.55], [640, 0.6], [520, 0.6]] as const
 
 /** Gives the best copy of a photo that fits a thin link, or else the smallest one. A photo that fits is given as it is. */
 export async function compactPhoto(photo: Blob): Promise<Blob> {
