@@ -231,7 +231,9 @@ func TestE2EReferralAtEdgePost(t *testing.T) {
 
 	o.link.close()
 	o.untilSays(o.postV, "NO LINK", "status")
-	record := d.referName()
+	taken, note := d.refer(o.matchPapers(d.officer, referredName))
+	d.officer.has(note, "is attached")
+	record := taken.Id
 	d.officer.has(d.officer.ok("hit", "shift"), "The link is down")
 	awaitAttachments(t, o.post, 1)
 	o.link = linkAt(t, o.link.addr())

@@ -161,13 +161,16 @@ func TestE2EEndedEntryAtEdgePost(t *testing.T) {
 	colleague := newAccount(t, o.post, "next.shift", "officer", 0)
 	hit, lead := d.makeHit(o.matchPapers(d.officer, referredName)), o.matchPapers(d.officer, referredName)
 	open, _ := d.refer(lead)
-	until(t, patience, "a second scan finds no record", func() bool { return strings.Contains(o.matchPapers(colleague, referredName), open.Id) })
+	until(t, patience, "a second scan finds no record", func() bool {
+		return strings.Contains(o.matchPapers(colleague, referredName), open.Id)
+	})
 	d.decide(open.Id, "confirmed")
 
 	o.link.close()
 	o.untilSays(o.postV, "NO LINK", "status")
 	o.homeV.ok("entry", "withdraw", o.entries[referredName], "--reason", "the warrant was lifted")
-	if got := d.report(d.officer, lead, "confirmed"); got.Status != "possible" || got.EntryNow.Stamp.Connected || got.EntryNow.Stamp.AgeMs == 0 {
+	got := d.report(d.officer, lead, "confirmed")
+	if got.Status != "possible" || got.EntryNow.Stamp.Connected || got.EntryNow.Stamp.AgeMs == 0 {
 		t.Errorf("a post that is cut off must say so: %s, %+v", got.Status, got.EntryNow)
 	}
 	o.link = linkAt(t, o.link.addr())
