@@ -26,7 +26,7 @@ func (q *query) limitsFor(e *watchlist.Entry) limits {
 			b = q.thresholds.shown
 		}
 	}
-	if q.m.isOwn(e.ID.Origin(), e.Source != watchlist.Source{}) {
+	if q.m.isOwn(e.ID.Origin(), e.Source.IsPublic()) {
 		return b.own
 	}
 	return b.foreign

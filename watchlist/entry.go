@@ -113,7 +113,7 @@ type Entry struct {
 	// AlertOverride is the administrators' decision that the entry alerts although it singles
 	// nobody out; nil for none.
 	AlertOverride *AlertOverride `json:"-" cbor:"33,keyasint,omitempty"`
-	// Source is zero unless the entry was imported from another service's list.
+	// Source is zero unless the entry was imported from another service's list, or from a list that has editions.
 	Source Source `json:"source,omitzero" cbor:"34,keyasint,omitzero"`
 }
 

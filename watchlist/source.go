@@ -1,14 +1,20 @@
 package watchlist
 
-// Source names the record of another service's list that an entry was imported from, so that a newer file of that list
-// finds the entry again. It stays with the entry's owner.
+// SourceOffice is the Format of an office's own list. Its rows have no ids, so the source's ID is the name of the list.
+const SourceOffice = "office"
+
+// Source says what an entry was imported from, so that a newer file of that list finds the entry again. It stays with the
+// entry's owner.
 type Source struct {
-	// Format is "un", "ftm" or "nist". Within it, ID names one record.
+	// Format is "un", "ftm" or "nist", within which ID names one record, or SourceOffice.
 	Format string `json:"format" cbor:"1,keyasint"`
 	// List is the sanctions regime or dataset that the record is in, or "".
 	List string `json:"list,omitempty" cbor:"2,keyasint,omitempty"`
 	ID   string `json:"id" cbor:"3,keyasint"`
 }
+
+// IsPublic reports whether the source is another service's list.
+func (s Source) IsPublic() bool { return s.Format != "" && s.Format != SourceOffice }
 
 func (c *checker) source(s Source) {
 	given := s != Source{}

@@ -112,7 +112,7 @@ func (l *list) take(id watchlist.EntryID) *record {
 // newRecord describes an entry; spell gives the spelling of each word.
 func newRecord(e *watchlist.Entry, spell func(names.Raw) *spelling) *record {
 	r := &record{
-		id: e.ID, public: e.Source != watchlist.Source{},
+		id: e.ID, public: e.Source.IsPublic(),
 		hasFace: len(e.Faces) > 0, hasSex: e.Sex != "", hasParents: e.Parents != watchlist.Parents{}, hasDocument: len(e.Documents) > 0,
 	}
 	for _, b := range e.Births {

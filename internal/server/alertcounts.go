@@ -142,7 +142,7 @@ func (a *alertCounter) tally(ctx context.Context, unchangedSince int64) (api.Ale
 				continue
 			}
 			group := api.AlertGroup{
-				Owner: e.Origin, Public: e.Source.Format != "", Discreet: e.Action == watchlist.ActionDiscreetCheck,
+				Owner: e.Origin, Public: e.Source.IsPublic(), Discreet: e.Action == watchlist.ActionDiscreetCheck,
 				Unchanged: e.UpdatedAt <= unchangedSince,
 			}
 			t := census.Groups[group]

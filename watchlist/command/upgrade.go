@@ -131,8 +131,14 @@ const ExportsReader uint16 = 8
 
 // entryReader is the oldest reader version that knows the newest fields that an entry uses.
 func entryReader(e *watchlist.Entry) uint16 {
+	if e.Source.Format == watchlist.SourceOffice {
+		return ListsReader
+	}
 	return since(e.HasDetails() || e.AlertOverride != nil || e.Source != watchlist.Source{}, DetailsReader)
 }
+
+// ListsReader is the feature level from which an entry can belong to an office's list. Older nodes would take that for a public list.
+const ListsReader uint16 = 9
 
 // TermsReader is the reader version from which on the terms of an entry can change without the rest of it, and short
 // reasons are measured in characters, as the API does, and not in bytes.

@@ -26,6 +26,8 @@ type Person struct {
 	// Refusal says why the person can't be listed, or is nil.
 	Refusal  *cell.Error
 	Warnings []*cell.Error
+	// Doubts are reasons to ask before the person is listed: "relative", "not_target", "dead" and "listing_ended".
+	Doubts []*cell.Error
 
 	dates cell.Dates
 }

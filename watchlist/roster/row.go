@@ -36,9 +36,24 @@ type Row struct {
 	Problems []Problem
 	Warnings []Problem
 
+	// Headings are the texts above the row that may say who its person is.
+	Headings []Heading
+	// Remarks are the words that were taken out of the cells of an identity and fit no field, such as "(décédé)" behind a name.
+	Remarks []Text
+	// Doubts are reasons to ask before the person is listed: "struck_through", "two_persons" and "name_is_header".
+	Doubts []Problem
+
 	table *table
 	// mapped stands in for Cells in a row of ReadMapped.
 	mapped []Text
+}
+
+// Heading is a text that stands above some rows.
+type Heading struct {
+	// Kind is "sheet" for the sheet's name, "title" for a line above the headers, "subtitle" for a line between rows, and "header" for
+	// the header above the person's block or name.
+	Kind string
+	Text string
 }
 
 // Headers returns the headers above Cells.

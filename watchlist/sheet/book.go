@@ -74,6 +74,9 @@ type Row struct {
 	Cells    []string
 	Pictures [][]byte
 	Hidden   bool
+	// Struck has the indexes of the cells that are struck through. A cell that is struck whole keeps its text, and one that is struck
+	// in part has lost the struck words.
+	Struck []int
 	// Err is an Error when the cells may not stand in their columns.
 	Err error
 }
