@@ -45,7 +45,7 @@ var errTooWide = TooLargeError{fmt.Sprintf("the table has more than %d columns: 
 
 // Book is a file of tables.
 type Book struct {
-	// Format is "xlsx", "ods" or "csv". Only the last has an Encoding and a Separator.
+	// Format is "xlsx", "xls", "xml", "ods", "docx", "html" or "csv". Only the last has an Encoding and a Separator.
 	Format    string
 	Encoding  string
 	Separator rune
@@ -59,8 +59,9 @@ type Sheet struct {
 	Hidden bool
 	// Rows leaves out the empty ones.
 	Rows []Row
-	// LoosePictures counts the pictures that belong to no row.
+	// LoosePictures counts the pictures that no row got: they lie beside the rows, or can't be read as they are shown.
 	LoosePictures int
+	pictures      int
 	separator     rune
 }
 
@@ -77,12 +78,14 @@ type Row struct {
 	// Struck has the indexes of the cells that are struck through. A cell that is struck whole keeps its text, and one that is struck
 	// in part has lost the struck words.
 	Struck []int
+	// Notes has the comments on the row's cells and the text boxes over it. A row may hold nothing else.
+	Notes []string
 	// Err is an Error when the cells may not stand in their columns.
 	Err error
 }
 
 // IsWorkbook reports whether a file begins as a workbook does, and not as a text.
-func IsWorkbook(file []byte) bool { return begins(file, packed...) }
+func IsWorkbook(file []byte) bool { return begins(file, packed...) || isMarkup(file) }
 
 // Load reads a file. The error is an Error or a TooLargeError.
 func Load(file []byte, limits Limits) (*Book, error) {
@@ -90,7 +93,7 @@ func Load(file []byte, limits Limits) (*Book, error) {
 	case len(file) > MaxFileBytes:
 		return nil, TooLargeError{fmt.Sprintf("the file has more than %d MiB: split it, and keep photos in a folder", MaxFileBytes>>20)}
 	case bytes.HasPrefix(file, packed[1]):
-		return nil, Error{Line: 1, Detail: "this is an old Office file (.xls, .doc) or has a password: save it as .xlsx without a password"}
+		return loadXLS(file, limits)
 	case bytes.HasPrefix(file, []byte("%PDF")):
 		return nil, Error{Line: 1, Detail: "this is a PDF, whose tables can't be read for certain: " +
 			"ask for the spreadsheet it was made from"}
@@ -109,11 +112,13 @@ func Load(file []byte, limits Limits) (*Book, error) {
 	}
 	switch {
 	case has("xl/workbook.xml"):
-		return loadXLSX(file, archive, limits)
+		return loadXLSX(file, newParts(archive), limits)
+	case has("word/document.xml") || has("word/document2.xml"):
+		return loadDOCX(newParts(archive), limits)
 	case has("content.xml") && has("mimetype"):
 		return loadODS(archive, limits)
 	}
-	return nil, Error{Line: 1, Detail: "this archive or document is no workbook: give the list as .xlsx, .ods or CSV"}
+	return nil, Error{Line: 1, Detail: "this archive or document is no workbook: give the list as .xlsx, .ods, .docx or CSV"}
 }
 
 var errDamaged = Error{Line: 1, Detail: "the workbook is damaged or cut off: open it in a spreadsheet and save it again"}
@@ -123,7 +128,7 @@ func checkUnpackedSize(archive *zip.Reader, limits Limits) error {
 	var xml, pictures uint64
 	for _, f := range archive.File {
 		size := min(f.UncompressedSize64, 1<<40)
-		if strings.HasPrefix(f.Name, "xl/media/") || strings.HasPrefix(f.Name, "Pictures/") {
+		if strings.HasPrefix(f.Name, "xl/media/") || strings.HasPrefix(f.Name, "word/media/") || strings.HasPrefix(f.Name, "Pictures/") {
 			pictures += size
 		} else {
 			xml += size
@@ -139,8 +144,10 @@ func checkUnpackedSize(archive *zip.Reader, limits Limits) error {
 // budget counts the rows and cells of a workbook against the limits.
 type budget struct {
 	Limits
-	rows, cells int
+	rows, cells, merged int
 }
+
+func (l Limits) maxCells() int { return (l.Rows+spareRows)*cellsPerRow + 1<<16 }
 
 // addRow appends a row to a sheet unless it is empty.
 func (b *budget) addRow(s *Sheet, row Row) error {
@@ -148,12 +155,13 @@ func (b *budget) addRow(s *Sheet, row Row) error {
 	for len(row.Cells) > 0 && row.Cells[len(row.Cells)-1] == "" {
 		row.Cells = row.Cells[:len(row.Cells)-1]
 	}
-	if len(row.Cells)+len(row.Pictures) == 0 {
+	row.Struck = slices.DeleteFunc(row.Struck, func(column int) bool { return getItem(row.Cells, column) == "" })
+	if len(row.Cells)+len(row.Pictures)+len(row.Notes) == 0 {
 		return nil
 	}
 	b.rows, b.cells = b.rows+1, b.cells+len(row.Cells)
 	switch {
-	case len(row.Cells) > MaxColumns || b.cells > (b.Rows+spareRows)*cellsPerRow+1<<16:
+	case len(row.Cells) > MaxColumns || b.cells > b.maxCells():
 		return errTooWide
 	case b.rows > b.Rows+spareRows:
 		return b.tooManyRows()
@@ -198,7 +206,8 @@ func (s *Sheet) Open(wanted ...string) (t *Table, lacks []string) {
 			t, lacks = this, without
 		}
 		if len(lacks) == 0 {
-			t.rest = s.Fit(s.Rows[i+1:], len(row.Cells))
+			onlyNotes := func(r Row) bool { return len(r.Notes) > 0 && len(r.Cells)+len(r.Pictures) == 0 }
+			t.rest = s.Fit(slices.DeleteFunc(slices.Clone(s.Rows[i+1:]), onlyNotes), len(row.Cells))
 			break
 		}
 	}
@@ -211,17 +220,4 @@ func (s *Sheet) findRow(line int) *Row {
 		return &s.Rows[i]
 	}
 	return nil
-}
-
-// fillDown repeats a cell that is merged with those below it in each of their rows.
-func (s *Sheet) fillDown(column, top, bottom int) {
-	i, ok := slices.BinarySearchFunc(s.Rows, top, func(row Row, line int) int { return row.Line - line })
-	if !ok || column >= len(s.Rows[i].Cells) {
-		return
-	}
-	for j := i + 1; j < len(s.Rows) && s.Rows[j].Line <= bottom; j++ {
-		row := &s.Rows[j]
-		row.Cells = append(row.Cells, make([]string, max(0, column+1-len(row.Cells)))...)
-		row.Cells[column] = s.Rows[i].Cells[column]
-	}
 }

@@ -5,9 +5,9 @@ import (
 	"cmp"
 	"encoding/xml"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,10 +16,10 @@ import (
 
 // odsReader reads content.xml of an OpenDocument spreadsheet token by token.
 type odsReader struct {
-	archive  *zip.Reader
-	tokens   *xml.Decoder
-	budget   budget
-	pictures map[string][]byte
+	parts  *parts
+	tokens *xml.Decoder
+	budget budget
+	styles *odsStyles
 }
 
 // loadODS reads an OpenDocument spreadsheet.
@@ -32,17 +32,26 @@ func loadODS(archive *zip.Reader, limits Limits) (*Book, error) {
 		return nil, errDamaged
 	}
 	defer content.Close()
-	r := odsReader{archive: archive, tokens: xml.NewDecoder(content), budget: budget{Limits: limits}, pictures: map[string][]byte{}}
+	r := odsReader{parts: newParts(archive), budget: budget{Limits: limits}, styles: newODSStyles()}
+	r.parts.read("styles.xml", func(styles io.Reader) error {
+		r.tokens = xml.NewDecoder(styles)
+		if !errors.Is(r.visitChildren(func(e xml.StartElement) (bool, error) { r.styles.readElement(e); return false, nil }), io.EOF) {
+			return errDamaged
+		}
+		return nil
+	})
+	r.tokens = xml.NewDecoder(content)
 	book := &Book{Format: "ods"}
 	err = r.visitChildren(func(e xml.StartElement) (bool, error) {
 		if e.Name.Local != "table" {
+			r.styles.readElement(e)
 			return false, nil
 		}
 		s, err := r.readSheet(e)
 		book.Sheets = append(book.Sheets, s)
 		return true, err
 	})
-	if !errors.Is(err, io.EOF) {
+	if err = cmp.Or(r.parts.err, err); !errors.Is(err, io.EOF) {
 		return nil, cmp.Or(err, error(errDamaged))
 	}
 	return book, nil
@@ -78,12 +87,18 @@ func repeats(e xml.StartElement, name string) int {
 }
 
 func (r *odsReader) readSheet(table xml.StartElement) (Sheet, error) {
-	s := Sheet{Name: attribute(table, "name")}
+	s := Sheet{Name: attribute(table, "name"), Hidden: r.styles.hidden[attribute(table, "style-name")]}
 	line := 1
-	var merged [][3]int // column, first line, last line
+	var merged []merge
+	var columnStyles []string
 	err := r.visitChildren(func(e xml.StartElement) (bool, error) {
 		if e.Name.Local == "image" {
 			s.LoosePictures++
+		}
+		if e.Name.Local == "table-column" {
+			for range min(repeats(e, "number-columns-repeated"), MaxColumns-len(columnStyles)) {
+				columnStyles = append(columnStyles, attribute(e, "default-cell-style-name"))
+			}
 		}
 		if e.Name.Local != "table-row" {
 			return false, nil
@@ -91,75 +106,95 @@ func (r *odsReader) readSheet(table xml.StartElement) (Sheet, error) {
 		row := Row{Hidden: cmp.Or(attribute(e, "visibility"), "visible") != "visible"}
 		column := 0
 		err := r.visitChildren(func(c xml.StartElement) (bool, error) {
-			text, err := r.readCell(c, &row)
+			style := cmp.Or(attribute(c, "style-name"), attribute(e, "default-cell-style-name"), getItem(columnStyles, column))
+			value, err := r.readCell(c, style, &s, &row)
 			from := column
-			if column += repeats(c, "number-columns-repeated"); text == "" || err != nil {
+			if column += repeats(c, "number-columns-repeated"); value.text == "" || err != nil {
 				return true, err
 			}
-			if column > MaxColumns {
-				return true, errTooWide
+			for i := from; i < column; i++ {
+				if err := row.setCell(i, value); err != nil {
+					return true, err
+				}
 			}
-			row.Cells = append(append(row.Cells, make([]string, from-len(row.Cells))...), slices.Repeat([]string{text}, column-from)...)
 			if n := repeats(c, "number-rows-spanned"); n > 1 {
-				merged = append(merged, [3]int{from, line, line + n - 1})
+				merged = append(merged, merge{from, line, line + n - 1})
 			}
 			return true, nil
 		})
 		next := line + repeats(e, "number-rows-repeated")
-		if tidy(row.Cells) && len(row.Pictures) == 0 {
+		if tidy(row.Cells) && len(row.Pictures)+len(row.Notes) == 0 {
 			line = next
 		}
 		for ; err == nil && line < next; line++ {
-			row.Line, row.Cells = line, slices.Clone(row.Cells)
+			row.Line, row.Cells, row.Struck = line, slices.Clone(row.Cells), slices.Clone(row.Struck)
 			err = r.budget.addRow(&s, row)
 		}
 		return true, err
 	})
-	for _, m := range merged[:min(len(merged), 1<<14)] {
-		s.fillDown(m[0], m[1], m[2])
-	}
+	err = cmp.Or(err, r.budget.fillMerges(&s, merged))
 	return s, err
 }
 
-// readCell returns the text of a cell, and adds its pictures to the row.
-func (r *odsReader) readCell(cell xml.StartElement, row *Row) (string, error) {
-	var text strings.Builder
-	// Comments and drawings have paragraphs of their own. aside is the depth at which one of them began.
-	for depth, aside := 1, 0; depth > 0; {
-		token, err := r.tokens.Token()
-		if err != nil {
-			return "", errDamaged
-		}
-		switch t := token.(type) {
-		case xml.EndElement:
-			if depth--; depth < aside {
-				aside = 0
-			}
-		case xml.CharData:
-			if aside == 0 && depth > 1 {
-				text.Write(t)
-			}
-		case xml.StartElement:
-			switch depth++; {
-			case t.Name.Local == "image":
-				if err := r.addPicture(row, attribute(t, "href")); err != nil {
-					return "", err
-				}
-			case aside > 0:
-			case t.Name.Local == "p" || t.Name.Local == "line-break":
-				text.WriteByte('\n')
-			case t.Name.Local == "s" || t.Name.Local == "tab":
-				text.WriteByte(' ')
-			case depth == 2:
-				aside = depth
-			}
-		}
-	}
-	return odsValue(cell, strings.TrimSpace(text.String())), nil
+// odsScope is what holds for the text within an element of a cell.
+type odsScope struct {
+	// text is that of the cell, or that of its comments and drawings, which have paragraphs of their own.
+	text                *richText
+	inParagraph, struck bool
+	style               string
 }
 
+// readCell returns the value of a cell, and adds its pictures and comments to the row.
+func (r *odsReader) readCell(cell xml.StartElement, style string, s *Sheet, row *Row) (cellValue, error) {
+	var text, note richText
+	struck := r.styles.isStruck(style, false)
+	inGroup := false
+	for open := []odsScope{{text: &text, struck: struck}}; len(open) > 0; {
+		token, err := r.tokens.Token()
+		if err != nil || len(open) > maxDepth {
+			return cellValue{}, errDamaged
+		}
+		switch scope := open[len(open)-1]; t := token.(type) {
+		case xml.EndElement:
+			open = open[:len(open)-1]
+		case xml.CharData:
+			if scope.inParagraph {
+				scope.text.add(string(t), scope.struck)
+			}
+		case xml.StartElement:
+			switch name := t.Name.Local; {
+			case name == "image":
+				view := pictureView{part: attribute(t, "href")}
+				view.cut = r.styles.findMargins(scope.style, r.parts.readPicture(view))
+				if err := s.addPicture(row, r.parts.readPicture(view)); err != nil {
+					return cellValue{}, err
+				}
+			case name == "p" || name == "line-break":
+				scope.inParagraph = true
+				scope.text.add("\n", false)
+			case name == "s" || name == "tab":
+				scope.text.add(" ", false)
+			case len(open) == 1:
+				scope.text, inGroup = &note, inGroup || name == "g"
+			}
+			scope.style = attribute(t, "style-name")
+			scope.struck = r.styles.isStruck(scope.style, scope.struck)
+			open = append(open, scope)
+		}
+	}
+	if inGroup && len(row.Pictures) > 1 { // A group may reach over the rows of several persons.
+		s.LoosePictures, row.Pictures = s.LoosePictures+len(row.Pictures), nil
+	}
+	row.addNote(string(note.all))
+	shown := text.toValue()
+	return cellValue{odsValue(cell, shown.text, r.styles.showsMonthOnly(style)), shown.struck || struck}, nil
+}
+
+// monthAndYear matches a date that is shown without its day.
+var monthAndYear = regexp.MustCompile(`^(\d\d?|\pL+)[ ./-]+\d{4}$|^\d{4}[./-]\d\d?$`)
+
 // odsValue returns a date with the year first, a number in full, and anything else as the cell shows it.
-func odsValue(cell xml.StartElement, shown string) string {
+func odsValue(cell xml.StartElement, shown string, monthOnly bool) string {
 	if value := attribute(cell, "date-value"); len(value) >= len(time.DateOnly) {
 		t, err := time.Parse(time.DateOnly, value[:len(time.DateOnly)])
 		days := int(t.Sub(time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)).Hours() / 24)
@@ -170,6 +205,8 @@ func odsValue(cell xml.StartElement, shown string) string {
 			return ""
 		case days >= 1900 && days <= 2100: // a bare year, typed into a column of dates
 			return strconv.Itoa(days)
+		case monthOnly || monthAndYear.MatchString(shown):
+			return t.Format(dateLayouts["month"])
 		}
 		return t.Format(time.DateOnly)
 	}
@@ -183,23 +220,4 @@ func odsValue(cell xml.StartElement, shown string) string {
 		return strconv.FormatFloat(number, 'E', -1, 64)
 	}
 	return strconv.FormatFloat(number, 'f', -1, 64)
-}
-
-func (r *odsReader) addPicture(row *Row, name string) error {
-	if !strings.HasPrefix(name, "Pictures/") {
-		return nil
-	}
-	if r.pictures[name] == nil {
-		if len(r.pictures) == MaxPictures {
-			return TooLargeError{fmt.Sprintf("the workbook holds more than %d pictures: split it, "+
-				"or keep the photos in a folder", MaxPictures)}
-		}
-		picture, err := fs.ReadFile(r.archive, name)
-		if err != nil {
-			return errDamaged
-		}
-		r.pictures[name] = picture
-	}
-	row.Pictures = append(row.Pictures, r.pictures[name])
-	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/csv"
 	"errors"
 	"io"
+	"regexp"
 )
 
 // loadText reads a table of separated values.
@@ -13,10 +14,15 @@ func loadText(file []byte, limits Limits) (*Book, error) {
 	if err != nil {
 		return nil, err
 	}
-	if bytes.HasPrefix(bytes.TrimSpace(text), []byte("<")) {
-		return nil, Error{Line: 1, Detail: "this is a web page or XML, not a table: open it in a spreadsheet and save it as .xlsx"}
+	if isMarkup(text) && workbookTag.Match(text[:min(len(text), 4096)]) {
+		return loadXML2003(text, limits)
+	} else if isMarkup(text) {
+		return loadHTML(text, limits)
+	} else if bytes.HasPrefix(text, []byte("MIME-Version:")) {
+		return nil, Error{Line: 1, Detail: "this is a web archive or a mail, not a table: open it in a spreadsheet and save it as .xlsx"}
 	}
 	separator := findSeparator(text)
+	text = quoteFormulas(text, separator)
 	s := Sheet{separator: separator}
 	rows := reader(text, separator)
 	for {
@@ -45,6 +51,41 @@ func loadText(file []byte, limits Limits) (*Book, error) {
 	}
 }
 
+var workbookTag = regexp.MustCompile(`<(\w+:)?Workbook[\s>]`)
+
+// isMarkup reports whether a file begins as HTML and XML do, in UTF-8 or UTF-16.
+func isMarkup(file []byte) bool {
+	for _, c := range file {
+		if bytes.IndexByte([]byte("\xef\xbb\xbf\xfe\xff\x00 \t\r\n"), c) < 0 {
+			return c == '<'
+		}
+	}
+	return false
+}
+
+// quoteFormulas turns the cells that are written ="0123" into ordinary quoted ones.
+func quoteFormulas(text []byte, separator rune) []byte {
+	if !bytes.Contains(text, []byte(`="`)) {
+		return text
+	}
+	out := make([]byte, 0, len(text))
+	atStart, quotedCell, inQuotes := true, false, false
+	for i, c := range text {
+		if atStart && c == '=' && getItem(text, i+1) == '"' {
+			continue
+		}
+		if atStart {
+			quotedCell = c == '"'
+		}
+		if quotedCell && c == '"' {
+			inQuotes = !inQuotes
+		}
+		atStart = !inQuotes && (rune(c) == separator || c == '\n' || atStart && c == ' ')
+		out = append(out, c)
+	}
+	return out
+}
+
 // readBrokenRow reads a row with misplaced quotation marks. Those within a cell, as in Ousmane "Baye Zal", are text.
 func readBrokenRow(line []byte, separator rune, bad *csv.ParseError) Row {
 	if errors.Is(bad.Err, csv.ErrBareQuote) && bad.Line == bad.StartLine {
@@ -65,7 +106,7 @@ func findSeparator(text []byte) rune {
 	}
 	best, bestRows, bestWidth := ';', 0, 0
 	for _, separator := range "\t;|," {
-		rows, byWidth := reader(text[:min(len(text), 256<<10)], separator), map[int]int{}
+		rows, byWidth := reader(quoteFormulas(text[:min(len(text), 256<<10)], separator), separator), map[int]int{}
 		for range 200 {
 			cells, err := rows.Read()
 			if errors.Is(err, io.EOF) {

@@ -38,7 +38,7 @@ func Open(text []byte, comma rune, wanted ...string) (t *Table, lacks []string) 
 		if c == 0 {
 			continue
 		}
-		rows := reader(text, c)
+		rows := reader(quoteFormulas(text, c), c)
 		for range titles {
 			cells, err := rows.Read()
 			if errors.Is(err, io.EOF) {
@@ -74,10 +74,10 @@ func Headless(text []byte) *Table {
 	first, _, _ := bytes.Cut(bytes.TrimSpace(text), []byte("\n"))
 	for _, c := range ",;\t" {
 		if bytes.ContainsRune(first, c) {
-			return &Table{rows: reader(text, c), comma: c}
+			return &Table{rows: reader(quoteFormulas(text, c), c), comma: c}
 		}
 	}
-	return &Table{rows: reader(text, ','), comma: ','}
+	return &Table{rows: reader(quoteFormulas(text, ','), ','), comma: ','}
 }
 
 func reader(text []byte, comma rune) *csv.Reader {
@@ -214,6 +214,7 @@ func tidy(cells []string) (empty bool) {
 	for i, c := range cells {
 		c = strings.TrimFunc(strings.ReplaceAll(c, "\u00a0", " "+
 			""), func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) })
+		c = unwrapFormula(c)
 		cells[i] = c
 		empty = empty && c == ""
 	}

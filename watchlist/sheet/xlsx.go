@@ -1,29 +1,21 @@
 package sheet
 
 import (
-	"archive/zip"
 	"bytes"
 	"cmp"
-	"fmt"
 	"math"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
 )
 
-// maxParsedBytes is the size of the largest sheet of which merged cells are looked for, which takes the whole sheet into memory.
-const maxParsedBytes = 16 << 20
-
 // loadXLSX reads an Office Open XML workbook.
-func loadXLSX(file []byte, archive *zip.Reader, limits Limits) (book *Book, err error) {
-	found := xlsxFeatures{rounded: map[string]string{}}
-	for _, part := range archive.File {
-		if err := found.scan(part, limits); err != nil {
-			return nil, err
-		}
+func loadXLSX(file []byte, p *parts, limits Limits) (book *Book, err error) {
+	found, inCells := scanWorkbook(p, limits), readCellPictures(p)
+	if p.err != nil {
+		return nil, p.err
 	}
 	defer func() {
 		if recover() != nil { // excelize indexes by what the file says
@@ -38,20 +30,13 @@ func loadXLSX(file []byte, archive *zip.Reader, limits Limits) (book *Book, err 
 	defer f.Close()
 	markDateStyles(f)
 	properties, _ := f.GetWorkbookProps()
-	r := xlsxReader{file: f, budget: budget{Limits: limits}, rounded: found.rounded}
+	r := xlsxReader{file: f, budget: budget{Limits: limits}, rounded: found.rounded, parts: p, inCells: inCells}
 	r.from1904 = properties.Date1904 != nil && *properties.Date1904
 	book = &Book{Format: "xlsx"}
 	for _, name := range f.GetSheetList() {
 		visible, _ := f.GetSheetVisible(name)
 		s := Sheet{Name: name, Hidden: !visible}
-		err := r.readRows(&s)
-		if err == nil && found.merges && len(s.Rows) > 0 {
-			err = r.fillMergedCells(&s)
-		}
-		if err == nil && found.pictures && len(s.Rows) > 0 {
-			err = r.readPictures(&s)
-		}
-		if err != nil {
+		if err := r.readSheet(&s, cmp.Or(found.sheets[name], &scannedSheet{})); err != nil {
 			return nil, err
 		}
 		book.Sheets = append(book.Sheets, s)
@@ -78,12 +63,7 @@ func markDateStyles(f *excelize.File) {
 	if styles == nil || styles.CellXfs == nil {
 		return
 	}
-	codes := map[int]string{17: "my"}
-	for id := 14; id <= 81; id++ {
-		if id <= 16 || id == 22 || id >= 27 && id <= 31 || id == 36 || id >= 50 && id <= 58 || id >= 71 && id <= 74 || id == 81 {
-			codes[id] = "dmy" // the built-in formats of dates
-		}
-	}
+	codes := listDateFormats()
 	if styles.NumFmts != nil {
 		for _, custom := range styles.NumFmts.NumFmt {
 			codes[custom.NumFmtID] = custom.FormatCode
@@ -107,6 +87,17 @@ func markDateStyles(f *excelize.File) {
 	}
 }
 
+// listDateFormats returns codes for the built-in formats of dates, by their numbers.
+func listDateFormats() map[int]string {
+	codes := map[int]string{17: "my"}
+	for id := 14; id <= 81; id++ {
+		if id <= 16 || id == 22 || id >= 27 && id <= 31 || id == 36 || id >= 50 && id <= 58 || id >= 71 && id <= 74 || id == 81 {
+			codes[id] = "dmy"
+		}
+	}
+	return codes
+}
+
 // findDatePrecision returns the smallest part of a date that a number format shows, or "" if it shows no date.
 func findDatePrecision(code string) string {
 	code = strings.ToLower(literals.ReplaceAllString(code, ""))
@@ -127,9 +118,49 @@ type xlsxReader struct {
 	budget   budget
 	from1904 bool
 	rounded  map[string]string
+	parts    *parts
+	inCells  map[string]pictureView
 }
 
-func (r *xlsxReader) readRows(s *Sheet) error {
+func (r *xlsxReader) readSheet(s *Sheet, scanned *scannedSheet) error {
+	o := readOverlay(r.parts, scanned)
+	if err := r.readRows(s, scanned, o.notes); err != nil {
+		return err
+	}
+	if err := cmp.Or(r.budget.addRows(s, o.notes), r.budget.fillMerges(s, scanned.merges)); err != nil {
+		return err
+	}
+	for _, p := range o.pictures {
+		if row := s.findRow(p.line); row == nil || len(row.Cells) == 0 {
+			s.LoosePictures++
+		} else if err := s.addPicture(row, r.parts.readPicture(p.pictureView)); err != nil {
+			return err
+		}
+	}
+	return r.parts.err
+}
+
+// applyMarks strikes cells through, and puts the pictures in cells in the place of the errors that stand for them.
+func (r *xlsxReader) applyMarks(s *Sheet, row *Row, marks []markedCell) (err error) {
+	for _, m := range marks {
+		text := getItem(row.Cells, m.column)
+		if view, ok := r.inCells[m.picture]; m.picture != "" && (ok || atoi(m.picture) == 0) {
+			if text != "" {
+				row.Cells[m.column] = ""
+			}
+			err = s.addPicture(row, r.parts.readPicture(view))
+		} else if m.struck {
+			err = row.setCell(m.column, cellValue{cmp.Or(strings.ReplaceAll(m.text, "_x000D_", ""), text), true})
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readRows leaves in notes those below the last row.
+func (r *xlsxReader) readRows(s *Sheet, scanned *scannedSheet, notes rowsByLine) error {
 	rows, err := r.file.Rows(s.Name)
 	if err != nil {
 		return nil // a sheet that holds a chart has no rows
@@ -144,7 +175,15 @@ func (r *xlsxReader) readRows(s *Sheet) error {
 		for i, text := range cells {
 			cells[i] = cmp.Or(r.rounded[text], r.formatDate(text))
 		}
-		if err := r.budget.addRow(s, Row{Line: line, Cells: cells, Hidden: hidden}); err != nil {
+		row := Row{Line: line, Cells: cells, Hidden: hidden}
+		if noted := notes[line]; noted != nil {
+			row.Notes = noted.Notes
+			delete(notes, line)
+		}
+		if err := r.applyMarks(s, &row, scanned.marked[line]); err != nil {
+			return err
+		}
+		if err := r.budget.addRow(s, row); err != nil {
 			return err
 		}
 	}
@@ -161,59 +200,5 @@ func (r *xlsxReader) formatDate(text string) string {
 		return text
 	}
 	days, _ := strconv.ParseFloat(number, 64)
-	t, err := excelize.ExcelDateToTime(days, r.from1904)
-	switch {
-	case days == 0: // a formula that refers to an empty cell
-		return ""
-	case err != nil || t.Year() > 9999 || days >= 1900 && days <= 2100: // a bare year, or digits, typed into a column of dates
-		return strconv.FormatFloat(days, 'f', -1, 64)
-	}
-	return t.Format(dateLayouts[precision])
-}
-
-func (r *xlsxReader) fillMergedCells(s *Sheet) error {
-	merged, err := r.file.GetMergeCells(s.Name, true)
-	if err != nil {
-		return errDamaged
-	}
-	for _, m := range merged {
-		column, top, err := excelize.CellNameToCoordinates(m.GetStartAxis())
-		if _, bottom, err2 := excelize.CellNameToCoordinates(m.GetEndAxis()); err == nil && err2 == nil {
-			s.fillDown(column-1, top, bottom)
-		}
-	}
-	return nil
-}
-
-// readPictures gives each picture to the row that it begins in. One that begins in the lower half of a row has only
-// slipped over the border, and belongs to the next row.
-func (r *xlsxReader) readPictures(s *Sheet) error {
-	cells, err := r.file.GetPictureCells(s.Name)
-	if err != nil {
-		return errDamaged
-	}
-	if len(cells) > MaxPictures {
-		return TooLargeError{fmt.Sprintf("a sheet holds more than %d pictures: split it, or keep the photos in a folder", MaxPictures)}
-	}
-	slices.Sort(cells)
-	for _, name := range slices.Compact(cells) {
-		pictures, err := r.file.GetPictures(s.Name, name)
-		_, line, _ := excelize.CellNameToCoordinates(name)
-		points, err2 := r.file.GetRowHeight(s.Name, line)
-		if err != nil || err2 != nil {
-			return errDamaged
-		}
-		for _, p := range pictures {
-			row := s.findRow(line)
-			if pixels := points * 96 / 72; p.Format != nil && float64(p.Format.OffsetY) > pixels/2 {
-				row = s.findRow(line + 1)
-			}
-			if row == nil {
-				s.LoosePictures++
-			} else {
-				row.Pictures = append(row.Pictures, p.File)
-			}
-		}
-	}
-	return nil
+	return formatDays(days, precision, r.from1904)
 }

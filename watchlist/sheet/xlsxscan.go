@@ -1,46 +1,103 @@
 package sheet
 
 import (
-	"archive/zip"
 	"cmp"
 	"encoding/xml"
 	"errors"
 	"io"
 	"strconv"
 	"strings"
+
+	"github.com/xuri/excelize/v2"
 )
 
-// xlsxFeatures is what a first pass over a workbook finds.
+// xlsxFeatures is what a first pass over a workbook finds: all that excelize does not tell, or only with a whole sheet in memory.
 type xlsxFeatures struct {
-	merges, pictures bool
-	filledRows       int
+	limits     Limits
+	filledRows int
 	// rounded maps the numbers with more digits than a spreadsheet keeps to their form with an exponent, which tells the
 	// reader of document numbers that digits are lost.
-	rounded map[string]string
+	rounded      map[string]string
+	struckStyles []bool
+	// richStrings has the shared strings with runs, as they read in a plain cell and in a struck one.
+	richStrings map[int][2]cellValue
+	sheets      map[string]*scannedSheet
+}
+
+// scannedSheet is a sheet as the first pass sees it.
+type scannedSheet struct {
+	part   string
+	merges []merge
+	// marked has, by line, the cells that are struck or may hold a picture.
+	marked map[int][]markedCell
+	// heights has the heights of rows in points by line, and the default under 0.
+	heights map[int]float64
+}
+
+// markedCell is a cell that is struck or may hold a picture. Its value has a text only if that replaces the one of excelize.
+type markedCell struct {
+	cellValue
+	column int
+	// picture is a key for the result of readCellPictures.
+	picture string
 }
 
 // scannedCell is a cell as the first pass sees it.
 type scannedCell struct {
-	kind    string
-	formula bool
-	value   string
+	markedCell
+	kind      string
+	formula   bool
+	value     string
+	runs      richText
+	runStruck bool
 }
 
-// scan checks a part of a workbook before excelize reads it: excelize ends a sheet without an error where its XML
-// breaks, and takes a formula without a stored result for an empty cell.
-func (found *xlsxFeatures) scan(part *zip.File, limits Limits) error {
-	found.pictures = found.pictures || strings.HasPrefix(part.Name, "xl/media/")
-	if !strings.HasPrefix(part.Name, "xl/worksheets/") || !strings.HasSuffix(part.Name, ".xml") {
+// scanWorkbook makes the first pass. An error is left in p.
+func scanWorkbook(p *parts, limits Limits) *xlsxFeatures {
+	found := &xlsxFeatures{
+		limits: limits, rounded: map[string]string{}, richStrings: map[int][2]cellValue{}, sheets: map[string]*scannedSheet{},
+	}
+	styles := p.parse("xl/styles.xml")
+	var struckFonts []bool
+	for _, font := range styles.findChild("fonts").findAll("font") {
+		struckFonts = append(struckFonts, font.findChild("strike").isOn())
+	}
+	for _, style := range styles.findChild("cellXfs").findAll("xf") {
+		found.struckStyles = append(found.struckStyles, getItem(struckFonts, atoi(style.get("fontId"))))
+	}
+	index := 0
+	p.visit("xl/sharedStrings.xml", func(item *node) error {
+		if item.findChild("r") != nil {
+			found.richStrings[index] = [2]cellValue{readRuns(item, false), readRuns(item, true)}
+		}
+		index++
 		return nil
+	}, "si")
+	l := p.readLinks("xl/workbook.xml")
+	for _, entry := range p.parse("xl/workbook.xml").findAll("sheet") {
+		s := &scannedSheet{part: l.byID[entry.get("id")], marked: map[int][]markedCell{}, heights: map[int]float64{}}
+		found.sheets[entry.get("name")] = s
+		p.read(s.part, func(content io.Reader) error { return found.scan(content, s) })
 	}
-	content, err := part.Open()
-	if err != nil {
-		return errDamaged
+	return found
+}
+
+// readRuns reads a shared string. A run without properties of its own looks like the cell.
+func readRuns(item *node, cellStruck bool) cellValue {
+	var text richText
+	text.add(item.findChild("t").readText(), cellStruck)
+	for _, run := range item.findAll("r") {
+		text.add(run.findChild("t").readText(), run.findChild("rPr", "strike").isOn() || cellStruck && run.findChild("rPr") == nil)
 	}
-	defer content.Close()
+	return text.toValue()
+}
+
+// scan checks a sheet before excelize reads it: excelize ends a sheet without an error where its XML
+// breaks, and takes a formula without a stored result for an empty cell.
+func (found *xlsxFeatures) scan(content io.Reader, s *scannedSheet) error {
 	var c scannedCell
-	depth, line, counted, element := 0, 0, 0, ""
-	for tokens := xml.NewDecoder(content); found.filledRows <= limits.Rows+spareRows; {
+	depth, line, column, counted, element, rowStyle := 0, 0, 0, 0, "", ""
+	for tokens := xml.NewDecoder(content); found.filledRows <= found.limits.Rows+spareRows; {
 		token, err := tokens.RawToken()
 		if errors.Is(err, io.EOF) && depth == 0 {
 			return nil
@@ -50,19 +107,28 @@ func (found *xlsxFeatures) scan(part *zip.File, limits Limits) error {
 		switch t := token.(type) {
 		case xml.StartElement:
 			switch depth, element = depth+1, t.Name.Local; element {
+			case "sheetFormatPr":
+				s.setHeight(0, attribute(t, "defaultRowHeight"))
 			case "row":
-				line = cmp.Or(atoi(attribute(t, "r")), line+1)
+				line, column, rowStyle = cmp.Or(atoi(attribute(t, "r")), line+1), 0, attribute(t, "s")
+				s.setHeight(line, attribute(t, "ht"))
 			case "c":
+				named, _ := excelize.ColumnNameToNumber(strings.TrimRight(attribute(t, "r"), "0123456789"))
+				column = cmp.Or(max(named, 0), column+1)
 				c = scannedCell{kind: cmp.Or(attribute(t, "t"), "n")}
+				c.column, c.picture = column-1, attribute(t, "vm")
+				c.struck = getItem(found.struckStyles, atoi(cmp.Or(attribute(t, "s"), rowStyle, "0")))
+			case "is", "r":
+				c.runStruck = c.struck
+			case "rPr", "strike":
+				c.runStruck = element == "strike" && (&node{attributes: t.Attr}).isOn()
 			case "mergeCell":
-				found.merges = found.merges || part.UncompressedSize64 <= maxParsedBytes
+				s.addMerge(attribute(t, "ref"))
 			case "f":
 				c.formula = true
 			}
 		case xml.CharData:
-			if element == "v" || element == "t" {
-				c.value = string(t)
-			}
+			c.addText(element, string(t))
 		case xml.EndElement:
 			if depth, element = depth-1, ""; t.Name.Local != "c" {
 				continue
@@ -70,12 +136,62 @@ func (found *xlsxFeatures) scan(part *zip.File, limits Limits) error {
 			if c.value != "" && counted != line {
 				found.filledRows, counted = found.filledRows+1, line
 			}
-			if !found.checkCell(c) {
-				return Error{Line: line, Detail: "a formula was saved without its result: open the file in a spreadsheet and save it again"}
+			if !found.checkCell(c) && c.picture == "" {
+				return Error{Line: line, Detail: noResult}
+			}
+			if mark := found.markCell(&c); mark.struck && c.value != "" || mark.picture != "" {
+				if s.marked[line] = append(s.marked[line], mark); len(s.marked[line]) > MaxColumns {
+					return errTooWide
+				}
 			}
 		}
 	}
-	return limits.tooManyRows()
+	return found.limits.tooManyRows()
+}
+
+const noResult = "a formula was saved without its result: open the file in a spreadsheet and save it again"
+
+func (c *scannedCell) addText(element, text string) {
+	switch element {
+	case "t":
+		c.runs.add(text, c.runStruck)
+		c.value = text
+	case "v":
+		c.value = text
+	case "f":
+		if _, arguments, ok := strings.Cut(text, `DISPIMG("`); ok {
+			c.picture, _, _ = strings.Cut(arguments, `"`)
+		}
+	}
+}
+
+func (found *xlsxFeatures) markCell(c *scannedCell) markedCell {
+	mark := c.markedCell
+	if len(c.runs.all) > 0 {
+		mark.cellValue = c.runs.toValue()
+	} else if c.kind == "s" {
+		if values, ok := found.richStrings[atoi(c.value)]; ok && c.struck {
+			mark.cellValue = values[1]
+		} else if ok {
+			mark.cellValue = values[0]
+		}
+	}
+	mark.struck = mark.struck || c.struck // Some programs show the cell's style over that of its runs.
+	return mark
+}
+
+func (s *scannedSheet) setHeight(line int, points string) {
+	if points != "" && line >= 0 && line <= excelize.TotalRows {
+		s.heights[line], _ = strconv.ParseFloat(points, 64)
+	}
+}
+
+func (s *scannedSheet) addMerge(area string) {
+	from, to, _ := strings.Cut(area, ":")
+	column, top, err := excelize.CellNameToCoordinates(from)
+	if _, bottom, err2 := excelize.CellNameToCoordinates(to); err == nil && err2 == nil && bottom > top {
+		s.merges = append(s.merges, merge{column - 1, top, bottom})
+	}
 }
 
 // checkCell notes a rounded number. It returns false for a formula without a result; one that gives text may be empty.
