@@ -58,6 +58,8 @@ func Read(file []byte, opt Options) (*File, error) {
 		read = readInterpolXML
 	case bytes.HasPrefix(start, []byte("{")) && (has(`"schema"`, `"properties"`) || has(`"op"`, `"entity"`)):
 		read = readFollowTheMoney
+	case !bytes.HasPrefix(start, []byte("{")) && isOFAC(start):
+		return nil, errOFAC
 	default:
 		return nil, nil
 	}

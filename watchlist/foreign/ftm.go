@@ -1,96 +1,53 @@
 package foreign
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"slices"
 	"strings"
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/sheet"
 )
 
-// entity is a FollowTheMoney entity, or with Op a line of a delta.
-type entity struct {
-	ID         string
-	Caption    string
-	Schema     string
-	Properties map[string][]json.RawMessage
-	Datasets   []string
-	Referents  []string
-
-	Op     string
-	Entity *entity
-}
-
-// texts returns the values of properties that are texts. Others are nested entities.
-func (e *entity) texts(properties ...string) (texts []string) {
-	for _, property := range properties {
-		for _, value := range e.Properties[property] {
-			var text string
-			if json.Unmarshal(value, &text) == nil {
-				texts = append(texts, text)
-			}
-		}
-	}
-	return texts
-}
-
-// first returns the first value of a property, or "".
-func (e *entity) first(property string) string { return cmp.Or(e.texts(property)...) }
-
-// readFollowTheMoney reads entities, one a line. Passports are lines of their own that name their holder, before or after it.
+// readFollowTheMoney reads entities, one a line. Passports and sanctions are lines of their own, before or after their person.
 func readFollowTheMoney(text []byte, opt *Options) (*File, error) {
 	f := &File{Format: FollowTheMoney}
-	byID := map[string]*Person{}
-	var documents []*entity
-	line, isDelta := 0, false
-	for raw := range bytes.Lines(text) {
-		if line++; len(bytes.TrimSpace(raw)) == 0 {
+	g, err := readGraph(text, f)
+	if err != nil {
+		return nil, err
+	}
+	hasSigns := slices.ContainsFunc(g.ordered, (*entity).hasSignOfListing)
+	deleted := map[string]bool{}
+	for _, id := range f.Deleted {
+		deleted[id] = true
+	}
+	isNews := func(link *entity) bool {
+		return link.isDocument() || link.Schema == "Sanction" && link.hasEnded(opt.Today)
+	}
+	for _, e := range g.ordered {
+		isAbsent := g.isDelta && e.Schema == "" && !deleted[e.ID] && slices.ContainsFunc(e.links, isNews)
+		if e.Schema != "Person" && !isAbsent {
 			continue
 		}
-		e := new(entity)
-		err := json.Unmarshal(raw, e)
-		op := e.Op
-		if isDelta = isDelta || op != ""; op != "" {
-			e = e.Entity
+		if e.line == 0 { // A person who is only nested in another is judged, so that the facts name no victim.
+			e.person = &Person{}
+		} else if e.person, err = f.newPerson(e.line, e.ID, opt); err != nil {
+			return nil, err
 		}
-		if err != nil || e == nil || e.ID == "" {
-			return nil, sheet.Error{Line: line, Detail: "this is no FollowTheMoney entity: " +
-				"the file has one JSON object with an id on each line"}
-		}
-		switch {
-		case op == "DEL":
-			f.Deleted = append(f.Deleted, e.ID)
-		case e.Schema == "Person":
-			if byID[e.ID] == nil { // an entity may come in several fragments
-				if byID[e.ID], err = f.newPerson(line, e.ID, opt); err != nil {
-					return nil, err
-				}
-			}
-			readPersonEntity(byID[e.ID], e)
-		case e.Schema == "Passport" || e.Schema == "Identification":
-			documents = append(documents, e)
-			fallthrough
-		default:
-			f.Others++
-		}
-		for _, list := range e.Datasets {
-			if !slices.Contains(f.Lists, list) {
-				f.Lists = append(f.Lists, list)
-			}
+		e.person.Partial = g.isDelta
+		readPersonEntity(e.person, e)
+		if isAbsent {
+			judgeSanctions(e.person, e)
+		} else {
+			judgeEntity(e.person, e, hasSigns)
 		}
 	}
-	for _, document := range documents {
-		for _, holder := range document.texts("holder") {
-			if p := byID[holder]; p != nil {
-				readDocumentEntity(p, document)
-			}
+	for _, e := range g.ordered {
+		if e.Schema == "Person" {
+			g.addFacts(e.person, e)
 		}
 	}
-	if isDelta {
+	if g.isDelta {
 		f.Lists = nil
 	}
 	return f, nil
@@ -101,14 +58,12 @@ func readPersonEntity(p *Person, e *entity) {
 	if len(e.Datasets) > 0 {
 		p.List = slices.Min(e.Datasets)
 	}
-	if e.Caption != e.Schema { // an entity without a name is captioned by its schema
-		p.addAliases(e.Caption, watchlist.NameAlias)
-	}
-	for _, name := range e.texts("name", "alias", "previousName") {
+	for _, name := range append([]string{e.Caption}, e.texts("name")...) {
 		p.addAliases(name, watchlist.NameAlias)
 	}
-	if len(p.Entry.Names) == 0 {
-		p.addName(watchlist.Name{Surname: e.first("lastName"), Given: e.first("firstName")})
+	readNameParts(p, e)
+	for _, name := range e.texts("alias", "previousName") {
+		p.addAliases(name, watchlist.NameAlias)
 	}
 	for _, name := range e.texts("weakAlias") {
 		p.addAliases(name, watchlist.NameWeak)
@@ -133,11 +88,42 @@ func readPersonEntity(p *Person, e *entity) {
 	for _, number := range e.texts("idNumber") {
 		p.addDocuments(number, watchlist.Document{Type: "other"})
 	}
-	for _, nested := range e.Properties["identification"] {
-		if document := new(entity); json.Unmarshal(nested, document) == nil {
-			readDocumentEntity(p, document)
+	for _, link := range e.links {
+		if link.isDocument() {
+			readDocumentEntity(p, link)
 		}
 	}
+}
+
+// readNameParts tells the names so far which of their words are the surname. Parts that make another name are added as one.
+func readNameParts(p *Person, e *entity) {
+	for i := range p.Entry.Names {
+		n := &p.Entry.Names[i]
+		words := strings.Fields(strings.ReplaceAll(n.Full, ",", " "))
+		for _, surname := range e.texts("lastName") {
+			count := len(strings.Fields(surname))
+			if count >= len(words) || len(surname) <= len(n.Surname) {
+				continue
+			}
+			for _, at := range []int{0, len(words) - count} {
+				if part := strings.Join(words[at:at+count], " "); joinWords(part) == joinWords(surname) {
+					n.Surname, n.Given = part, strings.Join(slices.Concat(words[:at], words[at+count:]), " ")
+				}
+			}
+		}
+	}
+	// Several values of the parts are not paired, so they might make the name of somebody else.
+	first, last := e.first("firstName"), e.first("lastName")
+	isPair := first != "" && last != "" && len(e.texts("firstName", "lastName")) == 2
+	if len(p.Entry.Names) == 0 || isPair && !(p.hasNamePart(first) && p.hasNamePart(last)) {
+		given := strings.Join([]string{first, e.first("secondName"), e.first("middleName")}, " ")
+		p.addName(watchlist.Name{Kind: watchlist.NameAlias, Surname: last, Given: given})
+	}
+}
+
+func (p *Person) hasNamePart(part string) bool {
+	part = " " + joinWords(part) + " "
+	return slices.ContainsFunc(p.Entry.Names, func(n watchlist.Name) bool { return strings.Contains(" "+joinWords(n.Full)+" ", part) })
 }
 
 // readAlpha2 returns the codes that mean something else when people type them, in a form that does not.
@@ -145,13 +131,22 @@ func readAlpha2(code string) string {
 	return cmp.Or(map[string]string{"gb": "GBR", "na": "NAM", "nc": "NCL", "nr": "NRU"}[code], code)
 }
 
-func readDocumentEntity(p *Person, e *entity) {
+// describeDocument returns a document without its number.
+func describeDocument(e *entity) watchlist.Document {
 	d := watchlist.Document{Type: cmp.Or(cell.FindDocumentType(e.first("type")), "other")}
 	if e.Schema == "Passport" {
 		d.Type = "passport"
 	}
 	d.Issuer, _ = cell.Country(readAlpha2(e.first("country")))
 	d.Expiry, _ = watchlist.ParsePartialDate(e.first("endDate"))
+	if status := e.first("summary"); slices.Contains([]string{"lost", "stolen", "cancelled", "forged"}, status) {
+		d.Status = watchlist.DocumentStatus(status)
+	}
+	return d
+}
+
+func readDocumentEntity(p *Person, e *entity) {
+	d := describeDocument(e)
 	for _, number := range e.texts("number", "passportNumber") {
 		p.addDocuments(number, d)
 	}

@@ -3,6 +3,7 @@ package foreign
 import (
 	"cmp"
 	"encoding/base64"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -32,6 +33,8 @@ func readInterpolXML(text []byte, opt *Options) (*File, error) {
 		codes = append(codes, code.readText())
 	}
 	p.setOffence(codes, description.get("OffenceDescriptionText"), description.get("ExpirationDate"))
+	p.judgeTransaction(root.get("TransactionCategoryCode"), description.join("; ", "CivilDescriptionCode", "CivilDescriptionText"))
+	keepOtherElements(p, description)
 	for _, record := range root.findAll("PackageFacialAndSMTImageRecord") {
 		if record.get("ImageCategoryCode") != "FACE" { // scars and tattoos share the type
 			continue
@@ -72,4 +75,33 @@ func readSubject(p *Person, subject *element) {
 		return tidy(e.join(" ", "PersonGivenName", "PersonMiddleName") + " " + cmp.Or(e.get("PersonSurName"), e.get("PersonMaidenName")))
 	}
 	p.Entry.Parents = watchlist.Parents{Father: parent("PersonFather"), Mother: parent("PersonMother")}
+}
+
+// interpolRead names the elements that are read into fields, or that only describe the record.
+var interpolRead = strings.Fields("RecordCategoryCode ImageReferenceIdentification RecordCreationDate RecordLastUpdateDate " +
+	"TransactionMetadata NationalPersonIdentifier ExpirationDate OffenceDescriptionCode OffenceDescriptionText RecordCivil PersonName " +
+	"PersonAliases PersonBirthDate PersonBirthDateRange PersonCitizenshipISO3166Alpha3Code PersonSexCode PersonFather PersonMother")
+
+var sensitiveElement = regexp.MustCompile(`Race|Ethnic|Religio|Politic`)
+
+// keepOtherElements keeps among the facts the elements of a description that no field takes.
+func keepOtherElements(p *Person, group *element) {
+	if group == nil {
+		return
+	}
+	for _, e := range group.children {
+		switch {
+		case slices.Contains(interpolRead, e.name):
+		case sensitiveElement.MatchString(e.name):
+			p.Warnings = append(p.Warnings, warnSensitive)
+		case len(e.children) > 0 && (strings.HasPrefix(e.name, "Record") || strings.HasSuffix(e.name, "DescriptiveDetail")):
+			keepOtherElements(p, e)
+		default:
+			p.addNamedFact(e.name, e.readText())
+			p.judgeRemark(e.readText())
+			if strings.Contains(e.name, "Death") && e.readText() != "" {
+				p.addDoubt(doubtDead)
+			}
+		}
+	}
 }

@@ -3,7 +3,9 @@ package foreign
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,9 +19,12 @@ import (
 var interpolFields = map[int]string{
 	7: "case_reference", 10: "id", 21: "offence_code", 30: "name", 34: "alias", 35: "birth", 36: "birth_range", 37: "birth_place",
 	38: "nationality", 39: "sex", 54: "offence", 75: "father", 76: "mother", 92: "expires_at",
+	95: "civil_code", 96: "civil",
 }
 
-var warnDomain = &cell.Error{Code: "nist_domain", Detail: "field 1.013 names another numbering than INTERPOL's, so only the Type-2 " +
+var interpolDomain = regexp.MustCompile(`(?i)^\s*INT(ERPOL|-?I)?([^a-z]|$)`)
+
+var warnDomain = &cell.Error{Code: "nist_domain", Detail: "field 1.013 does not name INTERPOL's numbering, so only the Type-2 " +
 	"fields that were given as columns are read, such as 2.018=name"}
 
 // readNIST reads ANSI/NIST-ITL transactions in the traditional encoding. Each describes one person.
@@ -39,7 +44,8 @@ func readNIST(file []byte, opt *Options) (*File, error) {
 			return nil, err
 		}
 		meanings := maps.Clone(interpolFields)
-		if domain := strings.ToUpper(string(records[0].fields[13])); domain != "" && !strings.HasPrefix(domain, "INT") {
+		isInterpol := interpolDomain.Match(records[0].fields[13])
+		if !isInterpol {
 			// A migrant is refused even so: no other numbering has reason to write this code into that field.
 			meanings, p.Warnings = map[int]string{21: "offence_code"}, append(p.Warnings, warnDomain)
 		}
@@ -48,11 +54,16 @@ func readNIST(file []byte, opt *Options) (*File, error) {
 		for _, r := range records {
 			if r.kind == 2 {
 				collectValues(values, r, meanings)
+				if isInterpol { // An unknown numbering may hold what is never stored, such as a race.
+					keepOtherFields(p, r, meanings)
+				}
 			} else if r.kind == 10 && string(r.fields[3]) == "FACE" { // scars and tattoos share the type
 				p.Pictures = append(p.Pictures, r.fields[imageField])
 			}
 		}
 		readDescription(p, values)
+		p.judgeTransaction(string(bytes.ToValidUTF8(records[0].fields[4], nil)),
+			strings.Join(slices.Concat(values["civil_code"], values["civil"]), "; "))
 	}
 	return f, nil
 }
@@ -78,6 +89,16 @@ func collectValues(values map[string][]string, r nistRecord, meanings map[int]st
 		if meaning := meanings[number]; err == nil && meaning != "" {
 			subfields := strings.Split(strings.ReplaceAll(string(text), itemSeparator, "/"), subfieldSeparator)
 			values[meaning] = append(values[meaning], subfields...)
+		}
+	}
+}
+
+// keepOtherFields keeps the fields without a meaning among the facts. Those up to 2.005 describe the record itself.
+func keepOtherFields(p *Person, r nistRecord, meanings map[int]string) {
+	for _, number := range slices.Sorted(maps.Keys(r.fields)) {
+		if text, _, err := sheet.Decode(r.fields[number]); err == nil && number > 5 && meanings[number] == "" {
+			p.addNamedFact(fmt.Sprintf("field 2.%03d", number), string(text))
+			p.judgeRemark(string(text))
 		}
 	}
 }

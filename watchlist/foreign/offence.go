@@ -34,8 +34,15 @@ func (p *Person) setOffence(codes []string, description, expiry string) {
 		p.Entry.Category = cmp.Or(p.Entry.Category, offenceCategories[code])
 	}
 	p.Entry.Offence = tidy(description)
+	p.addNamedFact("offence code", strings.Join(codes, ", "))
+	p.judgeRemark(description)
 	if d, err := p.dates.Read(expiry); err == nil && d.Day > 0 {
 		p.Entry.ExpiresAt = time.Date(d.Year, time.Month(d.Month), d.Day, 23, 59, 59, 0, time.UTC).UnixMilli()
+		if p.Entry.ExpiresAt < p.dates.Today.UnixMilli() {
+			p.addDoubt(doubtEnded)
+		}
+	} else if !cell.Empty(expiry) {
+		p.setAside("expiry", expiry)
 	}
 }
 
@@ -43,5 +50,25 @@ func (p *Person) setOffence(codes []string, description, expiry string) {
 func (p *Person) requirePerson() {
 	if len(p.Entry.Names)+len(p.Pictures) == 0 {
 		p.Refusal = cmp.Or(p.Refusal, errNoPerson)
+	}
+}
+
+// judgeTransaction doubts every type of transaction that is not known to be about a suspect, and a record that was taken for a
+// civil reason. The lists of types, INTERPOL's and the FBI's, are model-written.
+func (p *Person) judgeTransaction(kind, civil string) {
+	switch strings.ToUpper(tidy(kind)) {
+	case "", "CPS", "ATP", "SUP", "CAR", "CNA":
+	case "DEK", "DEU":
+		p.addDoubt(doubtDead)
+	case "DFP":
+		p.addDoubt(doubtEnded)
+	default:
+		p.addDoubt(doubtNotTarget)
+	}
+	p.addNamedFact("type of transaction", kind)
+	if civil != "" {
+		p.addDoubt(doubtNotTarget)
+		p.addNamedFact("civil record", civil)
+		p.judgeRemark(civil)
 	}
 }

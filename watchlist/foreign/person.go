@@ -28,22 +28,37 @@ type Person struct {
 	Warnings []*cell.Error
 	// Doubts are reasons to ask before the person is listed: "relative", "not_target", "dead" and "listing_ended".
 	Doubts []*cell.Error
+	// Partial marks a person of a delta, which may lack documents and sanctions that have not changed. If only those have changed,
+	// the person has no name, and nothing but the ID, the documents and the doubts.
+	Partial bool
 
 	dates cell.Dates
 }
 
 func tidy(text string) string { return strings.Join(strings.Fields(text), " ") }
 
+var warnFactsCut = &cell.Error{Code: "value_set_aside", Detail: "facts: the source says more than they have room for, so the end is cut"}
+
 // addFact appends a line to the facts, as far as they have room.
 func (p *Person) addFact(text string) {
-	if text = tidy(text); text == "" {
+	// Sources have direction marks and control characters, which an entry does not take.
+	isBreak := func(r rune) bool { return unicode.IsSpace(r) || unicode.In(r, unicode.Cc, unicode.Bidi_Control) }
+	if text = strings.Join(strings.FieldsFunc(text, isBreak), " "); text == "" || slices.Contains(p.Warnings, warnFactsCut) {
 		return
 	}
 	facts := []rune(strings.TrimSpace(p.Entry.Facts + "\n" + text))
 	if len(facts) > watchlist.MaxText {
 		facts = append(facts[:watchlist.MaxText-1], '…')
+		p.Warnings = append(p.Warnings, warnFactsCut)
 	}
 	p.Entry.Facts = string(facts)
+}
+
+// addNamedFact appends a value under its label, unless it is empty.
+func (p *Person) addNamedFact(label, value string) {
+	if !cell.Empty(value) {
+		p.addFact(label + ": " + value)
+	}
 }
 
 // setAside keeps among the facts a value that the entry's own field can't take, and warns of it.

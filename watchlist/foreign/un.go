@@ -26,6 +26,7 @@ func readUN(text []byte, opt *Options) (*File, error) {
 			f.Lists = append(f.Lists, p.List)
 		}
 		readIndividual(p, individual)
+		readRemarks(p, individual)
 	}
 	return f, nil
 }
@@ -68,5 +69,30 @@ func readIndividual(p *Person, in *element) {
 		// An issuer that is not understood is left open, and the number is then found with any issuer.
 		d.Issuer, _ = cell.Country(cmp.Or(document.get("ISSUING_COUNTRY"), document.get("COUNTRY_OF_ISSUE")))
 		p.addDocuments(document.get("NUMBER"), d)
+	}
+}
+
+// unRead names the elements of an individual that readIndividual reads whole, or that only describe the record.
+var unRead = strings.Fields("DATAID VERSIONNUM REFERENCE_NUMBER LIST_TYPE LAST_DAY_UPDATED SORT_KEY SORT_KEY_LAST_MOD COMMENTS1 " +
+	"FIRST_NAME SECOND_NAME THIRD_NAME FOURTH_NAME NAME_ORIGINAL_SCRIPT GENDER NATIONALITY")
+
+// readRemarks sets the doubts, and keeps among the facts what readIndividual has left.
+func readRemarks(p *Person, in *element) {
+	p.judgeRemark(in.get("COMMENTS1"))
+	for _, e := range in.children {
+		label, text := joinWords(strings.TrimPrefix(e.name, "INDIVIDUAL_")), e.readText()
+		switch {
+		case text == "" || slices.Contains(unRead, e.name):
+		case e.name == "INDIVIDUAL_ALIAS" || e.name == "INDIVIDUAL_DOCUMENT" || e.name == "INDIVIDUAL_PLACE_OF_BIRTH":
+			p.addNamedFact(tidy(label+" "+e.join(" ", "ALIAS_NAME", "NUMBER")),
+				e.join(", ", "TYPE_OF_DOCUMENT2", "DATE_OF_ISSUE", "CITY_OF_ISSUE", "CITY_OF_BIRTH", "COUNTRY_OF_BIRTH", "STREET", "NOTE"))
+		case e.name == "INDIVIDUAL_DATE_OF_BIRTH":
+			if e.join("", "DATE", "YEAR", "FROM_YEAR") != "" {
+				p.addNamedFact(label, e.get("NOTE"))
+			}
+		default:
+			p.addNamedFact(label, text)
+			p.judgeRemark(label + ": " + text) // The label may say it, as DELISTED_ON does.
+		}
 	}
 }
