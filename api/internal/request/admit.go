@@ -84,6 +84,7 @@ func (pl *Pipeline) admit(next echo.HandlerFunc) echo.HandlerFunc {
 			if err := checkObject(body, op.maxValues); err != nil {
 				return err
 			}
+			body = unwrapFiles(body)
 		}
 		r.Body = &textBody{Reader: bytes.NewReader(body), text: body}
 		r.ContentLength = int64(len(body))

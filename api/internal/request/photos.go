@@ -72,7 +72,7 @@ func (ps *Photos) readJSONPart(p *multipart.Part, schema, base string, dst any) 
 	if err != nil {
 		return err
 	}
-	value, err := decodeObject(b, MaxValues)
+	value, err := decodeObject(unwrapFiles(b), MaxValues)
 	if err != nil {
 		return prefixPointers(err, base)
 	}
