@@ -6,8 +6,6 @@ import (
 	"errors"
 	"io"
 	"iter"
-	"maps"
-	"slices"
 
 	"vigie/watchlist/internal/field"
 )
@@ -20,7 +18,7 @@ func DetectJSON(text []byte) Format {
 		return ""
 	case first[field.ID] != nil:
 		return JSONLines
-	case first["vigie"] != nil:
+	case first["vigie"] != nil || first["schema"] != nil && hasExportedPerson(text):
 		return FollowTheMoney
 	}
 	return ""
@@ -69,44 +67,4 @@ func decodeStrictly(raw []byte, into any) *FieldError {
 		return &FieldError{Cause: errors.New("something follows the JSON object: give each object a line of its own")}
 	}
 	return nil
-}
-
-var errEntityChanged = &FieldError{"properties", errors.New("the person or the documents after it do not agree with the key vigie, " +
-	"which alone is read: make corrections in an export as xlsx, csv or jsonl")}
-
-// readEntities yields a row for each person. It refuses a person whose entities are not those that the line would be
-// written as, so that no change to them is ignored.
-func readEntities(text []byte) iter.Seq[Row] {
-	return func(yield func(Row) bool) {
-		var row Row
-		var awaited []entity
-		flush := func() bool {
-			if len(awaited) > 0 && row.Err == nil {
-				row.Err = errEntityChanged
-			}
-			return row.Number == 0 || yield(row)
-		}
-		for number, raw := range numberLines(text) {
-			var e entity
-			err := decodeStrictly(raw, &e)
-			if err != nil || e.Schema == "Person" || e.Line != nil {
-				if !flush() {
-					return
-				}
-				if row, awaited = (Row{Number: number, Line: e.Line, Err: err}), nil; e.Line != nil {
-					awaited = makeEntities(e.Line)
-				}
-			}
-			if len(awaited) > 0 && isSameEntity(e, awaited[0]) {
-				awaited = awaited[1:]
-			} else if row.Err == nil {
-				row.Err = errEntityChanged
-			}
-		}
-		flush()
-	}
-}
-
-func isSameEntity(a, b entity) bool {
-	return a.ID == b.ID && a.Schema == b.Schema && maps.EqualFunc(a.Properties, b.Properties, slices.Equal)
 }
