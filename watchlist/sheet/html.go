@@ -41,7 +41,8 @@ func loadHTML(text []byte, limits Limits) (*Book, error) {
 	if err != nil || root.find("tr") == nil {
 		return nil, cmp.Or(err, error(errNoTable))
 	}
-	r := htmlReader{budget: budget{Limits: limits}, rules: map[string]look{"s": {struck: true}, "strike": {struck: true}, "del": {struck: true}}}
+	struck := look{struck: true}
+	r := htmlReader{budget: budget{Limits: limits}, rules: map[string]look{"s": struck, "strike": struck, "del": struck}}
 	for _, style := range root.findAll("style") {
 		r.readRules(style.readText())
 	}

@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"encoding/xml"
 	"strings"
@@ -32,7 +33,7 @@ func (s *odsStyles) readElement(e xml.StartElement) {
 	case s.current == "":
 	case name == "text-properties":
 		style := s.styleTree[s.current]
-		style.strike = attribute(e, "text-line-through-style")
+		style.strike = cmp.Or(attribute(e, "text-line-through-style"), attribute(e, "text-line-through-type"))
 		s.styleTree[s.current] = style
 	case name == "table-properties":
 		s.hidden[s.current] = attribute(e, "display") == "false"

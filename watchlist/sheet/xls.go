@@ -22,6 +22,8 @@ const (
 	xlsRichLabel     = 0x0d6
 	xlsCellStyle     = 0x0e0
 	xlsMerges        = 0x0e5
+	xlsPictures      = 0x0eb
+	xlsShapes        = 0x0ec
 	xlsSharedStrings = 0x0fc
 	xlsSharedLabel   = 0x0fd
 	xlsObjectText    = 0x1b6
@@ -56,6 +58,10 @@ type xlsBook struct {
 	shared  [][2]cellValue
 	sheets  []Sheet
 	offsets []int
+	// drawing has the records from which pictures is read.
+	drawing  []byte
+	pictures [][]byte
+	cropper  parts
 }
 
 type xlsStyle struct{ font, format int }
@@ -82,6 +88,7 @@ func readXLSStream(stream []byte, limits Limits) (*Book, error) {
 	if err := b.visitRecords(0, b.readRecord); err != nil {
 		return nil, err
 	}
+	b.pictures = readStoredPictures(b.drawing)
 	for i, offset := range b.offsets {
 		if err := b.readSheet(&b.sheets[i], offset); err != nil {
 			return nil, err
@@ -128,6 +135,8 @@ func (b *xlsBook) readRecord(r *xlsRecord) error {
 				return Error{Line: 1, Detail: "this workbook of Excel 95 has an unusual encoding: save it as .xlsx"}
 			}
 		}
+	case xlsPictures:
+		b.drawing = r.appendRest(b.drawing)
 	case xlsDate1904:
 		b.from1904 = r.readInt(2) == 1
 	case xlsFont:

@@ -33,8 +33,11 @@ func (f *limitedFile) ReadAt(into []byte, offset int64) (int, error) {
 
 // readWorkbookStream takes the workbook out of the container of an .xls file.
 func readWorkbookStream(file []byte) ([]byte, error) {
+	if len(file) < 512 {
+		return nil, Error{Line: 1, Detail: "this old Office file is cut off: open the original and save it as .xlsx"}
+	}
 	for _, at := range []int{40, 44, 64, 72} { // mscfb allocates by these counts of sectors.
-		if len(file) < 512 || int(binary.LittleEndian.Uint32(file[at:])) > len(file)/512 {
+		if int(binary.LittleEndian.Uint32(file[at:])) > len(file)/512 {
 			return nil, errDamaged
 		}
 	}
@@ -102,6 +105,11 @@ func (r *xlsRecord) readInt(size int) (n int) {
 }
 
 func (r *xlsRecord) skip(size int) { r.readInt(size) }
+
+// appendRest appends all that is not read yet.
+func (r *xlsRecord) appendRest(to []byte) []byte {
+	return append(append(to, r.data...), bytes.Join(r.more, nil)...)
+}
 
 // xlsString is a text in UTF-16, with the places where its font changes.
 type xlsString struct {

@@ -2,9 +2,7 @@ package sheet
 
 import (
 	"cmp"
-	"maps"
 	"math"
-	"slices"
 )
 
 // xlsSheet reads the records of one sheet of a binary workbook.
@@ -12,6 +10,7 @@ type xlsSheet struct {
 	*xlsBook
 	sheet  *Sheet
 	rows   rowsByLine
+	cells  int
 	merges []merge
 	// formula is the cell whose text follows in a record of its own.
 	formula xlsCell
@@ -21,6 +20,9 @@ type xlsSheet struct {
 	// noteLine is the line of the last comment.
 	noteLine   int
 	struckRows map[int]bool
+	// shapes has the records of the drawing.
+	shapes         []byte
+	pictureObjects int
 }
 
 type xlsCell struct{ line, column, style int }
@@ -30,10 +32,8 @@ func (b *xlsBook) readSheet(into *Sheet, offset int) error {
 	if err := b.visitRecords(offset, s.readSheetRecord); err != nil {
 		return err
 	}
-	for _, textBox := range slices.Sorted(maps.Keys(s.texts)) {
-		s.rows.getRow(1).addNote(s.texts[textBox])
-	}
-	return cmp.Or(b.budget.addRows(into, s.rows), b.budget.fillMerges(into, s.merges))
+	s.addTextBoxes()
+	return cmp.Or(b.budget.addRows(into, s.rows), b.budget.fillMerges(into, s.merges), s.addPictures())
 }
 
 func (s *xlsSheet) readSheetRecord(r *xlsRecord) error {
@@ -55,17 +55,22 @@ func (s *xlsSheet) readSheetRecord(r *xlsRecord) error {
 			s.merges = append(s.merges, merge{top: r.readInt(2) + 1, bottom: r.readInt(2) + 1, column: r.readInt(2)})
 			r.skip(2)
 		}
+	case xlsShapes:
+		s.shapes = r.appendRest(s.shapes)
 	case xlsObject:
 		if r.skip(4); r.readInt(2) == pictureObject {
-			s.sheet.LoosePictures++
+			s.pictureObjects++
 		}
-		s.object = r.readInt(2)
+		s.object, r.data = r.readInt(2), nil
+		s.shapes = r.appendRest(s.shapes) // Excel goes on with a long drawing in the continuations of its objects.
 	case xlsObjectText:
 		r.skip(10)
-		if length := r.readInt(2); length > 0 {
-			r.data = nil // The text begins with the first continuation.
+		length, runBytes := r.readInt(2), r.readInt(2)
+		if r.data = nil; length > 0 { // The text begins with the first continuation.
 			s.texts[s.object] = decodeUnits(r.readString(length, nil).units)
 		}
+		rest := r.appendRest(nil)
+		s.shapes = append(s.shapes, rest[min(runBytes, len(rest)):]...)
 	case xlsNote:
 		if row := r.readInt(2); row != 0xffff || s.noteLine == 0 { // Excel 95 continues a long comment under this number.
 			s.noteLine = row + 1
@@ -126,7 +131,13 @@ func (s *xlsSheet) setNumber(c xlsCell, number float64) error {
 
 func (s *xlsSheet) setValue(c xlsCell, v cellValue) error {
 	v.struck = v.struck || s.isStruck(c.style) || s.struckRows[c.line]
-	return s.rows.getRow(c.line).setCell(c.column, v)
+	row := s.rows.getRow(c.line)
+	if v.text != "" {
+		if s.cells += max(0, c.column+1-len(row.Cells)); s.cells > s.budget.maxCells() {
+			return errTooWide
+		}
+	}
+	return row.setCell(c.column, v)
 }
 
 // decodeShortNumber reads an RK number: 30 bits of a float or an integer, which may count hundredths.

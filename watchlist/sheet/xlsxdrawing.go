@@ -107,7 +107,9 @@ func (o *overlay) addShapes(group *node, l links, line int, top, scale float64) 
 			continue
 		}
 		at := o.findLine(line, offset/unitsPerPoint)
-		if scale == 0 {
+		if isHidden := o.heights[line] > 0 && o.heights[line] < 1; scale == 0 && isHidden {
+			at = line
+		} else if scale == 0 {
 			at = min(at, line+1)
 		} else if frame == nil && len(shapes) > 1 {
 			at = 0
@@ -122,9 +124,9 @@ func (o *overlay) addShapes(group *node, l links, line int, top, scale float64) 
 // findLine returns the row of a shape that begins some points below the upper edge of a line. One that begins in the
 // lower half of a row has only slipped over the border, and belongs to the next row.
 func (o *overlay) findLine(line int, points float64) int {
-	for last := line + MaxPictures; line > 0 && line < last; line++ {
+	for first := line; line > 0 && line < first+MaxPictures; line++ {
 		height := cmp.Or(o.heights[line], o.heights[0], 15)
-		if points <= height/2 {
+		if isShown := height >= 1; points <= height/2 && (isShown || line == first) {
 			return line
 		}
 		points -= height

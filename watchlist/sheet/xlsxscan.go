@@ -112,6 +112,9 @@ func (found *xlsxFeatures) scan(content io.Reader, s *scannedSheet) error {
 			case "row":
 				line, column, rowStyle = cmp.Or(atoi(attribute(t, "r")), line+1), 0, attribute(t, "s")
 				s.setHeight(line, attribute(t, "ht"))
+				if hidden := attribute(t, "hidden"); hidden == "1" || hidden == "true" {
+					s.setHeight(line, "0.001") // 0 would stand for the default.
+				}
 			case "c":
 				named, _ := excelize.ColumnNameToNumber(strings.TrimRight(attribute(t, "r"), "0123456789"))
 				column = cmp.Or(max(named, 0), column+1)
