@@ -25,6 +25,9 @@ type Options struct {
 	MaxRows int
 	// Sheet names the sheet to read where several hold a list.
 	Sheet string
+	// Sheets names further sheets to read. AllSheets reads every sheet that holds a list and is not hidden.
+	Sheets    []string
+	AllSheets bool
 	// Order settles the order of day and month for all columns.
 	Order cell.Order
 	// Columns says what columns hold, by their header or their number from 1, against what the header suggests.
@@ -138,6 +141,7 @@ func ReadBook(book *sheet.Book, opt Options) (*List, error) {
 // several the caller must choose; a manifest's other sheets hold the crew.
 func (list *List) chooseTables(book *sheet.Book, opt *Options) (chosen []*table, _ error) {
 	read := 0
+	named := slices.DeleteFunc(append([]string{opt.Sheet}, opt.Sheets...), func(name string) bool { return name == "" })
 	for i := range book.Sheets {
 		s := &book.Sheets[i]
 		tables := findTables(s, opt)
@@ -145,14 +149,15 @@ func (list *List) chooseTables(book *sheet.Book, opt *Options) (chosen []*table,
 			list.Sheets = append(list.Sheets, s.Name)
 		}
 		switch {
-		case len(tables) > 0 && (opt.Sheet == "" && (!s.Hidden || opt.Kind == Travellers) || cell.Fold(opt.Sheet) == cell.Fold(s.Name)):
+		case len(tables) > 0 && ((len(named) == 0 || opt.AllSheets) && (!s.Hidden || opt.Kind == Travellers) || hasName(named, s.Name)):
 			chosen, read = append(chosen, tables...), read+1
 		case len(s.Rows) > 0 && len(book.Sheets) > 1:
 			list.Warnings = append(list.Warnings, Problem{Sheet: s.Name, Code: "sheet_unread", Detail: "this sheet was not read"})
 		}
 	}
+	lacksSheet := slices.ContainsFunc(named, func(name string) bool { return !hasName(list.Sheets, name) })
 	switch {
-	case read == 0 && opt.Sheet != "" && len(list.Sheets) > 0, read > 1 && opt.Kind != Travellers:
+	case lacksSheet && len(list.Sheets) > 0, read > 1 && opt.Kind != Travellers && len(named) == 0 && !opt.AllSheets:
 		return nil, Problem{Code: CodeChooseSheet, Detail: "say which sheet to read, of: " + strings.Join(list.Sheets, ", ")}
 	case read == 0 && !slices.ContainsFunc(book.Sheets, func(s sheet.Sheet) bool { return len(s.Rows) > 0 }):
 		return nil, Problem{Code: "file_empty", Detail: "the file is empty: it needs a row of headers, and the rows below it"}
@@ -171,6 +176,10 @@ func (list *List) chooseTables(book *sheet.Book, opt *Options) (chosen []*table,
 		}
 	}
 	return chosen, nil
+}
+
+func hasName(names []string, name string) bool {
+	return slices.ContainsFunc(names, func(have string) bool { return cell.Fold(have) == cell.Fold(name) })
 }
 
 // CodeChooseSheet is the code of the Problem that asks which sheet to read.
