@@ -30,7 +30,7 @@ var (
 )
 
 const aboutWords = `vers|v|ver|circa|ca|c|env|environ|autour de|about|abt|around|approx|approximately|approximativement|est|estimated|` +
-	`presume|presumee|cerca de|por volta de|aprox|aproximadamente`
+	`presume|presumee|cerca de|por volta de|aprox|aproximadamente|hacia`
 
 var (
 	// approximate matches a folded date with a sign of doubt before or after it.

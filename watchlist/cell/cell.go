@@ -56,7 +56,9 @@ var placeholders = makeSet(`, néant, ras, r.a.s., rien, rien à signaler, n/a, 
 	non identifié, non identifiée, à préciser, à déterminer, à compléter, à vérifier, vide, sans alias, pas d'alias, sans papiers,
 	sans pièce, sans document, pas de passeport, snp, sp, fnu, lnu, x, xx, xxx, xxxx, xxxxx, nil, null, nan, none, unknown, unk, n/k,
 	not known, not available, not applicable, not given, not stated, not provided, tbc, tbd, desconhecido, desconhecida, desconhecido(a),
-	nenhum, nenhuma, nada, nada consta, não consta, sem, sem informação, ignorado, ignorada, não informado, não indicado, s/d, s/i`)
+	nenhum, nenhuma, nada, nada consta, não consta, sem, sem informação, ignorado, ignorada, não informado, não indicado, s/d, s/i,
+	não tem, não possui, sem documentos, filiation ignorée, filiation inconnue, se desconoce, desconocido, desconocida, no consta, ninguno,
+	sin datos, indocumentado, indocumentada, no id, مجهول, غير معروف, لا يوجد`)
 
 // alsoNames are placeholders that people bear as names.
 var alsoNames = makeSet("na, nan, nil, nada, sem, sans, ras, rien")

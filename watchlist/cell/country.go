@@ -126,7 +126,7 @@ func readCountryList(text string) ([]watchlist.Country, *Error) {
 
 // stemDemonym drops the endings of gender and number. The mark at its end keeps stems apart from the names of countries.
 func stemDemonym(word string) string {
-	stem := strings.TrimRight(word, "aeos")
+	stem := strings.TrimRight(word, "aeosة")
 	if strings.HasSuffix(stem, "nn") {
 		stem = stem[:len(stem)-1]
 	}
@@ -143,7 +143,7 @@ var countryNames = sync.OnceValue(func() map[string][]watchlist.Country {
 		}
 		for _, in := range []*display.Dictionary{
 			display.French, display.English, display.Portuguese, display.EuropeanPortuguese,
-			display.Arabic,
+			display.Arabic, display.Spanish,
 		} {
 			if name := key(in.Regions().Name(region)); name != "" {
 				names[name] = []watchlist.Country{watchlist.Country(region.ISO3())}

@@ -63,27 +63,28 @@ RKS: kosovo, xk
 XXA: apatride, stateless, apátrida
 `
 
-// demonyms lists one form of each in French, English and Portuguese; stemDemonym covers gender and number.
+// demonyms lists one form of each in French, English and Portuguese, and of some in Spanish and Arabic.
+// stemDemonym covers gender and number.
 var demonyms = `
-SEN: sénégalais, senegalese, senegalês
-GMB: gambien, gambian
-GIN: guinéen, guinean, conacri-guineense
-GNB: bissau-guinéen, bissao-guinéen, bissau-guinean, bissau-guineense, guinea-bissauan
+SEN: sénégalais, senegalese, senegalês, سنغالي, سينغالي
+GMB: gambien, gambian, غامبي
+GIN: guinéen, guinean, conacri-guineense, غيني
+GNB: bissau-guinéen, bissao-guinéen, bissau-guinean, bissau-guineense, guinea-bissauan, bisauguineano
 GNQ: équato-guinéen, equatorial guinean, equatoguinean, equato-guineense
-MLI: malien, malian, malinês
-MRT: mauritanien, mauritanian, mauritano
+MLI: malien, malian, malinês, maliense, مالي
+MRT: mauritanien, mauritanian, mauritano, موريتاني
 MUS: mauricien, mauritian, mauriciano
 CPV: cap-verdien, capverdien, cape verdean, cabo verdean, cabo-verdiano, caboverdiano
-CIV: ivoirien, ivorian, marfinense, costa-marfinense
+CIV: ivoirien, ivorian, marfinense, costa-marfinense, marfileño, إيفواري
 BFA: burkinabè, burkinabé, burkinese, burquinês, burquinabê, burquinense
 NER: nigérien, nigerino
-NGA: nigérian
+NGA: nigérian, نيجيري
 GHA: ghanéen, ghanaian, ganês, ganense
 TGO: togolais, togolese
 BEN: béninois, beninese, beninense
-SLE: sierra-léonais, sierra leonean, serra-leonês
+SLE: sierra-léonais, sierra leonean, serra-leonês, sierraleonés
 LBR: libérien, liberian
-CMR: camerounais, cameroonian, camaronês
+CMR: camerounais, cameroonian, camaronês, camerunés
 TCD: tchadien, chadian, chadiano
 CAF: centrafricain, central african, centro-africano
 GAB: gabonais, gabonese
@@ -91,12 +92,12 @@ COG COD: congolais, congolese
 STP: santoméen, são-tomense, santomense
 AGO: angolais, angolan
 MOZ: mozambicain, mozambican, moçambicano
-MAR: marocain, moroccan, marroquino
-DZA: algérien, algerian, argelino
-TUN: tunisien, tunisian, tunisino
-LBY: libyen, libyan, líbio
-EGY: égyptien, egyptian, egípcio
-SDN: soudanais, sudanese
+MAR: marocain, moroccan, marroquino, marroquí, مغربي
+DZA: algérien, algerian, argelino, جزائري
+TUN: tunisien, tunisian, tunisino, tunecino, تونسي
+LBY: libyen, libyan, líbio, ليبي
+EGY: égyptien, egyptian, egípcio, مصري
+SDN: soudanais, sudanese, سوداني
 SSD: sud-soudanais, south sudanese, sul-sudanês
 ERI: érythréen, eritrean, eritreu
 ETH: éthiopien, ethiopian, etíope
@@ -112,11 +113,11 @@ MDG: malgache, malagasy, malgaxe
 ZMB: zambien, zambian
 ZWE: zimbabwéen, zimbabwean
 ZAF: sud-africain, south african, sul-africano
-FRA: français, french, francês
-ESP: espagnol, spanish, espanhol
+FRA: français, french, francês, فرنسي
+ESP: espagnol, spanish, espanhol, español, إسباني
 PRT: portugais, portuguese
 ITA: italien, italian
-DEU: allemand, german, alemão
+DEU: allemand, german, alemão, alemán
 BEL: belge, belgian
 NLD: néerlandais, hollandais, dutch, neerlandês, holandês
 GBR: britannique, anglais, british, britânico
@@ -138,7 +139,7 @@ UKR: ukrainien, ukrainian, ucraniano
 RUS: russe, russian
 TUR: turc, turque, turkish
 LBN: libanais, lebanese, libanês
-SYR: syrien, syrian, sírio
+SYR: syrien, syrian, sírio, سوري
 IRQ: irakien, iraqi, iraquiano
 IRN: iranien, iranian
 JOR: jordanien, jordanian
@@ -147,7 +148,7 @@ ISR: israélien, israeli, israelita
 SAU: saoudien, saudi, saudita
 YEM: yéménite, yemeni, iemenita
 AFG: afghan, afegão
-PAK: pakistanais, pakistani, paquistanês
+PAK: pakistanais, pakistani, paquistanês, paquistaní, باكستاني
 IND: indien, indian
 BGD: bangladais, bangladeshi, bangladechiano
 LKA: sri-lankais, sri lankan
@@ -157,11 +158,11 @@ JPN: japonais, japanese, japonês
 VNM: vietnamien, vietnamese, vietnamita
 PHL: philippin, filipino
 IDN: indonésien, indonesian
-USA: américain, american, norte-americano
+USA: américain, american, norte-americano, estadounidense
 CAN: canadien, canadian, canadense
-BRA: brésilien, brazilian, brasileiro
+BRA: brésilien, brazilian, brasileiro, brasileño
 COL: colombien, colombian
-VEN: vénézuélien, venezuelan
+VEN: vénézuélien, venezuelan, venezolano
 MEX: mexicain, mexican
 CUB: cubain, cuban
 HTI: haïtien, haitian

@@ -52,12 +52,21 @@ var (
 
 	fillerWords = makeSet(`le, en, de, du, of, the, on, in, em, a, er, eme, e, st, nd, rd, th, o, º, ne, nee, born, nascido, nascida,
 		lundi, mardi, mercredi, jeudi, vendredi, samedi, dimanche, monday, tuesday, wednesday, thursday, friday, saturday, sunday,
-		segunda, terca, quarta, quinta, sexta, feira, sabado, domingo`)
+		segunda, terca, quarta, quinta, sexta, feira, sabado, domingo, aos, el, del, nacido, nacida`)
 	unknownParts = makeSet("x, xx, jj, mm, dd, nn, unk")
 	monthNames   = [12]string{
-		"janvier january janeiro", "fevrier february fevereiro", "mars march marco", "avril april abril", "mai may maio",
-		"juin june junho", "juillet july julho", "aout august agosto", "septembre september setembro", "octobre october outubro",
-		"novembre november novembro", "decembre december dezembro",
+		"janvier january janeiro enero يناير",
+		"fevrier february fevereiro febrero فبراير",
+		"mars march marco marzo مارس",
+		"avril april abril ابريل",
+		"mai may maio mayo مايو",
+		"juin june junho junio يونيو",
+		"juillet july julho julio يوليو يوليوز",
+		"aout august agosto اغسطس اغشت غشت",
+		"septembre september setembro septiembre سبتمبر شتنبر",
+		"octobre october outubro octubre اكتوبر",
+		"novembre november novembro noviembre نوفمبر نونبر",
+		"decembre december dezembro diciembre ديسمبر دجمبر دجنبر",
 	}
 )
 

@@ -142,7 +142,11 @@ func (s *scanner) next() (segment, bool) {
 		case strings.HasPrefix(s.rest, "UNA") && len(s.rest) >= unaLength && !isLetter(s.rest[3:]):
 			s.readSeparators()
 		default:
-			return s.readSegment(), true
+			seg := s.readSegment()
+			if seg.tag() == "UNZ" {
+				s.skipEnvelope()
+			}
+			return seg, true
 		}
 	}
 	return segment{}, false
@@ -180,7 +184,7 @@ func (s *scanner) readSegment() segment {
 			released = false
 		case r == s.sep.release:
 			released = true
-		case r == s.sep.terminator && !s.isApostropheInName(&seg):
+		case r == s.sep.terminator && !s.isApostropheInName(&seg), s.isOtherTerminator(r):
 			endValue()
 			return seg
 		case r == s.sep.component:
@@ -195,6 +199,28 @@ func (s *scanner) readSegment() segment {
 	}
 	endValue()
 	return seg
+}
+
+// isOtherTerminator reports whether the character that was just read is an apostrophe that ends a segment, although the message
+// began with another terminator. Messages that somebody has edited mix them.
+func (s *scanner) isOtherTerminator(r rune) bool {
+	return strings.ContainsRune("'’‘´`", r) && strings.ContainsRune("'’\n", s.sep.terminator) &&
+		(s.startsSegment(s.rest) || strings.TrimLeft(s.rest, " \r\n") == "")
+}
+
+// skipEnvelope passes over the telex or e-mail lines between two interchanges, unless they may hold a segment.
+func (s *scanner) skipEnvelope() {
+	ahead := s.rest[:min(len(s.rest), maxPreamble)]
+	if at := strings.IndexRune(ahead, s.sep.element); at >= 0 {
+		ahead = ahead[:min(len(ahead), at+unaLength)]
+	}
+	at := interchangeStart.FindStringSubmatchIndex(ahead)
+	if at == nil || strings.ContainsRune(ahead[:at[2]], s.sep.element) {
+		return
+	}
+	for left := len(s.rest) - at[2]; len(s.rest) > left; {
+		s.take()
+	}
 }
 
 // isApostropheInName reports whether the terminator that was just read belongs to a name such as N'DIAYE. The sender

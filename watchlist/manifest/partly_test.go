@@ -98,7 +98,7 @@ func TestUnreadColumns(t *testing.T) {
 		"Surname,Given names,Col3\nSOW,Awa,01/02/1984":                     FieldBirth,
 		"Surname,Given names,Col3\nSOW,Awa,17MAY84":                        FieldBirth,
 		"Surname,Given names,Col3\nSOW,Awa,840517":                         FieldBirth,
-		"Nom,Prénom,Jour,Mois,An\nSOW,Awa,17,5,1984":                       FieldBirth,
+		"Nom,Prénom,Tag,Monat,Jahr\nSOW,Awa,17,5,1984":                     FieldBirth,
 		"Nom,Prénom,Né le,Lieu de naissance\nSOW,Awa,,17/05/1984":          FieldBirth,
 		"Surname,Given names,Col3,Price,Date\nSOW,Awa,x1,2000,20/11/2026":  "",
 		"Surname,Given names,Date of issue\nSOW,Awa,17/05/2012":            "",

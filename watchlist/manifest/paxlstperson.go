@@ -45,6 +45,13 @@ func newPersonReader(nad *segment, year int) *personReader {
 		p.zone = parts
 		return p
 	}
+	// The element may end with a code for the format of the name.
+	if last := len(parts) - 1; last > 0 && len(parts[last]) <= 3 &&
+		(last == 5 && parts[4] == "" || strings.Trim(parts[last], "0123456789") == "") {
+		for parts = parts[:last]; len(parts) > 1 && parts[len(parts)-1] == ""; {
+			parts = parts[:len(parts)-1]
+		}
+	}
 	if len(parts) == 1 {
 		parts = strings.Split(names.ExpandFiliation(parts[0]), "/") // Reservation systems write SURNAME/GIVEN.
 	}

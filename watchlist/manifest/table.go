@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/mrz"
 	"vigie/watchlist/roster"
@@ -41,10 +40,17 @@ func readTable(file []byte, opt Options) (*Manifest, error) {
 		fields[[2]string{c.Sheet, c.Name()}] = field
 		m.Columns = append(m.Columns, Column{Header: c.Name(), Field: field})
 	}
+	halfNames := map[string]bool{} // halfNames is indexed by sheet.
+	for _, p := range list.Warnings {
+		halfNames[p.Sheet] = halfNames[p.Sheet] || p.Code == "names_single_word"
+	}
 	unread := surveyUnread(list.Rows, opt.Today)
 	for i := range list.Rows {
 		p := convertRow(&list.Rows[i], fields, opt.Today.Year())
 		unread.warn(&p, &list.Rows[i])
+		if halfNames[p.Sheet] && !p.PartlyRead() && len(list.Rows) > 1 && len(p.Names) > 0 && isHalfName(p.Names[0]) {
+			p.warn(warnHalfName(p.Line))
+		}
 		p.addUntitledNames()
 		p.warnOfMissingName()
 		m.Persons = append(m.Persons, p)
@@ -66,8 +72,15 @@ func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
 	hasZone := slices.ContainsFunc(cells, mrz.InName)
 	if hasZone {
 		row.Names = nil
-	} else {
-		row.Names = append(completeName(row), row.Names...)
+	}
+	for _, doubt := range row.Doubts {
+		if doubt.Code == "two_persons" && !hasZone {
+			// The details of one person could rule the other one out.
+			p.Sex, row.Births, row.Nationalities = "", nil, nil
+			p.warn(warnSeveralPersons(row.Line))
+		} else if doubt.Code == "struck_through" {
+			p.warn(warnStruck(row.Line))
+		}
 	}
 	for _, problem := range row.Problems {
 		switch field := fields[[2]string{problem.Sheet, problem.Column}]; {
@@ -115,24 +128,6 @@ func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
 	return p
 }
 
-// completeName returns the name that a column of whole names makes with a lone column of given names or of surnames, as in
-// "Passenger name" and "First name". It returns none if the whole name has those words already.
-func completeName(row *roster.Row) []watchlist.Name {
-	full := row.Texts(roster.FullName)
-	given, surname := slices.Concat(row.Texts(roster.Given), row.Texts(roster.Middle)), row.Texts(roster.Surname)
-	if len(full) == 0 || (len(given) > 0) == (len(surname) > 0) {
-		return nil
-	}
-	part, have := slices.Concat(given, surname)[0].Value, cell.Words(full[0].Value)
-	switch {
-	case !slices.ContainsFunc(cell.Words(part), func(word string) bool { return !slices.Contains(have, word) }):
-		return nil
-	case len(given) > 0:
-		return cell.Names(full[0].Value, part)
-	}
-	return cell.Names(part, full[0].Value)
-}
-
 // nameCells returns the filled cells of a row's name columns.
 func nameCells(row *roster.Row) (cells []string) {
 	for _, field := range []roster.Field{roster.FullName, roster.Surname, roster.Given, roster.Middle, roster.OtherSurname, roster.Alias} {
@@ -159,8 +154,13 @@ func listLines(problems []roster.Problem) string {
 func convertTableWarning(p roster.Problem) (Warning, bool) {
 	w := Warning{Code: p.Code, Line: p.Line}
 	switch p.Code {
-	case "rows_hidden", "sex_mulher":
+	case "rows_hidden", "sex_mulher", "sex_ambiguous":
 		return w, false
+	case "names_single_word":
+		w.Advice = formatAdvice(
+			"Colonne « %s » : seule une partie des noms semble avoir été lue. Vérifiez les titres des colonnes Nom et Prénoms.",
+			"Column “%s”: only a part of each name seems to have been read. Check the headers Surname and Given names.",
+			"Coluna «%s»: parece ter sido lida só uma parte dos nomes. Verifique os cabeçalhos Apelido e Nomes próprios.", p.Column)
 	case "sheet_unread":
 		w.Advice = formatAdvice(
 			"La feuille « %s » n’a pas été lue. Si elle contient des voyageurs, ajoutez-y des titres de colonnes.",

@@ -158,6 +158,27 @@ func warnDoubtfulRow(line int) Warning {
 		"Esta linha está incompleta ou deslocada e só foi lida em parte. Verifique-a no ficheiro.")}
 }
 
+func warnSeveralPersons(line int) Warning {
+	return Warning{CodeDoubtfulRow, "", line, formatAdvice(
+		"Cette ligne peut désigner plusieurs personnes. Chaque nom a été recherché sans date de naissance. Contrôlez-les au guichet.",
+		"This row may name several persons. Each name was searched without a date of birth. Check them at the desk.",
+		"Esta linha pode indicar várias pessoas. Cada nome foi pesquisado sem data de nascimento. Controle-as no balcão.")}
+}
+
+func warnStruck(line int) Warning {
+	return Warning{CodeDoubtfulRow, "", line, formatAdvice(
+		"Du texte est barré sur cette ligne. Si ce voyageur est à bord, contrôlez-le au guichet.",
+		"Text is struck through in this row. If the traveller is on board, check them at the desk.",
+		"Há texto riscado nesta linha. Se o viajante estiver a bordo, controle-o no balcão.")}
+}
+
+func warnHalfName(line int) Warning {
+	return warnOfField(CodeNoName, FieldName, line,
+		"le fichier n’en donne qu’une partie. Contrôlez ce voyageur au guichet.",
+		"the file gives only a part of it. Check this traveller at the desk.",
+		"o ficheiro só dá uma parte. Controle este viajante no balcão.")
+}
+
 func warnLinesSkipped(lines string) Warning {
 	return Warning{CodeLinesSkipped, "", 0, formatAdvice(
 		"Lignes prises pour des titres ou des notes, et non recherchées : %s.",

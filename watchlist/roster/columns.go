@@ -1,11 +1,13 @@
 package roster
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"vigie/watchlist/cell"
 	"vigie/watchlist/sheet"
@@ -24,6 +26,13 @@ type Column struct {
 	OrderBy string
 
 	meaning meaning
+	// key is the headerKey of Header, and group is the header above it that spans several columns.
+	key, group string
+	// source is the column's number in the sheet. While a block is read, Index counts within the block.
+	source int
+	// assigned tells that Options.Columns names the column.
+	assigned bool
+	part     birthPart
 	// owner is the index in the table's columns of the numbers that a document's attribute belongs to, or -1 for all numbers.
 	owner int
 }
@@ -31,7 +40,7 @@ type Column struct {
 // Name returns the header, or "column N" for a column without one.
 func (c *Column) Name() string {
 	if c.Header == "" {
-		return "column " + strconv.Itoa(c.Index)
+		return "column " + strconv.Itoa(cmp.Or(c.source, c.Index))
 	}
 	return strings.Join(strings.Fields(c.Header), " ")
 }
@@ -43,13 +52,24 @@ type columns []Column
 func newColumns(headers []string, opt *Options) columns {
 	all := make(columns, len(headers))
 	for i, header := range headers {
-		m := readHeader(header, opt.Kind)
+		m := readRoleHeader(header, opt.Kind)
 		for name, field := range opt.Columns {
 			if header != "" && cell.Fold(name) == cell.Fold(header) || name == strconv.Itoa(i+1) {
 				m.field, m.document, m.order = field, "", cell.UnknownOrder
 			}
 		}
-		all[i] = Column{Index: i + 1, Header: header, Field: m.field, meaning: m, owner: -1}
+		all[i] = Column{Index: i + 1, Header: header, Field: m.field, meaning: m, owner: -1, source: i + 1, key: headerKey(header)}
+		all[i].assigned = opt.assigns(&all[i])
+	}
+	// "Nombre" is a name in Spanish and a count in French.
+	isSpanish := slices.ContainsFunc(all, func(c Column) bool {
+		return c.key != "nombre" && c.Field != Unused && c.meaning.language&(spanish|french) == spanish
+	})
+	for i := range all {
+		if c := &all[i]; !c.assigned && (c.key == "nombre" && !isSpanish ||
+			c.Field == Given && countHeader.MatchString(joinWords(c.Header))) {
+			c.Field = Unused
+		}
 	}
 	return all
 }
@@ -88,21 +108,31 @@ func (all columns) findLanguage() string {
 
 // refine settles what a header alone leaves open, by the other headers and by the values.
 func (all columns) refine(rows []sheet.Row, opt *Options) {
+	if opt.Kind != Documents {
+		all.findBirthParts(rows, opt)
+	}
 	hasSurname, hasGiven := all.has(Surname), all.has(Given)
 	for i := range all {
 		c := &all[i]
-		key := headerKey(c.Header)
-		if opt.assigns(c) {
+		key := c.key
+		if role, rest := cutRole(c.Header); role != "" && (c.Field == Surname || c.Field == Given) {
+			key = headerKey(rest)
+		}
+		if c.assigned {
 			continue
 		}
 		switch {
-		case (c.Field == Unused || c.Field == Counter || key == "no" || key == "no serial") && countsRows(rows, i):
+		case (c.Field == Unused || c.Field == Counter || key == "no" || key == "no serial") &&
+			countsRows(rows, i, c.Field == Counter || key == "no"):
 			c.Field = Counter
 		case c.Field == Counter:
 			c.Field = Unused
 		case key == "name" && all.hasOther(i, Given) && !hasSurname:
 			c.Field = Surname
-		case (key == "name" || key == "nome") && !hasSurname, key == "nom" && !hasGiven:
+		case (key == "name" || key == "nome" || key == "nombre" && c.Field == Given || key == "الاسم") && !hasSurname,
+			key == "nom" && !hasGiven:
+			c.Field = FullName
+		case c.Field == Parents && !all.has(FullName, Surname, Given) && key == "filiacion":
 			c.Field = FullName
 		case key == "name other" && hasSurname && !hasGiven:
 			c.Field = Given
@@ -115,7 +145,7 @@ func (all columns) refine(rows []sheet.Row, opt *Options) {
 		}
 	}
 	for i := range all {
-		if c := &all[i]; c.Field == Unused && !opt.assigns(c) && headerKey(c.Header) == "no" && i > 0 && all[i-1].Field == DocumentType {
+		if c := &all[i]; c.Field == Unused && !c.assigned && headerKey(c.Header) == "no" && i > 0 && all[i-1].Field == DocumentType {
 			c.Field = DocumentNumber
 		}
 	}
@@ -161,33 +191,41 @@ func cellAt(row sheet.Row, index int) string {
 	return ""
 }
 
-// countsRows reports whether most values of a column are one more than the one above, starting low.
-func countsRows(rows []sheet.Row, index int) bool {
+// countsRows reports whether most values of a column are one more than the one above, starting low. A column that
+// is headed as a counter may also repeat a number, begin again and leave rows out.
+func countsRows(rows []sheet.Row, index int, headed bool) bool {
 	numbers, steps, last := 0, 0, 0
 	for _, row := range rows[:min(len(rows), 200)] {
 		text := strings.TrimRight(cellAt(row, index), ".)-")
 		if n, err := strconv.Atoi(text); err == nil && len(text) < 6 {
-			if numbers++; n == last+1 {
+			if numbers++; n == last+1 || headed && (n == last || n == 1 || last == 0 && n < 1000) {
 				steps++
 			}
 			last = n
 		}
 	}
-	return steps*2 > numbers && numbers*2 >= min(len(rows), 200)-4
+	return steps*2 > numbers && (headed && numbers > 1 || numbers*2 >= min(len(rows), 200)-4)
 }
 
 // holdsDocumentTypes reports whether most values of a column are types of document, such as "Passeport" or "CNI".
 func holdsDocumentTypes(rows []sheet.Row, index int) bool {
-	filled, types := 0, 0
+	return holdsMostly(rows, index, func(text string) bool {
+		kind, _ := cell.DocumentTypes.Read(text)
+		return kind != "" && kind != "other" && len(text) > 1
+	})
+}
+
+// holdsMostly reports whether most of the first values of a column pass a test.
+func holdsMostly(rows []sheet.Row, index int, test func(string) bool) bool {
+	filled, passed := 0, 0
 	for _, row := range rows[:min(len(rows), 200)] {
 		if text := cellAt(row, index); !cell.Empty(text) {
-			filled++
-			if kind, _ := cell.DocumentTypes.Read(text); kind != "" && kind != "other" && len(text) > 1 {
-				types++
+			if filled++; test(text) {
+				passed++
 			}
 		}
 	}
-	return types*2 > filled
+	return passed*2 > filled
 }
 
 // settleOrders decides for each column of dates whether the day or the month comes first.
@@ -195,12 +233,18 @@ func (all columns) settleOrders(rows []sheet.Row, language string, opt *Options)
 	candidates := map[*Column][]cell.Order{}
 	var shown []cell.Order
 	for i := range all {
-		if !slices.Contains(dateFields, all[i].Field) {
+		if !slices.Contains(dateFields, all[i].Field) && all[i].Field != FullName {
 			continue
 		}
 		var evidence cell.OrderEvidence
 		for _, row := range rows {
-			evidence.Add(cellAt(row, i), opt.Today)
+			text := cellAt(row, i)
+			if all[i].Field == FullName || all[i].Field == Birth && strings.ContainsAny(text, "(,") {
+				text = cmp.Or(numericDate.FindString(text), text)
+			}
+			if strings.ContainsFunc(text, unicode.IsDigit) {
+				evidence.Add(text, opt.Today)
+			}
 		}
 		if evidence.Matters() {
 			candidates[&all[i]] = evidence.Candidates()
@@ -222,7 +266,7 @@ func (all columns) settleOrders(rows []sheet.Row, language string, opt *Options)
 			c.Order, c.OrderBy = c.meaning.order, "header"
 		case len(shown) == 1 && slices.Contains(possible, shown[0]):
 			c.Order, c.OrderBy = shown[0], "other_columns"
-		case (language == "fr" || language == "pt") && slices.Contains(possible, cell.DayFirst):
+		case language != "" && language != "en" && slices.Contains(possible, cell.DayFirst):
 			c.Order, c.OrderBy = cell.DayFirst, "language"
 		default: // English is written day first in Banjul and month first by American software
 			c.OrderBy = "open"
@@ -265,7 +309,7 @@ func findSwappedDates(rows []sheet.Row, c *Column) *Problem {
 func holdsSingleWords(rows []sheet.Row, index int) bool {
 	single := 0
 	for _, row := range rows {
-		if len(strings.Fields(cellAt(row, index))) == 1 {
+		if text := cellAt(row, index); len(strings.Fields(text)) == 1 && !strings.ContainsAny(text, "/,<") {
 			single++
 		}
 	}

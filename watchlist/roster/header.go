@@ -13,7 +13,10 @@ import (
 )
 
 // languages are in the order of headerWords.
-var languages = [3]string{"fr", "en", "pt"}
+var languages = [5]string{"fr", "en", "pt", "es", "ar"}
+
+// These are bits of meaning.language.
+const french, spanish = 1 << 0, 1 << 3
 
 // meaning is what a header says about its column.
 type meaning struct {
@@ -23,20 +26,25 @@ type meaning struct {
 	// language has a bit for each of the languages that the header may be in.
 	language uint8
 	order    cell.Order
+	// role is the words that say whose column it is, and onlyRole tells that the header has no others.
+	role     string
+	onlyRole bool
 }
 
 var (
 	genderEnding = regexp.MustCompile(`\((s|e|es|a|le)\)|['’]s\b`)
 	numberSign   = regexp.MustCompile(`\bn\.? ?[°º˚]s?|№|#`)
-	camelCase    = regexp.MustCompile(`(\p{Ll})(\p{Lu}\p{Ll})`)
+	// valueDigits matches the digits of a document number, which no header has.
+	valueDigits = regexp.MustCompile(`\d(?: ?\d){4}`)
+	camelCase   = regexp.MustCompile(`(\p{Ll})(\p{Lu}\p{Ll})`)
 	// dateHint matches a layout that a header names, such as (JJ/MM/AAAA).
 	dateHint = regexp.MustCompile(`\b(?:((?:jj|dd)\W?mm\W?(?:aa|yy)+)|(mm\W?(?:jj|dd)\W?(?:aa|yy)+)|((?:aa|yy)+\W?mm\W?(?:jj|dd)))\b`)
 	// headerParts matches what separates the languages of a header, or a header from its explanation.
 	headerParts = regexp.MustCompile(`[/(\n|:]| - | ou | or `)
 
 	fullWidth   = strings.NewReplacer("（", "(", "）", ")", "／", "/", "：", ":")
-	articles    = strings.Fields("de du des d la le l et ou of the and or da do das dos e if appropriate en in")
-	numberWords = strings.Fields("n no nos num numero numeros number numbers nr nro nb nbr")
+	articles    = strings.Fields("de du des d la le l et ou of the and or da do das dos e if appropriate en in y del el")
+	numberWords = strings.Fields("n no nos num numero numeros number numbers nr nro nb nbr رقم الرقم")
 )
 
 // headerKeyWords returns the words of a header that count, in the singular and in alphabetical order.
@@ -63,7 +71,7 @@ func headerKeyWords(header string) []string {
 
 func headerKey(header string) string { return strings.Join(headerKeyWords(header), " ") }
 
-// indexPhrases returns, for the key of each phrase of a trilingual list, the languages that have it.
+// indexPhrases returns, for the key of each phrase of a list in several languages, the languages that have it.
 func indexPhrases(list string) map[string]uint8 {
 	index := map[string]uint8{}
 	for language, phrases := range strings.Split(list, "|") {
@@ -76,7 +84,9 @@ func indexPhrases(list string) map[string]uint8 {
 
 // vocabulary is the header words in the form for looking up.
 type vocabulary struct {
-	headers    map[string]meaning
+	headers map[string]meaning
+	// phrases has the headers of a person as their folded words, without a final s.
+	phrases    map[string]bool
 	documents  map[string]uint8
 	attributes map[Field]map[string]uint8
 }
@@ -90,6 +100,12 @@ var loadVocabulary = sync.OnceValue(func() vocabulary {
 	for field, list := range words {
 		for key, language := range indexPhrases(list) {
 			v.headers[key] = meaning{field: field, language: language}
+		}
+	}
+	v.phrases = map[string]bool{}
+	for _, list := range headerWords {
+		for phrase := range strings.SplitSeq(strings.ReplaceAll(list, "|", ","), ",") {
+			v.phrases[strings.TrimSuffix(joinWords(phrase), "s")] = true
 		}
 	}
 	for field, list := range attributeWords {
@@ -106,7 +122,7 @@ var loadVocabulary = sync.OnceValue(func() vocabulary {
 
 // readHeader says what a header means in a kind of table. The field is Unused for an unknown header.
 func readHeader(header string, kind Kind) meaning {
-	if header == "" || len(header) > 160 {
+	if header == "" || len(header) > 160 || valueDigits.MatchString(header) {
 		return meaning{field: Unused}
 	}
 	if f := Field(header); f != FullName && slices.Contains(fieldsOf[kind], f) {
@@ -165,7 +181,7 @@ func lookUpParts(text string) meaning {
 // qualifiers say whose value a column holds, or how sure it is, and leave its field as it is.
 var qualifiers = headerKeyWords(`personne individu intéressé intéressée suspect recherché recherchée mis cause passager voyageur titulaire
 	présumé présumée déclaré déclarée connu connue éventuel éventuelle actuel actuelle usuel si person wanted subject passenger traveller
-	traveler pax crew holder known alleged current any pessoa suspeito passageiro titular`)
+	traveler pax crew holder known alleged current any pessoa suspeito passageiro titular pasajero viajero persona client complète`)
 
 // lookUpLoosely reads a header with a qualifier ("Prénom du suspect"), or a long one with a typing error ("Nationnalité").
 func lookUpLoosely(text string) meaning {
@@ -194,6 +210,8 @@ func lookUpHeader(text string) meaning {
 	switch strings.Join(cell.Words(genderEnding.ReplaceAllString(text, "")), " ") {
 	case "ne a", "nee a", "a", "born at", "born in":
 		return meaning{field: BirthPlace}
+	case "s o", "s o d o":
+		return meaning{field: Father}
 	case "et de":
 		return meaning{field: Mother, language: 1}
 	}
@@ -257,7 +275,7 @@ func namesSeveralTypes(text string) bool {
 
 // typeWords are parts of the names of document types.
 var typeWords = strings.Fields(`carte card nationale national cedeao ecowa bilhete cartao cidadao sejour resident residence permit
-	conduire driving driver licence license carta conducao ordinaire biometrique c i`)
+	conduire driving driver licence license carta conducao ordinaire biometrique c i b`)
 
 // fieldOfReport returns what a header means in a list of documents, where short headers are clear.
 func fieldOfReport(field Field, key string) Field {

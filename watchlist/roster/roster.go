@@ -71,7 +71,7 @@ func (p Problem) Error() string {
 
 // List is a table as it was read.
 type List struct {
-	// Format, Encoding and Separator are those of sheet.Book. Language is "fr", "en", "pt", or "" when the headers don't tell.
+	// Format, Encoding and Separator are those of sheet.Book. Language is "fr", "en", "pt", or "" when the headers tell none of these.
 	Format, Encoding, Separator, Language string
 	// Sheets names the sheets that have the headers of a list, whether they were read or not.
 	Sheets  []string
@@ -167,7 +167,7 @@ func (list *List) chooseTables(book *sheet.Book, opt *Options) (chosen []*table,
 	case read == 0:
 		return nil, Problem{
 			Code: "headers_missing", Detail: "no row has known headers: add one above the persons, such as Surname, Given names, " +
-				"Date of birth",
+				"Date of birth, or say what the columns hold, as in --column 2=name --column 3=birth",
 		}
 	}
 	if read == 1 {

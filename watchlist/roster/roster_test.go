@@ -140,7 +140,7 @@ func TestHeaders(t *testing.T) {
 }
 
 func TestSurnamesAloneAreNoticed(t *testing.T) {
-	list := read(t, []byte("Nom;Petit nom;Nationnalité;Date de naissance présumée\nSOW;Awa;SEN;1984\n"), Options{Kind: Entries})
+	list := read(t, []byte("Nom;Nationnalité;Date de naissance présumée\nSOW;SEN;1984\n"), Options{Kind: Entries})
 	if expect(t, list, "2|SOW|1984|SEN"); len(list.Warnings) != 1 || list.Warnings[0].Code != "names_single_word" {
 		t.Error(list.Warnings)
 	}

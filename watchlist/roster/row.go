@@ -5,7 +5,6 @@ import (
 	"errors"
 	"regexp"
 	"slices"
-	"strings"
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
@@ -18,7 +17,7 @@ type Row struct {
 	// Sheet is "" unless several sheets were read.
 	Sheet string
 	Line  int
-	// Cells are as the file has them.
+	// Cells are those of the person's own columns and the shared ones, with ditto marks filled in and further lines joined.
 	Cells    []string
 	Pictures [][]byte
 
@@ -44,14 +43,16 @@ type Row struct {
 	Doubts []Problem
 
 	table *table
+	// ages wait until it is known whether the row has a birth.
+	ages []Text
 	// mapped stands in for Cells in a row of ReadMapped.
 	mapped []Text
 }
 
 // Heading is a text that stands above some rows.
 type Heading struct {
-	// Kind is "sheet" for the sheet's name, "title" for a line above the headers, "subtitle" for a line between rows, and "header" for
-	// the header above the person's block or name.
+	// Kind is "sheet" for the sheet's name, "title" for a line above the headers, "subtitle" for a line between rows, "header" for
+	// the header above the person's block or name, and "footer" for a legend or a line below the table.
 	Kind string
 	Text string
 }
@@ -79,10 +80,10 @@ func ReadMapped(line int, fields []Field, texts []Text) Row {
 	return r
 }
 
-// Texts returns the cells of a field that are not empty, from left to right.
+// Texts returns the cells of a field that are not empty, from left to right. It omits the columns that Options.Columns leaves unused.
 func (r *Row) Texts(field Field) (texts []Text) {
 	for i := range r.table.columns {
-		if c := &r.table.columns[i]; c.Field == field {
+		if c := &r.table.columns[i]; c.Field == field && (field != Unused || !c.assigned) {
 			if text := r.readText(c); text.Mapped || !cell.Empty(text.Value) {
 				texts = append(texts, text)
 			}
@@ -123,7 +124,19 @@ func (r *Row) addWarning(column string, doubt *cell.Error) {
 	}
 }
 
+func (r *Row) addDoubt(column string, doubt *cell.Error) {
+	if !slices.ContainsFunc(r.Doubts, func(p Problem) bool { return p.Code == doubt.Code }) {
+		r.Doubts = append(r.Doubts, Problem{r.Sheet, r.Line, column, doubt.Code, doubt.Detail})
+	}
+}
+
 var (
+	doubtStruck = &cell.Error{Code: "struck_through", Detail: "text is struck through: delete it, or remove the line through it"}
+	doubtHalved = &cell.Error{Code: "two_persons", Detail: "this row and its neighbour may be one person or two: give each person one row"}
+	doubtBlock  = &cell.Error{Code: "two_persons", Detail: "the row names several persons, and no header says who this one is: " +
+		"add the role to the header, or leave the columns out with --column"}
+	errAlone = &cell.Error{Code: "name_alone", Detail: "the row holds one name and nothing else: delete it if it is a title, " +
+		"or add what is known of the person"}
 	errNoValue = &cell.Error{Code: "cell_error", Detail: "a spreadsheet shows an error or ### here: " +
 		"fix the formula or widen the column, and save again"}
 	errEncoding = &cell.Error{Code: "name_encoding", Detail: "a wrong encoding has changed its letters: " +
@@ -150,6 +163,11 @@ func (t *table) readRow(raw sheet.Row) Row {
 	for i := range t.columns {
 		if c, text := &t.columns[i], cellAt(raw, i); c.Field != Unused && c.Field != Counter && sheet.Failed(text) && !cell.Empty(text) {
 			r.addProblem(c.Name(), errNoValue)
+		} else if isMainName(c.Field) && isDitto(text) {
+			r.addProblem(c.Name(), errDitto)
+		}
+		if c := &t.columns[i]; slices.Contains(raw.Struck, i) && (c.Field != Unused || !c.assigned) {
+			r.addDoubt(c.Name(), doubtStruck)
 		}
 	}
 	r.readNames()
@@ -168,11 +186,7 @@ func (r *Row) readDetails() {
 	for _, text := range r.Texts(Nationality) {
 		countries, err := cell.Countries(text.Value)
 		r.addProblem(text.Column, err)
-		for _, c := range countries {
-			if !slices.Contains(r.Nationalities, c) {
-				r.Nationalities = append(r.Nationalities, c)
-			}
-		}
+		r.addNationalities(countries)
 	}
 	for i := range r.table.columns {
 		if slices.Contains(numberFields, r.table.columns[i].Field) {
@@ -181,63 +195,10 @@ func (r *Row) readDetails() {
 	}
 }
 
-func (r *Row) readNames() {
-	cells := map[Field][]string{}
-	for i := range r.table.columns {
-		c := &r.table.columns[i]
-		if !slices.Contains(nameFields, c.Field) {
-			continue
-		}
-		switch text := r.readText(c).Value; {
-		case c.Field != Surname && c.Field != Given && c.Field != FullName && cell.Empty(text), text == "":
-		case cell.EmptyName(text):
-			if len(cell.Words(text)) > 0 {
-				r.addWarning(c.Name(), cell.DoubtNamePart)
-			}
-		case c.Field != Alias && longDigits.MatchString(text):
-			r.addProblem(c.Name(), errDigits)
-		default:
-			if sheet.Misread(text) {
-				r.addProblem(c.Name(), errEncoding)
-			}
-			cells[c.Field] = append(cells[c.Field], text)
-		}
-	}
-	given := strings.Join(slices.Concat(cells[Given], cells[Middle]), " ")
-	surname := strings.Join(cells[Surname], " ")
-	if len(cells[FullName]) == 0 || surname != "" && given != "" {
-		r.Names = cell.Names(surname, given)
-	}
-	for _, text := range cells[FullName] {
-		r.Names = cell.AppendNames(r.Names, cell.FullNames(text)...)
-	}
-	for _, text := range cells[OtherSurname] {
-		r.Names = cell.AppendNames(r.Names, cell.Names(text, given)...)
-	}
-	for _, text := range cells[Alias] {
-		r.Names = cell.AppendNames(r.Names, cell.Aliases(text)...)
-	}
-	if len(r.Names) > 0 {
-		r.Names[0].Kind = watchlist.NamePrimary
-	}
-}
-
-func (r *Row) readBirths() {
-	if places := r.Texts(BirthPlace); len(places) > 0 {
-		r.BirthPlace = strings.Join(strings.Fields(places[0].Value), " ")
-	}
-	for _, text := range r.Texts(Birth) {
-		births, doubt, err := text.Dates.ReadBirths(text.Value)
-		r.addProblem(text.Column, err)
-		r.addWarning(text.Column, doubt)
-		for _, b := range births {
-			b.Place = cmp.Or(b.Place, r.BirthPlace)
-			// A column with the year alone repeats the column with the date.
-			if text.Mapped || !slices.ContainsFunc(r.Births, func(have watchlist.Birth) bool {
-				return have == b || b.To.IsZero() && b.From == watchlist.PartialDate{Year: have.From.Year}
-			}) {
-				r.Births = append(r.Births, b)
-			}
+func (r *Row) addNationalities(countries []watchlist.Country) {
+	for _, c := range countries {
+		if !slices.Contains(r.Nationalities, c) {
+			r.Nationalities = append(r.Nationalities, c)
 		}
 	}
 }
@@ -252,39 +213,12 @@ func (r *Row) readSex() {
 	}
 }
 
-// parentage matches "fils de Modou et de Awa DIOP".
-var parentage = regexp.MustCompile(`(?is)^(?:(?:fils|fille|son|daughter|filh[oa]) )?(?:de |d['’]|of )?(.+?)` +
-	`(?:\s(?:et|and|e|&)\s|\s?[/;\n]\s?)(?:de |d['’]|of )?(.+)$`)
-
-func (r *Row) readParents() {
-	join := func(field Field) string {
-		var parts []string
-		for _, text := range r.Texts(field) {
-			parts = append(parts, strings.Fields(text.Value)...)
-		}
-		return strings.Join(parts, " ")
-	}
-	r.Parents = watchlist.Parents{Father: join(Father), Mother: join(Mother)}
-	for _, text := range r.Texts(Parents) {
-		m := parentage.FindStringSubmatch(text.Value)
-		if m == nil {
-			r.addWarning(text.Column, errParents)
-			continue
-		}
-		for i, parent := range []*string{&r.Parents.Father, &r.Parents.Mother} {
-			if *parent == "" && !cell.Empty(m[i+1]) {
-				*parent = strings.Join(strings.Fields(m[i+1]), " ")
-			}
-		}
-	}
-}
-
 // readDocuments reads a column of numbers with the columns that describe them.
 func (r *Row) readDocuments(index int) {
 	t := r.table
 	numbers := r.readText(&t.columns[index])
-	documents, err := cell.Documents(numbers.Value)
-	if r.addProblem(numbers.Column, err); len(documents) == 0 {
+	documents := r.readNumbers(numbers)
+	if len(documents) == 0 {
 		return
 	}
 	var common watchlist.Document

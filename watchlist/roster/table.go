@@ -25,14 +25,41 @@ type table struct {
 	// values is Options.Values by folded cell.
 	values map[string]string
 	opt    *Options
+	// next is the table below this one in the sheet, or nil.
+	next *table
+	// refusal says why the table can't be read, or is nil.
+	refusal error
+
+	// These texts become the headings of the rows. topTitles are those of the sheet's first table.
+	topTitles, titleTexts, footers []string
+	label                          string
+	// detailed tells that most rows say much more than a name.
+	detailed bool
+
+	// The rest is for a block. notes has, by line, the subtitles that stand in the columns of another block.
+	notes map[int]string
+	// unexplained tells that nothing says who the block's persons are.
+	unexplained bool
+	// sharedPictures counts the pictures in rows with several persons.
+	sharedPictures int
 }
 
 // findTables finds the headers of a sheet, and further tables below the first, such as the crew below the passengers.
 func findTables(s *sheet.Sheet, opt *Options) []*table {
+	if opt.Kind != Documents && isForm(s, opt.Kind) {
+		return []*table{turnForm(s, opt)}
+	}
 	var best columns
 	at, height := 0, 0
 	for i := range min(len(s.Rows), maxTitles) {
 		found, rows := readHeaders(s.Rows[i:], opt)
+		isTitle := countFilled(s.Rows[i].Cells) == 1 && i+1 < len(s.Rows) && countFilled(s.Rows[i+1].Cells) > 1 &&
+			slices.ContainsFunc(found, func(c Column) bool { return c.meaning.onlyRole || c.assigned })
+		if isTitle || holdsValues(s.Rows[i].Cells) && (best.score() > 1 || len(opt.Columns) == 0 && !found.areSure()) {
+			found = nil
+		} else if holdsValues(s.Rows[i].Cells) && !newColumns(s.Rows[i].Cells, &Options{Kind: opt.Kind}).areSure() {
+			found, rows = newColumns(make([]string, len(s.Rows[i].Cells)), opt), 0 // The columns are given by number, and have no headers.
+		}
 		// A single known word is a header only in the first row: further down it may be a cell.
 		if found.score() > best.score() && (found.score() > 1 || i == 0 || len(s.Rows[i].Cells) > 1 && best == nil) {
 			best, at, height = found, i, rows
@@ -53,9 +80,10 @@ func findTables(s *sheet.Sheet, opt *Options) []*table {
 			continue // printed lists repeat their headers on every page
 		}
 		if mayBeHeaders(row.Cells) {
-			if found, rows := readHeaders(s.Rows[i:], &Options{Kind: opt.Kind}); found.score() > 2 {
+			if found, rows := readHeaders(s.Rows[i:], &Options{Kind: opt.Kind}); found.areSure() {
 				found, _ = readHeaders(s.Rows[i:], opt)
-				t = &table{sheet: s, name: s.Name, columns: found, opt: opt}
+				t.next = &table{sheet: s, name: s.Name, columns: found, opt: opt}
+				t = t.next
 				tables, headers = append(tables, t), s.Rows[i:i+rows]
 				i += rows - 1
 				continue
@@ -66,11 +94,25 @@ func findTables(s *sheet.Sheet, opt *Options) []*table {
 	return tables
 }
 
+// holdsValues reports whether a row has a date or a document number for a cell.
+func holdsValues(cells []string) bool {
+	return slices.ContainsFunc(cells, func(text string) bool {
+		return text != "" && numericDate.FindString(text) == text || valueDigits.MatchString(text)
+	})
+}
+
+// areSure reports whether headers can't be the cells of a person, among which "Passeur" and "Passeport" may be.
+func (all columns) areSure() bool {
+	hasName := slices.ContainsFunc(all, func(c Column) bool { return isMainName(c.Field) && !c.meaning.onlyRole || c.Field == Birth })
+	return all.score() > 1 && hasName || all.score() > 3 || all.score() > 2 && !all.has(FullName)
+}
+
 // mayBeHeaders is a quick test that most rows of data fail.
 func mayBeHeaders(cells []string) bool {
-	return countFilled(cells) > 2 && !slices.ContainsFunc(cells, func(text string) bool {
-		return strings.ContainsAny(text, "0456789") || len(text) == 1 && text != "#" && text != "N"
-	})
+	return (countFilled(cells) > 2 || countFilled(cells) == 2 && slices.ContainsFunc(cells, isHeaderWord)) &&
+		!slices.ContainsFunc(cells, func(text string) bool {
+			return strings.ContainsAny(text, "0456789") || len(text) == 1 && text != "#" && text != "N"
+		})
 }
 
 func countFilled(cells []string) (n int) {
@@ -90,13 +132,28 @@ func readHeaders(rows []sheet.Row, opt *Options) (columns, int) {
 		return single, 1
 	}
 	joined := make([]string, max(len(rows[0].Cells), len(rows[1].Cells)))
+	groups := make([]string, len(joined))
 	above, understood := "", 0
 	for i := range joined {
 		upper, lower := cellAt(rows[0], i), cellAt(rows[1], i)
 		above = cmp.Or(upper, above)
+		group := readRoleHeader(above, opt.Kind)
+		if lower != "" && lower != upper && (group.role != "" || group.field == Unused) {
+			groups[i] = above
+		}
 		switch {
 		case lower == "" || lower == upper:
 			joined[i] = upper
+		case findPart(lower) != wholeBirth && len(cell.Words(lower)) == 1 && (len(lower) > 1 || group.field == Birth):
+			joined[i], understood = above+" "+lower, understood+1
+		case (group.field == Father || group.field == Mother) && (upper != "" || isMainName(readHeader(lower, opt.Kind).field)) &&
+			readHeader(lower, opt.Kind).field != Unused:
+			joined[i], understood = above+" "+lower, understood+1
+		case group.field == Alias && isMainName(readHeader(lower, opt.Kind).field):
+			joined[i], understood = lower, understood+1
+			groups[i] = above
+		case group.role != "" && (readHeader(lower, opt.Kind).field != Unused || headerKey(lower) == "no"):
+			joined[i], understood = lower, understood+1
 		case readHeader(above+" "+lower, opt.Kind).field != Unused && headerKey(lower) != "" &&
 			readHeader(above, opt.Kind).field != FullName:
 			joined[i], understood = above+" "+lower, understood+1
@@ -108,7 +165,11 @@ func readHeaders(rows []sheet.Row, opt *Options) (columns, int) {
 			joined[i] = strings.TrimSpace(upper + " " + lower)
 		}
 	}
-	if double := newColumns(joined, opt); understood > 1 && double.score() >= single.score() {
+	if double := newColumns(joined, opt); understood > 1 && (double.score() >= single.score() || double.areSure() ||
+		slices.ContainsFunc(joined, func(header string) bool { return findPart(header) == birthMonth })) {
+		for i := range double {
+			double[i].group = groups[i]
+		}
 		return double, 2
 	}
 	return single, 1
@@ -128,39 +189,92 @@ func IsFooter(cells []string) bool {
 
 // read adds the table's columns and rows to the list.
 func (t *table) read(list *List, opt *Options) error {
-	t.values = map[string]string{}
-	for from, to := range opt.Values {
-		t.values[cell.Fold(from)] = to
+	if t.refusal != nil {
+		return t.refusal
 	}
-	for _, row := range t.titles {
-		list.Skipped = append(list.Skipped, Problem{Sheet: t.name, Line: row.Line, Code: "title", Detail: "skipped as a title"})
-	}
-	rows := t.sheet.Fit(t.rows, len(t.columns))
-	for _, row := range rows {
+	t.readTitles(list)
+	t.rows = t.sheet.Fit(t.rows, len(t.columns))
+	for _, row := range t.rows {
 		for row.Err == nil && len(t.columns) < len(row.Cells) {
 			t.columns = append(t.columns, newColumns(make([]string, len(t.columns)+1), opt)[len(t.columns)])
 		}
 	}
-	t.columns.refine(rows, opt)
+	firstColumn, firstSkipped := len(list.Columns), len(list.Skipped)
+	for _, part := range t.splitBlocks(list) {
+		if err := part.readBlock(list, opt); err != nil {
+			return err
+		}
+	}
+	list.Columns = sortUnique(list.Columns, firstColumn, func(c Column) int { return c.Index })
+	list.Skipped = sortUnique(list.Skipped, firstSkipped, func(p Problem) int { return p.Line })
+	return nil
+}
+
+// sortUnique sorts the end of a list and removes what several blocks have added to it.
+func sortUnique[T any](list []T, from int, key func(T) int) []T {
+	slices.SortStableFunc(list[from:], func(a, b T) int { return key(a) - key(b) })
+	return list[:from+len(slices.CompactFunc(list[from:], func(a, b T) bool { return key(a) == key(b) }))]
+}
+
+// readTitles collects the lines above the headers.
+func (t *table) readTitles(list *List) {
+	for _, row := range t.titles {
+		list.Skipped = append(list.Skipped, Problem{Sheet: t.name, Line: row.Line, Code: "title", Detail: "skipped as a title"})
+		t.topTitles = append(t.topTitles, joinCells(row))
+	}
+	t.titleTexts = limitTexts(slices.Concat(t.topTitles, t.titleTexts))
+	for _, c := range t.columns {
+		// A title in several cells right above the headers looks like headers of groups.
+		if len(cell.Words(c.group)) > 2 && headingWord.MatchString(joinWords(c.group)) &&
+			!slices.ContainsFunc(t.columns, func(o Column) bool { return o.group == c.group && isMainName(o.Field) }) {
+			t.titleTexts = append(t.titleTexts, c.group)
+		}
+	}
+}
+
+// readBlock is read for a table that has one person in a row.
+func (t *table) readBlock(list *List, opt *Options) error {
+	t.values = map[string]string{}
+	for from, to := range opt.Values {
+		t.values[cell.Fold(from)] = to
+	}
+	t.columns.refine(t.rows, opt)
 	language := t.columns.findLanguage()
-	list.Language = cmp.Or(list.Language, language)
-	rows = t.dropNotes(list, rows)
-	if err := t.columns.settleOrders(rows, language, opt); err != nil {
+	if language != "es" && language != "ar" {
+		list.Language = cmp.Or(list.Language, language)
+	}
+	filled, hidden := 0, 0
+	for _, row := range t.rows {
+		filled += countFilled(row.Cells)
+	}
+	t.detailed = filled > 2*len(t.rows)
+	records, below := t.collectRecords(list)
+	if t.next == nil {
+		t.footers = append(t.footers, below...)
+	} else {
+		t.next.topTitles, t.next.titleTexts = t.topTitles, append(t.next.titleTexts, below...)
+	}
+	t.footers = limitTexts(t.footers)
+	rows := make([]sheet.Row, len(records))
+	for i := range records {
+		rows[i] = records[i].Row
+	}
+	if err := cmp.Or(t.columns.settleOrders(rows, language, opt), t.checkNames(list, rows)); err != nil {
 		return err
 	}
 	t.checkColumns(list, rows, language)
-	filled, hidden := 0, 0
-	for _, row := range rows {
-		filled += countFilled(row.Cells)
-	}
-	for _, raw := range rows {
-		row := t.readRow(raw)
+	for _, raw := range records {
+		row := t.readRow(raw.Row)
+		row.Headings = t.listHeadings(raw.section)
 		// Among rows that say much, a lone name may as well be a subtitle, or the officer who signed.
-		if t.countValues(raw) == 1 && len(row.Names) > 0 && filled > 3*len(rows) && len(raw.Pictures) == 0 {
-			row.addProblem("", &cell.Error{
-				Code: "name_alone", Detail: "the row holds one name and nothing else: delete it if it is a title, " +
-					"or add what is known of the person",
-			})
+		alone := t.countValues(raw.Row) == 1 && filled > 3*len(rows) && len(raw.Pictures)+len(row.Births)+len(row.Documents) == 0
+		if (alone || raw.doubtful) && len(row.Names) > 0 {
+			row.addProblem("", errAlone)
+		}
+		if raw.halved {
+			row.addDoubt("", doubtHalved)
+		} else if t.unexplained {
+			row.addDoubt("", doubtBlock)
 		}
 		if list.Rows = append(list.Rows, row); raw.Hidden {
 			hidden++
@@ -170,7 +284,7 @@ func (t *table) read(list *List, opt *Options) error {
 		list.Warnings = append(list.Warnings, Problem{Sheet: t.name, Code: "rows_hidden", Detail: fmt.Sprintf("%d hidden rows were "+
 			"read too", hidden)})
 	}
-	if n := t.sheet.LoosePictures; n > 0 && opt.Kind == Entries {
+	if n := t.sheet.LoosePictures + t.sharedPictures; n > 0 && opt.Kind == Entries {
 		list.Warnings = append(list.Warnings, Problem{
 			Sheet: t.name, Code: "pictures_loose", Detail: fmt.Sprintf("%d pictures belong to no row: "+
 				"anchor a photo to a cell of its person's row", n),
@@ -190,31 +304,31 @@ func (t *table) countValues(row sheet.Row) int {
 	return n
 }
 
-// dropNotes takes out footers, subtitles and rows that hold only their number.
-func (t *table) dropNotes(list *List, rows []sheet.Row) []sheet.Row {
-	return slices.DeleteFunc(rows, func(row sheet.Row) bool {
-		values := t.countValues(row)
-		if values > 2 && (values > 3 || row.Err != nil) || len(row.Pictures) > 0 && values > 0 || len(row.Cells) == 0 && row.Err != nil {
-			return false
+// checkNames notices a table that gives half of each name. It refuses a list of wanted persons whose other half may stand in
+// the next column.
+func (t *table) checkNames(list *List, rows []sheet.Row) error {
+	at := slices.IndexFunc(t.columns, func(c Column) bool { return isMainName(c.Field) })
+	if at < 0 || len(rows) == 0 || bystanderWord.MatchString(joinWords(t.label)) {
+		return nil
+	}
+	c := &t.columns[at]
+	if slices.ContainsFunc(t.columns, func(o Column) bool { return isMainName(o.Field) && o.Field != c.Field }) ||
+		c.Field == FullName && !holdsSingleWords(rows, at) {
+		return nil
+	}
+	problem := Problem{
+		Sheet: t.name, Column: c.Name(), Code: "names_single_word",
+		Detail: "only a part of each name was read: name the column with the rest, as in --column 3=given, " +
+			"or read this one as the whole name, as in --column 2=name",
+	}
+	for _, o := range t.columns[max(0, at-1):min(len(t.columns), at+2)] {
+		if t.opt.Kind == Entries && !c.assigned && o.Field == Unused && !o.assigned &&
+			holdsMostly(rows, o.Index-1, func(text string) bool { return !strings.ContainsAny(text, digits) }) {
+			return problem
 		}
-		identifies, isFooter := false, false
-		for i, text := range row.Cells {
-			if text != "" && i < len(t.columns) {
-				field := t.columns[i].Field
-				isFooter = isFooter || footer.MatchString(cell.Fold(text)) && (values < 3 || i == 0)
-				identifies = identifies || slices.Contains(nameFields, field) || slices.Contains(numberFields, field)
-			}
-		}
-		// A text's row that is too short may be a person whose cells have shifted.
-		if !isFooter && (identifies || values > 1 || len(row.Pictures) > 0) {
-			return false
-		}
-		if values > 0 {
-			list.Skipped = append(list.Skipped, Problem{Sheet: t.name, Line: row.Line, Code: "note", Detail: "skipped as a subtitle or " +
-				"footer"})
-		}
-		return true
-	})
+	}
+	list.Warnings = append(list.Warnings, problem)
+	return nil
 }
 
 // checkColumns reports the columns that have a header or values, and what is doubtful about them.
@@ -227,23 +341,28 @@ func (t *table) checkColumns(list *List, rows []sheet.Row, language string) {
 		}
 		if c.Header != "" || slices.ContainsFunc(rows, func(row sheet.Row) bool { return cellAt(row, i) != "" }) {
 			list.Columns = append(list.Columns, *c)
+			list.Columns[len(list.Columns)-1].Index = c.source
 		}
 		if c.Field == Birth && list.Format != "csv" {
 			if p := findSwappedDates(rows, c); p != nil {
 				list.Warnings = append(list.Warnings, *p)
 			}
 		}
-		if c.Field == FullName && t.columns.has(Unused) && holdsSingleWords(rows, i) {
-			list.Warnings = append(list.Warnings, Problem{
-				Sheet: t.name, Column: c.Name(), Code: "names_single_word",
-				Detail: "it is read as the whole name, but most are one word: if an unused column has the given names, " +
-					"read that one as given",
-			})
+		if c.Field != Sex || language != "pt" && language != "es" || t.values["m"] != "" || !has("M") || has("F") {
+			continue
 		}
-		if c.Field == Sex && language == "pt" && t.values["m"] == "" && has("H") && has("M") && !has("F") {
+		if !has("H") && !has("V") && !has("Varón") && !has("Hombre") {
+			if language == "es" && !has("Mujer") {
+				t.values["m"] = ""
+				list.Warnings = append(list.Warnings, Problem{
+					Sheet: t.name, Column: c.Name(), Code: "sex_ambiguous",
+					Detail: "M may be masculino or mujer, and is left out: write H or F",
+				})
+			}
+		} else {
 			t.values["m"] = "F"
 			list.Warnings = append(list.Warnings, Problem{
-				Sheet: t.name, Column: c.Name(), Code: "sex_mulher", Detail: "beside H for homem, M is read as mulher",
+				Sheet: t.name, Column: c.Name(), Code: "sex_mulher", Detail: "beside H for a man, M is read as mulher or mujer",
 			})
 		}
 	}

@@ -1,0 +1,198 @@
+package roster
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"vigie/watchlist"
+	"vigie/watchlist/cell"
+	"vigie/watchlist/sheet"
+)
+
+var (
+	titleBefore = regexp.MustCompile(`(?i)^(?:(?:mrs?|ms|miss|mstr|mme|mlle|melle|monsieur|madame|mademoiselle|dra?|sra?|srta|` +
+		`senhora?|señora?|doña|(?:le )?sieur|la dame|l[ea] nomm[ée]e?|السيدة?)(?:\.\s*|\s+))+(\pL.*)`)
+	// monsieur matches "M." before a whole name. Before a surname alone it may be an initial.
+	monsieur   = regexp.MustCompile(`^M\.\s+(\S+\s+\S.*)`)
+	titleAfter = regexp.MustCompile(`(?i)(\pL),?\s+\(?(?:mrs?|ms|miss|mstr|mme|mlle|dr)\.?\)?$`)
+	// remarkBefore matches what stands before a name and says something about the person.
+	remarkBefore = regexp.MustCompile(`(?i)^(?:feue?|(?:the )?late|d[ée]funte?|falecid[oa]|المرحومة?|(?:x,? )?se disant|xsd|soi-disant|` +
+		`una? certaine?|\pL+\s?:)\s+`)
+	noteMark = regexp.MustCompile(`^[*+]+|[†✝]|\*+(?:$|\s)|\s\+$`)
+	// remarkWord matches the folded words that keep a bracket from being an alias, beside those of headingWord.
+	remarkWord = compileWords(`frere|soeur|cousin|oncle|voir|prison|morte?|feue?|late|minor|brother|sister|see|capitaine|chauffeur|` +
+		`captain|driver|bail|pres[oa]|ans|pecheur`)
+	conjunction = regexp.MustCompile(`(?i)\s(?:et|and|avec|with)\s|\s?[&+]\s?`)
+	// listSeparator matches what may stand between two persons, but also within one name or between its spellings.
+	listSeparator = regexp.MustCompile(`\s[ey]\s|\sو\s|\s-\s|[,;/\n]`)
+
+	doubtTwoPersons = &cell.Error{Code: "two_persons", Detail: "the cell seems to name several persons: give each a row"}
+	doubtHeader     = &cell.Error{Code: "name_is_header", Detail: "the name is a word of a header: delete the row if it is nobody"}
+)
+
+// takeName returns the names of a cell, after it has put everything else where it belongs.
+func (r *Row) takeName(source Text, field Field) string {
+	text := source.Value
+	if !strings.ContainsFunc(text, func(c rune) bool { return !unicode.IsLetter(c) }) || strings.Contains(text, "<") {
+		return text // This is one word, or a machine-readable zone.
+	}
+	if at := enumerator.FindStringIndex(text); at != nil && strings.IndexFunc(text[at[1]:], unicode.IsLetter) == 0 {
+		text = text[at[1]:]
+	}
+	for _, pattern := range []*regexp.Regexp{noteMark, remarkBefore} {
+		text = strings.TrimSpace(pattern.ReplaceAllStringFunc(text, func(found string) string {
+			if aliasClause.MatchString(found) {
+				return found
+			}
+			r.addRemark(source, found)
+			return " "
+		}))
+	}
+	text, clauses := cutSentence(text)
+	if field != Alias {
+		text = titleAfter.ReplaceAllString(monsieur.ReplaceAllString(titleBefore.ReplaceAllString(text, "$1"), "$1"), "$1")
+	}
+	text = strings.TrimSpace(brackets.ReplaceAllStringFunc(text, func(found string) string { return r.takeBracket(source, found) }))
+	if field != Alias {
+		text = r.separatePersons(source.Column, text, field)
+	}
+	for _, clause := range clauses {
+		if aliasClause.MatchString(clause) && !birthClause.MatchString(clause) {
+			text += " " + clause
+		} else {
+			r.readClause(source, clause)
+		}
+	}
+	return text
+}
+
+// takeBracket returns a bracket that may hold another name, and reads any other as clauses. One that only looks like a name is a
+// remark too.
+func (r *Row) takeBracket(source Text, bracket string) string {
+	inner := strings.TrimSpace(bracket[1 : len(bracket)-1])
+	words := joinWords(inner)
+	describes := headingWord.MatchString(words) || remarkWord.MatchString(words) || strings.ContainsAny(inner, digits) ||
+		clauseStart.MatchString(inner)
+	switch {
+	case words == "e", aliasClause.MatchString(inner) && !describes:
+		return bracket
+	case !describes && (!beginsSmall(inner) || r.table.opt.Kind == Travellers):
+		r.addRemark(source, inner)
+		return bracket
+	}
+	for _, clause := range splitClauses(inner) {
+		r.readClause(source, clause)
+	}
+	return ""
+}
+
+// separatePersons notes a cell that names several persons, and returns their names as alternatives.
+func (r *Row) separatePersons(column, text string, field Field) string {
+	main := maskBrackets(text)
+	for _, at := range anyWord.FindAllStringIndex(main, 20) {
+		if aliasClause.MatchString(main[at[0]:]) {
+			// What follows lists aliases, unless it ends with another whole name.
+			if rest := conjunction.Split(main[at[0]:], 2); len(rest) == 2 && hasCapitalSurname(rest[1]) {
+				r.addDoubt(column, doubtTwoPersons)
+			}
+			main = strings.TrimRight(main[:at[0]], " ,\n")
+			break
+		}
+	}
+	if conjunction.MatchString(main) {
+		r.addDoubt(column, doubtTwoPersons)
+		return strings.ReplaceAll(conjunction.ReplaceAllString(text, ";"), ",", ";")
+	}
+	parts := listSeparator.Split(mint.ReplaceAllString(ould.ReplaceAllString(main, " Ould "), " Mint "), watchlist.MaxNames)
+	if field != FullName || len(parts) < 2 || slices.ContainsFunc(parts, func(part string) bool { return len(strings.Fields(part)) < 2 }) {
+		return text
+	}
+	// "DA SILVA, José Manuel" and "DA SILVA/JOSE MANUEL" are one name.
+	if len(parts) == 2 && strings.ContainsAny(main, ",/") && !strings.Contains(main, " / ") && !hasCapitalSurname(parts[0]) {
+		return text
+	}
+	r.addDoubt(column, doubtTwoPersons)
+	return strings.Join(append(parts, strings.Join(parts, " ")), ";") + text[len(main):]
+}
+
+func (r *Row) readNames() {
+	cells := map[Field][]string{}
+	for i := range r.table.columns {
+		c := &r.table.columns[i]
+		if !slices.Contains(nameFields, c.Field) {
+			continue
+		}
+		source := r.readText(c)
+		text := source.Value
+		if !cell.Empty(text) {
+			text = r.takeName(source, c.Field)
+		}
+		switch {
+		case !isMainName(c.Field) && cell.Empty(text), text == "":
+		case cell.EmptyName(text):
+			if len(cell.Words(text)) > 0 {
+				r.addWarning(c.Name(), cell.DoubtNamePart)
+			}
+		case c.Field != Alias && longDigits.MatchString(text):
+			r.addProblem(c.Name(), errDigits)
+		case c.Field == Alias && stateWord.MatchString(joinWords(text)):
+			r.addRemark(source, text)
+		default:
+			if sheet.Misread(text) {
+				r.addProblem(c.Name(), errEncoding)
+			}
+			if isMainName(c.Field) && isHeaderWord(text) {
+				r.addDoubt(c.Name(), doubtHeader)
+			}
+			cells[c.Field] = append(cells[c.Field], text)
+		}
+	}
+	r.combineNames(cells)
+}
+
+// isHeaderWord reports whether a name is a header, or a word for a group of people. Short headers are also names: Nat, Mae.
+func isHeaderWord(text string) bool {
+	words := joinWords(text)
+	return (len(words) > 4 || words == "nom" || words == "name") &&
+		(loadVocabulary().phrases[strings.TrimSuffix(words, "s")] || isHeading(text))
+}
+
+// combineNames makes the person's names of the cells of each field.
+func (r *Row) combineNames(cells map[Field][]string) {
+	given := strings.Join(slices.Concat(cells[Given], cells[Middle]), " ")
+	surname := strings.Join(cells[Surname], " ")
+	if strings.Contains(surname, "\n") && strings.Contains(given, "\n") && !beginsWithClause(given[strings.Index(given, "\n")+1:]) {
+		r.addDoubt("", doubtTwoPersons)
+		surname, given = strings.ReplaceAll(surname, "\n", ";"), strings.ReplaceAll(given, "\n", ";")
+	}
+	switch full := cells[FullName]; {
+	case len(full) == 0 || surname != "" && given != "":
+		r.Names = cell.Names(surname, given)
+	case !slices.ContainsFunc(cell.Words(surname+given), func(word string) bool { return !slices.Contains(cell.Words(full[0]), word) }):
+	case given != "": // A lone column completes the name, as "First name" does beside "Passenger name".
+		r.Names, cells[FullName] = cell.Names(full[0], given), r.keepWholeNames(full)
+	default:
+		r.Names, cells[FullName] = cell.Names(surname, full[0]), r.keepWholeNames(full)
+	}
+	for _, text := range cells[FullName] {
+		r.Names = cell.AppendNames(r.Names, cell.FullNames(text)...)
+	}
+	for _, text := range cells[OtherSurname] {
+		r.Names = cell.AppendNames(r.Names, cell.Names(text, given)...)
+	}
+	for _, text := range cells[Alias] {
+		r.Names = cell.AppendNames(r.Names, cell.Aliases(text)...)
+	}
+	if len(r.Names) > 0 {
+		r.Names[0].Kind = watchlist.NamePrimary
+	}
+}
+
+// keepWholeNames leaves out single words, which would be poor aliases of a wanted person.
+func (r *Row) keepWholeNames(names []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		return r.table.opt.Kind == Entries && !strings.Contains(name, " ")
+	})
+}
