@@ -16,7 +16,9 @@ var (
 	// emphasis matches words that leave an order as it is.
 	emphasis = regexp.MustCompile(`\b(sans delai|without delay|en cas de decouverte|if (seen|found)|on sight|a vue|immediate(ment|ly)?|` +
 		`imediata(mente)?|inmediata|discretement|discreetly|sans (eveiller|attirer) (l attention|les soupcons)|l interessee?|l individu|` +
-		`movements?)\b|^(priere d|priere de|proceder a (l|son)|please|a|l|le) `)
+		`movements?)\b`)
+	// opening matches the words before the verb of an order.
+	opening = regexp.MustCompile(`^ *((priere de?|proceder a|son|please|a|l|le) )+`)
 	// sequel matches the beginning of what may follow the verb of an order.
 	sequel = regexp.MustCompile(`^(et|puis|and|then|e|y|aviser|informer|prevenir|conduire|inform|notify|report|call|contact)$`)
 )
@@ -25,7 +27,7 @@ var (
 // action and no reservation.
 func readActionWording(text string, byPhrase map[string]watchlist.Action) (found watchlist.Action) {
 	const maxPhraseWords = 4
-	order := emphasis.ReplaceAllString(key(text), " ")
+	order := opening.ReplaceAllString(emphasis.ReplaceAllString(key(text), " "), "")
 	if reservation.MatchString(order) || strings.Contains(text, "?") {
 		return ""
 	}

@@ -3,10 +3,12 @@ package manifest
 import (
 	"cmp"
 	"errors"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/mrz"
 	"vigie/watchlist/roster"
@@ -48,7 +50,9 @@ func readTable(file []byte, opt Options) (*Manifest, error) {
 	for i := range list.Rows {
 		p := convertRow(&list.Rows[i], fields, opt.Today.Year())
 		unread.warn(&p, &list.Rows[i])
-		if halfNames[p.Sheet] && !p.PartlyRead() && len(list.Rows) > 1 && len(p.Names) > 0 && isHalfName(p.Names[0]) {
+		lacksSurname := len(list.Rows[i].Texts(roster.Surname))+len(list.Rows[i].Texts(roster.FullName)) == 0
+		if !p.PartlyRead() && len(p.Names) > 0 && (lacksSurname || halfNames[p.Sheet] && len(list.Rows) > 1 &&
+			(isHalfName(p.Names[0]) || len(list.Rows[i].Texts(roster.FullName)) == 0)) {
 			p.warn(warnHalfName(p.Line))
 		}
 		p.addUntitledNames()
@@ -104,6 +108,9 @@ func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
 	for _, name := range row.Names[:min(len(row.Names), maxNames)] {
 		p.addName(name, row.Line)
 	}
+	if !hasZone {
+		p.addRemarks(row, fields)
+	}
 	if len(row.Names) > maxNames {
 		p.warn(warnDoubtful(FieldName, row.Line))
 	}
@@ -126,6 +133,26 @@ func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
 		p.addZone(cells, year)
 	}
 	return p
+}
+
+// companion matches a remark that names somebody who travels along.
+var companion = regexp.MustCompile(`^(?i:\+|et|avec|and|with) ?(?:[\p{Ll}\d]+ )*(\p{Lu}\pL+(?: \p{Lu}\pL+)+)$`)
+
+// addRemarks searches what the table reader took out of a name: a companion, or a word that may be a name too, such as MENOR.
+func (p *Person) addRemarks(row *roster.Row, fields map[[2]string]string) {
+	for _, remark := range row.Remarks {
+		if fields[[2]string{row.Sheet, remark.Column}] != FieldName || len(p.Names) == 0 || len(p.Names) == maxNames {
+			continue
+		}
+		words := nameWord.FindAllString(remark.Value, 4)
+		if m := companion.FindStringSubmatch(remark.Value); m != nil {
+			p.addName(watchlist.Name{Kind: watchlist.NameAlias, Full: m[1]}, row.Line)
+			p.Sex, row.Births, row.Nationalities = "", nil, nil
+			p.warn(warnSeveralPersons(row.Line))
+		} else if strings.Join(words, " ") == strings.ReplaceAll(remark.Value, "/", " ") && len(remark.Value) > 1 {
+			p.addName(watchlist.Name{Kind: watchlist.NameAlias, Full: p.Names[0].Full + " " + strings.Join(words, " ")}, row.Line)
+		}
+	}
 }
 
 // nameCells returns the filled cells of a row's name columns.

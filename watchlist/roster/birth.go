@@ -39,6 +39,7 @@ var (
 	ageText = regexp.MustCompile(`^(?:agee? d(?:e |['’])|aged? |de )?(environ |env\.? |about |abt\.? |approx\.? |cerca de |unos |[~±] ?)?` +
 		`(\d\d?)(?: ?(?:-|/|a|to) ?(\d\d))? ?(ans?|years?|yrs?|anos?|سنة|mois|months?|meses)?\.?(?: old| de idade| de edad)?` +
 		`( \(?(?:environ|env|approx|aprox\w*)\.?\)?)?$`)
+	ageInText   = regexp.MustCompile(`(?i)\d+(?: ?(?:ans|years|yrs))?`)
 	numericDate = regexp.MustCompile(`\d\d?[-/.]\d\d?[-/.]\d{4}|\d{4}-\d\d-\d\d`)
 	// placeFirst matches "à Podor le 17/03/1984", "Podor, 17/03/1984" and "à Podor".
 	placeFirst = regexp.MustCompile(`^(?:(?i:à|a|au|at|in|em|en) )?(\p{Lu}\D*?)(?:,? (?:le|on|el|em|en|in|a|aos) |, | )((?:vers )?\d.*)$|` +
@@ -187,7 +188,7 @@ func (r *Row) addBirths(text Text) {
 
 // takePlace returns a place of birth, unless the text says what has become of the person and so is a remark.
 func (r *Row) takePlace(source Text, place string) string {
-	if place != "" && !source.Mapped && stateWord.MatchString(joinWords(place)) {
+	if place != "" && !source.Mapped && !r.table.isPlainName(place) && stateWord.MatchString(joinWords(place)) {
 		r.addRemark(source, place)
 		return ""
 	}

@@ -210,7 +210,7 @@ func (t *table) cutBlock(b *block, owners []*block) *table {
 		text := strings.Join(row.Cells, "")
 		switch {
 		case !own && countFilled(row.Cells) == 1 && countFilled(cut.Cells) == 0 && letters.MatchString(text) &&
-			(!others || headingWord.MatchString(joinWords(text))):
+			(!others || !hasClause(text) && headingWord.MatchString(joinWords(text))):
 			part.notes[row.Line] = text
 		case !own && others && !slices.ContainsFunc(part.columns, func(c Column) bool {
 			return owners[c.source-1] == b && c.source < b.columns[0].source && letters.MatchString(cut.Cells[c.Index-1])

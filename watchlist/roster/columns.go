@@ -10,6 +10,7 @@ import (
 	"unicode"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/docnum"
 	"vigie/watchlist/sheet"
 )
 
@@ -85,7 +86,9 @@ func (all columns) score() int {
 	}
 	fields := map[Field]bool{}
 	for _, c := range all {
-		fields[c.Field] = true
+		if fields[c.Field] = true; ageHeader.MatchString(c.key) {
+			fields[Birth] = true
+		}
 	}
 	delete(fields, Unused)
 	return len(fields)
@@ -196,7 +199,7 @@ func cellAt(row sheet.Row, index int) string {
 func countsRows(rows []sheet.Row, index int, headed bool) bool {
 	numbers, steps, last := 0, 0, 0
 	for _, row := range rows[:min(len(rows), 200)] {
-		text := strings.TrimRight(cellAt(row, index), ".)-")
+		text := strings.TrimRight(docnum.Digits(cellAt(row, index)), ".)-")
 		if n, err := strconv.Atoi(text); err == nil && len(text) < 6 {
 			if numbers++; n == last+1 || headed && (n == last || n == 1 || last == 0 && n < 1000) {
 				steps++

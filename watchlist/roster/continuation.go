@@ -60,13 +60,13 @@ func (t *table) continues(above *record, row sheet.Row) bool {
 		case text == "":
 		case text == have:
 			named, identifies = named || isMainName(field), identifies || isPersonField(field)
-		case isMainName(field) && beginsWithClause(text):
+		case isMainName(field) && !t.isPlainName(text) && (beginsWithClause(text) || t.opt.Kind == Entries && isOutcome(text)):
 			marked = true
 		case isMainName(field), field == Counter, field == Sex && have != "",
 			field == Birth && have != "" && strings.ContainsAny(text, digits):
 			return false
 		case slices.Contains(numberFields, field) || field == Photo || field == Birth || field == Alias:
-			identifies, conflicts = true, conflicts || have != ""
+			identifies, conflicts = true, conflicts || have != "" && field != Birth
 		case field == CaseReference && have != "":
 			conflicts = true
 		}
@@ -76,7 +76,7 @@ func (t *table) continues(above *record, row sheet.Row) bool {
 	case counter != "":
 		return true
 	case marked:
-		return !conflicts
+		return !conflicts || counterAbove != ""
 	case len(values) == 0:
 		return false
 	case len(values) == 1 && !strings.ContainsAny(values[0], digits) && !beginsWithClause(values[0]):
@@ -88,6 +88,13 @@ func (t *table) continues(above *record, row sheet.Row) bool {
 		return false
 	}
 	return !named && !conflicts && (!identifies || counterAbove != "" && t.opt.Kind == Entries)
+}
+
+// isOutcome reports whether a text may say what has become of one person, as "Arrêté le 03/11/2026" does.
+func isOutcome(text string) bool {
+	first, _, _ := strings.Cut(joinWords(text), " ")
+	return stateWord.MatchString(first) && !roleWord.MatchString(first) && !strings.HasSuffix(first, "s") &&
+		(text != strings.ToUpper(text) || strings.ContainsAny(text, digits)) && !hasCapitalSurname(text)
 }
 
 // join adds the cells of a row below to the person's.
@@ -112,5 +119,7 @@ func (t *table) markHalves(above, next *record) {
 		if text != "" && (field == Birth && text == have || field == FullName && len(strings.Fields(have)) == 1) {
 			above.halved, next.halved = true, true
 		}
+		// One word in a row without a number may be the trade or the village of the person above.
+		next.halved = next.halved || counter == "" && field == FullName && len(strings.Fields(text)) == 1
 	}
 }

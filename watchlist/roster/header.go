@@ -212,6 +212,10 @@ func lookUpHeader(text string) meaning {
 		return meaning{field: BirthPlace}
 	case "s o", "s o d o":
 		return meaning{field: Father}
+	case "pais": // This is a country more often than the plural of "pai".
+		return meaning{field: Unused}
+	case "nome dos pais", "padres", "nombre de los padres":
+		return meaning{field: Parents}
 	case "et de":
 		return meaning{field: Mother, language: 1}
 	}

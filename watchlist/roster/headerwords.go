@@ -65,7 +65,7 @@ var headerWords = map[Field]string{
 		mãe, nome da mãe |
 		madre, nombre de la madre |
 		اسم الأم, الأم`,
-	Parents: `filiation, parents, nom des parents | parents, parentage | filiação | filiación, nombre de los padres`,
+	Parents: `filiation, parents, nom des parents | parents, parentage | filiação | filiación`,
 	Photo: `photo, photographie, fichier photo, nom de la photo, image, portrait, photo d'identité |
 		photo, photograph, picture, image, photo file, image file, mugshot |
 		foto, fotografia, imagem |

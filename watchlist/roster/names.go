@@ -19,8 +19,10 @@ var (
 	titleAfter = regexp.MustCompile(`(?i)(\pL),?\s+\(?(?:mrs?|ms|miss|mstr|mme|mlle|dr)\.?\)?$`)
 	// remarkBefore matches what stands before a name and says something about the person.
 	remarkBefore = regexp.MustCompile(`(?i)^(?:feue?|(?:the )?late|d[ée]funte?|falecid[oa]|المرحومة?|(?:x,? )?se disant|xsd|soi-disant|` +
-		`una? certaine?|\pL+\s?:)\s+`)
-	noteMark = regexp.MustCompile(`^[*+]+|[†✝]|\*+(?:$|\s)|\s\+$`)
+		`une? certaine?|(?:m\.?p\.?|minist[èe]re public) (?:c/|c\.|contre)|(?:the )?state vs?\.?|\pL+\s?:)\s+`)
+	// unknownBefore matches the placeholder of a person who is known by a nickname alone.
+	unknownBefore = regexp.MustCompile(`(?i)^(?:inconnue?|unknown|x),? (?:alias|dite?|aka) `)
+	noteMark      = regexp.MustCompile(`^[*+]+|[†✝]|\*+(?:$|\s)|\s\+$`)
 	// remarkWord matches the folded words that keep a bracket from being an alias, beside those of headingWord.
 	remarkWord = compileWords(`frere|soeur|cousin|oncle|voir|prison|morte?|feue?|late|minor|brother|sister|see|capitaine|chauffeur|` +
 		`captain|driver|bail|pres[oa]|ans|pecheur`)
@@ -32,6 +34,31 @@ var (
 	doubtHeader     = &cell.Error{Code: "name_is_header", Detail: "the name is a word of a header: delete the row if it is nobody"}
 )
 
+// markerWord matches the folded words that the patterns for titles, remarks and clauses can't do without.
+var markerWord = regexp.MustCompile(`^(?:mrs?|ms|miss|mstr|mme|me?lle|monsieur|madame|mademoiselle|dra?|srt?a?|senh?ora?|dona|sieur|` +
+	`l[ae]|feue?|late|defunte?|disant|xsd|certaine?|contre|inconnue?|unknown|x|nee?|born|nas?cid[oa]|dob|ddn|des?|of|en|in|at|hors|tel|` +
+	`telephone|demeurant|domiciliee?|residing|residente|nationalit[ey]|nacionalidade?|et|and|avec|with|alias|dite?|epouse|veuve|partie)$`)
+
+// isPlainName reports whether a text is nothing but words of a name. Most are, and are spared the slow patterns.
+func (t *table) isPlainName(text string) bool {
+	if t.plainWords == nil || loadVocabulary().phrases[strings.TrimSuffix(cell.Fold(text), "s")] {
+		return false
+	}
+	for word := range strings.SplitSeq(text, " ") {
+		plain, known := t.plainWords[word]
+		if !known {
+			folded := cell.Fold(word)
+			plain = strings.IndexFunc(word, unicode.IsUpper) == 0 && letters.FindString(word) == word &&
+				!markerWord.MatchString(folded) && !onlyHeading.MatchString(folded+" ")
+			t.plainWords[word] = plain
+		}
+		if !plain {
+			return false
+		}
+	}
+	return true
+}
+
 // takeName returns the names of a cell, after it has put everything else where it belongs.
 func (r *Row) takeName(source Text, field Field) string {
 	text := source.Value
@@ -41,7 +68,7 @@ func (r *Row) takeName(source Text, field Field) string {
 	if at := enumerator.FindStringIndex(text); at != nil && strings.IndexFunc(text[at[1]:], unicode.IsLetter) == 0 {
 		text = text[at[1]:]
 	}
-	for _, pattern := range []*regexp.Regexp{noteMark, remarkBefore} {
+	for _, pattern := range []*regexp.Regexp{noteMark, remarkBefore, unknownBefore} {
 		text = strings.TrimSpace(pattern.ReplaceAllStringFunc(text, func(found string) string {
 			if aliasClause.MatchString(found) {
 				return found
@@ -49,6 +76,12 @@ func (r *Row) takeName(source Text, field Field) string {
 			r.addRemark(source, found)
 			return " "
 		}))
+	}
+	if field == FullName && aliasClause.MatchString(text) {
+		r.addDoubt(source.Column, doubtHalved)
+	}
+	if len(birthClause.FindAllString(text, 2)) > 1 {
+		r.addDoubt(source.Column, doubtTwoPersons)
 	}
 	text, clauses := cutSentence(text)
 	if field != Alias {
@@ -59,6 +92,9 @@ func (r *Row) takeName(source Text, field Field) string {
 		text = r.separatePersons(source.Column, text, field)
 	}
 	for _, clause := range clauses {
+		if otherPerson.MatchString(clause) && !childPrefix.MatchString(clause) {
+			r.addDoubt(source.Column, doubtTwoPersons)
+		}
 		if aliasClause.MatchString(clause) && !birthClause.MatchString(clause) {
 			text += " " + clause
 		} else {
@@ -114,7 +150,13 @@ func (r *Row) separatePersons(column, text string, field Field) string {
 		return text
 	}
 	r.addDoubt(column, doubtTwoPersons)
-	return strings.Join(append(parts, strings.Join(parts, " ")), ";") + text[len(main):]
+	for i := range parts {
+		parts[i] = strings.Trim(enumerator.ReplaceAllString(strings.TrimSpace(parts[i]), ""), "_ ")
+	}
+	if r.table.opt.Kind == Travellers {
+		parts = append(parts, strings.Join(parts, " "))
+	}
+	return strings.Join(parts, ";") + text[len(main):]
 }
 
 func (r *Row) readNames() {
@@ -126,7 +168,8 @@ func (r *Row) readNames() {
 		}
 		source := r.readText(c)
 		text := source.Value
-		if !cell.Empty(text) {
+		plain := r.table.isPlainName(text)
+		if !plain && !cell.Empty(text) {
 			text = r.takeName(source, c.Field)
 		}
 		switch {
@@ -143,7 +186,7 @@ func (r *Row) readNames() {
 			if sheet.Misread(text) {
 				r.addProblem(c.Name(), errEncoding)
 			}
-			if isMainName(c.Field) && isHeaderWord(text) {
+			if isMainName(c.Field) && !plain && isHeaderWord(text) {
 				r.addDoubt(c.Name(), doubtHeader)
 			}
 			cells[c.Field] = append(cells[c.Field], text)
@@ -156,7 +199,8 @@ func (r *Row) readNames() {
 func isHeaderWord(text string) bool {
 	words := joinWords(text)
 	return (len(words) > 4 || words == "nom" || words == "name") &&
-		(loadVocabulary().phrases[strings.TrimSuffix(words, "s")] || isHeading(text))
+		(loadVocabulary().phrases[strings.TrimSuffix(words, "s")] || isMainName(loadVocabulary().headers[headerKey(text)].field) ||
+			isHeading(text))
 }
 
 // combineNames makes the person's names of the cells of each field.

@@ -13,9 +13,10 @@ var (
 	parentage = regexp.MustCompile(`(?is)^(?:(?:fils|fille|son|daughter|filh[oa]|hij[oa]) |[sd]/o\.? )?(?:des? |d['’]|of )?(.+?)` +
 		`(?:\s(?:et|and|e|y|&)\s|\s/\s?|\s?[;\n]\s?|/\s?)(?:de |d['’]|of )?(.+)$`)
 	// ould matches the O/ and M/ of Mauritanian names, whose slash parts no parents.
-	ould       = regexp.MustCompile(`(?i)(^|\s)o/\s*`)
-	mint       = regexp.MustCompile(`(?i)(^|\s)m/\s*`)
-	lateParent = regexp.MustCompile(`(?i)^(?:feue?s?|(?:the )?late|falecid[oa]|difunt[oa])\s+|†|` +
+	ould         = regexp.MustCompile(`(?i)(^|\s)o/\s*`)
+	mint         = regexp.MustCompile(`(?i)(^|\s)m/\s*`)
+	secondParent = regexp.MustCompile(`\s(?:et|y|and|e de)\s`)
+	lateParent   = regexp.MustCompile(`(?i)^(?:feue?s?|(?:the )?late|falecid[oa]|difunt[oa])\s+|†|` +
 		`\((?:feue?|late|d[ée]c[ée]d[ée]e?|dcd|deceased|falecid[oa])\)`)
 )
 
@@ -31,7 +32,7 @@ func (r *Row) readParents() {
 	join := func(field Field) string {
 		var parts []string
 		for _, text := range r.Texts(field) {
-			if field == Father && !text.Mapped && strings.Contains(text.Value, " et d") {
+			if field == Father && !text.Mapped && secondParent.MatchString(text.Value) {
 				r.readParentage(text)
 			} else {
 				parts = append(parts, tidyParent(text.Value))

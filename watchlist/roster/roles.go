@@ -17,12 +17,15 @@ const (
 		`suspeit[oa]|acusad[oa]|indiciad[oa]|procurad[oa]|reu|autor|investigad[oa]|imputad[oa]|encausad[oa]|sospechos[oa]|` +
 		`reclamad[oa]|requisitoriad[oa]|buscad[oa]|المتهم|المطلوب|المشتبه (?:به|فيه)`
 	// bystanderWords are for people whose cells must stay out of the subject's row.
-	bystanderWords = `victime?|plaignante?|temoin|parties? civile|migrante?|rescapee?|candidate?|passagere?|voyageur|declarante?|` +
+	bystanderWords = `victime?|plaignante?|temoin|parties? civile|migrante?|rescapee?|rapatriee?|returnee|` +
+		`candidate?|passagere?|voyageur|declarante?|` +
+		`tuteur|garant|guardian|next of kin|civilement responsable|` +
 		`denonciateur|informateur|complainant|witness|survivor|informant|surety|passenger|travell?er|vitima|ofendid[oa]|queixos[oa]|` +
 		`lesad[oa]|testemunha|passageir[oa]|victima|denunciante|perjudicad[oa]|testigo|pasajer[oa]|الضحية|الضحايا|الشاهد|الشاكي`
 	// stateWords say what has become of a person.
 	stateWords = `decedee?|dcd|deces|arretee?|interpellee?|detenue?|deferee?|ecrouee?|incarceree?|liberee?|relaxee?|mineure?|levee?|` +
-		`mainlevee|cessation|secourue?|retrouvee?|disparue?|en fuite|deceased|dead|died|arrested|detained|remanded|released|rescued|` +
+		`mainlevee|cessation|secourue?|retrouvee?|disparue?|en fuite|` +
+		`hors (?:de )?cause|relachee?|acquittee?|deceased|dead|died|arrested|detained|remanded|released|rescued|` +
 		`in custody|at large|cancelled|juvenile|falecid[oa]|detid[oa]|capturad[oa]|menor|fallecid[oa]|detenid[oa]|متوفى|موقوف|قاصر`
 	groupWords = `personne|individu|liste?|lista|homme|femme|enfant|autre|complice|equipage|brigade|section|secteur|region|affaire|` +
 		`dossier|mandat|avis|person|people|women|children|other|crew|division|case|pessoa|individuo|persona|tripulacao|tripulacion`
@@ -33,9 +36,13 @@ var (
 	roleWord      = compileWords(subjectWords, bystanderWords)
 	bystanderWord = compileWords(bystanderWords)
 	stateWord     = compileWords(stateWords, `victime?|vitima|victima|temoin|plaignante?`)
+	officialWord  = compileWords(`agent|juge|avocat|opj|enqueteur|greffier|officer|judge|lawyer|investigator|juiz|navire|pirogue`)
 	headingWord   = compileWords(subjectWords, bystanderWords, stateWords, groupWords)
 	onlyHeading   = regexp.MustCompile(`^(?:(?:` + strings.Join([]string{subjectWords, bystanderWords, stateWords, groupWords}, "|") +
 		`)(?:e?s)? |(?:` + linkWords + `) )+$`)
+	// companionHeader matches the header of a second traveller in a row.
+	companionHeader = regexp.MustCompile(`^((nom de l |nome do |name of )?(accompagna(nt|teur)|acompanh?ante|companion)s?|` +
+		`accompagnee? (de|par)|accompanied by)$`)
 	// countHeader matches a header that counts people, such as "Nombre de victimes".
 	countHeader = regexp.MustCompile(`^(nombre de|nbre?|nb|number of|no of|numero de|total|effectif)\b.*s$`)
 )
@@ -74,6 +81,12 @@ func cutRole(header string) (role, rest string) {
 // readRoleHeader is readHeader for a header that may say whose column it is: "Inculpé", "Nom de la victime".
 func readRoleHeader(header string, kind Kind) meaning {
 	m := readHeader(header, kind)
+	if kind == Travellers && companionHeader.MatchString(joinWords(header)) {
+		return meaning{field: FullName, role: header, onlyRole: true}
+	}
+	if isMainName(m.field) && officialWord.MatchString(joinWords(header)) {
+		return meaning{field: Unused}
+	}
 	if kind != Entries || len(header) > 80 || isCaseField(m.field) {
 		return m
 	}
@@ -82,7 +95,7 @@ func readRoleHeader(header string, kind Kind) meaning {
 		return m
 	}
 	m.onlyRole = !slices.ContainsFunc(headerKeyWords(rest), func(word string) bool { return !slices.Contains(qualifiers, word) })
-	if bare := readHeader(rest, kind); m.field == Unused && m.onlyRole {
+	if bare := readHeader(rest, kind); m.field == Unused && m.onlyRole || identityHeader.MatchString(headerKey(rest)) {
 		m.field = FullName
 	} else if m.field == Unused && isPersonField(bare.field) {
 		bare.role = role

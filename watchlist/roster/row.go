@@ -5,6 +5,7 @@ import (
 	"errors"
 	"regexp"
 	"slices"
+	"strings"
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
@@ -180,8 +181,8 @@ func (t *table) readRow(raw sheet.Row) Row {
 
 // readDetails reads what identifies a person beside the names.
 func (r *Row) readDetails() {
-	r.readBirths()
 	r.readSex()
+	r.readBirths()
 	r.readParents()
 	for _, text := range r.Texts(Nationality) {
 		countries, err := cell.Countries(text.Value)
@@ -207,7 +208,12 @@ func (r *Row) readSex() {
 	for i := range r.table.columns {
 		if c := &r.table.columns[i]; c.Field == Sex && r.Sex == "" {
 			var err *cell.Error
-			r.Sex, err = cell.Sexes.Read(r.readText(c).Value) // X is a sex here, and no placeholder
+			text := r.readText(c)
+			if age := text; strings.HasPrefix(c.key, "age ") { // The header is like "Age/Sex".
+				age.Value = ageInText.FindString(text.Value)
+				r.ages, text.Value = append(r.ages, age), strings.Replace(text.Value, age.Value, "", 1)
+			}
+			r.Sex, err = cell.Sexes.Read(text.Value) // X is a sex here, and no placeholder
 			r.addProblem(c.Name(), err)
 		}
 	}

@@ -30,6 +30,8 @@ var (
 	legendText  = regexp.MustCompile(`^(\(?[*†]+[^*]*$|n\.b\b|(nb|ps|note|nota|legende|legend) ?[:0-9])`)
 	closingText = regexp.MustCompile(`^(arretee? (la|le|a) (presente?|liste|nombre)|fait a|fait le|feito em|done at|etabli|certifi|` +
 		`prepared|signed|signature|assinatura|cachet|confidenti|le (chef|commissaire|directeur|commandant|capitaine|juge|greffier))`)
+	// titleWord matches what titles have and names rarely do.
+	titleWord = regexp.MustCompile(`\b(du|des|les|en|non|sans|par|pour|of|the|not|to|for)\b|^[a-e][.)] |:$|^\pL+s$`)
 	emptySeat = regexp.MustCompile(`^(libre|place libre|vide|vacant|empty|livre|neant|nil|ras)$`)
 	// enumerator matches the number of a line or section: "1.", "B)", "II -".
 	enumerator = regexp.MustCompile(`^(?:\d{1,3}(?:°\)?|\s?[.)-])\s*|(?:[A-E]|[IVX]{1,4})\s?[.)-]?$)`)
@@ -39,7 +41,7 @@ var (
 func (t *table) listValues(row sheet.Row) (values []string, first int) {
 	for i, text := range row.Cells {
 		counts := i < len(t.columns) && t.columns[i].Field == Counter
-		if text == "" || counts && len(text) < 7 && (text[0] <= '9' || enumerator.MatchString(text)) {
+		if text == "" || counts && len(text) < 7 && (text[0] <= '9' || !letters.MatchString(text) || enumerator.MatchString(text)) {
 			continue
 		}
 		if len(values) == 0 {
@@ -79,13 +81,17 @@ func (t *table) classifyLine(row sheet.Row) lineKind {
 		return countLine
 	case legendText.MatchString(folded) && (lone || !identifies), closingText.MatchString(folded):
 		return footerLine
-	case footer.MatchString(folded) && (lone || folded[0] != '*') && (len(values) < 3 || first == 0), isHeading(values[0]),
-		lone && !identifies:
+	case footer.MatchString(folded) && (lone || folded[0] != '*') && (len(values) < 3 || first == 0),
+		!t.isPlainName(values[0]) && isHeading(values[0]), lone && !identifies:
 		return subtitleLine
-	case (lone || !identifies) && !hasClause(values[0]) && headingWord.MatchString(joinWords(values[0])):
+	case !t.isPlainName(values[0]) && t.opt.Kind == Entries && first < len(t.columns) && isMainName(t.columns[first].Field) &&
+		isHeading(letters.FindString(folded)) && !strings.Contains(folded, ":"):
+		return doubtfulLine
+	case (lone && t.readCounter(row) == "" || !identifies) && !hasClause(values[0]) && headingWord.MatchString(joinWords(values[0])):
 		return doubtfulLine
 	case lone && t.opt.Kind == Entries && first < len(t.columns) && isMainName(t.columns[first].Field) && t.readCounter(row) == "" &&
-		!birthClause.MatchString(values[0]) && (t.detailed || t.columns.has(Counter) || t.columns.has(Surname) && t.columns.has(Given)):
+		!birthClause.MatchString(values[0]) && (t.detailed || titleWord.MatchString(folded) ||
+		t.columns.has(Counter) || t.columns.has(Surname) && t.columns.has(Given)):
 		return doubtfulLine
 	}
 	return personLine
@@ -101,6 +107,7 @@ func (t *table) findIdentity(row sheet.Row, first string) (identifies, more bool
 		}
 		identifies = identifies || isName || t.opt.Kind != Entries || strings.ContainsAny(text, digits)
 		if text != first && (isNumber && len(text) > 6 && strings.ContainsAny(text, digits) ||
+			isName && t.isPlainName(text) ||
 			isName && letters.MatchString(text) && !isHeading(text) && !closingText.MatchString(cell.Fold(text))) {
 			return true, true
 		}
@@ -134,6 +141,24 @@ func (s *section) openSection(subtitles []string) *section {
 	return next
 }
 
+// marginHeading is a subtitle that stands in the first column, beside the first of its persons.
+type marginHeading struct{ outer, inner *section }
+
+// apply returns the section of a row that stands in the section outer.
+func (m *marginHeading) apply(t *table, row sheet.Row, outer *section) *section {
+	text, field := cellAt(row, 0), t.columns[0].Field
+	switch {
+	case field != Unused && field != Category && field != Status || t.columns[0].assigned:
+	case text == "" && m.outer == outer:
+		return m.inner
+	case strings.HasSuffix(joinWords(text), "s") && isHeading(text):
+		m.outer, m.inner = outer, &section{subtitles: append(slices.Clip(outer.subtitles), text), doubtful: outer.doubtful}
+		return m.inner
+	}
+	m.outer = nil
+	return outer
+}
+
 // limitTexts joins the texts beyond maxTitles into one, which bounds the headings of a row.
 func limitTexts(texts []string) []string {
 	if len(texts) <= maxTitles {
@@ -155,6 +180,7 @@ type record struct {
 func (t *table) collectRecords(list *List) (records []record, below []string) {
 	current := &section{}
 	var pending []string
+	var margin marginHeading
 	for _, row := range t.rows {
 		kind := t.classifyLine(row)
 		var above *record
@@ -163,6 +189,12 @@ func (t *table) collectRecords(list *List) (records []record, below []string) {
 		}
 		if above != nil && kind != emptyLine && kind != countLine && kind != footerLine && t.continues(above, row) {
 			above.join(row)
+			// A lone "Arrested" may be about the person above or about those below.
+			if text := joinCells(row); kind == subtitleLine && isHeading(text) && !strings.ContainsAny(text, digits) {
+				if _, first := t.listValues(row); isMainName(t.columns[first].Field) || !hasMixedCase(text) {
+					pending = append(pending, text)
+				}
+			}
 			continue
 		}
 		if kind == personLine || kind == doubtfulLine {
@@ -174,6 +206,7 @@ func (t *table) collectRecords(list *List) (records []record, below []string) {
 				t.markHalves(above, &next)
 				next.fillDittos(above)
 			}
+			next.section = margin.apply(t, next.Row, current)
 			records = append(records, next)
 		} else if kind != emptyLine {
 			list.Skipped = append(list.Skipped,

@@ -22,7 +22,7 @@ const (
 	nationWords = `(?:de )?(?:nationalit[ée]|nacionalidade?|nationality)[\s:]+`
 	otherStart  = `(?:[scw]/c|[cw]/o|t[ée]l[ée]phone|t[ée]l\.|tél|demeurant|` +
 		`domicili[ée]e?|residing|resident of|residente|natural de)[\s:]|` +
-		`tel[\s:]+[\d+]|n[°º]\s?\d|(?:\+|et|avec|and|with)\s?(?:\d\s?|son |sa )?` +
+		`\+ ?\d$|tel[\s:]+[\d+]|n[°º]\s?\d|(?:\+|et|avec|and|with)\s?(?:\d\s?|son |sa )?` +
 		`(?:b[ée]b[ée]|enfants?|baby|infant|inf|child|autres|consorts|others)(?:\PL|$)`
 	aliasWords  = `(?:alias|dite?|dit\(e\)|surnomm[ée]e?|(?-i:aka)|a\.k\.a\.?|vulgo|[ée]pouse|[ée]p\.|veuve|née|(?:also )?known as)[\s:]`
 	clauseWords = birthStart + `|` + ageStart + `|` + childWords + `|` + numberStart + `|` + nationWords + `|` + otherStart
@@ -46,7 +46,13 @@ var (
 	clauseEnd    = regexp.MustCompile(`[,;\n]\s*|\s[-–]\s`)
 	dateSequel   = regexp.MustCompile(`^(?:\d{4}\b|à |le \d|in |at |em \p{Lu}|en \p{Lu})`)
 	brackets     = regexp.MustCompile(`\([^()]*\)|\[[^\[\]]*\]`)
-	anyWord      = regexp.MustCompile(`\S+`)
+	// wordsAfterSurname matches small letters behind a name like "Awa SOW", and nameSequel those that still belong to a name.
+	wordsAfterSurname = regexp.MustCompile(`^(?:\p{Lu}\p{Ll}\S* )+\p{Lu}{2,} (\p{Ll}{2})`)
+	nameSequel        = regexp.MustCompile(`^(?:ould|mint|ben|bint?|ibn|ag|[ae]l|d[aeiou]s?|del|na|van|von|et|and|avec|with|junior|jr)\b`)
+	// otherPerson matches a further name within a clause.
+	otherPerson = regexp.MustCompile(`(?:^|\s)(?:et|and|e|y|&) \p{Lu}\S+ \p{Lu}`)
+	agePrefix   = regexp.MustCompile(`(?i)^(aged? \d\d?(?: years| yrs)?(?: old)?) (of .*)`)
+	anyWord     = regexp.MustCompile(`\S+`)
 )
 
 func hasClause(text string) bool { return clauseStart.MatchString(text) || brackets.MatchString(text) }
@@ -80,11 +86,15 @@ func cutSentence(text string) (name string, clauses []string) {
 	}
 	if m := stateWord.FindStringSubmatch(joinWords(masked[:end])); m != nil {
 		for _, at := range anyWord.FindAllStringIndex(masked[:end], 20) {
-			if at[0] > 0 && strings.HasPrefix(joinWords(masked[at[0]:end]), m[1]) {
+			if at[0] > 0 && masked[at[0]] != '_' && strings.HasPrefix(joinWords(masked[at[0]:end]), m[1]) {
 				end = at[0]
 				break
 			}
 		}
+	}
+	if at := wordsAfterSurname.FindStringSubmatchIndex(masked[:end]); at != nil && !nameSequel.MatchString(masked[at[2]:]) &&
+		len(cell.FullNames(masked[:end])) == 1 {
+		end = at[2]
 	}
 	return strings.TrimRight(text[:end], " ,;\n-–"), splitClauses(text[end:])
 }
@@ -139,6 +149,10 @@ func (r *Row) readClause(source Text, clause string) {
 		r.readBirth(source)
 	case ageText.MatchString(cell.Fold(clause)) && letters.MatchString(clause):
 		r.ages = append(r.ages, source)
+	case agePrefix.MatchString(clause):
+		m := agePrefix.FindStringSubmatch(clause)
+		r.readClause(source, m[1])
+		r.addRemark(source, m[2])
 	case childPrefix.MatchString(clause), bothParents.MatchString(clause):
 		r.readParentage(source)
 	case motherClause.MatchString(clause) && r.Parents.Father != "" && r.Parents.Mother == "":

@@ -33,6 +33,8 @@ type table struct {
 	// These texts become the headings of the rows. topTitles are those of the sheet's first table.
 	topTitles, titleTexts, footers []string
 	label                          string
+	// plainWords remembers the answers of isPlainName for each word.
+	plainWords map[string]bool
 	// detailed tells that most rows say much more than a name.
 	detailed bool
 
@@ -71,6 +73,11 @@ func findTables(s *sheet.Sheet, opt *Options) []*table {
 	if best.score() == 0 {
 		return nil
 	}
+	for i := max(0, at-1); i <= at && i+1 < len(s.Rows); i++ {
+		if isStacked(s.Rows[i], s.Rows[i+1], opt.Kind) {
+			return []*table{unstack(s, i, opt)}
+		}
+	}
 	t := &table{sheet: s, name: s.Name, columns: best, titles: s.Rows[:at], opt: opt}
 	tables := []*table{t}
 	headers := s.Rows[at : at+height]
@@ -104,15 +111,16 @@ func holdsValues(cells []string) bool {
 // areSure reports whether headers can't be the cells of a person, among which "Passeur" and "Passeport" may be.
 func (all columns) areSure() bool {
 	hasName := slices.ContainsFunc(all, func(c Column) bool { return isMainName(c.Field) && !c.meaning.onlyRole || c.Field == Birth })
-	return all.score() > 1 && hasName || all.score() > 3 || all.score() > 2 && !all.has(FullName)
+	hasHeader := slices.ContainsFunc(all, func(c Column) bool { return personalHeader.FindString(c.key) == c.key && c.key != "" })
+	return (all.score() > 1 || all.score() > 0 && hasHeader) && hasName || all.score() > 3 || all.score() > 2 && !all.has(FullName)
 }
 
 // mayBeHeaders is a quick test that most rows of data fail.
 func mayBeHeaders(cells []string) bool {
-	return (countFilled(cells) > 2 || countFilled(cells) == 2 && slices.ContainsFunc(cells, isHeaderWord)) &&
-		!slices.ContainsFunc(cells, func(text string) bool {
-			return strings.ContainsAny(text, "0456789") || len(text) == 1 && text != "#" && text != "N"
-		})
+	hasValue := slices.ContainsFunc(cells, func(text string) bool {
+		return strings.ContainsAny(text, "0456789") || len(text) == 1 && text != "#" && text != "N"
+	})
+	return !hasValue && (countFilled(cells) > 2 || countFilled(cells) == 2 && slices.ContainsFunc(cells, isHeaderWord))
 }
 
 func countFilled(cells []string) (n int) {
@@ -122,57 +130,6 @@ func countFilled(cells []string) (n int) {
 		}
 	}
 	return n
-}
-
-// readHeaders reads the first row as headers, or the first two where the second divides columns of the first
-// ("Naissance" above "Date" and "Lieu"). It returns how many rows it took.
-func readHeaders(rows []sheet.Row, opt *Options) (columns, int) {
-	single := newColumns(rows[0].Cells, opt)
-	if len(rows) < 2 || rows[1].Line != rows[0].Line+1 || countFilled(rows[0].Cells) < 2 {
-		return single, 1
-	}
-	joined := make([]string, max(len(rows[0].Cells), len(rows[1].Cells)))
-	groups := make([]string, len(joined))
-	above, understood := "", 0
-	for i := range joined {
-		upper, lower := cellAt(rows[0], i), cellAt(rows[1], i)
-		above = cmp.Or(upper, above)
-		group := readRoleHeader(above, opt.Kind)
-		if lower != "" && lower != upper && (group.role != "" || group.field == Unused) {
-			groups[i] = above
-		}
-		switch {
-		case lower == "" || lower == upper:
-			joined[i] = upper
-		case findPart(lower) != wholeBirth && len(cell.Words(lower)) == 1 && (len(lower) > 1 || group.field == Birth):
-			joined[i], understood = above+" "+lower, understood+1
-		case (group.field == Father || group.field == Mother) && (upper != "" || isMainName(readHeader(lower, opt.Kind).field)) &&
-			readHeader(lower, opt.Kind).field != Unused:
-			joined[i], understood = above+" "+lower, understood+1
-		case group.field == Alias && isMainName(readHeader(lower, opt.Kind).field):
-			joined[i], understood = lower, understood+1
-			groups[i] = above
-		case group.role != "" && (readHeader(lower, opt.Kind).field != Unused || headerKey(lower) == "no"):
-			joined[i], understood = lower, understood+1
-		case readHeader(above+" "+lower, opt.Kind).field != Unused && headerKey(lower) != "" &&
-			readHeader(above, opt.Kind).field != FullName:
-			joined[i], understood = above+" "+lower, understood+1
-		case readHeader(lower, opt.Kind).field != Unused:
-			joined[i], understood = lower, understood+1
-		case strings.ContainsAny(lower, "0123456789") || slices.Contains(nameFields, readHeader(upper, opt.Kind).field):
-			return single, 1
-		default:
-			joined[i] = strings.TrimSpace(upper + " " + lower)
-		}
-	}
-	if double := newColumns(joined, opt); understood > 1 && (double.score() >= single.score() || double.areSure() ||
-		slices.ContainsFunc(joined, func(header string) bool { return findPart(header) == birthMonth })) {
-		for i := range double {
-			double[i].group = groups[i]
-		}
-		return double, 2
-	}
-	return single, 1
 }
 
 // footer matches the beginning of a folded line that closes or divides a list. Words that are also surnames, such as
@@ -234,7 +191,7 @@ func (t *table) readTitles(list *List) {
 
 // readBlock is read for a table that has one person in a row.
 func (t *table) readBlock(list *List, opt *Options) error {
-	t.values = map[string]string{}
+	t.values, t.plainWords = map[string]string{}, map[string]bool{}
 	for from, to := range opt.Values {
 		t.values[cell.Fold(from)] = to
 	}
