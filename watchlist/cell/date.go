@@ -197,6 +197,9 @@ func splitDate(text string) (parts []string, month string, ok bool) {
 
 // findMonth returns the number of the only month whose name begins with a word of three letters or more, or "".
 func findMonth(word string) (month string) {
+	if word == "" || word[0] <= '9' {
+		return ""
+	}
 	for i, names := range monthNames {
 		if len(word) >= 3 && slices.ContainsFunc(strings.Fields(names), func(name string) bool { return strings.HasPrefix(name, word) }) {
 			if month != "" {

@@ -27,6 +27,9 @@ func isForm(s *sheet.Sheet, kind Kind) bool {
 			continue
 		}
 		found := newColumns(cells, &Options{Kind: kind})
+		if len(cells) == 3 && found.score() > 1 || found.score() > 2 && countFilled(row.Cells) > 6 {
+			return false
+		}
 		for i := range found[1:] {
 			if found[i].Field != Unused && found[i+1].Field != Unused && found[i:i+2].score() > 1 && !found[i+1].meaning.onlyRole {
 				return false

@@ -192,7 +192,22 @@ func (r *Row) readNames() {
 			cells[c.Field] = append(cells[c.Field], text)
 		}
 	}
+	separateScripts(cells)
 	r.combineNames(cells)
+}
+
+// separateScripts makes another name of the parts in Arabic letters, where a row has the parts in Latin letters too.
+func separateScripts(cells map[Field][]string) {
+	isArabic := func(text string) bool { return !strings.ContainsFunc(text, isLatin) }
+	parts := slices.Concat(cells[Given], cells[Middle], cells[Surname])
+	arabic := slices.DeleteFunc(slices.Clone(parts), func(text string) bool { return !isArabic(text) })
+	if len(arabic) == 0 || len(arabic) == len(parts) || len(parts) < 3 {
+		return
+	}
+	for _, field := range []Field{Given, Middle, Surname} {
+		cells[field] = slices.DeleteFunc(cells[field], isArabic)
+	}
+	cells[Alias] = append(cells[Alias], strings.Join(arabic, " "))
 }
 
 // isHeaderWord reports whether a name is a header, or a word for a group of people. Short headers are also names: Nat, Mae.
@@ -214,6 +229,8 @@ func (r *Row) combineNames(cells map[Field][]string) {
 	switch full := cells[FullName]; {
 	case len(full) == 0 || surname != "" && given != "":
 		r.Names = cell.Names(surname, given)
+	case strings.ContainsFunc(full[0], isLatin) != strings.ContainsFunc(surname+given, isLatin):
+		cells[Alias] = append(cells[Alias], surname+given)
 	case !slices.ContainsFunc(cell.Words(surname+given), func(word string) bool { return !slices.Contains(cell.Words(full[0]), word) }):
 	case given != "": // A lone column completes the name, as "First name" does beside "Passenger name".
 		r.Names, cells[FullName] = cell.Names(full[0], given), r.keepWholeNames(full)
@@ -240,3 +257,5 @@ func (r *Row) keepWholeNames(names []string) []string {
 		return r.table.opt.Kind == Entries && !strings.Contains(name, " ")
 	})
 }
+
+func isLatin(c rune) bool { return unicode.Is(unicode.Latin, c) }
