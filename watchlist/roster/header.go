@@ -85,6 +85,8 @@ func indexPhrases(list string) map[string]uint8 {
 // vocabulary is the header words in the form for looking up.
 type vocabulary struct {
 	headers map[string]meaning
+	// words has the single words of the phrases, and those that head a list of documents.
+	words map[string]bool
 	// phrases has the headers of a person as their folded words, without a final s.
 	phrases    map[string]bool
 	documents  map[string]uint8
@@ -102,10 +104,13 @@ var loadVocabulary = sync.OnceValue(func() vocabulary {
 			v.headers[key] = meaning{field: field, language: language}
 		}
 	}
-	v.phrases = map[string]bool{}
+	v.phrases, v.words = map[string]bool{}, map[string]bool{"type": true, "number": true, "numero": true}
 	for _, list := range headerWords {
 		for phrase := range strings.SplitSeq(strings.ReplaceAll(list, "|", ","), ",") {
 			v.phrases[strings.TrimSuffix(joinWords(phrase), "s")] = true
+			for _, word := range headerKeyWords(phrase) {
+				v.words[word] = len(word) > 2
+			}
 		}
 	}
 	for field, list := range attributeWords {

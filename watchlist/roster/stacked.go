@@ -8,7 +8,8 @@ import (
 
 // isStacked reports whether two rows of headers describe two rows of each person, as "Nom" does above "Prénoms".
 func isStacked(upper, lower sheet.Row, kind Kind) bool {
-	if lower.Line != upper.Line+1 || holdsValues(lower.Cells) || countFilled(upper.Cells) < 2 {
+	if lower.Line != upper.Line+1 || holdsValues(lower.Cells) || countFilled(upper.Cells) < 2 ||
+		countFilled(upper.Cells) == 2 && newColumns(upper.Cells, &Options{Kind: kind}).score() < 2 && headerKey(upper.Cells[0]) != "no" {
 		return false
 	}
 	for i, text := range upper.Cells {

@@ -117,10 +117,14 @@ func (all columns) areSure() bool {
 
 // mayBeHeaders is a quick test that most rows of data fail.
 func mayBeHeaders(cells []string) bool {
+	known := loadVocabulary().words
 	hasValue := slices.ContainsFunc(cells, func(text string) bool {
 		return strings.ContainsAny(text, "0456789") || len(text) == 1 && text != "#" && text != "N"
 	})
-	return !hasValue && (countFilled(cells) > 2 || countFilled(cells) == 2 && slices.ContainsFunc(cells, isHeaderWord))
+	return !hasValue && countFilled(cells) > 1 && slices.ContainsFunc(cells, func(text string) bool {
+		return slices.ContainsFunc(cell.Words(text), func(word string) bool { return known[strings.TrimSuffix(word, "s")] }) ||
+			isHeading(text)
+	})
 }
 
 func countFilled(cells []string) (n int) {
