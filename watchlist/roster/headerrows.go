@@ -43,7 +43,7 @@ func readHeaders(rows []sheet.Row, opt *Options) (columns, int) {
 		case group.role != "" && (readHeader(lower, opt.Kind).field != Unused || headerKey(lower) == "no"):
 			joined[i], understood = lower, understood+1
 		case readHeader(above+" "+lower, opt.Kind).field != Unused && headerKey(lower) != "" &&
-			readHeader(above, opt.Kind).field != FullName && !isIgnoredBehind(above, lower, opt.Kind):
+			readHeader(above, opt.Kind).field != FullName && !isHeading(lower) && !isIgnoredBehind(above, lower, opt.Kind):
 			joined[i], understood = above+" "+lower, understood+1
 		case readHeader(lower, opt.Kind).field != Unused:
 			joined[i], understood = lower, understood+1
