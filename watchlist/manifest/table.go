@@ -3,6 +3,7 @@ package manifest
 import (
 	"cmp"
 	"errors"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -41,10 +42,19 @@ func readTable(file []byte, opt Options) (*Manifest, error) {
 		fields[[2]string{c.Sheet, c.Name()}] = field
 		m.Columns = append(m.Columns, Column{Header: c.Name(), Field: field})
 	}
+	halfNames := map[string]bool{} // halfNames is indexed by sheet.
+	for _, p := range list.Warnings {
+		halfNames[p.Sheet] = halfNames[p.Sheet] || p.Code == "names_single_word"
+	}
 	unread := surveyUnread(list.Rows, opt.Today)
 	for i := range list.Rows {
 		p := convertRow(&list.Rows[i], fields, opt.Today.Year())
 		unread.warn(&p, &list.Rows[i])
+		lacksSurname := len(list.Rows[i].Texts(roster.Surname))+len(list.Rows[i].Texts(roster.FullName)) == 0
+		if !p.PartlyRead() && len(p.Names) > 0 && (lacksSurname || halfNames[p.Sheet] && len(list.Rows) > 1 &&
+			(isHalfName(p.Names[0]) || len(list.Rows[i].Texts(roster.FullName)) == 0)) {
+			p.warn(warnHalfName(p.Line))
+		}
 		p.addUntitledNames()
 		p.warnOfMissingName()
 		m.Persons = append(m.Persons, p)
@@ -66,8 +76,15 @@ func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
 	hasZone := slices.ContainsFunc(cells, mrz.InName)
 	if hasZone {
 		row.Names = nil
-	} else {
-		row.Names = append(completeName(row), row.Names...)
+	}
+	for _, doubt := range row.Doubts {
+		if doubt.Code == "two_persons" && !hasZone {
+			// The details of one person could rule the other one out.
+			p.Sex, row.Births, row.Nationalities = "", nil, nil
+			p.warn(warnSeveralPersons(row.Line))
+		} else if doubt.Code == "struck_through" {
+			p.warn(warnStruck(row.Line))
+		}
 	}
 	for _, problem := range row.Problems {
 		switch field := fields[[2]string{problem.Sheet, problem.Column}]; {
@@ -90,6 +107,9 @@ func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
 	}
 	for _, name := range row.Names[:min(len(row.Names), maxNames)] {
 		p.addName(name, row.Line)
+	}
+	if !hasZone {
+		p.addRemarks(row, fields)
 	}
 	if len(row.Names) > maxNames {
 		p.warn(warnDoubtful(FieldName, row.Line))
@@ -115,22 +135,24 @@ func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
 	return p
 }
 
-// completeName returns the name that a column of whole names makes with a lone column of given names or of surnames, as in
-// "Passenger name" and "First name". It returns none if the whole name has those words already.
-func completeName(row *roster.Row) []watchlist.Name {
-	full := row.Texts(roster.FullName)
-	given, surname := slices.Concat(row.Texts(roster.Given), row.Texts(roster.Middle)), row.Texts(roster.Surname)
-	if len(full) == 0 || (len(given) > 0) == (len(surname) > 0) {
-		return nil
+// companion matches a remark that names somebody who travels along.
+var companion = regexp.MustCompile(`^(?i:\+|et|avec|and|with) ?(?:[\p{Ll}\d]+ )*(\p{Lu}\pL+(?: \p{Lu}\pL+)+)$`)
+
+// addRemarks searches what the table reader took out of a name: a companion, or a word that may be a name too, such as MENOR.
+func (p *Person) addRemarks(row *roster.Row, fields map[[2]string]string) {
+	for _, remark := range row.Remarks {
+		if fields[[2]string{row.Sheet, remark.Column}] != FieldName || len(p.Names) == 0 || len(p.Names) == maxNames {
+			continue
+		}
+		words := nameWord.FindAllString(remark.Value, 4)
+		if m := companion.FindStringSubmatch(remark.Value); m != nil {
+			p.addName(watchlist.Name{Kind: watchlist.NameAlias, Full: m[1]}, row.Line)
+			p.Sex, row.Births, row.Nationalities = "", nil, nil
+			p.warn(warnSeveralPersons(row.Line))
+		} else if strings.Join(words, " ") == strings.ReplaceAll(remark.Value, "/", " ") && len(remark.Value) > 1 {
+			p.addName(watchlist.Name{Kind: watchlist.NameAlias, Full: p.Names[0].Full + " " + strings.Join(words, " ")}, row.Line)
+		}
 	}
-	part, have := slices.Concat(given, surname)[0].Value, cell.Words(full[0].Value)
-	switch {
-	case !slices.ContainsFunc(cell.Words(part), func(word string) bool { return !slices.Contains(have, word) }):
-		return nil
-	case len(given) > 0:
-		return cell.Names(full[0].Value, part)
-	}
-	return cell.Names(part, full[0].Value)
 }
 
 // nameCells returns the filled cells of a row's name columns.
@@ -159,8 +181,13 @@ func listLines(problems []roster.Problem) string {
 func convertTableWarning(p roster.Problem) (Warning, bool) {
 	w := Warning{Code: p.Code, Line: p.Line}
 	switch p.Code {
-	case "rows_hidden", "sex_mulher":
+	case "rows_hidden", "sex_mulher", "sex_ambiguous":
 		return w, false
+	case "names_single_word":
+		w.Advice = formatAdvice(
+			"Colonne « %s » : seule une partie des noms semble avoir été lue. Vérifiez les titres des colonnes Nom et Prénoms.",
+			"Column “%s”: only a part of each name seems to have been read. Check the headers Surname and Given names.",
+			"Coluna «%s»: parece ter sido lida só uma parte dos nomes. Verifique os cabeçalhos Apelido e Nomes próprios.", p.Column)
 	case "sheet_unread":
 		w.Advice = formatAdvice(
 			"La feuille « %s » n’a pas été lue. Si elle contient des voyageurs, ajoutez-y des titres de colonnes.",
