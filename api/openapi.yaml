@@ -885,7 +885,7 @@ paths:
       tags: [match]
       summary: Search the watchlist with a probe
       description: |
-        Give at least one of photos, templates, names, birth, documents or MRZ
+        Give at least one of photos, templates, names, birth, documents, objects or MRZ
         lines. Birth, sex and nationality alone find nobody but add evidence.
         Purpose and reason are required and audited. Photos and templates of the
         probe live in memory only and are gone after the answer.
@@ -1482,7 +1482,7 @@ paths:
         so, `field:word` is in one field, `-word` is not there. The fields are
         `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
         `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
-        `contact`, `withdrawn`, `id`,
+        `contact`, `object`, `withdrawn`, `id`,
         `action` and `status`; the last two are searched only when they are named.
         Case, accents and punctuation don't matter. At most 16 words or phrases; no
         asterisk but at the end of at least three letters, and of a beginning that at
@@ -4001,7 +4001,7 @@ paths:
       summary: Say which fields a partner without a link can read
       description: |
         Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-        bodies. A partner with a link says so by itself, and what it says holds. For one that is
+        bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
         served by courier, ask its operator: an older release sets aside every entry that has one
         of these fields.
       x-permission: cluster.manage
@@ -6634,6 +6634,7 @@ components:
         sex: {$ref: '#/components/schemas/Sex'}
         nationality: {$ref: '#/components/schemas/Country'}
         documents: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/ProbeDocument'}}
+        objects: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/LinkedObject'}}
         mrz: {$ref: '#/components/schemas/MrzInput'}
         chip: {$ref: '#/components/schemas/ChipInput'}
         purpose: {$ref: '#/components/schemas/Purpose'}
@@ -6875,6 +6876,7 @@ components:
         notice: {type: string}
         candidates: {type: array, items: {$ref: '#/components/schemas/Candidate'}}
         documents: {type: array, description: 'What is reported of the documents, not of the person.', items: {$ref: '#/components/schemas/DocumentFinding'}}
+        objects: {type: array, description: 'The probe''s objects that are linked to listed persons.', items: {$ref: '#/components/schemas/ObjectFinding'}}
         cues: {type: array, description: 'Signs that a photo or the document may not be what it seems. Advice: they change no candidate.', items: {$ref: '#/components/schemas/Cue'}}
         operating_point: {$ref: '#/components/schemas/OperatingPoint'}
         second_operating_point: {$ref: '#/components/schemas/SecondPoint'}
@@ -6898,7 +6900,8 @@ components:
         What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
         is reported; send the traveller to the second line. `need_more`: the probe says too little to
         tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
-        and search again. Nearly everybody who is asked is innocent.
+        and search again. Nearly everybody who is asked is innocent. A finding in `objects` also gives
+        `need_more`, unless something else refers the traveller.
       enum: [none, refer, need_more]
 
     LeadDecision:
@@ -7726,6 +7729,36 @@ components:
         line: {type: integer, minimum: 1, description: 'The line of the source file.'}
         id: {$ref: '#/components/schemas/EntryId'}
         report: {$ref: '#/components/schemas/ReportInput'}
+    ObjectKind: {type: string, enum: [boat, vehicle, phone]}
+    LinkedObject:
+      description: A boat, vehicle or phone. It is never evidence of who somebody is.
+      type: object
+      additionalProperties: false
+      required: [kind, value]
+      properties:
+        kind: {$ref: '#/components/schemas/ObjectKind'}
+        value: {type: string, minLength: 1, maxLength: 80, description: 'A boat''s name or registration, a number plate, or a phone number.'}
+    ObjectFinding:
+      description: |
+        An object of the probe is linked to a listed person. That identifies nobody, so the finding
+        has no action and takes no verdict. `object` is written as in the entry, or as in the probe
+        if the reader's service may not see the entry's objects.
+      type: object
+      additionalProperties: false
+      required: [object, entry_id, origin, category, names, births, specimen, notice]
+      properties:
+        object: {$ref: '#/components/schemas/LinkedObject'}
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        origin: {$ref: '#/components/schemas/Origin'}
+        category: {$ref: '#/components/schemas/Category'}
+        names: {type: array, items: {$ref: '#/components/schemas/Name'}}
+        births: {type: array, items: {$ref: '#/components/schemas/Birth'}}
+        warnings: {type: array, items: {$ref: '#/components/schemas/SafetyWarning'}}
+        caveats: {type: array, items: {type: string}}
+        contact: {type: string}
+        specimen: {type: boolean}
+        limited: {$ref: '#/components/schemas/Limited'}
+        notice: {$ref: '#/components/schemas/Advice'}
     DocumentFinding:
       description: |
         One of the probe's documents, or one with a number like it, is reported. This is
@@ -7886,7 +7919,7 @@ components:
       properties:
         groups: {type: array, description: 'What is shown.', items: {$ref: '#/components/schemas/FieldGroup'}}
         notice: {$ref: '#/components/schemas/Advice'}
-    EvidenceKind: {type: string, enum: [face, name, birth, sex, nationality, document, parents, birth_place]}
+    EvidenceKind: {type: string, enum: [face, name, birth, sex, nationality, document, parents, birth_place, object]}
     Adjustment:
       type: object
       additionalProperties: false
@@ -8180,6 +8213,7 @@ components:
         sex: {$ref: '#/components/schemas/Sex'}
         nationalities: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Country'}}
         documents: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/Document'}}
+        objects: {type: array, maxItems: 20, x-omitempty: false, x-omitzero: true, description: 'If absent, an entry keeps those that it has; an empty list removes them.', items: {$ref: '#/components/schemas/LinkedObject'}}
         faces: {type: array, maxItems: 10, description: 'Only when the entry is created or imported.', items: {$ref: '#/components/schemas/FaceInput'}}
         facts: {type: string, maxLength: 4000, description: 'What is established.'}
         assessments: {type: string, maxLength: 4000, description: 'What somebody thinks.'}
@@ -8215,6 +8249,7 @@ components:
         sex: {type: string, nullable: true, enum: [M, F, X, null]}
         nationalities: {type: array, nullable: true, maxItems: 60, items: {$ref: '#/components/schemas/Country'}}
         documents: {type: array, nullable: true, maxItems: 20, items: {$ref: '#/components/schemas/Document'}}
+        objects: {type: array, nullable: true, maxItems: 20, items: {$ref: '#/components/schemas/LinkedObject'}}
         facts: {type: string, nullable: true, maxLength: 4000}
         assessments: {type: string, nullable: true, maxLength: 4000}
         legal_basis: {type: string, minLength: 1, maxLength: 4000}
@@ -8334,8 +8369,8 @@ components:
         reason: {type: string, minLength: 10, maxLength: 1000}
     FieldGroup:
       type: string
-      description: A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other.
-      enum: [core, identity, templates, documents, photo, case]
+      description: A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other. `objects` are shown only beside another group.
+      enum: [core, identity, templates, documents, photo, case, objects]
     SharingGrant:
       type: object
       additionalProperties: false
@@ -8343,7 +8378,7 @@ components:
       properties:
         partner: {$ref: '#/components/schemas/Country'}
         categories: {type: array, minItems: 1, maxItems: 4, description: 'Absent: all.', items: {$ref: '#/components/schemas/Category'}}
-        groups: {type: array, maxItems: 6, items: {$ref: '#/components/schemas/FieldGroup'}}
+        groups: {type: array, maxItems: 7, items: {$ref: '#/components/schemas/FieldGroup'}}
         reports: {type: boolean, description: 'Reported documents too.'}
     SharingCaveat:
       description: What an entry's caveat withholds, whatever is granted. An entry with a caveat that is not listed goes to no partner.
@@ -8352,7 +8387,7 @@ components:
       required: [caveat]
       properties:
         caveat: {type: string, minLength: 1, maxLength: 200}
-        withhold: {type: array, maxItems: 6, items: {$ref: '#/components/schemas/FieldGroup'}}
+        withhold: {type: array, maxItems: 7, items: {$ref: '#/components/schemas/FieldGroup'}}
         services: {type: boolean, description: 'Withheld from other services of this country too.'}
     ServiceRule:
       description: |
@@ -8365,7 +8400,7 @@ components:
         service: {type: string, maxLength: 200, description: 'Who sees them; absent: every other service.'}
         of: {type: string, maxLength: 200, description: 'Whose entries; absent: those of every other service.'}
         categories: {type: array, minItems: 1, maxItems: 4, description: 'Absent: all.', items: {$ref: '#/components/schemas/Category'}}
-        groups: {type: array, maxItems: 6, description: 'Absent: nothing, but in a lead the core.', items: {$ref: '#/components/schemas/FieldGroup'}}
+        groups: {type: array, maxItems: 7, description: 'Absent: nothing, but in a lead the core.', items: {$ref: '#/components/schemas/FieldGroup'}}
         reports: {type: boolean, description: 'Reported documents too.'}
     SharingPolicy:
       type: object
@@ -8456,13 +8491,13 @@ components:
         cosigned_size: {type: integer, format: int64, description: 'Up to which step the partner has signed beside this country that it has verified the feed; absent before it did.'}
         cosigned_at: {type: string, format: date-time, description: 'When that signature arrived.'}
         loss: {$ref: '#/components/schemas/FeedLoss'}
-        body_version: {type: integer, description: '2 when the partner gets parents, warnings and contact; 1 when it gets entries without them.'}
+        body_version: {type: integer, description: '3 when the partner can also get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.'}
     BodyVersionInput:
       type: object
       additionalProperties: false
       required: [version]
       properties:
-        version: {type: integer, minimum: 1, maximum: 2}
+        version: {type: integer, minimum: 1, maximum: 3}
     FeedLoss:
       description: 'Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The recipient of a feed is then asked for what it holds beyond what is left, as soon as it comes. Each record that came back is in the audit log (`takeBack`), with the groups that did not.'
       type: object
@@ -8585,6 +8620,7 @@ components:
         sex: {$ref: '#/components/schemas/Sex'}
         nationalities: {type: array, items: {$ref: '#/components/schemas/Country'}}
         documents: {type: array, items: {$ref: '#/components/schemas/Document'}}
+        objects: {type: array, items: {$ref: '#/components/schemas/LinkedObject'}}
         faces: {type: array, items: {$ref: '#/components/schemas/Face'}}
         facts: {type: string}
         assessments: {type: string}

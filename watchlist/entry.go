@@ -115,6 +115,8 @@ type Entry struct {
 	AlertOverride *AlertOverride `json:"-" cbor:"33,keyasint,omitempty"`
 	// Source is zero unless the entry was imported from another service's list, or from a list that has editions.
 	Source Source `json:"source,omitzero" cbor:"34,keyasint,omitzero"`
+	// Objects are the boats, vehicles and phones that are linked to the person.
+	Objects []Object `json:"objects,omitempty" cbor:"35,keyasint,omitempty"`
 }
 
 // HasDetails reports whether the entry has parents, warnings or a contact. Older releases

@@ -13,6 +13,8 @@ const (
 	EvidenceDocument    EvidenceKind = "document"
 	EvidenceParents     EvidenceKind = "parents"
 	EvidenceBirthPlace  EvidenceKind = "birth_place"
+	// EvidenceObject stands in audit events and discreet alerts. No line of evidence has it.
+	EvidenceObject EvidenceKind = "object"
 )
 
 // Evidence is one line of a candidate's explanation.
@@ -177,6 +179,8 @@ type Lead struct {
 	// or forged: evidence on the document, not on the person. No candidate depends
 	// on it.
 	Documents []DocumentFinding
+	// Objects says which objects of the probe are linked to listed persons. No candidate depends on it.
+	Objects []ObjectFinding
 	// Truncated tells that more candidates met the operating point than Limit.
 	Truncated bool
 	// Withheld are the candidates that the first line must not learn of, ranked among

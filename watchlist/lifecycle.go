@@ -37,6 +37,7 @@ func (e *Entry) Clone() *Entry {
 	c.Births = append([]Birth(nil), e.Births...)
 	c.Nationalities = append([]Country(nil), e.Nationalities...)
 	c.Documents = append([]Document(nil), e.Documents...)
+	c.Objects = append([]Object(nil), e.Objects...)
 	c.ReleasableTo = append([]Country(nil), e.ReleasableTo...)
 	c.Caveats = append([]string(nil), e.Caveats...)
 	c.Warnings = append([]SafetyWarning(nil), e.Warnings...)

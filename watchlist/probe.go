@@ -62,6 +62,8 @@ type Probe struct {
 	// Secondary are the places in Documents of further numbers that a document carries, such as
 	// the holder's national number.
 	Secondary []int
+	// Objects are looked up by themselves, and are no evidence on the traveller.
+	Objects []Object
 
 	Purpose Purpose
 	Reason  string

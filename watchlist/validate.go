@@ -113,6 +113,7 @@ func (e *Entry) Validate() error {
 	c.parents(e.Parents)
 	e.checkWarnings(c)
 	c.source(e.Source)
+	c.objects(e.Objects)
 	return c.err()
 }
 

@@ -121,7 +121,8 @@ func (f *Finding) Validate() ValidationError {
 	oneOf(k, "/band", e.Band, BandWeak, BandPossible, BandStrong)
 	k.count("/carried_by", len(e.CarriedBy), 6)
 	for _, x := range e.CarriedBy {
-		oneOf(k, "/carried_by", x, EvidenceFace, EvidenceName, EvidenceBirth, EvidenceSex, EvidenceNationality, EvidenceDocument)
+		oneOf(k, "/carried_by", x,
+			EvidenceFace, EvidenceName, EvidenceBirth, EvidenceSex, EvidenceNationality, EvidenceDocument, EvidenceObject)
 	}
 	k.text("/node", string(e.Node), MaxShort, true)
 	k.text("/post", e.Post, MaxShort, false)

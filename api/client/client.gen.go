@@ -755,6 +755,7 @@ const (
 	EvidenceKindFace        EvidenceKind = "face"
 	EvidenceKindName        EvidenceKind = "name"
 	EvidenceKindNationality EvidenceKind = "nationality"
+	EvidenceKindObject      EvidenceKind = "object"
 	EvidenceKindParents     EvidenceKind = "parents"
 	EvidenceKindSex         EvidenceKind = "sex"
 )
@@ -773,6 +774,8 @@ func (e EvidenceKind) Valid() bool {
 	case EvidenceKindName:
 		return true
 	case EvidenceKindNationality:
+		return true
+	case EvidenceKindObject:
 		return true
 	case EvidenceKindParents:
 		return true
@@ -936,6 +939,7 @@ const (
 	FieldGroupCore      FieldGroup = "core"
 	FieldGroupDocuments FieldGroup = "documents"
 	FieldGroupIdentity  FieldGroup = "identity"
+	FieldGroupObjects   FieldGroup = "objects"
 	FieldGroupPhoto     FieldGroup = "photo"
 	FieldGroupTemplates FieldGroup = "templates"
 )
@@ -950,6 +954,8 @@ func (e FieldGroup) Valid() bool {
 	case FieldGroupDocuments:
 		return true
 	case FieldGroupIdentity:
+		return true
+	case FieldGroupObjects:
 		return true
 	case FieldGroupPhoto:
 		return true
@@ -1362,6 +1368,27 @@ func (e NodeRole) Valid() bool {
 	case NodeRoleNonvoter:
 		return true
 	case NodeRoleVoter:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ObjectKind.
+const (
+	ObjectKindBoat    ObjectKind = "boat"
+	ObjectKindPhone   ObjectKind = "phone"
+	ObjectKindVehicle ObjectKind = "vehicle"
+)
+
+// Valid indicates whether the value is a known member of the ObjectKind enum.
+func (e ObjectKind) Valid() bool {
+	switch e {
+	case ObjectKindBoat:
+		return true
+	case ObjectKindPhone:
+		return true
+	case ObjectKindVehicle:
 		return true
 	default:
 		return false
@@ -2615,7 +2642,8 @@ type AuditEvent struct {
 	// LeadOutcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
 	// is reported; send the traveller to the second line. `need_more`: the probe says too little to
 	// tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
-	// and search again. Nearly everybody who is asked is innocent.
+	// and search again. Nearly everybody who is asked is innocent. A finding in `objects` also gives
+	// `need_more`, unless something else refers the traveller.
 	LeadOutcome LeadOutcome `json:"lead_outcome,omitempty,omitzero"`
 
 	// Limited The entries of other services of which the sharing policy showed a part, and which.
@@ -3441,7 +3469,7 @@ type DetPoint struct {
 type DisclosedPart struct {
 	Entry Entry `json:"entry"`
 
-	// Group A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other.
+	// Group A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other. `objects` are shown only beside another group.
 	Group      FieldGroup `json:"group"`
 	ReceivedAt time.Time  `json:"received_at"`
 	Revision   int64      `json:"revision"`
@@ -3647,11 +3675,12 @@ type Entry struct {
 	// Limited There when the entry belongs to another service of the country, and the sharing policy
 	// shows the reader's service a part of it. `notice` says whom to call. A search compares
 	// whole entries all the same: evidence may rest on what is not shown.
-	Limited       Limited   `json:"limited,omitempty,omitzero"`
-	Names         []Name    `json:"names"`
-	Nationalities []Country `json:"nationalities,omitempty,omitzero"`
-	Offence       string    `json:"offence"`
-	Origin        Origin    `json:"origin"`
+	Limited       Limited        `json:"limited,omitempty,omitzero"`
+	Names         []Name         `json:"names"`
+	Nationalities []Country      `json:"nationalities,omitempty,omitzero"`
+	Objects       []LinkedObject `json:"objects,omitempty,omitzero"`
+	Offence       string         `json:"offence"`
+	Origin        Origin         `json:"origin"`
 
 	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
 	Parents Parents `json:"parents,omitempty,omitzero"`
@@ -3773,7 +3802,10 @@ type EntryInput struct {
 	LegalBasis    string    `json:"legal_basis"`
 	Names         []Name    `json:"names,omitempty,omitzero"`
 	Nationalities []Country `json:"nationalities,omitempty,omitzero"`
-	Offence       string    `json:"offence"`
+
+	// Objects If absent, an entry keeps those that it has; an empty list removes them.
+	Objects []LinkedObject `json:"objects,omitzero"`
+	Offence string         `json:"offence"`
 
 	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
 	Parents Parents `json:"parents,omitempty,omitzero"`
@@ -4437,7 +4469,7 @@ type FieldComparisonAgreement string
 // FieldComparisonField defines model for FieldComparison.Field.
 type FieldComparisonField string
 
-// FieldGroup A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other.
+// FieldGroup A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other. `objects` are shown only beside another group.
 type FieldGroup string
 
 // FieldProblem defines model for FieldProblem.
@@ -4859,6 +4891,9 @@ type Lead struct {
 	Mrz    MrzResult `json:"mrz,omitempty,omitzero"`
 	Notice string    `json:"notice"`
 
+	// Objects The probe's objects that are linked to listed persons.
+	Objects []ObjectFinding `json:"objects,omitempty,omitzero"`
+
 	// OpenReferrals Those of the last 12 hours on these candidates or documents. An edge post needs its link for them.
 	OpenReferrals  []OpenReferral `json:"open_referrals,omitempty,omitzero"`
 	OperatingPoint OperatingPoint `json:"operating_point"`
@@ -4866,7 +4901,8 @@ type Lead struct {
 	// Outcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
 	// is reported; send the traveller to the second line. `need_more`: the probe says too little to
 	// tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
-	// and search again. Nearly everybody who is asked is innocent.
+	// and search again. Nearly everybody who is asked is innocent. A finding in `objects` also gives
+	// `need_more`, unless something else refers the traveller.
 	Outcome LeadOutcome `json:"outcome"`
 
 	// QueryId Ties the lead to its audit event.
@@ -4905,7 +4941,8 @@ type LeadDecision struct {
 // LeadOutcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
 // is reported; send the traveller to the second line. `need_more`: the probe says too little to
 // tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
-// and search again. Nearly everybody who is asked is innocent.
+// and search again. Nearly everybody who is asked is innocent. A finding in `objects` also gives
+// `need_more`, unless something else refers the traveller.
 type LeadOutcome string
 
 // Limited There when the entry belongs to another service of the country, and the sharing policy
@@ -4925,6 +4962,14 @@ type LimitedView struct {
 
 	// Groups Such as `core+documents`; `none` where the answer was a refusal.
 	Groups string `json:"groups"`
+}
+
+// LinkedObject A boat, vehicle or phone. It is never evidence of who somebody is.
+type LinkedObject struct {
+	Kind ObjectKind `json:"kind"`
+
+	// Value A boat's name or registration, a number plate, or a phone number.
+	Value string `json:"value"`
 }
 
 // Links Entries of other owners on the person of a candidate. `notice` tells an officer which one to follow first.
@@ -5249,7 +5294,8 @@ type MatchRequest struct {
 	Names    []ProbeName `json:"names,omitempty,omitzero"`
 
 	// Nationality ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
-	Nationality Country `json:"nationality,omitempty,omitzero"`
+	Nationality Country        `json:"nationality,omitempty,omitzero"`
+	Objects     []LinkedObject `json:"objects,omitempty,omitzero"`
 
 	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
 	Parents Parents      `json:"parents,omitempty,omitzero"`
@@ -5603,6 +5649,35 @@ type Node struct {
 // NodeRole defines model for NodeRole.
 type NodeRole string
 
+// ObjectFinding An object of the probe is linked to a listed person. That identifies nobody, so the finding
+// has no action and takes no verdict. `object` is written as in the entry, or as in the probe
+// if the reader's service may not see the entry's objects.
+type ObjectFinding struct {
+	Births   []Birth  `json:"births"`
+	Category Category `json:"category"`
+	Caveats  []string `json:"caveats,omitempty,omitzero"`
+	Contact  string   `json:"contact,omitempty,omitzero"`
+	EntryId  EntryId  `json:"entry_id"`
+
+	// Limited There when the entry belongs to another service of the country, and the sharing policy
+	// shows the reader's service a part of it. `notice` says whom to call. A search compares
+	// whole entries all the same: evidence may rest on what is not shown.
+	Limited Limited `json:"limited,omitempty,omitzero"`
+	Names   []Name  `json:"names"`
+
+	// Notice One short instruction for whoever takes the photo or reads the document.
+	Notice Advice `json:"notice"`
+
+	// Object A boat, vehicle or phone. It is never evidence of who somebody is.
+	Object   LinkedObject    `json:"object"`
+	Origin   Origin          `json:"origin"`
+	Specimen bool            `json:"specimen"`
+	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
+}
+
+// ObjectKind defines model for ObjectKind.
+type ObjectKind string
+
 // OpenReferral A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
 type OpenReferral struct {
 	// Colleague Another account searched.
@@ -5877,7 +5952,7 @@ type PartnerSending struct {
 	// AskedAt When the partner last asked this node; absent if it did not since the node started.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
 
-	// BodyVersion 2 when the partner gets parents, warnings and contact; 1 when it gets entries without them.
+	// BodyVersion 3 when the partner can also get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
 	BodyVersion int  `json:"body_version,omitempty,omitzero"`
 	Certified   bool `json:"certified"`
 
@@ -6140,7 +6215,7 @@ type PreviewGroup struct {
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
-	// Group A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other.
+	// Group A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other. `objects` are shown only beside another group.
 	Group FieldGroup `json:"group"`
 	Shown bool       `json:"shown"`
 }
@@ -9743,7 +9818,7 @@ type ClientInterface interface {
 	// so, `field:word` is in one field, `-word` is not there. The fields are
 	// `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
 	// `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
-	// `contact`, `withdrawn`, `id`,
+	// `contact`, `object`, `withdrawn`, `id`,
 	// `action` and `status`; the last two are searched only when they are named.
 	// Case, accents and punctuation don't matter. At most 16 words or phrases; no
 	// asterisk but at the end of at least three letters, and of a beginning that at
@@ -9776,7 +9851,7 @@ type ClientInterface interface {
 	// so, `field:word` is in one field, `-word` is not there. The fields are
 	// `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
 	// `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
-	// `contact`, `withdrawn`, `id`,
+	// `contact`, `object`, `withdrawn`, `id`,
 	// `action` and `status`; the last two are searched only when they are named.
 	// Case, accents and punctuation don't matter. At most 16 words or phrases; no
 	// asterisk but at the end of at least three letters, and of a beginning that at
@@ -10440,7 +10515,7 @@ type ClientInterface interface {
 
 	// MatchWithBody Search the watchlist with a probe
 	//
-	// Give at least one of photos, templates, names, birth, documents or MRZ
+	// Give at least one of photos, templates, names, birth, documents, objects or MRZ
 	// lines. Birth, sex and nationality alone find nobody but add evidence.
 	// Purpose and reason are required and audited. Photos and templates of the
 	// probe live in memory only and are gone after the answer.
@@ -10484,7 +10559,7 @@ type ClientInterface interface {
 
 	// Match Search the watchlist with a probe
 	//
-	// Give at least one of photos, templates, names, birth, documents or MRZ
+	// Give at least one of photos, templates, names, birth, documents, objects or MRZ
 	// lines. Birth, sex and nationality alone find nobody but add evidence.
 	// Purpose and reason are required and audited. Photos and templates of the
 	// probe live in memory only and are gone after the answer.
@@ -10898,7 +10973,7 @@ type ClientInterface interface {
 	// SetPartnerBodyVersionWithBody Say which fields a partner without a link can read
 	//
 	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-	// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+	// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
 	// served by courier, ask its operator: an older release sets aside every entry that has one
 	// of these fields.
 	//
@@ -10910,7 +10985,7 @@ type ClientInterface interface {
 	// SetPartnerBodyVersion Say which fields a partner without a link can read
 	//
 	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-	// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+	// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
 	// served by courier, ask its operator: an older release sets aside every entry that has one
 	// of these fields.
 	//
@@ -13256,7 +13331,7 @@ func (c *Raw) CreateEntry(ctx context.Context, params *CreateEntryParams, body C
 // so, `field:word` is in one field, `-word` is not there. The fields are
 // `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
 // `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
-// `contact`, `withdrawn`, `id`,
+// `contact`, `object`, `withdrawn`, `id`,
 // `action` and `status`; the last two are searched only when they are named.
 // Case, accents and punctuation don't matter. At most 16 words or phrases; no
 // asterisk but at the end of at least three letters, and of a beginning that at
@@ -13299,7 +13374,7 @@ func (c *Raw) SearchEntriesWithBody(ctx context.Context, params *SearchEntriesPa
 // so, `field:word` is in one field, `-word` is not there. The fields are
 // `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
 // `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
-// `contact`, `withdrawn`, `id`,
+// `contact`, `object`, `withdrawn`, `id`,
 // `action` and `status`; the last two are searched only when they are named.
 // Case, accents and punctuation don't matter. At most 16 words or phrases; no
 // asterisk but at the end of at least three letters, and of a beginning that at
@@ -14503,7 +14578,7 @@ func (c *Raw) RevokeKey(ctx context.Context, key KeyId, reqEditors ...RequestEdi
 
 // MatchWithBody Search the watchlist with a probe
 //
-// Give at least one of photos, templates, names, birth, documents or MRZ
+// Give at least one of photos, templates, names, birth, documents, objects or MRZ
 // lines. Birth, sex and nationality alone find nobody but add evidence.
 // Purpose and reason are required and audited. Photos and templates of the
 // probe live in memory only and are gone after the answer.
@@ -14557,7 +14632,7 @@ func (c *Raw) MatchWithBody(ctx context.Context, contentType string, body io.Rea
 
 // Match Search the watchlist with a probe
 //
-// Give at least one of photos, templates, names, birth, documents or MRZ
+// Give at least one of photos, templates, names, birth, documents, objects or MRZ
 // lines. Birth, sex and nationality alone find nobody but add evidence.
 // Purpose and reason are required and audited. Photos and templates of the
 // probe live in memory only and are gone after the answer.
@@ -15291,7 +15366,7 @@ func (c *Raw) GetPartner(ctx context.Context, country PartnerCountry, params *Ge
 // SetPartnerBodyVersionWithBody Say which fields a partner without a link can read
 //
 // Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
 // served by courier, ask its operator: an older release sets aside every entry that has one
 // of these fields.
 //
@@ -15313,7 +15388,7 @@ func (c *Raw) SetPartnerBodyVersionWithBody(ctx context.Context, country Partner
 // SetPartnerBodyVersion Say which fields a partner without a link can read
 //
 // Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
 // served by courier, ask its operator: an older release sets aside every entry that has one
 // of these fields.
 //
@@ -25540,7 +25615,7 @@ type ClientWithResponsesInterface interface {
 	// so, `field:word` is in one field, `-word` is not there. The fields are
 	// `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
 	// `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
-	// `contact`, `withdrawn`, `id`,
+	// `contact`, `object`, `withdrawn`, `id`,
 	// `action` and `status`; the last two are searched only when they are named.
 	// Case, accents and punctuation don't matter. At most 16 words or phrases; no
 	// asterisk but at the end of at least three letters, and of a beginning that at
@@ -25573,7 +25648,7 @@ type ClientWithResponsesInterface interface {
 	// so, `field:word` is in one field, `-word` is not there. The fields are
 	// `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
 	// `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
-	// `contact`, `withdrawn`, `id`,
+	// `contact`, `object`, `withdrawn`, `id`,
 	// `action` and `status`; the last two are searched only when they are named.
 	// Case, accents and punctuation don't matter. At most 16 words or phrases; no
 	// asterisk but at the end of at least three letters, and of a beginning that at
@@ -26263,7 +26338,7 @@ type ClientWithResponsesInterface interface {
 
 	// MatchWithBodyWithResponse Search the watchlist with a probe
 	//
-	// Give at least one of photos, templates, names, birth, documents or MRZ
+	// Give at least one of photos, templates, names, birth, documents, objects or MRZ
 	// lines. Birth, sex and nationality alone find nobody but add evidence.
 	// Purpose and reason are required and audited. Photos and templates of the
 	// probe live in memory only and are gone after the answer.
@@ -26307,7 +26382,7 @@ type ClientWithResponsesInterface interface {
 
 	// MatchWithResponse Search the watchlist with a probe
 	//
-	// Give at least one of photos, templates, names, birth, documents or MRZ
+	// Give at least one of photos, templates, names, birth, documents, objects or MRZ
 	// lines. Birth, sex and nationality alone find nobody but add evidence.
 	// Purpose and reason are required and audited. Photos and templates of the
 	// probe live in memory only and are gone after the answer.
@@ -26743,7 +26818,7 @@ type ClientWithResponsesInterface interface {
 	// SetPartnerBodyVersionWithBodyWithResponse Say which fields a partner without a link can read
 	//
 	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-	// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+	// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
 	// served by courier, ask its operator: an older release sets aside every entry that has one
 	// of these fields.
 	//
@@ -26755,7 +26830,7 @@ type ClientWithResponsesInterface interface {
 	// SetPartnerBodyVersionWithResponse Say which fields a partner without a link can read
 	//
 	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-	// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+	// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
 	// served by courier, ask its operator: an older release sets aside every entry that has one
 	// of these fields.
 	//
@@ -34976,7 +35051,7 @@ func (c *ClientWithResponses) CreateEntryWithResponse(ctx context.Context, param
 // so, `field:word` is in one field, `-word` is not there. The fields are
 // `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
 // `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
-// `contact`, `withdrawn`, `id`,
+// `contact`, `object`, `withdrawn`, `id`,
 // `action` and `status`; the last two are searched only when they are named.
 // Case, accents and punctuation don't matter. At most 16 words or phrases; no
 // asterisk but at the end of at least three letters, and of a beginning that at
@@ -35015,7 +35090,7 @@ func (c *ClientWithResponses) SearchEntriesWithBodyWithResponse(ctx context.Cont
 // so, `field:word` is in one field, `-word` is not there. The fields are
 // `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
 // `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
-// `contact`, `withdrawn`, `id`,
+// `contact`, `object`, `withdrawn`, `id`,
 // `action` and `status`; the last two are searched only when they are named.
 // Case, accents and punctuation don't matter. At most 16 words or phrases; no
 // asterisk but at the end of at least three letters, and of a beginning that at
@@ -36029,7 +36104,7 @@ func (c *ClientWithResponses) RevokeKeyWithResponse(ctx context.Context, key Key
 
 // MatchWithBodyWithResponse Search the watchlist with a probe
 //
-// Give at least one of photos, templates, names, birth, documents or MRZ
+// Give at least one of photos, templates, names, birth, documents, objects or MRZ
 // lines. Birth, sex and nationality alone find nobody but add evidence.
 // Purpose and reason are required and audited. Photos and templates of the
 // probe live in memory only and are gone after the answer.
@@ -36079,7 +36154,7 @@ func (c *ClientWithResponses) MatchWithBodyWithResponse(ctx context.Context, con
 
 // MatchWithResponse Search the watchlist with a probe
 //
-// Give at least one of photos, templates, names, birth, documents or MRZ
+// Give at least one of photos, templates, names, birth, documents, objects or MRZ
 // lines. Birth, sex and nationality alone find nobody but add evidence.
 // Purpose and reason are required and audited. Photos and templates of the
 // probe live in memory only and are gone after the answer.
@@ -36707,7 +36782,7 @@ func (c *ClientWithResponses) GetPartnerWithResponse(ctx context.Context, countr
 // SetPartnerBodyVersionWithBodyWithResponse Say which fields a partner without a link can read
 //
 // Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
 // served by courier, ask its operator: an older release sets aside every entry that has one
 // of these fields.
 //
@@ -36725,7 +36800,7 @@ func (c *ClientWithResponses) SetPartnerBodyVersionWithBodyWithResponse(ctx cont
 // SetPartnerBodyVersionWithResponse Say which fields a partner without a link can read
 //
 // Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-// bodies. A partner with a link says so by itself, and what it says holds. For one that is
+// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
 // served by courier, ask its operator: an older release sets aside every entry that has one
 // of these fields.
 //

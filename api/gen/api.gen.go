@@ -756,6 +756,7 @@ const (
 	EvidenceKindFace        EvidenceKind = "face"
 	EvidenceKindName        EvidenceKind = "name"
 	EvidenceKindNationality EvidenceKind = "nationality"
+	EvidenceKindObject      EvidenceKind = "object"
 	EvidenceKindParents     EvidenceKind = "parents"
 	EvidenceKindSex         EvidenceKind = "sex"
 )
@@ -774,6 +775,8 @@ func (e EvidenceKind) Valid() bool {
 	case EvidenceKindName:
 		return true
 	case EvidenceKindNationality:
+		return true
+	case EvidenceKindObject:
 		return true
 	case EvidenceKindParents:
 		return true
@@ -937,6 +940,7 @@ const (
 	FieldGroupCore      FieldGroup = "core"
 	FieldGroupDocuments FieldGroup = "documents"
 	FieldGroupIdentity  FieldGroup = "identity"
+	FieldGroupObjects   FieldGroup = "objects"
 	FieldGroupPhoto     FieldGroup = "photo"
 	FieldGroupTemplates FieldGroup = "templates"
 )
@@ -951,6 +955,8 @@ func (e FieldGroup) Valid() bool {
 	case FieldGroupDocuments:
 		return true
 	case FieldGroupIdentity:
+		return true
+	case FieldGroupObjects:
 		return true
 	case FieldGroupPhoto:
 		return true
@@ -1363,6 +1369,27 @@ func (e NodeRole) Valid() bool {
 	case NodeRoleNonvoter:
 		return true
 	case NodeRoleVoter:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for ObjectKind.
+const (
+	ObjectKindBoat    ObjectKind = "boat"
+	ObjectKindPhone   ObjectKind = "phone"
+	ObjectKindVehicle ObjectKind = "vehicle"
+)
+
+// Valid indicates whether the value is a known member of the ObjectKind enum.
+func (e ObjectKind) Valid() bool {
+	switch e {
+	case ObjectKindBoat:
+		return true
+	case ObjectKindPhone:
+		return true
+	case ObjectKindVehicle:
 		return true
 	default:
 		return false
@@ -2616,7 +2643,8 @@ type AuditEvent struct {
 	// LeadOutcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
 	// is reported; send the traveller to the second line. `need_more`: the probe says too little to
 	// tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
-	// and search again. Nearly everybody who is asked is innocent.
+	// and search again. Nearly everybody who is asked is innocent. A finding in `objects` also gives
+	// `need_more`, unless something else refers the traveller.
 	LeadOutcome LeadOutcome `json:"lead_outcome,omitempty,omitzero"`
 
 	// Limited The entries of other services of which the sharing policy showed a part, and which.
@@ -3442,7 +3470,7 @@ type DetPoint struct {
 type DisclosedPart struct {
 	Entry Entry `json:"entry"`
 
-	// Group A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other.
+	// Group A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other. `objects` are shown only beside another group.
 	Group      FieldGroup `json:"group"`
 	ReceivedAt time.Time  `json:"received_at"`
 	Revision   int64      `json:"revision"`
@@ -3648,11 +3676,12 @@ type Entry struct {
 	// Limited There when the entry belongs to another service of the country, and the sharing policy
 	// shows the reader's service a part of it. `notice` says whom to call. A search compares
 	// whole entries all the same: evidence may rest on what is not shown.
-	Limited       Limited   `json:"limited,omitempty,omitzero"`
-	Names         []Name    `json:"names"`
-	Nationalities []Country `json:"nationalities,omitempty,omitzero"`
-	Offence       string    `json:"offence"`
-	Origin        Origin    `json:"origin"`
+	Limited       Limited        `json:"limited,omitempty,omitzero"`
+	Names         []Name         `json:"names"`
+	Nationalities []Country      `json:"nationalities,omitempty,omitzero"`
+	Objects       []LinkedObject `json:"objects,omitempty,omitzero"`
+	Offence       string         `json:"offence"`
+	Origin        Origin         `json:"origin"`
 
 	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
 	Parents Parents `json:"parents,omitempty,omitzero"`
@@ -3774,7 +3803,10 @@ type EntryInput struct {
 	LegalBasis    string    `json:"legal_basis"`
 	Names         []Name    `json:"names,omitempty,omitzero"`
 	Nationalities []Country `json:"nationalities,omitempty,omitzero"`
-	Offence       string    `json:"offence"`
+
+	// Objects If absent, an entry keeps those that it has; an empty list removes them.
+	Objects []LinkedObject `json:"objects,omitzero"`
+	Offence string         `json:"offence"`
 
 	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
 	Parents Parents `json:"parents,omitempty,omitzero"`
@@ -4438,7 +4470,7 @@ type FieldComparisonAgreement string
 // FieldComparisonField defines model for FieldComparison.Field.
 type FieldComparisonField string
 
-// FieldGroup A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other.
+// FieldGroup A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other. `objects` are shown only beside another group.
 type FieldGroup string
 
 // FieldProblem defines model for FieldProblem.
@@ -4860,6 +4892,9 @@ type Lead struct {
 	Mrz    MrzResult `json:"mrz,omitempty,omitzero"`
 	Notice string    `json:"notice"`
 
+	// Objects The probe's objects that are linked to listed persons.
+	Objects []ObjectFinding `json:"objects,omitempty,omitzero"`
+
 	// OpenReferrals Those of the last 12 hours on these candidates or documents. An edge post needs its link for them.
 	OpenReferrals  []OpenReferral `json:"open_referrals,omitempty,omitzero"`
 	OperatingPoint OperatingPoint `json:"operating_point"`
@@ -4867,7 +4902,8 @@ type Lead struct {
 	// Outcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
 	// is reported; send the traveller to the second line. `need_more`: the probe says too little to
 	// tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
-	// and search again. Nearly everybody who is asked is innocent.
+	// and search again. Nearly everybody who is asked is innocent. A finding in `objects` also gives
+	// `need_more`, unless something else refers the traveller.
 	Outcome LeadOutcome `json:"outcome"`
 
 	// QueryId Ties the lead to its audit event.
@@ -4906,7 +4942,8 @@ type LeadDecision struct {
 // LeadOutcome What to do. `none`: nothing was found. `refer`: a candidate passes the threshold, or a document
 // is reported; send the traveller to the second line. `need_more`: the probe says too little to
 // tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
-// and search again. Nearly everybody who is asked is innocent.
+// and search again. Nearly everybody who is asked is innocent. A finding in `objects` also gives
+// `need_more`, unless something else refers the traveller.
 type LeadOutcome string
 
 // Limited There when the entry belongs to another service of the country, and the sharing policy
@@ -4926,6 +4963,14 @@ type LimitedView struct {
 
 	// Groups Such as `core+documents`; `none` where the answer was a refusal.
 	Groups string `json:"groups"`
+}
+
+// LinkedObject A boat, vehicle or phone. It is never evidence of who somebody is.
+type LinkedObject struct {
+	Kind ObjectKind `json:"kind"`
+
+	// Value A boat's name or registration, a number plate, or a phone number.
+	Value string `json:"value"`
 }
 
 // Links Entries of other owners on the person of a candidate. `notice` tells an officer which one to follow first.
@@ -5250,7 +5295,8 @@ type MatchRequest struct {
 	Names    []ProbeName `json:"names,omitempty,omitzero"`
 
 	// Nationality ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
-	Nationality Country `json:"nationality,omitempty,omitzero"`
+	Nationality Country        `json:"nationality,omitempty,omitzero"`
+	Objects     []LinkedObject `json:"objects,omitempty,omitzero"`
 
 	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
 	Parents Parents      `json:"parents,omitempty,omitzero"`
@@ -5604,6 +5650,35 @@ type Node struct {
 // NodeRole defines model for NodeRole.
 type NodeRole string
 
+// ObjectFinding An object of the probe is linked to a listed person. That identifies nobody, so the finding
+// has no action and takes no verdict. `object` is written as in the entry, or as in the probe
+// if the reader's service may not see the entry's objects.
+type ObjectFinding struct {
+	Births   []Birth  `json:"births"`
+	Category Category `json:"category"`
+	Caveats  []string `json:"caveats,omitempty,omitzero"`
+	Contact  string   `json:"contact,omitempty,omitzero"`
+	EntryId  EntryId  `json:"entry_id"`
+
+	// Limited There when the entry belongs to another service of the country, and the sharing policy
+	// shows the reader's service a part of it. `notice` says whom to call. A search compares
+	// whole entries all the same: evidence may rest on what is not shown.
+	Limited Limited `json:"limited,omitempty,omitzero"`
+	Names   []Name  `json:"names"`
+
+	// Notice One short instruction for whoever takes the photo or reads the document.
+	Notice Advice `json:"notice"`
+
+	// Object A boat, vehicle or phone. It is never evidence of who somebody is.
+	Object   LinkedObject    `json:"object"`
+	Origin   Origin          `json:"origin"`
+	Specimen bool            `json:"specimen"`
+	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
+}
+
+// ObjectKind defines model for ObjectKind.
+type ObjectKind string
+
 // OpenReferral A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
 type OpenReferral struct {
 	// Colleague Another account searched.
@@ -5878,7 +5953,7 @@ type PartnerSending struct {
 	// AskedAt When the partner last asked this node; absent if it did not since the node started.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
 
-	// BodyVersion 2 when the partner gets parents, warnings and contact; 1 when it gets entries without them.
+	// BodyVersion 3 when the partner can also get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
 	BodyVersion int  `json:"body_version,omitempty,omitzero"`
 	Certified   bool `json:"certified"`
 
@@ -6141,7 +6216,7 @@ type PreviewGroup struct {
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
-	// Group A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other.
+	// Group A part of an entry, as `docs/feed-format.md` lists them. The core goes with any other. `objects` are shown only beside another group.
 	Group FieldGroup `json:"group"`
 	Shown bool       `json:"shown"`
 }

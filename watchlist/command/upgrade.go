@@ -38,7 +38,9 @@ func fieldsReader(b Body) uint16 {
 	case CaseOpen:
 		return since(v.Case.Export != nil, ExportsReader)
 	case SharingPut:
-		return since(v.limits(), ServicesReader)
+		return max(since(v.limits(), ServicesReader), since(v.Policy.NamesObjects(), ListsReader))
+	case FeedBodies:
+		return since(v.Version > 2, ListsReader)
 	case WebhooksTaken:
 		return v.reader()
 	case BorderEpoch:
@@ -131,13 +133,14 @@ const ExportsReader uint16 = 8
 
 // entryReader is the oldest reader version that knows the newest fields that an entry uses.
 func entryReader(e *watchlist.Entry) uint16 {
-	if e.Source.Format == watchlist.SourceOffice {
+	if e.Source.Format == watchlist.SourceOffice || len(e.Objects) > 0 {
 		return ListsReader
 	}
 	return since(e.HasDetails() || e.AlertOverride != nil || e.Source != watchlist.Source{}, DetailsReader)
 }
 
-// ListsReader is the feature level from which an entry can belong to an office's list. Older nodes would take that for a public list.
+// ListsReader is the feature level from which an entry can belong to an office's list, which older nodes would take for a public
+// one, and from which entries, sharing policies and feeds have objects.
 const ListsReader uint16 = 9
 
 // TermsReader is the reader version from which on the terms of an entry can change without the rest of it, and short

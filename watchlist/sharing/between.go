@@ -92,9 +92,9 @@ func (p *Policy) between(r Recipient, owner watchlist.Origin, active bool, cavea
 }
 
 // Part gives what somebody who may see g finds in an entry: a copy without the rest, or e
-// itself for All. Id, owner, revision, status and dates are in every part.
+// itself if g covers it. Id, owner, revision, status and dates are in every part.
 func Part(e *watchlist.Entry, g Groups) *watchlist.Entry {
-	if g.Has(All) {
+	if g.Has(Whole) || g.Has(All) && len(e.Objects) == 0 {
 		return e
 	}
 	out := &watchlist.Entry{
@@ -108,6 +108,9 @@ func Part(e *watchlist.Entry, g Groups) *watchlist.Entry {
 	}
 	if g.Has(Documents) {
 		out.Documents = e.Documents
+	}
+	if g.Has(Objects) {
+		out.Objects = e.Objects
 	}
 	if g&(Templates|Photo) != 0 {
 		out.Faces = slices.Clone(e.Faces)

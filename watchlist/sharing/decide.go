@@ -72,7 +72,7 @@ type View struct {
 	Groups Groups
 	// Code says why the record is not shown, "" when it is.
 	Code Code
-	// Lines has one line for each group, in the order of Each.
+	// Lines has one line for each group, in the order of Each, and then one for Objects if the entry has any.
 	Lines []Line
 }
 
@@ -85,6 +85,18 @@ func (v View) Shared() bool { return v.Groups != 0 }
 // Partners see what is granted to them. A service of the own country sees everything until
 // a grant names it and the entry's owner: from then on it sees what such grants add up to.
 func Decide(p *Policy, r Recipient, e *watchlist.Entry) View {
+	v := decideBodies(p, r, e)
+	if len(e.Objects) > 0 {
+		line := p.decideObjects(r, e, v)
+		if v.Lines = append(v.Lines, line); line.Shown {
+			v.Groups |= Objects
+		}
+	}
+	return v
+}
+
+// decideBodies is Decide for the groups of All.
+func decideBodies(p *Policy, r Recipient, e *watchlist.Entry) View {
 	if r.Kind == Authority {
 		return p.between(r, e.Origin, e.Status == watchlist.StatusActive, e.Caveats, func(g Grant) Groups {
 			if len(g.Categories) > 0 && !slices.Contains(g.Categories, e.Category) {

@@ -21,8 +21,13 @@ const (
 	Photo
 	// Case: facts, assessments, legal basis, offence, case reference.
 	Case
-	// All is every group.
+	// Objects: boats, vehicles and phones. A feed carries them in the body of the core, so that its leaves stay readable to
+	// older releases. They are therefore no part of All, Each and Valid.
+	Objects
+	// All is every group that has a body of its own in a feed.
 	All = Core | Identity | Templates | Documents | Photo | Case
+	// Whole is all that an entry can hold.
+	Whole = All | Objects
 )
 
 // Each lists the groups, in the order of all lists and encodings.
@@ -43,7 +48,10 @@ func (g Groups) String() string {
 			out = append(out, words[i])
 		}
 	}
-	if g&^All != 0 {
+	if g.Has(Objects) {
+		out = append(out, "objects")
+	}
+	if g&^Whole != 0 {
 		out = append(out, "unknown")
 	}
 	if len(out) == 0 {

@@ -116,7 +116,7 @@ func (p *Policy) Validate() error {
 			return fmt.Errorf("caveat %d: no name, or too long", i)
 		case seen[name]:
 			return fmt.Errorf("caveat %d is there twice", i)
-		case !c.Withhold.Valid():
+		case !Whole.Has(c.Withhold):
 			return fmt.Errorf("caveat %d withholds an unknown group", i)
 		case slices.ContainsFunc(c.Kinds, func(k Kind) bool { return !k.valid() }):
 			return fmt.Errorf("caveat %d: unknown kind of recipient", i)
@@ -146,7 +146,7 @@ func (p *Policy) checkGrant(g Grant) error {
 		return errors.New("only a grant to a service says whose records it is about")
 	case len(g.To.Authority) > 4*maxText || len(g.To.Post) > 4*maxText || len(g.Of) > 4*maxText:
 		return errors.New("a name is too long")
-	case !g.Groups.Valid():
+	case !Whole.Has(g.Groups):
 		return errors.New("unknown group")
 	case g.Groups == 0 && !g.Reports && g.To.Kind != Authority:
 		return errors.New("it grants nothing")
