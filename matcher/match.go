@@ -45,7 +45,7 @@ func (m *Matcher) match(ctx context.Context, probe watchlist.Probe, spaces []spa
 	probe.Limit = cmp.Or(probe.Limit, DefaultLimit)
 	off := m.c.FacesOff != nil && len(probe.Photos)+len(probe.Templates) > 0 && m.c.FacesOff()
 	if off {
-		if probe.Photos, probe.Templates = nil, nil; len(probe.Names)+len(probe.Documents) == 0 {
+		if probe.Photos, probe.Templates = nil, nil; len(probe.Names)+len(probe.Documents)+len(probe.Objects) == 0 {
 			return nil, watchlist.ErrFaceSearchOff
 		}
 	}
@@ -63,6 +63,7 @@ func (m *Matcher) match(ctx context.Context, probe watchlist.Probe, spaces []spa
 		{"reported documents", q.findReports},
 		{"score", q.rank},
 		{"cues", q.findCues},
+		{"objects", q.findObjects},
 	} {
 		if err := m.guard(step.name, func() error { return step.run(ctx) }); err != nil {
 			return nil, err

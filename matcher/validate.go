@@ -10,6 +10,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/names"
+	"vigie/watchlist/object"
 )
 
 // The limits of a probe.
@@ -80,7 +81,11 @@ func check(p *watchlist.Probe) error {
 		d.Type = cmp.Or(d.Type, "other")
 		watchlist.CheckDocument(d, fmt.Sprintf("/documents/%d", i), &errs)
 	}
-	if len(p.Photos)+len(p.Templates)+len(p.Names)+len(p.Documents) == 0 {
+	if len(p.Objects) > maxObjects {
+		add("/objects", "too_many", fmt.Sprintf("at most %d items", maxObjects))
+	}
+	errs = append(errs, object.Check(p.Objects)...)
+	if len(p.Photos)+len(p.Templates)+len(p.Names)+len(p.Documents)+len(p.Objects) == 0 {
 		add("", "nothing_to_search", "give at least a photo, a name or a document; birth, sex and nationality alone find nobody")
 	}
 	checkCircumstances(p, add)

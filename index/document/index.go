@@ -54,7 +54,7 @@ func newIndex() *Index {
 // Applied is the raft index that searches include.
 func (x *Index) Applied() uint64 { return x.view.Load().applied }
 
-// Size is the number of documents that can be found.
+// Size is the number of documents, and of keys of objects, that can be found.
 func (x *Index) Size() int { return x.view.Load().live }
 
 // Search returns every indexed document whose number equals that of one of docs
@@ -94,6 +94,9 @@ func (v *view) scan(seed maphash.Seed, number docnum.Number, found func(*record,
 		for _, r := range v.runs {
 			for i := range r.with(h) {
 				rec := v.table.at(i)
+				if rec.pos == objectPos {
+					continue
+				}
 				if likeness := docnum.Compare(rec.number, number); likeness != docnum.Different && rec.visible(v.seq) {
 					found(rec, likeness)
 				}
@@ -133,8 +136,8 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 	return nil
 }
 
-// Outlined tells that Rebuild reads nothing of an entry but its id, its status and its
-// documents.
+// Outlined tells that Rebuild reads nothing of an entry but its id, its status, its
+// documents and its objects.
 func (x *Index) Outlined() bool { return true }
 
 // Rebuild replaces the index by the active entries of a registry, as of index.

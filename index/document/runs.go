@@ -13,7 +13,7 @@ import (
 // record is one indexed document. A record is written once; only died changes.
 type record struct {
 	entry  watchlist.EntryID
-	pos    int // in Entry.Documents
+	pos    int // in Entry.Documents, or objectPos
 	number docnum.Number
 	issuer watchlist.Country
 	// died is the first view sequence that no longer shows the record, or 0.

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"vigie/watchlist"
-	"vigie/watchlist/docnum"
 )
 
 // store is the writer's side: what the next view is made of.
@@ -23,30 +22,30 @@ func newStore(seed maphash.Seed) store {
 	return store{seed: seed, held: map[watchlist.EntryID][]uint32{}}
 }
 
-// put makes the index hold exactly e's documents under id, or none when e is nil
+// put makes the index hold exactly e's documents and objects under id, or none when e is nil
 // or not active, and returns fresh with the keys of new records added.
 func (w *store) put(id watchlist.EntryID, e *watchlist.Entry, fresh run) run {
 	gone := w.held[id]
 	var now []uint32
 	if e != nil && e.Status == watchlist.StatusActive {
-		for pos, d := range e.Documents {
-			number := docnum.Read(d.Number)
-			if number.Bare == "" {
-				continue
-			}
+		for _, it := range listItems(e) {
 			if k := slices.IndexFunc(gone, func(i uint32) bool {
 				r := w.table.at(i)
-				return r.pos == pos && r.number == number && r.issuer == d.Issuer
+				return it == item{r.pos, r.number, r.issuer}
 			}); k >= 0 {
 				now = append(now, gone[k])
 				gone = slices.Delete(slices.Clone(gone), k, k+1)
 				continue
 			}
 			r, i := w.table.next()
-			r.entry, r.pos, r.number, r.issuer = id, pos, number, d.Issuer
+			r.entry, r.pos, r.number, r.issuer = id, it.pos, it.number, it.issuer
 			w.live++
 			now = append(now, i)
-			fresh = keys(w.seed, number, i, fresh)
+			if it.pos == objectPos {
+				fresh = append(fresh, uint64(hashOf(w.seed, []byte(it.number.Bare)))<<32|uint64(i))
+			} else {
+				fresh = keys(w.seed, it.number, i, fresh)
+			}
 		}
 	}
 	for _, i := range gone {

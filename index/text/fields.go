@@ -9,6 +9,7 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/names"
+	"vigie/watchlist/object"
 )
 
 // The fields of an entry, as queries and answers name them.
@@ -28,6 +29,7 @@ const (
 	fieldParent      = "parent"
 	fieldWarning     = "warning"
 	fieldContact     = "contact"
+	fieldObject      = "object"
 	fieldWithdrawn   = "withdrawn"
 	fieldID          = "id"
 	// Found only when the query names them: nearly every entry has their words.
@@ -47,7 +49,7 @@ var weights = map[string]int{
 	fieldName: 4, fieldCase: 4, fieldDocument: 4, fieldID: 4,
 	fieldOffence: 2, fieldBasis: 2, fieldNationality: 2, fieldBirth: 2, fieldCategory: 2, fieldAuthority: 2,
 	fieldFacts: 1, fieldAssessment: 1, fieldCaveat: 1, fieldWithdrawn: 1, fieldAction: 1, fieldStatus: 1,
-	fieldParent: 1, fieldWarning: 1, fieldContact: 1,
+	fieldParent: 1, fieldWarning: 1, fieldContact: 1, fieldObject: 2,
 }
 
 // Fields lists the fields that a query may name, sorted.
@@ -107,6 +109,10 @@ func contentsOf(e *watchlist.Entry) contents {
 		add(fieldWarning, string(w))
 	}
 	add(fieldContact, e.Contact)
+	for _, o := range e.Objects {
+		number(fieldObject, o.Value)
+		add(fieldObject, object.Keys(o)...)
+	}
 	add(fieldWithdrawn, e.WithdrawnReason)
 	add(fieldID, string(e.ID))
 	add(fieldAction, string(e.Action))

@@ -1,0 +1,80 @@
+// Package object reads and compares boats, vehicles and phones. Use Read for a cell of a list, Check for a value that was typed,
+// and Same to compare two objects. An index files an object under its Keys. The word lists are model-written.
+package object
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"vigie/watchlist"
+	"vigie/watchlist/cell"
+	"vigie/watchlist/docnum"
+)
+
+// form is one normalised way to name an object.
+type form struct {
+	text string
+	// scope tells apart objects with the same text: a phone's country code, or the registration beside a boat's name. An empty
+	// scope fits every other.
+	scope string
+}
+
+func listForms(o watchlist.Object) []form {
+	switch text := fold(o.Value); o.Kind {
+	case watchlist.ObjectPhone:
+		return listPhoneForms(text)
+	case watchlist.ObjectVehicle:
+		return listPlateForms(text)
+	case watchlist.ObjectBoat:
+		return listBoatForms(text)
+	}
+	return nil
+}
+
+var dashes = strings.NewReplacer("–", "-", "—", "-", "‑", "-", "‐", "-")
+
+func fold(text string) string { return cell.Fold(dashes.Replace(docnum.Digits(text))) }
+
+func joinWords(text string) string { return strings.Join(cell.Words(text), "") }
+
+// Keys returns the texts to file and look up an object under. Objects that are the Same share a key.
+func Keys(o watchlist.Object) (keys []string) {
+	for _, f := range listForms(o) {
+		keys = append(keys, f.text)
+	}
+	slices.Sort(keys)
+	return slices.Compact(keys)
+}
+
+// Same reports whether two objects are one, however each is written.
+func Same(a, b watchlist.Object) bool {
+	if a.Kind != b.Kind {
+		return false
+	}
+	others := listForms(b)
+	return slices.ContainsFunc(listForms(a), func(x form) bool {
+		return slices.ContainsFunc(others, func(y form) bool {
+			return x.text == y.text && (x.scope == y.scope || x.scope == "" || y.scope == "")
+		})
+	})
+}
+
+var remedies = map[watchlist.ObjectKind]string{
+	watchlist.ObjectBoat:    "give the name or the registration of the boat",
+	watchlist.ObjectVehicle: "give the number plate, with its letters and digits",
+	watchlist.ObjectPhone:   "give one whole phone number, with or without its country code",
+}
+
+// Check lists the objects that no search could find, with pointers below /objects.
+func Check(objects []watchlist.Object) (errs watchlist.ValidationError) {
+	for i, o := range objects {
+		at := fmt.Sprintf("/objects/%d", i)
+		if remedy, known := remedies[o.Kind]; !known {
+			errs = append(errs, watchlist.FieldError{Pointer: at + "/kind", Code: "unknown_value", Detail: "use boat, vehicle or phone"})
+		} else if len(listForms(o)) == 0 {
+			errs = append(errs, watchlist.FieldError{Pointer: at + "/value", Code: "malformed", Detail: remedy})
+		}
+	}
+	return errs
+}

@@ -1,0 +1,71 @@
+package object
+
+import (
+	"regexp"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"vigie/watchlist"
+	"vigie/watchlist/cell"
+	"vigie/watchlist/docnum"
+)
+
+var separator = regexp.MustCompile(`[;,|\n،]| / | (?:et|ou|and|or) `)
+
+// Read returns the objects in a cell. They are of the given kind, unless the cell calls a vehicle a boat or the reverse.
+// isWhole is false if the cell says more than that, and the caller should keep its text.
+func Read(kind watchlist.ObjectKind, text string) (objects []watchlist.Object, isWhole bool) {
+	if len(text) > watchlist.MaxText {
+		return nil, false
+	}
+	isWhole = true
+	for _, part := range splitCell(text) {
+		if part = Clean(part); cell.Empty(part) {
+			continue
+		}
+		partKind, values := findValues(kind, part)
+		read := ""
+		for _, value := range values {
+			o := watchlist.Object{Kind: partKind, Value: value}
+			if len(listForms(o)) > 0 && utf8.RuneCountInString(value) <= watchlist.MaxObjectValue {
+				objects, read = append(objects, o), read+value
+			}
+		}
+		isWhole = isWhole && joinWords(read) == joinWords(part)
+	}
+	return objects, isWhole
+}
+
+var enclosed = regexp.MustCompile(quoted.String() + `|\([^()]*\)`)
+
+// splitCell cuts a cell at the separators that stand outside of quotation marks and brackets.
+func splitCell(text string) (parts []string) {
+	masked := enclosed.ReplaceAllStringFunc(text, func(s string) string { return strings.Repeat("x", len(s)) })
+	from := 0
+	for _, at := range separator.FindAllStringIndex(masked, -1) {
+		parts, from = append(parts, text[from:at[0]]), at[1]
+	}
+	return append(parts, text[from:])
+}
+
+func findValues(kind watchlist.ObjectKind, text string) (watchlist.ObjectKind, []string) {
+	switch folded := fold(text); {
+	case kind == watchlist.ObjectPhone:
+		return kind, findPhones(dashes.Replace(text))
+	case boatLabel.MatchString(folded), kind == watchlist.ObjectBoat && !vehicleLabel.MatchString(folded):
+		return watchlist.ObjectBoat, findBoats(text)
+	}
+	return watchlist.ObjectVehicle, findPlates(text)
+}
+
+// Clean returns a text on one line, with the digits 0 to 9 and without the invisible marks that come with a copied number.
+func Clean(text string) string {
+	text = strings.Map(func(r rune) rune {
+		if unicode.In(r, unicode.Cf, unicode.Cc) && !unicode.IsSpace(r) {
+			return -1
+		}
+		return r
+	}, docnum.Digits(text))
+	return strings.Join(strings.Fields(text), " ")
+}
