@@ -31,6 +31,9 @@ type (
 		Warnings    []watchlist.SafetyWarning `cbor:"8,keyasint,omitempty"`
 		Contact     string                    `cbor:"9,keyasint,omitempty"`
 		AlertsSince int64                     `cbor:"10,keyasint,omitempty"`
+
+		// From version 3 on.
+		Objects []watchlist.Object `cbor:"11,keyasint,omitempty"`
 	}
 	identityBody struct {
 		Names         []watchlist.Name    `cbor:"1,keyasint,omitempty"`
@@ -87,7 +90,10 @@ func EntryBodies(e *watchlist.Entry) (Bodies, error) {
 		alertsSince = e.AlertOverride.ApprovedAt
 	}
 	b, err := encodeBodies([6]any{
-		coreBody{e.Origin.Authority, e.Category, e.Action, e.Issued, e.ReviewBy, e.Caveats, e.Specimen, e.Warnings, e.Contact, alertsSince},
+		coreBody{
+			e.Origin.Authority, e.Category, e.Action, e.Issued, e.ReviewBy, e.Caveats, e.Specimen, e.Warnings, e.Contact, alertsSince,
+			e.Objects,
+		},
 		identityBody{e.Names, e.Births, e.Sex, e.Nationalities, e.Parents},
 		faces,
 		documentsBody{Documents: e.Documents},
@@ -172,6 +178,7 @@ func Entry(l Leaf, b Bodies) (*watchlist.Entry, error) {
 		ID: id, Origin: watchlist.Origin{Country: id.Origin(), Authority: c.Authority}, Category: c.Category, Action: c.Action,
 		Status: watchlist.StatusActive, Revision: l.Revision, Issued: c.Issued, ReviewBy: c.ReviewBy, ExpiresAt: l.Expires,
 		Caveats: c.Caveats, Specimen: c.Specimen, CreatedAt: l.Time, UpdatedAt: l.Time, Warnings: c.Warnings, Contact: c.Contact,
+		Objects: c.Objects,
 	}
 	if c.AlertsSince != 0 {
 		e.AlertOverride = &watchlist.AlertOverride{ApprovedAt: c.AlertsSince}
@@ -185,7 +192,7 @@ func Entry(l Leaf, b Bodies) (*watchlist.Entry, error) {
 // CopyOf is the copy that a partner that reads the newest bodies makes of an entry of which it
 // may see g.
 func CopyOf(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error) {
-	b, err := EntryBodies(ExtraDetails.limit(e))
+	b, err := EntryBodies((ExtraDetails | ExtraObjects).within(g).limit(e))
 	if err != nil {
 		return nil, err
 	}
@@ -268,7 +275,7 @@ func Report(l Leaf, b Bodies) (*watchlist.ReportedDocument, error) {
 	if err := errors.Join(exact(b[0], &c), exact(b[3], &d)); err != nil {
 		return nil, errMalformed
 	}
-	if d.Report == nil || len(d.Documents) > 0 || len(c.Warnings) > 0 || c.Contact != "" || c.AlertsSince != 0 {
+	if d.Report == nil || len(d.Documents) > 0 || len(c.Warnings) > 0 || c.Contact != "" || c.AlertsSince != 0 || len(c.Objects) > 0 {
 		return nil, errMalformed
 	}
 	id, p := watchlist.ReportID(l.Record), d.Report

@@ -26,11 +26,19 @@ type Disclosure struct {
 // Disclose opens one withheld group of the entry that PublishEntry made a leaf of. s are
 // the salts of the leaf's epoch.
 func Disclose(s *Salts, l Leaf, e *watchlist.Entry, g sharing.Groups) (Disclosure, error) {
+	// The leaf does not say whether the entry was published with its objects.
+	if d, err := disclose(s, l, ExtrasFor(s.feed, BodiesV3).limit(e), g); err == nil {
+		return d, nil
+	}
+	return disclose(s, l, ExtrasFor(s.feed, BodiesV2).limit(e), g)
+}
+
+func disclose(s *Salts, l Leaf, e *watchlist.Entry, g sharing.Groups) (Disclosure, error) {
 	n := groupNumber(g)
 	if n < 0 || l.Type != Put || l.Groups.Has(g) || string(e.ID) != l.Record || e.Revision != l.Revision {
 		return Disclosure{}, errors.New("disclose: not a withheld group of this leaf")
 	}
-	b, err := EntryBodies(ExtrasFor(s.feed, BodiesV2).limit(e))
+	b, err := EntryBodies(e)
 	if err != nil {
 		return Disclosure{}, err
 	}

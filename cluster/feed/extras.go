@@ -1,17 +1,22 @@
 package feed
 
-import "vigie/watchlist"
-
-// The versions of the bodies. A receiver sets aside a record with a field that it does not
-// know, so an origin publishes version 2 only to a recipient that has said that it reads it.
-const (
-	BodiesV1 uint8 = 1
-	// BodiesV2 adds the fields of Extras.
-	BodiesV2 uint8 = 2
+import (
+	"vigie/watchlist"
+	"vigie/watchlist/sharing"
 )
 
-// Extras is a set of the fields that version 2 of the bodies adds. An entry without any has
-// the same bytes in both versions.
+// The versions of the bodies. A receiver sets aside a record with a field that it does not
+// know, so an origin publishes a later version only to a recipient that has said that it reads it.
+const (
+	BodiesV1 uint8 = 1
+	// BodiesV2 adds ExtraDetails and ExtraOverride.
+	BodiesV2 uint8 = 2
+	// BodiesV3 adds ExtraObjects.
+	BodiesV3 uint8 = 3
+)
+
+// Extras is a set of the fields that later versions of the bodies add. An entry without any has
+// the same bytes in all versions.
 type Extras uint8
 
 const (
@@ -20,6 +25,8 @@ const (
 	// ExtraOverride: that the entry alerts although it singles nobody out. The decision spends
 	// a country's own false alerts, so it goes to its edge posts and to no partner.
 	ExtraOverride
+	// ExtraObjects: boats, vehicles and phones. They go only to a recipient who may see sharing.Objects.
+	ExtraObjects
 )
 
 // ExtrasFor gives the extras that a feed may carry in a version of the bodies.
@@ -27,6 +34,8 @@ func ExtrasFor(id ID, version uint8) Extras {
 	switch {
 	case version < BodiesV2:
 		return 0
+	case version >= BodiesV3:
+		return ExtrasFor(id, BodiesV2) | ExtraObjects
 	case id.Post() == "":
 		return ExtraDetails
 	}
@@ -38,6 +47,9 @@ func ExtrasOf(e *watchlist.Entry) (x Extras) {
 	if e.HasDetails() {
 		x |= ExtraDetails
 	}
+	if len(e.Objects) > 0 {
+		x |= ExtraObjects
+	}
 	if e.AlertsAnyway() {
 		x |= ExtraOverride
 	}
@@ -46,6 +58,14 @@ func ExtrasOf(e *watchlist.Entry) (x Extras) {
 
 // Has reports whether x holds all of y.
 func (x Extras) Has(y Extras) bool { return x&y == y }
+
+// within gives the extras that a recipient of the groups g may see.
+func (x Extras) within(g sharing.Groups) Extras {
+	if !g.Has(sharing.Objects) {
+		return x &^ ExtraObjects
+	}
+	return x
+}
 
 // limit gives the entry without the extras that are not in x. It does not change e, and the
 // result shares memory with it.
@@ -59,6 +79,9 @@ func (x Extras) limit(e *watchlist.Entry) *watchlist.Entry {
 	}
 	if !x.Has(ExtraOverride) {
 		out.AlertOverride = nil
+	}
+	if !x.Has(ExtraObjects) {
+		out.Objects = nil
 	}
 	return &out
 }

@@ -21,6 +21,7 @@ func fullEntry() *watchlist.Entry {
 	e.CreatedAt, e.UpdatedAt, e.Creation = testTime, testTime, &watchlist.Creation{}
 	e.Extensions, e.Distinct = []watchlist.Extension{{}}, []watchlist.Distinction{{}}
 	e.Source = watchlist.Source{Format: "un", ID: "XXi.001"}
+	e.Objects = []watchlist.Object{{Kind: watchlist.ObjectBoat, Value: "Specimen"}}
 	return e
 }
 
@@ -42,6 +43,7 @@ func TestEveryEntryFieldHasItsPlace(t *testing.T) {
 		sharing.Identity:  {"Names", "Births", "Sex", "Nationalities", "Parents"},
 		sharing.Templates: {"Faces"},
 		sharing.Documents: {"Documents"},
+		sharing.Objects:   {"Objects"},
 		sharing.Case:      {"Facts", "Assessments", "LegalBasis", "Offence", "CaseReference"},
 	} {
 		for _, name := range fields {
@@ -52,7 +54,9 @@ func TestEveryEntryFieldHasItsPlace(t *testing.T) {
 	field := func(e *watchlist.Entry, name string) reflect.Value {
 		return reflect.ValueOf(e).Elem().FieldByName(name)
 	}
-	for _, group := range []sharing.Groups{sharing.Core, sharing.Identity, sharing.Templates, sharing.Documents, sharing.Case} {
+	for _, group := range []sharing.Groups{
+		sharing.Core, sharing.Identity, sharing.Templates, sharing.Documents, sharing.Case, sharing.Objects,
+	} {
 		shown := sharing.Core | group
 		abroad, err := feed.CopyOf(e, shown)
 		if err != nil {

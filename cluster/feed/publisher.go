@@ -41,13 +41,13 @@ func (p *Publisher) WithBodies(version uint8) *Publisher {
 func (p *Publisher) Entry(pol *sharing.Policy, e *watchlist.Entry, last *Last, ended bool, index uint64, time int64) (pub Published, ok bool, err error) {
 	v := sharing.Decide(pol, p.to, e)
 	if p.to.Kind == sharing.Post {
-		v = whole(e.Status == watchlist.StatusActive, sharing.All)
+		v = whole(e.Status == watchlist.StatusActive, sharing.Whole)
 	}
 	if !v.Shared() || ended {
 		return p.tombstone(KindEntry, string(e.ID), e.Revision, last, index, time)
 	}
-	e = p.extras.limit(e)
-	if last != nil && *last == (Last{e.Revision, v.Groups, ExtrasOf(e)}) {
+	e = p.extras.within(v.Groups).limit(e)
+	if last != nil && *last == (Last{e.Revision, v.Groups & sharing.All, ExtrasOf(e)}) {
 		return Published{}, false, nil
 	}
 	pub, err = PublishEntry(p.salts, e, v, index, time)

@@ -20,7 +20,15 @@ const (
 // checkpoint names; an older release names none. The version also falls, since a recipient may
 // go back to its older release. A failure is only logged: the next request names it again.
 func (s *Server) recordBodyVersion(ctx context.Context, r *request) {
-	want := uint8(min(max(r.number("bodies"), uint64(feed.BodiesV1)), uint64(feed.BodiesV2)))
+	reader, err := s.cfg.Registry.Reader()
+	if err != nil || reader < command.DetailsReader {
+		return // no entry has a field of version 2 yet
+	}
+	newest := feed.BodiesV3
+	if reader < command.ListsReader {
+		newest = feed.BodiesV2
+	}
+	want := uint8(min(max(r.number("bodies"), uint64(feed.BodiesV1)), uint64(newest)))
 	f, err := s.head(r.to)
 	switch {
 	case err != nil || r.bad || s.cfg.Propose == nil || want == f.BodyVersion():
@@ -29,9 +37,6 @@ func (s *Server) recordBodyVersion(ctx context.Context, r *request) {
 		return // what the recipient hands in first is read by the version that the feed had
 	case want > f.BodyVersion() && f.Issued-f.BodiesAt < bodiesHold.Milliseconds():
 		return
-	}
-	if reader, err := s.cfg.Registry.Reader(); err != nil || reader < command.DetailsReader {
-		return // no entry has a field of version 2 yet
 	}
 	ctx, cancel := context.WithTimeout(ctx, bodiesTimeout)
 	defer cancel()

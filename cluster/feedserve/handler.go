@@ -147,7 +147,7 @@ func (s *Server) serve(w http.ResponseWriter, req *http.Request, fn func(*reques
 			h.Set("Vigie-Lost", "1")
 		}
 		if g.post != nil {
-			h.Set("Vigie-Orders", s.mark())
+			h.Set("Vigie-Orders", s.mark(n.f.BodyVersion()))
 			s.tellTime(h)
 			if n.f.Walk == "" {
 				h.Set("Vigie-Lists", s.lists(n.v))
@@ -308,7 +308,7 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 		if err != nil || f.Size > from || f.Epoch != epoch || patience <= 0 {
 			return err
 		}
-		if r.post != nil && orders != "" && orders != s.mark() {
+		if r.post != nil && orders != "" && orders != s.mark(f.BodyVersion()) {
 			return nil
 		}
 		if err := s.cfg.Wait(patient, index+1); err != nil {

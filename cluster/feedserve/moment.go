@@ -277,7 +277,11 @@ func (n *moment) item(k feed.Kept) (feed.Item, error) {
 // shows reports whether the partner may still see what a leaf shows. A stricter policy
 // holds from its first moment, also for records that the feed has not looked at again.
 func (n *moment) shows(k feed.Kept, decide func(*sharing.Policy, sharing.Recipient) sharing.View) bool {
-	if n.policy == nil || decide(n.policy, sharing.Recipient{Kind: sharing.Partner, Country: n.f.Country}).Groups.Has(k.Leaf.Groups) {
+	shown := k.Leaf.Groups
+	if k.Extras.Has(feed.ExtraObjects) {
+		shown |= sharing.Objects
+	}
+	if n.policy == nil || decide(n.policy, sharing.Recipient{Kind: sharing.Partner, Country: n.f.Country}).Groups.Has(shown) {
 		return true
 	}
 	n.held = true

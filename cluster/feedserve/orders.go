@@ -11,9 +11,11 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/sharing"
 )
 
 // Orders is what holds at an edge post as at its home, beside the list. It travels as
@@ -114,9 +116,23 @@ func (o Orders) Mark() string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// mark is that of this cluster's orders, "" where they can't be read.
-func (s *Server) mark() string {
+// readOrders gives the orders for a post that reads a version of the bodies. A post that gets no objects would refuse rules
+// that name them.
+func (s *Server) readOrders(bodies uint8) (Orders, error) {
 	o, err := OrdersOf(s.cfg.Registry, "")
+	if err != nil || bodies >= feed.BodiesV3 || len(o.Between) == 0 {
+		return o, err
+	}
+	rules, err := sharing.Decode(o.Between)
+	if err == nil {
+		o.Between, err = rules.WithoutObjects().Encode()
+	}
+	return o, err
+}
+
+// mark is that of this cluster's orders, "" where they can't be read.
+func (s *Server) mark(bodies uint8) string {
+	o, err := s.readOrders(bodies)
 	if err != nil {
 		s.cfg.Logger.Warn("what holds for edge posts can't be read", "error", err)
 		return ""
@@ -166,7 +182,15 @@ func ParseLists(text string) (out []watchlist.HomeList, err error) {
 // serveOrders tells an edge post what holds.
 func (s *Server) serveOrders(w http.ResponseWriter, req *http.Request) {
 	s.toPost(w, req, func() ([]byte, error) {
-		o, err := OrdersOf(s.cfg.Registry, "")
+		g, err := s.guest(req.TLS)
+		if err != nil {
+			return nil, err
+		}
+		f, err := s.head(g.to)
+		if err != nil {
+			return nil, err
+		}
+		o, err := s.readOrders(f.BodyVersion())
 		if err != nil {
 			return nil, err
 		}

@@ -12,8 +12,8 @@ func (s *step) feedBodies(c command.FeedBodies) (command.Result, error) {
 	if f == nil {
 		return refused(command.NotFound)
 	}
-	if c.Version != feed.BodiesV1 && c.Version != feed.BodiesV2 {
-		return invalid("/version", "unknown_value", "the version of the bodies is 1 or 2")
+	if c.Version < feed.BodiesV1 || c.Version > feed.BodiesV3 {
+		return invalid("/version", "unknown_value", "the version of the bodies is 1, 2 or 3")
 	}
 	if c.Version == f.BodyVersion() {
 		return command.Result{Code: command.OK}, nil

@@ -91,6 +91,9 @@ func (s *step) entryBack(f *outFeed, b *command.ReturnedEntry, photos bool) (com
 	}
 	marked = marked && found && mark.Revision == old.Revision
 	carried := feed.ExtrasFor(f.ID, f.BodyVersion())
+	if f.ID.Post() == "" {
+		carried &^= feed.ExtraObjects // The policy may have kept them from a partner.
+	}
 	switch {
 	case id.Origin() != s.setup.origin.Country:
 		r.Code = command.ForeignOrigin
@@ -178,11 +181,14 @@ func extrasBack(e *watchlist.Entry, b *command.ReturnedEntry, carried feed.Extra
 			e.Parents = got.Parents
 		}
 	}
+	if carried.Has(feed.ExtraObjects) {
+		e.Objects = got.Objects
+	}
 	if carried.Has(feed.ExtraOverride) && e.AlertsAnyway() != got.AlertsAnyway() {
 		e.AlertOverride = got.AlertOverride
 	}
 	return e.Parents != was.Parents || !slices.Equal(e.Warnings, was.Warnings) || e.Contact != was.Contact ||
-		e.AlertOverride != was.AlertOverride
+		e.AlertOverride != was.AlertOverride || !slices.Equal(e.Objects, was.Objects)
 }
 
 // facesBack gives the faces of a returned entry. One that is here already keeps its id and

@@ -52,6 +52,9 @@ func PinsOf(v *registry.View, origin watchlist.Country) (Pins, error) {
 
 // BodyVersion is the newest version of the bodies that a cluster reads at a reader version.
 func BodyVersion(reader uint16) uint8 {
+	if reader >= command.ListsReader {
+		return feed.BodiesV3
+	}
 	if reader >= command.DetailsReader {
 		return feed.BodiesV2
 	}

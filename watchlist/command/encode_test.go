@@ -113,6 +113,9 @@ func samples() map[string]command.Envelope {
 		ID: "D-2026-0001", Kind: watchlist.CaseAccess, Title: "by letter", KnownAt: 1, Due: 2, MetAt: 3, ClosedAt: 4, Steps: []watchlist.CaseStep{step}, Watch: "w", ChangedAt: 5,
 		Claimant: &watchlist.Claimant{Names: e.Names, Birth: e.Births[0], Documents: e.Documents, Contact: "BP 1", Proof: "passport shown"},
 	}}
+	linked := sampleEntry()
+	linked.Objects = []watchlist.Object{{Kind: watchlist.ObjectBoat, Value: "Specimen"}}
+	bodies["entry_put_objects"] = command.EntryPut{Op: command.OpCreate, Entry: linked}
 	bodies["case_add"] = command.CaseAdd{ID: "D-2026-0001", Step: step}
 	bodies["canary_put"] = command.CanaryPut{Drop: true, Canary: watchlist.Canary{Entry: e.ID, Reason: "nobody", By: "u1", At: 6}}
 	hook := watchlist.Webhook{Name: "command-room", URL: "https://203.0.113.7/vigie", Secret: []byte{1}, Certificates: "c", By: "u1", At: 7, Index: 8, Place: 9, TakenAt: 10, Fault: "refused"}

@@ -5,6 +5,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/sharing"
 )
 
 func detailedEntry() watchlist.Entry {
@@ -35,6 +36,19 @@ func TestDetailsWaitForTheUpgrade(t *testing.T) {
 			if got := command.New("u1", body).MinReader; (got == command.DetailsReader) != (field != "none") {
 				t.Errorf("%T with %s needs reader %d", body, field, got)
 			}
+		}
+	}
+}
+
+func TestObjectsWaitForTheUpgrade(t *testing.T) {
+	for _, body := range []command.Body{
+		command.EntryPut{Entry: watchlist.Entry{Objects: []watchlist.Object{{}}}},
+		command.SharingPut{Policy: sharing.Policy{Grants: []sharing.Grant{{Groups: sharing.Objects}}}},
+		command.SharingPut{Policy: sharing.Policy{Caveats: []sharing.CaveatRule{{Withhold: sharing.Objects}}}},
+		command.FeedBodies{Version: 3},
+	} {
+		if got := command.New("u1", body).MinReader; got != command.ListsReader {
+			t.Errorf("%T needs reader %d", body, got)
 		}
 	}
 }

@@ -130,7 +130,7 @@ func TestPartHasNothingElse(t *testing.T) {
 	if f := sharing.Part(e, sharing.Templates).Faces[0]; f.Template == nil || f.Photo != "" {
 		t.Error("the template brings the photo along")
 	}
-	if e.Faces[0].Template == nil || sharing.Part(e, sharing.All) != e {
+	if e.Faces[0].Template == nil || sharing.Part(e, sharing.Whole) != e {
 		t.Error("the entry itself was changed, or copied for nothing")
 	}
 }

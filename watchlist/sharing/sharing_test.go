@@ -228,7 +228,7 @@ func TestPolicyRefusals(t *testing.T) {
 		"own country abroad":    func(p *sharing.Policy) { p.Grants[0].To.Country = "SEN" },
 		"foreign post":          func(p *sharing.Policy) { p.Grants[3].To.Country = "MLI" },
 		"grant of nothing":      func(p *sharing.Policy) { p.Grants[0].Groups = 0 },
-		"unknown group":         func(p *sharing.Policy) { p.Grants[0].Groups = 64 },
+		"unknown group":         func(p *sharing.Policy) { p.Grants[0].Groups = 128 },
 		"unknown category":      func(p *sharing.Policy) { p.Grants[0].Categories = []watchlist.Category{"migrant"} },
 		"caveat twice":          func(p *sharing.Policy) { p.Caveats[1].Caveat = "ARMED " },
 		"of at a partner":       func(p *sharing.Policy) { p.Grants[0].Of = "Douanes" },
