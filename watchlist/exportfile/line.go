@@ -23,6 +23,8 @@ type Line struct {
 	Nationalities []watchlist.Country  `json:"nationalities,omitempty"`
 	Parents       watchlist.Parents    `json:"parents,omitzero"`
 	Documents     []watchlist.Document `json:"documents,omitempty"`
+	// Objects is nil for a line that says nothing of them, as in an older export.
+	Objects []watchlist.Object `json:"objects,omitempty"`
 
 	LegalBasis    string `json:"legal_basis"`
 	Offence       string `json:"offence"`
@@ -66,7 +68,7 @@ func toLine(e *field.Record) *Line {
 		Names: e.Names, Births: e.Births, Sex: e.Sex, Nationalities: e.Nationalities, Parents: e.Parents, Documents: e.Documents,
 		LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
 		Issued: e.IssuedText, ReviewBy: e.ReviewByText, ExpiresAt: e.ExpiresAtText,
-		ExtensionAssessment: e.ExtensionAssessment, Photos: e.Photos,
+		ExtensionAssessment: e.ExtensionAssessment, Photos: e.Photos, Objects: e.Objects,
 		Facts: e.Facts, Assessments: e.Assessments, Warnings: e.Warnings, Contact: e.Contact, Caveats: e.Caveats,
 		ReleasableTo: e.ReleasableTo, Specimen: e.Specimen, Distinct: e.Distinct, Source: e.Source, WithdrawnReason: e.WithdrawnReason,
 	}
@@ -79,7 +81,7 @@ func (l *Line) Entry() watchlist.Entry {
 	return watchlist.Entry{
 		ID: l.ID, Revision: l.Revision, Status: l.Status, Category: l.Category, Action: l.Action,
 		Names: l.Names, Births: l.Births, Sex: l.Sex, Nationalities: l.Nationalities, Parents: l.Parents, Documents: l.Documents,
-		LegalBasis: l.LegalBasis, Offence: l.Offence, CaseReference: l.CaseReference,
+		LegalBasis: l.LegalBasis, Offence: l.Offence, CaseReference: l.CaseReference, Objects: l.Objects,
 		Facts: l.Facts, Assessments: l.Assessments, Warnings: l.Warnings, Contact: l.Contact, Caveats: l.Caveats,
 		ReleasableTo: l.ReleasableTo, Specimen: l.Specimen, Distinct: l.Distinct, Source: l.Source, WithdrawnReason: l.WithdrawnReason,
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/watchlist/cell"
 	"vigie/watchlist/internal/field"
 	"vigie/watchlist/sheet"
 )
@@ -21,6 +22,8 @@ type Table struct {
 	Fields []string
 	// Titles are the rows above the headers, and Body those below.
 	Titles, Body []sheet.Row
+	// Dates reads the dates that somebody has retyped.
+	Dates cell.Dates
 
 	columns []field.Field
 }
@@ -45,7 +48,7 @@ func ReadTable(s *sheet.Sheet) (*Table, error) {
 			return nil, &FieldError{c.Key, errors.New("two columns have this header: delete or rename one")}
 		case i >= 0:
 			t.Fields[i], t.columns[i] = c.Key, c
-		case !slices.Contains([]string{field.ID, field.Revision, field.Assessment, field.Photos}, c.Key):
+		case !slices.Contains([]string{field.ID, field.Revision, field.Assessment, field.Photos, field.Objects}, c.Key):
 			return nil, &FieldError{c.Key, errors.New("the export has lost this column, so every entry would lose the field: put it back")}
 		}
 	}
@@ -78,7 +81,7 @@ func (t *Table) parseRow(row sheet.Row) (*Line, *FieldError) {
 	if t.Sheet.IsText() && len(row.Cells) < width {
 		return nil, &FieldError{Cause: errors.New("the row has fewer cells than there are headers, so it is cut off: export the list again")}
 	}
-	record := new(field.Record)
+	record := &field.Record{Dates: t.Dates}
 	for i, text := range row.Cells[:min(len(row.Cells), width)] {
 		if t.Fields[i] == "" {
 			continue

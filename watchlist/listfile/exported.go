@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"iter"
 	"strconv"
+	"strings"
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
@@ -14,7 +15,7 @@ import (
 	"vigie/watchlist/sheet"
 )
 
-// This file reads Vigie's own exports, whose texts are taken as they stand.
+// This file reads Vigie's own exports, whose texts are taken as they stand unless somebody has retyped them.
 
 // IsExport reports whether the file is one of Vigie's own exports.
 func (l *List) IsExport() bool { return l.isExport }
@@ -54,6 +55,7 @@ func (l *List) openExportedTable(book *sheet.Book, opt *Options) (iter.Seq2[*Rec
 		return nil, nil
 	}
 	l.describeExportedTable(book)
+	l.exported.Dates = cell.Dates{Order: opt.Order, Today: opt.Today}
 	return l.readExportedRows(l.exported.Rows(), opt)
 }
 
@@ -122,7 +124,11 @@ func makeExportedRecord(row exportfile.Row, opt *Options) (*Record, *Problem) {
 			problem := jsonProblem(row.Number, malformed.Err)
 			return nil, &problem
 		}
-		return nil, &Problem{Field: row.Err.Field, Detail: row.Err.Cause.Error()}
+		problem := &Problem{Field: row.Err.Field, Detail: row.Err.Cause.Error()}
+		if unread, ok := errors.AsType[*cell.Error](row.Err.Cause); ok && strings.HasPrefix(unread.Code, "date_") {
+			problem.Code = unread.Code
+		}
+		return nil, problem
 	}
 	line := row.Line
 	switch {

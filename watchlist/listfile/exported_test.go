@@ -97,6 +97,9 @@ func (m entryMaker) drawEntry(n int) *watchlist.Entry {
 		Distinct: repeat(m, 2, func() watchlist.Distinction {
 			return watchlist.Distinction{Entry: makeID(n + 1), Reason: "they are two brothers who share it" + m.drawText()}
 		}),
+		Objects: repeat(m, 3, func() watchlist.Object {
+			return watchlist.Object{Kind: pick[watchlist.ObjectKind](m, "boat", "vehicle", "phone"), Value: "+221" + m.drawText()}
+		}),
 		Faces: repeat(m, 2, func() watchlist.Face { return watchlist.Face{Photo: watchlist.BlobID(fmt.Sprint("photo ", m.Int()))} }),
 	}
 }
@@ -142,6 +145,9 @@ func TestExportThenImportGivesAnEqualList(t *testing.T) {
 				want, got := *entries[i], r.Entry
 				for _, picture := range r.Pictures {
 					got.Faces = append(got.Faces, watchlist.Face{Photo: watchlist.BlobID(picture)})
+				}
+				if len(got.Objects) == 0 {
+					got.Objects = nil
 				}
 				if !withPhotos {
 					want.Faces = nil
@@ -216,7 +222,7 @@ func TestChangedExports(t *testing.T) {
 		format         exportfile.Format
 		old, new, want string
 	}{
-		{"csv", "1984 | Podor", "17/03/1984 | Podor", "line 2: births: date must be YYYY"},
+		{"csv", "1984 | Podor", "04/03/1984 | Podor", "line 2: births: day and month can be read either way"},
 		{"csv", "1984 | Podor", "1984 | Podor | | x", "line 2: births: a line of the cell has more than 3 parts"},
 		{"csv", "000000000002,3", "000000000001,3", "line 3: vigie_id: line 2 has the same id"},
 		{"csv", "000000000002,3", "000000000002,", "line 3: vigie_id: it or vigie_revision was changed"},
@@ -294,6 +300,16 @@ func TestExportsHoldControlCharactersAsCodes(t *testing.T) {
 	for _, format := range []exportfile.Format{exportfile.CSV, exportfile.JSONLines, exportfile.FollowTheMoney} {
 		if file := export(t, format, false, e); strings.ContainsAny(file, "\u202e\u2066") || !strings.Contains(file, "202e") {
 			t.Errorf("%s: %+q", format, file)
+		}
+	}
+}
+
+func TestOnlyAnEmptyCellRemovesObjects(t *testing.T) {
+	file := export(t, "csv", false, makePlainEntry(1))
+	for text, removes := range map[string]bool{file: true, strings.Replace(file, "objects (kind | value)", "", 1): false} {
+		list, err := ReadEntries([]byte(text), withoutSettings())
+		if err != nil || len(list.Records) != 1 || (list.Records[0].Entry.Objects != nil) != removes {
+			t.Errorf("with the column: %v; got %+v, %v", removes, list, err)
 		}
 	}
 }

@@ -16,12 +16,15 @@ type Record struct {
 	IssuedText, ReviewByText, ExpiresAtText string
 	ExtensionAssessment                     string
 	Photos                                  []string
+	// Dates reads the dates of births and documents that were retyped in an export.
+	Dates cell.Dates
 }
 
 // Field says how one field is named, read and written.
 type Field struct {
 	Key string
-	// Headers lists the field's headers in French, English and Portuguese, separated by bars; the lists are model-written.
+	// Headers lists the field's headers in French, English, Portuguese, Spanish and Arabic, separated by bars.
+	// The lists are model-written.
 	Headers string
 	// Parse reads cells as people write them.
 	Parse func(*Record, Cells)
@@ -43,47 +46,111 @@ func (f Field) Header() string {
 // Case lists the fields that describe the case. A person's identity spans several columns, which package roster puts together.
 var Case = []Field{
 	termField("category", cell.Categories, func(r *Record) *watchlist.Category { return &r.Category },
-		`catégorie, rôle, qualité | category, role | categoria`),
+		`catégorie, rôle, qualité, fonction, rôle dans le réseau, fonction dans le réseau, fonction/rôle, fonction/rôle dans le réseau,
+		rôle dans l'affaire, rôle joué, implication, qualité dans la procédure | category, role, role in network, role in case,
+		involvement, capacity | categoria, papel, função, papel na rede, função na rede, qualidade | categoría, rol, papel, función,
+		papel en la red, función en la red, calidad |
+		الصفة, الدور, الفئة, الدور في الشبكة`),
 	termField("action", cell.Actions, func(r *Record) *watchlist.Action { return &r.Action },
-		`mesure, consigne, conduite à tenir, cat, action, mesure à prendre, mesure demandée, action demandée |
-		action, measure, action required, action to take, action to be taken, requested action | medida, ação, acção, medida a tomar`),
+		`mesure, consigne, conduite à tenir, cat, action, mesure à prendre, mesure demandée, action demandée, instructions,
+		instructions du parquet, instructions particulières, mesure à appliquer, suite à donner, action à mener,
+		conduite à tenir en cas de découverte | action, measure, action required, action to take, action to be taken, requested action,
+		instructions, action if found, action on sight, action on encounter | medida, ação, acção, medida a tomar, instruções,
+		ação a tomar, medida solicitada | medida, acción, medida a adoptar, instrucciones, actuación |
+		الإجراء, الإجراء المطلوب, التعليمات`),
 	termField("status", cell.Statuses, func(r *Record) *watchlist.Status { return &r.Status },
-		`statut, état, situation | status, state | estado, situação, estatuto`),
+		`statut, état, situation, statut du mandat, état du mandat, situation du mandat, exécution du mandat, situation actuelle,
+		statut actuel, situation judiciaire, situation pénale, position pénale, état des recherches, statut de la recherche,
+		état du dossier, statut du dossier, suite donnée | status, state, warrant status, case status, current status, custody status,
+		wanted status | estado, situação, estatuto, estado do mandado, situação do mandado, situação atual, situação processual |
+		estado, situación, situación actual, situación procesal, estado de la orden |
+		الحالة, الوضعية, الوضع, الوضعية القانونية`),
 	textField("legal_basis", func(r *Record) *string { return &r.LegalBasis },
-		`base légale, base juridique, fondement juridique, fondement légal, mandat, n° mandat, mandat d'arrêt, référence du mandat |
-		legal basis, warrant, warrant no, arrest warrant | base legal, fundamento legal, mandado, n° do mandado, mandado de captura`),
+		`base légale, base juridique, fondement juridique, fondement légal, mandat, n° mandat, mandat d'arrêt, référence du mandat,
+		type de mandat, nature du mandat, n° mandat d'arrêt, mandat d'amener, titre de recherche, texte applicable, textes visés,
+		articles visés | legal basis, warrant, warrant no, arrest warrant, warrant type, warrant ref, section of law, statute |
+		base legal, fundamento legal, mandado, n° do mandado, mandado de captura, tipo de mandado, mandado de detenção | base legal,
+		fundamento jurídico, orden de detención, orden judicial, requisitoria |
+		السند القانوني, الأساس القانوني, مذكرة التوقيف, أمر القبض, رقم المذكرة`),
 	textField("offence", func(r *Record) *string { return &r.Offence },
 		`motif, infraction, délit, motif de recherche, motif de la recherche, chef d'accusation, chef d'inculpation, qualification,
-		nature de l'infraction, recherché pour | offence, offense, charge, crime, reason, wanted for | motivo, crime, infração,
-		infracção, delito`),
+		nature de l'infraction, recherché pour, inculpation, prévention, chef de poursuite, chef de prévention, infraction reprochée,
+		qualification des faits, qualification pénale, poursuivi pour | offence, offense, charge, crime, reason, wanted for,
+		nature of offence, offence committed, reason wanted | motivo, crime, infração, infracção, delito, tipo de crime, acusação |
+		delito, motivo, infracción, tipo de delito, buscado por |
+		التهمة, التهم, الجريمة, سبب البحث`),
 	textField("case_reference", func(r *Record) *string { return &r.CaseReference },
-		`dossier, n° dossier, référence, réf, n° réf, n° de référence, affaire, n° affaire, référence du dossier, réf dossier,
-		n° pv, pv, procès-verbal, n° de procédure, n° fiche, référence pv |
-		case, case no, case reference, case ref, case id, case file, reference, ref, ref no, reference no, file no, file ref, report no |
-		processo, n° do processo, referência, n° do auto`),
+		`dossier, n° dossier, référence, réf, n° réf, n° de référence, affaire, n° affaire, référence du dossier, réf dossier, n° pv, pv,
+		procès-verbal, n° de procédure, n° fiche, référence pv, n° parquet, réf parquet, registre du parquet, rp, r.p., n° rp, n° r.p.,
+		ri, n° ri, n° d'instruction, n° rg, procédure, réf procédure, n° procès-verbal, n° avis de recherche | case, case no,
+		case reference, case ref, case id, case file, reference, ref, ref no, reference no, file no, file ref, report no, cr no,
+		c.r. no, cr, crime no, crime ref, crime report no, ob no, docket no, case file no, police ref, court ref | processo,
+		n° do processo, referência, n° do auto, n° do inquérito, n° proc, nuipc | expediente, n° de expediente, referencia,
+		diligencias, n° de diligencias, diligencias previas, atestado, n° de atestado, n° de causa |
+		رقم الملف, الملف, رقم القضية, القضية, رقم المحضر, المرجع`),
 	dayField("issued", dayStart, func(r *Record) *int64 { return &r.Issued }, func(r *Record) *string { return &r.IssuedText },
-		`date du mandat, date de l'avis, date d'inscription, date de signalement, date de diffusion, inscrit le, recherché depuis |
-		issued, warrant date, date listed, listed on, listing date, wanted since | data do mandado, data de inscrição`),
+		`date du mandat, date de l'avis, date d'inscription, date de signalement, date de diffusion, inscrit le, recherché depuis,
+		date du mandat d'arrêt, date d'émission du mandat, date de délivrance du mandat, décerné le | issued, warrant date,
+		date listed, listed on, listing date, wanted since, warrant issued, date circulated | data do mandado, data de inscrição |
+		fecha de la orden, fecha de alta, buscado desde |
+		تاريخ المذكرة, تاريخ الإدراج, تاريخ التعميم`),
 	dayField("review_by", dayStart, func(r *Record) *int64 { return &r.ReviewBy }, func(r *Record) *string { return &r.ReviewByText },
-		`réexamen, date de réexamen, date de révision, à revoir le | review by, review date, review | revisão, data de revisão`),
+		`réexamen, date de réexamen, date de révision, à revoir le | review by, review date, review | revisão, data de revisão |
+		fecha de revisión |
+		تاريخ المراجعة`),
 	dayField("expires_at", dayEnd, func(r *Record) *int64 { return &r.ExpiresAt }, func(r *Record) *string { return &r.ExpiresAtText },
-		`fin du signalement, date de fin, échéance, date d'échéance, fin de la mesure, fin de recherche |
-		expires at, end date, listed until | data de fim, fim da medida, prazo`),
-	codesColumn("releasable_to", func(r *Record) *[]watchlist.Country { return &r.ReleasableTo }).readBy(parseReleasableTo,
-		`communicable à, diffusable à, partagé avec | releasable to, shared with | partilhável com, comunicável a`),
+		`fin du signalement, date de fin, échéance, date d'échéance, fin de la mesure, fin de recherche, validité du mandat,
+		expiration du mandat | expires at, end date, listed until, warrant expiry | data de fim, fim da medida, prazo,
+		validade do mandado | fecha de fin, fin de la medida |
+		تاريخ انتهاء البحث`),
+	codesColumn("releasable_to", func(r *Record) *[]watchlist.Country { return &r.ReleasableTo }, restoreCountries).readBy(
+		parseReleasableTo,
+		`communicable à, diffusable à, partagé avec | releasable to, shared with | partilhável com, comunicável a | comunicable a,
+		compartido con |
+		يشارك مع`),
 	textField("facts", func(r *Record) *string { return &r.Facts },
-		`faits, résumé des faits, faits reprochés | facts, summary of facts | factos, fatos`),
+		`faits, résumé des faits, faits reprochés, exposé des faits, mode opératoire | facts, summary of facts, brief facts,
+		modus operandi | factos, fatos, resumo dos factos | hechos, resumen de los hechos |
+		الوقائع, ملخص الوقائع`),
 	textField("assessments", func(r *Record) *string { return &r.Assessments },
-		`appréciation, évaluation | assessment | avaliação, apreciação`),
+		`appréciation, évaluation | assessment | avaliação, apreciação | valoración, evaluación |
+		التقييم`),
 	linesColumn("caveats", func(r *Record) *[]string { return &r.Caveats }).readBy(parseCaveats,
-		`restriction, mise en garde | caveat, handling | ressalva, restrição`),
-	codesColumn("warnings", func(r *Record) *[]watchlist.SafetyWarning { return &r.Warnings }).readBy(parseWarnings,
-		`danger, dangerosité, avertissement | warning, safety warning, danger, caution | perigo, aviso, perigosidade`),
+		`restriction, mise en garde | caveat, handling | ressalva, restrição | restricción, restricciones |
+		القيود`),
+	codesColumn("warnings", func(r *Record) *[]watchlist.SafetyWarning { return &r.Warnings }, restoreWarnings).readBy(parseWarnings,
+		`danger, dangerosité, avertissement | warning, safety warning, danger, caution | perigo, aviso, perigosidade | peligro,
+		peligrosidad, advertencia |
+		تحذير, الخطورة`),
 	// A column "Contact" often holds the wanted person's own number.
 	textField("contact", func(r *Record) *string { return &r.Contact },
-		`service à contacter, service à appeler, à contacter, à prévenir, qui appeler | whom to call | serviço a contactar,
-		a quem ligar`),
+		`service à contacter, service à appeler, à contacter, à prévenir, qui appeler, service à aviser, unité à aviser,
+		service à prévenir | whom to call, unit to notify, unit to contact | serviço a contactar, a quem ligar | unidad a contactar,
+		a quién llamar |
+		الجهة الواجب إبلاغها`),
 	{Key: "specimen", Headers: `spécimen | specimen | espécime`, Parse: parseSpecimen, Format: formatSpecimen, Restore: restoreSpecimen},
+	objectField(watchlist.ObjectBoat,
+		`pirogue, bateau, embarcation, navire, nom de la pirogue, nom du bateau, nom de l'embarcation, nom du navire, n° pirogue,
+		immatriculation pirogue, immat pirogue, n° d'immatriculation de la pirogue, nom et immatriculation de la pirogue,
+		immatriculation du bateau, immatriculation de l'embarcation, pirogue utilisée, embarcation utilisée | boat, canoe, vessel,
+		boat name, canoe name, vessel name, boat no, boat registration, boat reg, boat reg no, vessel registration, boat used | piroga,
+		canoa, barco, embarcação, nome da piroga, nome da canoa, nome da embarcação, matrícula da embarcação | cayuco, patera, barco,
+		embarcación, nombre del cayuco, nombre de la embarcación, matrícula de la embarcación |
+		القارب, الزورق, المركب, اسم القارب, اسم الزورق, رقم القارب, رقم الزورق`),
+	objectField(watchlist.ObjectVehicle,
+		`véhicule, voiture, moto, plaque, n° plaque, plaque d'immatriculation, immatriculation, immat, n° d'immatriculation,
+		immatriculation du véhicule, immat véhicule, n° d'immatriculation du véhicule, matricule du véhicule, plaque du véhicule,
+		n° véhicule, véhicule utilisé, moyen de transport | vehicle, car, plate, plate no, licence plate, license plate, vehicle no,
+		vehicle plate, vehicle registration, vehicle registration no, vehicle reg, vehicle reg no, car reg, vehicle used | viatura,
+		veículo, carro, matrícula, matrícula da viatura, matrícula do veículo | vehículo, coche, matrícula, placa,
+		matrícula del vehículo |
+		السيارة, المركبة, رقم السيارة, رقم اللوحة, لوحة السيارة`),
+	objectField(watchlist.ObjectPhone,
+		`téléphone, tél, tph, n° de téléphone, n° tél, portable, n° portable, téléphone portable, tél portable, mobile, cellulaire, gsm,
+		whatsapp, n° whatsapp, contact téléphonique, n° d'appel, téléphone utilisé | phone, phone no, telephone, telephone no, tel,
+		tel no, mobile, mobile no, mobile phone, cell phone, gsm, gsm no, whatsapp, msisdn | telefone, tel, telemóvel, n° de telefone,
+		n° de telemóvel, celular, contacto telefónico | teléfono, tel, tfno, móvil, n° de teléfono, teléfono móvil, celular |
+		الهاتف, هاتف, رقم الهاتف, الجوال, رقم الجوال, واتساب`),
 }
 
 // The keys of the columns that an exported table may lack.
@@ -92,6 +159,7 @@ const (
 	Revision   = "vigie_revision"
 	Assessment = "extension_assessment"
 	Photos     = "photos"
+	Objects    = "objects"
 )
 
 // Exported returns the columns of an exported table, from left to right.
@@ -99,8 +167,8 @@ func Exported(withPhotos bool) []Field {
 	columns := []Field{
 		namesColumn(),
 		birthsColumn(),
-		textColumn("sex", func(r *Record) *watchlist.Sex { return &r.Sex }),
-		codesColumn("nationalities", func(r *Record) *[]watchlist.Country { return &r.Nationalities }),
+		termColumn("sex", cell.Sexes, func(r *Record) *watchlist.Sex { return &r.Sex }),
+		codesColumn("nationalities", func(r *Record) *[]watchlist.Country { return &r.Nationalities }, restoreCountries),
 		textColumn("father", func(r *Record) *string { return &r.Parents.Father }),
 		textColumn("mother", func(r *Record) *string { return &r.Parents.Mother }),
 		documentsColumn(),
@@ -108,6 +176,7 @@ func Exported(withPhotos bool) []Field {
 		find("issued"), find("review_by"), find("expires_at"),
 		textColumn(Assessment, func(r *Record) *string { return &r.ExtensionAssessment }),
 		find("facts"), find("assessments"), find("warnings"), find("contact"), find("caveats"), find("releasable_to"), find("specimen"),
+		objectsColumn(),
 		distinctionsColumn(),
 		textColumn("source_format", func(r *Record) *string { return &r.Source.Format }),
 		textColumn("source_list", func(r *Record) *string { return &r.Source.List }),
@@ -138,7 +207,7 @@ func textField(key string, value func(*Record) *string, headers string) Field {
 }
 
 func termField[T ~string](key string, terms cell.Terms[T], value func(*Record) *T, headers string) Field {
-	return textColumn(key, value).readBy(func(r *Record, c Cells) { *value(r) = ReadTerm(c, terms) }, headers)
+	return termColumn(key, terms, value).readBy(func(r *Record, c Cells) { *value(r) = ReadTerm(c, terms) }, headers)
 }
 
 // The times that a bare day may stand for.

@@ -23,7 +23,7 @@ func textColumn[T ~string](name string, field func(*Record) *T) Field {
 }
 
 // codesColumn holds codes with commas between them.
-func codesColumn[T ~string](name string, field func(*Record) *[]T) Field {
+func codesColumn[T ~string](name string, field func(*Record) *[]T, restore func(string) ([]T, error)) Field {
 	return Field{
 		Key: name,
 		Format: func(r *Record) string {
@@ -33,11 +33,9 @@ func codesColumn[T ~string](name string, field func(*Record) *[]T) Field {
 			}
 			return strings.Join(codes, ", ")
 		},
-		Restore: func(r *Record, text string) error {
-			for code := range strings.FieldsFuncSeq(text, func(c rune) bool { return strings.ContainsRune(",; \r\n", c) }) {
-				*field(r) = append(*field(r), T(code))
-			}
-			return nil
+		Restore: func(r *Record, text string) (err error) {
+			*field(r), err = restore(text)
+			return err
 		},
 	}
 }
@@ -65,7 +63,9 @@ func linesColumn(name string, field func(*Record) *[]string) Field {
 }
 
 // partsColumn holds one item on each line of the cell, with bars between its parts. Empty parts at the end are left out.
-func partsColumn[T any](name, layout string, field func(*Record) *[]T, split func(T) []string, join func([]string) (T, error)) Field {
+func partsColumn[T any](
+	name, layout string, field func(*Record) *[]T, split func(T) []string, join func(*Record, []string) ([]T, error),
+) Field {
 	count := strings.Count(layout, "|") + 1
 	return Field{
 		Key: name, Layout: layout,
@@ -92,11 +92,11 @@ func partsColumn[T any](name, layout string, field func(*Record) *[]T, split fun
 				for i := range parts {
 					parts[i] = unescapeText(parts[i])
 				}
-				item, err := join(slices.Concat(parts, make([]string, count-len(parts))))
+				items, err := join(r, slices.Concat(parts, make([]string, count-len(parts))))
 				if err != nil {
 					return fmt.Errorf("%w; each line of the cell reads %s", err, layout)
 				}
-				*field(r) = append(*field(r), item)
+				*field(r) = append(*field(r), items...)
 			}
 			return nil
 		},
@@ -108,23 +108,13 @@ func namesColumn() Field {
 		func(n watchlist.Name) []string {
 			return []string{n.Full, string(n.Kind), n.Surname, n.Given, string(n.Script)}
 		},
-		func(p []string) (watchlist.Name, error) {
-			return watchlist.Name{
-				Full: p[0], Kind: watchlist.NameKind(p[1]), Surname: p[2], Given: p[3], Script: watchlist.Script(p[4]),
-			}, nil
-		})
+		restoreNames)
 }
 
 func birthsColumn() Field {
 	return partsColumn("births", "date | place | until", func(r *Record) *[]watchlist.Birth { return &r.Births },
 		func(b watchlist.Birth) []string { return []string{b.From.String(), b.Place, b.To.String()} },
-		func(p []string) (b watchlist.Birth, err error) {
-			if b.From, err = watchlist.ParsePartialDate(p[0]); err == nil {
-				b.To, err = watchlist.ParsePartialDate(p[2])
-			}
-			b.Place = p[1]
-			return b, err
-		})
+		restoreBirths)
 }
 
 func documentsColumn() Field {
@@ -133,19 +123,14 @@ func documentsColumn() Field {
 		func(d watchlist.Document) []string {
 			return []string{d.Type, d.Number, string(d.Issuer), d.Expiry.String(), string(d.Status)}
 		},
-		func(p []string) (watchlist.Document, error) {
-			expiry, err := watchlist.ParsePartialDate(p[3])
-			return watchlist.Document{
-				Type: p[0], Number: p[1], Issuer: watchlist.Country(p[2]), Expiry: expiry, Status: watchlist.DocumentStatus(p[4]),
-			}, err
-		})
+		restoreDocuments)
 }
 
 func distinctionsColumn() Field {
 	return partsColumn("distinct_from", "entry | reason", func(r *Record) *[]watchlist.Distinction { return &r.Distinct },
 		func(d watchlist.Distinction) []string { return []string{string(d.Entry), d.Reason} },
-		func(p []string) (watchlist.Distinction, error) {
-			return watchlist.Distinction{Entry: watchlist.EntryID(p[0]), Reason: p[1]}, nil
+		func(_ *Record, p []string) ([]watchlist.Distinction, error) {
+			return []watchlist.Distinction{{Entry: watchlist.EntryID(p[0]), Reason: p[1]}}, nil
 		})
 }
 

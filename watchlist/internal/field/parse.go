@@ -137,12 +137,16 @@ var errWarning = &cell.Error{
 	Detail: "a warning is armed, violent or escape_risk: translate other words by the mapping's values, and part several by split",
 }
 
+func splitWarnings(text string) []string {
+	return cell.Split(strings.NewReplacer(" et ", ",", " and ", ",", " e ", ",", "/", ",").Replace(text))
+}
+
 func parseWarnings(r *Record, c Cells) {
 	for _, text := range c.Texts {
 		if yes, ok := sheet.Yes(text.Value); ok && !yes {
 			continue
 		}
-		for _, word := range cell.Split(strings.NewReplacer(" et ", ",", " and ", ",", " e ", ",", "/", ",").Replace(text.Value)) {
+		for _, word := range splitWarnings(text.Value) {
 			switch w, err := cell.SafetyWarnings.Read(word); {
 			case text.Mapped && !strings.EqualFold(word, string(w)):
 				c.Refuse(text.Column, errWarning)
