@@ -43,6 +43,7 @@ export const screens: Screen[] = [
   },
   { at: 'reports', in: 'border', title: 'nav.reports', may: 'verdicts.read', load: () => import('./second/Reports.svelte') },
   { at: 'manifest', in: 'border', title: 'nav.manifest', may: 'match.run', load: () => import('./manifest/Screen.svelte') },
+  { at: 'objects', in: 'border', title: 'nav.objects', may: 'match.run', load: () => import('./objects/Screen.svelte') },
   { at: 'entries', in: 'lists', title: 'nav.entries', may: 'entries.read', load: () => import('./office/entries/Screen.svelte') },
   { at: 'documents', in: 'lists', title: 'nav.documents', may: 'documents.read', load: () => import('./office/documents/Screen.svelte') },
   { at: 'partners', in: 'lists', title: 'nav.partners', may: 'cluster.manage', load: () => import('./office/partners/Partners.svelte') },

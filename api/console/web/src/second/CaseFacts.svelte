@@ -10,5 +10,6 @@
   <div><dt>{t('record.offence')}</dt><dd>{e.offence || t('record.unshared')}</dd></div>
   <div><dt>{t('record.case')}</dt><dd>{e.case_reference || t('record.unshared')}</dd></div>
   <div><dt>{t('record.owner')}</dt><dd>{country(e.origin.country)}, {e.origin.authority}</dd></div>
+  {#each e.objects ?? [] as o, i (i)}<div><dt>{t(`object.${o.kind}`)}</dt><dd><bdi>{o.value}</bdi></dd></div>{/each}
   {#if e.facts}<div><dt>{t('record.facts')}</dt><dd>{e.facts}</dd></div>{/if}
 </dl>

@@ -7,6 +7,7 @@
   let { draft }: { draft: Draft } = $props()
   const kinds = (['primary', 'alias', 'weak'] as const).map((k) => [k, t(`name.${k}`)] as const)
   const states = (['valid', 'lost', 'stolen', 'cancelled', 'forged', 'unknown'] as const).map((k) => [k, t(`document.status.${k}`)] as const)
+  const objectKinds = (['boat', 'vehicle', 'phone'] as const).map((k) => [k, t(`object.${k}`)] as const)
 </script>
 
 {#each draft.names as name, i (i)}
@@ -63,3 +64,14 @@
   {/each}
   <button type="button" class="quiet" onclick={draft.addDocument}>+ {t('edit.document.add')}</button>
 </details>
+
+{#each draft.objects as object, i (i)}
+  <fieldset class="item">
+    <legend>{t('edit.object', { n: i + 1 })}</legend>
+    <div class="grid">
+      <Input label={t('object.kind')} at="/objects/{i}/kind" bind:value={object.kind as string} options={objectKinds} />
+      <Input label={t(`object.value.${object.kind}`)} at="/objects/{i}/value" bind:value={object.value} maxlength={80} spellcheck="false" />
+    </div>
+  </fieldset>
+{/each}
+<button type="button" class="quiet" onclick={draft.addObject}>+ {t('edit.object.add')}</button>

@@ -44,6 +44,7 @@ export class Draft {
   sex = $state('')
   nationalities = $state('')
   documents = $state([paper()])
+  objects = $state<Schemas['LinkedObject'][]>([])
   portraits = $state.raw<Portrait[]>([])
   category = $state('smuggler')
   action = $state('')
@@ -96,6 +97,7 @@ export class Draft {
     this.sex = e.sex ?? ''
     this.nationalities = this.writeCountries('countries', e.nationalities)
     this.documents = e.documents?.length ? e.documents.map((d) => this.writeDocument(d)) : [paper()]
+    this.objects = (e.objects ?? []).map((o) => ({ ...o }))
     this.category = e.category
     this.action = e.action
     this.warnings = [...(e.warnings ?? [])]
@@ -139,6 +141,7 @@ export class Draft {
   addName = () => this.names.push({ ...name(), kind: 'alias' })
   addBirth = () => this.births.push(birth())
   addDocument = () => this.documents.push(paper())
+  addObject = () => this.objects.push({ kind: 'boat', value: '' })
 
   /** Drops rows that nobody filled in, so that the rows are those that are sent. */
   tidy() {
@@ -146,6 +149,7 @@ export class Draft {
     this.names = keep(this.names, (n) => n.full.trim() + n.surname.trim() + n.given.trim())
     this.births = keep(this.births, this.hasBirth)
     this.documents = keep(this.documents, this.hasNumber)
+    this.objects = this.objects.filter((o) => o.value.trim())
   }
 
   private hasBirth = (b: ReturnType<typeof birth>) =>
@@ -206,6 +210,7 @@ export class Draft {
         type: d.type, status: d.status, number: typed.get('document_number', d.number).document_number ?? '',
         issuer: typed.get('country', d.issuer).countries?.[0], expiry: typed.get('future_date', d.expiry).date,
       })),
+      objects: this.objects.map(({ kind, value }) => ({ kind, value: value.trim() })).filter((o) => o.value),
       facts: this.facts, assessments: this.assessments, legal_basis: this.basis, offence: this.offence, case_reference: this.reference,
       issued: instant(typed.get('past_day', this.issued).date ?? '', from?.issued),
       review_by: instant(this.reviewDay, from?.review_by), expires_at: through(this.lastDay, from?.expires_at),

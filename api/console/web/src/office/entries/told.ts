@@ -29,6 +29,7 @@ export function told(e: Said): Told[] {
     ['entry.sex', e.sex ? [{ text: t(`sex.${e.sex}`) }] : []],
     ['entry.nationalities', many(e.nationalities?.map(country))],
     ['entry.documents', (e.documents ?? []).map(paper)],
+    ['entry.objects', (e.objects ?? []).map((o) => ({ text: o.value, note: t(`object.${o.kind}`) }))],
     ['entry.faces', e.faces?.length ? [{ text: String(e.faces.length) }] : []],
     ['entry.category', e.category ? [{ text: t(`category.${e.category}`) }] : []],
     ['entry.action', e.action ? [{ text: t(`action.${e.action}`) }] : []],

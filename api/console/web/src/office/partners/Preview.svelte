@@ -24,7 +24,8 @@
   void services().then((all) => (others = all.filter((name) => name !== entry.origin.authority)), () => {})
   const service = $derived(viewer.startsWith('/') ? viewer.slice(1) : '')
   const why = (code = '', detail = '') => word(service ? 'between' : 'share', code, word('share', code, detail))
-  const hidden = $derived(seen?.shown ? seen.groups.filter((g) => !g.shown).map((g) => g.group) : [])
+  // Objects go by the policy alone, and can't be disclosed for one entry.
+  const hidden = $derived(seen?.shown ? seen.groups.filter((g) => !g.shown && g.group !== 'objects').map((g) => g.group) : [])
 
   async function look() {
     sending.cancel() // its answer would stand below another name

@@ -1,7 +1,7 @@
 import { answer, api, type Schemas } from '../../api'
 import type { Sending } from '../send.svelte'
 
-export const groups = ['identity', 'photo', 'templates', 'documents', 'case'] as const
+export const groups = ['identity', 'photo', 'templates', 'documents', 'case', 'objects'] as const
 export const categories = ['smuggler', 'trafficker', 'document_fraud', 'facilitator'] as const
 
 /** Puts a policy in the place of the one that it was made from. */

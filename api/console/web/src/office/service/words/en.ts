@@ -298,6 +298,7 @@ const en: Words = {
   'group.core': 'Basics: category, action, dates, warnings, contact',
   'group.identity': 'Names, birth, nationality, parents',
   'group.templates': 'Face templates',
+  'group.objects': 'Boats, vehicles, phones',
   'group.documents': 'Documents',
   'group.photo': 'Photos',
   'group.case': 'Case: facts, offence, reference',

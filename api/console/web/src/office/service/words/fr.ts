@@ -289,6 +289,7 @@ const fr = {
   'group.core': 'L’essentiel : catégorie, consigne, dates, mises en garde, contact',
   'group.identity': 'Noms, naissance, nationalité, parents',
   'group.templates': 'Gabarits des visages',
+  'group.objects': 'Embarcations, véhicules, téléphones',
   'group.documents': 'Documents',
   'group.photo': 'Photos',
   'group.case': 'Le dossier : faits, infraction, référence',

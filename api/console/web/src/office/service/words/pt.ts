@@ -297,6 +297,7 @@ const pt: Words = {
   'group.core': 'O essencial: categoria, instrução, datas, avisos, contacto',
   'group.identity': 'Nomes, nascimento, nacionalidade, pais',
   'group.templates': 'Modelos dos rostos',
+  'group.objects': 'Embarcações, veículos, telefones',
   'group.documents': 'Documentos',
   'group.photo': 'Fotos',
   'group.case': 'O processo: factos, infração, referência',

@@ -1,0 +1,58 @@
+<script lang="ts">
+  import { answer, api, Refused, type Schemas } from '../api'
+  import { usualReason } from '../desk.svelte'
+  import Problem from '../parts/Problem.svelte'
+  import Why from '../parts/Why.svelte'
+  import { traveller, usualPurpose } from '../traveller.svelte'
+  import Finding from './Finding.svelte'
+  import { t } from './words'
+
+  const kinds = ['vehicle', 'boat', 'phone'] as const
+  let kind = $state<Schemas['ObjectKind']>('vehicle')
+  let value = $state('')
+  /** The search for what the form shows now. Any change drops it, so that no answer stands beside another object. */
+  let search = $state.raw<Promise<Schemas['Lead']>>()
+
+  function submit(e: SubmitEvent) {
+    e.preventDefault()
+    const why = { purpose: traveller.purpose || usualPurpose(), reason: traveller.reason.trim() || usualReason() }
+    search = answer(api.POST('/v1/match', { body: { ...why, objects: [{ kind, value }], limit: 10, explain: false } }))
+  }
+  const refusesValue = (e: unknown) => e instanceof Refused && e.problem.errors?.some((f) => f.pointer?.startsWith('/objects/'))
+</script>
+
+<main id="content">
+  <h1 tabindex="-1">{t('objects.title')}</h1>
+  <form onsubmit={submit} oninput={() => (search = undefined)} autocomplete="off">
+    <div class="field">
+      <label for="object-kind">{t('object.kind')}</label>
+      <select id="object-kind" bind:value={kind}>{#each kinds as k (k)}<option value={k}>{t(`object.${k}`)}</option>{/each}</select>
+    </div>
+    <div class="field">
+      <label for="object-value">{t(`object.value.${kind}`)}</label>
+      <input id="object-value" bind:value required maxlength="80" inputmode={kind === 'phone' ? 'tel' : 'text'} spellcheck="false"
+        dir="auto" />
+    </div>
+    <Why usual={usualReason()} />
+    <button class="main">{t('form.search')}</button>
+  </form>
+  <div aria-live="polite">
+    {#if search}
+      {#await search}
+        <p>{t('form.searching')}</p>
+      {:then lead}
+        <div {@attach (result) => result.scrollIntoView({ block: 'nearest' })}>
+          {#each lead.objects ?? [] as found (found.entry_id)}<Finding {found} />{:else}<p>{t('objects.none')}</p>{/each}
+          {#if lead.truncated}<p>{t('objects.more')}</p>{/if}
+        </div>
+      {:catch problem}
+        {#if refusesValue(problem)}<p class="problem" role="alert">{t('objects.unreadable')}</p>{:else}<Problem of={problem} />{/if}
+      {/await}
+    {/if}
+  </div>
+</main>
+
+<style>
+  main { width: 100%; max-width: 40rem; margin: 0 auto; padding: 1rem; }
+  button { width: 100%; margin: .75rem 0; }
+</style>

@@ -1,0 +1,8 @@
+export default {
+  'objects.title': 'Embarcação, veículo, telefone',
+  'objects.none': 'Nada a assinalar sobre este objeto. Isso nada diz de quem o utiliza.',
+  'objects.more': 'Outras fichas citam este objeto: ligue à segunda linha.',
+  'objects.unreadable': 'Nada foi procurado. Escreva um só nome ou número, completo.',
+  'objects.person': 'Pessoa ligada',
+  'objects.owner': 'Serviço que assinalou',
+}

@@ -1,0 +1,4 @@
+// Boats, vehicles and phones.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./objects.js')
