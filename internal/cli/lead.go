@@ -38,6 +38,9 @@ func (p *Printer) writeLead(lead *client.Lead) {
 	for _, d := range lead.Documents {
 		p.writeDocumentFinding(d)
 	}
+	for _, f := range lead.Objects {
+		p.writeObjectFinding(f)
+	}
 	for _, c := range lead.Cues {
 		p.Rowf("Note%s: %s", p.ShowCode(" (%s)", c.Code), p.Reason(c.Code, c.Reason))
 		if c.EntryId != "" {
@@ -89,6 +92,8 @@ func (p *Printer) writeOutcome(lead *client.Lead) {
 	switch {
 	case lead.Outcome == client.LeadOutcomeRefer:
 		p.Rowf("REFER to the second line.")
+	case len(lead.Objects) > 0 && len(lead.Candidates) == 0:
+		p.Rowf("LINKED OBJECT: nobody is identified.")
 	case lead.Outcome == client.LeadOutcomeNeedMore:
 		p.Rowf("NEED MORE: a routine question, not a lead. Repeat the same search and add:")
 		for _, s := range lead.AskFor {
@@ -228,6 +233,22 @@ func (p *Printer) writeDocumentFinding(d client.DocumentFinding) {
 	p.Rowf("DOCUMENT%s: %s", p.ShowCode(" (%s)", d.Kind), p.Advice(d.Notice))
 	p.Rowf("  %sreported: %s %s %s, %s, %s, reference %s, report %s",
 		mark, d.Issuer, p.Word(d.Type), p.NumberRange(d.Number, d.NumberTo), p.Word(d.Status), d.Reported, d.Reference, d.ReportId)
+}
+
+func (p *Printer) writeObjectFinding(f client.ObjectFinding) {
+	name := p.Word(f.Category)
+	if len(f.Names) > 0 {
+		name = f.Names[0].Full
+	}
+	if len(f.Births) > 0 {
+		name += ", " + f.Births[0].Date
+	}
+	if f.Specimen {
+		name = p.Text("SPECIMEN ") + name
+	}
+	p.Rowf("%s %s: linked to %s (%s, entry %s)", p.Word(f.Object.Kind), f.Object.Value, name, f.Origin.Authority, f.EntryId)
+	Row(p, "  "+p.Advice(f.Notice))
+	p.writeCandidateNotes(client.Candidate{Warnings: f.Warnings, Contact: f.Contact, Caveats: f.Caveats, Limited: f.Limited})
 }
 
 // StampLine is Language.StampLine for a command that prints English.

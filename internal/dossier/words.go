@@ -14,6 +14,7 @@ var words = map[string]string{
 	"weak": "faible", "strong": "forte", "face": "visage", "name": "nom", "birth": "naissance", "sex": "sexe",
 	"nationality": "nationalité", "document": "document",
 	"parents": "parents", "birth_place": "lieu de naissance", "warnings": "mises en garde", "contact": "qui appeler",
+	"object": "objet lié", "objects": "objets liés", "boat": "embarcation", "vehicle": "véhicule", "phone": "téléphone",
 	"armed": "armé", "violent": "violent", "escape_risk": "risque de fuite",
 	"officer": "agent", "supervisor": "deuxième ligne", "administrator": "administrateur", "auditor": "auditeur",
 	"partner": "partenaire", "node": "machine",

@@ -16,6 +16,12 @@ func EntryInput(e *watchlist.Entry) client.EntryInput {
 		Caveats: e.Caveats, Specimen: e.Specimen,
 		Parents: client.Parents{Father: e.Parents.Father, Mother: e.Parents.Mother}, Contact: e.Contact,
 	}
+	if e.Objects != nil {
+		in.Objects = []client.LinkedObject{} // Unlike nil, an empty list removes those of a stored entry.
+	}
+	for _, o := range e.Objects {
+		in.Objects = append(in.Objects, client.LinkedObject{Kind: client.ObjectKind(o.Kind), Value: o.Value})
+	}
 	for _, w := range e.Warnings {
 		in.Warnings = append(in.Warnings, client.SafetyWarning(w))
 	}

@@ -102,7 +102,7 @@ func (rs *Records) DescribeListing(c *request.Call, v Visibility, l Listing, sea
 func (rs *Records) listChanges(c *request.Call, v Visibility, e *watchlist.Entry, since uint64) []gen.FieldChange {
 	history, err := rs.Access.Entries.EntryChanges(e.ID)
 	i := slices.IndexFunc(history, func(x watchlist.EntryChange) bool { return x.Revision == since+1 && x.Before != nil })
-	if err != nil || i < 0 || !v.GroupsOf(e).Has(sharing.All) || !v.GroupsOf(history[i].Before).Has(sharing.All) {
+	if err != nil || i < 0 || !v.GroupsOf(e).Has(sharing.Whole) || !v.GroupsOf(history[i].Before).Has(sharing.Whole) {
 		return nil
 	}
 	changes, err := wire.DiffEntries(history[i].Before, e)

@@ -49,9 +49,13 @@ func (fl *Filter) VisibilityOf(c *request.Call) (Visibility, error) {
 // GroupsOf returns the field groups of an entry that are visible, or 0 for none.
 func (v Visibility) GroupsOf(e *watchlist.Entry) sharing.Groups {
 	if v.rules == nil {
-		return sharing.All
+		return sharing.Whole
 	}
-	return sharing.Decide(v.rules, v.to, e).Groups
+	g := sharing.Decide(v.rules, v.to, e).Groups
+	if g == sharing.All && len(e.Objects) == 0 {
+		return sharing.Whole // Nothing is kept back.
+	}
+	return g
 }
 
 // NarrowFilter narrows a filter to the entries of which at least the given groups are visible.
@@ -74,7 +78,7 @@ func (v Visibility) LimitEntry(c *request.Call, e *watchlist.Entry) (*watchlist.
 
 // limitToGroups removes the fields that the caller's service may not see.
 func limitToGroups(c *request.Call, e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, gen.Limited) {
-	if g.Has(sharing.All) {
+	if g.Has(sharing.Whole) {
 		return e, gen.Limited{}
 	}
 	c.Event.Limited = append(c.Event.Limited, watchlist.Limited{Entry: e.ID, Groups: g.String()})
@@ -222,6 +226,14 @@ func (fl *Filter) LimitLead(c *request.Call, v Visibility, lead *watchlist.Lead,
 	v.limitReports(lead.Documents)
 	out := wire.LeadOut(lead, explain, fl.Now())
 	ApplyLimits(out.Candidates, limited)
+	for _, f := range lead.Objects {
+		g, shown := v.GroupsOf(f.Entry)|sharing.Core, f.Searched
+		if g.Has(sharing.Objects) {
+			shown = f.Listed
+		}
+		e, limits := limitToGroups(c, f.Entry, g)
+		out.Objects = append(out.Objects, wire.ObjectFindingOut(shown, e, limits))
+	}
 	return out
 }
 

@@ -278,7 +278,7 @@ func (h *Reader) searchText(ctx context.Context, req gen.SearchEntriesRequestObj
 	}
 	limit := cmp.Or(in.Limit, request.DefaultPage)
 	// A word that is found, or is not, would tell what is in a field that is not shown.
-	found, fields, more, err := h.readTextHits(res, limit, v.NarrowFilter(h.filterByKind(in.Status, in.Category), sharing.All))
+	found, fields, more, err := h.readTextHits(res, limit, v.NarrowFilter(h.filterByKind(in.Status, in.Category), sharing.Whole))
 	if err != nil {
 		return nil, err
 	}

@@ -43,7 +43,7 @@ func (h *Reader) ListEntryChanges(ctx context.Context, req gen.ListEntryChangesR
 	if err != nil {
 		return nil, err
 	}
-	v, err := h.Access.RequireVisible(request.CallOf(ctx), now, sharing.All) // changes are of any field
+	v, err := h.Access.RequireVisible(request.CallOf(ctx), now, sharing.Whole) // changes are of any field
 	if err != nil {
 		return nil, err
 	}
@@ -59,7 +59,7 @@ func (h *Reader) ListEntryChanges(ctx context.Context, req gen.ListEntryChangesR
 	}
 	out := gen.ListEntryChanges200JSONResponse{Items: []gen.EntryChange{}}
 	// An earlier version may have been withheld, as a draft is.
-	seen := func(e *watchlist.Entry) bool { return e == nil || v.GroupsOf(e).Has(sharing.All) }
+	seen := func(e *watchlist.Entry) bool { return e == nil || v.GroupsOf(e).Has(sharing.Whole) }
 	for _, c := range slices.Backward(all) {
 		mine := c.Revision < below && seen(now) && seen(c.Before)
 		if mine && len(out.Items) == limit {

@@ -17,6 +17,7 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/object"
 )
 
 // Editor creates, changes and erases entries and their faces. Distinctness may be nil.
@@ -211,7 +212,11 @@ func (h *Editor) applyPatch(e *watchlist.Entry, patch map[string]any) (*gen.Entr
 		return nil, fmt.Errorf("encode an entry to patch: %w", err)
 	}
 	var in gen.EntryInput
-	return &in, h.Validator.BindPatch("EntryInput", b, patch, &in)
+	err = h.Validator.BindPatch("EntryInput", b, patch, &in)
+	if in.Objects == nil {
+		in.Objects = []gen.LinkedObject{} // The entry had none, or the patch has cleared them.
+	}
+	return &in, err
 }
 
 // WithdrawEntry ends an entry.
@@ -323,7 +328,16 @@ func applyInput(e *watchlist.Entry, in *gen.EntryInput) error {
 	if in.Status != "" {
 		e.Status = watchlist.Status(in.Status)
 	}
-	e.Names = wire.MapOrNil(in.Names, nameIn)
+	names := wire.MapOrNil(in.Names, nameIn)
+	// Another service's list may well give parts that its full name lacks.
+	if unclear := correctNames(e.Names, names); !e.Source.IsPublic() {
+		errs = append(errs, unclear...)
+	}
+	e.Names = names
+	if in.Objects != nil { // A client of an older release sends none, and must not remove them.
+		e.Objects = wire.MapOrNil(in.Objects, wire.ObjectIn)
+		errs = append(errs, object.Check(e.Objects)...)
+	}
 	e.Births = nil
 	for i, b := range in.Births {
 		e.Births = append(e.Births, wire.BirthIn(b.Date, b.To, b.Place, "/births/"+strconv.Itoa(i), &errs))

@@ -195,7 +195,7 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 		return nil, err
 	}
 	if e, err := h.Entries.Entry(a.Encounter.Entry); err == nil {
-		if err := v.Require(c, e, sharing.All); err != nil { // the file has the entry as it stood
+		if err := v.Require(c, e, sharing.Whole); err != nil { // the file has the entry as it stood
 			return nil, err
 		}
 	} else if !v.SeesAll() && c.Caller.Authority != "" {

@@ -139,6 +139,11 @@ func (h *Handler) auditLead(c *request.Call, l *watchlist.Lead) {
 	for _, x := range l.Documents {
 		c.Event.Reports = append(c.Event.Reports, x.Report.ID)
 	}
+	for _, x := range l.Objects {
+		if !slices.Contains(c.Event.Entries, x.Entry.ID) {
+			c.Event.Entries = append(c.Event.Entries, x.Entry.ID)
+		}
+	}
 	for _, x := range l.Cues {
 		if x.Entry != "" && !slices.Contains(c.Event.Entries, x.Entry) {
 			c.Event.Entries = append(c.Event.Entries, x.Entry)
@@ -155,7 +160,7 @@ func (h *Handler) buildProbe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzRe
 	p.Limit = cmp.Or(p.Limit, DefaultLimit)
 	var errs watchlist.ValidationError
 	p.Birth = wire.BirthIn(in.Birth.Date, in.Birth.To, strings.TrimSpace(in.Birth.Place), "/birth", &errs)
-	p.Parents = wire.ParentsIn(in.Parents)
+	p.Parents, p.Objects = wire.ParentsIn(in.Parents), wire.MapOrNil(in.Objects, wire.ObjectIn)
 	wire.CountryIn(in.Nationality, "/nationality", &errs)
 	for i, d := range in.Documents {
 		wire.CountryIn(d.Issuer, "/documents/"+strconv.Itoa(i)+"/issuer", &errs)
@@ -200,6 +205,7 @@ func listEvidenceKinds(p *watchlist.Probe) []watchlist.EvidenceKind {
 		{watchlist.EvidenceDocument, len(p.Documents) > 0},
 		{watchlist.EvidenceParents, p.Parents != watchlist.Parents{}},
 		{watchlist.EvidenceBirthPlace, p.Birth.Place != ""},
+		{watchlist.EvidenceObject, len(p.Objects) > 0},
 	} {
 		if k.has {
 			out = append(out, k.kind)

@@ -132,7 +132,7 @@ func EntryOut(e *watchlist.Entry, now time.Time) gen.Entry {
 		CreatedAt: TimeAt(e.CreatedAt), UpdatedAt: TimeAt(e.UpdatedAt), WithdrawnReason: e.WithdrawnReason,
 		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Extensions: MapOrNil(e.Extensions, extensionOut), AlertOverride: OverrideOut(e),
 		Parents: ParentsOut(e.Parents), Warnings: CastAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
-		Source: SourceOut(e.Source),
+		Source: SourceOut(e.Source), Objects: MapOrNil(e.Objects, objectOut),
 	}
 }
 
@@ -165,8 +165,8 @@ func EditableOut(e *watchlist.Entry) gen.EntryInput {
 		LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
 		Issued: TimeAt(e.Issued), ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt),
 		ReleasableTo: CastAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
-		DistinctFrom: MapOrNil(e.Distinct, distinctionOut),
-		Parents:      ParentsOut(e.Parents), Warnings: CastAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
+		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Objects: editableObjectsOut(e.Objects),
+		Parents: ParentsOut(e.Parents), Warnings: CastAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
 	}
 }
 
@@ -296,12 +296,14 @@ func PartnerListOut(l watchlist.PartnerList) gen.PartnerList {
 var GroupWords = map[sharing.Groups]gen.FieldGroup{
 	sharing.Core: gen.FieldGroupCore, sharing.Identity: gen.FieldGroupIdentity, sharing.Templates: gen.FieldGroupTemplates,
 	sharing.Documents: gen.FieldGroupDocuments, sharing.Photo: gen.FieldGroupPhoto, sharing.Case: gen.FieldGroupCase,
+	sharing.Objects: gen.FieldGroupObjects,
 }
 
 // GroupsOut converts a set of field groups.
 func GroupsOut(g sharing.Groups) []gen.FieldGroup {
 	var out []gen.FieldGroup
-	for _, one := range sharing.Each() {
+	each := sharing.Each()
+	for _, one := range append(each[:], sharing.Objects) {
 		if g.Has(one) {
 			out = append(out, GroupWords[one])
 		}

@@ -40,6 +40,7 @@ func makeFullEntry(t *testing.T, number, otherID string) (entry map[string]any) 
 		"names": [{"kind": "primary", "script": "Latn", "full": "Specimen `+number+`", "surname": "`+number+`", "given": "Specimen"}],
 		"births": [{"date": "1980", "to": "1982", "place": "Labé"}], "parents": {"father": "Specimen Père", "mother": "Specimen Mère"},
 		"documents": [{"type": "passport", "number": "`+number+`", "issuer": "GIN", "expiry": "2031-01-02", "status": "valid"}],
+		"objects": [{"kind": "vehicle", "value": "DK-0000-ZZ"}],
 		"facts": "facts", "assessments": "assessments", "warnings": ["armed"], "contact": "contact", "caveats": ["police"],
 		"legal_basis": "basis", "offence": "offence", "case_reference": "case", "releasable_to": ["MLI"],
 		"issued": "`+day(0)+`", "review_by": "`+day(1)+`", "expires_at": "`+day(2)+`",
@@ -76,7 +77,7 @@ func TestE2EEntryFields(t *testing.T) {
 	sen := startNodes(t, clustertest.Options{Nodes: 1, Country: "SEN", Set: set})
 	mali := startNodes(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: set})
 	pairCountries(t, sen, mali)
-	setPolicy(t, sen, "grants:\n  - partner: MLI\n    groups: [identity, documents, case]\n"+
+	setPolicy(t, sen, "grants:\n  - partner: MLI\n    groups: [identity, documents, case, objects]\n"+
 		"caveats:\n  - caveat: police\n    withhold: [photo]\n")
 	other := enrolDetailed(t, sen).Id
 

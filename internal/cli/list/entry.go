@@ -114,7 +114,8 @@ would do to the list is shown as by 'vigie entry impact' (not with --json), whic
 audited like a search; activate it with 'vigie entry edit'.
 
 "parents" tell namesakes apart. "warnings" (armed, violent, escape_risk) and "contact",
-whom to call, are shown to the officer with a lead.`,
+whom to call, are shown to the officer with a lead. "objects" are boats, vehicles and phones:
+[{"kind": "vehicle", "value": "DK-1234-AB"}].`,
 		Example: "  vigie entry example > e.json   # then edit it\n  vigie entry add e.json --photo front.jpg\n  vigie entry add - < " +
 			"e.json",
 		Args: cli.ExactArgs(1, "a JSON file, or -"),
@@ -216,6 +217,9 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	w.Field("sex, nationality", cli.Dash(string(e.Sex))+" "+strings.Join(e.Nationalities, " "))
 	for _, d := range e.Documents {
 		w.Field(string(d.Type), strings.TrimSpace(fmt.Sprintf("%s %s %s %s", d.Issuer, d.Number, w.Word(d.Status), d.Expiry)))
+	}
+	for _, o := range e.Objects {
+		w.Field(string(o.Kind), o.Value)
 	}
 	for _, f := range e.Faces {
 		w.Fieldf("face", "%s, eyes %.0f px apart %s", f.Id, f.Quality.InterEyePx, cli.Words(w.Language, f.Quality.Flags))

@@ -156,7 +156,7 @@ func marshalEditable(e *client.Entry) ([]byte, error) {
 		Nationalities: e.Nationalities, Documents: e.Documents, Facts: e.Facts, Assessments: e.Assessments, LegalBasis: e.LegalBasis,
 		Offence: e.Offence, CaseReference: e.CaseReference, Issued: e.Issued, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt,
 		ReleasableTo: e.ReleasableTo, Caveats: e.Caveats, Specimen: e.Specimen, DistinctFrom: e.DistinctFrom,
-		Parents: e.Parents, Warnings: e.Warnings, Contact: e.Contact,
+		Parents: e.Parents, Warnings: e.Warnings, Contact: e.Contact, Objects: e.Objects,
 	}, "", "  ")
 }
 

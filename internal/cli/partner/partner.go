@@ -69,7 +69,8 @@ then on the partner gets what the sharing policy grants it. Its own list is fetc
 the addresses on its card, unless --courier says that it comes by file.
 
 --share replaces the policy's grants to this partner. It takes identity (names, birth,
-parents), documents, templates (to search by face), photo, case and reports (reported
+parents), documents, templates (to search by face), photo, case, objects (boats, vehicles and
+phones, beside another group) and reports (reported
 documents), or nothing. Only entries whose releasable_to names the partner leave.`,
 		Example: "  vigie partner add mali.card --fingerprint ABCD-EFGH-IJKL-MNOP-QRST --share identity,documents,templates,reports",
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -28,7 +28,7 @@ func partnerPolicyCmd(env *cli.Env) *cobra.Command {
   grants:
     - partner: MLI
       categories: [smuggler, trafficker]   # left out: all
-      groups: [identity, templates]        # also documents, photo, case
+      groups: [identity, templates]        # also documents, photo, case, objects
       reports: true                        # reported documents too
   caveats:
     - caveat: informant

@@ -9,7 +9,7 @@ import (
 )
 
 // shareWords are the values of --share: the groups of an entry's fields, the reported documents, or nothing.
-var shareWords = []string{"identity", "documents", "templates", "photo", "case", "reports", "nothing"}
+var shareWords = []string{"identity", "documents", "templates", "photo", "case", "objects", "reports", "nothing"}
 
 // parseShare returns the grant that the values of --share describe, without its partner.
 func parseShare(words []string) (grant client.SharingGrant, err error) {

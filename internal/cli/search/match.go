@@ -35,7 +35,10 @@ Need more is a routine question: repeat the search with the flags that it names.
 An empty list is not a clearance, and a first rank is not an identification; a person
 decides. Every search is audited with purpose and reason.`,
 		matchPhotoCmd(env, f), matchNameCmd(env, f), matchMRZCmd(env, f), matchDocumentCmd(env, f),
-		matchManifestCmd(env, f), matchScanCmd(env, f), matchChipCmd(env, f))
+		matchManifestCmd(env, f), matchScanCmd(env, f), matchChipCmd(env, f),
+		matchObjectCmd(f, client.ObjectKindBoat, "NAME|REGISTRATION", "Look up a boat by its name or registration", "SL-1234"),
+		matchObjectCmd(f, client.ObjectKindVehicle, "PLATE", "Look up a vehicle by its number plate", "DK-1234-AB"),
+		matchObjectCmd(f, client.ObjectKindPhone, "NUMBER", "Look up a phone number, with or without its country code", "+221700000000"))
 	pf := cmd.PersistentFlags()
 	pf.StringVar(&f.birth, "birth", "", "date of birth, such as 1984-03-17, 17/03/1984, 1984 or 'vers 1980'")
 	pf.StringVar(&f.birthTo, "birth-to", "", "end of a range of dates of birth")
