@@ -119,9 +119,20 @@ func TestE2EReleasedRecipients(t *testing.T) {
 	must(t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.served, "--json")), &in))
 	post := startReleased(t, clustertest.Options{Nodes: 1, Feed: in.Invitation})
 	id := enrolDetailed(t, o.home).Id
+	setPolicy(t, o.home, "grants:\n  - partner: MLI\n    groups: [identity, objects]\ncaveats: []\n"+
+		"services:\n  - service: Douane\n    groups: [documents, objects]\n")
+	o.homeV.ok("entry", "edit", id, "--set", `objects=[{"kind":"boat","value":"Specimen"}]`)
+	var key client.KeyCreated
+	created := newCLI(t, post).ok("key", "create", "desk", "--role", "supervisor", "--service", "Douane", "--json")
+	must(t, json.Unmarshal([]byte(created), &key))
+	until(t, 4*patience, "a rule that names objects at the older post", func() bool {
+		r := call(t, post, 0, "GET", "/v1/entries/"+id, nil, "Authorization", "Bearer "+key.Secret)
+		return strings.Contains(string(r.body), `"limited"`)
+	})
 	for _, c := range []*clustertest.Cluster{mali, post} {
-		awaitEntry(t, c, "the entry on the older release", id, func(e *client.Entry) bool { return len(e.Names) == 1 && e.Contact == "" })
+		awaitEntry(t, c, "the entry on the older release", id, func(e *client.Entry) bool { return e.Revision == 2 && e.Contact == "" })
 		upgradeNode(t, c, 0)
+		awaitEntry(t, c, "the objects after the upgrade", id, func(e *client.Entry) bool { return len(e.Objects) == 1 })
 	}
 	awaitEntry(t, mali, "the details at the partner", id, hasDetails)
 	awaitEntry(t, post, "the details at the post", id, hasDetails)
@@ -173,7 +184,7 @@ func TestE2EDetailsByCourier(t *testing.T) {
 	carry()
 	awaitEntry(t, mali, "the entry without details", id, func(e *client.Entry) bool { return e.Contact == "" })
 	senV.has(senV.ok("partner", "show", "MLI"), "without parents, warnings and contact")
-	senV.fails(exitUsage, "the version is 1", "partner", "body-version", "MLI", "3")
+	senV.fails(exitUsage, "the version is 1", "partner", "body-version", "MLI", "4")
 	senV.fails(exitFailure, "404", "partner", "body-version", "GMB", "2")
 	senV.ok("partner", "body-version", "MLI", "2")
 	carry()
