@@ -18,6 +18,7 @@ func TestSame(t *testing.T) {
 		{"phone", "+220 700 1234", "7001234|2207001234", "+2217001234|707001234"},
 		{"vehicle", "DK-1234-AB", "dk 1234 ab|DK1234AB|immatriculé DK.1234.AB|Peugeot 504 DK-1234-AB", "DK-1234-AC|DK-1234|TH-1234-AB"},
 		{"boat", "Pirogue « Ndèye Xolé » n° SL-1234", "ndeye xole|la pirogue NDEYE-XOLE|sl 1234|SL1234", "Ndèye|Ndèye Xolé SL-9999"},
+		{"boat", `Pirogue "Xolé" SN-XOL-0123`, "sn xol 0123|SNXOL0123|Xole", "SN-XOL-0124"},
 		{"boat", "Xolé 2", "pirogue Xole 2|Xolé n° 2", "Xolé|Xolé 3"},
 	} {
 		for want, values := range map[bool]string{true: c.same, false: c.not} {
@@ -52,7 +53,7 @@ func TestRead(t *testing.T) {
 		{"boat", "pirogue bleue de 20 m", "", false},
 		{"boat", "oui", "", false},
 	} {
-		objects, isWhole := Read(c.kind, c.text)
+		objects, isWhole := Read(c.kind, "", c.text)
 		var values []string
 		for _, o := range objects {
 			values = append(values, o.Value)
@@ -63,12 +64,25 @@ func TestRead(t *testing.T) {
 	}
 }
 
+func TestColumnOfSeveralKinds(t *testing.T) {
+	for text, want := range map[string]watchlist.ObjectKind{
+		"TH-1234-AB": "vehicle", "AB 123 CD": "vehicle", "SN-XOL-1234": "boat", `Pirogue "Xolé" SN-XOL-1234`: "boat", "Xolé": "boat",
+		"70 000 12 34": "phone",
+	} {
+		for kind := range remedies {
+			if got, _ := Read(kind, "Pirogue / véhicule / tél.", text); len(got) != 1 || got[0].Kind != want {
+				t.Errorf("%q gives %v", text, got)
+			}
+		}
+	}
+}
+
 func FuzzRead(f *testing.F) {
 	f.Add("pirogue « Xolé » SL-1234, GLE 350 DK-1234-AB; +221 70 000 12 34")
 	f.Add("+0 ---- 0")
 	f.Fuzz(func(t *testing.T, text string) {
 		for kind := range remedies {
-			if objects, _ := Read(kind, text); len(Check(objects)) > 0 {
+			if objects, _ := Read(kind, "", text); len(Check(objects)) > 0 {
 				t.Errorf("%q gives an object that the node refuses", text)
 			}
 		}

@@ -2,6 +2,7 @@ package object
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -13,9 +14,10 @@ import (
 
 var separator = regexp.MustCompile(`[;,|\n،]| / | (?:et|ou|and|or) `)
 
-// Read returns the objects in a cell. They are of the given kind, unless the cell calls a vehicle a boat or the reverse.
+// Read returns the objects in a cell. They are of the column's kind, unless the cell calls a vehicle a boat or the reverse.
+// Under a header that names several kinds, the form of each value decides.
 // isWhole is false if the cell says more than that, and the caller should keep its text.
-func Read(kind watchlist.ObjectKind, text string) (objects []watchlist.Object, isWhole bool) {
+func Read(kind watchlist.ObjectKind, header, text string) (objects []watchlist.Object, isWhole bool) {
 	if len(text) > watchlist.MaxText {
 		return nil, false
 	}
@@ -24,7 +26,7 @@ func Read(kind watchlist.ObjectKind, text string) (objects []watchlist.Object, i
 		if part = Clean(part); cell.Empty(part) {
 			continue
 		}
-		partKind, values := findValues(kind, part)
+		partKind, values := findValues(chooseKind(kind, fold(header), fold(part)), part)
 		read := ""
 		for _, value := range values {
 			o := watchlist.Object{Kind: partKind, Value: value}
@@ -47,6 +49,27 @@ func splitCell(text string) (parts []string) {
 		parts, from = append(parts, text[from:at[0]]), at[1]
 	}
 	return append(parts, text[from:])
+}
+
+var (
+	phoneHeader   = regexp.MustCompile(`\b(?:tel|telephones?|phones?|telefon[eo]s?)\b`)
+	vehicleHeader = regexp.MustCompile(`\b(?:vehicules?|voitures?|plaques?|vehicles?|cars?|plates?|viaturas?|veh?iculos?)\b|سيارة`)
+	// seriesAfterDigits tells a plate, such as DK-1234-AB, from a boat's registration, which usually ends in its number.
+	seriesAfterDigits = regexp.MustCompile(`\d[ .-]?[A-Z]`)
+)
+
+// chooseKind returns the kind of a value under a header such as "Pirogue / véhicule". Both texts are folded.
+func chooseKind(kind watchlist.ObjectKind, header, text string) watchlist.ObjectKind {
+	hasBoats, hasVehicles := boatLabel.MatchString(header), vehicleHeader.MatchString(header)
+	switch {
+	case phoneHeader.MatchString(header) && len(findPhones(text)) > 0:
+		return watchlist.ObjectPhone
+	case hasVehicles && (!hasBoats || slices.ContainsFunc(findPlates(text), seriesAfterDigits.MatchString)):
+		return watchlist.ObjectVehicle
+	case hasBoats:
+		return watchlist.ObjectBoat
+	}
+	return kind
 }
 
 func findValues(kind watchlist.ObjectKind, text string) (watchlist.ObjectKind, []string) {

@@ -132,7 +132,9 @@ var Case = []Field{
 	objectField(watchlist.ObjectBoat,
 		`pirogue, bateau, embarcation, navire, nom de la pirogue, nom du bateau, nom de l'embarcation, nom du navire, n° pirogue,
 		immatriculation pirogue, immat pirogue, n° d'immatriculation de la pirogue, nom et immatriculation de la pirogue,
-		immatriculation du bateau, immatriculation de l'embarcation, pirogue utilisée, embarcation utilisée | boat, canoe, vessel,
+		immatriculation du bateau, immatriculation de l'embarcation, pirogue utilisée,
+		pirogue ou véhicule, embarcation ou véhicule,
+		embarcation utilisée | boat, canoe, vessel,
 		boat name, canoe name, vessel name, boat no, boat registration, boat reg, boat reg no, vessel registration, boat used | piroga,
 		canoa, barco, embarcação, nome da piroga, nome da canoa, nome da embarcação, matrícula da embarcação | cayuco, patera, barco,
 		embarcación, nombre del cayuco, nombre de la embarcación, matrícula de la embarcación |

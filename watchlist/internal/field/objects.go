@@ -19,7 +19,7 @@ func objectField(kind watchlist.ObjectKind, headers string) Field {
 			if kind == watchlist.ObjectVehicle && len(c.Texts) == 1 && len(r.Objects) > 0 && isBareRegistration(text.Column) {
 				cellKind = r.Objects[0].Kind
 			}
-			objects, isWhole := object.Read(cellKind, text.Value)
+			objects, isWhole := object.Read(cellKind, text.Column, text.Value)
 			for _, o := range objects {
 				if len(r.Objects) == watchlist.MaxObjects {
 					isWhole = false
