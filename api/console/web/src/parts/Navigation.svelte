@@ -11,7 +11,7 @@
 
   // An officer has a few plain tabs. Others have sections, in a sidebar on a wide screen and in rows on a tablet.
   // On a phone one row slides sideways, and a button unfolds it.
-  const long = $derived(all.length > 3)
+  const long = $derived(all.length > 3 && session.me?.role !== 'officer')
   $effect(() => {
     document.body.classList.toggle('with-sidebar', long)
     return () => document.body.classList.remove('with-sidebar')
