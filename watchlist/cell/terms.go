@@ -89,7 +89,8 @@ var (
 		watchlist.CategoryDocumentFraud: `fraude documentaire, faussaire, faux documents, faux et usage de faux, forger, forgery,
 			fraude documental, falsificador, falsification de documents, falsificação de documentos, falsedad documental, تزوير الوثائق`,
 		watchlist.CategoryFacilitator: `facilitateur, facilitatrice, complice, rabatteur, accomplice, facilitador, cúmplice, rabatteuse,
-			recruteur, recruteuse, logeur, logeuse, hébergeur, intermédiaire, coxeur, recruiter, middleman, recrutador, angariador, captador`,
+			recruteur, recruteuse, logeur, logeuse, hébergeur, intermédiaire, coxeur, recruiter, middleman, recrutador, angariador,
+			 captador`,
 	})
 	Actions = newTerms("action_unknown", "an action", map[watchlist.Action]string{
 		watchlist.ActionArrest: "arrêter, arrestation, à arrêter, interpeller, interpellation, à interpeller, detain, deter, detenção, " +

@@ -62,6 +62,9 @@ func (t *Table) HasPhotos() bool { return slices.Contains(t.Fields, field.Photos
 func (t *Table) Rows() iter.Seq[Row] {
 	return func(yield func(Row) bool) {
 		for _, row := range t.Body {
+			if len(row.Notes) > 0 && len(row.Cells)+len(row.Pictures) == 0 {
+				continue // a text box beside the table
+			}
 			line, err := t.parseRow(row)
 			if !yield(Row{Number: row.Line, Line: line, Err: err, Pictures: row.Pictures}) {
 				return

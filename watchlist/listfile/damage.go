@@ -42,7 +42,7 @@ func Doubts(list []*Record) (out []Problem) {
 				})
 			}
 		}
-		if r.Entry.Source.ID != "" {
+		if r.Entry.Source.IsPublic() {
 			continue // no spreadsheet has touched another service's file
 		}
 		for i, d := range r.Entry.Documents {

@@ -17,7 +17,7 @@ import (
 var (
 	EntryKeys = []string{
 		"category", "action", "legal_basis", "offence", "case_reference", "status", "issued", "review_by", "expires_at", "releasable_to",
-		"issuer", "nationality", "facts", "assessments", "caveats", "warnings", "contact", "specimen",
+		"issuer", "nationality", "facts", "assessments", "caveats", "warnings", "contact", "specimen", field.Assessment,
 	}
 	ReportKeys = []string{"type", "issuer", "status", "reported", "reference", "keep_until", "releasable_to", "specimen"}
 )
@@ -58,8 +58,9 @@ func (v *values) readIssuer() watchlist.Country {
 // entryDefaults is what the lines of a list get where they say nothing.
 type entryDefaults struct {
 	watchlist.Entry
-	issuer watchlist.Country
-	today  time.Time
+	issuer     watchlist.Country
+	today      time.Time
+	assessment string
 }
 
 func readEntryDefaults(opt *Options) (*entryDefaults, error) {
@@ -68,7 +69,10 @@ func readEntryDefaults(opt *Options) (*entryDefaults, error) {
 		return nil, err
 	}
 	d := &entryDefaults{issuer: v.readIssuer(), today: opt.Today.UTC().Truncate(24 * time.Hour)}
-	d.Entry = v.readCase()
+	d.Entry, d.assessment = v.readCase(), opt.Set[field.Assessment]
+	if name := NameList(opt.Source); name != "" {
+		d.Source = watchlist.Source{Format: watchlist.SourceOffice, ID: name}
+	}
 	d.Nationalities = v.cells(roster.Nationality).ReadCountries()
 	if d.ExpiresAt > 0 && d.ExpiresAt <= opt.Today.UnixMilli() {
 		v.addProblem("expires_at", &cell.Error{Code: "date_passed", Detail: "this day has passed, so no entry could match: " +
@@ -94,6 +98,7 @@ func (d *entryDefaults) apply(r *Record) {
 	e.LegalBasis, e.Offence = cmp.Or(e.LegalBasis, d.LegalBasis), cmp.Or(e.Offence, d.Offence)
 	e.CaseReference, e.Contact = cmp.Or(e.CaseReference, d.CaseReference), cmp.Or(e.Contact, d.Contact)
 	e.Facts, e.Assessments = cmp.Or(e.Facts, d.Facts), cmp.Or(e.Assessments, d.Assessments)
+	e.Source, r.Assessment = cmp.Or(e.Source, d.Source), cmp.Or(r.Assessment, d.assessment)
 	e.Issued, e.ExpiresAt = cmp.Or(e.Issued, d.Issued, d.today.UnixMilli()), cmp.Or(e.ExpiresAt, d.ExpiresAt)
 	usual := max(d.today.AddDate(reviewYears, 0, 0).UnixMilli(), e.Issued)
 	e.ReviewBy = cmp.Or(e.ReviewBy, d.ReviewBy, min(usual, e.ExpiresAt))

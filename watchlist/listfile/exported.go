@@ -69,7 +69,7 @@ func (l *List) describeExportedTable(book *sheet.Book) {
 		if table.Fields[i] == "" {
 			l.Warnings = append(l.Warnings, Problem{
 				Field: cmp.Or(header, "column "+strconv.Itoa(i+1)), Code: "column_unread",
-				Detail: "an export has no such column, so it was not read: move what it says into another",
+				Detail: "an export has no such column, so it goes into the facts, unless it is about victims or sensitive",
 			})
 		}
 	}

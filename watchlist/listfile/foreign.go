@@ -90,7 +90,9 @@ func (l *List) choosePersons(f *foreign.File, opt *Options) iter.Seq2[*Record, e
 }
 
 func (l *List) makeRecord(p *foreign.Person, opt *Options) (*Record, error) {
-	if p.Refusal != nil {
+	s := l.StepAt(p.Line)
+	if s.Person, s.Cells = &p.Entry, []string{p.ID}; p.Refusal != nil {
+		s.isClosed = p.Refusal.Code == errNeverListed.Code
 		return nil, Problems{{Line: p.Line, Code: p.Refusal.Code, Detail: p.Refusal.Detail}}
 	}
 	r := &Record{Line: p.Line, Entry: p.Entry, Pictures: p.Pictures, FormerIDs: p.FormerIDs}
@@ -106,6 +108,12 @@ func (l *List) makeRecord(p *foreign.Person, opt *Options) (*Record, error) {
 	}
 	if opt.Set["expires_at"] != "" && e.ExpiresAt <= opt.Today.UnixMilli() {
 		e.ExpiresAt = 0 // the sender's own record has ended
+	}
+	if s.Person = e; p.Partial {
+		r.Update = &PartialUpdate{AddDocuments: true}
+	}
+	for _, doubt := range p.Doubts {
+		l.askOfPerson(s, doubt.Code, doubt.Detail, doubt.Code == "dead" || doubt.Code == "listing_ended")
 	}
 	for _, w := range p.Warnings {
 		l.Warnings = append(l.Warnings, Problem{Line: p.Line, Code: w.Code, Detail: w.Detail})
@@ -128,7 +136,7 @@ func (l *List) SourceFormat() string {
 }
 
 // Link gives each record that was imported before the id of its entry, so that writing it updates that entry. It
-// returns the entries whose persons the file has removed, for an administrator to withdraw.
+// returns the entries whose persons the file has removed or closed, for an administrator to withdraw.
 func (l *List) Link(earlier []Imported) (gone []Imported) {
 	entries := map[string]watchlist.EntryID{}
 	for _, e := range earlier {
@@ -138,21 +146,48 @@ func (l *List) Link(earlier []Imported) (gone []Imported) {
 	for _, r := range l.Records {
 		for _, id := range append([]string{r.Entry.Source.ID}, r.FormerIDs...) {
 			if entry := entries[id]; r.Entry.ID == "" && entry != "" && !linked[entry] {
-				r.Entry.ID, linked[entry] = entry, true
+				r.Entry.ID, linked[entry], l.StepAt(r.Line).Outcome = entry, true, Update
 			}
 		}
 	}
-	present := map[string]bool{}
+	l.linkPartialRecords()
+	present, closed := map[string]bool{}, map[int]bool{}
+	for _, s := range l.Plan {
+		closed[s.Line] = s.isClosed
+	}
 	for _, p := range l.foreign.Persons {
 		for _, id := range append([]string{p.ID}, p.FormerIDs...) {
-			present[id] = true
+			present[id] = !closed[p.Line]
 		}
 	}
 	for _, e := range earlier {
-		left := slices.Contains(l.foreign.Lists, e.Source.List) || slices.Contains(l.foreign.Deleted, e.Source.ID)
+		_, isInFile := present[e.Source.ID]
+		left := isInFile || slices.Contains(l.foreign.Lists, e.Source.List) || slices.Contains(l.foreign.Deleted, e.Source.ID)
 		if left && !present[e.Source.ID] && l.isChosen(e.Source.ID) {
 			gone = append(gone, e)
 		}
 	}
 	return gone
+}
+
+// linkPartialRecords makes a delta's records change only what they give of a person, and skips a document without its holder.
+func (l *List) linkPartialRecords() {
+	// The facts stay, because a delta lacks those that come from unchanged sanctions.
+	identity := []string{"names", "births", "sex", "nationalities", "documents", "parents", "status"}
+	for _, r := range l.Records {
+		switch {
+		case r.Update == nil:
+		case r.Entry.ID != "" && len(r.Entry.Names) == 0:
+			r.Update.Fields = []string{"documents"}
+		case r.Entry.ID != "":
+			r.Update.Fields = slices.DeleteFunc(l.StepAt(r.Line).stated, func(f string) bool { return !slices.Contains(identity, f) })
+		case len(r.Entry.Names) == 0:
+			l.StepAt(r.Line).Outcome = LeftOut
+			l.Warnings = append(l.Warnings, Problem{Line: r.Line, Code: "holder_missing", Detail: "the delta changes a document of " +
+				"a person who is not listed: import the whole list, if the person is wanted"})
+		default:
+			r.Update = nil
+		}
+	}
+	l.settlePlan()
 }

@@ -46,6 +46,7 @@ type jsonEntry struct {
 	Parents  watchlist.Parents         `json:"parents"`
 	Warnings []watchlist.SafetyWarning `json:"warnings"`
 	Contact  string                    `json:"contact"`
+	Objects  []watchlist.Object        `json:"objects"`
 
 	Distinct   []watchlist.Distinction `json:"distinct_from"`
 	Assessment string                  `json:"extension_assessment"`
@@ -148,6 +149,7 @@ func decodeJSONRecord(line int, b []byte) (*Record, error) {
 		LegalBasis: in.LegalBasis, Offence: in.Offence, CaseReference: in.CaseReference, Issued: int64(in.Issued),
 		ReviewBy: int64(in.ReviewBy), ExpiresAt: int64(in.ExpiresAt), ReleasableTo: in.ReleasableTo, Caveats: in.Caveats,
 		Specimen: in.Specimen, Distinct: in.Distinct, Parents: in.Parents, Warnings: in.Warnings, Contact: in.Contact,
+		Objects: in.Objects,
 	}}
 	return rec, nil
 }

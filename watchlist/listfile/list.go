@@ -26,6 +26,10 @@ type Options struct {
 	// Only chooses the persons of another service's list by patterns for their ids, and All takes every one.
 	Only []string
 	All  bool
+	// Wanted answers the questions of List.Holds, by their id or their text: true lists their persons, and false leaves them out.
+	Wanted map[string]bool
+	// Source names the office's list of which the file is an edition, or is "".
+	Source string
 }
 
 // List is a file as it was read.
@@ -48,6 +52,10 @@ type List struct {
 	// Problems are never nil. Warnings are about lines that can be written, or about the file. Skipped lists titles and footers.
 	Problems, Warnings, Skipped []Problem
 
+	// Plan has a step for each person, in the order of the lines, and Holds has the open questions.
+	Plan  []*Step
+	Holds []*Hold
+
 	// Unchosen counts the persons of another service's list that Options.Only leaves out, and NoPersons its other records.
 	Unchosen, NoPersons int
 
@@ -58,6 +66,11 @@ type List struct {
 	// isExport tells that Vigie wrote the file, and exported is its table if it is one.
 	isExport bool
 	exported *exportfile.Table
+	// answers and holds are by the id of their question. kept has the names of the columns that go into the facts.
+	answers, kept map[string]bool
+	holds         map[string]*Hold
+	// partSheets has the sheet of each run of lines; see RowOf.
+	partSheets []string
 }
 
 // CodeFieldsMissing is the code of the Question about required fields that the file lacks.
@@ -80,7 +93,11 @@ func ReadEntries(file []byte, opt Options) (*List, error) {
 
 func readEntryList(file []byte, opt Options) (*List, error) {
 	opt.Kind = roster.Entries
-	list := &List{Problems: []Problem{}}
+	list := &List{Problems: []Problem{}, answers: map[string]bool{}, holds: map[string]*Hold{}}
+	for text, isWanted := range opt.Wanted {
+		earlier, isTwice := list.answers[makeHoldID(text)]
+		list.answers[makeHoldID(text)] = isWanted && (earlier || !isTwice)
+	}
 	defaults, err := readEntryDefaults(&opt)
 	if err != nil {
 		return nil, err
@@ -89,8 +106,22 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 	if err != nil || list.Question != nil {
 		return list, err
 	}
+	if opt.Source != "" && (list.foreign != nil || list.isExport) {
+		return nil, Problem{Field: "source", Code: "source_needless", Detail: "this file finds its entries by its own ids: name no list"}
+	}
 	list.Records, err = CheckLines(records, &list.Lines, &list.Problems, func(r *Record) []Problem {
-		defaults.apply(r)
+		s := list.StepAt(r.Line)
+		s.Person, s.hasOwnCase = &r.Entry, r.Entry.CaseReference != ""
+		s.stated = list.listStatedFields(s, &opt)
+		if list.exported != nil {
+			list.reviewExportedRow(s)
+		}
+		if r.Entry.ID == "" {
+			list.reviewAge(s, opt.Today)
+		}
+		if defaults.apply(r); len(s.keptTexts) > 0 {
+			r.Entry.Facts = strings.TrimSpace(r.Entry.Facts + "\n" + strings.Join(s.keptTexts, "\n"))
+		}
 		r.deriveFields()
 		if list.isExport {
 			// A stored name or number may look odd, and must come back all the same.
@@ -105,7 +136,7 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 	if !list.isExport {
 		list.Warnings = append(list.Warnings, Doubts(list.Records)...)
 	}
-	list.sortFindings()
+	list.settlePlan()
 	return list, nil
 }
 
@@ -199,6 +230,7 @@ func (l *List) readTable(book *sheet.Book, opt *Options) error {
 	l.Format, l.Encoding, l.Separator, l.Language = table.Format, table.Encoding, table.Separator, table.Language
 	l.Sheets, l.Columns, l.rows = table.Sheets, table.Columns, table.Rows
 	l.Warnings, l.Skipped = fromTable(table.Warnings...), fromTable(table.Skipped...)
+	l.numberRows()
 	return nil
 }
 

@@ -53,7 +53,8 @@ func TestSetSuppliesOnlyWhatALineLacks(t *testing.T) {
 		Category: "smuggler", Action: "arrest", Status: "active", LegalBasis: "mandat", Offence: "trafic", CaseReference: "D-1",
 		Names:     []watchlist.Name{{Kind: "primary", Full: "Awa SOW", Surname: "SOW", Given: "Awa"}},
 		Documents: []watchlist.Document{{Type: "passport", Number: "A0123456", Issuer: "SEN"}},
-		Facts:     "Lieu de naissance : Podor", Warnings: []watchlist.SafetyWarning{"armed"}, Caveats: []string{"Danger: récidiviste"},
+		Facts:     "Lieu de naissance : Podor\nSituation : mariée\nConduite à tenir : Interpeller",
+		Warnings:  []watchlist.SafetyWarning{"armed"}, Caveats: []string{"Danger: récidiviste"},
 		Issued: now.UnixMilli(), ReviewBy: now.AddDate(1, 0, 0).UnixMilli(), ExpiresAt: end, ReleasableTo: []watchlist.Country{
 			"GMB",
 			"MLI",
@@ -65,7 +66,7 @@ func TestSetSuppliesOnlyWhatALineLacks(t *testing.T) {
 	if d := cmp.Diff(want, list.Records[0].Entry); d != "" {
 		t.Error(d)
 	}
-	if e := list.Records[1].Entry; e.Action != "locate" || e.CaseReference != "D-0" || e.Facts != "" ||
+	if e := list.Records[1].Entry; e.Action != "locate" || e.CaseReference != "D-0" || e.Facts != "Situation : célibataire" ||
 		list.Columns[8].Field != roster.Unused {
 		t.Errorf("%+v, columns %v", e, list.Columns)
 	}
@@ -92,7 +93,8 @@ func TestQuestionsAndBadSettings(t *testing.T) {
 
 func TestRowsThatMustNotBeListed(t *testing.T) {
 	list := readEntries(t, "Nom;Prénom;Né le;CNI;Qualité;Statut\nSOW;Awa;17/03/1984;1751198400001;convoyeuse;\nBA;Omar;1984;;migrant;\n"+
-		"SY;Ali;1985;;chef;arrêté le 3 mai\nKA;Demba;1986;1 751 1984 00001;;\nSOW;Awa;17/03/1984;;;\n", withCase())
+		"SY;Ali;1985;;chef;arrêté le 3 mai\nKA;Demba;1986;1 751 1984 00001;passeur;\nSOW;Awa;17/03/1984;1751198400777;passeur;\n",
+		withCase())
 	if got := showCodes(list.Problems); got != "3 never_listed, 4 no_longer_wanted, 5 duplicate_line" || list.Lines != 5 {
 		t.Error(got)
 	}

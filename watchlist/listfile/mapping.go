@@ -125,6 +125,10 @@ func (s *Source) UnmarshalYAML(n *yaml.Node) error {
 	}
 	lower := make(map[string]string, len(s.Values))
 	for k, v := range s.Values {
+		if other, twice := lower[normalizeTerm(k)]; twice && other != v {
+			return &yaml.TypeError{Errors: []string{fmt.Sprintf("line %d: values: two keys differ only in case or spaces: keep one",
+				n.Line)}}
+		}
 		lower[normalizeTerm(k)] = v
 	}
 	s.Values = lower

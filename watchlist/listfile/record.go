@@ -32,6 +32,9 @@ type Record struct {
 	FormerIDs []string
 	// Warnings are about values that were read but are doubtful.
 	Warnings []Problem
+
+	// Update is set when the record changes only some fields of the entry with its ID; see List.ApplyMatches.
+	Update *PartialUpdate
 }
 
 // Problem is one thing that is wrong in one line of the input.
@@ -146,7 +149,7 @@ func (r *Record) findImplausible() (out []Problem) {
 		}
 	}
 	for i, d := range e.Documents {
-		if several, err := cell.Documents(d.Number); err != nil && err != cell.ErrNoNumber && e.Source.ID == "" {
+		if several, err := cell.Documents(d.Number); err != nil && err != cell.ErrNoNumber && !e.Source.IsPublic() {
 			add(fmt.Sprintf("/documents/%d/number", i), err.Detail)
 		} else if len(several) > 1 {
 			add(fmt.Sprintf("/documents/%d/number", i), "two document numbers stand in one: give each a document of its own")

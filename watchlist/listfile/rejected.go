@@ -1,7 +1,6 @@
 package listfile
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,6 +20,12 @@ func (l *List) RejectedRows(problems []Problem) ([]byte, error) {
 	for _, p := range problems {
 		reasons[p.Line] = append(reasons[p.Line], Problem{Field: p.Field, Detail: p.Detail}.Error())
 	}
+	// Without the titles above them, these rows would pass for wanted persons.
+	for _, s := range l.Plan {
+		if s.isClosed || s.Outcome == Held {
+			delete(reasons, s.Line)
+		}
+	}
 	var rows []sheet.Row
 	if l.exported != nil {
 		rows = l.listRejectedExportRows(reasons)
@@ -34,11 +39,11 @@ func (l *List) RejectedRows(problems []Problem) ([]byte, error) {
 		headers := row.Headers()
 		if !slices.Equal(headers, above) {
 			above = slices.Clone(headers)
-			rows = append(rows, sheet.Row{Cells: append(l.addOrderHints(headers), l.nameReasonColumns()...)})
+			rows = append(rows, sheet.Row{Cells: append(addOrderHints(headers, row.Columns()), l.nameReasonColumns()...)})
 		}
 		// The cells of a row that has too many stand behind the reason, where they shift nothing.
 		cells := append(slices.Clone(row.Cells), make([]string, max(0, len(headers)-len(row.Cells)))...)
-		cells = slices.Insert(cells, len(headers), strconv.Itoa(row.Line), strings.Join(reasons[row.Line], "\n"))
+		cells = slices.Insert(cells, len(headers), strconv.Itoa(RowOf(row.Line)), strings.Join(reasons[row.Line], "\n"))
 		rows = append(rows, sheet.Row{Cells: cells, Pictures: row.Pictures})
 	}
 	if rows == nil {
@@ -48,19 +53,26 @@ func (l *List) RejectedRows(problems []Problem) ([]byte, error) {
 }
 
 // addOrderHints notes the order of day and month in the headers: the rejected rows alone may not show it.
-func (l *List) addOrderHints(headers []string) []string {
-	for _, c := range l.Columns {
-		if c.Index <= len(headers) && headers[c.Index-1] == c.Header && c.OrderBy != "header" && c.Field != roster.Unused {
-			headers[c.Index-1] += orderHints[c.Order]
+func addOrderHints(headers []string, columns []roster.Column) []string {
+	for i, c := range columns {
+		if c.OrderBy != "header" && c.Field != roster.Unused {
+			headers[i] += orderHints[c.Order]
 		}
 	}
 	return headers
 }
 
+var reasonColumns = map[string][]string{
+	"fr": {"Ligne d'origine", "Cause du rejet"}, "pt": {"Linha de origem", "Causa da rejeição"}, "en": {"Source line", "Why rejected"},
+}
+
 func (l *List) nameReasonColumns() []string {
-	return map[string][]string{
-		"fr": {"Ligne d'origine", "Cause du rejet"}, "pt": {"Linha de origem", "Causa da rejeição"}, "en": {"Source line", "Why rejected"},
-	}[cmp.Or(l.Language, "en")]
+	return orList(reasonColumns[l.Language], reasonColumns["en"])
+}
+
+// isReasonColumn reports whether a header is one that RejectedRows adds.
+func isReasonColumn(header string) bool {
+	return slices.Contains(slices.Concat(reasonColumns["fr"], reasonColumns["pt"], reasonColumns["en"]), header)
 }
 
 // listRejectedExportRows returns the headers and the rows that have reasons, with their reasons in one more column.

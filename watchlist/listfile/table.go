@@ -10,21 +10,6 @@ import (
 	"vigie/watchlist/roster"
 )
 
-var (
-	// neverListed matches the folded words for people whom Vigie does not list.
-	neverListed = regexp.MustCompile(`^(migrante?s?|e?migrant.? (clandestin|irregul)|immigra|imigra|candidat|victim|vitima|temoin|` +
-		`witness|` +
-		`testemunha|refugie|refugee|passager|passenger)`)
-	// noLongerWanted matches the folded words for a search that is over.
-	noLongerWanted = regexp.MustCompile(`^(arrete|interpelle|detenu|ecroue|defere|leve|cess|clos|classe|annule|retire|decede|libere|` +
-		`expire|` +
-		`inacti|arrested|detained|in custody|lifted|cancel|withdrawn|deceased|released|detid|pres[oa]|falecid|arquivad|encerrad)`)
-
-	errNeverListed = &cell.Error{Code: "never_listed", Detail: "migrants, victims and witnesses are never listed: delete the row"}
-	errOver        = &cell.Error{Code: "no_longer_wanted", Detail: "by its status the person is no longer wanted: delete the row, " +
-		"or write active"}
-)
-
 // requiredFields are those that every entry has.
 var requiredFields = []roster.Field{
 	roster.Category, roster.Action, roster.LegalBasis, roster.Offence, roster.CaseReference, roster.Issued, roster.ExpiresAt,
@@ -32,21 +17,24 @@ var requiredFields = []roster.Field{
 
 // readEntryRows makes a record of each row of the table, or sets the Question.
 func (l *List) readEntryRows(opt *Options) iter.Seq2[*Record, error] {
+	review := newReviewer(l)
 	unused := map[roster.Field]bool{
 		roster.Category: dropUnknownTerms(l, roster.Category, cell.Categories, opt),
 		roster.Action:   dropUnknownTerms(l, roster.Action, cell.Actions, opt),
 		roster.Status:   dropUnknownTerms(l, roster.Status, cell.Statuses, opt),
 	}
+	l.chooseKeptColumns(review.kinds)
 	var lacking []string
 	for _, f := range requiredFields {
-		if f != roster.Issued && !l.hasColumn(f) { // the day of issue is today unless the list says it
+		// The day of issue is today unless the list says it.
+		if f != roster.Issued && !l.hasColumn(f) {
 			lacking = append(lacking, string(f))
 		}
 	}
 	l.requireFields(opt, lacking...)
 	return func(yield func(*Record, error) bool) {
 		for i := range l.rows {
-			if !yield(l.readEntryRow(&l.rows[i], unused)) {
+			if !yield(l.readEntryRow(&l.rows[i], unused, review, opt)) {
 				return
 			}
 		}
@@ -74,27 +62,29 @@ func dropUnknownTerms[T ~string](l *List, field roster.Field, terms cell.Terms[T
 	return true
 }
 
-func (l *List) readEntryRow(row *roster.Row, unused map[roster.Field]bool) (*Record, error) {
-	if len(row.Problems) > 0 && row.Problems[0].Column == "" {
-		return nil, fromTable(row.Problems...)
-	}
+func (l *List) readEntryRow(row *roster.Row, unused map[roster.Field]bool, review *reviewer, opt *Options) (*Record, error) {
+	var unread []roster.Text
 	v := &values{line: row.Line, found: fromTable(row.Problems...)}
-	for _, text := range slices.Concat(row.Texts(roster.Category), row.Texts(roster.Status)) {
-		switch folded := cell.Fold(text.Value); {
-		case neverListed.MatchString(folded) && !isCategory(text.Value):
-			return nil, Problems{{Line: row.Line, Field: text.Column, Code: errNeverListed.Code, Detail: errNeverListed.Detail}}
-		case noLongerWanted.MatchString(folded):
-			return nil, Problems{{Line: row.Line, Field: text.Column, Code: errOver.Code, Detail: errOver.Detail}}
-		}
-	}
 	v.texts = func(field roster.Field) []roster.Text {
-		if unused[field] {
-			return nil
-		}
-		return row.Texts(field)
+		return slices.DeleteFunc(row.Texts(field), func(text roster.Text) bool {
+			// The review decides on a role or status that is no term. The entry then gets the default, if there is one.
+			if field == roster.Status && !isTerm(cell.Statuses, text.Value) ||
+				field == roster.Category && !isTerm(cell.Categories, text.Value) && opt.Set["category"] != "" {
+				unread = append(unread, text)
+				return true
+			}
+			return unused[field]
+		})
 	}
 	r := v.readRecord(row)
-	if len(v.found) > 0 {
+	s := l.StepAt(row.Line)
+	s.Sheet, s.Cells, s.Person, s.hasOwnCase = row.Sheet, row.Cells, &r.Entry, r.Entry.CaseReference != ""
+	if err := review.review(s, row); err != nil {
+		return nil, err
+	}
+	if len(row.Problems) > 0 && row.Problems[0].Column == "" {
+		return nil, fromTable(row.Problems...)
+	} else if len(v.found) > 0 {
 		return nil, v.found
 	}
 	for _, text := range row.Texts(roster.Photo) {
@@ -103,16 +93,17 @@ func (l *List) readEntryRow(row *roster.Row, unused map[roster.Field]bool) (*Rec
 			r.Photos = append(r.Photos, cell.Split(text.Value)...)
 		}
 	}
+	s.keptTexts, s.columns = l.listKeptTexts(row, unread), row.Columns()
 	l.Warnings = append(l.Warnings, fromTable(row.Warnings...)...)
 	return r, nil
 }
 
-var saysWhetherPhoto = regexp.MustCompile(`^(oui|non|yes|no|sim|nao|ci.jointe?|voir .*|disponible|pas de photo|sans photo|no photo)$`)
-
-func isCategory(text string) bool {
-	_, err := cell.Categories.Read(text)
+func isTerm[T ~string](terms cell.Terms[T], text string) bool {
+	_, err := terms.Read(text)
 	return err == nil
 }
+
+var saysWhetherPhoto = regexp.MustCompile(`^(oui|non|yes|no|sim|nao|ci.jointe?|voir .*|disponible|pas de photo|sans photo|no photo)$`)
 
 // readReportRows makes a report of each row of the table, or sets the Question.
 func (l *List) readReportRows(opt *Options) iter.Seq2[*Report, error] {

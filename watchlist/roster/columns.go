@@ -46,6 +46,9 @@ func (c *Column) Name() string {
 	return strings.Join(strings.Fields(c.Header), " ")
 }
 
+// IsLeftOut reports whether Options.Columns has said that the column is not to be used.
+func (c *Column) IsLeftOut() bool { return c.Field == Unused && c.assigned }
+
 // columns are those of one table, from left to right.
 type columns []Column
 

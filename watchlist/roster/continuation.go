@@ -105,6 +105,7 @@ func (r *record) join(row sheet.Row) {
 			r.Cells[i] = strings.TrimSpace(r.Cells[i] + "\n" + text)
 		}
 	}
+	r.Notes = slices.Concat(r.Notes, row.Notes)
 	r.Pictures, r.Struck, r.lastLine = slices.Concat(r.Pictures, row.Pictures), slices.Concat(r.Struck, row.Struck), row.Line
 }
 

@@ -63,7 +63,7 @@ func turnForm(s *sheet.Sheet, opt *Options) *table {
 			if person.Line == 0 {
 				person.Line = row.Line
 			}
-			if len(row.Struck) > 0 {
+			if person.Notes = append(person.Notes, row.Notes...); len(row.Struck) > 0 {
 				person.Struck = append(person.Struck, len(headers))
 			}
 			headers, person.Cells = append(headers, cells[0]), append(person.Cells, cells[1])

@@ -144,7 +144,7 @@ func (list *List) chooseTables(book *sheet.Book, opt *Options) (chosen []*table,
 	named := slices.DeleteFunc(append([]string{opt.Sheet}, opt.Sheets...), func(name string) bool { return name == "" })
 	for i := range book.Sheets {
 		s := &book.Sheets[i]
-		tables := findTables(s, opt)
+		tables := findTablesWithNotes(*s, opt)
 		if len(tables) > 0 && s.Name != "" {
 			list.Sheets = append(list.Sheets, s.Name)
 		}

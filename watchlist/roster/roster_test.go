@@ -69,7 +69,7 @@ func expect(t *testing.T, list *List, want ...string) {
 
 const office = `MINISTÈRE DE L'INTÉRIEUR;;;;;;;;
 
-N°;NOM;PRÉNOM(S);Né(e) le;Lieu de naissance;Sexe;Nationalité;N° CNI;Téléphone
+N°;NOM;PRÉNOM(S);Né(e) le;Lieu de naissance;Sexe;Nationalité;N° CNI;Pointure
 1;KANTÉ;Fodé dit Foday;03/04/1984;Kédougou;H;Guinéenne;CNI 1751198400001;770000000
 2;SÈNE;Aïssata;vers 1990;Thiès;Féminin;SN;Néant;
 3;;;;;;;;
@@ -127,7 +127,7 @@ func TestHeaders(t *testing.T) {
 		DocumentIssuer: "Issuing State of identity or travel document¦État de délivrance¦Pays émetteur¦Country of issue¦Passport country",
 		DocumentExpiry: "Expiry date of identity or travel document¦Date d'expiration¦Passport expiry¦Validade",
 		CaseReference:  "N° DOSSIER¦Case No¦Processo",
-		Unused: "Date de délivrance¦Passport issue date¦Lieu de délivrance¦Port of embarkation¦Téléphone¦Nom du navire¦Profession¦ID¦" +
+		Unused: "Date de délivrance¦Passport issue date¦Lieu de délivrance¦Port of embarkation¦Profession¦ID¦" +
 			"Ethnie¦" +
 			"Pays de naissance¦Transit passenger or not¦N° siège¦Pays¦Nom de l'agent¦Date¦Âge¦Délivré le¦Code pays",
 	} {

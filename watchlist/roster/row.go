@@ -58,6 +58,9 @@ type Heading struct {
 	Text string
 }
 
+// Columns returns the columns of Cells. All rows of a table share the slice, so the caller must not change it.
+func (r *Row) Columns() []Column { return r.table.columns }
+
 // Headers returns the headers above Cells.
 func (r *Row) Headers() []string {
 	headers := make([]string, len(r.table.columns))
@@ -173,6 +176,9 @@ func (t *table) readRow(raw sheet.Row) Row {
 	}
 	r.readNames()
 	r.readDetails()
+	for _, note := range raw.Notes {
+		r.Remarks = append(r.Remarks, Text{Value: note})
+	}
 	if len(r.Names)+len(r.Documents)+len(r.Problems) == 0 && (t.opt.Kind != Entries || len(r.Pictures)+len(r.Texts(Photo)) == 0) {
 		r.addProblem("", errNobody)
 	}

@@ -46,6 +46,23 @@ type table struct {
 	sharedPictures int
 }
 
+// findTablesWithNotes is findTables for a sheet with comments and text boxes. One that is on no full row may be a title or a legend,
+// so all tables get it as a footer.
+func findTablesWithNotes(s sheet.Sheet, opt *Options) []*table {
+	var notes []string
+	s.Rows = slices.DeleteFunc(slices.Clone(s.Rows), func(row sheet.Row) bool {
+		if len(row.Notes) > 0 && countFilled(row.Cells) < 2 {
+			notes = append(notes, row.Notes...)
+		}
+		return len(row.Notes) > 0 && countFilled(row.Cells)+len(row.Pictures) == 0
+	})
+	tables := findTables(&s, opt)
+	for _, t := range tables {
+		t.footers = append(t.footers, notes...)
+	}
+	return tables
+}
+
 // findTables finds the headers of a sheet, and further tables below the first, such as the crew below the passengers.
 func findTables(s *sheet.Sheet, opt *Options) []*table {
 	if opt.Kind != Documents && isForm(s, opt.Kind) {

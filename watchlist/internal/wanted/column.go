@@ -1,0 +1,70 @@
+package wanted
+
+import (
+	"regexp"
+	"strings"
+
+	"vigie/watchlist/cell"
+)
+
+// Column is what the header of a column that fits no field says about its cells.
+type Column int
+
+// The kinds of column.
+const (
+	// Other is any column that is none of the following.
+	Other Column = iota
+	// Remarks holds free text.
+	Remarks
+	// Labels holds a role or a status.
+	Labels
+	// Endings is filled for those whose search is over, as "Date de mainlevée" is.
+	Endings
+	// Searches says yes for those who are wanted.
+	Searches
+	// Victims marks, counts or names victims, migrants, witnesses or children.
+	Victims
+	// Sensitive holds ethnicity, religion, politics or health, for which an entry has no place.
+	Sensitive
+)
+
+var (
+	sensitiveHeader = regexp.MustCompile(`\b(ethni\w*|etni\w*|tribe|tribu|tribo|race|raca|raza|caste|religi\w*|confession|confrerie|` +
+		`parti|politi\w*|sante|health|saude|salud|maladie|medical\w*)\b|قبيلة|ديانة`)
+	remarksHeader = regexp.MustCompile(`^(obs|remar|comm?ent|not[ae]|mention|antecedent|casier)|ملاحظ`)
+	labelsHeader  = regexp.MustCompile(`^(type|tipo|suites?|sort)$|\b(statut|status|estatuto|situa[tc]\w+|role|rol|papel|qualite|` +
+		`qualidade|calidad|condicion|capacity|implication|involvement|position|profil|decision|outcome|result\w*|disposal|disposition|` +
+		`categor\w+|classification|suites? (donnee|judiciaire|reservee)s?|(type|tipo) \w+ pe[rs]so\w+|(etat|estado) d\w+)\b|صفة|وضعية|حالة`)
+	privateLife = regexp.MustCompile(`matrimonia|marital|famil|civil|profession|geograph|connue|known|اجتماعية`)
+)
+
+// ReadHeader tells the kind of a column.
+func ReadHeader(header string) Column {
+	classes, words := loadPhrases().classify(header), strings.Join(cell.Words(header), " ")
+	switch first := findFirst(classes); {
+	case sensitiveHeader.MatchString(words):
+		return Sensitive
+	case remarksHeader.MatchString(words):
+		return Remarks
+	case labelsHeader.MatchString(words) && !privateLife.MatchString(words):
+		return Labels
+	case hasAny(classes, protected, protectedGroup, mayBeProtected):
+		return Victims
+	case hasAny(classes, over, mayBeOver):
+		return Endings
+	case first == sought || first == inForce || first == offender:
+		return Searches
+	}
+	return Other
+}
+
+// ReadTick reads a cell that says yes or no. ok is false for any other.
+func ReadTick(text string) (yes, ok bool) {
+	switch cell.Fold(text) {
+	case "x", "o", "y", "s", "oui", "yes", "sim", "si", "vrai", "true", "✓", "✔", "☑", "☒", "نعم":
+		return true, true
+	case "n", "0", "non", "no", "nao", "faux", "false", "☐", "لا":
+		return false, true
+	}
+	return false, false
+}

@@ -1,0 +1,258 @@
+package listfile
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"vigie/watchlist"
+	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/wanted"
+	"vigie/watchlist/roster"
+	"vigie/watchlist/sheet"
+)
+
+var (
+	errNeverListed = &cell.Error{Code: "never_listed", Detail: "migrants, victims and witnesses are never listed: delete the row"}
+	errOver        = &cell.Error{Code: "no_longer_wanted", Detail: "by its status the person is no longer wanted: delete the row, " +
+		"or write active"}
+)
+
+// holdDetails explains the questions about a table's own words.
+var holdDetails = map[string]string{
+	"heading":     "the title, subtitle or sheet's name above the row is not known to mean that its persons are wanted",
+	"label":       "this role or status is not known to mean that the person is wanted",
+	"label_empty": "the row has no role or status, while others in this column are not wanted",
+	"remark":      "this speaks of an arrest, a death, a lifted measure, a victim or a child",
+	"marked":      "by this column the person may not be wanted",
+}
+
+// documentEnd matches the folded words that, beside a document's number, are about the document and not about the search.
+var documentEnd = regexp.MustCompile(`\b(expir|an+ul|cancel|caduc|retir|revo|withdrawn|missing|found|retrouv)\w*`)
+
+// reviewer decides by a table's own words whether each of its persons is wanted.
+type reviewer struct {
+	list *List
+	// kinds has, by name, the columns that fit no field, and those of roles and statuses.
+	kinds map[string]wanted.Column
+	// mixed has the columns in which a blank cell is doubtful, because others say who is wanted and who is not.
+	mixed map[string]bool
+	// ofDocuments has the columns of document numbers.
+	ofDocuments map[string]bool
+	// The readers remember their results, since most rows repeat the same words.
+	readLabel, readTitle, readRemark, readCaseText func(string) wanted.Meaning
+}
+
+func memoize(read func(string) wanted.Meaning) func(string) wanted.Meaning {
+	known := map[string]wanted.Meaning{}
+	return func(text string) wanted.Meaning {
+		meaning, ok := known[text]
+		if !ok {
+			if meaning = read(text); len(known) < 10_000 {
+				known[text] = meaning
+			}
+		}
+		return meaning
+	}
+}
+
+// readLabel is wanted.ReadLabel, which also knows the watchlist's own terms.
+func readLabel(text string) wanted.Meaning {
+	if _, err := cell.Statuses.Read(text); err == nil {
+		return wanted.Sought
+	}
+	meaning := wanted.ReadLabel(text)
+	if _, err := cell.Categories.Read(text); err == nil && meaning != wanted.Protected && !strings.Contains(text, "?") {
+		return wanted.Offender
+	}
+	return meaning
+}
+
+func newReviewer(l *List) *reviewer {
+	v := &reviewer{
+		list: l, kinds: map[string]wanted.Column{}, mixed: map[string]bool{}, ofDocuments: map[string]bool{},
+		readLabel: memoize(readLabel),
+		readTitle: memoize(wanted.ReadTitle), readRemark: memoize(wanted.ReadRemark), readCaseText: memoize(wanted.ReadCaseText),
+	}
+	for _, c := range l.Columns {
+		v.ofDocuments[c.Name()] = clearedBy[c.Field] == "documents"
+		if c.Field == roster.Category || c.Field == roster.Status {
+			v.kinds[c.Name()] = wanted.Labels
+		} else if c.Field == roster.Unused && !isReasonColumn(c.Header) {
+			v.kinds[c.Name()] = wanted.ReadHeader(c.Header)
+		}
+	}
+	for i := range l.rows {
+		for _, text := range v.listCells(&l.rows[i]) {
+			kind := v.kinds[text.Column]
+			isTicked, _ := wanted.ReadTick(text.Value)
+			if kind == wanted.Searches && isTicked {
+				v.mixed[text.Column] = true
+			} else if (kind == wanted.Labels || kind == wanted.Other) && v.readLabel(text.Value) == wanted.Protected {
+				// A column that calls somebody a victim holds roles, whatever its header says.
+				v.kinds[text.Column], v.mixed[text.Column] = wanted.Labels, true
+			}
+		}
+	}
+	return v
+}
+
+// listCells returns a row's cells in the columns of kinds, as the file has them. Leaving a column out does not unsay it.
+func (v *reviewer) listCells(row *roster.Row) (texts []roster.Text) {
+	if len(v.kinds) == 0 {
+		return nil
+	}
+	for i, c := range row.Columns() {
+		if _, ok := v.kinds[c.Name()]; ok && i < len(row.Cells) {
+			texts = append(texts, roster.Text{Column: c.Name(), Value: row.Cells[i]})
+		}
+	}
+	return texts
+}
+
+func (v *reviewer) ask(s *Step, code string, text roster.Text, meaning wanted.Meaning) {
+	if meaning >= wanted.Unknown {
+		v.list.ask(s, Hold{Code: code, Column: text.Column, Text: text.Value, Detail: holdDetails[code]}, meaning == wanted.Over)
+	}
+}
+
+// review asks what must be asked about a row. It returns the problem of a person who is not listed whatever the answers are.
+func (v *reviewer) review(s *Step, row *roster.Row) error {
+	refuse := func(column string, err *cell.Error) error {
+		s.Outcome, s.Holds, s.isClosed = Rejected, nil, true
+		return Problems{{Line: s.Line, Field: column, Code: err.Code, Detail: err.Detail}}
+	}
+	own := wanted.Neutral
+	for _, text := range v.listCells(row) {
+		switch meaning := v.reviewCell(s, row, text); meaning {
+		case wanted.Protected:
+			return refuse(text.Column, errNeverListed)
+		case wanted.Over:
+			return refuse(text.Column, errOver)
+		case wanted.Offender, wanted.Sought:
+			own = max(own, meaning)
+		}
+	}
+	for _, text := range row.Remarks {
+		if v.readLabel(text.Value) == wanted.Protected {
+			return refuse(text.Column, errNeverListed)
+		}
+	}
+	if !v.reviewHeadings(s, row, own) {
+		return refuse("", errNeverListed)
+	}
+	for _, text := range slices.Concat(row.Remarks, row.Texts(roster.Facts), row.Texts(roster.Assessments), row.Texts(roster.Caveats)) {
+		said := text.Value
+		if v.ofDocuments[text.Column] {
+			said = documentEnd.ReplaceAllString(cell.Fold(said), "")
+		}
+		v.ask(s, "remark", text, v.readRemark(said))
+	}
+	for _, field := range []roster.Field{roster.Action, roster.Offence, roster.LegalBasis, roster.CaseReference, roster.Alias} {
+		for _, text := range row.Texts(field) {
+			v.ask(s, "remark", text, v.readCaseText(text.Value))
+		}
+	}
+	for _, doubt := range row.Doubts {
+		v.list.askOfPerson(s, doubt.Code, doubt.Detail, false)
+	}
+	return nil
+}
+
+// reviewCell asks about a cell of listCells. It returns what the cell says if it is a role or status, and else Neutral.
+func (v *reviewer) reviewCell(s *Step, row *roster.Row, text roster.Text) wanted.Meaning {
+	kind, isEmpty := v.kinds[text.Column], cell.Empty(text.Value)
+	yes, isTick := wanted.ReadTick(text.Value)
+	marked := roster.Text{Column: text.Column, Value: strings.TrimSpace(text.Column + " : " + text.Value)}
+	switch {
+	case kind == wanted.Labels && isEmpty && v.mixed[text.Column]:
+		v.ask(s, "label_empty", marked, wanted.Unknown)
+	case kind == wanted.Labels && !isEmpty:
+		meaning := v.readLabel(text.Value)
+		// Options.Values answers a question too, but it makes no victim a suspect.
+		for _, replaced := range slices.Concat(row.Texts(roster.Category), row.Texts(roster.Status)) {
+			if replaced.Column == text.Column && meaning != wanted.Protected {
+				meaning = v.readLabel(replaced.Value)
+			}
+		}
+		v.ask(s, "label", text, meaning)
+		return meaning
+	case kind == wanted.Endings && (yes || !isTick && !isEmpty && v.readLabel(text.Value) != wanted.Sought):
+		v.ask(s, "marked", roster.Text{Column: text.Column, Value: text.Column}, wanted.Doubtful)
+	case kind == wanted.Victims && yes, kind == wanted.Searches && !yes && (isTick || isEmpty && v.mixed[text.Column]):
+		v.ask(s, "marked", marked, wanted.Doubtful)
+	case kind != wanted.Victims && !isEmpty:
+		v.ask(s, "remark", text, v.readRemark(text.Value))
+	}
+	return wanted.Neutral
+}
+
+// reviewHeadings asks about the texts around a row, whose role or status says own. It returns false if they call the person a
+// victim or migrant and nothing says otherwise.
+func (v *reviewer) reviewHeadings(s *Step, row *roster.Row, own wanted.Meaning) bool {
+	isVouched, isVouchedNearby := own != wanted.Neutral, own != wanted.Neutral
+	for _, h := range row.Headings {
+		if meaning := v.readTitle(h.Text); h.Kind != "footer" && (meaning == wanted.Offender || meaning == wanted.Sought) {
+			isVouched, isVouchedNearby = true, isVouchedNearby || h.Kind == "subtitle" || h.Kind == "header"
+		}
+	}
+	for _, h := range row.Headings {
+		meaning := v.readTitle(h.Text)
+		// A letterhead can't be known word by word. A text that divides the persons into groups must be.
+		isLetterhead := h.Kind == "title" || h.Kind == "sheet" && len(v.list.Sheets) < 2
+		switch {
+		case h.Kind == "footer":
+			meaning = min(v.readRemark(h.Text), wanted.Doubtful)
+		case meaning == wanted.Protected && !isVouchedNearby:
+			return false
+		case meaning == wanted.Unknown && (isLetterhead && isVouched || own == wanted.Sought):
+			continue
+		case meaning == wanted.Over && (own == wanted.Sought || isLetterhead && isVouched):
+			meaning = wanted.Doubtful
+		}
+		v.ask(s, "heading", roster.Text{Value: h.Text}, meaning)
+	}
+	return true
+}
+
+// reviewExportedRow asks about what an office has added to a row of an export, and keeps its remarks.
+func (l *List) reviewExportedRow(s *Step) {
+	table := l.exported
+	at, found := slices.BinarySearchFunc(table.Body, s.Line, func(row sheet.Row, line int) int { return row.Line - line })
+	if !found {
+		return
+	}
+	row := table.Body[at]
+	if s.Cells = row.Cells; len(row.Struck) > 0 {
+		l.askOfPerson(s, "struck_through", "text is struck through: delete it, or remove the line through it", false)
+	}
+	remarks := slices.Clone(row.Notes)
+	for i, header := range table.Headers[:min(len(table.Headers), len(row.Cells))] {
+		if table.Fields[i] == "" && !cell.Empty(row.Cells[i]) && !isReasonColumn(header) {
+			remarks = append(remarks, strings.TrimPrefix(header+" : "+row.Cells[i], " : "))
+		}
+	}
+	for _, text := range remarks {
+		if wanted.ReadRemark(text) != wanted.Neutral {
+			l.ask(s, Hold{Code: "remark", Text: text, Detail: holdDetails["remark"]}, false)
+		}
+		header, _, _ := strings.Cut(text, " : ")
+		if kind := wanted.ReadHeader(header); kind != wanted.Sensitive && kind != wanted.Victims {
+			s.keptTexts = append(s.keptTexts, strings.Join(strings.Fields(text), " "))
+		}
+	}
+}
+
+// adultAge is the age of majority in the UN's protocol on trafficking in persons.
+const adultAge = 18
+
+// reviewAge holds a person who may be a child: on a smuggler's list, most children are passengers.
+func (l *List) reviewAge(s *Step, today time.Time) {
+	limit := today.AddDate(-adultAge, 0, 1)
+	if slices.ContainsFunc(s.Person.Births, func(b watchlist.Birth) bool {
+		return !b.From.IsZero() && !b.From.Passed(limit) || !b.To.IsZero() && !b.To.Passed(limit)
+	}) {
+		l.askOfPerson(s, "child", "by the date of birth the person may be under 18", false)
+	}
+}
