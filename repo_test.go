@@ -39,9 +39,10 @@ var arrows = map[string][]string{
 var apiArrows = map[string][]string{
 	"backend":  {},
 	"wire":     {},
+	"edition":  {},
 	"request":  {"backend", "wire"},
 	"access":   {"backend", "wire", "request"},
-	"accounts": apiShared, "search": apiShared, "list": apiShared, "hits": apiShared,
+	"accounts": apiShared, "search": apiShared, "list": append([]string{"edition"}, apiShared...), "hits": apiShared,
 	"policy": apiShared, "partners": apiShared, "oversight": apiShared, "nodes": apiShared,
 }
 
@@ -86,7 +87,7 @@ var pureImports = map[string][]string{
 	"watchlist/names":   {"golang.org/x/text/", "github.com/mozillazg/go-unidecode"},
 	"watchlist/command": {"github.com/fxamacker/cbor/"},
 	"watchlist/sharing": {"github.com/fxamacker/cbor/"},
-	"watchlist/sheet":   {"golang.org/x/text/", "github.com/xuri/excelize/"},
+	"watchlist/sheet":   {"golang.org/x/text/", "github.com/xuri/excelize/", "github.com/richardlehane/mscfb", "golang.org/x/net/html"},
 	"watchlist/cell":    {"golang.org/x/text/"},
 	"watchlist/foreign": {},
 	"watchlist/roster":  {},

@@ -39,7 +39,7 @@ var matrix = map[string][]watchlist.Role{
 	"eraseRecords": {admin}, "listErasures": {admin, watchlist.RoleAuditor},
 	"addFace": {admin}, "removeFace": {admin}, "importEntries": {admin}, "undoImport": {admin},
 	"exportList": {admin},
-	"readList":   {admin}, "changeEntries": {admin}, "readValues": everyone,
+	"readList":   {admin}, "changeEntries": {admin}, "readValues": everyone, "recognisePersons": {admin},
 	"listReports": {watchlist.RoleSupervisor, admin}, "getReport": {watchlist.RoleSupervisor, admin},
 	"createReport": {admin}, "replaceReport": {admin}, "withdrawReport": {admin}, "importReports": {admin}, "undoReports": {admin},
 	"countAlerts":       {watchlist.RoleSupervisor, admin},

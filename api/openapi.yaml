@@ -2706,14 +2706,14 @@ paths:
       summary: Read an office's list without writing it
       description: |
         Reads a list of wanted persons or of reported documents as `vigie import file` and
-        `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+        `vigie document import` do. The content tells the format: xlsx, xls, ods, docx, CSV or text in any
         usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
         ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
         `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 
         Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
         `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
-        lines: answer it and send the file again.
+        lines: answer it and send the file again. `holds` are questions that keep only some lines back.
       x-permission: imports.write
       x-audit: read
       x-max-body: 50331648
@@ -2781,6 +2781,46 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/ValueReadings'}
               example: {values: [{birth: {date: '1978', to: '1982'}}, {countries: [SEN]}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/imports/recognise:
+    post:
+      operationId: recognisePersons
+      tags: [imports]
+      summary: Find the entries of a list's persons
+      description: |
+        For a client that reads a list itself; `/v1/imports/read` does the same for an uploaded one. It compares all persons
+        of a file with the caller's own entries, by document, case reference, name and birth. Nothing is written or kept.
+      x-permission: imports.write
+      x-audit: read
+      x-max-body: 50331648
+      x-max-values: 2400000
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RecognitionRequest'}
+            example: {source: mbour, persons: [{line: 2, name: Mamadou DIALLO, birth: '1984-03-12'}]}
+      responses:
+        '200':
+          description: Who is on the list already, and who has left it.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Recognition'}
+              example:
+                matches: [{line: 2, entry: SEN-0192f0c1-3333-7abc-8def-0123456789ab, revision: 1, relation: edition}]
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -9078,6 +9118,13 @@ components:
           maxItems: 200
           items: {type: string, maxLength: 200}
         all: {type: boolean, description: 'Takes every person of such a list.'}
+        all_sheets: {type: boolean, description: 'Reads every sheet that holds a list and is not hidden.'}
+        source: {type: string, maxLength: 200, description: 'The name of the office''s list of which the file is an edition.'}
+        wanted:
+          description: Answers `holds` by their ids. True lists the persons, and false leaves them out.
+          type: object
+          maxProperties: 10000
+          additionalProperties: {type: boolean}
         photo_files:
           description: The paths of the photo files that the caller has. Each line's `photo_files` are among them.
           type: array
@@ -9116,13 +9163,14 @@ components:
         column: {type: integer, description: 'From 1.'}
         header: {type: string}
         field: {type: string, description: 'One of `fields`, or `row_counter`.'}
+        kept: {type: boolean, description: 'The field is `unused`, and the cells are kept among the facts.'}
         date_order: {type: string, description: '`day_first`, `month_first` or `year_first`, where it matters and is settled.'}
         date_order_by: {type: string, description: 'What settled it: `option`, `values`, `header`, `other_columns`, `language`; or `open`.'}
 
     ListLine:
       description: |
         A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`. Send
-        `source` on with it, and `id` and `revision`, which it may have when it updates an entry.
+        `source` on with it, and `id`, `revision` and `update`, which it may have when it updates an entry.
       type: object
       additionalProperties: false
       required: [line]
@@ -9133,6 +9181,7 @@ components:
         source: {$ref: '#/components/schemas/EntrySource'}
         entry: {$ref: '#/components/schemas/EntryInput'}
         report: {$ref: '#/components/schemas/ReportInput'}
+        update: {$ref: '#/components/schemas/LineUpdate'}
         photo_files: {type: array, description: 'For the caller to add to `faces`.', items: {type: string}}
 
     ListReading:
@@ -9158,6 +9207,10 @@ components:
           description: Entries whose persons that list no longer has. Nothing withdraws them by itself.
           type: array
           items: {$ref: '#/components/schemas/GoneEntry'}
+        plan: {type: array, description: 'Each person as read, beside the source row.', items: {$ref: '#/components/schemas/PlanStep'}}
+        holds: {type: array, description: 'Their lines have the problem `held`.', items: {$ref: '#/components/schemas/ListHold'}}
+        sources: {type: array, description: 'The names of the caller''s lists that have editions.', items: {type: string}}
+        stale: {type: boolean, description: 'The node is cut off, so the plan may be out of date.'}
         rejected_rows: {type: string, format: byte, description: 'A workbook (xlsx) of the `rejected` rows of a table, with their reasons.'}
 
     TypedValues:
@@ -9214,6 +9267,7 @@ components:
           type: integer
           format: int64
           minimum: 0
+        update: {$ref: '#/components/schemas/LineUpdate'}
         entry: {$ref: '#/components/schemas/EntryInput'}
         source: {$ref: '#/components/schemas/EntrySource'}
     EntrySource:
@@ -9226,7 +9280,7 @@ components:
       additionalProperties: false
       required: [format, id]
       properties:
-        format: {type: string, enum: [un, ftm, nist]}
+        format: {type: string, enum: [un, ftm, nist, office], description: 'With `office`, `id` is the name of an office''s own list.'}
         list: {type: string, maxLength: 200, description: 'The sanctions regime or dataset.'}
         id: {type: string, minLength: 1, maxLength: 200}
     SetChange:
@@ -9278,12 +9332,93 @@ components:
       properties:
         releasable_to: {type: array, items: {$ref: '#/components/schemas/Country'}}
         review_by: {type: string, format: date-time}
+    PlanStep:
+      type: object
+      additionalProperties: false
+      required: [line, row, outcome]
+      properties:
+        line: {type: integer, description: 'The row, plus a multiple of 10,000,000 in further sheets and in blocks side by side.'}
+        row: {type: integer}
+        sheet: {type: string, description: 'Where several were read.'}
+        cells: {type: array, items: {type: string}}
+        outcome:
+          description: '`add`, `update`, `unchanged`, `held`, `rejected` or `left_out`. The dry run has the last word on the first two.'
+          type: string
+        names: {type: array, items: {$ref: '#/components/schemas/Name'}}
+        births: {type: array, items: {$ref: '#/components/schemas/Birth'}}
+        sex: {$ref: '#/components/schemas/Sex'}
+        nationalities: {type: array, items: {$ref: '#/components/schemas/Country'}}
+        documents: {type: array, items: {$ref: '#/components/schemas/Document'}}
+        parents: {$ref: '#/components/schemas/Parents'}
+    ListHold:
+      description: A doubt whether the persons of some lines are wanted.
+      type: object
+      additionalProperties: false
+      required: [id, code, detail, lines]
+      properties:
+        id: {type: string}
+        code: {type: string}
+        column: {type: string}
+        text: {type: string, description: 'The words of the file that raise it.'}
+        detail: {type: string}
+        lines: {type: array, items: {type: integer}}
+    LineUpdate:
+      description: Makes a line change only some fields of the entry with its `id`. Photos are added only to an entry without any.
+      type: object
+      additionalProperties: false
+      x-go-type-skip-optional-pointer: false
+      properties:
+        fields: {type: array, maxItems: 32, description: 'Of `EntryInput`.', items: {type: string, maxLength: 32}}
+        revision: {type: integer, format: int64, minimum: 0, description: 'A change is refused if the entry has another by now.'}
+        compare_only: {type: boolean, description: 'A line that differs is rejected with `already_listed`.'}
+        add_documents: {type: boolean, description: 'Keeps the stored documents beside those of the line.'}
+    ListedPerson:
+      type: object
+      additionalProperties: false
+      required: [line]
+      properties:
+        line: {type: integer, minimum: 1}
+        name: {type: string, maxLength: 200}
+        birth: {type: string, maxLength: 10}
+        father: {type: string, maxLength: 200}
+        mother: {type: string, maxLength: 200}
+        documents: {type: array, maxItems: 20, items: {type: string, maxLength: 200}}
+        case_reference: {type: string, maxLength: 200}
+        own_case: {type: boolean, description: 'The file gives the reference; it is no default for all lines.'}
+        state: {type: string, pattern: '^(closed|held|rejected)$', description: 'For a line that is not to be written.'}
+    RecognitionRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        source: {type: string, maxLength: 200, description: 'The name of the office''s list of which the file is an edition.'}
+        excerpt: {type: boolean, description: 'The file holds only part of the list, so nobody is gone by being absent.'}
+        persons: {type: array, maxItems: 200000, items: {$ref: '#/components/schemas/ListedPerson'}}
+    ListMatch:
+      type: object
+      additionalProperties: false
+      required: [line, entry, revision, relation]
+      properties:
+        line: {type: integer}
+        entry: {$ref: '#/components/schemas/EntryId'}
+        revision: {type: integer, format: int64}
+        relation: {type: string, description: '`edition` where the line may update the entry, else `listed`, `other_case` or `withdrawn`.'}
+    Recognition:
+      type: object
+      additionalProperties: false
+      properties:
+        matches: {type: array, items: {$ref: '#/components/schemas/ListMatch'}}
+        gone: {type: array, items: {$ref: '#/components/schemas/GoneEntry'}}
+        sources: {type: array, description: 'The names of the caller''s lists that have editions.', items: {type: string}}
+        stale: {type: boolean, description: 'The node is cut off, so the answer may be out of date.'}
     GoneEntry:
       type: object
       additionalProperties: false
       required: [entry_id, source]
       properties:
         entry_id: {$ref: '#/components/schemas/EntryId'}
+        name: {type: string}
+        birth: {type: string}
+        reason: {type: string, description: '`absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person''s.'}
         source: {$ref: '#/components/schemas/EntrySource'}
     ImportReport:
       type: object
@@ -9309,6 +9444,7 @@ components:
         revision: {type: integer, format: int64}
         code: {type: string, description: 'Why it was rejected.'}
         errors: {type: array, items: {$ref: '#/components/schemas/FieldProblem'}}
+        changes: {type: array, description: 'How the line differs from its entry.', items: {$ref: '#/components/schemas/FieldChange'}}
         warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
     UndoReport:
       type: object

@@ -662,9 +662,10 @@ func (e EntryNowEnded) Valid() bool {
 
 // Defines values for EntrySourceFormat.
 const (
-	EntrySourceFormatFtm  EntrySourceFormat = "ftm"
-	EntrySourceFormatNist EntrySourceFormat = "nist"
-	EntrySourceFormatUn   EntrySourceFormat = "un"
+	EntrySourceFormatFtm    EntrySourceFormat = "ftm"
+	EntrySourceFormatNist   EntrySourceFormat = "nist"
+	EntrySourceFormatOffice EntrySourceFormat = "office"
+	EntrySourceFormatUn     EntrySourceFormat = "un"
 )
 
 // Valid indicates whether the value is a known member of the EntrySourceFormat enum.
@@ -673,6 +674,8 @@ func (e EntrySourceFormat) Valid() bool {
 	case EntrySourceFormatFtm:
 		return true
 	case EntrySourceFormatNist:
+		return true
+	case EntrySourceFormatOffice:
 		return true
 	case EntrySourceFormatUn:
 		return true
@@ -3905,6 +3908,7 @@ type EntrySearch struct {
 // facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 // only to an entry without any.
 type EntrySource struct {
+	// Format With `office`, `id` is the name of an office's own list.
 	Format EntrySourceFormat `json:"format"`
 	Id     string            `json:"id"`
 
@@ -3912,7 +3916,7 @@ type EntrySource struct {
 	List string `json:"list,omitempty,omitzero"`
 }
 
-// EntrySourceFormat defines model for EntrySource.Format.
+// EntrySourceFormat With `office`, `id` is the name of an office's own list.
 type EntrySourceFormat string
 
 // EntryStatus defines model for EntryStatus.
@@ -4562,7 +4566,12 @@ type GalleryFiles struct {
 
 // GoneEntry defines model for GoneEntry.
 type GoneEntry struct {
+	Birth   string  `json:"birth,omitempty,omitzero"`
 	EntryId EntryId `json:"entry_id"`
+	Name    string  `json:"name,omitempty,omitzero"`
+
+	// Reason `absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person's.
+	Reason string `json:"reason,omitempty,omitzero"`
 
 	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
@@ -4759,6 +4768,9 @@ type ImportLine struct {
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 	// only to an entry without any.
 	Source EntrySource `json:"source,omitempty,omitzero"`
+
+	// Update Makes a line change only some fields of the entry with its `id`. Photos are added only to an entry without any.
+	Update *LineUpdate `json:"update,omitempty"`
 }
 
 // ImportReport defines model for ImportReport.
@@ -4783,6 +4795,9 @@ type ImportRequest struct {
 
 // ImportResult defines model for ImportResult.
 type ImportResult struct {
+	// Changes How the line differs from its entry.
+	Changes []FieldChange `json:"changes,omitempty,omitzero"`
+
 	// Code Why it was rejected.
 	Code     string              `json:"code,omitempty,omitzero"`
 	Errors   []FieldProblem      `json:"errors,omitempty,omitzero"`
@@ -4964,6 +4979,21 @@ type LimitedView struct {
 	Groups string `json:"groups"`
 }
 
+// LineUpdate Makes a line change only some fields of the entry with its `id`. Photos are added only to an entry without any.
+type LineUpdate struct {
+	// AddDocuments Keeps the stored documents beside those of the line.
+	AddDocuments bool `json:"add_documents,omitempty,omitzero"`
+
+	// CompareOnly A line that differs is rejected with `already_listed`.
+	CompareOnly bool `json:"compare_only,omitempty,omitzero"`
+
+	// Fields Of `EntryInput`.
+	Fields []string `json:"fields,omitempty,omitzero"`
+
+	// Revision A change is refused if the entry has another by now.
+	Revision int64 `json:"revision,omitempty,omitzero"`
+}
+
 // LinkedObject A boat, vehicle or phone. It is never evidence of who somebody is.
 type LinkedObject struct {
 	Kind ObjectKind `json:"kind"`
@@ -4996,6 +5026,9 @@ type ListColumn struct {
 	// Field One of `fields`, or `row_counter`.
 	Field  string `json:"field"`
 	Header string `json:"header"`
+
+	// Kept The field is `unused`, and the cells are kept among the facts.
+	Kept bool `json:"kept,omitempty,omitzero"`
 }
 
 // ListExport What to export. The filters are those of `GET /v1/entries`.
@@ -5025,8 +5058,20 @@ type ListExportFormat string
 // ListExportSource defines model for ListExport.Source.
 type ListExportSource string
 
+// ListHold A doubt whether the persons of some lines are wanted.
+type ListHold struct {
+	Code   string `json:"code"`
+	Column string `json:"column,omitempty,omitzero"`
+	Detail string `json:"detail"`
+	Id     string `json:"id"`
+	Lines  []int  `json:"lines"`
+
+	// Text The words of the file that raise it.
+	Text string `json:"text,omitempty,omitzero"`
+}
+
 // ListLine A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`. Send
-// `source` on with it, and `id` and `revision`, which it may have when it updates an entry.
+// `source` on with it, and `id`, `revision` and `update`, which it may have when it updates an entry.
 type ListLine struct {
 	Entry EntryInput `json:"entry,omitempty,omitzero"`
 	Id    EntryId    `json:"id,omitempty,omitzero"`
@@ -5044,6 +5089,19 @@ type ListLine struct {
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 	// only to an entry without any.
 	Source EntrySource `json:"source,omitempty,omitzero"`
+
+	// Update Makes a line change only some fields of the entry with its `id`. Photos are added only to an entry without any.
+	Update *LineUpdate `json:"update,omitempty"`
+}
+
+// ListMatch defines model for ListMatch.
+type ListMatch struct {
+	Entry EntryId `json:"entry"`
+	Line  int     `json:"line"`
+
+	// Relation `edition` where the line may update the entry, else `listed`, `other_case` or `withdrawn`.
+	Relation string `json:"relation"`
+	Revision int64  `json:"revision"`
 }
 
 // ListProblem defines model for ListProblem.
@@ -5073,11 +5131,17 @@ type ListReading struct {
 	Format string   `json:"format,omitempty,omitzero"`
 
 	// Gone Entries whose persons that list no longer has. Nothing withdraws them by itself.
-	Gone  []GoneEntry `json:"gone,omitempty,omitzero"`
-	Lines []ListLine  `json:"lines"`
+	Gone []GoneEntry `json:"gone,omitempty,omitzero"`
+
+	// Holds Their lines have the problem `held`.
+	Holds []ListHold `json:"holds,omitempty,omitzero"`
+	Lines []ListLine `json:"lines"`
 
 	// Missing With the question `fields_missing`: what `set` must give.
 	Missing []string `json:"missing,omitempty,omitzero"`
+
+	// Plan Each person as read, beside the source row.
+	Plan []PlanStep `json:"plan,omitempty,omitzero"`
 
 	// Problems Of the lines that are not in `lines`.
 	Problems []ListProblem `json:"problems"`
@@ -5093,6 +5157,12 @@ type ListReading struct {
 	// Skipped Titles and footers.
 	Skipped []ListProblem `json:"skipped"`
 
+	// Sources The names of the caller's lists that have editions.
+	Sources []string `json:"sources,omitempty,omitzero"`
+
+	// Stale The node is cut off, so the plan may be out of date.
+	Stale bool `json:"stale,omitempty,omitzero"`
+
 	// Unchosen The persons of another service's list that `only` leaves out.
 	Unchosen int           `json:"unchosen,omitempty,omitzero"`
 	Warnings []ListProblem `json:"warnings"`
@@ -5102,6 +5172,9 @@ type ListReading struct {
 type ListRequest struct {
 	// All Takes every person of such a list.
 	All bool `json:"all,omitempty,omitzero"`
+
+	// AllSheets Reads every sheet that holds a list and is not hidden.
+	AllSheets bool `json:"all_sheets,omitempty,omitzero"`
 
 	// Columns As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
 	// by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
@@ -5130,9 +5203,15 @@ type ListRequest struct {
 	// Sheet The sheet to read, where several hold a list.
 	Sheet string `json:"sheet,omitempty,omitzero"`
 
+	// Source The name of the office's list of which the file is an edition.
+	Source string `json:"source,omitempty,omitzero"`
+
 	// Values As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
 	// by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
 	Values ListSettings `json:"values,omitempty,omitzero"`
+
+	// Wanted Answers `holds` by their ids. True lists the persons, and false leaves them out.
+	Wanted map[string]bool `json:"wanted,omitempty,omitzero"`
 }
 
 // ListRequestKind Default `entries`.
@@ -5141,6 +5220,23 @@ type ListRequestKind string
 // ListSettings As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
 // by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
 type ListSettings map[string]string
+
+// ListedPerson defines model for ListedPerson.
+type ListedPerson struct {
+	Birth         string   `json:"birth,omitempty,omitzero"`
+	CaseReference string   `json:"case_reference,omitempty,omitzero"`
+	Documents     []string `json:"documents,omitempty,omitzero"`
+	Father        string   `json:"father,omitempty,omitzero"`
+	Line          int      `json:"line"`
+	Mother        string   `json:"mother,omitempty,omitzero"`
+	Name          string   `json:"name,omitempty,omitzero"`
+
+	// OwnCase The file gives the reference; it is no default for all lines.
+	OwnCase bool `json:"own_case,omitempty,omitzero"`
+
+	// State For a line that is not to be written.
+	State string `json:"state,omitempty,omitzero"`
+}
 
 // Login Latin letters, with or without accents, digits and `. _ @ + ' -`, beginning with a letter or digit. It is stored in lower case, with accents composed (NFC) and a plain apostrophe. No two accounts differ in accents alone.
 type Login = string
@@ -6147,6 +6243,31 @@ type PhotoVerdict struct {
 	Use PhotoUse `json:"use"`
 }
 
+// PlanStep defines model for PlanStep.
+type PlanStep struct {
+	Births    []Birth    `json:"births,omitempty,omitzero"`
+	Cells     []string   `json:"cells,omitempty,omitzero"`
+	Documents []Document `json:"documents,omitempty,omitzero"`
+
+	// Line The row, plus a multiple of 10,000,000 in further sheets and in blocks side by side.
+	Line          int       `json:"line"`
+	Names         []Name    `json:"names,omitempty,omitzero"`
+	Nationalities []Country `json:"nationalities,omitempty,omitzero"`
+
+	// Outcome `add`, `update`, `unchanged`, `held`, `rejected` or `left_out`. The dry run has the last word on the first two.
+	Outcome string `json:"outcome"`
+
+	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
+	Parents Parents `json:"parents,omitempty,omitzero"`
+	Row     int     `json:"row"`
+
+	// Sex As in ICAO Doc 9303. Absent means unknown.
+	Sex Sex `json:"sex,omitempty,omitzero"`
+
+	// Sheet Where several were read.
+	Sheet string `json:"sheet,omitempty,omitzero"`
+}
+
 // PopulationImpact The entry, shown to people who are held for that.
 type PopulationImpact struct {
 	All GroupImpact `json:"all,omitempty,omitzero"`
@@ -6364,6 +6485,28 @@ type Quorum struct {
 // ReasonInput defines model for ReasonInput.
 type ReasonInput struct {
 	Reason string `json:"reason"`
+}
+
+// Recognition defines model for Recognition.
+type Recognition struct {
+	Gone    []GoneEntry `json:"gone,omitempty,omitzero"`
+	Matches []ListMatch `json:"matches,omitempty,omitzero"`
+
+	// Sources The names of the caller's lists that have editions.
+	Sources []string `json:"sources,omitempty,omitzero"`
+
+	// Stale The node is cut off, so the answer may be out of date.
+	Stale bool `json:"stale,omitempty,omitzero"`
+}
+
+// RecognitionRequest defines model for RecognitionRequest.
+type RecognitionRequest struct {
+	// Excerpt The file holds only part of the list, so nobody is gone by being absent.
+	Excerpt bool           `json:"excerpt,omitempty,omitzero"`
+	Persons []ListedPerson `json:"persons,omitempty,omitzero"`
+
+	// Source The name of the office's list of which the file is an edition.
+	Source string `json:"source,omitempty,omitzero"`
 }
 
 // Reencoding How far this node's second encoder has got with the faces of this country's entries that have not
@@ -8714,6 +8857,9 @@ type RequestReencodingJSONRequestBody = ReasonInput
 // ReadListJSONRequestBody defines body for ReadList for application/json ContentType.
 type ReadListJSONRequestBody = ListRequest
 
+// RecognisePersonsJSONRequestBody defines body for RecognisePersons for application/json ContentType.
+type RecognisePersonsJSONRequestBody = RecognitionRequest
+
 // ChangeEntriesJSONRequestBody defines body for ChangeEntries for application/json ContentType.
 type ChangeEntriesJSONRequestBody = SetChange
 
@@ -10330,14 +10476,14 @@ type ClientInterface interface {
 	// ReadListWithBody Read an office's list without writing it
 	//
 	// Reads a list of wanted persons or of reported documents as `vigie import file` and
-	// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+	// `vigie document import` do. The content tells the format: xlsx, xls, ods, docx, CSV or text in any
 	// usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
 	// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 	// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 	//
 	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
 	// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
-	// lines: answer it and send the file again.
+	// lines: answer it and send the file again. `holds` are questions that keep only some lines back.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -10347,19 +10493,39 @@ type ClientInterface interface {
 	// ReadList Read an office's list without writing it
 	//
 	// Reads a list of wanted persons or of reported documents as `vigie import file` and
-	// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+	// `vigie document import` do. The content tells the format: xlsx, xls, ods, docx, CSV or text in any
 	// usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
 	// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 	// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 	//
 	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
 	// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
-	// lines: answer it and send the file again.
+	// lines: answer it and send the file again. `holds` are questions that keep only some lines back.
 	//
 	// Takes a body of the `application/json` content type.
 	//
 	// Corresponds with POST /v1/imports/read (the `ReadList` operationId).
 	ReadList(ctx context.Context, body ReadListJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// RecognisePersonsWithBody Find the entries of a list's persons
+	//
+	// For a client that reads a list itself; `/v1/imports/read` does the same for an uploaded one. It compares all persons
+	// of a file with the caller's own entries, by document, case reference, name and birth. Nothing is written or kept.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/imports/recognise (the `RecognisePersons` operationId).
+	RecognisePersonsWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// RecognisePersons Find the entries of a list's persons
+	//
+	// For a client that reads a list itself; `/v1/imports/read` does the same for an uploaded one. It compares all persons
+	// of a file with the caller's own entries, by document, case reference, name and birth. Nothing is written or kept.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/imports/recognise (the `RecognisePersons` operationId).
+	RecognisePersons(ctx context.Context, body RecognisePersonsJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ChangeEntriesWithBody Change who may get a set of entries, or their review date
 	//
@@ -14223,14 +14389,14 @@ func (c *Raw) AcknowledgeHitReport(ctx context.Context, adjudication Adjudicatio
 // ReadListWithBody Read an office's list without writing it
 //
 // Reads a list of wanted persons or of reported documents as `vigie import file` and
-// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+// `vigie document import` do. The content tells the format: xlsx, xls, ods, docx, CSV or text in any
 // usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
 // ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 // `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 //
 // Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
 // `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
-// lines: answer it and send the file again.
+// lines: answer it and send the file again. `holds` are questions that keep only some lines back.
 //
 // Takes any type of body and a specified content type.
 //
@@ -14250,20 +14416,60 @@ func (c *Raw) ReadListWithBody(ctx context.Context, contentType string, body io.
 // ReadList Read an office's list without writing it
 //
 // Reads a list of wanted persons or of reported documents as `vigie import file` and
-// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+// `vigie document import` do. The content tells the format: xlsx, xls, ods, docx, CSV or text in any
 // usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
 // ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 // `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 //
 // Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
 // `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
-// lines: answer it and send the file again.
+// lines: answer it and send the file again. `holds` are questions that keep only some lines back.
 //
 // Takes a body of the `application/json` content type.
 //
 // Corresponds with POST /v1/imports/read (the `ReadList` operationId).
 func (c *Raw) ReadList(ctx context.Context, body ReadListJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewReadListRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// RecognisePersonsWithBody Find the entries of a list's persons
+//
+// For a client that reads a list itself; `/v1/imports/read` does the same for an uploaded one. It compares all persons
+// of a file with the caller's own entries, by document, case reference, name and birth. Nothing is written or kept.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/imports/recognise (the `RecognisePersons` operationId).
+func (c *Raw) RecognisePersonsWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewRecognisePersonsRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// RecognisePersons Find the entries of a list's persons
+//
+// For a client that reads a list itself; `/v1/imports/read` does the same for an uploaded one. It compares all persons
+// of a file with the caller's own entries, by document, case reference, name and birth. Nothing is written or kept.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/imports/recognise (the `RecognisePersons` operationId).
+func (c *Raw) RecognisePersons(ctx context.Context, body RecognisePersonsJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewRecognisePersonsRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -20817,6 +21023,46 @@ func NewReadListRequestWithBody(server string, contentType string, body io.Reade
 	return req, nil
 }
 
+// NewRecognisePersonsRequest calls the generic RecognisePersons builder with application/json body
+func NewRecognisePersonsRequest(server string, body RecognisePersonsJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewRecognisePersonsRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewRecognisePersonsRequestWithBody constructs an http.Request for the RecognisePersons method, with any body, and a specified content type
+func NewRecognisePersonsRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/imports/recognise")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
 // NewChangeEntriesRequest calls the generic ChangeEntries builder with application/json body
 func NewChangeEntriesRequest(server string, batch BatchId, params *ChangeEntriesParams, body ChangeEntriesJSONRequestBody) (*http.Request, error) {
 	var bodyReader io.Reader
@@ -26147,14 +26393,14 @@ type ClientWithResponsesInterface interface {
 	// ReadListWithBodyWithResponse Read an office's list without writing it
 	//
 	// Reads a list of wanted persons or of reported documents as `vigie import file` and
-	// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+	// `vigie document import` do. The content tells the format: xlsx, xls, ods, docx, CSV or text in any
 	// usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
 	// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 	// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 	//
 	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
 	// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
-	// lines: answer it and send the file again.
+	// lines: answer it and send the file again. `holds` are questions that keep only some lines back.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -26164,19 +26410,39 @@ type ClientWithResponsesInterface interface {
 	// ReadListWithResponse Read an office's list without writing it
 	//
 	// Reads a list of wanted persons or of reported documents as `vigie import file` and
-	// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+	// `vigie document import` do. The content tells the format: xlsx, xls, ods, docx, CSV or text in any
 	// usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
 	// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 	// `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 	//
 	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
 	// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
-	// lines: answer it and send the file again.
+	// lines: answer it and send the file again. `holds` are questions that keep only some lines back.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
 	// Corresponds with POST /v1/imports/read (the `ReadList` operationId).
 	ReadListWithResponse(ctx context.Context, body ReadListJSONRequestBody, reqEditors ...RequestEditorFn) (*ReadListResponse, error)
+
+	// RecognisePersonsWithBodyWithResponse Find the entries of a list's persons
+	//
+	// For a client that reads a list itself; `/v1/imports/read` does the same for an uploaded one. It compares all persons
+	// of a file with the caller's own entries, by document, case reference, name and birth. Nothing is written or kept.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/imports/recognise (the `RecognisePersons` operationId).
+	RecognisePersonsWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*RecognisePersonsResponse, error)
+
+	// RecognisePersonsWithResponse Find the entries of a list's persons
+	//
+	// For a client that reads a list itself; `/v1/imports/read` does the same for an uploaded one. It compares all persons
+	// of a file with the caller's own entries, by document, case reference, name and birth. Nothing is written or kept.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/imports/recognise (the `RecognisePersons` operationId).
+	RecognisePersonsWithResponse(ctx context.Context, body RecognisePersonsJSONRequestBody, reqEditors ...RequestEditorFn) (*RecognisePersonsResponse, error)
 
 	// ChangeEntriesWithBodyWithResponse Change who may get a set of entries, or their review date
 	//
@@ -30571,6 +30837,47 @@ func (r ReadListResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r ReadListResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type RecognisePersonsResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Recognition
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r RecognisePersonsResponse) GetJSON200() *Recognition {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r RecognisePersonsResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r RecognisePersonsResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r RecognisePersonsResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r RecognisePersonsResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -35811,14 +36118,14 @@ func (c *ClientWithResponses) AcknowledgeHitReportWithResponse(ctx context.Conte
 // ReadListWithBodyWithResponse Read an office's list without writing it
 //
 // Reads a list of wanted persons or of reported documents as `vigie import file` and
-// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+// `vigie document import` do. The content tells the format: xlsx, xls, ods, docx, CSV or text in any
 // usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
 // ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 // `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 //
 // Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
 // `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
-// lines: answer it and send the file again.
+// lines: answer it and send the file again. `holds` are questions that keep only some lines back.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -35834,14 +36141,14 @@ func (c *ClientWithResponses) ReadListWithBodyWithResponse(ctx context.Context, 
 // ReadListWithResponse Read an office's list without writing it
 //
 // Reads a list of wanted persons or of reported documents as `vigie import file` and
-// `vigie document import` do. The content tells the format: xlsx, ods, CSV or text in any
+// `vigie document import` do. The content tells the format: xlsx, xls, ods, docx, CSV or text in any
 // usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
 // ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
 // `list_too_large`); one that can't be read gives 422 `list_unreadable`.
 //
 // Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
 // `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
-// lines: answer it and send the file again.
+// lines: answer it and send the file again. `holds` are questions that keep only some lines back.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -35852,6 +36159,38 @@ func (c *ClientWithResponses) ReadListWithResponse(ctx context.Context, body Rea
 		return nil, err
 	}
 	return ParseReadListResponse(rsp)
+}
+
+// RecognisePersonsWithBodyWithResponse Find the entries of a list's persons
+//
+// For a client that reads a list itself; `/v1/imports/read` does the same for an uploaded one. It compares all persons
+// of a file with the caller's own entries, by document, case reference, name and birth. Nothing is written or kept.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/imports/recognise (the `RecognisePersons` operationId).
+func (c *ClientWithResponses) RecognisePersonsWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*RecognisePersonsResponse, error) {
+	rsp, err := c.RecognisePersonsWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseRecognisePersonsResponse(rsp)
+}
+
+// RecognisePersonsWithResponse Find the entries of a list's persons
+//
+// For a client that reads a list itself; `/v1/imports/read` does the same for an uploaded one. It compares all persons
+// of a file with the caller's own entries, by document, case reference, name and birth. Nothing is written or kept.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/imports/recognise (the `RecognisePersons` operationId).
+func (c *ClientWithResponses) RecognisePersonsWithResponse(ctx context.Context, body RecognisePersonsJSONRequestBody, reqEditors ...RequestEditorFn) (*RecognisePersonsResponse, error) {
+	rsp, err := c.RecognisePersons(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseRecognisePersonsResponse(rsp)
 }
 
 // ChangeEntriesWithBodyWithResponse Change who may get a set of entries, or their review date
@@ -39750,6 +40089,32 @@ func ParseReadListResponse(rsp *http.Response) (*ReadListResponse, error) {
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest ListReading
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseRecognisePersonsResponse parses an HTTP response from a RecognisePersonsWithResponse call
+func ParseRecognisePersonsResponse(rsp *http.Response) (*RecognisePersonsResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &RecognisePersonsResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Recognition
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

@@ -663,9 +663,10 @@ func (e EntryNowEnded) Valid() bool {
 
 // Defines values for EntrySourceFormat.
 const (
-	EntrySourceFormatFtm  EntrySourceFormat = "ftm"
-	EntrySourceFormatNist EntrySourceFormat = "nist"
-	EntrySourceFormatUn   EntrySourceFormat = "un"
+	EntrySourceFormatFtm    EntrySourceFormat = "ftm"
+	EntrySourceFormatNist   EntrySourceFormat = "nist"
+	EntrySourceFormatOffice EntrySourceFormat = "office"
+	EntrySourceFormatUn     EntrySourceFormat = "un"
 )
 
 // Valid indicates whether the value is a known member of the EntrySourceFormat enum.
@@ -674,6 +675,8 @@ func (e EntrySourceFormat) Valid() bool {
 	case EntrySourceFormatFtm:
 		return true
 	case EntrySourceFormatNist:
+		return true
+	case EntrySourceFormatOffice:
 		return true
 	case EntrySourceFormatUn:
 		return true
@@ -3906,6 +3909,7 @@ type EntrySearch struct {
 // facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 // only to an entry without any.
 type EntrySource struct {
+	// Format With `office`, `id` is the name of an office's own list.
 	Format EntrySourceFormat `json:"format"`
 	Id     string            `json:"id"`
 
@@ -3913,7 +3917,7 @@ type EntrySource struct {
 	List string `json:"list,omitempty,omitzero"`
 }
 
-// EntrySourceFormat defines model for EntrySource.Format.
+// EntrySourceFormat With `office`, `id` is the name of an office's own list.
 type EntrySourceFormat string
 
 // EntryStatus defines model for EntryStatus.
@@ -4563,7 +4567,12 @@ type GalleryFiles struct {
 
 // GoneEntry defines model for GoneEntry.
 type GoneEntry struct {
+	Birth   string  `json:"birth,omitempty,omitzero"`
 	EntryId EntryId `json:"entry_id"`
+	Name    string  `json:"name,omitempty,omitzero"`
+
+	// Reason `absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person's.
+	Reason string `json:"reason,omitempty,omitzero"`
 
 	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
@@ -4760,6 +4769,9 @@ type ImportLine struct {
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 	// only to an entry without any.
 	Source EntrySource `json:"source,omitempty,omitzero"`
+
+	// Update Makes a line change only some fields of the entry with its `id`. Photos are added only to an entry without any.
+	Update *LineUpdate `json:"update,omitempty"`
 }
 
 // ImportReport defines model for ImportReport.
@@ -4784,6 +4796,9 @@ type ImportRequest struct {
 
 // ImportResult defines model for ImportResult.
 type ImportResult struct {
+	// Changes How the line differs from its entry.
+	Changes []FieldChange `json:"changes,omitempty,omitzero"`
+
 	// Code Why it was rejected.
 	Code     string              `json:"code,omitempty,omitzero"`
 	Errors   []FieldProblem      `json:"errors,omitempty,omitzero"`
@@ -4965,6 +4980,21 @@ type LimitedView struct {
 	Groups string `json:"groups"`
 }
 
+// LineUpdate Makes a line change only some fields of the entry with its `id`. Photos are added only to an entry without any.
+type LineUpdate struct {
+	// AddDocuments Keeps the stored documents beside those of the line.
+	AddDocuments bool `json:"add_documents,omitempty,omitzero"`
+
+	// CompareOnly A line that differs is rejected with `already_listed`.
+	CompareOnly bool `json:"compare_only,omitempty,omitzero"`
+
+	// Fields Of `EntryInput`.
+	Fields []string `json:"fields,omitempty,omitzero"`
+
+	// Revision A change is refused if the entry has another by now.
+	Revision int64 `json:"revision,omitempty,omitzero"`
+}
+
 // LinkedObject A boat, vehicle or phone. It is never evidence of who somebody is.
 type LinkedObject struct {
 	Kind ObjectKind `json:"kind"`
@@ -4997,6 +5027,9 @@ type ListColumn struct {
 	// Field One of `fields`, or `row_counter`.
 	Field  string `json:"field"`
 	Header string `json:"header"`
+
+	// Kept The field is `unused`, and the cells are kept among the facts.
+	Kept bool `json:"kept,omitempty,omitzero"`
 }
 
 // ListExport What to export. The filters are those of `GET /v1/entries`.
@@ -5026,8 +5059,20 @@ type ListExportFormat string
 // ListExportSource defines model for ListExport.Source.
 type ListExportSource string
 
+// ListHold A doubt whether the persons of some lines are wanted.
+type ListHold struct {
+	Code   string `json:"code"`
+	Column string `json:"column,omitempty,omitzero"`
+	Detail string `json:"detail"`
+	Id     string `json:"id"`
+	Lines  []int  `json:"lines"`
+
+	// Text The words of the file that raise it.
+	Text string `json:"text,omitempty,omitzero"`
+}
+
 // ListLine A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`. Send
-// `source` on with it, and `id` and `revision`, which it may have when it updates an entry.
+// `source` on with it, and `id`, `revision` and `update`, which it may have when it updates an entry.
 type ListLine struct {
 	Entry EntryInput `json:"entry,omitempty,omitzero"`
 	Id    EntryId    `json:"id,omitempty,omitzero"`
@@ -5045,6 +5090,19 @@ type ListLine struct {
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 	// only to an entry without any.
 	Source EntrySource `json:"source,omitempty,omitzero"`
+
+	// Update Makes a line change only some fields of the entry with its `id`. Photos are added only to an entry without any.
+	Update *LineUpdate `json:"update,omitempty"`
+}
+
+// ListMatch defines model for ListMatch.
+type ListMatch struct {
+	Entry EntryId `json:"entry"`
+	Line  int     `json:"line"`
+
+	// Relation `edition` where the line may update the entry, else `listed`, `other_case` or `withdrawn`.
+	Relation string `json:"relation"`
+	Revision int64  `json:"revision"`
 }
 
 // ListProblem defines model for ListProblem.
@@ -5074,11 +5132,17 @@ type ListReading struct {
 	Format string   `json:"format,omitempty,omitzero"`
 
 	// Gone Entries whose persons that list no longer has. Nothing withdraws them by itself.
-	Gone  []GoneEntry `json:"gone,omitempty,omitzero"`
-	Lines []ListLine  `json:"lines"`
+	Gone []GoneEntry `json:"gone,omitempty,omitzero"`
+
+	// Holds Their lines have the problem `held`.
+	Holds []ListHold `json:"holds,omitempty,omitzero"`
+	Lines []ListLine `json:"lines"`
 
 	// Missing With the question `fields_missing`: what `set` must give.
 	Missing []string `json:"missing,omitempty,omitzero"`
+
+	// Plan Each person as read, beside the source row.
+	Plan []PlanStep `json:"plan,omitempty,omitzero"`
 
 	// Problems Of the lines that are not in `lines`.
 	Problems []ListProblem `json:"problems"`
@@ -5094,6 +5158,12 @@ type ListReading struct {
 	// Skipped Titles and footers.
 	Skipped []ListProblem `json:"skipped"`
 
+	// Sources The names of the caller's lists that have editions.
+	Sources []string `json:"sources,omitempty,omitzero"`
+
+	// Stale The node is cut off, so the plan may be out of date.
+	Stale bool `json:"stale,omitempty,omitzero"`
+
 	// Unchosen The persons of another service's list that `only` leaves out.
 	Unchosen int           `json:"unchosen,omitempty,omitzero"`
 	Warnings []ListProblem `json:"warnings"`
@@ -5103,6 +5173,9 @@ type ListReading struct {
 type ListRequest struct {
 	// All Takes every person of such a list.
 	All bool `json:"all,omitempty,omitzero"`
+
+	// AllSheets Reads every sheet that holds a list and is not hidden.
+	AllSheets bool `json:"all_sheets,omitempty,omitzero"`
 
 	// Columns As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
 	// by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
@@ -5131,9 +5204,15 @@ type ListRequest struct {
 	// Sheet The sheet to read, where several hold a list.
 	Sheet string `json:"sheet,omitempty,omitzero"`
 
+	// Source The name of the office's list of which the file is an edition.
+	Source string `json:"source,omitempty,omitzero"`
+
 	// Values As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
 	// by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
 	Values ListSettings `json:"values,omitempty,omitzero"`
+
+	// Wanted Answers `holds` by their ids. True lists the persons, and false leaves them out.
+	Wanted map[string]bool `json:"wanted,omitempty,omitzero"`
 }
 
 // ListRequestKind Default `entries`.
@@ -5142,6 +5221,23 @@ type ListRequestKind string
 // ListSettings As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
 // by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
 type ListSettings map[string]string
+
+// ListedPerson defines model for ListedPerson.
+type ListedPerson struct {
+	Birth         string   `json:"birth,omitempty,omitzero"`
+	CaseReference string   `json:"case_reference,omitempty,omitzero"`
+	Documents     []string `json:"documents,omitempty,omitzero"`
+	Father        string   `json:"father,omitempty,omitzero"`
+	Line          int      `json:"line"`
+	Mother        string   `json:"mother,omitempty,omitzero"`
+	Name          string   `json:"name,omitempty,omitzero"`
+
+	// OwnCase The file gives the reference; it is no default for all lines.
+	OwnCase bool `json:"own_case,omitempty,omitzero"`
+
+	// State For a line that is not to be written.
+	State string `json:"state,omitempty,omitzero"`
+}
 
 // Login Latin letters, with or without accents, digits and `. _ @ + ' -`, beginning with a letter or digit. It is stored in lower case, with accents composed (NFC) and a plain apostrophe. No two accounts differ in accents alone.
 type Login = string
@@ -6148,6 +6244,31 @@ type PhotoVerdict struct {
 	Use PhotoUse `json:"use"`
 }
 
+// PlanStep defines model for PlanStep.
+type PlanStep struct {
+	Births    []Birth    `json:"births,omitempty,omitzero"`
+	Cells     []string   `json:"cells,omitempty,omitzero"`
+	Documents []Document `json:"documents,omitempty,omitzero"`
+
+	// Line The row, plus a multiple of 10,000,000 in further sheets and in blocks side by side.
+	Line          int       `json:"line"`
+	Names         []Name    `json:"names,omitempty,omitzero"`
+	Nationalities []Country `json:"nationalities,omitempty,omitzero"`
+
+	// Outcome `add`, `update`, `unchanged`, `held`, `rejected` or `left_out`. The dry run has the last word on the first two.
+	Outcome string `json:"outcome"`
+
+	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
+	Parents Parents `json:"parents,omitempty,omitzero"`
+	Row     int     `json:"row"`
+
+	// Sex As in ICAO Doc 9303. Absent means unknown.
+	Sex Sex `json:"sex,omitempty,omitzero"`
+
+	// Sheet Where several were read.
+	Sheet string `json:"sheet,omitempty,omitzero"`
+}
+
 // PopulationImpact The entry, shown to people who are held for that.
 type PopulationImpact struct {
 	All GroupImpact `json:"all,omitempty,omitzero"`
@@ -6365,6 +6486,28 @@ type Quorum struct {
 // ReasonInput defines model for ReasonInput.
 type ReasonInput struct {
 	Reason string `json:"reason"`
+}
+
+// Recognition defines model for Recognition.
+type Recognition struct {
+	Gone    []GoneEntry `json:"gone,omitempty,omitzero"`
+	Matches []ListMatch `json:"matches,omitempty,omitzero"`
+
+	// Sources The names of the caller's lists that have editions.
+	Sources []string `json:"sources,omitempty,omitzero"`
+
+	// Stale The node is cut off, so the answer may be out of date.
+	Stale bool `json:"stale,omitempty,omitzero"`
+}
+
+// RecognitionRequest defines model for RecognitionRequest.
+type RecognitionRequest struct {
+	// Excerpt The file holds only part of the list, so nobody is gone by being absent.
+	Excerpt bool           `json:"excerpt,omitempty,omitzero"`
+	Persons []ListedPerson `json:"persons,omitempty,omitzero"`
+
+	// Source The name of the office's list of which the file is an edition.
+	Source string `json:"source,omitempty,omitzero"`
 }
 
 // Reencoding How far this node's second encoder has got with the faces of this country's entries that have not
@@ -8715,6 +8858,9 @@ type RequestReencodingJSONRequestBody = ReasonInput
 // ReadListJSONRequestBody defines body for ReadList for application/json ContentType.
 type ReadListJSONRequestBody = ListRequest
 
+// RecognisePersonsJSONRequestBody defines body for RecognisePersons for application/json ContentType.
+type RecognisePersonsJSONRequestBody = RecognitionRequest
+
 // ChangeEntriesJSONRequestBody defines body for ChangeEntries for application/json ContentType.
 type ChangeEntriesJSONRequestBody = SetChange
 
@@ -9062,6 +9208,9 @@ type ServerInterface interface {
 	// ReadList Read an office's list without writing it
 	// (POST /v1/imports/read)
 	ReadList(ctx echo.Context) error
+	// RecognisePersons Find the entries of a list's persons
+	// (POST /v1/imports/recognise)
+	RecognisePersons(ctx echo.Context) error
 	// ChangeEntries Change who may get a set of entries, or their review date
 	// (POST /v1/imports/{batch}/changes)
 	ChangeEntries(ctx echo.Context, batch BatchId, params ChangeEntriesParams) error
@@ -11318,6 +11467,15 @@ func (w *ServerInterfaceWrapper) ReadList(ctx echo.Context) error {
 	return err
 }
 
+// RecognisePersons converts echo context to params.
+func (w *ServerInterfaceWrapper) RecognisePersons(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.RecognisePersons(ctx)
+	return err
+}
+
 // ChangeEntries converts echo context to params.
 func (w *ServerInterfaceWrapper) ChangeEntries(ctx echo.Context) error {
 	var err error
@@ -13164,6 +13322,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/imports/:batch/entries", wrapper.ImportEntries, options.OperationMiddlewares["importEntries"]...)
 	router.POST(options.BaseURL+"/v1/imports/:batch/undo", wrapper.UndoImport, options.OperationMiddlewares["undoImport"]...)
 	router.POST(options.BaseURL+"/v1/imports/read", wrapper.ReadList, options.OperationMiddlewares["readList"]...)
+	router.POST(options.BaseURL+"/v1/imports/recognise", wrapper.RecognisePersons, options.OperationMiddlewares["recognisePersons"]...)
 	router.GET(options.BaseURL+"/v1/incidents", wrapper.ListIncidents, options.OperationMiddlewares["listIncidents"]...)
 	router.POST(options.BaseURL+"/v1/incidents", wrapper.OpenIncident, options.OperationMiddlewares["openIncident"]...)
 	router.POST(options.BaseURL+"/v1/incidents/:case/steps", wrapper.AddIncidentStep, options.OperationMiddlewares["addIncidentStep"]...)
@@ -14959,6 +15118,28 @@ type ReadListResponseObject interface {
 type ReadList200JSONResponse ListReading
 
 func (response ReadList200JSONResponse) VisitReadListResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type RecognisePersonsRequestObject struct {
+	Body *RecognisePersonsJSONRequestBody
+}
+
+type RecognisePersonsResponseObject interface {
+	VisitRecognisePersonsResponse(w http.ResponseWriter) error
+}
+
+type RecognisePersons200JSONResponse Recognition
+
+func (response RecognisePersons200JSONResponse) VisitRecognisePersonsResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -16898,6 +17079,9 @@ type StrictServerInterface interface {
 	// ReadList Read an office's list without writing it
 	// (POST /v1/imports/read)
 	ReadList(ctx context.Context, request ReadListRequestObject) (ReadListResponseObject, error)
+	// RecognisePersons Find the entries of a list's persons
+	// (POST /v1/imports/recognise)
+	RecognisePersons(ctx context.Context, request RecognisePersonsRequestObject) (RecognisePersonsResponseObject, error)
 	// ChangeEntries Change who may get a set of entries, or their review date
 	// (POST /v1/imports/{batch}/changes)
 	ChangeEntries(ctx context.Context, request ChangeEntriesRequestObject) (ChangeEntriesResponseObject, error)
@@ -19920,6 +20104,52 @@ func (sh *strictHandler) ReadList(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(ReadListResponseObject); ok {
 		return validResponse.VisitReadListResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// RecognisePersons operation middleware
+func (sh *strictHandler) RecognisePersons(ctx echo.Context) error {
+	var request RecognisePersonsRequestObject
+
+	var body RecognisePersonsJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.RecognisePersons(ctx.Request().Context(), request.(RecognisePersonsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "RecognisePersons")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(RecognisePersonsResponseObject); ok {
+		return validResponse.VisitRecognisePersonsResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

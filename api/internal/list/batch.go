@@ -52,7 +52,9 @@ func prepareItems[T any](count int, prepare func(i int) (batchItem[T], error)) (
 		if err != nil && !isLineFault(err) {
 			return nil, err
 		} else if err != nil {
-			it = batchItem[T]{result: rejectLine(it.result.Line, err)}
+			rejected := rejectLine(it.result.Line, err)
+			rejected.Changes = it.result.Changes
+			it = batchItem[T]{result: rejected}
 		}
 		items[i] = &it
 	}

@@ -1,6 +1,7 @@
 package list
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -10,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
@@ -95,27 +97,24 @@ func (h *Importer) prepareEntry(
 		return it, request.Fail("bad_transition")
 	case err == nil:
 		put.Op, put.IfRevision = command.OpReplace, old.Revision
-	case !errors.Is(err, watchlist.ErrNotFound):
+	case !errors.Is(err, watchlist.ErrNotFound) || line.Update != nil:
+		return it, err
+	}
+	if err := request.CheckTexts("/source", &line.Source, old); err != nil {
+		return it, err
+	}
+	kept, err := mergeLine(line, old, h.Now())
+	if err != nil {
 		return it, err
 	}
 	e := &watchlist.Entry{ID: id, Origin: origin, Status: watchlist.StatusActive}
-	isExported := line.Revision > 0
-	if old != nil && line.Source.Id != "" && !isExported {
-		line.Entry = updateIdentity(old, &line.Entry)
-	}
-	if old != nil && isExported && hasSamePhotos(line, old) {
-		line.Entry.Faces = nil
-	}
 	if old != nil {
 		e = old.Clone()
 		if len(line.Entry.Faces) > 0 {
 			e.Faces = nil
 		}
 	}
-	if err := request.CheckTexts("/source", &line.Source, old); err != nil {
-		return it, err
-	}
-	if line.Source.Id != "" || isExported {
+	if line.Source.Id != "" || line.Revision > 0 {
 		e.Source = watchlist.Source{Format: string(line.Source.Format), List: line.Source.List, ID: line.Source.Id}
 	}
 	part := idem
@@ -130,9 +129,12 @@ func (h *Importer) prepareEntry(
 		return it, err
 	}
 	if old != nil && isSameEntry(old, e) {
-		return entryItem{result: unchangedResult(string(id), old.Revision)}, nil
+		it.result = unchangedResult(string(id), old.Revision)
+		it.result.Warnings = kept
+		return it, nil
 	}
-	if err := refuseStaleLine(line, old); err != nil {
+	changes, err := checkChange(line, old, e)
+	if it.result.Changes = changes; err != nil {
 		return it, err
 	}
 	if dry {
@@ -150,11 +152,49 @@ func (h *Importer) prepareEntry(
 	if len(line.Entry.Faces) > 0 {
 		it.result.Warnings = h.Editor.warnOfFaces(e)
 	}
-	it.result.Warnings = slices.Concat(it.result.Warnings, warnOfWords(e, old), h.Editor.warnOfIndistinct(e))
+	it.result.Changes = changes
+	it.result.Warnings = slices.Concat(it.result.Warnings, kept, warnOfWords(e, old), h.Editor.warnOfIndistinct(e))
 	if dry && old == nil { // a search for each line would hold up the import itself
 		it.result.Warnings = append(it.result.Warnings, h.Editor.warnOfPerson(ctx, e)...)
 	}
 	return it, nil
+}
+
+// mergeLine completes a line with what stays of its stored entry, which is nil for a new one. It warns of what the line can't change.
+func mergeLine(line *gen.ImportLine, old *watchlist.Entry, now time.Time) ([]gen.Warning, error) {
+	switch {
+	case old == nil:
+	case line.Update != nil:
+		merged, err := applyUpdate(old, &line.Entry, line.Update)
+		kept := warnOfKept(&merged, &line.Entry, now)
+		if line.Source.Id == old.Source.ID {
+			line.Source.List = cmp.Or(line.Source.List, old.Source.List) // a delta may not name the dataset
+		}
+		if line.Entry = merged; line.Update.CompareOnly {
+			line.Source = gen.EntrySource{}
+		}
+		return kept, err
+	case line.Revision > 0 && hasSamePhotos(line, old):
+		line.Entry.Faces = nil
+	case line.Revision == 0 && line.Source.Id != "" && line.Source.Format != watchlist.SourceOffice:
+		line.Entry = updateIdentity(old, &line.Entry)
+	}
+	return nil, nil
+}
+
+// checkChange returns how a line changes its stored entry, and refuses in a dry run too what the real run would.
+func checkChange(line *gen.ImportLine, old, e *watchlist.Entry) ([]gen.FieldChange, error) {
+	if old == nil {
+		return nil, nil
+	}
+	changes, err := wire.DiffEntries(old, e)
+	if err := cmp.Or(err, refuseStaleLine(line, old), refuseUpdate(line.Update, old)); err != nil {
+		return changes, err
+	}
+	if errs := watchlist.CheckAssessment(line.Entry.ExtensionAssessment); e.Extends(old) && len(errs) > 0 {
+		return changes, errs
+	}
+	return changes, nil
 }
 
 // isSameEntry compares two versions of an entry by what an import can set. Faces are compared by template and photo, because their

@@ -41,8 +41,16 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 	if err != nil {
 		return nil, err
 	}
+	var known gen.Recognition
+	if kind == roster.Entries && read.SourceFormat() == "" && len(in.Rejected) == 0 {
+		if known, err = h.recognise(ctx, read.Identities(), in.Source, read.IsExcerpt() || read.Question != nil); err != nil {
+			return nil, err
+		}
+		read.ApplyMatches(wire.Map(known.Matches, func(m gen.ListMatch) listfile.Match { return listfile.Match(m) }))
+	}
 	out := gen.ListReading{
-		Gone: gone, Unchosen: read.Unchosen,
+		Gone: append(gone, known.Gone...), Unchosen: read.Unchosen, Sources: known.Sources, Stale: known.Stale,
+		Plan: wire.Map(read.Plan, stepOut), Holds: wire.Map(read.Holds, holdOut),
 		Format: read.Format, Encoding: read.Encoding, Separator: read.Separator, Sheets: read.Sheets, Missing: read.Missing,
 		Count:  read.Lines,
 		Fields: wire.CastAll[string](kind.Fields()), Columns: wire.Map(read.Columns, listColumnOut),
@@ -51,6 +59,9 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 	}
 	for i, p := range read.Problems {
 		out.Problems[i].Cell = read.FindUnknownWord(p)
+	}
+	for i, c := range read.Columns {
+		out.Columns[i].Kept = read.IsKept(c)
 	}
 	switch {
 	case read.Question != nil:
@@ -69,7 +80,8 @@ func readList(in *gen.ListRequest, now time.Time) (roster.Kind, *listfile.List, 
 	if len(in.File) > maxListBytes {
 		return 0, nil, sheet.TooLargeError{Detail: "the file has more than 32 MiB: split it, or use 'vigie import file'"}
 	}
-	opt := listfile.Options{Set: in.Set, Only: in.Only, All: in.All}
+	opt := listfile.Options{Set: in.Set, Only: in.Only, All: in.All, Wanted: in.Wanted, Source: in.Source}
+	opt.AllSheets = in.AllSheets
 	opt.Today, opt.Sheet, opt.Order, opt.Values = now, in.Sheet, cell.Order(in.DateOrder), in.Values
 	opt.Columns = map[string]roster.Field{}
 	for column, field := range in.Columns {
@@ -94,10 +106,22 @@ func listColumnOut(c roster.Column) gen.ListColumn {
 	return gen.ListColumn{Column: c.Index, Header: c.Name(), Field: string(c.Field), DateOrder: string(c.Order), DateOrderBy: c.OrderBy}
 }
 
+func stepOut(s *listfile.Step) gen.PlanStep {
+	e := wire.EditableOut(s.Person)
+	return gen.PlanStep{
+		Line: s.Line, Row: listfile.RowOf(s.Line), Sheet: s.Sheet, Cells: s.Cells, Outcome: string(s.Outcome),
+		Names: e.Names, Births: e.Births, Sex: e.Sex, Nationalities: e.Nationalities, Documents: e.Documents, Parents: e.Parents,
+	}
+}
+
+func holdOut(h *listfile.Hold) gen.ListHold {
+	return gen.ListHold{Id: h.ID, Code: h.Code, Column: h.Column, Text: h.Text, Detail: h.Detail, Lines: h.Lines}
+}
+
 func entryLineOut(r *listfile.Record) gen.ListLine {
 	line := gen.ListLine{
 		Line: r.Line, Id: string(r.Entry.ID), Source: wire.SourceOut(r.Entry.Source), Entry: wire.EditableOut(&r.Entry),
-		PhotoFiles: r.Photos, Revision: int64(r.Entry.Revision),
+		PhotoFiles: r.Photos, Revision: int64(r.Entry.Revision), Update: (*gen.LineUpdate)(r.Update),
 	}
 	line.Entry.ExtensionAssessment = r.Assessment
 	for _, picture := range r.Pictures {
@@ -160,6 +184,7 @@ func readValue(v gen.TypedValue, dates cell.Dates) (gen.ValueReading, *cell.Erro
 func updateIdentity(old *watchlist.Entry, newer *gen.EntryInput) gen.EntryInput {
 	in := wire.EditableOut(old)
 	in.Names, in.Births, in.Nationalities, in.Documents = newer.Names, newer.Births, newer.Nationalities, newer.Documents
+	in.Objects = newer.Objects // nil keeps the stored ones
 	in.Sex, in.Facts = cmp.Or(newer.Sex, in.Sex), cmp.Or(newer.Facts, in.Facts)
 	in.Parents.Father, in.Parents.Mother = cmp.Or(newer.Parents.Father, in.Parents.Father), cmp.Or(newer.Parents.Mother, in.Parents.Mother)
 	if old.Status == watchlist.StatusDraft && newer.Status == gen.EntryInputStatus(watchlist.StatusActive) {

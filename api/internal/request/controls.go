@@ -24,7 +24,7 @@ var (
 	// checkedElsewhere has, by operation, the beginning of the pointers that checkRequestTexts leaves out. An MRZ and a list
 	// file are only read. Records are checked against their stored version, and the lines of an import one by one.
 	checkedElsewhere = map[string]string{
-		"readMrz": "/lines/", "readList": "/",
+		"readMrz": "/lines/", "readList": "/", "recognisePersons": "/persons/",
 		"replaceEntry": "/", "updateEntry": "/", "replaceReport": "/", "importEntries": "/lines/", "importReports": "/lines/",
 	}
 )

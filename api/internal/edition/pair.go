@@ -1,0 +1,123 @@
+package edition
+
+import (
+	"slices"
+	"strings"
+)
+
+// rule pairs a line and an entry that have a key in common and fit, if neither fits another.
+type rule struct {
+	keys func(*person) []string
+	fits func(line, entry *person) bool
+	// isExact tells that the key holds all that is known, so that persons who share it can be paired in their order.
+	isExact bool
+}
+
+// maxPerKey is the most entries of one key that a line is compared with. A key of more singles nobody out, and the limit keeps
+// the work linear.
+const maxPerKey = 32
+
+func keyIf(ok bool, parts ...string) []string {
+	if !ok {
+		return nil
+	}
+	return []string{strings.Join(parts, "|")}
+}
+
+func keyByNameAndBirth(p *person) []string { return keyIf(p.name != "", p.name, p.birth) }
+
+// sureRules hold among all of an owner's entries.
+var sureRules = []rule{
+	{
+		keys: func(p *person) []string {
+			return keyIf(p.name != "", p.name, p.birth, p.reference, p.father, p.mother, strings.Join(p.documents, " "))
+		},
+		isExact: true,
+	},
+	{
+		keys: func(p *person) []string { return p.documents },
+		fits: func(l, e *person) bool {
+			return l.name == "" || e.name == "" || haveNearNames(l.name, e.name) || shareBirth(l, e)
+		},
+	},
+	{
+		keys: func(p *person) []string { return keyIf(true, p.name, p.birth, p.reference) },
+		fits: func(l, e *person) bool { return shareCase(l, e) && (l.name != "" || !differInPapers(l, e)) },
+	},
+	{
+		keys: keyByNameAndBirth,
+		fits: func(l, e *person) bool { return l.hasBirthday() && !differInPapers(l, e) && !differInParents(l, e) },
+	},
+}
+
+// correctionRules hold between two editions of one list, where a person who is left over in both was most likely corrected.
+var correctionRules = []rule{
+	{
+		keys: keyByNameAndBirth,
+		fits: func(l, e *person) bool {
+			return l.hasBirthday() || !differInPapers(l, e) && !differInParents(l, e) && (l.birth != "" || !l.ownCase)
+		},
+	},
+	{
+		keys: func(p *person) []string { return keyIf(p.ownCase, p.reference) },
+		fits: func(l, e *person) bool {
+			isNear := haveNearNames(l.name, e.name)
+			return shareDocument(l, e) || isNear && haveNearBirths(l.birth, e.birth) ||
+				(l.name == e.name || shareBirth(l, e) && l.hasBirthday()) && !differInPapers(l, e) && !differInParents(l, e)
+		},
+	},
+	{
+		keys: func(p *person) []string {
+			return append(keyIf(p.name != "", p.name), keyIf(p.hasBirthday(), p.birth)...)
+		},
+		fits: func(l, e *person) bool {
+			return (!l.ownCase || shareCase(l, e)) && haveNearNames(l.name, e.name) && haveNearBirths(l.birth, e.birth) &&
+				!differInPapers(l, e) && !differInParents(l, e)
+		},
+	},
+}
+
+// pair applies rules, one after the other, to the lines and entries that have no partner yet.
+func pair(lines, entries []*person, rules []rule) {
+	for _, r := range rules {
+		byKey := map[string][]*person{}
+		for _, e := range filter(entries, isSingle) {
+			for _, key := range r.keys(e) {
+				byKey[key] = append(byKey[key], e)
+			}
+		}
+		if len(byKey) > 0 {
+			r.apply(filter(lines, isSingle), byKey)
+		}
+	}
+}
+
+func (r rule) apply(lines []*person, byKey map[string][]*person) {
+	choices, suitors := map[*person][]*person{}, map[*person]int{}
+	for _, l := range lines {
+		for _, key := range r.keys(l) {
+			switch entries := byKey[key]; {
+			case r.isExact && len(entries) > 0:
+				l.partner, entries[0].partner, byKey[key] = entries[0], l, entries[1:]
+			case len(entries) <= maxPerKey:
+				for _, e := range entries {
+					if r.fits(l, e) && !slices.Contains(choices[l], e) {
+						choices[l] = append(choices[l], e)
+						suitors[e]++
+					}
+				}
+			}
+		}
+	}
+	for l, entries := range choices {
+		if len(entries) == 1 && suitors[entries[0]] == 1 {
+			l.partner, entries[0].partner = entries[0], l
+		}
+	}
+}
+
+func isSingle(p *person) bool { return p.partner == nil }
+
+func filter(all []*person, keep func(*person) bool) []*person {
+	return slices.DeleteFunc(slices.Clone(all), func(p *person) bool { return !keep(p) })
+}
