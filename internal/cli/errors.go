@@ -62,8 +62,12 @@ func (env *Env) Exit(cmd *cobra.Command, err error) int {
 	if err == nil {
 		return ExitOK
 	}
+	code := ExitFailure
+	if exit, ok := errors.AsType[*exitError](err); ok {
+		code = exit.code
+	}
 	if errors.Is(err, ErrSilent) {
-		return ExitFailure
+		return code
 	}
 	l := env.Language()
 	text, ok := describeFailure(l, err)
@@ -79,10 +83,7 @@ func (env *Env) Exit(cmd *cobra.Command, err error) int {
 	case errors.As(err, new(config.Problems)):
 		return ExitUsage
 	}
-	if exit, ok := errors.AsType[*exitError](err); ok {
-		return exit.code
-	}
-	return ExitFailure
+	return code
 }
 
 // describeFailure words an error and its hint, and reports whether all of that has a translation.

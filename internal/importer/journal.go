@@ -9,7 +9,9 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
+	"slices"
 	"sync"
 
 	"vigie/watchlist"
@@ -155,6 +157,19 @@ func (j *Journal) Done(line, photo int) (Step, bool) {
 	defer j.mu.Unlock()
 	s, ok := j.done[stepKey{line, photo}]
 	return s, ok && s.Refused == ""
+}
+
+// SampleEntries returns a few of the entries that the journal has as written, spread over the file.
+func (j *Journal) SampleEntries() (sample []watchlist.EntryID) {
+	const size = 8
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	steps := slices.DeleteFunc(slices.Collect(maps.Values(j.done)), func(s Step) bool { return s.Photo > 0 || s.Refused != "" })
+	slices.SortFunc(steps, func(a, b Step) int { return a.Line - b.Line })
+	for i := 0; i < len(steps); i += len(steps)/size + 1 {
+		sample = append(sample, steps[i].Entry)
+	}
+	return sample
 }
 
 // Record writes down a finished step.

@@ -32,7 +32,7 @@ func testImportFile(t *testing.T, c *clustertest.Cluster, engine bool) {
 
 	rows := []sheet.Row{
 		{Cells: []string{"Liste des personnes recherchées"}},
-		{Cells: []string{"N°", "Dossier", "NOM", "PRÉNOM(S)", "Né le", "Nationalité", "N° Passeport", "Téléphone"}},
+		{Cells: []string{"N°", "Dossier", "NOM", "PRÉNOM(S)", "Né le", "Nationalité", "N° Passeport", "Pointure"}},
 		{Cells: []string{"1", "F-1", "QUOZZAR", "Ousmane dit Baye Wxal", "03/04/1984", "Sénégalaise", "n° QW7700110", "77"}},
 		{Cells: []string{"2", "F-2", "QUOZZEM", "Awa", "vers 1980", "NIG", "Néant"}},
 		{Cells: []string{"3", "F-3", "QUOZZIL", "Omar", "1984", "GN", "QW7700112"}},
@@ -87,7 +87,7 @@ func testImportFile(t *testing.T, c *clustertest.Cluster, engine bool) {
 		t.Errorf("problems of the dry run and the real one:\n%s", d)
 	}
 	if dry.Good != 2 || dry.Written != 0 || done.Good != 2 || done.Written != 2 || done.Photos != len(rows[2].Pictures) ||
-		fmt.Sprint(done.Reading.Unused) != "[Téléphone]" {
+		fmt.Sprint(done.Reading.Unused) != "[Pointure]" {
 		t.Errorf("dry run %+v, real run %+v", dry, done)
 	}
 	find := []string{"--purpose", "test", "--reason", "end-to-end"}
@@ -147,7 +147,7 @@ func testImportSource(t *testing.T, c *clustertest.Cluster) {
 	v.ok("entry", "edit", first["XXi.001"].Id, "--set", "status=active", "--set", "action=arrest")
 
 	publish("XXi.001 Specimen Wxprimo", "XXi.003 Specimen Wxtre")
-	v.has(v.ok(command...), "1 have changed and 1 have not", "XXi.002 has left the list", "entry withdraw "+first["XXi.002"].Id)
+	v.has(v.ok(command...), "1 have changed and 1 have not", first["XXi.002"].Id+": XXi.002 (has left the list)", "--withdraw-gone")
 	v.has(v.ok("entry", "get", first["XXi.001"].Id), "Wxprimo", "active, revision 3", "on sight: arrest", "un XXi.001")
 	if after := imported(); len(after) != 3 || after["XXi.003"].Revision != 1 {
 		t.Errorf("after the newer file: %v", after)

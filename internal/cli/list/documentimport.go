@@ -15,7 +15,6 @@ import (
 	"vigie/api/client"
 	"vigie/internal/cli"
 	"vigie/watchlist"
-	"vigie/watchlist/cell"
 	"vigie/watchlist/listfile"
 )
 
@@ -94,7 +93,7 @@ func (d *documentImport) open(path string) (*listfile.List, error) {
 	}
 	d.path = path
 	d.label = cmp.Or(d.label, filepath.Base(path))
-	d.batch = cmp.Or(d.batch, fmt.Sprintf("documents-%.6x", sha256.Sum256(append(b, cell.Fold(opt.Sheet)...))))
+	d.batch = cmp.Or(d.batch, fmt.Sprintf("documents-%.6x", sha256.Sum256(append(b, d.read.nameSheets()...))))
 	list, err := listfile.ReadReports(b, opt, d.keepUntil)
 	return list, explainReading(path, list, err)
 }
@@ -110,6 +109,7 @@ func (d *documentImport) run(ctx context.Context, list *listfile.List) (err erro
 	if err == nil {
 		err = r.Reading.saveRejected(list, r.Problems, d.path, &d.read, d.dryRun)
 	}
+	r.Problems, r.Warnings = list.Locate(r.Problems), list.Locate(r.Warnings)
 	return cmp.Or(d.print(err), explainImport(err, r.Batch != "", r.Problems))
 }
 

@@ -3,17 +3,14 @@ package list
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"iter"
 	"net/http"
 	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
-	"github.com/google/uuid"
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
@@ -43,7 +40,7 @@ Nothing is written twice. 'vigie import undo BATCH' takes a batch back.`,
 // importFlags are the flags of one import.
 type importFlags struct {
 	mapping, photos, label, identity string
-	dryRun, restart                  bool
+	dryRun, restart, withdrawGone    bool
 }
 
 func (f *importFlags) add(cmd *cobra.Command, dryRun string) {
@@ -52,7 +49,7 @@ func (f *importFlags) add(cmd *cobra.Command, dryRun string) {
 	fl.StringVar(&f.label, "label", "", "what to call the batch (default: the file's name)")
 	fl.BoolVar(&f.dryRun, "dry-run", false, dryRun)
 	fl.BoolVar(&f.restart, "restart", false,
-		"begin a new batch although a journal of an earlier one exists; enters everybody again, so undo that one first")
+		"begin a new batch although a journal of an earlier one exists; undo that one first")
 }
 
 // importFormatCmd returns 'vigie import csv' or 'vigie import jsonl'.
@@ -150,11 +147,15 @@ type importRun struct {
 	mapSum, sheet string
 	// asksNode tells that a dry run has the node check the lines.
 	asksNode bool
-	// bySource tells that lines find their entries by their source, so that a newer file under the same name enters nobody twice.
-	bySource bool
-	// saveRejected, if set, runs before the report is printed.
-	saveRejected func() error
-	report       importReport
+	// bySource tells that lines find their entries without the journal, so that a newer file under the same name enters nobody twice.
+	// isEdition tells that the file belongs to a named list.
+	bySource, isEdition bool
+	// list is nil for a file with a mapping. results has what the node said of each line.
+	list    *listfile.List
+	results map[int]client.ImportResult
+	// finish, if set, runs after the lines are written and before the report is printed.
+	finish func() error
+	report importReport
 	// refused has the lines that the node did not take.
 	refused map[int]bool
 }
@@ -173,12 +174,14 @@ type importReport struct {
 	// Warnings are about lines that were written despite them.
 	Warnings []listfile.Problem `json:"warnings,omitempty"`
 	Reading  *reading           `json:"reading,omitempty"`
+	Plan     *plan              `json:"plan,omitempty"`
 	// Alerts is nil unless the import has changed the counts of the entries by when they alert.
 	Alerts *cli.AlertChange `json:"alerts,omitempty"`
 }
 
 func newImport(env *cli.Env, path string, f importFlags) (im *importRun, err error) {
 	im = &importRun{env: env, flags: f, path: path, refused: map[int]bool{}, report: importReport{DryRun: f.dryRun}}
+	im.results = map[int]client.ImportResult{}
 	if err = im.openInput(); err == nil && f.photos != "" {
 		im.photos, err = openPhotos(f.photos)
 	}
@@ -215,6 +218,7 @@ func (im *importRun) run(ctx context.Context, good []*listfile.Record) (err erro
 		for n := range rec.CountPhotos() {
 			if detail := im.photos.check(rec, n); detail != "" {
 				im.report.Problems = append(im.report.Problems, listfile.Problem{Line: rec.Line, Field: "photos", Detail: detail})
+				im.refused[rec.Line], im.results[rec.Line] = true, client.ImportResult{Outcome: "rejected"}
 			}
 		}
 		return len(im.report.Problems) > before
@@ -229,8 +233,8 @@ func (im *importRun) run(ctx context.Context, good []*listfile.Record) (err erro
 	if len(good) > 0 && (!im.flags.dryRun || im.asksNode) {
 		err = im.write(ctx, good)
 	}
-	if im.saveRejected != nil && err == nil {
-		err = im.saveRejected()
+	if im.finish != nil && err == nil {
+		err = im.finish()
 	}
 	return cmp.Or(im.print(err), explainImport(err, im.report.Batch != "", im.report.Problems))
 }
@@ -240,8 +244,10 @@ func explainImport(err error, begun bool, problems []listfile.Problem) error {
 	switch {
 	case err != nil && begun && hint.Of(err) == "":
 		return hint.Wrap(err, "What is written stays written. Run the same command again to go on.")
-	case err == nil && len(problems) > 0:
+	case err == nil && slices.ContainsFunc(problems, func(p listfile.Problem) bool { return !isHeld(p) }):
 		return cli.ErrSilent
+	case err == nil && len(problems) > 0:
+		return cli.WithExitCode(cli.ErrSilent, exitHeld)
 	}
 	return err
 }
@@ -249,7 +255,9 @@ func explainImport(err error, begun bool, problems []listfile.Problem) error {
 // writeFindings prints the problems and warnings of an import, and then their count.
 func writeFindings(w io.Writer, lines, good int, problems, warnings []listfile.Problem) {
 	for _, x := range problems {
-		cli.Row(w, x.Error())
+		if x.Code != listfile.CodeHeld { // the plan asks each question once
+			cli.Row(w, x.Error())
+		}
 	}
 	for _, x := range warnings {
 		cli.Row(w, "WARNING: "+x.Error())
@@ -270,47 +278,24 @@ func (im *importRun) check(records iter.Seq2[*listfile.Record, error]) ([]*listf
 	return good, nil
 }
 
-// journalPath returns the path of an input file's journal.
-func journalPath(input string) string { return input + ".vigie-journal" }
-
-// openJournal opens the journal of an earlier run, or starts a new journal.
-func (im *importRun) openJournal() (*importer.Journal, error) {
-	path := journalPath(im.path)
-	if im.sheet != "" {
-		path = journalPath(im.path + "." + importer.Digest([]byte(im.sheet))[:8])
-	}
-	open := importer.OpenJournal
-	if im.flags.dryRun {
-		if open = importer.ReadJournal; im.flags.restart {
-			path = ""
-		}
-	} else if im.flags.restart {
-		if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
-			return nil, err
-		}
-	}
-	batch := fmt.Sprintf("import-%s-%s", time.Now().UTC().Format("20060102"), uuid.NewString()[:8])
-	j, err := open(path, importer.Header{Batch: watchlist.BatchID(batch), Input: importer.Digest(im.input), Mapping: im.mapSum})
-	if errors.Is(err, importer.ErrOtherInput) && im.bySource && !im.flags.restart {
-		im.flags.restart = true
-		return im.openJournal()
-	}
-	if errors.Is(err, importer.ErrOtherInput) {
-		return nil, hint.Wrap(err, "Put corrected lines into a file of their own and import that. If the earlier batch was undone, "+
-			"give --restart to begin a new batch from %s; otherwise that enters everybody a second time.", filepath.Base(im.path))
-	}
-	return j, err
-}
-
 // print shows the report; stopped is why the import ended early, or nil.
 func (im *importRun) print(stopped error) error {
 	r := im.report
 	// Requests finish in any order, but people read the report by line.
 	listfile.SortByLine(r.Problems)
 	listfile.SortByLine(r.Warnings)
+	if r.Plan != nil {
+		r.Plan.fill(im.list, im.results)
+		r.Problems, r.Warnings = im.list.Locate(r.Problems), im.list.Locate(r.Warnings)
+	}
 	return im.env.Emit(r, func(w io.Writer) {
-		r.Reading.write(w)
+		if r.Reading.write(w); r.Plan != nil {
+			r.Plan.writeSteps(w, r.DryRun)
+		}
 		writeFindings(w, r.Lines, r.Good, r.Problems, r.Warnings)
+		if r.Plan != nil {
+			r.Plan.writeSummary(w, r.Problems)
+		}
 		switch {
 		case r.DryRun && r.Skipped > 0:
 			cli.Rowf(w, "Dry run: nothing was written. An earlier run has written %d of these lines.", r.Skipped)
@@ -322,7 +307,7 @@ func (im *importRun) print(stopped error) error {
 			cli.Rowf(w, "Batch %s: %d entries and %d photos written, "+
 				"%d written by an earlier run.", r.Batch, r.Written, r.Photos, r.Skipped)
 			cli.Row(w, "Undo it: vigie import undo "+string(r.Batch)+" --reason …")
-			if len(r.Problems) > 0 && (r.Reading == nil || r.Reading.Rejected == "") {
+			if len(r.Problems) > 0 && r.Reading == nil {
 				cli.Row(w, "Correct the lines with problems in a file of their own, and import that.")
 			}
 		}

@@ -11,11 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/api/client"
 	"vigie/internal/cli"
 	"vigie/internal/hint"
 	"vigie/internal/importer"
-	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/listfile"
 	"vigie/watchlist/roster"
@@ -24,8 +22,9 @@ import (
 
 // readFlags are the flags that say how to read a list without a mapping.
 type readFlags struct {
-	set, columns, values  []string
-	dates, sheet, rejects string
+	set, columns, values, sheets []string
+	dates, rejects               string
+	allSheets                    bool
 }
 
 func (f *readFlags) add(cmd *cobra.Command, keys []string) {
@@ -35,7 +34,8 @@ func (f *readFlags) add(cmd *cobra.Command, keys []string) {
 	fl.StringArrayVar(&f.columns, "column", nil, "HEADER=FIELD reads a column otherwise than the report says; HEADER=unused leaves it out")
 	fl.StringArrayVar(&f.values, "value", nil, "CELL=VALUE says what a cell means, such as NIG=NER; may be repeated")
 	fl.StringVar(&f.dates, "dates", "", "day-first or month-first, where the file leaves it open; or a layout such as 02/01/2006")
-	fl.StringVar(&f.sheet, "sheet", "", "the sheet to read, where several hold a list")
+	fl.StringArrayVar(&f.sheets, "sheet", nil, "the sheet to read, where several hold a list; may be repeated")
+	fl.BoolVar(&f.allSheets, "all-sheets", false, "read every sheet that holds a list")
 	fl.StringVar(&f.rejects, "rejects", "", "where to write the rejected rows (default: beside the list; in a dry run, nowhere)")
 }
 
@@ -56,7 +56,10 @@ func parsePairs[V ~string](flag string, pairs []string) (map[string]V, error) {
 }
 
 func (f *readFlags) options() (opt listfile.Options, err error) {
-	opt.Today, opt.Sheet = time.Now(), f.sheet
+	opt.Today, opt.AllSheets = time.Now(), f.allSheets
+	if len(f.sheets) > 0 {
+		opt.Sheet, opt.Sheets = f.sheets[0], f.sheets[1:]
+	}
 	switch order := cell.Order(strings.ReplaceAll(f.dates, "-", "_")); {
 	case order == cell.DayFirst || order == cell.MonthFirst || order == cell.UnknownOrder:
 		opt.Order = order
@@ -73,6 +76,14 @@ func (f *readFlags) options() (opt listfile.Options, err error) {
 	}
 	opt.Columns, err = parsePairs[roster.Field]("--column", f.columns)
 	return opt, err
+}
+
+// nameSheets tells apart the choices of sheets, each of which numbers the lines in its own way.
+func (f *readFlags) nameSheets() string {
+	if f.allSheets {
+		return "*"
+	}
+	return cell.Fold(strings.Join(f.sheets, "/"))
 }
 
 // readListFile reads a list into memory, and refuses one that is too large before doing so.
@@ -104,7 +115,7 @@ func explainReading(path string, list *listfile.List, err error) error {
 	case list.Question.Code == listfile.CodeChoosePersons:
 		return hint.Wrap(cli.Usagef("%s: %s", path, list.Question.Detail), "Add --only PATTERN, such as --only 'LYi.02*', or --all.")
 	case list.Question.Code == roster.CodeChooseSheet:
-		return hint.Wrap(cli.Usagef("%s: %s", path, list.Question.Detail), "Add --sheet NAME.")
+		return hint.Wrap(cli.Usagef("%s: %s", path, list.Question.Detail), "Add --sheet NAME, or --all-sheets.")
 	}
 	var flags []string
 	for _, field := range list.Missing {
@@ -116,14 +127,19 @@ func explainReading(path string, list *listfile.List, err error) error {
 func importFileCmd(env *cli.Env) *cobra.Command {
 	var f importFlags
 	var read readFlags
-	var only []string
-	all := false
+	var only, wanted, notWanted []string
+	all, source := false, ""
 	cmd := &cobra.Command{
 		Use: "file LIST", Short: "Import a list as it is: a spreadsheet, a text, " +
 			"or another service's file", Args: cli.ExactArgs(1, "a file"),
-		Long: `Tells the format by content and recognises headers in French, English and Portuguese.
-The report says how each column was read and which were not used. --set supplies what the
-file lacks; "issued" is today and "review_by" in a year unless the file or --set says more.
+		Long: `Tells the format by content and recognises headers in French, English, Portuguese, Spanish
+and Arabic. --set supplies what the file lacks; "issued" is today and "review_by" in a year
+unless the file or --set says more. Columns that fit no field are kept among the facts.
+
+--dry-run prints the plan: each person as read, beside the source row. A row that may not be
+a wanted person's is held, with exit status 3, until --wanted or --not-wanted answers.
+
+With --source NAME, next month's file updates this one's entries and names who is gone.
 
 Photos come from the workbook itself, or from --photos: by a column that names them, or by
 files that are called after the case or the document number.
@@ -143,37 +159,22 @@ Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and 
 			if err != nil {
 				return err
 			}
+			opt.Only, opt.All, opt.Source, opt.Wanted = only, all, strings.TrimSpace(source), map[string]bool{}
+			for _, id := range slices.Concat(wanted, notWanted) {
+				opt.Wanted[id] = !slices.Contains(notWanted, id)
+			}
 			im, err := newImport(env, args[0], f)
 			if err != nil {
 				return err
 			}
 			defer im.close()
-			opt.Photos, opt.Only, opt.All = im.photos.index, only, all
-			list, err := listfile.ReadEntries(im.input, opt)
-			if err := explainReading(im.path, list, err); err != nil {
-				return err
-			}
-			// Answers to questions are left out: giving them goes on with the same batch.
-			settings, err := json.Marshal([]any{opt.Set, opt.Columns})
-			if err != nil {
-				return err
-			}
-			im.mapSum, im.sheet, im.asksNode = importer.Digest(settings), cell.Fold(opt.Sheet), true
-			im.report.Lines, im.report.Problems, im.report.Warnings = list.Lines, list.Problems, list.Warnings
-			im.report.Reading, im.bySource = newReading(list), list.SourceFormat() != ""
-			if im.report.Reading.Gone, err = linkImported(cmd.Context(), env, list); err != nil {
-				return err
-			}
-			im.saveRejected = func() error {
-				// A line whose photo the node refused is written without it, and would be entered twice.
-				rejected := slices.DeleteFunc(slices.Clone(im.report.Problems), func(p listfile.Problem) bool {
-					return strings.HasPrefix(p.Field, "photo ") && !im.refused[p.Line]
-				})
-				return im.report.Reading.saveRejected(list, rejected, im.path, &read, f.dryRun)
-			}
-			return im.run(cmd.Context(), list.Records)
+			return im.importList(cmd.Context(), opt, &read)
 		},
 	}
+	cmd.Flags().StringVar(&source, "source", "", "the name of the office's list of which this file is the first or the next edition")
+	cmd.Flags().BoolVar(&f.withdrawGone, "withdraw-gone", false, "withdraw, for good, those whom the new edition has dropped or closed")
+	cmd.Flags().StringArrayVar(&wanted, "wanted", nil, "answers a question of the plan, by its id or its text: list these persons")
+	cmd.Flags().StringArrayVar(&notWanted, "not-wanted", nil, "answers a question of the plan: leave these persons out")
 	read.add(cmd, listfile.EntryKeys)
 	cmd.Flags().StringSliceVar(&only, "only", nil, "of another service's list, the persons whose ids fit a pattern such as 'LYi.02[1-6]'")
 	cmd.Flags().BoolVar(&all, "all", false, "of another service's list, every person")
@@ -183,25 +184,38 @@ Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and 
 	return env.WithLinkFlags(cmd)
 }
 
-// linkImported connects a list from another service with the entries that its earlier files made, and returns those whose
-// persons it no longer has.
-func linkImported(ctx context.Context, env *cli.Env, list *listfile.List) ([]listfile.Imported, error) {
-	if list.SourceFormat() == "" {
-		return nil, nil
+// importList reads a list, makes its plan, and carries it out unless this is a dry run.
+func (im *importRun) importList(ctx context.Context, opt listfile.Options, read *readFlags) error {
+	opt.Photos = im.photos.index
+	list, err := listfile.ReadEntries(im.input, opt)
+	if err := explainReading(im.path, list, err); err != nil {
+		return err
 	}
-	var earlier []listfile.Imported
-	c, params := env.Client(), &client.ListEntriesParams{Source: client.ListEntriesParamsSource(list.SourceFormat()), Limit: 500}
-	for {
-		page, err := cli.Answer[client.EntryList](c.ListEntries(ctx, params))
-		if err != nil {
-			return nil, err
-		}
-		for _, e := range page.Items {
-			source := watchlist.Source{Format: string(e.Source.Format), List: e.Source.List, ID: e.Source.Id}
-			earlier = append(earlier, listfile.Imported{Entry: watchlist.EntryID(e.Id), Source: source})
-		}
-		if params.Cursor = page.Next; page.Next == "" {
-			return list.Link(earlier), nil
-		}
+	if im.flags.withdrawGone && opt.Source == "" && list.SourceFormat() == "" {
+		return cli.Usagef("--withdraw-gone needs --source NAME, which says of which list the file is an edition")
 	}
+	// Answers to questions are left out: giving them goes on with the same batch.
+	settings, err := json.Marshal([]any{opt.Set, opt.Columns})
+	if err != nil {
+		return err
+	}
+	im.mapSum, im.sheet, im.asksNode = importer.Digest(append(settings, listfile.NameList(opt.Source)...)), read.nameSheets(), true
+	im.list, im.isEdition, im.report.Reading, im.report.Plan = list, opt.Source != "", newReading(list), &plan{}
+	if err := im.recognise(ctx, opt.Source); err != nil {
+		return err
+	}
+	im.report.Lines, im.report.Problems, im.report.Warnings = list.Lines, list.Problems, list.Warnings
+	im.finish = func() error {
+		if im.doubtAbsences(); im.flags.withdrawGone && !im.flags.dryRun {
+			if err := im.withdrawGone(ctx); err != nil {
+				return err
+			}
+		}
+		// A line whose photo the node refused is written without it.
+		rejected := slices.DeleteFunc(slices.Clone(im.report.Problems), func(p listfile.Problem) bool {
+			return strings.HasPrefix(p.Field, "photo ") && !im.refused[p.Line] || isHeld(p)
+		})
+		return im.report.Reading.saveRejected(list, rejected, im.path, read, im.flags.dryRun)
+	}
+	return im.run(ctx, list.Records)
 }

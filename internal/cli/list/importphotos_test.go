@@ -33,7 +33,10 @@ func newSender(t *testing.T, files map[string][]byte) *sender {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { photos.closer.Close(); j.Close() })
-	return &sender{im: &importRun{photos: photos, refused: map[int]bool{}}, journal: j, origin: "SEN"}
+	return &sender{
+		im: &importRun{results: map[int]client.ImportResult{}, photos: photos, refused: map[int]bool{}}, journal: j,
+		origin: "SEN",
+	}
 }
 
 func TestPackShrinksPhotosToFitARequest(t *testing.T) {

@@ -43,13 +43,19 @@ type readColumn struct {
 	Field       roster.Field `json:"field"`
 	DateOrder   cell.Order   `json:"date_order,omitempty"`
 	DateOrderBy string       `json:"date_order_by,omitempty"`
+	// Kept tells that the cells of an unused column go into the facts.
+	Kept bool `json:"kept,omitempty"`
 }
 
 func newReading(list *listfile.List) *reading {
 	r := &reading{Format: list.Format, Encoding: list.Encoding, Separator: list.Separator, Skipped: list.Skipped}
 	r.Unchosen, r.NoPersons, r.IsExport = list.Unchosen, list.NoPersons, list.IsExport()
 	for _, c := range list.Columns {
-		if r.Columns = append(r.Columns, readColumn{c.Index, c.Name(), c.Field, c.Order, c.OrderBy}); c.Field == roster.Unused {
+		column := readColumn{c.Index, c.Name(), c.Field, c.Order, c.OrderBy, list.IsKept(c)}
+		if slices.Contains(r.Columns, column) {
+			continue // several sheets have the same columns
+		}
+		if r.Columns = append(r.Columns, column); c.Field == roster.Unused {
 			r.Unused = append(r.Unused, c.Name())
 		}
 	}
@@ -86,7 +92,9 @@ func (r *reading) write(w io.Writer) {
 	}
 	for _, c := range r.Columns {
 		read := strings.ReplaceAll(string(c.Field), "unused", "NOT USED")
-		if c.DateOrderBy == "open" {
+		if c.Kept {
+			read = "no field, kept among the facts"
+		} else if c.DateOrderBy == "open" {
 			read += ", day or month first? Say it with --dates day-first or --dates month-first"
 		} else if c.DateOrder != "" {
 			read += ", " + strings.ReplaceAll(string(c.DateOrder), "_", " ") + " " + orderReasons[c.DateOrderBy]
@@ -115,8 +123,11 @@ func (r *reading) writeRemedies(w io.Writer, problems []listfile.Problem) {
 	} else if r.Updated+r.Unchanged > 0 {
 		cli.Rowf(w, "Of the persons that an earlier file brought, %d have changed and %d have not.", r.Updated, r.Unchanged)
 	}
-	for _, e := range r.Gone {
-		cli.Rowf(w, "%s has left the list. To withdraw it: vigie entry withdraw %s --reason 'removed by its source'", e.Source.ID, e.Entry)
+	if slices.ContainsFunc(problems, func(p listfile.Problem) bool { return strings.HasSuffix(p.Code, "_unknown") }) {
+		cli.Row(w, "Say what an unknown word means for all lines with --value, such as --value 'Garder à vue=arrest'.")
+	}
+	if slices.ContainsFunc(problems, func(p listfile.Problem) bool { return p.Field == "/extension_assessment" }) {
+		cli.Row(w, "A later date needs the assessment on which it rests: give it with --set extension_assessment=TEXT.")
 	}
 	if r.Rejected != "" {
 		cli.Row(w, "The rejected rows are in "+r.Rejected+", each with its reason. Correct them and import that file.")

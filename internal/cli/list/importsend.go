@@ -7,8 +7,11 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
+	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
@@ -54,11 +57,16 @@ func (im *importRun) write(ctx context.Context, good []*listfile.Record) (err er
 	if err != nil {
 		return err
 	}
-	j, err := im.openJournal()
+	j, path, err := im.openJournal(ctx)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, j.Close()) }()
+	defer func() {
+		// Once an edition is written, the list itself says what is to do: the same file may come again after another one.
+		if err = errors.Join(err, j.Close()); err == nil && im.isEdition && !im.flags.dryRun {
+			err = os.Remove(path)
+		}
+	}()
 	if !im.flags.dryRun {
 		im.report.Batch = j.Batch()
 		compare := im.env.WatchAlerts(ctx)
@@ -80,8 +88,19 @@ type pendingLine struct {
 
 // loadUnsent returns a line and the bytes of its photos, or nil if an earlier run has left nothing of it to send.
 func (s *sender) loadUnsent(ctx context.Context, rec *listfile.Record) (*pendingLine, int, error) {
-	if step, done := s.journal.Done(rec.Line, 0); done {
-		s.updateReport(func(r *importReport) { r.Skipped++ })
+	step, done := s.journal.Done(rec.Line, 0)
+	if done && s.im.bySource && rec.Entry.ID == "" {
+		if isListed, err := s.checkStillListed(ctx, step); !isListed {
+			return nil, 0, err
+		}
+	}
+	if rec.Update != nil && string(rec.Entry.ID) == s.deriveEntryID(rec.Line) {
+		rec.Entry.ID, rec.Update = "", nil // this batch made the entry, so the line is resumed and updates nothing
+	}
+	if done && rec.Update == nil {
+		s.updateReport(func(r *importReport) {
+			r.Skipped, s.im.results[rec.Line] = r.Skipped+1, client.ImportResult{Outcome: "unchanged"}
+		})
 		if again, err := s.retryPhotos(ctx, rec, step); !again {
 			return nil, 0, err
 		}
@@ -101,8 +120,7 @@ func (s *sender) post(ctx context.Context, open []pendingLine) (*http.Response, 
 	req := client.ImportRequest{Label: cmp.Or(s.im.flags.label, filepath.Base(s.im.path))}
 	for _, pc := range open {
 		line := client.ImportLine{Line: pc.rec.Line, Id: s.deriveEntryID(pc.rec.Line), Entry: importer.EntryInput(&pc.rec.Entry)}
-		source := pc.rec.Entry.Source
-		line.Source = client.EntrySource{Format: client.EntrySourceFormat(source.Format), List: source.List, Id: source.ID}
+		line.Source, line.Update = toEntrySource(pc.rec.Entry.Source), (*client.LineUpdate)(pc.rec.Update)
 		// An export from another country brings new entries, since an id names its owner.
 		if id := pc.rec.Entry.ID; id != "" && string(id.Origin()) == s.origin {
 			line.Id, line.Revision = string(id), int64(pc.rec.Entry.Revision)
@@ -123,6 +141,7 @@ func (s *sender) recordResults(sent []pendingLine, report *client.ImportReport) 
 	for _, r := range report.Results {
 		results[r.Line] = r
 	}
+	s.updateReport(func(*importReport) { maps.Copy(s.im.results, results) })
 	for _, pc := range sent {
 		r, ok := results[pc.rec.Line]
 		switch {
@@ -158,7 +177,8 @@ func (s *sender) recordResults(sent []pendingLine, report *client.ImportReport) 
 func (s *sender) recordWritten(pc pendingLine, r client.ImportResult) error {
 	id := watchlist.EntryID(cmp.Or(r.Id, s.deriveEntryID(pc.rec.Line)))
 	if pc.rec.Entry.ID != "" && r.Outcome != "created" {
-		s.updateReport(func(report *importReport) { report.Reading.countUpdate(r.Outcome == "replaced") })
+		isChanged := r.Outcome == "replaced" && (pc.rec.Update == nil || len(r.Changes) > 0)
+		s.updateReport(func(report *importReport) { report.Reading.countUpdate(isChanged) })
 	}
 	if s.recordWarnings(pc.rec.Line, "", r.Warnings); s.im.flags.dryRun {
 		return nil
@@ -169,7 +189,7 @@ func (s *sender) recordWritten(pc pendingLine, r client.ImportResult) error {
 	steps := []importer.Step{{Line: pc.rec.Line, Entry: id, Revision: uint64(r.Revision)}}
 	for _, ph := range pc.photos {
 		if _, earlier := s.journal.Done(pc.rec.Line, ph.n); !earlier {
-			if pc.rec.Entry.Revision == 0 || r.Outcome != "unchanged" {
+			if pc.rec.Entry.ID == "" || r.Outcome == "created" || slices.ContainsFunc(r.Changes, isChangeOfFaces) {
 				s.updateReport(func(r *importReport) { r.Photos++ })
 			}
 			steps = append(steps, importer.Step{Line: pc.rec.Line, Photo: ph.n, Entry: id})
@@ -182,6 +202,8 @@ func (s *sender) recordWritten(pc pendingLine, r client.ImportResult) error {
 	}
 	return nil
 }
+
+func isChangeOfFaces(c client.FieldChange) bool { return c.Field == "faces" }
 
 // isPhotoOnly reports whether nothing but photos identifies the person.
 func isPhotoOnly(r *listfile.Record) bool {

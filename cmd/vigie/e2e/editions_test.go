@@ -1,0 +1,111 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"vigie/api/client"
+	"vigie/cluster/clustertest"
+)
+
+const exitHeld = 3
+
+// makeImport writes a list, and returns the command that imports it.
+func makeImport(t *testing.T, path string, rows []string, flags ...string) []string {
+	writeFile(t, path, []byte("Prénoms et nom;Date de naissance;Passeport;Dossier;Observations\n"+strings.Join(rows, "\n")))
+	return append([]string{
+		"import", "file", path, "--set", "category=smuggler", "--set", "action=locate", "--set", "legal_basis=warrant",
+		"--set", "offence=smuggling", "--set", "case_reference=none", "--set", fmt.Sprintf("expires_at=%d-12-31", time.Now().Year()+2),
+	}, flags...)
+}
+
+// checkActiveRows compares the active entries with the rows of a list.
+func checkActiveRows(t *testing.T, c *clustertest.Cluster, want []string) {
+	t.Helper()
+	var page client.EntryList
+	var got []string
+	call(t, c, 0, "GET", "/v1/entries?status=active&limit=500", nil).decode(t, &page)
+	for _, item := range page.Items {
+		var e client.Entry
+		call(t, c, 0, "GET", "/v1/entries/"+item.Id, nil).decode(t, &e)
+		got = append(got, strings.Join([]string{
+			e.Names[0].Full, e.Births[0].Date, append(e.Documents, client.Document{})[0].Number,
+			strings.TrimPrefix(e.CaseReference, "none"), strings.TrimPrefix(e.Facts, "Observations : "),
+		}, ";"))
+	}
+	if d := cmp.Diff(slices.Sorted(slices.Values(want)), slices.Sorted(slices.Values(got))); d != "" {
+		t.Fatalf("the list (+) is not the file (-):\n%s", d)
+	}
+}
+
+func TestE2EEditions(t *testing.T) {
+	t.Parallel()
+	trial, c := startNodes(t, clustertest.Options{Nodes: 1}), startNodes(t, clustertest.Options{Nodes: 1})
+	v, dir := newCLI(t, c), t.TempDir()
+	first := []string{"Ali XARR;1980-03-14;;;", "Awa XOL;1985-06-17;A0123456;;", "Omar XUM;1979-01-20;;;", "Modou XEF;1975-08-22;;;"}
+	command := makeImport(t, filepath.Join(dir, "may.csv"), first)
+	newCLI(t, trial).ok(command...)
+	v.has(v.ok(command...), "4 entries and 0 photos written")
+	v.has(v.ok(makeImport(t, filepath.Join(dir, "copy.csv"), first)...), "0 added, 0 updated, 4 unchanged")
+
+	second := []string{"Ibou XIT;1990-02-13;;;", first[0], "Awa XOLL;1985-06-17;A0123456;;", first[2] + "Arrêté le 3 juin"}
+	command = makeImport(t, filepath.Join(dir, "june.csv"), second)
+	v.fails(exitHeld, "add --source NAME", append(command, "--dry-run")...)
+	command = append(command, "--source", "Mbour")
+	_, plan, _ := v.run(t.Context(), "", append(command, "--dry-run", "--withdraw-gone")...)
+	v.has(plan, "1 added, 1 updated, 1 unchanged, 1 held, 0 rejected, 0 left out, 2 gone", "Awa XOL -> Awa XOLL",
+		"from Ibou XIT | 1990-02-13", "--not-wanted arrete-le-3-juin")
+	checkActiveRows(t, c, first)
+
+	command = append(command, "--not-wanted", "arrete-le-3-juin")
+	var report importReport
+	must(t, json.Unmarshal([]byte(v.ok(append(command, "--json")...)), &report))
+	checkActiveRows(t, c, slices.Concat(second[:3], first[2:]))
+	v.ok("import", "undo", string(report.Batch), "--reason", "wrong file")
+	checkActiveRows(t, c, first)
+	v.fails(exitHeld, "--wanted withdrawn", command...)
+	v.ok(append(command, "--wanted", "withdrawn", "--withdraw-gone")...)
+	checkActiveRows(t, c, second[:3])
+}
+
+// The persons share few names, so that namesakes abound, and half of them have no document or no reference.
+func TestE2ERandomEditions(t *testing.T) {
+	t.Parallel()
+	c, random, serial := startNodes(t, clustertest.Options{Nodes: 1}), rand.New(rand.NewPCG(2026, 1)), 0
+	v, path := newCLI(t, c), filepath.Join(t.TempDir(), "list.csv")
+	pick := func(words ...string) string { return words[random.IntN(len(words))] }
+	drawRow := func() []string {
+		serial++
+		return []string{
+			pick("Ali", "Aly", "Awa", "Omar", "Omar Ibou") + " " + pick("XARR", "XAR", "XOL", "XUM"),
+			time.Date(1960, 1, 37*serial, 0, 0, 0, 0, time.UTC).Format(time.DateOnly),
+			pick("", fmt.Sprint("A0", 1000000+serial*7919)), pick("", "", "PV 1", fmt.Sprint("D-", serial)), pick("", "cicatrice", "barbu"),
+		}
+	}
+	var rows []string
+	for range 15 {
+		rows = slices.DeleteFunc(rows, func(string) bool { return random.IntN(8) == 0 })
+		for i := range rows {
+			if cells, at := strings.Split(rows[i], ";"), random.IntN(15); at < len(cells) {
+				cells[at] = drawRow()[at]
+				rows[i] = strings.Join(cells, ";")
+			}
+		}
+		for range max(random.IntN(5), 20-len(rows)) {
+			rows = append(rows, strings.Join(drawRow(), ";"))
+		}
+		random.Shuffle(len(rows), func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
+		v.ok(makeImport(t, path, rows, "--source", "random", "--withdraw-gone", "--wanted", "withdrawn")...)
+		checkActiveRows(t, c, rows)
+	}
+}
