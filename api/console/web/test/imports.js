@@ -62,9 +62,9 @@ test('a list is imported by answering the node’s questions, and its rejected r
     'XANDAW,Ebrima,03/04/1984,NIG,n° A07700112,C:\\photos\\EBRIMA.jpg,Q-1,Long Ebou,43',
     'XOLLEY,Fatou,05/06/1990,Gambian,A07700223,blank,Q-2,,38',
     'XANNEH,Lamin,07/08/2064,Gambian,A07700334,,Q-3,,41',
-    'XIDEL,Yero,01/02/1979,Gambian,A07700441,,Q-4,,44',
+    'XIDEL,Demba,01/02/1979,Gambian,A07700441,,Q-4,,44',
   ].join('\n'))
-  await page.getByText(/ne sont pas importées.*Street tag, Shoe size/).waitFor()
+  assert.equal(await page.getByLabel(/Shoe size/).inputValue(), 'kept')
   await check(page)
   await page.getByText('Il y a des champs à corriger.').waitFor()
   for (const label of ['Consigne', 'Dans ce fichier, 03/04/1984 est']) {
@@ -73,6 +73,7 @@ test('a list is imported by answering the node’s questions, and its rejected r
   await fillCase(page)
   await page.getByLabel('Dans ce fichier').selectOption('month_first')
   await page.getByLabel(/Street tag/).selectOption('alias')
+  await page.getByLabel(/Shoe size/).selectOption('unused')
   await page.getByText(/n’est pas importée.*Shoe size/).waitFor()
   const blank = await page.screenshot({ type: 'jpeg', clip: { x: 0, y: 0, width: 400, height: 400 } })
   const zip = zipSync({ 'photos/ebrima.jpg': await readFile(portraits[3]), 'photos/blank.jpg': blank })
@@ -149,6 +150,39 @@ test('a newer list of another service updates its persons, and names those who a
   await page.getByRole('link', { name: 'boat-2' }).click()
   await page.getByRole('heading', { name: 'Nuri Xawad' }).waitFor()
   await page.getByText(/Importée de FollowTheMoney.*sea, boat-2/).waitFor()
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('a doubt is answered with one tap, and the next edition updates and withdraws', async () => {
+  const { page, context, wrong } = await openImport()
+  const makeList = (...rows) => ['Nom;Prénom;Né le;Dossier;Qualité', 'XEDA;Ali;14/03/1980;E-1;Convoyeur', ...rows].join('\n')
+  await chooseFile(page, 'mai.csv',
+    makeList('XEDI;Omar;15/04/1981;E-2;Passeur', 'XEDO;Ibou;1982;E-3;Cuisinier', 'XEDU;Awa;1999;E-4;Victime'))
+  await page.getByLabel('Nom de la liste').fill('Joal')
+  await fillCase(page)
+  await check(page)
+  await page.getByLabel(/Cuisinier.*signifie/).waitFor()
+  await check(page)
+  await page.getByText('1 ligne en attente').waitFor()
+  await takePictures(page, 'import-plan')
+  await page.getByRole('group', { name: 'Cuisinier' }).getByRole('button', { name: 'Oui, inscrire' }).click()
+  await press(page, 'Écrire 3 fiches')
+  await press(page, 'Un autre fichier')
+  const [corrected, gone] = [await findEntry('Omar XEDI'), await findEntry('Ibou XEDO')]
+
+  await chooseFile(page, 'juin.csv', makeList('XEDI;Omar;15/04/1983;E-2;Passeur'))
+  await page.getByLabel('nouvelle édition de').selectOption('joal')
+  await fillCase(page)
+  await check(page)
+  await page.locator('.plan > li', { hasText: 'Mise à jour' }).locator('ins', { hasText: '1983' }).waitFor()
+  await press(page, 'Écrire 1 fiche')
+  await press(page, 'Retirer 1 fiche')
+  await page.getByRole('dialog').getByRole('textbox').fill('édition de juin')
+  await page.getByRole('dialog').getByRole('button', { name: /^Retirer/ }).click()
+  await page.getByText('fiche retirée').waitFor()
+  assert.deepEqual((await world.cluster.vigie('entry', 'get', corrected.id)).births, [{ date: '1983-04-15' }])
+  assert.equal((await world.cluster.vigie('entry', 'get', gone.id)).status, 'withdrawn')
   assert.deepEqual(wrong, [])
   await context.close()
 })

@@ -12,8 +12,10 @@
   // A sheet may hold several tables, whose columns have the same numbers. Their headers tell them apart.
   const hasSeveralTables = $derived(new Set(reading.columns.map(({ column }) => column)).size < reading.columns.length)
 
+  const findField = ({ field, kept }: Schemas['ListColumn']) => (kept ? 'kept' : field)
+
   function listFields(column: Schemas['ListColumn']) {
-    const fields = reading.fields.includes(column.field) ? reading.fields : [...reading.fields, column.field]
+    const fields = reading.fields.includes(findField(column)) ? reading.fields : [...reading.fields, findField(column)]
     return fields.map((field) => [field, word('column', field)] as const)
   }
 
@@ -41,7 +43,7 @@
     {#each reading.columns as column, i (i)}
       <Input label={t('import.column.of', { name: nameColumn(column) })} at="/columns/{i}" options={listFields(column)}
         hint={makeHint(column)}
-        bind:value={() => upload.columns[findKey(column)] ?? column.field, (field) => correctColumn(column, field)} />
+        bind:value={() => upload.columns[findKey(column)] ?? findField(column), (field) => correctColumn(column, field)} />
     {/each}
   </div>
 </section>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Table from '../parts/Table.svelte'
   import { t } from '../words'
-  import { explain, type Finding, nameField } from './findings'
+  import { explain, type Finding, findRow, nameField } from './findings'
 
   let { label, findings }: { label: string; findings: Finding[] } = $props()
   const pageSize = 200
@@ -13,7 +13,7 @@
 <div class="findings">
   <Table {label} heads={[t('run.line'), t('import.field'), t('run.why')]} {rows} key={({ index }) => index} none="">
     {#snippet row({ finding })}
-      <th scope="row">{finding.line || '–'}</th>
+      <th scope="row">{findRow(finding.line) || '–'}</th>
       <td><bdi>{nameField(finding.field)}</bdi></td>
       <td>{explain(finding)}</td>
     {/snippet}

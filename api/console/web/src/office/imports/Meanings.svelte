@@ -2,13 +2,13 @@
 <script lang="ts">
   import Input from '../parts/Input.svelte'
   import { t } from '../words'
-  import { explain, nameField } from './findings'
+  import { explain, findRow, nameField } from './findings'
   import { listOptions } from './meanings'
   import type { Upload } from './upload.svelte'
 
   let { upload }: { upload: Upload } = $props()
   const maxLines = 8
-  const listLines = (lines: number[]) => lines.slice(0, maxLines).join(', ') + (lines.length > maxLines ? '…' : '')
+  const listLines = (lines: number[]) => lines.slice(0, maxLines).map(findRow).join(', ') + (lines.length > maxLines ? '…' : '')
 </script>
 
 {#if upload.meanings.length}

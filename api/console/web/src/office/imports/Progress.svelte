@@ -1,11 +1,13 @@
 <!-- How far an import is, and what it found. -->
 <script lang="ts">
-  import { to } from '../../route.svelte'
   import Change from '../alerts/Change.svelte'
   import Fault from '../parts/Fault.svelte'
   import { number, t } from '../words'
-  import { countLines, type Finding, nameUnused } from './findings'
+  import { countLines, type Finding, isHeld, nameUnused } from './findings'
   import Findings from './Findings.svelte'
+  import Gone from './Gone.svelte'
+  import Holds from './Holds.svelte'
+  import Plan from './Plan.svelte'
   import type { Run } from './run.svelte'
   import type { Upload } from './upload.svelte'
 
@@ -14,6 +16,8 @@
   const { reading, kind, batch } = $derived(run.job)
   const isComplete = $derived(run.phase === 'checked' || run.phase === 'written')
   const unused = $derived(nameUnused(reading))
+  const faults = $derived(run.problems.filter((problem) => !isHeld(problem)))
+  const held = $derived(countLines(run.problems.filter(isHeld)))
 </script>
 
 {#snippet table(label: string, findings: Finding[])}
@@ -37,7 +41,9 @@
       <ul>
         <li>{t(run.phase === 'checked' ? 'run.good' : 'run.done', { n: run.good })}</li>
         {#if run.unchanged}<li>{t('run.unchanged', { n: run.unchanged })}</li>{/if}
-        {#if run.problems.length}<li class="wrong">{t('run.bad', { n: countLines(run.problems) })}</li>{/if}
+        {#if faults.length}<li class="wrong">{t('run.bad', { n: countLines(faults) })}</li>{/if}
+        {#if held}<li class="wrong">{t('run.held', { n: held })}</li>{/if}
+        {#if reading.stale}<li class="wrong">{t('plan.stale')}</li>{/if}
         {#if run.refusedPhotos.length}<li class="wrong">{t('run.photos', { n: run.refusedPhotos.length })}</li>{/if}
         {#if countLines(run.warnings)}<li>{t('run.warned', { n: countLines(run.warnings) })}</li>{/if}
         {#if reading.skipped.length}<li>{t('import.skipped', { n: reading.skipped.length })}</li>{/if}
@@ -46,6 +52,7 @@
       </ul>
       {#if reading.lines.some(({ id, entry }) => !id && entry?.status === 'draft')}<p>{t('run.drafts')}</p>{/if}
       {#if run.phase === 'checked'}<p>{t('run.nothing')}</p>{/if}
+      <Holds {upload} {reading} />
       {#if run.withdrawn.length}
         <p class="problem">
           ▲ {t('run.withdrawn', { n: run.withdrawn.length })}
@@ -56,7 +63,7 @@
     {#if run.phase === 'written' || run.phase === 'stopped'}<p>{t('run.batch')} <code>{batch}</code></p>{/if}
     {#if run.phase === 'written'}<Change watch={run.alerts} />{/if}
     <div class="does">
-      {#if run.phase === 'checked' && run.good}
+      {#if run.phase === 'checked' && run.good && !reading.stale && !upload.sending.busy}
         <button type="button" class="main" onclick={() => run.write()}>{t(`run.write.${kind.name}`, { n: run.good })}</button>
       {:else if run.phase === 'stopped'}
         <button type="button" class="main" onclick={() => run.write()}>{t('run.resume')}</button>
@@ -65,22 +72,19 @@
       {/if}
       {#if run.phase === 'written'}<button type="button" onclick={forgetFile}>{t('run.another')}</button>
       {:else}<button type="button" onclick={() => (upload.run = null)}>{t('run.back')}</button>{/if}
-      {#if isComplete && run.problems.length && reading.columns.length}
-        <button type="button" aria-disabled={upload.sending.busy} onclick={() => upload.saveRejected(run.problems)}>
+      {#if isComplete && faults.length && reading.columns.length}
+        <button type="button" aria-disabled={upload.sending.busy} onclick={() => upload.saveRejected(faults)}>
           {t('run.download')}
         </button>
       {/if}
     </div>
     <Fault of={upload.sending.problem} />
-    {@render table(t('run.problems'), run.problems)}
+    {@render table(t('run.problems'), run.problems.filter(({ code }) => code !== 'held'))}
     {@render table(t('run.photos.title'), run.refusedPhotos)}
     {@render table(t('run.warnings'), run.warnings)}
-    {#if reading.gone?.length}
-      <h3>{t('run.gone', { n: reading.gone.length })}</h3>
-      <p>{t('run.gone.help')}</p>
-      <ul>
-        {#each reading.gone as { entry_id, source } (entry_id)}<li><a href={to('entries', entry_id)}><bdi>{source.id}</bdi></a></li>{/each}
-      </ul>
+    {#if isComplete}
+      <Gone {run} />
+      <Plan {run} />
     {/if}
   {/if}
 </section>

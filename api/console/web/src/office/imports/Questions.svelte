@@ -4,12 +4,13 @@
   import Input from '../parts/Input.svelte'
   import { t } from '../words'
   import Columns from './Columns.svelte'
+  import Edition from './Edition.svelte'
   import { explain } from './findings'
   import Findings from './Findings.svelte'
   import Meanings from './Meanings.svelte'
   import Photos from './Photos.svelte'
   import Settings from './Settings.svelte'
-  import type { Upload } from './upload.svelte'
+  import { allSheets, type Upload } from './upload.svelte'
 
   let { upload }: { upload: Upload } = $props()
   const reading = $derived(upload.reading)
@@ -34,7 +35,8 @@
         {#if upload.isPublicList}<p>{t('import.persons.help')}</p>{/if}
         <div class="answers">
           {#if sheets.length > 1}
-            <Input label={t('import.sheet')} at="/sheet" options={[['', t('choose')], ...sheets.map((name) => [name, name] as const)]}
+            <Input label={t('import.sheet')} at="/sheet"
+              options={[['', t('choose')], ...sheets.map((name) => [name, name] as const), [allSheets, t('import.sheet.all')]]}
               bind:value={() => upload.sheet, (name) => ((upload.sheet = name), upload.readSheet())} />
           {/if}
           {#if upload.isPublicList}
@@ -57,6 +59,7 @@
       </section>
     {/if}
     {#if reading && !isBlocked}
+      {#if upload.kind.name === 'entries' && reading.columns.length}<Edition {upload} sources={reading.sources ?? []} />{/if}
       <Settings {upload} />
       {#if reading.columns.length}
         <Columns {upload} {reading} />

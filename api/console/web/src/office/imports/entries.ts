@@ -17,13 +17,16 @@ export const entries: Kind = {
     { key: 'status', options: [['active', t('status.active')], ['draft', t('status.draft')]], hint: t('import.status.hint') },
     { key: 'issuer', hint: t('document.issuer.hint') },
     { key: 'releasable_to', hint: t('edit.releasable.hint') },
+    { key: 'extension_assessment', hint: t('edition.assessment') },
   ],
   listMeanings: () => ({
     action_unknown: listActions(), category_unknown: listCategories(), sex_unknown: listSexes(), document_type_unknown: listDocumentTypes(),
   }),
   send: ({ batch, label, lines, dryRun, key, signal }) => answer(api.POST('/v1/imports/{batch}/entries', {
     params: { path: { batch }, query: { dry_run: dryRun }, header: { 'Idempotency-Key': key } },
-    body: { label, lines: lines.map(({ line, id, revision, entry, source }) => ({ line, id, revision, entry: entry!, source })) },
+    body: {
+      label, lines: lines.map(({ line, id, revision, entry, source, update }) => ({ line, id, revision, entry: entry!, source, update })),
+    },
     signal,
   })),
   undo: (batch, reason, key, signal) => answer(api.POST('/v1/imports/{batch}/undo', {

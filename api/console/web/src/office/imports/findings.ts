@@ -7,7 +7,7 @@ import { t } from '../words'
 export type Finding = Schemas['ListProblem'] & { advice?: Schemas['Advice'] }
 
 /** The codes whose detail holds a count or a line number, which their translation repeats. */
-const withNumber = ['duplicate_line', 'likely_duplicate_line', 'rows_hidden', 'pictures_loose', 'photos_unused'] as const
+const withNumber = ['line_repeated', 'duplicate_line', 'likely_duplicate_line', 'rows_hidden', 'pictures_loose', 'photos_unused'] as const
 /** The codes with many causes, which only the node's English detail tells apart. */
 const withDetail = ['file_unreadable', 'value_set_aside']
 
@@ -32,7 +32,8 @@ export function nameField(field = ''): string {
 export function listRejections({ line, code, errors }: Schemas['ImportResult']): Finding[] {
   if (!errors?.length) return [{ line, code, detail: '' }]
   return errors.map((error) => ({
-    line, field: error.pointer, code: code === 'duplicate_person' ? code : error.code, detail: error.detail ?? '', advice: error.advice,
+    line, field: error.pointer, detail: error.detail ?? '', advice: error.advice,
+    code: code === 'duplicate_person' && !isHeld(error) ? code : error.code,
   }))
 }
 
@@ -49,4 +50,11 @@ export const countLines = (findings: Finding[]) => new Set(findings.map((finding
 export const nameColumn = ({ column, header }: Schemas['ListColumn']) => (header === `column ${column}` ? `${column}` : header)
 
 /** Names the columns of which nothing is imported. */
-export const nameUnused = (reading: Schemas['ListReading']) => reading.columns.filter(({ field }) => field === 'unused').map(nameColumn)
+export const nameUnused = (reading: Schemas['ListReading']) =>
+  reading.columns.filter(({ field, kept }) => field === 'unused' && !kept).map(nameColumn)
+
+/** Tells a line that waits for a decision from one that must be corrected. */
+export const isHeld = ({ code }: { code?: string }) => code === 'held' || code === 'already_listed'
+
+/** Returns the row of a line. Further sheets and blocks side by side add multiples of ten million. */
+export const findRow = (line: number) => line % 10_000_000

@@ -33,6 +33,10 @@ export class Run {
   warnings = $state.raw<Finding[]>([])
   /** The photos that are left out. Their lines are written without them. */
   refusedPhotos = $state.raw<(Finding & { photoIndex: number })[]>([])
+  /** What the node said of each line. It is complete once a pass has ended. */
+  readonly results: Record<number, Schemas['ImportResult']> = {}
+  /** The entries that were withdrawn because they have left the list. */
+  goneWithdrawn = $state<Record<string, boolean>>({})
   readonly sending = new Sending()
   readonly alerts = new AlertWatch()
   /** By line, how many of its earlier records were withdrawn. */
@@ -119,9 +123,12 @@ export class Run {
   /** Gives a line its id, and those of its photos that were not refused. */
   private async prepareLine(original: ListLine): Promise<Prepared> {
     const { country, batch, photos } = this.job
-    const id = original.id ?? await deriveId(country, batch, original.line, this.withdrawals[original.line])
+    const ownId = await deriveId(country, batch, original.line, this.withdrawals[original.line])
+    const id = original.id ?? ownId
+    // A batch may change the entries that it has made itself.
+    const update = original.update && { ...original.update, compare_only: original.update.compare_only && id !== ownId }
     const faces: Schemas['FaceInput'][] = []
-    const line = { ...original, id, entry: original.entry && { ...original.entry, faces } }
+    const line = { ...original, id, update, entry: original.entry && { ...original.entry, faces } }
     const prepared: Prepared = { original, line, photoIndexes: [], bytes: measure(line) }
     for (const [index, load] of listFaces(original, photos).entries()) {
       if (this.refusedPhotos.some((photo) => photo.line === original.line && photo.photoIndex === index)) continue
@@ -144,6 +151,7 @@ export class Run {
     this.unchanged += report.unchanged
     const again: ListLine[] = []
     for (const result of report.results) {
+      this.results[result.line] = result
       // The dry run finds every warning that the real run does, and likely duplicates too.
       if (dryRun && result.warnings?.length) {
         const found = result.warnings.map(({ pointer, code, detail }) => ({ line: result.line, field: pointer, code, detail }))

@@ -16,6 +16,9 @@ type Reading = Schemas['ListReading']
 const maxFileBytes = 32 << 20
 const workbookType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
 
+/** Stands for every sheet. No sheet's name may hold this sign. */
+export const allSheets = '*'
+
 /** A chosen file, the answers to the node's questions about it, and how the node read it. */
 export class Upload {
   sheet = $state('')
@@ -30,6 +33,11 @@ export class Upload {
   columns = $state<Record<string, string>>({})
   meanings = $state<Meaning[]>([])
   photos = $state.raw(noPhotos)
+  /** The list of which the file is an edition: one that the node has, or a new one. */
+  knownSource = $state('')
+  newSource = $state('')
+  /** Whether held persons are wanted, by the id of the question. */
+  wanted = $state.raw<Record<string, boolean>>({})
 
   reading = $state.raw<Reading | null>(null)
   /** Why the file, or a zip of photos, can't be read. */
@@ -99,6 +107,14 @@ export class Upload {
     await this.run.check()
   }
 
+  /** Makes the plan again with other answers. If that fails, the form says why, and the outdated plan can't be written. */
+  async answerHolds(wanted: Record<string, boolean>) {
+    const outdated = this.run
+    this.wanted = wanted
+    await this.check()
+    if (this.run === outdated) this.run = null
+  }
+
   /** Saves a workbook of the rejected rows, with the reasons in the user's language. */
   async saveRejected(problems: Finding[]) {
     const rejected = problems.slice(0, 100_000).map((problem) => ({
@@ -119,7 +135,9 @@ export class Upload {
   private async post(signal: AbortSignal, rejected?: Schemas['ListProblem'][]): Promise<Reading> {
     const body: Schemas['ListRequest'] = {
       kind: this.kind.name,
-      sheet: this.sheet || undefined,
+      ...(this.sheet === allSheets ? { all_sheets: true } : { sheet: this.sheet || undefined }),
+      source: this.knownSource || this.newSource.trim() || undefined,
+      wanted: this.wanted,
       date_order: (this.dateOrder as Schemas['DateOrder']) || undefined,
       ...(this.persons === 'all' ? { all: true } : { only: this.only.split(/[\s;,]+/).filter(Boolean) }),
       set: Object.fromEntries(Object.entries(this.settings).filter(([, value]) => value.trim())),
@@ -135,7 +153,9 @@ export class Upload {
   private show(reading: Reading) {
     this.reading = reading
     this.isPublicList ||= reading.question?.code === 'persons_unchosen'
-    const missing = (reading.missing ?? []).filter((key) => !this.asked.includes(key))
+    // A role such as "cook" is no category, so its persons need one for all lines in case they turn out to be wanted.
+    const lacksCategory = reading.problems.some(({ code }) => code === 'category_unknown')
+    const missing = [...(reading.missing ?? []), ...(lacksCategory ? ['category'] : [])].filter((key) => !this.asked.includes(key))
     for (const { key, proposed = '' } of this.kind.listSettings()) if (missing.includes(key)) this.settings[key] ||= proposed
     this.asked = [...this.asked, ...missing]
     if (!reading.question) this.meanings = [...this.meanings.filter(isAnswered), ...findMeanings(this.kind, reading.problems)]

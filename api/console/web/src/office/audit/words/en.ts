@@ -55,6 +55,7 @@ const en: Words = {
   'operation.undoReports': 'Import of documents undone',
   'operation.changeEntries': 'Change to a set of entries',
   'operation.importEntries': 'Entries imported',
+  'operation.recognisePersons': 'List compared with the entries',
   'operation.readList': 'List file read',
   'operation.undoImport': 'Import of entries undone',
   'operation.createJoinToken': 'Join token created for a node',

@@ -55,6 +55,7 @@ const fr = {
   'operation.undoReports': 'Annulation d’un import de documents',
   'operation.changeEntries': 'Modification d’un ensemble de fiches',
   'operation.importEntries': 'Import de fiches',
+  'operation.recognisePersons': 'Rapprochement d’une liste avec les fiches',
   'operation.readList': 'Lecture d’un fichier de liste',
   'operation.undoImport': 'Annulation d’un import de fiches',
   'operation.createJoinToken': 'Jeton donné à un nœud',

@@ -55,6 +55,7 @@ const pt: Words = {
   'operation.undoReports': 'Importação de documentos anulada',
   'operation.changeEntries': 'Alteração de um conjunto de fichas',
   'operation.importEntries': 'Importação de fichas',
+  'operation.recognisePersons': 'Comparação de uma lista com as fichas',
   'operation.readList': 'Leitura de um ficheiro de lista',
   'operation.undoImport': 'Importação de fichas anulada',
   'operation.createJoinToken': 'Código de adesão criado para um nó',

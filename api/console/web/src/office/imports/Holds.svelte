@@ -1,0 +1,39 @@
+<!-- The doubts that keep rows back. One tap answers a question for all its rows, and the plan is made again. -->
+<script lang="ts">
+  import type { Schemas } from '../../api'
+  import { word } from '../../words.svelte'
+  import { t } from '../words'
+  import type { Upload } from './upload.svelte'
+
+  let { upload, reading }: { upload: Upload; reading: Schemas['ListReading'] } = $props()
+  const maxQuestions = 30
+  const maxPersons = 5
+  const holds = $derived(reading.holds ?? [])
+  const steps = $derived(new Map(reading.plan?.map((step) => [step.line, step])))
+  const answered = $derived(Object.keys(upload.wanted).length)
+
+  function listPersons(lines: number[]) {
+    const persons = lines.slice(0, maxPersons).map((line) => steps.get(line))
+    return persons.map((step) => `${step?.names?.[0]?.full ?? '–'} (${step?.row})`).join(', ') + (lines.length > maxPersons ? '…' : '')
+  }
+</script>
+
+{#if holds.length}
+  <h3>{t('hold.title', { n: holds.length })}</h3>
+  {#each holds.slice(0, maxQuestions) as hold (hold.id)}
+    <fieldset class="item hold">
+      <legend><bdi>{hold.text ?? listPersons(hold.lines)}</bdi></legend>
+      <p>{word('hold', hold.code, hold.detail)}</p>
+      {#if hold.text}<p class="note">{t('import.lines', { n: hold.lines.length })} <bdi>{listPersons(hold.lines)}</bdi></p>{/if}
+      <div class="does">
+        <button type="button" disabled={upload.sending.busy} onclick={() => upload.answerHolds({ ...upload.wanted, [hold.id]: true })}>
+          {t('hold.yes')}
+        </button>
+        <button type="button" disabled={upload.sending.busy} onclick={() => upload.answerHolds({ ...upload.wanted, [hold.id]: false })}>
+          {t('hold.no')}
+        </button>
+      </div>
+    </fieldset>
+  {/each}
+{/if}
+{#if answered}<button type="button" class="quiet" onclick={() => upload.answerHolds({})}>{t('hold.forget', { n: answered })}</button>{/if}
