@@ -69,7 +69,7 @@ func (n *Node) admit(ctx context.Context, req joinRequest) (joinReply, error) {
 		return joinReply{}, fmt.Errorf("drawing a node id: %w", err)
 	}
 	node := watchlist.NodeID(draw.String())
-	cert, err := authority.IssueNode(req.Request, n.id.Cluster, node, n.Now())
+	cert, err := authority.IssueNode(req.Request, n.id.Cluster, node, n.latestTime())
 	if err != nil {
 		return joinReply{}, err
 	}
@@ -86,7 +86,7 @@ func (n *Node) admit(ctx context.Context, req joinRequest) (joinReply, error) {
 	}
 	if res.Code == command.OK && res.Replayed {
 		if node, err = n.pinned(pki.SPKI(cert)); err == nil {
-			cert, err = authority.IssueNode(req.Request, n.id.Cluster, node, n.Now())
+			cert, err = authority.IssueNode(req.Request, n.id.Cluster, node, n.latestTime())
 		}
 		if err != nil {
 			return joinReply{}, err

@@ -3,8 +3,8 @@ package cluster
 import (
 	"context"
 	"fmt"
+	"iter"
 	"slices"
-	"sync"
 	"time"
 
 	"vigie/cluster/internal/wait"
@@ -14,15 +14,8 @@ import (
 // processStart is where uptime counts from when there is no boot clock.
 var processStart = time.Now()
 
-const (
-	// maxLoneJump is how far the wall clock may run ahead of the machine's uptime
-	// while no other voter's clock is known. A machine that was paused, not
-	// suspended, comes back with such a jump, a mistyped year with a longer one.
-	maxLoneJump = 7 * 24 * time.Hour
-	// maxIdleTime is the default of Config.MaxClockJump: longer than a cluster is
-	// off, or without a write, between two seasons.
-	maxIdleTime = 400 * 24 * time.Hour
-)
+// maxIdleTime is the default of Config.MaxClockJump: longer than a cluster is off between two seasons.
+const maxIdleTime = 400 * 24 * time.Hour
 
 // clockFault is an ErrClock with what is wrong and what to do.
 type clockFault struct{ why string }
@@ -44,71 +37,32 @@ func (f *clockFault) Unwrap() error { return ErrClock }
 // can't be taken back: the cluster's time never falls, and entries, sessions and
 // tokens end by it.
 type clockGuard struct {
-	now    func() time.Time
-	uptime func() time.Duration
+	now func() time.Time
 	// peers gives the clocks of the other voters as they should be now, Unix
 	// milliseconds, as far as they are known.
 	peers func() []int64
-	jump  time.Duration // Config.MaxClockJump
-
-	mu       sync.Mutex
-	goodWall int64 // a wall time that was accepted, Unix ms
-	goodUp   time.Duration
-}
-
-func newClockGuard(cfg *Config, peers func() []int64) *clockGuard {
-	return &clockGuard{
-		now: cfg.Now, uptime: cfg.uptime, peers: peers, jump: cfg.MaxClockJump,
-		goodWall: cfg.Now().UnixMilli(), goodUp: cfg.uptime(),
-	}
 }
 
 // stamp returns the wall time for a command, Unix milliseconds, or an error that
 // wraps ErrClock. last is the time of the command before.
 func (g *clockGuard) stamp(last int64) (int64, error) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	own := g.now().UnixMilli()
-	up := g.uptime()
-	if _, err := g.check(own, up, last); err != nil {
-		return 0, err
-	}
-	g.goodWall, g.goodUp = own, up
-	return own, nil
+	_, err := g.judge(last)
+	return g.now().UnixMilli(), err
 }
 
 // judge is stamp without a command: how far the clock lies off the voters'
 // median (0 when no other clock is known), and what is wrong with it.
 func (g *clockGuard) judge(last int64) (time.Duration, error) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	return g.check(g.now().UnixMilli(), g.uptime(), last)
-}
-
-func (g *clockGuard) check(own int64, up time.Duration, last int64) (time.Duration, error) {
+	own := g.now().UnixMilli()
 	middle, known := clockMedian(own, last, g.peers())
-	if known {
-		off := wallclock.Millis(own - middle)
-		if off.Abs() > wallclock.MaxOffset {
-			return off, faulty("it is %s off the voters' median: set it right", span(off))
-		}
-		return off, g.checkPause(own, last)
+	if !known {
+		return 0, nil
 	}
-	jump := wallclock.Millis(own-g.goodWall) - (up - g.goodUp)
-	// A clock that said less than the last write was wrong, and may be set right.
-	if jump > maxLoneJump && !wallclock.Contradicts(g.goodWall, last) {
-		return 0, faulty("it jumped ahead by %s; if it is right now, start the node again", span(jump))
+	off := wallclock.Millis(own - middle)
+	if off.Abs() > wallclock.MaxOffset {
+		return off, faulty("it is %s off the voters' median: set it right", span(off))
 	}
-	return 0, g.checkPause(own, last)
-}
-
-// checkPause bounds the time between two commands, whatever other clocks say: all
-// may follow one wrong time server.
-func (g *clockGuard) checkPause(own, last int64) error {
-	if ahead := wallclock.Millis(own - last); last > 0 && ahead > g.jump {
-		return faulty("it is %s past the last write; if it is right, raise node.max_clock_jump", span(ahead))
-	}
-	return nil
+	return off, nil
 }
 
 // clockMedian is the median of the voters' clocks, this node's included, and
@@ -131,15 +85,24 @@ func clockMedian(own, last int64, others []int64) (int64, bool) {
 	return all[(len(all)-1)/2], true
 }
 
-// peerClocks gives what the other voters' clocks should say now, from their last
-// answers, as long as those are not too old.
-func (n *Node) peerClocks() []int64 {
-	var out []int64
-	now := n.cfg.uptime()
-	for _, id := range withoutNode(n.voters(), n.id.Node) {
-		p := n.progress.get(id)
-		if age := now - p.up; p.Clock != 0 && age < 10*n.timing.poll {
-			out = append(out, p.Clock+age.Milliseconds())
+// recentVoters yields the other voters' last answers, as long as those are not too old, each with its age in milliseconds.
+func (n *Node) recentVoters() iter.Seq2[progressSeen, int64] {
+	return func(yield func(progressSeen, int64) bool) {
+		now := n.cfg.uptime()
+		for _, id := range withoutNode(n.voters(), n.id.Node) {
+			p := n.progress.get(id)
+			if age := now - p.up; p.Clock != 0 && age < 10*n.timing.poll && !yield(p, age.Milliseconds()) {
+				return
+			}
+		}
+	}
+}
+
+// peerClocks gives what the clocks of the other voters should say now, without those that their own nodes distrust.
+func (n *Node) peerClocks() (out []int64) {
+	for p, age := range n.recentVoters() {
+		if !p.ClockDistrusted {
+			out = append(out, p.Clock+age)
 		}
 	}
 	return out
@@ -151,7 +114,13 @@ func (n *Node) peerClocks() []int64 {
 func (n *Node) learnClocks(ctx context.Context) {
 	n.askHome(ctx)
 	voters := len(n.voters())
-	enough := func() bool { return len(n.peerClocks()) >= voters/2 }
+	enough := func() bool {
+		heard := 0
+		for range n.recentVoters() {
+			heard++
+		}
+		return heard >= voters/2
+	}
 	if enough() {
 		return
 	}
@@ -168,6 +137,16 @@ func (n *Node) watchClock(ctx context.Context) {
 	if err != nil {
 		n.log.Warn("the cluster's clock could not be read", "error", err)
 		return
+	}
+	n.trusted.Raise(last)
+	if doubt := n.ClockDoubt(); n.clockDoubted.Swap(!doubt.IsZero()) == doubt.IsZero() {
+		if doubt.IsZero() {
+			n.log.Info("this node's clock is no longer in doubt", "event", "clock_trusted")
+		} else {
+			n.log.Error("this node's clock is in doubt: see 'vigie status'", "event", "clock_in_doubt",
+				"ahead", span(wallclock.Millis(doubt.Machine-doubt.Trusted)))
+		}
+		n.renew()
 	}
 	off, err := n.clock.judge(last)
 	if was := n.clockBad.Swap(err != nil); err == nil {
@@ -190,7 +169,8 @@ func (n *Node) watchClock(ctx context.Context) {
 	}
 }
 
-// Now is this machine's time. While that lies before what the cluster has stamped, it is the
+// Now is this machine's time, or the last trusted time while that is in doubt. While it
+// lies before what the cluster has stamped, it is the
 // time of the last stamp and what has passed since: a clock that was set back, or whose
 // battery is dead, brings no expired entry back, and ends nothing that has just begun.
 // Safe for concurrent use.

@@ -17,6 +17,7 @@ import (
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/seam"
+	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/seal"
 	"vigie/cluster/transport"
 )
@@ -151,10 +152,10 @@ type Config struct {
 	Dial     transport.DialFunc
 	// Now is the wall clock for stamping and certificates; nil means time.Now.
 	Now func() time.Time
-	// MaxClockJump is how far the first write after a pause may lie past the last
-	// one before it (0: 400 days). Raise it only to write again after a longer
-	// pause: a stamped time can't be taken back.
+	// MaxClockJump is the most that a witness or an administrator can move the trusted time at once (0: 400 days).
 	MaxClockJump time.Duration
+	// MaxDowntime is how long the machine may have been off, by its clock alone, before that clock is in doubt (0: 24 hours).
+	MaxDowntime time.Duration
 	// Seams replaces what lies outside the process; for cluster/sim.
 	Seams seam.Seams
 	// noTransfer makes the node one of a release that knows no state transfer; for tests.
@@ -167,6 +168,8 @@ type Config struct {
 	segment int
 	// uptime never jumps; tests replace it.
 	uptime func() time.Duration
+	// boot names the boot from which uptime counts, or is "".
+	boot string
 }
 
 // setDefaults fills what was left out and checks the rest.
@@ -185,6 +188,10 @@ func (c *Config) setDefaults() error {
 		c.Now = time.Now
 	}
 	c.MaxClockJump = cmp.Or(c.MaxClockJump, maxIdleTime)
+	c.MaxDowntime = cmp.Or(c.MaxDowntime, defaultMaxDowntime)
+	if c.uptime == nil && c.Seams.Uptime == nil {
+		c.boot = wallclock.ReadBootID()
+	}
 	if c.uptime == nil {
 		c.uptime = c.Seams.Uptime
 	}

@@ -181,6 +181,7 @@ func (n *Node) Stamp() watchlist.ListStamp {
 	out := watchlist.ListStamp{
 		Node: n.id.Node, AppliedIndex: index, StateHash: hash,
 		AgeMillis: age.Milliseconds(), Connected: connected, Diverged: n.diverged(), Entries: n.rep.Registry.Count(),
+		Clock:    n.ClockDoubt(),
 		Partners: n.upstream.PartnerAges(), Provisional: len(n.provisional.Matchable(n.Now().UnixMilli())),
 	}
 	n.upstream.AdjustStamp(&out)

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -141,7 +142,13 @@ func aloneReplica(
 		return nil, nil, errors.Join(err, rep.Stop())
 	}
 	// Nobody else's clock is known: a wrong year must not get into a log that has a time.
-	return rep, replica.NewProposer(rep, id.ClusterKey, newClockGuard(cfg, func() []int64 { return nil }).stamp), nil
+	return rep, replica.NewProposer(rep, id.ClusterKey, func(last int64) (int64, error) {
+		r := openTrustedTime(dir, cfg, last).Read()
+		if ahead := r.Wall.Sub(r.Now); ahead > cfg.MaxClockJump {
+			return 0, faulty("it is %s past the last write; if it is right, raise node.max_clock_jump", span(ahead))
+		}
+		return r.Now.UnixMilli(), nil
+	}), nil
 }
 
 // applyAlone runs raft with this node alone, as aloneReplica does, and applies the commands in turn. A refusal is an error.
@@ -174,16 +181,27 @@ func (n *Node) APICertificate(hosts []string) (tls.Certificate, []byte, error) {
 	if err != nil {
 		return tls.Certificate{}, nil, err
 	}
-	cert, err := authority.IssueServer(hosts, n.Now())
+	// Clients have right clocks, and either of this node's two times may be the right one.
+	now, wall := n.Now(), n.trusted.Read().Wall
+	cert, err := authority.IssueServerBetween(hosts, slices.MinFunc([]time.Time{now, wall}, time.Time.Compare), n.latestTime())
 	if err != nil {
 		return tls.Certificate{}, nil, err
 	}
 	return cert, pki.EncodePEM(authority.Certificate()), nil
 }
 
+// latestTime is the time that a certificate must outlast: also a clock in doubt may be right, unless it is past the authority's end.
+func (n *Node) latestTime() time.Time {
+	now, wall := n.Now(), n.trusted.Read().Wall
+	if wall.After(now) && wall.Before(n.id.Authorities().Current.NotAfter) {
+		return wall
+	}
+	return now
+}
+
 // renew is RenewIfDue for a running node, which knows the time also with a dead clock battery.
 func (n *Node) renew() {
-	if err := n.id.RenewIfDue(n.dir, n.Now()); err != nil {
+	if err := n.id.RenewIfDue(n.dir, n.latestTime()); err != nil {
 		n.log.Error("the node certificate could not be renewed", "error", err)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -57,21 +58,24 @@ type Node struct {
 	rotation  *rotation.Service
 	referrals *referral.Service
 
-	proposals *replica.Proposer
-	fresh     *freshness
-	own       *homeClock
-	steady    *wallclock.Steady
-	confirms  *confirmer
-	progress  *progressTable
-	clock     *clockGuard
-	states    *divergence
-	moved     moved
-	clockBad  atomic.Bool   // told to the operator
-	shutOut   atomic.Bool   // so is this: the others do not count this node among them
-	repairing atomic.Bool   // the raft log is set aside: the node takes no part in raft
-	scrubNow  chan struct{} // asks for everything to be read back now
-	pollNow   chan struct{} // asks for the others' progress now
-	barrier   atomic.Uint64 // the last term in which a Barrier succeeded
+	proposals    *replica.Proposer
+	fresh        *freshness
+	trusted      *wallclock.Trusted
+	founded      time.Time    // when the cluster's authority began
+	homeTime     atomic.Int64 // the time that a post's home last told, in Unix milliseconds
+	steady       *wallclock.Steady
+	confirms     *confirmer
+	progress     *progressTable
+	clock        *clockGuard
+	states       *divergence
+	moved        moved
+	clockBad     atomic.Bool   // told to the operator
+	clockDoubted atomic.Bool   // so is this
+	shutOut      atomic.Bool   // so is this: the others do not count this node among them
+	repairing    atomic.Bool   // the raft log is set aside: the node takes no part in raft
+	scrubNow     chan struct{} // asks for everything to be read back now
+	pollNow      chan struct{} // asks for the others' progress now
+	barrier      atomic.Uint64 // the last term in which a Barrier succeeded
 
 	stopping    <-chan struct{}    // closed by Shutdown
 	cancel      context.CancelFunc // ends background work
@@ -110,8 +114,6 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 		scrubNow: make(chan struct{}, 1), remake: make(chan struct{}),
 		confirms: newConfirmer(), states: newDivergence(), tel: newTelemetry(),
 	}
-	n.own = &homeClock{wall: cfg.Now, uptime: cfg.uptime, log: cfg.Logger}
-	n.cfg.Now = n.own.now
 	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	n.stopping, n.cancel = life.Done(), cancel
 	defer func() {
@@ -142,6 +144,13 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	if n.rep, err = replica.Open(rc); err != nil {
 		return nil, n.registryFailed(err)
 	}
+	last, err := n.rep.Registry.Clock()
+	if err != nil {
+		return nil, n.registryFailed(err)
+	}
+	n.trusted, n.founded = openTrustedTime(n.dir, &n.cfg, last), n.id.Authorities().Current.NotBefore
+	n.cfg.Now = n.trusted.Now
+	_ = n.saveTrustedTime()
 	control, join := n.controlPlane(), n.joinPlane()
 	if err := n.openNetwork(ctx, control, join); err != nil {
 		return nil, err
@@ -294,7 +303,7 @@ func (n *Node) startRaft() error {
 	if err != nil {
 		return fmt.Errorf("reading the cluster's clock: %w", err)
 	}
-	n.fresh = newFreshness(n.dir, n.cfg.Now, last, n.cfg.uptime, n.rep.FSM.Applied)
+	n.fresh = newFreshness(n.dir, n.estimateTime, last, n.cfg.uptime, n.rep.FSM.Applied)
 	trans := n.rep.NewTransport(raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Stream: gate{n.net.Raft(), &n.repairing}, MaxPool: 3, Timeout: n.timing.rpc, Logger: replica.NewLogger(n.log),
 	}))
@@ -307,7 +316,7 @@ func (n *Node) startRaft() error {
 	trans.Attach(n.rep)
 	n.trans = trans
 	n.watchRaft()
-	n.clock = newClockGuard(&n.cfg, n.peerClocks)
+	n.clock = &clockGuard{now: n.cfg.Now, peers: n.peerClocks}
 	n.proposals = replica.NewProposer(n.rep, n.id.ClusterKey, n.stamp)
 	n.proposals.OnNewTerm = n.learnClocks
 	n.proposals.Writable = n.writable

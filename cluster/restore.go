@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -77,7 +78,7 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 	if rc.Taken.After(now) { // a dead clock battery: the new authority would be over for everybody else
 		now = rc.Taken
 	}
-	id, err := datadir.NewIdentity(rc.Init.Name, rc.Init.Origin, now)
+	id, err := datadir.NewIdentity(rc.Init.Name, rc.Init.Origin, cmp.Or(rc.Taken, now)) // The clock may be ahead as well.
 	if err != nil {
 		return RestoreResult{}, err
 	}

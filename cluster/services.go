@@ -41,10 +41,11 @@ func (n *Node) wireUpstream(control *http.ServeMux) {
 		Others:     n.book.others,
 		Reachable:  func(id watchlist.NodeID) bool { return n.progress.get(id).ok },
 		Leads:      func() bool { return n.leads() && n.barrier.Load() == n.rep.Raft.CurrentTerm() },
-		Wall:       n.cfg.Now,
+		Wall:       n.estimateTime,
 		Now:        n.Now,
 		Uptime:     n.cfg.uptime,
 		OnHomeTime: n.hearHome,
+		Clock:      n.trusted,
 	}
 	n.upstream.Init()
 	n.upstream.Register(control)

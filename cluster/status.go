@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net/http"
 	"slices"
 	"strings"
@@ -13,7 +12,6 @@ import (
 	"vigie/cluster/disk"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/wait"
-	"vigie/cluster/internal/wallclock"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -57,15 +55,19 @@ type progressReply struct {
 	OldKey     bool   `cbor:"19,keyasint,omitempty"`
 	// Repairing: the node's raft log is set aside.
 	Repairing bool `cbor:"20,keyasint,omitempty"`
+	// ClockDistrusted tells that Clock is no witness: the node's clock is in doubt, or was set back.
+	ClockDistrusted bool                 `cbor:"21,keyasint,omitempty"`
+	Doubt           watchlist.ClockDoubt `cbor:"22,keyasint,omitzero"`
 }
 
 func (n *Node) ownProgress() progressReply {
 	st := n.Stamp()
 	count, head := n.audit.Head()
+	clock := n.trusted.Read()
 	p := progressReply{
 		Applied: st.AppliedIndex, StateHash: st.StateHash, Received: n.rep.Raft.LastIndex(),
 		AgeMs: st.AgeMillis, Connected: st.Connected, AuditCount: count, AuditHead: head,
-		Clock: n.cfg.Now().UnixMilli(), Disk: n.disk.State().String(),
+		Clock: clock.Now.UnixMilli(), ClockDistrusted: clock.InDoubt || clock.Behind, Doubt: st.Clock, Disk: n.disk.State().String(),
 		Reader: command.Reader, Version: n.cfg.Version, Provisional: len(n.provisional.All()), Horizon: n.Horizon(), Fetched: n.fetcher.Progress().Percent(),
 	}
 	p.ClusterKey, p.OldKey, p.Repairing = n.id.ClusterKey.Name(), n.rotation.HoldsOldKey(), n.repairing.Load()
@@ -147,6 +149,7 @@ func (n *Node) pollLoop(ctx context.Context) {
 			})
 		}
 		wg.Wait()
+		n.hearWitnesses()
 		n.compareStates(ctx)
 		select {
 		case <-tick.C:
@@ -240,6 +243,8 @@ type MemberStatus struct {
 	Fetched int `json:"fetched_percent,omitempty"`
 	// Repairing: another member said that its raft log is set aside. It is not Reachable then.
 	Repairing bool `json:"repairing,omitempty"`
+	// Clock is the doubt about the member's clock as of then, or zero.
+	Clock watchlist.ClockDoubt `json:"clock_doubt,omitzero"`
 }
 
 // Status reports from memory; it asks no other node. What it says of others is
@@ -267,6 +272,9 @@ func (n *Node) Status() Status {
 	for _, m := range list.Members {
 		ms := n.memberStatus(m, slices.Contains(voters, m.ID), s.CommitIndex)
 		ms.Diverged = m.ID == n.id.Node && v.self || slices.Contains(v.others, m.ID)
+		if ms.Clock = n.progress.get(m.ID).Doubt; m.ID == n.id.Node {
+			ms.Clock = s.Stamp.Clock
+		}
 		s.Members = append(s.Members, ms)
 		if m.ID == n.id.Node {
 			s.Role = m.Role // it may have been promoted
@@ -280,28 +288,6 @@ func (n *Node) Status() Status {
 		s.Quorum.Advice = shutOutAdvice
 	}
 	return s
-}
-
-// clockStatus is what Status says of this node's clock.
-func (n *Node) clockStatus() (offset int64, problem string) {
-	last, err := n.rep.Registry.Clock()
-	if err != nil {
-		return 0, "the cluster's clock could not be read"
-	}
-	off, err := n.clock.judge(last)
-	var fault *clockFault
-	own := n.cfg.Now().UnixMilli()
-	switch atHome := n.own.problem(); {
-	case errors.As(err, &fault):
-		problem = fault.why
-	case err != nil:
-		problem = err.Error()
-	case atHome != "":
-		problem = atHome
-	case wallclock.Contradicts(own, last):
-		problem = fmt.Sprintf("it is %s behind the last write, whose time counts meanwhile: set it right", span(wallclock.Millis(last-own)))
-	}
-	return off.Milliseconds(), problem
 }
 
 func (n *Node) memberStatus(m watchlist.Member, voting bool, commit uint64) MemberStatus {
@@ -378,6 +364,7 @@ func (n *Node) housekeeping(ctx context.Context) {
 		}
 		if now.Sub(saved) >= 30*time.Second {
 			n.fresh.save(n.cfg.Now())
+			_ = n.saveTrustedTime()
 			saved = now
 		}
 		if now.Sub(renewed) >= time.Hour {

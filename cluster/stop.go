@@ -26,6 +26,7 @@ func (n *Node) Shutdown(ctx context.Context) error {
 		}
 		n.proposals.Drain(ctx)
 		n.fresh.save(n.cfg.Now())
+		_ = n.saveTrustedTime()
 		n.stopErr = n.close()
 	})
 	return n.stopErr

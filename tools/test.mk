@@ -83,7 +83,12 @@ slow-race: deps $(CONSOLE) models demo-faces
 quick-e2e: build models demo-faces
 	$(SHORT_E2E) -run $(call pattern,$(QUICK_E2E))
 
-slow-e2e: build models demo-faces
+# The program with a clock that tests can shift. Go knows when it is out of date.
+.PHONY: var/vigie-shifted
+var/vigie-shifted: $(CONSOLE)
+	tools/shifted.sh $@
+
+slow-e2e: build models demo-faces var/vigie-shifted
 	$(SHORT_E2E) -skip $(call pattern,$(QUICK_E2E))
 
 quick-console slow-console test-console screenshots: APT += chromium-headless-shell

@@ -141,6 +141,8 @@ type ListStamp struct {
 	// Provisional is how many entries match on this node alone: it took them while it
 	// had no quorum (ProvisionalEntry).
 	Provisional int `json:"provisional,omitempty"`
+	// Clock is zero unless the node's time is in doubt.
+	Clock ClockDoubt `json:"clock_doubt,omitzero"`
 }
 
 // StageTime is the wall time of one stage of a query.

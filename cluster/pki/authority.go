@@ -107,14 +107,15 @@ func (a *Authority) IssueNode(csrDER []byte, clusterID string, id watchlist.Node
 }
 
 // SignNode signs a node certificate for a key whose possession was proved
-// already: the node renews its own certificate with it.
+// already: the node renews its own certificate with it. The certificate starts with
+// the authority, so that a clock that is ahead dates none in the future.
 func (a *Authority) SignNode(pub *ecdsa.PublicKey, clusterID string, id watchlist.NodeID, now time.Time) (*x509.Certificate, error) {
 	return a.sign(pub, &x509.Certificate{
 		Subject:     pkix.Name{CommonName: string(id)},
 		URIs:        []*url.URL{nodeURI(clusterID, id)},
 		NotAfter:    now.Add(NodeLife),
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
-	}, now)
+	}, a.cert.NotBefore)
 }
 
 // Due reports whether a node is to replace its certificate: it ends soon, or a clock that
@@ -131,6 +132,11 @@ func Due(cert, authority *x509.Certificate, now time.Time) bool {
 // IssueServer makes a key and a server certificate for the REST API. hosts are
 // DNS names and IP addresses, at least one. The chain includes the authority.
 func (a *Authority) IssueServer(hosts []string, now time.Time) (tls.Certificate, error) {
+	return a.IssueServerBetween(hosts, now, now)
+}
+
+// IssueServerBetween is IssueServer for a node that knows only that the time lies between earliest and latest.
+func (a *Authority) IssueServerBetween(hosts []string, earliest, latest time.Time) (tls.Certificate, error) {
 	if len(hosts) == 0 {
 		return tls.Certificate{}, errors.New("a server certificate needs at least one host name or address")
 	}
@@ -140,7 +146,7 @@ func (a *Authority) IssueServer(hosts []string, now time.Time) (tls.Certificate,
 	}
 	tmpl := &x509.Certificate{
 		Subject:     pkix.Name{CommonName: "Vigie API"},
-		NotAfter:    now.Add(NodeLife),
+		NotAfter:    latest.Add(NodeLife),
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}
 	for _, h := range hosts {
@@ -150,7 +156,7 @@ func (a *Authority) IssueServer(hosts []string, now time.Time) (tls.Certificate,
 			tmpl.DNSNames = append(tmpl.DNSNames, h)
 		}
 	}
-	cert, err := a.sign(&key.PublicKey, tmpl, now)
+	cert, err := a.sign(&key.PublicKey, tmpl, earliest)
 	if err != nil {
 		return tls.Certificate{}, err
 	}
@@ -163,7 +169,9 @@ func (a *Authority) sign(pub *ecdsa.PublicKey, tmpl *x509.Certificate, now time.
 		return nil, err
 	}
 	tmpl.SerialNumber = serial
-	tmpl.NotBefore = now.Add(-Backdate)
+	if tmpl.NotBefore = now.Add(-Backdate); tmpl.NotBefore.Before(a.cert.NotBefore) {
+		tmpl.NotBefore = a.cert.NotBefore
+	}
 	tmpl.KeyUsage = x509.KeyUsageDigitalSignature
 	tmpl.BasicConstraintsValid = true
 	der, err := x509.CreateCertificate(rand.Reader, tmpl, a.cert, pub, a.key)

@@ -40,6 +40,7 @@ func (c *Config) check() []finding {
 		add(true, "node.master_key", err.Error())
 	}
 	add(c.Node.StopGrace.Std() < 0 || c.Node.StopGrace.Std() > 10*time.Minute, "node.stop_grace", "use 0s to 10m")
+	add(c.Node.MaxDowntime.Std() < 10*time.Minute, "node.max_downtime", "use 10m or more")
 	add(c.Node.MaxClockJump.Std() < time.Hour, "node.max_clock_jump", "use 1h or more; 9600h is 400 days")
 	add(!countryRE.MatchString(c.Origin.Country), "origin.country",
 		"give the ISO 3166-1 alpha-3 code of the country that owns the entries, such as SEN")

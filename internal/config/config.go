@@ -59,11 +59,12 @@ type Node struct {
 	// StopGrace is how long a stopping node waits for requests in flight,
 	// default 20s, at most 10m.
 	StopGrace Duration `yaml:"stop_grace"`
-	// MaxClockJump is how far the first write after a pause may lie past the
-	// last one before it, default 9600h (400 days), at least 1h. Raise it only
-	// to write again after a longer pause: a stamped time can't be taken back,
-	// and a wrong one makes entries expire.
+	// MaxClockJump is the most that a witness or an administrator can move the node's
+	// trusted time at once, default 9600h (400 days), at least 1h.
 	MaxClockJump Duration `yaml:"max_clock_jump"`
+	// MaxDowntime is how long the machine may have been off, by its clock alone, before
+	// that clock is in doubt, default 24h, at least 10m.
+	MaxDowntime Duration `yaml:"max_downtime"`
 }
 
 // Origin is the authority that owns the entries written on this cluster. It has
@@ -230,6 +231,7 @@ func Default() Config {
 		Node: Node{
 			Name: "vigie", Purpose: "border_check", DataDir: "/var/lib/vigie", StopGrace: Duration(20 * time.Second),
 			MaxClockJump: Duration(9600 * time.Hour),
+			MaxDowntime:  Duration(24 * time.Hour),
 		},
 		Listen: Listen{API: "127.0.0.1:8443", Cluster: "127.0.0.1:8444"},
 		SignIn: SignIn{

@@ -35,9 +35,12 @@ node:
   master_key: ""
   # How long a stopping node waits for requests in flight.
   stop_grace: 20s
-  # How far the first write after a pause may lie past the last one (9600h: 400
-  # days). A wrong clock can't make entries expire beyond it.
+  # The most that a witness or an administrator can move the node's trusted time at
+  # once (9600h: 400 days). A wrong clock can't make entries expire beyond it.
   max_clock_jump: 9600h
+  # How long the machine may have been off, by its clock alone, before that clock is
+  # in doubt. A clock that is ahead by less after a power cut ends entries so much early.
+  max_downtime: 24h
 
 # Who owns the entries written on this cluster. Fixed by `vigie init`: only this
 # origin may ever change them.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"vigie/cluster"
+	"vigie/watchlist"
 )
 
 // certRefreshInterval is how long an API certificate is used before the next one is issued.
@@ -20,7 +21,7 @@ const certRefreshInterval = 24 * time.Hour
 type certSource struct {
 	now   func() time.Time
 	issue func() (tls.Certificate, error)
-	// valid reports whether the current certificate authority signed a certificate.
+	// valid reports whether the current certificate authority signed a certificate, for the clock as it is.
 	valid func(*x509.Certificate) bool
 
 	mu       sync.Mutex // guards the fields below
@@ -29,11 +30,18 @@ type certSource struct {
 }
 
 func newCertSource(node *cluster.Node, hosts []string) *certSource {
+	var issuedIn watchlist.ClockDoubt
 	issue := func() (tls.Certificate, error) {
+		issuedIn = node.ClockDoubt()
 		cert, _, err := node.APICertificate(hosts)
 		return cert, err
 	}
-	return &certSource{now: node.Now, issue: issue, valid: node.Vouches}
+	valid := func(cert *x509.Certificate) bool {
+		// A certificate covers both times of a doubt, so it is outdated once the machine's clock has been set to another day.
+		doubt := node.ClockDoubt()
+		return node.Vouches(cert) && (time.Duration(doubt.Machine-issuedIn.Machine)*time.Millisecond).Abs() < certRefreshInterval
+	}
+	return &certSource{now: node.Now, issue: issue, valid: valid}
 }
 
 // get implements tls.Config.GetCertificate. If issuing fails, the old certificate stays in use.

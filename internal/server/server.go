@@ -177,6 +177,7 @@ func (s *server) openNode(ctx context.Context) (err error) {
 		APIAdvertise:     c.Advertise.API,
 		Profile:          cluster.Profile(c.Link.Profile),
 		Moved:            c.Link.Moved,
+		MaxDowntime:      c.Node.MaxDowntime.Std(),
 		MaxClockJump:     c.Node.MaxClockJump.Std(),
 		Retention:        c.Retention.Ended.Std(),
 		Traces:           c.Retention.Traces.Std(),

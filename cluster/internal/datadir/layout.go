@@ -4,15 +4,16 @@ import "path/filepath"
 
 // Names of the files in the identity folder. NodeFile is written last: a folder without it holds no node.
 const (
-	NodeFile     = "node.json"
-	certFile     = "node.pem"
-	KeyFile      = "node-tls.key"      // sealed with the node key
-	NextKeyFile  = "node-tls-next.key" // sealed with the node key; only during a rotation
-	setupFile    = "cluster.cbor"
-	RosterFile   = "members.cbor"
-	CurrentFile  = "last-current"
-	RecoverFile  = "recovering.json" // only during a recovery
-	ToldHomeFile = "told-home"       // only at an edge post whose home has lost data
+	NodeFile        = "node.json"
+	certFile        = "node.pem"
+	KeyFile         = "node-tls.key"      // sealed with the node key
+	NextKeyFile     = "node-tls-next.key" // sealed with the node key; only during a rotation
+	setupFile       = "cluster.cbor"
+	RosterFile      = "members.cbor"
+	CurrentFile     = "last-current"
+	TrustedTimeFile = "trusted-time"
+	RecoverFile     = "recovering.json" // only during a recovery
+	ToldHomeFile    = "told-home"       // only at an edge post whose home has lost data
 )
 
 // Layout is the path of a data folder. Its methods return the paths of the parts.

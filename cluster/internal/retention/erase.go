@@ -42,7 +42,9 @@ func (s *Service) Run(ctx context.Context) {
 			continue
 		}
 		looked = time.Now()
-		if s.Replica.Leads() && s.Retention > 0 {
+		// The cluster's time may itself be the wrong one, so a doubt stops all that goes by a date.
+		isSure := s.Stamp().Clock.IsZero()
+		if s.Replica.Leads() && s.Retention > 0 && isSure {
 			erased, err := s.EraseEnded(ctx, replica.NodeActor, fmt.Sprintf("ended more than %s ago", s.Retention), false)
 			switch {
 			case errors.Is(err, ErrManyEnded):
@@ -56,6 +58,9 @@ func (s *Service) Run(ctx context.Context) {
 		}
 		if err := s.purge(ctx); err != nil && ctx.Err() == nil {
 			s.Log.Warn("traces of erased records could not be dropped; it is tried again", "error", err)
+		}
+		if !isSure {
+			continue
 		}
 		if err := s.dropAudit(ctx); err != nil && ctx.Err() == nil {
 			s.Log.Warn("old events of the audit log could not be dropped; it is tried again", "error", err)

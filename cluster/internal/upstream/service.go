@@ -10,6 +10,7 @@ import (
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/seam"
+	"vigie/cluster/internal/wallclock"
 	"vigie/watchlist"
 )
 
@@ -33,6 +34,8 @@ type Service struct {
 	// Wall is the machine's clock. Now is the same clock, but never behind LastStamp. Uptime never jumps.
 	Wall, Now func() time.Time
 	Uptime    func() time.Duration
+	// Clock is the node's trusted time, for which a partner's signed time is a witness.
+	Clock *wallclock.Trusted
 	// OnHomeTime gets the time that an edge post's home reports.
 	OnHomeTime func(time.Time)
 
