@@ -20,42 +20,33 @@ func TestClockGuard(t *testing.T) {
 	for name, c := range map[string]struct {
 		own, last time.Duration // past base
 		others    []time.Duration
-		first     time.Duration // what the clock said when the node started
-		running   time.Duration // since the start
 		refused   bool
 		offset    time.Duration
 	}{
-		"alone":                              {own: time.Hour, running: time.Hour},
-		"alone, clock set back":              {own: -time.Hour, running: time.Minute},
-		"alone, paused over a weekend":       {own: 3 * day, running: time.Minute},
-		"alone, a year too many":             {own: year, running: time.Minute, refused: true},
-		"alone, suspended for a year":        {own: year, running: year},
-		"alone, dead battery set right":      {first: -56 * year, own: 20 * day, running: time.Minute},
-		"alone, started after two years":     {first: 2 * year, own: 2 * year, refused: true},
-		"alone, started after a year":        {first: year, own: year},
-		"two agree":                          {others: []time.Duration{0, time.Minute}, own: 2 * time.Minute, offset: time.Minute},
-		"far ahead of two":                   {others: []time.Duration{0, time.Minute}, first: 80 * year, own: 80 * year, refused: true, offset: 80*year - time.Minute},
+		"alone":                 {own: time.Hour},
+		"alone, clock set back": {own: -time.Hour},
+		"two agree":             {others: []time.Duration{0, time.Minute}, own: 2 * time.Minute, offset: time.Minute},
+		"far ahead of two": {
+			others: []time.Duration{0, time.Minute}, own: 80 * year, refused: true,
+			offset: 80*year - time.Minute,
+		},
 		"one hour behind two":                {others: []time.Duration{time.Hour, time.Hour}, own: 0, refused: true, offset: -time.Hour},
 		"ahead of the only other":            {others: []time.Duration{0}, own: time.Hour, refused: true, offset: time.Hour},
 		"behind the only other":              {others: []time.Duration{time.Hour}, own: 0},
 		"the only other has a dead battery":  {others: []time.Duration{-56 * year}, own: time.Minute},
 		"one of two has a dead battery":      {others: []time.Duration{-56 * year, 0}, own: time.Minute, offset: time.Minute},
 		"one of two far ahead":               {others: []time.Duration{80 * year, 0}, own: time.Minute},
-		"own battery dead, others right":     {others: []time.Duration{0, 0}, first: -56 * year, own: -56 * year, refused: true, offset: -56 * year},
-		"a weekend's pause, others agree":    {others: []time.Duration{20 * day, 20 * day}, own: 20 * day, running: time.Minute},
-		"all ahead by two years":             {others: []time.Duration{2 * year, 2 * year}, own: 2 * year, refused: true},
-		"own battery dead and alone: stands": {first: -56 * year, own: -56 * year},
+		"own battery dead, others right":     {others: []time.Duration{0, 0}, own: -56 * year, refused: true, offset: -56 * year},
+		"a weekend's pause, others agree":    {others: []time.Duration{20 * day, 20 * day}, own: 20 * day},
+		"own battery dead and alone: stands": {own: -56 * year},
 	} {
 		t.Run(name, func(t *testing.T) {
-			wall, up := base.Add(c.first), time.Hour
-			cfg := &Config{Now: func() time.Time { return wall }, uptime: func() time.Duration { return up }, MaxClockJump: maxIdleTime}
-			g := newClockGuard(cfg, func() (out []int64) {
+			g := &clockGuard{now: func() time.Time { return base.Add(c.own) }, peers: func() (out []int64) {
 				for _, o := range c.others {
 					out = append(out, at(o))
 				}
 				return out
-			})
-			wall, up = base.Add(c.own), up+c.running
+			}}
 			off, err := g.judge(at(c.last))
 			if errors.Is(err, ErrClock) != c.refused || errors.Is(err, watchlist.ErrNoLeader) != c.refused {
 				t.Errorf("judge: %v, want refused %v", err, c.refused)
@@ -70,7 +61,7 @@ func TestClockGuard(t *testing.T) {
 	}
 }
 
-// TestLeaderWithWrongClockGivesWay: no command gets a time far ahead, writes go
+// TestLeaderWithWrongClockGivesWay: no command gets a wrong time, writes go
 // on under a leader with a right clock, and the operator is told.
 func TestLeaderWithWrongClockGivesWay(t *testing.T) {
 	t.Parallel()
@@ -85,13 +76,13 @@ func TestLeaderWithWrongClockGivesWay(t *testing.T) {
 	c.eventually("the leader knows the others' clocks", func() bool { return len(old.node.peerClocks()) == 2 })
 	for i, n := range c.nodes {
 		if n == old {
-			skew[i].Store(int64(90 * day)) // within the life of the certificates
+			skew[i].Store(int64(-90 * day))
 		}
 	}
 	env := command.New("t", command.EntryPut{Op: command.OpCreate, Entry: testEntry(2)})
 	// ErrNoLeader if it has given way already.
 	if _, err := old.node.proposals.Apply(ctxFor(t), env, nil); !errors.Is(err, watchlist.ErrNoLeader) {
-		t.Errorf("a write with a time 90 days ahead: %v, want ErrClock", err)
+		t.Errorf("a write with a time 90 days behind: %v, want ErrClock", err)
 	}
 	c.eventually("a node with a right clock leads", func() bool { return c.leader() != old })
 	old.mustPut(3) // forwarded
@@ -101,28 +92,67 @@ func TestLeaderWithWrongClockGivesWay(t *testing.T) {
 	}
 	c.eventually("the status does not tell of the clock", func() bool { // by what the others said last
 		st := old.node.Status()
-		return st.ClockProblem != "" && st.ClockOffsetMillis >= (89*day).Milliseconds()
+		return st.ClockProblem != "" && st.ClockOffsetMillis <= -(89*day).Milliseconds()
 	})
 }
 
-// TestLoneClockJump: a single node refuses a jump, and goes on once its clock is
-// right.
+// TestLoneClockJump: a single node writes on by its trusted time, until the date is confirmed.
 func TestLoneClockJump(t *testing.T) {
-	skipIfShort(t)
 	t.Parallel()
 	var skew atomic.Int64
 	c := newCluster(t, 1, func(cfg *Config) {
 		cfg.Now = func() time.Time { return time.Now().Add(time.Duration(skew.Load())) }
 	})
 	n := c.leader()
-	n.mustPut(1)
-	skew.Store(int64(80 * 365 * day))
-	env := command.New("t", command.EntryPut{Op: command.OpCreate, Entry: testEntry(2)})
-	if _, err := n.node.Propose(ctxFor(t), env); !errors.Is(err, ErrClock) {
-		t.Errorf("a jump of 80 years: %v, want ErrClock", err)
+	for i, step := range []struct {
+		ahead, confirmed, stamped time.Duration
+		want                      error
+	}{{3000 * day, 3000 * day, 0, ErrClockJump}, {200 * day, 0, 0, ErrOtherDate}, {200 * day, 200 * day, 200 * day, nil}} {
+		skew.Store(int64(step.ahead))
+		if err := n.node.ConfirmClock(dayOf(time.Now().Add(step.confirmed))); !errors.Is(err, step.want) {
+			t.Errorf("step %d: %v, want %v", i, err, step.want)
+		}
+		n.mustPut(i + 1)
+		last, err := n.node.Registry().Clock()
+		off := time.Until(time.UnixMilli(last)) - step.stamped
+		if err != nil || off.Abs() > time.Hour || n.node.ClockDoubt().IsZero() != (step.want == nil) {
+			t.Errorf("step %d: stamped %s off, doubt %v, %v", i, off, n.node.ClockDoubt(), err)
+		}
 	}
-	skew.Store(0)
-	n.mustPut(3)
+}
+
+func dayOf(at time.Time) watchlist.PartialDate {
+	date, _ := watchlist.ParsePartialDate(at.UTC().Format(time.DateOnly))
+	return date
+}
+
+// TestVotersWitnessEachOther: two wrong clocks don't outvote one that has run on, but three that agree end the doubt.
+func TestVotersWitnessEachOther(t *testing.T) {
+	t.Parallel()
+	var next atomic.Int64
+	skew := make([]atomic.Int64, 3)
+	c := newCluster(t, 3, func(cfg *Config) {
+		mine := &skew[next.Add(1)-1]
+		cfg.Now = func() time.Time { return time.Now().Add(time.Duration(mine.Load())) }
+	})
+	countDoubts := func(n *testNode) (doubts int) {
+		for _, m := range n.node.Status().Members {
+			if !m.Clock.IsZero() {
+				doubts++
+			}
+		}
+		return doubts
+	}
+	c.eventually("all clocks are known", func() bool { return len(c.nodes[0].node.peerClocks())+len(c.nodes[1].node.peerClocks()) == 4 })
+	skew[0].Store(int64(100 * day))
+	skew[1].Store(int64(100 * day))
+	c.eventually("both doubts are known", func() bool { return countDoubts(c.nodes[0]) == 2 && countDoubts(c.nodes[2]) == 2 })
+	c.nodes[0].node.hearWitnesses()
+	if c.nodes[0].mustPut(1); time.Until(c.nodes[0].node.Now()) > time.Hour {
+		t.Fatal("the time has leapt")
+	}
+	skew[2].Store(int64(100 * day))
+	c.eventually("the doubts end", func() bool { return countDoubts(c.nodes[2]) == 0 && time.Until(c.nodes[2].node.Now()) > 99*day })
 }
 
 // TestProvisionalByADeadClock: what a node takes while its clock says 1970 matches there.

@@ -24,7 +24,7 @@ func TestPostWithAClockAhead(t *testing.T) {
 	c := newCluster(t, 1, func(cfg *Config) { cfg.Now = func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) } })
 	post := c.leader()
 	propose(t, post, command.HomePut{Home: place})
-	c.eventually("the home has told the time", post.node.own.told)
+	c.eventually("the home has told the time", func() bool { return post.node.homeTime.Load() != 0 })
 
 	stamped := func(what string) {
 		t.Helper()
@@ -44,46 +44,11 @@ func TestPostWithAClockAhead(t *testing.T) {
 	post.start()
 	c.leader()
 	stamped("off meanwhile")
-	if s := post.node.Status(); !strings.Contains(s.ClockProblem, "ahead of the home's") {
-		t.Errorf("the status says %q", s.ClockProblem)
-	}
+	c.eventually("the status says so", func() bool { return strings.Contains(post.node.Status().ClockProblem, "ahead of the home's") })
 	ahead.Store(0)
 	stamped("set right")
 	if s := post.node.Status(); s.ClockProblem != "" {
 		t.Errorf("set right, the status says %q", s.ClockProblem)
-	}
-}
-
-// TestHomeClock: the home's time counts only while this machine's clock is far ahead of it, and not
-// against what was written here.
-func TestHomeClock(t *testing.T) {
-	base := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
-	wall, up := base, time.Hour
-	c := &homeClock{wall: func() time.Time { return wall }, uptime: func() time.Duration { return up }, log: slog.New(slog.DiscardHandler)}
-	for _, step := range []struct {
-		name         string
-		wall, passed time.Duration // past base, since the step before
-		home         time.Duration // past base, 0 if it says nothing
-		want         time.Duration
-	}{
-		{"no home yet", 90 * day, 0, 0, 90 * day},
-		{"the home answers", 90 * day, 0, time.Minute, time.Minute},
-		{"without the link", 90*day + time.Hour, time.Hour, 0, time.Minute + time.Hour},
-		{"set right", 2 * time.Hour, time.Hour, 0, 2 * time.Hour},
-		{"minutes apart", 2*time.Hour + 5*time.Minute, 0, 2 * time.Hour, 2*time.Hour + 5*time.Minute},
-		{"behind", -day, 0, 2 * time.Hour, -day},
-		{"a home that is behind the last command", 3 * time.Hour, 0, -30 * day, 3 * time.Hour},
-	} {
-		wall, up = base.Add(step.wall), up+step.passed
-		if step.home != 0 {
-			c.heard(base.Add(step.home), base.UnixMilli())
-		}
-		if got := c.now().Sub(base); got != step.want {
-			t.Errorf("%s: %s past the beginning, want %s", step.name, got, step.want)
-		}
-	}
-	if p := c.problem(); !strings.Contains(p, "stamped 30 days ahead of the home's") {
-		t.Errorf("a list that was written by another clock: %q", p)
 	}
 }
 
