@@ -181,9 +181,9 @@ func (n *Node) APICertificate(hosts []string) (tls.Certificate, []byte, error) {
 	if err != nil {
 		return tls.Certificate{}, nil, err
 	}
-	// Clients have right clocks, and either of this node's two times may be the right one.
-	now, wall := n.Now(), n.trusted.Read().Wall
-	cert, err := authority.IssueServerBetween(hosts, slices.MinFunc([]time.Time{now, wall}, time.Time.Compare), n.latestTime())
+	// Either of this node's two times may be the right one, and clients must also reach a node whose wrong year was confirmed.
+	earliest := slices.MinFunc([]time.Time{n.Now().Add(-maxIdleTime), n.trusted.Read().Wall}, time.Time.Compare)
+	cert, err := authority.IssueServerBetween(hosts, earliest, n.latestTime())
 	if err != nil {
 		return tls.Certificate{}, nil, err
 	}

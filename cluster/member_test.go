@@ -159,6 +159,7 @@ func TestTokens(t *testing.T) {
 	var skip atomic.Int64 // the cluster's clock runs ahead by this
 	c := newCluster(t, 1, func(cfg *Config) {
 		cfg.Now = func() time.Time { return time.Now().Add(time.Duration(skip.Load())) }
+		cfg.uptime = func() time.Duration { return uptime() + time.Duration(skip.Load()) }
 	})
 	leader := c.leader().node
 	join := func(token string) error {
