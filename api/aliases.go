@@ -21,6 +21,8 @@ type (
 	AlertCounter       = backend.AlertCounter
 	AlertForecaster    = backend.AlertForecaster
 	AlertGroup         = backend.AlertGroup
+	Calendar           = backend.Calendar
+	Expiry             = backend.Expiry
 	AlertTally         = backend.AlertTally
 	AuditProof         = backend.AuditProof
 	AuditReader        = backend.AuditReader
@@ -108,3 +110,13 @@ type (
 func DescribeScan(scan mrz.Scan, now time.Time) (gen.MrzScan, error) {
 	return search.DescribeScan(scan, now)
 }
+
+// ExpiryNotice is how long before its end a certificate or key is announced.
+const ExpiryNotice = backend.ExpiryNotice
+
+// The refusals of Calendar.ConfirmDate.
+var (
+	ErrOtherDate        = backend.ErrOtherDate
+	ErrClockJump        = backend.ErrClockJump
+	ErrDateContradicted = backend.ErrDateContradicted
+)

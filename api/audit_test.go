@@ -52,6 +52,10 @@ func TestAuditGoesFirst(t *testing.T) {
 		{"createSession", watchlist.AuditLogin, login("awa", "wrong password 1")},
 		{"updateUser", watchlist.AuditPolicy, ask{method: "PATCH", path: "/v1/users/" + string(u), role: admin, kind: mediaPatch, body: `{"post":"x"}`}},
 		{"listUsers", watchlist.AuditPolicy, ask{method: "GET", path: "/v1/users", role: admin}},
+		{
+			"confirmClock", watchlist.AuditCluster,
+			ask{method: "POST", path: "/v1/clock/confirm", role: admin, body: `{"date":"2026-11-23"}`},
+		},
 		{"createJoinToken", watchlist.AuditCluster, ask{method: "POST", path: "/v1/cluster/tokens", role: admin, body: `{"role":"voter"}`}},
 		{"transferLeadership", watchlist.AuditCluster, ask{method: "POST", path: "/v1/cluster/transfer", role: admin}},
 		{"listAudit", watchlist.AuditRead, ask{method: "GET", path: "/v1/audit", role: watchlist.RoleAuditor}},

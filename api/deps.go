@@ -67,6 +67,8 @@ type Deps struct {
 	Handovers Handovers
 	// Activity may be nil; then the searches of the last 24 hours are unknown.
 	Activity ActivityCounter
+	// Calendar may be nil; then the status announces no ends, and no request ends a doubt about the clock.
+	Calendar Calendar
 }
 
 // check names every required dependency that is nil.
@@ -80,4 +82,4 @@ func (d *Deps) check() error {
 	return errors.Join(errs...)
 }
 
-var optionalDeps = []string{"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers", "Activity"}
+var optionalDeps = []string{"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers", "Activity", "Calendar"}

@@ -111,7 +111,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	h.nodesHandler = &nodes.Handler{
 		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
 		StoredPhotos: d.StoredPhotos, AlertCounts: d.AlertCounts, Cases: d.Cases, Entries: d.Entries, AccountList: d.AccountList,
-		Statistics: d.Statistics, SessionLife: opt.SessionLife,
+		Statistics: d.Statistics, SessionLife: opt.SessionLife, Calendar: d.Calendar,
 	}
 
 	handover := &accounts.Handover{Env: env, Authenticator: authenticator, Accounts: d.Accounts}

@@ -3064,6 +3064,71 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/clock:
+    get:
+      operationId: getClock
+      tags: [cluster]
+      summary: Show what confirming the date would do
+      description: Tells this node's time, whether its clock is in doubt, and how many entries end if that clock is right.
+      x-permission: cluster.manage
+      x-audit: none
+      responses:
+        '200':
+          description: The node's clock.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Clock'}
+              example: {node_name: rosso, now: '2026-11-23T11:00:00Z', entries_ending: 0}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/clock/confirm:
+    post:
+      operationId: confirmClock
+      tags: [cluster]
+      summary: Confirm the date of this node's clock
+      description: |
+        Ends a doubt about the clock of the node that is asked, also at an edge post and without a quorum. What has
+        ended by that date then ends for good, sessions included. 409 `other_date`: the node's clock shows another day.
+        409 `clock_jump`: the day is beyond `node.max_clock_jump`. 409 `clock_in_doubt`: a witness or the cluster's
+        own time contradicts the date, and the doubt stays.
+      x-permission: cluster.manage
+      x-audit: cluster
+      x-max-body: 4096
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ClockConfirmation'}
+            example: {date: '2026-11-23'}
+      responses:
+        '200':
+          description: The clock is trusted.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Clock'}
+              example: {node_name: rosso, now: '2026-11-23T11:00:00Z', entries_ending: 0}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/cluster/tokens:
     post:
       operationId: createJoinToken
@@ -4805,7 +4870,8 @@ paths:
         For people of the second line, on a record that is `confirmed` (else 409). A hit
         takes up to ten measures, such as an arrest and then a handover. None is ever
         removed, and repeating the last one changes nothing. Once the entry has ended, every
-        measure but `released` gets 409 `entry_ended`.
+        measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
+        `validity_checked`, or gets 409 `may_have_expired`.
       x-permission: verdicts.decide
       x-audit: write
       x-max-body: 1024
@@ -6548,6 +6614,7 @@ components:
         usual_reason: {type: string, description: 'The same for their reason; absent where the operator has set none.'}
         permissions: {type: array, items: {type: string}}
         stamp: {$ref: '#/components/schemas/Stamp'}
+        key_expiry: {$ref: '#/components/schemas/Expiry'}
     PresenceInput:
       type: object
       additionalProperties: false
@@ -7054,6 +7121,7 @@ components:
       required: [measure]
       properties:
         measure: {$ref: '#/components/schemas/Measure'}
+        validity_checked: {type: boolean, description: 'The owner has confirmed that an entry with `may_have_expired` still holds.'}
     FollowUp:
       type: object
       additionalProperties: false
@@ -7193,6 +7261,7 @@ components:
         contact: {type: string}
         faces: {type: array, description: 'The ids of the entry''s faces, if the reader may see photos.', items: {type: string}}
         stamp: {$ref: '#/components/schemas/Stamp'}
+        may_have_expired: {$ref: '#/components/schemas/MayHaveExpired'}
 
     OpenReferral:
       description: A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
@@ -7754,6 +7823,7 @@ components:
         revision: {type: integer, format: int64}
         index: {type: integer, format: int64, description: 'Pass as `min_index` to read this write.'}
         replayed: {type: boolean}
+        warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
     ReportImportRequest:
       type: object
       additionalProperties: false
@@ -7799,6 +7869,7 @@ components:
         specimen: {type: boolean}
         limited: {$ref: '#/components/schemas/Limited'}
         notice: {$ref: '#/components/schemas/Advice'}
+        may_have_expired: {$ref: '#/components/schemas/MayHaveExpired'}
     DocumentFinding:
       description: |
         One of the probe's documents, or one with a number like it, is reported. This is
@@ -7823,6 +7894,7 @@ components:
         issuer_unknown: {type: boolean, description: 'The probe does not say who issued the document.'}
         specimen: {type: boolean}
         notice: {$ref: '#/components/schemas/Advice'}
+        may_have_expired: {$ref: '#/components/schemas/MayHaveExpired'}
     Cue:
       type: object
       additionalProperties: false
@@ -7948,6 +8020,7 @@ components:
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
         contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
         threshold: {type: string, enum: [above, below], description: 'Where the candidate stands to the lead''s `decision`. `below` occurs only with `need_more` and in the wide list of `second_line_check` and `investigation`.'}
+        may_have_expired: {$ref: '#/components/schemas/MayHaveExpired'}
     Limited:
       description: |
         There when the entry belongs to another service of the country, and the sharing policy
@@ -8032,6 +8105,60 @@ components:
         every enrolled photo is compared by one of the two. Each line of face
         evidence names the encoder and the calibration of its score.
       allOf: [{$ref: '#/components/schemas/OperatingPoint'}]
+    ClockDoubt:
+      description: |
+        A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
+        no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+      type: object
+      x-go-type-skip-optional-pointer: false
+      additionalProperties: false
+      required: [machine, trusted, advice, remedy]
+      properties:
+        machine: {type: string, format: date-time, description: 'What the machine''s clock shows.'}
+        trusted: {type: string, format: date-time, description: 'The time that the node goes by.'}
+        advice: {$ref: '#/components/schemas/Advice'}
+        remedy: {$ref: '#/components/schemas/Advice'}
+
+    MayHaveExpired:
+      description: |
+        The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
+        before its owner has confirmed that it holds. `entry_now` then has no `action`.
+      type: boolean
+
+    ClockConfirmation:
+      type: object
+      additionalProperties: false
+      required: [date]
+      properties:
+        date: {type: string, pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', description: 'Today, in UTC or in the node''s time zone.'}
+
+    Clock:
+      type: object
+      additionalProperties: false
+      required: [node_name, now, entries_ending]
+      properties:
+        node_name: {type: string}
+        now: {type: string, format: date-time, description: 'The time that the node goes by.'}
+        entries_ending: {type: integer, description: 'How many active entries a confirmation ends, or has just ended.'}
+        clock_doubt: {$ref: '#/components/schemas/ClockDoubt'}
+
+    Expiry:
+      description: |
+        A certificate or key that ends within 31 days, or has ended. In that time every answer to the holder of
+        an API key has the header `X-Vigie-Key-Expires`. Afterwards the 401 has `advice` that names the end.
+      type: object
+      x-go-type-skip-optional-pointer: false
+      additionalProperties: false
+      required: [kind, at, ended, advice]
+      properties:
+        kind:
+          type: string
+          description: '`authority`, `node_certificate`, `country_certificate`, `partner_certificate`, `provider_authority` or `api_key`.'
+        name: {type: string, description: 'The node, the country, or a key''s label for those who manage keys.'}
+        at: {type: string, format: date-time}
+        ended: {type: boolean}
+        advice: {$ref: '#/components/schemas/Advice'}
+
     Stamp:
       type: object
       additionalProperties: false
@@ -8061,6 +8188,7 @@ components:
           type: array
           description: How old this node's copies of partner countries' lists are; absent without any.
           items: {$ref: '#/components/schemas/PartnerAge'}
+        clock_doubt: {$ref: '#/components/schemas/ClockDoubt'}
     PartnerFile:
       type: object
       additionalProperties: false
@@ -9078,7 +9206,7 @@ components:
       required: [pointer, code, detail]
       properties:
         pointer: {type: string, description: 'The part of the request that it is about.'}
-        code: {type: string, description: '`face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.'}
+        code: {type: string, description: '`already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.'}
         detail: {type: string}
     FaceWritten:
       type: object
@@ -9494,6 +9622,7 @@ components:
         reader: {type: integer, description: 'The newest version of replicated commands that it reads; absent when it did not say.'}
         fetched_percent: {type: integer, minimum: 1, maximum: 100, description: 'How much of the whole state the node has received, while it fetches it: a new node, or one that was away for long. Absent otherwise.'}
         provisional: {type: integer, description: 'How many provisional entries wait there for a person; absent without any.'}
+        clock_doubt: {$ref: '#/components/schemas/ClockDoubt'}
     ClusterStatus:
       type: object
       additionalProperties: false
@@ -9536,6 +9665,7 @@ components:
           items: {$ref: '#/components/schemas/ExportNotice'}
         incidents: {type: array, description: 'Those whose clock runs: tell the data protection authority by then.', items: {$ref: '#/components/schemas/RunningCase'}}
         reader: {type: integer, description: 'The version of replicated commands that every node was able to read, and that may be written: what a new release brings waits until all nodes run it. Older releases refuse the data from then on.'}
+        expiries: {type: array, description: 'The earliest first.', items: {$ref: '#/components/schemas/Expiry'}}
     Settings:
       description: What the configuration of the node that is asked means for people. Durations are seconds.
       type: object

@@ -28,8 +28,17 @@ const maxAhead = 1024
 const maxPatience = time.Second
 
 // ErrUnauthenticated: the credential is missing, unknown, expired or revoked.
-// Which of them is not told.
+// Which of them is not told, except by a KeyExpiredError.
 var ErrUnauthenticated = errors.New("not authenticated")
+
+// KeyExpiredError is the ErrUnauthenticated for the right secret of a key that ended At, in Unix milliseconds.
+type KeyExpiredError struct{ At int64 }
+
+// Error implements error.
+func (*KeyExpiredError) Error() string { return "the key has expired" }
+
+// Unwrap returns ErrUnauthenticated.
+func (*KeyExpiredError) Unwrap() error { return ErrUnauthenticated }
 
 // ErrBehind: the session was begun at another node a moment ago, or at this one, which
 // has not got so far yet. It is no refusal: the same credential may hold in a second.
@@ -48,6 +57,8 @@ type Identity struct {
 	TokenHash string
 	// Local: the session is one of Authenticator.Local.
 	Local bool
+	// KeyExpiresAt is watchlist.APIKey.ExpiresAt.
+	KeyExpiresAt int64
 }
 
 // Authenticator turns credentials into identities from this node's accounts.
@@ -85,13 +96,17 @@ func (a *Authenticator) key(k APIKeyToken, now time.Time) (Identity, error) {
 	} else if err != nil {
 		return Identity{}, fmt.Errorf("read the key: %w", err)
 	}
-	if !k.Matches(rec.SecretHash) || rec.Revoked || rec.ExpiresAt != 0 && now.UnixMilli() >= rec.ExpiresAt {
+	if !k.Matches(rec.SecretHash) || rec.Revoked {
 		return Identity{}, fmt.Errorf("key refused: %w", ErrUnauthenticated)
 	}
+	if rec.ExpiresAt != 0 && now.UnixMilli() >= rec.ExpiresAt {
+		return Identity{}, &KeyExpiredError{At: rec.ExpiresAt}
+	}
 	return Identity{
-		Principal: watchlist.Principal{ID: string(rec.ID), Name: rec.Label, Role: rec.Role, Post: rec.Post, Authority: rec.Authority},
-		Machine:   true,
-		Templates: rec.Templates,
+		Principal:    watchlist.Principal{ID: string(rec.ID), Name: rec.Label, Role: rec.Role, Post: rec.Post, Authority: rec.Authority},
+		Machine:      true,
+		Templates:    rec.Templates,
+		KeyExpiresAt: rec.ExpiresAt,
 	}, nil
 }
 

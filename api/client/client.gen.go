@@ -2971,7 +2971,11 @@ type Candidate struct {
 
 	// LogOdds The posterior log10 odds: `prior`, the `llr` of each line of `evidence` and of each of `adjustments`, added up. Not for the first line.
 	LogOdds float64 `json:"log_odds,omitempty,omitzero"`
-	Names   []Name  `json:"names"`
+
+	// MayHaveExpired The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
+	// before its owner has confirmed that it holds. `entry_now` then has no `action`.
+	MayHaveExpired MayHaveExpired `json:"may_have_expired,omitempty,omitzero"`
+	Names          []Name         `json:"names"`
 
 	// Origin The owner. An entry of another country is a read-only copy without what its
 	// owner keeps to itself, as old as `partners` of the stamp says.
@@ -3177,6 +3181,42 @@ type Cleared struct {
 	Until           time.Time `json:"until"`
 }
 
+// Clock defines model for Clock.
+type Clock struct {
+	// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
+	// no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+	ClockDoubt *ClockDoubt `json:"clock_doubt,omitempty"`
+
+	// EntriesEnding How many active entries a confirmation ends, or has just ended.
+	EntriesEnding int    `json:"entries_ending"`
+	NodeName      string `json:"node_name"`
+
+	// Now The time that the node goes by.
+	Now time.Time `json:"now"`
+}
+
+// ClockConfirmation defines model for ClockConfirmation.
+type ClockConfirmation struct {
+	// Date Today, in UTC or in the node's time zone.
+	Date string `json:"date"`
+}
+
+// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
+// no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+type ClockDoubt struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice"`
+
+	// Machine What the machine's clock shows.
+	Machine time.Time `json:"machine"`
+
+	// Remedy One short instruction for whoever takes the photo or reads the document.
+	Remedy Advice `json:"remedy"`
+
+	// Trusted The time that the node goes by.
+	Trusted time.Time `json:"trusted"`
+}
+
 // ClusterStatus defines model for ClusterStatus.
 type ClusterStatus struct {
 	// Alerts The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
@@ -3196,6 +3236,9 @@ type ClusterStatus struct {
 
 	// Divergence Which states of nodes differ, and what to do; absent when all agree as far as is known.
 	Divergence string `json:"divergence,omitempty,omitzero"`
+
+	// Expiries The earliest first.
+	Expiries []Expiry `json:"expiries,omitempty,omitzero"`
 
 	// Exports The exports of the last 30 days, newest first; for administrators and auditors.
 	Exports []ExportNotice `json:"exports,omitempty,omitzero"`
@@ -3549,6 +3592,10 @@ type DocumentFinding struct {
 	// Kind `same` number; `in_range` of a reported run; `confusable` or `near` numbers call for reading again.
 	Kind DocumentFindingKind `json:"kind"`
 
+	// MayHaveExpired The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
+	// before its owner has confirmed that it holds. `entry_now` then has no `action`.
+	MayHaveExpired MayHaveExpired `json:"may_have_expired,omitempty,omitzero"`
+
 	// Notice One short instruction for whoever takes the photo or reads the document.
 	Notice Advice `json:"notice"`
 
@@ -3873,7 +3920,11 @@ type EntryNow struct {
 
 	// Faces The ids of the entry's faces, if the reader may see photos.
 	Faces []string `json:"faces,omitempty,omitzero"`
-	Stamp Stamp    `json:"stamp"`
+
+	// MayHaveExpired The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
+	// before its owner has confirmed that it holds. `entry_now` then has no `action`.
+	MayHaveExpired MayHaveExpired `json:"may_have_expired,omitempty,omitzero"`
+	Stamp          Stamp          `json:"stamp"`
 
 	// Unknown This node does not have the entry, which may be a provisional one at another node.
 	Unknown  bool            `json:"unknown,omitempty,omitzero"`
@@ -4068,6 +4119,21 @@ type EvidenceSide string
 
 // EvidenceKind defines model for EvidenceKind.
 type EvidenceKind string
+
+// Expiry A certificate or key that ends within 31 days, or has ended. In that time every answer to the holder of
+// an API key has the header `X-Vigie-Key-Expires`. Afterwards the 401 has `advice` that names the end.
+type Expiry struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice    `json:"advice"`
+	At     time.Time `json:"at"`
+	Ended  bool      `json:"ended"`
+
+	// Kind `authority`, `node_certificate`, `country_certificate`, `partner_certificate`, `provider_authority` or `api_key`.
+	Kind string `json:"kind"`
+
+	// Name The node, the country, or a key's label for those who manage keys.
+	Name string `json:"name,omitempty,omitzero"`
+}
 
 // ExportNotice An export of the list that was begun.
 type ExportNotice struct {
@@ -4518,6 +4584,9 @@ type FollowUp struct {
 type FollowUpInput struct {
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure"`
+
+	// ValidityChecked The owner has confirmed that an entry with `may_have_expired` still holds.
+	ValidityChecked bool `json:"validity_checked,omitempty,omitzero"`
 }
 
 // Gallery The face index of this node.
@@ -5408,6 +5477,10 @@ type MatchRequest struct {
 	Templates []TemplateInput `json:"templates,omitempty,omitzero"`
 }
 
+// MayHaveExpired The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
+// before its owner has confirmed that it holds. `entry_now` then has no `action`.
+type MayHaveExpired = bool
+
 // Me defines model for Me.
 type Me struct {
 	// Authority The service that the account belongs to.
@@ -5416,7 +5489,11 @@ type Me struct {
 	// Country Whose list this is; UTO, Utopia, is a demonstration's.
 	Country Country `json:"country,omitempty,omitzero"`
 	Id      string  `json:"id"`
-	Kind    MeKind  `json:"kind"`
+
+	// KeyExpiry A certificate or key that ends within 31 days, or has ended. In that time every answer to the holder of
+	// an API key has the header `X-Vigie-Key-Expires`. Afterwards the 401 has `advice` that names the end.
+	KeyExpiry *Expiry `json:"key_expiry,omitempty"`
+	Kind      MeKind  `json:"kind"`
 
 	// MustChange A new password is due before anything else.
 	MustChange bool `json:"must_change"`
@@ -5457,7 +5534,11 @@ type Member struct {
 
 	// Calibration What the node compares faces with; absent when it did not say.
 	Calibration string `json:"calibration,omitempty,omitzero"`
-	ClusterAddr string `json:"cluster_addr"`
+
+	// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
+	// no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+	ClockDoubt  *ClockDoubt `json:"clock_doubt,omitempty"`
+	ClusterAddr string      `json:"cluster_addr"`
 
 	// Disk The disk of a node. `slow`: syncs take long; `full`: too little is free for writes; `failing`: the kernel reports I/O errors; `hung`: a write does not come back; `corrupt`: something read back was not what had been written. Any but `healthy` makes the node leave leadership to others.
 	Disk DiskState `json:"disk,omitempty,omitzero"`
@@ -5759,7 +5840,11 @@ type ObjectFinding struct {
 	// shows the reader's service a part of it. `notice` says whom to call. A search compares
 	// whole entries all the same: evidence may rest on what is not shown.
 	Limited Limited `json:"limited,omitempty,omitzero"`
-	Names   []Name  `json:"names"`
+
+	// MayHaveExpired The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
+	// before its owner has confirmed that it holds. `entry_now` then has no `action`.
+	MayHaveExpired MayHaveExpired `json:"may_have_expired,omitempty,omitzero"`
+	Names          []Name         `json:"names"`
 
 	// Notice One short instruction for whoever takes the photo or reads the document.
 	Notice Advice `json:"notice"`
@@ -6862,9 +6947,10 @@ type ReportWritten struct {
 	Id EntryId `json:"id"`
 
 	// Index Pass as `min_index` to read this write.
-	Index    int64 `json:"index"`
-	Replayed bool  `json:"replayed"`
-	Revision int64 `json:"revision"`
+	Index    int64     `json:"index"`
+	Replayed bool      `json:"replayed"`
+	Revision int64     `json:"revision"`
+	Warnings []Warning `json:"warnings,omitempty,omitzero"`
 }
 
 // ReturnedList defines model for ReturnedList.
@@ -7271,7 +7357,11 @@ type Stamp struct {
 
 	// AppliedIndex The raft index that the answer includes at least; faces are searched as of it.
 	AppliedIndex int64 `json:"applied_index"`
-	Connected    bool  `json:"connected"`
+
+	// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
+	// no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+	ClockDoubt *ClockDoubt `json:"clock_doubt,omitempty"`
+	Connected  bool        `json:"connected"`
 
 	// Diverged True when the node's state is known to differ from the majority's: an
 	// entry may be missing or wrong. Ask another node. Absent otherwise.
@@ -7663,7 +7753,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
+	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -8767,6 +8857,9 @@ type MarkCanaryJSONRequestBody = CanaryInput
 // ReadChipJSONRequestBody defines body for ReadChip for application/json ContentType.
 type ReadChipJSONRequestBody = ChipInput
 
+// ConfirmClockJSONRequestBody defines body for ConfirmClock for application/json ContentType.
+type ConfirmClockJSONRequestBody = ClockConfirmation
+
 // MoveHomeJSONRequestBody defines body for MoveHome for application/json ContentType.
 type MoveHomeJSONRequestBody = HomeInput
 
@@ -9304,7 +9397,8 @@ type ClientInterface interface {
 	// For people of the second line, on a record that is `confirmed` (else 409). A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
 	// removed, and repeating the last one changes nothing. Once the entry has ended, every
-	// measure but `released` gets 409 `entry_ended`.
+	// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
+	// `validity_checked`, or gets 409 `may_have_expired`.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -9316,7 +9410,8 @@ type ClientInterface interface {
 	// For people of the second line, on a record that is `confirmed` (else 409). A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
 	// removed, and repeating the last one changes nothing. Once the entry has ended, every
-	// measure but `released` gets 409 `entry_ended`.
+	// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
+	// `validity_checked`, or gets 409 `may_have_expired`.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -9594,6 +9689,37 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/chip (the `ReadChip` operationId).
 	ReadChip(ctx context.Context, body ReadChipJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// GetClock Show what confirming the date would do
+	//
+	// Tells this node's time, whether its clock is in doubt, and how many entries end if that clock is right.
+	//
+	// Corresponds with GET /v1/clock (the `GetClock` operationId).
+	GetClock(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ConfirmClockWithBody Confirm the date of this node's clock
+	//
+	// Ends a doubt about the clock of the node that is asked, also at an edge post and without a quorum. What has
+	// ended by that date then ends for good, sessions included. 409 `other_date`: the node's clock shows another day.
+	// 409 `clock_jump`: the day is beyond `node.max_clock_jump`. 409 `clock_in_doubt`: a witness or the cluster's
+	// own time contradicts the date, and the doubt stays.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/clock/confirm (the `ConfirmClock` operationId).
+	ConfirmClockWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ConfirmClock Confirm the date of this node's clock
+	//
+	// Ends a doubt about the clock of the node that is asked, also at an edge post and without a quorum. What has
+	// ended by that date then ends for good, sessions included. 409 `other_date`: the node's clock shows another day.
+	// 409 `clock_jump`: the day is beyond `node.max_clock_jump`. 409 `clock_in_doubt`: a witness or the cluster's
+	// own time contradicts the date, and the doubt stays.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/clock/confirm (the `ConfirmClock` operationId).
+	ConfirmClock(ctx context.Context, body ConfirmClockJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// GetCluster The cluster as this node sees it
 	//
@@ -12257,7 +12383,8 @@ func (c *Raw) ExportDossier(ctx context.Context, adjudication AdjudicationId, bo
 // For people of the second line, on a record that is `confirmed` (else 409). A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
 // removed, and repeating the last one changes nothing. Once the entry has ended, every
-// measure but `released` gets 409 `entry_ended`.
+// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
+// `validity_checked`, or gets 409 `may_have_expired`.
 //
 // Takes any type of body and a specified content type.
 //
@@ -12279,7 +12406,8 @@ func (c *Raw) AddFollowUpWithBody(ctx context.Context, adjudication Adjudication
 // For people of the second line, on a record that is `confirmed` (else 409). A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
 // removed, and repeating the last one changes nothing. Once the entry has ended, every
-// measure but `released` gets 409 `entry_ended`.
+// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
+// `validity_checked`, or gets 409 `may_have_expired`.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -12738,6 +12866,67 @@ func (c *Raw) ReadChipWithBody(ctx context.Context, contentType string, body io.
 // Corresponds with POST /v1/chip (the `ReadChip` operationId).
 func (c *Raw) ReadChip(ctx context.Context, body ReadChipJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewReadChipRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// GetClock Show what confirming the date would do
+//
+// Tells this node's time, whether its clock is in doubt, and how many entries end if that clock is right.
+//
+// Corresponds with GET /v1/clock (the `GetClock` operationId).
+func (c *Raw) GetClock(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewGetClockRequest(c.Server)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ConfirmClockWithBody Confirm the date of this node's clock
+//
+// Ends a doubt about the clock of the node that is asked, also at an edge post and without a quorum. What has
+// ended by that date then ends for good, sessions included. 409 `other_date`: the node's clock shows another day.
+// 409 `clock_jump`: the day is beyond `node.max_clock_jump`. 409 `clock_in_doubt`: a witness or the cluster's
+// own time contradicts the date, and the doubt stays.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/clock/confirm (the `ConfirmClock` operationId).
+func (c *Raw) ConfirmClockWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewConfirmClockRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ConfirmClock Confirm the date of this node's clock
+//
+// Ends a doubt about the clock of the node that is asked, also at an edge post and without a quorum. What has
+// ended by that date then ends for good, sessions included. 409 `other_date`: the node's clock shows another day.
+// 409 `clock_jump`: the day is beyond `node.max_clock_jump`. 409 `clock_in_doubt`: a witness or the cluster's
+// own time contradicts the date, and the doubt stays.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/clock/confirm (the `ConfirmClock` operationId).
+func (c *Raw) ConfirmClock(ctx context.Context, body ConfirmClockJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewConfirmClockRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -18203,6 +18392,73 @@ func NewReadChipRequestWithBody(server string, contentType string, body io.Reade
 	}
 
 	operationPath := fmt.Sprintf("/v1/chip")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
+// NewGetClockRequest constructs an http.Request for the GetClock method
+func NewGetClockRequest(server string) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/clock")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
+// NewConfirmClockRequest calls the generic ConfirmClock builder with application/json body
+func NewConfirmClockRequest(server string, body ConfirmClockJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewConfirmClockRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewConfirmClockRequestWithBody constructs an http.Request for the ConfirmClock method, with any body, and a specified content type
+func NewConfirmClockRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/clock/confirm")
 	if operationPath[0] == '/' {
 		operationPath = "." + operationPath
 	}
@@ -25165,7 +25421,8 @@ type ClientWithResponsesInterface interface {
 	// For people of the second line, on a record that is `confirmed` (else 409). A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
 	// removed, and repeating the last one changes nothing. Once the entry has ended, every
-	// measure but `released` gets 409 `entry_ended`.
+	// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
+	// `validity_checked`, or gets 409 `may_have_expired`.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -25177,7 +25434,8 @@ type ClientWithResponsesInterface interface {
 	// For people of the second line, on a record that is `confirmed` (else 409). A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
 	// removed, and repeating the last one changes nothing. Once the entry has ended, every
-	// measure but `released` gets 409 `entry_ended`.
+	// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
+	// `validity_checked`, or gets 409 `may_have_expired`.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -25467,6 +25725,39 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/chip (the `ReadChip` operationId).
 	ReadChipWithResponse(ctx context.Context, body ReadChipJSONRequestBody, reqEditors ...RequestEditorFn) (*ReadChipResponse, error)
+
+	// GetClockWithResponse Show what confirming the date would do
+	//
+	// Tells this node's time, whether its clock is in doubt, and how many entries end if that clock is right.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/clock (the `GetClock` operationId).
+	GetClockWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*GetClockResponse, error)
+
+	// ConfirmClockWithBodyWithResponse Confirm the date of this node's clock
+	//
+	// Ends a doubt about the clock of the node that is asked, also at an edge post and without a quorum. What has
+	// ended by that date then ends for good, sessions included. 409 `other_date`: the node's clock shows another day.
+	// 409 `clock_jump`: the day is beyond `node.max_clock_jump`. 409 `clock_in_doubt`: a witness or the cluster's
+	// own time contradicts the date, and the doubt stays.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/clock/confirm (the `ConfirmClock` operationId).
+	ConfirmClockWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ConfirmClockResponse, error)
+
+	// ConfirmClockWithResponse Confirm the date of this node's clock
+	//
+	// Ends a doubt about the clock of the node that is asked, also at an edge post and without a quorum. What has
+	// ended by that date then ends for good, sessions included. 409 `other_date`: the node's clock shows another day.
+	// 409 `clock_jump`: the day is beyond `node.max_clock_jump`. 409 `clock_in_doubt`: a witness or the cluster's
+	// own time contradicts the date, and the doubt stays.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/clock/confirm (the `ConfirmClock` operationId).
+	ConfirmClockWithResponse(ctx context.Context, body ConfirmClockJSONRequestBody, reqEditors ...RequestEditorFn) (*ConfirmClockResponse, error)
 
 	// GetClusterWithResponse The cluster as this node sees it
 	//
@@ -28843,6 +29134,88 @@ func (r ReadChipResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r ReadChipResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type GetClockResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Clock
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r GetClockResponse) GetJSON200() *Clock {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r GetClockResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r GetClockResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r GetClockResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r GetClockResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ConfirmClockResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Clock
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ConfirmClockResponse) GetJSON200() *Clock {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ConfirmClockResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ConfirmClockResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ConfirmClockResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ConfirmClockResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -34314,7 +34687,8 @@ func (c *ClientWithResponses) ExportDossierWithResponse(ctx context.Context, adj
 // For people of the second line, on a record that is `confirmed` (else 409). A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
 // removed, and repeating the last one changes nothing. Once the entry has ended, every
-// measure but `released` gets 409 `entry_ended`.
+// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
+// `validity_checked`, or gets 409 `may_have_expired`.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -34332,7 +34706,8 @@ func (c *ClientWithResponses) AddFollowUpWithBodyWithResponse(ctx context.Contex
 // For people of the second line, on a record that is `confirmed` (else 409). A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
 // removed, and repeating the last one changes nothing. Once the entry has ended, every
-// measure but `released` gets 409 `entry_ended`.
+// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
+// `validity_checked`, or gets 409 `may_have_expired`.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -34735,6 +35110,57 @@ func (c *ClientWithResponses) ReadChipWithResponse(ctx context.Context, body Rea
 		return nil, err
 	}
 	return ParseReadChipResponse(rsp)
+}
+
+// GetClockWithResponse Show what confirming the date would do
+//
+// Tells this node's time, whether its clock is in doubt, and how many entries end if that clock is right.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/clock (the `GetClock` operationId).
+func (c *ClientWithResponses) GetClockWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*GetClockResponse, error) {
+	rsp, err := c.GetClock(ctx, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseGetClockResponse(rsp)
+}
+
+// ConfirmClockWithBodyWithResponse Confirm the date of this node's clock
+//
+// Ends a doubt about the clock of the node that is asked, also at an edge post and without a quorum. What has
+// ended by that date then ends for good, sessions included. 409 `other_date`: the node's clock shows another day.
+// 409 `clock_jump`: the day is beyond `node.max_clock_jump`. 409 `clock_in_doubt`: a witness or the cluster's
+// own time contradicts the date, and the doubt stays.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/clock/confirm (the `ConfirmClock` operationId).
+func (c *ClientWithResponses) ConfirmClockWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ConfirmClockResponse, error) {
+	rsp, err := c.ConfirmClockWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseConfirmClockResponse(rsp)
+}
+
+// ConfirmClockWithResponse Confirm the date of this node's clock
+//
+// Ends a doubt about the clock of the node that is asked, also at an edge post and without a quorum. What has
+// ended by that date then ends for good, sessions included. 409 `other_date`: the node's clock shows another day.
+// 409 `clock_jump`: the day is beyond `node.max_clock_jump`. 409 `clock_in_doubt`: a witness or the cluster's
+// own time contradicts the date, and the doubt stays.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/clock/confirm (the `ConfirmClock` operationId).
+func (c *ClientWithResponses) ConfirmClockWithResponse(ctx context.Context, body ConfirmClockJSONRequestBody, reqEditors ...RequestEditorFn) (*ConfirmClockResponse, error) {
+	rsp, err := c.ConfirmClock(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseConfirmClockResponse(rsp)
 }
 
 // GetClusterWithResponse The cluster as this node sees it
@@ -38869,6 +39295,58 @@ func ParseReadChipResponse(rsp *http.Response) (*ReadChipResponse, error) {
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest ChipReading
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseGetClockResponse parses an HTTP response from a GetClockWithResponse call
+func ParseGetClockResponse(rsp *http.Response) (*GetClockResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &GetClockResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Clock
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseConfirmClockResponse parses an HTTP response from a ConfirmClockWithResponse call
+func ParseConfirmClockResponse(rsp *http.Response) (*ConfirmClockResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ConfirmClockResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Clock
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

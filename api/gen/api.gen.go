@@ -2972,7 +2972,11 @@ type Candidate struct {
 
 	// LogOdds The posterior log10 odds: `prior`, the `llr` of each line of `evidence` and of each of `adjustments`, added up. Not for the first line.
 	LogOdds float64 `json:"log_odds,omitempty,omitzero"`
-	Names   []Name  `json:"names"`
+
+	// MayHaveExpired The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
+	// before its owner has confirmed that it holds. `entry_now` then has no `action`.
+	MayHaveExpired MayHaveExpired `json:"may_have_expired,omitempty,omitzero"`
+	Names          []Name         `json:"names"`
 
 	// Origin The owner. An entry of another country is a read-only copy without what its
 	// owner keeps to itself, as old as `partners` of the stamp says.
@@ -3178,6 +3182,42 @@ type Cleared struct {
 	Until           time.Time `json:"until"`
 }
 
+// Clock defines model for Clock.
+type Clock struct {
+	// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
+	// no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+	ClockDoubt *ClockDoubt `json:"clock_doubt,omitempty"`
+
+	// EntriesEnding How many active entries a confirmation ends, or has just ended.
+	EntriesEnding int    `json:"entries_ending"`
+	NodeName      string `json:"node_name"`
+
+	// Now The time that the node goes by.
+	Now time.Time `json:"now"`
+}
+
+// ClockConfirmation defines model for ClockConfirmation.
+type ClockConfirmation struct {
+	// Date Today, in UTC or in the node's time zone.
+	Date string `json:"date"`
+}
+
+// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
+// no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+type ClockDoubt struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice"`
+
+	// Machine What the machine's clock shows.
+	Machine time.Time `json:"machine"`
+
+	// Remedy One short instruction for whoever takes the photo or reads the document.
+	Remedy Advice `json:"remedy"`
+
+	// Trusted The time that the node goes by.
+	Trusted time.Time `json:"trusted"`
+}
+
 // ClusterStatus defines model for ClusterStatus.
 type ClusterStatus struct {
 	// Alerts The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
@@ -3197,6 +3237,9 @@ type ClusterStatus struct {
 
 	// Divergence Which states of nodes differ, and what to do; absent when all agree as far as is known.
 	Divergence string `json:"divergence,omitempty,omitzero"`
+
+	// Expiries The earliest first.
+	Expiries []Expiry `json:"expiries,omitempty,omitzero"`
 
 	// Exports The exports of the last 30 days, newest first; for administrators and auditors.
 	Exports []ExportNotice `json:"exports,omitempty,omitzero"`
@@ -3550,6 +3593,10 @@ type DocumentFinding struct {
 	// Kind `same` number; `in_range` of a reported run; `confusable` or `near` numbers call for reading again.
 	Kind DocumentFindingKind `json:"kind"`
 
+	// MayHaveExpired The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
+	// before its owner has confirmed that it holds. `entry_now` then has no `action`.
+	MayHaveExpired MayHaveExpired `json:"may_have_expired,omitempty,omitzero"`
+
 	// Notice One short instruction for whoever takes the photo or reads the document.
 	Notice Advice `json:"notice"`
 
@@ -3874,7 +3921,11 @@ type EntryNow struct {
 
 	// Faces The ids of the entry's faces, if the reader may see photos.
 	Faces []string `json:"faces,omitempty,omitzero"`
-	Stamp Stamp    `json:"stamp"`
+
+	// MayHaveExpired The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
+	// before its owner has confirmed that it holds. `entry_now` then has no `action`.
+	MayHaveExpired MayHaveExpired `json:"may_have_expired,omitempty,omitzero"`
+	Stamp          Stamp          `json:"stamp"`
 
 	// Unknown This node does not have the entry, which may be a provisional one at another node.
 	Unknown  bool            `json:"unknown,omitempty,omitzero"`
@@ -4069,6 +4120,21 @@ type EvidenceSide string
 
 // EvidenceKind defines model for EvidenceKind.
 type EvidenceKind string
+
+// Expiry A certificate or key that ends within 31 days, or has ended. In that time every answer to the holder of
+// an API key has the header `X-Vigie-Key-Expires`. Afterwards the 401 has `advice` that names the end.
+type Expiry struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice    `json:"advice"`
+	At     time.Time `json:"at"`
+	Ended  bool      `json:"ended"`
+
+	// Kind `authority`, `node_certificate`, `country_certificate`, `partner_certificate`, `provider_authority` or `api_key`.
+	Kind string `json:"kind"`
+
+	// Name The node, the country, or a key's label for those who manage keys.
+	Name string `json:"name,omitempty,omitzero"`
+}
 
 // ExportNotice An export of the list that was begun.
 type ExportNotice struct {
@@ -4519,6 +4585,9 @@ type FollowUp struct {
 type FollowUpInput struct {
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure"`
+
+	// ValidityChecked The owner has confirmed that an entry with `may_have_expired` still holds.
+	ValidityChecked bool `json:"validity_checked,omitempty,omitzero"`
 }
 
 // Gallery The face index of this node.
@@ -5409,6 +5478,10 @@ type MatchRequest struct {
 	Templates []TemplateInput `json:"templates,omitempty,omitzero"`
 }
 
+// MayHaveExpired The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
+// before its owner has confirmed that it holds. `entry_now` then has no `action`.
+type MayHaveExpired = bool
+
 // Me defines model for Me.
 type Me struct {
 	// Authority The service that the account belongs to.
@@ -5417,7 +5490,11 @@ type Me struct {
 	// Country Whose list this is; UTO, Utopia, is a demonstration's.
 	Country Country `json:"country,omitempty,omitzero"`
 	Id      string  `json:"id"`
-	Kind    MeKind  `json:"kind"`
+
+	// KeyExpiry A certificate or key that ends within 31 days, or has ended. In that time every answer to the holder of
+	// an API key has the header `X-Vigie-Key-Expires`. Afterwards the 401 has `advice` that names the end.
+	KeyExpiry *Expiry `json:"key_expiry,omitempty"`
+	Kind      MeKind  `json:"kind"`
 
 	// MustChange A new password is due before anything else.
 	MustChange bool `json:"must_change"`
@@ -5458,7 +5535,11 @@ type Member struct {
 
 	// Calibration What the node compares faces with; absent when it did not say.
 	Calibration string `json:"calibration,omitempty,omitzero"`
-	ClusterAddr string `json:"cluster_addr"`
+
+	// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
+	// no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+	ClockDoubt  *ClockDoubt `json:"clock_doubt,omitempty"`
+	ClusterAddr string      `json:"cluster_addr"`
 
 	// Disk The disk of a node. `slow`: syncs take long; `full`: too little is free for writes; `failing`: the kernel reports I/O errors; `hung`: a write does not come back; `corrupt`: something read back was not what had been written. Any but `healthy` makes the node leave leadership to others.
 	Disk DiskState `json:"disk,omitempty,omitzero"`
@@ -5760,7 +5841,11 @@ type ObjectFinding struct {
 	// shows the reader's service a part of it. `notice` says whom to call. A search compares
 	// whole entries all the same: evidence may rest on what is not shown.
 	Limited Limited `json:"limited,omitempty,omitzero"`
-	Names   []Name  `json:"names"`
+
+	// MayHaveExpired The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
+	// before its owner has confirmed that it holds. `entry_now` then has no `action`.
+	MayHaveExpired MayHaveExpired `json:"may_have_expired,omitempty,omitzero"`
+	Names          []Name         `json:"names"`
 
 	// Notice One short instruction for whoever takes the photo or reads the document.
 	Notice Advice `json:"notice"`
@@ -6863,9 +6948,10 @@ type ReportWritten struct {
 	Id EntryId `json:"id"`
 
 	// Index Pass as `min_index` to read this write.
-	Index    int64 `json:"index"`
-	Replayed bool  `json:"replayed"`
-	Revision int64 `json:"revision"`
+	Index    int64     `json:"index"`
+	Replayed bool      `json:"replayed"`
+	Revision int64     `json:"revision"`
+	Warnings []Warning `json:"warnings,omitempty,omitzero"`
 }
 
 // ReturnedList defines model for ReturnedList.
@@ -7272,7 +7358,11 @@ type Stamp struct {
 
 	// AppliedIndex The raft index that the answer includes at least; faces are searched as of it.
 	AppliedIndex int64 `json:"applied_index"`
-	Connected    bool  `json:"connected"`
+
+	// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
+	// no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+	ClockDoubt *ClockDoubt `json:"clock_doubt,omitempty"`
+	Connected  bool        `json:"connected"`
 
 	// Diverged True when the node's state is known to differ from the majority's: an
 	// entry may be missing or wrong. Ask another node. Absent otherwise.
@@ -7664,7 +7754,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
+	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -8768,6 +8858,9 @@ type MarkCanaryJSONRequestBody = CanaryInput
 // ReadChipJSONRequestBody defines body for ReadChip for application/json ContentType.
 type ReadChipJSONRequestBody = ChipInput
 
+// ConfirmClockJSONRequestBody defines body for ConfirmClock for application/json ContentType.
+type ConfirmClockJSONRequestBody = ClockConfirmation
+
 // MoveHomeJSONRequestBody defines body for MoveHome for application/json ContentType.
 type MoveHomeJSONRequestBody = HomeInput
 
@@ -9058,6 +9151,12 @@ type ServerInterface interface {
 	// ReadChip Read the data groups of a document's chip without searching
 	// (POST /v1/chip)
 	ReadChip(ctx echo.Context) error
+	// GetClock Show what confirming the date would do
+	// (GET /v1/clock)
+	GetClock(ctx echo.Context) error
+	// ConfirmClock Confirm the date of this node's clock
+	// (POST /v1/clock/confirm)
+	ConfirmClock(ctx echo.Context) error
 	// GetCluster The cluster as this node sees it
 	// (GET /v1/cluster)
 	GetCluster(ctx echo.Context) error
@@ -10036,6 +10135,24 @@ func (w *ServerInterfaceWrapper) ReadChip(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.ReadChip(ctx)
+	return err
+}
+
+// GetClock converts echo context to params.
+func (w *ServerInterfaceWrapper) GetClock(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.GetClock(ctx)
+	return err
+}
+
+// ConfirmClock converts echo context to params.
+func (w *ServerInterfaceWrapper) ConfirmClock(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ConfirmClock(ctx)
 	return err
 }
 
@@ -13269,6 +13386,8 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/canaries", wrapper.ListCanaries, options.OperationMiddlewares["listCanaries"]...)
 	router.POST(options.BaseURL+"/v1/canaries", wrapper.MarkCanary, options.OperationMiddlewares["markCanary"]...)
 	router.POST(options.BaseURL+"/v1/chip", wrapper.ReadChip, options.OperationMiddlewares["readChip"]...)
+	router.GET(options.BaseURL+"/v1/clock", wrapper.GetClock, options.OperationMiddlewares["getClock"]...)
+	router.POST(options.BaseURL+"/v1/clock/confirm", wrapper.ConfirmClock, options.OperationMiddlewares["confirmClock"]...)
 	router.GET(options.BaseURL+"/v1/cluster", wrapper.GetCluster, options.OperationMiddlewares["getCluster"]...)
 	router.PUT(options.BaseURL+"/v1/cluster/home", wrapper.MoveHome, options.OperationMiddlewares["moveHome"]...)
 	router.GET(options.BaseURL+"/v1/cluster/keys", wrapper.GetDataKeys, options.OperationMiddlewares["getDataKeys"]...)
@@ -14006,6 +14125,49 @@ type ReadChipResponseObject interface {
 type ReadChip200JSONResponse ChipReading
 
 func (response ReadChip200JSONResponse) VisitReadChipResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetClockRequestObject struct {
+}
+
+type GetClockResponseObject interface {
+	VisitGetClockResponse(w http.ResponseWriter) error
+}
+
+type GetClock200JSONResponse Clock
+
+func (response GetClock200JSONResponse) VisitGetClockResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ConfirmClockRequestObject struct {
+	Body *ConfirmClockJSONRequestBody
+}
+
+type ConfirmClockResponseObject interface {
+	VisitConfirmClockResponse(w http.ResponseWriter) error
+}
+
+type ConfirmClock200JSONResponse Clock
+
+func (response ConfirmClock200JSONResponse) VisitConfirmClockResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -16929,6 +17091,12 @@ type StrictServerInterface interface {
 	// ReadChip Read the data groups of a document's chip without searching
 	// (POST /v1/chip)
 	ReadChip(ctx context.Context, request ReadChipRequestObject) (ReadChipResponseObject, error)
+	// GetClock Show what confirming the date would do
+	// (GET /v1/clock)
+	GetClock(ctx context.Context, request GetClockRequestObject) (GetClockResponseObject, error)
+	// ConfirmClock Confirm the date of this node's clock
+	// (POST /v1/clock/confirm)
+	ConfirmClock(ctx context.Context, request ConfirmClockRequestObject) (ConfirmClockResponseObject, error)
 	// GetCluster The cluster as this node sees it
 	// (GET /v1/cluster)
 	GetCluster(ctx context.Context, request GetClusterRequestObject) (GetClusterResponseObject, error)
@@ -18199,6 +18367,75 @@ func (sh *strictHandler) ReadChip(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(ReadChipResponseObject); ok {
 		return validResponse.VisitReadChipResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// GetClock operation middleware
+func (sh *strictHandler) GetClock(ctx echo.Context) error {
+	var request GetClockRequestObject
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetClock(ctx.Request().Context(), request.(GetClockRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetClock")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(GetClockResponseObject); ok {
+		return validResponse.VisitGetClockResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ConfirmClock operation middleware
+func (sh *strictHandler) ConfirmClock(ctx echo.Context) error {
+	var request ConfirmClockRequestObject
+
+	var body ConfirmClockJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ConfirmClock(ctx.Request().Context(), request.(ConfirmClockRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ConfirmClock")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ConfirmClockResponseObject); ok {
+		return validResponse.VisitConfirmClockResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

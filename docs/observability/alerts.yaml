@@ -141,6 +141,20 @@ groups:
         annotations:
           summary: The clock of {{ $labels.instance }} is wrong. 'vigie status' there says what to do.
           resume: L'horloge de {{ $labels.instance }} est fausse. « vigie status » y dit que faire.
+      - alert: VigieClockInDoubt
+        expr: vigie_clock_in_doubt == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The clock of {{ $labels.instance }} is in doubt. Set it; if it is right, 'vigie status' says whether to run 'vigie clock confirm' or 'vigie clock reset'.
+          resume: L'horloge de {{ $labels.instance }} est douteuse. Réglez-la ; si elle est juste, « vigie status » dit s'il faut « vigie clock confirm » ou « vigie clock reset ».
+      - alert: VigieExpiry
+        expr: max by (job, kind) (vigie_expiries) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: A certificate or key ({{ $labels.kind }}) ends within a month, or has ended. 'vigie status' says which, and how to renew it.
+          resume: Un certificat ou une clé ({{ $labels.kind }}) expire d'ici un mois, ou a expiré. « vigie status » dit quoi renouveler, et comment.
       - alert: VigieCertificate
         expr: vigie_cluster_certificate_seconds < 2592000
         for: 1h

@@ -25,6 +25,7 @@ func WriteLead(out io.Writer, lead *client.Lead) error {
 
 func (p *Printer) writeLead(lead *client.Lead) {
 	p.writeOutcome(lead)
+	Lines(p, p.DescribeStampClock(lead.Stamp))
 	for _, c := range lead.Candidates {
 		p.WriteCandidate(c, lead.Stamp.Partners)
 	}
@@ -122,8 +123,12 @@ func (l Language) OperatingPointLines(first, second client.OperatingPoint, encod
 // of.
 func (p *Printer) WriteCandidate(c client.Candidate, partners []client.PartnerAge) {
 	figures := c.Prior != 0 || c.LogOdds != 0
+	action := p.Word(c.Action)
+	if c.MayHaveExpired {
+		action = p.Text("may have expired: check before acting")
+	}
 	Row(p, fmt.Sprintf("%d.", c.Rank), p.describeCandidate(c), strings.ToUpper(p.Word(c.Band)),
-		p.formatIf(figures, "log odds %+.1f", c.LogOdds), p.Word(c.Category)+", "+p.Word(c.Action))
+		p.formatIf(figures, "log odds %+.1f", c.LogOdds), p.Word(c.Category)+", "+action)
 	p.writeCandidateNotes(c)
 	for _, e := range c.Evidence {
 		Row(p, "", p.Text("  %s: %s", p.Word(e.Kind), p.describeEvidence(e)), p.formatIf(figures, "similarity %.3f", e.Score),
@@ -262,6 +267,9 @@ func (l Language) StampLine(s client.Stamp) string {
 	}
 	if s.Diverged {
 		state += l.Text(", DIVERGED: this list differs from the other nodes', ask one of them")
+	}
+	if s.ClockDoubt != nil {
+		state += l.Text(", CLOCK IN DOUBT")
 	}
 	if s.Provisional > 0 {
 		state += l.Text(", with %d provisional entries of this node", s.Provisional)

@@ -233,6 +233,8 @@ func withProblemHint(pe *ProblemError) error {
 	switch pe.Code {
 	case "unauthenticated":
 		return hint.Wrap(pe, "Sign in with 'vigie login', or give an API key as $VIGIE_KEY.")
+	case "may_have_expired":
+		return hint.Wrap(pe, "Once the owner has confirmed that the entry holds, add --validity-checked.")
 	case "forbidden":
 		return hint.Wrap(pe, "This account's role may not do that; 'vigie status' shows who you are.")
 	case "no_leader":
@@ -257,7 +259,10 @@ func withProblemHint(pe *ProblemError) error {
 }
 
 func connectError(err error) error {
-	switch {
+	switch invalid, isInvalid := errors.AsType[x509.CertificateInvalidError](err); {
+	case isInvalid && invalid.Reason == x509.Expired:
+		return hint.Wrap(err, "The clocks of this machine and of the node disagree, or the node's authority has ended. "+
+			"Compare 'date -u' on both, and set the wrong one. If both are right, run 'vigie doctor' on the node.")
 	case errors.Is(err, context.Canceled):
 		return errors.New("interrupted")
 	case errors.As(err, new(x509.UnknownAuthorityError)):
@@ -300,7 +305,11 @@ func Retry[T any](ctx context.Context, send func() (*http.Response, error)) (*T,
 
 // DialWith returns a client for the node and credential in f, with the timeout of --timeout.
 func (env *Env) DialWith(f Link) (*client.Client, error) {
-	return NewClient(f, env.link.timeout, 0)
+	c, err := NewClient(f, env.link.timeout, 0)
+	if err == nil {
+		c.Client = &keyWatcher{next: c.Client, env: env}
+	}
+	return c, err
 }
 
 // Client is Dial for a command whose next step is a request. If the link can't be resolved, every request of the

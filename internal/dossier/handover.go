@@ -31,6 +31,8 @@ type Handover struct {
 	// Stale tells that the owner may have changed the entry since KnownAt, which is zero if the list's age is unknown.
 	Stale   bool
 	KnownAt time.Time
+	// Clock is the doubt about the clock of the node that makes the page, or zero.
+	Clock watchlist.ClockDoubt
 	// FontSize is set by Page, in points.
 	FontSize int
 }
@@ -68,6 +70,21 @@ func (h *Handover) Word(code any) string {
 // Release returns the advice for a record whose entry has ended.
 func (h *Handover) Release() string {
 	a := watchlist.ReleaseAdvice(h.Record.Ended)
+	return h.chooseLanguage([3]string{a.French, a.English, a.Portuguese})
+}
+
+// ClockNotice says between which times the page was made, for a node whose clock is in doubt.
+func (h *Handover) ClockNotice() string {
+	a := h.Clock.Notice()
+	return h.chooseLanguage([3]string{a.French, a.English, a.Portuguese})
+}
+
+// ExpiryCheck returns the advice for an entry that may have expired, or "".
+func (h *Handover) ExpiryCheck() string {
+	if h.Entry == nil || h.Record.Ended != "" || !h.Clock.MayHaveEnded(h.Entry.ExpiresAt) {
+		return ""
+	}
+	a := watchlist.MayHaveExpiredAdvice()
 	return h.chooseLanguage([3]string{a.French, a.English, a.Portuguese})
 }
 

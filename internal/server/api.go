@@ -68,11 +68,13 @@ func (s *server) apiDeps() api.Deps {
 	node, reg := s.node, s.node.Registry()
 	calibrations := galleries.Reports{Set: s.galleries, TargetFPIR: s.policy.targetFPIR}
 	partners := partnerAdapter{reg, s.partners}
-	partners.registerMetrics(s.metrics)
+	partners.registerMetrics(s.metrics, node.Now)
 	deadlines := s.newDeadlines()
 	deadlines.registerMetrics(s.metrics)
 	alerts := s.newAlertCounter()
 	alerts.registerMetrics(s.metrics)
+	calendar := calendarAdapter{node, s.log, readBundleEnd(s.conf.SignIn.Provider.CAFile)}
+	calendar.registerMetrics(s.metrics)
 	evidence := evidenceAdapter{node, calibrations, s.names.index.Table}
 	return api.Deps{
 		Writer:       node,
@@ -114,6 +116,7 @@ func (s *server) apiDeps() api.Deps {
 		Blobs:       photoAdapter{node.Blobs(), node},
 		Provisional: provisionalAdapter{node.Provisional(), node.Blobs()},
 		Eraser:      eraseAdapter{node},
+		Calendar:    calendar,
 		Rotation:    rotationAdapter{node},
 		Webhooks:    webhookAdapter{reg},
 		Cluster:     &statusAdapter{server: s, deadlines: deadlines, keyFilesWarning: s.warnOfKeyFiles()},

@@ -31,7 +31,7 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 	if err != nil {
 		return nil, err
 	}
-	h := &dossier.Hit{Disclosed: newDisclosed(setup, q.By, q.Recipient, q.Reason), Record: q.Record}
+	h := &dossier.Hit{Disclosed: a.newDisclosed(setup, q.By, q.Recipient, q.Reason), Record: q.Record}
 	from := min(e.At, q.Record.OpenedAt) // The searching node's clock may have been ahead.
 	if h.Logs, err = a.node.Evidence(ctx, cluster.EvidenceQuery{Query: e.Query, Record: q.Record.ID, Entry: e.Entry, From: from}); err != nil {
 		return nil, err
@@ -79,9 +79,9 @@ func (a evidenceAdapter) describeStop(ctx context.Context, record *watchlist.Adj
 }
 
 // newDisclosed returns the header that all files for a court share.
-func newDisclosed(setup command.ClusterSetup, by, recipient, reason string) dossier.Disclosed {
+func (a evidenceAdapter) newDisclosed(setup command.ClusterSetup, by, recipient, reason string) dossier.Disclosed {
 	return dossier.Disclosed{
-		Cluster: setup.ClusterID, Origin: setup.Origin, MadeAt: time.Now().UTC().Truncate(time.Millisecond),
+		Cluster: setup.ClusterID, Origin: setup.Origin, MadeAt: a.node.Now().UTC().Truncate(time.Millisecond),
 		MadeBy: by, Recipient: recipient, Reason: reason,
 		Accounts: map[string]string{}, Nodes: map[watchlist.NodeID]string{},
 	}
@@ -110,7 +110,7 @@ func (a evidenceAdapter) Journal(ctx context.Context, q api.JournalDisclosure) (
 	if err != nil {
 		return nil, err
 	}
-	j := &dossier.Journal{Disclosed: newDisclosed(setup, q.By, q.Recipient, q.Reason), Asked: cluster.JournalQuery{
+	j := &dossier.Journal{Disclosed: a.newDisclosed(setup, q.By, q.Recipient, q.Reason), Asked: cluster.JournalQuery{
 		From: q.From.UnixMilli(), Until: q.Until.UnixMilli(), Entry: q.Entry, Account: q.Account, Post: q.Post,
 	}}
 	if j.Logs, err = a.node.Journal(ctx, j.Asked); err != nil {

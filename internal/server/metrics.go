@@ -140,13 +140,13 @@ const renewBefore = 30 * 24 * time.Hour
 
 // signatureDue returns 1 if partners get nothing new, or soon won't, until the offline keys sign. Otherwise it returns
 // 0.
-func (a partnerAdapter) signatureDue() float64 {
+func (a partnerAdapter) signatureDue(now time.Time) float64 {
 	list, err := a.reg.Partners()
 	if err != nil || len(list) == 0 {
 		return 0
 	}
 	b, err := a.reg.Border()
-	if err != nil || b.Serial == 0 || certifiedUntil(b) < time.Now().Add(renewBefore).UnixMilli() {
+	if err != nil || b.Serial == 0 || certifiedUntil(b) < now.Add(renewBefore).UnixMilli() {
 		return 1
 	}
 	return 0
@@ -168,7 +168,7 @@ func (a partnerAdapter) countForked() (n float64) {
 
 // countOverdueReports counts the hit reports that the entry's owner has not acknowledged in time: those received from
 // partners and those sent to partners.
-func (a partnerAdapter) countOverdueReports() (received, sent float64) {
+func (a partnerAdapter) countOverdueReports(now int64) (received, sent float64) {
 	list, err := a.reg.HitReports()
 	if err != nil || len(list) == 0 {
 		return 0, 0
@@ -177,7 +177,6 @@ func (a partnerAdapter) countOverdueReports() (received, sent float64) {
 	if err != nil {
 		return 0, 0
 	}
-	now := time.Now().UnixMilli()
 	for _, h := range list {
 		switch {
 		case h.Acknowledges != "" || h.AnsweredAt > 0 || now <= h.Due():
@@ -191,16 +190,17 @@ func (a partnerAdapter) countOverdueReports() (received, sent float64) {
 }
 
 // registerMetrics exports the states of the partner feeds that an operator must act on.
-func (a partnerAdapter) registerMetrics(reg prometheus.Registerer) {
+func (a partnerAdapter) registerMetrics(reg prometheus.Registerer, now func() time.Time) {
 	reg.MustRegister(collector(func(m sampler) {
 		m.gauge("vigie_partner_signature_due",
-			"1 while partner countries get nothing new, or won't within 30 days, until the country's offline keys sign.", a.signatureDue())
+			"1 while partner countries get nothing new, or won't within 30 days, until the country's offline keys sign.",
+			a.signatureDue(now()))
 		m.gauge("vigie_partner_another_history",
 			"Partner countries that asked this node and hold a history that this cluster never signed.", a.countForked())
 		m.gauge("vigie_feed_mirror_bytes",
 			"Memory that this node holds for the feeds to partners and edge posts that it serves, about.", float64(a.server.Memory()))
 		const late = "Reports on encounters that the entry's owner has not acknowledged within 12 hours."
-		received, sent := a.countOverdueReports()
+		received, sent := a.countOverdueReports(now().UnixMilli())
 		m.gauge("vigie_hit_reports_late", late, received, "direction", "received")
 		m.gauge("vigie_hit_reports_late", late, sent, "direction", "sent")
 	}))

@@ -67,7 +67,7 @@ func (a *statusAdapter) Status() api.ClusterStatus {
 		out.Members = append(out.Members, api.MemberStatus{
 			Member: m.Member, Voting: m.Voting, Known: m.SeenMillis >= 0, Reachable: m.Reachable, Lag: m.Lag,
 			LastContact: time.Duration(m.SeenMillis) * time.Millisecond, ListAge: m.ListAge, Calibration: m.Calibration,
-			Diverged: m.Diverged, Disk: m.Disk,
+			Diverged: m.Diverged, Disk: m.Disk, Clock: m.Clock,
 			Version: m.Version, Reader: int(m.Reader), Fetched: m.Fetched, Provisional: m.Provisional, Horizon: m.Horizon,
 		})
 	}

@@ -29,6 +29,8 @@ type Listing struct {
 	Ended watchlist.Ending
 	// Unknown tells that this node can't say whether the entry holds.
 	Unknown bool
+	// MayHaveExpired tells that it has ended by a clock in doubt. Ended goes first.
+	MayHaveExpired bool
 }
 
 // FindListing looks an encounter's entry up on this node, so it also works while the node is cut off, at an edge post, and during
@@ -48,15 +50,15 @@ func (rs *Records) FindListing(e *watchlist.Encounter, recorded watchlist.Ending
 }
 
 func (rs *Records) readListing(id watchlist.EntryID) (Listing, error) {
-	now := rs.Now().UnixMilli()
+	now, doubt := rs.Now().UnixMilli(), rs.Consistency.Stamp().Clock
 	if e, err := rs.Access.Entries.Entry(id); err == nil {
-		return Listing{Entry: e, Ended: e.Ending(now)}, nil
+		return Listing{Entry: e, Ended: e.Ending(now), MayHaveExpired: doubt.MayHaveEnded(e.ExpiresAt)}, nil
 	} else if !errors.Is(err, watchlist.ErrNotFound) {
 		return Listing{}, err
 	}
 	for _, p := range rs.Access.Provisional.All() {
 		if p.Entry.ID == id && p.Matchable(now) {
-			return Listing{Entry: p.Entry}, nil
+			return Listing{Entry: p.Entry, MayHaveExpired: doubt.MayHaveEnded(p.EndsAt)}, nil
 		} else if p.Entry.ID == id {
 			return Listing{Entry: p.Entry, Ended: watchlist.EndingExpired}, nil
 		}
@@ -65,7 +67,7 @@ func (rs *Records) readListing(id watchlist.EntryID) (Listing, error) {
 	if err != nil {
 		return Listing{}, err
 	}
-	return Listing{Ended: r.Ending(now)}, nil
+	return Listing{Ended: r.Ending(now), MayHaveExpired: doubt.MayHaveEnded(r.KeepUntil)}, nil
 }
 
 // ForCaller hides an entry that has become a discreet check from an officer, for whom it has left the list.
@@ -93,6 +95,9 @@ func (rs *Records) DescribeListing(c *request.Call, v Visibility, l Listing, sea
 		if out.Changed = searched != 0 && e.Revision != searched; out.Changed {
 			out.Changes = rs.listChanges(c, v, e, searched)
 		}
+	}
+	if l.MayHaveExpired && l.Ended == "" {
+		out.MayHaveExpired, out.Action, out.Advice = true, "", wire.AdviceOut(watchlist.MayHaveExpiredAdvice())
 	}
 	return out
 }

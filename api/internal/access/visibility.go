@@ -234,7 +234,36 @@ func (fl *Filter) LimitLead(c *request.Call, v Visibility, lead *watchlist.Lead,
 		e, limits := limitToGroups(c, f.Entry, g)
 		out.Objects = append(out.Objects, wire.ObjectFindingOut(shown, e, limits))
 	}
+	fl.markMayHaveExpired(&out, lead)
 	return out
+}
+
+// markMayHaveExpired marks the findings of a converted lead that have ended by a clock in doubt.
+func (fl *Filter) markMayHaveExpired(out *gen.Lead, lead *watchlist.Lead) {
+	doubt := lead.Stamp.Clock
+	if doubt.IsZero() {
+		return
+	}
+	provisionalEnds := map[watchlist.EntryID]int64{}
+	for _, p := range fl.Provisional.All() {
+		provisionalEnds[p.Entry.ID] = p.EndsAt
+	}
+	mayHaveEnded := func(e *watchlist.Entry) bool {
+		return doubt.MayHaveEnded(e.ExpiresAt) || doubt.MayHaveEnded(provisionalEnds[e.ID])
+	}
+	for i, c := range lead.Candidates {
+		out.Candidates[i].MayHaveExpired = mayHaveEnded(c.Entry)
+	}
+	for i, f := range lead.Documents {
+		if shown := &out.Documents[i]; doubt.MayHaveEnded(f.Report.KeepUntil) {
+			shown.MayHaveExpired, shown.Notice = true, wire.PrefixMayHaveExpired(shown.Notice)
+		}
+	}
+	for i, f := range lead.Objects {
+		if shown := &out.Objects[i]; mayHaveEnded(f.Entry) {
+			shown.MayHaveExpired, shown.Notice = true, wire.PrefixMayHaveExpired(shown.Notice)
+		}
+	}
 }
 
 // HidesEntry reports whether the reader sees nothing of an entry, which may have been erased. own is this cluster's country.

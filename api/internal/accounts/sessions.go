@@ -205,7 +205,7 @@ func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 		Country: gen.Country(service.Country),
 		Id:      who.ID, Name: who.Name, Kind: kind, Role: gen.Role(who.Role), Post: who.Post, Authority: service.Authority,
 		MustChange: who.MustChange, MustEnrol: owes, NodeName: h.Cluster.Status().Node.Name,
-		Permissions: perms, Stamp: wire.StampOut(h.Consistency.Stamp()),
+		Permissions: perms, Stamp: wire.StampOut(h.Consistency.Stamp()), KeyExpiry: wire.KeyExpiryOut(who.KeyExpiresAt, h.Now()),
 		UsualPurpose: gen.Purpose(h.Purpose), UsualReason: h.Reason, Provider: provider, SessionAgeMs: age.Milliseconds(),
 	}, nil
 }

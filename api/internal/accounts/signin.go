@@ -139,7 +139,9 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Sessio
 		}
 		c.Event.Changes = append(c.Event.Changes, "offline")
 	}
-	c.Headers["Set-Cookie"] = makeSessionCookie(token.String(), ends).String()
+	cookie := makeSessionCookie(token.String(), ends)
+	cookie.MaxAge = int(h.SessionLife.Seconds()) // A browser whose clock is ahead of the node's would drop the cookie by its date.
+	c.Headers["Set-Cookie"] = cookie.String()
 	h.Metrics.Logins.WithLabelValues("ok").Inc()
 	return gen.Session{Token: token.String(), ExpiresAt: wire.TimeAt(ends.UnixMilli()), User: userOut(&u.User)}, nil
 }

@@ -209,6 +209,8 @@ type MemberStatus struct {
 	Provisional int
 	// Horizon: what was erased by this raft index had left the node.
 	Horizon uint64
+	// Clock is zero unless its clock is in doubt.
+	Clock watchlist.ClockDoubt
 }
 
 // DiskStatus is the disk under a node's data folder.

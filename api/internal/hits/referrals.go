@@ -206,7 +206,9 @@ func (h *Handler) referralOut(c *request.Call, v access.Visibility, r watchlist.
 	} else if now != nil || listing.Ended == "" {
 		out.EntryName = access.VisibleName(v, listing.Entry)
 	}
-	if out.Advice = nextStepOut(r); now != nil {
+	if out.Advice = nextStepOut(r); now != nil && now.MayHaveExpired {
+		out.Advice = adviseCheck(out.Status, out.Advice)
+	} else if now != nil {
 		out.Advice = cmp.Or(now.Advice, out.Advice)
 	}
 	if r.Details.Confirmable {

@@ -92,7 +92,21 @@ func (h *Handler) recordVerdict(
 		c.Event.Changes = append(c.Event.Changes, "entry_ended="+string(listing.Ended))
 		out.Status, out.Awaits, out.AttachToken, out.Advice = gen.VerdictInconclusive, false, "", out.EntryNow.Advice
 	}
+	if out.EntryNow.MayHaveExpired {
+		out.Advice = adviseCheck(out.Status, out.Advice)
+	}
 	return out, nil
+}
+
+// adviseCheck adapts the next step to an entry that may have expired. A hit orders nothing, and a dismissal needs no check.
+func adviseCheck(status gen.Verdict, next gen.Advice) gen.Advice {
+	switch status {
+	case gen.VerdictConfirmed:
+		return wire.AdviceOut(watchlist.MayHaveExpiredAdvice())
+	case gen.VerdictPossible:
+		return wire.PrefixMayHaveExpired(next)
+	}
+	return next
 }
 
 // checkListing looks up an encounter's entry. A connected node catches up first, so that it does not judge by a list that lags.
@@ -175,8 +189,14 @@ func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 	}
 	c.Event.Query = a.Encounter.Query
 	c.RecordSubject(a.Encounter.Entry, h.Records.IsAboutDocument(&a))
-	if why := h.checkListing(ctx, &a.Encounter).Ended; why != "" && req.Body.Measure != gen.MeasureReleased {
-		return nil, failEnded(why)
+	switch listing := h.checkListing(ctx, &a.Encounter); {
+	case req.Body.Measure == gen.MeasureReleased:
+	case listing.Ended != "":
+		return nil, failEnded(listing.Ended)
+	case listing.MayHaveExpired && !req.Body.ValidityChecked:
+		return nil, &request.Error{Code: "may_have_expired", Advice: wire.AdviceOut(watchlist.MayHaveExpiredAdvice())}
+	case listing.MayHaveExpired:
+		c.Event.Changes = append(c.Event.Changes, "validity_checked")
 	}
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, req.Body)
 	r, err := h.Propose(ctx, idem, command.FollowUpAdd{Adjudication: a.ID, Measure: watchlist.Measure(req.Body.Measure)})

@@ -141,7 +141,11 @@ func (h *Documents) putReport(ctx context.Context, idem request.Idempotency, it 
 	r.Report = cmp.Or(r.Report, it.Report.ID)
 	c.Event.Reports = []watchlist.ReportID{r.Report}
 	c.Headers["ETag"] = request.FormatETag(r.Revision)
-	return gen.ReportWritten{Id: string(r.Report), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}, nil
+	out := gen.ReportWritten{Id: string(r.Report), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
+	if !it.Report.Withdrawn {
+		out.Warnings = warnOfEnd(h.Env, "/keep_until", it.Report.KeepUntil)
+	}
+	return out, nil
 }
 
 // loadReport returns a copy of the report that a change starts from, at the revision in If-Match.
@@ -251,6 +255,7 @@ func (h *Documents) prepareReport(c *request.Call, line *gen.ReportImportLine) (
 	it.put.Report = *r
 	b, err := command.Marshal(it.put)
 	it.result, it.size, it.named = previewResult(string(r.ID), it.put.IfRevision), len(b)+itemOverhead, line.Id != ""
+	it.result.Warnings = warnOfEnd(h.Env, "/keep_until", r.KeepUntil)
 	return it, err
 }
 

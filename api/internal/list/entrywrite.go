@@ -67,7 +67,7 @@ func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObje
 	if w.Replayed {
 		likely = nil // the entry itself is among them
 	}
-	w.Warnings = slices.Concat(h.warnOfFaces(e), warnOfWords(e, nil), likely, h.warnOfIndistinct(e))
+	w.Warnings = slices.Concat(h.warnOfFaces(e), warnOfWords(e, nil), likely, h.warnOfMisses(e))
 	return gen.CreateEntry201JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, nil
 }
 
@@ -171,7 +171,7 @@ func (h *Editor) changeEntry(
 	}
 	p := command.EntryPut{Op: op, Entry: *e, IfRevision: revision, Assessment: pickAssessment(e, &before, in), Reason: in.Reason}
 	w, err := put(ctx, idem, p)
-	w.Warnings = slices.Concat(warnOfWords(e, &before), h.warnOfIndistinct(e), warnOfEndedOverride(e, &before))
+	w.Warnings = slices.Concat(warnOfWords(e, &before), h.warnOfMisses(e), warnOfEndedOverride(e, &before))
 	return w, err
 }
 

@@ -153,7 +153,7 @@ func (h *Importer) prepareEntry(
 		it.result.Warnings = h.Editor.warnOfFaces(e)
 	}
 	it.result.Changes = changes
-	it.result.Warnings = slices.Concat(it.result.Warnings, kept, warnOfWords(e, old), h.Editor.warnOfIndistinct(e))
+	it.result.Warnings = slices.Concat(it.result.Warnings, kept, warnOfWords(e, old), h.Editor.warnOfMisses(e))
 	if dry && old == nil { // a search for each line would hold up the import itself
 		it.result.Warnings = append(it.result.Warnings, h.Editor.warnOfPerson(ctx, e)...)
 	}

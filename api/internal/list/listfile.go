@@ -142,7 +142,7 @@ func reportLineOut(report *listfile.Report) gen.ListLine {
 
 // ReadValues reads the texts of a form as an import would.
 func (h *Importer) ReadValues(_ context.Context, req gen.ReadValuesRequestObject) (gen.ReadValuesResponseObject, error) {
-	dates := cell.Dates{Order: cell.Order(req.Body.DateOrder), Today: h.Now()}
+	dates := cell.Dates{Order: cell.Order(req.Body.DateOrder), Today: h.LatestTime()}
 	return gen.ReadValues200JSONResponse{Values: wire.Map(req.Body.Values, func(v gen.TypedValue) gen.ValueReading {
 		out, err := readValue(v, dates)
 		if err != nil {

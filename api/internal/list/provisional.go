@@ -118,7 +118,7 @@ func (h *Editor) AcceptProvisional(
 	if err != nil {
 		return nil, err
 	}
-	w.Warnings = slices.Concat(h.warnOfFaces(e), warnOfWords(e, nil), h.warnOfIndistinct(e))
+	w.Warnings = slices.Concat(h.warnOfFaces(e), warnOfWords(e, nil), h.warnOfMisses(e))
 	c.Headers["Location"] = "/v1/entries/" + w.Id
 	return gen.AcceptProvisional201JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, h.Provisional.Remove(held.ID)
 }
@@ -168,6 +168,9 @@ func (h *Editor) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestOb
 			// Nothing ended long ago where all is kept; taken as a time, 0 would be everything.
 			return nil, request.FailField("invalid", "/ended", "conflict",
 				"this node keeps what has ended for ever (retention.ended: 0s): name the records")
+		}
+		if doubt := h.Consistency.Stamp().Clock; !doubt.IsZero() {
+			return nil, &request.Error{Code: "clock_in_doubt", Advice: wire.AdviceOut(doubt.Remedy())}
 		}
 		n, err := h.Eraser.EraseEnded(ctx, c.Caller.ID, in.Reason)
 		return gen.EraseRecords200JSONResponse{Erased: n, Refused: []gen.ErasureRefusal{}}, err

@@ -231,3 +231,28 @@ func warnOfEndedOverride(e, before *watchlist.Entry) []gen.Warning {
 			"propose it again if it is still needed",
 	}}
 }
+
+// warnOfEnd warns of an entry or report whose end, in Unix milliseconds, has passed when it is written.
+func warnOfEnd(env *request.Env, pointer string, end int64) []gen.Warning {
+	switch {
+	case end <= env.Now().UnixMilli():
+		return []gen.Warning{{
+			Pointer: pointer, Code: "already_ended",
+			Detail: "the end date has already passed, so no search finds this: correct the date, or check the node's clock",
+		}}
+	case env.Consistency.Stamp().Clock.MayHaveEnded(end):
+		return []gen.Warning{{
+			Pointer: pointer, Code: "may_have_expired",
+			Detail: "the end date has passed by the node's clock, which is in doubt: check the date and the clock",
+		}}
+	}
+	return nil
+}
+
+// warnOfMisses warns of what may keep a search from finding an entry's person.
+func (h *Editor) warnOfMisses(e *watchlist.Entry) []gen.Warning {
+	if e.Status == watchlist.StatusWithdrawn {
+		return nil
+	}
+	return append(warnOfEnd(h.Env, "/expires_at", e.ExpiresAt), h.warnOfIndistinct(e)...)
+}

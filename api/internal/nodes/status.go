@@ -15,7 +15,7 @@ import (
 	"vigie/watchlist"
 )
 
-// Handler serves the status and the administration of the cluster. AlertCounts may be nil.
+// Handler serves the status and the administration of the cluster. AlertCounts and Calendar may be nil.
 type Handler struct {
 	*request.Env
 	Access       *access.Filter
@@ -25,6 +25,7 @@ type Handler struct {
 	Calibrations backend.Calibrations
 	StoredPhotos backend.StoredPhotos
 	AlertCounts  backend.AlertCounter
+	Calendar     backend.Calendar
 	Cases        backend.CaseReader
 	Entries      backend.EntryReader
 	AccountList  backend.AccountLister
@@ -83,6 +84,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		Quorum: quorumOut(&st.Quorum), Reader: st.Reader, FaceSearch: faceSearchOut(st.FaceSearch), Home: homeOut(st.Home),
 		Deadlines: deadlinesOut(st.Deadlines), LastBackup: backupOut(st.LastBackup, h.Now()), KeyFilesWarning: st.KeyFilesWarning,
 		WebhooksSetAside: st.Webhooks.SetAside, WebhooksDisabled: st.Webhooks.Disabled, WebhooksFailing: st.Webhooks.Failing,
+		Expiries: h.listExpiries(request.CallOf(ctx).Caller.Principal),
 	}, nil
 }
 
@@ -183,6 +185,7 @@ func memberOut(m backend.MemberStatus) gen.Member {
 		Id: string(m.ID), Name: m.Name, Role: gen.NodeRole(m.Role), Voting: m.Voting, ClusterAddr: m.ClusterAddr, ApiAddr: m.APIAddr,
 		Calibration: m.Calibration, Diverged: m.Diverged, Disk: gen.DiskState(m.Disk),
 		Version: m.Version, Reader: m.Reader, FetchedPercent: m.Fetched, Provisional: m.Provisional,
+		ClockDoubt: wire.ClockDoubtOut(m.Clock),
 	}
 	if m.Known {
 		reachable, lag, contact := m.Reachable, int64(m.Lag), m.LastContact.Milliseconds()

@@ -86,6 +86,9 @@ func (c *Call) SetStamp(s watchlist.ListStamp) {
 	c.Headers["X-Vigie-State-Hash"] = s.StateHash
 	c.Headers["X-Vigie-Age-Ms"] = strconv.FormatInt(s.AgeMillis, 10)
 	c.Headers["X-Vigie-Connected"] = strconv.FormatBool(s.Connected)
+	if !s.Clock.IsZero() {
+		c.Headers["X-Vigie-Clock-Doubt"] = "true"
+	}
 	if len(s.Partners) > 0 {
 		c.Headers["X-Vigie-Partner-Ages"] = formatPartnerAges(s.Partners)
 	}

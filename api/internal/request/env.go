@@ -229,3 +229,11 @@ type Target struct {
 	Entry, Face, IfMatch string
 	Body                 any
 }
+
+// LatestTime is the latest that it may be: Now, or a clock in doubt that is ahead of it. No date before it counts as a future one.
+func (env *Env) LatestTime() time.Time {
+	if doubt := env.Consistency.Stamp().Clock; doubt.Machine > doubt.Trusted {
+		return time.UnixMilli(doubt.Machine)
+	}
+	return env.Now()
+}

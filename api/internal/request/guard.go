@@ -11,6 +11,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"vigie/api/auth"
+	"vigie/api/internal/wire"
 )
 
 // Guard identifies callers and checks their permissions.
@@ -93,7 +94,7 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 			return &Error{Code: "too_many_attempts", Retry: wait}
 		}
 		c.RecordDenial()
-		return Fail("unauthenticated")
+		return explainUnauthenticated(err)
 	case errors.Is(err, auth.ErrBehind):
 		c.Event.Kind = "" // whoever has just signed in is not refused, and asks again
 		return &Error{Code: "index_not_reached", Cause: err}
@@ -105,6 +106,9 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 		return Fail("unauthenticated")
 	}
 	c.Caller = who
+	if end := wire.KeyExpiryOut(who.KeyExpiresAt, g.Now()); end != nil {
+		c.Headers["X-Vigie-Key-Expires"] = end.At.Format(time.RFC3339)
+	}
 	if cookie {
 		// A page that is opened by its address is not the console's: it would show the list beside a locked screen.
 		typed := ec.Request().Header.Get("Sec-Fetch-Mode") == "navigate"
@@ -133,6 +137,15 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 		err = Fail("passkey_due")
 	}
 	return err
+}
+
+// explainUnauthenticated tells the holder of an expired key when it ended. The code stays the one that clients know.
+func explainUnauthenticated(err error) *Error {
+	out := Fail("unauthenticated")
+	if key, ok := errors.AsType[*auth.KeyExpiredError](err); ok {
+		out.Detail, out.Advice = "This API key has expired.", wire.KeyExpiryOut(key.At, wire.TimeAt(key.At)).Advice
+	}
+	return out
 }
 
 // readCredential returns the session token or API key of a request, and whether it came as a cookie. An Authorization header wins

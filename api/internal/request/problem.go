@@ -84,6 +84,14 @@ var problemKinds = map[string]problemKind{
 	"list_too_large":  {413, "The list is too large", "errors names the limit.", 0},
 	"duplicate_face": {409, "Face already enrolled", "The entry has this very photo or template: " +
 		"another photo of the person adds something.", 0},
+	"may_have_expired": {409, "The entry may have expired", "Check with its owner, then repeat this with validity_checked.", 0},
+	"clock_in_doubt":   {409, "The node's clock is in doubt", "Nothing is erased by date until the doubt has ended.", 0},
+	"other_date":       {409, "The node's clock shows another date", "Correct the date, or set the machine's clock first.", 0},
+	"clock_jump": {
+		409, "The clock is too far ahead",
+		"Set the clock. If it is right, raise node.max_clock_jump and restart the node.", 0,
+	},
+
 	"entry_ended": {409, "The entry has ended", "No measure may rest on it: release the traveller, and record that.", 0},
 	"not_confirmed": {409, "Nobody has confirmed it", "The record is no hit, and the file holds a listed person's data. " +
 		"Ask for it with unconfirmed if a court looks into a mistake.", 0},

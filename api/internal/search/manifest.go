@@ -28,7 +28,7 @@ import (
 func (h *Handler) MatchManifest(ctx context.Context, req gen.MatchManifestRequestObject) (gen.MatchManifestResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Purpose, c.Event.Reason = watchlist.Purpose(in.Purpose), in.Reason
-	m, err := manifest.Read(in.File, manifest.Options{Today: h.Now(), DateOrder: string(in.DateOrder)})
+	m, err := manifest.Read(in.File, manifest.Options{Today: h.LatestTime(), DateOrder: string(in.DateOrder)})
 	if err != nil {
 		return nil, convertManifestError(err)
 	}

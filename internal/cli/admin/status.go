@@ -43,6 +43,7 @@ func StatusCmd(env *cli.Env) *cobra.Command {
 					cli.Lines(w, authorityLine(keys, time.Now()))
 				} else {
 					fmt.Fprintln(w, cli.StampLine(me.Stamp))
+					cli.Lines(w, cli.English.DescribeClockDoubt(me.NodeName, me.Stamp.ClockDoubt))
 					cli.Lines(w, cli.English.PartnerAgeLines(me.Stamp.Partners)...)
 				}
 				cli.Rowf(w, "You: %s (%s, %s)", me.Name, me.Kind, me.Role)
@@ -94,6 +95,7 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	if st.Divergence != "" {
 		cli.Rowf(w, "THE NODES' STATES DIFFER: %s.", st.Divergence)
 	}
+	cli.Lines(w, cli.DescribeCalendar(st)...)
 	if st.Clock != "" {
 		cli.Rowf(w, "THIS NODE'S CLOCK: %s.", st.Clock)
 	}

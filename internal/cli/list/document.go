@@ -86,6 +86,9 @@ func writeReportWritten(w io.Writer, r *client.ReportWritten) {
 	cli.Row(w, "report", r.Id)
 	cli.Row(w, "revision", r.Revision)
 	cli.Row(w, "index", r.Index)
+	for _, x := range r.Warnings {
+		cli.Row(w, "WARNING", x.Pointer+": "+x.Detail)
+	}
 }
 
 func documentListCmd(env *cli.Env) *cobra.Command {

@@ -139,6 +139,9 @@ func (d *documentImport) countResults(_ []client.ReportImportLine, out *client.I
 	d.report.Replaced += out.Replaced
 	d.report.Unchanged += out.Unchanged
 	for _, r := range out.Results {
+		for _, x := range r.Warnings {
+			d.report.Warnings = append(d.report.Warnings, listfile.Problem{Line: r.Line, Field: x.Pointer, Code: x.Code, Detail: x.Detail})
+		}
 		if r.Outcome == "rejected" {
 			d.report.Problems = append(d.report.Problems, explainRefusal(r.Line, "", r.Code, r.Errors)...)
 		}

@@ -10,6 +10,7 @@ import (
 	"vigie/cluster"
 	"vigie/internal/cli"
 	"vigie/internal/config"
+	"vigie/internal/hint"
 )
 
 // checkCluster asks a node for the cluster's state, and connects to every member's addresses from this machine.
@@ -21,7 +22,7 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 	}
 	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
 	if err != nil {
-		d.fail("cluster", "is a node running? systemctl status vigie", "%v", err)
+		d.fail("cluster", cmp.Or(hint.Of(err), "is a node running? systemctl status vigie"), "%v", err)
 		return
 	}
 	if st.Leader == "" {
@@ -40,6 +41,7 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 			own.Country, own.Authority, st.Origin.Country, st.Origin.Authority)
 	}
 	d.checkCalibration(ctx, c)
+	d.checkCalendar(st)
 	d.checkDisks(st)
 	d.checkPartners(ctx, c)
 	d.checkLinks(ctx, conf.Link.Profile, conf.Advertise.Cluster, st.Members)
@@ -55,6 +57,25 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 			if addr == m.ApiAddr {
 				d.checkRetention(ctx, conf, &m)
 			}
+		}
+	}
+}
+
+// checkCalendar reports the clocks in doubt, and the certificates and keys that end soon.
+func (d *doctor) checkCalendar(st *client.ClusterStatus) {
+	for _, m := range st.Members {
+		if doubt := m.ClockDoubt; doubt != nil {
+			d.fail("clock", doubt.Remedy.En, "the clock of %s is in doubt. %s", m.Name, doubt.Advice.En)
+		}
+	}
+	if st.Clock != "" && st.Stamp.ClockDoubt == nil {
+		d.warn("clock", "", "the clock of %s: %s", st.Node.Name, st.Clock)
+	}
+	for _, e := range st.Expiries {
+		if e.Ended && e.Kind != "api_key" { // A key may have been meant to end.
+			d.fail("expiry", "", "%s", e.Advice.En)
+		} else {
+			d.warn("expiry", "", "%s", e.Advice.En)
 		}
 	}
 }

@@ -22,7 +22,12 @@ supervisors and administrators of the service that runs the cluster; do not publ
 Where a node could not be counted, ">=12" means at least 12 and "?" means unknown.`,
 		Example: "  vigie today\n  vigie today --by-hour",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			write := func(w io.Writer, day *client.Today) { writeToday(w, day, byHour) }
+			write := func(w io.Writer, day *client.Today) {
+				writeToday(w, day, byHour)
+				if st, err := cli.Answer[client.ClusterStatus](env.Client().GetCluster(cmd.Context())); err == nil {
+					cli.Lines(w, cli.DescribeCalendar(st)...)
+				}
+			}
 			return cli.Receive[client.Today](env.Client().GetToday(cmd.Context())).Emit(env, write)
 		},
 	}

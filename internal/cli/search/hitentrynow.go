@@ -29,6 +29,7 @@ func writeEntryNow(w *cli.Printer, now *client.EntryNow) {
 	if !now.Stamp.Connected || now.Stamp.Diverged {
 		cli.Row(w, w.StampLine(now.Stamp))
 	}
+	cli.Lines(w, w.DescribeStampClock(now.Stamp))
 	cli.Lines(w, w.PartnerAgeLines(now.Stamp.Partners)...)
 }
 
@@ -40,8 +41,11 @@ func formatValue(v any) string {
 	return string(text)
 }
 
-// describeEnding returns the mark that follows the status of a record whose entry has ended, or "".
+// describeEnding returns the mark that follows the status of a record whose entry has or may have ended, or "".
 func describeEnding(l cli.Language, now *client.EntryNow) string {
+	if now != nil && now.MayHaveExpired {
+		return ", " + l.Text("may have expired: check before acting")
+	}
 	if now == nil || now.Ended == "" {
 		return ""
 	}

@@ -13,7 +13,7 @@ import (
 var measures = []string{"arrested", "refused", "handed_over", "released"}
 
 func hitFollowUpCmd(env *cli.Env) *cobra.Command {
-	measure := ""
+	measure, checked := "", false
 	cmd := &cobra.Command{
 		Use: "follow-up RECORD", Short: "Record what followed a confirmed hit",
 		Args:    cli.ExactArgs(1, "the id of a hit; 'vigie hit list --status confirmed' shows them"),
@@ -21,11 +21,13 @@ func hitFollowUpCmd(env *cli.Env) *cobra.Command {
 		Example: "  vigie hit follow-up SEN-0192f0c1-… --measure handed_over",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			reply := cli.Receive[client.ClearanceWritten](env.Client().AddFollowUp(cmd.Context(), args[0],
-				&client.AddFollowUpParams{IdempotencyKey: cli.IdempotencyKey()}, client.FollowUpInput{Measure: client.Measure(measure)}))
+				&client.AddFollowUpParams{IdempotencyKey: cli.IdempotencyKey()},
+				client.FollowUpInput{Measure: client.Measure(measure), ValidityChecked: checked}))
 			return reply.Print(env, func(w *cli.Printer, _ *client.ClearanceWritten) { w.Rowf("Recorded: %s.", w.Word(measure)) })
 		},
 	}
 	cmd.Flags().StringVar(&measure, "measure", "", strings.Join(measures, ", ")+" (required)")
+	cmd.Flags().BoolVar(&checked, "validity-checked", false, "the owner has confirmed that an entry which may have expired still holds")
 	cli.RequireFlags(cmd, "say what was done: --measure "+strings.Join(measures, "|"), "measure")
 	cli.RestrictFlag(cmd, "measure", measures)
 	return cmd

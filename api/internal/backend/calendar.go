@@ -1,0 +1,35 @@
+package backend
+
+import (
+	"errors"
+	"time"
+
+	"vigie/watchlist"
+)
+
+// Calendar confirms the node's date, and knows what ends when. It needs no quorum.
+type Calendar interface {
+	// ConfirmDate ends a doubt about the clock. It refuses with ErrOtherDate, ErrClockJump or ErrDateContradicted.
+	ConfirmDate(day watchlist.PartialDate) error
+	// CountEnding counts the active entries that end if the clock in doubt is right.
+	CountEnding(doubt watchlist.ClockDoubt) (int, error)
+	// ListExpiries returns the ends that are due to be announced, the earliest first.
+	ListExpiries() []Expiry
+}
+
+// The refusals of Calendar.ConfirmDate.
+var (
+	ErrOtherDate        = errors.New("the clock shows another date")
+	ErrClockJump        = errors.New("the clock is too far ahead")
+	ErrDateContradicted = errors.New("a witness contradicts the date")
+)
+
+// ExpiryNotice is how long before its end a certificate or key is announced.
+const ExpiryNotice = 31 * 24 * time.Hour
+
+// Expiry is the end of a certificate or key.
+type Expiry struct {
+	// Kind is one of those that the contract lists for Expiry. Name tells several of a kind apart.
+	Kind, Name string
+	At         time.Time
+}

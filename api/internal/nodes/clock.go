@@ -1,0 +1,75 @@
+package nodes
+
+import (
+	"context"
+	"errors"
+	"strconv"
+	"time"
+
+	"vigie/api/auth"
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+)
+
+// GetClock tells what confirming the date would do.
+func (h *Handler) GetClock(context.Context, gen.GetClockRequestObject) (gen.GetClockResponseObject, error) {
+	out, err := h.describeClock(h.Consistency.Stamp().Clock)
+	return gen.GetClock200JSONResponse(out), err
+}
+
+func (h *Handler) describeClock(doubt watchlist.ClockDoubt) (out gen.Clock, err error) {
+	out = gen.Clock{NodeName: h.Cluster.Status().Node.Name, Now: h.Now().UTC(), ClockDoubt: wire.ClockDoubtOut(doubt)}
+	if h.Calendar != nil && doubt.Machine > doubt.Trusted {
+		out.EntriesEnding, err = h.Calendar.CountEnding(doubt)
+	}
+	return out, err
+}
+
+// ConfirmClock ends a doubt about this node's clock on an administrator's word.
+func (h *Handler) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestObject) (gen.ConfirmClockResponseObject, error) {
+	var invalid watchlist.ValidationError
+	day := wire.DateIn(req.Body.Date, "/date", &invalid)
+	if len(invalid) > 0 {
+		return nil, invalid
+	}
+	out, err := h.describeClock(h.Consistency.Stamp().Clock)
+	request.CallOf(ctx).Event.Changes = []string{
+		"date=" + day.String(), "trusted_before=" + out.Now.Format(time.RFC3339), "entries_ending=" + strconv.Itoa(out.EntriesEnding),
+	}
+	if err == nil && h.Calendar != nil {
+		err = h.Calendar.ConfirmDate(day)
+	}
+	switch doubt := h.Consistency.Stamp().Clock; {
+	case errors.Is(err, backend.ErrOtherDate):
+		return nil, request.Fail("other_date")
+	case errors.Is(err, backend.ErrClockJump):
+		return nil, request.Fail("clock_jump")
+	case errors.Is(err, backend.ErrDateContradicted):
+		return nil, request.FailDetail("clock_in_doubt", "The doubt stays: the other voters, or this post's home, go by another time. "+
+			"Set the clock that is wrong. If the home is in doubt too, confirm the date there.")
+	case err != nil:
+		return nil, err
+	case !doubt.IsZero():
+		return nil, &request.Error{
+			Code: "clock_in_doubt", Detail: "The doubt stays. " + doubt.Notice().English, Advice: wire.AdviceOut(doubt.Remedy()),
+		}
+	}
+	out.Now, out.ClockDoubt = h.Now().UTC(), nil
+	return gen.ConfirmClock200JSONResponse(out), nil
+}
+
+// listExpiries words what ends soon. Only those who manage keys learn their labels.
+func (h *Handler) listExpiries(who watchlist.Principal) []gen.Expiry {
+	if h.Calendar == nil {
+		return nil
+	}
+	return wire.MapOrNil(h.Calendar.ListExpiries(), func(e backend.Expiry) gen.Expiry {
+		if e.Kind == "api_key" && !auth.Allowed(who, auth.AccountsManage) {
+			e.Name = ""
+		}
+		return wire.ExpiryOut(e, h.Now())
+	})
+}

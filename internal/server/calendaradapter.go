@@ -1,0 +1,65 @@
+package server
+
+import (
+	"errors"
+	"log/slog"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"vigie/api"
+	"vigie/cluster"
+	"vigie/watchlist"
+)
+
+// calendarAdapter implements api.Calendar.
+type calendarAdapter struct {
+	node *cluster.Node
+	log  *slog.Logger
+	// providerEnd is when the configured authority of the identity provider ends, or zero.
+	providerEnd time.Time
+}
+
+// ConfirmDate implements api.Calendar. A doubt that lasts although a witness is heard is not ended even for a moment, since one
+// write in that moment would make the cluster's time leap.
+func (a calendarAdapter) ConfirmDate(day watchlist.PartialDate) error {
+	st := a.node.Status()
+	hearsWitness := st.ClockOffsetMillis != 0 || a.node.Home() != nil && a.node.Linked()
+	if doubt := st.Stamp.Clock; doubt.Machine > doubt.Trusted && hearsWitness {
+		return api.ErrDateContradicted
+	}
+	err := a.node.ConfirmClock(day)
+	switch {
+	case errors.Is(err, cluster.ErrOtherDate):
+		return api.ErrOtherDate
+	case errors.Is(err, cluster.ErrClockJump):
+		return api.ErrClockJump
+	}
+	return err
+}
+
+// CountEnding implements api.Calendar.
+func (a calendarAdapter) CountEnding(doubt watchlist.ClockDoubt) (n int, _ error) {
+	for e, err := range a.node.Registry().EachOutline() {
+		if err != nil {
+			return 0, err
+		}
+		if e.Status == watchlist.StatusActive && doubt.MayHaveEnded(e.ExpiresAt) {
+			n++
+		}
+	}
+	return n, nil
+}
+
+func (a calendarAdapter) registerMetrics(reg prometheus.Registerer) {
+	reg.MustRegister(collector(func(m sampler) {
+		m.flag("vigie_clock_in_doubt", "1 while this node's clock disagrees with the time that it goes by.", !a.node.ClockDoubt().IsZero())
+		counts := map[string]float64{}
+		for _, e := range a.ListExpiries() {
+			counts[e.Kind]++
+		}
+		for kind := range expirySources {
+			m.gauge("vigie_expiries", "Certificates and keys that end within 31 days, or have ended.", counts[kind], "kind", kind)
+		}
+	}))
+}
