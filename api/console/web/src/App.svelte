@@ -17,6 +17,7 @@
   import { age, t } from './words.svelte'
 
   const where = $derived(session.phase === 'in' && route.screen ? `${t(route.screen.title)} · ` : '')
+  const doubt = $derived(session.me?.stamp.clock_doubt)
   function skip(e: MouseEvent) {
     e.preventDefault()
     begin()
@@ -60,6 +61,9 @@
   {#if officer}<Notice />{/if}
   <StatusBar />
   <Navigation />
+  {#if doubt && doubt.machine > doubt.trusted && session.may('cluster.manage')}
+    {#await import('./office/today/ConfirmDate.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
+  {/if}
   {#if session.may('accounts.manage')}
     {#await import('./office/start/FirstSteps.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
   {/if}

@@ -19,6 +19,7 @@ export function wordInstruction(record: Standing, stage = readStage(record)): { 
   if (stage === 'possible') return { heading, text: '' }
   if (stage !== 'confirmed') return { heading, text: caution || t(`decision.do.${stage}`) }
   if (record.measure) return { heading: `${heading} · ${t(`measure.${record.measure}`)}`, text: '' }
+  if (now?.may_have_expired) return { heading, text: t('card.doubt') }
   const action = now && !now.unknown && (record.document ? 'seize_document' : now.action)
   return { heading, text: action ? t(`action.${action}`) : '' }
 }

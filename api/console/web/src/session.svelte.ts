@@ -151,6 +151,12 @@ class Session {
     if (this.phase === 'locked' && this.reason === 'leaving' && me.stamp.connected && !this.unsent && !this.entering) void this.leave()
   }
 
+  /** The time by which the node stamps records. While its clock is in doubt, that may be months from this device's. */
+  get nodeNow() {
+    const doubt = this.me?.stamp.clock_doubt
+    return doubt ? Date.parse(doubt.trusted) + this.now - this.heard : this.now
+  }
+
   private wipe() {
     for (const f of this.onwipe) f()
   }

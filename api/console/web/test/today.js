@@ -44,6 +44,33 @@ test('a supervisor opens on the day’s exact figures, who waits and what needs 
   await shot(page, 'today-supervisor', { fullPage: true })
 })
 
+test('an administrator sees a key that ends, and confirms the date of a clock in doubt with one tap', async () => {
+  const { page: admin } = await seated('jour.horloge', { role: 'administrator' })
+  await post(admin, '/v1/keys', { label: 'borne', role: 'officer', expires_at: new Date(Date.now() + 86_400_000).toISOString() })
+  // The released program's clock can't be shifted, so the doubt is added to its answers.
+  const words = { fr: 'Texte du nœud.', en: '', pt: '' }
+  let doubt = { machine: '2099-03-14T12:00:00Z', trusted: new Date().toISOString(), advice: words, remedy: words }
+  const me = await (await admin.request.get(`${world.url}/v1/me`)).json()
+  await admin.route('**/v1/me', (route) => route.fulfill({ json: { ...me, stamp: { ...me.stamp, clock_doubt: doubt } } }))
+  await admin.route('**/v1/clock', (route) => route.fulfill({ json: { entries_ending: 3, clock_doubt: doubt } }))
+  await admin.goto(world.url)
+  await findPanel('today.calendar', admin).getByText(/"borne" expire le/).waitFor()
+  const question = admin.getByRole('region', { name: /samedi 14 mars 2099/ })
+  assert.match(await question.innerText(), /3 fiches prendront fin[^]*Cet appareil indique/)
+  await admin.getByText(/est douteuse/).waitFor()
+  await accessible(admin, 'clock in doubt')
+  await shot(admin, 'today-clock', { fullPage: true })
+  await question.getByRole('button').click()
+  await question.getByText('La date du nœud a changé').waitFor()
+
+  doubt.machine = new Date().toISOString()
+  await admin.reload()
+  admin.on('response', (answer) => answer.url().endsWith('/clock/confirm') && answer.ok() && (doubt = undefined))
+  await admin.getByRole('button', { name: fr['clock.confirm'] }).click()
+  await admin.getByText(/est douteuse/).waitFor({ state: 'detached' })
+  await admin.close()
+})
+
 test('two hits read 2 in a supervisor’s figures, and never 0 when rounded', async () => {
   await open('Chiffres')
   const confirmed = page.getByRole('region', { name: fr['figures.title'] }).getByRole('cell').nth(2)

@@ -10,7 +10,9 @@
   const action = $derived(record ? !isDismissal(record.status) && !record.measure && record.entry_now?.action : candidate.action)
 </script>
 
-{#if action}
+{#if !record && candidate.may_have_expired}
+  <p class="action"><span aria-hidden="true">▲</span> {t('card.doubt')}</p>
+{:else if action}
   <p>
     {t('card.action')}{colon()}<span class="action">{t(`action.${action}`)}</span>
     <span class="category">({t(`category.${candidate.category}`)})</span>

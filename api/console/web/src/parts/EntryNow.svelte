@@ -2,7 +2,7 @@
   import type { Schemas } from '../api'
   import { referrals } from '../referrals.svelte'
   import { session } from '../session.svelte'
-  import type { Standing } from '../standing'
+  import { isDismissal, type Standing } from '../standing'
   import { advice, age, colon, country, t, word } from '../words.svelte'
 
   // Says what has changed in a record's entry since the search, and why the node's knowledge of it may be out of date.
@@ -11,7 +11,7 @@
 
   function wordChanges(now: Schemas['EntryNow']) {
     const fields = [
-      before && before.action !== now.action && 'action',
+      before && now.action && before.action !== now.action && 'action',
       before && String(before.warnings ?? []) !== String(now.warnings ?? []) && 'warnings',
       ...(now.changes ?? []).map((change) => change.field),
     ]
@@ -25,7 +25,7 @@
     const silence = referrals.items?.some((r) => r === record) ? Math.max(0, session.now - referrals.heard) : 0
     const owner = now.stamp.partners?.find((p) => record.entry_id.startsWith(p.origin) && (p.late || p.quarantine))
     return [
-      now.unknown && now.advice && advice(now.advice),
+      (now.unknown || (now.may_have_expired && !isDismissal(record.status))) && now.advice && advice(now.advice),
       now.changed && wordChanges(now),
       !(now.stamp.connected && referrals.current && session.reachable) && t('now.cut', { age: age(now.stamp.age_ms + silence) }),
       owner && t('now.late', { country: country(owner.origin), age: age(owner.age_ms + silence) }),

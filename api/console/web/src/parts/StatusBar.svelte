@@ -3,7 +3,7 @@
   import { chooseSound, wantsSound } from '../sound'
   import { theme, type Theme } from '../theme'
   import { traveller } from '../traveller.svelte'
-  import { age, colon, country, t } from '../words.svelte'
+  import { advice, age, colon, country, t } from '../words.svelte'
   import Languages from './Languages.svelte'
 
   let open = $state(false)
@@ -12,6 +12,7 @@
   const me = $derived(session.me!)
   const stamp = $derived(me.stamp)
   const stale = $derived(stamp.age_ms + session.now - session.heard)
+  const mayLackEntries = $derived(stamp.clock_doubt && stamp.clock_doubt.machine < stamp.clock_doubt.trusted)
   const specimen = $derived(me.country === 'UTO' || traveller.lead?.candidates.some((c) => c.specimen))
 
   function choose(to: Theme) {
@@ -47,6 +48,13 @@
   {/if}
   {#if session.unsent && !session.reachable}<p class="mark">▲ {t('status.unsent', { n: session.unsent })}</p>{/if}
   {#if stamp.diverged}<p class="mark bad">✕ {t('status.diverged')}</p>{/if}
+  {#if stamp.clock_doubt}
+    {@const doubt = stamp.clock_doubt}
+    <details class="mark" open={mayLackEntries}>
+      <summary>{t('status.clock', { name: me.node_name ?? '' })}</summary>
+      {advice(doubt.advice)} {advice(doubt.remedy)}
+    </details>
+  {/if}
   {#if stamp.provisional}<p class="mark">{t('status.provisional', { n: stamp.provisional })}</p>{/if}
   {#if specimen}<p class="mark">{t('status.specimen')}</p>{/if}
   {#if open}

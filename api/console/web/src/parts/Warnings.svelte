@@ -6,7 +6,7 @@
   // What the officer must know before approaching a candidate, and whom to call. The label says which candidate it is.
   // now is the entry as the node has it now, which counts before the lead.
   let { candidate, now, label = '' }: { candidate?: Warned; now?: Schemas['EntryNow']; label?: string } = $props()
-  const entry = $derived(now?.action ? now : candidate)
+  const entry = $derived(now?.action || now?.may_have_expired ? now : candidate)
   const warnings = $derived([...(entry?.warnings ?? []).map((w) => t(`card.warning.${w}`)), ...(entry?.caveats ?? [])])
 </script>
 

@@ -1,11 +1,13 @@
 <script lang="ts">
   import type { Schemas } from '../api'
+  import { session } from '../session.svelte'
   import { advice, colon, country, date, t } from '../words.svelte'
   import CaseFacts from './CaseFacts.svelte'
   import { t as more } from './words'
 
   // brief leaves out the caveats, the identity and the case, which a record shows elsewhere. An ended record orders nothing.
   let { entry: e, ended = false, brief = false }: { entry: Schemas['Entry']; ended?: boolean; brief?: boolean } = $props()
+  const doubt = $derived(session.me?.stamp.clock_doubt)
   const births = $derived((e.births ?? []).map((b) => [date(b.date) + (b.to ? `–${date(b.to)}` : ''), b.place].filter(Boolean).join(', ')))
   const documents = $derived((e.documents ?? []).map((d) => [d.number, d.issuer && country(d.issuer)].filter(Boolean).join(', ')))
 </script>
@@ -16,6 +18,7 @@
   {#if e.specimen}<p><span class="mark">{t('card.specimen')}</span></p>{/if}
   {#if !brief && e.names.length > 1}<p>{t('card.alias', { names: '' })}{#each e.names.slice(1) as n, i (i)}{i ? ' · ' : ''}<bdi>{n.full}</bdi>{/each}</p>{/if}
   {#if e.status !== 'active'}<p>{more('record.inactive')}</p>
+  {:else if !ended && doubt && Date.parse(e.expires_at) <= Date.parse(doubt.machine)}<p><strong>{t('card.doubt')}</strong></p>
   {:else if !ended}
     <p>{t('card.action')}{colon()}<strong>{t(`action.${e.action}`)}</strong> ({t(`category.${e.category}`)})</p>
   {/if}

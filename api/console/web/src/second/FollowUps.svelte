@@ -14,6 +14,8 @@
   const measures: Schemas['Measure'][] = $derived(
     record.entry_now?.ended || one.mustLookAgain ? ['released'] : ['arrested', 'refused', 'handed_over', 'released'],
   )
+  const needsCheck = $derived(record.entry_now?.may_have_expired && one.measure !== 'released')
+  let checked = $state(false)
   let sending = $state(false)
   let problem = $state.raw<unknown>(null)
 
@@ -29,9 +31,10 @@
         return
       }
       await surely((key, signal) => api.POST('/v1/adjudications/{adjudication}/follow-ups', {
-        params: { path, header: { 'Idempotency-Key': key } }, body: { measure }, signal,
+        params: { path, header: { 'Idempotency-Key': key } }, body: { measure, validity_checked: checked || undefined }, signal,
       }))
       one.measure = ''
+      checked = false
       await one.read()
     } catch (e) {
       problem = e
@@ -60,6 +63,7 @@
       {/each}
     </div>
     {#if one.measure && measures.includes(one.measure)}
+      {#if needsCheck}<label class="check"><input type="checkbox" bind:checked /> {t('follow.checked')}</label>{/if}
       <button type="button" class="main" aria-disabled={sending} onclick={save}>{t(sending ? 'verdict.sending' : 'follow.save')}</button>
     {/if}
     <Problem of={problem} />

@@ -33,7 +33,7 @@
   </div>
 {:else if now?.ended}
   <p class="problem"><span aria-hidden="true">▲</span> {t(`ending.${now.ended}`)}</p>
-{:else if now?.unknown && now.advice}
+{:else if (now?.unknown || now?.may_have_expired) && now.advice}
   <p class="problem" role="alert"><span aria-hidden="true">▲</span> {advice(now.advice)}</p>
 {/if}
 {#if warnings.length || contact}

@@ -59,14 +59,14 @@
       <strong>{a.awaits && !ended ? t('queue.awaits') : nameStatus(a)}</strong>
       <span class="hint">
         · {t('record.role.officer')} {nameAccount(a.searched_by, a.searched_by_login)}
-        {#if findGroup(a) === 'waiting' && !a.discreet}· {t('queue.since', { age: age(session.now - Date.parse(a.searched_at)) })}{/if}
+        {#if findGroup(a) === 'waiting' && !a.discreet}· {t('queue.since', { age: age(session.nodeNow - Date.parse(a.searched_at)) })}{/if}
       </span>
     </p>
     {#if a.attention === 'skipped'}<p>{t('attention.skipped.help')}</p>{/if}
     {#if decides && (ended || a.attention === 'dismissed')}<Review {one} record={a} />{/if}
 
     {#if a.document}<ReportedDocument report={a.document} />
-    {:else if one.entry}<Entry entry={one.entry} {ended} brief />
+    {:else if one.entry}<Entry entry={one.entry} ended={ended || a.entry_now?.may_have_expired} brief />
     {:else}
       {@const action = findAction(a)}
       {#if a.entry_name}<h3 class="name"><bdi>{a.entry_name}</bdi></h3>{/if}

@@ -24,6 +24,7 @@
   const evidence = $derived(a.carried_by.length ? colon() + listed(a.carried_by.map((k) => t(`kind.${k}`))) : '')
   const marks = $derived([
     now?.ended && t(`ending.${now.ended}`),
+    now?.may_have_expired && t('card.doubt'),
     group === 'release' && queue.findSibling(a) && t('decision.sibling'),
     a.discreet && t('queue.discreet'),
     a.attention === 'dismissed' && t('attention.dismissed'),
@@ -38,7 +39,7 @@
   {#if waits}
     <span class="urgency">
       <strong data-priority={findPriority(a)}>{t(`priority.${findPriority(a)}`)}</strong>
-      <span>{t(a.discreet ? 'queue.ago' : 'queue.since', { age: age(session.now - Date.parse(a.searched_at)) })}</span>
+      <span>{t(a.discreet ? 'queue.ago' : 'queue.since', { age: age(session.nodeNow - Date.parse(a.searched_at)) })}</span>
     </span>
   {/if}
   {#if group !== 'decided' && warnings.length}

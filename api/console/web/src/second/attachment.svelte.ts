@@ -1,4 +1,6 @@
+import { untrack } from 'svelte'
 import { answer, api, type Schemas } from '../api'
+import { session } from '../session.svelte'
 
 /** The pauses after which an attachment that may still be on its way is asked for again, in milliseconds. */
 const pauses = [1000, 2000, 4000, 8000, 15_000, 30_000]
@@ -21,7 +23,7 @@ export class AttachmentView {
   async read(record: Schemas['Adjudication']) {
     const reading = ++this.reading
     const params = { path: { adjudication: record.id } }
-    const expected = Date.now() - Date.parse(record.opened_at) < expectedFor
+    const expected = untrack(() => session.nodeNow) - Date.parse(record.opened_at) < expectedFor
     for (const pause of [0, ...(expected ? pauses : [])]) {
       if (pause) await new Promise((ok) => setTimeout(ok, pause))
       if (reading !== this.reading) return

@@ -1,3 +1,4 @@
+import { untrack } from 'svelte'
 import { type Answer, answer, api, Refused, type Schemas, withTimeout } from '../api'
 import type { Photo } from '../photo'
 import { session } from '../session.svelte'
@@ -11,7 +12,7 @@ const readTimeout = 20_000
 const day = 24 * 3600 * 1000
 
 /** Days ahead as a date field wants it. */
-export const ahead = (days: number) => new Date(Date.now() + days * day).toISOString().slice(0, 10)
+export const ahead = (days: number) => new Date(untrack(() => session.nodeNow) + days * day).toISOString().slice(0, 10)
 
 /** What is typed to have a traveller remembered as another person, or forgotten again. */
 class ClearanceForm {

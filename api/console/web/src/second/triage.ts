@@ -19,7 +19,8 @@ export function findGroup(a: Adjudication): Group {
 }
 
 /** The action that the entry asks for now. Readers who are not told get the one that the record was opened with. */
-export const findAction = ({ entry_now: now, action }: Adjudication) => (now?.ended || now?.unknown ? undefined : (now?.action ?? action))
+export const findAction = ({ entry_now: now, action }: Adjudication) =>
+  now?.ended || now?.unknown || now?.may_have_expired ? undefined : (now?.action ?? action)
 
 const priorities = ['urgent', 'high', 'normal'] as const
 

@@ -76,6 +76,8 @@ const en: Words = {
   'status.unsent': '{n, plural, one {# verdict goes out when the link is back} other {# verdicts go out when the link is back}}',
   'status.fresh': 'List up to date',
   'status.age': 'List {age} old',
+  'status.clock': 'The clock of {name} is in doubt.',
+  'card.doubt': 'May have expired: check before acting',
   'status.diverged': 'This list differs from the other posts’: ask at another post.',
   'status.provisional': '{n, plural, one {PROVISIONAL: # entry known to this post alone} other {PROVISIONAL: # entries known to this post alone}}',
   'status.specimen': 'SPECIMEN: demonstration data',

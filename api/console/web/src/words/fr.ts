@@ -76,6 +76,8 @@ const fr = {
   'status.unsent': '{n, plural, one {# verdict partira au retour du lien} other {# verdicts partiront au retour du lien}}',
   'status.fresh': 'Liste à jour',
   'status.age': 'Liste de {age}',
+  'status.clock': 'L’horloge de {name} est douteuse.',
+  'card.doubt': 'A peut-être expiré : vérifiez avant d’agir',
   'status.diverged': 'Liste en désaccord avec les autres postes : demandez à un autre poste.',
   'status.provisional': '{n, plural, one {PROVISOIRE : # fiche connue de ce poste seul} other {PROVISOIRE : # fiches connues de ce poste seul}}',
   'status.specimen': 'SPÉCIMEN : données de démonstration',

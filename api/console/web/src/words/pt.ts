@@ -76,6 +76,8 @@ const pt: Words = {
   'status.unsent': '{n, plural, one {# veredicto seguirá quando a ligação voltar} other {# veredictos seguirão quando a ligação voltar}}',
   'status.fresh': 'Lista atualizada',
   'status.age': 'Lista de há {age}',
+  'status.clock': 'O relógio de {name} está em dúvida.',
+  'card.doubt': 'Pode ter expirado: verifique antes de agir',
   'status.diverged': 'Esta lista difere da dos outros postos: pergunte noutro posto.',
   'status.provisional': '{n, plural, one {PROVISÓRIO: # ficha conhecida só deste posto} other {PROVISÓRIO: # fichas conhecidas só deste posto}}',
   'status.specimen': 'ESPÉCIME: dados de demonstração',

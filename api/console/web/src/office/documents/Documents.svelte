@@ -2,7 +2,7 @@
   import { answer, api, type Schemas } from '../../api'
   import { to } from '../../route.svelte'
   import { session } from '../../session.svelte'
-  import { country, date } from '../../words.svelte'
+  import { country, date, word } from '../../words.svelte'
   import '../office.css'
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'
@@ -27,6 +27,12 @@
 
   const edit = (report: Schemas['Report'] | null) => (editing.draft = new ReportDraft(report))
 
+  let warnings = $state.raw<Schemas['Warning'][]>([])
+  function showWritten(found: Schemas['Warning'][] = []) {
+    warnings = found
+    return list.look()
+  }
+
   async function further(from: List) {
     const asked = { ...query(), cursor: from.next! }
     const got = await more.run(asked, (_, signal) => answer(api.GET('/v1/documents', { params: { query: asked }, signal })))
@@ -41,6 +47,7 @@
   {/if}
 </header>
 <p>{t('documents.help')}</p>
+{#each warnings as one (one.code)}<p class="problem" role="alert">▲ {word('warning', one.code, one.detail)}</p>{/each}
 <section class="panel">
   <Form sending={form} go={t('entries.list')} submit={() => list.look()} label={t('documents.title')}>
     <div class="grid">
@@ -66,4 +73,4 @@
     <Fault of={more.problem} />
   {/snippet}
 </Shown>
-{#if editing.draft}{#key editing.draft}<Report of={editing.draft} done={() => list.look()} />{/key}{/if}
+{#if editing.draft}{#key editing.draft}<Report of={editing.draft} done={showWritten} />{/key}{/if}

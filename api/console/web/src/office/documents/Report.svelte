@@ -11,7 +11,7 @@
   import { listStatuses } from './kind'
   import { editing, ReportDraft } from './report.svelte'
 
-  let { of, done }: { of: ReportDraft; done: () => Promise<void> } = $props()
+  let { of, done }: { of: ReportDraft; done: (warnings?: Schemas['Warning'][]) => Promise<void> } = $props()
   const draft = untrack(() => of) // The dialog is made anew for each draft.
   const { sending, stored: was } = draft
   let withdrawing = $state(false)
@@ -31,7 +31,7 @@
       const { path, header } = about()
       return answer(api.PUT('/v1/documents/{report}', { params: { path, header: { ...header, 'Idempotency-Key': key } }, body, signal }))
     })
-    if (got) finish()
+    if (got) finish(got.warnings)
     else if (sending.problem instanceof Refused && sending.problem.problem.code === 'revision_conflict') {
       const params = { path: about().path }
       const now = await sending.run(params, (_, signal) => answer(api.GET('/v1/documents/{report}', { params, signal })))
@@ -43,8 +43,8 @@
   // A dialog that has left the screen meanwhile sends no event when it closes.
   let isShown = true
   onDestroy(() => (isShown = false))
-  function finish() {
-    void done()
+  function finish(warnings?: Schemas['Warning'][]) {
+    void done(warnings)
     if (!isShown) close()
   }
 

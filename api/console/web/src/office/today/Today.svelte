@@ -7,7 +7,7 @@
   import { age, moment } from '../../words.svelte'
   import '../office.css'
   import Activity from './Activity.svelte'
-  import { checkBackup, checkEntries, checkLinks } from './checks'
+  import { checkBackup, checkCalendar, checkEntries, checkLinks } from './checks'
   import Items from './Items.svelte'
   import Loaded from './Loaded.svelte'
   import Posts from './Posts.svelte'
@@ -24,6 +24,7 @@
   const sources = mayCount ? [cluster, day] : [cluster]
   const oldest = $derived(Math.min(...sources.map((source) => source.value?.at ?? Infinity)))
   const live = $derived(queue.live && session.me?.stamp.connected && cluster.value?.data.stamp.connected !== false)
+  const calendar = $derived(cluster.value ? checkCalendar(cluster.value.data) : [])
   let post = $state<string | null>(null)
 
   function readSources() {
@@ -59,6 +60,12 @@
     </div>
     <button type="button" aria-disabled={sources.some((source) => source.busy)} onclick={refresh}>{t('today.refresh')}</button>
   </header>
+  {#if calendar.length}
+    <section class="panel" aria-labelledby="today-calendar">
+      <h2 id="today-calendar">{t('today.calendar')}</h2>
+      <Items items={calendar} />
+    </section>
+  {/if}
   <div class="panels">
     {#each [['waiting', listWaiting], ['attention', listAttention]] as const as [name, list] (name)}
       <section class="panel" aria-labelledby="today-{name}">

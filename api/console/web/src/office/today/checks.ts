@@ -2,7 +2,7 @@
 import type { Schemas } from '../../api'
 import { to } from '../../route.svelte'
 import { session } from '../../session.svelte'
-import { age, country, moment } from '../../words.svelte'
+import { advice, age, country, moment } from '../../words.svelte'
 import { maxBackupAge, maxListAge } from '../cluster/limits'
 import type { Item } from './item'
 import { t } from './words'
@@ -76,4 +76,11 @@ export function checkBackup({ last_backup: backup, node: { name } }: Status): It
   const text = t('today.backup.last', { name, age: age(backup.age_s * 1000) })
   if (backup.age_s > maxBackupAge) return [{ level: 'warn', text, note: t('today.fix.backup') }]
   return [{ level: 'good', text, note: moment(backup.taken_at) }]
+}
+
+/** Names the clocks in doubt, and the certificates and keys that end within a month. */
+export function checkCalendar({ members, expiries = [] }: Status): Item[] {
+  const clocks = members.flatMap(({ name, clock_doubt: doubt }): Item[] =>
+    doubt ? [{ level: 'bad', text: t('status.clock', { name }), note: `${advice(doubt.advice)} ${advice(doubt.remedy)}` }] : [])
+  return [...clocks, ...expiries.map((end): Item => ({ level: end.ended ? 'bad' : 'warn', text: advice(end.advice) }))]
 }

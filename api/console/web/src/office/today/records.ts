@@ -23,7 +23,7 @@ function shortenList(items: Item[], none: string): Item[] {
 
 /** Lists the referrals, the longest wait first. Nobody waits on a discreet alert or a skipped lead. */
 export function listWaiting(records: Adjudication[]): Item[] {
-  const waited = (record: Adjudication) => session.now - Date.parse(record.searched_at)
+  const waited = (record: Adjudication) => session.nodeNow - Date.parse(record.searched_at)
   const waiting = records.filter((r) => findGroup(r) === 'waiting' && !r.discreet).sort((a, b) => waited(b) - waited(a))
   return shortenList(waiting.map((r) => ({
     level: 'warn', text: t('today.waiting.since', { post: namePost(r), age: age(waited(r)) }), note: nameLead(r), href: to('second', r.id),

@@ -532,6 +532,8 @@ const en: Words = {
     'case requires it.',
   'warning.likely_duplicate': 'Another entry has a very similar name and the same date of birth. The check below shows which.',
   'warning.letters_changed': 'Some letters in this name were garbled by another program. Retype it from the source.',
+  'warning.already_ended': 'The end date has already passed, so no search finds this. Correct the date.',
+  'warning.may_have_expired': 'The end date has passed by the node’s clock, which is in doubt. Check both.',
   'warning.indistinct': 'The person passes with a new passport: add a date of birth, a photo or the parents’ names.',
   'fault.duplicate_person': 'This person seems to be on the list already.',
   'column.facts': 'Facts',

@@ -534,6 +534,8 @@ const fr = {
   'warning.sensitive_words': 'Le texte semble parler de l’origine, de la religion, des opinions ou de la santé de la personne. Ôtez-le, sauf si la loi le permet et si le dossier l’exige.',
   'warning.likely_duplicate': 'Une autre fiche a presque le même nom et la même date de naissance : le contrôle ci-dessous la montre.',
   'warning.letters_changed': 'Un autre logiciel a changé des lettres de ce nom : écrivez-le comme à la source.',
+  'warning.already_ended': 'La date de fin est déjà passée : aucune recherche ne trouvera ceci. Corrigez la date.',
+  'warning.may_have_expired': 'La date de fin est passée selon l’horloge du nœud, qui est douteuse. Vérifiez les deux.',
   'warning.indistinct': 'La personne passe avec un nouveau passeport : ajoutez une date de naissance, une photo ou les noms des parents.',
   'fault.duplicate_person': 'Cette personne semble déjà inscrite.',
   'column.facts': 'Faits',

@@ -532,6 +532,8 @@ const pt: Words = {
   'warning.sensitive_words': 'O texto parece falar da origem, religião, política ou saúde da pessoa. Retire-o, salvo se a lei o permitir e o processo o exigir.',
   'warning.likely_duplicate': 'Outra ficha tem quase o mesmo nome e a mesma data de nascimento: a verificação abaixo mostra-a.',
   'warning.letters_changed': 'Outro programa danificou algumas letras deste nome. Escreva-o de novo a partir da fonte.',
+  'warning.already_ended': 'A data de fim já passou: nenhuma pesquisa encontrará isto. Corrija a data.',
+  'warning.may_have_expired': 'A data de fim passou segundo o relógio do nó, que está em dúvida. Verifique ambos.',
   'warning.indistinct': 'A pessoa passa com um passaporte novo: junte uma data de nascimento, uma foto ou os nomes dos pais.',
   'fault.duplicate_person': 'Esta pessoa parece já estar inscrita.',
   'column.facts': 'Factos',

@@ -112,6 +112,7 @@ const en: Words = {
   'referred.examine': 'Is it the traveller’s document? Its bearer is not wanted for that.',
   'follow.ask': 'What followed?',
   'follow.title': 'What followed',
+  'follow.checked': 'The service that owns the alert has confirmed that it still holds',
   'follow.save': 'Record this',
   'follow.missing': 'Record what followed',
   'hits.title': 'Hits at all posts',

@@ -110,6 +110,7 @@ const fr = {
   'referred.examine': 'Est-ce le document du voyageur ? Son porteur n’est pas recherché de ce fait.',
   'follow.ask': 'Quelle suite a été donnée ?',
   'follow.title': 'Suite donnée',
+  'follow.checked': 'Le service émetteur a confirmé que le signalement vaut encore',
   'follow.save': 'Noter cette suite',
   'follow.missing': 'Suite à noter',
   'hits.title': 'Rencontres confirmées, à tous les postes',

@@ -112,6 +112,7 @@ const pt: Words = {
   'referred.examine': 'É o documento do viajante? O portador não é procurado por isso.',
   'follow.ask': 'Qual foi o seguimento?',
   'follow.title': 'Seguimento',
+  'follow.checked': 'O serviço emissor confirmou que a indicação ainda é válida',
   'follow.save': 'Registar este seguimento',
   'follow.missing': 'Seguimento por registar',
   'hits.title': 'Encontros confirmados, em todos os postos',
