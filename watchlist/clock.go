@@ -1,6 +1,9 @@
 package watchlist
 
-import "time"
+import (
+	"encoding/json"
+	"time"
+)
 
 // ClockDoubt says that a node's clock disagrees with the time that the node goes by. Both are Unix milliseconds, and both are 0
 // without a doubt.
@@ -10,6 +13,17 @@ import "time"
 type ClockDoubt struct {
 	Machine int64 `json:"machine" cbor:"1,keyasint"`
 	Trusted int64 `json:"trusted" cbor:"2,keyasint"`
+}
+
+// UnmarshalJSON also reads the RFC 3339 times of the API, whose stamps Go clients decode into a ListStamp.
+func (d *ClockDoubt) UnmarshalJSON(text []byte) error {
+	var times struct{ Machine, Trusted time.Time }
+	if json.Unmarshal(text, &times) == nil && !times.Machine.IsZero() {
+		d.Machine, d.Trusted = times.Machine.UnixMilli(), times.Trusted.UnixMilli()
+		return nil
+	}
+	type plain ClockDoubt
+	return json.Unmarshal(text, (*plain)(d))
 }
 
 // IsZero reports whether there is no doubt.
