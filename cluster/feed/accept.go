@@ -17,6 +17,8 @@ type Limits struct {
 	// Skew is how far ahead of a trusted clock a checkpoint may be issued, in
 	// milliseconds.
 	Skew int64
+	// SetBack lets a checkpoint of a higher index be issued before a head whose time has not come yet: the origin's time was set right.
+	SetBack bool
 }
 
 // DefaultLimits are a million leaves, a million records and one day.
@@ -95,6 +97,7 @@ func (r Ratchet) judge(c Checkpoint, signed []string, clock Clock, lim Limits) e
 		return reject(Flood, "")
 	}
 	h, ok := r.head()
+	isEarlier := c.Issued < h.Issued && !(lim.SetBack && h.Issued > clock.Now && c.Index > h.Index)
 	switch {
 	case !ok || c.Epoch > h.Epoch:
 		if c.Epoch == r.Epoch && c.Size < r.Size {
@@ -105,11 +108,11 @@ func (r Ratchet) judge(c Checkpoint, signed []string, clock Clock, lim Limits) e
 		return reject(OldEpoch, "")
 	case c.Size == h.Size && (!bytes.Equal(c.Root, h.Root) || !bytes.Equal(c.State, h.State) || c.Live != h.Live):
 		return reject(SplitView, "")
-	case c.Issued < h.Issued && c.Size <= h.Size:
+	case isEarlier && c.Size <= h.Size:
 		return reject(Replay, "")
 	case c.Size < h.Size:
 		return reject(Rollback, "")
-	case c.Issued < h.Issued:
+	case isEarlier:
 		return reject(Replay, "")
 	case c.Policy < h.Policy || c.Oldest < h.Oldest || c.Index < h.Index:
 		return reject(Regressed, "")

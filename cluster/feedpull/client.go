@@ -213,7 +213,10 @@ func refusal(resp *http.Response) error {
 	line, _ := io.ReadAll(io.LimitReader(resp.Body, 200))
 	word, _, _ := strings.Cut(string(line), "\n")
 	e := &statusError{status: resp.StatusCode}
-	for _, known := range []string{"no_feed", "behind", "other_epoch", "moved_on", "bad_request", "not_certified", "removed", "no_file", "hand_in", "forgotten"} {
+	for _, known := range []string{
+		"no_feed", "behind", "other_epoch", "moved_on", "bad_request", "not_certified", "removed", "no_file", "hand_in", "forgotten",
+		"clock_ahead",
+	} {
 		if strings.HasPrefix(word, known) {
 			e.word = known // what else a partner writes does not go into the log
 		}

@@ -63,6 +63,7 @@ type follower struct {
 	// them.
 	filled, full uint64
 	fillAt       time.Time
+	dropped      *droppedRecords
 	// spared tells that the last round took withdrawals over and refused the rest. Until
 	// later, nothing but withdrawals is asked for. told are the checkpoints whose
 	// withdrawals are here, by epoch and size.
@@ -90,11 +91,14 @@ var errHeld = errors.New("only withdrawals are taken over")
 
 // lacks reports whether copies are missing that should be fetched again: once in each epoch, and
 // whenever what had no room may have some. For that a 32nd of the list must have gone, since all
-// of it may have to be fetched.
+// of it may have to be fetched. What was dropped by a wrong time is fetched as soon as the time allows.
 func (f *follower) lacks(k kept) bool {
 	room := k.AsideLast.Reason == string(received.NoRoom) && k.Bytes < f.full-f.full/32
-	return k.Revoked+k.Aside > 0 && (f.filled != k.r.Epoch || room) && time.Now().After(f.fillAt)
+	return (k.Revoked+k.Aside > 0 && (f.filled != k.r.Epoch || room) || f.hasDropped()) && time.Now().After(f.fillAt)
 }
+
+// hasDropped reports whether copies were deleted for an end that has not come.
+func (f *follower) hasDropped() bool { return f.dropped.count(f.in.origin, f.in.now()) > 0 }
 
 func (f *follower) get(ctx context.Context, limit int, format string, args ...any) (answer, error) {
 	a, err := f.c.get(ctx, fmt.Sprintf(format, args...), 0, limit)
@@ -125,7 +129,8 @@ func (f *follower) catchUp(ctx context.Context) error {
 	if err != nil || k.Removed != nil {
 		return err
 	}
-	agrees := k.agrees() && !f.lacks(k)
+	// After the time here was set back, taking a checkpoint renews the time at which the origin was last heard.
+	agrees := k.agrees() && !f.lacks(k) && k.HeardAt <= f.in.now()
 	hold, patience := time.Until(f.later), 0
 	if f.spared = false; hold > 0 {
 		patience = min(f.poll, 1+int(hold/time.Second))
@@ -157,7 +162,8 @@ func (f *follower) catchUp(ctx context.Context) error {
 	switch {
 	case hold > 0:
 		return cmp.Or(s.withdrawals(ctx, parts), errHeld)
-	case agrees && r.Size == h.Size && h.Epoch == k.r.Epoch && r.Serial == k.r.Serial && h.Issued-k.VerifiedAt < refresh.Milliseconds():
+	case agrees && r.Size == h.Size && h.Epoch == k.r.Epoch && r.Serial == k.r.Serial &&
+		time.UnixMilli(h.Issued).Sub(time.UnixMilli(k.VerifiedAt)).Abs() < refresh:
 		if now, _ := f.in.c.Clock(); now > h.Due {
 			f.c.next() // this node may be cut off from its own cluster, and another one not
 		}
@@ -200,7 +206,7 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 		return nil, "", err
 	}
 	path := fmt.Sprintf("checkpoint?epoch=%d&from=%d&wait=%d&bodies=%d", epoch, from, seconds, received.BodyVersion(reader))
-	a, err := f.c.get(ctx, path+verified+f.offers(&k)+f.orders(), time.Duration(seconds)*time.Second, maxSmall)
+	a, err := f.c.get(ctx, path+verified+f.offers(&k)+f.orders()+f.describePost(&k), time.Duration(seconds)*time.Second, maxSmall)
 	f.lost = err == nil && a.lost
 	if err == nil && f.home {
 		f.linked.Store(true) // what is missing may take hours

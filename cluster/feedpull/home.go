@@ -70,6 +70,17 @@ func (f *follower) orders() string {
 	return "&orders=" + own.Mark()
 }
 
+// describePost says in a question for news how many of the home's records cannot be found here, and whether the clock is in doubt.
+func (f *follower) describePost(k *kept) (query string) {
+	if lacks := k.Live - k.Entries - k.Reports - k.Revoked; f.home && lacks > 0 {
+		query = fmt.Sprintf("&lacks=%d", lacks)
+	}
+	if _, trusted := f.in.c.Clock(); f.home && !trusted {
+		query += "&doubt=1"
+	}
+	return query
+}
+
 // obey makes hold here what holds at home: the switch for face search, the search rules, the
 // rules between services, and the calibrations in force, whose files the node then fetches.
 func (f *follower) obey(ctx context.Context, mark string) error {
@@ -216,7 +227,8 @@ func (f *follower) watchClock(issued int64) {
 	case !f.home || bad == f.clockBad:
 		return
 	case bad:
-		f.log.Error("this post's clock is behind its home's, which counts meanwhile: set it right, and replace its battery if it was off", "event", "post_clock_behind", "behind", behind.Round(time.Second).String())
+		f.log.Error("this post's clock is behind its home's: if the home's is right, set this one, and replace its battery if it was off",
+			"event", "post_clock_behind", "behind", behind.Round(time.Second).String())
 	default:
 		f.log.Info("this post's clock is right again", "event", "post_clock_right")
 	}
@@ -233,8 +245,15 @@ func (f *follower) removed(ctx context.Context) error {
 // and gives what the post keeps of its home. The invitation is used up by it, also when
 // the answer is lost on the way.
 func Join(ctx context.Context, inv feed.Invitation, opt Options) (watchlist.Home, error) {
+	// A post stamps its first command by its clock, and that cannot be taken back. The home of an earlier release does not check it.
+	now := time.Now()
+	clock := "this machine's clock says " + now.UTC().Format("2006-01-02 15:04 MST")
+	if now.UnixMilli() > inv.EndsAt {
+		return watchlist.Home{}, fmt.Errorf("the invitation ends on %s, and %s: if the clock here or at home is wrong, set it first",
+			time.UnixMilli(inv.EndsAt).UTC().Format(time.DateOnly), clock)
+	}
 	own := feed.ID(inv.Feed)
-	b, err := feedserve.NewBorder(own.Origin(), time.Now())
+	b, err := feedserve.NewBorder(own.Origin(), now)
 	if err != nil {
 		return watchlist.Home{}, err
 	}
@@ -250,21 +269,24 @@ func Join(ctx context.Context, inv feed.Invitation, opt Options) (watchlist.Home
 	if err != nil {
 		return h, err
 	}
-	shown, err := feedserve.SelfSigned(own.Origin(), secret, time.Now())
+	shown, err := feedserve.SelfSigned(own.Origin(), secret, now)
 	if err != nil {
 		return h, err
 	}
 	opt.Idle = defaultIdle
 	c := pinned(homeCard(&h).Card, tls.Certificate{Certificate: [][]byte{shown}, PrivateKey: secret}, feed.EdgeName, &opt)
 	defer c.close()
+	path := fmt.Sprintf("join?clock=%d", now.UnixMilli())
 	var errs []error
 	for range inv.Addresses {
-		r, err := c.send(ctx, "join", feed.JoinRequest{SPKI: card.SPKI, Recipient: b.RecipientPublic})
+		r, err := c.send(ctx, path, feed.JoinRequest{SPKI: card.SPKI, Recipient: b.RecipientPublic})
 		switch {
 		case err == nil && r.Code == command.OK:
 			return h, nil
 		case err == nil:
 			return h, fmt.Errorf("the home refuses this post: %s", r.Code)
+		case saidWord(err, "clock_ahead"):
+			return h, fmt.Errorf("%s, which is ahead of the home's time: set the wrong one; the invitation still works", clock)
 		case !unreachable(err):
 			return h, err
 		}

@@ -157,8 +157,12 @@ func (im *importing) table(ctx context.Context, b []byte) error {
 	if err != nil {
 		return err
 	}
+	lacking, err := im.in.lacking()
+	if err != nil {
+		return err
+	}
 	im.want = map[int]bool{}
-	for _, n := range want {
+	for _, n := range append(want, lacking...) {
 		im.want[n] = true
 	}
 	im.buckets = &buckets{table: feed.NewTableProver(b), take: func(p []command.ReceivedPart) error { return im.take(ctx, p) }}

@@ -51,9 +51,6 @@ type intake struct {
 	origin watchlist.Country
 	actor  string
 	limit  *rate.Limiter
-	// home: the feed is that of an edge post's home, whose time goes before this machine's: one
-	// that was off for a month and has no clock battery goes on from the time when it stopped.
-	home bool
 }
 
 func newIntake(c Cluster, origin watchlist.Country, actor string) *intake {
@@ -89,15 +86,15 @@ func (in *intake) kept() (k kept, err error) {
 	return k, err
 }
 
-// clock is the present time, and whether the origin's is held against it.
-func (in *intake) clock() feed.Clock {
-	now, trusted := in.c.Clock()
-	return feed.Clock{Now: now, Trusted: trusted && !in.home}
+// now is the present time. The origin's is never held against it: either may be wrong, and withdrawals must cross all the same.
+func (in *intake) now() int64 {
+	now, _ := in.c.Clock()
+	return now
 }
 
 // try judges parts on this node's state and changes nothing.
 func (in *intake) try(id feed.ID, parts []command.ReceivedPart) (t *received.Taking, err error) {
-	clock := in.clock()
+	clock := feed.Clock{Now: in.now()}
 	err = in.view(func(v *registry.View) error {
 		pins, err := received.PinsOf(v, in.origin)
 		if err != nil {
@@ -134,9 +131,8 @@ func (in *intake) take(ctx context.Context, id feed.ID, parts []command.Received
 			parts[i].Data, parts[i].Staged = nil, sum
 		}
 	}
-	trusted := in.clock().Trusted
 	for {
-		res, err := in.propose(ctx, command.ReceivedParts{Origin: in.origin, Feed: string(id), Parts: parts, ClockTrusted: trusted})
+		res, err := in.propose(ctx, command.ReceivedParts{Origin: in.origin, Feed: string(id), Parts: parts})
 		if err != nil || !res.More {
 			return err
 		}
@@ -179,13 +175,17 @@ func (in *intake) propose(ctx context.Context, body command.Body) (command.Resul
 // lacking lists the buckets with records that have no copy here, although their owner
 // shows them.
 func (in *intake) lacking() (out []int, err error) {
+	now := in.now()
+	isLacking := func(r registry.ReceivedRecord) bool {
+		return r.Aside || r.Revoked > 0 || isDropped(r) && r.Expires > now
+	}
 	err = in.view(func(v *registry.View) error {
 		for n := range feed.Buckets {
 			list, err := v.ReceivedBucket(in.origin, n)
 			if err != nil {
 				return err
 			}
-			if slices.ContainsFunc(list, func(r registry.ReceivedRecord) bool { return r.Aside || r.Revoked > 0 }) {
+			if slices.ContainsFunc(list, isLacking) {
 				out = append(out, n)
 			}
 		}

@@ -68,9 +68,10 @@ type Puller struct {
 	// otherwise.
 	refused, failed atomic.Uint64
 	// linked tells whether this edge post's home answered the last time it was asked.
-	linked atomic.Bool
-	record homeRecord
-	heard  rumours
+	linked  atomic.Bool
+	record  homeRecord
+	heard   rumours
+	dropped droppedRecords
 }
 
 // New makes a Puller. Run starts it.
@@ -110,6 +111,9 @@ func (p *Puller) Run(ctx context.Context, turn func() bool) {
 	tick := time.NewTicker(500 * time.Millisecond)
 	defer tick.Stop()
 	for {
+		if err := p.dropped.refresh(p.c.Registry()); err != nil {
+			p.opt.Logger.Debug("the received lists could not be checked for dropped records", "error", err)
+		}
 		var want []watchlist.Partner
 		if turn() {
 			want = p.wanted()
@@ -245,10 +249,11 @@ func (p *Puller) follow(ctx context.Context, x watchlist.Partner) {
 // follower makes what follows one partner, or this post's home.
 func (p *Puller) follower(x watchlist.Partner, log *slog.Logger) (*follower, error) {
 	f := &follower{in: newIntake(p.c, x.Card.Country, p.opt.Actor), log: log, poll: longPoll, every: p.opt.Witness, heard: &p.heard, photo: p.opt.Photo}
+	f.dropped = &p.dropped
 	h, err := p.c.Registry().Home()
 	switch {
 	case err == nil && x.Card.SPKI == h.SPKI:
-		f.home, f.in.home, f.poll, f.linked, f.record, f.homeTime = true, true, homePoll, &p.linked, &p.record, p.opt.HomeTime
+		f.home, f.poll, f.linked, f.record, f.homeTime = true, homePoll, &p.linked, &p.record, p.opt.HomeTime
 		f.c, err = homeClient(&h, &p.opt)
 		return f, err
 	case err != nil && !errors.Is(err, watchlist.ErrNotFound):

@@ -334,7 +334,7 @@ func (s *sync) compare(ctx context.Context) error {
 
 // refill fetches again the copies that are missing although the state agrees: what was
 // taken back in an epoch that has ended, and what was set aside by another release or for
-// want of room.
+// want of room, and what was dropped by a wrong time.
 func (s *sync) refill(ctx context.Context) error {
 	s.fillAt = time.Now().Add(time.Minute)
 	want, err := s.in.lacking()
@@ -350,8 +350,11 @@ func (s *sync) refill(ctx context.Context) error {
 			return err
 		}
 	}
+	if err := s.dropped.refresh(s.in.c.Registry()); err != nil {
+		return err
+	}
 	k, err := s.in.kept()
-	if err == nil && k.Revoked == 0 {
+	if err == nil && k.Revoked == 0 && !s.hasDropped() {
 		s.filled, s.full, s.fillAt = k.r.Epoch, k.Bytes, time.Time{}
 	}
 	return err

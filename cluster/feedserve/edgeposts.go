@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"strconv"
 	"time"
 
 	"vigie/cluster/feed"
+	"vigie/cluster/internal/wallclock"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 
@@ -82,8 +84,9 @@ func (s *Server) receivedUpTo(w http.ResponseWriter, req *http.Request, body any
 		return g, false
 	}
 	b, err := io.ReadAll(http.MaxBytesReader(w, req.Body, limit))
+	now, _ := s.Clock()
 	switch {
-	case g.post.RemovedAt > 0 && !(joined && time.Since(time.UnixMilli(g.post.RemovedAt)) < lateFindings):
+	case g.post.RemovedAt > 0 && !(joined && now.Sub(time.UnixMilli(g.post.RemovedAt)) < lateFindings):
 		s.refuse(w, g.to, errRemoved)
 	case err != nil || command.Unmarshal(b, body) != nil || joined != (g.post.JoinedAt > 0):
 		s.refuse(w, g.to, errBadRequest)
@@ -98,6 +101,11 @@ func (s *Server) serveJoin(w http.ResponseWriter, req *http.Request) {
 	var in feed.JoinRequest
 	g, ok := s.received(w, req, &in, false)
 	if !ok {
+		return
+	}
+	theirs, _ := strconv.ParseInt(req.URL.Query().Get("clock"), 10, 64) // A post of an earlier release names none.
+	if now, _ := s.Clock(); wallclock.Contradicts(now.UnixMilli(), theirs) {
+		s.refuse(w, g.to, errClockAhead)
 		return
 	}
 	keys, err := NewKeys(feed.ID(g.post.Feed), 1, 1, in.Recipient)

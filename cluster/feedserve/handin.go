@@ -7,10 +7,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"net/http"
 	"time"
 
 	"vigie/cluster/feed"
+	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -60,8 +62,11 @@ func (s *Server) serveHandIn(w http.ResponseWriter, req *http.Request, g guest, 
 // not hold is a *feed.Rejection.
 func (s *Server) handedIn(ctx context.Context, to string, h feed.HandIn) ([]byte, error) {
 	var list []command.TakeBack
+	now, trusted := s.Clock()
 	err := s.at(to, func(n *moment) (err error) {
-		list, err = n.back(h)
+		if list, err = n.back(h, s.cfg.Logger); trusted {
+			n.redateLeapt(list, now.UnixMilli())
+		}
 		return err
 	})
 	if r := feed.ReasonOf(err); r != "" {
@@ -113,7 +118,7 @@ func (s *Server) takeBack(ctx context.Context, to string, c command.Body) error 
 }
 
 // back verifies what a recipient hands in, and makes the commands that take it over.
-func (n *moment) back(h feed.HandIn) ([]command.TakeBack, error) {
+func (n *moment) back(h feed.HandIn, log *slog.Logger) ([]command.TakeBack, error) {
 	if n.f.Lost == nil || n.f.Fork == nil {
 		return nil, errBadRequest
 	}
@@ -136,10 +141,36 @@ func (n *moment) back(h feed.HandIn) ([]command.TakeBack, error) {
 			return nil, err
 		}
 	}
+	if len(out.unclear) > 0 {
+		log.Warn("records stay in force that a recipient was no longer shown: check whether they were withdrawn since the backup",
+			"event", "feed_ending_unclear", "partner", n.f.ID.To(), "records", out.unclear)
+	}
 	if h.Last {
 		out.now.Size = max(c.Size, n.f.Fork.Size)
 	}
 	return out.end(), nil
+}
+
+// redateLeapt dates records that were written by a leapt time to the start of this epoch. They would otherwise count as newer than
+// every decision since the restore, and undo a withdrawal.
+func (n *moment) redateLeapt(list []command.TakeBack, now int64) {
+	restored := now
+	if n.f.Keys.Epoch == n.f.Epoch {
+		restored = n.f.KeyedAt
+	}
+	redate := func(created, updated *int64) {
+		if wallclock.Contradicts(now, *updated) {
+			*created, *updated = min(*created, restored), restored
+		}
+	}
+	for _, c := range list {
+		for i := range c.Entries {
+			redate(&c.Entries[i].Entry.CreatedAt, &c.Entries[i].Entry.UpdatedAt)
+		}
+		for i := range c.Reports {
+			redate(&c.Reports[i].CreatedAt, &c.Reports[i].UpdatedAt)
+		}
+	}
 }
 
 // bucketBack compares one bucket with what is left of it here.
@@ -165,8 +196,15 @@ func (n *moment) bucketBack(out *taking, c *feed.Checkpoint, bucket int, list []
 		if there[id] || at >= common || watchlist.EntryID(id).Origin() != n.f.ID.Origin() {
 			continue
 		}
-		if n.f.ID.Post() == "" && c.Policy != n.f.Lost.Policy {
+		last, err := n.v.FeedLeaf(&n.f, at)
+		if err != nil {
+			return err
+		}
+		// The record still holds here. If it had ended by the checkpoint's time, that time may have leapt, and proves no withdrawal.
+		endedByDate := last.Live() && last.Leaf.Expires <= c.Issued
+		if endedByDate || n.f.ID.Post() == "" && c.Policy != n.f.Lost.Policy {
 			out.now.Unclear++
+			out.unclear = append(out.unclear, id)
 			continue
 		}
 		out.room(len(id) + 8)
@@ -193,6 +231,8 @@ type taking struct {
 	now  command.TakeBack
 	size int
 	done []command.TakeBack
+	// unclear lists the records that command.TakeBack.Unclear only counts.
+	unclear []string
 }
 
 // room begins another command when the present one is full.

@@ -288,6 +288,9 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 		return errBadRequest
 	}
 	s.note(r.to, epoch, from)
+	if r.post != nil {
+		s.notePost(r.to, r.number("lacks"), r.q.Has("doubt"))
+	}
 	patient, cancel := context.WithTimeout(ctx, min(patience, maxWait))
 	defer cancel()
 	whole, stop := context.WithTimeout(ctx, wholeWait)

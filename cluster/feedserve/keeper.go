@@ -27,13 +27,15 @@ const (
 const Actor = "node"
 
 // Keeper has the leader renew the feeds: their time, their secrets, and what a change
-// of policy left to be done. All fields are required.
+// of policy left to be done. All fields but Clock are required.
 type Keeper struct {
 	Registry *registry.Store
 	// Leads tells whether this node leads.
 	Leads   func() bool
 	Propose func(context.Context, command.Envelope) (command.Result, error)
 	Logger  *slog.Logger
+	// Clock gives the time that a command would be stamped with, as Config.Clock does.
+	Clock func() (now int64, trusted bool)
 }
 
 // Run works until ctx ends.
@@ -59,7 +61,8 @@ func (k *Keeper) work(ctx context.Context) error {
 	if err != nil || len(feeds) == 0 {
 		return err
 	}
-	now, due := time.Now(), false
+	now, _ := readClock(k.Clock)
+	due := false
 	for _, f := range feeds {
 		if !f.Ended && (f.Keys.Epoch != f.Epoch || now.Sub(time.UnixMilli(f.KeyedAt)) > keyLife) {
 			if err := k.Rekey(ctx, Actor, f); err != nil {

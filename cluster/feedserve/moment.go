@@ -39,6 +39,7 @@ var (
 	errNotCertified = &problem{503, "not_certified"}
 	errUnfinished   = &problem{503, "busy"}
 	errHandIn       = &problem{409, "hand_in"}
+	errClockAhead   = &problem{409, "clock_ahead"}
 	errForgotten    = &problem{410, "forgotten"}
 )
 

@@ -182,6 +182,9 @@ type Contact struct {
 	// Another: these are not the leaves that this cluster has, although their number and
 	// epoch are. Somebody else has signed them with this country's online key.
 	Another bool
+	// Lacks counts the records of those leaves that an edge post cannot find, and ClockInDoubt is what it says of its own time.
+	Lacks        uint64
+	ClockInDoubt bool
 }
 
 // New makes a Server; Serve begins to answer.
@@ -272,6 +275,18 @@ func (s *Server) Addr() string {
 	return s.addr
 }
 
+// Clock returns the time that the feeds go by, and whether it is trusted.
+func (s *Server) Clock() (now time.Time, trusted bool) { return readClock(s.cfg.Clock) }
+
+// readClock reads a node's clock, or without one the machine's.
+func readClock(clock func() (int64, bool)) (time.Time, bool) {
+	if clock == nil {
+		return time.Now(), false
+	}
+	now, trusted := clock()
+	return time.UnixMilli(now), trusted
+}
+
 // Close ends all connections.
 func (s *Server) Close() error { return s.web.Close() }
 
@@ -292,6 +307,18 @@ func (s *Server) note(to string, epoch, size uint64) {
 		k.Held = 0
 	}
 	k.At, k.Size, k.Epoch = time.Now(), size, epoch
+	s.seen[to] = k
+}
+
+// notePost notes what an edge post says of its copy and its clock.
+func (s *Server) notePost(to string, lacks uint64, inDoubt bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	k := s.seen[to]
+	if inDoubt && !k.ClockInDoubt {
+		s.cfg.Logger.Warn("an edge post's clock is in doubt: see 'vigie status' there", "event", "post_clock_in_doubt", "post", to)
+	}
+	k.Lacks, k.ClockInDoubt = lacks, inDoubt
 	s.seen[to] = k
 }
 

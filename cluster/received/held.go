@@ -21,12 +21,12 @@ func PinsOf(v *registry.View, origin watchlist.Country) (Pins, error) {
 	if err != nil {
 		return Pins{}, err
 	}
-	proofs := reader >= command.FeedsReader
+	proofs, setBack := reader >= command.FeedsReader, reader >= command.ListsReader
 	h, err := v.Home()
 	if err == nil && !h.Removed && feed.ID(h.Feed).Origin() == origin {
 		return Pins{
 			Proofs: proofs, Bodies: BodyVersion(reader), Origin: origin, Own: origin, Feed: h.Feed, Recipient: h.Recipient, Quota: homeQuota,
-			Country: feed.Country{Threshold: 1, Keys: []string{h.Key}},
+			Country: feed.Country{Threshold: 1, Keys: []string{h.Key}}, setBack: setBack,
 		}, nil
 	} else if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return Pins{}, err
@@ -46,7 +46,7 @@ func PinsOf(v *registry.View, origin watchlist.Country) (Pins, error) {
 	return Pins{
 		Photos: reader >= command.ServicesReader, // every member makes the same copies
 		Proofs: proofs, Bodies: BodyVersion(reader), Origin: origin, Own: own.Origin.Country, Recipient: border.Recipient, Quota: p.Quota(),
-		Country: feed.Country{Threshold: p.Card.Threshold, Keys: p.Card.CountryKeys},
+		Country: feed.Country{Threshold: p.Card.Threshold, Keys: p.Card.CountryKeys}, setBack: setBack,
 	}, nil
 }
 

@@ -28,7 +28,9 @@ func (t *Taking) staged(sum []byte) ([]byte, error) {
 }
 
 func (t *Taking) checkpoint(b []byte, proof [][]byte) error {
-	next, _, err := t.r.AcceptCheckpoint(b, proof, t.clock, feed.DefaultLimits())
+	limits := feed.DefaultLimits()
+	limits.SetBack = t.pins.setBack
+	next, _, err := t.r.AcceptCheckpoint(b, proof, t.clock, limits)
 	if err != nil {
 		return err
 	}

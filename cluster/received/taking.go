@@ -54,6 +54,8 @@ type Pins struct {
 	Photos bool
 	// Bodies is the newest version of the bodies that every member reads, 0 for the first.
 	Bodies uint8
+	// setBack is feed.Limits.SetBack, once every member knows that rule.
+	setBack bool
 }
 
 // NoRoom says of a record that it is set aside since the partner's quota is full.

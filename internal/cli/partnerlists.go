@@ -79,7 +79,13 @@ func PartnerListLines(partners []client.PartnerList, own string) []string {
 		if p.Behind > 0 {
 			text += fmt.Sprintf(", %d steps behind", p.Behind)
 		}
-		if p.Late {
+		switch {
+		case p.Origin == own && !p.VerifiedAt.IsZero() && p.Behind == 0 && p.HeardAt.Sub(p.VerifiedAt) > 10*time.Minute:
+			text += ", IN DOUBT: this post's time is ahead of its home's; if the home's clock is right, " + adviceResetClock
+		case p.Late && time.Duration(p.AgeMs)*time.Millisecond >= unknownAge:
+			text += ", IN DOUBT: it is dated " + FormatTime(p.VerifiedAt) + ", and the clock here or there is wrong, so entries may " +
+				"be missing; where the time has leapt ahead, " + adviceResetClock
+		case p.Late:
 			text += ", LATE: the partner promised a newer list"
 		}
 		if p.Quarantine != "" {
@@ -89,7 +95,9 @@ func PartnerListLines(partners []client.PartnerList, own string) []string {
 			}
 			text += "; the list stays as it was verified last"
 		}
-		if p.Unusable > 0 {
+		if p.UnusableReason == "ended_by_clock" {
+			text += fmt.Sprintf("; %d records are MISSING: they ended by the time here, and are fetched again once that allows", p.Unusable)
+		} else if p.Unusable > 0 {
 			text += fmt.Sprintf("; %d records can't be found here, the last one %s: %s",
 				p.Unusable, p.UnusableRecord, cmp.Or(unusableAdvice[p.UnusableReason], p.UnusableReason))
 		}
@@ -100,6 +108,8 @@ func PartnerListLines(partners []client.PartnerList, own string) []string {
 	}
 	return out
 }
+
+const adviceResetClock = "set the clock, stop the node and run 'vigie clock reset'"
 
 // unusableAdvice says why a partner's record can't be searched here, and what to do. It is only read.
 var unusableAdvice = map[string]string{

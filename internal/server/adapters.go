@@ -243,7 +243,9 @@ func (a edgeAdapter) EdgePosts() ([]api.EdgePostStatus, error) {
 		f := &feeds[at]
 		out[i].Records, out[i].Size = f.Live, f.Size
 		if c, ok := a.server.Seen(f.ID.To()); ok {
-			out[i].Asked, out[i].Verified = c.At, c.Size
+			// Each record that the post lacks is a step that it has to fetch again.
+			out[i].Asked, out[i].Verified = c.At, c.Size-min(c.Lacks, c.Size)
+			out[i].Records -= min(c.Lacks, f.Live)
 		}
 	}
 	return out, nil
@@ -258,15 +260,16 @@ func (a edgeAdapter) Invite(name string, addresses []string) (put command.EdgePo
 	if !watchlist.ValidAddresses(addresses) {
 		return put, "", fieldError("/addresses", "malformed", "at most 8 addresses of the form HOST:PORT")
 	}
+	now, _ := a.server.Clock()
 	b, err := a.reg.EdgeBorder()
 	if errors.Is(err, watchlist.ErrNotFound) {
-		b, err = feedserve.NewEdgeBorder(own.Origin.Country, time.Now())
+		b, err = feedserve.NewEdgeBorder(own.Origin.Country, now)
 		put.Border = &b
 	}
 	if err != nil {
 		return put, "", err
 	}
-	inv, post, err := feedserve.NewInvitation(own.Origin, b, name, addresses, time.Now())
+	inv, post, err := feedserve.NewInvitation(own.Origin, b, name, addresses, now)
 	if err != nil {
 		return put, "", err
 	}

@@ -34,6 +34,12 @@ func (a partnerAdapter) origin() (watchlist.Origin, error) {
 	return setup.Origin, err
 }
 
+// now is the node's time, which a clock in doubt does not move.
+func (a partnerAdapter) now() time.Time {
+	now, _ := a.server.Clock()
+	return now
+}
+
 // Country implements api.Partners.
 func (a partnerAdapter) Country() (api.CountryStatus, error) {
 	own, err := a.origin()
@@ -47,7 +53,7 @@ func (a partnerAdapter) Country() (api.CountryStatus, error) {
 	} else if err != nil {
 		return out, err
 	}
-	out.SetUp, out.Certified = true, isCertified(b, b.Epoch, 0, time.Now().UnixMilli())
+	out.SetUp, out.Certified = true, isCertified(b, b.Epoch, 0, a.now().UnixMilli())
 	if out.Certified {
 		out.Until = certifiedUntil(b)
 	}
@@ -65,7 +71,7 @@ func (a partnerAdapter) Country() (api.CountryStatus, error) {
 	}
 	for _, s := range b.Signers {
 		next.Keys = append(next.Keys,
-			feed.FeedKey{Key: s.Verifier, From: b.Epoch, To: b.Epoch, Until: time.Now().Add(certificateLife).UnixMilli()})
+			feed.FeedKey{Key: s.Verifier, From: b.Epoch, To: b.Epoch, Until: a.now().Add(certificateLife).UnixMilli()})
 	}
 	out.Request = next.Text()
 	b.TLSKey, b.Recipient, b.Signers = nil, nil, slices.Clone(b.Signers)
@@ -209,7 +215,7 @@ func (a partnerAdapter) SetUp(said watchlist.Border, newKey bool) (command.Borde
 	}
 	b := watchlist.Border{}
 	if first := err != nil; first {
-		b, err = feedserve.NewBorder(own.Country, time.Now())
+		b, err = feedserve.NewBorder(own.Country, a.now())
 	} else if err = nil; newKey {
 		var s watchlist.FeedSigner
 		s, err = feedserve.NewSigner(own.Country)

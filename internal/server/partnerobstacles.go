@@ -20,6 +20,9 @@ const (
 	probeTimeout = 5 * time.Second
 	// fetchOverdue is how long a step may stay unconfirmed. A partner with a link confirms every ten minutes.
 	fetchOverdue = time.Hour
+	// clocksApart is how far a list's date may lie from its arrival before a clock is named. A list is due after five minutes, and
+	// the next one may take two to arrive.
+	clocksApart = 3 * time.Minute
 )
 
 // obstacleWords gives the cause and the remedy of each obstacle. PARTNER stands for the partner's country code.
@@ -107,7 +110,24 @@ var obstacleWords = map[string]struct{ cause, remedy string }{
 	},
 	"waiting": {
 		"PARTNER answers, but its present list has not arrived yet",
-		"wait a minute; if this persists, read the log of the node that leads",
+		"wait a minute; if this persists, compare the clocks of both countries, and read the log of the node that leads",
+	},
+	"clock_ahead": {
+		"the list of PARTNER is dated in the future: its clock is ahead, or the clock here is behind. Entries and withdrawals " +
+			"arrive, but entries that have ended by that date are missing",
+		"check the date in 'vigie status' here; if it is right, ask PARTNER to set its clock and to run 'vigie clock reset'",
+	},
+	"clock_behind": {
+		"the list of PARTNER arrives with an old date: its clock is behind or in doubt, or the clock here is ahead",
+		"check the date in 'vigie status' here; if it is right, ask what 'vigie status' says there",
+	},
+	"clock_here": {
+		"PARTNER answers, but this node's clock is wrong or in doubt, so the age of the list is not known",
+		"'vigie status' says what to do",
+	},
+	"clock_dropped": {
+		"records that PARTNER still shows were deleted here while this cluster's clock was ahead",
+		"set the clock, stop the node and run 'vigie clock reset': they are then fetched again, or come with a courier's whole list",
 	},
 	"unusable": {
 		"none of the records that PARTNER shows can be used here",
@@ -124,6 +144,9 @@ type obstacles struct {
 	partner   watchlist.Country
 	receiving bool // receiving is the direction of what is added next.
 	found     []api.PartnerObstacle
+	// now is this node's time, and isTrusted is false while its clock is wrong or in doubt.
+	now       time.Time
+	isTrusted bool
 }
 
 // add notes an obstacle, with facts that are put in brackets after its cause.
@@ -146,6 +169,7 @@ func (a partnerAdapter) Obstacles(ctx context.Context, p api.PartnerStatus, held
 		return nil, err
 	}
 	o := &obstacles{partner: p.Card.Country}
+	o.now, o.isTrusted = a.server.Clock()
 	if p.Sending != nil {
 		if err := errors.Join(a.checkDelivery(o, own, p.Sending), a.checkSharing(o, p.Sending)); err != nil {
 			return nil, err
@@ -249,7 +273,7 @@ func (a partnerAdapter) checkSharing(o *obstacles, f *api.PartnerSending) error 
 // checkEntries reads the list up to the first entry that the partner may see, or would see with a grant. If there is
 // none, it says what holds the entries back.
 func (a partnerAdapter) checkEntries(o *obstacles, policy *sharing.Policy) error {
-	to, now := sharing.Recipient{Kind: sharing.Partner, Country: o.partner}, time.Now().UnixMilli()
+	to, now := sharing.Recipient{Kind: sharing.Partner, Country: o.partner}, o.now.UnixMilli()
 	withheld := map[sharing.Code]int{}
 	for e, err := range a.reg.Each() {
 		if err != nil {
@@ -278,6 +302,13 @@ func (a partnerAdapter) checkEntries(o *obstacles, policy *sharing.Policy) error
 // checkReceiving finds why the partner's list is missing, late or empty here.
 func checkReceiving(ctx context.Context, o *obstacles, own watchlist.Border, p *watchlist.Partner, held *watchlist.PartnerList) error {
 	empty := held.Entries+held.Reports == 0
+	signed := time.UnixMilli(held.VerifiedAt)
+	dates := []string{"signed " + signed.UTC().Format(time.RFC3339), "here it is " + o.now.UTC().Format(time.RFC3339)}
+	isAhead := held.Late && signed.After(o.now)
+	if held.UnusableReason == "ended_by_clock" {
+		o.add("clock_dropped", fmt.Sprintf("missing: %d", held.Unusable))
+		empty = false // The cause is named.
+	}
 	switch {
 	case held.Quarantine != "":
 		o.add("quarantine", held.Quarantine)
@@ -286,11 +317,24 @@ func checkReceiving(ctx context.Context, o *obstacles, own watchlist.Border, p *
 	case p.Follow && (held.VerifiedAt == 0 || held.Late):
 		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 		defer cancel()
-		reach, err := feedpull.Probe(ctx, p.Card, own, time.Now())
+		reach, err := feedpull.Probe(ctx, p.Card, own, o.now)
 		if err != nil {
 			return err
 		}
-		o.add(reachCodes[reach], p.Card.Addresses...)
+		switch {
+		case reach != feedpull.Reached || held.VerifiedAt == 0:
+			o.add(reachCodes[reach], p.Card.Addresses...)
+		case !o.isTrusted:
+			o.add("clock_here", dates...)
+		case isAhead:
+			o.add("clock_ahead", dates...)
+		case held.Behind == 0 && time.UnixMilli(held.HeardAt).Sub(signed) > clocksApart:
+			o.add("clock_behind", dates...)
+		default:
+			o.add(reachCodes[reach], p.Card.Addresses...)
+		}
+	case isAhead:
+		o.add("clock_ahead", dates...)
 	case empty && held.Unusable > 0:
 		o.add("unusable", held.UnusableReason)
 	case empty:

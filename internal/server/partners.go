@@ -41,7 +41,9 @@ func (s *server) openFeeds(context.Context) (err error) {
 
 // openPartners renews the feeds while this node leads, and serves them if listen.partners is set.
 func (s *server) openPartners(ctx context.Context) error {
-	renewer := &feedserve.Keeper{Registry: s.node.Registry(), Leads: s.node.Leads, Propose: s.node.Propose, Logger: s.log}
+	renewer := &feedserve.Keeper{
+		Registry: s.node.Registry(), Leads: s.node.Leads, Propose: s.node.Propose, Logger: s.log, Clock: s.node.TrustedTime,
+	}
 	var wg sync.WaitGroup
 	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	wg.Go(func() { renewer.Run(life) })

@@ -138,7 +138,8 @@ func (s *Service) AdjustStamp(st *watchlist.ListStamp) {
 			return false
 		}
 		age = p.AgeMillis
-		return p.Quarantine == "" && p.Unusable == 0 // a list with a problem keeps its own item
+		isInDoubt := p.Late && age == wallclock.UnknownAge.Milliseconds()
+		return p.Quarantine == "" && p.Unusable == 0 && !isInDoubt // a list with a problem keeps its own item
 	})
 	st.Partners = append(st.Partners, s.relayedAges()...)
 	st.AgeMillis = max(st.AgeMillis, age)
@@ -149,7 +150,7 @@ func (s *Service) AdjustStamp(st *watchlist.ListStamp) {
 // returns when the home signed its newest list, because no other clock is available.
 func (s *Service) LastStamp() (int64, error) {
 	last, err := s.Replica.Registry.Clock()
-	if err == nil && s.home() != nil {
+	if err == nil && s.followsHome() {
 		last = stampOfHome(last, s.Wall().UnixMilli(), s.Replica.FSM.Received(), s.Country)
 	}
 	return last, err
@@ -167,7 +168,7 @@ func stampOfHome(last, wall int64, all []registry.Received, own watchlist.Countr
 
 // CommandTime returns the time with which to stamp a command, given the machine's time wall, in Unix milliseconds.
 func (s *Service) CommandTime(wall int64) int64 {
-	if s.home() == nil {
+	if !s.followsHome() {
 		return wall
 	}
 	return stampAtPost(wall, s.Replica.FSM.Received(), s.Country, s.Now)

@@ -54,7 +54,12 @@ func (s *Service) listNow(r *registry.Received) (now int64, known bool) {
 	if r.VerifiedAt == 0 {
 		return wall, true // there is no list yet
 	}
-	least := max(s.Now().UnixMilli(), r.HeardAt, r.VerifiedAt)
+	own := s.Now().UnixMilli()
+	if wallclock.Contradicts(wall, r.VerifiedAt) && !wallclock.Contradicts(wall, own) {
+		// Nothing else speaks against this clock. The owner's time may have leapt, and have ended entries that still hold.
+		return wall, false
+	}
+	least := max(own, r.HeardAt, r.VerifiedAt)
 	age := s.ages.at(r.Origin, r.VerifiedAt, max(wall, r.HeardAt), !wallclock.Contradicts(wall, least), s.Uptime())
 	return r.VerifiedAt + age.Milliseconds(), age < wallclock.UnknownAge
 }

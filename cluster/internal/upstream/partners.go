@@ -24,7 +24,11 @@ func (s *Service) ImportFeed(ctx context.Context, origin watchlist.Country, acto
 func (s *Service) PartnerAges() (out []watchlist.PartnerAge) {
 	for _, r := range s.Replica.FSM.Received() {
 		if r.Removed == nil {
-			out = append(out, s.partnerAge(&r))
+			age := s.partnerAge(&r)
+			if dropped := s.countDropped(&r); dropped > 0 {
+				age.Unusable, age.Late = age.Unusable+dropped, true // Every client warns of a late list.
+			}
+			out = append(out, age)
 		}
 	}
 	return out
@@ -35,14 +39,14 @@ func (s *Service) partnerAge(r *registry.Received) watchlist.PartnerAge {
 	return ageAt(r, now, known)
 }
 
-// ageAt returns the age of a list at now. If known is false, the age is unknown and the list counts as late.
+// ageAt returns the age of a list at now. If known is false or the list is dated ahead, the age is unknown and the list is late.
 func ageAt(r *registry.Received, now int64, known bool) watchlist.PartnerAge {
 	a := watchlist.PartnerAge{
 		Origin: r.Origin, AgeMillis: wallclock.UnknownAge.Milliseconds(), Quarantine: r.Quarantine.Reason, Unusable: r.Aside,
 	}
 	switch {
 	case r.VerifiedAt == 0:
-	case known:
+	case known && !wallclock.Contradicts(now, r.VerifiedAt):
 		a.AgeMillis, a.Late = max(0, now-r.VerifiedAt), now > r.Due
 	default:
 		a.Late = true
@@ -60,6 +64,9 @@ func (s *Service) PartnerLists() (out []watchlist.PartnerList) {
 		}
 		if r.Aside > 0 {
 			l.UnusableReason, l.UnusableRecord = r.AsideLast.Reason, r.AsideLast.Detail
+		}
+		if dropped := s.countDropped(&r); dropped > 0 {
+			l.Unusable, l.UnusableReason, l.UnusableRecord = l.Unusable+dropped, endedByClock, ""
 		}
 		if rat, err := feed.DecodeRatchet(r.Ratchet); err == nil {
 			l.Epoch, l.Size, l.History = rat.Epoch, rat.Size, feed.History(rat.Feed, rat.Epoch, rat.Size, rat.Root)

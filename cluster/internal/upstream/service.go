@@ -3,6 +3,8 @@ package upstream
 import (
 	"context"
 	"log/slog"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"vigie/cluster/blob"
@@ -42,15 +44,22 @@ type Service struct {
 	puller  *feedpull.Puller
 	ages    listAges
 	missing missingFiles
+	// homeIsAhead tells that the time which the home last told in this run contradicts Wall.
+	homeIsAhead atomic.Bool
 }
 
 // Init completes s. It must be called once, before any other method.
 func (s *Service) Init() {
-	s.puller = feedpull.New(s.Cluster, feedpull.Options{Logger: s.Log, Actor: replica.NodeActor, Photo: s.HeldPhoto, HomeTime: s.OnHomeTime})
+	s.puller = feedpull.New(s.Cluster, feedpull.Options{Logger: s.Log, Actor: replica.NodeActor, Photo: s.HeldPhoto, HomeTime: s.hearHome})
 }
 
 // Run pulls the feeds whenever this node leads, until ctx ends.
-func (s *Service) Run(ctx context.Context) { s.puller.Run(ctx, s.Leads) }
+func (s *Service) Run(ctx context.Context) {
+	var hearing sync.WaitGroup
+	defer hearing.Wait()
+	hearing.Go(func() { s.hearPartners(ctx) })
+	s.puller.Run(ctx, s.Leads)
+}
 
 // Puller returns the puller of the feeds, for its counters and for moving the home.
 func (s *Service) Puller() *feedpull.Puller { return s.puller }

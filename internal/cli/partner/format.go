@@ -45,7 +45,11 @@ func writeObstacles(w io.Writer, partners ...client.Partner) {
 	for _, p := range partners {
 		for _, o := range p.Obstacles {
 			cli.Row(w, "")
-			cli.Rowf(w, "Nothing flows %s: %s", cli.Direction(p.Country, o), o.Detail)
+			if strings.HasPrefix(o.Code, "clock_") {
+				cli.Rowf(w, "Check the clocks: %s", o.Detail)
+			} else {
+				cli.Rowf(w, "Nothing flows %s: %s", cli.Direction(p.Country, o), o.Detail)
+			}
 			cli.Row(w, "  -> "+o.Remedy)
 		}
 	}
@@ -91,7 +95,7 @@ func describeLoss(l client.FeedLoss, lost bool) string {
 	text := fmt.Sprintf("the end of its feed was lost here, and came back on %s: %d records as signed, %d photos, %d taken off the list",
 		cli.FormatTime(l.At), l.Returned, l.Photos, l.Ended)
 	if l.Unclear+l.Newer > 0 {
-		text += fmt.Sprintf("; %d to be looked at ('vigie country returned')", l.Unclear+l.Newer)
+		text += fmt.Sprintf("; %d to be looked at ('vigie country returned', and feed_ending_unclear in the log)", l.Unclear+l.Newer)
 	}
 	return text
 }
