@@ -129,8 +129,7 @@ func (f *follower) catchUp(ctx context.Context) error {
 	if err != nil || k.Removed != nil {
 		return err
 	}
-	// After the time here was set back, taking a checkpoint renews the time at which the origin was last heard.
-	agrees := k.agrees() && !f.lacks(k) && k.HeardAt <= f.in.now()
+	agrees := k.agrees() && !f.lacks(k)
 	hold, patience := time.Until(f.later), 0
 	if f.spared = false; hold > 0 {
 		patience = min(f.poll, 1+int(hold/time.Second))
