@@ -8,12 +8,14 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"time"
 
 	"vigie/cluster/blob"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/replica"
+	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/pki"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
@@ -49,6 +51,9 @@ type RestoreConfig struct {
 	// MaxClockJump is as in Config: ErrClock refuses a backup that is older by this machine's clock,
 	// since all in it that has ended by then would be over for good.
 	MaxClockJump time.Duration
+	// Today is as in ClockResetConfig. It says that this machine's clock is right, so that a later time in the backup is set back.
+	// Without it, ErrBackupAhead refuses such a backup, unless the clock is from before the first release and so plainly wrong.
+	Today string
 }
 
 // RestoreResult names what Restore made.
@@ -56,6 +61,8 @@ type RestoreResult struct {
 	InitResult
 	// Index is where the restored state stands, Entries how many entries it has.
 	Index, Entries uint64
+	// Clock tells how the backup's time was set back, and is nil if it was not.
+	Clock *ClockPlan
 }
 
 // Restore makes a new cluster of one node with the state of a backup, in an empty
@@ -75,10 +82,15 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 		return RestoreResult{}, err
 	}
 	now := cfg.Now()
-	if rc.Taken.After(now) { // a dead clock battery: the new authority would be over for everybody else
+	if rc.Today != "" {
+		if err := checkToday(rc.Today, now); err != nil {
+			return RestoreResult{}, err
+		}
+	} else if rc.Taken.After(now) { // a dead clock battery: the new authority would be over for everybody else
 		now = rc.Taken
 	}
-	id, err := datadir.NewIdentity(rc.Init.Name, rc.Init.Origin, cmp.Or(rc.Taken, now)) // The clock may be ahead as well.
+	founded := slices.MinFunc([]time.Time{cmp.Or(rc.Taken, now), now}, time.Time.Compare) // The clock may be ahead as well.
+	id, err := datadir.NewIdentity(rc.Init.Name, rc.Init.Origin, founded)
 	if err != nil {
 		return RestoreResult{}, err
 	}
@@ -97,6 +109,9 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 		if err != nil {
 			return err
 		}
+		if out.Clock, err = restoreClock(ctx, tmp, &cfg, id, rc); err != nil {
+			return err
+		}
 		first := append([]command.Envelope{firstMember(id, rc.Init)}, rc.Init.Commands...)
 		if err := applyAlone(ctx, tmp, &cfg, id, nil, first); err != nil {
 			return err
@@ -106,12 +121,33 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 				return fmt.Errorf("the key of the audit log: %w", err)
 			}
 		}
-		return auditRestore(ctx, tmp, &cfg, id, rc, st)
+		if err := auditRestore(ctx, tmp, &cfg, id, rc, st); err != nil || out.Clock == nil {
+			return err
+		}
+		return out.Clock.audit(ctx, tmp, &cfg, id, rc.Reason, "done")
 	})
 	if err != nil {
 		return RestoreResult{}, fmt.Errorf("restoring a backup: %w", err)
 	}
 	return out, nil
+}
+
+// restoreClock keeps a backup from bringing back a leap of the cluster's time. It returns nil if it has set nothing back.
+func restoreClock(ctx context.Context, tmp datadir.Layout, cfg *Config, id *datadir.Identity, rc RestoreConfig) (*ClockPlan, error) {
+	now := cfg.Now()
+	if now.Year() < firstYear {
+		return nil, nil
+	}
+	plan, err := readClockPlan(tmp, id, now)
+	switch {
+	case err != nil:
+		return nil, err
+	case rc.Today == "" && (plan.Leapt || wallclock.Contradicts(now.UnixMilli(), rc.Taken.UnixMilli())):
+		return nil, fmt.Errorf("%w: its last write is dated %s", ErrBackupAhead, plan.From.Format(time.RFC3339))
+	case !plan.Leapt:
+		return nil, nil
+	}
+	return resetAlone(ctx, tmp, cfg, id)
 }
 
 // restoreState makes the registry and, at the same index, the snapshot and the term

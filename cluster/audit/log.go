@@ -71,6 +71,8 @@ type Log struct {
 	// turn has the next event begin a new segment; dropping is held while old ones are
 	// dropped or sealed anew.
 	turn atomic.Bool
+	// clockTrusted has the next event dated by the clock, even if the last one is later.
+	clockTrusted atomic.Bool
 	// bare asks the goroutine that writes the head for a new spare.
 	bare     atomic.Bool
 	dropping sync.Mutex
@@ -117,6 +119,9 @@ func Open(dir string, opt Options) (*Log, error) {
 	l.wg.Go(func() { l.writeHeads(hf) })
 	return l, nil
 }
+
+// TrustClock lets the time of the next event fall by less than a day, after a person has said that the clock is right.
+func (l *Log) TrustClock() { l.clockTrusted.Store(true) }
 
 // Cut is how many bytes of an unacknowledged record Open removed.
 func (l *Log) Cut() int64 { return l.cut }

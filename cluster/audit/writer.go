@@ -107,7 +107,8 @@ func (l *Log) encode(batch []*request) ([]byte, position, []response) {
 	buf, at, plain := l.buf[:0], l.end, l.plain
 	out, ad := make([]response, len(batch)), []byte(adEvent)
 	now := l.opt.Now().UnixMilli()
-	if ahead := at.time - now; ahead > 0 && (ahead < maxAhead.Milliseconds() || l.opt.Behind != nil && l.opt.Behind()) {
+	trusted := l.clockTrusted.Swap(false)
+	if ahead := at.time - now; !trusted && ahead > 0 && (ahead < maxAhead.Milliseconds() || l.opt.Behind != nil && l.opt.Behind()) {
 		now = at.time
 	}
 	for i, r := range batch {

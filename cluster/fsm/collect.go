@@ -5,11 +5,15 @@ import (
 
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // collect forgets what is past its time, at most maxCollect records per command,
 // in the order of the expiry queue, which is the same on every node.
 func (s *step) collect() error {
+	if s.env.Kind == command.KindClockReset {
+		return nil // Nothing more may end by the time that this command takes back.
+	}
 	for range maxCollect {
 		d, ok, err := s.tx.NextDue(s.now)
 		if err != nil || !ok {

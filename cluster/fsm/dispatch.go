@@ -80,6 +80,8 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.clear(body.Clearance)
 	case command.Acknowledge:
 		return s.acknowledge(body.Report)
+	case command.ClockReset:
+		return s.resetClock(body)
 	case command.Recheck:
 		return s.recheck(body)
 	case command.FollowUpAdd:

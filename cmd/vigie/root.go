@@ -78,13 +78,23 @@ func rootCommand(env *cli.Env) *cobra.Command {
 	add("run",
 		admin.TokenCmd(env), admin.ClusterCmd(env),
 		node.ConfigCmd(env), node.DoctorCmd(env), node.FsckCmd(env), node.VersionCmd(env),
-		node.BackupCmd(env), node.RestoreCmd(env), node.RecoverCmd(env),
+		node.BackupCmd(env), node.RestoreCmd(env), node.RecoverCmd(env), clockCommand(env),
 		oversight.AuditCmd(env), oversight.DossierCmd(env),
 		search.CalibrationCmd(env), search.SearchRulesCmd(env),
 	)
 	add("models", eval.ModelsCmd(env), eval.EvaluateCmd(env), eval.CalibrateCmd(env), eval.PopulationCmd(env))
 	root.AddCommand(node.FaceWorkerCmd(env))
 	return root
+}
+
+// clockCommand groups the commands about a wrong clock, which come from several packages.
+func clockCommand(env *cli.Env) *cobra.Command {
+	cmd := &cobra.Command{
+		Use: "clock", Short: "Deal with a clock that is or was wrong", Args: cli.NoSubcommand,
+		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+	}
+	cmd.AddCommand(node.ClockResetCmd(env))
+	return cmd
 }
 
 // version is the release that this tree leads to. The Makefile reads it here, and has the linker replace it with what git says.

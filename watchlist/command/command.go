@@ -88,6 +88,8 @@ const (
 	KindWebhookClear  Kind = 103
 
 	KindRecheck Kind = 110
+
+	KindClockReset Kind = 120
 )
 
 // Op says what an EntryPut does, for the audit and for the precondition.

@@ -87,6 +87,7 @@ func samples() map[string]command.Envelope {
 	bodies["follow_up_add"] = command.FollowUpAdd{
 		Adjudication: "SEN-0192f0c1-6666-8abc-8def-0123456789ab", Measure: watchlist.MeasureHandedOver,
 	}
+	bodies["clock_reset"] = command.ClockReset{To: 1798416000000}
 	bodies["recheck"] = command.Recheck{Records: []watchlist.AdjudicationID{"SEN-0192f0c1-6666-8abc-8def-0123456789ab"}}
 	bodies["reencode"] = command.Reencode{Model: "a+b", Items: []command.ReencodeEntry{{
 		Entry: e.ID, Faces: []command.ReencodeFace{{ID: "f1", Photo: e.Faces[0].Photo, IfModel: "a", Values: []byte{1, 2, 3, 4}}},

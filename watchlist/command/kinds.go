@@ -82,6 +82,7 @@ var kinds = map[Kind]kindInfo{
 	KindWebhookDrop:         {decodeAs[WebhookDrop], 4},
 	KindWebhooksTaken:       {decodeAs[WebhooksTaken], 4},
 	KindWebhookClear:        {decodeAs[WebhookClear], WebhooksReader},
+	KindClockReset:          {decodeAs[ClockReset], ClockResetReader},
 }
 
 // The Kind methods implement Body. They stand in the order of the table.
@@ -157,6 +158,7 @@ func (WebhookPut) Kind() Kind          { return KindWebhookPut }
 func (WebhookDrop) Kind() Kind         { return KindWebhookDrop }
 func (WebhooksTaken) Kind() Kind       { return KindWebhooksTaken }
 func (WebhookClear) Kind() Kind        { return KindWebhookClear }
+func (ClockReset) Kind() Kind          { return KindClockReset }
 
 func decodeAs[T Body](raw []byte) (Body, error) {
 	var v T

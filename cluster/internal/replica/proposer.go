@@ -14,6 +14,7 @@ import (
 	"vigie/cluster/disk"
 	"vigie/cluster/fsm"
 	"vigie/cluster/internal/rpc"
+	"vigie/cluster/internal/wallclock"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -273,6 +274,11 @@ func (p *Proposer) stamp(ctx context.Context) (int64, error) {
 	wall, err := p.wall(p.last)
 	if err != nil {
 		return 0, err
+	}
+	if wallclock.Contradicts(wall, p.last) {
+		// The state machine goes by its own time where a stamp is earlier. Repeating that time here would undo a ClockReset on its way.
+		p.last, err = p.rep.Registry.Clock()
+		return max(wall, 1), err
 	}
 	p.last = max(p.last, wall)
 	return p.last, nil

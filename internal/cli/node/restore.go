@@ -27,7 +27,10 @@ with 'vigie token create'. Members, join tokens and sessions are not taken over.
 What was written after the backup is lost. The new audit log begins with the restore;
 the old one lies in DATA_DIR/audit-before, its key beside the node's ('vigie audit verify
 --dir'), and logs of earlier restores inside it. Passwords and API keys of the old cluster
-work; an API key for you is written into the context file, as 'vigie init' does.`
+work; an API key for you is written into the context file, as 'vigie init' does.
+
+A backup whose time lies ahead of this machine's clock needs --today. Its time is then set
+back, as by 'vigie clock reset'.`
 
 // restoreOutput is what restore prints.
 type restoreOutput struct {
@@ -44,6 +47,8 @@ type restoreOutput struct {
 	CAFingerprint string    `json:"ca_fingerprint"`
 	ContextFile   string    `json:"context_file"`
 
+	Clock *cluster.ClockPlan `json:"clock_reset,omitempty"`
+
 	created     bool // created reports that a configuration with default values was written.
 	contextFlag string
 	faces       config.Faces
@@ -51,7 +56,7 @@ type restoreOutput struct {
 
 // RestoreCmd returns the command 'vigie restore'.
 func RestoreCmd(env *cli.Env) *cobra.Command {
-	var identity, reason string
+	var identity, reason, today string
 	cmd := &cobra.Command{
 		Use: "restore FILE --identity KEY-FILE --reason TEXT", Short: "Make a new cluster of one node from a backup", Long: restoreLong,
 		Args: cli.ExactArgs(1, "one backup"),
@@ -62,9 +67,10 @@ func RestoreCmd(env *cli.Env) *cobra.Command {
 	flags := addNodeFlags(env, cmd)
 	cmd.Flags().StringVar(&identity, "identity", "", "file of the private key (required)")
 	cmd.Flags().StringVar(&reason, "reason", "", "why, for the audit log (required)")
+	cmd.Flags().StringVar(&today, "today", "", todayUsage)
 	cmd.Flags().StringVar(&env.ContextFile, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		out, err := runRestore(cmd.Context(), env, args[0], identity, reason, flags)
+		out, err := runRestore(cmd.Context(), env, args[0], identity, reason, today, flags)
 		if out == nil {
 			return err
 		}
@@ -75,7 +81,7 @@ func RestoreCmd(env *cli.Env) *cobra.Command {
 }
 
 // runRestore opens the backup, writes a configuration if there is none, and restores the backup.
-func runRestore(ctx context.Context, env *cli.Env, file, identity, reason string, flags *nodeFlags) (out *restoreOutput, err error) {
+func runRestore(ctx context.Context, env *cli.Env, file, identity, reason, today string, flags *nodeFlags) (out *restoreOutput, err error) {
 	keys, err := cli.ReadIdentities(identity)
 	if err != nil {
 		return nil, err
@@ -97,7 +103,7 @@ func runRestore(ctx context.Context, env *cli.Env, file, identity, reason string
 	if err != nil {
 		return nil, err
 	}
-	if out, err = restoreInto(ctx, env, c, a, reason); out != nil {
+	if out, err = restoreInto(ctx, env, c, a, reason, today); out != nil {
 		out.created, out.faces = created, c.Faces
 	} else if created {
 		os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
@@ -105,7 +111,7 @@ func runRestore(ctx context.Context, env *cli.Env, file, identity, reason string
 	return out, err
 }
 
-func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.Archive, reason string) (*restoreOutput, error) {
+func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.Archive, reason, today string) (*restoreOutput, error) {
 	m := a.Manifest()
 	if own := c.Origin.Owner(); own != m.Origin {
 		return nil, hint.Wrap(cli.Usagef("%s: origin says %s, %s, the backup belongs to %s, %s",
@@ -120,10 +126,16 @@ func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.
 	defer warnOfFullDisk(env, c.Node.DataDir)()
 	res, err := cluster.Restore(ctx, cluster.RestoreConfig{
 		Init: initConfig(c, command.New("local", command.APIKeyPut{Key: key})),
-		From: m.Cluster, FromNode: m.Node, Reason: reason, Taken: m.Taken, MaxClockJump: c.Node.MaxClockJump.Std(),
+		From: m.Cluster, FromNode: m.Node, Reason: reason, Taken: m.Taken, MaxClockJump: c.Node.MaxClockJump.Std(), Today: today,
 	}, a)
 	if errors.Is(err, cluster.ErrNotEmpty) {
 		return nil, hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away.")
+	} else if errors.Is(err, cluster.ErrOtherDate) {
+		return nil, explainOtherDate(err)
+	} else if errors.Is(err, cluster.ErrBackupAhead) {
+		return nil, hint.Wrap(err, "This machine says that it is %s, the backup is of %s. If the machine is wrong, set its clock. "+
+			"If it is right, prefer a backup from before the wrong date, or add --today YYYY-MM-DD to set this one's time back.",
+			cli.FormatTime(time.Now()), cli.FormatTime(m.Taken))
 	} else if errors.Is(err, cluster.ErrClock) {
 		return nil, hint.Wrap(err, "This machine says that it is %s, the backup is of %s. "+
 			"Is that right? Then restore it with a longer node.max_clock_jump.", cli.FormatTime(time.Now()), cli.FormatTime(m.Taken))
@@ -132,7 +144,7 @@ func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.
 	}
 	out := &restoreOutput{
 		ClusterID: res.Cluster, NodeID: string(res.Node), FromCluster: m.Cluster, Taken: m.Taken, Current: m.Current,
-		Index: res.Index, Entries: res.Entries,
+		Index: res.Index, Entries: res.Entries, Clock: res.Clock,
 		ConfigFile: c.Path(), DataDir: c.Node.DataDir,
 	}
 	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, token)
@@ -148,6 +160,9 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 	cli.Fieldf(w, "restored", "%d entries, as of index %d of cluster %s, %s", out.Entries, out.Index, out.FromCluster, cli.FormatTime(asOf))
 	cli.Row(w, "new cluster", out.ClusterID, "keep the nodes of the old one switched off")
 	cli.Row(w, "data", out.DataDir)
+	if out.Clock != nil {
+		writeClockPlan(w, out.Clock)
+	}
 	writeEncoders(w, out.faces)
 	writeAccessFiles(w, out.CAFile, "give it to clients: the old one is not trusted any more", out.CAFingerprint, out.ContextFile)
 	cli.Row(w, "")
