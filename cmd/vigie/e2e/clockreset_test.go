@@ -137,7 +137,9 @@ func TestE2EClockReset(t *testing.T) {
 	erased, hidden := enrolForDays(t, o.home, "Osmodia Wxogone", 10), enrolForDays(t, o.home, name, 15)
 	awaitSureMatch(t, name, hidden, o.home, o.post, mali)
 
+	o.link.to(freeAddr(t)) // The post must not hear the right time from its home first.
 	post, home := startLeap(t, o.post), startLeap(t, o.home)
+	o.link.to(o.served)
 	home.run("entry", "erase", erased, "--reason", "ended")
 	until(t, patience, "the post is not linked", func() bool { return strings.Contains(post.run("status", "--json"), `"connected": true`) })
 	v.fails(exitFailure, "Stop this node", "clock", "reset", "--config", conf)

@@ -139,8 +139,8 @@ func writeClockPlan(w io.Writer, p *cluster.ClockPlan) {
 			cli.Row(w, "", "… all are listed by --json, and in the audit log")
 		}
 	}
-	cli.Row(w, "not listed", "hits, clearances, closed cases, undo of imports, provisional entries, API keys and audit events whose term ended")
-	cli.Row(w, "", "before the cluster's time may be deleted: only a backup from before the leap can have them")
+	cli.Row(w, "not listed", "hits, clearances, closed cases, undo of imports, provisional entries, API keys and audit events")
+	cli.Row(w, "", "whose term ended by the cluster's time may be deleted: only a backup from before the leap can have them")
 	cli.Row(w, "sessions", "end, and so do join tokens: people sign in again")
 	if len(p.Members) > 0 {
 		cli.Row(w, "other nodes", strings.Join(p.Members, ", ")+": keep them running, with right clocks; they follow by themselves")

@@ -162,6 +162,8 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 	cli.Row(w, "data", out.DataDir)
 	if out.Clock != nil {
 		writeClockPlan(w, out.Clock)
+	} else if time.Until(out.Taken) > time.Hour {
+		cli.Row(w, "clock", "the backup is dated after this machine's clock: set the clock right; 'vigie clock reset' then shows any leap")
 	}
 	writeEncoders(w, out.faces)
 	writeAccessFiles(w, out.CAFile, "give it to clients: the old one is not trusted any more", out.CAFingerprint, out.ContextFile)
