@@ -101,7 +101,7 @@ var words = map[string]string{
 	"listAudit": "lecture du journal", "verifyAudit": "vérification du journal", "feed": "envoi à un partenaire",
 	"takeBack": "fiche reprise d'un partenaire", "unrecorded": "recherches permises sans journal",
 	"sealAnew": "journal scellé avec une nouvelle clé", "dropAudit": "vieux événements effacés",
-	"recoverCluster": "nœuds rétablis après une perte", "restoreBackup": "sauvegarde rétablie",
+	"recoverCluster": "nœuds rétablis après une perte", "restoreBackup": "sauvegarde rétablie", "resetClock": "heure des nœuds rétablie",
 	"skipLead": "piste laissée sans verdict", "getHandover": "fiche de remise établie", "entry_ended": "fin de la fiche",
 	"suspended": "suspension", "expired": "expiration", "removed": "sortie de la liste", "active": "en vigueur",
 	"draft": "brouillon", "status": "état", "father": "père", "mother": "mère", "same": "concorde", "similar": "proche",

@@ -30,6 +30,9 @@ func (c *Steady) Now() time.Time {
 	defer c.mu.Unlock()
 	if c.last == 0 || up-c.asked >= stampCacheFor {
 		if last, err := c.LastStamp(); err == nil {
+			if Contradicts(last, c.last) {
+				c.least = time.Time{} // The cluster's time was reset.
+			}
 			c.asked, c.last = up, last
 			if t := time.UnixMilli(last); t.After(c.least.Add(up - c.since)) {
 				c.least, c.since = t, up

@@ -42,6 +42,7 @@ type Trusted struct {
 
 	mu     sync.Mutex
 	anchor Anchor
+	passed int64 // what Raise was last given
 }
 
 // Resume starts from the anchor of the last run. A node with the zero Anchor knows no time yet, and believes its clock.
@@ -93,9 +94,14 @@ func (c *Trusted) read() Reading {
 }
 
 // Raise takes a time that has passed for the cluster, in Unix milliseconds, such as that of its last command.
+// If that time has fallen, the cluster's time was reset, and what was trusted before no longer counts.
 func (c *Trusted) Raise(passed int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if Contradicts(passed, c.passed) {
+		c.anchor = Anchor{Time: passed, Uptime: c.Uptime(), Boot: c.Boot, WasOff: true}
+	}
+	c.passed = passed
 	if passed > c.anchor.Time+(c.Uptime()-c.anchor.Uptime).Milliseconds() {
 		c.anchor.Time, c.anchor.Uptime = passed, c.Uptime()
 	}

@@ -135,6 +135,7 @@ const en: Words = {
   'operation.unrecorded': 'Searches allowed without logging',
   'operation.sealAnew': 'Log sealed with a new key',
   'operation.dropAudit': 'Old events erased',
+  'operation.resetClock': 'Time of the nodes set back',
   'operation.recoverCluster': 'Nodes recovered after a loss',
   'operation.restoreBackup': 'Backup restored',
 }

@@ -135,6 +135,7 @@ const fr = {
   'operation.unrecorded': 'Recherches permises sans journal',
   'operation.sealAnew': 'Journal scellé avec une nouvelle clé',
   'operation.dropAudit': 'Vieux événements effacés',
+  'operation.resetClock': 'Heure des nœuds rétablie',
   'operation.recoverCluster': 'Nœuds rétablis après une perte',
   'operation.restoreBackup': 'Sauvegarde rétablie',
 }

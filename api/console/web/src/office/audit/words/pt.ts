@@ -135,6 +135,7 @@ const pt: Words = {
   'operation.unrecorded': 'Pesquisas permitidas sem o registo',
   'operation.sealAnew': 'Registo selado com uma nova chave',
   'operation.dropAudit': 'Eventos antigos apagados',
+  'operation.resetClock': 'Hora dos nós reposta',
   'operation.recoverCluster': 'Nós restabelecidos após uma perda',
   'operation.restoreBackup': 'Cópia de segurança reposta',
 }
