@@ -33,7 +33,7 @@ func (l Language) nameList(country string) string {
 func (l Language) describeListAge(p client.PartnerAge) string {
 	switch d := time.Duration(p.AgeMs) * time.Millisecond; {
 	case d >= unknownAge && p.Late:
-		return l.Text("age unknown, this node's clock is wrong")
+		return l.Text("age unknown, a clock is wrong and entries may be missing")
 	case d >= unknownAge:
 		return l.Text("not received in full yet")
 	case d < 2*time.Minute:

@@ -246,6 +246,7 @@ func (a edgeAdapter) EdgePosts() ([]api.EdgePostStatus, error) {
 			// Each record that the post lacks is a step that it has to fetch again.
 			out[i].Asked, out[i].Verified = c.At, c.Size-min(c.Lacks, c.Size)
 			out[i].Records -= min(c.Lacks, f.Live)
+			out[i].ClockInDoubt = c.ClockInDoubt
 		}
 	}
 	return out, nil

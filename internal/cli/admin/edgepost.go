@@ -71,6 +71,9 @@ func edgePostListCmd(env *cli.Env) *cobra.Command {
 					if !x.AskedAt.IsZero() {
 						behind, asked = fmt.Sprint(max(0, x.Size-x.VerifiedSize)), cli.FormatDuration(time.Since(x.AskedAt))+" ago"
 					}
+					if x.ClockInDoubt {
+						asked += ", CLOCK IN DOUBT: see 'vigie status' there"
+					}
 					cli.Row(w, x.Name, string(x.State), fmt.Sprint(x.Records), behind, asked)
 				}
 			})
