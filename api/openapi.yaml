@@ -8201,8 +8201,8 @@ components:
       required: [origin, age_ms]
       properties:
         origin: {$ref: '#/components/schemas/Country'}
-        age_ms: {type: integer, format: int64, description: 'Since the partner signed the list that is held here; 100 years when no whole list has arrived yet, or, with `late`, when the node''s clock is wrong and can''t tell.'}
-        late: {type: boolean, description: 'The partner promised a newer one by now.'}
+        age_ms: {type: integer, format: int64, description: 'Since the partner signed the list that is held here; 100 years when no whole list has arrived yet, or, with `late`, when the node''s or the partner''s clock is wrong.'}
+        late: {type: boolean, description: 'The partner promised a newer one by now, or a wrong clock may have ended entries early.'}
         quarantine: {type: string, description: 'Why nothing newer is taken from the partner; absent when all is well.'}
         unusable: {type: integer, format: int64, description: 'Records that the partner shows and that can''t be found here; absent when all can.'}
     PartnerList:
@@ -8227,7 +8227,7 @@ components:
           type: string
           description: >-
             Why, of the last one: `invalid_record`; `foreign_document` (reported, but issued by
-            another country); `long_run`; `no_room` (the quota is full).
+            another country); `long_run`; `no_room` (the quota is full); `ended_by_clock` (deleted by a time that ran ahead).
         unusable_record: {type: string, description: 'The id of the last one.'}
         epoch: {type: integer, format: int64}
         size: {type: integer, format: int64, description: 'Steps of the feed that were taken over.'}
@@ -8632,7 +8632,8 @@ components:
             Sending: `not_certified`, `another_history`, `lost_history`, `no_address`, `no_listener`, `never_fetched`,
             `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`,
             `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`,
-            `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`. More may be added.
+            `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`,
+            `clock_behind`, `clock_here`, `clock_dropped`. More may be added.
         detail: {type: string, description: 'The cause, in English.'}
         remedy: {type: string, description: 'What to do, in English.'}
     PartnerSending:
@@ -9713,9 +9714,10 @@ components:
         invitation_ends_at: {type: string, format: date-time, description: 'Of an invited post.'}
         joined_at: {type: string, format: date-time}
         removed_at: {type: string, format: date-time}
-        records: {type: integer, format: int64, description: 'Entries and reported documents that it is shown.'}
+        records: {type: integer, format: int64, description: 'Entries and reported documents that it is shown, less those that it says it lacks.'}
         size: {type: integer, format: int64, description: 'Steps of the feed.'}
-        verified_size: {type: integer, format: int64, description: 'Steps that the post had when it last asked this node.'}
+        verified_size: {type: integer, format: int64, description: 'Steps that the post had when it last asked this node, less one for each record that it lacks.'}
+        clock_in_doubt: {type: boolean, description: 'The post distrusted its own clock when it last asked this node.'}
         asked_at: {type: string, format: date-time, description: 'When it last asked this node since the node started. A post that has all steps asks every minute.'}
     HomeInput:
       type: object

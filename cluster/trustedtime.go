@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -67,7 +68,6 @@ func (n *Node) hearWitnesses() {
 	if err != nil {
 		return // watchClock says so
 	}
-	n.trusted.Raise(last)
 	if at, ok := wallclock.ReadSynchronised(); ok && n.trusted.Support(at) {
 		return
 	}
@@ -137,6 +137,17 @@ func (n *Node) ClockDoubt() watchlist.ClockDoubt {
 	mayHaveLeapt := wallclock.Contradicts(wall, now) && r.Wall.After(n.founded)
 	if r.InDoubt && wall > now || mayHaveLeapt {
 		return watchlist.ClockDoubt{Machine: wall, Trusted: now}
+	}
+	return watchlist.ClockDoubt{}
+}
+
+// ReadClockDoubt judges this machine's clock by the trusted time noted in cfg.DataDir, as a node that starts now would. It writes nothing.
+func ReadClockDoubt(cfg Config) watchlist.ClockDoubt {
+	cfg.Now, cfg.uptime, cfg.boot = time.Now, uptime, wallclock.ReadBootID()
+	cfg.MaxDowntime, cfg.MaxClockJump = cmp.Or(cfg.MaxDowntime, defaultMaxDowntime), cmp.Or(cfg.MaxClockJump, maxIdleTime)
+	clock := openTrustedTime(datadir.Layout(cfg.DataDir), &cfg, 0)
+	if r := clock.Read(); r.InDoubt || r.Behind {
+		return watchlist.ClockDoubt{Machine: r.Wall.UnixMilli(), Trusted: clock.Anchor().Time}
 	}
 	return watchlist.ClockDoubt{}
 }

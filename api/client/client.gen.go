@@ -3637,12 +3637,15 @@ type EdgePost struct {
 	// AskedAt When it last asked this node since the node started. A post that has all steps asks every minute.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
 
+	// ClockInDoubt The post distrusted its own clock when it last asked this node.
+	ClockInDoubt bool `json:"clock_in_doubt,omitempty,omitzero"`
+
 	// InvitationEndsAt Of an invited post.
 	InvitationEndsAt time.Time `json:"invitation_ends_at,omitempty,omitzero"`
 	JoinedAt         time.Time `json:"joined_at,omitempty,omitzero"`
 	Name             string    `json:"name"`
 
-	// Records Entries and reported documents that it is shown.
+	// Records Entries and reported documents that it is shown, less those that it says it lacks.
 	Records   int64     `json:"records"`
 	RemovedAt time.Time `json:"removed_at,omitempty,omitzero"`
 
@@ -3650,7 +3653,7 @@ type EdgePost struct {
 	Size  int64         `json:"size"`
 	State EdgePostState `json:"state"`
 
-	// VerifiedSize Steps that the post had when it last asked this node.
+	// VerifiedSize Steps that the post had when it last asked this node, less one for each record that it lacks.
 	VerifiedSize int64 `json:"verified_size"`
 }
 
@@ -5932,10 +5935,10 @@ type Partner struct {
 
 // PartnerAge defines model for PartnerAge.
 type PartnerAge struct {
-	// AgeMs Since the partner signed the list that is held here; 100 years when no whole list has arrived yet, or, with `late`, when the node's clock is wrong and can't tell.
+	// AgeMs Since the partner signed the list that is held here; 100 years when no whole list has arrived yet, or, with `late`, when the node's or the partner's clock is wrong.
 	AgeMs int64 `json:"age_ms"`
 
-	// Late The partner promised a newer one by now.
+	// Late The partner promised a newer one by now, or a wrong clock may have ended entries early.
 	Late bool `json:"late,omitempty,omitzero"`
 
 	// Origin ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
@@ -6070,7 +6073,7 @@ type PartnerList struct {
 	// Unusable Records that the partner shows and that can't be found here; absent when all can.
 	Unusable int64 `json:"unusable,omitempty,omitzero"`
 
-	// UnusableReason Why, of the last one: `invalid_record`; `foreign_document` (reported, but issued by another country); `long_run`; `no_room` (the quota is full).
+	// UnusableReason Why, of the last one: `invalid_record`; `foreign_document` (reported, but issued by another country); `long_run`; `no_room` (the quota is full); `ended_by_clock` (deleted by a time that ran ahead).
 	UnusableReason string `json:"unusable_reason,omitempty,omitzero"`
 
 	// UnusableRecord The id of the last one.
@@ -6085,7 +6088,7 @@ type PartnerList struct {
 
 // PartnerObstacle One reason why nothing reaches a partner, or nothing comes from it.
 type PartnerObstacle struct {
-	// Code Sending: `not_certified`, `another_history`, `lost_history`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`. More may be added.
+	// Code Sending: `not_certified`, `another_history`, `lost_history`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`, `clock_behind`, `clock_here`, `clock_dropped`. More may be added.
 	Code string `json:"code"`
 
 	// Detail The cause, in English.

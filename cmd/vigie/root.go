@@ -79,6 +79,7 @@ func rootCommand(env *cli.Env) *cobra.Command {
 		admin.TokenCmd(env), admin.ClusterCmd(env),
 		node.ConfigCmd(env), node.DoctorCmd(env), node.FsckCmd(env), node.VersionCmd(env),
 		node.BackupCmd(env), node.RestoreCmd(env), node.RecoverCmd(env),
+		cli.Group("clock", "Deal with a clock that is or was wrong", "", admin.ClockConfirmCmd(env), node.ClockResetCmd(env)),
 		oversight.AuditCmd(env), oversight.DossierCmd(env),
 		search.CalibrationCmd(env), search.SearchRulesCmd(env),
 	)

@@ -175,6 +175,8 @@ type EdgePostStatus struct {
 	// verified the first Verified steps.
 	Records, Size, Verified uint64
 	Asked                   time.Time
+	// ClockInDoubt is what the post then said of its own clock.
+	ClockInDoubt bool
 }
 
 // HomeStatus is the cluster that an edge post follows.

@@ -16,9 +16,10 @@
 </script>
 
 {#each all as o (`${o.partner}/${o.code}`)}
+  {@const side = o.direction === 'receiving' ? 'obstacles.from' : 'obstacles.to'}
   <p class="problem">
     <span aria-hidden="true">▲</span>
-    <strong>{t(o.direction === 'receiving' ? 'obstacles.from' : 'obstacles.to', { name: country(o.partner) })}</strong>
+    <strong>{t(o.code.startsWith('clock_') ? 'obstacles.clock' : side, { name: country(o.partner) })}</strong>
     {describe(o)}
   </p>
 {/each}

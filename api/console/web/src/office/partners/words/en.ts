@@ -1,6 +1,11 @@
 export default {
   'obstacles.to': 'Nothing flows to {name}.',
   'obstacles.from': 'Nothing flows from {name}.',
+  'obstacles.clock': '{name}: check the clocks.',
+  'obstacle.clock_ahead': 'Its clock is ahead, or ours is behind. Entries may be missing.',
+  'obstacle.clock_behind': 'Its clock is behind or in doubt, or ours is ahead.',
+  'obstacle.clock_here': 'This node’s clock is wrong or in doubt.',
+  'obstacle.clock_dropped': 'Our clock ran ahead, and entries are missing. Run ‘vigie clock reset’.',
   'obstacle.not_certified': 'This country has no valid certificate. Have the offline key sign one, and install it below.',
   'obstacle.another_history': 'Somebody else has an online key of this country. Revoke it: ‘vigie country --help’.',
   'obstacle.lost_history': 'The partner has received what this country has since lost. Open the next epoch, below.',

@@ -1,6 +1,11 @@
 export default {
   'obstacles.to': '{name} : rien ne part.',
   'obstacles.from': '{name} : rien n’arrive.',
+  'obstacles.clock': '{name} : vérifiez les horloges.',
+  'obstacle.clock_ahead': 'Son horloge avance, ou la nôtre retarde. Des fiches peuvent manquer.',
+  'obstacle.clock_behind': 'Son horloge retarde ou est douteuse, ou la nôtre avance.',
+  'obstacle.clock_here': 'L’horloge de ce nœud est fausse ou douteuse.',
+  'obstacle.clock_dropped': 'Notre horloge a avancé, et des fiches manquent. Lancez « vigie clock reset ».',
   'obstacle.not_certified': 'Ce pays n’a pas de certificat valable. Faites-en signer un par la clé hors ligne, et installez-le plus bas.',
   'obstacle.another_history': 'Quelqu’un d’autre a une clé en ligne de ce pays. Révoquez-la : « vigie country --help ».',
   'obstacle.lost_history': 'Le partenaire a reçu ce que ce pays a perdu depuis. Ouvrez l’époque suivante, plus bas.',

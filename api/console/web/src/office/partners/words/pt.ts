@@ -1,6 +1,11 @@
 export default {
   'obstacles.to': '{name}: nada é enviado.',
   'obstacles.from': '{name}: nada chega.',
+  'obstacles.clock': '{name}: verifique os relógios.',
+  'obstacle.clock_ahead': 'O seu relógio está adiantado, ou o nosso atrasado. Podem faltar fichas.',
+  'obstacle.clock_behind': 'O seu relógio está atrasado ou em dúvida, ou o nosso adiantado.',
+  'obstacle.clock_here': 'O relógio deste nó está errado ou em dúvida.',
+  'obstacle.clock_dropped': 'O nosso relógio adiantou-se, e faltam fichas. Execute «vigie clock reset».',
   'obstacle.not_certified': 'Este país não tem certificado válido. Mande assinar um com a chave do país e instale-o mais abaixo.',
   'obstacle.another_history': 'Outra pessoa tem uma chave em linha deste país. Revogue-a: «vigie country --help».',
   'obstacle.lost_history': 'O parceiro recebeu o que este país entretanto perdeu. Abra a época seguinte, mais abaixo.',
