@@ -166,7 +166,7 @@ func TestL6L9LeadHasNoVerdict(t *testing.T) {
 			if bad.MatchString(field) {
 				t.Errorf("%s.%s reads like a verdict", name, field)
 			}
-			if p.Value.Type.Is("boolean") && !slices.Contains([]string{"specimen", "provisional", "truncated"}, field) {
+			if p.Value.Type.Is("boolean") && !slices.Contains([]string{"specimen", "provisional", "may_have_expired", "truncated"}, field) {
 				t.Errorf("%s.%s is a yes or no", name, field)
 			}
 		}
