@@ -111,9 +111,6 @@ func DescribeScan(scan mrz.Scan, now time.Time) (gen.MrzScan, error) {
 	return search.DescribeScan(scan, now)
 }
 
-// ExpiryNotice is how long before its end a certificate or key is announced.
-const ExpiryNotice = backend.ExpiryNotice
-
 // The refusals of Calendar.ConfirmDate.
 var (
 	ErrOtherDate        = backend.ErrOtherDate

@@ -7823,7 +7823,7 @@ components:
         revision: {type: integer, format: int64}
         index: {type: integer, format: int64, description: 'Pass as `min_index` to read this write.'}
         replayed: {type: boolean}
-        warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
+        warnings: {type: array, x-go-type-skip-optional-pointer: false, items: {$ref: '#/components/schemas/Warning'}}
     ReportImportRequest:
       type: object
       additionalProperties: false

@@ -5,6 +5,9 @@ import (
 	"time"
 )
 
+// ExpiryNotice is how long before its end a certificate or key is announced.
+const ExpiryNotice = 31 * 24 * time.Hour
+
 // ClockDoubt says that a node's clock disagrees with the time that the node goes by. Both are Unix milliseconds, and both are 0
 // without a doubt.
 //

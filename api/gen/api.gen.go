@@ -6951,10 +6951,10 @@ type ReportWritten struct {
 	Id EntryId `json:"id"`
 
 	// Index Pass as `min_index` to read this write.
-	Index    int64     `json:"index"`
-	Replayed bool      `json:"replayed"`
-	Revision int64     `json:"revision"`
-	Warnings []Warning `json:"warnings,omitempty,omitzero"`
+	Index    int64      `json:"index"`
+	Replayed bool       `json:"replayed"`
+	Revision int64      `json:"revision"`
+	Warnings *[]Warning `json:"warnings,omitempty"`
 }
 
 // ReturnedList defines model for ReturnedList.

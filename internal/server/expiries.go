@@ -27,7 +27,7 @@ var expirySources = map[string]func(calendarAdapter) ([]api.Expiry, error){
 
 // ListExpiries implements api.Calendar. A clock in doubt may be right, so what would end by it is announced too.
 func (a calendarAdapter) ListExpiries() (out []api.Expiry) {
-	horizon := time.UnixMilli(max(a.node.Now().UnixMilli(), a.node.ClockDoubt().Machine)).Add(api.ExpiryNotice)
+	horizon := time.UnixMilli(max(a.node.Now().UnixMilli(), a.node.ClockDoubt().Machine)).Add(watchlist.ExpiryNotice)
 	for kind, find := range expirySources {
 		found, err := find(a)
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
@@ -91,7 +91,7 @@ func (a calendarAdapter) findPartnerEnds() (out []api.Expiry, _ error) {
 // findKeyEnds leaves out the keys that nobody misses: those that were revoked, or ended over a month ago.
 func (a calendarAdapter) findKeyEnds() (out []api.Expiry, _ error) {
 	keys, err := a.node.Registry().APIKeys()
-	since := a.node.Now().Add(-api.ExpiryNotice)
+	since := a.node.Now().Add(-watchlist.ExpiryNotice)
 	for _, key := range keys {
 		if end := time.UnixMilli(key.ExpiresAt); !key.Revoked && end.After(since) {
 			out = append(out, api.Expiry{Name: key.Label, At: end})

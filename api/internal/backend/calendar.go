@@ -24,9 +24,6 @@ var (
 	ErrDateContradicted = errors.New("a witness contradicts the date")
 )
 
-// ExpiryNotice is how long before its end a certificate or key is announced.
-const ExpiryNotice = 31 * 24 * time.Hour
-
 // Expiry is the end of a certificate or key.
 type Expiry struct {
 	// Kind is one of those that the contract lists for Expiry. Name tells several of a kind apart.

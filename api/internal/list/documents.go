@@ -142,8 +142,8 @@ func (h *Documents) putReport(ctx context.Context, idem request.Idempotency, it 
 	c.Event.Reports = []watchlist.ReportID{r.Report}
 	c.Headers["ETag"] = request.FormatETag(r.Revision)
 	out := gen.ReportWritten{Id: string(r.Report), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
-	if !it.Report.Withdrawn {
-		out.Warnings = warnOfEnd(h.Env, "/keep_until", it.Report.KeepUntil)
+	if warnings := warnOfEnd(h.Env, "/keep_until", it.Report.KeepUntil); warnings != nil && !it.Report.Withdrawn {
+		out.Warnings = &warnings
 	}
 	return out, nil
 }

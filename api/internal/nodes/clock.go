@@ -70,6 +70,6 @@ func (h *Handler) listExpiries(who watchlist.Principal) []gen.Expiry {
 		if e.Kind == "api_key" && !auth.Allowed(who, auth.AccountsManage) {
 			e.Name = ""
 		}
-		return wire.ExpiryOut(e, h.Now())
+		return wire.ExpiryOut(gen.Expiry{Kind: e.Kind, Name: e.Name, At: e.At}, h.Now())
 	})
 }

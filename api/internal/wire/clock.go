@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -61,7 +60,7 @@ var expiryWords = map[string]gen.Advice{
 }
 
 // ExpiryOut words the end of a certificate or key as it stands at now.
-func ExpiryOut(e backend.Expiry, now time.Time) gen.Expiry {
+func ExpiryOut(e gen.Expiry, now time.Time) gen.Expiry {
 	out := gen.Expiry{Kind: e.Kind, Name: e.Name, At: e.At.UTC(), Ended: !now.Before(e.At)}
 	words, verb, name := expiryWords[e.Kind], gen.Advice{Fr: "expire le", En: "expires on", Pt: "expira em"}, ""
 	if out.Ended {
@@ -79,8 +78,8 @@ func ExpiryOut(e backend.Expiry, now time.Time) gen.Expiry {
 
 // KeyExpiryOut words the end of an API key, in Unix milliseconds, for its holder. It returns nil for 0, and while the end is far off.
 func KeyExpiryOut(end int64, now time.Time) *gen.Expiry {
-	if end == 0 || TimeAt(end).Sub(now) > backend.ExpiryNotice {
+	if end == 0 || TimeAt(end).Sub(now) > watchlist.ExpiryNotice {
 		return nil
 	}
-	return new(ExpiryOut(backend.Expiry{Kind: "api_key", At: TimeAt(end)}, now))
+	return new(ExpiryOut(gen.Expiry{Kind: "api_key", At: TimeAt(end)}, now))
 }

@@ -86,7 +86,10 @@ func writeReportWritten(w io.Writer, r *client.ReportWritten) {
 	cli.Row(w, "report", r.Id)
 	cli.Row(w, "revision", r.Revision)
 	cli.Row(w, "index", r.Index)
-	for _, x := range r.Warnings {
+	if r.Warnings == nil {
+		return
+	}
+	for _, x := range *r.Warnings {
 		cli.Row(w, "WARNING", x.Pointer+": "+x.Detail)
 	}
 }
