@@ -18,11 +18,13 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 	c, err := d.env.Dial()
 	if err != nil {
 		d.warn("cluster", "give --server and --ca, or run 'vigie login'", "not asked: %v", err)
+		d.checkNotedTime(conf)
 		return
 	}
 	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
 	if err != nil {
 		d.fail("cluster", cmp.Or(hint.Of(err), "is a node running? systemctl status vigie"), "%v", err)
+		d.checkNotedTime(conf)
 		return
 	}
 	if st.Leader == "" {
@@ -58,6 +60,18 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 				d.checkRetention(ctx, conf, &m)
 			}
 		}
+	}
+}
+
+// checkNotedTime compares the clock with the time noted in the data folder, for a node that can't be asked.
+func (d *doctor) checkNotedTime(conf *config.Config) {
+	n := &conf.Node
+	doubt := cluster.ReadClockDoubt(cluster.Config{
+		DataDir: n.DataDir, MaxDowntime: n.MaxDowntime.Std(),
+		MaxClockJump: n.MaxClockJump.Std(),
+	})
+	if !doubt.IsZero() {
+		d.fail("clock", doubt.Remedy().English, "the clock of %s is in doubt. %s", n.Name, doubt.Notice().English)
 	}
 }
 
