@@ -56,6 +56,7 @@ func (n *Node) announceLoop(ctx context.Context) {
 		} else if shut.IsZero() {
 			shut = time.Now()
 		}
+		n.refused.Store(!shut.IsZero())
 		n.tellShutOut(!shut.IsZero() && time.Since(shut) > 10*n.timing.heartbeat)
 		unknown := errors.As(err, &x509.UnknownAuthorityError{})
 		// A node that went away halfway through a replacement knows both authorities, and is
@@ -89,6 +90,12 @@ var errShutOut = errors.New("no member that answers counts this node among them"
 
 // shutOutAdvice is for the operator of a node that was removed, perhaps while it was off.
 const shutOutAdvice = "the other nodes refuse this one, whose list only gets older. If 'vigie cluster members' on another one does not show it, it was taken out: stop it, move what its data folder holds elsewhere, since its audit log is there alone, and join it again. If it does, look at this machine's clock"
+
+// IsExpelled reports whether the members refuse this node, or its home has reported this post as stolen.
+func (n *Node) IsExpelled() bool {
+	home := n.Home()
+	return n.refused.Load() && !n.connected() || home != nil && home.Stolen
+}
 
 // tellShutOut notes whether this node is a member no more, and tells the log of a change.
 func (n *Node) tellShutOut(is bool) {

@@ -72,6 +72,7 @@ type Node struct {
 	clockBad     atomic.Bool   // told to the operator
 	clockDoubted atomic.Bool   // so is this
 	shutOut      atomic.Bool   // so is this: the others do not count this node among them
+	refused      atomic.Bool   // the others refused its last announcement
 	repairing    atomic.Bool   // the raft log is set aside: the node takes no part in raft
 	scrubNow     chan struct{} // asks for everything to be read back now
 	pollNow      chan struct{} // asks for the others' progress now

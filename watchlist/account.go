@@ -43,6 +43,8 @@ type User struct {
 	// StopLiftedAt is when an administrator last lifted a stop, stamped Unix milliseconds: what
 	// the account did until then counts towards no limit. Apply sets it.
 	StopLiftedAt int64 `json:"stop_lifted_at,omitempty" cbor:"14,keyasint,omitempty"`
+	// PasswordExposed tells that a stolen node holds the hash of the present password. Apply sets it.
+	PasswordExposed bool `json:"password_exposed,omitempty" cbor:"15,keyasint,omitempty"`
 }
 
 // KeepAccount is how long a disabled account, or a key that no longer works, is kept, in
@@ -64,6 +66,8 @@ type Session struct {
 	CreatedAt int64  `json:"created_at" cbor:"3,keyasint"`
 	// ExpiresAt is Unix milliseconds; enforced locally.
 	ExpiresAt int64 `json:"expires_at" cbor:"4,keyasint"`
+	// Node is where the person signed in, or "" if that is not known.
+	Node NodeID `json:"node,omitempty" cbor:"5,keyasint,omitempty"`
 }
 
 // APIKey is the credential of a machine. Only the hash of its secret is kept.

@@ -121,6 +121,8 @@ type Case struct {
 	ChangedAt int64  `json:"changed_at" cbor:"11,keyasint"`
 	// Export is set in a case of the kind CaseExport, and in no other.
 	Export *ExportNotice `json:"export,omitempty" cbor:"12,keyasint,omitempty"`
+	// Theft is set in the incident of a stolen machine.
+	Theft *Theft `json:"theft,omitempty" cbor:"13,keyasint,omitempty"`
 }
 
 // KeepUntil is when the case is deleted: never while it is open.

@@ -27,6 +27,8 @@ type EdgePost struct {
 	EndsAt    int64 `cbor:"7,keyasint"`
 	JoinedAt  int64 `cbor:"8,keyasint,omitempty"`
 	RemovedAt int64 `cbor:"9,keyasint,omitempty"`
+	// Stolen tells that nothing more is accepted from the post, which is removed. Apply sets it.
+	Stolen bool `cbor:"20,keyasint,omitempty"`
 }
 
 // ValidPostName reports whether an edge post may be called so: 1 to 64 letters, digits,
@@ -61,6 +63,8 @@ type Home struct {
 	// FaceSearch is the home's switch for face search, the zero value while it is on. The
 	// post has one of its own beside it; either stops face search at the post.
 	FaceSearch FaceSearch `cbor:"13,keyasint,omitzero"`
+	// Stolen tells that the home has reported this post as stolen.
+	Stolen bool `cbor:"20,keyasint,omitempty"`
 }
 
 // HomeList says how new the list of a partner country is at an edge post's home, as

@@ -70,6 +70,7 @@ func (s *step) userPut(u watchlist.User, create bool) (command.Result, error) {
 		return refused(command.NotFound)
 	}
 	u.CreatedAt, u.StopLiftedAt = s.now, old.StopLiftedAt
+	u.PasswordExposed = old.PasswordExposed && u.PasswordHash == old.PasswordHash
 	if found {
 		u.CreatedAt = old.CreatedAt
 	}

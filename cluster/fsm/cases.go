@@ -13,7 +13,7 @@ func (s *step) caseOpen(c *watchlist.Case) (command.Result, error) {
 	if c.Export != nil {
 		return s.noteExport(c)
 	}
-	if c.Watch == "" {
+	if c.Watch == "" && c.Theft == nil {
 		if ok, err := s.administrator(); err != nil || !ok {
 			return command.Result{Code: command.PeopleOnly}, err
 		}

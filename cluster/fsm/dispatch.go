@@ -80,6 +80,10 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.clear(body.Clearance)
 	case command.Acknowledge:
 		return s.acknowledge(body.Report)
+	case command.TheftReport:
+		return s.reportTheft(body)
+	case command.TheftAdvance:
+		return s.advanceTheft(body)
 	case command.ClockReset:
 		return s.resetClock(body)
 	case command.Recheck:

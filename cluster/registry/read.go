@@ -227,6 +227,9 @@ func (v *View) Token(hash []byte) (command.TokenPut, error) {
 	return getAs[command.TokenPut](v, bucketTokens, hash)
 }
 
+// Tokens lists the join tokens that are not used yet.
+func (v *View) Tokens() ([]command.TokenPut, error) { return allAs[command.TokenPut](v, bucketTokens) }
+
 // Cluster gives what the cluster was set up with, or watchlist.ErrNotFound.
 func (s *Store) Cluster() (command.ClusterSetup, error) {
 	return read(s, (*View).Cluster)

@@ -90,6 +90,9 @@ const (
 	KindRecheck Kind = 110
 
 	KindClockReset Kind = 120
+
+	KindTheftReport  Kind = 130
+	KindTheftAdvance Kind = 131
 )
 
 // Op says what an EntryPut does, for the audit and for the precondition.

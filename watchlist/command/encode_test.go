@@ -87,6 +87,8 @@ func samples() map[string]command.Envelope {
 	bodies["follow_up_add"] = command.FollowUpAdd{
 		Adjudication: "SEN-0192f0c1-6666-8abc-8def-0123456789ab", Measure: watchlist.MeasureHandedOver,
 	}
+	bodies["theft_report"] = command.TheftReport{Machine: "kidira", IsPost: true, Since: 1798416000000}
+	bodies["theft_advance"] = command.TheftAdvance{Case: "I-2026-0001", Step: watchlist.TheftCredentials, Seed: []byte{1}}
 	bodies["clock_reset"] = command.ClockReset{To: 1798416000000}
 	bodies["recheck"] = command.Recheck{Records: []watchlist.AdjudicationID{"SEN-0192f0c1-6666-8abc-8def-0123456789ab"}}
 	bodies["reencode"] = command.Reencode{Model: "a+b", Items: []command.ReencodeEntry{{

@@ -82,6 +82,8 @@ var kinds = map[Kind]kindInfo{
 	KindWebhookDrop:         {decodeAs[WebhookDrop], 4},
 	KindWebhooksTaken:       {decodeAs[WebhooksTaken], 4},
 	KindWebhookClear:        {decodeAs[WebhookClear], WebhooksReader},
+	KindTheftReport:         {decodeAs[TheftReport], TheftsReader},
+	KindTheftAdvance:        {decodeAs[TheftAdvance], TheftsReader},
 	KindClockReset:          {decodeAs[ClockReset], ClockResetReader},
 }
 
@@ -158,6 +160,8 @@ func (WebhookPut) Kind() Kind          { return KindWebhookPut }
 func (WebhookDrop) Kind() Kind         { return KindWebhookDrop }
 func (WebhooksTaken) Kind() Kind       { return KindWebhooksTaken }
 func (WebhookClear) Kind() Kind        { return KindWebhookClear }
+func (TheftReport) Kind() Kind         { return KindTheftReport }
+func (TheftAdvance) Kind() Kind        { return KindTheftAdvance }
 func (ClockReset) Kind() Kind          { return KindClockReset }
 
 func decodeAs[T Body](raw []byte) (Body, error) {

@@ -30,13 +30,16 @@ func fieldsReader(b Body) uint16 {
 		return max(
 			since(v.User.Authority != "", ServicesReader), since(v.User.Provider != "", AccessReader),
 			since(v.User.Revision != 0 || v.User.DisabledAt != 0, GuardsReader), since(v.User.StopLiftedAt != 0, LiftReader),
+			since(v.User.PasswordExposed, TheftsReader),
 		)
 	case SessionPut:
-		return since(v.Account != 0, GuardsReader)
+		return max(since(v.Account != 0, GuardsReader), since(v.Session.Node != "", TheftsReader))
+	case PasskeyUse:
+		return since(v.Session.Node != "", TheftsReader)
 	case APIKeyPut:
 		return max(since(v.Key.Authority != "", ServicesReader), since(v.Key.By != "" || v.Key.RevokedAt != 0 || v.Key.Templates, GuardsReader))
 	case CaseOpen:
-		return since(v.Case.Export != nil, ExportsReader)
+		return max(since(v.Case.Export != nil, ExportsReader), since(v.Case.Theft != nil, TheftsReader))
 	case SharingPut:
 		return max(since(v.limits(), ServicesReader), since(v.Policy.NamesObjects(), ListsReader))
 	case FeedBodies:

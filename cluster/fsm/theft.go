@@ -1,0 +1,192 @@
+package fsm
+
+import (
+	"cmp"
+	"crypto/hkdf"
+	"crypto/sha256"
+	"slices"
+
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+	"vigie/watchlist/frozen"
+)
+
+// reportTheft opens the incident of a stolen machine, or corrects the time of one that is still followed up.
+func (s *step) reportTheft(r command.TheftReport) (command.Result, error) {
+	if r.Since < 0 || r.Since > s.now {
+		return invalid("/since", "out_of_range", "when the machine was last in the right hands, which is not later than now")
+	}
+	cases, err := s.tx.Cases()
+	if err != nil {
+		return command.Result{}, err
+	}
+	t := &watchlist.Theft{Machine: r.Machine, Node: r.Node, IsPost: r.IsPost, Since: r.Since, By: s.env.Actor}
+	isNewPost := false
+	if r.IsPost {
+		post, err := s.tx.EdgePost(r.Machine)
+		if err != nil {
+			return refuseMissing(err)
+		}
+		isNewPost, t.Done = !post.Stolen, map[watchlist.TheftStep]int64{watchlist.TheftRemoval: s.now}
+	}
+	for _, c := range slices.Backward(cases) {
+		if old := c.Theft; old != nil && old.Done[watchlist.TheftFinished] == 0 && !isNewPost &&
+			old.Machine == t.Machine && old.Node == t.Node && old.IsPost == t.IsPost {
+			old.Since = cmp.Or(t.Since, old.Since)
+			return command.Result{Code: command.OK, Case: c.ID}, s.tx.PutCase(c)
+		}
+	}
+	result, err := s.caseOpen(&watchlist.Case{
+		Kind: watchlist.CaseIncident, Title: "Stolen machine: " + r.Machine, KnownAt: s.now,
+		Theft: t,
+	})
+	if err != nil || result.Code != command.OK || !r.IsPost {
+		return result, err
+	}
+	if _, err := s.edgePostDrop(r.Machine); err != nil {
+		return result, err
+	}
+	post, err := s.tx.EdgePost(r.Machine)
+	if post.Stolen = true; err != nil {
+		return result, err
+	}
+	return result, s.tx.PutEdgePost(post)
+}
+
+// advanceTheft notes a step of the follow-up.
+func (s *step) advanceTheft(a command.TheftAdvance) (command.Result, error) {
+	c, err := s.tx.Case(a.Case)
+	if err != nil {
+		return refuseMissing(err)
+	}
+	t := c.Theft
+	switch {
+	case t == nil || a.Step != watchlist.TheftFinished && !slices.Contains(t.Steps(), a.Step):
+		return refused(command.NotFound)
+	case t.Done[a.Step] > 0:
+		return command.Result{Code: command.OK, Case: c.ID}, nil
+	case a.Step == watchlist.TheftCredentials && len(a.Seed) < watchlist.WebhookSecretSize:
+		return invalid("/seed", "required", "new secrets need random bytes")
+	case a.Step == watchlist.TheftCredentials:
+		err = cmp.Or(s.exposeAccounts(t), s.revokeKeys(t), s.endInvitations(), s.replaceWebhookSecrets(a.Seed))
+	case a.Step == watchlist.TheftClusterKey:
+		// No authority is being replaced while the cluster key changes, so this is the last one whose key the thief may have.
+		var setup command.ClusterSetup
+		setup, err = s.tx.Cluster()
+		t.Authority = command.AuthorityName(setup.CACert)
+	}
+	if err != nil {
+		return command.Result{}, err
+	}
+	if t.Done == nil {
+		t.Done = map[watchlist.TheftStep]int64{}
+	}
+	t.Done[a.Step] = s.now
+	return command.Result{Code: command.OK, Case: c.ID}, s.tx.PutCase(c)
+}
+
+// exposeAccounts marks every password as one to change, ends the sessions that the machine may know, and disables the
+// administrators who were made while the thief had it. The oldest administrator and the one who reports stay, so nobody is locked out.
+func (s *step) exposeAccounts(t *watchlist.Theft) error {
+	users, err := s.tx.Users()
+	if err != nil {
+		return err
+	}
+	slices.SortStableFunc(users, func(a, b watchlist.User) int { return cmp.Compare(a.CreatedAt, b.CreatedAt) })
+	oldest := slices.IndexFunc(users, func(u watchlist.User) bool { return u.Administers() })
+	for i, u := range users {
+		u.PasswordExposed = u.PasswordHash != ""
+		if err := cmp.Or(s.tx.PutUser(u), s.endExposedSessions(t, &u)); err != nil {
+			return err
+		}
+		if u.Role == watchlist.RoleAdministrator && !u.Disabled && t.Since > 0 && u.CreatedAt >= t.Since && i != oldest &&
+			string(u.ID) != t.By {
+			u.Disabled, t.Accounts = true, append(t.Accounts, u.ID)
+			if _, err := s.userPut(u, false); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// endExposedSessions ends a person's sessions, except those that the desks and the reporter have opened at other nodes. A command line
+// on the stolen machine may have signed in anywhere.
+func (s *step) endExposedSessions(t *watchlist.Theft, u *watchlist.User) error {
+	hashes, err := s.tx.SessionsOf(u.ID)
+	if err != nil {
+		return err
+	}
+	mayStay := u.Role == watchlist.RoleOfficer || u.Role == watchlist.RoleSupervisor || string(u.ID) == t.By
+	for _, hash := range hashes {
+		session, err := s.tx.Session(hash)
+		if err != nil {
+			return err
+		}
+		isElsewhere := false
+		if session.Node != "" {
+			_, isElsewhere, err = optional(s.tx.Member(session.Node))
+		}
+		if err == nil && !(mayStay && isElsewhere) {
+			err = s.tx.DropSession(hash)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// revokeKeys revokes every API key but those by which other posts search. A node stores only their hashes.
+func (s *step) revokeKeys(t *watchlist.Theft) error {
+	keys, err := s.tx.APIKeys()
+	if err != nil {
+		return err
+	}
+	for _, k := range keys {
+		isExposed := k.Role != watchlist.RoleOfficer || frozen.ToLower(k.Post) == frozen.ToLower(t.Machine) ||
+			slices.Contains(t.Accounts, watchlist.UserID(k.By))
+		if k.Revoked || !isExposed {
+			continue
+		}
+		k.Revoked, t.Keys = true, append(t.Keys, k.ID)
+		if _, err := s.apiKeyPut(k); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// endInvitations ends the join tokens and the invitations of posts that are not used yet, which the thief may have made.
+func (s *step) endInvitations() error {
+	tokens, err := s.tx.Tokens()
+	for _, token := range tokens {
+		err = cmp.Or(err, s.tx.DropToken(token.Hash))
+	}
+	posts, failed := s.tx.EdgePosts()
+	for _, p := range posts {
+		if p.JoinedAt == 0 && p.RemovedAt == 0 && err == nil {
+			_, err = s.edgePostDrop(p.Name)
+		}
+	}
+	return cmp.Or(err, failed)
+}
+
+// replaceWebhookSecrets gives each webhook a secret that nobody has seen. The stolen one signs beside it for the usual overlap: the
+// thief gains nothing by that, and the receiver keeps getting alerts.
+func (s *step) replaceWebhookSecrets(seed []byte) error {
+	hooks, err := s.tx.Webhooks()
+	if err != nil {
+		return err
+	}
+	for _, w := range hooks {
+		w.FormerSecrets = s.retireSecret(&w)
+		if w.Secret, err = hkdf.Key(sha256.New, seed, nil, w.Name, watchlist.WebhookSecretSize); err != nil {
+			return err
+		}
+		if err := s.tx.PutWebhook(w); err != nil {
+			return err
+		}
+	}
+	return nil
+}
