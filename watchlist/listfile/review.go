@@ -176,6 +176,9 @@ func (v *reviewer) reviewCell(s *Step, row *roster.Row, text roster.Text) wanted
 				meaning = v.readLabel(replaced.Value)
 			}
 		}
+		if meaning == wanted.Neutral && v.mixed[text.Column] {
+			meaning = wanted.Unknown
+		}
 		v.ask(s, "label", text, meaning)
 		return meaning
 	case kind == wanted.Endings && (yes || !isTick && !isEmpty && v.readLabel(text.Value) != wanted.Sought):

@@ -42,20 +42,50 @@ func findFirst(classes []class, skipped ...class) class {
 	return filler
 }
 
+// isQualified reports whether a word of some classes has an unknown word right behind it, which may turn its sense round, as in
+// "mandat retourné" or "suspects entendus". The name of a country does not.
+func isQualified(text string, heads ...class) bool {
+	for _, clause := range clauseEnd.Split(text, -1) {
+		if !hasAny(loadPhrases().classify(clause), heads...) {
+			continue
+		}
+		classes := loadPhrases().classify(dropCountries(clause))
+		for i := 1; i < len(classes); i++ {
+			if classes[i] == unknownWord && slices.Contains(heads, classes[i-1]) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func dropCountries(text string) string {
+	return strings.Join(slices.DeleteFunc(splitWords(text), func(word string) bool {
+		country, _ := cell.Country(word)
+		return len(word) > 3 && country != ""
+	}), " ")
+}
+
+// harmlessLabel matches the folded values of a role or status that are about marriage, the list's edition, or the offence.
+var harmlessLabel = regexp.MustCompile(`^(mari|celib|divorc|veu|\w+game|marri|single|widow|casad|solte|` +
+	`nouve|new|nov[oa]|inchang|unchang|urgen|priorit|en attente|a executer|traf|trait|trata|fraud|faux|\w* ?(smuggling|trafficking))`)
+
 // ReadLabel reads the cell of a role or status, or the header above a person.
 func ReadLabel(text string) Meaning {
 	classes := loadPhrases().classify(text)
 	if alarm := findAlarm(classes); alarm != Neutral {
 		return alarm
+	} else if hasAny(classes, negation) {
+		return Doubtful
 	}
 	switch first := findFirst(classes); {
-	case strings.Contains(text, "?"):
+	case strings.Contains(text, "?") || isQualified(text, offender, sought, inForce):
 		return Unknown
 	case first == sought || first == inForce || first == offender && hasAny(classes, sought):
 		return Sought
 	case first == offender:
 		return Offender
-	case first == filler && hasAny(classes, neutral):
+	case first == filler && harmlessLabel.MatchString(cell.Fold(text)):
 		return Neutral
 	}
 	return Unknown // also a bare code, such as "V" or "2"
@@ -69,7 +99,7 @@ func findAlarm(classes []class) Meaning {
 		return Protected
 	case findFirst(classes, offender, inForce) == over && !hasAny(classes, sought):
 		return Over
-	case hasAny(classes, over, mayBeOver, protected, protectedGroup, mayBeProtected, relative, negation):
+	case hasAny(classes, over, mayBeOver, protected, protectedGroup, mayBeProtected, relative):
 		return Doubtful
 	}
 	return Neutral
@@ -79,25 +109,34 @@ var (
 	// titleParts matches what separates an office's name from the subject of its list.
 	titleParts = regexp.MustCompile(`\s[-–—/|]\s|[:;\n(]|\b(?:liste?|lista|registre|personnes|persons)\b`)
 	// closingDate matches "arrêtée au 30 novembre", which dates a list. The plural would be about its persons.
-	closingDate = regexp.MustCompile(`\barretee? au \d`)
+	closingDate = regexp.MustCompile(`\barretee? (au|le) \d`)
+	// reason matches why persons are sought, which may name their victims.
+	reason = regexp.MustCompile(`\b(recherche\w*|wanted|procurad\w+|buscad\w+) (pour|for|por|suite) [^(;]*`)
 )
 
 // ReadTitle reads a title, a subtitle or the name of a sheet.
 func ReadTitle(text string) Meaning {
 	text = closingDate.ReplaceAllString(cell.Fold(strings.ReplaceAll(text, "\n", ";")), "0")
+	if short := reason.ReplaceAllString(text, "$1"); !hasAny(loadPhrases().classify(text), over, mayBeOver) &&
+		!strings.Contains(text, " et ") && !strings.Contains(text, " and ") {
+		text = short
+	}
 	classes := loadPhrases().classify(text)
-	if alarm := findAlarm(classes); alarm != Neutral {
+	isNegated := slices.ContainsFunc(titleParts.Split(text, -1), func(part string) bool {
+		classes := loadPhrases().classify(part)
+		return hasAny(classes, negation) && (hasAny(classes, offender, sought, inForce) || !hasAny(classes, unknownWord))
+	})
+	switch alarm := findAlarm(classes); {
+	case alarm != Neutral:
 		return alarm
-	} else if hasAny(classes, sought) {
+	case isNegated || isQualified(text, offender, sought, inForce):
+		return Doubtful
+	case hasAny(classes, sought):
 		return Sought
 	}
 	meaning := Neutral
 	for _, part := range titleParts.Split(text, -1) {
-		words := slices.DeleteFunc(splitWords(part), func(word string) bool {
-			country, _ := cell.Country(word)
-			return len(word) > 3 && country != ""
-		})
-		switch first := findFirst(loadPhrases().classify(strings.Join(words, " "))); first {
+		switch first := findFirst(loadPhrases().classify(dropCountries(part))); first {
 		case offender, inForce:
 			meaning = Offender
 		case unknownWord:
@@ -108,6 +147,8 @@ func ReadTitle(text string) Meaning {
 }
 
 var clauseEnd = regexp.MustCompile(`[;,\n()\[\]]|\.\s|\s[-–—]\s`)
+
+var warrant = regexp.MustCompile(`(?i)\b(mandat|mandado|warrant|avis)\b`)
 
 // stillSought matches the folded end of a remark that takes back what it said of an arrest.
 var stillSought = regexp.MustCompile(`\b(toujours|encore|reste|demeure|still|remains|ainda|continua|sigue|evadee?|escaped|jumped bail)\b`)
@@ -123,7 +164,8 @@ func ReadRemark(text string) Meaning {
 		switch isSought := hasAny(classes, sought); {
 		case findFirst(classes, inForce) == over && !slices.Contains(classes[slices.Index(classes, over)+1:], sought):
 			meaning = Over
-		case hasAny(classes, over, mayBeOver) || hasAny(classes, negation) && hasAny(classes, sought, inForce):
+		case hasAny(classes, over, mayBeOver) || hasAny(classes, negation) && hasAny(classes, sought, inForce),
+			hasAny(classes, inForce) && warrant.MatchString(clause) && isQualified(clause, inForce):
 			meaning = max(meaning, Doubtful)
 		case isSought && !hasAny(classes, relative, offender) && stillSought.MatchString(cell.Fold(clause)):
 			meaning = Neutral

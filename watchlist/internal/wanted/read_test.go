@@ -21,7 +21,7 @@ func TestLabelsAreReadByAllowList(t *testing.T) {
 		Neutral:   "Marié | célibataire",
 		Offender:  "Capitaine de pirogue | Présumé organisateur | Passeur de migrants | Arguido | Migrant smuggler",
 		Sought:    "En fuite en Espagne | Non exécuté | Toujours recherché | Still at large | مطلوب",
-		Unknown:   "Cuisinier | V | 2 | Passeur ? | À entendre | Bénéficiaire",
+		Unknown:   "Cuisinier | V | 2 | Passeur ? | À entendre | Suspect entendu | Majeur",
 		Doubtful:  "Épouse du passeur | Ancien passeur | Passeur (mineur) | Victime devenue recruteuse | On bail",
 		Over:      "Arrêté le 3 mai | Mandat levé | Non recherché | Passeur arrêté | Falecido | N'est plus recherché",
 		Protected: "Plaignante | Mineur non accompagné | Victime présumée | Candidat au départ | Testigo | ضحية",
@@ -34,8 +34,8 @@ func TestTitlesAreReadByAllowList(t *testing.T) {
 			Division nationale de lutte contre le trafic de migrants | Un Peuple - Un But - Une Foi | RÉGION DE MATAM`,
 		Offender:  "II. RABATTEURS | Registre des mandats d'arrêt",
 		Sought:    "Individus recherchés pour trafic de migrants | Liste des passeurs recherchés, arrêtée au 3 mai | لائحة المطلوبين",
-		Unknown:   "Bénéficiaires de l'aide au retour | Occupants de la pirogue | Brigade de Joal - personnes auditionnées | Divers",
-		Doubtful:  "Passeurs et victimes | Archives | Personnes recherchées par leur famille | Personnes recherchées retrouvées",
+		Unknown:   "Participants | Occupants de la pirogue | Brigade de Joal - personnes auditionnées | Divers",
+		Doubtful:  "Passeurs et victimes | Archives | Personnes recherchées par leur famille | Suspects entendus | Anciens passeurs",
 		Over:      "Personnes interpellées (ne plus rechercher) | CESSATIONS DE RECHERCHES | Mandats exécutés",
 		Protected: "B. VICTIMES | Liste des migrants débarqués | List of rescued persons | Testemunhas",
 	})
@@ -45,7 +45,7 @@ func TestRemarks(t *testing.T) {
 	check(t, ReadRemark, map[Meaning]string{
 		Neutral: `Cicatrice au front | A convoyé 80 migrants | Cousin arrêté en mai ; toujours recherché | Évadé | Vu près de Mbour |
 			Porte une arme à feu | Fils de feu Modou | Arrêtée la présente liste à huit noms | En cas d'arrestation aviser le parquet`,
-		Doubtful: `Serait mort en mer | Son frère a été arrêté | Victime de traite | Mineur | Purge sa peine à Thiès |
+		Doubtful: `Serait mort en mer | Son frère a été arrêté | Victime de traite | Mineur | Mandat retourné | Purge sa peine à Thiès |
 			Arrêté en mai ; son frère est toujours recherché | S'est présenté à la brigade`,
 		Over: "Arrêté le 12/11 | DCD | † | Mandat levé | Remanded at Mile 2 | Évadé, arrêté le 3 juin | Detenido el 2/12",
 	})
