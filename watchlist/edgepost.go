@@ -27,6 +27,10 @@ type EdgePost struct {
 	EndsAt    int64 `cbor:"7,keyasint"`
 	JoinedAt  int64 `cbor:"8,keyasint,omitempty"`
 	RemovedAt int64 `cbor:"9,keyasint,omitempty"`
+	// LacksKeys tells that the post has not asked under its home's new keys yet.
+	LacksKeys bool `cbor:"10,keyasint,omitempty"`
+	// LateFindings counts what the post sent after its removal, which only the audit log holds.
+	LateFindings uint32 `cbor:"11,keyasint,omitempty"`
 	// Stolen tells that nothing more is accepted from the post, which is removed. Apply sets it.
 	Stolen bool `cbor:"20,keyasint,omitempty"`
 }

@@ -85,6 +85,22 @@ type Partner struct {
 	UpdatedAt int64  `cbor:"5,keyasint"`
 	// QuotaMB bounds what the partner's records take here, 0 for DefaultQuotaMB.
 	QuotaMB uint32 `cbor:"6,keyasint,omitempty"`
+	// Keys is what became of the partner's own keys. LacksKeys tells that it has not yet shown that it took this country's new ones.
+	Keys      KeyHistory `cbor:"7,keyasint,omitzero"`
+	LacksKeys bool       `cbor:"8,keyasint,omitempty"`
+}
+
+// KeyHistory is what a cluster remembers of a partner that has replaced the keys on its card.
+type KeyHistory struct {
+	// Serial is that of the certificate that announced the present keys, and Digest is how it names them. Both are zero if the
+	// keys came on a card alone.
+	Serial uint64 `cbor:"1,keyasint,omitempty"`
+	Digest string `cbor:"2,keyasint,omitempty"`
+	// Retired are the hashes of the TLS keys that are refused for good.
+	Retired []string `cbor:"3,keyasint,omitempty"`
+	// UsedAt is when one of those was last shown, in Unix milliseconds, and UsedFrom is the address.
+	UsedAt   int64  `cbor:"4,keyasint,omitempty"`
+	UsedFrom string `cbor:"5,keyasint,omitempty"`
 }
 
 // DefaultQuotaMB is the most that the records of one partner take, in MiB of bodies,
@@ -128,4 +144,9 @@ type Border struct {
 	// Certificate is the signed note in force, Serial its number; 0 before the first.
 	Certificate []byte `cbor:"11,keyasint,omitempty"`
 	Serial      uint64 `cbor:"12,keyasint,omitempty"`
+	// Next holds the keys that replace these once the offline keys have signed for them.
+	Next *Border `cbor:"13,keyasint,omitempty"`
+	// Announcement tells partners of these keys, if they replaced others. FormerRecipient opens what partners wrote before they knew.
+	Announcement    []byte `cbor:"14,keyasint,omitempty"`
+	FormerRecipient []byte `cbor:"15,keyasint,omitempty"`
 }

@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"vigie/cluster/feed"
+	"vigie/cluster/feedserve"
+	"vigie/cluster/internal/succession"
 	"vigie/cluster/pki"
 	"vigie/watchlist"
 )
@@ -55,6 +57,8 @@ type statusError struct {
 	status int
 	word   string
 	after  time.Duration
+	// isStolen tells that the home removed this post as stolen.
+	isStolen bool
 }
 
 // Error implements error.
@@ -84,6 +88,9 @@ type client struct {
 	at    int
 	idle  time.Duration
 	cut   cut
+	// spki is the pinned key. With acceptsSuccessor, a key that it has endorsed will do too.
+	spki             string
+	acceptsSuccessor bool
 }
 
 // newClient shows this cluster's border certificate and accepts no other key than the
@@ -101,15 +108,11 @@ var errWrongKey = errors.New("the node at this address does not hold the key on 
 // pinned shows a key and accepts no other than that on a card. name is the TLS server name,
 // "" for that of the address.
 func pinned(p watchlist.PartnerCard, key tls.Certificate, name string, opt *Options) *client {
+	c := &client{addrs: p.Addresses, idle: opt.Idle, spki: p.SPKI}
 	conf := &tls.Config{
 		MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{key}, ServerName: name,
 		InsecureSkipVerify: true, // replaced by VerifyConnection: the key is pinned, names and dates are not
-		VerifyConnection: func(s tls.ConnectionState) error {
-			if len(s.PeerCertificates) == 0 || pki.SPKI(s.PeerCertificates[0]) != p.SPKI {
-				return errWrongKey
-			}
-			return nil
-		},
+		VerifyConnection:   c.verifyKey,
 	}
 	dial := opt.Dial
 	if dial == nil {
@@ -119,7 +122,22 @@ func pinned(p watchlist.PartnerCard, key tls.Certificate, name string, opt *Opti
 		DialContext: eager(dial), TLSClientConfig: conf, TLSHandshakeTimeout: 20 * time.Second, MaxConnsPerHost: 2, IdleConnTimeout: 90 * time.Second,
 		MaxResponseHeaderBytes: 16 << 10, DisableCompression: true, ForceAttemptHTTP2: false,
 	}
-	return &client{http: &http.Client{Transport: tr, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}, addrs: p.Addresses, idle: opt.Idle}
+	c.http = &http.Client{Transport: tr, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	return c
+}
+
+func (c *client) verifyKey(s tls.ConnectionState) error {
+	if len(s.PeerCertificates) == 0 {
+		return errWrongKey
+	}
+	leaf := s.PeerCertificates[0]
+	if pki.SPKI(leaf) == c.spki {
+		return nil
+	}
+	if _, follows := succession.FollowChain(c.spki, leaf); follows && c.acceptsSuccessor {
+		return nil
+	}
+	return &otherKeyError{leaf}
 }
 
 func (c *client) close() { c.http.CloseIdleConnections() }
@@ -212,10 +230,10 @@ func (p progress) Read(b []byte) (int, error) {
 func refusal(resp *http.Response) error {
 	line, _ := io.ReadAll(io.LimitReader(resp.Body, 200))
 	word, _, _ := strings.Cut(string(line), "\n")
-	e := &statusError{status: resp.StatusCode}
+	e := &statusError{status: resp.StatusCode, isStolen: word == "removed_stolen"}
 	for _, known := range []string{
 		"no_feed", "behind", "other_epoch", "moved_on", "bad_request", "not_certified", "removed", "no_file", "hand_in", "forgotten",
-		"clock_ahead",
+		"clock_ahead", "retired_key",
 	} {
 		if strings.HasPrefix(word, known) {
 			e.word = known // what else a partner writes does not go into the log
@@ -246,6 +264,9 @@ func headers(h http.Header) (a answer, err error) {
 
 // parseKey makes the TLS certificate that this cluster shows to its partners.
 func parseKey(b watchlist.Border) (tls.Certificate, error) {
+	if len(b.Announcement) > 0 {
+		return feedserve.Certificate(b)
+	}
 	key, err := x509.ParsePKCS8PrivateKey(b.TLSKey)
 	if err != nil {
 		return tls.Certificate{}, errors.New("the key that this cluster shows to its partners is damaged") // the cause may quote it

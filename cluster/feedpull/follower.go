@@ -32,6 +32,8 @@ type follower struct {
 	in  *intake
 	c   *client
 	log *slog.Logger
+	// shown is the Border.TLSCert of the key that the partner is shown.
+	shown []byte
 	// home: it is this post's home that is followed. poll is longPoll, or homePoll.
 	home bool
 	poll int
@@ -183,6 +185,9 @@ func (f *follower) catchUp(ctx context.Context) error {
 func (f *follower) head(ctx context.Context, k kept, patience int) (parts []command.ReceivedPart, id feed.ID, err error) {
 	if k.r.Serial == 0 || !f.home && time.Since(f.certAt) > certEvery {
 		a, err := f.get(ctx, maxSmall, "certificate")
+		if err == nil {
+			err = f.settleKeys(ctx, a.body)
+		}
 		if err != nil {
 			return nil, "", err
 		}

@@ -45,7 +45,9 @@ func homeClient(h *watchlist.Home, opt *Options) (*client, error) {
 	if err != nil {
 		return nil, err
 	}
-	return pinned(homeCard(h).Card, key, feed.EdgeName, opt), nil
+	c := pinned(homeCard(h).Card, key, feed.EdgeName, opt)
+	c.acceptsSuccessor = h.Removed // A removed post no longer follows its home, so it stores no new keys.
+	return c, nil
 }
 
 // answered reports whether a home was reached: an answer may be a refusal.
@@ -235,10 +237,27 @@ func (f *follower) watchClock(issued int64) {
 	f.clockBad = !f.clockBad
 }
 
-// removed has the list deleted: the home has removed this post.
-func (f *follower) removed(ctx context.Context) error {
-	f.log.Error("the home has removed this edge post: its list is deleted here", "event", "edge_post_removed")
-	return f.change(ctx, func(h *watchlist.Home) { h.Removed = true })
+// NoteRemoval has the list deleted if an error is the home's word that it removed this post, and notes a theft.
+func (p *Puller) NoteRemoval(ctx context.Context, answer error) error {
+	said, ok := errors.AsType[*statusError](answer)
+	if !ok || said.word != "removed" {
+		return nil
+	}
+	p.record.mu.Lock()
+	defer p.record.mu.Unlock()
+	h, err := p.c.Registry().Home()
+	if err != nil {
+		return err
+	}
+	level, err := p.c.Registry().Reader()
+	isStolen := h.Stolen || said.isStolen && level >= command.TheftsReader
+	if err != nil || h.Removed && h.Stolen == isStolen {
+		return err
+	}
+	p.opt.Logger.Error("the home has removed this edge post: its list is deleted here", "event", "edge_post_removed", "stolen", isStolen)
+	h.Removed, h.Stolen = true, isStolen
+	_, err = newIntake(p.c, feed.ID(h.Feed).Origin(), p.opt.Actor).propose(ctx, command.HomePut{Home: h})
+	return err
 }
 
 // Join uses an invitation: it draws the keys of a new edge post, has the home take them,

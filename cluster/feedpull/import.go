@@ -50,7 +50,11 @@ type importing struct {
 
 func (im *importing) part(ctx context.Context, t feed.PartType, b []byte) error {
 	switch t {
-	case feed.PartCertificate, feed.PartCheckpoint:
+	case feed.PartCertificate:
+		im.head = append(im.head, part(t, b, nil))
+		_, err := im.in.takeNewKeys(ctx, b)
+		return err
+	case feed.PartCheckpoint:
 		im.head = append(im.head, part(t, b, nil))
 		return nil
 	case feed.PartKey:

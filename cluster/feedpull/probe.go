@@ -26,6 +26,8 @@ const (
 	NotCertified
 	// Reached means that the partner answers this country.
 	Reached
+	// RetiredKey means that the partner knows the key shown to it as one that this country has replaced.
+	RetiredKey
 )
 
 // Probe asks all of a partner's addresses for its certificate, until ctx ends, and returns the best outcome. It stores
@@ -67,6 +69,8 @@ func (c *client) probe(ctx context.Context, now time.Time) Reach {
 		return NotPaired
 	case saidWord(err, "not_certified"):
 		return NotCertified
+	case saidWord(err, "retired_key"):
+		return RetiredKey
 	case refused:
 		return Reached
 	case err != nil:

@@ -93,6 +93,7 @@ type running struct {
 	// updated tells another card from the same one, addresses a home that has moved.
 	updated   int64
 	addresses []string
+	spki      string
 }
 
 func (r *running) stop() {
@@ -150,13 +151,13 @@ func (p *Puller) match(ctx context.Context, all map[watchlist.Country]*running, 
 		country := x.Card.Country
 		keep[country] = true
 		if r := all[country]; r != nil {
-			if r.updated == x.UpdatedAt && slices.Equal(r.addresses, x.Card.Addresses) {
+			if r.updated == x.UpdatedAt && r.spki == x.Card.SPKI && slices.Equal(r.addresses, x.Card.Addresses) {
 				continue
 			}
 			r.stop()
 		}
 		life, cancel := context.WithCancel(ctx)
-		r := &running{cancel: cancel, done: make(chan struct{}), updated: x.UpdatedAt, addresses: x.Card.Addresses}
+		r := &running{cancel: cancel, done: make(chan struct{}), updated: x.UpdatedAt, addresses: x.Card.Addresses, spki: x.Card.SPKI}
 		all[country] = r
 		go func() {
 			defer close(r.done)
@@ -204,11 +205,18 @@ func (p *Puller) follow(ctx context.Context, x watchlist.Partner) {
 	pause := p.opt.Pause
 	for pace := rate.NewLimiter(steady, rounds); pace.Wait(ctx) == nil; {
 		err := p.safely(ctx, f)
+		if isTaken, keyErr := f.examineKey(ctx, err); isTaken {
+			log.Warn("the other side has replaced its keys: the old ones are refused from now on", "event", "partner_keys_replaced")
+			wait.Until(ctx, time.After(lastReach))
+			continue
+		} else if keyErr != nil {
+			err = errors.Join(err, keyErr)
+		}
 		if f.home && ctx.Err() == nil {
 			p.linked.Store(answered(err))
 		}
 		if f.home && saidWord(err, "removed") {
-			err = f.removed(ctx)
+			err = p.NoteRemoval(ctx, err)
 		}
 		if err == nil {
 			if f.troubles.end() {
@@ -263,6 +271,7 @@ func (p *Puller) follower(x watchlist.Partner, log *slog.Logger) (*follower, err
 	if err != nil {
 		return nil, fmt.Errorf("this country has no keys yet: %w", err)
 	}
+	f.shown = border.TLSCert
 	f.c, err = newClient(x.Card, border, &p.opt)
 	return f, err
 }

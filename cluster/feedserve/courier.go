@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/binary"
 	"errors"
 	"io"
 
@@ -119,7 +120,7 @@ func (s *Server) Courier(ctx context.Context, from watchlist.Country, file []byt
 		}
 		switch t {
 		case feed.PartKey:
-			key = b
+			key, err = b, s.noteKeysCarried(ctx, from, b)
 		case feed.PartVerified:
 			err = s.verifiedBy(ctx, from, b)
 		case feed.PartHeld:
@@ -129,6 +130,31 @@ func (s *Server) Courier(ctx context.Context, from watchlist.Country, file []byt
 			return err
 		}
 	}
+}
+
+// noteKeysCarried notes that a partner has this country's new keys if it wrapped its content key to them.
+func (s *Server) noteKeysCarried(ctx context.Context, from watchlist.Country, key []byte) error {
+	p, err := s.cfg.Registry.Partner(from)
+	if err != nil || !p.LacksKeys || len(key) < 4 {
+		return err
+	}
+	b, err := s.cfg.Registry.Border()
+	if err != nil {
+		return err
+	}
+	k, err := s.keptOf(from)
+	if err != nil {
+		return err
+	}
+	r, err := feed.DecodeRatchet(k.Ratchet)
+	if err != nil {
+		return err
+	}
+	head, _ := r.HeadCheckpoint()
+	if _, closed := feed.UnwrapKey(b.Recipient, r.Feed, head.Epoch, binary.BigEndian.Uint32(key), key[4:]); closed == nil {
+		_, err = s.apply(ctx, Actor, command.BorderTaken{Partner: from, TLSCert: b.TLSCert})
+	}
+	return err
 }
 
 // verifiedBy notes a partner's signature.

@@ -24,6 +24,9 @@ const EdgeLife = 7 * 24 * time.Hour
 // there: its officers were told that it goes to the centre.
 const lateFindings = 30 * 24 * time.Hour
 
+// maxLateFindings is about how many of them are recorded.
+const maxLateFindings = 1000
+
 // NewEdgeBorder draws the keys that edge posts know a cluster by. A post trusts its own
 // country's nodes, so no key lies in a safe: the one that certifies the signer signs once,
 // for all epochs, and is forgotten.
@@ -78,17 +81,18 @@ func (s *Server) received(w http.ResponseWriter, req *http.Request, body any, jo
 
 // receivedUpTo is received for a body of at most limit bytes.
 func (s *Server) receivedUpTo(w http.ResponseWriter, req *http.Request, body any, joined bool, limit int64) (guest, bool) {
-	g, err := s.guest(req.TLS)
+	b, readErr := io.ReadAll(http.MaxBytesReader(w, req.Body, limit))
+	g, err := s.guest(req.TLS) // The post may have been removed while it sent.
 	if err != nil || g.post == nil {
 		http.Error(w, "unknown_post", http.StatusForbidden)
 		return g, false
 	}
-	b, err := io.ReadAll(http.MaxBytesReader(w, req.Body, limit))
+	_, isFindings := body.(*command.Adjudicate)
 	now, _ := s.Clock()
 	switch {
-	case g.post.RemovedAt > 0 && !(joined && now.Sub(time.UnixMilli(g.post.RemovedAt)) < lateFindings):
-		s.refuse(w, g.to, errRemoved)
-	case err != nil || command.Unmarshal(b, body) != nil || joined != (g.post.JoinedAt > 0):
+	case g.post.Stolen, g.post.RemovedAt > 0 && !(isFindings && now.Sub(time.UnixMilli(g.post.RemovedAt)) < lateFindings):
+		s.refuse(w, g.to, explainRemoval(g.post))
+	case readErr != nil || command.Unmarshal(b, body) != nil || joined != (g.post.JoinedAt > 0):
 		s.refuse(w, g.to, errBadRequest)
 	default:
 		return g, true
@@ -125,7 +129,58 @@ func (s *Server) serveFindings(w http.ResponseWriter, req *http.Request) {
 	}
 	in.Node, in.Seq = watchlist.NodeID(g.to), 0
 	ofPost(g.post.Name, in.Findings)
-	s.proposed(w, req, g, in)
+	if g.post.RemovedAt == 0 {
+		s.proposed(w, req, g, in)
+	} else if err := s.setAside(w, req, g, in.Findings); err != nil {
+		s.refuse(w, g.to, err)
+	}
+}
+
+// explainRemoval returns what a removed post is told.
+func explainRemoval(p *watchlist.EdgePost) error {
+	if p.Stolen {
+		return errStolen
+	}
+	return errRemoved
+}
+
+// setAside writes the findings of a removed post to the audit log, for a person to judge, and tells the post that they do not count.
+// Nobody knows who has that machine now, so they open and change no record.
+func (s *Server) setAside(w http.ResponseWriter, req *http.Request, g guest, findings []watchlist.Finding) error {
+	if g.post.LateFindings >= maxLateFindings || !s.held(g.to).told.AllowN(time.Now(), len(findings)) {
+		return errRemoved
+	}
+	result, late := command.Result{Code: command.OK}, command.EdgePostLate{Feed: g.post.Feed}
+	for _, f := range findings {
+		result.Items = append(result.Items, command.Result{Code: command.Expired})
+		if len(f.Validate()) > 0 {
+			continue
+		}
+		met := f.Encounter
+		e := watchlist.AuditEvent{
+			Outcome: "late_finding", Post: g.post.Name, Entries: []watchlist.EntryID{met.Entry},
+			Changes: []string{"query=" + string(met.Query), "at=" + time.UnixMilli(met.At).UTC().Format(time.RFC3339)},
+		}
+		if f.Step != nil {
+			e.Changes = append(e.Changes, "verdict="+string(f.Step.Verdict), "by="+f.Step.By)
+		}
+		if err := s.audit(req.Context(), g.to, e); err != nil {
+			return err
+		}
+		late.Findings++
+	}
+	if late.Findings > 0 {
+		s.cfg.Logger.Warn("a removed post sent findings, which are in this node's audit log alone: see 'vigie cluster post list'",
+			"event", "late_findings", "post", g.post.Name, "findings", late.Findings)
+		if _, err := s.apply(req.Context(), Actor, late); err != nil {
+			s.cfg.Logger.Warn("the late findings could not be counted", "post", g.post.Name, "error", err)
+		}
+	}
+	b, err := result.Encode()
+	if err == nil {
+		_, _ = w.Write(b) // A failed write means that the post has gone.
+	}
+	return err
 }
 
 // ofPost marks findings as those of an edge post. Its accounts are its own: none of them can

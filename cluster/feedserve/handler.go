@@ -181,7 +181,10 @@ func (s *Server) admit(w http.ResponseWriter, req *http.Request, posts bool) (gu
 		return g, nil
 	}
 	if g.post != nil && g.post.RemovedAt > 0 {
-		s.refuse(w, g.to, errRemoved)
+		s.refuse(w, g.to, explainRemoval(g.post))
+		return g, nil
+	}
+	if s.endOutdated(w, req) {
 		return g, nil
 	}
 	h := s.held(g.to)
@@ -256,7 +259,7 @@ func (s *Server) serveCheckpoint(w http.ResponseWriter, req *http.Request) {
 			return // the recipient has gone
 		}
 		if g, gerr := s.guest(req.TLS); gerr == nil && g.post != nil && g.post.RemovedAt > 0 {
-			err = errRemoved // meanwhile
+			err = explainRemoval(g.post) // meanwhile
 		}
 		if err != nil {
 			s.refuse(w, g.to, err)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"vigie/cluster/feed"
+	"vigie/cluster/internal/succession"
 	"vigie/cluster/pki"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -21,11 +22,16 @@ import (
 
 // NewSigner draws an online key of a country.
 func NewSigner(c watchlist.Country) (watchlist.FeedSigner, error) {
+	return NewSignerFor(c, watchlist.Border{})
+}
+
+// NewSignerFor draws an online key whose name vouches for the keys of b, if those replaced others.
+func NewSignerFor(c watchlist.Country, b watchlist.Border) (watchlist.FeedSigner, error) {
 	name := make([]byte, 4)
 	if _, err := rand.Read(name); err != nil {
 		return watchlist.FeedSigner{}, fmt.Errorf("feed key: %w", err)
 	}
-	secret, public, err := note.GenerateKey(rand.Reader, string(c)+"/feed/"+hex.EncodeToString(name))
+	secret, public, err := note.GenerateKey(rand.Reader, string(c)+"/feed/"+hex.EncodeToString(name)+succession.Digest(b.Announcement))
 	if err != nil {
 		return watchlist.FeedSigner{}, fmt.Errorf("feed key: %w", err)
 	}
@@ -72,6 +78,9 @@ func SelfSigned(c watchlist.Country, key crypto.Signer, now time.Time) ([]byte, 
 // and as a client.
 func Certificate(b watchlist.Border) (tls.Certificate, error) {
 	key, err := pki.ParseKey(b.TLSKey)
+	if err == nil && len(b.Announcement) > 0 {
+		b.TLSCert, err = succession.EmbedProof(b, b.Certificate)
+	}
 	if err != nil {
 		return tls.Certificate{}, err
 	}

@@ -40,10 +40,6 @@ func (s *Server) serveReferrals(w http.ResponseWriter, req *http.Request) {
 	if !ok {
 		return
 	}
-	if g.post.RemovedAt > 0 {
-		s.refuse(w, g.to, errRemoved)
-		return
-	}
 	q.By = accountAtPost(g.post.Name, q.By)
 	wantsDetails := req.URL.Query().Get("details") == "true"
 	if wantsDetails {

@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"vigie/cluster/feed"
@@ -91,6 +92,8 @@ type Config struct {
 	// post what became of its referrals. Without them neither is served.
 	Attach    func(a *watchlist.Attachment) error
 	Referrals func(ctx context.Context, q watchlist.ReferralQuery) (list []watchlist.Referral, current bool, err error)
+	// Refused, if set, completes and writes the audit event for something that was not accepted from a recipient.
+	Refused func(ctx context.Context, to string, e watchlist.AuditEvent) error
 }
 
 // Server answers partners and edge posts. It is safe for concurrent use.
@@ -99,6 +102,8 @@ type Server struct {
 	codec *feed.Codec
 	web   *http.Server
 	began time.Time
+
+	attempts atomic.Uint64
 
 	mu    sync.Mutex
 	feeds map[string]*held // by recipient, see feed.ID.To
@@ -118,6 +123,8 @@ type held struct {
 	m     *mirror
 	// referralWaits bounds the requests of an edge post that wait for a decision.
 	referralWaits chan struct{}
+	// attempts paces the records of refused requests.
+	attempts rate.Sometimes
 	// photo is what has come of one that is handed in.
 	photo incoming
 	// rest drops the mirror when nobody has asked for mirrorLife.
@@ -195,27 +202,13 @@ func New(cfg Config) (*Server, error) {
 	}
 	s := &Server{cfg: cfg, codec: codec, began: time.Now(), feeds: map[string]*held{}, seen: map[string]Contact{}}
 	s.web = &http.Server{
-		Handler: s.handler(), ReadHeaderTimeout: 10 * time.Second, ReadTimeout: maxWait + 10*time.Second, IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 8 << 10,
+		Handler: s.guard(s.handler()), ConnContext: trackConnection,
+		ReadHeaderTimeout: 10 * time.Second, ReadTimeout: maxWait + 10*time.Second, IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 8 << 10,
 		ErrorLog:  slog.NewLogLogger(cfg.Logger.Handler(), slog.LevelDebug),
 		ConnState: countKnown,
 		TLSConfig: &tls.Config{
 			MinVersion: tls.VersionTLS13, ClientAuth: tls.RequireAnyClientCert, // checked by VerifyConnection
-			GetCertificate: func(h *tls.ClientHelloInfo) (*tls.Certificate, error) {
-				border := cfg.Registry.Border
-				if h.ServerName == feed.EdgeName {
-					border = cfg.Registry.EdgeBorder
-				}
-				b, err := border()
-				if err != nil {
-					return nil, err
-				}
-				c, err := Certificate(b)
-				return &c, err
-			},
-			VerifyConnection: func(st tls.ConnectionState) error {
-				_, err := s.guest(&st)
-				return err
-			},
+			GetCertificate: s.showCertificate, VerifyConnection: s.verifyConnection,
 		},
 	}
 	return s, nil
@@ -229,6 +222,8 @@ type guest struct {
 	to string
 	// post is nil for a partner.
 	post *watchlist.EdgePost
+	// lacksKeys tells that it has not yet shown that it took this cluster's new keys.
+	lacksKeys bool
 }
 
 // guest tells who is at the other end. It is asked anew for each request, so that who was
@@ -244,13 +239,13 @@ func (s *Server) guest(st *tls.ConnectionState) (guest, error) {
 	}
 	for _, p := range partners {
 		if p.Card.SPKI == spki {
-			return guest{to: string(p.Card.Country)}, nil
+			return guest{to: string(p.Card.Country), lacksKeys: p.LacksKeys}, nil
 		}
 	}
 	posts, err := s.cfg.Registry.EdgePosts()
 	for _, p := range posts {
 		if p.SPKI == spki {
-			return guest{to: feed.ID(p.Feed).To(), post: &p}, nil
+			return guest{to: feed.ID(p.Feed).To(), post: &p, lacksKeys: p.LacksKeys && p.RemovedAt == 0}, nil
 		}
 	}
 	return guest{}, cmp.Or(err, errStranger)
@@ -353,6 +348,7 @@ func (s *Server) held(to string) *held {
 	if h == nil {
 		h = &held{slots: make(chan struct{}, maxRequests), waits: make(chan struct{}, maxRequests), told: rate.NewLimiter(toldPace, maxTold)}
 		h.referralWaits = make(chan struct{}, maxReferralWaits)
+		h.attempts.Interval = attemptsEvery
 		h.rest = time.AfterFunc(mirrorLife, func() { s.drop(h) })
 		s.feeds[to] = h
 	}

@@ -50,6 +50,18 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.borderPut(&body)
 	case command.BorderCertify:
 		return s.borderCertify(&body)
+	case command.BorderReplace:
+		return s.replaceBorder(&body)
+	case command.BorderTaken:
+		return s.noteBorderTaken(&body)
+	case command.PartnerRekey:
+		return s.rekeyPartner(&body)
+	case command.RetiredKeyUse:
+		return s.noteRetiredKeyUse(&body)
+	case command.HomeRekey:
+		return s.rekeyHome(&body)
+	case command.EdgePostLate:
+		return s.countLateFindings(&body)
 	case command.BorderEpoch:
 		return s.borderEpoch(body)
 	case command.SharingPut:

@@ -19,7 +19,7 @@ func atHome(b command.Body) bool {
 	case command.EntryPut, command.EntryBatch, command.BatchUndo, command.ReportPut, command.ReportUndo, command.Erase, command.RulesPropose, command.RulesReview,
 		command.BorderPut, command.BorderCertify, command.BorderEpoch, command.SharingPut, command.PartnerPut, command.EdgePostPut,
 		command.Clear, command.Acknowledge, command.Disclose, command.AlertOverridePut, command.FollowUpAdd, command.Reencode,
-		command.TheftReport:
+		command.TheftReport, command.BorderReplace:
 		return true
 	case command.CaseOpen:
 		return b.Case.Export != nil // the administrators at home would not learn of it
@@ -116,6 +116,25 @@ func (s *step) edgePostDrop(name string) (command.Result, error) {
 	return command.Result{Code: command.OK, More: true}, s.tx.PutEdgePost(p)
 }
 
+// countLateFindings counts what a removed post sent. Another post may have its name by now.
+func (s *step) countLateFindings(c *command.EdgePostLate) (command.Result, error) {
+	posts, err := s.tx.EdgePosts()
+	i := slices.IndexFunc(posts, func(p watchlist.EdgePost) bool { return p.Feed == c.Feed })
+	if err != nil || i < 0 {
+		return refuseMissing(err)
+	}
+	p := posts[i]
+	p.LateFindings += c.Findings
+	named, err := s.tx.EdgePost(p.Name)
+	if err != nil {
+		return refuseMissing(err)
+	}
+	if named.Feed != p.Feed {
+		return command.Result{Code: command.OK}, s.tx.KeepFormerPost(p)
+	}
+	return command.Result{Code: command.OK}, s.tx.PutEdgePost(p)
+}
+
 // homePut makes this cluster an edge post, or notes what became of that.
 func (s *step) homePut(c *command.HomePut) (command.Result, error) {
 	h, own := c.Home, s.setup.origin.Country
@@ -146,6 +165,7 @@ func (s *step) homePut(c *command.HomePut) (command.Result, error) {
 		if err := s.ruledAtHome(h.Rules); err != nil {
 			return command.Result{}, err
 		}
+		old.Stolen = old.Stolen || h.Stolen
 		if h.Removed && !old.Removed {
 			old.Removed = true
 			if _, err := s.dropReceived(own); err != nil {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"vigie/cluster/feed"
+	"vigie/cluster/internal/succession"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -109,6 +110,13 @@ func (s *step) borderCertify(c *command.BorderCertify) (command.Result, error) {
 	if cert.Serial <= b.Serial {
 		return refused(command.Conflict)
 	}
+	announcement := b.Announcement
+	if b.Next != nil {
+		b.Signers, announcement = b.Next.Signers, b.Next.Announcement
+	}
+	if !succession.Vouches(cert.Keys, succession.Digest(announcement)) {
+		return invalid("/certificate", "not_allowed", "it certifies keys that were replaced: sign a new 'vigie country request FILE'")
+	}
 	var signers []watchlist.FeedSigner
 	for _, k := range b.Signers {
 		if slices.ContainsFunc(cert.Keys, func(x feed.FeedKey) bool { return x.Key == k.Verifier }) {
@@ -118,7 +126,12 @@ func (s *step) borderCertify(c *command.BorderCertify) (command.Result, error) {
 	if len(signers) == 0 {
 		return invalid("/certificate", "not_allowed", "it certifies none of the keys of this cluster")
 	}
-	b.Certificate, b.Serial, b.Signers = c.Certificate, cert.Serial, signers
+	if b.Next != nil {
+		if err := s.switchPartnerKeys(&b); err != nil {
+			return command.Result{}, err
+		}
+	}
+	b.Certificate, b.Serial, b.Signers = succession.Attach(c.Certificate, announcement), cert.Serial, signers
 	b.CountryKeys, b.Threshold = cert.Country.Keys, cert.Country.Threshold
 	return command.Result{Code: command.OK, Revision: b.Serial}, s.tx.PutBorder(b)
 }
@@ -216,7 +229,11 @@ func (s *step) partnerPut(c *command.PartnerPut) (command.Result, error) {
 		return refused(command.Exists)
 	case !c.Create && !found:
 		return refused(command.NotFound)
+	case slices.Contains(old.Keys.Retired, c.Card.SPKI):
+		return invalid("/card", "not_allowed", "the partner has replaced the keys on this card, which may be stolen: "+
+			"ask for its present card; if this is the one, remove the partner and pair anew")
 	case found:
+		s.carryKeyHistory(&p, &old)
 		p.AddedBy, p.AddedAt, p.QuotaMB = old.AddedBy, old.AddedAt, cmp.Or(c.QuotaMB, old.QuotaMB)
 	}
 	r, err := s.partnerKeys(c, old)

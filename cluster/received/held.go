@@ -47,6 +47,7 @@ func PinsOf(v *registry.View, origin watchlist.Country) (Pins, error) {
 		Photos: reader >= command.ServicesReader, // every member makes the same copies
 		Proofs: proofs, Bodies: BodyVersion(reader), Origin: origin, Own: own.Origin.Country, Recipient: border.Recipient, Quota: p.Quota(),
 		Country: feed.Country{Threshold: p.Card.Threshold, Keys: p.Card.CountryKeys}, setBack: setBack,
+		digest: p.Keys.Digest, formerRecipient: border.FormerRecipient,
 	}, nil
 }
 

@@ -50,6 +50,9 @@ func (t *Taking) key(b []byte) error {
 	}
 	generation := binary.BigEndian.Uint32(b)
 	key, err := feed.UnwrapKey(t.pins.Recipient, t.r.Feed, h.Epoch, generation, b[4:])
+	if err != nil && len(t.pins.formerRecipient) > 0 {
+		key, err = feed.UnwrapKey(t.pins.formerRecipient, t.r.Feed, h.Epoch, generation, b[4:])
+	}
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"vigie/cluster/feed"
+	"vigie/cluster/internal/succession"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -56,6 +57,9 @@ type Pins struct {
 	Bodies uint8
 	// setBack is feed.Limits.SetBack, once every member knows that rule.
 	setBack bool
+	// digest is that of the keys that the partner announced last, and formerRecipient the key that Recipient replaced.
+	digest          string
+	formerRecipient []byte
 }
 
 // NoRoom says of a record that it is set aside since the partner's quota is full.
@@ -191,6 +195,9 @@ func (t *Taking) part(p command.ReceivedPart) error {
 	switch feed.PartType(p.Type) {
 	case feed.PartCertificate:
 		t.r, err = t.r.AcceptCertificate(data)
+		if err == nil && !succession.Vouches(t.r.Keys, t.pins.digest) {
+			err = refuse(feed.OldCertificate, "it certifies keys that the partner has replaced")
+		}
 	case feed.PartCheckpoint:
 		err = t.checkpoint(data, proof)
 	case feed.PartKey:

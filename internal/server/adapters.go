@@ -261,6 +261,11 @@ func (a edgeAdapter) Invite(name string, addresses []string) (put command.EdgePo
 	if !watchlist.ValidAddresses(addresses) {
 		return put, "", fieldError("/addresses", "malformed", "at most 8 addresses of the form HOST:PORT")
 	}
+	if _, err := a.reg.Home(); err != nil { // At a post, the command is refused with a better reason.
+		if err := a.checkListener(addresses); err != nil {
+			return put, "", err
+		}
+	}
 	now, _ := a.server.Clock()
 	b, err := a.reg.EdgeBorder()
 	if errors.Is(err, watchlist.ErrNotFound) {

@@ -146,7 +146,7 @@ func (a partnerAdapter) signatureDue(now time.Time) float64 {
 		return 0
 	}
 	b, err := a.reg.Border()
-	if err != nil || b.Serial == 0 || certifiedUntil(b) < now.Add(renewBefore).UnixMilli() {
+	if err != nil || b.Serial == 0 || b.Next != nil || certifiedUntil(b) < now.Add(renewBefore).UnixMilli() {
 		return 1
 	}
 	return 0
@@ -197,6 +197,8 @@ func (a partnerAdapter) registerMetrics(reg prometheus.Registerer, now func() ti
 			a.signatureDue(now()))
 		m.gauge("vigie_partner_another_history",
 			"Partner countries that asked this node and hold a history that this cluster never signed.", a.countForked())
+		m.counter("vigie_partner_retired_key_requests_total",
+			"Requests that this node refused from stolen posts, or under keys that a partner has replaced.", float64(a.server.Attempts()))
 		m.gauge("vigie_feed_mirror_bytes",
 			"Memory that this node holds for the feeds to partners and edge posts that it serves, about.", float64(a.server.Memory()))
 		const late = "Reports on encounters that the entry's owner has not acknowledged within 12 hours."

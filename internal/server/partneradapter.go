@@ -69,12 +69,16 @@ func (a partnerAdapter) Country() (api.CountryStatus, error) {
 	next := feed.Certificate{
 		Origin: own.Country, Serial: max(b.Serial+1, b.Epoch), Country: feed.Country{Threshold: b.Threshold, Keys: b.CountryKeys},
 	}
-	for _, s := range b.Signers {
+	signers := b.Signers
+	if b.Next != nil {
+		signers, b.Next = b.Next.Signers, &watchlist.Border{} // The API learns that keys wait, but not their secrets.
+	}
+	for _, s := range signers {
 		next.Keys = append(next.Keys,
 			feed.FeedKey{Key: s.Verifier, From: b.Epoch, To: b.Epoch, Until: a.now().Add(certificateLife).UnixMilli()})
 	}
 	out.Request = next.Text()
-	b.TLSKey, b.Recipient, b.Signers = nil, nil, slices.Clone(b.Signers)
+	b.TLSKey, b.Recipient, b.FormerRecipient, b.Signers = nil, nil, nil, slices.Clone(b.Signers)
 	for i := range b.Signers {
 		b.Signers[i].Secret = ""
 	}
@@ -209,7 +213,7 @@ func (a partnerAdapter) SetUp(said watchlist.Border, newKey bool) (command.Borde
 	if err != nil {
 		return command.BorderPut{}, err
 	}
-	_, err = a.reg.Border()
+	old, err := a.reg.Border()
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return command.BorderPut{}, err
 	}
@@ -218,7 +222,7 @@ func (a partnerAdapter) SetUp(said watchlist.Border, newKey bool) (command.Borde
 		b, err = feedserve.NewBorder(own.Country, a.now())
 	} else if err = nil; newKey {
 		var s watchlist.FeedSigner
-		s, err = feedserve.NewSigner(own.Country)
+		s, err = feedserve.NewSignerFor(own.Country, old)
 		b.Signers = []watchlist.FeedSigner{s}
 	}
 	b.Name, b.Addresses, b.CountryKeys, b.Threshold = said.Name, said.Addresses, said.CountryKeys, said.Threshold

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// probeTimeout bounds the wait for a partner whose list is missing or late.
+	// probeTimeout bounds the wait for a partner's answer.
 	probeTimeout = 5 * time.Second
 	// fetchOverdue is how long a step may stay unconfirmed. A partner with a link confirms every ten minutes.
 	fetchOverdue = time.Hour
@@ -30,6 +30,16 @@ var obstacleWords = map[string]struct{ cause, remedy string }{
 	"not_certified": {
 		"this country has no valid certificate",
 		"have the offline key sign one: 'vigie country request FILE', 'sign', 'install'",
+	},
+	"keys_unsigned":  {"PARTNER accepts this country's old keys until the offline key signs the new ones", signKeysRemedy},
+	"keys_not_taken": {"PARTNER has not shown that it took this country's new keys, and may still accept the old ones", partnerKeysRemedy},
+	"keys_old_used": {
+		"somebody used an old key that PARTNER has replaced, and was refused",
+		"tell PARTNER the time and the address: it may be a stolen machine",
+	},
+	"keys_retired": {
+		"PARTNER refuses this cluster's keys because they were replaced, as happens after a restore of an earlier backup",
+		"'vigie country replace-keys --reason TEXT', then have the offline key sign",
 	},
 	"another_history": {
 		"PARTNER holds a history that this country never signed",
@@ -93,7 +103,7 @@ var obstacleWords = map[string]struct{ cause, remedy string }{
 		"'vigie partner import FILE'; or get a card with an address and 'vigie partner add CARD --fingerprint F --replace'",
 	},
 	"unreachable": {
-		"no address of PARTNER answers this node",
+		"the link is down: no address of PARTNER answers this node",
 		"check the link and the firewalls, and ask whether listen.partners is set there",
 	},
 	"wrong_key": {
@@ -175,7 +185,9 @@ func (a partnerAdapter) Obstacles(ctx context.Context, p api.PartnerStatus, held
 			return nil, err
 		}
 	}
+	checkOwnKeys(o, own, &p.Partner)
 	o.receiving = true
+	checkRetiredKeys(o, &p.Keys)
 	err = checkReceiving(ctx, o, own, &p.Partner, &held)
 	return o.found, err
 }
@@ -309,18 +321,24 @@ func checkReceiving(ctx context.Context, o *obstacles, own watchlist.Border, p *
 		o.add("clock_dropped", fmt.Sprintf("missing: %d", held.Unusable))
 		empty = false // The cause is named.
 	}
+	reach := feedpull.Reached
+	if p.Follow {
+		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+		defer cancel()
+		var err error
+		if reach, err = feedpull.Probe(ctx, p.Card, own, o.now); err != nil {
+			return err
+		}
+	}
 	switch {
 	case held.Quarantine != "":
 		o.add("quarantine", held.Quarantine)
+		if reach == feedpull.Unreachable {
+			o.add("unreachable", p.Card.Addresses...)
+		}
 	case !p.Follow && held.VerifiedAt == 0:
 		o.add("no_file")
-	case p.Follow && (held.VerifiedAt == 0 || held.Late):
-		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
-		defer cancel()
-		reach, err := feedpull.Probe(ctx, p.Card, own, o.now)
-		if err != nil {
-			return err
-		}
+	case p.Follow && (held.VerifiedAt == 0 || held.Late || reach != feedpull.Reached && reach != feedpull.NotCertified):
 		switch {
 		case reach != feedpull.Reached || held.VerifiedAt == 0:
 			o.add(reachCodes[reach], p.Card.Addresses...)
@@ -345,5 +363,5 @@ func checkReceiving(ctx context.Context, o *obstacles, own watchlist.Border, p *
 
 var reachCodes = map[feedpull.Reach]string{
 	feedpull.Unreachable: "unreachable", feedpull.WrongKey: "wrong_key", feedpull.NotPaired: "not_paired",
-	feedpull.NotCertified: "partner_not_certified", feedpull.Reached: "waiting",
+	feedpull.NotCertified: "partner_not_certified", feedpull.Reached: "waiting", feedpull.RetiredKey: "keys_retired",
 }

@@ -33,6 +33,7 @@ func (s *server) openFeeds(context.Context) (err error) {
 		Referrals:   s.node.Referrals,
 		Disclosed:   audit.recordFetch,
 		TakenBack:   audit.recordBackfill,
+		Refused:     audit.recordRefusal,
 		UpgradeWait: 10 * time.Minute,
 		Logger:      s.log,
 	})
@@ -70,6 +71,13 @@ func (s *server) openPartners(ctx context.Context) error {
 
 // feedAuditor writes the audit events of the feed server.
 type feedAuditor struct{ node *cluster.Node }
+
+// recordRefusal records what was not accepted from a partner or a post.
+func (a feedAuditor) recordRefusal(ctx context.Context, to string, e watchlist.AuditEvent) error {
+	e.Kind, e.Operation, e.Principal, e.Role = watchlist.AuditCluster, "refuseSender", "partner:"+to, watchlist.RolePartner
+	_, err := a.node.Audit().Append(ctx, e)
+	return err
+}
 
 // recordFetch records that a partner fetches a part of its feed.
 func (a feedAuditor) recordFetch(ctx context.Context, to watchlist.Country, part string) error {

@@ -93,6 +93,13 @@ const (
 
 	KindTheftReport  Kind = 130
 	KindTheftAdvance Kind = 131
+
+	KindBorderReplace Kind = 140
+	KindBorderTaken   Kind = 141
+	KindPartnerRekey  Kind = 142
+	KindRetiredKeyUse Kind = 143
+	KindHomeRekey     Kind = 144
+	KindEdgePostLate  Kind = 145
 )
 
 // Op says what an EntryPut does, for the audit and for the precondition.

@@ -84,6 +84,14 @@ func samples() map[string]command.Envelope {
 	bodies["feed_bodies"] = command.FeedBodies{Feed: "SEN/partner/MLI/0123456789abcdef", Version: 2}
 	bodies["entry_put_terms"] = command.EntryPut{Op: command.OpPatch, Entry: sampleEntry(), IfRevision: 3, Reason: "levé"}.KeepTermsOnly()
 	bodies["entry_put_details"] = command.EntryPut{Op: command.OpCreate, Entry: detailedEntry()}
+	bodies["border_replace"] = command.BorderReplace{IfPartners: []byte{1}, IfPosts: []byte{2}}
+	bodies["border_taken"] = command.BorderTaken{Partner: "MLI", TLSCert: []byte{1}}
+	bodies["partner_rekey"] = command.PartnerRekey{
+		Certificate: []byte{1}, Keys: command.FeedKeys{Content: []byte{2}, Wrapped: []byte{3}, Salts: []byte{4}},
+	}
+	bodies["retired_key_use"] = command.RetiredKeyUse{Partner: "MLI", Address: "192.0.2.1"}
+	bodies["home_rekey"] = command.HomeRekey{IfSPKI: "a", SPKI: "b", Key: "c"}
+	bodies["edge_post_late"] = command.EdgePostLate{Feed: "SEN/post/kidira/0123456789abcdef", Findings: 2}
 	bodies["follow_up_add"] = command.FollowUpAdd{
 		Adjudication: "SEN-0192f0c1-6666-8abc-8def-0123456789ab", Measure: watchlist.MeasureHandedOver,
 	}

@@ -79,6 +79,12 @@ var kinds = map[Kind]kindInfo{
 	KindAuthorityPut:        {decodeAs[AuthorityPut], AuthorityReader},
 	KindAuthorityDrop:       {decodeAs[AuthorityDrop], AuthorityReader},
 	KindWebhookPut:          {decodeAs[WebhookPut], 4},
+	KindBorderReplace:       {decodeAs[BorderReplace], TheftsReader},
+	KindBorderTaken:         {decodeAs[BorderTaken], TheftsReader},
+	KindPartnerRekey:        {decodeAs[PartnerRekey], TheftsReader},
+	KindRetiredKeyUse:       {decodeAs[RetiredKeyUse], TheftsReader},
+	KindHomeRekey:           {decodeAs[HomeRekey], TheftsReader},
+	KindEdgePostLate:        {decodeAs[EdgePostLate], TheftsReader},
 	KindWebhookDrop:         {decodeAs[WebhookDrop], 4},
 	KindWebhooksTaken:       {decodeAs[WebhooksTaken], 4},
 	KindWebhookClear:        {decodeAs[WebhookClear], WebhooksReader},
@@ -156,6 +162,12 @@ func (KeySwitch) Kind() Kind           { return KindKeySwitch }
 func (MemberKeys) Kind() Kind          { return KindMemberKeys }
 func (AuthorityPut) Kind() Kind        { return KindAuthorityPut }
 func (AuthorityDrop) Kind() Kind       { return KindAuthorityDrop }
+func (BorderReplace) Kind() Kind       { return KindBorderReplace }
+func (BorderTaken) Kind() Kind         { return KindBorderTaken }
+func (PartnerRekey) Kind() Kind        { return KindPartnerRekey }
+func (RetiredKeyUse) Kind() Kind       { return KindRetiredKeyUse }
+func (HomeRekey) Kind() Kind           { return KindHomeRekey }
+func (EdgePostLate) Kind() Kind        { return KindEdgePostLate }
 func (WebhookPut) Kind() Kind          { return KindWebhookPut }
 func (WebhookDrop) Kind() Kind         { return KindWebhookDrop }
 func (WebhooksTaken) Kind() Kind       { return KindWebhooksTaken }

@@ -23,7 +23,8 @@ func fieldsReader(b Body) uint16 {
 	case ReaderPut:
 		return v.Version
 	case HomePut:
-		return max(since(len(v.Home.Between) > 0, ServicesReader), since(v.Home.FaceSearch != (watchlist.FaceSearch{}), OrdersReader))
+		return max(since(len(v.Home.Between) > 0, ServicesReader), since(v.Home.FaceSearch != (watchlist.FaceSearch{}), OrdersReader),
+			since(v.Home.Stolen, TheftsReader))
 	case KeySwitch:
 		return since(len(v.Replaces) > 0, AuthorityReader)
 	case UserPut:

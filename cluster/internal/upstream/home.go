@@ -2,6 +2,7 @@ package upstream
 
 import (
 	"context"
+	"errors"
 	"os"
 	"slices"
 	"strconv"
@@ -37,7 +38,8 @@ func (s *Service) TellHome(ctx context.Context, a command.Adjudicate) (command.R
 	if !h.Removed && !s.puller.Linked() { // a removed post no longer pulls, so it is never linked
 		return command.Result{}, watchlist.ErrNoLeader // do not spend traffic on a link that is down
 	}
-	return feedpull.Tell(ctx, h, a, feedpull.Options{Logger: s.Log})
+	r, err := feedpull.Tell(ctx, h, a, feedpull.Options{Logger: s.Log})
+	return r, errors.Join(err, s.puller.NoteRemoval(ctx, err))
 }
 
 // SendAttachment hands the attachment of a referral to this edge post's home. The error is watchlist.ErrNoLeader while

@@ -47,6 +47,8 @@ func writeObstacles(w io.Writer, partners ...client.Partner) {
 			cli.Row(w, "")
 			if strings.HasPrefix(o.Code, "clock_") {
 				cli.Rowf(w, "Check the clocks: %s", o.Detail)
+			} else if strings.HasPrefix(o.Code, "keys_") {
+				cli.Rowf(w, "Check the keys: %s", o.Detail)
 			} else {
 				cli.Rowf(w, "Nothing flows %s: %s", cli.Direction(p.Country, o), o.Detail)
 			}
