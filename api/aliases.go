@@ -21,6 +21,7 @@ type (
 	AlertCounter       = backend.AlertCounter
 	AlertForecaster    = backend.AlertForecaster
 	AlertGroup         = backend.AlertGroup
+	Thefts             = backend.Thefts
 	Calendar           = backend.Calendar
 	Expiry             = backend.Expiry
 	AlertTally         = backend.AlertTally

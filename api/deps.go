@@ -69,6 +69,8 @@ type Deps struct {
 	Activity ActivityCounter
 	// Calendar may be nil; then the status announces no ends, and no request ends a doubt about the clock.
 	Calendar Calendar
+	// Thefts may be nil; then no machine can be reported as stolen.
+	Thefts Thefts
 }
 
 // check names every required dependency that is nil.
@@ -82,4 +84,7 @@ func (d *Deps) check() error {
 	return errors.Join(errs...)
 }
 
-var optionalDeps = []string{"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers", "Activity", "Calendar"}
+var optionalDeps = []string{
+	"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers", "Activity",
+	"Calendar", "Thefts",
+}

@@ -56,7 +56,10 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	photos := &request.Photos{Validator: validator, Enroller: d.Enroller, MaxPhotoBytes: opt.MaxPhotoBytes}
 	slots := &request.Slots{Metrics: metrics, Free: semaphore.NewWeighted(int64(opt.MaxMatches)), Timeout: opt.MatchPatience}
 	filter := &access.Filter{Env: env, Services: d.Services, Cluster: d.Cluster, Entries: d.Entries, Provisional: d.Provisional}
-	records := &access.Records{Env: env, Access: filter, Adjudications: d.Adjudications, Reports: d.Reports, Accounts: d.Accounts}
+	records := &access.Records{
+		Env: env, Access: filter, Adjudications: d.Adjudications, Reports: d.Reports, Accounts: d.Accounts,
+		Thefts: d.Thefts,
+	}
 	receipts := &access.Receipts{Env: env, Keys: opt.ReceiptKeys}
 	budget := &access.Budget{Receipts: receipts, Adjudications: d.Adjudications, Spent: opt.Spent, FacesSpent: opt.FacesSpent}
 	authenticator := &auth.Authenticator{
@@ -69,6 +72,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Access: filter, Budget: budget, Audit: audit, Authenticator: authenticator, Accounts: d.Accounts,
 		AccountList: d.AccountList, Passkeys: d.Passkeys, Cluster: d.Cluster, SignIn: opt.SignIn, SessionLife: opt.SessionLife,
 		Purpose: opt.Purpose, Reason: opt.Reason, ReceiptKeys: opt.ReceiptKeys, Passwords: opt.Passwords, PasswordSlots: opt.PasswordSlots,
+		Thefts: d.Thefts,
 	}); err != nil {
 		return nil, nil, err
 	}
@@ -111,7 +115,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	h.nodesHandler = &nodes.Handler{
 		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
 		StoredPhotos: d.StoredPhotos, AlertCounts: d.AlertCounts, Cases: d.Cases, Entries: d.Entries, AccountList: d.AccountList,
-		Statistics: d.Statistics, SessionLife: opt.SessionLife, Calendar: d.Calendar,
+		Statistics: d.Statistics, SessionLife: opt.SessionLife, Calendar: d.Calendar, Thefts: d.Thefts, EdgePosts: d.EdgePosts,
 	}
 
 	handover := &accounts.Handover{Env: env, Authenticator: authenticator, Accounts: d.Accounts}

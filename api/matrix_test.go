@@ -45,7 +45,7 @@ var matrix = map[string][]watchlist.Role{
 	"countAlerts":       {watchlist.RoleSupervisor, admin},
 	"getCluster":        {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor, watchlist.RoleNode},
 	"importPartnerFile": {admin},
-	"getClock":          {admin}, "confirmClock": {admin},
+	"getClock":          {admin}, "confirmClock": {admin}, "reportTheft": {admin},
 	"createJoinToken": {admin}, "removeMember": {admin}, "promoteMember": {admin}, "transferLeadership": {admin},
 	"switchFaceSearch": {admin},
 	"listAudit":        {admin, watchlist.RoleAuditor}, "verifyAudit": {admin, watchlist.RoleAuditor},

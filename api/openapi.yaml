@@ -3089,6 +3089,46 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/cluster/thefts:
+    post:
+      operationId: reportTheft
+      tags: [cluster]
+      summary: Report a node or an edge post as stolen
+      description: |
+        Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
+        revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
+        these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+        tasks until they are done.
+      x-permission: cluster.manage
+      x-audit: cluster
+      x-max-body: 4096
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/TheftReport'}
+            example: {machine: rosso-1, since: '2026-11-22T18:00:00Z', removed: true}
+      responses:
+        '200':
+          description: What is done, and what people must do.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Theft'}
+              example: {incident: I-2026-0001, machine: rosso-1, done: [removal], tasks: []}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/clock/confirm:
     post:
       operationId: confirmClock
@@ -7204,6 +7244,7 @@ components:
         revision: {type: integer, format: int64, description: 'The entry''s, as the lead showed it.'}
         action: {$ref: '#/components/schemas/Action'}
         status: {$ref: '#/components/schemas/Verdict'}
+        stolen_machine: {type: string, description: 'The thief of this machine may have made the record, or a verdict in it.'}
         awaits: {type: boolean, description: 'Somebody has confirmed; another person must.'}
         discreet: {type: boolean, description: 'The first line was not shown the candidate.'}
         query_id: {type: string, description: 'Of the search; its audit event is on `node`.'}
@@ -7502,6 +7543,35 @@ components:
         entries: {type: integer}
         photos: {type: boolean}
         encrypted: {type: boolean}
+    TheftReport:
+      type: object
+      additionalProperties: false
+      required: [machine]
+      properties:
+        machine: {type: string, minLength: 1, maxLength: 128, description: 'The name of a node or post, the id of a node, or that of an earlier report''s incident.'}
+        since: {type: string, format: date-time, description: 'When it was last in the right hands. What it sent later is marked.'}
+        removed: {type: boolean, description: 'It is a node that is no member any more, as after a recovery or restore.'}
+    Theft:
+      type: object
+      additionalProperties: false
+      required: [incident, machine, done, tasks]
+      properties:
+        incident: {type: string}
+        machine: {type: string}
+        since: {type: string, format: date-time}
+        done: {type: array, description: 'Of `removal`, `credentials`, `country_keys`, `cluster_key` and `authority`.', items: {type: string}}
+        revoked_keys: {type: array, items: {type: string}}
+        disabled_accounts: {type: array, description: 'Logins of administrators who were made since then.', items: {type: string}}
+        tasks: {type: array, items: {$ref: '#/components/schemas/TheftTask'}}
+    TheftTask:
+      description: Something that a person must still do.
+      type: object
+      additionalProperties: false
+      required: [code, detail]
+      properties:
+        code: {type: string}
+        subject: {type: string, description: 'Whom or what it concerns.'}
+        detail: {type: string}
     RunningCase:
       description: An incident whose clock runs.
       type: object
@@ -9664,6 +9734,7 @@ components:
           description: The exports of the last 30 days, newest first; for administrators and auditors.
           type: array
           items: {$ref: '#/components/schemas/ExportNotice'}
+        thefts: {type: array, description: 'For administrators: the stolen machines with open tasks.', items: {$ref: '#/components/schemas/Theft'}}
         incidents: {type: array, description: 'Those whose clock runs: tell the data protection authority by then.', items: {$ref: '#/components/schemas/RunningCase'}}
         reader: {type: integer, description: 'The version of replicated commands that every node was able to read, and that may be written: what a new release brings waits until all nodes run it. Older releases refuse the data from then on.'}
         expiries: {type: array, description: 'The earliest first.', items: {$ref: '#/components/schemas/Expiry'}}

@@ -2484,6 +2484,9 @@ type Adjudication struct {
 	// Status What became of a candidate; a confirmed one is a hit.
 	Status Verdict       `json:"status"`
 	Steps  []VerdictStep `json:"steps"`
+
+	// StolenMachine The thief of this machine may have made the record, or a verdict in it.
+	StolenMachine string `json:"stolen_machine,omitempty,omitzero"`
 }
 
 // AdjudicationAttention Why the second line must look although no referral waits. `release`: the entry ended while
@@ -3291,8 +3294,11 @@ type ClusterStatus struct {
 	Term  int64  `json:"term"`
 
 	// Text The text index of this node.
-	Text    TextIndex `json:"text"`
-	Version string    `json:"version"`
+	Text TextIndex `json:"text"`
+
+	// Thefts For administrators: the stolen machines with open tasks.
+	Thefts  []Theft `json:"thefts,omitempty,omitzero"`
+	Version string  `json:"version"`
 
 	// WebhooksDisabled Webhooks that get nothing, because their receiver said that it is gone.
 	WebhooksDisabled int `json:"webhooks_disabled,omitempty,omitzero"`
@@ -7477,6 +7483,41 @@ type TextIndex struct {
 // TextIndexState `building`: it still reads entries, after a start or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
 type TextIndexState string
 
+// Theft defines model for Theft.
+type Theft struct {
+	// DisabledAccounts Logins of administrators who were made since then.
+	DisabledAccounts []string `json:"disabled_accounts,omitempty,omitzero"`
+
+	// Done Of `removal`, `credentials`, `country_keys`, `cluster_key` and `authority`.
+	Done        []string    `json:"done"`
+	Incident    string      `json:"incident"`
+	Machine     string      `json:"machine"`
+	RevokedKeys []string    `json:"revoked_keys,omitempty,omitzero"`
+	Since       time.Time   `json:"since,omitempty,omitzero"`
+	Tasks       []TheftTask `json:"tasks"`
+}
+
+// TheftReport defines model for TheftReport.
+type TheftReport struct {
+	// Machine The name of a node or post, the id of a node, or that of an earlier report's incident.
+	Machine string `json:"machine"`
+
+	// Removed It is a node that is no member any more, as after a recovery or restore.
+	Removed bool `json:"removed,omitempty,omitzero"`
+
+	// Since When it was last in the right hands. What it sent later is marked.
+	Since time.Time `json:"since,omitempty,omitzero"`
+}
+
+// TheftTask Something that a person must still do.
+type TheftTask struct {
+	Code   string `json:"code"`
+	Detail string `json:"detail"`
+
+	// Subject Whom or what it concerns.
+	Subject string `json:"subject,omitempty,omitzero"`
+}
+
 // Thumbnail defines model for Thumbnail.
 type Thumbnail struct {
 	EntryId EntryId `json:"entry_id"`
@@ -8869,6 +8910,9 @@ type MoveHomeJSONRequestBody = HomeInput
 // RotateDataKeyJSONRequestBody defines body for RotateDataKey for application/json ContentType.
 type RotateDataKeyJSONRequestBody = KeyRotation
 
+// ReportTheftJSONRequestBody defines body for ReportTheft for application/json ContentType.
+type ReportTheftJSONRequestBody = TheftReport
+
 // CreateJoinTokenJSONRequestBody defines body for CreateJoinToken for application/json ContentType.
 type CreateJoinTokenJSONRequestBody = TokenCreate
 
@@ -9801,6 +9845,30 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/cluster/members/{member}/promote (the `PromoteMember` operationId).
 	PromoteMember(ctx context.Context, member MemberId, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ReportTheftWithBody Report a node or an edge post as stolen
+	//
+	// Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
+	// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
+	// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+	// tasks until they are done.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/cluster/thefts (the `ReportTheft` operationId).
+	ReportTheftWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ReportTheft Report a node or an edge post as stolen
+	//
+	// Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
+	// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
+	// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+	// tasks until they are done.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/cluster/thefts (the `ReportTheft` operationId).
+	ReportTheft(ctx context.Context, body ReportTheftJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// CreateJoinTokenWithBody Make a join token
 	//
@@ -13088,6 +13156,50 @@ func (c *Raw) RemoveMember(ctx context.Context, member MemberId, reqEditors ...R
 // Corresponds with POST /v1/cluster/members/{member}/promote (the `PromoteMember` operationId).
 func (c *Raw) PromoteMember(ctx context.Context, member MemberId, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewPromoteMemberRequest(c.Server, member)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ReportTheftWithBody Report a node or an edge post as stolen
+//
+// Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
+// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
+// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+// tasks until they are done.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/cluster/thefts (the `ReportTheft` operationId).
+func (c *Raw) ReportTheftWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewReportTheftRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ReportTheft Report a node or an edge post as stolen
+//
+// Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
+// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
+// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+// tasks until they are done.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/cluster/thefts (the `ReportTheft` operationId).
+func (c *Raw) ReportTheft(ctx context.Context, body ReportTheftJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewReportTheftRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -18679,6 +18791,46 @@ func NewPromoteMemberRequest(server string, member MemberId) (*http.Request, err
 	if err != nil {
 		return nil, err
 	}
+
+	return req, nil
+}
+
+// NewReportTheftRequest calls the generic ReportTheft builder with application/json body
+func NewReportTheftRequest(server string, body ReportTheftJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewReportTheftRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewReportTheftRequestWithBody constructs an http.Request for the ReportTheft method, with any body, and a specified content type
+func NewReportTheftRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/cluster/thefts")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
 
 	return req, nil
 }
@@ -25848,6 +26000,30 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/cluster/members/{member}/promote (the `PromoteMember` operationId).
 	PromoteMemberWithResponse(ctx context.Context, member MemberId, reqEditors ...RequestEditorFn) (*PromoteMemberResponse, error)
 
+	// ReportTheftWithBodyWithResponse Report a node or an edge post as stolen
+	//
+	// Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
+	// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
+	// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+	// tasks until they are done.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/cluster/thefts (the `ReportTheft` operationId).
+	ReportTheftWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ReportTheftResponse, error)
+
+	// ReportTheftWithResponse Report a node or an edge post as stolen
+	//
+	// Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
+	// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
+	// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+	// tasks until they are done.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/cluster/thefts (the `ReportTheft` operationId).
+	ReportTheftWithResponse(ctx context.Context, body ReportTheftJSONRequestBody, reqEditors ...RequestEditorFn) (*ReportTheftResponse, error)
+
 	// CreateJoinTokenWithBodyWithResponse Make a join token
 	//
 	// Admits one new node. The token is shown once, works once, and ends after `ttl_seconds`.
@@ -29444,6 +29620,47 @@ func (r PromoteMemberResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r PromoteMemberResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ReportTheftResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Theft
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ReportTheftResponse) GetJSON200() *Theft {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ReportTheftResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ReportTheftResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ReportTheftResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ReportTheftResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -35300,6 +35517,42 @@ func (c *ClientWithResponses) PromoteMemberWithResponse(ctx context.Context, mem
 	return ParsePromoteMemberResponse(rsp)
 }
 
+// ReportTheftWithBodyWithResponse Report a node or an edge post as stolen
+//
+// Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
+// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
+// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+// tasks until they are done.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/cluster/thefts (the `ReportTheft` operationId).
+func (c *ClientWithResponses) ReportTheftWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ReportTheftResponse, error) {
+	rsp, err := c.ReportTheftWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseReportTheftResponse(rsp)
+}
+
+// ReportTheftWithResponse Report a node or an edge post as stolen
+//
+// Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
+// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
+// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+// tasks until they are done.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/cluster/thefts (the `ReportTheft` operationId).
+func (c *ClientWithResponses) ReportTheftWithResponse(ctx context.Context, body ReportTheftJSONRequestBody, reqEditors ...RequestEditorFn) (*ReportTheftResponse, error) {
+	rsp, err := c.ReportTheft(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseReportTheftResponse(rsp)
+}
+
 // CreateJoinTokenWithBodyWithResponse Make a join token
 //
 // Admits one new node. The token is shown once, works once, and ends after `ttl_seconds`.
@@ -39481,6 +39734,32 @@ func ParsePromoteMemberResponse(rsp *http.Response) (*PromoteMemberResponse, err
 	response := &PromoteMemberResponse{
 		Body:         bodyBytes,
 		HTTPResponse: rsp,
+	}
+
+	return response, nil
+}
+
+// ParseReportTheftResponse parses an HTTP response from a ReportTheftWithResponse call
+func ParseReportTheftResponse(rsp *http.Response) (*ReportTheftResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ReportTheftResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Theft
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
 	}
 
 	return response, nil

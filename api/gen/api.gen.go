@@ -2485,6 +2485,9 @@ type Adjudication struct {
 	// Status What became of a candidate; a confirmed one is a hit.
 	Status Verdict       `json:"status"`
 	Steps  []VerdictStep `json:"steps"`
+
+	// StolenMachine The thief of this machine may have made the record, or a verdict in it.
+	StolenMachine string `json:"stolen_machine,omitempty,omitzero"`
 }
 
 // AdjudicationAttention Why the second line must look although no referral waits. `release`: the entry ended while
@@ -3292,8 +3295,11 @@ type ClusterStatus struct {
 	Term  int64  `json:"term"`
 
 	// Text The text index of this node.
-	Text    TextIndex `json:"text"`
-	Version string    `json:"version"`
+	Text TextIndex `json:"text"`
+
+	// Thefts For administrators: the stolen machines with open tasks.
+	Thefts  []Theft `json:"thefts,omitempty,omitzero"`
+	Version string  `json:"version"`
 
 	// WebhooksDisabled Webhooks that get nothing, because their receiver said that it is gone.
 	WebhooksDisabled int `json:"webhooks_disabled,omitempty,omitzero"`
@@ -7478,6 +7484,41 @@ type TextIndex struct {
 // TextIndexState `building`: it still reads entries, after a start or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
 type TextIndexState string
 
+// Theft defines model for Theft.
+type Theft struct {
+	// DisabledAccounts Logins of administrators who were made since then.
+	DisabledAccounts []string `json:"disabled_accounts,omitempty,omitzero"`
+
+	// Done Of `removal`, `credentials`, `country_keys`, `cluster_key` and `authority`.
+	Done        []string    `json:"done"`
+	Incident    string      `json:"incident"`
+	Machine     string      `json:"machine"`
+	RevokedKeys []string    `json:"revoked_keys,omitempty,omitzero"`
+	Since       time.Time   `json:"since,omitempty,omitzero"`
+	Tasks       []TheftTask `json:"tasks"`
+}
+
+// TheftReport defines model for TheftReport.
+type TheftReport struct {
+	// Machine The name of a node or post, the id of a node, or that of an earlier report's incident.
+	Machine string `json:"machine"`
+
+	// Removed It is a node that is no member any more, as after a recovery or restore.
+	Removed bool `json:"removed,omitempty,omitzero"`
+
+	// Since When it was last in the right hands. What it sent later is marked.
+	Since time.Time `json:"since,omitempty,omitzero"`
+}
+
+// TheftTask Something that a person must still do.
+type TheftTask struct {
+	Code   string `json:"code"`
+	Detail string `json:"detail"`
+
+	// Subject Whom or what it concerns.
+	Subject string `json:"subject,omitempty,omitzero"`
+}
+
 // Thumbnail defines model for Thumbnail.
 type Thumbnail struct {
 	EntryId EntryId `json:"entry_id"`
@@ -8870,6 +8911,9 @@ type MoveHomeJSONRequestBody = HomeInput
 // RotateDataKeyJSONRequestBody defines body for RotateDataKey for application/json ContentType.
 type RotateDataKeyJSONRequestBody = KeyRotation
 
+// ReportTheftJSONRequestBody defines body for ReportTheft for application/json ContentType.
+type ReportTheftJSONRequestBody = TheftReport
+
 // CreateJoinTokenJSONRequestBody defines body for CreateJoinToken for application/json ContentType.
 type CreateJoinTokenJSONRequestBody = TokenCreate
 
@@ -9178,6 +9222,9 @@ type ServerInterface interface {
 	// PromoteMember Make a nonvoter a voter
 	// (POST /v1/cluster/members/{member}/promote)
 	PromoteMember(ctx echo.Context, member MemberId) error
+	// ReportTheft Report a node or an edge post as stolen
+	// (POST /v1/cluster/thefts)
+	ReportTheft(ctx echo.Context) error
 	// CreateJoinToken Make a join token
 	// (POST /v1/cluster/tokens)
 	CreateJoinToken(ctx echo.Context) error
@@ -10224,6 +10271,15 @@ func (w *ServerInterfaceWrapper) PromoteMember(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.PromoteMember(ctx, member)
+	return err
+}
+
+// ReportTheft converts echo context to params.
+func (w *ServerInterfaceWrapper) ReportTheft(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ReportTheft(ctx)
 	return err
 }
 
@@ -13397,6 +13453,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/cluster/keys", wrapper.RotateDataKey, options.OperationMiddlewares["rotateDataKey"]...)
 	router.DELETE(options.BaseURL+"/v1/cluster/members/:member", wrapper.RemoveMember, options.OperationMiddlewares["removeMember"]...)
 	router.POST(options.BaseURL+"/v1/cluster/members/:member/promote", wrapper.PromoteMember, options.OperationMiddlewares["promoteMember"]...)
+	router.POST(options.BaseURL+"/v1/cluster/thefts", wrapper.ReportTheft, options.OperationMiddlewares["reportTheft"]...)
 	router.POST(options.BaseURL+"/v1/cluster/tokens", wrapper.CreateJoinToken, options.OperationMiddlewares["createJoinToken"]...)
 	router.POST(options.BaseURL+"/v1/cluster/transfer", wrapper.TransferLeadership, options.OperationMiddlewares["transferLeadership"]...)
 	router.GET(options.BaseURL+"/v1/country", wrapper.GetCountry, options.OperationMiddlewares["getCountry"]...)
@@ -14292,6 +14349,28 @@ type PromoteMember204Response struct {
 func (response PromoteMember204Response) VisitPromoteMemberResponse(w http.ResponseWriter) error {
 	w.WriteHeader(204)
 	return nil
+}
+
+type ReportTheftRequestObject struct {
+	Body *ReportTheftJSONRequestBody
+}
+
+type ReportTheftResponseObject interface {
+	VisitReportTheftResponse(w http.ResponseWriter) error
+}
+
+type ReportTheft200JSONResponse Theft
+
+func (response ReportTheft200JSONResponse) VisitReportTheftResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
 }
 
 type CreateJoinTokenRequestObject struct {
@@ -17118,6 +17197,9 @@ type StrictServerInterface interface {
 	// PromoteMember Make a nonvoter a voter
 	// (POST /v1/cluster/members/{member}/promote)
 	PromoteMember(ctx context.Context, request PromoteMemberRequestObject) (PromoteMemberResponseObject, error)
+	// ReportTheft Report a node or an edge post as stolen
+	// (POST /v1/cluster/thefts)
+	ReportTheft(ctx context.Context, request ReportTheftRequestObject) (ReportTheftResponseObject, error)
 	// CreateJoinToken Make a join token
 	// (POST /v1/cluster/tokens)
 	CreateJoinToken(ctx context.Context, request CreateJoinTokenRequestObject) (CreateJoinTokenResponseObject, error)
@@ -18627,6 +18709,52 @@ func (sh *strictHandler) PromoteMember(ctx echo.Context, member MemberId) error 
 		return err
 	} else if validResponse, ok := response.(PromoteMemberResponseObject); ok {
 		return validResponse.VisitPromoteMemberResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ReportTheft operation middleware
+func (sh *strictHandler) ReportTheft(ctx echo.Context) error {
+	var request ReportTheftRequestObject
+
+	var body ReportTheftJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ReportTheft(ctx.Request().Context(), request.(ReportTheftRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ReportTheft")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ReportTheftResponseObject); ok {
+		return validResponse.VisitReportTheftResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -21,16 +21,14 @@ func (s *step) reportTheft(r command.TheftReport) (command.Result, error) {
 		return command.Result{}, err
 	}
 	t := &watchlist.Theft{Machine: r.Machine, Node: r.Node, IsPost: r.IsPost, Since: r.Since, By: s.env.Actor}
-	isNewPost := false
 	if r.IsPost {
-		post, err := s.tx.EdgePost(r.Machine)
-		if err != nil {
+		if _, err := s.tx.EdgePost(r.Machine); err != nil {
 			return refuseMissing(err)
 		}
-		isNewPost, t.Done = !post.Stolen, map[watchlist.TheftStep]int64{watchlist.TheftRemoval: s.now}
+		t.Done = map[watchlist.TheftStep]int64{watchlist.TheftRemoval: s.now}
 	}
 	for _, c := range slices.Backward(cases) {
-		if old := c.Theft; old != nil && old.Done[watchlist.TheftFinished] == 0 && !isNewPost &&
+		if old := c.Theft; old != nil && old.Done[watchlist.TheftFinished] == 0 &&
 			old.Machine == t.Machine && old.Node == t.Node && old.IsPost == t.IsPost {
 			old.Since = cmp.Or(t.Since, old.Since)
 			return command.Result{Code: command.OK, Case: c.ID}, s.tx.PutCase(c)

@@ -102,6 +102,7 @@ var words = map[string]string{
 	"takeBack": "fiche reprise d'un partenaire", "unrecorded": "recherches permises sans journal",
 	"sealAnew": "journal scellé avec une nouvelle clé", "dropAudit": "vieux événements effacés",
 	"recoverCluster": "nœuds rétablis après une perte", "restoreBackup": "sauvegarde rétablie", "resetClock": "heure des nœuds rétablie",
+	"reportTheft":  "machine déclarée volée",
 	"confirmClock": "date du nœud confirmée", "trusted_before": "heure retenue jusque-là", "entries_ending": "fiches qui prennent fin",
 	"validity_checked": "validité vérifiée auprès du service émetteur",
 	"skipLead":         "piste laissée sans verdict", "getHandover": "fiche de remise établie", "entry_ended": "fin de la fiche",

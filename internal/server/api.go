@@ -116,6 +116,7 @@ func (s *server) apiDeps() api.Deps {
 		Blobs:       photoAdapter{node.Blobs(), node},
 		Provisional: provisionalAdapter{node.Provisional(), node.Blobs()},
 		Eraser:      eraseAdapter{node},
+		Thefts:      s.thefts,
 		Calendar:    calendar,
 		Rotation:    rotationAdapter{node},
 		Webhooks:    webhookAdapter{reg},

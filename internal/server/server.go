@@ -30,6 +30,7 @@ import (
 	"vigie/internal/hint"
 	"vigie/internal/outbox"
 	"vigie/internal/reencode"
+	"vigie/internal/theft"
 	"vigie/internal/webhook"
 	"vigie/models"
 )
@@ -72,6 +73,7 @@ type server struct {
 	reencoder *reencode.Worker // reencoder is nil on a node that re-encodes nothing.
 	api       *api.Server
 	listener  net.Listener
+	thefts    *theft.Responder
 }
 
 // errRebuild ends a run of a node that rebuilds its registry in the next run.
@@ -116,7 +118,7 @@ func (s *server) run(ctx context.Context) (err error) {
 	s.contract = api.ReadContract()
 	for _, open := range []func(context.Context) error{
 		s.openEngine, s.openIndexes, s.openNode, s.openFeeds, s.openMatcher, s.openAuditor, s.openReencoder,
-		s.openBackups, s.openAPI, s.openMetrics, s.openPartners,
+		s.openBackups, s.openThefts, s.openAPI, s.openMetrics, s.openPartners,
 	} {
 		if err := open(ctx); err != nil {
 			return err
@@ -247,5 +249,15 @@ func (s *server) openAuditor(ctx context.Context) error {
 
 	webhooks := webhook.NewDispatcher(s.node.Registry(), s.node, s.log, s.metrics)
 	loops.Go(func() { webhooks.Run(ctx) })
+	return nil
+}
+
+// openThefts starts the follow-up of stolen machines.
+func (s *server) openThefts(ctx context.Context) error {
+	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	var running sync.WaitGroup
+	s.onStop(func() error { cancel(); running.Wait(); return nil })
+	s.thefts = &theft.Responder{Node: s.node, Federation: s.newFederation(), Log: s.log}
+	running.Go(func() { s.thefts.Run(ctx) })
 	return nil
 }

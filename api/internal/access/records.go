@@ -20,6 +20,8 @@ type Records struct {
 	Adjudications backend.AdjudicationReader
 	Reports       backend.ReportReader
 	Accounts      auth.Accounts
+	// Thefts may be nil.
+	Thefts backend.Thefts
 }
 
 // AboutDocumentDetail explains the refusal of an action that needs a record on an entry.
@@ -32,6 +34,9 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	listing := rs.FindListing(&a.Encounter, a.Ended)
 	out.EntryNow = rs.DescribeListing(c, v, listing, a.Encounter.Revision)
 	out.Attention = gen.AdjudicationAttention(a.Attention(rs.Now().UnixMilli()))
+	if rs.Thefts != nil {
+		out.StolenMachine = rs.Thefts.FindStolenSender(&a)
+	}
 	switch {
 	case isDocument && auth.Allowed(c.Caller.Principal, auth.DocumentsRead):
 		out.Document = rs.DescribeDocument(a.Encounter.Entry)

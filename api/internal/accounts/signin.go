@@ -30,6 +30,8 @@ type Config struct {
 	AccountList   backend.AccountLister
 	Passkeys      backend.PasskeyReader
 	Cluster       backend.ClusterInfo
+	// Thefts may be nil.
+	Thefts backend.Thefts
 
 	SignIn        SignIn
 	SessionLife   time.Duration
@@ -103,6 +105,9 @@ type signedInUser struct {
 // startSession starts a session. At a node that is cut off, the session is valid at that node only.
 func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Session, error) {
 	c := request.CallOf(ctx)
+	if h.Thefts != nil && h.Thefts.IsExpelled() {
+		return gen.Session{}, request.Fail("machine_expelled")
+	}
 	token, err := auth.NewSessionToken()
 	if err != nil {
 		return gen.Session{}, err
@@ -110,6 +115,9 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Sessio
 	now := h.Now()
 	ends := now.Add(h.SessionLife)
 	session := watchlist.Session{TokenHash: token.Hash(), User: u.ID, CreatedAt: now.UnixMilli(), ExpiresAt: ends.UnixMilli()}
+	if st := h.Cluster.Status(); st.Reader >= int(command.TheftsReader) {
+		session.Node = st.Node.ID
+	}
 	c.Event.Changes = append(c.Event.Changes, u.describeMethods()...)
 	if !u.offline {
 		r, err := h.Propose(ctx, u.makeIdempotency(session), u.makeCommand(session))

@@ -30,7 +30,10 @@ type Handler struct {
 	Entries      backend.EntryReader
 	AccountList  backend.AccountLister
 	Statistics   backend.Statistician
-	SessionLife  time.Duration
+	EdgePosts    backend.EdgePosts
+	// Thefts may be nil.
+	Thefts      backend.Thefts
+	SessionLife time.Duration
 
 	searched atomic.Bool // see hasSearched
 }
@@ -46,6 +49,10 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		return nil, err
 	}
 	exports, err := h.listRecentExports(request.CallOf(ctx).Caller.Principal)
+	if err != nil {
+		return nil, err
+	}
+	thefts, err := h.listOpenThefts(request.CallOf(ctx))
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +82,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		SecondEncoder: secondOut(st.Second, h.StoredPhotos.Reencoding()),
 		Text:          textOut(st.Text), Divergence: st.Divergence, Clock: st.Clock, Disk: diskOut(st.Disk),
 		Replication: replicationOut(&st.Replication),
-		Partners:    wire.MapOrNil(st.Partners, wire.PartnerListOut), Incidents: running, Exports: exports, Alerts: alerts,
+		Partners:    wire.MapOrNil(st.Partners, wire.PartnerListOut), Incidents: running, Exports: exports, Alerts: alerts, Thefts: thefts,
 		Settings: gen.Settings{
 			TargetFpir: st.Settings.TargetFPIR, EndedS: int64(st.Settings.Ended.Seconds()),
 			TracesS: int64(st.Settings.Traces.Seconds()), SessionS: int64(h.SessionLife.Seconds()),

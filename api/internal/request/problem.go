@@ -86,6 +86,7 @@ var problemKinds = map[string]problemKind{
 		"another photo of the person adds something.", 0},
 	"may_have_expired": {409, "The entry may have expired", "Check with its owner, then repeat this with validity_checked.", 0},
 	"clock_in_doubt":   {409, "The node's clock is in doubt", "Nothing is erased by date until the doubt has ended.", 0},
+	"machine_expelled": {403, "This machine was taken out of its cluster", "Sign in at another node, and tell an administrator.", 0},
 	"other_date":       {409, "The node's clock shows another date", "Correct the date, or set the machine's clock first.", 0},
 	"clock_jump": {
 		409, "The clock is too far ahead",

@@ -17,9 +17,9 @@ import (
 // feedLeap passes the end of the first entry of newFeedWorld, and of no other.
 const feedLeap = 50 * 24 * time.Hour
 
-func newFeedWorld(t *testing.T) (w *clockWorld, home, partner, post *clockedMachine) {
+func newFeedWorld(t *testing.T) (w *region, home, partner, post *machine) {
 	t.Parallel()
-	w = newClockWorld(t, 1)
+	w = newRegion(t, 1, "")
 	for _, lasts := range []time.Duration{feedLeap / 2, 4 * feedLeap, 4 * feedLeap} {
 		w.enrol(lasts)
 	}
@@ -27,7 +27,7 @@ func newFeedWorld(t *testing.T) (w *clockWorld, home, partner, post *clockedMach
 }
 
 // leapAhead restarts a machine that trusts a wrong date, as after an administrator has confirmed it.
-func (w *clockWorld) leapAhead(m *clockedMachine, offset time.Duration) {
+func (w *region) leapAhead(m *machine, offset time.Duration) {
 	must(w.t, m.cluster.Stop(0))
 	anchor := fmt.Appendf(nil, `{"time_ms":%d}`, time.Now().Add(offset).UnixMilli())
 	writeFile(w.t, filepath.Join(m.cluster.Dir(0), "data/identity/trusted-time"), anchor)
@@ -35,7 +35,7 @@ func (w *clockWorld) leapAhead(m *clockedMachine, offset time.Duration) {
 }
 
 // awaitEntry waits until the machines find an entry, or no longer do.
-func (w *clockWorld) awaitEntry(n int, found bool, machines ...*clockedMachine) {
+func (w *region) awaitEntry(n int, found bool, machines ...*machine) {
 	w.t.Helper()
 	for _, m := range machines {
 		until(w.t, 2*patience, fmt.Sprintf("entry %d found at %s: %v", n, m.cluster.URL(0), found), func() bool {
@@ -49,7 +49,7 @@ func TestE2EDroppedCopiesReturn(t *testing.T) {
 	w, home, partner, post := newFeedWorld(t)
 	homeV, postV := newCLI(t, w.home), newCLI(t, w.post)
 	home.link.to("")
-	for _, m := range []*clockedMachine{post, partner} {
+	for _, m := range []*machine{post, partner} {
 		w.leapAhead(m, feedLeap)
 		newAccount(t, m.cluster, "post.awa", "officer", 0) // Any write stamps the wrong time.
 		w.restart(m, 0)
@@ -65,7 +65,7 @@ func TestE2EDroppedCopiesReturn(t *testing.T) {
 		return posts.Items[0].Records
 	}
 	until(t, patience, "the home counts what the post holds", func() bool { return countHeld() == 1 })
-	for _, m := range []*clockedMachine{post, partner} {
+	for _, m := range []*machine{post, partner} {
 		postV.has(w.search(m, w.entries[0]), `"unusable":1`, `"late":true`)
 		must(t, m.cluster.Stop(0))
 		postV.ok("clock", "reset", "--config", filepath.Join(m.cluster.Dir(0), "vigie.yaml"),
@@ -87,7 +87,7 @@ func TestE2ERestoreAfterLeap(t *testing.T) {
 	homeV.ok("backup", "--config", filepath.Join(w.home.Dir(0), "vigie.yaml"), "--to", file, "--recipient", made.Recipient)
 	w.leapAhead(home, feedLeap)
 	homeV.ok("entry", "withdraw", w.entries[2].id, "--reason", "found")
-	for _, m := range []*clockedMachine{post, partner} {
+	for _, m := range []*machine{post, partner} {
 		w.awaitEntry(2, false, m)
 		w.awaitEntry(0, false, m)
 		homeV.has(newCLI(t, m.cluster).ok("status"), "IN DOUBT: it is dated")

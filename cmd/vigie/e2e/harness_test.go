@@ -151,7 +151,9 @@ const patience = 2 * time.Minute
 // ends are shown when it failed.
 func startNodes(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
 	t.Helper()
-	opt.Binary = vigieBinary(t)
+	if opt.Binary == "" {
+		opt.Binary = vigieBinary(t)
+	}
 	// A test's nodes must not depend on whether this machine has the recommended second encoder.
 	// A test that names the recipe keeps its own map, which it may change for nodes that join later.
 	if _, named := opt.Set["faces.second.recipe"]; !named {

@@ -102,6 +102,9 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	if f := st.FaceSearch; f.Reason != "" && !f.On {
 		cli.Rowf(w, "FACE SEARCH IS OFF since %s: %s. 'vigie cluster face-search on' ends that.", cli.FormatTime(f.Since), f.Reason)
 	}
+	for i := range st.Thefts {
+		writeTheftTasks(w, &st.Thefts[i])
+	}
 	cli.Lines(w, incidentLines(st.Incidents, time.Now())...)
 	cli.Lines(w, describeExports(st.Exports)...)
 	cli.Lines(w, deadlinesLine(&st.Deadlines))

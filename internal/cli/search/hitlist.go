@@ -64,6 +64,9 @@ func hitStatus(l cli.Language, a *client.Adjudication) string {
 	if a.Discreet {
 		out += l.Text(", DISCREET")
 	}
+	if a.StolenMachine != "" {
+		out += l.Text(", FROM A STOLEN MACHINE")
+	}
 	switch a.Attention {
 	case client.AdjudicationAttentionSkipped:
 		out += l.Text(", SKIPPED")

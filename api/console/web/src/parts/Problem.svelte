@@ -25,6 +25,7 @@
         return t('problem.overloaded')
       case 'no_leader':
         return t(session.phase === 'in' ? 'problem.cut' : 'problem.no_leader')
+      case 'machine_expelled':
       case 'invalid_credentials': case 'forbidden': case 'overloaded': case 'audit_unavailable': case 'face_search_off': case 'body_too_large':
         return t(`problem.${p.code}` satisfies Key)
       case 'invalid': case 'invalid_request':

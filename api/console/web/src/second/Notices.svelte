@@ -42,6 +42,9 @@
     {#if contact}<p>{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></p>{/if}
   </div>
 {/if}
+{#if record.stolen_machine}
+  <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('record.stolen', { name: record.stolen_machine })}</p>
+{/if}
 {#if record.discreet}<p class="problem"><span aria-hidden="true">▲</span> {t('record.discreet')}</p>{/if}
 {#each describeListAge(record) as text (text)}
   <p class="problem"><span aria-hidden="true">▲</span> {text}. {now?.ended ? '' : t('stale.check')}</p>

@@ -27,6 +27,7 @@
     now?.may_have_expired && t('card.doubt'),
     group === 'release' && queue.findSibling(a) && t('decision.sibling'),
     a.discreet && t('queue.discreet'),
+    a.stolen_machine && t('record.stolen', { name: a.stolen_machine }),
     a.attention === 'dismissed' && t('attention.dismissed'),
     a.status === 'confirmed' && !a.follow_ups?.length && t('follow.missing'),
     ...(waits ? [a.awaits && t('queue.awaits'), now?.changed && t('queue.changed'), now?.unknown && t('queue.unknown')] : []),

@@ -446,6 +446,7 @@ const en: Words = {
   'finding.title': 'Reported document',
 
   'problem.unreachable': 'The post does not answer. Check the tablet’s network.',
+  'problem.machine_expelled': 'This machine is out of service. Use another one.',
   'problem.invalid_credentials': 'Wrong login or password.',
   'problem.too_many_attempts': 'Too many tries. Wait {seconds} seconds.',
   'problem.no_leader': 'This post is cut off: no session can be opened. Those that are open go on.',

@@ -446,6 +446,7 @@ const fr = {
   'finding.title': 'Document signalé',
 
   'problem.unreachable': 'Le poste ne répond pas. Vérifiez le réseau de la tablette.',
+  'problem.machine_expelled': 'Cette machine est hors service. Utilisez-en une autre.',
   'problem.invalid_credentials': 'Identifiant ou mot de passe faux.',
   'problem.too_many_attempts': 'Trop d’essais. Attendez {seconds} secondes.',
   'problem.no_leader': 'Ce poste est coupé du réseau : aucune session ne peut s’ouvrir. Celles qui sont ouvertes continuent.',

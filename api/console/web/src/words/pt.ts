@@ -446,6 +446,7 @@ const pt: Words = {
   'finding.title': 'Documento assinalado',
 
   'problem.unreachable': 'O posto não responde. Verifique a rede do tablet.',
+  'problem.machine_expelled': 'Esta máquina está fora de serviço. Use outra.',
   'problem.invalid_credentials': 'Identificador ou palavra-passe errados.',
   'problem.too_many_attempts': 'Tentativas a mais. Espere {seconds} segundos.',
   'problem.no_leader': 'Este posto está sem rede: nenhuma sessão se pode abrir. As que estão abertas continuam.',

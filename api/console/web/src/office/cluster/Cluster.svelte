@@ -18,6 +18,8 @@
   import Member from './Member.svelte'
   import Posts from './Posts.svelte'
   import Safety from './Safety.svelte'
+  import Stolen from './Stolen.svelte'
+  import Thefts from './Thefts.svelte'
   import Token from './Token.svelte'
 
   type Status = Schemas['ClusterStatus']
@@ -47,6 +49,7 @@
   <h1>{t('cluster.title')}</h1>
   <Shown of={cluster}>
     {#snippet children(c)}
+      <Thefts thefts={c.thefts} changed={() => cluster.look()} />
       <Notices notices={c.exports} />
       {#if c.quorum}
         <p class={c.quorum.answering > c.quorum.needed ? 'fine' : 'problem'}><span aria-hidden="true">{c.quorum.answering > c.quorum.needed ? '✓' : '▲'}</span>
@@ -63,7 +66,12 @@
           <td>{m.lag === undefined ? '–' : number(m.lag)}</td>
           <td class:warn={old(m)}>{m.list_age_ms === undefined ? '–' : old(m) ? `▲ ${age(m.list_age_ms)}` : t('node.fresh')}</td>
           <td class:bad={m.disk && m.disk !== 'healthy'}>{disk(m)}{#if m.provisional}<span class="note">{t('node.provisional', { n: m.provisional })}</span>{/if}</td>
-          <td class="act">{#if session.may('cluster.manage')}<Member {m} leads={m.id === c.leader} changed={() => cluster.look()} />{/if}</td>
+          <td class="act">
+            {#if session.may('cluster.manage')}
+              <Member {m} leads={m.id === c.leader} changed={() => cluster.look()} />
+              {#if m.id !== c.node.id}<Stolen name={m.name} machine={m.id} kind="node" changed={() => cluster.look()} />{/if}
+            {/if}
+          </td>
         {/snippet}
       </Table>
       {#if session.may('cluster.manage')}<Token />{/if}

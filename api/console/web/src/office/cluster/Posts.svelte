@@ -11,6 +11,7 @@
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { number, t } from '../words'
+  import Stolen from './Stolen.svelte'
 
   /** Posts on a link too poor for a node: they follow the cluster's signed feed. */
   const posts = new Reading<Schemas['EdgePostList']>((consistency) => answer(api.GET('/v1/edge-posts', { params: { query: { consistency } } })))
@@ -49,7 +50,14 @@
         <td><span class="tag" class:active={p.state === 'joined'} class:draft={p.state === 'invited'}>{t(`post.${p.state}`)}</span></td>
         <td>{p.state === 'joined' ? number(p.size - p.verified_size) : '–'}</td>
         <td>{p.asked_at ? moment(p.asked_at) : '–'}</td>
-        <td class="act">{#if p.state !== 'removed'}<button type="button" class="quiet" aria-label={t('node.remove.of', { name: p.name })} onclick={() => (removing = p.name)}>{t('node.remove')}</button>{/if}</td>
+        <td class="act">
+          {#if p.state !== 'removed'}
+            <button type="button" class="quiet" aria-label={t('node.remove.of', { name: p.name })} onclick={() => (removing = p.name)}>
+              {t('node.remove')}
+            </button>
+          {/if}
+          <Stolen name={p.name} machine={p.name} kind="post" changed={() => posts.look()} />
+        </td>
       {/snippet}
     </Table>
   {/snippet}

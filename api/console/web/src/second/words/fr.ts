@@ -71,6 +71,7 @@ const fr = {
   'record.unshared': 'Non communiqué',
   'record.back': 'Toutes les pistes',
   'record.title': '{post}, {time}',
+  'record.stolen': 'Peut venir du voleur de {name} : vérifiez avant d’agir',
   'record.discreet': 'Contrôle discret : l’agent de première ligne n’a rien vu de cette piste. Le voyageur est, ou était, à ce poste et ne doit rien remarquer.',
   'record.entry': 'La fiche',
   'record.inactive': 'Cette fiche n’est plus active : elle ne demande plus rien.',

@@ -73,6 +73,7 @@ const pt: Words = {
   'record.unshared': 'Não comunicado',
   'record.back': 'Todas as pistas',
   'record.title': '{post}, {time}',
+  'record.stolen': 'Pode vir do ladrão de {name}: verifique antes de agir',
   'record.discreet': 'Controlo discreto: a primeira linha nada viu desta pista. O viajante está, ou esteve, nesse posto e não deve notar nada.',
   'record.entry': 'A ficha',
   'record.inactive': 'Esta ficha já não está ativa: nada pede.',

@@ -58,6 +58,7 @@ const en: Words = {
   'operation.recognisePersons': 'List compared with the entries',
   'operation.readList': 'List file read',
   'operation.undoImport': 'Import of entries undone',
+  'operation.reportTheft': 'Machine reported stolen',
   'operation.confirmClock': 'Node’s date confirmed',
   'operation.createJoinToken': 'Join token created for a node',
   'operation.removeMember': 'Node removed',

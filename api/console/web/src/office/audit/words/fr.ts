@@ -58,6 +58,7 @@ const fr = {
   'operation.recognisePersons': 'Rapprochement d’une liste avec les fiches',
   'operation.readList': 'Lecture d’un fichier de liste',
   'operation.undoImport': 'Annulation d’un import de fiches',
+  'operation.reportTheft': 'Machine déclarée volée',
   'operation.confirmClock': 'Date du nœud confirmée',
   'operation.createJoinToken': 'Jeton donné à un nœud',
   'operation.removeMember': 'Exclusion d’un nœud',

@@ -58,6 +58,7 @@ const pt: Words = {
   'operation.recognisePersons': 'Comparação de uma lista com as fichas',
   'operation.readList': 'Leitura de um ficheiro de lista',
   'operation.undoImport': 'Importação de fichas anulada',
+  'operation.reportTheft': 'Máquina declarada roubada',
   'operation.confirmClock': 'Data do nó confirmada',
   'operation.createJoinToken': 'Código de adesão criado para um nó',
   'operation.removeMember': 'Nó removido',

@@ -1,0 +1,17 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { fits } from './browser.js'
+import { admin, pictures, press } from './office.js'
+
+test('a stolen post is reported, and the screen says what is left to do', async () => {
+  const { page, context, wrong } = await admin('Nœuds')
+  await press(page, 'Déclarer le vol de kidira')
+  await page.getByRole('dialog').getByRole('button', { name: 'Déclarer le vol' }).click()
+  const tasks = page.getByRole('region', { name: /Vol de kidira/ })
+  await tasks.getByText('sous 72 heures').waitFor()
+  await pictures(page, 'theft')
+  await fits(page, 'theft')
+  await page.getByRole('row', { name: /kidira/ }).getByText('Retiré').waitFor()
+  assert.deepEqual(wrong, [])
+  await context.close()
+})

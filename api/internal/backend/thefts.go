@@ -1,0 +1,15 @@
+package backend
+
+import "vigie/watchlist"
+
+// Thefts knows of the machines that were reported as stolen.
+type Thefts interface {
+	// ListThefts returns their incidents, the oldest first.
+	ListThefts() ([]watchlist.Case, error)
+	// ListTasks returns what people must still do about one.
+	ListTasks(*watchlist.Case) ([]watchlist.Task, error)
+	// FindStolenSender returns the name of the stolen machine that a record may come from, or "".
+	FindStolenSender(*watchlist.Adjudication) string
+	// IsExpelled reports whether this machine itself was taken out.
+	IsExpelled() bool
+}
