@@ -192,6 +192,10 @@ func (n *Node) announceTargets() []watchlist.NodeID {
 
 // serveAnnounce takes an announcement as the leader, or passes it on.
 func (n *Node) serveAnnounce(ctx context.Context, a announcement) (got roster, err error) {
+	if peer, ok := transport.Peer(ctx); ok && peer.Node == a.Node {
+		// A member without a leader repeats its announcement well within this time.
+		n.book.hearAddress(a.Node, a.ClusterAddr, 100*n.timing.heartbeat)
+	}
 	if n.leads() {
 		return n.admitAnnounced(ctx, a)
 	}

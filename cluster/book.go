@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"time"
 
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/pki"
@@ -43,9 +44,32 @@ type book struct {
 	newer  roster
 	byID   map[watchlist.NodeID]watchlist.Member
 	onSave func(roster)
+	heard  map[watchlist.NodeID]heardAddress
 
 	saving sync.Mutex // never under mu: the disk may hang
 	saved  roster     // what onSave was called with last
+}
+
+// heardAddress is where a member has said that it is, in place of its recorded address.
+type heardAddress struct {
+	addr, recorded string
+	until          time.Time
+}
+
+// hearAddress believes a member's own word on its address for a while, or until its record changes. Recording the
+// address takes a leader, whose election may need that very member's vote.
+func (b *book) hearAddress(id watchlist.NodeID, addr string, life time.Duration) {
+	m, err := b.member(id)
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if err != nil || addr == "" || addr == m.ClusterAddr {
+		delete(b.heard, id)
+		return
+	}
+	if b.heard == nil {
+		b.heard = map[watchlist.NodeID]heardAddress{}
+	}
+	b.heard[id] = heardAddress{addr: addr, recorded: m.ClusterAddr, until: time.Now().Add(life)}
 }
 
 // adopt takes over a roster if it is newer than what is known.
@@ -143,6 +167,12 @@ func (b *book) known(id watchlist.NodeID) error {
 // address or the other: either may be the old one.
 func (b *book) Address(id watchlist.NodeID) (string, error) {
 	m, err := b.member(id)
+	b.mu.RLock()
+	heard := b.heard[id]
+	b.mu.RUnlock()
+	if err == nil && heard.recorded == m.ClusterAddr && time.Now().Before(heard.until) {
+		return heard.addr, nil
+	}
 	if at := cmp.Or(b.moved[string(m.ID)], b.moved[m.Name]); at != "" && err == nil {
 		var toss [1]byte
 		_, _ = rand.Read(toss[:]) // never fails
