@@ -157,7 +157,11 @@ func (p *Provider) Finish(ctx context.Context, ticket, state, code string) (watc
 	if err := token.Claims(&claims); err != nil || token.Nonce != v.Nonce {
 		return refuse(errors.Join(err, errors.New("another nonce")))
 	}
-	if at, ok := claims["auth_time"].(float64); ok && p.now().Sub(time.Unix(int64(at), 0)) > recent {
+	at, ok := claims["auth_time"].(float64)
+	if !ok { // OpenID Connect Core 1.0, 3.1.2.1, requires it in answer to max_age.
+		return refuse(errors.New("the ID token does not say when the person was asked: have the provider add the claim auth_time"))
+	}
+	if p.now().Sub(time.Unix(int64(at), 0)) > recent {
 		return refuse(errors.New("the person was not asked again"))
 	}
 	return p.account(token.Subject, claims)
@@ -212,11 +216,7 @@ func (p *Provider) account(subject string, claims map[string]any) (watchlist.Use
 
 // values gives the texts of a claim, which may be one or a list.
 func values(claims map[string]any, path string) []string {
-	var at any = claims
-	for name := range strings.SplitSeq(path, ".") {
-		m, _ := at.(map[string]any)
-		at = m[name]
-	}
+	at := findClaim(claims, path)
 	if one, ok := at.(string); ok {
 		return []string{one}
 	}
@@ -228,6 +228,22 @@ func values(claims map[string]any, path string) []string {
 		}
 	}
 	return out
+}
+
+// findClaim returns the claim at a path, or nil. A dot leads into a claim, or is part of a name, as in the URLs that ADFS
+// and Auth0 use for names. The longest name goes first.
+func findClaim(claims map[string]any, path string) any {
+	if claim, ok := claims[path]; ok {
+		return claim
+	}
+	for dot := strings.LastIndex(path, "."); dot >= 0; dot = strings.LastIndex(path[:dot], ".") {
+		if inner, ok := claims[path[:dot]].(map[string]any); ok {
+			if claim := findClaim(inner, path[dot+1:]); claim != nil {
+				return claim
+			}
+		}
+	}
+	return nil
 }
 
 func first(claims map[string]any, path string) string {
