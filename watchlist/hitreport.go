@@ -36,6 +36,10 @@ type HitReport struct {
 	KeepUntil  int64  `json:"keep_until" cbor:"11,keyasint"`
 	AnsweredAt int64  `json:"answered_at,omitempty" cbor:"12,keyasint,omitempty"`
 	AnsweredBy string `json:"answered_by,omitempty" cbor:"13,keyasint,omitempty"`
+	// Index and Place put the arrival of a partner's report among the changes of adjudications, which webhooks follow.
+	// Both are 0 in other reports, and in those that arrived before feature level 9.
+	Index uint64 `json:"index,omitempty" cbor:"14,keyasint,omitempty"`
+	Place uint32 `json:"place,omitempty" cbor:"15,keyasint,omitempty"`
 }
 
 // Due is when the owner should have acknowledged the report.

@@ -10,6 +10,9 @@ import (
 // milliseconds.
 const day int64 = 24 * 3600 * 1000
 
+// placedReportsReader is the feature level from which a partner's report gets a place in the order that webhooks follow.
+const placedReportsReader uint16 = 9
+
 // reportHit tells the owner of a partner's entry what became of it here: each decision,
 // and that one is open again. Hit reports are about entries, so none is made on a document.
 func (s *step) reportHit(a *watchlist.Adjudication) error {
@@ -103,6 +106,10 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 			return nil // seen again; after a loss the partner may say something else at the same revision
 		}
 		h.To, h.CreatedAt = own, s.now
+		if s.reader >= placedReportsReader {
+			s.placed++
+			h.Index, h.Place = s.index, s.placed
+		}
 		return s.tx.PutHitReport(*h)
 	}
 	r, err := s.tx.HitReport(h.Acknowledges)

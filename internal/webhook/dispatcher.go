@@ -27,10 +27,12 @@ const (
 	reportSize = 25
 )
 
-// List is this node's copy of the webhooks and of the second line's records.
+// List is this node's copy of the webhooks, the second line's records and the hit reports.
 type List interface {
 	Webhooks() ([]watchlist.Webhook, error)
 	Adjudications(watchlist.AdjudicationQuery) ([]watchlist.Adjudication, error)
+	HitReports() ([]watchlist.HitReport, error)
+	Position() (index, term uint64, stateHash string)
 }
 
 // Cluster is what a Dispatcher needs of the node.

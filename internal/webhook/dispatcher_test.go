@@ -72,3 +72,7 @@ func TestNextLeaderGoesOn(t *testing.T) {
 		t.Errorf("%q, then %q", all, next)
 	}
 }
+
+func (office) HitReports() ([]watchlist.HitReport, error) { return nil, nil }
+
+func (office) Position() (index, term uint64, stateHash string) { return 1 << 60, 1, "" }

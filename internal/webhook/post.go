@@ -28,6 +28,7 @@ const (
 // Message is the JSON body that a receiver gets.
 type Message struct {
 	// Type is "test", "adjudication.release" once the entry has ended, or else "adjudication." followed by the current verdict.
+	// For a partner's report on an entry of this country it is "hit_report." followed by the partner's verdict.
 	Type string `json:"type"`
 	// Timestamp is when the record changed.
 	Timestamp time.Time `json:"timestamp"`
@@ -47,20 +48,8 @@ type Record struct {
 	Ended watchlist.Ending `json:"ended,omitempty"`
 	// Skipped reports that the officer went on without a verdict.
 	Skipped bool `json:"skipped,omitempty"`
-}
-
-// newMessage returns the message about a record, and an id that stays the same however often the message is sent.
-func newMessage(a *watchlist.Adjudication) (id string, m Message) {
-	event := string(a.Status)
-	if a.Ended != "" {
-		event = "release"
-	}
-	return watchlist.WebhookMessage{Record: a.ID, Index: a.Index, Place: a.Place}.ID(), Message{
-		Type: "adjudication." + event, Timestamp: time.UnixMilli(a.ChangedAt).UTC(),
-		Data: Record{
-			ID: string(a.ID), Awaits: a.Awaits, Discreet: a.Encounter.Discreet, Post: a.Encounter.Post, Ended: a.Ended, Skipped: a.Skipped(),
-		},
-	}
+	// Partner is the country that has sent a hit report.
+	Partner watchlist.Country `json:"partner,omitempty"`
 }
 
 // Fault says why a receiver did not accept a message. Code is "untrusted" for a bad certificate, "status_" followed by

@@ -10,14 +10,16 @@ import (
 	"vigie/watchlist/command"
 )
 
-// place is the position of a change among all changes of the second line's records.
+// place is the position of a change among all changes.
 type place = watchlist.AdjudicationPlace
 
-func placeOf(a *watchlist.Adjudication) place { return place{Index: a.Index, Place: a.Place} }
+func placeOf(c *change) place { return place{Index: c.ref.Index, Place: c.ref.Place} }
 
-func isBefore(a, b place) bool {
-	return cmp.Or(cmp.Compare(a.Index, b.Index), cmp.Compare(a.Place, b.Place)) < 0
+func comparePlaces(a, b place) int {
+	return cmp.Or(cmp.Compare(a.Index, b.Index), cmp.Compare(a.Place, b.Place))
 }
+
+func isBefore(a, b place) bool { return comparePlaces(a, b) < 0 }
 
 // placeBefore returns the place that immediately precedes a message.
 func placeBefore(m watchlist.WebhookMessage) place {
@@ -48,14 +50,14 @@ func (p *progress) position() (from place, fault string) {
 }
 
 // advance moves past a change. refusal is nil if the receiver has taken its message, and otherwise sets the message aside.
-func (p *progress) advance(a *watchlist.Adjudication, refusal *Fault) {
+func (p *progress) advance(a *change, refusal *Fault) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.from, p.fault = placeOf(a), ""
 	if refusal != nil {
-		p.refused = append(p.refused, watchlist.WebhookMessage{
-			Record: a.ID, Index: a.Index, Place: a.Place, ChangedAt: a.ChangedAt, Fault: refusal.Code,
-		})
+		m := a.ref
+		m.Fault = refusal.Code
+		p.refused = append(p.refused, m)
 	}
 }
 

@@ -25,7 +25,7 @@ const (
 // a receiver into 502. So the queue sets its head aside only if the receiver takes a later message and then refuses the
 // head again. During an outage it takes none, and all messages wait.
 type queue struct {
-	list     List
+	changes  changeReader
 	post     func(ctx context.Context, id string, m Message) error
 	now      func() time.Time
 	progress progress
@@ -46,7 +46,7 @@ type queue struct {
 
 func newQueue(w *watchlist.Webhook, l List, post func(context.Context, string, Message) error, now func() time.Time) *queue {
 	return &queue{
-		list: l, post: post, now: now, taken: map[place]bool{}, resendAt: now().Add(maxBackoff),
+		changes: changeReader{list: l}, post: post, now: now, taken: map[place]bool{}, resendAt: now().Add(maxBackoff),
 		progress: progress{name: w.Name, from: place{Index: w.Index, Place: w.Place}, fault: w.Fault, stored: w.SetAside},
 	}
 }
@@ -87,7 +87,7 @@ func (q *queue) isDue() (bool, error) {
 func (q *queue) sendBatch(ctx context.Context) error {
 	from, _ := q.progress.position()
 	maps.DeleteFunc(q.taken, func(p place, _ bool) bool { return !isBefore(from, p) })
-	news, err := q.list.Adjudications(watchlist.AdjudicationQuery{From: from, Limit: batchSize})
+	news, err := q.changes.readAfter(from, batchSize)
 	if err != nil {
 		return err
 	}
@@ -124,7 +124,7 @@ func (q *queue) sendBatch(ctx context.Context) error {
 
 // handleFailure schedules the next try of the head. If the head has failed often enough it sends one later message, and
 // returns that message's place if the receiver takes it.
-func (q *queue) handleFailure(ctx context.Context, a *watchlist.Adjudication, fault *Fault) (proof place, err error) {
+func (q *queue) handleFailure(ctx context.Context, a *change, fault *Fault) (proof place, err error) {
 	if q.head != placeOf(a) {
 		q.head, q.failures, q.newest, q.probed = placeOf(a), 0, placeOf(a), placeOf(a)
 	}
@@ -160,9 +160,9 @@ func (q *queue) handleFailure(ctx context.Context, a *watchlist.Adjudication, fa
 }
 
 // findAfter returns the first change after from that the receiver has not taken, or nil.
-func (q *queue) findAfter(from place) (*watchlist.Adjudication, error) {
-	list, err := q.list.Adjudications(watchlist.AdjudicationQuery{From: from, Limit: len(q.taken) + 1})
-	if i := slices.IndexFunc(list, func(a watchlist.Adjudication) bool { return !q.taken[placeOf(&a)] }); i >= 0 {
+func (q *queue) findAfter(from place) (*change, error) {
+	list, err := q.changes.readAfter(from, len(q.taken)+1)
+	if i := slices.IndexFunc(list, func(a change) bool { return !q.taken[placeOf(&a)] }); i >= 0 {
 		return &list[i], err
 	}
 	return nil, err
@@ -177,7 +177,7 @@ func (q *queue) resend(ctx context.Context) error {
 	}
 	m := list[max(0, slices.IndexFunc(list, func(m watchlist.WebhookMessage) bool { return !isBefore(placeBefore(m), q.resent) }))]
 	q.resent = place{Index: m.Index, Place: m.Place}
-	found, err := q.list.Adjudications(watchlist.AdjudicationQuery{From: placeBefore(m), Limit: 1})
+	found, err := q.changes.readAfter(placeBefore(m), 1)
 	if err != nil {
 		return err
 	}
@@ -190,9 +190,8 @@ func (q *queue) resend(ctx context.Context) error {
 }
 
 // send posts the message about a change, and obeys a receiver that asks to be left alone.
-func (q *queue) send(ctx context.Context, a *watchlist.Adjudication) *Fault {
-	id, m := newMessage(a)
-	err := q.post(ctx, id, m)
+func (q *queue) send(ctx context.Context, a *change) *Fault {
+	err := q.post(ctx, a.ref.ID(), a.message)
 	if err == nil {
 		return nil
 	}

@@ -178,3 +178,7 @@ func TestReportNeverSkipsARefusedMessage(t *testing.T) {
 	}
 	b.want([]uint64{1, 3, 5}, 2, 4)
 }
+
+func (*bench) HitReports() ([]watchlist.HitReport, error) { return nil, nil }
+
+func (*bench) Position() (index, term uint64, stateHash string) { return 1 << 60, 1, "" }

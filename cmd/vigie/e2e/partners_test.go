@@ -196,6 +196,7 @@ func (n *neighbours) reported(t *testing.T) []client.Report {
 // acknowledges, and Mali sees that.
 func (n *neighbours) reports(t *testing.T, entry string) {
 	t.Helper()
+	nextMessage := subscribeRoom(t, n.sen)
 	there := &hitWorld{t: t, c: n.mali}
 	given := there.report(newAccount(t, n.mali, "mli.awa", "officer", 0), n.maliV.ok("match", "name", "Mamadou", "Diallo", "--purpose", "test", "--reason", "end-to-end", "--json"), "not_same_person")
 	second := newAccount(t, n.sen, "sen.binta", "supervisor", 1)
@@ -212,6 +213,7 @@ func (n *neighbours) reports(t *testing.T, entry string) {
 	}
 	wait(n.maliV, "sent", given.Id, "waits until")
 	wait(second, "received", "MLI", "not_same_person", entry, given.Id, "waits until")
+	second.has(nextMessage(), "hit_report.not_same_person", given.Id, `"partner":"MLI"`)
 	second.ok("hit", "acknowledge", given.Id)
 	second.fails(exitFailure, "409", "hit", "acknowledge", given.Id)
 	for deadline := time.Now().Add(patience); strings.Contains(n.maliV.ok("hit", "reports"), "waits until"); time.Sleep(50 * time.Millisecond) {

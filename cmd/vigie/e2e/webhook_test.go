@@ -206,3 +206,20 @@ func TestE2EWebhookSetsAside(t *testing.T) {
 		t.Errorf("after the clearing:\n%s", out)
 	}
 }
+
+// subscribeRoom sets a webhook, and returns a function that waits for the next message.
+func subscribeRoom(t *testing.T, c *clustertest.Cluster) (next func() string) {
+	got := make(chan string, 100)
+	room := httptest.NewTLSServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		b, _ := io.ReadAll(r.Body) // A message that is cut short fails the comparison.
+		got <- string(b)
+	}))
+	t.Cleanup(room.Close)
+	certificate := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: room.Certificate().Raw})
+	file := writeFile(t, filepath.Join(t.TempDir(), "room.pem"), certificate)
+	newAccount(t, c, "room.admin", "administrator", 0).ok("hit", "webhook", "set", "room", room.URL, "--certificates", file)
+	return func() string {
+		until(t, patience, "a message for the room", func() bool { return len(got) > 0 })
+		return <-got
+	}
+}

@@ -1,0 +1,80 @@
+package webhook
+
+import (
+	"slices"
+	"time"
+
+	"vigie/watchlist"
+)
+
+// change is something that receivers are told: a record of the second line has changed, or a partner has reported a hit.
+type change struct {
+	ref     watchlist.WebhookMessage
+	message Message
+}
+
+// changeReader reads both kinds of change in their common order. It is not safe for concurrent use.
+type changeReader struct {
+	list List
+	// reports holds the partners' reports, as read at the raft index readAt.
+	reports []change
+	readAt  uint64
+}
+
+// readAfter returns the first limit changes after a place.
+func (r *changeReader) readAfter(from place, limit int) ([]change, error) {
+	// What is applied between the two reads is left for the next call. Otherwise one kind could overtake the other.
+	applied, _, _ := r.list.Position()
+	if err := r.refreshReports(applied); err != nil {
+		return nil, err
+	}
+	records, err := r.list.Adjudications(watchlist.AdjudicationQuery{From: from, Limit: limit})
+	if err != nil {
+		return nil, err
+	}
+	all := slices.Clone(r.reports)
+	for i := range records {
+		all = append(all, describeRecord(&records[i]))
+	}
+	all = slices.DeleteFunc(all, func(c change) bool { return c.ref.Index > applied || !isBefore(from, placeOf(&c)) })
+	slices.SortFunc(all, func(a, b change) int { return comparePlaces(placeOf(&a), placeOf(&b)) })
+	return all[:min(len(all), limit)], nil
+}
+
+func (r *changeReader) refreshReports(applied uint64) error {
+	if applied == r.readAt {
+		return nil
+	}
+	reports, err := r.list.HitReports()
+	if err != nil {
+		return err
+	}
+	r.reports, r.readAt = nil, applied
+	for i := range reports {
+		if reports[i].Index > 0 {
+			r.reports = append(r.reports, describeReport(&reports[i]))
+		}
+	}
+	return nil
+}
+
+func describeRecord(a *watchlist.Adjudication) change {
+	event := string(a.Status)
+	if a.Ended != "" {
+		event = "release"
+	}
+	return change{watchlist.WebhookMessage{Record: a.ID, Index: a.Index, Place: a.Place, ChangedAt: a.ChangedAt}, Message{
+		Type: "adjudication." + event, Timestamp: time.UnixMilli(a.ChangedAt).UTC(),
+		Data: Record{
+			ID: string(a.ID), Awaits: a.Awaits, Discreet: a.Encounter.Discreet, Post: a.Encounter.Post,
+			Ended: a.Ended, Skipped: a.Skipped(),
+		},
+	}}
+}
+
+func describeReport(h *watchlist.HitReport) change {
+	return change{watchlist.WebhookMessage{Record: h.ID, Index: h.Index, Place: h.Place, ChangedAt: h.CreatedAt}, Message{
+		Type: "hit_report." + string(h.Verdict), Timestamp: time.UnixMilli(h.CreatedAt).UTC(),
+		Data: Record{ID: string(h.ID), Post: h.Post, Partner: h.ID.Origin()},
+	}}
+}
