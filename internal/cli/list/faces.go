@@ -14,7 +14,7 @@ import (
 
 // FacesCmd returns the commands about all stored photos.
 func FacesCmd(env *cli.Env) *cobra.Command {
-	return cli.Group("faces", "Check, repair and re-encode the stored photos",
+	return env.NodeGroup("faces", "Check, repair and re-encode the stored photos",
 		"Runs the photos of the list through the face engine again. Searches go on meanwhile, and go first.",
 		facesCheckCmd(env), facesRepairCmd(env), facesReencodeCmd(env))
 }
