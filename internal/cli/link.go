@@ -92,13 +92,18 @@ func ReadContext(path string) (Link, error) {
 	return f, nil
 }
 
-// WriteContext atomically writes a context file with mode 0600.
+// WriteContext atomically writes a context file with mode 0600. The file keeps its owner, so that the node's user can
+// still read it after root has signed in.
 func WriteContext(path string, f Link) error {
 	b, err := json.MarshalIndent(f, "", "  ")
 	if err != nil {
 		return err
 	}
-	return WriteSecret(path, append(b, '\n'))
+	before, missing := os.Lstat(path)
+	if err := WriteSecret(path, append(b, '\n')); err != nil || missing != nil {
+		return err
+	}
+	return restoreOwner(path, before)
 }
 
 // UpdateCA stores the cluster's current CA certificates in the context file, so that commands keep working when the

@@ -1,11 +1,14 @@
 package admin
 
 import (
+	"context"
+	"fmt"
 	"io"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/internal/cli"
 )
@@ -13,7 +16,7 @@ import (
 // KeyCmd returns the command 'vigie key'.
 func KeyCmd(env *cli.Env) *cobra.Command {
 	return env.NodeGroup("key", "Create, list and revoke the API keys of machines", "",
-		keyCreateCmd(env), keyListCmd(env), keyRevokeCmd(env))
+		keyCreateCmd(env), keyListCmd(env), keyRevokeCmd(env), keyForgetCmd(env))
 }
 
 func keyCreateCmd(env *cli.Env) *cobra.Command {
@@ -85,4 +88,58 @@ func keyRevokeCmd(env *cli.Env) *cobra.Command {
 			return env.Confirm(err, "Key %s is revoked.", args[0])
 		},
 	}
+}
+
+func keyForgetCmd(env *cli.Env) *cobra.Command {
+	var revoke bool
+	cmd := &cobra.Command{
+		Use: "forget", Short: "Take the API key out of the context file", Args: cli.NoArgs,
+		Long: `'vigie init' leaves an administrator's key in the context file, where a thief finds it. Take it
+out once a person can sign in. The node's address and a session stay in the file.
+
+With --revoke the key stops working everywhere: give scripts that use it their own key first.
+Without it, copies go on working, also one that is recovered from this disk.`,
+		Example: "  vigie key forget --revoke --context /etc/vigie/context.json",
+		RunE:    func(cmd *cobra.Command, _ []string) error { return runKeyForget(cmd.Context(), env, revoke) },
+	}
+	cmd.Flags().BoolVar(&revoke, "revoke", false, "revoke the key too")
+	return cmd
+}
+
+func runKeyForget(ctx context.Context, env *cli.Env, revoke bool) error {
+	path := env.ContextPath()
+	file, err := cli.ReadContext(path)
+	if err != nil {
+		return err
+	}
+	key, ok := auth.ParseAPIKeyToken(file.Key)
+	if !ok {
+		return fmt.Errorf("%s holds no API key; --context names another file", path)
+	}
+	fate := fmt.Sprintf("Copies of it work until 'vigie key revoke %s'.", key.ID)
+	if revoke {
+		link, err := env.ResolveLink()
+		if err != nil {
+			return err
+		}
+		err = revokeKey(ctx, env, link, string(key.ID))
+		if err != nil && link.Token != "" { // The session may have ended, and an administrator's key can revoke itself.
+			link.Token = ""
+			err = revokeKey(ctx, env, link, string(key.ID))
+		}
+		if err != nil {
+			return fmt.Errorf("the key stays in the file; if it works no more, leave --revoke out: %w", err)
+		}
+		fate = "It is revoked."
+	}
+	file.Key = ""
+	return env.Confirm(cli.WriteContext(path, file), "Key %s is taken out of %s. %s", key.ID, path, fate)
+}
+
+func revokeKey(ctx context.Context, env *cli.Env, link cli.Link, id string) error {
+	c, err := env.DialWith(link)
+	if err != nil {
+		return err
+	}
+	return cli.Check(c.RevokeKey(ctx, id))
 }

@@ -91,6 +91,7 @@ func (d *doctor) run(ctx context.Context) {
 		d.checkConfig(conf)
 		d.checkDisk(conf)
 		d.checkKeys(conf)
+		d.checkContextFiles(ctx, conf)
 		d.checkBackup(conf)
 		d.checkPorts(ctx, conf)
 		d.checkPopulation(conf)

@@ -22,6 +22,10 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 		return
 	}
 	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
+	if link, _ := d.env.ResolveLink(); link.Key == "" && cli.ProblemCode(err) == "unauthenticated" {
+		d.warn("cluster", "run 'vigie login'", "not asked: the node answers, but nobody is signed in")
+		return
+	}
 	if err != nil {
 		d.fail("cluster", cmp.Or(hint.Of(err), "is a node running? systemctl status vigie"), "%v", err)
 		d.checkNotedTime(conf)
@@ -102,8 +106,7 @@ func (d *doctor) checkCalibration(ctx context.Context, c *client.Client) {
 		d.warn("calibration", "use an account that may read it", "not asked: %v", err)
 		return
 	case !cal.Recorded:
-		d.warn("calibration", "record it: vigie calibration adopt --shipped --reason …",
-			"no decision is recorded; every node takes what its release ships, here %s", cal.Used)
+		d.ok("calibration", "%s, as this release ships it; no other has been adopted", cal.Used)
 	case cal.State == "current":
 		d.ok("calibration", "%s, in force since %s", cal.Used, decidedAt(cal.History, cal.Version))
 	case cal.State == "changing":
@@ -116,8 +119,7 @@ func (d *doctor) checkCalibration(ctx context.Context, c *client.Client) {
 	if s := cal.Second; s.Version != "" {
 		switch {
 		case !s.Recorded:
-			d.warn("second", "record it: vigie calibration adopt FILE --reason …",
-				"no decision is recorded on the calibration of both encoders; every node takes what its configuration names, here %s", s.Used)
+			d.ok("second", "calibration of both encoders %s, as built in or configured; no other has been adopted", s.Used)
 		case s.State == "current":
 			d.ok("second", "calibration of both encoders %s, in force since %s", s.Used, decidedAt(cal.History, s.Version))
 		default:

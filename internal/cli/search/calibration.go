@@ -120,7 +120,7 @@ func writeCalibration(w io.Writer, cal *client.Calibration) {
 	cli.Row(w, "in force", cal.Version)
 	cli.Row(w, "used here", cal.Used+" ("+calibrationState(string(cal.State), cal.Projected, cal.ToProject)+")")
 	if !cal.Recorded {
-		cli.Row(w, "decision", "none: each node takes what its release ships; 'vigie calibration adopt --shipped' records it")
+		cli.Row(w, "decision", "none: each node takes what its release ships")
 	} else {
 		writeDecision(w, "decided", cal.History, cal.Version)
 	}
