@@ -43,7 +43,7 @@ const (
 	minSecret = 32
 )
 
-// credential reads a secret that systemd gives to a service (LoadCredentialEncrypted=, sealed
+// credential reads a secret that systemd gives to a service (a credential, sealed
 // by the machine's TPM where it has one), and nobody else.
 func credential(name string) (Master, error) {
 	dir := os.Getenv("CREDENTIALS_DIRECTORY")
@@ -53,6 +53,9 @@ func credential(name string) (Master, error) {
 	secret, err := os.ReadFile(filepath.Join(dir, filepath.Base(name)))
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrNoMaster, err)
+	}
+	if len(secret) == 0 {
+		return nil, fmt.Errorf("%w: the credential %s is empty; as root, 'vigie-run doctor' says why it did not open", ErrNoMaster, name)
 	}
 	if len(secret) < minSecret {
 		return nil, fmt.Errorf("the credential %s has %d bytes; draw %d or more by chance", name, len(secret), minSecret)

@@ -98,6 +98,9 @@ func inspectCredential(name string) Protection {
 		if err != nil {
 			continue
 		}
+		if strings.HasPrefix(string(text), "-----BEGIN VIGIE TPM ") { // vigie-run has sealed it, and not systemd.
+			return ProtectionTPM
+		}
 		const idSize = 16
 		if b, err := base64.StdEncoding.DecodeString(string(text)); err == nil && len(b) >= idSize {
 			if p, known := credentialKinds[hex.EncodeToString(b[:idSize])]; known {
