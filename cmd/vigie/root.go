@@ -72,7 +72,7 @@ func rootCommand(env *cli.Env) *cobra.Command {
 		list.DocumentCmd(env), list.ImportCmd(env), list.ExportCmd(env),
 		list.NamesCmd(env), list.FacesCmd(env),
 		oversight.TodayCmd(env), oversight.StatisticsCmd(env), oversight.IncidentCmd(env), oversight.RequestCmd(env),
-		admin.StatusCmd(env), admin.UserCmd(env), admin.KeyCmd(env), admin.LoginCmd(env),
+		admin.StatusCmd(env), admin.UserCmd(env, node.ResetPasswordCmd(env)), admin.KeyCmd(env), admin.LoginCmd(env),
 		partner.CountryCmd(env), partner.PartnerCmd(env),
 	)
 	add("run",
@@ -84,7 +84,7 @@ func rootCommand(env *cli.Env) *cobra.Command {
 		search.CalibrationCmd(env), search.SearchRulesCmd(env),
 	)
 	add("models", eval.ModelsCmd(env), eval.EvaluateCmd(env), eval.CalibrateCmd(env), eval.PopulationCmd(env))
-	root.AddCommand(node.FaceWorkerCmd(env))
+	root.AddCommand(node.FaceWorkerCmd(env), node.TPMCmd(env))
 	return root
 }
 

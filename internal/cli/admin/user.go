@@ -19,10 +19,10 @@ import (
 // roles are the values of --role, as the API contract lists them.
 var roles = []string{"officer", "supervisor", "administrator", "partner", "auditor"}
 
-// UserCmd returns the command 'vigie user'.
-func UserCmd(env *cli.Env) *cobra.Command {
+// UserCmd returns the command 'vigie user'. Its subcommand resetPassword belongs with those that open a node's files.
+func UserCmd(env *cli.Env, resetPassword *cobra.Command) *cobra.Command {
 	return env.NodeGroup("user", "Add, list, renew and disable the accounts of people", "",
-		userAddCmd(env), userListCmd(env), userDisableCmd(env), userRenewCmd(env), userLiftStopCmd(env), passkeyCmd(env))
+		userAddCmd(env), userListCmd(env), userDisableCmd(env), userRenewCmd(env), userLiftStopCmd(env), passkeyCmd(env), resetPassword)
 }
 
 func userAddCmd(env *cli.Env) *cobra.Command {
@@ -132,7 +132,7 @@ func userRenewCmd(env *cli.Env) *cobra.Command {
 		Long: `For a password that was forgotten, and for a tablet or computer that was lost while somebody
 was signed in there: on every node that the change reaches, that session is over and the old
 password opens nothing. A passkey of the device is removed with 'vigie user passkey remove'.
-A disabled account is opened again.`,
+A disabled account is opened again. If no administrator can sign in: 'vigie user reset-password'.`,
 		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
 			password, err := cli.OneTimePassword()
 			if err != nil {

@@ -132,7 +132,7 @@ func writeAccessFiles(w io.Writer, ca, use, fingerprint, context string) {
 		cli.Row(w, "CA fingerprint", fingerprint, "SHA-256, to compare by telephone")
 	}
 	if context != "" {
-		cli.Row(w, "context", context, "holds an API key for 90 days; protect it")
+		cli.Row(w, "context", context, "holds an API key for 90 days; protect it, and after 'vigie login' run 'vigie key forget --revoke'")
 	}
 }
 
@@ -290,17 +290,9 @@ func isInside(path, folder string) bool {
 
 // newFirstAdmin returns the first administrator's account and its one-time password.
 func newFirstAdmin(ctx context.Context, login string, now time.Time) (watchlist.User, string, error) {
-	password, err := cli.OneTimePassword()
+	password, hash, err := drawPassword(ctx)
 	if err != nil {
 		return watchlist.User{}, "", err
-	}
-	h, err := auth.NewHasher(auth.DefaultParams(), 1)
-	if err != nil {
-		return watchlist.User{}, "", err
-	}
-	hash, err := h.Hash(ctx, password)
-	if err != nil {
-		return watchlist.User{}, "", fmt.Errorf("hash the password: %w", err)
 	}
 	id, err := uuid.NewV7()
 	if err != nil {
