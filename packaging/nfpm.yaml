@@ -14,7 +14,7 @@ description: |
 # The GPL covers the built vigie-decode alone.
 license: Apache-2.0 AND GPL-3.0-only
 depends: [adduser, "${LIBRARIES}"]
-# OpenBLAS speeds go-face up. systemd reaches a TPM through the two libtss2 packages.
+# OpenBLAS speeds go-face up. systemd needs the two libtss2 packages for a TPM credential that it has made itself.
 recommends: [libopenblas0, ca-certificates, libtss2-esys-3.0.2-0, libtss2-rc0]
 contents:
   - {src: bin/vigie, dst: /usr/bin/vigie, file_info: {mode: 0755}}
@@ -28,6 +28,8 @@ contents:
   - {src: packaging/vigie.service, dst: /lib/systemd/system/vigie.service, file_info: {mode: 0644}}
   - {src: packaging/vigie-backup.service, dst: /lib/systemd/system/vigie-backup.service, file_info: {mode: 0644}}
   - {src: packaging/vigie-backup.timer, dst: /lib/systemd/system/vigie-backup.timer, file_info: {mode: 0644}}
+  - {src: packaging/vigie-unseal.socket, dst: /lib/systemd/system/vigie-unseal.socket, file_info: {mode: 0644}}
+  - {src: packaging/vigie-unseal@.service, dst: /lib/systemd/system/vigie-unseal@.service, file_info: {mode: 0644}}
 scripts:
   postinstall: packaging/postinst
   preremove: packaging/prerm

@@ -88,6 +88,7 @@ quick-e2e: build models demo-faces
 var/vigie-shifted: $(CONSOLE)
 	tools/shifted.sh $@
 
+slow-e2e e2e test-long: APT += swtpm
 slow-e2e: build models demo-faces var/vigie-shifted
 	$(SHORT_E2E) -skip $(call pattern,$(QUICK_E2E))
 

@@ -57,8 +57,11 @@ func TestUnit(t *testing.T) {
 		loudSkip(t, "no systemd-analyze")
 	}
 	dir, args := t.TempDir(), []string{"verify", "--man=no"}
-	for _, name := range []string{"vigie.service", "vigie-backup.service", "vigie-backup.timer"} {
-		unit := strings.Replace(string(readFile(t, repoRoot+"/packaging/"+name)), "/usr/bin/vigie", "/bin/true", 1)
+	for _, name := range []string{
+		"vigie.service", "vigie-backup.service", "vigie-backup.timer", "vigie-unseal.socket", "vigie-unseal@.service",
+	} {
+		unit := string(readFile(t, repoRoot+"/packaging/"+name))
+		unit = strings.NewReplacer("/usr/bin/vigie", "/bin/true", "/usr/sbin/vigie-run", "/bin/true").Replace(unit)
 		writeFile(t, filepath.Join(dir, name), []byte(unit))
 		args = append(args, filepath.Join(dir, name))
 	}
@@ -70,7 +73,7 @@ func TestUnit(t *testing.T) {
 // installed is what an operator does with the package, in a copy of this machine's file
 // system that is thrown away.
 const installed = `set -eux
-export DEBIAN_FRONTEND=noninteractive
+export DEBIAN_FRONTEND=noninteractive VIGIE_TPM=none
 as() { runuser -u vigie -- "$@"; }
 run() {
 	${1:-as vigie} serve --config /etc/vigie/vigie.yaml & pid=$!
