@@ -198,7 +198,7 @@ func checkArrow(t *testing.T, s source, p string) {
 	if ours && rest == "cluster" && under(s.dir, "cluster/internal") {
 		t.Errorf("%s imports %s: the parts of a node never see the Node", s.file, p)
 	}
-	if !ours || rest == "internal/durable" { // the one part of internal that the libraries may import
+	if !ours || rest == "internal/durable" || rest == "internal/localsocket" { // the parts of internal that the libraries may import
 		return
 	}
 	from, _, _ := strings.Cut(s.dir, "/")

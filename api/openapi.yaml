@@ -5477,6 +5477,8 @@ paths:
 
         Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
         why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+        When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
+        `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 
         Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
         with the secret in this answer: it is shown once, and setting a webhook again draws

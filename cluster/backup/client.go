@@ -3,14 +3,13 @@ package backup
 import (
 	"context"
 	"encoding/gob"
-	"encoding/json"
 	"fmt"
 	"io"
 	"net"
-	"os"
 
 	"filippo.io/age"
 
+	"vigie/internal/localsocket"
 	"vigie/watchlist"
 )
 
@@ -24,24 +23,12 @@ type Client struct {
 
 // Dial connects to the node that runs on the data folder dir. The connection ends with ctx.
 func Dial(ctx context.Context, dir string) (*Client, error) {
-	var at endpoint
-	b, err := os.ReadFile(endpointFile(dir))
-	if err == nil {
-		err = json.Unmarshal(b, &at)
-	}
+	conn, err := localsocket.Dial(ctx, endpointFile(dir))
 	if err != nil {
-		return nil, fmt.Errorf("find the node's socket for backups: %w", err)
-	}
-	conn, err := (&net.Dialer{}).DialContext(ctx, "unix", at.Socket)
-	if err != nil {
-		return nil, fmt.Errorf("reach the node: %w", err)
+		return nil, err
 	}
 	c := &Client{conn: conn, in: gob.NewDecoder(conn), out: gob.NewEncoder(conn)}
 	c.stop = context.AfterFunc(ctx, func() { _ = conn.Close() })
-	if _, err := io.WriteString(conn, at.Secret); err != nil {
-		c.Close()
-		return nil, fmt.Errorf("reach the node: %w", err)
-	}
 	return c, nil
 }
 

@@ -13,12 +13,6 @@ import (
 // The client sends the secret, and gob messages follow: a request, replies up to one with Done, and then, once the client
 // has proved the backup, a Verified that the node answers with a last reply.
 
-// endpoint is the content of endpointFile. It is drawn anew at each start.
-type endpoint struct {
-	Socket string `json:"socket"`
-	Secret string `json:"secret"`
-}
-
 func endpointFile(dir string) string {
 	return filepath.Join(cluster.PathsOf(dir).Identity, "backup-socket.json")
 }

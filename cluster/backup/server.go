@@ -2,30 +2,23 @@ package backup
 
 import (
 	"context"
-	"crypto/rand"
-	"crypto/subtle"
 	"encoding/gob"
-	"encoding/json"
 	"errors"
-	"fmt"
-	"io"
 	"log/slog"
 	"net"
-	"os"
-	"sync"
 	"sync/atomic"
 	"time"
 
 	"vigie/cluster"
 	"vigie/cluster/seal"
 	"vigie/cluster/snapshot"
-	"vigie/internal/durable"
+	"vigie/internal/localsocket"
 	"vigie/watchlist"
 )
 
 const (
-	// greetingTimeout bounds the wait for the secret, and for the leader's confirmation that the list is current.
-	greetingTimeout = 5 * time.Second
+	// confirmTimeout bounds the wait for the leader's confirmation that the list is current.
+	confirmTimeout = 5 * time.Second
 	// writeTimeout ends a backup whose client has stopped reading, since it holds up the erasure of photos.
 	writeTimeout = 5 * time.Minute
 )
@@ -41,24 +34,21 @@ type ServerConfig struct {
 
 // Server hands the archive of a running node to a Client on the same machine. It is safe for concurrent use.
 type Server struct {
-	cfg    ServerConfig
-	secret string
-	last   atomic.Pointer[Verified]
-	cancel context.CancelFunc
-	wg     sync.WaitGroup
+	cfg  ServerConfig
+	last atomic.Pointer[Verified]
+	stop func() // stop is nil if the server could not listen.
 }
 
 // StartServer begins to serve backups. A failure is logged and leaves the node without them, because it must go on
 // answering searches, also from a full disk.
 func StartServer(ctx context.Context, cfg ServerConfig) *Server {
-	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	s := &Server{cfg: cfg, secret: rand.Text(), cancel: cancel}
+	s := &Server{cfg: cfg}
 	last, err := ReadLast(cfg.Dir)
 	if err != nil {
 		cfg.Logger.Warn("the time of the last backup is unknown", "error", err)
 	}
 	s.last.Store(&last)
-	if err := s.listen(ctx); err != nil {
+	if s.stop, err = localsocket.Listen(ctx, endpointFile(cfg.Dir), s.serve); err != nil {
 		cfg.Logger.Warn("until its next start, this node can be backed up only when stopped", "error", err)
 	}
 	return s
@@ -69,43 +59,14 @@ func (s *Server) Last() Verified { return *s.last.Load() }
 
 // Close ends the backups under way.
 func (s *Server) Close() error {
-	s.cancel()
-	s.wg.Wait()
-	_ = os.Remove(endpointFile(s.cfg.Dir)) // A file that stays names a socket that is gone.
+	if s.stop != nil {
+		s.stop()
+	}
 	return nil
 }
 
-func (s *Server) listen(ctx context.Context) error {
-	at := endpoint{Socket: "@vigie-backup-" + rand.Text(), Secret: s.secret}
-	l, err := (&net.ListenConfig{}).Listen(ctx, "unix", at.Socket)
-	if err != nil {
-		return fmt.Errorf("listen for backups: %w", err)
-	}
-	context.AfterFunc(ctx, func() { _ = l.Close() })
-	s.wg.Go(func() {
-		for ctx.Err() == nil {
-			conn, err := l.Accept()
-			if err == nil {
-				s.wg.Go(func() { s.serve(ctx, conn) })
-			} else if ctx.Err() == nil {
-				time.Sleep(100 * time.Millisecond) // Accept fails while the process has no free file descriptor.
-			}
-		}
-	})
-	b, err := json.Marshal(at)
-	if err != nil {
-		return fmt.Errorf("listen for backups: %w", err)
-	}
-	return durable.WriteFile(endpointFile(s.cfg.Dir), b, 0o600)
-}
-
-// serve holds one exchange; see endpoint.
+// serve holds one exchange; see protocol.go.
 func (s *Server) serve(ctx context.Context, conn net.Conn) {
-	defer conn.Close()
-	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
-	if !s.checkSecret(conn) {
-		return
-	}
 	in, out := gob.NewDecoder(conn), &sender{conn: conn, gob: gob.NewEncoder(conn), pace: snapshot.NewPacer(new(atomic.Int32))}
 	var req request
 	if in.Decode(&req) != nil {
@@ -124,19 +85,10 @@ func (s *Server) serve(ctx context.Context, conn net.Conn) {
 	_ = out.send(newLastReply(WriteLast(s.cfg.Dir, proved))) // The client reports a missing answer.
 }
 
-func (s *Server) checkSecret(conn net.Conn) bool {
-	got := make([]byte, len(s.secret))
-	if conn.SetReadDeadline(time.Now().Add(greetingTimeout)) != nil {
-		return false
-	}
-	_, err := io.ReadFull(conn, got)
-	return err == nil && subtle.ConstantTimeCompare(got, []byte(s.secret)) == 1 && conn.SetReadDeadline(time.Time{}) == nil
-}
-
 // sendArchive writes the node's archive at low priority.
 func (s *Server) sendArchive(ctx context.Context, req request, out *sender) error {
 	node := s.cfg.Node
-	confirm, cancel := context.WithTimeout(ctx, greetingTimeout)
+	confirm, cancel := context.WithTimeout(ctx, confirmTimeout)
 	_ = node.Linearizable(confirm) // A node that is cut off is backed up too; the manifest says how old its list is.
 	cancel()
 	stamp, now := node.Stamp(), node.Now()

@@ -100,6 +100,7 @@ const fr = {
   'operation.clearTraveller': 'Documents d’un innocent reconnus',
   'operation.withdrawClearance': 'Documents d’un innocent oubliés',
   'operation.exportDossier': 'Dossier écrit pour la justice',
+  'operation.resetPassword': 'Mot de passe réinitialisé sur la machine du nœud',
   'operation.takeBackup': 'Sauvegarde effectuée',
   'operation.exportList': 'Liste exportée',
   'operation.exportAudit': 'Journal écrit pour la justice',
