@@ -51,25 +51,28 @@ func (n *Node) announceLoop(ctx context.Context) {
 	var shut time.Time // since when nobody lets this node in; zero if somebody does
 	for {
 		err := n.announceOnce(ctx)
-		if !errors.Is(err, errShutOut) {
-			shut = time.Time{}
-		} else if shut.IsZero() {
-			shut = time.Now()
-		}
-		n.refused.Store(!shut.IsZero())
-		n.tellShutOut(!shut.IsZero() && time.Since(shut) > 10*n.timing.heartbeat)
+		isRefused := errors.Is(err, errShutOut)
 		unknown := errors.As(err, &x509.UnknownAuthorityError{})
 		// A node that went away halfway through a replacement knows both authorities, and is
 		// refused for its certificate once the others have ended it.
 		halfway := err != nil && n.id.Authorities().Next != nil
 		if n.tls != nil && (unknown || halfway) {
 			if err := n.rotation.FindAuthority(ctx); err == nil {
-				pause = n.timing.heartbeat / 8
+				pause, isRefused = n.timing.heartbeat/8, false
+			} else if errors.Is(err, rpc.ErrRefused) { // A member has answered, and knows no node with this key.
+				isRefused = true
 			} else if unknown && ctx.Err() == nil {
 				pause = 10 * n.timing.heartbeat
 				n.log.Error("the members have another authority than this node knows, and none of them tells it: if that goes on, have this node join anew", "event", "authority_unknown", "error", err)
 			}
 		}
+		if !isRefused {
+			shut = time.Time{}
+		} else if shut.IsZero() {
+			shut = time.Now()
+		}
+		n.refused.Store(isRefused)
+		n.tellShutOut(!shut.IsZero() && time.Since(shut) > 10*n.timing.heartbeat)
 		if err != nil {
 			n.log.Debug("announcement not taken yet", "error", err)
 			pause = min(2*pause, 10*n.timing.heartbeat)
