@@ -20,10 +20,11 @@ var instructions = map[string]string{
 	"under_way":   "The cluster is still at the step '%s'. If this stays, the leader's log says why.",
 	"authority": "Give every tablet and script the new certificate ('vigie cluster keys --out ca.pem'), then run " +
 		"'vigie cluster rotate authority --finish --reason %s'. Until then the thief can pose as a node to them.",
-	"passwords": "Have these people change their passwords, administrators first, or run 'vigie user renew LOGIN': %s.",
-	"webhooks":  "Within a day, run 'vigie hit webhook rotate NAME' and give the receiver that secret in place of the old one: %s.",
-	"since":     "Nothing that it sent is marked yet. Say when it was last in your hands: 'vigie cluster stolen %s --since TIME'.",
-	"records":   "These records are marked, since the thief may have made them. Check each with 'vigie hit show ID': %s.",
+	"passwords": "Have these people change their passwords, administrators first, with 'vigie login LOGIN --new-password'; " +
+		"or run 'vigie user renew LOGIN': %s.",
+	"webhooks": "Within a day, run 'vigie hit webhook rotate NAME' and give the receiver that secret in place of the old one: %s.",
+	"since":    "Nothing that it sent is marked yet. Say when it was last in your hands: 'vigie cluster stolen %s --since TIME'.",
+	"records":  "These records are marked, since the thief may have made them. Check each with 'vigie hit show ID': %s.",
 	"newcomers": "These accounts, keys, nodes and posts were made while the thief had the machine. Remove those you don't know, " +
 		"and report such a node as stolen too: %s.",
 	"other_secrets": "Revoke officers' API keys that were used at %s, and replace the identity provider's client secret and any password " +

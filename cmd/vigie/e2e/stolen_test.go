@@ -159,12 +159,8 @@ func TestE2EStolenMachines(t *testing.T) {
 		o.ok("user", "renew", login)
 	}
 	o.has(o.ok("status"), "LOGIN': chief.")
-	var renewed struct {
-		Password string `json:"one_time_password"`
-	}
-	must(t, json.Unmarshal([]byte(o.ok("user", "renew", "chief", "--json")), &renewed))
-	o.input = renewed.Password + "\nyet another long sentence\n"
-	o.follow("Stolen node", 1)
+	o.input = accountPassword + "\nyet another long sentence\n"
+	o.typeLine("vigie login chief --new-password")
 	until(t, patience, "nothing is left to do", func() bool { return !strings.Contains(o.ok("status"), "STOLEN") })
 }
 
@@ -178,5 +174,5 @@ func TestE2EStolenNodeWithReleasedPartner(t *testing.T) {
 	newAccount(t, w.home, "chief", "administrator", 1)
 	w.steal(w.machines[0])
 	o := w.reportVoter(time.Now())
-	t.Log(o.until([]string{"STOLEN", "MLI", "partner add"}, "status"))
+	o.until([]string{"MLI must take the new keys", "--replace"}, "status")
 }

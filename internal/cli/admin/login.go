@@ -17,7 +17,7 @@ import (
 
 // LoginCmd returns the command 'vigie login'.
 func LoginCmd(env *cli.Env) *cobra.Command {
-	logout := false
+	logout, change := false, false
 	cmd := &cobra.Command{
 		Use: "login [LOGIN]", Short: "Sign in and remember the session in the context file",
 		Long: `Asks for the password (or reads it as one line from standard input) and keeps the
@@ -36,14 +36,15 @@ way. 'vigie login --out' ends the session; an API key in that file counts again 
 			if len(args) == 0 {
 				return cli.Usagef("vigie login needs a login")
 			}
-			return runLogin(cmd.Context(), env, f, args[0])
+			return runLogin(cmd.Context(), env, f, args[0], change)
 		},
 	}
 	cmd.Flags().BoolVar(&logout, "out", false, "end the session")
+	cmd.Flags().BoolVar(&change, "new-password", false, "also change the password, which ends your other sessions")
 	return env.WithLinkFlags(cmd)
 }
 
-func runLogin(ctx context.Context, env *cli.Env, f cli.Link, login string) error {
+func runLogin(ctx context.Context, env *cli.Env, f cli.Link, login string, change bool) error {
 	lines := bufio.NewReader(env.In)
 	password, err := readSecret(env, lines, "Password: ")
 	if err != nil {
@@ -55,8 +56,11 @@ func runLogin(ctx context.Context, env *cli.Env, f cli.Link, login string) error
 		return err
 	}
 	f.Token = s.Token
-	if s.User.MustChange {
-		fresh, err := readSecret(env, lines, "This password works once. New password, 12 characters or more: ")
+	if prompt := "New password, 12 characters or more: "; change || s.User.MustChange {
+		if s.User.MustChange {
+			prompt = "This password works once. " + prompt
+		}
+		fresh, err := readSecret(env, lines, prompt)
 		if err != nil {
 			return err
 		}
