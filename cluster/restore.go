@@ -100,7 +100,8 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 		if err := datadir.CheckUnused(oldKey); err != nil {
 			return err
 		}
-		st, err := restoreState(tmp, id, src, now)
+		lost := &lostCluster{RestoreSource: src}
+		st, err := restoreState(tmp, id, lost, now)
 		if err != nil {
 			return err
 		}
@@ -113,6 +114,7 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 			return err
 		}
 		first := append([]command.Envelope{firstMember(id, rc.Init)}, rc.Init.Commands...)
+		first = append(first, lost.listCommands(founded, now)...)
 		if err := applyAlone(ctx, tmp, &cfg, id, nil, first); err != nil {
 			return err
 		}
@@ -227,4 +229,28 @@ func auditRestore(ctx context.Context, tmp datadir.Layout, cfg *Config, id *data
 		Changes: []string{"cluster=" + id.Cluster, "from_node=" + string(rc.FromNode), "taken=" + strconv.FormatInt(rc.Taken.UnixMilli(), 10), "entries=" + strconv.FormatUint(st.Entries, 10)},
 	})
 	return err
+}
+
+// lostCluster notes the members and the feature level of a backup while its records are read.
+type lostCluster struct {
+	RestoreSource
+	registry.Roll
+}
+
+// Records implements RestoreSource.
+func (c *lostCluster) Records(add func(registry.Record) error) (registry.State, error) {
+	return c.RestoreSource.Records(func(r registry.Record) error { return errors.Join(c.Note(r), add(r)) })
+}
+
+// listCommands returns the commands that record whose audit logs were lost. They raise the feature level first, which the only
+// member would do soon anyway, so that no partner is served before by the rules of an older release.
+func (c *lostCluster) listCommands(backup, now time.Time) (out []command.Envelope) {
+	if c.Reader < command.RecoveryReader {
+		out = append(out, command.New(actorNode, command.ReaderPut{Version: command.RecoveryReader}))
+	}
+	logs := []command.FormerLog{}
+	for _, m := range c.Members {
+		logs = append(logs, command.FormerLog{Node: m.ID, Name: m.Name, Backup: backup.UnixMilli(), Until: now.UnixMilli()})
+	}
+	return append(out, command.New(actorNode, command.LogsLost{Logs: logs}))
 }

@@ -25,6 +25,7 @@ func (n *Node) wireEvidence(control *http.ServeMux) {
 		Propose:      n.Propose,
 		Linearizable: n.Linearizable,
 	}
+	n.evidence.Earlier = OpenEarlierLogs(n.cfg.DataDir, n.cfg.NodeKeyFile)
 	n.evidence.Register(control)
 }
 

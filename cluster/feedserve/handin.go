@@ -135,7 +135,11 @@ func (n *moment) back(h feed.HandIn, log *slog.Logger) ([]command.TakeBack, erro
 	if err != nil {
 		return nil, err
 	}
-	out := &taking{feed: string(n.f.ID)}
+	reader, err := n.v.Reader()
+	if err != nil {
+		return nil, err
+	}
+	out := &taking{feed: string(n.f.ID), detailed: reader >= command.RecoveryReader}
 	for i, list := range buckets {
 		if err := n.bucketBack(out, &c, h.Buckets[i].Number, list); err != nil {
 			return nil, err
@@ -148,7 +152,16 @@ func (n *moment) back(h feed.HandIn, log *slog.Logger) ([]command.TakeBack, erro
 	if h.Last {
 		out.now.Size = max(c.Size, n.f.Fork.Size)
 	}
-	return out.end(), nil
+	list := out.end()
+	for i := 0; out.detailed && i < len(list); i++ {
+		list[i].AsOf, list[i].PolicyLost = c.Issued, n.hasLostPolicy(&c)
+	}
+	return list, nil
+}
+
+// hasLostPolicy reports whether a partner's checkpoint follows a sharing policy that was set after the state that is left.
+func (n *moment) hasLostPolicy(c *feed.Checkpoint) bool {
+	return n.f.ID.Post() == "" && c.Policy > n.f.Lost.Policy
 }
 
 // redateLeapt dates records that were written by a leapt time to the start of this epoch. They would otherwise count as newer than
@@ -180,7 +193,17 @@ func (n *moment) bucketBack(out *taking, c *feed.Checkpoint, bucket int, list []
 		x := &list[i]
 		there[x.Leaf.Record] = true
 		// Partners have their own records themselves, whatever a post holds of them.
-		if x.Elided || bytes.Equal(n.m.live.Hash(x.Leaf.Record), x.Hash) || watchlist.EntryID(x.Leaf.Record).Origin() != n.f.ID.Origin() {
+		if bytes.Equal(n.m.live.Hash(x.Leaf.Record), x.Hash) || watchlist.EntryID(x.Leaf.Record).Origin() != n.f.ID.Origin() {
+			continue
+		}
+		if x.Elided {
+			if _, known, err := n.v.FeedRecord(&n.f, x.Leaf.Record); err != nil {
+				return err
+			} else if !known {
+				out.name(&out.now.Unread, x.Leaf.Record)
+			} else if len(n.m.live.Hash(x.Leaf.Record)) == 0 {
+				out.name(&out.now.Held, x.Leaf.Record)
+			}
 			continue
 		}
 		if err := out.add(x); err != nil {
@@ -193,7 +216,13 @@ func (n *moment) bucketBack(out *taking, c *feed.Checkpoint, bucket int, list []
 		if err != nil || !known {
 			return errors.Join(err, errMirror)
 		}
-		if there[id] || at >= common || watchlist.EntryID(id).Origin() != n.f.ID.Origin() {
+		if there[id] || watchlist.EntryID(id).Origin() != n.f.ID.Origin() {
+			continue
+		}
+		if at >= common {
+			if common == n.f.Fork.Size { // Otherwise the record may never have reached the recipient.
+				out.name(&out.now.Absent, id)
+			}
 			continue
 		}
 		last, err := n.v.FeedLeaf(&n.f, at)
@@ -203,6 +232,7 @@ func (n *moment) bucketBack(out *taking, c *feed.Checkpoint, bucket int, list []
 		// The record still holds here. If it had ended by the checkpoint's time, that time may have leapt, and proves no withdrawal.
 		endedByDate := last.Live() && last.Leaf.Expires <= c.Issued
 		if endedByDate || n.f.ID.Post() == "" && c.Policy != n.f.Lost.Policy {
+			out.name(&out.now.Doubted, id)
 			out.now.Unclear++
 			out.unclear = append(out.unclear, id)
 			continue
@@ -218,7 +248,7 @@ func (n *moment) bucketBack(out *taking, c *feed.Checkpoint, bucket int, list []
 func (n *moment) common(c *feed.Checkpoint) uint64 {
 	switch {
 	case c.Epoch == n.f.Fork.Epoch:
-		return n.f.Fork.Size
+		return min(n.f.Fork.Size, c.Size)
 	case c.Fork != nil && c.Fork.Epoch == n.f.Fork.Epoch:
 		return min(n.f.Fork.Size, c.Fork.Size)
 	}
@@ -233,6 +263,16 @@ type taking struct {
 	done []command.TakeBack
 	// unclear lists the records that command.TakeBack.Unclear only counts.
 	unclear []string
+	// detailed means that all members read the fields that need command.RecoveryReader.
+	detailed bool
+}
+
+// name adds a record to list, which is one of the fields of t.now that need command.RecoveryReader.
+func (t *taking) name(list *[]watchlist.EntryID, id string) {
+	if t.detailed {
+		t.room(len(id) + 8)
+		*list = append(*list, watchlist.EntryID(id))
+	}
 }
 
 // room begins another command when the present one is full.
@@ -248,6 +288,7 @@ func (t *taking) add(c *feed.Change) error {
 	var v any = c.Entry
 	switch {
 	case c.Unfit != "":
+		t.name(&t.now.Unread, c.Leaf.Record)
 		return nil // by the rules of another release: a person has to write it anew
 	case c.Report != nil:
 		v = c.Report

@@ -62,8 +62,14 @@ func (s *step) putMember(m, old watchlist.Member, found bool) (command.Result, e
 }
 
 func (s *step) memberDrop(id watchlist.NodeID) (command.Result, error) {
-	if _, err := s.tx.Member(id); err != nil {
+	m, err := s.tx.Member(id)
+	if err != nil {
 		return refuseMissing(err)
+	}
+	if s.reader >= command.RecoveryReader {
+		if err := s.tx.AddFormerLogs(command.FormerLog{Node: id, Name: m.Name, Until: s.now}); err != nil {
+			return command.Result{}, err
+		}
 	}
 	return command.Result{Code: command.OK}, s.tx.DropMember(id)
 }

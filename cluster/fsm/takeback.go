@@ -18,7 +18,11 @@ import (
 // was cut last.
 func (s *step) feedsLost() (command.Result, error) {
 	for _, f := range s.feeds {
-		if !f.Ended && f.Fork != nil {
+		if s.reader >= command.RecoveryReader && f.IsHeldBack() {
+			lost := *f.Lost // The loss before this one is still open.
+			lost.Size, lost.At = 0, 0
+			f.Lost, f.changed = &lost, true
+		} else if !f.Ended && f.Fork != nil {
 			f.Lost, f.changed = &registry.FeedLoss{Policy: f.Policy}, true
 		}
 	}
@@ -45,20 +49,24 @@ func (s *step) takeBack(c *command.TakeBack) (command.Result, error) {
 		out.Items = append(out.Items, r)
 		return err
 	}
+	entryBack, reportBack, endedBack := s.entryBack, s.reportBack, s.endedBack
+	if s.reader >= command.RecoveryReader {
+		entryBack, reportBack, endedBack = s.mergeEntry, s.mergeReport, s.mergeEnding
+	}
 	for i := range c.Entries {
-		r, err := s.entryBack(f, &c.Entries[i], c.Photos)
+		r, err := entryBack(f, &c.Entries[i], c.Photos)
 		if err := note(r, err, &lost.Back); err != nil {
 			return command.Result{}, err
 		}
 	}
 	for i := range c.Reports {
-		r, err := s.reportBack(f, &c.Reports[i])
+		r, err := reportBack(f, &c.Reports[i])
 		if err := note(r, err, &lost.Back); err != nil {
 			return command.Result{}, err
 		}
 	}
 	for _, id := range c.Ended {
-		r, err := s.endedBack(f, id)
+		r, err := endedBack(f, id)
 		if err := note(r, err, &lost.Ended); err != nil {
 			return command.Result{}, err
 		}
@@ -68,8 +76,16 @@ func (s *step) takeBack(c *command.TakeBack) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
+	if err := s.noteAbsences(f, c); err != nil {
+		return command.Result{}, err
+	}
+	if err := s.noteHeld(f, c.Held); err != nil {
+		return command.Result{}, err
+	}
+	lost.Leaving = f.Lost.Leaving
+	lost.Unread, lost.PolicyLost = listUnread(lost.Unread, c), lost.PolicyLost || c.PolicyLost
 	if lost.Unclear += c.Unclear; c.Size > 0 {
-		lost.Size, lost.At = c.Size, s.now
+		lost.Size, lost.At, lost.AsOf = c.Size, s.now, max(lost.AsOf, c.AsOf)
 	}
 	f.Lost, f.changed = &lost, true
 	return out, nil
@@ -77,7 +93,7 @@ func (s *step) takeBack(c *command.TakeBack) (command.Result, error) {
 
 // entryBack takes one entry back, as it was signed. Groups that the recipient never saw
 // stay as they were in the state that is left, or empty, until another recipient has them.
-// photos is command.TakeBack.Photos.
+// photos is command.TakeBack.Photos. From command.RecoveryReader on, mergeEntry takes its place.
 func (s *step) entryBack(f *outFeed, b *command.ReturnedEntry, photos bool) (command.Result, error) {
 	id := b.Entry.ID
 	r := command.Result{Code: command.OK, Entry: id, Revision: b.Entry.Revision}
@@ -341,7 +357,7 @@ func (s *step) endedBack(f *outFeed, id watchlist.EntryID) (command.Result, erro
 	switch {
 	case err != nil:
 		return r, err
-	case !found || e.Status != watchlist.StatusActive, marked && mark.Revision == e.Revision:
+	case !found || e.Status != watchlist.StatusActive, marked && mark.Revision == e.Revision && !s.isLeftOver(&mark, last):
 		r.Code = command.Exists // off the list, or another recipient has a later version
 		return r, nil
 	case e.Revision != last.Leaf.Revision:

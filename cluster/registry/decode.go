@@ -120,6 +120,8 @@ func decodeCluster(b bucket, r Record) (key []byte, err error) {
 		_, err = decodeAs[command.ClusterSetup](b, r)
 	case bytes.Equal(r.Key, keyFaces):
 		_, err = decodeAs[watchlist.FaceSearch](b, r)
+	case bytes.Equal(r.Key, keyFormerLogs):
+		_, err = decodeAs[[]command.FormerLog](b, r)
 	case bytes.Equal(r.Key, keyReader):
 		_, err = decodeAs[uint16](b, r)
 	case !bytes.Equal(r.Key, keyClock) || len(r.Value) != 8:

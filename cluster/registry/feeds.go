@@ -85,6 +85,14 @@ type FeedLoss struct {
 	Newer   uint64 `cbor:"7,keyasint,omitempty"`
 	// Photos counts those that came back with the records.
 	Photos uint64 `cbor:"8,keyasint,omitempty"`
+	// AsOf and PolicyLost are as in command.TakeBack. Unread is nil unless some records came without a readable copy.
+	AsOf       int64                `cbor:"9,keyasint,omitempty"`
+	PolicyLost bool                 `cbor:"10,keyasint,omitempty"`
+	Unread     *[]watchlist.EntryID `cbor:"11,keyasint,omitempty"`
+	// Leaving counts the records whose Returned.HeldBy names the partner.
+	Leaving int `cbor:"13,keyasint,omitempty"`
+	// Resumed means that a person has decided to serve the recipient the list as it is.
+	Resumed bool `cbor:"12,keyasint,omitempty"`
 }
 
 // The buckets that a walk goes through, in this order.

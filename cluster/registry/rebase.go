@@ -28,6 +28,11 @@ func Rebase(r Record, setup command.ClusterSetup, now int64) (out Record, keep b
 		r.Value, err = again(r.Value, func(b *watchlist.Border) error { b.Epoch = feed.NextEpoch(b.Epoch, now); return nil })
 	case bucketFeeds.name:
 		r.Value, err = again(r.Value, func(f *Feed) error {
+			if f.IsHeldBack() {
+				f.Epoch = feed.NextEpoch(f.Epoch, now)
+				f.Lost.Size, f.Lost.At = 0, 0 // The partner may have been served since the backup.
+				return nil
+			}
 			f.Lost = &FeedLoss{Policy: f.Policy}
 			return f.OpenEpoch(feed.NextEpoch(f.Epoch, now))
 		})
@@ -59,4 +64,23 @@ func (f *Feed) OpenEpoch(epoch uint64) error {
 	f.Fork = &feed.Fork{Epoch: f.Epoch, Size: f.Size, Root: root}
 	f.Epoch = epoch
 	return nil
+}
+
+// Roll gathers the members and the feature level of a cluster from its records.
+type Roll struct {
+	Members []watchlist.Member
+	Reader  uint16
+}
+
+// Note looks at one record.
+func (c *Roll) Note(r Record) (err error) {
+	switch {
+	case r.Bucket == bucketMembers.name:
+		var m watchlist.Member
+		m, err = decodeAs[watchlist.Member](bucketMembers, r)
+		c.Members = append(c.Members, m)
+	case r.Bucket == bucketCluster.name && bytes.Equal(r.Key, keyReader):
+		c.Reader, err = decodeAs[uint16](bucketCluster, r)
+	}
+	return err
 }

@@ -26,6 +26,42 @@ type Returned struct {
 	Report bool `cbor:"6,keyasint,omitempty"`
 	// Lacks are the photos that the entry was signed with and that nobody has brought back.
 	Lacks []LackedPhoto `cbor:"7,keyasint,omitempty"`
+	// Parts has, for each part of an entry, the revision that its content is from.
+	Parts []uint64 `cbor:"8,keyasint,omitempty"`
+	// NotHeldBy names the recipients that would hold the record if nothing had taken it from them before the loss.
+	NotHeldBy []string `cbor:"9,keyasint,omitempty"`
+	// Own means that the record's content did not come back: it is the backup's, or was written since. Conflict means that a
+	// recipient's copy was set aside for it.
+	Own      bool `cbor:"10,keyasint,omitempty"`
+	Conflict bool `cbor:"11,keyasint,omitempty"`
+	// HeldBy names the partners that still hold a record which is off the list only because another partner had lost it.
+	HeldBy []string `cbor:"12,keyasint,omitempty"`
+}
+
+// The reasons why a loss is not settled with a recipient.
+const (
+	lossUnanswered = "no_answer"
+	lossPolicy     = "policy_lost"
+	lossUnread     = "unreadable"
+	lossLeaving    = "would_lose"
+)
+
+// Unsettled says why the recipient may hold other records than this cluster would now serve it: "no_answer", "policy_lost",
+// "unreadable" or "would_lose". It returns "" if nothing was lost, if all came back, or if a person has decided.
+func (f *Feed) Unsettled() string {
+	switch l := f.Lost; {
+	case l == nil || l.Resumed || f.Ended:
+		return ""
+	case l.At == 0:
+		return lossUnanswered
+	case l.PolicyLost:
+		return lossPolicy
+	case l.Unread != nil:
+		return lossUnread
+	case l.Leaving > 0:
+		return lossLeaving
+	}
+	return ""
 }
 
 // LackedPhoto is a photo that a face of an entry had before a loss.
@@ -100,3 +136,7 @@ func (t *Tx) PutReturned(r Returned) error {
 
 // DropReturned forgets what was told of a record; there may be nothing to forget.
 func (t *Tx) DropReturned(id watchlist.EntryID) error { return t.dropAny(bucketReturned, []byte(id)) }
+
+// IsHeldBack reports whether the feed goes to a partner with which a loss is not settled. Such a partner has not seen the present
+// epoch, so a further epoch keeps Fork, and the partner can still give back what it holds.
+func (f *Feed) IsHeldBack() bool { return f.ID.Post() == "" && f.Unsettled() != "" }

@@ -90,10 +90,14 @@ func describeGaps(l *cluster.NodeEvidence, node string) (out []string) {
 		is   bool
 		text string
 	}{
-		{l.Removed, "n'est pas ici : la machine a été retirée du système ; il est sur son disque, s'il existe encore"},
+		{l.Removed && l.LostUntil != 0, "n'est pas ici : la machine a été perdue avant une restauration, et aucune de celles qui ont " +
+			"répondu n'en a de copie"},
+		{l.LostFrom != 0, "manque du " + formatTime(time.UnixMilli(l.LostFrom)) + " au " + formatTime(time.UnixMilli(l.LostUntil)) +
+			", entre la sauvegarde et sa restauration, comme celui de toute machine ajoutée entre-temps"},
+		{l.Removed && l.LostUntil == 0, "n'est pas ici : la machine a été retirée du système ; il est sur son disque, s'il existe encore"},
 		{l.Post != "", "est tenu au poste même : demandez-le là-bas"},
 		{
-			l.Missing && !l.Removed && l.Post == "",
+			l.Missing && !l.Removed && !l.Damaged && l.Post == "",
 			"n'a pu être consulté à temps (machine ou liaison coupée, ou journal très long) ; demandez un nouvel exemplaire plus tard",
 		},
 		{l.Damaged, "est endommagé en partie, ou n'est plus celui dont les autres machines ont gardé l'empreinte : demandez pourquoi"},

@@ -3,6 +3,7 @@ package dossier
 import (
 	"archive/zip"
 	"bytes"
+	"cmp"
 	"crypto/x509"
 	"encoding/json"
 	"encoding/pem"
@@ -162,7 +163,7 @@ func (v *Verified) checkLogs(authority *x509.Certificate, clusterID string, make
 
 // checkLogSignature checks that a node signed what the file says about its log.
 func checkLogSignature(l *cluster.NodeEvidence, authority *x509.Certificate, clusterID string, at time.Time) error {
-	if l.Signature == nil || l.Signature.Node != l.Node {
+	if l.Signature == nil || l.Signature.Node != cmp.Or(l.KeptBy, l.Node) {
 		return errors.New("the node has not signed it")
 	}
 	b, err := l.Signed()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 
@@ -99,6 +100,8 @@ func (a evidenceAdapter) addNames(out *dossier.Disclosed, people []string) error
 	for _, l := range out.Logs {
 		if l.Post != "" {
 			out.Nodes[l.Node] = l.Post
+		} else if l.Name != "" {
+			out.Nodes[l.Node] = fmt.Sprintf("%s (%.8s)", l.Name, l.Node) // A present member may have the same name.
 		}
 	}
 	return err

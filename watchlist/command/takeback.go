@@ -28,6 +28,50 @@ type TakeBack struct {
 	// that show an entry again at the same revision get another leaf. Logs of earlier builds
 	// have commands without it.
 	Photos bool `cbor:"8,keyasint,omitempty"`
+
+	// The fields below need RecoveryReader.
+
+	// Absent are records that were published again since the loss, and that the recipient does not hold.
+	Absent []watchlist.EntryID `cbor:"9,keyasint,omitempty"`
+	// Doubted are the records that Unclear counts.
+	Doubted []watchlist.EntryID `cbor:"10,keyasint,omitempty"`
+	// Unread are records that the recipient holds, and that came without a readable copy.
+	Unread []watchlist.EntryID `cbor:"11,keyasint,omitempty"`
+	// AsOf is the stamped time of the recipient's checkpoint.
+	AsOf int64 `cbor:"12,keyasint,omitempty"`
+	// PolicyLost means that the partner was served under a sharing policy that this cluster no longer has.
+	PolicyLost bool `cbor:"13,keyasint,omitempty"`
+	// Held are records of the state that is left which the partner still holds, and which have left its feed since the loss.
+	Held []watchlist.EntryID `cbor:"14,keyasint,omitempty"`
+}
+
+func (c *TakeBack) hasRecoveryFields() bool {
+	return len(c.Absent)+len(c.Doubted)+len(c.Unread)+len(c.Held) > 0 || c.AsOf != 0 || c.PolicyLost
+}
+
+// RecoveryReader is the feature level from which all copies of a lost record are merged, a partner's feed is held back after a
+// loss, and the cluster remembers the audit logs of its former members.
+const RecoveryReader uint16 = 9
+
+// FeedResume is a person's decision to serve a recipient the list as it is now, whatever the recipient held before a loss.
+type FeedResume struct {
+	// To is a country code, or post/NAME.
+	To string `cbor:"1,keyasint"`
+}
+
+// LogsLost notes the members of the cluster whose backup was restored.
+type LogsLost struct {
+	Logs []FormerLog `cbor:"1,keyasint"`
+}
+
+// FormerLog names the audit log of a node that is no longer a member.
+type FormerLog struct {
+	Node watchlist.NodeID `cbor:"1,keyasint"`
+	Name string           `cbor:"2,keyasint"`
+	// Until is when the node was removed or the backup was restored. Backup is when that backup was made, or 0 for a removed node.
+	// Both are Unix milliseconds.
+	Until  int64 `cbor:"3,keyasint"`
+	Backup int64 `cbor:"4,keyasint,omitempty"`
 }
 
 // PhotosBack gives entries that came back their photos, which the recipient of a feed has

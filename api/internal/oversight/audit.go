@@ -43,90 +43,6 @@ type Handler struct {
 	verifying sync.Mutex // held while the whole audit log is read
 }
 
-// ListAudit reads this node's audit log, oldest first unless the newest are asked for.
-func (h *Handler) ListAudit(_ context.Context, req gen.ListAuditRequestObject) (gen.ListAuditResponseObject, error) {
-	if req.Params.Newest || req.Params.Entry != "" {
-		return h.listNewestEvents(req.Params.Cursor, req.Params.Limit, watchlist.EntryID(req.Params.Entry))
-	}
-	cur, err := request.ParseCursor(req.Params.Cursor, "audit")
-	if err != nil {
-		return nil, err
-	}
-	from := uint64(1)
-	if cur.After != "" {
-		last, err := strconv.ParseUint(cur.After, 10, 64)
-		if err != nil {
-			return nil, request.Fail("cursor_invalid")
-		}
-		from = last + 1
-	}
-	limit := cmp.Or(req.Params.Limit, request.DefaultPage)
-	events, err := h.AuditReader.Read(from, limit)
-	if err != nil {
-		return nil, err
-	}
-	out := gen.ListAudit200JSONResponse{Items: wire.Map(events, auditOut)}
-	if len(events) == limit {
-		out.Next = cur.Next(strconv.FormatUint(events[len(events)-1].Seq, 10))
-	}
-	return out, nil
-}
-
-const (
-	// auditStride is how many events are read at once on the way back, auditReach how many for one page when those about one entry
-	// are looked for.
-	auditStride = 1000
-	auditReach  = 50 * auditStride
-)
-
-// listNewestEvents returns a page that ends with the last event, or before the cursor. With an entry it returns only events about
-// that entry.
-func (h *Handler) listNewestEvents(after string, limit int, about watchlist.EntryID) (gen.ListAuditResponseObject, error) {
-	cur, err := request.ParseCursor(after, "audit", "newest", string(about))
-	if err != nil {
-		return nil, err
-	}
-	next := h.AuditReader.Count() + 1 // the event before it comes next
-	if cur.After != "" {
-		n, err := strconv.ParseUint(cur.After, 10, 64)
-		if err != nil || n == 0 {
-			return nil, request.Fail("cursor_invalid")
-		}
-		next = min(next, n)
-	}
-	limit = cmp.Or(limit, request.DefaultPage)
-	out := gen.ListAudit200JSONResponse{Items: []gen.AuditEvent{}}
-	stop := next - min(next, auditReach)
-	for next > 1 && next > stop && len(out.Items) < limit {
-		stride := limit
-		if about != "" {
-			stride = auditStride
-		}
-		from := next - min(next-1, uint64(stride))
-		events, err := h.AuditReader.Read(from, int(next-from))
-		if err != nil {
-			return nil, err
-		}
-		// What was dropped for its age is passed over: then nothing comes before.
-		events = slices.DeleteFunc(events, func(e watchlist.AuditEvent) bool { return e.Seq >= next })
-		begins := len(events) == 0 || events[0].Seq != from
-		for len(events) > 0 && len(out.Items) < limit {
-			e := events[len(events)-1]
-			events, next = events[:len(events)-1], e.Seq
-			if about == "" || slices.Contains(e.Entries, about) {
-				out.Items = append(out.Items, auditOut(e))
-			}
-		}
-		if begins && len(events) == 0 {
-			next = 1
-		}
-	}
-	if next > 1 {
-		out.Next = cur.Next(strconv.FormatUint(next, 10))
-	}
-	return out, nil
-}
-
 // VerifyAudit checks the whole audit log of this node.
 func (h *Handler) VerifyAudit(context.Context, gen.VerifyAuditRequestObject) (gen.VerifyAuditResponseObject, error) {
 	if !h.verifying.TryLock() {
@@ -141,7 +57,8 @@ func (h *Handler) VerifyAudit(context.Context, gen.VerifyAuditRequestObject) (ge
 		Intact: p.Damage == "", Events: int64(p.Events), Head: p.Head, Remembered: int64(p.Remembered), Damage: p.Damage,
 	}
 	out.LastAt = wire.OptionalTime(p.LastTime)
-	return out, nil
+	err = h.verifyFormerLogs(&out)
+	return out, err
 }
 
 func auditOut(e watchlist.AuditEvent) gen.AuditEvent {

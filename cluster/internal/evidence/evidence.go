@@ -105,6 +105,14 @@ type NodeEvidence struct {
 	// Read spans the checkpoints whose events were all examined, so an event missing from Events did not match. Read is
 	// nil if only Events matter.
 	Read *CheckpointSpan `json:"read,omitempty" cbor:"13,keyasint,omitempty"`
+	// Name is the name of a former member. KeptBy is the member that has this log from a backup, and that signs for it.
+	Name   string           `json:"name,omitempty" cbor:"14,keyasint,omitempty"`
+	KeptBy watchlist.NodeID `json:"kept_by,omitempty" cbor:"15,keyasint,omitempty"`
+	// LostFrom and LostUntil span the time between a backup and its restore, in Unix milliseconds. No log of that time is left.
+	LostFrom  int64 `json:"lost_from,omitempty" cbor:"16,keyasint,omitempty"`
+	LostUntil int64 `json:"lost_until,omitempty" cbor:"17,keyasint,omitempty"`
+	// Earlier carries a member's logs from before a restore to the asking node, which lists them beside the others.
+	Earlier []NodeEvidence `json:"-" cbor:"18,keyasint,omitempty"`
 }
 
 // CheckpointSpan is a range of a node's checkpoint numbers, both ends included.
@@ -120,7 +128,7 @@ func (s *CheckpointSpan) has(number uint64) bool {
 // Signed returns the bytes that the node signs: everything except Checkpoints and Until, which the asking node adds.
 func (e *NodeEvidence) Signed() ([]byte, error) {
 	own := *e
-	own.Checkpoints, own.Until, own.Signature = nil, 0, nil
+	own.Checkpoints, own.Until, own.Signature, own.Earlier = nil, 0, nil, nil
 	b, err := command.Marshal(own)
 	return append([]byte(evidenceContext), b...), err
 }
@@ -136,10 +144,14 @@ type Signature struct {
 // Evidence asks every member for the events that concern a hit. The checkpoints in the result are this node's own
 // copies, not the answering member's.
 func (s *Service) Evidence(ctx context.Context, q EvidenceQuery) ([]NodeEvidence, error) {
-	return s.searchAll(ctx, pathEvidence, q, q.From, func() (NodeEvidence, error) { return s.findEvidence(q) })
+	return s.searchAll(ctx, pathEvidence, q, q.From, func() (NodeEvidence, error) { return s.answerEvidence(ctx, q) })
 }
 
-// findEvidence searches this node's log for the events that concern a hit, and signs the result.
+func (s *Service) answerEvidence(ctx context.Context, q EvidenceQuery) (NodeEvidence, error) {
+	return s.searchHeld(ctx, q.From, 0, func(log *Service) (NodeEvidence, error) { return log.findEvidence(q) })
+}
+
+// findEvidence searches this node's log for the events that concern a hit.
 func (s *Service) findEvidence(q EvidenceQuery) (NodeEvidence, error) {
 	uses, cut := 0, false
 	pick := func(e *watchlist.AuditEvent) bool {
@@ -158,7 +170,7 @@ func (s *Service) findEvidence(q EvidenceQuery) (NodeEvidence, error) {
 		return out, err
 	}
 	out.Cut, out.Read = cut, nil
-	return s.signEvidence(out)
+	return out, nil
 }
 
 // Sign signs b with this node's key, under a certificate of the authority in force.

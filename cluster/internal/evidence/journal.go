@@ -74,7 +74,11 @@ func (s *Service) isDiscreet(id watchlist.EntryID) bool {
 // Journal asks every member for the events of a period. The result has all checkpoints of the period, so no member can
 // omit part of its log unnoticed. Ask for months, not years.
 func (s *Service) Journal(ctx context.Context, q JournalQuery) ([]NodeEvidence, error) {
-	return s.searchAll(ctx, pathJournal, q, q.From, func() (NodeEvidence, error) { return s.findJournal(q) })
+	return s.searchAll(ctx, pathJournal, q, q.From, func() (NodeEvidence, error) { return s.answerJournal(ctx, q) })
+}
+
+func (s *Service) answerJournal(ctx context.Context, q JournalQuery) (NodeEvidence, error) {
+	return s.searchHeld(ctx, q.From, q.Until, func(log *Service) (NodeEvidence, error) { return log.findJournal(q) })
 }
 
 func (s *Service) findJournal(q JournalQuery) (NodeEvidence, error) {
@@ -95,5 +99,5 @@ func (s *Service) findJournal(q JournalQuery) (NodeEvidence, error) {
 		return out, err
 	}
 	out.Cut = cut
-	return s.signEvidence(out)
+	return out, nil
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // maxLongReply limits an answer that holds audit events, in bytes.
-const maxLongReply = 16 << 20
+const maxLongReply = 64 << 20
 
 // searchAll sends q to every other member and calls own for this node. The result also names the logs, from the time
 // since on, that no member can search.
@@ -43,6 +43,10 @@ func (s *Service) searchAll(
 	if failed != nil {
 		return nil, failed
 	}
+	for i := range len(out) {
+		out = append(out, out[i].Earlier...)
+		out[i].Earlier = nil
+	}
 	for i := range out {
 		known, err := s.checkpointsFor(ctx, &out[i])
 		if err != nil {
@@ -58,8 +62,7 @@ func (s *Service) searchAll(
 			}
 		}
 	}
-	absent, err := s.absentLogs(since)
-	return append(out, absent...), err
+	return s.addMissing(out, since)
 }
 
 // checkpointsFor returns this node's copies of a member's checkpoints. If the newest checkpoint that the answer e uses

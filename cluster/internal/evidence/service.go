@@ -31,6 +31,8 @@ type Service struct {
 	Replica *replica.Replica
 	Audit   *audit.Log
 	Net     seam.Callers
+	// Earlier holds the logs that restores have left on this node, the newest first.
+	Earlier []audit.Earlier
 	// Others lists the members except this node.
 	Others func() []watchlist.Member
 	// Certificate returns the node's key with a certificate of the authority in force.
@@ -48,8 +50,8 @@ func (s *Service) Register(control *http.ServeMux) {
 	rpc.Handle(control, pathCheckpoint, func(ctx context.Context, in checkpointRequest) (CheckpointReply, error) {
 		return s.Checkpoint(ctx, in.All)
 	})
-	rpc.Handle(control, pathEvidence, func(_ context.Context, q EvidenceQuery) (NodeEvidence, error) { return s.findEvidence(q) })
-	rpc.Handle(control, pathJournal, func(_ context.Context, q JournalQuery) (NodeEvidence, error) { return s.findJournal(q) })
+	rpc.Handle(control, pathEvidence, s.answerEvidence)
+	rpc.Handle(control, pathJournal, s.answerJournal)
 	rpc.Handle(control, pathWitness, s.witness)
 	rpc.Handle(control, pathActivity, func(ctx context.Context, since int64) (NodeActivity, error) {
 		return s.countOwnActivity(ctx, since), nil

@@ -76,11 +76,18 @@ func TestE2ECourierLoss(t *testing.T) {
 	left := strconv.FormatInt(shown(v, "MLI").Sending.Loss.Left, 10)
 	v.has(v.ok("partner", "show", "MLI"), "--lost-after "+left)
 	v.fails(exitFailure, "Not found", "entry", "get", later)
+	certifyCountry(t, v, filepath.Join(filepath.Dir(n.senCard), "country.key"), filepath.Join(dir, "again.txt"))
+	partnerSettled(t, v, "MLI", 1)
+	v.fails(exitFailure, "country returned", "partner", "export", "MLI", filepath.Join(dir, "early.vigie"))
+	v.has(v.ok("country", "returned"), "MLI has not answered", "--lost-after "+left)
+	v.ok("country", "new-epoch", "--reason", "another epoch while the courier is away")
+	certifyCountry(t, v, filepath.Join(filepath.Dir(n.senCard), "country.key"), filepath.Join(dir, "third.txt"))
+	carry(n.maliV, "SEN", v, "--lost-after", "999") // A wrong number leaves the copies out.
+	v.has(v.ok("country", "returned"), "could not be recovered: "+later)
 	carry(n.maliV, "SEN", v, "--lost-after", left)
 	v.has(v.ok("entry", "get", later), "KEBBEXO", "arrest warrant")
 	v.has(v.ok("partner", "show", "MLI"), "1 records as signed")
 
-	certifyCountry(t, v, filepath.Join(filepath.Dir(n.senCard), "country.key"), filepath.Join(dir, "again.txt"))
 	partnerSettled(t, v, "MLI", 2)
 	carry(v, "MLI", n.maliV)
 	if l := shown(n.maliV, "SEN").Receiving; l.Epoch < 2 || l.Entries != 2 || l.Quarantine != "" {

@@ -119,4 +119,5 @@ func TestE2ERecover(t *testing.T) {
 		t.Errorf("%+v %v", st, err)
 	}
 	v.has(v.ok("audit", "list", "--newest", "--json", "--server", c.URL(self)), "recoverCluster", "the hall burnt down")
+	v.has(v.ok("audit", "list", "--server", c.URL(self)), "MISSING of the log of node3", "MISSING of the log of node4")
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
+	"vigie/cluster"
 	"vigie/cluster/audit"
 	"vigie/cluster/seal"
 	"vigie/internal/cli"
@@ -47,10 +48,12 @@ line, for another system. 'vigie audit export' asks all nodes.`,
 			return reply.Emit(env, func(w io.Writer, page *client.AuditPage) {
 				cli.Row(w, "SEQ", "TIME", "KIND", "OPERATION", "WHO", "ROLE", "PURPOSE", "OUTCOME", "INDEX", "THRESHOLD", "VERSIONS", "ENTRIES")
 				for _, e := range page.Items {
-					cli.Row(w, e.Seq, cli.FormatTime(e.Time), e.Kind, e.Operation, fmt.Sprintf("%.13s", e.Principal), cli.Dash(e.Role),
+					cli.Row(w, formatSeq(&e), cli.FormatTime(e.Time), e.Kind, e.Operation, fmt.Sprintf("%.13s", e.Principal),
+						cli.Dash(e.Role),
 						cli.Dash(e.Purpose), e.Outcome,
 						formatNumber(e.Index), formatThresholds(e), cli.Dash(formatVersions(e.Models)), cli.Dash(strings.Join(e.Entries, " ")))
 				}
+				writeMissingLogs(w, page.Missing)
 				cli.MoreRow(w, cmd, "cursor", page.Next)
 			})
 		},
@@ -76,6 +79,7 @@ func printAuditLines(ctx context.Context, env *cli.Env, c *client.Client, params
 			}
 		}
 		if params.Cursor = page.Next; page.Next == "" {
+			writeMissingLogs(env.Err, page.Missing)
 			return nil
 		}
 	}
@@ -116,6 +120,9 @@ type auditReport struct {
 	Head      string    `json:"head"`
 	HeadCount uint64    `json:"vouched_for"`
 	TornBytes int64     `json:"unfinished_bytes"`
+	// Restored means that the log begins with a restore, so that events before it are missing.
+	Restored bool            `json:"restored,omitempty"`
+	Earlier  []earlierReport `json:"before_restore,omitempty"`
 }
 
 func auditVerifyCmd(env *cli.Env) *cobra.Command {
@@ -140,12 +147,14 @@ encrypted takes --identity, the private key; --open writes what was in it.`,
 			if (dir == "") != (key == "") {
 				return cli.Usagef("give --dir and --key-file together, or neither")
 			}
+			var before []audit.Earlier
 			if dir == "" {
 				c, err := env.LoadConfig()
 				if err != nil {
 					return err
 				}
 				dir, key = filepath.Join(c.Node.DataDir, "audit"), c.Node.NodeKeyFile
+				before = cluster.OpenEarlierLogs(c.Node.DataDir, key)
 			}
 			k, err := seal.Load(key)
 			if err != nil {
@@ -158,8 +167,14 @@ encrypted takes --identity, the private key; --open writes what was in it.`,
 			if err != nil {
 				return hint.Wrap(err, "Keep the folder as it is: it is evidence. Compare with a backup to see what was changed.")
 			}
+			earlier, err := verifyEarlier(before)
+			if err != nil {
+				return err
+			}
+			restored := beginsWithRestore(dir, k)
 			return env.Emit(auditReport{
-				r.Segments, r.Events, r.First, r.Before, time.UnixMilli(r.LastTime).UTC(), r.Head, r.HeadCount, r.TornBytes,
+				r.Segments, r.Events, r.First, r.Before, time.UnixMilli(r.LastTime).UTC(), r.Head, r.HeadCount, r.TornBytes, restored,
+				earlier,
 			}, func(w io.Writer) {
 				cli.Fieldf(w, "ok", "%d events in %d segments, none changed, dropped, repeated or moved", r.Events-r.First+1, r.Segments)
 				if r.First > 1 {
@@ -172,6 +187,7 @@ encrypted takes --identity, the private key; --open writes what was in it.`,
 				if r.TornBytes > 0 {
 					cli.Fieldf(w, "unfinished", "%d bytes at the end, never acknowledged", r.TornBytes)
 				}
+				writeEarlier(w, restored, earlier)
 			})
 		},
 	}

@@ -2,11 +2,13 @@ package oversight
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"time"
 
 	agefile "filippo.io/age"
@@ -90,7 +92,7 @@ func verifyDossier(env *cli.Env, file, ca, identity, open string) error {
 			"%d other nodes remember the same", v.Events, v.Excerpts, v.Witnesses)
 		for i := range h.Logs {
 			for _, gap := range listGaps(&h.Logs[i]) {
-				cli.Row(w, "MISSING", "of the log of "+cli.Dash(h.Nodes[h.Logs[i].Node])+": "+gap)
+				cli.Row(w, "MISSING", "of the log of "+cmp.Or(h.Nodes[h.Logs[i].Node], string(h.Logs[i].Node))+": "+gap)
 			}
 		}
 		how := "as given by --ca"
@@ -108,10 +110,14 @@ func writeJournalScope(w io.Writer, j *dossier.Journal) {
 	cli.OptionalField(w, "entry", string(q.Entry))
 	cli.OptionalField(w, "account", j.Accounts[q.Account])
 	cli.OptionalField(w, "post", q.Post)
+	whole := ", without a gap"
+	if slices.ContainsFunc(j.Logs, func(l cluster.NodeEvidence) bool { return len(listGaps(&l)) > 0 }) {
+		whole = ""
+	}
 	for _, p := range j.Parts() {
 		read := "nothing of that time"
 		if p.Last > 0 {
-			read = fmt.Sprintf("events %d to %d, without a gap", p.First, p.Last)
+			read = fmt.Sprintf("events %d to %d%s", p.First, p.Last, whole)
 		}
 		cli.Row(w, "log of "+p.Node, fmt.Sprintf("%s; %d of them here", read, p.Shown))
 	}
@@ -123,9 +129,11 @@ func listGaps(l *cluster.NodeEvidence) (out []string) {
 		is   bool
 		text string
 	}{
-		{l.Removed, "all, since the node was removed from the cluster: look on its disk"},
+		{l.Removed && l.LostUntil != 0, "all, since the node was lost before a restore, and no node that answered has a copy"},
+		{l.LostFrom != 0, describeLostTime(time.UnixMilli(l.LostFrom), time.UnixMilli(l.LostUntil))},
+		{l.Removed && l.LostUntil == 0, "all, since the node was removed from the cluster: look on its disk"},
 		{l.Post != "", "all, since the edge post keeps it: ask there"},
-		{l.Missing && !l.Removed && l.Post == "", "all, since the node could not be asked in time"},
+		{l.Missing && !l.Removed && !l.Damaged && l.Post == "", "all, since the node could not be asked in time"},
 		{l.Damaged, "a part that is damaged, or not what the other nodes remember: ask why"},
 		{l.Anew, "what was before it was begun anew, after the search: ask why"},
 		{l.Dropped, "what was deleted for its age"},

@@ -13,7 +13,6 @@ const elsewhere = {
   startProviderSession: 'a link of the sign-in page', finishProviderSession: 'where the identity provider leads', endProviderSessions: 'for the identity provider',
   getDataKeys: 'by command, beside a backup', rotateDataKey: 'by command, beside a backup',
   moveHome: 'by command, at the machine of a post that has lost its home',
-  listReturned: 'after a loss, for whoever restores a cluster at its command line',
   getPartner: 'the list of partners shows all of each',
 }
 

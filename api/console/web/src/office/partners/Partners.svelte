@@ -15,6 +15,7 @@
   import Manage from './Manage.svelte'
   import Obstacles from './Obstacles.svelte'
   import Policy from './Policy.svelte'
+  import Returned from './Returned.svelte'
 
   const partners = new Reading<Schemas['PartnerPage']>((consistency) => answer(api.GET('/v1/partners', { params: { query: { consistency } } })))
   const cluster = new Reading<Schemas['ClusterStatus']>(() => answer(api.GET('/v1/cluster')))
@@ -59,6 +60,7 @@
       </Table>
       {#if l.items.length}<Displaced counts={cluster.value?.alerts} />{/if}
       <Obstacles partners={l.items} />
+      <Returned partners={l.items} changed={() => partners.look()} />
       <Policy partners={l.items.map((p) => p.country)} changed={() => partners.look()} />
       {#if l.items.length}<Courier partners={l.items} done={() => partners.look()} />{/if}
     {/snippet}

@@ -1,0 +1,33 @@
+package backend
+
+import "vigie/watchlist"
+
+// UnsettledLister is what Losses may also implement.
+type UnsettledLister interface {
+	// Unsettled lists the recipients that have not answered since a loss, or that wait for a decision.
+	Unsettled() ([]UnsettledRecipient, error)
+}
+
+// UnsettledRecipient is as in the contract.
+type UnsettledRecipient struct {
+	Recipient, Cause string
+	HeldBack         bool
+	LostAfter        uint64
+	Unread           []watchlist.EntryID
+}
+
+// FormerLogLister is what an AuditReader may also implement.
+type FormerLogLister interface {
+	// FormerLogs lists the audit logs of lost and removed nodes. Those with a Reader are in order, the newest first.
+	FormerLogs() ([]FormerLog, error)
+}
+
+// FormerLog is the audit log of a node that is no longer a member.
+type FormerLog struct {
+	Node, Name string
+	// Reader reads this node's copy, and is nil without one. Damaged means that there is a copy that does not open.
+	Reader  AuditReader
+	Damaged bool
+	// The events from Since to Until are missing, in Unix milliseconds. Since is 0 without a copy.
+	Since, Until int64
+}

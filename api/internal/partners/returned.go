@@ -1,0 +1,33 @@
+package partners
+
+import (
+	"context"
+
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist/command"
+)
+
+func (h *Handler) listUnsettled() ([]gen.UnsettledRecipient, error) {
+	lister, ok := h.Losses.(backend.UnsettledLister)
+	if !ok {
+		return nil, nil
+	}
+	all, err := lister.Unsettled()
+	return wire.MapOrNil(all, func(r backend.UnsettledRecipient) gen.UnsettledRecipient {
+		return gen.UnsettledRecipient{
+			Recipient: r.Recipient, Cause: r.Cause, HeldBack: r.HeldBack, LostAfter: int64(r.LostAfter),
+			Unread: wire.CastAll[string](r.Unread),
+		}
+	}), err
+}
+
+// ResumeFeed records the decision to serve a recipient the list as it is after a loss.
+func (h *Handler) ResumeFeed(ctx context.Context, req gen.ResumeFeedRequestObject) (gen.ResumeFeedResponseObject, error) {
+	c, to := request.CallOf(ctx), req.Body.Recipient
+	c.Event.Subject, c.Event.Reason = "partner:"+to, req.Body.Reason
+	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, to, nil), command.FeedResume{To: to})
+	return gen.ResumeFeed200JSONResponse(wire.WrittenOut(r)), err
+}

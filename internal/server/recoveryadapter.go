@@ -1,0 +1,115 @@
+package server
+
+import (
+	"errors"
+	"slices"
+
+	"vigie/api"
+	"vigie/cluster"
+	"vigie/cluster/registry"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+	"vigie/watchlist/sharing"
+)
+
+// formerLogAdapter adds the logs of lost and removed nodes to this node's audit log.
+type formerLogAdapter struct {
+	auditAdapter
+	node *cluster.Node
+}
+
+// FormerLogs lists those logs for the API.
+func (a formerLogAdapter) FormerLogs() (out []api.FormerLog, err error) {
+	all, err := a.node.FormerLogs()
+	for _, l := range all {
+		x := api.FormerLog{Node: string(l.Node), Name: l.Name, Until: l.Until, Damaged: l.Damaged}
+		if l.Log != nil {
+			x.Since = l.Backup
+			x.Reader = auditAdapter{l.Log, func() (watchlist.AuditCheckpoint, error) { return a.node.Registry().LastCheckpoint(l.Node) }}
+		}
+		out = append(out, x)
+	}
+	return out, err
+}
+
+// Returned implements api.Losses.
+func (a partnerAdapter) Returned(after string, limit int) (out []api.ReturnedRecord, next string, err error) {
+	all, next, err := a.reg.ReturnedAfter(after, limit)
+	if err != nil {
+		return nil, "", err
+	}
+	v, err := a.reg.View()
+	if err != nil {
+		return nil, "", err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+	feeds, err := v.Feeds()
+	if err != nil {
+		return nil, "", err
+	}
+	feeds = slices.DeleteFunc(feeds, func(f registry.Feed) bool { return f.Ended || f.Country == "" })
+	for _, r := range all {
+		x := api.ReturnedRecord{
+			ID: string(r.Entry), Report: r.Report, Revision: r.Revision, Groups: r.Groups, LostPhotos: len(r.Lacks), From: r.From, At: r.At,
+			NotHeldBy: r.NotHeldBy, Leaves: r.HeldBy, Conflict: r.Conflict, ReleaseUnknown: !r.Own && r.Groups != 0,
+		}
+		if r.Own {
+			x.Groups = sharing.All
+		}
+		for _, f := range feeds {
+			if x.Groups == 0 || !slices.Contains(r.From, f.ID.To()) {
+				continue
+			}
+			x.ReleaseUnknown = false
+			if live, err := isPublished(v, &f, x.ID); err != nil {
+				return nil, "", err
+			} else if !live {
+				x.Leaves = append(x.Leaves, f.ID.To())
+			}
+		}
+		out = append(out, x)
+	}
+	return out, next, nil
+}
+
+// isPublished reports whether a record is live in a feed.
+func isPublished(v *registry.View, f *registry.Feed, id string) (bool, error) {
+	at, known, err := v.FeedRecord(f, id)
+	if err != nil || !known {
+		return false, err
+	}
+	leaf, err := v.FeedLeaf(f, at)
+	return leaf.Live(), err
+}
+
+// Unsettled lists the recipients that have not answered since a loss, or that wait for a decision.
+func (a partnerAdapter) Unsettled() (out []api.UnsettledRecipient, err error) {
+	reader, err := a.reg.Reader()
+	if err != nil {
+		return nil, err
+	}
+	feeds, err := a.reg.Feeds()
+	for _, f := range feeds {
+		if f.Unsettled() == "" || f.Fork == nil {
+			continue
+		}
+		x := api.UnsettledRecipient{
+			Recipient: f.ID.To(), Cause: f.Unsettled(), LostAfter: f.Fork.Size, HeldBack: f.IsHeldBack() &&
+				reader >= command.RecoveryReader,
+		}
+		if f.Lost.Unread != nil {
+			x.Unread = *f.Lost.Unread
+		}
+		out = append(out, x)
+	}
+	return out, err
+}
+
+// checkHeldBack notes the obstacle of a feed that is held back since a loss.
+func (a partnerAdapter) checkHeldBack(o *obstacles) error {
+	all, err := a.Unsettled()
+	if slices.ContainsFunc(all, func(r api.UnsettledRecipient) bool { return r.HeldBack && r.Recipient == string(o.partner) }) {
+		o.add("held_back")
+	}
+	return err
+}
