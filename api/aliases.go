@@ -91,6 +91,8 @@ type (
 	Referrals          = backend.Referrals
 	Replication        = backend.Replication
 	ReportReader       = backend.ReportReader
+	UnsettledRecipient = backend.UnsettledRecipient
+	FormerLog          = backend.FormerLog
 	ReturnedRecord     = backend.ReturnedRecord
 	Rotation           = backend.Rotation
 	RuleReader         = backend.RuleReader

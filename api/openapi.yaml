@@ -3975,6 +3975,51 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/country/resumptions:
+    post:
+      operationId: resumeFeed
+      tags: [partners]
+      summary: Serve a recipient again that is not settled after a loss
+      description: |
+        The decision that a partner gets the list as it is now. It loses the records that
+        it has not given back, and those that the sharing policy in force does not show it.
+        For an edge post, which is always served, this only ends the wait for its answer.
+      x-permission: cluster.manage
+      x-audit: policy
+      x-max-body: 65536
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/FeedResumption'}
+            example: {recipient: MLI, reason: the sharing policy is as before the fire}
+      responses:
+        '200':
+          description: Written on a quorum.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+            Idempotency-Replayed: {$ref: '#/components/headers/Replayed'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Written'}
+              example: {index: 43, replayed: false}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/country/returned:
     get:
       operationId: listReturned
@@ -5856,7 +5901,7 @@ paths:
       operationId: listAudit
       tags: [audit]
       summary: Read this node's audit log
-      description: Events of this node in their order, from the first, or with `newest` from the last one back. Reading the log is itself an event.
+      description: Events of this node in their order, from the first, or with `newest` from the last one back. They include the logs that it keeps from before a restore. Reading the log is itself an event.
       x-permission: audit.read
       x-audit: read
       parameters:
@@ -8701,7 +8746,7 @@ components:
         code:
           type: string
           description: >-
-            Sending: `not_certified`, `another_history`, `lost_history`, `no_address`, `no_listener`, `never_fetched`,
+            Sending: `not_certified`, `another_history`, `lost_history`, `held_back`, `no_address`, `no_listener`, `never_fetched`,
             `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`,
             `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`,
             `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`,
@@ -8767,12 +8812,34 @@ components:
         lost_photos: {type: integer, description: 'Photos that it was signed with and that nobody who came since has: enrol them anew.'}
         from: {type: array, description: 'Who held it: countries, and own posts as `post/NAME`.', items: {type: string}}
         at: {type: string, format: date-time}
+        not_held_by: {type: array, description: 'Recipients that did not hold it, although the backup or another copy says they would. Check whether it was withdrawn, and its `releasable_to`.', items: {type: string}}
+        leaves: {type: array, description: 'Partners that hold it, and to which the list as it is now does not show it.', items: {type: string}}
+        conflict: {type: boolean, description: 'It was changed here since the loss, so the content of a copy was not taken.'}
+        release_unknown: {type: boolean, description: 'Only posts gave it back, and their copies have no `releasable_to`: it is as in the backup, or empty.'}
+    UnsettledRecipient:
+      type: object
+      additionalProperties: false
+      required: [recipient, cause, held_back, lost_after]
+      properties:
+        recipient: {type: string, description: 'A country, or `post/NAME`.'}
+        cause: {type: string, description: '`no_answer`: it has not given back what it holds. `policy_lost`: it was served under a sharing policy that was lost. `unreadable`: see `unread`. `would_lose`: it holds records that are `off_list` because another partner had lost them.'}
+        held_back: {type: boolean, description: 'It keeps what it holds and gets nothing new, not even withdrawals.'}
+        lost_after: {type: integer, format: int64, description: 'What a partner without a link passes as `lost_after` when it writes its file.'}
+        unread: {type: array, description: 'Up to 200 records that it holds and that came without a readable copy.', items: {type: string}}
+    FeedResumption:
+      type: object
+      additionalProperties: false
+      required: [recipient, reason]
+      properties:
+        recipient: {type: string, minLength: 1, maxLength: 100, description: 'A country, or `post/NAME`.'}
+        reason: {type: string, minLength: 1, maxLength: 200}
     ReturnedList:
       type: object
       additionalProperties: false
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ReturnedRecord'}}
+        unsettled: {type: array, description: 'Who has not answered yet, or waits for a decision.', items: {$ref: '#/components/schemas/UnsettledRecipient'}}
         next: {type: string, description: 'Cursor of the next page; absent at the end.'}
     PartnerPreview:
       type: object
@@ -10293,6 +10360,7 @@ components:
       required: [seq, prev, time, kind, operation, principal, outcome]
       properties:
         seq: {type: integer, format: int64}
+        former_node: {type: string, description: 'For an event from before a restore, the node in whose log `seq` counts.'}
         prev: {type: string, description: 'The hash of the event before, hexadecimal.'}
         time: {type: string, format: date-time}
         kind: {type: string, enum: [search, read, write, login, logout, policy, export, cluster, denied, alert]}
@@ -10352,12 +10420,24 @@ components:
         head: {type: string, description: 'The chain hash of the last event. Written down elsewhere, it vouches for all before it.'}
         remembered: {type: integer, format: int64, description: 'How many of them the other nodes remember as they are here; every six hours, and for a file for a court, they are told how far the log is.'}
         damage: {type: string, description: 'What is wrong after them; absent when nothing is.'}
+        earlier_events: {type: integer, format: int64, description: 'Sound events in the logs that this node keeps from before a restore.'}
+        missing_logs: {type: integer, description: 'How many logs of former members are missing here, whole or in part. The list of events names them.'}
+    MissingLog:
+      type: object
+      additionalProperties: false
+      required: [node, name, until]
+      properties:
+        node: {type: string}
+        name: {type: string}
+        since: {type: string, format: date-time, description: 'Where the copy from a backup ends. Absent if this node has no readable copy.'}
+        until: {type: string, format: date-time, description: 'When the backup was restored, or the node removed.'}
     AuditPage:
       type: object
       additionalProperties: false
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/AuditEvent'}}
+        missing: {type: array, description: 'What this node lacks of the logs of lost and removed nodes.', items: {$ref: '#/components/schemas/MissingLog'}}
         next: {type: string}
 
     Health:

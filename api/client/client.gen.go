@@ -2638,6 +2638,9 @@ type AuditEvent struct {
 	Entries  []string     `json:"entries,omitempty,omitzero"`
 	Evidence []string     `json:"evidence,omitempty,omitzero"`
 
+	// FormerNode For an event from before a restore, the node in whose log `seq` counts.
+	FormerNode string `json:"former_node,omitempty,omitzero"`
+
 	// Index The index of the list that a search or read saw, or that a write got. A replay takes it as `as_of_index`.
 	Index int64 `json:"index,omitempty,omitzero"`
 
@@ -2716,13 +2719,19 @@ type AuditExport struct {
 // AuditPage defines model for AuditPage.
 type AuditPage struct {
 	Items []AuditEvent `json:"items"`
-	Next  string       `json:"next,omitempty,omitzero"`
+
+	// Missing What this node lacks of the logs of lost and removed nodes.
+	Missing []MissingLog `json:"missing,omitempty,omitzero"`
+	Next    string       `json:"next,omitempty,omitzero"`
 }
 
 // AuditVerification defines model for AuditVerification.
 type AuditVerification struct {
 	// Damage What is wrong after them; absent when nothing is.
 	Damage string `json:"damage,omitempty,omitzero"`
+
+	// EarlierEvents Sound events in the logs that this node keeps from before a restore.
+	EarlierEvents int64 `json:"earlier_events,omitempty,omitzero"`
 
 	// Events Events that were found sound, from the first on.
 	Events int64 `json:"events"`
@@ -2733,6 +2742,9 @@ type AuditVerification struct {
 
 	// LastAt When the last one happened; absent in an empty or a damaged log.
 	LastAt time.Time `json:"last_at,omitempty,omitzero"`
+
+	// MissingLogs How many logs of former members are missing here, whole or in part. The list of events names them.
+	MissingLogs int `json:"missing_logs,omitempty,omitzero"`
 
 	// Remembered How many of them the other nodes remember as they are here; every six hours, and for a file for a court, they are told how far the log is.
 	Remembered int64 `json:"remembered,omitempty,omitzero"`
@@ -4526,6 +4538,14 @@ type FeedLoss struct {
 	Unclear int64 `json:"unclear"`
 }
 
+// FeedResumption defines model for FeedResumption.
+type FeedResumption struct {
+	Reason string `json:"reason"`
+
+	// Recipient A country, or `post/NAME`.
+	Recipient string `json:"recipient"`
+}
+
 // FieldChange A field of `EntryInput` with both values; without one where there was none. `faces` holds the ids of the photos, `alert_override` its state.
 type FieldChange struct {
 	After  interface{} `json:"after,omitempty,omitzero"`
@@ -5608,6 +5628,18 @@ type MissingActivity struct {
 // `kept_at_home`: the answering node is an edge post, which counts only its own searches.
 type MissingActivityReason string
 
+// MissingLog defines model for MissingLog.
+type MissingLog struct {
+	Name string `json:"name"`
+	Node string `json:"node"`
+
+	// Since Where the copy from a backup ends. Absent if this node has no readable copy.
+	Since time.Time `json:"since,omitempty,omitzero"`
+
+	// Until When the backup was restored, or the node removed.
+	Until time.Time `json:"until"`
+}
+
 // MrzAdvice What to do about a warning (`code`) or about the wrong check digit of a field (`code` is the field).
 type MrzAdvice struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
@@ -6094,7 +6126,7 @@ type PartnerList struct {
 
 // PartnerObstacle One reason why nothing reaches a partner, or nothing comes from it.
 type PartnerObstacle struct {
-	// Code Sending: `not_certified`, `another_history`, `lost_history`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`, `clock_behind`, `clock_here`, `clock_dropped`. More may be added.
+	// Code Sending: `not_certified`, `another_history`, `lost_history`, `held_back`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`, `clock_behind`, `clock_here`, `clock_dropped`. More may be added.
 	Code string `json:"code"`
 
 	// Detail The cause, in English.
@@ -6968,15 +7000,24 @@ type ReturnedList struct {
 
 	// Next Cursor of the next page; absent at the end.
 	Next string `json:"next,omitempty,omitzero"`
+
+	// Unsettled Who has not answered yet, or waits for a decision.
+	Unsettled []UnsettledRecipient `json:"unsettled,omitempty,omitzero"`
 }
 
 // ReturnedRecord defines model for ReturnedRecord.
 type ReturnedRecord struct {
 	At time.Time `json:"at"`
 
+	// Conflict It was changed here since the loss, so the content of a copy was not taken.
+	Conflict bool `json:"conflict,omitempty,omitzero"`
+
 	// From Who held it: countries, and own posts as `post/NAME`.
 	From []string           `json:"from"`
 	Kind ReturnedRecordKind `json:"kind"`
+
+	// Leaves Partners that hold it, and to which the list as it is now does not show it.
+	Leaves []string `json:"leaves,omitempty,omitzero"`
 
 	// LostPhotos Photos that it was signed with and that nobody who came since has: enrol them anew.
 	LostPhotos int `json:"lost_photos"`
@@ -6984,10 +7025,16 @@ type ReturnedRecord struct {
 	// Missing Groups that nobody had to give back: they are as in the backup, or empty. Write them anew.
 	Missing []FieldGroup `json:"missing"`
 
+	// NotHeldBy Recipients that did not hold it, although the backup or another copy says they would. Check whether it was withdrawn, and its `releasable_to`.
+	NotHeldBy []string `json:"not_held_by,omitempty,omitzero"`
+
 	// OffList It was taken away from a partner before the loss, and is suspended or withdrawn: decide what holds.
-	OffList  bool   `json:"off_list"`
-	Record   string `json:"record"`
-	Revision int64  `json:"revision"`
+	OffList bool   `json:"off_list"`
+	Record  string `json:"record"`
+
+	// ReleaseUnknown Only posts gave it back, and their copies have no `releasable_to`: it is as in the backup, or empty.
+	ReleaseUnknown bool  `json:"release_unknown,omitempty,omitzero"`
+	Revision       int64 `json:"revision"`
 }
 
 // ReturnedRecordKind defines model for ReturnedRecord.Kind.
@@ -7642,6 +7689,24 @@ type UndoReport struct {
 	Undone   int  `json:"undone"`
 }
 
+// UnsettledRecipient defines model for UnsettledRecipient.
+type UnsettledRecipient struct {
+	// Cause `no_answer`: it has not given back what it holds. `policy_lost`: it was served under a sharing policy that was lost. `unreadable`: see `unread`. `would_lose`: it holds records that are `off_list` because another partner had lost them.
+	Cause string `json:"cause"`
+
+	// HeldBack It keeps what it holds and gets nothing new, not even withdrawals.
+	HeldBack bool `json:"held_back"`
+
+	// LostAfter What a partner without a link passes as `lost_after` when it writes its file.
+	LostAfter int64 `json:"lost_after"`
+
+	// Recipient A country, or `post/NAME`.
+	Recipient string `json:"recipient"`
+
+	// Unread Up to 200 records that it holds and that came without a readable copy.
+	Unread []string `json:"unread,omitempty,omitzero"`
+}
+
 // User defines model for User.
 type User struct {
 	// Authority The service of the country that the person works for; absent for the one that runs the cluster.
@@ -8152,6 +8217,12 @@ type CertifyCountryParams struct {
 
 // OpenEpochParams defines parameters for OpenEpoch.
 type OpenEpochParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
+// ResumeFeedParams defines parameters for ResumeFeed.
+type ResumeFeedParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
@@ -8925,6 +8996,9 @@ type CertifyCountryJSONRequestBody = CountryCertificate
 // OpenEpochJSONRequestBody defines body for OpenEpoch for application/json ContentType.
 type OpenEpochJSONRequestBody = EpochInput
 
+// ResumeFeedJSONRequestBody defines body for ResumeFeed for application/json ContentType.
+type ResumeFeedJSONRequestBody = FeedResumption
+
 // CreateReportJSONRequestBody defines body for CreateReport for application/json ContentType.
 type CreateReportJSONRequestBody = ReportInput
 
@@ -9505,7 +9579,7 @@ type ClientInterface interface {
 
 	// ListAudit Read this node's audit log
 	//
-	// Events of this node in their order, from the first, or with `newest` from the last one back. Reading the log is itself an event.
+	// Events of this node in their order, from the first, or with `newest` from the last one back. They include the logs that it keeps from before a restore. Reading the log is itself an event.
 	//
 	// Corresponds with GET /v1/audit (the `ListAudit` operationId).
 	ListAudit(ctx context.Context, params *ListAuditParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -9955,6 +10029,28 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/country/epoch (the `OpenEpoch` operationId).
 	OpenEpoch(ctx context.Context, params *OpenEpochParams, body OpenEpochJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ResumeFeedWithBody Serve a recipient again that is not settled after a loss
+	//
+	// The decision that a partner gets the list as it is now. It loses the records that
+	// it has not given back, and those that the sharing policy in force does not show it.
+	// For an edge post, which is always served, this only ends the wait for its answer.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/country/resumptions (the `ResumeFeed` operationId).
+	ResumeFeedWithBody(ctx context.Context, params *ResumeFeedParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ResumeFeed Serve a recipient again that is not settled after a loss
+	//
+	// The decision that a partner gets the list as it is now. It loses the records that
+	// it has not given back, and those that the sharing policy in force does not show it.
+	// For an edge post, which is always served, this only ends the wait for its answer.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/country/resumptions (the `ResumeFeed` operationId).
+	ResumeFeed(ctx context.Context, params *ResumeFeedParams, body ResumeFeedJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListReturned Records that partners and posts gave back after a loss
 	//
@@ -11964,6 +12060,8 @@ type ClientInterface interface {
 	//
 	// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
 	// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
+	// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 	//
 	// Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 	// with the secret in this answer: it is shown once, and setting a webhook again draws
@@ -11990,6 +12088,8 @@ type ClientInterface interface {
 	//
 	// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
 	// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
+	// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 	//
 	// Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 	// with the secret in this answer: it is shown once, and setting a webhook again draws
@@ -12575,7 +12675,7 @@ func (c *Raw) CountAlerts(ctx context.Context, params *CountAlertsParams, reqEdi
 
 // ListAudit Read this node's audit log
 //
-// Events of this node in their order, from the first, or with `newest` from the last one back. Reading the log is itself an event.
+// Events of this node in their order, from the first, or with `newest` from the last one back. They include the logs that it keeps from before a restore. Reading the log is itself an event.
 //
 // Corresponds with GET /v1/audit (the `ListAudit` operationId).
 func (c *Raw) ListAudit(ctx context.Context, params *ListAuditParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -13386,6 +13486,48 @@ func (c *Raw) OpenEpochWithBody(ctx context.Context, params *OpenEpochParams, co
 // Corresponds with POST /v1/country/epoch (the `OpenEpoch` operationId).
 func (c *Raw) OpenEpoch(ctx context.Context, params *OpenEpochParams, body OpenEpochJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewOpenEpochRequest(c.Server, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ResumeFeedWithBody Serve a recipient again that is not settled after a loss
+//
+// The decision that a partner gets the list as it is now. It loses the records that
+// it has not given back, and those that the sharing policy in force does not show it.
+// For an edge post, which is always served, this only ends the wait for its answer.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/country/resumptions (the `ResumeFeed` operationId).
+func (c *Raw) ResumeFeedWithBody(ctx context.Context, params *ResumeFeedParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewResumeFeedRequestWithBody(c.Server, params, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ResumeFeed Serve a recipient again that is not settled after a loss
+//
+// The decision that a partner gets the list as it is now. It loses the records that
+// it has not given back, and those that the sharing policy in force does not show it.
+// For an edge post, which is always served, this only ends the wait for its answer.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/country/resumptions (the `ResumeFeed` operationId).
+func (c *Raw) ResumeFeed(ctx context.Context, params *ResumeFeedParams, body ResumeFeedJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewResumeFeedRequest(c.Server, params, body)
 	if err != nil {
 		return nil, err
 	}
@@ -17124,6 +17266,8 @@ func (c *Raw) RemoveWebhook(ctx context.Context, webhook WebhookName, reqEditors
 //
 // Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
 // why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
+// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 //
 // Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 // with the secret in this answer: it is shown once, and setting a webhook again draws
@@ -17160,6 +17304,8 @@ func (c *Raw) SetWebhookWithBody(ctx context.Context, webhook WebhookName, conte
 //
 // Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
 // why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
+// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 //
 // Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 // with the secret in this answer: it is shown once, and setting a webhook again draws
@@ -19110,6 +19256,59 @@ func NewOpenEpochRequestWithBody(server string, params *OpenEpochParams, content
 	}
 
 	operationPath := fmt.Sprintf("/v1/country/epoch")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	if params != nil {
+
+		var headerParam0 string
+
+		headerParam0, err = runtime.StyleParamWithOptions("simple", false, "Idempotency-Key", params.IdempotencyKey, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "string", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("Idempotency-Key", headerParam0)
+
+	}
+
+	return req, nil
+}
+
+// NewResumeFeedRequest calls the generic ResumeFeed builder with application/json body
+func NewResumeFeedRequest(server string, params *ResumeFeedParams, body ResumeFeedJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewResumeFeedRequestWithBody(server, params, "application/json", bodyReader)
+}
+
+// NewResumeFeedRequestWithBody constructs an http.Request for the ResumeFeed method, with any body, and a specified content type
+func NewResumeFeedRequestWithBody(server string, params *ResumeFeedParams, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/country/resumptions")
 	if operationPath[0] == '/' {
 		operationPath = "." + operationPath
 	}
@@ -25641,7 +25840,7 @@ type ClientWithResponsesInterface interface {
 
 	// ListAuditWithResponse Read this node's audit log
 	//
-	// Events of this node in their order, from the first, or with `newest` from the last one back. Reading the log is itself an event.
+	// Events of this node in their order, from the first, or with `newest` from the last one back. They include the logs that it keeps from before a restore. Reading the log is itself an event.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -26113,6 +26312,28 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/country/epoch (the `OpenEpoch` operationId).
 	OpenEpochWithResponse(ctx context.Context, params *OpenEpochParams, body OpenEpochJSONRequestBody, reqEditors ...RequestEditorFn) (*OpenEpochResponse, error)
+
+	// ResumeFeedWithBodyWithResponse Serve a recipient again that is not settled after a loss
+	//
+	// The decision that a partner gets the list as it is now. It loses the records that
+	// it has not given back, and those that the sharing policy in force does not show it.
+	// For an edge post, which is always served, this only ends the wait for its answer.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/country/resumptions (the `ResumeFeed` operationId).
+	ResumeFeedWithBodyWithResponse(ctx context.Context, params *ResumeFeedParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ResumeFeedResponse, error)
+
+	// ResumeFeedWithResponse Serve a recipient again that is not settled after a loss
+	//
+	// The decision that a partner gets the list as it is now. It loses the records that
+	// it has not given back, and those that the sharing policy in force does not show it.
+	// For an edge post, which is always served, this only ends the wait for its answer.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/country/resumptions (the `ResumeFeed` operationId).
+	ResumeFeedWithResponse(ctx context.Context, params *ResumeFeedParams, body ResumeFeedJSONRequestBody, reqEditors ...RequestEditorFn) (*ResumeFeedResponse, error)
 
 	// ListReturnedWithResponse Records that partners and posts gave back after a loss
 	//
@@ -28226,6 +28447,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
 	// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
+	// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 	//
 	// Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 	// with the secret in this answer: it is shown once, and setting a webhook again draws
@@ -28252,6 +28475,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
 	// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
+	// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 	//
 	// Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 	// with the secret in this answer: it is shown once, and setting a webhook again draws
@@ -29900,6 +30125,47 @@ func (r OpenEpochResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r OpenEpochResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ResumeFeedResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Written
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ResumeFeedResponse) GetJSON200() *Written {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ResumeFeedResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ResumeFeedResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ResumeFeedResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ResumeFeedResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -35008,7 +35274,7 @@ func (c *ClientWithResponses) CountAlertsWithResponse(ctx context.Context, param
 
 // ListAuditWithResponse Read this node's audit log
 //
-// Events of this node in their order, from the first, or with `newest` from the last one back. Reading the log is itself an event.
+// Events of this node in their order, from the first, or with `newest` from the last one back. They include the logs that it keeps from before a restore. Reading the log is itself an event.
 //
 // Returns a wrapper object for the known response body format(s).
 //
@@ -35701,6 +35967,40 @@ func (c *ClientWithResponses) OpenEpochWithResponse(ctx context.Context, params 
 		return nil, err
 	}
 	return ParseOpenEpochResponse(rsp)
+}
+
+// ResumeFeedWithBodyWithResponse Serve a recipient again that is not settled after a loss
+//
+// The decision that a partner gets the list as it is now. It loses the records that
+// it has not given back, and those that the sharing policy in force does not show it.
+// For an edge post, which is always served, this only ends the wait for its answer.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/country/resumptions (the `ResumeFeed` operationId).
+func (c *ClientWithResponses) ResumeFeedWithBodyWithResponse(ctx context.Context, params *ResumeFeedParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ResumeFeedResponse, error) {
+	rsp, err := c.ResumeFeedWithBody(ctx, params, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseResumeFeedResponse(rsp)
+}
+
+// ResumeFeedWithResponse Serve a recipient again that is not settled after a loss
+//
+// The decision that a partner gets the list as it is now. It loses the records that
+// it has not given back, and those that the sharing policy in force does not show it.
+// For an edge post, which is always served, this only ends the wait for its answer.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/country/resumptions (the `ResumeFeed` operationId).
+func (c *ClientWithResponses) ResumeFeedWithResponse(ctx context.Context, params *ResumeFeedParams, body ResumeFeedJSONRequestBody, reqEditors ...RequestEditorFn) (*ResumeFeedResponse, error) {
+	rsp, err := c.ResumeFeed(ctx, params, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseResumeFeedResponse(rsp)
 }
 
 // ListReturnedWithResponse Records that partners and posts gave back after a loss
@@ -38847,6 +39147,8 @@ func (c *ClientWithResponses) RemoveWebhookWithResponse(ctx context.Context, web
 //
 // Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
 // why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
+// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 //
 // Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 // with the secret in this answer: it is shown once, and setting a webhook again draws
@@ -38879,6 +39181,8 @@ func (c *ClientWithResponses) SetWebhookWithBodyWithResponse(ctx context.Context
 //
 // Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
 // why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
+// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 //
 // Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
 // with the secret in this answer: it is shown once, and setting a webhook again draws
@@ -39894,6 +40198,32 @@ func ParseOpenEpochResponse(rsp *http.Response) (*OpenEpochResponse, error) {
 	}
 
 	response := &OpenEpochResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Written
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseResumeFeedResponse parses an HTTP response from a ResumeFeedWithResponse call
+func ParseResumeFeedResponse(rsp *http.Response) (*ResumeFeedResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ResumeFeedResponse{
 		Body:         bodyBytes,
 		HTTPResponse: rsp,
 	}

@@ -2639,6 +2639,9 @@ type AuditEvent struct {
 	Entries  []string     `json:"entries,omitempty,omitzero"`
 	Evidence []string     `json:"evidence,omitempty,omitzero"`
 
+	// FormerNode For an event from before a restore, the node in whose log `seq` counts.
+	FormerNode string `json:"former_node,omitempty,omitzero"`
+
 	// Index The index of the list that a search or read saw, or that a write got. A replay takes it as `as_of_index`.
 	Index int64 `json:"index,omitempty,omitzero"`
 
@@ -2717,13 +2720,19 @@ type AuditExport struct {
 // AuditPage defines model for AuditPage.
 type AuditPage struct {
 	Items []AuditEvent `json:"items"`
-	Next  string       `json:"next,omitempty,omitzero"`
+
+	// Missing What this node lacks of the logs of lost and removed nodes.
+	Missing []MissingLog `json:"missing,omitempty,omitzero"`
+	Next    string       `json:"next,omitempty,omitzero"`
 }
 
 // AuditVerification defines model for AuditVerification.
 type AuditVerification struct {
 	// Damage What is wrong after them; absent when nothing is.
 	Damage string `json:"damage,omitempty,omitzero"`
+
+	// EarlierEvents Sound events in the logs that this node keeps from before a restore.
+	EarlierEvents int64 `json:"earlier_events,omitempty,omitzero"`
 
 	// Events Events that were found sound, from the first on.
 	Events int64 `json:"events"`
@@ -2734,6 +2743,9 @@ type AuditVerification struct {
 
 	// LastAt When the last one happened; absent in an empty or a damaged log.
 	LastAt time.Time `json:"last_at,omitempty,omitzero"`
+
+	// MissingLogs How many logs of former members are missing here, whole or in part. The list of events names them.
+	MissingLogs int `json:"missing_logs,omitempty,omitzero"`
 
 	// Remembered How many of them the other nodes remember as they are here; every six hours, and for a file for a court, they are told how far the log is.
 	Remembered int64 `json:"remembered,omitempty,omitzero"`
@@ -4527,6 +4539,14 @@ type FeedLoss struct {
 	Unclear int64 `json:"unclear"`
 }
 
+// FeedResumption defines model for FeedResumption.
+type FeedResumption struct {
+	Reason string `json:"reason"`
+
+	// Recipient A country, or `post/NAME`.
+	Recipient string `json:"recipient"`
+}
+
 // FieldChange A field of `EntryInput` with both values; without one where there was none. `faces` holds the ids of the photos, `alert_override` its state.
 type FieldChange struct {
 	After  interface{} `json:"after,omitempty,omitzero"`
@@ -5609,6 +5629,18 @@ type MissingActivity struct {
 // `kept_at_home`: the answering node is an edge post, which counts only its own searches.
 type MissingActivityReason string
 
+// MissingLog defines model for MissingLog.
+type MissingLog struct {
+	Name string `json:"name"`
+	Node string `json:"node"`
+
+	// Since Where the copy from a backup ends. Absent if this node has no readable copy.
+	Since time.Time `json:"since,omitempty,omitzero"`
+
+	// Until When the backup was restored, or the node removed.
+	Until time.Time `json:"until"`
+}
+
 // MrzAdvice What to do about a warning (`code`) or about the wrong check digit of a field (`code` is the field).
 type MrzAdvice struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
@@ -6095,7 +6127,7 @@ type PartnerList struct {
 
 // PartnerObstacle One reason why nothing reaches a partner, or nothing comes from it.
 type PartnerObstacle struct {
-	// Code Sending: `not_certified`, `another_history`, `lost_history`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`, `clock_behind`, `clock_here`, `clock_dropped`. More may be added.
+	// Code Sending: `not_certified`, `another_history`, `lost_history`, `held_back`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`, `clock_behind`, `clock_here`, `clock_dropped`. More may be added.
 	Code string `json:"code"`
 
 	// Detail The cause, in English.
@@ -6969,15 +7001,24 @@ type ReturnedList struct {
 
 	// Next Cursor of the next page; absent at the end.
 	Next string `json:"next,omitempty,omitzero"`
+
+	// Unsettled Who has not answered yet, or waits for a decision.
+	Unsettled []UnsettledRecipient `json:"unsettled,omitempty,omitzero"`
 }
 
 // ReturnedRecord defines model for ReturnedRecord.
 type ReturnedRecord struct {
 	At time.Time `json:"at"`
 
+	// Conflict It was changed here since the loss, so the content of a copy was not taken.
+	Conflict bool `json:"conflict,omitempty,omitzero"`
+
 	// From Who held it: countries, and own posts as `post/NAME`.
 	From []string           `json:"from"`
 	Kind ReturnedRecordKind `json:"kind"`
+
+	// Leaves Partners that hold it, and to which the list as it is now does not show it.
+	Leaves []string `json:"leaves,omitempty,omitzero"`
 
 	// LostPhotos Photos that it was signed with and that nobody who came since has: enrol them anew.
 	LostPhotos int `json:"lost_photos"`
@@ -6985,10 +7026,16 @@ type ReturnedRecord struct {
 	// Missing Groups that nobody had to give back: they are as in the backup, or empty. Write them anew.
 	Missing []FieldGroup `json:"missing"`
 
+	// NotHeldBy Recipients that did not hold it, although the backup or another copy says they would. Check whether it was withdrawn, and its `releasable_to`.
+	NotHeldBy []string `json:"not_held_by,omitempty,omitzero"`
+
 	// OffList It was taken away from a partner before the loss, and is suspended or withdrawn: decide what holds.
-	OffList  bool   `json:"off_list"`
-	Record   string `json:"record"`
-	Revision int64  `json:"revision"`
+	OffList bool   `json:"off_list"`
+	Record  string `json:"record"`
+
+	// ReleaseUnknown Only posts gave it back, and their copies have no `releasable_to`: it is as in the backup, or empty.
+	ReleaseUnknown bool  `json:"release_unknown,omitempty,omitzero"`
+	Revision       int64 `json:"revision"`
 }
 
 // ReturnedRecordKind defines model for ReturnedRecord.Kind.
@@ -7643,6 +7690,24 @@ type UndoReport struct {
 	Undone   int  `json:"undone"`
 }
 
+// UnsettledRecipient defines model for UnsettledRecipient.
+type UnsettledRecipient struct {
+	// Cause `no_answer`: it has not given back what it holds. `policy_lost`: it was served under a sharing policy that was lost. `unreadable`: see `unread`. `would_lose`: it holds records that are `off_list` because another partner had lost them.
+	Cause string `json:"cause"`
+
+	// HeldBack It keeps what it holds and gets nothing new, not even withdrawals.
+	HeldBack bool `json:"held_back"`
+
+	// LostAfter What a partner without a link passes as `lost_after` when it writes its file.
+	LostAfter int64 `json:"lost_after"`
+
+	// Recipient A country, or `post/NAME`.
+	Recipient string `json:"recipient"`
+
+	// Unread Up to 200 records that it holds and that came without a readable copy.
+	Unread []string `json:"unread,omitempty,omitzero"`
+}
+
 // User defines model for User.
 type User struct {
 	// Authority The service of the country that the person works for; absent for the one that runs the cluster.
@@ -8153,6 +8218,12 @@ type CertifyCountryParams struct {
 
 // OpenEpochParams defines parameters for OpenEpoch.
 type OpenEpochParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
+// ResumeFeedParams defines parameters for ResumeFeed.
+type ResumeFeedParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
@@ -8926,6 +8997,9 @@ type CertifyCountryJSONRequestBody = CountryCertificate
 // OpenEpochJSONRequestBody defines body for OpenEpoch for application/json ContentType.
 type OpenEpochJSONRequestBody = EpochInput
 
+// ResumeFeedJSONRequestBody defines body for ResumeFeed for application/json ContentType.
+type ResumeFeedJSONRequestBody = FeedResumption
+
 // CreateReportJSONRequestBody defines body for CreateReport for application/json ContentType.
 type CreateReportJSONRequestBody = ReportInput
 
@@ -9243,6 +9317,9 @@ type ServerInterface interface {
 	// OpenEpoch Open the next epoch of the feeds
 	// (POST /v1/country/epoch)
 	OpenEpoch(ctx echo.Context, params OpenEpochParams) error
+	// ResumeFeed Serve a recipient again that is not settled after a loss
+	// (POST /v1/country/resumptions)
+	ResumeFeed(ctx echo.Context, params ResumeFeedParams) error
 	// ListReturned Records that partners and posts gave back after a loss
 	// (GET /v1/country/returned)
 	ListReturned(ctx echo.Context, params ListReturnedParams) error
@@ -10419,6 +10496,35 @@ func (w *ServerInterfaceWrapper) OpenEpoch(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.OpenEpoch(ctx, params)
+	return err
+}
+
+// ResumeFeed converts echo context to params.
+func (w *ServerInterfaceWrapper) ResumeFeed(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ResumeFeedParams
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "Idempotency-Key" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Idempotency-Key")]; found {
+		var IdempotencyKey IdempotencyKey
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for Idempotency-Key, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Idempotency-Key", valueList[0], &IdempotencyKey, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter Idempotency-Key: %s", err))
+		}
+
+		params.IdempotencyKey = IdempotencyKey
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ResumeFeed(ctx, params)
 	return err
 }
 
@@ -13460,6 +13566,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.PUT(options.BaseURL+"/v1/country", wrapper.SetUpCountry, options.OperationMiddlewares["setUpCountry"]...)
 	router.PUT(options.BaseURL+"/v1/country/certificate", wrapper.CertifyCountry, options.OperationMiddlewares["certifyCountry"]...)
 	router.POST(options.BaseURL+"/v1/country/epoch", wrapper.OpenEpoch, options.OperationMiddlewares["openEpoch"]...)
+	router.POST(options.BaseURL+"/v1/country/resumptions", wrapper.ResumeFeed, options.OperationMiddlewares["resumeFeed"]...)
 	router.GET(options.BaseURL+"/v1/country/returned", wrapper.ListReturned, options.OperationMiddlewares["listReturned"]...)
 	router.GET(options.BaseURL+"/v1/documents", wrapper.ListReports, options.OperationMiddlewares["listReports"]...)
 	router.POST(options.BaseURL+"/v1/documents", wrapper.CreateReport, options.OperationMiddlewares["createReport"]...)
@@ -14491,6 +14598,29 @@ type OpenEpochResponseObject interface {
 type OpenEpoch200JSONResponse Written
 
 func (response OpenEpoch200JSONResponse) VisitOpenEpochResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ResumeFeedRequestObject struct {
+	Params ResumeFeedParams
+	Body   *ResumeFeedJSONRequestBody
+}
+
+type ResumeFeedResponseObject interface {
+	VisitResumeFeedResponse(w http.ResponseWriter) error
+}
+
+type ResumeFeed200JSONResponse Written
+
+func (response ResumeFeed200JSONResponse) VisitResumeFeedResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -17218,6 +17348,9 @@ type StrictServerInterface interface {
 	// OpenEpoch Open the next epoch of the feeds
 	// (POST /v1/country/epoch)
 	OpenEpoch(ctx context.Context, request OpenEpochRequestObject) (OpenEpochResponseObject, error)
+	// ResumeFeed Serve a recipient again that is not settled after a loss
+	// (POST /v1/country/resumptions)
+	ResumeFeed(ctx context.Context, request ResumeFeedRequestObject) (ResumeFeedResponseObject, error)
 	// ListReturned Records that partners and posts gave back after a loss
 	// (GET /v1/country/returned)
 	ListReturned(ctx context.Context, request ListReturnedRequestObject) (ListReturnedResponseObject, error)
@@ -18995,6 +19128,54 @@ func (sh *strictHandler) OpenEpoch(ctx echo.Context, params OpenEpochParams) err
 		return err
 	} else if validResponse, ok := response.(OpenEpochResponseObject); ok {
 		return validResponse.VisitOpenEpochResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ResumeFeed operation middleware
+func (sh *strictHandler) ResumeFeed(ctx echo.Context, params ResumeFeedParams) error {
+	var request ResumeFeedRequestObject
+
+	request.Params = params
+
+	var body ResumeFeedJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ResumeFeed(ctx.Request().Context(), request.(ResumeFeedRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ResumeFeed")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ResumeFeedResponseObject); ok {
+		return validResponse.VisitResumeFeedResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -304,6 +304,7 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 		if err == nil && r.q.Get("held") != "" && lacks(&f, epoch, from) {
 			return errHandIn
 		}
+		s.noteNothingHeld(ctx, &f, epoch, from)
 		if err == nil && f.Opening {
 			// Who asks now would take the part that is published for the whole list.
 			if s.cfg.Wait(whole, index+1) != nil {

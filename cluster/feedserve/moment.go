@@ -50,6 +50,8 @@ func Explain(err error) error {
 	switch {
 	case errors.Is(err, errNoFeed):
 		return watchlist.ErrNotFound
+	case errors.Is(err, errHeldBack):
+		return errExportHeldBack
 	case errors.Is(err, errBehind):
 		return watchlist.ValidationError{{Pointer: "/from", Code: "out_of_range", Detail: "the feed has fewer steps than that"}}
 	case errors.Is(err, errForgotten):
@@ -181,6 +183,9 @@ func (n *moment) checkpoint() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := n.checkSettled(); err != nil {
+		return nil, err
+	}
 	root, err := n.m.tree.Root()
 	if err != nil {
 		return nil, err
@@ -196,6 +201,9 @@ func (n *moment) checkpoint() ([]byte, error) {
 func (n *moment) key() ([]byte, error) {
 	if n.f.Keys.Epoch != n.f.Epoch {
 		return nil, errNotCertified
+	}
+	if err := n.checkSettled(); err != nil {
+		return nil, err
 	}
 	k, err := n.v.FeedLeaf(&n.f, n.f.KeyAt)
 	if err != nil {

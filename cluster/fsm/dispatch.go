@@ -126,6 +126,10 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.homePut(&body)
 	case command.FeedsLost:
 		return s.feedsLost()
+	case command.FeedResume:
+		return s.resumeFeed(body.To)
+	case command.LogsLost:
+		return command.Result{Code: command.OK}, s.tx.AddFormerLogs(body.Logs...)
 	case command.TakeBack:
 		return s.takeBack(&body)
 	case command.PhotosBack:

@@ -159,7 +159,9 @@ func (s *step) borderEpoch(c command.BorderEpoch) (command.Result, error) {
 		if f.Ended {
 			continue
 		}
-		if err := f.OpenEpoch(max(f.Epoch+1, c.To)); err != nil {
+		if s.reader >= command.RecoveryReader && f.IsHeldBack() {
+			f.Epoch = max(f.Epoch+1, c.To)
+		} else if err := f.OpenEpoch(max(f.Epoch+1, c.To)); err != nil {
 			return command.Result{}, err
 		}
 		f.publisher, f.changed = nil, true

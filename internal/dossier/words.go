@@ -82,6 +82,7 @@ var words = map[string]string{
 	"setUpCountry": "préparation du pays pour ses partenaires", "certifyCountry": "installation du certificat du pays",
 	"openEpoch": "ouverture d'une époque", "setSharingPolicy": "changement de ce que voient les autres",
 	"addPartner": "ajout d'un partenaire", "removePartner": "exclusion d'un partenaire",
+	"resumeFeed":    "reprise des envois après une restauration",
 	"rotatePartner": "changement des clés d'un partenaire", "exportPartnerFeed": "fichier écrit pour un partenaire",
 	"listDisclosures":      "lecture de ce qui est montré en plus",
 	"disclosePartnerEntry": "une fiche montrée davantage à un partenaire",

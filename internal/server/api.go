@@ -108,7 +108,7 @@ func (s *server) apiDeps() api.Deps {
 		Texts:        s.texts,
 
 		Auditor:     s.auditor,
-		AuditReader: newAuditAdapter(node),
+		AuditReader: formerLogAdapter{newAuditAdapter(node), node},
 		Evidence:    evidence,
 		Handovers:   handoverAdapter{evidence},
 		Statistics:  statisticsAdapter{node},

@@ -165,18 +165,6 @@ func (a partnerAdapter) Partners() ([]api.PartnerStatus, error) {
 	return out, nil
 }
 
-// Returned implements api.Losses.
-func (a partnerAdapter) Returned(after string, limit int) ([]api.ReturnedRecord, string, error) {
-	all, next, err := a.reg.ReturnedAfter(after, limit)
-	out := make([]api.ReturnedRecord, len(all))
-	for i, r := range all {
-		out[i] = api.ReturnedRecord{
-			ID: string(r.Entry), Report: r.Report, Revision: r.Revision, Groups: r.Groups, LostPhotos: len(r.Lacks), From: r.From, At: r.At,
-		}
-	}
-	return out, next, err
-}
-
 // Sharing implements api.Partners.
 func (a partnerAdapter) Sharing(version uint64) (api.SharingDecision, error) {
 	own, err := a.origin()

@@ -49,6 +49,10 @@ var obstacleWords = map[string]struct{ cause, remedy string }{
 		"PARTNER holds steps that this cluster has lost, and refuses what it says",
 		"vigie country new-epoch --reason TEXT",
 	},
+	"held_back": {
+		"since the restore or recovery, the list could take records from PARTNER, so it gets nothing new, not even withdrawals",
+		"'vigie country returned' says what to do",
+	},
 	"no_address": {
 		"this country's card has no address, and PARTNER has confirmed no courier's file",
 		"'vigie country setup --name NAME --address HOST:8445', then send a new 'vigie partner card'; " +
@@ -181,7 +185,7 @@ func (a partnerAdapter) Obstacles(ctx context.Context, p api.PartnerStatus, held
 	o := &obstacles{partner: p.Card.Country}
 	o.now, o.isTrusted = a.server.Clock()
 	if p.Sending != nil {
-		if err := errors.Join(a.checkDelivery(o, own, p.Sending), a.checkSharing(o, p.Sending)); err != nil {
+		if err := errors.Join(a.checkHeldBack(o), a.checkDelivery(o, own, p.Sending), a.checkSharing(o, p.Sending)); err != nil {
 			return nil, err
 		}
 	}

@@ -62,6 +62,8 @@ const (
 	KindEdgePostDrop Kind = 52
 	KindHomePut      Kind = 53
 	KindFeedsLost    Kind = 54
+	KindFeedResume   Kind = 150
+	KindLogsLost     Kind = 151
 	KindTakeBack     Kind = 55
 	KindHeadsSeen    Kind = 56
 	KindFeedCosigned Kind = 57

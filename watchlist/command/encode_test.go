@@ -108,6 +108,8 @@ func samples() map[string]command.Envelope {
 	}
 	bodies["photos_back"] = command.PhotosBack{Feed: "SEN/partner/MLI/0123456789abcdef", Photos: []command.PhotoBack{{Entry: e.ID, Photo: e.Faces[0].Photo}}}
 	bodies["take_back_photos"] = command.TakeBack{Feed: "SEN/partner/MLI/0123456789abcdef", Size: 5, Photos: true}
+	bodies["feed_resume"] = command.FeedResume{To: "MLI"}
+	bodies["logs_lost"] = command.LogsLost{Logs: []command.FormerLog{{Node: "n1", Name: "dakar", Until: 2, Backup: 1}}}
 	bodies["feeds_lost"] = command.FeedsLost{}
 	bodies["take_back"] = command.TakeBack{
 		Feed: "SEN/partner/MLI/0123456789abcdef", Entries: []command.ReturnedEntry{{Entry: e, Groups: 3}}, Ended: []watchlist.EntryID{e.ID}, Unclear: 4, Size: 5,

@@ -61,6 +61,8 @@ var kinds = map[Kind]kindInfo{
 	KindEdgePostJoin:        {decodeAs[EdgePostJoin], 3},
 	KindEdgePostDrop:        {decodeAs[EdgePostDrop], 3},
 	KindHomePut:             {decodeAs[HomePut], 3},
+	KindFeedResume:          {decodeAs[FeedResume], RecoveryReader},
+	KindLogsLost:            {decodeAs[LogsLost], RecoveryReader},
 	KindFeedsLost:           {decodeAs[FeedsLost], FeedsReader},
 	KindTakeBack:            {decodeAs[TakeBack], FeedsReader},
 	KindHeadsSeen:           {decodeAs[HeadsSeen], FeedsReader},
@@ -145,6 +147,8 @@ func (EdgePostPut) Kind() Kind         { return KindEdgePostPut }
 func (EdgePostJoin) Kind() Kind        { return KindEdgePostJoin }
 func (EdgePostDrop) Kind() Kind        { return KindEdgePostDrop }
 func (HomePut) Kind() Kind             { return KindHomePut }
+func (FeedResume) Kind() Kind          { return KindFeedResume }
+func (LogsLost) Kind() Kind            { return KindLogsLost }
 func (FeedsLost) Kind() Kind           { return KindFeedsLost }
 func (TakeBack) Kind() Kind            { return KindTakeBack }
 func (HeadsSeen) Kind() Kind           { return KindHeadsSeen }

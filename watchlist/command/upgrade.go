@@ -50,7 +50,7 @@ func fieldsReader(b Body) uint16 {
 	case BorderEpoch:
 		return since(v.To > 0, EpochsReader)
 	case TakeBack:
-		least = since(v.Photos, PhotosReader)
+		least = max(since(v.Photos, PhotosReader), since(v.hasRecoveryFields(), RecoveryReader))
 		for i := range v.Entries {
 			least = max(least, entryReader(&v.Entries[i].Entry))
 		}

@@ -205,4 +205,7 @@ type ReturnedRecord struct {
 	LostPhotos int
 	From       []string
 	At         int64
+	// NotHeldBy, Leaves, Conflict and ReleaseUnknown are as in the contract.
+	NotHeldBy, Leaves        []string
+	Conflict, ReleaseUnknown bool
 }

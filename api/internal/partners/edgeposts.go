@@ -99,6 +99,7 @@ func (h *Handler) ListReturned(ctx context.Context, req gen.ListReturnedRequestO
 		x := gen.ReturnedRecord{
 			Record: r.ID, Kind: gen.ReturnedRecordKindEntry, Revision: int64(r.Revision), OffList: r.Groups == 0,
 			Missing: []gen.FieldGroup{}, LostPhotos: r.LostPhotos, From: r.From, At: wire.TimeAt(r.At),
+			NotHeldBy: r.NotHeldBy, Leaves: r.Leaves, Conflict: r.Conflict, ReleaseUnknown: r.ReleaseUnknown,
 		}
 		if r.Report {
 			x.Kind = gen.ReturnedRecordKindReport
@@ -108,5 +109,6 @@ func (h *Handler) ListReturned(ctx context.Context, req gen.ListReturnedRequestO
 		return x
 	})}
 	out.Next = cur.Next(next)
-	return out, nil
+	out.Unsettled, err = h.listUnsettled()
+	return out, err
 }
