@@ -59,7 +59,9 @@ var matrix = map[string][]watchlist.Role{
 	"listFamilyChanges":   {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor},
 	"getFamilyChange":     {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor},
 	"proposeFamilyChange": {admin}, "reviewFamilyChange": {admin},
-	"resumeFeed": {admin},
+	"resumeFeed":         {admin},
+	"replaceCountryKeys": {admin},
+
 	"getCountry": {admin}, "listReturned": {admin}, "setUpCountry": {admin}, "certifyCountry": {admin}, "openEpoch": {admin}, "getSharingPolicy": {admin}, "setSharingPolicy": {admin},
 	"listEdgePosts": {admin}, "inviteEdgePost": {admin}, "removeEdgePost": {admin}, "moveHome": {admin}, "listPartners": {admin}, "getPartner": {admin}, "addPartner": {admin}, "removePartner": {admin}, "rotatePartner": {admin},
 	"exportPartnerFeed": {admin}, "previewPartnerEntry": {admin}, "previewServiceEntry": {admin}, "listDisclosures": {admin}, "disclosePartnerEntry": {admin},

@@ -3861,6 +3861,45 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/country/keys:
+    post:
+      operationId: replaceCountryKeys
+      tags: [partners]
+      summary: Replace the keys by which partners and edge posts know this country
+      description: 'Draws new TLS, recipient and online keys, and new secrets for all feeds. Edge posts move when they next ask, and unused invitations end. Partners move once the offline keys have signed the next certificate. Each call draws keys anew. 404 if there are no such keys.'
+      x-permission: cluster.manage
+      x-audit: policy
+      x-max-body: 65536
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CountryKeysInput'}
+            example: {reason: a disk was sent for repair without being erased}
+      responses:
+        '200':
+          description: Written on a quorum.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Written'}
+              example: {index: 43, replayed: false}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/country/epoch:
     post:
       operationId: openEpoch
@@ -8626,6 +8665,7 @@ components:
         serial: {type: integer, format: int64, description: 'Of the certificate in force, 0 for none.'}
         certified: {type: boolean, description: 'Whether the certificate in force is good for the present epoch and time; without it partners get nothing new.'}
         certified_until: {type: string, format: date-time, description: 'When the certificate ends, if nothing else ends it before; absent when it is not good now.'}
+        keys_unsigned: {type: boolean, description: 'New keys wait for the next certificate. Until then the old ones hold, and are on the card.'}
         request: {type: string, description: 'The text of the next certificate, to be signed.'}
         card: {type: string}
         fingerprint: {type: string}
@@ -8645,6 +8685,12 @@ components:
       required: [certificate]
       properties:
         certificate: {type: string, maxLength: 16384}
+    CountryKeysInput:
+      type: object
+      additionalProperties: false
+      required: [reason]
+      properties:
+        reason: {type: string, minLength: 10, maxLength: 1000}
     EpochInput:
       type: object
       additionalProperties: false
@@ -8750,7 +8796,8 @@ components:
             `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`,
             `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`,
             `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`,
-            `clock_behind`, `clock_here`, `clock_dropped`. More may be added.
+            `clock_behind`, `clock_here`, `clock_dropped`. About replaced keys: `keys_unsigned`, `keys_not_taken`,
+            `keys_old_used`, `keys_retired`. More may be added.
         detail: {type: string, description: 'The cause, in English.'}
         remedy: {type: string, description: 'What to do, in English.'}
     PartnerSending:
@@ -9857,6 +9904,8 @@ components:
         records: {type: integer, format: int64, description: 'Entries and reported documents that it is shown, less those that it says it lacks.'}
         size: {type: integer, format: int64, description: 'Steps of the feed.'}
         verified_size: {type: integer, format: int64, description: 'Steps that the post had when it last asked this node, less one for each record that it lacks.'}
+        lacks_keys: {type: boolean, description: 'The post has not taken the new keys of this cluster yet.'}
+        late_findings: {type: integer, description: 'Verdicts and alerts that it sent after its removal. They are only in the audit log, as `late_finding`.'}
         clock_in_doubt: {type: boolean, description: 'The post distrusted its own clock when it last asked this node.'}
         asked_at: {type: string, format: date-time, description: 'When it last asked this node since the node started. A post that has all steps asks every minute.'}
     HomeInput:

@@ -3358,6 +3358,11 @@ type CountryInput struct {
 	Threshold int  `json:"threshold,omitempty,omitzero"`
 }
 
+// CountryKeysInput defines model for CountryKeysInput.
+type CountryKeysInput struct {
+	Reason string `json:"reason"`
+}
+
 // CountryStatus defines model for CountryStatus.
 type CountryStatus struct {
 	Addresses []string `json:"addresses,omitempty,omitzero"`
@@ -3381,7 +3386,10 @@ type CountryStatus struct {
 	// FeedKeys The online keys of this cluster.
 	FeedKeys    []string `json:"feed_keys,omitempty,omitzero"`
 	Fingerprint string   `json:"fingerprint,omitempty,omitzero"`
-	Name        string   `json:"name,omitempty,omitzero"`
+
+	// KeysUnsigned New keys wait for the next certificate. Until then the old ones hold, and are on the card.
+	KeysUnsigned bool   `json:"keys_unsigned,omitempty,omitzero"`
+	Name         string `json:"name,omitempty,omitzero"`
 
 	// Request The text of the next certificate, to be signed.
 	Request string `json:"request,omitempty,omitzero"`
@@ -3661,7 +3669,13 @@ type EdgePost struct {
 	// InvitationEndsAt Of an invited post.
 	InvitationEndsAt time.Time `json:"invitation_ends_at,omitempty,omitzero"`
 	JoinedAt         time.Time `json:"joined_at,omitempty,omitzero"`
-	Name             string    `json:"name"`
+
+	// LacksKeys The post has not taken the new keys of this cluster yet.
+	LacksKeys bool `json:"lacks_keys,omitempty,omitzero"`
+
+	// LateFindings Verdicts and alerts that it sent after its removal. They are only in the audit log, as `late_finding`.
+	LateFindings int    `json:"late_findings,omitempty,omitzero"`
+	Name         string `json:"name"`
 
 	// Records Entries and reported documents that it is shown, less those that it says it lacks.
 	Records   int64     `json:"records"`
@@ -6126,7 +6140,7 @@ type PartnerList struct {
 
 // PartnerObstacle One reason why nothing reaches a partner, or nothing comes from it.
 type PartnerObstacle struct {
-	// Code Sending: `not_certified`, `another_history`, `lost_history`, `held_back`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`, `clock_behind`, `clock_here`, `clock_dropped`. More may be added.
+	// Code Sending: `not_certified`, `another_history`, `lost_history`, `held_back`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`, `clock_behind`, `clock_here`, `clock_dropped`. About replaced keys: `keys_unsigned`, `keys_not_taken`, `keys_old_used`, `keys_retired`. More may be added.
 	Code string `json:"code"`
 
 	// Detail The cause, in English.
@@ -8996,6 +9010,9 @@ type CertifyCountryJSONRequestBody = CountryCertificate
 // OpenEpochJSONRequestBody defines body for OpenEpoch for application/json ContentType.
 type OpenEpochJSONRequestBody = EpochInput
 
+// ReplaceCountryKeysJSONRequestBody defines body for ReplaceCountryKeys for application/json ContentType.
+type ReplaceCountryKeysJSONRequestBody = CountryKeysInput
+
 // ResumeFeedJSONRequestBody defines body for ResumeFeed for application/json ContentType.
 type ResumeFeedJSONRequestBody = FeedResumption
 
@@ -10029,6 +10046,24 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/country/epoch (the `OpenEpoch` operationId).
 	OpenEpoch(ctx context.Context, params *OpenEpochParams, body OpenEpochJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ReplaceCountryKeysWithBody Replace the keys by which partners and edge posts know this country
+	//
+	// Draws new TLS, recipient and online keys, and new secrets for all feeds. Edge posts move when they next ask, and unused invitations end. Partners move once the offline keys have signed the next certificate. Each call draws keys anew. 404 if there are no such keys.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/country/keys (the `ReplaceCountryKeys` operationId).
+	ReplaceCountryKeysWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ReplaceCountryKeys Replace the keys by which partners and edge posts know this country
+	//
+	// Draws new TLS, recipient and online keys, and new secrets for all feeds. Edge posts move when they next ask, and unused invitations end. Partners move once the offline keys have signed the next certificate. Each call draws keys anew. 404 if there are no such keys.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/country/keys (the `ReplaceCountryKeys` operationId).
+	ReplaceCountryKeys(ctx context.Context, body ReplaceCountryKeysJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ResumeFeedWithBody Serve a recipient again that is not settled after a loss
 	//
@@ -13486,6 +13521,44 @@ func (c *Raw) OpenEpochWithBody(ctx context.Context, params *OpenEpochParams, co
 // Corresponds with POST /v1/country/epoch (the `OpenEpoch` operationId).
 func (c *Raw) OpenEpoch(ctx context.Context, params *OpenEpochParams, body OpenEpochJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewOpenEpochRequest(c.Server, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ReplaceCountryKeysWithBody Replace the keys by which partners and edge posts know this country
+//
+// Draws new TLS, recipient and online keys, and new secrets for all feeds. Edge posts move when they next ask, and unused invitations end. Partners move once the offline keys have signed the next certificate. Each call draws keys anew. 404 if there are no such keys.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/country/keys (the `ReplaceCountryKeys` operationId).
+func (c *Raw) ReplaceCountryKeysWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewReplaceCountryKeysRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ReplaceCountryKeys Replace the keys by which partners and edge posts know this country
+//
+// Draws new TLS, recipient and online keys, and new secrets for all feeds. Edge posts move when they next ask, and unused invitations end. Partners move once the offline keys have signed the next certificate. Each call draws keys anew. 404 if there are no such keys.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/country/keys (the `ReplaceCountryKeys` operationId).
+func (c *Raw) ReplaceCountryKeys(ctx context.Context, body ReplaceCountryKeysJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewReplaceCountryKeysRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -19284,6 +19357,46 @@ func NewOpenEpochRequestWithBody(server string, params *OpenEpochParams, content
 		req.Header.Set("Idempotency-Key", headerParam0)
 
 	}
+
+	return req, nil
+}
+
+// NewReplaceCountryKeysRequest calls the generic ReplaceCountryKeys builder with application/json body
+func NewReplaceCountryKeysRequest(server string, body ReplaceCountryKeysJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewReplaceCountryKeysRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewReplaceCountryKeysRequestWithBody constructs an http.Request for the ReplaceCountryKeys method, with any body, and a specified content type
+func NewReplaceCountryKeysRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/country/keys")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
 
 	return req, nil
 }
@@ -26313,6 +26426,24 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/country/epoch (the `OpenEpoch` operationId).
 	OpenEpochWithResponse(ctx context.Context, params *OpenEpochParams, body OpenEpochJSONRequestBody, reqEditors ...RequestEditorFn) (*OpenEpochResponse, error)
 
+	// ReplaceCountryKeysWithBodyWithResponse Replace the keys by which partners and edge posts know this country
+	//
+	// Draws new TLS, recipient and online keys, and new secrets for all feeds. Edge posts move when they next ask, and unused invitations end. Partners move once the offline keys have signed the next certificate. Each call draws keys anew. 404 if there are no such keys.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/country/keys (the `ReplaceCountryKeys` operationId).
+	ReplaceCountryKeysWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ReplaceCountryKeysResponse, error)
+
+	// ReplaceCountryKeysWithResponse Replace the keys by which partners and edge posts know this country
+	//
+	// Draws new TLS, recipient and online keys, and new secrets for all feeds. Edge posts move when they next ask, and unused invitations end. Partners move once the offline keys have signed the next certificate. Each call draws keys anew. 404 if there are no such keys.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/country/keys (the `ReplaceCountryKeys` operationId).
+	ReplaceCountryKeysWithResponse(ctx context.Context, body ReplaceCountryKeysJSONRequestBody, reqEditors ...RequestEditorFn) (*ReplaceCountryKeysResponse, error)
+
 	// ResumeFeedWithBodyWithResponse Serve a recipient again that is not settled after a loss
 	//
 	// The decision that a partner gets the list as it is now. It loses the records that
@@ -30125,6 +30256,47 @@ func (r OpenEpochResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r OpenEpochResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ReplaceCountryKeysResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Written
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ReplaceCountryKeysResponse) GetJSON200() *Written {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ReplaceCountryKeysResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ReplaceCountryKeysResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ReplaceCountryKeysResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ReplaceCountryKeysResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -35969,6 +36141,36 @@ func (c *ClientWithResponses) OpenEpochWithResponse(ctx context.Context, params 
 	return ParseOpenEpochResponse(rsp)
 }
 
+// ReplaceCountryKeysWithBodyWithResponse Replace the keys by which partners and edge posts know this country
+//
+// Draws new TLS, recipient and online keys, and new secrets for all feeds. Edge posts move when they next ask, and unused invitations end. Partners move once the offline keys have signed the next certificate. Each call draws keys anew. 404 if there are no such keys.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/country/keys (the `ReplaceCountryKeys` operationId).
+func (c *ClientWithResponses) ReplaceCountryKeysWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ReplaceCountryKeysResponse, error) {
+	rsp, err := c.ReplaceCountryKeysWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseReplaceCountryKeysResponse(rsp)
+}
+
+// ReplaceCountryKeysWithResponse Replace the keys by which partners and edge posts know this country
+//
+// Draws new TLS, recipient and online keys, and new secrets for all feeds. Edge posts move when they next ask, and unused invitations end. Partners move once the offline keys have signed the next certificate. Each call draws keys anew. 404 if there are no such keys.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/country/keys (the `ReplaceCountryKeys` operationId).
+func (c *ClientWithResponses) ReplaceCountryKeysWithResponse(ctx context.Context, body ReplaceCountryKeysJSONRequestBody, reqEditors ...RequestEditorFn) (*ReplaceCountryKeysResponse, error) {
+	rsp, err := c.ReplaceCountryKeys(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseReplaceCountryKeysResponse(rsp)
+}
+
 // ResumeFeedWithBodyWithResponse Serve a recipient again that is not settled after a loss
 //
 // The decision that a partner gets the list as it is now. It loses the records that
@@ -40198,6 +40400,32 @@ func ParseOpenEpochResponse(rsp *http.Response) (*OpenEpochResponse, error) {
 	}
 
 	response := &OpenEpochResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Written
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseReplaceCountryKeysResponse parses an HTTP response from a ReplaceCountryKeysWithResponse call
+func ParseReplaceCountryKeysResponse(rsp *http.Response) (*ReplaceCountryKeysResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ReplaceCountryKeysResponse{
 		Body:         bodyBytes,
 		HTTPResponse: rsp,
 	}

@@ -3359,6 +3359,11 @@ type CountryInput struct {
 	Threshold int  `json:"threshold,omitempty,omitzero"`
 }
 
+// CountryKeysInput defines model for CountryKeysInput.
+type CountryKeysInput struct {
+	Reason string `json:"reason"`
+}
+
 // CountryStatus defines model for CountryStatus.
 type CountryStatus struct {
 	Addresses []string `json:"addresses,omitempty,omitzero"`
@@ -3382,7 +3387,10 @@ type CountryStatus struct {
 	// FeedKeys The online keys of this cluster.
 	FeedKeys    []string `json:"feed_keys,omitempty,omitzero"`
 	Fingerprint string   `json:"fingerprint,omitempty,omitzero"`
-	Name        string   `json:"name,omitempty,omitzero"`
+
+	// KeysUnsigned New keys wait for the next certificate. Until then the old ones hold, and are on the card.
+	KeysUnsigned bool   `json:"keys_unsigned,omitempty,omitzero"`
+	Name         string `json:"name,omitempty,omitzero"`
 
 	// Request The text of the next certificate, to be signed.
 	Request string `json:"request,omitempty,omitzero"`
@@ -3662,7 +3670,13 @@ type EdgePost struct {
 	// InvitationEndsAt Of an invited post.
 	InvitationEndsAt time.Time `json:"invitation_ends_at,omitempty,omitzero"`
 	JoinedAt         time.Time `json:"joined_at,omitempty,omitzero"`
-	Name             string    `json:"name"`
+
+	// LacksKeys The post has not taken the new keys of this cluster yet.
+	LacksKeys bool `json:"lacks_keys,omitempty,omitzero"`
+
+	// LateFindings Verdicts and alerts that it sent after its removal. They are only in the audit log, as `late_finding`.
+	LateFindings int    `json:"late_findings,omitempty,omitzero"`
+	Name         string `json:"name"`
 
 	// Records Entries and reported documents that it is shown, less those that it says it lacks.
 	Records   int64     `json:"records"`
@@ -6127,7 +6141,7 @@ type PartnerList struct {
 
 // PartnerObstacle One reason why nothing reaches a partner, or nothing comes from it.
 type PartnerObstacle struct {
-	// Code Sending: `not_certified`, `another_history`, `lost_history`, `held_back`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`, `clock_behind`, `clock_here`, `clock_dropped`. More may be added.
+	// Code Sending: `not_certified`, `another_history`, `lost_history`, `held_back`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`, `clock_behind`, `clock_here`, `clock_dropped`. About replaced keys: `keys_unsigned`, `keys_not_taken`, `keys_old_used`, `keys_retired`. More may be added.
 	Code string `json:"code"`
 
 	// Detail The cause, in English.
@@ -8997,6 +9011,9 @@ type CertifyCountryJSONRequestBody = CountryCertificate
 // OpenEpochJSONRequestBody defines body for OpenEpoch for application/json ContentType.
 type OpenEpochJSONRequestBody = EpochInput
 
+// ReplaceCountryKeysJSONRequestBody defines body for ReplaceCountryKeys for application/json ContentType.
+type ReplaceCountryKeysJSONRequestBody = CountryKeysInput
+
 // ResumeFeedJSONRequestBody defines body for ResumeFeed for application/json ContentType.
 type ResumeFeedJSONRequestBody = FeedResumption
 
@@ -9317,6 +9334,9 @@ type ServerInterface interface {
 	// OpenEpoch Open the next epoch of the feeds
 	// (POST /v1/country/epoch)
 	OpenEpoch(ctx echo.Context, params OpenEpochParams) error
+	// ReplaceCountryKeys Replace the keys by which partners and edge posts know this country
+	// (POST /v1/country/keys)
+	ReplaceCountryKeys(ctx echo.Context) error
 	// ResumeFeed Serve a recipient again that is not settled after a loss
 	// (POST /v1/country/resumptions)
 	ResumeFeed(ctx echo.Context, params ResumeFeedParams) error
@@ -10496,6 +10516,15 @@ func (w *ServerInterfaceWrapper) OpenEpoch(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.OpenEpoch(ctx, params)
+	return err
+}
+
+// ReplaceCountryKeys converts echo context to params.
+func (w *ServerInterfaceWrapper) ReplaceCountryKeys(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ReplaceCountryKeys(ctx)
 	return err
 }
 
@@ -13566,6 +13595,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.PUT(options.BaseURL+"/v1/country", wrapper.SetUpCountry, options.OperationMiddlewares["setUpCountry"]...)
 	router.PUT(options.BaseURL+"/v1/country/certificate", wrapper.CertifyCountry, options.OperationMiddlewares["certifyCountry"]...)
 	router.POST(options.BaseURL+"/v1/country/epoch", wrapper.OpenEpoch, options.OperationMiddlewares["openEpoch"]...)
+	router.POST(options.BaseURL+"/v1/country/keys", wrapper.ReplaceCountryKeys, options.OperationMiddlewares["replaceCountryKeys"]...)
 	router.POST(options.BaseURL+"/v1/country/resumptions", wrapper.ResumeFeed, options.OperationMiddlewares["resumeFeed"]...)
 	router.GET(options.BaseURL+"/v1/country/returned", wrapper.ListReturned, options.OperationMiddlewares["listReturned"]...)
 	router.GET(options.BaseURL+"/v1/documents", wrapper.ListReports, options.OperationMiddlewares["listReports"]...)
@@ -14598,6 +14628,28 @@ type OpenEpochResponseObject interface {
 type OpenEpoch200JSONResponse Written
 
 func (response OpenEpoch200JSONResponse) VisitOpenEpochResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ReplaceCountryKeysRequestObject struct {
+	Body *ReplaceCountryKeysJSONRequestBody
+}
+
+type ReplaceCountryKeysResponseObject interface {
+	VisitReplaceCountryKeysResponse(w http.ResponseWriter) error
+}
+
+type ReplaceCountryKeys200JSONResponse Written
+
+func (response ReplaceCountryKeys200JSONResponse) VisitReplaceCountryKeysResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -17348,6 +17400,9 @@ type StrictServerInterface interface {
 	// OpenEpoch Open the next epoch of the feeds
 	// (POST /v1/country/epoch)
 	OpenEpoch(ctx context.Context, request OpenEpochRequestObject) (OpenEpochResponseObject, error)
+	// ReplaceCountryKeys Replace the keys by which partners and edge posts know this country
+	// (POST /v1/country/keys)
+	ReplaceCountryKeys(ctx context.Context, request ReplaceCountryKeysRequestObject) (ReplaceCountryKeysResponseObject, error)
 	// ResumeFeed Serve a recipient again that is not settled after a loss
 	// (POST /v1/country/resumptions)
 	ResumeFeed(ctx context.Context, request ResumeFeedRequestObject) (ResumeFeedResponseObject, error)
@@ -19128,6 +19183,52 @@ func (sh *strictHandler) OpenEpoch(ctx echo.Context, params OpenEpochParams) err
 		return err
 	} else if validResponse, ok := response.(OpenEpochResponseObject); ok {
 		return validResponse.VisitOpenEpochResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ReplaceCountryKeys operation middleware
+func (sh *strictHandler) ReplaceCountryKeys(ctx echo.Context) error {
+	var request ReplaceCountryKeysRequestObject
+
+	var body ReplaceCountryKeysJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ReplaceCountryKeys(ctx.Request().Context(), request.(ReplaceCountryKeysRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ReplaceCountryKeys")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ReplaceCountryKeysResponseObject); ok {
+		return validResponse.VisitReplaceCountryKeysResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

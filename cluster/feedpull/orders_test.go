@@ -72,7 +72,7 @@ func TestHomesSwitch(t *testing.T) {
 }
 
 // TestRemovedPostTells: what people decided at a post before it was removed reaches its home,
-// for a while.
+// for a while, but opens no record.
 func TestRemovedPostTells(t *testing.T) {
 	home, h := served(t)
 	home.do(command.EdgePostDrop{Name: "kidira"})
@@ -83,7 +83,7 @@ func TestRemovedPostTells(t *testing.T) {
 	r, err := feedpull.Tell(t.Context(), &h, findings, feedpull.Options{})
 	must(t, err)
 	list, err := home.reg.Adjudications(watchlist.AdjudicationQuery{Limit: 9})
-	if err != nil || r.Code != command.OK || len(list) != 1 || list[0].Steps[0].By != "kidira/o1" {
+	if err != nil || r.Code != command.OK || len(list) != 0 || r.Items[0].Code != command.Expired {
 		t.Errorf("%+v, then %+v %v", r, list, err)
 	}
 	home.mu.Lock()

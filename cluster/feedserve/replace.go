@@ -28,6 +28,10 @@ func (s *Server) ReplaceKeys(ctx context.Context, actor string) (uint64, error) 
 		if f.Ended {
 			continue
 		}
+		if f.Lost != nil && f.Lost.At == 0 {
+			s.cfg.Logger.Warn("a recipient has given nothing back since the restore, and cannot under the new keys: "+
+				"check for entries and withdrawals made after the backup", "event", "take_back_ends", "recipient", f.ID.To())
+		}
 		if err := keeper.Rekey(ctx, actor, f); err != nil {
 			return 0, err
 		}

@@ -80,6 +80,7 @@ var words = map[string]string{
 	"proposeSearchRules": "proposition d'une règle de recherche", "reviewSearchRules": "décision sur une règle de recherche",
 	"adoptCalibration": "nouveau calibrage des visages", "importPartnerFile": "lecture du fichier d'un partenaire",
 	"setUpCountry": "préparation du pays pour ses partenaires", "certifyCountry": "installation du certificat du pays",
+	"replaceCountryKeys": "remplacement des clés du pays", "refuseSender": "envoi refusé d'un poste retiré ou d'une ancienne clé",
 	"openEpoch": "ouverture d'une époque", "setSharingPolicy": "changement de ce que voient les autres",
 	"addPartner": "ajout d'un partenaire", "removePartner": "exclusion d'un partenaire",
 	"resumeFeed":    "reprise des envois après une restauration",

@@ -102,6 +102,12 @@ type PartnerObstacle struct {
 	Code, Detail, Remedy string
 }
 
+// KeyReplacer replaces the keys by which partners and edge posts know this country. Deps.PartnerKeys may implement it.
+type KeyReplacer interface {
+	// ReplaceKeys returns the raft index of the change, or 0 if there are no such keys.
+	ReplaceKeys(ctx context.Context, actor string) (uint64, error)
+}
+
 // ObstacleFinder says why nothing flows. Deps.Partners may implement it.
 type ObstacleFinder interface {
 	// Obstacles may read the whole list and ask the partner, for a few seconds. held is zero if nothing was received.

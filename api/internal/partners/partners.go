@@ -50,7 +50,7 @@ func (h *Handler) GetCountry(ctx context.Context, req gen.GetCountryRequestObjec
 		b := st.Border
 		out.Name, out.Addresses, out.CountryKeys, out.Threshold = b.Name, b.Addresses, b.CountryKeys, b.Threshold
 		out.FeedKeys = wire.Map(b.Signers, func(k watchlist.FeedSigner) string { return k.Verifier })
-		out.CertifiedUntil = wire.OptionalTime(st.Until)
+		out.CertifiedUntil, out.KeysUnsigned = wire.OptionalTime(st.Until), b.Next != nil
 		out.Epoch, out.Serial, out.Request, out.Card, out.Fingerprint = int64(b.Epoch), int64(b.Serial), st.Request, st.Card, st.Fingerprint
 	}
 	return out, nil
@@ -83,6 +83,29 @@ func (h *Handler) CertifyCountry(ctx context.Context, req gen.CertifyCountryRequ
 	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", req.Body),
 		command.BorderCertify{Certificate: []byte(req.Body.Certificate)})
 	return gen.CertifyCountry200JSONResponse(wire.WrittenOut(r)), err
+}
+
+// ReplaceCountryKeys replaces the keys by which partners and edge posts know this country.
+func (h *Handler) ReplaceCountryKeys(
+	ctx context.Context, req gen.ReplaceCountryKeysRequestObject,
+) (gen.ReplaceCountryKeysResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.Event.Subject, c.Event.Reason = "country", req.Body.Reason
+	replacer, ok := h.PartnerKeys.(backend.KeyReplacer)
+	if !ok {
+		return nil, watchlist.ErrNotFound
+	}
+	if err := h.CatchUp(ctx); err != nil {
+		return nil, err
+	}
+	wctx, cancel := h.WriteContext(ctx)
+	defer cancel()
+	index, err := replacer.ReplaceKeys(wctx, c.Caller.ID)
+	if err != nil || index == 0 {
+		return nil, cmp.Or(err, watchlist.ErrNotFound)
+	}
+	c.RecordWrite(index, false)
+	return gen.ReplaceCountryKeys200JSONResponse{Index: int64(index)}, nil
 }
 
 // OpenEpoch opens the next epoch of the feeds, after a loss.

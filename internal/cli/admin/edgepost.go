@@ -76,20 +76,36 @@ func edgePostListCmd(env *cli.Env) *cobra.Command {
 					}
 					cli.Row(w, x.Name, string(x.State), fmt.Sprint(x.Records), behind, asked)
 				}
+				writePostAdvice(w, list.Items)
 			})
 		},
+	}
+}
+
+// writePostAdvice prints what needs a person's attention.
+func writePostAdvice(w io.Writer, posts []client.EdgePost) {
+	for _, p := range posts {
+		if p.LacksKeys {
+			cli.Rowf(w, "%s has not taken the new keys. It does when it next asks; on an older release, upgrade it first. "+
+				"If it has a link and this stays, remove it and set it up anew.", p.Name)
+		}
+		if p.LateFindings > 0 {
+			cli.Rowf(w, "%s sent verdicts or alerts after its removal (%d). They count for nothing: look for late_finding in "+
+				"'vigie audit list --lines' on the nodes that it asks, and call its officers.", p.Name, p.LateFindings)
+		}
 	}
 }
 
 func edgePostRemoveCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "remove NAME", Short: "Remove a post: it gets nothing more, and deletes its list", Args: cli.ExactArgs(1, "the name of a post"),
-		Long: `The post is told when it asks next, and hands in what its officers had decided until 30
-days later: wait for a post that is cut off before its machine is set up anew. Of one that was stolen and never asks again, only the
-seal of its disk protects the list.`,
+		Long: `The post is told when it asks next. What it sends from now on makes no hit and no alert:
+for 30 days it goes to the audit log, and 'vigie cluster post list' counts it. So let a post
+that is cut off send its verdicts first. For a stolen post, use 'vigie cluster stolen NAME'.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			err := cli.Check(env.Client().RemoveEdgePost(cmd.Context(), args[0]))
-			return env.Confirm(err, "%s gets nothing more. It deletes its list when it asks next.", args[0])
+			return env.Confirm(err, "%s gets nothing more. It deletes its list when it asks next. "+
+				"If it was stolen, run 'vigie cluster stolen %s'.", args[0], args[0])
 		},
 	}
 }

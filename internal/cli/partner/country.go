@@ -25,6 +25,7 @@ func CountryCmd(env *cli.Env) *cobra.Command {
 	online := []*cobra.Command{
 		countrySetupCmd(env), countryShowCmd(env), countryRequestCmd(env), countryInstallCmd(env), countryEpochCmd(env), countryReturnedCmd(env),
 		countryResumeCmd(env),
+		countryReplaceKeysCmd(env),
 	}
 	for _, cmd := range online {
 		env.WithLinkFlags(cmd)
@@ -42,14 +43,13 @@ sign a certificate that says which online keys may speak for the country:
 Then exchange cards with partners: 'vigie partner card', 'vigie partner add'. If one key
 will do and may touch a networked machine, 'vigie partner init' does all of this at once.
 
-When an online key may be in other hands (a stolen node, or 'vigie partner status' says
-that a partner holds a history that this country never signed), revoke it: partners
-forget what it has signed ahead as soon as they see the new certificate.
+When a node's keys may be in other hands, revoke them. 'vigie cluster stolen' takes the first
+step by itself. The second is needed if 'vigie partner status' says that a partner holds a
+history that this country never signed.
 
-  vigie country setup --name … --address … --new-key
+  vigie country replace-keys --reason …
   vigie country new-epoch --reason …
-  vigie country request request.txt --without KEY    as 'vigie country show --json' has it
-  vigie country sign …, vigie country install …`,
+  vigie country request …, vigie country sign …, vigie country install …`,
 		append(online, countryKeyCmd(env), countrySignCmd(env))...)
 }
 
@@ -149,6 +149,9 @@ func countryShowCmd(env *cli.Env) *cobra.Command {
 				cli.Fieldf(w, "offline keys", "%d, of which %d sign", len(st.CountryKeys), st.Threshold)
 				cli.Row(w, "epoch", st.Epoch)
 				cli.Row(w, "certificate", describeCertificate(st))
+				if st.KeysUnsigned {
+					cli.Row(w, "new keys", "NOT SIGNED, so partners still accept the old ones: 'vigie country request', 'sign', 'install'")
+				}
 			})
 		},
 	}
@@ -336,6 +339,40 @@ and 'vigie recover' open a new epoch by themselves.`,
 			in.Epoch = st.Epoch
 			err = cli.Check(env.Client().OpenEpoch(cmd.Context(), &client.OpenEpochParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 			return env.Confirm(err, "epoch %d; next: vigie country request FILE", in.Epoch+1)
+		},
+	}
+	cli.AddReasonFlag(cmd, &in.Reason, "say why: --reason TEXT, at least 10 characters")
+	return cmd
+}
+
+func countryReplaceKeysCmd(env *cli.Env) *cobra.Command {
+	in := client.CountryKeysInput{}
+	cmd := &cobra.Command{
+		Use: "replace-keys --reason TEXT", Short: "Replace the keys by which partners and posts know this country", Args: cli.NoArgs,
+		Long: `Draws new TLS, recipient and online keys, and new secrets for all feeds. The offline keys stay.
+
+Edge posts move to the new keys when they next ask; unused invitations end. Partners move once
+the offline key has signed: 'vigie country request', 'sign', 'install'. A post on an older
+release gets nothing new until it is upgraded, and such a partner until it has the new card.
+'vigie partner status' and 'vigie cluster post list' show who is missing.
+
+Then make a backup: earlier ones hold keys that nobody accepts any more. After a restore,
+let partners and posts give back what was lost first, since that rests on the old keys.`,
+		Example: "  vigie country replace-keys --reason 'a disk was sent for repair without being erased'",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			st, err := cli.Answer[client.CountryStatus](env.Client().GetCountry(cmd.Context(), &client.GetCountryParams{}))
+			if err != nil {
+				return err
+			}
+			err = cli.Check(env.Client().ReplaceCountryKeys(cmd.Context(), in))
+			if cli.ProblemCode(err) == "not_found" {
+				return hint.Wrap(err, "This cluster has no keys for partners or edge posts, so there is nothing to replace.")
+			}
+			if !st.SetUp {
+				return env.Confirm(err, "replaced; next: 'vigie cluster post list', and a new backup")
+			}
+			return env.Confirm(err, "new keys are drawn, but partners accept the old ones until the offline key signs; "+
+				"next: vigie country request FILE")
 		},
 	}
 	cli.AddReasonFlag(cmd, &in.Reason, "say why: --reason TEXT, at least 10 characters")

@@ -16,7 +16,7 @@
 </script>
 
 {#each all as o (`${o.partner}/${o.code}`)}
-  {@const side = o.direction === 'receiving' ? 'obstacles.from' : 'obstacles.to'}
+  {@const side = o.code.startsWith('keys_') ? 'obstacles.keys' : o.direction === 'receiving' ? 'obstacles.from' : 'obstacles.to'}
   <p class="problem">
     <span aria-hidden="true">▲</span>
     <strong>{t(o.code.startsWith('clock_') ? 'obstacles.clock' : side, { name: country(o.partner) })}</strong>

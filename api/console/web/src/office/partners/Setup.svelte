@@ -4,19 +4,20 @@
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
+  import { t as own } from './words'
 
   /** Names this country to its partners, and puts in force what its offline keys have signed. */
   type Props = { country: Schemas['CountryStatus']; done: () => Promise<void> }
   let { country: c, done }: Props = $props()
   const sending = new Sending()
-  let step = $state<'name' | 'certify' | 'epoch' | null>(null)
+  let step = $state<'name' | 'certify' | 'epoch' | 'replace' | null>(null)
   let name = $state('')
   let addresses = $state('')
   let keys = $state('')
   let certificate = $state('')
   const lines = (text: string) => text.split('\n').map((l) => l.trim()).filter(Boolean)
 
-  function begin(one: 'name' | 'certify' | 'epoch') {
+  function begin(one: 'name' | 'certify' | 'epoch' | 'replace') {
     name = c.name ?? ''
     addresses = (c.addresses ?? []).join('\n')
     keys = (c.country_keys ?? []).join('\n')
@@ -28,6 +29,7 @@
     const got = await sending.run([step, setup, certificate, reason], (key, signal) => {
       if (step === 'name') return answer(api.PUT('/v1/country', { params: header(key), body: setup, signal }))
       if (step === 'certify') return answer(api.PUT('/v1/country/certificate', { params: header(key), body: { certificate }, signal }))
+      if (step === 'replace') return answer(api.POST('/v1/country/keys', { body: { reason }, signal }))
       return answer(api.POST('/v1/country/epoch', { params: header(key), body: { epoch: c.epoch ?? 1, reason }, signal }))
     })
     if (got) void done()
@@ -35,11 +37,13 @@
   }
 </script>
 
+{#if c.keys_unsigned}<p class="problem">▲ {own('obstacle.keys_unsigned')}</p>{/if}
 <div class="does">
   <button type="button" onclick={() => begin('name')}>{t(c.set_up ? 'country.change' : 'country.setup')}</button>
   {#if c.set_up}
     <button type="button" onclick={() => begin('certify')}>{t('country.certify')}</button>
     <button type="button" onclick={() => begin('epoch')}>{t('country.epoch')}</button>
+    <button type="button" onclick={() => begin('replace')}>{own('replace.title')}</button>
   {/if}
 </div>
 {#if step === 'name'}
@@ -53,6 +57,12 @@
     <p>{t('country.request')}</p>
     <pre class="id">{c.request}</pre>
     <Input label={t('country.signed')} at="/certificate" rows={5} bind:value={certificate} />
+  </Ask>
+{:else if step === 'replace'}
+  {@const title = own('replace.title')}
+  <Ask {title} go={title} {sending} submit={save} close={() => (step = null)} reason={t('reason')} hint={t('reason.hint')}>
+    <p>{own('replace.help')}</p>
+    <p>{own('replace.older')}</p>
   </Ask>
 {:else if step === 'epoch'}
   <Ask title={t('country.epoch')} go={t('country.epoch')} {sending} submit={save} close={() => (step = null)} reason={t('reason')} hint={t('reason.hint')}><p>{t('country.epoch.help')}</p></Ask>

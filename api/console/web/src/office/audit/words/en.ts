@@ -75,6 +75,8 @@ const en: Words = {
   'operation.importPartnerFile': 'Partner’s file imported',
   'operation.setUpCountry': 'Country set up for sharing',
   'operation.certifyCountry': 'Country certificate installed',
+  'operation.replaceCountryKeys': 'Country’s keys replaced',
+  'operation.refuseSender': 'Removed post or old key refused',
   'operation.openEpoch': 'Epoch opened',
   'operation.setSharingPolicy': 'Sharing rules changed',
   'operation.addPartner': 'Partner added',

@@ -75,6 +75,8 @@ const fr = {
   'operation.importPartnerFile': 'Lecture du fichier d’un partenaire',
   'operation.setUpCountry': 'Préparation du pays pour ses partenaires',
   'operation.certifyCountry': 'Installation du certificat du pays',
+  'operation.replaceCountryKeys': 'Remplacement des clés du pays',
+  'operation.refuseSender': 'Refus d’un poste retiré ou d’une ancienne clé',
   'operation.openEpoch': 'Ouverture d’une époque',
   'operation.setSharingPolicy': 'Changement de ce que voient les autres',
   'operation.addPartner': 'Ajout d’un partenaire',

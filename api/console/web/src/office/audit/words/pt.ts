@@ -75,6 +75,8 @@ const pt: Words = {
   'operation.importPartnerFile': 'Importação do ficheiro de um parceiro',
   'operation.setUpCountry': 'Configuração do país para a partilha',
   'operation.certifyCountry': 'Instalação do certificado do país',
+  'operation.replaceCountryKeys': 'Substituição das chaves do país',
+  'operation.refuseSender': 'Recusa de um posto retirado ou de uma chave antiga',
   'operation.openEpoch': 'Abertura de uma época',
   'operation.setSharingPolicy': 'Alteração das regras de partilha',
   'operation.addPartner': 'Parceiro adicionado',

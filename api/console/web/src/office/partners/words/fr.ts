@@ -54,6 +54,18 @@ export default {
     'Sa liste vient par porteur, et aucun fichier n’a été lu. Lisez-en un plus bas, ou demandez une carte avec une adresse.',
   'obstacle.unreachable':
     'Aucune de ses adresses ne répond. Vérifiez la liaison et les pare-feu, et demandez-lui si listen.partners est réglé.',
+  'obstacles.keys': '{name} : vérifiez les clés.',
+  'obstacle.keys_unsigned': 'Les anciennes clés restent valables tant que la clé hors ligne n’a pas signé le prochain certificat.',
+  'obstacle.keys_not_taken':
+    'Il accepte peut-être nos anciennes clés. Sans liaison, échangez un fichier. Sur une version ancienne, il lui faut notre carte à jour.',
+  'obstacle.keys_old_used':
+    'Quelqu’un a utilisé une de ses anciennes clés et a été refusé. Prévenez le partenaire : c’est peut-être une machine volée.',
+  'obstacle.keys_retired': 'Il refuse nos clés, remplacées depuis cette sauvegarde. Remplacez-les de nouveau, ci-dessous.',
+  'replace.title': 'Remplacer les clés',
+  'replace.help':
+    'Les postes prennent seuls les nouvelles clés, les partenaires après signature par la clé hors ligne. Faites ensuite une sauvegarde.',
+  'replace.older':
+    'Sur une version ancienne, un poste ne reçoit plus rien avant sa mise à jour, ni un partenaire avant d’avoir la nouvelle carte.',
   'obstacle.wrong_key': 'Ce qui répond à son adresse n’a pas la clé de sa carte. Demandez-lui une nouvelle carte, avec la bonne adresse.',
   'obstacle.not_paired': 'Il n’a pas ajouté la carte de ce pays, ou l’a retirée. Envoyez-la-lui, et lisez l’empreinte au téléphone.',
   'obstacle.partner_not_certified': 'Il n’a pas de certificat valable. Demandez-lui d’en faire signer un.',

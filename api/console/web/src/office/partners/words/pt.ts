@@ -47,6 +47,16 @@ export default {
   'obstacle.no_file': 'A sua lista vem por estafeta e nenhum ficheiro foi lido. Leia um mais abaixo, ou peça um cartão com endereço.',
   'obstacle.unreachable':
     'Nenhum dos seus endereços responde. Verifique a ligação e as firewalls, e pergunte se listen.partners está definido.',
+  'obstacles.keys': '{name}: verifique as chaves.',
+  'obstacle.keys_unsigned': 'As chaves antigas valem até a chave offline assinar o próximo certificado.',
+  'obstacle.keys_not_taken':
+    'Talvez ainda aceite as nossas chaves antigas. Sem ligação, troquem ficheiros. Numa versão antiga, precisa do nosso novo cartão.',
+  'obstacle.keys_old_used': 'Alguém usou uma das suas chaves antigas e foi recusado. Avise o parceiro: pode ser uma máquina roubada.',
+  'obstacle.keys_retired': 'Recusa as nossas chaves, substituídas depois desta cópia de segurança. Substitua-as de novo, abaixo.',
+  'replace.title': 'Substituir as chaves',
+  'replace.help':
+    'Os postos adotam as novas chaves sozinhos, e os parceiros após a assinatura da chave offline. Faça depois uma cópia de segurança.',
+  'replace.older': 'Numa versão antiga, um posto nada recebe até ser atualizado, nem um parceiro até ter o novo cartão.',
   'obstacle.wrong_key': 'O que responde no seu endereço não tem a chave do cartão. Peça um novo cartão com o endereço certo.',
   'obstacle.not_paired': 'Não juntou o cartão deste país, ou retirou-o. Envie-lho e leia a impressão digital ao telefone.',
   'obstacle.partner_not_certified': 'Não tem certificado válido. Peça-lhe que mande assinar um.',
