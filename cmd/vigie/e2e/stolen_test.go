@@ -176,3 +176,27 @@ func TestE2EStolenNodeWithReleasedPartner(t *testing.T) {
 	o := w.reportVoter(time.Now())
 	o.until([]string{"MLI must take the new keys", "--replace"}, "status")
 }
+
+// TestE2EStolenQuorum: the thief has one of two voters, so the other must recover before it can replace anything.
+func TestE2EStolenQuorum(t *testing.T) {
+	t.Parallel()
+	w := newRegion(t, 2, "")
+	survivor, partner := w.machines[1], w.machines[2]
+	chief := newAccount(t, w.home, "chief", "administrator", 1)
+	w.steal(w.machines[0])
+	o := newOperator(t, w.home, 1)
+	o.env["VIGIE_CONTEXT"], o.words["KEYFILE"] = chief.env["VIGIE_CONTEXT"], w.offlineKeys[w.home]
+	o.follow("Lost quorum", 1, 2)
+	survivor.link.to(partnerAddr(t, w.home, 1))
+	o.follow("Sign", 1, 2, 3)
+	w.enrolAt(survivor, "MLI", 1000*time.Hour)
+
+	o.fails(exitFailure, "say that it is removed", "cluster", "stolen", w.home.Name(0))
+	o.ok("cluster", "stolen", w.home.Name(0), "--removed")
+	o.until([]string{"country request", "rotate authority --finish", "Nothing that it sent is marked"}, "status")
+	o.follow("Sign", 1, 2, 3)
+	w.home.Admin.Key = readToken(chief)
+	w.enrolAt(survivor, "MLI", 1000*time.Hour)
+	w.enrolAt(partner, "SEN", 1000*time.Hour)
+	until(t, patience, "all have the new keys", func() bool { return !strings.Contains(o.ok("status"), "must take the new keys") })
+}

@@ -59,9 +59,14 @@
       </p>
     {/each}
     <p role="status">{t('audit.shown', { n: shown.length, all: l.items.length })}</p>
-    <Table label={t('audit.title', { name: '' })} heads={[t('audit.time'), t('audit.who'), t('audit.what'), t('reason'), t('audit.about'), t('audit.outcome')]} rows={shown} key={(e) => `${e.former_node ?? ''}/${e.seq}`} none={t('audit.none')}>
+    <Table label={t('audit.title', { name: '' })}
+        heads={[t('audit.time'), t('audit.who'), t('audit.what'), t('reason'), t('audit.about'), t('audit.outcome')]}
+        rows={shown} key={(e) => `${e.former_node ?? ''}/${e.seq}`} none={t('audit.none')}>
       {#snippet row(e)}
-        <th scope="row"><button type="button" class="link" onclick={() => (open = e)}>{moment(e.time)}</button>{#if e.former_node}<span class="note">{own('former.event')}</span>{/if}</th>
+        <th scope="row">
+            <button type="button" class="link" onclick={() => (open = e)}>{moment(e.time)}</button>
+            {#if e.former_node}<span class="note">{own('former.event')}</span>{/if}
+          </th>
         <td>{who(e.principal)}<span class="note">{[e.role && word('role', e.role), e.post].filter(Boolean).join(', ')}</span></td>
         <td>{t(`audit.kind.${e.kind}`)}<span class="note">{word('operation', e.operation)}</span></td>
         <td><bdi>{e.reason || '–'}</bdi></td>
