@@ -326,7 +326,7 @@ func checkReceiving(ctx context.Context, o *obstacles, own watchlist.Border, p *
 		empty = false // The cause is named.
 	}
 	reach := feedpull.Reached
-	if p.Follow {
+	if p.Follow && len(p.Card.Addresses) > 0 {
 		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 		defer cancel()
 		var err error

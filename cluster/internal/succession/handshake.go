@@ -6,10 +6,10 @@ import (
 	"crypto/sha256"
 	"crypto/x509"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"net/url"
 
-	"vigie/cluster/pki"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -42,9 +42,16 @@ func parseIdentity(b watchlist.Border) (*x509.Certificate, *ecdsa.PrivateKey, er
 	if err != nil {
 		return nil, nil, fmt.Errorf("read the TLS certificate: %w", err)
 	}
-	key, err := pki.ParseKey(b.TLSKey)
-	return leaf, key, err
+	private, err := x509.ParsePKCS8PrivateKey(b.TLSKey)
+	key, isECDSA := private.(*ecdsa.PrivateKey)
+	if err != nil || !isECDSA {
+		return nil, nil, errors.New("the TLS key is damaged")
+	}
+	return leaf, key, nil
 }
+
+// hashKey names a public key as pki.SPKI does. The state machine imports this package, and must not depend on pki.
+func hashKey(info []byte) string { return fmt.Sprintf("%x", sha256.Sum256(info)) }
 
 // endorsement is the word of a home's TLS key for the keys that follow it.
 type endorsement struct {
@@ -70,7 +77,7 @@ func Endorse(old, next watchlist.Border) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	e := endorsement{By: oldLeaf.RawSubjectPublicKeyInfo, SPKI: pki.SPKI(leaf), Key: next.CountryKeys[0]}
+	e := endorsement{By: oldLeaf.RawSubjectPublicKeyInfo, SPKI: hashKey(leaf.RawSubjectPublicKeyInfo), Key: next.CountryKeys[0]}
 	if e.Signature, err = ecdsa.SignASN1(rand.Reader, key, e.hash()); err != nil {
 		return nil, fmt.Errorf("sign the new keys for edge posts: %w", err)
 	}
@@ -92,7 +99,7 @@ func readChain(leaf *x509.Certificate) (chain []endorsement) {
 func FollowChain(pinned string, leaf *x509.Certificate) (move command.HomeRekey, ok bool) {
 	move = command.HomeRekey{IfSPKI: pinned, SPKI: pinned}
 	for _, e := range readChain(leaf) {
-		if fmt.Sprintf("%x", sha256.Sum256(e.By)) != move.SPKI {
+		if hashKey(e.By) != move.SPKI {
 			continue
 		}
 		public, err := x509.ParsePKIXPublicKey(e.By)
@@ -101,5 +108,5 @@ func FollowChain(pinned string, leaf *x509.Certificate) (move command.HomeRekey,
 		}
 		move.SPKI, move.Key = e.SPKI, e.Key
 	}
-	return move, move.SPKI != pinned && move.SPKI == pki.SPKI(leaf)
+	return move, move.SPKI != pinned && move.SPKI == hashKey(leaf.RawSubjectPublicKeyInfo)
 }
