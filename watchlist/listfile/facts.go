@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"vigie/watchlist/cell"
 	"vigie/watchlist/internal/wanted"
@@ -57,7 +58,15 @@ func (l *List) listKeptTexts(row *roster.Row, unread []roster.Text) (lines []str
 		if text.Column != "" && !strings.HasPrefix(text.Column, "column ") {
 			line = text.Column + " : " + line
 		}
-		lines = append(lines, line)
+		lines = append(lines, strings.Map(dropControl, line))
 	}
 	return lines
+}
+
+// dropControl removes the invisible characters that come with pasted text, for which a node would reject the whole person.
+func dropControl(r rune) rune {
+	if unicode.In(r, unicode.Cc, unicode.Bidi_Control) {
+		return -1
+	}
+	return r
 }

@@ -76,7 +76,8 @@ func TestOneAnswerServesAllRowsAndListsNoVictim(t *testing.T) {
 func TestUnreadCellsGoIntoTheFacts(t *testing.T) {
 	opt := withCase("facts", "transféré")
 	opt.Columns = map[string]roster.Field{"Taille": roster.Unused}
-	list := readEntries(t, makeTable("Consigne;Profession;Taille;Ethnie;Partie civile", "Interpeller et aviser;Pêcheur;180;Xe;Awa XOL"),
+	list := readEntries(t,
+		makeTable("Consigne;Profession;Taille;Ethnie;Partie civile", "Interpeller et aviser;\u202bPêcheur;180;Xe;Awa XOL"),
 		opt)
 	if got, want := list.Records[0].Entry.Facts, "transféré\nConsigne : Interpeller et aviser\nProfession : Pêcheur"; got != want {
 		t.Errorf("facts %q, want %q", got, want)
