@@ -120,6 +120,12 @@ groups:
         annotations:
           summary: A partner country shows different histories to its partners, or somebody else does with its key; 'vigie partner show' says with whom to compare by voice.
           resume: Un pays partenaire montre des historiques différents à ses partenaires, ou quelqu'un d'autre le fait avec sa clé ; « vigie partner show » dit avec qui comparer de vive voix.
+      - alert: VigieRetiredKeyUsed
+        expr: increase(vigie_partner_retired_key_requests_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Somebody uses a stolen post, or a key that a partner has replaced. The requests were refused.
+          resume: Quelqu'un utilise un poste volé, ou une clé qu'un partenaire a remplacée. Les demandes ont été refusées.
       - alert: VigieHitReportLate
         expr: max(vigie_hit_reports_late{direction="received"}) > 0
         for: 5m

@@ -47,7 +47,12 @@
     <Table label={t('posts.title')} heads={[t('account.post'), t('entry.status'), t('post.behind'), t('partner.asked'), t('actions')]} rows={l.items} key={(p) => p.name} none={t('posts.none')}>
       {#snippet row(p)}
         <th scope="row">{p.name}</th>
-        <td><span class="tag" class:active={p.state === 'joined'} class:draft={p.state === 'invited'}>{t(`post.${p.state}`)}</span></td>
+        <td>
+          <span class="tag" class:active={p.state === 'joined'} class:draft={p.state === 'invited'}>{t(`post.${p.state}`)}</span>
+          {#if p.clock_in_doubt}<span class="note">▲ {t('post.clock')}</span>{/if}
+          {#if p.lacks_keys}<span class="note">▲ {t('post.keys')}</span>{/if}
+          {#if p.late_findings}<span class="note">▲ {t('post.late', { n: p.late_findings })}</span>{/if}
+        </td>
         <td>{p.state === 'joined' ? number(p.size - p.verified_size) : '–'}</td>
         <td>{p.asked_at ? moment(p.asked_at) : '–'}</td>
         <td class="act">
