@@ -103,9 +103,9 @@ func TestE2ERestoreAfterLeap(t *testing.T) {
 	home.link.to(addr)
 	restored.until([]string{"1 to be looked at"}, "partner", "show", "MLI")
 	w.awaitEntry(0, true, post) // So the post has not followed the leap either.
-	if list := restored.ok("country", "returned"); strings.Contains(list, w.entries[0].id) || !strings.Contains(list, w.entries[2].id) {
-		t.Errorf("only the withdrawn entry is to be suspended:\n%s", list)
-	}
+	restored.until([]string{w.entries[2].id}, "country", "returned")
+	restored.has(restored.ok("entry", "get", w.entries[0].id), "active, revision")
+	restored.has(restored.ok("entry", "get", w.entries[2].id), "suspended, revision")
 }
 
 // TestE2EPartnerIsWitness: after both were off for weeks, a country in doubt still sends withdrawals, and its partner ends the doubt.

@@ -196,7 +196,7 @@ func TestAlertRulesAndDashboard(t *testing.T) {
 // there are nodes, operations, problems, stages or versions: none grows with use.
 var labelsAllowed = []string{
 	"node", "name", "outcome", "operation", "status", "stage", "queue", "code", "level", "kernel", "le", "used", "in_force", "state",
-	"direction", "webhook", "list", "when",
+	"direction", "webhook", "list", "when", "kind",
 }
 
 // TestE2EObservability: every metric that an alert or a panel asks for is exported
