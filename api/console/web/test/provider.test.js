@@ -17,7 +17,7 @@ async function startProvider() {
   function makeToken(nonce) {
     const now = Math.floor(Date.now() / 1000)
     const claims = { iss: url, aud: 'vigie', sub: '7', iat: now, exp: now + 600, nonce, preferred_username: 'agent7', roles: ['agents'] }
-    const signed = `${encode({ alg: 'RS256' })}.${encode(claims)}`
+    const signed = `${encode({ alg: 'RS256' })}.${encode({ ...claims, auth_time: now })}`
     return `${signed}.${sign('sha256', Buffer.from(signed), privateKey).toString('base64url')}`
   }
   const server = createServer(async (request, response) => {

@@ -11,7 +11,7 @@ test('a stolen post is reported, and the screen says what is left to do', async 
   await tasks.getByText('sous 72 heures').waitFor()
   await pictures(page, 'theft')
   await fits(page, 'theft')
-  await page.getByRole('row', { name: /kidira/ }).getByText('Retiré').waitFor()
+  await page.getByRole('row', { name: /kidira/ }).getByText('Exclu').waitFor()
   assert.deepEqual(wrong, [])
   await context.close()
 })
