@@ -21,6 +21,7 @@ var (
 	// since people bear them as names.
 	nameMarker = regexp.MustCompile(`(?:^|[\s,]+)(?:((?i:` + marriedWords + `)|ep|nee|born)|(?i:` + nicknameWords + `)|aka|` +
 		`dit[oa])\s*:?\s+|\s@`)
+	maidenMarker = regexp.MustCompile(`\s(?:n[ée]e|born|nascida)\s`)
 	// aside matches words in brackets or quotation marks.
 	aside = regexp.MustCompile(`\(([^()]*)\)|\[([^\[\]]*)\]|"([^"]*)"|«([^«»]*)»|“([^“”]*)”`)
 	// nameSeparator matches what stands between two names. The slash in "A/Rahman" and the surname "OU" are none.
@@ -154,6 +155,11 @@ func FullNames(text string) []watchlist.Name {
 	main, others := splitName(breakBetweenNames(text))
 	if len(others) > 0 && !others[0].surname && !aside.MatchString(text) {
 		main, others[0].text = moveSurname(main, others[0].text)
+	}
+	// "NDIAYE née Aby DIOP" gives the married name alone, and the whole name behind it.
+	if len(others) > 0 && others[0].surname && !strings.Contains(main, " ") && isCapitals(main) && !isCapitals(others[0].text) &&
+		strings.Contains(others[0].text, " ") && maidenMarker.MatchString(text) {
+		main, others[0].text = others[0].text, main
 	}
 	var list nameList
 	alternatives := nameSeparator.Split(main, maxAlternatives)

@@ -58,7 +58,7 @@ var (
 		watchlist.SexUnspecified: "unspecified, non spécifié",
 	})
 	DocumentTypes = newTerms("document_type_unknown", "a type of document", map[string]string{
-		"passport": `p, pp, pt, pass, ppt, psp, passp, passeport, passeports, passaporte, passeport ordinaire, passeport diplomatique,
+		"passport": `p, pp, pt, pas, pass, ppt, psp, passp, passeport, passeports, passaporte, passeport ordinaire, passeport diplomatique,
 			passeport de service, passeport cedeao, ordinary passport, diplomatic passport, national passport,
 			pasaporte, جواز, جواز السفر, جواز سفر`,
 		"identity_card": `i, id, ci, cni, cin, cnib, cnie, nin, nina, nni, nic, nid, bi, dni, c.n.i., c.i.n., b.i., carte d'identité,
@@ -95,7 +95,7 @@ var (
 	Actions = newTerms("action_unknown", "an action", map[watchlist.Action]string{
 		watchlist.ActionArrest: "arrêter, arrestation, à arrêter, interpeller, interpellation, à interpeller, detain, deter, detenção, " +
 			"prender, appréhender, apprehend, capturar, captura, detener, detención, " +
-			"busca y captura, توقيف, اعتقال, إلقاء القبض",
+			"busca y captura, búsqueda detención, توقيف, اعتقال, إلقاء القبض",
 		watchlist.ActionRefuse: `refuser, refus, refus d'entrée, refuser l'entrée, refouler, refoulement, non-admission, refuse entry,
 			deny entry, recusar, recusa de entrada, recusar a entrada, interdiction d'entrée, denegar la entrada,
 			prohibición de entrada, منع الدخول`,

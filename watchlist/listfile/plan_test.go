@@ -33,24 +33,40 @@ func makeTable(header string, cells ...string) string {
 }
 
 func TestDoubtHoldsARow(t *testing.T) {
-	for file, want := range map[string]string{
-		makeTable("Qualité", "Convoyeur", "Plaignante", "Cuisinier", ""):               "add rejected held:label held:label_empty",
-		makeTable("Xyz", "Capitaine", "Victime", "Cuisinier"):                          "add rejected held:label",
-		makeTable("Statut", "En fuite au Mali", "Décédé", "À entendre", ""):            "add rejected held:label add",
-		makeTable("Observations", "Cicatrice", "Mandat levé"):                          "add held:remark",
-		makeTable("Date de mainlevée", "", "13/05/2026"):                               "add held:marked",
-		makeTable("Arrêté", "non", "X"):                                                "add held:marked",
-		makeTable("En fuite", "oui", "non", ""):                                        "add held:marked held:marked",
-		"Migrants secourus\n" + makeTable("Dossier", "1"):                              "rejected",
-		"Occupants du car\n" + makeTable("Dossier", "1"):                               "held:heading",
-		"Occupants du car\n" + makeTable("Rôle", "Passeur"):                            "add",
-		makeTable("Dossier", "1") + "VICTIMES;;;\nXOL;Awa;15/06/1999;1\n":              "add rejected",
-		makeTable("Dossier", "1") + "NB : le premier est décédé;;;\n":                  "held:heading",
-		makeTable("Dossier") + "XOL;Awa;15/06/2012;1\n":                                "held:child",
-		makeTable("Dossier") + "XOL (victime);Awa;1999;1\nXUL (décédé);Ali;1970;1\n":   "rejected held:remark",
-		makeTable("Statut", "recherché") + "XALA;Omar;14/05/1980;arrêté\n":             "held:contradicted rejected",
-		makeTable("Dossier", "1") + "XALA;Omar;14/05/1980;1\nXALA;Omar;14/05/1980;2\n": "add unchanged held:namesake",
+	for _, c := range [][2]string{
+		{makeTable("Qualité", "Convoyeur", "Plaignante", "Cuisinier", ""), "add rejected held:label held:label_empty"},
+		{makeTable("Xyz", "Capitaine", "Victime", "Cuisinier"), "add rejected held:label"},
+		{makeTable("Statut", "En fuite au Mali", "Décédé", "À entendre", ""), "add rejected held:label add"},
+		{makeTable("Observations", "Cicatrice", "Mandat levé"), "add held:remark"},
+		{makeTable("Observations", "Aperçu à Rosso", "Dans nos locaux"), "add held:remark_unknown"},
+		{makeTable("Xyz", "Capitaine", "Voyageuse"), "add held:label"},
+		{makeTable("Xyz", "En fuite", "Parquet"), "add held:label"},
+		{makeTable("Employeur", "GIE du port", ""), "add add"},
+		{makeTable("P/V", "P", "V"), "held:label held:label"},
+		{makeTable("Profession", "Capitaine", "Cuisinier"), "add add"},
+		{makeTable("Décision", "Suspendu"), "held:label"},
+		{makeTable("Passeport;Type", "A0123456;Suspect", "A0123457;Témoin"), "add rejected"},
+		{makeTable("Auteur;Victime", "X;", ";X"), "add held:marked:marked"},
+		{makeTable("Date de sauvetage", "13/05/2026"), "held:marked"},
+		{makeTable("Passeur", "Ali XOL"), "held:two_persons held:two_persons"},
+		{makeTable("Passeport;Motif;Valid until", "A0123456;trafic;2039-01-15", "A0123457;trafic;2020-01-15"), "add held:marked"},
+		{makeTable("Motif;Passeport;Valid until", "trafic;A0123456;2020-01-15"), "add"},
+		{makeTable("Motif", "Aide au séjour irrégulier", "Séjour irrégulier", "Émigration clandestine"), "add held:offence held:offence"},
+		{"Passeurs recherchés\n" + makeTable("Motif", "Émigration clandestine", "Tentative d'émigration"), "add held:offence"},
+		{makeTable("Date de mainlevée", "", "13/05/2026"), "add held:marked"},
+		{makeTable("Arrêté", "non", "X"), "add held:marked"},
+		{makeTable("En fuite", "oui", "non", ""), "add held:marked held:marked"},
+		{"Migrants secourus\n" + makeTable("Dossier", "1"), "rejected"},
+		{"Occupants du car\n" + makeTable("Dossier", "1"), "held:heading"},
+		{"Occupants du car\n" + makeTable("Rôle", "Passeur"), "add"},
+		{makeTable("Dossier", "1") + "VICTIMES;;;\nXOL;Awa;15/06/1999;1\n", "add rejected"},
+		{makeTable("Dossier", "1") + "NB : le premier est décédé;;;\n", "held:heading"},
+		{makeTable("Dossier") + "XOL;Awa;15/06/2012;1\n", "held:child"},
+		{makeTable("Dossier") + "XOL (victime);Awa;1999;1\nXUL (décédé);Ali;1970;1\n", "rejected held:remark"},
+		{makeTable("Statut", "recherché") + "XALA;Omar;14/05/1980;arrêté\n", "held:contradicted rejected"},
+		{makeTable("Dossier", "1") + "XALA;Omar;14/05/1980;1\nXALA;Omar;14/05/1980;2\n", "add unchanged held:namesake"},
 	} {
+		file, want := c[0], c[1]
 		list := readEntries(t, file, withCase())
 		if got := showPlan(list); got != want || len(list.Records) != strings.Count(want, "add") {
 			t.Errorf("%s\ngives %q and %d records, want %q", file, got, len(list.Records), want)

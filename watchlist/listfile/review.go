@@ -1,6 +1,7 @@
 package listfile
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -21,11 +22,13 @@ var (
 
 // holdDetails explains the questions about a table's own words.
 var holdDetails = map[string]string{
-	"heading":     "the title, subtitle or sheet's name above the row is not known to mean that its persons are wanted",
-	"label":       "this role or status is not known to mean that the person is wanted",
-	"label_empty": "the row has no role or status, while others in this column are not wanted",
-	"remark":      "this speaks of an arrest, a death, a lifted measure, a victim or a child",
-	"marked":      "by this column the person may not be wanted",
+	"heading":        "the title, subtitle or sheet's name above the row is not known to mean that its persons are wanted",
+	"label":          "this role or status is not known to mean that the person is wanted",
+	"label_empty":    "the row has no role or status, while others in this column are not wanted",
+	"remark":         "this may speak of an arrest, a death, a lifted measure, a victim or a child",
+	"remark_unknown": "this remark is not understood: read whether the person is still wanted",
+	"offence":        "this may be said of a migrant, a victim or a witness, who are never listed",
+	"marked":         "by this column the person may not be wanted",
 }
 
 // documentEnd matches the folded words that, beside a document's number, are about the document and not about the search.
@@ -33,7 +36,8 @@ var documentEnd = regexp.MustCompile(`\b(expir|an+ul|cancel|caduc|retir|revo|wit
 
 // reviewer decides by a table's own words whether each of its persons is wanted.
 type reviewer struct {
-	list *List
+	list  *List
+	today time.Time
 	// kinds has, by name, the columns that fit no field, and those of roles and statuses.
 	kinds map[string]wanted.Column
 	// mixed has the columns in which a blank cell is doubtful, because others say who is wanted and who is not.
@@ -41,7 +45,7 @@ type reviewer struct {
 	// ofDocuments has the columns of document numbers.
 	ofDocuments map[string]bool
 	// The readers remember their results, since most rows repeat the same words.
-	readLabel, readTitle, readRemark, readCaseText func(string) wanted.Meaning
+	readLabel, readTitle, readRemark, readAside, searchText, readCaseText, readOffence func(string) wanted.Meaning
 }
 
 func memoize(read func(string) wanted.Meaning) func(string) wanted.Meaning {
@@ -59,7 +63,7 @@ func memoize(read func(string) wanted.Meaning) func(string) wanted.Meaning {
 
 // readLabel is wanted.ReadLabel, which also knows the watchlist's own terms.
 func readLabel(text string) wanted.Meaning {
-	if _, err := cell.Statuses.Read(text); err == nil {
+	if status, _ := cell.Statuses.Read(text); status == watchlist.StatusActive {
 		return wanted.Sought
 	}
 	meaning := wanted.ReadLabel(text)
@@ -69,12 +73,14 @@ func readLabel(text string) wanted.Meaning {
 	return meaning
 }
 
-func newReviewer(l *List) *reviewer {
+func newReviewer(l *List, today time.Time) *reviewer {
 	v := &reviewer{
-		list: l, kinds: map[string]wanted.Column{}, mixed: map[string]bool{}, ofDocuments: map[string]bool{},
-		readLabel: memoize(readLabel),
-		readTitle: memoize(wanted.ReadTitle), readRemark: memoize(wanted.ReadRemark), readCaseText: memoize(wanted.ReadCaseText),
+		list: l, today: today, kinds: map[string]wanted.Column{}, mixed: map[string]bool{}, ofDocuments: map[string]bool{},
+		readLabel: memoize(readLabel), readTitle: memoize(wanted.ReadTitle), readRemark: memoize(wanted.ReadRemark),
+		searchText: memoize(wanted.SearchText), readCaseText: memoize(wanted.ReadCaseText), readOffence: memoize(wanted.ReadOffence),
+		readAside: memoize(wanted.ReadAside),
 	}
+	hasHeaders := slices.ContainsFunc(l.Columns, func(c roster.Column) bool { return c.Header != "" })
 	for _, c := range l.Columns {
 		v.ofDocuments[c.Name()] = clearedBy[c.Field] == "documents"
 		if c.Field == roster.Category || c.Field == roster.Status {
@@ -82,20 +88,46 @@ func newReviewer(l *List) *reviewer {
 		} else if c.Field == roster.Unused && !isReasonColumn(c.Header) {
 			v.kinds[c.Name()] = wanted.ReadHeader(c.Header)
 		}
+		// A column that somebody has filled beside the table's own, without a header, holds remarks.
+		if c.Header == "" && c.Field == roster.Unused && hasHeaders {
+			v.kinds[c.Name()] = wanted.Remarks
+		}
 	}
-	for i := range l.rows {
-		for _, text := range v.listCells(&l.rows[i]) {
-			kind := v.kinds[text.Column]
+	v.findLabelColumns()
+	return v
+}
+
+// maxLabelWords is the most words of a role or status. A column with longer texts holds remarks.
+const maxLabelWords = 5
+
+// findLabelColumns tells the columns of roles and statuses by their cells, whatever their headers say.
+func (v *reviewer) findLabelColumns() {
+	hasLabel, hasSentence := map[string]bool{}, map[string]bool{}
+	for i := range v.list.rows {
+		for _, text := range v.listCells(&v.list.rows[i]) {
+			kind, name := v.kinds[text.Column], text.Column
 			isTicked, _ := wanted.ReadTick(text.Value)
-			if kind == wanted.Searches && isTicked {
-				v.mixed[text.Column] = true
-			} else if (kind == wanted.Labels || kind == wanted.Other) && v.readLabel(text.Value) == wanted.Protected {
-				// A column that calls somebody a victim holds roles, whatever its header says.
-				v.kinds[text.Column], v.mixed[text.Column] = wanted.Labels, true
+			switch {
+			case kind == wanted.Searches && isTicked:
+				v.mixed[name] = true
+			case kind != wanted.Labels && kind != wanted.Other && kind != wanted.Details, cell.Empty(text.Value):
+			case v.readLabel(text.Value) == wanted.Protected:
+				v.kinds[name], v.mixed[name] = wanted.Labels, true
+			case kind == wanted.Other:
+				// A lone V stands for "victim" in all four languages that are written in Latin letters.
+				meaning := v.readLabel(text.Value)
+				hasLabel[name] = hasLabel[name] || meaning == wanted.Offender || meaning == wanted.Sought || text.Value == "V"
+				hasSentence[name] = hasSentence[name] || strings.Count(text.Value, " ") >= maxLabelWords
 			}
 		}
 	}
-	return v
+	for name, found := range hasLabel {
+		if found && v.kinds[name] == wanted.Other {
+			if v.kinds[name] = wanted.Labels; hasSentence[name] {
+				v.kinds[name] = wanted.Remarks
+			}
+		}
+	}
 }
 
 // listCells returns a row's cells in the columns of kinds, as the file has them. Leaving a column out does not unsay it.
@@ -112,6 +144,9 @@ func (v *reviewer) listCells(row *roster.Row) (texts []roster.Text) {
 }
 
 func (v *reviewer) ask(s *Step, code string, text roster.Text, meaning wanted.Meaning) {
+	if code == "remark" && meaning == wanted.Unknown {
+		code = "remark_unknown"
+	}
 	if meaning >= wanted.Unknown {
 		v.list.ask(s, Hold{Code: code, Column: text.Column, Text: text.Value, Detail: holdDetails[code]}, meaning == wanted.Over)
 	}
@@ -139,25 +174,42 @@ func (v *reviewer) review(s *Step, row *roster.Row) error {
 			return refuse(text.Column, errNeverListed)
 		}
 	}
-	if !v.reviewHeadings(s, row, own) {
+	isVouched, isProtected := v.reviewHeadings(s, row, own)
+	if isProtected {
 		return refuse("", errNeverListed)
 	}
-	for _, text := range slices.Concat(row.Remarks, row.Texts(roster.Facts), row.Texts(roster.Assessments), row.Texts(roster.Caveats)) {
-		said := text.Value
-		if v.ofDocuments[text.Column] {
-			said = documentEnd.ReplaceAllString(cell.Fold(said), "")
-		}
-		v.ask(s, "remark", text, v.readRemark(said))
-	}
-	for _, field := range []roster.Field{roster.Action, roster.Offence, roster.LegalBasis, roster.CaseReference, roster.Alias} {
-		for _, text := range row.Texts(field) {
-			v.ask(s, "remark", text, v.readCaseText(text.Value))
-		}
-	}
+	v.reviewTexts(s, row, isVouched)
 	for _, doubt := range row.Doubts {
 		v.list.askOfPerson(s, doubt.Code, doubt.Detail, false)
 	}
 	return nil
+}
+
+// reviewTexts asks about the free text in a row's fields. isVouched tells that a role or heading calls the person wanted.
+func (v *reviewer) reviewTexts(s *Step, row *roster.Row, isVouched bool) {
+	for _, text := range row.Remarks {
+		switch {
+		case v.ofDocuments[text.Column]:
+			v.ask(s, "remark", text, v.searchText(documentEnd.ReplaceAllString(cell.Fold(text.Value), "")))
+		case text.Column == "": // This is the comment of a cell.
+			v.ask(s, "remark", text, v.readRemark(text.Value))
+		default:
+			v.ask(s, "remark", text, v.readAside(text.Value))
+		}
+	}
+	for _, text := range slices.Concat(row.Texts(roster.Facts), row.Texts(roster.Assessments), row.Texts(roster.Caveats)) {
+		v.ask(s, "remark", text, v.searchText(text.Value))
+	}
+	for _, text := range row.Texts(roster.Offence) {
+		if meaning := v.readOffence(text.Value); meaning != wanted.Unknown || !isVouched {
+			v.ask(s, "offence", text, meaning)
+		}
+	}
+	for _, field := range []roster.Field{roster.Action, roster.LegalBasis, roster.CaseReference, roster.Alias} {
+		for _, text := range row.Texts(field) {
+			v.ask(s, "remark", text, v.readCaseText(text.Value))
+		}
+	}
 }
 
 // reviewCell asks about a cell of listCells. It returns what the cell says if it is a role or status, and else Neutral.
@@ -173,7 +225,10 @@ func (v *reviewer) reviewCell(s *Step, row *roster.Row, text roster.Text) wanted
 		// Options.Values answers a question too, but it makes no victim a suspect.
 		for _, replaced := range slices.Concat(row.Texts(roster.Category), row.Texts(roster.Status)) {
 			if replaced.Column == text.Column && meaning != wanted.Protected {
-				meaning = v.readLabel(replaced.Value)
+				// The entry gets a status that is one of the watchlist's, so "suspendu" needs no question here.
+				if meaning = v.readLabel(replaced.Value); isTerm(cell.Statuses, replaced.Value) && len(row.Texts(roster.Status)) > 0 {
+					meaning = wanted.Sought
+				}
 			}
 		}
 		if meaning == wanted.Neutral && v.mixed[text.Column] {
@@ -185,15 +240,27 @@ func (v *reviewer) reviewCell(s *Step, row *roster.Row, text roster.Text) wanted
 		v.ask(s, "marked", roster.Text{Column: text.Column, Value: text.Column}, wanted.Doubtful)
 	case kind == wanted.Victims && yes, kind == wanted.Searches && !yes && (isTick || isEmpty && v.mixed[text.Column]):
 		v.ask(s, "marked", marked, wanted.Doubtful)
-	case kind != wanted.Victims && !isEmpty:
+	case kind == wanted.Validity && v.hasPassed(text.Value):
+		v.ask(s, "marked", marked, wanted.Doubtful)
+	case kind == wanted.Remarks && !isEmpty:
 		v.ask(s, "remark", text, v.readRemark(text.Value))
+	case kind != wanted.Victims && !isEmpty:
+		v.ask(s, "remark", text, v.searchText(text.Value))
 	}
 	return wanted.Neutral
 }
 
-// reviewHeadings asks about the texts around a row, whose role or status says own. It returns false if they call the person a
-// victim or migrant and nothing says otherwise.
-func (v *reviewer) reviewHeadings(s *Step, row *roster.Row, own wanted.Meaning) bool {
+// hasPassed reports whether a text is a date that lies in the past, in either order of day and month.
+func (v *reviewer) hasPassed(text string) bool {
+	return slices.ContainsFunc([]cell.Order{cell.DayFirst, cell.MonthFirst}, func(order cell.Order) bool {
+		date, err := cell.Dates{Order: order, Today: v.today, Future: true}.Read(text)
+		return err == nil && !date.IsZero() && date.Passed(v.today)
+	})
+}
+
+// reviewHeadings asks about the texts around a row, whose role or status says own. It reports whether these or own call the person
+// wanted, and whether they call the person a victim or migrant while nothing says otherwise.
+func (v *reviewer) reviewHeadings(s *Step, row *roster.Row, own wanted.Meaning) (isVouched, isProtected bool) {
 	isVouched, isVouchedNearby := own != wanted.Neutral, own != wanted.Neutral
 	for _, h := range row.Headings {
 		if meaning := v.readTitle(h.Text); h.Kind != "footer" && (meaning == wanted.Offender || meaning == wanted.Sought) {
@@ -206,9 +273,9 @@ func (v *reviewer) reviewHeadings(s *Step, row *roster.Row, own wanted.Meaning) 
 		isLetterhead := h.Kind == "title" || h.Kind == "sheet" && len(v.list.Sheets) < 2
 		switch {
 		case h.Kind == "footer":
-			meaning = min(v.readRemark(h.Text), wanted.Doubtful)
+			meaning = min(v.searchText(h.Text), wanted.Doubtful)
 		case meaning == wanted.Protected && !isVouchedNearby:
-			return false
+			return false, true
 		case meaning == wanted.Unknown && (isLetterhead && isVouched || own == wanted.Sought):
 			continue
 		case meaning == wanted.Over && (own == wanted.Sought || isLetterhead && isVouched):
@@ -216,7 +283,7 @@ func (v *reviewer) reviewHeadings(s *Step, row *roster.Row, own wanted.Meaning) 
 		}
 		v.ask(s, "heading", roster.Text{Value: h.Text}, meaning)
 	}
-	return true
+	return isVouched, false
 }
 
 // reviewExportedRow asks about what an office has added to a row of an export, and keeps its remarks.
@@ -237,10 +304,10 @@ func (l *List) reviewExportedRow(s *Step) {
 		}
 	}
 	for _, text := range remarks {
-		if wanted.ReadRemark(text) != wanted.Neutral {
+		header, value, _ := strings.Cut(text, " : ")
+		if wanted.SearchText(text) != wanted.Neutral || wanted.ReadAside(cmp.Or(value, text)) != wanted.Neutral {
 			l.ask(s, Hold{Code: "remark", Text: text, Detail: holdDetails["remark"]}, false)
 		}
-		header, _, _ := strings.Cut(text, " : ")
 		if kind := wanted.ReadHeader(header); kind != wanted.Sensitive && kind != wanted.Victims {
 			s.keptTexts = append(s.keptTexts, strings.Join(strings.Fields(text), " "))
 		}

@@ -17,7 +17,7 @@ var requiredFields = []roster.Field{
 
 // readEntryRows makes a record of each row of the table, or sets the Question.
 func (l *List) readEntryRows(opt *Options) iter.Seq2[*Record, error] {
-	review := newReviewer(l)
+	review := newReviewer(l, opt.Today)
 	unused := map[roster.Field]bool{
 		roster.Category: dropUnknownTerms(l, roster.Category, cell.Categories, opt),
 		roster.Action:   dropUnknownTerms(l, roster.Action, cell.Actions, opt),

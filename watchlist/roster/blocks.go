@@ -63,7 +63,13 @@ func (all columns) findLabel(c *Column) string {
 func (all columns) dropFalseRoles(rows []sheet.Row) {
 	for i := range all {
 		c := &all[i]
-		if c.meaning.onlyRole && !c.assigned && holdsMostly(rows, i, func(text string) bool {
+		if !c.meaning.onlyRole || c.assigned {
+			continue
+		}
+		// An X is a tick where the column has nothing else, and an unknown name otherwise.
+		onlyTicks := slices.ContainsFunc(rows, func(row sheet.Row) bool { return strings.EqualFold(cellAt(row, i), "x") }) &&
+			!slices.ContainsFunc(rows, func(row sheet.Row) bool { return !cell.Empty(cellAt(row, i)) })
+		if onlyTicks || holdsMostly(rows, i, func(text string) bool {
 			return yesOrNo.MatchString(joinWords(enumerator.ReplaceAllString(text, "")))
 		}) {
 			c.Field, c.meaning.role = Unused, ""
@@ -175,6 +181,12 @@ func (t *table) splitBlocks(list *List) (parts []*table) {
 		part.unexplained = b.label == "" && t.opt.Kind == Entries && (!sameFields && !blocks[first].isBystander() ||
 			slices.ContainsFunc(blocks, func(o *block) bool { return o.label != "" && o.hasName() && !o.isBystander() }))
 		parts = append(parts, part)
+	}
+	// If the row is about somebody unexplained, such as a migrant, a suspect's name beside it is only a detail of that person.
+	if parts[0].unexplained {
+		for _, part := range parts {
+			part.unexplained = true
+		}
 	}
 	return parts
 }

@@ -146,6 +146,8 @@ func (all columns) refine(rows []sheet.Row, opt *Options) {
 			c.Field = Middle
 		case (c.Field == Unused || slices.Contains(numberFields, c.Field)) && holdsDocumentTypes(rows, i):
 			c.Field, c.meaning.document = DocumentType, ""
+		case key == "type" && opt.Kind == Entries && holdsMostly(rows, i, isHeading):
+			c.Field = Unused
 		case c.Field == DocumentType && opt.Kind == Documents && !all.has(numberFields...):
 			c.Field = DocumentNumber
 		}
@@ -158,8 +160,19 @@ func (all columns) refine(rows []sheet.Row, opt *Options) {
 	for i := range all {
 		if c := &all[i]; slices.Contains(attributeFields, c.Field) {
 			all.findOwner(c)
+			// "Valid until" behind the columns of the case may as well be the end of the listing.
+			if c.Field == DocumentExpiry && !c.assigned && opt.Kind == Entries && c.owner < i && !namesDocument(c.Header) &&
+				all[c.owner:i].has(Offence, Action, LegalBasis, CaseReference, Category, Status) {
+				c.Field = Unused
+			}
 		}
 	}
+}
+
+// namesDocument reports whether a header has a word for a document, or for one of its types.
+func namesDocument(header string) bool {
+	return cell.FindDocumentType(header) != "" ||
+		slices.ContainsFunc(headerKeyWords(header), func(word string) bool { return loadVocabulary().documents[word] != 0 })
 }
 
 func (all columns) hasOther(index int, field Field) bool {

@@ -49,7 +49,7 @@ var headerWords = map[Field]string{
 		مكان الميلاد, محل الميلاد, مكان الولادة, مكان الازدياد`,
 	Sex: `sexe, genre, h/f, m/f | sex, gender, m/f | sexo, género, m/f | sexo, género | الجنس`,
 	Nationality: `nationalité, nation, nat, natio, pays de nationalité, citoyenneté, double nationalité, autre nationalité,
-		code nationalité |
+		code nationalité, cd nat |
 		nationality, nationalities, nat, citizenship, country of citizenship, country of nationality, citizen,
 		nationality code |
 		nacionalidade, cidadania, país de nacionalidade |

@@ -13,8 +13,11 @@ var (
 	parentage = regexp.MustCompile(`(?is)^(?:(?:fils|fille|son|daughter|filh[oa]|hij[oa]) |[sd]/o\.? )?(?:des? |d['’]|of )?(.+?)` +
 		`(?:\s(?:et|and|e|y|&)\s|\s/\s?|\s?[;\n]\s?|/\s?)(?:de |d['’]|of )?(.+)$`)
 	// ould matches the O/ and M/ of Mauritanian names, whose slash parts no parents.
-	ould         = regexp.MustCompile(`(?i)(^|\s)o/\s*`)
-	mint         = regexp.MustCompile(`(?i)(^|\s)m/\s*`)
+	ould = regexp.MustCompile(`(?i)(^|\s)o/\s*`)
+	mint = regexp.MustCompile(`(?i)(^|\s)m/\s*`)
+	// parentLabel matches the word before a parent's name. Its group is set for the father.
+	parentLabel = regexp.MustCompile(`(?i)(?:^|[\s,;/])(?:((?:p[èe]re|father|pai|padre|[fp])\s?:|[fp]/)|` +
+		`(?:m[èe]re|mother|m[ãa]e|madre|m)\s?:|m/)`)
 	secondParent = regexp.MustCompile(`\s(?:et|y|and|e de)\s`)
 	lateParent   = regexp.MustCompile(`(?i)^(?:feue?s?|(?:the )?late|falecid[oa]|difunt[oa])\s+|†|` +
 		`\((?:feue?|late|d[ée]c[ée]d[ée]e?|dcd|deceased|falecid[oa])\)`)
@@ -47,8 +50,30 @@ func (r *Row) readParents() {
 	}
 }
 
+// readLabelledParents reads a cell like "Père : Modou / Mère : Awa DIOP", and reports whether the cell is one.
+func (r *Row) readLabelledParents(text Text) bool {
+	labels := parentLabel.FindAllStringSubmatchIndex(text.Value, 3)
+	if len(labels) == 0 || labels[0][0] > 0 || len(labels) > 2 || len(labels) == 1 && text.Value[1] == '/' {
+		return false // A lone M/ is Mint.
+	}
+	for i, at := range labels {
+		end, parent := len(text.Value), &r.Parents.Mother
+		if i+1 < len(labels) {
+			end = labels[i+1][0]
+		}
+		if at[2] >= 0 {
+			parent = &r.Parents.Father
+		}
+		*parent = cmp.Or(*parent, tidyParent(strings.TrimRight(text.Value[at[1]:end], " ,;/\n-")))
+	}
+	return true
+}
+
 // readParentage reads both parents, or the father alone behind "fils de" or s/o.
 func (r *Row) readParentage(text Text) {
+	if r.readLabelledParents(text) {
+		return
+	}
 	value := childPrefix.ReplaceAllString(mint.ReplaceAllString(ould.ReplaceAllString(text.Value, "${1}Ould "), "${1}Mint "), "")
 	// A bracket at the end may as well be about the person.
 	if at := strings.LastIndex(value, "("); at > 0 && strings.HasSuffix(value, ")") {

@@ -137,7 +137,7 @@ func (r *Row) addDoubt(column string, doubt *cell.Error) {
 var (
 	doubtStruck = &cell.Error{Code: "struck_through", Detail: "text is struck through: delete it, or remove the line through it"}
 	doubtHalved = &cell.Error{Code: "two_persons", Detail: "this row and its neighbour may be one person or two: give each person one row"}
-	doubtBlock  = &cell.Error{Code: "two_persons", Detail: "the row names several persons, and no header says who this one is: " +
+	doubtBlock  = &cell.Error{Code: "two_persons", Detail: "the row names several persons, and no header says who each one is: " +
 		"add the role to the header, or leave the columns out with --column"}
 	errAlone = &cell.Error{Code: "name_alone", Detail: "the row holds one name and nothing else: delete it if it is a title, " +
 		"or add what is known of the person"}

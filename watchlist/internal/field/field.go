@@ -55,13 +55,15 @@ var Case = []Field{
 		`mesure, consigne, conduite à tenir, cat, action, mesure à prendre, mesure demandée, action demandée, instructions,
 		instructions du parquet, instructions particulières, mesure à appliquer, suite à donner, action à mener,
 		conduite à tenir en cas de découverte | action, measure, action required, action to take, action to be taken, requested action,
-		instructions, action if found, action on sight, action on encounter | medida, ação, acção, medida a tomar, instruções,
-		ação a tomar, medida solicitada | medida, acción, medida a adoptar, instrucciones, actuación |
+		instructions, action if found, action on sight, action on encounter, alert type |
+		medida, ação, acção, medida a tomar, instruções,
+		ação a tomar, medida solicitada | medida, acción, medida a adoptar, instrucciones, actuación, interesa |
 		الإجراء, الإجراء المطلوب, التعليمات`),
 	termField("status", cell.Statuses, func(r *Record) *watchlist.Status { return &r.Status },
 		`statut, état, situation, statut du mandat, état du mandat, situation du mandat, exécution du mandat, situation actuelle,
 		statut actuel, situation judiciaire, situation pénale, position pénale, état des recherches, statut de la recherche,
-		état du dossier, statut du dossier, suite donnée | status, state, warrant status, case status, current status, custody status,
+		état du dossier, statut du dossier, suite donnée, état de la fiche, statut de la fiche |
+		status, state, warrant status, case status, current status, custody status,
 		wanted status | estado, situação, estatuto, estado do mandado, situação do mandado, situação atual, situação processual |
 		estado, situación, situación actual, situación procesal, estado de la orden |
 		الحالة, الوضعية, الوضع, الوضعية القانونية`),
@@ -75,14 +77,17 @@ var Case = []Field{
 	textField("offence", func(r *Record) *string { return &r.Offence },
 		`motif, infraction, délit, motif de recherche, motif de la recherche, chef d'accusation, chef d'inculpation, qualification,
 		nature de l'infraction, recherché pour, inculpation, prévention, chef de poursuite, chef de prévention, infraction reprochée,
-		qualification des faits, qualification pénale, poursuivi pour | offence, offense, charge, crime, reason, wanted for,
-		nature of offence, offence committed, reason wanted | motivo, crime, infração, infracção, delito, tipo de crime, acusação |
+		qualification des faits, qualification pénale, poursuivi pour, motif de la mesure, motif d'inscription,
+		motif du signalement, lib infraction, libellé de l'infraction | offence, offense, charge, crime, reason, wanted for,
+		nature of offence, offence committed, reason wanted, reason for listing, allegation |
+		motivo, crime, infração, infracção, delito, tipo de crime, acusação |
 		delito, motivo, infracción, tipo de delito, buscado por |
 		التهمة, التهم, الجريمة, سبب البحث`),
 	textField("case_reference", func(r *Record) *string { return &r.CaseReference },
 		`dossier, n° dossier, référence, réf, n° réf, n° de référence, affaire, n° affaire, référence du dossier, réf dossier, n° pv, pv,
 		procès-verbal, n° de procédure, n° fiche, référence pv, n° parquet, réf parquet, registre du parquet, rp, r.p., n° rp, n° r.p.,
-		ri, n° ri, n° d'instruction, n° rg, procédure, réf procédure, n° procès-verbal, n° avis de recherche | case, case no,
+		ri, n° ri, n° d'instruction, n° rg, procédure, réf procédure, n° procès-verbal, n° avis de recherche, réf pv |
+		case, case no,
 		case reference, case ref, case id, case file, reference, ref, ref no, reference no, file no, file ref, report no, cr no,
 		c.r. no, cr, crime no, crime ref, crime report no, ob no, docket no, case file no, police ref, court ref | processo,
 		n° do processo, referência, n° do auto, n° do inquérito, n° proc, nuipc | expediente, n° de expediente, referencia,
@@ -150,7 +155,8 @@ var Case = []Field{
 	objectField(watchlist.ObjectPhone,
 		`téléphone, tél, tph, n° de téléphone, n° tél, portable, n° portable, téléphone portable, tél portable, mobile, cellulaire, gsm,
 		whatsapp, n° whatsapp, contact téléphonique, n° d'appel, téléphone utilisé | phone, phone no, telephone, telephone no, tel,
-		tel no, mobile, mobile no, mobile phone, cell phone, gsm, gsm no, whatsapp, msisdn | telefone, tel, telemóvel, n° de telefone,
+		tel no, mobile, mobile no, mobile phone, cell phone, gsm, gsm no, whatsapp, msisdn, contact no |
+		telefone, tel, telemóvel, n° de telefone,
 		n° de telemóvel, celular, contacto telefónico | teléfono, tel, tfno, móvil, n° de teléfono, teléfono móvil, celular |
 		الهاتف, هاتف, رقم الهاتف, الجوال, رقم الجوال, واتساب`),
 }

@@ -14,12 +14,16 @@ type Column int
 const (
 	// Other is any column that is none of the following.
 	Other Column = iota
+	// Details holds a trade, a place or a description, where "Capitaine" or "En fuite" says nothing about the other rows.
+	Details
 	// Remarks holds free text.
 	Remarks
 	// Labels holds a role or a status.
 	Labels
-	// Endings is filled for those whose search is over, as "Date de mainlevée" is.
+	// Endings is filled for those who are not wanted, as "Date de mainlevée" and "Date de sauvetage" are.
 	Endings
+	// Validity holds the last day of something, which may be the listing.
+	Validity
 	// Searches says yes for those who are wanted.
 	Searches
 	// Victims marks, counts or names victims, migrants, witnesses or children.
@@ -31,11 +35,20 @@ const (
 var (
 	sensitiveHeader = regexp.MustCompile(`\b(ethni\w*|etni\w*|tribe|tribu|tribo|race|raca|raza|caste|religi\w*|confession|confrerie|` +
 		`parti|politi\w*|sante|health|saude|salud|maladie|medical\w*)\b|قبيلة|ديانة`)
-	remarksHeader = regexp.MustCompile(`^(obs|remar|comm?ent|not[ae]|mention|antecedent|casier)|ملاحظ`)
-	labelsHeader  = regexp.MustCompile(`^(type|tipo|suites?|sort)$|\b(statut|status|estatuto|situa[tc]\w+|role|rol|papel|qualite|` +
+	remarksHeader = regexp.MustCompile(`^(obs|remar|comm?ent|not[ae]|mention|antecedent|casier|update|suivi|evolution|follow|progress|` +
+		`feedback|historique|precision|divers|(autres? |other |additional )?(info|renseignement|detail))|ملاحظ`)
+	labelsHeader = regexp.MustCompile(`^(type|tipo|suites?|sort)$|\b(statut|status|estatuto|situa[tc]\w+|role|rol|papel|qualite|` +
 		`qualidade|calidad|condicion|capacity|implication|involvement|position|profil|decision|outcome|result\w*|disposal|disposition|` +
-		`categor\w+|classification|suites? (donnee|judiciaire|reservee)s?|(type|tipo) \w+ pe[rs]so\w+|(etat|estado) d\w+)\b|صفة|وضعية|حالة`)
-	privateLife = regexp.MustCompile(`matrimonia|marital|famil|civil|profession|geograph|connue|known|اجتماعية`)
+		`categor\w+|classification|suites? (donnee|judiciaire|reservee)s?|(type|tipo) \w+ pe[rs]so\w+|(etat|estado) d\w+|` +
+		`(lien|relation|relationship|link|fonction) (avec|dans|a bord|to|with)|destination donnee)\b|صفة|وضعية|حالة`)
+	privateLife   = regexp.MustCompile(`matrimonia|marital|famil|civil|profession|geograph|connue|known|اجتماعية`)
+	detailsHeader = regexp.MustCompile(`\b(prof\w*|metier|occupation|ocupa\w+|activite|emploi|job|grade|rank|alias|surnom|lieu|place|` +
+		`locali[sz]a\w+|location|whereabouts|paradeiro|paradero|domicil\w*|ad+ress\w*|residen\w+|morada|signalement|description)\b|مهنة`)
+	// migrantHeader matches what is recorded of migrants alone.
+	migrantHeader = regexp.MustCompile(`\b(sauvetage|rescue|resgate|rescate|rapatriement|repatriation|` +
+		`(somme|montant|prix) (versee?|payee?)|(amount|fee|fare) paid)\b`)
+	validityHeader = regexp.MustCompile(`^((date|fin|data|fecha|de|d|of) )*(valid|valable|expir|caduc|vencim)\w*( (date|until|till|to|le|` +
+		`jusqu au|ate|hasta))?$|^(au|jusqu au|until)$`)
 )
 
 // ReadHeader tells the kind of a column.
@@ -48,12 +61,18 @@ func ReadHeader(header string) Column {
 		return Remarks
 	case labelsHeader.MatchString(words) && !privateLife.MatchString(words):
 		return Labels
+	case migrantHeader.MatchString(words):
+		return Endings
+	case validityHeader.MatchString(words):
+		return Validity
 	case hasAny(classes, protected, protectedGroup, mayBeProtected):
 		return Victims
 	case hasAny(classes, over, mayBeOver):
 		return Endings
 	case first == sought || first == inForce || first == offender:
 		return Searches
+	case detailsHeader.MatchString(words) || privateLife.MatchString(words):
+		return Details
 	}
 	return Other
 }

@@ -153,8 +153,8 @@ var warrant = regexp.MustCompile(`(?i)\b(mandat|mandado|warrant|avis)\b`)
 // stillSought matches the folded end of a remark that takes back what it said of an arrest.
 var stillSought = regexp.MustCompile(`\b(toujours|encore|reste|demeure|still|remains|ainda|continua|sigue|evadee?|escaped|jumped bail)\b`)
 
-// ReadRemark reads free text about a person. It returns Neutral, Doubtful or Over.
-func ReadRemark(text string) Meaning {
+// SearchText looks through free text for alarming words. It returns Neutral, Doubtful or Over.
+func SearchText(text string) Meaning {
 	meaning, mayBeVictim := Neutral, false
 	for _, clause := range clauseEnd.Split(text, -1) {
 		classes := loadPhrases().classify(clause)
@@ -177,6 +177,30 @@ func ReadRemark(text string) Meaning {
 		return max(meaning, Doubtful)
 	}
 	return meaning
+}
+
+// These patterns match folded offences. A word of smugglerOffence turns any of the others into a smuggler's: "aide au séjour irrégulier".
+var (
+	migrantOffence = regexp.MustCompile(`\b(tentative d.(emigration|embarquement|immigration)|embarquement|sejour|` +
+		`entree (illegale|irreg)|defaut de (visa|titre|carte)|disparition|fugue|temoin|overstay|(illegal|unlawful) (entry|stay)|` +
+		`missing|witness|stowaway|(entrada|estancia|permanencia) (ilegal|irregular)|desaparec|testemunha|testigo)`)
+	migration       = regexp.MustCompile(`\b(e|im|in|i)?migra(tion|cao|cion)\b|\bbackway\b`)
+	smugglerOffence = regexp.MustCompile(`traf|\btra(ite|ta)\b|smuggl|\baid|assist|auxil|ayuda|favorec|facilit|organi|complic|convoy|` +
+		`recru|transport|escroq|fraud|faux|fals|forg|reseau|associa|promo|incit|subornation|passeur|agent|finan|heberg|provoc`)
+)
+
+// ReadOffence is ReadCaseText, and also doubts what migrants are charged with. Irregular migration as such is Unknown, because
+// offices file smugglers under it too.
+func ReadOffence(text string) Meaning {
+	switch meaning, folded := ReadCaseText(text), cell.Fold(text); {
+	case meaning != Neutral || smugglerOffence.MatchString(folded):
+		return meaning
+	case migrantOffence.MatchString(folded):
+		return Doubtful
+	case migration.MatchString(folded):
+		return Unknown
+	}
+	return Neutral
 }
 
 // ReadCaseText reads an offence, a legal basis or an action. These speak of arrests and victims as a matter of course, so only

@@ -44,11 +44,18 @@ func TestTitlesAreReadByAllowList(t *testing.T) {
 func TestRemarks(t *testing.T) {
 	check(t, ReadRemark, map[Meaning]string{
 		Neutral: `Cicatrice au front | A convoyé 80 migrants | Cousin arrêté en mai ; toujours recherché | Évadé | Vu près de Mbour |
-			Porte une arme à feu | Fils de feu Modou | Arrêtée la présente liste à huit noms | En cas d'arrestation aviser le parquet`,
+			Porte une arme à feu | Fils de feu Modou | En cas d'arrestation aviser le parquet |
+			Soupçonné de recruter | Believed to be in Mali | Identité à vérifier | Ahmed is his driver |
+			Boite. Tél. éteint |
+			Ramené en mai ; toujours recherché`,
 		Doubtful: `Serait mort en mer | Son frère a été arrêté | Victime de traite | Mineur | Mandat retourné | Purge sa peine à Thiès |
 			Arrêté en mai ; son frère est toujours recherché | S'est présenté à la brigade`,
+		Unknown: `Pris le 4 mai avec son passeport | Intercepted at Aflao | Épouse du passeur | Homonyme | Derrière les barreaux |
+			Pêcheur à Joal ; gardé chez nous | Take off list | أحيل إلى العدالة`,
 		Over: "Arrêté le 12/11 | DCD | † | Mandat levé | Remanded at Mile 2 | Évadé, arrêté le 3 juin | Detenido el 2/12",
 	})
+	check(t, ReadAside, map[Meaning]string{Neutral: "tôlier | Baye Zal | domicilié à Pata", Unknown: "ramené de Dakhla"})
+	check(t, SearchText, map[Meaning]string{Neutral: "Arrêtée la présente liste à huit noms | Prepared by the registry", Over: "Décédé"})
 	check(t, ReadCaseText, map[Meaning]string{
 		Neutral:  "Trafic ayant entraîné la mort | Traite de mineurs | Arrêté n° 12 | Arrestation | Mandat d'arrêt 12/26",
 		Doubtful: "Mandat 12/26 (levé) | Victime de traite | Ne plus rechercher",
@@ -57,7 +64,8 @@ func TestRemarks(t *testing.T) {
 
 func TestHeaders(t *testing.T) {
 	check(t, ReadHeader, map[Column]string{
-		Other: "Profession | Situation matrimoniale | Domicile", Remarks: "Obs. | Remarks", Labels: "Suite donnée | Implication",
+		Other: "Juridiction | Validité du visa", Details: "Profession | Situation matrimoniale | Domicile", Validity: "Fin de validité",
+		Remarks: "Obs. | Remarks", Labels: "Suite donnée | Implication",
 		Endings: "Date de mainlevée | Arrêté (O/N)", Searches: "Recherché ?", Victims: "Partie civile | Nombre de victimes",
 		Sensitive: "Tribe | Ethnie",
 	})

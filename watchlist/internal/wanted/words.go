@@ -92,7 +92,8 @@ const (
 		dès arrestation, dès son arrestation, par une victime, par un témoin, by a victim, by a witness, passer pour un migrant,
 		émis/e/es, délivré/e/s/es, décerné/e/s/es, lancé/e/s, diffusé/e/s, issued, emitid/o/a/os/as, récidiviste/s, notoire/s,
 		connu/e/s/es, identifié/e/s/es, dangereux, known, opérant, discrète, operating, pirogue/s, bateau, boat, validité, international/es,
-		internationaux, européen, inchangé/e, unchanged, en attente`
+		internationaux, européen, inchangé/e, unchanged, en attente, le naufrage, du naufrage, au naufrage, un naufrage,
+		déjà condamné/e en, déjà condamné/e pour, previously convicted`
 
 	officeWords = `république, republic, república, ministère, ministry, ministério, ministerio, direction, directorate, direção,
 		direcção, dirección, division, divisão, département, department, departamento, service/s, serviço/s, gendarmerie, police, polícia,
@@ -102,6 +103,7 @@ const (
 		government, région, região, wilaya, secteur, sector, zone, zona, district, commune, axe, port, aéroport, airport, réseau, network,
 		rede, filière, affaire, opération, operação, operación, dnlt, dpaf, dpetv, dic, dgpn, dgsn, bt, sr, tgi, pj, cid, gid, gpf,
 		naatip, ucrif, interpol, bcn, cedeao, ecowas, جمهورية, وزارة, إدارة, مديرية, شرطة, درك, محكمة, ولاية, مفوضية, haut commandement,
+		مكتب, processo, procédure,
 		section de recherches, brigade de/s recherches, immigration department, immigration service, cuerpo nacional, état major,
 		brigade des mineurs, ministère de la femme`
 
@@ -117,7 +119,7 @@ const (
 		passeur/s de migrants, trafiquant/s de migrants, convoyeur/s de migrants, migrant smuggler/s, human trafficker/s, boat captain/s,
 		recruteur/s de candidats, passador/es de migrantes, document fraud, piroguier/s, pilote/s, barreur/s, transporteur/s, guide/s,
 		aide capitaine, membre/s du réseau, collecteur/s de fonds, propriétaire/s de la pirogue, propriétaire/s de pirogue, boat owner/s,
-		of interest, transporter/s`
+		of interest, transporter/s, backway agent/s, dono da canoa, smuggling agent/s, money collector/s`
 
 	soughtWords = `recherché/e/s/es, fugitif/s, fugitive/s, évadé/e/s/es, introuvable/s, wanted, absconded, escaped, outstanding,
 		watchlist, stoplist, blacklist, lookout, procurad/o/a/os/as, foragid/o/a/os/as, evadid/o/a/os/as, buscad/o/a/os/as,
@@ -131,14 +133,16 @@ const (
 		en cours d'exécution, en attente d'exécution, condamné/e par défaut, condamné/e par contumace, convicted in absentia, حالة فرار,
 		non encore interpellé/e/s/es, non encore arrêté/e/s/es, non encore exécuté/e/s/es, absconder/s, fuite, évadé/e de prison,
 		évadé/e de la prison, évadé/e de la mac, escaped from custody, escaped from prison, échappé à l'interpellation,
-		échappé à l'arrestation`
+		échappé à l'arrestation, jumped police bail, jumped court bail, jumped administrative bail, skipped bail, parte incerta,
+		declared wanted`
 
 	inForceWords = `actif/s, active/s, ativ/o/a/os/as, activ/o/a/os/as, valide/s, valid/o/a, vigente/s, open, ouvert/e/s, current,
 		pendente/s, signalé/e/s/es, signalement/s, alerte/s, alert/s, maintenu/e, surveillance, ساري/ة, en cours, en vigueur, in force,
 		em vigor, en vigor, em curso, mandat/s d'arrêt, mandat/s d'amener, arrest warrant/s, warrant/s of arrest, warrant issued,
 		bench warrant/s, red notice/s, notice/s rouge/s, mandado/s de captura, mandado/s de detenção, orden/es de detención,
 		opposition/s de sortie, interdiction/s de sortie, interdit/s de sortie, interdit/s d'entrée, ordre d'arrestation, مذكرة توقيف,
-		أمر بالقبض, pending, opposition/s à la sortie, mandat/s, warrant/s, mandado/s, avis, mesure/s, notice/s`
+		أمر بالقبض, fiche/s d'attention,
+		pending, opposition/s à la sortie, mandat/s, warrant/s, mandado/s, avis, mesure/s, notice/s`
 
 	overWords = `arrêté/e/s/es, interpellé/e/s/es, appréhendé/e/s/es, capturé/e/s/es, détenu/e/s/es, écroué/e/s/es,
 		déféré/e/s/es, déferré/e/s/es, incarcéré/e/s/es, emprisonné/e/s/es, extradé/e/s/es, décédé/e/s/es, dcd, défunt/e/s, mort/e,
@@ -179,7 +183,11 @@ const (
 		gave himself, picked up, mile 2, mile two, entregou se, en libertad, disposición judicial, anciennement recherché/e/s/es,
 		formerly wanted, previously wanted, par leur/s famille/s, par sa famille, intérêt des familles, découvert/e/s/es, écarté/e/s/es,
 		neutralisé/e/s, reconduit/e/s, laissé/e/s/es libre/s, a été pris/e, aux mains de, entre les mains de, de la liste, from the list,
-		da lista, police cell, charged to court, arraigned, en cours de jugement, actif jusqu'au, late`
+		da lista, police cell, charged to court, arraigned, en cours de jugement, actif jusqu'au, late,
+		dossier fermé, affaire fermée, sa peine, hors d'état de nuire, coopère, standing trial, on trial, awaiting trial,
+		no further action, nfa, did not survive, custódia, ne vit plus, n'est pas la bonne, wrong person, wrong man,
+		rien à lui reprocher, aucune charge, no case to answer, son corps, le corps, his body, her body, in court, cueilli/e,
+		rendu l'âme, sans objet, sous écrou, devant le juge`
 
 	protectedWords = `victime, migrant/e, émigrant/e, immigrant/e, immigré/e, candidat/e, passager, passagère, témoin, plaignant/e,
 		réfugié/e, rescapé/e, secouru/e, naufragé/e, survivant/e, rapatrié/e, mna, victim, witness, complainant,
@@ -200,10 +208,14 @@ const (
 	mayBeProtectedWords = `mineur/e, enfant, bébé, talibé, exploitée, séquestré/e, informateur, informatrice, indicateur, dénonciateur,
 		minor, child, juvenile, underage, informant, informer, exploited, menor, criança, explorad/o/a, قاصر/ة, طفل/ة, à protéger,
 		pris/e en charge, centre d'accueil, a porté plainte, a déposé plainte, a payé, remis/e à sa famille, remis/e à ses parents,
-		comme client/e, sauvetage, bénéficiaire/s`
+		comme client/e, sauvetage, bénéficiaire/s, oim, iom, croix rouge, red cross, cruz roja, shelter, repatriated,
+		a versé, aurait payé, a embarqué le, a embarqué à, voulait partir, voulait rejoindre, a signalé, reported the,
+		recruté/e par, transporté/e par, recruited by, transported by, smuggled by, aliciad/o/a, was a client, paid the agent,
+		paid an agent, client/e, escroqué/e par, recrutée, recruited for, recruited as, de force, domestique, domestic work, à bord,
+		on the boat, on board, a perdu son, a perdu sa, voyageuse, simple voyageur, traveller`
 
 	relativeWords = `épouse/s, époux, femme, mari, frère/s, sœur/s, soeur/s, fils, fille/s, père, mère, parent/s, famille/s,
-		proche/s, entourage, cousin/e, oncle, voisin/s, ami/e/s, client/e/s, avocat/s, garant/s, contacts, enfants,
+		proche/s, entourage, cousin/e, oncle, voisin/s, ami/e/s, clients, clientes, avocat/s, garant/s, contacts, enfants,
 		mineurs, mineures, personnel, agents, effectif/s, enquêteurs, homonyme/s, wife, wives, husband, brother/s,
 		sister/s, daughter, father, mother, family, families, relative/s, surety, sureties, staff, officers, children,
 		minors, esposa, marido, irmão, irmã, família/res, herman/o/a, menores`
