@@ -33,11 +33,13 @@ STAGES = $(MAKE) --no-print-directory -j1
 .PHONY: quick-unit quick-race quick-e2e quick-console slow-unit slow-race slow-e2e slow-console screenshots
 .PHONY: test-nodlib test-once test-cgo test-asm e2e record-release e2e-calibrate test-fuzz fuzz test-arm64
 
+# One run of make installs packages once, so a target names what its later stages need.
+test test-slow test-e2e: APT += chromium-headless-shell swtpm
 test: deps $(CONSOLE) ## lint and the quick suite: unit tests, the race detector, the main journeys
 	@$(MAKE) --no-print-directory -j2 lint build models demo-faces mrz-oracle
 	@$(STAGES) quick-unit quick-race quick-e2e quick-console
 
-test-slow: ## the short tests that `make test` leaves out; CI runs both
+test-slow: deps ## the short tests that `make test` leaves out; CI runs both
 	@$(STAGES) slow-unit slow-race slow-e2e slow-console
 
 test-long: RAPID_SEED = 0
@@ -108,7 +110,7 @@ test-race-search: RACE = ./index/... ./api/...
 test-race test-race-cluster test-race-search:
 	$(SHORT) -race $(RACE)
 
-test-e2e:
+test-e2e: deps
 	@$(STAGES) quick-e2e slow-e2e test-console
 
 test-console: build models demo-faces ## the console in Chromium against real nodes; VIGIE_SHOTS=FOLDER keeps screenshots
