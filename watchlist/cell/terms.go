@@ -58,7 +58,7 @@ var (
 		watchlist.SexUnspecified: "unspecified, non spécifié",
 	})
 	DocumentTypes = newTerms("document_type_unknown", "a type of document", map[string]string{
-		"passport": `p, pp, pt, pas, pass, ppt, psp, passp, passeport, passeports, passaporte, passeport ordinaire, passeport diplomatique,
+		"passport": `p, pp, pt, pass, ppt, psp, passp, passeport, passeports, passaporte, passeport ordinaire, passeport diplomatique,
 			passeport de service, passeport cedeao, ordinary passport, diplomatic passport, national passport,
 			pasaporte, جواز, جواز السفر, جواز سفر`,
 		"identity_card": `i, id, ci, cni, cin, cnib, cnie, nin, nina, nni, nic, nid, bi, dni, c.n.i., c.i.n., b.i., carte d'identité,
