@@ -10,7 +10,7 @@ import (
 	"vigie/watchlist"
 )
 
-// damage flips a bit in the middle of what a file holds.
+// damage flips bits in the middle of what a file holds.
 func damage(t *testing.T, path string) {
 	t.Helper()
 	b, err := os.ReadFile(path)
@@ -23,7 +23,12 @@ func damage(t *testing.T, path string) {
 		t.Fatal(err)
 	}
 	defer f.Close()
-	if _, err := f.WriteAt([]byte{b[at] ^ 8}, int64(at)); err != nil { // the node may write behind it
+	// A log has padding and framing between its entries that nothing reads again. 32 bytes always reach into an entry.
+	changed := b[at:min(at+32, len(b))]
+	for i := range changed {
+		changed[i] ^= 8
+	}
+	if _, err := f.WriteAt(changed, int64(at)); err != nil { // the node may write behind it
 		t.Fatal(err)
 	}
 }
