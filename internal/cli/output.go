@@ -164,6 +164,14 @@ func FormatDuration(d time.Duration) string {
 	return fmt.Sprintf("%.0f days", d.Hours()/24)
 }
 
+// DescribeListAge says how old a copy of a list is, or that the node cannot tell.
+func DescribeListAge(ms int64) string {
+	if age := time.Duration(ms) * time.Millisecond; age < unknownAge {
+		return FormatDuration(age) + " old"
+	}
+	return "age unknown"
+}
+
 // unknownAge is the lowest age that a node reports for a list that has never been current.
 const unknownAge = 50 * 365 * 24 * time.Hour
 

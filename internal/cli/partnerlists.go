@@ -74,8 +74,8 @@ func PartnerListLines(partners []client.PartnerList, own string) []string {
 		if p.Origin == own {
 			who = "Home's list"
 		}
-		text := fmt.Sprintf("%s: %d entries, %d reported documents, %s old, step %d of epoch %d",
-			who, p.Entries, p.Reports, FormatDuration(time.Duration(p.AgeMs)*time.Millisecond), p.Size, p.Epoch)
+		text := fmt.Sprintf("%s: %d entries, %d reported documents, %s, step %d of epoch %d",
+			who, p.Entries, p.Reports, DescribeListAge(p.AgeMs), p.Size, p.Epoch)
 		if p.Behind > 0 {
 			text += fmt.Sprintf(", %d steps behind", p.Behind)
 		}

@@ -81,3 +81,18 @@ func TestStatusTellsWhenTheAuthorityEnds(t *testing.T) {
 		t.Errorf("300 days before its end: %q", line)
 	}
 }
+
+// A node whose clock is a year ahead dates its leader and its snapshot in the reader's future.
+func TestStatusGivesNoAgeThatItDoesNotKnow(t *testing.T) {
+	ahead := time.Now().AddDate(1, 0, 0)
+	var out strings.Builder
+	WriteStatus(&out, &client.ClusterStatus{
+		Replication: client.Replication{Applied: 1, LeaderSince: ahead, LastSnapshot: client.Snapshot{At: ahead}},
+		Partners:    []client.PartnerList{{Origin: "MLI", AgeMs: (100 * 365 * 24 * time.Hour).Milliseconds()}},
+	})
+	for _, want := range []string{"leader known for an unknown time", "an unknown time ago", "documents, age unknown,"} {
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("no %q in:\n%s", want, &out)
+		}
+	}
+}

@@ -21,6 +21,14 @@ func listAge(m *client.Member) string {
 	return cli.FormatDuration(time.Duration(m.ListAgeMs) * time.Millisecond)
 }
 
+// formatElapsed formats the time from an event by the node's clock until now by this machine's, which may be behind it.
+func formatElapsed(since, now time.Time) string {
+	if since.Sub(now) > time.Minute {
+		return "an unknown time"
+	}
+	return cli.FormatDuration(max(now.Sub(since), 0))
+}
+
 // replicationLines describes replication on the node. It returns nothing for a release that reports no counters.
 func replicationLines(r *client.Replication, now time.Time) []string {
 	if r.LeaderChanges+r.Applied == 0 {
@@ -28,7 +36,7 @@ func replicationLines(r *client.Replication, now time.Time) []string {
 	}
 	leader := "no leader is known"
 	if !r.LeaderSince.IsZero() {
-		leader = "leader known for " + cli.FormatDuration(now.Sub(r.LeaderSince))
+		leader = "leader known for " + formatElapsed(r.LeaderSince, now)
 	}
 	lines := []string{
 		fmt.Sprintf("Elections since the node started: %s, %d leaders, %s without one; this node stood %d times and won %d",
@@ -37,7 +45,7 @@ func replicationLines(r *client.Replication, now time.Time) []string {
 	}
 	snap := "none yet"
 	if s := r.LastSnapshot; !s.At.IsZero() {
-		snap = fmt.Sprintf("index %d, %s ago, %.1f MB in %d ms", s.Index, cli.FormatDuration(now.Sub(s.At)), float64(s.Bytes)/1e6, s.TookMs)
+		snap = fmt.Sprintf("index %d, %s ago, %.1f MB in %d ms", s.Index, formatElapsed(s.At, now), float64(s.Bytes)/1e6, s.TookMs)
 	}
 	snap = fmt.Sprintf("Snapshots: last %s; %d written, %d received from another node", snap, r.Snapshots, r.SnapshotsReceived)
 	if r.SnapshotFailures > 0 {

@@ -30,7 +30,7 @@ func describeReceiving(p *client.PartnerList) string {
 	if p.Origin == "" {
 		return "nothing yet"
 	}
-	text := fmt.Sprintf("%d entries, %s old", p.Entries, cli.FormatDuration(time.Duration(p.AgeMs)*time.Millisecond))
+	text := fmt.Sprintf("%d entries, %s", p.Entries, cli.DescribeListAge(p.AgeMs))
 	if p.Quarantine != "" {
 		text += ", IN QUARANTINE: " + p.Quarantine
 	}
