@@ -12,6 +12,7 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/internal/wire"
+	"vigie/watchlist"
 )
 
 // Guard identifies callers and checks their permissions.
@@ -94,7 +95,7 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 			return &Error{Code: "too_many_attempts", Retry: wait}
 		}
 		c.RecordDenial()
-		return explainUnauthenticated(err)
+		return explainUnauthenticated(err, g.Consistency.Stamp().Clock)
 	case errors.Is(err, auth.ErrBehind):
 		c.Event.Kind = "" // whoever has just signed in is not refused, and asks again
 		return &Error{Code: "index_not_reached", Cause: err}
@@ -140,10 +141,15 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 }
 
 // explainUnauthenticated tells the holder of an expired key when it ended. The code stays the one that clients know.
-func explainUnauthenticated(err error) *Error {
+func explainUnauthenticated(err error, doubt watchlist.ClockDoubt) *Error {
 	out := Fail("unauthenticated")
 	if key, ok := errors.AsType[*auth.KeyExpiredError](err); ok {
 		out.Detail, out.Advice = "This API key has expired.", wire.KeyExpiryOut(key.At, wire.TimeAt(key.At)).Advice
+		// A leap of the cluster's time may end every key, and then nobody can read in the status what has happened.
+		if !doubt.IsZero() && doubt.Machine < key.At {
+			out.Detail = "This API key has expired by the cluster's time, which is ahead of this node's clock."
+			out.Advice = wire.AdviceOut(doubt.Remedy())
+		}
 	}
 	return out
 }

@@ -117,6 +117,21 @@ func resetClockAt(t *testing.T, c *clustertest.Cluster) string {
 	return out
 }
 
+// A key that a leap has ended can't read the status, so its refusal names the way back.
+func TestE2EKeyEndedByLeap(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 1})
+	v := newCLI(t, c)
+	var made struct{ Secret string }
+	must(t, json.Unmarshal([]byte(v.ok("key", "create", "short", "--role", "administrator", "--days", "100", "--json")), &made))
+	startLeap(t, c).stop()
+	must(t, c.Restart(t.Context(), 0))
+	status := exec.Command(shiftedBinary(t, 0), "status")
+	status.Env = []string{"VIGIE_CONTEXT=" + c.Admin.ContextFile, "VIGIE_KEY=" + made.Secret}
+	refusal, _ := status.CombinedOutput()
+	v.has(string(refusal), "expired by the cluster's time", "vigie clock reset")
+}
+
 // A home and its post have run with a wrong date. After the reset they and their partner find what was not erased.
 func TestE2EClockReset(t *testing.T) {
 	skipIfShort(t)
