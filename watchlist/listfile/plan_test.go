@@ -38,6 +38,7 @@ func TestDoubtHoldsARow(t *testing.T) {
 		{makeTable("Xyz", "Capitaine", "Victime", "Cuisinier"), "add rejected held:label"},
 		{makeTable("Statut", "En fuite au Mali", "Décédé", "À entendre", ""), "add rejected held:label add"},
 		{makeTable("Observations", "Cicatrice", "Mandat levé"), "add held:remark"},
+		{makeTable("Autorité requérante", "Doyen des juges", "Jugés en mars"), "add held:remark"},
 		{makeTable("Observations", "Aperçu à Rosso", "Dans nos locaux"), "add held:remark_unknown"},
 		{makeTable("Xyz", "Capitaine", "Voyageuse"), "add held:label"},
 		{makeTable("Xyz", "En fuite", "Parquet"), "add held:label"},
@@ -115,9 +116,9 @@ func TestStructuredListsAreHeldToo(t *testing.T) {
 	}
 }
 
-func TestCommentsAndStrikesOfAWorkbookHoldRows(t *testing.T) {
+func TestCommentsStrikesAndHidingHoldRows(t *testing.T) {
 	book := excelize.NewFile()
-	for i, line := range strings.Fields(strings.Replace(makeTable("Dossier", "D1", "D2", "D3"), "Né le", "Naissance", 1)) {
+	for i, line := range strings.Fields(strings.Replace(makeTable("Dossier", "D1", "D2", "D3", "D4"), "Né le", "Naissance", 1)) {
 		cells := strings.Split(line, ";")
 		if err := book.SetSheetRow("Sheet1", fmt.Sprint("A", i+1), &cells); err != nil {
 			t.Fatal(err)
@@ -125,11 +126,11 @@ func TestCommentsAndStrikesOfAWorkbookHoldRows(t *testing.T) {
 	}
 	struck, err := book.NewStyle(&excelize.Style{Font: &excelize.Font{Strike: true}})
 	var file strings.Builder
-	if err := errors.Join(err, book.SetCellStyle("Sheet1", "A3", "D3", struck),
+	if err := errors.Join(err, book.SetCellStyle("Sheet1", "A3", "D3", struck), book.SetRowVisible("Sheet1", 5, false),
 		book.AddComment("Sheet1", excelize.Comment{Cell: "A4", Text: "arrêté hier"}), book.Write(&file)); err != nil {
 		t.Fatal(err)
 	}
-	if got := showPlan(readEntries(t, file.String(), withCase())); got != "add held:struck_through held:remark" {
+	if got := showPlan(readEntries(t, file.String(), withCase())); got != "add held:struck_through held:remark held:hidden" {
 		t.Error(got)
 	}
 }

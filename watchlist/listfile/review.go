@@ -28,6 +28,7 @@ var holdDetails = map[string]string{
 	"remark":         "this may speak of an arrest, a death, a lifted measure, a victim or a child",
 	"remark_unknown": "this remark is not understood: read whether the person is still wanted",
 	"offence":        "this may be said of a migrant, a victim or a witness, who are never listed",
+	"hidden":         "the row is hidden, which may be a filter left on, or the office's way to take a person off the list",
 	"marked":         "by this column the person may not be wanted",
 }
 
@@ -179,6 +180,9 @@ func (v *reviewer) review(s *Step, row *roster.Row) error {
 		return refuse("", errNeverListed)
 	}
 	v.reviewTexts(s, row, isVouched)
+	if row.Hidden {
+		v.list.ask(s, Hold{ID: makeHoldID("hidden rows"), Code: "hidden", Detail: holdDetails["hidden"]}, false)
+	}
 	for _, doubt := range row.Doubts {
 		v.list.askOfPerson(s, doubt.Code, doubt.Detail, false)
 	}

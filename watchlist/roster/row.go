@@ -40,6 +40,8 @@ type Row struct {
 	Headings []Heading
 	// Remarks are the words that were taken out of the cells of an identity and fit no field, such as "(décédé)" behind a name.
 	Remarks []Text
+	// Hidden tells that a spreadsheet does not show the row.
+	Hidden bool
 	// Doubts are reasons to ask before the person is listed: "struck_through", "two_persons" and "name_is_header".
 	Doubts []Problem
 

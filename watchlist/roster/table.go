@@ -254,6 +254,7 @@ func (t *table) readBlock(list *List, opt *Options) error {
 		} else if t.unexplained {
 			row.addDoubt("", doubtBlock)
 		}
+		row.Hidden = raw.Hidden
 		if list.Rows = append(list.Rows, row); raw.Hidden {
 			hidden++
 		}

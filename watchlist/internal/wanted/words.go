@@ -88,6 +88,7 @@ const (
 		près la, arme/s à feu, coup/s de feu, de feu/e, of late, of the late, close to, close associate, pour exécution, à exécuter,
 		non identifié/e/s/es, sans domicile, no fixed, classé dangereux, passeport expiré, passport expired, expired passport,
 		visa expiré, cni expirée, worksheet, faisant l'objet, message, radio, télégramme, destinataire/s, tous postes, tout poste,
+		doyen des juges, cabinet des juges,
 		bordereau d'envoi, ampliation/s, territoire, auxílio à imigração ilegal, traite d'enfants, traite des enfants, traite de mineurs,
 		dès arrestation, dès son arrestation, par une victime, par un témoin, by a victim, by a witness, passer pour un migrant,
 		émis/e/es, délivré/e/s/es, décerné/e/s/es, lancé/e/s, diffusé/e/s, issued, emitid/o/a/os/as, récidiviste/s, notoire/s,

@@ -470,6 +470,7 @@ const en: Words = {
   'hold.child': 'The person may be under 18.',
   'hold.struck_through': 'Text is struck through.',
   'hold.two_persons': 'This may be two persons. If so, give each a row in the file.',
+  'hold.hidden': 'The row is hidden in the file.',
   'hold.name_is_header': 'The name looks like a header.',
   'hold.contradicted': 'Another line says that a person of this name and birth is not wanted.',
   'hold.namesake': 'An earlier line has this name and birth. Listing makes a second entry.',

@@ -474,6 +474,7 @@ const fr = {
   'hold.child': 'La personne a peut-être moins de 18 ans.',
   'hold.struck_through': 'Du texte est barré.',
   'hold.two_persons': 'Il s’agit peut-être de deux personnes. Dans ce cas, donnez une ligne à chacune.',
+  'hold.hidden': 'La ligne est masquée dans le fichier.',
   'hold.name_is_header': 'Le nom ressemble à un en-tête.',
   'hold.contradicted': 'Selon une autre ligne, une personne de même nom et naissance n’est pas recherchée.',
   'hold.namesake': 'Une ligne précédente a ce nom et cette naissance. Inscrire crée une seconde fiche.',

@@ -472,6 +472,7 @@ const pt: Words = {
   'hold.child': 'A pessoa pode ter menos de 18 anos.',
   'hold.struck_through': 'Há texto riscado.',
   'hold.two_persons': 'Podem ser duas pessoas. Nesse caso, dê uma linha a cada uma.',
+  'hold.hidden': 'A linha está oculta no ficheiro.',
   'hold.name_is_header': 'O nome parece um cabeçalho.',
   'hold.contradicted': 'Segundo outra linha, uma pessoa com este nome e nascimento não é procurada.',
   'hold.namesake': 'Uma linha anterior tem este nome e nascimento. Inscrever cria uma segunda ficha.',
