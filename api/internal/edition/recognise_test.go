@@ -98,7 +98,12 @@ func timePlan(b *testing.B, rows int) time.Duration {
 func BenchmarkPlan(b *testing.B) {
 	var small, large time.Duration
 	for b.Loop() {
-		small, large = small+timePlan(b, 10_000), large+timePlan(b, 100_000)
+		// One short run is too noisy to divide by, so the long one stands amid ten of them.
+		for i := range 10 {
+			if small += timePlan(b, 10_000) / 10; i == 4 {
+				large += timePlan(b, 100_000)
+			}
+		}
 	}
 	b.ReportMetric(float64(large)/float64(small), "100k/10k")
 }
