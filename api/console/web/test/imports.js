@@ -166,7 +166,7 @@ test('a doubt is answered with one tap, and the next edition updates and withdra
   await check(page)
   await page.getByText('1 ligne en attente').waitFor()
   await takePictures(page, 'import-plan')
-  await page.getByRole('group', { name: 'Cuisinier' }).getByRole('button', { name: 'Oui, inscrire' }).click()
+  await page.getByRole('group', { name: /^Cuisinier\s:\s1\sligne$/ }).getByRole('button', { name: 'Oui, inscrire' }).click()
   await press(page, 'Écrire 3 fiches')
   await press(page, 'Un autre fichier')
   const [corrected, gone] = [await findEntry('Omar XEDI'), await findEntry('Ibou XEDO')]

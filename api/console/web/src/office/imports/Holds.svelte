@@ -22,9 +22,9 @@
   <h3>{t('hold.title', { n: holds.length })}</h3>
   {#each holds.slice(0, maxQuestions) as hold (hold.id)}
     <fieldset class="item hold">
-      <legend><bdi>{hold.text ?? listPersons(hold.lines)}</bdi></legend>
+      <legend><bdi>{hold.text ?? listPersons(hold.lines)}</bdi> {t('import.lines', { n: hold.lines.length })}</legend>
       <p>{word('hold', hold.code, hold.detail)}</p>
-      {#if hold.text}<p class="note">{t('import.lines', { n: hold.lines.length })} <bdi>{listPersons(hold.lines)}</bdi></p>{/if}
+      {#if hold.text}<p class="note"><bdi>{listPersons(hold.lines)}</bdi></p>{/if}
       <div class="does">
         <button type="button" disabled={upload.sending.busy} onclick={() => upload.answerHolds({ ...upload.wanted, [hold.id]: true })}>
           {t('hold.yes')}
