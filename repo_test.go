@@ -79,19 +79,20 @@ var soleImporters = []struct {
 // pureImports lists what the pure packages may import besides the standard
 // library and their own module's packages.
 var pureImports = map[string][]string{
-	"watchlist":         {},
-	"watchlist/chip":    {},
-	"watchlist/country": {"golang.org/x/text/"},
-	"watchlist/docnum":  {},
-	"watchlist/mrz":     {"golang.org/x/text/"},
-	"watchlist/names":   {"golang.org/x/text/", "github.com/mozillazg/go-unidecode"},
-	"watchlist/command": {"github.com/fxamacker/cbor/"},
-	"watchlist/sharing": {"github.com/fxamacker/cbor/"},
-	"watchlist/sheet":   {"golang.org/x/text/", "github.com/xuri/excelize/", "github.com/richardlehane/mscfb", "golang.org/x/net/html"},
-	"watchlist/cell":    {"golang.org/x/text/"},
-	"watchlist/foreign": {},
-	"watchlist/roster":  {},
-	"cluster/feed":      {"github.com/fxamacker/cbor/", "github.com/klauspost/compress/", "github.com/transparency-dev/merkle/", "golang.org/x/mod/sumdb/note"},
+	"watchlist":          {},
+	"watchlist/chip":     {},
+	"watchlist/country":  {"golang.org/x/text/"},
+	"watchlist/docnum":   {},
+	"watchlist/mrz":      {"golang.org/x/text/"},
+	"watchlist/names":    {"golang.org/x/text/", "github.com/mozillazg/go-unidecode"},
+	"watchlist/command":  {"github.com/fxamacker/cbor/"},
+	"watchlist/sharing":  {"github.com/fxamacker/cbor/"},
+	"watchlist/sheet":    {"golang.org/x/text/", "github.com/xuri/excelize/", "github.com/richardlehane/mscfb", "golang.org/x/net/html"},
+	"watchlist/cell":     {"golang.org/x/text/"},
+	"watchlist/foreign":  {},
+	"watchlist/roster":   {},
+	"internal/lifecycle": {},
+	"cluster/feed":       {"github.com/fxamacker/cbor/", "github.com/klauspost/compress/", "github.com/transparency-dev/merkle/", "golang.org/x/mod/sumdb/note"},
 }
 
 // bannedCalls lists calls that a folder must not make.
@@ -102,7 +103,7 @@ var bannedCalls = []struct {
 	names   []string
 	why     string
 }{
-	{[]string{"cluster/feed", "cluster/fsm", "matcher/score", "watchlist"}, nil, "time", []string{"Now", "Since", "Until"}, "the clock would differ between nodes"},
+	{[]string{"cluster/feed", "cluster/fsm", "internal/lifecycle", "matcher/score", "watchlist"}, nil, "time", []string{"Now", "Since", "Until"}, "the clock would differ between nodes"},
 	{[]string{""}, []string{"cmd", "benchmarks/cmd", "models/cmd"}, "os", []string{"Exit"}, "only main may end the process"},
 	{[]string{""}, []string{"cmd", "benchmarks/cmd"}, "fmt", []string{"Print", "Printf", "Println"}, "libraries don't talk to the terminal"},
 }
@@ -198,7 +199,8 @@ func checkArrow(t *testing.T, s source, p string) {
 	if ours && rest == "cluster" && under(s.dir, "cluster/internal") {
 		t.Errorf("%s imports %s: the parts of a node never see the Node", s.file, p)
 	}
-	if !ours || rest == "internal/durable" || rest == "internal/localsocket" { // the parts of internal that the libraries may import
+	// These are the parts of internal that the libraries may import.
+	if !ours || slices.Contains([]string{"internal/durable", "internal/localsocket", "internal/lifecycle"}, rest) {
 		return
 	}
 	from, _, _ := strings.Cut(s.dir, "/")

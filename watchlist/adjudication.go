@@ -1,6 +1,7 @@
 package watchlist
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 )
@@ -92,6 +93,10 @@ type VerdictStep struct {
 	// others had decided or the entry had ended by then, so that it changed nothing.
 	Kept bool `json:"kept,omitempty" cbor:"9,keyasint,omitempty"`
 	Late bool `json:"late,omitempty" cbor:"10,keyasint,omitempty"`
+	// Revision is the revision of the entry that the person compared, or 0 before feature level 10. Void tells that the verdict does
+	// not count, because the entry describes another identity by now. Only the state machine sets these two.
+	Revision uint64 `json:"revision,omitempty" cbor:"11,keyasint,omitempty"`
+	Void     bool   `json:"void,omitempty" cbor:"12,keyasint,omitempty"`
 }
 
 // Finding is what is added to the adjudication of a candidate: the encounter, which
@@ -132,7 +137,26 @@ type Adjudication struct {
 	// entry is in force again and the second line reopens the record.
 	Ended   Ending `json:"ended,omitempty" cbor:"15,keyasint,omitempty"`
 	EndedAt int64  `json:"ended_at,omitempty" cbor:"16,keyasint,omitempty"`
+	// EndKind says how the alert ended.
+	EndKind EndKind `json:"end_kind,omitempty" cbor:"17,keyasint,omitempty"`
+	// MergedInto is the entry that the record follows since its own entry was merged.
+	MergedInto EntryID `json:"merged_into,omitempty" cbor:"18,keyasint,omitempty"`
+	// ActionNow is what the entry asked for last, if that has changed since the record was opened.
+	ActionNow Action `json:"action_now,omitempty" cbor:"19,keyasint,omitempty"`
+	// Compared is an extract of the revision that was last confirmed, or else referred. A hit keeps it when the entry is gone.
+	// ComparedSince is the earliest revision that is known to describe the same identity.
+	Compared      *Entry `json:"-" cbor:"20,keyasint,omitempty"`
+	ComparedSince uint64 `json:"-" cbor:"21,keyasint,omitempty"`
+	// VoidedAt is when a change of the entry's identity last called for a new comparison, in Unix milliseconds.
+	VoidedAt int64 `json:"voided_at,omitempty" cbor:"22,keyasint,omitempty"`
+	// Siblings are the other records of the same search, and so of the same traveller. OtherLead tells that one of them keeps the
+	// traveller at the post.
+	Siblings  []AdjudicationID `json:"-" cbor:"23,keyasint,omitempty"`
+	OtherLead bool             `json:"other_lead,omitempty" cbor:"24,keyasint,omitempty"`
 }
+
+// EntryID returns the entry that the record is about now: that of the lead, or the one into which it was merged.
+func (a *Adjudication) EntryID() EntryID { return cmp.Or(a.MergedInto, a.Encounter.Entry) }
 
 // AdjudicationPlace is a place in the order of changes: the raft index of a change, and
 // which one it is there.
@@ -161,6 +185,7 @@ type AdjudicationQuery struct {
 // Admits reports whether a record is one that the query asks for.
 func (q *AdjudicationQuery) Admits(a *Adjudication) bool {
 	e := &a.Encounter
-	return (q.Status == "" || q.Status == a.Status) && (q.Entry == "" || q.Entry == e.Entry) && (q.By == "" || q.By == e.By) &&
+	isOnEntry := q.Entry == "" || q.Entry == e.Entry || q.Entry == a.MergedInto
+	return (q.Status == "" || q.Status == a.Status) && isOnEntry && (q.By == "" || q.By == e.By) &&
 		(q.AttentionAt == 0 || a.Attention(q.AttentionAt) != "")
 }

@@ -31,6 +31,49 @@ type Attachment struct {
 	// At is when the first node took the attachment, in Unix milliseconds.
 	At        int64     `cbor:"3,keyasint"`
 	Traveller Traveller `cbor:"4,keyasint"`
+	// Correction is the second line's last version of the traveller, or nil. Traveller stays as the officer sent it.
+	Correction *Correction `cbor:"5,keyasint,omitempty"`
+}
+
+// Correction holds a traveller's data as the second line has established them, and the photos that it took.
+type Correction struct {
+	// By is the account, and At the time in Unix milliseconds.
+	By        string    `cbor:"1,keyasint"`
+	At        int64     `cbor:"2,keyasint"`
+	Traveller Traveller `cbor:"3,keyasint"`
+}
+
+// Current returns the traveller as corrected. For each source of photos, the second line's photo takes the place of the officer's.
+func (a *Attachment) Current() Traveller {
+	if a.Correction == nil {
+		return a.Traveller
+	}
+	return a.Correction.Traveller.CompletedBy(&a.Traveller)
+}
+
+// CompletedBy returns t with the photos of an earlier version whose source t lacks. If t has nothing but photos, the earlier
+// data stay too.
+func (t *Traveller) CompletedBy(earlier *Traveller) Traveller {
+	out := *t
+	if !t.hasData() {
+		out = *earlier
+	}
+	out.Photos = slices.Clone(t.Photos)
+	for _, old := range earlier.Photos {
+		isReplaced := slices.ContainsFunc(t.Photos, func(p TravellerPhoto) bool { return p.Source == old.Source })
+		if !isReplaced && len(out.Photos) < MaxAttachedPhotos {
+			out.Photos = append(out.Photos, old)
+		}
+	}
+	return out
+}
+
+// IsZero reports whether nothing is known of the traveller.
+func (t *Traveller) IsZero() bool { return !t.hasData() && len(t.Photos) == 0 }
+
+func (t *Traveller) hasData() bool {
+	return len(t.Names)+len(t.Documents) > 0 || t.Birth != "" || t.BirthPlace != "" || t.Sex != "" || t.Nationality != "" ||
+		t.Parents != Parents{}
 }
 
 // Traveller is what was read or typed about a referred traveller. Nothing in it is verified, indexed or searched.
@@ -90,20 +133,20 @@ func isPicture(b []byte) bool {
 
 // AttachmentUntil returns when the record's attachment must be erased, in Unix milliseconds, or 0 if a decision has
 // already ended it. Opening a record again does not bring back what a decision erased. Opening a hit again starts
-// another KeepAttachment.
+// another KeepAttachment, and so does a change that voids it, unless a measure was taken.
 func (a *Adjudication) AttachmentUntil() int64 {
 	ends := func(s VerdictStep) bool {
 		return !s.Late && (s.Verdict == VerdictNotSamePerson || s.Verdict == VerdictInconclusive)
 	}
 	switch {
-	case slices.ContainsFunc(a.Steps, ends), a.Ended != "" && a.Status != VerdictConfirmed:
+	case slices.ContainsFunc(a.Steps, ends), a.Status == VerdictInconclusive:
 		return 0
-	case a.Status == VerdictConfirmed:
+	case a.Status == VerdictConfirmed, a.VoidedAt != 0 && len(a.FollowUps) > 0:
 		return a.KeepUntil()
 	case a.Round > 0:
-		return a.Steps[a.Round].At + KeepAttachment
+		return max(a.Steps[a.Round].At, a.VoidedAt) + KeepAttachment
 	}
-	return a.ReferredAt() + KeepAttachment
+	return max(a.ReferredAt(), a.VoidedAt) + KeepAttachment
 }
 
 // ReferredAt returns the time from which a referral's age is counted: that of the search, unless the post's clock was

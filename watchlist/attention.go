@@ -13,6 +13,8 @@ const (
 	AttentionSkipped Attention = "skipped"
 	// AttentionDismissed means that officers alone closed a strong lead.
 	AttentionDismissed Attention = "dismissed"
+	// AttentionCallOwner means that somebody is held, and that only the owner of the alert can say what is to happen.
+	AttentionCallOwner Attention = "call_owner"
 )
 
 // How long a release calls for attention, in milliseconds: for a traveller who was waiting, and after a hit.
@@ -21,7 +23,8 @@ const (
 	releaseHitFor        = 72 * releaseOpenFor
 )
 
-// Attention returns why the second line must look at the record at now, in Unix milliseconds.
+// Attention returns why the second line must look at the record at now, in Unix milliseconds. It does not know the kinds of
+// ending, and remains for programs that use it. A node goes by the package lifecycle.
 func (a *Adjudication) Attention(now int64) Attention {
 	switch {
 	case a.Ended == "" && a.Skipped():

@@ -42,6 +42,8 @@ type Clearance struct {
 	By      string `json:"by" cbor:"7,keyasint"`
 	At      int64  `json:"at" cbor:"8,keyasint"`
 	Until   int64  `json:"until" cbor:"9,keyasint"`
+	// ByOwner tells that an administrator of the service that owns the entry decided. Only the state machine sets it.
+	ByOwner bool `json:"by_owner,omitempty" cbor:"10,keyasint,omitempty"`
 }
 
 // MarkDocument is HMAC-SHA256 under the salt over the entry's id and the number as

@@ -41,6 +41,7 @@ func (r *ReportedDocument) Ending(now int64) Ending {
 }
 
 // MayHold reports whether somebody may be waiting or held on this record, and has not been told that its entry has ended.
+// It is the rule of feature level 9, by which older commands are still applied.
 func (a *Adjudication) MayHold(now int64) bool {
 	left := a.LastMeasure() == MeasureReleased || a.LastMeasure() == MeasureRefused
 	return a.Ended == "" && (a.Status == VerdictPossible || a.Status == VerdictConfirmed && !left && now < a.ChangedAt+WatchHit)
@@ -78,7 +79,10 @@ var endingWords = map[Ending]Advice{
 	EndingRemoved:   {"Le signalement n'est plus sur la liste.", "The alert is no longer on the list.", "A indicação já não está na lista."},
 }
 
-// ReleaseAdvice says what to do once an entry or a reported document has ended.
+// Notice says in one sentence that an alert has ended, and nothing about what to do.
+func (why Ending) Notice() Advice { return endingWords[why] }
+
+// ReleaseAdvice orders the release of a traveller. Not every ending calls for that.
 func ReleaseAdvice(why Ending) Advice {
 	return endingWords[why].and(Advice{
 		"Sauf autre piste ou autre motif légal, relâchez le voyageur et rendez-lui ses documents. " +

@@ -117,6 +117,8 @@ type Entry struct {
 	Source Source `json:"source,omitzero" cbor:"34,keyasint,omitzero"`
 	// Objects are the boats, vehicles and phones that are linked to the person.
 	Objects []Object `json:"objects,omitempty" cbor:"35,keyasint,omitempty"`
+	// End says how a withdrawn entry ended. It is zero if the owner did not say.
+	End AlertEnd `json:"end,omitzero" cbor:"36,keyasint,omitzero"`
 }
 
 // HasDetails reports whether the entry has parents, warnings or a contact. Older releases

@@ -20,6 +20,8 @@ type FollowUp struct {
 	// By is the account that recorded the measure, and At the stamped time in Unix milliseconds.
 	By string `json:"by" cbor:"2,keyasint"`
 	At int64  `json:"at" cbor:"3,keyasint"`
+	// OwnerAgreed tells that the measure rests on the owner's word, because the alert no longer supported it.
+	OwnerAgreed bool `json:"owner_agreed,omitempty" cbor:"4,keyasint,omitempty"`
 }
 
 // Valid reports whether m is one of the measures.

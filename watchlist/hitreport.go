@@ -40,6 +40,10 @@ type HitReport struct {
 	// Both are 0 in other reports, and in those that arrived before feature level 9.
 	Index uint64 `json:"index,omitempty" cbor:"14,keyasint,omitempty"`
 	Place uint32 `json:"place,omitempty" cbor:"15,keyasint,omitempty"`
+
+	// Measure is the last measure after a hit. ClearedUntil is when the traveller's clearance ends, or 0 if there is none.
+	Measure      Measure `json:"measure,omitempty" cbor:"16,keyasint,omitempty"`
+	ClearedUntil int64   `json:"cleared_until,omitempty" cbor:"17,keyasint,omitempty"`
 }
 
 // Due is when the owner should have acknowledged the report.

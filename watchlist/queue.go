@@ -4,7 +4,8 @@ package watchlist
 // second line's queue: the records of candidates, their attachments, or partners' reports on them.
 func ReadsQueue(operation string) bool {
 	switch operation {
-	case "listAdjudications", "followAdjudications", "getAdjudication", "getAttachment", "listHitReports", "getHandover":
+	case "listAdjudications", "followAdjudications", "getAdjudication", "getAttachment", "listHitReports", "getHandover",
+		"listStops", "listClearances":
 		return true
 	}
 	return false

@@ -30,6 +30,8 @@ type Referral struct {
 	ChangedAt  int64 `cbor:"9,keyasint"`
 	// Details go only to an edge post that asks for them, because an earlier release refuses unknown fields.
 	Details ReferralDetails `cbor:"10,keyasint,omitzero"`
+	// State, too, goes only to an edge post that asks for it.
+	State ReferralState `cbor:"11,keyasint,omitzero"`
 }
 
 // ReferralDetails is the part of a referral that the homes of an earlier release do not send.
@@ -46,6 +48,19 @@ type ReferralDetails struct {
 	Colleague bool `cbor:"6,keyasint,omitempty"`
 }
 
+// ReferralState says where a referral stands in the life cycle of its alert. Homes before feature level 10 do not send it.
+type ReferralState struct {
+	// Name is one of the states of the package lifecycle.
+	Name    string  `cbor:"1,keyasint"`
+	EndKind EndKind `cbor:"2,keyasint,omitempty"`
+	// Action is what the entry asked for last.
+	Action Action `cbor:"3,keyasint,omitempty"`
+	// MergedFrom is the entry that the lead showed, if that was merged into the referral's entry.
+	MergedFrom EntryID `cbor:"4,keyasint,omitempty"`
+	// Compared holds the name and the owner of an alert that has ended, because the entry may be gone.
+	Compared *Entry `cbor:"5,keyasint,omitempty"`
+}
+
 // Referral returns what the account that searched may know of the record. ok is false for a discreet alert, of which
 // that account may know nothing, and for a lead that it skipped.
 func (a *Adjudication) Referral() (r Referral, ok bool) {
@@ -58,7 +73,7 @@ func (a *Adjudication) Referral() (r Referral, ok bool) {
 		Measure: a.LastMeasure(), SearchedAt: e.At, ChangedAt: a.ChangedAt,
 		Details: ReferralDetails{Node: e.Node, Query: e.Query, Revision: e.Revision, Band: e.Band},
 	}
-	r.Details.Confirmable = a.Awaits && !slices.ContainsFunc(a.confirmations(), func(s VerdictStep) bool { return s.By == e.By })
+	r.Details.Confirmable = a.Awaits && !slices.ContainsFunc(a.Confirmations(), func(s VerdictStep) bool { return s.By == e.By })
 	r.End(a.Ended)
 	return r, true
 }
@@ -87,6 +102,8 @@ type ReferralQuery struct {
 	EdgePost string `cbor:"-"`
 	// Open asks instead for the undecided referrals of the account and its colleagues.
 	Open bool `cbor:"-"`
+	// Stateless tells that an edge post asks which can't read a ReferralState.
+	Stateless bool `cbor:"-"`
 }
 
 // ReferralsVersion returns a digest of a list of referrals. An edge post and its home must get the same digest whatever their

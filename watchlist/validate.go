@@ -205,6 +205,7 @@ func (e *Entry) checkLegal(c *checker) {
 	c.text("/offence", e.Offence, MaxText, true)
 	c.text("/case_reference", e.CaseReference, MaxShort, true)
 	c.text("/withdrawn_reason", e.WithdrawnReason, MaxText, false)
+	e.checkEnd(c)
 	if e.Issued <= 0 {
 		c.add("/issued", "required", "the date of issue is required")
 	}

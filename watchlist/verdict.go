@@ -68,16 +68,16 @@ func (a *Adjudication) refuses(s *VerdictStep) VerdictRefusal {
 	switch {
 	case a.DecidedAt != 0 && (s.Verdict != VerdictPossible || s.Kept || !s.Role.SecondLine()):
 		return VerdictDecided
-	case s.Verdict == VerdictConfirmed && a.DecidedAt == 0 && slices.ContainsFunc(a.confirmations(), func(x VerdictStep) bool { return x.By == s.By }):
+	case s.Verdict == VerdictConfirmed && a.DecidedAt == 0 && slices.ContainsFunc(a.Confirmations(), func(x VerdictStep) bool { return x.By == s.By }):
 		return VerdictSamePerson
 	}
 	return ""
 }
 
-// confirmations are those since the record was opened last.
-func (a *Adjudication) confirmations() (out []VerdictStep) {
+// Confirmations returns the confirmations that count: those since the record was last opened, unless late or void.
+func (a *Adjudication) Confirmations() (out []VerdictStep) {
 	for _, s := range a.Steps[a.Round:] {
-		if s.Verdict == VerdictConfirmed && !s.Late {
+		if s.Verdict == VerdictConfirmed && !s.Late && !s.Void {
 			out = append(out, s)
 		}
 	}
@@ -87,7 +87,7 @@ func (a *Adjudication) confirmations() (out []VerdictStep) {
 // confirmed reports whether the confirmations make a hit: one is enough unless the
 // action needs two, of whom one is of the second line.
 func (a *Adjudication) confirmed() bool {
-	c := a.confirmations()
+	c := a.Confirmations()
 	return !a.Action.NeedsTwo() || len(c) > 1 && slices.ContainsFunc(c, func(s VerdictStep) bool { return s.Role.SecondLine() })
 }
 

@@ -6,4 +6,6 @@ import "vigie/watchlist"
 // actor must be the account of somebody of the second line.
 type Acknowledge struct {
 	Report watchlist.AdjudicationID `cbor:"1,keyasint"`
+	// RevokesClearance also has the partner forget the clearance that the report tells of.
+	RevokesClearance bool `cbor:"2,keyasint,omitempty"`
 }

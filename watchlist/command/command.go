@@ -89,7 +89,8 @@ const (
 	KindWebhooksTaken Kind = 102
 	KindWebhookClear  Kind = 103
 
-	KindRecheck Kind = 110
+	KindRecheck    Kind = 110
+	KindEntryMerge Kind = 111
 
 	KindClockReset Kind = 120
 

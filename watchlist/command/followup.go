@@ -6,4 +6,6 @@ import "vigie/watchlist"
 type FollowUpAdd struct {
 	Adjudication watchlist.AdjudicationID `cbor:"1,keyasint"`
 	Measure      watchlist.Measure        `cbor:"2,keyasint"`
+	// OwnerAgreed tells that the owner of the alert was called and asks for the measure.
+	OwnerAgreed bool `cbor:"3,keyasint,omitempty"`
 }

@@ -13,6 +13,7 @@ type kindInfo struct {
 var kinds = map[Kind]kindInfo{
 	KindEntryPut:            {decodeAs[EntryPut], 1},
 	KindEntryBatch:          {decodeAs[EntryBatch], 1},
+	KindEntryMerge:          {decodeAs[EntryMerge], LifecycleReader},
 	KindBatchUndo:           {decodeAs[BatchUndo], 1},
 	KindUserPut:             {decodeAs[UserPut], 1},
 	KindSessionPut:          {decodeAs[SessionPut], 1},
@@ -99,6 +100,7 @@ var kinds = map[Kind]kindInfo{
 
 func (EntryPut) Kind() Kind            { return KindEntryPut }
 func (EntryBatch) Kind() Kind          { return KindEntryBatch }
+func (EntryMerge) Kind() Kind          { return KindEntryMerge }
 func (BatchUndo) Kind() Kind           { return KindBatchUndo }
 func (UserPut) Kind() Kind             { return KindUserPut }
 func (SessionPut) Kind() Kind          { return KindSessionPut }

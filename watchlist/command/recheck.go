@@ -6,7 +6,7 @@ import "vigie/watchlist"
 // line can agree with an officer's dismissal.
 const EndingsReader uint16 = 9
 
-// Recheck marks those of the records whose entry has ended. The state machine checks each entry itself, by the stamped time.
+// Recheck brings records up to date with their entries. The state machine checks each entry itself, by the stamped time.
 type Recheck struct {
 	Records []watchlist.AdjudicationID `cbor:"1,keyasint"`
 }

@@ -44,7 +44,11 @@ func fieldsReader(b Body) uint16 {
 	case SharingPut:
 		return max(since(v.limits(), ServicesReader), since(v.Policy.NamesObjects(), ListsReader))
 	case FeedBodies:
-		return since(v.Version > 2, ListsReader)
+		return max(since(v.Version > 2, ListsReader), since(v.Version > 3, LifecycleReader))
+	case FollowUpAdd:
+		return since(v.OwnerAgreed, LifecycleReader)
+	case Acknowledge:
+		return since(v.RevokesClearance, LifecycleReader)
 	case WebhooksTaken:
 		return v.reader()
 	case BorderEpoch:
@@ -137,6 +141,9 @@ const ExportsReader uint16 = 8
 
 // entryReader is the oldest reader version that knows the newest fields that an entry uses.
 func entryReader(e *watchlist.Entry) uint16 {
+	if e.End != (watchlist.AlertEnd{}) {
+		return LifecycleReader
+	}
 	if e.Source.Format == watchlist.SourceOffice || len(e.Objects) > 0 {
 		return ListsReader
 	}
@@ -153,7 +160,7 @@ const TermsReader uint16 = 8
 
 func (p *EntryPut) reader() uint16 {
 	if p.TermsOnly {
-		return TermsReader
+		return max(TermsReader, since(p.Entry.End != watchlist.AlertEnd{}, LifecycleReader))
 	}
 	if least := entryReader(&p.Entry); least > 1 {
 		return least

@@ -127,6 +127,7 @@ func Part(e *watchlist.Entry, g Groups) *watchlist.Entry {
 	if g.Has(Case) {
 		out.Facts, out.Assessments, out.LegalBasis, out.Offence, out.CaseReference = e.Facts, e.Assessments, e.LegalBasis, e.Offence, e.CaseReference
 		out.ReleasableTo, out.WithdrawnReason, out.Extensions, out.Distinct = e.ReleasableTo, e.WithdrawnReason, e.Extensions, e.Distinct
+		out.End = e.End
 		out.Source = e.Source
 		out.AlertOverride = e.AlertOverride // its reason may speak of the case
 	}

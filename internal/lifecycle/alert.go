@@ -1,0 +1,121 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+
+	"vigie/watchlist"
+)
+
+// maxMerges bounds a chain of merges, so that a partner's list can't send a lookup round in a circle.
+const maxMerges = 32
+
+// Alert is what a node knows now of an entry or a reported document.
+type Alert struct {
+	ID watchlist.EntryID
+	// Entry is nil for a reported document, and for an entry that the node lacks. Only the owner's cluster has its History.
+	Entry   *watchlist.Entry
+	History []watchlist.EntryChange
+	// Ended is "" while the alert is in force. End says how it ended, as far as the owner has told.
+	Ended watchlist.Ending
+	End   watchlist.AlertEnd
+	// Unknown tells that the node can't say whether the alert holds, because it may be a provisional entry of another node.
+	Unknown bool
+	// MayHaveExpired tells that the alert has ended by a clock in doubt. Ended goes first.
+	MayHaveExpired bool
+}
+
+// AlertOf returns the alert of an entry at now, without its history.
+func AlertOf(e *watchlist.Entry, now int64) Alert {
+	alert := Alert{ID: e.ID, Entry: e, Ended: e.Ending(now), End: e.End}
+	if alert.Ended == watchlist.EndingExpired {
+		alert.End.Kind = watchlist.EndExpired
+	}
+	return alert
+}
+
+// FindAlert looks a record's entry up and follows its merges. If nothing is known of the entry into which it was merged, as when a
+// partner does not share that entry, the result has ended with the kind merged.
+func FindAlert(a *watchlist.Adjudication, lookUp func(watchlist.EntryID) (Alert, error)) (Alert, error) {
+	alert, err := lookUp(a.Encounter.Entry)
+	if err != nil {
+		return alert, err
+	}
+	into := cmp.Or(a.MergedInto, alert.End.Into)
+	for merges := 0; into != "" && merges < maxMerges; merges++ {
+		next, err := lookUp(into)
+		if err != nil {
+			return alert, err
+		}
+		if next.Entry == nil && next.End.Kind == "" && into != a.MergedInto {
+			break
+		}
+		// A merge gives both entries one new revision. For a record on the duplicate, lower revisions are the duplicate's.
+		next.History = slices.Concat(alert.History, listChangesAfter(next.History, alert.History))
+		alert, into = next, next.End.Into
+	}
+	return alert, nil
+}
+
+// listChangesAfter returns the changes whose revision is above all of earlier.
+func listChangesAfter(changes, earlier []watchlist.EntryChange) []watchlist.EntryChange {
+	if len(earlier) == 0 {
+		return changes
+	}
+	last := earlier[len(earlier)-1].Revision
+	return slices.DeleteFunc(slices.Clone(changes), func(c watchlist.EntryChange) bool { return c.Revision <= last })
+}
+
+// FindRevision returns the entry as it was at a revision, or nil if that is not known here.
+func (alert *Alert) FindRevision(revision uint64) *watchlist.Entry {
+	e := alert.Entry
+	if e == nil || revision > e.Revision {
+		return nil
+	}
+	for _, c := range alert.History {
+		if c.Revision > revision && c.Before != nil {
+			return c.Before
+		}
+	}
+	// A write that changes nothing leaves no history.
+	if revision == e.Revision || len(alert.History) > 0 {
+		return e
+	}
+	return nil
+}
+
+// findVersionAt returns the entry as it was at a time. Without a history it returns the entry as it is.
+func (alert *Alert) findVersionAt(at int64) *watchlist.Entry {
+	for _, c := range alert.History {
+		if c.At > at && c.Before != nil {
+			return c.Before
+		}
+	}
+	return alert.Entry
+}
+
+// contradicts reports whether the entry has changed since a version, so that it no longer describes that identity.
+func (alert *Alert) contradicts(version *watchlist.Entry) bool {
+	return alert.Entry != nil && version != nil && Contradicts(alert.Entry, version)
+}
+
+// extract returns what a record keeps of a version of the entry: the identity, and what a court needs to know of the alert.
+func (alert *Alert) extract(version *watchlist.Entry) *watchlist.Entry {
+	v := version.Clone()
+	out := &watchlist.Entry{
+		ID: v.ID, Origin: v.Origin, Revision: v.Revision, Status: watchlist.StatusActive, Category: v.Category, Action: v.Action,
+		Names: v.Names, Births: v.Births, Sex: v.Sex, Nationalities: v.Nationalities, Parents: v.Parents, Documents: v.Documents,
+		LegalBasis: v.LegalBasis, Offence: v.Offence, CaseReference: v.CaseReference, Issued: v.Issued, ExpiresAt: v.ExpiresAt,
+		Contact: v.Contact, Warnings: v.Warnings, Caveats: v.Caveats, Specimen: v.Specimen,
+	}
+	for _, f := range v.Faces {
+		face := watchlist.Face{ID: f.ID, Photo: f.Photo}
+		// The history keeps only the ids of faces.
+		i := slices.IndexFunc(alert.Entry.Faces, func(now watchlist.Face) bool { return now.ID == f.ID })
+		if face.Photo == "" && i >= 0 {
+			face.Photo = alert.Entry.Faces[i].Photo
+		}
+		out.Faces = append(out.Faces, face)
+	}
+	return out
+}

@@ -1,0 +1,108 @@
+package lifecycle
+
+import (
+	"cmp"
+
+	"vigie/watchlist"
+)
+
+// Order is what a post must do next.
+type Order string
+
+// The orders.
+const (
+	OrderDecide        Order = "decide"
+	OrderConfirm       Order = "confirm"
+	OrderCompareAgain  Order = "compare_again"
+	OrderAct           Order = "act"
+	OrderCheckValidity Order = "check_validity"
+	OrderHandOver      Order = "hand_over"
+	OrderCallOwner     Order = "call_owner"
+	OrderRelease       Order = "release"
+	OrderOtherLead     Order = "other_lead"
+	OrderNone          Order = "none"
+)
+
+var orders = map[State]Order{
+	Unreferred: OrderDecide,
+	Referred:   OrderDecide,
+	Awaiting:   OrderConfirm,
+	Voided:     OrderCompareAgain,
+	Dismissed:  OrderNone,
+	Hit:        OrderAct,
+	Executed:   OrderHandOver,
+	Unsettled:  OrderCallOwner,
+	Ended:      OrderRelease,
+	Superseded: OrderOtherLead,
+	HandedOver: OrderNone,
+	Closed:     OrderNone,
+}
+
+// Instruction tells a post what to do about a record, and what the second line may record.
+type Instruction struct {
+	State State
+	Order Order
+	// Action is the action to take. It is set only with OrderAct.
+	Action watchlist.Action
+	// Title is the order in a few words, and Advice in full.
+	Title, Advice watchlist.Advice
+	// Ended and EndKind are those of the record.
+	Ended   watchlist.Ending
+	EndKind watchlist.EndKind
+	// Measures may be recorded now. With NeedsOwner, each but the release needs the owner's word.
+	Measures   []watchlist.Measure
+	NeedsOwner bool
+	Verdicts   []watchlist.Verdict
+	// CanPrint tells that there is a handover page, and CanClear that the traveller can be given a clearance.
+	CanPrint, CanClear bool
+}
+
+// Instruct returns the instruction for a refreshed record. A caller that has only a stored record passes the zero Alert.
+func Instruct(a *watchlist.Adjudication, alert Alert) Instruction {
+	next := instructFor(StateOf(a), a, alert)
+	next.Measures = listMeasures(a, alert)
+	next.NeedsOwner = next.State == Unsettled || (alert.MayHaveExpired && a.Ended == "")
+	next.Verdicts = listVerdicts(a, alert)
+	next.CanPrint = a.Status == watchlist.VerdictConfirmed && !a.Document
+	next.CanClear = CanClear(a, alert)
+	return next
+}
+
+// instructFor returns the part of an instruction that the first line gets too.
+func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instruction {
+	next := Instruction{State: state, Order: orders[state], Advice: advise(state, a), Ended: a.Ended, EndKind: a.EndKind}
+	doubt, isInDoubt := adviseOnDoubt(alert)
+	isOpen := a.Ended == "" && a.Status == watchlist.VerdictPossible
+	switch {
+	case state == Hit && alert.contradicts(a.Compared): // The hit is too old to be opened again by itself.
+		next.Order, next.Advice = OrderNone, outdatedAdvice
+	case state == Hit && isInDoubt:
+		next.Order, next.Advice = OrderCheckValidity, doubt
+	case isOpen && isInDoubt:
+		next.Advice = joinAdvice(doubt, next.Advice)
+	case state == Hit && a.Single() && findAction(a).NeedsTwo():
+		// One person's word orders no arrest, even if the entry has come to ask for one.
+	case state == Hit:
+		next.Action = findAction(a)
+	}
+	next.Title = titles[next.Order]
+	return next
+}
+
+// IsExecuted reports whether the case goes on although its alert has ended, because it ended by this very arrest.
+func (next *Instruction) IsExecuted() bool {
+	return next.EndKind == watchlist.EndExecuted && (next.State == Executed || next.State == HandedOver)
+}
+
+// DescribeCompared returns the entry of a record as a court must see it: the identity that was compared, with what the alert says
+// now if it is still here. It returns nil if neither is known.
+func DescribeCompared(a *watchlist.Adjudication, alert Alert) *watchlist.Entry {
+	was := a.Compared
+	if was == nil || alert.Entry == nil {
+		return cmp.Or(was, alert.Entry)
+	}
+	e := alert.extract(alert.Entry)
+	e.Revision, e.Names, e.Births, e.Sex = was.Revision, was.Names, was.Births, was.Sex
+	e.Nationalities, e.Parents, e.Documents, e.Faces = was.Nationalities, was.Parents, was.Documents, was.Faces
+	return e
+}

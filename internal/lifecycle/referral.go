@@ -1,0 +1,98 @@
+package lifecycle
+
+import (
+	"vigie/watchlist"
+)
+
+// MakeReferral returns what the first line may know of a refreshed record. ok is false if it may know nothing.
+func MakeReferral(a *watchlist.Adjudication) (r watchlist.Referral, ok bool) {
+	inForce := *a
+	forgetEnding(&inForce)
+	r, ok = inForce.Referral()
+	if !ok {
+		return r, false
+	}
+	if a.MergedInto != "" {
+		r.Entry, r.State.MergedFrom = a.MergedInto, a.Encounter.Entry
+	}
+	// To an officer, an entry that has become a discreet check must look like one that has ended.
+	if e := a.Compared; e != nil && (a.Ended != "" || a.ActionNow == watchlist.ActionDiscreetCheck) {
+		r.State.Compared = &watchlist.Entry{
+			ID: e.ID, Origin: e.Origin, Status: e.Status, Category: e.Category, Caveats: e.Caveats,
+			Names: e.Names[:min(len(e.Names), 1)], Contact: e.Contact, Warnings: e.Warnings,
+		}
+	}
+	noteState(&r, a)
+	return r, true
+}
+
+// noteState writes a record's state into its referral.
+func noteState(r *watchlist.Referral, a *watchlist.Adjudication) {
+	state := StateOf(a)
+	r.State.Name, r.State.EndKind, r.State.Action = string(state), a.EndKind, findAction(a)
+	switch state {
+	case Voided:
+		r.Details.Confirmable = true
+	case Executed, Unsettled, HandedOver:
+		r.Details.Ended, r.Details.Confirmable = a.Ended, false
+	default:
+		r.End(a.Ended)
+	}
+}
+
+// InstructReferral returns the first line's instruction. It first notes in the referral an ending that only this node knows of,
+// such as that of a provisional entry. The referral may lack its state, if it comes from an older home or is still in the outbox.
+func InstructReferral(r *watchlist.Referral, alert Alert, now int64) Instruction {
+	a := rebuildRecord(r)
+	_, hasState := orders[State(r.State.Name)]
+	if !hasState || (a.Ended == "" && alert.Ended != "") {
+		if alert.Entry != nil {
+			a.ActionNow = alert.Entry.Action
+		}
+		if a.Ended == "" && !isDismissed(a) {
+			noteEnding(a, alert, now)
+		}
+		noteState(r, a)
+	} else if a.ActionNow == "" && alert.Entry != nil {
+		a.ActionNow = alert.Entry.Action
+	}
+	return instructFor(State(r.State.Name), a, alert)
+}
+
+// rebuildRecord returns a record that has the facts of a referral.
+func rebuildRecord(r *watchlist.Referral) *watchlist.Adjudication {
+	a := &watchlist.Adjudication{
+		Status: r.Status, Awaits: r.Awaits, Document: r.Document, Ended: r.Details.Ended, EndKind: r.State.EndKind,
+		ActionNow: r.State.Action, Steps: []watchlist.VerdictStep{{Verdict: r.Status}},
+	}
+	if r.Status != watchlist.VerdictPossible {
+		a.DecidedAt = r.ChangedAt
+	}
+	if r.Single {
+		a.Action = watchlist.ActionLocate // This stands for every action that one person can confirm.
+	}
+	if r.Measure != "" {
+		a.FollowUps = []watchlist.FollowUp{{Measure: r.Measure, At: r.ChangedAt}}
+	}
+	return a
+}
+
+// ConcernsPost reports whether every officer of the post must hear of a referral, since the one who searched may have gone home.
+func ConcernsPost(r *watchlist.Referral) bool {
+	switch State(r.State.Name) {
+	case Ended, Unsettled, Voided:
+		return true
+	}
+	return r.Details.Ended != ""
+}
+
+// DropState makes a referral readable for an edge post of an older release. Such a post takes every ending for a release, so ok is
+// false for a referral that it would misread.
+func DropState(r *watchlist.Referral) (ok bool) {
+	state := State(r.State.Name)
+	if r.State.MergedFrom != "" || state == Voided {
+		r.Details.Confirmable = false // The post's receipt would name the wrong entry or revision.
+	}
+	r.State = watchlist.ReferralState{}
+	return r.Details.Ended == "" || state == Ended || state == Closed
+}

@@ -1,0 +1,167 @@
+package lifecycle
+
+import (
+	"cmp"
+
+	"vigie/watchlist"
+)
+
+// State is where a record stands. It follows from the record alone.
+type State string
+
+// The states of a record.
+const (
+	// Unreferred is a skipped lead or a discreet alert on which nobody has given a verdict.
+	Unreferred State = "unreferred"
+	// Referred waits for a decision, and Awaiting for a second confirmation.
+	Referred State = "referred"
+	Awaiting State = "awaiting"
+	// Voided waits for a new comparison, because the entry describes another identity by now.
+	Voided State = "voided"
+	// Dismissed was closed by a person, without a hit.
+	Dismissed State = "dismissed"
+	// Hit is confirmed, and its alert is in force.
+	Hit State = "hit"
+	// Executed is a hit whose alert the owner has closed as executed. The handover is still to come.
+	Executed State = "executed"
+	// Unsettled means that somebody is held, and that the alert no longer says whether that is right.
+	Unsettled State = "unsettled"
+	// Ended gives no ground any more to keep the traveller.
+	Ended State = "ended"
+	// Superseded has ended too, but another record of the same search keeps the traveller.
+	Superseded State = "superseded"
+	// HandedOver means that another authority has the person. Closed means that the traveller was released or refused.
+	HandedOver State = "handed_over"
+	Closed     State = "closed"
+)
+
+// How long a release calls for attention, in milliseconds: for a traveller who was waiting, and after a hit.
+const (
+	releaseOpenFor int64 = 3600 * 1000
+	releaseHitFor        = 72 * releaseOpenFor
+)
+
+// StateOf returns the state of a record.
+func StateOf(a *watchlist.Adjudication) State {
+	inForce := a.Ended == ""
+	switch {
+	case inForce && a.Status == watchlist.VerdictPossible:
+		return findOpenState(a)
+	case hasLeft(a):
+		return Closed
+	case isDismissed(a) && !isInCustody(a):
+		return Dismissed
+	case isDismissed(a):
+		return findReleaseState(a)
+	case inForce:
+		return findHitState(a)
+	}
+	return findEndedState(a)
+}
+
+func findOpenState(a *watchlist.Adjudication) State {
+	switch {
+	case len(a.Steps) == 0:
+		return Unreferred
+	case a.Awaits:
+		return Awaiting
+	case a.VoidedAt != 0:
+		return Voided
+	}
+	return Referred
+}
+
+func findHitState(a *watchlist.Adjudication) State {
+	switch last := findLastFollowUp(a); {
+	case isInCustody(a) && !allowsArrest(a) && !last.OwnerAgreed:
+		return Unsettled
+	case last.Measure == watchlist.MeasureHandedOver:
+		return HandedOver
+	}
+	return Hit
+}
+
+func findEndedState(a *watchlist.Adjudication) State {
+	last := findLastFollowUp(a)
+	isExecuted := a.EndKind == watchlist.EndExecuted && a.Status == watchlist.VerdictConfirmed && allowsArrest(a)
+	ownerAgreed := last.OwnerAgreed && last.At >= a.EndedAt
+	switch {
+	case a.EndKind == watchlist.EndLifted, a.EndKind == watchlist.EndMistaken:
+		return findReleaseState(a)
+	case !IsHeld(a) && a.EndKind != watchlist.EndMerged: // A merged alert goes on, in an entry that this list lacks.
+		return findReleaseState(a)
+	case last.Measure == watchlist.MeasureHandedOver && (isExecuted || ownerAgreed):
+		return HandedOver
+	case isExecuted:
+		return Executed
+	}
+	return Unsettled
+}
+
+func findReleaseState(a *watchlist.Adjudication) State {
+	if a.OtherLead {
+		return Superseded
+	}
+	return Ended
+}
+
+// isDismissed reports whether a person, and not the end of the alert, has closed the record without a hit.
+func isDismissed(a *watchlist.Adjudication) bool {
+	return a.Status == watchlist.VerdictNotSamePerson || (a.Status == watchlist.VerdictInconclusive && a.Ended == "")
+}
+
+// IsHeld reports whether somebody is in custody on the record, or is kept at the post on a hit that two people have confirmed.
+func IsHeld(a *watchlist.Adjudication) bool {
+	isStopped := a.Status == watchlist.VerdictConfirmed && !a.Document && !a.Single() && findAction(a).NeedsTwo() && !hasLeft(a)
+	return isStopped || isInCustody(a)
+}
+
+// KeepsTraveller reports whether the record is a reason not to let its traveller go. A discreet check never is.
+func KeepsTraveller(a *watchlist.Adjudication) bool {
+	if findAction(a) == watchlist.ActionDiscreetCheck && !isInCustody(a) {
+		return false
+	}
+	switch StateOf(a) {
+	case Referred, Awaiting, Voided, Unsettled:
+		return len(a.Steps) > 0
+	case Hit, Executed, HandedOver:
+		return IsHeld(a)
+	}
+	return false
+}
+
+// IsWatched reports whether the post must still be told when the record's entry changes or ends.
+func IsWatched(a *watchlist.Adjudication, now int64) bool {
+	switch StateOf(a) {
+	case Unreferred, Referred, Awaiting, Voided:
+		return true
+	case Hit, Unsettled, HandedOver:
+		return now < a.ChangedAt+watchlist.WatchHit
+	}
+	return false
+}
+
+// FindAttention returns why the second line must look at a record on which no referral waits, or "".
+func FindAttention(a *watchlist.Adjudication, now int64) watchlist.Attention {
+	releaseFor := releaseOpenFor
+	if isInCustody(a) {
+		releaseFor = watchlist.WatchHit
+	} else if a.Status == watchlist.VerdictConfirmed {
+		releaseFor = releaseHitFor
+	}
+	switch state := StateOf(a); {
+	case state == Unreferred && a.Skipped():
+		return watchlist.AttentionSkipped
+	case len(a.Steps) == 0: // Nobody is stopped on a skipped lead or a discreet alert.
+	case state == Unsettled && IsWatched(a, now):
+		return watchlist.AttentionCallOwner
+	case state == Ended && now < max(a.EndedAt, a.ChangedAt)+releaseFor:
+		return watchlist.AttentionRelease
+	case a.DismissedAlone():
+		return watchlist.AttentionDismissed
+	}
+	return ""
+}
+
+// findAction returns what the record's entry asked for last, or "" if that was never known.
+func findAction(a *watchlist.Adjudication) watchlist.Action { return cmp.Or(a.ActionNow, a.Action) }

@@ -1,0 +1,117 @@
+package lifecycle
+
+import (
+	"vigie/watchlist"
+)
+
+// TakeVerdict adds a verdict on the revision v.Revision of the record's entry. After a refusal the record must not be stored.
+func TakeVerdict(a *watchlist.Adjudication, alert Alert, v watchlist.VerdictStep, now int64) watchlist.VerdictRefusal {
+	if len(a.Steps) >= watchlist.MaxVerdicts {
+		return watchlist.VerdictTooMany
+	}
+	if v.Kept && a.Overtaken(v.At) {
+		v.Late = true
+	}
+	if a.DismissedAlone() && v.Verdict == a.Status && v.Role.SecondLine() {
+		a.Steps = append(a.Steps, v) // The second line agrees with the officer.
+		return ""
+	}
+	dismisses := v.Verdict == watchlist.VerdictNotSamePerson || v.Verdict == watchlist.VerdictInconclusive
+	reopens := v.Verdict == watchlist.VerdictPossible && v.Role.SecondLine() && !v.Kept && !v.Late
+	if reopens && alert.Ended == "" {
+		forgetEnding(a)
+	}
+	// A traveller who is dismissed needs no release, unless he was held.
+	if !dismisses || alert.Ended == "" || IsHeld(a) {
+		followAlert(a, alert, now)
+	}
+	if a.Ended != "" {
+		return takeVerdictAfterEnd(a, alert, v, now)
+	}
+	if dismisses && isInCustody(a) && !v.Role.SecondLine() {
+		v.Late = true // Only the second line frees a prisoner.
+	}
+	if reopens && a.DecidedAt != 0 {
+		a.VoidedAt = 0
+	}
+	if (reopens || a.DecidedAt == 0) && !a.Action.NeedsTwo() && findAction(a).NeedsTwo() {
+		a.Action = findAction(a)
+	}
+	// A traveller whom a cut-off post has dismissed is gone, and can't be compared again.
+	decides := v.Verdict == watchlist.VerdictConfirmed || (dismisses && !v.Kept)
+	if decides && !v.Late && a.DecidedAt == 0 && alert.Ended == "" {
+		checkComparison(a, alert, &v, now)
+	}
+	refusal := a.Take(v, now)
+	Refresh(a, alert, now)
+	return refusal
+}
+
+// takeVerdictAfterEnd notes a verdict that can make no hit any more.
+func takeVerdictAfterEnd(a *watchlist.Adjudication, alert Alert, v watchlist.VerdictStep, now int64) watchlist.VerdictRefusal {
+	refusal := a.TakeAfterEnd(v, now)
+	if a.DecidedAt != 0 {
+		a.Awaits = false
+	}
+	if alert.Entry != nil && len(a.Steps) == 1 {
+		keepCompared(a, alert)
+	}
+	return refusal
+}
+
+// checkComparison voids a verdict on an identity that the entry no longer describes. A valid confirmation of a later revision makes
+// that revision the one that was compared.
+func checkComparison(a *watchlist.Adjudication, alert Alert, v *watchlist.VerdictStep, now int64) {
+	if alert.Entry == nil {
+		return
+	}
+	seen := findSeenVersion(a, alert, v.Revision)
+	if seen == nil || alert.contradicts(seen) {
+		v.Late, v.Void = true, true
+		if !a.Awaits {
+			a.VoidedAt = now
+		}
+		return
+	}
+	if v.Verdict != watchlist.VerdictConfirmed {
+		return
+	}
+	startsAnew := a.Compared == nil || alert.contradicts(a.Compared)
+	if startsAnew {
+		a.ComparedSince = seen.Revision
+	}
+	if startsAnew || !a.Awaits || seen.Revision > a.Compared.Revision {
+		a.Compared = alert.extract(seen)
+	}
+}
+
+// findSeenVersion returns a version of the entry that has all that a revision said of the identity, or nil if none is known.
+func findSeenVersion(a *watchlist.Adjudication, alert Alert, revision uint64) *watchlist.Entry {
+	// After a merge, the history of the entry that stays knows nothing of the duplicate's revisions.
+	isInExtract := a.Compared != nil && a.ComparedSince <= revision && revision <= a.Compared.Revision
+	if isInExtract {
+		return a.Compared
+	}
+	version := alert.FindRevision(revision)
+	if version != nil && a.MergedInto != "" && version.ID != a.Encounter.Entry && revision <= a.Encounter.Revision {
+		return nil
+	}
+	return version
+}
+
+// listVerdicts returns the verdicts by which the second line can change a refreshed record.
+func listVerdicts(a *watchlist.Adjudication, alert Alert) (verdicts []watchlist.Verdict) {
+	if a.Ended == "" && a.Status == watchlist.VerdictPossible {
+		return []watchlist.Verdict{watchlist.VerdictConfirmed, watchlist.VerdictNotSamePerson, watchlist.VerdictInconclusive}
+	}
+	if a.DismissedAlone() {
+		verdicts = append(verdicts, a.Status)
+	}
+	if a.Ended != "" && a.Status != watchlist.VerdictNotSamePerson {
+		verdicts = append(verdicts, watchlist.VerdictNotSamePerson)
+	}
+	if alert.Ended == "" {
+		verdicts = append(verdicts, watchlist.VerdictPossible)
+	}
+	return verdicts
+}

@@ -1,0 +1,145 @@
+package lifecycle
+
+import "vigie/watchlist"
+
+var titles = map[Order]watchlist.Advice{
+	OrderDecide: {
+		French:     "Décision attendue",
+		English:    "Waiting for a decision",
+		Portuguese: "Aguarda decisão",
+	},
+	OrderConfirm: {
+		French:     "Seconde confirmation attendue",
+		English:    "A second person must confirm",
+		Portuguese: "Aguarda segunda confirmação",
+	},
+	OrderCompareAgain: {
+		French:     "Comparez de nouveau",
+		English:    "Compare again",
+		Portuguese: "Compare de novo",
+	},
+	OrderAct: {
+		French:     "Faites ce que la fiche demande",
+		English:    "Do what the entry asks for",
+		Portuguese: "Faça o que o registo pede",
+	},
+	OrderCheckValidity: {
+		French:     "Vérifiez avant d'agir",
+		English:    "Check before acting",
+		Portuguese: "Verifique antes de agir",
+	},
+	OrderHandOver: {
+		French:     "Poursuivez la remise",
+		English:    "Go on with the handover",
+		Portuguese: "Prossiga a entrega",
+	},
+	OrderCallOwner: {
+		French:     "Appelez le service signalant",
+		English:    "Call the owner of the alert",
+		Portuguese: "Ligue ao serviço emissor",
+	},
+	OrderRelease: {
+		French:     "Relâchez le voyageur",
+		English:    "Release the traveller",
+		Portuguese: "Liberte o viajante",
+	},
+	OrderOtherLead: {
+		French:     "Suivez l'autre piste",
+		English:    "Follow the other lead",
+		Portuguese: "Siga a outra pista",
+	},
+	OrderNone: {
+		French:     "Rien à faire",
+		English:    "Nothing to do",
+		Portuguese: "Nada a fazer",
+	},
+}
+
+var kindWords = map[watchlist.EndKind]watchlist.Advice{
+	watchlist.EndExecuted: {
+		French:     "Le signalement a été clos comme exécuté.",
+		English:    "The alert was closed as executed.",
+		Portuguese: "A indicação foi encerrada como executada.",
+	},
+	watchlist.EndLifted: {
+		French:     "Le signalement a été levé.",
+		English:    "The alert was lifted.",
+		Portuguese: "A indicação foi levantada.",
+	},
+	watchlist.EndMistaken: {
+		French:     "Le signalement était une erreur.",
+		English:    "The alert was a mistake.",
+		Portuguese: "A indicação foi um erro.",
+	},
+	watchlist.EndMerged: {
+		French:     "Le signalement se poursuit dans une fiche que cette liste n'a pas.",
+		English:    "The alert goes on in an entry that this list lacks.",
+		Portuguese: "A indicação continua num registo que esta lista não tem.",
+	},
+	watchlist.EndExpired: watchlist.EndingExpired.Notice(),
+}
+
+var (
+	voidedAdvice = watchlist.Advice{
+		French: "La fiche a changé depuis la comparaison, et les avis donnés ne comptent plus. Gardez le voyageur au poste, ne " +
+			"prenez aucune nouvelle mesure et comparez de nouveau sans attendre.",
+		English: "The entry has changed since it was compared, and earlier verdicts no longer count. Keep the traveller at the " +
+			"post, take no new measure, and compare again at once.",
+		Portuguese: "O registo mudou desde a comparação, e os veredictos dados já não contam. Mantenha o viajante no posto, não tome " +
+			"novas medidas e compare de novo sem demora.",
+	}
+	outdatedAdvice = watchlist.Advice{
+		French:     "La fiche décrit maintenant une autre identité. Rouvrez le dossier avant toute mesure.",
+		English:    "The entry now describes another identity. Reopen the record before any measure.",
+		Portuguese: "O registo descreve agora outra identidade. Reabra o caso antes de qualquer medida.",
+	}
+	handOverAdvice = watchlist.Advice{
+		French:     "La personne reste retenue jusqu'à sa remise à l'autorité compétente.",
+		English:    "The person stays held until the handover to the competent authority.",
+		Portuguese: "A pessoa continua retida até à entrega à autoridade competente.",
+	}
+	noArrestAdvice = watchlist.Advice{
+		French:     "Aucune arrestation n'est notée ici : appelez le service signalant pour vérifier qu'il s'agit bien de celle-ci.",
+		English:    "No arrest is recorded here: call the owner of the alert to check that it means this one.",
+		Portuguese: "Nenhuma detenção está registada aqui: ligue ao serviço emissor para verificar que se trata desta.",
+	}
+	actionChangedAdvice = watchlist.Advice{
+		French:     "La fiche ne demande plus d'arrestation.",
+		English:    "The entry no longer asks for an arrest.",
+		Portuguese: "O registo já não pede uma detenção.",
+	}
+	callOwnerAdvice = watchlist.Advice{
+		French: "Appelez tout de suite le service signalant : lui seul peut dire si la personne doit rester retenue. D'ici là, ne" +
+			" prenez aucune nouvelle mesure.",
+		English: "Call the owner of the alert at once: only the owner can say whether the person must stay held. Until then, take " +
+			"no new measure.",
+		Portuguese: "Ligue de imediato ao serviço emissor: só ele pode dizer se a pessoa deve continuar retida. Até lá, não tome " +
+			"novas medidas.",
+	}
+	unconfirmedAdvice = watchlist.Advice{
+		French:     "L'identité n'est pas confirmée.",
+		English:    "The identity is not confirmed.",
+		Portuguese: "A identidade não está confirmada.",
+	}
+	otherLeadAdvice = watchlist.Advice{
+		French:     "Une autre piste vise le même voyageur : gardez-le au poste et suivez l'autre dossier.",
+		English:    "Another lead stands against the same traveller: keep them at the post, and follow the other record.",
+		Portuguese: "Outra pista visa o mesmo viajante: mantenha-o no posto e siga o outro caso.",
+	}
+	handedOverAdvice = watchlist.Advice{
+		French:     "La personne a été remise à une autorité.",
+		English:    "The person was handed over to an authority.",
+		Portuguese: "A pessoa foi entregue a uma autoridade.",
+	}
+	closedAdvice = watchlist.Advice{
+		French:     "Le voyageur a quitté le poste, et le dossier est clos.",
+		English:    "The traveller has left the post, and the record is closed.",
+		Portuguese: "O viajante deixou o posto, e o caso está encerrado.",
+	}
+	unknownEntryAdvice = watchlist.Advice{
+		French: "Cette machine n'a pas la fiche et ne peut dire si elle vaut encore. Vérifiez auprès du poste avant toute mesure.",
+		English: "This node does not have the entry and cannot tell whether it still holds. Check with the post before any " +
+			"measure.",
+		Portuguese: "Esta máquina não tem o registo e não sabe se ainda vale. Verifique junto do posto antes de qualquer medida.",
+	}
+)

@@ -1,0 +1,17 @@
+package command
+
+import "vigie/watchlist"
+
+// LifecycleReader is the feature level from which endings have a kind, verdicts and clearances hold for the identity that was
+// compared, and entries can be merged.
+const LifecycleReader uint16 = 10
+
+// OpMerge is the operation that an EntryMerge leaves in the history of both entries.
+const OpMerge Op = "merge"
+
+// EntryMerge adds what a duplicate says to another entry of the same owner, and ends the duplicate as merged.
+type EntryMerge struct {
+	Duplicate watchlist.EntryID `cbor:"1,keyasint"`
+	Into      watchlist.EntryID `cbor:"2,keyasint"`
+	Reason    string            `cbor:"3,keyasint"`
+}
