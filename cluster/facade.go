@@ -159,6 +159,11 @@ func (n *Node) Attachment(ctx context.Context, a *watchlist.Adjudication) (*watc
 	return n.referrals.Attachment(ctx, a)
 }
 
+// CorrectTraveller stores the second line's correction of a referred traveller; see [referral.Service.Correct].
+func (n *Node) CorrectTraveller(ctx context.Context, a *watchlist.Adjudication, c watchlist.Correction) error {
+	return n.referrals.Correct(ctx, a, c)
+}
+
 // Referrals returns what became of an account's referrals; see [referral.Service.Referrals].
 func (n *Node) Referrals(ctx context.Context, q watchlist.ReferralQuery) (list []watchlist.Referral, current bool, err error) {
 	return n.referrals.Referrals(ctx, q)

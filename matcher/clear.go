@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"vigie/internal/lifecycle"
+	"vigie/matcher/score"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
 )
@@ -39,7 +41,8 @@ func (q *query) clear(ctx context.Context, list []scored) ([]scored, error) {
 		if err != nil {
 			return nil, fmt.Errorf("match: read the clearances: %w", err)
 		}
-		if c.Cleared = clearance(known, documents, q.load.now); c.Cleared == nil {
+		c.Cleared = pickClearance(known, c.Entry, documents, q.load.now)
+		if c.Cleared == nil {
 			kept = append(kept, c)
 			continue
 		}
@@ -94,16 +97,28 @@ func (q *query) noteClearance(c *scored) {
 	}
 }
 
-// clearance gives what an officer is told of a traveller who was ruled out, once or several
+// pickClearance gives what an officer is told of a traveller who was ruled out, once or several
 // times: that the wanted person uses their identity, else what was found last.
-func clearance(known []watchlist.Clearance, documents []watchlist.Document, now int64) (best *watchlist.Clearance) {
+func pickClearance(known []watchlist.Clearance, e *watchlist.Entry, documents []watchlist.Document, now int64) (best *watchlist.Clearance) {
 	for i := range known {
 		k := &known[i]
-		if k.Covers(documents, now) && (best == nil || k.Misused && !best.Misused || k.Misused == best.Misused && k.At > best.At) {
+		goesFirst := best == nil || (k.Misused && !best.Misused) || (k.Misused == best.Misused && k.At > best.At)
+		if goesFirst && lifecycle.Clears(k, e, documents, findListed(documents, e), now) {
 			best = k
 		}
 	}
 	return best
+}
+
+// findListed returns those of a traveller's documents that the entry lists, also if a reader has confused a character.
+func findListed(documents []watchlist.Document, e *watchlist.Entry) (listed []watchlist.Document) {
+	for _, d := range documents {
+		ev, _ := score.CompareDocument([]watchlist.Document{d}, e.Documents)
+		if ev.Code == score.CodeDocumentExact || ev.Code == score.CodeDocumentConfusable {
+			listed = append(listed, d)
+		}
+	}
+	return listed
 }
 
 // identifies reports whether a document's number can be that of one document alone. Others

@@ -19,7 +19,7 @@ func SendAttachment(ctx context.Context, h *watchlist.Home, a *watchlist.Attachm
 // AskReferrals asks an edge post's home what became of the referrals of one of the post's accounts.
 func AskReferrals(ctx context.Context, h *watchlist.Home, q watchlist.ReferralQuery, opt Options) ([]watchlist.Referral, error) {
 	// The options travel in the address, where the home of an earlier release ignores them.
-	b, err := postHome(ctx, h, fmt.Sprintf("referrals?details=true&open=%t", q.Open), q, opt)
+	b, err := postHome(ctx, h, fmt.Sprintf("referrals?details=true&state=true&open=%t", q.Open), q, opt)
 	if err != nil {
 		return nil, err
 	}

@@ -41,6 +41,7 @@ func (s *Server) serveReferrals(w http.ResponseWriter, req *http.Request) {
 		return
 	}
 	q.By = accountAtPost(g.post.Name, q.By)
+	q.Stateless = req.URL.Query().Get("state") != "true"
 	wantsDetails := req.URL.Query().Get("details") == "true"
 	if wantsDetails {
 		q.EdgePost, q.Open = g.post.Name, req.URL.Query().Get("open") == "true"

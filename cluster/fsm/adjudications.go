@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"vigie/cluster/registry"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -52,18 +53,13 @@ func (s *step) finding(f *watchlist.Finding) (command.Result, error) {
 	if f.Step == nil && found || f.Step != nil && a.Knows(f.Step.ID) {
 		return s.adjudicated(&a, true), nil
 	}
+	clearedOn := a.EntryID() // A verdict may move the record to the entry into which this one was merged.
 	if f.Step != nil {
 		step := *f.Step
 		if code, err := s.signs(&step); err != nil || code != command.OK {
 			return command.Result{Code: code}, err
 		}
-		if err := s.asksMore(&a, &step); err != nil {
-			return command.Result{}, err
-		}
-		if s.reader >= command.RoundsReader && step.Kept && a.Overtaken(step.At) {
-			step.Late = true
-		}
-		refusal, err := s.takeVerdict(&a, step)
+		refusal, err := s.takeVerdict(&a, step, f.Encounter.Revision)
 		if err != nil {
 			return command.Result{}, err
 		}
@@ -76,7 +72,7 @@ func (s *step) finding(f *watchlist.Finding) (command.Result, error) {
 			return invalid("/verdict", "too_many", "the record is full")
 		}
 	}
-	if err := s.unclear(&a); err != nil {
+	if err := s.unclear(&a, clearedOn); err != nil {
 		return command.Result{}, err
 	}
 	return s.storeAdjudication(&a)
@@ -84,9 +80,10 @@ func (s *step) finding(f *watchlist.Finding) (command.Result, error) {
 
 // storeAdjudication stores a changed record at the end of the order of changes, and renews what depends on it.
 func (s *step) storeAdjudication(a *watchlist.Adjudication) (command.Result, error) {
-	s.placed++
-	a.ChangedAt, a.Index, a.Place = s.now, s.index, s.placed
-	if err := s.queue(a.KeepUntil(), registry.DueAdjudication, []byte(a.ID)); err != nil {
+	if err := s.placeAdjudication(a); err != nil {
+		return command.Result{}, err
+	}
+	if err := s.updateDependents(a); err != nil {
 		return command.Result{}, err
 	}
 	if err := s.reportHit(a); err != nil {
@@ -96,6 +93,51 @@ func (s *step) storeAdjudication(a *watchlist.Adjudication) (command.Result, err
 		return command.Result{}, err
 	}
 	return s.adjudicated(a, false), s.tx.PutAdjudication(*a)
+}
+
+// placeAdjudication gives a record the next place in the order of changes, and queues its deletion.
+func (s *step) placeAdjudication(a *watchlist.Adjudication) error {
+	s.placed++
+	a.ChangedAt, a.Index, a.Place = s.now, s.index, s.placed
+	return s.queue(a.KeepUntil(), registry.DueAdjudication, []byte(a.ID))
+}
+
+// updateDependents renews the arrest, the siblings and the term of the extract of a record that is about to be stored.
+func (s *step) updateDependents(a *watchlist.Adjudication) error {
+	if !s.hasLifecycle() {
+		return nil
+	}
+	old, found, err := optional(s.tx.Adjudication(a.ID))
+	if err != nil {
+		return err
+	}
+	if found {
+		if err := s.tx.DropArrest(old.EntryID(), a.ID); err != nil {
+			return err
+		}
+	}
+	if arrest, ok := lifecycle.FindArrest(a); ok {
+		if err := s.tx.PutArrest(arrest); err != nil {
+			return err
+		}
+	}
+	// A record without an extract is new, or is from before feature level 10.
+	if old.Compared == nil && len(a.Siblings) == 0 {
+		if a.Siblings, err = s.findSiblings(a); err != nil {
+			return err
+		}
+	}
+	if err := s.updateSiblings(a); err != nil {
+		return err
+	}
+	until := lifecycle.KeepComparedUntil(a)
+	if until <= s.now {
+		a.Compared = nil
+	}
+	if a.Compared == nil || until >= a.KeepUntil() {
+		return nil
+	}
+	return s.queue(until, registry.DueAdjudication, []byte(a.ID))
 }
 
 // adjudication gives the record of a candidate, a new one if there is none.
@@ -120,22 +162,6 @@ func (s *step) adjudication(e *watchlist.Encounter) (a watchlist.Adjudication, f
 		a.Action = watchlist.ActionSeizeDocument
 	}
 	return a, false, err
-}
-
-// asksMore has a record that is undecided, or is opened again, take two people when the
-// entry asks to hold somebody by now, whatever it asked for when the record was opened.
-func (s *step) asksMore(a *watchlist.Adjudication, v *watchlist.VerdictStep) error {
-	if !s.guarded() || a.Action.NeedsTwo() || a.DecidedAt != 0 && (v.Kept || v.Verdict != watchlist.VerdictPossible) {
-		return nil
-	}
-	e, err := s.tx.Entry(a.Encounter.Entry)
-	if found, err := exists(err); err != nil || !found {
-		return err
-	}
-	if e.Action.NeedsTwo() {
-		a.Action = e.Action
-	}
-	return nil
 }
 
 // signs sets role and time of a verdict that is given now: only the account of an
@@ -202,10 +228,13 @@ func (s *step) expireExhibit(key []byte) error {
 func (s *step) expireAdjudication(id watchlist.AdjudicationID) error {
 	a, err := s.tx.Adjudication(id)
 	found, err := exists(err)
-	if err != nil || !found || a.KeepUntil() > s.now {
+	if err != nil || !found {
 		return err
 	}
-	c, err := s.tx.Clearance(a.Encounter.Entry, id)
+	if a.KeepUntil() > s.now {
+		return s.expireCompared(a)
+	}
+	c, err := s.tx.Clearance(a.EntryID(), id)
 	if rests, err := exists(err); err != nil || rests && c.Until > s.now {
 		// It can be withdrawn, and explained, as long as it holds.
 		return errors.Join(err, s.queue(c.Until, registry.DueAdjudication, []byte(id)))
@@ -217,5 +246,17 @@ func (s *step) expireAdjudication(id watchlist.AdjudicationID) error {
 			}
 		}
 	}
+	if err := s.tx.DropArrest(a.EntryID(), id); err != nil {
+		return err
+	}
 	return s.tx.DropAdjudication(id)
+}
+
+// expireCompared deletes a record's extract of its entry if that extract's time is over.
+func (s *step) expireCompared(a watchlist.Adjudication) error {
+	if a.Compared == nil || lifecycle.KeepComparedUntil(&a) > s.now {
+		return nil
+	}
+	a.Compared = nil
+	return s.tx.PutAdjudication(a)
 }

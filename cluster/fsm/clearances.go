@@ -4,6 +4,7 @@ import (
 	"unicode/utf8"
 
 	"vigie/cluster/registry"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -24,7 +25,7 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 	case !found:
 		return refused(command.NotFound)
 	}
-	entry := a.Encounter.Entry
+	entry := a.EntryID()
 	if len(c.Marks) == 0 {
 		if n := utf8.RuneCountInString(c.Reason); n < watchlist.MinFamilyReason || n > watchlist.MaxNote {
 			return invalid("/reason", "required", "say why, in 10 to 300 characters")
@@ -33,7 +34,7 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 		if found, err = exists(err); !found || err != nil {
 			return command.Result{Code: command.NotFound}, err
 		}
-		return command.Result{Code: command.OK, Entry: entry, Adjudication: a.ID}, s.tx.DropClearance(old)
+		return command.Result{Code: command.OK, Entry: entry, Adjudication: a.ID}, s.dropClearance(old)
 	}
 	c.Entry, c.By, c.At = entry, s.env.Actor, s.now
 	if a.Status != watchlist.VerdictNotSamePerson || a.Document {
@@ -42,19 +43,95 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 	if v := c.Validate(s.now); len(v) > 0 {
 		return command.Result{Code: command.Invalid, Fields: v[:min(len(v), maxFields)]}, nil
 	}
+	if s.hasLifecycle() {
+		if refusal, err := s.checkClearance(&a, &c, u.Role); err != nil || refusal.Code != command.OK {
+			return refusal, err
+		}
+	}
 	if err := s.queue(c.Until, registry.DueClearance, registry.ClearanceKey(entry, a.ID)); err != nil {
 		return command.Result{}, err
 	}
-	return command.Result{Code: command.OK, Entry: entry, Adjudication: a.ID}, s.tx.PutClearance(c)
+	if err := s.tx.PutClearance(c); err != nil {
+		return command.Result{}, err
+	}
+	return command.Result{Code: command.OK, Entry: entry, Adjudication: a.ID}, s.reportClearance(a.ID)
+}
+
+// checkClearance notes in a new clearance whether the entry's owner gives it, and checks it against the entry as it is now.
+func (s *step) checkClearance(a *watchlist.Adjudication, c *watchlist.Clearance, role watchlist.Role) (command.Result, error) {
+	alert, err := s.tx.Alert(a, s.now)
+	if err != nil {
+		return command.Result{}, err
+	}
+	if alert.Entry == nil && alert.Ended == "" {
+		return command.Result{Code: command.OK}, nil // The entry is a provisional one. Each search on its node checks the clearance.
+	}
+	if !lifecycle.CanClear(a, alert) {
+		return refused(command.BadTransition)
+	}
+	by, err := s.from()
+	if err != nil {
+		return command.Result{}, err
+	}
+	service := watchlist.Origin{Country: s.setup.origin.Country, Authority: by.service}
+	c.ByOwner = role == watchlist.RoleAdministrator && service == alert.Entry.Origin
+	if lifecycle.IsBarred(c, alert.Entry, s.now) {
+		return invalid("/documents", "listed_document", "the entry lists this document: ask its owner to correct the entry; "+
+			"if the wanted person misuses the traveller's identity, an administrator of the owner clears it as a misused identity")
+	}
+	return command.Result{Code: command.OK}, nil
+}
+
+// putEntry stores an entry or a copy. If it contradicts the version before, its clearances end: they were about another identity.
+func (s *step) putEntry(e *watchlist.Entry) error {
+	if !s.hasLifecycle() {
+		return s.tx.PutEntry(e)
+	}
+	clearances, err := s.tx.Clearances(e.ID)
+	if err != nil {
+		return err
+	}
+	if len(clearances) == 0 {
+		return s.tx.PutEntry(e)
+	}
+	old, found, err := optional(s.tx.Entry(e.ID))
+	if err != nil {
+		return err
+	}
+	// A partner's entry that comes back may have changed in any way.
+	if !found || lifecycle.Contradicts(e, old) {
+		for _, c := range clearances {
+			if err := s.dropClearance(c); err != nil {
+				return err
+			}
+		}
+	}
+	return s.tx.PutEntry(e)
+}
+
+func (s *step) dropClearance(c watchlist.Clearance) error {
+	if err := s.tx.DropClearance(c); err != nil {
+		return err
+	}
+	return s.reportClearance(c.Adjudication)
+}
+
+// reportClearance tells the owner of a partner's entry that a record's clearance has begun or ended.
+func (s *step) reportClearance(id watchlist.AdjudicationID) error {
+	a, found, err := optional(s.tx.Adjudication(id))
+	if err != nil || !found || !s.hasLifecycle() {
+		return err
+	}
+	return s.reportHit(&a)
 }
 
 // unclear forgets the traveller of a record that does not say any more that they are
 // another person.
-func (s *step) unclear(a *watchlist.Adjudication) error {
+func (s *step) unclear(a *watchlist.Adjudication, entry watchlist.EntryID) error {
 	if a.Status == watchlist.VerdictNotSamePerson {
 		return nil
 	}
-	c, err := s.tx.Clearance(a.Encounter.Entry, a.ID)
+	c, err := s.tx.Clearance(entry, a.ID)
 	if found, err := exists(err); !found || err != nil {
 		return err
 	}

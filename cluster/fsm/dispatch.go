@@ -16,6 +16,8 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.entryPut(&body, nil)
 	case command.EntryBatch:
 		return s.entryBatch(&body)
+	case command.EntryMerge:
+		return s.mergeEntries(body)
 	case command.BatchUndo:
 		return s.batchUndo(&body)
 	case command.UserPut:

@@ -1,30 +1,26 @@
 package fsm
 
 import (
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-// findEnding returns why the record's entry supports no measure now, or "".
-func (s *step) findEnding(a *watchlist.Adjudication) (watchlist.Ending, error) {
-	if s.reader < command.EndingsReader {
-		return "", nil
-	}
-	return s.tx.Ending(a.ID, a.Encounter.Entry, s.now)
-}
+// hasLifecycle reports whether every member applies the rules of the package lifecycle.
+func (s *step) hasLifecycle() bool { return s.reader >= command.LifecycleReader }
 
-// recheck marks the records whose entry has ended. Storing a record is what tells the queue, the officer and the webhooks.
+// recheck brings records up to date with their entries. Storing a record is what tells the queue, the officer and the webhooks.
 func (s *step) recheck(c command.Recheck) (command.Result, error) {
 	for _, id := range c.Records {
-		a, err := s.tx.Adjudication(id)
-		if found, err := exists(err); err != nil {
+		a, found, err := optional(s.tx.Adjudication(id))
+		if err != nil {
 			return command.Result{}, err
-		} else if !found || !a.MayHold(s.now) {
+		}
+		if !found {
 			continue
 		}
-		why, err := s.findEnding(&a)
-		if why != "" {
-			a.End(why, s.now)
+		changed, err := s.refreshRecord(&a)
+		if err == nil && changed {
 			_, err = s.storeAdjudication(&a)
 		}
 		if err != nil {
@@ -34,25 +30,29 @@ func (s *step) recheck(c command.Recheck) (command.Result, error) {
 	return command.Result{Code: command.OK}, nil
 }
 
-// takeVerdict adds a verdict to a record, after checking the entry as it is now.
-func (s *step) takeVerdict(a *watchlist.Adjudication, v watchlist.VerdictStep) (watchlist.VerdictRefusal, error) {
-	why, err := s.findEnding(a)
+func (s *step) refreshRecord(a *watchlist.Adjudication) (changed bool, err error) {
+	if !s.hasLifecycle() {
+		return s.recheckAtLevel9(a)
+	}
+	if !lifecycle.IsWatched(a, s.now) {
+		return false, nil
+	}
+	alert, err := s.tx.Alert(a, s.now)
+	if err != nil {
+		return false, err
+	}
+	return lifecycle.Refresh(a, alert, s.now), nil
+}
+
+// takeVerdict adds a verdict on a revision to a record, after checking the entry as it is now.
+func (s *step) takeVerdict(a *watchlist.Adjudication, v watchlist.VerdictStep, revision uint64) (watchlist.VerdictRefusal, error) {
+	if !s.hasLifecycle() {
+		return s.takeVerdictAtLevel9(a, v)
+	}
+	alert, err := s.tx.Alert(a, s.now)
 	if err != nil {
 		return "", err
 	}
-	pursues := v.Verdict == watchlist.VerdictPossible || v.Verdict == watchlist.VerdictConfirmed
-	switch {
-	case why != "" && (pursues || a.Status == watchlist.VerdictConfirmed):
-		a.End(why, s.now)
-	case why == "" && v.Verdict == watchlist.VerdictPossible && v.Role.SecondLine() && !v.Kept && !v.Late:
-		a.Ended, a.EndedAt = "", 0
-	case s.reader >= command.EndingsReader && a.DismissedAlone() && v.Verdict == a.Status && v.Role.SecondLine() &&
-		len(a.Steps) < watchlist.MaxVerdicts:
-		a.Steps = append(a.Steps, v) // The second line agrees with the officer.
-		return "", nil
-	}
-	if a.Ended != "" {
-		return a.TakeAfterEnd(v, s.now), nil
-	}
-	return a.Take(v, s.now), nil
+	v.Revision, v.Void = revision, false
+	return lifecycle.TakeVerdict(a, alert, v, s.now), nil
 }

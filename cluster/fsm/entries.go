@@ -163,7 +163,7 @@ func (s *step) writeEntry(e *watchlist.Entry) error { return s.write(record{entr
 func (s *step) write(r record) error {
 	e := r.entry
 	s.tx.At(s.index)
-	if err := s.tx.PutEntry(e); err != nil {
+	if err := s.putEntry(e); err != nil {
 		return err
 	}
 	if planted.Alive(planted.DroppedTombstone) && e.Status == watchlist.StatusWithdrawn {

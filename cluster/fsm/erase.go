@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -55,6 +56,11 @@ func (s *step) eraseEntry(id watchlist.EntryID, reason string) (command.Result, 
 	// The partners are told before the record is gone: its end may not have been yet.
 	if err := s.publish(record{entry: e}); err != nil {
 		return r, err
+	}
+	if s.hasLifecycle() {
+		if err := s.tx.PutAlertEnd(id, lifecycle.AlertOf(e, s.now).End); err != nil {
+			return r, err
+		}
 	}
 	s.tx.At(s.index)
 	if err := s.tx.DropEntry(id); err != nil {

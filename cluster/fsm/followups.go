@@ -1,12 +1,12 @@
 package fsm
 
 import (
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-// followUpAdd records what was done after a hit. Repeating the last measure changes nothing. Once the entry has ended, the
-// only measure is the release.
+// followUpAdd records what was done after a hit. Repeating the last measure changes nothing.
 func (s *step) followUpAdd(c command.FollowUpAdd) (command.Result, error) {
 	u, err := s.tx.User(watchlist.UserID(s.env.Actor))
 	known, err := exists(err)
@@ -15,11 +15,6 @@ func (s *step) followUpAdd(c command.FollowUpAdd) (command.Result, error) {
 	}
 	a, err := s.tx.Adjudication(c.Adjudication)
 	found, err := exists(err)
-	var why watchlist.Ending
-	if found {
-		why, err = s.findEnding(&a)
-		a.End(why, s.now)
-	}
 	switch {
 	case err != nil:
 		return command.Result{}, err
@@ -29,15 +24,29 @@ func (s *step) followUpAdd(c command.FollowUpAdd) (command.Result, error) {
 		return refused(command.NotFound)
 	case !c.Measure.Valid():
 		return invalid("/measure", "unknown_value", "one of arrested, refused, handed_over and released")
-	case a.Status != watchlist.VerdictConfirmed:
-		return refused(command.BadTransition)
-	case a.Ended != "" && c.Measure != watchlist.MeasureReleased:
+	}
+	f := watchlist.FollowUp{Measure: c.Measure, By: s.env.Actor, At: s.now, OwnerAgreed: c.OwnerAgreed}
+	if !s.hasLifecycle() {
+		return s.takeMeasureAtLevel9(&a, f)
+	}
+	alert, err := s.tx.Alert(&a, s.now)
+	if err != nil {
+		return command.Result{}, err
+	}
+	lifecycle.Refresh(&a, alert, s.now)
+	if lifecycle.CheckMeasure(&a, alert, f) != "" {
 		return command.Result{Code: command.BadTransition, Reason: string(a.Ended)}, nil
-	case a.LastMeasure() == c.Measure:
+	}
+	if !lifecycle.TakeMeasure(&a, f) {
 		return s.adjudicated(&a, true), nil
-	case len(a.FollowUps) >= watchlist.MaxFollowUps:
+	}
+	return s.storeMeasure(&a)
+}
+
+// storeMeasure stores a record that has gained a measure.
+func (s *step) storeMeasure(a *watchlist.Adjudication) (command.Result, error) {
+	if len(a.FollowUps) > watchlist.MaxFollowUps {
 		return invalid("/measure", "too_many", "a hit takes at most 10 measures")
 	}
-	a.FollowUps = append(a.FollowUps, watchlist.FollowUp{Measure: c.Measure, By: s.env.Actor, At: s.now})
-	return s.storeAdjudication(&a)
+	return s.storeAdjudication(a)
 }

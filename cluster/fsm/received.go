@@ -94,7 +94,7 @@ func (s *step) writeCopies(copies []received.Copy) error {
 		case c.Entry != nil:
 			s.tx.At(s.index)
 			s.changes = append(s.changes, watchlist.Change{ID: c.Entry.ID, Entry: c.Entry, Index: s.index})
-			ends, err = c.Entry.ExpiresAt, s.tx.PutEntry(c.Entry)
+			ends, err = c.Entry.ExpiresAt, s.putEntry(c.Entry)
 			r = record{entry: c.Entry}
 		case c.Report != nil:
 			s.reports = append(s.reports, watchlist.ReportChange{Report: c.Report, Index: s.index})

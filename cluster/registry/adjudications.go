@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -31,37 +32,42 @@ func (v *View) Adjudication(id watchlist.AdjudicationID) (watchlist.Adjudication
 
 // Adjudications lists records in the order of their last change, as the query says.
 func (s *Store) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudication, error) {
-	return read(s, func(v *View) ([]watchlist.Adjudication, error) {
-		bb := v.tx.Bucket([]byte(bucketAdjudications.name))
-		if bb == nil || q.Limit <= 0 {
-			return nil, nil
+	return read(s, func(v *View) ([]watchlist.Adjudication, error) { return v.Adjudications(q) })
+}
+
+// Adjudications lists records in the order of their last change, as the query says.
+func (v *View) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudication, error) {
+	attentionAt := q.AttentionAt
+	q.AttentionAt = 0 // The life cycle decides what calls for attention.
+	bb := v.tx.Bucket([]byte(bucketAdjudications.name))
+	if bb == nil || q.Limit <= 0 {
+		return nil, nil
+	}
+	c, at := bb.Cursor(), adjudicationKey(q.From.Index, q.From.Place)
+	k, sealed := c.Seek(at)
+	step := c.Next
+	if q.Newest {
+		if step = c.Prev; k == nil {
+			k, sealed = c.Last()
 		}
-		c, at := bb.Cursor(), adjudicationKey(q.From.Index, q.From.Place)
-		k, sealed := c.Seek(at)
-		step := c.Next
-		if q.Newest {
-			if step = c.Prev; k == nil {
-				k, sealed = c.Last()
-			}
+	}
+	var out []watchlist.Adjudication
+	for ; k != nil && len(out) < q.Limit; k, sealed = step() {
+		if past := string(k) > string(at); past == q.Newest || string(k) == string(at) {
+			continue // the place itself was seen before
 		}
-		var out []watchlist.Adjudication
-		for ; k != nil && len(out) < q.Limit; k, sealed = step() {
-			if past := string(k) > string(at); past == q.Newest || string(k) == string(at) {
-				continue // the place itself was seen before
-			}
-			a, err := openAs[watchlist.Adjudication](v, bucketAdjudications, k, sealed)
-			if err != nil {
-				return nil, err
-			}
-			if q.Newest && a.ChangedAt < q.ChangedSince {
-				break
-			}
-			if q.Admits(&a) {
-				out = append(out, a)
-			}
+		a, err := openAs[watchlist.Adjudication](v, bucketAdjudications, k, sealed)
+		if err != nil {
+			return nil, err
 		}
-		return out, nil
-	})
+		if q.Newest && a.ChangedAt < q.ChangedSince {
+			break
+		}
+		if q.Admits(&a) && (attentionAt == 0 || lifecycle.FindAttention(&a, attentionAt) != "") {
+			out = append(out, a)
+		}
+	}
+	return out, nil
 }
 
 // Undecided reports whether an entry has a record on which people still have to decide. It

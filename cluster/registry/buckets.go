@@ -106,6 +106,9 @@ var (
 	// shown of theirs.
 	bucketDisclosures = bucket{name: "disclosures", since: 15}
 	bucketDisclosed   = bucket{name: "disclosed", since: 15}
+	// How entries ended that have left the registry, and who is in custody on which entry.
+	bucketEndNotes = bucket{name: "end_notes", since: 20}
+	bucketArrests  = bucket{name: "arrests", since: 20}
 )
 
 // buckets lists all of them in the order of a snapshot.
@@ -121,6 +124,7 @@ func buckets() []bucket {
 		bucketCheckpoints, bucketTallies, bucketCases, bucketCanaries, bucketExhibits, bucketEdge,
 		bucketSearchRules, bucketWebhooks,
 		bucketReceivedLeaves, bucketReturned, bucketPasskeys, bucketEntryChanges, bucketHeads, bucketDisclosures, bucketDisclosed, bucketFeedTrims,
+		bucketEndNotes, bucketArrests,
 	}
 }
 

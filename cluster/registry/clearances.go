@@ -10,9 +10,15 @@ func ClearanceKey(entry watchlist.EntryID, id watchlist.AdjudicationID) []byte {
 // Clearances lists the travellers who are known to be others than the person of an
 // entry, also those whose time is over.
 func (s *Store) Clearances(entry watchlist.EntryID) ([]watchlist.Clearance, error) {
-	return read(s, func(v *View) ([]watchlist.Clearance, error) {
-		return allWithPrefix[watchlist.Clearance](v, bucketClearances, ClearanceKey(entry, ""))
-	})
+	return read(s, func(v *View) ([]watchlist.Clearance, error) { return v.Clearances(entry) })
+}
+
+// Clearances lists the clearances on an entry, or on all entries if entry is "".
+func (v *View) Clearances(entry watchlist.EntryID) ([]watchlist.Clearance, error) {
+	if entry == "" {
+		return allAs[watchlist.Clearance](v, bucketClearances)
+	}
+	return allWithPrefix[watchlist.Clearance](v, bucketClearances, ClearanceKey(entry, ""))
 }
 
 // Clearance gives the one of an adjudication, or watchlist.ErrNotFound.

@@ -58,6 +58,8 @@ var decoders = map[string]decoder{
 	bucketFeeds.name:         keyedBy(func(x Feed) []byte { return x.key() }),
 	bucketFeedTrims.name:     keyedBy(func(x FeedTrim) []byte { return (&Feed{ID: x.Feed}).key() }),
 	bucketBorder.name:        keyedBy(func(watchlist.Border) []byte { return keyBorder }),
+	bucketEndNotes.name:      keyedBy(func(x endNote) []byte { return []byte(x.Entry) }),
+	bucketArrests.name:       keyedBy(func(x watchlist.Arrest) []byte { return arrestKey(x.Entry, x.Record) }),
 	bucketCluster.name:       decodeCluster,
 	bucketEdge.name:          decodeEdge,
 	bucketHeads.name:         decodeHeads,

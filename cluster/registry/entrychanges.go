@@ -10,23 +10,25 @@ import (
 // the entry itself or, of older ones, kept as the others are. There are none of a partner's
 // entry, nor of one from before changes were kept.
 func (s *Store) EntryChanges(id watchlist.EntryID) ([]watchlist.EntryChange, error) {
-	return read(s, func(v *View) ([]watchlist.EntryChange, error) {
-		var out []watchlist.EntryChange
-		e, err := v.Entry(id)
-		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
-			return nil, err
+	return read(s, func(v *View) ([]watchlist.EntryChange, error) { return v.entryChanges(id) })
+}
+
+func (v *View) entryChanges(id watchlist.EntryID) ([]watchlist.EntryChange, error) {
+	var out []watchlist.EntryChange
+	e, err := v.Entry(id)
+	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+		return nil, err
+	}
+	if err == nil {
+		if c, ok := e.Created(); ok {
+			out = append(out, c)
 		}
-		if err == nil {
-			if c, ok := e.Created(); ok {
-				out = append(out, c)
-			}
-		}
-		kept, err := allWithPrefix[watchlist.EntryChange](v, bucketEntryChanges, []byte(string(id)+"/"))
-		if err != nil {
-			return nil, err
-		}
-		return append(out, kept...), nil
-	})
+	}
+	kept, err := allWithPrefix[watchlist.EntryChange](v, bucketEntryChanges, []byte(string(id)+"/"))
+	if err != nil {
+		return nil, err
+	}
+	return append(out, kept...), nil
 }
 
 // PutEntryChange keeps a change under the revision that it made.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -114,6 +115,7 @@ func (r *redating) redateAccess() {
 }
 
 func (r *redating) redateDecisions() {
+	redateBucket(r, bucketArrests, func(x *watchlist.Arrest) int64 { r.moveBack(&x.At); return 0 })
 	redateBucket(r, bucketClearances, func(x *watchlist.Clearance) int64 { r.moveTerm(&x.At, &x.Until); return x.Until })
 	redateBucket(r, bucketCases, func(x *watchlist.Case) int64 {
 		r.moveTerm(&x.KnownAt, &x.Due)
@@ -121,9 +123,12 @@ func (r *redating) redateDecisions() {
 		return x.KeepUntil()
 	})
 	redateBucket(r, bucketAdjudications, func(x *watchlist.Adjudication) int64 {
-		if r.moveBack(&x.OpenedAt, &x.ChangedAt, &x.DecidedAt, &x.EndedAt); r.moved {
+		if r.moveBack(&x.OpenedAt, &x.ChangedAt, &x.DecidedAt, &x.EndedAt, &x.VoidedAt); r.moved {
 			// The queue names these records by their id, which is not their key.
 			r.ends = append(r.ends, Due{At: x.KeepUntil(), Bucket: DueAdjudication, Key: []byte(x.ID)})
+			if x.Compared != nil {
+				r.ends = append(r.ends, Due{At: lifecycle.KeepComparedUntil(x), Bucket: DueAdjudication, Key: []byte(x.ID)})
+			}
 		}
 		return 0
 	})

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/cluster/internal/rpc"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -46,18 +47,44 @@ func (s *Service) listReferrals(q *watchlist.ReferralQuery, since int64) (list [
 	records, err := s.Registry.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: since, Limit: math.MaxInt,
 	})
-	for i := range records {
-		r, ok := records[i].Referral()
-		e := &records[i].Encounter
-		if r.Details.Colleague = e.By != q.By; r.Details.Colleague {
-			samePost := q.Post != "" && e.Post == q.Post || q.EdgePost != "" && strings.HasPrefix(e.By, q.EdgePost+"/")
-			// A discreet check that a supervisor's own search found is not marked as withheld.
-			ok = ok && samePost && (q.Open || r.Details.Ended != "") && records[i].Action != watchlist.ActionDiscreetCheck
-			r.Details.Confirmable = false
+	if err != nil {
+		return nil, err
+	}
+	for i := 0; i < len(records) && len(list) < watchlist.MaxReferrals; i++ {
+		r, ok, err := s.makeReferral(q, &records[i])
+		if err != nil {
+			return nil, err
 		}
-		if ok && (!q.Open || r.Status == watchlist.VerdictPossible) && len(list) < watchlist.MaxReferrals {
+		if ok {
 			list = append(list, r)
 		}
 	}
-	return list, err
+	return list, nil
+}
+
+// makeReferral returns the referral of a record, by the entry as it is now. ok is false if the query does not ask for it.
+func (s *Service) makeReferral(q *watchlist.ReferralQuery, a *watchlist.Adjudication) (r watchlist.Referral, ok bool, err error) {
+	e := &a.Encounter
+	isColleague := e.By != q.By
+	samePost := (q.Post != "" && e.Post == q.Post) || (q.EdgePost != "" && strings.HasPrefix(e.By, q.EdgePost+"/"))
+	// A discreet check that a supervisor's own search found is not marked as withheld.
+	if isColleague && (!samePost || a.Action == watchlist.ActionDiscreetCheck) {
+		return r, false, nil
+	}
+	if now := s.Now().UnixMilli(); lifecycle.IsWatched(a, now) {
+		alert, err := s.Registry.Alert(a, now)
+		if err != nil {
+			return r, false, err
+		}
+		lifecycle.Refresh(a, alert, now)
+	}
+	r, ok = lifecycle.MakeReferral(a)
+	if isColleague {
+		r.Details.Colleague, r.Details.Confirmable = true, false
+		ok = ok && (q.Open || lifecycle.ConcernsPost(&r))
+	}
+	if ok && q.Stateless {
+		ok = lifecycle.DropState(&r)
+	}
+	return r, ok && (!q.Open || r.Status == watchlist.VerdictPossible), nil
 }

@@ -6,16 +6,21 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"slices"
 	"time"
 
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/seam"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-// pathAttachment is the route on the control plane at which a member gives out an attachment.
-const pathAttachment = "/v1/attachment"
+// The routes on the control plane at which a member gives out an attachment, and takes a correction of it.
+const (
+	pathAttachment = "/v1/attachment"
+	pathCorrection = "/v1/attachment/correction"
+)
 
 // fetchTimeout is how long the other members have to send an attachment.
 const fetchTimeout = 15 * time.Second
@@ -27,6 +32,7 @@ type Registry interface {
 	Entry(id watchlist.EntryID) (*watchlist.Entry, error)
 	Report(id watchlist.ReportID) (*watchlist.ReportedDocument, error)
 	Reader() (uint16, error)
+	Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, error)
 }
 
 // Home is an edge post's link to its home cluster. Both calls fail with watchlist.ErrNoLeader, at no cost, while the
@@ -56,10 +62,13 @@ type Service struct {
 	Now       func() time.Time
 }
 
-// Register adds the route on which other members fetch an attachment.
+// Register adds the routes on which other members fetch and correct an attachment.
 func (s *Service) Register(control *http.ServeMux) {
 	rpc.Handle(control, pathAttachment, func(_ context.Context, id watchlist.AdjudicationID) (*watchlist.Attachment, error) {
 		return s.Store.get(id)
+	})
+	rpc.Handle(control, pathCorrection, func(_ context.Context, a watchlist.Attachment) (struct{}, error) {
+		return struct{}{}, s.Store.put(&a)
 	})
 }
 
@@ -73,11 +82,10 @@ func (s *Service) Attach(a *watchlist.Attachment) error {
 	if bad := a.Traveller.Validate(); len(bad) > 0 {
 		return bad
 	}
-	if reader, err := s.Registry.Reader(); err != nil {
-		return fmt.Errorf("reading the reader version in force: %w", err)
-	} else if reader < command.ReferralsReader {
-		return watchlist.ErrUpgrading
+	if err := s.requireLevel(command.ReferralsReader); err != nil {
+		return err
 	}
+	a.Correction = nil // Only Correct makes one.
 	now := s.Now().UnixMilli()
 	a.At = min(a.At, now)
 	record, err := s.Registry.Adjudication(a.Record)
@@ -96,52 +104,54 @@ func (s *Service) Attach(a *watchlist.Attachment) error {
 	return s.Store.put(a)
 }
 
+func (s *Service) requireLevel(least uint16) error {
+	level, err := s.Registry.Reader()
+	if err != nil {
+		return fmt.Errorf("reading the feature level in force: %w", err)
+	}
+	if level < least {
+		return watchlist.ErrUpgrading
+	}
+	return nil
+}
+
+// Correct adds the second line's correction to a record's attachment, on the node that holds it. Beside the errors of Attach, it
+// returns watchlist.ErrMemberAway if that node does not answer.
+func (s *Service) Correct(ctx context.Context, record *watchlist.Adjudication, c watchlist.Correction) error {
+	if bad := c.Traveller.Validate(); len(bad) > 0 {
+		return bad
+	}
+	if err := s.requireLevel(command.LifecycleReader); err != nil {
+		return err
+	}
+	found, err := s.locate(ctx, record)
+	switch {
+	case err != nil:
+		return err
+	case found.state == watchlist.AttachmentErased:
+		return watchlist.ErrReferralClosed
+	case found.state == watchlist.AttachmentUnreachable:
+		return watchlist.ErrMemberAway
+	case found.state == watchlist.AttachmentAbsent:
+		found.holder = record.Encounter.Node // The officer's attachment may still arrive there.
+	}
+	a := &watchlist.Attachment{Record: record.ID, By: record.Encounter.By, At: c.At, Correction: &c}
+	if !slices.ContainsFunc(s.Others(), func(m watchlist.Member) bool { return m.ID == found.holder }) {
+		return s.Store.put(a)
+	}
+	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
+	defer cancel()
+	err = rpc.Post(ctx, s.Net.Client(), found.holder, pathCorrection, a, nil)
+	if _, isUnanswered := errors.AsType[*rpc.CallError](err); isUnanswered {
+		return errors.Join(watchlist.ErrMemberAway, err)
+	}
+	return err
+}
+
 // Attachment returns the attachment of a record from whichever member holds it, or nil and the reason why not.
 func (s *Service) Attachment(
 	ctx context.Context, record *watchlist.Adjudication,
 ) (*watchlist.Attachment, watchlist.AttachmentState, error) {
-	if keeps, err := s.keepsAttachment(record); err != nil || !keeps {
-		return nil, watchlist.AttachmentErased, err
-	}
-	a, err := s.Store.get(record.ID)
-	switch {
-	case err == nil && a.By == record.Encounter.By:
-		return a, watchlist.AttachmentPresent, nil
-	case err != nil && !errors.Is(err, watchlist.ErrNotFound):
-		return nil, "", err
-	}
-	a, state := s.fetch(ctx, record)
-	return a, state, nil
-}
-
-// fetch asks all other members for an attachment at once, and returns the first that arrives.
-func (s *Service) fetch(ctx context.Context, record *watchlist.Adjudication) (*watchlist.Attachment, watchlist.AttachmentState) {
-	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
-	defer cancel()
-	type reply struct {
-		attachment watchlist.Attachment
-		err        error
-	}
-	others := s.Others()
-	replies := make(chan reply, len(others))
-	for _, m := range others {
-		go func() {
-			r := reply{err: watchlist.ErrMemberAway}
-			// The node that searched is the likely holder, so it is worth a try even if it did not answer lately.
-			if s.Reachable(m.ID) || m.ID == record.Encounter.Node {
-				r.err = rpc.PostLimit(ctx, s.Net.Client(), m.ID, pathAttachment, record.ID, &r.attachment, watchlist.MaxAttachment)
-			}
-			replies <- r
-		}()
-	}
-	state := watchlist.AttachmentAbsent
-	for range others {
-		switch r := <-replies; {
-		case r.err == nil && r.attachment.By == record.Encounter.By:
-			return &r.attachment, watchlist.AttachmentPresent
-		case r.err != nil && !errors.Is(r.err, watchlist.ErrNotFound) && !errors.Is(r.err, rpc.ErrUnknownRequest):
-			state = watchlist.AttachmentUnreachable
-		}
-	}
-	return nil, state
+	found, err := s.locate(ctx, record)
+	return found.attachment, found.state, err
 }

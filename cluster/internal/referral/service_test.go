@@ -16,6 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/cluster/seal"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -74,6 +75,10 @@ func (p *post) restart() {
 }
 
 func (p *post) Reader() (uint16, error) { return p.reader, nil }
+
+func (p *post) Alert(*watchlist.Adjudication, int64) (lifecycle.Alert, error) {
+	return lifecycle.Alert{}, nil
+}
 
 func (p *post) Report(watchlist.ReportID) (*watchlist.ReportedDocument, error) {
 	return nil, watchlist.ErrNotFound

@@ -97,12 +97,16 @@ func (s *Store) list() []file {
 	return slices.Collect(maps.Values(s.files))
 }
 
-// put stores an attachment durably. A record keeps its first attachment, so sending one again changes nothing.
+// put stores an attachment durably. If the record has one, put adds only what addPart takes.
 func (s *Store) put(a *watchlist.Attachment) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if _, ok := s.files[a.Record]; ok {
-		return nil
+	if f, ok := s.files[a.Record]; ok {
+		stored, err := s.read(f)
+		if err != nil || !addPart(stored, a) {
+			return err
+		}
+		return s.write(f, stored)
 	}
 	undecided := 0
 	for _, f := range s.files {

@@ -78,13 +78,16 @@ func (s *Service) sweepFile(f file) error {
 	return s.Store.markHit(f.record, record.Status == watchlist.VerdictConfirmed)
 }
 
-// keepsAttachment reports whether a record may have an attachment now: its time is not over, and its entry or reported
-// document has not been erased.
+// keepsAttachment reports whether a record may have an attachment now: its time is not over, and it is a hit on a person
+// or its entry or reported document has not been erased.
 func (s *Service) keepsAttachment(record *watchlist.Adjudication) (bool, error) {
 	if s.Now().UnixMilli() >= record.AttachmentUntil() {
 		return false, nil
 	}
-	id := record.Encounter.Entry
+	if record.Compared != nil || (record.Status == watchlist.VerdictConfirmed && !record.Document) {
+		return true, nil // An open referral closes by itself when its entry ends, unless the entry was merged.
+	}
+	id := record.EntryID()
 	_, err := s.Registry.Entry(id)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		_, err = s.Registry.Report(watchlist.ReportID(id))

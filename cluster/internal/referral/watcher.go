@@ -8,6 +8,7 @@ import (
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/registry"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -20,7 +21,7 @@ const (
 	watchBatch = 256
 )
 
-// Watcher marks the records whose entry has ended while somebody may be waiting or held. It polls, because an entry can end in
+// Watcher marks the records whose entry has changed or ended while somebody may be waiting or held. It polls, because an entry can end in
 // many ways, and by its date without any command. Set every exported field first.
 type Watcher struct {
 	Log      *slog.Logger
@@ -43,10 +44,10 @@ func (w *Watcher) Run(ctx context.Context) {
 			continue
 		}
 		begin := time.Now()
-		ended, err := w.findEnded()
+		outdated, err := w.findOutdated()
 		pause = min(max(watchEvery, watchRest*time.Since(begin)), failurePause)
-		if len(ended) > 0 {
-			_, err = w.Propose(ctx, command.New(replica.NodeActor, command.Recheck{Records: ended}))
+		if len(outdated) > 0 {
+			_, err = w.Propose(ctx, command.New(replica.NodeActor, command.Recheck{Records: outdated}))
 		}
 		if err != nil && ctx.Err() == nil {
 			pause = 10 * watchEvery
@@ -55,9 +56,10 @@ func (w *Watcher) Run(ctx context.Context) {
 	}
 }
 
-// findEnded returns up to watchBatch watched records whose entry has ended.
-func (w *Watcher) findEnded() (ended []watchlist.AdjudicationID, err error) {
-	if level, err := w.Registry.Reader(); err != nil || level < command.EndingsReader {
+// findOutdated returns up to watchBatch watched records that a Recheck would change.
+func (w *Watcher) findOutdated() (outdated []watchlist.AdjudicationID, err error) {
+	level, err := w.Registry.Reader()
+	if err != nil || level < command.EndingsReader {
 		return nil, err
 	}
 	now := w.Now().UnixMilli()
@@ -65,19 +67,23 @@ func (w *Watcher) findEnded() (ended []watchlist.AdjudicationID, err error) {
 		return nil, err
 	}
 	for id, a := range w.watched {
-		if !a.MayHold(now) || now >= a.KeepUntil() {
+		if !lifecycle.IsWatched(&a, now) || now >= a.KeepUntil() {
 			delete(w.watched, id)
 			continue
 		}
-		why, err := w.Registry.Ending(id, a.Encounter.Entry, now)
+		alert, err := w.Registry.Alert(&a, now)
 		if err != nil {
 			return nil, err
 		}
-		if why != "" && len(ended) < watchBatch {
-			ended = append(ended, id)
+		isOutdated := alert.Ended != "" && a.MayHold(now)
+		if level >= command.LifecycleReader {
+			isOutdated = lifecycle.Refresh(&a, alert, now)
+		}
+		if isOutdated && len(outdated) < watchBatch {
+			outdated = append(outdated, id)
 		}
 	}
-	return ended, nil
+	return outdated, nil
 }
 
 // readChanges brings the watched records up to date.
@@ -86,7 +92,8 @@ func (w *Watcher) readChanges(now int64) error {
 		page, err := w.Registry.Adjudications(watchlist.AdjudicationQuery{From: w.read, Limit: watchBatch})
 		for _, a := range page {
 			w.read = watchlist.AdjudicationPlace{Index: a.Index, Place: a.Place}
-			if delete(w.watched, a.ID); a.MayHold(now) {
+			delete(w.watched, a.ID)
+			if lifecycle.IsWatched(&a, now) {
 				w.watched[a.ID] = a
 			}
 		}

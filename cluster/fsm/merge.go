@@ -1,0 +1,69 @@
+package fsm
+
+import (
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// maxMergedEntry is the most bytes of a merged entry, so that it still fits a command and a feed. It is part of the replicated
+// behaviour.
+const maxMergedEntry = 60 << 10
+
+// mergeEntries merges a duplicate into another entry. Both change in one transaction, so the person is listed at every moment.
+func (s *step) mergeEntries(c command.EntryMerge) (command.Result, error) {
+	duplicate, err := s.tx.Entry(c.Duplicate)
+	if err != nil {
+		return refuseMissing(err)
+	}
+	into, err := s.tx.Entry(c.Into)
+	if err != nil {
+		return refuseMissing(err)
+	}
+	theirs, err := s.foreign(into.Origin)
+	switch {
+	case err != nil:
+		return command.Result{}, err
+	case theirs || into.Origin != duplicate.Origin || into.Origin.Country != s.setup.origin.Country:
+		return refused(command.ForeignOrigin)
+	case into.ID == duplicate.ID:
+		return invalid("/into", "not_allowed", "an entry can't be merged into itself: name the other entry")
+	case !into.Matchable(s.now) || duplicate.Ended(s.now):
+		return refused(command.BadTransition)
+	}
+	merged, faults := lifecycle.Merge(into, duplicate)
+	ended := duplicate.Clone()
+	ended.Status, ended.WithdrawnReason = watchlist.StatusWithdrawn, c.Reason
+	ended.End = watchlist.AlertEnd{Kind: watchlist.EndMerged, Into: into.ID}
+	if len(faults) == 0 {
+		faults = append(checkEntry(&command.EntryPut{Entry: *merged}), checkEntry(&command.EntryPut{Entry: *ended})...)
+	}
+	if len(faults) > 0 {
+		return command.Result{Code: command.Invalid, Fields: faults[:min(len(faults), maxFields)]}, nil
+	}
+	encoded, err := command.Marshal(merged)
+	if err != nil {
+		return command.Result{}, err
+	}
+	if len(encoded) > maxMergedEntry {
+		return invalid("/into", "too_long", "together the entries are too large: remove some faces or shorten the texts first")
+	}
+	s.stamp(ended, duplicate)
+	s.stamp(merged, into)
+	// A record that follows the merge must never see a revision twice.
+	merged.Revision = max(merged.Revision, ended.Revision)
+	ended.Revision = merged.Revision
+	merged.InheritOverride(into)
+	// The entry that stays goes first into the feeds.
+	if err := s.writeMerged(merged, into, c.Reason); err != nil {
+		return command.Result{}, err
+	}
+	return command.Result{Code: command.OK, Entry: merged.ID, Revision: merged.Revision}, s.writeMerged(ended, duplicate, c.Reason)
+}
+
+func (s *step) writeMerged(e, old *watchlist.Entry, reason string) error {
+	if err := s.keepChange(string(command.OpMerge), e, old, reason, ""); err != nil {
+		return err
+	}
+	return s.writeEntry(e)
+}

@@ -1,0 +1,60 @@
+package registry
+
+import (
+	"errors"
+
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+)
+
+// endNote says how an entry ended that has left the registry. It holds nothing of the person.
+type endNote struct {
+	Entry watchlist.EntryID  `cbor:"1,keyasint"`
+	End   watchlist.AlertEnd `cbor:"2,keyasint"`
+}
+
+// AlertEnd returns how an erased entry or a deleted copy ended, or the zero value if nobody said.
+func (s *Store) AlertEnd(id watchlist.EntryID) (watchlist.AlertEnd, error) {
+	return read(s, func(v *View) (watchlist.AlertEnd, error) { return v.AlertEnd(id) })
+}
+
+// AlertEnd returns how an erased entry or a deleted copy ended, or the zero value if nobody said.
+func (v *View) AlertEnd(id watchlist.EntryID) (watchlist.AlertEnd, error) {
+	note, err := getOr(v, bucketEndNotes, []byte(id), endNote{})
+	return note.End, err
+}
+
+// PutAlertEnd notes how an entry ended that leaves the registry. The zero value deletes an earlier note.
+func (t *Tx) PutAlertEnd(id watchlist.EntryID, end watchlist.AlertEnd) error {
+	if end == (watchlist.AlertEnd{}) {
+		return t.dropAny(bucketEndNotes, []byte(id))
+	}
+	return t.putAs(bucketEndNotes, []byte(id), endNote{Entry: id, End: end})
+}
+
+// Alert returns what is known at now of the entry or reported document of a record.
+func (s *Store) Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, error) {
+	return read(s, func(v *View) (lifecycle.Alert, error) { return v.Alert(a, now) })
+}
+
+// Alert returns what is known at now of the entry or reported document of a record.
+func (v *View) Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, error) {
+	return lifecycle.FindAlert(a, func(id watchlist.EntryID) (lifecycle.Alert, error) {
+		alert := lifecycle.Alert{ID: id}
+		e, err := v.Entry(id)
+		if err == nil {
+			alert = lifecycle.AlertOf(e, now)
+			alert.History, err = v.entryChanges(id)
+			return alert, err
+		}
+		if !errors.Is(err, watchlist.ErrNotFound) {
+			return alert, err
+		}
+		alert.Ended, err = v.Ending(a.ID, id, now)
+		if err != nil {
+			return alert, err
+		}
+		alert.End, err = v.AlertEnd(id)
+		return alert, err
+	})
+}

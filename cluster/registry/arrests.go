@@ -1,0 +1,28 @@
+package registry
+
+import "vigie/watchlist"
+
+// arrestKey names an arrest. Those of one entry lie together.
+func arrestKey(entry watchlist.EntryID, record watchlist.AdjudicationID) []byte {
+	return []byte(string(entry) + "/" + string(record))
+}
+
+// Arrests lists the arrests on an entry, or on all entries if entry is "".
+func (s *Store) Arrests(entry watchlist.EntryID) ([]watchlist.Arrest, error) {
+	return read(s, func(v *View) ([]watchlist.Arrest, error) {
+		if entry == "" {
+			return allAs[watchlist.Arrest](v, bucketArrests)
+		}
+		return allWithPrefix[watchlist.Arrest](v, bucketArrests, arrestKey(entry, ""))
+	})
+}
+
+// PutArrest stores an arrest.
+func (t *Tx) PutArrest(a watchlist.Arrest) error {
+	return t.putAs(bucketArrests, arrestKey(a.Entry, a.Record), a)
+}
+
+// DropArrest deletes the arrest of a hit or a hit report, if there is one.
+func (t *Tx) DropArrest(entry watchlist.EntryID, record watchlist.AdjudicationID) error {
+	return t.dropAny(bucketArrests, arrestKey(entry, record))
+}
